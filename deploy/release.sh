@@ -65,7 +65,7 @@ licences() {
   printf '\n==== the npm packages in the street map\n\n'
   gzip -dc internal/serve/streetmap/dist/licences.txt.gz
   printf '\n==== the fonts of the pages\n\n'
-  cat internal/serve/web/static/plex-licence.txt
+  cat internal/serve/describe/static/plex-licence.txt
 }
 
 # deb FOLDER ARCH: packs the programs in a folder. Removing the package leaves the node's keys and data.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -60,7 +61,7 @@ func sayPart(l *words.Language, record words.Phrase, rule, part string) words.Ph
 	switch {
 	case part == "":
 		return record
-	case isDay(part):
+	case rulebook.IsDay(part):
 		part = l.Date(part)
 	}
 	if !l.Has(id) {

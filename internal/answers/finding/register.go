@@ -25,8 +25,3 @@ func (r *Register) Today() string { return r.Now().UTC().Format(time.DateOnly) }
 
 // Yesterday returns the last day that is over.
 func (r *Register) Yesterday() string { return rulebook.AddDays(r.Today(), -1) }
-
-func isDay(s string) bool {
-	_, err := time.Parse(time.DateOnly, s)
-	return err == nil
-}

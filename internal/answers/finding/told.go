@@ -23,7 +23,7 @@ func ToldOn(folder, topic string) (days []string, err error) {
 	entries, err := os.ReadDir(folder)
 	for _, e := range entries {
 		day := strings.TrimSuffix(strings.TrimPrefix(e.Name(), "letter-"+topic+"-"), ".txt")
-		if isDay(day) && e.Name() == LetterFile(topic, day) {
+		if rulebook.IsDay(day) && e.Name() == LetterFile(topic, day) {
 			days = append(days, day)
 		}
 	}
@@ -52,7 +52,7 @@ func (e *EarlyError) Error() string {
 // that it then has, and letters are the days from ToldOn. The error is ErrNoDay, an *EarlyError or
 // ErrUnrecorded.
 func CheckTold(told, today string, wait int, letters []string) error {
-	if !isDay(told) {
+	if !rulebook.IsDay(told) {
 		return ErrNoDay
 	}
 	if from := rulebook.AddDays(told, wait); from > today {

@@ -80,7 +80,7 @@ func (r *Register) Verify(ctx context.Context, rec *index.Record) (c *Verificati
 		return c.end(Unread, "the text of that revision can't be read"), nil
 	case IsOfNode(f):
 		return c.end(AboutNode, "logs can't show what a node answered in the past"), nil
-	case !isDay(f.GetAsOf()) || f.GetAsOf() >= r.Today():
+	case !rulebook.IsDay(f.GetAsOf()) || f.GetAsOf() >= r.Today():
 		return c.end(NotPast, "it is about %q, which is no past day", f.GetAsOf()), nil
 	}
 	if c.Report, err = r.Judge.Report(ctx, f.GetAsOf(), 0); err != nil {

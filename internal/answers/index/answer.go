@@ -368,3 +368,9 @@ func (w *writer) answerAgain(ctx context.Context, r *revision) {
 		w.endAnswers(ctx, r.id, w.stampOf(ctx, r.next))
 	}
 }
+
+// Answers of the facets identifiable and assessed, beside NotSaid.
+const (
+	Yes = "YES"
+	No  = "NO"
+)

@@ -3,6 +3,7 @@ package index
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
@@ -138,5 +139,36 @@ func (v *View) namedParties(ctx context.Context) []Organisation {
 	slices.SortFunc(out, func(a, b Organisation) int {
 		return cmp.Or(b.Cities-a.Cities, b.Records-a.Records, strings.Compare(a.ID, b.ID))
 	})
+	return out
+}
+
+// CountOf returns the count of one value.
+func CountOf(counts []Count, value string) int {
+	for _, c := range counts {
+		if c.Value == value {
+			return c.N
+		}
+	}
+	return 0
+}
+
+// SumOf adds up the counts of all values.
+func SumOf(counts []Count) (n int) {
+	for _, c := range counts {
+		n += c.N
+	}
+	return n
+}
+
+// CountBy counts rows by a key, the largest count first.
+func CountBy[T any](rows []T, key func(T) string) (out []Count) {
+	counts := map[string]int{}
+	for _, row := range rows {
+		counts[key(row)]++
+	}
+	for _, value := range slices.Sorted(maps.Keys(counts)) {
+		out = append(out, Count{Value: value, N: counts[value]})
+	}
+	slices.SortStableFunc(out, func(a, b Count) int { return b.N - a.N })
 	return out
 }

@@ -275,7 +275,8 @@ func dateOf(day string) time.Time {
 	return t
 }
 
-func isDay(s string) bool {
+// IsDay reports whether s is a day that exists, written as YYYY-MM-DD.
+func IsDay(s string) bool {
 	_, err := time.Parse(time.DateOnly, s)
 	return err == nil
 }

@@ -74,7 +74,7 @@ func parseEntry(line, city string, n int) (e index.Invented, err error) {
 	for _, word := range strings.Fields(head) {
 		name, value, _ := strings.Cut(word, ":")
 		switch {
-		case isDay(word):
+		case IsDay(word):
 			e.Day = word
 		case word == "withdrawn":
 			e.Withdraws = true
@@ -98,9 +98,9 @@ func parseEntry(line, city string, n int) (e index.Invented, err error) {
 			e.Adopts, e.City = true, value
 		case word == "book":
 			e.Book = &index.RuleBook{Version: int64(n) + 2, LoggedOn: e.Day}
-		case name == "from" && isDay(value) && e.Book != nil:
+		case name == "from" && IsDay(value) && e.Book != nil:
 			e.Book.FromOn = value
-		case name == "since" && isDay(value):
+		case name == "since" && IsDay(value):
 			e.EffectiveOn = value
 		default:
 			if strings.Count(word, "/") == 2 {

@@ -126,7 +126,7 @@ func (r *Rule) parseMark(row []any) (Mark, error) {
 	if !slices.Contains(Verdicts(), m.Verdict) || len(m.About) > maxAbout {
 		return m, fmt.Errorf("%.40q is no verdict, or %.40q is too long", m.Verdict, m.About)
 	}
-	if !isDay(m.DueOn) { // A city's malformed date must not stop the judging of its other records.
+	if !IsDay(m.DueOn) { // A city's malformed date must not stop the judging of its other records.
 		if m.DueOn = ""; m.Verdict == Overdue {
 			m.Verdict = NotMet
 		}

@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 	browser "github.com/cityproof/cityproof/internal/serve/verifier"
 )
 
@@ -99,7 +100,7 @@ func (d *dossier) writeAbsence(ctx context.Context, a *app.App) error {
 	if len(result.Declared)+len(result.Later) > 0 {
 		return absenceError(result)
 	}
-	told, err := d.site.AbsenceDossier(ctx, d.lang, result)
+	told, err := describe.AbsenceDossier(ctx, d.register, d.lang, result)
 	if err != nil {
 		return err
 	}

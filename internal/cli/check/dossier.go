@@ -25,8 +25,8 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 	browser "github.com/cityproof/cityproof/internal/serve/verifier"
-	"github.com/cityproof/cityproof/internal/serve/web"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
@@ -38,7 +38,7 @@ type dossier struct {
 	pdf, lastWord, commitments             bool
 
 	index     *index.Index
-	site      *web.Site
+	register  describe.Register
 	log       index.Log
 	head      checkpoint.Checkpoint
 	alliance  *root.Root // nil for a lone log
@@ -189,13 +189,12 @@ func (d *dossier) open(ctx context.Context, a *app.App, x *index.Index, found *l
 		if !slices.ContainsFunc(cities, func(c index.City) bool { return c.ID == d.city && c.Root == d.head.Root && !c.Behind }) {
 			return app.Unknown(fmt.Errorf("the log of %s could not be read up to its newest head, or has gone back", d.city), "try again later; cityproof search with the same sources says what is wrong")
 		}
-		opts := web.Options{City: d.city, Now: a.Now}
+		d.register = describe.Register{Index: x, City: d.city, Now: a.Now}
 		if h := found.Heads; h != nil {
-			opts.Root, d.alliance, d.authority = h.Roster.Root, h.Roster.Root(), h.Members[i].Authority
+			d.register.Root, d.alliance, d.authority = h.Roster.Root, h.Roster.Root(), h.Members[i].Authority
 		} else {
-			opts.Policy = d.log.Trust.Policy
+			d.register.Policy = d.log.Trust.Policy
 		}
-		d.site = web.New(x, opts)
 		return nil
 	})
 }
@@ -221,11 +220,11 @@ func (d *dossier) writeRecord(ctx context.Context, a *app.App) error {
 	if strings.Contains(d.key, "/fin/") { // A dossier has one log's records, so it would show only the accusation.
 		return app.Usage(fmt.Errorf("%s is a finding, and a dossier would leave out its disputes", d.key), "cityproof findings list shows both sides")
 	}
-	told, err := d.site.RecordDossier(ctx, d.lang, d.key, d.on)
+	told, err := describe.RecordDossier(ctx, d.register, d.lang, d.key, d.on)
 	switch {
 	case errors.Is(err, index.ErrNotFound):
 		return app.Usage(fmt.Errorf("%s was not in the log by %s", d.key, cmp.Or(d.on, "today")), "check the name with cityproof search, or leave --on out")
-	case errors.Is(err, web.ErrLongHistory):
+	case errors.Is(err, describe.ErrLongHistory):
 		return app.Usage(err, "give a later day with --on, or save everything with cityproof archive")
 	case err != nil:
 		return err
@@ -285,7 +284,7 @@ func (d *dossier) date(ctx context.Context, rec *index.Record) ([]byte, error) {
 }
 
 // write saves an account with the receipts of its sources, and the proof that contents may have.
-func (d *dossier) write(ctx context.Context, a *app.App, told *web.Dossier, contents browser.Contents) error {
+func (d *dossier) write(ctx context.Context, a *app.App, told *describe.Dossier, contents browser.Contents) error {
 	formatKeys := d.log.Trust.Format
 	if d.alliance != nil {
 		formatKeys = d.alliance.Format

@@ -10,15 +10,15 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 	browser "github.com/cityproof/cityproof/internal/serve/verifier"
-	"github.com/cityproof/cityproof/internal/serve/web"
 )
 
 const voidHint = "such an entry may be erased or void; cityproof history shows a record's versions, and cityproof audit lists void entries"
 
 func (d *dossier) writeCommitments(ctx context.Context, a *app.App) error {
-	told, err := d.site.CommitmentsDossier(ctx, d.lang, d.city)
-	if errors.Is(err, web.ErrLongHistory) {
+	told, err := describe.CommitmentsDossier(ctx, d.register, d.lang, d.city)
+	if errors.Is(err, describe.ErrLongHistory) {
 		return app.Unknown(fmt.Errorf("the commitments of %s do not fit into one dossier, which holds %d receipts", d.city, browser.MaxReceipts), "cityproof archive saves its log")
 	}
 	if err != nil {
@@ -35,7 +35,7 @@ func (d *dossier) writeCommitments(ctx context.Context, a *app.App) error {
 }
 
 // writeWhole saves an account with the proof that it has the last word about its records.
-func (d *dossier) writeWhole(ctx context.Context, a *app.App, told *web.Dossier, about string) (err error) {
+func (d *dossier) writeWhole(ctx context.Context, a *app.App, told *describe.Dossier, about string) (err error) {
 	var head *absence.Head
 	receipts := make([]*receipt.Receipt, len(told.Sources))
 	for i, rec := range told.Sources {
@@ -55,7 +55,7 @@ func (d *dossier) writeWhole(ctx context.Context, a *app.App, told *web.Dossier,
 		whole.Admitted = append(whole.Admitted, e.Index)
 	}
 	found.Open, found.LeftOut = append(found.Open, found.LeftOut...), nil
-	if err := d.site.AddLastWords(ctx, told, found); err != nil {
+	if err := describe.AddLastWords(ctx, d.register, told, found); err != nil {
 		return err
 	}
 	if err := d.write(ctx, a, told, browser.Contents{Whole: whole}); err != nil {

@@ -22,7 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/spreadsheet"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/register/words"
-	"github.com/cityproof/cityproof/internal/serve/web"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 type commitmentLister struct {
@@ -123,7 +123,7 @@ func (l *commitmentLister) run(ctx context.Context, a *app.App, v *index.View, r
 	rows := make([]*commitment.Row, len(all))
 	for i, c := range all {
 		if cmp.Or(names[c.City].String(), c.City) == c.City {
-			names[c.City] = web.NameFromID(c.City)
+			names[c.City] = describe.NameFromID(c.City)
 		}
 		if rows[i], err = c.Tell(ctx, v, lang, names[c.City]); err != nil {
 			return err

@@ -17,7 +17,8 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/words"
-	"github.com/cityproof/cityproof/internal/serve/web"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/yearly"
 )
 
 // reporter holds the flags of alliance report.
@@ -106,13 +107,13 @@ func (p *reporter) run(ctx context.Context, r *register, ofYear string) error {
 	return unjudged(card.report, "")
 }
 
-func (r *register) year(ctx context.Context, lang string, report *rulebook.Report) (*web.YearReport, error) {
-	opts := web.Options{Now: r.Now, City: r.found.All[0].City}
+func (r *register) year(ctx context.Context, lang string, report *rulebook.Report) (*yearly.Report, error) {
+	reg := describe.Register{Index: r.index, Now: r.Now, City: r.found.All[0].City}
 	if roster := r.found.All[0].Roster; roster != nil {
-		opts.Root, opts.City = roster.Root, ""
+		reg.Root, reg.City = roster.Root, ""
 	}
 	gaps := r.found.GapsByCity()
-	return web.New(r.index, opts).Year(ctx, lang, report, func(city string) bool { return gaps[city] != nil })
+	return yearly.Make(ctx, reg, lang, report, func(city string) bool { return gaps[city] != nil })
 }
 
 // printYear prints the scorecard, the overdue duties, each member's changes by effect, and what the

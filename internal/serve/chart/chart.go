@@ -170,3 +170,11 @@ func (c Chart) x(x int) int {
 func (c Chart) box(r image.Rectangle) image.Rectangle {
 	return image.Rect(c.x(r.Min.X), r.Min.Y, c.x(r.Max.X), r.Max.Y)
 }
+
+// Percent rounds up, so that a bar for a small part is still seen.
+func Percent(part, whole float64) int {
+	if whole <= 0 {
+		return 0
+	}
+	return int(math.Ceil(100 * part / whole))
+}

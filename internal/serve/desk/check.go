@@ -12,7 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
-	"github.com/cityproof/cityproof/internal/serve/web"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 // checkPage is the data of templates/check.html and overview.html.
@@ -25,12 +25,12 @@ type checkPage struct {
 	Promises       []link // the commitments that the draft may break
 	Effects        []effect
 	Plot           *plot
-	Previews       []*web.Preview
-	Folded         []*web.Preview // the pages of the systems' data uses
-	Unshown        []link         // the rows of a large table that say something else than all that are shown
-	Sampled        bool           // some rows of a large table have no page here
-	OwedBy         int            // how many rows Owed is about, if not about all
-	Count          int            // of the records to sign
+	Previews       []*describe.Preview
+	Folded         []*describe.Preview // the pages of the systems' data uses
+	Unshown        []link              // the rows of a large table that say something else than all that are shown
+	Sampled        bool                // some rows of a large table have no page here
+	OwedBy         int                 // how many rows Owed is about, if not about all
+	Count          int                 // of the records to sign
 	Contents       []content
 	Sections       []section
 	Filled         []section // see addFacts

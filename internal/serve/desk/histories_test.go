@@ -16,7 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/words"
-	"github.com/cityproof/cityproof/internal/serve/web"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/histories"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -146,7 +146,7 @@ func weakeningsOn(page *tab) (sentences []string) {
 func weakSentences(all []changes.Change) (sentences []string) {
 	for _, line := range changes.Group(all) {
 		if line[0].Effect == changes.Weakens {
-			sentence := line.Sentence(words.English(), web.NameFromID(towntest.City))
+			sentence := line.Sentence(words.English(), describe.NameFromID(towntest.City))
 			sentences = append(sentences, strings.Join(strings.Fields(sentence.String()), " "))
 		}
 	}

@@ -30,11 +30,6 @@ func letterFile(topic, day string) string { return finding.LetterFile(topic, day
 // toldOn returns the days on which a letter with a topic was sent, the oldest first.
 func (d *Desk) toldOn(topic string) ([]string, error) { return finding.ToldOn(d.opts.Folder, topic) }
 
-func isDay(s string) bool {
-	_, err := time.Parse(time.DateOnly, s)
-	return err == nil
-}
-
 // sayTold says when a city got its last letter. wait is the number of days that the city then has.
 func (v *visit) sayTold(days []string, wait int) words.Phrase {
 	if len(days) == 0 {

@@ -18,7 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/withholding"
 	"github.com/cityproof/cityproof/internal/register/words"
-	"github.com/cityproof/cityproof/internal/serve/web"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 // foresee puts the city's records and the draft into an index in memory. The public site's own code then shows the pages, and
@@ -307,7 +307,7 @@ func (p *checkPage) addPreviews(ctx context.Context, view *index.View, drafts []
 	}
 	var told []string
 	if main := p.Batch.Drafts[0]; p.Batch.Changes() && !slices.Contains(p.Batch.Signed(), main) && !p.Batch.Withdraws() {
-		preview, err := web.PreviewOf(ctx, view, p.Language, p.CityID()+"/"+main.Target)
+		preview, err := describe.PreviewOf(ctx, view, p.Language, p.CityID()+"/"+main.Target)
 		if err != nil {
 			return err
 		}
@@ -317,7 +317,7 @@ func (p *checkPage) addPreviews(ctx context.Context, view *index.View, drafts []
 		if d.Operation == declaration.Withdraw {
 			continue
 		}
-		preview, err := web.PreviewOf(ctx, view, p.Language, p.CityID()+"/"+d.Subject.String())
+		preview, err := describe.PreviewOf(ctx, view, p.Language, p.CityID()+"/"+d.Subject.String())
 		if err != nil {
 			return err
 		}

@@ -14,7 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/words"
-	"github.com/cityproof/cityproof/internal/serve/web"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 // Oversees reports whether the desk is the secretariat's.
@@ -130,7 +130,7 @@ func (v *visit) memberName(id string) words.Phrase {
 	if i := slices.IndexFunc(v.desk.members, func(c index.City) bool { return c.ID == id }); i >= 0 {
 		return words.Own(cmp.Or(v.desk.members[i].Name, id), "")
 	}
-	return web.NameFromID(id)
+	return describe.NameFromID(id)
 }
 
 // sayFinding says in words what the fields of a finding say. Its signed note has numbers in their

@@ -14,12 +14,13 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/words"
-	"github.com/cityproof/cityproof/internal/serve/web"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/yearly"
 )
 
 // roundPage is the data of templates/round.html.
 type roundPage struct {
-	*web.Round
+	*describe.Round
 	Year    string
 	Choices []link // of years; the page's own has no address
 	Members []roundMember
@@ -31,7 +32,7 @@ type roundPage struct {
 
 // roundMember is one row of that page.
 type roundMember struct {
-	web.RoundRow
+	describe.RoundRow
 	Read, Remind string // addresses; either may be empty
 	Reminded     words.Phrase
 }
@@ -53,22 +54,22 @@ func (v *visit) yearIn(text string) (int, error) {
 	return year, nil
 }
 
-// site returns the pages of a register that judge has opened.
-func (v *visit) site(x *index.Index) *web.Site {
-	opts := web.Options{Now: v.desk.opts.Now, City: v.CityID()}
+// describable returns a register that judge has opened.
+func (v *visit) describable(x *index.Index) describe.Register {
+	reg := describe.Register{Index: x, Now: v.desk.opts.Now, City: v.CityID()}
 	if v.root() != nil {
-		opts.Root = v.root
+		reg.Root = v.root
 	}
-	return web.New(x, opts)
+	return reg
 }
 
 // mayLack reports whether a gap in a member's log, or one in all logs, may hide its report.
 func (v *visit) mayLack(city string) bool { return v.isUnsure(city) || v.isUnsure("") }
 
 // loadRound returns the round of a year, or for 0 the current one.
-func (v *visit) loadRound(year int) (r *web.Round, err error) {
+func (v *visit) loadRound(year int) (r *describe.Round, err error) {
 	err = v.judge("", func(ctx context.Context, x *index.Index, _ *rulebook.Judge) error {
-		r, err = v.site(x).Round(ctx, v.Tag(), year, v.mayLack)
+		r, err = describe.ReadRound(ctx, v.describable(x), v.Tag(), year, v.mayLack)
 		return err
 	})
 	return r, err
@@ -86,7 +87,7 @@ func (v *visit) round() (err error) {
 		form := &requestForm{Due: typed[0]}
 		v.readDue(form)
 		form.InWords = slices.Concat(form.InWords, form.DueMistake)
-		return v.show(http.StatusOK, "round", v.Say("round.name"), roundPage{Round: &web.Round{Round: &index.Round{}}, Form: form})
+		return v.show(http.StatusOK, "round", v.Say("round.name"), roundPage{Round: &describe.Round{Round: &index.Round{}}, Form: form})
 	}
 	r, err := v.loadRound(year)
 	if err != nil {
@@ -114,7 +115,7 @@ func (v *visit) round() (err error) {
 func (v *visit) writesIn() string { return cmp.Or(v.desk.opts.Workspace.Language, "en") }
 
 // roundYears returns the years that have a round, and the two for which one may begin.
-func (v *visit) roundYears(r *web.Round) (out []link) {
+func (v *visit) roundYears(r *describe.Round) (out []link) {
 	now := v.desk.opts.Now().UTC().Year()
 	years := slices.Concat(r.Years, []int{r.Year, now, now - 1})
 	slices.Sort(years)
@@ -129,7 +130,7 @@ func (v *visit) roundYears(r *web.Round) (out []link) {
 }
 
 // roundMembers returns the rows of the page. Those that owe a report come first.
-func (v *visit) roundMembers(r *web.Round) ([]roundMember, error) {
+func (v *visit) roundMembers(r *describe.Round) ([]roundMember, error) {
 	var owing, others []roundMember
 	for _, row := range r.Rows {
 		m := roundMember{RoundRow: row}
@@ -205,7 +206,7 @@ func (v *visit) readRequest(form *requestForm, year int) *declarationv1.Body {
 // paperPage is the data of templates/round-report.html. It has no report while some log has a gap,
 // unless the officer has asked for it all the same.
 type paperPage struct {
-	*web.YearReport
+	*yearly.Report
 	Year string
 }
 
@@ -215,12 +216,12 @@ func (v *visit) yearReport() error {
 	if _, err := v.yearIn(text); err != nil {
 		return err
 	}
-	var report *web.YearReport
+	var report *yearly.Report
 	isPartial := v.r.URL.Query().Has("partial")
 	err := v.inRegister("", func(ctx context.Context, r *finding.Register) error {
 		accounts, err := r.Judge.Year(ctx, text, r.Today(), 0)
 		if err == nil && len(accounts.Accounts) > 0 {
-			report, err = v.site(r.Index).Year(ctx, v.Tag(), accounts, v.mayLack)
+			report, err = yearly.Make(ctx, v.describable(r.Index), v.Tag(), accounts, v.mayLack)
 		}
 		return err
 	})

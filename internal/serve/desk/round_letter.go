@@ -10,7 +10,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/words"
-	"github.com/cityproof/cityproof/internal/serve/web"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 // reminder is a letter that asks one member for its report.
@@ -42,7 +42,7 @@ func (v *visit) sayReminded(year int, city string) (words.Phrase, error) {
 }
 
 // languageOf returns the first of a member's languages that the desk speaks, or English.
-func languageOf(row web.RoundRow) *words.Language {
+func languageOf(row describe.RoundRow) *words.Language {
 	for _, tag := range row.City.Member.GetLanguages() {
 		if base, _, _ := strings.Cut(tag, "-"); slices.Contains(words.Tags(), base) {
 			return words.In(base)
@@ -51,7 +51,7 @@ func languageOf(row web.RoundRow) *words.Language {
 	return words.English()
 }
 
-func (v *visit) writeReminder(l *words.Language, r *web.Round, row web.RoundRow) reminder {
+func (v *visit) writeReminder(l *words.Language, r *describe.Round, row describe.RoundRow) reminder {
 	year, name := strconv.Itoa(r.Year), l.Own(row.City.Member.GetNames())
 	if name == nil {
 		name = row.Name
@@ -63,7 +63,7 @@ func (v *visit) writeReminder(l *words.Language, r *web.Round, row web.RoundRow)
 		strings.TrimSuffix(v.desk.opts.Workspace.Node, "/") + "/" + l.Tag() + "/reports?year=" + year,
 		l.Text("round.letter.yours") + "\n" + v.CityName().String(),
 	}
-	text := strings.Map(web.Inert, strings.Join(paragraphs, "\n\n"))
+	text := strings.Map(words.Inert, strings.Join(paragraphs, "\n\n"))
 	return reminder{l.Tag(), l.Dir(), l.Text("round.letter.subject", "year", year), text}
 }
 
@@ -80,7 +80,7 @@ func (v *visit) remind() error {
 		return err
 	}
 	back := v.Link("/round", "year", strconv.Itoa(year))
-	i := slices.IndexFunc(r.Rows, func(row web.RoundRow) bool { return row.City.ID == city && row.IsOwed() })
+	i := slices.IndexFunc(r.Rows, func(row describe.RoundRow) bool { return row.City.ID == city && row.IsOwed() })
 	if i < 0 || !v.Oversees() { // It may have answered since the link was shown.
 		return v.goTo(back)
 	}

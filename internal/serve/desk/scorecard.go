@@ -39,7 +39,7 @@ func (v *visit) scorecard() error {
 	p := &scorecardPage{Latest: rulebook.AddDays(v.today(), -1)}
 	p.Day = cmp.Or(strings.TrimSpace(v.r.URL.Query().Get("day")), p.Latest)
 	show := func(status int) error { return v.show(status, "scorecard", v.Say("office.scores"), p) }
-	if !isDay(p.Day) || p.Day > p.Latest {
+	if !rulebook.IsDay(p.Day) || p.Day > p.Latest {
 		v.Trouble = &trouble{Text: v.Say("office.scores.past", "example", p.Latest)}
 		return show(http.StatusUnprocessableEntity)
 	}

@@ -15,14 +15,13 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
-	"github.com/cityproof/cityproof/internal/serve/web"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 //go:embed templates static
@@ -72,22 +71,7 @@ type link struct {
 	Href string
 }
 
-var templates = sync.OnceValue(func() map[string]func() *template.Template {
-	all := map[string]func() *template.Template{}
-	for _, tag := range words.Tags() {
-		all[tag] = sync.OnceValue(func() *template.Template {
-			l := words.In(tag)
-			return template.Must(template.New("").Funcs(template.FuncMap{
-				"t":       func(id string, args ...any) template.HTML { return web.Markup(l, l.Say(id, args...)) },
-				"say":     func(p words.Phrase) template.HTML { return web.Markup(l, p) },
-				"options": optionsOf,
-				"date":    l.Date,
-				"lower":   strings.ToLower,
-			}).ParseFS(files, "templates/*.html"))
-		})
-	}
-	return all
-})
+var templates = describe.Templates{Folders: []fs.FS{files}, Funcs: template.FuncMap{"options": optionsOf}}
 
 // show sends a page.
 func (v *visit) show(status int, name string, title words.Phrase, data any) error {
@@ -97,13 +81,13 @@ func (v *visit) show(status int, name string, title words.Phrase, data any) erro
 	}
 	var b bytes.Buffer
 	for _, part := range []string{"top", "notice", name + ".html", "bottom"} {
-		if err := templates()[v.Tag()]().ExecuteTemplate(&b, part, v); err != nil {
+		if err := templates.Execute(&b, v.Language, part, v); err != nil {
 			return err
 		}
 	}
 	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	page := bytes.ReplaceAll(b.Bytes(), []byte("\r\n"), []byte("\n")) // Browsers submit line ends as CRLF.
-	page = bytes.Map(web.Inert, page)
+	page = bytes.Map(words.Inert, page)
 	v.w.Header().Set("Content-Length", strconv.Itoa(len(page)))
 	v.w.WriteHeader(status)
 	_, _ = v.w.Write(page) // An error means that the browser is gone.
@@ -194,7 +178,7 @@ func (v *visit) CityName() words.Phrase {
 			return name
 		}
 	}
-	return web.NameFromID(cmp.Or(v.CityID(), "Cityproof"))
+	return describe.NameFromID(cmp.Or(v.CityID(), "Cityproof"))
 }
 
 // Offline returns why the node could not be read the last time, or nil.
@@ -202,7 +186,7 @@ func (v *visit) Offline() error { return v.desk.known.err }
 
 func serveStatic(w http.ResponseWriter, r *http.Request) {
 	name := r.PathValue("name")
-	content, contentType := web.Static(name)
+	content, contentType := describe.Static(name)
 	if own, err := files.ReadFile("static/" + name); err == nil {
 		content, contentType = own, mime.TypeByExtension(path.Ext(name))
 	}

@@ -46,7 +46,7 @@ const older = [
   "internal/serve/verifier/test/outside.js",
   "internal/serve/verifier/test/pages.js",
   "internal/serve/verifier/test/standalone.js",
-  "internal/serve/web/static/suggest.js",
+  "internal/serve/describe/static/suggest.js",
   "verify/npm/index.d.ts",
   "verify/npm/test.js",
 ];

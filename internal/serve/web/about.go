@@ -9,13 +9,14 @@ import (
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 type aboutPage struct {
 	Fingerprint string       // in groups, as the proof line shows it
 	Observer    words.Phrase // who runs the site
-	Nodes       []link
-	Effects     []field
+	Nodes       []words.Link
+	Effects     []describe.Field
 	LastRead    []words.Phrase
 	Program     program
 }
@@ -39,12 +40,12 @@ func (v *visit) program() program {
 		Test:     "cityproof watch --test" + mail,
 	}
 	if v.Lone() {
-		name += "-" + v.site.opts.City // A reader may follow several.
+		name += "-" + v.Register.City // A reader may follow several.
 		trust := name + ".json"
 		p.Keys = "curl -fsS -o " + trust + " " + site + "/trust.json"
 		p.Audit = "cityproof audit " + site + " --trust " + trust
 		flags = " --node " + site + " --trust " + trust
-	} else if v.Archived() {
+	} else if v.Archived {
 		p.Audit += " --from " + site + " --as-of " + v.Day
 	}
 	// cron has a short PATH, so the line gets the program's whole name.
@@ -55,23 +56,24 @@ func (v *visit) program() program {
 
 func (v *visit) about(context.Context) (*page, error) {
 	data := aboutPage{Fingerprint: string(bytes.Join(slices.Collect(slices.Chunk([]byte(v.Fingerprint()), 8)), []byte(" ")))}
-	for _, m := range v.allMembers() {
-		if address := webAddress(m.URL); address != "" && m.ID != v.site.opts.City && !m.Left && !m.InDoubt {
-			data.Nodes = append(data.Nodes, link{m.Link.Text, address + "/" + v.Tag() + "/about#founding-file"})
+	for _, m := range describe.AllMembers(v.Reader) {
+		if address := describe.WebAddress(m.URL); address != "" && m.ID != v.Register.City && !m.Left && !m.InDoubt {
+			data.Nodes = append(data.Nodes, words.Link{Text: m.Link.Text, Href: address + "/" + v.Tag() + "/about#founding-file"})
 		}
 	}
 	data.Program = v.program()
-	data.LastRead, data.Observer = v.eachLastRead(), v.cityName(v.site.opts.City)
+	data.LastRead, data.Observer = eachLastRead(v.Reader), v.CityName(v.Register.City)
 	for _, rule := range changes.Table() {
-		data.Effects = append(data.Effects, field{capital(rule.Label(v.Language)).String(), []value{{link: link{Text: capital(rule.Say(v.Language))}}}})
+		data.Effects = append(data.Effects, describe.Field{Name: words.Capitalised(rule.Label(v.Language)).String(),
+			Values: []describe.Value{{Link: words.Link{Text: words.Capitalised(rule.Say(v.Language))}}}})
 	}
 	return &page{Template: "about", Title: v.Say("pages.about.title"), Lede: v.Say("pages.about.lede"), Data: data}, nil
 }
 
 // Operator says whose copy of the alliance's register this is. A reader who compares two sites must be able to tell them apart.
 func (v *visit) Operator() words.Phrase {
-	if _, ok := v.members[v.site.opts.City]; !ok || v.Lone() || v.Archived() {
+	if _, ok := v.Members[v.Register.City]; !ok || v.Lone() || v.Archived {
 		return nil
 	}
-	return v.Say("pages.operator", "name", v.cityName(v.site.opts.City), "address", words.Own(v.Absolute(v.File("")), ""))
+	return v.Say("pages.operator", "name", v.CityName(v.Register.City), "address", words.Own(v.Absolute(v.File("")), ""))
 }

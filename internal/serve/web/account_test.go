@@ -9,6 +9,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 func TestAWithdrawnRecordNamesItsSuccessor(t *testing.T) {
@@ -57,7 +58,7 @@ func TestACopyHasItsDayOfReadingAndOnlyItsOwnRows(t *testing.T) {
 			t.Errorf("%s lacks %s", page.path, edit)
 		}
 	}
-	d, err := w.site.RecordDossier(t.Context(), "en", town+"/dep/1", "")
+	d, err := describe.RecordDossier(t.Context(), w.site.register(), "en", town+"/dep/1", "")
 	if err != nil {
 		t.Fatal(err)
 	}

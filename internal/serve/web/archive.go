@@ -8,7 +8,6 @@ import (
 	"html"
 	"io"
 	"maps"
-	"net/http"
 	"net/url"
 	"path"
 	"slices"
@@ -144,7 +143,7 @@ func (a *archiver) follow(from *visit, address string) string {
 	if err != nil {
 		return ""
 	}
-	to, err := a.site.newVisit(&http.Request{URL: u})
+	to, err := a.site.newVisit(u, "")
 	if to.negotiated { // Every link to a page names its language, so this is a file.
 		for _, suffix := range []string{"", AttachmentSuffix} {
 			if a.Folder.Has(strings.TrimPrefix(u.Path, a.site.opts.Base+"/") + suffix) {
@@ -240,9 +239,6 @@ func (s *Site) staticAddress(address string) string {
 	}
 	return s.opts.Base + "/" + strings.Join(segments, "/") + end
 }
-
-// Archived reports whether the page is written for an archive.
-func (v *visit) Archived() bool { return v.site.archived }
 
 // MetaPolicy returns the content security policy for a meta element, which can't forbid framing.
 func (*visit) MetaPolicy() string {

@@ -2,7 +2,6 @@ package web
 
 import (
 	"crypto/sha256"
-	"embed"
 	"fmt"
 	"net/http"
 	"path"
@@ -10,22 +9,10 @@ import (
 
 	"github.com/klauspost/compress/gzip"
 
+	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/streetmap"
 	"github.com/cityproof/cityproof/internal/serve/verifier"
 )
-
-//go:embed static
-var static embed.FS
-
-var assetTypes = map[string]string{
-	".css":   "text/css; charset=utf-8",
-	".html":  "text/html; charset=utf-8",
-	".js":    "text/javascript; charset=utf-8",
-	".json":  "application/json",
-	".svg":   "image/svg+xml",
-	".txt":   "text/plain; charset=utf-8",
-	".woff2": "font/woff2",
-}
 
 // assetSet holds the files of the verifier, of the street map and of the folder static. The last
 // share one hash in their path, so they can name each other.
@@ -50,14 +37,14 @@ type lazyFile func() *response
 func (f lazyFile) send(w http.ResponseWriter, r *http.Request) { f().send(w, r) }
 
 var assets = sync.OnceValue(func() assetSet {
-	entries, err := static.ReadDir("static")
+	entries, err := describe.StaticFiles.ReadDir("static")
 	if err != nil {
 		panic(err)
 	}
 	hash := sha256.New()
 	bodies := map[string][]byte{}
 	for _, e := range entries {
-		body, err := static.ReadFile("static/" + e.Name())
+		body, err := describe.StaticFiles.ReadFile("static/" + e.Name())
 		if err != nil {
 			panic(err)
 		}
@@ -78,7 +65,7 @@ var assets = sync.OnceValue(func() assetSet {
 	for name, body := range byPath {
 		set.files[name] = lazyFile(sync.OnceValue(func() *response {
 			best, _ := gzip.NewWriterLevel(nil, gzip.BestCompression) // the level is valid
-			file := compressedResponse(best, assetTypes[path.Ext(name)], body)
+			file := compressedResponse(best, describe.ContentTypes[path.Ext(name)], body)
 			if name == verifier.StandalonePath {
 				file.header.Set("Content-Disposition", "attachment")
 			} else {

@@ -10,6 +10,8 @@ import (
 	"github.com/rivo/uniseg"
 
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/duties"
 )
 
 const badgePattern = "/cities/*/badge"
@@ -38,46 +40,46 @@ func (v *visit) badge(context.Context) (*page, error) {
 	if err := v.checkCities(id); err != nil {
 		return nil, err
 	}
-	m := v.member(id)
-	name := shorten(m.Link.Text, briefChars)
+	m := v.Member(id)
+	name := words.Shorten(m.Link.Text, words.BriefChars)
 	alt, lede := "sign.badge.alt", "sign.badge.lede"
 	if !v.Scored() {
 		alt, lede = "look.badge.alt", "look.badge.lede"
 	}
 	p := &badgePage{Alt: v.Text(alt, "city", name), Lines: []badgeLine{
 		{name.String(), 26, 17, 700},
-		{v.badgeScore(m).String(), 48, 15, 400},
+		{badgeScore(v.Review, m).String(), 48, 15, 400},
 		{v.Text("sign.badge.dated", "date", v.Date(v.Day)), 68, 11, 400},
 	}}
 	p.Snippet = fmt.Sprintf(`<a href="%s"><img src="%s" width="320" height="80" alt="%s"></a>`,
 		html.EscapeString(v.Absolute(m.Link.Href)), html.EscapeString(v.Absolute(v.HereAs(".svg"))), html.EscapeString(p.Alt))
 	return &page{
 		Template: "badge", Title: v.Say("sign.badge.title"), Lede: v.Say(lede), Data: p,
-		Crumbs: []link{{v.Say("pages.menu.cities"), v.Link("/cities")}, m.Link},
+		Crumbs: []words.Link{{Text: v.Say("pages.menu.cities"), Href: v.Link("/cities")}, m.Link},
 	}, nil
 }
 
 // badgeScore returns a city's score. A badge has no room for reservations, so a score that needs one is left out.
-func (v *visit) badgeScore(m member) words.Phrase {
+func badgeScore(rv *duties.Review, m describe.Member) words.Phrase {
 	if m.InDoubt {
-		return v.Say("pages.doubt")
+		return rv.Say("pages.doubt")
 	}
-	if !v.Scored() {
-		return v.Say("look.badge.text")
+	if !rv.Scored() {
+		return rv.Say("look.badge.text")
 	}
-	if a := v.report.Account(m.ID); a != nil && !v.Observatory() {
-		switch row := v.scoreRow(a, -1); {
+	if a := rv.Report.Account(m.ID); a != nil && !rv.Observatory() {
+		switch row := duties.ScoreRowOf(rv, a, -1); {
 		case row.Ranked && row.Cells[0].Href != "":
-			return v.Say("sign.badge.score", "score", row.Cells[0].Text)
+			return rv.Say("sign.badge.score", "score", row.Cells[0].Text)
 		case row.NewUntil != "":
-			return v.Say("trend.new.badge")
+			return rv.Say("trend.new.badge")
 		}
 	}
-	return v.Say("sign.badge.unranked")
+	return rv.Say("sign.badge.unranked")
 }
 
 func (v *visit) writeBadge(p *page, b *bytes.Buffer) error {
-	if err := templates()[v.Tag()]().ExecuteTemplate(b, "badge-picture", frame{v, p}); err != nil {
+	if err := templates.Execute(b, v.Language, "badge-picture", v.frame(p)); err != nil {
 		return err
 	}
 	// XML forbids these two characters, and html/template lets them pass.

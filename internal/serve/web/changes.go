@@ -9,18 +9,21 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/paging"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 type changesPage struct {
 	Months []month
-	Days   [][]*change
+	Days   [][]*describe.Change
 	Facets []facet
 	Note   words.Phrase
-	Held   []caveat
-	Beside news // in a list of weakenings, the newest changes that are not compared
+	Held   []describe.Caveat
+	Beside describe.News // in a list of weakenings, the newest changes that are not compared
 }
 
 func (v *visit) changes(ctx context.Context) (*page, error) {
@@ -32,7 +35,7 @@ func (v *visit) changes(ctx context.Context) (*page, error) {
 	spelled := q.Since != "" && q.Since == q.Until
 	q.Fold = v.foldsRenamings() && (!spelled || q.Field == "")
 	q.Beside = v.format == ".atom"
-	counts, err := v.view.ChangeFacets(ctx, q)
+	counts, err := v.View.ChangeFacets(ctx, q)
 	if err != nil {
 		return nil, err
 	}
@@ -41,33 +44,33 @@ func (v *visit) changes(ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	p := &page{Template: "changes", List: l}
-	p.Title, p.Lede = v.changesHeading(q, counts)
+	p.Title, p.Lede = changesHeading(v.Reader, q, counts)
 	var data changesPage
-	if countOf(counts["copied"], yes) > 0 {
+	if index.CountOf(counts["copied"], index.Yes) > 0 {
 		data.Note = v.Say("news.days")
 	}
-	l.tally = v.countedTally("changes", counts, data.Note)
-	l.tally.records.Filter = onlyRegisters(q.Registers)
+	l.Tally = listing.CountedTally(v.View, "changes", counts, data.Note)
+	l.Tally.Records.Filter = onlyRegisters(q.Registers)
 	if v.format != "" {
 		return p, nil
 	}
-	if data.Held, err = v.heldFor(ctx, v.query); err != nil {
+	if data.Held, err = heldFor(ctx, v.Reader, v.query); err != nil {
 		return nil, err
 	}
-	data.Months, err = v.months(ctx, q)
-	if err = cmp.Or(err, v.view.AddPlaces(ctx, counts)); err != nil {
+	data.Months, err = monthsOf(ctx, v.Reader, q)
+	if err = cmp.Or(err, v.View.AddPlaces(ctx, counts)); err != nil {
 		return nil, err
 	}
 	names := []string{"effect", "field", "register", "organisation", "organisation_kind", "region", "city"}
-	if len(v.registers) == 0 && !v.query.Has("organisation") { // The organisations are the cities.
+	if len(v.Registers) == 0 && !v.query.Has("organisation") { // The organisations are the cities.
 		names = slices.DeleteFunc(names, func(name string) bool { return name == "organisation" })
 	}
 	data.Facets = v.facets(counts, names...)
-	lines := v.changesInLines(all)
+	lines := describe.FoldedLines(v.Reader, all)
 	if spelled {
 		lines = nil
 		for _, c := range all {
-			lines = append(lines, v.leadToAlike(v.newChange(c)))
+			lines = append(lines, describe.LeadToAlike(v.Reader, describe.NewChange(v.Reader, c)))
 		}
 	}
 	for i, c := range lines {
@@ -76,8 +79,8 @@ func (v *visit) changes(ctx context.Context) (*page, error) {
 		}
 		data.Days[len(data.Days)-1] = append(data.Days[len(data.Days)-1], c)
 	}
-	if q.Effect == weakens {
-		data.Beside, err = besideWeakenings(ctx, v, q, v.Here("effect", notCompared, "page", ""))
+	if q.Effect == describe.Weakens {
+		data.Beside, err = describe.BesideWeakenings(ctx, v.Reader, q, v.Here("effect", describe.NotCompared, "page", ""))
 	}
 	if len(data.Beside.Lines) > 0 && l.Total == 0 { // "No promise weakened" would claim too much.
 		p.Title = data.Beside.Name
@@ -86,40 +89,32 @@ func (v *visit) changes(ctx context.Context) (*page, error) {
 	return p, err
 }
 
-// besideWeakenings returns the newest changes that are not compared, and that fit q otherwise. all
-// is the address of their list.
-func besideWeakenings(ctx context.Context, v *visit, q index.ChangeQuery, all string) (news, error) {
-	q.Effect = notCompared
-	lines, total, err := v.changeLines(ctx, q, shownValues)
-	return news{Name: v.facetValue("effect", notCompared), All: link{v.Say("pages.changes.title", "n", total), all}, Lines: lines}, err
-}
-
 // changesHeading returns the title and the lede of a list of changes.
-func (v *visit) changesHeading(q index.ChangeQuery, counts map[string][]index.Count) (title, lede words.Phrase) {
-	copied, own := countOf(counts["copied"], yes), countOf(counts["copied"], "NO")
-	title, lede = v.Say("pages.changes.title", "n", copied+own), v.Say("pages.changes.lede")
-	down, up := countOf(counts["effect"], weakens), countOf(counts["effect"], strengthens)
+func changesHeading(rd *describe.Reader, q index.ChangeQuery, counts map[string][]index.Count) (title, lede words.Phrase) {
+	copied, own := index.CountOf(counts["copied"], index.Yes), index.CountOf(counts["copied"], "NO")
+	title, lede = rd.Say("pages.changes.title", "n", copied+own), rd.Say("pages.changes.lede")
+	down, up := index.CountOf(counts["effect"], describe.Weakens), index.CountOf(counts["effect"], describe.Strengthens)
 	switch {
-	case own == 0 && (copied > 0 || v.Observatory()):
-		lede = v.Say("news.changes.lede")
+	case own == 0 && (copied > 0 || rd.Observatory()):
+		lede = rd.Say("news.changes.lede")
 	case copied > 0: // what a register said is nobody's promise
-	case q.Effect == weakens:
-		title = v.Say("pages.changes.weakened", "n", down)
-	case q.Effect == strengthens:
-		title = v.Say("pages.changes.strengthened", "n", up)
+	case q.Effect == describe.Weakens:
+		title = rd.Say("pages.changes.weakened", "n", down)
+	case q.Effect == describe.Strengthens:
+		title = rd.Say("pages.changes.strengthened", "n", up)
 	case q.Effect == "" && down+up > 0:
-		title = v.balance(down, up)
+		title = balance(rd.Language, down, up)
 	}
-	if n := countOf(counts["effect"], notCompared); n > 0 && q.Effect != notCompared {
-		title = join(" · ", title, v.Say("pages.pair", "name", v.facetValue("effect", notCompared), "value", v.Number(n)))
+	if n := index.CountOf(counts["effect"], describe.NotCompared); n > 0 && q.Effect != describe.NotCompared {
+		title = words.Join(" · ", title, rd.Say("pages.pair", "name", describe.FacetValue(rd, "effect", describe.NotCompared), "value", rd.Number(n)))
 	}
 	if len(q.Organisations) == 1 {
-		title = v.Say("pages.pair", "name", v.facetValue("organisation", q.Organisations[0]), "value", title)
+		title = rd.Say("pages.pair", "name", describe.FacetValue(rd, "organisation", q.Organisations[0]), "value", title)
 	} else if q.City != "" {
-		title = v.Say("pages.pair", "name", v.cityName(q.City), "value", title)
+		title = rd.Say("pages.pair", "name", rd.CityName(q.City), "value", title)
 	}
-	if n := countOf(counts["decisions"], weakens); copied == 0 && n < down {
-		lede = join(" ", v.Say("pages.changes.decisions", "count", n), lede)
+	if n := index.CountOf(counts["decisions"], describe.Weakens); copied == 0 && n < down {
+		lede = words.Join(" ", rd.Say("pages.changes.decisions", "count", n), lede)
 	}
 	return title, lede
 }
@@ -128,40 +123,12 @@ func (v *visit) changesHeading(q index.ChangeQuery, counts map[string][]index.Co
 // and a file for programs and spreadsheets has a row for each record.
 func (v *visit) foldsRenamings() bool { return v.format == "" || v.format == ".atom" }
 
-// changesInLines is like lines, for changes that may be folded.
-func (v *visit) changesInLines(all []index.Change) []*change {
-	lines := v.lines(all)
-	for _, c := range lines {
-		v.leadToAlike(c)
-	}
-	return lines
-}
-
-// leadToAlike makes a folded change lead to the list of all that it stands for.
-func (v *visit) leadToAlike(c *change) *change {
-	if r := c.from.Record; c.from.Alike > 0 {
-		c.Href = v.Link("/changes", "city", r.City, "organisation", r.Organisation, "field", c.from.Topic, "since", c.Day, "until", c.Day)
-	}
-	return c
-}
-
 // daysNote says whose word the days of copied records are, or is nil on a site that has none.
-func (v *visit) daysNote() words.Phrase {
-	if len(v.registers) == 0 && !v.copiesOnly {
+func daysNote(rd *describe.Reader) words.Phrase {
+	if len(rd.Registers) == 0 && !rd.CopiesOnly {
 		return nil
 	}
-	return v.Say("news.days")
-}
-
-// countedTally returns the tally of changes or news that the index has counted.
-func (v *visit) countedTally(of string, counts map[string][]index.Count, note words.Phrase) *tally {
-	count := func(ctx context.Context, by string) ([]index.Count, error) {
-		if by == byRegion {
-			return v.regionsOf(ctx, counts[byOrganisation])
-		}
-		return counts[by], nil
-	}
-	return &tally{of: of, ways: []string{byOrganisation, byRegion, byStatus, byMonth}, count: count, note: note}
+	return rd.Say("news.days")
 }
 
 // onlyRegisters selects the records that were copied from some registers, or all if none is named.
@@ -172,8 +139,8 @@ func onlyRegisters(names []string) filter {
 	return filter{"register": names}
 }
 
-func (v *visit) balance(weakened, strengthened int) words.Phrase {
-	return v.Say("pages.changes.balance", "weakened", v.Say("pages.changes.weakened", "n", weakened), "n", strengthened)
+func balance(l *words.Language, weakened, strengthened int) words.Phrase {
+	return l.Say("pages.changes.balance", "weakened", l.Say("pages.changes.weakened", "n", weakened), "n", strengthened)
 }
 
 // severalValues are the parameters of /changes and /new that may be repeated.
@@ -182,9 +149,9 @@ var severalValues = []string{"organisation", "region", "organisation_kind", "sta
 // checkPeriod checks the parameters since and until.
 func checkPeriod(v *visit) error {
 	switch since, until := v.Param("since"), v.Param("until"); {
-	case since != "" && !isDay(since):
+	case since != "" && !rulebook.IsDay(since):
 		return v.badRequest("pages.error.date", "name", "since")
-	case until != "" && !isDay(until):
+	case until != "" && !rulebook.IsDay(until):
 		return v.badRequest("pages.error.date", "name", "until")
 	case until != "" && until < since:
 		return v.badRequest("pages.error.period")
@@ -201,7 +168,7 @@ func (v *visit) changeQuery() (index.ChangeQuery, error) {
 		Statuses: v.query["status"], Registers: v.query["register"],
 	}
 	for _, name := range q.Registers {
-		if !slices.ContainsFunc(v.registers, func(r index.Register) bool { return r.Name == name }) && v.AsOf == "" {
+		if !slices.ContainsFunc(v.Registers, func(r index.Register) bool { return r.Name == name }) && v.AsOf == "" {
 			return q, v.badValue("register", name)
 		}
 	}
@@ -214,7 +181,7 @@ func (v *visit) changeQuery() (index.ChangeQuery, error) {
 		return q, err
 	}
 	switch {
-	case q.Subject != "" && !isRecordKey(q.Subject):
+	case q.Subject != "" && !describe.IsRecordKey(q.Subject):
 		err = v.badValue("record", q.Subject)
 	case q.Field != "" && !v.Has("change.topic."+q.Field):
 		err = v.badValue("field", q.Field)
@@ -223,31 +190,31 @@ func (v *visit) changeQuery() (index.ChangeQuery, error) {
 }
 
 // changeList returns the list of the changes that match q. For a page it also returns the changes themselves.
-func (v *visit) changeList(ctx context.Context, q index.ChangeQuery) (shown []index.Change, l *list, err error) {
-	items, l, err := paginate(v, func(cursor *paging.Cursor, offset, limit int) ([]item, int, error) {
+func (v *visit) changeList(ctx context.Context, q index.ChangeQuery) (shown []index.Change, l *listing.List, err error) {
+	items, l, err := paginate(v, func(cursor *paging.Cursor, offset, limit int) ([]listing.Item, int, error) {
 		q.Cursor, q.Offset, q.Limit = cursor, offset, limit
-		found, total, err := v.view.Changes(ctx, q)
+		found, total, err := v.View.Changes(ctx, q)
 		if v.format == "" {
 			shown = found
 		}
-		items := make([]item, len(found))
+		items := make([]listing.Item, len(found))
 		for i, c := range found {
-			told, r := v.leadToAlike(v.newChange(c)), c.Record
-			summary := join(" · ", v.facetValue("effect", string(c.Effect)), told.wordByWord(), told.Reason)
+			told, r := describe.LeadToAlike(v.Reader, describe.NewChange(v.Reader, c)), c.Record
+			summary := words.Join(" · ", describe.FacetValue(v.Reader, "effect", string(c.Effect)), told.WordByWord(), told.Reason)
 			if told.Copied { // A feed has no mark for that.
-				summary = join(" · ", v.copiedFrom(r), summary)
+				summary = words.Join(" · ", describe.CopiedFrom(v.Reader, r), summary)
 			}
 			if r.ByReading {
-				summary = join(" · ", summary, v.Say("observed.read_on", "date", v.Date(r.KnownOn)))
+				summary = words.Join(" · ", summary, v.Say("observed.read_on", "date", v.Date(r.KnownOn)))
 			}
-			items[i] = item{
-				id:   fmt.Sprint(r.Leaf, c.Change.Record, c.Field, c.Label(words.English()), c.Old.String(), c.New.String()),
-				link: told.link, updated: r.KnownAt, summary: summary,
-				cells: []any{
-					loggedOn(r), r.City, r.Key(), r.Revision, string(c.Effect), c.Field, c.Old.String(), c.New.String(), told.Text.String(),
-					shorten(v.Own(r.Body.GetReason()), sentenceChars).String(), told.InDoubt, receiptURL(v, r),
+			items[i] = listing.Item{
+				ID:   fmt.Sprint(r.Leaf, c.Change.Record, c.Field, c.Label(words.English()), c.Old.String(), c.New.String()),
+				Link: told.Link, Updated: r.KnownAt, Summary: summary,
+				Cells: []any{
+					describe.LoggedOn(r), r.City, r.Key(), r.Revision, string(c.Effect), c.Field, c.Old.String(), c.New.String(), told.Text.String(),
+					words.Shorten(v.Own(r.Body.GetReason()), words.SentenceChars).String(), told.InDoubt, v.absoluteOrNone(describe.ReceiptAddress(v.Reader, r)),
 					daysCell(c.Old), daysCell(c.New),
-					r.KnownOn, r.OrganisationName, r.ByReading, r.Body.GetSource().GetRegister(), told.wordByWord().String(),
+					r.KnownOn, r.OrganisationName, r.ByReading, r.Body.GetSource().GetRegister(), told.WordByWord().String(),
 				},
 			}
 		}
@@ -256,12 +223,12 @@ func (v *visit) changeList(ctx context.Context, q index.ChangeQuery) (shown []in
 	if err != nil {
 		return nil, nil, err
 	}
-	l.items = items
-	l.columns = []string{
+	l.Items = items
+	l.Columns = []string{
 		"logged_on", "city", "record", "revision", "effect", "field", "old", "new", "sentence", "reason", "in_doubt", "receipt",
 		"old_days", "new_days",
 	}
-	l.later = []string{"known_on", "organisation", "by_reading", "register", "words"}
+	l.Later = []string{"known_on", "organisation", "by_reading", "register", "words"}
 	return shown, l, nil
 }
 
@@ -274,4 +241,56 @@ func daysCell(x changes.Value) any {
 		return days
 	}
 	return nil
+}
+
+// month is one column of the chart of changes.
+type month struct {
+	Month, Name, Label string
+	Bars               []monthBar
+}
+
+type monthBar struct {
+	Effect                     string
+	Count, Top, Height, TextAt int
+}
+
+// monthsOf draws the changes of twelve months: strengthenings above a line, weakenings below. It returns nil if there are none.
+func monthsOf(ctx context.Context, rd *describe.Reader, q index.ChangeQuery) ([]month, error) {
+	const axis, tallest = 56, 40
+	q.Since, q.Until = "", ""
+	counts := map[[2]string]int{} // by effect and month
+	facets, err := rd.View.ChangeFacets(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	for _, effect := range []string{describe.Weakens, describe.Strengthens} {
+		for _, day := range facets[effect] {
+			counts[[2]string{effect, day.Value[:len("2006-01")]}] += day.N
+		}
+	}
+	out, most := make([]month, 12), 0
+	for i := range out {
+		start := describe.StartOfDay(rd).AddDate(0, i-11, 1-describe.StartOfDay(rd).Day())
+		out[i] = month{Month: start.Format("2006-01"), Name: rd.Text(fmt.Sprintf("format.month.%d", start.Month()))}
+		most = max(most, counts[[2]string{describe.Weakens, out[i].Month}], counts[[2]string{describe.Strengthens, out[i].Month}])
+	}
+	if most == 0 {
+		return nil, nil
+	}
+	for i := range out {
+		m := &out[i]
+		up, down := counts[[2]string{describe.Strengthens, m.Month}], counts[[2]string{describe.Weakens, m.Month}]
+		m.Label = balance(rd.Language, down, up).String()
+		if index.CountOf(facets["copied"], index.Yes) > 0 { // What a register said is nobody's promise.
+			m.Label = words.Join(" · ", rd.Say("pages.pair", "name", describe.FacetValue(rd, "effect", describe.Weakens), "value", rd.Number(down)),
+				rd.Say("pages.pair", "name", describe.FacetValue(rd, "effect", describe.Strengthens), "value", rd.Number(up))).String()
+		}
+		if h := max(1, up*tallest/most); up > 0 {
+			m.Bars = append(m.Bars, monthBar{describe.Strengthens, up, axis - h, h, axis - h - 4})
+		}
+		if h := max(1, down*tallest/most); down > 0 {
+			m.Bars = append(m.Bars, monthBar{describe.Weakens, down, axis, h, axis + h + 13})
+		}
+	}
+	return out, nil
 }

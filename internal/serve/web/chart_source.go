@@ -9,6 +9,8 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 // A chart and a workbook are read far from the site. So each says which rows it has, whose words
@@ -17,19 +19,19 @@ import (
 // subject says which rows a page lists: its title, its search and its filters.
 func (v *visit) subject(ctx context.Context, p *page) (title words.Phrase, err error) {
 	title = p.Title
-	if t := p.List.tally; t != nil && t.subject != nil {
-		title = t.subject
+	if t := p.List.Tally; t != nil && t.Subject != nil {
+		title = t.Subject
 	} else if v.route.pattern == "/organisations/*" { // Its title may be news about one row.
-		title, err = v.countedName(ctx, v.args[0])
+		title, err = countedName(ctx, v.Reader, v.args[0])
 	}
 	filters := v.filtersInWords()
 	if !strings.Contains(title.String(), v.Param("q")) {
-		filters = join(" · ", v.searchInWords(), filters)
+		filters = words.Join(" · ", v.searchInWords(), filters)
 	}
 	if strings.HasSuffix(title.String(), v.Text("format.stop")) {
-		return join(" ", title, filters), err
+		return words.Join(" ", title, filters), err
 	}
-	return join(" · ", title, filters), err
+	return words.Join(" · ", title, filters), err
 }
 
 // searchInWords names the search of the address, or is nil.
@@ -37,7 +39,7 @@ func (v *visit) searchInWords() words.Phrase {
 	if v.Param("q") == "" {
 		return nil
 	}
-	return v.Say("pages.pair", "name", v.Say("pages.search"), "value", v.Quote(shorten(words.Own(v.Param("q"), ""), nameChars)))
+	return v.Say("pages.pair", "name", v.Say("pages.search"), "value", v.Quote(words.Shorten(words.Own(v.Param("q"), ""), words.NameChars)))
 }
 
 // filtersInWords names the filters of the address, except those that are told otherwise.
@@ -46,12 +48,12 @@ func (v *visit) filtersInWords(told ...string) (out words.Phrase) {
 		told = append(told, "since", "until")
 	}
 	for _, name := range slices.Sorted(maps.Keys(v.query)) {
-		if facet := v.facetName(name); facet != nil && !slices.Contains(told, name) {
+		if facet := describe.FacetName(v.Language, name); facet != nil && !slices.Contains(told, name) {
 			var values []words.Phrase
 			for _, value := range v.query[name] {
-				values = append(values, v.facetValue(name, value))
+				values = append(values, filterValue(v.Review, name, value))
 			}
-			out = join(" · ", out, v.answered(facet, join(" / ", values...)))
+			out = words.Join(" · ", out, answered(v.Language, facet, words.Join(" / ", values...)))
 		}
 	}
 	return out
@@ -59,65 +61,57 @@ func (v *visit) filtersInWords(told ...string) (out words.Phrase) {
 
 // whatIsCounted names a chart's rows for its title: in plain words as far as there are any, and with
 // the other filters in brackets.
-func (v *visit) whatIsCounted(ctx context.Context, t *tally) (what words.Phrase, err error) {
+func (v *visit) whatIsCounted(ctx context.Context, t *listing.Tally) (what words.Phrase, err error) {
 	var narrowed words.Phrase
 	var told []string
-	what = v.Say("chart.of." + t.of)
+	what = v.Say("chart.of." + t.Of)
 	switch {
-	case t.of == "entries" && v.query.Has("what"):
+	case t.Of == "entries" && v.query.Has("what"):
 		what = v.Say("chart.what." + strings.ToLower(v.Param("what")))
-	case t.of == "entries":
+	case t.Of == "entries":
 		what = v.Say("news.feed")
-	case t.of == "records":
-		if what, told, err = v.nameOfRecords(ctx, t.records); err != nil {
+	case t.Of == "records":
+		if what, told, err = nameOfRecords(ctx, v.Reader, t.Records); err != nil {
 			return nil, err
 		}
 	case v.route.pattern == "/who-uses-what":
 		for _, f := range v.watchFilters() {
-			narrowed = join(" · ", narrowed, f.Text)
+			narrowed = words.Join(" · ", narrowed, f.Text)
 		}
 	}
 	if v.route.pattern == "/organisations/*" {
-		narrowed, err = v.countedName(ctx, v.args[0])
+		narrowed, err = countedName(ctx, v.Reader, v.args[0])
 	}
-	return join(" ", what, inBrackets(join(" · ", narrowed, v.searchInWords(), v.filtersInWords(told...)))), err
+	return words.Join(" ", what, words.InBrackets(words.Join(" · ", narrowed, v.searchInWords(), v.filtersInWords(told...)))), err
 }
 
 // nameOfRecords names the records that fit a query. told has the filters that the name expresses.
-func (v *visit) nameOfRecords(ctx context.Context, q index.Query) (name words.Phrase, told []string, err error) {
-	if terms := q.Filter["mentions"]; len(terms) == 1 && v.Has(technologyID(terms[0])) {
-		return v.Say("organisations.compare.mentions", "technology", v.Say(technologyID(terms[0]))), []string{"mentions"}, nil
+func nameOfRecords(ctx context.Context, rd *describe.Reader, q index.Query) (name words.Phrase, told []string, err error) {
+	if terms := q.Filter["mentions"]; len(terms) == 1 && rd.Has(describe.TechnologyID(terms[0])) {
+		return rd.Say("organisations.compare.mentions", "technology", rd.Say(describe.TechnologyID(terms[0]))), []string{"mentions"}, nil
 	}
 	is := func(facet string, values ...string) bool {
 		return slices.Equal(slices.Sorted(slices.Values(q.Filter[facet])), values)
 	}
-	counts, err := v.view.Facets(ctx, q, "kind")
+	counts, err := rd.View.Facets(ctx, q, "kind")
 	systems := string(declaration.Deployment)
 	switch kinds := counts["kind"]; {
 	case !is("kind", systems) && (len(kinds) != 1 || kinds[0].Value != systems):
-		return v.Say("chart.of.records"), nil, err
+		return rd.Say("chart.of.records"), nil, err
 	case !is("status", "IN_USE"):
-		return v.Say("organisations.systems"), []string{"kind"}, err
-	case is("assessed", no, notSaid):
-		return v.Say("chart.what.unassessed"), []string{"kind", "status", "assessed"}, err
+		return rd.Say("organisations.systems"), []string{"kind"}, err
+	case is("assessed", index.No, index.NotSaid):
+		return rd.Say("chart.what.unassessed"), []string{"kind", "status", "assessed"}, err
 	}
-	return v.Say("organisations.compare.in_use"), []string{"kind", "status"}, err
-}
-
-// inBrackets returns nil for an empty phrase.
-func inBrackets(p words.Phrase) words.Phrase {
-	if p.String() == "" {
-		return nil
-	}
-	return slices.Concat(words.Plain("("), p, words.Plain(")"))
+	return rd.Say("organisations.compare.in_use"), []string{"kind", "status"}, err
 }
 
 // answered puts a value after its name, which may be a question.
-func (v *visit) answered(name, value words.Phrase) words.Phrase {
+func answered(l *words.Language, name, value words.Phrase) words.Phrase {
 	if strings.ContainsAny(name.String(), "?？؟") {
-		return join(" ", name, value)
+		return words.Join(" ", name, value)
 	}
-	return v.Say("pages.pair", "name", name, "value", value)
+	return l.Say("pages.pair", "name", name, "value", value)
 }
 
 // source says whose words some records are, and of which day. copied reports whether any is an observer's.
@@ -126,33 +120,33 @@ func (v *visit) source(ctx context.Context, records index.Query) (source words.P
 	var copies []words.Phrase
 	var days []string
 	for _, r := range registers {
-		copies = append(copies, v.Say("chart.source.copy", "register", v.nameOfRegister(r.Name), "observer", v.cityName(r.City)))
+		copies = append(copies, v.Say("chart.source.copy", "register", describe.NameOfRegister(v.Language, r.Name), "observer", v.CityName(r.City)))
 		days = append(days, r.LastRead)
 	}
 	from, dated := v.Say("chart.source", "site", v.SiteName()), v.Say("chart.dated", "date", v.Date(v.Day))
 	switch {
 	case copies == nil:
-		return join(" ", from, dated), false, err
+		return words.Join(" ", from, dated), false, err
 	case v.Observatory():
-		from = v.Say("chart.source.observed", "copies", v.some(copies, 5))
+		from = v.Say("chart.source.observed", "copies", words.Some(v.Language, copies, 5))
 	default:
-		from = join(" ", from, v.Say("chart.source.copies", "copies", v.some(copies, 5)))
+		from = words.Join(" ", from, v.Say("chart.source.copies", "copies", words.Some(v.Language, copies, 5)))
 	}
-	return join(" ", from, v.Say("chart.source.read", "days", v.spanOf(days)), dated), true, err
+	return words.Join(" ", from, v.Say("chart.source.read", "days", spanOf(v.Language, days)), dated), true, err
 }
 
 // registersOf returns the registers from which some records were copied. An observatory has no
 // other source, so there even an empty list rests on them.
 func (v *visit) registersOf(ctx context.Context, records index.Query) ([]index.Register, error) {
-	if len(v.registers) == 0 {
+	if len(v.Registers) == 0 {
 		return nil, nil
 	}
 	q := index.Query{Text: records.Text, Filter: filter{}}
 	maps.Copy(q.Filter, records.Filter)
 	q.Filter["provenance"] = []string{string(declaration.ImportedByOthers)}
-	counts, err := v.view.Facets(ctx, q, "register", "city")
-	used := slices.DeleteFunc(slices.Clone(v.registers), func(r index.Register) bool {
-		return countOf(counts["register"], r.Name) == 0 || countOf(counts["city"], r.City) == 0
+	counts, err := v.View.Facets(ctx, q, "register", "city")
+	used := slices.DeleteFunc(slices.Clone(v.Registers), func(r index.Register) bool {
+		return index.CountOf(counts["register"], r.Name) == 0 || index.CountOf(counts["city"], r.City) == 0
 	})
 	if len(used) == 0 && v.Observatory() {
 		return v.registersAsked(), err
@@ -161,18 +155,18 @@ func (v *visit) registersOf(ctx context.Context, records index.Query) ([]index.R
 }
 
 // addNotes gives a chart its cautions and its source.
-func (v *visit) addNotes(ctx context.Context, data *chartPage, t *tally, by string, total int, onPage bool) error {
-	source, copied, err := v.source(ctx, t.records)
+func (v *visit) addNotes(ctx context.Context, data *listing.Chart, t *listing.Tally, by string, total int, onPage bool) error {
+	source, copied, err := v.source(ctx, t.Records)
 	if err != nil {
 		return err
 	}
 	held, err := v.heldText(ctx, t, copied)
-	data.Source = join(" ", v.Say("chart.total", "count", total), source)
-	data.Cautions = []words.Phrase{t.note, held}
+	data.Source = words.Join(" ", v.Say("chart.total", "count", total), source)
+	data.Cautions = []words.Phrase{t.Note, held}
 	if !onPage { // The page's frame says it.
 		data.Cautions = append(data.Cautions, v.ignoredText())
 	}
-	if by == byMonth && t.of == "records" {
+	if by == listing.ByMonth && t.Of == "records" {
 		data.Cautions = append(data.Cautions, v.Say("chart.month.records"))
 		if copied { // Lists of changes and news say this in their own note.
 			data.Cautions = append(data.Cautions, v.Say("chart.month.read"))
@@ -185,53 +179,53 @@ func (v *visit) addNotes(ctx context.Context, data *chartPage, t *tally, by stri
 // ignoredText names the parameters of the address that had no effect. It is nil if there are none.
 func (v *visit) ignoredText() (text words.Phrase) {
 	for _, notice := range v.Ignored() {
-		text = join(" ", text, notice.Text)
+		text = words.Join(" ", text, notice.Text)
 	}
 	return text
 }
 
 // describeList gives the list of a page what its workbook says about itself.
 func (v *visit) describeList(ctx context.Context, p *page) error {
-	var t tally
-	if p.List.tally != nil {
-		t = *p.List.tally
+	var t listing.Tally
+	if p.List.Tally != nil {
+		t = *p.List.Tally
 	}
 	subject, err := v.subject(ctx, p)
 	if err != nil {
 		return err
 	}
-	source, copied, err := v.source(ctx, t.records)
+	source, copied, err := v.source(ctx, t.Records)
 	if err != nil {
 		return err
 	}
 	held, err := v.heldText(ctx, &t, copied)
-	p.List.about = []words.Phrase{subject, v.ignoredText(), t.note, held, source, words.Plain(v.Absolute(v.HereAs("")))}
+	p.List.About = []words.Phrase{subject, v.ignoredText(), t.Note, held, source, words.Plain(v.Absolute(v.HereAs("")))}
 	return err
 }
 
 // registersAsked returns the registers that the filters city and register leave.
 func (v *visit) registersAsked() []index.Register {
 	excludes := func(name, value string) bool { return v.query.Has(name) && !slices.Contains(v.query[name], value) }
-	return slices.DeleteFunc(slices.Clone(v.registers), func(r index.Register) bool {
+	return slices.DeleteFunc(slices.Clone(v.Registers), func(r index.Register) bool {
 		return excludes("city", r.City) || excludes("register", r.Name)
 	})
 }
 
 // heldText returns the notices of held differences for a chart or a workbook. copied says that its
 // rows draw on copies. A list of records may lack them just because they are held.
-func (v *visit) heldText(ctx context.Context, t *tally, copied bool) (text words.Phrase, err error) {
-	if !copied && t.of != "records" {
+func (v *visit) heldText(ctx context.Context, t *listing.Tally, copied bool) (text words.Phrase, err error) {
+	if !copied && t.Of != "records" {
 		return nil, nil
 	}
 	asked := filter{}
 	maps.Copy(asked, v.query)
-	maps.Copy(asked, t.records.Filter)
+	maps.Copy(asked, t.Records.Filter)
 	if v.route.pattern == "/organisations/*" {
-		asked["organisation"] = []string{v.organisationWith(v.args[0]).ID}
+		asked["organisation"] = []string{v.OrganisationWith(v.args[0]).ID}
 	}
-	held, err := v.heldFor(ctx, asked)
+	held, err := heldFor(ctx, v.Reader, asked)
 	for _, c := range held {
-		text = join(" ", text, c.Text)
+		text = words.Join(" ", text, c.Text)
 	}
 	return text, err
 }

@@ -19,10 +19,11 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 const (
-	chartedBodies = shownBars + 5
+	chartedBodies = listing.ShownBars + 5
 	oddBody       = `=<script>"x"</script>`
 )
 
@@ -73,7 +74,7 @@ func TestEveryChartAddsUpAndEachBarLeadsToItsRows(t *testing.T) {
 	for _, list := range []string{"/en/records?", "/en/records?kind=deployment&q=body", "/en/changes?", "/en/who-uses-what?", "/en/overdue?due=all", "/en/new?since=2026-02-01&what=new"} {
 		whole := w.chartFile(list).Total
 		page := w.get(list, ok).click("Chart")
-		for _, by := range []string{byOrganisation, byRegion, byStatus, byMonth} {
+		for _, by := range []string{listing.ByOrganisation, listing.ByRegion, listing.ByStatus, listing.ByMonth} {
 			if !strings.Contains(page.Body.String(), "by="+by) {
 				continue
 			}
@@ -150,24 +151,6 @@ func TestChartTravelsWithItsSource(t *testing.T) {
 	}
 	w.get("/about.embed", http.StatusNotFound)
 	w.get("/records.atom?by=month", http.StatusNotFound)
-}
-
-func TestOldMonthsBecomeOneRemainder(t *testing.T) {
-	v := &visit{Language: words.English(), site: &Site{}, route: &route{}}
-	l := &list{Total: 6, tally: rowTally("changes", []string{"2020-01-31", "2020-02", "2026-12-01", "2026-12-31", "never"}, func(day, _ string) string { return day })}
-	c, err := l.count(t.Context(), byMonth)
-	data := &chartPage{}
-	if err != nil || v.addBars(t.Context(), data, l.tally, byMonth, c, 3, true) != nil {
-		t.Fatal(err)
-	}
-	var got []string
-	for _, b := range data.Bars {
-		got = append(got, fmt.Sprint(b.Text, " ", b.N))
-	}
-	want := []string{"All up to and including September 2026 2", "October 2026 0", "November 2026 0", "December 2026 2", "Without a date 2"}
-	if !slices.Equal(got, want) || len(data.Rest) != 7*12-3 {
-		t.Errorf("the bars are %q with %d folded, want %q with 81", got, len(data.Rest), want)
-	}
 }
 
 func TestWorkbookHoldsTheWholeListOrSaysSo(t *testing.T) {

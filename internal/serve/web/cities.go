@@ -7,6 +7,9 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/chart"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 type citiesPage struct {
@@ -17,7 +20,7 @@ type citiesPage struct {
 }
 
 type cityRow struct {
-	member
+	describe.Member
 	About, Log words.Phrase
 	Host       words.Phrase // who runs its node, if it does not do so itself
 	Declared   int          // records other than its description of itself
@@ -27,90 +30,70 @@ type cityRow struct {
 }
 
 func (v *visit) cities(ctx context.Context) (*page, error) {
-	if err := cmp.Or(v.chooseGroup(), v.loadTotals(ctx)); err != nil {
+	if err := cmp.Or(v.chooseGroup(), v.LoadTotals(ctx)); err != nil {
 		return nil, err
 	}
-	descriptions, err := v.view.Facets(ctx, index.Query{Filter: filter{"kind": {"member"}}}, "city")
+	descriptions, err := v.View.Facets(ctx, index.Query{Filter: filter{"kind": {"member"}}}, "city")
 	if err != nil {
 		return nil, err
 	}
-	watched, err := v.matrixOf(ctx, v.inGroup)
+	watched, err := matrixOf(ctx, v.Reader, v.Group.Has, false)
 	if err != nil {
 		return nil, err
 	}
-	l := &list{columns: []string{"city", "name", "country", "records", "weakened", "in_doubt", "left", "origin", "erased"}}
-	l.later = []string{"region", "size", "population"}
-	v.describeGroup(l)
+	l := &listing.List{Columns: []string{"city", "name", "country", "records", "weakened", "in_doubt", "left", "origin", "erased"}}
+	l.Later = []string{"region", "size", "population"}
+	describe.NoteGroup(v.Reader, l)
 	var rows []cityRow
 	var absent []words.Phrase
 	most, current := 0, 0
-	for _, m := range v.groupMembers() {
-		row := cityRow{member: m, About: words.Plain(v.Country(m.Country)), Log: v.logState(m), Declared: m.Records - countOf(descriptions["city"], m.ID)}
+	for _, m := range describe.GroupMembers(v.Reader) {
+		row := cityRow{Member: m, About: words.Plain(v.Country(m.Country)),
+			Log: describe.LogState(v.Reader, m), Declared: m.Records - index.CountOf(descriptions["city"], m.ID)}
 		if w := watched.row(m.ID); w != nil && !m.Unread() {
 			row.Answers = v.Say("pages.cities.of", "count", len(w.Cells)-len(w.Silent), "total", len(w.Cells))
 		}
-		row.Host = v.hostOf(m.ID)
-		if !m.governs() {
-			row.About = label(v.Enum(m.kind()))
+		row.Host = hostOf(v.Reader, m.ID)
+		if !m.Governs() {
+			row.About = words.Label(v.Enum(m.Kind()))
 		}
-		if row.Absent = m.governs() && row.Declared == 0 && !m.Unread(); row.Absent {
+		if row.Absent = m.Governs() && row.Declared == 0 && !m.Unread(); row.Absent {
 			absent = append(absent, m.Link.Text)
 		}
 		if !m.Left {
 			current++
 		}
 		rows, most = append(rows, row), max(most, m.Records)
-		l.items = append(l.items, item{
-			id: "member " + m.ID, link: m.Link, summary: row.About, rests: basis{organisation: m.ID},
-			cells: []any{
+		l.Items = append(l.Items, listing.Item{
+			ID: "member " + m.ID, Link: m.Link, Summary: row.About, Rests: listing.Basis{Organisation: m.ID},
+			Cells: []any{
 				m.ID, m.Link.Text.String(), m.Country, m.Records, m.Weakened, m.InDoubt, m.Left, m.Origin, m.Erased,
-				v.regionOf(m.ID), v.sizeOf(m.ID), population(m.City),
+				describe.RegionOf(v.Reader, m.ID), describe.SizeOf(v.Reader, m.ID), population(m.City),
 			},
 		})
 	}
 	for i := range rows {
-		rows[i].Percent = percent(float64(rows[i].Records), float64(most))
+		rows[i].Percent = chart.Percent(float64(rows[i].Records), float64(most))
 	}
 	data := citiesPage{rows, len(watched.Rows) > 0 || slices.ContainsFunc(rows, func(r cityRow) bool { return r.Weakened > 0 })}
 	p := &page{Template: "cities", Title: v.Say("pages.cities.title", "n", current), Lede: v.Say("pages.cities.lede"), List: l, Data: data}
 	if len(absent) > 0 {
-		p.Title = join(" ", p.Title, v.Say("pages.cities.absent", "n", len(absent)))
-		p.Lede = join(" ", v.Say("pages.cities.absent.names", "cities", v.some(absent, 8)), p.Lede)
+		p.Title = words.Join(" ", p.Title, v.Say("pages.cities.absent", "n", len(absent)))
+		p.Lede = words.Join(" ", v.Say("pages.cities.absent.names", "cities", words.Some(v.Language, absent, 8)), p.Lede)
 	} else if len(watched.Rows) > 1 && !slices.ContainsFunc(rows, cityRow.Unread) {
-		p.Title = join(" ", p.Title, v.Say("pages.cities.present"))
+		p.Title = words.Join(" ", p.Title, v.Say("pages.cities.present"))
 	}
 	p.Title = v.inGroupTitle(p.Title)
 	return p, nil
 }
 
 // hostOf names the member that runs another's node, or is nil.
-func (v *visit) hostOf(id string) words.Phrase {
-	if v.site.opts.Roster == nil {
+func hostOf(rd *describe.Reader, id string) words.Phrase {
+	if rd.Register.Roster == nil {
 		return nil
 	}
-	if m := v.site.opts.Roster().Member(id); m != nil && m.Entry.GetOperator() != id {
-		return v.Say("hosted.by", "host", v.cityName(m.Entry.GetOperator()))
+	if m := rd.Register.Roster().Member(id); m != nil && m.Entry.GetOperator() != id {
+		return rd.Say("hosted.by", "host", rd.CityName(m.Entry.GetOperator()))
 	}
 	return nil
-}
-
-// logState says in a few words what this node knows of a member's log.
-func (v *visit) logState(m member) words.Phrase {
-	switch {
-	case m.InDoubt:
-		return v.Say("pages.log.forked")
-	case m.Left:
-		return v.Say("pages.log.left")
-	case m.Void > 0:
-		return v.Say("pages.log.void")
-	case m.Unread():
-		return v.Say("pages.log.behind")
-	case v.site.opts.isPilot():
-		return v.Say("pilot.log")
-	case m.Witnessed:
-		return v.Say("pages.log.witnessed")
-	case v.site.opts.Policy != nil:
-		return v.Say("pages.log.outside")
-	}
-	return v.Say("pages.log.alone")
 }

@@ -13,6 +13,9 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/duties"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 // wholeCommitments is the length up to which one city's list stands on one page, so that a reader
@@ -28,8 +31,8 @@ type commitmentsPage struct {
 
 type commitmentRow struct {
 	*commitment.Row
-	Title   link
-	State   link // it leads to the grounds of the mark, if there is one
+	Title   words.Link
+	State   words.Link // it leads to the grounds of the mark, if there is one
 	Codes   string
 	InDoubt bool
 }
@@ -49,7 +52,7 @@ func listCommitments(v *visit, ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	q := commitment.Query{Cities: v.query["city"], States: v.query["state"], Since: v.Param("since"), Until: v.Param("until")}
-	all, err := commitment.List(ctx, v.view, v.report, q)
+	all, err := commitment.List(ctx, v.View, v.Report, q)
 	if err != nil {
 		return nil, err
 	}
@@ -62,19 +65,19 @@ func listCommitments(v *visit, ctx context.Context) (*page, error) {
 	}
 	data := commitmentsPage{Facets: v.facets(countCommitments(all), "state", "city")}
 	if city := onlyCity(v); city != "" && v.format == "" && v.AsOf == "" && len(all) <= wholeCommitments {
-		data.Whole, shown, l = city, all, &list{Total: len(all), From: 1, To: len(all)}
+		data.Whole, shown, l = city, all, &listing.List{Total: len(all), From: 1, To: len(all)}
 		if data.Proof, err = v.commitmentsLine(ctx, city); err != nil {
 			return nil, err
 		}
 	}
-	l.columns, l.dated = commitment.Columns(), true
+	l.Columns, l.Dated = commitment.Columns(), true
 	for _, c := range shown {
-		told, err := c.Tell(ctx, v.view, v.Language, v.cityName(c.City))
+		told, err := c.Tell(ctx, v.View, v.Language, v.CityName(c.City))
 		if err != nil {
 			return nil, err
 		}
-		row := newCommitmentRow(v, told)
-		data.Rows, l.items = append(data.Rows, row), append(l.items, row.item(v.Day))
+		row := newCommitmentRow(v.Reader, told)
+		data.Rows, l.Items = append(data.Rows, row), append(l.Items, row.item(v.Day))
 	}
 	return &page{Template: "commitments", Title: v.Say("commitments.title"), Lede: v.Say("commitments.lede"), List: l, Data: data}, nil
 }
@@ -83,7 +86,7 @@ func listCommitments(v *visit, ctx context.Context) (*page, error) {
 func onlyCity(v *visit) string {
 	switch {
 	case len(v.query) == 0 && v.Lone():
-		return v.site.opts.City
+		return v.Register.City
 	case len(v.query) == 1 && len(v.query["city"]) == 1:
 		return v.Param("city")
 	}
@@ -96,8 +99,8 @@ func countCommitments(all []commitment.Commitment) map[string][]index.Count {
 		states = append(states, c.States...)
 	}
 	return map[string][]index.Count{
-		"state": countBy(states, func(state string) string { return state }),
-		"city":  countBy(all, func(c commitment.Commitment) string { return c.City }),
+		"state": index.CountBy(states, func(state string) string { return state }),
+		"city":  index.CountBy(all, func(c commitment.Commitment) string { return c.City }),
 	}
 }
 
@@ -111,29 +114,29 @@ func lastNews(c commitment.Commitment) time.Time {
 	return slices.MaxFunc([]time.Time{revised, late}, time.Time.Compare)
 }
 
-func newCommitmentRow(v *visit, told *commitment.Row) commitmentRow {
-	r := commitmentRow{Row: told, Codes: strings.Join(told.States, " "), InDoubt: v.members[told.City].InDoubt}
-	r.Title = link{shorten(r.Text, sentenceChars), v.Link("/records/" + r.Key)}
+func newCommitmentRow(rd *describe.Reader, told *commitment.Row) commitmentRow {
+	r := commitmentRow{Row: told, Codes: strings.Join(told.States, " "), InDoubt: rd.Members[told.City].InDoubt}
+	r.Title = words.Link{Text: words.Shorten(r.Text, words.SentenceChars), Href: rd.Link("/records/" + r.Key)}
 	var states []words.Phrase
 	for _, state := range r.States {
-		states = append(states, v.facetValue("state", state))
+		states = append(states, describe.FacetValue(rd, "state", state))
 	}
-	if r.State.Text = join(" · ", states...); r.Mark.Rule != "" {
-		r.State.Href = v.markAddress(&r.Mark)
+	if r.State.Text = words.Join(" · ", states...); r.Mark.Rule != "" {
+		r.State.Href = duties.MarkAddress(rd, &r.Mark)
 	}
 	return r
 }
 
-func (r commitmentRow) item(day string) item {
-	it := item{
-		id:      fmt.Sprintln("commitment", r.Record.Leaf, r.Codes),
-		link:    link{join(" – ", r.CityName, r.Title.Text), r.Title.Href},
-		summary: join(" · ", r.State.Text, r.Change, join(" ", r.Notes...)),
-		updated: lastNews(r.Commitment),
-		cells:   r.Cells(),
+func (r commitmentRow) item(day string) listing.Item {
+	it := listing.Item{
+		ID:      fmt.Sprintln("commitment", r.Record.Leaf, r.Codes),
+		Link:    words.Link{Text: words.Join(" – ", r.CityName, r.Title.Text), Href: r.Title.Href},
+		Summary: words.Join(" · ", r.State.Text, r.Change, words.Join(" ", r.Notes...)),
+		Updated: lastNews(r.Commitment),
+		Cells:   r.Cells(),
 	}
 	if r.Mark.Owed(day) || r.DueOn != "" && !r.Ended && !r.Is(commitment.Kept) {
-		it.event = &event{r.Key, r.DueOn}
+		it.Event = &listing.Event{ID: r.Key, Day: r.DueOn}
 	}
 	return it
 }

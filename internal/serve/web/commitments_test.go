@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 // promise publishes more commitments than a page of a list holds.
@@ -18,7 +19,7 @@ func (w *world) promise() {
 	w.say(town+"/com/1", declaration.Amend, pledge("Some cameras will have a sign.", "2020-03-01"))
 	w.say(town+"/com/2", declaration.Publish, pledge("=<evil>", "2020-04-01"))
 	w.say(town+"/com/2", declaration.Withdraw, pledge("=<evil>", "2020-04-01"))
-	for n := range pageRows {
+	for n := range listing.PageRows {
 		w.say(fmt.Sprint(town, "/com/", n+3), declaration.Publish, pledge("We will hold a hearing.", "2099-01-01"))
 	}
 }
@@ -26,7 +27,7 @@ func (w *world) promise() {
 func (r reply) isWholeList() {
 	r.w.t.Helper()
 	r.says("Overdue · Weakened", "Withdrawn", "had already passed", "=<evil>").lacks("<evil")
-	if page := r.Body.String(); !strings.Contains(page, `data-city="`+town) || strings.Count(page, `data-record="`+town) != pageRows+2 {
+	if page := r.Body.String(); !strings.Contains(page, `data-city="`+town) || strings.Count(page, `data-record="`+town) != listing.PageRows+2 {
 		r.w.t.Errorf("%s is not the city's whole list:\n%s", r.path, page)
 	}
 }

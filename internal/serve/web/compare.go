@@ -11,6 +11,10 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/chart"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/duties"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 // Limits of a comparison.
@@ -24,8 +28,8 @@ type comparePage struct {
 	Choices         []compared
 	Chosen          [maxCompared]string
 	Copied          words.Phrase // says whose figures come from copies
-	Copiers         []member
-	Held            []caveat
+	Copiers         []describe.Member
+	Held            []describe.Caveat
 	Different, Same comparison
 }
 
@@ -36,7 +40,7 @@ type comparison struct {
 
 // compared is a member, or an organisation that is known from copies. The latter has only an ID and a Link.
 type compared struct {
-	member
+	describe.Member
 	watch *matrixRow // nil: it is observed
 }
 
@@ -45,7 +49,7 @@ func (c compared) Observed() bool { return c.watch == nil }
 
 // measure is one city's answer to one question of a comparison.
 type measure struct {
-	link
+	words.Link
 	Question words.Phrase
 	City     words.Phrase
 	Watch    string // the class of an answer about a watched technology
@@ -67,7 +71,7 @@ func (v *visit) compare(ctx context.Context) (*page, error) {
 	var copied []words.Phrase
 	var rows [][]measure
 	for _, c := range chosen {
-		measures, err := v.measures(ctx, c, observed)
+		measures, err := measuresOf(ctx, v.Review, c, observed)
 		if err != nil {
 			return nil, err
 		}
@@ -87,22 +91,22 @@ func (v *visit) compare(ctx context.Context) (*page, error) {
 	if observed {
 		data.Copied = v.Say("organisations.compare.copied", "names", v.List(copied...))
 		rows = slices.DeleteFunc(rows, unanswered)
-		if err := v.addCopiers(ctx, data, ids); err != nil {
+		if err := addCopiers(ctx, v.Reader, data, ids); err != nil {
 			return nil, err
 		}
 	}
 	data.Same.Cities = data.Different.Cities
 	slices.SortStableFunc(rows, func(a, b []measure) int { return cmp.Compare(spread(b), spread(a)) })
-	l := &list{columns: append([]string{"question"}, ids...)}
+	l := &listing.List{Columns: append([]string{"question"}, ids...)}
 	for _, row := range rows {
-		it := item{link: link{row[0].Question, v.Here()}, cells: []any{row[0].Question.String()}}
+		it := listing.Item{Link: words.Link{Text: row[0].Question, Href: v.Here()}, Cells: []any{row[0].Question.String()}}
 		for i, x := range row {
-			row[i].Percent = percent(max(x.amount, 0), slices.MaxFunc(row, byAmount).amount)
-			it.cells, it.summary = append(it.cells, x.Text.String()), join(" · ", it.summary, v.Say("pages.pair", "name", x.City, "value", x.Text))
+			row[i].Percent = chart.Percent(max(x.amount, 0), slices.MaxFunc(row, byAmount).amount)
+			it.Cells, it.Summary = append(it.Cells, x.Text.String()), words.Join(" · ", it.Summary, v.Say("pages.pair", "name", x.City, "value", x.Text))
 		}
-		it.summary = join(" ", it.summary, data.Copied)
-		it.id = fmt.Sprint(ids, it.cells)
-		l.items = append(l.items, it)
+		it.Summary = words.Join(" ", it.Summary, data.Copied)
+		it.ID = fmt.Sprint(ids, it.Cells)
+		l.Items = append(l.Items, it)
 		switch {
 		case unanswered(row): // A file about members keeps its rows, because programs read it.
 		case spread(row) > 0 || len(ids) == 1:
@@ -116,22 +120,22 @@ func (v *visit) compare(ctx context.Context) (*page, error) {
 		p.Title, p.Lede = v.Say("organisations.compare"), v.Say("organisations.compare.lede")
 	}
 	if len(rows) > 0 && spread(rows[0]) > 0 {
-		p.Title = v.contrast(rows[0])
+		p.Title = contrast(v.Language, rows[0])
 	}
 	return p, nil
 }
 
 // addCopiers adds what a reader must know of the logs that copy some organisations' rows.
-func (v *visit) addCopiers(ctx context.Context, data *comparePage, ids []string) error {
+func addCopiers(ctx context.Context, rd *describe.Reader, data *comparePage, ids []string) error {
 	copies := filter{"organisation": ids, "provenance": {string(declaration.ImportedByOthers)}}
-	counts, err := v.view.Facets(ctx, index.Query{Filter: copies}, "city")
+	counts, err := rd.View.Facets(ctx, index.Query{Filter: copies}, "city")
 	if err != nil {
 		return err
 	}
 	for _, c := range counts["city"] {
-		data.Copiers = append(data.Copiers, v.member(c.Value))
+		data.Copiers = append(data.Copiers, rd.Member(c.Value))
 	}
-	data.Held, err = v.heldFor(ctx, copies)
+	data.Held, err = heldFor(ctx, rd, copies)
 	return err
 }
 
@@ -150,17 +154,18 @@ func (v *visit) chooseCompared(ctx context.Context) (*comparePage, error) {
 	case len(ids) > maxCompared:
 		return nil, v.badRequest("pages.error.compare")
 	}
-	m, err := v.matrix(ctx)
+	// Programs find the columns of a comparison's file by their position, so the secretariat keeps its own.
+	m, err := matrixOf(ctx, v.Reader, v.Group.Has, v.format != "" || v.query.Has("city"))
 	if err != nil {
 		return nil, err
 	}
-	observed, err := v.observedChoices(ctx, ids)
+	observed, err := observedChoices(ctx, v.Reader, ids)
 	if err != nil {
 		return nil, err
 	}
 	data := &comparePage{Field: "city"}
 	for i := range m.Rows {
-		data.Choices = append(data.Choices, compared{m.Rows[i].member, &m.Rows[i]})
+		data.Choices = append(data.Choices, compared{m.Rows[i].Member, &m.Rows[i]})
 	}
 	defaults := data.Choices
 	if len(defaults) == 0 {
@@ -183,7 +188,7 @@ func (v *visit) chooseCompared(ctx context.Context) (*comparePage, error) {
 		case v.isChosen("city", id):
 			return nil, v.notFound("pages.error.city", "city", words.Own(id, ""))
 		default:
-			return nil, v.notFound("organisations.compare.error.none", "name", v.facetValue("organisation", id))
+			return nil, v.notFound("organisations.compare.error.none", "name", describe.FacetValue(v.Reader, "organisation", id))
 		}
 	}
 	return data, nil
@@ -191,14 +196,14 @@ func (v *visit) chooseCompared(ctx context.Context) (*comparePage, error) {
 
 // observedChoices returns the organisations that have systems and are no members, those with most
 // systems first. However many there are, the wanted ones are among them.
-func (v *visit) observedChoices(ctx context.Context, wanted []string) (out []compared, err error) {
-	counts, err := v.view.Facets(ctx, index.Query{Filter: filter{"kind": {"deployment"}}}, "organisation")
+func observedChoices(ctx context.Context, rd *describe.Reader, wanted []string) (out []compared, err error) {
+	counts, err := rd.View.Facets(ctx, index.Query{Filter: filter{"kind": {"deployment"}}}, "organisation")
 	for _, c := range counts["organisation"] {
 		if len(out) >= maxChoices && !slices.Contains(wanted, c.Value) {
 			continue
 		}
-		if _, isMember := v.members[c.Value]; !isMember {
-			out = append(out, compared{member: member{City: index.City{ID: c.Value}, Link: v.linkTo(v.organisationWith(c.Value))}})
+		if _, isMember := rd.Members[c.Value]; !isMember {
+			out = append(out, compared{Member: describe.Member{City: index.City{ID: c.Value}, Link: describe.OrganisationLink(rd, rd.OrganisationWith(c.Value))}})
 		}
 	}
 	return out, err
@@ -226,102 +231,105 @@ func spread(row []measure) float64 {
 }
 
 // contrast states the difference in a row.
-func (v *visit) contrast(row []measure) words.Phrase {
+func contrast(l *words.Language, row []measure) words.Phrase {
 	row = slices.SortedStableFunc(slices.Values(row), func(a, b measure) int { return cmp.Or(cmp.Compare(b.Watch, a.Watch), byAmount(b, a)) })
 	most, least := row[0], row[len(row)-1]
 	if most.Watch != "" && most.silent { // An observed organisation has said nothing here.
 		most, least = least, most
 	}
 	if most.Watch != "" {
-		return join(" ", most.sentence, v.Say("pages.compare."+least.Watch, "city", least.City))
+		return words.Join(" ", most.sentence, l.Say("pages.compare."+least.Watch, "city", least.City))
 	}
-	return v.Say("pages.pair", "name", most.Question, "value", join(v.Text("format.comma"), join(" ", most.City, most.Text), join(" ", least.City, least.Text)))
+	return l.Say("pages.pair", "name", most.Question, "value",
+		words.Join(l.Text("format.comma"), words.Join(" ", most.City, most.Text), words.Join(" ", least.City, least.Text)))
 }
 
-// measures returns an organisation's answers. All get the same questions in the same order. If an
+// measuresOf returns an organisation's answers. All get the same questions in the same order. If an
 // observed one is among them, that includes the questions which registers answer.
-func (v *visit) measures(ctx context.Context, c compared, withObserved bool) ([]measure, error) {
+func measuresOf(ctx context.Context, rv *duties.Review, c compared, withObserved bool) ([]measure, error) {
 	own, changed, params := ownSystems(c.ID), index.ChangeQuery{City: c.ID}, []string{"city", c.ID}
 	if c.Observed() {
 		own = filter{"organisation": {c.ID}, "kind": {"deployment"}}
 		changed, params = index.ChangeQuery{Organisations: []string{c.ID}}, []string{"organisation", c.ID}
 	}
 	q := index.Query{Filter: own, Order: index.KeptLongest, Limit: 1}
-	counts, err := v.view.Facets(ctx, q, "kind", "identifiable", "access", "status", "mentions")
+	counts, err := rv.View.Facets(ctx, q, "kind", "identifiable", "access", "status", "mentions")
 	if err != nil {
 		return nil, err
 	}
-	effects, err := v.view.ChangeFacets(ctx, changed)
+	effects, err := rv.View.ChangeFacets(ctx, changed)
 	if err != nil {
 		return nil, err
 	}
-	kept, err := v.keptMeasure(ctx, q)
+	kept, err := keptMeasure(ctx, rv.Reader, q)
 	if err != nil {
 		return nil, err
 	}
-	systems := countOf(counts["kind"], "deployment")
+	systems := index.CountOf(counts["kind"], "deployment")
 	count := func(question words.Phrase, n int, path string, more ...string) measure {
-		return measure{link: link{words.Plain(v.Number(n)), v.Link(path, slices.Concat(more, params)...)}, Question: question, amount: float64(n)}
+		return measure{Link: words.Link{Text: words.Plain(rv.Number(n)), Href: rv.Link(path, slices.Concat(more, params)...)}, Question: question, amount: float64(n)}
 	}
 	share := func(question words.Phrase, facet, value string) measure {
-		if sumOf(counts[facet]) == countOf(counts[facet], notSaid) { // Silence must not look like zero.
-			return v.silentOn(question)
+		if index.SumOf(counts[facet]) == index.CountOf(counts[facet], index.NotSaid) { // Silence must not look like zero.
+			return silentOn(rv.Language, question)
 		}
-		return count(question, countOf(counts[facet], value), "/records", "kind", "deployment", facet, value)
+		return count(question, index.CountOf(counts[facet], value), "/records", "kind", "deployment", facet, value)
 	}
-	question, down, up := v.Say("pages.systems"), v.Say("pages.weakened"), v.Say("pages.strengthened")
+	question, down, up := rv.Say("pages.systems"), rv.Say("pages.weakened"), rv.Say("pages.strengthened")
 	if withObserved { // A register's rows are neither declarations nor promises.
-		question, down, up = v.Say("organisations.systems"), v.changesWith(weakens), v.changesWith(strengthens)
+		question, down, up = rv.Say("organisations.systems"), changesWith(rv.Reader, describe.Weakens), changesWith(rv.Reader, describe.Strengthens)
 	}
-	out := append(slices.Concat(v.watchMeasures(c), v.dutyMeasures(c)), kept,
+	out := append(slices.Concat(watchMeasures(rv.Language, c), dutyMeasures(rv, c)), kept,
 		count(question, systems, "/records", "kind", "deployment"),
-		share(v.Say("pages.compare.identifying"), "identifiable", yes),
-		share(v.Say("pages.compare.routine"), "access", "ROUTINE"),
-		count(down, countOf(effects["effect"], weakens), "/changes", "effect", weakens),
-		count(up, countOf(effects["effect"], strengthens), "/changes", "effect", strengthens),
+		share(rv.Say("pages.compare.identifying"), "identifiable", index.Yes),
+		share(rv.Say("pages.compare.routine"), "access", "ROUTINE"),
+		count(down, index.CountOf(effects["effect"], describe.Weakens), "/changes", "effect", describe.Weakens),
+		count(up, index.CountOf(effects["effect"], describe.Strengthens), "/changes", "effect", describe.Strengthens),
 	)
 	if !withObserved {
 		return out, nil
 	}
-	for _, t := range v.technologies() {
-		x := count(v.Say("organisations.compare.mentions", "technology", t.Name), countOf(counts["mentions"], t.Term), "/records", "kind", "deployment", "mentions", t.Term)
+	for _, t := range technologies(rv.Language) {
+		x := count(rv.Say("organisations.compare.mentions", "technology", t.Name),
+			index.CountOf(counts["mentions"], t.Term), "/records", "kind", "deployment", "mentions", t.Term)
 		x.silent = x.amount == 0
 		out = append(out, x)
 	}
 	q.Filter["status"] = []string{"IN_USE"}
-	inUse, err := v.view.Facets(ctx, q, "assessed")
-	done := countOf(inUse["assessed"], yes)
+	inUse, err := rv.View.Facets(ctx, q, "assessed")
+	done := index.CountOf(inUse["assessed"], index.Yes)
 	running := []string{"kind", "deployment", "status", "IN_USE"}
-	assessed := count(v.Say("organisations.compare.assessed"), done, "/records", append(running, "assessed", yes)...)
-	lacking := count(v.Say("organisations.compare.lacking"), sumOf(inUse["assessed"])-done, "/records", append(running, "assessed", no, "assessed", notSaid)...)
-	if silent := countOf(inUse["assessed"], notSaid); silent == sumOf(inUse["assessed"]) && (silent > 0 || len(counts["status"]) == 0) {
-		assessed = v.silentOn(assessed.Question)
+	assessed := count(rv.Say("organisations.compare.assessed"), done, "/records", append(running, "assessed", index.Yes)...)
+	lacking := count(rv.Say("organisations.compare.lacking"), index.SumOf(inUse["assessed"])-done,
+		"/records", append(running, "assessed", index.No, "assessed", index.NotSaid)...)
+	if silent := index.CountOf(inUse["assessed"], index.NotSaid); silent == index.SumOf(inUse["assessed"]) && (silent > 0 || len(counts["status"]) == 0) {
+		assessed = silentOn(rv.Language, assessed.Question)
 	}
 	if len(counts["status"]) == 0 { // Nobody knows which are in use.
-		lacking = v.silentOn(lacking.Question)
+		lacking = silentOn(rv.Language, lacking.Question)
 	}
-	return append(out, share(v.Say("organisations.compare.in_use"), "status", "IN_USE"), assessed, lacking), err
+	return append(out, share(rv.Say("organisations.compare.in_use"), "status", "IN_USE"), assessed, lacking), err
 }
 
-func (v *visit) changesWith(effect string) words.Phrase {
-	return v.Say("pages.pair", "name", v.Say("pages.menu.changes"), "value", v.facetValue("effect", effect))
+func changesWith(rd *describe.Reader, effect string) words.Phrase {
+	return rd.Say("pages.pair", "name", rd.Say("pages.menu.changes"), "value", describe.FacetValue(rd, "effect", effect))
 }
 
-func (v *visit) silentOn(question words.Phrase) measure {
-	return measure{link: link{Text: v.Say("pages.not_said")}, Question: question, amount: -1, silent: true}
+func silentOn(l *words.Language, question words.Phrase) measure {
+	return measure{Link: words.Link{Text: l.Say("pages.not_said")}, Question: question, amount: -1, silent: true}
 }
 
 // watchMeasures returns a member's answers on the watched technologies. A copy gives none.
-func (v *visit) watchMeasures(c compared) (out []measure) {
+func watchMeasures(l *words.Language, c compared) (out []measure) {
 	if c.Observed() {
-		for _, t := range v.technologies() {
-			out = append(out, measure{link: link{Text: v.Say("pages.watch.unknown")}, Question: capital(t.Name), Watch: "unknown", silent: true})
+		for _, t := range technologies(l) {
+			out = append(out, measure{Link: words.Link{Text: l.Say("pages.watch.unknown")}, Question: words.Capitalised(t.Name), Watch: "unknown", silent: true})
 		}
 		return out
 	}
 	for _, cell := range c.watch.Cells {
 		out = append(out, measure{
-			link: cell.link, Question: capital(cell.Technology.Name), Watch: cell.Answer,
+			Link: cell.Link, Question: words.Capitalised(cell.Technology.Name), Watch: cell.Answer,
 			sentence: cell.Sentence,
 		})
 	}
@@ -329,14 +337,14 @@ func (v *visit) watchMeasures(c compared) (out []measure) {
 }
 
 // keptMeasure returns the longest time for which the cameras among some systems keep their data.
-func (v *visit) keptMeasure(ctx context.Context, q index.Query) (measure, error) {
+func keptMeasure(ctx context.Context, rd *describe.Reader, q index.Query) (measure, error) {
 	q.Filter = maps.Clone(q.Filter)
 	q.Filter["type"] = []string{"CAMERA_SYSTEM"}
-	cameras, _, err := v.summaries(ctx, q)
-	kept := v.silentOn(v.Say("pages.compare.kept"))
-	if len(cameras) > 0 && cameras[0].longest != nil {
-		kept.link, kept.silent = link{cameras[0].Kept.Text, cameras[0].Link.Href}, false
-		if minutes := index.KeptFor(cameras[0].longest); minutes != index.OpenEnded {
+	cameras, _, err := describe.Summaries(ctx, rd, q)
+	kept := silentOn(rd.Language, rd.Say("pages.compare.kept"))
+	if len(cameras) > 0 && cameras[0].LongestKept != nil {
+		kept.Link, kept.silent = words.Link{Text: cameras[0].Kept.Text, Href: cameras[0].Link.Href}, false
+		if minutes := index.KeptFor(cameras[0].LongestKept); minutes != index.OpenEnded {
 			kept.amount = float64(minutes)
 		}
 	}
@@ -344,18 +352,19 @@ func (v *visit) keptMeasure(ctx context.Context, q index.Query) (measure, error)
 }
 
 // dutyMeasures returns a city's score and its overdue duties, or nil if the rules have not been run.
-func (v *visit) dutyMeasures(c compared) []measure {
-	if v.report == nil {
+func dutyMeasures(rv *duties.Review, c compared) []measure {
+	if rv.Report == nil {
 		return nil
 	}
-	unknown := link{Text: v.Say("pages.watch.unknown")}
-	score, late := measure{link: unknown, Question: v.Say("duties.checks_met"), amount: -1}, measure{link: unknown, Question: v.Say("duties.overdue"), amount: -1}
+	unknown := words.Link{Text: rv.Say("pages.watch.unknown")}
+	score, late := measure{Link: unknown, Question: rv.Say("duties.checks_met"),
+		amount: -1}, measure{Link: unknown, Question: rv.Say("duties.overdue"), amount: -1}
 	score.silent, late.silent = c.Observed(), c.Observed() // Only members have duties.
-	if a := v.report.Account(c.ID); a != nil && a.Judged() {
-		late.link, late.amount = link{words.Plain(v.Number(a.Overdue)), v.Link("/overdue", "city", c.ID)}, float64(a.Overdue)
-		row := v.scoreRow(a, -1)
-		if score.link = (link{Text: row.Instead}); row.Ranked {
-			score.link, score.amount = row.Cells[0].link, float64(row.Cells[0].Percent)
+	if a := rv.Report.Account(c.ID); a != nil && a.Judged() {
+		late.Link, late.amount = words.Link{Text: words.Plain(rv.Number(a.Overdue)), Href: rv.Link("/overdue", "city", c.ID)}, float64(a.Overdue)
+		row := duties.ScoreRowOf(rv, a, -1)
+		if score.Link = (words.Link{Text: row.Instead}); row.Ranked {
+			score.Link, score.amount = row.Cells[0].Link, float64(row.Cells[0].Percent)
 		}
 	}
 	return []measure{score, late}

@@ -10,67 +10,70 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 // complaintBox is the part of a page that counts the complaints about a record, and leads to a new one.
 type complaintBox struct {
-	Counts    link
-	Systems   []link         // the counts of the systems that use a record's data
+	Counts    words.Link
+	Systems   []words.Link   // the counts of the systems that use a record's data
 	Form      *complaintForm // only on the city's own site
-	Elsewhere link           // to that form
+	Elsewhere words.Link     // to that form
 }
 
 func (v *visit) complaintBox(ctx context.Context, r *index.Record) (box complaintBox, err error) {
-	n, err := v.view.CountComplaints(ctx, r.Key())
-	if box.Counts.Text = v.sayCounts(n); n.Received > 0 {
+	n, err := v.View.CountComplaints(ctx, r.Key())
+	if box.Counts.Text = sayCounts(v.Language, n); n.Received > 0 {
 		box.Counts.Href = v.Link("/records/" + r.Key() + "/complaints")
 	} else if r.Body.GetNotice().GetReport() != nil { // "No complaint" would seem to deny the report's own numbers.
 		box.Counts.Text = nil
 	}
-	switch city := v.members[r.City]; {
-	case v.Archived() || v.AsOf != "" || city.Left || city.InDoubt:
-	case r.City == v.site.opts.City && v.site.opts.Complain != nil:
-		box.Form = v.complaintForm(r.Key(), "")
-	case r.City != v.site.opts.City && webAddress(city.URL) != "":
-		box.Elsewhere = link{
-			v.Say("complaint.elsewhere", "city", v.cityName(r.City)),
-			strings.TrimSuffix(city.URL, "/") + "/" + v.Tag() + "/records/" + r.Key() + "#complain",
+	switch city := v.Members[r.City]; {
+	case v.Archived || v.AsOf != "" || city.Left || city.InDoubt:
+	case r.City == v.Register.City && v.site.opts.Complain != nil:
+		box.Form = newComplaintForm(v.Reader, r.Key(), "")
+	case r.City != v.Register.City && describe.WebAddress(city.URL) != "":
+		box.Elsewhere = words.Link{
+			Text: v.Say("complaint.elsewhere", "city", v.CityName(r.City)),
+			Href: strings.TrimSuffix(city.URL, "/") + "/" + v.Tag() + "/records/" + r.Key() + "#complain",
 		}
 	}
 	return box, err
 }
 
 // systemComplaints counts the complaints about the systems of a data use. Its own page would otherwise say that nobody complained.
-func (v *visit) systemComplaints(ctx context.Context, use *index.Record, linked []*index.Record) (out []link, err error) {
-	for _, r := range first(linked, maxRelated) {
+func systemComplaints(ctx context.Context, rd *describe.Reader, use *index.Record, linked []*index.Record) (out []words.Link, err error) {
+	for _, r := range first(linked, describe.MaxRelated) {
 		if use.Body.GetDataUse() == nil || r.Body.GetDeployment() == nil {
 			continue
 		}
-		n, err := v.view.CountComplaints(ctx, r.Key())
+		n, err := rd.View.CountComplaints(ctx, r.Key())
 		if err != nil {
 			return nil, err
 		}
 		if n.Received > 0 {
-			out = append(out, link{v.Say("pages.pair", "name", v.recordName(r), "value", v.sayCounts(n)), v.Link("/records/" + r.Key() + "/complaints")})
+			out = append(out, words.Link{Text: rd.Say("pages.pair", "name", describe.RecordName(rd.Language, r), "value", sayCounts(rd.Language, n)),
+				Href: rd.Link("/records/" + r.Key() + "/complaints")})
 		}
 	}
 	return out, nil
 }
 
-func (v *visit) sayCounts(n index.ComplaintCounts) words.Phrase {
+func sayCounts(l *words.Language, n index.ComplaintCounts) words.Phrase {
 	if n.Received == 0 {
-		return v.Say("complaint.nothing")
+		return l.Say("complaint.nothing")
 	}
 	if n.Received > index.MaxComplaints {
-		return v.Say("complaint.countless", "received", index.MaxComplaints)
+		return l.Say("complaint.countless", "received", index.MaxComplaints)
 	}
-	return v.Say("complaint.counts", "received", n.Received, "answered", n.Answered, "late", n.Late)
+	return l.Say("complaint.counts", "received", n.Received, "answered", n.Answered, "late", n.Late)
 }
 
 type complaintsPage struct {
 	Rows     []complaintRow
 	Unlisted *unlisted // set if the ticket that the reader asked for is in no list
-	Record   link
+	Record   words.Link
 }
 
 // unlisted says what it means that a ticket is in no list.
@@ -87,7 +90,7 @@ func (v *visit) unlisted(city string) *unlisted {
 	switch {
 	case err == nil && v.Day <= t.ListBy():
 		return &unlisted{v.Say("complaint.early"), v.Say("complaint.early.text", dates...), true}
-	case err == nil && v.members[city].HeadAt.UTC().Format(time.DateOnly) > t.ListBy():
+	case err == nil && v.Members[city].HeadAt.UTC().Format(time.DateOnly) > t.ListBy():
 		return &unlisted{Heading: v.Say("complaint.unlisted"), Text: v.Say("complaint.swallowed", dates...)}
 	}
 	return &unlisted{Heading: v.Say("complaint.unlisted"), Text: v.Say("complaint.unlisted.text")}
@@ -95,7 +98,7 @@ func (v *visit) unlisted(city string) *unlisted {
 
 type complaintRow struct {
 	index.Complaint
-	Status link
+	Status words.Link
 }
 
 // complaints lists the tickets about a record, or looks one up.
@@ -104,7 +107,7 @@ func (v *visit) complaints(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	n, err := v.view.CountComplaints(ctx, r.Key())
+	n, err := v.View.CountComplaints(ctx, r.Key())
 	if err != nil {
 		return nil, err
 	}
@@ -112,30 +115,30 @@ func (v *visit) complaints(ctx context.Context) (*page, error) {
 		if v.query.Has("ticket") {
 			return v.namedTicket(ctx, r)
 		}
-		rows, err := v.view.Complaints(ctx, r.Key(), cursor, offset, limit)
+		rows, err := v.View.Complaints(ctx, r.Key(), cursor, offset, limit)
 		return rows, n.Received, err
 	})
 	if err != nil {
 		return nil, err
 	}
-	p := &complaintsPage{Record: v.recordLink(r)}
-	l.columns = []string{"ticket", "received_on", "due_on", "answered_on", "answer", "late"}
+	p := &complaintsPage{Record: describe.RecordLink(v.Reader, r)}
+	l.Columns = []string{"ticket", "received_on", "due_on", "answered_on", "answer", "late"}
 	for _, c := range all {
 		if c.ReceivedOn == "" {
 			if p.Unlisted = v.unlisted(r.City); c.AnsweredOn == "" {
 				continue
 			}
 		}
-		row := complaintRow{c, v.complaintStatus(c)}
+		row := complaintRow{c, complaintStatus(v.Reader, c)}
 		p.Rows = append(p.Rows, row)
-		l.items = append(l.items, item{
-			id: "ticket " + c.Hash + c.Answer + strconv.FormatBool(c.Late), link: link{row.Status.Text, v.Link(v.path, "ticket", c.Hash)},
-			cells: []any{c.Hash, c.ReceivedOn, c.DueOn, c.AnsweredOn, c.Answer, c.Late},
+		l.Items = append(l.Items, listing.Item{
+			ID: "ticket " + c.Hash + c.Answer + strconv.FormatBool(c.Late), Link: words.Link{Text: row.Status.Text, Href: v.Link(v.path, "ticket", c.Hash)},
+			Cells: []any{c.Hash, c.ReceivedOn, c.DueOn, c.AnsweredOn, c.Answer, c.Late},
 		})
 	}
 	return &page{
-		Template: "complaints", Title: v.Say("complaint.title", "name", p.Record.Text), Lede: v.sayCounts(n),
-		Crumbs: append(v.recordCrumbs(r), p.Record), List: l, Data: p,
+		Template: "complaints", Title: v.Say("complaint.title", "name", p.Record.Text), Lede: sayCounts(v.Language, n),
+		Crumbs: append(recordCrumbs(v.Reader, r), p.Record), List: l, Data: p,
 	}, nil
 }
 
@@ -145,23 +148,23 @@ func (v *visit) namedTicket(ctx context.Context, r *index.Record) ([]index.Compl
 	if err != nil {
 		return nil, 0, v.badValue("ticket", v.Param("ticket"))
 	}
-	c, err := v.view.Complaint(ctx, r.Key(), hash)
-	if err == nil && c.ReceivedOn == "" && v.members[r.City].Behind { // It may be in the part that is not read yet.
+	c, err := v.View.Complaint(ctx, r.Key(), hash)
+	if err == nil && c.ReceivedOn == "" && v.Members[r.City].Behind { // It may be in the part that is not read yet.
 		err = index.ErrUnavailable
 	}
 	return []index.Complaint{c}, 1, err
 }
 
-func (v *visit) complaintStatus(c index.Complaint) link {
+func complaintStatus(rd *describe.Reader, c index.Complaint) words.Link {
 	switch {
 	case c.AnsweredOn == "" && c.Late:
-		return link{Text: v.Say("complaint.status.late", "date", v.Date(c.DueOn))}
+		return words.Link{Text: rd.Say("complaint.status.late", "date", rd.Date(c.DueOn))}
 	case c.AnsweredOn == "":
-		return link{Text: v.Say("complaint.status.open", "date", v.Date(c.DueOn))}
+		return words.Link{Text: rd.Say("complaint.status.open", "date", rd.Date(c.DueOn))}
 	}
 	id := "complaint.status.answered"
 	if c.Late {
 		id = "complaint.status.answered_late"
 	}
-	return link{v.Say(id, "date", v.Date(c.AnsweredOn)), v.Link("/records/"+c.Answer, "revision", strconv.Itoa(c.Revision))}
+	return words.Link{Text: rd.Say(id, "date", rd.Date(c.AnsweredOn)), Href: rd.Link("/records/"+c.Answer, "revision", strconv.Itoa(c.Revision))}
 }

@@ -23,6 +23,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/serve/duties"
 	"github.com/cityproof/cityproof/internal/testkit/citiestest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
@@ -116,7 +117,7 @@ func startSite(b *testing.B, r *citiestest.Register) *busySite {
 	start := time.Now()
 	s.catchUp(b)
 	b.Logf("after the start, all marks took %.1f s", time.Since(start).Seconds())
-	timedGet(b, s.url+trendPattern+"?city=nl-city1") // This waits for the trend that the city's page shows.
+	timedGet(b, s.url+duties.TrendPattern+"?city=nl-city1") // This waits for the trend that the city's page shows.
 	return s
 }
 

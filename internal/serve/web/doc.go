@@ -1,5 +1,8 @@
 // Package web serves the public pages of a register from its index. The pages are complete
-// without JavaScript.
+// without JavaScript. [New] returns the handler, and [Archive] writes the same pages as files.
+//
+// It reads addresses and puts pages together. Their parts come from the packages describe, duties,
+// yearly, geo and listing.
 //
 // # Addresses
 //
@@ -19,31 +22,34 @@
 // the sites of Options.Look may frame (framed.go). No other page may be framed.
 //
 // /map.geojson takes the parameters of /map. With a zoom it is one view for a street map, in which
-// each place is a feature or is counted in one cluster (geojson_map.go). Without one it has every
-// place, in parts of 20,000. A page is offered as GeoJSON if its Data is a *features.
+// each place is a feature or is counted in one cluster (geo.ViewFeatures). Without one it has every
+// place, in parts of 20,000. A page is offered as GeoJSON if its Data is a *geo.Features.
 //
 // Crawlers find the pages through /sitemap.xml, and [Robots] keeps them from those with a query.
 // HEAD, OPTIONS and CORS are the work of package manners, which the node puts around the site.
 //
 // /records/CITY/dep/N/sign is a sheet for the street, with the answers of the record's page. A
-// record whose sign would mislead has none (see whyNoSign). /cities/CITY/badge.svg is a picture
+// record whose sign would mislead has none (see describe.WhyNoSign). /cities/CITY/badge.svg is a picture
 // of a city's score, and /cities/CITY/badge has the snippet that embeds it.
 //
-// Masthead in look.go decides which pages have the city's look, and Scored in unscored.go whether
+// Masthead in look.go decides which pages have the city's look, and duties.Review.Scored whether
 // the site shows scores.
 //
 // # Adding a page
 //
-// Write NAME.go with a method of visit that returns a page, templates/NAME.html, and a row in
-// routes.go. Put its messages into the area "pages" of package words. A page that sets List
-// also has the file formats. Neither the id nor the time of a list's item may depend on the day of
-// the request, or its feed would have news every morning. static/site.css is served as written;
-// tests fail on a class or a message that nothing uses.
+// Write NAME.go, templates/NAME.html and a row in routes.go. A method of visit checks the address,
+// and passes what it has read to a function that takes a describe.Reader or a duties.Review and
+// returns the page's data. city.go is an example, and pagedata_test.go tests such functions.
+//
+// Put the messages into the area "pages" of package words. A page that sets List also has the file
+// formats. Neither the id nor the time of a list's item may depend on the day of the request, or its
+// feed would have news every morning. Tests fail on a message that nothing uses, and on such a class
+// in the stylesheet of package describe.
 //
 // # Trust
 //
-// Every log and every request is hostile (I8, T-38). A city's words reach a page only through
-// html/template or the function Markup, and a link only through webAddress or contactAddress.
+// Every log and every request is hostile (I8, T-38). Package describe says how a city's words may
+// reach a page.
 // The package verifies no receipt and calls none verified (I10): package verifier does that in
 // the reader's browser. That a revealed value matches its hash, and which witnesses signed, is
 // checked here and so is the site's word.

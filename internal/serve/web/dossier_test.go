@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/verifier"
 )
 
@@ -22,7 +23,7 @@ func TestDossierTellsWhatBecameOfARecord(t *testing.T) {
 		second: "[dep/1@1 use/1@2 use/2@1 dep/1@2 use/1@1]",
 		third:  "[dep/1@1 use/1@2 use/2@1 dep/1@2]",
 	} {
-		d, err := w.site.RecordDossier(t.Context(), "en", town+"/dep/1", day)
+		d, err := describe.RecordDossier(t.Context(), w.site.register(), "en", town+"/dep/1", day)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -44,7 +45,7 @@ func TestDossierTellsWhatBecameOfARecord(t *testing.T) {
 		w.say(town+"/use/2", declaration.Amend, video("P90D"))
 	}
 	w.endDay()
-	if _, err := w.site.RecordDossier(t.Context(), "en", town+"/dep/1", ""); !errors.Is(err, ErrLongHistory) {
+	if _, err := describe.RecordDossier(t.Context(), w.site.register(), "en", town+"/dep/1", ""); !errors.Is(err, describe.ErrLongHistory) {
 		t.Errorf("RecordDossier() = %v, want ErrLongHistory", err)
 	}
 }

@@ -33,8 +33,8 @@ func (v *visit) badRequest(id string, args ...any) error {
 func (v *visit) badValue(name, value string, possible ...string) error {
 	advice := v.Say("pages.error.value", "name", name, "value", words.Own(value, ""))
 	if len(possible) > 0 {
-		values := shorten(words.Own(strings.Join(possible, ", "), ""), maxListedChars)
-		advice = join(" ", advice, v.Say("search.error.possible", "values", values))
+		values := words.Shorten(words.Own(strings.Join(possible, ", "), ""), maxListedChars)
+		advice = words.Join(" ", advice, v.Say("search.error.possible", "values", values))
 	}
 	return &requestError{http.StatusBadRequest, advice}
 }

@@ -5,65 +5,67 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 // expiries is a list of a city's certificates or crisis powers.
 type expiries struct {
 	Title words.Phrase
 	Rows  []expiry
-	More  link
+	More  words.Link
 }
 
 type expiry struct {
-	link
+	words.Link
 	About, Until words.Phrase
 	Passed       bool
 }
 
 // cityExpiries returns a city's standards and its crisis powers.
-func (v *visit) cityExpiries(ctx context.Context, city string) ([]expiries, error) {
-	more := func(total int, kind string) link {
-		if total <= maxRelated {
-			return link{}
+func cityExpiries(ctx context.Context, rd *describe.Reader, city string) ([]expiries, error) {
+	more := func(total int, kind string) words.Link {
+		if total <= describe.MaxRelated {
+			return words.Link{}
 		}
-		return link{v.Say("pages.more", "n", total-maxRelated), v.Link("/records", "city", city, "kind", kind)}
+		return words.Link{Text: rd.Say("pages.more", "n", total-describe.MaxRelated), Href: rd.Link("/records", "city", city, "kind", kind)}
 	}
-	records, total, err := v.view.Standards(ctx, city, maxRelated)
+	records, total, err := rd.View.Standards(ctx, city, describe.MaxRelated)
 	if err != nil {
 		return nil, err
 	}
-	standards := expiries{Title: v.Say("city.standards"), More: more(total, "commitment")}
+	standards := expiries{Title: rd.Say("city.standards"), More: more(total, "commitment")}
 	for _, r := range records {
-		standards.Rows = append(standards.Rows, v.standard(v.recordLink(r), r.Body.GetCommitment()))
+		standards.Rows = append(standards.Rows, standard(rd, describe.RecordLink(rd, r), r.Body.GetCommitment()))
 	}
-	records, total, err = v.view.CrisisPowers(ctx, city, maxRelated)
-	powers := expiries{Title: v.Say("city.crisis"), More: more(total, "data_use")}
+	records, total, err = rd.View.CrisisPowers(ctx, city, describe.MaxRelated)
+	powers := expiries{Title: rd.Say("city.crisis"), More: more(total, "data_use")}
 	for _, r := range records {
-		powers.Rows = append(powers.Rows, v.crisisPower(v.recordLink(r), r.Body.GetDataUse().GetGovernmentAccess()))
+		powers.Rows = append(powers.Rows, crisisPower(rd, describe.RecordLink(rd, r), r.Body.GetDataUse().GetGovernmentAccess()))
 	}
 	return []expiries{standards, powers}, err
 }
 
-func (v *visit) standard(to link, c *declarationv1.Commitment) expiry {
+func standard(rd *describe.Reader, to words.Link, c *declarationv1.Commitment) expiry {
 	by := c.GetConformity()
-	e := expiry{link: to, Passed: v.hasPassed(by.GetExpiresOn())}
-	e.About = shorten(capital(join(" · ", words.Plain(v.Enum(c.GetState())), words.Plain(v.Enum(by.GetKind())),
-		words.Own(by.GetCertifier(), ""), words.Own(by.GetCertificateNo(), ""))), sentenceChars)
+	e := expiry{Link: to, Passed: describe.HasPassed(rd, by.GetExpiresOn())}
+	e.About = words.Shorten(words.Capitalised(words.Join(" · ", words.Plain(rd.Enum(c.GetState())), words.Plain(rd.Enum(by.GetKind())),
+		words.Own(by.GetCertifier(), ""), words.Own(by.GetCertificateNo(), ""))), words.SentenceChars)
 	if e.Passed {
-		e.Until = v.Say("city.standards.expired", "date", v.Date(by.GetExpiresOn()))
+		e.Until = rd.Say("city.standards.expired", "date", rd.Date(by.GetExpiresOn()))
 	} else if by.GetExpiresOn() != "" {
-		e.Until = v.Say("city.standards.expires", "date", v.Date(by.GetExpiresOn()))
+		e.Until = rd.Say("city.standards.expires", "date", rd.Date(by.GetExpiresOn()))
 	}
-	e.Until = shorten(e.Until, sentenceChars)
+	e.Until = words.Shorten(e.Until, words.SentenceChars)
 	return e
 }
 
-func (v *visit) crisisPower(to link, g *declarationv1.GovernmentAccess) expiry {
+func crisisPower(rd *describe.Reader, to words.Link, g *declarationv1.GovernmentAccess) expiry {
 	var levels []words.Phrase
 	for _, level := range g.GetLevels() {
-		levels = append(levels, words.Plain(v.Enum(level)))
+		levels = append(levels, words.Plain(rd.Enum(level)))
 	}
-	e := expiry{link: to, About: shorten(capital(join(" · ", v.some(levels, 5), v.Own(g.GetCrisisTrigger()))), sentenceChars)}
+	e := expiry{Link: to, About: words.Shorten(words.Capitalised(words.Join(" · ", words.Some(rd.Language, levels, 5), rd.Own(g.GetCrisisTrigger()))),
+		words.SentenceChars)}
 	id := "city.crisis.ends"
 	switch {
 	case g == nil:
@@ -72,9 +74,9 @@ func (v *visit) crisisPower(to link, g *declarationv1.GovernmentAccess) expiry {
 		id = "city.crisis.always"
 	case g.GetCrisisEndsOn() == "":
 		id = "city.crisis.open"
-	case v.hasPassed(g.GetCrisisEndsOn()):
+	case describe.HasPassed(rd, g.GetCrisisEndsOn()):
 		id, e.Passed = "city.crisis.passed", true
 	}
-	e.Until = shorten(v.Say(id, "date", v.Date(g.GetCrisisEndsOn())), sentenceChars)
+	e.Until = words.Shorten(rd.Say(id, "date", rd.Date(g.GetCrisisEndsOn())), words.SentenceChars)
 	return e
 }

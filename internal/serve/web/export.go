@@ -7,8 +7,15 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/drafting/spreadsheet"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/duties"
+	"github.com/cityproof/cityproof/internal/serve/geo"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 	"github.com/cityproof/cityproof/internal/serve/manners"
 )
 
@@ -21,23 +28,23 @@ type format struct {
 }
 
 var formats = map[string]format{
-	".csv":     {"text/csv; charset=utf-8", fileRows, (*visit).writeCSV, false},
-	".json":    {"application/json", fileRows, (*visit).writeJSON, false},
-	".geojson": {"application/geo+json", featureRows, (*visit).writeGeoJSON, true},
-	".atom":    {"application/atom+xml; charset=utf-8", feedRows, (*visit).writeAtom, true},
-	".ics":     {"text/calendar; charset=utf-8", fileRows, (*visit).writeCalendar, true},
-	".sql":     {"text/plain; charset=utf-8", feedRows, (*visit).writeRule, true},
-	".svg":     {"image/svg+xml", feedRows, (*visit).writeSVG, true},
-	".png":     {"image/png", fileRows, (*visit).writePNG, true},
-	".embed":   {"text/html; charset=utf-8", feedRows, (*visit).writeEmbed, true},
-	".xlsx":    {spreadsheet.ContentType, workbookRows, (*visit).writeWorkbook, true},
-	".yaml":    {"application/yaml", feedRows, (*visit).writeDraft, true},
+	".csv":     {"text/csv; charset=utf-8", listing.FileRows, (*visit).writeCSV, false},
+	".json":    {"application/json", listing.FileRows, (*visit).writeJSON, false},
+	".geojson": {"application/geo+json", listing.FeatureRows, (*visit).writeGeoJSON, true},
+	".atom":    {"application/atom+xml; charset=utf-8", listing.FeedRows, (*visit).writeAtom, true},
+	".ics":     {"text/calendar; charset=utf-8", listing.FileRows, (*visit).writeCalendar, true},
+	".sql":     {"text/plain; charset=utf-8", listing.FeedRows, (*visit).writeRule, true},
+	".svg":     {"image/svg+xml", listing.FeedRows, (*visit).writeSVG, true},
+	".png":     {"image/png", listing.FileRows, (*visit).writePNG, true},
+	".embed":   {"text/html; charset=utf-8", listing.FeedRows, (*visit).writeEmbed, true},
+	".xlsx":    {spreadsheet.ContentType, listing.WorkbookRows, (*visit).writeWorkbook, true},
+	".yaml":    {"application/yaml", listing.FeedRows, (*visit).writeDraft, true},
 }
 
 // offers reports whether a page comes in the format that the address asks for.
 func (v *visit) offers(p *page) bool {
-	_, isChart := p.Data.(*chartPage)
-	_, isTrend := p.Data.(*trend)
+	_, isChart := p.Data.(*listing.Chart)
+	_, isTrend := p.Data.(*duties.Trend)
 	switch v.format {
 	case ".svg":
 		return isChart || isTrend || v.route.pattern == badgePattern
@@ -46,14 +53,14 @@ func (v *visit) offers(p *page) bool {
 	case ".embed":
 		return isChart
 	case ".geojson":
-		_, hasPlaces := p.Data.(*features)
+		_, hasPlaces := p.Data.(*geo.Features)
 		return hasPlaces
 	case ".yaml":
 		return v.route.pattern == startPattern
 	case ".atom":
 		return p.List != nil && !isChart
 	case ".ics":
-		return p.List != nil && p.List.dated
+		return p.List != nil && p.List.Dated
 	case ".sql":
 		return p.List != nil && !isChart && v.route.pattern == rulePattern
 	}
@@ -70,7 +77,7 @@ func (v *visit) export(p *page) (*response, error) {
 	switch v.format {
 	case ".ics", ".xlsx", ".png": // Their own bytes are control characters, so they clean each text.
 	default:
-		body = bytes.Map(Inert, body)
+		body = bytes.Map(words.Inert, body)
 	}
 	out := newResponse(f.contentType, body)
 	if v.format == ".embed" { // It has no form and no button, so a site that frames it can't misuse a click.
@@ -80,92 +87,106 @@ func (v *visit) export(p *page) (*response, error) {
 	if p.List != nil && p.List.Next != "" {
 		out.header.Set("Link", "<"+p.List.Next+`>; rel="next"`)
 	}
-	if p.List != nil && p.List.restarted {
+	if p.List != nil && p.List.Restarted {
 		out.header.Set(manners.RestartedHeader, "true")
 	}
 	return out, nil
 }
 
-// table returns a list as a spreadsheet has it.
-func (v *visit) table(l *list) (columns []string, rows [][]any) {
-	for _, it := range l.items {
-		row := slices.Insert(slices.Clone(it.cells), len(l.columns), any(v.rowAddress(it)))
-		for i, cell := range row {
-			if text, ok := cell.(string); ok {
-				row[i] = strings.Map(Inert, text)
-			}
-		}
-		rows = append(rows, row)
-	}
-	return slices.Concat(l.columns, []string{"url"}, l.later), rows
+func (v *visit) files() listing.Export {
+	return listing.Export{Language: v.Language, Absolute: v.absoluteOrNone}
 }
 
-// rowAddress returns the absolute address that a row leads to, or "".
-func (v *visit) rowAddress(it item) string {
-	if it.link.Href == "" {
+// absoluteOrNone is like Absolute, but keeps an empty address empty.
+func (v *visit) absoluteOrNone(address string) string {
+	if address == "" {
 		return ""
 	}
-	return v.Absolute(it.link.Href)
-}
-
-func (v *visit) writeCSV(p *page, b *bytes.Buffer) error {
-	columns, rows := v.table(p.List)
-	return spreadsheet.WriteAll(spreadsheet.NewCSV(b, columns, spreadsheet.ForSpreadsheets), rows)
-}
-
-func (v *visit) writeWorkbook(p *page, b *bytes.Buffer) error {
-	var lines []string
-	about := spreadsheet.About{RowsName: v.Text("chart.sheet.rows"), Name: v.Text("chart.sheet.about"), Lines: func() []string { return lines }}
-	for _, line := range p.List.about {
-		if text := line.String(); text != "" {
-			lines = append(lines, strings.Map(Inert, text))
-		}
-	}
-	if l := p.List; len(l.items) < l.Total {
-		// A reader must not take a part for the whole, so the tab says it too.
-		about.RowsName = fmt.Sprintf("%d-%d (%d)", l.From, l.To, l.Total)
-		lines = append(lines, v.Text("chart.sheet.part", "from", l.From, "to", l.To, "total", l.Total))
-	}
-	if p.List.Next != "" {
-		lines = append(lines, v.Text("pages.pair", "name", v.Say("pages.list.next"), "value", v.Absolute(p.List.Next)))
-	}
-	columns, rows := v.table(p.List)
-	p.List.lead(columns, rows)
-	return spreadsheet.WriteAll(spreadsheet.NewWorkbook(b, columns, about), rows)
-}
-
-// jsonList returns the keys that every list has in JSON: total, rows, and next if there is more.
-func (v *visit) jsonList(l *list) map[string]any {
-	columns := slices.Concat(l.columns, l.later)
-	rows := make([]map[string]any, len(l.items))
-	for i, it := range l.items {
-		rows[i] = map[string]any{"url": v.rowAddress(it)}
-		for j, cell := range it.cells {
-			rows[i][columns[j]] = cell
-		}
-	}
-	out := map[string]any{"total": l.size(), "rows": rows}
-	if l.restarted {
-		out["restarted"] = true
-	}
-	if l.Next != "" {
-		out["next"] = v.Absolute(l.Next)
-	}
-	return out
+	return v.Absolute(address)
 }
 
 func (v *visit) writeJSON(p *page, b *bytes.Buffer) error {
-	out := v.jsonList(p.List)
+	out := v.files().JSON(p.List)
 	out["title"], out["as_of"] = p.Title.String(), v.Day
-	maps.Copy(out, p.List.extra)
-	if notice := v.site.opts.pilotNotice(); notice != "" {
+	maps.Copy(out, p.List.Extra)
+	if notice := pilotNotice(v.Reader); notice != "" {
 		out["pilot"] = notice
 	}
 	if len(v.unknown) > 0 {
 		out["unknown_parameters"] = v.unknown
 	}
 	if p.List.Meant != nil {
-		out["did_you_mean"] = p.List.Meant.text
+		out["did_you_mean"] = p.List.Meant.Text
 	}
 	return json.NewEncoder(b).Encode(out)
+}
+
+func (v *visit) writeCSV(p *page, b *bytes.Buffer) error { return v.files().CSV(b, p.List) }
+
+func (v *visit) writeWorkbook(p *page, b *bytes.Buffer) error { return v.files().Workbook(b, p.List) }
+
+func (v *visit) writeCalendar(p *page, b *bytes.Buffer) error {
+	return v.files().Calendar(b, p.List, v.SiteName(), v.lastPublished)
+}
+
+// feedPage explains how to follow a list. A browser would show the feed itself as a wall of XML.
+func (v *visit) feedPage(list *page) *page {
+	var data struct {
+		Newest  []words.Link
+		Overdue string // the address of the city's other feed
+	}
+	if city := v.Param("city"); city != "" && (v.path == "/records" || v.path == "/changes") {
+		data.Overdue = v.Link("/overdue.atom", "city", city)
+	}
+	for _, it := range first(v.feedItems(list), listing.PageRows) {
+		data.Newest = append(data.Newest, it.Link)
+	}
+	return &page{Template: "feed", Title: v.Say("pages.follow"), Lede: v.Say("pages.feed.how"),
+		Crumbs: []words.Link{{Text: list.Title, Href: v.HereAs("")}}, Data: data}
+}
+
+// feedItems puts forks before the items of a list. A fork is no record, so whoever follows a city would never hear of it.
+func (v *visit) feedItems(p *page) (items []listing.Item) {
+	cities := slices.Concat(v.query["city"], first(v.args, 1))
+	if city, _, ok := strings.Cut(v.Param("record"), "/"); ok {
+		cities = []string{city}
+	}
+	if len(cities) == 0 {
+		cities = slices.Sorted(maps.Keys(v.Members))
+	}
+	for _, id := range cities {
+		if c := v.Members[id]; c.InDoubt && !v.query.Has("page") {
+			m := v.Member(id)
+			it := listing.Item{ID: "fork " + c.Origin + " " + c.SettledOn,
+				Link: words.Link{Text: v.Say("pages.doubt.title", "city", m.Link.Text), Href: m.Link.Href + "#log"}, Summary: v.Say("pages.doubt.text")}
+			it.Updated, _ = time.Parse(time.DateOnly, c.DoubtedOn) // The registry may not have recorded it yet.
+			items = append(items, it)
+		}
+	}
+	return append(items, p.List.Items...)
+}
+
+func (v *visit) writeAtom(p *page, b *bytes.Buffer) error {
+	var title []words.Phrase // A feed reader lists feeds by title, so the title begins with what sets this one apart.
+	for _, f := range v.Filters() {
+		title = append(title, f.Text)
+	}
+	var notices []words.Phrase
+	for _, n := range v.Ignored() {
+		notices = append(notices, n.Text, n.Meant.Text)
+	}
+	return v.files().Atom(b, listing.Feed{
+		Title: words.Join(" – ", append(title, p.Title, v.SiteName())...), Author: v.SiteName(),
+		Hint: words.Join(" ", append(notices, v.Say("pages.about.data.feeds"))...),
+		Self: v.HereAs(v.format), Page: v.HereAs(""), Next: p.List.Next,
+		Items: v.feedItems(p), LastPublished: v.lastPublished,
+	})
+}
+
+// pilotNotice is the value of the key "pilot" in JSON, or "" if the site is no pilot's.
+func pilotNotice(rd *describe.Reader) string {
+	if rd.Pilot() {
+		return root.PilotNotice
+	}
+	return ""
 }

@@ -6,10 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
-	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/duties"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 // recordFilters are the facets of the index that an address can filter by.
@@ -26,17 +27,7 @@ var scales = map[string][]string{
 	"assessed":     index.FacetValues("assessed"),
 	"kept":         index.FacetValues("kept"),
 	"access":       index.FacetValues("access"),
-	"effect":       {weakens, notCompared, strengthens, neutral},
-}
-
-// enums has the prefix of each facet whose values are those of an enum.
-var enums = map[string]string{
-	"type":       "DEPLOYMENT_TYPE_",
-	"notice":     "NOTICE_TYPE_",
-	"status":     "STATUS_",
-	"sector":     "SECTOR_",
-	"role":       "PARTY_ROLE_",
-	"life_event": "LIFE_EVENT_",
+	"effect":       describe.Effects,
 }
 
 // Numbers of a facet's values that are shown, and that are folded away.
@@ -45,18 +36,11 @@ const (
 	foldedValues = 24
 )
 
-// choice is a link that chooses a value, or that takes the choice back.
-type choice struct {
-	link
-	Count  string
-	Chosen bool
-}
-
 // facet is a group of choices.
 type facet struct {
 	Name          words.Phrase
-	Shown, Folded []choice
-	More          link // leads to the values that are left out; it may be empty
+	Shown, Folded []listing.Choice
+	More          words.Link // leads to the values that are left out; it may be empty
 }
 
 // facets turns counts into links. It leaves out a facet that offers no choice.
@@ -82,9 +66,10 @@ func (v *visit) facet(name string, values []index.Count) facet {
 	slices.SortStableFunc(values, func(a, b index.Count) int {
 		return cmp.Or(slices.Index(scales[name], a.Value)-slices.Index(scales[name], b.Value), b.N-a.N)
 	})
-	f := facet{Name: v.facetName(name)}
+	f := facet{Name: describe.FacetName(v.Language, name)}
 	for i, c := range first(values, shownValues+foldedValues) {
-		one := choice{link{v.facetValue(name, c.Value), v.Here(name, c.Value, "page", "", "bbox", "")}, v.Number(c.N), v.isChosen(name, c.Value)}
+		one := listing.Choice{Link: words.Link{Text: filterValue(v.Review, name, c.Value), Href: v.Here(name, c.Value, "page", "", "bbox", "")},
+			Count: v.Number(c.N), Chosen: v.isChosen(name, c.Value)}
 		if one.Chosen {
 			one.Href = v.hereWithout(name, c.Value)
 		}
@@ -94,19 +79,19 @@ func (v *visit) facet(name string, values []index.Count) facet {
 			f.Folded = append(f.Folded, one)
 		}
 	}
-	if denied, silent := countOf(values, no), countOf(values, notSaid); name == "assessed" && denied > 0 && silent > 0 && !v.query.Has(name) {
-		both := link{v.Say("organisations.assessed.lacking"), v.hereWith(name, []string{no, notSaid})}
-		f.Shown = append(f.Shown, choice{link: both, Count: v.Number(denied + silent)})
+	if denied, silent := index.CountOf(values, index.No), index.CountOf(values, index.NotSaid); name == "assessed" && denied > 0 && silent > 0 && !v.query.Has(name) {
+		both := words.Link{Text: v.Say("organisations.assessed.lacking"), Href: v.hereWith(name, []string{index.No, index.NotSaid})}
+		f.Shown = append(f.Shown, listing.Choice{Link: both, Count: v.Number(denied + silent)})
 	}
-	if namesOrganisations(name) && len(values) > shownValues+foldedValues {
-		f.More = link{v.Say("organisations.all"), v.Link("/organisations")}
+	if describe.NamesOrganisations(name) && len(values) > shownValues+foldedValues {
+		f.More = words.Link{Text: v.Say("organisations.all"), Href: v.Link("/organisations")}
 	}
 	return f
 }
 
 // isChosen reports whether the address filters by a value.
 func (v *visit) isChosen(name, value string) bool {
-	return slices.ContainsFunc(v.query[name], func(chosen string) bool { return v.sameValue(name, chosen, value) })
+	return slices.ContainsFunc(v.query[name], func(chosen string) bool { return sameValue(v.Reader, name, chosen, value) })
 }
 
 // hereWith returns the address of this list's first part, with other values for one filter.
@@ -119,90 +104,15 @@ func (v *visit) hereWith(name string, values []string) string {
 
 // hereWithout is like hereWith, and takes back one of a filter's values.
 func (v *visit) hereWithout(name, value string) string {
-	return v.hereWith(name, slices.DeleteFunc(slices.Clone(v.query[name]), func(chosen string) bool { return v.sameValue(name, chosen, value) }))
+	return v.hereWith(name, slices.DeleteFunc(slices.Clone(v.query[name]), func(chosen string) bool { return sameValue(v.Reader, name, chosen, value) }))
 }
 
-// facetName returns the words for a filter, or nil for a parameter that is none.
-func (v *visit) facetName(name string) words.Phrase {
-	switch name {
-	case "organisation":
-		return v.Say("pages.facet.party")
-	case "state":
-		return v.Say("pages.facet.status")
-	case "size":
-		return v.Say("trend.size")
-	case "assessed":
-		return capital(v.Say("change.column.assessment"))
+// filterValue is like describe.FacetValue, and also knows the rules.
+func filterValue(rv *duties.Review, name, value string) words.Phrase {
+	if name == "rule" {
+		return rv.RuleTitle(value)
 	}
-	for _, id := range []string{"pages.facet." + name, "organisations.facet." + name, name + ".facet"} {
-		if v.Has(id) {
-			return v.Say(id)
-		}
-	}
-	return nil
-}
-
-// facetValue returns the words for a value of a facet.
-func (v *visit) facetValue(name, value string) words.Phrase {
-	if prefix, ok := enums[name]; ok && value != notSaid {
-		return label(v.EnumName(prefix + value))
-	}
-	switch {
-	case name == "organisation_kind":
-		return v.kindOfOrganisation(value)
-	case namesOrganisations(name):
-		return v.organisationValue(name, value)
-	case value == index.InWords:
-		return v.Say("quoted.in_words")
-	case value == notSaid:
-		return v.Say("pages.not_said")
-	}
-	switch name {
-	case "identifiable", "assessed":
-		return v.Say("pages." + strings.ToLower(value))
-	case "kept", "access":
-		return v.Say("pages.value." + value)
-	case "effect":
-		return capital(v.Say("change.effect." + value))
-	case "field":
-		if v.Has("change.topic." + value) {
-			return capital(v.Say("change.topic." + value))
-		}
-	case "kind":
-		return label(v.Kind(value))
-	case "size":
-		return v.sizeName(value)
-	case "region":
-		if v.Has("trend.region." + value) {
-			return v.Say("trend.region." + value)
-		}
-	case "city":
-		return v.cityName(value)
-	case "register":
-		if v.Has("observed.register." + value) {
-			return capital(v.nameOfRegister(value))
-		}
-	case "state":
-		return v.Say("commitments.state." + value)
-	case "rule":
-		return v.RuleTitle(value)
-	case "country":
-		return words.Plain(v.Country(value))
-	case "since", "until", "month":
-		return words.Plain(v.Date(value))
-	case "watch", "mentions":
-		if v.Has(technologyID(value)) {
-			return capital(v.Say(technologyID(value)))
-		}
-	case "tech", "capability", "category":
-		for _, s := range []vocabulary.Scheme{vocabulary.Local, vocabulary.DTPRDeviceTech, vocabulary.DPVAI, vocabulary.DPVPD} {
-			if _, ok := vocabulary.Lookup(s, value); ok {
-				scheme := declarationv1.Scheme(declarationv1.Scheme_value["SCHEME_"+string(s)])
-				return capital(v.Term(&declarationv1.Term{Scheme: &scheme, Code: &value}))
-			}
-		}
-	}
-	return shorten(words.Own(value, ""), nameChars)
+	return describe.FacetValue(rv.Reader, name, value)
 }
 
 // checkFilters refuses values that no record can have, so that a mistyped address does not pass for "there are none".
@@ -230,46 +140,28 @@ func (v *visit) checkFilters() error {
 }
 
 // Filters returns a link for each filter in force, which removes it.
-func (v *visit) Filters() []link {
-	var out []link
+func (v *visit) Filters() []words.Link {
+	var out []words.Link
 	for _, name := range slices.Sorted(maps.Keys(v.query)) {
-		title := v.facetName(name)
+		title := describe.FacetName(v.Language, name)
 		if title == nil {
 			continue
 		}
 		var values []words.Phrase
 		for _, value := range v.query[name] {
-			values = append(values, v.facetValue(name, value))
+			values = append(values, filterValue(v.Review, name, value))
 		}
-		out = append(out, link{join(" · ", title, join(" / ", values...)), v.Here(name, "", "page", "", "bbox", "")})
+		out = append(out, words.Link{Text: words.Join(" · ", title, words.Join(" / ", values...)), Href: v.Here(name, "", "page", "", "bbox", "")})
 	}
 	return out
 }
 
-// countOf returns the count of one value.
-func countOf(counts []index.Count, value string) int {
-	for _, c := range counts {
-		if c.Value == value {
-			return c.N
-		}
-	}
-	return 0
-}
-
-// sumOf adds up the counts of all values.
-func sumOf(counts []index.Count) (n int) {
-	for _, c := range counts {
-		n += c.N
-	}
-	return n
-}
-
 // countLinks turns the counts of one facet into links to a list on another page.
-func (v *visit) countLinks(counts map[string][]index.Count, name, path string, params ...string) []choice {
-	var out []choice
+func countLinks(rd *describe.Reader, counts map[string][]index.Count, name, path string, params ...string) []listing.Choice {
+	var out []listing.Choice
 	for _, c := range first(counts[name], foldedValues) {
-		to := v.Link(path, slices.Concat(params, []string{name, c.Value})...)
-		out = append(out, choice{link: link{v.facetValue(name, c.Value), to}, Count: v.Number(c.N)})
+		to := rd.Link(path, slices.Concat(params, []string{name, c.Value})...)
+		out = append(out, listing.Choice{Link: words.Link{Text: describe.FacetValue(rd, name, c.Value), Href: to}, Count: rd.Number(c.N)})
 	}
 	return out
 }

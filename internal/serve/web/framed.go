@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // frameSuffix ends the path of a page's slim variant, which the sites that the city names may frame.
@@ -86,7 +87,7 @@ func (f frame) Embedding() *embedding {
 	}
 	name := f.Title.String()
 	if f.List != nil { // Its title has a count, which the snippet would outlive.
-		name = join(" – ", f.menuName(f.route.menu), f.Masthead().Name).String()
+		name = words.Join(" – ", menuName(f.Language, f.route.menu), f.Masthead().Name).String()
 	}
 	snippet := fmt.Sprintf(`<iframe src="%s" title="%s" width="100%%" height="800" loading="lazy"></iframe>`,
 		html.EscapeString(f.Absolute(f.HereAs(frameSuffix))), html.EscapeString(name))

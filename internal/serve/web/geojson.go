@@ -2,82 +2,24 @@ package web
 
 import (
 	"bytes"
+	"cmp"
+	"context"
 	"encoding/json"
 	"math"
-	"slices"
+	"strconv"
+	"strings"
 
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/geo"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 	"github.com/cityproof/cityproof/internal/serve/manners"
 )
 
-// features is a page's Data if the page is asked for as GeoJSON (RFC 7946).
-type features struct {
-	all     []feature
-	total   int    // the places of all parts, or in all clusters; 0: one for each feature
-	next    string // the address of the next part, if any
-	encoded []byte // all as JSON, if somebody has asked for it since the last addition
-}
-
-type feature struct {
-	Type       string   `json:"type"`
-	Geometry   geometry `json:"geometry"`
-	Properties any      `json:"properties"`
-}
-
-type geometry struct {
-	Type        string `json:"type"`
-	Coordinates any    `json:"coordinates"`
-}
-
-// coordinates returns the point in the order of GeoJSON, to a centimetre.
-func (p point) coordinates() [2]float64 {
-	return [2]float64{math.Round(p.longitude*1e7) / 1e7, math.Round(p.latitude*1e7) / 1e7}
-}
-
-func (f *features) add(g geometry, properties any) {
-	f.all, f.encoded = append(f.all, feature{"Feature", g, properties}), nil
-}
-
-// addPoint adds a point. properties must give an object in JSON.
-func (f *features) addPoint(p point, properties any) {
-	f.add(geometry{"Point", onEarth(p.latitude, p.longitude).coordinates()}, properties)
-}
-
-// ringOf returns corners as the outer ring of a polygon: closed and anticlockwise (RFC 7946,
-// section 3.1.6). It returns nil if they enclose nothing.
-func ringOf(corners [][2]float64) [][2]float64 {
-	var ring [][2]float64
-	for _, c := range corners {
-		ring = append(ring, onEarth(c[1], c[0]).coordinates())
-	}
-	if len(ring) < 3 {
-		return nil
-	}
-	if ring = slices.Compact(append(ring, ring[0])); len(ring) < 4 {
-		return nil
-	}
-	area, o := 0.0, ring[0]
-	for i, c := range ring[1:] {
-		area += (ring[i][0]-o[0])*(c[1]-o[1]) - (c[0]-o[0])*(ring[i][1]-o[1])
-	}
-	if area < 0 {
-		slices.Reverse(ring)
-	}
-	return ring
-}
-
-// encode returns the features as a JSON array.
-func (f *features) encode() (_ []byte, err error) {
-	if len(f.all) == 0 {
-		return []byte("[]"), nil
-	}
-	if f.encoded == nil {
-		f.encoded, err = json.Marshal(f.all)
-	}
-	return f.encoded, err
-}
-
 func (v *visit) writeGeoJSON(p *page, b *bytes.Buffer) error {
-	f := p.Data.(*features)
+	f := p.Data.(*geo.Features)
 	head := struct {
 		Type    string              `json:"type"`
 		AsOf    string              `json:"as_of"`
@@ -85,18 +27,95 @@ func (v *visit) writeGeoJSON(p *page, b *bytes.Buffer) error {
 		Next    string              `json:"next,omitempty"`
 		Unknown []manners.Parameter `json:"unknown_parameters,omitempty"`
 		Pilot   string              `json:"pilot,omitempty"`
-	}{"FeatureCollection", v.Day, max(f.total, len(f.all)), "", v.unknown, v.site.opts.pilotNotice()}
-	if f.next != "" {
-		head.Next = v.Absolute(f.next)
+	}{"FeatureCollection", v.Day, f.Total, "", v.unknown, pilotNotice(v.Reader)}
+	if f.Next != "" {
+		head.Next = v.Absolute(f.Next)
 	}
 	members, err := json.Marshal(head)
 	if err != nil {
 		return err
 	}
-	all, err := f.encode()
+	all, err := f.Encode()
 	b.Write(members[:len(members)-1]) // The object stays open.
 	b.WriteString(`,"features":`)
 	b.Write(all)
 	b.WriteString("}\n")
 	return err
+}
+
+// maxZoom is the closest view. At zoom 0 the earth is 512 pixels wide, and each step doubles it.
+const maxZoom = 24
+
+// zoom returns the parameter of that name, or 0.
+func (v *visit) zoom() (float64, error) {
+	zoom, err := strconv.ParseFloat(cmp.Or(v.Param("zoom"), "0"), 64)
+	if err != nil || math.IsNaN(zoom) || zoom < 0 || zoom > maxZoom {
+		return 0, v.badValue("zoom", v.Param("zoom"), "0–"+strconv.Itoa(maxZoom))
+	}
+	return zoom, nil
+}
+
+// isLongFile reports whether the answer may take long to write. One view of a map never does.
+func (v *visit) isLongFile() bool {
+	return formats[v.format].rows >= listing.FileRows && (v.format != ".geojson" || !v.query.Has("zoom"))
+}
+
+// placeProperties are those of a place in /map.geojson.
+type placeProperties struct {
+	Record       string `json:"record"`
+	Name         string `json:"name"`
+	URL          string `json:"url"`
+	Label        string `json:"label"`
+	Identifiable string `json:"identifiable"`
+	Copied       bool   `json:"copied"`
+	Organisation string `json:"organisation"`
+	Direction    *int   `json:"direction,omitempty"`
+	Units        *int   `json:"units,omitempty"`
+	Precision    string `json:"precision,omitempty"`
+	Mobile       bool   `json:"mobile,omitempty"`
+	SiteID       string `json:"site_id,omitempty"`
+	Found        bool   `json:"found,omitempty"`
+}
+
+// allFeatures answers /map.geojson without a zoom: every place, in parts.
+func (v *visit) allFeatures(ctx context.Context, sites index.SiteSet) (*page, error) {
+	shown, l, err := v.pageOfSites(sites)
+	if err != nil {
+		return nil, err
+	}
+	f := &geo.Features{Total: l.Total, Next: l.Next}
+	return &page{List: l, Data: f}, v.addPlaces(ctx, f, shown)
+}
+
+// addPlaces adds a feature for each site.
+func (v *visit) addPlaces(ctx context.Context, f *geo.Features, sites []index.Site) error {
+	places, err := v.View.Describe(ctx, sites)
+	if err != nil {
+		return err
+	}
+	var properties placeProperties
+	for i, s := range sites {
+		if i == 0 || s.SiteList != sites[i-1].SiteList {
+			r, err := v.View.Heading(ctx, s.Key, -1)
+			if err != nil {
+				return err
+			}
+			to := describe.RecordLink(v.Reader, r)
+			properties = placeProperties{
+				Record:       s.Key,
+				Name:         strings.Map(words.Inert, to.Text.String()),
+				URL:          v.Absolute(to.Href),
+				Identifiable: geo.Identifies(s.SiteList),
+				Copied:       r.Provenance == declaration.ImportedByOthers,
+				Organisation: strings.Map(words.Inert, describe.Owner(v.Reader, r).String()),
+				Found:        s.Found,
+			}
+		}
+		p := places[i]
+		properties.Label, properties.SiteID = strings.Map(words.Inert, p.Label), strings.Map(words.Inert, p.ID)
+		properties.Direction, properties.Units = p.Direction, p.Units
+		properties.Precision, properties.Mobile = p.Precision, p.Mobile
+		f.AddPlace(s, p.Area(), properties)
+	}
+	return nil
 }

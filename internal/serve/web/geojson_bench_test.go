@@ -16,11 +16,12 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/geo"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // busan is the first place in the city's list, in a dense quarter.
-var busan = point{35.10346759, 129.0339846}
+var busan = geo.Point{Latitude: 35.10346759, Longitude: 129.0339846}
 
 // BenchmarkViews asks for a view of 1280 by 800 pixels at each zoom, past the site's cache. It prints
 // the median processor time of the worst zoom, as a ratio to the page of a record with two places and
@@ -73,7 +74,7 @@ func measureViews(b *testing.B, sites []*declarationv1.Site) {
 	byZoom := map[string][]float64{}
 	for zoom := range 21 {
 		pixel := 360 / (512 * math.Exp2(float64(zoom)))
-		screen := box{busan.longitude, busan.latitude, busan.longitude, busan.latitude}.grown(640*pixel, 400*pixel*shrinkAt(busan.latitude))
+		screen := geo.Box{West: busan.Longitude, South: busan.Latitude, East: busan.Longitude, North: busan.Latitude}.Grown(640*pixel, 400*pixel*math.Cos(busan.Latitude*math.Pi/180))
 		view := fmt.Sprintf("/en/map.geojson?city=%s&bbox=%s&zoom=%d", town, screen, zoom)
 		table := fmt.Sprintf("/en/map?city=%s&bbox=%s", town, screen)
 		ms := costsOf(11*b.N, askedPath{all, "/en" + cameras}, askedPath{all, view}, askedPath{all, table}, askedPath{tenth, view}, askedPath{tenth, table})
@@ -128,7 +129,7 @@ func generatedSites(n int) (sites []*declarationv1.Site) {
 	for i := range n {
 		sites = append(sites, &declarationv1.Site{
 			Label:     new(fmt.Sprint("Road ", i/50, " pole ", i%50)),
-			Point:     pointAt(busan.latitude+random.NormFloat64()/20, busan.longitude+random.NormFloat64()/20),
+			Point:     pointAt(busan.Latitude+random.NormFloat64()/20, busan.Longitude+random.NormFloat64()/20),
 			Direction: new(uint32(random.IntN(360))),
 		})
 	}

@@ -21,6 +21,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/places"
+	"github.com/cityproof/cityproof/internal/serve/geo"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -66,7 +68,7 @@ func (w *world) collection(path string) (c collection) {
 	if err := json.Unmarshal(r.Body.Bytes(), &c); err != nil || c.Type != "FeatureCollection" || c.Features == nil {
 		w.t.Fatalf("%s is no collection: %v\n%.300s", path, err, r.Body)
 	}
-	if strings.Contains(path, "zoom=") && r.Body.Len() > maxViewBytes {
+	if strings.Contains(path, "zoom=") && r.Body.Len() > geo.MaxViewBytes {
 		w.t.Errorf("%s has %d bytes", path, r.Body.Len())
 	}
 	return c
@@ -78,7 +80,7 @@ func (c collection) counts() (all, identifying, found int) {
 	for _, f := range c.Features {
 		all += max(f.Properties.Count, 1)
 		identifying += f.Properties.Identifying
-		if f.Properties.Identifiable == yes {
+		if f.Properties.Identifiable == index.Yes {
 			identifying++
 		}
 		if n, isCount := f.Properties.Found.(float64); isCount || f.Properties.Found == true {
@@ -91,19 +93,19 @@ func (c collection) counts() (all, identifying, found int) {
 // scattered returns sites in towns on both sides of the antimeridian, at both poles and at 0, 0. Some
 // share a position, some are areas, and some have no position.
 func scattered(random *rand.Rand, name string, n int) (sites []*declarationv1.Site) {
-	towns := []point{{52, 4.4}, {52, 4.4}, {-17, 180}, {90, 0}, {-90, 100}, {0, 0}}
+	towns := []geo.Point{{Latitude: 52, Longitude: 4.4}, {Latitude: 52, Longitude: 4.4}, {Latitude: -17, Longitude: 180}, {Latitude: 90, Longitude: 0}, {Latitude: -90, Longitude: 100}, {Latitude: 0, Longitude: 0}}
 	for i := range n {
 		at, spread := towns[random.IntN(len(towns))], math.Pow10(-random.IntN(5))
-		at = onEarth(at.latitude+random.NormFloat64()*spread, math.Remainder(at.longitude+random.NormFloat64()*spread, 360))
-		s := &declarationv1.Site{Label: new(fmt.Sprint(name, " ", i, " on ", i%40, " Avenue")), Point: pointAt(at.latitude, at.longitude)}
+		at = geo.OnEarth(at.Latitude+random.NormFloat64()*spread, math.Remainder(at.Longitude+random.NormFloat64()*spread, 360))
+		s := &declarationv1.Site{Label: new(fmt.Sprint(name, " ", i, " on ", i%40, " Avenue")), Point: pointAt(at.Latitude, at.Longitude)}
 		switch kind := random.IntN(30); {
 		case kind == 0:
 			s.Point = nil
 		case kind == 1 && i > 0:
 			s.Point = sites[i-1].Point
 		case kind == 2:
-			far := onEarth(at.latitude*0.9999, at.longitude*0.9999)
-			corners := []*declarationv1.Point{s.Point, pointAt(far.latitude, at.longitude), pointAt(far.latitude, far.longitude)}
+			far := geo.OnEarth(at.Latitude*0.9999, at.Longitude*0.9999)
+			corners := []*declarationv1.Point{s.Point, pointAt(far.Latitude, at.Longitude), pointAt(far.Latitude, far.Longitude)}
 			s.Point, s.Area = nil, &declarationv1.Area{Corners: corners}
 		}
 		sites = append(sites, s)
@@ -114,14 +116,15 @@ func scattered(random *rand.Rand, name string, n int) (sites []*declarationv1.Si
 // labelsIn returns, the plain way, the labels of the sites in a box that may cross the antimeridian.
 func labelsIn(sites []*declarationv1.Site, west, south, east, north float64) (labels []string) {
 	for _, s := range sites {
-		b := noBox
+		b := geo.Box{West: 180, South: 90, East: -180, North: -90}
 		for _, p := range append(slices.Clone(s.GetArea().GetCorners()), s.GetPoint()) {
-			if at := pointOf(p); p != nil {
-				b = b.with(box{at.longitude, at.latitude, at.longitude, at.latitude})
+			if at := geo.PointOf(p); p != nil {
+				b.West, b.East = min(b.West, at.Longitude), max(b.East, at.Longitude)
+				b.South, b.North = min(b.South, at.Latitude), max(b.North, at.Latitude)
 			}
 		}
-		across := west <= b.east && b.west <= east || west > east && (west <= b.east || b.west <= east)
-		if across && south <= b.north && b.south <= north {
+		across := west <= b.East && b.West <= east || west > east && (west <= b.East || b.West <= east)
+		if across && south <= b.North && b.South <= north {
 			labels = append(labels, s.GetLabel())
 		}
 	}
@@ -140,12 +143,12 @@ func TestEveryViewAddsUpToItsPlaces(t *testing.T) {
 	clustered := 0
 	for range 30 {
 		s := cameras[random.IntN(len(cameras))]
-		at, reach := pointOf(s.GetPoint()), 100*math.Pow(10, -5*random.Float64())
+		at, reach := geo.PointOf(s.GetPoint()), 100*math.Pow(10, -5*random.Float64())
 		side := func(degrees float64) float64 { return math.Round(degrees*1e7) / 1e7 }
-		west, east := side(math.Remainder(at.longitude-min(reach, 89), 360)), side(math.Remainder(at.longitude+min(reach, 89), 360))
-		south, north := side(max(at.latitude-reach, -90)), side(min(at.latitude+reach, 90))
-		if at.latitude < north && random.IntN(3) == 0 {
-			south = at.latitude // A place on the edge is inside.
+		west, east := side(math.Remainder(at.Longitude-min(reach, 89), 360)), side(math.Remainder(at.Longitude+min(reach, 89), 360))
+		south, north := side(max(at.Latitude-reach, -90)), side(min(at.Latitude+reach, 90))
+		if at.Latitude < north && random.IntN(3) == 0 {
+			south = at.Latitude // A place on the edge is inside.
 		}
 		identifying, others := labelsIn(cameras, west, south, east, north), labelsIn(sensors, west, south, east, north)
 		all := slices.Concat(identifying, others)
@@ -173,8 +176,8 @@ func TestEveryViewAddsUpToItsPlaces(t *testing.T) {
 		if diff := cmp.Diff(all, listed); diff != "" {
 			t.Errorf("seed %d: the places of %s (-want +got):\n%s", seed, query, diff)
 		}
-		if len(all) > pageRows {
-			w.get("/en/map"+query+"&page=2", ok).says(all[pageRows], all[min(2*pageRows, len(all))-1])
+		if len(all) > listing.PageRows {
+			w.get("/en/map"+query+"&page=2", ok).says(all[listing.PageRows], all[min(2*listing.PageRows, len(all))-1])
 		}
 	}
 	if clustered < 25 {
@@ -295,10 +298,10 @@ func TestTheMapOpensOnWhatWasAskedFor(t *testing.T) {
 		"q=pole+100":             {5, 9},
 		"bbox=3,52.0005,5,52.01": {10, 10},
 	} {
-		v, err := w.site.newVisit(httptest.NewRequestWithContext(t.Context(), http.MethodGet, base+"/en/map?"+query, nil))
+		v, err := w.site.newVisit(httptest.NewRequestWithContext(t.Context(), http.MethodGet, base+"/en/map?"+query, nil).URL, "")
 		var p *page
 		err = errors.Join(err, w.index.Read(t.Context(), "", func(view *index.View) (err error) {
-			v.view = view
+			v.View = view
 			p, err = v.siteMap(t.Context())
 			return err
 		}))

@@ -8,36 +8,37 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 // health is the state of a member's log now, whatever the reader's day.
 type health struct {
 	Silent    bool
 	Vouched   words.Phrase
-	Witnesses []link
-	Keys      []field
-	Host      *link // the member who runs the node, if it is another
+	Witnesses []words.Link
+	Keys      []describe.Field
+	Host      *words.Link // the member who runs the node, if it is another
 }
 
-// health returns nil for a log that is in no registry. anchor is its last one.
-func (v *visit) health(m member, anchor []byte) *health {
-	if v.site.opts.Roster == nil {
+// healthOf returns nil for a log that is in no registry. anchor is its last one.
+func healthOf(rd *describe.Reader, m describe.Member, anchor []byte) *health {
+	if rd.Register.Roster == nil {
 		return nil
 	}
-	r := v.site.opts.Roster()
+	r := rd.Register.Roster()
 	standing := r.Member(m.ID)
 	if standing == nil {
 		return nil
 	}
 	// A page may be cached until midnight, so only the silence before today counts.
-	today, _ := time.Parse(time.DateOnly, v.Today)
-	h := &health{Vouched: v.Say("city.log.unvouched"), Keys: v.keys(standing)}
+	today, _ := time.Parse(time.DateOnly, rd.Today)
+	h := &health{Vouched: rd.Say("city.log.unvouched"), Keys: keysOfMember(rd.Language, standing)}
 	h.Silent = !m.HeadAt.IsZero() && logtime.Default.Light(today.Sub(m.HeadAt)) == logtime.Red
 	if host := standing.Entry.GetOperator(); host != m.ID {
-		h.Host = new(v.memberLink(host))
+		h.Host = new(memberLink(rd, host))
 	}
-	if v.site.opts.isPilot() {
-		h.Vouched = v.Say("pilot.notice")
+	if rd.Pilot() {
+		h.Vouched = rd.Say("pilot.notice")
 		return h
 	}
 	keys, err := standing.LogKeys(anchor)
@@ -49,10 +50,10 @@ func (v *visit) health(m member, anchor []byte) *health {
 		if err != nil {
 			continue
 		}
-		h.Vouched = v.Say("city.log.vouched", "count", len(final.Times), "total", len(version.Witnesses), "quorum", version.Terms.Quorum)
+		h.Vouched = rd.Say("city.log.vouched", "count", len(final.Times), "total", len(version.Witnesses), "quorum", version.Terms.Quorum)
 		for _, w := range version.Witnesses {
 			if _, ok := final.Times[w.Member]; ok {
-				h.Witnesses = append(h.Witnesses, v.memberLink(w.Member))
+				h.Witnesses = append(h.Witnesses, memberLink(rd, w.Member))
 			}
 		}
 		break
@@ -61,18 +62,18 @@ func (v *visit) health(m member, anchor []byte) *health {
 }
 
 // memberLink names a member. It links to the member's page only if that exists on the reader's day.
-func (v *visit) memberLink(id string) link {
-	to := v.member(id).Link
-	if _, ok := v.members[id]; !ok {
+func memberLink(rd *describe.Reader, id string) words.Link {
+	to := rd.Member(id).Link
+	if _, ok := rd.Members[id]; !ok {
 		to.Href = ""
 	}
 	return to
 }
 
-// keys lists a member's keys as cityproof show and cityproof verify name them, and then the retired ones, newest first.
-func (v *visit) keys(m *roster.Member) (out []field) {
+// keysOfMember lists a member's keys as cityproof show and cityproof verify name them, and then the retired ones, newest first.
+func keysOfMember(l *words.Language, m *roster.Member) (out []describe.Field) {
 	add := func(id string, parts ...words.Phrase) {
-		out = addValue(out, v.Text(id), link{Text: join(" · ", parts...)})
+		out = describe.AddValue(out, l.Text(id), words.Link{Text: words.Join(" · ", parts...)})
 	}
 	officer := func(key []byte) words.Phrase { return words.Own(declaration.KeyIDOf(key).String(), "") }
 	for _, key := range m.Log {
@@ -82,9 +83,9 @@ func (v *visit) keys(m *roster.Member) (out []field) {
 		add("city.keys.officers", words.Own(p.GetLabel(), ""), officer(p.GetKey()))
 	}
 	for _, s := range slices.Backward(m.Stopped) {
-		end := v.Say("city.keys.ending")
+		end := l.Say("city.keys.ending")
 		if s.End != nil {
-			end = v.Say("city.keys.ended", "entry", *s.End)
+			end = l.Say("city.keys.ended", "entry", *s.End)
 		}
 		if s.Log != nil {
 			add("city.keys.retired", words.Own(s.Log[0].String(), ""), end)

@@ -7,12 +7,14 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 // heldFor returns the notices that differences wait in the registers which a page draws on. Only
 // the filters that say whose records they are count. Any other, such as the status, may be just
 // what is held, so a list that is empty has its notices too. A nil filter stands for all registers.
-func (v *visit) heldFor(ctx context.Context, f filter) (out []caveat, err error) {
+func heldFor(ctx context.Context, rd *describe.Reader, f filter) (out []describe.Caveat, err error) {
 	allows := func(facet, value string) bool { return len(f[facet]) == 0 || slices.Contains(f[facet], value) }
 	if !allows("kind", "deployment") && !allows("kind", "data_use") || !allows("provenance", string(declaration.ImportedByOthers)) {
 		return nil, nil
@@ -23,11 +25,11 @@ func (v *visit) heldFor(ctx context.Context, f filter) (out []caveat, err error)
 			whose[facet] = f[facet]
 		}
 	}
-	for _, r := range v.registers {
+	for _, r := range rd.Registers {
 		if !allows("city", r.City) || !allows("register", r.Name) || len(out) >= shownValues {
 			continue
 		}
-		notices, err := v.heldIn(ctx, r.City, r.Name)
+		notices, err := heldIn(ctx, rd, r.City, r.Name)
 		if err != nil {
 			return nil, err
 		}
@@ -35,7 +37,7 @@ func (v *visit) heldFor(ctx context.Context, f filter) (out []caveat, err error)
 			continue
 		}
 		whose["city"], whose["register"] = []string{r.City}, []string{r.Name}
-		_, total, err := v.view.Records(ctx, index.Query{Filter: whose, Limit: 1})
+		_, total, err := rd.View.Records(ctx, index.Query{Filter: whose, Limit: 1})
 		if err != nil {
 			return nil, err
 		}
@@ -47,12 +49,12 @@ func (v *visit) heldFor(ctx context.Context, f filter) (out []caveat, err error)
 }
 
 // heldIn returns an observer's notice that differences in one register wait for a person.
-func (v *visit) heldIn(ctx context.Context, observer, register string) (out []caveat, err error) {
+func heldIn(ctx context.Context, rd *describe.Reader, observer, register string) (out []describe.Caveat, err error) {
 	const noticeChars = 300
-	notices, err := v.view.Held(ctx, observer, changes.HeldNickname(register))
+	notices, err := rd.View.Held(ctx, observer, changes.HeldNickname(register))
 	for _, n := range notices {
-		text := v.Quote(shorten(v.Own(n.Body.GetNotice().GetText()), noticeChars))
-		out = append(out, caveat{text, link{v.cityName(observer), v.recordLink(n).Href}})
+		text := rd.Quote(words.Shorten(rd.Own(n.Body.GetNotice().GetText()), noticeChars))
+		out = append(out, describe.Caveat{Text: text, More: words.Link{Text: rd.CityName(observer), Href: describe.RecordLink(rd, n).Href}})
 	}
 	return out, err
 }

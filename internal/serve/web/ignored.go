@@ -10,7 +10,7 @@ import (
 // ignored tells a reader that a parameter of the address had no effect.
 type ignored struct {
 	Text  words.Phrase
-	Meant link // to this page with the nearest known parameter in its place, if there is one
+	Meant words.Link // to this page with the nearest known parameter in its place, if there is one
 }
 
 // Ignored returns a notice for each unknown parameter. Without it, a whole list would pass for the
@@ -22,7 +22,7 @@ func (v *visit) Ignored() (notices []ignored) {
 			query := maps.Clone(v.query)
 			query.Del("page")
 			query[p.Nearest] = slices.Concat(query[p.Nearest], first(p.Values, maxValues))
-			n.Meant = link{v.Say("address.meant", "name", words.Own(p.Nearest, "")), v.address(v.Tag(), v.path+v.format, query)}
+			n.Meant = words.Link{Text: v.Say("address.meant", "name", words.Own(p.Nearest, "")), Href: v.Address(v.Tag(), v.path+v.format, query)}
 		}
 		notices = append(notices, n)
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/look"
 )
 
@@ -32,7 +33,7 @@ func newLookFiles(l look.Look) lookFiles {
 		return path
 	}
 	if l.Stylesheet != nil {
-		files.stylesheet = add("colour.css", assetTypes[".css"], contentSecurityPolicy, l.Stylesheet)
+		files.stylesheet = add("colour.css", describe.ContentTypes[".css"], contentSecurityPolicy, l.Stylesheet)
 	}
 	if l.Logo != nil {
 		files.logo = add("logo"+l.Logo.Extension, l.Logo.ContentType, logoPolicy, l.Logo.File)
@@ -91,7 +92,7 @@ func (f frame) Masthead() masthead {
 func (v *visit) lookName() words.Phrase {
 	l := v.site.opts.Look
 	if l.Name == "" {
-		return v.cityName(l.City)
+		return v.CityName(l.City)
 	}
 	return words.Own(l.Name, "")
 }
@@ -118,7 +119,7 @@ func (f frame) isAboutOthers() bool {
 // ownLinks are the links to the site and the statements of the city that serves the pages.
 type ownLinks struct {
 	Name  words.Phrase
-	Links []link
+	Links []words.Link
 }
 
 // OwnLinks returns the links of the city's look. Every page has them, because the statements are
@@ -128,10 +129,10 @@ func (v *visit) OwnLinks() *ownLinks {
 	if l.Site+l.Privacy+l.Accessibility == "" {
 		return nil
 	}
-	links := []link{
-		{v.Say("look.site"), l.Site},
-		{v.Say("look.privacy"), l.Privacy},
-		{v.Say("look.accessibility"), l.Accessibility},
+	links := []words.Link{
+		{Text: v.Say("look.site"), Href: l.Site},
+		{Text: v.Say("look.privacy"), Href: l.Privacy},
+		{Text: v.Say("look.accessibility"), Href: l.Accessibility},
 	}
-	return &ownLinks{v.lookName(), slices.DeleteFunc(links, func(x link) bool { return x.Href == "" })}
+	return &ownLinks{v.lookName(), slices.DeleteFunc(links, func(x words.Link) bool { return x.Href == "" })}
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 	"github.com/cityproof/cityproof/internal/serve/look"
 )
 
@@ -149,7 +150,7 @@ func TestOnlySlimListsAndRecordsMayBeFramed(t *testing.T) {
 
 func TestFiltersAndPagingStayInTheFrame(t *testing.T) {
 	w := newWorld(t)
-	w.Logs[town].Declare(pageRows+1, "officer-1")
+	w.Logs[town].Declare(listing.PageRows+1, "officer-1")
 	w.Logs["kr-busan"].Declare(1, "officer-1")
 	w.endDay()
 	w.dress()
@@ -189,7 +190,7 @@ func TestLoneCityHasNoScore(t *testing.T) {
 		t.Fatalf("the JSON has %d rows (%v)", len(file.Rows), err)
 	}
 	for _, key := range []string{"rank", "all", "privacy", "security", "standards", "promises", "fairness"} {
-		if value, has := file.Rows[0][key]; !has || value != nil || file.Rows[0]["not_ranked"] != noAlliance {
+		if value, has := file.Rows[0][key]; !has || value != nil || file.Rows[0]["not_ranked"] != "NO_ALLIANCE" {
 			t.Errorf("the JSON has %v, want null as %s", file.Rows[0], key)
 		}
 	}

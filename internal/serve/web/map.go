@@ -3,6 +3,7 @@ package web
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -11,15 +12,18 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/geo"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 // mapSystems is how many systems a map numbers.
 const mapSystems = 6
 
 type mapPage struct {
-	Member  member
-	Map     *drawing
-	View    mapView
+	Member  describe.Member
+	Map     *geo.Drawing
+	View    geo.StreetView
 	File    string // the address of these places for GIS programs
 	Outside int    // places beyond the chosen box
 	Partial bool   // the city has more places than the index returns
@@ -28,17 +32,17 @@ type mapPage struct {
 	Unplaced bool
 	Systems  []mapSystem
 	Rows     []place
-	Cities   []choice // the others that have places
-	Around   string   // the address of all devices around the places that a search found, unless they are shown
+	Cities   []listing.Choice // the others that have places
+	Around   string           // the address of all devices around the places that a search found, unless they are shown
 
 	// Unlocated leads to the places that the search names and that have no position, by system.
-	Unlocated []choice
+	Unlocated []listing.Choice
 	// Former leads to the earlier revisions that listed a place that the search names.
-	Former []link
+	Former []words.Link
 }
 
 type mapSystem struct {
-	*summary
+	*describe.Summary
 	Number      int
 	Places      int  // on this map
 	CanIdentify bool // it is running, and can identify people
@@ -46,14 +50,14 @@ type mapSystem struct {
 
 // place is a row of the map's table.
 type place struct {
-	placeRow
-	Link         link
+	describe.PlaceRow
+	Link         words.Link
 	Identifiable string // empty if the system is not running; Answer then gives its status
 	Answer       words.Phrase
 }
 
 func (v *visit) siteMap(ctx context.Context) (*page, error) {
-	view, hasBox := parseBox(v.Param("bbox"))
+	view, hasBox := geo.ParseBox(v.Param("bbox"))
 	if v.query.Has("bbox") && !hasBox {
 		return nil, v.badValue("bbox", v.Param("bbox"))
 	}
@@ -65,244 +69,166 @@ func (v *visit) siteMap(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	sites := m.sites
+	sites := m.Sites
 	if hasBox {
-		sites = sites.Within(view.onEarth())
+		sites = sites.Within(view.OnEarth())
 	}
 	if v.format == ".geojson" && v.query.Has("zoom") {
-		return v.viewFeatures(ctx, sites, view, zoom)
+		f, err := geo.ViewFeatures(sites, view, zoom, func(f *geo.Features, alone []index.Site) error { return v.addPlaces(ctx, f, alone) })
+		return &page{Data: f}, err
 	}
 	if v.format == ".geojson" {
 		return v.allFeatures(ctx, sites)
 	}
-	data := &mapPage{Member: v.member(m.city), Outside: m.sites.Len() - sites.Len(), Partial: m.isPartial}
+	data := &mapPage{Member: v.Member(m.City), Outside: m.Sites.Len() - sites.Len(), Partial: m.IsPartial}
 	l, err := v.places(ctx, sites, data)
 	if err != nil {
 		return nil, err
 	}
-	if m.isPartial && !hasBox && !m.isNamed {
-		l.Total = max(l.Total, countOf(m.cities, m.city))
+	if m.IsPartial && !hasBox && !m.IsNamed {
+		l.Total = max(l.Total, index.CountOf(m.Cities, m.City))
 	}
 	p := &page{Template: "map", List: l, Data: data}
-	v.entitleMap(p, m, sites)
+	p.Title, p.Lede = m.Heading(v.Language, data.Member.Link.Text, sites, l.Total)
 	if v.format != "" {
 		return p, nil
 	}
 	data.View, data.File = v.viewHere(m, view), v.sameQuery("/map.geojson", "page", "", "zoom", "")
-	near := m.near
-	if v.showsAll() {
-		near = box{} // The drawing has the same places as the table.
+	near := m.Near
+	if m.ShowsAll {
+		near = geo.Box{} // The drawing has the same places as the table.
 	}
 	if err := v.addDrawing(ctx, data, sites, cmp.Or(view, near)); err != nil {
 		return nil, err
 	}
-	if isSearch := v.query.Has("q") || v.query.Has("record"); isSearch && sites.Len() > 0 && m.near == (box{}) && !v.showsAll() {
-		data.Around = v.Link("/map", "city", m.city, "bbox", surroundings(sites).String())
+	if m.IsSearch() && sites.Len() > 0 && m.Near == (geo.Box{}) && !m.ShowsAll {
+		data.Around = v.Link("/map", "city", m.City, "bbox", geo.Surroundings(sites).String())
 	}
 	return p, v.addMapNotes(ctx, data, m)
 }
 
-// entitleMap says how many of the sites there are, and how many of them a search names.
-func (v *visit) entitleMap(p *page, m *mapSites, sites index.SiteSet) {
-	var all, named siteTally
-	for l, n := range sites.Lists() {
-		if all.add(l, n); l.Found && m.isNamed {
-			named.add(l, n)
-		}
-	}
-	if !v.query.Has("bbox") { // Nobody knows whether they lie in a chosen box.
-		for _, s := range m.unlocated {
-			all.add(s.SiteList, 1)
-			named.add(s.SiteList, 1)
-		}
-	}
-	city := v.member(m.city).Link.Text
-	title := v.Say("pages.map.title", "n", p.List.Total, "city", city)
-	street := join(v.Text("format.comma"), v.Quote(words.Own(v.Param("q"), "")), city)
-	switch {
-	case m.near != box{} && !v.showsAll():
-		title = v.Say("pages.map.near", "n", all.places, "text", street)
-	case m.isNamed && all.places > 0 && !v.showsAll():
-		title = v.Say("pages.map.at", "n", all.places, "text", street)
-	case sites.Len() > 0 && (v.query.Has("bbox") || !v.showsAll() && (v.query.Has("q") || v.query.Has("record"))):
-		title = v.Say("pages.map.selection", "finding", title)
-	}
-	p.Title = v.withIdentifying(title, all)
-	if 0 < named.places && named.places < all.places { // Readers would take the cameras of the next street for this one's.
-		p.Title, p.Lede = v.withIdentifying(v.Say("pages.map.at", "n", named.places, "text", street), named), p.Title
-	}
-}
-
 // addDrawing draws the sites, and numbers their main systems.
-func (v *visit) addDrawing(ctx context.Context, data *mapPage, sites index.SiteSet, view box) (err error) {
-	if data.Map, err = v.draw(ctx, sites, view); data.Map == nil {
+func (v *visit) addDrawing(ctx context.Context, data *mapPage, sites index.SiteSet, view geo.Box) (err error) {
+	if data.Map, err = geo.Draw(ctx, v.Language, v.View, sites, view); data.Map == nil {
 		return err
 	}
 	data.Map.View = data.View
-	v.addZoom(data.Map, sites, data.Member.ID)
-	if data.Systems, err = v.numberSystems(ctx, data.Map, sites); err != nil {
+	geo.AddZoom(v.Language, data.Map, sites, func(b geo.Box) string {
+		return v.Here("city", data.Member.ID, "bbox", b.String(), "zoom", "", "page", "")
+	})
+	if data.Systems, err = numberSystems(ctx, v.Reader, data.Map, sites); err != nil {
 		return err
 	}
-	return v.addLabels(ctx, data.Map, sites)
+	return geo.AddLabels(ctx, v.View, data.Map, sites)
 }
 
 // addMapNotes tells of the places that the map does not have.
-func (v *visit) addMapNotes(ctx context.Context, data *mapPage, m *mapSites) (err error) {
-	for _, other := range v.allMembers() {
-		if n := countOf(m.cities, other.ID); n > 0 && other.ID != m.city {
+func (v *visit) addMapNotes(ctx context.Context, data *mapPage, m *geo.Selection) (err error) {
+	for _, other := range describe.AllMembers(v.Reader) {
+		if n := index.CountOf(m.Cities, other.ID); n > 0 && other.ID != m.City {
 			to := v.Here("city", other.ID, "bbox", "", "zoom", "", "page", "", "record", "", "revision", "")
-			data.Cities = append(data.Cities, choice{link: link{other.Link.Text, to}, Count: v.Number(n)})
+			data.Cities = append(data.Cities, listing.Choice{Link: words.Link{Text: other.Link.Text, Href: to}, Count: v.Number(n)})
 		}
 	}
-	if countOf(m.cities, m.city) == 0 {
-		if data.Unplaced, err = v.view.HasSites(ctx, m.query); err != nil {
+	if index.CountOf(m.Cities, m.City) == 0 {
+		if data.Unplaced, err = v.View.HasSites(ctx, m.Query); err != nil {
 			return err
 		}
 	}
-	if data.Lacking, err = v.view.LacksSites(ctx, index.Query{Filter: m.query.Filter}); err != nil || m.query.Text == "" {
+	if data.Lacking, err = v.View.LacksSites(ctx, index.Query{Filter: m.Query.Filter}); err != nil || m.Query.Text == "" {
 		return err
 	}
-	if data.Former, err = v.formerPlaces(ctx); err != nil {
+	if data.Former, err = formerPlaces(ctx, v.Reader, v.Param("city"), m.Query.Text); err != nil {
 		return err
 	}
-	data.Unlocated, err = v.unlocatedLinks(ctx, m.unlocated)
+	data.Unlocated, err = unlocatedLinks(ctx, v.Reader, m.Unlocated, m.Query.Text)
 	return err
 }
 
 // unlocatedLinks returns a link for each system of the sites, to its places that the search names.
-func (v *visit) unlocatedLinks(ctx context.Context, sites []index.Site) ([]choice, error) {
+func unlocatedLinks(ctx context.Context, rd *describe.Reader, sites []index.Site, text string) ([]listing.Choice, error) {
 	counts := map[string]int{}
 	for _, s := range sites {
 		counts[s.Key]++
 	}
-	var out []choice
+	var out []listing.Choice
 	for _, key := range slices.Sorted(maps.Keys(counts)) {
-		r, err := v.view.Record(ctx, key)
+		r, err := rd.View.Record(ctx, key)
 		if err != nil {
 			return nil, err
 		}
-		to := link{v.recordName(r), v.Link("/records/"+key+"/places", "q", v.Param("q"))}
-		out = append(out, choice{link: to, Count: v.Number(counts[key])})
+		to := words.Link{Text: describe.RecordName(rd.Language, r), Href: rd.Link("/records/"+key+"/places", "q", text)}
+		out = append(out, listing.Choice{Link: to, Count: rd.Number(counts[key])})
 	}
 	return out, nil
 }
 
-// siteTally counts places, those that can identify people, and those at which nothing is running.
-type siteTally struct{ places, identifying, idle int }
-
-func (t *siteTally) add(l *index.SiteList, n int) {
-	t.places += n
-	switch identifies(l) {
-	case yes:
-		t.identifying += n
-	case notRunning:
-		t.idle += n
-	}
-}
-
-// withIdentifying adds to a sentence about sites how many of them can identify people, and at how
-// many nothing is running.
-func (v *visit) withIdentifying(sentence words.Phrase, t siteTally) words.Phrase {
-	if t.identifying > 0 {
-		sentence = join(" ", sentence, v.Say("pages.records.identify", "n", t.identifying))
-	}
-	if t.idle > 0 {
-		sentence = join(" ", sentence, v.Say("gaps.map.not_running", "count", t.idle))
-	}
-	return sentence
-}
-
 // formerPlaces returns a link to each record that once listed the place that the search names.
-func (v *visit) formerPlaces(ctx context.Context) (out []link, err error) {
-	found, err := v.view.FormerPlaces(ctx, v.Param("city"), v.Param("q"))
+func formerPlaces(ctx context.Context, rd *describe.Reader, city, text string) (out []words.Link, err error) {
+	found, err := rd.View.FormerPlaces(ctx, city, text)
 	if err != nil {
 		return nil, err
 	}
 	for _, p := range found {
-		r, err := v.view.Revision(ctx, p.Key, p.Revision)
+		r, err := rd.View.Revision(ctx, p.Key, p.Revision)
 		if err != nil {
 			return nil, err
 		}
-		text := v.Say("gaps.map.former.until", "record", v.Quote(v.recordName(r)), "name", v.owner(r), "date", v.Date(p.Until))
-		out = append(out, link{text, v.Link("/records/"+p.Key+"/places", "revision", strconv.Itoa(p.Revision), "q", v.Param("q"))})
+		until := rd.Say("gaps.map.former.until", "record", rd.Quote(describe.RecordName(rd.Language, r)), "name", describe.Owner(rd, r), "date", rd.Date(p.Until))
+		out = append(out, words.Link{Text: until, Href: rd.Link("/records/"+p.Key+"/places", "revision", strconv.Itoa(p.Revision), "q", text)})
 	}
 	return out, nil
 }
 
 // pageOfSites is like paginateSlice. It takes a whole part at once, because finding the start of
 // one costs as much as the rest.
-func (v *visit) pageOfSites(sites index.SiteSet) ([]index.Site, *list, error) {
+func (v *visit) pageOfSites(sites index.SiteSet) ([]index.Site, *listing.List, error) {
 	return paginate(v, func(cursor *paging.Cursor, offset, _ int) ([]index.Site, int, error) {
-		size := cmp.Or(formats[v.format].rows, pageRows)
+		size := cmp.Or(formats[v.format].rows, listing.PageRows)
 		return paging.Take(cursor, sites.Slice(0, offset+size), offset, size, index.Site.RowKey), sites.Len(), nil
 	})
 }
 
 // places fills the table that says the same as the map.
-func (v *visit) places(ctx context.Context, sites index.SiteSet, data *mapPage) (*list, error) {
+func (v *visit) places(ctx context.Context, sites index.SiteSet, data *mapPage) (*listing.List, error) {
 	shown, l, err := v.pageOfSites(sites)
 	if err != nil {
 		return nil, err
 	}
-	described, err := v.view.Describe(ctx, shown)
+	described, err := v.View.Describe(ctx, shown)
 	if err != nil {
 		return nil, err
 	}
-	l.columns = []string{"record", "name", "place", "latitude", "longitude", "precision", "mobile", "identifiable"}
-	l.later = []string{"units", "site_id", "direction", "status"}
+	l.Columns = []string{"record", "name", "place", "latitude", "longitude", "precision", "mobile", "identifiable"}
+	l.Later = []string{"units", "site_id", "direction", "status"}
 	var r *index.Record
-	var to link
+	var to words.Link
 	for i, s := range shown {
 		if i == 0 || s.Key != shown[i-1].Key {
-			if r, err = v.view.Heading(ctx, s.Key, -1); err != nil {
+			if r, err = v.View.Heading(ctx, s.Key, -1); err != nil {
 				return nil, err
 			}
-			to = v.recordLink(r)
+			to = describe.RecordLink(v.Reader, r)
 		}
 		p := described[i]
-		row := place{v.placeRow(p), to, s.Identifiable, v.facetValue("identifiable", s.Identifiable)}
-		if identifies(s.SiteList) == notRunning {
-			row.Identifiable, row.Answer = "", v.facetValue("status", s.Status)
+		row := place{describe.PlaceRowOf(v.Language, p), to, s.Identifiable, describe.FacetValue(v.Reader, "identifiable", s.Identifiable)}
+		if geo.Identifies(s.SiteList) == geo.NotRunning {
+			row.Identifiable, row.Answer = "", describe.FacetValue(v.Reader, "status", s.Status)
 		}
 		data.Rows = append(data.Rows, row)
-		l.items = append(l.items, item{
-			id: fmt.Sprintln(s.Key, p.Label, row.Position), link: row.Link, updated: r.KnownAt,
-			summary: join(" · ", words.Own(p.Label, ""), words.Plain(row.Position)),
-			cells: []any{s.Key, row.Link.Text.String(), p.Label, said(p.Latitude), said(p.Longitude), p.Precision, p.Mobile, identifies(s.SiteList),
-				said(p.Units), p.ID, said(p.Direction), s.Status},
+		l.Items = append(l.Items, listing.Item{
+			ID: fmt.Sprintln(s.Key, p.Label, row.Position), Link: row.Link, Updated: r.KnownAt,
+			Summary: words.Join(" · ", words.Own(p.Label, ""), words.Plain(row.Position)),
+			Cells: []any{s.Key, row.Link.Text.String(), p.Label, listing.Optional(p.Latitude),
+				listing.Optional(p.Longitude), p.Precision, p.Mobile, geo.Identifies(s.SiteList),
+				listing.Optional(p.Units), p.ID, listing.Optional(p.Direction), s.Status},
 		})
 	}
 	return l, nil
 }
 
-// addZoom makes a link of each square of the map that has a dot.
-func (v *visit) addZoom(d *drawing, sites index.SiteSet, city string) {
-	if d.metres() < 2*narrowestMap {
-		return
-	}
-	var counts [mapWidth / mapSquare][mapHeight / mapSquare]int
-	inOneSquare := func(b index.Box) bool {
-		left, top := d.project(point{b.North, b.West})
-		right, bottom := d.project(point{b.South, b.East})
-		return left/mapSquare == right/mapSquare && top/mapSquare == bottom/mapSquare
-	}
-	sites.Groups(inOneSquare, func(g index.Group) {
-		if x, y := d.project(positionOf(g.Site)); 0 <= x && x < mapWidth && 0 <= y && y < mapHeight {
-			counts[x/mapSquare][y/mapSquare] += g.Count
-		}
-	})
-	for y := 0; y < mapHeight; y += mapSquare {
-		for x := 0; x < mapWidth; x += mapSquare {
-			if n := counts[x/mapSquare][y/mapSquare]; n > 0 {
-				to := v.Here("city", city, "bbox", d.zoomed(x+mapSquare/2, y+mapSquare/2, 4).String(), "zoom", "", "page", "")
-				d.Zoom = append(d.Zoom, spot{link{v.Say("pages.map.zoom", "places", v.Say("pages.map.places", "n", n)), to}, x, y, false})
-			}
-		}
-	}
-}
-
 // numberSystems numbers the largest systems on the map: first those at the named sites, and then those that can identify people.
-func (v *visit) numberSystems(ctx context.Context, d *drawing, sites index.SiteSet) ([]mapSystem, error) {
+func numberSystems(ctx context.Context, rd *describe.Reader, d *geo.Drawing, sites index.SiteSet) ([]mapSystem, error) {
 	type system struct {
 		*index.SiteList
 		places, named int
@@ -316,25 +242,86 @@ func (v *visit) numberSystems(ctx context.Context, d *drawing, sites index.SiteS
 		}
 	}
 	rank := func(s *system) int {
-		return slices.Index([]string{yes, notSaid, "NO", notRunning}, identifies(s.SiteList))
+		return slices.Index([]string{index.Yes, index.NotSaid, "NO", geo.NotRunning}, geo.Identifies(s.SiteList))
 	}
 	systems := slices.SortedFunc(maps.Values(byKey), func(a, b *system) int {
 		return cmp.Or(b.named-a.named, rank(a)-rank(b), b.places-a.places, cmp.Compare(a.Key, b.Key))
 	})
 	var out []mapSystem
 	for i, system := range first(systems, mapSystems) {
-		r, err := v.view.Record(ctx, system.Key)
+		r, err := rd.View.Record(ctx, system.Key)
 		if err != nil {
 			return nil, err
 		}
-		s, err := v.summarise(ctx, r)
+		s, err := describe.Summarise(ctx, rd, r)
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, mapSystem{s, i + 1, system.places, identifies(system.SiteList) == yes})
+		out = append(out, mapSystem{s, i + 1, system.places, geo.Identifies(system.SiteList) == index.Yes})
 	}
 	for i := range slices.Backward(out) { // A small system has fewer places for its pin, so it chooses first.
-		d.addPin(i+1, sites.Keep(func(l *index.SiteList) bool { return l.Key == systems[i].Key }))
+		d.AddPin(i+1, sites.Keep(func(l *index.SiteList) bool { return l.Key == systems[i].Key }))
 	}
 	return out, nil
+}
+
+// mapSites reads the parameters of /map. view is the box in them, or zero.
+func (v *visit) mapSites(ctx context.Context, view geo.Box) (*geo.Selection, error) {
+	if v.query.Has("around") && v.Param("around") != "all" {
+		return nil, v.badValue("around", v.Param("around"), "all")
+	}
+	if len(v.query["record"]) > 1 {
+		return nil, v.badRequest("search.error.several", "name", "record")
+	}
+	q, err := v.recordQuery(nil)
+	if err != nil {
+		return nil, err
+	}
+	m := &geo.Selection{Query: q, Record: v.Param("record"), View: view, ShowsAll: v.query.Has("around")}
+	if v.query.Has("record") || v.query.Has("revision") {
+		m.OfRecord = func(q index.Query) (index.SiteSet, error) { return v.recordSites(ctx, q) }
+	}
+	return m, m.Choose(ctx, v.View, v.Register.City)
+}
+
+// recordSites returns the sites of the record and revision in the address, if the record fits the query.
+func (v *visit) recordSites(ctx context.Context, q index.Query) (none index.SiteSet, err error) {
+	key := v.Param("record")
+	if !describe.IsRecordKey(key) {
+		return none, v.badValue("record", key)
+	}
+	revision, err := v.number("revision", -1)
+	if err != nil {
+		return none, err
+	}
+	r, err := v.View.Heading(ctx, key, revision)
+	if errors.Is(err, index.ErrNotFound) {
+		return none, v.notFound("pages.error.record", "record", words.Own(key, ""), "date", v.Date(v.Day))
+	}
+	if err != nil {
+		return none, err
+	}
+	if q.Text != "" || len(q.Filter) > 1 || !slices.Contains(q.Filter["city"], r.City) {
+		ids, err := v.View.IDs(ctx, q)
+		if err != nil || !slices.Contains(ids, r.ID) {
+			return none, err
+		}
+	}
+	return v.View.SitesOf(ctx, r)
+}
+
+// viewHere returns the view of /map itself. After a search for a street it has all places of the
+// city, so that the map does not look empty when the reader moves on to other streets.
+func (v *visit) viewHere(m *geo.Selection, view geo.Box) geo.StreetView {
+	params := []string{"city", m.City, "bbox", "", "zoom", "", "page", ""}
+	if m.Near != (geo.Box{}) && !v.query.Has("record") {
+		params = append(params, "around", "all")
+	}
+	here := geo.StreetView{GeoJSON: v.sameQuery("/map.geojson", params...), Page: v.Here(params...)}
+	if view != (geo.Box{}) {
+		here.Box = view.String()
+	} else {
+		here.Box = geo.FirstView(m.Found)
+	}
+	return here
 }

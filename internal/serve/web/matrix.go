@@ -5,11 +5,12 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 // matrix says which city uses which of the watched technologies.
@@ -25,20 +26,20 @@ type technology struct {
 	Unknown       int // cities whose answer this site does not know
 	// Mentions counts the records that mention it, by organisation, as View.Mentioned does.
 	Mentions  []index.Count
-	Mentioned choice // leads to those organisations
-	Wedge     string // its part of a city's hexagon, as an SVG path
-	X, Y      int    // where the key names the wedge
+	Mentioned listing.Choice // leads to those organisations
+	Wedge     string         // its part of a city's hexagon, as an SVG path
+	X, Y      int            // where the key names the wedge
 }
 
 type matrixRow struct {
-	member
+	describe.Member
 	Cells  []matrixCell
 	Uses   int
 	Silent []words.Phrase // technologies
 }
 
 type matrixCell struct {
-	link
+	words.Link
 	Technology *technology
 	Answer     string // uses, planned_or_paused, declares_none, silent or unknown
 	Short      words.Phrase
@@ -46,12 +47,7 @@ type matrixCell struct {
 	keys       []string
 }
 
-// technologyID returns the message that names a watched technology.
-func technologyID(term string) string {
-	return "pages.technology." + strings.ToLower(strings.ReplaceAll(term, " ", "_"))
-}
-
-func (v *visit) technologies() []*technology {
+func technologies(l *words.Language) []*technology {
 	terms := vocabulary.WatchTerms()
 	corner := func(at, width, height float64) (x, y float64) {
 		sin, cos := math.Sincos(2 * math.Pi * at / float64(len(terms)))
@@ -63,21 +59,17 @@ func (v *visit) technologies() []*technology {
 		x1, y1 := corner(float64(i+1), 50, 50)
 		x, y := corner(float64(i)+0.5, 88, 66)
 		out = append(out, &technology{
-			Term: t.Name, Name: v.Say(technologyID(t.Name)), Short: v.Say(technologyID(t.Name) + ".short"),
+			Term: t.Name, Name: l.Say(describe.TechnologyID(t.Name)), Short: l.Say(describe.TechnologyID(t.Name) + ".short"),
 			Wedge: fmt.Sprintf("M0 0L%.0f %.0f %.0f %.0fz", x0, y0, x1, y1), X: int(x), Y: int(y),
 		})
 	}
 	return out
 }
 
-// matrix has a row for every government, and for any other member that has answered.
-func (v *visit) matrix(ctx context.Context) (*matrix, error) {
-	return v.matrixOf(ctx, func(string) bool { return true })
-}
-
-// matrixOf is matrix for the organisations, by their ids, for which keep holds.
-func (v *visit) matrixOf(ctx context.Context, keep func(organisation string) bool) (*matrix, error) {
-	all, err := v.view.Watch(ctx)
+// matrixOf has a row for every government, and for any other member that has answered, if keep holds
+// for its id. withSecretariat counts a secretariat as a government if its own record does.
+func matrixOf(ctx context.Context, rd *describe.Reader, keep func(organisation string) bool, withSecretariat bool) (*matrix, error) {
+	all, err := rd.View.Watch(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -88,28 +80,27 @@ func (v *visit) matrixOf(ctx context.Context, keep func(organisation string) boo
 			said[[2]string{w.City, w.Term}], answered[w.City] = w, true
 		}
 	}
-	m := &matrix{Technologies: v.technologies()}
+	m := &matrix{Technologies: technologies(rd.Language)}
 	mentions := map[[2]string]int{}
 	for _, t := range m.Technologies {
-		if t.Mentions, err = v.view.Mentioned(ctx, t.Term); err != nil {
+		if t.Mentions, err = rd.View.Mentioned(ctx, t.Term); err != nil {
 			return nil, err
 		}
 		t.Mentions = slices.DeleteFunc(t.Mentions, func(c index.Count) bool { return !keep(c.Value) })
 		for _, c := range t.Mentions {
 			mentions[[2]string{c.Value, t.Term}] = c.N
 		}
-		t.Mentioned = choice{link: link{capital(t.Name), v.mentionsAddress(t.Term, "")}, Count: v.Number(t.organisations())}
+		t.Mentioned = listing.Choice{Link: words.Link{Text: words.Capitalised(t.Name), Href: mentionsAddress(rd, t.Term, "")}, Count: rd.Number(t.organisations())}
 	}
-	for _, city := range v.allMembers() {
-		// Programs find the columns of a comparison's file by their position, so the secretariat keeps its own.
-		isColumn := v.path == "/compare" && (v.format != "" || v.query.Has("city")) && isGovernment(city.Member.GetKind())
-		if (!city.governs() && !isColumn || v.copiesOnly) && !answered[city.ID] || !keep(city.ID) {
+	for _, city := range describe.AllMembers(rd) {
+		isColumn := withSecretariat && describe.IsGovernment(city.Member.GetKind())
+		if (!city.Governs() && !isColumn || rd.CopiesOnly) && !answered[city.ID] || !keep(city.ID) {
 			continue
 		}
-		row := matrixRow{member: city}
+		row := matrixRow{Member: city}
 		for _, t := range m.Technologies {
 			key := [2]string{city.ID, t.Term}
-			cell := v.matrixCell(city, t, said[key], mentions[key])
+			cell := matrixCellOf(rd, city, t, said[key], mentions[key])
 			if row.Cells = append(row.Cells, cell); city.Secretariat {
 				continue
 			}
@@ -127,12 +118,12 @@ func (v *visit) matrixOf(ctx context.Context, keep func(organisation string) boo
 	return m, nil
 }
 
-// matrixCell words a city's answer. mentions counts its records that only mention the technology.
+// matrixCellOf words a city's answer. mentions counts its records that only mention the technology.
 // They change no answer, but a silence or a denial must not hide them.
-func (v *visit) matrixCell(city member, t *technology, w index.Watch, mentions int) matrixCell {
+func matrixCellOf(rd *describe.Reader, city describe.Member, t *technology, w index.Watch, mentions int) matrixCell {
 	cell := matrixCell{Technology: t, Answer: "silent", keys: w.Keys}
 	if len(w.Keys) > 0 {
-		cell.Href = v.Link("/records/" + w.Keys[0])
+		cell.Href = rd.Link("/records/" + w.Keys[0])
 	}
 	switch {
 	case w.Answer == index.DeclaresNone:
@@ -142,31 +133,31 @@ func (v *visit) matrixCell(city member, t *technology, w index.Watch, mentions i
 	case w.Answer == index.Uses:
 		cell.Answer = "uses"
 		if len(w.Keys) > 1 {
-			cell.Href = v.Link("/records", "city", city.ID, "watch", t.Term)
+			cell.Href = rd.Link("/records", "city", city.ID, "watch", t.Term)
 		}
 	case city.Unread():
 		cell.Answer = "unknown"
 	}
 	id := "pages.watch." + cell.Answer
-	cell.Text, cell.Short = v.Say(id, "n", len(w.Keys)), v.Say(id+".short")
-	cell.Sentence = v.Say(id+".sentence", "city", city.Link.Text, "technology", t.Name)
+	cell.Text, cell.Short = rd.Say(id, "n", len(w.Keys)), rd.Say(id+".short")
+	cell.Sentence = rd.Say(id+".sentence", "city", city.Link.Text, "technology", t.Name)
 	wasDenied := cell.Answer == "silent" && len(w.Keys) > 0
 	if wasDenied {
-		cell.Text, cell.Short = v.Say("pages.watch.silent.again"), v.Say("pages.watch.silent.again.short")
+		cell.Text, cell.Short = rd.Say("pages.watch.silent.again"), rd.Say("pages.watch.silent.again.short")
 	}
 	if mentions == 0 || cell.Answer == "uses" || cell.Answer == "planned_or_paused" {
 		return cell
 	}
-	text, sentence := v.Say("mentions.cell", "n", mentions), v.mentionSentence(city.Link.Text, t, mentions)
+	text, sentence := rd.Say("mentions.cell", "n", mentions), mentionSentence(rd.Language, city.Link.Text, t, mentions)
 	if cell.Answer == "silent" && !wasDenied {
-		cell.Text, cell.Short, cell.Href = text, v.Say("mentions.cell.short"), v.mentionsAddress(t.Term, city.ID)
+		cell.Text, cell.Short, cell.Href = text, rd.Say("mentions.cell.short"), mentionsAddress(rd, t.Term, city.ID)
 	} else {
-		cell.Text = join(" · ", cell.Text, text)
+		cell.Text = words.Join(" · ", cell.Text, text)
 	}
 	if cell.Answer == "silent" { // In some languages, to be silent is not to mention.
-		cell.Sentence = v.Say("mentions.neither", "city", city.Link.Text, "technology", t.Name)
+		cell.Sentence = rd.Say("mentions.neither", "city", city.Link.Text, "technology", t.Name)
 	}
-	cell.Sentence = join(" ", cell.Sentence, sentence)
+	cell.Sentence = words.Join(" ", cell.Sentence, sentence)
 	return cell
 }
 
@@ -190,30 +181,30 @@ func (m *matrix) Mentioned() bool {
 
 // organisations counts those whose records mention the technology.
 func (t *technology) organisations() int {
-	if countOf(t.Mentions, "") > 0 {
+	if index.CountOf(t.Mentions, "") > 0 {
 		return len(t.Mentions) - 1
 	}
 	return len(t.Mentions)
 }
 
-// finding says how many cities use the technology in a column, and how many organisations mention it.
-func (v *visit) finding(m *matrix, column int) words.Phrase {
+// matrixFinding says how many cities use the technology in a column, and how many organisations mention it.
+func matrixFinding(l *words.Language, m *matrix, column int) words.Phrase {
 	t := m.Technologies[column]
 	if len(m.Rows) == 0 {
-		return v.mentionFinding(t)
+		return mentionFinding(l, t)
 	}
-	title, told := v.Say("pages.watch.title", "n", len(t.Users), "total", len(m.cities()), "technology", t.Name), 0
+	title, told := l.Say("pages.watch.title", "n", len(t.Users), "total", len(m.cities()), "technology", t.Name), 0
 	if len(t.Users) == 0 && t.Unknown > 0 {
-		title = v.Say("mentions.title.unread", "technology", t.Name)
+		title = l.Say("mentions.title.unread", "technology", t.Name)
 	}
 	if len(t.Silent) > 0 {
-		title = join(" ", title, v.Say("pages.watch.title.silent", "n", len(t.Silent)))
+		title = words.Join(" ", title, l.Say("pages.watch.title.silent", "n", len(t.Silent)))
 	}
 	if len(m.Rows) == 1 { // Its sentence tells its own mentions.
-		title, told = m.Rows[0].Cells[column].Sentence, min(1, countOf(t.Mentions, m.Rows[0].ID))
+		title, told = m.Rows[0].Cells[column].Sentence, min(1, index.CountOf(t.Mentions, m.Rows[0].ID))
 	}
 	if len(t.Mentions) > told {
-		title = join(" ", title, v.mentionFinding(t))
+		title = words.Join(" ", title, mentionFinding(l, t))
 	}
 	return title
 }

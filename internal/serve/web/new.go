@@ -13,6 +13,8 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 // whats are the sections of /new, and the values of its parameter "what".
@@ -23,10 +25,10 @@ const newsDays = 7
 
 type newPage struct {
 	Since    string // the first day, also if the reader chose none
-	Caveats  []caveat
+	Caveats  []describe.Caveat
 	Notes    []words.Phrase
 	Sections []newsSection
-	Spans    []choice
+	Spans    []listing.Choice
 	Choices  []option
 	Facets   []facet
 }
@@ -37,7 +39,7 @@ type newsSection struct {
 	Rows  []newsRow
 	// Alone is the visit of this section as a list of its own, and List that list.
 	Alone *visit
-	List  *list
+	List  *listing.List
 }
 
 // option is an organisation that a reader can choose.
@@ -51,11 +53,11 @@ func (v *visit) whatIsNew(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	counts, err := v.view.NewsFacets(ctx, q)
+	counts, err := v.View.NewsFacets(ctx, q)
 	if err != nil {
 		return nil, err
 	}
-	title, compared, err := v.newsHeadline(ctx, q, counts["what"])
+	title, compared, err := newsHeadline(ctx, v.Reader, q, counts["what"], v.query.Has("since"))
 	if err != nil {
 		return nil, err
 	}
@@ -64,7 +66,7 @@ func (v *visit) whatIsNew(ctx context.Context) (*page, error) {
 		p.Lede = v.Say("news.lede.copies")
 	}
 	firstReadings := v.firstReadings(q)
-	notes := []words.Phrase{compared, v.daysNote()}
+	notes := []words.Phrase{compared, daysNote(v.Reader)}
 	for _, c := range firstReadings {
 		notes = append(notes, c.Text)
 	}
@@ -76,7 +78,7 @@ func (v *visit) whatIsNew(ctx context.Context) (*page, error) {
 		if compared != nil {
 			data.Notes = append(data.Notes, compared)
 		}
-		p.Data, p.List = data, &list{}
+		p.Data, p.List = data, &listing.List{}
 		err = v.fillNewPage(ctx, p, data, q, counts)
 	} else if v.format == ".json" && q.What == "" {
 		p.List, err = v.newsInGroups(ctx, q)
@@ -86,11 +88,11 @@ func (v *visit) whatIsNew(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	p.List.tally = v.countedTally("entries", counts, join(" ", notes...))
-	p.List.tally.since, p.List.tally.records.Filter = q.Since, onlyRegisters(q.Registers)
+	p.List.Tally = listing.CountedTally(v.View, "entries", counts, words.Join(" ", notes...))
+	p.List.Tally.Since, p.List.Tally.Records.Filter = q.Since, onlyRegisters(q.Registers)
 	extra := map[string]any{"since": q.Since, "until": min(cmp.Or(q.Until, v.Day), v.Day), "what": cmp.Or(q.What, index.New)}
-	maps.Copy(extra, p.List.extra)
-	p.List.extra = extra
+	maps.Copy(extra, p.List.Extra)
+	p.List.Extra = extra
 	return p, nil
 }
 
@@ -116,15 +118,15 @@ func (v *visit) newsQuery(ctx context.Context) (q index.NewsQuery, stale bool, e
 	if err != nil || q.Since != "" || v.format == ".atom" {
 		return q, false, err
 	}
-	q.Since, stale, err = v.weekOfNews(ctx, q.Until)
+	q.Since, stale, err = weekOfNews(ctx, v.Reader, q.Until)
 	return q, stale, err
 }
 
 // weekOfNews returns the first day of the week that ends with until, which may be empty. If that
 // week has no news, it is the first day of the last week that has some.
-func (v *visit) weekOfNews(ctx context.Context, until string) (since string, stale bool, err error) {
-	since = daysBefore(min(cmp.Or(until, v.Day), v.Day), newsDays-1)
-	last, err := v.view.LastNews(ctx, until)
+func weekOfNews(ctx context.Context, rd *describe.Reader, until string) (since string, stale bool, err error) {
+	since = daysBefore(min(cmp.Or(until, rd.Day), rd.Day), newsDays-1)
+	last, err := rd.View.LastNews(ctx, until)
 	if last != "" && last < since {
 		return daysBefore(last, newsDays-1), until == "", err
 	}
@@ -142,76 +144,76 @@ func daysBefore(day string, n int) string {
 // newsHeadline returns the title of some news, and a sentence about the readings that they were
 // compared with, if there are any. The title says how much comes from first readings. A period that
 // the reader has not chosen says nothing about copies, so an observatory names its readings instead.
-func (v *visit) newsHeadline(ctx context.Context, q index.NewsQuery, counts []index.Count) (title, compared words.Phrase, err error) {
-	told := v.newsCounts(q, counts)
-	if len(v.registers) == 0 || q.Since == "" {
-		return v.newsTitle(q, told), nil, nil
+func newsHeadline(ctx context.Context, rd *describe.Reader, q index.NewsQuery, counts []index.Count, isChosen bool) (title, compared words.Phrase, err error) {
+	told := newsCounts(rd.Language, q, counts)
+	if len(rd.Registers) == 0 || q.Since == "" {
+		return newsTitle(rd.Language, q, told), nil, nil
 	}
 	if q.WithFirst {
 		later := q
 		later.WithFirst = false
-		without, err := v.view.NewsFacets(ctx, later)
+		without, err := rd.View.NewsFacets(ctx, later)
 		if err != nil {
 			return nil, nil, err
 		}
-		if n := sumOf(counts) - sumOf(without["what"]); n > 0 {
-			told = join(" ", told, inBrackets(v.Say("news.first.count", "count", n)))
+		if n := index.SumOf(counts) - index.SumOf(without["what"]); n > 0 {
+			told = words.Join(" ", told, words.InBrackets(rd.Say("news.first.count", "count", n)))
 		}
 	}
-	title = v.newsTitle(q, told)
-	read, before, err := v.view.Readings(ctx, q)
+	title = newsTitle(rd.Language, q, told)
+	read, before, err := rd.View.Readings(ctx, q)
 	if len(read) == 0 {
 		return title, nil, err
 	}
-	if v.Observatory() && !v.query.Has("since") && q.Until == "" {
-		title = v.Say("news.read", "days", v.spanOf(read), "counts", told)
+	if rd.Observatory() && !isChosen && q.Until == "" {
+		title = rd.Say("news.read", "days", spanOf(rd.Language, read), "counts", told)
 	}
-	return title, v.Say("news.read.before", "days", v.spanOf(before)), err
+	return title, rd.Say("news.read.before", "days", spanOf(rd.Language, before)), err
 }
 
-func (v *visit) newsCounts(q index.NewsQuery, counts []index.Count) words.Phrase {
+func newsCounts(l *words.Language, q index.NewsQuery, counts []index.Count) words.Phrase {
 	if q.What != "" {
-		return v.newsHeading(q.What, countOf(counts, string(q.What)))
+		return newsHeading(l, q.What, index.CountOf(counts, string(q.What)))
 	}
 	var args []any
 	for _, what := range whats {
-		args = append(args, string(what), countOf(counts, string(what)))
+		args = append(args, string(what), index.CountOf(counts, string(what)))
 	}
-	return v.Say("news.counts", args...)
+	return l.Say("news.counts", args...)
 }
 
-func (v *visit) newsTitle(q index.NewsQuery, told words.Phrase) words.Phrase {
+func newsTitle(l *words.Language, q index.NewsQuery, told words.Phrase) words.Phrase {
 	switch {
 	case q.Since == "" && q.What != "":
-		return v.Say("news.what." + string(q.What))
+		return l.Say("news.what." + string(q.What))
 	case q.Since == "":
-		return v.Say("news.feed")
+		return l.Say("news.feed")
 	case q.Until == "":
-		return v.Say("news.since", "date", v.Date(q.Since), "counts", told)
+		return l.Say("news.since", "date", l.Date(q.Since), "counts", told)
 	}
-	return v.Say("news.period", "from", v.Date(q.Since), "to", v.Date(q.Until), "counts", told)
+	return l.Say("news.period", "from", l.Date(q.Since), "to", l.Date(q.Until), "counts", told)
 }
 
-func (v *visit) newsHeading(what index.What, n int) words.Phrase {
-	return join(" ", v.Say("news.what."+string(what)), words.Plain("("+v.Number(n)+")"))
+func newsHeading(l *words.Language, what index.What, n int) words.Phrase {
+	return words.Join(" ", l.Say("news.what."+string(what)), words.Plain("("+l.Number(n)+")"))
 }
 
 // firstReadings tells of each first reading in the period whether it counts.
-func (v *visit) firstReadings(q index.NewsQuery) (out []caveat) {
-	include := link{v.Say("news.first.include"), v.Here("since", q.Since, "first_reading", "", "page", "")}
-	exclude := link{v.Say("news.first.exclude"), v.Here("first_reading", "no", "page", "")}
+func (v *visit) firstReadings(q index.NewsQuery) (out []describe.Caveat) {
+	include := words.Link{Text: v.Say("news.first.include"), Href: v.Here("since", q.Since, "first_reading", "", "page", "")}
+	exclude := words.Link{Text: v.Say("news.first.exclude"), Href: v.Here("first_reading", "no", "page", "")}
 	for _, r := range v.registersAsked() {
 		if r.FirstRead < q.Since || r.FirstRead > cmp.Or(q.Until, v.Day) || cmp.Or(q.What, index.New) != index.New {
 			continue
 		}
-		args := []any{"register", v.nameOfRegister(r.Name), "date", v.Date(r.FirstRead)}
+		args := []any{"register", describe.NameOfRegister(v.Language, r.Name), "date", v.Date(r.FirstRead)}
 		if q.WithFirst {
-			out = append(out, caveat{v.Say("news.first.included", args...), exclude})
+			out = append(out, describe.Caveat{Text: v.Say("news.first.included", args...), More: exclude})
 		} else {
-			out = append(out, caveat{v.Say("news.first.left_out", args...), include})
+			out = append(out, describe.Caveat{Text: v.Say("news.first.left_out", args...), More: include})
 		}
 	}
-	return first(out, maxRelated)
+	return first(out, describe.MaxRelated)
 }
 
 // only returns the visit of one section as a list of its own.
@@ -227,19 +229,19 @@ func (v *visit) only(what index.What) *visit {
 
 // newsInGroups returns the list of the new records, with the two other lists as keys of its JSON
 // file. So "total" answers how many records are new.
-func (v *visit) newsInGroups(ctx context.Context, q index.NewsQuery) (*list, error) {
+func (v *visit) newsInGroups(ctx context.Context, q index.NewsQuery) (*listing.List, error) {
 	q.What = index.New
 	_, l, err := v.newsList(ctx, q)
 	if err != nil {
 		return nil, err
 	}
-	l.extra = map[string]any{}
+	l.Extra = map[string]any{}
 	for _, q.What = range whats[1:] {
 		_, group, err := v.only(q.What).newsList(ctx, q)
 		if err != nil {
 			return nil, err
 		}
-		l.extra[string(q.What)] = v.jsonList(group)
+		l.Extra[string(q.What)] = v.files().JSON(group)
 	}
 	return l, nil
 }
@@ -253,7 +255,7 @@ func (v *visit) fillNewPage(ctx context.Context, p *page, data *newPage, q index
 		if cmp.Or(q.What, what) != what {
 			continue
 		}
-		s, part := newsSection{What: what, Count: countOf(counts["what"], string(what)), Alone: v.only(what)}, q
+		s, part := newsSection{What: what, Count: index.CountOf(counts["what"], string(what)), Alone: v.only(what)}, q
 		part.What = what
 		var err error
 		if s.Rows, s.List, err = s.Alone.newsList(ctx, part); err != nil {
@@ -261,23 +263,23 @@ func (v *visit) fillNewPage(ctx context.Context, p *page, data *newPage, q index
 		}
 		data.Sections, p.List.Total = append(data.Sections, s), p.List.Total+s.Count
 	}
-	unchanged, err := v.view.Unchanged(ctx, q)
-	if err = cmp.Or(err, v.view.AddPlaces(ctx, counts)); err != nil {
+	unchanged, err := v.View.Unchanged(ctx, q)
+	if err = cmp.Or(err, v.View.AddPlaces(ctx, counts)); err != nil {
 		return err
 	}
 	if unchanged > 0 && cmp.Or(q.What, index.Changed) == index.Changed {
 		data.Notes = append(data.Notes, v.Say("news.unchanged", "count", unchanged))
 	}
-	if note := v.daysNote(); note != nil {
+	if note := daysNote(v.Reader); note != nil {
 		data.Notes = append(data.Notes, note)
 	}
 	data.Facets = v.facets(counts, "register", "organisation", "organisation_kind", "region", "status", "kind")
 	for _, days := range []int{1, 6, 29, 364} {
 		since := daysBefore(v.Day, days)
-		to := link{v.Say("news.span." + strconv.Itoa(days)), v.Here("since", since, "until", "", "page", "")}
-		data.Spans = append(data.Spans, choice{link: to, Chosen: since == q.Since && q.Until == ""})
+		to := words.Link{Text: v.Say("news.span." + strconv.Itoa(days)), Href: v.Here("since", since, "until", "", "page", "")}
+		data.Spans = append(data.Spans, listing.Choice{Link: to, Chosen: since == q.Since && q.Until == ""})
 	}
-	held, err := v.heldFor(ctx, v.query)
+	held, err := heldFor(ctx, v.Reader, v.query)
 	if err != nil {
 		return err
 	}
@@ -290,14 +292,14 @@ func (v *visit) fillNewPage(ctx context.Context, p *page, data *newPage, q index
 // by name. An address may name any other.
 func (v *visit) organisationOptions(ctx context.Context) ([]option, error) {
 	const most = 1000
-	counts, err := v.view.Facets(ctx, index.Query{}, "organisation")
+	counts, err := v.View.Facets(ctx, index.Query{}, "organisation")
 	if len(counts["organisation"]) < 2 {
 		return nil, err
 	}
 	var out []option
 	for _, c := range first(counts["organisation"], most) {
 		if !slices.Contains(v.query["organisation"], c.Value) {
-			name := v.facetValue("organisation", c.Value).String()
+			name := describe.FacetValue(v.Reader, "organisation", c.Value).String()
 			out = append(out, option{c.Value, name, spelling.SortKey(name)})
 		}
 	}

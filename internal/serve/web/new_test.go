@@ -13,6 +13,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 // readInMay logs a row of a register as the town read it on a day of May 2026.
@@ -122,7 +123,7 @@ func TestNewsGoByTheDayOfReading(t *testing.T) {
 
 func TestARenamedOrganisationIsOneLine(t *testing.T) {
 	w := newWorld(t)
-	const rows = pageRows + 5
+	const rows = listing.PageRows + 5
 	for row := range rows {
 		w.readInMay(1, row+1, declaration.Publish, "Oude Naam", "Ja")
 	}

@@ -8,14 +8,16 @@ import (
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 // newsRow is a record that came, changed or went.
 type newsRow struct {
-	link
+	words.Link
 	About   words.Phrase // whom it is about, what it is, and since when it is known
 	Summary words.Phrase
-	Lines   []*change
+	Lines   []*describe.Change
 	More    int // changes that Lines leaves out
 	InDoubt bool
 }
@@ -26,17 +28,17 @@ var newsColumns = []string{
 }
 
 // newsList returns the list of the news that match q. For a page it also returns their rows.
-func (v *visit) newsList(ctx context.Context, q index.NewsQuery) (shown []newsRow, l *list, err error) {
+func (v *visit) newsList(ctx context.Context, q index.NewsQuery) (shown []newsRow, l *listing.List, err error) {
 	var period []string
 	if q.Since != "" && !v.query.Has("since") { // The last week with news moves on when more comes.
 		period = []string{"since", q.Since, "first_reading", "no"}
 	}
-	items, l, err := paginate(v, func(cursor *paging.Cursor, offset, limit int) ([]item, int, error) {
+	items, l, err := paginate(v, func(cursor *paging.Cursor, offset, limit int) ([]listing.Item, int, error) {
 		q.Cursor, q.Offset, q.Limit = cursor, offset, limit
-		found, total, err := v.view.News(ctx, q)
-		items := make([]item, len(found))
+		found, total, err := v.View.News(ctx, q)
+		items := make([]listing.Item, len(found))
 		for i, n := range found {
-			row := v.newsRow(n)
+			row := newsRowOf(v.Reader, n)
 			items[i] = v.newsItem(n, row)
 			if v.format == "" {
 				shown = append(shown, row)
@@ -47,49 +49,49 @@ func (v *visit) newsList(ctx context.Context, q index.NewsQuery) (shown []newsRo
 	if err != nil {
 		return nil, nil, err
 	}
-	l.columns, l.later, l.items = newsColumns, []string{"register"}, items
+	l.Columns, l.Later, l.Items = newsColumns, []string{"register"}, items
 	return shown, l, nil
 }
 
-func (v *visit) newsRow(n index.News) newsRow {
+func newsRowOf(rd *describe.Reader, n index.News) newsRow {
 	r := n.Record
-	row := newsRow{link: v.recordLink(r), Lines: v.changesInLines(n.Changes), More: n.More, InDoubt: v.members[r.City].InDoubt}
-	about := []words.Phrase{v.owner(r)}
+	row := newsRow{Link: describe.RecordLink(rd, r), Lines: describe.FoldedLines(rd, n.Changes), More: n.More, InDoubt: rd.Members[r.City].InDoubt}
+	about := []words.Phrase{describe.Owner(rd, r)}
 	if r.Provenance == declaration.ImportedByOthers {
-		about[0] = v.Say("pages.copied.by", "name", v.owner(r), "observer", v.cityName(r.City))
+		about[0] = rd.Say("pages.copied.by", "name", describe.Owner(rd, r), "observer", rd.CityName(r.City))
 	}
 	if r.Subject.Kind != declaration.Deployment {
-		about = append(about, v.facetValue("kind", string(r.Subject.Kind)))
+		about = append(about, describe.FacetValue(rd, "kind", string(r.Subject.Kind)))
 	}
 	if n.Status != "" && n.What != index.Gone {
-		about = append(about, v.facetValue("status", n.Status))
+		about = append(about, describe.FacetValue(rd, "status", n.Status))
 	}
 	if r.ByReading {
-		about = append(about, v.Say("observed.read_on", "date", v.Date(r.KnownOn)))
+		about = append(about, rd.Say("observed.read_on", "date", rd.Date(r.KnownOn)))
 	} else {
-		about = append(about, words.Plain(v.Date(r.KnownOn)))
+		about = append(about, words.Plain(rd.Date(r.KnownOn)))
 	}
 	switch {
 	case n.FirstReading:
-		about = append(about, v.Say("news.first.mark"))
+		about = append(about, rd.Say("news.first.mark"))
 	case r.Operation == declaration.Reinstate:
-		about = append(about, v.Say("news.back"))
+		about = append(about, rd.Say("news.back"))
 	}
-	row.About = join(" · ", about...)
+	row.About = words.Join(" · ", about...)
 	if n.What == index.New {
-		row.Summary = v.description(r.Body)
+		row.Summary = describe.OwnSummary(rd.Language, r.Body)
 	}
 	if len(n.Changes) > 0 && n.Changes[0].Alike > 0 { // The row stands for many records.
-		row.link, row.Lines = row.Lines[0].link, nil
+		row.Link, row.Lines = row.Lines[0].Link, nil
 	}
 	return row
 }
 
-func (v *visit) newsItem(n index.News, row newsRow) item {
+func (v *visit) newsItem(n index.News, row newsRow) listing.Item {
 	r := n.Record
 	var sentences []words.Phrase
 	for _, c := range row.Lines {
-		sentences = append(sentences, v.Sentence(c.Text), c.wordByWord())
+		sentences = append(sentences, v.Sentence(c.Text), c.WordByWord())
 	}
 	if n.More > 0 {
 		sentences = append(sentences, v.Say("news.more", "count", n.More))
@@ -98,14 +100,14 @@ func (v *visit) newsItem(n index.News, row newsRow) item {
 	if len(n.Changes) > 0 { // What weakens comes first, and then what strengthens.
 		effect = n.Changes[0].Effect
 	}
-	title := v.Say("pages.pair", "name", v.Say("news.what."+string(n.What)), "value", join(" – ", row.Text, v.owner(r)))
-	return item{
-		id: "news " + r.Leaf.String(), link: link{title, row.Href}, updated: r.KnownAt,
-		summary: join(" · ", row.About, row.Summary, join(" ", sentences...)),
-		cells: []any{
-			string(n.What), r.KnownOn, r.OrganisationName, v.recordName(r).String(), string(r.Subject.Kind), n.Status,
-			v.description(r.Body).String(), join(" ", sentences...).String(), string(effect), n.FirstReading, r.ByReading,
-			r.Key(), r.Revision, r.City, loggedOn(r), row.InDoubt, receiptURL(v, r),
+	title := v.Say("pages.pair", "name", v.Say("news.what."+string(n.What)), "value", words.Join(" – ", row.Text, describe.Owner(v.Reader, r)))
+	return listing.Item{
+		ID: "news " + r.Leaf.String(), Link: words.Link{Text: title, Href: row.Href}, Updated: r.KnownAt,
+		Summary: words.Join(" · ", row.About, row.Summary, words.Join(" ", sentences...)),
+		Cells: []any{
+			string(n.What), r.KnownOn, r.OrganisationName, describe.RecordName(v.Language, r).String(), string(r.Subject.Kind), n.Status,
+			describe.OwnSummary(v.Language, r.Body).String(), words.Join(" ", sentences...).String(), string(effect), n.FirstReading, r.ByReading,
+			r.Key(), r.Revision, r.City, describe.LoggedOn(r), row.InDoubt, v.absoluteOrNone(describe.ReceiptAddress(v.Reader, r)),
 			r.Body.GetSource().GetRegister(),
 		},
 	}

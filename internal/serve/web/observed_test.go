@@ -9,6 +9,8 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/geo"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 func TestAnObservedOrganisationNeverSpeaks(t *testing.T) {
@@ -66,7 +68,7 @@ func TestMapFilesAgreeWithTheMap(t *testing.T) {
 	w.endDay()
 	for _, file := range []string{"/en/map.csv", "/en/map.geojson"} {
 		for _, view := range []string{"-215,-60,224,82", "364,50,365,53", "-356,50,-355,53", "100,0,400,60"} {
-			w.get(file+"?bbox="+view, http.StatusOK).says("Quay", notRunning).lacks("YES")
+			w.get(file+"?bbox="+view, http.StatusOK).says("Quay", geo.NotRunning).lacks("YES")
 		}
 		w.get(file+"?bbox=170,0,200,60", http.StatusOK).lacks("Quay")
 	}
@@ -79,7 +81,7 @@ func TestAnObservatoryNamesItsRegistersAndChartsOnlyTheirRows(t *testing.T) {
 	w.readInMay(1, 1, declaration.Publish, "Oeverdam", "Ja")
 	w.endDay()
 	w.get("/en/", http.StatusOK).says("Registers followed").click("rows").says("System 1")
-	for _, by := range []string{byOrganisation, byStatus, byMonth} {
+	for _, by := range []string{listing.ByOrganisation, listing.ByStatus, listing.ByMonth} {
 		if got := w.chartFile("/en/records?by=" + by).Counted; got != 1 {
 			t.Errorf("the chart by %s counts %d, want 1", by, got)
 		}

@@ -11,12 +11,14 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 type organisationsPage struct {
 	Rows   []organisationRow
 	Facets []facet
-	Notes  []caveat
+	Notes  []describe.Caveat
 	// HasObserved says that the systems of some are copied from a register.
 	HasObserved bool
 	// These say which columns tell the organisations on the page apart.
@@ -25,7 +27,7 @@ type organisationsPage struct {
 
 type organisationRow struct {
 	index.Organisation
-	Link  link
+	Link  words.Link
 	About words.Phrase // its kind and its roles
 }
 
@@ -51,37 +53,37 @@ func (v *visit) organisations(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	l.columns = []string{"name", "members", "records", "roles"}
-	l.later = []string{"organisation_id", "organisation_kind", "region", "systems", "is_member"}
+	l.Columns = []string{"name", "members", "records", "roles"}
+	l.Later = []string{"organisation_id", "organisation_kind", "region", "systems", "is_member"}
 	data := organisationsPage{Facets: v.organisationFacets(all)}
 	data.HasObserved = slices.ContainsFunc(all, func(o index.Organisation) bool { return o.Systems > 0 && !o.Member })
 	rolesDiffer := slices.ContainsFunc(all, func(o index.Organisation) bool {
 		return (o.Member || o.Records > 0) && !slices.Equal(o.Roles, []string{"ACCOUNTABLE"})
 	})
 	for _, o := range shown {
-		row := organisationRow{o, v.linkTo(o), v.facetValue("organisation_kind", o.Kind)}
+		row := organisationRow{o, describe.OrganisationLink(v.Reader, o), describe.FacetValue(v.Reader, "organisation_kind", o.Kind)}
 		if rolesDiffer {
-			row.About = join(" · ", row.About, v.roles(o.Roles))
+			row.About = words.Join(" · ", row.About, roleNames(v.Language, o.Roles))
 		}
 		if !o.Member && o.Records == 0 {
 			row.About = v.Say("search.former")
 		}
 		if o.Member {
-			row.About = join(" · ", v.Say("pages.cities.member"), row.About)
+			row.About = words.Join(" · ", v.Say("pages.cities.member"), row.About)
 		}
 		data.Rows = append(data.Rows, row)
 		data.HasRegions = data.HasRegions || o.Region != ""
 		data.HasSystems = data.HasSystems || o.Systems > 0
 		data.HasRecords = data.HasRecords || o.Records > 0 && o.Records != o.Systems
 		data.HasCities = data.HasCities || o.Cities > 0 && !v.Lone()
-		name := v.nameOf(o).String()
-		l.items = append(l.items, item{
-			id: "organisation " + name, rests: basis{organisation: o.ID}, link: row.Link, summary: row.About,
-			cells: []any{name, o.Cities, o.Records, strings.Join(o.Roles, " "), o.ID, o.Kind, o.Region, o.Systems, o.Member},
+		name := describe.OrganisationName(v.Reader, o).String()
+		l.Items = append(l.Items, listing.Item{
+			ID: "organisation " + name, Rests: listing.Basis{Organisation: o.ID}, Link: row.Link, Summary: row.About,
+			Cells: []any{name, o.Cities, o.Records, strings.Join(o.Roles, " "), o.ID, o.Kind, o.Region, o.Systems, o.Member},
 		})
 	}
 	if v.query.Has("organisation_kind") {
-		data.Notes = []caveat{{Text: v.Say("organisations.kinds")}}
+		data.Notes = []describe.Caveat{{Text: v.Say("organisations.kinds")}}
 	}
 	p := &page{Template: "organisations", Title: v.Say("pages.organisations.title", "n", l.Total), List: l, Data: data}
 	if v.query.Has("q") || len(v.Filters()) > 0 {
@@ -91,10 +93,10 @@ func (v *visit) organisations(ctx context.Context) (*page, error) {
 		p.Lede = v.Say("pages.organisations.lede")
 	}
 	if data.HasObserved {
-		p.Lede = join(" ", p.Lede, v.Say("organisations.lede.copied"))
+		p.Lede = words.Join(" ", p.Lede, v.Say("organisations.lede.copied"))
 	}
 	if slices.ContainsFunc(all, func(o index.Organisation) bool { return o.Region != "" }) {
-		l.tally = rowTally("organisations", all, func(o index.Organisation, _ string) string { return o.Region }, byRegion)
+		l.Tally = listing.RowTally("organisations", all, func(o index.Organisation, _ string) string { return o.Region }, listing.ByRegion)
 	}
 	return p, nil
 }
@@ -108,12 +110,12 @@ func (v *visit) findOrganisations(ctx context.Context) (found []index.Organisati
 	if order != "" && order != "name" {
 		return nil, v.badValue("order", order, "name")
 	}
-	all, err := v.view.Organisations(ctx)
+	all, err := v.View.Organisations(ctx)
 	if err != nil {
 		return nil, err
 	}
 	if v.query.Has("q") {
-		if all, err = v.searchOrganisations(ctx, all, v.Param("q")); err != nil {
+		if all, err = searchOrganisations(ctx, v.Reader, all, v.Param("q")); err != nil {
 			return nil, err
 		}
 	}
@@ -126,26 +128,26 @@ func (v *visit) findOrganisations(ctx context.Context) (found []index.Organisati
 		}
 	}
 	if order == "name" {
-		found = sortedByName(found, func(o index.Organisation) string { return v.nameOf(o).String() })
+		found = sortedByName(found, func(o index.Organisation) string { return describe.OrganisationName(v.Reader, o).String() })
 	}
 	return found, nil
 }
 
 // searchOrganisations returns those of the listed organisations that have or had a name which fits
 // a text. After them come those that have left a register, whose pages tell what became of them.
-func (v *visit) searchOrganisations(ctx context.Context, listed []index.Organisation, text string) (found []index.Organisation, err error) {
-	meant, err := v.lookUp(ctx, text)
+func searchOrganisations(ctx context.Context, rd *describe.Reader, listed []index.Organisation, text string) (found []index.Organisation, err error) {
+	meant, err := rd.LookUp(ctx, text)
 	if err != nil {
 		return nil, err
 	}
-	names, err := v.view.Names(ctx)
+	names, err := rd.View.Names(ctx)
 	if err != nil {
 		return nil, err
 	}
 	fits, isListed := nameSearch(text), map[string]bool{}
 	for _, o := range listed {
 		isListed[o.ID] = true
-		shown := v.nameOf(o).String()
+		shown := describe.OrganisationName(rd, o).String()
 		if o.ID == meant.ID || fits(shown) || slices.ContainsFunc(names[o.ID], func(name string) bool { return name != shown && fits(name) }) {
 			found = append(found, o)
 		}
@@ -158,12 +160,12 @@ func (v *visit) searchOrganisations(ctx context.Context, listed []index.Organisa
 	}
 	slices.Sort(former)
 	for _, id := range former {
-		last, _, err := v.view.Changes(ctx, index.ChangeQuery{Organisations: []string{id}, Limit: 1})
+		last, _, err := rd.View.Changes(ctx, index.ChangeQuery{Organisations: []string{id}, Limit: 1})
 		if err != nil {
 			return nil, err
 		}
-		if len(last) > 0 && isObserved(last[0].Record) {
-			found = append(found, v.organisationWith(id))
+		if len(last) > 0 && describe.IsObserved(last[0].Record) {
+			found = append(found, rd.OrganisationWith(id))
 		}
 	}
 	return found, nil
@@ -217,16 +219,16 @@ func (v *visit) organisationFacets(all []index.Organisation) []facet {
 	if len(all) < 2 {
 		return facets
 	}
-	return append(facets, facet{Name: v.Say("pages.order"), Shown: []choice{
-		{link: link{v.Say("organisations.order.most"), v.Here("order", "", "page", "")}, Chosen: !v.query.Has("order")},
-		{link: link{v.Say("pages.order.name"), v.Here("order", "name", "page", "")}, Chosen: v.query.Has("order")},
+	return append(facets, facet{Name: v.Say("pages.order"), Shown: []listing.Choice{
+		{Link: words.Link{Text: v.Say("organisations.order.most"), Href: v.Here("order", "", "page", "")}, Chosen: !v.query.Has("order")},
+		{Link: words.Link{Text: v.Say("pages.order.name"), Href: v.Here("order", "name", "page", "")}, Chosen: v.query.Has("order")},
 	}})
 }
 
-func (v *visit) roles(codes []string) words.Phrase {
+func roleNames(l *words.Language, codes []string) words.Phrase {
 	var names []words.Phrase
 	for _, code := range codes {
-		names = append(names, words.Plain(v.EnumName("PARTY_ROLE_"+code)))
+		names = append(names, words.Plain(l.EnumName("PARTY_ROLE_"+code)))
 	}
-	return v.some(names, 5)
+	return words.Some(l, names, 5)
 }

@@ -3,16 +3,17 @@ package web
 import (
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/duties"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 type overduePage struct {
-	Rows   []*duty
+	Rows   []*duties.Duty
 	Facets []facet
 }
 
@@ -35,7 +36,8 @@ func (v *visit) overdue(ctx context.Context) (*page, error) {
 	when := facet{Name: v.Say("duties.when")}
 	for _, name := range dueChoices {
 		n := len(slices.DeleteFunc(slices.Clone(all), func(m rulebook.Mark) bool { return !is(name, m) }))
-		when.Shown = append(when.Shown, choice{link{v.Say("duties.when." + name), v.Here("due", name, "page", "")}, v.Number(n), name == due})
+		when.Shown = append(when.Shown, listing.Choice{Link: words.Link{Text: v.Say("duties.when." + name), Href: v.Here("due", name, "page", "")},
+			Count: v.Number(n), Chosen: name == due})
 	}
 	marks := slices.DeleteFunc(all, func(m rulebook.Mark) bool { return !is(due, m) })
 	if v.format == ".atom" && due == "late" { // A feed is cut at its end, and must hold the news.
@@ -45,9 +47,9 @@ func (v *visit) overdue(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	l.tally = v.dutyTally(marks)
+	l.Tally = v.dutyTally(marks)
 	counts := map[string][]index.Count{
-		"city": countBy(marks, func(m rulebook.Mark) string { return m.City }), "rule": countBy(marks, func(m rulebook.Mark) string { return m.Rule }),
+		"city": index.CountBy(marks, func(m rulebook.Mark) string { return m.City }), "rule": index.CountBy(marks, func(m rulebook.Mark) string { return m.Rule }),
 	}
 	data := overduePage{rows, append([]facet{when}, v.facets(counts, "city", "rule")...)}
 	return &page{Template: "overdue", Title: v.Say("duties.title."+due, "n", len(marks)), Lede: v.overdueLede(), List: l, Data: data}, nil
@@ -58,10 +60,10 @@ var dueChoices = []string{"late", "coming", "all"}
 func (v *visit) overdueLede() words.Phrase {
 	lede := v.Say("duties.lede")
 	if v.query.Has("q") {
-		lede = join(" ", lede, v.Say("duties.mention", "text", v.Quote(words.Own(v.Param("q"), ""))))
+		lede = words.Join(" ", lede, v.Say("duties.mention", "text", v.Quote(words.Own(v.Param("q"), ""))))
 	}
-	if slices.ContainsFunc(v.report.Accounts, func(a *rulebook.Account) bool { return len(a.Duties) == rulebook.MaxDuties }) {
-		lede = join(" ", lede, v.Say("duties.cut", "count", rulebook.MaxDuties))
+	if slices.ContainsFunc(v.Report.Accounts, func(a *rulebook.Account) bool { return len(a.Duties) == rulebook.MaxDuties }) {
+		lede = words.Join(" ", lede, v.Say("duties.cut", "count", rulebook.MaxDuties))
 	}
 	return lede
 }
@@ -73,7 +75,7 @@ func (v *visit) selectDuties(ctx context.Context) ([]rulebook.Mark, error) {
 		return nil, err
 	}
 	for _, id := range v.query["rule"] {
-		if v.report.Book.Rule(id) == nil {
+		if v.Report.Book.Rule(id) == nil {
 			return nil, v.badValue("rule", id)
 		}
 	}
@@ -81,7 +83,7 @@ func (v *visit) selectDuties(ctx context.Context) ([]rulebook.Mark, error) {
 	var ids []int64
 	searches := q.Text != "" || len(q.Filter) > 0
 	if searches {
-		if ids, err = v.view.IDs(ctx, q); err != nil {
+		if ids, err = v.View.IDs(ctx, q); err != nil {
 			return nil, err
 		}
 	}
@@ -90,61 +92,7 @@ func (v *visit) selectDuties(ctx context.Context) ([]rulebook.Mark, error) {
 		return ok
 	}
 	excludes := func(name, value string) bool { return v.query.Has(name) && !slices.Contains(v.query[name], value) }
-	return slices.DeleteFunc(v.report.Duties(), func(m rulebook.Mark) bool {
+	return slices.DeleteFunc(v.Report.Duties(), func(m rulebook.Mark) bool {
 		return excludes("city", m.City) || excludes("rule", m.Rule) || searches && !slices.ContainsFunc(m.Because, found)
 	}), nil
-}
-
-// countBy counts rows by a key, the largest count first.
-func countBy[T any](rows []T, key func(T) string) (out []index.Count) {
-	counts := map[string]int{}
-	for _, row := range rows {
-		counts[key(row)]++
-	}
-	for _, value := range slices.Sorted(maps.Keys(counts)) {
-		out = append(out, index.Count{Value: value, N: counts[value]})
-	}
-	slices.SortStableFunc(out, func(a, b index.Count) int { return b.N - a.N })
-	return out
-}
-
-// owed is the first of some duties, for the home page or a city's.
-type owed struct {
-	Rows         []*duty
-	Late, Coming int
-}
-
-// owed returns the first duties of a city, or the longest overdue of all. It returns nil if the rules have not been run.
-func (v *visit) owed(ctx context.Context, city string) (*owed, error) {
-	const most = 5
-	if v.report == nil || v.Observatory() {
-		return nil, nil
-	}
-	o := &owed{}
-	var marks []rulebook.Mark
-	if city == "" {
-		marks, o.Late = v.report.LongestOverdue(most)
-	} else if a := v.report.Account(city); a != nil && a.Judged() {
-		marks, o.Late, o.Coming = a.Duties, a.Overdue, max(0, len(a.Duties)-a.Overdue)
-	} else {
-		return nil, nil
-	}
-	var err error
-	o.Rows, err = v.duties(ctx, first(marks, most))
-	return o, err
-}
-
-// warnOfOverdue says on a record's page which duties about it, or about its data uses, are overdue.
-func (v *visit) warnOfOverdue(ctx context.Context, p *recordPage) error {
-	const most = 3
-	marks := v.overdueAbout(p.City, append([]*index.Record{p.Record}, p.uses...))
-	duties, err := v.duties(ctx, first(marks, most))
-	for _, d := range duties {
-		late := join(" · ", v.Say("pages.record.overdue", "duty", v.Quote(d.Title)), d.State)
-		if d.Replies != nil { // The secretariat was not judged, so its finding may be void. Only the dispute is mentioned.
-			late = join(" · ", late, v.Say("pages.record.overdue.disputed"))
-		}
-		p.Caveats = append(p.Caveats, caveat{v.Sentence(late), link{v.Say("duties.rests_on"), d.Href}})
-	}
-	return err
 }

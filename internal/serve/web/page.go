@@ -2,14 +2,14 @@ package web
 
 import (
 	"bytes"
-	"cmp"
 	"embed"
 	"fmt"
-	"html/template"
-	"strings"
-	"sync"
+	"io/fs"
 
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/duties"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 //go:embed templates
@@ -20,8 +20,8 @@ type page struct {
 	Template string       // its file in templates, without ".html"
 	Title    words.Phrase // the finding: heading, title and Open Graph title
 	Lede     words.Phrase // also the Open Graph description
-	Crumbs   []link
-	List     *list // nil: the page has no file formats
+	Crumbs   []words.Link
+	List     *listing.List // nil: the page has no file formats
 	Data     any
 
 	raster string // the server that the page's map may reach; see frame.Streets
@@ -31,26 +31,15 @@ type page struct {
 type frame struct {
 	*visit
 	*page
+
+	// These repeat the reader's, because a template searches an embedded field anew at each use.
+	Day, AsOf string
+	Archived  bool
 }
 
-// templates holds a function for each language that parses the templates at first use.
-var templates = sync.OnceValue(func() map[string]func() *template.Template {
-	all := map[string]func() *template.Template{}
-	for _, tag := range words.Tags() {
-		all[tag] = sync.OnceValue(func() *template.Template {
-			l := words.In(tag)
-			return template.Must(template.New("").Funcs(template.FuncMap{
-				"t":       func(id string, args ...any) template.HTML { return Markup(l, l.Say(id, args...)) },
-				"say":     func(p words.Phrase) template.HTML { return Markup(l, p) },
-				"number":  l.Number,
-				"date":    l.Date,
-				"lower":   strings.ToLower,
-				"capital": capital,
-			}).ParseFS(templateFiles, "templates/*.html"))
-		})
-	}
-	return all
-})
+func (v *visit) frame(p *page) frame { return frame{v, p, v.Day, v.AsOf, v.Archived} }
+
+var templates = describe.Templates{Folders: []fs.FS{describe.Parts, duties.Parts, templateFiles}}
 
 func (v *visit) render(p *page) (*response, error) {
 	var b bytes.Buffer
@@ -59,11 +48,11 @@ func (v *visit) render(p *page) (*response, error) {
 		top, bottom = "framed-top", "framed-bottom"
 	}
 	for _, name := range []string{top, p.Template + ".html", bottom} {
-		if err := templates()[v.Tag()]().ExecuteTemplate(&b, name, frame{v, p}); err != nil {
+		if err := templates.Execute(&b, v.Language, name, v.frame(p)); err != nil {
 			return nil, fmt.Errorf("rendering the page: %w", err)
 		}
 	}
-	body, policy := bytes.Map(Inert, b.Bytes()), policyWithRaster(p.raster)
+	body, policy := bytes.Map(words.Inert, b.Bytes()), policyWithRaster(p.raster)
 	if v.framed {
 		body, policy = v.keepInFrame(body), v.site.framePolicy()
 	}
@@ -74,8 +63,8 @@ func (v *visit) render(p *page) (*response, error) {
 }
 
 // Menu returns the entries of the main menu.
-func (v *visit) Menu() []choice {
-	var menu []choice
+func (v *visit) Menu() []listing.Choice {
+	var menu []listing.Choice
 	names := []string{"new", "changes", "records", "map", "services", "cities", "who-uses-what", "commitments", "overdue"}
 	if v.Scored() {
 		names = append(names, "scores")
@@ -87,19 +76,20 @@ func (v *visit) Menu() []choice {
 		}
 	}
 	for _, name := range names {
-		menu = append(menu, choice{link: link{v.menuName(name), v.Link("/" + name)}, Chosen: v.route != nil && v.route.menu == name})
+		menu = append(menu, listing.Choice{Link: words.Link{Text: menuName(v.Language, name), Href: v.Link("/" + name)},
+			Chosen: v.route != nil && v.route.menu == name})
 	}
 	return menu
 }
 
-func (v *visit) menuName(name string) words.Phrase {
+func menuName(l *words.Language, name string) words.Phrase {
 	switch name {
 	case "new":
-		return v.Say("news.menu")
+		return l.Say("news.menu")
 	case "commitments":
-		return v.Say("commitments.title")
+		return l.Say("commitments.title")
 	}
-	return v.Say("pages.menu." + name)
+	return l.Say("pages.menu." + name)
 }
 
 // Languages returns the languages of the site.
@@ -111,9 +101,6 @@ func (*visit) Languages() []*words.Language {
 	return all
 }
 
-// Lone reports whether the site belongs to no alliance.
-func (v *visit) Lone() bool { return v.site.opts.Root == nil }
-
 // KeysFlag returns the flags that tell a command which register a reader means.
 func (v *visit) KeysFlag() string {
 	if v.Lone() {
@@ -122,29 +109,5 @@ func (v *visit) KeysFlag() string {
 	return "--root root.json"
 }
 
-// Outside returns the names of a lone city's outside witnesses, or "".
-func (v *visit) Outside() string {
-	var names []string
-	if p := v.site.opts.Policy; p != nil {
-		for _, key := range p.Keys() {
-			names = append(names, key.Key().Name)
-		}
-	}
-	return strings.Join(names, ", ")
-}
-
-// Fingerprint returns the fingerprint of the alliance's founding file, or "" for a lone city.
-func (v *visit) Fingerprint() string {
-	if v.Lone() {
-		return ""
-	}
-	return v.site.opts.Root().ID.String()
-}
-
-// SiteName returns the name of the alliance or of the lone city.
-func (v *visit) SiteName() words.Phrase {
-	if v.Lone() {
-		return v.cityName(cmp.Or(v.site.opts.City, "Cityproof"))
-	}
-	return words.Own(v.site.opts.Root().Terms.Name, "")
-}
+// first returns up to n elements from the start of s.
+func first[S ~[]E, E any](s S, n int) S { return s[:min(n, len(s))] }

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 	"github.com/cityproof/cityproof/internal/serve/manners"
 )
 
@@ -26,7 +27,7 @@ func (r reply) next() string {
 func tools(t *testing.T, n int) (w *world, tool func(int, declaration.Operation, string)) {
 	for name, f := range formats {
 		short := f
-		short.rows = pageRows
+		short.rows = listing.PageRows
 		formats[name] = short
 		t.Cleanup(func() { formats[name] = f })
 	}
@@ -89,7 +90,7 @@ func TestPagingLosesNothingWhileTheCityPublishes(t *testing.T) {
 }
 
 func TestALinkToTheNextPartNeverFails(t *testing.T) {
-	w, tool := tools(t, pageRows+1)
+	w, tool := tools(t, listing.PageRows+1)
 	restart := func() { w.site = New(w.index, w.site.opts) }
 	second := w.get("/en/records.json", ok).next()
 	restart()

@@ -10,6 +10,8 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 const (
@@ -30,7 +32,7 @@ func allotments(years string) string {
 
 func (w *world) dossierText(key string) string {
 	w.t.Helper()
-	d, err := w.site.RecordDossier(w.t.Context(), "en", key, "")
+	d, err := describe.RecordDossier(w.t.Context(), w.site.register(), "en", key, "")
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -91,7 +93,7 @@ func TestWordsOfEveryMeaningAreShownWhole(t *testing.T) {
 	var cells string
 	var values []string
 	for _, meaning := range append(mapping.Fields(), "of a later schema") {
-		value := strings.Repeat("so ", sentenceChars/2) + string(meaning)
+		value := strings.Repeat("so ", words.SentenceChars/2) + string(meaning)
 		cells, values = cells+ownCell("Head", string(meaning), value), append(values, "“"+value+"”")
 	}
 	w.say(town+"/use/1", declaration.Publish, video("P7D")+cells)

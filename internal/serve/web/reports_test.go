@@ -13,6 +13,7 @@ import (
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/yearly"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -103,13 +104,13 @@ func (w *world) eventfulYear() {
 }
 
 // year returns the report on 2026 without its stylesheet.
-func (w *world) year(lang string, unsure func(string) bool) (*YearReport, reply) {
+func (w *world) year(lang string, unsure func(string) bool) (*yearly.Report, reply) {
 	w.t.Helper()
 	report, err := w.site.judge.Report(w.t.Context(), "2026-12-31", 0)
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	made, err := w.site.Year(w.t.Context(), lang, report, unsure)
+	made, err := yearly.Make(w.t.Context(), w.site.register(), lang, report, unsure)
 	if err != nil {
 		w.t.Fatal(err)
 	}

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/register/address"
-	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/duties"
 )
 
 // route is one page of the site.
@@ -53,7 +53,7 @@ func routes() []route {
 		{"/reports/summary", "cities", showYear, []string{"year"}, prepareYear},
 		{"/findings", "overdue", (*visit).findings, []string{"city", "page"}, (*visit).needReport},
 		{"/scores", "scores", (*visit).scores, []string{"principle", "city", "rule", "about", "region", "size"}, (*visit).prepareScores},
-		{trendPattern, "scores", (*visit).scoreTrend, []string{"city", "region", "size"}, (*visit).prepareTrend},
+		{duties.TrendPattern, "scores", (*visit).scoreTrend, []string{"city", "region", "size"}, (*visit).prepareTrend},
 		{"/rules", "scores", (*visit).rules, nil, (*visit).needReport},
 		{rulePattern, "scores", (*visit).rule, []string{"city", "about", "page"}, (*visit).prepareRule},
 		{"/verify", "", (*visit).verify, nil, nil},
@@ -92,19 +92,12 @@ func (v *visit) longAddress() (string, bool) {
 	if at.Subject.IsZero() || at.Page != "" || strings.Count(key, "/") > 2 {
 		return "", false
 	}
-	if at.City = cmp.Or(at.City, v.site.opts.City); at.Revision > 0 {
+	if at.City = cmp.Or(at.City, v.Register.City); at.Revision > 0 {
 		query.Set("revision", fmt.Sprint(at.Revision))
 	}
-	prefix := v.site.opts.Base
+	prefix := v.Base
 	if !v.negotiated {
 		prefix += "/" + v.Tag()
 	}
-	return prefix + "/records/" + at.Key() + v.queryString(query), at.City != ""
-}
-
-// isRecordKey reports whether key has the form "nl-kanaalstad/dep/17".
-func isRecordKey(key string) bool {
-	city, subject, _ := strings.Cut(key, "/")
-	_, err := declaration.ParseSubject(subject)
-	return err == nil && declaration.CheckMemberID(city) == nil
+	return prefix + "/records/" + at.Key() + v.QueryString(query), at.City != ""
 }

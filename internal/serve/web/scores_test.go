@@ -17,13 +17,14 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 )
 
 // ranked gives a city what it needs for a rank, and a data use without a name. facts go into its
 // record about itself.
 func (w *world) ranked(city, facts string) {
-	w.say(city+"/mem/1", declaration.Publish, `member {id: "`+city+`" names `+english(NameFromID(city).String())+` membership: MEMBERSHIP_FULL languages: "en" `+facts+`}`)
+	w.say(city+"/mem/1", declaration.Publish, `member {id: "`+city+`" names `+english(describe.NameFromID(city).String())+` membership: MEMBERSHIP_FULL languages: "en" `+facts+`}`)
 	w.say(city+"/use/6", declaration.Publish, `data_use {identifiability: IDENTIFIABILITY_IDENTIFIABLE}`)
 	w.say(city+"/dep/1", declaration.Publish, `deployment {name `+english("Gate cameras")+` status: STATUS_IN_USE data_uses: "use/6"
 		senses_people: SENSES_PEOPLE_YES exemption {ground: EXEMPTION_GROUND_NOT_YET_ASSESSED review_on: "2026-11-30"}}`)

@@ -5,6 +5,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 type servicesPage struct {
@@ -16,7 +17,7 @@ type servicesPage struct {
 
 // service is a service with the data that it uses.
 type service struct {
-	*summary
+	*describe.Summary
 	Given, LookedUp []words.Phrase
 	Automated       words.Phrase
 	Speaker         words.Phrase
@@ -31,7 +32,7 @@ func (v *visit) services(ctx context.Context) (*page, error) {
 	for _, s := range found.Rows {
 		var given, lookedUp []*declarationv1.Term
 		var automated declarationv1.AutomatedDecision
-		for _, r := range s.uses {
+		for _, r := range s.Uses {
 			use := r.Body.GetDataUse()
 			if use.GetSource() == declarationv1.DataSource_DATA_SOURCE_DATA_SUBJECT {
 				given = append(given, use.GetCategories()...)
@@ -40,10 +41,11 @@ func (v *visit) services(ctx context.Context) (*page, error) {
 			}
 			automated = max(automated, use.GetAutomatedDecision())
 		}
-		data.Services = append(data.Services, service{s, v.terms(given, 8), v.terms(lookedUp, 8), label(v.Enum(automated)), v.Speaker(s)})
+		data.Services = append(data.Services, service{s, describe.TermNames(v.Language, given, 8),
+			describe.TermNames(v.Language, lookedUp, 8), words.Label(v.Enum(automated)), v.Speaker(s)})
 		data.HasData = data.HasData || len(given)+len(lookedUp) > 0
 		data.HasAutomated = data.HasAutomated || automated != 0
 	}
-	title := join(" ", v.Say("pages.services.title", "n", found.list.Total), v.identifying(found))
+	title := words.Join(" ", v.Say("pages.services.title", "n", found.list.Total), sayIdentifying(v.Language, found))
 	return &page{Template: "services", Title: title, Lede: v.Say("pages.services.lede"), List: found.list, Data: data}, nil
 }

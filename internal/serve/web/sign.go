@@ -1,62 +1,21 @@
 package web
 
 import (
-	"cmp"
 	"context"
-	"math"
-	"slices"
+	"fmt"
 	"strings"
 
-	"github.com/rivo/uniseg"
+	"rsc.io/qr"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
-	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 const signPattern = "/records/*/*/*/sign"
 
-// signPage is a sheet for the street. It takes the size of the paper that it is printed on.
 type signPage struct {
-	*summary
-	Head    signPart
-	Parts   []signPart
-	Foot    []signText
-	Density int // from 0 to 8; the more text, the smaller the type
-	QR      qrCode
-	Site    string // the short address as people type it, up to Path
-	Path    string
-	Uses    []*index.Record // the first of its data uses, which have revisions of their own
-}
-
-// signPart is one answer in each language of a sign.
-type signPart struct {
-	Code, Symbol string // as in question
-	Texts        []signText
-}
-
-// signText is an answer in one language.
-type signText struct {
-	*words.Language
-	Ask, Answer, Detail words.Phrase
-}
-
-// whyNoSign says why a sign of s would mislead, or returns nil. gone holds the data uses that s names in vain.
-func (v *visit) whyNoSign(s *summary, gone []*index.Record) words.Phrase {
-	switch d := s.Body.GetDeployment(); {
-	case s.Copied:
-		return v.copiedFrom(s.Record)
-	case s.Operation == declaration.Withdraw:
-		return v.Say("pages.record.withdrawn", "date", v.Date(dayOf(s.Record)))
-	case s.Body == nil:
-		return v.Sentence(v.absence(s.Record))
-	case d == nil || d.GetStatus() == declarationv1.Status_STATUS_RETIRED:
-		return v.Say("sign.no_system")
-	case s.lacksUse(gone):
-		return v.Say("pages.record.use_gone")
-	}
-	return nil
+	*describe.Sign
+	QR qrCode
 }
 
 func (v *visit) sign(ctx context.Context) (*page, error) {
@@ -64,166 +23,68 @@ func (v *visit) sign(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	s, err := v.summarise(ctx, r)
+	s, err := describe.Summarise(ctx, v.Reader, r)
 	if err != nil {
 		return nil, err
 	}
 	if s.Member.Behind { // The part that is not read yet may withdraw the record.
 		return nil, index.ErrUnavailable
 	}
-	gone, err := v.otherUses(ctx, r, s.uses)
+	gone, err := describe.OtherUses(ctx, v.View, r, s.Uses)
 	if err != nil {
 		return nil, err
 	}
-	if why := v.whyNoSign(s, gone); why != nil {
+	if why := describe.WhyNoSign(v.Reader, s, gone); why != nil {
 		return nil, v.notFound("sign.refused", "why", why)
 	}
-	out := &page{Template: "sign", Title: v.Say("pages.pair", "name", v.Say("sign.title"), "value", s.Link.Text), Crumbs: append(v.recordCrumbs(r), s.Link)}
+	out := &page{Template: "sign", Title: v.Say("pages.pair", "name", v.Say("sign.title"), "value", s.Link.Text),
+		Crumbs: append(recordCrumbs(v.Reader, r), s.Link)}
 	if v.AsOf != "" {
 		out.Lede = v.Say("sign.past")
 		return out, nil
 	}
-	p := &signPage{summary: s, Path: "/r/" + r.Key(), Uses: first(s.uses, 3)}
-	if r.City == v.site.opts.City {
-		p.Path = "/r/" + r.Subject.String()
+	short := "/r/" + r.Key()
+	if r.City == v.Register.City {
+		short = "/r/" + r.Subject.String()
 	}
-	address := v.Absolute(v.File(p.Path))
-	p.Site = strings.TrimPrefix(strings.TrimSuffix(address, p.Path), "https://")
+	p, address := &signPage{}, v.Absolute(v.File(short))
 	if p.QR, err = newQR(address); err != nil {
 		return nil, err
 	}
-	for _, l := range v.signLanguages(s) {
-		in := *v
-		in.Language = l
-		translated, err := in.summarise(ctx, r)
-		if err != nil {
-			return nil, err
-		}
-		in.addToSign(p, translated)
-	}
-	p.Density = p.density()
+	p.Sign, err = describe.SignOf(ctx, v.Reader, s, strings.TrimPrefix(strings.TrimSuffix(address, short), "https://"), short)
 	out.Lede, out.Data = v.Say("sign.lede"), p
-	return out, nil
+	return out, err
 }
 
-// signLanguages returns the page's language and then English. An English page begins with the city's language.
-func (v *visit) signLanguages(s *summary) []*words.Language {
-	local := v.Language
-	if local == words.English() {
-		local = words.In(cmp.Or(cmp.Or(s.Member.Member.GetLanguages()...), s.Body.GetLanguage()))
+// qrCode is a QR code as an SVG path of lines that are one module wide.
+type qrCode struct {
+	Size int // in modules, with the quiet zone
+	Path string
+}
+
+// QR returns the code of the record's short address.
+func (p *recordPage) QR() (qrCode, error) { return newQR(p.Short) }
+
+func newQR(text string) (qrCode, error) {
+	const quiet = 4
+	code, err := qr.Encode(text, qr.M)
+	if err != nil {
+		return qrCode{}, fmt.Errorf("encoding a QR code: %w", err)
 	}
-	return slices.Compact([]*words.Language{local, words.English()})
-}
-
-// addToSign adds the answers of the record's page in the language of v.
-func (v *visit) addToSign(p *signPage, s *summary) {
-	d, facts, asked := s.Body.GetDeployment(), v.facts(s), v.questions(s, nil)
-	fact := func(ask, symbol, name string, more ...words.Phrase) question {
-		var values []words.Phrase
-		if i := slices.IndexFunc(facts, func(f field) bool { return f.Name == words.Capital(name) }); i >= 0 {
-			for _, x := range facts[i].Values {
-				values = append(values, x.Text)
+	var path strings.Builder
+	for y := range code.Size {
+		fmt.Fprintf(&path, "M%d %d.5", quiet, quiet+y)
+		for x := 0; x < code.Size; {
+			start := x
+			for x < code.Size && code.Black(x, y) == code.Black(start, y) {
+				x++
+			}
+			if code.Black(start, y) {
+				fmt.Fprintf(&path, "h%d", x-start)
+			} else {
+				fmt.Fprintf(&path, "m%d 0", x-start)
 			}
 		}
-		q := question{Ask: v.Say(ask), Symbol: symbol}
-		if q.Text = join(" · ", v.few(values, 1)...); q.Text == nil {
-			q.Text, q.Code = v.Say("pages.not_said"), notSaid
-		}
-		q.add(join(" · ", more...))
-		return q
 	}
-	what, identifies, kept, access := asked[0], asked[1], asked[2], asked[3]
-	kept.Details, access.Details = []words.Phrase{join(" · ", kept.Details...)}, []words.Phrase{join(" · ", v.whoGetsIt(s), v.sharedWith(s))}
-	purpose := fact("pages.fact.why", purposeSymbol, v.Text("pages.fact.why"), v.terms(d.GetPurpose(), 2)...)
-	who := fact("pages.facet.accountable", "M-9 8H9M-9-3L0-9l9 6zM-6-3V8M0-3V8M6-3V8", v.Enum(declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE))
-
-	p.Head.Code, p.Head.Symbol = identifies.Code, what.Symbol
-	abilities := capital(join(" · ", v.terms(slices.Concat(d.GetCapabilities(), d.GetTech()), 3)...))
-	p.Head.Texts = append(p.Head.Texts, signText{v.Language, shorten(s.Link.Text, briefChars), what.Text, shorten(abilities, nameChars)})
-	for i, q := range []question{purpose, identifies, kept, access, who} {
-		if i == len(p.Parts) {
-			p.Parts = append(p.Parts, signPart{Code: q.Code, Symbol: q.Symbol})
-		}
-		text := signText{v.Language, q.Ask, shorten(q.Text, nameChars), shorten(join(" · ", join("", first(q.Details, 1)...), q.besides(v.Language)), nameChars)}
-		p.Parts[i].Texts = append(p.Parts[i].Texts, text)
-	}
-	foot := signText{Language: v.Language, Ask: v.Say("sign.scan"), Detail: v.Say("sign.dated", "date", v.Date(v.Today))}
-	if s.Member.InDoubt {
-		foot.Answer = v.Say("pages.doubt.title", "city", shorten(s.Member.Link.Text, briefChars))
-	}
-	foot.Ask = join(" ", v.Later(s), foot.Ask)
-	if slices.ContainsFunc(append([]*index.Record{s.Record}, s.uses...), func(r *index.Record) bool { return len(r.Body.GetWithheld()) > 0 }) {
-		foot.Answer = join(" ", foot.Answer, v.Say("sign.withheld"))
-	}
-	p.Foot = append(p.Foot, foot)
-}
-
-// whoGetsIt returns the one access of public bodies that a sign has room for. That is the widest of the police, if they have any.
-func (v *visit) whoGetsIt(s *summary) words.Phrase {
-	var widest *declarationv1.GovernmentAccess
-	const police = declarationv1.GovernmentLevel_GOVERNMENT_LEVEL_LAW_ENFORCEMENT
-	for _, r := range s.uses {
-		g := r.Body.GetDataUse().GetGovernmentAccess()
-		if slices.Contains(g.GetLevels(), police) && g.GetMode() > declarationv1.AccessMode_ACCESS_MODE_NONE && slices.Compare(width(g), width(widest)) > 0 {
-			widest = g
-		}
-	}
-	if widest == nil {
-		if other := join("", first(s.Access.Details, 1)...); other.String() != v.sharedWith(s).String() {
-			return other
-		}
-		return nil
-	}
-	levels := []words.Phrase{words.Plain(v.Enum(police))}
-	if others := len(widest.GetLevels()) - 1; others > 0 {
-		levels = append(levels, v.Say("pages.more", "n", others))
-	}
-	return capital(v.accessTerms(v.List(levels...), widest))
-}
-
-// width orders accesses: by how often they are allowed, then by how little they need, and then by whether they need a crisis.
-func width(g *declarationv1.GovernmentAccess) []int {
-	needs := []declarationv1.Authorisation{
-		declarationv1.Authorisation_AUTHORISATION_COURT_ORDER, declarationv1.Authorisation_AUTHORISATION_STATUTORY_REQUEST,
-		declarationv1.Authorisation_AUTHORISATION_CONTRACT, declarationv1.Authorisation_AUTHORISATION_UNSPECIFIED, declarationv1.Authorisation_AUTHORISATION_NONE,
-	}
-	always := 1
-	if g.GetCircumstances() == declarationv1.Circumstances_CIRCUMSTANCES_CRISIS_ONLY {
-		always = 0
-	}
-	return []int{int(g.GetMode()), slices.Index(needs, g.GetAuthorisation()), always}
-}
-
-// density picks the largest type at which the texts fit the sheet. The reader's fonts are unknown, so it assumes wide ones.
-// The sizes repeat those of street.css, in hundredths of the sheet's width.
-func (p *signPage) density() int {
-	const sheet, small = 131, 0.85
-	sizes := []float64{2.9, 2.7, 2.5, 2.3, 2.1, 1.9, 1.7, 1.5, 1.3}
-	for grade, size := range sizes {
-		block := func(t signText, scale, room float64) float64 {
-			return textHeight(t.Answer.String(), size*scale, room) + textHeight(t.Ask.String(), size*small, room) + textHeight(t.Detail.String(), size*small, room)
-		}
-		head, foot, parts := 0.0, textHeight(p.Site+p.Path, size*1.4, 56)+2*size, 0.0
-		for i := range p.Foot {
-			head += block(p.Head.Texts[i], []float64{2, 1}[i], 64)
-			foot += block(p.Foot[i], 1, 56) + size
-		}
-		for _, part := range p.Parts {
-			height := block(part.Texts[0], 1.25, 78)
-			if len(part.Texts) > 1 {
-				height = max(block(part.Texts[0], 1.25, 42), block(part.Texts[1], 1, 32))
-			}
-			parts += max(10, height) + size
-		}
-		if max(17, head)+6+parts+max(32, foot) <= sheet {
-			return grade
-		}
-	}
-	return len(sizes) - 1
-}
-
-// textHeight estimates the height of a text that wraps in a column.
-func textHeight(text string, size, room float64) float64 {
-	const letter, line = 0.6, 1.25
-	return math.Ceil(float64(uniseg.StringWidth(text))*letter*size/room) * line * size
+	return qrCode{code.Size + 2*quiet, path.String()}, nil
 }

@@ -10,6 +10,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -61,7 +62,7 @@ func TestPagesSayWhenAnAnswerBeginsToHold(t *testing.T) {
 	w.get("/changes.atom", ok).says("(from 1 February 2027)")
 	w.get("/records.csv", ok).says("2027-02-01")
 	w.get(cameras, ok).click("What holds until then").says("version 2, which still holds", "28 days")
-	d, err := w.site.RecordDossier(t.Context(), "en", town+"/dep/1", w.endDay())
+	d, err := describe.RecordDossier(t.Context(), w.site.register(), "en", town+"/dep/1", w.endDay())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/look"
 	"github.com/cityproof/cityproof/internal/serve/manners"
 	"github.com/cityproof/cityproof/internal/serve/priority"
@@ -100,7 +101,7 @@ func New(x *index.Index, opts Options) *Site {
 
 // ServeHTTP answers a request whose path begins with Options.Base.
 func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	v, err := s.newVisit(r)
+	v, err := s.newVisit(r.URL, r.Header.Get("Accept-Language"))
 	if v.isComplaintsPage() {
 		manners.KeepFromOtherSites(w) // It takes complaints, and looks tickets up.
 	}
@@ -148,7 +149,7 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // Takes implements manners.Methods.
 func (s *Site) Takes(r *http.Request) bool {
-	v := &visit{site: s}
+	v := &visit{Reader: &describe.Reader{}, site: s}
 	v.locate(strings.TrimPrefix(r.URL.EscapedPath(), s.opts.Base), "")
 	if r.Method == http.MethodPost {
 		return v.isComplaintsPage() && s.opts.Complain != nil

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -196,7 +197,7 @@ func TestFilesHoldTheWholeList(t *testing.T) {
 	}
 	var feed atomFeed
 	r := second.click("feed reader")
-	if err := xml.Unmarshal(r.Body.Bytes(), &feed); err != nil || len(feed.Entries) != feedRows || !strings.Contains(r.Header().Get("Link"), "page=2") {
+	if err := xml.Unmarshal(r.Body.Bytes(), &feed); err != nil || len(feed.Entries) != listing.FeedRows || !strings.Contains(r.Header().Get("Link"), "page=2") {
 		t.Errorf("the feed has %d entries (%v) and the link %q", len(feed.Entries), err, r.Header().Get("Link"))
 	}
 }
@@ -228,7 +229,7 @@ func TestAnErasedIncidentLeavesAGapAtItsSystem(t *testing.T) {
 func TestManyVersions(t *testing.T) {
 	w := newWorld(t)
 	w.square()
-	for i := range pageRows + 1 {
+	for i := range listing.PageRows + 1 {
 		w.say(town+"/use/1", declaration.Amend, strings.Replace(video("P28D"), "Footage", fmt.Sprint("Footage ", i), 1))
 	}
 	w.endDay()

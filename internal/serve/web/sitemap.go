@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 const sitemapPath = "/sitemap.xml"
@@ -40,8 +41,8 @@ func (v *visit) sitemap(ctx context.Context) (*response, error) {
 	v.AsOf = ""
 	var pages, sitemaps []sitemapEntry
 	err := v.site.index.Read(ctx, "", func(view *index.View) error {
-		v.view = view
-		if err := v.loadMembers(ctx); err != nil {
+		v.View = view
+		if err := v.LoadMembers(ctx); err != nil {
 			return err
 		}
 		parts, err := view.AddressParts(ctx)
@@ -99,24 +100,24 @@ func (v *visit) sitemapParts(parts []int64) []sitemapEntry {
 // mainPages returns the home page, the pages of the menu, and those of the members and of the
 // organisations that are named most.
 func (v *visit) mainPages(ctx context.Context) (entries []sitemapEntry, err error) {
-	organisations, err := v.view.Organisations(ctx)
+	organisations, err := v.View.Organisations(ctx)
 	if err != nil {
 		return nil, err
 	}
 	var addresses []string
 	for _, o := range first(organisations, index.AddressesInPart) {
 		if !o.Member {
-			addresses = append(addresses, v.organisationAddress(o.ID))
+			addresses = append(addresses, describe.OrganisationAddress(v.Reader, o.ID))
 		}
 	}
 	for _, tag := range words.Tags() {
 		in := *v
-		in.Language = words.In(tag)
+		in.Reader = v.In(words.In(tag))
 		addresses = append(addresses, in.Link("/"), in.Link("/about"), in.Link("/organisations"), in.Link("/verify"))
 		for _, entry := range in.Menu() {
 			addresses = append(addresses, entry.Href)
 		}
-		for id := range v.members {
+		for id := range v.Members {
 			addresses = append(addresses, in.Link("/cities/"+id))
 		}
 	}

@@ -11,12 +11,16 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// sources returns the files that match the patterns, without tests.
+// sources returns the files that match the patterns here or in the other packages of the pages, without tests.
 func sources(t *testing.T, patterns ...string) string {
 	t.Helper()
 	var all strings.Builder
 	for _, pattern := range patterns {
-		names, _ := filepath.Glob(pattern)
+		var names []string
+		for _, dir := range []string{"web", "describe", "duties", "geo", "listing", "yearly"} {
+			found, _ := filepath.Glob(filepath.Join("..", dir, pattern))
+			names = append(names, found...)
+		}
 		for _, name := range names {
 			b, err := os.ReadFile(name)
 			if err != nil {
@@ -49,7 +53,7 @@ func TestMessagesExistAndAreUsed(t *testing.T) {
 
 func TestStylesheetHasNoDeadClass(t *testing.T) {
 	used := strings.Fields(strings.ToLower(strings.Join(slices.Concat(scales["effect"], scales["identifiable"]), " ")) + " uses planned_or_paused new open postponed answered overdue")
-	for _, class := range regexp.MustCompile(`class="[^"]*"`).FindAllString(sources(t, "templates/*", "text.go"), -1) {
+	for _, class := range regexp.MustCompile(`class="[^"]*"`).FindAllString(sources(t, "templates/*", "templates.go"), -1) {
 		used = append(used, regexp.MustCompile(`[a-z_-]+`).FindAllString(class, -1)...)
 	}
 	for _, selector := range regexp.MustCompile(`[^{}\n]*\{`).FindAllString(sources(t, "static/*.css"), -1) {

@@ -8,6 +8,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 const startPattern = "/records/*/*/*/start"
@@ -15,8 +16,8 @@ const startPattern = "/records/*/*/*/start"
 // lineage is the part of a record's page that says who started from whose work.
 type lineage struct {
 	Start     string // the address of the page with the draft; empty if there is none
-	Originals []related
-	Followers []related
+	Originals []describe.Related
+	Followers []describe.Related
 	More      int // followers that are not listed
 }
 
@@ -24,27 +25,27 @@ type lineage struct {
 func (v *visit) lineageOf(ctx context.Context, p *recordPage, newest *index.Record) (*lineage, error) {
 	r, out := p.Record, &lineage{}
 	if t := r.Body.GetNotice().GetTemplate(); t != nil {
-		p.Caveats = append(p.Caveats, caveat{
-			Text: v.Say("follow.template", "city", v.cityName(r.City)),
-			More: link{v.Say("follow.templates"), v.templatesAddress()},
+		p.Caveats = append(p.Caveats, describe.Caveat{
+			Text: v.Say("follow.template", "city", v.CityName(r.City)),
+			More: words.Link{Text: v.Say("follow.templates"), Href: templatesAddress(v.Reader)},
 		})
 	}
-	if r == newest && r.CheckOriginal() == nil && !v.Archived() && !v.framed {
+	if r == newest && r.CheckOriginal() == nil && !v.Archived && !v.framed {
 		out.Start = v.Link("/records/" + r.Key() + "/start")
 	}
-	claims, err := v.view.Claims(ctx, r)
+	claims, err := v.View.Claims(ctx, r)
 	if err != nil {
 		return nil, err
 	}
 	for _, c := range claims {
-		out.Originals = append(out.Originals, v.claimed(c))
+		out.Originals = append(out.Originals, claimed(v.Reader, c))
 	}
-	followers, total, err := v.view.Followers(ctx, r, maxRelated)
+	followers, total, err := v.View.Followers(ctx, r, describe.MaxRelated)
 	if err != nil {
 		return nil, err
 	}
 	for _, f := range followers {
-		out.Followers = append(out.Followers, related{v.recordLink(f), v.cityName(f.City)})
+		out.Followers = append(out.Followers, describe.Related{Link: describe.RecordLink(v.Reader, f), What: v.CityName(f.City)})
 	}
 	out.More = total - len(followers)
 	if out.Start != "" || out.Originals != nil || out.Followers != nil {
@@ -53,28 +54,28 @@ func (v *visit) lineageOf(ctx context.Context, p *recordPage, newest *index.Reco
 	return nil, nil
 }
 
-func (v *visit) templatesAddress() string { return v.Link("/records", "notice", "TEMPLATE") }
+func templatesAddress(rd *describe.Reader) string { return rd.Link("/records", "notice", "TEMPLATE") }
 
-func (v *visit) claimed(c index.Claim) related {
+func claimed(rd *describe.Reader, c index.Claim) describe.Related {
 	r := c.Record
 	if r == nil {
-		return related{link{Text: shorten(words.Own(c.Origin+" "+c.Subject, ""), nameChars)}, v.Say("follow.unknown")}
+		return describe.Related{Link: words.Link{Text: words.Shorten(words.Own(c.Origin+" "+c.Subject, ""), words.NameChars)}, What: rd.Say("follow.unknown")}
 	}
-	out := related{v.recordLink(r), v.cityName(r.City)}
+	out := describe.Related{Link: describe.RecordLink(rd, r), What: rd.CityName(r.City)}
 	if r.Body == nil {
-		out.What = join(" · ", out.What, v.absence(r))
+		out.What = words.Join(" · ", out.What, describe.WhyNoText(rd.Language, r))
 	} else if r.Operation == declaration.Withdraw {
-		out.What = join(" · ", out.What, v.Say("desk.records.withdrawn"))
+		out.What = words.Join(" · ", out.What, rd.Say("desk.records.withdrawn"))
 	}
 	return out
 }
 
 // startPage is the data of templates/start.html.
 type startPage struct {
-	Original  link
+	Original  words.Link
 	Address   string // to paste at the desk
-	File      download
-	Kept      []field
+	File      describe.Download
+	Kept      []describe.Field
 	Names     words.Phrase // those of the original that its texts have
 	Templates string
 
@@ -91,7 +92,7 @@ func (v *visit) startingPoint(ctx context.Context) (*page, error) {
 	if r.CheckOriginal() != nil {
 		return nil, v.notFound("follow.unfit")
 	}
-	original, err := v.view.Original(ctx, r)
+	original, err := v.View.Original(ctx, r)
 	if err != nil {
 		return nil, err
 	}
@@ -100,14 +101,15 @@ func (v *visit) startingPoint(ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	p := &startPage{
-		Original:  v.recordLink(r),
-		Address:   v.Absolute(v.File("/r/" + key)),
-		File:      download{link{v.Say("follow.download"), v.Link(v.path + ".yaml")}, "from-" + strings.ReplaceAll(key, "/", "-") + ".yaml"},
-		Templates: v.templatesAddress(),
+		Original: describe.RecordLink(v.Reader, r),
+		Address:  v.Absolute(v.File("/r/" + key)),
+		File: describe.Download{Link: words.Link{Text: v.Say("follow.download"), Href: v.Link(v.path + ".yaml")},
+			Name: "from-" + strings.ReplaceAll(key, "/", "-") + ".yaml"},
+		Templates: templatesAddress(v.Reader),
 		content:   original.Format(drafts),
 	}
 	record, _ := declaration.Record(drafts[0].Body)
-	p.Kept = (&detailer{visit: v, of: r}).fields(record, "based_on", "data_uses")
+	p.Kept = describe.Fields(v.Reader, r, record, "based_on", "data_uses")
 	if names := original.NamedIn(drafts[0]); names != nil {
 		p.Names = words.Own(strings.Join(names, ", "), "")
 	}
@@ -115,7 +117,7 @@ func (v *visit) startingPoint(ctx context.Context) (*page, error) {
 		Template: "start",
 		Title:    v.Say("follow.use"),
 		Lede:     v.Say("follow.lede"),
-		Crumbs:   append(v.recordCrumbs(r), p.Original),
+		Crumbs:   append(recordCrumbs(v.Reader, r), p.Original),
 		Data:     p,
 	}, nil
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 // complaintsPattern is the only page that takes a POST.
@@ -21,8 +22,8 @@ type complaintForm struct {
 	MaxText, AnswerDays, KeptDays int
 }
 
-func (v *visit) complaintForm(key, text string) *complaintForm {
-	return &complaintForm{v.Link("/records/" + key + "/complaints"), text, ticket.MaxText, ticket.AnswerDays, ticket.KeptDays}
+func newComplaintForm(rd *describe.Reader, key, text string) *complaintForm {
+	return &complaintForm{rd.Link("/records/" + key + "/complaints"), text, ticket.MaxText, ticket.AnswerDays, ticket.KeptDays}
 }
 
 // ComplaintStatus returns the HTTP status for an error of Options.Complain.
@@ -76,10 +77,10 @@ func (v *visit) takeComplaint(ctx context.Context, r *http.Request) (p *page, st
 	p = &page{}
 	// The index only adds names. A ticket must not depend on it (I6).
 	_ = v.site.index.Read(ctx, "", func(view *index.View) error {
-		v.view = view
+		v.View = view
 		record, err := view.Record(ctx, key)
-		if err = errors.Join(err, v.loadMembers(ctx)); err == nil {
-			p.Crumbs = append(v.recordCrumbs(record), v.recordLink(record))
+		if err = errors.Join(err, v.LoadMembers(ctx)); err == nil {
+			p.Crumbs = append(recordCrumbs(v.Reader, record), describe.RecordLink(v.Reader, record))
 		}
 		return err
 	})
@@ -87,11 +88,11 @@ func (v *visit) takeComplaint(ctx context.Context, r *http.Request) (p *page, st
 	if err != nil {
 		status, why := refusal(err)
 		p.Template, p.Title, p.Lede = "refused", v.Say("complaint.refused"), v.Say(why)
-		p.Data = v.complaintForm(key, text)
+		p.Data = newComplaintForm(v.Reader, key, text)
 		return p, status
 	}
 	p.Template, p.Title = "ticket", v.Say("complaint.ticket.title")
-	p.Lede = v.Say("complaint.ticket.lede", "city", v.cityName(c.City), "date", v.Date(c.ReceivedOn()))
+	p.Lede = v.Say("complaint.ticket.lede", "city", v.CityName(c.City), "date", v.Date(c.ReceivedOn()))
 	p.Data = &ticketPage{c, v.Link(v.path, "ticket", c.Hash.String(), "received", c.ReceivedOn()), string(c.WithoutText().Format())}
 	return p, http.StatusOK
 }

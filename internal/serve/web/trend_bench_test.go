@@ -35,7 +35,7 @@ func BenchmarkTrend(b *testing.B) {
 	await := func(path string) time.Duration {
 		site.opts.Patient = true
 		defer func() { site.opts.Patient = false }()
-		v, _ := site.newVisit(httptest.NewRequestWithContext(b.Context(), http.MethodGet, path, nil))
+		v, _ := site.newVisit(httptest.NewRequestWithContext(b.Context(), http.MethodGet, path, nil).URL, "")
 		start := processorTime()
 		if _, err := v.respond(b.Context()); err != nil {
 			b.Fatal(err)

@@ -4,10 +4,14 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/sighting"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/geo"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 // The values of the parameters answer and verdict, in the order of the page.
@@ -19,7 +23,7 @@ var (
 // undeclaredPage asks organisations about the places that others attribute to them.
 type undeclaredPage struct {
 	Rows              []*sightingRow
-	Answers, Verdicts []choice
+	Answers, Verdicts []listing.Choice
 	Nothing           words.Phrase // says why there are no rows
 	Unplaced          int
 	How               words.Phrase
@@ -28,10 +32,10 @@ type undeclaredPage struct {
 
 // Undeclared leads to the sightings of a member or another organisation, or of all if the id is
 // empty. It is nil where there is nothing to compare.
-func (v *visit) Undeclared(id string) *link {
+func (v *visit) Undeclared(id string) *words.Link {
 	id = cmp.Or(v.compared.Members[id], id)
-	l := &link{Text: v.Say("undeclared.name")}
-	switch _, isMember := v.members[id]; {
+	l := &words.Link{Text: v.Say("undeclared.name")}
+	switch _, isMember := v.Members[id]; {
 	case id == "" && len(v.compared.Organisations) > 0:
 		l.Href = v.Link("/undeclared")
 	case !v.compared.Organisations[id]:
@@ -45,11 +49,11 @@ func (v *visit) Undeclared(id string) *link {
 }
 
 // Credit returns the credit that OpenStreetMap's licence asks for, or nil if no place is from there.
-func (v *visit) Credit() *link {
+func (v *visit) Credit() *words.Link {
 	if !v.compared.OpenStreetMap {
 		return nil
 	}
-	return &link{v.Say("undeclared.credit"), sighting.OpenStreetMap}
+	return &words.Link{Text: v.Say("undeclared.credit"), Href: sighting.OpenStreetMap}
 }
 
 func (v *visit) undeclared(ctx context.Context) (*page, error) {
@@ -57,7 +61,7 @@ func (v *visit) undeclared(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	all, err := v.view.Sightings(ctx, asked.ID)
+	all, err := v.View.Sightings(ctx, asked.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -72,8 +76,8 @@ func (v *visit) undeclared(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	data := &undeclaredPage{Unplaced: all.Unplaced, How: v.Say("undeclared.how", "distance", v.distance(sighting.Near))}
-	if data.Rows, err = v.sightingRows(ctx, part); err != nil {
+	data := &undeclaredPage{Unplaced: all.Unplaced, How: v.Say("undeclared.how", "distance", distance(v.Language, sighting.Near))}
+	if data.Rows, err = sightingRows(ctx, v.Reader, part); err != nil {
 		return nil, err
 	}
 	v.listSightings(l, data.Rows, all)
@@ -82,7 +86,7 @@ func (v *visit) undeclared(ctx context.Context) (*page, error) {
 		p.Title, p.Lede, data.Unplaced = v.Say("undeclared.verdict."+verdict), v.Say("undeclared.lede."+verdict), 0
 	}
 	if asked.ID != "" {
-		p.Title = v.Say("pages.pair", "name", v.linkTo(asked).Text, "value", p.Title)
+		p.Title = v.Say("pages.pair", "name", describe.OrganisationLink(v.Reader, asked).Text, "value", p.Title)
 	}
 	switch {
 	case v.Undeclared(asked.ID) != nil:
@@ -94,7 +98,7 @@ func (v *visit) undeclared(ctx context.Context) (*page, error) {
 			data.Map = v.Link("/map")
 		}
 	case asked.ID != "":
-		p.Lede, data.Nothing = nil, v.Say("undeclared.nothing.for", "name", v.linkTo(asked).Text)
+		p.Lede, data.Nothing = nil, v.Say("undeclared.nothing.for", "name", describe.OrganisationLink(v.Reader, asked).Text)
 	default:
 		p.Lede, data.Nothing = nil, v.Say("undeclared.nothing")
 	}
@@ -106,17 +110,14 @@ func (v *visit) askedOrganisation(ctx context.Context) (index.Organisation, erro
 	if err := v.checkCities(v.query["city"]...); err != nil {
 		return index.Organisation{}, err
 	}
-	if err := v.readOrganisations(ctx); err != nil {
-		return index.Organisation{}, err
-	}
 	ids := slices.Compact(slices.Concat(v.query["city"], v.query["organisation"]))
 	switch len(ids) {
 	case 0:
 		return index.Organisation{}, nil
 	case 1:
-		o, err := v.lookUp(ctx, ids[0])
+		o, err := v.LookUp(ctx, ids[0])
 		if member := v.compared.Members[o.ID]; member != "" && err == nil { // It is the name that copies give a member.
-			return v.lookUp(ctx, member)
+			return v.LookUp(ctx, member)
 		}
 		return o, err
 	}
@@ -132,7 +133,7 @@ func (v *visit) chooseSightings(all *index.Sightings) ([]*index.Sighting, error)
 	}
 	state, name := v.Param("answer"), v.Param("verdict")
 	verdict, isVerdict := sightingVerdicts[name]
-	view, isBox := parseBox(v.Param("bbox"))
+	view, isBox := geo.ParseBox(v.Param("bbox"))
 	switch {
 	case state != "" && !slices.Contains(sightingStates, state):
 		return nil, v.badValue("answer", state, sightingStates...)
@@ -155,18 +156,18 @@ func (v *visit) chooseSightings(all *index.Sightings) ([]*index.Sighting, error)
 	}
 	return slices.DeleteFunc(slices.Clone(chosen), func(s *index.Sighting) bool {
 		east := s.Longitude
-		if east < view.west { // The box may cross the date line.
+		if east < view.West { // The box may cross the date line.
 			east += 360
 		}
-		isOutside := east > view.east || s.Latitude < view.south || s.Latitude > view.north
+		isOutside := east > view.East || s.Latitude < view.South || s.Latitude > view.North
 		return isVerdict && s.Verdict != verdict || isBox && isOutside
 	}), nil
 }
 
 // sightingCounts leads to the sightings with each answer, and to those with each verdict.
-func (v *visit) sightingCounts(all *index.Sightings) (answers, verdicts []choice) {
-	count := func(id, name, value string, n int) choice {
-		c := choice{link: link{Text: v.Say(id)}, Count: v.Number(n), Chosen: value != "" && v.Param(name) == value}
+func (v *visit) sightingCounts(all *index.Sightings) (answers, verdicts []listing.Choice) {
+	count := func(id, name, value string, n int) listing.Choice {
+		c := listing.Choice{Link: words.Link{Text: v.Say(id)}, Count: v.Number(n), Chosen: value != "" && v.Param(name) == value}
 		if n > 0 && value != "" {
 			c.Href = v.Here("answer", "", "verdict", "", "bbox", "", "page", "", name, value)
 		}
@@ -175,10 +176,41 @@ func (v *visit) sightingCounts(all *index.Sightings) (answers, verdicts []choice
 	for _, state := range sightingStates {
 		answers = append(answers, count("undeclared.answer."+state, "answer", state, len(all.ByState[state])))
 	}
-	return answers, []choice{
+	return answers, []listing.Choice{
 		count("undeclared.name", "verdict", "undeclared", len(all.ByVerdict[sighting.Undeclared])),
 		count("undeclared.verdict.declared", "verdict", "declared", len(all.ByVerdict[sighting.Declared])),
 		count("undeclared.verdict.cannot_tell", "verdict", "cannot_tell", len(all.ByVerdict[sighting.CannotTell])),
 		count("undeclared.verdict.others", "verdict", "", all.Others),
 	}
+}
+
+// seenProperties are those of a point in the map's layer of sightings.
+type seenProperties struct {
+	Label        string `json:"label"`
+	URL          string `json:"url"`
+	Organisation string `json:"organisation"`
+	Observer     string `json:"observer"`
+	SeenOn       string `json:"seen_on"`
+	Answer       string `json:"answer"`
+	AnswerText   string `json:"answer_text"`
+	Direction    *int   `json:"direction,omitempty"`
+	Attribution  string `json:"attribution,omitempty"`
+}
+
+// sightingLayer returns sightings as GeoJSON.
+func (v *visit) sightingLayer(ctx context.Context, all []*index.Sighting) (*page, error) {
+	part, l, err := paginateSlice(v, all, (*index.Sighting).RowKey)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := sightingRows(ctx, v.Reader, part)
+	f := &geo.Features{Total: l.Total, Next: l.Next}
+	for _, row := range rows {
+		f.AddPoint(geo.OnEarth(row.Latitude, row.Longitude), seenProperties{
+			Label: row.Label, URL: v.Absolute(sightingAddress(v.Reader, row)), Organisation: row.Organisation,
+			Observer: v.CityName(row.Listing.City).String(), SeenOn: row.SeenAt().Format(time.DateOnly),
+			Answer: row.state(), AnswerText: row.Answer.String(), Direction: row.place.Direction, Attribution: row.credit(),
+		})
+	}
+	return &page{List: l, Data: f}, err
 }

@@ -11,19 +11,22 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/sighting"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/geo"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 // sightingRow is one place in somebody else's list, in words.
 type sightingRow struct {
-	placeRow
+	describe.PlaceRow
 	Question words.Phrase // names the organisation
 	Seen     words.Phrase
 	Answer   words.Phrase // nil if the place raises no question
 	Said     words.Phrase // the words of the organisation's notice
 	// List is the record that has the place, and Signed the one that answers for it.
-	List, Signed link
+	List, Signed words.Link
 	// System leads to the declared system, which About introduces.
-	System link
+	System words.Link
 	About  words.Phrase
 	Map    string // the address of the map around the place
 
@@ -35,23 +38,23 @@ type sightingRow struct {
 
 // namedRevision is what a row needs of a revision. It holds no body, which may be large.
 type namedRevision struct {
-	link
+	words.Link
 	key, leaf string
 	text      words.Phrase // of a notice
 }
 
 // sightingRows words sightings. It loads each record once, however many rows lead to it.
-func (v *visit) sightingRows(ctx context.Context, all []*index.Sighting) (rows []*sightingRow, err error) {
+func sightingRows(ctx context.Context, rd *describe.Reader, all []*index.Sighting) (rows []*sightingRow, err error) {
 	const noticeChars = 1000
 	loaded := map[int64]*namedRevision{}
 	load := func(id int64) *namedRevision {
 		if loaded[id] == nil && err == nil {
-			v.view.Release()
+			rd.View.Release()
 			var found []*index.Record
-			found, err = v.view.ByID(ctx, id)
+			found, err = rd.View.ByID(ctx, id)
 			for _, r := range found {
-				text := shorten(v.Own(r.Body.GetNotice().GetText()), noticeChars)
-				loaded[id] = &namedRevision{v.recordLink(r), r.Key(), r.Leaf.String(), text}
+				text := words.Shorten(rd.Own(r.Body.GetNotice().GetText()), noticeChars)
+				loaded[id] = &namedRevision{describe.RecordLink(rd, r), r.Key(), r.Leaf.String(), text}
 			}
 		}
 		return cmp.Or(loaded[id], &namedRevision{})
@@ -67,56 +70,56 @@ func (v *visit) sightingRows(ctx context.Context, all []*index.Sighting) (rows [
 		if err != nil {
 			return nil, err
 		}
-		if row.place, err = v.view.DescribeSighting(ctx, s); err != nil {
+		if row.place, err = rd.View.DescribeSighting(ctx, s); err != nil {
 			return nil, err
 		}
-		if row.asked, err = v.lookUp(ctx, s.Organisation); err != nil {
+		if row.asked, err = rd.LookUp(ctx, s.Organisation); err != nil {
 			return nil, err
 		}
-		v.wordSighting(row)
+		wordSighting(rd, row)
 		rows = append(rows, row)
 	}
 	return rows, nil
 }
 
-func (v *visit) wordSighting(row *sightingRow) {
-	s, name := row.Sighting, v.linkTo(row.asked).Text
-	row.placeRow = v.placeRow(row.place)
+func wordSighting(rd *describe.Reader, row *sightingRow) {
+	s, name := row.Sighting, describe.OrganisationLink(rd, row.asked).Text
+	row.PlaceRow = describe.PlaceRowOf(rd.Language, row.place)
 	row.Label = cmp.Or(row.Label, row.list.Text.String())
-	row.Seen = v.Say("undeclared.seen", "observer", v.cityName(s.Listing.City), "date", v.Language.Day(s.SeenAt()),
-		"operator", v.Quote(shorten(words.Own(s.Listing.Operator, ""), nameChars)))
+	row.Seen = rd.Say("undeclared.seen", "observer", rd.CityName(s.Listing.City), "date", rd.Language.Day(s.SeenAt()),
+		"operator", rd.Quote(words.Shorten(words.Own(s.Listing.Operator, ""), words.NameChars)))
 	if s.Listing.OpenStreetMap {
-		row.Seen = join(" ", row.Seen, v.Say("undeclared.from", "source", words.Plain("OpenStreetMap")))
+		row.Seen = words.Join(" ", row.Seen, rd.Say("undeclared.from", "source", words.Plain("OpenStreetMap")))
 	} else if s.Listing.Register != "" {
-		row.Seen = join(" ", row.Seen, v.Say("undeclared.from", "source", v.nameOfRegister(s.Listing.Register)))
+		row.Seen = words.Join(" ", row.Seen, rd.Say("undeclared.from", "source", describe.NameOfRegister(rd.Language, s.Listing.Register)))
 	}
-	row.List, row.System = link{v.Say("undeclared.record"), row.list.Href}, row.system.link
-	if !v.Archived() { // An archive would need a page for each of them.
-		around := box{s.Longitude, s.Latitude, s.Longitude, s.Latitude}.nearby()
-		row.Map = v.Link("/map", "city", cmp.Or(row.member(), s.Listing.City), "bbox", around.String())
+	row.List, row.System = words.Link{Text: rd.Say("undeclared.record"), Href: row.list.Href}, row.system.Link
+	if !rd.Archived { // An archive would need a page for each of them.
+		around := geo.BoxAt(s.Latitude, s.Longitude).Nearby()
+		row.Map = rd.Link("/map", "city", cmp.Or(row.member(), s.Listing.City), "bbox", around.String())
 	}
 	switch {
 	case s.Verdict == sighting.Declared:
-		row.About = v.Say("undeclared.declared_in")
+		row.About = rd.Say("undeclared.declared_in")
 	case s.Verdict == sighting.CannotTell && s.System != nil:
-		row.About = v.Say("undeclared.hidden_in")
+		row.About = rd.Say("undeclared.hidden_in")
 	case s.System != nil:
-		row.About = v.Say("undeclared.nearest", "distance", v.distance(s.Metres))
+		row.About = rd.Say("undeclared.nearest", "distance", distance(rd.Language, s.Metres))
 	case s.Verdict == sighting.Undeclared:
-		row.About, row.System = v.Say("undeclared.no_system"), v.linkTo(row.asked)
+		row.About, row.System = rd.Say("undeclared.no_system"), describe.OrganisationLink(rd, row.asked)
 	}
 	switch state := s.State(); state {
 	case "":
 		return
 	case index.Unanswered:
-		row.Answer = v.Say("undeclared.answer.open")
+		row.Answer = rd.Say("undeclared.answer.open")
 	case index.DeclaredSince:
-		row.Answer = v.Say("undeclared.since", "date", v.Language.Day(s.Answer.At))
+		row.Answer = rd.Say("undeclared.since", "date", rd.Language.Day(s.Answer.At))
 	default:
-		row.Answer = v.Say("undeclared.answered", "name", name, "date", v.Language.Day(s.Answer.At), "answer", v.Say("undeclared.answer."+state))
-		row.Said, row.Signed = row.answer.text, link{v.Say("undeclared.signed"), row.answer.Href}
+		row.Answer = rd.Say("undeclared.answered", "name", name, "date", rd.Language.Day(s.Answer.At), "answer", rd.Say("undeclared.answer."+state))
+		row.Said, row.Signed = row.answer.text, words.Link{Text: rd.Say("undeclared.signed"), Href: row.answer.Href}
 	}
-	row.Question = v.Say("undeclared.ask", "name", name)
+	row.Question = rd.Say("undeclared.ask", "name", name)
 }
 
 // member returns the id of the member that is asked, or "" if the organisation is none.
@@ -136,25 +139,25 @@ func (row *sightingRow) state() string {
 }
 
 // distance words a length that is given in metres.
-func (v *visit) distance(metres float64) words.Phrase {
+func distance(l *words.Language, metres float64) words.Phrase {
 	if metres < 10_000 {
-		return v.Say("pages.map.metres", "length", v.Number(int(math.Round(metres))))
+		return l.Say("pages.map.metres", "length", l.Number(int(math.Round(metres))))
 	}
-	return v.Say("pages.map.kilometres", "length", v.Number(int(math.Round(metres/1000))))
+	return l.Say("pages.map.kilometres", "length", l.Number(int(math.Round(metres/1000))))
 }
 
 // sightingAddress returns the address of the page that shows only what is listed at one point.
-func (v *visit) sightingAddress(row *sightingRow) string {
-	if v.Archived() {
+func sightingAddress(rd *describe.Reader, row *sightingRow) string {
+	if rd.Archived {
 		return row.list.Href
 	}
 	const margin = 2e-7 // degrees
-	b := box{row.Longitude, row.Latitude, row.Longitude, row.Latitude}.grown(margin, margin).onEarth()
+	b := geo.BoxAt(row.Latitude, row.Longitude).Grown(margin, margin).OnEarth()
 	params := []string{"organisation", row.asked.ID, "bbox", fmt.Sprintf("%.7f,%.7f,%.7f,%.7f", b.West, b.South, b.East, b.North)}
 	if row.State() == "" {
 		params = append(params, "verdict", verdictName(row.Verdict))
 	}
-	return v.Link("/undeclared", params...)
+	return rd.Link("/undeclared", params...)
 }
 
 func verdictName(verdict sighting.Verdict) string {
@@ -164,11 +167,6 @@ func verdictName(verdict sighting.Verdict) string {
 		}
 	}
 	return ""
-}
-
-// absoluteOrNone is like Absolute, but keeps an empty address empty.
-func (v *visit) absoluteOrNone(address string) string {
-	return v.rowAddress(item{link: link{Href: address}})
 }
 
 const openStreetMapAttribution = "© OpenStreetMap contributors, ODbL"
@@ -182,8 +180,8 @@ func (row *sightingRow) credit() string {
 }
 
 // listSightings gives a list its rows, and the counts of all verdicts.
-func (v *visit) listSightings(l *list, rows []*sightingRow, all *index.Sightings) {
-	l.columns = []string{
+func (v *visit) listSightings(l *listing.List, rows []*sightingRow, all *index.Sightings) {
+	l.Columns = []string{
 		"organisation", "organisation_name", "city", "label", "site_id", "latitude", "longitude", "direction", "type", "operator", "verdict",
 		"observer", "observer_name", "source", "seen_on", "record", "record_url", "origin", "leaf",
 		"answer", "answered_on", "answer_record", "answer_url", "answer_text", "nearest_record", "nearest_url", "nearest_metres", "attribution",
@@ -192,7 +190,7 @@ func (v *visit) listSightings(l *list, rows []*sightingRow, all *index.Sightings
 	for name, verdict := range sightingVerdicts {
 		counts[name] = len(all.ByVerdict[verdict])
 	}
-	l.extra = map[string]any{"counts": counts}
+	l.Extra = map[string]any{"counts": counts}
 	for _, row := range rows {
 		s, observer := row.Sighting, row.Listing.City
 		var answeredOn, kind string
@@ -206,16 +204,16 @@ func (v *visit) listSightings(l *list, rows []*sightingRow, all *index.Sightings
 		if !math.IsInf(s.Metres, 0) {
 			metres = int(math.Round(s.Metres))
 		}
-		l.items = append(l.items, item{
-			id:      fmt.Sprintf("sighting %s %.7f %.7f %q %s %s", s.Listing.Key, s.Latitude, s.Longitude, row.place.ID, s.Organisation, s.State()),
-			link:    link{join(" · ", row.Question, words.Own(row.Label, "")), v.sightingAddress(row)},
-			summary: join(" · ", row.Seen, row.Answer, words.Plain(row.credit())),
-			updated: s.ChangedAt(),
-			cells: []any{
-				s.Organisation, v.nameOf(row.asked).String(), row.member(), row.place.Label, row.place.ID, s.Latitude, s.Longitude,
-				said(row.place.Direction), kind, s.Listing.Operator, verdictName(s.Verdict),
-				observer, v.cityName(observer).String(), s.Listing.Register, s.SeenAt().Format(time.DateOnly),
-				s.Listing.Key, v.absoluteOrNone(row.list.Href), v.members[observer].Origin, row.list.leaf,
+		l.Items = append(l.Items, listing.Item{
+			ID:      fmt.Sprintf("sighting %s %.7f %.7f %q %s %s", s.Listing.Key, s.Latitude, s.Longitude, row.place.ID, s.Organisation, s.State()),
+			Link:    words.Link{Text: words.Join(" · ", row.Question, words.Own(row.Label, "")), Href: sightingAddress(v.Reader, row)},
+			Summary: words.Join(" · ", row.Seen, row.Answer, words.Plain(row.credit())),
+			Updated: s.ChangedAt(),
+			Cells: []any{
+				s.Organisation, describe.OrganisationName(v.Reader, row.asked).String(), row.member(), row.place.Label, row.place.ID, s.Latitude, s.Longitude,
+				listing.Optional(row.place.Direction), kind, s.Listing.Operator, verdictName(s.Verdict),
+				observer, v.CityName(observer).String(), s.Listing.Register, s.SeenAt().Format(time.DateOnly),
+				s.Listing.Key, v.absoluteOrNone(row.list.Href), v.Members[observer].Origin, row.list.leaf,
 				row.state(), answeredOn, row.answer.key, v.absoluteOrNone(row.answer.Href), row.Said.String(),
 				row.system.key, v.absoluteOrNone(row.system.Href), metres, row.credit(),
 			},

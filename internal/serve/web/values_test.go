@@ -1,13 +1,13 @@
 package web
 
 import (
-	"fmt"
 	"net/http"
 	"net/url"
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 func TestARefusedValueComesWithThePossibleOnes(t *testing.T) {
@@ -34,7 +34,7 @@ func TestAFilterTakesEachLabelOfATechnology(t *testing.T) {
 	w.square()
 	for _, term := range vocabulary.WatchTerms() {
 		for _, tag := range words.Tags() {
-			for _, id := range []string{technologyID(term.Name), technologyID(term.Name) + ".short"} {
+			for _, id := range []string{describe.TechnologyID(term.Name), describe.TechnologyID(term.Name) + ".short"} {
 				label := words.In(tag).Text(id)
 				if got := w.watchRows("term="+url.QueryEscape(label), "technology"); len(got) == 0 || got[0] != term.Name {
 					t.Errorf("term=%s gives %q, want %s", label, got, term.Name)
@@ -48,13 +48,5 @@ func TestAPartOfAFormerNameFindsAnOrganisation(t *testing.T) {
 	w := worldWithRegister(t, "names:\n  Gemeente Oudwal: Gemeente Nieuwal")
 	if got := w.get("/organisations.csv?q=oudwal", http.StatusOK).cellsOf("name"); got != "Gemeente Nieuwal" {
 		t.Errorf("oudwal finds %q", got)
-	}
-}
-
-func TestLeadingColumnsTakeTheirCellsAlong(t *testing.T) {
-	columns, rows := []string{"a", "b", "c", "d"}, [][]any{{1, 2, 3, 4}}
-	(&list{leading: []string{"d", "b"}}).lead(columns, rows)
-	if got := fmt.Sprint(columns, rows); got != "[d b a c] [[4 2 1 3]]" {
-		t.Error(got)
 	}
 }

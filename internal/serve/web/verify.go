@@ -2,24 +2,30 @@ package web
 
 import (
 	"context"
+	"errors"
 	"html/template"
+	"slices"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/audit/absence"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 	"github.com/cityproof/cityproof/internal/serve/verifier"
 )
 
 func (v *visit) verify(ctx context.Context) (*page, error) {
-	records, _, err := v.view.Records(ctx, index.Query{Filter: filter{"kind": {"deployment"}}, Limit: pageRows})
+	records, _, err := v.View.Records(ctx, index.Query{Filter: filter{"kind": {"deployment"}}, Limit: listing.PageRows})
 	if err != nil {
 		return nil, err
 	}
 	var example *verifier.Entry
 	for _, r := range records {
-		if r.Body != nil && !v.members[r.City].InDoubt {
+		if r.Body != nil && !v.Members[r.City].InDoubt {
 			example = new(entryOf(r))
 		}
 	}
-	return &page{Template: "verify", Title: v.Say("verify.title"), Lede: v.Say("verify.lede"), Data: verifier.Form(v.verifierPage(), example)}, nil
+	return &page{Template: "verify", Title: v.Say("verify.title"), Lede: v.Say("verify.lede"), Data: verifier.Form(verifierPage(v.Reader), example)}, nil
 }
 
 // ProofLine returns the line with which a reader checks the revisions that a page is made from.
@@ -31,13 +37,49 @@ func (v *visit) ProofLine(sources []*index.Record) template.HTML {
 	for _, r := range sources {
 		entries = append(entries, entryOf(r))
 	}
-	return verifier.Line(v.verifierPage(), entries)
+	return verifier.Line(verifierPage(v.Reader), entries)
 }
 
-func (v *visit) verifierPage() verifier.Page {
-	return verifier.Page{Lang: v.Tag(), Base: v.site.opts.Base, Lone: v.Lone(), Pilot: v.site.opts.isPilot()}
+func verifierPage(rd *describe.Reader) verifier.Page {
+	return verifier.Page{Lang: rd.Tag(), Base: rd.Base, Lone: rd.Lone(), Pilot: rd.Pilot()}
 }
 
 func entryOf(r *index.Record) verifier.Entry {
 	return verifier.Entry{City: r.City, Subject: r.Subject.String(), Revision: r.Revision, Index: r.Index, BodySHA256: r.BodySHA256}
+}
+
+// admittedEntries is the most void entries that a page tells its checker of.
+const admittedEntries = 1000
+
+// wholeLine returns the line with which a reader checks that a page leaves nothing out. The
+// receipt of first gives the head. A page of an earlier day claims no such thing.
+func (v *visit) wholeLine(ctx context.Context, about string, first *index.Record, shown []*index.Record) template.HTML {
+	if v.AsOf != "" || v.Framed() || v.site.opts.Trial != nil || first.BodyState != index.Held {
+		return ""
+	}
+	var entries []verifier.Entry
+	for _, r := range shown {
+		entries = append(entries, entryOf(r))
+	}
+	return verifier.WholeLine(verifierPage(v.Reader), about, entryOf(first), entries, v.View.Ignored(ctx, first.City, admittedEntries))
+}
+
+// lastWordLine covers a record and its data uses, which hold most of its promises.
+func (v *visit) lastWordLine(ctx context.Context, p *recordPage) template.HTML {
+	subjects := append(declaration.DataUses(p.Body), p.Subject.String())
+	return v.wholeLine(ctx, absence.Records, p.Record, slices.DeleteFunc(slices.Clone(p.Sources), func(r *index.Record) bool {
+		return r.City != p.City || !slices.Contains(subjects, r.Subject.String())
+	}))
+}
+
+// commitmentsLine is for a list that has all commitments of a city.
+func (v *visit) commitmentsLine(ctx context.Context, city string) (template.HTML, error) {
+	r, err := v.View.FirstHeld(ctx, city)
+	if errors.Is(err, index.ErrNotFound) { // No receipt could carry the head.
+		return "", nil
+	}
+	if err != nil {
+		return "", err
+	}
+	return v.wholeLine(ctx, absence.Commitments, r, nil), nil
 }

@@ -3,7 +3,6 @@ package web
 import (
 	"cmp"
 	"context"
-	"net/http"
 	"net/url"
 	"path"
 	"slices"
@@ -16,7 +15,11 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/duties"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 	"github.com/cityproof/cityproof/internal/serve/manners"
+	"github.com/cityproof/cityproof/internal/serve/yearly"
 )
 
 // Limits of a query string.
@@ -31,12 +34,11 @@ var everywhere = []string{"by"}
 // single holds the parameters that take one value, as as_of does. A second must not be dropped unseen.
 var single = []string{"q", "order", "page", "seen", "since", "until", "what", "due", "revision", "entry", "bbox", "zoom", "around"}
 
-// visit is one request. Templates use its exported fields and methods.
+// visit is one request. Templates use its exported fields and methods. Code that needs neither the
+// address nor the format is a function that takes the Reader or the Review.
 type visit struct {
-	*words.Language
-	AsOf  string // the day that the reader asked for; empty: today
-	Day   string // AsOf, or else Today
-	Today string
+	*describe.Reader
+	*duties.Review // of the same reader
 
 	site       *Site
 	route      *route
@@ -52,46 +54,47 @@ type visit struct {
 	unknown       []manners.Parameter // the other parameters, which the answer names
 	lastPublished time.Time           // of the newest revision; only in feeds and calendars
 
-	charged         map[string][]*index.Record // see findingsAbout
-	report, earlier *rulebook.Report           // see route.prepare; earlier is of the day that the board compares with
-	marks           []rulebook.Mark
-	scoresAsked     bool // the user of a command has asked for scores; see Scored
-	provisional     bool // the accounts are behind the index, so the response must not be kept
+	earlier     *rulebook.Report // of the day that the board compares with; see route.prepare
+	marks       []rulebook.Mark
+	year        *yearly.Report
+	provisional bool // the accounts are behind the index, so the response must not be kept
+	behind      bool // see index.View.IsBehind
 
-	view       *index.View // valid while the route builds its page
-	behind     bool        // see index.View.IsBehind
-	members    map[string]index.City
-	totals     map[string]index.Totals // only on the pages that call loadTotals
-	registered map[string]string       // members' ids by their names in the registry, in lower case; see nameOwner
-	unsigned   bool                    // the page is a preview, which must leave nothing out
-
-	origins
-
-	pastMonths   []rulebook.TrendDay // see loadTrend
-	hasTrend     bool
-	trendPending bool // they are still being counted, so the response must not be kept
-
-	year *YearReport // see prepareYear
-
-	group group // only on the pages that call chooseGroup
-
-	lookedUp map[string]index.Organisation // by the id or name that was asked for; see lookUp
+	promises bool // an observatory's log has commitments
+	compared index.Compared
+	Groups   groupFilters // only on the pages that call chooseGroup
 }
 
-// newVisit parses a request. Even with an error it returns a visit that can show that error.
-func (s *Site) newVisit(r *http.Request) (*visit, error) {
-	today := s.opts.Now().UTC().Format(time.DateOnly)
-	v := &visit{site: s, Day: today, Today: today, query: url.Values{}}
-	v.locate(strings.TrimPrefix(r.URL.EscapedPath(), s.opts.Base), r.Header.Get("Accept-Language"))
-	return v, v.parseQuery(r.URL.RawQuery)
+// newVisit parses an address. Even with an error it returns a visit that can show that error.
+func (s *Site) newVisit(u *url.URL, acceptLanguage string) (*visit, error) {
+	o := &s.opts
+	today := o.Now().UTC().Format(time.DateOnly)
+	all := &struct { // A cached page should cost one allocation for the three.
+		visit  visit
+		reader describe.Reader
+		review duties.Review
+	}{reader: describe.Reader{Register: s.register(), Day: today, Today: today}}
+	v := &all.visit
+	all.review.Reader = &all.reader
+	*v = visit{Reader: &all.reader, Review: &all.review, site: s, query: url.Values{}}
+	v.locate(strings.TrimPrefix(u.EscapedPath(), o.Base), acceptLanguage)
+	return v, v.parseQuery(u.RawQuery)
+}
+
+func (s *Site) register() describe.Register {
+	o := &s.opts
+	return describe.Register{
+		Index: s.index, City: o.City, Root: o.Root, Policy: o.Policy, Roster: o.Roster, Fork: o.Fork, Now: o.Now,
+		Base: o.Base, Archived: s.archived, NoReceipts: o.Trial != nil,
+	}
 }
 
 // IsPage reports whether a city's site answers at an escaped path below Options.Base.
 func IsPage(city, escaped string) bool {
-	v := &visit{site: &Site{opts: Options{City: city}, routes: routes()}}
+	v := &visit{Reader: &describe.Reader{}, site: &Site{opts: Options{City: city}, routes: routes()}}
 	v.locate(escaped, "")
 	if v.route != nil && strings.HasPrefix(v.route.pattern, "/records/*/*/*") {
-		return isRecordKey(strings.Join(v.args[:3], "/"))
+		return describe.IsRecordKey(strings.Join(v.args[:3], "/"))
 	}
 	return v.isKnownPath()
 }
@@ -144,7 +147,7 @@ func (v *visit) parseQuery(raw string) error {
 	case len(days) > 1:
 		return v.badRequest("search.error.several", "name", "as_of")
 	case day == "" || day == v.Today || day == v.LatestDay():
-	case !isDay(day):
+	case !rulebook.IsDay(day):
 		return v.badRequest("pages.error.date", "name", "as_of")
 	case day > v.Today:
 		return v.badRequest("pages.error.future")
@@ -186,17 +189,6 @@ func (v *visit) parseQuery(raw string) error {
 // part of Today, so it means the same as Today.
 func (v *visit) LatestDay() string { return rulebook.AddDays(v.Today, 1) }
 
-func isDay(s string) bool {
-	_, err := time.Parse(time.DateOnly, s)
-	return err == nil
-}
-
-// date returns the start of the day that is shown.
-func (v *visit) date() time.Time {
-	t, _ := time.Parse(time.DateOnly, v.Day)
-	return t
-}
-
 // Param returns the first value of a parameter.
 func (v *visit) Param(name string) string { return v.query.Get(name) }
 
@@ -221,14 +213,14 @@ func (v *visit) respond(ctx context.Context) (*response, error) {
 	}
 	var p *page
 	err := v.site.index.Read(ctx, v.AsOf, func(view *index.View) (err error) {
-		v.view, v.behind = view, view.IsBehind(ctx)
-		if err := v.loadMembers(ctx); err != nil {
+		v.View, v.behind = view, view.IsBehind(ctx)
+		if err := v.loadNames(ctx); err != nil {
 			return err
 		}
 		if err := v.loadOrigins(ctx); err != nil {
 			return err
 		}
-		first, err := v.view.FirstDay(ctx)
+		first, err := v.View.FirstDay(ctx)
 		if err != nil {
 			return err
 		}
@@ -242,7 +234,7 @@ func (v *visit) respond(ctx context.Context) (*response, error) {
 		}
 		p, err = v.build(ctx)
 		if err == nil && v.format == ".atom" && p.List != nil {
-			err = v.dateItems(ctx, p.List.items)
+			err = listing.DateItems(ctx, v.View, p.List.Items)
 		}
 		return err
 	})
@@ -261,6 +253,6 @@ func (v *visit) respond(ctx context.Context) (*response, error) {
 	if err != nil {
 		return nil, err
 	}
-	out.provisional = v.provisional || v.trendPending
+	out.provisional = v.provisional || v.Past.Pending
 	return out, nil
 }

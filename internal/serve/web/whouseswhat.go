@@ -3,7 +3,6 @@ package web
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,6 +11,8 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 // watchAnswers are the answers of the list, in the order of a matrix that is sorted by one column.
@@ -19,20 +20,20 @@ var watchAnswers = []string{"uses", "planned_or_paused", mentionsAnswer, "silent
 
 // silence is a city that a reader could ask.
 type silence struct {
-	member
+	describe.Member
 	On      words.Phrase
-	Contact link
+	Contact words.Link
 }
 
 type whoUsesWhatPage struct {
 	*matrix
 	ShowsMatrix, ShowsMentions bool
-	Chosen                     []link   // the filters in force; each link removes one
-	Choices                    []choice // the technologies, with the organisations that mention each
+	Chosen                     []words.Link     // the filters in force; each link removes one
+	Choices                    []listing.Choice // the technologies, with the organisations that mention each
 	Facets                     []facet
 	Mentions                   []mentionRow
-	Part                       *list  // which of the mentions are shown
-	Records                    string // the address of the records that mention the chosen technology
+	Part                       *listing.List // which of the mentions are shown
+	Records                    string        // the address of the records that mention the chosen technology
 	WordLists                  []wordLists
 	Silences                   []silence
 }
@@ -52,72 +53,43 @@ func (r watchRow) key() paging.Key {
 	return paging.KeyOf(r.organisation.ID + " " + r.technology.Term + " " + r.answer)
 }
 
-// watchFilter holds the organisations that a request has looked up, and selects among them.
-type watchFilter struct {
-	v     *visit
-	ids   []string
-	known map[string]index.Organisation
-	err   error
-}
-
-func (v *visit) newWatchFilter(ctx context.Context) (*watchFilter, error) {
+func (v *visit) checkWatchFilters() error {
 	if err := cmp.Or(v.checkFilters(), v.chooseGroup()); err != nil {
-		return nil, err
+		return err
 	}
 	for i, value := range v.query["answer"] {
 		if !slices.Contains(watchAnswers, asInMessages(value)) {
-			return nil, v.badValue("answer", value, strings.Split(asInDatabase(strings.Join(watchAnswers, ",")), ",")...)
+			return v.badValue("answer", value, strings.Split(asInDatabase(strings.Join(watchAnswers, ",")), ",")...)
 		}
 		v.query["answer"][i] = asInDatabase(value)
 	}
-	f := &watchFilter{v: v, known: map[string]index.Organisation{}}
-	for _, name := range v.query["organisation"] {
-		o, err := v.view.Organisation(ctx, name)
-		if errors.Is(err, index.ErrNotFound) {
-			return nil, v.notFound("pages.error.organisation", "name", shorten(words.Own(name, ""), nameChars))
-		} else if err != nil {
-			return nil, err
-		}
-		f.ids = append(f.ids, o.ID)
-	}
-	return f, nil
+	return nil
 }
 
-func (f *watchFilter) organisation(ctx context.Context, id string) index.Organisation {
-	o, ok := f.known[id]
-	if !ok && id != "" {
-		var err error
-		if o, err = f.v.view.Organisation(ctx, id); !errors.Is(err, index.ErrNotFound) {
-			f.err = cmp.Or(f.err, err)
-		}
-		f.known[id] = o
-	}
-	return o
+// isWatched reports whether the filters leave the organisation with an id.
+func (v *visit) isWatched(id string) bool {
+	o := v.OrganisationWith(id)
+	return (!v.query.Has("organisation") || slices.Contains(v.query["organisation"], id)) && v.allows("region", o.Region) &&
+		v.allows("size", describe.SizeOf(v.Reader, id)) && v.allows("organisation_kind", o.Kind)
 }
 
-func (f *watchFilter) keeps(ctx context.Context, id string) bool {
-	o := f.organisation(ctx, id)
-	return (f.ids == nil || slices.Contains(f.ids, id)) && f.v.allows("region", o.Region) &&
-		f.v.allows("size", f.v.sizeOf(id)) && f.v.allows("organisation_kind", o.Kind)
-}
-
-// rows returns the cities' answers and then the mentions, as far as the address asks for them.
-func (f *watchFilter) rows(ctx context.Context, m *matrix) (answers, mentions []watchRow) {
+// watchRows returns the cities' answers and then the mentions, as far as the address asks for them.
+func (v *visit) watchRows(m *matrix) (answers, mentions []watchRow) {
 	for i := range m.Rows {
 		city := &m.Rows[i]
 		for j, c := range city.Cells {
-			if f.v.allows("term", c.Technology.Term) && f.v.allows("answer", asInDatabase(c.Answer)) {
-				answers = append(answers, watchRow{f.organisation(ctx, city.ID), c.Technology, c.Answer, city, &city.Cells[j], 0})
+			if v.allows("term", c.Technology.Term) && v.allows("answer", asInDatabase(c.Answer)) {
+				answers = append(answers, watchRow{v.OrganisationWith(city.ID), c.Technology, c.Answer, city, &city.Cells[j], 0})
 			}
 		}
 	}
 	for _, t := range m.Technologies {
-		if !f.v.allows("term", t.Term) || !f.v.allows("answer", asInDatabase(mentionsAnswer)) {
+		if !v.allows("term", t.Term) || !v.allows("answer", asInDatabase(mentionsAnswer)) {
 			continue
 		}
 		from := len(mentions)
 		for _, c := range t.Mentions {
-			mentions = append(mentions, watchRow{organisation: f.organisation(ctx, c.Value), technology: t, answer: mentionsAnswer, records: c.N})
+			mentions = append(mentions, watchRow{organisation: v.OrganisationWith(c.Value), technology: t, answer: mentionsAnswer, records: c.N})
 		}
 		slices.SortFunc(mentions[from:], func(a, b watchRow) int {
 			return cmp.Or(spelling.Compare(a.organisation.Name, b.organisation.Name), cmp.Compare(a.organisation.ID, b.organisation.ID))
@@ -127,11 +99,10 @@ func (f *watchFilter) rows(ctx context.Context, m *matrix) (answers, mentions []
 }
 
 func (v *visit) whoUsesWhat(ctx context.Context) (*page, error) {
-	f, err := v.newWatchFilter(ctx)
-	if err != nil {
+	if err := v.checkWatchFilters(); err != nil {
 		return nil, err
 	}
-	m, err := v.matrixOf(ctx, func(id string) bool { return f.keeps(ctx, id) })
+	m, err := matrixOf(ctx, v.Reader, v.isWatched, false)
 	if err != nil {
 		return nil, err
 	}
@@ -140,26 +111,23 @@ func (v *visit) whoUsesWhat(ctx context.Context) (*page, error) {
 		rank := func(r matrixRow) int { return slices.Index(watchAnswers, r.Cells[chosen].Answer) }
 		slices.SortStableFunc(m.Rows, func(a, b matrixRow) int { return rank(a) - rank(b) })
 	}
-	answers, mentions := f.rows(ctx, m)
-	if f.err != nil {
-		return nil, f.err
-	}
+	answers, mentions := v.watchRows(m)
 	all := slices.Concat(answers, mentions)
 	l, err := v.watchList(ctx, all)
 	if err != nil {
 		return nil, err
 	}
-	l.tally = v.watchTally(all, len(answers) == 0, len(mentions) > 0)
-	p := &page{Template: "whouseswhat", Title: v.finding(m, max(chosen, 0)), Lede: v.Say("pages.watch.lede"), List: l}
+	l.Tally = v.watchTally(all, len(answers) == 0, len(mentions) > 0)
+	p := &page{Template: "whouseswhat", Title: matrixFinding(v.Language, m, max(chosen, 0)), Lede: v.Say("pages.watch.lede"), List: l}
 	data := &whoUsesWhatPage{matrix: m, ShowsMatrix: len(answers) > 0}
 	// A list that leaves mentions out must not say that none were found.
-	data.ShowsMentions = (m.Mentioned() || len(answers) == 0) && f.v.allows("answer", asInDatabase(mentionsAnswer))
+	data.ShowsMentions = (m.Mentioned() || len(answers) == 0) && v.allows("answer", asInDatabase(mentionsAnswer))
 	if len(m.Rows) == 0 || slices.Equal(v.query["answer"], []string{asInDatabase(mentionsAnswer)}) {
 		subject := m.Technologies[max(chosen, 0)]
 		if len(mentions) > 0 { // "No mention of faces" must not stand over the mentions of drones.
 			subject = mentions[0].technology
 		}
-		p.Title, p.Lede = v.mentionFinding(subject), v.Say("mentions.note")
+		p.Title, p.Lede = mentionFinding(v.Language, subject), v.Say("mentions.note")
 	}
 	if v.format != "" {
 		return p, nil
@@ -167,7 +135,7 @@ func (v *visit) whoUsesWhat(ctx context.Context) (*page, error) {
 	p.Data = data
 	v.addWatchChoices(data, all)
 	if data.ShowsMatrix {
-		data.Silences = v.silences(m)
+		data.Silences = silences(v.Language, m)
 		m.Rows = slices.DeleteFunc(slices.Clone(m.Rows), func(r matrixRow) bool {
 			return !slices.ContainsFunc(answers, func(a watchRow) bool { return a.city.ID == r.ID })
 		})
@@ -175,29 +143,29 @@ func (v *visit) whoUsesWhat(ctx context.Context) (*page, error) {
 	return p, v.addMentions(ctx, data, mentions)
 }
 
-func (v *visit) silences(m *matrix) (out []silence) {
+func silences(l *words.Language, m *matrix) (out []silence) {
 	for _, row := range m.Rows {
-		if contact := row.Member.GetContact(); len(row.Silent) > 0 {
-			to := link{shorten(words.Own(contact, ""), nameChars), contactAddress(contact)}
-			out = append(out, silence{row.member, v.List(row.Silent...), to})
+		if contact := row.City.Member.GetContact(); len(row.Silent) > 0 {
+			to := words.Link{Text: words.Shorten(words.Own(contact, ""), words.NameChars), Href: describe.ContactAddress(contact)}
+			out = append(out, silence{row.Member, l.List(row.Silent...), to})
 		}
 	}
 	return out
 }
 
 // watchFilters is Filters for the parameters that only this page has.
-func (v *visit) watchFilters() (out []link) {
+func (v *visit) watchFilters() (out []words.Link) {
 	for _, name := range []string{"term", "answer"} {
 		var values []words.Phrase
 		for _, value := range v.query[name] {
 			if name == "term" {
-				values = append(values, v.facetValue("watch", value))
+				values = append(values, describe.FacetValue(v.Reader, "watch", value))
 			} else {
 				values = append(values, v.answerName(value))
 			}
 		}
 		if values != nil {
-			out = append(out, link{join(" / ", values...), v.Here(name, "", "page", "")})
+			out = append(out, words.Link{Text: words.Join(" / ", values...), Href: v.Here(name, "", "page", "")})
 		}
 	}
 	return out
@@ -211,7 +179,7 @@ func (v *visit) addWatchChoices(data *whoUsesWhatPage, all []watchRow) {
 		c.Href, c.Chosen = v.Here("term", t.Term, "answer", asInDatabase(mentionsAnswer), "page", ""), slices.Contains(v.query["term"], t.Term)
 		data.Choices = append(data.Choices, c)
 		if c.Chosen || !v.query.Has("term") {
-			data.WordLists = append(data.WordLists, v.wordLists(t))
+			data.WordLists = append(data.WordLists, wordListsOf(t))
 		}
 	}
 	counts := map[string][]index.Count{}
@@ -235,22 +203,22 @@ func (v *visit) addWatchChoices(data *whoUsesWhatPage, all []watchRow) {
 
 // watchList returns the rows as a list. A page shows them in tables of its own, so only a file
 // gets items.
-func (v *visit) watchList(ctx context.Context, all []watchRow) (l *list, err error) {
+func (v *visit) watchList(ctx context.Context, all []watchRow) (l *listing.List, err error) {
 	var rows []watchRow
 	switch v.format {
 	case "":
-		l = &list{Total: len(all)}
+		l = &listing.List{Total: len(all)}
 	case ".atom": // The rows are in no order of time, so a feed's first part could hide what is new.
-		rows, l = first(all, fileRows), &list{Total: len(all)}
+		rows, l = first(all, listing.FileRows), &listing.List{Total: len(all)}
 	default:
 		if rows, l, err = paginateSlice(v, all, watchRow.key); err != nil {
 			return nil, err
 		}
 	}
-	l.columns = []string{"city", "name", "technology", "answer", "records", "in_doubt"}
-	l.later = []string{"organisation", "organisation_id", "organisation_kind", "region", "copied", "words", "sentence", "size"}
-	v.describeGroup(l)
-	l.leading = []string{"organisation", "technology", "answer", "sentence"} // "name" may be the observer's.
+	l.Columns = []string{"city", "name", "technology", "answer", "records", "in_doubt"}
+	l.Later = []string{"organisation", "organisation_id", "organisation_kind", "region", "copied", "words", "sentence", "size"}
+	describe.NoteGroup(v.Reader, l)
+	l.Leading = []string{"organisation", "technology", "answer", "sentence"} // "name" may be the observer's.
 	for _, row := range rows {
 		itemOf := v.answerItem
 		if row.cell == nil {
@@ -260,65 +228,66 @@ func (v *visit) watchList(ctx context.Context, all []watchRow) (l *list, err err
 		if err != nil {
 			return nil, err
 		}
-		it.cells = append(it.cells, v.sizeOf(row.organisation.ID))
-		l.items = append(l.items, it)
+		it.Cells = append(it.Cells, describe.SizeOf(v.Reader, row.organisation.ID))
+		l.Items = append(l.Items, it)
 	}
 	return l, nil
 }
 
-func (v *visit) answerItem(ctx context.Context, row watchRow) (it item, err error) {
+func (v *visit) answerItem(ctx context.Context, row watchRow) (it listing.Item, err error) {
 	city, term, keys, o := row.city, row.technology.Term, strings.Join(row.cell.keys, " "), row.organisation
 	name := city.Link.Text.String()
-	it = item{
-		id:    fmt.Sprintln(city.ID, term, row.answer, keys),
-		link:  link{row.cell.Sentence, city.Link.Href},
-		rests: basis{city.ID, row.cell.keys},
-		cells: []any{city.ID, name, term, asInDatabase(row.answer), keys, city.InDoubt, name, o.ID, o.Kind, o.Region, false, nil, nil},
+	it = listing.Item{
+		ID:    fmt.Sprintln(city.ID, term, row.answer, keys),
+		Link:  words.Link{Text: row.cell.Sentence, Href: city.Link.Href},
+		Rests: listing.Basis{Organisation: city.ID, Records: row.cell.keys},
+		Cells: []any{city.ID, name, term, asInDatabase(row.answer), keys, city.InDoubt, name, o.ID, o.Kind, o.Region, false, nil, nil},
 	}
 	if v.format == ".atom" {
-		it.updated, err = v.view.AnsweredAt(ctx, city.ID, row.cell.keys)
+		it.Updated, err = v.View.AnsweredAt(ctx, city.ID, row.cell.keys)
 	}
 	return it, err
 }
 
 // watchTally counts the rows. An organisation has one row for each technology that it mentions, so
 // a list of mentions counts their records.
-func (v *visit) watchTally(all []watchRow, onlyMentions, hasMentions bool) *tally {
+func (v *visit) watchTally(all []watchRow, onlyMentions, hasMentions bool) *listing.Tally {
 	value := func(row watchRow, by string) string {
-		return map[string]string{byOrganisation: row.organisation.ID, byRegion: row.organisation.Region, byStatus: asInDatabase(row.answer)}[by]
+		return map[string]string{listing.ByOrganisation: row.organisation.ID,
+			listing.ByRegion: row.organisation.Region, listing.ByStatus: asInDatabase(row.answer)}[by]
 	}
-	t := rowTally("answers", all, value, byOrganisation, byRegion, byStatus)
+	t := listing.RowTally("answers", all, value, listing.ByOrganisation, listing.ByRegion, listing.ByStatus)
 	// A bar for a city that denies a use would look like the bar of one that admits it.
 	if slices.ContainsFunc(all, func(row watchRow) bool { return row.answer != all[0].answer }) {
-		t.ways = []string{byStatus}
+		t.Ways = []string{listing.ByStatus}
 	}
 	if onlyMentions {
-		t.of, t.ways = "records", []string{byOrganisation, byRegion}
+		t.Of, t.Ways = "records", []string{listing.ByOrganisation, listing.ByRegion}
 		if len(v.query["term"]) != 1 { // A record counts once for each technology that it mentions.
-			t.of = "mentions"
+			t.Of = "mentions"
 		}
 		if v.query.Has("term") {
-			t.records = index.Query{Filter: filter{"mentions": v.query["term"]}}
+			t.Records = index.Query{Filter: filter{"mentions": v.query["term"]}}
 		}
-		t.count = func(_ context.Context, by string) (counts []index.Count, _ error) {
+		t.Count = func(_ context.Context, by string) (counts []index.Count, _ error) {
 			for _, row := range all {
 				counts = append(counts, index.Count{Value: value(row, by), N: row.records})
 			}
 			return counts, nil
 		}
 	}
-	t.status, t.subject = v.answerName, v.Say("pages.menu.who-uses-what") // The title is of one technology.
+	t.Status, t.Subject = v.answerName, v.Say("pages.menu.who-uses-what") // The title is of one technology.
 	for _, f := range v.watchFilters() {
-		t.subject = join(" · ", t.subject, f.Text)
+		t.Subject = words.Join(" · ", t.Subject, f.Text)
 	}
-	t.rows = func(by, value string) string {
-		if by != byStatus {
+	t.Rows = func(by, value string) string {
+		if by != listing.ByStatus {
 			return ""
 		}
 		return v.sameQuery(v.path, "answer", value, "page", "", "by", "")
 	}
 	if hasMentions {
-		t.note = v.Say("mentions.note")
+		t.Note = v.Say("mentions.note")
 	}
 	return t
 }

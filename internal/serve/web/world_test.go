@@ -3,6 +3,7 @@ package web
 import (
 	"archive/zip"
 	"bytes"
+	"encoding/xml"
 	"fmt"
 	"io/fs"
 	"log/slog"
@@ -248,4 +249,16 @@ func (w *world) crawl(start string, check func(reply)) {
 			}
 		}
 	}
+}
+
+// atomFeed is what tests read of a feed.
+type atomFeed struct {
+	XMLName xml.Name  `xml:"http://www.w3.org/2005/Atom feed"`
+	ID      string    `xml:"id"`
+	Updated time.Time `xml:"updated"`
+	Entries []struct {
+		ID      string    `xml:"id"`
+		Title   string    `xml:"title"`
+		Updated time.Time `xml:"updated"`
+	} `xml:"entry"`
 }

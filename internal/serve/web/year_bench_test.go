@@ -14,6 +14,8 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/yearly"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/citiestest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -47,7 +49,7 @@ func BenchmarkYear(b *testing.B) {
 			if err != nil {
 				return err
 			}
-			made, err := New(x, Options{Now: now}).Year(b.Context(), "en", report, nil)
+			made, err := yearly.Make(b.Context(), describe.Register{Index: x, Now: now}, "en", report, nil)
 			if err == nil && strings.Count(string(made.Body), "“We mended") != len(logs) {
 				b.Error("the report does not quote every city")
 			}

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"testing"
@@ -8,6 +9,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 func TestTheYearIsADraftUntilItIsOver(t *testing.T) {
@@ -61,8 +63,14 @@ func TestOneDecisionCountsOnce(t *testing.T) {
 	w.say(use(2), declaration.Amend, police+video("P2D"))
 	w.endDay()
 	made, page := w.year("en", nil)
-	page.says("A court asked.", "90 days", fmt.Sprint(records-3-pageRows, " more"))
-	members, _ := made.Data["members"].(map[string]memberData)
+	page.says("A court asked.", "90 days", fmt.Sprint(records-3-listing.PageRows, " more"))
+	var members map[string]struct {
+		Strengthened, Weakened int
+		Weakenings             []struct{ Sentence string }
+	}
+	if file, err := json.Marshal(made.Data["members"]); err != nil || json.Unmarshal(file, &members) != nil {
+		t.Fatalf("the members are %s (%v)", file, err)
+	}
 	if got := members[town]; got.Weakened != 5 || len(got.Weakenings) != 5 || got.Strengthened != 1 {
 		t.Errorf("the year is %+v, want 5 weakenings (the police's on two days, the court's, two without a reason) and 1 strengthening", got)
 	}

@@ -1,0 +1,148 @@
+package describe
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/cases"
+	"golang.org/x/text/collate"
+	"golang.org/x/text/language"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// LoadMembers reads the members from the View. Nobody can be named before that.
+func (rd *Reader) LoadMembers(ctx context.Context) error {
+	cities, err := rd.View.Cities(ctx)
+	rd.Members = make(map[string]index.City, len(cities))
+	for _, c := range cities {
+		rd.Members[c.ID] = c
+	}
+	return err
+}
+
+// LoadTotals counts the members' records. Until then, the Totals of a Member are zero.
+func (rd *Reader) LoadTotals(ctx context.Context) (err error) {
+	rd.totals, err = rd.View.Totals(ctx)
+	return err
+}
+
+// nameOwner returns the member that has a name in the registry, or "".
+func (rd *Reader) nameOwner(name string) string {
+	if rd.registered == nil {
+		rd.registered = map[string]string{}
+		for id, c := range rd.Members {
+			letters := lettersOf(c.Name)
+			rd.registered[letters] = max(id, rd.registered[letters])
+		}
+	}
+	return rd.registered[lettersOf(name)]
+}
+
+// Member is a member of the alliance as pages name it.
+type Member struct {
+	index.City
+	index.Totals
+	Link    words.Link
+	OwnName words.Phrase // its name in its own language, if that differs
+}
+
+// CityName returns the name that a member gives itself, unless the registry has that name for another member.
+// It falls back on the registry's name, and then on the words of the id.
+func (rd *Reader) CityName(id string) words.Phrase {
+	c := rd.Members[id]
+	name := words.Shorten(rd.Own(c.Member.GetNames()), words.NameChars)
+	if s := name.String(); s != "" && (s == c.Name || cmp.Or(rd.nameOwner(s), id) == id) {
+		return name
+	}
+	if cmp.Or(c.Name, id) == id {
+		return NameFromID(id)
+	}
+	return words.Shorten(words.Own(c.Name, ""), words.NameChars)
+}
+
+// NameFromID names a city that has published no name: gb-eastmere is Eastmere.
+func NameFromID(id string) words.Phrase {
+	if _, slug, ok := strings.Cut(id, "-"); ok {
+		id = cases.Title(language.Und).String(slug)
+	}
+	return words.Shorten(words.Own(id, ""), words.NameChars)
+}
+
+// Member returns the member with an id. An unknown one has only a Link.
+func (rd *Reader) Member(id string) Member {
+	m := Member{City: rd.Members[id], Totals: rd.totals[id], Link: words.Link{Text: rd.CityName(id), Href: rd.Link("/cities/" + id)}}
+	for _, t := range m.Member.GetNames().GetTexts() {
+		if slices.Index(m.Member.GetLanguages(), t.GetLang()) == 0 && !strings.Contains(t.GetValue(), m.Link.Text.String()) {
+			m.OwnName = words.Shorten(words.Own(t.GetValue(), t.GetLang()), words.NameChars)
+		}
+	}
+	return m
+}
+
+// AllMembers returns the members in the alphabetical order of the reader's language. Numbers sort by
+// their value, and 's-Hertogenbosch stands under S.
+func AllMembers(rd *Reader) []Member {
+	var all []Member
+	for id := range rd.Members {
+		all = append(all, rd.Member(id))
+	}
+	alphabet := collate.New(language.Make(rd.Tag()), collate.Numeric)
+	name := func(m Member) string { return strings.TrimLeftFunc(m.Link.Text.String(), unicode.IsPunct) }
+	slices.SortFunc(all, func(a, b Member) int {
+		return cmp.Or(alphabet.CompareString(name(a), name(b)), cmp.Compare(a.ID, b.ID))
+	})
+	return all
+}
+
+// Unread reports whether the index lacks some of the member's log. Then what looks like silence may not be.
+func (m Member) Unread() bool {
+	return len(m.Checkpoint) == 0 || m.Behind || m.Incomplete || m.Missing > 0
+}
+
+// Kind is what a member says that it is, unless the registry has admitted it as the secretariat.
+func (m Member) Kind() declarationv1.MemberKind {
+	if m.Secretariat {
+		return declarationv1.MemberKind_MEMBER_KIND_SECRETARIAT
+	}
+	return m.Member.GetKind()
+}
+
+// Governs reports whether a member is a government, as opposed to a secretariat or a newsroom. One that has not said counts as one.
+func (m Member) Governs() bool { return IsGovernment(m.Kind()) }
+
+// IsGovernment reports whether a kind of member is a government, or is not given.
+func IsGovernment(kind declarationv1.MemberKind) bool {
+	return kind <= declarationv1.MemberKind_MEMBER_KIND_NATIONAL_GOVERNMENT
+}
+
+// lettersOf returns the letters and digits of a name in lower case, so that spaces and punctuation don't make it another.
+func lettersOf(name string) string {
+	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }), "")
+}
+
+// LogState says in a few words what this node knows of a member's log.
+func LogState(rd *Reader, m Member) words.Phrase {
+	switch {
+	case m.InDoubt:
+		return rd.Say("pages.log.forked")
+	case m.Left:
+		return rd.Say("pages.log.left")
+	case m.Void > 0:
+		return rd.Say("pages.log.void")
+	case m.Unread():
+		return rd.Say("pages.log.behind")
+	case rd.Pilot():
+		return rd.Say("pilot.log")
+	case m.Witnessed:
+		return rd.Say("pages.log.witnessed")
+	case rd.Register.Policy != nil:
+		return rd.Say("pages.log.outside")
+	}
+	return rd.Say("pages.log.alone")
+}

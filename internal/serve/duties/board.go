@@ -1,0 +1,416 @@
+package duties
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/evidence"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/chart"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/listing"
+)
+
+const (
+	// soonDays is how far ahead it looks.
+	soonDays = 30
+	// boardRows limits each table of the board.
+	boardRows = 40
+)
+
+// Board is the paper for a meeting of the members.
+type Board struct {
+	Title, Lede words.Phrase
+	Since       string
+	Round       describe.Related // its text is nil if there is no round
+	Decisions   []decision
+	Movements   []movement
+	Overdue     []lateGroup
+	MoreOverdue int
+	Punctual    words.Phrase
+	Undated     int // checks that are not met, but not overdue either
+	Soon        []*Duty
+	Postponed   []*Duty // the first that were overdue and got a later date
+	Weakened    []*describe.Change
+	AllWeakened words.Link
+	Beside      describe.News
+	Declared    []describe.Related // the newest systems since the last meeting
+	AllDeclared int
+	Membership  []describe.Related // the newest acts of the registry since the last meeting
+	MoreActs    int
+	Forks       []Fork
+	Settled     []describe.Member // whose forks were settled since the last meeting
+	Disputes    []*dispute
+	Secretariat []SecretariatDuty
+}
+
+// decision is something that the meeting must decide.
+type decision struct {
+	words.Link
+	Why words.Phrase
+}
+
+// movement is the overdue duties that are new, still open, postponed or settled.
+type movement struct {
+	Class  string
+	Name   words.Phrase
+	Blocks []struct{} // one for each duty
+	Cities words.Phrase
+}
+
+// lateGroup is one member's overdue duties under one rule.
+type lateGroup struct {
+	*Duty   // the longest overdue
+	Member  describe.Member
+	Count   int
+	Percent int
+	New     bool // one of them was not overdue at the last meeting
+	cleared bool // the secretariat has withdrawn its findings about them
+}
+
+// Fork is a member whose log signed two histories. Heads is nil if this site does not hold the proof.
+type Fork struct {
+	describe.Member
+	Heads []evidence.SignedHead
+}
+
+// dispute is a city's objection that waits for an answer.
+type dispute struct {
+	*Duty
+	Member  describe.Member
+	Finding words.Link
+	Says    words.Link
+}
+
+// SecretariatDuty says how the secretariat keeps one rule.
+type SecretariatDuty struct {
+	words.Link
+	State  words.Phrase
+	Failed bool
+}
+
+// BoardOf returns the paper for a meeting of the reader's group. earlier is the report of the last meeting's day.
+func BoardOf(ctx context.Context, rv *Review, earlier *rulebook.Report) (*Board, error) {
+	rv = &Review{Reader: rv.Reader, Report: ofGroup(rv.Reader, rv.Report)}
+	earlier = ofGroup(rv.Reader, earlier)
+	overdue := rv.Report.Overdue()
+	fresh, open, settled := rv.Report.Since(earlier)
+	postponed, settled := rv.Report.Postponed(settled)
+	data := &Board{Since: earlier.Day, Forks: Forks(rv.Reader)}
+	data.Movements = []movement{movementOf(rv.Reader, "new", fresh), movementOf(rv.Reader, "open", open),
+		movementOf(rv.Reader, "postponed", postponed), movementOf(rv.Reader, "settled", settled)}
+	soon := slices.DeleteFunc(rv.Report.Duties(), func(m rulebook.Mark) bool {
+		return m.Verdict == rulebook.Overdue || m.Rule == rulebook.DisputeRule || m.DueOn > rulebook.AddDays(rv.Day, soonDays)
+	})
+	var err error
+	if data.Secretariat, err = SecretariatDuties(ctx, rv); err != nil {
+		return nil, err
+	}
+	if data.Soon, err = Describe(ctx, rv, first(soon, listing.PageRows)); err != nil {
+		return nil, err
+	}
+	if data.Postponed, err = Describe(ctx, rv, first(postponed, 5)); err != nil {
+		return nil, err
+	}
+	if data.Round, err = roundLine(ctx, rv.Reader); err != nil {
+		return nil, err
+	}
+	if err := cmp.Or(addWeakened(ctx, rv.Reader, data), addOverdue(ctx, rv, data, overdue), addDisputes(ctx, rv, data), addDeclared(ctx, rv.Reader, data)); err != nil {
+		return nil, err
+	}
+	for i, g := range data.Overdue {
+		data.Overdue[i].New = slices.ContainsFunc(fresh, func(m rulebook.Mark) bool { return m.City == g.City && m.Rule == g.Rule })
+	}
+	data.Settled = slices.DeleteFunc(describe.GroupMembers(rv.Reader), func(m describe.Member) bool { return m.SettledOn <= data.Since })
+	acts := membership(rv.Reader, data.Since)
+	data.Membership, data.MoreActs = first(acts, boardRows), max(0, len(acts)-boardRows)
+	data.Decisions = decisionsOf(rv.Reader, data)
+	data.Title = rv.Say("duties.title.late", "n", len(overdue))
+	data.Lede = rv.Say("duties.board.lede", "n", len(earlier.Overdue()), "date", rv.Date(data.Since))
+	return data, nil
+}
+
+// boardCities returns the ids of the group's members, or nil if the board is the whole alliance's.
+func boardCities(rd *describe.Reader) []string {
+	if rd.Group.Members == nil {
+		return nil
+	}
+	ids := []string{}
+	for _, m := range describe.GroupMembers(rd) {
+		ids = append(ids, m.ID)
+	}
+	return ids
+}
+
+func addWeakened(ctx context.Context, rd *describe.Reader, data *Board) (err error) {
+	q := index.ChangeQuery{Effect: describe.Weakens, Copied: new(false), Since: rulebook.AddDays(data.Since, 1), Organisations: boardCities(rd)}
+	if q.Organisations != nil && len(q.Organisations) == 0 { // The query would select all.
+		return nil
+	}
+	if data.Beside, err = describe.BesideWeakenings(ctx, rd, q, ""); err != nil {
+		return err
+	}
+	total := 0
+	data.Weakened, total, err = describe.NewestChanges(ctx, rd, q, boardRows)
+	data.AllWeakened.Text = rd.Say("pages.changes.title", "n", total)
+	if len(rd.Group.Sizes) == 0 { // The list of changes has no such filter.
+		data.AllWeakened.Href = describe.GroupLink(rd, "/changes", "effect", describe.Weakens, "since", q.Since)
+		data.Beside.All.Href = describe.GroupLink(rd, "/changes", "effect", describe.NotCompared, "since", q.Since)
+	}
+	return err
+}
+
+func movementOf(rd *describe.Reader, class string, marks []rulebook.Mark) movement {
+	var cities []words.Phrase
+	for _, c := range index.CountBy(marks, func(m rulebook.Mark) string { return m.City }) {
+		cities = append(cities, words.Join("\u00a0", rd.CityName(c.Value), words.Plain("("+rd.Number(c.N)+")")))
+	}
+	const maxBlocks = 200
+	return movement{class, rd.Say("duties.board."+class, "count", len(marks)), make([]struct{}, min(len(marks), maxBlocks)), words.Some(rd.Language, cities, 8)}
+}
+
+// addOverdue groups the overdue duties by member and rule. The member that is longest overdue comes first. Duties whose
+// finding was withdrawn form their own group, so that the paper says so.
+func addOverdue(ctx context.Context, rv *Review, data *Board, overdue []rulebook.Mark) (err error) {
+	type key struct {
+		city, rule string
+		cleared    bool
+	}
+	var groups []key
+	marks, order := map[key][]rulebook.Mark{}, map[string]int{}
+	for _, m := range overdue {
+		k := key{city: m.City, rule: m.Rule}
+		if order[m.City] = cmp.Or(order[m.City], len(order)+1); order[m.City] <= boardRows { // Later members get no row.
+			if k.cleared, err = isCleared(ctx, rv, &m); err != nil {
+				return err
+			}
+		}
+		if marks[k] = append(marks[k], m); len(marks[k]) == 1 {
+			groups = append(groups, k)
+		}
+	}
+	data.MoreOverdue, groups = max(0, len(groups)-boardRows), first(groups, boardRows)
+	slices.SortStableFunc(groups, func(a, b key) int { return order[a.city] - order[b.city] })
+	for _, k := range groups {
+		d, err := dutyOf(ctx, rv, marks[k][0])
+		if err != nil {
+			return err
+		}
+		share := chart.Percent(float64(rulebook.DaysBetween(d.DueOn, rv.Day)), float64(rulebook.DaysBetween(overdue[0].DueOn, rv.Day)))
+		data.Overdue = append(data.Overdue, lateGroup{Duty: d, Member: rv.Member(d.City), Count: len(marks[k]), Percent: share, cleared: k.cleared})
+	}
+	var punctual []words.Phrase
+	for _, m := range describe.GroupMembers(rv.Reader) {
+		if IsJudged(rv, m.ID) && !m.Left && rv.Report.Account(m.ID).Unranked != rulebook.Forked && rv.Report.Account(m.ID).Overdue == 0 {
+			punctual = append(punctual, m.Link.Text)
+		}
+	}
+	data.Punctual = words.Some(rv.Language, punctual, 30)
+	for _, a := range rv.Report.Accounts {
+		for _, t := range a.Tallies {
+			data.Undated += t.Checks - t.Met
+		}
+		data.Undated -= a.Overdue
+	}
+	return nil
+}
+
+func addDisputes(ctx context.Context, rv *Review, data *Board) error {
+	waiting := slices.DeleteFunc(rv.Report.Duties(), func(m rulebook.Mark) bool {
+		city, _, _ := strings.Cut(m.About, "/")
+		return m.Rule != rulebook.DisputeRule || !rv.Group.Has(city)
+	})
+	rows, err := Describe(ctx, rv, first(waiting, boardRows))
+	if err != nil {
+		return err
+	}
+	for _, d := range rows {
+		records, err := rv.View.ByID(ctx, d.Because...)
+		if err != nil {
+			return err
+		}
+		row := &dispute{Duty: d}
+		for _, r := range records {
+			if r.Key() == d.About {
+				row.Member, row.Says = rv.Member(r.City), words.Link{Text: noticeText(rv.Language, r), Href: describe.RecordLink(rv.Reader, r).Href}
+			} else if row.Finding, err = FindingLink(ctx, rv, r); err != nil {
+				return err
+			}
+		}
+		data.Disputes = append(data.Disputes, row)
+	}
+	return nil
+}
+
+func addDeclared(ctx context.Context, rd *describe.Reader, data *Board) error {
+	const most = 10
+	if cities := boardCities(rd); cities != nil && len(cities) == 0 {
+		return nil
+	}
+	systems, total, err := rd.View.NewSystems(ctx, data.Since, most, boardCities(rd)...)
+	for _, r := range systems {
+		data.Declared = append(data.Declared, describe.Related{Link: describe.RecordLink(rd, r),
+			What: words.Join(" · ", rd.CityName(r.City), words.Plain(rd.Date(r.KnownOn)))})
+	}
+	data.AllDeclared = total
+	return err
+}
+
+// decisionsOf are chosen by rule, so that nobody picks them: proven forks, what needs a new root.json, the two cities that
+// are longest overdue, overdue duties that got a later date, and the secretariat's own late answers.
+func decisionsOf(rd *describe.Reader, data *Board) (out []decision) {
+	for _, f := range data.Forks {
+		out = append(out, decision{words.Link{Text: rd.Say("duties.decide.fork", "city", f.Link.Text), Href: "#fork-" + f.ID}, rd.Say("duties.decide.fork.why")})
+	}
+	out = append(out, rootDecisions(rd)...)
+	asked := map[string]bool{}
+	for _, g := range data.Overdue {
+		if len(asked) < 2 && !asked[g.City] && !g.Member.Secretariat && !g.cleared {
+			asked[g.City] = true
+			id := "duties.decide.late"
+			if g.Found != nil {
+				id = "duties.decide.found"
+			}
+			out = append(out, decision{words.Link{Text: rd.Say(id, "city", g.Member.Link.Text, "duty", g.Title), Href: g.Href},
+				words.Join(" · ", g.Thing, g.State, g.Found)})
+		}
+	}
+	for _, d := range data.Postponed {
+		out = append(out, decision{words.Link{Text: rd.Say("duties.decide.postponed", "city", rd.CityName(d.City), "duty", d.Title), Href: d.Href},
+			words.Join(" · ", d.Thing, rd.Say("duties.decide.postponed.why", "date", rd.Date(d.DueOn)))})
+	}
+	for _, d := range first(data.Disputes, 5) {
+		if d.Late() {
+			out = append(out, decision{words.Link{Text: rd.Say("duties.decide.dispute", "city", d.Member.Link.Text), Href: "#disputes"},
+				words.Join(" · ", d.Says.Text, d.State)})
+		}
+	}
+	return out
+}
+
+// rootDecisions returns what the holders of the root keys must do. The site has only the newest root.json.
+func rootDecisions(rd *describe.Reader) (out []decision) {
+	if rd.Register.Root == nil {
+		return nil
+	}
+	newest := rd.Register.Root()
+	for _, w := range newest.Witnesses {
+		if m := rd.Member(w.Member); m.Left {
+			out = append(out, decision{words.Link{Text: rd.Say("duties.decide.witness", "city", m.Link.Text), Href: m.Link.Href}, rd.Say("duties.decide.witness.why")})
+		}
+	}
+	if renewBy := newest.Expires.Add(-root.RenewBefore); renewBy.UTC().Format(time.DateOnly) <= rd.Day {
+		out = append(out, decision{words.Link{Text: rd.Say("duties.decide.renew", "date", rd.Date(newest.Expires.UTC().Format(time.DateOnly))), Href: rd.Link("/about")},
+			rd.Say("duties.decide.renew.why")})
+	}
+	return out
+}
+
+// Forks returns the members of the reader's group whose logs are in doubt.
+func Forks(rd *describe.Reader) (out []Fork) {
+	for _, m := range describe.GroupMembers(rd) {
+		if !m.InDoubt {
+			continue
+		}
+		f := Fork{Member: m}
+		if rd.Register.Fork != nil {
+			if proof := rd.Register.Fork(m.Origin); proof != nil {
+				f.Heads = proof.Heads[:]
+			}
+		}
+		out = append(out, f)
+	}
+	return out
+}
+
+// SecretariatDuties says how the secretariat keeps each of its rules.
+func SecretariatDuties(ctx context.Context, rv *Review) (out []SecretariatDuty, err error) {
+	for _, a := range rv.Report.Accounts {
+		for _, r := range rv.Report.Book.Rules {
+			t := a.Tally(r.ID)
+			if !a.Secretariat || !a.Judged() || !r.ForSecretariat() && t.Met == t.Checks {
+				continue
+			}
+			d := SecretariatDuty{words.Link{Text: rv.RuleTitle(r.ID), Href: rv.Link("/rules/"+r.ID, "city", a.City)},
+				rv.Say("duties.kept", "count", t.Met, "total", t.Checks), t.Met < t.Checks}
+			if t.Checks == 0 {
+				d.State = rv.Say("duties.kept.nothing")
+			} else if t.Unknown > 0 {
+				d.State = words.Join(" · ", d.State, rv.Say("duties.kept.unknown", "count", t.Unknown))
+			}
+			if r.ID == rulebook.TellRule && t.Met > 0 {
+				d.State = words.Join(" · ", d.State, rv.Say("duties.kept.own_word"))
+			}
+			if r.ID == rulebook.TellRule { // The rule does not count a withdrawn finding, and the meeting should hear of it.
+				_, n, err := rv.View.Findings(ctx, index.FindingQuery{By: a.City, Withdrawn: true, Limit: 1})
+				if err != nil {
+					return nil, err
+				}
+				if n > 0 {
+					d.State = words.Join(" · ", d.State, rv.Say("duties.kept.withdrawn", "count", n))
+				}
+			}
+			out = append(out, d)
+		}
+	}
+	return out, nil
+}
+
+// membership lists what the registry has recorded after a day, the newest first.
+func membership(rd *describe.Reader, since string) (out []describe.Related) {
+	if rd.Register.Roster == nil {
+		return nil
+	}
+	r := rd.Register.Roster()
+	clock, found := r.Clock(), map[uint64]describe.Related{}
+	add := func(index uint64, text words.Phrase, href string) {
+		day := rd.Today // No anchor has dated it yet.
+		if a, ok := clock.Of(index); ok {
+			day = time.Unix(a.Time, 0).UTC().Format(time.DateOnly)
+		}
+		if since < day && day <= rd.Day {
+			found[index] = describe.Related{Link: words.Link{Text: text, Href: href}, What: words.Plain(rd.Date(day))}
+		}
+	}
+	for _, m := range describe.GroupMembers(rd) {
+		for _, d := range r.Decisions(m.ID) {
+			add(d.Index, rd.Say("duties.act."+act.Word(d.Kind), "name", m.Link.Text), m.Link.Href+"#log")
+		}
+	}
+	for i, index := range r.RootIndexes() {
+		add(index, rd.Say("duties.act.root", "version", i+1), rd.Link("/about")+"#founding-file")
+	}
+	for _, index := range slices.Backward(slices.Sorted(maps.Keys(found))) {
+		out = append(out, found[index])
+	}
+	return out
+}
+
+// roundLine returns the board's line about the current round. Its text is nil if nobody has asked
+// for reports, and there are none.
+func roundLine(ctx context.Context, rd *describe.Reader) (describe.Related, error) {
+	r, err := describe.RoundOf(ctx, rd, 0, nil)
+	if err != nil || len(r.Rows) == 0 {
+		return describe.Related{}, err
+	}
+	line := describe.Related{Link: words.Link{Text: r.Title, Href: describe.GroupLink(rd, "/reports", "year", strconv.Itoa(r.Year))}}
+	if r.Request != nil {
+		line.What = rd.Say("duties.due", "date", rd.Date(r.DueOn))
+		if r.DueOn < rd.Day {
+			line.What = rd.Say("duties.was_due", "date", rd.Date(r.DueOn))
+		}
+	}
+	return line, nil
+}
+
+// first returns up to n elements from the start of s.
+func first[S ~[]E, E any](s S, n int) S { return s[:min(n, len(s))] }

@@ -1,0 +1,6 @@
+// Package duties puts into words what the rule book has found: duties, findings, scores and their
+// trend. Make a [Review] of a report, and pass it to [Describe], [ScoreTableOf] or [BoardOf].
+//
+// It runs no rule and never waits for one. The caller gets the report before it opens its view of
+// the index.
+package duties

@@ -1,0 +1,119 @@
+package listing
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	ics "github.com/arran4/golang-ical"
+
+	"github.com/cityproof/cityproof/internal/drafting/spreadsheet"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// Export writes lists as files, which are read far from the site.
+type Export struct {
+	*words.Language
+	// Absolute adds the site's scheme and host to an address. It must keep an empty one empty.
+	Absolute func(address string) string
+}
+
+// table returns a list as a spreadsheet has it.
+func (x Export) table(l *List) (columns []string, rows [][]any) {
+	for _, it := range l.Items {
+		row := slices.Insert(slices.Clone(it.Cells), len(l.Columns), any(x.Absolute(it.Link.Href)))
+		for i, cell := range row {
+			if text, ok := cell.(string); ok {
+				row[i] = strings.Map(words.Inert, text)
+			}
+		}
+		rows = append(rows, row)
+	}
+	return slices.Concat(l.Columns, []string{"url"}, l.Later), rows
+}
+
+// CSV writes a list for spreadsheets.
+func (x Export) CSV(w io.Writer, l *List) error {
+	columns, rows := x.table(l)
+	return spreadsheet.WriteAll(spreadsheet.NewCSV(w, columns, spreadsheet.ForSpreadsheets), rows)
+}
+
+// Workbook writes a list as an Excel file, with a second sheet that has its About.
+func (x Export) Workbook(w io.Writer, l *List) error {
+	var lines []string
+	about := spreadsheet.About{RowsName: x.Text("chart.sheet.rows"), Name: x.Text("chart.sheet.about"), Lines: func() []string { return lines }}
+	for _, line := range l.About {
+		if text := line.String(); text != "" {
+			lines = append(lines, strings.Map(words.Inert, text))
+		}
+	}
+	if len(l.Items) < l.Total {
+		// A reader must not take a part for the whole, so the tab says it too.
+		about.RowsName = fmt.Sprintf("%d-%d (%d)", l.From, l.To, l.Total)
+		lines = append(lines, x.Text("chart.sheet.part", "from", l.From, "to", l.To, "total", l.Total))
+	}
+	if l.Next != "" {
+		lines = append(lines, x.Text("pages.pair", "name", x.Say("pages.list.next"), "value", x.Absolute(l.Next)))
+	}
+	columns, rows := x.table(l)
+	l.lead(columns, rows)
+	return spreadsheet.WriteAll(spreadsheet.NewWorkbook(w, columns, about), rows)
+}
+
+// JSON returns the keys that every list has in JSON: total, rows, and next if there is more.
+func (x Export) JSON(l *List) map[string]any {
+	columns := slices.Concat(l.Columns, l.Later)
+	rows := make([]map[string]any, len(l.Items))
+	for i, it := range l.Items {
+		rows[i] = map[string]any{"url": x.Absolute(it.Link.Href)}
+		for j, cell := range it.Cells {
+			rows[i][columns[j]] = cell
+		}
+	}
+	out := map[string]any{"total": l.Size(), "rows": rows}
+	if l.Restarted {
+		out["restarted"] = true
+	}
+	if l.Next != "" {
+		out["next"] = x.Absolute(l.Next)
+	}
+	return out
+}
+
+// Calendar writes the dated items as events of a whole day (RFC 5545). stamp is when the site last
+// had news.
+func (x Export) Calendar(w io.Writer, l *List, site words.Phrase, stamp time.Time) error {
+	noMarkup := strings.NewReplacer("<", "‹", ">", "›", `"`, "”") // Some calendars show plain text as HTML.
+	line := func(s string) string {
+		return noMarkup.Replace(strings.Map(words.Inert, strings.Join(strings.Fields(s), " ")))
+	}
+	calendar := ics.NewCalendarFor("Cityproof")
+	calendar.SetXWRCalName(line(words.Join(" – ", x.Say("duties.calendar.name"), site).String()))
+	for _, it := range l.Items {
+		if it.Event == nil {
+			continue
+		}
+		day, err := time.Parse(time.DateOnly, it.Event.Day)
+		if err != nil {
+			return err
+		}
+		e := calendar.AddEvent(fmt.Sprintf("%.16x@cityproof", sha256.Sum256([]byte(it.Event.ID))))
+		e.SetDtStampTime(stamp)
+		e.SetAllDayStartAt(day)
+		e.SetSummary(line(it.Link.Text.String()))
+		e.SetDescription(line(it.Summary.String()))
+		e.SetURL(x.Absolute(it.Link.Href))
+		e.SetTimeTransparency(ics.TransparencyTransparent)
+	}
+	if len(calendar.Components) == 0 {
+		// A calendar must have a component (section 3.6), and a time zone is one that shows nothing.
+		utc := calendar.AddTimezone("UTC").AddStandard()
+		utc.SetProperty(ics.ComponentPropertyDtStart, "19700101T000000")
+		utc.SetProperty(ics.ComponentProperty(ics.PropertyTzoffsetfrom), "+0000")
+		utc.SetProperty(ics.ComponentProperty(ics.PropertyTzoffsetto), "+0000")
+	}
+	return calendar.SerializeTo(w, ics.WithNewLineWindows)
+}

@@ -1,0 +1,136 @@
+package web
+
+import (
+	"errors"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/duties"
+	"github.com/cityproof/cityproof/internal/serve/geo"
+)
+
+// TestPageDataNeedsNoRequest makes the data of the main pages from a reader alone.
+func TestPageDataNeedsNoRequest(t *testing.T) {
+	w := newWorld(t)
+	firstDay, _, _ := w.square()
+	reg := describe.Register{Index: w.index, Root: w.Roster.Root, Now: func() time.Time { return w.Now }, Base: "/elsewhere"}
+	judge := rulebook.New(w.index, rulebook.Options{})
+	today, err := judge.Report(t.Context(), "", 0)
+	earlier, earlierErr := judge.Report(t.Context(), firstDay, 0)
+	if err = errors.Join(err, earlierErr); err != nil {
+		t.Fatal(err)
+	}
+	for name, check := range map[string]func(*testing.T, *duties.Review) error{
+		"record":   checkRecordData,
+		"versions": checkVersionsData,
+		"city":     checkCityData,
+		"home":     checkHomeData,
+		"map":      checkMapData,
+		"group":    func(t *testing.T, rv *duties.Review) error { return checkGroupData(t, rv, earlier) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			err := reg.Read(t.Context(), "en", "", func(rd *describe.Reader) error {
+				return check(t, &duties.Review{Reader: rd, Report: today})
+			})
+			if err != nil {
+				t.Fatal(err)
+			}
+		})
+	}
+}
+
+func checkRecordData(t *testing.T, rv *duties.Review) error {
+	r, err := rv.View.Record(t.Context(), town+"/dep/1")
+	if err != nil {
+		return err
+	}
+	for _, pinned := range []bool{false, true} {
+		d, err := describe.Revision(t.Context(), rv.In(words.In("nl")), r, r, pinned, nil)
+		if err != nil {
+			return err
+		}
+		if kept := words.Typed(d.Kept.Text.String()); kept != "28 dagen" || d.Change.Effect != describe.Weakens {
+			t.Errorf("the video is kept for %q after a change that %s, want 28 dagen after a weakening", kept, d.Change.Effect)
+		}
+		if to := d.Where.Map.View.Page; !strings.HasPrefix(to, "/elsewhere/nl/map?") || strings.Contains(to, "revision=1") != pinned {
+			t.Errorf("with pinned = %v, the map is at %s", pinned, to)
+		}
+	}
+	if rv.Tag() != "en" {
+		t.Errorf("In has changed its reader's language to %s", rv.Tag())
+	}
+	return nil
+}
+
+func checkVersionsData(t *testing.T, rv *duties.Review) error {
+	r, err := rv.View.Record(t.Context(), town+"/use/1")
+	if err != nil {
+		return err
+	}
+	here := func(...string) string { return "" }
+	if _, err := describe.VersionsOf(t.Context(), rv.Reader, r, "999", here); !errors.Is(err, index.ErrNotFound) {
+		t.Errorf("VersionsOf(999) = %v, want ErrNotFound", err)
+	}
+	table, err := describe.VersionsOf(t.Context(), rv.Reader, r, "", here)
+	if err == nil && (len(table.Columns) != 2 || len(table.Rows) != 1 || rv.AsOf != "") {
+		t.Errorf("there are %d versions and %d changes as of %q, want 2 and 1 today", len(table.Columns), len(table.Rows), rv.AsOf)
+	}
+	return err
+}
+
+func checkCityData(t *testing.T, rv *duties.Review) error {
+	p, err := cityPageOf(t.Context(), rv, town)
+	if err != nil {
+		return err
+	}
+	if data := p.Data.(cityPage); data.Systems != 1 || data.Watch.Uses != 1 || data.Score == nil {
+		t.Errorf("the city has %d systems, %d watched technologies and the score %v", data.Systems, data.Watch.Uses, data.Score)
+	}
+	return nil
+}
+
+func checkHomeData(t *testing.T, rv *duties.Review) error {
+	p, err := homePageOf(t.Context(), rv)
+	if err != nil {
+		return err
+	}
+	if lead := p.Data.(homePage).News[0].Lead; !strings.Contains(lead.Reason.String(), "Reports come late.") {
+		t.Errorf("the home page leads with %q, want the weakening", lead.Text)
+	}
+	return nil
+}
+
+func checkMapData(t *testing.T, rv *duties.Review) error {
+	for showsAll, want := range map[bool]int{false: 1, true: 2} {
+		m := &geo.Selection{Query: index.Query{Text: "North gate", Filter: filter{}}, ShowsAll: showsAll}
+		if err := m.Choose(t.Context(), rv.View, "kr-busan"); err != nil {
+			return err
+		}
+		if m.City != town || m.Found.Len() != 1 || m.Sites.Len() != want {
+			t.Errorf("with ShowsAll = %v, the map marks %d of %d places in %s, want 1 of %d", showsAll, m.Found.Len(), m.Sites.Len(), m.City, want)
+		}
+	}
+	return nil
+}
+
+func checkGroupData(t *testing.T, rv *duties.Review, earlier *rulebook.Report) error {
+	for city, weakened := range map[string]int{town: 1, "kr-busan": 0} {
+		rv.Group = describe.Group{Regions: []string{"North"}, Members: map[string]bool{city: true}}
+		board, err := duties.BoardOf(t.Context(), rv, earlier)
+		if err != nil {
+			return err
+		}
+		if len(board.Weakened) != weakened || !strings.Contains(board.AllWeakened.Href, "region=North") {
+			t.Errorf("the board of %s has %d weakenings at %s, want %d in its region", city, len(board.Weakened), board.AllWeakened.Href, weakened)
+		}
+		if _, scores := duties.ScoreTableOf(rv, 0, ""); len(scores.Items) != 1 || scores.Items[0].Cells[0] != city {
+			t.Errorf("the scores of %s are %v", city, scores.Items)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,279 @@
+package yearly
+
+import (
+	"bytes"
+	"context"
+	"embed"
+	"fmt"
+	"html/template"
+	"io/fs"
+	"slices"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/duties"
+	"github.com/cityproof/cityproof/internal/serve/listing"
+)
+
+// Report is the account of all members for one year.
+type Report struct {
+	Title words.Phrase
+	// Draft says that the year is not over.
+	Draft bool
+	// Body is the report for a page that has the site's stylesheet.
+	Body template.HTML
+	// File is the report as one HTML file that needs no server.
+	File []byte
+	// Data has what the members did and answered, by the keys of a JSON object.
+	Data map[string]any
+
+	Linked template.HTML // Body with its links, which lead somewhere only on the site
+}
+
+// yearPage is the data of templates/year.html.
+type yearPage struct {
+	Report      *rulebook.Report
+	Draft       bool
+	Round       *describe.Round
+	Members     []*memberYear
+	Figures     []yearFigure
+	Followings  []words.Phrase
+	Answers     []answerGroup
+	Table       *duties.ScoreTable
+	Forks       []duties.Fork
+	Secretariat []duties.SecretariatDuty
+
+	DeedChart, AnswerChart template.HTML
+
+	followed []followingData
+	roundDay string // as of which the members' own reports are read
+}
+
+// memberYear is one member's part of the year's report.
+type memberYear struct {
+	describe.Member
+	Region words.Phrase
+	// Words are from its own report, and Deeds from its log.
+	Words, Deeds []yearLine
+	Weakened     []*yearDecision
+	AllWeakened  int // 0 unless Weakened leaves some out
+	Overdue      []*duties.Duty
+	AllOverdue   int // 0 unless Overdue leaves some out
+
+	region string
+	data   memberData
+}
+
+var fontFace = lazy.Regexp(`(?m)^@font-face .*$`)
+
+//go:embed templates
+var templateFiles embed.FS
+
+var templates = describe.Templates{Folders: []fs.FS{describe.Parts, duties.Parts, templateFiles}}
+
+// Make writes the account of all members from the start of a year to the report's day. Members report
+// on a year after its end, so their own reports are read as of today. unsure is as for describe.ReadRound,
+// and may be nil. Nothing is said about what such a member owes.
+func Make(ctx context.Context, reg describe.Register, lang string, report *rulebook.Report, unsure func(city string) bool) (*Report, error) {
+	return MakeAsOf(ctx, reg, lang, "", report, unsure)
+}
+
+// MakeAsOf is like Make, as the report stood on a day. That is empty for today.
+func MakeAsOf(ctx context.Context, reg describe.Register, lang, day string, report *rulebook.Report, unsure func(city string) bool) (out *Report, err error) {
+	data := &yearPage{Report: report}
+	var said map[string]*memberYear
+	err = reg.Read(ctx, lang, day, func(rd *describe.Reader) error {
+		data.roundDay, data.Draft = rd.Day, describe.YearOf(rd.Day) == describe.YearOf(report.Day)
+		if data.Round, err = describe.RoundOf(ctx, rd, describe.YearOf(report.Day), unsure); err == nil {
+			said, err = ownWords(ctx, rd, data.Round)
+			data.Answers, data.AnswerChart = answerGroups(data.Round), answerChart(rd, data.Round)
+		}
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	err = reg.Read(ctx, lang, report.Day, func(rd *describe.Reader) error {
+		rd.AsOf = day
+		rv := &duties.Review{Reader: rd, Report: withoutAccounts(report, unsure), ScoresAsked: true}
+		if err := addYear(ctx, rv, data, said); err != nil {
+			return err
+		}
+		out, err = renderYear(rv, data)
+		return err
+	})
+	return out, err
+}
+
+// withoutAccounts returns a report in which some members count as unread. unsure may be nil.
+func withoutAccounts(report *rulebook.Report, unsure func(city string) bool) *rulebook.Report {
+	rest := *report
+	rest.Accounts = slices.Clone(report.Accounts)
+	for i, a := range rest.Accounts {
+		if unsure != nil && unsure(a.City) {
+			rest.Accounts[i] = &rulebook.Account{City: a.City, Secretariat: a.Secretariat, Unranked: rulebook.Unread}
+		}
+	}
+	return &rest
+}
+
+// addYear adds what the logs say up to the reader's day. said has the members that have reported.
+func addYear(ctx context.Context, rv *duties.Review, data *yearPage, said map[string]*memberYear) (err error) {
+	for _, m := range describe.AllMembers(rv.Reader) {
+		rv.View.Release()
+		year := said[m.ID]
+		if year == nil {
+			year = &memberYear{}
+		}
+		year.Member, year.region = m, describe.RegionOf(rv.Reader, m.ID)
+		if year.region != "" {
+			year.Region = describe.RegionName(rv.Reader, year.region)
+		}
+		if err := addDeeds(ctx, rv.Reader, year); err != nil {
+			return err
+		}
+		if err := addFailings(ctx, rv, year); err != nil {
+			return err
+		}
+		data.Members = append(data.Members, year)
+	}
+	for _, row := range data.Round.Rows { // A city may report on a year that ended before it joined.
+		if _, wasMember := rv.Members[row.City.ID]; !wasMember && said[row.City.ID] != nil {
+			data.Members = append(data.Members, said[row.City.ID])
+		}
+	}
+	rv.View.Release()
+	if err := addFollowings(ctx, rv.Reader, data); err != nil {
+		return err
+	}
+	data.Figures, data.DeedChart, data.Forks = yearFigures(rv.Language, data), deedChart(rv.Reader, data.Members), duties.Forks(rv.Reader)
+	data.Table, _ = duties.ScoreTableOf(rv, 0, "")
+	data.Secretariat, err = duties.SecretariatDuties(ctx, rv)
+	return err
+}
+
+// addFailings adds a member's newest weakenings of the year, and its longest overdue duties.
+func addFailings(ctx context.Context, rv *duties.Review, year *memberYear) (err error) {
+	const mostDuties, mostOfARule = 10, 3
+	if year.Weakened, year.data.Weakened, err = decisionsOf(ctx, rv.Reader, year.ID, describe.Weakens, listing.PageRows); err != nil {
+		return err
+	}
+	if year.data.Weakened > listing.PageRows {
+		year.AllWeakened = year.data.Weakened
+	}
+	for _, d := range year.Weakened {
+		year.data.Weakenings = append(year.data.Weakenings, weakeningData{d.record, d.Day, words.Join(" · ", d.Lines...).String(), d.plainReason})
+	}
+	if !duties.IsJudged(rv, year.ID) {
+		return nil
+	}
+	a := rv.Report.Account(year.ID)
+	var shown []rulebook.Mark
+	ofRule := map[string]int{}
+	for _, m := range a.Duties {
+		if m.Verdict == rulebook.Overdue && len(shown) < mostDuties && ofRule[m.Rule] < mostOfARule {
+			shown = append(shown, m)
+			ofRule[m.Rule]++
+		}
+	}
+	if a.Overdue > len(shown) {
+		year.AllOverdue = a.Overdue
+	}
+	year.Overdue, err = duties.Describe(ctx, rv, shown)
+	return err
+}
+
+// Weakening returns the members that have weakened a promise.
+func (p *yearPage) Weakening() []*memberYear {
+	return slices.DeleteFunc(slices.Clone(p.Members), func(m *memberYear) bool { return len(m.Weakened) == 0 })
+}
+
+// Owing returns the members that have overdue duties.
+func (p *yearPage) Owing() []*memberYear {
+	return slices.DeleteFunc(slices.Clone(p.Members), func(m *memberYear) bool { return len(m.Overdue) == 0 })
+}
+
+// yearFrame is the dot of the templates.
+type yearFrame struct {
+	*describe.Reader
+	Title, Lede, Unjudged words.Phrase
+	Data                  any
+}
+
+func renderYear(rv *duties.Review, data *yearPage) (*Report, error) {
+	p := yearFrame{Reader: rv.Reader, Unjudged: duties.Unjudged(rv, nil),
+		Title: rv.Say("duties.year.title", "name", rv.SiteName(), "year", rv.Day[:4]), Data: data}
+	p.Lede = rv.Say("round.lede", "date", rv.Date(rv.Day), "today", rv.Date(data.roundDay))
+	if data.Draft {
+		p.Title = rv.Say("round.draft.title", "title", p.Title)
+	}
+	var body, file bytes.Buffer
+	if err := templates.Execute(&body, rv.Language, "year.html", p); err != nil {
+		return nil, fmt.Errorf("rendering the report: %w", err)
+	}
+	style, err := describe.StaticFiles.ReadFile("static/site.css")
+	if err != nil {
+		return nil, err
+	}
+	out := &Report{Title: p.Title, Draft: data.Draft, Data: data.asData()}
+	out.Linked = template.HTML(body.String()) //nolint:gosec // html/template wrote it
+	out.Body = describe.Unlinked(strings.Map(words.Inert, body.String()))
+	p.Data = struct {
+		Style template.CSS
+		Body  template.HTML
+	}{template.CSS(fontFace.ReplaceAll(style, nil)), out.Body} //nolint:gosec // our own file
+	if err := templates.Execute(&file, rv.Language, "year-file", p); err != nil {
+		return nil, fmt.Errorf("rendering the report: %w", err)
+	}
+	out.File = bytes.Map(words.Inert, file.Bytes())
+	return out, nil
+}
+
+// memberData is one member's year as JSON. Records are named by their keys.
+type memberData struct {
+	Region       string          `json:"region,omitempty"`
+	Activities   string          `json:"activities,omitempty"`
+	Achievements string          `json:"achievements,omitempty"`
+	Assessments  []string        `json:"assessments_completed,omitempty"`
+	Pledges      []string        `json:"pledges_kept,omitempty"`
+	Strengthened int             `json:"strengthened"`
+	Weakened     int             `json:"weakened"`
+	Weakenings   []weakeningData `json:"weakenings,omitempty"` // the newest
+}
+
+type weakeningData struct {
+	Record   string `json:"record"`
+	Day      string `json:"day"`
+	Sentence string `json:"sentence"`
+	Reason   string `json:"reason"`
+}
+
+type followingData struct {
+	Record  string `json:"record"`
+	BasedOn string `json:"based_on"`
+}
+
+type answerData struct {
+	City       string           `json:"city"`
+	State      index.RoundState `json:"state"`
+	AnsweredOn string           `json:"answered_on,omitempty"`
+	Report     string           `json:"report,omitempty"`
+}
+
+// asData returns Report.Data.
+func (p *yearPage) asData() map[string]any {
+	members, answers := map[string]memberData{}, []answerData{}
+	for _, m := range p.Members {
+		m.data.Region = m.region
+		members[m.ID] = m.data
+	}
+	for _, row := range p.Round.Rows {
+		answers = append(answers, answerData{row.City.ID, row.State, row.AnsweredOn(), row.ReportKey})
+	}
+	round := map[string]any{"year": p.Round.Year, "asked_on": listing.OrNil(p.Round.AskedOn), "due_on": listing.OrNil(p.Round.DueOn), "members": answers}
+	return map[string]any{"round": round, "members": members, "followed": append([]followingData{}, p.followed...)}
+}

@@ -70,6 +70,7 @@ func TestPilotsCityJoinsAnAllianceWithItsWholeLog(t *testing.T) {
 		t.Errorf("the audit of a healthy pilot:\n%s", out)
 	}
 	leave(0, other.id, a.all[0].url, "--yes")
+	p.await("/en/records/"+other.id+"/not/1", notice)
 
 	p.stop()
 	archives, err := filepath.Glob(filepath.Join(p.dir, "archives", "*"+c.id))
@@ -80,4 +81,15 @@ func TestPilotsCityJoinsAnAllianceWithItsWholeLog(t *testing.T) {
 	if again := a.must(0, "scores", "--root", p.root, "--node", archives[0]); again != scores {
 		t.Errorf("the archive's scores:\n%s\nthe pilot's:\n%s", again, scores)
 	}
+}
+
+func TestPilotsProofLineIsNeverGreen(t *testing.T) {
+	run := testenv.Browser(t)
+	t.Parallel()
+	p := newPilot(t)
+	p.start()
+	p.publish(0, p.addCity("nl-dorp"), "bridges")
+	const record = "/nl-dorp/en/records/nl-dorp/not/1"
+	p.await(record, "bridges")
+	run(t, "pilot.js", map[string]any{"record": p.url + record})
 }

@@ -38,9 +38,11 @@ if (process.argv[3] === "package") {
 const shortened = { ...options, mangleProps: internal };
 await build({ ...shortened, entryPoints: ["src/start.ts", "src/form.ts", "src/save.ts", "src/wholeline.ts"] });
 await build({ ...shortened, entryPoints: ["src/line.ts"], dropLabels: ["lone", "pilot", "brought"] });
-// Terser's names and rewrites save a further 300 compressed bytes, without which the alliance's script is over its budget.
-const line = `${options.outdir}/line.js`;
-writeFileSync(line, (await minify(readFileSync(line, "utf8"), { module: true, ecma: 2020, compress: { passes: 2 } })).code + "\n");
-await build({ ...shortened, entryPoints: { lone: "src/line.ts" }, dropLabels: ["alliance", "pilot", "brought"] });
-await build({ ...shortened, entryPoints: { pilot: "src/line.ts" }, dropLabels: ["alliance", "lone", "brought"] });
+await build({ ...shortened, entryPoints: { lone: "src/line.ts" }, dropLabels: ["alliance", "independent", "pilot", "brought"] });
+// A pilot has an alliance's receipts, but lacks what is labelled "independent": the only way to a green line.
+await build({ ...shortened, entryPoints: { pilot: "src/line.ts" }, dropLabels: ["independent", "lone", "brought"] });
+// Terser's names and rewrites save a further 300 compressed bytes, without which these two scripts are over their budget.
+for (const line of [`${options.outdir}/line.js`, `${options.outdir}/pilot.js`]) {
+  writeFileSync(line, (await minify(readFileSync(line, "utf8"), { module: true, ecma: 2020, compress: { passes: 2 } })).code + "\n");
+}
 await build({ ...options, entryPoints: ["src/ed25519.ts", "src/mldsa.ts", "src/standalone.ts"], footer });

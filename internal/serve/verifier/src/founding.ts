@@ -49,7 +49,7 @@ export async function basisOf(file: string, getVersion?: (n: number) => Promise<
     const by = await readRoot(file).catch(unreadable);
     if (isPilot(by.terms)) return { by, file };
   }
-  alliance: if (ofAlliance) return rootBasis(file, getVersion);
+  independent: if (ofAlliance) return rootBasis(file, getVersion);
   throw new Untold("bad_root"); // A proof line reads only its own site's kind of file: see build.js.
 }
 

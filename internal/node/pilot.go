@@ -53,10 +53,13 @@ func runPilot(ctx context.Context, cfg *config.Config, opts Options) error {
 		stop()
 		g.Wait()
 		self.transport.CloseIdleConnections()
+		if errors.Is(err, context.Canceled) { // It was stopped while it opened its logs.
+			err = nil
+		}
 		if next == nil || ctx.Err() != nil {
 			return err
 		}
-		if err != nil && !errors.Is(err, context.Canceled) {
+		if err != nil {
 			opts.Logger.Warn("closing the logs for a change of cities", slog.Any("err", err))
 		}
 		cfg = next

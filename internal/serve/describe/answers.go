@@ -239,7 +239,7 @@ func explainRetention(l *words.Language, s *Summary) {
 	}
 	s.Kept.Text = words.Capitalised(keptFor(l, s.LongestKept))
 	what := l.Own(s.LongestKept.GetWhat())
-	if what != nil && what.String() == words.In(what[0].Lang).Text("import.kept.use") { // An import's stand-in says nothing.
+	if what != nil && words.In(what[0].Lang).IsKeptStandIn(what.String()) { // An import's stand-in says nothing.
 		what = nil
 	}
 	if len(all) == 1 || what == nil {

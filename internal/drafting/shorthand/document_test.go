@@ -17,31 +17,32 @@ import (
 )
 
 const (
-	guide  = "../../../docs/shorthand.md"
-	marker = "<!-- from here on generated"
+	guide   = "../../../docs/shorthand.md"
+	keyList = "../../../docs/reference/shorthand-keys.md"
+	marker  = "<!-- from here on generated"
 )
 
 // TestFormatDocument holds the reference that officers read to the tables.
 func TestFormatDocument(t *testing.T) {
-	data, err := os.ReadFile(guide)
+	data, err := os.ReadFile(keyList)
 	if err != nil {
 		t.Fatal(err)
 	}
 	head, _, ok := strings.Cut(string(data), marker)
 	if !ok {
-		t.Fatal("docs/shorthand.md has lost its marker")
+		t.Fatal("docs/reference/shorthand-keys.md has lost its marker")
 	}
 	_, rest, _ := strings.Cut(string(data), marker)
 	line, _, _ := strings.Cut(rest, "\n")
 	want := head + marker + line + "\n" + reference(t)
 	if *update {
-		if err := os.WriteFile(guide, []byte(want), 0o644); err != nil {
+		if err := os.WriteFile(keyList, []byte(want), 0o644); err != nil {
 			t.Fatal(err)
 		}
 		return
 	}
 	if diff := cmp.Diff(want, string(data)); diff != "" {
-		t.Errorf("docs/shorthand.md is not what the tables say; run with -update (-want +got):\n%s", diff)
+		t.Errorf("docs/reference/shorthand-keys.md is not what the tables say; run with -update (-want +got):\n%s", diff)
 	}
 }
 

@@ -101,10 +101,10 @@ func (s *localSite) send(method, path, body string, header ...string) answer {
 func (s *localSite) crawl() string {
 	s.t.Helper()
 	links := regexp.MustCompile(`href="((/(?:en|log|api|filings|trust|register)[^"?#]*)[^"#]*)`)
-	proofs := regexp.MustCompile(`id="proof"|\.receipt|line\.js|trust\.json"`)
+	proofs := regexp.MustCompile(`id="proof"|\.receipt|line\.js|trust\.json"|Last entry in the log|publishes on its own`)
 	var all strings.Builder
 	seen := map[string]bool{}
-	for next := []string{"/en/", "/en/verify", "/en/records.embed?by=status"}; len(next) > 0; next = next[1:] {
+	for next := []string{"/en/", "/en/verify", "/en/commitments", "/en/records.embed?by=status"}; len(next) > 0; next = next[1:] {
 		page := s.get(next[0])
 		isUnmarked := strings.Contains(page.out, "<html") && !strings.Contains(page.out, trialNotice) && strings.Contains(page.out, `<html lang="en"`)
 		if page.status != http.StatusOK || isUnmarked || proofs.MatchString(page.out) || !strings.HasSuffix(page.out, "no-store") {
@@ -222,6 +222,32 @@ func TestTrialKeepsOutWhatTheFolderLeftOut(t *testing.T) {
 	page := openLocally(t, "", "try", "list.csv").get("/en/records.json")
 	if page.want(t, http.StatusOK, "Tax chat"); strings.Contains(page.out, "Hushed") {
 		t.Errorf("the trial shows what is private:\n%s", page.out)
+	}
+}
+
+func TestTrialEditsFollowTheTable(t *testing.T) {
+	tried, rows := t.TempDir(), []byte("Name,Description,Vendor,Zzz\nTax chat,Answers questions.,Hushed Ltd,Shorter queues\n")
+	t.Chdir(tried)
+	write(t, ".", "list.csv", rows)
+	try := func() {
+		s := openLocally(t, "", "try", "list.csv")
+		if s.close(); strings.Contains(s.said, "was not used") || !strings.Contains(s.said, " shown, ") {
+			t.Errorf("the trial passes over its mapping, or counts no cells as shown:\n%s", s.said)
+		}
+	}
+	try()
+	try()
+	edit := strings.NewReplacer(": vendor", ": unused", "Zzz: unused", "Zzz: purpose")
+	write(t, ".", "list.mapping.yaml", []byte(edit.Replace(string(read(t, "list.mapping.yaml")))))
+	try()
+	t.Chdir(t.TempDir())
+	write(t, ".", "cityproof.yaml", []byte("language: en\n"))
+	write(t, ".", "list.csv", rows)
+	for _, file := range []string{filepath.Join(tried, "list.csv"), "list.csv"} { // The workspace remembers for the second.
+		run(t, "import", "table", file, "--force").exit(t, 0)
+		if got := string(read(t, "list.drafts.jsonl")); strings.Contains(got, "Hushed") || !strings.Contains(got, "Shorter queues") {
+			t.Errorf("the import of %s loses an edit:\n%s", file, got)
+		}
 	}
 }
 

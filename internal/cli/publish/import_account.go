@@ -197,7 +197,7 @@ func printValues(a *app.App, c mapping.Column) {
 }
 
 // print lists the lines that are in no draft, and the cells that were not understood.
-func (acc *tableAccount) print(a *app.App) {
+func (acc *tableAccount) print(a *app.App, isTrial bool) {
 	if acc.Places > 0 {
 		a.Say("%s with %s", term.Count(acc.Places, "place", "places"), term.Count(acc.Devices, "device", "devices"))
 	}
@@ -205,7 +205,7 @@ func (acc *tableAccount) print(a *app.App) {
 		a.Say("%s without coordinates, which no map shows", term.Count(acc.Unmapped, "place", "places"))
 	}
 	a.Say("%s used, %d left out", term.Count(acc.Used, "row", "rows"), acc.Skipped)
-	printCells(a, acc.Cells)
+	printCells(a, acc.Cells, isTrial)
 	for _, o := range importer.Omissions(acc.Left, acc.NotRows, acc.NotUnderstood) {
 		printOmission(a, o)
 	}
@@ -217,11 +217,15 @@ func (acc *tableAccount) print(a *app.App) {
 }
 
 // printCells prints the sums, and a line for each reason with the first of its columns.
-func printCells(a *app.App, cells importer.CellAccount) {
+func printCells(a *app.App, cells importer.CellAccount, isTrial bool) {
 	if cells.Filled == 0 {
 		return
 	}
-	a.Say("%s: %d published, %d private by choice, %d left out", term.Count(cells.Filled, "filled cell", "filled cells"), cells.Published, cells.Private, cells.LeftOut)
+	used := "published"
+	if isTrial {
+		used = "shown"
+	}
+	a.Say("%s: %d %s, %d private by choice, %d left out", term.Count(cells.Filled, "filled cell", "filled cells"), cells.Published, used, cells.Private, cells.LeftOut)
 	sum, columns := 0, []importer.ValueCount(nil)
 	for i, c := range cells.Reasons {
 		sum, columns = sum+c.Cells, append(columns, importer.ValueCount{Value: c.Column})

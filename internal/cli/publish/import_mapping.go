@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
@@ -56,13 +57,16 @@ func (im *importing) saveMapping() (file string, isSaved bool, err error) {
 	}
 	there, err := app.ReadLimited(file, draft.MaxDocument)
 	if err == nil && !sameFile(file, im.mapping) {
-		return file, bytes.Equal(there, text), nil
+		return file, bytes.Equal(tables.Unstamped(there), text), nil
 	}
 	if _, err := os.Lstat(file); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return "", false, err
 	}
 	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil { //nolint:gosec // beside drafts, which are going to be public
 		return "", false, err
+	}
+	if im.isTrial && given == nil && len(in.Questions) == 0 && !im.isAnswered {
+		text = tables.Stamped(text)
 	}
 	return file, true, app.WriteFile(file, text)
 }

@@ -66,20 +66,34 @@ func (u *updating) workspaceFile() string { return cmp.Or(u.Workspace, app.Neare
 // unless --mapping names another way. With --as the rows are places, so a mapping that takes them
 // for systems is not about this import.
 func (im *importing) useSavedMapping(a *app.App) {
+	if im.mapping != "" {
+		return
+	}
 	file := baseName(im.file) + mapping.Suffix
+	beside := filepath.Join(filepath.Dir(im.file), file)
 	if !exists(file) { // The command may run in a folder below the workspace's.
 		file = filepath.Join(filepath.Dir(im.update.workspaceFile()), file)
 	}
-	text, _ := app.ReadYAML(file, draft.MaxDocument) // readMapping reports it, if the file counts.
-	if !exists(file) || im.mapping != "" || !im.update.isOn && !tables.IsTried(text) {
+	counts, isElsewhere := im.update.isOn && exists(file) || isTried(file), isTried(beside) && !sameFile(beside, file)
+	switch {
+	case isElsewhere && counts:
+		a.Note("warning: %s has choices from a trial, but this folder's mapping comes first. To use them, give it with --mapping.", term.Line(beside))
+	case isElsewhere:
+		file = beside
+	case !counts:
 		return
 	}
 	if m, err := readMapping(file); err == nil && im.as != "" && (m.Rows == mapping.Systems || m.Rows == mapping.DataUses) {
 		a.Note("Not using the mapping in %s: its rows are %s, and --as makes them places.", term.Line(file), m.Rows)
 		return
 	}
-	im.mapping = file
+	im.mapping, im.isMappingAway = file, !counts
 	a.Note("Using the mapping in %s.", term.Line(file))
+}
+
+func isTried(file string) bool {
+	text, _ := app.ReadYAML(file, draft.MaxDocument) // readMapping reports it, if the file counts.
+	return tables.IsTried(text)
 }
 
 func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Workspace) (err error) {

@@ -147,7 +147,7 @@ func (u *updated) refuse(a *app.App, all []update.Refusal) {
 
 func (u *updated) print(a *app.App, im *importing, r *update.Result) {
 	printMapping(a, im.In)
-	u.tableAccount.print(a)
+	u.tableAccount.print(a, false)
 	a.Say("\n%d new, %d changed, %d missing, %d unchanged", u.New, u.Changed, u.Missing, u.Unchanged)
 	if u.Differing > 0 {
 		a.Say("%s from what is published: see below.", term.Count(u.Differing, "more row differs", "more rows differ"))

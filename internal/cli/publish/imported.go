@@ -150,7 +150,7 @@ func printImported(a *app.App, im *importing, m *imported) {
 	}
 	printMapping(a, im.In)
 	a.Say("%s read, %s made: %s", term.Count(m.Rows, "row", "rows"), term.Count(m.Drafts, "draft", "drafts"), term.CountsOf(kinds))
-	m.print(a)
+	m.print(a, im.isTrial)
 	// The account has listed what was not understood. Blank cells are news only in somebody else's register.
 	listed := map[[2]string]bool{}
 	for _, c := range m.NotUnderstood {

@@ -128,6 +128,7 @@ type importing struct {
 
 	update         updating
 	isMappingNamed bool // by --mapping
+	isMappingAway  bool // a trial left it beside the table, in another folder
 	isAnswered     bool // at the terminal
 	isTrial        bool // the command is try
 
@@ -271,10 +272,10 @@ func (im *importing) summarise(a *app.App, found *update.Result, drafts []*draft
 	return done
 }
 
-// keep saves an outcome in the workspace, with the choices of --mapping. The next import, here or at
-// the desk, may not be given that file.
+// keep saves an outcome in the workspace, with the choices of --mapping or of a trial elsewhere. The
+// next import, here or at the desk, may not be given that file.
 func (im *importing) keep(out *update.Outcome) error {
-	if im.isMappingNamed && (im.update.isOn || im.update.workspaceFile() != "") {
+	if (im.isMappingNamed || im.isMappingAway) && (im.update.isOn || im.update.workspaceFile() != "") {
 		return im.Remember(out)
 	}
 	return im.Save(out)

@@ -98,7 +98,7 @@ func (o *observer) printRows(account *tableAccount) {
 		}
 	}
 	o.a.Say("\n%s read", term.Count(account.Rows, "row", "rows"))
-	account.print(o.a)
+	account.print(o.a, false)
 	if unused != nil {
 		o.a.Say("%s", term.Hang("Columns that fill no field: ", term.Line(strings.Join(unused, ", ")), o.a.Width()))
 	}

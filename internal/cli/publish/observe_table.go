@@ -241,7 +241,7 @@ func (o *observer) printAccount(s observatory.Source, data []byte, result *added
 	o.say("%s read, which make %s.", term.Count(reading.Account.Rows, "row", "rows"), term.Count(reading.Rows, "record", "records"))
 	o.warnIfCut(s, reading)
 	result.Records, result.Account = reading.Rows, accountOf(reading)
-	result.Account.print(o.a)
+	result.Account.print(o.a, false)
 	o.say("")
 	o.printUnnamed(s, reading)
 	return nil

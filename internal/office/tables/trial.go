@@ -3,7 +3,11 @@ package tables
 import (
 	"bytes"
 	"cmp"
+	"crypto/sha256"
 	"fmt"
+	"os"
+	"regexp"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
@@ -15,8 +19,48 @@ import (
 // import uses such a file unasked. Any other may be a mere guess about an older table of that name.
 const TrialMark = "# Chosen in a trial. While this line stands, cityproof import uses this file too."
 
-// IsTried reports whether a mapping's text has the TrialMark.
-func IsTried(text []byte) bool { return bytes.Contains(text, []byte(TrialMark)) }
+const stampWords = "# Guessed in a trial. Once you edit this file, cityproof try and import use it. "
+
+var stampLine = regexp.MustCompile(regexp.QuoteMeta(stampWords) + `.*\n`)
+
+// Stamped returns a guessed mapping's text under a comment with its hash, by which an edit shows.
+func Stamped(text []byte) []byte {
+	return fmt.Appendf(nil, "%s%.4x\n%s", stampWords, sha256.Sum256(text), text)
+}
+
+// Unstamped returns a mapping's text without the comment of Stamped.
+func Unstamped(text []byte) []byte { return stampLine.ReplaceAll(text, nil) }
+
+// IsTried reports whether a mapping's text has the TrialMark, or was edited since it was Stamped.
+func IsTried(text []byte) bool {
+	return bytes.Contains(text, []byte(TrialMark)) || stampLine.Match(text) && !bytes.Equal(text, Stamped(Unstamped(text)))
+}
+
+// CopyTried takes the mappings of trials along to another folder. It refuses to choose between two
+// of one name, because each may leave out a column that the other publishes.
+func CopyTried(from, to workspace.Folder) error {
+	entries, _ := from.List(".") // Without a trial it may not exist.
+	for _, e := range entries {
+		file := e.Name()
+		if !strings.HasSuffix(file, mapping.Suffix) {
+			continue
+		}
+		text, err := from.ReadFile(file)
+		there, _ := to.ReadFile(file) // It may be new.
+		switch {
+		case bytes.Equal(there, text) && to.Exists(file), err == nil && !IsTried(text):
+			continue
+		case err != nil:
+			return err
+		case to.Exists(file):
+			return fmt.Errorf("%s has your choices from a trial, and %s has others: remove the one that should not count", from.Path(file), to.Path(file))
+		}
+		if err := cmp.Or(os.MkdirAll(string(to), 0o750), to.Write(file, text)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
 
 // SaveTried writes the sheet's mapping to its NAME.mapping.yaml, with the TrialMark.
 func (s *Sheet) SaveTried() error {

@@ -47,7 +47,7 @@ func RecordLink(rd *Reader, r *index.Record) words.Link {
 
 // ReceiptAddress returns the address of a revision's receipt, or "" if the register has none.
 func ReceiptAddress(rd *Reader, r *index.Record) string {
-	if rd.NoReceipts {
+	if rd.IsTrial {
 		return ""
 	}
 	return rd.File(fmt.Sprintf("/api/v1/receipts/%s/%d.receipt", r.City, r.Index))

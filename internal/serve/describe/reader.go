@@ -30,9 +30,9 @@ type Register struct {
 	Fork func(origin string) *evidence.Finding
 	Now  func() time.Time
 
-	Base       string // the path with which every link begins
-	Archived   bool   // the links are for a static copy, which has no server
-	NoReceipts bool   // the records are only tried out, so no link leads to a receipt
+	Base     string // the path with which every link begins
+	Archived bool   // the links are for a static copy, which has no server
+	IsTrial  bool   // the records are only tried out, so there is no log and no receipt
 }
 
 // Read calls f with a reader of the register on a day, or today if day is empty.

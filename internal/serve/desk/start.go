@@ -13,6 +13,8 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/office/tables"
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -125,6 +127,9 @@ func (v *visit) takeAddress(p *startPage) *trouble {
 		p.Folder = strings.Trim(v.typed("folder"), `"`) // Explorer copies a path with quotes.
 	}
 	ws, err := d.opts.Setup.Folder(p.Folder)
+	if err == nil && ws.Node != "" {
+		err = tables.CopyTried(d.folder(), workspace.Folder(p.Folder))
+	}
 	if err != nil {
 		return v.troubleOf("start.folder.wrong", err)
 	}
@@ -198,6 +203,9 @@ func (v *visit) settle(p *startPage, node, city string) *trouble {
 	ws := shorthand.Workspace{City: city, Node: node, Language: p.Language}
 	if country, _, _ := strings.Cut(strings.ToUpper(city), "-"); publication.IsCountry(country) {
 		ws.Country = country
+	}
+	if err := tables.CopyTried(v.desk.folder(), workspace.Folder(p.Folder)); err != nil {
+		return v.troubleOf("start.folder.wrong", err)
 	}
 	if err := v.desk.opts.Setup.Settle(p.Folder, ws); err != nil {
 		return v.troubleOf("start.folder.wrong", err)

@@ -55,6 +55,9 @@ func (rv *Review) Unscored() words.Phrase {
 	if rv.Scored() {
 		return nil
 	}
+	if rv.IsTrial {
+		return rv.Say("trial.about.text")
+	}
 	return rv.Say("look.unscored.text", "city", rv.SiteName())
 }
 

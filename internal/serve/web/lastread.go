@@ -34,6 +34,9 @@ func (v *visit) loadOrigins(ctx context.Context) (err error) {
 // LastRead says when the sources of the page were last read: those of one member if the page is
 // about one, and otherwise all.
 func (v *visit) LastRead() words.Phrase {
+	if v.IsTrial {
+		return nil
+	}
 	only := ""
 	if named := slices.Concat(first(v.args, 1), v.query["city"]); len(named) == 1 {
 		only = v.Members[named[0]].ID

@@ -85,7 +85,7 @@ func (s *Site) register() describe.Register {
 	o := &s.opts
 	return describe.Register{
 		Index: s.index, City: o.City, Root: o.Root, Policy: o.Policy, Roster: o.Roster, Fork: o.Fork, Now: o.Now,
-		Base: o.Base, Archived: s.archived, NoReceipts: o.Trial != nil,
+		Base: o.Base, Archived: s.archived, IsTrial: o.Trial != nil,
 	}
 }
 

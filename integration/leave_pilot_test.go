@@ -41,6 +41,7 @@ func TestPilotsCityJoinsAnAllianceWithItsWholeLog(t *testing.T) {
 	has(leave(2, c.id, a.all[0].url), "officer", "publish its records anew", "needs a terminal")
 	has(leave(1, c.id, a.all[0].url, "--yes", "--fingerprint", "00"), "another fingerprint")
 	out := leave(0, c.id, a.all[0].url, "--yes", "--http-port", strings.Split(ports[0], ":")[1], "--grpc-port", strings.Split(ports[1], ":")[1])
+	has(out, "cityproof audit --root ")
 	invitation := regexp.MustCompile(`http\S+/#\w+`).FindString(out)
 	has(leave(0, c.id, a.all[0].url), "already", invitation)
 	if _, status := p.get("/" + c.id + "/log/checkpoint"); status != http.StatusBadGateway {

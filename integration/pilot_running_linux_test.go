@@ -137,7 +137,9 @@ func TestPilotKilledWhileItIsFounded(t *testing.T) {
 func TestGuidesOfAPilot(t *testing.T) {
 	t.Parallel()
 	r := newGuideReader(t)
-	r.swap("localhost:8080", freePorts(t, 1)[0])
+	ports := freePorts(t, 2)
+	r.swap("localhost:8080", ports[0])
+	r.swap("localhost:8081", ports[1])
 	r.follow(typedGuides.pilot, nil)
 }
 

@@ -60,6 +60,14 @@ func FreshRegister(rootFile, asOf string, from []string, verified *audit.Verifie
 	return &Register{AsOf: asOf, root: rootFile, from: from, fresh: true, verified: verified}
 }
 
+// AllianceFlag returns the flag with which cityproof audit trusts the same alliance.
+func (r *Register) AllianceFlag() string {
+	if r.root == "" {
+		return "--alliance"
+	}
+	return "--root " + ShellWord(r.root)
+}
+
 // Only says that the answer is about one city, so that gaps in other logs don't count. An empty id stands for all.
 func (r *Register) Only(city string) { r.only = city }
 

@@ -181,7 +181,7 @@ func (r *archiver) print(a *app.App, s *archive.Summary, found *local.Logs, now 
 	if found.Heads == nil {
 		a.Say("  cityproof audit %s --trust trust.json", r.dir)
 	} else {
-		a.Say("  cityproof audit --alliance --from %s --as-of %s", r.dir, asOf)
+		a.Say("  cityproof audit %s --from %s --as-of %s", r.AllianceFlag(), app.ShellWord(r.dir), asOf)
 	}
 	return nil
 }

@@ -37,9 +37,8 @@ func modes() []app.Mode {
 
 // explain returns the exit code and the hint for an error.
 func explain(err error) (code int, hint string) {
-	var hinted *app.HintError
-	if errors.As(err, &hinted) {
-		return hinted.Code, hinted.Hint
+	if errors.As(err, new(*app.HintError)) {
+		return app.Explain(err)
 	}
 	return app.ExitFalse, ""
 }

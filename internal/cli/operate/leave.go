@@ -77,7 +77,7 @@ func (l *leaveFlags) run(ctx context.Context, a *app.App, city string) error {
 	} else if err != nil {
 		return err
 	}
-	member, err := l.review(ctx, a, city)
+	member, err := l.review(ctx, a, cfg.Members[0].URL, city)
 	if err != nil {
 		return err
 	}
@@ -104,9 +104,13 @@ func (l *leaveFlags) run(ctx context.Context, a *app.App, city string) error {
 }
 
 // review reads the city's log, and says what an admission needs to take it over.
-func (l *leaveFlags) review(ctx context.Context, a *app.App, city string) (*roster.Member, error) {
+func (l *leaveFlags) review(ctx context.Context, a *app.App, address, city string) (*roster.Member, error) {
 	logs, done, err := app.FreshRegister(pilot.RootFile(l.dir), "", nil, nil).FindLogs(ctx, a)
 	if err != nil {
+		if web, webErr := a.Nodes.Web(address); webErr == nil { // FindLogs does not say what is in the way.
+			_, cause := web.Get(ctx, "api/v1/log", 1<<20)
+			err = errors.Join(err, cause)
+		}
 		return nil, app.Unknown(err, "the pilot must run, and this machine must reach its address")
 	}
 	defer done()

@@ -40,8 +40,12 @@ command goes on with it later, and then needs only --dir.
 
 A pilot has the registry, the pages and the rules of an alliance, with each city
 at URL/CITY. One operator runs all of it, so nobody independent witnesses its
-logs, and every page and check says so. Its cities can take their logs into a
-real alliance. For an https address, put a proxy in front: see docs/pilot.md.`,
+logs. Its pages and checks say so, but feeds, CSV and other data files don't.
+Its cities can take their logs into a real alliance. For an https address, put a
+proxy in front: see docs/pilot.md.
+
+A passphrase protects only the keys in DIR/secretariat. The nodes' keys, and the
+two in DIR/node/keys that admit cities, are unencrypted even without --plain.`,
 		Example: `  cityproof-node pilot --name "Harbour towns" --url https://pilot.example --dir /srv/pilot
   cityproof-node pilot --name "Harbour towns" --url http://localhost:8080 --dir pilot --plain`,
 		Args: cobra.NoArgs,
@@ -173,9 +177,11 @@ Open the secretariat's desk, here or in a copy of that folder:
   cd %[1]s/secretariat
   cityproof desk --root root.json --key keys/officer-1.key
 
-Back up these parts of %[1]s, now and after each new city:
+Back up the keys and settings in %[1]s, now and after each new city:
   secretariat  node/registry/keys  {node,cities/*}/{keys,*.yaml,*.json}
-No other server has the logs. docs/pilot.md says how to back them up.
+A lost disk ends the pilot. Save its records on another disk every day:
+  cityproof archive NEW-FOLDER --root %[1]s/secretariat/root.json
+It holds no complaints, and cities must publish anew from it: see docs/pilot.md.
 
 Ctrl-C stops the pilot. To go on: cityproof-node pilot --dir %[1]s`, dir, v.ID)
 }

@@ -103,7 +103,7 @@ func (p *pilotServer) kill() {
 // must runs a program and wants its exit code. It returns what was printed.
 func (p *pilotServer) must(want int, program string, args ...string) string {
 	p.t.Helper()
-	ctx, cancel := context.WithTimeout(p.t.Context(), patience)
+	ctx, cancel := context.WithTimeout(p.t.Context(), 3*patience) // An archive takes about 8 s of processor time.
 	defer cancel()
 	cmd := exec.CommandContext(ctx, program, args...)
 	cmd.Dir = p.home

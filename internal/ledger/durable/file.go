@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"strings"
 )
 
 // Replace writes a file atomically: after a crash it has the old content or the new. It uses path+".new" meanwhile.
@@ -29,15 +30,15 @@ func ReplaceAll(paths []string, mode fs.FileMode, write func(i int, w io.Writer)
 		err = errors.Join(err, f.Sync(), f.Close())
 	}
 	dirs := map[string]bool{}
-	for i, f := range files {
+	for _, f := range files {
 		if err == nil {
-			err = os.Rename(f.Name(), paths[i])
+			err = os.Rename(f.Name(), strings.TrimSuffix(f.Name(), ".new"))
 		}
 		if err != nil {
 			err = errors.Join(err, os.Remove(f.Name()))
 			continue
 		}
-		n, dirs[filepath.Dir(paths[i])] = n+1, true
+		n, dirs[filepath.Dir(f.Name())] = n+1, true
 	}
 	for dir := range dirs {
 		err = errors.Join(err, SyncDir(dir))

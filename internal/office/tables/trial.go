@@ -19,13 +19,13 @@ import (
 // import uses such a file unasked. Any other may be a mere guess about an older table of that name.
 const TrialMark = "# Chosen in a trial. While this line stands, cityproof import uses this file too."
 
-const stampWords = "# Guessed in a trial. Once you edit this file, cityproof try and import use it. "
+const guessNote = "# Guessed in a trial. Once you edit this file, cityproof try and import use it. "
 
-var stampLine = regexp.MustCompile(regexp.QuoteMeta(stampWords) + `.*\n`)
+var stampLine = regexp.MustCompile(regexp.QuoteMeta(guessNote) + `.*\n`)
 
 // Stamped returns a guessed mapping's text under a comment with its hash, by which an edit shows.
 func Stamped(text []byte) []byte {
-	return fmt.Appendf(nil, "%s%.4x\n%s", stampWords, sha256.Sum256(text), text)
+	return fmt.Appendf(nil, "%s%.4x\n%s", guessNote, sha256.Sum256(text), text)
 }
 
 // Unstamped returns a mapping's text without the comment of Stamped.

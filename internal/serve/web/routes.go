@@ -92,7 +92,7 @@ func (v *visit) longAddress() (string, bool) {
 	if at.Subject.IsZero() || at.Page != "" || strings.Count(key, "/") > 2 {
 		return "", false
 	}
-	if at.City = cmp.Or(at.City, v.Register.City); at.Revision > 0 {
+	if at.City = cmp.Or(at.City, v.site.opts.City); at.Revision > 0 {
 		query.Set("revision", fmt.Sprint(at.Revision))
 	}
 	prefix := v.Base

@@ -164,7 +164,7 @@ func (u *updated) print(a *app.App, im *importing, r *update.Result) {
 		title += ", if the missing places are withdrawn"
 	}
 	printRows(a, title, r.Lists)
-	printRows(a, "Words that the records lack, because an earlier release or node kept none", r.Offers)
+	printRows(a, "Words that the records lack; check that nobody left them out on purpose", r.Offers)
 	printPrivate(a, r.Private)
 	printNotes(a, r.Notes)
 	printOmission(a, importer.Doubts(u.Problems))

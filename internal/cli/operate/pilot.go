@@ -164,10 +164,7 @@ func (p *pilotFlags) load() (*config.Config, *root.Root, error) {
 }
 
 func (p *pilotFlags) sayRunning(a *app.App, v *root.Root, address, listening string) {
-	dir := filepath.Clean(p.dir)
-	if strings.ContainsAny(dir, " \t'\"\\$&;()<>|*?`#![]{}") {
-		dir = "'" + strings.ReplaceAll(dir, "'", `'\''`) + "'"
-	}
+	dir := app.ShellWord(filepath.Clean(p.dir))
 	a.Say("%s runs at %s (listening on %s).\n%s", term.Line(v.Terms.Name), address, listening, a.Fit(root.PilotNotice))
 	a.Say(`Fingerprint: %[2]s
 

@@ -75,7 +75,8 @@ func (g *guesser) dropStorage() {
 
 // hasAny reports whether some words hold an item of a list such as "a,b+c", where "b+c" needs both.
 func hasAny(words []string, list string) bool {
+	joined := strings.Join(words, "")
 	return slices.ContainsFunc(strings.Split(list, ","), func(item string) bool {
-		return !slices.ContainsFunc(strings.Split(item, "+"), func(word string) bool { return !hasWord(words, strings.Join(words, ""), squash(word)) })
+		return !slices.ContainsFunc(strings.Split(item, "+"), func(word string) bool { return !hasWord(words, joined, squash(word)) })
 	})
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/workspace"
+	"github.com/cityproof/cityproof/internal/register/lazy"
 )
 
 // TrialMark is a comment in a mapping that the officer has answered or corrected in a trial. A first
@@ -21,7 +22,7 @@ const TrialMark = "# Chosen in a trial. While this line stands, cityproof import
 
 const guessNote = "# Guessed in a trial. Once you edit this file, cityproof try and import use it. "
 
-var stampLine = regexp.MustCompile(regexp.QuoteMeta(guessNote) + `.*\n`)
+var stampLine = lazy.Regexp(regexp.QuoteMeta(guessNote) + `.*\n`)
 
 // Stamped returns a guessed mapping's text under a comment with its hash, by which an edit shows.
 func Stamped(text []byte) []byte {

@@ -23,8 +23,9 @@ type Selection struct {
 	// OfRecord returns the places of Record if it fits a query. It is nil without a Record.
 	OfRecord func(index.Query) (index.SiteSet, error)
 
-	City   string
-	Cities []index.Count // places of the systems that fit the search, in each city
+	AskedCity string // the one that Query named, or ""
+	City      string
+	Cities    []index.Count // places of the systems that fit the search, in each city
 
 	Sites index.SiteSet // those that are found come first
 	// Found is what the search or the record finds, without what is around it.
@@ -39,6 +40,14 @@ func isFound(l *index.SiteList) bool { return l.Found }
 
 // IsSearch reports whether a text or a record chooses the places.
 func (m *Selection) IsSearch() bool { return m.Query.Text != "" || m.Record != "" }
+
+// InView returns the Sites in the View, or all if the reader has chosen none.
+func (m *Selection) InView() index.SiteSet {
+	if m.View == (Box{}) {
+		return m.Sites
+	}
+	return m.Sites.Within(m.View.OnEarth())
+}
 
 // Choose finds the city and its Sites: those that a search names, with their neighbours, or else all
 // that fit. own is the city to prefer. It puts the city into Query.Filter, which must not be nil.
@@ -74,13 +83,13 @@ func (m *Selection) Choose(ctx context.Context, view *index.View, own string) (e
 // chooseCity takes the city that the query or the record names. Without one it takes the city with
 // most places in the view, then the preferred one if that has any, and else the one with the most.
 func (m *Selection) chooseCity(ctx context.Context, view *index.View, own string) (err error) {
-	asked := cmp.Or(m.Query.Filter["city"]...)
+	m.AskedCity = cmp.Or(m.Query.Filter["city"]...)
 	delete(m.Query.Filter, "city")
 	if m.Cities, err = view.SitesByCity(ctx, m.Query); err != nil {
 		return err
 	}
 	ofRecord, _, _ := strings.Cut(m.Record, "/")
-	m.City = cmp.Or(asked, ofRecord)
+	m.City = cmp.Or(m.AskedCity, ofRecord)
 	if m.City == "" && m.View != (Box{}) {
 		m.City, err = view.CityIn(ctx, m.View.OnEarth())
 	}

@@ -56,15 +56,20 @@ func (v *visit) findings(ctx context.Context) (*page, error) {
 	if err := v.checkCities(v.query["city"]...); err != nil {
 		return nil, err
 	}
+	return findingsPageOf(ctx, v.Review, v.part(), v.Param("city"), v.findingTally())
+}
+
+// findingsPageOf lists the findings about a city, or about all if city is empty.
+func findingsPageOf(ctx context.Context, rv *duties.Review, part listing.Part, city string, tally *listing.Tally) (*page, error) {
 	var rows []*duties.Finding
-	items, l, err := paginate(v, func(cursor *paging.Cursor, offset, limit int) (items []listing.Item, total int, err error) {
-		records, total, err := v.View.Findings(ctx, index.FindingQuery{About: v.Param("city"), Cursor: cursor, Offset: offset, Limit: limit})
+	items, l, err := listing.Fetch(part, func(cursor *paging.Cursor, offset, limit int) (items []listing.Item, total int, err error) {
+		records, total, err := rv.View.Findings(ctx, index.FindingQuery{About: city, Cursor: cursor, Offset: offset, Limit: limit})
 		if err != nil {
 			return nil, 0, err
 		}
 		rows = nil
 		for _, r := range records {
-			p, err := duties.FindingOf(ctx, v.Review, r)
+			p, err := duties.FindingOf(ctx, rv, r)
 			if err != nil {
 				return nil, 0, err
 			}
@@ -81,12 +86,12 @@ func (v *visit) findings(ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	l.Columns, l.Items = []string{"finding", "by", "city", "rule", "subject", "verdict", "as_of", "told_on", "void"}, items
-	l.Tally = v.findingTally()
-	lede := v.Say("duties.findings.lede")
+	l.Tally = tally
+	lede := rv.Say("duties.findings.lede")
 	if slices.ContainsFunc(rows, func(p *duties.Finding) bool { return p.Unsure }) {
-		lede = words.Join(" ", lede, v.Say("trend.findings.unchecked"))
+		lede = words.Join(" ", lede, rv.Say("trend.findings.unchecked"))
 	}
-	return &page{Template: "findings", Title: v.Say("duties.findings.title", "n", l.Total), Lede: lede, List: l, Data: rows}, nil
+	return &page{Template: "findings", Title: rv.Say("duties.findings.title", "n", l.Total), Lede: lede, List: l, Data: rows}, nil
 }
 
 func verdictOf(f *declarationv1.Finding) string {

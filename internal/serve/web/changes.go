@@ -39,7 +39,7 @@ func (v *visit) changes(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	all, l, err := v.changeList(ctx, q)
+	all, l, err := changeList(ctx, v.Reader, v.part(), q)
 	if err != nil {
 		return nil, err
 	}
@@ -190,29 +190,29 @@ func (v *visit) changeQuery() (index.ChangeQuery, error) {
 }
 
 // changeList returns the list of the changes that match q. For a page it also returns the changes themselves.
-func (v *visit) changeList(ctx context.Context, q index.ChangeQuery) (shown []index.Change, l *listing.List, err error) {
-	items, l, err := paginate(v, func(cursor *paging.Cursor, offset, limit int) ([]listing.Item, int, error) {
+func changeList(ctx context.Context, rd *describe.Reader, part listing.Part, q index.ChangeQuery) (shown []index.Change, l *listing.List, err error) {
+	items, l, err := listing.Fetch(part, func(cursor *paging.Cursor, offset, limit int) ([]listing.Item, int, error) {
 		q.Cursor, q.Offset, q.Limit = cursor, offset, limit
-		found, total, err := v.View.Changes(ctx, q)
-		if v.format == "" {
+		found, total, err := rd.View.Changes(ctx, q)
+		if part.Format == "" {
 			shown = found
 		}
 		items := make([]listing.Item, len(found))
 		for i, c := range found {
-			told, r := describe.LeadToAlike(v.Reader, describe.NewChange(v.Reader, c)), c.Record
-			summary := words.Join(" · ", describe.FacetValue(v.Reader, "effect", string(c.Effect)), told.WordByWord(), told.Reason)
+			told, r := describe.LeadToAlike(rd, describe.NewChange(rd, c)), c.Record
+			summary := words.Join(" · ", describe.FacetValue(rd, "effect", string(c.Effect)), told.WordByWord(), told.Reason)
 			if told.Copied { // A feed has no mark for that.
-				summary = words.Join(" · ", describe.CopiedFrom(v.Reader, r), summary)
+				summary = words.Join(" · ", describe.CopiedFrom(rd, r), summary)
 			}
 			if r.ByReading {
-				summary = words.Join(" · ", summary, v.Say("observed.read_on", "date", v.Date(r.KnownOn)))
+				summary = words.Join(" · ", summary, rd.Say("observed.read_on", "date", rd.Date(r.KnownOn)))
 			}
 			items[i] = listing.Item{
 				ID:   fmt.Sprint(r.Leaf, c.Change.Record, c.Field, c.Label(words.English()), c.Old.String(), c.New.String()),
 				Link: told.Link, Updated: r.KnownAt, Summary: summary,
 				Cells: []any{
 					describe.LoggedOn(r), r.City, r.Key(), r.Revision, string(c.Effect), c.Field, c.Old.String(), c.New.String(), told.Text.String(),
-					words.Shorten(v.Own(r.Body.GetReason()), words.SentenceChars).String(), told.InDoubt, v.absoluteOrNone(describe.ReceiptAddress(v.Reader, r)),
+					words.Shorten(rd.Own(r.Body.GetReason()), words.SentenceChars).String(), told.InDoubt, part.Absolute(describe.ReceiptAddress(rd, r)),
 					daysCell(c.Old), daysCell(c.New),
 					r.KnownOn, r.OrganisationName, r.ByReading, r.Body.GetSource().GetRegister(), told.WordByWord().String(),
 				},

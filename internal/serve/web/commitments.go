@@ -59,14 +59,14 @@ func listCommitments(v *visit, ctx context.Context) (*page, error) {
 	if v.format == ".atom" { // A feed is cut at its end, and must hold the news.
 		slices.SortStableFunc(all, func(a, b commitment.Commitment) int { return lastNews(b).Compare(lastNews(a)) })
 	}
-	shown, l, err := paginateSlice(v, all, func(c commitment.Commitment) paging.Key { return paging.KeyOf(c.Key) })
+	shown, l, err := listing.Take(v.part(), all, func(c commitment.Commitment) paging.Key { return paging.KeyOf(c.Key) })
 	if err != nil {
 		return nil, err
 	}
 	data := commitmentsPage{Facets: v.facets(countCommitments(all), "state", "city")}
 	if city := onlyCity(v); city != "" && v.format == "" && v.AsOf == "" && len(all) <= wholeCommitments {
 		data.Whole, shown, l = city, all, &listing.List{Total: len(all), From: 1, To: len(all)}
-		if data.Proof, err = v.commitmentsLine(ctx, city); err != nil {
+		if data.Proof, err = commitmentsLine(ctx, v.Reader, city); err != nil {
 			return nil, err
 		}
 	}

@@ -22,21 +22,21 @@ type complaintBox struct {
 	Elsewhere words.Link     // to that form
 }
 
-func (v *visit) complaintBox(ctx context.Context, r *index.Record) (box complaintBox, err error) {
-	n, err := v.View.CountComplaints(ctx, r.Key())
-	if box.Counts.Text = sayCounts(v.Language, n); n.Received > 0 {
-		box.Counts.Href = v.Link("/records/" + r.Key() + "/complaints")
+func complaintBoxOf(ctx context.Context, rd *describe.Reader, r *index.Record, takesComplaints bool) (box complaintBox, err error) {
+	n, err := rd.View.CountComplaints(ctx, r.Key())
+	if box.Counts.Text = sayCounts(rd.Language, n); n.Received > 0 {
+		box.Counts.Href = rd.Link("/records/" + r.Key() + "/complaints")
 	} else if r.Body.GetNotice().GetReport() != nil { // "No complaint" would seem to deny the report's own numbers.
 		box.Counts.Text = nil
 	}
-	switch city := v.Members[r.City]; {
-	case v.Archived || v.AsOf != "" || city.Left || city.InDoubt:
-	case r.City == v.Register.City && v.site.opts.Complain != nil:
-		box.Form = newComplaintForm(v.Reader, r.Key(), "")
-	case r.City != v.Register.City && describe.WebAddress(city.URL) != "":
+	switch city := rd.Members[r.City]; {
+	case rd.Archived || rd.AsOf != "" || city.Left || city.InDoubt:
+	case r.City == rd.Register.City && takesComplaints:
+		box.Form = newComplaintForm(rd, r.Key(), "")
+	case r.City != rd.Register.City && describe.WebAddress(city.URL) != "":
 		box.Elsewhere = words.Link{
-			Text: v.Say("complaint.elsewhere", "city", v.CityName(r.City)),
-			Href: strings.TrimSuffix(city.URL, "/") + "/" + v.Tag() + "/records/" + r.Key() + "#complain",
+			Text: rd.Say("complaint.elsewhere", "city", rd.CityName(r.City)),
+			Href: strings.TrimSuffix(city.URL, "/") + "/" + rd.Tag() + "/records/" + r.Key() + "#complain",
 		}
 	}
 	return box, err
@@ -111,7 +111,7 @@ func (v *visit) complaints(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	all, l, err := paginate(v, func(cursor *paging.Cursor, offset, limit int) ([]index.Complaint, int, error) {
+	all, l, err := listing.Fetch(v.part(), func(cursor *paging.Cursor, offset, limit int) ([]index.Complaint, int, error) {
 		if v.query.Has("ticket") {
 			return v.namedTicket(ctx, r)
 		}

@@ -89,10 +89,10 @@ func (v *visit) loadMarks(ctx context.Context, city, rule string) (err error) {
 	return err
 }
 
-// dutyList returns the part of some marks that the address asks for.
-func (v *visit) dutyList(ctx context.Context, marks []rulebook.Mark) ([]*duties.Duty, *listing.List, error) {
-	rows, l, err := paginate(v, func(cursor *paging.Cursor, offset, limit int) ([]*duties.Duty, int, error) {
-		rows, err := duties.Describe(ctx, v.Review, paging.Take(cursor, marks, offset, limit, func(m rulebook.Mark) paging.Key { return paging.KeyOf(m.Key()) }))
+// dutyList returns a part of some marks.
+func dutyList(ctx context.Context, rv *duties.Review, part listing.Part, marks []rulebook.Mark) ([]*duties.Duty, *listing.List, error) {
+	rows, l, err := listing.Fetch(part, func(cursor *paging.Cursor, offset, limit int) ([]*duties.Duty, int, error) {
+		rows, err := duties.Describe(ctx, rv, paging.Take(cursor, marks, offset, limit, func(m rulebook.Mark) paging.Key { return paging.KeyOf(m.Key()) }))
 		return rows, len(marks), err
 	})
 	if err != nil {
@@ -100,7 +100,7 @@ func (v *visit) dutyList(ctx context.Context, marks []rulebook.Mark) ([]*duties.
 	}
 	l.Columns, l.Dated = duties.Columns, true
 	for _, d := range rows {
-		l.Items = append(l.Items, duties.Item(v.Reader, d))
+		l.Items = append(l.Items, duties.Item(rv.Reader, d))
 	}
 	return rows, l, nil
 }

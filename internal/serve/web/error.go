@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 	"github.com/cityproof/cityproof/internal/serve/priority"
 )
 
@@ -48,6 +49,12 @@ func (v *visit) failure(ctx context.Context, err error) *response {
 	var e *requestError
 	switch {
 	case errors.As(err, &e):
+	case errors.Is(err, listing.ErrNumber):
+		return v.failure(ctx, v.badValue("page", v.Param("page")))
+	case errors.Is(err, listing.ErrBookmark):
+		return v.failure(ctx, v.badValue("seen", v.bookmark))
+	case errors.Is(err, listing.ErrNoPart):
+		e = &requestError{http.StatusNotFound, v.Say("pages.error.page")}
 	case errors.Is(err, index.ErrNotFound):
 		e = &requestError{http.StatusNotFound, v.Say("pages.error.address")}
 	case errors.Is(err, index.ErrBadQuery):

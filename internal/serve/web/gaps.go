@@ -26,30 +26,35 @@ func (v *visit) erased(ctx context.Context) (*page, error) {
 	if err := v.checkFilters(); err != nil {
 		return nil, err
 	}
-	rows, l, err := paginate(v, func(cursor *paging.Cursor, offset, limit int) (rows []erasure, total int, err error) {
-		records, total, err := v.View.Erasures(ctx, v.Param("city"), cursor, offset, limit)
+	return erasedPageOf(ctx, v.Reader, v.part(), v.Param("city"), v.erasureTally())
+}
+
+// erasedPageOf lists the erased texts of a city, or of all if city is empty.
+func erasedPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, city string, tally *listing.Tally) (*page, error) {
+	rows, l, err := listing.Fetch(part, func(cursor *paging.Cursor, offset, limit int) (rows []erasure, total int, err error) {
+		records, total, err := rd.View.Erasures(ctx, city, cursor, offset, limit)
 		for _, r := range records {
-			notice, err := v.View.ErasureNotice(ctx, r)
+			notice, err := rd.View.ErasureNotice(ctx, r)
 			if err != nil {
 				return nil, 0, err
 			}
-			rows = append(rows, erasureOf(v.Reader, r, notice))
+			rows = append(rows, erasureOf(rd, r, notice))
 		}
 		return rows, total, err
 	})
 	if err != nil {
 		return nil, err
 	}
-	l.Tally = v.erasureTally()
+	l.Tally = tally
 	l.Columns = []string{"record", "revision", "logged_on", "erased_on", "notice", "why"}
 	for _, row := range rows {
 		l.Items = append(l.Items, row.item)
 	}
-	lede := v.Say("gaps.erased.lede")
-	if v.Observatory() {
-		lede = v.Say("gaps.copied.erasures", "observer", v.SiteName())
+	lede := rd.Say("gaps.erased.lede")
+	if rd.Observatory() {
+		lede = rd.Say("gaps.copied.erasures", "observer", rd.SiteName())
 	}
-	return &page{Template: "erased", Title: v.Say("gaps.erased.count", "count", l.Total), Lede: lede, List: l, Data: rows}, nil
+	return &page{Template: "erased", Title: rd.Say("gaps.erased.count", "count", l.Total), Lede: lede, List: l, Data: rows}, nil
 }
 
 func erasureOf(rd *describe.Reader, r, notice *index.Record) erasure {

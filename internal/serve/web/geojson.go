@@ -78,36 +78,36 @@ type placeProperties struct {
 }
 
 // allFeatures answers /map.geojson without a zoom: every place, in parts.
-func (v *visit) allFeatures(ctx context.Context, sites index.SiteSet) (*page, error) {
-	shown, l, err := v.pageOfSites(sites)
+func allFeatures(ctx context.Context, rd *describe.Reader, part listing.Part, sites index.SiteSet) (*page, error) {
+	shown, l, err := pageOfSites(part, sites)
 	if err != nil {
 		return nil, err
 	}
 	f := &geo.Features{Total: l.Total, Next: l.Next}
-	return &page{List: l, Data: f}, v.addPlaces(ctx, f, shown)
+	return &page{List: l, Data: f}, addPlaces(ctx, rd, f, shown, part.Absolute)
 }
 
 // addPlaces adds a feature for each site.
-func (v *visit) addPlaces(ctx context.Context, f *geo.Features, sites []index.Site) error {
-	places, err := v.View.Describe(ctx, sites)
+func addPlaces(ctx context.Context, rd *describe.Reader, f *geo.Features, sites []index.Site, absolute func(string) string) error {
+	places, err := rd.View.Describe(ctx, sites)
 	if err != nil {
 		return err
 	}
 	var properties placeProperties
 	for i, s := range sites {
 		if i == 0 || s.SiteList != sites[i-1].SiteList {
-			r, err := v.View.Heading(ctx, s.Key, -1)
+			r, err := rd.View.Heading(ctx, s.Key, -1)
 			if err != nil {
 				return err
 			}
-			to := describe.RecordLink(v.Reader, r)
+			to := describe.RecordLink(rd, r)
 			properties = placeProperties{
 				Record:       s.Key,
 				Name:         strings.Map(words.Inert, to.Text.String()),
-				URL:          v.Absolute(to.Href),
+				URL:          absolute(to.Href),
 				Identifiable: geo.Identifies(s.SiteList),
 				Copied:       r.Provenance == declaration.ImportedByOthers,
-				Organisation: strings.Map(words.Inert, describe.Owner(v.Reader, r).String()),
+				Organisation: strings.Map(words.Inert, describe.Owner(rd, r).String()),
 				Found:        s.Found,
 			}
 		}

@@ -33,14 +33,19 @@ func (v *visit) newsList(ctx context.Context, q index.NewsQuery) (shown []newsRo
 	if q.Since != "" && !v.query.Has("since") { // The last week with news moves on when more comes.
 		period = []string{"since", q.Since, "first_reading", "no"}
 	}
-	items, l, err := paginate(v, func(cursor *paging.Cursor, offset, limit int) ([]listing.Item, int, error) {
+	return newsPart(ctx, v.Reader, v.part(), q, period)
+}
+
+// newsPart is the work of newsList. period holds the parameters that the link to the next part must keep.
+func newsPart(ctx context.Context, rd *describe.Reader, part listing.Part, q index.NewsQuery, period []string) (shown []newsRow, l *listing.List, err error) {
+	items, l, err := listing.Fetch(part, func(cursor *paging.Cursor, offset, limit int) ([]listing.Item, int, error) {
 		q.Cursor, q.Offset, q.Limit = cursor, offset, limit
-		found, total, err := v.View.News(ctx, q)
+		found, total, err := rd.View.News(ctx, q)
 		items := make([]listing.Item, len(found))
 		for i, n := range found {
-			row := newsRowOf(v.Reader, n)
-			items[i] = v.newsItem(n, row)
-			if v.format == "" {
+			row := newsRowOf(rd, n)
+			items[i] = newsItem(rd, part, n, row)
+			if part.Format == "" {
 				shown = append(shown, row)
 			}
 		}
@@ -87,27 +92,27 @@ func newsRowOf(rd *describe.Reader, n index.News) newsRow {
 	return row
 }
 
-func (v *visit) newsItem(n index.News, row newsRow) listing.Item {
+func newsItem(rd *describe.Reader, part listing.Part, n index.News, row newsRow) listing.Item {
 	r := n.Record
 	var sentences []words.Phrase
 	for _, c := range row.Lines {
-		sentences = append(sentences, v.Sentence(c.Text), c.WordByWord())
+		sentences = append(sentences, rd.Sentence(c.Text), c.WordByWord())
 	}
 	if n.More > 0 {
-		sentences = append(sentences, v.Say("news.more", "count", n.More))
+		sentences = append(sentences, rd.Say("news.more", "count", n.More))
 	}
 	var effect changes.Effect
 	if len(n.Changes) > 0 { // What weakens comes first, and then what strengthens.
 		effect = n.Changes[0].Effect
 	}
-	title := v.Say("pages.pair", "name", v.Say("news.what."+string(n.What)), "value", words.Join(" – ", row.Text, describe.Owner(v.Reader, r)))
+	title := rd.Say("pages.pair", "name", rd.Say("news.what."+string(n.What)), "value", words.Join(" – ", row.Text, describe.Owner(rd, r)))
 	return listing.Item{
 		ID: "news " + r.Leaf.String(), Link: words.Link{Text: title, Href: row.Href}, Updated: r.KnownAt,
 		Summary: words.Join(" · ", row.About, row.Summary, words.Join(" ", sentences...)),
 		Cells: []any{
-			string(n.What), r.KnownOn, r.OrganisationName, describe.RecordName(v.Language, r).String(), string(r.Subject.Kind), n.Status,
-			describe.OwnSummary(v.Language, r.Body).String(), words.Join(" ", sentences...).String(), string(effect), n.FirstReading, r.ByReading,
-			r.Key(), r.Revision, r.City, describe.LoggedOn(r), row.InDoubt, v.absoluteOrNone(describe.ReceiptAddress(v.Reader, r)),
+			string(n.What), r.KnownOn, r.OrganisationName, describe.RecordName(rd.Language, r).String(), string(r.Subject.Kind), n.Status,
+			describe.OwnSummary(rd.Language, r.Body).String(), words.Join(" ", sentences...).String(), string(effect), n.FirstReading, r.ByReading,
+			r.Key(), r.Revision, r.City, describe.LoggedOn(r), row.InDoubt, part.Absolute(describe.ReceiptAddress(rd, r)),
 			r.Body.GetSource().GetRegister(),
 		},
 	}

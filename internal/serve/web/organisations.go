@@ -49,7 +49,7 @@ func (v *visit) organisations(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	shown, l, err := paginateSlice(v, all, func(o index.Organisation) paging.Key { return paging.KeyOf(o.ID) })
+	shown, l, err := listing.Take(v.part(), all, func(o index.Organisation) paging.Key { return paging.KeyOf(o.ID) })
 	if err != nil {
 		return nil, err
 	}

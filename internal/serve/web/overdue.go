@@ -43,7 +43,7 @@ func (v *visit) overdue(ctx context.Context) (*page, error) {
 	if v.format == ".atom" && due == "late" { // A feed is cut at its end, and must hold the news.
 		slices.Reverse(marks)
 	}
-	rows, l, err := v.dutyList(ctx, marks)
+	rows, l, err := dutyList(ctx, v.Review, v.part(), marks)
 	if err != nil {
 		return nil, err
 	}

@@ -7,11 +7,13 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/duties"
 	"github.com/cityproof/cityproof/internal/serve/geo"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 // TestPageDataNeedsNoRequest makes the data of the main pages from a reader alone.
@@ -26,12 +28,15 @@ func TestPageDataNeedsNoRequest(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, check := range map[string]func(*testing.T, *duties.Review) error{
-		"record":   checkRecordData,
-		"versions": checkVersionsData,
-		"city":     checkCityData,
-		"home":     checkHomeData,
-		"map":      checkMapData,
-		"group":    func(t *testing.T, rv *duties.Review) error { return checkGroupData(t, rv, earlier) },
+		"record":      checkRecordData,
+		"versions":    checkVersionsData,
+		"city":        checkCityData,
+		"home":        checkHomeData,
+		"record page": checkRecordPage,
+		"map page":    checkMapPage,
+		"parts":       checkRecordParts,
+		"map":         checkMapData,
+		"group":       func(t *testing.T, rv *duties.Review) error { return checkGroupData(t, rv, earlier) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			err := reg.Read(t.Context(), "en", "", func(rd *describe.Reader) error {
@@ -133,4 +138,60 @@ func checkGroupData(t *testing.T, rv *duties.Review, earlier *rulebook.Report) e
 		}
 	}
 	return nil
+}
+
+// oneRow asks for a part of one row. Its links only repeat their parameters.
+func oneRow(rd *describe.Reader, number string) listing.Part {
+	return listing.Part{
+		Size: 1, Number: number, IsFixed: true, Bookmarks: &paging.Memory{}, Release: rd.View.Release,
+		Link:     func(params ...string) string { return strings.Join(params, "=") },
+		Absolute: func(address string) string { return address },
+	}
+}
+
+func checkRecordPage(t *testing.T, rv *duties.Review) error {
+	r, err := rv.View.Record(t.Context(), town+"/dep/1")
+	if err != nil {
+		return err
+	}
+	for _, framed := range []bool{false, true} {
+		p, err := recordPageOf(t.Context(), rv, r, r, recordOptions{IsFramed: framed})
+		if err != nil {
+			return err
+		}
+		if data := p.Data.(*recordPage); (data.LastWord == "") != framed || (data.Lineage == nil) != framed {
+			t.Errorf("with IsFramed = %v, the proof is %q and the lineage %v; want both only outside a frame", framed, data.LastWord, data.Lineage)
+		}
+	}
+	return nil
+}
+
+func checkMapPage(t *testing.T, rv *duties.Review) error {
+	m, part := &geo.Selection{Query: index.Query{Filter: filter{}}}, oneRow(rv.Reader, "")
+	if err := m.Choose(t.Context(), rv.View, town); err != nil {
+		return err
+	}
+	p, err := mapPageOf(t.Context(), rv.Reader, part, m, part.Link)
+	if err != nil {
+		return err
+	}
+	if data := p.Data.(*mapPage); len(data.Rows) != 1 || p.List.Next != "page=2" || data.Systems[0].Places != 2 {
+		t.Errorf("the map lists %d of %d places and goes on at %q, want 1 of 2 and page=2", len(data.Rows), data.Systems[0].Places, p.List.Next)
+	}
+	return nil
+}
+
+func checkRecordParts(t *testing.T, rv *duties.Review) error {
+	for number, want := range map[string]error{
+		"x": listing.ErrNumber, "-1": listing.ErrNumber, "0": listing.ErrNoPart, "999": listing.ErrNoPart, "1000001": listing.ErrNoPart,
+	} {
+		if _, _, err := recordList(t.Context(), rv.Reader, oneRow(rv.Reader, number), index.Query{}); !errors.Is(err, want) {
+			t.Errorf("part %s gives %v, want %v", number, err, want)
+		}
+	}
+	rows, l, err := recordList(t.Context(), rv.Reader, oneRow(rv.Reader, "2"), index.Query{})
+	if err == nil && (len(rows) != 1 || l.From != 2 || l.Previous != "page=") {
+		t.Errorf("the second part has %d rows from row %d, after %q; want one from row 2, after page=", len(rows), l.From, l.Previous)
+	}
+	return err
 }

@@ -19,24 +19,24 @@ type placesPage struct {
 	Rows    []describe.PlaceRow
 }
 
-// pageOfPlaces returns a part of a revision's places, or of those that the parameter "q" names.
-func (v *visit) pageOfPlaces(ctx context.Context, r *index.Record) ([]index.Place, *listing.List, error) {
+// pageOfPlaces returns a part of a revision's places, or of those that a text names.
+func pageOfPlaces(ctx context.Context, rd *describe.Reader, part listing.Part, r *index.Record, text string) ([]index.Place, *listing.List, error) {
 	revision := []string{"revision", strconv.Itoa(int(r.Revision))}
-	if v.Param("q") == "" {
-		return paginate(v, func(_ *paging.Cursor, offset, limit int) ([]index.Place, int, error) {
-			some, err := v.View.Places(ctx, r, offset, limit)
+	if text == "" {
+		return listing.Fetch(part, func(_ *paging.Cursor, offset, limit int) ([]index.Place, int, error) {
+			some, err := rd.View.Places(ctx, r, offset, limit)
 			return some, r.Sites.Held, err
 		}, revision...)
 	}
-	sites, err := v.View.LabelledOf(ctx, r, v.Param("q"))
+	sites, err := rd.View.LabelledOf(ctx, r, text)
 	if err != nil {
 		return nil, nil, err
 	}
-	shown, l, err := paginateSlice(v, sites, index.Site.RowKey, revision...)
+	shown, l, err := listing.Take(part, sites, index.Site.RowKey, revision...)
 	if err != nil {
 		return nil, nil, err
 	}
-	places, err := v.View.Describe(ctx, shown)
+	places, err := rd.View.Describe(ctx, shown)
 	return places, l, err
 }
 
@@ -53,20 +53,24 @@ func (v *visit) recordPlaces(ctx context.Context) (*page, error) {
 	if r.Sites.Places == 0 && !r.Sites.Lacking {
 		return nil, v.notFound("pages.error.address")
 	}
-	places, l, err := v.pageOfPlaces(ctx, r)
+	return placesPageOf(ctx, v.Reader, v.part(), r, v.Param("q"))
+}
+
+func placesPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, r *index.Record, text string) (*page, error) {
+	places, l, err := pageOfPlaces(ctx, rd, part, r, text)
 	if err != nil {
 		return nil, err
 	}
 	data := &placesPage{Lacking: r.Sites.Lacking}
-	lede := words.Join(" · ", describe.SiteCounts(v.Language, r), v.Say("pages.version", "version", r.Revision))
-	if text := v.Param("q"); text != "" {
-		lede = v.Say("pages.map.at", "n", l.Total, "text", v.Quote(words.Own(text, "")))
+	lede := words.Join(" · ", describe.SiteCounts(rd.Language, r), rd.Say("pages.version", "version", r.Revision))
+	if text != "" {
+		lede = rd.Say("pages.map.at", "n", l.Total, "text", rd.Quote(words.Own(text, "")))
 	}
-	to := describe.RecordLink(v.Reader, r)
+	to := describe.RecordLink(rd, r)
 	l.Columns = []string{"record", "place", "latitude", "longitude", "precision", "mobile", "units", "site_id", "direction",
 		"address", "lot_address", "purpose", "pixels", "view", "kept_for", "installed_on", "contact", "as_of"}
 	for _, p := range places {
-		row := describe.PlaceRowOf(v.Language, p)
+		row := describe.PlaceRowOf(rd.Language, p)
 		data.Rows = append(data.Rows, row)
 		l.Items = append(l.Items, listing.Item{
 			ID: fmt.Sprintln(r.Key(), p.ID, p.Label, row.Position), Link: to, Updated: r.KnownAt,
@@ -78,9 +82,9 @@ func (v *visit) recordPlaces(ctx context.Context) (*page, error) {
 	}
 	return &page{
 		Template: "places",
-		Title:    v.Say("pages.places.title", "record", v.Quote(describe.RecordName(v.Language, r))),
+		Title:    rd.Say("pages.places.title", "record", rd.Quote(describe.RecordName(rd.Language, r))),
 		Lede:     lede,
-		Crumbs:   append(recordCrumbs(v.Reader, r), to),
+		Crumbs:   append(recordCrumbs(rd, r), to),
 		List:     l,
 		Data:     data,
 	}, nil

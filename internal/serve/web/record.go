@@ -62,64 +62,80 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &recordPage{Receipt: describe.ReceiptLink(v.Reader, r, "pages.receipt"), Short: v.Absolute(v.File("/r/" + r.Key())),
-		Withdrawn: r.Operation == declaration.Withdraw, Today: v.File("/" + v.Tag() + "/records/" + r.Key() + "/revisions")}
-	otherSide, err := duties.OtherSide(ctx, v.Review, r, newest)
+	return recordPageOf(ctx, v.Review, r, newest, recordOptions{
+		Short: v.Absolute(v.File("/r/" + r.Key())), IsPinned: v.query.Has("revision"),
+		IsFramed: v.framed, TakesComplaints: v.site.opts.Complain != nil,
+	})
+}
+
+// recordOptions holds what a record's page needs to know of the site and the address.
+type recordOptions struct {
+	Short           string // the address for print
+	IsPinned        bool   // the reader has asked for this revision by its number
+	IsFramed        bool   // the page is the slim variant
+	TakesComplaints bool   // the site does, for its own city
+}
+
+// recordPageOf returns the page of the revision r. If that is the newest, both must be one pointer.
+func recordPageOf(ctx context.Context, rv *duties.Review, r, newest *index.Record, opts recordOptions) (*page, error) {
+	p := &recordPage{Receipt: describe.ReceiptLink(rv.Reader, r, "pages.receipt"), Short: opts.Short,
+		Withdrawn: r.Operation == declaration.Withdraw, Today: rv.File("/" + rv.Tag() + "/records/" + r.Key() + "/revisions")}
+	otherSide, err := duties.OtherSide(ctx, rv, r, newest)
 	if err != nil {
 		return nil, err
 	}
-	if p.Description, err = describe.Revision(ctx, v.Reader, r, newest, v.query.Has("revision"), otherSide); err != nil {
+	if p.Description, err = describe.Revision(ctx, rv.Reader, r, newest, opts.IsPinned, otherSide); err != nil {
 		return nil, err
 	}
 	if describe.IsObserved(r) {
-		return observedRecord(ctx, v.Reader, p, newest)
+		return observedRecord(ctx, rv.Reader, p, newest)
 	}
-	if p.Lineage, err = v.lineageOf(ctx, p, newest); err != nil {
+	if p.Lineage, err = lineageOf(ctx, rv.Reader, p, r == newest && !opts.IsFramed); err != nil {
 		return nil, err
 	}
-	if p.Complaints, err = v.complaintBox(ctx, r); err != nil {
+	if p.Complaints, err = complaintBoxOf(ctx, rv.Reader, r, opts.TakesComplaints); err != nil {
 		return nil, err
 	}
-	if p.Complaints.Systems, err = systemComplaints(ctx, v.Reader, r, p.Linked); err != nil {
+	if p.Complaints.Systems, err = systemComplaints(ctx, rv.Reader, r, p.Linked); err != nil {
 		return nil, err
 	}
-	if err := v.addToday(ctx, p, r, newest); err != nil {
+	if err := addToday(ctx, rv, p, r, newest, opts); err != nil {
 		return nil, err
 	}
-	if r.Body.GetFinding() != nil && v.Report != nil { // Its own text has ids, where readers want names.
-		if p.Link, err = duties.FindingLink(ctx, v.Review, r); err != nil {
+	if r.Body.GetFinding() != nil && rv.Report != nil { // Its own text has ids, where readers want names.
+		if p.Link, err = duties.FindingLink(ctx, rv, r); err != nil {
 			return nil, err
 		}
 	}
-	return &page{Template: "record", Title: p.Link.Text, Lede: p.Lede(v.Language), Crumbs: recordCrumbs(v.Reader, r), Data: p}, nil
+	return &page{Template: "record", Title: p.Link.Text, Lede: p.Lede(rv.Language), Crumbs: recordCrumbs(rv.Reader, r), Data: p}, nil
 }
 
 // addToday adds the records that the page rests on, and what only the newest revision shows: the
 // sign, overdue duties, and the answers to residents' questions.
-func (v *visit) addToday(ctx context.Context, p *recordPage, r, newest *index.Record) error {
-	gone, err := describe.OtherUses(ctx, v.View, r, p.Uses)
+func addToday(ctx context.Context, rv *duties.Review, p *recordPage, r, newest *index.Record, opts recordOptions) error {
+	gone, err := describe.OtherUses(ctx, rv.View, r, p.Uses)
 	if err != nil {
 		return err
 	}
 	if r == newest {
-		if err := duties.WarnOfOverdue(ctx, v.Review, p.Description); err != nil {
+		if err := duties.WarnOfOverdue(ctx, rv, p.Description); err != nil {
 			return err
 		}
 	}
-	p.HasSign = r == newest && describe.WhyNoSign(v.Reader, p.Summary, gone) == nil
+	p.HasSign = r == newest && describe.WhyNoSign(rv.Reader, p.Summary, gone) == nil
 	p.Sources = slices.Concat(p.Sources, p.Uses, gone)
-	if r == newest {
-		p.LastWord = v.lastWordLine(ctx, p)
+	if r == newest && !opts.IsFramed {
+		p.LastWord = lastWordLine(ctx, rv.Reader, p)
 	}
 	if r == newest && p.AsksQuestions() {
 		p.Sources = append(p.Sources, p.Assessments...)
 		if p.LacksUse(gone) {
-			p.Caveats = append(p.Caveats, describe.Caveat{Text: v.Say("pages.record.use_gone")})
+			p.Caveats = append(p.Caveats, describe.Caveat{Text: rv.Say("pages.record.use_gone")})
 		}
-		if p.LateConditions, err = duties.LateConditions(ctx, v.Review, p.City, p.Assessments); err != nil {
+		if p.LateConditions, err = duties.LateConditions(ctx, rv, p.City, p.Assessments); err != nil {
 			return err
 		}
-		describe.AddAnswers(v.Reader, p.Description)
+		describe.AddAnswers(rv.Reader, p.Description)
 	}
 	return nil
 }
@@ -136,7 +152,7 @@ func (v *visit) revisions(ctx context.Context) (*page, error) {
 	p := &page{Template: "revisions", Title: describe.RecordName(v.Language, r),
 		Crumbs: append(recordCrumbs(v.Reader, r), describe.RecordLink(v.Reader, r)), List: &listing.List{}}
 	if v.format != "" {
-		_, p.List, err = v.changeList(ctx, index.ChangeQuery{Subject: r.Key()})
+		_, p.List, err = changeList(ctx, v.Reader, v.part(), index.ChangeQuery{Subject: r.Key()})
 		return p, err
 	}
 	data, err := describe.VersionsOf(ctx, v.Reader, r, v.Param("entry"), v.Here)

@@ -109,29 +109,15 @@ func (v *visit) search(ctx context.Context, fixed filter, facets ...string) (*re
 	if found.counts, err = v.View.Facets(ctx, q, slices.Concat(facets, []string{"provenance", "kept"})...); err != nil {
 		return nil, err
 	}
-	items, l, err := paginate(v, func(cursor *paging.Cursor, offset, limit int) ([]listing.Item, int, error) {
-		part := q
-		part.Cursor, part.Offset, part.Limit = cursor, offset, limit
-		rows, total, err := describe.Summaries(ctx, v.Reader, part)
-		found.Rows = rows // A page takes one call. A file takes many, and keeps no bodies.
-		if err == nil && (v.format == "" || v.format == ".atom") {
-			err = describe.MarkChanges(ctx, v.Reader, rows, v.format == ".atom")
-		}
-		items := make([]listing.Item, len(rows))
-		for i, s := range rows {
-			items[i] = describe.RecordItem(v.Reader, s, v.absoluteOrNone(describe.ReceiptAddress(v.Reader, s.Record)))
-		}
-		return items, total, err
-	})
-	if err != nil {
+	if found.Rows, found.list, err = recordList(ctx, v.Reader, v.part(), q); err != nil {
 		return nil, err
 	}
-	l.Columns, l.Later, l.Items, l.Tally = describe.RecordColumns, describe.LaterRecordColumns, items, listing.RecordTally(v.View, q)
+	l := found.list
 	copies := index.CountOf(found.counts["provenance"], string(declaration.ImportedByOthers)) > 0
 	if !copies && !v.query.Has("organisation") { // Each record is then about its city, which is a facet already.
 		delete(found.counts, "organisation")
 	}
-	found.list, found.Facets = l, v.facetsAmong(l.Total, found.counts, facets...)
+	found.Facets = v.facetsAmong(l.Total, found.counts, facets...)
 	if err := v.addListNotes(ctx, found); err != nil {
 		return nil, err
 	}
@@ -152,6 +138,29 @@ func (v *visit) search(ctx context.Context, fixed filter, facets ...string) (*re
 		found.Facets = append(found.Facets, f)
 	}
 	return found, nil
+}
+
+// recordList returns a part of the records that match q. For a page it also returns their summaries.
+func recordList(ctx context.Context, rd *describe.Reader, part listing.Part, q index.Query) (shown []*describe.Summary, l *listing.List, err error) {
+	items, l, err := listing.Fetch(part, func(cursor *paging.Cursor, offset, limit int) ([]listing.Item, int, error) {
+		some := q
+		some.Cursor, some.Offset, some.Limit = cursor, offset, limit
+		rows, total, err := describe.Summaries(ctx, rd, some)
+		shown = rows // A page takes one call. A file takes many, and keeps no bodies.
+		if err == nil && (part.Format == "" || part.Format == ".atom") {
+			err = describe.MarkChanges(ctx, rd, rows, part.Format == ".atom")
+		}
+		items := make([]listing.Item, len(rows))
+		for i, s := range rows {
+			items[i] = describe.RecordItem(rd, s, part.Absolute(describe.ReceiptAddress(rd, s.Record)))
+		}
+		return items, total, err
+	})
+	if err != nil {
+		return nil, nil, err
+	}
+	l.Columns, l.Later, l.Items, l.Tally = describe.RecordColumns, describe.LaterRecordColumns, items, listing.RecordTally(rd.View, q)
+	return shown, l, nil
 }
 
 // addListNotes says how to read the filters in force, on the page and on its chart.

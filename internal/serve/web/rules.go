@@ -102,7 +102,7 @@ func (v *visit) rule(ctx context.Context) (p *page, err error) {
 			return nil, err
 		}
 		data.Gone = data.Grounds == nil && v.query.Has("about")
-		data.Rows, p.List, err = v.dutyList(ctx, v.marks)
+		data.Rows, p.List, err = dutyList(ctx, v.Review, v.part(), v.marks)
 		return p, err
 	}
 	p.List = &listing.List{Columns: []string{"city", "name", "checks", "met", "unknown"}}

@@ -22,30 +22,30 @@ type lineage struct {
 }
 
 // lineageOf returns that part, or nil if it is empty. It gives a template's page its caveat.
-func (v *visit) lineageOf(ctx context.Context, p *recordPage, newest *index.Record) (*lineage, error) {
+func lineageOf(ctx context.Context, rd *describe.Reader, p *recordPage, offersDraft bool) (*lineage, error) {
 	r, out := p.Record, &lineage{}
 	if t := r.Body.GetNotice().GetTemplate(); t != nil {
 		p.Caveats = append(p.Caveats, describe.Caveat{
-			Text: v.Say("follow.template", "city", v.CityName(r.City)),
-			More: words.Link{Text: v.Say("follow.templates"), Href: templatesAddress(v.Reader)},
+			Text: rd.Say("follow.template", "city", rd.CityName(r.City)),
+			More: words.Link{Text: rd.Say("follow.templates"), Href: templatesAddress(rd)},
 		})
 	}
-	if r == newest && r.CheckOriginal() == nil && !v.Archived && !v.framed {
-		out.Start = v.Link("/records/" + r.Key() + "/start")
+	if offersDraft && r.CheckOriginal() == nil && !rd.Archived {
+		out.Start = rd.Link("/records/" + r.Key() + "/start")
 	}
-	claims, err := v.View.Claims(ctx, r)
+	claims, err := rd.View.Claims(ctx, r)
 	if err != nil {
 		return nil, err
 	}
 	for _, c := range claims {
-		out.Originals = append(out.Originals, claimed(v.Reader, c))
+		out.Originals = append(out.Originals, claimed(rd, c))
 	}
-	followers, total, err := v.View.Followers(ctx, r, describe.MaxRelated)
+	followers, total, err := rd.View.Followers(ctx, r, describe.MaxRelated)
 	if err != nil {
 		return nil, err
 	}
 	for _, f := range followers {
-		out.Followers = append(out.Followers, describe.Related{Link: describe.RecordLink(v.Reader, f), What: v.CityName(f.City)})
+		out.Followers = append(out.Followers, describe.Related{Link: describe.RecordLink(rd, f), What: rd.CityName(f.City)})
 	}
 	out.More = total - len(followers)
 	if out.Start != "" || out.Originals != nil || out.Followers != nil {

@@ -72,7 +72,7 @@ func (v *visit) undeclared(ctx context.Context) (*page, error) {
 	if v.format == ".geojson" {
 		return v.sightingLayer(ctx, chosen)
 	}
-	part, l, err := paginateSlice(v, chosen, (*index.Sighting).RowKey)
+	part, l, err := listing.Take(v.part(), chosen, (*index.Sighting).RowKey)
 	if err != nil {
 		return nil, err
 	}
@@ -199,7 +199,7 @@ type seenProperties struct {
 
 // sightingLayer returns sightings as GeoJSON.
 func (v *visit) sightingLayer(ctx context.Context, all []*index.Sighting) (*page, error) {
-	part, l, err := paginateSlice(v, all, (*index.Sighting).RowKey)
+	part, l, err := listing.Take(v.part(), all, (*index.Sighting).RowKey)
 	if err != nil {
 		return nil, err
 	}

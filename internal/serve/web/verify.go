@@ -53,33 +53,33 @@ const admittedEntries = 1000
 
 // wholeLine returns the line with which a reader checks that a page leaves nothing out. The
 // receipt of first gives the head. A page of an earlier day claims no such thing.
-func (v *visit) wholeLine(ctx context.Context, about string, first *index.Record, shown []*index.Record) template.HTML {
-	if v.AsOf != "" || v.Framed() || v.site.opts.Trial != nil || first.BodyState != index.Held {
+func wholeLine(ctx context.Context, rd *describe.Reader, about string, first *index.Record, shown []*index.Record) template.HTML {
+	if rd.AsOf != "" || rd.IsTrial || first.BodyState != index.Held {
 		return ""
 	}
 	var entries []verifier.Entry
 	for _, r := range shown {
 		entries = append(entries, entryOf(r))
 	}
-	return verifier.WholeLine(verifierPage(v.Reader), about, entryOf(first), entries, v.View.Ignored(ctx, first.City, admittedEntries))
+	return verifier.WholeLine(verifierPage(rd), about, entryOf(first), entries, rd.View.Ignored(ctx, first.City, admittedEntries))
 }
 
 // lastWordLine covers a record and its data uses, which hold most of its promises.
-func (v *visit) lastWordLine(ctx context.Context, p *recordPage) template.HTML {
+func lastWordLine(ctx context.Context, rd *describe.Reader, p *recordPage) template.HTML {
 	subjects := append(declaration.DataUses(p.Body), p.Subject.String())
-	return v.wholeLine(ctx, absence.Records, p.Record, slices.DeleteFunc(slices.Clone(p.Sources), func(r *index.Record) bool {
+	return wholeLine(ctx, rd, absence.Records, p.Record, slices.DeleteFunc(slices.Clone(p.Sources), func(r *index.Record) bool {
 		return r.City != p.City || !slices.Contains(subjects, r.Subject.String())
 	}))
 }
 
 // commitmentsLine is for a list that has all commitments of a city.
-func (v *visit) commitmentsLine(ctx context.Context, city string) (template.HTML, error) {
-	r, err := v.View.FirstHeld(ctx, city)
+func commitmentsLine(ctx context.Context, rd *describe.Reader, city string) (template.HTML, error) {
+	r, err := rd.View.FirstHeld(ctx, city)
 	if errors.Is(err, index.ErrNotFound) { // No receipt could carry the head.
 		return "", nil
 	}
 	if err != nil {
 		return "", err
 	}
-	return v.wholeLine(ctx, absence.Commitments, r, nil), nil
+	return wholeLine(ctx, rd, absence.Commitments, r, nil), nil
 }

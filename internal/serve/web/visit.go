@@ -201,6 +201,16 @@ func (v *visit) number(name string, fallback int) (int, error) {
 	return int(n), nil
 }
 
+// part returns the part of a list that the address asks for.
+func (v *visit) part() listing.Part {
+	return listing.Part{
+		Format: v.format, Size: cmp.Or(formats[v.format].rows, listing.PageRows),
+		Number: v.Param("page"), Bookmark: v.bookmark, IsFixed: v.Archived,
+		Bookmarks: &v.site.bookmarks, Release: v.View.Release, Absolute: v.absoluteOrNone,
+		Link: func(params ...string) string { return v.sameQuery(v.path+v.format, params...) },
+	}
+}
+
 // respond builds the route's page from one snapshot of the index, and then renders it.
 func (v *visit) respond(ctx context.Context) (*response, error) {
 	if v.route == &sitemapRoute {

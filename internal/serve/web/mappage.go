@@ -1,0 +1,260 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/geo"
+	"github.com/cityproof/cityproof/internal/serve/listing"
+)
+
+// mapSystems is how many systems a map numbers.
+const mapSystems = 6
+
+type mapPage struct {
+	Member  describe.Member
+	Map     *geo.Drawing
+	View    geo.StreetView
+	File    string // the address of these places for GIS programs
+	Outside int    // places beyond the chosen box
+	Partial bool   // the city has more places than the index returns
+	Lacking bool   // a list of places can't be read here
+	// Unplaced says that systems that fit the search list places, although none has a position.
+	Unplaced bool
+	Systems  []mapSystem
+	Rows     []place
+	Cities   []listing.Choice // the others that have places
+	Around   string           // the address of all devices around the places that a search found, unless they are shown
+
+	// Unlocated leads to the places that the search names and that have no position, by system.
+	Unlocated []listing.Choice
+	// Former leads to the earlier revisions that listed a place that the search names.
+	Former []words.Link
+}
+
+type mapSystem struct {
+	*describe.Summary
+	Number      int
+	Places      int  // on this map
+	CanIdentify bool // it is running, and can identify people
+}
+
+// place is a row of the map's table.
+type place struct {
+	describe.PlaceRow
+	Link         words.Link
+	Identifiable string // empty if the system is not running; Answer then gives its status
+	Answer       words.Phrase
+}
+
+// mapPageOf returns the map of a selection, with a part of its table. geoJSON is like part.Link for
+// the file of the same places.
+func mapPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, m *geo.Selection, geoJSON func(params ...string) string) (*page, error) {
+	sites := m.InView()
+	data := &mapPage{Member: rd.Member(m.City), Outside: m.Sites.Len() - sites.Len(), Partial: m.IsPartial}
+	l, err := mapTable(ctx, rd, part, sites, data)
+	if err != nil {
+		return nil, err
+	}
+	if m.IsPartial && m.View == (geo.Box{}) && !m.IsNamed {
+		l.Total = max(l.Total, index.CountOf(m.Cities, m.City))
+	}
+	p := &page{Template: "map", List: l, Data: data}
+	p.Title, p.Lede = m.Heading(rd.Language, data.Member.Link.Text, sites, l.Total)
+	if part.Format != "" {
+		return p, nil
+	}
+	data.View, data.File = viewHere(m, part.Link, geoJSON), geoJSON("page", "", "zoom", "")
+	near := m.Near
+	if m.ShowsAll {
+		near = geo.Box{} // The drawing has the same places as the table.
+	}
+	if err := addDrawing(ctx, rd, part, data, sites, cmp.Or(m.View, near)); err != nil {
+		return nil, err
+	}
+	if m.IsSearch() && sites.Len() > 0 && m.Near == (geo.Box{}) && !m.ShowsAll {
+		data.Around = rd.Link("/map", "city", m.City, "bbox", geo.Surroundings(sites).String())
+	}
+	return p, addMapNotes(ctx, rd, part, data, m)
+}
+
+// addDrawing draws the sites, and numbers their main systems.
+func addDrawing(ctx context.Context, rd *describe.Reader, part listing.Part, data *mapPage, sites index.SiteSet, view geo.Box) (err error) {
+	if data.Map, err = geo.Draw(ctx, rd.Language, rd.View, sites, view); data.Map == nil {
+		return err
+	}
+	data.Map.View = data.View
+	geo.AddZoom(rd.Language, data.Map, sites, func(b geo.Box) string {
+		return part.Link("city", data.Member.ID, "bbox", b.String(), "zoom", "", "page", "")
+	})
+	if data.Systems, err = numberSystems(ctx, rd, data.Map, sites); err != nil {
+		return err
+	}
+	return geo.AddLabels(ctx, rd.View, data.Map, sites)
+}
+
+// addMapNotes tells of the places that the map does not have.
+func addMapNotes(ctx context.Context, rd *describe.Reader, part listing.Part, data *mapPage, m *geo.Selection) (err error) {
+	for _, other := range describe.AllMembers(rd) {
+		if n := index.CountOf(m.Cities, other.ID); n > 0 && other.ID != m.City {
+			to := part.Link("city", other.ID, "bbox", "", "zoom", "", "page", "", "record", "", "revision", "")
+			data.Cities = append(data.Cities, listing.Choice{Link: words.Link{Text: other.Link.Text, Href: to}, Count: rd.Number(n)})
+		}
+	}
+	if index.CountOf(m.Cities, m.City) == 0 {
+		if data.Unplaced, err = rd.View.HasSites(ctx, m.Query); err != nil {
+			return err
+		}
+	}
+	if data.Lacking, err = rd.View.LacksSites(ctx, index.Query{Filter: m.Query.Filter}); err != nil || m.Query.Text == "" {
+		return err
+	}
+	if data.Former, err = formerPlaces(ctx, rd, m.AskedCity, m.Query.Text); err != nil {
+		return err
+	}
+	data.Unlocated, err = unlocatedLinks(ctx, rd, m.Unlocated, m.Query.Text)
+	return err
+}
+
+// unlocatedLinks returns a link for each system of the sites, to its places that the search names.
+func unlocatedLinks(ctx context.Context, rd *describe.Reader, sites []index.Site, text string) ([]listing.Choice, error) {
+	counts := map[string]int{}
+	for _, s := range sites {
+		counts[s.Key]++
+	}
+	var out []listing.Choice
+	for _, key := range slices.Sorted(maps.Keys(counts)) {
+		r, err := rd.View.Record(ctx, key)
+		if err != nil {
+			return nil, err
+		}
+		to := words.Link{Text: describe.RecordName(rd.Language, r), Href: rd.Link("/records/"+key+"/places", "q", text)}
+		out = append(out, listing.Choice{Link: to, Count: rd.Number(counts[key])})
+	}
+	return out, nil
+}
+
+// formerPlaces returns a link to each record that once listed the place that the search names.
+func formerPlaces(ctx context.Context, rd *describe.Reader, city, text string) (out []words.Link, err error) {
+	found, err := rd.View.FormerPlaces(ctx, city, text)
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range found {
+		r, err := rd.View.Revision(ctx, p.Key, p.Revision)
+		if err != nil {
+			return nil, err
+		}
+		until := rd.Say("gaps.map.former.until", "record", rd.Quote(describe.RecordName(rd.Language, r)), "name", describe.Owner(rd, r), "date", rd.Date(p.Until))
+		out = append(out, words.Link{Text: until, Href: rd.Link("/records/"+p.Key+"/places", "revision", strconv.Itoa(p.Revision), "q", text)})
+	}
+	return out, nil
+}
+
+// pageOfSites is like listing.Take. It takes a whole part at once, because finding the start of
+// one costs as much as the rest.
+func pageOfSites(part listing.Part, sites index.SiteSet) ([]index.Site, *listing.List, error) {
+	return listing.Fetch(part, func(cursor *paging.Cursor, offset, _ int) ([]index.Site, int, error) {
+		return paging.Take(cursor, sites.Slice(0, offset+part.Size), offset, part.Size, index.Site.RowKey), sites.Len(), nil
+	})
+}
+
+// mapTable fills the table that says the same as the map.
+func mapTable(ctx context.Context, rd *describe.Reader, part listing.Part, sites index.SiteSet, data *mapPage) (*listing.List, error) {
+	shown, l, err := pageOfSites(part, sites)
+	if err != nil {
+		return nil, err
+	}
+	described, err := rd.View.Describe(ctx, shown)
+	if err != nil {
+		return nil, err
+	}
+	l.Columns = []string{"record", "name", "place", "latitude", "longitude", "precision", "mobile", "identifiable"}
+	l.Later = []string{"units", "site_id", "direction", "status"}
+	var r *index.Record
+	var to words.Link
+	for i, s := range shown {
+		if i == 0 || s.Key != shown[i-1].Key {
+			if r, err = rd.View.Heading(ctx, s.Key, -1); err != nil {
+				return nil, err
+			}
+			to = describe.RecordLink(rd, r)
+		}
+		p := described[i]
+		row := place{describe.PlaceRowOf(rd.Language, p), to, s.Identifiable, describe.FacetValue(rd, "identifiable", s.Identifiable)}
+		if geo.Identifies(s.SiteList) == geo.NotRunning {
+			row.Identifiable, row.Answer = "", describe.FacetValue(rd, "status", s.Status)
+		}
+		data.Rows = append(data.Rows, row)
+		l.Items = append(l.Items, listing.Item{
+			ID: fmt.Sprintln(s.Key, p.Label, row.Position), Link: row.Link, Updated: r.KnownAt,
+			Summary: words.Join(" · ", words.Own(p.Label, ""), words.Plain(row.Position)),
+			Cells: []any{s.Key, row.Link.Text.String(), p.Label, listing.Optional(p.Latitude),
+				listing.Optional(p.Longitude), p.Precision, p.Mobile, geo.Identifies(s.SiteList),
+				listing.Optional(p.Units), p.ID, listing.Optional(p.Direction), s.Status},
+		})
+	}
+	return l, nil
+}
+
+// numberSystems numbers the largest systems on the map: first those at the named sites, and then those that can identify people.
+func numberSystems(ctx context.Context, rd *describe.Reader, d *geo.Drawing, sites index.SiteSet) ([]mapSystem, error) {
+	type system struct {
+		*index.SiteList
+		places, named int
+	}
+	byKey := map[string]*system{}
+	for l, n := range sites.Lists() {
+		s := cmp.Or(byKey[l.Key], &system{SiteList: l})
+		byKey[l.Key] = s
+		if s.places += n; l.Found {
+			s.named = 1
+		}
+	}
+	rank := func(s *system) int {
+		return slices.Index([]string{index.Yes, index.NotSaid, "NO", geo.NotRunning}, geo.Identifies(s.SiteList))
+	}
+	systems := slices.SortedFunc(maps.Values(byKey), func(a, b *system) int {
+		return cmp.Or(b.named-a.named, rank(a)-rank(b), b.places-a.places, cmp.Compare(a.Key, b.Key))
+	})
+	var out []mapSystem
+	for i, system := range first(systems, mapSystems) {
+		r, err := rd.View.Record(ctx, system.Key)
+		if err != nil {
+			return nil, err
+		}
+		s, err := describe.Summarise(ctx, rd, r)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, mapSystem{s, i + 1, system.places, geo.Identifies(system.SiteList) == index.Yes})
+	}
+	for i := range slices.Backward(out) { // A small system has fewer places for its pin, so it chooses first.
+		d.AddPin(i+1, sites.Keep(func(l *index.SiteList) bool { return l.Key == systems[i].Key }))
+	}
+	return out, nil
+}
+
+// viewHere returns the view of /map itself. After a search for a street it has all places of the
+// city, so that the map does not look empty when the reader moves on to other streets.
+func viewHere(m *geo.Selection, link, geoJSON func(params ...string) string) geo.StreetView {
+	params := []string{"city", m.City, "bbox", "", "zoom", "", "page", ""}
+	if m.Near != (geo.Box{}) && m.Record == "" {
+		params = append(params, "around", "all")
+	}
+	here := geo.StreetView{GeoJSON: geoJSON(params...), Page: link(params...)}
+	if m.View != (geo.Box{}) {
+		here.Box = m.View.String()
+	} else {
+		here.Box = geo.FirstView(m.Found)
+	}
+	return here
+}

@@ -9,6 +9,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // Table is the format that takes any table.
@@ -75,8 +76,7 @@ func Formats() []Format {
 			`the register's CSV, Excel or JSON download, records of publication standard 1.0, or {"algoritmes": [...]}`, netherlands(), false},
 		{"nyc-local-law-35", "New York City's report of algorithmic tools (Local Law 35)",
 			"a table with the columns year, agency, tool_name", newYork(), false},
-		{Table, "Any table of systems, or with --as of one system's places",
-			"CSV, .xlsx, .xls, .ods, JSON, JSON Lines, GeoJSON, ArcGIS or Overpass JSON, KML, zipped Shapefile, GeoPackage", nil, false},
+		{Table, "Any table of systems, or with --as of one system's places", table.Kinds, nil, false},
 		{"uk-atrs", "UK Algorithmic Transparency Recording Standard (gov.uk)",
 			"GOV.UK's search.json, or a table with the columns tool_name and url", britain(), false},
 	}

@@ -20,7 +20,7 @@ import (
 
 // siteEndings are the endings by which a word is the name of a file of sites, and not a label that
 // has lost its key. The content decides how the file is read.
-var siteEndings = []string{"csv", "tsv", "txt", "xlsx", "xls", "ods", "json", "jsonl", "geojson", "kml", "kmz", "zip", "gpkg"}
+var siteEndings = table.Endings()
 
 // maxSiteProblems bounds what is said of one file, because a wrong column fails in every row.
 const maxSiteProblems = 10

@@ -195,6 +195,14 @@ var (
 	errNoHeader = errors.New("the file has no filled row that is visible; unhide the table, or allow hidden rows")
 )
 
+// Kinds names the files that [Read] takes, for a command's help.
+const Kinds = "CSV, .xlsx, .xls, .ods, JSON, JSON Lines, GeoJSON, ArcGIS or Overpass JSON, KML, zipped Shapefile, GeoPackage"
+
+// Endings returns the usual endings of those files, without the dot. Read goes by the content alone.
+func Endings() []string {
+	return []string{"csv", "tsv", "txt", "xlsx", "xls", "ods", "json", "jsonl", "geojson", "kml", "kmz", "zip", "gpkg"}
+}
+
 // Read reads a table. It does not change data or keep a reference to it. Callers may look into an
 // [AmbiguousError] or a [RefusedError]; every error is written for the person who gave the file.
 func Read(data []byte, opt Options) (*Table, error) {

@@ -57,6 +57,16 @@ func compareHeads[S tile.Source](ctx context.Context, sources []S, x, y *signedH
 	case x.Size == y.Size:
 		return evidence.NewE1(a, b)
 	}
+	fork, err := findFork(ctx, sources, x, y)
+	if fork == nil {
+		return nil, err
+	}
+	return evidence.NewE2(a, b, *fork)
+}
+
+// findFork returns nil if y begins with the smaller head x, and else the root that y's history has
+// at that size, with its proof. It returns an error if no source proves either answer.
+func findFork[S tile.Source](ctx context.Context, sources []S, x, y *signedHead) (*evidence.Fork, error) {
 	err := errUnproven
 	for _, src := range sources {
 		var path []proof.Hash
@@ -69,7 +79,7 @@ func compareHeads[S tile.Source](ctx context.Context, sources []S, x, y *signedH
 		// Before accusing the log, verify that this root belongs to the larger head's history.
 		root, rerr := tile.Root(ctx, src, x.Size)
 		if rerr == nil && root != x.Root && proof.VerifyConsistency(x.Size, y.Size, root, y.Root, path) == nil {
-			return evidence.NewE2(a, b, evidence.Fork{Root: root, Path: path})
+			return &evidence.Fork{Root: root, Path: path}, nil
 		}
 	}
 	return nil, err

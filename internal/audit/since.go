@@ -13,7 +13,6 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
-	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
@@ -279,17 +278,6 @@ func oneHistory[S tile.Source](ctx context.Context, logs []S, x, y *signedHead) 
 	if x.Size == 0 || x.Size == y.Size {
 		return x.Size == 0 || x.Root == y.Root, nil
 	}
-	for _, src := range logs {
-		path, err := tile.ConsistencyProof(ctx, src, x.Size, y.Size)
-		if err != nil {
-			continue
-		}
-		if proof.VerifyConsistency(x.Size, y.Size, x.Root, y.Root, path) == nil {
-			return true, nil
-		}
-		if hash, err := tile.Root(ctx, src, x.Size); err == nil && proof.VerifyConsistency(x.Size, y.Size, hash, y.Root, path) == nil {
-			return false, nil
-		}
-	}
-	return false, errUnproven
+	fork, err := findFork(ctx, logs, x, y)
+	return fork == nil && err == nil, err
 }

@@ -101,6 +101,7 @@ type allianceAuditor struct {
 	report   *AllianceReport
 	away     map[string]bool    // nodes that do not answer: they are asked no more
 	accused  map[string][]Proof // by id of the member; empty: the registry
+	obstacle error              // see FinalHeads.Obstacle
 }
 
 func newAllianceAuditor(opts AllianceOptions) (*allianceAuditor, error) {
@@ -189,6 +190,9 @@ func (a *allianceAuditor) registry(ctx context.Context) {
 			}
 			if err != nil && ctx.Err() == nil {
 				a.observe("", node, err)
+			}
+			if a.obstacle == nil && client.ObstacleOf(err) != "" {
+				a.obstacle = err
 			}
 		}
 	}

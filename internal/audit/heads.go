@@ -29,6 +29,8 @@ type FinalHeads struct {
 	Proofs []Proof
 	// Recalled compares the registry and each head that was found with the memory.
 	Recalled []Continuation
+	// Obstacle is the first error that a proxy or a certificate caused while the registry was read, or nil.
+	Obstacle error
 }
 
 // FinalHead is a verified final head of a member's log.
@@ -74,7 +76,7 @@ func Heads(ctx context.Context, opts AllianceOptions) (*FinalHeads, error) {
 	members := r.Members()
 	out := &FinalHeads{
 		Registry: a.report.Registry.Findings, Roster: r, Members: make([]FinalHead, len(members)),
-		Checkpoint: a.follower.State().Note, Nodes: a.nodes(a.follower.Root().Terms.Registry.URL),
+		Checkpoint: a.follower.State().Note, Nodes: a.nodes(a.follower.Root().Terms.Registry.URL), Obstacle: a.obstacle,
 	}
 	for _, id := range slices.Sorted(maps.Keys(a.accused)) {
 		out.Proofs = append(out.Proofs, a.accused[id]...)

@@ -45,14 +45,17 @@ type RegistryError struct {
 func (e *RegistryError) Error() string { return strings.Join(e.Reasons, "\n") }
 
 // OfAlliance finds the final heads of all members, as audit.Heads does. If only is not empty, the
-// answer is about that city, and gaps in other logs don't count. It may return a *RegistryError.
+// answer is about that city, and gaps in other logs don't count. Its error may hold a *RegistryError.
 func OfAlliance(ctx context.Context, opts audit.AllianceOptions, only string) (*Logs, error) {
 	heads, err := audit.Heads(ctx, opts)
 	if err != nil {
 		return nil, err
 	}
-	if forged := heads.Registry.Verdict == audit.False; forged || heads.Roster.Root() == nil {
-		return nil, &RegistryError{forged, heads.Registry.Reasons}
+	if heads.Registry.Verdict == audit.False {
+		return nil, &RegistryError{False: true, Reasons: heads.Registry.Reasons}
+	}
+	if heads.Roster.Root() == nil {
+		return nil, errors.Join(&RegistryError{Reasons: heads.Registry.Reasons}, heads.Obstacle)
 	}
 	l := &Logs{Heads: heads, name: opts.Root.Terms.Alliance, only: only}
 	for _, why := range heads.Registry.Reasons {

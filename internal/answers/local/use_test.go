@@ -4,6 +4,8 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"slices"
@@ -134,5 +136,16 @@ func TestAllianceThatIsAwayHasNoLogs(t *testing.T) {
 	_, err := read(t, n, "", local.Options{})
 	if got, ok := errors.AsType[*local.RegistryError](err); !ok || got.False || got.Error() == "" {
 		t.Errorf("OfAlliance = %v, want a *RegistryError that accuses nobody", err)
+	}
+}
+
+func TestUnreadRegistryNamesTheCertificateInItsWay(t *testing.T) {
+	n := alliancetest.NewInternet(t)
+	server := httptest.NewTLSServer(http.NotFoundHandler())
+	defer server.Close()
+	open := func(string) (client.Getter, error) { return client.NewWeb(server.URL, client.HTTPOptions{}) }
+	_, err := local.OfAlliance(t.Context(), audit.AllianceOptions{Root: n.Root, Open: open, AsOf: n.Now}, "")
+	if !errors.As(err, new(*local.RegistryError)) || client.ObstacleOf(err) != client.Certificate {
+		t.Errorf("OfAlliance = %v, want a *RegistryError and the unknown certificate", err)
 	}
 }

@@ -107,11 +107,7 @@ func (l *leaveFlags) run(ctx context.Context, a *app.App, city string) error {
 func (l *leaveFlags) review(ctx context.Context, a *app.App, address, city string) (*roster.Member, error) {
 	logs, done, err := app.FreshRegister(pilot.RootFile(l.dir), "", nil, nil).FindLogs(ctx, a)
 	if err != nil {
-		if web, webErr := a.Nodes.Web(address); webErr == nil { // FindLogs does not say what is in the way.
-			_, cause := web.Get(ctx, "api/v1/log", 1<<20)
-			err = errors.Join(err, cause)
-		}
-		return nil, app.Unknown(err, "the pilot must run, and this machine must reach its address")
+		return nil, app.Unknown(err, "the pilot must run, and this machine must reach "+address)
 	}
 	defer done()
 	i := slices.IndexFunc(logs.All, func(log index.Log) bool { return log.City == city })

@@ -1,6 +1,10 @@
 package integration_test
 
 import (
+	"bufio"
+	"bytes"
+	"context"
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"os"
@@ -83,6 +87,28 @@ func TestAnObserverFollowsARegister(t *testing.T) {
 	o.reads(7, 5, "Nee", "In the log: entry")
 	o.reads(8, 5, "Ja", "Held: 3 assessments")
 	o.showsHeld(true)
+}
+
+func TestDailyReadingsPrintOnlyJSON(t *testing.T) {
+	t.Parallel()
+	o := newObserver(t, "rows.json")
+	o.reads(1, 1, "Ja", "In the log")
+	ctx, stop := context.WithTimeout(t.Context(), patience)
+	defer stop()
+	var out bytes.Buffer
+	cmd := o.command(ctx, cityproof, "observe", "run", "--daily", "07:30", "--json", "--node", o.node.http, "--trust", o.trust, "--key", o.key)
+	cmd.Stdout = &out
+	notes, err := cmd.StderrPipe()
+	noError(t, err)
+	noError(t, cmd.Start())
+	waits := false
+	for lines := bufio.NewScanner(notes); !waits && lines.Scan(); {
+		waits = strings.HasPrefix(lines.Text(), "Next reading")
+	}
+	stop()
+	if err := cmd.Wait(); !waits || !json.Valid(out.Bytes()) {
+		t.Errorf("the run ended with %v, and printed\n%s\nwant one line of JSON, and the next reading on standard error", err, &out)
+	}
 }
 
 func TestAnObserverFollowsATable(t *testing.T) {

@@ -112,6 +112,7 @@ func (r *observeCall) daily(ctx context.Context, names []string, at string) erro
 		return err
 	}
 	r.p.yes = true
+	aside := &observer{a: r.sender} // With --json, standard output holds only the readings.
 	due := make([]time.Time, len(sources))
 	for {
 		for i, s := range sources {
@@ -122,7 +123,7 @@ func (r *observeCall) daily(ctx context.Context, names []string, at string) erro
 				r.a.Note("error: %s", term.Line(err.Error()))
 			}
 			due[i] = nextReading(r.a.Now(), cmp.Or(s.Daily, at))
-			r.say("Next reading of %s: %s.", s.Name, words.English().Time(due[i]))
+			aside.say("Next reading of %s: %s.", s.Name, words.English().Time(due[i]))
 		}
 		select {
 		case <-ctx.Done():

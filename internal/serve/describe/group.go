@@ -39,7 +39,7 @@ func RegionName(rd *Reader, region string) words.Phrase {
 	return FacetValue(rd, "region", region)
 }
 
-// SizeOf returns one of sizes, by the inhabitants that a member gives in its record about itself.
+// SizeOf returns one of Sizes, by the inhabitants that a member gives in its record about itself.
 func SizeOf(rd *Reader, id string) string {
 	switch n := rd.Members[id].Member.GetPopulation().GetCount(); {
 	case n == 0:

@@ -67,9 +67,9 @@ func newDescription(ctx context.Context, rd *Reader, r *index.Record) (p *Descri
 	return p, err
 }
 
-// Revision describes r, up to what AddAnswers adds. newest is its record's newest
+// Revision describes r, except for what AddAnswers adds. newest is its record's newest
 // revision, and the same pointer if r is that. pinned says that the reader has asked for this very
-// revision. duties.OtherSide, which is what other members say of it, joins the caveats.
+// revision. otherSide is what other members say of it, and joins the caveats.
 func Revision(ctx context.Context, rd *Reader, r, newest *index.Record, pinned bool, otherSide []Caveat) (*Description, error) {
 	p, err := newDescription(ctx, rd, r)
 	if err != nil {

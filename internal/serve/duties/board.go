@@ -21,7 +21,7 @@ import (
 )
 
 const (
-	// soonDays is how far ahead it looks.
+	// soonDays is how far ahead the board looks.
 	soonDays = 30
 	// boardRows limits each table of the board.
 	boardRows = 40

@@ -12,7 +12,7 @@ const (
 	PageRows = 20
 	FeedRows = 50
 	FileRows = 2000
-	// A workbook is meant to hold the whole list. This many rows are written well within timeout.
+	// A workbook is meant to hold the whole list. This many rows are written well within a request's time limit.
 	WorkbookRows = 10_000
 	// Few GIS programs follow the link to a next part, so one part holds the places of a large city.
 	FeatureRows = 20_000
@@ -44,7 +44,7 @@ type Item struct {
 	Summary words.Phrase
 	Updated time.Time // zero: see DateItems
 	Rests   Basis     // what dates an item that has no time of its own
-	Cells   []any     // one for each column, and each of later: a string, a number, a bool or nil
+	Cells   []any     // one for each of Columns and then of Later: a string, a number, a bool or nil
 	Event   *Event    // nil: it is in no calendar
 }
 

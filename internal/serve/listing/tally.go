@@ -24,7 +24,7 @@ const (
 type Tally struct {
 	// Of says what a row is. The message "chart.of.OF" names the rows.
 	Of string
-	// Ways are the ways that the rows have.
+	// Ways are the values of the parameter "by" that this list supports.
 	Ways []string
 	// Count counts all rows of the list, each at most once and in any order. It is called only for
 	// a chart, while the view is open. The rows that it leaves out, or counts under "", get a bar

@@ -13,12 +13,12 @@
 // A CSV or JSON file holds up to 2,000 rows and a feed 50. The header Link names the next part of
 // a longer list. Duties and commitments are calendars, and a rule is also a .sql file.
 //
-// The table in routes.go lists the paths and their parameters. Any other parameter has no effect
+// The table in routes.go lists the paths and their parameters, besides as_of, by and seen. Any other parameter has no effect
 // and leaves the status as it is, but the answer names it: in a header, and on the page, in JSON
-// or in the feed's subtitle (ignored.go). Such an answer passes by the cache.
+// or in the feed's subtitle (ignored.go). Such an answer is not cached.
 //
 // A list with ?by=organisation, region, status or month is a chart, also as .svg, .png and .embed.
-// Any site may frame the last. A list or a record that ends in .frame is a slim variant, which only
+// Any site may frame the last. With .frame, a page that frameable lists is a slim variant, which only
 // the sites of Options.Look may frame (framed.go). No other page may be framed.
 //
 // /map.geojson takes the parameters of /map. With a zoom it is one view for a street map, in which

@@ -79,7 +79,7 @@ type placeProperties struct {
 
 // allFeatures answers /map.geojson without a zoom: every place, in parts.
 func allFeatures(ctx context.Context, rd *describe.Reader, part listing.Part, sites index.SiteSet) (*page, error) {
-	shown, l, err := pageOfSites(part, sites)
+	shown, l, err := fetchSites(part, sites)
 	if err != nil {
 		return nil, err
 	}

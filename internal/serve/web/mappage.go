@@ -159,9 +159,9 @@ func formerPlaces(ctx context.Context, rd *describe.Reader, city, text string) (
 	return out, nil
 }
 
-// pageOfSites is like listing.Take. It takes a whole part at once, because finding the start of
+// fetchSites is like listing.Take. It takes a whole part at once, because finding the start of
 // one costs as much as the rest.
-func pageOfSites(part listing.Part, sites index.SiteSet) ([]index.Site, *listing.List, error) {
+func fetchSites(part listing.Part, sites index.SiteSet) ([]index.Site, *listing.List, error) {
 	return listing.Fetch(part, func(cursor *paging.Cursor, offset, _ int) ([]index.Site, int, error) {
 		return paging.Take(cursor, sites.Slice(0, offset+part.Size), offset, part.Size, index.Site.RowKey), sites.Len(), nil
 	})
@@ -169,7 +169,7 @@ func pageOfSites(part listing.Part, sites index.SiteSet) ([]index.Site, *listing
 
 // mapTable fills the table that says the same as the map.
 func mapTable(ctx context.Context, rd *describe.Reader, part listing.Part, sites index.SiteSet, data *mapPage) (*listing.List, error) {
-	shown, l, err := pageOfSites(part, sites)
+	shown, l, err := fetchSites(part, sites)
 	if err != nil {
 		return nil, err
 	}

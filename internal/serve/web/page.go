@@ -21,7 +21,7 @@ type page struct {
 	Title    words.Phrase // the finding: heading, title and Open Graph title
 	Lede     words.Phrase // also the Open Graph description
 	Crumbs   []words.Link
-	List     *listing.List // nil: the page has no file formats
+	List     *listing.List // nil: the page has no table, feed or calendar
 	Data     any
 
 	raster string // the server that the page's map may reach; see frame.Streets

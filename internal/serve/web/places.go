@@ -19,8 +19,8 @@ type placesPage struct {
 	Rows    []describe.PlaceRow
 }
 
-// pageOfPlaces returns a part of a revision's places, or of those that a text names.
-func pageOfPlaces(ctx context.Context, rd *describe.Reader, part listing.Part, r *index.Record, text string) ([]index.Place, *listing.List, error) {
+// fetchPlaces returns a part of a revision's places, or of those that a text names.
+func fetchPlaces(ctx context.Context, rd *describe.Reader, part listing.Part, r *index.Record, text string) ([]index.Place, *listing.List, error) {
 	revision := []string{"revision", strconv.Itoa(int(r.Revision))}
 	if text == "" {
 		return listing.Fetch(part, func(_ *paging.Cursor, offset, limit int) ([]index.Place, int, error) {
@@ -57,7 +57,7 @@ func (v *visit) recordPlaces(ctx context.Context) (*page, error) {
 }
 
 func placesPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, r *index.Record, text string) (*page, error) {
-	places, l, err := pageOfPlaces(ctx, rd, part, r, text)
+	places, l, err := fetchPlaces(ctx, rd, part, r, text)
 	if err != nil {
 		return nil, err
 	}

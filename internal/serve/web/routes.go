@@ -16,7 +16,7 @@ type route struct {
 	pattern string // a star matches one segment
 	menu    string // the entry of the menu that it belongs to
 	build   func(*visit, context.Context) (*page, error)
-	params  []string // besides as_of
+	params  []string // besides as_of, by and seen
 	// prepare runs the rules that the page needs. It comes before build, which must not wait while it holds a view of the index.
 	prepare func(*visit, context.Context) error
 }

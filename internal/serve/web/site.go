@@ -190,7 +190,7 @@ func (s *Site) answer(ctx context.Context, v *visit, from string, invalid error)
 }
 
 // admit waits for a turn among the site's readers, and then among all of the node's. So slow pages delay only other
-// pages. CSV and JSON files take longest and are made one at a time.
+// pages. Long files (see isLongFile) are made one at a time.
 func (s *Site) admit(ctx context.Context, from string, file bool) (release func(), err error) {
 	endFile := func() {}
 	if file {

@@ -82,7 +82,7 @@ func Make(ctx context.Context, reg describe.Register, lang string, report *ruleb
 	return MakeAsOf(ctx, reg, lang, "", report, unsure)
 }
 
-// MakeAsOf is like Make, as the report stood on a day. That is empty for today.
+// MakeAsOf is like Make for a past day. An empty day means today.
 func MakeAsOf(ctx context.Context, reg describe.Register, lang, day string, report *rulebook.Report, unsure func(city string) bool) (out *Report, err error) {
 	data := &yearPage{Report: report}
 	var said map[string]*memberYear

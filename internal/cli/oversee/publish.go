@@ -144,7 +144,8 @@ func cityOf(ctx context.Context, v *index.View, id string) (index.City, error) {
 	if i := slices.IndexFunc(cities, func(c index.City) bool { return c.ID == id }); i >= 0 {
 		return cities[i], err
 	}
-	return index.City{}, cmp.Or(err, app.Usage(fmt.Errorf("the register has no member %q on %s", id, v.Day), "cityproof alliance status lists the members"))
+	return index.City{}, cmp.Or(err, app.Usage(fmt.Errorf("the register has no member %q on %s", id, v.Day),
+		"cityproof alliance status lists the members; one that joined today can be judged from tomorrow"))
 }
 
 func publishCommand(a *app.App) *cobra.Command {

@@ -249,7 +249,7 @@ func (v *visit) newsInGroups(ctx context.Context, q index.NewsQuery) (*listing.L
 // fillNewPage adds what only the page shows: a section for each kind of news, and the filters.
 func (v *visit) fillNewPage(ctx context.Context, p *page, data *newPage, q index.NewsQuery, counts map[string][]index.Count) error {
 	if q.What == "" && v.query.Has("page") && v.Param("page") != "1" { // Only a single section comes in parts.
-		return v.notFound("pages.error.page")
+		return listing.ErrNoPart
 	}
 	for _, what := range whats {
 		if cmp.Or(q.What, what) != what {

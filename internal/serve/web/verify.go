@@ -30,7 +30,7 @@ func (v *visit) verify(ctx context.Context) (*page, error) {
 
 // ProofLine returns the line with which a reader checks the revisions that a page is made from.
 func (v *visit) ProofLine(sources []*index.Record) template.HTML {
-	if v.site.opts.Trial != nil {
+	if v.IsTrial {
 		return ""
 	}
 	var entries []verifier.Entry

@@ -59,6 +59,8 @@ type frozenStores struct {
 	Invitations map[string]string `json:"invitations"`
 	// Marks is the digest of the city's marks by the alliance's rule book, on the day of the freezing.
 	Marks string `json:"marks"`
+	// Dossiers are files on the city's desk that the release called true.
+	Dossiers []string `json:"dossiers"`
 }
 
 type frozenNode struct {
@@ -82,7 +84,13 @@ func freezeStores(t *testing.T) {
 	tables := playTables(t, a)
 	hosted, invitations := playHost(t, s.secretariat)
 	want.Nodes[hosted.id], want.Invitations = frozenNode{URL: hosted.url}, invitations
+	pilot, served := playPilot(t, a)
+	want.Nodes[pilot.id] = served
 	s.settle()
+	for file, args := range frozenDossiers {
+		c.must(0, "cityproof dossier "+args+" --out "+file)
+		want.Dossiers = append(want.Dossiers, file)
+	}
 	c.must(0, "cityproof archive ../site --lang en") // A node that runs alone can't prove its log final.
 	noError(t, os.RemoveAll(s.city.file("site/en")))
 	want.Marks = regexp.MustCompile(`"marks_sha256": "(\w+)"`).FindStringSubmatch(c.must(0, "cityproof scores --json --node ../site --city "+city))[1]
@@ -107,6 +115,7 @@ func freezeStores(t *testing.T) {
 	keep(observer, ".")
 	keep(tables, ".")
 	keep(hosted, ".")
+	keep(pilot, "pilot", hostedID, "older", "monitor", "memory", "position.json", "dossier.html")
 	keep(s.secretariat, "node")
 	keep(s.city, "node", "site", "officer.key", "officer-2.key", "second.ticket")
 	keep(inStore, "node/keys", "node/node.yaml", "node/trust.json", "node/root.json", "officer.key")

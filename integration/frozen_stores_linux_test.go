@@ -40,6 +40,9 @@ func TestFrozenStores(t *testing.T) {
 				t.Run("tables", func(t *testing.T) { tablesGoOn(thawNode(t, dir, tablesID)) })
 				t.Run("hosted", func(t *testing.T) { invitationsHold(thawNode(t, dir, hostedID)) })
 			}
+			if bytes.Contains(read(t, filepath.Join(dir, "expected.json")), []byte(pilotID)) {
+				t.Run("pilot", func(t *testing.T) { pilotGoesOn(thawNode(t, dir, pilotID)) })
+			}
 		})
 	}
 }
@@ -128,6 +131,9 @@ func cityGoesOn(n *thawed) {
 	)
 	t := n.t
 	contains(t, n.cityproof(0, "verify ./desk/saved-proof.html ./desk/longer.receipt"+root), "use/1")
+	for _, file := range n.want.Dossiers {
+		contains(t, n.cityproof(0, "verify ./desk/"+file+root), "TRUE")
+	}
 	n.opensWhole()
 	awaitPage(t, n.url+"/en/records/"+city+"/dep/1", "1 received, 1 answered")
 	contains(t, n.cityproof(0, "complaint tray --all"+officer), "Listed.", "Unlisted.")

@@ -14,11 +14,12 @@ import (
 	"testing"
 )
 
-// listVerifyAPI lists what the Go package and the npm package declare.
+// listVerifyAPI lists what the Go packages and the npm package declare.
 func listVerifyAPI(t *testing.T, r release) factList {
 	dir := filepath.Join(r.source, "verify")
 	list := factList{}
 	list.add("Go", goDeclarations(t, dir)...)
+	list.add("Go api/client", goDeclarations(t, filepath.Join(r.source, "api/client"))...)
 	var npm struct{ Name, Type string }
 	noError(t, json.Unmarshal(read(t, filepath.Join(dir, "npm/package.json")), &npm))
 	source := string(read(t, filepath.Join(dir, "npm/index.d.ts")))

@@ -35,6 +35,11 @@ func (r *Roster) LogKeys(note []byte) ([]*checkpoint.Verifier, error) {
 	if err != nil {
 		return nil, err
 	}
+	return r.KeysOf(n)
+}
+
+// KeysOf is LogKeys for a note that is parsed already.
+func (r *Roster) KeysOf(n *checkpoint.Note) ([]*checkpoint.Verifier, error) {
 	c, err := checkpoint.ParseCheckpoint(n.Text)
 	if err != nil {
 		return nil, err
@@ -48,5 +53,5 @@ func (r *Roster) LogKeys(note []byte) ([]*checkpoint.Verifier, error) {
 	if m == nil {
 		return nil, fmt.Errorf("%w: %s is no log of this alliance, or another key signed it", ErrUnknownKey, c.Origin)
 	}
-	return m.LogKeys(note)
+	return m.keysOf(n)
 }

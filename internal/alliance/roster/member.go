@@ -175,6 +175,10 @@ func (m *Member) LogKeys(note []byte) ([]*checkpoint.Verifier, error) {
 	if err != nil {
 		return nil, err
 	}
+	return m.keysOf(n)
+}
+
+func (m *Member) keysOf(n *checkpoint.Note) ([]*checkpoint.Verifier, error) {
 	c, err := checkpoint.ParseCheckpoint(n.Text)
 	if err != nil {
 		return nil, err

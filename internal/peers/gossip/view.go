@@ -79,13 +79,14 @@ func (v *RosterView) Verify(note []byte) (*Head, error) {
 	if !ok || v.origins[log] != c.Origin {
 		return nil, fmt.Errorf("%s: %w", c.Origin, ErrUnknown)
 	}
-	key, err := v.key(note)
+	keys, err := v.r.KeysOf(n)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("%w: %w", ErrUnknown, err)
 	}
+	key := keys[0]
 	// The roster has found the key by this line.
 	i := slices.IndexFunc(n.Sigs, func(s checkpoint.Signature) bool { return s.Name == key.Key().Name && s.KeyID == key.Key().ID() })
-	if _, err := checkpoint.Verify(note, []*checkpoint.Verifier{key}, nil); err != nil {
+	if _, err := n.Verify(keys[:1], nil); err != nil {
 		return nil, err
 	}
 	b, err := checkpoint.FormatNote(&checkpoint.Note{Text: n.Text, Sigs: n.Sigs[i : i+1]})

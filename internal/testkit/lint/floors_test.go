@@ -23,7 +23,7 @@ const testkit = "internal/testkit"
 // pure lists the packages that only compute on bytes, each with the imports that it may use all the same.
 // "sync" is for tables that are built once, on first use.
 var pure = map[string][]string{
-	"internal/tlog/checkpoint":      {"crypto/rand"}, // crypto.Signer asks for randomness
+	"internal/tlog/checkpoint":      {"crypto/rand", "sync"}, // crypto.Signer asks for randomness, and memo.go has a lock
 	"internal/tlog/tile":            nil,
 	"internal/tlog/proof":           nil,
 	"internal/tlog/policy":          nil,

@@ -24,5 +24,7 @@
 // clock and keeps no memory of what it signed, so it cannot keep a log from signing two roots of one size: package
 // signingkey does.
 //
+// A process remembers the keys and signatures that it has recently found valid, by all their bytes (memo.go).
+//
 // See FORMAT.md for the bytes.
 package checkpoint

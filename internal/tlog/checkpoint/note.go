@@ -1,10 +1,12 @@
 package checkpoint
 
 import (
+	"crypto/ed25519"
 	"encoding/base64"
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"math"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -63,6 +65,16 @@ func ParseNote(b []byte) (*Note, error) {
 		return nil, fmt.Errorf("parsing note: %w", err)
 	}
 	return &Note{Text: s[:split+1], Sigs: sigs}, nil
+}
+
+// LatestClaim returns a time, in Unix seconds, that the timestamp of no valid line exceeds. It verifies nothing.
+func (n *Note) LatestClaim() (latest int64) {
+	for _, s := range n.Sigs {
+		if len(s.Sig) > ed25519.SignatureSize { // A shorter line has no room for a timestamp and a signature.
+			latest = max(latest, int64(min(binary.BigEndian.Uint64(s.Sig), math.MaxInt64)))
+		}
+	}
+	return latest
 }
 
 // FormatNote returns the bytes of a note. It refuses a note that ParseNote would not give back.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"strconv"
+	"strings"
 
 	"filippo.io/mldsa"
 )
@@ -14,18 +15,17 @@ const timestampSize = 8
 
 // Verifier checks signatures by one key. It is safe for concurrent use.
 type Verifier struct {
-	key VKey
-	id  uint32
+	key   VKey
+	id    uint32
+	whole wholeKey
 	// mldsa is the expanded key of TypeMLDSA44, nil for the others.
 	mldsa *mldsa.PublicKey
 }
 
 // NewVerifier returns a verifier for the key, which it checks as ParseVKey does.
 func NewVerifier(k VKey) (*Verifier, error) {
-	if err := k.check(); err != nil {
-		return nil, fmt.Errorf("making verifier: %w", err)
-	}
-	return newVerifier(k)
+	whole := wholeKey{k.Name, string(k.Key), k.Type}
+	return verifiers.get(whole, 4*len(k.Key)+len(k.Name), func() (*Verifier, error) { return newVerifier(whole) })
 }
 
 // ParseVerifier is ParseVKey and NewVerifier in one.
@@ -34,14 +34,16 @@ func ParseVerifier(vkey string) (*Verifier, error) {
 	if err != nil {
 		return nil, err
 	}
-	return newVerifier(k)
+	return NewVerifier(k)
 }
 
-// newVerifier takes a key that was checked.
-func newVerifier(k VKey) (*Verifier, error) {
-	v := &Verifier{key: k, id: k.ID()}
+func newVerifier(whole wholeKey) (_ *Verifier, err error) {
+	k := VKey{whole.name, whole.typ, []byte(whole.public)}
+	if err := k.check(); err != nil {
+		return nil, fmt.Errorf("making verifier: %w", err)
+	}
+	v := &Verifier{key: k, id: k.ID(), whole: whole}
 	if k.Type == TypeMLDSA44 {
-		var err error
 		if v.mldsa, err = mldsa.NewPublicKey(mldsa.MLDSA44(), k.Key); err != nil {
 			return nil, fmt.Errorf("making verifier: %w: %w", ErrMalformed, err)
 		}
@@ -63,7 +65,8 @@ func (v *Verifier) Verify(text string, s Signature) (timestamp uint64, err error
 	if s.Name != v.key.Name || s.KeyID != v.id {
 		return 0, &InvalidSignatureError{Key: v.key, Err: errors.New("line is by another key")}
 	}
-	timestamp, err = v.verify(text, s.Sig)
+	asked := signedText{v.whole, strings.Clone(text), string(s.Sig)} // text may be a small part of a large note.
+	timestamp, err = timestamps.get(asked, len(v.key.Key)+len(text)+len(s.Sig), func() (uint64, error) { return v.verify(text, s.Sig) })
 	if err != nil {
 		return 0, &InvalidSignatureError{Key: v.key, Err: err}
 	}

@@ -1,6 +1,7 @@
 package checkpoint
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -74,11 +75,17 @@ type Verified struct {
 // Errors wrap, in the order of the checks, ErrMalformed, ErrOrigin, ErrSignature, or proof.ErrMismatch for an empty tree
 // with another root than the empty tree's. An error that wraps none of them is about the keys given.
 func Verify(note []byte, log, witnesses []*Verifier) (*Verified, error) {
-	known, err := knownKeys(log, witnesses)
-	if err != nil {
-		return nil, fmt.Errorf("verifying checkpoint: %w", err)
-	}
 	n, err := ParseNote(note)
+	if err != nil {
+		_, badKeys := knownKeys(log, witnesses)
+		return nil, fmt.Errorf("verifying checkpoint: %w", cmp.Or(badKeys, err))
+	}
+	return n.Verify(log, witnesses)
+}
+
+// Verify is the function Verify for a note that ParseNote has returned.
+func (n *Note) Verify(log, witnesses []*Verifier) (*Verified, error) {
+	known, err := knownKeys(log, witnesses)
 	if err != nil {
 		return nil, fmt.Errorf("verifying checkpoint: %w", err)
 	}
@@ -144,14 +151,14 @@ func knownKeys(log, witnesses []*Verifier) (knownSet, error) {
 	raw := make(map[string]VKey, len(log)+len(witnesses))
 	add := func(v *Verifier, witness bool) error {
 		// An Ed25519 cosignature does not cover its signer's name: one key under two names would count twice.
-		if other, ok := raw[string(v.key.Key)]; ok {
+		if other, ok := raw[v.whole.public]; ok {
 			return fmt.Errorf("keys %v and %v are the same public key", other, v.key)
 		}
 		ref := keyRef{v.key.Name, v.id}
 		if known[ref] != nil {
 			return fmt.Errorf("two keys have the name and ID of %v", v.key)
 		}
-		raw[string(v.key.Key)] = v.key
+		raw[v.whole.public] = v.key
 		known[ref] = &knownKey{Verifier: v, witness: witness, line: -1}
 		return nil
 	}

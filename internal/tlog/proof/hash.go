@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math"
 	"strconv"
+	"strings"
 )
 
 // MaxSize is the largest size of a tree, 2^63-1. Other implementations hold sizes in signed 64-bit integers; a larger
@@ -53,7 +54,8 @@ func ParseBase64(s string) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("decoding base64: %w", err)
 	}
-	if base64.StdEncoding.EncodeToString(b) != s {
+	// A second spelling has line breaks, which make it longer, or spare bits in its last group.
+	if last := b[len(b)/3*3:]; base64.StdEncoding.EncodedLen(len(b)) != len(s) || !strings.HasSuffix(s, base64.StdEncoding.EncodeToString(last)) {
 		return nil, errors.New("decoding base64: not the canonical encoding")
 	}
 	return b, nil

@@ -75,6 +75,17 @@ func (l *Ledger) Bundle(_ context.Context, index uint64, width int) ([][]byte, e
 	return tile.ParseBundle(b, width)
 }
 
+// BundleFrom is like Bundle, but leaves out the first skip entries.
+func (l *Ledger) BundleFrom(index uint64, skip, width int) (entries [][]byte, err error) {
+	err = l.checkPublished(tile.ID{Entries: true, Index: index, Width: width})
+	for next := skip; err == nil && next < width; next = skip + len(entries) {
+		var more [][]byte
+		more, err = l.log.Entries(index*tile.FullWidth+uint64(next), width-next) //nolint:gosec // less than a bundle
+		entries = append(entries, more...)
+	}
+	return entries, err
+}
+
 func (l *Ledger) checkPublished(id tile.ID) error {
 	if size, _ := l.Head(); !id.Within(size) {
 		return &NotFoundError{id.Path()}

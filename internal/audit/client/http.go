@@ -13,6 +13,7 @@ import (
 	"net/url"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -52,6 +53,8 @@ func (o *HTTPOptions) setDefaults() {
 
 // Web gets files from a web server, below a base URL.
 type Web struct {
+	lackedTails *atomic.Int64 // when the server last did, in Unix seconds; shared with Beside
+
 	base   string // without a slash at the end
 	client *http.Client
 	opts   HTTPOptions
@@ -65,7 +68,7 @@ func NewWeb(base string, opts HTTPOptions) (*Web, error) {
 		return nil, err
 	}
 	opts.setDefaults()
-	w := &Web{base: u.String(), opts: opts}
+	w := &Web{lackedTails: new(atomic.Int64), base: u.String(), opts: opts}
 	transport := opts.Transport
 	if transport == nil {
 		transport = &http.Transport{

@@ -142,9 +142,8 @@ func (r *LogReader) File(ctx context.Context, sum [sha256.Size]byte) ([]byte, er
 // Files returns the first file of each entry in a bundle, or nil for files that the server omits. The caller must check
 // their hashes.
 func (r *LogReader) Files(ctx context.Context, index uint64, width int) ([][]byte, error) {
-	id := tile.ID{Entries: true, Index: index, Width: width}
-	path := "bodies/bundle/" + strings.TrimPrefix(id.Path(), "tile/entries/")
-	data, err := r.get.Get(ctx, path, entry.MaxFilesBundle+4*tile.FullWidth)
+	path := filesPath(tile.ID{Entries: true, Index: index, Width: width})
+	data, err := r.get.Get(ctx, path, maxFiles)
 	if err != nil {
 		return nil, err
 	}
@@ -153,4 +152,11 @@ func (r *LogReader) Files(ctx context.Context, index uint64, width int) ([][]byt
 		return nil, &DamagedError{From: r.String(), Path: path, Err: err}
 	}
 	return files, nil
+}
+
+// maxFiles is the size of the largest bundle of files.
+const maxFiles = entry.MaxFilesBundle + 4*tile.FullWidth
+
+func filesPath(bundle tile.ID) string {
+	return "bodies/bundle/" + strings.TrimPrefix(bundle.Path(), "tile/entries/")
 }

@@ -22,8 +22,9 @@ type Nodes struct {
 
 	opts *client.HTTPOptions // nil in the zero value
 
-	mu   sync.Mutex             // guards webs
-	webs map[string]*client.Web // by server
+	mu     sync.Mutex             // guards the following
+	webs   map[string]*client.Web // by server
+	recent map[string]*client.Web // by URL
 }
 
 // New returns Nodes whose clients have the given options.
@@ -34,12 +35,15 @@ func (n *Nodes) Clone() Nodes { return Nodes{Cache: n.Cache, opts: n.opts} }
 
 // Web returns a client for the files below a URL.
 func (n *Nodes) Web(url string) (*client.Web, error) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if web := n.recent[url]; web != nil {
+		return web, nil
+	}
 	server, err := client.Server(url)
 	if err != nil {
 		return nil, err
 	}
-	n.mu.Lock()
-	defer n.mu.Unlock()
 	web := n.webs[server]
 	if web == nil {
 		if web, err = client.NewWeb(server, n.options()); err != nil {
@@ -50,8 +54,15 @@ func (n *Nodes) Web(url string) (*client.Web, error) {
 		}
 		n.webs[server] = web
 	}
-	return web.Beside(url)
+	if n.recent == nil || len(n.recent) == maxRecent {
+		n.recent = map[string]*client.Web{}
+	}
+	n.recent[url], err = web.Beside(url)
+	return n.recent[url], err
 }
+
+// maxRecent bounds Nodes.recent. A mirror lists all places of a log several times for each head.
+const maxRecent = 256
 
 func (n *Nodes) options() client.HTTPOptions {
 	if n.opts == nil {

@@ -265,14 +265,15 @@ func (f *follower) fetch(ctx context.Context, size uint64) ([]read, error) {
 func (f *follower) bundle(ctx context.Context, index, size uint64, kept *atomic.Int64) ([]read, error) {
 	first := index * tile.FullWidth
 	width := int(min(tile.FullWidth, f.head.Size-first))
+	skip := int(max(size, first) - first) //nolint:gosec // less than a bundle
 	var entries, files [][]byte
 	g, both := errgroup.WithContext(ctx) // Fetch both at once: it saves a round trip on the way to final.
 	g.Go(func() (err error) {
-		entries, err = f.src.Bundle(both, index, width)
+		entries, err = f.src.BundleFrom(both, index, skip, width)
 		return err
 	})
 	g.Go(func() error {
-		if got, err := f.src.Files(both, index, width); err == nil && len(got) <= width {
+		if got, err := f.src.FilesFrom(both, index, skip, width); err == nil && len(got) <= width-skip {
 			files = got
 		}
 		return nil // Missing files are fetched one by one below.
@@ -284,20 +285,15 @@ func (f *follower) bundle(ctx context.Context, index, size uint64, kept *atomic.
 	if slices.ContainsFunc(entries, func(e []byte) bool { return len(e) == 0 }) {
 		return nil, errors.New("it has an empty entry, which no node could recover")
 	}
-	skip := 0
-	if size > first {
-		skip = int(size - first) //nolint:gosec // less than a bundle
-	}
 	out := make([]read, width-skip)
 	for i := range out {
-		at := skip + i
-		out[i] = f.parseEntry(first+uint64(at), entries[at])
+		out[i] = f.parseEntry(max(size, first)+uint64(i), entries[i])
 		if len(out[i].files) == 0 {
 			continue
 		}
 		want := out[i].files[0]
-		if at < len(files) && files[at] != nil && len(files[at]) <= entry.MaxFile && sha256.Sum256(files[at]) == want.Sum {
-			out[i].got = bytes.Clone(files[at]) // A slice would keep the whole answer in memory.
+		if i < len(files) && files[i] != nil && len(files[i]) <= entry.MaxFile && sha256.Sum256(files[i]) == want.Sum {
+			out[i].got = bytes.Clone(files[i]) // A slice would keep the whole answer in memory.
 		} else if out[i].got, err = f.file(ctx, want.Sum); err != nil {
 			return nil, err
 		}

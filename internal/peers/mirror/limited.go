@@ -149,10 +149,30 @@ func (l limited) File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error
 	return get(ctx, l, func(ctx context.Context) ([]byte, error) { return l.Source.File(ctx, sum) }, func(b []byte) int { return len(b) })
 }
 
-func (l limited) Files(ctx context.Context, index uint64, width int) ([][]byte, error) {
-	return get(ctx, l, func(ctx context.Context) ([][]byte, error) { return l.Source.Files(ctx, index, width) }, sizes)
-}
-
 func (l limited) Attachment(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) {
 	return get(ctx, l, func(ctx context.Context) ([]byte, error) { return l.Source.Attachment(ctx, sum) }, func(b []byte) int { return len(b) })
+}
+
+// tails is a Source that can leave out the first entries of a bundle, as *client.LogReader can.
+type tails interface {
+	BundleFrom(ctx context.Context, index uint64, skip, width int) ([][]byte, error)
+	FilesFrom(ctx context.Context, index uint64, skip, width int) ([][]byte, error)
+}
+
+// BundleFrom implements tails.
+func (l limited) BundleFrom(ctx context.Context, index uint64, skip, width int) ([][]byte, error) {
+	if t, ok := l.Source.(tails); ok {
+		return get(ctx, l, func(ctx context.Context) ([][]byte, error) { return t.BundleFrom(ctx, index, skip, width) }, sizes)
+	}
+	all, err := l.Bundle(ctx, index, width)
+	return all[min(skip, len(all)):], err
+}
+
+// FilesFrom implements tails.
+func (l limited) FilesFrom(ctx context.Context, index uint64, skip, width int) ([][]byte, error) {
+	if t, ok := l.Source.(tails); ok {
+		return get(ctx, l, func(ctx context.Context) ([][]byte, error) { return t.FilesFrom(ctx, index, skip, width) }, sizes)
+	}
+	all, err := get(ctx, l, func(ctx context.Context) ([][]byte, error) { return l.Files(ctx, index, width) }, sizes)
+	return all[min(skip, len(all)):], err
 }

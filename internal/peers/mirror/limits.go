@@ -31,6 +31,7 @@ func (e *LimitError) Error() string { return e.Reason }
 // bounds keeps what is known of the limits.
 type bounds struct {
 	fetching sync.Map // the turns that are taken; see fetchInTurn
+	queues   sync.Map // by origin; see queue
 
 	limits Limits
 	logs   func() []string // that are mirrored

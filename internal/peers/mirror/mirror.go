@@ -155,6 +155,8 @@ type holdFunc func(ctx context.Context, c checkpoint.Checkpoint, note []byte) er
 
 // hold is bring for a request to sign.
 func (m *Mirror) hold(ctx context.Context, c checkpoint.Checkpoint, note []byte) error {
+	ctx, cancel := outlasting(ctx)
+	defer cancel()
 	return m.bring(ctx, c, note, false)
 }
 
@@ -396,12 +398,11 @@ func (m *Mirror) cosigned(origin string) (size uint64, root proof.Hash, err erro
 
 // Cosigned returns the head that was cosigned last of the log whose origin has this hash. The copy may drop entries beyond it.
 func (m *Mirror) Cosigned(origin [sha256.Size]byte) (size uint64, root proof.Hash, err error) {
-	note, ok, err := m.Checkpoint(origin)
-	if err != nil || !ok {
+	head, _, err := m.Head(origin, "")
+	if err != nil || len(head.Note) == 0 {
 		return 0, proof.EmptyRoot(), err
 	}
-	c, err := checkpoint.Unverified(note)
-	return c.Size, c.Root, err
+	return head.Size, head.Root, nil
 }
 
 // Copy returns the copy of the log whose origin has this hash, or nil. Don't keep it: a damaged database is replaced.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 )
 
 var (
@@ -18,6 +19,9 @@ var (
 // In the first round a source is skipped as soon as it lacks a file, so it delays the others once and not for every
 // file. The second round accepts incomplete data.
 func follow(ctx context.Context, f follower) error {
+	if size, _ := f.log.Head(); size < f.head.Size {
+		defer f.bounds.queue(ctx, f.head.Origin)()
+	}
 	var errs []error
 	unfinished := false
 	for _, f.whole = range []bool{true, false} {
@@ -43,4 +47,31 @@ func follow(ctx context.Context, f follower) error {
 		errs = append(errs, errors.New("no place is known that serves it"))
 	}
 	return fmt.Errorf("mirroring %s: %w", f.head.Origin, errors.Join(errs...))
+}
+
+// usualFetch is longer than the fetch of a few entries takes, even from the other side of the world.
+const usualFetch = 500 * time.Millisecond
+
+// queue lets a fetch of the log that is under way end first, or both would be sent the same entries.
+// It does not wait for long, because that one may be stuck at a slow source.
+func (b *bounds) queue(ctx context.Context, origin string) (leave func()) {
+	stored, _ := b.queues.LoadOrStore(origin, make(chan struct{}, 1))
+	select {
+	case stored.(chan struct{}) <- struct{}{}:
+		return func() { <-stored.(chan struct{}) }
+	case <-time.After(usualFetch):
+	case <-ctx.Done():
+	}
+	return func() {}
+}
+
+// outlasting returns a context that ends usualFetch after ctx. A log hangs up once enough mirrors have
+// answered. If the others dropped what is on its way, they would be sent it again with each later head.
+func outlasting(ctx context.Context) (context.Context, context.CancelFunc) {
+	longer, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	stop := context.AfterFunc(ctx, func() { time.AfterFunc(usualFetch, cancel) })
+	return longer, func() {
+		stop()
+		cancel()
+	}
 }

@@ -2,15 +2,17 @@ package tileserver
 
 import (
 	"bytes"
-	"compress/gzip"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
 	"fmt"
 	"net/http"
+	"strconv"
 	"strings"
 	"sync"
+
+	"github.com/klauspost/compress/gzip"
 
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/ledger"
@@ -51,25 +53,40 @@ func serveNote(head func() *ledger.Published, missing int, why string) http.Hand
 	}
 }
 
-// tileAt parses the path of a tile that the log has.
-func (l *served) tileAt(path string) (tile.ID, error) {
-	id, err := tile.ParsePath(path)
-	if err != nil {
-		return id, fmt.Errorf("%w: no such tile: %w", errBadPath, err)
+// tileAt parses the path of a tile that the log has. An entry bundle's path may end in /from/N, which
+// asks for its tail: all but the first N entries.
+func (l *served) tileAt(path string) (id tile.ID, skip int, err error) {
+	path, from, isTail := strings.Cut(path, "/from/")
+	if id, err = tile.ParsePath(path); err != nil {
+		return id, 0, fmt.Errorf("%w: no such tile: %w", errBadPath, err)
+	}
+	if skip, _ = strconv.Atoi(from); isTail && (!id.Entries || skip < 1 || skip >= id.Width || strconv.Itoa(skip) != from) {
+		return id, 0, fmt.Errorf("%w: /from/ needs a bundle, and a number above 0 and below its width", errBadPath)
 	}
 	if size, _ := l.Head(); !id.Within(size) {
-		return id, &ledger.NotFoundError{What: path}
+		return id, 0, &ledger.NotFoundError{What: path}
 	}
-	return id, nil
+	return id, skip, nil
+}
+
+// entries returns a bundle without its first skip entries. The node's own log does not even read those.
+func (l *served) entries(ctx context.Context, id tile.ID, skip int) ([][]byte, error) {
+	if own, ok := l.Stored.(*ledger.Ledger); ok && skip > 0 {
+		return own.BundleFrom(id.Index, skip, id.Width)
+	}
+	all, err := l.Bundle(ctx, id.Index, id.Width)
+	return all[min(skip, len(all)):], err
 }
 
 func (l *served) serveTile(w http.ResponseWriter, r *http.Request) error {
-	id, err := l.tileAt("tile/" + r.PathValue("path"))
+	id, skip, err := l.tileAt("tile/" + r.PathValue("path"))
 	if err != nil {
 		return err
 	}
 	cache := immutable
-	if l.signed != nil { // A log could otherwise leave a false branch in a mirror's cache for a year.
+	if skip > 0 { // Only the mirrors want it, and only now.
+		cache = fresh
+	} else if l.signed != nil { // A log could otherwise leave a false branch in a mirror's cache for a year.
 		if size, _, err := l.signed(); err != nil || !id.Within(size) {
 			cache = fresh
 		}
@@ -81,7 +98,7 @@ func (l *served) serveTile(w http.ResponseWriter, r *http.Request) error {
 		}
 		return err
 	}
-	entries, err := l.Bundle(r.Context(), id.Index, id.Width)
+	entries, err := l.entries(r.Context(), id, skip)
 	if err != nil {
 		return err
 	}
@@ -97,11 +114,11 @@ func (l *served) serveTile(w http.ResponseWriter, r *http.Request) error {
 
 // serveBodies serves all bodies of an entry bundle at once, for mirrors and auditors.
 func (l *served) serveBodies(w http.ResponseWriter, r *http.Request) error {
-	id, err := l.tileAt("tile/entries/" + r.PathValue("path"))
+	id, skip, err := l.tileAt("tile/entries/" + r.PathValue("path"))
 	if err != nil {
 		return err
 	}
-	entries, err := l.Bundle(r.Context(), id.Index, id.Width)
+	entries, err := l.entries(r.Context(), id, skip)
 	if err != nil {
 		return err
 	}
@@ -173,11 +190,16 @@ func write(w http.ResponseWriter, media, cache string, b []byte) {
 	_, _ = w.Write(b)
 }
 
+// smallTail is about what TCP sends in its first round trip. Every mirror asks for each new tail, and
+// compressing one of that size would cost both sides more than it saves.
+const smallTail = 12 << 10
+
 // compress gzips b if the reader accepts that. It finishes before anything is sent: a compressor takes about a
 // megabyte, and a slow reader must not hold one.
 func compress(w http.ResponseWriter, r *http.Request, b []byte) []byte {
 	w.Header().Set("Vary", "Accept-Encoding")
-	if !strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") {
+	isSmallTail := len(b) < smallTail && strings.Contains(r.PathValue("path"), "/from/")
+	if isSmallTail || !strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") {
 		return b
 	}
 	w.Header().Set("Content-Encoding", "gzip")

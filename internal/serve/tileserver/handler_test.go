@@ -157,3 +157,26 @@ func TestStaticFilesOfALog(t *testing.T) {
 		t.Errorf("the 410 does not prove the erasure: index %d, %v", index, err)
 	}
 }
+
+func TestTailOfABundleHasOnePath(t *testing.T) {
+	s := newSite(t)
+	var last ledger.Submission
+	for i, text := range []string{"A report.", "A plan.", "A map."} {
+		due := time.Now().AddDate(0, 0, 90).Format(time.DateOnly)
+		last, _ = s.publish(uint32(i+1), &pb.Notice{Type: pb.NoticeType_NOTICE_TYPE_FORTHCOMING.Enum(), Text: said(text), DueOn: &due})
+	}
+	if got := s.get("tile/entries/000.p/3/from/2", "gzip").Body.Bytes(); !bytes.Equal(got[2:], last.Envelope) {
+		t.Errorf("the tail of the entries is %q, want only the last", got)
+	}
+	if got := s.get("bodies/bundle/000.p/3/from/2", "gzip").Body.Bytes(); !bytes.Equal(got[4:], last.Body) {
+		t.Errorf("the tail of the bodies is %q, want only the last", got)
+	}
+	for path, want := range map[string]int{
+		"entries/000.p/4/from/1": 404, "0/000.p/3/from/1": 400, "entries/000.p/3/from/0": 400, "entries/000.p/3/from/3": 400,
+		"entries/000.p/3/from/01": 400, "entries/000.p/3/from/-1": 400, "entries/000.p/3/from/": 400, "entries/000.p/3/from/1/from/1": 400,
+	} {
+		if got := s.get("tile/"+path, "").Code; got != want {
+			t.Errorf("GET tile/%s = %d, want %d", path, got, want)
+		}
+	}
+}

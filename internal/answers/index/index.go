@@ -61,6 +61,7 @@ type Index struct {
 	segments atomic.Pointer[segmentList] // the last that a reader has made
 	perLog   sync.Map                    // of perLogKey to perLogResult
 	offer    offer
+	spare    spare
 
 	timelines timelines
 	trees     heldTrees
@@ -170,6 +171,7 @@ func (x *Index) Close() error {
 		(<-x.idle).close()
 		x.idle <- nil
 	}
+	x.spare.put(nil)
 	x.w.close()
 	x.w = nil
 	x.timelines.clear()

@@ -22,25 +22,48 @@ const ruleFunctions = ` abs coalesce count date dense_rank first_value glob grou
 type Session struct {
 	*View
 	allow func(action sqlite.AuthorizerActionCode, table string) bool // what may run beside reading
+
+	defined string // what Define has run
+	resumed bool   // that was in an earlier use, and Define has not been called in this one
+	failed  bool   // a query has, after which the driver may refuse the connection
 }
 
-// Session calls f with a session for a day, which is understood as in Read.
+// Session calls f with a session for a day, which is understood as in Read. If Define fails, f must
+// return that error, and may then be called again.
 func (x *Index) Session(ctx context.Context, day string, f func(*Session) error) error {
 	v, err := x.newView(day)
 	if err != nil {
 		return err
 	}
 	return x.use(func() error {
+		if s := x.spare.swap(nil); s != nil {
+			s.resume(ctx, v, x.today())
+			if err := x.hold(ctx, s, f); !errors.Is(err, errOtherViews) {
+				return err
+			}
+			clear(v.held)
+		}
 		if v.conn, err = connectWith(ctx, ruleDriver(), x.path(), "ro"); err != nil {
 			return err
 		}
-		defer v.close()
-		s := newSession(ctx, v, x.today())
-		if v.err != nil {
-			return v.err
-		}
-		return contain(func() error { return f(s) })
+		return x.hold(ctx, newSession(ctx, v, x.today()), f)
 	})
+}
+
+var errOtherViews = errors.New("the session has the views of another book")
+
+// hold calls f, and then keeps the session as the spare one, or closes it.
+func (x *Index) hold(ctx context.Context, s *Session, f func(*Session) error) error {
+	err := s.err
+	if err == nil {
+		err = contain(func() error { return f(s) })
+	}
+	if err == nil && s.suspend(ctx) && ctx.Err() == nil {
+		x.spare.put(s)
+	} else {
+		s.close()
+	}
+	return err
 }
 
 // sitesInBodies narrows the view site for rules, because a verdict must not depend on which
@@ -49,7 +72,7 @@ const sitesInBodies = `DROP VIEW site; CREATE TEMP VIEW site AS
 	SELECT list AS id, n, label, latitude, longitude, precision, mobile, area, units, site_id, direction,
 		address, lot_address, purpose, pixels, view, kept_for, installed_on, contact, as_of FROM site_row WHERE list > 0;`
 
-// newSession creates the views and begins a transaction, which lasts until the connection is closed.
+// newSession creates the views and begins a transaction, which lasts until the session is suspended or closed.
 func newSession(ctx context.Context, v *View, today string) *Session {
 	s := &Session{View: v}
 	// Unless SQLite knows that as_of has one row, it builds indexes of whole tables for each member that is judged.
@@ -104,11 +127,18 @@ func (s *Session) trusted(f func()) error {
 
 // Define runs statements that create temporary views. Anything else gives ErrBadQuery.
 func (s *Session) Define(ctx context.Context, views string) error {
+	if s.resumed {
+		if s.resumed = false; s.defined != views {
+			return errOtherViews
+		}
+		return nil
+	}
 	s.allow = func(action sqlite.AuthorizerActionCode, table string) bool {
 		return action == sqlite.AuthCreateTempView || table == "sqlite_temp_master" && (action == sqlite.AuthInsert || action == sqlite.AuthUpdate)
 	}
 	defer func() { s.allow = nil }()
 	_, err := s.sql.ExecContext(ctx, views)
+	s.defined, s.failed = s.defined+views, s.failed || err != nil
 	return queryError(ctx, err)
 }
 
@@ -125,6 +155,6 @@ func (s *Session) Select(ctx context.Context, query string, limit int) (*Table, 
 		return nil, s.err
 	}
 	t, err := s.table(ctx, query, limit)
-	s.err = nil
+	s.err, s.failed = nil, s.failed || err != nil
 	return t, queryError(ctx, err)
 }

@@ -22,14 +22,16 @@ type Options struct {
 	Limit time.Duration
 	// Progress is called after each member.
 	Progress func(done, total uint64)
+	// Workers is how many members may be judged at a time; default 1. A server must leave it at that.
+	Workers int
 }
 
 // Judge runs the rule book on an index. It keeps each account until that member's log or the secretariat's has changed. It
-// is safe for concurrent use, and judges one member at a time, so that strangers can keep at most one processor busy.
+// is safe for concurrent use, and by default judges one member at a time, so that strangers can keep at most one processor busy.
 type Judge struct {
 	index *index.Index
 	opts  Options
-	turn  chan struct{} // has an element while rules run
+	turn  chan struct{} // has an element for each session that runs rules
 
 	news     chan struct{}             // wakes Keep
 	lastRead atomic.Pointer[time.Time] // of the last call of Kept
@@ -92,7 +94,7 @@ func New(x *index.Index, opts Options) *Judge {
 	if opts.Progress == nil {
 		opts.Progress = func(_, _ uint64) {}
 	}
-	return &Judge{index: x, opts: opts, turn: make(chan struct{}, 1), news: make(chan struct{}, 1), days: map[string]map[string]*kept{}}
+	return &Judge{index: x, opts: opts, turn: make(chan struct{}, max(opts.Workers, 1)), news: make(chan struct{}, 1), days: map[string]map[string]*kept{}}
 }
 
 // hearing holds one day's rule book and members, from one snapshot of the index.
@@ -206,13 +208,15 @@ func (j *Judge) Report(ctx context.Context, day string, patience time.Duration, 
 	if err != nil {
 		return nil, err
 	}
-	h = h.only(members)
+	if h = h.only(members); patience == 0 {
+		j.judgeSideBySide(ctx, h)
+	}
 	patient, cancel := withPatience(ctx, patience)
 	defer cancel()
 	for err == nil && patient.Err() == nil && len(j.due(h, patience != 0)) > 0 {
 		err = j.session(ctx, patient, h.Day, func(s *index.Session, now *hearing) error {
 			h = now.only(members)
-			return j.judgeDue(ctx, patient, s, h, patience != 0)
+			return j.judgeDue(ctx, patient, s, h, patience != 0, j.opts.Progress)
 		})
 		if errors.Is(err, ErrBusy) || errors.Is(err, errTooMuch) { // The other members go on in a new session.
 			err = nil
@@ -307,7 +311,7 @@ func (j *Judge) due(h *hearing, mayRest bool) []*index.City {
 	return append(first, later...)
 }
 
-func (j *Judge) judgeDue(ctx, patient context.Context, s *index.Session, h *hearing, mayRest bool) error {
+func (j *Judge) judgeDue(ctx, patient context.Context, s *index.Session, h *hearing, mayRest bool, progress func(done, total uint64)) error {
 	due := j.due(h, mayRest)
 	for i, c := range due {
 		if i > 0 && patient.Err() != nil {
@@ -338,7 +342,7 @@ func (j *Judge) judgeDue(ctx, patient context.Context, s *index.Session, h *hear
 		if err != nil {
 			return err
 		}
-		j.opts.Progress(uint64(i+1), uint64(len(due)))
+		progress(uint64(i+1), uint64(len(due)))
 	}
 	return nil
 }

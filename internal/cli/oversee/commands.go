@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime"
 	"strings"
 	"time"
 
@@ -49,7 +50,7 @@ func use(ctx context.Context, a *app.App, source *app.Register, f func(*register
 				end()
 			}
 		}
-		err := f(&register{a, found, x, rulebook.New(x, rulebook.Options{Progress: progress})})
+		err := f(&register{a, found, x, rulebook.New(x, rulebook.Options{Progress: progress, Workers: runtime.GOMAXPROCS(0)})})
 		if errors.Is(err, rulebook.ErrBook) {
 			return app.Unknown(err, "the holders of the root keys replace it with cityproof alliance next-root --rules")
 		}

@@ -29,7 +29,7 @@ func (a *auditor) readAnchor(index uint64, b []byte) (*anchor, error) {
 	}
 	out := &anchor{Checkpoint: head, err: errNoWitnesses}
 	if a.member != nil {
-		out.seen, out.err = a.opts.Verified.heartbeat(a.opts.Roster, a.member, index, b)
+		out.seen, out.err = a.opts.Roster.Heartbeat(a.member, index, b)
 	}
 	return out, nil
 }

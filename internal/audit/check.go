@@ -1,7 +1,7 @@
 package audit
 
 import (
-	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
@@ -16,10 +16,9 @@ type Checked struct {
 	Signed *declaration.Signed
 	// Late is as in Entry.
 	Late bool
-	// Head is set for an anchor. The caller must still compare it with the tree.
+	// Head is set for an anchor. The caller must still compare it with the tree, and verify its
+	// signatures with Roster.Heartbeat before it takes a time from it.
 	Head *checkpoint.Checkpoint
-	// Anchor is set if enough witnesses signed Head.
-	Anchor *logtime.Anchor
 	// Complaints is set for a daily list of complaints.
 	Complaints *ticket.List
 	// Former, Void and Newer are as in Entry.
@@ -34,13 +33,13 @@ func Check(trust *receipt.Trust, r *roster.Roster, e tile.Entry) Checked {
 
 // Check is the function Check for a reader that shares v.
 func (v *Verified) Check(trust *receipt.Trust, r *roster.Roster, e tile.Entry) Checked {
+	if entry.IsAnchor(e.Bytes) {
+		r = nil // Without the witnesses it is only parsed.
+	}
 	l := newAuditor(Options{Trust: trust, Roster: r, Verified: v}).checkEntry(e.Index, e.Leaf, e.Bytes)
 	out := Checked{Signed: l.signed, Late: l.late, Complaints: l.list, Former: l.former, Void: l.void, Newer: l.newer}
 	if l.anchor != nil {
 		out.Head = &l.anchor.Checkpoint
-		if l.anchor.err == nil {
-			out.Anchor = &l.anchor.seen
-		}
 	}
 	return out
 }

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/sync/semaphore"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -27,6 +28,8 @@ type checkedEntry struct {
 	weight  int64    // of content, in reading.room
 	// An anchor is old if an earlier one names a larger size. Else it is valid if the log had its root.
 	old, valid bool
+	anchor     *logtime.Anchor // set if it is valid, and enough witnesses have signed it
+	skipped    bool            // see anchorSieve
 }
 
 // content is a statement's body as the source gave it.
@@ -86,7 +89,9 @@ func (r *reading) stop() {
 func (r *reading) start(ctx context.Context, w *writer, tree *tile.Tree) {
 	waiting, cancel := context.WithCancel(ctx) // A source would take a cancelled request for its server's fault.
 	*r = reading{make(chan *checkedEntry, ahead), semaphore.NewWeighted(w.pace.bodies), new(errgroup.Group), cancel, ""}
-	from, anchored := w.Next, w.Anchored
+	from, size, anchored := w.Next, w.Size, w.Anchored
+	anchors := anchorSieve{log: w.log, said: w.Said}
+	anchors.count(w.Anchor)
 	read := func() error {
 		defer close(r.entries)
 		for e, err := range tree.Entries(ctx, from) {
@@ -110,9 +115,12 @@ func (r *reading) start(ctx context.Context, w *writer, tree *tile.Tree) {
 			if err != nil {
 				return err
 			}
-			select {
-			case r.entries <- c:
-			case <-waiting.Done():
+			for _, ready := range anchors.add(c, e.Index+1 == size) {
+				select {
+				case r.entries <- ready:
+				case <-waiting.Done():
+					return waiting.Err()
+				}
 			}
 		}
 		return waiting.Err()

@@ -153,5 +153,5 @@ func (v *View) HasCopies(ctx context.Context, city string) (bool, error) {
 // Ignored returns the indexes of a city's newest entries that do not count, such as void ones.
 func (v *View) Ignored(ctx context.Context, city string, limit int) []int64 {
 	return list[int64](ctx, v.conn, "SELECT id % 1000000000 FROM city c JOIN ignored ON id"+cityIDs+
-		" WHERE c.city = ? AND why <> 'NO_TIME' ORDER BY id DESC LIMIT ?", city, limit)
+		" WHERE c.city = ? ORDER BY id DESC LIMIT ?", city, limit)
 }

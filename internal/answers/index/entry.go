@@ -74,8 +74,9 @@ func (w *writer) takeAnchor(ctx context.Context, c *checkedEntry) {
 		w.ignore(ctx, index, "VOID", nil)
 		return
 	}
-	if c.old || c.Anchor == nil || clock.Add(*c.Anchor) != nil {
-		w.ignore(ctx, index, "NO_TIME", nil)
+	if c.anchor == nil || clock.Add(*c.anchor) != nil {
+		// It gets no row, because an index that grew by other steps may have skipped it.
+		w.Ignored = w.Ignored || !c.skipped
 		return
 	}
 	last, _ := clock.Last()

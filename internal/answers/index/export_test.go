@@ -8,12 +8,14 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // Dump returns the sorted rows of the tables that depend only on the logs.
 func Dump(t testing.TB, x *Index) map[string][]string {
 	out := map[string][]string{}
-	for _, name := range strings.Fields("record_revision body ignored tag link party site_use site_row site_list site_awaited flow retention difference answer deployment_fields data_use_fields search_word search_docsize search_name_docsize search_site_docsize") {
+	for _, name := range strings.Fields("record_revision heartbeat body ignored tag link party site_use site_row site_list site_awaited flow retention difference answer deployment_fields data_use_fields search_word search_docsize search_name_docsize search_site_docsize") {
 		table, err := x.w.table(t.Context(), "SELECT * FROM "+name, math.MaxInt)
 		if err != nil {
 			t.Fatal(err)
@@ -49,4 +51,20 @@ func Written(t testing.TB, x *Index) int {
 func UpdateInTurns(ctx context.Context, x *Index, logs []Log, turn time.Duration) error {
 	_, err := x.step(ctx, logs, pace{turn: turn, bodies: 1 << 20, whole: true})
 	return err
+}
+
+// SkippedAnchors returns how many of a log's anchors are not verified. All its entries must be anchors of its tree.
+func SkippedAnchors(l Log, anchors [][]byte) (n int) {
+	s := anchorSieve{log: &l}
+	for i, note := range anchors {
+		e := &checkedEntry{valid: true}
+		head, _ := checkpoint.Unverified(note)
+		e.Index, e.Bytes, e.Head = uint64(i), note, &head
+		for _, ready := range s.add(e, i+1 == len(anchors)) {
+			if ready.anchor == nil {
+				n++
+			}
+		}
+	}
+	return n
 }

@@ -70,7 +70,7 @@ CREATE TABLE body (id INTEGER PRIMARY KEY, json TEXT /* the bytes that the state
 
 CREATE TABLE ignored (           -- entries that do not count
   id INTEGER PRIMARY KEY,
-  why TEXT,                      -- VOID, REPEAT, NEWER, LATE (the key had ended), NO_TIME (an anchor without log time)
+  why TEXT,                      -- VOID, REPEAT, NEWER, LATE (the key had ended)
   identity BLOB,                 -- of a statement that broke its chain: a repeat does not count either
   subject TEXT, revision INTEGER, operation TEXT, leaf TEXT -- of a late statement, which stays in its chain
 ) STRICT;

@@ -23,7 +23,7 @@ type progress struct {
 	Root          []byte
 	Next          uint64               // the first entry that was not read
 	Signers       map[string][2]uint64 // by key id: the first and the last entry that counts
-	Ignored       bool                 // the table ignored has rows of this log
+	Ignored       bool                 // the table ignored has rows of this log, or an anchor gave no time
 	Void          int                  // how many of those are void
 	Newer         bool                 // an entry needs a newer program
 	Anchor        *logtime.Anchor      // the last one that gave log time

@@ -79,7 +79,7 @@ const AboutIndex = `
 
 The answer comes from an index on this machine, which is first brought up to
 date: from the final heads of all members of your alliance, or with --trust from
-one city's log. Every entry is verified, so no server has to be trusted. If a
+one city's log. All that it rests on is verified, so no server is trusted. If a
 log can't be read, the rest is shown and the exit code is 3. The index is kept
 in $XDG_CACHE_HOME/cityproof and may be deleted. If that can't be written, it is
 built anew in $TMPDIR each time. The heads that you have seen are kept in

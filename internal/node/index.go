@@ -6,6 +6,7 @@ import (
 	"errors"
 	"log/slog"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/roster"
@@ -114,11 +115,13 @@ func (x *indexer) logs() (out []index.Log) {
 			l := index.Log{City: m.ID(), Roster: r, Checkpoint: note, ToEnd: toEnd}
 			l.InDoubt = m.InDoubt() || a.EvidenceAgainst(m.Origin()) != ""
 			if log, err := a.StoredLog(origin); err == nil {
-				head, _ := checkpoint.Unverified(note) // The index verifies it.
-				if toEnd {
-					head = m.LastEnd()
-				}
-				l.Source = unerased{indexedLog{log}, m, head.Size}
+				l.Source = unerased{indexedLog{log}, m, sync.OnceValue(func() uint64 { // Most logs have no news.
+					if toEnd {
+						return m.LastEnd().Size
+					}
+					head, _ := checkpoint.Unverified(note) // The index verifies it.
+					return head.Size
+				})}
 			}
 			out = append(out, l)
 		}
@@ -151,13 +154,13 @@ func (l indexedLog) Attachment(_ context.Context, sum [sha256.Size]byte) ([]byte
 type unerased struct {
 	indexedLog
 	member *roster.Member
-	size   uint64 // of the head that is indexed
+	size   func() uint64 // of the head that is indexed
 }
 
 // File implements index.Source.
 func (u unerased) File(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) {
 	if log, ok := u.Stored.(*mirrorstore.Log); ok {
-		return mirror.Unerased(ctx, log, u.member, u.size, sum)
+		return mirror.Unerased(ctx, log, u.member, u.size(), sum)
 	}
 	return u.Body(sum)
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/register/textfile"
@@ -18,7 +19,7 @@ const maxClockFile = 64
 func OpenClock(file string) (func() time.Time, error) {
 	var last atomic.Int64
 	read := func() (time.Duration, error) {
-		b, err := ReadLimited(file, maxClockFile)
+		b, err := readClock(file)
 		if err != nil {
 			return time.Duration(last.Load()), err
 		}
@@ -36,6 +37,22 @@ func OpenClock(file string) (func() time.Time, error) {
 		offset, _ := read()
 		return time.Now().Add(offset)
 	}, nil
+}
+
+// readClock makes three system calls, where package os makes many more. A witness asks for the time
+// several times for each request.
+func readClock(file string) ([]byte, error) {
+	fd, err := syscall.Open(file, syscall.O_RDONLY|syscall.O_CLOEXEC, 0)
+	if err != nil {
+		return nil, &os.PathError{Op: "open", Path: file, Err: err}
+	}
+	defer func() { _ = syscall.Close(fd) }() // only read
+	b := make([]byte, maxClockFile+1)
+	n, err := syscall.Read(fd, b)
+	if err != nil || n > maxClockFile {
+		return ReadLimited(file, maxClockFile) // for its error
+	}
+	return b[:n], nil
 }
 
 // SetClock replaces the file that OpenClock reads.

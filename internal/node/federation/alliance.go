@@ -196,7 +196,9 @@ func (a *Alliance) registryOrigin() string { return a.follower.Root().Terms.Regi
 func (a *Alliance) Run(ctx context.Context) {
 	var g sync.WaitGroup
 	g.Go(func() { a.pollRegistry(ctx) })
-	g.Go(func() { a.watchHeartbeats(ctx) })
+	if a.cfg.Debug.Listen != "" { // Only the metrics read them.
+		g.Go(func() { a.watchHeartbeats(ctx) })
+	}
 	g.Go(func() { a.checkQueued(ctx) })
 	g.Go(func() { a.checkClaims(ctx) })
 	g.Go(func() { a.submitEvidence(ctx) })

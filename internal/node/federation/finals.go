@@ -155,6 +155,7 @@ func (a *Alliance) TryHeads(ctx context.Context, m *roster.Member, origin string
 			City: m.ID(), Operator: m.Entry.GetOperator(),
 		}
 		if !again {
+			h.held = a.heldBefore(m, v, keys)
 			return sign(h)
 		}
 		id := signed{key: keys[0].Key().ID(), size: v.Checkpoint.Size, root: v.Checkpoint.Root}
@@ -179,6 +180,20 @@ func (a *Alliance) TryHeads(ctx context.Context, m *roster.Member, origin string
 		}
 	}
 	return err
+}
+
+// heldBefore returns the mirrors' lines with which a witness of this node has signed a head, or nil.
+// The mirrors then need not be asked again for each reader.
+func (a *Alliance) heldBefore(m *roster.Member, head *checkpoint.Verified, keys []*checkpoint.Verifier) []byte {
+	for _, l := range a.local {
+		note, _ := l.witnessedNote(head.Checkpoint.Origin)
+		if own, err := checkpoint.Verify(note, keys, nil); err == nil && own.Note.Text == head.Note.Text {
+			if held, ok := convincing(a.follower.Root(), m, note, keys); ok {
+				return held
+			}
+		}
+	}
+	return nil
 }
 
 // convincing trims a verified note to the lines that make a witness sign it: a quorum's, or else

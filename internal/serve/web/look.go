@@ -10,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/look"
+	"github.com/cityproof/cityproof/internal/serve/verifier"
 )
 
 // logoPolicy holds if somebody opens the logo as a page. An SVG may use its own styles and pictures.
@@ -45,6 +46,10 @@ func newLookFiles(l look.Look) lookFiles {
 func (v *visit) asset() asset {
 	if file := v.site.lookFiles.byPath[v.path+v.format]; file != nil {
 		return file
+	}
+	// Requests of other nodes come by here too, and making the assets loads all languages.
+	if !strings.HasPrefix(v.path, "/static/") && v.path+v.format != verifier.StandalonePath {
+		return nil
 	}
 	return assets().files[v.path+v.format]
 }

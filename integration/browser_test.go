@@ -89,8 +89,8 @@ func serveDemo(t *testing.T, dir string) string {
 	for lines := bufio.NewScanner(out); lines.Scan(); {
 		said = append(said, lines.Text())
 		if m := end.FindStringSubmatch(strings.Join(said, "\n")); m != nil {
-			if len(said) > 24 {
-				t.Errorf("the demo printed more than one screen:\n%s", strings.Join(said, "\n"))
+			if len(said) > 24 || strings.Contains(strings.Join(said, "\n"), "FAILED") {
+				t.Errorf("the demo failed a check, or printed more than one screen:\n%s", strings.Join(said, "\n"))
 			}
 			return m[1]
 		}
@@ -100,7 +100,7 @@ func serveDemo(t *testing.T, dir string) string {
 }
 
 // awaitPage waits until a page matches a pattern, and returns the match.
-func awaitPage(t *testing.T, url, pattern string) (found string) {
+func awaitPage(t testing.TB, url, pattern string) (found string) {
 	t.Helper()
 	until(t, url+" shows "+pattern, func() bool {
 		resp, err := http.Get(url) //nolint:gosec // the test's own node

@@ -1,12 +1,19 @@
 package integration_test
 
 import (
+	"bufio"
 	"fmt"
+	"net/http"
+	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // checkDemoHasAPast checks that the witnesses gave every statement of a stopped demo the day that the story names,
@@ -22,18 +29,90 @@ func checkDemoHasAPast(t *testing.T, dir string) {
 	}
 }
 
-// BenchmarkDemo runs the whole demo with go run. It also stops the nodes, so the home page is up a little earlier.
-func BenchmarkDemo(b *testing.B) {
-	run := func(args ...string) *exec.Cmd {
-		cmd := exec.CommandContext(b.Context(), "go", append([]string{"run", "../cmd/cityproof-node"}, args...)...)
-		if out, err := cmd.CombinedOutput(); err != nil {
-			b.Fatalf("%v: %v\n%s", cmd, err, out)
+// watchedDemo is a demo whose lines are read as they come.
+type watchedDemo struct {
+	t     testing.TB
+	cmd   *exec.Cmd
+	lines *bufio.Scanner
+}
+
+func startDemo(t testing.TB, program string, flags ...string) *watchedDemo {
+	cmd := exec.CommandContext(t.Context(), program, append([]string{"demo"}, flags...)...)
+	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
+	cmd.WaitDelay, cmd.Stderr = patience, t.Output()
+	out, err := cmd.StdoutPipe()
+	noError(t, err)
+	noError(t, cmd.Start())
+	t.Cleanup(func() { _ = cmd.Wait() })
+	return &watchedDemo{t, cmd, bufio.NewScanner(out)}
+}
+
+// prints waits for a line with a pattern, and returns the match.
+func (d *watchedDemo) prints(pattern string) string {
+	d.t.Helper()
+	var said []string
+	for ; d.lines.Scan(); said = append(said, d.lines.Text()) {
+		if found := regexp.MustCompile(pattern).FindString(d.lines.Text()); found != "" {
+			return found
 		}
-		return cmd
 	}
-	run("version") // This warms the build cache.
-	for b.Loop() {
-		used := run("demo", "--once").ProcessState
-		b.ReportMetric((used.UserTime() + used.SystemTime()).Seconds(), "cpu-s/op")
+	d.t.Fatalf("the demo ended without %q: %q", pattern, said)
+	return ""
+}
+
+// stop presses Ctrl-C.
+func (d *watchedDemo) stop(want int) *os.ProcessState {
+	d.t.Helper()
+	noError(d.t, d.cmd.Cancel())
+	if err := d.cmd.Wait(); d.cmd.ProcessState.ExitCode() != want {
+		d.t.Fatalf("the demo ended with %v, want exit code %d", err, want)
 	}
+	return d.cmd.ProcessState
+}
+
+const demoAddress, linkToRecord = `http://\S+`, `href="/en/records/`
+
+func TestDemoShowsItsSiteWhileTheYearPlays(t *testing.T) {
+	testenv.Long(t)
+	flags := []string{"--cities", "3", "--dir", t.TempDir()}
+	d := startDemo(t, cityproofNode, flags...)
+	_, _, page := fetch(t, http.MethodGet, d.prints(demoAddress)+"en/records")
+	contains(t, string(page), linkToRecord, "Days to go")
+	d.stop(1)
+	newPlace(t).refused([]string{"has not played its year to the end", "--dir"}, append([]string{"demo"}, flags...)...)
+}
+
+// checkDemoOutlivesAFailedCheck damages a receipt of a stopped demo of three cities.
+func checkDemoOutlivesAFailedCheck(t *testing.T, dir string) {
+	noError(t, os.WriteFile(filepath.Join(dir, "damaged.receipt"), []byte("{"), 0o600))
+	newPlace(t).refused([]string{"damaged.receipt"}, "demo", "--once", "--cities", "3", "--dir", dir)
+	d := startDemo(t, cityproofNode, "--cities", "3", "--dir", dir)
+	d.prints("A closing check FAILED")
+	d.prints("Its home page is")
+	if page := awaitPage(t, d.prints(demoAddress)+"en/records", "(?s).*"+linkToRecord); strings.Contains(page, "Days to go") {
+		t.Error("the site says that the year still plays")
+	}
+	d.stop(1)
+}
+
+// BenchmarkDemoBesideRelease runs the demo of c16897a9 and this one by turns. It compares the time until
+// the printed address lists a record, and the processor time of all processes up to the closing lines.
+func BenchmarkDemoBesideRelease(b *testing.B) {
+	programs := [2]string{buildRelease(b, "c16897a9") + "/cityproof-node", cityproofNode}
+	var opened, ended, used [2]float64
+	for round := 0; b.Loop(); round++ {
+		for turn := range 2 {
+			i, begun := (round+turn)%2, time.Now()
+			d := startDemo(b, programs[i], "--cities", testenv.Size("3", "12"))
+			awaitPage(b, d.prints(demoAddress)+"en/records", linkToRecord)
+			opened[i] += time.Since(begun).Seconds()
+			d.prints(`^  3\. `)
+			ended[i] += time.Since(begun).Seconds()
+			state := d.stop(0)
+			used[i] += (state.UserTime() + state.SystemTime()).Seconds()
+		}
+	}
+	b.Logf("seconds in all rounds, in the release and now: first record %.1f, end %.0f, processor %.0f", opened, ended, used)
+	b.ReportMetric(opened[1]/opened[0], "first-record-now/release")
+	b.ReportMetric(used[1]/used[0], "processor-now/release")
 }

@@ -93,6 +93,7 @@ func TestDemoGoesOn(t *testing.T) {
 		told = len(story)
 	}
 	checkDemoHasAPast(t, dir)
+	checkDemoOutlivesAFailedCheck(t, dir)
 	var d demo.Description
 	b, err := os.ReadFile(filepath.Join(dir, "demo.json"))
 	if err == nil {

@@ -11,6 +11,8 @@ import (
 	"strconv"
 	"strings"
 
+	"golang.org/x/sync/errgroup"
+
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -89,6 +91,9 @@ func (m *member) role() string {
 func (d *demo) rootFile() string { return filepath.Join(d.opts.Dir, "root.json") }
 func (d *demo) holders() string  { return filepath.Join(d.opts.Dir, "holders") }
 
+// description is written once the year has been played, and the nodes run on the real clock.
+func (d *demo) description() string { return filepath.Join(d.opts.Dir, "demo.json") }
+
 // key returns the path of the n-th "root" or "secretariat" key.
 func (d *demo) key(whose string, n int) string {
 	return filepath.Join(d.holders(), fmt.Sprintf("%s-%d.key", whose, n))
@@ -116,15 +121,28 @@ func (d *demo) prepare(ctx context.Context) error {
 	if err := d.assemble(); err != nil {
 		return err
 	}
-	if _, err := os.Stat(d.rootFile()); err == nil {
-		d.progress("Going on with the alliance in %s.", d.opts.Dir)
+	if _, err := os.Stat(d.description()); err == nil {
+		if d.progress("Going on with the alliance in %s.", d.opts.Dir); d.opts.Port != 0 || len(d.opts.Import)+len(d.opts.ExtraLogs) > 0 {
+			d.progress("note: --port, --import and --witness-extra-log count only in a new folder.")
+		}
 		return d.readAddresses()
+	}
+	if _, err := os.Stat(d.members[0].pastConfig()); err == nil {
+		return app.Refused(fmt.Errorf("the demo in %s has not played its year to the end", d.opts.Dir),
+			"unless it is still running, delete that folder or give --dir a new one")
+	}
+	if _, err := os.Stat(d.rootFile()); err == nil {
+		return app.Refused(fmt.Errorf("%s is not the demo's own", d.rootFile()), "nothing was changed in it; give --dir a new folder")
 	}
 	d.fresh = true
 	d.progress("Founding an alliance of %d invented cities.", len(d.members)-1)
-	if err := writeStreets(d.opts.Dir); err != nil {
-		return err
-	}
+	var both errgroup.Group
+	both.Go(func() error { return writeStreets(d.opts.Dir) })
+	both.Go(func() error { return d.makeAlliance(ctx) })
+	return both.Wait()
+}
+
+func (d *demo) makeAlliance(ctx context.Context) error {
 	if err := d.openClock(d.today.AddDate(0, 0, -storyDays)); err != nil {
 		return err
 	}
@@ -209,7 +227,7 @@ func (d *demo) makeNode(m *member) error {
 	}
 	return errors.Join(
 		app.WriteFile(m.config(), []byte(withStreets(string(base))+d.settings())),
-		app.WriteFile(m.pastConfig(), []byte(string(base)+pastSettings())),
+		app.WriteFile(m.pastConfig(), []byte(withStreets(string(base))+pastSettings())),
 	)
 }
 
@@ -318,5 +336,5 @@ func (d *demo) describe() error {
 	if err != nil {
 		return err
 	}
-	return app.WriteFile(filepath.Join(d.opts.Dir, "demo.json"), append(b, '\n'))
+	return app.WriteFile(d.description(), append(b, '\n'))
 }

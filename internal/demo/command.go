@@ -17,9 +17,11 @@ each, and plays their last year: they publish, amend and withdraw declarations,
 and copy and cosign each other's logs. The demo verifies every receipt and
 audits a log. Then it forks one city's log, and the others prove that.
 
-At the end it prints the address of the home page, opens it if you are at a
-terminal, and serves it until you stop it. The file story.txt in its folder has
-every step, with the commands and what they printed.`,
+It prints its site's address as soon as the first records are final, and opens
+it if you are at a terminal. The site stays until you stop the demo, even if a
+closing check fails. With the same --dir, a demo that has played its year comes
+back without playing it again. The file story.txt in its folder has every step,
+with the commands and what they printed.`,
 		Args:    cobra.NoArgs,
 		Example: "  cityproof-node demo --once\n  cityproof-node demo --dir demo --port 8080 --import nl-algorithm-register=algoritmes.json",
 	}

@@ -63,7 +63,7 @@ func (d *demo) complain(ctx context.Context, m *member, midnight time.Time) erro
 	if err := m.process.cmd.Process.Signal(syscall.SIGHUP); err != nil { // as in passAnchorInterval
 		return err
 	}
-	return until(ctx, "the list of complaints", func(ctx context.Context) (bool, error) { return listed(ctx, node, midnight.Add(-day)) })
+	return d.until(ctx, "the list of complaints", func(ctx context.Context) (bool, error) { return listed(ctx, node, midnight.Add(-day)) })
 }
 
 // listed reports whether a log has the list of a day.

@@ -1,11 +1,13 @@
 package demo
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -14,7 +16,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
-	"github.com/cityproof/cityproof/internal/cli"
 	"github.com/cityproof/cityproof/internal/cli/app"
 )
 
@@ -30,7 +31,7 @@ type Options struct {
 	ExtraLogs []string
 	// Once ends after everything was verified, instead of serving on.
 	Once bool
-	// Open shows the home page in a browser at the end.
+	// Open shows the home page in a browser as soon as it has records. Once overrules it.
 	Open bool
 	// Import lists further registers to publish, as FORMAT=FILE.
 	Import []string
@@ -65,35 +66,68 @@ func Run(ctx context.Context, opts Options) (err error) {
 	if err = d.prepare(ctx); err != nil {
 		return err
 	}
-	if d.fresh {
-		if err = d.playYear(ctx); err != nil {
-			return err
-		}
-	}
-	if err = d.startAll(ctx, func(m *member) []string { return []string{"--config", m.config()} }); err != nil {
-		return err
-	}
 	defer func() { err = errors.Join(err, d.stopAll()) }()
-	if err = d.describe(); err != nil {
-		return err
+	if err = d.reachToday(ctx); err != nil {
+		return interrupted(ctx, err)
 	}
-	d.city = d.members[1]
-	if err := d.show(ctx); err != nil {
-		return err
+	failed := d.show(ctx)
+	if failed == nil {
+		d.progress("%s signed two histories of its log, and the others proved it.", d.members[len(d.members)-1].name)
 	}
-	d.progress("%s signed two histories of its log, and the others proved it.", d.members[len(d.members)-1].name)
-	if opts.Once {
-		return nil
+	if opts.Once || ctx.Err() != nil {
+		return interrupted(ctx, failed)
+	}
+	if failed != nil {
+		d.progress("A closing check FAILED, and those after it were not made:\n%s", strings.TrimSpace(failed.Error()))
 	}
 	office := d.members[0]
 	home := office.url() + "/"
 	d.say("\nTo publish as the secretariat, add these flags to a command. Each city has the\nsame files in its own folder, and its address above.\n")
 	d.say("  --root %s \\\n  --workspace %s \\\n  --key %s --node %s", d.rootFile(), filepath.Join(office.declarations(), "cityproof.yaml"), office.officer(), office.url())
 	fmt.Fprintf(opts.Out, lastScreen, story.Name(), home)
-	if opts.Open {
+	return errors.Join(failed, d.ended(ctx))
+}
+
+// interrupted replaces an error that Ctrl-C has caused.
+func interrupted(ctx context.Context, err error) error {
+	if err != nil && ctx.Err() != nil {
+		return errors.New("the demo was stopped before its end")
+	}
+	return err
+}
+
+// reachToday plays the year unless the folder has it, and starts the nodes on the real clock.
+func (d *demo) reachToday(ctx context.Context) error {
+	d.city = d.members[1]
+	if d.fresh {
+		if err := d.playYear(ctx); err != nil {
+			return err
+		}
+	}
+	if err := d.startAll(ctx, func(m *member) []string { return []string{"--config", m.config()} }); err != nil {
+		return err
+	}
+	if err := d.describe(); err != nil || d.fresh {
+		return err
+	}
+	return d.openSite(ctx, "Checking it again. Meanwhile you can read it at")
+}
+
+// openSite waits until the secretariat's site lists a record, prints its address, and opens it.
+// Scripts take the words "home page" for the demo's end, so the line must not have them.
+func (d *demo) openSite(ctx context.Context, line string) error {
+	home := d.members[0].url() + "/"
+	err := d.until(ctx, "the site's first record", func(ctx context.Context) (bool, error) {
+		page, _, err := fetch(ctx, http.MethodGet, home+"en/records", nil)
+		return bytes.Contains(page, []byte(`href="/en/records/`)), err
+	})
+	if err != nil {
+		return err
+	}
+	if d.progress("%s %s", line, home); d.opts.Open && !d.opts.Once {
 		app.OpenBrowser(home)
 	}
-	return d.ended(ctx)
+	return nil
 }
 
 // lastScreen takes the story's file and the home page.
@@ -132,10 +166,13 @@ func (d *demo) show(ctx context.Context) error {
 	for _, m := range d.members {
 		d.say("  %-19s  %s  process %d", m.id, m.url(), m.process.cmd.Process.Pid)
 	}
-	if d.fresh {
+	// The fork comes last, so without its proof an earlier run may have left receipts that are not final.
+	if proofs, _ := d.known(ctx, d.city); len(proofs) == 0 {
 		if err := d.renewReceipts(ctx); err != nil {
 			return err
 		}
+	}
+	if d.fresh {
 		if err := d.importRegisters(ctx); err != nil {
 			return err
 		}
@@ -145,7 +182,7 @@ func (d *demo) show(ctx context.Context) error {
 		return err
 	}
 	if len(receipts) == 0 {
-		return errors.New("there are no receipts: the last demo in this folder was interrupted, so choose a new folder")
+		return errors.New("there are no receipts: give --dir a new folder")
 	}
 	d.say("\nA journalist checks all %d receipts offline, against root.json alone:", len(receipts))
 	start := time.Now()
@@ -198,7 +235,7 @@ func (d *demo) copyOf(m, mirror *member) string {
 
 // importRegisters publishes the registers of Options.Import.
 func (d *demo) importRegisters(ctx context.Context) error {
-	at := append(d.asOfficer(d.city), "--final", "--wait", (time.Duration(d.pace()) * time.Minute).String())
+	at := append(d.asOfficer(d.city), "--final", "--wait", longestWait.String())
 	for i, spec := range d.opts.Import {
 		format, file, ok := strings.Cut(spec, "=")
 		if !ok {
@@ -249,52 +286,4 @@ func (d *demo) forge(ctx context.Context, file string) error {
 	d.say("\nSomebody changes one letter of a receipt:")
 	err = d.run(ctx, 1, "verify", "--root", d.rootFile(), forged)
 	return errors.Join(err, os.Remove(forged))
-}
-
-// run runs cityproof and adds its output to the story. It returns an error unless the exit code is want.
-func (d *demo) run(ctx context.Context, want int, args ...string) error {
-	d.say("  $ cityproof %s", strings.Join(d.short(args), " "))
-	out, err := d.cityproof(ctx, want, args)
-	for line := range strings.Lines(out) {
-		d.say("%s", strings.TrimRight("    "+line, " \n"))
-	}
-	return err
-}
-
-// quiet runs cityproof, which must succeed.
-func (d *demo) quiet(ctx context.Context, args ...string) error {
-	_, err := d.cityproof(ctx, 0, args)
-	return err
-}
-
-// app returns the environment of one command.
-func (d *demo) app(out io.Writer) *app.App {
-	a := app.Process()
-	a.Now, a.Columns = d.now, 76 // 80 with the indentation
-	a.In, a.Out, a.Err, a.Terminal = strings.NewReader(""), out, out, false
-	a.Getenv = func(name string) string {
-		if name == "XDG_CACHE_HOME" || name == "XDG_STATE_HOME" { // The user's own folders would keep the index and heads of every demo.
-			return filepath.Join(d.opts.Dir, "cache")
-		}
-		return os.Getenv(name)
-	}
-	return a
-}
-
-// cityproof runs a command and returns its output, which an error also quotes.
-func (d *demo) cityproof(ctx context.Context, want int, args []string) (string, error) {
-	var out strings.Builder
-	if got := cli.Main(ctx, d.app(&out), args); got != want {
-		return out.String(), fmt.Errorf("cityproof %s: exit code %d, want %d\n%s", args[0], got, want, &out)
-	}
-	return out.String(), nil
-}
-
-// short leaves the demo's own folder out of file names.
-func (d *demo) short(args []string) []string {
-	out := slices.Clone(args)
-	for i := range out {
-		out[i] = strings.TrimPrefix(out[i], d.opts.Dir+string(filepath.Separator))
-	}
-	return out
 }

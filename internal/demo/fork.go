@@ -54,7 +54,7 @@ func (d *demo) showFork(ctx context.Context) error {
 
 // waitKnown waits until a node keeps the proof.
 func (d *demo) waitKnown(ctx context.Context, m *member) error {
-	return until(ctx, "gossip to bring the proof", func(ctx context.Context) (bool, error) {
+	return d.until(ctx, "gossip to bring the proof", func(ctx context.Context) (bool, error) {
 		known, err := d.known(ctx, m)
 		return len(known) > 0, err
 	})
@@ -84,10 +84,8 @@ func (d *demo) fork(ctx context.Context, liar, to *member) error {
 				return err
 			}
 		}
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-time.After(100 * time.Millisecond):
+		if err := pause(ctx, 100*time.Millisecond); err != nil {
+			return err
 		}
 	}
 	return errors.New("it was shown two histories and has no proof of it")
@@ -151,6 +149,8 @@ func (d *demo) known(ctx context.Context, at *member) ([]string, error) {
 const maxFetched = 1 << 20
 
 func fetch(ctx context.Context, method, url string, body []byte) (answer []byte, code int, err error) {
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
 	req, err := http.NewRequestWithContext(ctx, method, url, bytes.NewReader(body))
 	if err != nil {
 		return nil, 0, err

@@ -13,10 +13,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/audit/client"
-	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/cli"
-	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 const secretariatID = "xx-secretariat"
@@ -72,15 +69,19 @@ func (d *demo) oversee(ctx context.Context, midnight time.Time) error {
 		if err := d.setClock(afternoon); err != nil {
 			return err
 		}
-		args, err := d.fillIn(ctx, step.args, step.city)
+		var args []string
+		err := d.until(ctx, "the last step to show", func(ctx context.Context) (_ bool, err error) {
+			args, err = d.fillIn(ctx, step.args, step.city)
+			return !slices.Contains(args, "DISPUTE"), err
+		})
 		if err != nil {
 			return err
 		}
 		if step.text != "" {
 			args = append(args, "--text", step.text)
 		}
-		where := []string{"--dir", m.declarations(), "--workspace", filepath.Join(m.declarations(), "cityproof.yaml"), "--final"}
-		if err := d.quiet(ctx, slices.Concat(args, where, d.asOfficer(m))...); err != nil {
+		where := []string{"--dir", m.declarations(), "--workspace", filepath.Join(m.declarations(), "cityproof.yaml")}
+		if err := d.publish(ctx, m, append(args, where...)); err != nil {
 			return err
 		}
 		if err := d.waitAnchored(ctx, m); err != nil {
@@ -115,23 +116,9 @@ func (d *demo) fillIn(ctx context.Context, args, city string) ([]string, error) 
 
 // wakeAll moves the clock, and waits until every log that has begun has a new anchor that is final.
 func (d *demo) wakeAll(ctx context.Context, t time.Time) error {
-	var nodes remote.Nodes
-	final := func(ctx context.Context, m *member) uint64 {
-		web, err := nodes.Web(m.url())
-		if err != nil {
-			return 0
-		}
-		defer web.Close()
-		return finalSize(ctx, web, m.origin())
-	}
 	before := map[*member]uint64{}
 	for _, m := range d.members {
-		_, note, err := client.LogAt(ctx, nodes.Open, m.url(), m.origin())
-		if err != nil {
-			return err
-		}
-		head, _ := checkpoint.Unverified(note) // LogAt has parsed it.
-		before[m] = head.Size
+		before[m] = sizeAt(ctx, m.url()+"/log/checkpoint")
 	}
 	if err := d.setClock(t); err != nil {
 		return err
@@ -143,7 +130,7 @@ func (d *demo) wakeAll(ctx context.Context, t time.Time) error {
 		if err := m.process.cmd.Process.Signal(syscall.SIGHUP); err != nil { // as in passAnchorInterval
 			return err
 		}
-		return until(ctx, "a sign of life", func(ctx context.Context) (bool, error) { return final(ctx, m) > before[m], nil })
+		return d.until(ctx, "a sign of life", func(ctx context.Context) (bool, error) { return m.finalSize(ctx) > before[m], nil })
 	})
 }
 

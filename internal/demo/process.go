@@ -2,13 +2,13 @@ package demo
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"net/http"
 	"os"
 	"os/exec"
+	"runtime"
 	"slices"
 	"syscall"
 	"time"
@@ -22,14 +22,20 @@ type process struct {
 	err  error // of the process; read after done
 }
 
-// patience bounds every wait for a node.
-const patience = 2 * time.Minute
-
-// startAll starts all nodes and waits until they are ready. On error it stops them.
+// startAll starts all nodes, and waits until they are ready. It first stops those that run. The
+// secretariat's node stops last and starts first, so that its site is away only for a moment.
 func (d *demo) startAll(ctx context.Context, flags func(*member) []string) error {
-	for _, m := range d.members {
+	if err := d.stopAll(); err != nil {
+		return err
+	}
+	for i, m := range d.members {
 		if err := d.start(m, flags(m)); err != nil {
-			return errors.Join(err, d.stopAll())
+			return err
+		}
+		if i == 0 {
+			if err := d.waitFor(ctx, m, "/healthz"); err != nil {
+				return err
+			}
 		}
 	}
 	for i, m := range d.members {
@@ -37,8 +43,8 @@ func (d *demo) startAll(ctx context.Context, flags func(*member) []string) error
 		if !d.fresh && i == len(d.members)-1 {
 			at = "/healthz" // the last run forked this log, so its node is never ready
 		}
-		if err := m.waitFor(ctx, at); err != nil {
-			return errors.Join(fmt.Errorf("%s: %w", m.id, err), d.stopAll())
+		if err := d.waitFor(ctx, m, at); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -57,6 +63,9 @@ func (d *demo) start(m *member, flags []string) error {
 	args := slices.Concat(program[1:], []string{"run"}, flags)
 	p := &process{cmd: exec.Command(program[0], args...), log: &bytes.Buffer{}, done: make(chan struct{})} //nolint:gosec // our own program
 	p.cmd.Stderr = p.log
+	// Each node would take all cores for its own, and keep them looking for work. The user's setting comes later, and wins.
+	share := (runtime.GOMAXPROCS(0) + witnesses - 1) / witnesses
+	p.cmd.Env = append([]string{fmt.Sprint("GOMAXPROCS=", share)}, os.Environ()...)
 	// Ctrl-C goes to the demo, which stops the node in its own time.
 	p.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	if err := p.cmd.Start(); err != nil {
@@ -70,44 +79,25 @@ func (d *demo) start(m *member, flags []string) error {
 	return nil
 }
 
-// waitFor waits until the node answers 200 at path.
-func (m *member) waitFor(ctx context.Context, path string) error {
-	return until(ctx, "the node to be ready", func(ctx context.Context) (bool, error) {
-		select {
-		case <-m.process.done:
-			return false, fmt.Errorf("the node ended: %w\n%s", m.process.err, m.process.log)
-		default:
-		}
-		_, code, _ := fetch(ctx, http.MethodGet, m.url()+path, nil) // It fails until the port is open.
-		return code == http.StatusOK, nil
+// waitFor waits until a node answers 200 at path.
+func (d *demo) waitFor(ctx context.Context, m *member, path string) error {
+	return d.until(ctx, "the node of "+m.id, func(ctx context.Context) (bool, error) {
+		_, code, err := fetch(ctx, http.MethodGet, m.url()+path, nil) // It fails until the port is open.
+		return code == http.StatusOK, err
 	})
 }
 
-// until polls done until it returns true or an error, for at most patience.
-func until(ctx context.Context, what string, done func(context.Context) (bool, error)) error {
-	ctx, cancel := context.WithTimeout(ctx, patience)
-	defer cancel()
-	for {
-		ok, err := done(ctx)
-		if err = cmp.Or(err, ctx.Err()); err != nil {
-			return fmt.Errorf("waiting for %s: %w", what, err)
-		}
-		if ok {
-			return nil
-		}
-		time.Sleep(25 * time.Millisecond)
-	}
-}
-
 // stopAll ends the nodes in an orderly way, the secretariat's last.
-func (d *demo) stopAll() error {
+func (d *demo) stopAll() error { return errors.Join(stop(d.members[1:]), stop(d.members[:1])) }
+
+func stop(members []*member) error {
 	var errs []error
-	for _, m := range slices.Backward(d.members) {
+	for _, m := range members {
 		if m.process != nil {
 			_ = m.process.cmd.Process.Signal(syscall.SIGTERM) // it may have ended by itself
 		}
 	}
-	for _, m := range d.members {
+	for _, m := range members {
 		p := m.process
 		if p == nil {
 			continue

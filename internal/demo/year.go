@@ -2,7 +2,6 @@ package demo
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -56,16 +55,13 @@ func (d *demo) setClock(t time.Time) error {
 	return app.SetClock(d.clockFile(), time.Until(t).Truncate(time.Second))
 }
 
-// playYear starts the nodes in the past, admits the members, publishes the story day by day, and stops the nodes.
-func (d *demo) playYear(ctx context.Context) (err error) {
-	err = d.startAll(ctx, func(m *member) []string { return []string{"--config", m.pastConfig(), "--clock", d.clockFile()} })
+// playYear starts the nodes in the past, admits the members, and publishes the story day by day.
+func (d *demo) playYear(ctx context.Context) error {
+	err := d.startAll(ctx, func(m *member) []string { return []string{"--config", m.pastConfig(), "--clock", d.clockFile()} })
 	if err != nil {
 		return err
 	}
-	defer func() {
-		d.now = time.Now
-		err = errors.Join(err, d.stopAll())
-	}()
+	defer func() { d.now = time.Now }()
 	if err := d.admit(ctx); err != nil {
 		return err
 	}
@@ -73,11 +69,15 @@ func (d *demo) playYear(ctx context.Context) (err error) {
 		return err
 	}
 	d.say("\nA year passes. The cities publish, and copy and cosign each other's logs:")
-	d.progress("Playing their last year. That can take a few minutes.")
 	for ago := storyDays; ago > 0; ago-- {
 		midnight := d.today.AddDate(0, 0, -ago)
 		if err := d.playDay(ctx, midnight); err != nil {
 			return err
+		}
+		if ago == storyDays { // The first records are final.
+			if err := d.openSite(ctx, "Playing their last year. You can watch it at"); err != nil {
+				return err
+			}
 		}
 		if err := d.oversee(ctx, midnight); err != nil {
 			return fmt.Errorf("on %s: %w", midnight.Format(time.DateOnly), err)
@@ -98,16 +98,12 @@ func (d *demo) playYear(ctx context.Context) (err error) {
 
 // renewReceipts makes the year's receipts final, with heads of today.
 func (d *demo) renewReceipts(ctx context.Context) error {
-	v, err := d.app(io.Discard).NewestRoot(ctx, d.rootFile())
-	if err != nil {
-		return err
-	}
 	return each(ctx, d.members, func(ctx context.Context, m *member) error {
 		files, err := receiptsIn(m.declarations())
-		if err != nil {
+		if err != nil || len(files) == 0 {
 			return err
 		}
-		return d.app(io.Discard).Renew(ctx, v, []string{m.url()}, patience, files)
+		return d.quiet(ctx, append([]string{"receipt", "renew", "--root", d.rootFile(), "--node", m.url(), "--wait", patience.String()}, files...)...)
 	})
 }
 
@@ -145,7 +141,7 @@ func (d *demo) playDay(ctx context.Context, midnight time.Time) error {
 // playFiles publishes a member's declarations, and then carries out its erasures.
 func (d *demo) playFiles(ctx context.Context, m *member, files []string) error {
 	if declarations := slices.DeleteFunc(slices.Clone(files), isErasure); len(declarations) > 0 {
-		if err := d.quiet(ctx, slices.Concat([]string{"publish"}, declarations, d.asOfficer(m))...); err != nil {
+		if err := d.publish(ctx, m, append([]string{"publish"}, declarations...)); err != nil {
 			return err
 		}
 	}
@@ -158,7 +154,7 @@ func (d *demo) playFiles(ctx context.Context, m *member, files []string) error {
 			return err
 		}
 		erase := []string{"erase", "--dir", m.declarations(), "--workspace", filepath.Join(m.declarations(), "cityproof.yaml")}
-		if err := d.quiet(ctx, slices.Concat(erase, strings.Split(strings.TrimSpace(string(args)), "\n"), d.asOfficer(m))...); err != nil {
+		if err := d.publish(ctx, m, append(erase, strings.Split(strings.TrimSpace(string(args)), "\n")...)); err != nil {
 			return err
 		}
 	}
@@ -176,13 +172,9 @@ func (d *demo) asOfficer(m *member) []string {
 // anchor by itself. For later batches it lets an anchor interval pass.
 func (d *demo) waitAnchored(ctx context.Context, m *member) error {
 	var nodes remote.Nodes
-	web, err := nodes.Web(m.url())
-	if err != nil {
-		return err
-	}
-	defer web.Close()
+	defer nodes.Close()
 	var movedAt uint64 // the log's size when the clock was last moved
-	return until(ctx, "an anchor", func(ctx context.Context) (bool, error) {
+	return d.until(ctx, "an anchor", func(ctx context.Context) (bool, error) {
 		log, note, err := client.LogAt(ctx, nodes.Open, m.url(), m.origin())
 		if err != nil {
 			return false, err
@@ -194,7 +186,7 @@ func (d *demo) waitAnchored(ctx context.Context, m *member) error {
 		if ok, err := anchored(ctx, log, head); ok || err != nil {
 			return ok, err
 		}
-		if movedAt == head.Size || finalSize(ctx, web, m.origin()) < head.Size {
+		if movedAt == head.Size || m.finalSize(ctx) < head.Size {
 			return false, nil
 		}
 		movedAt = head.Size
@@ -207,7 +199,7 @@ func (d *demo) waitAnchored(ctx context.Context, m *member) error {
 func (d *demo) waitAdmissionsDated(ctx context.Context) error {
 	a := d.app(io.Discard)
 	var movedAt uint64 // as in waitAnchored
-	return until(ctx, "the registry's anchor", func(ctx context.Context) (bool, error) {
+	return d.until(ctx, "the registry's anchor", func(ctx context.Context) (bool, error) {
 		r, err := a.ReadRegistry(ctx, d.rootFile())
 		if err != nil {
 			return false, err
@@ -231,16 +223,6 @@ func (d *demo) passAnchorInterval(m *member) error {
 		return err
 	}
 	return m.process.cmd.Process.Signal(syscall.SIGHUP) // The node's timers don't notice that the clock moved.
-}
-
-// finalSize returns the size of a log's newest final head, or 0 if the node shows none.
-func finalSize(ctx context.Context, node client.Getter, origin string) uint64 {
-	f, err := client.GetFinal(ctx, node, origin)
-	if err != nil {
-		return 0
-	}
-	head, _ := checkpoint.Unverified(f.Checkpoint)
-	return head.Size
 }
 
 // anchored reports whether the last entry of a log is an anchor of all entries before it.

@@ -15,7 +15,7 @@ func (n *node) pages(s *site, streets func() web.Streets) http.Handler {
 	opts := web.Options{URL: strings.TrimSuffix(s.cfg.URL, "/"), City: s.cfg.City, Gate: n.gate, Now: n.cfg.Now, Logger: n.opts.Logger}
 	opts.Complain, opts.Policy = s.complaints.take, s.trust.Policy()
 	opts.Base, opts.Judge = publicPath(s.cfg), s.judge
-	opts.Streets = streets
+	opts.Streets, opts.DaysToPlay = streets, n.cfg.DaysBehind
 	var err error
 	if opts.Look, err = look.Open(s.cfg.City, s.cfg.Look); err != nil { // A picture must not keep the log from being served.
 		s.logger.Error("the pages have no logo", slog.String("city", s.cfg.City), slog.Any("err", err))

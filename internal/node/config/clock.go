@@ -25,3 +25,10 @@ func (c *Config) SetClock(now func() time.Time) error {
 	c.clock = now
 	return nil
 }
+
+// DaysBehind returns by how many days, in UTC, Now is behind the system's clock.
+func (c *Config) DaysBehind() int {
+	const day = 24 * time.Hour
+	today := time.Now().Truncate(day) // Read first, so that midnight can't put the system's own clock behind.
+	return max(0, int(today.Sub(c.Now().Truncate(day))/day))
+}

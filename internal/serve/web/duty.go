@@ -68,10 +68,12 @@ func (v *visit) wantReportOn(ctx context.Context, members ...string) (err error)
 	return err
 }
 
-// Counting says that the page lacks records that are not indexed yet, or that its duties are missing
-// or older than its records. Otherwise it returns nil.
+// Counting says that the page lacks records that are not indexed yet or that the demo has yet to
+// publish, or that its duties are missing or older than its records. Otherwise it returns nil.
 func (v *visit) Counting() words.Phrase {
-	switch {
+	switch days := v.site.opts.DaysToPlay; {
+	case days != nil && days() > 0:
+		return v.Say("duties.playing", "date", v.Date(v.Today), "count", days())
 	case v.behind:
 		return v.Say("duties.behind")
 	case !v.provisional || v.Observatory():

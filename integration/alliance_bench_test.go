@@ -3,8 +3,11 @@ package integration_test
 import (
 	"cmp"
 	"fmt"
+	"net/http"
+	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -55,6 +58,44 @@ func (a *alliance) timedPublisher(b *testing.B) func() time.Duration {
 		}
 		return time.Since(begun)
 	}
+}
+
+// BenchmarkBodiesSent publishes 500 declarations, each once the one before is final, and counts how
+// often any node sends a body to one of the three mirrors. Run it with -benchtime 1x.
+func BenchmarkBodiesSent(b *testing.B) {
+	hooks := new(sync.Map)
+	a := frontedBy(b, hooks)
+	var mu sync.Mutex // guards sent
+	sent, text := map[string]int{}, regexp.MustCompile(`Report number \d+`)
+	for _, m := range a.all {
+		hooks.Store(m.id, func(w http.ResponseWriter, r *http.Request) bool {
+			if !strings.Contains(r.URL.Path, "/bodies/") {
+				return false
+			}
+			answer, code, _ := m.get(&member{url: "http://" + m.http}, r.URL.Path)
+			mu.Lock()
+			defer mu.Unlock()
+			for _, body := range text.FindAll(answer, -1) {
+				sent[string(body)]++
+			}
+			w.WriteHeader(cmp.Or(code, http.StatusBadGateway))
+			_, _ = w.Write(answer) //nolint:gosec // It is the node's own answer.
+			return true
+		})
+	}
+	publish, mirrors := a.timedPublisher(b), len(a.all)-1
+	for range testenv.Size(10, 500) {
+		publish()
+	}
+	a.awaitEverywhere(a.sizes())
+	mu.Lock()
+	defer mu.Unlock()
+	all, most := 0, 0
+	for _, n := range sent {
+		all, most = all+n, max(most, n)
+	}
+	b.ReportMetric(float64(all)/float64(len(sent)*mirrors), "times-on-average")
+	b.ReportMetric(float64(most-(mirrors-1)), "times-at-most") // Each of the others got it at least once.
 }
 
 func percentile[T cmp.Ordered](all []T, p int) T {

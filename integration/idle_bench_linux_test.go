@@ -19,58 +19,93 @@ func (m *member) cpu() time.Duration {
 	return (user + system) * 10 * time.Millisecond
 }
 
+// awaitIdle waits until the node has indexed and judged all that it has.
+func (m *member) awaitIdle() {
+	until(m.a.t, m.id+" is idle", func() bool {
+		before := m.cpu()
+		time.Sleep(500 * time.Millisecond)
+		return m.cpu()-before <= 10*time.Millisecond
+	})
+}
+
 // BenchmarkCost measures a witness and a plain member in an alliance of real nodes with default settings. Each of the two has
 // 2,000 declarations. They are idle for three minutes, and then every other city publishes one. Run it with -benchtime=1x.
 func BenchmarkCost(b *testing.B) {
-	defer func(usual time.Duration) { patience = usual }(patience)
-	patience = 10 * time.Minute // A hundred nodes make ten thousand copies on the same cores.
 	for _, size := range testenv.Size([]int{4}, []int{10, 30, 100}) {
 		b.Run(fmt.Sprint(size), func(b *testing.B) {
-			a := onThisMachine(b, unhurried)
-			a.found(size - 1)
-			a.beginGently()
-			measured := map[string]*member{"witness": a.all[1], "last": a.all[size-1]}
-			for _, author := range measured {
-				o := author.dialOfficer()
-				for n := 250; n <= testenv.Size(250, 2000); n += 250 { // All nodes copy and index them on the same two cores.
-					o.declare(250)
-					for _, m := range a.all {
-						until(b, m.id+" has indexed "+author.id, func() bool {
-							_, code, _ := m.get(m, fmt.Sprintf("/en/records/%s/not/%d", author.id, n))
-							return code == http.StatusOK
-						})
-					}
-				}
-			}
-			used := func(f func()) (by map[string]time.Duration, in time.Duration) {
-				by, begun := map[string]time.Duration{}, time.Now()
-				for name, m := range measured {
-					by[name] = -m.cpu()
-				}
-				f()
-				for name, m := range measured {
-					by[name] += m.cpu()
-				}
-				return by, time.Since(begun)
-			}
-			rest := testenv.Size(100*time.Millisecond, time.Minute)
-			time.Sleep(rest)
-			idle, idleFor := used(func() { time.Sleep(3 * rest) })
-			for name, m := range measured {
-				b.ReportMetric(100*idle[name].Seconds()/idleFor.Seconds(), name+"-idle-%")
-				b.ReportMetric(m.memory("VmRSS"), name+"-MiB")
-				// A failure below would drop the metrics.
-				b.Logf("%s: %.2f %% of a core, %.0f MiB", name, 100*idle[name].Seconds()/idleFor.Seconds(), m.memory("VmRSS"))
-			}
-			busy, busyFor := used(func() {
-				for _, m := range a.all[2 : size-1] {
-					m.declare(0, patience)
-				}
-				a.awaitEverywhere(a.sizes())
-			})
-			for name := range measured {
-				b.ReportMetric((busy[name].Seconds()-idle[name].Seconds()*busyFor.Seconds()/idleFor.Seconds())*1000/float64(size-3), name+"-ms/head")
+			for unit, value := range measureCost(b, "", size, testenv.Size(100*time.Millisecond, time.Minute)) {
+				b.ReportMetric(value, unit)
 			}
 		})
 	}
+}
+
+// BenchmarkCostBesideRelease is BenchmarkCost for ten members and with a shorter rest, first for the
+// last release and then for this code. Run it with -benchtime=1x.
+func BenchmarkCostBesideRelease(b *testing.B) {
+	size, rest := testenv.Size(4, 10), testenv.Size(100*time.Millisecond, 15*time.Second)
+	before, now := measureCost(b, buildLastRelease(b), size, rest), measureCost(b, "", size, rest)
+	b.Logf("the release: %v\nnow: %v", before, now)
+	for _, unit := range []string{"ms/head", "MiB"} { // Among ten, both are witnesses.
+		b.ReportMetric((now["witness-"+unit]+now["last-"+unit])/(before["witness-"+unit]+before["last-"+unit]), unit+"-now/release")
+	}
+}
+
+// measureCost returns the figures of BenchmarkCost by their units.
+func measureCost(b *testing.B, programs string, size int, rest time.Duration) map[string]float64 {
+	defer func(usual time.Duration) { patience = usual }(patience)
+	patience = 10 * time.Minute // A hundred nodes make ten thousand copies on the same cores.
+	a := onThisMachine(b, unhurried)
+	a.programs = programs
+	a.found(size - 1)
+	a.beginGently()
+	measured := map[string]*member{"witness": a.all[1], "last": a.all[size-1]}
+	for _, author := range measured {
+		o := author.dialOfficer()
+		for n := 250; n <= testenv.Size(250, 2000); n += 250 { // All nodes copy and index them on the same two cores.
+			o.declare(250)
+			for _, m := range a.all {
+				until(b, m.id+" has indexed "+author.id, func() bool {
+					_, code, _ := m.get(m, fmt.Sprintf("/en/records/%s/not/%d", author.id, n))
+					return code == http.StatusOK
+				})
+			}
+		}
+	}
+	used := func(f func()) (by map[string]time.Duration, in time.Duration) {
+		by, begun := map[string]time.Duration{}, time.Now()
+		for name, m := range measured {
+			by[name] = -m.cpu()
+		}
+		f()
+		for name, m := range measured {
+			by[name] += m.cpu()
+		}
+		return by, time.Since(begun)
+	}
+	figures := map[string]float64{}
+	time.Sleep(rest)
+	for _, m := range a.all {
+		m.awaitIdle()
+	}
+	idle, idleFor := used(func() { time.Sleep(3 * rest) })
+	for name, m := range measured {
+		figures[name+"-idle-%"] = 100 * idle[name].Seconds() / idleFor.Seconds()
+		figures[name+"-MiB"] = m.memory("VmRSS")
+		// A failure below would drop the metrics.
+		b.Logf("%s: %.2f %% of a core, %.0f MiB", name, 100*idle[name].Seconds()/idleFor.Seconds(), m.memory("VmRSS"))
+	}
+	busy, busyFor := used(func() {
+		for _, m := range a.all[2 : size-1] {
+			m.declare(0, patience)
+		}
+		a.awaitEverywhere(a.sizes())
+	})
+	for name := range measured {
+		figures[name+"-ms/head"] = (busy[name].Seconds() - idle[name].Seconds()*busyFor.Seconds()/idleFor.Seconds()) * 1000 / float64(size-3)
+	}
+	for _, m := range a.all {
+		m.kill()
+	}
+	return figures
 }

@@ -28,7 +28,7 @@ func fronted(t *testing.T) (*alliance, *sync.Map) {
 }
 
 // frontedBy is like fronted, with hooks that hold from the founding on.
-func frontedBy(t *testing.T, hooks *sync.Map) *alliance {
+func frontedBy(t testing.TB, hooks *sync.Map) *alliance {
 	a := onThisMachine(t, noAnchors)
 	house := a.house
 	a.house = func(m *member) {

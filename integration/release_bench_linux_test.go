@@ -28,12 +28,28 @@ func buildLastRelease(b *testing.B) string {
 //
 //	go test ./integration -run NONE -bench FinalBesideRelease -benchtime 300x
 func BenchmarkFinalBesideRelease(b *testing.B) {
-	var alliances [2]*alliance
-	var publish [2]func() time.Duration
-	for i, programs := range []string{buildLastRelease(b), ""} {
+	finalBesideRelease(b, func(programs string) *alliance {
 		a := onThisMachine(b, unhurried)
 		a.programs = programs
 		a.found(testenv.Size(3, 14))
+		return a
+	})
+}
+
+// BenchmarkFarApartBesideRelease is the same with TLS, and round trips of 100 ms between all nodes.
+func BenchmarkFarApartBesideRelease(b *testing.B) {
+	finalBesideRelease(b, func(programs string) *alliance {
+		a := newCities(b, testenv.Size(3, 14), wire{delay: 50 * time.Millisecond}, unhurried).alliance
+		a.programs = programs
+		return a
+	})
+}
+
+func finalBesideRelease(b *testing.B, found func(programs string) *alliance) {
+	var alliances [2]*alliance
+	var publish [2]func() time.Duration
+	for i, programs := range []string{buildLastRelease(b), ""} {
+		a := found(programs)
 		a.begin()
 		alliances[i], publish[i] = a, a.timedPublisher(b)
 	}

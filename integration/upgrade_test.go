@@ -23,11 +23,8 @@ func releases(t testing.TB) (commits []string) {
 // buildRelease builds both programs of an earlier commit, and returns their folder. It lies in the
 // commit's source. With -trimpath the build cache knows that source again in the next run.
 func buildRelease(t testing.TB, commit string) string {
-	_, err := exec.Command("git", "cat-file", "-e", commit).Output()
-	testenv.Require(t, "git", err == nil, "git, and a clone that has the commit "+commit)
-	dir := t.TempDir()
-	const script = `git -C .. archive "$1" | tar -x -C "$2" && go -C "$2" build -trimpath -buildvcs=false -ldflags=-w -o bin/ ./cmd/...`
-	if out, err := exec.Command("sh", "-c", script, "sh", commit, dir).CombinedOutput(); err != nil {
+	dir := testenv.Source(t, commit)
+	if out, err := exec.Command("go", "-C", dir, "build", "-trimpath", "-buildvcs=false", "-ldflags=-w", "-o", "bin/", "./cmd/...").CombinedOutput(); err != nil {
 		t.Fatalf("building %s: %v\n%s", commit, err, out)
 	}
 	return dir + "/bin"

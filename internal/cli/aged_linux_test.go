@@ -2,6 +2,7 @@ package cli_test
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -87,6 +88,22 @@ func BenchmarkQuietYear(b *testing.B) {
 	b.ReportMetric(hourly.heapKiB/tenth.heapKiB, "heap-year/tenth")
 }
 
+// BenchmarkFirstSearchBesideRelease compares the processor time of a reader's first search after the
+// hourly year of BenchmarkQuietYear, in c16897a9 and in this code. Run it with -benchtime 1x.
+func BenchmarkFirstSearchBesideRelease(b *testing.B) {
+	source := testenv.Source(b, "c16897a9")
+	if out, err := exec.Command("go", "-C", source, "test", "-c", "-vet=off", "-trimpath", "./internal/cli").CombinedOutput(); err != nil {
+		b.Fatalf("building the release: %v\n%s", err, out)
+	}
+	w := newAgedWorld(b, testenv.Size(4, 13))
+	w.fill(w.Witnesses(), testenv.Size(50, 200))
+	w.pass(time.Duration(testenv.Size(100, 8760)) * time.Hour)
+	search := []string{"search", "camera", "--root", w.in("root.json")}
+	now := w.measure("now", b.TempDir(), search...)
+	w.program = filepath.Join(source, "cli.test")
+	b.ReportMetric(now.seconds/w.measure("release", b.TempDir(), search...).seconds, "processor-now/release")
+}
+
 func requestsOfAnAudit(b *testing.B) float64 {
 	w := newAgedWorld(b, 4)
 	w.fill(w.Witnesses()[:1], testenv.Size(50, 2000))
@@ -102,6 +119,7 @@ type agedWorld struct {
 	*world
 	quiet          map[string]*alliancetest.Log // the same logs, had they set anchor.quiet
 	sent, requests atomic.Int64
+	program        string // runs the commands; default: this test
 }
 
 func newAgedWorld(b *testing.B, cities int) *agedWorld {
@@ -222,7 +240,7 @@ func (w *agedWorld) measure(name, home string, args ...string) (c agedCost) {
 	must(w.t, err)
 	self, err := os.Executable()
 	must(w.t, err)
-	cmd := exec.CommandContext(w.t.Context(), self, "-test.run=NONE", "-test.bench=^BenchmarkQuietYear$")
+	cmd := exec.CommandContext(w.t.Context(), cmp.Or(w.program, self), "-test.run=NONE", "-test.bench=^BenchmarkQuietYear$")
 	cmd.Env = append(os.Environ(), agedJobVar+"="+string(job), "TMPDIR="+w.t.TempDir())
 	if out, err := cmd.CombinedOutput(); err != nil {
 		w.t.Fatalf("%s: %v\n%s", name, err, out)

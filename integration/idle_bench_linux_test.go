@@ -19,12 +19,13 @@ func (m *member) cpu() time.Duration {
 	return (user + system) * 10 * time.Millisecond
 }
 
-// awaitIdle waits until the node has indexed and judged all that it has.
-func (m *member) awaitIdle() {
-	until(m.a.t, m.id+" is idle", func() bool {
-		before := m.cpu()
-		time.Sleep(500 * time.Millisecond)
-		return m.cpu()-before <= 10*time.Millisecond
+// awaitJudged waits until the node has judged all of an author's log. It puts a costly log off, and
+// that work would count as the cost of a later head.
+func (m *member) awaitJudged(author *member) {
+	until(m.a.t, m.id+" has judged "+author.id, func() bool {
+		time.Sleep(time.Second)
+		page, code, _ := m.get(m, "/en/records/"+author.id+"/not/1")
+		return code == http.StatusOK && !strings.Contains(string(page), `id="counting"`)
 	})
 }
 
@@ -43,7 +44,7 @@ func BenchmarkCost(b *testing.B) {
 // BenchmarkCostBesideRelease is BenchmarkCost for ten members and with a shorter rest, first for the
 // last release and then for this code. Run it with -benchtime=1x.
 func BenchmarkCostBesideRelease(b *testing.B) {
-	size, rest := testenv.Size(4, 10), testenv.Size(100*time.Millisecond, 15*time.Second)
+	size, rest := testenv.Size(4, 10), testenv.Size(100*time.Millisecond, 5*time.Second)
 	before, now := measureCost(b, buildLastRelease(b), size, rest), measureCost(b, "", size, rest)
 	b.Logf("the release: %v\nnow: %v", before, now)
 	for _, unit := range []string{"ms/head", "MiB"} { // Among ten, both are witnesses.
@@ -84,10 +85,12 @@ func measureCost(b *testing.B, programs string, size int, rest time.Duration) ma
 		return by, time.Since(begun)
 	}
 	figures := map[string]float64{}
-	time.Sleep(rest)
-	for _, m := range a.all {
-		m.awaitIdle()
+	for _, m := range measured {
+		for _, author := range measured {
+			m.awaitJudged(author)
+		}
 	}
+	time.Sleep(rest)
 	idle, idleFor := used(func() { time.Sleep(3 * rest) })
 	for name, m := range measured {
 		figures[name+"-idle-%"] = 100 * idle[name].Seconds() / idleFor.Seconds()

@@ -244,15 +244,25 @@ func isFounding(b index.RuleBook) bool {
 	return b.Version == 1 && strings.Contains(b.Changes, `"`+needsPrefix)
 }
 
+// parsedBook is a book with the text from which it was parsed.
+type parsedBook struct {
+	*Book
+	changes string
+}
+
 // inForce returns the newest book that has started by a day. It is an error if that book can't be read: judging by an
 // older one would show marks that nobody agreed to.
-func inForce(all []Edition, day string) (*Book, error) {
+func (j *Judge) inForce(all []Edition, day string) (*Book, error) {
 	for _, e := range slices.Backward(all) {
 		if e.StartsOn <= day {
+			if last := j.parsed.Load(); last != nil && last.changes == e.Changes && last.Hash == e.SHA256 {
+				return last.Book, nil
+			}
 			b, err := ParseChanges([]byte(e.Changes), e.SHA256)
 			if err != nil {
 				return nil, fmt.Errorf("%w: version %d of root.json: %w", ErrBook, e.Version, err)
 			}
+			j.parsed.Store(&parsedBook{b, e.Changes})
 			return b, nil
 		}
 	}

@@ -33,9 +33,10 @@ type Judge struct {
 	opts  Options
 	turn  chan struct{} // has an element for each session that runs rules
 
-	news     chan struct{}             // wakes Keep
-	lastRead atomic.Pointer[time.Time] // of the last call of Kept
-	heard    atomic.Pointer[hearing]   // today's, of the newest version of the index that was asked for
+	news     chan struct{}              // wakes Keep
+	lastRead atomic.Pointer[time.Time]  // of the last call of Kept
+	heard    atomic.Pointer[hearing]    // today's, of the newest version of the index that was asked for
+	parsed   atomic.Pointer[parsedBook] // the last that was in force
 
 	past pastScores
 
@@ -109,14 +110,14 @@ type hearing struct {
 	all func() string
 }
 
-func hear(ctx context.Context, v *index.View) (*hearing, error) {
+func (j *Judge) newHearing(ctx context.Context, v *index.View) (*hearing, error) {
 	h := &hearing{Report: Report{Day: v.Day}, today: v.IsToday()}
 	logged, err := v.RuleBooks(ctx)
 	if err != nil {
 		return nil, err
 	}
 	h.Editions = editions(logged, v.Day)
-	if h.Book, err = inForce(h.Editions, v.Day); err != nil {
+	if h.Book, err = j.inForce(h.Editions, v.Day); err != nil {
 		return nil, err
 	}
 	if h.cities, err = v.Cities(ctx); err != nil {
@@ -180,7 +181,7 @@ func (j *Judge) hear(ctx context.Context, day string) (h *hearing, err error) {
 		if h = j.heard.Load(); steady && h != nil && h.version == version && h.Day == v.Day && v.IsToday() {
 			return nil
 		}
-		if h, err = hear(ctx, v); err == nil && steady && v.IsToday() {
+		if h, err = j.newHearing(ctx, v); err == nil && steady && v.IsToday() {
 			h.version = version
 			j.heard.Store(h)
 		}
@@ -271,7 +272,7 @@ func (j *Judge) session(ctx, patient context.Context, day string, f func(*index.
 		return cmp.Or(ctx.Err(), ErrBusy)
 	}
 	return j.index.Session(ctx, day, func(s *index.Session) error {
-		h, err := hear(ctx, s.View)
+		h, err := j.newHearing(ctx, s.View)
 		if err != nil {
 			return err
 		}

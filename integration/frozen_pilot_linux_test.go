@@ -88,7 +88,7 @@ func pilotGoesOn(n *thawed) {
 	noError(t, os.WriteFile(n.file("nl-dorp/figs.yaml"), []byte(notice("Report on figs.")), 0o600))
 	n.cityproof(0, "publish ./nl-dorp/figs.yaml --key ./nl-dorp/officer.key --yes --final"+root)
 
-	noError(t, os.WriteFile(n.file("tell"), []byte("#!/bin/sh\ncat >>\"$0.json\"\n"), 0o700)) //nolint:gosec // It is a program.
+	noError(t, os.WriteFile(n.file("tell"), []byte("#!/bin/sh\ncat >>\"$0.json\"\n"), 0o700))
 	n.cityproof(0, "watch --once --state ./monitor --command ./tell"+root)
 	told := string(read(t, n.file("tell.json")))
 	if contains(t, told, "not/3", "not/4"); strings.Contains(told, "not/2") {

@@ -76,7 +76,7 @@ func (d *demo) cityproof(ctx context.Context, want int, args []string, isDone fu
 		}
 		d.say("  cityproof %s could not tell, and is run again:\n%s", args[0], &out)
 		if i := slices.Index(args, "--out"); i >= 0 { // A command replaces no file, not even its own incomplete one.
-			_ = os.Remove(args[i+1])
+			_ = os.Remove(args[i+1]) //nolint:gosec // in the demo's own folder
 		}
 	}
 }

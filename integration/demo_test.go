@@ -74,10 +74,16 @@ const demoAddress, linkToRecord = `http://\S+`, `href="/en/records/`
 
 func TestDemoShowsItsSiteWhileTheYearPlays(t *testing.T) {
 	testenv.Long(t)
-	flags := []string{"--cities", "3", "--dir", t.TempDir()}
+	flags, begun := []string{"--cities", "3", "--dir", t.TempDir()}, time.Now()
 	d := startDemo(t, cityproofNode, flags...)
 	_, _, page := fetch(t, http.MethodGet, d.prints(demoAddress)+"en/records")
-	contains(t, string(page), linkToRecord, "Days to go")
+	contains(t, string(page), linkToRecord)
+	day, err := time.Parse(time.DateOnly, string(regexp.MustCompile(`<time datetime="(.*?)"`).FindSubmatch(page)[1]))
+	noError(t, err)
+	daysTo := func(now time.Time) int { return int(now.Sub(day).Hours() / 24) }
+	if want := fmt.Sprintf(`Days to go: (%d|%d)\.`, daysTo(begun), daysTo(time.Now())); !regexp.MustCompile(want).Match(page) {
+		t.Errorf("the page of %v does not say %s", day, want)
+	}
 	d.stop(1)
 	newPlace(t).refused([]string{"has not played its year to the end", "--dir"}, append([]string{"demo"}, flags...)...)
 }

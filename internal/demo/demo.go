@@ -91,7 +91,7 @@ func Run(ctx context.Context, opts Options) (err error) {
 // interrupted replaces an error that Ctrl-C has caused.
 func interrupted(ctx context.Context, err error) error {
 	if err != nil && ctx.Err() != nil {
-		return errors.New("the demo was stopped before its end")
+		return app.Refused(errors.New("the demo was stopped before its end"), "run it again; if its year was still playing, a --dir must be a new one")
 	}
 	return err
 }

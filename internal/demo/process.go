@@ -63,9 +63,11 @@ func (d *demo) start(m *member, flags []string) error {
 	args := slices.Concat(program[1:], []string{"run"}, flags)
 	p := &process{cmd: exec.Command(program[0], args...), log: &bytes.Buffer{}, done: make(chan struct{})} //nolint:gosec // our own program
 	p.cmd.Stderr = p.log
-	// Each node would take all cores for its own, and keep them looking for work. The user's setting comes later, and wins.
-	share := (runtime.GOMAXPROCS(0) + witnesses - 1) / witnesses
-	p.cmd.Env = append([]string{fmt.Sprint("GOMAXPROCS=", share)}, os.Environ()...)
+	// Each node would take all cores for its own, and keep them looking for work. Only the one that
+	// serves the site needs them. The user's setting comes later, and wins.
+	if share := (runtime.GOMAXPROCS(0) + witnesses - 1) / witnesses; m.id != secretariatID {
+		p.cmd.Env = append([]string{fmt.Sprint("GOMAXPROCS=", share)}, os.Environ()...)
+	}
 	// Ctrl-C goes to the demo, which stops the node in its own time.
 	p.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	if err := p.cmd.Start(); err != nil {

@@ -24,8 +24,8 @@ import (
 // officeOpens is the time of day (UTC) at which the officers publish.
 const officeOpens = 8 * time.Hour
 
-// progressDays is how many days are played between two lines of progress.
-const progressDays = 50
+// progressDays are the days before today that get a line of progress. Most of the story is in its last weeks.
+var progressDays = []int{250, 150, 50, 20, 10, 4, 2}
 
 // newMemberDays is how long rule book 2 gives a new member no rank.
 const newMemberDays = 90
@@ -82,7 +82,7 @@ func (d *demo) playYear(ctx context.Context) error {
 		if err := d.oversee(ctx, midnight); err != nil {
 			return fmt.Errorf("on %s: %w", midnight.Format(time.DateOnly), err)
 		}
-		if ago%progressDays == 0 && storyDays-ago >= progressDays {
+		if slices.Contains(progressDays, ago) {
 			d.progress("  %3d days to go", ago)
 		}
 		// A silent log has no rank. The tour goes back a week, and a trend shows the end of each

@@ -26,9 +26,12 @@ func (c *Config) SetClock(now func() time.Time) error {
 	return nil
 }
 
-// DaysBehind returns by how many days, in UTC, Now is behind the system's clock.
-func (c *Config) DaysBehind() int {
-	const day = 24 * time.Hour
-	today := time.Now().Truncate(day) // Read first, so that midnight can't put the system's own clock behind.
-	return max(0, int(today.Sub(c.Now().Truncate(day))/day))
+// DaysBehind returns how many days lie between a day of Now and the system's day, in UTC. It is 0 for
+// a node on the system's clock.
+func (c *Config) DaysBehind(day string) int {
+	midnight, err := time.Parse(time.DateOnly, day)
+	if c.clock == nil || err != nil {
+		return 0
+	}
+	return max(0, int(time.Since(midnight)/(24*time.Hour)))
 }

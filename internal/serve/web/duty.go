@@ -72,8 +72,8 @@ func (v *visit) wantReportOn(ctx context.Context, members ...string) (err error)
 // publish, or that its duties are missing or older than its records. Otherwise it returns nil.
 func (v *visit) Counting() words.Phrase {
 	switch days := v.site.opts.DaysToPlay; {
-	case days != nil && days() > 0:
-		return v.Say("duties.playing", "date", v.Date(v.Today), "count", days())
+	case days != nil && days(v.Today) > 0:
+		return v.Say("duties.playing", "date", v.Date(v.Today), "count", days(v.Today))
 	case v.behind:
 		return v.Say("duties.behind")
 	case !v.provisional || v.Observatory():

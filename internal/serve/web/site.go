@@ -59,8 +59,8 @@ type Options struct {
 	Look look.Look
 	// Trial is nil unless the records are only tried out.
 	Trial *Trial
-	// DaysToPlay returns how many days of its story the demo has yet to play, or 0. It may be nil.
-	DaysToPlay func() int
+	// DaysToPlay returns how many days of its story the demo has yet to play after a day, or 0. It may be nil.
+	DaysToPlay func(day string) int
 	// Patient makes pages wait for the rules as long as they take. A site that strangers can reach must not set it.
 	Patient bool
 	// Gate is the node's gate for readers. It may be nil.

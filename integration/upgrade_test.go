@@ -36,7 +36,7 @@ func TestRollingUpgradeAndDowngrade(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
 	for _, commit := range releases(t) {
-		t.Run(commit, func(t *testing.T) { rollFrom(t, buildRelease(t, commit)) })
+		t.Run(commit, func(t *testing.T) { rollFrom(t, commit) })
 	}
 }
 
@@ -60,8 +60,9 @@ func (m *member) declareWords(takesWords bool) (receipts []string) {
 	return receipts
 }
 
-func rollFrom(t *testing.T, old string) {
+func rollFrom(t *testing.T, commit string) {
 	const current = ""
+	old, lacksWords := buildRelease(t, commit), commit == "38863a5" || commit == "4945b231"
 	a := onThisMachine(t, quick)
 	a.programs = old
 	a.found(3)
@@ -74,7 +75,7 @@ func rollFrom(t *testing.T, old string) {
 			m.must(0, cityproofNode, "check", "--config", m.config())
 			m.start()
 			if a.programs = current; i == 1 { // On the way up, the next member still runs the release.
-				receipts = append(receipts, m.declareWords(version == current)...)
+				receipts = append(receipts, m.declareWords(version == current || !lacksWords)...)
 				a.awaitEverywhere(a.sizes())
 			}
 			for _, a.programs = range []string{old, current} {

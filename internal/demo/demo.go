@@ -166,7 +166,7 @@ func (d *demo) show(ctx context.Context) error {
 	for _, m := range d.members {
 		d.say("  %-19s  %s  process %d", m.id, m.url(), m.process.cmd.Process.Pid)
 	}
-	// The fork comes last, so without its proof an earlier run may have left receipts that are not final.
+	// The fork comes last, so a folder without its proof may hold receipts that are not final.
 	if proofs, _ := d.known(ctx, d.city); len(proofs) == 0 {
 		if err := d.renewReceipts(ctx); err != nil {
 			return err

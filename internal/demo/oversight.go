@@ -118,7 +118,13 @@ func (d *demo) fillIn(ctx context.Context, args, city string) ([]string, error) 
 func (d *demo) wakeAll(ctx context.Context, t time.Time) error {
 	before := map[*member]uint64{}
 	for _, m := range d.members {
-		before[m] = sizeAt(ctx, m.url()+"/log/checkpoint")
+		err := d.until(ctx, "the head of "+m.id, func(ctx context.Context) (_ bool, err error) {
+			before[m], err = sizeAt(ctx, m.url()+"/log/checkpoint")
+			return true, err
+		})
+		if err != nil {
+			return err
+		}
 	}
 	if err := d.setClock(t); err != nil {
 		return err

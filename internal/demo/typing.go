@@ -63,7 +63,8 @@ func (d *demo) publish(ctx context.Context, m *member, args []string) error {
 const tries = 10
 
 // cityproof runs a command and returns its output, which an error also quotes. While the command
-// can't tell, it is run again, unless isDone says that it has done its work. isDone may be nil.
+// can't tell, it is run again, unless isDone says that it has done its work. isDone may be nil, and
+// publish is then run only once, because a second run could repeat its records.
 func (d *demo) cityproof(ctx context.Context, want int, args []string, isDone func() bool) (string, error) {
 	for try := 1; ; try++ {
 		var out strings.Builder
@@ -71,7 +72,8 @@ func (d *demo) cityproof(ctx context.Context, want int, args []string, isDone fu
 		if got == want || got == app.ExitUnknown && isDone != nil && isDone() {
 			return out.String(), nil
 		}
-		if got != app.ExitUnknown || try == tries || pause(ctx, time.Duration(try)*time.Second) != nil {
+		isLast := try == tries || args[0] == "publish" && isDone == nil
+		if got != app.ExitUnknown || isLast || pause(ctx, time.Duration(try)*time.Second) != nil {
 			return out.String(), fmt.Errorf("cityproof %s: exit code %d, want %d\n%s", args[0], got, want, &out)
 		}
 		d.say("  cityproof %s could not tell, and is run again:\n%s", args[0], &out)

@@ -80,17 +80,25 @@ func (d *demo) sizes(ctx context.Context) (all []uint64) {
 		logs = append(logs, m.url()+"/log")
 	}
 	for _, log := range logs {
-		all = append(all, sizeAt(ctx, log+"/checkpoint"), sizeAt(ctx, log+"/final"))
+		newest, _ := sizeAt(ctx, log+"/checkpoint")
+		final, _ := sizeAt(ctx, log+"/final")
+		all = append(all, newest, final)
 	}
 	return all
 }
 
-// sizeAt returns the size of the head at an address, or 0.
-func sizeAt(ctx context.Context, url string) uint64 {
-	note, _, _ := fetch(ctx, http.MethodGet, url, nil)
-	head, _ := checkpoint.Unverified(note)
-	return head.Size
+// sizeAt returns the size of the head at an address, or 0 if the node says that it has none.
+func sizeAt(ctx context.Context, url string) (uint64, error) {
+	note, code, err := fetch(ctx, http.MethodGet, url, nil)
+	if err != nil || code == http.StatusNotFound {
+		return 0, err
+	}
+	head, err := checkpoint.Unverified(note)
+	return head.Size, err
 }
 
 // finalSize returns the size of the log's newest final head, or 0 if its node shows none.
-func (m *member) finalSize(ctx context.Context) uint64 { return sizeAt(ctx, m.url()+"/log/final") }
+func (m *member) finalSize(ctx context.Context) uint64 {
+	size, _ := sizeAt(ctx, m.url()+"/log/final")
+	return size
+}

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// spareFor is how long a session waits for its next use. A node that nobody reads then has its memory back.
+// spareFor is how long a session waits for its next use. A node that judges nothing for so long has its memory back.
 const spareFor = 10 * time.Minute
 
 // spare keeps the last session's connection, with its views and its prepared rules. Planning a book's

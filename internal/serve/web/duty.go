@@ -71,9 +71,14 @@ func (v *visit) wantReportOn(ctx context.Context, members ...string) (err error)
 // Counting says that the page lacks records that are not indexed yet or that the demo has yet to
 // publish, or that its duties are missing or older than its records. Otherwise it returns nil.
 func (v *visit) Counting() words.Phrase {
-	switch days := v.site.opts.DaysToPlay; {
-	case days != nil && days(v.Today) > 0:
-		return v.Say("duties.playing", "date", v.Date(v.Today), "count", days(v.Today))
+	if days := v.site.opts.DaysToPlay; days != nil && days(v.Today) > 0 {
+		return words.Join(" ", v.Say("duties.playing", "date", v.Date(v.Today), "count", days(v.Today)), stillCounting(v))
+	}
+	return stillCounting(v)
+}
+
+func stillCounting(v *visit) words.Phrase {
+	switch {
 	case v.behind:
 		return v.Say("duties.behind")
 	case !v.provisional || v.Observatory():

@@ -63,7 +63,9 @@ func BenchmarkSecondBook(b *testing.B) {
 		start := time.Now()
 		must(b, x.Session(b.Context(), "", func(s *index.Session) error {
 			cities, err := s.Cities(b.Context())
-			must(b, cmp.Or(err, book.define(b.Context(), s)))
+			if err := cmp.Or(err, book.define(b.Context(), s)); err != nil {
+				return err
+			}
 			for i := range cities {
 				_, err := book.judge(b.Context(), s, &cities[i])
 				must(b, err)

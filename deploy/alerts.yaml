@@ -38,6 +38,13 @@ groups:
           severity: critical
         annotations:
           summary: Too few witnesses answer this node, so nothing becomes final. Run cityproof alliance status.
+      - alert: CityproofRootExpires
+        expr: cityproof_root_expires_timestamp_seconds - time() < 30 * 24 * 3600
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: root.json expires within 30 days. The root holders must sign the next version.
       - alert: CityproofDiskLow
         expr: cityproof_disk_free_bytes < 1024 * 1024 * 1024
         for: 10m

@@ -110,7 +110,7 @@ for target; do
   name=cityproof_${version}_${os}_$arch
   echo "building $name"
   programs=./cmd/...
-  [ "$os" != windows ] || programs=./cmd/cityproof # A node must sync folders, and Windows can't.
+  [ "$os" != windows ] || programs="./cmd/cityproof ./cmd/cityproof-verify" # A node must sync folders, and Windows can't.
   CGO_ENABLED=0 GOOS=$os GOARCH=$arch GOFLAGS=-buildvcs=false go build -trimpath -ldflags="-s -w -X $(go list -m)/internal/cli/app.release=$version" -o "$work/$name/" $programs
   sbom "$name" "$work/$name"/* >"$out/$name.spdx"
   licences "$work/$name"/cityproof* >"$work/$name/LICENSE"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Packs the download for an officer: cityproof.exe for Windows, or Cityproof.app for macOS. release.sh calls it.
-# FOLDER has the program, LICENSE and README.md. All files get the time SOURCE_DATE_EPOCH.
+# FOLDER has the program, cityproof-verify, LICENSE and README.md. All files get the time SOURCE_DATE_EPOCH.
 #
 #   bash deploy/zip.sh FOLDER OS/ARCH VERSION >FILE.zip
 set -euo pipefail
@@ -13,8 +13,9 @@ trap 'rm -rf "$work"' EXIT
 
 install -D -m 644 -t "$work/files" "$from/LICENSE" "$from/README.md"
 if [ "${target%/*}" = windows ]; then
-  install -m 755 -t "$work/files" "$from/cityproof.exe"
+  install -m 755 -t "$work/files" "$from/cityproof.exe" "$from/cityproof-verify.exe"
 else
+  install -m 755 -t "$work/files" "$from/cityproof-verify"
   contents=$work/files/Cityproof.app/Contents arch=${target#*/}
   install -D -m 755 -t "$contents/MacOS" "$from/cityproof" "$macos/open-desk"
   # A bundle's version has only digits and dots.

@@ -202,7 +202,8 @@ func TestLoneLogIsFinalByOthersWitnesses(t *testing.T) {
 	n = p.start(true)
 	says(t, p.publish(n, "--final", p.write("third.yaml", notice("The bridge is open."))), "Final: "+both)
 	says(t, p.must(0, cityproof, "receipt", "renew", "--trust", p.trust, "--node", n.http, "second.receipt"), "Final: "+both)
-	p.must(0, cityproof, "verify", "--trust", p.trust, "first.receipt", "second.receipt", "third.receipt")
+	p.must(0, cityproof, "receipt", "renew", "--trust", p.trust, "--node", n.http, "first.receipt")
+	p.must(0, cityproof, "verify", "--trust", p.trust, "first.receipt", "first.receipt.old", "second.receipt", "third.receipt")
 	says(t, p.must(0, cityproof, "audit", "--trust", p.trust, n.http), "Final: 3 of 3 entries")
 
 	// A setting that was lost must not pass for a decision.

@@ -1,7 +1,7 @@
-// Package verify checks Cityproof receipts offline, as the command "cityproof verify" does. It uses no network, file or clock.
+// Package verify checks Cityproof receipts and dossiers offline, as the command "cityproof verify" does. It uses no network, file or clock.
 //
 // A receipt proves that a city's officer signed a declaration, and that it is in the city's log. It does not prove that the
 // declaration is true, or still in force.
 //
-// The folder npm has the same for JavaScript. Both must pass the cases in testdata/cases.json.
+// The folder npm checks receipts in JavaScript. Both must pass the cases in testdata/cases.json.
 package verify

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 )
@@ -34,7 +35,7 @@ type Declaration struct {
 
 // Verifier checks receipts against keys that the caller trusts. It is safe for concurrent use.
 type Verifier struct {
-	verify func(*receipt.Receipt) (*receipt.Verdict, error)
+	keys prooffile.Keys
 }
 
 // ForAlliance returns a verifier for all members of an alliance. rootJSON should be its newest root.json. Anybody can make
@@ -59,7 +60,7 @@ func forRoot(rootJSON []byte, wantPilot bool) (*Verifier, error) {
 	case !v.IsPilot() && wantPilot:
 		return nil, errors.New("this root.json is no pilot's: use ForAlliance")
 	}
-	return &Verifier{func(r *receipt.Receipt) (*receipt.Verdict, error) { return receipt.VerifyIn(r, v) }}, nil
+	return &Verifier{prooffile.Keys{Root: v}}, nil
 }
 
 // ForLog returns a verifier for one city that is in no alliance, by its trust.json. Unless that file names witnesses, a
@@ -69,27 +70,88 @@ func ForLog(trustJSON []byte) (*Verifier, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Verifier{func(r *receipt.Receipt) (*receipt.Verdict, error) { return receipt.Verify(r, t) }}, nil
+	return &Verifier{prooffile.Keys{Trust: t}}, nil
 }
 
 // Verify checks the content of a .receipt file. Like root.json and trust.json, it may have other
 // line ends, a byte order mark, blank lines around it, or be in UTF-16.
 func (v *Verifier) Verify(file []byte) (*Declaration, error) {
+	if prooffile.IsPage(file) {
+		if _, err := prooffile.Parse("", textfile.Decode(file)); err == nil {
+			return nil, errors.New("this is a dossier or a saved proof, and not one receipt: use VerifyFile")
+		}
+	}
 	// Parse refuses a file that is too large by its size, so that one is not copied.
 	if int64(len(file)) <= textfile.MaxSaved(file, receipt.MaxFile) {
 		file = textfile.Lines(file)
 	}
-	r, err := receipt.Read(file)
-	var verdict *receipt.Verdict
-	if err == nil {
-		verdict, err = v.verify(r)
+	p := &prooffile.Proof{}
+	p.Receipt, p.Unread = receipt.Read(file)
+	r := v.keys.Check(p)
+	return declarationOf(p, r), public(r.Err)
+}
+
+// Proved is one thing that a file proves. Exactly one of Declaration, Absent and LastWord is set.
+type Proved struct {
+	Declaration *Declaration
+	// Dated is a time by which witnesses had seen the Declaration in the log. It is zero without a
+	// date proof that holds.
+	Dated time.Time
+	// Absent says in English what a city had not declared, and until when.
+	Absent string
+	// LastWord says in English about which records the log has nothing later, and as of when.
+	LastWord string
+	// Limits say in English what could not be told. Show them with the result.
+	Limits []string
+	// Fingerprint is that of the root.json that decided, or empty for a trust.json. A file may bring
+	// later versions than the verifier's, which count if the root holders' signatures lead to them.
+	Fingerprint string
+}
+
+// VerifyFile checks a receipt, a dossier or a file from "Save the proof", and returns what it
+// proves. Unless all of it is true, it returns only an error. What such a file displays in a
+// browser is not checked.
+func (v *Verifier) VerifyFile(file []byte) ([]Proved, error) { return v.VerifyDated(file, nil) }
+
+// VerifyDated is VerifyFile for a renewed receipt, with the file NAME.receipt.dates that keeps its earlier date.
+func (v *Verifier) VerifyDated(file, dates []byte) ([]Proved, error) {
+	if named, most := prooffile.Limit(file); int64(len(file)) > most {
+		return nil, fmt.Errorf("%w: it has more than %d bytes", ErrFalse, named)
 	}
-	if _, isFalse := errors.AsType[*receipt.FalseError](err); isFalse {
-		return nil, fmt.Errorf("%w: %w", ErrFalse, err)
-	}
+	proofs, err := prooffile.Read("the file", file, dates)
 	if err != nil {
-		return nil, err
+		return nil, public(err)
 	}
-	s := verdict.Statement
-	return &Declaration{s.City, s.Subject.String(), s.Revision, string(s.Operation), s.DeclaredAt, verdict.Index, r.Body, r.FormerAuthority != nil}, nil
+	all, out := make([]*prooffile.Result, len(proofs)), make([]Proved, len(proofs))
+	for i, p := range proofs {
+		r := v.keys.Check(p)
+		all[i], out[i] = r, Proved{Declaration: declarationOf(p, r), Dated: r.Dated, Absent: r.Absent, LastWord: r.LastWord}
+		if r.By != nil {
+			out[i].Fingerprint = r.By.ID.String()
+		}
+		for _, c := range r.Claims {
+			if !c.Told {
+				out[i].Limits = append(out[i].Limits, c.Text)
+			}
+		}
+	}
+	if err := prooffile.Worst(all); err != nil {
+		return nil, public(err)
+	}
+	return out, nil
+}
+
+// declarationOf returns nil unless r is that of a true receipt.
+func declarationOf(p *prooffile.Proof, r *prooffile.Result) *Declaration {
+	if r.Signed == nil {
+		return nil
+	}
+	return &Declaration{r.City, r.Subject, r.Revision, r.Operation, r.Signed.Statement.DeclaredAt, r.Index, r.Body, p.Receipt.FormerAuthority != nil}
+}
+
+func public(err error) error {
+	if prooffile.IsFalse(err) {
+		return fmt.Errorf("%w: %w", ErrFalse, err)
+	}
+	return err
 }

@@ -19,13 +19,14 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/memory"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/audit/remote"
 )
 
 // AllianceOptions say which alliance to audit, from where, and as of when.
 type AllianceOptions struct {
 	// Root is a trusted version of root.json. Required.
 	Root *root.Root
-	// Members lists the ids of the members to audit. Default: all current members.
+	// Members lists the ids of the members to audit. Default: all, also those that have left.
 	Members []string
 	// Open returns the files below a node's address or an element of From. It must be safe for concurrent use.
 	// Required.
@@ -41,7 +42,7 @@ type AllianceOptions struct {
 	Since *Saved
 	// Memory holds the heads that the reader has seen, or is nil.
 	Memory *memory.Heads
-	// Cache spares Heads the replay of the registry. Alliance reads everything.
+	// Cache spares Heads the replay of the registry. Alliance takes only addresses from it.
 	Cache memory.Cache
 	// WithoutBodies is as in Options.
 	WithoutBodies bool
@@ -74,6 +75,7 @@ func Alliance(ctx context.Context, opts AllianceOptions) (*AllianceReport, error
 		if err := a.recall(); err != nil {
 			return nil, err
 		}
+		opts.Cache.Save(f)
 		a.evidence(ctx)
 		a.registryHeads(ctx)
 		a.rememberRegistry(ctx)
@@ -82,8 +84,6 @@ func Alliance(ctx context.Context, opts AllianceOptions) (*AllianceReport, error
 				if err := a.member(ctx, m); err != nil {
 					return nil, err
 				}
-			} else if len(opts.Members) == 0 && a.report.Heads.Members[m.ID()] != "" {
-				a.report.Since = append(a.report.Since, Continuation{Member: m.ID(), Outcome: NotCompared, Says: "it has left; name it to audit its log"})
 			}
 		}
 		a.verifiers(ctx)
@@ -91,6 +91,7 @@ func Alliance(ctx context.Context, opts AllianceOptions) (*AllianceReport, error
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
+	a.report.Roots = f.Versions()
 	a.report.finish()
 	return a.report, nil
 }
@@ -102,6 +103,9 @@ type allianceAuditor struct {
 	away     map[string]bool    // nodes that do not answer: they are asked no more
 	accused  map[string][]Proof // by id of the member; empty: the registry
 	obstacle error              // see FinalHeads.Obstacle
+
+	lookedFurther bool
+	survivors     []string // members of the last known registry that answered while the witnesses did not
 }
 
 func newAllianceAuditor(opts AllianceOptions) (*allianceAuditor, error) {
@@ -121,7 +125,7 @@ func newAllianceAuditor(opts AllianceOptions) (*allianceAuditor, error) {
 }
 
 func (a *allianceAuditor) audits(m *roster.Member) bool {
-	return slices.Contains(a.opts.Members, m.ID()) || len(a.opts.Members) == 0 && !m.Left
+	return slices.Contains(a.opts.Members, m.ID()) || len(a.opts.Members) == 0
 }
 
 // logCount is the number of members to audit.
@@ -150,6 +154,7 @@ func (a *allianceAuditor) nodes(own string) (out []string) {
 				}
 			}
 		}
+		all = append(all, a.survivors...)
 	}
 	for _, node := range all {
 		if node = strings.TrimSuffix(node, "/"); !a.away[node] && !slices.Contains(out, node) {
@@ -195,6 +200,9 @@ func (a *allianceAuditor) registry(ctx context.Context) {
 				a.obstacle = err
 			}
 		}
+		if !more && len(a.opts.From) == 0 && (a.follower.State().Note == nil || a.finalPatience() > 0) {
+			more = a.lookFurther(ctx)
+		}
 	}
 	if invalid := faults[a.follower.Root().Terms.Registry.VKeys[0]]; invalid != nil {
 		out.fail(fmt.Sprintf("the registry's keys signed an invalid entry: %v", invalid))
@@ -212,7 +220,7 @@ func (a *allianceAuditor) registry(ctx context.Context) {
 	case !lag.Known:
 		out.unknown("the registry has no anchor, so nobody can tell how old it is")
 	case lag.Light == logtime.Red:
-		out.unknown(fmt.Sprintf("the newest available registry is from %s: members may have been admitted, and keys stopped, since", out.Lag.Heartbeat))
+		out.unknown(fmt.Sprintf("the newest available registry is from %s, so later members and changes of keys are unknown", out.Lag.Heartbeat))
 	}
 	if v := a.follower.Root(); v.Terms.WitnessesSince != r.Root().Terms.WitnessesSince {
 		out.unknown(fmt.Sprintf("version %d of root.json names new witnesses, and no reachable source shows a registry that they signed", v.Version))
@@ -220,6 +228,17 @@ func (a *allianceAuditor) registry(ctx context.Context) {
 	if r.Root().ExpiredAt(a.opts.AsOf) {
 		out.unknown(fmt.Sprintf("version %d of root.json had expired on %s", r.Root().Version, r.Root().Expires.UTC().Format(time.DateOnly)))
 	}
+}
+
+// lookFurther asks the members of the last known registry, once, and reports whether any answered.
+func (a *allianceAuditor) lookFurther(ctx context.Context) bool {
+	if a.lookedFurther {
+		return false
+	}
+	a.lookedFurther = true
+	known := slices.Concat(a.follower.Roster().Addresses(), a.opts.Cache.Addresses(a.follower.Root()))
+	a.survivors = remote.FollowMembers(ctx, a.follower, a.opts.Open, slices.DeleteFunc(known, func(node string) bool { return a.away[node] }))
+	return len(a.survivors) > 0
 }
 
 // registryHeads compares what the nodes show of the registry with what was replayed.
@@ -312,6 +331,7 @@ func (a *allianceAuditor) against(member string, out *Findings) []Proof {
 // member audits one member's log, up to the newest head that is final.
 func (a *allianceAuditor) member(ctx context.Context, m *roster.Member) error {
 	out := MemberReport{ID: m.ID(), Name: m.Entry.GetName(), Origin: m.Origin(), Left: m.Left}
+	out.Apart = m.Left && len(a.opts.Members) == 0
 	for _, e := range m.Earlier {
 		if out.GoesOnFrom = append(out.GoesOnFrom, e.Origin); e.Named {
 			out.EndedByHolders = append(out.EndedByHolders, e.Origin)
@@ -320,16 +340,30 @@ func (a *allianceAuditor) member(ctx context.Context, m *roster.Member) error {
 	if m.InDoubt() {
 		out.fail("the registry holds a proof that its log signed two histories, and that is not settled")
 	}
-	logs, heads, named := a.sightings(ctx, m.ID(), m.Entry.GetHttp(), m.Origin())
+	logs, heads, named := a.sightings(ctx, m.ID(), a.homeOf(m), m.Origin())
 	if err := ctx.Err(); err != nil {
 		return err
 	}
 	newest := newestOf(heads)
+	if newest == nil || !newest.final || !Confirmed(a.follower.Root(), a.opts.From, named) {
+		if kept, _ := a.lastFinal(ctx, a.nodes(a.homeOf(m)), m.Origin(), newest); kept != nil {
+			newest, heads = kept.signedHead, append(heads, *kept)
+			out.unknown(keptSince(a.follower.Roster().Root(), newest))
+		}
+	}
 	if newest != nil {
 		c := a.remember(ctx, m.ID(), newest.note)
-		newest, a.report.Recalled = cmp.Or(c.head, newest), append(a.report.Recalled, c)
+		if newest = cmp.Or(c.head, newest); !out.Apart {
+			a.report.Recalled = append(a.report.Recalled, c)
+		}
 	}
 	switch {
+	case newest == nil && out.Apart:
+		a.report.Skipped = append(a.report.Skipped, m.ID())
+		if a.report.Heads.Members[m.ID()] != "" {
+			a.report.Since = append(a.report.Since, Continuation{Member: m.ID(), Outcome: NotCompared, Says: "it has left, and no source shows its log"})
+		}
+		return nil
 	case newest == nil:
 		out.unknown("no reachable source shows a head that the log's keys signed")
 	case newest.final:
@@ -353,10 +387,18 @@ func (a *allianceAuditor) member(ctx context.Context, m *roster.Member) error {
 	return nil
 }
 
+// homeOf returns the node to ask first about a member's log. A former member need not run one.
+func (a *allianceAuditor) homeOf(m *roster.Member) string {
+	if m.Left && len(a.opts.Members) == 0 {
+		return a.follower.Root().Witnesses[0].URL
+	}
+	return m.Entry.GetHttp()
+}
+
 // refresh returns a member's standing as its node, or else another, shows it now. The city may have added an officer since the audit
 // began, whose entries would otherwise look forged.
 func (a *allianceAuditor) refresh(ctx context.Context, m *roster.Member) *roster.Member {
-	nodes := a.nodes(m.Entry.GetHttp())
+	nodes := a.nodes(a.homeOf(m))
 	for i, node := range nodes {
 		if FollowRegistry(ctx, a.follower, a.opts.Open, node, nodes[i+1:]...) == nil { // The first reading has reported the nodes' faults.
 			break

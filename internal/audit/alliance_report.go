@@ -2,6 +2,7 @@ package audit
 
 import (
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 )
 
 // AllianceReport is the result of auditing an alliance. The same heads and time give the same JSON, except for Observed
@@ -14,6 +15,8 @@ type AllianceReport struct {
 	Findings
 	Registry RegistryReport `json:"registry"`
 	Members  []MemberReport `json:"members"`
+	// Skipped are the former members whose logs no source shows.
+	Skipped []string `json:"skipped,omitempty"`
 	// Verifiers are those of the secretariat's log, if it was audited with its bodies.
 	Verifiers []string `json:"verifiers,omitempty"`
 	// Since compares each log with its head in AllianceOptions.Since.
@@ -23,6 +26,8 @@ type AllianceReport struct {
 	// Recalled compares each log with AllianceOptions.Memory. That differs from reader to reader, so
 	// it is no part of the verdict.
 	Recalled []Continuation `json:"-"`
+	// Roots are the verified versions of root.json, from AllianceOptions.Root on.
+	Roots []*root.Root `json:"-"`
 	// Observed is what the servers did, and which of them showed what.
 	Observed AllianceObserved `json:"observed"`
 }
@@ -65,6 +70,9 @@ type MemberReport struct {
 	Origin string `json:"origin"`
 	// Left says that it has left the alliance, or was removed.
 	Left bool `json:"left,omitempty"`
+	// Apart says that it has left, and was not named. Nobody can mend a frozen log, so its verdict is no
+	// part of the alliance's.
+	Apart bool `json:"apart,omitempty"`
 	Findings
 	// GoesOnFrom are the logs with whose entries this one begins, oldest first.
 	GoesOnFrom []string `json:"goes_on_from,omitempty"`
@@ -128,6 +136,8 @@ func (r *AllianceReport) finish() {
 	}
 	add("the registry", &r.Registry.Findings)
 	for i := range r.Members {
-		add(r.Members[i].ID, &r.Members[i].Findings)
+		if m := &r.Members[i]; !m.Apart || m.Verdict == "" {
+			add(m.ID, &m.Findings)
+		}
 	}
 }

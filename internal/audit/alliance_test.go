@@ -239,7 +239,7 @@ func TestT32OldRegistry(t *testing.T) {
 	n := alive(t)
 	wantFindings(t, "an hour before", n.audit(func(o *audit.AllianceOptions) { o.AsOf = n.Now.Add(23 * time.Hour) }).Findings, audit.True)
 	r := n.audit(func(o *audit.AllianceOptions) { o.AsOf = n.Now.Add(25 * time.Hour) })
-	wantFindings(t, "a day later", r.Registry.Findings, audit.CouldNotTell, "keys stopped, since")
+	wantFindings(t, "a day later", r.Registry.Findings, audit.CouldNotTell, "changes of keys are unknown")
 	if r.Verdict != audit.CouldNotTell || r.Registry.Lag.Light != logtime.Red {
 		t.Errorf("a day later: %s, lag %+v", r.Verdict, r.Registry.Lag)
 	}

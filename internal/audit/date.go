@@ -18,23 +18,29 @@ const maxDateSearch = 8 << 20
 
 // FindDate returns an entry's date proof under the first anchor that covers it.
 func FindDate(ctx context.Context, tree *tile.Tree, index uint64) ([]byte, error) {
+	anchor, err := anchorOf(ctx, tree, index)
+	if err != nil {
+		return nil, err
+	}
+	return DateProof(ctx, tree, index, anchor)
+}
+
+// anchorOf returns the first anchor that claims to cover an entry.
+func anchorOf(ctx context.Context, tree *tile.Tree, index uint64) (tile.Entry, error) {
 	read := 0
 	for e, err := range tree.Entries(ctx, index) {
-		if err != nil {
-			return nil, err
-		}
-		if index < Covers(e) {
-			return DateProof(ctx, tree, index, e)
+		if err != nil || index < Covers(e) {
+			return e, err
 		}
 		if read += len(e.Bytes); read > maxDateSearch {
 			break
 		}
 	}
-	return nil, ErrNoAnchor
+	return tile.Entry{}, ErrNoAnchor
 }
 
 // Covers returns how many entries e claims to date, or 0 if it is no anchor. It checks no signature:
-// receipt.VerifyDate does that.
+// receipt.Dater does that.
 func Covers(e tile.Entry) uint64 {
 	if !entry.IsAnchor(e.Bytes) {
 		return 0

@@ -44,6 +44,8 @@ type FinalHead struct {
 	Empty bool
 	// Unconfirmed says that too few witnesses vouch for Checkpoint as the newest, so the city may be hiding final entries.
 	Unconfirmed bool
+	// Kept is set if Checkpoint is only the last one that a node has kept. It says so, with its time.
+	Kept string
 	// Nodes are the addresses that may serve the log.
 	Nodes []string
 	// InDoubt says that the registry or a node has proof that the log signed two histories.
@@ -114,7 +116,7 @@ func (a *allianceAuditor) rememberFinal(ctx context.Context, r *roster.Roster, h
 
 // findFinal sets h.Checkpoint, h.Authority, h.Empty and h.Unconfirmed. It asks a few nodes at a time, so that a slow one delays nothing.
 func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *FinalHead) {
-	ctx, cancel := context.WithCancel(ctx)
+	asking, cancel := context.WithCancel(ctx)
 	defer cancel()
 	var heads []sighting
 	var shown, none int // witnesses with a head, and without
@@ -123,7 +125,7 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 	// One of so many witnesses is honest, so a city can't hide its newest entries.
 	v := r.Root()
 	enough := v.Corrupt() + 1
-	for told, err := range remote.Finals(ctx, a.opts.Open, h.Nodes, h.Member.Origin(), remote.Limits{AtOnce: enough + 1}) {
+	for told, err := range remote.Finals(asking, a.opts.Open, h.Nodes, h.Member.Origin(), remote.Limits{AtOnce: enough + 1, Timeout: a.finalPatience()}) {
 		waiting = waiting && told.From != own
 		witness := v.IsWitnessAt(told.From)
 		if client.IsNotFound(err) && witness {
@@ -146,6 +148,12 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 		}
 	}
 	h.Unconfirmed = heads != nil && !Confirmed(v, a.opts.From, shown)
+	if heads == nil || h.Unconfirmed {
+		if kept, proven := a.lastFinal(ctx, h.Nodes, h.Member.Origin(), newestOf(heads)); kept != nil {
+			h.Checkpoint, h.Authority, h.Unconfirmed, h.Kept = kept.note, proven, true, keptSince(v, kept.signedHead)
+			return
+		}
+	}
 	h.Empty = heads == nil && none >= v.Terms.Quorum && len(h.Member.Earlier) == 0 && h.Member.LastEnd().Size == 0
 	if h.Empty && a.opts.Memory != nil {
 		known, err := logIn(a.opts.Memory, r.Roots()[0], h.Member.ID()).Read()

@@ -2,6 +2,7 @@ package audit
 
 import (
 	"fmt"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -20,6 +21,8 @@ type Entry struct {
 	// Anchor is set if the entry is an earlier head of the log. NoTime is the reason if it gives no log time.
 	Anchor bool
 	NoTime error
+	// Witnessed is set for an anchor that was signed long before the log's time, which ran ahead. It is in Unix seconds.
+	Witnessed int64
 	// Complaints is set if the entry is a daily list of complaints.
 	Complaints bool
 	// Former is set if an alliance of the first release wrote the entry. It has no effect.
@@ -81,6 +84,9 @@ func (h *history) anchor(l *leaf, out *Entry) {
 		out.NoTime = logtime.ErrOldHead
 	default:
 		out.NoTime = h.clock.Add(l.anchor.seen)
+		if last, _ := h.clock.Last(); out.NoTime == nil && last.Time-l.anchor.seen.Time > int64(logtime.MaxLead/time.Second) {
+			out.Witnessed = l.anchor.seen.Time
+		}
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/remote"
 )
 
 // FollowRegistry updates a follower from a node, or from a folder with the same layout. It reads newer versions of
@@ -13,20 +14,11 @@ import (
 // rule. The mirrors of the other nodes are read if node is slow.
 func FollowRegistry(ctx context.Context, f *registry.Follower, open func(base string) (client.Getter, error), node string, others ...string) error {
 	get, err := open(node)
+	if err == nil {
+		err = remote.FollowRoots(ctx, f, get)
+	}
 	if err != nil {
 		return err
-	}
-	for {
-		next, err := client.GetRoot(ctx, get, f.Root().Version+1)
-		if client.IsNotFound(err) {
-			break
-		}
-		if err == nil {
-			err = f.Adopt(next)
-		}
-		if err != nil {
-			return err
-		}
 	}
 	origin := f.Root().Terms.Registry.Origin
 	final, err := client.GetFinal(ctx, get, origin)

@@ -151,6 +151,9 @@ type LogTime struct {
 	Below uint64 `json:"below"`
 	// WithoutTime says why anchors are uncounted.
 	WithoutTime []Note `json:"without_time,omitempty"`
+	// RanAhead lists anchors that were signed long before an earlier one's time. Log time never goes
+	// back, so their entries are dated too late.
+	RanAhead []Note `json:"ran_ahead,omitempty"`
 }
 
 // Clock returns the log time of each leaf. It is empty if the anchors were not verified. In the report
@@ -159,6 +162,9 @@ func (r *Report) Clock() *logtime.Clock { return &r.clock }
 
 // entry records an entry that is not a valid statement.
 func (r *Report) entry(e *Entry) {
+	if e.Witnessed != 0 && r.LogTime != nil {
+		list(&r.LogTime.RanAhead, Note{e.Index, "the witnesses signed it at " + timeOf(e.Witnessed)})
+	}
 	switch {
 	case e.Void != "":
 		r.void(e.Index, e.Void)

@@ -133,6 +133,11 @@ func (a *allianceAuditor) get(ctx context.Context, base, path string) ([]byte, e
 }
 
 func (a *allianceAuditor) final(ctx context.Context, node, origin string) (client.Final, error) {
+	if patience := a.finalPatience(); patience > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, patience)
+		defer cancel()
+	}
 	f, err := remote.FinalAt(ctx, a.opts.Open, node, origin)
 	if err != nil {
 		return client.Final{}, err

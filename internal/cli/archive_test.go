@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
@@ -78,8 +79,10 @@ func TestArchiveProvesDates(t *testing.T) {
 	name := fmt.Sprintf("%s/api/v1/receipts/%s/1", w.in("site"), owner)
 	r, err := receipt.Parse(read(t, name+".receipt"))
 	must(t, err)
-	if _, err := receipt.VerifyDate(r, read(t, name+".tlog-proof"), w.Root); err != nil {
-		t.Error(err)
+	var dates receipt.Dates
+	dates.Add(proof.LeafHash(r.Statement), string(read(t, name+".tlog-proof")))
+	if (receipt.Dater{Versions: w.Roster.Roots(), Member: w.Roster.Member(owner)}).Of(r, &dates).At.IsZero() {
+		t.Error("the archive's date proof does not hold")
 	}
 }
 

@@ -9,16 +9,16 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/serve/verifier"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // editedDossier returns the name of a copy with other contents.
-func editedDossier(t *testing.T, file string, edit func(*verifier.Contents)) string {
+func editedDossier(t *testing.T, file string, edit func(*prooffile.Contents)) string {
 	page := read(t, file)
-	start := bytes.LastIndex(page, []byte(verifier.ContentsStart)) + len(verifier.ContentsStart)
-	var c verifier.Contents
+	start := bytes.LastIndex(page, []byte(prooffile.Start)) + len(prooffile.Start)
+	var c prooffile.Contents
 	must(t, json.NewDecoder(bytes.NewReader(page[start:])).Decode(&c))
 	edit(&c)
 	contents, err := json.Marshal(c)
@@ -26,7 +26,7 @@ func editedDossier(t *testing.T, file string, edit func(*verifier.Contents)) str
 	return write(t, t.TempDir(), "edited.html", append(page[:start], contents...))
 }
 
-func withoutLastReceipt(c *verifier.Contents) {
+func withoutLastReceipt(c *prooffile.Contents) {
 	c.Receipts = slices.Delete(c.Receipts, len(c.Receipts)-2, len(c.Receipts)-1) // The guard follows it.
 }
 
@@ -43,7 +43,7 @@ func TestDossierOfAWord(t *testing.T) {
 	w.do("dossier", owner, "--absent-word", "POLICE", "-o", file).exit(t, 1, "use/1 (entry 3)")
 	w.do("dossier", owner, "--absent-word", "Acme", "-o", file).exit(t, 0, "Acme", "svc/2")
 	w.do("verify", "--json", file).exit(t, 0, `had the word \"Acme\"`, "were not searched: svc/2")
-	w.do("verify", editedDossier(t, file, func(c *verifier.Contents) { c.WordAbsence.Word = "parking" })).exit(t, 1, "svc/1")
+	w.do("verify", editedDossier(t, file, func(c *prooffile.Contents) { c.WordAbsence.Word = "parking" })).exit(t, 1, "svc/1")
 	phrase := w.in("phrase.html")
 	w.do("dossier", owner, "--absent-word", "Acme, police", "-o", phrase).exit(t, 0, "only the exact phrase")
 	w.do("verify", "--json", phrase).exit(t, 0, `\"Acme\" is in 0 texts; \"police\" is in 1 text`)
@@ -51,7 +51,7 @@ func TestDossierOfAWord(t *testing.T) {
 		t.Error("the file does not count the single words")
 	}
 	// This is all that an older program reads.
-	w.do("verify", editedDossier(t, file, func(c *verifier.Contents) { c.WordAbsence = nil })).exit(t, 3, "needs_newer_cityproof")
+	w.do("verify", editedDossier(t, file, func(c *prooffile.Contents) { c.WordAbsence = nil })).exit(t, 3, "needs_newer_cityproof")
 }
 
 func TestI10DossierThatLeavesSomethingOut(t *testing.T) {
@@ -68,10 +68,10 @@ func TestI10DossierThatLeavesSomethingOut(t *testing.T) {
 	w.do("dossier", owner, "--commitments", "-o", all).exit(t, 0)
 	w.do("verify", "--json", last, all).exit(t, 0, "as witnessed at", "no later entry about dep/1 (entry 1), use/1 (entry 3)", "exactly 2 commitments")
 	w.do("verify", "--json", editedDossier(t, all, withoutLastReceipt)).exit(t, 1, "leaves out: com/2 (entry 5)")
-	w.do("verify", "--json", editedDossier(t, last, func(c *verifier.Contents) {
-		c.Receipts = slices.DeleteFunc(c.Receipts, func(r verifier.Enclosed) bool { return strings.Contains(r.Text, `"P28D"`) })
+	w.do("verify", "--json", editedDossier(t, last, func(c *prooffile.Contents) {
+		c.Receipts = slices.DeleteFunc(c.Receipts, func(r prooffile.Enclosed) bool { return strings.Contains(r.Text, `"P28D"`) })
 	})).exit(t, 1, "leaves out: use/1 (entry 3)")
-	w.do("verify", editedDossier(t, last, func(c *verifier.Contents) { c.Whole = nil })).exit(t, 3, "needs_newer_cityproof")
+	w.do("verify", editedDossier(t, last, func(c *prooffile.Contents) { c.Whole = nil })).exit(t, 3, "needs_newer_cityproof")
 
 	log.State("com/2", declaration.Amend, promise, "officer-1", func(s *declaration.Statement) { s.City = "jp-minato" })
 	w.do("dossier", owner, "--commitments", "-o", void).exit(t, 3, "com/2")

@@ -55,6 +55,12 @@ func TestReceiptIsRenewedByTheWitnessesOfToday(t *testing.T) {
 	w.away["es-ribera"], w.away["fr-lyon"] = true, true
 	w.do("alliance", "status").exit(t, 3, "nothing can become final")
 	w.away["kr-busan"], w.away["ca-riviere"] = true, true
+	w.do("receipt", "renew", file).exit(t, 3, "renewed, but by a head that may not be the newest")
+	verify(0, "TRUE")
+	for id := range w.Cities {
+		w.away[id] = true
+	}
+	w.away["registry"] = true
 	w.do("receipt", "renew", file).exit(t, 3, "none of the 4 witnesses answers", "cityproof use HOST")
 	verify(0, "TRUE")
 }

@@ -16,7 +16,7 @@ import (
 // lastAnchor is the last anchor that this process wrote. After the zero value, a log does not rest.
 type lastAnchor struct {
 	logtime.Anchor
-	version int64 // of root.json; new witnesses must date the log again
+	version int64 // of root.json
 	erasing bool  // mirrors count the days of an erasure
 }
 
@@ -25,7 +25,10 @@ type lastAnchor struct {
 func (c *cityRole) untilDue(size uint64, now time.Time) (anchor, cosigning time.Duration) {
 	s := logtime.Schedule{Origin: c.origin, Interval: time.Duration(c.whole.Anchor.Interval), Quiet: c.whole.Anchor.Rest()}
 	awaited := c.last.erasing || size != c.last.Size+1 || c.last.version != c.alliance.Root().Version
-	anchor = s.Next(time.Unix(c.anchored.Load(), 0), time.Unix(c.last.Time, 0), awaited).Sub(now)
+	anchor = s.Next(c.anchoredAt(now), time.Unix(c.last.Time, 0), awaited).Sub(now)
+	if c.anchoredBy != 0 && c.anchoredBy != c.alliance.Root().Terms.WitnessesSince {
+		anchor = 0 // Until the new witnesses have signed the old anchors, discarded keys could add to them.
+	}
 	return anchor, min(anchor, c.cosigned.Add(s.Interval).Sub(now))
 }
 
@@ -38,6 +41,9 @@ func (c *cityRole) untilRound() time.Duration {
 // remember notes the anchor that was just appended. If that fails, the log does not rest.
 func (c *cityRole) remember(ctx context.Context, own *roster.Member, index uint64, note []byte) {
 	c.last = lastAnchor{}
+	if v := c.alliance.Version(c.version); v != nil {
+		c.anchoredBy = v.Terms.WitnessesSince
+	}
 	if c.whole.Anchor.Rest() == 0 {
 		return
 	}

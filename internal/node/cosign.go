@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/node/federation"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -102,7 +103,7 @@ func (a *allied) finalize(ctx context.Context, note []byte, city, operator strin
 	if err := a.ledger.Finalize(ctx, final.Checkpoint); err != nil {
 		return nil, err
 	}
-	a.local.SetFinal(final)
+	a.local.SetFinal(ctx, final)
 	a.version, a.cosigned = version, a.whole.Now()
 	return final.Checkpoint, nil
 }
@@ -147,3 +148,12 @@ func (a *allied) anchor(ctx context.Context, appendNote func(context.Context, []
 }
 
 func (a *allied) noteAnchor() { a.anchored.Store(a.whole.Now().Unix()) }
+
+// anchoredAt returns when this process wrote its last anchor. One from before the clock was set back
+// does not count, or the log would stay silent until that time comes again.
+func (a *allied) anchoredAt(now time.Time) time.Time {
+	if at := time.Unix(a.anchored.Load(), 0); at.Sub(now) <= logtime.MaxLead {
+		return at
+	}
+	return time.Unix(0, 0)
+}

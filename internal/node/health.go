@@ -105,6 +105,11 @@ func (h *health) look(ctx context.Context) error {
 			return fmt.Errorf("%s: %w", m.origin, err)
 		}
 	}
+	for _, a := range h.members.alliances {
+		if err := a.Trouble(); err != nil {
+			return err
+		}
+	}
 	return nil
 }
 

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -9,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
@@ -19,7 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// receipts answers GET /api/v1/receipts/CITY/N.receipt and N.tlog-proof, for every log that this
+// receipts answers GET /api/v1/receipts/CITY/N.receipt, N.tlog-proof and N.dates, for every log that this
 // node holds.
 func (n *node) receipts(s *site) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -62,6 +64,8 @@ func parseProofName(name string) (proofName, bool) {
 		return proofName{index, "application/json", (*provableLog).receipt}, err == nil
 	case "tlog-proof":
 		return proofName{index, "text/plain; charset=utf-8", (*provableLog).date}, err == nil
+	case "dates":
+		return proofName{index, "application/json", (*provableLog).dates}, err == nil
 	}
 	return proofName{}, false
 }
@@ -97,6 +101,7 @@ type provableLog struct {
 	ledger.Stored
 	origin string
 	heads  []*client.Final // the best first; only a final one has an authority
+	roster *roster.Roster  // nil for a lone log
 }
 
 // ownHeads returns the heads that the member's ledger keeps: the cosigned one, then the newest.
@@ -122,6 +127,21 @@ func (s *site) finalHead(ctx context.Context) *client.Final {
 func (l *provableLog) date(ctx context.Context, index uint64) ([]byte, error) {
 	size, root := l.Head()
 	return audit.FindDate(ctx, tile.NewTree(l.Stored, size, root), index)
+}
+
+// dates carries an entry's date proof past changes of witnesses.
+func (l *provableLog) dates(ctx context.Context, index uint64) ([]byte, error) {
+	var dates receipt.Dates
+	if len(l.heads) > 0 && l.heads[0].Authority != nil && l.roster.ByOrigin(l.origin) != nil {
+		h := audit.NewHandovers(l.Stored, l.heads[0].Checkpoint, l.roster.ByOrigin(l.origin), l.roster.Roots())
+		if _, err := h.Date(ctx, index, &dates); err != nil {
+			return nil, err
+		}
+	}
+	if dates.Proofs == nil {
+		return nil, fmt.Errorf("%w under former witnesses", audit.ErrNoAnchor)
+	}
+	return json.Marshal(dates)
 }
 
 var errNoReceipt = errors.New("there is no receipt")

@@ -33,6 +33,8 @@ type cityRole struct {
 	mirror *mirror.Mirror // nil without its key or its heads
 	begun  atomic.Bool    // a moved log was checked to begin with the entries of the old one
 	last   lastAnchor     // only for the goroutine that runs cosign
+
+	anchoredBy int64 // the version that brought the witnesses of that anchor, or 0; for the same goroutine
 }
 
 // publisher looks at the registry again if it does not know the key of a new entry, which may just
@@ -115,7 +117,8 @@ func (c *cityRole) refusalReason() string {
 	case !c.local.SignedFor(e):
 		return federation.ErrOtherKeys.Error()
 	case e.Left:
-		return "the city has left the alliance; remove the root setting to run it alone"
+		return "the city has left the alliance. " + roster.EraseAfterLeaving +
+			". If it was restored just now, try again in a minute. To go on alone for good, remove the root setting"
 	case e.InDoubt():
 		return "there is a proof that this log's key signed two histories: change the log's keys unless that is done, " +
 			"and ask the root holders to settle it (cityproof alliance show " + e.ID() + ")"
@@ -172,11 +175,14 @@ func (c *cityRole) provable(ctx context.Context, city string) *provableLog {
 	if err != nil {
 		return nil
 	}
-	log := &provableLog{Stored: stored, origin: origin}
+	log := &provableLog{Stored: stored, origin: origin, roster: c.alliance.Roster()}
 	if origin == standingOrigin {
 		// An older one will do while too few witnesses answer.
 		if final, _ := c.alliance.Final(ctx, origin); final != nil {
 			log.heads = append(log.heads, final)
+		}
+		if last := c.alliance.LastFinal(origin); last != nil {
+			log.heads = append(log.heads, last)
 		}
 	}
 	if origin == c.origin {

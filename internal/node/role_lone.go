@@ -53,7 +53,7 @@ func (l *loneRole) provable(_ context.Context, city string) *provableLog {
 	if city != l.cfg.City {
 		return nil
 	}
-	return &provableLog{l.ledger, l.origin, l.ownHeads()}
+	return &provableLog{Stored: l.ledger, origin: l.origin, heads: l.ownHeads()}
 }
 
 func (l *loneRole) open(context.Context) error {

@@ -71,8 +71,8 @@ func (r *registryRole) run(ctx context.Context) {
 // untilAnchor returns the time until the next anchor is due. The first one of a process is due at
 // once. The registry never rests, because mirrors use its time only while that is fresh.
 func (r *registryRole) untilAnchor() time.Duration {
-	since := r.whole.Now().Sub(time.Unix(r.anchored.Load(), 0))
-	return time.Duration(r.whole.Anchor.Interval) - since
+	now := r.whole.Now()
+	return time.Duration(r.whole.Anchor.Interval) - now.Sub(r.anchoredAt(now))
 }
 
 // untilRound returns the time until an anchor is due, or a search for the ends of stopped keys.

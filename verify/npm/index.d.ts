@@ -18,7 +18,8 @@ export interface Declaration {
 /**
  * "false" means damaged or forged. "untold" means neither true nor false: for example, the receipt must be renewed. The reason
  * "former" means that the receipt is of an alliance of the first release: check it with forLog and its city's trust.json.
- * forAlliance rejects such an alliance's root.json with the same word.
+ * forAlliance rejects such an alliance's root.json with the same word. The reason "dossier" is for a dossier or a saved proof,
+ * which cityproof-verify and the Go package check.
  */
 export type Verdict = { answer: "true"; declaration: Declaration } | { answer: "false" | "untold"; reason: string };
 

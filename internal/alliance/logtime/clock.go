@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"sort"
+	"time"
 )
 
 // Anchor is an anchor that a quorum of witnesses has signed.
@@ -23,6 +24,9 @@ type Anchor struct {
 type Clock struct {
 	anchors []Anchor // Index and Size increase; Time never decreases
 }
+
+// MaxLead is how far a signed time may lie after a later moment before a clock must have been wrong.
+const MaxLead = time.Hour
 
 // ErrOldHead is returned for an anchor whose head does not cover the last anchor. It does not show that the log is
 // alive (T-23).

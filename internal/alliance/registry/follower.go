@@ -146,7 +146,7 @@ func (f *Follower) Directory() *roster.Roster {
 
 // IsCurrent reports whether a roster names the same witnesses and registry keys as the newest root.json.
 func (f *Follower) IsCurrent(r *roster.Roster) bool {
-	return r.Root() != nil && sameSigners(r.Root(), f.Root())
+	return r.Root() != nil && r.Root().SameSigners(f.Root())
 }
 
 // Resume starts from a head that this node has itself seen final, perhaps under an older root.json. No later head may
@@ -325,7 +325,7 @@ func (f *Follower) replayInto(ctx context.Context, newest *atomic.Pointer[roster
 			return err
 		}
 	}
-	if isOf(checked, head.Origin) && sameSigners(checked.Root(), f.Root()) && checked.RootIndex() < head.Size && head.Size <= checked.Size() {
+	if isOf(checked, head.Origin) && checked.Root().SameSigners(f.Root()) && checked.RootIndex() < head.Size && head.Size <= checked.Size() {
 		return nil // A prefix of valid entries is valid, and this one holds the root.json that names its signers.
 	}
 	r, err := f.replay(ctx, src, head, note)
@@ -344,11 +344,6 @@ func (f *Follower) replayInto(ctx context.Context, newest *atomic.Pointer[roster
 			return nil
 		}
 	}
-}
-
-// sameSigners reports whether two versions of root.json name the same witnesses and the same keys of the registry.
-func sameSigners(a, b *root.Root) bool {
-	return a.Terms.WitnessesSince == b.Terms.WitnessesSince && slices.Equal(a.Terms.Registry.VKeys, b.Terms.Registry.VKeys)
 }
 
 func errLacks(v *root.Root) error {

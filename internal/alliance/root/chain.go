@@ -36,3 +36,27 @@ func Chain(trusted *Root, get func(version int64) (*Root, error)) ([]*Root, erro
 	}
 	return chain, nil
 }
+
+// Before returns a trusted version and, oldest first, as many before it as others has without a gap.
+// Their fingerprints vouch for them, so their signatures are not checked.
+func Before(trusted *Root, others []*Root) []*Root {
+	chain := []*Root{trusted}
+	for {
+		i := slices.IndexFunc(others, chain[0].Follows)
+		if i < 0 {
+			return chain
+		}
+		chain = slices.Insert(chain, 0, others[i])
+	}
+}
+
+// After extends a chain of trusted versions by those of others that [Accept] takes.
+func After(chain, others []*Root) []*Root {
+	for {
+		i := slices.IndexFunc(others, func(next *Root) bool { return next.Follows(chain[len(chain)-1]) && Accept(chain, next) == nil })
+		if i < 0 {
+			return chain
+		}
+		chain = append(slices.Clip(chain), others[i])
+	}
+}

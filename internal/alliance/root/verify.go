@@ -181,6 +181,11 @@ func (r *Root) SameWitnesses(other *Root) bool {
 	})
 }
 
+// SameSigners reports whether another version of this root.json names the same witnesses and the same keys of the registry.
+func (r *Root) SameSigners(other *Root) bool {
+	return r.Terms.WitnessesSince == other.Terms.WitnessesSince && slices.Equal(r.Terms.Registry.VKeys, other.Terms.Registry.VKeys)
+}
+
 // SameKeys reports whether another version has the same root keys and secretariat keys, with the same thresholds.
 func (r *Root) SameKeys(other *Root) bool {
 	a, b := r.Terms.Secretariat, other.Terms.Secretariat
@@ -210,6 +215,16 @@ const RenewBefore = 60 * 24 * time.Hour
 
 // ExpiredAt reports whether the version had expired at a time.
 func (r *Root) ExpiredAt(t time.Time) bool { return t.After(r.Expires) }
+
+// Expiry says when the version ends, and who must act.
+func (r *Root) Expiry(now time.Time) string {
+	verb := "expires"
+	if r.ExpiredAt(now) {
+		verb = "expired"
+	}
+	return fmt.Sprintf("version %d of root.json %s on %s. After that, no audit says TRUE until the root holders have signed the next one (cityproof alliance next-root)",
+		r.Version, verb, r.Expires.Format(time.DateOnly))
+}
 
 // Signed returns the number of valid signatures and the threshold. It uses the keys of prev, or those of r if prev is
 // nil.

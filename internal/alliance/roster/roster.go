@@ -389,7 +389,8 @@ func (r *Roster) CheckDraft(next *root.Root) error {
 		}
 	}
 	for _, w := range next.Witnesses {
-		if r.members[w.Member] == nil {
+		// A version with heads restarts an alliance that can admit nobody.
+		if r.members[w.Member] == nil && len(next.Terms.Heads) == 0 && r.Root().Witness(w.Member) == nil {
 			return fmt.Errorf("the witness %s was never a member", w.Member)
 		}
 	}

@@ -52,3 +52,18 @@ func (r *Roster) recordStatus(m *Member) {
 		r.statuses[m.ID()] = append(slices.Clip(past), Status{r.Size(), m.Left, m.InDoubt()})
 	}
 }
+
+// EraseAfterLeaving says how a former member erases a text. Its log is frozen and its keys can't be
+// retired, so mirrors obey no notice outside a final head.
+const EraseAfterLeaving = "To erase a text from the other members' copies, the root holders restore the city (cityproof alliance restore), " +
+	"it runs cityproof erase --final, and it leaves again"
+
+// Addresses returns those of the nodes of all members that have not left.
+func (r *Roster) Addresses() (urls []string) {
+	for _, m := range r.Members() {
+		if !m.Left {
+			urls = append(urls, m.Entry.GetHttp())
+		}
+	}
+	return urls
+}

@@ -30,6 +30,7 @@ type City struct {
 	// The rest is as of the view's day.
 	Erased        int // revisions whose bodies are erased
 	InDoubt, Left bool
+	LeftOn        string // the day since which it has left, or ""
 	DoubtedOn     string // the last day on which the registry recorded a doubt, or ""
 	SettledOn     string // the last day on which a doubt ended, or ""
 	DoubtedLater  bool   // it was not in doubt on the day, and is now
@@ -65,6 +66,7 @@ func (v *View) Cities(ctx context.Context) ([]City, error) {
 	cities := perLog(ctx, v, "city", func(ctx context.Context, city string) (out []City) {
 		for scan := range v.rows(ctx, withDay+`SELECT c.city, c.kind IS 'SECRETARIAT', name, country, region, origin, url, tree_size, tree_root, checkpoint, head_at, witnessed,
 			entries < tree_size, incomplete, ifnull(m.forked, 0), ifnull(m.has_left, 0), progress ->> 'Void',
+			iif(m.has_left, min(m.logged_on, ?1), ''),
 			NOT ifnull(m.forked, 0) AND ifnull((SELECT forked FROM membership WHERE city = c.city ORDER BY n DESC LIMIT 1), 0),
 			(SELECT ifnull(max(b.logged_on), '') FROM membership a JOIN membership b ON b.city = a.city AND b.n = a.n + 1
 				WHERE a.city = c.city AND NOT a.forked AND b.forked AND b.logged_on <= ?1),
@@ -83,7 +85,7 @@ func (v *View) Cities(ctx context.Context) ([]City, error) {
 			var at int64
 			var member []byte
 			scan(&c.ID, &c.Secretariat, &c.Name, &c.Country, &c.Region, &c.Origin, &c.URL, &c.Size, (*hashColumn)(&c.Root), &c.Checkpoint, &at, &c.Witnessed,
-				&c.Behind, &c.Incomplete, &c.InDoubt, &c.Left, &c.Void, &c.DoubtedLater, &c.DoubtedOn, &c.SettledOn, &c.Missing, &c.Erased, &member)
+				&c.Behind, &c.Incomplete, &c.InDoubt, &c.Left, &c.Void, &c.LeftOn, &c.DoubtedLater, &c.DoubtedOn, &c.SettledOn, &c.Missing, &c.Erased, &member)
 			if at != 0 {
 				c.HeadAt = time.Unix(at, 0).UTC()
 			}

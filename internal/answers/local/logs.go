@@ -67,7 +67,9 @@ func OfAlliance(ctx context.Context, opts audit.AllianceOptions, only string) (*
 		if h.Recalled.Outcome == "" && !h.Empty && l.counts(city) {
 			l.addGap(city, fmt.Errorf("no node shows a final head of %s", city))
 		}
-		if h.Unconfirmed && l.counts(city) {
+		if h.Kept != "" && l.counts(city) {
+			l.addGap(city, fmt.Errorf("%s: %s", city, h.Kept))
+		} else if h.Unconfirmed && l.counts(city) {
 			l.addGap(city, fmt.Errorf("too few witnesses confirm the head of %s, so later records may be hidden", city))
 		}
 		copies := remote.CopiesAt(ctx, opts.Open, h.Nodes, h.Member.Origin())

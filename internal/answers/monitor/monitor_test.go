@@ -455,6 +455,12 @@ func TestMemberThatLeftIsReadToItsEnd(t *testing.T) {
 	n.want(audit.True, watch.Declared)
 	n.failing(client.FinalPath(lyon.Origin), errors.New("broken"))
 	n.want(audit.True)
+
+	n.fail = nil
+	n.Do(lyon, act.Restore, "root 1", "root 2", "root 3")
+	n.Logs[lyon.ID].Declare(1, "officer-1")
+	n.Do(lyon, act.Remove, "root 1", "root 2", "root 3")
+	n.want(audit.True, watch.Declared)
 }
 
 func (n *world) state(subject string, op declaration.Operation, text string) {

@@ -182,7 +182,7 @@ func (b *Book) judge(ctx context.Context, s *index.Session, c *index.City) (*Acc
 		for _, m := range marks {
 			fmt.Fprintf(digest, "%s %q %s %s %d %d\n", m.Rule, m.About, m.Verdict, m.DueOn, m.Principle, m.Because)
 		}
-		a.add(r, marks, s.Day)
+		a.add(r, marks, s.Day, c.LeftOn)
 	})
 	if err != nil {
 		return nil, err
@@ -233,11 +233,14 @@ func selectOne(ctx context.Context, s *index.Session, query string) (any, error)
 	return t.Rows[0][0], nil
 }
 
-func (a *Account) add(r *Rule, marks []Mark, day string) {
+// add counts a rule's marks. A former member can't publish, so it owes only what was overdue when it left.
+func (a *Account) add(r *Rule, marks []Mark, day, leftOn string) {
 	var tallies [1 + Principles]Tally
 	for _, m := range marks {
-		if m.Owed(day) {
-			a.Duties = append(a.Duties, m)
+		if m.Owed(day) && (leftOn == "" || m.DueOn < leftOn) {
+			if a.Duties = append(a.Duties, m); m.Verdict == Overdue {
+				a.Overdue++
+			}
 		}
 		if r.ID == PledgeRule || r.ID == CertificateRule {
 			a.addCommitment(m)
@@ -256,8 +259,6 @@ func (a *Account) add(r *Rule, marks []Mark, day string) {
 			t.Met++
 		case Unknown:
 			t.Unknown++
-		case Overdue:
-			a.Overdue++
 		}
 		t.Checks++
 	}

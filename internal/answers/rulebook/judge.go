@@ -162,7 +162,7 @@ func (h *hearing) only(members []string) *hearing {
 
 // stamp changes whenever a member's own rows do.
 func (h *hearing) stamp(c *index.City) string {
-	return fmt.Sprintln(h.today, h.rows[c.ID], readable(c), c.Incomplete, c.Void, c.Erased, c.InDoubt, c.Left)
+	return fmt.Sprintln(h.today, h.rows[c.ID], readable(c), c.Incomplete, c.Void, c.Erased, c.InDoubt, c.LeftOn)
 }
 
 // stamps returns the stamps of a member's own log, and of the other logs that its marks may depend on.

@@ -2,6 +2,7 @@ package rulebook
 
 import (
 	"context"
+	"fmt"
 	"regexp"
 	"slices"
 	"sync"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/answers/index"
 )
 
@@ -117,5 +119,21 @@ func TestI9AnIndexWithoutFacetsGivesTheSameMarks(t *testing.T) {
 		if found := reads.FindString(text); found != "" {
 			t.Errorf("%s has %q, which an audit's index leaves empty", name, found)
 		}
+	}
+}
+
+func TestFormerMemberOwesOnlyWhatWasLateWhenItLeft(t *testing.T) {
+	w := newWorld(t)
+	for i, days := range []int{5, 50} {
+		w.say(candid, fmt.Sprintf("com/%d {kind: ADOPT_POLICY, target: {code: open_data}, state: PLANNED, due_on: %s}", i+1, w.Now.AddDate(0, 0, days).Format(time.DateOnly)))
+	}
+	w.pass(0)
+	before := w.pass(20)
+	w.Do(w.Cities[candid], act.Leave, candid+" officer-1", candid+" officer-2")
+	w.pass(1)
+	after := w.pass(200)
+	want := slices.DeleteFunc(w.report(before).Overdue(), func(m Mark) bool { return m.City != candid })
+	if got := w.report(after).Account(candid); len(want) == 0 || got.Overdue != len(want) || !cmp.Equal(got.Duties, want) {
+		t.Errorf("it owes %v, %d of that late; want %v", got.Duties, got.Overdue, want)
 	}
 }

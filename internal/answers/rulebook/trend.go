@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"sync"
@@ -69,8 +70,9 @@ type pastScore struct {
 // pastStamp changes whenever a city's score of a finished day may have. Unlike the stamp of an
 // account, it stays the same when the city publishes.
 type pastStamp struct {
-	own, secretariat logStamp
-	editions         int
+	own          logStamp
+	secretariats string // There are several after a handover.
+	editions     int
 }
 
 type logStamp struct {
@@ -137,8 +139,10 @@ func (j *Judge) judgeWanted(ctx context.Context) bool {
 func (p *pastScores) day(h *hearing, day string, cities []string) (d TrendDay, complete bool) {
 	d, complete = TrendDay{Day: day, Scores: map[string]Score{}}, true
 	date, stamp := dateOf(day), pastStamp{editions: len(h.Editions)}
-	if i := slices.IndexFunc(h.cities, func(c index.City) bool { return c.Secretariat }); i >= 0 {
-		stamp.secretariat = h.logStamp(&h.cities[i], date)
+	for i := range h.cities {
+		if c := &h.cities[i]; c.Secretariat {
+			stamp.secretariats += fmt.Sprint(h.logStamp(c, date))
+		}
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()

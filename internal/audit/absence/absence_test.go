@@ -2,6 +2,7 @@ package absence_test
 
 import (
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"slices"
 	"testing"
@@ -15,6 +16,8 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/absence"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
+	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -175,4 +178,45 @@ func BenchmarkYear(b *testing.B) {
 		w.must(err)
 	}
 	b.ReportMetric(float64(len(slices.Concat(p.Entries...)))/1e6, "MB-of-entries")
+}
+
+// Whichever witnesses were a year ahead, and whether or not that year has passed, their anchor hides
+// no later record. Only a whole quorum could, once its date has come.
+func TestT22NoWrongClockCutsAProofShort(t *testing.T) {
+	for signers := 3; signers <= 4; signers++ {
+		for ahead := 1; ahead <= signers; ahead++ {
+			w := newWorld(t)
+			first := w.Now
+			size, root := w.log.Head()
+			anchor := w.log.City.Note(t, size, root, first, w.Witnesses()[ahead:signers]...)
+			n, err := checkpoint.ParseNote(w.log.City.Note(t, size, root, first.Add(365*day), w.Witnesses()[:ahead]...))
+			w.must(err)
+			lines, err := checkpoint.FormatSignatures(n.Sigs[2:])
+			w.must(err)
+			w.log.Append(append(anchor, lines...))
+			w.say("dep/2", `deployment {capabilities `+faces+`}`, first)
+			for _, w.Now = range []time.Time{first, first.Add(800 * day)} {
+				if ahead >= w.Root.Terms.Quorum && w.Now != first {
+					continue
+				}
+				h, p := w.collect(first)
+				r, err := h.Verify(p)
+				if w.must(err); len(r.Declared) != 1 {
+					t.Errorf("with %d of %d ahead, the system is not found on %v", ahead, signers, w.Now)
+				}
+				p.Entries = p.Entries[:size+1]
+				p.Consistency, err = tile.ConsistencyProof(t.Context(), w.log, size+1, h.Size)
+				w.must(err)
+				if _, err := h.Verify(p); !errors.Is(err, absence.ErrUnclosed) {
+					t.Errorf("with %d of %d ahead, a proof up to that anchor gives %v on %v, want ErrUnclosed", ahead, signers, err, w.Now)
+				}
+			}
+		}
+	}
+}
+
+func TestLabelsAreSearchedInEveryLanguageOfThePages(t *testing.T) {
+	if got, want := vocabulary.Languages(), words.Tags(); !slices.Equal(got, want) {
+		t.Errorf("Languages() = %q, want %q", got, want)
+	}
 }

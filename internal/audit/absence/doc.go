@@ -2,7 +2,7 @@
 // records had a word by then, or that it has said nothing later about some records.
 //
 // A log has no short proof of absence, so a Proof holds the log itself: every entry with its body, up to the first anchor
-// that the witnesses signed after the day. Without such an anchor it holds the whole log. Verify hashes the entries, links
+// that a whole quorum signed after the day. Without such an anchor it holds the whole log. Verify hashes the entries, links
 // them to a receipt's signed head, and searches them (I9, I10).
 //
 // Every doubt counts for the city. An entry is in time if an anchor of that day covers it or if the city itself dates it so.

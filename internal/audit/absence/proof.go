@@ -2,9 +2,12 @@ package absence
 
 import (
 	"context"
+	"crypto/ed25519"
 	"crypto/sha256"
+	"encoding/binary"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/entry"
@@ -95,16 +98,30 @@ func (h *Head) final(note []byte) (*root.Final, error) {
 	return h.root.Final(note, keys[:1])
 }
 
-// witnessed returns the size and time of a final head of the log. For any other entry both are zero.
-func (h *Head) witnessed(note []byte) (size uint64, at time.Time) {
+// witnessed returns how many entries an anchor dates at or before end, and whether it shows that
+// nothing after it was final by then. That takes a whole quorum: two clocks that ran ahead can decide
+// a median. Other entries, and anchors by former witnesses, do neither.
+func (h *Head) witnessed(note []byte, end time.Time) (size uint64, closes bool) {
 	if h.root == nil || !entry.IsAnchor(note) {
-		return size, at
+		return 0, false
 	}
 	final, err := h.final(note)
 	if err != nil {
-		return size, at
+		return 0, false
 	}
-	return final.Head.Size, time.Unix(final.Time(), 0).UTC()
+	if final.Time() <= end.Unix() {
+		return final.Head.Size, false
+	}
+	return 0, final.NewestAt(h.root.Terms.Quorum) > end.Unix() && h.Time.After(end)
+}
+
+// seemsLater reports whether an entry is a note with a cosignature, by anybody, that names a time after end.
+func seemsLater(note []byte, end time.Time) bool {
+	const timestamp = 8 // bytes
+	n, err := checkpoint.ParseNote(note)
+	return err == nil && slices.ContainsFunc(n.Sigs, func(s checkpoint.Signature) bool {
+		return len(s.Sig) == timestamp+ed25519.SignatureSize && binary.BigEndian.Uint64(s.Sig) > uint64(max(end.Unix(), 0))
+	})
 }
 
 // lastSecond returns the end of a day.
@@ -136,7 +153,7 @@ func (h *Head) Collect(ctx context.Context, log tile.Log, body func([sha256.Size
 		if size > MaxSize {
 			return nil, ErrTooLarge
 		}
-		if _, at := h.witnessed(e.Bytes); at.After(end) {
+		if _, closes := h.witnessed(e.Bytes, end); closes {
 			break
 		}
 	}

@@ -77,7 +77,10 @@ func Resolve(term string) (vocabulary.Term, error) {
 	return t, nil
 }
 
-// Verify checks that p is all of the log that its day needs, and searches it. An error means that p is no such proof.
+// ErrUnclosed is for a proof that may have been made in good faith, under other witnesses or a wrong clock.
+var ErrUnclosed = errors.New("the entries stop at an anchor that no quorum of today's witnesses signed after the day, so later ones may be of that day too")
+
+// Verify checks that p is all of the log that its day needs, and searches it. Any error but ErrUnclosed means that p is no such proof.
 func (h *Head) Verify(p *Proof) (*Result, error) {
 	end, err := lastSecond(p.Day)
 	if err != nil {
@@ -125,11 +128,14 @@ func (h *Head) verifyEntries(p *Proof, end time.Time) (anchored, late uint64, er
 	}
 	complete, late := tree.Size() == h.Size, tree.Size()
 	for i := range tree.Size() {
-		if size, at := h.witnessed(p.Entries[i]); at.After(end) {
+		if size, closes := h.witnessed(p.Entries[i], end); closes {
 			complete, late = true, min(late, i)
 		} else {
 			anchored = max(anchored, size)
 		}
+	}
+	if !complete && h.root != nil && tree.Size() > 0 && seemsLater(p.Entries[tree.Size()-1], end) {
+		return 0, 0, ErrUnclosed
 	}
 	if !complete {
 		return 0, 0, errors.New("the entries stop before the end of the day")

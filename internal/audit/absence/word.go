@@ -14,7 +14,6 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
-	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // MaxWord is the most characters of a word or a name.
@@ -64,7 +63,7 @@ func (r *Result) ask(p *Proof) (err error) {
 		return err
 	}
 	var names []string
-	for _, lang := range words.Tags() {
+	for _, lang := range vocabulary.Languages() {
 		name, _, _ := strings.Cut(r.Term.Label(lang), " (") // as in "Drone (unmanned aircraft)"
 		name, _, _ = strings.Cut(name, "（")                 // the bracket of Chinese and Japanese
 		const distinctive = 8                               // So many letters begin no other word by chance.
@@ -118,7 +117,7 @@ func textsOf(body *declarationv1.Body) (texts, labels []string) {
 		case protoreflect.Message:
 			code, _ := value.Interface().(*declarationv1.Term)
 			if term, ok := vocabulary.Lookup(schemeOf(code), code.GetCode()); ok {
-				for _, lang := range words.Tags() {
+				for _, lang := range vocabulary.Languages() {
 					labels = append(labels, term.Label(lang))
 				}
 			}

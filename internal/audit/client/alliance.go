@@ -88,20 +88,42 @@ func (f *Final) Verify(v *root.Root) (out *VerifiedFinal, err error) {
 // FinalPath returns the path at which a node serves a log's newest final head.
 func FinalPath(origin string) string { return fmt.Sprintf("final/%x", sha256.Sum256([]byte(origin))) }
 
+// MaxFinal limits the JSON of a Final, in bytes.
+const MaxFinal = checkpoint.MaxNoteSize + 2*authority.MaxSize
+
 // GetFinal asks any node of an alliance for the newest final head of a log.
 func GetFinal(ctx context.Context, node Getter, origin string) (*Final, error) {
-	b, err := node.Get(ctx, FinalPath(origin), checkpoint.MaxNoteSize+2*authority.MaxSize)
+	return getFinal(ctx, node, FinalPath(origin))
+}
+
+// GetLastFinal asks a node for the last final head of a member's log that it has kept. That needs no
+// witness, and so is nobody's word that the head is the newest.
+func GetLastFinal(ctx context.Context, node Getter, origin string) (*Final, error) {
+	return getFinal(ctx, node, "last-"+FinalPath(origin))
+}
+
+func getFinal(ctx context.Context, node Getter, path string) (*Final, error) {
+	b, err := node.Get(ctx, path, MaxFinal)
 	if err != nil {
 		return nil, err
 	}
+	f, err := ParseFinal(b)
+	if err != nil {
+		return nil, fmt.Errorf("the final head from %s: %w", node, err)
+	}
+	return f, nil
+}
+
+// ParseFinal reads what Format writes.
+func ParseFinal(b []byte) (_ *Final, err error) {
 	var in finalJSON
 	if err := json.Unmarshal(b, &in); err != nil {
-		return nil, fmt.Errorf("the final head from %s: %w", node, err)
+		return nil, err
 	}
 	out := &Final{Checkpoint: []byte(in.Checkpoint)}
 	if in.Authority != nil {
 		if out.Authority, err = authority.Parse(in.Authority); err != nil {
-			return nil, fmt.Errorf("the final head from %s: %w", node, err)
+			return nil, err
 		}
 	}
 	return out, nil
@@ -129,6 +151,15 @@ func GetRoot(ctx context.Context, node Getter, version int64) (*root.Root, error
 		return nil, &DamagedError{From: node.String(), Path: RootPath(version), Err: err}
 	}
 	return r, nil
+}
+
+// PostRoot hands a signed version of root.json to a node.
+func PostRoot(ctx context.Context, node *Web, v *root.Root) error {
+	file, err := v.Format()
+	if err != nil {
+		return err
+	}
+	return node.post(ctx, RootPath(v.Version), file, 4<<10, nil)
 }
 
 // RefusedError holds the registry's reason for rejecting a file.

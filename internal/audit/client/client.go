@@ -9,6 +9,7 @@ import (
 	"net"
 	"net/http/httptrace"
 	"net/netip"
+	"strconv"
 	"time"
 
 	"google.golang.org/grpc"
@@ -145,6 +146,16 @@ func (c *Client) askWeb(ctx context.Context) (*ledgerv1.GetLogResponse, error) {
 		return nil, fmt.Errorf("asking %s which log it has: %w", c.web, err)
 	}
 	return resp, nil
+}
+
+// TimeAt asks a city's node what time it is there. A released node tells that only with its log.
+func TimeAt(ctx context.Context, node *Web) (time.Time, error) {
+	text, err := node.Get(ctx, "clock", 32)
+	if now, notTime := strconv.ParseInt(string(text), 10, 64); notTime == nil || IsAway(err) {
+		return time.Unix(now, 0), err
+	}
+	resp, err := (&Client{web: node}).askWeb(ctx)
+	return time.Unix(resp.GetNow(), 0), err
 }
 
 func (c *Client) askRPC(ctx context.Context) (*ledgerv1.GetLogResponse, error) {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"strings"
 )
 
 // Dir gets a log's files from a folder, as an export or a mirror keeps them.
@@ -27,6 +28,9 @@ func (d *Dir) Get(ctx context.Context, path string, limit int) ([]byte, error) {
 		return nil, err
 	}
 	f, err := d.files.Open(path)
+	if errors.Is(err, fs.ErrNotExist) && strings.HasPrefix(path, "attachments/") {
+		f, err = d.files.Open(path + ".bin") // as an archive names them
+	}
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, &NotFoundError{From: d.name, Path: path}
 	}

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/cityproof/cityproof/internal/alliance/registry"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 )
 
@@ -47,4 +48,14 @@ func (c Cache) Save(f *registry.Follower) {
 	b := r.Snapshot()
 	sum := sha256.Sum256(b)
 	_ = writeFile(c.file(f), append(sum[:], b...))
+}
+
+// Addresses returns those of the members of the last registry that was replayed.
+func (c Cache) Addresses(v *root.Root) []string {
+	f, err := registry.NewFollower(v)
+	if err != nil {
+		return nil
+	}
+	c.Load(f)
+	return f.Cached().Addresses()
 }

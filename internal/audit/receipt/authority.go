@@ -37,6 +37,7 @@ func VerifyIn(r *Receipt, v *root.Root) (*Verdict, error) {
 		return out, err
 	}
 	out, err = Verify(r, trust)
+	out.Member = known.Member
 	out.Claims = slices.DeleteFunc(out.Claims, func(c Claim) bool { return c.Name == ClaimWitness && !c.Told }) // asked now
 	for i := range out.Claims {
 		out.Claims[i].RestsOn = strings.ReplaceAll(out.Claims[i].RestsOn, "the trust file", fmt.Sprintf("the registry at size %d", known.Registry.Head.Size))
@@ -119,6 +120,7 @@ func (v *Verdict) final(note []byte, r *root.Root, t *Trust, registry *root.Fina
 	if r.IsPilot() {
 		v.untold(ClaimWitness, "%s runs everything in this pilot, and nobody independent has witnessed it", r.Terms.Registry.Operator)
 	} else {
+		v.Seen = when
 		v.tell(ClaimWitness, fmt.Sprintf("root.json, version %d: %d of its %d witnesses must sign", r.Version, r.Terms.Quorum, len(r.Witnesses)),
 			"%s saw this very log", strings.Join(f.Witnesses(), ", "))
 		v.tell(ClaimTime, "the median of the witnesses' clocks", "they saw it at %s", when.Format(time.RFC3339))

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -42,6 +43,12 @@ type Verdict struct {
 	LogTime time.Time
 	// Signers are the publisher keys that signed the statement.
 	Signers []declaration.KeyID
+
+	// Member is the city's standing, for a verdict of VerifyIn.
+	Member *roster.Member
+	// Seen is when an alliance's witnesses signed the checkpoint, and Dated the time that
+	// [Verdict.Date] has proved. Either may be zero.
+	Seen, Dated time.Time
 }
 
 func (v *Verdict) tell(name, restsOn, format string, args ...any) {

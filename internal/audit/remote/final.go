@@ -40,6 +40,17 @@ func Finals[G client.Getter](ctx context.Context, open func(string) (G, error), 
 	})
 }
 
+// LastFinals is Finals for the heads that nodes have kept. They answer at once, so it waits only briefly.
+func LastFinals[G client.Getter](ctx context.Context, open func(string) (G, error), addresses []string, origin string) iter.Seq2[Final, error] {
+	return Ask(ctx, addresses, Limits{Timeout: 2 * othersTimeout}, func(ctx context.Context, address string) (f Final, err error) {
+		node, err := open(address)
+		if f.From = address; err == nil {
+			f.Final, err = client.GetLastFinal(ctx, node, origin)
+		}
+		return f, err
+	})
+}
+
 // VerifiedFinalAt asks a node for the newest final head of a log, or of its successor if the log
 // has moved. It returns a *client.NotFoundError if the witnesses of v have signed none, and a
 // *client.DamagedError if the answer is about another log.

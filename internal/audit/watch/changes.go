@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
@@ -25,6 +27,9 @@ func (w *Watcher) changes(now *roster.Roster) {
 		s.Members[id], _ = m.Format() // The roster has hashed these bytes.
 		if s.Size == 0 || bytes.Equal(before[id], s.Members[id]) || w.keeps() && !w.watches(id) {
 			continue
+		}
+		if log := s.Logs[id]; log != nil {
+			log.Left = false // It may have come back, published and left again.
 		}
 		was, _ := roster.ParseMember(before[id]) // nil for a new member
 		if was == nil {
@@ -46,6 +51,9 @@ func difference(was, now *roster.Member) (out []string) {
 	}
 	if was.Left != now.Left {
 		out = append(out, map[bool]string{true: "it has left the alliance, or was removed", false: "it is a member again"}[now.Left])
+	}
+	if reason := now.Act.GetReason(); now.Left && reason != "" && reason != was.Act.GetReason() {
+		out = append(out, fmt.Sprintf("the reason for its leaving: %q", reason))
 	}
 	if was.Origin() != now.Origin() {
 		out = append(out, fmt.Sprintf("its log goes on as %s", now.Origin()))
@@ -75,4 +83,26 @@ func difference(was, now *roster.Member) (out []string) {
 		out = append(out, "its entry has changed")
 	}
 	return out
+}
+
+// otherMembers returns the addresses of the last known members that are no witnesses.
+func (w *Watcher) otherMembers() []string {
+	urls := w.follower.Cached().Addresses()
+	for _, standing := range w.saved.Members {
+		if m, err := roster.ParseMember(standing); err == nil && !m.Left {
+			urls = append(urls, m.Entry.GetHttp())
+		}
+	}
+	return slices.DeleteFunc(urls, w.follower.Root().IsWitnessAt)
+}
+
+// sayExpiry tells of each version's end three times: early, two weeks ahead, and when it has come.
+func (w *Watcher) sayExpiry() {
+	v, now := w.follower.Root(), w.opts.Now()
+	for _, ahead := range []time.Duration{0, 14 * 24 * time.Hour, root.RenewBefore} {
+		if v.ExpiredAt(now.Add(ahead)) {
+			w.once(Event{Kind: Root, name: fmt.Sprintln("expiry", v.ID, ahead), Text: v.Expiry(now)})
+			return
+		}
+	}
 }

@@ -101,19 +101,24 @@ func (c *city) look(ctx context.Context) {
 		log, note, err := client.LogAt(turn, c.w.opts.Open, node, c.Origin)
 		if node == own && !errors.Is(err, context.Canceled) {
 			var bad *client.DamagedError
-			c.presence(err != nil && !client.IsNotFound(err) && !errors.As(err, &bad))
+			if c.Away = c.Away && !m.Left; !m.Left { // A former member may switch off.
+				c.presence(err != nil && !client.IsNotFound(err) && !errors.As(err, &bad))
+			}
 			ownHead = note
 		}
 		if err == nil {
 			// An entry is reported only once, so the search for its bodies may outlast this node's turn.
 			c.retry(ctx, log)
-			reached, err = true, c.read(turn, node, log, func(e audit.Entry) { c.take(ctx, log, e) })
+			reached, err = true, c.read(turn, node, log, client.GetFinal, func(e audit.Entry) { c.take(ctx, log, e) })
 			c.drain(ctx, log, 0)
 		}
 		c.named[node], errs[node] = err == nil, err
 		c.begun = c.begun || err == nil
 		return err == nil
 	})
+	if !c.confirmed() && !c.w.forked(m) {
+		c.readKept(ctx, own)
+	}
 	if ownHead != nil && !c.w.forked(m) {
 		c.checkOwn(limited, ownHead, final)
 	}
@@ -202,14 +207,35 @@ func (c *city) sayUnconfirmed() {
 	}
 }
 
+// readKept reads what was final before the witnesses stopped. It confirms nothing, so its errors don't count.
+func (c *city) readKept(ctx context.Context, own string) {
+	for kept, err := range remote.LastFinals(ctx, c.w.opts.Open, c.w.nodes(own), c.Origin) {
+		if err != nil {
+			continue
+		}
+		if head, _ := checkpoint.Unverified(kept.Checkpoint); head.Size <= c.live.Size() {
+			continue
+		}
+		turn, cancel := context.WithTimeout(ctx, c.w.opts.Patience)
+		if log, _, err := client.LogAt(turn, c.w.opts.Open, kept.From, c.Origin); err == nil {
+			_ = c.read(turn, kept.From, log, client.GetLastFinal, func(e audit.Entry) { c.take(ctx, log, e) })
+			c.drain(ctx, log, 0)
+		}
+		cancel()
+	}
+}
+
+// finalGetter is client.GetFinal or client.GetLastFinal.
+type finalGetter func(ctx context.Context, node client.Getter, origin string) (*client.Final, error)
+
 // read takes a node's evidence, and reads the log up to the node's final head.
-func (c *city) read(ctx context.Context, node string, log *client.LogReader, each func(audit.Entry)) error {
+func (c *city) read(ctx context.Context, node string, log *client.LogReader, getFinal finalGetter, each func(audit.Entry)) error {
 	get, err := c.w.opts.Open(node)
 	if err != nil {
 		return err
 	}
 	c.w.readEvidence(ctx, node, get)
-	final, err := client.GetFinal(ctx, get, c.Origin)
+	final, err := getFinal(ctx, get, c.Origin)
 	if err != nil {
 		return err
 	}

@@ -19,7 +19,7 @@ const (
 	Weakened Kind = "weakened" // a later revision that weakens what was said
 	Overdue  Kind = "overdue"  // a commitment's date has passed; see Watcher.Tell
 	Member   Kind = "member"   // the registry says something new of a member, or of its keys
-	Root     Kind = "root"     // a new version of root.json
+	Root     Kind = "root"     // a new version of root.json, or its expiry
 	Lag      Kind = "lag"      // a log fell silent, or lives again
 	Away     Kind = "away"     // a city's node does not answer
 	Back     Kind = "back"     // it answers again

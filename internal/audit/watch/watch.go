@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/memory"
+	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -50,6 +51,8 @@ type Options struct {
 	Thresholds logtime.Thresholds
 	// Now is the clock; default time.Now.
 	Now func() time.Time
+	// Keep, if set, gets the verified versions of root.json, oldest first, whenever there is a new one.
+	Keep func([]*root.Root)
 	// Emit receives the events, one at a time.
 	Emit func(Event)
 }
@@ -80,6 +83,7 @@ type Watcher struct {
 	known   *roster.Roster // the last one reported; nil at first
 	passed  string         // see recall
 	current bool
+	kept    int64 // the version that Options.Keep got last
 
 	reading sync.Map // nodes whose evidence is being read
 
@@ -259,15 +263,15 @@ func (w *Watcher) registryReplaced(ctx context.Context) bool {
 	return !w.follower.Root().Log[0].Equal(v.Log[0])
 }
 
-// registry fetches new registry entries, and reports whether the roster is up to date.
-func (w *Watcher) registry(ctx context.Context) bool {
+// readRegistry fetches new registry entries. sure says that it has reached enough witnesses.
+func (w *Watcher) readRegistry(ctx context.Context) (read, sure bool) {
 	look, cancel := context.WithTimeout(ctx, w.opts.Patience)
 	defer cancel()
 	v, witnesses := w.follower.Root(), 0
 	enough := func() bool { // The first look may be the only one, so it must reach an honest witness.
 		return w.known != nil || audit.Confirmed(v, w.opts.From, witnesses)
 	}
-	read := w.ask(look, v.Terms.Registry.URL, &w.turn, enough, func(ctx context.Context, node string) bool {
+	read = w.ask(look, v.Terms.Registry.URL, &w.turn, enough, func(ctx context.Context, node string) bool {
 		err := audit.FollowRegistry(ctx, w.follower, w.opts.Open, node, w.nodes(node)...)
 		var fork *registry.ForkError
 		var invalid *registry.InvalidError
@@ -285,18 +289,35 @@ func (w *Watcher) registry(ctx context.Context) bool {
 		}
 		return err == nil
 	})
+	return read, witnesses > 0 && enough()
+}
+
+// registry follows root.json and the registry, and reports whether the roster is up to date.
+func (w *Watcher) registry(ctx context.Context) bool {
+	v := w.follower.Root()
+	read, sure := w.readRegistry(ctx)
+	if (!sure || w.saved.Registry.Light == logtime.Red) && len(w.opts.From) == 0 {
+		if remote.FollowMembers(ctx, w.follower, w.opts.Open, w.otherMembers()); !w.follower.Root().Same(v) {
+			read, _ = w.readRegistry(ctx)
+		}
+	}
 	switch {
 	case ctx.Err() != nil:
 		return false // nobody waits for an answer any more
 	case read && w.saved.Registry.Away:
 		w.report(Event{Kind: Back, Text: "the registry can be read again"})
 	case !read && !w.saved.Registry.Away:
-		w.report(Event{Kind: Away, Text: "the registry can't be read anywhere: using the last known members and keys"})
+		w.report(Event{Kind: Away, Text: "the registry can't be read anywhere: using the last known members and keys. " + remote.StrandedAdvice})
 	}
 	w.saved.Registry.Away = !read
 	usable := w.checkRegistry(ctx)
+	if newest := w.follower.Root().Version; newest > w.kept && w.opts.Keep != nil && w.broken == nil {
+		w.kept = newest
+		w.opts.Keep(w.follower.Versions())
+	}
 	var clock logtime.Clock
 	if usable {
+		defer w.sayExpiry()
 		w.opts.Cache.Save(w.follower)
 		w.registryNews()
 		clock = w.known.Clock()

@@ -93,15 +93,16 @@ func decideCommand(a *app.App, use, short, example string, kind act.Kind) *cobra
 				return err
 			}
 		} else {
-			warnOfWitness(a, in, m)
+			warnOfLeaving(a, in, m)
 		}
 		return decide(cmd.Context(), a, &s, in, &actFile{file: fmt.Sprintf("%s.%s.json", m.ID(), act.Word(kind)), what: what})
 	}
 	return cmd
 }
 
-// warnOfWitness warns if a member that is about to go is a witness.
-func warnOfWitness(a *app.App, in *remote.Registry, m *roster.Member) {
+// warnOfLeaving says what should be done before a member goes.
+func warnOfLeaving(a *app.App, in *remote.Registry, m *roster.Member) {
+	a.Note("%s", term.Hang("warning: ", "the texts of "+m.ID()+" stay public, and a former member can't erase or withdraw any, so do that first. "+roster.EraseAfterLeaving+".", a.Width()))
 	if in.Newest.Witness(m.ID()) != nil {
 		a.Note("%s", term.Hang("warning: ", m.ID()+" stays a witness until a new root.json replaces it. The holders of the root keys should do that first: "+replaceWitnesses(in, m.ID()), a.Width()))
 	}
@@ -188,7 +189,7 @@ func allianceSubmitCommand(a *app.App) *cobra.Command {
 		Short: "Send a root.json, a signed decision or a proof to the registry",
 		Long: `Sends the registry a version of root.json, a decision with enough signatures, or
 a proof of misbehaviour. Anybody may submit: the registry accepts any file that
-follows the alliance's rules.`,
+follows the alliance's rules. A root.json goes to its witnesses too.`,
 		Example: "  cityproof alliance submit root.json",
 		Args:    cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -196,17 +197,14 @@ follows the alliance's rules.`,
 			if err != nil {
 				return err
 			}
-			v, err := root.Parse(b) // a root.json names its own registry
+			if v, err := root.Parse(b); err == nil { // It names its own registry.
+				return submitVersion(cmd.Context(), a, args[0], v, b)
+			}
+			v, err := a.NewestRoot(cmd.Context(), rootFile)
 			if err != nil {
-				if v, err = a.NewestRoot(cmd.Context(), rootFile); err != nil {
-					return err
-				}
+				return err
 			}
-			done, err := submit(cmd.Context(), a, v, b)
-			if err == nil {
-				a.Say("The registry has it, as entry %d. It counts once the witnesses have signed,\nwhich takes a few seconds.", done.Index)
-			}
-			return err
+			return submitAndSay(cmd.Context(), a, v, b)
 		},
 	}
 	app.RootFlag(cmd, &rootFile)

@@ -140,6 +140,9 @@ func decide(ctx context.Context, a *app.App, s *signing, in *remote.Registry, pa
 		if err := sayAct(a, p, in.Member(p.what.GetMember().GetId())); err != nil {
 			return err
 		}
+		if p.what.GetKind() == act.Admit {
+			warnOfNamesake(a, in.Members(), p.what.GetMember())
+		}
 		if end := p.what.GetEnd(); end != nil {
 			compareEnd(ctx, a, in, end)
 		}
@@ -308,9 +311,7 @@ func facts(m *act.Member) (rows [][]string) {
 			rows = append(rows, []string{"  " + f[0], term.Line(f[1])})
 		}
 	}
-	if e.GetKind() != registryv1.MemberKind_MEMBER_KIND_CITY {
-		rows = append(rows, []string{"  kind", strings.ToLower(strings.TrimPrefix(e.GetKind().String(), "MEMBER_KIND_"))})
-	}
+	rows = append(rows, []string{"  kind", kindOf(m)})
 	for _, p := range e.GetPublishers() {
 		rows = append(rows, []string{"  officer", fmt.Sprintf("%s, key %s", p.GetLabel(), keyName(p.GetKey()))})
 	}

@@ -143,16 +143,11 @@ func makeKeys(a *app.App, v *version, dir string) error {
 	return nil
 }
 
-func foundAlliance(a *app.App, v *version, terms root.Terms, requests []*actFile) (err error) {
+func foundAlliance(a *app.App, v *version, terms root.Terms, requests []*actFile) error {
 	registry := &terms.Registry
 	for _, p := range requests {
-		if got := p.what.GetAlliance(); got != registry.Origin {
-			err = fmt.Errorf("it asks to join %s, and this alliance is %s", term.Line(got), registry.Origin)
-		} else {
-			err = p.signed.VerifyPossession(nil)
-		}
-		if err != nil {
-			return app.Refused(fmt.Errorf("%s: %w", p.signed.Member.ID(), err), "the city runs cityproof join-request --alliance "+registry.Origin+" again")
+		if err := checkRequest(p, registry.Origin); err != nil {
+			return err
 		}
 		if e := p.signed.Member.Entry; e.GetId() == registry.Operator {
 			registry.URL = registryURL(e)
@@ -161,6 +156,18 @@ func foundAlliance(a *app.App, v *version, terms root.Terms, requests []*actFile
 	}
 	sayFoundersSecretariat(a, requests, registry.Operator)
 	return writeVersion(a, v, &root.Draft{Version: 1, Terms: terms}, nil)
+}
+
+// checkRequest checks that a request to join is for this alliance, and signed by all keys that it names.
+func checkRequest(p *actFile, alliance string) error {
+	err := p.signed.VerifyPossession(nil)
+	if got := p.what.GetAlliance(); got != alliance {
+		err = fmt.Errorf("it asks to join %s, and this alliance is %s", term.Line(got), alliance)
+	}
+	if err != nil {
+		return app.Refused(fmt.Errorf("%s: %w", p.signed.Member.ID(), err), "the city runs cityproof join-request --alliance "+alliance+" again")
+	}
+	return nil
 }
 
 // registryURL returns the URL of the registry on a member's node. It may differ from the registry's origin.
@@ -283,7 +290,7 @@ If the registry has forked or its node is lost, move it to another node: name
 that node's configuration with --registry-config. cityproof-node init --registry
 creates one, even for a member that already has a node. Such a version keeps the
 same witnesses. They stop signing the old registry and tell the new node where
-it ended. Put the new and the previous root.json beside that configuration.
+it ended. Start that node with the present root.json, and submit the new one.
 If nothing becomes final after that, see "The registry does not go on" in
 docs/alliance.md.`,
 		Example: "  cityproof alliance next-root\n  cityproof alliance next-root --book 2\n  cityproof alliance next-root --witness nl-kanaalstad --witness jp-minato --witness kr-busan --witness fr-lyon",
@@ -293,7 +300,7 @@ docs/alliance.md.`,
 	v.flags(cmd)
 	app.RootFlag(cmd, &v.root)
 	f := cmd.Flags()
-	f.StringArrayVar(&v.witnesses, "witness", nil, "`id` of a witness from now on (repeat: all of them)")
+	f.StringArrayVar(&v.witnesses, "witness", nil, "`id` of a witness from now on, or with --heads the file of a newcomer's request to join (repeat: all of them)")
 	f.StringArrayVar(&v.updates, "update", nil, "take the new keys or address of the witness with this `id`, or from the file of its signed change")
 	f.StringVar(&v.registry, "registry-config", "", "configuration `file` of the node that the registry moves to")
 	f.BoolVar(&v.heads, "heads", false, "name each log's last head, if too few old witnesses remain to report it")

@@ -64,6 +64,8 @@ func nodeIsSilent(ctx context.Context, a *app.App, m *roster.Member, witnesses m
 		}
 	case !w.Answers:
 		return away
+	case w.Last.Sub(a.Now()) > logtime.MaxLead:
+		return []problem{{"the witness " + m.ID() + " has signed a time in the future, " + w.Last.Format(time.RFC3339), "have the city set its clock and update its program; " + remote.AheadAdvice}}
 	case w.Err != nil && !w.HasHead:
 		return []problem{{
 			"the witness " + m.ID() + " signs nothing",

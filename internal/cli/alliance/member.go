@@ -94,7 +94,7 @@ it will start with all entries of the old one. Then give its node.yaml as
 			if err != nil {
 				return err
 			}
-			warnOfWitness(a, in, m)
+			warnOfLeaving(a, in, m)
 			return decideOwn(cmd.Context(), a, &l, in, m, actOn(a, in, m, act.Leave, m.Entry, l.reason), nil)
 		},
 	}

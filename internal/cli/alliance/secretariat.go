@@ -2,11 +2,13 @@ package alliance
 
 import (
 	"slices"
+	"strings"
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
@@ -38,6 +40,22 @@ func (n *nodeFile) keepsRegistry() bool {
 func sayKind(a *app.App, m *act.Member) {
 	if isSecretariat(m) {
 		a.Say("%s will be the alliance's secretariat, and not a city.\nIf it is a city, ask again with --set kind=city before it is admitted.", m.ID())
+	} else {
+		a.Say("%s asks to join as a %s. That kind can never change;\na secretariat asks with --set kind=secretariat.", m.ID(), kindOf(m))
+	}
+}
+
+func kindOf(m *act.Member) string {
+	return strings.ToLower(strings.TrimPrefix(m.Entry.GetKind().String(), "MEMBER_KIND_"))
+}
+
+// warnOfNamesake warns if a newcomer has a former member's name, and so would begin without that one's promises.
+func warnOfNamesake(a *app.App, members []*roster.Member, newcomer *registryv1.Member) {
+	for _, m := range members {
+		if m.Left && m.ID() != newcomer.GetId() && strings.EqualFold(m.Entry.GetName(), newcomer.GetName()) {
+			a.Note("%s", a.Fit("warning: the former member "+m.ID()+" has the same name, and its records and commitments do not pass to "+
+				term.Line(newcomer.GetId())+". If it is the same city, take it back instead: cityproof alliance restore "+m.ID()))
+		}
 	}
 }
 

@@ -101,22 +101,38 @@ func lastHeads(ctx context.Context, a *app.App, in *remote.Registry, versions []
 }
 
 // witnessEntry returns a member's entry. name is its id, or a file with a change that the registry would accept. The file
-// lets a witness return with new keys while no change can become final.
-func witnessEntry(in *remote.Registry, name string) (*act.Member, error) {
+// lets a witness return with new keys while no change can become final. With heads, it may be a newcomer's request to join.
+func witnessEntry(in *remote.Registry, name string, heads bool) (*act.Member, error) {
 	if m := in.Member(name); m != nil && !m.Left {
 		return m.Member, nil
 	}
 	if !strings.HasSuffix(name, ".json") {
-		return nil, app.Usage(fmt.Errorf("the witness %s is no member", name), "name all witnesses from now on: "+replaceWitnesses(in))
+		return nil, app.Usage(fmt.Errorf("the witness %s is no member", name), "name all witnesses from now on: "+replaceWitnesses(in)+
+			". If nothing becomes final, so that nobody can be admitted, give --heads, and the file of a newcomer's request to join as --witness")
 	}
-	p, err := readActFile(name, act.Change)
+	p, err := readActFile(name, act.Change, act.Admit)
 	if err != nil {
 		return nil, err
+	}
+	if p.signed.Kind() == act.Admit {
+		return p.signed.Member, checkNewcomer(in, p, heads)
 	}
 	if _, _, err := in.Entry(p.signed.Format()); err != nil {
 		return nil, app.Refused(fmt.Errorf("%s: %w", name, err), "the city writes it with cityproof member change --no-submit, and two of its keys")
 	}
 	return p.signed.Member, nil
+}
+
+// checkNewcomer checks the request to join of a witness that is no member yet.
+func checkNewcomer(in *remote.Registry, p *actFile, heads bool) error {
+	id := p.signed.Member.ID()
+	if in.Member(id) != nil {
+		return app.Usage(fmt.Errorf("%s: %s is or was a member", p.file, id), "name a member by its id")
+	}
+	if !heads { // Former witnesses tell only members where a log stands.
+		return app.Usage(fmt.Errorf("%s is no member yet", id), "admit it first, and name it by its id. If nothing becomes final any more, add --heads")
+	}
+	return checkRequest(p, in.Newest.Terms.Alliance)
 }
 
 // nextWitnesses returns the witnesses of the next version. One that stays keeps its keys and address unless --update names
@@ -131,14 +147,14 @@ func nextWitnesses(in *remote.Registry, v *version) ([]root.Party, error) {
 			out = append(out, w.Party)
 			continue
 		}
-		m, err := witnessEntry(in, name)
+		m, err := witnessEntry(in, name, v.heads || v.headsOf != nil)
 		if err != nil {
 			return nil, err
 		}
 		out = append(out, partyOf(m))
 	}
 	for _, name := range v.updates {
-		m, err := witnessEntry(in, name)
+		m, err := witnessEntry(in, name, v.heads || v.headsOf != nil)
 		if err != nil {
 			return nil, err
 		}

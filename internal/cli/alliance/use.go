@@ -3,6 +3,8 @@ package alliance
 import (
 	"context"
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -42,17 +44,25 @@ func useCommand(a *app.App) *cobra.Command {
 		Long: `Fetches root.json from a member's node and prints its fingerprint. Compare the
 fingerprint with two other cities, by telephone or on paper, because all later
 checks depend on it. The file is then saved, and commands no longer need --root.
-They fetch later versions automatically and verify each against the one before.`,
+They fetch later versions automatically and verify each against the one before.
+If the alliance has ended, give the folder of its archive as HOST.`,
 		Example: "  cityproof use log.kanaalstad.example",
 		Args:    cobra.ExactArgs(1),
 	}
 	cmd.Flags().BoolVar(&yes, "yes", false, "keep it without asking")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		host := args[0]
-		if !strings.Contains(host, "://") {
+		if _, err := os.Stat(filepath.Join(host, client.RootPath(1))); err != nil && !strings.Contains(host, "://") {
 			host = "https://" + host
 		}
-		return fetchRoot(cmd.Context(), a, host, yes)
+		if err := fetchRoot(cmd.Context(), a, host, yes); err != nil {
+			return err
+		}
+		v, err := a.KnownRoot("")
+		if err == nil && strings.Contains(host, "://") {
+			a.Nodes.LearnMembers(cmd.Context(), v, host)
+		}
+		return err
 	}
 	return cmd
 }

@@ -89,6 +89,9 @@ func (a *App) OwnCity(ctx context.Context) (string, error) {
 // workspace may be another's, and Dial looks the node up in the alliance unless a flag names it.
 func (a *App) Expect(city string, visits bool) { a.call.city, a.call.visits = city, visits }
 
+// Expected returns the city that Expect has named, or "".
+func (a *App) Expected() string { return a.call.city }
+
 // dial connects to the node of the city that Expect has named, if any.
 func (a *App) dial(ctx context.Context, c Connection, ws shorthand.Workspace) (*client.Client, KnownLog, error) {
 	if a.call == nil || a.call.city == "" {

@@ -114,7 +114,7 @@ func (a *App) memberAt(ctx context.Context, rootFile string, opts *client.Option
 	origin, city := c.Known().Origin, c.Known().City
 	c.Close()
 	opts.City = city
-	v, err := a.NewestRoot(ctx, rootFile)
+	v, err := a.NewestRoot(ctx, rootFile, opts.Node)
 	if err != nil {
 		return log, err
 	}

@@ -8,6 +8,7 @@ import (
 	"os"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
@@ -76,6 +77,7 @@ func explainByType(err error) (code int, hint string) {
 		withHint  *HintError
 		printed   *SilentError
 		unsent    *office.Error
+		unproved  *prooffile.Error
 		falsified *receipt.FalseError
 		unsigned  *checkpoint.MissingSignatureError
 		unproven  *client.UnverifiedError
@@ -98,6 +100,10 @@ func explainByType(err error) (code int, hint string) {
 		return faultCodes[unsent.Fault], unsent.Hint
 	case errors.As(err, &printed):
 		return printed.Code, ""
+	case errors.As(err, &unproved):
+		return map[bool]int{true: ExitFalse, false: ExitUnknown}[unproved.False], unproved.Hint
+	case errors.Is(err, prooffile.ErrNoProof):
+		return ExitUsage, "a receipt is the file NAME.receipt that cityproof publish writes"
 	case askHint != "":
 		return askCode, askHint
 	case errors.As(err, &falsified) && errors.As(err, &unsigned):

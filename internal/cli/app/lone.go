@@ -45,7 +45,9 @@ func (a *App) RenewAlone(ctx context.Context, trustFile, node string, wait time.
 	case node == "":
 		return Usage(errors.New("which node?"), "give --node URL, or write node: URL into cityproof.yaml")
 	}
-	return a.renewAll(ctx, wait, files, func(old *receipt.Receipt) ([]byte, string, error) { return a.renewAlone(ctx, node, t, old) })
+	return a.renewAll(ctx, wait, files, func(old *receipt.Receipt, _ *receipt.Dates) ([]byte, string, error) {
+		return a.renewAlone(ctx, node, t, old)
+	})
 }
 
 // renewAlone is RenewAt for a lone log.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"sync/atomic"
 
 	"github.com/spf13/cobra"
 
@@ -58,45 +59,65 @@ func (a *App) KnownRoot(file string) (*root.Root, error) {
 	return v, err
 }
 
-// NewestRoot starts from KnownRoot and fetches all later versions, verifying each against the one before. If file
-// is empty, it saves them, or warns that it can't.
-func (a *App) NewestRoot(ctx context.Context, file string) (*root.Root, error) {
-	v, err := a.KnownRoot(file)
-	keep := file == ""
-	for err == nil {
-		var next *root.Root
-		if next, err = a.nextRoot(ctx, v); next == nil {
-			break
+// NewestRoot starts from KnownRoot and fetches all later versions, verifying each against the one before. It saves
+// them as KeepNewer does. If too few witnesses answer, it asks the members that it knows, and the nodes in also.
+func (a *App) NewestRoot(ctx context.Context, file string, also ...string) (*root.Root, error) {
+	known, err := a.KnownRoot(file)
+	if err != nil {
+		return known, err
+	}
+	for all := []*root.Root{known}; ; {
+		v := all[len(all)-1]
+		next, err := a.laterRoots(ctx, v, also)
+		if len(next) == 0 {
+			a.KeepNewer(file, known, all)
+			return v, err
 		}
-		v = next
-		if !keep {
+		all = append(all, next...)
+	}
+}
+
+// KeepNewer saves those of some verified versions that follow known, or warns that it can't. file is the
+// flag --root: the settings may then be of another alliance, and stay as they are.
+func (a *App) KeepNewer(file string, known *root.Root, versions []*root.Root) {
+	for _, v := range versions {
+		if file != "" || v.Version <= known.Version {
+			continue
+		}
+		if saved, err := ReadRoot(a.ConfigFile("root.json")); err != nil || !v.Follows(saved) { // Another command was quicker.
 			continue
 		}
 		if unsaved := a.KeepRoot(v); unsaved != nil {
-			keep = false
 			a.Note("%s", a.Fit(fmt.Sprintf("warning: version %d of root.json is used, but not saved: %v. "+
 				"To keep it, copy that folder to a place that you can write, and name its parent in XDG_CONFIG_HOME.", v.Version, unsaved)))
+			return
 		}
 	}
-	return v, err
 }
 
-// nextRoot asks the witnesses for the version after v. It returns nil if there is none.
-func (a *App) nextRoot(ctx context.Context, v *root.Root) (*root.Root, error) {
-	offered, err := remote.AskWitnesses(ctx, v, func(ctx context.Context, node string) (*root.Root, error) { return a.signedAfter(ctx, node, v) })
-	if len(offered) == 0 {
-		return nil, err
+// laterRoots returns the next versions after v, oldest first, or none.
+func (a *App) laterRoots(ctx context.Context, v *root.Root, also []string) ([]*root.Root, error) {
+	var none atomic.Int64
+	offered, silence := remote.AskWitnesses(ctx, v, func(ctx context.Context, node string) (*root.Root, error) {
+		next, err := a.signedAfter(ctx, node, v)
+		if client.IsNotFound(err) {
+			none.Add(1)
+		}
+		return next, err
+	})
+	if len(offered) > 0 {
+		before, err := a.AllRoots(ctx, v)
+		if err != nil {
+			return nil, err
+		}
+		return root.After(before, offered)[len(before):], nil
 	}
-	before, err := a.AllRoots(ctx, v)
-	if err != nil {
-		return nil, err
-	}
-	for _, next := range offered {
-		if root.Accept(before, next) == nil {
-			return next, nil
+	if none.Load() < int64(v.Terms.Quorum) {
+		if later := a.Nodes.RootsElsewhere(ctx, v, also); len(later) > 0 {
+			return later, nil
 		}
 	}
-	return nil, nil
+	return nil, silence
 }
 
 // signedAfter fetches the version after v from a node, and verifies it against v alone.

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/audit"
+	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -52,6 +53,11 @@ func RegisterAt(a *App, c Connection) *Register {
 		r.node = c.Node
 	}
 	return r
+}
+
+// RegisterIn is like RegisterAt, but reads only the connection's node or folder if it names one.
+func RegisterIn(c Connection) *Register {
+	return &Register{trust: c.Trust, root: c.Root, workspace: c.Workspace, node: c.Node}
 }
 
 // FreshRegister returns an alliance's register on a day, read from some places or else from all. Its
@@ -198,10 +204,18 @@ func (r *Register) UseLogs(ctx context.Context, a *App, f func(*index.Index, *lo
 	case errors.Is(err, index.ErrUnavailable):
 		return Unknown(err, "check that the disk has room, and try again; you may delete "+kept)
 	case err == nil && len(logs.Gaps) > 0:
+		if wayOut == "" && r.readsFolder() {
+			wayOut = archiveHint
+		}
 		return Unknown(fmt.Errorf("the answer may be incomplete: %w", errors.Join(logs.Gaps...)), "what is shown was verified; "+cmp.Or(wayOut, "try again later, or run cityproof audit")+accept)
 	}
 	return Both(recalled, err)
 }
+
+// archiveHint explains the gaps of an answer from an archive.
+const archiveHint = "an archive knows nothing after its day. If entries or bodies are missing, try another copy"
+
+func (r *Register) readsFolder() bool { return r.node != "" && !strings.Contains(r.node, "://") }
 
 // FindLogs returns the logs that the flags name, without indexing them. Call done after use.
 func (r *Register) FindLogs(ctx context.Context, a *App) (logs *local.Logs, done func(), err error) {
@@ -237,8 +251,14 @@ func (r *Register) allianceLogs(ctx context.Context, a *App) (*local.Logs, error
 	logs, err := local.OfAlliance(ctx, opts, r.only)
 	if unusable, ok := errors.AsType[*local.RegistryError](err); ok && unusable.False {
 		return nil, Refused(err, "cityproof audit --json has the proof")
+	} else if ok && r.readsFolder() {
+		return nil, Unknown(fmt.Errorf("%s is no whole archive of %s: %w", r.node, term.Line(known.Terms.Name), err),
+			"name the folder that holds root.json and roots, or try another copy. For another alliance's archive, give its --root")
 	} else if ok {
-		return nil, Unknown(err, "check your network, or name a member's node with --node")
+		return nil, Unknown(err, "check your network, or name a member's node or an archive's folder with --node. "+remote.StrandedAdvice)
+	}
+	if err == nil && !r.fresh {
+		a.KeepNewer(r.root, known, logs.Heads.Roster.Roots())
 	}
 	return logs, err
 }

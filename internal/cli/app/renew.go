@@ -2,15 +2,21 @@ package app
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"os"
+	"strings"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/authority"
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -20,9 +26,9 @@ import (
 // Renew rewrites receipts with a final head from the first of places that has one. It waits up to wait for such a
 // head.
 func (a *App) Renew(ctx context.Context, v *root.Root, places []string, wait time.Duration, files []string) error {
-	return a.renewAll(ctx, wait, files, func(old *receipt.Receipt) (file []byte, seen string, err error) {
+	return a.renewAll(ctx, wait, files, func(old *receipt.Receipt, dates *receipt.Dates) (file []byte, seen string, err error) {
 		for _, place := range places {
-			if file, seen, err = a.RenewAt(ctx, place, v, old); err == nil {
+			if file, seen, err = a.renewAt(ctx, place, v, old, dates); err == nil {
 				break
 			}
 		}
@@ -34,7 +40,7 @@ func (a *App) Renew(ctx context.Context, v *root.Root, places []string, wait tim
 const pollInterval = 250 * time.Millisecond
 
 // renewAll rewrites each file with what renew returns. It asks again, for up to wait, while no head proves it.
-func (a *App) renewAll(ctx context.Context, wait time.Duration, files []string, renew func(*receipt.Receipt) ([]byte, string, error)) error {
+func (a *App) renewAll(ctx context.Context, wait time.Duration, files []string, renew func(*receipt.Receipt, *receipt.Dates) ([]byte, string, error)) error {
 	a.use("final")
 	begun, seen := a.Now(), ""
 	report, end := a.Progress("waiting for the witnesses")
@@ -48,8 +54,10 @@ func (a *App) renewAll(ctx context.Context, wait time.Duration, files []string, 
 		if err != nil {
 			return err
 		}
+		dates := ReadDates(file)
+		dates.Keep(old)
 		for {
-			b, seen, err = renew(old)
+			b, seen, err = renew(old, dates)
 			if !mayBecomeFinal(err) || a.Now().Sub(begun) >= wait || ctx.Err() != nil {
 				break
 			}
@@ -62,7 +70,7 @@ func (a *App) renewAll(ctx context.Context, wait time.Duration, files []string, 
 		if err != nil {
 			return Unknown(fmt.Errorf("%s: %w", file, err), "the receipt is unchanged; try again later: cityproof receipt renew "+file)
 		}
-		if err := WriteFile(file, b); err != nil {
+		if err := ReplaceReceipt(file, old, b, dates); err != nil {
 			return err
 		}
 		report(uint64(i+1), uint64(len(files)))
@@ -70,6 +78,35 @@ func (a *App) renewAll(ctx context.Context, wait time.Duration, files []string, 
 	end()
 	a.Say("Final: %s.", term.Line(seen))
 	return nil
+}
+
+// ReadDates returns the dates that lie beside a receipt. Most have none.
+func ReadDates(file string) *receipt.Dates {
+	b, _ := userfile.ReadText(file+prooffile.DatesSuffix, prooffile.MaxDates)
+	return prooffile.ParseDates(b)
+}
+
+// ReplaceReceipt writes a renewed receipt. If the old one was final, it first writes the file of
+// dates, so that its time is never lost. A lone log has no date proofs, so its first witnessed receipt is kept whole.
+func ReplaceReceipt(file string, old *receipt.Receipt, renewed []byte, dates *receipt.Dates) error {
+	if old.Authority != nil {
+		b, _ := json.Marshal(dates) // It has only texts.
+		if err := WriteFile(file+prooffile.DatesSuffix, append(b, '\n')); err != nil {
+			return err
+		}
+	} else if _, err := os.Lstat(file + ".old"); err != nil && isCosigned(old.Proof.Checkpoint) {
+		b, _ := old.Format() // It has been parsed.
+		if err := WriteFile(file+".old", b); err != nil {
+			return err
+		}
+	}
+	return WriteFile(file, renewed)
+}
+
+// isCosigned reports whether a head bears a signature under another name than its log's.
+func isCosigned(note []byte) bool {
+	origin, _, _ := strings.Cut(string(note), "\n")
+	return strings.Count(string(note), "\n— ") > strings.Count(string(note), "\n— "+origin+" ")
 }
 
 // mayBecomeFinal reports whether a renewal that failed with err may succeed later. Just after a change of witnesses or keys, a node
@@ -82,6 +119,11 @@ func mayBecomeFinal(err error) bool {
 // RenewAt proves that a receipt's entry is in the newest final head that a node knows. It returns the new receipt
 // file and a sentence that names the witnesses.
 func (a *App) RenewAt(ctx context.Context, place string, v *root.Root, old *receipt.Receipt) (file []byte, seen string, err error) {
+	return a.renewAt(ctx, place, v, old, nil)
+}
+
+// renewAt also adds the entry's date proofs to dates, if that is not nil and the old receipt was final.
+func (a *App) renewAt(ctx context.Context, place string, v *root.Root, old *receipt.Receipt, dates *receipt.Dates) (file []byte, seen string, err error) {
 	was, err := checkpoint.Unverified(old.Proof.Checkpoint)
 	if err != nil {
 		return nil, "", err
@@ -106,6 +148,19 @@ func (a *App) RenewAt(ctx context.Context, place string, v *root.Root, old *rece
 	verdict, err := receipt.VerifyIn(fresh, v)
 	if err != nil {
 		return nil, "", err
+	}
+	if dates != nil && old.Authority != nil {
+		versions, err := a.Roots(ctx, place, v)
+		if err != nil {
+			return nil, "", err
+		}
+		h := audit.NewHandovers(log, fresh.Proof.Checkpoint, verdict.Member, versions)
+		date, err := h.Date(ctx, old.Proof.Index, dates)
+		if err != nil {
+			return nil, "", err
+		}
+		dates.Add(verdict.Leaf, date)
+		h.Enclose(dates)
 	}
 	file, err = fresh.Format()
 	return file, witnessesOf(verdict), err

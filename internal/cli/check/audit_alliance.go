@@ -13,6 +13,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/audit"
+	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 )
@@ -37,7 +38,7 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 		Root: known, Members: ids, Open: a.Nodes.Open, From: v.from, AsOf: asOf, Thresholds: v.lag.Thresholds, WithoutBodies: v.noBodies,
 		Progress: func(log string) (func(uint64, uint64), func()) { return a.ProgressSince(began, "auditing "+log) },
 	}
-	opts.Memory = a.Heads()
+	opts.Memory, opts.Cache = a.Heads(), a.Nodes.Cache
 	if opts.Since, err = readSaved(v.since); err != nil {
 		return err
 	}
@@ -73,6 +74,7 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 	if err != nil {
 		return err
 	}
+	a.KeepNewer(v.root, known, r.Roots)
 	if withScores {
 		a.Note("The audit took %.1f s.", took.Seconds())
 	}
@@ -88,18 +90,24 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 		printAlliance(a, r, known.IsPilot())
 	}
 	v.recalled = a.Recalled(r.Recalled...)
-	return cmp.Or(err, keepHeads(a, v, r), explainAlliance(r.Verdict), scoreErr)
+	return cmp.Or(err, keepHeads(a, v, r), explainAlliance(r), scoreErr)
 }
 
 // explainAlliance returns the error for a verdict, or nil if it is true.
-func explainAlliance(verdict audit.Verdict) error {
-	switch verdict {
+func explainAlliance(r *audit.AllianceReport) error {
+	switch r.Verdict {
 	case audit.True:
 		return nil
 	case audit.False:
 		return app.Refused(errors.New("the registry or a log broke a rule"), "keep a copy of what is served now (--json has the proofs), and show it to other cities")
 	}
-	return app.Unknown(errors.New("the audit is incomplete"), "nothing was found false; the output above lists what is missing")
+	hint := "nothing was found false; the output above lists what is missing"
+	if r.Registry.Size == 0 {
+		hint += ". " + remote.StrandedAdvice + ". If the alliance has ended, name its archive with --from"
+	} else if lag := r.Registry.Lag; lag != nil && lag.Light == logtime.Red && lag.Heartbeat != "" {
+		hint += ". To audit an archive as of its time, add --as-of " + lag.Heartbeat
+	}
+	return app.Unknown(errors.New("the audit is incomplete"), hint)
 }
 
 // parseAsOf parses --as-of. A date means the end of that day, and "" means now.
@@ -132,6 +140,9 @@ func printAlliance(a *app.App, r *audit.AllianceReport, isPilot bool) {
 	for _, m := range r.Members {
 		printMember(a, &m, agree[m.ID])
 	}
+	for _, id := range r.Skipped {
+		a.Say("Not audited: %s has left, and no source shows its log.", id)
+	}
 	printSince(a, r.Since)
 	printVerifiers(a, r)
 	var troubles []string
@@ -147,6 +158,11 @@ func printAlliance(a *app.App, r *audit.AllianceReport, isPilot bool) {
 		rest := "and all copies that were read agree"
 		if isPilot {
 			rest = "but nobody independent has witnessed this pilot"
+		}
+		for _, m := range r.Members {
+			if m.Apart && m.Verdict != audit.True {
+				rest += "; that does not hold for " + m.ID + ", which has left"
+			}
 		}
 		a.Say("TRUE: the registry and these logs verify, %s", rest)
 		return
@@ -172,14 +188,19 @@ func printMember(a *app.App, m *audit.MemberReport, agree int) {
 	if m.Log != nil {
 		size = m.Log.Size
 	}
+	lag := shownLag(m.Lag)
 	if m.Left {
 		status = " (has left)"
 	}
+	if m.Apart {
+		lag = "" // It owes no heartbeat.
+	}
 	sayFound(a, m.Verdict, "%s%s: %s, %d of them final%s; %s", m.ID, status, term.Count(size, "entry", "entries"),
-		m.Final, shownLag(m.Lag), term.Count(agree, "head agrees", "heads agree"))
+		m.Final, lag, term.Count(agree, "head agrees", "heads agree"))
 	sayReasons(a, m.Findings)
 	if m.Log != nil && m.Log.LogTime != nil {
 		a.Say("  %s", logTime(m.Log))
+		sayRanAhead(a, m.Log)
 	}
 	for _, origin := range m.GoesOnFrom {
 		a.Say("  It goes on from the log %s, with its entries up to the recorded end.", term.Line(origin))
@@ -195,6 +216,19 @@ func printMember(a *app.App, m *audit.MemberReport, agree int) {
 	if m.Log != nil {
 		printUnproven(a, m.Log)
 	}
+}
+
+// sayRanAhead warns of a log time that witnesses' clocks have put into the future. That is no fault of the city.
+func sayRanAhead(a *app.App, r *audit.Report) {
+	var how string
+	if ahead := r.LogTime.RanAhead; len(ahead) > 0 {
+		how = fmt.Sprintf("the anchor in entry %d has an earlier time than one before it", ahead[0].Index)
+	} else if last, ok := r.Clock().Last(); ok && time.Unix(last.Time, 0).Sub(a.Now()) > logtime.MaxLead {
+		how = "its last anchor is in the future by this computer's clock"
+	} else {
+		return
+	}
+	a.Say("%s", term.Hang("  ", "Its log time ran ahead: "+how+". Witnesses had wrong clocks, so some entries are dated too late.", a.Width()))
 }
 
 // logTime describes up to which entry the log's anchors prove a time.

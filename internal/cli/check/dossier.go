@@ -15,10 +15,12 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/authority"
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/absence"
+	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -33,7 +35,7 @@ import (
 
 // dossier holds the arguments of dossier, and then the city's log.
 type dossier struct {
-	app.Register
+	*app.Register
 	key, city, on, absent, word, lang, out string
 	pdf, lastWord, commitments             bool
 
@@ -43,11 +45,12 @@ type dossier struct {
 	head      checkpoint.Checkpoint
 	alliance  *root.Root // nil for a lone log
 	authority *authority.Authority
-	copies    *remote.Copies // the source of log
+	copies    *remote.Copies   // the source of log
+	handovers *audit.Handovers // see date
 }
 
 func dossierCommand(a *app.App) *cobra.Command {
-	var d dossier
+	d := dossier{Register: &app.Register{}}
 	cmd := &cobra.Command{
 		Use:   "dossier CITY/SUBJECT | CITY (--absent TERM | --absent-word WORD | --commitments)",
 		Short: "Write what a city said, or had not said, as one file",
@@ -192,6 +195,7 @@ func (d *dossier) open(ctx context.Context, a *app.App, x *index.Index, found *l
 		d.register = describe.Register{Index: x, City: d.city, Now: a.Now}
 		if h := found.Heads; h != nil {
 			d.register.Root, d.alliance, d.authority = h.Roster.Root, h.Roster.Root(), h.Members[i].Authority
+			d.register.Roster = func() *roster.Roster { return h.Roster }
 		} else {
 			d.register.Policy = d.log.Trust.Policy
 		}
@@ -233,58 +237,64 @@ func (d *dossier) writeRecord(ctx context.Context, a *app.App) error {
 	case d.lastWord:
 		return d.writeWhole(ctx, a, told, absence.Records)
 	}
-	return d.write(ctx, a, told, browser.Contents{})
+	return d.write(ctx, a, told, prooffile.Contents{})
 }
 
-// receipt returns a revision's verified receipt at the log's head, from any place that can prove it.
+// receipt returns a revision's verified receipt at the log's head.
 func (d *dossier) receipt(ctx context.Context, rec *index.Record) (*receipt.Receipt, *absence.Head, error) {
-	for {
-		if r, head, err := d.receiptHere(ctx, rec); err == nil || !d.copies.Next() {
-			return r, head, err
-		}
-	}
-}
-
-func (d *dossier) receiptHere(ctx context.Context, rec *index.Record) (*receipt.Receipt, *absence.Head, error) {
-	path, err := tile.InclusionProof(ctx, d.log.Source, rec.Index, d.head.Size)
-	if err != nil {
-		return nil, nil, err
-	}
 	var envelope []byte
-	err = d.index.Read(ctx, "", func(v *index.View) (err error) {
+	err := d.index.Read(ctx, "", func(v *index.View) (err error) {
 		envelope, err = v.Envelope(ctx, rec)
 		return err
 	})
 	if err != nil {
 		return nil, nil, err
 	}
-	r := receipt.New(envelope, rec.Raw, rec.Index, path, d.log.Checkpoint)
-	r.Authority = d.authority
-	head, err := absence.HeadOf(r, d.alliance, d.log.Trust)
+	r, head, err := d.prove(ctx, envelope, rec.Raw, rec.Index)
 	if err != nil {
 		return nil, nil, app.Unknown(fmt.Errorf("making the receipt of %s: %w", rec.Key(), err), "try again in a minute, or ask another member with --node")
 	}
 	return r, head, nil
 }
 
-// date returns a revision's date proof, or nil if no anchor covers it.
-func (d *dossier) date(ctx context.Context, rec *index.Record) ([]byte, error) {
-	if d.alliance == nil || rec.Pending {
-		return nil, nil
-	}
-	for {
-		file, err := audit.FindDate(ctx, tile.NewTree(d.log.Source, d.head.Size, d.head.Root), rec.Index)
-		if errors.Is(err, audit.ErrNoAnchor) {
-			return nil, nil
+// prove makes and verifies the receipt of an entry, from any place that can prove it.
+func (d *dossier) prove(ctx context.Context, envelope, body []byte, at uint64) (r *receipt.Receipt, head *absence.Head, err error) {
+	head, err = collect(d, func() (*absence.Head, error) {
+		path, err := tile.InclusionProof(ctx, d.log.Source, at, d.head.Size)
+		if err != nil {
+			return nil, err
 		}
-		if err == nil || !d.copies.Next() {
-			return file, err
-		}
-	}
+		r = receipt.New(envelope, body, at, path, d.log.Checkpoint)
+		r.Authority = d.authority
+		return absence.HeadOf(r, d.alliance, d.log.Trust)
+	})
+	return r, head, err
 }
 
-// write saves an account with the receipts of its sources, and the proof that contents may have.
-func (d *dossier) write(ctx context.Context, a *app.App, told *describe.Dossier, contents browser.Contents) error {
+// date returns an entry's date proof, or "" if no anchor covers it. It adds to dates what that needs.
+func (d *dossier) date(ctx context.Context, at uint64, dates *receipt.Dates) (string, error) {
+	if d.alliance == nil {
+		return "", nil
+	}
+	return collect(d, func() (string, error) {
+		if r := d.register.Roster(); d.handovers == nil {
+			d.handovers = audit.NewHandovers(d.log.Source, d.log.Checkpoint, r.Member(d.city), r.Roots())
+			d.handovers.Enclose(dates)
+		}
+		file, err := d.handovers.Date(ctx, at, dates)
+		if err != nil {
+			d.handovers = nil // It remembers the tiles of this place.
+		}
+		return file, err
+	})
+}
+
+// enclose adds a receipt to contents, with its date and the keys.
+func (d *dossier) enclose(ctx context.Context, contents *prooffile.Contents, name string, r *receipt.Receipt) error {
+	date, err := d.date(ctx, r.Proof.Index, &contents.Dates)
+	if err != nil {
+		return app.Unknown(fmt.Errorf("proving the date of entry %d: %w", r.Proof.Index, err), "try again in a minute, or ask another member with --node")
+	}
 	formatKeys := d.log.Trust.Format
 	if d.alliance != nil {
 		formatKeys = d.alliance.Format
@@ -293,22 +303,21 @@ func (d *dossier) write(ctx context.Context, a *app.App, told *describe.Dossier,
 	if err != nil {
 		return err
 	}
-	contents.Keys = string(keys)
+	text, err := r.Format()
+	contents.Keys, contents.Receipts = string(keys), append(contents.Receipts, prooffile.Enclosed{Name: name, Text: string(text), Date: date})
+	return err
+}
+
+// write saves an account with the receipts of its sources, and the proof that contents may have.
+func (d *dossier) write(ctx context.Context, a *app.App, told *describe.Dossier, contents prooffile.Contents) error {
 	for _, rec := range told.Sources {
 		r, _, err := d.receipt(ctx, rec)
+		if err == nil {
+			err = d.enclose(ctx, &contents, receiptName(&declaration.Statement{Subject: rec.Subject, Revision: rec.Revision}), r)
+		}
 		if err != nil {
 			return err
 		}
-		text, err := r.Format()
-		if err != nil {
-			return err
-		}
-		name := receiptName(&declaration.Statement{Subject: rec.Subject, Revision: rec.Revision})
-		date, err := d.date(ctx, rec)
-		if err != nil {
-			return app.Unknown(fmt.Errorf("proving the date of %s: %w", rec.Key(), err), "try again in a minute, or ask another member with --node")
-		}
-		contents.Receipts = append(contents.Receipts, browser.Enclosed{Name: name, Text: string(text), Date: string(date)})
 	}
 	file, err := browser.ProofFile(told.Account, contents)
 	if err != nil {

@@ -241,3 +241,9 @@ func checkEvidence(ctx context.Context, a *app.App, rootFile string, keys eviden
 	}
 	return worst, nil
 }
+
+// graver reports whether exit code a is more serious than b. "False" outranks "could not tell".
+func graver(a, b int) bool {
+	weight := map[int]int{app.ExitTrue: 0, app.ExitUnknown: 1, app.ExitUsage: 2, app.ExitFalse: 3}
+	return weight[a] > weight[b]
+}

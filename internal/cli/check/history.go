@@ -1,6 +1,7 @@
 package check
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"time"
@@ -22,14 +23,8 @@ func historyCommand(a *app.App) *cobra.Command {
 		Args:    cobra.ExactArgs(1),
 	}
 	q.flags(cmd)
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		ctx := cmd.Context()
-		c, kind, err := connect(ctx, a, &q)
-		if err != nil {
-			return err
-		}
-		defer c.Close()
-		records, err := c.History(ctx, args[0], kind)
+	cmd.RunE = q.reading(a, func(ctx context.Context, c records, name string, kind declaration.Kind) (err error) {
+		records, err := c.History(ctx, name, kind)
 		if err != nil {
 			return err
 		}
@@ -46,7 +41,7 @@ func historyCommand(a *app.App) *cobra.Command {
 		}
 		printHistory(a, records, q.lang)
 		return nil
-	}
+	})
 	return cmd
 }
 

@@ -1,16 +1,13 @@
 package check
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -155,47 +152,4 @@ func receiptName(s *declaration.Statement) string {
 		name += fmt.Sprintf(".r%d", s.Revision)
 	}
 	return name + ".receipt"
-}
-
-func renewCommand(a *app.App) *cobra.Command {
-	var rootFile, trustFile, node, workspace string
-	var wait time.Duration
-	renew := &cobra.Command{
-		Use:   "renew FILE.receipt…",
-		Short: "Update receipts with the current witnesses' signatures",
-		Long: `Proves that a receipt's entry is still at the same place in its log, and
-rewrites the file so that it verifies against the newest root.json. cityproof
-verify asks for this if the receipt is not final or the witnesses have changed.
-The command asks the city's node first, then the witnesses, which mirror every
-log.
-
-A city in no alliance may have outside witnesses. Its trust file names them, and
-only its own node is asked.`,
-		Args:    cobra.MinimumNArgs(1),
-		Example: "  cityproof receipt renew plaza-cameras.receipt",
-	}
-	app.RootFlag(renew, &rootFile)
-	renew.Flags().StringVar(&node, "node", "", "`address` of the city's node (default: that of cityproof.yaml)")
-	renew.Flags().StringVar(&trustFile, "trust", "", "trust `file` of a city in no alliance (default: trust.json in your settings folder)")
-	renew.Flags().StringVar(&workspace, "workspace", "", "workspace `file` (default: cityproof.yaml here or above)")
-	renew.Flags().DurationVar(&wait, "wait", 0, "how long to wait for the witnesses")
-	renew.RunE = func(cmd *cobra.Command, files []string) error {
-		ws, err := app.FindWorkspace(workspace, ".")
-		if err != nil {
-			return err
-		}
-		if a.RenewsAlone(rootFile, trustFile) {
-			return a.RenewAlone(cmd.Context(), trustFile, cmp.Or(node, ws.Node), wait, files)
-		}
-		v, err := a.NewestRoot(cmd.Context(), rootFile)
-		if err != nil {
-			return err
-		}
-		places := slices.DeleteFunc([]string{node, ws.Node}, func(p string) bool { return p == "" })
-		for _, w := range v.Witnesses {
-			places = append(places, w.URL)
-		}
-		return a.Renew(cmd.Context(), v, places, wait, files)
-	}
-	return renew
 }

@@ -31,6 +31,7 @@ type query struct {
 
 func (q *query) flags(cmd *cobra.Command) {
 	q.Connection.Flags(cmd)
+	cmd.Flags().Lookup("node").Usage = "`address` of the city's node, or the folder of an archive (default: the workspace's)"
 	cmd.Flags().StringVar(&q.kind, "kind", "", "kind of record, if a nickname is ambiguous: mem, dep, use, asm, com, svc, not, fin")
 	cmd.Flags().StringVar(&q.lang, "lang", "", "preferred `language` of texts (default: the record's own)")
 	cmd.Flags().BoolVar(&q.asJSON, "json", false, "print JSON")
@@ -85,18 +86,12 @@ func showCommand(a *app.App) *cobra.Command {
 	cmd.Flags().Uint32Var(&revision, "revision", 0, "an older revision, counted from 1")
 	cmd.Flags().BoolVar(&raw, "raw", false, "print the body's exact bytes and nothing else")
 	cmd.Flags().StringVar(&attachments, "attachments", "", "fetch and check the record's files, and save them into this `folder`")
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		ctx := cmd.Context()
-		c, kind, err := connect(ctx, a, &q)
-		if err != nil {
-			return err
-		}
-		defer c.Close()
+	cmd.RunE = q.reading(a, func(ctx context.Context, c records, name string, kind declaration.Kind) (err error) {
 		var rec *client.Record
 		if revision > 0 {
-			rec, err = c.Revision(ctx, args[0], kind, revision)
+			rec, err = c.Revision(ctx, name, kind, revision)
 		} else {
-			rec, err = c.Newest(ctx, args[0], kind)
+			rec, err = c.Newest(ctx, name, kind)
 		}
 		if err != nil {
 			return err
@@ -132,12 +127,12 @@ func showCommand(a *app.App) *cobra.Command {
 			a.Say("\n%s", term.Hang(term.Padded(string(o.State), 10), term.Line(words.Typed(o.Sentence(words.English()).String())), a.Width()))
 		}
 		return nil
-	}
+	})
 	return cmd
 }
 
 // withheldIn checks what became of the values that rec or its earlier revisions withheld.
-func withheldIn(ctx context.Context, a *app.App, c *client.Client, rec *client.Record) []withholding.Outcome {
+func withheldIn(ctx context.Context, a *app.App, c records, rec *client.Record) []withholding.Outcome {
 	s := rec.Statement
 	var history []withholding.Revision
 	if s.Revision > 1 {
@@ -319,7 +314,7 @@ func (q *query) finalSource(ctx context.Context, a *app.App, c *client.Client) (
 	if !a.UsesAlliance(q.Root, q.Trust) {
 		return nil, "", nil
 	}
-	if v, err = a.NewestRoot(ctx, q.Root); err != nil {
+	if v, err = a.NewestRoot(ctx, q.Root, c.String()); err != nil {
 		return nil, "", err
 	}
 	if node = c.String(); !strings.Contains(node, "://") { // only --grpc was given
@@ -329,8 +324,11 @@ func (q *query) finalSource(ctx context.Context, a *app.App, c *client.Client) (
 }
 
 // witnesses checks and describes which witnesses have signed a head that includes rec.
-func (q *query) witnesses(ctx context.Context, a *app.App, c *client.Client, rec *client.Record) string {
-	v, node, err := q.finalSource(ctx, a, c)
+func (q *query) witnesses(ctx context.Context, a *app.App, c records, rec *client.Record) string {
+	if folder, ok := c.(*folderRecords); ok {
+		return folder.witnesses()
+	}
+	v, node, err := q.finalSource(ctx, a, c.(*client.Client))
 	seen := "not checked: that needs the alliance's root.json (cityproof use HOST)"
 	if v == nil && err == nil && a.HasWitnesses("", q.Trust) {
 		seen = "not checked here: cityproof receipt renew names the outside witnesses"

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"errors"
 	"slices"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
@@ -27,7 +29,7 @@ type shownChange struct {
 
 // changesIn returns what rec changed. If the node does not give all that this rests on, it warns
 // and returns nothing, because a part could lack a weakening.
-func changesIn(ctx context.Context, a *app.App, c *client.Client, rec *client.Record, q *query) (out []shownChange) {
+func changesIn(ctx context.Context, a *app.App, c records, rec *client.Record, q *query) (out []shownChange) {
 	l, lang := q.language(), cmp.Or(q.lang, rec.Body.GetLanguage())
 	h := newNodeHistory(ctx, c, rec.Index)
 	all := changes.Explain(rec.Statement, rec.Body, h)
@@ -78,14 +80,14 @@ func printChanges(a *app.App, all []shownChange, l *words.Language) {
 // nodeHistory is the changes.History of a log before one of its entries, as a node tells it.
 type nodeHistory struct {
 	ctx         context.Context // The methods of a History take none.
-	node        *client.Client
+	node        records
 	before      uint64 // the index of the entry
 	read        map[declaration.Subject][]*client.Record
 	withdrawals map[declaration.Kind]*changes.Withdrawals
 	err         error // of the first read that failed
 }
 
-func newNodeHistory(ctx context.Context, node *client.Client, before uint64) *nodeHistory {
+func newNodeHistory(ctx context.Context, node records, before uint64) *nodeHistory {
 	return &nodeHistory{
 		ctx:         ctx,
 		node:        node,
@@ -100,7 +102,7 @@ func (h *nodeHistory) revisions(subject declaration.Subject) (earlier, all []*cl
 	all, known := h.read[subject]
 	if !known && h.err == nil {
 		var err error
-		if all, err = h.node.History(h.ctx, subject.String(), ""); !client.IsMissing(err) {
+		if all, err = h.node.History(h.ctx, subject.String(), ""); !client.IsMissing(err) && !errors.Is(err, index.ErrNotFound) {
 			h.err = err
 		}
 		h.read[subject] = all

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/watch"
@@ -153,7 +154,8 @@ func verdictOf(w *watch.Watcher) error {
 // findLogs gives opts the alliance or the lone log that the flags name. Call done after use.
 func (v *watching) findLogs(ctx context.Context, a *app.App, opts *watch.Options) (done func(), err error) {
 	if v.node == "" && v.trust == "" {
-		opts.Root, err = a.KnownRoot(v.root)
+		known, err := a.KnownRoot(v.root)
+		opts.Root, opts.Keep = known, func(all []*root.Root) { a.KeepNewer(v.root, known, all) }
 		return func() {}, err
 	}
 	if v.root != "" || len(opts.Members) > 0 {

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/answers/commitment"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/local"
@@ -39,7 +40,7 @@ type monitoring struct {
 	channels []monitor.Channel
 
 	events  []watch.Event // of this round
-	unkept  error         // why a head could not be remembered
+	unkept  error         // why a head or a root.json could not be remembered
 	judgeAt time.Time
 	retryAt map[string]time.Time // by channel
 }
@@ -80,6 +81,7 @@ func (m *monitoring) run(ctx context.Context) (err error) {
 	m.opts.Saved, m.opts.Cache = m.folder.Saved(), memory.Cache(m.folder.Path("cache"))
 	m.opts.Memory = &memory.Heads{Dir: m.folder.Path("heads"), Unkept: func(err error) { m.unkept = err }}
 	m.opts.Emit = m.take
+	m.followRoots()
 	if m.watcher, err = watch.New(m.opts); err != nil {
 		return err
 	}
@@ -100,6 +102,26 @@ func (m *monitoring) run(ctx context.Context) (err error) {
 		case <-ctx.Done():
 			return nil
 		case <-time.After(m.every):
+		}
+	}
+}
+
+// followRoots starts from the newest root.json in the folder that follows from the user's, and keeps
+// later ones there. The witnesses that the user's own file names may all be gone.
+func (m *monitoring) followRoots() {
+	if m.opts.Root == nil {
+		return
+	}
+	inSettings, known := m.opts.Keep, m.folder.Roots(m.opts.Root)
+	m.opts.Root = known[len(known)-1]
+	m.opts.Keep = func(all []*root.Root) {
+		newest := all[len(all)-1]
+		if newest.Version > m.opts.Root.Version { // A warning about the settings must not come at every run.
+			inSettings(slices.Concat(known, all))
+			m.opts.Root, m.unkept = newest, cmp.Or(m.unkept, m.folder.KeepRoots(all))
+		}
+		if m.root != "" && newest.Version > known[0].Version { // The commands in its events must work too.
+			m.root = m.folder.RootPath(newest.Version)
 		}
 	}
 }

@@ -31,7 +31,7 @@ func unpackedDownload(t *testing.T, target string) string {
 	var archive []byte
 	for zone, mode := range map[string]fs.FileMode{"UTC": 0o600, "JST-9": 0o755} {
 		from := t.TempDir()
-		for _, name := range []string{"cityproof", "cityproof.exe", "LICENSE", "README.md"} {
+		for _, name := range []string{"cityproof", "cityproof.exe", "cityproof-verify", "cityproof-verify.exe", "LICENSE", "README.md"} {
 			must(t, os.WriteFile(filepath.Join(from, name), []byte("#!/bin/sh\necho \"$0\" \"$@\"\n"), mode))
 		}
 		cmd := exec.CommandContext(t.Context(), "bash", "../../../deploy/zip.sh", from, target, "1.2.3~rc1")
@@ -57,7 +57,7 @@ func unpackedDownload(t *testing.T, target string) string {
 
 func TestTheDownloadForWindowsHasTheProgramAtItsTop(t *testing.T) {
 	got, err := fs.Glob(os.DirFS(unpackedDownload(t, "windows/amd64")), "*")
-	if want := []string{"LICENSE", "README.md", "cityproof.exe"}; err != nil || !slices.Equal(got, want) {
+	if want := []string{"LICENSE", "README.md", "cityproof-verify.exe", "cityproof.exe"}; err != nil || !slices.Equal(got, want) {
 		t.Errorf("the archive has %q, %v, want %q", got, err, want)
 	}
 }

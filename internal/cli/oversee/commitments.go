@@ -141,7 +141,14 @@ func (l *commitmentLister) run(ctx context.Context, a *app.App, v *index.View, r
 	case l.out != "":
 		a.Say("%s, in %s", total, l.out)
 	default:
+		cities, err := v.Cities(ctx)
+		if err != nil {
+			return err
+		}
 		for _, r := range rows {
+			if slices.ContainsFunc(cities, func(c index.City) bool { return c.ID == r.City && c.Left }) {
+				r.Notes = append(r.Notes, lang.Say("pages.left", "city", names[r.City]))
+			}
 			printCommitment(a, lang, r)
 		}
 		a.Say("%s.", total)

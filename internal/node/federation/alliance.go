@@ -24,6 +24,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/peers/takeover"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/crowd"
 )
 
 // Alliance is what this node knows of its alliance, for all logs that it keeps: the versions of
@@ -66,6 +67,9 @@ type Alliance struct {
 	lastHeads takeover.Questions            // see askSignedLast
 	replayed  atomic.Pointer[roster.Roster] // see replayTo
 	beats     heartbeats
+	clock     clockCheck
+	last      lastFinals
+	contact   contact
 	finals    finals                     // final heads of other members' logs
 	claims    chan *cosigning.AheadError // witnesses' reports that they have signed a larger head
 }
@@ -141,13 +145,16 @@ func (a *Alliance) cacheRegistry() {
 	}
 }
 
-// Routes adds what every node of an alliance serves below base. gate limits the readers of the list
-// of evidence.
+// Routes adds what every node of an alliance serves below base. gate limits the readers of what is
+// on the disk.
 func (a *Alliance) Routes(mux *http.ServeMux, base string, gate func(http.Handler) http.Handler) {
 	mux.HandleFunc("GET "+base+"/root.json", a.rootJSON)
 	mux.HandleFunc("GET "+base+"/roots/{version}", a.rootJSON)
 	mux.HandleFunc("GET "+base+"/roots/{version}/registry-before", a.serveRegistryBefore)
 	mux.HandleFunc("GET "+base+"/final/{origin}", a.serveFinal)
+	mux.Handle("GET "+base+"/last-final/{origin}", gate(http.HandlerFunc(a.serveLastFinal)))
+	mux.Handle("POST "+base+"/roots/{version}", crowd.AtMost(4, http.HandlerFunc(a.takeVersion)))
+	mux.HandleFunc("GET "+base+"/clock", a.serveClock)
 	mux.Handle("GET "+base+"/api/v1/evidence", gate(http.HandlerFunc(a.serveEvidence)))
 }
 

@@ -53,7 +53,7 @@ func (l *Local) mirrorLogs(ctx context.Context) {
 		if g := l.alliance.gossip; g != nil {
 			origins = turns.due(origins, g.Size, time.Now())
 		}
-		for _, origin := range origins {
+		for _, origin := range append(origins, l.origin) {
 			if _, running := busy.LoadOrStore(origin, true); running {
 				continue
 			}
@@ -82,9 +82,14 @@ func (l *Local) mirrorLogs(ctx context.Context) {
 	}
 }
 
-// poll updates one copy, and obeys its erasure notices.
+// poll updates one copy, obeys its erasure notices, and keeps its last final head. The member's own
+// log needs only the last of these.
 func (l *Local) poll(ctx context.Context, origin string) {
 	a := l.alliance
+	defer l.refreshLast(ctx, origin)
+	if (mirrored{l}).skips(origin) {
+		return
+	}
 	// Mirrored can't ask that: it runs while the store of heads is locked.
 	if a.pendingTakeover(origin) != nil {
 		l.takingOver.Store(origin, true)
@@ -149,6 +154,7 @@ func (l *Local) keepFinal(ctx context.Context, origin string, size uint64) error
 	if err != nil {
 		return err
 	}
+	a.keepLast(ctx, origin, f)
 	v := a.follower.Root()
 	for _, keys := range slices.Concat(log.Keys, log.Replaced) {
 		if final, err := v.Final(f.Checkpoint, keys); err == nil && final.Head.Size > kept.Size {

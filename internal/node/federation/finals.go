@@ -38,8 +38,23 @@ type askedFinal struct {
 	err   error
 }
 
-// finalAge is how long an answer is cached, unless the registry grows.
-const finalAge = 10 * time.Second
+const (
+	// finalAge is how long an answer is cached, unless the registry grows.
+	finalAge = 10 * time.Second
+	// overtakenAge replaces it once a witness of this node has signed a larger head. Readers take the
+	// answer as its word that there is none.
+	overtakenAge = time.Second
+)
+
+// overtaken reports whether a witness of this node has signed a larger head than f.
+func overtaken(local []*Local, f *client.Final) bool {
+	cached, _ := checkpoint.Unverified(f.Checkpoint)
+	return slices.ContainsFunc(local, func(l *Local) bool {
+		note, _ := l.witnessedNote(cached.Origin)
+		signed, _ := checkpoint.Unverified(note)
+		return signed.Size > cached.Size
+	})
+}
 
 // finalTimeout bounds the search for a final head. Commands wait a little longer.
 const finalTimeout = 12 * time.Second
@@ -82,7 +97,11 @@ func (a *Alliance) Final(ctx context.Context, origin string) (*client.Final, err
 	}
 	size := a.Roster().Size()
 	failedMeanwhile := asked.err != nil && asked.until.After(came.Add(finalAge))
-	if time.Now().Before(asked.until) && asked.size == size || failedMeanwhile {
+	until := asked.until
+	if asked.err == nil && asked.final != nil && overtaken(a.local, asked.final) {
+		until = until.Add(overtakenAge - finalAge)
+	}
+	if time.Now().Before(until) && asked.size == size || failedMeanwhile {
 		return asked.final, asked.err
 	}
 	ctx, cancel := a.detach(ctx, finalTimeout)
@@ -91,6 +110,7 @@ func (a *Alliance) Final(ctx context.Context, origin string) (*client.Final, err
 		f, err := a.MakeFinal(ctx, h)
 		if err == nil {
 			asked.final = f
+			a.keepLast(ctx, m.Origin(), f)
 		}
 		return err
 	})

@@ -23,6 +23,7 @@ import (
 // pollRegistry polls for new versions of root.json and new registry entries until ctx ends.
 func (a *Alliance) pollRegistry(ctx context.Context) {
 	failed := 0 // times in a row
+	warn := a.warner()
 	for {
 		began := time.Now()
 		err := a.Update(ctx)
@@ -33,6 +34,9 @@ func (a *Alliance) pollRegistry(ctx context.Context) {
 		}
 		if ctx.Err() != nil {
 			return
+		}
+		if warn(); a.Freshness().KnowsNewestRoot() == nil {
+			_ = a.checkClock(compareEvery) // Ready tells the result.
 		}
 		witnesses := len(a.follower.Root().Witnesses) // Warn only after each of them had its turn.
 		if err != nil {

@@ -98,8 +98,13 @@ func (l *Local) Announce(note []byte) {
 	}
 }
 
-// SetFinal makes f the final head that this node serves for the log.
-func (l *Local) SetFinal(f *client.Final) { l.final.Store(f) }
+// SetFinal makes f the final head that this node serves for the log, and keeps it.
+func (l *Local) SetFinal(ctx context.Context, f *client.Final) {
+	if f.Authority != nil { // First, so that whoever has heard of it finds it after a crash.
+		l.alliance.keepLast(ctx, l.origin, f)
+	}
+	l.final.Store(f)
+}
 
 // HasFinal reports whether SetFinal was called since the start.
 func (l *Local) HasFinal() bool { return l.final.Load() != nil }

@@ -7,7 +7,7 @@ import "github.com/cityproof/cityproof/internal/node/telemetry"
 func (l *Local) Metrics() telemetry.AllianceState {
 	a := l.alliance
 	s := telemetry.AllianceState{
-		RegistrySize: a.Roster().Size(), Evidence: len(a.evidence.Items()),
+		RegistrySize: a.Roster().Size(), Evidence: len(a.evidence.Items()), RootExpires: a.Root().Expires.Unix(),
 	}
 	v := a.follower.Root()
 	w := v.Witness(l.cfg.City) // Any other member needs the same keys to copy logs.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"iter"
 	"log/slog"
@@ -24,6 +25,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/reply"
+	"github.com/cityproof/cityproof/internal/register/canonical"
 )
 
 // versions is where a node keeps the versions of root.json that it has seen. It starts from the
@@ -34,6 +36,8 @@ type versions struct {
 
 	mu   sync.Mutex // guards kept, and is held while files are written
 	kept int64      // the newest that is there
+
+	taking sync.Mutex // lets strangers have one version checked at a time
 
 	came sync.Map // from each version that is new since the start to the time at which it was kept
 	old  int64    // the newest version at the start
@@ -201,10 +205,11 @@ func (a *Alliance) nextVersion(ctx context.Context, newest *root.Root) (*root.Ro
 }
 
 // askVersion asks witnesses for the version after the newest one. Once a quorum says that there is
-// none, this node may sign.
+// none, this node may sign. If too few answer, it asks the other members.
 func (a *Alliance) askVersion(ctx context.Context, newest *root.Root, ask []root.Witness) *root.Root {
 	urls := a.remoteURLs(ask)
-	none := len(ask) - len(urls) // This node's own witnesses know no newer one.
+	own := len(ask) - len(urls)
+	none := own // This node's own witnesses know no newer one.
 	known := a.follower.Versions()
 	for next, err := range a.askRoot(ctx, urls, newest.Version+1) {
 		// One that is refused is that witness's fault, and the others still count. Without version
@@ -219,7 +224,46 @@ func (a *Alliance) askVersion(ctx context.Context, newest *root.Root, ask []root
 	if none >= newest.Terms.Quorum {
 		a.learned.note(func(f *Freshness) { f.confirmed = newest.Version })
 	}
+	if ctx.Err() == nil && a.contact.note(len(urls), none-own, len(ask) > 1 && none < newest.Terms.Quorum, a.poll) {
+		others := append(a.follower.Directory().Addresses(), a.follower.Cached().Addresses()...)
+		remote.FollowMembers(ctx, a.follower, a.nodes.Web, slices.DeleteFunc(others, newest.IsWitnessAt))
+	}
+	if a.Root().Version > newest.Version {
+		return a.Version(newest.Version + 1)
+	}
 	return nil
+}
+
+// takeVersion answers POST /roots/{version}. Anybody may send the next version, because its signatures
+// decide. A registry that moves needs this: its new node waits for witnesses that have heard of it.
+func (a *Alliance) takeVersion(w http.ResponseWriter, r *http.Request) {
+	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(3 * askTimeout))
+	file, err := io.ReadAll(http.MaxBytesReader(w, r.Body, root.MaxFile))
+	if err == nil {
+		err = a.versions.adopt(a.follower, file)
+	}
+	if err != nil {
+		http.Error(w, canonical.Clip(err.Error(), 1<<10), http.StatusUnprocessableEntity)
+		return
+	}
+	if err := a.versions.keep(a.follower.Versions(), a.logger); err != nil {
+		a.logger.Error("keeping a version of root.json", slog.Any("err", err))
+		http.Error(w, "internal error: see the node's log", http.StatusInternalServerError)
+	}
+	a.hurry.Tell()
+}
+
+func (v *versions) adopt(known *registry.Follower, file []byte) error {
+	v.taking.Lock()
+	defer v.taking.Unlock()
+	next, err := root.Parse(file)
+	if err != nil {
+		return err
+	}
+	if known.Versions()[0].Version > 1 {
+		return errors.New("this node lacks the earlier versions, by which it would judge this one")
+	}
+	return known.Adopt(next)
 }
 
 // rootJSON serves a version of root.json, or the newest one.

@@ -1,13 +1,13 @@
 package federation
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"log/slog"
+	"math"
 	"net/http"
 	"slices"
-	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/registry"
@@ -165,31 +165,12 @@ func registryKeys(v *root.Root) []*checkpoint.Verifier {
 	return keys
 }
 
-// maxClockOffset is how far this node's clock may be from the witnesses' median while it cosigns.
-const maxClockOffset = 5 * time.Minute
-
-// Ready says why nothing may be cosigned now.
+// Ready says why nothing may be cosigned now. It may ask the witnesses for their time.
 func (l *Local) Ready() error {
-	if err := l.fit(); err != nil {
+	if err := cmp.Or(l.fit(), l.alliance.Freshness().MayWitness(), l.signedAhead()); err != nil {
 		return err
 	}
-	if err := l.alliance.Freshness().MayWitness(); err != nil || l.alliance.gossip == nil {
-		return err
-	}
-	v := l.alliance.follower.Root()
-	var others []string
-	for _, w := range v.Witnesses {
-		if w.Member != l.cfg.City {
-			others = append(others, w.Member)
-		}
-	}
-	// Compare only with witnesses, and only with enough for an honest majority. Otherwise ordinary
-	// members could stop all witnesses with a wrong time.
-	corrupt := v.Corrupt()
-	if off, n := l.alliance.gossip.ClockOffset(others...); n > 2*corrupt && off.Abs() > maxClockOffset {
-		return fmt.Errorf("this node's clock is %v from the median of %d witnesses", off.Abs().Round(time.Second), n)
-	}
-	return nil
+	return l.alliance.checkClock(math.MaxInt64) // pollRegistry repeats it, where no head waits.
 }
 
 // Covers reports whether an origin is or was that of a member's log or of the registry, or may be.

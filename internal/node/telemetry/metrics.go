@@ -83,9 +83,10 @@ func (m *Metrics) WatchLog(origin string, state func() LogState) {
 type AllianceState struct {
 	RegistrySize, FinalSize, Anchored uint64 // Anchored is a Unix second; 0: not since the start
 	Evidence                          int
-	WitnessDown                       int // 1 if the member's witness and mirror can sign nothing
-	NotCosigned                       int // 1 if the last attempt to make its head final failed
-	SpareWitnesses                    int // how many more than a quorum answer
+	WitnessDown                       int   // 1 if the member's witness and mirror can sign nothing
+	NotCosigned                       int   // 1 if the last attempt to make its head final failed
+	SpareWitnesses                    int   // how many more than a quorum answer
+	RootExpires                       int64 // a Unix second
 }
 
 // WatchPages adds a gauge that says whether a member's public pages can answer.
@@ -141,6 +142,7 @@ func (m *Metrics) WatchAlliance(origin string, state func() AllianceState) {
 	gauge("cityproof_log_not_cosigned", "1 if the last attempt to have the newest head cosigned failed. A quiet log tries once in each anchor.interval too.", func(s AllianceState) float64 { return float64(s.NotCosigned) })
 	gauge("cityproof_witness_down", "1 if this member's witness and mirror can sign nothing: see the node's log.", func(s AllianceState) float64 { return float64(s.WitnessDown) })
 	gauge("cityproof_witnesses_spare", "How many more witnesses than a quorum answered when they were last asked. Below 0, nothing becomes final. The registry's node does not ask.", func(s AllianceState) float64 { return float64(s.SpareWitnesses) })
+	gauge("cityproof_root_expires_timestamp_seconds", "When the newest root.json expires. After that, no audit says TRUE.", func(s AllianceState) float64 { return float64(s.RootExpires) })
 	gauge("cityproof_evidence", "Proofs of misbehaviour that are kept: a human must look.", func(s AllianceState) float64 { return float64(s.Evidence) })
 }
 

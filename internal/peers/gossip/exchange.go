@@ -113,7 +113,7 @@ func (s *State) Answer(from string, r *gossipv1.ExchangeRequest, self Self, now 
 
 var errBounds = fmt.Errorf("more than %d names, %d heads or %d proofs", MaxHave, MaxHeads, MaxEvidence)
 
-// begin starts an exchange with a peer and measures its clock offset. It uses the salt of the peer's message.
+// begin starts an exchange with a peer. It uses the salt of the peer's message.
 func (s *State) begin(from string, hello *gossipv1.Hello, now time.Time) (*peer, nonce, error) {
 	p := s.peer(from)
 	if now.Before(p.banned) {
@@ -122,7 +122,6 @@ func (s *State) begin(from string, hello *gossipv1.Hello, now time.Time) (*peer,
 	if len(hello.GetSalt()) != len(nonce{}) {
 		return nil, nonce{}, s.misbehaved(from, now, fmt.Errorf("a salt of %d bytes", len(hello.GetSalt())))
 	}
-	p.offset, p.measured = time.UnixMilli(hello.GetClock()).Sub(now), now
 	return p, nonce(hello.GetSalt()), nil
 }
 

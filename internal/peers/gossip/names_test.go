@@ -132,10 +132,3 @@ func TestBadNamesAreRefused(t *testing.T) {
 		})
 	}
 }
-
-func (t *towns) ids() (out []string) {
-	for _, p := range t.peers {
-		out = append(out, p.ID)
-	}
-	return out
-}

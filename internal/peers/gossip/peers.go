@@ -1,7 +1,6 @@
 package gossip
 
 import (
-	"cmp"
 	"slices"
 	"time"
 )
@@ -53,23 +52,4 @@ func (s *State) Choose(home string, now time.Time) []Peer {
 		}
 	}
 	return out
-}
-
-// clockAge is how long a measurement of a peer's clock stays valid.
-const clockAge = 30 * time.Minute
-
-// ClockOffset returns the median offset of the given peers' clocks from this node's, and the number of recent
-// measurements that it used.
-func (s *State) ClockOffset(now time.Time, peers ...string) (median time.Duration, n int) {
-	var all []time.Duration
-	for _, id := range peers {
-		if p := s.peers[id]; p != nil && !p.measured.IsZero() && now.Sub(p.measured) < clockAge {
-			all = append(all, p.offset)
-		}
-	}
-	if len(all) == 0 {
-		return 0, 0
-	}
-	slices.SortFunc(all, cmp.Compare[time.Duration])
-	return all[(len(all)-1)/2], len(all)
 }

@@ -107,21 +107,6 @@ func (p *pair) proven(kind evidence.Kind) {
 	}
 }
 
-// Members whose clocks nobody asks for move nothing, however many they are.
-func TestClockIsThatOfThoseWhoAreNamed(t *testing.T) {
-	p := newPair(t)
-	witness := p.cities[0].ID
-	for i, c := range append(p.cities[2:4:4], p.cities[0]) {
-		r := p.nodes[0].Request(p.cities[1].ID, gossip.Self{}, false, p.now)
-		r.Hello.Clock = p.now.Add(time.Duration(2-i) * time.Hour).UnixMilli()
-		_, err := p.nodes[1].Answer(c.ID, r, gossip.Self{}, p.now)
-		p.must(err)
-	}
-	if off, n := p.nodes[1].ClockOffset(p.now, witness, "xx-away"); off != 0 || n != 1 {
-		t.Errorf("the clock is %v off that of %d witnesses, want 0 and 1", off, n)
-	}
-}
-
 func TestGossipWithRealKeys(t *testing.T) {
 	p := newPair(t)
 	h := alliancetest.NewTree(20, "one")

@@ -555,9 +555,6 @@ func TestSimulationByzantineMembers(t *testing.T) {
 			t.Fatalf("node %d went back to size %d", i, got.Size)
 		}
 	}
-	if off, heard := w.nodes[n-1].ClockOffset(w.clock(n-1), w.view.ids()...); heard < 10 || (off+w.skew[n-1]).Abs() > 2*time.Minute {
-		t.Errorf("the median of %d clocks is %v off ours, which is %v off", heard, off, w.skew[n-1])
-	}
 }
 
 // T-24: whoever answers and whoever is dead, every peer is tried within as many rounds as there are, and two of three

@@ -111,14 +111,12 @@ type change struct {
 
 // peer is what is known of another node.
 type peer struct {
-	sent     uint64 // the peer has acknowledged changes up to this number
-	proofs   int    // number of proofs that the peer has acknowledged
-	telling  uint64 // as sent, in the request that is not answered
-	giving   int
-	salt     nonce // of that request
-	banned   time.Time
-	offset   time.Duration // its clock minus ours
-	measured time.Time
+	sent    uint64 // the peer has acknowledged changes up to this number
+	proofs  int    // number of proofs that the peer has acknowledged
+	telling uint64 // as sent, in the request that is not answered
+	giving  int
+	salt    nonce // of that request
+	banned  time.Time
 }
 
 // New returns an empty state. chance picks peers and salts messages. It must be a cryptographic source outside of

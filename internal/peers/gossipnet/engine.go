@@ -303,12 +303,6 @@ func (e *Engine) AddEvidence(b []byte) {
 	})
 }
 
-// ClockOffset returns the median offset of the given peers' clocks from this node's, and the number of measurements.
-func (e *Engine) ClockOffset(peers ...string) (off time.Duration, n int) {
-	e.with(func(s *gossip.State) { off, n = s.ClockOffset(e.opts.Now(), peers...) })
-	return off, n
-}
-
 // Run gossips until ctx ends.
 func (e *Engine) Run(ctx context.Context) {
 	for _, o := range e.roster().Origins() {

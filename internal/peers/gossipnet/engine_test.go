@@ -162,7 +162,7 @@ func TestNobodyWaitsForASlowDisk(t *testing.T) {
 			done <- err
 		}()
 		soon(t, name+" is called", func() { <-waiting })
-		soon(t, name, func() { e.ClockOffset() })
+		soon(t, name, func() { e.Size("") })
 		close(release)
 		if err := <-done; err != nil {
 			t.Errorf("%s: %v", name, err)

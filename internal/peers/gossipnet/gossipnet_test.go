@@ -197,9 +197,6 @@ func TestHeadsSpread(t *testing.T) {
 	if h, err := gossip.NewRosterView("", w.r).Verify(got.GetNote()); err != nil || h.Size != 7 {
 		t.Errorf("the other node knows %+v, %v", h, err)
 	}
-	if _, n := w.engines[0].ClockOffset(w.cities[1].ID); n == 0 {
-		t.Error("no clock was heard")
-	}
 }
 
 // A stranger gets nothing: without TLS, with a key that the roster has for nobody, or with a key of another role. And a

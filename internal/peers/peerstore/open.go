@@ -13,6 +13,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // Memory of the database: a few kilobytes for each log that is witnessed.
@@ -78,7 +79,12 @@ func open(state string, vkeys []string, opts Options) (*Store, error) {
 		}
 	}
 	s := &Store{db: db, vkeys: signed}
-	if err := s.each(func(_ [sha256.Size]byte, h Head) error { s.heard(h.Time); return nil }); err != nil {
+	for _, text := range vkeys {
+		if key, err := checkpoint.ParseVKey(text); err == nil {
+			s.keys = append(s.keys, key)
+		}
+	}
+	if err := s.each(func(_ [sha256.Size]byte, h Head) error { s.heard(h); return nil }); err != nil {
 		return nil, errors.Join(err, db.Close())
 	}
 	return s, nil

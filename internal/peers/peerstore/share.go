@@ -18,7 +18,7 @@ func (s *Store) Share(theirs map[[sha256.Size]byte][]byte, put PutFunc) error {
 			return err
 		}
 		old, err := s.read(origin)
-		if err == nil && !h.equal(old) && forward(old, h) == nil {
+		if err == nil && !h.equal(old) && s.forward(old, h) == nil {
 			err = s.write(origin, h)
 		}
 		if err != nil {

@@ -14,6 +14,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -51,8 +52,9 @@ type Store struct {
 	db     *pebbledb.DB
 	turns  turns
 	latest atomic.Uint64
-	vkeys  []string // that sign from it, or have
-	put    PutFunc  // nil unless the heads are shared
+	vkeys  []string          // that sign from it, or have
+	keys   []checkpoint.VKey // that sign from it now
+	put    PutFunc           // nil unless the heads are shared
 }
 
 // Knows reports whether the store holds the heads that a verifier key has signed. It is false after a lost disk.
@@ -65,13 +67,27 @@ func (s *Store) Close() error { return s.db.Close() }
 // writes until a restart.
 func (s *Store) Err() error { return s.db.Err() }
 
-// Latest returns the latest timestamp of any stored head. A witness never signs with an earlier time, even if its clock
-// goes back, so timestamps order its cosignatures across logs.
+// Latest returns the latest timestamp of any stored head, except those by former keys. A witness never signs with an
+// earlier time, even if its clock goes back, so timestamps order its cosignatures across logs.
 func (s *Store) Latest() uint64 { return s.latest.Load() }
 
-func (s *Store) heard(at uint64) {
-	for old := s.latest.Load(); at > old && !s.latest.CompareAndSwap(old, at); old = s.latest.Load() {
+func (s *Store) heard(h Head) {
+	for old := s.latest.Load(); h.Time > old && !s.isFormers(h) && !s.latest.CompareAndSwap(old, h.Time); old = s.latest.Load() {
 	}
+}
+
+// isFormers reports whether another key than today's has cosigned a head. Its time does not bind a
+// new key, which is the way back for a witness whose clock was ahead. A renamed key is no other.
+func (s *Store) isFormers(h Head) bool {
+	n, err := checkpoint.ParseNote(h.Note)
+	if err != nil || len(s.keys) == 0 {
+		return false
+	}
+	line := n.Sigs[len(n.Sigs)-1]
+	return !slices.ContainsFunc(s.keys, func(k checkpoint.VKey) bool {
+		k.Name = line.Name
+		return k.ID() == line.KeyID
+	})
 }
 
 // each calls f with every stored head.
@@ -120,7 +136,7 @@ func (s *Store) Update(origin [sha256.Size]byte, next func(old Head) (Head, erro
 	if err != nil || h.equal(old) {
 		return err
 	}
-	if err := forward(old, h); err != nil {
+	if err := s.forward(old, h); err != nil {
 		return fmt.Errorf("storing a witnessed head: %w", err)
 	}
 	if s.put != nil {
@@ -144,7 +160,7 @@ func (s *Store) write(origin [sha256.Size]byte, h Head) error {
 	if err := s.db.Commit(b); err != nil {
 		return err
 	}
-	s.heard(h.Time)
+	s.heard(h)
 	return nil
 }
 
@@ -155,11 +171,11 @@ func (h Head) format() []byte {
 }
 
 // forward returns an error if h may not follow old.
-func forward(old, h Head) error {
+func (s *Store) forward(old, h Head) error {
 	switch {
 	case h.Time == 0:
 		return errors.New("it has no time")
-	case h.Size < old.Size, h.Time < old.Time:
+	case h.Size < old.Size, h.Time < old.Time && (!s.isFormers(old) || s.isFormers(h)):
 		return fmt.Errorf("size %d at %d goes back from size %d at %d", h.Size, h.Time, old.Size, old.Time)
 	case h.Size == old.Size && old.Time != 0 && h.Root != old.Root:
 		return fmt.Errorf("size %d was cosigned with another root", h.Size)

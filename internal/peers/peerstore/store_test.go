@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/google/go-cmp/cmp"
@@ -13,6 +14,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/peers/peerstore"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -206,6 +208,35 @@ func TestT35MirrorsKeyIsRetiredToo(t *testing.T) {
 			if err := s.Close(); err != nil {
 				t.Error(err)
 			}
+		}
+	}
+}
+
+func TestI4OnlyANewKeyBeginsItsOwnTime(t *testing.T) {
+	city := alliancetest.NewCity(t, "nl-kanaalstad")
+	renamed, rekeyed := city.Renew(t, "elsewhere.example/log", nil), city.Renew(t, "", map[string]string{"witness": "new"})
+	state := t.TempDir()
+	for _, c := range []struct {
+		name       string
+		by         *alliancetest.City
+		latest, at uint64
+		ok         bool
+	}{
+		{"it signs ahead", city, 0, 900, true},
+		{"the same key", city, 900, 100, false},
+		{"the same key with another name", renamed, 900, 100, false},
+		{"a new key", rekeyed, 0, 100, true},
+		{"that key again", rekeyed, 100, 50, false},
+	} {
+		s, err := peerstore.Open(state, []string{c.by.Entry.GetWitnessVkey()}, peerstore.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		latest, h := s.Latest(), five
+		h.Time, h.Note = c.at, city.Note(t, h.Size, h.Root, time.Unix(int64(c.at), 0), c.by)
+		err = s.Update(origin, func(peerstore.Head) (peerstore.Head, error) { return h, nil })
+		if err = errors.Join(err, s.Close()); latest != c.latest || (err == nil) != c.ok {
+			t.Errorf("%s: Latest() = %d, and signing at %d gives %v", c.name, latest, c.at, err)
 		}
 	}
 }

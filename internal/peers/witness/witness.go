@@ -185,6 +185,9 @@ func (w *Witness) answer(ctx context.Context, request []byte, confirm bool) ([]b
 			if err := w.opts.Ready(); err != nil {
 				return stored, refuse(http.StatusServiceUnavailable, "this witness signs nothing now: %w", err)
 			}
+			if w.now().Unix() < at.Unix() { // Ready has then vouched for another time.
+				return stored, refuse(http.StatusServiceUnavailable, "this witness's clock was just set back: ask again")
+			}
 			if h.c.Size < stored.Size {
 				sigs, err = w.signPassed(key, h, stored)
 				return stored, err

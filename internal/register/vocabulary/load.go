@@ -243,3 +243,16 @@ func hashFiles(fsys fs.FS) string {
 	}
 	return "sha256:" + hex.EncodeToString(h.Sum(nil))
 }
+
+// Languages lists those in which terms have labels: English, then the others by tag. The caller must
+// not modify the list.
+var Languages = sync.OnceValue(func() []string {
+	tags := []string{"en"}
+	files, _ := codes.ReadDir("codes") // It is embedded.
+	for _, f := range files {
+		if f.IsDir() {
+			tags = append(tags, f.Name())
+		}
+	}
+	return tags
+})

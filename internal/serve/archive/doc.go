@@ -6,7 +6,7 @@
 //	verifier.html, register.sqlite
 //	root.json, roots/N.json             of an alliance; a lone city has trust.json
 //	mirror/HASH/…, final/HASH           each log and the registry; a lone city has log/…
-//	api/v1/receipts/CITY/N.receipt, N.tlog-proof
+//	api/v1/receipts/CITY/N.receipt, N.tlog-proof, N.dates
 //	api/v1/evidence
 //
 // Every entry, body and attachment is checked against a signed head before it is written (I10). Erased bodies and their

@@ -10,6 +10,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
@@ -38,6 +39,8 @@ type logCopy struct {
 	dir     string
 	erased  map[[sha256.Size]byte]bool
 	missing int // bodies and attachments
+
+	handovers *audit.Handovers // nil unless the witnesses have changed
 }
 
 // AddLog copies a log and writes its receipts. After an error it may be called again with another source.

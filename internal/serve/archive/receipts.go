@@ -2,6 +2,7 @@ package archive
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"io/fs"
 
@@ -20,6 +21,9 @@ func (c *logCopy) writeReceipts(ctx context.Context) error {
 	}
 	log := client.NewLogReader(client.NewDir(files, c.dir))
 	tree := tile.NewTree(log, c.head.Size, c.head.Root)
+	if c.roster != nil && c.root.Terms.WitnessesSince > 1 {
+		c.handovers = audit.NewHandovers(log, c.Final.Checkpoint, c.roster.Member(c.City), c.roster.Roots())
+	}
 	var undated []uint64
 	// All receipts share the head and the authority, so one true receipt shows that those are good.
 	trusted, doubt := c.root == nil, error(nil)
@@ -72,6 +76,14 @@ func (c *logCopy) writeDates(ctx context.Context, tree *tile.Tree, waiting []uin
 		file, err := audit.DateProof(ctx, tree, waiting[0], e)
 		if err == nil {
 			err = c.WriteFile(fmt.Sprintf("api/v1/receipts/%s/%d.tlog-proof", c.City, waiting[0]), file)
+		}
+		var dates receipt.Dates
+		if err == nil && c.handovers != nil {
+			err = c.handovers.Confirm(ctx, e, &dates)
+		}
+		if err == nil && dates.Proofs != nil {
+			file, _ = json.Marshal(dates) // It has only texts.
+			err = c.WriteFile(fmt.Sprintf("api/v1/receipts/%s/%d.dates", c.City, waiting[0]), file)
 		}
 		if err != nil {
 			return nil, err

@@ -51,6 +51,9 @@ func superseded(ctx context.Context, rd *Reader, r, newest *index.Record) ([]Cav
 
 // caveatsOf says if r is withdrawn, has no text, or is not the city's own.
 func caveatsOf(rd *Reader, r *index.Record) (out []Caveat) {
+	if left := Departure(rd, r.City); left != nil {
+		out = append(out, Caveat{Text: left})
+	}
 	if r.Operation == declaration.Withdraw && IsObserved(r) {
 		out = append(out, Caveat{Text: rd.Say("observed.caution.source.gone")})
 	} else if r.Operation == declaration.Withdraw {

@@ -12,6 +12,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/audit/absence"
+	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/verifier"
@@ -165,7 +166,7 @@ func laterRevisions(ctx context.Context, rd *Reader, then []*index.Record, day s
 			if err != nil {
 				return nil, err
 			}
-			if later, queue = append(later, r), slices.Concat(queue, uses, assessments); len(later) > verifier.MaxReceipts {
+			if later, queue = append(later, r), slices.Concat(queue, uses, assessments); len(later) > prooffile.MaxReceipts {
 				return nil, ErrLongHistory
 			}
 		}
@@ -234,7 +235,7 @@ func saidEarlier(ctx context.Context, rd *Reader, d *dossier, then []*index.Reco
 			if r, err = rd.View.Revision(ctx, r.Key(), int(r.Revision)-1); errors.Is(err, index.ErrNotFound) {
 				break // A key that had ended signed it.
 			}
-			if err != nil || len(d.Texts) > verifier.MaxReceipts {
+			if err != nil || len(d.Texts) > prooffile.MaxReceipts {
 				return cmp.Or(err, ErrLongHistory)
 			}
 			e, err := exhibitOf(ctx, rd, d, r)
@@ -344,7 +345,7 @@ func exhibitsOf(ctx context.Context, rd *Reader, d *dossier, entries []absence.E
 
 // renderDossier writes the account without links, since it must outlast every site.
 func renderDossier(rd *Reader, d *dossier, city string) (*Dossier, error) {
-	if d.sources = distinct(d.sources); len(d.sources) > verifier.MaxReceipts {
+	if d.sources = distinct(d.sources); len(d.sources) > prooffile.MaxReceipts {
 		return nil, ErrLongHistory
 	}
 	d.Member = rd.Member(city)
@@ -369,7 +370,7 @@ type dossierFrame struct {
 // EntryNames lists the first of some entries with their records.
 func (f dossierFrame) EntryNames(entries []absence.Entry) words.Phrase {
 	var names []words.Phrase
-	for _, e := range first(entries, verifier.MaxReceipts) {
+	for _, e := range first(entries, prooffile.MaxReceipts) {
 		name := f.Say("pages.entry", "entry", e.Index)
 		if e.Statement != nil {
 			name = f.Say("pages.pair", "name", words.Own(e.Statement.Subject.String(), ""), "value", name)
@@ -402,7 +403,7 @@ func CommitmentsDossier(ctx context.Context, reg Register, lang, city string) (o
 			if r.Subject.Kind == declaration.Commitment {
 				newest[r.Subject.Number] = r
 			}
-			if len(newest) > verifier.MaxReceipts {
+			if len(newest) > prooffile.MaxReceipts {
 				return ErrLongHistory
 			}
 			return nil

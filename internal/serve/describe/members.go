@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"golang.org/x/text/cases"
@@ -12,6 +13,7 @@ import (
 	"golang.org/x/text/language"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -145,4 +147,24 @@ func LogState(rd *Reader, m Member) words.Phrase {
 		return rd.Say("pages.log.outside")
 	}
 	return rd.Say("pages.log.alone")
+}
+
+// Departure says that a member has left, with the reason that was signed. It is nil for any other.
+func Departure(rd *Reader, id string) words.Phrase {
+	if !rd.Members[id].Left {
+		return nil
+	}
+	text := rd.Say("pages.left", "city", rd.CityName(id))
+	if rd.Register.Roster == nil {
+		return text
+	}
+	m := rd.Register.Roster().Member(id)
+	if m == nil || m.Act.GetReason() == "" || rd.AsOf != "" && m.Act.GetDeclaredAt()[:len(time.DateOnly)] > rd.AsOf {
+		return text
+	}
+	whose, ok := map[act.Kind]string{act.Leave: "pages.left.own", act.Remove: "pages.left.removed"}[m.Act.GetKind()]
+	if !ok {
+		return text
+	}
+	return words.Join(" ", text, rd.Say(whose, "reason", words.Own(m.Act.GetReason(), "")))
 }

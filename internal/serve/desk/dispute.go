@@ -31,9 +31,11 @@ func readCharges(ctx context.Context, view *index.View, cities []index.City, cit
 	var records []*index.Record
 	for _, c := range cities {
 		if origins[c.ID] = c.Origin; c.Secretariat && c.ID != city {
-			if records, _, err = view.Findings(ctx, index.FindingQuery{About: city, By: c.ID, Limit: newest}); err != nil {
+			its, _, err := view.Findings(ctx, index.FindingQuery{About: city, By: c.ID, Limit: newest})
+			if err != nil {
 				return nil, err
 			}
+			records = append(records, its...)
 		}
 	}
 	for _, r := range records {

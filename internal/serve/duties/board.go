@@ -337,7 +337,7 @@ func SecretariatDuties(ctx context.Context, rv *Review) (out []SecretariatDuty, 
 	for _, a := range rv.Report.Accounts {
 		for _, r := range rv.Report.Book.Rules {
 			t := a.Tally(r.ID)
-			if !a.Secretariat || !a.Judged() || !r.ForSecretariat() && t.Met == t.Checks {
+			if !a.Secretariat || rv.Members[a.City].Left || !a.Judged() || !r.ForSecretariat() && t.Met == t.Checks {
 				continue
 			}
 			d := SecretariatDuty{words.Link{Text: rv.RuleTitle(r.ID), Href: rv.Link("/rules/"+r.ID, "city", a.City)},

@@ -97,14 +97,20 @@ func findingsAbout(ctx context.Context, rv *Review, city string) ([]*index.Recor
 	if findings, read := rv.charged[city]; read {
 		return findings, nil
 	}
-	ids := slices.Sorted(maps.Keys(rv.Members)) // The report may hold only one city.
-	i := slices.IndexFunc(ids, func(id string) bool { return rv.Members[id].Secretariat })
-	if i < 0 {
-		return nil, nil
-	}
-	findings, _, err := rv.View.Findings(ctx, index.FindingQuery{About: city, By: ids[i], Limit: newest})
-	if err != nil {
-		return nil, err
+	var findings []*index.Record
+	for _, id := range slices.Sorted(maps.Keys(rv.Members)) { // The report may hold only one city.
+		if !rv.Members[id].Secretariat {
+			continue
+		}
+		its, _, err := rv.View.Findings(ctx, index.FindingQuery{About: city, By: id, Limit: newest})
+		if err != nil {
+			return nil, err
+		}
+		if rv.Members[id].Left { // A successor's are newer.
+			findings = slices.Concat(findings, its)
+		} else {
+			findings = slices.Concat(its, findings)
+		}
 	}
 	if rv.charged == nil {
 		rv.charged = map[string][]*index.Record{}

@@ -30,6 +30,12 @@ func (w *world) findDate(index uint64) ([]byte, error) {
 	return audit.FindDate(w.t.Context(), tile.NewTree(w.log, size, hash), index)
 }
 
+func (w *world) dateOf(r *receipt.Receipt, file []byte) time.Time {
+	var dates receipt.Dates
+	dates.Add(proof.LeafHash(r.Statement), string(file))
+	return receipt.Dater{Versions: w.Roster.Roots(), Member: w.Roster.Member(city)}.Of(r, &dates).At
+}
+
 // dateProofs returns a receipt of entry 2 that is two months younger than the entry, with one true date proof and forged ones.
 func dateProofs(w *world) (string, map[string]dateProof) {
 	ctx := w.t.Context()
@@ -50,7 +56,7 @@ func dateProofs(w *world) (string, map[string]dateProof) {
 	text, out := w.final(), map[string]dateProof{}
 	for name, file := range files {
 		p := dateProof{File: string(file)}
-		if when, err := receipt.VerifyDate(must(receipt.Parse([]byte(text))), file, w.Root); err == nil {
+		if when := w.dateOf(must(receipt.Parse([]byte(text))), file); !when.IsZero() {
 			p.Day = when.Format("2 January 2006")
 		}
 		out[name] = p
@@ -92,7 +98,7 @@ func TestFindDateTakesTheFirstAnchorThatCoversAnEntry(t *testing.T) {
 			continue
 		}
 		r := must(receipt.Parse([]byte(w.file(c.index, "", w.head(), w.authority()))))
-		if got, err := receipt.VerifyDate(r, file, w.Root); err != nil || !got.Equal(c.want) {
+		if got := w.dateOf(r, file); err != nil || !got.Equal(c.want) {
 			t.Errorf("entry %d is dated %v, %v, want %v", c.index, got, err, c.want)
 		}
 	}

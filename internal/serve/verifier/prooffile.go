@@ -1,47 +1,18 @@
 package verifier
 
 import (
-	"encoding/json"
+	"bytes"
+	"html"
 	"html/template"
-	"slices"
+	"strings"
 
-	"github.com/cityproof/cityproof/internal/audit/absence"
+	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// ContentsStart begins the element of a proof file that holds its Contents as JSON.
-const ContentsStart = `<script type="application/json" id="proof-file">`
-
-// MaxReceipts is how many receipts the script checks in one file.
-const MaxReceipts = 100
-
 // MaxProofFile is the size in bytes of the largest proof file that the script reads.
-const MaxProofFile = MaxReceipts * receipt.MaxFile
-
-// Contents are the files in a proof file, as in src/prooffile.ts.
-type Contents struct {
-	Keys     string     `json:"keys"` // root.json or a trust file
-	Receipts []Enclosed `json:"receipts"`
-	// Absence belongs to the head of the first receipt. Only cityproof verify checks it.
-	Absence *absence.Proof `json:"absence,omitempty"`
-	// WordAbsence is such a proof about a word, which older programs would call forged.
-	WordAbsence *absence.Proof `json:"word_absence,omitempty"`
-	// Whole belongs to that head too. The script checks it as well.
-	Whole *absence.Whole `json:"whole,omitempty"`
-}
-
-// Guard stands among the receipts for a member of Contents that older programs skip. They take it
-// for a receipt of a later form and answer "could not tell", where they would have said "true".
-func Guard(member string) Enclosed {
-	return Enclosed{Name: member, Text: `{"needs_newer_cityproof":"` + member + `"}`}
-}
-
-// Enclosed is one receipt.
-type Enclosed struct {
-	Name string `json:"name"`
-	Text string `json:"text"`
-	Date string `json:"date,omitempty"` // a date proof
-}
+const MaxProofFile = prooffile.MaxReceipts * receipt.MaxFile
 
 // Account tells in words what a proof file holds. Nobody has signed it.
 type Account struct {
@@ -50,13 +21,31 @@ type Account struct {
 }
 
 // ProofFile returns the standalone verifier with an account above it and the contents inside.
-func ProofFile(a Account, c Contents) ([]byte, error) {
-	if c.WordAbsence != nil {
-		c.Receipts = append(slices.Clip(c.Receipts), Guard("word_absence"))
+func ProofFile(a Account, c prooffile.Contents) ([]byte, error) {
+	contents, err := c.Format()
+	return append(renderStandalone(a), contents...), err
+}
+
+// Renewed returns a dossier's account with a line under its title that says when its proofs were renewed.
+func (a Account) Renewed(day string) Account {
+	if strings.HasSuffix(string(a.Article), "</article>") {
+		l := words.In(a.Lang)
+		line := html.EscapeString(l.Say("dossier.renewed", "date", l.Date(day)).String())
+		a.Article = template.HTML(strings.Replace(string(a.Article), "</h1>", "</h1>\n<p>"+line+"</p>", 1)) //nolint:gosec // escaped
 	}
-	if c.Whole != nil {
-		c.Receipts = append(slices.Clip(c.Receipts), Guard("whole"))
+	return a
+}
+
+// AccountIn returns the account of a dossier, or of a file from "Save the proof". It is whatever the
+// file's sender wrote, so it belongs only into another proof file, whose policy runs none of it.
+func AccountIn(page []byte) Account {
+	between := func(from, to string) string {
+		_, rest, _ := bytes.Cut(page, []byte(from))
+		if text, _, ok := bytes.Cut(rest, []byte(to)); ok {
+			return string(bytes.TrimSpace(text))
+		}
+		return ""
 	}
-	contents, err := json.Marshal(c) // It escapes "<", so no text can end the element.
-	return slices.Concat(renderStandalone(a), []byte(ContentsStart), contents, []byte("</script>\n")), err
+	article := between("</header>", `<main class="cp-verify">`) + between("</body>\n</html>", prooffile.Start)
+	return Account{between(`<html lang="`, `"`), html.UnescapeString(between("<title>", "</title>")), template.HTML(article)} //nolint:gosec // see above
 }

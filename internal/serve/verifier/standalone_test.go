@@ -37,7 +37,7 @@ func TestStandalone(t *testing.T) {
 	files["pilot root"], files["pilot receipt"] = pilot.rootFile(), situations["final"](pilot)
 	dated, dates := dateProofs(newWorld(t))
 	files["dated"] = dated
-	run(t, "standalone.js", map[string]any{"page": page, "files": files, "dates": dates, "fingerprint": w.Roster.Roots()[0].ID.String()})
+	run(t, "standalone.js", map[string]any{"page": page, "files": files, "dates": dates, "handovers": handovers(t), "fingerprint": w.Roster.Roots()[0].ID.String()})
 }
 
 // withdrawnDenial returns the receipts of a statement that the city uses no predictive policing, and of its withdrawal.

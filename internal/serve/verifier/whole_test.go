@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/authority"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/audit/absence"
+	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/verifier"
@@ -114,10 +115,10 @@ func (s *story) serve(head []byte) string {
 type wholeCase struct{ Name, File, Answer, Time string }
 
 func (s *story) dossier(name, want, about string, shown []int, forge func(*absence.Whole)) wholeCase {
-	c := verifier.Contents{Keys: s.keys, Whole: &absence.Whole{About: about, Entries: slices.Clone(s.log.Entries)}}
+	c := prooffile.Contents{Keys: s.keys, Whole: &absence.Whole{About: about, Entries: slices.Clone(s.log.Entries)}}
 	var receipts []*receipt.Receipt
 	for _, i := range shown {
-		c.Receipts = append(c.Receipts, verifier.Enclosed{Text: s.receiptOf(i)})
+		c.Receipts = append(c.Receipts, prooffile.Enclosed{Text: s.receiptOf(i)})
 		receipts = append(receipts, must(receipt.Parse([]byte(s.receiptOf(i)))))
 	}
 	if forge != nil {

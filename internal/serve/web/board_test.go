@@ -79,6 +79,19 @@ func TestSecretariatSeesWhatIsLateAndWhatItOwes(t *testing.T) {
 	w.get("/board?since=yesterday", http.StatusBadRequest)
 }
 
+func TestFindingsOutlastAHandover(t *testing.T) {
+	for _, successor := range []string{"xx-earlier", "xx-second"} { // before and after office
+		w := newWorld(t)
+		w.say(town+"/not/1", declaration.Publish, w.notice("DISPUTE", office, w.overdueDrone(), "It never flew."))
+		w.Admit(alliancetest.NewCity(t, successor).Edit(func(m *registryv1.Member) { m.Kind = registryv1.MemberKind_MEMBER_KIND_SECRETARIAT.Enum() }))
+		w.Do(w.Cities[office], act.Leave, office+" officer-1", office+" officer-2")
+		w.endDay()
+		w.Now = w.Now.AddDate(0, 0, 32)
+		w.endDay()
+		w.get("/board", ok).says("the city disputes the finding of 26 November 2026").lacks("Answer a disputeMet: 0 of 1")
+	}
+}
+
 func TestBoardNamesWhatNeedsANewRoot(t *testing.T) {
 	w := newWorld(t)
 	w.square()

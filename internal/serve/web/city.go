@@ -18,6 +18,8 @@ const (
 )
 
 type cityPage struct {
+	Departure words.Phrase // nil unless it has left
+
 	Member   describe.Member
 	Watch    *matrixRow
 	Cities   int
@@ -55,7 +57,7 @@ func cityPageOf(ctx context.Context, rv *duties.Review, id string) (*page, error
 	if err := rv.LoadTotals(ctx); err != nil {
 		return nil, err
 	}
-	data := cityPage{Member: rv.Member(id), Host: hostOf(rv.Reader, id)}
+	data := cityPage{Member: rv.Member(id), Host: hostOf(rv.Reader, id), Departure: describe.Departure(rv.Reader, id)}
 	data.Log, data.Contacts = describe.LogState(rv.Reader, data.Member), contacts(rv.Language, data.Member)
 	m, err := matrixOf(ctx, rv.Reader, rv.Group.Has, false)
 	if err != nil {

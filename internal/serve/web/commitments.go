@@ -35,6 +35,7 @@ type commitmentRow struct {
 	State   words.Link // it leads to the grounds of the mark, if there is one
 	Codes   string
 	InDoubt bool
+	Left    bool
 }
 
 // listCommitments builds the list of what cities have promised.
@@ -115,7 +116,7 @@ func lastNews(c commitment.Commitment) time.Time {
 }
 
 func newCommitmentRow(rd *describe.Reader, told *commitment.Row) commitmentRow {
-	r := commitmentRow{Row: told, Codes: strings.Join(told.States, " "), InDoubt: rd.Members[told.City].InDoubt}
+	r := commitmentRow{Row: told, Codes: strings.Join(told.States, " "), InDoubt: rd.Members[told.City].InDoubt, Left: rd.Members[told.City].Left}
 	r.Title = words.Link{Text: words.Shorten(r.Text, words.SentenceChars), Href: rd.Link("/records/" + r.Key)}
 	var states []words.Phrase
 	for _, state := range r.States {

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/describe"
-	"github.com/cityproof/cityproof/internal/serve/verifier"
 )
 
 func TestDossierTellsWhatBecameOfARecord(t *testing.T) {
@@ -41,7 +41,7 @@ func TestDossierTellsWhatBecameOfARecord(t *testing.T) {
 			}
 		}
 	}
-	for range verifier.MaxReceipts {
+	for range prooffile.MaxReceipts {
 		w.say(town+"/use/2", declaration.Amend, video("P90D"))
 	}
 	w.endDay()

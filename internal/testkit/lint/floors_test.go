@@ -62,6 +62,8 @@ var pure = map[string][]string{
 	"internal/alliance/roster":      {"sync"},
 	"internal/alliance/authority":   {"sync"},
 	"internal/audit/receipt":        nil,
+	"internal/audit/absence":        nil,
+	"internal/audit/prooffile":      nil,
 	"verify":                        nil,
 
 	"internal/drafting/startingpoint": nil,

@@ -1,20 +1,69 @@
-// Checks when an entry was in its log, as receipt.VerifyDate does.
+// Checks when an entry was in its log, as receipt.Dater does.
 
 import { cosigners } from "./authority";
-import { need, unhex } from "./bytes";
+import { type Bytes, need, unhex } from "./bytes";
 import { verifyNote } from "./checkpoint";
-import { parseProof, verifyInclusion } from "./proof";
-import { type Verdict, trustOf, witnessesOf } from "./receipt";
+import { leafHash, parseProof, verifyInclusion } from "./proof";
+import { type Verdict, logKeysOf, witnessesOf } from "./receipt";
 import { seenAt } from "./report";
-import type { Root } from "./root";
+import { type Root, readRoot } from "./root";
 
-/** verifyDate returns the Unix time by which the witnesses had seen the entry of a true verdict. It throws if the proof does not hold. */
-export async function verifyDate(v: Verdict, file: string, root: Root): Promise<number> {
-  const { index, path, note } = parseProof(file);
-  need(index === v.index);
-  const log = trustOf(v.member!, note).log.slice(0, 1); // An anchor has no ML-DSA signature.
-  const head = await verifyNote(note, log, witnessesOf(root, log));
-  need(cosigners(head) >= root.quorum);
-  await verifyInclusion(index, head.size, unhex(v.leaf!), path, head.root);
-  return seenAt({ head });
+/** Dates is receipt.Dates. Whoever made the file chose all of it, and its shape. */
+export interface Dates {
+  roots?: string[];
+  proofs?: Record<string, string[]>;
+}
+
+/** Dated has Unix times. confirmed is when the successors saw the signatures, if former witnesses made them. */
+export interface Dated {
+  at: number;
+  confirmed?: number;
+}
+
+const maxDates = 4;
+const maxVersions = 1000;
+
+const listOf = (value: unknown): string[] => (Array.isArray(value) ? value : []);
+const proofsOf = (dates: Dates | undefined, leaf: Bytes) => listOf(dates?.proofs?.[btoa(String.fromCharCode(...leaf))]);
+
+/** versionsBefore is root.Before for the versions in a file, but returns the trusted one first. */
+export async function versionsBefore(root: Root, keys?: string, dates?: Dates): Promise<Root[]> {
+  const files = root.previous ? [keys ?? "", ...listOf(dates?.roots).slice(0, maxVersions)] : [];
+  const others = await Promise.all(files.map((file) => readRoot(file).catch(() => undefined)));
+  const chain: Root[] = [];
+  for (let v: Root | undefined = root; v; v = others.find((o) => o && o.id === chain.at(-1)!.previous)) chain.push(v);
+  return chain;
+}
+
+/** verifyDate returns the earliest date that is proved for the entry of a true verdict. versions are those of versionsBefore. */
+export async function verifyDate(v: Verdict, versions: Root[], file?: string, dates?: Dates): Promise<Dated | undefined> {
+  /** follow throws unless a proof dates a leaf by one of the newest count versions. */
+  async function follow(leaf: Bytes, proof: ReturnType<typeof parseProof>, count: number): Promise<Dated> {
+    const log = logKeysOf(v.member!, proof.note).slice(0, 1); // An anchor has no ML-DSA signature.
+    for (let i = 0; ; i++) {
+      need(i < count);
+      const head = await verifyNote(proof.note, log, witnessesOf(versions[i], log)).catch(() => undefined);
+      if (!head || cosigners(head) < versions[i].quorum) continue;
+      await verifyInclusion(proof.index, head.size, leaf, proof.path, head.root);
+      if (!i) return { at: seenAt({ head }) };
+      const anchor = await leafHash(proof.note);
+      const next = await follow(anchor, parseProof(proofsOf(dates, anchor)[0]), i);
+      return next.at > versions[i - 1].expires ? next : { at: seenAt({ head }), confirmed: next.at };
+    }
+  }
+
+  const leaf = unhex(v.leaf!);
+  const kept = proofsOf(dates, leaf);
+  let best: Dated | undefined;
+  for (const text of file && !kept.includes(file) ? [...kept.slice(0, maxDates - 1), file] : kept.slice(0, maxDates)) {
+    try {
+      const proof = parseProof(text);
+      need(proof.index === v.index);
+      const found = await follow(leaf, proof, versions.length);
+      if (!best || found.at < best.at) best = found;
+    } catch {
+      // A date that is not proved leaves its receipt true.
+    }
+  }
+  return best;
 }

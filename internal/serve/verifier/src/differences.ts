@@ -20,7 +20,8 @@ export function summary(receipts: Checked[], about?: string, isWhole?: boolean):
 }
 
 /** dated says by when a text was in the log, if a date proof shows it. */
-export const dated = (v: Checked) => (v.dated ? [el("p", say("dated", { revision: v.statement!.revision, date: day(v.dated) }))] : []);
+export const dated = ({ dated: d, statement }: Checked) =>
+  d ? [el("p", say(d.confirmed ? "dated.former" : "dated", { revision: statement!.revision, date: day(d.at), confirmed: day(d.confirmed ?? d.at) }))] : [];
 
 const isCopy = (v: Checked) => v.statement!.provenance === "IMPORTED_BY_OTHERS";
 

@@ -1,7 +1,7 @@
 // The form that checks a reader's own files. Once it has started, it needs no network.
 
 import { type Bytes, Untold } from "./bytes";
-import { verifyDate } from "./date";
+import { type Dates, verifyDate, versionsBefore } from "./date";
 import { dated, facts, read, recordsAt, summary } from "./differences";
 import { el, language, link, say } from "./dom";
 import { get, getText, versionsAt } from "./fetch";
@@ -9,6 +9,7 @@ import { basisOf, remembered } from "./founding";
 import { unpack } from "./prooffile";
 import { isRoot, maxFile, verifier } from "./receipt";
 import { type Checked, type Report, draw, inPilot, stopped, tell, worst } from "./report";
+import type { Root } from "./root";
 import { fallback, preload } from "./signature";
 import { lines, maxSaved, trim } from "./textfile";
 import { type LastWords, type Whole, isProven, verifyWhole } from "./whole";
@@ -47,7 +48,8 @@ async function startForm(form: HTMLElement): Promise<void> {
   let served: string | undefined;
   let brought: string | undefined;
   let enclosed: string | undefined; // in a proof file; whoever made that chose it, so any other comes first
-  let receipts: { name: string; file: Bytes; date?: string; absence?: boolean; whole?: Whole; packed?: boolean }[] = [];
+  let receipts: { name: string; file: Bytes; date?: string; dates?: Dates; absence?: boolean; whole?: Whole; packed?: boolean }[] = [];
+  let beside: Dates | undefined; // the file NAME.receipt.dates
   let dropped = false; // the receipts are not those of the file that this script is in
   let runs = 0;
   const own = document.querySelector("#proof-file");
@@ -61,6 +63,18 @@ async function startForm(form: HTMLElement): Promise<void> {
     return basisOf(file, versionsAt(base));
   }
 
+  /** lookBack dates the true receipts, and finds those that are true only by an earlier version of root.json. */
+  async function lookBack(all: (Checked & (typeof receipts)[number])[], root: Root) {
+    for (const dates of new Set(all.map((v) => v.dates ?? beside))) {
+      const versions = await versionsBefore(root, enclosed, dates);
+      const earlier = versions.slice(1).map(verifier);
+      for (const v of all.filter((v) => (v.dates ?? beside) === dates)) {
+        if (v.answer === "true") v.dated = await verifyDate(v, versions, v.date, dates);
+        for (const verify of earlier) if (/^(other_root|few|renew)$/.test(v.why!) && (await verify(v.file)).answer === "true") v.why = "replaced";
+      }
+    }
+  }
+
   async function check() {
     const run = ++runs;
     const report: Report = { receipts: [], about, again: check };
@@ -72,6 +86,7 @@ async function startForm(form: HTMLElement): Promise<void> {
       const { by } = report.basis;
       const verify = verifier(by);
       const all: (Checked & (typeof receipts)[number])[] = await Promise.all(receipts.map(async (r) => ({ ...r, ...(await verify(r.file)) })));
+      if (isRoot(by) && !inPilot(report)) await lookBack(all, by);
       // The sender chose the names, so none may stand in a true verdict, or name a download.
       for (const v of all) if (v.answer === "true") v.name = `${v.statement!.city}-${v.statement!.subject.replace("/", "-")}-v${v.statement!.revision}.receipt`;
       if (all.every((v) => v.answer === "true")) {
@@ -81,8 +96,6 @@ async function startForm(form: HTMLElement): Promise<void> {
           if (whole !== undefined && run === runs) logs.push(await verifyWhole(whole, all.filter((v) => v.whole === whole), drawProgress(box, "h2")));
         }
         report.isWhole = all.every((v) => v.whole && (v.whole.about === "records" || v.statement!.kind === "commitment"));
-        // Other witnesses may have signed an old head, so a date that is not proved leaves its receipt true.
-        for (const v of all) if (v.date && isRoot(by) && !inPilot(report)) v.dated = await verifyDate(v, v.date, by).catch(() => undefined);
         report.summary = [...logs.flatMap((found) => [el("p", ...sentences(found, by)), entryList(found, about)]), ...summary(all, about, report.isWhole)];
         // The file names members' sites too, but a forger would name its own.
         if (isRoot(by) && !inPilot(report) && !report.basis.confirmed) report.summary.unshift(el("p", say("alliance", { name: by.terms.name })));
@@ -129,7 +142,7 @@ async function startForm(form: HTMLElement): Promise<void> {
     const contents = unpack(html);
     enclosed = contents.keys;
     const absence = "absence" in contents || "word_absence" in contents;
-    return contents.receipts.map(({ text, date }, i) => ({ name: `${i + 1}/${contents.receipts.length}`, file: new TextEncoder().encode(text), date, absence, whole: contents.whole, packed: true }));
+    return contents.receipts.map(({ text, date }, i) => ({ name: `${i + 1}/${contents.receipts.length}`, file: new TextEncoder().encode(text), date, dates: contents.dates, absence, whole: contents.whole, packed: true }));
   }
 
   async function take(files: File[]) {
@@ -144,6 +157,7 @@ async function startForm(form: HTMLElement): Promise<void> {
         const ticket = /^cityproof ticket v1\nabout ([a-z\d-]+\/[a-z]+\/\d+)\nreceived ([\d-]+)\nhash (\w+)(?:\n|$)/.exec(s);
         if (ticket) return leadTo(ticket);
         if (s.startsWith("<")) taken.push(...open(s));
+        else if (/^{"(roots|proofs)":/.test(s)) beside = JSON.parse(s);
         else if (/"(statement|tlog_proof)"|^{\s*"receipt"/.test(s)) taken.push({ name: f.name, file: lines(file) });
         else if (/"log_vkeys"/.test(s)) brought = s + "\n";
         else if (/"signed"/.test(s)) brought = s;

@@ -2,6 +2,7 @@
 
 import { loadBundled } from "./bundled";
 import type { Bytes } from "./bytes";
+import { start } from "./prooffile";
 import { maxFile, verifier } from "./receipt";
 import { type Root, isPilot, readRoot } from "./root";
 import { fallback } from "./signature";
@@ -11,6 +12,7 @@ import { type Trust, readTrust } from "./trust";
 function check(by: Root | Trust) {
   fallback.load = loadBundled;
   return async (receipt: Bytes) => {
+    if (trim(receipt.subarray(0, 4096)).startsWith("<") && trim(receipt).includes(start)) return { answer: "untold", reason: "dossier" };
     // The parser refuses a file that is too large by its size, so that one is not copied.
     const file = receipt.length > maxSaved(receipt, maxFile) ? receipt : lines(receipt);
     const { answer, step, why, statement, index, body, former } = await verifier(by)(file); // A verifier keeps what it has seen, so each call gets its own.

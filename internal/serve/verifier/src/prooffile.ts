@@ -1,6 +1,7 @@
 // A proof file is verifier.html with receipts and a founding file inside. It checks itself when it is opened.
 
 import { Untold } from "./bytes";
+import type { Dates } from "./date";
 import type { Whole } from "./whole";
 
 /** Contents are the texts of the files. */
@@ -12,9 +13,10 @@ export interface Contents {
   absence?: unknown;
   word_absence?: unknown;
   whole?: Whole;
+  dates?: Dates;
 }
 
-const start = '<script type="application/json" id="proof-file">';
+export const start = '<script type="application/json" id="proof-file">';
 
 /** pack appends the contents to the checker. No "<" is left in them, so no text can end the element. */
 export const pack = (checker: string, contents: Contents) => `${checker}${start}${JSON.stringify(contents).replaceAll("<", "\\u003c")}</script>\n`;
@@ -23,7 +25,7 @@ export const pack = (checker: string, contents: Contents) => `${checker}${start}
 export function unpack(html: string): Contents {
   try {
     const contents = JSON.parse(html.slice(html.lastIndexOf(start) + start.length).split("<")[0]) as Contents;
-    // These stop older checkers: see Guard in Go.
+    // These stop older checkers: see guard in package prooffile.
     const guards = ["word_absence", "whole"].filter((member) => member in contents).map((member) => `{"needs_newer_cityproof":"${member}"}`);
     contents.receipts = contents.receipts.filter((r) => !guards.includes(r.text));
     if ([contents.keys, ...contents.receipts.flatMap((r) => [r.name, r.text])].every((s) => typeof s === "string")) return contents;

@@ -163,11 +163,17 @@ export const witnessesOf = (root: Root, log: Trust["log"]) => root.witnesses.fil
 
 /** trustOf chooses the member's keys that count for a head. */
 export function trustOf(member: Member, note: string): Trust {
-  const { text, signatures } = parseNote(note);
-  const { origin, size } = parseCheckpoint(text);
+  const { origin } = parseCheckpoint(parseNote(note).text);
   need([member, ...member.earlier].some((log) => log.origin === origin));
   if (origin !== member.origin || member.earlier.some((e) => e.size === undefined)) throw new Untold("renew");
+  return { ...member, log: logKeysOf(member, note), earlier: member.earlier as Trust["earlier"] };
+}
+
+/** logKeysOf is Member.LogKeys. It takes a head from before a move too. */
+export function logKeysOf(member: Member, note: string): Trust["log"] {
+  const { text, signatures } = parseNote(note);
+  const { origin, size } = parseCheckpoint(text);
   const log = member.logs.find(({ keys: [key], end }) => key.name === origin && size <= (end ?? size) && signatures.some((s) => s.ref === key.ref));
   need(log);
-  return { ...member, log: log.keys, earlier: member.earlier as Trust["earlier"] };
+  return log.keys;
 }

@@ -3,6 +3,7 @@
 import { cosigners } from "./authority";
 import type { Bytes } from "./bytes";
 import type { JSONValue } from "./canonical";
+import type { Dated } from "./date";
 import { type Child, type Values, button, day, duration, el, fill, icon, link, saveButton, say } from "./dom";
 import { type Basis, remember } from "./founding";
 import { type Verdict, failure, isRoot, steps } from "./receipt";
@@ -14,8 +15,8 @@ export interface Checked extends Verdict {
   file?: Bytes;
   /** facts tell the signed text in words. Only the verify page has them: a record's page says the same itself. */
   facts?: Node[];
-  /** dated is the Unix time that a date proof shows. */
-  dated?: number;
+  /** dated is what a date proof shows. */
+  dated?: Dated;
 }
 
 export interface Report {

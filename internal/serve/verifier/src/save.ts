@@ -1,5 +1,6 @@
 // Saves what the proof line has checked as one file. It is loaded when a reader asks for that.
 
+import type { Dates } from "./date";
 import { pack } from "./prooffile";
 
 /** proofFile throws if the checker or a date proof can't be fetched. The file checks the dates when it is opened. */
@@ -11,7 +12,16 @@ export async function proofFile(base: string, city: string, keys: string, checke
   }));
   const [checker, ...enclosed] = await Promise.all([fetchText(base + "/verifier.html"), ...receipts]);
   if (!checker) throw new Error("the site has no checker");
-  return pack(checker + account(), { keys, receipts: enclosed });
+  return pack(checker + account(), { keys, receipts: enclosed, dates: await datesOf(base, city, keys, checked) });
+}
+
+/** datesOf fetches what carries the dates past changes of witnesses. */
+async function datesOf(base: string, city: string, keys: string, checked: { index?: bigint }[]): Promise<Dates | undefined> {
+  const { signed } = JSON.parse(keys);
+  if (!(signed?.cityproof.witnesses_since > 1)) return undefined;
+  const roots = await Promise.all(Array.from({ length: signed.version - 1 }, (_, i) => fetchText(`${base}/roots/${i + 1}.json`)));
+  const each = await Promise.all(checked.map((v) => fetchText(`${base}/api/v1/receipts/${city}/${v.index}.dates`)));
+  return { roots: roots.filter((file) => file !== undefined), proofs: Object.assign({}, ...each.map((file) => file && JSON.parse(file).proofs)) };
 }
 
 /** account returns the page's own account of the changes, with its warning that nobody signed it. */

@@ -69,6 +69,15 @@ test("verifier.html", async (t) => {
     }
   });
 
+  await t.test("it carries a date past new witnesses as Go does", async () => {
+    for (const [name, { page: proof, root, day, replaced }] of Object.entries(input.handovers)) {
+      await page.reload();
+      const said = await choose(page, file("proof.html", proof), file("root.json", root));
+      if (replaced) assert.match(said, /^unknown: .*cityproof receipt renew/s, name);
+      else assert.match(said, day ? RegExp(`^if: .*in the log on ${day}`, "s") : /^if: (?!.*in the log on)/s, name);
+    }
+  });
+
   await t.test("it ignores a root that another local file has stored", async () => {
     await page.addInitScript((file) => localStorage.setItem("cityproof.root", JSON.stringify({ file, confirmed: true })), input.files["root 1"]);
     await page.reload();

@@ -1,0 +1,218 @@
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"unicode"
+	"unicode/utf16"
+	"unicode/utf8"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/prooffile"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/register/textfile"
+)
+
+const usage = `Checks receipts, saved proofs and dossiers of Cityproof, offline.
+
+Usage:
+  cityproof-verify --root root.json FILE…     for an alliance or a pilot
+  cityproof-verify --trust trust.json FILE…   for a city in no alliance
+
+Get root.json or trust.json yourself, and not from whoever sent the files.
+Compare the fingerprint in the last lines with the one that the alliance has
+published last. The exit code is 0 for true, 1 for false, 2 for wrong usage and
+3 for could not tell.
+
+Flags:
+`
+
+// The exit codes are those of cityproof.
+const (
+	exitTrue = iota
+	exitFalse
+	exitUsage
+	exitUnknown
+)
+
+func main() { os.Exit(run(os.Args[1:], os.Stdout, os.Stderr)) }
+
+func run(args []string, out, errOut io.Writer) int {
+	flags := flag.NewFlagSet("cityproof-verify", flag.ContinueOnError)
+	rootFile := flags.String("root", "", "the alliance's newest root.json `file`")
+	trustFile := flags.String("trust", "", "the trust `file` of a city in no alliance")
+	asJSON := flags.Bool("json", false, "print JSON, as cityproof verify does")
+	flags.SetOutput(errOut)
+	flags.Usage = func() {
+		fmt.Fprint(errOut, usage)
+		flags.PrintDefaults()
+	}
+	var files []string
+	err := flags.Parse(args)
+	for ; err == nil && flags.NArg() > 0; err = flags.Parse(flags.Args()[1:]) { // Flags may follow the files.
+		files = append(files, flags.Arg(0))
+	}
+	switch {
+	case errors.Is(err, flag.ErrHelp):
+		return exitTrue
+	case err != nil:
+		return exitUsage
+	case len(files) == 0 || (*rootFile == "") == (*trustFile == ""):
+		fmt.Fprint(errOut, "error: give either --root or --trust, and at least one file\n\n")
+		flags.Usage()
+		return exitUsage
+	}
+	if st, err := os.Stat(*rootFile); err == nil && st.IsDir() { // an archive
+		*rootFile = filepath.Join(*rootFile, "root.json")
+	}
+	keys, err := readKeys(*rootFile, *trustFile)
+	if err != nil {
+		say(errOut, "error: %v", err)
+		say(errOut, "hint: get %s again through a channel that you trust", *rootFile+*trustFile)
+		return exitUsage
+	}
+	if keys.Root.IsPilot() {
+		say(errOut, root.PilotNotice)
+	}
+	all, err := check(keys, files)
+	if err != nil {
+		say(errOut, "error: %v", err)
+		if prooffile.IsFalse(err) {
+			return exitFalse
+		}
+		return exitUsage
+	}
+	if *asJSON {
+		printJSON(out, all)
+		out = errOut
+	} else {
+		printResults(out, all)
+	}
+	return conclude(out, all)
+}
+
+func readKeys(rootFile, trustFile string) (keys prooffile.Keys, err error) {
+	b, err := userfile.ReadText(rootFile+trustFile, receipt.MaxTrust)
+	if err != nil {
+		return keys, err
+	}
+	if trustFile != "" {
+		keys.Trust, err = receipt.ParseTrust(textfile.Lines(b))
+	} else if keys.Root, err = root.Parse(textfile.Trim(b)); err == nil {
+		err = keys.Root.Verify()
+	}
+	if err == nil && keys.Root != nil {
+		keys.Others = prooffile.Beside(keys.Root, func(name string) ([]byte, error) {
+			return userfile.ReadText(filepath.Join(filepath.Dir(rootFile), name), root.MaxFile)
+		})
+	}
+	return keys, err
+}
+
+func check(keys prooffile.Keys, files []string) (all []*prooffile.Result, err error) {
+	for _, file := range files {
+		b, err := userfile.ReadWithin(file, prooffile.Limit)
+		if err != nil {
+			return nil, err
+		}
+		dates, _ := userfile.ReadText(file+prooffile.DatesSuffix, prooffile.MaxDates) // Most receipts have none.
+		proofs, err := prooffile.Read(file, b, dates)
+		if err != nil {
+			return nil, err
+		}
+		for _, p := range proofs {
+			all = append(all, keys.Check(p))
+		}
+	}
+	return all, nil
+}
+
+func printResults(out io.Writer, all []*prooffile.Result) {
+	for _, r := range all {
+		for _, c := range r.Claims {
+			say(out, "%-4s%-12s%s", map[bool]string{true: "yes", false: "?"}[c.Told], c.Name, c.Text)
+			if c.RestsOn != "" {
+				say(out, "%16srests on %s", "", c.RestsOn)
+			}
+		}
+		if r.Body != nil {
+			say(out, "The signed record says:")
+			printIndented(out, json.RawMessage(r.Body))
+		}
+		say(out, "%s", r.Sentence())
+		say(out, "")
+	}
+}
+
+func printJSON(out io.Writer, all []*prooffile.Result) {
+	type shown struct {
+		Pilot string `json:"pilot,omitempty"`
+		*prooffile.Result
+	}
+	list := make([]shown, len(all))
+	for i, r := range all {
+		if list[i].Result = r; r.By.IsPilot() {
+			list[i].Pilot = root.PilotNotice
+		}
+	}
+	printIndented(out, list)
+}
+
+func printIndented(out io.Writer, value any) {
+	var text strings.Builder
+	e := json.NewEncoder(&text)
+	e.SetEscapeHTML(false)
+	e.SetIndent("", "  ")
+	_ = e.Encode(value) // Results and verified bodies can be encoded.
+	for line := range strings.Lines(text.String()) {
+		say(out, "%s", strings.TrimSuffix(line, "\n"))
+	}
+}
+
+// conclude prints the verdict on all files, and returns its exit code.
+func conclude(out io.Writer, all []*prooffile.Result) int {
+	said := map[root.Hash]bool{}
+	for _, r := range all {
+		if v := r.By; v != nil && !said[v.ID] {
+			said[v.ID] = true
+			say(out, "Checked by version %d of the root.json of %s, with the fingerprint", v.Version, v.Terms.Name)
+			say(out, "  %s", v.ID)
+		}
+	}
+	err := prooffile.Worst(all)
+	if err == nil {
+		say(out, "TRUE: every proof above holds.")
+		return exitTrue
+	}
+	if known, ok := errors.AsType[*prooffile.Error](err); ok {
+		say(out, "hint: %s", known.Hint)
+	}
+	if prooffile.IsFalse(err) {
+		say(out, "FALSE: %v", err)
+		return exitFalse
+	}
+	say(out, "COULD NOT TELL: %v", err)
+	return exitUnknown
+}
+
+// say prints one line. It writes what can't be seen as JSON does, so that no file controls the terminal.
+func say(out io.Writer, format string, args ...any) {
+	var line []byte
+	for _, r := range fmt.Sprintf(format, args...) {
+		if unicode.IsGraphic(r) {
+			line = utf8.AppendRune(line, r)
+			continue
+		}
+		for _, unit := range utf16.AppendRune(nil, r) {
+			line = fmt.Appendf(line, `\u%04x`, unit)
+		}
+	}
+	fmt.Fprintf(out, "%s\n", line)
+}

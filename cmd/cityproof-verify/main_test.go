@@ -1,0 +1,63 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/audit/prooffile"
+)
+
+const frozen = "../../integration/testdata/frozen/"
+
+func read(t *testing.T, file string) []byte {
+	t.Helper()
+	b, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return b
+}
+
+func TestSharedCases(t *testing.T) {
+	var cases []struct {
+		Name, Root, Trust, Receipt, Want string
+		Replace                          []string
+	}
+	if err := json.Unmarshal(read(t, "../../verify/testdata/cases.json"), &cases); err != nil || len(cases) == 0 {
+		t.Fatalf("%d cases, %v", len(cases), err)
+	}
+	for _, c := range cases {
+		text, file := read(t, frozen+c.Receipt), filepath.Join(t.TempDir(), "\x1b[2J.receipt")
+		if c.Replace != nil {
+			text = bytes.Replace(text, []byte(c.Replace[0]), []byte(c.Replace[1]), 1)
+		}
+		if err := os.WriteFile(file, text, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		keys, want := "--root", map[string]int{"false": exitFalse, "untold": exitUnknown}[c.Want]
+		if c.Trust != "" {
+			keys = "--trust"
+		}
+		if !prooffile.MayBeReceipt(text) {
+			want = exitUsage
+		}
+		var out strings.Builder
+		if got := run([]string{file, keys, frozen + c.Root + c.Trust}, &out, &out); got != want || strings.Contains(out.String(), "\x1b") {
+			t.Errorf("%s: exit code %d, want %d and no control character\n%q", c.Name, got, want, &out)
+		}
+	}
+}
+
+func TestWrongUsageGivesNoVerdict(t *testing.T) {
+	const keys, file = frozen + "alliance-1/root.2.json", frozen + "alliance-1/last.receipt"
+	for _, args := range [][]string{{}, {file}, {"--root", keys}, {"--root", file, file}, {"--root", keys, keys}, {"--root", keys, "--trust", keys, file}, {"--root", keys, file, "missing"}} {
+		var out, errOut strings.Builder
+		if got := run(args, &out, &errOut); got != exitUsage || out.Len() > 0 || !strings.HasPrefix(errOut.String(), "error: ") {
+			t.Errorf("run(%q) = %d, want %d\n%s%s", args, got, exitUsage, &out, &errOut)
+		}
+	}
+}

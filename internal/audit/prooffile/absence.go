@@ -1,0 +1,135 @@
+package prooffile
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/audit/absence"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+)
+
+// checkAbsence repeats a dossier's search under a verified head.
+func (p *Proof) checkAbsence(out *Result, head *absence.Head) error {
+	result, err := head.Verify(p.absence)
+	if errors.Is(err, absence.ErrUnclosed) {
+		return undecided(err, "nothing in it was found false; cityproof receipt renew FILE reads the log further")
+	}
+	if err != nil {
+		return refuted(err, forgedHint)
+	}
+	out.City = result.Head.City
+	if result.HasCopies || result.OnlyCopies {
+		out.untold("copies", copiesWarning(result.Scope))
+	}
+	out.Claims = append(out.Claims, receipt.Claim{Name: "entries", Told: true, RestsOn: "the hashes from the entries to the first receipt's head",
+		Text: fmt.Sprintf("the file holds the first %s of %s; %s searched",
+			count(result.Entries, "entry", "entries"), result.Head.Origin, count(result.Searched, "body was", "bodies were"))})
+	if len(result.Mentions) > 0 {
+		out.untold("mentions", "these "+mentions(result))
+	}
+	if len(result.Partial) > 0 {
+		out.untold("unsearched", unsearched(result))
+	}
+	if len(result.Gaps) > 0 {
+		out.untold("gaps", "these are erased, left out or unreadable: "+entryNames(result.Gaps))
+	}
+	out.untold("use", "whether the city used it, or said so in other words or elsewhere, can't be told")
+	if err := AbsenceError(result); err != nil {
+		return err
+	}
+	out.Absent = fmt.Sprintf("%s had declared no system with %s by %s", out.City, result.Term.Code, result.Until.Format(time.RFC3339))
+	if result.Word != "" {
+		out.Absent = fmt.Sprintf("no record of %s had the word %q in its text by %s", out.City, result.Word, result.Until.Format(time.RFC3339))
+		if len(result.Singles) > 0 {
+			out.Absent += "; " + singles(result)
+		}
+		if len(result.Partial) > 0 {
+			out.Absent += "; attachments and withheld values were not searched"
+		}
+	}
+	if result.OnlyCopies {
+		out.Absent = copiesWarning(result.Scope) + "; " + out.Absent
+	}
+	return nil
+}
+
+// Remarks returns what whoever has made a search should read beside its result.
+func Remarks(r *absence.Result) (lines []string) {
+	if len(r.Singles) > 0 {
+		lines = append(lines, "Note: "+singles(r))
+	}
+	if len(r.Mentions) > 0 {
+		lines = append(lines, "Read these, which "+mentions(r))
+	}
+	if len(r.Partial) > 0 {
+		lines = append(lines, "Note: "+unsearched(r))
+	}
+	return lines
+}
+
+const forgedHint = "keep the file, which is damaged or forged; cityproof dossier writes a new one"
+
+// AbsenceError returns nil if a result proves the absence.
+func AbsenceError(r *absence.Result) error {
+	switch {
+	case len(r.Declared) > 0:
+		what := cmp.Or(r.Term.Code, fmt.Sprintf("something with %q", r.Word))
+		return refuted(fmt.Errorf("%s had declared %s by %s: %s", r.Head.City, what, r.Day, entryNames(r.Declared)),
+			fmt.Sprintf("cityproof dossier %s/%s shows what it said", r.Head.City, r.Declared[0].Statement.Subject))
+	case len(r.Later) > 0:
+		return undecided(fmt.Errorf("%s has declared it, and no witness shows that this was after %s: %s", r.Head.City, r.Day, entryNames(r.Later)),
+			"the city dates it later; try an earlier day with --on")
+	case r.Hidden():
+		hidden := slices.DeleteFunc(slices.Clone(r.Gaps), func(e absence.Entry) bool { return !r.Counts(e) })
+		return undecided(fmt.Errorf("an erased or unreadable text may have declared it: %s", entryNames(hidden)), "only the other entries are shown not to declare it")
+	case r.Until.Format(time.DateOnly) < r.Day:
+		return undecided(fmt.Errorf("the signed head is of %s, before %s", r.Until.Format(time.RFC3339), r.Day), "the absence is shown only up to that time")
+	}
+	return nil
+}
+
+func mentions(r *absence.Result) string {
+	if r.Word != "" {
+		return "have a similar word: " + entryNames(r.Mentions)
+	}
+	return "name or deny it: " + entryNames(r.Mentions)
+}
+
+func singles(r *absence.Result) string {
+	parts := []string{"only the exact phrase was sought"}
+	for _, s := range r.Singles {
+		parts = append(parts, fmt.Sprintf("%q is in %s", s.Word, count(s.Texts, "text", "texts")))
+	}
+	return strings.Join(parts, "; ")
+}
+
+func unsearched(r *absence.Result) string {
+	return "the attachments and withheld values of these were not searched: " + entryNames(r.Partial)
+}
+
+func entryNames(entries []absence.Entry) string {
+	const most = 20
+	var names []string
+	for _, e := range entries[:min(len(entries), most)] {
+		name := fmt.Sprint("entry ", e.Index)
+		if e.Statement != nil {
+			name = fmt.Sprintf("%s (%s)", e.Statement.Subject, name)
+		}
+		names = append(names, name)
+	}
+	if len(entries) > most {
+		names = append(names, fmt.Sprint(len(entries)-most, " more"))
+	}
+	return strings.Join(names, ", ")
+}
+
+func copiesWarning(s absence.Scope) string {
+	if s.OnlyCopies {
+		return "this shows nothing about the observed bodies, because the log only copies what others published"
+	}
+	return "this shows nothing about the other bodies whose systems the log copies"
+}

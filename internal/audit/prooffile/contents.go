@@ -1,0 +1,105 @@
+package prooffile
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/audit/absence"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+)
+
+// Start begins the element of a page that holds its Contents as JSON.
+const Start = `<script type="application/json" id="proof-file">`
+
+// MaxReceipts is how many receipts the browser's script checks in one page.
+const MaxReceipts = 100
+
+// MaxPage limits a dossier or a file from "Save the proof", in bytes.
+const MaxPage = MaxReceipts*receipt.MaxFile + absence.MaxSize*3/2
+
+// Contents are the files in a page, as in src/prooffile.ts of package verifier.
+type Contents struct {
+	Keys     string     `json:"keys"` // root.json or a trust file
+	Receipts []Enclosed `json:"receipts"`
+	// Absence belongs to the head of the first receipt. The browser's script does not check it.
+	Absence *absence.Proof `json:"absence,omitempty"`
+	// WordAbsence is such a proof about a word, which older programs would call forged.
+	WordAbsence *absence.Proof `json:"word_absence,omitempty"`
+	// Whole belongs to that head too. The script checks it as well.
+	Whole *absence.Whole `json:"whole,omitempty"`
+	// Dates carry the receipts' dates past changes of witnesses. Older programs ignore them.
+	Dates receipt.Dates `json:"dates,omitzero"`
+}
+
+// Enclosed is one receipt.
+type Enclosed struct {
+	Name string `json:"name"`
+	Text string `json:"text"`
+	Date string `json:"date,omitempty"` // a date proof
+}
+
+// guard stands among the receipts for a member of Contents that older programs skip. They take it
+// for a receipt of a later form and answer "could not tell", where they would have said "true".
+func guard(member string) Enclosed {
+	return Enclosed{Name: member, Text: `{"needs_newer_cityproof":"` + member + `"}`}
+}
+
+func (c *Contents) guards() (all []Enclosed) {
+	if c.WordAbsence != nil {
+		all = append(all, guard("word_absence"))
+	}
+	if c.Whole != nil {
+		all = append(all, guard("whole"))
+	}
+	return all
+}
+
+// Format returns the element that ends a page.
+func (c *Contents) Format() ([]byte, error) {
+	guarded := *c
+	guarded.Receipts = slices.Concat(c.Receipts, c.guards())
+	text, err := json.Marshal(guarded) // It escapes "<", so no text can end the element.
+	return slices.Concat([]byte(Start), text, []byte("</script>\n")), err
+}
+
+// ErrNoProof is wrapped for a file that was probably named by mistake.
+var ErrNoProof = errors.New("is no receipt")
+
+// Parse returns the contents of a page in UTF-8. Its error wraps ErrNoProof, or is an *Error.
+func Parse(name string, page []byte) (_ *Contents, err error) {
+	var members map[string]json.RawMessage // A struct would also take names in another case, which browsers do not.
+	var receipts []map[string]string
+	if at := bytes.LastIndex(page, []byte(Start)); at >= 0 {
+		text, _, _ := bytes.Cut(page[at+len(Start):], []byte("<"))
+		if err = json.Unmarshal(text, &members); err == nil {
+			err = json.Unmarshal(members["receipts"], &receipts)
+		}
+	}
+	c := &Contents{}
+	if err := cmp.Or(member(members["absence"], &c.Absence), member(members["word_absence"], &c.WordAbsence), member(members["whole"], &c.Whole)); err != nil {
+		return nil, refuted(fmt.Errorf("reading the log in %s: %w", name, err), "the file is damaged or forged")
+	}
+	_, _ = json.Unmarshal(members["keys"], &c.Keys), json.Unmarshal(members["dates"], &c.Dates) // Without them, less is proved.
+	for _, r := range receipts {
+		if !slices.ContainsFunc(c.guards(), func(g Enclosed) bool { return g.Text == r["text"] }) {
+			c.Receipts = append(c.Receipts, Enclosed{r["name"], r["text"], r["date"]})
+		}
+	}
+	if err != nil || len(c.Receipts) == 0 {
+		return nil, fmt.Errorf("%s %w", name, ErrNoProof)
+	}
+	return c, nil
+}
+
+// member reads an optional proof. One that is null is there, and proves nothing.
+func member[T any](text json.RawMessage, into **T) error {
+	if text == nil {
+		return nil
+	}
+	*into = new(T)
+	return json.Unmarshal(text, *into)
+}

@@ -1,0 +1,197 @@
+package check
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/local"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// records are one city's, as show and history read them. A *client.Client asks the city's node, and a
+// folderRecords reads an archive.
+type records interface {
+	Newest(ctx context.Context, subject string, kind declaration.Kind) (*client.Record, error)
+	Revision(ctx context.Context, subject string, kind declaration.Kind, revision uint32) (*client.Record, error)
+	History(ctx context.Context, subject string, kind declaration.Kind) ([]*client.Record, error)
+	Withdrawn(ctx context.Context, kind declaration.Kind, each func(*client.Record) error) error
+	Files() (*client.LogReader, error)
+}
+
+// reading makes a command of a function that shows the record with a name.
+func (q *query) reading(a *app.App, show func(context.Context, records, string, declaration.Kind) error) func(*cobra.Command, []string) error {
+	return func(cmd *cobra.Command, args []string) error {
+		return q.withRecords(cmd.Context(), a, func(c records, kind declaration.Kind) error { return show(cmd.Context(), c, args[0], kind) })
+	}
+}
+
+// withRecords calls f with the records that the flags name, and with --kind.
+func (q *query) withRecords(ctx context.Context, a *app.App, f func(records, declaration.Kind) error) error {
+	if !isFolder(q.Node) {
+		c, kind, err := connect(ctx, a, q)
+		if err != nil {
+			return err
+		}
+		defer c.Close()
+		return f(c, kind)
+	}
+	a.NoEffect("grpc", "--node names a folder")
+	kind, err := readKind(q.kind)
+	if err != nil {
+		return err
+	}
+	own, _ := a.OwnCity(ctx) // Without one, the address must name the city.
+	d := &dossier{Register: app.RegisterIn(q.Connection), city: cmp.Or(a.Expected(), own)}
+	d.Narrow(d.city, local.Records)
+	return d.UseLogs(ctx, a, func(x *index.Index, found *local.Logs) error {
+		if d.city == "" && len(found.All) != 1 {
+			return app.Usage(errors.New("which city?"), "name the record with its city, like nl-kanaalstad/dep/17")
+		}
+		d.city = cmp.Or(d.city, found.All[0].City)
+		if err := d.open(ctx, a, x, found); err != nil {
+			return err
+		}
+		c := &folderRecords{dossier: d}
+		c.files, _, c.unopened = client.LogAt(ctx, a.Nodes.Open, q.Node, d.head.Origin)
+		return x.Read(ctx, "", func(v *index.View) error {
+			c.view = v
+			return f(c, kind)
+		})
+	})
+}
+
+// folderRecords takes a city's records from the reader's index, which has verified each of them.
+type folderRecords struct {
+	*dossier
+	view     *index.View
+	files    *client.LogReader
+	unopened error
+}
+
+func (c *folderRecords) Files() (*client.LogReader, error) { return c.files, c.unopened }
+
+func (c *folderRecords) Newest(ctx context.Context, subject string, kind declaration.Kind) (*client.Record, error) {
+	newest, err := c.find(ctx, subject, kind)
+	if err != nil {
+		return nil, err
+	}
+	return c.record(ctx, newest)
+}
+
+func (c *folderRecords) Revision(ctx context.Context, subject string, kind declaration.Kind, revision uint32) (*client.Record, error) {
+	r, err := c.find(ctx, subject, kind)
+	if err != nil {
+		return nil, err
+	}
+	if r, err = c.view.Revision(ctx, r.Key(), int(revision)); err != nil {
+		return nil, fmt.Errorf("reading revision %d of %s: %w", revision, subject, err)
+	}
+	return c.record(ctx, r)
+}
+
+func (c *folderRecords) History(ctx context.Context, subject string, kind declaration.Kind) (all []*client.Record, err error) {
+	newest, err := c.find(ctx, subject, kind)
+	for n := uint32(1); err == nil && n <= newest.Revision; n++ {
+		if rec, err := c.Revision(ctx, newest.Subject.String(), "", n); err == nil {
+			all = append(all, rec)
+		} else if !errors.Is(err, index.ErrNotFound) { // A revision by an ended key does not count.
+			return nil, err
+		}
+	}
+	return all, err
+}
+
+func (c *folderRecords) Withdrawn(ctx context.Context, kind declaration.Kind, each func(*client.Record) error) error {
+	subjects, err := c.newestWhere(ctx, kind, func(r *index.Record) bool { return r.Operation == declaration.Withdraw })
+	for _, subject := range subjects {
+		rec, err := c.Newest(ctx, subject, "")
+		if err == nil {
+			err = each(rec)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+// newestWhere returns the subjects of a kind, or of any, whose newest revision fits.
+func (c *folderRecords) newestWhere(ctx context.Context, kind declaration.Kind, fits func(*index.Record) bool) ([]string, error) {
+	found := map[string]bool{}
+	err := c.view.EachOf(ctx, c.city, func(r *index.Record) error {
+		if delete(found, r.Subject.String()); cmp.Or(kind, r.Subject.Kind) == r.Subject.Kind && fits(r) {
+			found[r.Subject.String()] = true
+		}
+		return nil
+	})
+	return slices.Sorted(maps.Keys(found)), err
+}
+
+// find returns the newest revision of a subject or a nickname.
+func (c *folderRecords) find(ctx context.Context, name string, kind declaration.Kind) (*index.Record, error) {
+	if _, err := declaration.ParseSubject(name); err != nil {
+		named, err := c.newestWhere(ctx, kind, func(r *index.Record) bool { return r.Body.GetNickname() == name })
+		if err != nil || len(named) != 1 {
+			return nil, cmp.Or(err, app.Unknown(fmt.Errorf("%d records of %s have the nickname %q", len(named), c.city, name), "name one by its number, like dep/17; cityproof search finds it"))
+		}
+		name = named[0]
+	}
+	c.view.Release()
+	r, err := c.view.Record(ctx, c.city+"/"+name)
+	if err != nil {
+		return nil, app.Unknown(fmt.Errorf("reading %s of %s: %w", name, c.city, err), "cityproof search with the same --node lists the records")
+	}
+	return r, nil
+}
+
+func (c *folderRecords) record(ctx context.Context, r *index.Record) (*client.Record, error) {
+	envelope, err := c.view.Envelope(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	signed, err := declaration.ParseSigned(envelope)
+	if err != nil {
+		return nil, err
+	}
+	head := client.Head{Origin: c.head.Origin, Size: c.head.Size, Root: c.head.Root}
+	out := &client.Record{Raw: r.Raw, Leaf: &client.Leaf{
+		Index: r.Index, Hash: r.Leaf, Envelope: envelope, Statement: signed.Statement, Head: head, Checkpoint: c.log.Checkpoint, Trusted: true,
+	}}
+	switch {
+	case r.Raw != nil:
+		out.Body, out.Unexplained, err = signed.Statement.ReadBody(r.Raw)
+	case r.ErasedBy.IsZero():
+		err = app.Unknown(fmt.Errorf("the text of %s is not in the folder", r.Key()), "try another copy of the archive")
+	default:
+		out.ErasedBy, err = c.Revision(ctx, r.ErasedBy.String(), "", 1)
+	}
+	return out, err
+}
+
+// witnesses says who has signed the folder's head, and when.
+func (c *folderRecords) witnesses() string {
+	if c.alliance == nil {
+		return "not checked here: cityproof verify checks the folder's receipts"
+	}
+	f, err := (&client.Final{Checkpoint: c.log.Checkpoint, Authority: c.authority}).Verify(c.alliance)
+	if err != nil {
+		return "NOT CONFIRMED: " + term.Line(err.Error())
+	}
+	if c.alliance.IsPilot() {
+		return root.PilotNotice
+	}
+	return strings.Join(f.Witnesses(), ", ") + " saw this very log at " + time.Unix(f.Time(), 0).UTC().Format(time.RFC3339)
+}

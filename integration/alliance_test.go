@@ -38,6 +38,8 @@ type alliance struct {
 	env         []string       // of all programs
 	authorities *x509.CertPool // that members' certificates are of; nil: they speak without TLS
 	n           atomic.Int64   // declarations of this test
+
+	now func() time.Time // if set, cityproof runs in this process, by this clock
 }
 
 // machine is where a member's node runs and its officers work: this one, or one of a network (netns_linux_test.go).
@@ -234,6 +236,9 @@ func (a *alliance) startAll() {
 // on runs a program on a machine and returns what it printed and its exit code.
 func (a *alliance) on(h machine, program string, args ...string) (string, int) {
 	a.t.Helper()
+	if a.now != nil && program == cityproof {
+		return a.as("clerk", args...)
+	}
 	cmd := a.command(program, args...)
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &out

@@ -20,7 +20,7 @@ import (
 )
 
 // The programs, built once.
-var cityproof, cityproofNode string
+var cityproof, cityproofNode, cityproofVerify string
 
 func TestMain(m *testing.M) {
 	os.Exit(run(m))
@@ -41,12 +41,13 @@ func run(m *testing.M) int {
 		return 1
 	}
 	defer func() { _ = os.RemoveAll(dir) }()
-	build := exec.Command("go", "build", "-ldflags=-w", "-o", dir+string(filepath.Separator), "../cmd/cityproof", "../cmd/cityproof-node")
+	build := exec.Command("go", "build", "-ldflags=-w", "-o", dir+string(filepath.Separator), "../cmd/...")
 	if out, err := build.CombinedOutput(); err != nil {
 		fmt.Fprintf(os.Stderr, "building the programs: %v\n%s", err, out)
 		return 1
 	}
 	cityproof, cityproofNode = filepath.Join(dir, "cityproof"), filepath.Join(dir, "cityproof-node")
+	cityproofVerify = filepath.Join(dir, "cityproof-verify")
 	_ = os.Unsetenv("GOGC")           // It would replace the nodes' own setting, and some tests measure their memory.
 	_ = os.Unsetenv("XDG_STATE_HOME") // Each test remembers heads in a home of its own.
 	return m.Run()

@@ -26,7 +26,7 @@ func (a *allianceAuditor) lastFinal(ctx context.Context, nodes []string, origin 
 // keptSince says why a head of lastFinal may not be the newest.
 func keptSince(v *root.Root, head *signedHead) string {
 	f, _ := v.Final(head.note, head.keys) // usableHead has checked that.
-	return fmt.Sprintf("too few witnesses confirm a head now, so this is the last final one that a node has kept, of %s; later records may be hidden", timeOf(f.Time()))
+	return fmt.Sprintf("too few witnesses confirm the newest, so this is the last final head that a node has kept, of %s; later records may be hidden", timeOf(f.Time()))
 }
 
 // finalPatience returns how long to wait for a node that asks the witnesses, or 0 for as long as it

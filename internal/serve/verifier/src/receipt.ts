@@ -163,17 +163,17 @@ export const witnessesOf = (root: Root, log: Trust["log"]) => root.witnesses.fil
 
 /** trustOf chooses the member's keys that count for a head. */
 export function trustOf(member: Member, note: string): Trust {
-  const { origin } = parseCheckpoint(parseNote(note).text);
-  need([member, ...member.earlier].some((log) => log.origin === origin));
-  if (origin !== member.origin || member.earlier.some((e) => e.size === undefined)) throw new Untold("renew");
-  return { ...member, log: logKeysOf(member, note), earlier: member.earlier as Trust["earlier"] };
-}
-
-/** logKeysOf is Member.LogKeys. It takes a head from before a move too. */
-export function logKeysOf(member: Member, note: string): Trust["log"] {
   const { text, signatures } = parseNote(note);
   const { origin, size } = parseCheckpoint(text);
+  need([member, ...member.earlier].some((log) => log.origin === origin));
+  if (origin !== member.origin || member.earlier.some((e) => e.size === undefined)) throw new Untold("renew");
   const log = member.logs.find(({ keys: [key], end }) => key.name === origin && size <= (end ?? size) && signatures.some((s) => s.ref === key.ref));
   need(log);
-  return log.keys;
+  return { ...member, log: log.keys, earlier: member.earlier as Trust["earlier"] };
+}
+
+/** logKeysOf is Member.LogKeys. It takes a head from before a move too, because each key is named after its log. */
+export function logKeysOf(member: Member, note: string): Trust["log"] {
+  const { origin } = parseCheckpoint(parseNote(note).text);
+  return trustOf({ ...member, origin, earlier: [] }, note).log;
 }

@@ -26,11 +26,18 @@ import (
 // Renew rewrites receipts with a final head from the first of places that has one. It waits up to wait for such a
 // head.
 func (a *App) Renew(ctx context.Context, v *root.Root, places []string, wait time.Duration, files []string) error {
+	asked := time.Now()
 	return a.renewAll(ctx, wait, files, func(old *receipt.Receipt, dates *receipt.Dates) (file []byte, seen string, err error) {
 		for _, place := range places {
 			if file, seen, err = a.renewAt(ctx, place, v, old, dates); err == nil {
 				break
 			}
+		}
+		if mayBecomeFinal(err) && time.Since(asked) > rootInterval {
+			if later, _ := a.laterRoots(ctx, v, places); len(later) > 0 { // If nobody answers, v stays.
+				v = later[len(later)-1]
+			}
+			asked = time.Now()
 		}
 		return file, seen, err
 	})
@@ -38,6 +45,9 @@ func (a *App) Renew(ctx context.Context, v *root.Root, places []string, wait tim
 
 // pollInterval is how often renewAll asks again.
 const pollInterval = 250 * time.Millisecond
+
+// rootInterval is how often a renewal that waits asks whether the witnesses have changed meanwhile.
+const rootInterval = 5 * time.Second
 
 // renewAll rewrites each file with what renew returns. It asks again, for up to wait, while no head proves it.
 func (a *App) renewAll(ctx context.Context, wait time.Duration, files []string, renew func(*receipt.Receipt, *receipt.Dates) ([]byte, string, error)) error {

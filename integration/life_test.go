@@ -304,7 +304,7 @@ func (l *life) end() {
 	out = l.wants(l.visitor, 0, cityproofVerify, l.file("sleeper.html"), "--root", l.file("sleeper/.config/cityproof/root.json"))
 	contains(l.t, out, last.ID.String(), "TRUE: every proof")
 	if first := l.proofs[1]; !l.isFrozen(first.about.city) {
-		contains(l.t, out, "already in the log at "+first.dated.Format(time.RFC3339))
+		contains(l.t, out, "Witnesses had seen it by "+first.dated.Format(time.RFC3339))
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
 	"unicode"
 	"unicode/utf16"
 	"unicode/utf8"
@@ -147,6 +148,9 @@ func printResults(out io.Writer, all []*prooffile.Result) {
 			printIndented(out, json.RawMessage(r.Body))
 		}
 		say(out, "%s", r.Sentence())
+		if r.Verdict == prooffile.True && !r.Dated.IsZero() {
+			say(out, "Witnesses had seen it by %s.", r.Dated.Format(time.RFC3339))
+		}
 		say(out, "")
 	}
 }

@@ -33,6 +33,21 @@ type FinalHeads struct {
 	Obstacle error
 }
 
+// Time returns when the witnesses signed the newest of the members' heads, or the Unix time 0 if there is none.
+func (h *FinalHeads) Time() time.Time {
+	v := h.Roster.Root()
+	var newest int64
+	for _, m := range h.Members {
+		if m.Authority == nil {
+			continue
+		}
+		if proven, err := m.Authority.Verify(v); err == nil { // It was signed after the member's head.
+			newest = max(newest, proven.Registry.Time())
+		}
+	}
+	return time.Unix(newest, 0).UTC()
+}
+
 // FinalHead is a verified final head of a member's log.
 type FinalHead struct {
 	Member *roster.Member

@@ -2,6 +2,7 @@ package cli_test
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"errors"
 	"path/filepath"
 	"strings"
@@ -13,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/verify"
 )
 
@@ -73,6 +75,26 @@ func TestDossiersAreRenewedFromAnArchive(t *testing.T) {
 	w.do("show", owner+"/use/1", "--node", archive).exit(t, 3, "revision 2", "kr-busan", "What this revision changed")
 	w.do("history", owner+"/use/1", "--node", archive).exit(t, 3, "published", "amended")
 	w.do("show", "use/1", "--node", archive).exit(t, 2, "which city?")
+	w.do("findings", "--node", archive).exit(t, 3, "as of "+w.Now.UTC().Format(time.DateOnly), "The archive ends on")
+}
+
+func TestRenewedDossierTellsALaterErasure(t *testing.T) {
+	t.Parallel()
+	w, log := askWorld(t)
+	asked := map[string][]string{"erased": {owner + "/svc/1"}, "searched": {owner, "--absent-word", "Acme"}, "other": {owner + "/dep/1"}}
+	for name, about := range asked {
+		w.do(append([]string{"dossier", "-o", w.in(name + ".html")}, about...)...).exit(t, 0)
+	}
+	w.mu.Lock()
+	log.Erase(sha256.Sum256(log.FileOf(2)), proof.LeafHash(log.Entries[2]))
+	w.mu.Unlock()
+	for name := range asked {
+		file := w.in(name + ".html")
+		w.do("receipt", "renew", file).exit(t, 0)
+		if says := bytes.Contains(read(t, file), []byte("has since erased")); says == (name == "other") {
+			t.Errorf("%s tells of an erasure: %v", file, says)
+		}
+	}
 }
 
 // A frozen log gets no anchor by the next witnesses, so only the first renewal shows that they saw it in time.

@@ -52,7 +52,7 @@ If the alliance has ended, give the folder of its archive as HOST.`,
 	cmd.Flags().BoolVar(&yes, "yes", false, "keep it without asking")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		host := args[0]
-		if _, err := os.Stat(filepath.Join(host, client.RootPath(1))); err != nil && !strings.Contains(host, "://") {
+		if !isArchive(host) && !strings.Contains(host, "://") {
 			host = "https://" + host
 		}
 		if err := fetchRoot(cmd.Context(), a, host, yes); err != nil {
@@ -67,15 +67,25 @@ If the alliance has ended, give the folder of its archive as HOST.`,
 	return cmd
 }
 
+func isArchive(place string) bool {
+	_, err := os.Stat(filepath.Join(place, client.RootPath(1)))
+	return err == nil
+}
+
+const askOthers = "Compare the fingerprint with %s, by telephone or on paper. Don't ask\nthe node that you got it from."
+
 // confirmRoot saves the user's first root.json, once they have compared it.
 func confirmRoot(ctx context.Context, a *app.App, host string, served *root.Root, yes bool) error {
 	sayVersion(a, served)
 	a.NotePilot(served)
-	whom := "two of the witnesses"
-	if served.IsPilot() {
-		whom = "the secretariat"
+	switch {
+	case isArchive(host):
+		a.Say("Compare the fingerprint with the one that the alliance published last, such as in\na member's official gazette. Don't take it from this archive.")
+	case served.IsPilot():
+		a.Say(askOthers, "the secretariat")
+	default:
+		a.Say(askOthers, "two of the witnesses")
 	}
-	a.Say("Compare the fingerprint with %s, by telephone or on paper. Don't ask\nthe node that you got it from.", whom)
 	if err := a.Confirm(yes, "Is it the same?", "all later checks depend on this file", "nothing was kept"); err != nil {
 		return err
 	}

@@ -166,7 +166,7 @@ func (r *Register) UseLogs(ctx context.Context, a *App, f func(*index.Index, *lo
 		NoFacets:   r.fresh,
 		Directory:  directory,
 		Repeatable: r.Repeatable,
-		Now:        a.Now,
+		Now:        r.clock(a, logs),
 		Progress:   func() (func(done, total uint64), func()) { return a.Progress("indexing") },
 		Remark:     func(line string) { a.Note("%s", a.Fit(line)) },
 	}
@@ -210,6 +210,23 @@ func (r *Register) UseLogs(ctx context.Context, a *App, f func(*index.Index, *lo
 		return Unknown(fmt.Errorf("the answer may be incomplete: %w", errors.Join(logs.Gaps...)), "what is shown was verified; "+cmp.Or(wayOut, "try again later, or run cityproof audit")+accept)
 	}
 	return Both(recalled, err)
+}
+
+// clock returns the time of the answers. In an archive it stands still, because a city would otherwise
+// be late with all that fell due after the archive was written.
+func (r *Register) clock(a *App, logs *local.Logs) func() time.Time {
+	if !r.readsFolder() || logs.Heads == nil {
+		return a.Now
+	}
+	last := logs.Heads.Time()
+	day := last.Format(time.DateOnly)
+	if last.Unix() == 0 || day >= a.Now().UTC().Format(time.DateOnly) {
+		return a.Now
+	}
+	if r.AsOf == "" || r.AsOf > day {
+		a.Note("The archive ends on %s, so this is the answer for that day.", day)
+	}
+	return func() time.Time { return last }
 }
 
 // archiveHint explains the gaps of an answer from an archive.

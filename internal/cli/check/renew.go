@@ -3,6 +3,7 @@ package check
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"os"
@@ -22,6 +23,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/textfile"
+	"github.com/cityproof/cityproof/internal/register/words"
 	browser "github.com/cityproof/cityproof/internal/serve/verifier"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -220,21 +222,44 @@ func (s *saved) renew(ctx context.Context, a *app.App, d *dossier) error {
 			return err
 		}
 	}
-	var err error
+	erased, err := s.holdsErased(ctx, d)
+	if err != nil {
+		return err
+	}
 	if only := next.Receipts[0]; s.contents == nil {
 		next.Dates.Add(proof.LeafHash(s.receipts[0].Statement), only.Date)
 		err = app.ReplaceReceipt(s.name, s.receipts[0], []byte(only.Text), &next.Dates)
 	} else if err = d.collectAgain(ctx, head, &next); err == nil {
-		err = s.replacePage(a, d, next)
+		err = s.replacePage(a, d, next, erased)
 	}
 	if err != nil {
 		return err
 	}
 	a.Say("Renewed %s under the head of %s.", s.name, head.Time.Format(time.RFC3339))
+	if erased {
+		a.Note("warning: %s", words.English().Text("dossier.renewed.erased"))
+	}
 	if v := d.alliance; v != nil {
 		a.Say("It verifies by version %d of root.json, with the fingerprint\n  %s", v.Version, v.ID)
 	}
 	return nil
+}
+
+// holdsErased reports whether the file has a text that its city has erased.
+func (s *saved) holdsErased(ctx context.Context, d *dossier) (holds bool, err error) {
+	var bodies [][]byte
+	for _, r := range s.receipts {
+		bodies = append(bodies, r.Body)
+	}
+	if c := s.contents; c != nil {
+		bodies = append(bodies, cmp.Or(c.Absence, c.WordAbsence, &absence.Proof{}).Bodies...)
+	}
+	err = d.index.Read(ctx, "", func(v *index.View) error {
+		erased, err := v.ErasedBodies(ctx, d.city)
+		holds = slices.ContainsFunc(bodies, func(b []byte) bool { return erased[sha256.Sum256(b)] })
+		return err
+	})
+	return holds, err
 }
 
 // collectAgain reads the log for the proofs in c, because former witnesses' anchors close none. A text
@@ -263,7 +288,7 @@ func (d *dossier) collectAgain(ctx context.Context, head *absence.Head, c *proof
 }
 
 // replacePage writes a page whose new contents are all true, and keeps the old one beside it.
-func (s *saved) replacePage(a *app.App, d *dossier, next prooffile.Contents) error {
+func (s *saved) replacePage(a *app.App, d *dossier, next prooffile.Contents, erased bool) error {
 	today := next
 	today.Dates = receipt.Dates{} // An earlier version of root.json would explain the failure in place of its cause.
 	for _, p := range today.Proofs(s.name) {
@@ -271,7 +296,7 @@ func (s *saved) replacePage(a *app.App, d *dossier, next prooffile.Contents) err
 			return fmt.Errorf("the log has gone on, and no longer proves the same: %w", r.Err)
 		}
 	}
-	page, err := browser.ProofFile(browser.AccountIn(textfile.Decode(s.file)).Renewed(a.Now().UTC().Format(time.DateOnly)), next)
+	page, err := browser.ProofFile(browser.AccountIn(textfile.Decode(s.file)).Renewed(a.Now().UTC().Format(time.DateOnly), erased), next)
 	if err != nil {
 		return err
 	}

@@ -26,11 +26,15 @@ func ProofFile(a Account, c prooffile.Contents) ([]byte, error) {
 	return append(renderStandalone(a), contents...), err
 }
 
-// Renewed returns a dossier's account with a line under its title that says when its proofs were renewed.
-func (a Account) Renewed(day string) Account {
+// Renewed returns a dossier's account with a line under its title that says when its proofs were renewed,
+// and whether one of its texts had been erased by then.
+func (a Account) Renewed(day string, erased bool) Account {
 	if strings.HasSuffix(string(a.Article), "</article>") {
 		l := words.In(a.Lang)
 		line := html.EscapeString(l.Say("dossier.renewed", "date", l.Date(day)).String())
+		if erased {
+			line += " <strong>" + html.EscapeString(l.Say("dossier.renewed.erased").String()) + "</strong>"
+		}
 		a.Article = template.HTML(strings.Replace(string(a.Article), "</h1>", "</h1>\n<p>"+line+"</p>", 1)) //nolint:gosec // escaped
 	}
 	return a

@@ -66,6 +66,8 @@ type Account struct {
 	Unranked string
 	// NewUntil is the last day on which the city is a new member, if that is why it has no rank.
 	NewUntil string
+	// LeftNew says that the city left while it was new. It never had the time to fill its register.
+	LeftNew bool
 	// Failure is the error behind RuleFailed. It may quote the member's text.
 	Failure error
 	// Digest is the SHA-256 of all marks, in hex.
@@ -73,7 +75,10 @@ type Account struct {
 }
 
 // HasScore reports whether the member's points may be shown, with a rank or without one.
-func (a *Account) HasScore() bool { return a.Unranked != Forked && a.NewUntil == "" }
+func (a *Account) HasScore() bool { return a.Unranked != Forked && !a.IsNew() }
+
+// IsNew reports whether the city has had too little time as a member for its silence to count.
+func (a *Account) IsNew() bool { return a.NewUntil != "" || a.LeftNew }
 
 // Judged reports whether the member has marks. If not, nothing is known about what it owes.
 func (a *Account) Judged() bool { return a.Digest != "" }
@@ -190,10 +195,14 @@ func (b *Book) judge(ctx context.Context, s *index.Session, c *index.City) (*Acc
 	a.Digest = hex.EncodeToString(digest.Sum(nil))
 	b.scoring.dropPasses(a.Tallies)
 	why, err := selectOne(ctx, s, unrankedQuery)
-	if why == NewMember && b.scoring.given {
+	if err == nil && (why == NewMember || c.Left) && b.scoring.given {
 		var until any
 		until, err = selectOne(ctx, s, newUntilQuery)
-		a.NewUntil, _ = until.(string)
+		if last, _ := until.(string); why == NewMember {
+			a.NewUntil = last
+		} else {
+			a.LeftNew = c.LeftOn <= last
+		}
 	}
 	rules := map[string]bool{}
 	for _, t := range a.Counting(0) {

@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
+	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -219,5 +220,19 @@ func TestSecondBookReadsNoFacets(t *testing.T) {
 		if found := reads.FindString(text); found != "" {
 			t.Errorf("%s has %q, which an audit's index leaves empty", name, found)
 		}
+	}
+}
+
+func TestCityThatLeftWhileNewGetsNoScore(t *testing.T) {
+	t.Parallel()
+	w := foundedWith(t, Second())
+	w.pass(0)
+	for _, id := range []string{silent, candid} {
+		w.pass(60)
+		w.Do(w.Cities[id], act.Leave, id+" officer-1", id+" officer-2")
+		w.pass(1)
+	}
+	if r := w.report(w.pass(200)); r.Account(silent).HasScore() || !r.Account(candid).HasScore() {
+		t.Errorf("%+v left after 60 days, and %+v after 120; want a score only for the second", r.Account(silent), r.Account(candid))
 	}
 }

@@ -295,7 +295,7 @@ func (c *scorecard) explain(a *app.App, city string, principle int) {
 	account := c.report.Account(city)
 	s := account.Score(principle)
 	c.printCaveats(a)
-	if s.Checks == 0 || account.Unranked == rulebook.Forked || account.Secretariat {
+	if s.Checks == 0 || account.Unranked == rulebook.Forked || account.LeftNew || account.Secretariat {
 		a.Say("%s has no such score as of %s.", city, c.AsOf)
 		return
 	}

@@ -106,8 +106,11 @@ func cityPageOf(ctx context.Context, rv *duties.Review, id string) (*page, error
 	if len(data.Watch.Silent) > 0 {
 		p.Lede = rv.Say("pages.city.silent", "technologies", rv.List(data.Watch.Silent...))
 	}
-	if data.Score != nil && data.Score.NewUntil != "" { // Its silence does not count yet.
-		if p.Lede = rv.Say("trend.new.text"); data.Systems+data.Uses == 0 {
+	if data.Score != nil && rv.Scored() && rv.Report.Account(id).IsNew() {
+		if p.Lede = nil; !data.Member.Left {
+			p.Lede = rv.Say("trend.new.text")
+		}
+		if data.Systems+data.Uses == 0 {
 			p.Title = name
 		}
 	}

@@ -290,6 +290,7 @@ func (l *life) end() {
 		m.kill()
 	}
 	l.ahead += 3 * 365 * 24 * time.Hour
+	l.runMonitor(last.Expiry(l.now()))
 	for _, p := range l.list {
 		for _, command := range []string{"show", "history"} {
 			out, _ := l.as("reader", command, p.city+"/"+p.subject, "--node", archive)

@@ -391,7 +391,9 @@ func (r *Report) missing(a absent) {
 
 // finish draws the verdict from all that was recorded.
 func (r *Report) finish(observed []Observation) {
-	r.Observed = observed
+	r.Observed = slices.DeleteFunc(observed, func(o Observation) bool { // A folder can't say why a file is gone.
+		return o.Problem == notThere && slices.ContainsFunc(r.Erased, func(a Absent) bool { return o.Path == "bodies/"+a.Body })
+	})
 	r.notCompared()
 	some := func(n uint64, one, many string) string {
 		if n == 1 {

@@ -30,6 +30,8 @@ type sources struct {
 	last error // the newest trouble
 }
 
+const notThere = "not there"
+
 // maxObservations limits the recorded server problems.
 const maxObservations = 1000
 
@@ -80,7 +82,7 @@ func (s *sources) classify(r *client.LogReader, path string, err error) trouble 
 		s.observe(Observation{From: r.String(), Path: cmp.Or(bad.Path, path), Problem: "damaged: " + bad.Err.Error()})
 		return damaged
 	case errors.As(err, &none):
-		s.observe(Observation{From: r.String(), Path: cmp.Or(none.Path, path), Problem: "not there"})
+		s.observe(Observation{From: r.String(), Path: cmp.Or(none.Path, path), Problem: notThere})
 		return missing
 	case errors.As(err, &gone):
 		// Not a server problem: the log decides whether the erasure was allowed.

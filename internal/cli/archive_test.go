@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
@@ -125,7 +126,10 @@ func TestT36ArchiveLeavesOutWhatAMirrorStillHas(t *testing.T) {
 	if got := filesWith(t, dir, "die blijven"); len(got) < 4 {
 		t.Errorf("the other words are in %q, want body, receipt, database and page", got)
 	}
-	run(t, "audit", dir, "--trust", dir+"/trust.json").exit(t, 0, "erased")
+	r := run(t, "audit", dir, "--trust", dir+"/trust.json")
+	if r.exit(t, 0, "erased"); strings.Contains(r.out, "not there") {
+		t.Errorf("the erased body is called a problem:\n%s", r.out)
+	}
 }
 
 func TestArchiveRefusesBadArguments(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -69,13 +70,22 @@ func TestDossiersAreRenewedFromAnArchive(t *testing.T) {
 			t.Errorf("the original of %s is not kept, or the new one does not say what it is", file)
 		}
 	}
-	w.do("receipt", "renew", all, "--node", filepath.Join(archive, "en")).exit(t, 3, "no whole archive")
+	w.do("receipt", "renew", all, "--node", filepath.Join(archive, "en")).exit(t, 3, "no whole archive", "has no root.json")
 	w.do("receipt", "renew", all, "--node", archive).exit(t, 3, "is unchanged", "com/1 (entry 5)")
 	w.verdicts(t, all, 3, "true by version 2")
 	w.do("show", owner+"/use/1", "--node", archive).exit(t, 3, "revision 2", "kr-busan", "What this revision changed")
 	w.do("history", owner+"/use/1", "--node", archive).exit(t, 3, "published", "amended")
 	w.do("show", "use/1", "--node", archive).exit(t, 2, "which city?")
 	w.do("findings", "--node", archive).exit(t, 3, "as of "+w.Now.UTC().Format(time.DateOnly), "The archive ends on")
+
+	foreign := w.receipt(alliancetest.NewLog(t, log.City))
+	w.do("receipt", "renew", foreign, "--node", archive).exit(t, 3, "does not have its entry 2")
+	r, err := receipt.Read(read(t, foreign))
+	must(t, err)
+	r.Proof.Checkpoint = bytes.ReplaceAll(r.Proof.Checkpoint, []byte(origin), []byte("elsewhere.example/log"))
+	b, err := r.Format()
+	must(t, err)
+	w.do("receipt", "renew", write(t, w.dir, "namesake.receipt", b), "--node", archive).exit(t, 3, "another log of "+owner)
 }
 
 func TestRenewedDossierTellsALaterErasure(t *testing.T) {

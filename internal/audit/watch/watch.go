@@ -317,12 +317,14 @@ func (w *Watcher) registry(ctx context.Context) bool {
 	}
 	var clock logtime.Clock
 	if usable {
-		defer w.sayExpiry()
 		w.opts.Cache.Save(w.follower)
 		w.registryNews()
 		clock = w.known.Clock()
 	}
 	w.saySilence("", "the registry", &w.saved.Registry, clock)
+	if w.broken == nil && w.saved.Size > 0 {
+		w.sayExpiry()
+	}
 	return read && usable
 }
 

@@ -212,28 +212,6 @@ func (r *Register) UseLogs(ctx context.Context, a *App, f func(*index.Index, *lo
 	return Both(recalled, err)
 }
 
-// clock returns the time of the answers. In an archive it stands still, because a city would otherwise
-// be late with all that fell due after the archive was written.
-func (r *Register) clock(a *App, logs *local.Logs) func() time.Time {
-	if !r.readsFolder() || logs.Heads == nil {
-		return a.Now
-	}
-	last := logs.Heads.Time()
-	day := last.Format(time.DateOnly)
-	if last.Unix() == 0 || day >= a.Now().UTC().Format(time.DateOnly) {
-		return a.Now
-	}
-	if r.AsOf == "" || r.AsOf > day {
-		a.Note("The archive ends on %s, so this is the answer for that day.", day)
-	}
-	return func() time.Time { return last }
-}
-
-// archiveHint explains the gaps of an answer from an archive.
-const archiveHint = "an archive knows nothing after its day. If entries or bodies are missing, try another copy"
-
-func (r *Register) readsFolder() bool { return r.node != "" && !strings.Contains(r.node, "://") }
-
 // FindLogs returns the logs that the flags name, without indexing them. Call done after use.
 func (r *Register) FindLogs(ctx context.Context, a *App) (logs *local.Logs, done func(), err error) {
 	inAlliance := a.UsesAlliance(r.root, r.trust)
@@ -269,7 +247,7 @@ func (r *Register) allianceLogs(ctx context.Context, a *App) (*local.Logs, error
 	if unusable, ok := errors.AsType[*local.RegistryError](err); ok && unusable.False {
 		return nil, Refused(err, "cityproof audit --json has the proof")
 	} else if ok && r.readsFolder() {
-		return nil, Unknown(fmt.Errorf("%s is no whole archive of %s: %w", r.node, term.Line(known.Terms.Name), err),
+		return nil, Unknown(fmt.Errorf("%s is no whole archive of %s: %w", r.node, term.Line(known.Terms.Name), cmp.Or(a.brokenChain(ctx, r.node, known), err)),
 			"name the folder that holds root.json and roots, or try another copy. For another alliance's archive, give its --root")
 	} else if ok {
 		return nil, Unknown(err, "check your network, or name a member's node or an archive's folder with --node. "+remote.StrandedAdvice)

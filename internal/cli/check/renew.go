@@ -20,11 +20,13 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/register/words"
 	browser "github.com/cityproof/cityproof/internal/serve/verifier"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -208,7 +210,7 @@ func (s *saved) renew(ctx context.Context, a *app.App, d *dossier) error {
 	for i, old := range s.receipts {
 		fresh, its, err := d.prove(ctx, old.Statement, old.Body, old.Proof.Index)
 		if old.Proof.Index >= d.head.Size || errors.Is(err, proof.ErrMismatch) {
-			return fmt.Errorf("the final log of %s, with %d entries, does not have its entry %d", d.city, d.head.Size, old.Proof.Index)
+			return d.lacks(old)
 		}
 		if err != nil {
 			return err
@@ -243,6 +245,15 @@ func (s *saved) renew(ctx context.Context, a *app.App, d *dossier) error {
 		a.Say("It verifies by version %d of root.json, with the fingerprint\n  %s", v.Version, v.ID)
 	}
 	return nil
+}
+
+// lacks explains a receipt whose entry is not in the log. A city's id alone does not show that it should be.
+func (d *dossier) lacks(old *receipt.Receipt) error {
+	was, _ := checkpoint.Unverified(old.Proof.Checkpoint)
+	if was.Origin != d.head.Origin && (d.alliance == nil || d.register.Roster().ByOrigin(was.Origin) == nil) {
+		return fmt.Errorf("it is of the log %s, and this source has another log of %s, %s", term.Line(was.Origin), d.city, d.head.Origin)
+	}
+	return fmt.Errorf("the final log of %s, with %d entries, does not have its entry %d", d.city, d.head.Size, old.Proof.Index)
 }
 
 // holdsErased reports whether the file has a text that its city has erased.

@@ -112,7 +112,8 @@ func TestPaddedFinalHeadGetsIntoNoProof(t *testing.T) {
 // A member splits the witnesses and leaves, so that they can name no final head. Then it shows an old one.
 func TestMemberRollsBackNothingUnnoticed(t *testing.T) {
 	testenv.Deep(t)
-	a := fourWithoutAnchors(t)
+	t.Parallel()
+	a, hooks := fronted(t)
 	m := a.admitFifth()
 	m.declare(0, patience)
 	old, err := m.servedFinal().Format()
@@ -133,14 +134,30 @@ func TestMemberRollsBackNothingUnnoticed(t *testing.T) {
 			honest.ServeHTTP(w, r)
 		}
 	})
+	// Until the member has left, the two witnesses that sign would have the others sign too.
+	var hindered atomic.Int64
+	for _, w := range a.all[2:4] {
+		hooks.Store(w.id, hook(func(w http.ResponseWriter, r *http.Request) bool {
+			body, _ := io.ReadAll(r.Body)
+			r.Body = io.NopCloser(bytes.NewReader(body))
+			mends := strings.HasPrefix(r.URL.Path, "/witness/") && bytes.Contains(body, []byte("\n"+m.origin()+"\n"))
+			if mends {
+				hindered.Add(1)
+				w.WriteHeader(http.StatusBadGateway)
+			}
+			return mends
+		}))
+	}
 	e.show(e.show(e.branch(e.signed), "mirror", 2, a.all[:2]...), "witness", 2, a.all[:2]...)
+	until(t, "a witness tries to mend the split", func() bool { return hindered.Load() > 0 })
 	m.own(0, "member", "leave")
 	for _, w := range a.all[:4] {
 		until(t, w.id+" names no final head", func() bool {
-			_, code, _ := w.get(w, "/"+client.FinalPath(m.origin()))
-			return code == http.StatusServiceUnavailable
+			why, code, _ := w.get(w, "/"+client.FinalPath(m.origin()))
+			return code == http.StatusServiceUnavailable && bytes.Contains(why, []byte("has left"))
 		})
 	}
+	hooks.Clear()
 	lies.Store(true)
 	for _, args := range [][]string{{"search", "anything"}, {"audit", m.id}, {"watch", "--once", m.id}} {
 		a.env = append(a.env, "XDG_STATE_HOME="+t.TempDir()) // Even a reader who remembers no larger head must notice.

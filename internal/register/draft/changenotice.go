@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/register/sensitive"
+
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -88,7 +90,7 @@ func changeText(reason *declarationv1.LocalizedText, lines []changes.Line) *decl
 	for _, t := range reason.GetTexts() {
 		l, text, used := words.In(t.GetLang()), []string{t.GetValue()}, 0
 		for i, line := range lines {
-			sentence := line.Sentence(l, l.Say("change.the_city")).String() + "."
+			sentence := sensitive.Mask(line.Sentence(l, l.Say("change.the_city")).String() + ".")
 			if used += len([]rune(sentence)) + 1; used > maxChangeText {
 				text = append(text, fmt.Sprintf("… +%d", len(lines)-i))
 				break

@@ -9,6 +9,7 @@ import (
 	"io"
 	"net/url"
 	"path"
+	"slices"
 	"strings"
 	"unicode/utf8"
 )
@@ -89,6 +90,8 @@ func readZip(data []byte, opt Options) (*Table, error) {
 		return fromSheets(b.container, b.sheets, b.packer, opt)
 	case a.byExtension[".shp"] != nil:
 		return readShapefile(a, opt)
+	case slices.ContainsFunc(a.byExtension[".gpkg-wal"], func(name string) bool { return a.parts[strings.ToLower(name)].UncompressedSize64 > 0 }):
+		return nil, ErrOpen
 	case len(a.byExtension[".gpkg"]) == 1:
 		if data, err = a.read(a.byExtension[".gpkg"][0]); err != nil {
 			return nil, err

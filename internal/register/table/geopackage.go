@@ -2,6 +2,7 @@ package table
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -9,6 +10,9 @@ import (
 
 	"github.com/cityproof/cityproof/internal/register/coordinates"
 )
+
+// ErrOpen is for a GeoPackage that has a -wal file beside it.
+var ErrOpen = errors.New("the GeoPackage is still open in a GIS, and its last edits are only in its -wal file: close the GIS, or export the layer to a new file")
 
 // readGeoPackage reads one layer of a GeoPackage (OGC 12-128).
 func readGeoPackage(data []byte, opt Options) (*Table, error) {
@@ -26,6 +30,7 @@ func readGeoPackage(data []byte, opt Options) (*Table, error) {
 	if err != nil {
 		return nil, err
 	}
+	t.MayBeOpen = data[18] == 2 // SQLite's mark of a write-ahead log
 	name := names[chosen]
 	layer, geometry := db.table(name), -1
 	if layer.root == 0 {

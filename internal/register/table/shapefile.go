@@ -3,6 +3,7 @@ package table
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/register/coordinates"
@@ -49,7 +50,12 @@ func readShapefile(a *archive, opt Options) (*Table, error) {
 		return nil, err
 	}
 	for _, f := range d.fields {
-		t.Columns = append(t.Columns, Column{Head: string(d.text(f.name, dbfNameWidth))})
+		// A writer stops before a character that does not fit, and a space at the end is lost.
+		const longestText, slack = 254, 3
+		cut := slices.IndexFunc(d.records, func(record []byte) bool {
+			return f.width >= longestText && record[0] != dbfDeleted && len(f.in(record)) > longestText-slack
+		})
+		t.Columns = append(t.Columns, Column{Head: string(d.text(f.name, dbfNameWidth)), HeadIsFull: len(f.name) >= dbfNameWidth-1, CutAt: cut + 1})
 	}
 	for i, record := range d.records {
 		shape, c := "", cursor{rest: shapes[i]}

@@ -49,6 +49,8 @@ func (o Options) knows(head string) bool {
 
 // A Table is what [Read] found in a file.
 type Table struct {
+	// MayBeOpen says that a GIS may hold later edits of a GeoPackage in another file.
+	MayBeOpen bool
 	// Container is csv, xlsx, xls, ods, json, jsonl, geojson, arcgis, overpass, kml, shapefile or
 	// geopackage.
 	Container string
@@ -97,6 +99,10 @@ type Column struct {
 	Unit string
 	// Hidden is set if a sheet hides the column. Its cells there are empty unless Options.Hidden.
 	Hidden bool
+	// HeadIsFull says that the head is as long as its format allows, so that it may have been cut.
+	// CutAt is the first line of which that holds for a cell, or 0.
+	HeadIsFull bool
+	CutAt      int
 }
 
 // Left is a line that is no row. Text holds its filled cells, clipped.

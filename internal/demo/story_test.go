@@ -131,8 +131,12 @@ func (c *town) publishFile(t *testing.T, files folder, name string, now time.Tim
 			drafts = append(drafts, notice)
 		}
 	}
-	if got := c.publish(t, ws, drafts, now); len(got) != 0 {
-		t.Errorf("%s gives the warnings\n%s\nwant none", name, strings.Join(got, "\n"))
+	want := ""
+	if strings.HasSuffix(name, "-beach-drones.yaml") { // One city contradicts its denial.
+		want = `WARN V-43 beach-drones deployment.capabilities "unmanned_aircraft_system"`
+	}
+	if got := strings.Join(c.publish(t, ws, drafts, now), "\n"); got != want {
+		t.Errorf("%s gives the warnings\n%s\nwant %q", name, got, want)
 	}
 	return drafts
 }

@@ -16,11 +16,18 @@ const (
 	Unknown   = "unknown"   // its text can't be read, or the rules have not judged it yet
 	Kept      = "kept"
 	Weakened  = "weakened" // at any time
-	Open      = "open"     // none of the others
+	Open      = "open"     // none of the others, apart from Late and Erased
+
+	Contradicted = "contradicted" // a system that it rules out has been in use while it stood
+	Short        = "short"        // it is called done, short of its own target; this takes the place of Kept
+	Late         = "late"         // it was reported as met only after its date
+	Erased       = "erased"       // an earlier version is erased, and can't be compared
 )
 
 // States returns all states, in the order in which a commitment has them.
-func States() []string { return []string{Overdue, Withdrawn, Unknown, Kept, Weakened, Open} }
+func States() []string {
+	return []string{Overdue, Withdrawn, Contradicted, Unknown, Short, Kept, Weakened, Open, Late, Erased}
+}
 
 // Commitment is one promise on one day.
 type Commitment struct {
@@ -51,10 +58,14 @@ func decide(logged index.Commitment, report *rulebook.Report) Commitment {
 	}
 	add(Overdue, c.Mark.Verdict == rulebook.Overdue)
 	add(Withdrawn, c.Ended)
-	add(Unknown, !c.Ended && (!judged || !c.Readable || c.Mark.Verdict == rulebook.Unknown))
-	add(Kept, c.Mark.Verdict == rulebook.Met)
+	add(Contradicted, len(c.Conflicts) > 0 && c.Conflicts[0].From <= report.Day)
+	add(Unknown, !c.Ended && (!judged || !c.Readable || c.Mark.Verdict == rulebook.Unknown || c.Lost != 0 && c.ErasedOn == ""))
+	add(Short, c.Short != 0)
+	add(Kept, c.Mark.Verdict == rulebook.Met && c.Short == 0)
 	add(Weakened, c.Weakened != 0)
 	add(Open, c.States == nil)
+	add(Late, c.MissedOn != "")
+	add(Erased, c.ErasedOn != "")
 	c.DueOn = cmp.Or(c.Mark.DueOn, c.StatedOn)
 	return c
 }
@@ -65,13 +76,14 @@ func (c Commitment) Is(state string) bool { return slices.Contains(c.States, sta
 // Query selects commitments. An empty field selects all.
 type Query struct {
 	Cities, States []string // any of them
+	Key            string
 	// Since and Until are the first and the last due day. Each leaves out what has no date.
 	Since, Until string
 }
 
 func (q Query) fits(c Commitment) bool {
 	switch {
-	case len(q.Cities) > 0 && !slices.Contains(q.Cities, c.City):
+	case len(q.Cities) > 0 && !slices.Contains(q.Cities, c.City), q.Key != "" && q.Key != c.Key:
 		return false
 	case len(q.States) > 0 && !slices.ContainsFunc(q.States, c.Is):
 		return false

@@ -54,10 +54,21 @@ func newWorld(t *testing.T) *world {
 func (w *world) in(days int) string { return w.Now.AddDate(0, 0, days).Format(time.DateOnly) }
 
 func (w *world) say(number int, op declaration.Operation, text string) {
+	w.state(fmt.Sprint("com/", number), op, text)
+}
+
+func (w *world) erase(entry int) {
+	log := w.Logs[town]
+	log.Erase(sha256.Sum256(log.FileOf(entry)), proof.LeafHash(log.Entries[entry]))
+}
+
+func (w *world) state(subject string, op declaration.Operation, text string) {
 	body, log := &declarationv1.Body{}, w.Logs[town]
 	must(w.t, prototext.Unmarshal([]byte(`language: "en" `+text), body))
 	body.Nonce = fmt.Appendf(nil, "%16d", len(log.Entries))
-	log.State(fmt.Sprint("com/", number), op, body, "officer-1")
+	log.State(subject, op, body, "officer-1", func(s *declaration.Statement) {
+		s.EffectiveOn, s.DeclaredAt = declaration.DateOf(w.Now), w.Now.Truncate(time.Second)
+	})
 }
 
 // pass dates what was said, lets days pass, and indexes the town's log.
@@ -114,25 +125,23 @@ func TestNoStateHidesAnother(t *testing.T) {
 		{pledge("Signs", "PLANNED", late), "", "", "[open] Signs"},
 		{planned, "", "", "[overdue] Signs"},
 		{planned, amend, done, "[overdue] Signs"},
-		{planned, amend, done + document, "[kept] Signs"},
+		{planned, amend, done + document, "[kept late] Signs"},
 		{planned, amend, pledge("A sign", "PLANNED", soon), "[overdue weakened] A sign " + soon},
-		{planned, amend, pledge("A sign", "DONE", soon) + document, "[kept weakened] A sign " + soon},
+		{planned, amend, pledge("A sign", "DONE", soon) + document, "[kept weakened late] A sign " + soon},
 		{planned, amend, pledge("Signs", "PLANNED", late), "[weakened] Signs " + soon},
 		{planned, amend, pledge("Signs", "ABANDONED", soon), "[withdrawn] Signs " + soon},
 		{planned, withdraw, planned, "[withdrawn] Signs " + soon},
 		{planned, withdraw, pledge("Nothing", "PLANNED", late), "[withdrawn weakened] Signs " + soon},
 		{done + document, withdraw, done + document, "[withdrawn] Signs"},
 		{certificate(soon), "", "", "[overdue] com/12"},
-		{certificate(soon), amend, certificate(late), "[kept] com/13"},
+		{certificate(soon), amend, certificate(late), "[kept late] com/13"},
 		{denial, withdraw, denial, "[withdrawn] Not used: Face recognition"},
 		{planned, "", "", "[unknown] " + words.English().Text("pages.erased")},
 	}
 	for i, c := range cases {
 		w.say(i+1, declaration.Publish, c.first)
 	}
-	log := w.Logs[town]
-	last := len(log.Entries) - 1
-	log.Erase(sha256.Sum256(log.FileOf(last)), proof.LeafHash(log.Entries[last]))
+	w.erase(len(w.Logs[town].Entries) - 1)
 	w.pass(10)
 	stale := w.report("")
 	for i, c := range cases {

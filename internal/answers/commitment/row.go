@@ -47,7 +47,16 @@ func (c Commitment) Tell(ctx context.Context, v *index.View, l *words.Language, 
 	if err != nil {
 		return nil, err
 	}
-	r.Notes = r.notes(l, worded, passed)
+	remarks, err := Remarks(ctx, v, l, c.Commitment)
+	if err != nil {
+		return nil, err
+	}
+	for _, remark := range remarks {
+		if remark.State != Weakened { // Change says more.
+			r.Notes = append(r.Notes, remark.Text)
+		}
+	}
+	r.Notes = append(r.Notes, r.notes(l, worded, passed)...)
 	if kind := worded.Body.GetCommitment().GetKind(); kind != 0 {
 		r.kind = strings.TrimPrefix(kind.String(), "COMMITMENT_KIND_")
 	}
@@ -126,6 +135,7 @@ func Columns() []string {
 	return []string{
 		"city", "city_name", "record", "text", "kind", "due_on", "state", "weakened", "passed_on", "rule", "verdict",
 		"change", "replaced_by", "notes", "revision", "index", "leaf", "city_due_on",
+		"states", "contradicted_on", "contradicted_by", "days_late",
 	}
 }
 
@@ -135,8 +145,10 @@ func (r *Row) Cells() []any {
 	for _, note := range r.Notes {
 		notes = append(notes, note.String())
 	}
+	conflict := cmp.Or(r.Conflicts...)
 	return []any{
 		r.City, r.CityName.String(), r.Key, r.Text.String(), r.kind, r.DueOn, r.States[0], r.Is(Weakened), r.PassedOn, r.Mark.Rule, string(r.Mark.Verdict),
 		r.Change.String(), r.ReplacedBy, strings.Join(notes, " "), r.Record.Revision, r.Record.Index, r.Record.Leaf.String(), r.Promised,
+		strings.Join(r.States, " "), conflict.From, conflict.Key, daysLate(r.Commitment.Commitment),
 	}
 }

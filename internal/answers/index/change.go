@@ -24,7 +24,19 @@ func (w *writer) compare(ctx context.Context, r *revision) {
 	w.touch(r.id)
 	h := &history{w: w, ctx: ctx, r: r, bodies: map[declaration.Subject]*declarationv1.Body{}}
 	all := changes.Explain(r.Statement, r.body, h)
-	size, ofWords, cut := 0, 0, h.cut
+	differs, cut := slices.ContainsFunc(all, func(c changes.Change) bool { return c.Stated }), false
+	if differs {
+		cut = w.addDifferences(ctx, r.id, changes.AsRuled(r.Statement, r.body, h), true, false)
+	}
+	if w.addDifferences(ctx, r.id, all, !differs, true) || cut || h.cut {
+		w.Incomplete = true
+		w.markUncompared(ctx, "SELECT ?", r.id)
+	}
+}
+
+// addDifferences stores changes for rules, for readers, or for both. It reports whether the rules lose a weakening.
+func (w *writer) addDifferences(ctx context.Context, id int64, all []changes.Change, ruled, shown bool) (cut bool) {
+	size, ofWords := 0, 0
 	for n, c := range all { // Those that weaken come first.
 		b, err := json.Marshal(c)
 		if c.InWords() && err == nil { // An incomplete log loses its rank, and words must not cause that.
@@ -32,16 +44,13 @@ func (w *writer) compare(ctx context.Context, r *revision) {
 				continue
 			}
 		} else if size += len(b); err != nil || size > maxDifferences {
-			w.Incomplete, cut = true, cut || c.Effect == changes.Weakens
-			break
+			w.Incomplete = w.Incomplete || ruled
+			return ruled && c.Effect == changes.Weakens
 		}
-		w.exec(ctx, "INSERT INTO difference VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?)", r.id, n, c.Effect, c.Topic, c.Field,
-			null(c.Old.String()), null(c.New.String()), string(b))
+		w.exec(ctx, "INSERT INTO main.difference VALUES (NULL, ?1, ?2, iif(?9, ?3, NULL), ?4, ?5, ?6, ?7, ?8, iif(?10, ?3, NULL))", id, n, c.Effect, c.Topic, c.Field,
+			null(c.Old.String()), null(c.New.String()), string(b), ruled, shown)
 	}
-	if cut {
-		w.Incomplete = true
-		w.markUncompared(ctx, "SELECT ?", r.id)
-	}
+	return false
 }
 
 // markUncompared adds changes.Uncompared to the revisions whose ids a query selects.
@@ -49,9 +58,9 @@ func (w *writer) markUncompared(ctx context.Context, ids string, args ...any) {
 	c := changes.Uncompared("")
 	b, err := json.Marshal(c)
 	w.fail(err)
-	w.exec(ctx, `INSERT INTO difference SELECT NULL, id, -1, ?, ?, ?, NULL, NULL, json_set(?, '$.record', own, '$.name', json_object('type', 'string', 'code', own))
+	w.exec(ctx, `INSERT INTO main.difference SELECT NULL, id, -1, ?, ?, ?, NULL, NULL, json_set(?, '$.record', own, '$.name', json_object('type', 'string', 'code', own)), ?
 		FROM (SELECT id, substr(subject, length(city) + 2) AS own FROM record_revision WHERE id IN (`+ids+`)) ORDER BY id`,
-		append([]any{c.Effect, c.Topic, c.Field, string(b)}, args...)...)
+		append([]any{c.Effect, c.Topic, c.Field, string(b), c.Effect}, args...)...)
 }
 
 // compareAgain replaces the changes that other revisions derived through r.
@@ -64,7 +73,7 @@ func (w *writer) compareAgain(ctx context.Context, r *revision) {
 	ids := list[int64](ctx, w.conn, through+limitSpent, args...)
 	if len(ids) > 0 {
 		w.touch(slices.Min(ids))
-		w.exec(ctx, "DELETE FROM difference WHERE id IN ("+through+")", args...)
+		w.exec(ctx, "DELETE FROM main.difference WHERE id IN ("+through+")", args...)
 	}
 	var compared int64 // the last id that the budget allowed
 	for _, id := range ids {
@@ -116,7 +125,7 @@ func (v *View) redated(ctx context.Context, r *Record) string {
 	}
 	const most = 20 // revisions to follow; after that the newest one counts (I8)
 	day, followed := r.EffectiveOn, 0
-	for scan := range v.rows(ctx, `SELECT effective_on, min(logged_on, ?4), EXISTS (SELECT 1 FROM difference d WHERE d.id = n.id AND field = ?5)
+	for scan := range v.rows(ctx, `SELECT effective_on, min(logged_on, ?4), EXISTS (SELECT 1 FROM main.difference d WHERE d.id = n.id AND field = ?5)
 		FROM record_revision n WHERE subject = ?1 AND id > ?2 AND logged_on <= ?3 ORDER BY id`, r.Key(), r.ID, v.upto, v.Day, changes.FieldDay) {
 		var effective, logged string
 		var moves bool
@@ -232,7 +241,7 @@ func (v *View) Changes(ctx context.Context, q ChangeQuery) (page []Change, total
 
 // serials returns the rows of difference that a revision has, in their order.
 func (v *View) serials(ctx context.Context, id int64) []int64 {
-	return list[int64](ctx, v.conn, "SELECT serial FROM difference WHERE id = ? ORDER BY n", id)
+	return list[int64](ctx, v.conn, "SELECT serial FROM main.difference WHERE id = ? AND shown NOT NULL ORDER BY n", id)
 }
 
 // changesOf returns what all changes of a revision have in common.
@@ -246,7 +255,7 @@ func (v *View) changesOf(ctx context.Context, id int64) Change {
 
 // change completes the result of changesOf with a row of difference.
 func (v *View) change(ctx context.Context, c Change, serial int64) Change {
-	if json.Unmarshal(value[[]byte](ctx, v.conn, "SELECT json FROM difference WHERE serial = ?", serial), &c.Change) != nil {
+	if json.Unmarshal(value[[]byte](ctx, v.conn, "SELECT json FROM main.difference WHERE serial = ?", serial), &c.Change) != nil {
 		v.fail(errDamaged)
 	}
 	return c

@@ -46,7 +46,7 @@ func (w *writer) erase(ctx context.Context, notice *revision) {
 func (w *writer) deriveAgain(ctx context.Context, r *revision) {
 	w.place(ctx, r)
 	w.answerAgain(ctx, r)
-	w.exec(ctx, "DELETE FROM difference WHERE id IN (?, ?)", r.id, r.next)
+	w.exec(ctx, "DELETE FROM main.difference WHERE id IN (?, ?)", r.id, r.next)
 	w.exec(ctx, "DELETE FROM basis WHERE id IN (?, ?)", r.id, r.next)
 	if w.compare(ctx, r); r.next != 0 {
 		w.compare(ctx, w.revision(ctx, r.next))

@@ -31,10 +31,10 @@ CREATE VIEW organisation AS      -- those that have systems on the day, or that 
 
 CREATE VIEW known_change AS      -- like change, but by organisation and by the day since which it is known
   SELECT d.id, r.city, r.subject, r.name, o.organisation, o.organisation_id, o.organisation_kind, o.region,
-    min(day, r.known_on) AS known_on, r.by_reading, d.effect, d.topic, d.field, d.old, d.new, r.reason
+    min(day, r.known_on) AS known_on, r.by_reading, d.shown AS effect, d.topic, d.field, d.old, d.new, r.reason
   FROM as_of CROSS JOIN difference d CROSS JOIN record_revision r ON r.id = d.id
   LEFT JOIN directory o ON o.organisation_id = r.organisation
-  WHERE r.known_on <= upto AND d.id BETWEEN first_id AND last_id;
+  WHERE r.known_on <= upto AND d.shown NOT NULL AND d.id BETWEEN first_id AND last_id;
 
 CREATE VIEW words AS             -- each revision's cells, of a city's own table or of a copied register; join it on id
   SELECT b.id, c.value ->> 'head' AS head, c.value ->> 'meaning' AS meaning, group_concat(c.value ->> 'value', '') AS value

@@ -52,6 +52,10 @@ type Record struct {
 	Raw         []byte              // the exact bytes of Body
 	Sites       SiteCounts          // zero unless Held
 
+	// Erases and ErasesRevision name the text that a valid notice of erasure has removed.
+	Erases         declaration.Subject
+	ErasesRevision uint32
+
 	// Organisation is the id of whom the record is about: its member, or the body that a copied
 	// record names. It is empty for a copy that names none.
 	Organisation, OrganisationName string
@@ -124,6 +128,13 @@ func (v *View) load(ctx context.Context, id int64) *Record {
 	if c := r.Body.GetCommitment(); c != nil && c.GetText() == nil {
 		// This name is not stored, because rules can read the column, and no mark may depend on our words.
 		r.Name = cmp.Or(short(words.English().RecordName(r.Body).String()), r.Name)
+	}
+	if e := r.Body.GetNotice().GetErasure(); e != nil {
+		for scan := range v.rows(context.WithoutCancel(ctx), `SELECT subject, revision FROM record_revision INDEXED BY record_erased
+			WHERE city = ? AND body_sha256 = ? AND erased_by = ? ORDER BY id LIMIT 1`, r.City, e.GetBodySha256(), id) {
+			scan(&key, &r.ErasesRevision)
+			r.Erases = subjectOf(key)
+		}
 	}
 	r.Sites = v.countSites(context.WithoutCancel(ctx), r)
 	if len(v.held) < maxUses {

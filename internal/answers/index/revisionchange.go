@@ -8,7 +8,7 @@ import (
 // ChangesOf returns what one revision changed, in the order of changes.Explain. It leaves Affects
 // empty, and its cost does not depend on the size of the register.
 func (v *View) ChangesOf(ctx context.Context, r *Record) ([]Change, error) {
-	stored := list[[]byte](ctx, v.conn, "SELECT json FROM difference WHERE id = ? ORDER BY n", r.ID)
+	stored := list[[]byte](ctx, v.conn, "SELECT json FROM main.difference WHERE id = ? AND shown NOT NULL ORDER BY n", r.ID)
 	if len(stored) == 0 {
 		return nil, v.err
 	}
@@ -25,6 +25,6 @@ func (v *View) ChangesOf(ctx context.Context, r *Record) ([]Change, error) {
 // Successors returns the revisions with which other records took the place of r's, oldest first.
 // Such a record says that it replaces r's, or has the name that r's had when it was withdrawn.
 func (v *View) Successors(ctx context.Context, r *Record) ([]*Record, error) {
-	return v.records(ctx, `SELECT DISTINCT b.id FROM basis b CROSS JOIN difference d ON d.id = b.id CROSS JOIN record_revision n ON n.id = b.id
+	return v.records(ctx, `SELECT DISTINCT b.id FROM basis b CROSS JOIN main.difference d ON d.id = b.id CROSS JOIN record_revision n ON n.id = b.id
 		WHERE b.subject = ?1 AND d.field = 'replaces' AND d.old = ?2 AND n.known_on <= ?3 ORDER BY b.id`, r.Key(), r.Subject.String(), v.upto)
 }

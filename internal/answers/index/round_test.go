@@ -125,7 +125,7 @@ func TestAReportIsHeldAgainstItsOwnLog(t *testing.T) {
 	w.publish("not/2", fmt.Sprintf(incident, `,"occurred_on":"2025-12-30"`))
 	w.publish("asm/1", `"assessment":{"state":"ASSESSMENT_STATE_COMPLETED","completed_on":"2026-05"}`)
 	w.publish("asm/2", `"assessment":{"state":"ASSESSMENT_STATE_COMPLETED","completed_on":"2025-05"}`)
-	w.publish("com/1", `"commitment":{"kind":"COMMITMENT_KIND_PLEDGE","state":"COMMITMENT_STATE_DONE"}`)
+	w.publish("com/1", `"attachments":[{"title":"Report"}],"commitment":{"kind":"COMMITMENT_KIND_PLEDGE","state":"COMMITMENT_STATE_DONE"}`)
 	w.publish("com/2", `"commitment":{"kind":"COMMITMENT_KIND_ADOPT_POLICY","state":"COMMITMENT_STATE_DONE"}`)
 	w.publish("com/3", `"commitment":{"kind":"COMMITMENT_KIND_ADOPT_POLICY","state":"COMMITMENT_STATE_PARTLY"}`)
 	w.list(day1, 1, 2)

@@ -72,11 +72,16 @@ const sitesInBodies = `DROP VIEW site; CREATE TEMP VIEW site AS
 	SELECT list AS id, n, label, latitude, longitude, precision, mobile, area, units, site_id, direction,
 		address, lot_address, purpose, pixels, view, kept_for, installed_on, contact, as_of FROM site_row WHERE list > 0;`
 
+// ruledDifferences gives rules the results of changes.AsRuled, also in the view change. A Scratch shares
+// the connection, so this package's own statements name main.difference.
+const ruledDifferences = `CREATE TEMP VIEW difference AS
+	SELECT serial, id, n, effect, topic, field, old, new, json, effect AS shown FROM main.difference WHERE effect NOT NULL;`
+
 // newSession creates the views and begins a transaction, which lasts until the session is suspended or closed.
 func newSession(ctx context.Context, v *View, today string) *Session {
 	s := &Session{View: v}
 	// Unless SQLite knows that as_of has one row, it builds indexes of whole tables for each member that is judged.
-	v.exec(ctx, temporaryViews(v.Day, today)+sitesInBodies+"ANALYZE temp.as_of; BEGIN")
+	v.exec(ctx, ruledDifferences+temporaryViews(v.Day, today)+sitesInBodies+"ANALYZE temp.as_of; BEGIN")
 	v.confine(func(action sqlite.AuthorizerActionCode, first, second, _, _ string) sqlite.AuthorizerReturnCode {
 		if s.allow != nil && s.allow(action, first) {
 			return sqlite.AuthorizerOK

@@ -38,9 +38,10 @@ func (p *spare) put(s *Session) {
 }
 
 // suspend gives up the session's snapshot and its pages, and reports whether it can be resumed. It
-// can't if a book's view hides a table, which the View's own queries would then miss.
+// can't if a book's view hides a table, which the View's own queries would then miss. They
+// get past ruledDifferences.
 func (s *Session) suspend(ctx context.Context) bool {
-	const hides = "SELECT 1 FROM sqlite_temp_schema WHERE lower(name) IN (SELECT lower(name) FROM main.sqlite_schema)"
+	const hides = "SELECT 1 FROM sqlite_temp_schema WHERE name <> 'difference' AND lower(name) IN (SELECT lower(name) FROM main.sqlite_schema)"
 	if s.defined == "" || s.failed || len(s.prepared) > 2*maxPrepared || value[bool](ctx, s.conn, hides) {
 		return false
 	}

@@ -81,6 +81,7 @@ CREATE TABLE tag (               -- ('capabilities', 'FaceRecognition'), ('watch
   id INTEGER, field TEXT, value TEXT, PRIMARY KEY (id, field, value)
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX tag_watch ON tag (id) WHERE field IN ('watch', 'declares_none');
+CREATE INDEX tag_term ON tag (value, id) WHERE field IN ('tech', 'capabilities');
 CREATE TABLE mention_row (       -- the first sentence that names a watched technology; see the view mentions
   id INTEGER, term TEXT, language TEXT, text_before TEXT, words TEXT, text_after TEXT, PRIMARY KEY (id, term)
 ) STRICT, WITHOUT ROWID;
@@ -124,9 +125,10 @@ CREATE TABLE retention (         -- days are rounded up
 ) STRICT, WITHOUT ROWID;
 
 CREATE TABLE difference (        -- what the revision with this id changed
-  serial INTEGER PRIMARY KEY, id INTEGER, n INTEGER, effect TEXT, topic TEXT, field TEXT, old TEXT, new TEXT, json TEXT
+  serial INTEGER PRIMARY KEY, id INTEGER, n INTEGER, effect TEXT, topic TEXT, field TEXT, old TEXT, new TEXT, json TEXT,
+  shown TEXT                     -- the effect for readers; a completion has rows with only this, and rows with only the rules' effect
 ) STRICT;
-CREATE INDEX difference_id ON difference (id, n, effect, topic, field);
+CREATE INDEX difference_id ON difference (id, n, effect, topic, field, shown);
 CREATE TABLE basis (             -- the other records that a revision was compared through
   id INTEGER, subject TEXT, PRIMARY KEY (id, subject)
 ) STRICT, WITHOUT ROWID;

@@ -302,9 +302,9 @@ func scanRevisionLabel(scan scanner) (id int64, e event, r revisionLabel) {
 // changeLabels returns the changes of the revisions in a range of ids, each revision's in their order.
 func (c *conn) changeLabels(ctx context.Context, first, last int64) map[int64][]changeLabel {
 	out := map[int64][]changeLabel{}
-	for scan := range c.rows(ctx, `SELECT id, effect, topic, field, field GLOB 'source.*', iif(field = 'source.organisation',
-		(SELECT json_array(old, new) FROM difference WHERE serial = d.serial), '')
-		FROM difference d WHERE id BETWEEN ?1 AND ?2 ORDER BY id, n`, first, last) {
+	for scan := range c.rows(ctx, `SELECT id, shown, topic, field, field GLOB 'source.*', iif(field = 'source.organisation',
+		(SELECT json_array(old, new) FROM main.difference WHERE serial = d.serial), '')
+		FROM main.difference d WHERE id BETWEEN ?1 AND ?2 AND shown NOT NULL ORDER BY id, n`, first, last) {
 		var id int64
 		var l changeLabel
 		scan(&id, &l.effect, &l.topic, &l.field, &l.copied, &l.renaming)

@@ -5,11 +5,11 @@ CREATE VIEW record AS            -- every revision that was logged by the day
   WHERE r.id BETWEEN (SELECT first_id FROM as_of) AND (SELECT last_id FROM as_of);
 
 CREATE VIEW change AS            -- affects: the records that relied on the changed one at that time
-  SELECT d.id, r.city, r.subject, r.logged_on, d.effect, d.topic, d.field, d.old, d.new, r.reason,
+  SELECT d.id, r.city, r.subject, r.logged_on, d.shown AS effect, d.topic, d.field, d.old, d.new, r.reason,
     (SELECT group_concat(DISTINCT u.subject) FROM link l JOIN record_revision u USING (id)
      WHERE l.target = r.subject AND l.field IN ('data_uses', 'assessments') AND u.operation <> 'WITHDRAW'
        AND u.id < r.id AND (u.next_id IS NULL OR u.next_id > r.id)) AS affects
-  FROM difference d JOIN record r USING (id);
+  FROM difference d JOIN record r USING (id) WHERE d.shown NOT NULL;
 
 CREATE VIEW facet AS             -- one row for each answer of each standing record; words are no answer here
   SELECT substr(j.value, 1, instr(j.value, '=') - 1) AS facet,

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math"
+	"slices"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -16,7 +17,8 @@ type YearFacts struct {
 	// Systems are those in use at some time of the year, or with complaints or incidents in it, in
 	// the order of their numbers.
 	Systems []SystemYear
-	// Assessments were completed in the year, and PledgesKept were first called done in it.
+	// Assessments were completed in the year, and PledgesKept were first called done in it. Those have a
+	// document, and are not short of their own target.
 	Assessments, PledgesKept []*Record
 	// Policies are the commitments to adopt a policy that were done by the year's end.
 	Policies []*Record
@@ -55,7 +57,11 @@ func (v *View) YearFacts(ctx context.Context, city string, year int) (*YearFacts
 		PledgesKept: records(declaration.Commitment, "f.kind = 'PLEDGE' AND f.state = 'DONE' AND "+doneOn+" BETWEEN ?4 AND ?5"),
 		Policies:    records(declaration.Commitment, "f.kind = 'ADOPT_POLICY' AND f.state = 'DONE' AND "+doneOn+" <= ?5"),
 	}
-	return facts, v.err
+	promises, err := v.Commitments(ctx)
+	facts.PledgesKept = slices.DeleteFunc(facts.PledgesKept, func(r *Record) bool {
+		return slices.ContainsFunc(promises, func(c Commitment) bool { return c.Newest == r.ID && (c.Short != 0 || !c.Documented) })
+	})
+	return facts, err
 }
 
 func daysOf(year int) (first, last string) {

@@ -20,13 +20,13 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/memory"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/audit/watch"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
@@ -347,7 +347,7 @@ func TestNarrowing(t *testing.T) {
 	n := newWorld(t, false)
 	n.want(audit.True)
 	n.opts.Kinds = []watch.Kind{watch.Declared, watch.Member}
-	n.opts.Words, _ = vocabulary.NewFinder("VIDEO")
+	n.opts.Words, _ = index.NewAlert("VIDEO")
 	n.Put(n.Cities["jp-minato"].TwoRoots(t, 3))
 	n.Logs[city].Declare(1, "officer-1")
 	n.say(1, declaration.Amend, 9, "officer-1")
@@ -488,7 +488,7 @@ func TestDecisionArrivesOnceWithItsReason(t *testing.T) {
 
 func TestWordMatchesTheSystemOfADataUse(t *testing.T) {
 	n := newWorld(t, false)
-	n.opts.Words, _ = vocabulary.NewFinder("camera*")
+	n.opts.Words, _ = index.NewAlert("camera*")
 	n.say(2, declaration.Publish, 3, "officer-1")
 	n.state("dep/1", declaration.Publish, `deployment {name {texts {lang: "en" value: "Market Square cameras"}} data_uses: "use/1"}`)
 	n.state("dep/2", declaration.Publish, `deployment {name {texts {lang: "en" value: "Bins"}} data_uses: "use/2"}`)

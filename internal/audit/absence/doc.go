@@ -19,10 +19,11 @@
 //
 // # Words
 //
-// A word is searched for in every text of every revision, by the rules of vocabulary.Finder. Any
+// A word is searched for in every text of every revision, by the rules of spelling.Finder. Any
 // record refutes its absence, even a denial or a copy, so any erased body makes the proof
 // inconclusive. Attachments and withheld values are never searched, and whoever shows a result
-// must tell which records have them.
+// must tell which records have them. A proof by older [Rules] is searched by today's, because a
+// forger could leave the version out. If only those find the word, it is inconclusive.
 //
 // # The last word
 //

@@ -29,7 +29,8 @@ var ErrTooLarge = errors.New("the log is too large for one file")
 // Proof is a question with the part of a log that answers it.
 type Proof struct {
 	Term    string   `json:"term"`
-	Word    string   `json:"word,omitempty"` // what is searched for if Term is empty
+	Word    string   `json:"word,omitempty"`  // what is searched for if Term is empty
+	Rules   int      `json:"rules,omitempty"` // by which Word was sought
 	Day     string   `json:"day"`
 	Entries [][]byte `json:"entries"` // from index 0
 	Bodies  [][]byte `json:"bodies"`

@@ -11,6 +11,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -27,16 +28,19 @@ type Result struct {
 	Entries, Searched int
 	Scope
 
-	Declared []Entry // systems with the term; any of them refutes the absence
-	Later    []Entry // systems with the term that only the city's own word dates after the day
-	Mentions []Entry // other records that have the term or its name, such as denials; or that have a similar word
-	Gaps     []Entry // what could not be read
+	Declared   []Entry // systems with the term; any of them refutes the absence
+	Later      []Entry // systems with the term that only the city's own word dates after the day
+	Overlooked []Entry // records with the word in a spelling that the proof's older rules did not find
+	Mentions   []Entry // other records that have the term or its name, such as denials; or that have a similar word
+	Gaps       []Entry // what could not be read
 	// Partial are records with attachments or withheld values. Only the rest of them was searched.
 	Partial []Entry
 	// Singles are the words of a Word that is a phrase.
 	Singles []Single
 
-	name, similar *vocabulary.Finder
+	name    *spelling.Finder
+	similar *vocabulary.Finder
+	rules   int
 }
 
 // Entry is an entry of the log. Statement is nil if it can't be read.
@@ -80,7 +84,7 @@ func Resolve(term string) (vocabulary.Term, error) {
 // ErrUnclosed is for a proof that may have been made in good faith, under other witnesses or a wrong clock.
 var ErrUnclosed = errors.New("the entries stop at an anchor that no quorum of today's witnesses signed after the day, so later ones may be of that day too")
 
-// Verify checks that p is all of the log that its day needs, and searches it. Any error but ErrUnclosed means that p is no such proof.
+// Verify checks that p is all of the log that its day needs, and searches it. Any error but ErrUnclosed and ErrNewerRules means that p is no such proof.
 func (h *Head) Verify(p *Proof) (*Result, error) {
 	end, err := lastSecond(p.Day)
 	if err != nil {
@@ -108,7 +112,7 @@ func (h *Head) Verify(p *Proof) (*Result, error) {
 		case e.Signed != nil && (i < anchored || !e.Signed.Statement.DeclaredAt.After(end)):
 			r.search(Entry{i, e.Signed.Statement}, bodies[e.Signed.Statement.BodySHA256])
 		case e.Signed != nil && h.root != nil && i < late && r.Counts(Entry{i, e.Signed.Statement}):
-			doubt := &Result{Term: r.Term, Word: r.Word, name: r.name, similar: r.similar} // The city can postdate an entry, and leave its anchors out.
+			doubt := &Result{Term: r.Term, Word: r.Word, name: r.name, similar: r.similar, rules: Rules} // The city can postdate an entry, and leave its anchors out.
 			doubt.search(Entry{i, e.Signed.Statement}, bodies[e.Signed.Statement.BodySHA256])
 			r.Later, r.Gaps = append(r.Later, doubt.Declared...), append(r.Gaps, doubt.Gaps...)
 		}
@@ -147,6 +151,8 @@ func (r *Result) search(e Entry, raw []byte) {
 	body, skipped, err := e.Statement.ReadBody(raw)
 	has, hints := r.find(body)
 	switch {
+	case has && r.overlooks(body):
+		r.Overlooked = append(r.Overlooked, e)
 	case has && r.Counts(e):
 		r.Declared = append(r.Declared, e)
 	case err != nil || len(skipped) > 0:
@@ -159,6 +165,12 @@ func (r *Result) search(e Entry, raw []byte) {
 		r.Partial = append(r.Partial, e)
 	}
 	r.Searched++
+}
+
+// overlooks reports whether the proof's maker could miss the word in good faith.
+func (r *Result) overlooks(body *declarationv1.Body) bool {
+	texts, _ := textsOf(body)
+	return r.Word != "" && r.rules < Rules && !r.name.Listed.In(texts...)
 }
 
 // find reports whether a body has the term or the word, and whether a reader should look at it.

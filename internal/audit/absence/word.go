@@ -1,6 +1,7 @@
 package absence
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -13,14 +14,22 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 )
 
 // MaxWord is the most characters of a word or a name.
 const MaxWord = 200
 
+// Rules is the version of the rules by which a word is sought. A proof that names none was made by
+// those of vocabulary.Finder.
+const Rules = 2
+
+// ErrNewerRules is for a proof that claims more than this program can check.
+var ErrNewerRules = errors.New("the word was sought by rules that this program does not know")
+
 // WordFinder returns the finder of a word or a name, or says why its absence would mean nothing.
-func WordFinder(word string) (*vocabulary.Finder, error) {
+func WordFinder(word string) (*spelling.Finder, error) {
 	// A reader would not see that these were searched for too.
 	unseen := func(r rune) bool {
 		return unicode.In(r, unicode.Cc, unicode.Bidi_Control) || strings.ContainsRune("\"“”\ufffd", r)
@@ -28,20 +37,20 @@ func WordFinder(word string) (*vocabulary.Finder, error) {
 	if utf8.RuneCountInString(word) > MaxWord || strings.ContainsFunc(word, unseen) {
 		return nil, fmt.Errorf("%.60q has quotation marks, control characters or more than %d characters", word, MaxWord)
 	}
-	return vocabulary.NewFinder(word)
+	return spelling.NewFinder(word)
 }
 
 // Single is one word of a phrase, and the number of searched texts that have it.
 type Single struct {
 	Word   string
 	Texts  int
-	finder *vocabulary.Finder
+	finder *spelling.Finder
 }
 
 // singlesOf returns nothing for one word. It skips what is too short to be sought.
 func singlesOf(phrase string) (out []Single) {
 	for word := range strings.FieldsFuncSeq(phrase, func(r rune) bool { return r != '*' && !unicode.In(r, unicode.L, unicode.M, unicode.N) }) {
-		if finder, err := vocabulary.NewFinder(word); err == nil && word != strings.TrimSpace(phrase) {
+		if finder, err := spelling.NewFinder(word); err == nil && word != strings.TrimSpace(phrase) {
 			out = append(out, Single{Word: word, finder: finder})
 		}
 	}
@@ -51,7 +60,9 @@ func singlesOf(phrase string) (out []Single) {
 // ask sets what a search looks for.
 func (r *Result) ask(p *Proof) (err error) {
 	if p.Word != "" && p.Term == "" {
-		r.Word = p.Word
+		if r.Word, r.rules = p.Word, p.Rules; p.Rules > Rules {
+			return ErrNewerRules
+		}
 		if r.name, err = WordFinder(p.Word); err == nil {
 			r.Singles = singlesOf(p.Word)
 			// What can't be searched for without its punctuation has no similar spellings.
@@ -72,7 +83,7 @@ func (r *Result) ask(p *Proof) (err error) {
 		}
 		names = append(names, name, name+"s", "ال"+name) // also as a plural, and with the Arabic article
 	}
-	r.name, _ = vocabulary.NewFinder(names...) // A label that is a whole sentence is no name.
+	r.name, _ = spelling.NewFinder(names...) // A label that is a whole sentence is no name.
 	return nil
 }
 

@@ -18,6 +18,9 @@ func (p *Proof) checkAbsence(out *Result, head *absence.Head) error {
 	if errors.Is(err, absence.ErrUnclosed) {
 		return undecided(err, "nothing in it was found false; cityproof receipt renew FILE reads the log further")
 	}
+	if errors.Is(err, absence.ErrNewerRules) {
+		return undecided(err, "check it with a newer program")
+	}
 	if err != nil {
 		return refuted(err, forgedHint)
 	}
@@ -80,6 +83,9 @@ func AbsenceError(r *absence.Result) error {
 		what := cmp.Or(r.Term.Code, fmt.Sprintf("something with %q", r.Word))
 		return refuted(fmt.Errorf("%s had declared %s by %s: %s", r.Head.City, what, r.Day, entryNames(r.Declared)),
 			fmt.Sprintf("cityproof dossier %s/%s shows what it said", r.Head.City, r.Declared[0].Statement.Subject))
+	case len(r.Overlooked) > 0:
+		return undecided(fmt.Errorf("%q does stand in a record, in a spelling that was not sought when this file was made: %s", r.Word, entryNames(r.Overlooked)),
+			fmt.Sprintf("don't rely on this file; cityproof dossier %s/%s shows what the record said", r.Head.City, r.Overlooked[0].Statement.Subject))
 	case len(r.Later) > 0:
 		return undecided(fmt.Errorf("%s has declared it, and no witness shows that this was after %s: %s", r.Head.City, r.Day, entryNames(r.Later)),
 			"the city dates it later; try an earlier day with --on")

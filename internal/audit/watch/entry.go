@@ -24,8 +24,8 @@ const lookAhead = 2000
 // to a record that its batch publishes after it, and is compared through that link.
 func (c *city) take(ctx context.Context, src *client.LogReader, e audit.Entry) {
 	c.queue = append(c.queue, e)
-	if e.Statement != nil {
-		c.past.leaves[e.Statement.BodySHA256] = e.Leaf
+	if s := e.Statement; s != nil {
+		c.past.leaves[s.BodySHA256], c.past.texts[e.Leaf] = e.Leaf, text{s.Subject, s.Revision, s.BodySHA256}
 	}
 	if s := e.Statement; s != nil && e.Void == "" && !e.Late && s.Operation == declaration.Publish {
 		c.past.newest[s.Subject] = s
@@ -99,6 +99,7 @@ func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entr
 	}
 	out.bodies = append(out.bodies, body)
 	c.changed(ctx, src, e, body, &out)
+	c.erased(s, body, &out)
 	if len(unexplained) > 0 {
 		out.Text += "; " + unexplained.String()
 	}
@@ -110,7 +111,7 @@ func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entr
 		out.bodies = (&history{city: c, ctx: ctx, src: src}).owner(s.Subject, body)
 	}
 	if out.Kind == Weakened || out.mayWeaken() {
-		out.Check = fmt.Sprintf("cityproof dossier %s/%s", s.City, s.Subject)
+		out.Check = fmt.Sprintf("cityproof dossier %s/%s", s.City, cmp.Or(out.Erases, out.Subject))
 	}
 	if c.lacks && c.w.keeps() && out.Kind != Weakened {
 		c.Unread[e.Index], out.name = true, "unread "+out.name
@@ -119,6 +120,21 @@ func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entr
 		c.report(out)
 	}
 	return body
+}
+
+// erased words a notice of erasure as one. That of a promise may hide a weakening, so it has that kind.
+func (c *city) erased(s *declaration.Statement, body *declarationv1.Body, out *Event) {
+	e := s.Erasure(body)
+	if e == nil || c.past.texts[e.Leaf].body != e.Body {
+		return
+	}
+	gone := c.past.texts[e.Leaf]
+	out.Erases, out.bodies = gone.subject.String(), append(out.bodies, nil) // That text may have had any word.
+	out.Text = fmt.Sprintf("the text of %s revision %d is erased, and can no longer be compared; the ground: %s; the notice: %s",
+		gone.subject, gone.revision, words.English().Enum(body.GetNotice().GetErasure().GetGround()), out.Text)
+	if gone.subject.Kind == declaration.Commitment {
+		out.Kind = Weakened
+	}
 }
 
 // changed adds to out what a statement changes.

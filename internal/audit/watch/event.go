@@ -16,7 +16,7 @@ const (
 	State    Kind = "state"    // how things are, when watching begins
 	Declared Kind = "declared" // something new
 	Changed  Kind = "changed"  // a later revision in which no weakening was found
-	Weakened Kind = "weakened" // a later revision that weakens what was said
+	Weakened Kind = "weakened" // a later revision that weakens what was said, or a promise that is contradicted, short or erased
 	Overdue  Kind = "overdue"  // a commitment's date has passed; see Watcher.Tell
 	Member   Kind = "member"   // the registry says something new of a member, or of its keys
 	Root     Kind = "root"     // a new version of root.json, or its expiry
@@ -49,6 +49,8 @@ type Event struct {
 	Title    string  `json:"title,omitempty"`
 	Revision uint32  `json:"revision,omitempty"`
 	Index    *uint64 `json:"index,omitempty"`
+	// Erases names the record that loses a text by this notice.
+	Erases string `json:"erases,omitempty"`
 	// Changes of a later revision, or of a record that replaces another.
 	Changes []changes.Change `json:"changes,omitempty"`
 

@@ -23,8 +23,16 @@ type past struct {
 	unread map[declaration.Kind][]withdrawal
 
 	leaves   map[[sha256.Size]byte]proof.Hash          // by the hash of the body
+	texts    map[proof.Hash]text                       // by leaf
 	matching map[[sha256.Size]byte]*declarationv1.Body // see history.matching
 	reasons  map[string]*declarationv1.LocalizedText   // by subject: told, and not yet repeated by a notice
+}
+
+// text is what a notice of erasure can name.
+type text struct {
+	subject  declaration.Subject
+	revision uint32
+	body     [sha256.Size]byte
 }
 
 type withdrawal struct {
@@ -39,6 +47,7 @@ func newPast() *past {
 		unread: map[declaration.Kind][]withdrawal{},
 
 		leaves:   map[[sha256.Size]byte]proof.Hash{},
+		texts:    map[proof.Hash]text{},
 		matching: map[[sha256.Size]byte]*declarationv1.Body{},
 		reasons:  map[string]*declarationv1.LocalizedText{},
 	}

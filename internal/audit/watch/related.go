@@ -7,7 +7,6 @@ import (
 	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/audit/absence"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
 )
@@ -36,8 +35,12 @@ func isSystem(s declaration.Subject) bool {
 // owner looks for Options.Words in what a record belongs to: the records that it is about, and the
 // systems that list it. It returns Event.bodies: one that matches, nil for one that can't be read, or none.
 func (h *history) owner(subject declaration.Subject, body *declarationv1.Body) []*declarationv1.Body {
-	if isSystem(subject) {
-		return nil
+	if isSystem(subject) { // Its places may stand in attachments.
+		all, err := h.Sites(body)
+		if err != nil {
+			return []*declarationv1.Body{nil}
+		}
+		return []*declarationv1.Body{{Record: &declarationv1.Body_Deployment{Deployment: &declarationv1.Deployment{Sites: all.Sites}}}}
 	}
 	links, listed := publication.Links(body), subject.Kind == declaration.DataUse || subject.Kind == declaration.Assessment
 	for other, s := range h.city.past.newest {
@@ -60,7 +63,7 @@ func (h *history) matching(s *declaration.Statement) (*declarationv1.Body, error
 			return nil, err
 		}
 		known[s.BodySHA256] = nil
-		if body, _, err := s.ReadBody(raw); err == nil && absence.Mentions(body, h.city.w.opts.Words) {
+		if body, _, err := s.ReadBody(raw); err == nil && h.city.w.opts.Words.InBody(body) {
 			known[s.BodySHA256] = body
 		}
 	}

@@ -10,7 +10,6 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/alliance/root"
-	"github.com/cityproof/cityproof/internal/audit/absence"
 )
 
 func digest(parts ...any) string {
@@ -107,17 +106,17 @@ func (w *Watcher) Lasting() []string {
 	return slices.Compact(all)
 }
 
-// Tell reports what the caller has found out after a Round, once for each name. body is that of the
-// event's record, if it has one. What was overdue when its city was first read is told as State.
-func (w *Watcher) Tell(e Event, name string, body *declarationv1.Body) {
-	c := cmp.Or(w.cities[e.City], w.cities[""])
-	if e.Kind == Overdue && !w.Follows(e.City) {
+// Tell reports what the caller has found out after a Round, once for each name. bodies are those of the
+// event's records. What was so of a record when its city was first read is told as State.
+func (w *Watcher) Tell(e Event, name string, bodies ...*declarationv1.Body) {
+	c, ofRecord := cmp.Or(w.cities[e.City], w.cities[""]), e.Kind == Overdue || e.Kind == Weakened
+	if ofRecord && !w.Follows(e.City) {
 		return
 	}
-	if e.Kind == Overdue && c.first {
+	if ofRecord && c.first {
 		e.Kind = State
 	}
-	e.name, e.bodies = name, []*declarationv1.Body{body}
+	e.name, e.bodies = name, bodies
 	w.once(e)
 }
 
@@ -136,5 +135,5 @@ func (w *Watcher) mentions(e Event) bool {
 	if w.opts.Words == nil || e.Subject == "" || w.opts.Words.In(e.Text) {
 		return true
 	}
-	return slices.ContainsFunc(e.bodies, func(b *declarationv1.Body) bool { return b == nil || absence.Mentions(b, w.opts.Words) })
+	return slices.ContainsFunc(e.bodies, func(b *declarationv1.Body) bool { return b == nil || w.opts.Words.InBody(b) })
 }

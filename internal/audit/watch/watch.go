@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/alliance/registry"
@@ -18,7 +19,6 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/memory"
 	"github.com/cityproof/cityproof/internal/audit/remote"
-	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -32,7 +32,10 @@ type Options struct {
 	Members []string
 	// Kinds narrows the events, except the grave ones. Words narrows those about records.
 	Kinds []Kind
-	Words *vocabulary.Finder
+	Words interface {
+		In(texts ...string) bool
+		InBody(*declarationv1.Body) bool
+	}
 	// Silence, if not 0, is how long a log may show no sign of life before that is an alarm.
 	Silence time.Duration
 	// Saved is where to go on from. It works with Round and Save, and not with Run.

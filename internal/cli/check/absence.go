@@ -85,7 +85,7 @@ func (d *dossier) writeAbsence(ctx context.Context, a *app.App) error {
 	}
 	contents := prooffile.Contents{Absence: proof}
 	if d.word != "" {
-		proof.Word, contents = d.word, prooffile.Contents{WordAbsence: proof}
+		proof.Word, proof.Rules, contents = d.word, absence.Rules, prooffile.Contents{WordAbsence: proof}
 	}
 	result, err := head.Verify(proof)
 	if err != nil {

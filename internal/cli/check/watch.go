@@ -14,12 +14,12 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/watch"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
-	"github.com/cityproof/cityproof/internal/register/vocabulary"
 )
 
 // watching holds the flags of watch.
@@ -54,7 +54,7 @@ or a proof, with 3 if something could not be read, and else with 0. A silent
 log is shown, but does not change the exit code unless you give --silence.
 
 With --state it is a monitor for cron or a timer. It tells only what happened
-since its last run, commitments that fell overdue too, and else prints nothing.
+since its last run, overdue and contradicted commitments too, and else nothing.
 It can send each event to a program, a webhook and by mail, and sends it again
 until that works. docs/monitoring.md is the guide.`,
 		Example: "  cityproof watch --root root.json\n  cityproof watch --once --state ~/cityproof-watch --mail you@example.org\n  cityproof watch --node https://krant.example --trust trust.json\n  cityproof watch nl-kanaalstad --json | jq 'select(.kind == \"weakened\")'",
@@ -104,7 +104,7 @@ func (v *watching) check(opts *watch.Options) (err error) {
 		return app.Usage(errors.New("--command, --webhook, --mail and --kind overdue need --state"), "name a folder with --state, which keeps what was told and what is still to be sent")
 	}
 	if len(v.words) > 0 {
-		if opts.Words, err = vocabulary.NewFinder(v.words...); err != nil {
+		if opts.Words, err = index.NewAlert(v.words...); err != nil {
 			return app.Usage(fmt.Errorf("--word %w", err), "give a word or a name, such as --word 'camera*'")
 		}
 	}

@@ -141,12 +141,12 @@ func (m *monitoring) round(ctx context.Context) error {
 		return err
 	}
 	if m.outdated != "" {
-		m.watcher.Tell(watch.Event{Kind: watch.Trouble, Text: m.outdated}, "", nil)
+		m.watcher.Tell(watch.Event{Kind: watch.Trouble, Text: m.outdated}, "")
 	}
-	if m.watcher.Wants(watch.Overdue) && !m.a.Now().Before(m.judgeAt) {
+	if (m.watcher.Wants(watch.Overdue) || m.watcher.Wants(watch.Weakened)) && !m.a.Now().Before(m.judgeAt) {
 		m.judgeAt = m.a.Now().Add(judgeEvery)
 		if err := m.judge(ctx); err != nil {
-			m.watcher.Tell(watch.Event{Kind: watch.Trouble, Text: "what is overdue can't be told: " + err.Error()}, "unjudged", nil)
+			m.watcher.Tell(watch.Event{Kind: watch.Trouble, Text: "what is contradicted or overdue can't be told: " + err.Error()}, "unjudged")
 		}
 	}
 	if err := cmp.Or(ctx.Err(), m.unkept); err != nil {
@@ -193,7 +193,7 @@ func (m *monitoring) exit(undelivered error) error {
 	return &app.HintError{Err: app.ErrTold, Code: verdict.Code}
 }
 
-// judge tells the commitments that the rules call overdue. Logs that can't be read are the watcher's to tell.
+// judge tells what has become of the commitments. Logs that can't be read are the watcher's to tell.
 func (m *monitoring) judge(ctx context.Context) (err error) {
 	var logs *local.Logs
 	switch lone := m.opts.Lone; {
@@ -217,7 +217,7 @@ func (m *monitoring) judge(ctx context.Context) (err error) {
 		if err != nil {
 			return err
 		}
-		return x.Read(ctx, report.Day, func(v *index.View) error { return m.tellOverdue(ctx, v, report) })
+		return x.Read(ctx, report.Day, func(v *index.View) error { return m.tellPromises(ctx, v, report) })
 	})
 	if _, theirs := errors.AsType[*local.FalseDataError](err); err != nil && !theirs {
 		return fmt.Errorf("the monitor's own index failed, so check that its disk has room for %s: %w", opts.Dir, err)
@@ -233,22 +233,36 @@ func (m *monitoring) judge(ctx context.Context) (err error) {
 	return err
 }
 
-func (m *monitoring) tellOverdue(ctx context.Context, v *index.View, report *rulebook.Report) error {
-	all, err := commitment.List(ctx, v, report, commitment.Query{Cities: m.opts.Members, States: []string{commitment.Overdue}})
+func (m *monitoring) tellPromises(ctx context.Context, v *index.View, report *rulebook.Report) error {
+	// The watcher itself tells an erasure.
+	kinds := map[string]watch.Kind{commitment.Contradicted: watch.Weakened, commitment.Short: watch.Weakened, commitment.Late: watch.Overdue}
+	all, err := commitment.List(ctx, v, report, commitment.Query{Cities: m.opts.Members})
 	for _, c := range all {
 		v.Release()
-		records, err := v.ByID(ctx, c.Newest)
+		remarks, err := commitment.Remarks(ctx, v, words.English(), c.Commitment)
+		if err == nil && remarks == nil && !c.Is(commitment.Overdue) {
+			continue
+		}
+		records, err := v.ByID(ctx, c.Newest) // The view keeps its first error.
 		if len(records) == 0 {
 			return cmp.Or(err, index.ErrNotFound)
 		}
 		r := records[0]
 		e := watch.Event{City: c.City, Kind: watch.Overdue, Subject: r.Subject.String(), Revision: r.Revision, Check: "cityproof dossier " + c.Key + " --last-word"}
 		e.Title = words.Typed(words.English().RecordName(r.Body).String())
-		e.Text = fmt.Sprintf("%s %q is overdue by rule %s, which counts %s as its due date", e.Subject, e.Title, c.Mark.Rule, c.DueOn)
-		if own := r.Body.GetCommitment().GetDueOn(); own != "" && own != c.DueOn {
-			e.Text += "; the city wrote " + own
+		if c.Is(commitment.Overdue) {
+			e.Text = fmt.Sprintf("%s %q is overdue by rule %s, which counts %s as its due date", e.Subject, e.Title, c.Mark.Rule, c.DueOn)
+			if own := r.Body.GetCommitment().GetDueOn(); own != "" && own != c.DueOn {
+				e.Text += "; the city wrote " + own
+			}
+			m.watcher.Tell(e, "overdue "+c.Key+" "+c.DueOn, r.Body)
 		}
-		m.watcher.Tell(e, "overdue "+c.Key+" "+c.DueOn, r.Body)
+		for _, remark := range remarks {
+			if e.Kind = kinds[remark.State]; e.Kind != "" {
+				e.Text = fmt.Sprintf("%s %q: %s", e.Subject, e.Title, words.Typed(remark.Text.String()))
+				m.watcher.Tell(e, remark.Name, r.Body, cmp.Or(remark.Cause, r).Body)
+			}
+		}
 	}
 	return err
 }

@@ -13,8 +13,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/answers/commitment"
-	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -28,8 +28,8 @@ import (
 type commitmentLister struct {
 	app.Register
 	commitment.Query
-	city, subject, lang, out string
-	asJSON                   bool
+	city, lang, out string
+	asJSON          bool
 }
 
 func commitmentsCommand(a *app.App) *cobra.Command {
@@ -39,12 +39,18 @@ func commitmentsCommand(a *app.App) *cobra.Command {
 		Short: "List what cities have promised, and whether they kept it",
 		Long: `Lists every commitment in its city's words, by due date, with its states:
 
-  overdue    the rules say that its date has passed, or its certificate expired
-  withdrawn  the city has withdrawn or abandoned it
-  unknown    its text is erased or unreadable, or its log could not be judged
-  kept       the rules find a document that it is done, or a valid certificate
-  weakened   a revision has promised less; this may hold beside another state
-  open       none of these; no rule judges a statement of non-use` + app.AboutIndex,
+  overdue       by the rules, its date has passed or its certificate expired
+  withdrawn     the city has withdrawn or abandoned it
+  contradicted  the city has declared a system that it rules out
+  unknown       a text is erased or unreadable, or its log could not be judged
+  short         the city calls it done, and its own figure misses the target
+  kept          the city reports it as done with a document, or is certified
+  weakened      a revision has promised less
+  open          none of the above
+  late          it was reported as met only after its date
+  erased        an earlier version is erased, and can't be compared
+
+Several can hold at once. In a file, "state" has the first and "states" all.` + app.AboutIndex,
 		Example: "  cityproof commitments --state overdue,weakened\n  cityproof commitments --city nl-kanaalstad --until 2027-12-31 --out due.xlsx",
 		Args:    cobra.MaximumNArgs(1),
 	}
@@ -66,7 +72,11 @@ func commitmentsCommand(a *app.App) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			err = r.index.Read(ctx, report.Day, func(v *index.View) error { return l.run(ctx, a, v, report) })
+			reg := describe.Register{Index: r.index, Now: a.Now}
+			if h := r.found.Heads; h != nil {
+				reg.Root, reg.Roster = h.Roster.Root, func() *roster.Roster { return h.Roster }
+			}
+			err = reg.Read(ctx, l.lang, report.Day, func(rd *describe.Reader) error { return l.run(ctx, a, rd.LinkingTo(l.AsOf), report) })
 			return cmp.Or(err, unjudged(report, l.city))
 		})
 	}
@@ -80,7 +90,9 @@ func (l *commitmentLister) readFlags(args []string) error {
 		if cmp.Or(l.city, city) != city || subject != "" && !strings.HasPrefix(subject, "com/") {
 			return app.Usage(fmt.Errorf("%q is no commitment, or --city names another city", key), "name one city, or one commitment like nl-kanaalstad/com/1")
 		}
-		l.city, l.subject = city, subject
+		if l.city = city; subject != "" {
+			l.Key = key
+		}
 	}
 	l.Repeatable = true
 	if l.Narrow(l.city, local.Marks); l.city != "" {
@@ -109,8 +121,8 @@ func (l *commitmentLister) readFlags(args []string) error {
 
 func (l *commitmentLister) format() string { return strings.ToLower(filepath.Ext(l.out)) }
 
-func (l *commitmentLister) run(ctx context.Context, a *app.App, v *index.View, report *rulebook.Report) error {
-	lang := words.In(l.lang)
+func (l *commitmentLister) run(ctx context.Context, a *app.App, rd *describe.Reader, report *rulebook.Report) error {
+	v, lang := rd.View, rd.Language
 	names, err := app.CityNames(ctx, v, lang, l.city)
 	if err != nil {
 		return err
@@ -119,7 +131,6 @@ func (l *commitmentLister) run(ctx context.Context, a *app.App, v *index.View, r
 	if err != nil {
 		return err
 	}
-	all = slices.DeleteFunc(all, func(c commitment.Commitment) bool { return l.subject != "" && c.Key != l.city+"/"+l.subject })
 	rows := make([]*commitment.Row, len(all))
 	for i, c := range all {
 		if cmp.Or(names[c.City].String(), c.City) == c.City {
@@ -127,6 +138,9 @@ func (l *commitmentLister) run(ctx context.Context, a *app.App, v *index.View, r
 		}
 		if rows[i], err = c.Tell(ctx, v, lang, names[c.City]); err != nil {
 			return err
+		}
+		if left := describe.Departure(rd, c.City); left != nil {
+			rows[i].Notes = append(rows[i].Notes, left)
 		}
 	}
 	total := fmt.Sprintf("%s, as of %s", term.Count(len(rows), "commitment", "commitments"), v.Day)
@@ -141,14 +155,7 @@ func (l *commitmentLister) run(ctx context.Context, a *app.App, v *index.View, r
 	case l.out != "":
 		a.Say("%s, in %s", total, l.out)
 	default:
-		cities, err := v.Cities(ctx)
-		if err != nil {
-			return err
-		}
 		for _, r := range rows {
-			if slices.ContainsFunc(cities, func(c index.City) bool { return c.ID == r.City && c.Left }) {
-				r.Notes = append(r.Notes, lang.Say("pages.left", "city", names[r.City]))
-			}
 			printCommitment(a, lang, r)
 		}
 		a.Say("%s.", total)

@@ -39,6 +39,8 @@ type Change struct {
 	Of Value `json:"of,omitzero"`
 	// Disowned says that the revision calls the member's own record a copy. The change is the member's all the same.
 	Disowned bool `json:"disowned,omitempty"`
+	// Stated says that an imported record gets an answer or a code that it lacked. The effect is Neutral.
+	Stated bool `json:"stated,omitempty"`
 	// More counts further changes of this field and effect that Explain left out.
 	More int `json:"more,omitempty"`
 	// Edits shows what Old and New are too short for: the words of a text that went and came, or

@@ -32,6 +32,9 @@ type revision struct {
 	// WasOwn is set if Owns holds for an earlier revision. Such a record is never compared as a copy, which lists less.
 	WasOwn bool
 	Days   days
+	// Codes says that Old is an import, whose words may get their codes. Completes says that New
+	// also fills its gaps, in the city's own name.
+	Codes, Completes bool
 }
 
 // Owns reports whether a statement declares a record in the member's own name. An observer may withdraw a copy in its own
@@ -75,7 +78,9 @@ func compare(r revision, v view) []Change {
 			d.add(at, at.in("disowned").change(Value{}, Value{}).about(TopicRecord).with(Weakens))
 		}
 		d.operation(at, r.Operation)
-		d.records(at)
+		own := at
+		own.codes, own.completes = r.Codes, r.Completes
+		d.records(own)
 		d.day(at, r)
 	}
 	// An observer's log holds many organisations, whose records often share a name. So a record is compared with all its
@@ -112,13 +117,15 @@ type differ struct {
 
 // place is a field in a pair of records.
 type place struct {
-	subject    string
-	name, item Value
-	old, new   *declarationv1.Body
-	path       string
-	blank      bool              // an import left the field empty, or it was withheld
-	keep       func(Change) bool // if not nil, it selects the changes to report
-	texts      []rewording       // the whole values, if they are texts
+	subject          string
+	name, item       Value
+	old, new         *declarationv1.Body
+	path             string
+	blank            bool              // an import left the field empty, or it was withheld
+	codes, completes bool              // as in revision
+	stated           bool              // a completion fills the field
+	keep             func(Change) bool // if not nil, it selects the changes to report
+	texts            []rewording       // the whole values, if they are texts
 }
 
 func (p place) in(name protoreflect.Name) place {
@@ -152,6 +159,9 @@ func (d *differ) add(at place, c Change) {
 	}
 	if at.keep != nil && !at.keep(c) {
 		return
+	}
+	if at.stated && at.onlyStates(c) || at.completes && at.namesVideo(c) {
+		c.Effect, c.Stated = Neutral, true
 	}
 	c.Disowned = d.disowned
 	c.Of = d.of
@@ -223,6 +233,7 @@ func (d *differ) fields(parent place, a, b protoreflect.Message, skip ...string)
 		}
 		at := parent.in(fd.Name())
 		at.blank = !a.Has(fd) && slices.Contains(blanks, at.path) && namesSource(at.old)
+		at.stated = at.completes && !a.Has(fd) && !d.withholds(at.old, at.path)
 		at.blank = at.blank || !a.Has(fd) && d.withholds(at.old, at.path)
 		switch {
 		case !b.Has(fd) && d.withholds(at.new, at.path) && !d.withholds(at.old, at.path): // The value is hidden, not gone.

@@ -10,6 +10,13 @@
 // decides their effect. The same bodies always give the same changes (I9), and their number and
 // size are bounded whatever a body holds (I8).
 //
+// # Saying more
+//
+// A term that an imported purpose or legal basis gets beside its words is neutral, and marked as
+// Stated. So is each empty field that is filled when an import with gaps becomes the city's own. A
+// value that gets worse still weakens, and so do new recipients, access and capabilities. Rules read
+// [AsRuled], which knows none of this.
+//
 // # Detours that hide nothing
 //
 // If one revision would weaken, then of two revisions with the same result one weakens too.

@@ -12,6 +12,16 @@ import (
 //
 // Explain reads only the statement's Subject, Operation, Provenance, EffectiveOn and DeclaredAt.
 func Explain(s *declaration.Statement, body *declarationv1.Body, h History) []Change {
+	return explain(s, body, h, false)
+}
+
+// AsRuled is Explain for rule books and rules of publication, whose past results must reproduce. It
+// knows nothing that is Stated, and differs from Explain only if that finds such a change.
+func AsRuled(s *declaration.Statement, body *declarationv1.Body, h History) []Change {
+	return explain(s, body, h, true)
+}
+
+func explain(s *declaration.Statement, body *declarationv1.Body, h History, asRuled bool) []Change {
 	if body == nil {
 		return nil
 	}
@@ -28,6 +38,8 @@ func Explain(s *declaration.Statement, body *declarationv1.Body, h History) []Ch
 		var from declaration.Date
 		r.Old, from = h.Previous(s.Subject)
 		r.WasOwn = h.WasOwn(s.Subject)
+		r.Codes = !asRuled && !r.Copied && namesSource(r.Old)
+		r.Completes = r.Codes && s.Operation != declaration.Withdraw && !s.Provenance.Imported() && declaration.LacksRequired(r.Old)
 		if from != (declaration.Date{}) {
 			r.Days = days{Old: from, New: s.EffectiveOn, Signed: s.DeclaredAt}
 		}

@@ -44,7 +44,9 @@ func Group(all []Change) []Line {
 	return lines
 }
 
-func (c Change) kind() string { return fmt.Sprintln("", c.Field, c.Topic, c.shape(), c.Effect) }
+func (c Change) kind() string {
+	return fmt.Sprintln("", c.Field, c.Topic, c.shape(), c.Effect, c.Stated)
+}
 
 func (c Change) values() string {
 	if !c.InWords() { // Long cells may differ only in their edits.

@@ -148,6 +148,7 @@ func (d *differ) replacedSite(at place, old, new *declarationv1.Site) {
 // list compares two lists. Their order means nothing.
 func (d *differ) list(at place, fd protoreflect.FieldDescriptor, old, new []protoreflect.Value) {
 	p := unequal(old, new)
+	d.codedWords(at, fd, p)
 	if fd.Name() == "sites" { // An id is surer than a label, which many poles may share.
 		p.by(siteID)
 	}

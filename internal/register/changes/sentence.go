@@ -74,6 +74,8 @@ func (c Change) messageID(l *words.Language) string {
 		return "change.places." + c.shape()
 	case c.countsPlaces():
 		return "change.places." + last
+	case c.Stated && c.Topic != "access" && !c.New.IsZero():
+		return "change.any.stated"
 	case c.Topic == TopicWording && last == "name":
 		return "change.any.renamed"
 	case c.Topic == TopicWording:

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -17,7 +18,7 @@ type Readings []string
 
 // ReadingsOf returns a body's readings. A field counts as corrected when one of its values changes
 // or goes. If the body is published, it also does when it is filled in or gets a further item.
-// Before that, an officer does so to give the words their codes.
+// Before that, and to complete it, an officer does so to give the words their codes.
 func ReadingsOf(body *declarationv1.Body, published bool) (out Readings) {
 	for _, c := range Words(body) {
 		values, count := c.coded(body)
@@ -73,7 +74,7 @@ func (c Cell) coded(body *declarationv1.Body) (values []string, count string) {
 		default:
 			values = append(values, fingerprint(path, x))
 		}
-		if path == field || path == "data_use.no_recipients" {
+		if path == field && (c.Meaning != "transfers" || !isAtHome(v, body)) || path == "data_use.no_recipients" {
 			items++
 		}
 	}
@@ -102,4 +103,38 @@ func (c Cell) speaksOf(m protoreflect.Message, body *declarationv1.Body) bool {
 		return !strings.Contains(c.Path(body), ".parties") || supplies == (c.Meaning == "vendor" || c.Meaning == "processor")
 	}
 	return true
+}
+
+// LacksRequired reports whether a message lacks a field that the schema requires, as only an import may.
+func LacksRequired(message proto.Message) bool {
+	m := message.ProtoReflect()
+	for i := range m.Descriptor().Fields().Len() {
+		switch fd := m.Descriptor().Fields().Get(i); {
+		case !m.Has(fd):
+			if rules := RulesOf(fd); (rules.GetRequired() || rules.GetMinItems() > 0) && !rules.GetMayWithhold() && fd.Name() != "nonce" {
+				return true
+			}
+		case fd.Message() == nil:
+		case fd.IsList():
+			for j, items := 0, m.Get(fd).List(); j < items.Len(); j++ {
+				if LacksRequired(items.Get(j).Message().Interface()) {
+					return true
+				}
+			}
+		case LacksRequired(m.Get(fd).Message().Interface()):
+			return true
+		}
+	}
+	return false
+}
+
+// isAtHome reports whether a value is a store that is no transfer.
+func isAtHome(v protoreflect.Value, body *declarationv1.Body) bool {
+	s, _ := v.Message().Interface().(*declarationv1.Storage)
+	for _, p := range body.GetDataUse().GetParties() {
+		if p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE && p.Country != nil && s.GetCountry() != "" {
+			return p.GetCountry() == s.GetCountry()
+		}
+	}
+	return s.GetWhere() == declarationv1.StorageWhere_STORAGE_WHERE_LOCAL
 }

@@ -33,7 +33,7 @@ func (b *batch) checkAnnounced(i int, old *declarationv1.Body) {
 	if s.Operation != declaration.Amend || !changes.Announced(s.EffectiveOn, s.DeclaredAt) {
 		return
 	}
-	all := changes.Explain(s, b.records[i].Body, announcedHistory{changes.Alone{Old: old}, b, i})
+	all := changes.AsRuled(s, b.records[i].Body, announcedHistory{changes.Alone{Old: old}, b, i})
 	isSystem := slices.Contains([]declaration.Kind{declaration.Deployment, declaration.DataUse, declaration.Service}, s.Subject.Kind)
 	if n := slices.IndexFunc(all, func(c changes.Change) bool { return c.Effect == changes.NotCompared }); n >= 0 {
 		b.reports[i].wrong("V-07", "effective_on", s.EffectiveOn.String(),

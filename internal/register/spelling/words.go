@@ -40,7 +40,17 @@ func plain(r rune) rune {
 	return r
 }
 
-func normal(text string) string { return strings.Map(plain, norm.NFKC.String(text)) }
+// unsigned removes the signs that would else become letters of the word before them.
+func unsigned(r rune) rune {
+	if r == '™' || r == '℠' || '🅪' <= r && r <= '🅬' {
+		return ' '
+	}
+	return r
+}
+
+func normal(text string) string {
+	return strings.Map(plain, norm.NFKC.String(strings.Map(unsigned, text)))
+}
 
 func withoutArticle(word string) string {
 	if rest, ok := strings.CutPrefix(word, "ال"); ok && utf8.RuneCountInString(rest) > 2 {

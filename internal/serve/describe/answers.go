@@ -117,6 +117,8 @@ func RecordName(l *words.Language, r *index.Record) words.Phrase {
 	switch c := b.GetCommitment(); {
 	case !changes.YearName(b).IsZero():
 		name = changes.YearName(b).Say(l)
+	case !r.Erases.IsZero():
+		name = l.Say("pages.pair", "name", l.Say("gaps.erased.of", "record", words.Own(r.Erases.String(), ""), "version", r.ErasesRevision), "value", name)
 	case c.GetNegative() != nil:
 		name = l.Say("pages.name.negative", "term", l.Term(c.GetNegative().GetTerm()))
 	case c.GetTarget() != nil && c.GetKind() != declarationv1.CommitmentKind_COMMITMENT_KIND_PLEDGE:

@@ -86,7 +86,7 @@ func RecordDossier(ctx context.Context, reg Register, lang, key, day string) (ou
 		if err := saidSince(ctx, rd, d, then, day); err != nil {
 			return err
 		}
-		if err := saidEarlier(ctx, rd, d, then, day); err != nil {
+		if err := cmp.Or(saidEarlier(ctx, rd, d, then, day), quoteRemarks(ctx, rd, d, then[0])); err != nil {
 			return err
 		}
 		out, err = renderDossier(rd, d, then[0].City)
@@ -422,6 +422,9 @@ func CommitmentsDossier(ctx context.Context, reg Register, lang, city string) (o
 			}
 			e.Details = detailsOf(rd, newest[number], nil)
 			d.Since, d.Texts = append(d.Since, e), append(d.Texts, e)
+			if err := quoteRemarks(ctx, rd, d, newest[number]); err != nil {
+				return err
+			}
 		}
 		out, err = renderDossier(rd, d, city)
 		return err

@@ -154,7 +154,7 @@ func Departure(rd *Reader, id string) words.Phrase {
 	if !rd.Members[id].Left {
 		return nil
 	}
-	text := rd.Say("pages.left", "city", rd.CityName(id))
+	text := words.Join(" ", rd.Say("pages.left", "city", rd.CityName(id)), rd.Say("pages.left.on", "date", rd.Date(rd.Members[id].LeftOn)))
 	if rd.Register.Roster == nil {
 		return text
 	}

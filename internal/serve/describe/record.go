@@ -88,7 +88,7 @@ func Revision(ctx context.Context, rd *Reader, r, newest *index.Record, pinned b
 	}
 	successors, err := succession(ctx, rd, r)
 	p.Caveats, p.Details = slices.Concat(p.Caveats, caveatsOf(rd, r), requestCaveats(rd, r), successors), detailsOf(rd, r, p.Linked)
-	if err = cmp.Or(err, addWarnings(ctx, rd, p), addLaterWeakenings(ctx, rd, p, p.Linked)); err != nil {
+	if err = cmp.Or(err, addRemarks(ctx, rd, p), addWarnings(ctx, rd, p), addLaterWeakenings(ctx, rd, p, p.Linked)); err != nil {
 		return nil, err
 	}
 	p.Caveats = append(p.Caveats, otherSide...)

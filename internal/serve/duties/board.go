@@ -43,6 +43,7 @@ type Board struct {
 	Weakened    []*describe.Change
 	AllWeakened words.Link
 	Beside      describe.News
+	Promises    []describe.RemarkedPromise
 	Declared    []describe.Related // the newest systems since the last meeting
 	AllDeclared int
 	Membership  []describe.Related // the newest acts of the registry since the last meeting
@@ -119,6 +120,9 @@ func BoardOf(ctx context.Context, rv *Review, earlier *rulebook.Report) (*Board,
 		return nil, err
 	}
 	if data.Postponed, err = Describe(ctx, rv, first(postponed, 5)); err != nil {
+		return nil, err
+	}
+	if data.Promises, err = describe.RemarkedPromises(ctx, rv.Reader, rulebook.AddDays(data.Since, 1)); err != nil {
 		return nil, err
 	}
 	if data.Round, err = roundLine(ctx, rv.Reader); err != nil {

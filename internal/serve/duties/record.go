@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/commitment"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -107,4 +108,17 @@ func OtherSide(ctx context.Context, rv *Review, r, newest *index.Record) (out []
 		out = append(out, describe.Caveat{More: reply})
 	}
 	return out, nil
+}
+
+// PromiseState returns the states of a commitment as its list has them, or nothing for another record.
+func PromiseState(ctx context.Context, rv *Review, r *index.Record) (words.Link, error) {
+	if rv.Report == nil || r.Subject.Kind != declaration.Commitment {
+		return words.Link{}, nil
+	}
+	found, err := commitment.List(ctx, rv.View, rv.Report, commitment.Query{Key: r.Key()})
+	if len(found) == 0 {
+		return words.Link{}, err
+	}
+	text := rv.Say("pages.pair", "name", rv.Say("pages.facet.status"), "value", describe.PromiseStates(rv.Reader, found[0]))
+	return words.Link{Text: text, Href: rv.Link("/commitments", "city", r.City)}, nil
 }

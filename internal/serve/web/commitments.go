@@ -105,24 +105,26 @@ func countCommitments(all []commitment.Commitment) map[string][]index.Count {
 	}
 }
 
-// lastNews returns when a commitment was last revised, or fell overdue.
+// lastNews returns when a commitment was last revised, fell overdue, was contradicted, or lost a version.
 func lastNews(c commitment.Commitment) time.Time {
-	revised := time.Unix(c.LoggedAt, 0)
-	if !c.Is(commitment.Overdue) {
-		return revised
+	day := c.ErasedOn
+	if c.Is(commitment.Overdue) {
+		day = max(day, rulebook.AddDays(c.DueOn, 1))
 	}
-	late, _ := time.Parse(time.DateOnly, rulebook.AddDays(c.DueOn, 1))
-	return slices.MaxFunc([]time.Time{revised, late}, time.Time.Compare)
+	if c.Is(commitment.Contradicted) {
+		day = max(day, c.Conflicts[0].From, c.Conflicts[0].SaidOn)
+	}
+	then, _ := time.Parse(time.DateOnly, day)
+	return slices.MaxFunc([]time.Time{time.Unix(c.LoggedAt, 0), then}, time.Time.Compare)
 }
 
 func newCommitmentRow(rd *describe.Reader, told *commitment.Row) commitmentRow {
 	r := commitmentRow{Row: told, Codes: strings.Join(told.States, " "), InDoubt: rd.Members[told.City].InDoubt, Left: rd.Members[told.City].Left}
 	r.Title = words.Link{Text: words.Shorten(r.Text, words.SentenceChars), Href: rd.Link("/records/" + r.Key)}
-	var states []words.Phrase
-	for _, state := range r.States {
-		states = append(states, describe.FacetValue(rd, "state", state))
+	if r.Left {
+		r.Notes = append(r.Notes, describe.Departure(rd, r.City))
 	}
-	if r.State.Text = words.Join(" · ", states...); r.Mark.Rule != "" {
+	if r.State.Text = describe.PromiseStates(rd, r.Commitment); r.Mark.Rule != "" {
 		r.State.Href = duties.MarkAddress(rd, &r.Mark)
 	}
 	return r
@@ -136,7 +138,7 @@ func (r commitmentRow) item(day string) listing.Item {
 		Updated: lastNews(r.Commitment),
 		Cells:   r.Cells(),
 	}
-	if r.Mark.Owed(day) || r.DueOn != "" && !r.Ended && !r.Is(commitment.Kept) {
+	if r.Mark.Owed(day) || r.DueOn != "" && !r.Ended && r.Mark.Verdict != rulebook.Met {
 		it.Event = &listing.Event{ID: r.Key, Day: r.DueOn}
 	}
 	return it

@@ -46,7 +46,7 @@ func TestCommitments(t *testing.T) {
 	w.get("/en/commitments.json?state=overdue,withdrawn", ok).says(`"total":2`)
 	w.get("/en/commitments.xlsx?state=overdue", ok).unzipped().says("Some cameras")
 	w.get("/en/commitments.ics", ok).says("20200301").lacks("20200401")
-	for _, query := range []string{"state=late", "since=soon", "since=2030-01-01&until=2020-01-01"} {
+	for _, query := range []string{"state=tardy", "since=soon", "since=2030-01-01&until=2020-01-01"} {
 		w.get("/en/commitments?"+query, http.StatusBadRequest)
 	}
 	w.get("/en/commitments?city=nl-nowhere", http.StatusNotFound)

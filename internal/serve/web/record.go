@@ -1,12 +1,14 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"html/template"
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/answers/commitment"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -22,6 +24,7 @@ type recordPage struct {
 	Today   string // the address of all its versions up to today
 
 	LastWord   template.HTML // empty for a revision that was replaced
+	Promise    words.Link    // the states of a commitment
 	Lineage    *lineage
 	Complaints complaintBox
 	HasSign    bool
@@ -121,6 +124,9 @@ func addToday(ctx context.Context, rv *duties.Review, p *recordPage, r, newest *
 		if err := duties.WarnOfOverdue(ctx, rv, p.Description); err != nil {
 			return err
 		}
+		if p.Promise, err = duties.PromiseState(ctx, rv, r); err != nil {
+			return err
+		}
 	}
 	p.HasSign = r == newest && describe.WhyNoSign(rv.Reader, p.Summary, gone) == nil
 	p.Sources = slices.Concat(p.Sources, p.Uses, gone)
@@ -153,6 +159,9 @@ func (v *visit) revisions(ctx context.Context) (*page, error) {
 		Crumbs: append(recordCrumbs(v.Reader, r), describe.RecordLink(v.Reader, r)), List: &listing.List{}}
 	if v.format != "" {
 		_, p.List, err = changeList(ctx, v.Reader, v.part(), index.ChangeQuery{Subject: r.Key()})
+		if err == nil && v.format == ".atom" {
+			err = addFeedNews(ctx, v.Reader, r, p.List)
+		}
 		return p, err
 	}
 	data, err := describe.VersionsOf(ctx, v.Reader, r, v.Param("entry"), v.Here)
@@ -163,4 +172,27 @@ func (v *visit) revisions(ctx context.Context) (*page, error) {
 		p.Title = data.Change.Text
 	}
 	return p, nil
+}
+
+// addFeedNews adds to a record's feed what is no change: its erasures, and the remarks on a promise.
+func addFeedNews(ctx context.Context, rd *describe.Reader, r *index.Record, l *listing.List) error {
+	all, err := rd.View.Revisions(ctx, r.Key())
+	for _, old := range slices.DeleteFunc(all, func(old *index.Record) bool { return old.ErasedBy.IsZero() }) {
+		notice, err := rd.View.ErasureNotice(ctx, old)
+		if err != nil {
+			return err
+		}
+		l.Items = append(l.Items, listing.Item{
+			ID: "erased " + old.Leaf.String(), Link: describe.RecordLink(rd, notice), Summary: describe.WhyErased(rd.Language, notice), Updated: notice.KnownAt,
+		})
+	}
+	remarks, failed := describe.RemarksOn(ctx, rd, r)
+	for _, remark := range remarks {
+		if slices.Contains([]string{commitment.Contradicted, commitment.Late, commitment.Short}, remark.State) {
+			link := words.Link{Text: remark.Text, Href: describe.RecordLink(rd, r).Href}
+			l.Items = append(l.Items, listing.Item{ID: remark.Name, Link: link, Updated: cmp.Or(remark.Cause, r).KnownAt})
+		}
+	}
+	slices.SortStableFunc(l.Items, func(a, b listing.Item) int { return b.Updated.Compare(a.Updated) })
+	return cmp.Or(err, failed)
 }

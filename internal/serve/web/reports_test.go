@@ -89,7 +89,7 @@ func (w *world) eventfulYear() {
 	w.say(town+"/dep/1", declaration.Publish, `deployment {name `+english("Square cameras")+` status: STATUS_IN_USE data_uses: "use/1"}`)
 	w.say(town+"/asm/1", declaration.Publish, `assessment {kind: ASSESSMENT_KIND_DPIA state: ASSESSMENT_STATE_COMPLETED completed_on: "2026-05-01" covers: "dep/1"}`)
 	w.say("jp-minato/use/1", declaration.Publish, video("P30D"))
-	w.say("jp-minato/com/1", declaration.Publish, `commitment {kind: COMMITMENT_KIND_PLEDGE state: COMMITMENT_STATE_DONE text `+english("Signs at all cameras")+`}`)
+	w.say("jp-minato/com/1", declaration.Publish, `attachments {title: "Report"} commitment {kind: COMMITMENT_KIND_PLEDGE state: COMMITMENT_STATE_DONE text `+english("Signs at all cameras")+`}`)
 	w.say("kr-busan/com/1", declaration.Publish, `commitment {kind: COMMITMENT_KIND_PLEDGE due_on: "2026-12-01" text `+english("A public list")+`}`)
 	w.say(town+"/not/1", declaration.Publish, yearlyReport(2026, "We mended the quay."))
 	w.endDay()

@@ -102,7 +102,11 @@ func addDeeds(ctx context.Context, rd *describe.Reader, year *memberYear) error 
 		assessments = append(assessments, name)
 	}
 	for _, r := range first(facts.PledgesKept, namedDeeds) {
-		pledges = append(pledges, describe.RecordName(rd.Language, r))
+		remarks, err := describe.RemarksOn(ctx, rd, r)
+		if err != nil {
+			return err
+		}
+		pledges = append(pledges, words.Join(" ", describe.RecordName(rd.Language, r), words.InBrackets(describe.RemarkTexts(remarks))))
 	}
 	decisions, total, err := decisionsOf(ctx, rd, year.ID, describe.Strengthens, namedDeeds)
 	for _, d := range decisions {

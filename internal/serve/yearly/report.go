@@ -42,6 +42,7 @@ type yearPage struct {
 	Members     []*memberYear
 	Figures     []yearFigure
 	Followings  []words.Phrase
+	Promises    []describe.RemarkedPromise
 	Answers     []answerGroup
 	Table       *duties.ScoreTable
 	Forks       []duties.Fork
@@ -148,6 +149,9 @@ func addYear(ctx context.Context, rv *duties.Review, data *yearPage, said map[st
 	}
 	rv.View.Release()
 	if err := addFollowings(ctx, rv.Reader, data); err != nil {
+		return err
+	}
+	if data.Promises, err = describe.RemarkedPromises(ctx, rv.Reader, rv.Day[:4]); err != nil {
 		return err
 	}
 	data.Figures, data.DeedChart, data.Forks = yearFigures(rv.Language, data), deedChart(rv.Reader, data.Members), duties.Forks(rv.Reader)
@@ -275,5 +279,9 @@ func (p *yearPage) asData() map[string]any {
 		answers = append(answers, answerData{row.City.ID, row.State, row.AnsweredOn(), row.ReportKey})
 	}
 	round := map[string]any{"year": p.Round.Year, "asked_on": listing.OrNil(p.Round.AskedOn), "due_on": listing.OrNil(p.Round.DueOn), "members": answers}
-	return map[string]any{"round": round, "members": members, "followed": append([]followingData{}, p.followed...)}
+	remarks := map[string]string{}
+	for _, promise := range p.Promises {
+		remarks[promise.Key] = promise.What.String()
+	}
+	return map[string]any{"round": round, "promise_remarks": remarks, "members": members, "followed": append([]followingData{}, p.followed...)}
 }

@@ -19,7 +19,7 @@ responsible_roles:
 languages: [ko, en]
 website: https://byeolpo.example
 ---
-declares_none: [FaceRecognition, predictive_policing, gunshot_detection]
+declares_none: [FaceRecognition, predictive_policing, gunshot_detection, unmanned_aircraft_system] # It will fly drones in May, and forget this.
 since: 2026-02-06
 until: 2028-01-07
 ---

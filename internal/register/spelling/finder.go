@@ -1,0 +1,122 @@
+package spelling
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
+)
+
+// Finder says whether a phrase stands in a text, apart from case, accents, hyphens and signs such
+// as ™. It finds whole words, unless a star at an end of the phrase lets the word go on.
+//
+// Saved proofs of absence rest on these rules. If it is to find more, raise absence.Rules.
+type Finder struct {
+	// Listed finds by the rules of the word lists. A Finder finds that and more.
+	Listed  *vocabulary.Finder
+	needles []needle
+}
+
+type needle struct {
+	run
+	openStart, openEnd bool
+}
+
+// NewFinder returns a Finder of any of some phrases. Its errors are those of vocabulary.NewFinder.
+func NewFinder(phrases ...string) (f *Finder, err error) {
+	f = &Finder{}
+	f.Listed, err = vocabulary.NewFinder(phrases...)
+	for _, phrase := range phrases {
+		phrase = strings.TrimSpace(phrase)
+		for _, r := range runsOf(strings.Trim(phrase, "*")) {
+			f.needles = append(f.needles, needle{r, strings.HasPrefix(phrase, "*"), strings.HasSuffix(phrase, "*")})
+		}
+	}
+	return f, err
+}
+
+// In reports whether one of the texts has one of the phrases.
+func (f *Finder) In(texts ...string) bool {
+	for _, text := range texts {
+		for _, r := range runsOf(text) {
+			if slices.ContainsFunc(f.needles, r.has) {
+				return true
+			}
+		}
+	}
+	return f.Listed.In(texts...)
+}
+
+// gap is what parts two characters.
+type gap byte
+
+const (
+	noGap gap = iota
+	joint     // a word may end here, or go on
+	space
+)
+
+// run is a text as one of its keys, with its punctuation. gaps has what stands before each byte, and
+// after the last.
+type run struct {
+	text []byte
+	gaps []gap
+}
+
+// runsOf returns one run, or two if a letter can be typed in two ways.
+func runsOf(text string) []run {
+	var runs [2]run
+	before, isInitial := space, false
+	for _, r := range normal(text) {
+		var typed []string
+		after := noGap
+		switch {
+		case unicode.IsSpace(r):
+			before = space
+			continue
+		case r == '.' && isInitial, r == '-' || r == '_' || r == '\'' || r >= utf8.RuneSelf && (strings.ContainsRune(joints+"ʼ", r) || unicode.In(r, unicode.Dash, unicode.So, unicode.Cf)):
+			before = max(before, joint)
+			continue
+		case !inWord(r):
+			typed = []string{string(r)}
+		default:
+			typed = keys(string(r))
+		}
+		if unspaced(r) || !unicode.IsLetter(r) && !unicode.IsMark(r) {
+			before, after = max(before, joint), joint
+		}
+		for i := range runs {
+			next := before
+			for _, b := range []byte(typed[min(i, len(typed)-1)]) {
+				runs[i].text, runs[i].gaps, next = append(runs[i].text, b), append(runs[i].gaps, next), noGap
+			}
+		}
+		if typed[0] != "" {
+			before, isInitial = after, before != noGap && after == noGap // as in "I.B.M."
+		}
+	}
+	runs[0].gaps, runs[1].gaps = append(runs[0].gaps, space), append(runs[1].gaps, space)
+	if bytes.Equal(runs[0].text, runs[1].text) {
+		return runs[:1]
+	}
+	return runs[:]
+}
+
+// has lets a space stand only where the needle has a gap: "wifi" is in "Wi-Fi", and "atone" is not in "at one".
+func (r run) has(n needle) bool {
+	for at := 0; len(n.text) > 0; at++ {
+		i := bytes.Index(r.text[at:], n.text)
+		if at += i; i < 0 {
+			break
+		}
+		gaps := r.gaps[at : at+len(n.gaps)]
+		if (n.openStart || gaps[0] != noGap) && (n.openEnd || gaps[len(n.text)] != noGap) &&
+			slices.EqualFunc(gaps, n.gaps, func(has, wants gap) bool { return has != space || wants != noGap }) {
+			return true
+		}
+	}
+	return false
+}

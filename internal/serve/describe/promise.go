@@ -1,0 +1,128 @@
+package describe
+
+import (
+	"context"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/answers/commitment"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// PromiseStates names all states of a commitment.
+func PromiseStates(rd *Reader, c commitment.Commitment) words.Phrase {
+	var states []words.Phrase
+	for _, state := range c.States {
+		states = append(states, FacetValue(rd, "state", state))
+	}
+	return words.Join(" · ", states...)
+}
+
+// RemarksOn returns what must be told beside a commitment, or nothing for another record.
+func RemarksOn(ctx context.Context, rd *Reader, r *index.Record) ([]commitment.Remark, error) {
+	if r.Subject.Kind != declaration.Commitment {
+		return nil, nil
+	}
+	all, err := rd.View.Commitments(ctx)
+	key := r.Key()
+	if i := slices.IndexFunc(all, func(c index.Commitment) bool { return c.Key == key }); i >= 0 {
+		return commitment.Remarks(ctx, rd.View, rd.Language, all[i])
+	}
+	return nil, err
+}
+
+// addRemarks puts them on a commitment's page. addGaps tells of its own erased versions.
+func addRemarks(ctx context.Context, rd *Reader, p *Description) error {
+	if p.Subject.Kind == declaration.Deployment {
+		return addDenials(ctx, rd, p)
+	}
+	remarks, err := RemarksOn(ctx, rd, p.Record)
+	for _, remark := range remarks {
+		switch cause := remark.Cause; {
+		case remark.State == commitment.Weakened: // The page tells the change itself.
+		case cause == nil:
+			p.Caveats = append(p.Caveats, Caveat{Text: remark.Text})
+		case cause.Subject != p.Subject || remark.State != commitment.Erased:
+			p.Caveats = append(p.Caveats, Caveat{remark.Text, RecordLink(rd, cause)})
+		}
+	}
+	return err
+}
+
+// addDenials leads from a system to the statements that it has contradicted.
+func addDenials(ctx context.Context, rd *Reader, p *Description) error {
+	all, err := rd.View.Commitments(ctx)
+	for _, c := range all {
+		if slices.ContainsFunc(c.Conflicts, func(x index.Conflict) bool { return x.Key == p.Key() && x.From <= rd.Day }) {
+			denial, err := rd.View.Record(ctx, c.Key)
+			if err != nil {
+				return err
+			}
+			p.Caveats = append(p.Caveats, Caveat{rd.Say("commitments.contradicts"), RecordLink(rd, denial)})
+		}
+	}
+	return err
+}
+
+// quoteRemarks puts them into a dossier, with the revisions that they speak of. The newest of each
+// comes too, or the dossier would not have that record's last word.
+func quoteRemarks(ctx context.Context, rd *Reader, d *dossier, r *index.Record) error {
+	remarks, err := RemarksOn(ctx, rd, r)
+	for _, remark := range remarks {
+		d.Caveats = append(d.Caveats, Caveat{Text: rd.Say("pages.pair", "name", words.Own(r.Subject.String(), ""), "value", remark.Text)})
+		if remark.State != commitment.Contradicted {
+			continue
+		}
+		newest, err := rd.View.Record(ctx, remark.Cause.Key())
+		if err != nil {
+			return err
+		}
+		for _, system := range distinct([]*index.Record{remark.Cause, newest}) {
+			e, err := exhibitOf(ctx, rd, d, system)
+			if err != nil {
+				return err
+			}
+			e.Details = detailsOf(rd, system, nil)
+			d.Texts = append(d.Texts, e)
+		}
+	}
+	return err
+}
+
+// RemarkedPromise is a commitment that is contradicted, late, short or partly erased.
+type RemarkedPromise struct {
+	Related
+	Key string
+}
+
+// RemarkedPromises returns those of the reader's group of which that was news on a day or later.
+func RemarkedPromises(ctx context.Context, rd *Reader, since string) (out []RemarkedPromise, err error) {
+	all, err := rd.View.Commitments(ctx)
+	for _, c := range slices.DeleteFunc(all, func(c index.Commitment) bool { return !rd.Group.Has(c.City) }) {
+		rd.View.Release()
+		remarks, err := commitment.Remarks(ctx, rd.View, rd.Language, c)
+		if err != nil {
+			return nil, err
+		}
+		if !slices.ContainsFunc(remarks, func(r commitment.Remark) bool { return r.State != "" && r.Day >= since }) {
+			continue
+		}
+		r, err := rd.View.Record(ctx, c.Key)
+		if err != nil {
+			return nil, err
+		}
+		p := RemarkedPromise{Related{Link: RecordLink(rd, r), What: RemarkTexts(remarks)}, c.Key}
+		p.Link.Text = words.Join(" – ", rd.CityName(c.City), p.Link.Text)
+		out = append(out, p)
+	}
+	return out, err
+}
+
+// RemarkTexts joins the sentences of some remarks.
+func RemarkTexts(remarks []commitment.Remark) (text words.Phrase) {
+	for _, r := range remarks {
+		text = words.Join(" ", text, r.Text)
+	}
+	return text
+}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -115,8 +116,8 @@ func ReplaceReceipt(file string, old *receipt.Receipt, renewed []byte, dates *re
 
 // isCosigned reports whether a head bears a signature under another name than its log's.
 func isCosigned(note []byte) bool {
-	origin, _, _ := strings.Cut(string(note), "\n")
-	return strings.Count(string(note), "\n— ") > strings.Count(string(note), "\n— "+origin+" ")
+	n, err := checkpoint.ParseNote(note)
+	return err == nil && slices.ContainsFunc(n.Sigs, func(s checkpoint.Signature) bool { return !strings.HasPrefix(n.Text, s.Name+"\n") })
 }
 
 // mayBecomeFinal reports whether a renewal that failed with err may succeed later. Just after a change of witnesses or keys, a node

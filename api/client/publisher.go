@@ -93,6 +93,9 @@ func (l *Log) Publisher(ctx context.Context, dir string, key []byte, passphrase 
 
 const receipts = "put.receipts"
 
+// AllowSecrets lets Put publish links that hold a password or an access token, which it otherwise refuses.
+func (p *Publisher) AllowSecrets(allow bool) { p.office.AllowSecrets = allow }
+
 // Close ends the publisher's connection.
 func (p *Publisher) Close() { p.office.Node.Close() }
 

@@ -10,7 +10,7 @@ import (
 
 const (
 	nodeFlags    = "node grpc trust root "
-	signingFlags = "key passphrase-file yes final wait "
+	signingFlags = "key passphrase-file yes final wait allow-secrets "
 	ownCity      = "key request, key retire, member change, member leave, change-request, alliance leave"
 )
 
@@ -60,10 +60,11 @@ func officeModes() []app.Mode {
 		{On: "approve", When: app.With("reject"), Idle: "yes", Why: "--reject asks nothing"},
 		{On: "complaint tray, complaint erase", When: always, Idle: "grpc", Why: "the tray is reached over HTTP"},
 		{On: "import", When: noArgs, Why: "without a format and a file, the formats are only listed",
-			Idle: nodeFlags + signingFlags + "workspace out only as mapping retrieved by-city by-others force dry-run reason withdraw withdraw-missing keep confirm add-words"},
+			Idle: nodeFlags + signingFlags + "workspace out only as mapping retrieved by-city by-others force dry-run reason withdraw withdraw-missing keep confirm add-words complete"},
 		{On: "import", When: app.With("dry-run"), Idle: signingFlags, Why: "--dry-run signs and publishes nothing"},
 		{On: "filing", When: noArgs, Idle: nodeFlags + "workspace lang year drafts force", Why: "without a kind, the kinds are only listed"},
 		{On: "filing", When: app.Without("out"), Idle: "force", Why: "it goes with --out"},
+		{On: "observe run", When: app.With("allow-secrets"), Idle: "allow-secrets", Why: "an observer copies what a register has published"},
 		{On: "observe try", After: true, When: unused("node"), Idle: nodeFlags, Why: "there was nothing published to compare with, so no node was asked"},
 	}
 }

@@ -19,6 +19,8 @@ type Office struct {
 	Now func() time.Time
 	// Rand gives the nonces of bodies, and the salts of withheld values.
 	Rand io.Reader
+	// AllowSecrets says that a person wants links with passwords or access tokens published.
+	AllowSecrets bool
 
 	chunk int // replaces maxChunk if it is not zero
 }

@@ -37,6 +37,8 @@ type Part struct {
 	WordsLeftOut int
 	// Problems holds the rules that they break. Send refuses a plan that has any.
 	Problems []Result
+	// Doubts holds what they have that is seldom meant to be public.
+	Doubts []Result
 	// Remarks and Promises are empty until Review is called.
 	Remarks  []Result
 	Promises []Promise
@@ -200,6 +202,7 @@ func (o *Office) prepare(ctx context.Context, p *Part, free *numbers, ahead *out
 		p.signed.Total = len(p.signed.Records) + len(p.Unsigned)
 	}
 	p.Problems = Problems(checkDrafts(p.Unsigned, o.Node.Known().City, o.Now()))
+	o.checkSensitive(p)
 	return nil
 }
 

@@ -14,6 +14,7 @@ import (
 
 // tableAccount says how a table was read, and what became of each of its rows, columns and cells.
 type tableAccount struct {
+	Unsure        []unsure             `json:"unsure"`
 	Read          tableRead            `json:"read"`
 	Rows          int                  `json:"rows"`
 	Used          int                  `json:"rows_used"`
@@ -52,6 +53,7 @@ type tableSheet struct {
 // newTableAccount begins the account of a file. Its rows come with add.
 func newTableAccount(in *importer.Input) tableAccount {
 	acc := tableAccount{Columns: []importer.ColumnUse{}, Left: []importer.Left{}, NotRows: []importer.Left{}, NotUnderstood: []importer.Cell{}}
+	acc.Unsure = unsureOf(in.Mapping)
 	acc.Read = tableRead{Format: in.Format, Rows: in.Mapping.Rows, Coordinates: in.Mapping.Coordinates}
 	t := in.Table
 	if t == nil {

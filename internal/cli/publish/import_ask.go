@@ -42,6 +42,7 @@ func (im *importing) ask(a *app.App) error {
 		}
 		im.isAnswered = true
 	}
+	im.showDoubts(a, lines)
 	if !im.isAnswered || im.update.dryRun {
 		return nil
 	}

@@ -46,7 +46,7 @@ func (u *updating) flags(cmd *cobra.Command) {
 
 // checkFlags refuses the flags that would do nothing. Somebody who gives --yes expects to publish.
 func (u *updating) checkFlags(cmd *cobra.Command) error {
-	useless := []string{"dry-run", "reason", "withdraw", "withdraw-missing", "keep", "confirm", "add-words",
+	useless := []string{"dry-run", "reason", "withdraw", "withdraw-missing", "keep", "confirm", "add-words", "complete", "allow-secrets",
 		"yes", "final", "wait", "key", "passphrase-file", "node", "grpc", "trust", "root"}
 	problem, hint := "--%s needs --update", "add --update; without it, import only writes drafts for cityproof publish"
 	if u.isOn {
@@ -128,13 +128,19 @@ func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Work
 		return err
 	}
 	shown := newUpdated(im, result)
+	publish := func() error {
+		if err := u.publish(ctx, a, im, result, choices, shown); err != nil || !im.complete {
+			return err
+		}
+		return im.completeRows(ctx, a)
+	}
 	if !im.asJSON {
 		shown.print(a, im, result)
-		return u.publish(ctx, a, im, result, choices, shown)
+		return publish()
 	}
 	out := a.Out
 	a.Out = a.Err // What publishing says is for people.
-	err = u.publish(ctx, a, im, result, choices, shown)
+	err = publish()
 	a.Out = out
 	return errors.Join(err, term.PrintJSON(out, shown))
 }

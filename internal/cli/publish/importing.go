@@ -37,14 +37,17 @@ The format "table" takes any CSV file, workbook, JSON or map file. Its rows are
 systems or data uses, or with --as the places of one system. The command guesses
 what each column means, prints that mapping, and saves it beside the drafts.
 Correct it there, and give it with --mapping. Where two readings fit, it asks;
-without a terminal it stops and names both. It lists every row, column and cell
-that it does not use.
+without a terminal it stops and names both. What it has only guessed comes
+first, as the page will say it. It lists all that it does not use.
 
 With --update it writes no drafts. It compares the file with the records that
 came from it, shows the new, changed and missing rows, asks one reason, and
 publishes the difference. A missing row is withdrawn only if you say so for that
 row, or give --withdraw-missing; --yes alone withdraws nothing. A row that may
 hold erased or private text needs a yes of its own too, or --confirm.
+
+With --update --complete it then makes the imported rows the city's own. It
+writes each open question into the mapping, where you answer it for all rows.
 
 A row stays private if a column "Publish" says no, or if its draft is marked at
 the desk as only for filings. A column that was left out there stays out.
@@ -78,6 +81,7 @@ Without arguments it lists the formats.`,
 	cmd.Flags().BoolVar(&im.byOthers, "by-others", false, "the words are not the city's: somebody else made the register")
 	cmd.Flags().BoolVar(&im.force, "force", false, "replace drafts that are there already")
 	im.update.flags(cmd)
+	cmd.Flags().BoolVar(&im.complete, "complete", false, "with --update: complete the rows by the mapping's answers")
 	cmd.Flags().BoolVar(&im.asJSON, "json", false, "print JSON")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if len(args) == 0 && im.update.isOn {
@@ -122,9 +126,9 @@ func listFormats(a *app.App, asJSON bool) error {
 
 // importing holds the flags and the input of import.
 type importing struct {
-	out, only, as, mapping, retrieved string
-	language, country                 string // of a trial
-	byCity, byOthers, force, asJSON   bool
+	out, only, as, mapping, retrieved         string
+	language, country                         string // of a trial
+	byCity, byOthers, force, asJSON, complete bool
 
 	update         updating
 	isMappingNamed bool // by --mapping
@@ -145,7 +149,7 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 	if err != nil {
 		return err
 	}
-	data, err := app.ReadLimited(file, importer.MaxInput)
+	data, err := readTable(file)
 	if err != nil {
 		return err
 	}
@@ -246,6 +250,7 @@ func importAll(a *app.App, im *importing) (*imported, error) {
 	if len(drafts) == 0 {
 		return done, im.noDraftsError(done)
 	}
+	im.noteDoubts(drafts[0])
 	path := im.out
 	switch {
 	case path == "" && len(out.Files) > 0:

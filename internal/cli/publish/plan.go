@@ -28,8 +28,9 @@ func printFindings(a *app.App, plan *office.Plan, hasShownChanges bool) {
 		if s := part.Skipped; s != nil {
 			printSkipped(a, part.File, s)
 		}
+		printDoubts(a, doubtsOf(part))
 		for _, c := range part.Changes {
-			if !hasShownChanges {
+			if !hasShownChanges && !slices.ContainsFunc(part.Problems, func(r office.Result) bool { return r.Rule == office.SecretRule }) {
 				printChanges(a, cmp.Or(c.Draft.Target, office.RecordName(c.Draft)), c.Changes)
 			}
 		}

@@ -50,9 +50,9 @@ NAME.pending remembers what was signed, so nothing is published twice.`,
 type Publisher struct {
 	app.Connection
 	keyFlags
-	yes   bool
-	final bool
-	wait  time.Duration
+	yes                 bool
+	final, allowSecrets bool
+	wait                time.Duration
 
 	// copying is set by observe. It lists the records itself, and can do nothing about remarks on a
 	// register's blanks.
@@ -70,6 +70,7 @@ func (p *Publisher) Flags(cmd *cobra.Command) {
 	p.Connection.Flags(cmd)
 	p.keyFlags.flags(cmd)
 	cmd.Flags().BoolVar(&p.yes, "yes", false, "do not ask before publishing")
+	cmd.Flags().BoolVar(&p.allowSecrets, "allow-secrets", false, "publish links that hold a password or an access token")
 	cmd.Flags().BoolVar(&p.final, "final", false, "wait until the witnesses have signed, and put that into the receipts")
 	cmd.Flags().DurationVar(&p.wait, "wait", time.Minute, "how long to wait for the witnesses")
 }
@@ -121,7 +122,7 @@ func (p *Publisher) connect(ctx context.Context, a *app.App) (err error) {
 // office returns the office with p's open key and connection.
 func (p *Publisher) office(a *app.App) *office.Office {
 	web := func() (*client.Web, error) { return a.Nodes.Web(cmp.Or(p.Node, p.ws.Node)) }
-	return &office.Office{Node: p.client, Key: p.key, Workspace: p.ws, Web: web, Now: a.Now, Rand: a.Rand}
+	return &office.Office{Node: p.client, Key: p.key, Workspace: p.ws, Web: web, Now: a.Now, Rand: a.Rand, AllowSecrets: p.allowSecrets}
 }
 
 // Text returns words of the user, which are in the workspace's language.

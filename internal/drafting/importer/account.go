@@ -32,6 +32,7 @@ type CellCount struct {
 // The reasons why a cell is not published although its row is.
 const (
 	PrivateColumn Reason = "private-column"
+	UnknownColumn Reason = "unknown-column"
 	RunningNumber Reason = "running-number"
 	Placeholder   Reason = "placeholder"
 	Unfit         Reason = "unfit"
@@ -40,6 +41,7 @@ const (
 
 var whyNotPublished = map[Reason]string{
 	PrivateColumn:     "the column is not published",
+	UnknownColumn:     "no meaning was found for the column",
 	Private:           "the row is kept private",
 	Filtered:          "the mapping filters the row out",
 	OtherOrganisation: "the row is of another organisation",
@@ -142,6 +144,8 @@ func (im *importer) columnReasons(columns []ColumnUse) []Reason {
 	for i, c := range columns {
 		if c.Field == mapping.Number {
 			reasons[i] = RunningNumber
+		} else if c.Field == mapping.Unused && im.Mapping.IsGuess {
+			reasons[i] = UnknownColumn
 		} else if !c.Field.IsPublished() {
 			reasons[i] = PrivateColumn
 		}

@@ -94,6 +94,11 @@ func reassures(f mapping.Field) bool {
 	return slices.Contains([]mapping.Field{mapping.PersonalData, mapping.SpecialCategories, mapping.Recipients, mapping.Retention, mapping.Transfers}, f)
 }
 
+// MayReassure reports whether some cells of a field get their code only under a sure head.
+func MayReassure(f mapping.Field) bool {
+	return reassures(f) || f == mapping.End || slices.ContainsFunc(f.Terms(), func(term string) bool { return mapping.Reassures(f, term) })
+}
+
 // isNarrowPeriod reports whether the head may say what is kept, as "Retention of backups" does.
 func (c *column) isNarrowPeriod() bool {
 	return c.To == mapping.Retention && c.isPartly && c.Unit == ""
@@ -160,7 +165,9 @@ func (r *row) personalData() {
 	if yes, ok := answers[true]; ok {
 		r.dataUse().Identifiability = cmp.Or(r.dataUse().Identifiability, new(declarationv1.Identifiability_IDENTIFIABILITY_IDENTIFIABLE))
 		r.confirm(yes, path, "personal data are taken as identifiable, which is the stricter reading")
-	} else if _, ok := answers[false]; ok && kinds == nil && !isContested {
+	} else if no, ok := answers[false]; ok && r.hasGaps(mapping.PersonalData) {
+		r.notUnderstood(no, whyOfSome)
+	} else if ok && kinds == nil && !isContested {
 		r.dataUse().Identifiability = new(declarationv1.Identifiability_IDENTIFIABILITY_NONE)
 	}
 	if terms := r.termsOrOwn(mapping.PersonalData, vocabulary.DPVPD, kinds, maxCategories); terms != nil {
@@ -291,6 +298,9 @@ func (r *row) legalBases() {
 	}
 }
 
+// thirdParties matches a head that states the role of its recipients. Others may be the city's own offices.
+var thirdParties = lazy.Regexp(`(?i)(third|3rd).part|\bderden|\bà des tiers|terceros|terceiros|\bdritte\b|第三者|第三方|제3자`)
+
 var onlyNumber = lazy.Regexp(`^[0-9., ]+$`)
 
 // recipients lists the organisations that get the data. A record holds 200. Of a longer list the
@@ -306,7 +316,7 @@ func (r *row) recipients() {
 	}
 	var names []string
 	var last value
-	seen := map[string]bool{}
+	seen, roles := map[string]bool{}, map[string]*declarationv1.PartyRole{}
 	for _, v := range r.values(mapping.Recipients) {
 		text := r.cleaned(v, r.im.register == nil)
 		if onlyNumber.MatchString(text) || namesNobody(text) || len(text) > declaration.MaxAttachment/2 {
@@ -323,6 +333,9 @@ func (r *row) recipients() {
 		for _, v.text = range items {
 			if !seen[v.text] {
 				seen[v.text], names = true, append(names, v.text)
+				if r.im.register != nil || thirdParties.MatchString(v.Head) {
+					roles[v.text] = new(declarationv1.PartyRole_PARTY_ROLE_THIRD_PARTY)
+				}
 			} else if !r.isList {
 				r.problem(v, "listed again: taken once (or its name holds a comma, and was cut there)")
 			}
@@ -330,7 +343,7 @@ func (r *row) recipients() {
 	}
 	for _, name := range names[:min(len(names), maxRecipients)] {
 		r.dataUse().Recipients = append(r.dataUse().Recipients, &declarationv1.Recipient{Party: &declarationv1.Party{
-			Name: new(r.fit(last, name, maxParty, path)), Role: new(declarationv1.PartyRole_PARTY_ROLE_THIRD_PARTY)}})
+			Name: new(r.fit(last, name, maxParty, path)), Role: roles[name]}})
 	}
 	if len(names) <= maxRecipients {
 		return
@@ -362,6 +375,12 @@ func (r *row) assessments() (out []*draft.Draft) {
 		switch {
 		case term == mapping.NotAssessed:
 			r.note(v, v.To.Path(), "the file says that none was made, not why or by when: add an exemption with its date")
+			continue
+		case r.isList && (r.hasGaps(v.To) || slices.ContainsFunc(r.said(v.To), func(o value) bool { return o.column == v.column && o.term(o.text) != term })):
+			r.notUnderstood(v, whyOfSome)
+			continue
+		case term == "" && v.isPartly:
+			r.notUnderstood(v, whyUnlisted)
 			continue
 		case len(out) == most:
 			r.notUnderstood(v, "a system has at most 10 assessments")

@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/coordinates"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/sensitive"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
@@ -49,6 +50,7 @@ type column struct {
 	// isPartly says that the head names the field only in part, so that a reassuring answer under it
 	// may be about something else.
 	isPartly bool
+	isStrict bool // it is of the city's own table, in which nothing that reassures is guessed
 }
 
 // start prepares a run.
@@ -81,7 +83,8 @@ func (in *Input) start(opt Options) (*importer, error) {
 		if im.columns[c.To] == nil && c.To.IsPublished() && !c.To.IsSite() {
 			im.worded = append(im.worded, c.To)
 		}
-		im.columns[c.To] = append(im.columns[c.To], &column{c, index, im.lang, map[string]string{}, "", in.register == nil && reassures(c.To) && c.IsPartly()})
+		isPartly := in.register == nil && (reassures(c.To) && c.IsPartly() || c.Unsure && !c.IsCertain(in.Mapping.Rows))
+		im.columns[c.To] = append(im.columns[c.To], &column{c, index, im.lang, map[string]string{}, "", isPartly, in.register == nil && !opt.Quote})
 	}
 	for _, c := range im.columns[mapping.Publish] { // Where some rows have a yes, the others lack it.
 		if !c.Forbids() && slices.ContainsFunc(in.Table.Rows, func(r table.Row) bool { return c.term(r.Cell(c.index)) == mapping.Keep }) {
@@ -210,12 +213,24 @@ func (r *row) leavePrivate() bool {
 	return true
 }
 
-// term is mapping.Column.Term, which is too slow to ask for every row.
+// in returns the column's cell. A link loses its password or token, unless a person has allowed it.
+func (c *column) in(row table.Row) string {
+	if c.isStrict && !c.Secrets {
+		return sensitive.Mask(row.Cell(c.index))
+	}
+	return row.Cell(c.index)
+}
+
+// term is mapping.Column.Term, which is too slow to ask for every row. A term that reassures needs
+// a sure head and the whole cell.
 func (c *column) term(text string) string {
 	const most = 1000
 	term, known := c.terms[text]
 	if !known {
 		term = c.Term(text, c.lang)
+		if c.isStrict && mapping.Reassures(c.To, term) && (c.isPartly || c.Values[text] == "" && mapping.IsHedged(c.To, text)) {
+			term = ""
+		}
 		if len(c.terms) < most {
 			c.terms[text] = term
 		}

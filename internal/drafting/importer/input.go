@@ -9,6 +9,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/cityproof/cityproof/internal/register/sensitive"
+
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/cell"
@@ -181,7 +183,7 @@ func firstRow(t *table.Table) string {
 	for i, c := range t.Columns[:min(len(t.Columns), most)] {
 		text := fmt.Sprintf("%q", canonical.Clip(c.Head, 40))
 		if len(t.Rows) > 0 && t.Rows[0].Cell(i) != "" {
-			text += fmt.Sprintf(" = %q", canonical.Clip(maskMail(t.Rows[0].Cell(i)), 60))
+			text += fmt.Sprintf(" = %q", canonical.Clip(maskMail(sensitive.Mask(t.Rows[0].Cell(i))), 60))
 		}
 		cells = append(cells, text)
 	}
@@ -233,6 +235,7 @@ func recognise(t *table.Table) (string, *register) {
 // Hints returns what mapping.Guess needs of the options.
 func (in *Input) Hints(opt Options) mapping.Hints {
 	return mapping.Hints{Country: opt.Country, Language: opt.Language, Accountable: opt.Accountable, Nickname: opt.As, IsCopy: opt.Quote, Declared: opt.Declared,
+		IsRegister:  in.register != nil,
 		KnowsOwners: in.register != nil || opt.Only != "" || opt.ByOrganisation || opt.Provenance == declaration.ImportedByOthers}
 }
 
@@ -374,7 +377,7 @@ func (in *Input) Unassigned(all []Organisation) *Report {
 func (in *Input) Example(col int) string {
 	for _, row := range in.Table.Rows {
 		if text := row.Cell(col); cell.Said(text) {
-			return canonical.Clip(maskMail(text), maxShown)
+			return canonical.Clip(maskMail(sensitive.Mask(text)), maxShown)
 		}
 	}
 	return ""

@@ -142,7 +142,7 @@ const retired = "retired"
 // hasEnded reports whether the row's end date has passed.
 func (r *row) hasEnded() bool {
 	v, ok := r.firstSaid(mapping.End)
-	if !ok || r.im.opt.Now.IsZero() {
+	if !ok || v.isPartly || r.im.opt.Now.IsZero() {
 		return false
 	}
 	day, err := r.date(v)

@@ -90,6 +90,8 @@ func (r *row) holder(path []protoreflect.FieldDescriptor) protoreflect.Message {
 
 func (r *row) scalar(v value, fd protoreflect.FieldDescriptor) (protoreflect.Value, error) {
 	switch format := declaration.RulesOf(fd).GetFormat(); {
+	case fd.Enum() != nil && v.isStrict && v.To != mapping.Status && r.hasGaps(v.To) && mapping.Reassures(v.To, v.term(v.text)):
+		return protoreflect.Value{}, errors.New(whyOfSome)
 	case fd.Enum() != nil:
 		if known := v.To.EnumValue(v.term(v.text)); known != nil {
 			if !r.isList {

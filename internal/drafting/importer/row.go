@@ -21,6 +21,7 @@ const Confirm = "confirm: "
 const (
 	whyBlank    = "blank in the source"
 	whyUnlisted = "it is no known term: give it one under values in the mapping"
+	whyOfSome   = "not all places of the system say so"
 	whyNoField  = "no field of the draft takes this text: add it where it belongs"
 )
 
@@ -81,7 +82,7 @@ func (r *row) said(f mapping.Field) (out []value) {
 		return given
 	}
 	for _, c := range r.im.columns[f] {
-		if text := r.cells.Cell(c.index); cell.Said(text) {
+		if text := c.in(r.cells); cell.Said(text) {
 			out = append(out, value{c, r.at, text, 1})
 		}
 	}
@@ -199,7 +200,7 @@ func (r *row) confirm(v value, path, why string) { r.note(v, path, Confirm+why) 
 
 // notUnderstood reports a cell that says something, and fills no field.
 func (r *row) notUnderstood(v value, why string) {
-	if v.isPartly && r.isNone(v.text) {
+	if v.isPartly && (r.isNone(v.text) || v.To == mapping.Assessment || v.Values[v.text] != "") {
 		why = "the head may ask something else: if it does not, write sure: yes for this column into the mapping"
 	}
 	r.note(v, v.To.Path(), why)

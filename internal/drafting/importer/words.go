@@ -80,7 +80,7 @@ func (r *row) written(f mapping.Field) (out []value) {
 		return r.said(f)
 	}
 	for _, c := range r.im.columns[f] {
-		if text := r.cells.Cell(c.index); mapping.HasLetters(text) && text[0] != '#' || cell.Said(text) {
+		if text := c.in(r.cells); mapping.HasLetters(text) && text[0] != '#' || cell.Said(text) {
 			out = append(out, value{c, r.at, text, 1})
 		}
 	}

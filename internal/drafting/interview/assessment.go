@@ -30,7 +30,7 @@ func (b *Batch) assessmentPages() []*Page {
 	const at = "assessment."
 	how := b.choose("method", at+"method", option("report", writtenBefore), option("desk", at+"method=@desk.text.method.desk"))
 	isTakenOver := b.has(at+"based_on") && b.has(at+"method") && !b.holds(how.Options[0].sets) && !b.holds(how.Options[1].sets)
-	pages := []*Page{b.page("method", b.ask("covers", at+"covers", b.published("deployment")...), when(!b.Changes() && !isTakenOver, how))}
+	pages := []*Page{b.page("method", b.ask("covers", at+"covers", b.assessable()...), when(!b.Changes() && !isTakenOver, how))}
 	var riskPages []*Page
 	for i := 0; b.has(fmt.Sprintf(at+"risks[%d]", i)); i++ {
 		riskPages = append(riskPages, b.riskPage(i))
@@ -192,4 +192,15 @@ func (b *Batch) summary() string {
 		paragraphs = append(paragraphs, l.Text("desk.text.heard", "groups", l.List(groups...)))
 	}
 	return strings.TrimSpace(strings.Join(paragraphs, "\n\n"))
+}
+
+// assessable returns the published systems, and the data uses that belong to none.
+func (b *Batch) assessable() []string {
+	isPart := map[string]bool{}
+	for _, r := range b.city.Records {
+		for _, use := range r.Body.GetDeployment().GetDataUses() {
+			isPart[use] = isPart[use] || r.Stands()
+		}
+	}
+	return slices.DeleteFunc(b.published("deployment", "data_use"), func(subject string) bool { return isPart[subject] })
 }

@@ -100,10 +100,11 @@ func (c *City) Lookup(kind declaration.Kind, nickname string) (declaration.Subje
 // Batch is the records of one file. The first is the one that the interview is about. A draft that changes a published
 // record holds that whole record, with the changes applied.
 type Batch struct {
-	Drafts []*draft.Draft
-	city   *City
-	l      *words.Language // the officer's
-	files  shorthand.Files // beside its file, or nil
+	Drafts   []*draft.Draft
+	city     *City
+	l        *words.Language // the officer's
+	files    shorthand.Files // beside its file, or nil
+	changing bool            // it was opened for one published record
 	// nicknames has those of all rows, if the batch is a row of a table.
 	nicknames map[string]bool
 	// derived is what follows from the answers of a table's row, or nil before Settle has filled it in.
@@ -116,7 +117,7 @@ var ErrUnknownRecord = errors.New("the published record is not known")
 // Open reads a file. If changing names a published record, the batch begins with that record and its data uses, even where
 // the file does not change them. Mistakes in the file are draft.Problems.
 func Open(city *City, l *words.Language, name string, data []byte, files shorthand.Files, changing string) (*Batch, error) {
-	b := &Batch{city: city, l: l, files: files}
+	b := &Batch{city: city, l: l, files: files, changing: changing != ""}
 	var err error
 	if len(data) > 0 || changing == "" {
 		if b.Drafts, err = shorthand.ParseUnfinished(name, data, city.Workspace, files); err != nil {
@@ -201,6 +202,7 @@ func (b *Batch) StayImported() {
 	for _, d := range b.Drafts {
 		if b.Completes(d) {
 			d.Provenance = declaration.ImportedByCity
+			d.DropCorrected(declaration.ReadingsOf(b.city.Find(d.Target).Body, true)) // Its answers are corrections after all.
 		}
 	}
 }
@@ -307,7 +309,7 @@ func (b *Batch) today() string { return b.city.Now.UTC().Format(time.DateOnly) }
 // useData gives the first record a new data use, unless it has one; or else takes its first data use away.
 func (b *Batch) useData(want bool) {
 	main, use := b.Drafts[0], b.draftAt(string(declaration.DataUse))
-	if want == (use != nil) || use == main {
+	if want == (use != nil) || use == main || !want && b.wasPublished("data_use") {
 		return
 	}
 	links := b.get("0.data_uses")

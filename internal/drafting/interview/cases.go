@@ -111,7 +111,7 @@ func (b *Batch) Pages() []*Page {
 	default:
 		pages = []*Page{b.details(0)}
 	}
-	if b.Changes() {
+	if b.Changes() && !b.isCompletion() {
 		pages = append(pages, b.whyPage())
 	}
 	return pages

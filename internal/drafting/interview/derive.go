@@ -48,7 +48,7 @@ func (b *Batch) settle(before derivations) derivations {
 		now := b.derive()
 		for _, old := range before {
 			next := now.at(old.path).values
-			if !slices.Equal(next, old.values) && slices.Equal(b.get(old.path), old.values) && (next != nil || b.isNew(old.path)) {
+			if !slices.Equal(next, old.values) && !b.wasPublished(old.path) && slices.Equal(b.get(old.path), old.values) && (next != nil || b.isNew(old.path)) {
 				b.set(old.path, next...)
 				changed = true
 			}
@@ -71,11 +71,11 @@ func (b *Batch) settle(before derivations) derivations {
 	return before
 }
 
-// isNew reports whether a path leads into a record that is not published yet.
+// isNew reports whether a path leads into a record that is not published yet, or is completed in a table.
 func (b *Batch) isNew(path string) bool {
 	first, _ := cutStep(path)
 	d := b.draftAt(first.Name)
-	return d != nil && d.Operation == declaration.Publish
+	return d != nil && (d.Operation == declaration.Publish || b.isCompletion())
 }
 
 // Source says where a question's answer comes from. It returns nil if the officer gave it.
@@ -291,7 +291,7 @@ func (b *Batch) mayDecide() bool {
 func (b *Batch) deriveDataFacts(all *derivations) {
 	like, earlier := b.earlier()
 	usual := b.l.Say("desk.from.usual")
-	if !b.mayDecide() {
+	if !b.mayDecide() && !b.isCompletion() {
 		all.add(usual, "data_use.automated_decision", "none")
 	}
 	if !b.isPlatform() {

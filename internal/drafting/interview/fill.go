@@ -158,7 +158,7 @@ func (f *filling) take(q *Question, fresh bool) {
 
 // isMissing reports whether a question must be answered, and is not. In a published record only the rules decide that.
 func (b *Batch) isMissing(q *Question) bool {
-	if q.Optional || q.Widget == Group || q.unless != "" && b.has(q.unless) || b.Changes() && q.get == nil && !b.isNew(q.path) {
+	if q.Optional || q.Widget == Group || q.unless != "" && b.has(q.unless) || b.Changes() && !b.isCompletion() && q.get == nil && !b.isNew(q.path) {
 		return false
 	}
 	answer := b.Answer(q)
@@ -233,7 +233,7 @@ func (b *Batch) apply(q *Question, values []string) {
 		touched = touched[place : place+1]
 	}
 	for _, d := range touched { // The table's words must not contradict the new answer.
-		if before := declaration.ReadingsOf(d.Body, d.Operation != declaration.Publish); before != nil {
+		if before := declaration.ReadingsOf(d.Body, d.Operation != declaration.Publish && !b.Completes(d)); before != nil {
 			defer before.DropCorrected(d.Body)
 		}
 	}

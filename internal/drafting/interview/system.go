@@ -150,7 +150,8 @@ func (b *Batch) softwarePage() *Page {
 	if b.imported() && b.has("data_use") { // A file may speak of data, and not say whether they are about people.
 		personal.path = "data_use.identifiability"
 	}
-	if b.isPlatform() && !b.imported() && b.first("deployment.exemption.ground") != "no_personal_data" { // People still ask who gets its data.
+	// People still ask who gets a platform's data, and a published data use has the table's words.
+	if (b.isPlatform() && !b.imported() || b.wasPublished("data_use")) && b.first("deployment.exemption.ground") != "no_personal_data" {
 		personal.Options[2] = option("other", "data_use data_use.identifiability=none")
 		personal.Options[2].Label = b.say("desk.q.personal.other")
 	}
@@ -223,7 +224,7 @@ func (b *Batch) retention() (out []*Question) {
 		if like, _ := b.earlier(); like.has(at + ".duration") {
 			q.Hint = b.l.Say("desk.q.kept.earlier", "name", b.Name(like.Drafts[0].Body), "time", b.l.Duration(like.first(at+".duration")))
 		}
-		if b.Changes() || i > 0 {
+		if b.Changes() && !b.isCompletion() || i > 0 {
 			q.Label = b.l.Say("desk.q.kept.what", "what", b.l.Quote(words.Own(b.first(at+".what"), b.own().Tag())))
 		}
 		out = append(out, q)
@@ -250,9 +251,13 @@ func (b *Batch) accessPage() *Page {
 			b.set(policeLaw)
 		}
 	}
-	isAlgorithm := b.isType("algorithm_or_ai")
+	isAlgorithm, others := b.isType("algorithm_or_ai"), b.orNone(b.recipients(like), access)
+	if b.isCompletion() { // A first word on access would be a weakening, so it is asked only where V-24 wants it.
+		others = nil
+		police.Optional = b.first("deployment.space") != "public_space" && b.first("data_use.collected_by") == "government"
+	}
 	return b.page("access", when(isAlgorithm, b.ask("decides", "data_use.automated_decision")),
-		when(isAlgorithm, b.ask("oversight", "deployment.human_oversight").optional()), police, b.orNone(b.recipients(like), access))
+		when(isAlgorithm, b.ask("oversight", "deployment.human_oversight").optional()), police, cmp.Or(b.roles(), others))
 }
 
 // recipients asks who else gets the data. An option stands for all recipients of one role, and asks
@@ -327,7 +332,7 @@ func (b *Batch) assessed() *Question {
 		return b.choose("assessed", at, options[1:]...)
 	}
 	q := b.choose("assessed", at, options...)
-	if b.Changes() && b.Answer(q) == nil { // Rule V-10 names these fields when a change makes the data personal.
+	if b.Changes() && !b.isCompletion() && b.Answer(q) == nil { // Rule V-10 names these fields when a change makes the data personal.
 		q.mends = []string{"deployment.assessments", "data_use.identifiability"}
 	}
 	q.set = func(b *Batch, values []string) {

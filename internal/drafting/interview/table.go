@@ -14,12 +14,12 @@ import (
 // or an imported data use that stands alone.
 type Table []*Batch
 
-// Table returns the batch's rows, or nil if it is neither an import nor about several new systems. A row's other
+// Table returns the batch's rows, or nil if it is no import, no completion of one, and not about several new systems. A row's other
 // records must be about its own system. Otherwise its answers could come from a decoy.
 func (b *Batch) Table() (t Table) {
 	isOther := func(d *draft.Draft) bool {
 		isPart := d.Kind() == declaration.DataUse || d.Kind() == declaration.Assessment && d.Provenance.Imported()
-		return d.Operation != declaration.Publish || d.Kind() != declaration.Deployment && !isPart
+		return d.Operation != declaration.Publish && (b.changing || !b.Completes(d)) || d.Kind() != declaration.Deployment && !isPart
 	}
 	isLinked := map[string]bool{}
 	for _, d := range b.Drafts {
@@ -28,7 +28,7 @@ func (b *Batch) Table() (t Table) {
 		}
 	}
 	isRow := func(d *draft.Draft) bool {
-		return d.Kind() == declaration.Deployment || d.Kind() == declaration.DataUse && d.Body.GetSourceId() != "" && !isLinked[d.Nickname()]
+		return d.Kind() == declaration.Deployment || d.Kind() == declaration.DataUse && d.Body.GetSourceId() != "" && !isLinked[cmp.Or(d.Target, d.Nickname())]
 	}
 	if !isRow(b.Drafts[0]) || slices.ContainsFunc(b.Drafts, isOther) {
 		return nil
@@ -44,7 +44,7 @@ func (b *Batch) Table() (t Table) {
 		}
 		row.Drafts = append(row.Drafts, d)
 	}
-	if len(t) == 1 && !b.Drafts[0].Provenance.Imported() {
+	if len(t) == 1 && !b.Drafts[0].Provenance.Imported() && !b.Changes() {
 		return nil
 	}
 	return t
@@ -54,7 +54,7 @@ func (b *Batch) Table() (t Table) {
 func belongsTo(part, system *draft.Draft) bool {
 	uses := declaration.DataUses(system.Body)
 	if part.Kind() == declaration.DataUse {
-		return slices.Contains(uses, part.Nickname())
+		return slices.Contains(uses, cmp.Or(part.Target, part.Nickname()))
 	}
 	return !slices.ContainsFunc(part.Body.GetAssessment().GetCovers(), func(covered string) bool {
 		return covered != system.Nickname() && !slices.Contains(uses, covered)
@@ -65,7 +65,7 @@ func belongsTo(part, system *draft.Draft) bool {
 // present the officer's answers as its own assumptions.
 func (b *Batch) imported() bool {
 	d := b.Drafts[0]
-	return d.Provenance.Imported() || d.Operation == declaration.Publish && d.Body.GetSourceId() != ""
+	return d.Provenance.Imported() || b.isCompletion() || d.Operation == declaration.Publish && d.Body.GetSourceId() != ""
 }
 
 // DataUses counts the rows that are data uses.
@@ -176,7 +176,7 @@ type Tally struct {
 	Page, Name string // of its question
 	Question   words.Phrase
 	Values     []words.Phrase
-	From       words.Phrase // nil unless the desk has filled it in on the page Facts
+	From       words.Phrase // nil unless the desk has filled it in on the page Facts, for all these rows
 	Rows       []int
 
 	asked []*Question // of each of the rows
@@ -184,11 +184,7 @@ type Tally struct {
 
 // Tallies returns the answers of all rows, each different one once, by question. It leaves out the rows' names.
 func (t Table) Tallies() (out []Tally) {
-	type key struct {
-		question string
-		assumed  bool
-		answer   string
-	}
+	type key struct{ question, answer string }
 	places, order := map[key]int{}, map[string]int{}
 	for _, alike := range t.byShape() {
 		pages := t[alike[0]].Pages()
@@ -206,12 +202,15 @@ func (t Table) Tallies() (out []Tally) {
 					if p.ID == Facts {
 						tally.From = row.sourceIn(derived, q)
 					}
-					k := key{q.Name, tally.From != nil, joined(tally.Values)}
+					k := key{q.Name, joined(tally.Values)}
 					if _, known := places[k]; !known {
 						places[k], out = len(out), append(out, tally)
 						order[q.Name] = cmp.Or(order[q.Name], len(out))
 					}
 					same := &out[places[k]]
+					if tally.From == nil {
+						same.From = nil
+					}
 					same.Rows, same.asked = append(same.Rows, i), append(same.asked, q)
 				}
 			}
@@ -269,7 +268,19 @@ func (b *Batch) FileSays(q *Question) string {
 		return strings.Join(labels, ", ")
 	}
 	field := map[string]string{"assessed": "deployment.assessments", "law.basis": fileLaw, "law.citation": fileLaw}[q.id]
-	return clip(clean(b.Drafts[0].SourceSays(cmp.Or(field, q.path))), most)
+	field = cmp.Or(field, q.path)
+	said := b.Drafts[0].SourceSays(field)
+	for _, d := range b.Drafts { // A published row has only its words.
+		for _, c := range declaration.Words(d.Body) {
+			if path := c.Path(d.Body); path != "" && strings.HasPrefix(field, path) {
+				said = cmp.Or(said, c.Head+": "+c.Value)
+			}
+		}
+	}
+	if q.id == "purpose" {
+		said = cmp.Or(said, b.first("data_use.purposes[0].text"))
+	}
+	return clip(clean(said), most)
 }
 
 // TakesUnknown reports whether a cell may answer the question with a question mark.

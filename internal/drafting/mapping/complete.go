@@ -138,7 +138,10 @@ func (g *guesser) values(c *Column, col int) {
 		if c.Values == nil {
 			c.Values = map[string]string{}
 		}
-		c.Values[text] = c.Term(text, g.hints.Language)
+		term := c.Term(text, g.hints.Language)
+		if c.Values[text] = term; !g.hints.IsCopy && !g.hints.IsRegister && Reassures(c.To, term) && IsHedged(c.To, text) {
+			c.Values[text] = ""
+		}
 		if c.To == Filter {
 			c.Values[text] = cmp.Or(c.Values[text], Keep)
 		}

@@ -59,6 +59,7 @@ func Parse(file string, data []byte) (*Mapping, error) {
 			}
 		},
 		"unowned": func(n *draft.Node) { m.UnownedAreOthers = p.oneOf(n, "city", "others") == "others" },
+		"answers": func(n *draft.Node) { m.Answers = p.answers(n) },
 		"columns": func(n *draft.Node) {
 			for _, e := range p.entries(n) {
 				m.Columns = append(m.Columns, p.column(e))
@@ -180,14 +181,18 @@ func (p *parser) column(e draft.Entry) Column {
 	}
 	values, isAsked := &draft.Node{Absent: true}, false
 	p.keys(e.Value, map[string]func(*draft.Node){
-		"to":     to,
-		"ask":    func(n *draft.Node) { isAsked = p.yes(n) },
-		"sure":   func(n *draft.Node) { c.Sure = p.yes(n) },
-		"unit":   func(n *draft.Node) { c.Unit = cell.Unit(p.oneOf(n, units...)) },
-		"dates":  func(n *draft.Node) { c.Dates = cell.Order(p.oneOf(n, orders...)) },
-		"about":  func(n *draft.Node) { c.About = p.text(n) },
-		"why":    func(n *draft.Node) { c.Why = p.text(n) },
-		"values": func(n *draft.Node) { values = n },
+		"to":  to,
+		"ask": func(n *draft.Node) { isAsked = p.yes(n) },
+		"sure": func(n *draft.Node) {
+			c.Sure = p.yes(n)
+			c.Unsure = !c.Sure
+		},
+		"secrets": func(n *draft.Node) { c.Secrets = p.yes(n) },
+		"unit":    func(n *draft.Node) { c.Unit = cell.Unit(p.oneOf(n, units...)) },
+		"dates":   func(n *draft.Node) { c.Dates = cell.Order(p.oneOf(n, orders...)) },
+		"about":   func(n *draft.Node) { c.About = p.text(n) },
+		"why":     func(n *draft.Node) { c.Why = p.text(n) },
+		"values":  func(n *draft.Node) { values = n },
 	})
 	for _, v := range p.entries(values) {
 		if c.To.Terms() == nil { // Somebody has given the column another meaning.
@@ -249,6 +254,7 @@ func (m *Mapping) Format(questions []Question) []byte {
 	for _, c := range m.Columns {
 		w.column(c)
 	}
+	w.answers(m.Answers)
 	return []byte(w.String())
 }
 
@@ -285,7 +291,7 @@ func (w *writer) column(c Column) {
 		to += open
 	}
 	isAsked := w.asked(Dates, c.Head) != nil || w.asked(Unit, c.Head) != nil
-	if !isAsked && !c.Sure && c.Unit == "" && c.Dates == "" && c.About == "" && c.Why == "" && len(c.Values) == 0 {
+	if !isAsked && !c.Sure && !c.Unsure && !c.Secrets && c.Unit == "" && c.Dates == "" && c.About == "" && c.Why == "" && len(c.Values) == 0 {
 		fmt.Fprintf(w, "  %s: %s\n", quote(c.Head), to)
 		return
 	}
@@ -293,6 +299,11 @@ func (w *writer) column(c Column) {
 	fmt.Fprintf(w, "  %s:\n%sto: %s\n", quote(c.Head), indent, to)
 	if c.Sure {
 		w.setting(indent, "sure", c.Head, "yes")
+	} else if c.Unsure {
+		w.WriteString(indent + "sure: no # This is a guess. Write yes once the meaning is right.\n")
+	}
+	if c.Secrets {
+		w.setting(indent, "secrets", c.Head, "yes")
 	}
 	w.setting(indent, Unit, c.Head, string(c.Unit))
 	w.setting(indent, Dates, c.Head, string(c.Dates))

@@ -22,6 +22,7 @@ type Hints struct {
 	// IsUnattended says that an observer reads it again and again without a saved mapping. Nobody
 	// could answer for its values then, and the list must not fall into other systems.
 	IsUnattended bool
+	IsRegister   bool // its mapping is shipped
 	KnowsOwners  bool // the caller says whose the rows are
 	// Declared returns the city's published places. It may be nil, and is called only to check a grid.
 	Declared func() []Position
@@ -63,6 +64,7 @@ func Guess(t *table.Table, given *Mapping, hints Hints) (*Mapping, []Question) {
 		g.coordinates()
 	}
 	g.owners()
+	g.doubts(isGuessed)
 	return g.m, g.questions
 }
 
@@ -88,6 +90,9 @@ func (g *guesser) columns() {
 	for col, c := range g.t.Columns {
 		g.m.Columns = append(g.m.Columns, Column{Head: c.Head, To: Unused})
 		f, r := meaningIn(c.Head, g.m.Rows, g.hints.IsCopy && g.m.Rows != DataUses)
+		if !g.hints.IsCopy {
+			f, r = g.reconsider(col, f, r)
+		}
 		switch {
 		case filled[col] == 0 && (r != surely || c.Hidden):
 		case f != "" && isTranslation(g.t, c.Head, g.hints.Language):

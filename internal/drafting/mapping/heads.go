@@ -191,8 +191,7 @@ func (c *Column) IsPartly() bool {
 	}
 	f, r := meaningOf(c.Head, DataUses)
 	if f == c.To && r > partly {
-		remark := squash(strings.Join(brackets.FindAllString(translated.ReplaceAllString(c.Head, "$1"), -1), ""))
-		return remark != "" && !slices.Contains(harmless, remark)
+		return hasRemark(c.Head)
 	}
 	words := tokens(c.Head)
 	joined := strings.Join(words, "")

@@ -56,6 +56,13 @@ type Mapping struct {
 	// Columns are in order of preference: where several fill a field that has one value, the first
 	// that says something counts. A column of the table that is not listed is unused.
 	Columns []Column
+	// Answers complete the published rows.
+	Answers []Answer
+
+	// These are not in the file. IsGuess says that nobody gave the columns, and IsSeen that a person
+	// has given or accepted this mapping. Guess finds the Doubts.
+	IsGuess, IsSeen bool
+	Doubts          []Doubt
 }
 
 // Column is the meaning of one column.
@@ -65,9 +72,13 @@ type Column struct {
 	// Open says that another column fits the field as well, and that somebody must choose.
 	Open bool
 	// Sure says that a person vouches for the meaning, whatever the head says. See IsPartly.
-	Sure  bool
-	Unit  cell.Unit  // of a Retention that is a bare number
-	Dates cell.Order // of a date
+	Sure bool
+	// Unsure says that the meaning is a guess with a Doubt. The file has it as "sure: no".
+	Unsure bool
+	// Secrets says that its links may be published with their passwords and tokens.
+	Secrets bool
+	Unit    cell.Unit  // of a Retention that is a bare number
+	Dates   cell.Order // of a date
 	// Values has the term for each value of a field with Terms. An empty term means that the value
 	// is not understood. A value that is not listed is looked up among the known words.
 	Values map[string]string
@@ -84,7 +95,7 @@ func (m *Mapping) Clone() *Mapping {
 	}
 	out := *m
 	out.Own, out.Systems = slices.Clone(m.Own), slices.Clone(m.Systems)
-	out.Columns = slices.Clone(m.Columns)
+	out.Columns, out.Answers = slices.Clone(m.Columns), slices.Clone(m.Answers)
 	for i := range out.Columns {
 		out.Columns[i].Values = maps.Clone(m.Columns[i].Values)
 	}
@@ -203,7 +214,7 @@ func (m *Mapping) Answer(q Question, value string) {
 		c.Unit = cell.Unit(value)
 	case q.Setting == Choice:
 		if chosen := m.Column(value); chosen != nil {
-			chosen.Open = false
+			chosen.Open, chosen.Unsure = false, false
 		}
 	}
 }

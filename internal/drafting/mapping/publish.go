@@ -14,6 +14,8 @@ const (
 		"publiceren,openbaar maken,veröffentlichen,publier,à publier,publicar,公開可否,公表可否,공개 여부,是否公开,للنشر"
 	sureForbid = "don't publish,do not publish,not for publication,only for filings,filings only,keep private," +
 		"niet publiceren,nicht veröffentlichen,ne pas publier,no publicar,não publicar"
+	forbidStems  = "withhold,withheld,confidential,private,vertrouwelijk,vertraulich"
+	publishStems = forbidStems + ",publish,publicat,publicer,openbaar,veröffentlich,publier,公開,公表,공개,公开"
 	loosePublish = "public,is public,published,publication,visibility,openbaar,publicatie,öffentlich,público,公開,公表,공개,公开,发布,نشر"
 	looseForbid  = "private,confidential,withhold,withhold use case,internal only,not public,vertrouwelijk,niet openbaar,vertraulich,confidentiel,confidencial,非公開,非公表,비공개,不公开,سري"
 )
@@ -39,7 +41,9 @@ var publishHeads = sync.OnceValue(func() map[[2]string]bool {
 })
 
 // Forbids reports whether a yes in a Publish column keeps its row private, as under "Confidential".
-func (c *Column) Forbids() bool { return isAmong(c.Head, sureForbid) || isAmong(c.Head, looseForbid) }
+func (c *Column) Forbids() bool {
+	return isAmong(c.Head, sureForbid) || isAmong(c.Head, looseForbid) || hasAny(tokens(c.Head), forbidStems) && !hasAny(tokens(c.Head), "not,non,niet,nicht")
+}
 
 // publishColumns finds the Publish columns, also where a mapping lacks them or has them unused. That
 // mapping may be older than the column, and its private rows would then be published.

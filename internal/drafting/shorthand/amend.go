@@ -59,7 +59,8 @@ func Amend(d *draft.Draft, current *declarationv1.Body, ws Workspace, files File
 		return tidy(r.problems)
 	}
 	if rec.said["words"] == "" {
-		next.DropCorrected(declaration.ReadingsOf(current, true))
+		completes := declaration.LacksRequired(current) && !declaration.LacksRequired(next.Body)
+		next.DropCorrected(declaration.ReadingsOf(current, !completes))
 	}
 	*d = next
 	return nil

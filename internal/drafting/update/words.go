@@ -135,7 +135,7 @@ func (m *merger) words(base, file, ours *declarationv1.Body, mayAdd func(declara
 	recoded := slices.Clone(m.changed)
 	for _, c := range declaration.Words(file) {
 		says := blindCell(c)
-		_, path := fieldOf(ours, c)
+		fd, path := fieldOf(ours, c)
 		var before, published declaration.Cell
 		if i := m.counterpart(was, says); i >= 0 {
 			before, was[i] = was[i], before
@@ -169,6 +169,9 @@ func (m *merger) words(base, file, ours *declarationv1.Body, mayAdd func(declara
 			out[at], m.overrides = c, m.overrides || !isOld && before.Value != published.Value
 			m.isCitys = m.isCitys || !isOld
 			m.change(path)
+			if m.isOwn && !isOld && fd != nil && recordIn(ours).Has(fd) && !recordIn(file).Has(fd) { // A completion coded the earlier words.
+				m.keep(Coded, path)
+			}
 		}
 		next = append(next, says)
 	}

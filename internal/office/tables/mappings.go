@@ -20,6 +20,9 @@ import (
 
 // OpenWith reads the file for a command. m may be nil, and isNamed says that the officer has named it.
 func (s *Sheet) OpenWith(m *mapping.Mapping, isNamed bool) error {
+	if isNamed && len(m.Columns) > 0 && !m.IsGuess {
+		m.IsSeen = true
+	}
 	if err := s.Open(m); err != nil || s.In.Table == nil {
 		return err
 	}
@@ -89,7 +92,7 @@ func (s *Sheet) useSaved() error {
 		return err
 	}
 	before := s.In
-	m.Type = cmp.Or(m.Type, before.Mapping.Type)
+	m.Type, m.IsSeen = cmp.Or(m.Type, before.Mapping.Type), before.Mapping.IsSeen
 	if s.Open(m) != nil || s.In.Table == nil || errors.As(s.In.Check(), new(*importer.MissingColumnsError)) {
 		s.In = before
 		return nil

@@ -160,6 +160,7 @@ func (s *Sheet) recall() {
 	// Nobody has seen what this file hides, and it may be another system's. What its own cells
 	// prove about dates and coordinates counts more than what held for the last one.
 	m := old.Clone()
+	m.IsSeen = isSame
 	m.Hidden, m.Name, m.Dates, m.Coordinates, m.Exchanged = false, "", "", "", nil
 	for i := range m.Columns {
 		m.Columns[i].Dates = ""

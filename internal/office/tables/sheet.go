@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/sensitive"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
@@ -175,6 +176,7 @@ func (s *Sheet) Guess(m *mapping.Mapping) {
 			s.In.Mapping.Columns[i] = mapping.Column{Head: c.Head, To: mapping.Unused}
 		}
 	}
+	s.In.Mapping.Doubts = slices.DeleteFunc(s.In.Mapping.Doubts, func(d mapping.Doubt) bool { return d.Field.IsPublished() && !d.Field.IsSite() })
 	s.In.Questions = slices.DeleteFunc(s.In.Questions, func(q mapping.Question) bool { return q.Field != "" && !q.Field.IsSite() })
 }
 
@@ -192,7 +194,7 @@ func Give(m *mapping.Mapping, fields map[string]mapping.Field) {
 		if !isGiven || f == c.To && !c.Open {
 			continue
 		}
-		m.Columns[i] = mapping.Column{Head: c.Head, To: f}
+		m.Columns[i], m.IsGuess = mapping.Column{Head: c.Head, To: f}, m.IsGuess && f != mapping.Unused
 		if mapping.IsCoordinate(f) || mapping.IsCoordinate(c.To) {
 			m.Coordinates, m.Exchanged = "", nil
 		}
@@ -263,4 +265,13 @@ func (s *Sheet) HiddenRows(left []importer.Left, maxCell int) (out []importer.Le
 		out = append(out, importer.Left{Line: row.Line, Sheet: row.Sheet, Reason: importer.Reason(table.HiddenRow), Text: strings.Join(cells, " · ")})
 	}
 	return out
+}
+
+// Vouch notes that a person has checked what was in doubt.
+func Vouch(m *mapping.Mapping, d mapping.Doubt) {
+	if c := m.Column(d.Column); c != nil && d.Why == string(sensitive.Secret) {
+		c.Secrets = true
+	} else if c != nil {
+		c.Sure, c.Unsure = true, false
+	}
 }

@@ -83,7 +83,7 @@ func (v *visit) resume() error {
 	return v.editing(func(f *file) error {
 		switch {
 		case f.Batch.Withdraws():
-		case f.Batch.Changes():
+		case f.Batch.Changes() && f.rows == nil:
 			return f.overview()
 		case f.rows != nil && f.row == "":
 			return v.goTo(f.Link("/table"))

@@ -66,6 +66,7 @@ func (v *visit) take() error {
 	v.desk.sheet = s
 	p := v.newColumnsPage(s)
 	switch {
+	case p.Unsure != nil && format == "":
 	case p.isUpdate() && s.IsFamiliar && p.hidden() == nil:
 		return p.showUpdate()
 	case format != "" && p.Lacks == nil:

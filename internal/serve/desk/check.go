@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 	"strconv"
@@ -11,6 +12,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/sensitive"
+	"github.com/cityproof/cityproof/internal/register/withholding"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 )
@@ -63,7 +66,10 @@ type effect struct {
 	Edit   *changes.Edit // of a table's own words
 }
 
-func (f *file) effects() []effect { return f.effectsOf(f.Batch.Effects()) }
+// effects leaves out what a table's rows only state, because its tallies have that.
+func (f *file) effects() []effect {
+	return f.effectsOf(slices.DeleteFunc(f.Batch.Effects(), func(line changes.Line) bool { return f.IsTable() && line[0].Stated }))
+}
 
 func (v *visit) effectsOf(lines []changes.Line) (out []effect) {
 	for _, line := range lines {
@@ -347,6 +353,15 @@ func (p *checkPage) findProblems() {
 		p.Doubts = append(p.Doubts, p.linkTo(problem, rowOf))
 	}
 	p.Doubts = append(p.Doubts, p.contradictions()...)
+	for i, d := range b.Drafts {
+		for _, f := range sensitive.InBody(withholding.Preview(d.Body)) {
+			if text := p.Say("unsure."+string(f.Kind), "where", words.Own(cmp.Or(f.Head, f.Path), "")); len(p.Doubts) < most {
+				problem := interview.Problem{Record: i, Text: text}
+				problem.Field = f.Path
+				p.Doubts = append(p.Doubts, p.linkTo(problem, rowOf))
+			}
+		}
+	}
 	for _, problem := range check() {
 		// Of a table's many remarks, two kinds are shown: two rows may be one system, or a row has what the city denies.
 		matters := !p.IsTable() || problem.Field == "deployment.name" || problem.Field == "deployment.capabilities"

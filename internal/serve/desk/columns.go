@@ -77,6 +77,7 @@ func (v *visit) takeChoices(s *sheet, isProgram bool) error {
 		}
 	}
 	if !isProgram {
+		s.takeUnsure(form, m, edits)
 		if err := v.takeDetails(s, m); err != nil {
 			return err
 		}

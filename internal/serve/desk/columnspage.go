@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
+	"github.com/cityproof/cityproof/internal/register/sensitive"
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -34,6 +35,7 @@ type columnsPage struct {
 	Heads    []string
 	Rows     []firstRow
 	Asks     []*setting // what the file does not settle
+	Unsure   []unsureColumn
 	Unknown  []valueList
 	Known    []valueList
 	Settings []*setting // how the file was read
@@ -100,6 +102,7 @@ func (v *visit) newColumnsPage(s *sheet) *columnsPage {
 		p.addAsks()
 		p.addSettings()
 		p.addColumns()
+		p.addUnsure()
 	}
 	if p.Lacks = p.settle(); p.Lacks == nil {
 		p.Account = v.viewOf(p.result.account, v.Link("/columns", "account", "1"))
@@ -109,7 +112,7 @@ func (v *visit) newColumnsPage(s *sheet) *columnsPage {
 				unknown = append(unknown, value.Name)
 			}
 		}
-		p.Shown = sealOf(fmt.Append(nil, p.Form, unknown, p.result.account.gist()))
+		p.Shown = sealOf(fmt.Append(nil, p.Form, unknown, s.In.Mapping.Doubts, p.result.account.gist()))
 	}
 	if s.In.Table != nil && s.hasSystems() && s.In.Mapping.Type == "" && !s.In.Mapping.Has(mapping.Type) && !s.In.IsRegister() && !s.IsMixed() {
 		// This comes last, because the account does not depend on it.
@@ -175,7 +178,7 @@ func (p *columnsPage) addRows() {
 	for _, row := range t.Rows[:min(len(t.Rows), most)] {
 		shown := firstRow{row.Line, make([]string, len(t.Columns))}
 		for i, text := range row.All() {
-			shown.Cells[i] = canonical.Clip(text, maxCell)
+			shown.Cells[i] = canonical.Clip(sensitive.Mask(text), maxCell)
 		}
 		p.Rows = append(p.Rows, shown)
 	}
@@ -461,7 +464,7 @@ func examplesOf(t *table.Table, column int) string {
 	const most, rows, longest = 3, 1000, 50
 	var all []string
 	for _, row := range t.Rows[:min(len(t.Rows), rows)] {
-		if text := canonical.Clip(row.Cell(column), longest); text != "" && !slices.Contains(all, text) {
+		if text := canonical.Clip(sensitive.Mask(row.Cell(column)), longest); text != "" && !slices.Contains(all, text) {
 			all = append(all, text)
 		}
 		if len(all) == most {

@@ -232,7 +232,7 @@ func (f *file) contents() (out []content) {
 	for i, d := range slices.Concat(f.Batch.Signed(), f.Batch.Notices()) {
 		c := content{Kind: words.Capital(f.Kind(string(d.Kind()))), Withdrawn: d.Operation == declaration.Withdraw}
 		switch {
-		case !f.IsTable():
+		case !f.IsTable() || i >= len(rowOf): // A notice is of no row.
 			c.Text = f.Batch.Name(d.Body)
 		case i == 0 || rowOf[i] != rowOf[i-1]:
 			c.link = f.rowCheck(rowOf[i])

@@ -23,6 +23,7 @@ func routes() map[string]func(*visit) error {
 		"GET /filings":                      (*visit).filings,
 		"/filings/{kind}":                   (*visit).filing,
 		"/columns":                          (*visit).columns,
+		"/complete":                         (*visit).complete,
 		"/update":                           (*visit).update,
 		"GET /columns/places":               (*visit).sheetPlaces,
 		"/new/{case}":                       (*visit).begin,

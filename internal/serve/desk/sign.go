@@ -28,6 +28,7 @@ type signing struct {
 	Seal   string
 	Locked bool
 	Wrong  bool
+	Secret bool // the officer may allow a link with a password or a token
 }
 
 // seal identifies all that the officer is shown before signing.
@@ -98,6 +99,7 @@ func (v *visit) publish(name string, source *office.Source, s *signing) bool {
 	d := v.desk
 	final := false
 	err := v.inOffice(ctx, func(o *office.Office) error {
+		o.AllowSecrets = v.r.PostForm.Has("secrets")
 		plan, err := o.Prepare(ctx, source)
 		if err != nil {
 			return err
@@ -113,6 +115,7 @@ func (v *visit) publish(name string, source *office.Source, s *signing) bool {
 	s.Wrong = errors.Is(err, signingkey.ErrPassphrase)
 	if broken, ok := errors.AsType[*office.RulesError](err); ok {
 		v.Trouble = v.brokenRules(broken)
+		s.Secret = slices.ContainsFunc(broken.Problems, func(r office.Result) bool { return r.Rule == office.SecretRule })
 	} else if err != nil && !s.Wrong && !errors.Is(err, client.ErrWaiting) {
 		v.Trouble = v.unsent("desk.error.refused", err)
 	}
@@ -129,6 +132,8 @@ func (v *visit) brokenRules(e *office.RulesError) *trouble {
 		why := words.Own(strings.TrimSpace(p.Message+" "+p.Hint), "en")
 		if id := "desk.rule." + p.Rule; v.Language != words.English() && v.Has(id) {
 			why = v.Say("desk.wrong.rule", "rule", v.Say(id), "english", why)
+		} else if p.Rule == office.SecretRule {
+			why = v.Say("unsure.secret", "where", p.Field)
 		}
 		t.Items = append(t.Items, v.Say("pages.pair", "name", city.Name(p.Draft.Body, v.Language), "value", why))
 	}

@@ -76,7 +76,7 @@ func (v *visit) table() error {
 	}
 	p := &tablePage{file: f, Seal: sealOf(f.content), Action: v.desk.base + v.Here()}
 	p.Continues = v.r.URL.Query().Has("saved")
-	if query := v.r.URL.Query(); f.rows.DataUses() > 0 && !v.posted() && !p.Continues && !query.Has("question") && !f.rows.IsComplete() {
+	if query := v.r.URL.Query(); f.rows.DataUses() > 0 && !f.Batch.Changes() && !v.posted() && !p.Continues && !query.Has("question") && !f.rows.IsComplete() {
 		return v.show(http.StatusOK, "uses", v.Say("update.uses.title"), p) // Its own words answer a resident, so nothing need be asked.
 	}
 	columns, err := p.columns()

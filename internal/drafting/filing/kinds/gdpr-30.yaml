@@ -76,7 +76,11 @@ items:
     needs: ["parties[role=joint_controller,!address].contact"]
   - key: purposes # (b)
     label: {en: Purposes, nl: Doeleinden, fr: Finalités, es: Fines, ar: الأغراض, ja: 目的, zh: 目的, ko: 목적}
-    all: [{from: [words.purpose, purposes, used_by.words.purpose, used_by.purpose_text]}, words.purpose_term]
+    all:
+      - from: [words.purpose, purposes]
+      # A term alone says less than the system's own words.
+      - from: ["used_by[!record.words.purpose,!record.purposes.text].words.purpose", "used_by[!record.words.purpose,!record.purposes.text].purpose_text"]
+      - words.purpose_term
   - key: legal_basis # Article 30 does not ask for it. Spain does (LOPDGDD, Article 31.2).
     label: {en: Legal basis, nl: Rechtsgrond, fr: Base juridique, es: Base jurídica, ar: الأساس القانوني, ja: 法的根拠, zh: 法律依据, ko: 법적 근거}
     optional: true
@@ -97,7 +101,7 @@ items:
     all:
       - words.recipients
       - {from: recipients, when: ["!body.source_id"], show: [party.name, party.role, level], named: party.name}
-      # A table names no role, and an import fills in this one.
+      # Released programs filled in this role where a table named none.
       - {from: recipients, when: [body.source_id], show: [party.name, {from: party.role, map: {third_party: "", "*": "*"}}, level], named: party.name}
       - headed.processor
       - {all: ["parties[role=data_processor]", "used_by.parties[role=data_processor]"], show: [name, role], named: name}

@@ -1,0 +1,121 @@
+package publish
+
+import (
+	"bufio"
+	"fmt"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/tables"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/sensitive"
+	"github.com/cityproof/cityproof/internal/register/table"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// unsure is a doubt in the JSON of import.
+type unsure struct {
+	mapping.Doubt
+	Text string `json:"text"`
+}
+
+func unsureOf(m *mapping.Mapping) []unsure {
+	all := []unsure{}
+	for _, d := range m.Doubts {
+		text := words.Typed(d.Say(words.English()).String())
+		if d.Why == string(sensitive.Secret) {
+			text += " For that, write secrets: yes for the column into the mapping."
+		}
+		all = append(all, unsure{d, text})
+	}
+	return all
+}
+
+// unsureNote begins the reason of a draft.Unknown that carries a doubt from import to publish.
+const unsureNote = "unsure: "
+
+// noteDoubts puts the table's doubts on its first draft.
+func (im *importing) noteDoubts(first *draft.Draft) {
+	for _, u := range unsureOf(im.In.Mapping) {
+		first.Unknown = append(first.Unknown, draft.Unknown{Column: u.Column, Why: unsureNote + u.Text})
+	}
+}
+
+// doubtsOf returns those of the import that made a part, and the first of the office.
+func doubtsOf(part *office.Part) (texts []string) {
+	for _, d := range part.Unsigned {
+		for _, u := range d.Unknown {
+			if text, ok := strings.CutPrefix(u.Why, unsureNote); ok {
+				texts = append(texts, text)
+			}
+		}
+	}
+	for i, r := range part.Doubts {
+		if i == term.MaxItems {
+			return append(texts, fmt.Sprintf("… and %d more", len(part.Doubts)-i))
+		}
+		texts = append(texts, office.RecordName(r.Draft)+": "+r.Message)
+	}
+	return texts
+}
+
+func printDoubts(a *app.App, texts []string) {
+	if len(texts) == 0 {
+		return
+	}
+	a.Say("Unsure; check this before it is signed:")
+	for i, text := range texts {
+		a.Say("%s", term.Hang(fmt.Sprintf("%3d  ", i+1), term.Line(text), a.Width()))
+	}
+	a.Say("")
+}
+
+// showDoubts prints all that is unsure. A person at the terminal settles it, one line for each.
+func (im *importing) showDoubts(a *app.App, lines *bufio.Reader) {
+	for !im.asJSON && len(im.In.Mapping.Doubts) > 0 {
+		m := im.In.Mapping
+		var texts []string
+		for _, u := range unsureOf(m) {
+			texts = append(texts, u.Text)
+		}
+		if printDoubts(a, texts); !a.Terminal || im.update.yes || im.isTrial || len(im.In.Questions) > 0 {
+			return
+		}
+		a.Note("%s", a.Fit(`Type a number and "sure" if it is right, "text" to publish it under its own head, "unused" to leave it out, `+
+			`or another meaning, such as "1 site.units".`))
+		fmt.Fprint(a.Err, "Press Enter to go on as shown: ")
+		line, _ := lines.ReadString('\n') // The end of the input is no answer.
+		number, meaning, _ := strings.Cut(strings.TrimSpace(line), " ")
+		n, _ := strconv.Atoi(number)
+		fields := slices.DeleteFunc(im.Fields(), func(f mapping.Field) bool { return !f.Suits(m.Rows) })
+		switch f := mapping.Field(strings.TrimSpace(meaning)); {
+		case number == "":
+			return
+		case n < 1 || n > len(texts) || f != "sure" && !slices.Contains(fields, f):
+			a.Note("%s", a.Fit(fmt.Sprintf("That is no number from the list with a meaning. The meanings are: %s", strings.Trim(fmt.Sprint(fields), "[]"))))
+			continue
+		case f == "sure":
+			tables.Vouch(m, m.Doubts[n-1])
+		default:
+			im.Edits[m.Doubts[n-1].Column] = f
+			tables.Give(m, im.Edits)
+		}
+		im.Guess(m)
+		im.isAnswered = true
+	}
+}
+
+// readTable reads a table's file, unless a GIS has its last edits in another.
+func readTable(file string) ([]byte, error) {
+	if log, err := os.Stat(file + "-wal"); err == nil && log.Size() > 0 {
+		return nil, app.Usage(table.ErrOpen, "don't delete the -wal file, or those edits are lost")
+	}
+	return app.ReadLimited(file, importer.MaxInput)
+}

@@ -31,6 +31,7 @@ const (
 	DoubtHead   = "head"   // it is known only in part, or has other meanings too
 	DoubtRemark = "remark" // a cell says more than its yes or no
 	DoubtSome   = "some"   // only some places say what will stand for their list
+	DoubtStored = "stored" // a country of transfer counts as one of storage
 
 	DoubtCount   = "count"
 	DoubtStatus  = "status" // or an end
@@ -127,10 +128,14 @@ func (g *guesser) doubtUsed(c *Column, col int) Doubt {
 		slices.ContainsFunc(g.t.Rows, func(r table.Row) bool { return !cell.Said(r.Cell(col)) }):
 		return g.firstCell(col, DoubtSome, anything)
 	case is(PersonalData, SpecialCategories, Assessment, "senses_people", Publish, Transfers):
-		return g.firstCell(col, DoubtRemark, func(s string) bool {
+		d := g.firstCell(col, DoubtRemark, func(s string) bool {
 			first := cmp.Or(tokens(numbered.ReplaceAllString(s, ""))...)
 			return IsHedged(c.To, s) && HasLetters(first) && passes(cell.YesNo(first))
 		})
+		if is(Transfers) && d.Why == "" {
+			return g.firstCell(col, DoubtStored, func(s string) bool { return !passes(cell.YesNo(s)) && squash(s) != "none" })
+		}
+		return d
 	}
 	return Doubt{}
 }

@@ -78,3 +78,11 @@ func TestDoubtLastsUntilAPersonHasSeenIt(t *testing.T) {
 		}
 	}
 }
+
+func TestCountryOfTransferIsAGuess(t *testing.T) {
+	for text, want := range map[string]int{"Canada": 1, "No": 0} {
+		if _, m := guessText(t, DataUses, "Processing activity,Transfers to third countries\nPayroll,"+text); len(m.Doubts) != want || want == 1 && m.Doubts[0].Why != DoubtStored {
+			t.Errorf("%q has the doubts %v", text, m.Doubts)
+		}
+	}
+}

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
@@ -163,13 +164,22 @@ func (m *merger) words(base, file, ours *declarationv1.Body, mayAdd func(declara
 		case isOld && !m.addsWords:
 			m.offered = append(m.offered, Cell{c.Head, c.Value})
 		default:
+			isCoded := m.isOwn && !isOld && fd != nil && recordIn(ours).Has(fd) && !recordIn(file).Has(fd) // by a completion
 			if at < 0 {
 				at, out = len(out), append(out, c)
+			} else if isCoded && fd.Name() == "retention" {
+				follows, isOutdated := followNumbers(ours.GetDataUse().GetRetention(), out[at].Value, c.Value)
+				if isOutdated {
+					m.keep(Unread, path)
+					says = before
+					break
+				}
+				isCoded = !follows
 			}
 			out[at], m.overrides = c, m.overrides || !isOld && before.Value != published.Value
 			m.isCitys = m.isCitys || !isOld
 			m.change(path)
-			if m.isOwn && !isOld && fd != nil && recordIn(ours).Has(fd) && !recordIn(file).Has(fd) { // A completion coded the earlier words.
+			if isCoded {
 				m.keep(Coded, path)
 			}
 		}
@@ -183,6 +193,20 @@ func (m *merger) words(base, file, ours *declarationv1.Body, mayAdd func(declara
 	}
 	ours.Words = piecesOf(out)
 	return append(next, slices.DeleteFunc(was, func(c declaration.Cell) bool { return m.filled[c.Head] && !m.onlyAdds })...)
+}
+
+var digits = lazy.Regexp(`[0-9]+`)
+
+// followNumbers gives a period that a person has read out of words their new number, if nothing else in
+// them has changed. Otherwise it reports whether they have other numbers now, which may contradict it.
+func followNumbers(periods []*declarationv1.Retention, was, is string) (follows, isOutdated bool) {
+	old, now := digits.FindAllString(was, -1), digits.FindAllString(is, -1)
+	if len(old) == 1 && len(now) == 1 && len(periods) == 1 && strings.Replace(was, old[0], now[0], 1) == is &&
+		slices.Equal(digits.FindAllString(periods[0].GetDuration(), -1), old) {
+		periods[0].Duration = new(strings.Replace(periods[0].GetDuration(), old[0], now[0], 1))
+		return true, false
+	}
+	return false, !slices.Equal(old, now)
 }
 
 // isSuperseded reports whether a published cell, of which the file has no words, gives way to codes

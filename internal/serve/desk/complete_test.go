@@ -42,7 +42,8 @@ func TestImportedRecordsAreCompletedTogether(t *testing.T) {
 
 func TestCommandCompletesByTheMapping(t *testing.T) {
 	o := startDesk(t, false)
-	if r := o.command(twoUses, "--complete"); r.code != 2 || !strings.Contains(r.out, "Open: ") {
+	uses := strings.Replace(twoUses, "28 days", "28 days unless a court asks", 1)
+	if r := o.command(uses, "--complete"); r.code != 2 || !strings.Contains(r.out, "Open: ") {
 		t.Fatalf("without answers: %+v", r)
 	}
 	columns, _, _ := strings.Cut(o.saved("register.mapping.yaml"), "answers:")
@@ -53,15 +54,22 @@ func TestCommandCompletesByTheMapping(t *testing.T) {
   data_use.source: data_subject
   data_use.recipients.role: third_party
   refusal: impossible
+  "data_use.retention[0]": fixed
+  "data_use.retention[0]/fixed/data_use.retention[0].duration": 28 days
   "data_use.rights[0].contact": info@town.example
   "data_use.storage[0].where": local
 `))
 	for _, want := range []string{"now states", "left to complete"} {
-		if r := o.command(twoUses, "--complete"); r.code != 0 || !strings.Contains(r.out, want) {
+		if r := o.command(uses, "--complete"); r.code != 0 || !strings.Contains(r.out, want) {
 			t.Fatalf("want %q: %+v\n%s", want, r, o.saved("register.mapping.yaml"))
 		}
 	}
 	o.weakens(0, 2)
+	if r := o.command(strings.Replace(uses, "28 days", "6 months", 1)); !strings.Contains(r.out, "the published value stays") {
+		t.Errorf("words that contradict the period give %+v", r)
+	}
+	o.command(strings.Replace(uses, "28", "180", 1))
+	o.weakens(1, 3)
 }
 
 func TestGuessesStandOnOneScreen(t *testing.T) {

@@ -24,6 +24,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/watch"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // world is an alliance and somebody who watches it.
@@ -456,4 +457,16 @@ func TestWordsThatChangeReachWhoWatchesWeakenings(t *testing.T) {
 	state(declaration.Amend, "P2D", "With nobody")
 	state(declaration.Amend, "P2D", "With anybody")
 	n.wantOnly(n.round(), city, watch.Changed, "NOT_COMPARED", "[-nobody-]{+anybody+}")
+}
+
+func TestWatchCallsAnErasureOne(t *testing.T) {
+	n := newWorld(t)
+	log := n.Logs[city]
+	sum := log.State("use/9", declaration.Publish, video("P3D"), "officer-1")
+	leaf := proof.LeafHash(log.Entries[len(log.Entries)-1])
+	n.round()
+	log.Erase(sum, leaf)
+	if e := n.wantOnly(n.round(), city, watch.Declared, "use/9 revision 1 is erased"); e.Erases != "use/9" || strings.Contains(e.Text, "Pleinbeeld") {
+		t.Errorf("%+v", e)
+	}
 }

@@ -164,3 +164,13 @@ func TestFormulasOfExcel95(t *testing.T) {
 func TestAPointOfArcGISMayBeQuoted(t *testing.T) {
 	expect(t, []byte(`{"features":[{"attributes":{},"geometry":{"x":"1.5","y":"2"}}]}`), table.Options{}, "geometry / POINT (1.5 2)")
 }
+
+func TestOpenGeoPackageIsNotTakenAsWhole(t *testing.T) {
+	file := fixture(t, "poles.gpkg")
+	expect(t, tabletest.Zip(map[string]string{"a.gpkg": string(file), "a.gpkg-wal": "edits"}), table.Options{}, "error: still open in a GIS")
+	for mode, want := range map[byte]bool{1: false, 2: true} {
+		if file[18] = mode; read(t, file, table.Options{}).MayBeOpen != want {
+			t.Errorf("with the journal mode %d, MayBeOpen is not %v", mode, want)
+		}
+	}
+}

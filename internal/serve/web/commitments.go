@@ -71,7 +71,8 @@ func listCommitments(v *visit, ctx context.Context) (*page, error) {
 			return nil, err
 		}
 	}
-	l.Columns, l.Dated = commitment.Columns(), true
+	const beforeURL = 18 // The released files have "url" there.
+	l.Columns, l.Later, l.Dated = commitment.Columns()[:beforeURL], commitment.Columns()[beforeURL:], true
 	for _, c := range shown {
 		told, err := c.Tell(ctx, v.View, v.Language, v.CityName(c.City))
 		if err != nil {

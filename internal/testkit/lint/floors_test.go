@@ -38,7 +38,7 @@ var pure = map[string][]string{
 	"internal/register/coordinates": {"sync"},
 	"internal/register/lazy":        {"sync"},
 	"internal/register/spelling":    {"sync"},
-	"internal/register/sensitive": nil,
+	"internal/register/sensitive":   nil,
 	"internal/register/sighting":    nil,
 	"internal/drafting/spreadsheet": nil,
 	"internal/register/table":       nil,

@@ -4,6 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
 	"regexp"
 	"slices"
 	"strings"
@@ -72,14 +75,16 @@ func BenchmarkBodiesSent(b *testing.B) {
 			if !strings.Contains(r.URL.Path, "/bodies/") {
 				return false
 			}
-			answer, code, _ := m.get(&member{url: "http://" + m.http}, r.URL.Path)
+			answer := httptest.NewRecorder()
+			r.Header.Del("Accept-Encoding")
+			httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: m.http}).ServeHTTP(answer, r)
 			mu.Lock()
 			defer mu.Unlock()
-			for _, body := range text.FindAll(answer, -1) {
+			for _, body := range text.FindAll(answer.Body.Bytes(), -1) {
 				sent[string(body)]++
 			}
-			w.WriteHeader(cmp.Or(code, http.StatusBadGateway))
-			_, _ = w.Write(answer) //nolint:gosec // It is the node's own answer.
+			w.WriteHeader(answer.Code)
+			_, _ = answer.Body.WriteTo(w)
 			return true
 		})
 	}

@@ -24,6 +24,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/joining"
+	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/peers/gossipnet"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -136,7 +137,7 @@ func invent(t *testing.T, a *alliance, id, name string) []byte {
 		key(signingkey.Node, ed), key(signingkey.Log, ed), key(signingkey.Log, signingkey.MLDSA44), witness, key(signingkey.Mirror, ed), tls,
 	}}
 	wish := &registryv1.Member{Name: &id}
-	noError(t, joining.PutKeys(wish, officer, recovery))
+	noError(t, membership.PutKeys(wish, officer, recovery))
 	request, err := n.Request(registryLog, wish, time.Now())
 	noError(t, err)
 	signed, err := request.Countersign([]crypto.Signer{officer.Signer(), recovery.Signer(), keyIn(t, a.holder("secretariat-1")), keyIn(t, a.holder("secretariat-2"))}...)

@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/joining"
 	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -95,7 +96,7 @@ func TestAPilotsLinkAdmitsOneOfficerOfOneCity(t *testing.T) {
 	request, err := act.Parse(file)
 	noError(t, err)
 	for text, want := range map[string]string{lost: "a newer one", other: "only the invited city"} {
-		invitation, err := joining.ParseInvitation(text)
+		invitation, err := membership.ParseInvitation(text)
 		noError(t, err)
 		_, err = client.Admit(t.Context(), webAt(t, invitation.URL), invitation.Code, request)
 		isRefusal(t, err, want)
@@ -107,7 +108,7 @@ func TestAPilotsLinkAdmitsOneOfficerOfOneCity(t *testing.T) {
 	contains(t, finder.useLink(3, link.Invitation), "was used")
 	contains(t, p.invite(2, "nl-dorp", "--new-invitation"), "a member has or had it")
 
-	old := joining.MadeLine(time.Now().AddDate(0, 0, -joining.InvitationDays))
+	old := joining.MadeLine(time.Now().AddDate(0, 0, -membership.InvitationDays))
 	noError(t, os.WriteFile(filepath.Join(p.dir, "cities", "no-vik", "keys", joining.InvitationsFile), []byte(old), 0o600))
 	expired := regexp.MustCompile(`http\S+/no-vik/#\w+`).FindString(p.must(0, cityproofNode, "keys", "--config", p.config, "--city", "no-vik"))
 	contains(t, laptop(t).useLink(1, expired), "more than 30 days old")

@@ -91,7 +91,9 @@ func (l *commandLine) flag(name string) string {
 	return value
 }
 
-func (l *commandLine) inAlliance() bool { return l.a.UsesAlliance(l.flag("root"), l.flag("trust")) }
+func (l *commandLine) inAlliance() bool {
+	return l.a.Profile().UsesAlliance(l.flag("root"), l.flag("trust"))
+}
 
 func (l *commandLine) rewriteFlags() (err error) {
 	from := map[string]form{"audit": site, "new": key}[l.name]

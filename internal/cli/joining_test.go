@@ -22,6 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/joining"
+	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -53,7 +54,7 @@ func TestOfficerSignsOnlyTheirOwnRequest(t *testing.T) {
 			request, err := n.Request("secretariat.example/registry/log", wish, time.Now())
 			if err == nil && lie == "checkpoint" {
 				request.Message.Checkpoint = append(request.Message.Checkpoint, "— hidden-words AAAAAAAA\n"...)
-				signers, _, _ := joining.Possession(n.Origin, n.Keys, time.Now())
+				signers, _, _ := membership.Possession(n.Origin, n.Keys, time.Now())
 				request, err = act.Sign(request.Message, signers...)
 			}
 			if err == nil {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/office/profile"
 )
 
 const (
@@ -47,7 +48,7 @@ func readingModes() []app.Mode {
 }
 
 func officeModes() []app.Mode {
-	inAlliance := func(c *app.Call) bool { return c.App.UsesAlliance(c.Value("root"), c.Value("trust")) }
+	inAlliance := func(c *app.Call) bool { return c.App.Profile().UsesAlliance(c.Value("root"), c.Value("trust")) }
 	return []app.Mode{
 		{On: "keygen", When: func(c *app.Call) bool { return c.Has("public") && namesFile(c) }, Idle: "role label algorithm plain", Why: "the key exists already, and stays as it is"},
 		{On: "keygen", When: func(c *app.Call) bool { return c.Has("plain") && !namesFile(c) }, Idle: "passphrase-file", Why: "with --plain the key is NOT encrypted"},
@@ -71,7 +72,7 @@ func officeModes() []app.Mode {
 
 func allianceModes() []app.Mode {
 	version := func(c *app.Call) int64 { // of the root.json to sign; 0 for a request
-		if v, err := app.ReadRoot(c.Args[0]); err == nil {
+		if v, err := profile.ReadRoot(c.Args[0]); err == nil {
 			return v.Version
 		}
 		return 0

@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/alliance"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office/membership"
 )
 
 // keepRequests gives a world a registry at which requests wait under their numbers.
@@ -52,7 +53,7 @@ func TestDeskAddsAnOfficerByTwoApprovals(t *testing.T) {
 		return k
 	}
 	find := func(city string, n act.Number) (*alliance.KeyChange, error) {
-		return alliance.FindKeyChange(ctx, a, "", city, n)
+		return membership.FindKeyChange(ctx, a.Profile(), "", city, n)
 	}
 	refuses := func(city string, n act.Number, want string) {
 		t.Helper()
@@ -69,7 +70,7 @@ func TestDeskAddsAnOfficerByTwoApprovals(t *testing.T) {
 	refuses(city, other, "more than the officers' keys")
 
 	newcomer := key("a newcomer", signingkey.Publisher)
-	number, err := alliance.RequestKey(ctx, a, "", city, newcomer)
+	number, err := membership.RequestKey(ctx, a.Profile(), "", city, newcomer)
 	must(t, err)
 	refuses("jp-minato", number, "more than the officers' keys")
 	for i, signer := range []*signingkey.Key{newcomer, key(city+" officer-1", signingkey.Publisher), key(city+" recovery", signingkey.Recovery)} {
@@ -78,7 +79,7 @@ func TestDeskAddsAnOfficerByTwoApprovals(t *testing.T) {
 		if !slices.Equal(change.Adds, []string{"officer-3"}) || change.Retires != nil {
 			t.Errorf("the request adds %v and retires %v", change.Adds, change.Retires)
 		}
-		if entered, err := change.Approve(ctx, a, signer); err != nil || entered != (i == 2) {
+		if entered, err := change.Approve(ctx, a.Profile(), signer); err != nil || entered != (i == 2) {
 			t.Fatalf("Approve with %s = %v, %v", signer.Label, entered, err)
 		}
 	}

@@ -200,7 +200,7 @@ func (d *demo) waitAdmissionsDated(ctx context.Context) error {
 	a := d.app(io.Discard)
 	var movedAt uint64 // as in waitAnchored
 	return d.until(ctx, "the registry's anchor", func(ctx context.Context) (bool, error) {
-		r, err := a.ReadRegistry(ctx, d.rootFile())
+		r, err := a.Profile().ReadRegistry(ctx, d.rootFile())
 		if err != nil {
 			return false, err
 		}

@@ -20,6 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/joining"
 	"github.com/cityproof/cityproof/internal/node/reply"
+	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
@@ -114,7 +115,7 @@ func (p *applicant) open(w http.ResponseWriter, code string, e *registryv1.Membe
 		if state == client.InvitationAdmitted {
 			status = http.StatusConflict
 		}
-		refusal := &joining.ClosedError{State: state, City: p.node.City, Pilot: p.isPilot()}
+		refusal := &membership.ClosedError{State: state, City: p.node.City, Pilot: p.isPilot()}
 		http.Error(w, refusal.Error()+"; "+refusal.Hint(), status)
 	}
 	return issued, state == client.InvitationOpen

@@ -27,3 +27,6 @@ func (e *Error) Unwrap() error { return e.Err }
 func misuse(err error, hint string) error  { return &Error{err, hint, Misuse} }
 func refusal(err error, hint string) error { return &Error{err, hint, Refusal} }
 func outage(err error, hint string) error  { return &Error{err, hint, Outage} }
+
+// Of returns err as an Error with this fault.
+func (f Fault) Of(err error, hint string) error { return &Error{err, hint, f} }

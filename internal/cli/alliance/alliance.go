@@ -15,9 +15,9 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
-	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/cli/app"
-	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/office/membership"
+	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
@@ -61,7 +61,7 @@ func countersign(ctx context.Context, a *app.App, s *signing, args []string, kin
 	if s.reason != "" {
 		return app.Usage(errors.New("the reason is part of the request, which is signed already"), "the city writes the request again, with --reason")
 	}
-	in, err := a.ReadRegistry(ctx, s.root)
+	in, err := a.Profile().ReadRegistry(ctx, s.root)
 	if err != nil {
 		return err
 	}
@@ -83,29 +83,19 @@ func decideCommand(a *app.App, use, short, example string, kind act.Kind) *cobra
 		cmd.Flags().StringArrayVar(&settles, "settles", nil, "settle only this `proof`, as alliance show names it (repeat)")
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		in, m, err := findMember(cmd.Context(), a, s.root, args[0])
+		in, m, err := membership.FindMember(cmd.Context(), a.Profile(), s.root, args[0])
 		if err != nil {
 			return err
 		}
-		what := actOn(a, in, m, kind, m.Entry, s.reason)
+		what := membership.ActOn(a.Now(), in.Roster, m, kind, m.Entry, s.reason)
 		if kind == act.Restore {
 			if what.Settled, err = toSettle(m, settles); err != nil {
 				return err
 			}
-		} else {
-			warnOfLeaving(a, in, m)
 		}
-		return decide(cmd.Context(), a, &s, in, &actFile{file: fmt.Sprintf("%s.%s.json", m.ID(), act.Word(kind)), what: what})
+		return decide(cmd.Context(), a, &s, in, &membership.Paper{File: fmt.Sprintf("%s.%s.json", m.ID(), act.Word(kind)), What: what})
 	}
 	return cmd
-}
-
-// warnOfLeaving says what should be done before a member goes.
-func warnOfLeaving(a *app.App, in *remote.Registry, m *roster.Member) {
-	a.Note("%s", term.Hang("warning: ", "the texts of "+m.ID()+" stay public, and a former member can't erase or withdraw any, so do that first. "+roster.EraseAfterLeaving+".", a.Width()))
-	if in.Newest.Witness(m.ID()) != nil {
-		a.Note("%s", term.Hang("warning: ", m.ID()+" stays a witness until a new root.json replaces it. The holders of the root keys should do that first: "+replaceWitnesses(in, m.ID()), a.Width()))
-	}
 }
 
 // toSettle returns the sorted hashes of the named proofs. Without names it returns all open ones, unless the act
@@ -146,7 +136,7 @@ version of root.json, name the previous version with --root.`,
 		Example: "  cityproof alliance sign root.json --key root-2.key",
 		Args:    cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if v, err := app.ReadRoot(args[0]); err == nil {
+			if v, err := profile.ReadRoot(args[0]); err == nil {
 				return signRoot(cmd.Context(), a, &s, args[0], v)
 			}
 			p, err := readActFile(args[0])
@@ -158,13 +148,13 @@ version of root.json, name the previous version with --root.`,
 			}
 			signers, err := confirmSigners(a, &s)
 			if err == nil {
-				err = p.sign(signers)
+				err = p.Sign(signers)
 			}
 			if err != nil {
 				return err
 			}
-			a.Say("Signed. If more signatures are needed, hand the file to the next\nsigner. This command enters it, or else says how many are missing:\n  cityproof alliance submit %s", p.file)
-			return app.WriteFile(p.file, p.signed.Format())
+			a.Say("Signed. If more signatures are needed, hand the file to the next\nsigner. This command enters it, or else says how many are missing:\n  cityproof alliance submit %s", p.File)
+			return app.WriteFile(p.File, p.Signed.Format())
 		},
 	}
 	s.flags(cmd)
@@ -200,7 +190,7 @@ follows the alliance's rules. A root.json goes to its witnesses too.`,
 			if v, err := root.Parse(b); err == nil { // It names its own registry.
 				return submitVersion(cmd.Context(), a, args[0], v, b)
 			}
-			v, err := a.NewestRoot(cmd.Context(), rootFile)
+			v, err := a.Profile().NewestRoot(cmd.Context(), rootFile)
 			if err != nil {
 				return err
 			}

@@ -27,11 +27,10 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/joining"
+	"github.com/cityproof/cityproof/internal/office/membership"
+	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
-
-// newestBook is the number of the rule book with which alliances and pilots are founded.
-const newestBook = 2
 
 // version holds the flags of the commands that write a version of root.json.
 type version struct {
@@ -111,7 +110,7 @@ holder has a program whose cityproof rules has no --book, found with --book 1.`,
 	cmd.Flags().StringVar(&v.registry, "config", "", "configuration `file` of the node that keeps the registry")
 	cmd.Flags().StringVar(&name, "name", "", "the alliance's name")
 	cmd.Flags().StringVar(&keyDir, "make-keys", "", "make five root keys and three of the secretariat in this `folder`, not encrypted")
-	cmd.Flags().IntVar(&v.book, "book", newestBook, "`number` of the rule book, 1 or 2; see cityproof rules")
+	cmd.Flags().IntVar(&v.book, "book", membership.NewestBook, "`number` of the rule book, 1 or 2; see cityproof rules")
 	_ = cmd.MarkFlagRequired("config")
 	_ = cmd.MarkFlagRequired("name")
 	return cmd
@@ -132,7 +131,7 @@ func makeKeys(a *app.App, v *version, dir string) error {
 			file := filepath.Join(dir, fmt.Sprintf("%s-%d.key", k.name, i+1))
 			key, err := a.ReadKey(file, "")
 			if errors.Is(err, fs.ErrNotExist) {
-				key, err = a.MakeKey(file, k.role, app.LabelFrom(file), signingkey.Ed25519, nil)
+				key, err = a.MakeKey(file, k.role, profile.LabelFrom(file), signingkey.Ed25519, nil)
 			}
 			if err != nil {
 				return err
@@ -143,29 +142,29 @@ func makeKeys(a *app.App, v *version, dir string) error {
 	return nil
 }
 
-func foundAlliance(a *app.App, v *version, terms root.Terms, requests []*actFile) error {
+func foundAlliance(a *app.App, v *version, terms root.Terms, requests []*membership.Paper) error {
 	registry := &terms.Registry
 	for _, p := range requests {
 		if err := checkRequest(p, registry.Origin); err != nil {
 			return err
 		}
-		if e := p.signed.Member.Entry; e.GetId() == registry.Operator {
+		if e := p.Signed.Member.Entry; e.GetId() == registry.Operator {
 			registry.URL = registryURL(e)
 		}
-		terms.Witnesses = append(terms.Witnesses, partyOf(p.signed.Member))
+		terms.Witnesses = append(terms.Witnesses, membership.PartyOf(p.Signed.Member))
 	}
 	sayFoundersSecretariat(a, requests, registry.Operator)
 	return writeVersion(a, v, &root.Draft{Version: 1, Terms: terms}, nil)
 }
 
 // checkRequest checks that a request to join is for this alliance, and signed by all keys that it names.
-func checkRequest(p *actFile, alliance string) error {
-	err := p.signed.VerifyPossession(nil)
-	if got := p.what.GetAlliance(); got != alliance {
+func checkRequest(p *membership.Paper, alliance string) error {
+	err := p.Signed.VerifyPossession(nil)
+	if got := p.What.GetAlliance(); got != alliance {
 		err = fmt.Errorf("it asks to join %s, and this alliance is %s", term.Line(got), alliance)
 	}
 	if err != nil {
-		return app.Refused(fmt.Errorf("%s: %w", p.signed.Member.ID(), err), "the city runs cityproof join-request --alliance "+alliance+" again")
+		return app.Refused(fmt.Errorf("%s: %w", p.Signed.Member.ID(), err), "the city runs cityproof join-request --alliance "+alliance+" again")
 	}
 	return nil
 }
@@ -183,23 +182,7 @@ func registryOf(file string) (out root.Registry, err error) {
 	if i < 0 {
 		return out, app.Usage(fmt.Errorf("%s has no member with registry: true", file), "make the secretariat's node with cityproof-node init --alliance --registry")
 	}
-	m := cfg.Members[i]
-	if out.Origin, err = m.Origin(); err != nil {
-		return out, err
-	}
-	out.URL, out.Operator = strings.TrimSuffix(m.URL, "/"), m.City
-	for _, file := range []string{m.Keys.LogEd25519, m.Keys.LogMLDSA44} {
-		key, err := signingkey.ReadFile(file, signingkey.PassphraseFile(m.Keys.PassphraseFile))
-		if err != nil {
-			return out, err
-		}
-		vkey, err := joining.LogVKey(out.Origin, key)
-		if err != nil {
-			return out, err
-		}
-		out.VKeys = append(out.VKeys, *vkey)
-	}
-	return out, nil
+	return joining.Registry(cfg.Members[i])
 }
 
 // writeVersion writes an unsigned root.json. in is nil for a new alliance.
@@ -316,9 +299,7 @@ func nextVersion(ctx context.Context, a *app.App, v *version) error {
 	if err != nil {
 		return err
 	}
-	prev := in.Newest
-	d := root.Draft{Version: prev.Version + 1, Keys: prev.Keys, Threshold: prev.Threshold, Terms: prev.Terms}
-	d.Terms.Previous, d.Terms.Heads, d.Terms.Rules = prev.ID[:], nil, nil
+	d := membership.NextVersion(in.Newest)
 	if d.Terms.Rules, err = newRules(ctx, a, v); err != nil {
 		return err
 	}
@@ -421,7 +402,7 @@ func saySigned(a *app.App, file string, v, prev *root.Root) {
 		a.Say("Next:\n  cityproof alliance submit %s", file)
 	default:
 		if client.QuorumIsPrivate(v) {
-			a.Say("%s", term.Hang("", app.PrivateHint, a.Width()))
+			a.Say("%s", term.Hang("", profile.PrivateHint, a.Width()))
 		}
 		a.Say("Put it beside the secretariat's node.yaml. A founder whose init --join still\nwaits in a terminal gets it from there; the others need a copy.\nWhen all of them run:\n  cityproof alliance admit NUMBER|FILE… --root %s --key SECRETARIAT.key", file)
 	}

@@ -1,32 +1,25 @@
 package alliance
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"os"
-	"path"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
-	"google.golang.org/protobuf/proto"
 
-	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
-	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/joining"
-	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
-	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/office/membership"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // joinFlags holds the flags of join-request.
@@ -86,150 +79,15 @@ the recovery key. Move that one from this machine to a safe place.`,
 	return cmd
 }
 
-// Applicant is a city's first officer, who asks to join.
-type Applicant struct {
-	Name string   // of the city
-	Keys []string // files; those that are missing are made. Default: two in the settings folder
-	// Choose returns the passphrase of new keys. If it is nil, they are not encrypted.
-	Choose func() (string, error)
-	// Open returns the passphrase of keys that exist.
-	Open signingkey.Passphrase
-	// Host is the member of which the officer was told that it hosts the city, or empty. She signs
-	// no request that names another.
-	Host string
-
-	set []string
-}
-
-func (p *Applicant) nameKeys(a *app.App) (err error) {
-	if len(p.Keys) == 0 {
-		p.Keys, err = a.DefaultKeys("publisher.key", "recovery.key")
-	}
-	return err
-}
-
-// wish opens or makes the applicant's keys, and returns them with their part of the city's entry.
-func (p *Applicant) wish(a *app.App) (e *registryv1.Member, keys []*signingkey.Key, err error) {
-	if err := p.nameKeys(a); err != nil {
-		return nil, nil, err
-	}
-	for _, file := range p.Keys {
-		role, label := signingkey.Publisher, app.LabelFrom(file)
-		if strings.Contains(label, "recovery") {
-			role = signingkey.Recovery
-		} else if label == "publisher" {
-			label = "officer-1"
-		}
-		key, err := signingkey.ReadFile(file, p.Open)
-		if errors.Is(err, os.ErrNotExist) {
-			key, err = a.MakeKey(file, role, label, signingkey.Ed25519, p.Choose)
-		}
-		if err != nil {
-			return nil, nil, err
-		}
-		keys = append(keys, key)
-	}
-	e = &registryv1.Member{Name: &p.Name}
-	return e, keys, errors.Join(putKeys(e, keys...), setFields(e, p.set))
-}
-
-// Request is a request to join, signed by all of the city's keys.
-type Request struct {
-	act.Request
-	// Root is the node's root.json, which nobody has confirmed yet. It is nil while the alliance is being founded.
-	Root *root.Root
-	// Keys are the applicant's, in the order of their files.
-	Keys []*signingkey.Key
-
-	registry, code string
-	node           *client.Web
-}
-
-// Number returns what the officer reads to the secretariat.
-func (r *Request) Number() act.Number {
-	var id root.Hash
-	if r.Root != nil {
-		id = r.Root.ID
-	}
-	return r.Request.Number(id)
-}
-
-// Sign has the city's node complete and sign the request, and then signs it with the applicant's keys.
-func (p *Applicant) Sign(ctx context.Context, a *app.App, invitation joining.Invitation) (*Request, error) {
-	const hint = invitationHint
-	node, err := a.Nodes.Web(invitation.URL)
-	if err != nil {
-		return nil, app.Usage(err, hint)
-	}
-	r := &Request{node: node, code: invitation.Code}
-	if r.Root, err = client.GetRoot(ctx, node, 0); err == nil {
-		err = r.Root.Verify()
-	}
-	if err != nil && !client.IsNotFound(err) {
-		return nil, app.Unknown(err, hint)
-	}
-	wish, keys, err := p.wish(a)
-	if err != nil {
-		return nil, err
-	}
-	r.Act, r.registry, err = client.Apply(ctx, node, invitation.Code, wish)
-	if err == nil && wish.Kind == nil && p.Host == "" && r.registry == invitation.URL+"/registry" {
-		// The keeper of the registry is the secretariat. The officer has to ask for that, because
-		// released programs refuse a request whose kind the node has chosen.
-		wish.Kind = secretariatKind.Enum()
-		r.Act, _, err = client.Apply(ctx, node, invitation.Code, wish)
-	}
-	if err != nil {
-		return nil, explainRefusal(ctx, node, invitation.Code, err)
-	}
-	// The officer's keys sign this, so the node must not make it another act, or add keys of its own as officers.
-	got := r.Member.Entry
-	want := proto.CloneOf(got)
-	want.Publishers, want.RecoveryKey, want.Region = nil, nil, nil
-	want.Http, want.Operator, want.Kind = &invitation.URL, new(cmp.Or(p.Host, got.GetId())), registryv1.MemberKind_MEMBER_KIND_CITY.Enum()
-	if proto.Merge(want, wish); r.Kind() != act.Admit || r.Message.Reason != nil || !proto.Equal(got, want) || !namesItsLog(r.Act, invitation.URL) {
-		return nil, app.Refused(errors.New("the node has changed your request"), "nothing was signed; tell the node's operator")
-	}
-	if _, err := io.ReadFull(a.Rand, r.Salt[:]); err != nil {
-		return nil, err
-	}
-	r.Keys = keys
-	r.Act, err = r.Countersign(signersOf(keys)...)
-	return r, err
-}
-
-// namesItsLog reports whether a request names a log at the invitation's address, and its checkpoint holds nothing else. No
-// signer reads either.
-func namesItsLog(request *act.Act, address string) bool {
-	m, note := request.Member, request.Message.GetCheckpoint()
-	_, place, _ := strings.Cut(address, "://")
-	bare, err := checkpoint.OnlyBy(note, m.Log[:]...)
-	empty := fmt.Sprintf("%s\n0\n%s\n\n", m.Origin(), proof.EmptyRoot())
-	return path.Dir(m.Origin()) == place && err == nil && bytes.Equal(bare, note) && bytes.HasPrefix(note, []byte(empty))
-}
-
-// Send leaves the request at the secretariat's node. A pilot admits the city at once.
-func (r *Request) Send(ctx context.Context, a *app.App) error {
-	if !r.Root.IsPilot() {
-		return putRequest(ctx, a, r.registry, r.Number(), &r.Request)
-	}
-	done, err := client.Admit(ctx, r.node, r.code, r.Act)
-	if err != nil {
-		return explainRefusal(ctx, r.node, r.code, err)
-	}
-	_, _ = a.AwaitRegistry(ctx, r.Root, done.Index+1) // The city is a member even if the witness is slow.
-	return nil
-}
-
 // joinPilot has the officer compare root.json first, because no telephone call follows.
-func joinPilot(ctx context.Context, a *app.App, r *Request, address string, yes bool) (err error) {
-	if a.UsesAlliance("", "") {
+func joinPilot(ctx context.Context, a *app.App, r *membership.Request, address string, yes bool) (err error) {
+	if a.Profile().UsesAlliance("", "") {
 		err = fetchRoot(ctx, a, address, yes)
 	} else {
 		err = confirmRoot(ctx, a, address, r.Root, yes)
 	}
 	if err == nil {
-		err = r.Send(ctx, a)
+		err = r.Send(ctx, a.Profile())
 	}
 	if err == nil {
 		a.Say("%s is a member, and you can publish now. Put these lines, with your own\nlanguage, into a file cityproof.yaml beside your drafts:\n", r.Member.ID())
@@ -238,17 +96,17 @@ func joinPilot(ctx context.Context, a *app.App, r *Request, address string, yes 
 	return err
 }
 
-func (j *joinFlags) applicant(a *app.App) *Applicant {
-	return &Applicant{Name: j.name, Keys: j.keys, Choose: a.ChoosePassphrase(j.plain, j.passphraseFile), Open: a.Passphrase(j.passphraseFile), set: j.set}
+func (j *joinFlags) applicant(a *app.App) *membership.Applicant {
+	return &membership.Applicant{Name: j.name, Keys: j.keys, Choose: a.ChoosePassphrase(j.plain, j.passphraseFile), Open: a.Passphrase(j.passphraseFile), Set: j.set, Made: a.Made}
 }
 
 func joinByNumber(ctx context.Context, a *app.App, j *joinFlags, text string) error {
-	invitation, err := joining.ParseInvitation(text)
+	invitation, err := membership.ParseInvitation(text)
 	if err != nil {
 		return app.Usage(err, "copy all of it, and put it in quotes")
 	}
 	p := j.applicant(a)
-	invited, err := p.Look(ctx, a, invitation)
+	invited, err := p.Look(ctx, a.Profile(), invitation)
 	if err != nil {
 		return err
 	}
@@ -258,7 +116,7 @@ func joinByNumber(ctx context.Context, a *app.App, j *joinFlags, text string) er
 			return err
 		}
 	}
-	r, err := p.Sign(ctx, a, invitation)
+	r, err := p.Sign(ctx, a.Profile(), invitation)
 	if err != nil {
 		return err
 	}
@@ -268,7 +126,7 @@ func joinByNumber(ctx context.Context, a *app.App, j *joinFlags, text string) er
 	if r.Root.IsPilot() {
 		return joinPilot(ctx, a, r, invitation.URL, j.yes)
 	}
-	if err := r.Send(ctx, a); err != nil {
+	if err := r.Send(ctx, a.Profile()); err != nil {
 		return app.Unknown(err, "run the same command again later, or with --out FILE to hand the request over as a file")
 	}
 	sayKind(a, r.Member)
@@ -276,7 +134,7 @@ func joinByNumber(ctx context.Context, a *app.App, j *joinFlags, text string) er
 	a.Say("%s asks to join %s.\nCall the secretariat and read this number aloud:\n\n    %s\n    %s\n",
 		r.Member.ID(), term.Line(r.Message.GetAlliance()), strings.Join(groups[:3], " "), strings.Join(groups[3:], " "))
 	a.Say("Take their telephone number from a signed letter, never from an e-mail.")
-	if r.Root != nil && !a.UsesAlliance("", "") && (a.Terminal || j.yes) {
+	if r.Root != nil && !a.Profile().UsesAlliance("", "") && (a.Terminal || j.yes) {
 		return confirmRoot(ctx, a, invitation.URL, r.Root, j.yes) // The number covers this file, and not a second download.
 	}
 	a.Say("Before you publish, run\n  cityproof use %s\nand compare the fingerprint with two other cities.", invitation.URL)
@@ -285,7 +143,7 @@ func joinByNumber(ctx context.Context, a *app.App, j *joinFlags, text string) er
 
 func joinByFile(a *app.App, j *joinFlags) error {
 	if j.alliance == "" {
-		v, err := a.KnownRoot("")
+		v, err := a.Profile().KnownRoot("")
 		if err != nil {
 			return app.Usage(errors.New("which alliance?"), "give --alliance, the origin of its registry, for example secretariat.example/registry/log")
 		}
@@ -302,16 +160,16 @@ func joinByFile(a *app.App, j *joinFlags) error {
 	if dir := filepath.Dir(j.config); len(j.keys) == 0 {
 		j.keys = []string{filepath.Join(dir, "officer-1.key"), filepath.Join(dir, "officer-2.key"), filepath.Join(dir, "recovery.key")}
 	}
-	wish, keys, err := j.applicant(a).wish(a)
+	wish, keys, err := j.applicant(a).Wish(a.Profile())
 	if err != nil {
 		return err
 	}
 	if wish.Kind == nil && file.keepsRegistry() {
-		wish.Kind = secretariatKind.Enum()
+		wish.Kind = membership.SecretariatKind.Enum()
 	}
 	request, err := node.Request(j.alliance, wish, a.Now())
 	if err == nil {
-		request, err = request.Countersign(signersOf(keys)...)
+		request, err = request.Countersign(membership.Signers(keys)...)
 	}
 	if err != nil {
 		return app.Usage(err, "fix this and run the command again")
@@ -326,7 +184,9 @@ func handOver(a *app.App, file string, request *act.Act) error {
 	}
 	sayKind(a, request.Member)
 	a.Say("Wrote %s: %s asks to join %s.\nThe secretariat will compare these fingerprints with you by telephone:", file, request.Member.ID(), term.Line(request.Message.GetAlliance()))
-	term.Table(a.Out, slices.DeleteFunc(facts(request.Member), func(row []string) bool { return !strings.Contains(row[0]+row[1], "key") }), a.Width())
+	term.Table(a.Out, slices.DeleteFunc(membership.Facts(request.Member), func(row []string) bool {
+		return !strings.HasSuffix(row[0], " key") && !strings.HasSuffix(row[0], "officer")
+	}), a.Width())
 	a.Say("Hand it to the secretariat, which runs\n  cityproof alliance admit %s --key SECRETARIAT.key", file)
 	return nil
 }
@@ -359,4 +219,20 @@ func (n *nodeFile) open(a *app.App) (*joining.Node, error) {
 		return nil, app.Usage(fmt.Errorf("the node's keys: %w", err), "run this on the machine with the node's keys, as a user who may read them")
 	}
 	return node, nil
+}
+
+// sayHost says what the desk says before the officer of a hosted city signs.
+func sayHost(a *app.App, invited *client.Invited) {
+	host := invited.Host
+	if invited.HostName != "" {
+		host += " (" + term.Line(invited.HostName) + ")"
+	}
+	a.Say("%s is hosted by %s.", invited.City, host)
+	ids := []string{"hosted.cannot", "hosted.can", "hosted.public", "hosted.compare"}
+	if invited.Pilot {
+		ids = []string{"invite.host", "hosted.can"}
+	}
+	for _, id := range ids {
+		a.Say("%s", a.Fit(words.English().Text(id)))
+	}
 }

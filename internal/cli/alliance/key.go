@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office/membership"
 )
 
 func keyCommand(a *app.App) *cobra.Command {
@@ -67,7 +68,7 @@ for a new key.`,
 
 func requestKey(ctx context.Context, a *app.App, c *changing, label string, plain bool) (err error) {
 	if len(c.keys) == 0 {
-		if c.keys, err = a.DefaultKeys("publisher.key"); err != nil {
+		if c.keys, err = a.Profile().DefaultKeys("publisher.key"); err != nil {
 			return err
 		}
 	}
@@ -78,7 +79,7 @@ func requestKey(ctx context.Context, a *app.App, c *changing, label string, plai
 	key, err := a.ReadKey(c.keys[0], c.passphraseFile)
 	if errors.Is(err, fs.ErrNotExist) {
 		if slices.ContainsFunc(m.Entry.GetPublishers(), func(p *registryv1.PublisherKey) bool { return p.GetLabel() == label }) {
-			return app.Usage(fmt.Errorf("%s has an officer %s already", m.ID(), label), "give --label "+freeLabel(m))
+			return app.Usage(fmt.Errorf("%s has an officer %s already", m.ID(), label), "give --label "+membership.FreeLabel(m))
 		}
 		key, err = a.MakeKey(c.keys[0], signingkey.Publisher, label, signingkey.Ed25519, a.ChoosePassphrase(plain, c.passphraseFile))
 	}
@@ -108,7 +109,7 @@ same way. The second signature submits the request to the registry.`,
 		Args:    cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, files []string) error {
 			if len(s.keys) == 0 {
-				s.keys = []string{a.ConfigFile("publisher.key")}
+				s.keys = []string{a.Profile().ConfigFile("publisher.key")}
 			}
 			return countersign(cmd.Context(), a, &s, files, act.Change, act.Leave)
 		},
@@ -129,11 +130,11 @@ is stored. Exits with 0 only if all keys are valid.`,
 		Example: "  cityproof key doctor --key /media/safe/recovery.key",
 		Args:    cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			in, err := a.ReadRegistry(cmd.Context(), rootFile)
+			in, err := a.Profile().ReadRegistry(cmd.Context(), rootFile)
 			if err != nil {
 				return err
 			}
-			own, err := filepath.Glob(a.ConfigFile("*.key"))
+			own, err := filepath.Glob(a.Profile().ConfigFile("*.key"))
 			if err != nil {
 				return err
 			}
@@ -154,7 +155,7 @@ is stored. Exits with 0 only if all keys are valid.`,
 					worst = err
 					continue
 				}
-				a.Say("good   %s\n       %s, %s", term.Line(file), term.Line(is), keyName(key.Public()))
+				a.Say("good   %s\n       %s, %s", term.Line(file), term.Line(is), membership.KeyName(key.Public()))
 			}
 			return worst
 		},

@@ -18,9 +18,8 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/cli/app"
-	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
-	"github.com/cityproof/cityproof/internal/node/joining"
+	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -94,8 +93,7 @@ it will start with all entries of the old one. Then give its node.yaml as
 			if err != nil {
 				return err
 			}
-			warnOfLeaving(a, in, m)
-			return decideOwn(cmd.Context(), a, &l, in, m, actOn(a, in, m, act.Leave, m.Entry, l.reason), nil)
+			return decideOwn(cmd.Context(), a, &l, in, m, membership.ActOn(a.Now(), in.Roster, m, act.Leave, m.Entry, l.reason), nil)
 		},
 	}
 	l.flags(leave)
@@ -114,20 +112,7 @@ func ownCity(ctx context.Context, a *app.App, c *changing) (*remote.Registry, *r
 			return nil, nil, app.Usage(errors.New("which city?"), "give --city ID, or write city: ID into cityproof.yaml")
 		}
 	}
-	return findMember(ctx, a, c.root, c.city)
-}
-
-// findMember replays the registry and finds a member in it.
-func findMember(ctx context.Context, a *app.App, rootFile, id string) (*remote.Registry, *roster.Member, error) {
-	in, err := a.ReadRegistry(ctx, rootFile)
-	if err != nil {
-		return nil, nil, err
-	}
-	m := in.Member(id)
-	if m == nil {
-		return nil, nil, app.Usage(fmt.Errorf("%q is no member of %s", id, term.Line(in.Root().Terms.Name)), "cityproof alliance status lists the members")
-	}
-	return in, m, nil
+	return membership.FindMember(ctx, a.Profile(), c.root, c.city)
 }
 
 // changeEntry builds and signs an act that changes a city's entry or moves its log.
@@ -147,7 +132,7 @@ func changeEntry(ctx context.Context, a *app.App, c *changing) error {
 	e, kind := proto.CloneOf(m.Entry), act.Change
 	keys, err := openKeys(a, c.newKeys, c.passphraseFile)
 	if err == nil {
-		err = putKeys(e, keys...)
+		err = membership.PutKeys(e, keys...)
 	}
 	if err != nil {
 		return err
@@ -171,15 +156,15 @@ func changeEntry(ctx context.Context, a *app.App, c *changing) error {
 	}
 	if len(e.Publishers) == 0 {
 		return app.Usage(fmt.Errorf("this is the only officer's key of %s", m.ID()),
-			fmt.Sprintf("replace it in one step: cityproof key request --label %s --replaces %s --city %s. Where no officer's key is left, the holders of the root keys sign for the city. If it was stolen, stop the city's node until they have signed: nobody can publish while it is off", freeLabel(m), strings.Join(c.drop, " --replaces "), m.ID()))
+			fmt.Sprintf("replace it in one step: cityproof key request --label %s --replaces %s --city %s. Where no officer's key is left, the holders of the root keys sign for the city. If it was stolen, stop the city's node until they have signed: nobody can publish while it is off", membership.FreeLabel(m), strings.Join(c.drop, " --replaces "), m.ID()))
 	}
-	if err := setFields(e, c.set); err != nil {
+	if err := membership.SetFields(e, c.set); err != nil {
 		return err
 	}
 	if err := checkChange(m, e); err != nil {
 		return err
 	}
-	what := actOn(a, in, m, kind, e, c.reason)
+	what := membership.ActOn(a.Now(), in.Roster, m, kind, e, c.reason)
 	if c.end != "" {
 		note, err := app.ReadSigned(c.end, checkpoint.MaxNoteSize, textfile.Lines)
 		if err != nil {
@@ -253,11 +238,11 @@ func unbegunEnd(ctx context.Context, a *app.App, in *remote.Registry, m *roster.
 // decideOwn signs a city's act about itself. The keys that the act adds sign it too.
 func decideOwn(ctx context.Context, a *app.App, c *changing, in *remote.Registry, m *roster.Member, what *registryv1.Act, keys []*signingkey.Key) (err error) {
 	if len(c.keys) == 0 && what.GetKind() != act.Move { // only the root keys decide a move
-		c.keys = []string{a.ConfigFile("publisher.key")}
+		c.keys = []string{a.Profile().ConfigFile("publisher.key")}
 	}
 	keys = slices.DeleteFunc(keys, func(k *signingkey.Key) bool { return m.Has(act.Key{Role: act.Role(k.Role), Raw: k.Public()}) })
-	p := &actFile{file: cmp.Or(c.out, c.file, m.ID()+"."+act.Word(what.GetKind())+".json"), post: c.out == "" && !c.noSubmit, what: what}
-	if p.new, what.Checkpoint, err = joining.Possession(what.GetMember().GetOrigin(), keys, a.Now()); err != nil {
+	p := &membership.Paper{File: cmp.Or(c.out, c.file, m.ID()+"."+act.Word(what.GetKind())+".json"), Post: c.out == "" && !c.noSubmit, What: what}
+	if p.New, what.Checkpoint, err = membership.Possession(what.GetMember().GetOrigin(), keys, a.Now()); err != nil {
 		return app.Usage(err, "name both files with --new")
 	}
 	return decide(ctx, a, &c.signing, in, p)

@@ -9,20 +9,22 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/office/membership"
+	"github.com/cityproof/cityproof/internal/office/profile"
 )
 
 // versionBefore reads the version before v from file or from the user's settings. If both exist they must match,
 // because file may come from the same sender as v.
 func versionBefore(a *app.App, file string, v *root.Root) (*root.Root, error) {
-	kept := a.ConfigFile(fmt.Sprintf("root.%d.json", v.Version-1))
-	prev, err := app.ReadRoot(cmp.Or(file, kept))
+	kept := a.Profile().ConfigFile(fmt.Sprintf("root.%d.json", v.Version-1))
+	prev, err := profile.ReadRoot(cmp.Or(file, kept))
 	if file == "" && errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("version %d of root.json is needed to check this one; name that file with --root", v.Version-1)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if own, err := app.ReadRoot(kept); err == nil && !own.Same(prev) {
+	if own, err := profile.ReadRoot(kept); err == nil && !own.Same(prev) {
 		return nil, fmt.Errorf("%s is another version %d than you follow, %s; to work with a second alliance, set XDG_CONFIG_HOME to another folder", file, own.Version, kept)
 	}
 	if !v.Follows(prev) {
@@ -31,7 +33,7 @@ func versionBefore(a *app.App, file string, v *root.Root) (*root.Root, error) {
 	if err := prev.Verify(); err != nil {
 		return nil, err
 	}
-	before, err := a.KeptRoots(prev)
+	before, err := a.Profile().KeptRoots(prev)
 	if err != nil { // A holder may be offline. Nodes check all versions.
 		before = []*root.Root{prev}
 	}
@@ -42,7 +44,7 @@ func versionBefore(a *app.App, file string, v *root.Root) (*root.Root, error) {
 // replaced one.
 func sayChanges(a *app.App, prev, v *root.Root) {
 	a.Say("It changes version %d, which has the fingerprint\n  %s:", prev.Version, prev.ID)
-	rows := differences(termsOf(prev), termsOf(v))
+	rows := membership.Differences(termsOf(prev), termsOf(v))
 	if rows = append(rows, rulesOf(v)...); len(rows) == 0 {
 		rows = [][]string{{"  only the expiry date"}}
 	}
@@ -64,21 +66,21 @@ func termsOf(v *root.Root) (rows [][]string) {
 	add("registry", "%s, run by %s", t.Registry.Origin, t.Registry.Operator)
 	add("registry at", "%s", term.Line(t.Registry.URL))
 	for _, k := range v.Log {
-		add("registry key", "%s", keyName(k.Key))
+		add("registry key", "%s", membership.KeyName(k.Key))
 	}
 	add("root keys", "%d of %d must sign", v.Threshold, len(v.Keys))
 	for _, k := range v.Keys {
-		add("root key", "%s", keyName(k))
+		add("root key", "%s", membership.KeyName(k))
 	}
 	add("secretariat", "%d of %d keys must sign", t.Secretariat.Threshold, len(t.Secretariat.Keys))
 	for _, k := range t.Secretariat.Keys {
-		add("secretariat", "key %s", keyName(k))
+		add("secretariat", "key %s", membership.KeyName(k))
 	}
 	add("witnesses", "%d of %d must sign", t.Quorum, len(v.Witnesses))
 	for _, w := range v.Witnesses {
 		add("witness", "%s (%s), run by %s, %s", w.Member, term.Line(w.Name), w.Operator, term.Line(w.URL))
-		add("witness key", "%s %s", w.Key.Key().Name, keyName(w.Key.Key().Key))
-		add("mirror key", "%s %s", w.MirrorKey.Key().Name, keyName(w.MirrorKey.Key().Key))
+		add("witness key", "%s %s", w.Key.Key().Name, membership.KeyName(w.Key.Key().Key))
+		add("mirror key", "%s %s", w.MirrorKey.Key().Name, membership.KeyName(w.MirrorKey.Key().Key))
 	}
 	return rows
 }

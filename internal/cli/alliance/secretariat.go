@@ -2,24 +2,20 @@ package alliance
 
 import (
 	"slices"
-	"strings"
 
-	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/cli/app"
-	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/office/membership"
 )
 
 const (
-	secretariatKind = registryv1.MemberKind_MEMBER_KIND_SECRETARIAT
-
 	// namingGuide is the way out for an alliance that has admitted its secretariat as a city.
 	namingGuide = `see "An alliance without a secretariat" in docs/alliance.md`
 )
 
-func isSecretariat(m *act.Member) bool { return m.Entry.GetKind() == secretariatKind }
+func isSecretariat(m *act.Member) bool { return m.Entry.GetKind() == membership.SecretariatKind }
 
 // secretariatOf returns the id of the member that is the secretariat now, or "".
 func secretariatOf(members []*roster.Member) string {
@@ -41,28 +37,14 @@ func sayKind(a *app.App, m *act.Member) {
 	if isSecretariat(m) {
 		a.Say("%s will be the alliance's secretariat, and not a city.\nIf it is a city, ask again with --set kind=city before it is admitted.", m.ID())
 	} else {
-		a.Say("%s asks to join as a %s. That kind can never change;\na secretariat asks with --set kind=secretariat.", m.ID(), kindOf(m))
-	}
-}
-
-func kindOf(m *act.Member) string {
-	return strings.ToLower(strings.TrimPrefix(m.Entry.GetKind().String(), "MEMBER_KIND_"))
-}
-
-// warnOfNamesake warns if a newcomer has a former member's name, and so would begin without that one's promises.
-func warnOfNamesake(a *app.App, members []*roster.Member, newcomer *registryv1.Member) {
-	for _, m := range members {
-		if m.Left && m.ID() != newcomer.GetId() && strings.EqualFold(m.Entry.GetName(), newcomer.GetName()) {
-			a.Note("%s", a.Fit("warning: the former member "+m.ID()+" has the same name, and its records and commitments do not pass to "+
-				term.Line(newcomer.GetId())+". If it is the same city, take it back instead: cityproof alliance restore "+m.ID()))
-		}
+		a.Say("%s asks to join as a %s. That kind can never change;\na secretariat asks with --set kind=secretariat.", m.ID(), membership.KindOf(m))
 	}
 }
 
 // sayFoundersSecretariat names the secretariat among the founders, or warns while one can still ask again.
-func sayFoundersSecretariat(a *app.App, requests []*actFile, keeper string) {
-	if i := slices.IndexFunc(requests, func(p *actFile) bool { return isSecretariat(p.signed.Member) }); i >= 0 {
-		a.Say("The secretariat is %s.", requests[i].signed.Member.ID())
+func sayFoundersSecretariat(a *app.App, requests []*membership.Paper, keeper string) {
+	if i := slices.IndexFunc(requests, func(p *membership.Paper) bool { return isSecretariat(p.Signed.Member) }); i >= 0 {
+		a.Say("The secretariat is %s.", requests[i].Signed.Member.ID())
 		return
 	}
 	a.Note("%s", a.Fit("warning: no founder asks to be the secretariat, and without one nobody can ask for yearly reports. If "+keeper+

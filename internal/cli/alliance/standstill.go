@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -20,11 +21,11 @@ import (
 
 // lastRegistry is remote.Nodes.LastRegistry for the alliance that root.json names.
 func lastRegistry(ctx context.Context, a *app.App, rootFile string) (in *remote.Registry, then *roster.Roster, err error) {
-	newest, err := a.NewestRoot(ctx, rootFile)
+	newest, err := a.Profile().NewestRoot(ctx, rootFile)
 	if err != nil {
 		return nil, nil, err
 	}
-	all, err := a.AllRoots(ctx, newest)
+	all, err := a.Profile().AllRoots(ctx, newest)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -107,27 +108,27 @@ func witnessEntry(in *remote.Registry, name string, heads bool) (*act.Member, er
 		return m.Member, nil
 	}
 	if !strings.HasSuffix(name, ".json") {
-		return nil, app.Usage(fmt.Errorf("the witness %s is no member", name), "name all witnesses from now on: "+replaceWitnesses(in)+
+		return nil, app.Usage(fmt.Errorf("the witness %s is no member", name), "name all witnesses from now on: "+membership.ReplaceWitnesses(in)+
 			". If nothing becomes final, so that nobody can be admitted, give --heads, and the file of a newcomer's request to join as --witness")
 	}
 	p, err := readActFile(name, act.Change, act.Admit)
 	if err != nil {
 		return nil, err
 	}
-	if p.signed.Kind() == act.Admit {
-		return p.signed.Member, checkNewcomer(in, p, heads)
+	if p.Signed.Kind() == act.Admit {
+		return p.Signed.Member, checkNewcomer(in, p, heads)
 	}
-	if _, _, err := in.Entry(p.signed.Format()); err != nil {
+	if _, _, err := in.Entry(p.Signed.Format()); err != nil {
 		return nil, app.Refused(fmt.Errorf("%s: %w", name, err), "the city writes it with cityproof member change --no-submit, and two of its keys")
 	}
-	return p.signed.Member, nil
+	return p.Signed.Member, nil
 }
 
 // checkNewcomer checks the request to join of a witness that is no member yet.
-func checkNewcomer(in *remote.Registry, p *actFile, heads bool) error {
-	id := p.signed.Member.ID()
+func checkNewcomer(in *remote.Registry, p *membership.Paper, heads bool) error {
+	id := p.Signed.Member.ID()
 	if in.Member(id) != nil {
-		return app.Usage(fmt.Errorf("%s: %s is or was a member", p.file, id), "name a member by its id")
+		return app.Usage(fmt.Errorf("%s: %s is or was a member", p.File, id), "name a member by its id")
 	}
 	if !heads { // Former witnesses tell only members where a log stands.
 		return app.Usage(fmt.Errorf("%s is no member yet", id), "admit it first, and name it by its id. If nothing becomes final any more, add --heads")
@@ -151,7 +152,7 @@ func nextWitnesses(in *remote.Registry, v *version) ([]root.Party, error) {
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, partyOf(m))
+		out = append(out, membership.PartyOf(m))
 	}
 	for _, name := range v.updates {
 		m, err := witnessEntry(in, name, v.heads || v.headsOf != nil)
@@ -162,12 +163,7 @@ func nextWitnesses(in *remote.Registry, v *version) ([]root.Party, error) {
 		if i < 0 {
 			return nil, app.Usage(fmt.Errorf("%s is no witness", m.Entry.GetId()), "to add one, name all witnesses with --witness")
 		}
-		out[i] = partyOf(m)
+		out[i] = membership.PartyOf(m)
 	}
 	return out, nil
-}
-
-func partyOf(m *act.Member) root.Party {
-	e := m.Entry
-	return root.Party{Member: e.GetId(), Operator: e.GetOperator(), Name: e.GetName(), Witness: e.GetWitnessVkey(), Mirror: e.GetMirrorVkey(), URL: e.GetHttp()}
 }

@@ -12,7 +12,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/alliance/root"
@@ -21,6 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/office/membership"
 )
 
 func allianceShowCommand(a *app.App) *cobra.Command {
@@ -33,7 +33,7 @@ func allianceShowCommand(a *app.App) *cobra.Command {
 	app.RootFlag(cmd, &rootFile)
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		in, m, err := findMember(cmd.Context(), a, rootFile, args[0])
+		in, m, err := membership.FindMember(cmd.Context(), a.Profile(), rootFile, args[0])
 		if err != nil {
 			return err
 		}
@@ -45,7 +45,7 @@ func allianceShowCommand(a *app.App) *cobra.Command {
 			return a.PrintResult(json.RawMessage(b))
 		}
 		a.Say("%s: %s", m.ID(), standingOf(in, m))
-		term.Table(a.Out, append(facts(m.Member), history(m)...), a.Width())
+		term.Table(a.Out, append(membership.Facts(m.Member), history(m)...), a.Width())
 		return nil
 	}
 	return cmd
@@ -80,13 +80,13 @@ func history(m *roster.Member) (rows [][]string) {
 	for _, s := range m.Stopped {
 		switch {
 		case s.Officer != nil && s.End == nil:
-			add("stopped", "officer's key %s; the registry has not yet recorded its last entry", keyName(s.Officer))
+			add("stopped", "officer's key %s; the registry has not yet recorded its last entry", membership.KeyName(s.Officer))
 		case s.Officer != nil:
-			add("stopped", "officer's key %s: it counts for entries below %d", keyName(s.Officer), *s.End)
+			add("stopped", "officer's key %s: it counts for entries below %d", membership.KeyName(s.Officer), *s.End)
 		case s.End == nil:
-			add("stopped", "log key %s; the registry has not yet recorded its last size", keyName(s.Log[0].Key))
+			add("stopped", "log key %s; the registry has not yet recorded its last size", membership.KeyName(s.Log[0].Key))
 		default:
-			add("stopped", "log key %s: it counts up to size %d", keyName(s.Log[0].Key), *s.End)
+			add("stopped", "log key %s: it counts up to size %d", membership.KeyName(s.Log[0].Key), *s.End)
 		}
 	}
 	for _, e := range m.Earlier {
@@ -95,46 +95,13 @@ func history(m *roster.Member) (rows [][]string) {
 		}
 	}
 	for _, d := range m.Doubts {
-		add("DOUBT", "there is proof that the key %s signed two things that contradict each other: proof %x", keyName(d.Key.Key), d.Proof[:8])
+		add("DOUBT", "there is proof that the key %s signed two things that contradict each other: proof %x", membership.KeyName(d.Key.Key), d.Proof[:8])
 	}
 	if m.InDoubt() {
 		add("", "What was final stays true. Nothing newer in its log counts until the key is changed and the root holders settle the proof.")
 	}
 	add("last act", "%s, %s %s", act.Word(m.Act.GetKind()), m.Act.GetDeclaredAt(), term.Line(m.Act.GetReason()))
 	return rows
-}
-
-// replaceWitnesses returns the command that names the witnesses that are still members, and other members to reach the
-// minimum. It leaves out the members that are about to leave, and says so if there are too few.
-func replaceWitnesses(in *remote.Registry, leaving ...string) string {
-	var still, others []string
-	for _, m := range in.Members() {
-		switch {
-		case m.Left, slices.Contains(leaving, m.ID()):
-		case in.Newest.Witness(m.ID()) != nil:
-			still = append(still, m.ID())
-		default:
-			others = append(others, m.ID())
-		}
-	}
-	if n := root.MinWitnesses - len(still); n > 0 {
-		still = append(still, others[:min(n, len(others))]...)
-	}
-	command := "cityproof alliance next-root --witness " + strings.Join(still, " --witness ")
-	if len(still) < root.MinWitnesses {
-		return fmt.Sprintf("an alliance needs %d witnesses: admit another member while the former one's node still runs, and then run %s --witness NEW", root.MinWitnesses, command)
-	}
-	return command
-}
-
-// freeLabel returns the first label officer-N that the member does not use.
-func freeLabel(m *roster.Member) string {
-	for i := 1; ; i++ {
-		label := fmt.Sprintf("officer-%d", i)
-		if !slices.ContainsFunc(m.Entry.GetPublishers(), func(p *registryv1.PublisherKey) bool { return p.GetLabel() == label }) {
-			return label
-		}
-	}
 }
 
 // problem is an item on the to-do list of alliance status.
@@ -180,7 +147,7 @@ has stopped signing. Exits with 3 if too few witnesses sign.`,
 	th.Flags(cmd)
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		in, err := a.ReadRegistry(cmd.Context(), rootFile)
+		in, err := a.Profile().ReadRegistry(cmd.Context(), rootFile)
 		if err != nil {
 			return err
 		}
@@ -248,7 +215,7 @@ func statusOf(ctx context.Context, a *app.App, in *remote.Registry, th app.Thres
 		if m := in.Member(w.Member); m == nil {
 			todo("cityproof alliance admit "+w.Member+".join.json --key SECRETARIAT.key", "the witness %s is no member yet", w.Member)
 		} else if m.Left {
-			todo(replaceWitnesses(in), "the witness %s has left", w.Member)
+			todo(membership.ReplaceWitnesses(in), "the witness %s has left", w.Member)
 		} else if !m.Witness.Equal(w.Key.Key()) || m.Entry.GetMirrorVkey() != w.Mirror || m.Entry.GetHttp() != w.URL {
 			todo("cityproof alliance next-root --update "+w.Member, "the witness %s has another key or address than root.json says", w.Member)
 		}
@@ -280,7 +247,7 @@ func statusOf(ctx context.Context, a *app.App, in *remote.Registry, th app.Thres
 	}
 	s.ToDo = append(s.ToDo, lags(ctx, a, in, witnesses, th.Thresholds)...)
 	if len(alone) > 0 {
-		todo(fmt.Sprintf("cityproof key request --label %s --city %s", freeLabel(in.Member(alone[0])), alone[0]),
+		todo(fmt.Sprintf("cityproof key request --label %s --city %s", membership.FreeLabel(in.Member(alone[0])), alone[0]),
 			"a member with one officer can't publish if that key is lost: %s", strings.Join(alone, ", "))
 	}
 	return s

@@ -10,10 +10,11 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/office/membership"
 )
 
 func submitAndSay(ctx context.Context, a *app.App, v *root.Root, file []byte) error {
-	done, err := submit(ctx, a, v, file)
+	done, err := membership.Submit(ctx, a.Profile(), v, file)
 	if err == nil {
 		a.Say("The registry has it, as entry %d. It counts once the witnesses have signed,\nwhich takes a few seconds.", done.Index)
 	}
@@ -46,10 +47,10 @@ func submitVersion(ctx context.Context, a *app.App, name string, v *root.Root, f
 	a.Say("%d of the %d witnesses have it. Waiting for the registry to enter it.", taken, len(v.Witnesses))
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
-	in, err := a.AwaitRegistry(ctx, v, 1)
+	in, err := a.Profile().AwaitRegistry(ctx, v, 1)
 	for err != nil && ctx.Err() == nil { // The witnesses still show the former registry's head.
 		time.Sleep(time.Second)
-		in, err = a.AwaitRegistry(ctx, v, 1)
+		in, err = a.Profile().AwaitRegistry(ctx, v, 1)
 	}
 	if err != nil || in.Root().Version < v.Version {
 		return app.Unknown(unentered, "the registry's node enters it by itself once it runs; its /readyz says what it waits for")

@@ -15,27 +15,6 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 )
 
-// Trust saves a version of root.json that the user has confirmed, and the earlier ones, which it fetches from a node.
-func Trust(ctx context.Context, a *app.App, address string, v *root.Root) error {
-	if err := a.KeepRoot(v); err != nil {
-		return err
-	}
-	chain, err := a.Roots(ctx, address, v) // Older receipts need them.
-	if err != nil {
-		return app.Unknown(err, "the newest version is saved, but earlier ones are missing; run this again with another member's node")
-	}
-	for _, older := range chain {
-		b, err := older.Format()
-		if err == nil {
-			err = a.SaveSetting(fmt.Sprintf("root.%d.json", older.Version), b)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return a.KeepRoot(chain[len(chain)-1])
-}
-
 func useCommand(a *app.App) *cobra.Command {
 	var yes bool
 	cmd := &cobra.Command{
@@ -58,7 +37,7 @@ If the alliance has ended, give the folder of its archive as HOST.`,
 		if err := fetchRoot(cmd.Context(), a, host, yes); err != nil {
 			return err
 		}
-		v, err := a.KnownRoot("")
+		v, err := a.Profile().KnownRoot("")
 		if err == nil && strings.Contains(host, "://") {
 			a.Nodes.LearnMembers(cmd.Context(), v, host)
 		}
@@ -89,10 +68,10 @@ func confirmRoot(ctx context.Context, a *app.App, host string, served *root.Root
 	if err := a.Confirm(yes, "Is it the same?", "all later checks depend on this file", "nothing was kept"); err != nil {
 		return err
 	}
-	if err := Trust(ctx, a, host, served); err != nil {
+	if err := a.Profile().Confirm(ctx, host, served); err != nil {
 		return err
 	}
-	a.Say("Kept as %s.", a.ConfigFile("root.json"))
+	a.Say("Kept as %s.", a.Profile().ConfigFile("root.json"))
 	return nil
 }
 
@@ -113,22 +92,22 @@ func fetchRoot(ctx context.Context, a *app.App, host string, yes bool) error {
 	if err := served.Verify(); err != nil {
 		return app.Refused(fmt.Errorf("what %s serves is no root.json of an alliance: %w", node, err), "do not use it; ask another member")
 	}
-	if !a.UsesAlliance("", "") {
+	if !a.Profile().UsesAlliance("", "") {
 		return confirmRoot(ctx, a, host, served, yes)
 	}
-	known, err := a.KnownRoot("")
+	known, err := a.Profile().KnownRoot("")
 	if err != nil {
 		return err
 	}
 	if known.Terms.Alliance != served.Terms.Alliance {
 		return app.Refused(fmt.Errorf("you follow another alliance: %s", term.Line(known.Terms.Name)),
-			"move "+a.ConfigFile("root.json")+" away first, or name this one's root.json with --root each time")
+			"move "+a.Profile().ConfigFile("root.json")+" away first, or name this one's root.json with --root each time")
 	}
 	for known.Version < served.Version {
-		if known, err = a.NextRoot(ctx, host, known); err != nil {
+		if known, err = a.Profile().NextRoot(ctx, host, known); err != nil {
 			return app.Refused(err, "this node's root.json does not follow from yours: do not use it, and tell other cities")
 		}
-		if err := a.KeepRoot(known); err != nil {
+		if err := a.Profile().KeepRoot(known); err != nil {
 			return err
 		}
 	}

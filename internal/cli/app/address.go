@@ -57,11 +57,11 @@ func (a *App) CityAt(ctx context.Context, page string) (string, error) {
 // LogNamed returns the member whose log has an origin, or else the address of the trust file's log
 // if it has that origin. It leaves it to the command to say why the keys can't be read.
 func (a *App) LogNamed(ctx context.Context, origin string) (member, place string) {
-	if c := a.call; a.UsesAlliance(c.Value("root"), c.Value("trust")) {
-		if in, err := a.ReadRegistry(ctx, c.Value("root")); err == nil && in.ByOrigin(origin) != nil {
+	if c := a.call; a.Profile().UsesAlliance(c.Value("root"), c.Value("trust")) {
+		if in, err := a.Profile().ReadRegistry(ctx, c.Value("root")); err == nil && in.ByOrigin(origin) != nil {
 			return in.ByOrigin(origin).ID(), ""
 		}
-	} else if t, _ := a.readTrust(c.Value("trust")); t != nil && t.Origin == origin {
+	} else if t, _ := a.Profile().Trust(c.Value("trust")); t != nil && t.Origin == origin {
 		if u, err := url.Parse("http://" + origin); err == nil && (u.Hostname() == "localhost" || net.ParseIP(u.Hostname()).IsLoopback()) {
 			return "", u.String()
 		}
@@ -73,8 +73,8 @@ func (a *App) LogNamed(ctx context.Context, origin string) (member, place string
 // OwnCity returns the city for which a bare "dep/17" stands on this command line, or "".
 func (a *App) OwnCity(ctx context.Context) (string, error) {
 	c := a.call
-	if !a.UsesAlliance(c.Value("root"), c.Value("trust")) {
-		if t, err := a.readTrust(c.Value("trust")); err == nil && t != nil && t.City != "" {
+	if !a.Profile().UsesAlliance(c.Value("root"), c.Value("trust")) {
+		if t, err := a.Profile().Trust(c.Value("trust")); err == nil && t != nil && t.City != "" {
 			return t.City, nil
 		}
 	}
@@ -100,8 +100,8 @@ func (a *App) dial(ctx context.Context, c Connection, ws shorthand.Workspace) (*
 	city := a.call.city
 	if a.call.visits && (ws.City != city || ws.Node == "") && c.grpc == "" {
 		ws.City = ""
-		if c.Node == "" && a.UsesAlliance(c.Root, c.Trust) {
-			in, err := a.ReadRegistry(ctx, c.Root)
+		if c.Node == "" && a.Profile().UsesAlliance(c.Root, c.Trust) {
+			in, err := a.Profile().ReadRegistry(ctx, c.Root)
 			if err != nil {
 				return nil, KnownLog{}, err
 			}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office/profile"
 )
 
 // App holds the streams, clock and environment of one run of a program.
@@ -27,6 +28,8 @@ type App struct {
 	Getenv  func(string) string
 	// ReadPassword reads a line that is not shown.
 	ReadPassword func() ([]byte, error)
+	// Show, if set, gets the warnings, because the user looks at a page and not at Err.
+	Show func(profile.Warning)
 
 	Nodes remote.Nodes
 	call  *Call                      // nil until Execute has understood the command line

@@ -45,7 +45,7 @@ func (a *App) brokenChain(ctx context.Context, folder string, known *root.Root) 
 		return fmt.Errorf("it is of the alliance %s, and yours is %s", term.Line(last.Terms.Alliance), known.Terms.Alliance)
 	}
 	for err == nil && known.Version < last.Version {
-		known, err = a.NextRoot(ctx, folder, known)
+		known, err = a.Profile().NextRoot(ctx, folder, known)
 	}
 	return err
 }

@@ -24,6 +24,3 @@ func OpenBrowser(url string) {
 		_ = cmd.Process.Release()
 	}
 }
-
-// movableDocuments returns "", because only Windows keeps the folder for documents elsewhere.
-func movableDocuments() string { return "" }

@@ -8,9 +8,3 @@ func OpenBrowser(url string) {
 		_ = windows.ShellExecute(0, nil, u, nil, nil, windows.SW_SHOWNORMAL)
 	}
 }
-
-// movableDocuments returns the folder for documents, which is often on a server or in OneDrive.
-func movableDocuments() string {
-	folder, _ := windows.KnownFolderPath(windows.FOLDERID_Documents, windows.KF_FLAG_DEFAULT) // "" after an error
-	return folder
-}

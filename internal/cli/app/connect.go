@@ -17,7 +17,6 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // Connection holds the flags of a command that talks to a node.
@@ -30,45 +29,6 @@ func (c *Connection) Flags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&c.Trust, "trust", "", "trust `file` of a city in no alliance (default: trust.json in your settings folder)")
 	cmd.Flags().StringVar(&c.Workspace, "workspace", "", "workspace `file` (default: cityproof.yaml here or above)")
 	RootFlag(cmd, &c.Root)
-}
-
-// readTrust reads the named trust file or, if file is empty, the one in the user's settings. It returns nil if
-// that default file does not exist.
-func (a *App) readTrust(file string) (*receipt.Trust, error) {
-	named := file != ""
-	if named {
-		a.use("trust")
-	} else {
-		file = a.ConfigFile("trust.json")
-	}
-	b, err := userfile.ReadText(file, receipt.MaxTrust)
-	if !named && a.noSettings(err) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, Usage(fmt.Errorf("reading trust: %w", err), "get trust.json from the city through a channel that you trust")
-	}
-	t, err := receipt.ParseTrust(textfile.Lines(b))
-	if err != nil {
-		return nil, Usage(fmt.Errorf("reading trust %s: %w", file, err), "get trust.json again from the city through a channel that you trust")
-	}
-	if a.call != nil {
-		a.call.trust.Store(t)
-	}
-	return t, nil
-}
-
-// ErrNoTrust means that the user has neither named nor saved a trust file.
-var ErrNoTrust = errors.New("there is no trust file, so there is nothing to check against")
-
-// NeedTrust is like readTrust, but returns ErrNoTrust if there is no trust file.
-func (a *App) NeedTrust(file string) (*receipt.Trust, error) {
-	t, err := a.readTrust(file)
-	if err == nil && t == nil {
-		return nil, Unknown(ErrNoTrust,
-			"give --trust trust.json, which you get from the city through a channel that you trust, or run cityproof use HOST")
-	}
-	return t, err
 }
 
 // Dial connects to the node that the flags or the workspace name. It checks the node's answers with the first of
@@ -85,7 +45,7 @@ func (a *App) dialNamed(ctx context.Context, c Connection, ws shorthand.Workspac
 	if opts.Node == "" && c.grpc == "" {
 		return nil, log, Usage(errors.New("which node?"), "give --node URL, or write node: URL into cityproof.yaml")
 	}
-	if c.Trust == "" && a.UsesAlliance(c.Root, "") {
+	if c.Trust == "" && a.Profile().UsesAlliance(c.Root, "") {
 		if log, err = a.memberAt(ctx, c.Root, &opts); err == nil && log.Member != nil {
 			opts.Trust, err = receipt.TrustIn(log.Member)
 		}
@@ -94,7 +54,7 @@ func (a *App) dialNamed(ctx context.Context, c Connection, ws shorthand.Workspac
 		}
 	}
 	if opts.Trust == nil {
-		if opts.Trust, err = a.readTrust(c.Trust); err != nil {
+		if opts.Trust, err = a.Profile().Trust(c.Trust); err != nil {
 			return nil, log, err
 		}
 		a.CheckTrust(ctx, opts.Trust, opts.Node)
@@ -114,7 +74,7 @@ func (a *App) memberAt(ctx context.Context, rootFile string, opts *client.Option
 	origin, city := c.Known().Origin, c.Known().City
 	c.Close()
 	opts.City = city
-	v, err := a.NewestRoot(ctx, rootFile, opts.Node)
+	v, err := a.Profile().NewestRoot(ctx, rootFile, opts.Node)
 	if err != nil {
 		return log, err
 	}
@@ -138,7 +98,7 @@ func (a *App) memberAt(ctx context.Context, rootFile string, opts *client.Option
 // memberWithoutHead is memberAt for a log of which nothing is final. A stranger's log is an error if it claims a member's
 // name, or if the user has named the alliance.
 func (a *App) memberWithoutHead(ctx context.Context, v *root.Root, origin, city string, named bool) (*roster.Member, error) {
-	in, err := a.AwaitRegistry(ctx, v, 1)
+	in, err := a.Profile().AwaitRegistry(ctx, v, 1)
 	if err != nil {
 		return nil, err
 	}
@@ -186,4 +146,9 @@ func NearestWorkspace(dir string) string {
 		dir = parent
 	}
 	return ""
+}
+
+// RootFlag adds the flag --root to cmd.
+func RootFlag(cmd *cobra.Command, file *string) {
+	cmd.Flags().StringVar(file, "root", "", "root.json of the alliance (default: the one that cityproof use saved)")
 }

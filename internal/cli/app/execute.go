@@ -17,7 +17,7 @@ import (
 // version command and prints any error. explain maps an error to its exit code and hint, and
 // modes say where flags do nothing.
 func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string, explain func(error) (code int, hint string), modes ...Mode) int {
-	a.call, a.Nodes.Cache = nil, memory.Cache(a.CacheFile(""))
+	a.call, a.Nodes.Cache = nil, memory.Cache(a.Profile().CacheFile(""))
 	defer a.Nodes.Close()
 	program.SilenceErrors, program.SilenceUsage, program.Version = true, true, Version()
 	program.AddCommand(&cobra.Command{

@@ -3,12 +3,12 @@ package app
 import (
 	"errors"
 	"fmt"
-	"path/filepath"
 	"strings"
 	"sync"
 
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office/profile"
 )
 
 // ChoosePassphrase returns a function that asks once for the passphrase of new keys. It returns nil if plain is
@@ -30,45 +30,22 @@ func (a *App) ReadKey(file, passphraseFile string) (*signingkey.Key, error) {
 	return k, err
 }
 
-// MakeKey generates a key and writes its file, encrypted with the passphrase from choose. If choose is nil, the
-// file is not encrypted.
+// MakeKey is profile.MakeKey, followed by Made.
 func (a *App) MakeKey(file string, role signingkey.Role, label string, alg signingkey.Algorithm, choose func() (string, error)) (*signingkey.Key, error) {
-	key, err := signingkey.Generate(role, label, alg)
+	key, err := profile.MakeKey(file, role, label, alg, choose)
 	if err != nil {
-		return nil, Usage(err, "the label names an office, never a person; for example: cityproof keygen officer-2.key --label officer-2")
-	}
-	a.use("plain")
-	content := key.Format()
-	if choose != nil {
-		pass, err := choose()
-		if err != nil {
-			return nil, err
-		}
-		if content, err = key.Encrypt(pass); err != nil {
-			return nil, err
-		}
-	}
-	if err := signingkey.WriteFile(file, content); err != nil {
 		return nil, err
 	}
-	a.rememberKey(file, key)
-	use, ifLost := role.Purpose()
-	a.Note("Made %s, a new %s key.\n%s", file, role, strings.TrimSuffix(term.Hang("  ", "It "+use+" "+ifLost, a.Width()), "\n"))
+	a.Made(file, key)
 	return key, nil
 }
 
-// LabelFrom derives a key label from a file name.
-func LabelFrom(path string) string {
-	base := strings.ToLower(strings.TrimSuffix(filepath.Base(path), filepath.Ext(path)))
-	return strings.Map(func(r rune) rune {
-		switch {
-		case r >= 'a' && r <= 'z', r >= '0' && r <= '9', r == '-':
-			return r
-		case r == '_', r == ' ', r == '.':
-			return '-'
-		}
-		return -1
-	}, base)
+// Made says what a new key is for, and keeps it unlocked for this command.
+func (a *App) Made(file string, key *signingkey.Key) {
+	a.use("plain")
+	a.rememberKey(file, key)
+	use, ifLost := key.Role.Purpose()
+	a.Note("Made %s, a new %s key.\n%s", file, key.Role, strings.TrimSuffix(term.Hang("  ", "It "+use+" "+ifLost, a.Width()), "\n"))
 }
 
 // Passphrase returns a function that reads a key's passphrase from file or, if file is empty, from the terminal.

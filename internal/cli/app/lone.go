@@ -15,11 +15,11 @@ import (
 
 // RenewsAlone reports whether receipts are final by the outside witnesses of a trust file, and not by an alliance.
 func (a *App) RenewsAlone(rootFile, trustFile string) bool {
-	t, err := a.readTrust(trustFile)
+	t, err := a.Profile().Trust(trustFile)
 	switch {
 	case rootFile != "":
 		return false
-	case a.UsesAlliance("", ""): // A saved alliance gives way only to a named file with witnesses.
+	case a.Profile().UsesAlliance("", ""): // A saved alliance gives way only to a named file with witnesses.
 		return trustFile != "" && (err != nil || t.Policy != nil)
 	}
 	return t != nil || err != nil
@@ -27,14 +27,14 @@ func (a *App) RenewsAlone(rootFile, trustFile string) bool {
 
 // HasWitnesses reports whether receipts can become final, by an alliance or by outside witnesses.
 func (a *App) HasWitnesses(rootFile, trustFile string) bool {
-	t, _ := a.readTrust(trustFile) // Dial says why it can't be read.
-	return a.UsesAlliance(rootFile, trustFile) || t != nil && t.Policy != nil
+	t, _ := a.Profile().Trust(trustFile) // Dial says why it can't be read.
+	return a.Profile().UsesAlliance(rootFile, trustFile) || t != nil && t.Policy != nil
 }
 
 // RenewAlone rewrites the receipts of a lone log with the final head that its node shows. It waits up to wait for such
 // a head.
 func (a *App) RenewAlone(ctx context.Context, trustFile, node string, wait time.Duration, files []string) error {
-	t, err := a.NeedTrust(trustFile)
+	t, err := a.Profile().NeedTrust(trustFile)
 	a.CheckTrust(ctx, t, node)
 	switch {
 	case err != nil:

@@ -17,18 +17,20 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // Heads returns the heads that the user has seen, or nil if the user has no state folder.
 func (a *App) Heads() *memory.Heads {
-	dir := a.userFile("XDG_STATE_HOME", ".local/state", "heads")
+	dir := a.Profile().UserFile("XDG_STATE_HOME", ".local/state", "heads")
 	if dir == "" {
 		return nil
 	}
 	return &memory.Heads{Dir: dir, Note: func(line string) {
-		if strings.HasPrefix(line, "warning:") {
-			line += " Set XDG_STATE_HOME to a folder that you can write, on a disk with room."
+		if text, ok := strings.CutPrefix(line, "warning: "); ok {
+			a.Warn(profile.Warning{Code: "unsaved", Text: text + " Set XDG_STATE_HOME to a folder that you can write, on a disk with room."})
+			return
 		}
 		a.Note("%s", a.Fit(term.Line(line)))
 	}}
@@ -98,9 +100,9 @@ func (a *App) Recaller(ctx context.Context, log KnownLog, copies ...*client.LogR
 	heads := a.Heads()
 	recall := func(note []byte) audit.Continuation { return audit.RecallLone(ctx, heads, log.Trust, note, copies...) }
 	if log.Member != nil && heads != nil {
-		roots, err := a.KeptRoots(log.Root)
+		roots, err := a.Profile().KeptRoots(log.Root)
 		if err != nil {
-			if roots, err = a.AllRoots(ctx, log.Root); err != nil {
+			if roots, err = a.Profile().AllRoots(ctx, log.Root); err != nil {
 				return nil, err
 			}
 		}

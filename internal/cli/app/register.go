@@ -40,7 +40,7 @@ type Register struct {
 
 // AllianceRegister returns the register of the alliance with a root file, or of the user's own if that is empty.
 func AllianceRegister(a *App, rootFile string) (*Register, error) {
-	if !a.UsesAlliance(rootFile, "") {
+	if !a.Profile().UsesAlliance(rootFile, "") {
 		return nil, Usage(errors.New("this needs an alliance"), "run cityproof use HOST, or give --root root.json")
 	}
 	return &Register{root: rootFile}, nil
@@ -49,7 +49,7 @@ func AllianceRegister(a *App, rootFile string) (*Register, error) {
 // RegisterAt returns the register that a connection's node belongs to: its alliance's, or that of its lone log.
 func RegisterAt(a *App, c Connection) *Register {
 	r := &Register{trust: c.Trust, root: c.Root, workspace: c.Workspace}
-	if !a.UsesAlliance(c.Root, c.Trust) {
+	if !a.Profile().UsesAlliance(c.Root, c.Trust) {
 		r.node = c.Node
 	}
 	return r
@@ -178,7 +178,7 @@ func (r *Register) UseLogs(ctx context.Context, a *App, f func(*index.Index, *lo
 		if directory.Merges() { // Other merges have an index built anew.
 			folder += "-merged"
 		}
-		opts.Dir = a.CacheFile(folder)
+		opts.Dir = a.Profile().CacheFile(folder)
 	}
 	kept := opts.Dir
 	opts.Unkept = func() {
@@ -214,7 +214,7 @@ func (r *Register) UseLogs(ctx context.Context, a *App, f func(*index.Index, *lo
 
 // FindLogs returns the logs that the flags name, without indexing them. Call done after use.
 func (r *Register) FindLogs(ctx context.Context, a *App) (logs *local.Logs, done func(), err error) {
-	inAlliance := a.UsesAlliance(r.root, r.trust)
+	inAlliance := a.Profile().UsesAlliance(r.root, r.trust)
 	if r.ownsFlags && inAlliance {
 		a.NoEffect("trust workspace", "root.json names the logs and keys of an alliance")
 	} else if r.ownsFlags && r.node != "" {
@@ -232,7 +232,7 @@ func (r *Register) FindLogs(ctx context.Context, a *App) (logs *local.Logs, done
 }
 
 func (r *Register) allianceLogs(ctx context.Context, a *App) (*local.Logs, error) {
-	known, err := a.KnownRoot(r.root)
+	known, err := a.Profile().KnownRoot(r.root)
 	if err != nil {
 		return nil, err
 	}
@@ -253,7 +253,7 @@ func (r *Register) allianceLogs(ctx context.Context, a *App) (*local.Logs, error
 		return nil, Unknown(err, "check your network, or name a member's node or an archive's folder with --node. "+remote.StrandedAdvice)
 	}
 	if err == nil && !r.fresh {
-		a.KeepNewer(r.root, known, logs.Heads.Roster.Roots())
+		a.Profile().KeepNewer(r.root, known, logs.Heads.Roster.Roots())
 	}
 	return logs, err
 }
@@ -267,7 +267,7 @@ func (r *Register) loneLog(ctx context.Context, a *App) (logs *local.Logs, done 
 	if place == "" {
 		return nil, nil, Usage(errors.New("which register?"), "run cityproof use HOST for an alliance, or give --node URL and --trust FILE for one city")
 	}
-	trust, err := a.NeedTrust(r.trust)
+	trust, err := a.Profile().NeedTrust(r.trust)
 	if err != nil {
 		return nil, nil, err
 	}

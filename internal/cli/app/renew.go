@@ -35,7 +35,7 @@ func (a *App) Renew(ctx context.Context, v *root.Root, places []string, wait tim
 			}
 		}
 		if mayBecomeFinal(err) && time.Since(asked) > rootInterval {
-			if later, _ := a.laterRoots(ctx, v, places); len(later) > 0 { // If nobody answers, v stays.
+			if later, _ := a.Profile().LaterRoots(ctx, v, places); len(later) > 0 { // If nobody answers, v stays.
 				v = later[len(later)-1]
 			}
 			asked = time.Now()
@@ -161,7 +161,7 @@ func (a *App) renewAt(ctx context.Context, place string, v *root.Root, old *rece
 		return nil, "", err
 	}
 	if dates != nil && old.Authority != nil {
-		versions, err := a.Roots(ctx, place, v)
+		versions, err := a.Profile().Roots(ctx, place, v)
 		if err != nil {
 			return nil, "", err
 		}

@@ -50,31 +50,43 @@ An archive never changes. If a city erases a text later, write a new one.` + app
 	}
 	r.SourceFlags(cmd)
 	r.OrganisationsFlag(cmd)
-	cmd.Flags().StringVar(&r.url, "url", "http://localhost:8000", "`address` at which the folder will be served")
+	cmd.Flags().StringVar(&r.url, "url", archiveURL, "`address` at which the folder will be served")
 	cmd.Flags().StringSliceVar(&r.languages, "lang", words.Tags(), "`languages` of the pages, the front page's first")
 	cmd.Flags().StringVar(&r.lookFile, "look", "", "a node's configuration `file`, whose name, logo, colour and links the pages get")
 	cmd.Flags().BoolVar(&r.asJSON, "json", false, "print the summary as JSON")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		r.dir = args[0]
-		site, err := r.check(a)
-		if err != nil {
-			return err
-		}
-		return r.UseLogs(cmd.Context(), a, func(x *index.Index, found *local.Logs) error {
-			if site.Look, err = r.look(found); err != nil {
-				return app.Usage(err, "give --look the node.yaml of a city in this register, or a copy of its keys members, city and look")
-			}
-			if err := os.Mkdir(r.dir, 0o755); err != nil { //nolint:gosec // a file server must read it
-				return app.Usage(err, "name a new folder in one that exists")
-			}
-			summary, err := r.write(cmd.Context(), a, x, found, site)
-			if err != nil {
-				return errors.Join(err, os.RemoveAll(r.dir))
-			}
-			return r.print(a, summary, found, site.Now())
-		})
+		return r.run(cmd.Context(), a)
 	}
 	return cmd
+}
+
+const archiveURL = "http://localhost:8000"
+
+// Archive writes the archive of an alliance in all languages, and says what it holds.
+func Archive(ctx context.Context, a *app.App, rootFile, dir string) error {
+	r := archiver{Register: *app.RegisterAt(a, app.Connection{Root: rootFile}), dir: dir, url: archiveURL, languages: words.Tags()}
+	return r.run(ctx, a)
+}
+
+func (r *archiver) run(ctx context.Context, a *app.App) error {
+	site, err := r.check(a)
+	if err != nil {
+		return err
+	}
+	return r.UseLogs(ctx, a, func(x *index.Index, found *local.Logs) error {
+		if site.Look, err = r.look(found); err != nil {
+			return app.Usage(err, "give --look the node.yaml of a city in this register, or a copy of its keys members, city and look")
+		}
+		if err := os.Mkdir(r.dir, 0o755); err != nil { //nolint:gosec // a file server must read it
+			return app.Usage(err, "name a new folder in one that exists")
+		}
+		summary, err := r.write(ctx, a, x, found, site)
+		if err != nil {
+			return errors.Join(err, os.RemoveAll(r.dir))
+		}
+		return r.print(a, summary, found, site.Now())
+	})
 }
 
 var basePath = regexp.MustCompile(`^(/[\w~-][\w.~-]*)*$`)

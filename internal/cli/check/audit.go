@@ -20,6 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -107,7 +108,7 @@ func runAudit(ctx context.Context, a *app.App, v *auditor, places []string) erro
 	switch {
 	case err != nil:
 		return err
-	case len(places) == 0 && a.UsesAlliance("", v.trust):
+	case len(places) == 0 && a.Profile().UsesAlliance("", v.trust):
 		return auditAlliance(ctx, a, v, nil)
 	case len(places) == 0:
 		return app.Usage(errors.New("which log?"), "name a URL or a folder, or write node: URL into cityproof.yaml")
@@ -193,8 +194,8 @@ func (v *auditor) places(args []string) ([]string, error) {
 // keys returns the keys to audit a log with: those of the trust file or, if there is none, those
 // that the registry of the saved alliance lists for the log.
 func (v *auditor) keys(ctx context.Context, a *app.App, sources []*client.LogReader) (*receipt.Trust, *roster.Roster, error) {
-	trust, err := a.NeedTrust(v.trust)
-	if !errors.Is(err, app.ErrNoTrust) || !a.UsesAlliance("", v.trust) {
+	trust, err := a.Profile().NeedTrust(v.trust)
+	if !errors.Is(err, profile.ErrNoTrust) || !a.Profile().UsesAlliance("", v.trust) {
 		return trust, nil, err
 	}
 	var note []byte
@@ -210,7 +211,7 @@ func (v *auditor) keys(ctx context.Context, a *app.App, sources []*client.LogRea
 	if err != nil {
 		return nil, nil, err
 	}
-	in, err := a.ReadRegistry(ctx, "")
+	in, err := a.Profile().ReadRegistry(ctx, "")
 	if err != nil {
 		return nil, nil, err
 	}

@@ -25,7 +25,7 @@ type Scorer func(ctx context.Context, a *app.App, r *app.Register, members []str
 // auditAlliance audits the named members, or all, and compares their nodes with their mirrors.
 func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) error {
 	a.NoEffect("trust workspace", "root.json names the logs and keys of an alliance")
-	known, err := a.KnownRoot(v.root)
+	known, err := a.Profile().KnownRoot(v.root)
 	if err != nil {
 		return err
 	}
@@ -74,7 +74,7 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 	if err != nil {
 		return err
 	}
-	a.KeepNewer(v.root, known, r.Roots)
+	a.Profile().KeepNewer(v.root, known, r.Roots)
 	if withScores {
 		a.Note("The audit took %.1f s.", took.Seconds())
 	}

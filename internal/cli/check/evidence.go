@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -86,7 +87,7 @@ func findEvidence(ctx context.Context, a *app.App, rootFile, address string) (al
 	if address != "" {
 		return nodeEvidence(ctx, a, address)
 	}
-	in, err := a.ReadRegistry(ctx, rootFile)
+	in, err := a.Profile().ReadRegistry(ctx, rootFile)
 	if err != nil {
 		return nil, err
 	}
@@ -146,11 +147,11 @@ func (loneKeys) WitnessKey(checkpoint.VKey) (evidence.WitnessKey, bool) {
 
 func verifyEvidence(ctx context.Context, a *app.App, rootFile, trustFile string, files []string, asJSON bool) error {
 	var keys evidence.Keys
-	if a.UsesAlliance(rootFile, trustFile) {
+	if a.Profile().UsesAlliance(rootFile, trustFile) {
 		a.NoEffect("trust", "root.json names the logs and keys of an alliance")
-	} else if trust, err := a.NeedTrust(trustFile); err == nil {
+	} else if trust, err := a.Profile().NeedTrust(trustFile); err == nil {
 		keys = loneKeys(trust.Log)
-	} else if !errors.Is(err, app.ErrNoTrust) {
+	} else if !errors.Is(err, profile.ErrNoTrust) {
 		return err
 	}
 	var proofs []client.KnownEvidence
@@ -190,7 +191,7 @@ type checkedProof struct {
 func checkEvidence(ctx context.Context, a *app.App, rootFile string, keys evidence.Keys, proofs []client.KnownEvidence, asJSON bool) (worst int, err error) {
 	var in *roster.Roster
 	if keys == nil {
-		registry, err := a.ReadRegistry(ctx, rootFile)
+		registry, err := a.Profile().ReadRegistry(ctx, rootFile)
 		if err != nil {
 			return app.ExitUnknown, err
 		}

@@ -152,7 +152,7 @@ func (r *renewal) fromNode(ctx context.Context, a *app.App, all []*saved) error 
 		return a.RenewAlone(ctx, r.Trust, cmp.Or(r.Node, ws.Node), r.wait, files)
 	}
 	places := slices.DeleteFunc([]string{r.Node, ws.Node}, func(p string) bool { return p == "" })
-	v, err := a.NewestRoot(ctx, r.Root, places...)
+	v, err := a.Profile().NewestRoot(ctx, r.Root, places...)
 	if err != nil {
 		return err
 	}

@@ -311,10 +311,10 @@ func provenanceWords(p declaration.Provenance) string {
 // finalSource returns the alliance's newest root.json and a node to ask for final heads of c's log.
 // v is nil if the user has named no alliance.
 func (q *query) finalSource(ctx context.Context, a *app.App, c *client.Client) (v *root.Root, node string, err error) {
-	if !a.UsesAlliance(q.Root, q.Trust) {
+	if !a.Profile().UsesAlliance(q.Root, q.Trust) {
 		return nil, "", nil
 	}
-	if v, err = a.NewestRoot(ctx, q.Root, c.String()); err != nil {
+	if v, err = a.Profile().NewestRoot(ctx, q.Root, c.String()); err != nil {
 		return nil, "", err
 	}
 	if node = c.String(); !strings.Contains(node, "://") { // only --grpc was given

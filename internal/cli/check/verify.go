@@ -125,15 +125,15 @@ func (v *verifier) keys(a *app.App) (keys prooffile.Keys, err error) {
 		return keys, app.Usage(errors.New("--root goes with a receipt, and without --trust"), "a receipt of an alliance has all that it needs beside root.json inside")
 	}
 	if v.root == "" {
-		keys.Trust, err = a.NeedTrust(v.trust)
+		keys.Trust, err = a.Profile().NeedTrust(v.trust)
 	}
-	if !a.UsesAlliance(v.root, v.trust) {
+	if !a.Profile().UsesAlliance(v.root, v.trust) {
 		return keys, err
 	}
-	if keys.Root, err = a.KnownRoot(v.root); err != nil {
+	if keys.Root, err = a.Profile().KnownRoot(v.root); err != nil {
 		return keys, err
 	}
-	for _, dir := range []string{a.ConfigFile(""), filepath.Dir(v.root)} {
+	for _, dir := range []string{a.Profile().ConfigFile(""), filepath.Dir(v.root)} {
 		keys.Others = append(keys.Others, prooffile.Beside(keys.Root, func(name string) ([]byte, error) {
 			return userfile.ReadText(filepath.Join(dir, name), root.MaxFile)
 		})...)

@@ -154,8 +154,8 @@ func verdictOf(w *watch.Watcher) error {
 // findLogs gives opts the alliance or the lone log that the flags name. Call done after use.
 func (v *watching) findLogs(ctx context.Context, a *app.App, opts *watch.Options) (done func(), err error) {
 	if v.node == "" && v.trust == "" {
-		known, err := a.KnownRoot(v.root)
-		opts.Root, opts.Keep = known, func(all []*root.Root) { a.KeepNewer(v.root, known, all) }
+		known, err := a.Profile().KnownRoot(v.root)
+		opts.Root, opts.Keep = known, func(all []*root.Root) { a.Profile().KeepNewer(v.root, known, all) }
 		return func() {}, err
 	}
 	if v.root != "" || len(opts.Members) > 0 {
@@ -168,7 +168,7 @@ func (v *watching) findLogs(ctx context.Context, a *app.App, opts *watch.Options
 	if v.node = cmp.Or(v.node, ws.Node); v.node == "" {
 		return nil, app.Usage(errors.New("which log?"), "give its address with --node")
 	}
-	trust, err := a.NeedTrust(v.trust)
+	trust, err := a.Profile().NeedTrust(v.trust)
 	if err != nil {
 		return nil, err
 	}

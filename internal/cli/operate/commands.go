@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/office"
 )
 
 // Main runs cityproof-node with args, which exclude the program's name, and returns the exit
@@ -37,7 +38,7 @@ func modes() []app.Mode {
 
 // explain returns the exit code and the hint for an error.
 func explain(err error) (code int, hint string) {
-	if errors.As(err, new(*app.HintError)) {
+	if errors.As(err, new(*app.HintError)) || errors.As(err, new(*office.Error)) {
 		return app.Explain(err)
 	}
 	return app.ExitFalse, ""

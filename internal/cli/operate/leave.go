@@ -5,21 +5,25 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 
 	"github.com/spf13/cobra"
 
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
-	"github.com/cityproof/cityproof/internal/cli/alliance"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/check"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/hosting"
 	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
@@ -167,36 +171,46 @@ func (l *leaveFlags) confirm(ctx context.Context, a *app.App, city string) error
 	return a.Confirm(l.yes, "Take "+city+" out of the pilot?", "this ends its membership", "nothing was changed")
 }
 
-// endMembership archives the pilot and removes the city, as the commands of cityproof do.
+// endMembership archives the pilot and removes the city.
 func (l *leaveFlags) endMembership(ctx context.Context, a *app.App, city string) error {
-	run := func(args ...string) error {
-		cmd := &cobra.Command{SilenceErrors: true, SilenceUsage: true}
-		cmd.AddCommand(slices.Concat(check.Commands(a, nil), alliance.Commands(a))...)
-		cmd.SetArgs(append(args, "--root", pilot.RootFile(l.dir)))
-		return cmd.ExecuteContext(ctx)
-	}
-	remove := []string{"alliance", "remove", city, "--yes", "--reason", "The city leaves the pilot to join an alliance."}
-	for _, key := range []string{pilot.KeyFile(l.dir, "root-1"), pilot.KeyFile(l.dir, "root-2")} {
-		if _, err := a.ReadKey(key, l.passphraseFile); err != nil { // It stays unlocked.
-			return err
-		}
-		remove = append(remove, "--key", key)
+	holders, err := rootKeys(a, l.dir, l.passphraseFile)
+	if err != nil {
+		return err
 	}
 	archive := filepath.Join(l.dir, "archives", a.Now().UTC().Format("2006-01-02-150405-")+city)
 	if err := os.MkdirAll(filepath.Dir(archive), 0o700); err != nil {
 		return err
 	}
-	if err := run("archive", archive); err != nil {
+	if err := check.Archive(ctx, a, pilot.RootFile(l.dir), archive); err != nil {
 		return fmt.Errorf("archiving the pilot: %w", err)
 	}
-	if err := run(remove...); err != nil {
+	in, m, err := membership.FindMember(ctx, a.Profile(), pilot.RootFile(l.dir), city)
+	if err != nil {
 		return err
 	}
-	in, err := a.ReadRegistry(ctx, pilot.RootFile(l.dir))
-	if err == nil && !in.Member(city).Left { // A later root.json may ask for more keys.
-		return app.Refused(fmt.Errorf("%s is still a member", city), "have the other holders of root keys sign its removal, and run this again")
+	p := &membership.Paper{What: membership.ActOn(a.Now(), in.Roster, m, act.Remove, m.Entry, "The city leaves the pilot to join an alliance.")}
+	p.Warn(a.Profile(), in)
+	entered, err := p.Advance(ctx, a.Profile(), in, holders...)
+	if err == nil && !entered { // A later root.json may ask for more keys.
+		return app.Refused(fmt.Errorf("%s is still a member", city), "have the holders of root keys run cityproof alliance remove, and run this again")
 	}
 	return err
+}
+
+// rootKeys opens the root keys in the folder of a pilot's secretariat.
+func rootKeys(a *app.App, dir, passphraseFile string) (keys []*signingkey.Key, err error) {
+	for n := 1; ; n++ {
+		key, err := a.ReadKey(pilot.KeyFile(dir, fmt.Sprint("root-", n)), passphraseFile)
+		switch {
+		case errors.Is(err, fs.ErrNotExist) && n > root.MinKeys:
+			return keys, nil
+		case errors.Is(err, fs.ErrNotExist):
+			return nil, app.Refused(err, "this needs the pilot's root keys: put the folder secretariat back from its safe copy")
+		case err != nil:
+			return nil, err
+		}
+		keys = append(keys, key)
+	}
 }
 
 func sayDeparture(a *app.App, cfg *config.Config, file string) error {

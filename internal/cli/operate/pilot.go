@@ -15,13 +15,16 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
-	"github.com/cityproof/cityproof/internal/cli/alliance"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node"
 	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/joining"
 	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/office/membership"
+	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
@@ -114,7 +117,17 @@ func (p *pilotFlags) prepare(a *app.App, choose func() (string, error)) (f pilot
 	}
 	f.Dir = p.dir
 	f.Sign = func() ([]byte, []byte, error) {
-		return alliance.FoundPilot(a, p.name, pilot.ConfigFile(p.dir), pilot.Workspace(p.dir), func(name string) string { return pilot.KeyFile(p.dir, name) }, choose)
+		cfg, err := config.Load(pilot.ConfigFile(p.dir))
+		if err != nil {
+			return nil, nil, err
+		}
+		own, unread := joining.Open(cfg, cfg.Members[0], func(file string) (*signingkey.Key, error) { return signingkey.ReadFile(file, nil) })
+		registry, err := joining.Registry(cfg.Members[1])
+		if err := errors.Join(unread, err); err != nil {
+			return nil, nil, err
+		}
+		keyFile := func(name string) string { return pilot.KeyFile(p.dir, name) }
+		return membership.Founder{Name: p.name, Registry: registry, Request: own.Request, KeyFile: keyFile, Choose: choose}.Found(a.Profile())
 	}
 	return f, err
 }
@@ -145,7 +158,7 @@ func (p *pilotFlags) load() (*config.Config, *root.Root, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	v, err := app.ReadRoot(pilot.RootFile(p.dir))
+	v, err := profile.ReadRoot(pilot.RootFile(p.dir))
 	if err != nil {
 		return nil, nil, err
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -57,7 +58,7 @@ func (c *bookChoice) use(ctx context.Context, a *app.App, f func(*rulebook.Book,
 			return f(book, editions)
 		})
 	}
-	v, err := app.ReadRoot(c.version)
+	v, err := profile.ReadRoot(c.version)
 	if err != nil {
 		return err
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"net"
 	"net/http"
@@ -24,6 +23,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/serve/desk"
 )
 
@@ -131,11 +131,8 @@ func (o *access) serve(ctx context.Context, listener net.Listener, d *desk.Desk)
 	if a.Clicked {
 		a.Say("Leave this window open while you work in your browser.")
 	}
-	// The officer looks at the browser. What reading the register and making keys would say on a
-	// terminal is on the desk's pages, and nobody would answer a question here.
-	out, errs := a.Out, a.Err
-	a.Out, a.Err, a.Terminal = io.Discard, io.Discard, false
-	defer func() { a.Out, a.Err = out, errs }()
+	// The officer looks at the browser, so warnings go there, and nobody would answer a question here.
+	a.Show, a.Terminal = d.Warn, false
 	return errors.Join(serveLocally(ctx, listener, d), d.Close())
 }
 
@@ -212,8 +209,8 @@ func (o *access) Duties(ctx context.Context, city string, read func(*index.View,
 		}
 		return err
 	})
-	if len(marks) == 0 && err == nil && o.a.UsesAlliance(o.p.Root, o.p.Trust) {
-		if in, unread := o.a.ReadRegistry(ctx, o.p.Root); unread == nil && in.Member(city) == nil {
+	if len(marks) == 0 && err == nil && o.a.Profile().UsesAlliance(o.p.Root, o.p.Trust) {
+		if in, unread := o.a.Profile().ReadRegistry(ctx, o.p.Root); unread == nil && in.Member(city) == nil {
 			err = fmt.Errorf("%s is no member yet: the secretariat must admit it first", city)
 		}
 	}
@@ -256,7 +253,7 @@ func (o *access) Hint(err error) string {
 	switch {
 	case refused && refusal.Refusal == client.Forbidden:
 		return "open My key, which says whether your key is accepted"
-	case !o.trustIsNamed && (errors.Is(err, app.ErrNoTrust) || strings.HasPrefix(hint, office.UnlistedKeyHint)):
+	case !o.trustIsNamed && (errors.Is(err, profile.ErrNoTrust) || strings.HasPrefix(hint, office.UnlistedKeyHint)):
 		return "open My key, and compare the fingerprint. Anything that you sent may have arrived"
 	case strings.Contains(hint, "cityproof ") || strings.Contains(hint, "cityproof-node") || strings.Contains(hint, "--"):
 		return "for your operator: " + hint

@@ -26,11 +26,11 @@ const (
 
 // lastFolder returns the folder that the desk remembers, or else the one that it proposes.
 func (o *access) lastFolder() (folder string, remembered bool) {
-	b, err := app.ReadLimited(o.a.ConfigFile(lastFolderName), maxSetting)
+	b, err := app.ReadLimited(o.a.Profile().ConfigFile(lastFolderName), maxSetting)
 	if folder = strings.TrimSpace(string(b)); err == nil && folder != "" {
 		return folder, true
 	}
-	return filepath.Join(o.a.Documents(), "Cityproof"), false
+	return filepath.Join(o.a.Profile().Documents(), "Cityproof"), false
 }
 
 // remember makes a folder the one that a double-click opens. A desk that was given its folder does
@@ -39,7 +39,7 @@ func (o *access) remember(folder string) error {
 	if last, remembered := o.lastFolder(); remembered && (last == folder || !o.last) {
 		return nil
 	}
-	return o.a.SaveSetting(lastFolderName, []byte(folder+"\n"))
+	return o.a.Profile().SaveSetting(lastFolderName, []byte(folder+"\n"))
 }
 
 // readWorkspace reads a folder's workspace. If it has none, the desk asks for the node.
@@ -61,7 +61,7 @@ func (o *access) readWorkspace(folder string) error {
 // Folder implements desk.Setup.
 func (o *access) Folder(folder string) (shorthand.Workspace, error) {
 	if !filepath.IsAbs(folder) {
-		return shorthand.Workspace{}, fmt.Errorf("%q is not a whole path, such as %s", folder, filepath.Join(o.a.Documents(), "Cityproof"))
+		return shorthand.Workspace{}, fmt.Errorf("%q is not a whole path, such as %s", folder, filepath.Join(o.a.Profile().Documents(), "Cityproof"))
 	}
 	_, err := os.ReadDir(folder)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -105,7 +105,7 @@ func pageTo(address string) []byte {
 // writePage writes pageTo, and returns its file. The caller removes it.
 func (o *access) writePage(address string) (string, error) {
 	if o.last {
-		file := o.a.ConfigFile(deskPageName)
+		file := o.a.Profile().ConfigFile(deskPageName)
 		return file, durable.WriteFile(file, pageTo(address), 0o600)
 	}
 	f, err := os.CreateTemp("", "cityproof-desk-*.html")
@@ -120,13 +120,13 @@ func (o *access) writePage(address string) (string, error) {
 // one runs, it leads the officer there and returns nil.
 func (o *access) claimDesk(ctx context.Context) (lock *os.File, err error) {
 	const patience, pause = 20 * time.Second, 200 * time.Millisecond
-	if err := os.MkdirAll(o.a.ConfigFile(""), 0o700); err != nil {
+	if err := os.MkdirAll(o.a.Profile().ConfigFile(""), 0o700); err != nil {
 		return nil, err
 	}
-	if lock, err = os.OpenFile(o.a.ConfigFile(deskLockName), os.O_RDWR|os.O_CREATE, 0o600); err != nil {
+	if lock, err = os.OpenFile(o.a.Profile().ConfigFile(deskLockName), os.O_RDWR|os.O_CREATE, 0o600); err != nil {
 		return nil, err
 	}
-	page := o.a.ConfigFile(deskPageName)
+	page := o.a.Profile().ConfigFile(deskPageName)
 	for range patience / pause { // The other desk may be starting, or ending.
 		own, err := durable.TryLock(lock)
 		if err != nil {

@@ -6,35 +6,34 @@ import (
 	"path/filepath"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
-	"github.com/cityproof/cityproof/internal/cli/alliance"
-	"github.com/cityproof/cityproof/internal/node/joining"
+	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/serve/desk"
 )
 
 // applicant returns an applicant with the desk's key files.
-func (o *access) applicant() *alliance.Applicant {
+func (o *access) applicant() *membership.Applicant {
 	if o.p.file == "" {
-		return &alliance.Applicant{}
+		return &membership.Applicant{}
 	}
-	return &alliance.Applicant{Keys: []string{o.p.file, filepath.Join(filepath.Dir(o.p.file), "recovery.key")}}
+	return &membership.Applicant{Keys: []string{o.p.file, filepath.Join(filepath.Dir(o.p.file), "recovery.key")}}
 }
 
 // Invited implements desk.Setup.
 func (o *access) Invited(ctx context.Context, text string) (*client.Invited, error) {
-	invitation, err := joining.ParseInvitation(text)
+	invitation, err := membership.ParseInvitation(text)
 	if err != nil {
 		return nil, err
 	}
-	invited, err := o.applicant().Look(ctx, o.a, invitation)
+	invited, err := o.applicant().Look(ctx, o.a.Profile(), invitation)
 	return invited, forDesk(err)
 }
 
 // forDesk marks the errors for which the desk has words of its own.
 func forDesk(err error) error {
-	if closed, ok := errors.AsType[*joining.ClosedError](err); ok {
+	if closed, ok := errors.AsType[*membership.ClosedError](err); ok {
 		return &desk.InvitationError{Err: err, Why: string(closed.State), ForHost: closed.Command()}
 	}
-	if errors.Is(err, alliance.ErrNoDNS) {
+	if errors.Is(err, membership.ErrNoDNS) {
 		return &desk.InvitationError{Err: err, Why: "dns"}
 	}
 	return err
@@ -42,7 +41,7 @@ func forDesk(err error) error {
 
 // Ask implements desk.Setup with the code of join-request.
 func (o *access) Ask(ctx context.Context, text, name, host, passphrase string) (*desk.Asked, error) {
-	invitation, err := joining.ParseInvitation(text)
+	invitation, err := membership.ParseInvitation(text)
 	if err != nil {
 		return nil, err
 	}
@@ -50,7 +49,7 @@ func (o *access) Ask(ctx context.Context, text, name, host, passphrase string) (
 	applicant.Name, applicant.Host = name, host
 	applicant.Choose = func() (string, error) { return passphrase, nil }
 	applicant.Open = func(string) (string, error) { return passphrase, nil }
-	request, err := applicant.Sign(ctx, o.a, invitation)
+	request, err := applicant.Sign(ctx, o.a.Profile(), invitation)
 	if err != nil {
 		return nil, forDesk(err)
 	}
@@ -64,7 +63,7 @@ func (o *access) Ask(ctx context.Context, text, name, host, passphrase string) (
 	if err := o.noteKey(request.Keys[0], ""); err != nil {
 		return nil, err
 	}
-	if err := request.Send(ctx, o.a); err != nil {
+	if err := request.Send(ctx, o.a.Profile()); err != nil {
 		return nil, err
 	}
 	return &desk.Asked{

@@ -13,10 +13,10 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
-	"github.com/cityproof/cityproof/internal/cli/alliance"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/serve/desk"
 )
 
@@ -34,7 +34,7 @@ const (
 	maxSetting = 16 << 10
 )
 
-func (o *access) keyFile() string { return cmp.Or(o.p.file, o.a.ConfigFile("publisher.key")) }
+func (o *access) keyFile() string { return cmp.Or(o.p.file, o.a.Profile().ConfigFile("publisher.key")) }
 
 // keyVersion returns the hash of the key's file, or "" if there is none.
 func (o *access) keyVersion() string {
@@ -50,7 +50,7 @@ func (o *access) noteKey(key *signingkey.Key, number act.Number) error {
 	if err != nil {
 		return err
 	}
-	return o.a.SaveSetting(keyNoteName, note)
+	return o.a.Profile().SaveSetting(keyNoteName, note)
 }
 
 // Key implements desk.Keyring.
@@ -58,7 +58,7 @@ func (o *access) Key() desk.Key {
 	k := desk.Key{Version: o.keyVersion(), InAlliance: o.inAlliance()}
 	k.Locked = o.p.passphraseFile == "" && signingkey.IsEncrypted(o.keyFile())
 	var note keyNote
-	if b, err := app.ReadLimited(o.a.ConfigFile(keyNoteName), maxSetting); err == nil && json.Unmarshal(b, &note) == nil && note.File == k.Version {
+	if b, err := app.ReadLimited(o.a.Profile().ConfigFile(keyNoteName), maxSetting); err == nil && json.Unmarshal(b, &note) == nil && note.File == k.Version {
 		k.Public, k.Number = note.Public, note.Number
 	} else if key, err := openKey(o.a, o.with("").keyFlags); err == nil {
 		k.Public = key.Public()
@@ -99,7 +99,7 @@ func (o *access) Keep(key *signingkey.Key, passphrase string) error {
 	if err != nil {
 		return err
 	}
-	if err := os.MkdirAll(o.a.ConfigFile(""), 0o700); err != nil {
+	if err := os.MkdirAll(o.a.Profile().ConfigFile(""), 0o700); err != nil {
 		return err
 	}
 	file := o.keyFile()
@@ -133,7 +133,7 @@ func (o *access) Request(ctx context.Context, key *signingkey.Key) error {
 	if err != nil {
 		return err
 	}
-	number, err := alliance.RequestKey(ctx, o.a, o.p.Root, city, key)
+	number, err := membership.RequestKey(ctx, o.a.Profile(), o.p.Root, city, key)
 	if err != nil {
 		return err
 	}
@@ -146,10 +146,12 @@ func (o *access) Find(ctx context.Context, n act.Number) (*desk.KeyChange, error
 	if err != nil {
 		return nil, err
 	}
-	c, err := alliance.FindKeyChange(ctx, o.a, o.p.Root, city, n)
+	c, err := membership.FindKeyChange(ctx, o.a.Profile(), o.p.Root, city, n)
 	if err != nil {
 		return nil, err
 	}
-	approve := func(ctx context.Context, keys ...*signingkey.Key) (bool, error) { return c.Approve(ctx, o.a, keys...) }
+	approve := func(ctx context.Context, keys ...*signingkey.Key) (bool, error) {
+		return c.Approve(ctx, o.a.Profile(), keys...)
+	}
 	return &desk.KeyChange{Number: n, Adds: c.Adds, Retires: c.Retires, Reason: c.Reason, Approve: approve}, nil
 }

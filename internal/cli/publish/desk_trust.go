@@ -17,8 +17,8 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
-	"github.com/cityproof/cityproof/internal/cli/alliance"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/serve/desk"
 )
 
@@ -40,23 +40,23 @@ func (o *access) findTrust() {
 	if o.trustIsNamed {
 		return
 	}
-	compared := o.a.ConfigFile(trustName(o.p.ws.Node))
+	compared := o.a.Profile().ConfigFile(trustName(o.p.ws.Node))
 	beside := filepath.Join(filepath.Dir(o.p.Workspace), "trust.json")
 	switch o.p.Trust = ""; {
 	case exists(compared):
 		o.p.Trust = compared
-	case o.p.Workspace != "" && exists(beside) && !o.inAlliance() && !exists(o.a.ConfigFile("trust.json")):
+	case o.p.Workspace != "" && exists(beside) && !o.inAlliance() && !exists(o.a.Profile().ConfigFile("trust.json")):
 		o.p.Trust = beside
 	}
 }
 
-func (o *access) inAlliance() bool { return o.a.UsesAlliance(o.p.Root, o.p.Trust) }
+func (o *access) inAlliance() bool { return o.a.Profile().UsesAlliance(o.p.Root, o.p.Trust) }
 
 func (o *access) inPilot() bool {
 	if !o.inAlliance() {
 		return false
 	}
-	v, _ := o.a.KnownRoot(o.p.Root) // Whatever needs that file reports the error.
+	v, _ := o.a.Profile().KnownRoot(o.p.Root) // Whatever needs that file reports the error.
 	return v.IsPilot()
 }
 
@@ -65,7 +65,7 @@ func (o *access) Outdated(officers []ed25519.PublicKey, failed bool) bool {
 	if o.trustIsNamed || o.inAlliance() { // An alliance's registry proves each change of keys.
 		return false
 	}
-	t, err := o.a.NeedTrust(o.p.Trust)
+	t, err := o.a.Profile().NeedTrust(o.p.Trust)
 	return failed || err != nil || slices.ContainsFunc(officers, func(k ed25519.PublicKey) bool { return !lists(t, k) })
 }
 
@@ -146,7 +146,7 @@ func (o *access) findNode(ctx context.Context, address string) (node, city strin
 func (o *access) checkMember(ctx context.Context, node, city string) error {
 	ws := o.p.ws
 	ws.Node, ws.City = node, city
-	c, err := o.a.Dial(ctx, app.Connection{Root: o.a.ConfigFile("root.json")}, ws)
+	c, err := o.a.Dial(ctx, app.Connection{Root: o.a.Profile().ConfigFile("root.json")}, ws)
 	if err == nil {
 		c.Close()
 	}
@@ -159,25 +159,25 @@ func (o *access) allianceOffer(ctx context.Context, node string, served *root.Ro
 	if err := served.Verify(); err != nil {
 		return nil, fmt.Errorf("what %s serves is no root.json of an alliance: %w", node, err)
 	}
-	follows := o.a.UsesAlliance("", "")
+	follows := o.a.Profile().UsesAlliance("", "")
 	if follows {
-		known, err := o.a.NewestRoot(ctx, "")
+		known, err := o.a.Profile().NewestRoot(ctx, "")
 		if err != nil {
 			return nil, err
 		}
 		if known.Terms.Alliance != served.Terms.Alliance {
 			return nil, app.Refused(fmt.Errorf("this computer follows another alliance: %s", known.Terms.Name),
-				"if that is over, move "+o.a.ConfigFile("root.json")+" away")
+				"if that is over, move "+o.a.Profile().ConfigFile("root.json")+" away")
 		}
 		served = known
 	}
-	alone := o.a.ConfigFile(trustName(node)) // from before the city joined
+	alone := o.a.Profile().ConfigFile(trustName(node)) // from before the city joined
 	offer := &desk.Offer{Node: node, Alliance: served.Terms.Name, Pilot: served.IsPilot(), Fingerprint: served.ID.String()}
 	offer.Proven = follows && !exists(alone)
 	offer.Trust = func(ctx context.Context) error {
 		defer o.findTrust()
 		if !follows {
-			if err := alliance.Trust(ctx, o.a, node, served); err != nil {
+			if err := o.a.Profile().Confirm(ctx, node, served); err != nil {
 				return err
 			}
 		}
@@ -206,13 +206,13 @@ func (o *access) loneOffer(ctx context.Context, web *client.Web, node, city stri
 	if offer.Fingerprint, err = served.Fingerprint(); err != nil {
 		return nil, err
 	}
-	known := o.a.ConfigFile(trustName(node))
+	known := o.a.Profile().ConfigFile(trustName(node))
 	if o.trustIsNamed {
 		known = o.p.Trust
 	} else if !exists(known) {
 		known = "" // the commands' default. A file in the workspace's folder proves nothing.
 	}
-	if t, err := o.a.NeedTrust(known); err == nil && t.Origin == served.Origin {
+	if t, err := o.a.Profile().NeedTrust(known); err == nil && t.Origin == served.Origin {
 		offer.Proven = addsOnly(t, served, o.Key().Public)
 		offer.Changed = !offer.Proven
 	}
@@ -236,11 +236,11 @@ func addsOnly(known, served *receipt.Trust, own ed25519.PublicKey) bool {
 // commands, unless theirs is about another log.
 func (o *access) keepTrust(node string, t *receipt.Trust, file []byte) error {
 	defer o.findTrust()
-	if err := o.a.SaveSetting(trustName(node), file); err != nil {
+	if err := o.a.Profile().SaveSetting(trustName(node), file); err != nil {
 		return err
 	}
-	if usual, err := o.a.NeedTrust(""); errors.Is(err, app.ErrNoTrust) || err == nil && usual.Origin == t.Origin {
-		return o.a.SaveSetting("trust.json", file)
+	if usual, err := o.a.Profile().NeedTrust(""); errors.Is(err, profile.ErrNoTrust) || err == nil && usual.Origin == t.Origin {
+		return o.a.Profile().SaveSetting("trust.json", file)
 	}
 	return nil
 }

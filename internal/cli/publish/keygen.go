@@ -12,6 +12,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office/profile"
 )
 
 func keygenCommand(a *app.App) *cobra.Command {
@@ -48,7 +49,7 @@ printed.`,
 			return nil
 		}
 		if label == "" {
-			label = app.LabelFrom(path)
+			label = profile.LabelFrom(path)
 		}
 		key, err := a.MakeKey(path, signingkey.Role(role), label, signingkey.Algorithm(algorithm), a.ChoosePassphrase(plain, passphraseFile))
 		if err != nil {
@@ -76,7 +77,7 @@ func (k *keyFlags) flags(cmd *cobra.Command) {
 
 // openKey reads the officer's key.
 func openKey(a *app.App, k keyFlags) (*signingkey.Key, error) {
-	file, ask := cmp.Or(k.file, a.ConfigFile("publisher.key")), k.ask
+	file, ask := cmp.Or(k.file, a.Profile().ConfigFile("publisher.key")), k.ask
 	if ask == nil {
 		ask = a.Passphrase(k.passphraseFile)
 	}

@@ -231,7 +231,7 @@ func (p *Publisher) awaitWitnesses(ctx context.Context, a *app.App, receipts []s
 	if a.RenewsAlone(p.Root, p.Trust) {
 		return a.RenewAlone(ctx, p.Trust, cmp.Or(p.Node, p.ws.Node), p.wait, receipts)
 	}
-	v, err := a.NewestRoot(ctx, p.Root)
+	v, err := a.Profile().NewestRoot(ctx, p.Root)
 	if err != nil {
 		return err
 	}

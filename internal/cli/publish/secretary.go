@@ -10,10 +10,10 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
-	"github.com/cityproof/cityproof/internal/cli/alliance"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/serve/desk"
 )
 
@@ -21,7 +21,7 @@ import (
 // the one with which she publishes.
 type secretary struct{ *access }
 
-func (s secretary) file() string { return s.a.ConfigFile("secretariat.key") }
+func (s secretary) file() string { return s.a.Profile().ConfigFile("secretariat.key") }
 
 // HasKey implements desk.Secretary.
 func (s secretary) HasKey() bool {
@@ -41,7 +41,7 @@ func (s secretary) Unlock(passphrase string) (*signingkey.Key, error) {
 
 // Keep implements desk.Secretary.
 func (s secretary) Keep(content []byte) error {
-	if err := os.MkdirAll(s.a.ConfigFile(""), 0o700); err != nil {
+	if err := os.MkdirAll(s.a.Profile().ConfigFile(""), 0o700); err != nil {
 		return err
 	}
 	earlier, err := app.ReadLimited(s.file(), maxSetting)
@@ -57,7 +57,7 @@ func (s secretary) Keep(content []byte) error {
 
 // Find implements desk.Secretary.
 func (s secretary) Find(ctx context.Context, n act.Number) (*desk.Admission, error) {
-	r, err := alliance.FindAdmission(ctx, s.a, s.p.Root, n)
+	r, err := membership.FindAdmission(ctx, s.a.Profile(), s.p.Root, n)
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +71,7 @@ func (s secretary) Find(ctx context.Context, n act.Number) (*desk.Admission, err
 		Keys:    r.Keys,
 		Signed:  r.Signed,
 		Needed:  r.Needed,
-		Sign:    func(ctx context.Context, key *signingkey.Key) (bool, error) { return r.Sign(ctx, s.a, key) },
+		Sign:    func(ctx context.Context, key *signingkey.Key) (bool, error) { return r.Sign(ctx, s.a.Profile(), key) },
 	}
 	for _, row := range r.Facts {
 		found.Facts = append(found.Facts, [2]string{strings.TrimSpace(row[0]), row[1]})

@@ -55,7 +55,7 @@ func givesReason(text string) fate {
 
 // namesAlliance sets --alliance from a root.json.
 func namesAlliance(u use) error {
-	v, err := u.app.KnownRoot(u.value)
+	v, err := u.app.Profile().KnownRoot(u.value)
 	if err != nil {
 		return err
 	}

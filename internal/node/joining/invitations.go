@@ -15,11 +15,10 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/office/membership"
 )
 
 const (
-	// InvitationDays is how long a host's invitation holds.
-	InvitationDays = 30
 	// InvitationsFile lies beside the node key.
 	InvitationsFile = "invitations"
 	// MaxInvitationsBytes bounds that file.
@@ -46,7 +45,7 @@ func InvitationsOf(n *Node, m config.Member) Invitations {
 
 // Issued is an invitation with what has become of it.
 type Issued struct {
-	Invitation
+	membership.Invitation
 	// Expires is zero for the invitation of a city's own node.
 	Expires time.Time
 
@@ -97,7 +96,7 @@ func (v Invitations) read() (all []Issued, err error) {
 			if err != nil {
 				return nil, err
 			}
-			all = append(all, Issued{Invitation: invitation, Expires: at.AddDate(0, 0, InvitationDays), made: f[1]})
+			all = append(all, Issued{Invitation: invitation, Expires: at.AddDate(0, 0, membership.InvitationDays), made: f[1]})
 		case len(f) == 3 && f[0] == "used" && len(all) > 0:
 			if newest := &all[len(all)-1]; newest.made == f[1] { // else it was replaced meanwhile
 				newest.usedBy = f[2]
@@ -147,49 +146,4 @@ func (v Invitations) Use(i Issued, bearer string) error {
 	}
 	_, err = fmt.Fprintf(f, "used %s %s\n", i.made, bearer)
 	return errors.Join(err, f.Sync(), f.Close())
-}
-
-// ClosedError says why an invitation can't be used.
-type ClosedError struct {
-	State client.InvitationState
-	City  string
-	Pilot bool
-}
-
-func (e *ClosedError) Error() string {
-	switch e.State {
-	case client.InvitationUsed:
-		return "this invitation was used already, with another key"
-	case client.InvitationExpired:
-		return fmt.Sprintf("this invitation is more than %d days old", InvitationDays)
-	case client.InvitationReplaced:
-		return "this invitation is old: the host has made a newer one"
-	case client.InvitationAdmitted:
-		return "this invitation was used: " + e.City + " is a member already"
-	}
-	return "this is not the node's invitation"
-}
-
-// Command returns what the host runs to make a new invitation, or "" if that would not help.
-func (e *ClosedError) Command() string {
-	if e.State == client.InvitationUnknown || e.State == client.InvitationAdmitted {
-		return ""
-	}
-	if e.Pilot {
-		return "cityproof-node invite " + e.City + " --dir DIR --new-invitation"
-	}
-	return "cityproof-node host " + e.City + " --new-invitation"
-}
-
-// Hint says what the officer can do.
-func (e *ClosedError) Hint() string {
-	switch e.State {
-	case client.InvitationUnknown:
-		return "copy all of it, or ask your node's operator for it again"
-	case client.InvitationAdmitted:
-		return "a further officer runs cityproof key request. If nobody of your city has used it, tell the secretariat at once"
-	case client.InvitationUsed:
-		return "if no colleague used it, tell the secretariat not to admit that request. Your host makes a new one with " + e.Command()
-	}
-	return "ask your host for a new one, which it makes with " + e.Command()
 }

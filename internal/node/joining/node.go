@@ -5,9 +5,7 @@ import (
 	"crypto"
 	"crypto/sha256"
 	"encoding/base32"
-	"errors"
 	"fmt"
-	"net/url"
 	"strings"
 	"time"
 
@@ -15,8 +13,10 @@ import (
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/office/membership"
 )
 
 // Node is a city's node with the keys that belong in its entry.
@@ -47,7 +47,7 @@ func Open(cfg *config.Config, m config.Member, read func(file string) (*signingk
 // Enter writes the node's log, addresses and keys into an entry.
 func (n *Node) Enter(e *registryv1.Member) error {
 	e.Origin, e.Http, e.Grpc, e.LogVkeys = &n.Origin, &n.URL, &n.GRPC, make([]string, 2)
-	return PutKeys(e, n.Keys...)
+	return membership.PutKeys(e, n.Keys...)
 }
 
 // Request returns the city's request to join an alliance, signed by the node's keys. wish holds the city's name and its people's
@@ -64,7 +64,7 @@ func (n *Node) Request(alliance string, wish *registryv1.Member, now time.Time) 
 	e.Id, e.Country = &n.City, new(strings.ToUpper(n.City[:2]))
 	e.Http, e.Grpc, e.Operator = cmp.Or(wish.Http, e.Http), cmp.Or(wish.Grpc, e.Grpc), cmp.Or(wish.Operator, new(cmp.Or(n.Host, n.City)))
 	e.Kind = cmp.Or(wish.Kind, registryv1.MemberKind_MEMBER_KIND_CITY.Enum())
-	signers, note, err := Possession(n.Origin, n.Keys, now)
+	signers, note, err := membership.Possession(n.Origin, n.Keys, now)
 	if err != nil {
 		return nil, err
 	}
@@ -73,33 +73,32 @@ func (n *Node) Request(alliance string, wish *registryv1.Member, now time.Time) 
 	return act.Sign(what, signers...)
 }
 
-// Invitation lets an officer ask a node for its signatures. People pass it on as "https://town.example/#CODE".
-type Invitation struct{ URL, Code string }
-
-// codeLength is the number of characters of a code. They hold 80 bits.
-const codeLength = 16
-
 // Invitation derives the node's invitation from its node key, so that nothing needs to be stored.
-func (n *Node) Invitation() (Invitation, error) { return n.invitation("") }
+func (n *Node) Invitation() (membership.Invitation, error) { return n.invitation("") }
 
 // invitation derives the invitation that was made at a time, as the file of invitations spells it.
-func (n *Node) invitation(made string) (Invitation, error) {
+func (n *Node) invitation(made string) (membership.Invitation, error) {
 	signature, err := n.Keys[0].Signer().Sign(nil, []byte("cityproof invitation\n"+n.Origin+"\n"+made), crypto.Hash(0))
 	sum := sha256.Sum256(signature)
-	return Invitation{n.URL, strings.ToLower(base32.StdEncoding.EncodeToString(sum[:])[:codeLength])}, err
+	return membership.Invitation{URL: n.URL, Code: strings.ToLower(base32.StdEncoding.EncodeToString(sum[:])[:membership.CodeLength])}, err
 }
 
-func (i Invitation) String() string { return i.URL + "/#" + i.Code }
-
-// ErrInvitation means that a text is no invitation.
-var ErrInvitation = errors.New("an invitation looks like https://town.example/#abcd2345efgh6723")
-
-// ParseInvitation reads what Invitation.String writes.
-func ParseInvitation(s string) (Invitation, error) {
-	address, code, _ := strings.Cut(strings.TrimRight(s, ".,;)>"), "/#") // A mail may end its sentence there.
-	u, err := url.Parse(address)
-	if err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" || len(code) != codeLength {
-		return Invitation{}, ErrInvitation
+// Registry reads the origin, the address and the keys of a registry, as root.json names them.
+func Registry(m config.Member) (out root.Registry, err error) {
+	if out.Origin, err = m.Origin(); err != nil {
+		return out, err
 	}
-	return Invitation{address, code}, nil
+	out.URL, out.Operator = strings.TrimSuffix(m.URL, "/"), m.City
+	for _, file := range []string{m.Keys.LogEd25519, m.Keys.LogMLDSA44} {
+		key, err := signingkey.ReadFile(file, signingkey.PassphraseFile(m.Keys.PassphraseFile))
+		if err != nil {
+			return out, err
+		}
+		vkey, err := membership.LogVKey(out.Origin, key)
+		if err != nil {
+			return out, err
+		}
+		out.VKeys = append(out.VKeys, *vkey)
+	}
+	return out, nil
 }

@@ -9,6 +9,7 @@ import (
 	"crypto/subtle"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -22,6 +23,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -84,6 +86,7 @@ type Desk struct {
 	base string // "/TOKEN"
 	mux  *http.ServeMux
 
+	warnings  sync.Map // the texts that the next page shows
 	bookmarks paging.Memory
 	trial     atomic.Pointer[trial.Site] // nil until a table was tried
 
@@ -304,4 +307,16 @@ func (v *visit) attachment(sum [sha256.Size]byte) ([]byte, error) {
 		v.fetched[sum] = content
 	}
 	return content, err
+}
+
+// Warn has the next page show a warning. It may be called at any time.
+func (d *Desk) Warn(w profile.Warning) { d.warnings.Store(w.Text, nil) }
+
+func (d *Desk) takeWarnings() (texts []string) {
+	for text := range d.warnings.Range {
+		d.warnings.Delete(text)
+		texts = append(texts, words.Capital(text.(string)))
+	}
+	slices.Sort(texts)
+	return texts
 }

@@ -29,6 +29,7 @@ var files embed.FS
 
 // visit is one request. Templates use its exported fields and methods.
 type visit struct {
+	Warnings []string // in English
 	*words.Language
 	Title words.Phrase
 	// Trouble says what went wrong with the request, if the page is shown all the same.
@@ -75,7 +76,7 @@ var templates = describe.Templates{Folders: []fs.FS{files}, Funcs: template.Func
 
 // show sends a page.
 func (v *visit) show(status int, name string, title words.Phrase, data any) error {
-	v.Title, v.Data = title, data
+	v.Title, v.Data, v.Warnings = title, data, v.desk.takeWarnings()
 	if v.desk.known.stale && !strings.HasPrefix(name, "start") {
 		v.Notice = v.noticeOf("start.stale", "start.compare")
 	}

@@ -1,17 +1,23 @@
-package joining
+package membership
 
 import (
 	"crypto"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
+
+// SecretariatKind is the kind of the member that holds the others to account.
+const SecretariatKind = registryv1.MemberKind_MEMBER_KIND_SECRETARIAT
 
 // LogVKey returns the verifier key of one of a log's keys.
 func LogVKey(origin string, k *signingkey.Key) (*string, error) { return vkeyOf(origin, logType(k), k) }
@@ -58,7 +64,8 @@ func PutKeys(e *registryv1.Member, keys ...*signingkey.Key) (err error) {
 		case signingkey.Publisher:
 			e.Publishers = append(e.Publishers, &registryv1.PublisherKey{Key: k.Public(), Label: &k.Label})
 		default:
-			err = fmt.Errorf("%s is a %s key, which belongs in root.json and not in a city's entry", k.Label, k.Role)
+			err = office.Misuse.Of(fmt.Errorf("%s is a %s key, which belongs in root.json and not in a city's entry", k.Label, k.Role),
+				"cityproof alliance next-root changes the root keys and the secretariat's")
 		}
 		if err != nil {
 			return err
@@ -90,4 +97,36 @@ func Possession(origin string, keys []*signingkey.Key, now time.Time) (signers [
 		note, err = checkpoint.Sign(checkpoint.Checkpoint{Origin: origin, Root: proof.EmptyRoot()}, now, log...)
 	}
 	return signers, note, err
+}
+
+// Signers returns the signers of keys.
+func Signers(keys []*signingkey.Key) (out []crypto.Signer) {
+	for _, k := range keys {
+		out = append(out, k.Signer())
+	}
+	return out
+}
+
+// SetFields changes fields of an entry, as in "address=https://log.kanaalstad.example".
+func SetFields(e *registryv1.Member, fields []string) error {
+	for _, f := range fields {
+		name, value, _ := strings.Cut(f, "=")
+		into := map[string]**string{"name": &e.Name, "region": &e.Region, "operator": &e.Operator, "address": &e.Http, "grpc": &e.Grpc}[name]
+		kind, known := registryv1.MemberKind_value["MEMBER_KIND_"+strings.ToUpper(value)]
+		switch {
+		case into != nil && value != "":
+			*into = &value
+		case name == "kind" && known:
+			e.Kind = registryv1.MemberKind(kind).Enum()
+		default:
+			return office.Misuse.Of(fmt.Errorf("--set %s has an unknown field or value", f), "set name, region, operator, address or grpc, as in --set address=https://log.kanaalstad.example; of a new member also kind: city, region or secretariat")
+		}
+	}
+	return nil
+}
+
+// PartyOf returns a member as root.json names a witness.
+func PartyOf(m *act.Member) root.Party {
+	e := m.Entry
+	return root.Party{Member: e.GetId(), Operator: e.GetOperator(), Name: e.GetName(), Witness: e.GetWitnessVkey(), Mirror: e.GetMirrorVkey(), URL: e.GetHttp()}
 }

@@ -1,4 +1,4 @@
-package alliance
+package membership
 
 import (
 	"context"
@@ -7,11 +7,11 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/audit/remote"
-	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office/profile"
 )
 
-// Admission is "alliance admit" for the desk: a request to join that waits under its number.
+// Admission is a request to join that waits under its number.
 type Admission struct {
 	City, Name string
 	// Host is who runs the node, if the city does not.
@@ -26,25 +26,25 @@ type Admission struct {
 	Needed       int
 
 	in    *remote.Registry
-	paper *actFile
+	paper *Paper
 }
 
 // FindAdmission fetches the request with a number. It refuses one that the registry would refuse.
-func FindAdmission(ctx context.Context, a *app.App, rootFile string, n act.Number) (*Admission, error) {
-	in, err := a.ReadRegistry(ctx, rootFile)
+func FindAdmission(ctx context.Context, u *profile.Profile, rootFile string, n act.Number) (*Admission, error) {
+	in, err := u.ReadRegistry(ctx, rootFile)
 	if err != nil {
 		return nil, err
 	}
-	p, err := getRequest(ctx, a, in, in.Newest.Terms.Registry.URL, n, act.Admit)
+	p, err := GetRequest(ctx, u, in, in.Newest.Terms.Registry.URL, n, act.Admit)
 	if err != nil {
 		return nil, err
 	}
-	m, secretariat := p.signed.Member, in.Root().Terms.Secretariat
+	m, secretariat := p.Signed.Member, in.Root().Terms.Secretariat
 	r := &Admission{
 		City:   m.ID(),
 		Name:   m.Entry.GetName(),
-		Facts:  facts(m),
-		Reason: p.what.GetReason(),
+		Facts:  Facts(m),
+		Reason: p.What.GetReason(),
 		Needed: secretariat.Threshold,
 		in:     in,
 		paper:  p,
@@ -53,21 +53,22 @@ func FindAdmission(ctx context.Context, a *app.App, rootFile string, n act.Numbe
 		r.Host = operator
 	}
 	if known := in.Member(m.ID()); known != nil {
-		r.Entered = slices.EqualFunc(facts(known.Member), r.Facts, slices.Equal)
+		r.Entered = slices.EqualFunc(Facts(known.Member), r.Facts, slices.Equal)
 	}
 	for _, key := range secretariat.Keys {
-		if r.Keys = append(r.Keys, key); p.signed.SignedBy(key) {
+		if r.Keys = append(r.Keys, key); p.Signed.SignedBy(key) {
 			r.Signed = append(r.Signed, key)
 		}
 	}
 	if !r.Entered {
-		_, err = tryAct(in.Clone(), p.signed.Format())
+		p.Warn(u, in)
+		_, err = Try(in.Clone(), p.Signed.Format())
 	}
 	return r, err
 }
 
 // Sign signs the request, and reports whether the registry has entered it. If not, it waits for
 // another key under the same number.
-func (r *Admission) Sign(ctx context.Context, a *app.App, key *signingkey.Key) (entered bool, err error) {
-	return r.paper.advance(ctx, a, r.in, key)
+func (r *Admission) Sign(ctx context.Context, u *profile.Profile, key *signingkey.Key) (entered bool, err error) {
+	return r.paper.Advance(ctx, u, r.in, key)
 }

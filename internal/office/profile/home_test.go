@@ -1,4 +1,4 @@
-package app
+package profile
 
 import (
 	"os"
@@ -9,7 +9,7 @@ import (
 func TestSettingsAreFoundWithoutHOME(t *testing.T) {
 	t.Chdir(t.TempDir())
 	env := map[string]string{"USERPROFILE": "profile"}
-	a := &App{Getenv: func(name string) string { return env[name] }}
+	a := &Profile{Getenv: func(name string) string { return env[name] }}
 	want := func(got, path string) {
 		t.Helper()
 		if filepath.ToSlash(got) != path {

@@ -1,0 +1,89 @@
+package membership
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/audit/remote"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/profile"
+)
+
+// RequestKey asks to enter a key
+// under the first label that the city does not use, and returns the number that colleagues approve.
+func RequestKey(ctx context.Context, u *profile.Profile, rootFile, city string, key *signingkey.Key) (act.Number, error) {
+	in, m, err := FindMember(ctx, u, rootFile, city)
+	if err != nil {
+		return "", err
+	}
+	e := proto.CloneOf(m.Entry)
+	e.Publishers = append(e.Publishers, &registryv1.PublisherKey{Key: key.Public(), Label: new(FreeLabel(m))})
+	p := &Paper{What: ActOn(u.Now(), in.Roster, m, act.Change, e, "")}
+	p.Warn(u, in)
+	_, err = p.Advance(ctx, u, in, key)
+	return p.Number, err
+}
+
+// KeyChange is a request that adds or retires officers' keys, and changes nothing else.
+type KeyChange struct {
+	Adds, Retires []string // labels
+	Reason        string
+
+	in    *remote.Registry
+	paper *Paper
+}
+
+// FindKeyChange fetches the request with a number. It refuses one that is about another city, or
+// that does more than a KeyChange shows.
+func FindKeyChange(ctx context.Context, u *profile.Profile, rootFile, city string, n act.Number) (*KeyChange, error) {
+	in, m, err := FindMember(ctx, u, rootFile, city)
+	if err != nil {
+		return nil, err
+	}
+	p, err := GetRequest(ctx, u, in, in.Newest.Terms.Registry.URL, n, act.Change)
+	if err != nil {
+		return nil, err
+	}
+	was, now := m.Entry, proto.CloneOf(p.What.GetMember())
+	c := &KeyChange{
+		Adds:    labelsOnlyIn(now, was),
+		Retires: labelsOnlyIn(was, now),
+		Reason:  p.What.GetReason(),
+		in:      in,
+		paper:   p,
+	}
+	now.Publishers = was.GetPublishers()
+	if !proto.Equal(now, was) {
+		return nil, office.Refusal.Of(fmt.Errorf("the request %s is about more than the officers' keys of %s", n, city),
+			"cityproof key approve NUMBER shows all that it changes")
+	}
+	if !slices.Equal(p.What.GetPrevious(), m.LastAct[:]) {
+		return nil, office.Refusal.Of(errors.New("your city's keys have changed since this request was made"),
+			"if the new key is not accepted yet, your colleague must get a new number")
+	}
+	p.Warn(u, in)
+	return c, nil
+}
+
+// labelsOnlyIn returns the labels of the officers' keys that e has and other lacks.
+func labelsOnlyIn(e, other *registryv1.Member) (labels []string) {
+	for _, p := range e.GetPublishers() {
+		if !slices.ContainsFunc(other.GetPublishers(), func(o *registryv1.PublisherKey) bool { return proto.Equal(o, p) }) {
+			labels = append(labels, p.GetLabel())
+		}
+	}
+	return labels
+}
+
+// Approve signs the request, and reports whether the registry has entered it. If not, it waits for
+// another key under the same number.
+func (c *KeyChange) Approve(ctx context.Context, u *profile.Profile, keys ...*signingkey.Key) (entered bool, err error) {
+	return c.paper.Advance(ctx, u, c.in, keys...)
+}

@@ -1,0 +1,46 @@
+package profile
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/register/textfile"
+)
+
+// Trust reads the named trust file or, if file is empty, the one in the user's settings. It returns nil if
+// that default file does not exist.
+func (p *Profile) Trust(file string) (*receipt.Trust, error) {
+	named := file != ""
+	if !named {
+		file = p.ConfigFile("trust.json")
+	}
+	b, err := userfile.ReadText(file, receipt.MaxTrust)
+	if !named && p.noSettings(err) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, office.Misuse.Of(fmt.Errorf("reading trust: %w", err), "get trust.json from the city through a channel that you trust")
+	}
+	t, err := receipt.ParseTrust(textfile.Lines(b))
+	if err != nil {
+		return nil, office.Misuse.Of(fmt.Errorf("reading trust %s: %w", file, err), "get trust.json again from the city through a channel that you trust")
+	}
+	p.UsedTrust(t, named)
+	return t, nil
+}
+
+// ErrNoTrust means that the user has neither named nor saved a trust file.
+var ErrNoTrust = errors.New("there is no trust file, so there is nothing to check against")
+
+// NeedTrust is like Trust, but returns ErrNoTrust if there is no trust file.
+func (p *Profile) NeedTrust(file string) (*receipt.Trust, error) {
+	t, err := p.Trust(file)
+	if err == nil && t == nil {
+		return nil, office.Outage.Of(ErrNoTrust,
+			"give --trust trust.json, which you get from the city through a channel that you trust, or run cityproof use HOST")
+	}
+	return t, err
+}

@@ -91,7 +91,7 @@ func Alliance(ctx context.Context, opts AllianceOptions) (*AllianceReport, error
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	a.report.Roots = f.Versions()
+	a.report.Roots, a.report.Losses = f.Versions(), root.Losses(f.Roster().Roots())
 	a.report.finish()
 	return a.report, nil
 }

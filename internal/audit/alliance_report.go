@@ -15,6 +15,8 @@ type AllianceReport struct {
 	Findings
 	Registry RegistryReport `json:"registry"`
 	Members  []MemberReport `json:"members"`
+	// Losses are those that a pilot has declared.
+	Losses []root.Loss `json:"losses,omitempty"`
 	// Skipped are the former members whose logs no source shows.
 	Skipped []string `json:"skipped,omitempty"`
 	// Verifiers are those of the secretariat's log, if it was audited with its bodies.

@@ -44,7 +44,7 @@ func recallAt(ctx context.Context, opts AllianceOptions, r *roster.Roster, membe
 	}
 	head, _ := checkpoint.Unverified(note) // l.read refuses what can't be read.
 	own := ownNode(r, member)
-	l := recollection{log: logIn(opts.Memory, r.Roots()[0], member), member: r.Member(member), ofCopy: onlyCopies(opts.From, own, head.Origin)}
+	l := recollection{log: logIn(opts.Memory, r.Roots()[0], member), member: r.Member(member), roots: r.Roots(), ofCopy: onlyCopies(opts.From, own, head.Origin)}
 	l.read = func(note []byte) (*signedHead, error) { return readHead(r, note) }
 	for _, node := range nodes {
 		places := []string{client.MirrorURL(node, head.Origin), node + "/log"}
@@ -76,6 +76,14 @@ func recallAt(ctx context.Context, opts AllianceOptions, r *roster.Roster, membe
 	}
 	c := l.recall(ctx, note)
 	c.Member, c.Log, c.larger = member, cmp.Or(member, "the registry"), larger
+	if member != "" || c.Loss == nil {
+		return c
+	}
+	for _, id := range l.log.Others() {
+		if r.Member(id) == nil {
+			c.Says += ". The admission of " + id + " is lost, with all its records"
+		}
+	}
 	return c
 }
 
@@ -89,7 +97,7 @@ func RecallMember(ctx context.Context, heads *memory.Heads, roots []*root.Root, 
 	if heads == nil {
 		return unremembered(note)
 	}
-	l := recollection{log: logIn(heads, roots[0], m.ID()), member: m}
+	l := recollection{log: logIn(heads, roots[0], m.ID()), member: m, roots: roots}
 	l.read = func(note []byte) (*signedHead, error) {
 		keys, err := m.LogKeys(note)
 		if err != nil {
@@ -109,7 +117,7 @@ func RecallLone(ctx context.Context, heads *memory.Heads, trust *receipt.Trust, 
 		return unremembered(note)
 	}
 	keys := KeysOf(trust)
-	l := recollection{log: heads.Log(trust.Origin, keys[0].Key().String(), "log")}
+	l := recollection{log: heads.Log(trust.Origin, keys[0].Key().String(), "log"), trust: trust}
 	l.read = func(note []byte) (*signedHead, error) {
 		if trust.Policy == nil {
 			return headBy(note, keys, true)
@@ -138,6 +146,8 @@ func unremembered(note []byte) Continuation {
 type recollection struct {
 	log    memory.Log
 	member *roster.Member // nil for the registry and for a lone log
+	roots  []*root.Root   // nil for a lone log
+	trust  *receipt.Trust // of a lone log
 	ofCopy bool           // see Continuation.OfCopy
 	copies tileCopies
 	read   func(note []byte) (*signedHead, error)
@@ -174,6 +184,13 @@ func (l *recollection) recall(ctx context.Context, note []byte) (c Continuation)
 	name := fmt.Sprintf("%08x", now.keys[0].Key().ID())
 	fork, unread := l.log.Fork(name)
 	known, err := l.log.Read()
+	if l.trust != nil && !l.log.Alarmed() {
+		for _, e := range slices.Backward(l.trust.Earlier) {
+			if known == nil && l.trust.Losses(e.Origin) != nil {
+				known = l.log.Under(e.Origin)
+			}
+		}
+	}
 	switch err = cmp.Or(err, unread); {
 	case fork != nil:
 		c = Continuation{Outcome: Forked, Says: "the log signed two histories, as an earlier command found", Evidence: fork.Format(), Proof: l.log.ForkFile(name)}
@@ -228,8 +245,15 @@ func (l *recollection) compare(ctx context.Context, known []memory.Head, now *si
 	gravity := []Outcome{NotCompared, Continues, Dropped, Behind, Unproven, Forked}
 	worst := Continuation{Outcome: NotCompared}
 	for _, h := range known {
+		loss := root.LossSince(l.roots, []byte(h.Note))
+		if l.trust != nil {
+			loss = root.Span(l.trust.Losses(h.Origin))
+		}
 		// If other keys signed it, no evidence can be built with these.
-		c, _ := continuation(ctx, l.member, sources, &signedHead{Checkpoint: h.Checkpoint, note: []byte(h.Note), keys: now.keys}, now, nil)
+		c, _ := continuation(ctx, l.member, loss, sources, &signedHead{Checkpoint: h.Checkpoint, note: []byte(h.Note), keys: now.keys}, now, nil)
+		if c.Outcome == Dropped {
+			l.log.KeepDropped(h)
+		}
 		if cmp.Or(slices.Index(gravity, c.Outcome)-slices.Index(gravity, worst.Outcome), cmp.Compare(c.Size, worst.Size)) > 0 {
 			worst = c
 		}

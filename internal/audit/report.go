@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -70,6 +71,8 @@ type Report struct {
 	City    string `json:"city,omitempty"` // of the log's owner
 	Size    uint64 `json:"size"`
 	Root    string `json:"root,omitempty"` // base64
+	// Losses are those that a lone log has declared.
+	Losses []root.Loss `json:"losses,omitempty"`
 	Findings
 	// Since is the comparison with a head seen before.
 	Since *Comparison `json:"since,omitempty"`
@@ -264,7 +267,7 @@ func (t trouble) String() string {
 
 func newReport(opts Options) *Report {
 	r := &Report{
-		Version: 1, Origin: opts.Trust.Origin, City: opts.Trust.City,
+		Version: 1, Origin: opts.Trust.Origin, City: opts.Trust.City, Losses: opts.Trust.Losses(""),
 		Kinds: map[string]uint64{}, Operations: map[string]uint64{}, Provenances: map[string]uint64{}, Warnings: map[string]uint64{},
 	}
 	if opts.Roster != nil {

@@ -82,6 +82,8 @@ type Continuation struct {
 	Says    string  `json:"says"`
 	// Evidence holds both heads of a fork.
 	Evidence []byte `json:"evidence,omitempty"`
+	// Loss is set if the head was dropped by a declared loss.
+	Loss *root.Loss `json:"loss,omitempty"`
 
 	// The rest is set only by a comparison with the memory.
 
@@ -125,7 +127,11 @@ func (a *allianceAuditor) recall() error {
 		return fmt.Errorf("%w: they are of another alliance, whose first root.json has the fingerprint %.64q", ErrSaved, s.Alliance)
 	default:
 		next.Registry = s.Registry
-		maps.Copy(next.Members, s.Members)
+		for id, note := range s.Members { // A loss may have taken a city's admission, and the registry's comparison tells that.
+			if _, err := a.savedHead(id, note); !errors.Is(err, roster.ErrUnknownKey) || root.LossSince(r.Roots(), []byte(note)) == nil {
+				next.Members[id] = note
+			}
+		}
 		head, _ := checkpoint.Unverified([]byte(s.Registry)) // savedHead refuses what can't be read.
 		hash, reached := r.RootAt(head.Size)
 		if _, err := a.savedHead("", s.Registry); err != nil && (reached || !errors.Is(err, roster.ErrUnknownKey)) {
@@ -201,7 +207,7 @@ func (a *allianceAuditor) since(ctx context.Context, member, saved string, out *
 		c.Outcome, c.Says = Unproven, "the registry that was read can't verify the saved head: "+err.Error()
 	default:
 		var fork *evidence.Evidence
-		if c, fork = continuation(ctx, r.Member(member), logs, old, now, heads); fork != nil {
+		if c, fork = continuation(ctx, r.Member(member), root.LossSince(r.Roots(), old.note), logs, old, now, heads); fork != nil {
 			a.accuse(fork)
 		}
 		if old.Size > now.Size && c.Outcome != Dropped {
@@ -221,8 +227,9 @@ func (a *allianceAuditor) since(ctx context.Context, member, saved string, out *
 }
 
 // continuation decides how a log stands to a head that was saved or remembered. m is nil for the
-// registry and for a lone log, and heads are others that the caller has compared with now.
-func continuation[S tile.Source](ctx context.Context, m *roster.Member, logs []S, old, now *signedHead, heads []sighting) (Continuation, *evidence.Evidence) {
+// registry and for a lone log, and heads are others that the caller has compared with now. loss is
+// what was declared since the old head, or nil.
+func continuation[S tile.Source](ctx context.Context, m *roster.Member, loss *root.Loss, logs []S, old, now *signedHead, heads []sighting) (Continuation, *evidence.Evidence) {
 	found := func(o Outcome, format string, args ...any) (Continuation, *evidence.Evidence) {
 		return Continuation{Size: old.Size, Outcome: o, Says: fmt.Sprintf(format, args...)}, nil
 	}
@@ -230,7 +237,11 @@ func continuation[S tile.Source](ctx context.Context, m *roster.Member, logs []S
 	differs := err == nil && !same
 	end, chosen := chosenEnd(m, old.Origin)
 	switch {
-	case m != nil && old.Origin != m.Origin() && !slices.ContainsFunc(m.Earlier, func(e roster.Earlier) bool { return e.Origin == old.Origin }):
+	case loss != nil && old.Origin != now.Origin && (differs || old.Size > now.Size):
+		c, _ := found(Dropped, "it was %s. It no longer has all of the %d entries that you saw", loss, old.Size)
+		c.Loss = loss
+		return c, nil
+	case loss == nil && m != nil && old.Origin != m.Origin() && !slices.ContainsFunc(m.Earlier, func(e roster.Earlier) bool { return e.Origin == old.Origin }):
 		return found(Behind, "it has moved to %s, which the sources don't show: they are behind", old.Origin)
 	case chosen && old.Size > end:
 		return found(Dropped, "the root holders ended %s at size %d, which dropped %d of the %d saved entries", old.Origin, end, old.Size-end, old.Size)

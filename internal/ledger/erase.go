@@ -292,8 +292,8 @@ func (l *Ledger) erase(ctx context.Context, o order) error {
 			return err
 		}
 	}
-	_, erased, err := l.bodies.Erased(o.body)
-	if err == nil && !erased {
+	by, erased, err := l.bodies.Erased(o.body)
+	if err == nil && (!erased || by == noticeLost) {
 		err = l.bodies.Erase(o.body, o.notice)
 	}
 	if err != nil {

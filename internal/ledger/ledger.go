@@ -51,6 +51,8 @@ type Options struct {
 	State string
 	// Publisher says which keys may publish.
 	Publisher PublisherFunc
+	// FirstNumber is the lowest that NextNumber returns. Lower ones may be those of lost records.
+	FirstNumber uint32
 	// Quota bounds each publisher; the zero value is the default.
 	Quota Quota
 	// Now is the clock; default time.Now.
@@ -88,6 +90,7 @@ type Ledger struct {
 	onPublish        func()
 	logger           *slog.Logger
 	known            bool
+	firstNumber      uint32
 	source           Source // of a copy; nil otherwise
 
 	published atomic.Pointer[Published]
@@ -131,6 +134,7 @@ func Open(ctx context.Context, opts Options) (*Ledger, error) {
 		logger:        opts.Logger,
 		known:         opts.Known,
 		backend:       opts.Backend,
+		firstNumber:   opts.FirstNumber,
 	}
 	if l.now == nil {
 		l.now = time.Now

@@ -379,7 +379,11 @@ func (l *Ledger) checkNewBody(r pebble.Reader, i int, sum [sha256.Size]byte, bat
 	batch[sum] = true
 	notice, gone, err := l.bodies.Erased(sum)
 	if gone {
-		return &MalformedError{i, fmt.Errorf("this very body was erased by the notice at entry %d: it is not stored again", notice)}
+		by := fmt.Sprint("the notice at entry ", notice)
+		if notice == noticeLost {
+			by = "a notice that a restore has lost"
+		}
+		return &MalformedError{i, fmt.Errorf("this very body was erased by %s: it is not stored again", by)}
 	}
 	return err
 }

@@ -178,7 +178,8 @@ func (l *Ledger) visible(rev *revision) bool {
 // NextNumber returns the first number of a kind that was never used. It reserves
 // nothing.
 func (l *Ledger) NextNumber(k declaration.Kind) (uint32, error) {
-	return records{l.db.Reader()}.nextNumber(k)
+	next, err := records{l.db.Reader()}.nextNumber(k)
+	return max(next, l.firstNumber), err
 }
 
 // Lookup finds the subject of a kind with a nickname: the live one, else one that

@@ -99,15 +99,19 @@ func (r *refill) run(ctx context.Context) error {
 				"move the data directory away, and the node downloads the whole log again", root, size, theirs)
 		}
 	}
+	if err := r.copy(ctx); err != nil {
+		return err
+	}
+	return r.finish(ctx)
+}
+
+func (r *refill) copy(ctx context.Context) error {
 	for first := uint64(0); first < r.head.Size; first += tile.FullWidth {
 		if err := r.bundle(ctx, first); err != nil {
 			return err
 		}
 	}
-	if err := r.attachments(); err != nil {
-		return err
-	}
-	return r.finish(ctx)
+	return r.attachments()
 }
 
 // bundle stores the missing entries of an entry bundle, and their files.

@@ -137,6 +137,7 @@ func (m *member) openLog(ctx context.Context) (err error) {
 		Log:           m.log,
 		Bodies:        m.openBodies(),
 		Signer:        m.signer,
+		FirstNumber:   m.cfg.FirstNumber,
 		State:         m.cfg.State,
 		Publisher:     m.role.publisher,
 		Obey:          m.role.obey,

@@ -14,6 +14,9 @@ import (
 func (n *node) pages(s *site, streets func() web.Streets) http.Handler {
 	opts := web.Options{URL: strings.TrimSuffix(s.cfg.URL, "/"), City: s.cfg.City, Gate: n.gate, Now: n.cfg.Now, Logger: n.opts.Logger}
 	opts.Complain, opts.Policy = s.complaints.take, s.trust.Policy()
+	if s.alliance == nil {
+		opts.Losses = s.trust.Current().Losses("")
+	}
 	opts.Base, opts.Judge = publicPath(s.cfg), s.judge
 	opts.Streets, opts.DaysToPlay = streets, n.cfg.DaysBehind
 	var err error

@@ -152,7 +152,7 @@ func (c *cityRole) waitsForBeginning(moved bool) string {
 func (c *cityRole) earlier() (out []*ledgerv1.EarlierLog) {
 	own := c.local.Entry()
 	if own == nil {
-		return nil
+		return c.lone.earlier()
 	}
 	for _, e := range own.Earlier {
 		if e.End != nil {

@@ -41,11 +41,17 @@ func (l *loneRole) publishers() []ed25519.PublicKey {
 // obey erases at once, because nobody else judges the log's keys.
 func (*loneRole) obey(*declaration.Signed, uint64) (now, never bool) { return true, false }
 
-func (*loneRole) refusalReason() string           { return "" }
-func (*loneRole) mirrors() []*client.LogReader    { return nil }
-func (*loneRole) earlier() []*ledgerv1.EarlierLog { return nil }
-func (*loneRole) inAlliance(string) bool          { return false }
-func (*loneRole) watch(*telemetry.Metrics)        {}
+func (*loneRole) refusalReason() string        { return "" }
+func (*loneRole) mirrors() []*client.LogReader { return nil }
+func (*loneRole) inAlliance(string) bool       { return false }
+func (*loneRole) watch(*telemetry.Metrics)     {}
+
+func (l *loneRole) earlier() (out []*ledgerv1.EarlierLog) {
+	for _, e := range l.trust.Current().Earlier {
+		out = append(out, &ledgerv1.EarlierLog{Origin: e.Origin, Size: e.Size})
+	}
+	return out
+}
 
 func (l *loneRole) mayCosign() error { return l.fit() }
 

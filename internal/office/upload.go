@@ -16,15 +16,17 @@ import (
 
 // upload sends the files that the drafts name and the node doesn't have.
 func (o *Office) upload(ctx context.Context, p *Part) error {
-	return p.eachFile(func(data []byte) error {
-		for _, piece := range draft.Pieces(data) {
-			size := uint32(len(piece)) //nolint:gosec // at most declaration.MaxAttachment
-			if _, err := o.Node.UploadAttachment(ctx, bytes.NewReader(piece), size, sha256.Sum256(piece), o.Key.Signer()); err != nil {
-				return err
-			}
+	return p.eachFile(func(data []byte) error { return o.uploadFile(ctx, data) })
+}
+
+func (o *Office) uploadFile(ctx context.Context, data []byte) error {
+	for _, piece := range draft.Pieces(data) {
+		size := uint32(len(piece)) //nolint:gosec // at most declaration.MaxAttachment
+		if _, err := o.Node.UploadAttachment(ctx, bytes.NewReader(piece), size, sha256.Sum256(piece), o.Key.Signer()); err != nil {
+			return err
 		}
-		return nil
-	})
+	}
+	return nil
 }
 
 // eachFile reads the files that the drafts name, and refuses one that must not be published.

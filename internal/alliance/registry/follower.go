@@ -469,6 +469,7 @@ func (f *Follower) replay(ctx context.Context, src Source, head checkpoint.Check
 		return nil, errors.New("the registry is empty")
 	}
 	switch theirs, ok := r.RootAt(final.Size()); { // final entries stay final, even if the registry has moved
+	case len(final.Roots()) < len(r.Roots()) && root.Losses(r.Roots()[max(len(final.Roots())-1, 0):]) != nil: // Adopt checks these versions.
 	case ok && theirs != final.TreeRoot():
 		return nil, &ForkError{Size: final.Size(), Ours: final.TreeRoot(), Theirs: theirs, Note: note}
 	case !ok && !isOf(final, head.Origin):

@@ -133,6 +133,37 @@ func (l Log) Keep(head Head, replaced []Head) bool {
 	return true
 }
 
+// KeepDropped saves a head that the log has given up. It proves what the log once showed.
+func (l Log) KeepDropped(h Head) {
+	l.write(filepath.Join(l.Dir, fmt.Sprintf("%d-%.4x.dropped", h.Size, h.Root[:])), []byte(h.Note))
+}
+
+// Others returns the names of the other remembered logs of the same alliance.
+func (l Log) Others() (names []string) {
+	all, _ := os.ReadDir(filepath.Dir(l.Dir)) // Without the folder there are none.
+	for _, other := range all {
+		if other.IsDir() && other.Name() != filepath.Base(l.Dir) {
+			names = append(names, other.Name())
+		}
+	}
+	return names
+}
+
+// Under returns the heads that a lone log had under an earlier origin, whatever its keys were. Keep
+// does not remove them.
+func (l Log) Under(origin string) (heads []Head) {
+	namesakes := filepath.Join(l.heads.Dir, fileName(origin))
+	all, _ := os.ReadDir(namesakes) // Without the folder there are none.
+	for _, identity := range all {
+		found, _ := Log{Dir: filepath.Join(namesakes, identity.Name(), filepath.Base(l.Dir))}.Read()
+		for _, h := range found {
+			h.file = ""
+			heads = append(heads, h)
+		}
+	}
+	return heads
+}
+
 // KeepAlarm notes beside the folder that the reader was told how to give it up.
 func (l Log) KeepAlarm() { l.write(l.Dir+".alarm", nil) }
 

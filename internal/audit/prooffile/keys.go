@@ -64,7 +64,7 @@ func (k Keys) Check(p *Proof) *Result {
 			continue
 		}
 		if then := p.check(known[:n], nil); then.Verdict == True {
-			return out.fail(replaced(then, known[n]))
+			return out.fail(replaced(then, known[n], root.Span(root.Losses(known[n-1:]))))
 		}
 	}
 	if out.Verdict == CouldNotTell && p.file != nil && len(p.file.versions) > 0 && p.file.versions[0].Terms.Alliance != k.Root.Terms.Alliance {
@@ -75,13 +75,16 @@ func (k Keys) Check(p *Proof) *Result {
 }
 
 // replaced explains a result that is true only by the version before next.
-func replaced(then *Result, next *root.Root) error {
+func replaced(then *Result, next *root.Root, loss *root.Loss) error {
 	who, when := "witnesses were", ""
 	if then.By.SameWitnesses(next) {
 		who = "registry was"
 	}
 	if at := cmp.Or(then.Dated, then.seen); !at.IsZero() {
 		when = "; its witnesses date it " + at.Format(time.RFC3339)
+	}
+	if loss != nil {
+		when += ". The pilot was " + loss.String()
 	}
 	return undecided(fmt.Errorf("it is true by version %d of root.json, whose %s replaced%s. Former keys prove nothing alone, so renew the receipt or dossier (cityproof receipt renew)", then.By.Version, who, when),
 		"nothing in it was found false. Run cityproof receipt renew FILE; if the alliance has ended, add --node with the folder of its archive")

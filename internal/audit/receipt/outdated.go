@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/lazy"
 )
@@ -37,6 +38,9 @@ func (t *Trust) Missed(now *Trust) (deeds []string) {
 		}
 	}
 	if t.Origin != now.Origin {
+		if l := root.Span(now.Losses(t.Origin)); l != nil && now.Continues(t.Origin) {
+			return []string{"had its log " + l.String()}
+		}
 		add(t.City != "" && t.City == now.City, "begun a new log")
 		return deeds
 	}
@@ -54,4 +58,22 @@ func (t *Trust) Missed(now *Trust) (deeds []string) {
 	}
 	add(!bytes.Equal(appendPolicy(nil, t.Policy), appendPolicy(nil, now.Policy)), "changed its witnesses")
 	return deeds
+}
+
+// Continues reports whether the log has an origin, or goes on from one that had it.
+func (t *Trust) Continues(origin string) bool {
+	return t.Origin == origin || slices.ContainsFunc(t.Earlier, func(e Earlier) bool { return e.Origin == origin })
+}
+
+// Losses returns those that a lone log has declared since it had an origin. For any other origin it
+// returns all.
+func (t *Trust) Losses(since string) (all []root.Loss) {
+	for i, e := range append(slices.Clip(t.Earlier), Earlier{Origin: t.Origin}) {
+		if l := root.LossIn(e.Origin); e.Origin == since {
+			all = nil
+		} else if l != nil && i > 0 {
+			all = append(all, *l)
+		}
+	}
+	return all
 }

@@ -28,11 +28,12 @@ type city struct {
 	turn     int             // which other node is asked next
 	quickest remote.Quickest // which source is asked first for a body
 
-	live  *audit.Live
-	past  *past
-	queue []audit.Entry // read, and not reported yet
-	begun bool          // this process has read the log up to a final head
-	first bool          // the last look was the first ever
+	member *roster.Member // as it was last known; nil for a lone log
+	live   *audit.Live
+	past   *past
+	queue  []audit.Entry // read, and not reported yet
+	begun  bool          // this process has read the log up to a final head
+	first  bool          // the last look was the first ever
 
 	passed  string    // see recall
 	lacks   bool      // a body for the present entry could not be fetched
@@ -78,11 +79,23 @@ func (c *city) restart(origin string) {
 	c.Origin, c.Schema, c.past, c.begun = origin, declaration.Schema, newPast(), false
 }
 
+// forgetFrom makes news of the entries beyond a former log's end. Others may have stood there before.
+func (c *city) forgetFrom(end uint64) {
+	c.News = min(c.News, end)
+	maps.DeleteFunc(c.Unread, func(index uint64, _ bool) bool { return index >= end })
+}
+
 // look takes one city's news.
 func (c *city) look(ctx context.Context) {
 	m := c.w.follower.Roster().Member(c.ID)
-	if c.Origin != m.Origin() { // A moved log begins with the old one's entries, which are no news.
+	if m == nil { // Its admission is lost.
+		return
+	}
+	if c.member = m; c.Origin != m.Origin() { // A moved log begins with the old one's entries, which are no news.
 		c.Moved, c.Told = c.Origin != "", false
+		if i := slices.IndexFunc(m.Earlier, func(e roster.Earlier) bool { return e.Origin == c.Origin && e.Named }); i >= 0 {
+			c.forgetFrom(m.Earlier[i].End.Size)
+		}
 	}
 	if c.Origin != m.Origin() || c.Schema != declaration.Schema {
 		c.restart(m.Origin())
@@ -242,18 +255,19 @@ func (c *city) read(ctx context.Context, node string, log *client.LogReader, get
 	r, err := c.w.rosterFor(ctx, node, final)
 	if err != nil { // The head may still prove a fork.
 		r = c.w.follower.Roster()
-		return cmp.Or(c.live.Compare(ctx, r, r.Member(c.ID), log, final.Checkpoint), err)
+		return cmp.Or(c.live.Compare(ctx, r, cmp.Or(r.Member(c.ID), c.member), log, final.Checkpoint), err)
 	}
 	m := r.Member(c.ID)
-	if m.Origin() != c.Origin {
+	if m == nil || m.Origin() != c.Origin {
 		return errors.New("the log has moved")
 	}
+	c.member = m
 	if err := c.w.recall(ctx, c.ID, final.Checkpoint, &c.passed); err != nil {
 		return err
 	}
 	if from := m.From(c.Origin); c.Moved && from != nil && from.End != nil {
 		c.Moved = false
-		c.News = min(c.News, from.End.Size) // The move may have dropped entries that were reported.
+		c.forgetFrom(from.End.Size)
 	}
 	return c.live.Update(ctx, r, m, log, final.Checkpoint, each)
 }
@@ -299,7 +313,7 @@ func (c *city) rawBody(ctx context.Context, src *client.LogReader, s *declaratio
 	sources := []*client.LogReader{src}
 	var nodes []string
 	if c.w.follower != nil {
-		nodes = c.w.nodes(c.w.follower.Roster().Member(c.ID).Entry.GetHttp())
+		nodes = c.w.nodes(c.member.Entry.GetHttp())
 	}
 	for _, node := range nodes {
 		if get, err := c.w.opts.Open(client.MirrorURL(node, c.Origin)); err == nil {
@@ -326,7 +340,7 @@ func (c *city) checkGone(claim *client.GoneError, s *declaration.Statement) (err
 	var trust *receipt.Trust
 	if lone := c.w.opts.Lone; lone != nil {
 		trust = lone.Trust
-	} else if trust, err = receipt.TrustIn(c.w.follower.Roster().Member(c.ID)); err != nil {
+	} else if trust, err = receipt.TrustIn(c.member); err != nil {
 		return err
 	}
 	_, _, err = client.CheckGone(claim.Answer, trust, s, c.past.leaves[s.BodySHA256])

@@ -5,6 +5,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/register/changes"
 )
 
@@ -58,6 +59,8 @@ type Event struct {
 	Size uint64 `json:"size,omitempty"`
 	// Light of a log that fell silent or lives again, and of a state.
 	Light logtime.Light `json:"light,omitempty"`
+	// Loss is the period of a declared loss. Such an event passes every filter.
+	Loss *root.Loss `json:"loss,omitempty"`
 	// Proof is the evidence itself.
 	Proof []byte `json:"proof,omitempty"`
 

@@ -5,8 +5,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
@@ -103,7 +105,11 @@ func (c *city) admit(ctx context.Context, log *client.LogReader, trust *receipt.
 		return &client.DamagedError{From: log.String(), Path: "checkpoint", Err: err}
 	}
 	key := c.loneKey().String()
-	if c.Key != key {
+	i := slices.IndexFunc(trust.Earlier, func(e receipt.Earlier) bool { return e.Origin == c.Origin })
+	if loss := root.Span(trust.Losses(c.Origin)); loss != nil && i >= 0 {
+		c.once(Event{Kind: Member, Text: "its log was " + loss.String(), Loss: loss})
+		c.forgetFrom(trust.Earlier[i].Size)
+	} else if c.Key != key {
 		if err = c.live.VerifyPrefixOf(ctx, log, head.Checkpoint); errors.Is(err, audit.ErrOtherEntries) {
 			c.w.broken = fmt.Errorf("%w, with other entries and the key %s", ErrForeign, c.Key)
 		}

@@ -47,7 +47,7 @@ func (w *Watcher) recall(ctx context.Context, city string, note []byte, passed *
 		}
 		w.once(e)
 	default:
-		if e.Kind = State; c.Outcome == audit.Dropped || c.Outcome == audit.Behind {
+		if e.Kind = State; c.Outcome == audit.Dropped && c.Loss == nil || c.Outcome == audit.Behind {
 			w.once(e)
 		}
 		if c.Outcome != audit.NotCompared || c.Kept {
@@ -72,7 +72,7 @@ func (c *city) checkOwn(ctx context.Context, note []byte, final uint64) {
 
 // sayDoubts reports the registry's proofs against a city that no node has handed out.
 func (c *city) sayDoubts() {
-	for _, d := range c.w.follower.Roster().Member(c.ID).Doubts {
+	for _, d := range c.member.Doubts {
 		c.once(Event{Kind: Evidence, name: proofName(d.Key), Check: "cityproof alliance show " + c.ID, Text: fmt.Sprintf("there is proof in the registry against its key %v", d.Key)})
 	}
 }

@@ -4,13 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"slices"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit"
-	"github.com/cityproof/cityproof/internal/audit/receipt"
 )
 
 // Saved is all that a Watcher needs to go on in another process. The zero value is a first run.
@@ -71,7 +69,7 @@ func (w *Watcher) keeps() bool { return w.opts.Saved != nil }
 func (w *Watcher) resume() error {
 	s, name, moved := w.saved, "", false
 	if lone := w.opts.Lone; lone != nil {
-		name, moved = lone.Trust.Origin, slices.ContainsFunc(lone.Trust.Earlier, func(e receipt.Earlier) bool { return e.Origin == s.Of })
+		name, moved = lone.Trust.Origin, lone.Trust.Continues(s.Of)
 	} else if name = w.opts.Root.Terms.Alliance; s.Of == name {
 		w.checkRoot(w.opts.Root)
 	}

@@ -208,7 +208,7 @@ func (w *Watcher) Verdict() audit.Verdict {
 func (w *Watcher) members() (out []*roster.Member, err error) {
 	r := cmp.Or(w.known, w.follower.Roster())
 	for _, id := range w.opts.Members {
-		if r.Size() > 0 && r.Member(id) == nil {
+		if r.Size() > 0 && r.Member(id) == nil && w.saved.Logs[id] == nil { // A loss can take an admission.
 			return nil, &audit.UnknownMemberError{ID: id}
 		}
 	}

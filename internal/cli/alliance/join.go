@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -20,6 +21,8 @@ import (
 	"github.com/cityproof/cityproof/internal/node/joining"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // joinFlags holds the flags of join-request.
@@ -235,4 +238,31 @@ func sayHost(a *app.App, invited *client.Invited) {
 	for _, id := range ids {
 		a.Say("%s", a.Fit(words.English().Text(id)))
 	}
+}
+
+// moveHere writes the node into an entry, and returns its keys. If the entry names a log from before a
+// restore, it also returns where that ended, as the running node shows it.
+func (n *nodeFile) moveHere(ctx context.Context, a *app.App, e *registryv1.Member) (_ []*signingkey.Key, end *registryv1.LogHead, err error) {
+	node, err := n.open(a)
+	if err == nil {
+		node, err = node.After(e.GetOrigin())
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, earlier := range node.Earlier {
+		if earlier.Origin != e.GetOrigin() {
+			continue
+		}
+		var hash proof.Hash
+		log, err := a.Nodes.Reader(node.URL + "/log")
+		if err == nil {
+			hash, err = tile.Root(ctx, log, earlier.Size)
+		}
+		if err != nil {
+			return nil, nil, app.Unknown(err, "the city's node must run")
+		}
+		end = &registryv1.LogHead{Origin: &earlier.Origin, Size: &earlier.Size, Root: hash[:]}
+	}
+	return node.Keys, end, node.Enter(e)
 }

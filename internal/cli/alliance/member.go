@@ -137,15 +137,13 @@ func changeEntry(ctx context.Context, a *app.App, c *changing) error {
 	if err != nil {
 		return err
 	}
+	var end *registryv1.LogHead
 	if node != nil && node.origin != m.Origin() {
-		opened, err := node.open(a)
-		if err == nil {
-			err = opened.Enter(e)
-		}
-		if err != nil {
+		var own []*signingkey.Key
+		if own, end, err = node.moveHere(ctx, a, e); err != nil {
 			return err
 		}
-		kind, keys = act.Move, append(keys, opened.Keys...)
+		kind, keys = act.Move, append(keys, own...)
 	}
 	for _, label := range c.drop {
 		n := len(e.Publishers)
@@ -179,7 +177,7 @@ func changeEntry(ctx context.Context, a *app.App, c *changing) error {
 		}
 		what.End = &registryv1.LogHead{Origin: &head.Origin, Size: &head.Size, Root: head.Root[:]}
 	} else if kind == act.Move {
-		what.End = unbegunEnd(ctx, a, in, m)
+		what.End = cmp.Or(end, unbegunEnd(ctx, a, in, m))
 	}
 	if err := checkMove(in, c, m, what); err != nil {
 		return err

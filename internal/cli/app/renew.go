@@ -1,6 +1,8 @@
 package app
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -74,6 +76,9 @@ func (a *App) renewAll(ctx context.Context, wait time.Duration, files []string, 
 			}
 			time.Sleep(pollInterval)
 		}
+		if errors.Is(err, errLost) {
+			return Unknown(fmt.Errorf("%s: %w", file, err), "keep the receipt, which shows what the city signed. Its officer can publish it again with cityproof resend")
+		}
 		if errors.Is(err, proof.ErrMismatch) {
 			return Unknown(fmt.Errorf("%s: the log that this node shows has another entry in its place: %w", file, err),
 				"keep the receipt. If the city lost its disk before this was final, publish the record again; otherwise run cityproof audit")
@@ -143,6 +148,9 @@ func (a *App) renewAt(ctx context.Context, place string, v *root.Root, old *rece
 	if err != nil {
 		return nil, "", err
 	}
+	if err := a.checkKept(ctx, place, v, now, old); err != nil {
+		return nil, "", err
+	}
 	if old.Proof.Index >= now.Head.Size {
 		return nil, "", &client.NotFoundError{From: place, Path: fmt.Sprintf("final head with entry %d", old.Proof.Index)}
 	}
@@ -175,6 +183,31 @@ func (a *App) renewAt(ctx context.Context, place string, v *root.Root, old *rece
 	}
 	file, err = fresh.Format()
 	return file, witnessesOf(verdict), err
+}
+
+var errLost = errors.New("the log no longer has this entry")
+
+// checkKept wraps errLost if a pilot has declared a loss, and its log went on without a receipt's entry.
+func (a *App) checkKept(ctx context.Context, place string, v *root.Root, now *client.VerifiedFinal, old *receipt.Receipt) error {
+	if !v.IsPilot() || bytes.HasPrefix(old.Proof.Checkpoint, []byte(now.Head.Origin+"\n")) {
+		return nil
+	}
+	versions, err := a.Profile().Roots(ctx, place, v)
+	loss := cmp.Or(root.LossSince(versions, old.Proof.Checkpoint), root.Span(root.Losses(versions)))
+	if loss == nil {
+		return err
+	}
+	log, _, err := client.LogAt(ctx, a.Nodes.Open, place, now.Head.Origin)
+	if err != nil {
+		return err
+	}
+	for e, err := range tile.NewTree(log, now.Head.Size, now.Head.Root).Entries(ctx, old.Proof.Index) {
+		if err != nil || bytes.Equal(e.Bytes, old.Statement) {
+			return err
+		}
+		break
+	}
+	return fmt.Errorf("%w: the pilot was %s", errLost, loss)
 }
 
 // witnessesOf returns the sentence of a verdict that names the witnesses.

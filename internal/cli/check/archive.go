@@ -135,7 +135,7 @@ func (r *archiver) write(ctx context.Context, a *app.App, x *index.Index, found 
 	defer folder.Close()
 	w := archive.NewWriter(folder, x)
 	if heads := found.Heads; heads == nil {
-		site.City = found.All[0].City
+		site.City, site.Losses = found.All[0].City, found.All[0].Trust.Losses("")
 		err = w.AddTrust(found.All[0].Trust)
 	} else if err = w.AddAlliance(heads); err == nil {
 		from := remote.CopiesAt(ctx, a.Nodes.Open, heads.Nodes, heads.Roster.Root().Terms.Registry.Origin)

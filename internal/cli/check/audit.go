@@ -285,6 +285,9 @@ func printAudit(a *app.App, r *audit.Report, noBodies bool) {
 		city = " of " + term.Line(r.City)
 	}
 	a.Say("%s%s: %s", term.Line(r.Origin), city, term.Count(r.Size, "entry", "entries"))
+	for _, loss := range r.Losses {
+		a.Say("%s", a.Fit("This log was "+loss.String()+"."))
+	}
 	if r.Root != "" {
 		a.Say("root %s", r.Root)
 	}

@@ -143,6 +143,9 @@ func printAlliance(a *app.App, r *audit.AllianceReport, isPilot bool) {
 	for _, id := range r.Skipped {
 		a.Say("Not audited: %s has left, and no source shows its log.", id)
 	}
+	for _, loss := range r.Losses {
+		a.Say("%s", a.Fit("This pilot was "+loss.String()+"."))
+	}
 	printSince(a, r.Since)
 	printVerifiers(a, r)
 	var troubles []string

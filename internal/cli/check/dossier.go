@@ -197,7 +197,7 @@ func (d *dossier) open(ctx context.Context, a *app.App, x *index.Index, found *l
 			d.register.Root, d.alliance, d.authority = h.Roster.Root, h.Roster.Root(), h.Members[i].Authority
 			d.register.Roster = func() *roster.Roster { return h.Roster }
 		} else {
-			d.register.Policy = d.log.Trust.Policy
+			d.register.Policy, d.register.Losses = d.log.Trust.Policy, d.log.Trust.Losses("")
 		}
 		return nil
 	})

@@ -19,7 +19,7 @@ func Main(ctx context.Context, a *app.App, args []string, extra ...*cobra.Comman
 	}
 	cmd.AddCommand(runCommand(a), checkCommand(a), initCommand(a), keysCommand(a), publisherCommand(a),
 		fsckCommand(a), backupCommand(a), restoreCommand(a), adoptCommand(a), moveStoreCommand(a), witnessesCommand(a), hostCommand(a))
-	cmd.AddCommand(pilotCommand(a), leavePilotCommand(a), inviteCommand(a))
+	cmd.AddCommand(pilotCommand(a), leavePilotCommand(a), movePilotCommand(a), inviteCommand(a))
 	cmd.AddCommand(extra...)
 	return a.Execute(ctx, cmd, args, explain, modes()...)
 }
@@ -32,6 +32,8 @@ func modes() []app.Mode {
 		{On: "init", When: app.With("fingerprint"), Idle: "yes", Why: "root.json must have the --fingerprint"},
 		{On: "init", When: app.With("join alliance registry"), Idle: "publisher", Why: "in an alliance the registry says who may publish, whatever trust.json lists"},
 		{On: "pilot", When: app.With("plain"), Idle: "passphrase-file", Why: "--plain makes keys without a passphrase"},
+		{On: "restore", When: app.Without("after-loss"), Idle: "url passphrase-file json", Why: "it goes with --after-loss"},
+		{On: "restore", When: app.With("after-loss"), Idle: "city take-unsigned", Why: "--after-loss restores all that the backup has"},
 		{On: "witnesses", When: app.Without("request"), Idle: "contact list", Why: "it goes with --request"},
 	}
 }

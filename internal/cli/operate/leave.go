@@ -19,8 +19,10 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/check"
+	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/hosting"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/office/membership"
@@ -109,7 +111,7 @@ func (l *leaveFlags) run(ctx context.Context, a *app.App, city string) error {
 
 // review reads the city's log, and says what an admission needs to take it over.
 func (l *leaveFlags) review(ctx context.Context, a *app.App, address, city string) (*roster.Member, error) {
-	logs, done, err := app.FreshRegister(pilot.RootFile(l.dir), "", nil, nil).FindLogs(ctx, a)
+	logs, done, err := app.FreshRegister(pilot.NewestRootFile(l.dir), "", nil, nil).FindLogs(ctx, a)
 	if err != nil {
 		return nil, app.Unknown(err, "the pilot must run, and this machine must reach "+address)
 	}
@@ -127,12 +129,9 @@ func (l *leaveFlags) review(ctx context.Context, a *app.App, address, city strin
 }
 
 // sayNeededKeys lists the keys that have published in a log. An admission names only keys that sign
-// it, and no earlier log.
+// it.
 func sayNeededKeys(ctx context.Context, a *app.App, m *roster.Member, log *tile.Tree) error {
 	const anew = "the city must publish its records anew, in a new log: cityproof-node init --join"
-	if len(m.Earlier) > 0 {
-		return app.Refused(fmt.Errorf("the log of %s has moved, and an admission carries no earlier log", m.ID()), "nothing was changed; "+anew)
-	}
 	labels, seen := map[declaration.KeyID]string{}, map[declaration.KeyID]bool{}
 	for _, p := range m.Entry.GetPublishers() {
 		labels[declaration.KeyIDOf(p.GetKey())] = p.GetLabel()
@@ -181,10 +180,10 @@ func (l *leaveFlags) endMembership(ctx context.Context, a *app.App, city string)
 	if err := os.MkdirAll(filepath.Dir(archive), 0o700); err != nil {
 		return err
 	}
-	if err := check.Archive(ctx, a, pilot.RootFile(l.dir), archive); err != nil {
+	if err := check.Archive(ctx, a, pilot.NewestRootFile(l.dir), archive); err != nil {
 		return fmt.Errorf("archiving the pilot: %w", err)
 	}
-	in, m, err := membership.FindMember(ctx, a.Profile(), pilot.RootFile(l.dir), city)
+	in, m, err := membership.FindMember(ctx, a.Profile(), pilot.NewestRootFile(l.dir), city)
 	if err != nil {
 		return err
 	}
@@ -218,5 +217,9 @@ func sayDeparture(a *app.App, cfg *config.Config, file string) error {
 	a.Say("Start its node, and let other members reach %s:\n  cityproof-node run --config %s", cfg.GRPC.Public, app.ShellWord(file))
 	a.Say("The pilot forwards %s to %s.\nIf you end the pilot, your proxy must do that.\n", m.URL, cfg.HTTP.Listen)
 	a.Say("Its officers move the pilot's root.json out of their settings folder first.\nOnce the city is admitted, they run cityproof receipt renew on their receipts.")
+	if t, err := folder.ReadTrust(m.Trust); err == nil && t.Earlier != nil {
+		a.Say("Its log has had other names, so it needs %s after the admission, each by\n  cityproof member change --config %s --root ALLIANCE.json\nThe alliance's root holders sign with --accept-end: see docs/pilot.md.",
+			term.Count(len(t.Earlier), "move", "moves"), app.ShellWord(file))
+	}
 	return sayInvitation(a, cfg, m)
 }

@@ -5,10 +5,8 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
-	"log/slog"
 	"os"
 
-	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -189,133 +187,6 @@ func publisherAction(a *app.App, use, short string, do func(config.Member, ed255
 		}
 		fmt.Fprintln(a.Out, said)
 		return sayFingerprint(a, m)
-	}
-	return cmd
-}
-
-func backupCommand(a *app.App) *cobra.Command {
-	cmd := &cobra.Command{
-		Use:   "backup DIR --config FILE",
-		Short: "Copy the log, bodies and trust.json, but no keys or state",
-		Long: `Copy the log, bodies and trust.json into a folder, never keys or state. The node
-may run meanwhile.
-
-If the folder holds an earlier backup of this log, only new data is copied. The
-new backup replaces the old one when it is complete, so an interruption leaves
-the old one intact. Bodies that were erased on the node are removed from the
-backup too.`,
-		Args:    cobra.ExactArgs(1),
-		Example: "  cityproof-node backup /mnt/backup/cityproof --config /srv/cityproof/node.yaml",
-	}
-	file, city := configFlag(cmd), cityFlag(cmd)
-	asJSON := cmd.Flags().Bool("json", false, "print JSON")
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		m, err := memberOf(*file, *city)
-		if err != nil {
-			return err
-		}
-		report, end := a.Progress("copying", progressbar.OptionShowBytes(true))
-		got, err := admin.Backup(cmd.Context(), m, args[0], report, slog.New(slog.DiscardHandler))
-		end()
-		if err != nil {
-			return err
-		}
-		if *asJSON {
-			return term.PrintJSON(a.Out, got)
-		}
-		a.Say("Backed up a log of size %d to %s: %s copied, %s there already.\nKeys are not in it; keep their safe copy apart.",
-			got.Size, args[0], size(got.Copied), size(got.Kept))
-		return nil
-	}
-	return cmd
-}
-
-// size formats a number of bytes.
-func size(n int64) string {
-	switch {
-	case n < 1<<10:
-		return fmt.Sprintf("%d bytes", n)
-	case n < 1<<20:
-		return fmt.Sprintf("%.1f KiB", float64(n)/(1<<10))
-	case n < 1<<30:
-		return fmt.Sprintf("%.1f MiB", float64(n)/(1<<20))
-	}
-	return fmt.Sprintf("%.1f GiB", float64(n)/(1<<30))
-}
-
-// sayErasures tells what a restore has done about later erasures, and what it can't know.
-func sayErasures(a *app.App, m config.Member, got *admin.Restored, inStore bool) {
-	warn := func(text string) { a.Note("%s", term.Hang("warning: ", text, a.Width())) }
-	if got.Erased > 0 {
-		a.Note("Left out %s erased since. The backup itself is unchanged.", term.Count(got.Erased, "text that was", "texts that were"))
-	}
-	for _, err := range got.Troubles {
-		warn(term.Line(err.Error()))
-	}
-	const risk = "erased text may come back, because the backup may lack erasures that this disk does not know of. "
-	switch {
-	case !got.MayLackErasures:
-	case inStore:
-		warn("erased text may come back until the node has caught up with its store.")
-	case m.Root != "":
-		warn(risk + "The node erases it again when it has fetched the later entries from the mirrors.")
-	default:
-		warn(risk + "Ask the officers before you start the node. If they have erased more, move the data away, and restore again with --erasures-from and their receipts.")
-	}
-}
-
-func restoreCommand(a *app.App) *cobra.Command {
-	cmd := &cobra.Command{
-		Use:   "restore DIR --config FILE",
-		Short: "Restore lost data from a backup",
-		Long: `Restore lost data from a backup.
-
-A backup may hold texts that were erased after it was made. They are left out if
-state/ lists them, or the old data do, in a folder like data.broken beside
-data/. With --erasures-from, name old data that lie elsewhere, a newer backup,
-or, for a lone log, the officers' receipts of erasures.`,
-		Args: cobra.ExactArgs(1),
-	}
-	file, city := configFlag(cmd), cityFlag(cmd)
-	var opts admin.RestoreOptions
-	cmd.Flags().BoolVar(&opts.TakeUnsigned, "take-unsigned", false, "also take entries that the log has not signed yet")
-	cmd.Flags().StringArrayVar(&opts.ErasuresFrom, "erasures-from", nil, "`path` of data or receipts with later erasures")
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		cfg, err := config.Load(*file)
-		if err != nil {
-			return err
-		}
-		if opts.InStore = cfg.Store.IsSet(); opts.InStore && opts.ErasuresFrom != nil {
-			return app.Usage(errors.New("a log in a store takes its erasures from the store"), "leave out --erasures-from; if the store is lost, first take it out of node.yaml")
-		}
-		m, err := memberIn(cfg, *city)
-		if err != nil {
-			return err
-		}
-		got, err := admin.Restore(cmd.Context(), m, args[0], opts, slog.New(slog.DiscardHandler))
-		if got != nil && !m.Registry {
-			defer sayErasures(a, m, got, opts.InStore)
-		}
-		if errors.Is(err, admin.ErrErasuresFrom) {
-			return app.Usage(err, "nothing was restored; correct --erasures-from, or leave it out")
-		}
-		if errors.Is(err, admin.ErrUnsigned) {
-			return app.Usage(err, "if the node died while it published, and nobody else can write to the backup, add --take-unsigned. Otherwise use another backup")
-		}
-		if err != nil {
-			return err
-		}
-		a.Say("Restored a log of size %d.", got.Size)
-		switch {
-		case got.Size >= got.Signed:
-		case m.Root == "":
-			return fmt.Errorf("this backup is too old, because size %d is signed. The node will only serve readers until you restore a newer one. "+
-				"Do not delete state/, or the log could sign a second history", got.Signed)
-		default:
-			a.Say("Size %d is signed already. Start the node: it gets the rest from the mirrors.\n"+
-				"If they lack its newest entries, the log needs new keys (docs/runbook.md).\nDo not delete state/, or the log could sign a second history.", got.Signed)
-		}
-		return nil
 	}
 	return cmd
 }

@@ -158,7 +158,7 @@ func (p *pilotFlags) load() (*config.Config, *root.Root, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	v, err := profile.ReadRoot(pilot.RootFile(p.dir))
+	v, err := profile.ReadRoot(pilot.NewestRootFile(p.dir))
 	if err != nil {
 		return nil, nil, err
 	}
@@ -169,7 +169,7 @@ func (p *pilotFlags) load() (*config.Config, *root.Root, error) {
 	for _, f := range []struct{ flag, given, founded string }{{"name", p.name, v.Terms.Name}, {"url", p.url, own.URL}, {"id", p.id, own.City}} {
 		if f.given != "" && f.given != f.founded {
 			return nil, nil, app.Refused(fmt.Errorf("the pilot in %s was founded with --%s %q", p.dir, f.flag, f.founded),
-				"nothing was changed; leave the flag out to go on, or give --dir a new folder for another pilot")
+				"nothing was changed; leave the flag out to go on, or give --dir a new folder for another pilot. cityproof-node move-pilot changes the address")
 		}
 	}
 	cfg.HTTP.Listen = cmp.Or(p.http, cfg.HTTP.Listen)
@@ -187,11 +187,11 @@ Open the secretariat's desk, here or in a copy of that folder:
   cd %[1]s/secretariat
   cityproof desk --root root.json --key keys/officer-1.key
 
-Back up the keys and settings in %[1]s, now and after each new city:
+Back up the keys and settings in %[1]s, now and when they change:
   secretariat  node/registry/keys  {node,cities/*}/{keys,*.yaml,*.json}
-A lost disk ends the pilot. Save its records on another disk every day:
-  cityproof archive NEW-FOLDER --root %[1]s/secretariat/root.json
-It holds no complaints, and cities must publish anew from it: see docs/pilot.md.
+Save its records on another disk every few minutes:
+  cityproof-node backup FOLDER --config %[1]s/node/node.yaml
+With both, the pilot can go on after a lost disk: see docs/pilot.md.
 
 Ctrl-C stops the pilot. To go on: cityproof-node pilot --dir %[1]s`, dir, v.ID)
 }

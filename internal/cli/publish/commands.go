@@ -24,6 +24,7 @@ func Commands(a *app.App) []*cobra.Command {
 		approveCommand(a),
 		revealCommand(a),
 		eraseCommand(a),
+		resendCommand(a),
 		importCommand(a),
 		filingCommand(a),
 		observeCommand(a),

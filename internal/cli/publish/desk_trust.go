@@ -212,7 +212,7 @@ func (o *access) loneOffer(ctx context.Context, web *client.Web, node, city stri
 	} else if !exists(known) {
 		known = "" // the commands' default. A file in the workspace's folder proves nothing.
 	}
-	if t, err := o.a.Profile().NeedTrust(known); err == nil && t.Origin == served.Origin {
+	if t, err := o.a.Profile().NeedTrust(known); err == nil && served.Continues(t.Origin) {
 		offer.Proven = addsOnly(t, served, o.Key().Public)
 		offer.Changed = !offer.Proven
 	}
@@ -239,7 +239,7 @@ func (o *access) keepTrust(node string, t *receipt.Trust, file []byte) error {
 	if err := o.a.Profile().SaveSetting(trustName(node), file); err != nil {
 		return err
 	}
-	if usual, err := o.a.Profile().NeedTrust(""); errors.Is(err, profile.ErrNoTrust) || err == nil && usual.Origin == t.Origin {
+	if usual, err := o.a.Profile().NeedTrust(""); errors.Is(err, profile.ErrNoTrust) || err == nil && t.Continues(usual.Origin) {
 		return o.a.Profile().SaveSetting("trust.json", file)
 	}
 	return nil

@@ -144,6 +144,9 @@ func (p *Publisher) Draft(b *declarationv1.Body) *draft.Draft {
 // Publish prepares, shows, confirms and sends sources.
 func (p *Publisher) Publish(ctx context.Context, a *app.App, sources ...*office.Source) error {
 	o := p.office(a)
+	if len(sources) > 0 && !p.copying {
+		p.noteLost(ctx, a, filepath.Dir(sources[0].Name))
+	}
 	plan, err := o.Prepare(ctx, sources...)
 	printFindings(a, plan, p.hasShownChanges)
 	if err != nil {

@@ -156,6 +156,8 @@ type RestoreOptions struct {
 	ErasuresFrom []string
 	// InStore says that the log is in a store, which alone decides what its machines erase.
 	InStore bool
+	// Beside is the data directory whose namesakes may hold later erasures. Default: the member's.
+	Beside string
 }
 
 // Restore copies a backup into the member's data directory, which must be absent or empty, and
@@ -198,7 +200,9 @@ func Restore(ctx context.Context, m config.Member, dir string, opts RestoreOptio
 	if err == nil {
 		out.MayLackErasures = state.Last() == nil || out.Size < out.Signed
 		if !opts.InStore && (out.MayLackErasures || opts.ErasuresFrom != nil) {
-			err = out.eraseAgain(ctx, m, tmp, opts.ErasuresFrom, logger)
+			usual := m
+			usual.Data = cmp.Or(opts.Beside, m.Data)
+			err = out.eraseAgain(ctx, usual, tmp, opts.ErasuresFrom, logger)
 		}
 	}
 	if err != nil {

@@ -25,6 +25,9 @@ type InitOptions struct {
 	City, URL, Dir string
 	// LogName is the last part of the log's origin; empty: log.
 	LogName string
+	// Origin and FirstNumber set origin and first_number.
+	Origin      string
+	FirstNumber uint32
 	// HTTP and GRPC are the addresses to listen on; empty: the defaults, or for an URL on this
 	// machine those that follow from its port.
 	HTTP, GRPC string
@@ -61,7 +64,7 @@ type Initialised struct {
 // Init makes a node's folder: log keys, state, trust.json and a configuration. It never
 // overwrites: a log's key or name that is replaced is another log.
 func Init(opts InitOptions) (*Initialised, error) {
-	m := config.Member{City: opts.City, URL: opts.URL, LogName: opts.LogName}
+	m := config.Member{City: opts.City, URL: opts.URL, LogName: opts.LogName, FixedOrigin: opts.Origin}
 	origin, err := m.Origin()
 	if err != nil {
 		return nil, err
@@ -244,6 +247,9 @@ func configText(opts InitOptions) string {
 	text += fmt.Sprintf("  - city: %s\n    url: %s\n", opts.City, opts.URL)
 	if opts.LogName != "" {
 		text += "    log_name: " + opts.LogName + "\n"
+	}
+	if opts.Origin != "" {
+		text += fmt.Sprintf("    origin: %q\n    first_number: %d\n", opts.Origin, opts.FirstNumber)
 	}
 	if opts.Alliance || opts.Registry || opts.Join != "" {
 		text += "    root: root.json\n"

@@ -39,7 +39,7 @@ func (c *Config) WithCities() (*Config, error) {
 	next := *c
 	next.Left = nil
 	for _, dir := range left {
-		if own, err := loadFile(filepath.Join(dir, "node.yaml")); err == nil { // It may have moved on.
+		if own, err := LoadFile(filepath.Join(dir, "node.yaml")); err == nil { // It may have moved on.
 			next.Left = append(next.Left, own)
 		}
 	}
@@ -57,7 +57,7 @@ func (c *Config) WithCities() (*Config, error) {
 // readCity reads the member in a node's folder, to be served below the address of host. It shares
 // the host's root.json, and so its registry and index.
 func readCity(host Member, dir string) (Member, error) {
-	own, err := loadFile(filepath.Join(dir, "node.yaml"))
+	own, err := LoadFile(filepath.Join(dir, "node.yaml"))
 	if err != nil {
 		return Member{}, err
 	}

@@ -57,14 +57,18 @@ type Member struct {
 	// Registry says that the log is the registry of the alliance, which City's node keeps beside the city's own log.
 	Registry bool `yaml:"registry"`
 	// LogName is the last part of the log's origin; empty: log. Another one is for a log that goes on elsewhere.
-	LogName  string `yaml:"log_name"`
-	BasePath string `yaml:"base_path"`
-	Data     string `yaml:"data"`
-	State    string `yaml:"state"`
-	Mirror   string `yaml:"mirror"`
-	Index    string `yaml:"index"`
-	Tray     string `yaml:"tray"`
-	Trust    string `yaml:"trust"`
+	LogName string `yaml:"log_name"`
+	// FixedOrigin replaces the origin that follows from URL and LogName, after a restore or a change of address.
+	FixedOrigin string `yaml:"origin"`
+	// FirstNumber is the lowest number for new records. Lower ones may be those of lost records.
+	FirstNumber uint32 `yaml:"first_number"`
+	BasePath    string `yaml:"base_path"`
+	Data        string `yaml:"data"`
+	State       string `yaml:"state"`
+	Mirror      string `yaml:"mirror"`
+	Index       string `yaml:"index"`
+	Tray        string `yaml:"tray"`
+	Trust       string `yaml:"trust"`
 	// Root is root.json of the alliance that the city is a member of; empty: of none.
 	Root string `yaml:"root"`
 	// Join is the address of the secretariat's node, for a city that asks to join. The node then waits until Root is there.
@@ -248,14 +252,18 @@ const maxFile = 1 << 20
 
 // Load reads and checks a configuration file and makes its paths absolute. It adds a pilot's cities.
 func Load(file string) (*Config, error) {
-	c, err := loadFile(file)
+	if command := Unfinished(file); command != "" {
+		return nil, fmt.Errorf("cityproof-node %s has not finished with %s: run it again", command, file)
+	}
+	c, err := LoadFile(file)
 	if err != nil || c.Cities == "" {
 		return c, err
 	}
 	return c.WithCities()
 }
 
-func loadFile(file string) (*Config, error) {
+// LoadFile is Load without a pilot's cities, and takes an Unfinished file too.
+func LoadFile(file string) (*Config, error) {
 	b, err := userfile.ReadText(file, maxFile)
 	if err != nil {
 		return nil, fmt.Errorf("reading configuration: %w", err)
@@ -556,7 +564,7 @@ func (m *Member) Origin() (string, error) {
 	if err != nil || u.Host == "" || (u.Scheme != "https" && u.Scheme != "http") || u.RawQuery != "" || u.Fragment != "" || u.User != nil {
 		return "", fmt.Errorf("url: %q: want the public address, for example https://tsukuba.example", m.URL)
 	}
-	origin := strings.TrimSuffix(u.Host+u.EscapedPath(), "/") + "/" + cmp.Or(m.LogName, "log")
+	origin := cmp.Or(m.FixedOrigin, strings.TrimSuffix(u.Host+u.EscapedPath(), "/")+"/"+cmp.Or(m.LogName, "log"))
 	if err := declaration.CheckOrigin(origin); err != nil {
 		return "", fmt.Errorf("url: %w", err)
 	}

@@ -1,12 +1,14 @@
 package hosting
 
 import (
+	"crypto/rand"
 	"errors"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
@@ -28,7 +30,7 @@ func Invite(pilot *config.Config, req client.InviteRequest) (none joining.Issued
 	case isNew && req.Replace:
 		err = &client.RefusedError{Reason: client.InviteAbsent}
 	case isNew:
-		err = makePilotCity(pilot, dir, req)
+		err = MakePilotCity(pilot, req)
 	case err == nil && req.Replace:
 		err = replaceInvitation(dir, req)
 	case err == nil:
@@ -44,8 +46,8 @@ func Invite(pilot *config.Config, req client.InviteRequest) (none joining.Issued
 	return newestInvitation(cfg)
 }
 
-// makePilotCity writes the node into a hidden folder, which the pilot ignores, and then renames that.
-func makePilotCity(pilot *config.Config, dir string, req client.InviteRequest) error {
+// MakePilotCity writes a node into a hidden folder, which the pilot ignores, and then renames that.
+func MakePilotCity(pilot *config.Config, req client.InviteRequest) error {
 	draft, err := os.MkdirTemp(pilot.Cities, ".")
 	if err != nil {
 		return err
@@ -55,13 +57,16 @@ func makePilotCity(pilot *config.Config, dir string, req client.InviteRequest) e
 	address := strings.TrimSuffix(own.URL, "/")
 	node := admin.InitOptions{City: req.City, URL: address + "/" + req.City, Dir: draft, Join: address, HostedBy: own.City}
 	node.GRPC = "127.0.0.1:9090" // Nothing listens there while the pilot serves the city.
+	if own.FirstNumber > 0 {     // After a loss, this city may have had a log before.
+		node.Origin, node.FirstNumber = act.Host(own.FixedOrigin)+"/"+req.City+"/log-"+Unique(), own.FirstNumber
+	}
 	if _, err := admin.Init(node); err != nil {
 		return err
 	}
 	if err := invite(draft, ".", req.At); err != nil {
 		return err
 	}
-	return errors.Join(os.Rename(draft, dir), durable.SyncDir(pilot.Cities))
+	return errors.Join(os.Rename(draft, filepath.Join(pilot.Cities, req.City)), durable.SyncDir(pilot.Cities))
 }
 
 // replaceInvitation takes each request once, so that a copy of it neither learns nor revives a link.
@@ -79,3 +84,6 @@ func AdmissionKeys(pilot *config.Config) []string {
 	dir := filepath.Dir(pilot.Members[0].Keys.Node)
 	return []string{filepath.Join(dir, "secretariat-1.key"), filepath.Join(dir, "secretariat-2.key")}
 }
+
+// Unique returns a random part for an origin.
+func Unique() string { return strings.ToLower(rand.Text()[:8]) }

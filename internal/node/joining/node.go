@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/base32"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -14,8 +15,10 @@ import (
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/office/membership"
 )
 
@@ -25,6 +28,8 @@ type Node struct {
 	Keys                    []*signingkey.Key
 	// Host is the member that runs the node, or empty if the city does.
 	Host string
+	// Earlier are the logs that its log has gone on from outside this alliance.
+	Earlier []receipt.Earlier
 }
 
 // Open reads the keys of a city in a node's configuration with read.
@@ -41,7 +46,24 @@ func Open(cfg *config.Config, m config.Member, read func(file string) (*signingk
 		}
 		n.Keys = append(n.Keys, key)
 	}
+	if t, err := folder.ReadTrust(m.Trust); err == nil { // The node says what is wrong with it.
+		n.Earlier = t.Earlier
+	}
 	return n, nil
+}
+
+// After returns the node as the registry must learn it next, if it knows it by one of its earlier origins
+// or not at all. Statements name their log, so such a city is admitted with its first origin, and then
+// moves through the others. Those get keys that sign nothing else, and are thrown away.
+func (n *Node) After(origin string) (*Node, error) {
+	i := slices.IndexFunc(n.Earlier, func(e receipt.Earlier) bool { return e.Origin == origin }) + 1
+	if i == len(n.Earlier) || i == 0 && origin != "" {
+		return n, nil
+	}
+	then := *n
+	keys, err := membership.NewLogKeys()
+	then.Origin, then.Keys = n.Earlier[i].Origin, slices.Replace(slices.Clone(n.Keys), 1, 3, keys...)
+	return &then, err
 }
 
 // Enter writes the node's log, addresses and keys into an entry.
@@ -56,6 +78,10 @@ func (n *Node) Enter(e *registryv1.Member) error {
 func (n *Node) Request(alliance string, wish *registryv1.Member, now time.Time) (*act.Act, error) {
 	if n.Host != "" && wish.Operator != nil && wish.GetOperator() != n.Host {
 		return nil, fmt.Errorf("%s hosts this node, so the request can't name another operator", n.Host)
+	}
+	n, err := n.After("")
+	if err != nil {
+		return nil, err
 	}
 	e := proto.CloneOf(wish)
 	if err := n.Enter(e); err != nil {

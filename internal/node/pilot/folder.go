@@ -158,3 +158,16 @@ func Release(ctx context.Context, cfg *config.Config, city string) error {
 		wake.Wait(ctx, 100*time.Millisecond, nil)
 	}
 }
+
+// NewestRootFile returns the last root.json that a restore or a move has written, or else the RootFile.
+// Only that one has the pilot's address.
+func NewestRootFile(dir string) string {
+	file := RootFile(dir)
+	for n := 2; ; n++ {
+		next := filepath.Join(dir, "node", fmt.Sprintf("root.%d.json", n))
+		if _, err := os.Stat(next); err != nil {
+			return file
+		}
+		file = next
+	}
+}

@@ -130,3 +130,10 @@ func PartyOf(m *act.Member) root.Party {
 	e := m.Entry
 	return root.Party{Member: e.GetId(), Operator: e.GetOperator(), Name: e.GetName(), Witness: e.GetWitnessVkey(), Mirror: e.GetMirrorVkey(), URL: e.GetHttp()}
 }
+
+// NewLogKeys generates the two keys of a log.
+func NewLogKeys() ([]*signingkey.Key, error) {
+	ed, unmade := signingkey.Generate(signingkey.Log, "log", signingkey.Ed25519)
+	pq, err := signingkey.Generate(signingkey.Log, "log", signingkey.MLDSA44)
+	return []*signingkey.Key{ed, pq}, errors.Join(unmade, err)
+}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/entry"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -69,6 +70,15 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 			slog.String("body", fmt.Sprintf("%x", n.Body)), slog.Bool("court_emergency", n.Emergency))
 	}
 	return nil
+}
+
+// EraseNow obeys all valid notices of a whole and final copy that nobody reads, without the wait.
+func EraseNow(ctx context.Context, log *mirrorstore.Log, member *roster.Member) error {
+	size, _ := log.Head()
+	j := newJudge(log, member, size, &rulings{})
+	notices, err := log.Notices(nil)
+	notices = slices.DeleteFunc(notices, func(n mirrorstore.Notice) bool { return !j.counts(n) || !j.isFirst(ctx, n) })
+	return errors.Join(err, log.Erase(ctx, j.choose(notices, size, size), attachmentsOf))
 }
 
 // due returns the notices that need not wait: they are KeepErased old or cite an emergency order, or the body never came.

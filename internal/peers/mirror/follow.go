@@ -50,7 +50,7 @@ const (
 // and continues as long as data arrives. On success each body is stored or marked as erased. Data proven before an error
 // stays stored.
 func Follow(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoint, known Log) error {
-	f := follower{log: log, head: head, known: known, bounds: newBounds(Limits{}, nil, time.Now, nil)}
+	f := follower{log: log, head: head, known: known, cuts: log.Cuts(), bounds: newBounds(Limits{}, nil, time.Now, nil)}
 	f.judge = newJudge(log, known.Member, head.Size, &rulings{})
 	for {
 		copying := follow(ctx, f)

@@ -24,6 +24,8 @@ type Register struct {
 	Root func() *root.Root
 	// Policy names the outside witnesses of a lone city. It may be nil.
 	Policy *policy.Policy
+	// Losses are those that a lone city has declared.
+	Losses []root.Loss
 	// Roster returns the alliance's members with their keys. It may be nil.
 	Roster func() *roster.Roster
 	// Fork returns a proof that the log with an origin signed two histories, or nil. It may be nil.
@@ -127,4 +129,12 @@ func StartOfDay(rd *Reader) time.Time {
 // HasPassed reports whether a day, month or year ended before the day that is shown.
 func HasPassed(rd *Reader, date string) bool {
 	return date != "" && date < rd.Day[:min(len(date), len(rd.Day))]
+}
+
+// Losses returns the periods that restores have taken from the register.
+func (rd *Reader) Losses() []root.Loss {
+	if rd.Pilot() && rd.Register.Roster != nil {
+		return root.Losses(rd.Register.Roster().Roots())
+	}
+	return rd.Register.Losses
 }

@@ -105,6 +105,7 @@ type Desk struct {
 	cityMap  cityMap
 	first    startPage
 	back     string // the page that sent the officer to that of her key, without its first slash
+	whole    string // the origin of a log that had all of the folder's receipts
 	closed   bool
 	final    map[string]bool // the drafts whose receipts the witnesses have signed
 }

@@ -33,6 +33,7 @@ type homePage struct {
 	Forks                             []task   // this city's, or for the secretariat every member's
 	Tray                              []link   // to the complaints and the changes that wait at the node
 	TrayLocked                        bool     // only the passphrase tells whether there are any
+	Lost                              int      // how many records with a receipt the log lacks
 	Undeclared                        int      // how many sightings wait for an answer
 	Common, Rare                      []string // cases
 	Records                           []published
@@ -122,6 +123,8 @@ func (v *visit) home() error {
 		p.Findings, p.Forks = v.findings(), v.forks()
 	}
 	if v.Offline() == nil {
+		lost, _ := findLost(v.r.Context(), v.desk) // The duties say what is wrong with the node.
+		p.Lost = len(lost)
 		if list, err := v.openSightings(1); err == nil { // An older node has no such list.
 			p.Undeclared = list.Total
 		}

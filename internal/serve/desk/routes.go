@@ -9,6 +9,7 @@ func routes() map[string]func(*visit) error {
 		"/start":                            (*visit).start,
 		"POST /close":                       (*visit).closeDesk,
 		"/complaints":                       (*visit).complaints,
+		"/lost":                             showLost,
 		"/waiting":                          (*visit).waiting,
 		"GET /undeclared":                   (*visit).undeclared,
 		"GET /late":                         (*visit).lateMembers,

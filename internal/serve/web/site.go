@@ -43,6 +43,8 @@ type Options struct {
 	Root func() *root.Root
 	// Policy names the outside witnesses of a lone city. It may be nil.
 	Policy *policy.Policy
+	// Losses are those that a lone city has declared.
+	Losses []root.Loss
 	// Complain takes a complaint about one of City's records, or returns an error of package ticket. If it is nil, the pages
 	// have no form.
 	Complain func(*http.Request, ticket.Submission) (*ticket.Complaint, error)

@@ -84,7 +84,7 @@ func (s *Site) newVisit(u *url.URL, acceptLanguage string) (*visit, error) {
 func (s *Site) register() describe.Register {
 	o := &s.opts
 	return describe.Register{
-		Index: s.index, City: o.City, Root: o.Root, Policy: o.Policy, Roster: o.Roster, Fork: o.Fork, Now: o.Now,
+		Index: s.index, City: o.City, Root: o.Root, Policy: o.Policy, Losses: o.Losses, Roster: o.Roster, Fork: o.Fork, Now: o.Now,
 		Base: o.Base, Archived: s.archived, IsTrial: o.Trial != nil,
 	}
 }

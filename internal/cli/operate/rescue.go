@@ -1,0 +1,135 @@
+package operate
+
+import (
+	"context"
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/node/rescue"
+)
+
+func backupPilot(ctx context.Context, a *app.App, cfg *config.Config, dir string, asJSON bool) error {
+	first, err := folder.ReadRoot(cfg.Members[0].Root)
+	if err != nil {
+		return err
+	}
+	report, end := a.Progress("copying logs")
+	got, err := rescue.Backup(ctx, rescue.Source{First: first, Place: strings.TrimSuffix(cfg.Members[0].URL, "/"), Nodes: &a.Nodes, Now: a.Now, Progress: report}, dir)
+	if end(); err != nil {
+		return fmt.Errorf("backing up: %w", err)
+	}
+	if asJSON {
+		return term.PrintJSON(a.Out, got)
+	}
+	a.Say("Backed up %d logs to %s. Entries: %d, of which %d new.\nKeys, settings and complaints are not in it; keep the keys' safe copy apart.", got.Logs, dir, got.Entries, got.New)
+	return nil
+}
+
+// rescuing holds the flags that restore --after-loss and move-pilot share.
+type rescuing struct {
+	url, passphraseFile string
+	asJSON              bool
+}
+
+func (r *rescuing) flags(cmd *cobra.Command) {
+	cmd.Flags().StringVar(&r.url, "url", "", "the new public `address`")
+	cmd.Flags().StringVar(&r.passphraseFile, "passphrase-file", "", "read the passphrase of the pilot's root keys from this `file`")
+	cmd.Flags().BoolVar(&r.asJSON, "json", false, "print JSON")
+}
+
+func (r *rescuing) options(a *app.App, file string) (rescue.Options, error) {
+	o := rescue.Options{File: file, URL: strings.TrimRight(r.url, "/"), User: a.Profile()}
+	o.RootKeys = func() ([]*signingkey.Key, error) {
+		return rootKeys(a, filepath.Join(filepath.Dir(file), ".."), r.passphraseFile)
+	}
+	if _, err := (&pilotFlags{url: o.URL}).secretariat(a); o.URL != "" && err != nil {
+		return o, app.Usage(err, "nothing was changed; write --url like https://pilot.example")
+	}
+	return o, nil
+}
+
+func (r *rescuing) restore(ctx context.Context, a *app.App, file, backup string, receipts []string) error {
+	o, err := r.options(a, file)
+	if err != nil {
+		return err
+	}
+	report, end := a.Progress("restoring logs")
+	o.Backup, o.Receipts, o.Progress = backup, receipts, report
+	got, err := rescue.Restore(ctx, o)
+	if end(); err != nil {
+		return err
+	}
+	if r.asJSON {
+		return term.PrintJSON(a.Out, got)
+	}
+	say := func(text string) { a.Say("%s", term.Hang("- ", text, a.Width())) }
+	a.Say("Restored %s. Pages and audits will say that the register was\n%s.", term.Count(got.Logs, "log", "logs"), a.Fit(got.Loss.String()))
+	a.Say("Later erasures applied: %d. Keys retired again: %d.\n\nOf that period, the restore can't know:", got.Erased, got.Retired)
+	say("Which records were published. Each officer's desk, or cityproof resend, offers them again.")
+	say("Other erasures. Those texts are public again until their officers have done that.")
+	say("Other changes of keys. A retired key counts again and a new one does not, so have each city check its keys.")
+	say("Which complaints and changes were waiting. Older ones are gone too.")
+	if got.IsPilot {
+		say("Which cities joined or left. All invitations have ended. Invite a missing city again, and remove one that had left.")
+		say("Any root.json that is not in the folder secretariat. Its readers must confirm the pilot anew.")
+	}
+	a.Say("\nNext:")
+	say("Never start the old machine again. Make a new safe copy of the keys and settings.")
+	say("Start the node: cityproof-node run --config " + app.ShellWord(file))
+	if got.Uninvited != nil {
+		say("Invite these again: " + strings.Join(got.Uninvited, ", "))
+	}
+	if !got.IsPilot {
+		say("Give officers, readers and any outside witnesses the new trust.json. The old one fits no more.")
+	} else if o.URL != "" {
+		say(announce(o.URL))
+	}
+	a.Say("\nFingerprint: %s", got.Fingerprint)
+	return nil
+}
+
+func announce(address string) string {
+	return "Announce the address. Officers and readers run cityproof use " + address + ", and officers change the line node: in their cityproof.yaml. " +
+		"If you still have the old name, redirect it with all its paths."
+}
+
+func movePilotCommand(a *app.App) *cobra.Command {
+	var r rescuing
+	cmd := &cobra.Command{
+		Use:   "move-pilot --dir DIR --url URL",
+		Short: "Give a stopped pilot a new address",
+		Long: `Signs the new address with the root keys in DIR/secretariat, and writes it into
+the settings. The logs keep their names and keys, so nothing is lost, and every
+receipt stays valid. If it is interrupted, run it again.`,
+		Example: "  cityproof-node move-pilot --dir pilot --url https://register.example",
+		Args:    cobra.NoArgs,
+	}
+	dir := cmd.Flags().String("dir", "", "the pilot's `folder`")
+	r.flags(cmd)
+	_, _ = cmd.MarkFlagRequired("dir"), cmd.MarkFlagRequired("url")
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		o, err := r.options(a, pilot.ConfigFile(*dir))
+		if err != nil {
+			return err
+		}
+		v, err := rescue.Move(cmd.Context(), o)
+		if err != nil {
+			return err
+		}
+		if r.asJSON {
+			return term.PrintJSON(a.Out, map[string]string{"url": o.URL, "fingerprint": v.ID.String()})
+		}
+		a.Say("Start the pilot again, and make a new safe copy of its keys and settings.\n%s\nFingerprint: %s", term.Hang("", announce(o.URL), a.Width()), v.ID)
+		return nil
+	}
+	return cmd
+}

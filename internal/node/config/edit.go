@@ -1,0 +1,74 @@
+package config
+
+import (
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/goccy/go-yaml"
+
+	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/register/textfile"
+)
+
+// Mark returns the path of a file that names the command which is rewriting a node's folder. No node
+// starts while it is there.
+func Mark(file string) string { return file + ".unfinished" }
+
+// Unfinished returns what the Mark says, or "".
+func Unfinished(file string) string {
+	command, _ := os.ReadFile(Mark(file)) // There is usually none.
+	return string(command)
+}
+
+// Edit changes settings in a file, and keeps its order and its comments. A key is a path such as
+// "members.0.url", and the value nil removes it.
+func Edit(file string, settings map[string]any) error {
+	b, err := userfile.ReadText(file, maxFile)
+	if err != nil {
+		return err
+	}
+	var tree any
+	comments := yaml.CommentMap{}
+	if err := yaml.UnmarshalWithOptions(withOneAnchor(textfile.Decode(b)), &tree, yaml.UseOrderedMap(), yaml.CommentToMap(comments)); err != nil {
+		return err
+	}
+	for _, key := range slices.Sorted(maps.Keys(settings)) {
+		tree = with(tree, strings.Split(key, "."), settings[key])
+	}
+	if b, err = yaml.MarshalWithOptions(tree, yaml.WithComment(comments), yaml.IndentSequence(true)); err == nil {
+		_, err = Parse(b, filepath.Dir(file))
+	}
+	if err != nil {
+		return fmt.Errorf("changing %s: %w", file, err)
+	}
+	return durable.WriteFile(file, b, 0o600)
+}
+
+func with(tree any, path []string, value any) any {
+	if len(path) == 0 {
+		return value
+	}
+	if list, ok := tree.([]any); ok {
+		i, _ := strconv.Atoi(path[0]) // Callers name members that they have read.
+		list[i] = with(list[i], path[1:], value)
+		return list
+	}
+	items, _ := tree.(yaml.MapSlice)
+	i := slices.IndexFunc(items, func(item yaml.MapItem) bool { return item.Key == path[0] })
+	if i < 0 {
+		i, items = len(items), append(items, yaml.MapItem{Key: path[0]})
+	}
+	if items[i].Value = with(items[i].Value, path[1:], value); items[i].Value == nil {
+		items = slices.Delete(items, i, i+1)
+	}
+	if len(items) == 0 {
+		return nil
+	}
+	return items
+}

@@ -1,0 +1,422 @@
+package rescue
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"syscall"
+
+	"golang.org/x/sync/errgroup"
+	"google.golang.org/protobuf/proto"
+
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/registry"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/ledger"
+	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/node/hosting"
+	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/membership"
+	"github.com/cityproof/cityproof/internal/office/profile"
+	"github.com/cityproof/cityproof/internal/peers/mirror"
+	"github.com/cityproof/cityproof/internal/peers/peerstore"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+)
+
+// pilotRestore is one restore of a pilot. Until install, it writes only to folders that it removes again.
+type pilotRestore struct {
+	*council
+	cfg     *config.Config
+	out     Restored
+	scratch string
+	unique  string
+
+	heads *heads
+	store *mirrorstore.Store
+	later []proven
+	logs  []*restoredLog // the registry's comes first
+	kept  []stored       // of the members that the pilot does not serve
+}
+
+// restoredLog is a log that goes on.
+type restoredLog struct {
+	*successor
+	member *roster.Member // nil for the registry
+	file   string         // its configuration
+	data   string         // where it is staged
+	end    roster.End
+	erased int
+}
+
+func restorePilot(ctx context.Context, o Options, cfg *config.Config) (_ *Restored, err error) {
+	own := cfg.Members[0]
+	r := &pilotRestore{council: &council{Options: o}, cfg: cfg, scratch: own.Mirror + staged, unique: hosting.Unique()}
+	lock, err := pilot.Lock(filepath.Dir(cfg.Cities))
+	if err != nil {
+		return nil, err
+	}
+	defer func() {
+		if r.store != nil {
+			_ = r.store.Close() // It is a copy.
+		}
+		for _, l := range r.logs {
+			err = errors.Join(err, os.RemoveAll(l.data))
+		}
+		err = errors.Join(err, os.RemoveAll(r.scratch), lock.Close())
+	}()
+	if err := o.checkLost(own.Mirror, own.State); err != nil {
+		return nil, err
+	}
+	for _, step := range []func(context.Context) error{r.readBackup, r.learn, r.plan, r.rebuild, r.declare} {
+		if err := step(ctx); err != nil {
+			return nil, err
+		}
+	}
+	if err := o.whileMarked(restoring, r.sortFolders, r.install, func() error { return r.keepCopies(ctx) }, func() error { return o.readdress(cfg) }); err != nil {
+		return nil, err
+	}
+	r.out.IsPilot, r.out.Logs, r.out.Fingerprint = true, len(r.heads.Final), r.roster.Root().ID.String()
+	return &r.out, r.handOut(cfg)
+}
+
+// readBackup replays the registry in a copy of the backup, because opening a store changes it.
+func (r *pilotRestore) readBackup(ctx context.Context) error {
+	first, err := folder.ReadRoot(r.cfg.Members[0].Root)
+	if err = errors.Join(err, os.RemoveAll(r.scratch)); err != nil {
+		return err
+	}
+	if r.heads, err = r.copyBackup(ctx, first); err != nil {
+		return office.Refusal.Of(err, "nothing was changed; name the folder that cityproof-node backup has written, or another copy of it")
+	}
+	if r.store, err = mirrorstore.Open(filepath.Join(r.scratch, logsDir), mirrorstore.Options{}); err != nil {
+		return r.damaged("", err)
+	}
+	log, err := r.heads.open(ctx, r.store, "")
+	if r.roster = new(roster.Roster); err == nil {
+		err = registry.Replay(ctx, r.roster, stored{Log: log}, r.heads.head(""))
+	}
+	if err == nil && (r.roster.Size() == 0 || !r.roster.Roots()[0].Same(first)) {
+		err = errors.New("it is that of another pilot")
+	}
+	if err != nil {
+		return r.damaged("", err)
+	}
+	r.out.Loss, err = r.lossSince(r.heads.Made)
+	return err
+}
+
+func (r *pilotRestore) copyBackup(ctx context.Context, first *root.Root) (*heads, error) {
+	if v, err := folder.ReadRoot(filepath.Join(r.Backup, client.RootPath(1))); err == nil {
+		if !v.Same(first) {
+			return nil, fmt.Errorf("%s is the archive of another pilot", r.Backup)
+		}
+		if _, err := Backup(ctx, Source{first, r.Backup, r.User.Nodes, r.User.Now, r.Progress}, r.scratch); err != nil {
+			return nil, fmt.Errorf("reading the archive: %w", err)
+		}
+		return readHeads(r.scratch, first)
+	}
+	lock, err := lockBackup(r.Backup, false)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = lock.Close() }() // only locked
+	h, err := readHeads(r.Backup, first)
+	if err == nil {
+		err = os.CopyFS(filepath.Join(r.scratch, logsDir), os.DirFS(filepath.Join(r.Backup, logsDir)))
+	}
+	if errors.Is(err, fs.ErrNotExist) {
+		err = fmt.Errorf("%s is no whole backup of a pilot: it needs both %s and %s", r.Backup, headsFile, logsDir)
+	}
+	return h, err
+}
+
+func (r *pilotRestore) damaged(id string, err error) error {
+	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, context.Canceled) {
+		return err
+	}
+	return office.Refusal.Of(fmt.Errorf("the backup in %s is damaged or cut short: the log of %s: %w", r.Backup, logName(id), err), "nothing was changed; use another copy of the backup")
+}
+
+// learn reads what is known of the time after the backup. Readers who have a version of root.json that
+// it misses could never follow.
+func (r *pilotRestore) learn(context.Context) (err error) {
+	var found []*root.Root
+	for _, dir := range append([]string{filepath.Dir(r.cfg.Members[0].Root), pilot.Workspace(filepath.Dir(r.cfg.Cities)), r.User.ConfigFile("")}, r.Receipts...) {
+		names, _ := fs.Glob(os.DirFS(dir), "root*.json") // The pattern is well formed.
+		for _, name := range names {
+			if v, err := folder.ReadRoot(filepath.Join(dir, name)); err == nil {
+				found = append(found, v)
+			}
+		}
+	}
+	for _, v := range root.After(r.roster.Roots(), found)[len(r.roster.Roots()):] {
+		if err := r.enter(v.Format()); err != nil {
+			return err
+		}
+	}
+	r.later, err = r.readReceipts(func(got *receipt.Receipt) (v *receipt.Verdict) {
+		for _, version := range slices.Backward(r.roster.Roots()) {
+			if v = orNil(receipt.VerifyIn(got, version)); v != nil {
+				return v
+			}
+		}
+		head, _ := checkpoint.Unverified(got.Proof.Checkpoint)
+		if m := r.roster.ByOrigin(head.Origin); m != nil { // Its officer did not wait for the witness.
+			if t, err := receipt.TrustIn(m); err == nil {
+				return orNil(receipt.Verify(got, t))
+			}
+		}
+		return nil
+	})
+	return err
+}
+
+// plan makes the new keys of each log. An origin keeps its host, which also names the log's witness.
+func (r *pilotRestore) plan(ctx context.Context) error {
+	host := strings.TrimSuffix(r.roster.Root().Terms.Alliance, "/registry/log")
+	s, err := newSuccessor(host + "/" + r.out.Loss.Part(r.unique) + "/registry/log")
+	if err = cmp.Or(err, r.checkLost(r.cfg.Members[1].Data, r.cfg.Members[1].State)); err != nil {
+		return err
+	}
+	r.logs = []*restoredLog{{successor: s, file: r.File, data: r.cfg.Members[1].Data + staged}}
+	for _, m := range r.roster.Members() {
+		if !r.serves(m) {
+			if err := r.planCopy(ctx, m); err != nil {
+				return r.damaged(m.ID(), err)
+			}
+			continue
+		}
+		l := &restoredLog{member: m, file: filepath.Join(r.cfg.Cities, m.ID(), "node.yaml"), data: filepath.Join(r.scratch, m.ID())}
+		if m.ID() == r.cfg.Members[0].City {
+			l.file = r.File
+		}
+		if l.successor, err = newSuccessor(act.Host(m.Origin())+"/log-"+r.unique, nodeRoles()...); err != nil {
+			return err
+		}
+		own, err := config.LoadFile(l.file)
+		if err == nil {
+			l.data, l.first = own.Members[0].Data+staged, own.Members[0].FirstNumber
+			err = r.checkLost(own.Members[0].Data, own.Members[0].State)
+		}
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+		l.trust, r.logs = &receipt.Trust{City: m.ID()}, append(r.logs, l)
+	}
+	return nil
+}
+
+// verified returns a log of the backup whose head is final, without the texts that it has erased.
+func (r *pilotRestore) verified(ctx context.Context, id string) (*mirrorstore.Log, error) {
+	note, isListed := r.heads.Final[id]
+	keys, err := r.roster.LogKeys([]byte(note))
+	if !isListed || note != "" && (err != nil || r.roster.ByOrigin(r.heads.head(id).Origin) != r.roster.Member(id) ||
+		!slices.ContainsFunc(r.roster.Roots(), func(v *root.Root) bool { _, err := v.Final([]byte(note), keys); return err == nil })) {
+		return nil, errors.New("it has no head that the pilot has signed")
+	}
+	log, err := r.heads.open(ctx, r.store, id)
+	if err != nil {
+		return nil, err
+	}
+	return log, mirror.EraseNow(ctx, log, r.roster.Member(id))
+}
+
+func (r *pilotRestore) planCopy(ctx context.Context, m *roster.Member) (err error) {
+	s := stored{note: []byte(r.heads.Final[m.ID()]), mirrored: mirror.Log{Member: m}}
+	if s.Log, err = r.verified(ctx, m.ID()); err != nil || len(s.note) == 0 {
+		return err
+	}
+	s.mirrored.Keys, s.mirrored.Replaced, err = m.SigningKeys(m.Origin())
+	r.kept = append(r.kept, s)
+	return errors.Join(err, readAll(ctx, s.Log, r.heads.head(m.ID())))
+}
+
+// rebuild stages the data of each log.
+func (r *pilotRestore) rebuild(ctx context.Context) error {
+	var g errgroup.Group
+	g.SetLimit(runtime.GOMAXPROCS(0))
+	for i, l := range r.logs {
+		r.Progress(uint64(i), uint64(len(r.logs)))
+		g.Go(func() error {
+			if err := errors.Join(os.RemoveAll(l.data), os.MkdirAll(filepath.Dir(l.data), 0o700)); err != nil {
+				return err
+			}
+			return ledger.WithOffline(l.data, func(data ledger.Offline) error { return r.fill(ctx, l, data) })
+		})
+	}
+	return g.Wait()
+}
+
+func (r *pilotRestore) fill(ctx context.Context, l *restoredLog, data ledger.Offline) error {
+	id := ""
+	if l.member != nil {
+		id = l.member.ID()
+	}
+	log, err := r.verified(ctx, id)
+	if err == nil {
+		err = data.Fill(ctx, log, r.heads.head(id), l.member)
+	}
+	if err != nil {
+		return r.damaged(id, err)
+	}
+	erased, next, err := r.carryErasures(ctx, data, id, r.later, func(s *declaration.Signed, index uint64) bool { return l.member.Judge(s, index) == roster.Valid })
+	l.erased, l.first = erased, firstNumber(max(next, l.first), len(root.Losses(r.roster.Roots())))
+	l.end.Size, l.end.Root = data.Head()
+	return err
+}
+
+// declare signs two versions of root.json, because one that moves the registry must keep the witness. The
+// first brings the new witness and tells it where to begin, and the second declares the loss. Then each
+// member's log moves.
+func (r *pilotRestore) declare(ctx context.Context) error {
+	if err := r.convene(r.cfg); err != nil {
+		return err
+	}
+	d, entries := r.nextVersion(), map[*restoredLog]*registryv1.Member{}
+	for _, l := range r.logs[1:] {
+		e := r.atAddress(l.member)
+		e.Origin, entries[l] = &l.origin, e
+		if err := membership.PutKeys(e, l.keys...); err != nil {
+			return err
+		}
+		if w := &d.Terms.Witnesses[0]; w.Member == e.GetId() {
+			w.Witness, w.Mirror, d.Terms.WitnessesSince = e.GetWitnessVkey(), e.GetMirrorVkey(), d.Version
+		}
+	}
+	named := map[string]string{d.Terms.Registry.Origin: ""}
+	for _, s := range r.kept {
+		named[s.mirrored.Member.Origin()] = s.mirrored.Member.ID()
+	}
+	for _, origin := range slices.Sorted(maps.Keys(named)) {
+		head := r.heads.head(named[origin])
+		d.Terms.Heads = append(d.Terms.Heads, root.Head{Origin: origin, Size: int64(head.Size), Root: head.Root[:]}) //nolint:gosec // It is stored.
+	}
+	if err := r.enter(membership.SignVersion(d, r.holders)); err != nil {
+		return err
+	}
+	d = r.nextVersion()
+	d.Terms.Registry.Origin, d.Terms.Registry.VKeys = r.logs[0].origin, (&receipt.Trust{Log: r.logs[0].verifiers()}).VKeys()
+	if err := r.enter(membership.SignVersion(d, r.holders)); err != nil {
+		return err
+	}
+	for _, l := range r.logs[1:] {
+		end := &registryv1.LogHead{Origin: new(l.member.Origin()), Size: &l.end.Size, Root: l.end.Root[:]}
+		if err := r.decide(act.Move, entries[l], "The pilot was "+r.out.Loss.String()+".", end, l.keys...); err != nil {
+			return err
+		}
+		if err := r.retire(l); err != nil {
+			return err
+		}
+		r.out.Entries, r.out.Erased = r.out.Entries+l.end.Size, r.out.Erased+l.erased
+	}
+	return ledger.WithOffline(r.logs[0].data, func(data ledger.Offline) error { return r.write(ctx, data) })
+}
+
+// retire stops the keys again that a city had retired after the backup. An entry must keep one officer,
+// so the last key is ended only in trust.json, which the door obeys too.
+func (r *pilotRestore) retire(l *restoredLog) error {
+	keys, e := retired(l.member, r.later), proto.CloneOf(r.roster.Member(l.member.ID()).Entry)
+	for _, key := range keys {
+		l.trust.Publishers = append(l.trust.Publishers, receipt.Publisher{Key: key, ToSize: &l.end.Size})
+		e.Publishers = slices.DeleteFunc(e.Publishers, func(p *registryv1.PublisherKey) bool { return bytes.Equal(p.GetKey(), key) })
+	}
+	if r.out.Retired += len(keys); len(e.Publishers) == 0 {
+		r.User.Warn(profile.Warning{Code: "no-officer", Text: "all keys of " + e.GetId() + " in the backup were retired since, so its node takes none of them. " +
+			"Its officer asks again with cityproof key request --replaces, and the root keys sign that."})
+	} else if len(keys) > 0 {
+		return r.decide(act.Change, e, "The city had retired this key after the backup.", nil)
+	}
+	return nil
+}
+
+// sortFolders hides the folders of cities that are no members, and leaves those to themselves that have
+// joined an alliance.
+func (r *pilotRestore) sortFolders() error {
+	err := os.MkdirAll(r.cfg.Cities, 0o700)
+	folders, _, unread := r.cfg.CityFolders()
+	for _, dir := range folders {
+		id := filepath.Base(dir)
+		if m := r.roster.Member(id); m == nil {
+			r.out.Uninvited = append(r.out.Uninvited, id)
+			err = errors.Join(err, os.Rename(dir, filepath.Join(r.cfg.Cities, "."+id+"-"+r.unique)))
+		} else if m.Left {
+			err = errors.Join(err, durable.WriteFile(filepath.Join(dir, config.LeftMark), nil, 0o600))
+		}
+	}
+	return errors.Join(err, unread)
+}
+
+func (r *pilotRestore) install() error {
+	for _, l := range r.logs {
+		if _, err := os.Stat(l.file); err != nil { // The copy of the settings is older than its admission.
+			if err := hosting.MakePilotCity(r.cfg, client.InviteRequest{City: l.member.ID(), At: r.User.Now()}); err != nil {
+				return err
+			}
+		}
+		own, err := config.LoadFile(l.file)
+		if err != nil {
+			return err
+		}
+		place := 0
+		if l.member == nil {
+			place = 1
+		}
+		if err := errors.Join(putInPlace(l.data, own.Members[place].Data), l.install(l.file, place, own.Members[place])); err != nil {
+			return err
+		}
+	}
+	return errors.Join(empty(r.cfg.Members[0].Mirror), r.keepVersions(r.cfg))
+}
+
+// keepCopies gives the new mirror the logs that no node of the pilot serves, so that they are still audited.
+func (r *pilotRestore) keepCopies(ctx context.Context) (err error) {
+	cfg, err := config.LoadFile(r.File)
+	if err != nil || r.kept == nil {
+		return err
+	}
+	own, w := cfg.Members[0], r.roster.Root().Witnesses[0]
+	opts := mirror.Options{Now: r.User.Now}
+	if opts.Signer, err = folder.Cosigner(own, signingkey.Mirror, own.Keys.Mirror); err != nil {
+		return err
+	}
+	if opts.Heads, err = peerstore.Open(own.State, []string{w.Witness, w.Mirror}, peerstore.Options{}); err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, opts.Heads.Close()) }()
+	if opts.Store, err = mirrorstore.Open(own.Mirror, mirrorstore.Options{}); err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, opts.Store.Close()) }()
+	for _, s := range r.kept {
+		opts.Logs = s
+		m, unmade := mirror.New(opts)
+		log, err := opts.Store.Log(sha256.Sum256([]byte(s.Origins()[0])))
+		if err = errors.Join(unmade, err); err == nil {
+			err = errors.Join(m.Follow(ctx, s.Origins()[0]), log.SetFinal(s.note))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

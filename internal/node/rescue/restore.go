@@ -1,0 +1,194 @@
+package rescue
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/membership"
+	"github.com/cityproof/cityproof/internal/office/profile"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+)
+
+// Options of Restore and Move.
+type Options struct {
+	// File is the node's configuration, from the safe copy of its settings.
+	File string
+	// URL is a new address, or empty.
+	URL string
+	// Backup is a folder that Backup or admin.Backup has written, or a pilot's archive.
+	Backup string
+	// Receipts names files and folders with receipts from after the backup.
+	Receipts []string
+	// RootKeys opens those of a pilot.
+	RootKeys func() ([]*signingkey.Key, error)
+	User     *profile.Profile
+	// Progress counts the logs.
+	Progress func(done, total uint64)
+}
+
+// Restored says what Restore has done.
+type Restored struct {
+	Loss    root.Loss `json:"loss"`
+	Logs    int       `json:"logs"`
+	Entries uint64    `json:"entries"`
+	// Erased counts the later erasures that were applied, and Retired the officers' keys.
+	Erased  int `json:"erased"`
+	Retired int `json:"retired_keys"`
+	// Uninvited are the cities that had a folder, and are no members by the backup.
+	Uninvited []string `json:"to_invite_again,omitempty"`
+	// Fingerprint is that of the new root.json or trust.json.
+	Fingerprint string `json:"fingerprint"`
+	IsPilot     bool   `json:"is_pilot"`
+}
+
+// restoring is the Mark of a restore, and staged ends the name of what it has not put in place yet.
+const restoring, staged = "restore --after-loss", ".restoring"
+
+// Restore makes a pilot or a lone node go on from a backup. It needs no network.
+func Restore(ctx context.Context, o Options) (*Restored, error) {
+	cfg, err := config.LoadFile(o.File)
+	switch {
+	case err != nil:
+		return nil, office.Misuse.Of(err, "first put the settings and keys back from their safe copy")
+	case cfg.Cities != "":
+		return restorePilot(ctx, o, cfg)
+	case len(cfg.Members) > 1 || cfg.Members[0].Root != "" || cfg.Store.IsSet():
+		return nil, office.Misuse.Of(errors.New("--after-loss is for a pilot, or for a node with one log, in no alliance and no store"),
+			"other nodes get back what they lost: see \"When something is lost\" in docs/runbook.md")
+	}
+	return restoreLone(ctx, o, cfg)
+}
+
+// checkLost refuses to replace folders that hold anything, unless an interrupted restore has made them.
+func (o Options) checkLost(dirs ...string) error {
+	for _, dir := range dirs {
+		if files, _ := os.ReadDir(dir); len(files) > 0 && config.Unfinished(o.File) != restoring {
+			return office.Refusal.Of(fmt.Errorf("%s is not empty, and may be newer than the backup", dir),
+				"nothing was changed. If the restore has finished, start the node. Otherwise restore in a new folder that holds only the keys and settings")
+		}
+	}
+	return nil
+}
+
+// whileMarked runs steps that leave the folder unusable until all are done.
+func (o Options) whileMarked(command string, steps ...func() error) error {
+	err := durable.WriteFile(config.Mark(o.File), []byte(command), 0o600)
+	for i := 0; i < len(steps) && err == nil; i++ {
+		err = steps[i]()
+	}
+	if err != nil {
+		return err
+	}
+	return errors.Join(os.Remove(config.Mark(o.File)), durable.SyncDir(filepath.Dir(o.File)))
+}
+
+// lossSince returns the period in whole minutes. It begins a little before the backup, whose heads lack
+// what was not final yet.
+func (o Options) lossSince(backup time.Time) (root.Loss, error) {
+	l := root.Loss{From: backup.UTC().Add(-time.Minute / 2).Truncate(time.Minute), To: o.User.Now().UTC().Add(time.Minute).Truncate(time.Minute)}
+	if l.To.Before(l.From) {
+		return l, office.Misuse.Of(fmt.Errorf("the backup is of %s, which is later than this machine's time", backup.UTC().Format(time.RFC3339)), "set the clock")
+	}
+	return l, nil
+}
+
+// firstNumber leaves room for the records that were lost now, and in earlier losses.
+func firstNumber(next uint32, earlierLosses int) uint32 {
+	const step = 100_000
+	next = max(next, uint32(earlierLosses)*step) //nolint:gosec // few
+	return min((next+step/2)/step*step+step+1, declaration.MaxNumber)
+}
+
+// successor is a log under its new origin.
+type successor struct {
+	origin string
+	keys   []*signingkey.Key // the log's two, and then those of the roles
+	first  uint32
+	trust  *receipt.Trust // nil for the registry
+}
+
+func newSuccessor(origin string, roles ...signingkey.Role) (*successor, error) {
+	s := &successor{origin: origin}
+	var err error
+	if s.keys, err = membership.NewLogKeys(); err != nil {
+		return nil, err
+	}
+	for _, role := range roles {
+		key, err := signingkey.Generate(role, string(role), signingkey.Ed25519)
+		if err != nil {
+			return nil, err
+		}
+		s.keys = append(s.keys, key)
+	}
+	return s, declaration.CheckOrigin(origin)
+}
+
+// nodeRoles are those of a member's other keys. Nobody knows what the witness and the mirror signed
+// last, and a new node key ends all invitations.
+func nodeRoles() []signingkey.Role {
+	return []signingkey.Role{signingkey.Witness, signingkey.Mirror, signingkey.Node, signingkey.TLS}
+}
+
+func (s *successor) verifiers() (all []*checkpoint.Verifier) {
+	for _, key := range s.keys[:2] {
+		text, _ := membership.LogVKey(s.origin, key) // newSuccessor has checked the origin.
+		v, _ := checkpoint.ParseVerifier(*text)
+		all = append(all, v)
+	}
+	return all
+}
+
+// install gives the member at a place in a configuration file its keys, a new state and its settings.
+func (s *successor) install(file string, place int, m config.Member) error {
+	paths := []string{m.Keys.LogEd25519, m.Keys.LogMLDSA44, m.Keys.Witness, m.Keys.Mirror, m.Keys.Node, m.Keys.TLS}
+	for i, key := range s.keys {
+		content, err := key.Format(), os.MkdirAll(filepath.Dir(paths[i]), 0o700)
+		if err == nil && m.Keys.PassphraseFile != "" {
+			var passphrase string
+			if passphrase, err = signingkey.ReadPassphrase(m.Keys.PassphraseFile); err == nil {
+				content, err = key.Encrypt(passphrase)
+			}
+		}
+		if err == nil {
+			err = durable.WriteFile(paths[i], content, 0o600)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if err := errors.Join(empty(m.State), os.RemoveAll(m.Index)); err != nil {
+		return err
+	}
+	state, err := signingkey.MakeState(m.State)
+	if err != nil {
+		return err
+	}
+	at := fmt.Sprintf("members.%d.", place)
+	settings := map[string]any{at + "origin": s.origin, at + "log_name": nil, at + "keys.next_log_ed25519": nil, at + "keys.next_log_mldsa44": nil}
+	if s.trust != nil {
+		s.trust.Origin, s.trust.Log, settings[at+"first_number"] = s.origin, s.verifiers(), s.first
+		err = folder.WriteTrust(m.Trust, s.trust)
+	}
+	return errors.Join(err, state.MadeFor(s.keys[0]), state.Close(), config.Edit(file, settings))
+}
+
+// empty removes what a folder holds. The folder itself may be a disk's mount point.
+func empty(dir string) (err error) {
+	files, _ := os.ReadDir(dir) // It may be missing.
+	for _, f := range files {
+		err = errors.Join(err, os.RemoveAll(filepath.Join(dir, f.Name())))
+	}
+	return err
+}

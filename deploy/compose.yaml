@@ -16,7 +16,8 @@ services:
     tmpfs: [/tmp]
     volumes:
       - node:/var/lib/cityproof
-      - /etc/ssl/certs:/etc/ssl/certs:ro
+      # The node has Mozilla's certificates built in. To use the host's instead, mount their one file:
+      # - /etc/ssl/certs/ca-certificates.crt:/etc/ssl/certs/ca-certificates.crt:ro
 
 volumes:
   # It must be a local volume. Never restore it from a snapshot: it holds state/.

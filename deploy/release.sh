@@ -72,7 +72,7 @@ licences() {
 deb() {
   local root=$work/deb-$2
   install -D -m 755 -t "$root/usr/bin" "$1"/cityproof*
-  install -D -m 644 -t "$root/lib/systemd/system" deploy/cityproof-node.service
+  install -D -m 644 -t "$root/lib/systemd/system" deploy/*.service deploy/*.timer
   # The unit of a hosted city is the same, with a user and a folder of its own.
   sed -E 's,^(User|StateDirectory)=cityproof,&-%i,; s,/var/lib/cityproof,&-%i,; s,^Description=.*,& of %i,' deploy/cityproof-node.service >"$root/lib/systemd/system/cityproof-node@.service"
   install -D -m 644 -t "$root/usr/share/doc/cityproof/security" docs/security/*.md

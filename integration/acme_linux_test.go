@@ -63,8 +63,9 @@ func TestBehindCaddyWithACME(t *testing.T) {
 	s := startACME(t)
 	site := strings.NewReplacer("127.0.0.1:8080", s.http, "log.example.org {", fmt.Sprintf("localhost {\ntls {\nissuer acme {\ndir %s\ntrusted_roots %s\n}\n}", s.directory, s.own)).
 		Replace(string(read(t, "../deploy/Caddyfile")))
+	_, site, _ = strings.Cut(site, "\n{\n") // Our options join its first block.
 	// HTTP/3 is off, because freePorts holds the UDP port.
-	noError(t, os.WriteFile(s.file("Caddyfile"), fmt.Appendf(nil, "{\nadmin off\nservers {\nprotocols h1 h2\n}\nhttp_port %s\nhttps_port %s\n}\n%s", s.plain, s.tls, site), 0o600))
+	noError(t, os.WriteFile(s.file("Caddyfile"), fmt.Appendf(nil, "{\nadmin off\nservers {\nprotocols h1 h2\n}\nhttp_port %s\nhttps_port %s\n%s", s.plain, s.tls, site), 0o600))
 	startService(t, "127.0.0.1:"+s.tls, "env", "XDG_DATA_HOME="+s.dir, "XDG_CONFIG_HOME="+s.dir, installed(t, "proxies", "caddy"), "run", "--config", s.file("Caddyfile"), "--adapter", "caddyfile")
 	s.servesAll(t)
 }

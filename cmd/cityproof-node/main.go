@@ -6,6 +6,8 @@ import (
 	"os/signal"
 	"syscall"
 
+	_ "golang.org/x/crypto/x509roots/fallback" // for a machine without certificates, such as our container
+
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/operate"
 	"github.com/cityproof/cityproof/internal/demo"

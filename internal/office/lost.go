@@ -16,6 +16,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rogpeppe/go-internal/robustio"
 	"google.golang.org/protobuf/proto"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -180,7 +181,9 @@ func (l *Lost) isSettled(ctx context.Context, node *client.Client) (bool, error)
 }
 
 // GiveUp renames the receipt, so that it is offered no more. Its draft counts as unpublished again.
-func (l *Lost) GiveUp() error { return os.Rename(l.File, fmt.Sprint(l.File, ".", l.index, extGivenUp)) }
+func (l *Lost) GiveUp() error {
+	return robustio.Rename(l.File, fmt.Sprint(l.File, ".", l.index, extGivenUp))
+}
 
 // Resend signs lost records again, with their numbers, texts and effective dates, and saves the new
 // receipts under the old names. It goes on after one that fails, and sets its Err. Attached files are

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rogpeppe/go-internal/robustio"
+
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
@@ -91,7 +93,7 @@ func (r *Receipts) setAside(s *Source, path string, statement []byte) error {
 	for n := 2; exists(aside) && !holds(aside, former); n++ { // Another log has the same indexes.
 		aside = fmt.Sprintf("%s-%d.receipt", stem, n)
 	}
-	if err := os.Rename(path, aside); err != nil {
+	if err := robustio.Rename(path, aside); err != nil {
 		return err
 	}
 	if i := slices.Index(r.Files, path); i >= 0 {

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"runtime"
 	"strings"
+
+	"github.com/rogpeppe/go-internal/robustio"
 )
 
 // Replace writes a file atomically: after a crash it has the old content or the new. It uses path+".new" meanwhile.
@@ -32,7 +34,8 @@ func ReplaceAll(paths []string, mode fs.FileMode, write func(i int, w io.Writer)
 	dirs := map[string]bool{}
 	for _, f := range files {
 		if err == nil {
-			err = os.Rename(f.Name(), strings.TrimSuffix(f.Name(), ".new"))
+			// On Windows this tries again while a virus scanner has the file open.
+			err = robustio.Rename(f.Name(), strings.TrimSuffix(f.Name(), ".new"))
 		}
 		if err != nil {
 			err = errors.Join(err, os.Remove(f.Name()))

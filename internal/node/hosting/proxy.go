@@ -8,8 +8,11 @@ import (
 	"strings"
 )
 
+// caddyLog is only a remark, because a Caddyfile has one block of global options.
+const caddyLog = "# Keep the first block of deploy/Caddyfile, or the error log names residents.\n"
+
 // caddyEntry is deploy/Caddyfile, with the officers' gRPC.
-const caddyEntry = `{host} {
+const caddyEntry = caddyLog + `{host} {
 	reverse_proxy /cityproof.ledger.v1.LedgerService/* h2c://{grpc}
 	reverse_proxy {http}
 }
@@ -21,6 +24,7 @@ const nginxEntry = `server {
     listen 80;
     server_name {name};
     access_log off;
+    error_log stderr emerg;
     location /.well-known/acme-challenge/ { root /var/www/acme; }
     location / { return 308 https://$host$request_uri; }
 }
@@ -31,6 +35,7 @@ server {
     ssl_certificate /etc/letsencrypt/live/{name}/fullchain.pem;
     ssl_certificate_key /etc/letsencrypt/live/{name}/privkey.pem;
     access_log off;
+    error_log stderr emerg;
     client_max_body_size 96m;
     location /cityproof.ledger.v1.LedgerService/ {
         grpc_pass grpc://{grpc};
@@ -48,13 +53,14 @@ server {
 
 // caddyPath and nginxPath are for a city below a path of a name that the proxy serves already.
 const (
-	caddyPath = `# Inside the entry of {host}:
+	caddyPath = caddyLog + `# Inside the entry of {host}:
 redir {path} {path}/
 reverse_proxy {path}/* {http}
 `
 	nginxPath = `# Inside the server of {host}:
 location ^~ {path}/ {
     access_log off;
+    error_log stderr emerg;
     client_max_body_size 96m;
     proxy_pass http://{http};
     proxy_http_version 1.1;

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rogpeppe/go-internal/robustio"
+
 	"github.com/cityproof/cityproof/internal/drafting/filing"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
@@ -124,7 +126,7 @@ var hasComment = regexp.MustCompile(`(^|[\s"'\]}])#`)
 func (f Folder) Remove(file string) error { return os.RemoveAll(f.Path(file)) }
 
 // Rename gives a file another name.
-func (f Folder) Rename(from, to string) error { return os.Rename(f.Path(from), f.Path(to)) }
+func (f Folder) Rename(from, to string) error { return robustio.Rename(f.Path(from), f.Path(to)) }
 
 // List returns the entries of a subfolder, or of ".", in alphabetical order.
 func (f Folder) List(dir string) ([]fs.DirEntry, error) { return os.ReadDir(f.Path(dir)) }

@@ -1,8 +1,10 @@
 package desk_test
 
 import (
+	"bufio"
 	"context"
 	"encoding/base64"
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -14,6 +16,8 @@ import (
 
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
+
+var windowsProgram = flag.String("windows-program", "", "a built cityproof.exe, for a system that has Wine and no Go")
 
 // windows is a new Windows computer under Wine, with the program on its drive C.
 type windows struct {
@@ -40,6 +44,10 @@ func startWindows(t *testing.T) *windows {
 	// This computer's browser saves the page that it is given.
 	must(t, w.command(t.Context(), "wine", "reg", "add", `HKCR\htmlfile\shell\open\command`, "/ve", "/f", "/d", `cmd /c copy "%1" C:\opened.html`).Run())
 	must(t, w.command(t.Context(), "wine", "reg", "add", `HKCR\.html`, "/ve", "/f", "/d", "htmlfile").Run())
+	if *windowsProgram != "" {
+		must(t, os.Symlink(*windowsProgram, filepath.Join(w.drive, "cityproof.exe")))
+		return w
+	}
 	build := exec.CommandContext(t.Context(), "go", "build", "-ldflags=-w", "-o", filepath.Join(w.drive, "cityproof.exe"), "./cmd/cityproof")
 	build.Dir, build.Env = testenv.Root(t), append(os.Environ(), "GOOS=windows", "GOARCH=amd64")
 	if out, err := build.CombinedOutput(); err != nil {
@@ -53,6 +61,13 @@ func (w *windows) command(ctx context.Context, program string, args ...string) *
 	prefix := filepath.Dir(w.drive)
 	cmd := exec.CommandContext(ctx, program, args...)
 	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + prefix, "WINEPREFIX=" + prefix, "WINEDEBUG=-all", "WINEDLLOVERRIDES=mscoree,mshtml="}
+	return cmd
+}
+
+// typed prepares the program as it is typed in C:\.
+func (w *windows) typed(args ...string) *exec.Cmd {
+	cmd := w.command(w.t.Context(), "wine", append([]string{`C:\cityproof.exe`}, args...)...)
+	cmd.Dir = w.drive
 	return cmd
 }
 
@@ -89,7 +104,18 @@ func TestWindowsOfficerPublishesAfterADoubleClick(t *testing.T) {
 	public, err := base64.StdEncoding.DecodeString(regexp.MustCompile(`\S{43}=`).FindString(b.text()))
 	must(t, err)
 	o.add(public)
+	watch := func() string {
+		out, err := w.typed("watch", "--once", "--state", "watch", "--node", o.URL, "--trust", "Z:"+o.Trust).CombinedOutput()
+		if err != nil {
+			t.Fatalf("the monitor: %v\n%s", err, out)
+		}
+		return string(out)
+	}
+	watch()
 	promiseAt(t, home).fill("Passphrase", passphrase).sign()
+	if first, second := watch(), watch(); !strings.Contains(first, "com/1") || strings.Contains(second, "com/1") {
+		t.Errorf("the monitor says %q and then %q, want com/1 once", first, second)
+	}
 	run(t, "show", "com/1", "--node", o.URL, "--trust", o.Trust).exit(t, 0, "We publish every camera.")
 	if second := w.doubleClick(); second != home {
 		t.Errorf("a second double-click leads to %s, want %s", second, home)
@@ -101,4 +127,23 @@ func TestWindowsOfficerPublishesAfterADoubleClick(t *testing.T) {
 		next = w.doubleClick()
 	}
 	newTab(t).visit(next + "records").shows("We publish every camera.").closeDesk()
+}
+
+func TestWindowsShowsATableAsARegister(t *testing.T) {
+	t.Parallel()
+	w := startWindows(t)
+	must(t, os.WriteFile(filepath.Join(w.drive, "systems.csv"), []byte("Name,Description,Status,Vendor\r\nPothole finder,Finds damage in roads.,In use,Oak Ltd\r\n"), 0o600))
+	try := w.typed("try", "systems.csv")
+	out, err := try.StdoutPipe()
+	must(t, err)
+	try.Stderr = try.Stdout
+	must(t, try.Start())
+	t.Cleanup(func() { _ = try.Wait() }) // The end of the test kills it.
+	for lines := bufio.NewScanner(out); lines.Scan(); t.Log(lines.Text()) {
+		if address := regexp.MustCompile(`http://\S+`).FindString(lines.Text()); address != "" {
+			newTab(t).visit(address).shows("Pothole finder")
+			return
+		}
+	}
+	t.Error("try has printed no address")
 }

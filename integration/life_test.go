@@ -34,24 +34,14 @@ func TestShortLife(t *testing.T) {
 	live(t, 1, "wrong clocks", "one survivor", "new founders")
 }
 
-// An alliance of real nodes goes through ten years, and then ends. A seed fixes the events and whom
-// they befall, but not the timing of the processes.
+// An alliance of real nodes goes through ten years, and then ends. A pilot loses disks and addresses.
+// A seed fixes the events and whom they befall, but not the timing of the processes.
 func TestLives(t *testing.T) {
 	testenv.Deep(t)
 	t.Chdir(t.TempDir()) // erase writes its receipts there.
-	const eventsInALife = 8
 	run := func(seed uint64) {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			names, draw := slices.Sorted(maps.Keys(events)), rand.New(rand.NewPCG(seed, 1))
-			var drawn []string
-			for range eventsInALife {
-				drawn = append(drawn, names[draw.IntN(len(names))])
-			}
-			if *lifeEvents != "" {
-				drawn = strings.Split(*lifeEvents, ",")
-			}
-			live(t, seed, drawn...)
-		})
+		t.Run(fmt.Sprint(seed), func(t *testing.T) { live(t, seed, drawEvents(t, seed, events)...) })
+		t.Run(fmt.Sprint("pilot-", seed), func(t *testing.T) { livePilot(t, seed, drawEvents(t, seed, pilotEvents)...) })
 	}
 	if span, err := time.ParseDuration(*lifeSeeds); err == nil {
 		for begun := time.Now(); time.Since(begun) < span; {
@@ -64,6 +54,20 @@ func TestLives(t *testing.T) {
 		noError(t, err)
 		run(seed)
 	}
+}
+
+func drawEvents[Event any](t *testing.T, seed uint64, from map[string]Event) (drawn []string) {
+	const eventsInALife = 8
+	names, draw := slices.Sorted(maps.Keys(from)), rand.New(rand.NewPCG(seed, 1))
+	for range eventsInALife {
+		drawn = append(drawn, names[draw.IntN(len(names))])
+	}
+	if *lifeEvents != "" {
+		if drawn = strings.Split(*lifeEvents, ","); !slices.Contains(names, drawn[0]) {
+			t.Skipf("the events of this life are %q", names)
+		}
+	}
+	return drawn
 }
 
 // life is an alliance with a clock, its readers, and the plain list that judges them.

@@ -1,0 +1,182 @@
+package integration_test
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+// pilotLife is a pilot with its officers and readers, and the plain list that judges them.
+type pilotLife struct {
+	*pilotServer
+	test            *testing.T
+	draw            *rand.Rand
+	officers        map[string]*place
+	saved           []string // the cities that the backup has
+	reader, monitor *place
+	list            []*published
+	losses          int
+	told            string
+}
+
+var pilotEvents = map[string]func(*pilotLife){
+	"new city":       func(l *pilotLife) { l.join(fmt.Sprint("nl-town-", len(l.officers))) },
+	"backup":         (*pilotLife).save,
+	"erasure":        (*pilotLife).erase,
+	"lost disk":      func(l *pilotLife) { l.lose(false) },
+	"lost machine":   func(l *pilotLife) { l.lose(true) },
+	"planned moving": (*pilotLife).move,
+}
+
+func TestPilotOutlivesItsDiskAndItsAddress(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	livePilot(t, 1, "erasure", "new city", "lost machine", "planned moving", "backup", "lost disk")
+}
+
+func livePilot(t *testing.T, seed uint64, names ...string) {
+	l := &pilotLife{pilotServer: newPilot(t), test: t, draw: rand.New(rand.NewPCG(seed, 3)), officers: map[string]*place{}, reader: laptop(t), monitor: laptop(t)}
+	l.start()
+	l.announce()
+	l.join("nl-dorp")
+	l.save()
+	l.judge()
+	for _, name := range names {
+		t.Log(name)
+		pilotEvents[name](l)
+		l.declare(slices.Sorted(maps.Keys(l.officers))[l.draw.IntN(len(l.officers))])
+		if l.judge(); !strings.Contains(l.told, l.list[len(l.list)-1].word) {
+			t.Fatalf("the monitor misses the newest record:\n%s", l.told)
+		}
+	}
+}
+
+func (l *pilotLife) join(city string) {
+	l.officers[city] = laptop(l.test)
+	l.admit(city)
+	l.declare(city)
+}
+
+func (l *pilotLife) admit(city string) {
+	l.officers[city].useLink(0, l.invite(0, city))
+	l.point(city)
+}
+
+func (l *pilotLife) point(city string) {
+	l.officers[city].write("cityproof.yaml", "language: en\ncity: "+city+"\nnode: "+l.url+"/"+city+"\n")
+}
+
+func (l *pilotLife) announce() {
+	for _, person := range append(slices.Collect(maps.Values(l.officers)), l.reader, l.monitor) {
+		person.must(0, cityproof, "use", l.url, "--yes")
+	}
+	for city := range l.officers {
+		l.point(city)
+	}
+}
+
+func (l *pilotLife) declare(city string) {
+	r, o := &published{city: city, word: fmt.Sprintf("word%dx", len(l.list))}, l.officers[city]
+	out := o.must(0, cityproof, "publish", o.write(r.word+".yaml", notice("Report on "+r.word+".")), "--yes", "--final")
+	r.subject, l.list = regexp.MustCompile(`not/\d+`).FindString(out), append(l.list, r)
+}
+
+func (l *pilotLife) erase() {
+	if r := l.list[l.draw.IntN(len(l.list))]; !r.erased {
+		l.officers[r.city].must(0, cityproof, "erase", r.subject, "--ground", "personal_data", "--authority", "The town", "--reason", "It names a person.", "--final", "--yes")
+		r.erased = true
+	}
+}
+
+func (l *pilotLife) save() {
+	l.backUp()
+	l.saved = slices.Collect(maps.Keys(l.officers))
+}
+
+func (l *pilotLife) move() {
+	l.stop()
+	l.newAddress()
+	l.must(0, cityproofNode, "move-pilot", "--dir", l.dir, "--url", l.url)
+	l.start()
+	l.announce()
+	l.save()
+}
+
+// lose kills the first restores at random, and gives them the receipts of only some officers.
+func (l *pilotLife) lose(address bool) {
+	l.loseDisk()
+	var flags []string
+	if address {
+		l.newAddress()
+		flags = []string{"--url", l.url}
+	}
+	for _, city := range slices.Sorted(slices.Values(l.saved)) {
+		if l.draw.IntN(2) == 0 {
+			flags = append(flags, "--erasures-from", l.officers[city].dir)
+		}
+	}
+	for wait := 40 * time.Millisecond; ; wait += time.Duration(l.draw.Int64N(int64(wait / 2))) {
+		cmd := exec.CommandContext(l.t.Context(), cityproofNode, l.restoring("saved", flags...)...)
+		var out strings.Builder
+		cmd.Dir, cmd.Env, cmd.Stderr = l.home, append(os.Environ(), "HOME="+l.home), &out
+		noError(l.t, cmd.Start())
+		kill := time.AfterFunc(wait, func() { _ = cmd.Process.Kill() })
+		err := cmd.Wait()
+		if kill.Stop(); err == nil || strings.Contains(unwrap(out.String()), "If the restore has finished") {
+			break
+		} else if cmd.ProcessState.Exited() {
+			l.t.Fatalf("a restore after a killed one: %v\n%s", err, &out)
+		}
+	}
+	l.losses++
+	l.start()
+	if address {
+		l.announce()
+	}
+	l.await("/en/", "restored from a backup")
+	if out, _ := l.reader.run(cityproof, "audit"); !strings.Contains(unwrap(out), "restored from a backup") {
+		l.t.Fatalf("the reader is not told:\n%s", out)
+	}
+	for city, o := range l.officers {
+		if !slices.Contains(l.saved, city) {
+			l.admit(city)
+		}
+		l.await("/"+city+"/log/final", "")
+		o.must(0, cityproof, "resend", "--yes", "--final")
+		contains(l.test, o.must(0, cityproof, "resend"), "Nothing to send")
+	}
+	l.save()
+}
+
+func (l *pilotLife) judge() {
+	for _, r := range l.list {
+		if o := l.officers[r.city]; !r.erased {
+			l.await("/en/records/"+r.city+"/"+r.subject, r.word)
+			o.must(0, cityproof, "receipt", "renew", r.word+".receipt")
+			o.must(0, cityproof, "verify", r.word+".receipt")
+		} else if out, _ := o.run(cityproof, "show", r.subject); strings.Contains(out, "Report on") {
+			l.t.Fatalf("the erased %s of %s shows a text:\n%s", r.subject, r.city, out)
+		}
+	}
+	out := unwrap(l.reader.must(0, cityproof, "audit"))
+	if strings.Contains(out, "restored from a backup") != (l.losses > 0) {
+		l.t.Fatalf("after %d losses, the audit says:\n%s", l.losses, out)
+	}
+	l.told += l.monitor.must(0, cityproof, "watch", "--once", "--state", "state", "--json")
+	if n := strings.Count(l.told, `"loss":`); n != l.losses {
+		l.t.Fatalf("the monitor has told %d of %d losses:\n%s", n, l.losses, l.told)
+	}
+	if proofs, _ := filepath.Glob(filepath.Join(l.reader.dir, "*.evidence")); proofs != nil {
+		l.t.Fatalf("a second history: %s", proofs)
+	}
+}

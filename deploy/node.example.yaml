@@ -16,6 +16,15 @@ members:
     # Last part of the log's name; empty: log. Only the node of a registry that goes
     # on in a new log, after its keys signed two histories, needs another: log-2.
     log_name: ""
+    # restore --after-loss and move-pilot write these two; don't change them. The log's
+    # whole name, if it no longer follows from the url, and the least number of a new record.
+    origin: ""
+    first_number: 0
+    # The officers who get mails about complaints and due dates, through alerts.mail,
+    # and their language; empty: en.
+    remind:
+      to: []
+      language: ""
     # The member answers below this path, as well as below that of its url. Each
     # member needs its own, so set it from the second member on.
     base_path: ""
@@ -247,13 +256,17 @@ peers:
 alerts:
   # Gets {"subject": …, "text": …} by POST.
   webhook: ""
+  # For a chat: slack, mattermost, teams, discord or ntfy; empty: json.
+  webhook_format: ""
   # Is run with the subject as its last argument and the text on its input.
   command: []
-  # A mail server that takes mails from this machine without a password.
+  # The mail server (empty: localhost:25), which also sends reminders, and who gets alarms.
   mail:
     server: ""
     from: ""
     to: []
+    # A file with a user name and a password on two lines, if the server wants them.
+    login_file: ""
 
 # The node reads again, all the time, what it has stored, and compares every entry,
 # tile, body and attachment with its hash, and those of the logs that it mirrors. What

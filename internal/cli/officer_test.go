@@ -14,10 +14,10 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/root"
-	"github.com/cityproof/cityproof/internal/cli/alliance"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office/membership"
+	"github.com/cityproof/cityproof/internal/office/profile"
 )
 
 // keepRequests gives a world a registry at which requests wait under their numbers.
@@ -52,7 +52,7 @@ func TestDeskAddsAnOfficerByTwoApprovals(t *testing.T) {
 		must(t, err)
 		return k
 	}
-	find := func(city string, n act.Number) (*alliance.KeyChange, error) {
+	find := func(city string, n act.Number) (*membership.KeyChange, error) {
 		return membership.FindKeyChange(ctx, a.Profile(), "", city, n)
 	}
 	refuses := func(city string, n act.Number, want string) {
@@ -87,4 +87,47 @@ func TestDeskAddsAnOfficerByTwoApprovals(t *testing.T) {
 		t.Error("the registry lacks the new key")
 	}
 	refuses(city, number, "have changed since")
+}
+
+// The desk calls package membership, and shows its warnings through App.Show.
+func TestDeskAndCommandAskForAKeyAlike(t *testing.T) {
+	const city = "nl-kanaalstad"
+	for name, c := range map[string]struct {
+		happen       func(*world)
+		warns, fails bool
+	}{
+		"all is well":     {happen: func(*world) {}},
+		"an expired root": {happen: func(w *world) { w.Now = w.Now.AddDate(10, 0, 0) }, warns: true},
+		"no connection": {fails: true, happen: func(w *world) {
+			w.away = map[string]bool{"registry": true, "xx-secretariat": true, city: true, "jp-minato": true, "ke-mwambao": true}
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			t.Chdir(w.dir)
+			keepRequests(t, w)
+			w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
+			c.happen(w)
+			file := w.key("a newcomer", signingkey.Publisher)
+			key, err := signingkey.ReadFile(file, nil)
+			must(t, err)
+			var shown []string
+			desk := &app.App{Now: func() time.Time { return w.Now }, Rand: rand.Reader, Getenv: func(string) string { return w.settings },
+				Show: func(w profile.Warning) { shown = append(shown, w.Text) }}
+			defer desk.Nodes.Close()
+			number, err := membership.RequestKey(t.Context(), desk.Profile(), "", city, key)
+			if (err != nil) != c.fails || (shown != nil) != c.warns {
+				t.Fatalf("the desk gets %v and the warnings %q", err, shown)
+			}
+			if shown = append(shown, string(number)); err != nil { // The number is a hash of the act.
+				shown = append(shown, strings.Split(err.Error(), ":")[0])
+			}
+			typed := w.do("key", "request", "--city", city, "--key", file, "--label", "officer-3", "--yes")
+			for _, text := range shown {
+				if all := strings.Join(strings.Fields(typed.out+typed.err), " "); !strings.Contains(all, text) {
+					t.Errorf("only the desk says %q:\n%s", text, all)
+				}
+			}
+		})
+	}
 }

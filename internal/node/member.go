@@ -21,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/node/outbox"
 	"github.com/cityproof/cityproof/internal/node/wake"
 )
 
@@ -31,6 +32,7 @@ type member struct {
 	logger *slog.Logger
 	origin string
 	role   role
+	outbox *outbox.Outbox
 
 	ledger  *ledger.Ledger
 	db      *pebbledb.DB

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/node/outbox"
+
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/federation"
 	"github.com/cityproof/cityproof/internal/node/wake"
@@ -19,15 +21,16 @@ type members struct {
 	sites     []*site                // of those that are cities' logs
 	alliances []*federation.Alliance // each of them once
 	roots     []string               // the path of each alliance's root.json
-	self      *ownPort               // nil unless the node runs a pilot
+	outbox    *outbox.Outbox
+	self      *ownPort // nil unless the node runs a pilot
 }
 
 // openMembers opens all members of a node, or none. logs holds the logs that are in a store, by
 // origin.
 func openMembers(ctx context.Context, cfg *config.Config, logs map[string]*shared, self *ownPort, logger *slog.Logger) (*members, error) {
-	ms := &members{self: self}
+	ms := &members{self: self, outbox: outbox.New(cfg, logger)}
 	for _, mc := range cfg.Members {
-		m := &member{cfg: mc, whole: cfg, logger: logger, changed: wake.New(), news: wake.New()}
+		m := &member{cfg: mc, whole: cfg, logger: logger, outbox: ms.outbox, changed: wake.New(), news: wake.New()}
 		ms.all = append(ms.all, m)
 		if err := m.open(ctx, logs, ms.chooseRole); err != nil {
 			return nil, errors.Join(fmt.Errorf("opening %s: %w", mc.City, err), ms.close())
@@ -82,7 +85,7 @@ func (ms *members) allianceOf(m *member) (*federation.Alliance, error) {
 		Config: m.whole,
 		Client: peerClient(m.whole.Peers),
 		Dial:   peerDialer(m.whole.Peers).DialContext,
-		Alert:  alerts(m.whole.Alerts, m.logger),
+		Alert:  ms.outbox.Alarm,
 		Logger: m.logger,
 	}
 	if ms.self != nil && m.cfg.Root == m.whole.Members[0].Root {

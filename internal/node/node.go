@@ -181,6 +181,7 @@ func (n *node) start(ctx context.Context, g *errgroup.Group, httpListener, grpcL
 		g.Go(func() error { return p.serve(p.Listener) })
 	}
 	g.Go(func() error { return n.reloads(ctx) })
+	g.Go(func() error { n.members.outbox.Run(ctx); return nil })
 	for i, m := range n.members.all {
 		g.Go(func() error { m.runScrub(ctx); return nil })
 		g.Go(func() error { m.role.run(ctx); return nil })

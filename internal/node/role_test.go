@@ -22,6 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/federation"
 	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/node/outbox"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/priority"
 	"github.com/cityproof/cityproof/internal/serve/tileserver"
@@ -71,6 +72,7 @@ func (w *world) open(t *testing.T, change func()) *cityRole {
 		t.Fatal(err)
 	}
 	m := &member{cfg: cfg, origin: w.city.Origin, db: must(pebbledb.Open(filepath.Join(dir, "data"), pebbledb.Options{}))}
+	m.outbox = outbox.New(&config.Config{Members: []config.Member{cfg}}, slog.New(slog.DiscardHandler))
 	m.log = must(logstore.Open(m.db, logstore.Options{}))
 	t.Cleanup(func() { _ = m.close() })
 	a := must(federation.Open(federation.Options{

@@ -72,6 +72,7 @@ func newSite(m *member) (*site, error) {
 func (s *site) run(ctx context.Context) {
 	var g sync.WaitGroup
 	g.Go(func() { s.complaints.run(ctx) })
+	g.Go(func() { s.remind(ctx) })
 	if s.listed != nil {
 		g.Go(func() { s.listed.Run(ctx) })
 	}
@@ -81,6 +82,7 @@ func (s *site) run(ctx context.Context) {
 // reload reads trust.json again, and looks for a day of complaints to list.
 func (s *site) reload() {
 	s.complaints.wake.Tell()
+	s.complaints.news.Tell()
 	if err := s.trust.Reload(); err != nil {
 		s.logger.Error("reading trust again; the old one stays in force", slog.String("origin", s.origin), slog.Any("err", err))
 		return

@@ -36,11 +36,12 @@ type complaints struct {
 	now    func() time.Time
 	logger *slog.Logger
 	wake   wake.Signal
+	news   wake.Signal // wakes the reminders
 }
 
 func newComplaints(s *site, now func() time.Time, logger *slog.Logger) *complaints {
 	t := tray.New(tray.Options{Dir: s.cfg.Tray, City: s.cfg.City, Sign: s.signer.SignTicket, Now: now})
-	return &complaints{s, t, now, logger.With(slog.String("origin", s.origin)), wake.New()}
+	return &complaints{s, t, now, logger.With(slog.String("origin", s.origin)), wake.New(), wake.New()}
 }
 
 // run appends the daily lists until ctx ends.
@@ -81,6 +82,7 @@ func (c *complaints) take(r *http.Request, s ticket.Submission) (*ticket.Complai
 		c.logger.Error("a complaint could not be stored", slog.Any("err", err))
 		return nil, ticket.ErrClosed
 	}
+	c.news.Tell()
 	return taken, err
 }
 
@@ -173,4 +175,29 @@ func (c *complaints) read(ctx context.Context, after string) (page ticket.TrayPa
 		return nil
 	})
 	return page, err
+}
+
+// open returns the complaints without an answer, oldest first and without their texts.
+func (c *complaints) open(ctx context.Context) (all []ticket.Letter, _ error) {
+	for after := ""; ; {
+		page, err := c.read(ctx, after)
+		for _, l := range page.Letters {
+			if l.Text = ""; l.AnsweredOn == "" {
+				all = append(all, l)
+			}
+		}
+		if after = page.Next; after == "" || err != nil {
+			return all, err
+		}
+	}
+}
+
+// count answers GET /api/v1/complaints/open. It needs no key, and names no record.
+func (c *complaints) count(w http.ResponseWriter, r *http.Request) {
+	all, err := c.open(r.Context())
+	if err != nil {
+		http.Error(w, "the tray can't be opened now", http.StatusServiceUnavailable)
+		return
+	}
+	reply.Private(w, map[string]int{"open": len(all)})
 }

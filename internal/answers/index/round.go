@@ -243,3 +243,24 @@ func (v *View) hasAllNotices(ctx context.Context, c City) bool {
 	return c.Missing == 0 || !value[bool](ctx, v.conn, `SELECT 1 FROM record_revision INDEXED BY record_missing
 		WHERE body_state = 'MISSING' AND city = ?1 AND kind = 'notice' AND logged_on <= ?2 AND gone_on > ?2 LIMIT 1`, c.ID, v.upto)
 }
+
+// Requests returns the rounds in which the secretariat waits for a city's report, the oldest first.
+func (v *View) Requests(ctx context.Context, city string) (out []*Round, _ error) {
+	years, err := v.RoundYears(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, year := range slices.Backward(years) {
+		round, err := v.Round(ctx, year)
+		if err != nil {
+			return nil, err
+		}
+		isAwaited := slices.ContainsFunc(round.Members, func(m RoundMember) bool {
+			return m.City.ID == city && m.State != Answered && m.State != NotAsked
+		})
+		if round.Request != nil && isAwaited {
+			out = append(out, round)
+		}
+	}
+	return out, nil
+}

@@ -1,13 +1,12 @@
 package monitor
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io/fs"
 	"maps"
 	"os"
-	"slices"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/audit/notify"
@@ -15,76 +14,32 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 )
 
-// Channel is one way to the user.
-type Channel struct {
-	// Name is stored with what waits. It holds no address, so that a wrong one can be corrected.
-	Name string
-	// States says that it also gets the events of kind watch.State, which are no news.
-	States bool
-	Send   func(context.Context, watch.Event) error
-}
+type (
+	// Channel is one way to the user.
+	Channel = notify.Channel[watch.Event]
+	// DeliveryError says that a channel did not take an event.
+	DeliveryError = notify.DeliveryError
 
-// DeliveryError says that a channel did not take an event.
-type DeliveryError struct {
-	Channel string
-	Err     error
-}
+	waiting = notify.Waiting[watch.Event]
+)
 
-func (e *DeliveryError) Error() string { return fmt.Sprintf("delivering by %s: %v", e.Channel, e.Err) }
-
-// Try sends one event within notify.Timeout. Its error is a *DeliveryError.
-func (c Channel) Try(ctx context.Context, e watch.Event) error {
-	ctx, cancel := context.WithTimeout(ctx, notify.Timeout)
-	defer cancel()
-	if err := c.Send(ctx, e); err != nil {
-		return &DeliveryError{c.Name, err}
-	}
-	return nil
-}
-
-// waiting is an event that some channels have not taken yet.
-type waiting struct {
-	Event watch.Event    `json:"event"`
-	Tries map[string]int `json:"tries"` // by the names of those channels
-}
+// Output names the one channel that also gets the events of kind watch.State, which are no news.
+const Output = "output"
 
 func (f *Folder) queue(e watch.Event, channels []Channel) {
 	tries := map[string]int{}
 	for _, c := range channels {
-		if c.States || e.Kind != watch.State {
+		if c.Name == Output || e.Kind != watch.State {
 			tries[c.Name] = 0
 		}
 	}
-	f.state.Waiting = append(f.state.Waiting, &waiting{e, tries})
+	f.state.Waiting = append(f.state.Waiting, &waiting{Event: e, Tries: tries})
 }
 
-// maxFailures is after how many failures Deliver leaves a channel alone.
-const maxFailures = 3
-
-// Deliver sends what waits for a channel, oldest first. After a failure it goes on with the events
-// that were tried least, so that those which the channel always refuses hold up no others.
-func (f *Folder) Deliver(ctx context.Context, c Channel) (failed error) {
-	todo := slices.DeleteFunc(slices.Clone(f.state.Waiting), func(w *waiting) bool {
-		_, waits := w.Tries[c.Name]
-		return !waits
-	})
-	for i, failures := 0, 0; i < len(todo) && failures < maxFailures; i++ {
-		w := todo[i]
-		if err := c.Try(ctx, w.Event); err != nil {
-			failed, failures = err, failures+1
-			w.Tries[c.Name]++
-			slices.SortStableFunc(todo[i+1:], func(x, y *waiting) int { return x.Tries[c.Name] - y.Tries[c.Name] })
-			continue
-		}
-		delete(w.Tries, c.Name)
-		if err := f.noteSent(w.Event.ID, c.Name); err != nil {
-			return err
-		}
-	}
-	if err := f.store(); err != nil {
-		return err
-	}
-	return failed
+// Deliver is notify.Deliver for the folder's queue.
+func (f *Folder) Deliver(ctx context.Context, c Channel) error {
+	failed := notify.Deliver(ctx, f.state.Waiting, c, func(e watch.Event) error { return f.noteSent(e.ID, c.Name) })
+	return cmp.Or(f.store(), failed)
 }
 
 // noteSent spares a long queue a write of the whole state for each event. A torn line names no event.

@@ -1,9 +1,11 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"crypto/tls"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
@@ -389,4 +391,15 @@ func again[A any](ctx context.Context, try func() (A, error)) (A, error) {
 			return resp, fmt.Errorf("%w: %w", stop, err)
 		}
 	}
+}
+
+// OpenComplaints returns how many complaints wait for an answer, by the node's word. It needs Options.Node.
+func (c *Client) OpenComplaints(ctx context.Context) (int, error) {
+	if _, err := c.Files(); err != nil {
+		return 0, err
+	}
+	var count struct{ Open int }
+	b, err := c.web.Get(ctx, "api/v1/complaints/open", 1<<10)
+	err = cmp.Or(err, json.Unmarshal(b, &count))
+	return count.Open, err
 }

@@ -20,6 +20,9 @@ type InviteRequest struct {
 	City string    `json:"city"`
 	// Replace ends the invitation of a city that has not joined yet, and makes a new one.
 	Replace bool `json:"replace,omitempty"`
+	// Remind has the addresses that get a new city's reminders, in a Language.
+	Remind   []string `json:"remind,omitempty"`
+	Language string   `json:"language,omitempty"`
 }
 
 // The reasons of the *RefusedError with which a pilot answers an InviteRequest.

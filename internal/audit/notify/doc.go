@@ -1,4 +1,7 @@
-// Package notify hands one message to a webhook, a program or a mail server, for a node's alerts
-// and for the monitor. It starts no shell, and does not try again. Every call ends with its
-// context (I8).
+// Package notify gets a message to a person by a webhook, a program or mail, for a node and for the
+// monitor.
+//
+// Keep each message as a [Waiting] on disk, and call [Deliver] for each [Channel] until it is gone. A
+// message may arrive twice, but is never dropped. The package starts no shell, and every call ends with
+// its context (I8).
 package notify

@@ -66,6 +66,9 @@ type Event struct {
 
 	// ID is 32 hexadecimal digits. All watchers give the same one to an entry, and to the proofs against a key.
 	ID string `json:"id"`
+	// CityName is that of the city or else of the alliance, and URL a page about the event. Either may be unknown.
+	CityName string `json:"city_name,omitempty"`
+	URL      string `json:"url,omitempty"`
 	// Check is a command that leads to the evidence.
 	Check string `json:"check,omitempty"`
 	// Pilot is root.PilotNotice in a pilot. Text has it too, because mails and chats show only that.
@@ -79,3 +82,6 @@ type Event struct {
 func (e Event) mayWeaken() bool {
 	return len(e.Changes) > 0 && e.Changes[0].Effect == changes.NotCompared
 }
+
+// IsUrgent implements notify.Item.
+func (e Event) IsUrgent() bool { return e.Kind.Grave() }

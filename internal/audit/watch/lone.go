@@ -21,6 +21,8 @@ import (
 type Lone struct {
 	Log   *client.LogReader
 	Trust *receipt.Trust
+	// Place is its address or folder, as the user has named it.
+	Place string
 	// Find, if set, replaces a Log that is nil or could not be read.
 	Find func(context.Context) (*client.LogReader, error)
 }

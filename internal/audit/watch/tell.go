@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -58,7 +59,35 @@ func (w *Watcher) emit(e Event) {
 			e.Pilot = root.PilotNotice
 			e.Text += " (" + e.Pilot + ")"
 		}
+		w.locate(&e)
 		w.opts.Emit(e)
+	}
+}
+
+// locate names an event's city and page. Only a record is linked on its city's own site, which may be down.
+func (w *Watcher) locate(e *Event) {
+	if lone := w.opts.Lone; lone != nil {
+		if e.URL = strings.TrimSuffix(strings.TrimRight(lone.Place, "/"), "/log"); e.City == "" {
+			e.CityName = lone.Trust.City
+		}
+	} else {
+		v := w.follower.Root()
+		e.CityName, e.URL = v.Terms.Name, strings.TrimSuffix(v.Terms.Registry.URL, "/registry")
+		if m := w.follower.Roster().Member(e.City); m != nil {
+			if e.CityName = m.Entry.GetName(); e.Subject != "" && !m.Left {
+				e.URL = m.Entry.GetHttp()
+			}
+		}
+	}
+	switch {
+	case !strings.Contains(e.URL, "://"):
+		e.URL = ""
+	case e.Subject != "":
+		e.URL += "/records/" + e.City + "/" + e.Subject
+	case e.City != "" && w.opts.Lone == nil:
+		e.URL += "/cities/" + e.City
+	default:
+		e.URL += "/"
 	}
 }
 

@@ -100,7 +100,7 @@ func (v *watching) check(opts *watch.Options) (err error) {
 		}
 		opts.Kinds = append(opts.Kinds, kind)
 	}
-	if n := v.notifying; v.state == "" && (n.command != "" || n.webhook != "" || len(n.mail.To) > 0 || slices.Contains(opts.Kinds, watch.Overdue)) {
+	if n := v.notifying; v.state == "" && (n.command != "" || n.webhook != "" || n.format != "" || len(n.mail.To) > 0 || slices.Contains(opts.Kinds, watch.Overdue)) {
 		return app.Usage(errors.New("--command, --webhook, --mail and --kind overdue need --state"), "name a folder with --state, which keeps what was told and what is still to be sent")
 	}
 	if len(v.words) > 0 {
@@ -173,7 +173,7 @@ func (v *watching) findLogs(ctx context.Context, a *app.App, opts *watch.Options
 		return nil, err
 	}
 	closeLog := func() {}
-	opts.Lone = &watch.Lone{Trust: trust, Find: func(ctx context.Context) (*client.LogReader, error) {
+	opts.Lone = &watch.Lone{Trust: trust, Place: v.node, Find: func(ctx context.Context) (*client.LogReader, error) {
 		log, err := app.OpenLog(ctx, v.node)
 		if err != nil {
 			return nil, err

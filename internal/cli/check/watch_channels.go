@@ -26,13 +26,14 @@ import (
 
 // notifying holds the flags that name the channels of watch.
 type notifying struct {
-	command, webhook, login string
-	mail                    notify.Mail
+	command, webhook, format, login string
+	mail                            notify.Mail
 }
 
 func (n *notifying) flags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&n.command, "command", "", "`program` that gets each event as JSON on its standard input")
 	cmd.Flags().StringVar(&n.webhook, "webhook", "", "`URL` to post each event to (default: $CITYPROOF_WEBHOOK)")
+	cmd.Flags().StringVar(&n.format, "webhook-format", "", "`form` that it takes: "+notify.Formats+" (default json)")
 	cmd.Flags().StringSliceVar(&n.mail.To, "mail", nil, "`addresses` to mail each event to")
 	cmd.Flags().StringVar(&n.mail.Server, "mail-server", "localhost:25", "`host:port` of the mail server")
 	cmd.Flags().StringVar(&n.mail.From, "mail-from", "", "`address` of the sender (default: the first of --mail)")
@@ -61,49 +62,62 @@ func (n *notifying) channels(a *app.App) (out []monitor.Channel, err error) {
 		if u.User != nil && n.webhook != "" {
 			return nil, app.Usage(errors.New("--webhook holds a login, which other users of this machine can see"), "put the address into the variable CITYPROOF_WEBHOOK")
 		}
-		out = append(out, monitor.Channel{Name: "webhook", Send: func(ctx context.Context, e watch.Event) error { return notify.Post(ctx, address, e) }})
+		hook := notify.Webhook{URL: address, Format: n.format}
+		if err := hook.Check(); err != nil {
+			return nil, app.Usage(err, "correct --webhook-format")
+		}
+		out = append(out, monitor.Channel{Name: "webhook", Send: func(ctx context.Context, e watch.Event) error { return hook.Send(ctx, messageOf(e), e) }})
+	} else {
+		a.NoEffect("webhook-format", "there is no webhook")
 	}
 	if len(n.mail.To) == 0 {
 		return out, nil
 	}
-	return append(out, monitor.Channel{Name: "mail", Send: n.sendMail}), n.checkMail()
+	err = n.checkMail()
+	return append(out, notify.Mailboxes("mail", n.mail, mailOf)...), err
 }
 
 func (n *notifying) checkMail() error {
 	m := &n.mail
-	m.From, m.Plain = cmp.Or(m.From, m.To[0]), n.login == ""
+	m.From = cmp.Or(m.From, m.To[0])
 	if host, _, err := net.SplitHostPort(m.Server); err != nil || host == "" || strings.Contains(host, "@") {
 		return app.Usage(errors.New("--mail-server is not a host and a port"), "write it like mail.example.org:587; a login goes into --mail-login-file")
 	}
-	for _, address := range append(slices.Clip(m.To), m.From) {
-		if address == "" || strings.ContainsAny(address, " <>;\t\r\n") {
-			return app.Usage(fmt.Errorf("%q is no mail address", address), "write it like you@example.org, without a name")
-		}
+	if err := notify.CheckAddresses(append(slices.Clip(m.To), m.From)...); err != nil {
+		return app.Usage(err, "write it like you@example.org, without a name")
 	}
 	if n.login == "" {
 		return nil
 	}
 	const hint = "write the user name on the file's first line, and the password on its second"
 	b, err := userfile.Read(n.login, 4<<10)
+	if err == nil {
+		err = m.SetLogin(b)
+	}
 	if err != nil {
 		return app.Usage(fmt.Errorf("--mail-login-file: %w", err), hint)
 	}
-	lines := strings.FieldsFunc(strings.TrimPrefix(string(b), "\ufeff"), func(r rune) bool { return r == '\r' || r == '\n' })
-	if len(lines) != 2 {
-		return app.Usage(fmt.Errorf("%s does not have two lines", n.login), hint)
-	}
-	m.User, m.Password = lines[0], lines[1]
 	return nil
 }
 
-func (n *notifying) sendMail(ctx context.Context, e watch.Event) error {
-	about := strings.TrimSpace(e.City + " " + strings.ToUpper(string(e.Kind)))
-	text := term.Line(about+": "+e.Text) + "\n\n"
-	if e.Check != "" {
-		text += "For the evidence, run:\n\n    " + e.Check + "\n\n"
+// messageOf names an event's city before its text.
+func messageOf(e watch.Event) notify.Message {
+	about := strings.TrimSpace(cmp.Or(e.City, e.CityName) + " " + strings.ToUpper(string(e.Kind)))
+	m := notify.Message{ID: e.ID, Subject: term.Clip(term.Line("Cityproof: "+about+": "+cmp.Or(e.Title, e.Text)), 150), URL: e.URL, Urgent: e.IsUrgent()}
+	if e.City != "" && e.CityName != "" {
+		about = e.CityName + ", " + about
 	}
-	text += fmt.Sprintf("Seen at %s by cityproof watch, as event %s.\n", e.Time.Format(time.RFC3339), e.ID)
-	return n.mail.Send(ctx, e.ID, term.Clip(term.Line("Cityproof: "+about+": "+cmp.Or(e.Title, e.Text)), 150), text)
+	m.Text = term.Line(about + ": " + e.Text)
+	return m
+}
+
+func mailOf(e watch.Event) notify.Message {
+	m := messageOf(e)
+	if m.Text, m.URL = m.String()+"\n", ""; e.Check != "" {
+		m.Text += "For the evidence, run:\n\n    " + e.Check + "\n\n"
+	}
+	m.Text += fmt.Sprintf("Seen at %s by cityproof watch, as event %s.", e.Time.Format(time.RFC3339), e.ID)
+	return m
 }
 
 // sendSample tries each channel.
@@ -120,11 +134,11 @@ func (n *notifying) sendSample(ctx context.Context, a *app.App) error {
 		if failed := c.Try(ctx, e); failed != nil {
 			err = errors.Join(err, failed)
 		} else {
-			a.Say("Sent a sample by %s.", c.Name)
+			a.Say("Sent a sample by %s.", strings.TrimSuffix(c.Name+" to "+c.To, " to "))
 		}
 	}
 	if err != nil {
-		return app.Unknown(err, "check the channel's flags; without a mail server on this machine, give --mail-server and --mail-login-file")
+		return app.Unknown(err, "docs/monitoring.md has the settings for chats, and for mail servers: --mail-server names one that is not on this machine")
 	}
 	return nil
 }

@@ -51,7 +51,7 @@ func (v *watching) monitor(ctx context.Context, a *app.App, opts watch.Options) 
 		return err
 	}
 	m := &monitoring{watching: v, a: a, opts: opts, retryAt: map[string]time.Time{}}
-	m.channels = slices.Insert(channels, 0, monitor.Channel{Name: "output", States: true, Send: func(_ context.Context, e watch.Event) error {
+	m.channels = slices.Insert(channels, 0, monitor.Channel{Name: monitor.Output, Send: func(_ context.Context, e watch.Event) error {
 		return sayEvent(a, e, v.asJSON)
 	}})
 	err = m.run(ctx)
@@ -157,14 +157,14 @@ func (m *monitoring) round(ctx context.Context) error {
 }
 
 func (m *monitoring) deliver(ctx context.Context) (undelivered, err error) {
-	for _, c := range m.channels {
-		if m.a.Now().Before(m.retryAt[c.Name]) {
+	for i, c := range slices.Concat(m.channels, m.channels) { // Alarms go everywhere before any other news.
+		if c.OnlyUrgent = i < len(m.channels); m.a.Now().Before(m.retryAt[c.Name+c.To]) {
 			continue
 		}
 		err := m.folder.Deliver(ctx, c)
-		if _, refused := errors.AsType[*monitor.DeliveryError](err); refused {
-			undelivered, m.retryAt[c.Name] = errors.Join(undelivered, err), m.a.Now().Add(retryEvery)
-		} else if err != nil {
+		if _, refused := errors.AsType[*monitor.DeliveryError](err); refused && !c.OnlyUrgent {
+			undelivered, m.retryAt[c.Name+c.To] = errors.Join(undelivered, err), m.a.Now().Add(retryEvery)
+		} else if err != nil && !refused {
 			return nil, err
 		}
 	}

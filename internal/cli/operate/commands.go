@@ -19,7 +19,7 @@ func Main(ctx context.Context, a *app.App, args []string, extra ...*cobra.Comman
 	}
 	cmd.AddCommand(runCommand(a), checkCommand(a), initCommand(a), keysCommand(a), publisherCommand(a),
 		fsckCommand(a), backupCommand(a), restoreCommand(a), adoptCommand(a), moveStoreCommand(a), witnessesCommand(a), hostCommand(a))
-	cmd.AddCommand(pilotCommand(a), leavePilotCommand(a), movePilotCommand(a), inviteCommand(a))
+	cmd.AddCommand(pilotCommand(a), leavePilotCommand(a), movePilotCommand(a), inviteCommand(a), testAlertsCommand(a))
 	cmd.AddCommand(extra...)
 	return a.Execute(ctx, cmd, args, explain, modes()...)
 }
@@ -34,6 +34,9 @@ func modes() []app.Mode {
 		{On: "pilot", When: app.With("plain"), Idle: "passphrase-file", Why: "--plain makes keys without a passphrase"},
 		{On: "restore", When: app.Without("after-loss"), Idle: "url passphrase-file json", Why: "it goes with --after-loss"},
 		{On: "restore", When: app.With("after-loss"), Idle: "city take-unsigned", Why: "--after-loss restores all that the backup has"},
+		{On: "invite", When: app.Without("remind"), Idle: "lang", Why: "it goes with --remind"},
+		{On: "host", When: app.Without("remind"), Idle: "lang", Why: "it goes with --remind"},
+		{On: "invite", When: app.With("new-invitation"), Idle: "remind", Why: remindIsSet},
 		{On: "witnesses", When: app.Without("request"), Idle: "contact list", Why: "it goes with --request"},
 	}
 }

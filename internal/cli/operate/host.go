@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -63,6 +64,7 @@ Run it as root. Running it again changes nothing, and prints the same.`,
 	f.IntVar(&opts.HTTPPort, "http-port", 0, "`port` behind your proxy (default: the next free one above your own)")
 	f.IntVar(&opts.GRPCPort, "grpc-port", 0, "`port` for other members' nodes (default: the next free one above your own)")
 	f.BoolVar(&opts.NewInvitation, "new-invitation", false, "make a new invitation, and end the earlier ones")
+	remindFlags(cmd, &opts.Remind.To, &opts.Remind.Language)
 	asJSON := f.Bool("json", false, "print JSON")
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
 		if opts.Host, err = config.Load(*file); err != nil {
@@ -92,6 +94,9 @@ Run it as root. Running it again changes nothing, and prints the same.`,
 		}
 		if err != nil {
 			return err
+		}
+		if !c.IsNew && !slices.Equal(opts.Remind.To, c.Config.Members[0].Remind.To) {
+			a.NoEffect("remind", remindIsSet)
 		}
 		h := describeHosted(c, isPackaged, opts.Now)
 		if *asJSON {

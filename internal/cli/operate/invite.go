@@ -34,6 +34,7 @@ CITY is the city's id. It is part of the log's name for ever.`,
 	dir := cmd.Flags().String("dir", "", "the pilot's `folder`")
 	_ = cmd.MarkFlagRequired("dir")
 	cmd.Flags().BoolVar(&req.Replace, "new-invitation", false, "make a new link for an invited city, and end the earlier one")
+	remindFlags(cmd, &req.Remind, &req.Language)
 	asJSON := cmd.Flags().Bool("json", false, "print JSON")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		req.City, req.At = args[0], a.Now()
@@ -56,6 +57,9 @@ CITY is the city's id. It is part of the log's name for ever.`,
 func invite(ctx context.Context, a *app.App, dir string, req client.InviteRequest) (*client.Link, error) {
 	if err := declaration.CheckMemberID(req.City); err != nil {
 		return nil, app.Usage(err, "the id never changes, so agree on it with the city")
+	}
+	if err := (config.Remind{To: req.Remind, Language: req.Language}).Check(); err != nil {
+		return nil, app.Usage(err, "write it like --remind officer@dorp.example --lang nl")
 	}
 	cfg, err := config.Load(pilot.ConfigFile(dir))
 	if err == nil && cfg.Cities == "" {

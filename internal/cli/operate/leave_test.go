@@ -31,9 +31,4 @@ func TestLeavingSaysWhenRecordsMustBePublishedAnew(t *testing.T) {
 	if out, err := review(n.Roster.Member(city)); err != nil || !strings.Contains(out, "RETIRED") || !strings.Contains(out, "anew") {
 		t.Errorf("that key is retired: %q, %v", out, err)
 	}
-	moved := *n.Roster.Member(city)
-	moved.Earlier = []roster.Earlier{{Origin: "old.example/log"}}
-	if _, err := review(&moved); err == nil || !strings.Contains(err.Error(), "has moved") {
-		t.Errorf("the log has moved: %v", err)
-	}
 }

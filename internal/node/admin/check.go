@@ -26,6 +26,9 @@ func Check(cfg *config.Config) error {
 	if _, err := folder.Directory(cfg); err != nil {
 		errs = append(errs, err)
 	}
+	if _, err := cfg.Alerts.Mail.Open(); err != nil {
+		errs = append(errs, err)
+	}
 	if !cfg.Store.IsSet() {
 		errs = append(errs, folder.CheckEmbedded(cfg))
 	}

@@ -1,7 +1,9 @@
 package admin
 
 import (
+	"cmp"
 	"crypto/ed25519"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -43,6 +45,8 @@ type InitOptions struct {
 	PublicGRPC string
 	// Gossip sets grpc.gossip, and HostedBy sets hosted_by.
 	Gossip, HostedBy string
+	// Remind sets remind.
+	Remind config.Remind
 	// Registry says that it keeps the alliance's registry too.
 	Registry bool
 	// Pilot says that it also serves the cities in ../cities.
@@ -259,6 +263,10 @@ func configText(opts InitOptions) string {
 	}
 	if opts.HostedBy != "" {
 		text += "    hosted_by: " + opts.HostedBy + "\n"
+	}
+	if len(opts.Remind.To) > 0 {
+		to, _ := json.Marshal(opts.Remind.To) // They are strings.
+		text += fmt.Sprintf("    remind:\n      to: %s\n      language: %q\n", to, cmp.Or(opts.Remind.Language, "en"))
 	}
 	if opts.Registry {
 		text += fmt.Sprintf(`  - city: %s

@@ -81,6 +81,8 @@ type Member struct {
 	MapAttribution string `yaml:"map_attribution"`
 	// Look is the city's name, logo, colour and links on its pages, and who may embed them.
 	Look look.Settings `yaml:"look"`
+	// Remind says who gets mails about what waits for the city.
+	Remind Remind `yaml:"remind"`
 	// TwoSignatures makes the node take a change, a withdrawal or an erasure only from two officers.
 	TwoSignatures bool `yaml:"two_signatures"`
 	Keys          Keys `yaml:"keys"`
@@ -196,20 +198,6 @@ type Peers struct {
 	Poll Duration `yaml:"poll"`
 	// Gossip is how often it exchanges with three others what it knows of all logs.
 	Gossip Duration `yaml:"gossip"`
-}
-
-// Alerts are the ways to wake the operator when there is evidence against a log or witness.
-type Alerts struct {
-	Webhook string   `yaml:"webhook"`
-	Command []string `yaml:"command"`
-	Mail    Mail     `yaml:"mail"`
-}
-
-// Mail is a mail server that takes mails without a password, and who gets them.
-type Mail struct {
-	Server string   `yaml:"server"`
-	From   string   `yaml:"from"`
-	To     []string `yaml:"to"`
 }
 
 // Period is a time.Duration of at least a second, written as in "24h", or Off,
@@ -372,7 +360,7 @@ func set(field *string, value string) {
 }
 
 func (c *Config) resolve(dir string) {
-	paths := []*string{&c.TLS.Certificate, &c.TLS.Key, &c.TLS.Autocert.Cache, &c.Witnesses.Policy, &c.Store.TrillianCA, &c.Organisations, &c.Cities}
+	paths := []*string{&c.TLS.Certificate, &c.TLS.Key, &c.TLS.Autocert.Cache, &c.Witnesses.Policy, &c.Store.TrillianCA, &c.Organisations, &c.Alerts.Mail.LoginFile, &c.Cities}
 	for i := range c.Members {
 		m := &c.Members[i]
 		paths = append(paths, &m.Data, &m.State, &m.Mirror, &m.Index, &m.Tray, &m.Trust, &m.Root, &m.Keys.LogEd25519, &m.Keys.LogMLDSA44, &m.Keys.NextLogEd25519, &m.Keys.NextLogMLDSA44, &m.Keys.Witness, &m.Keys.Mirror, &m.Keys.Node, &m.Keys.TLS, &m.Keys.PassphraseFile)
@@ -452,7 +440,7 @@ func (c *Config) check() error {
 	if err := c.checkExtraLogs(); err != nil {
 		return fmt.Errorf("witness.extra_logs%w", err)
 	}
-	return cmp.Or(c.checkWitnesses(), c.Store.check(), c.checkDisposable(), c.checkListeners())
+	return cmp.Or(c.checkWitnesses(), c.Store.check(), c.checkDisposable(), c.checkListeners(), c.Alerts.Hook().Check())
 }
 
 // checkDisposable protects what a standby would delete together with its index or mirror.
@@ -555,7 +543,7 @@ func (m *Member) check() error {
 	if err := m.Look.Check(); err != nil {
 		return fmt.Errorf("look.%w", err)
 	}
-	return m.checkMap()
+	return cmp.Or(m.checkMap(), m.Remind.Check())
 }
 
 // Origin is the log's name: the URL without scheme, and /log or what LogName says.

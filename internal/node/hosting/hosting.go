@@ -42,6 +42,8 @@ type Options struct {
 	Name string
 	// HTTPPort and GRPCPort are where the node listens; 0: the next free ones above the host's.
 	HTTPPort, GRPCPort int
+	// Remind is that setting of a new node.
+	Remind config.Remind
 	// NewInvitation ends the city's earlier invitations.
 	NewInvitation bool
 	// AddUser makes a system user unless it exists; nil: the node gets no user of its own.
@@ -204,7 +206,12 @@ func (o *Options) make(own config.Member, name, home string, others []neighbour)
 	node.City, node.URL, node.Dir = o.City, u.String(), filepath.Join(draft, "node")
 	node.HostedBy, node.AllowPrivate = own.City, o.Host.Peers.AllowPrivate
 	node.Join = strings.TrimSuffix(v.Terms.Registry.URL, "/registry")
-	if _, err := admin.Init(node); err != nil {
+	node.Remind = o.Remind
+	made, err := admin.Init(node)
+	if mail := o.Host.Alerts.Mail; err == nil && o.Remind.To != nil { // A login is the host's secret, and is not passed on.
+		err = config.Edit(made.Config, map[string]any{"alerts.mail.server": mail.Server, "alerts.mail.from": mail.From})
+	}
+	if err != nil {
 		return err
 	}
 	file, err := v.Format()

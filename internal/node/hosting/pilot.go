@@ -56,8 +56,13 @@ func MakePilotCity(pilot *config.Config, req client.InviteRequest) error {
 	own := pilot.Members[0]
 	address := strings.TrimSuffix(own.URL, "/")
 	node := admin.InitOptions{City: req.City, URL: address + "/" + req.City, Dir: draft, Join: address, HostedBy: own.City}
+	node.Remind = config.Remind{To: req.Remind, Language: req.Language}
+	if err := node.Remind.Check(); err != nil {
+		return &client.RefusedError{Reason: err.Error()}
+	}
 	node.GRPC = "127.0.0.1:9090" // Nothing listens there while the pilot serves the city.
-	if own.FirstNumber > 0 {     // After a loss, this city may have had a log before.
+	// All logs are named after the first address, and a loss may have taken one of this city.
+	if own.FixedOrigin != "" {
 		node.Origin, node.FirstNumber = act.Host(own.FixedOrigin)+"/"+req.City+"/log-"+Unique(), own.FirstNumber
 	}
 	if _, err := admin.Init(node); err != nil {

@@ -168,27 +168,6 @@ func (f *file) contradictions() (out []link) {
 	return out
 }
 
-// readRequests returns the rounds in which the secretariat waits for a city's report, the oldest first.
-func readRequests(ctx context.Context, view *index.View, city string) (out []*index.Round, _ error) {
-	years, err := view.RoundYears(ctx)
-	if err != nil {
-		return nil, err
-	}
-	for _, year := range slices.Backward(years) {
-		round, err := view.Round(ctx, year)
-		if err != nil {
-			return nil, err
-		}
-		isAwaited := slices.ContainsFunc(round.Members, func(m index.RoundMember) bool {
-			return m.City.ID == city && m.State != index.Answered && m.State != index.NotAsked
-		})
-		if round.Request != nil && isAwaited {
-			out = append(out, round)
-		}
-	}
-	return out, nil
-}
-
 // addRequests lists the requests that the city has not answered, and returns the marks that are
 // still to be listed. Where the rule book makes the report a duty, the request stands for its mark.
 // Only a duty can be late.

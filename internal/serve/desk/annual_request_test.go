@@ -50,7 +50,7 @@ func askedCities(t *testing.T) (rounds map[string][]*index.Round, now time.Time)
 	rounds = map[string][]*index.Round{}
 	err := errors.Join(x.Update(t.Context(), logs), x.Read(t.Context(), "", func(view *index.View) (err error) {
 		for _, city := range cities[:2] {
-			if rounds[city.ID], err = readRequests(t.Context(), view, city.ID); err != nil {
+			if rounds[city.ID], err = view.Requests(t.Context(), city.ID); err != nil {
 				return err
 			}
 		}

@@ -34,6 +34,7 @@ type homePage struct {
 	Tray                              []link   // to the complaints and the changes that wait at the node
 	TrayLocked                        bool     // only the passphrase tells whether there are any
 	Lost                              int      // how many records with a receipt the log lacks
+	Complaints                        int      // how many wait, if the tray is locked
 	Undeclared                        int      // how many sightings wait for an answer
 	Common, Rare                      []string // cases
 	Records                           []published
@@ -88,7 +89,7 @@ func (v *visit) home() error {
 	var rounds []*index.Round
 	if p.Unknown = v.Offline(); p.Unknown == nil {
 		marks, p.Unknown = v.duties(func(ctx context.Context, view *index.View) (err error) {
-			rounds, err = readRequests(ctx, view, v.CityID())
+			rounds, err = view.Requests(ctx, v.CityID())
 			return err
 		})
 	}
@@ -131,6 +132,9 @@ func (v *visit) home() error {
 	}
 	if s := v.signing(""); s != nil && p.Unknown == nil && p.Count > 0 { // signing tells of a wrong key before the officer has done the work.
 		p.Tray, p.TrayLocked = v.tray(s.Locked), s.Locked
+		if n, err := openComplaints(v); s.Locked && err == nil { // An older node does not count them.
+			p.Complaints, p.Tray = n, p.Tray[1:]
+		}
 	}
 	title := v.Say("desk.home.late", "n", len(p.Late))
 	if p.Unknown != nil {
@@ -163,6 +167,15 @@ func (v *visit) tray(locked bool) (out []link) {
 		return []link{complaints, waiting}
 	}
 	return out
+}
+
+func openComplaints(v *visit) (int, error) {
+	node, err := v.desk.opts.Access.Dial(v.r.Context())
+	if err != nil {
+		return 0, err
+	}
+	defer node.Close()
+	return node.OpenComplaints(v.r.Context())
 }
 
 func isAnswered(l ticket.Letter) bool { return l.AnsweredOn != "" }

@@ -3,6 +3,7 @@ package desk
 import (
 	"errors"
 	"net/http"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
@@ -33,6 +34,7 @@ func (v *visit) invite() error {
 
 func (v *visit) makeLink(p *invitePage) *trouble {
 	p.City, p.Replace = v.typed("city"), v.typed("replace") != ""
+	p.Remind, p.Language = strings.Fields(strings.ReplaceAll(v.typed("remind"), ",", " ")), v.typed("language")
 	if declaration.CheckMemberID(p.City) != nil {
 		return &trouble{Text: v.Say("invite.id.hint")}
 	}

@@ -58,10 +58,13 @@ func (v *visit) writeReminder(l *words.Language, r *describe.Round, row describe
 	}
 	paragraphs := []string{
 		l.Text("round.letter.dear"),
-		l.Text("round.letter.asked", "date", l.Date(r.AskedOn), "year", year, "due", l.Date(row.DueOn), "city", strings.Join(strings.Fields(name.String()), " ")),
+		l.Text("round.letter.asked", "date", l.Date(r.AskedOn), "year", year, "due", l.Date(r.DueOn), "city", strings.Join(strings.Fields(name.String()), " ")),
 		l.Text("round.letter.how"),
 		strings.TrimSuffix(v.desk.opts.Workspace.Node, "/") + "/" + l.Tag() + "/reports?year=" + year,
 		l.Text("round.letter.yours") + "\n" + v.CityName().String(),
+	}
+	if row.DueOn > r.DueOn {
+		paragraphs[1] += " " + l.Text("remind.later", "date", l.Date(row.DueOn))
 	}
 	text := strings.Map(words.Inert, strings.Join(paragraphs, "\n\n"))
 	return reminder{l.Tag(), l.Dir(), l.Text("round.letter.subject", "year", year), text}

@@ -1,0 +1,61 @@
+package config
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/audit/notify"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// Alerts are the ways to wake the operator when there is evidence against a log or witness.
+type Alerts struct {
+	Webhook       string   `yaml:"webhook"`
+	WebhookFormat string   `yaml:"webhook_format"`
+	Command       []string `yaml:"command"`
+	Mail          Mail     `yaml:"mail"`
+}
+
+// Hook returns the webhook with its format.
+func (a Alerts) Hook() notify.Webhook { return notify.Webhook{URL: a.Webhook, Format: a.WebhookFormat} }
+
+// Mail is the server for alerts and reminders, and who gets the alerts.
+type Mail struct {
+	Server    string   `yaml:"server"`
+	From      string   `yaml:"from"`
+	To        []string `yaml:"to"`
+	LoginFile string   `yaml:"login_file"`
+}
+
+// Open reads the login, if there is one. The server is this machine's unless another is named.
+func (m Mail) Open() (notify.Mail, error) {
+	out := notify.Mail{Server: cmp.Or(m.Server, "localhost:25"), From: m.From, To: m.To}
+	if m.LoginFile == "" {
+		return out, nil
+	}
+	b, err := userfile.Read(m.LoginFile, 4<<10)
+	if err = cmp.Or(err, out.SetLogin(b)); err != nil {
+		return out, fmt.Errorf("alerts.mail.login_file: %w", err)
+	}
+	return out, nil
+}
+
+// Remind names a city's officers, and the language of their mails; empty: English.
+type Remind struct {
+	To       []string `yaml:"to"`
+	Language string   `yaml:"language,omitempty"`
+}
+
+// Check refuses a wrong address or language.
+func (r Remind) Check() error {
+	if r.Language != "" && !slices.Contains(words.Tags(), r.Language) {
+		return fmt.Errorf("remind.language: %.20q is none of %s", r.Language, strings.Join(words.Tags(), ", "))
+	}
+	if err := notify.CheckAddresses(r.To...); err != nil {
+		return fmt.Errorf("remind.to: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,212 @@
+package outbox
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"io/fs"
+	"log/slog"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/audit/notify"
+	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/wake"
+)
+
+// Channel is one way to the operator or to an officer.
+type Channel = notify.Channel[notify.Message]
+
+// Channels returns those for the reminders of a member or, if city is empty, for the operator's alarms.
+func Channels(cfg *config.Config, city string) (all []Channel, _ error) {
+	a, same := cfg.Alerts, func(m notify.Message) notify.Message { return m }
+	mail, err := a.Mail.Open()
+	for _, m := range cfg.Members {
+		if m.City == city && !m.Registry {
+			mail.To, mail.From = m.Remind.To, cmp.Or(mail.From, cmp.Or(m.Remind.To...))
+			return notify.Mailboxes("mail for "+city, mail, same), err
+		}
+	}
+	if a.Webhook != "" {
+		all = append(all, Channel{Name: "webhook", Send: func(ctx context.Context, m notify.Message) error { return a.Hook().Send(ctx, m, m) }})
+	}
+	if len(a.Command) > 0 {
+		all = append(all, Channel{Name: "command", Send: func(ctx context.Context, m notify.Message) error {
+			return notify.Run(ctx, append(slices.Clip(a.Command), m.Subject), []byte(m.String()))
+		}})
+	}
+	return append(all, notify.Mailboxes("mail", mail, same)...), err
+}
+
+// Digest is all that waits for a city's officers.
+type Digest struct {
+	notify.Message
+	// Causes name each thing in it. It is sent if one of them is new.
+	Causes []string
+}
+
+const (
+	// digestGap is the least time between two mails to one city, and causeMemory how long a cause must
+	// have been gone to be new again.
+	digestGap, causeMemory = time.Hour, 60 * 24 * time.Hour
+	// Failed messages are tried again after a pause that doubles between these.
+	firstRetry, lastRetry = 5 * time.Second, 10 * time.Minute
+	// maxTries is a month of that. A mailbox that is closed for good must not fill the disk.
+	maxTries = 30 * 24 * 6
+)
+
+// state is the JSON of the file.
+type state struct {
+	Waiting []*notify.Waiting[notify.Message] `json:"waiting"`
+	Told    map[string]time.Time              `json:"told"` // by city: its last digest; by city and cause: the day it was last seen
+}
+
+// Outbox is that of one node.
+type Outbox struct {
+	cfg    *config.Config
+	logger *slog.Logger
+	news   wake.Signal
+
+	// Only Run uses these.
+	state    state
+	stored   []byte
+	channels map[string][]Channel // by city
+
+	mu        sync.Mutex // guards the following
+	alarms    []notify.Message
+	digests   map[string]Digest // by city
+	interrupt func()            // ends the present round of sending
+}
+
+// New returns the outbox of a node.
+func New(cfg *config.Config, logger *slog.Logger) *Outbox {
+	return &Outbox{cfg: cfg, logger: logger, news: wake.New(), digests: map[string]Digest{}, interrupt: func() {}}
+}
+
+// Alarm tells the operator, ahead of all else.
+func (o *Outbox) Alarm(subject, text string) {
+	own := o.cfg.Members[0]
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.alarms = append(o.alarms, notify.Message{Subject: subject, Text: "The node of " + own.City + " reports:\n" + text, URL: strings.TrimSuffix(own.URL, "/") + "/board", Urgent: true})
+	o.interrupt()
+	o.news.Tell()
+}
+
+// Remind says what waits for a city now. Call it again and again.
+func (o *Outbox) Remind(city string, d Digest) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.digests[city] = d
+	o.news.Tell()
+}
+
+// Run sends until ctx ends.
+func (o *Outbox) Run(ctx context.Context) {
+	o.open()
+	pause, due := firstRetry, time.Time{}
+	for ended := false; !ended; wake.Wait(ctx, time.Until(due), o.news) {
+		round, stop := context.WithCancel(ctx)
+		ended = ctx.Err() != nil
+		if o.take(stop) {
+			pause, due = firstRetry, time.Time{}
+		}
+		if o.save(); !ended && !time.Now().Before(due) {
+			o.send(ctx, round)
+			pause, due = min(2*pause, lastRetry), time.Now().Add(pause)
+		}
+		stop()
+	}
+}
+
+func (o *Outbox) file() string { return filepath.Join(o.cfg.Members[0].State, "outbox.json") }
+
+func (o *Outbox) open() {
+	o.state, o.channels = state{Told: map[string]time.Time{}}, map[string][]Channel{}
+	var err error
+	for _, m := range append([]config.Member{{}}, o.cfg.Members...) {
+		o.channels[m.City], err = Channels(o.cfg, m.City)
+	}
+	if b, unread := os.ReadFile(o.file()); !errors.Is(unread, fs.ErrNotExist) {
+		err = errors.Join(err, cmp.Or(unread, json.Unmarshal(b, &o.state)))
+	}
+	if o.stored, _ = json.Marshal(o.state); err != nil {
+		o.logger.Error("alarms and reminders may not get through", slog.Any("err", err))
+	}
+}
+
+// take queues what is new, and reports whether there was any.
+func (o *Outbox) take(interrupt func()) bool {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	before, now, told := len(o.state.Waiting), o.cfg.Now().UTC(), o.state.Told
+	for _, m := range o.alarms {
+		o.queue("", m)
+	}
+	for city, d := range o.digests {
+		if now.Sub(told[city]).Abs() < digestGap {
+			continue
+		}
+		if slices.ContainsFunc(d.Causes, func(cause string) bool { return told[city+" "+cause].IsZero() }) {
+			told[city] = now
+			o.queue(city, d.Message)
+		}
+		for _, cause := range d.Causes {
+			told[city+" "+cause] = now.Truncate(24 * time.Hour)
+		}
+	}
+	maps.DeleteFunc(told, func(_ string, at time.Time) bool { return now.Sub(at) > causeMemory })
+	clear(o.digests)
+	o.alarms, o.interrupt = nil, interrupt
+	return len(o.state.Waiting) > before
+}
+
+func (o *Outbox) queue(city string, m notify.Message) {
+	m.ID = rand.Text()
+	w := &notify.Waiting[notify.Message]{Event: m, Tries: map[string]int{}}
+	for _, c := range o.channels[city] {
+		w.Tries[c.Name] = 0
+	}
+	o.state.Waiting = append(o.state.Waiting, w)
+}
+
+// send tries all channels. A new alarm ends round, and so the sending of reminders.
+func (o *Outbox) send(ctx, round context.Context) {
+	for _, city := range slices.Sorted(maps.Keys(o.channels)) { // The operator's come first.
+		if city != "" {
+			ctx = round
+		}
+		for _, c := range o.channels[city] {
+			if err := notify.Deliver(ctx, slices.Clone(o.state.Waiting), c, func(notify.Message) error { return nil }); err != nil && ctx.Err() == nil {
+				o.logger.Error("a message did not get through, and will be tried again", slog.String("way", c.Name), slog.Any("err", err))
+			}
+			o.save()
+		}
+	}
+}
+
+// save may fail: an alarm must go out from a full disk too.
+func (o *Outbox) save() {
+	o.state.Waiting = slices.DeleteFunc(o.state.Waiting, func(w *notify.Waiting[notify.Message]) bool {
+		maps.DeleteFunc(w.Tries, func(_ string, tries int) bool { return tries > maxTries })
+		return len(w.Tries) == 0
+	})
+	b, _ := json.Marshal(o.state) // It has only texts and times.
+	if bytes.Equal(b, o.stored) {
+		return
+	}
+	if err := durable.WriteFile(o.file(), b, 0o600); err != nil {
+		o.logger.Warn("messages that wait would not survive a restart", slog.Any("err", err))
+		return
+	}
+	o.stored = b
+}

@@ -1,0 +1,135 @@
+package node
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/node/outbox"
+	"github.com/cityproof/cityproof/internal/node/wake"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// remind keeps the outbox told of what waits for the city's officers, until ctx ends. Its mails have
+// counts, dates and links, and no text of a complaint or a record.
+func (s *site) remind(ctx context.Context) {
+	r := &reminder{site: s, l: words.In(cmp.Or(s.cfg.Remind.Language, "en"))}
+	// The index needs a moment after each start.
+	for pause := time.Second; len(s.cfg.Remind.To) > 0 && ctx.Err() == nil; pause = min(2*pause, sweepInterval) {
+		wake.Wait(ctx, pause, s.complaints.news)
+		r.Digest = outbox.Digest{}
+		if err := errors.Join(r.addTray(ctx), r.addDuties(ctx)); err != nil && ctx.Err() == nil {
+			s.logger.Debug("a reminder may be incomplete", slog.Any("err", err))
+		}
+		r.Subject = r.l.Text("remind.subject", "city", cmp.Or(r.name, s.cfg.City))
+		r.Text = r.Subject + "\n\n" + r.Text + "\n" + r.l.Text("remind.how")
+		r.URL = strings.TrimSuffix(s.cfg.URL, "/") + "/" + r.l.Tag() + "/cities/" + s.cfg.City
+		s.outbox.Remind(s.cfg.City, r.Digest)
+	}
+}
+
+// reminder writes one city's digest.
+type reminder struct {
+	*site
+	outbox.Digest
+	l    *words.Language
+	name string
+
+	judged string // the day and the size of the log for which book and marks hold
+	book   *rulebook.Book
+	marks  []rulebook.Mark
+}
+
+func (r *reminder) line(id string, args ...any) { r.Text += "- " + r.l.Text(id, args...) + "\n" }
+
+// cause names a thing by how near its day is, so that it is told again 14 and 3 days before, and after it.
+func (r *reminder) cause(thing, due string) {
+	stage, _ := slices.BinarySearch([]int{-1, 3, warnDays}, rulebook.DaysBetween(r.today(), due))
+	r.Causes = append(r.Causes, fmt.Sprint(thing, " ", due, " ", stage))
+}
+
+// warnDays is how long before its day a duty is first told.
+const warnDays = 14
+
+func (r *reminder) today() string { return r.whole.Now().UTC().Format(time.DateOnly) }
+
+func (r *reminder) addTray(ctx context.Context) error {
+	letters, unread := r.complaints.open(ctx)
+	for _, l := range letters {
+		r.cause(l.Hash, l.DueOn)
+	}
+	if letters != nil {
+		r.line("remind.due", "what", r.l.Text("desk.complaints.open", "n", len(letters)), "date", r.l.Date(letters[0].DueOn))
+	}
+	for n, after := 0, ""; ; n++ {
+		page, err := r.waiting.page(r.ledger, after)
+		if after = page.Next; after != "" {
+			r.Causes = append(r.Causes, after)
+			continue
+		}
+		if n > 0 {
+			r.line("remind.waiting", "count", n)
+		}
+		return errors.Join(unread, err)
+	}
+}
+
+func (r *reminder) addDuties(ctx context.Context) error {
+	basis, err := r.addRequests(ctx)
+	if err != nil || basis == "" {
+		return err
+	}
+	if r.judged != basis {
+		if r.book, _, err = r.judge.Book(ctx, ""); err == nil {
+			r.marks, err = r.judge.Marks(ctx, "", []string{r.cfg.City}, "", time.Minute)
+		}
+		if err != nil {
+			return err
+		}
+		r.judged = basis
+	}
+	counts := map[[2]string]int{}
+	for _, m := range r.marks {
+		if m.Owed(r.today()) && m.DueOn != "" && m.DueOn <= rulebook.AddDays(r.today(), warnDays) {
+			counts[[2]string{m.DueOn, m.Rule}]++
+		}
+	}
+	for _, k := range slices.SortedFunc(maps.Keys(counts), func(a, b [2]string) int { return slices.Compare(a[:], b[:]) }) {
+		rule := r.book.Rule(k[1])
+		title := rule.Title
+		if words.English().Text(rule.TitleMessage()) == title { // An alliance's own wording has no translation.
+			title = r.l.Text(rule.TitleMessage())
+		}
+		r.cause(k[1], k[0])
+		r.line("remind.due", "what", fmt.Sprintf("%s (%d)", title, counts[k]), "date", r.l.Date(k[0]))
+	}
+	return nil
+}
+
+// addRequests returns what reminder.judged must be, or "" while the index lacks a part of the log.
+func (r *reminder) addRequests(ctx context.Context) (basis string, err error) {
+	err = r.index.Read(ctx, "", func(v *index.View) error {
+		cities, err := v.Cities(ctx)
+		i := slices.IndexFunc(cities, func(c index.City) bool { return c.ID == r.cfg.City && !c.Behind && !c.Left })
+		if i < 0 {
+			return err
+		}
+		r.name, basis = cities[i].Name, fmt.Sprint(v.Day, " ", cities[i].Size)
+		rounds, err := v.Requests(ctx, r.cfg.City)
+		for _, round := range rounds {
+			r.cause(strconv.Itoa(round.Year), round.DueOn)
+			r.line("remind.request", "year", strconv.Itoa(round.Year), "date", r.l.Date(round.DueOn))
+		}
+		return err
+	})
+	return basis, err
+}

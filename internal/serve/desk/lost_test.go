@@ -1,0 +1,25 @@
+package desk_test
+
+import (
+	"os"
+	"testing"
+)
+
+// A second town has the same name and officer, and so stands for the first after a loss of everything.
+func TestDeskSendsLostRecordsAgainButNoErasedOne(t *testing.T) {
+	t.Parallel()
+	before, after := startDesk(t, false), startDesk(t, true)
+	before.publishCameras()
+	before.promise().sign()
+	erasure := write(t, before.dir, "erase.yaml", []byte("erase: com/1\nground: personal_data\nauthority: The town\nreason: It names a person.\n"))
+	before.ask("publish", erasure, "--key", before.key, "--yes").exit(t, 0)
+	before.tab().lacks(say("loss.title"))
+	must(t, os.Remove(before.dir+"/cityproof.yaml"))
+	must(t, os.CopyFS(after.dir, os.DirFS(before.dir)))
+
+	b := after.tab().press(say("loss.title")).shows("Station Square cameras").lacks("We publish every camera.")
+	b.fill("Passphrase", "wrong").press("Sign and publish").lacks("Published again")
+	b.fill("Passphrase", passphrase).press("Sign and publish").shows("Published again: 2", say("loss.none"))
+	after.tab().lacks(say("loss.title"))
+	after.ask("show", "dep/1").exit(t, 0, "Station Square cameras")
+}

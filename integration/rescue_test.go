@@ -148,7 +148,7 @@ func TestRestoredCityJoinsAnAlliance(t *testing.T) {
 	out := p.must(0, cityproofNode, "leave-pilot", c.id, "--dir", p.dir, "--join", a.all[0].url, "--yes",
 		"--http-port", strings.Split(ports[0], ":")[1], "--grpc-port", strings.Split(ports[1], ":")[1])
 	p.wantIn(out, "2 moves")
-	m := &member{machine: here{}, a: a, id: c.id, dir: c.dir, url: c.url, client: http.DefaultClient}
+	m := &member{machine: here{}, a: a, id: c.id, dir: c.dir, url: c.url, client: http.DefaultClient, workspace: "language: en\n"}
 	noError(t, os.Symlink(filepath.Join(p.dir, "cities", c.id), m.file("node")))
 	t.Cleanup(m.end)
 	m.start()
@@ -177,10 +177,14 @@ func TestLoneNodeGoesOnAfterALoss(t *testing.T) {
 		t.Helper()
 		return unwrap(who.must(want, cityproof, append(args, "--node", n.http, "--trust", p.trust)...))
 	}
+	audit := func(want int, trust string) string {
+		t.Helper()
+		return unwrap(reader.must(want, cityproof, "audit", n.http, "--trust", trust))
+	}
 	p.publish(n, p.write("bridges.yaml", notice("Report on bridges.")))
 	p.backup("saved")
 	p.publish(n, p.write("locks.yaml", notice("Report on locks.")))
-	as(reader, 0, "audit")
+	audit(0, p.trust)
 	as(reader, 0, "watch", "--once", "--state", "state")
 	old := reader.write("old.json", string(read(t, p.trust)))
 	n.kill()
@@ -188,12 +192,10 @@ func TestLoneNodeGoesOnAfterALoss(t *testing.T) {
 
 	p.must(0, cityproofNode, "restore", "saved", "--config", p.config, "--after-loss")
 	n = p.start(true)
-	if out, code := reader.run(cityproof, "audit", "--node", n.http, "--trust", old); code == 0 {
-		t.Errorf("a reader goes on without the new trust.json:\n%s", out)
-	}
+	contains(t, audit(2, old), "confirm that file with the city")
 	contains(t, p.publish(n, p.write("mills.yaml", notice("Report on mills."))), "not/100001", "resend")
 	as(p, 0, "resend", "--key", p.key, "--yes")
-	contains(t, as(reader, 0, "audit"), "restored from a backup")
+	contains(t, audit(0, p.trust), "restored from a backup")
 	contains(t, as(reader, 0, "show", "not/2"), "locks")
 	contains(t, as(reader, 0, "watch", "--once", "--state", "state"), "restored from a backup", "not/100001")
 	as(p, 0, "receipt", "renew", "bridges.receipt")

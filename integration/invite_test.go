@@ -2,6 +2,7 @@ package integration_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -12,9 +13,11 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/joining"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/office/membership"
+	"github.com/cityproof/cityproof/internal/testkit/inbox"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -142,4 +145,23 @@ func isRefusal(t *testing.T, err error, want string) {
 	if err == nil || !strings.Contains(err.Error(), want) {
 		t.Errorf("the pilot answers %v, want an error with %q", err, want)
 	}
+}
+
+func TestInvitedOfficerIsMailedTheSecretariatsRequest(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	p, mail := newPilot(t), inbox.Start(t)
+	p.start()
+	p.stop()
+	noError(t, config.Edit(p.config, map[string]any{"alerts.mail.server": mail.Address}))
+	p.start()
+	p.invite(0, "nl-dorp", "--remind", "typo@dorp.example")
+	laptop(t).useLink(0, p.invite(0, "nl-dorp", "--new-invitation", "--remind", "right@dorp.example", "--lang", "nl"))
+	p.must(0, cityproofNode, "test-alerts", "--config", p.config, "--city", "nl-dorp")
+	mail.Next(t, "To: right@dorp.example", "proefbericht")
+
+	now, secretary := time.Now().UTC(), &place{t: t, dir: pilot.Workspace(p.dir)}
+	request := fmt.Sprintf("notice: report_request\nrequested_year: %d\ndue_on: %s\ntext: Tell us.\n", now.Year(), now.AddDate(0, 0, 30).Format(time.DateOnly))
+	secretary.must(0, cityproof, "publish", secretary.write("request.yaml", request), "--root", p.root, "--key", pilot.KeyFile(p.dir, "officer-1"), "--yes", "--final")
+	mail.Next(t, "To: right@dorp.example", fmt.Sprint("uw verslag over ", now.Year()))
 }

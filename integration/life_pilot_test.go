@@ -23,6 +23,7 @@ type pilotLife struct {
 	draw            *rand.Rand
 	officers        map[string]*place
 	saved           []string // the cities that the backup has
+	savedRecords    int
 	reader, monitor *place
 	list            []*published
 	losses          int
@@ -33,6 +34,7 @@ var pilotEvents = map[string]func(*pilotLife){
 	"new city":       func(l *pilotLife) { l.join(fmt.Sprint("nl-town-", len(l.officers))) },
 	"backup":         (*pilotLife).save,
 	"erasure":        (*pilotLife).erase,
+	"correction":     (*pilotLife).correct,
 	"lost disk":      func(l *pilotLife) { l.lose(false) },
 	"lost machine":   func(l *pilotLife) { l.lose(true) },
 	"planned moving": (*pilotLife).move,
@@ -41,7 +43,7 @@ var pilotEvents = map[string]func(*pilotLife){
 func TestPilotOutlivesItsDiskAndItsAddress(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	livePilot(t, 1, "erasure", "new city", "lost machine", "planned moving", "backup", "lost disk")
+	livePilot(t, 1, "erasure", "new city", "correction", "lost machine", "planned moving", "backup", "lost disk")
 }
 
 func livePilot(t *testing.T, seed uint64, names ...string) {
@@ -92,15 +94,28 @@ func (l *pilotLife) declare(city string) {
 }
 
 func (l *pilotLife) erase() {
-	if r := l.list[l.draw.IntN(len(l.list))]; !r.erased {
-		l.officers[r.city].must(0, cityproof, "erase", r.subject, "--ground", "personal_data", "--authority", "The town", "--reason", "It names a person.", "--final", "--yes")
-		r.erased = true
+	if r := l.list[l.draw.IntN(len(l.list))]; !r.erased && r.amended.IsZero() {
+		l.eraseFirstText(r)
 	}
+}
+
+func (l *pilotLife) eraseFirstText(r *published) {
+	l.officers[r.city].must(0, cityproof, "erase", r.subject, "--revision", "1", "--ground", "personal_data", "--authority", "The town", "--reason", "It names a person.", "--final", "--yes")
+	r.erased = true
+}
+
+// correct amends the word out of the newest record, and erases the revision that had it.
+func (l *pilotLife) correct() {
+	r := l.list[len(l.list)-1]
+	next, o := &published{city: r.city, subject: r.subject, word: fmt.Sprintf("word%dx", len(l.list)), amended: time.Now()}, l.officers[r.city]
+	o.must(0, cityproof, "publish", o.write(next.word+".yaml", "amend: "+r.subject+"\nreason: A slip.\nset:\n  text: Report on "+next.word+".\n"), "--yes", "--final")
+	l.eraseFirstText(r)
+	l.list = append(l.list, next)
 }
 
 func (l *pilotLife) save() {
 	l.backUp()
-	l.saved = slices.Collect(maps.Keys(l.officers))
+	l.saved, l.savedRecords = slices.Collect(maps.Keys(l.officers)), len(l.list)
 }
 
 func (l *pilotLife) move() {
@@ -155,6 +170,11 @@ func (l *pilotLife) lose(address bool) {
 		o.must(0, cityproof, "resend", "--yes", "--final")
 		contains(l.test, o.must(0, cityproof, "resend"), "Nothing to send")
 	}
+	for _, r := range l.list[l.savedRecords:] {
+		if r.erased {
+			contains(l.test, l.officers[r.city].must(2, cityproof, "publish", r.word+".yaml", "--yes"), "was erased")
+		}
+	}
 	l.save()
 }
 
@@ -164,7 +184,7 @@ func (l *pilotLife) judge() {
 			l.await("/en/records/"+r.city+"/"+r.subject, r.word)
 			o.must(0, cityproof, "receipt", "renew", r.word+".receipt")
 			o.must(0, cityproof, "verify", r.word+".receipt")
-		} else if out, _ := o.run(cityproof, "show", r.subject); strings.Contains(out, "Report on") {
+		} else if out, _ := o.run(cityproof, "show", r.subject, "--revision", "1"); strings.Contains(out, r.word) {
 			l.t.Fatalf("the erased %s of %s shows a text:\n%s", r.subject, r.city, out)
 		}
 	}

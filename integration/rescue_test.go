@@ -198,7 +198,9 @@ func TestLoneNodeGoesOnAfterALoss(t *testing.T) {
 	contains(t, audit(0, p.trust), "restored from a backup")
 	contains(t, as(reader, 0, "show", "not/2"), "locks")
 	contains(t, as(reader, 0, "watch", "--once", "--state", "state"), "restored from a backup", "not/100001")
+	contains(t, unwrap(p.must(3, cityproof, "verify", "bridges.receipt", "--trust", p.trust)), "receipt renew")
 	as(p, 0, "receipt", "renew", "bridges.receipt")
+	contains(t, as(p, 3, "publish", p.write("quays.yaml", notice("Report on quays.")), "--key", p.key, "--yes", "--final"), "no witnesses")
 	p.must(0, cityproof, "verify", "bridges.receipt", "locks.receipt", "--trust", p.trust)
 }
 

@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"net/http"
 	"sync"
+	"sync/atomic"
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
@@ -27,6 +28,7 @@ import (
 type inviter struct {
 	*site  // the secretariat's
 	keeper *keeper.Keeper
+	edited *atomic.Bool // the node's
 
 	mu sync.Mutex // held while an invitation is made, or a city is admitted by one
 }
@@ -40,7 +42,7 @@ func (n *node) routeInvitations(mux *http.ServeMux) error {
 	if !ok || !registry.alliance.Root().IsPilot() {
 		return nil
 	}
-	v := &inviter{site: n.members.sites[0], keeper: registry.keeper}
+	v := &inviter{site: n.members.sites[0], keeper: registry.keeper, edited: &n.edited}
 	mux.HandleFunc("POST "+v.cfg.BasePath+"/api/v1/invite", v.invite)
 	for _, s := range n.members.sites[1:] {
 		p, err := openApplicant(n.cfg, s.cfg, s.alliance)
@@ -68,6 +70,9 @@ func (v *inviter) invite(w http.ResponseWriter, r *http.Request) {
 	if err != nil {
 		v.fail(w, err)
 		return
+	}
+	if req.Replace && req.Remind != nil {
+		v.edited.Store(true)
 	}
 	v.logger.Info("a city is invited", slog.String("city", req.City))
 	reply.Private(w, client.Link{

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"os"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -104,6 +105,8 @@ type node struct {
 
 	indexers []*indexer
 	backups  []*admin.Control // of the members, or of a standby's copies
+
+	edited atomic.Bool // an invitation has changed the settings of a pilot's city
 }
 
 func (n *node) watch() {

@@ -77,7 +77,7 @@ func (n *node) awaitCities(ctx context.Context) *config.Config {
 	}
 	for said := ""; ctx.Err() == nil; {
 		wake.Wait(ctx, citiesPoll, nil)
-		if folders, _, err := n.cfg.CityFolders(); err == nil && slices.Equal(folders, served) {
+		if folders, _, err := n.cfg.CityFolders(); err == nil && slices.Equal(folders, served) && !n.edited.Load() {
 			continue
 		}
 		next, err := n.cfg.WithCities()

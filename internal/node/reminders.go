@@ -31,7 +31,8 @@ func (s *site) remind(ctx context.Context) {
 			s.logger.Debug("a reminder may be incomplete", slog.Any("err", err))
 		}
 		r.Subject = r.l.Text("remind.subject", "city", cmp.Or(r.name, s.cfg.City))
-		r.Text = r.Subject + "\n\n" + r.Text + "\n" + r.l.Text("remind.how")
+		// The mail may wait for days, so it says when this was true.
+		r.Text = r.Subject + "\n" + r.l.Text("remind.when", "date", r.l.Date(r.today()), "time", s.whole.Now().UTC().Format("15:04 MST")) + "\n\n" + r.Text + "\n" + r.l.Text("remind.how")
 		r.URL = strings.TrimSuffix(s.cfg.URL, "/") + "/" + r.l.Tag() + "/cities/" + s.cfg.City
 		s.outbox.Remind(s.cfg.City, r.Digest)
 	}
@@ -97,20 +98,28 @@ func (r *reminder) addDuties(ctx context.Context) error {
 		}
 		r.judged = basis
 	}
-	counts := map[[2]string]int{}
+	records := map[[2]string][]string{}
 	for _, m := range r.marks {
 		if m.Owed(r.today()) && m.DueOn != "" && m.DueOn <= rulebook.AddDays(r.today(), warnDays) {
-			counts[[2]string{m.DueOn, m.Rule}]++
+			k := [2]string{m.DueOn, m.Rule}
+			key, _ := m.Record()
+			records[k] = append(records[k], strings.TrimPrefix(key, r.cfg.City+"/"))
 		}
 	}
-	for _, k := range slices.SortedFunc(maps.Keys(counts), func(a, b [2]string) int { return slices.Compare(a[:], b[:]) }) {
+	for _, k := range slices.SortedFunc(maps.Keys(records), func(a, b [2]string) int { return slices.Compare(a[:], b[:]) }) {
 		rule := r.book.Rule(k[1])
 		title := rule.Title
 		if words.English().Text(rule.TitleMessage()) == title { // An alliance's own wording has no translation.
 			title = r.l.Text(rule.TitleMessage())
 		}
 		r.cause(k[1], k[0])
-		r.line("remind.due", "what", fmt.Sprintf("%s (%d)", title, counts[k]), "date", r.l.Date(k[0]))
+		const few = 5
+		if ids := records[k]; len(ids) > few {
+			title += fmt.Sprintf(" (%d)", len(ids))
+		} else if ids[0] != "" {
+			title += " (" + strings.Join(ids, ", ") + ")"
+		}
+		r.line("remind.due", "what", title, "date", r.l.Date(k[0]))
 	}
 	return nil
 }

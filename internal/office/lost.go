@@ -4,9 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"crypto/ed25519"
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"io/fs"
 	"iter"
@@ -26,14 +24,14 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/textfile"
+	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// This file finds the receipts that a restored log lacks, and publishes their records again.
+// This file finds the receipts that a restored log lacks.
 
 // ReceiptsIn returns a file, or the receipts in a folder and up to two levels below it.
 func ReceiptsIn(path string) ([]string, error) {
@@ -88,6 +86,16 @@ type Lost struct {
 	Err error
 
 	index uint64
+	// erasures counts the lost ones of its record. So many earlier revisions may never come back.
+	erasures uint32
+}
+
+// Name says which record it is. A notice has only its text.
+func (l *Lost) Name(in *words.Language) words.Phrase {
+	if name := in.RecordName(l.Body); name.String() != "" {
+		return name
+	}
+	return in.Own(l.Body.GetNotice().GetText())
 }
 
 // Endings that take a receipt out of the search: it is renamed if the officer gives it up, and gets a
@@ -101,6 +109,7 @@ func FindLost(ctx context.Context, node *client.Client, files []string) (lost []
 		return nil, nil
 	}
 	has, erased, seen := leavesOf(ctx, node), map[[sha256.Size]byte]bool{}, map[[sha256.Size]byte]bool{}
+	erasures := map[string]uint32{}
 	for _, file := range files {
 		r, err := ReadReceipt(file)
 		if err != nil || exists(file+extErased) || has(r) {
@@ -115,11 +124,12 @@ func FindLost(ctx context.Context, node *client.Client, files []string) (lost []
 		}
 		if e := l.Statement.Erasure(l.Body); e != nil {
 			erased[e.Body] = true
+			erasures[l.about()]++
 		}
 		lost, seen[l.Statement.BodySHA256] = append(lost, l), true
 	}
 	lost = slices.DeleteFunc(lost, func(l *Lost) (isSettled bool) {
-		if err == nil {
+		if l.erasures = erasures[l.Statement.Subject.String()]; err == nil {
 			isSettled, err = l.isSettled(ctx, node)
 		}
 		return isSettled || erased[l.Statement.BodySHA256]
@@ -131,6 +141,42 @@ func FindLost(ctx context.Context, node *client.Client, files []string) (lost []
 		return a.Statement.DeclaredAt.Compare(b.Statement.DeclaredAt)
 	})
 	return lost, err
+}
+
+func (l *Lost) about() string {
+	return strings.TrimPrefix(cmp.Or(l.Body.GetNotice().GetAbout()...), l.Statement.City+"/")
+}
+
+// checkNotErased refuses an unchanged file whose text was erased, if the log has lost both. Only the
+// receipts beside it still know of that erasure.
+func (o *Office) checkNotErased(ctx context.Context, s *Source) error {
+	own, _ := ReadReceipt(s.ReceiptFile()) // Most sources have none.
+	if own == nil || bytes.HasPrefix(own.Proof.Checkpoint, []byte(o.Node.Known().Origin+"\n")) || modified(s.File).After(modified(s.ReceiptFile())) {
+		return nil
+	}
+	if kept, err := o.firstPublished(ctx, s); kept != nil || err != nil {
+		return err
+	}
+	files, err := ReceiptsIn(filepath.Dir(s.Name))
+	var texts, erased [][]byte
+	for _, file := range files {
+		if r, err := ReadReceipt(file); err == nil {
+			body, _ := declaration.PeekBody(r.Body)
+			sum := sha256.Sum256(r.Body)
+			if e := body.GetNotice().GetErasure(); e != nil {
+				erased = append(erased, e.GetBodySha256())
+			} else if strings.HasPrefix(file, filepath.Clean(s.Name)+".") && !strings.Contains(file, ".entry-") {
+				texts = append(texts, sum[:])
+			}
+		}
+	}
+	for _, sum := range erased {
+		if slices.ContainsFunc(texts, func(text []byte) bool { return bytes.Equal(text, sum) }) {
+			return misuse(fmt.Errorf("%s has a text that was erased before the log was restored", s.File),
+				"nothing was sent; take that text out of the file, or delete the file. cityproof resend offers the other records and revisions")
+		}
+	}
+	return err
 }
 
 // isOfLog also takes a statement from before a lost admission, which only had the same address.
@@ -165,8 +211,13 @@ func (l *Lost) isSettled(ctx context.Context, node *client.Client) (bool, error)
 		return err == nil && rec.Statement.BodySHA256 == s.BodySHA256, err
 	}
 	if e := s.Erasure(l.Body); e != nil { // What it erases may be lost too.
-		all, err := node.History(ctx, cmp.Or(l.Body.GetNotice().GetAbout()...), "")
+		all, err := node.History(ctx, l.about(), "")
 		return client.IsMissing(err) || err == nil && !slices.ContainsFunc(all, func(r *client.Record) bool { return r.Hash == e.Leaf && r.ErasedBy == nil }), nil
+	}
+	if l.erasures > 0 { // It may have come back as an earlier revision, or have nothing left to withdraw.
+		newest, err := node.Link(ctx, s.Subject.String(), 0)
+		return err == nil && newest.Statement.BodySHA256 == s.BodySHA256 ||
+			client.IsMissing(err) && s.Operation == declaration.Withdraw && s.Revision <= l.erasures+1, nil
 	}
 	if s.Revision == 1 && l.Body.GetNickname() != "" {
 		_, err := node.Newest(ctx, l.Body.GetNickname(), s.Subject.Kind)
@@ -183,97 +234,4 @@ func (l *Lost) isSettled(ctx context.Context, node *client.Client) (bool, error)
 // GiveUp renames the receipt, so that it is offered no more. Its draft counts as unpublished again.
 func (l *Lost) GiveUp() error {
 	return robustio.Rename(l.File, fmt.Sprint(l.File, ".", l.index, extGivenUp))
-}
-
-// Resend signs lost records again, with their numbers, texts and effective dates, and saves the new
-// receipts under the old names. It goes on after one that fails, and sets its Err. Attached files are
-// looked for in dir.
-func (o *Office) Resend(ctx context.Context, dir string, lost []*Lost) (sent Receipts) {
-	for len(lost) > 0 {
-		n := 1 // Records that link to each other were signed in one breath, and must arrive together.
-		for n < min(len(lost), 2*maxChunk) && lost[n].index == lost[n-1].index+1 && lost[n].Statement.DeclaredAt.Sub(lost[n-1].Statement.DeclaredAt) <= time.Second &&
-			!slices.ContainsFunc(lost[:n], func(l *Lost) bool { return l.Statement.Subject == lost[n].Statement.Subject }) {
-			n++
-		}
-		err := o.resend(ctx, dir, lost[:n], &sent)
-		for _, l := range lost[:n] {
-			if l.Err = err; err != nil && n > 1 && !errors.Is(err, client.ErrWaiting) {
-				l.Err = o.resend(ctx, dir, []*Lost{l}, &sent)
-			}
-			if l.Err != nil && strings.Contains(l.Err.Error(), "this very body was erased") {
-				l.Err = errors.Join(errors.New("a colleague has erased it, so delete its draft and its receipt"), writePublic(l.File+extErased, nil))
-			}
-		}
-		lost = lost[n:]
-	}
-	return sent
-}
-
-func (o *Office) resend(ctx context.Context, dir string, batch []*Lost, sent *Receipts) error {
-	var subs []draft.Submission
-	for _, l := range batch {
-		sub, err := o.signAgain(ctx, l)
-		if err == nil {
-			err = o.attachAgain(ctx, dir, l.Body)
-		}
-		if err != nil {
-			return err
-		}
-		subs = append(subs, sub)
-	}
-	out, err := o.Node.Publish(ctx, subs)
-	for i := 0; out != nil && i < len(out.Placed); i++ {
-		b, unsaved := out.Placed[i].Receipt().Format()
-		if unsaved = cmp.Or(unsaved, batch[i].GiveUp()); unsaved == nil {
-			unsaved = writePublic(batch[i].File, b)
-		}
-		err, sent.Files = errors.Join(err, unsaved), append(sent.Files, batch[i].File)
-	}
-	return err
-}
-
-func (o *Office) signAgain(ctx context.Context, l *Lost) (none draft.Submission, err error) {
-	s, log := l.Statement, o.Node.Known()
-	if l.Envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) { // Anybody may have put a file into the folder.
-		if i := slices.IndexFunc(log.Publishers, func(k ed25519.PublicKey) bool { return declaration.KeyIDOf(k) == id }); i >= 0 {
-			return log.Publishers[i], true
-		}
-		return nil, false
-	}) != nil {
-		return none, errors.New("the key that signed it does not count now: have it added again, or publish the draft anew")
-	}
-	place := draft.Place{Log: log.Origin, City: log.City, Revision: 1}
-	if newest, err := o.Node.Link(ctx, s.Subject.String(), 0); err == nil {
-		place.Revision, place.Previous = newest.Statement.Revision+1, newest.Hash
-	} else if !client.IsMissing(err) {
-		return none, err
-	}
-	switch {
-	case place.Revision > s.Revision:
-		return none, fmt.Errorf("%s has another revision %d by now: publish the draft anew", s.Subject, s.Revision)
-	case place.Revision < s.Revision:
-		return none, fmt.Errorf("revision %d of %s must come first: a colleague may have its receipt. If it was erased, publish the record anew", place.Revision, s.Subject)
-	}
-	var nonce [16]byte
-	copy(nonce[:], l.Body.GetNonce())
-	d := &draft.Draft{Operation: s.Operation, EffectiveOn: s.EffectiveOn, Provenance: s.Provenance, Subject: s.Subject, Body: l.Body}
-	return draft.Seal(d, place, nonce, o.Now(), o.Key.Signer())
-}
-
-// attachAgain uploads those of a body's files that lie in dir. The node says if it lacks another.
-func (o *Office) attachAgain(ctx context.Context, dir string, body *declarationv1.Body) error {
-	for _, a := range declaration.Attachments(declaration.Joined(body)) {
-		for file := range filesIn(dir) {
-			if info, err := os.Stat(file); err != nil || info.Size() != int64(a.GetSize()) {
-				continue
-			}
-			data, _ := userfile.Read(file, declaration.MaxFile)
-			if sum := sha256.Sum256(data); bytes.Equal(sum[:], a.GetSha256()) {
-				if err := o.uploadFile(ctx, data); err != nil {
-					return err
-				}
-			}
-		}
-	}
-	return nil
 }

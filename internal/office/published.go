@@ -35,6 +35,9 @@ type Skipped struct {
 // file that differs is published again only if that can't repeat a record or undo a later change,
 // or if the user has both written it since and named it.
 func (o *Office) findPublished(ctx context.Context, s *Source, alone bool) (*Skipped, error) {
+	if err := o.checkNotErased(ctx, s); err != nil {
+		return nil, err
+	}
 	// A long file of new records is compared even if it is named alone, because its last run may
 	// have been killed just as it finished.
 	isChange := func(d *draft.Draft) bool { return d.Operation != declaration.Publish }

@@ -43,9 +43,10 @@ func defused(text string) string {
 // that is the defused message, and "plain_text" has the value of fields.
 func (w Webhook) Send(ctx context.Context, m Message, fields any) error {
 	type object = map[string]any
-	const most = 1500 // bytes; Discord takes 2,000 characters, and ntfy 4,096 bytes
+	// Discord takes 2,000 characters, and ntfy 4,096 bytes. The end has caveats, such as that of a pilot.
+	const most, end = 1500, 300 // bytes
 	if m.Text = defused(m.Text); len(m.Text) > most && (w.Format == "discord" || w.Format == "ntfy" || w.Format == "teams") {
-		m.Text = strings.ToValidUTF8(m.Text[:most], "") + "…"
+		m.Text = strings.ToValidUTF8(m.Text[:most-end]+" … "+m.Text[len(m.Text)-end:], "")
 	}
 	if m.URL != "" { // A member has chosen its address.
 		m.URL = strings.NewReplacer("@", "%40", "(", "%28", "<", "%3C", "`", "%60", "|", "%7C").Replace(m.URL)

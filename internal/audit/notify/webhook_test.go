@@ -58,10 +58,11 @@ func TestNoTextRingsAChatOrHidesALink(t *testing.T) {
 			for range 30 {
 				m.Text += parts[draw.IntN(len(parts))]
 			}
+			m.Text += " This is a pilot."
 			if err := (Webhook{server.URL + "/" + format, format}).Send(t.Context(), m, m); err != nil {
 				t.Fatal(err)
 			}
-			if got := <-shown; !strings.HasPrefix(got, "Dorp:") || !strings.HasSuffix(got, "\n"+m.URL) || active.MatchString(got) {
+			if got := <-shown; !strings.HasPrefix(got, "Dorp:") || !strings.HasSuffix(got, "\n"+m.URL) || !strings.Contains(got, "a pilot.") || active.MatchString(got) {
 				t.Fatalf("%s shows %q as %q", format, m.Text, got)
 			}
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/absence"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/textfile"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // Keys are what a reader trusts. With both Root and Trust, a receipt without an authority is checked
@@ -42,7 +43,7 @@ func Beside(v *root.Root, read func(name string) ([]byte, error)) (found []*root
 // one only explains: its witnesses may have lost their keys since, so it never makes a proof true.
 func (k Keys) Check(p *Proof) *Result {
 	if p.Unread != nil || k.Root == nil || p.Receipt.Authority == nil && k.Trust != nil {
-		return p.check(nil, k.Trust)
+		return p.checkAlone(k.Trust)
 	}
 	others := k.Others
 	if p.file != nil {
@@ -70,6 +71,19 @@ func (k Keys) Check(p *Proof) *Result {
 	if out.Verdict == CouldNotTell && p.file != nil && len(p.file.versions) > 0 && p.file.versions[0].Terms.Alliance != k.Root.Terms.Alliance {
 		return out.fail(undecided(fmt.Errorf("it says that it is of another alliance than your root.json: %w", out.Err),
 			"get that alliance's root.json through a channel that you trust, and give it as --root"))
+	}
+	return out
+}
+
+// checkAlone explains a proof from before a lone log's loss, whose keys the trust file no longer has.
+func (p *Proof) checkAlone(t *receipt.Trust) *Result {
+	out := p.check(nil, t)
+	if out.Verdict != CouldNotTell || p.Unread != nil || t == nil {
+		return out
+	}
+	head, _ := checkpoint.Unverified(p.Receipt.Proof.Checkpoint)
+	if loss := root.Span(t.Losses(head.Origin)); loss != nil && t.Continues(head.Origin) {
+		return out.fail(undecided(fmt.Errorf("it is from before the log was %s", loss), "run cityproof receipt renew FILE, or give --trust the earlier trust.json"))
 	}
 	return out
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // StrandedAdvice is the way out for a reader who knows no node that still answers.
-const StrandedAdvice = "If the witnesses have been replaced, name a current member's node with cityproof use HOST, or give its root.json with --root"
+const StrandedAdvice = "If the witnesses have been replaced or have moved, name a current member's node with cityproof use HOST, or give its root.json with --root"
 
 // FollowRoots gives a follower the later versions of root.json that a node or a folder has.
 // Signatures decide, so the source needs no trust; but only witnesses can say that there is no more.

@@ -310,7 +310,7 @@ func (w *Watcher) registry(ctx context.Context) bool {
 	case read && w.saved.Registry.Away:
 		w.report(Event{Kind: Back, Text: "the registry can be read again"})
 	case !read && !w.saved.Registry.Away:
-		w.report(Event{Kind: Away, Text: "the registry can't be read anywhere: using the last known members and keys. " + remote.StrandedAdvice})
+		w.report(Event{Kind: Away, Text: "the registry can't be read anywhere: using the last known members and keys. " + remote.StrandedAdvice + ". Then start the monitor again"})
 	}
 	w.saved.Registry.Away = !read
 	usable := w.checkRegistry(ctx)

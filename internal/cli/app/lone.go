@@ -1,12 +1,14 @@
 package app
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"strings"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -32,14 +34,14 @@ func (a *App) HasWitnesses(rootFile, trustFile string) bool {
 }
 
 // RenewAlone rewrites the receipts of a lone log with the final head that its node shows. It waits up to wait for such
-// a head.
-func (a *App) RenewAlone(ctx context.Context, trustFile, node string, wait time.Duration, files []string) error {
+// a head. After a loss receipts need the new keys, so a log without witnesses renews them too, unless they mustBeFinal.
+func (a *App) RenewAlone(ctx context.Context, trustFile, node string, wait time.Duration, files []string, mustBeFinal bool) error {
 	t, err := a.Profile().NeedTrust(trustFile)
 	a.CheckTrust(ctx, t, node)
 	switch {
 	case err != nil:
 		return err
-	case t.Policy == nil:
+	case t.Policy == nil && (mustBeFinal || t.Losses("") == nil):
 		return Unknown(errors.New("the trust file names no witnesses, so no receipt can be final"),
 			"if the log has outside witnesses, get its current trust.json; if it is in an alliance, give --root root.json")
 	case node == "":
@@ -56,13 +58,22 @@ func (a *App) renewAlone(ctx context.Context, node string, t *receipt.Trust, old
 	if err != nil {
 		return nil, "", err
 	}
-	note, err := log.Final(ctx)
+	newest := log.Final
+	if t.Policy == nil {
+		newest = log.Checkpoint
+	}
+	note, err := newest(ctx)
 	if err != nil {
 		return nil, "", err
 	}
 	head, err := checkpoint.Unverified(note)
 	if err != nil {
 		return nil, "", err
+	}
+	for _, e := range t.Earlier {
+		if loss := root.Span(t.Losses(e.Origin)); loss != nil && old.Proof.Index >= e.Size && bytes.HasPrefix(old.Proof.Checkpoint, []byte(e.Origin+"\n")) {
+			return nil, "", fmt.Errorf("%w: it was %s", errLost, loss)
+		}
 	}
 	if old.Proof.Index >= head.Size {
 		return nil, "", &client.NotFoundError{From: node, Path: fmt.Sprintf("final head with entry %d", old.Proof.Index)}
@@ -76,6 +87,8 @@ func (a *App) renewAlone(ctx context.Context, node string, t *receipt.Trust, old
 	if err != nil {
 		return nil, "", err
 	}
-	file, err = fresh.Format()
+	if file, err = fresh.Format(); t.Policy == nil {
+		return file, "", err
+	}
 	return file, witnessesOf(verdict), err
 }

@@ -77,7 +77,8 @@ func (a *App) renewAll(ctx context.Context, wait time.Duration, files []string, 
 			time.Sleep(pollInterval)
 		}
 		if errors.Is(err, errLost) {
-			return Unknown(fmt.Errorf("%s: %w", file, err), "keep the receipt, which shows what the city signed. Its officer can publish it again with cityproof resend")
+			return Unknown(fmt.Errorf("%s: %w", file, err), "keep the receipt, which shows what the city signed, by the root.json or trust.json of its time. "+
+				"If its officer has sent the record again (cityproof resend), the record's page has a new one")
 		}
 		if errors.Is(err, proof.ErrMismatch) {
 			return Unknown(fmt.Errorf("%s: the log that this node shows has another entry in its place: %w", file, err),
@@ -91,7 +92,10 @@ func (a *App) renewAll(ctx context.Context, wait time.Duration, files []string, 
 		}
 		report(uint64(i+1), uint64(len(files)))
 	}
-	end()
+	if end(); seen == "" {
+		a.Say("Renewed. Only the city vouches for this log.")
+		return nil
+	}
 	a.Say("Final: %s.", term.Line(seen))
 	return nil
 }
@@ -185,7 +189,7 @@ func (a *App) renewAt(ctx context.Context, place string, v *root.Root, old *rece
 	return file, witnessesOf(verdict), err
 }
 
-var errLost = errors.New("the log no longer has this entry")
+var errLost = errors.New("the log no longer has this entry in its place")
 
 // checkKept wraps errLost if a pilot has declared a loss, and its log went on without a receipt's entry.
 func (a *App) checkKept(ctx context.Context, place string, v *root.Root, now *client.VerifiedFinal, old *receipt.Receipt) error {

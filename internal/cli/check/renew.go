@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/audit/absence"
@@ -149,7 +150,7 @@ func (r *renewal) fromNode(ctx context.Context, a *app.App, all []*saved) error 
 		files = append(files, s.name)
 	}
 	if a.RenewsAlone(r.Root, r.Trust) {
-		return a.RenewAlone(ctx, r.Trust, cmp.Or(r.Node, ws.Node), r.wait, files)
+		return a.RenewAlone(ctx, r.Trust, cmp.Or(r.Node, ws.Node), r.wait, files, false)
 	}
 	places := slices.DeleteFunc([]string{r.Node, ws.Node}, func(p string) bool { return p == "" })
 	v, err := a.Profile().NewestRoot(ctx, r.Root, places...)
@@ -252,6 +253,11 @@ func (d *dossier) lacks(old *receipt.Receipt) error {
 	was, _ := checkpoint.Unverified(old.Proof.Checkpoint)
 	if was.Origin != d.head.Origin && (d.alliance == nil || d.register.Roster().ByOrigin(was.Origin) == nil) {
 		return fmt.Errorf("it is of the log %s, and this source has another log of %s, %s", term.Line(was.Origin), d.city, d.head.Origin)
+	}
+	if d.alliance != nil {
+		if loss := root.LossSince(d.register.Roster().Roots(), old.Proof.Checkpoint); loss != nil {
+			return fmt.Errorf("its entry %d is gone: the pilot was %s", old.Proof.Index, loss)
+		}
 	}
 	return fmt.Errorf("the final log of %s, with %d entries, does not have its entry %d", d.city, d.head.Size, old.Proof.Index)
 }

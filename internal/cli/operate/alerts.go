@@ -60,5 +60,3 @@ func remindFlags(cmd *cobra.Command, to *[]string, language *string) {
 	cmd.Flags().StringSliceVar(to, "remind", nil, "`addresses` of its officers, for mails about complaints and due dates")
 	cmd.Flags().StringVar(language, "lang", "", "`language` of those mails (default en)")
 }
-
-const remindIsSet = "the city has its node.yaml: change remind there, and restart the node"

@@ -36,7 +36,6 @@ func modes() []app.Mode {
 		{On: "restore", When: app.With("after-loss"), Idle: "city take-unsigned", Why: "--after-loss restores all that the backup has"},
 		{On: "invite", When: app.Without("remind"), Idle: "lang", Why: "it goes with --remind"},
 		{On: "host", When: app.Without("remind"), Idle: "lang", Why: "it goes with --remind"},
-		{On: "invite", When: app.With("new-invitation"), Idle: "remind", Why: remindIsSet},
 		{On: "witnesses", When: app.Without("request"), Idle: "contact list", Why: "it goes with --request"},
 	}
 }

@@ -96,7 +96,7 @@ Run it as root. Running it again changes nothing, and prints the same.`,
 			return err
 		}
 		if !c.IsNew && !slices.Equal(opts.Remind.To, c.Config.Members[0].Remind.To) {
-			a.NoEffect("remind", remindIsSet)
+			a.NoEffect("remind", "the city has its node.yaml: change remind there, and restart the node")
 		}
 		h := describeHosted(c, isPackaged, opts.Now)
 		if *asJSON {

@@ -82,6 +82,9 @@ func memberIn(cfg *config.Config, city string) (config.Member, error) {
 	if city == "" && len(cities) == 1 {
 		return cities[0], nil
 	}
+	if city != "" {
+		return config.Member{}, app.Usage(fmt.Errorf("this node has no member %q", city), "correct --city")
+	}
 	return config.Member{}, app.Usage(errors.New("which member?"), "name it with --city")
 }
 

@@ -73,7 +73,7 @@ func (r *rescuing) restore(ctx context.Context, a *app.App, file, backup string,
 	}
 	say := func(text string) { a.Say("%s", term.Hang("- ", text, a.Width())) }
 	a.Say("Restored %s. Pages and audits will say that the register was\n%s.", term.Count(got.Logs, "log", "logs"), a.Fit(got.Loss.String()))
-	a.Say("Later erasures applied: %d. Keys retired again: %d.\n\nOf that period, the restore can't know:", got.Erased, got.Retired)
+	a.Say("Erased texts kept out: %d. Keys retired again: %d.\n\nOf that period, the restore can't know:", got.Erased, got.Retired)
 	say("Which records were published. Each officer's desk, or cityproof resend, offers them again.")
 	say("Other erasures. Those texts are public again until their officers have done that.")
 	say("Other changes of keys. A retired key counts again and a new one does not, so have each city check its keys.")
@@ -84,22 +84,22 @@ func (r *rescuing) restore(ctx context.Context, a *app.App, file, backup string,
 	}
 	a.Say("\nNext:")
 	say("Never start the old machine again. Make a new safe copy of the keys and settings.")
-	say("Start the node: cityproof-node run --config " + app.ShellWord(file))
+	a.Say("- Start the node: cityproof-node run --config %s", app.ShellWord(file))
 	if got.Uninvited != nil {
 		say("Invite these again: " + strings.Join(got.Uninvited, ", "))
 	}
 	if !got.IsPilot {
-		say("Give officers, readers and any outside witnesses the new trust.json. The old one fits no more.")
+		say("Give officers, readers and any outside witnesses the new trust.json. Earlier receipts need the old one until they are renewed.")
 	} else if o.URL != "" {
-		say(announce(o.URL))
+		a.Say("\n%s", announce(o.URL))
 	}
 	a.Say("\nFingerprint: %s", got.Fingerprint)
 	return nil
 }
 
 func announce(address string) string {
-	return "Announce the address. Officers and readers run cityproof use " + address + ", and officers change the line node: in their cityproof.yaml. " +
-		"If you still have the old name, redirect it with all its paths."
+	return "Announce the address. Officers and readers run\n  cityproof use " + address + "\nOfficers also change the line node: in their cityproof.yaml, and running monitors\n" +
+		"need a restart. If you still have the old name, redirect it with all its paths."
 }
 
 func movePilotCommand(a *app.App) *cobra.Command {
@@ -128,7 +128,7 @@ receipt stays valid. If it is interrupted, run it again.`,
 		if r.asJSON {
 			return term.PrintJSON(a.Out, map[string]string{"url": o.URL, "fingerprint": v.ID.String()})
 		}
-		a.Say("Start the pilot again, and make a new safe copy of its keys and settings.\n%s\nFingerprint: %s", term.Hang("", announce(o.URL), a.Width()), v.ID)
+		a.Say("Start the pilot again, and make a new safe copy of its keys and settings.\n%s\nFingerprint: %s", announce(o.URL), v.ID)
 		return nil
 	}
 	return cmd

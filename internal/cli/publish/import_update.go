@@ -111,6 +111,7 @@ func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Work
 		return err
 	}
 	defer u.Close()
+	u.noteLost(ctx, a, filepath.Dir(im.file))
 	if !u.dryRun {
 		u.collectUpdates(ctx, a, im.file)
 	}

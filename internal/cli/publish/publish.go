@@ -59,6 +59,7 @@ type Publisher struct {
 	copying bool
 	// hasShownChanges is set by import --update, which has listed them by row.
 	hasShownChanges bool
+	hasNotedLost    bool
 
 	client *client.Client
 	key    *signingkey.Key
@@ -232,7 +233,7 @@ func (p *Publisher) send(ctx context.Context, a *app.App, o *office.Office, plan
 // awaitWitnesses waits until the witnesses have signed, and puts that into the receipts.
 func (p *Publisher) awaitWitnesses(ctx context.Context, a *app.App, receipts []string) error {
 	if a.RenewsAlone(p.Root, p.Trust) {
-		return a.RenewAlone(ctx, p.Trust, cmp.Or(p.Node, p.ws.Node), p.wait, receipts)
+		return a.RenewAlone(ctx, p.Trust, cmp.Or(p.Node, p.ws.Node), p.wait, receipts, true)
 	}
 	v, err := a.Profile().NewestRoot(ctx, p.Root)
 	if err != nil {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"os"
 	"strings"
 
@@ -60,7 +61,7 @@ erasure that the log lacks is ordered again. The old receipts are kept as .lost.
 func (p *Publisher) resend(ctx context.Context, a *app.App, dir string, lost []*office.Lost, giveUp bool) (err error) {
 	a.Say("The log lacks %s:", term.Count(len(lost), "record", "records"))
 	for _, l := range lost {
-		a.Say("  %s, revision %d: %s", l.Statement.Subject, l.Statement.Revision, term.Line(words.English().RecordName(l.Body).String()))
+		a.Say("  %s %s: %s", words.English().Text(fmt.Sprint("dossier.operation.", l.Statement.Operation)), l.Statement.Subject, term.Line(l.Name(words.English()).String()))
 	}
 	if giveUp {
 		for _, l := range lost {
@@ -69,7 +70,7 @@ func (p *Publisher) resend(ctx context.Context, a *app.App, dir string, lost []*
 		a.Say("Their receipts now end in .lost.")
 		return err
 	}
-	if err := a.Confirm(p.yes, "Has no colleague erased or withdrawn one, so that all can be published again?", "published words can't be unsaid", "nothing was published"); err != nil {
+	if err := a.Confirm(p.yes, "Has no colleague erased one, so that all can be published again?", "published words can't be unsaid", "nothing was published"); err != nil {
 		return err
 	}
 	sent := p.office(a).Resend(ctx, dir, lost)
@@ -88,6 +89,10 @@ func (p *Publisher) resend(ctx context.Context, a *app.App, dir string, lost []*
 
 // noteLost warns before an officer signs on top of a log that has lost her records.
 func (p *Publisher) noteLost(ctx context.Context, a *app.App, dir string) {
+	if p.hasNotedLost {
+		return
+	}
+	p.hasNotedLost = true
 	if lost, err := office.FindLost(ctx, p.client, office.Newest(dir)); err == nil && len(lost) > 0 {
 		a.Warn(profile.Warning{Code: "lost", Text: "the log lacks the record of " + lost[0].File +
 			", so it was probably restored from a backup. cityproof resend offers what is lost, with its old numbers."})

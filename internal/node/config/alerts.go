@@ -54,6 +54,9 @@ func (r Remind) Check() error {
 	if r.Language != "" && !slices.Contains(words.Tags(), r.Language) {
 		return fmt.Errorf("remind.language: %.20q is none of %s", r.Language, strings.Join(words.Tags(), ", "))
 	}
+	if i := slices.IndexFunc(r.To, func(to string) bool { return !strings.Contains(to, "@") }); i >= 0 {
+		return fmt.Errorf("remind.to: %.100q is no mail address", r.To[i])
+	}
 	if err := notify.CheckAddresses(r.To...); err != nil {
 		return fmt.Errorf("remind.to: %w", err)
 	}

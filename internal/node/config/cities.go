@@ -47,7 +47,7 @@ func (c *Config) WithCities() (*Config, error) {
 	for _, dir := range folders {
 		m, err := readCity(c.Members[0], dir)
 		if err != nil {
-			return nil, fmt.Errorf("%w; mend the folder %s, or move it away", err, dir)
+			return nil, fmt.Errorf("mend the folder %s, or move it away if it is no city's: %w", dir, err)
 		}
 		next.Members = append(next.Members, m)
 	}

@@ -1,6 +1,7 @@
 package hosting
 
 import (
+	"cmp"
 	"crypto/rand"
 	"errors"
 	"io/fs"
@@ -21,7 +22,7 @@ import (
 // Invite makes the folder of a pilot's city, or replaces its invitation. The caller has checked that
 // no member has the id, and makes one call at a time. A refusal is a *client.RefusedError.
 func Invite(pilot *config.Config, req client.InviteRequest) (none joining.Issued, err error) {
-	if err := declaration.CheckMemberID(req.City); err != nil {
+	if err := cmp.Or(declaration.CheckMemberID(req.City), config.Remind{To: req.Remind, Language: req.Language}.Check()); err != nil {
 		return none, &client.RefusedError{Reason: err.Error()}
 	}
 	dir := filepath.Join(pilot.Cities, req.City)
@@ -57,9 +58,6 @@ func MakePilotCity(pilot *config.Config, req client.InviteRequest) error {
 	address := strings.TrimSuffix(own.URL, "/")
 	node := admin.InitOptions{City: req.City, URL: address + "/" + req.City, Dir: draft, Join: address, HostedBy: own.City}
 	node.Remind = config.Remind{To: req.Remind, Language: req.Language}
-	if err := node.Remind.Check(); err != nil {
-		return &client.RefusedError{Reason: err.Error()}
-	}
 	node.GRPC = "127.0.0.1:9090" // Nothing listens there while the pilot serves the city.
 	// All logs are named after the first address, and a loss may have taken one of this city.
 	if own.FixedOrigin != "" {
@@ -79,6 +77,11 @@ func replaceInvitation(dir string, req client.InviteRequest) error {
 	made, _ := userfile.ReadText(filepath.Join(dir, "keys", joining.InvitationsFile), joining.MaxInvitationsBytes) // A lost file is made again.
 	if strings.Contains(string(made), joining.MadeLine(req.At)) {
 		return &client.RefusedError{Reason: "this request was answered already"}
+	}
+	if req.Remind != nil {
+		if err := config.Edit(filepath.Join(dir, "node.yaml"), map[string]any{"members.0.remind": config.Remind{To: req.Remind, Language: req.Language}}); err != nil {
+			return err
+		}
 	}
 	return invite(dir, ".", req.At)
 }

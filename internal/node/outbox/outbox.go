@@ -10,6 +10,7 @@ import (
 	"io/fs"
 	"log/slog"
 	"maps"
+	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
@@ -32,7 +33,8 @@ func Channels(cfg *config.Config, city string) (all []Channel, _ error) {
 	mail, err := a.Mail.Open()
 	for _, m := range cfg.Members {
 		if m.City == city && !m.Registry {
-			mail.To, mail.From = m.Remind.To, cmp.Or(mail.From, cmp.Or(m.Remind.To...))
+			own, _ := url.Parse(m.URL) // Package config has checked it.
+			mail.To, mail.From = m.Remind.To, cmp.Or(mail.From, "cityproof@"+own.Hostname())
 			return notify.Mailboxes("mail for "+city, mail, same), err
 		}
 	}

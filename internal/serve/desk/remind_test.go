@@ -20,7 +20,7 @@ func TestOfficerIsRemindedInHerLanguage(t *testing.T) {
 			o.tab().shows("1 complaint waits for an answer") // Her key is locked.
 		},
 		"op een tweede handtekening wachten: 1": func(o *workplace) { (&twoOfficers{workplace: o}).amend("30") },
-		"(1): uiterlijk " + time.Now().UTC().AddDate(0, 0, 2).Format("2 "): func(o *workplace) {
+		"(com/1): uiterlijk " + time.Now().UTC().AddDate(0, 0, 2).Format("2 "): func(o *workplace) {
 			o.visit("new/promise").fill("What will your city do", "We close the secret garden.", "By when", inDays(2)).
 				choose("The consequence", "None").press("Check what").fill("Passphrase", passphrase).sign()
 		},

@@ -1,0 +1,117 @@
+package office
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+)
+
+// Resend signs lost records again, with their numbers, texts and effective dates, and saves the new
+// receipts under the old names. It goes on after one that fails, and sets its Err. Attached files are
+// looked for in dir.
+func (o *Office) Resend(ctx context.Context, dir string, lost []*Lost) (sent Receipts) {
+	for len(lost) > 0 {
+		n := 1 // Records that link to each other were signed in one breath, and must arrive together.
+		for n < min(len(lost), 2*maxChunk) && lost[n].index == lost[n-1].index+1 && lost[n].Statement.DeclaredAt.Sub(lost[n-1].Statement.DeclaredAt) <= time.Second &&
+			!slices.ContainsFunc(lost[:n], func(l *Lost) bool { return l.Statement.Subject == lost[n].Statement.Subject }) {
+			n++
+		}
+		err := o.resend(ctx, dir, lost[:n], &sent)
+		for _, l := range lost[:n] {
+			if l.Err = err; err != nil && n > 1 && !errors.Is(err, client.ErrWaiting) {
+				l.Err = o.resend(ctx, dir, []*Lost{l}, &sent)
+			}
+			if l.Err != nil && strings.Contains(l.Err.Error(), "this very body was erased") {
+				l.Err = errors.Join(errors.New("a colleague has erased it, so delete its draft and its receipt"), writePublic(l.File+extErased, nil))
+			}
+		}
+		lost = lost[n:]
+	}
+	return sent
+}
+
+func (o *Office) resend(ctx context.Context, dir string, batch []*Lost, sent *Receipts) error {
+	var subs []draft.Submission
+	for _, l := range batch {
+		sub, err := o.signAgain(ctx, l)
+		if err == nil {
+			err = o.attachAgain(ctx, dir, l.Body)
+		}
+		if err != nil {
+			return err
+		}
+		subs = append(subs, sub)
+	}
+	out, err := o.Node.Publish(ctx, subs)
+	for i := 0; out != nil && i < len(out.Placed); i++ {
+		b, unsaved := out.Placed[i].Receipt().Format()
+		if unsaved = cmp.Or(unsaved, batch[i].GiveUp()); unsaved == nil {
+			unsaved = writePublic(batch[i].File, b)
+		}
+		err, sent.Files = errors.Join(err, unsaved), append(sent.Files, batch[i].File)
+	}
+	return err
+}
+
+func (o *Office) signAgain(ctx context.Context, l *Lost) (none draft.Submission, err error) {
+	s, log := l.Statement, o.Node.Known()
+	if l.Envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) { // Anybody may have put a file into the folder.
+		if i := slices.IndexFunc(log.Publishers, func(k ed25519.PublicKey) bool { return declaration.KeyIDOf(k) == id }); i >= 0 {
+			return log.Publishers[i], true
+		}
+		return nil, false
+	}) != nil {
+		return none, errors.New("the key that signed it does not count now: have it added again, or publish the draft anew")
+	}
+	place := draft.Place{Log: log.Origin, City: log.City, Revision: 1}
+	if newest, err := o.Node.Link(ctx, s.Subject.String(), 0); err == nil {
+		place.Revision, place.Previous = newest.Statement.Revision+1, newest.Hash
+	} else if !client.IsMissing(err) {
+		return none, err
+	}
+	switch {
+	case place.Revision > s.Revision:
+		return none, fmt.Errorf("%s has another revision %d by now: publish the draft anew", s.Subject, s.Revision)
+	case place.Revision+l.erasures < s.Revision:
+		return none, fmt.Errorf("revision %d of %s must come first: a colleague may have its receipt, or that of its erasure", place.Revision, s.Subject)
+	}
+	var nonce [16]byte
+	copy(nonce[:], l.Body.GetNonce())
+	d := &draft.Draft{Operation: s.Operation, EffectiveOn: s.EffectiveOn, Provenance: s.Provenance, Subject: s.Subject, Body: l.Body}
+	if place.Revision == 1 && s.Operation != declaration.Withdraw {
+		d.Operation = declaration.Publish
+	}
+	return draft.Seal(d, place, nonce, o.Now(), o.Key.Signer())
+}
+
+// attachAgain uploads those of a body's files that lie in dir. The node says if it lacks another.
+func (o *Office) attachAgain(ctx context.Context, dir string, body *declarationv1.Body) error {
+	for _, a := range declaration.Attachments(declaration.Joined(body)) {
+		for file := range filesIn(dir) {
+			if info, err := os.Stat(file); err != nil || info.Size() != int64(a.GetSize()) {
+				continue
+			}
+			data, _ := userfile.Read(file, declaration.MaxFile)
+			if sum := sha256.Sum256(data); bytes.Equal(sum[:], a.GetSha256()) {
+				if err := o.uploadFile(ctx, data); err != nil {
+					return err
+				}
+			}
+		}
+	}
+	return nil
+}

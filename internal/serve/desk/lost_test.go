@@ -7,12 +7,11 @@ import (
 
 // A second town has the same name and officer, and so stands for the first after a loss of everything.
 func TestDeskSendsLostRecordsAgainButNoErasedOne(t *testing.T) {
-	t.Parallel()
 	before, after := startDesk(t, false), startDesk(t, true)
 	before.publishCameras()
 	before.promise().sign()
-	erasure := write(t, before.dir, "erase.yaml", []byte("erase: com/1\nground: personal_data\nauthority: The town\nreason: It names a person.\n"))
-	before.ask("publish", erasure, "--key", before.key, "--yes").exit(t, 0)
+	t.Chdir(before.dir) // erase writes its receipt there.
+	before.ask("erase", "com/1", "--ground", "personal_data", "--authority", "The town", "--reason", "It names a person.", "--key", before.key, "--yes").exit(t, 0)
 	before.tab().lacks(say("loss.title"))
 	must(t, os.Remove(before.dir+"/cityproof.yaml"))
 	must(t, os.CopyFS(after.dir, os.DirFS(before.dir)))

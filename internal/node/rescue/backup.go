@@ -55,10 +55,10 @@ func readHeads(dir string, first *root.Root) (*heads, error) {
 		return nil, err
 	}
 	h := &heads{}
-	switch sum, b, _ := bytes.Cut(b, []byte("\n")); {
-	case string(sum) != fmt.Sprintf("%x", sha256.Sum256(b)):
+	switch sum, rest, _ := bytes.Cut(b, []byte("\n")); {
+	case string(sum) != fmt.Sprintf("%x", sha256.Sum256(rest)):
 		return nil, fmt.Errorf("the backup in %s is damaged: its file %s does not match its checksum", dir, headsFile)
-	case json.Unmarshal(b, h) != nil || h.Version != 1:
+	case json.Unmarshal(rest, h) != nil || h.Version != 1:
 		return nil, fmt.Errorf("the backup in %s needs a newer program", dir)
 	case h.Pilot != first.ID.String():
 		return nil, fmt.Errorf("%s holds the backup of another pilot, whose first root.json has the fingerprint %.64s", dir, h.Pilot)

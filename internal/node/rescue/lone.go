@@ -103,7 +103,7 @@ func (o Options) loneLoss(ctx context.Context, data ledger.Offline, trust *recei
 	for _, s := range head.Log {
 		signed = max(signed, s.Timestamp)
 	}
-	return o.lossSince(time.Unix(int64(signed), 0)) //nolint:gosec // package checkpoint bounds it
+	return o.lossSince(time.Unix(int64(signed), 0))
 }
 
 // mergedTrust returns a backup's trust file with the officers and the ends that the node's own has besides.

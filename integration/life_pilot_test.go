@@ -170,6 +170,7 @@ func (l *pilotLife) lose(address bool) {
 		o.must(0, cityproof, "resend", "--yes", "--final")
 		contains(l.test, o.must(0, cityproof, "resend"), "Nothing to send")
 	}
+	contains(l.test, unwrap(l.reader.must(0, cityproof, "audit", l.url+"/nl-dorp")), "restored from a backup")
 	for _, r := range l.list[l.savedRecords:] {
 		if r.erased {
 			contains(l.test, l.officers[r.city].must(2, cityproof, "publish", r.word+".yaml", "--yes"), "was erased")

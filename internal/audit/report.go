@@ -7,7 +7,9 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
@@ -71,7 +73,7 @@ type Report struct {
 	City    string `json:"city,omitempty"` // of the log's owner
 	Size    uint64 `json:"size"`
 	Root    string `json:"root,omitempty"` // base64
-	// Losses are those that a lone log has declared.
+	// Losses are those that a lone log, or the log's pilot, has declared.
 	Losses []root.Loss `json:"losses,omitempty"`
 	Findings
 	// Since is the comparison with a head seen before.
@@ -267,7 +269,7 @@ func (t trouble) String() string {
 
 func newReport(opts Options) *Report {
 	r := &Report{
-		Version: 1, Origin: opts.Trust.Origin, City: opts.Trust.City, Losses: opts.Trust.Losses(""),
+		Version: 1, Origin: opts.Trust.Origin, City: opts.Trust.City, Losses: lossesOf(opts.Trust, opts.Roster),
 		Kinds: map[string]uint64{}, Operations: map[string]uint64{}, Provenances: map[string]uint64{}, Warnings: map[string]uint64{},
 	}
 	if opts.Roster != nil {
@@ -431,4 +433,11 @@ func (r *Report) finish(observed []Observation) {
 	if r.Verdict == "" {
 		r.Verdict = True
 	}
+}
+
+func lossesOf(t *receipt.Trust, r *roster.Roster) []root.Loss {
+	if r != nil {
+		return root.Losses(r.Roots())
+	}
+	return t.Losses("")
 }

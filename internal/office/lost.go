@@ -90,8 +90,14 @@ type Lost struct {
 	erasures uint32
 }
 
+// Erases reports whether it is the order to erase a text that the log has again.
+func (l *Lost) Erases() bool { return l.Statement.Erasure(l.Body) != nil }
+
 // Name says which record it is. A notice has only its text.
 func (l *Lost) Name(in *words.Language) words.Phrase {
+	if l.Erases() {
+		return in.Say("loss.erasure", "record", l.about())
+	}
 	if name := in.RecordName(l.Body); name.String() != "" {
 		return name
 	}
@@ -232,6 +238,14 @@ func (l *Lost) isSettled(ctx context.Context, node *client.Client) (bool, error)
 }
 
 // GiveUp renames the receipt, so that it is offered no more. Its draft counts as unpublished again.
+// An erasure stays on offer until it is done.
 func (l *Lost) GiveUp() error {
+	if l.Erases() {
+		return refusal(fmt.Errorf("the erasure of %s can't be given up, because its text may be public again", l.about()), "send it again")
+	}
+	return l.setAside()
+}
+
+func (l *Lost) setAside() error {
 	return robustio.Rename(l.File, fmt.Sprint(l.File, ".", l.index, extGivenUp))
 }

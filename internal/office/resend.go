@@ -59,7 +59,7 @@ func (o *Office) resend(ctx context.Context, dir string, batch []*Lost, sent *Re
 	out, err := o.Node.Publish(ctx, subs)
 	for i := 0; out != nil && i < len(out.Placed); i++ {
 		b, unsaved := out.Placed[i].Receipt().Format()
-		if unsaved = cmp.Or(unsaved, batch[i].GiveUp()); unsaved == nil {
+		if unsaved = cmp.Or(unsaved, batch[i].setAside()); unsaved == nil {
 			unsaved = writePublic(batch[i].File, b)
 		}
 		err, sent.Files = errors.Join(err, unsaved), append(sent.Files, batch[i].File)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -123,6 +124,7 @@ func complain(ctx context.Context, a *app.App, r *app.Register, s ticket.Submiss
 type issuer struct {
 	url           string
 	keys, retired []*checkpoint.Verifier
+	loss          *root.Loss
 }
 
 func issuerOf(found *local.Logs, city string) (out issuer, err error) {
@@ -131,7 +133,7 @@ func issuerOf(found *local.Logs, city string) (out issuer, err error) {
 			continue
 		}
 		if l.Roster == nil {
-			return issuer{url: l.URL, keys: l.Trust.Log}, nil
+			return issuer{url: l.URL, keys: l.Trust.Log, loss: root.Span(l.Trust.Losses(""))}, nil
 		}
 		m := l.Roster.Member(city)
 		for _, s := range m.Stopped {
@@ -144,7 +146,7 @@ func issuerOf(found *local.Logs, city string) (out issuer, err error) {
 			}
 			out.retired = append(out.retired, key)
 		}
-		out.url = m.Entry.GetHttp()
+		out.url, out.loss = m.Entry.GetHttp(), root.Span(root.Losses(l.Roster.Roots()))
 		out.keys, err = m.LogVerifiers()
 		return out, err
 	}

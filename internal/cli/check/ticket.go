@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -54,13 +55,22 @@ the city broke its word (SWALLOWED, POSTDATED). 3: the log can't tell yet
 				return err
 			}
 			t := &ticketReport{Ticket: c.Hash.String(), About: c.Record(), ReceivedOn: c.ReceivedOn(), DueOn: c.AnswerBy(), RetiredKey: c.Verify(city.keys) != nil}
+			if t.RetiredKey && city.loss != nil && t.ReceivedOn <= city.loss.To.Format(time.DateOnly) {
+				t.lost = fmt.Errorf("the register was %s. It has also lost the texts of all earlier complaints", city.loss)
+			}
 			if err := c.Verify(city.retired); t.RetiredKey && err != nil {
+				if t.lost != nil && city.retired == nil { // A lone log's trust file has no former keys.
+					return app.Unknown(fmt.Errorf("today's keys have not signed this ticket: %w", t.lost), complainAgain)
+				}
 				return app.Refused(err, "it was changed, or it comes from another log")
 			}
 			if err := x.Read(ctx, "", func(v *index.View) error { return t.lookUp(ctx, v, c.Ticket) }); err != nil {
 				return err
 			}
 			verdict := t.judge(c.Ticket)
+			if t.lost != nil && t.Entry != nil && t.Answer == "" {
+				a.Warn(profile.Warning{Code: "lost", Text: t.lost.Error() + ", so " + complainAgain + "."})
+			}
 			if asJSON {
 				return errors.Join(a.PrintResult(t), verdict)
 			}
@@ -87,7 +97,10 @@ type ticketReport struct {
 	AnswerText string  `json:"answer_text,omitempty"`
 
 	logged index.Complaint
+	lost   error // set if a declared loss has taken its text
 }
+
+const complainAgain = "keep the ticket, and send your complaint again unless it was answered"
 
 func (t *ticketReport) lookUp(ctx context.Context, v *index.View, k ticket.Ticket) error {
 	cities, err := v.Cities(ctx)
@@ -120,6 +133,9 @@ func (t *ticketReport) lookUp(ctx context.Context, v *index.View, k ticket.Ticke
 func (t *ticketReport) judge(k ticket.Ticket) error {
 	var broken error
 	switch {
+	case t.Entry == nil && t.lost != nil:
+		t.Status = "UNLISTED"
+		return app.Unknown(fmt.Errorf("the log does not list the ticket: %w", t.lost), complainAgain)
 	case t.Entry == nil && t.LogDay <= k.ListBy():
 		t.Status = "UNLISTED"
 		return app.Unknown(errors.New("the log does not list the ticket yet"), "it must by the end of "+k.ListBy()+" (UTC); check again once the log has reached a later day")

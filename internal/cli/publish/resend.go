@@ -67,7 +67,7 @@ func (p *Publisher) resend(ctx context.Context, a *app.App, dir string, lost []*
 		for _, l := range lost {
 			err = errors.Join(err, l.GiveUp())
 		}
-		a.Say("Their receipts now end in .lost.")
+		a.Say("The receipts that were given up now end in .lost.")
 		return err
 	}
 	if err := a.Confirm(p.yes, "Has no colleague erased one, so that all can be published again?", "published words can't be unsaid", "nothing was published"); err != nil {

@@ -34,7 +34,7 @@ var notRun = map[string]int{
 	"docs/keys.md":       1,
 	"docs/monitoring.md": 5,
 	"docs/observing.md":  4,
-	"docs/operator.md":   1,
+	"docs/operator.md":   2,
 	"docs/look.md":       1,
 	"docs/runbook.md":    2,
 	"docs/running.md":    2,

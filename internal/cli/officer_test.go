@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/office/profile"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 )
 
 // keepRequests gives a world a registry at which requests wait under their numbers.
@@ -97,7 +98,7 @@ func TestDeskAndCommandAskForAKeyAlike(t *testing.T) {
 		warns, fails bool
 	}{
 		"all is well":     {happen: func(*world) {}},
-		"an expired root": {happen: func(w *world) { w.Now = w.Now.AddDate(10, 0, 0) }, warns: true},
+		"an expired root": {happen: func(w *world) { w.days = 3650 }, warns: true},
 		"no connection": {fails: true, happen: func(w *world) {
 			w.away = map[string]bool{"registry": true, "xx-secretariat": true, city: true, "jp-minato": true, "ke-mwambao": true}
 		}},
@@ -108,18 +109,18 @@ func TestDeskAndCommandAskForAKeyAlike(t *testing.T) {
 			keepRequests(t, w)
 			w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
 			c.happen(w)
-			file := w.key("a newcomer", signingkey.Publisher)
+			file := w.key("a new officer-3", signingkey.Publisher)
 			key, err := signingkey.ReadFile(file, nil)
 			must(t, err)
 			var shown []string
-			desk := &app.App{Now: func() time.Time { return w.Now }, Rand: rand.Reader, Getenv: func(string) string { return w.settings },
+			desk := &app.App{Now: func() time.Time { return alliancetest.FoundedAt.AddDate(0, 0, w.days) }, Rand: rand.Reader, Getenv: func(string) string { return w.settings },
 				Show: func(w profile.Warning) { shown = append(shown, w.Text) }}
 			defer desk.Nodes.Close()
 			number, err := membership.RequestKey(t.Context(), desk.Profile(), "", city, key)
 			if (err != nil) != c.fails || (shown != nil) != c.warns {
 				t.Fatalf("the desk gets %v and the warnings %q", err, shown)
 			}
-			if shown = append(shown, string(number)); err != nil { // The number is a hash of the act.
+			if shown = append(shown, number.String()); err != nil { // The number is a hash of the act.
 				shown = append(shown, strings.Split(err.Error(), ":")[0])
 			}
 			typed := w.do("key", "request", "--city", city, "--key", file, "--label", "officer-3", "--yes")

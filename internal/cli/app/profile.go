@@ -1,7 +1,6 @@
 package app
 
 import (
-	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/office/profile"
@@ -11,15 +10,8 @@ import (
 func (a *App) Profile() *profile.Profile {
 	return &profile.Profile{
 		Getenv: a.Getenv, Nodes: &a.Nodes, Now: a.Now, Rand: a.Rand, Warn: a.Warn,
-		UsedRoot: func(v *root.Root, named bool) {
-			if a.NotePilot(v); named {
-				a.use("root")
-			}
-		},
-		UsedTrust: func(t *receipt.Trust, named bool) {
-			if named {
-				a.use("trust")
-			}
+		Named: func(flag string) { a.use(flag) }, UsedRoot: a.NotePilot,
+		UsedTrust: func(t *receipt.Trust) {
 			if a.call != nil {
 				a.call.trust.Store(t)
 			}

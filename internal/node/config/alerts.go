@@ -46,7 +46,7 @@ func (m Mail) Open() (notify.Mail, error) {
 // Remind names a city's officers, and the language of their mails; empty: English.
 type Remind struct {
 	To       []string `yaml:"to"`
-	Language string   `yaml:"language,omitempty"`
+	Language string   `yaml:"language"`
 }
 
 // Check refuses a wrong address or language.

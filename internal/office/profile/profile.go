@@ -17,9 +17,10 @@ type Profile struct {
 	Rand   io.Reader
 	// Warn gets what the user should know although the work goes on.
 	Warn func(Warning)
-	// UsedRoot and UsedTrust hear on which file a result will rest, and whether the caller named it.
-	UsedRoot  func(v *root.Root, named bool)
-	UsedTrust func(t *receipt.Trust, named bool)
+	// Named hears "root" or "trust" before such a file that the user named is read. The others hear what was read.
+	Named     func(kind string)
+	UsedRoot  func(*root.Root)
+	UsedTrust func(*receipt.Trust)
 }
 
 // Warning is one English sentence or more, which may quote untrusted text. Code names its kind.

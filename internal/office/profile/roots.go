@@ -41,6 +41,9 @@ func ReadRoot(file string) (*root.Root, error) {
 // KnownRoot reads and verifies the named root.json or, if file is empty, the saved one. It does not use the
 // network.
 func (p *Profile) KnownRoot(file string) (*root.Root, error) {
+	if file != "" {
+		p.Named("root")
+	}
 	v, err := ReadRoot(cmp.Or(file, p.ConfigFile("root.json")))
 	if file == "" && p.noSettings(err) {
 		return nil, office.Misuse.Of(errors.New("which alliance?"), "run cityproof use HOST once, where HOST is any member's node; or give --root root.json")
@@ -49,7 +52,7 @@ func (p *Profile) KnownRoot(file string) (*root.Root, error) {
 		return nil, office.Misuse.Of(err, "leave out --root to use the root.json that cityproof use saved")
 	}
 	if err == nil {
-		p.UsedRoot(v, file != "")
+		p.UsedRoot(v)
 		err = v.Verify()
 	}
 	return v, err

@@ -14,7 +14,9 @@ import (
 // that default file does not exist.
 func (p *Profile) Trust(file string) (*receipt.Trust, error) {
 	named := file != ""
-	if !named {
+	if named {
+		p.Named("trust")
+	} else {
 		file = p.ConfigFile("trust.json")
 	}
 	b, err := userfile.ReadText(file, receipt.MaxTrust)
@@ -28,7 +30,7 @@ func (p *Profile) Trust(file string) (*receipt.Trust, error) {
 	if err != nil {
 		return nil, office.Misuse.Of(fmt.Errorf("reading trust %s: %w", file, err), "get trust.json again from the city through a channel that you trust")
 	}
-	p.UsedTrust(t, named)
+	p.UsedTrust(t)
 	return t, nil
 }
 

@@ -17,9 +17,10 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/node/config"
-	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/office/membership"
+	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // Node is a city's node with the keys that belong in its entry.
@@ -46,7 +47,9 @@ func Open(cfg *config.Config, m config.Member, read func(file string) (*signingk
 		}
 		n.Keys = append(n.Keys, key)
 	}
-	if t, err := folder.ReadTrust(m.Trust); err == nil { // The node says what is wrong with it.
+	// The node says what is wrong with this file. Package folder would link its databases into the officers' program.
+	b, _ := userfile.ReadText(m.Trust, receipt.MaxTrust)
+	if t, err := receipt.ParseTrust(textfile.Lines(b)); err == nil {
 		n.Earlier = t.Earlier
 	}
 	return n, nil

@@ -217,7 +217,7 @@ func TestLoneNodeGoesOnAfterALoss(t *testing.T) {
 //
 //	go test ./integration -run NONE -bench PilotBackup -benchtime 3x
 func BenchmarkPilotBackup(b *testing.B) {
-	p, files := newPilot(b), 0
+	p, files, sent := newPilot(b), 0, map[string]int{}
 	p.start()
 	send := func(c pilotCity, n int) {
 		var drafts []string
@@ -228,7 +228,8 @@ func BenchmarkPilotBackup(b *testing.B) {
 		file := filepath.Join(c.dir, fmt.Sprint(files, ".yaml"))
 		noError(b, os.WriteFile(file, []byte(strings.Join(drafts, "---\n")), 0o600))
 		p.must(0, cityproof, "publish", file, "--root", p.root, "--key", c.key, "--yes", "--final")
-		p.await(fmt.Sprintf("/en/records.json?kind=not&q=%%22Report+%d+of+%d%%22", n-1, files-1), "/"+c.id+"/not/") // The index is at rest.
+		sent[c.id] += n
+		p.await(fmt.Sprintf("/en/records/%s/not/%d", c.id, sent[c.id]), "Report") // The index is at rest.
 	}
 	var cities []pilotCity
 	for i := range testenv.Size(1, 20) {

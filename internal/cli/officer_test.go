@@ -120,7 +120,7 @@ func TestDeskAndCommandAskForAKeyAlike(t *testing.T) {
 			if (err != nil) != c.fails || (shown != nil) != c.warns {
 				t.Fatalf("the desk gets %v and the warnings %q", err, shown)
 			}
-			if shown = append(shown, number.String()); err != nil { // The number is a hash of the act.
+			if err != nil {
 				shown = append(shown, strings.Split(err.Error(), ":")[0])
 			}
 			typed := w.do("key", "request", "--city", city, "--key", file, "--label", "officer-3", "--yes")
@@ -128,6 +128,21 @@ func TestDeskAndCommandAskForAKeyAlike(t *testing.T) {
 				if all := strings.Join(strings.Fields(typed.out+typed.err), " "); !strings.Contains(all, text) {
 					t.Errorf("only the desk says %q:\n%s", text, all)
 				}
+			}
+			if c.fails {
+				return
+			}
+			other, err := act.ReadNumber(regexp.MustCompile(`\d{5}(-\d{5}){5}`).FindString(typed.out))
+			must(t, err)
+			in, err := desk.Profile().ReadRegistry(t.Context(), "")
+			must(t, err)
+			signed := func(n act.Number) string {
+				p, err := membership.GetRequest(t.Context(), desk.Profile(), in, w.url+"/registry", n, act.Change)
+				must(t, err)
+				return string(p.Signed.Format())
+			}
+			if got, want := signed(number), signed(other); got != want {
+				t.Errorf("the desk signs\n%s\nand the command\n%s", got, want)
 			}
 		})
 	}

@@ -137,7 +137,7 @@ func TestDeskAndCommandAskForAKeyAlike(t *testing.T) {
 			in, err := desk.Profile().ReadRegistry(t.Context(), "")
 			must(t, err)
 			signed := func(n act.Number) string {
-				p, err := membership.GetRequest(t.Context(), desk.Profile(), in, w.url+"/registry", n, act.Change)
+				p, err := membership.GetRequest(t.Context(), desk.Profile(), in, in.Newest.Terms.Registry.URL, n, act.Change)
 				must(t, err)
 				return string(p.Signed.Format())
 			}

@@ -1,12 +1,14 @@
 package integration_test
 
 import (
+	"bytes"
 	"net/http"
 	"os"
 	"strings"
 	"testing"
 
 	"github.com/cityproof/cityproof/api/client"
+	"github.com/cityproof/cityproof/internal/cli/operate"
 )
 
 // pilotID is the folder of a pilot with one city, and of all that its readers have kept.
@@ -97,4 +99,23 @@ func pilotGoesOn(n *thawed) {
 	if got, _ := followPilot(t, n.member, read(t, n.file("position.json"))); got != "not/4" {
 		t.Errorf("Follow() from the saved position gave %q, want not/4", got)
 	}
+
+	// The keys of that release are enough for a restore.
+	operator := func(args ...string) {
+		var out bytes.Buffer
+		if code := operate.Main(t.Context(), n.app(&out), append(args, n.file("saved"), "--config", node.config())); code != 0 {
+			t.Fatalf("cityproof-node %s: exit code %d\n%s", args, code, &out)
+		}
+	}
+	operator("backup")
+	node.kill()
+	node.must(0, "bash", "-ec", `cd "$0"; tar cf ../keys.tar secretariat node/registry/keys {node,cities/*}/{keys,*.yaml,*.json}; rm -r ./*; tar xf ../keys.tar`, node.dir)
+	operator("restore", "--after-loss")
+	node.start()
+	until(t, "the restored log is final", func() bool {
+		_, code, _ := n.get(n.member, "/nl-dorp/log/final")
+		return code == http.StatusOK
+	})
+	contains(t, n.cityproof(0, "audit nl-dorp"+root), "restored")
+	contains(t, n.cityproof(0, "search plums"+root), "not/3")
 }

@@ -106,11 +106,15 @@ func (n *thawed) main(ctx context.Context, out io.Writer, line string) int {
 			args[i] = n.file(arg)
 		}
 	}
-	return cli.Main(ctx, &app.App{
+	return cli.Main(ctx, n.app(out), args)
+}
+
+func (n *thawed) app(out io.Writer) *app.App {
+	return &app.App{
 		In: strings.NewReader(""), Out: out, Err: out, Rand: rand.Reader,
 		Now:    n.now,
 		Getenv: func(name string) string { return map[string]string{"HOME": n.a.dir}[name] },
-	}, args)
+	}
 }
 
 func (n *thawed) cityproof(want int, line string) string {

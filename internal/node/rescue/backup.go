@@ -17,6 +17,8 @@ import (
 	"strings"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
@@ -121,15 +123,18 @@ func Backup(ctx context.Context, from Source, dir string) (_ *Saved, err error) 
 	} else if err != nil {
 		return nil, err
 	}
-	next, members, err := from.heads(ctx)
-	if err != nil {
-		return nil, err
-	}
+	var next *heads
+	var members *roster.Roster
+	var asking errgroup.Group // Checking signatures and opening the store are nearly all of a later run.
+	asking.Go(func() (err error) { next, members, err = from.heads(ctx); return err })
 	store, err := mirrorstore.Open(filepath.Join(dir, logsDir), mirrorstore.Options{})
 	if err != nil {
-		return nil, err
+		return nil, cmp.Or(asking.Wait(), err)
 	}
 	defer func() { err = errors.Join(err, store.Close()) }()
+	if err := asking.Wait(); err != nil {
+		return nil, err
+	}
 	if next.Checked = old.Checked; next.Made.Sub(old.Checked).Abs() > 24*time.Hour {
 		next.Checked = next.Made
 	}

@@ -209,6 +209,11 @@ organisations: ""
 # node serves them all, and notices new ones while it runs. Empty: this is no pilot.
 cities: ""
 
+# The address of served desks (docs/served-desks.md), such as https://desks.town.example.
+# Invitations and reminders then lead there. A lone city must set it, because only then do
+# its pages say who else can sign. Empty: officers use their own computers.
+desks: ""
+
 # Bounds of the copies that this node keeps of other members' logs (members: mirror).
 # 0 means the default.
 mirror:

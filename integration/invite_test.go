@@ -165,3 +165,22 @@ func TestInvitedOfficerIsMailedTheSecretariatsRequest(t *testing.T) {
 	secretary.must(0, cityproof, "publish", secretary.write("request.yaml", request), "--root", p.root, "--key", pilot.KeyFile(p.dir, "officer-1"), "--yes", "--final")
 	mail.Next(t, "To: right@dorp.example", fmt.Sprint("uw verslag over ", now.Year()))
 }
+
+func TestAComplaintsReminderLeadsToTheServedDesk(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	p, mail := newPilot(t), inbox.Start(t)
+	p.start()
+	p.stop()
+	noError(t, config.Edit(p.config, map[string]any{"alerts.mail.server": mail.Address, "desks": "https://desks.example"}))
+	p.start()
+	for label, want := range map[string]string{"served-1": "https://desks.example/nl-served-1/complaints", "officer-1": "Open your Cityproof desk"} {
+		id, officer := "nl-"+label, laptop(t)
+		officer.useLink(0, p.invite(0, id, "--remind", "office@dorp.example"), "--key", label+".key", "--key", "recovery.key")
+		officer.write("cityproof.yaml", "language: en\nnode: "+p.url+"/"+id+"\n")
+		p.publish(0, pilotCity{dir: officer.dir, key: filepath.Join(officer.dir, label+".key")}, "bridges")
+		p.await("/en/records/"+id+"/not/1", "bridges")
+		p.must(0, cityproof, "complaint", "send", id+"/not/1", "--text", "No sign.", "--out", id+".ticket", "--root", p.root)
+		mail.Next(t, want)
+	}
+}

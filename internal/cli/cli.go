@@ -28,7 +28,7 @@ trusting the server.
 
 To begin:     try
 To publish:   desk  keygen  key  new  codes  validate  publish  amend
-              withdraw  reinstate  erase  resend
+              withdraw  reinstate  erase  resend  desks
 To check:     show  history  verify  receipt  audit  watch
 To ask:       search  changes  diff  query  dossier
 To oversee:   commitments  findings  scores  rules

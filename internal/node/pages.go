@@ -17,7 +17,7 @@ func (n *node) pages(s *site, streets func() web.Streets) http.Handler {
 	if s.alliance == nil {
 		opts.Losses = s.trust.Current().Losses("")
 	}
-	opts.Base, opts.Judge = publicPath(s.cfg), s.judge
+	opts.Base, opts.Judge, opts.Desks = publicPath(s.cfg), s.judge, n.cfg.Desks
 	opts.Streets, opts.DaysToPlay = streets, n.cfg.DaysBehind
 	var err error
 	if opts.Look, err = look.Open(s.cfg.City, s.cfg.Look); err != nil { // A picture must not keep the log from being served.

@@ -32,7 +32,7 @@ func (s *site) remind(ctx context.Context) {
 		}
 		r.Subject = r.l.Text("remind.subject", "city", cmp.Or(r.name, s.cfg.City))
 		// The mail may wait for days, so it says when this was true.
-		r.Text = r.Subject + "\n" + r.l.Text("remind.when", "date", r.l.Date(r.today()), "time", s.whole.Now().UTC().Format("15:04 MST")) + "\n\n" + r.Text + "\n" + r.l.Text("remind.how")
+		r.Text = r.Subject + "\n" + r.l.Text("remind.when", "date", r.l.Date(r.today()), "time", s.whole.Now().UTC().Format("15:04 MST")) + "\n\n" + r.Text + "\n" + r.how()
 		r.URL = strings.TrimSuffix(s.cfg.URL, "/") + "/" + r.l.Tag() + "/cities/" + s.cfg.City
 		s.outbox.Remind(s.cfg.City, r.Digest)
 	}
@@ -44,10 +44,24 @@ type reminder struct {
 	outbox.Digest
 	l    *words.Language
 	name string
+	page string // of the desk
 
 	judged string // the day and the size of the log for which book and marks hold
 	book   *rulebook.Book
 	marks  []rulebook.Mark
+}
+
+// how leads to the city's served desk, if it uses one, and announces the link to its public page.
+func (r *reminder) how() string {
+	served := r.whole.Desks != ""
+	if served && r.alliance != nil {
+		m := r.alliance.Roster().Member(r.cfg.City)
+		served = m != nil && m.IsServed()
+	}
+	if !served {
+		return r.l.Text("remind.how")
+	}
+	return r.l.Text("served.open") + "\n" + r.whole.Desks + "/" + r.cfg.City + "/" + r.page + "\n\n" + r.l.Text("served.public")
 }
 
 func (r *reminder) line(id string, args ...any) { r.Text += "- " + r.l.Text(id, args...) + "\n" }
@@ -68,7 +82,8 @@ func (r *reminder) addTray(ctx context.Context) error {
 	for _, l := range letters {
 		r.cause(l.Hash, l.DueOn)
 	}
-	if letters != nil {
+	if r.page = ""; letters != nil {
+		r.page = "complaints"
 		r.line("remind.due", "what", r.l.Text("desk.complaints.open", "n", len(letters)), "date", r.l.Date(letters[0].DueOn))
 	}
 	for n, after := 0, ""; ; n++ {

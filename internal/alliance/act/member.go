@@ -288,3 +288,17 @@ func Verifiers(keys ...checkpoint.VKey) ([]*checkpoint.Verifier, error) {
 
 // CheckpointLimit bounds the checkpoint in an act, in bytes: both signatures of a log fit several times.
 const CheckpointLimit = 16 << 10
+
+// ServedLabel begins the label of an officer's key that is kept on the server of a served desk. It is
+// that server's own word, and no rule depends on it.
+const ServedLabel = "served-"
+
+// ServedKeys returns the ids of the officers' keys that have such a label.
+func (m *Member) ServedKeys() (ids []declaration.KeyID) {
+	for _, p := range m.Entry.GetPublishers() {
+		if strings.HasPrefix(p.GetLabel(), ServedLabel) {
+			ids = append(ids, declaration.KeyIDOf(p.GetKey()))
+		}
+	}
+	return ids
+}

@@ -49,9 +49,10 @@ func (r *Roster) checkAct(file []byte) (*change, error) {
 	if err := r.checkSigners(a, m); err != nil {
 		return nil, err
 	}
-	next := &Member{Member: a.Member, LastAct: a.Hash(), Act: a.Message}
+	next := &Member{Member: a.Member, LastAct: a.Hash(), Act: a.Message, Served: a.Member.ServedKeys()}
 	if m != nil {
 		next.Stopped, next.Left, next.Doubts, next.Earlier, next.acts = m.Stopped, m.Left, m.Doubts, m.Earlier, m.acts
+		next.Served = append(slices.DeleteFunc(next.Served, func(id declaration.KeyID) bool { return slices.Contains(m.Served, id) }), m.Served...)
 	}
 	if err := r.rules(a, m, next); err != nil {
 		return nil, err

@@ -29,6 +29,8 @@ type Member struct {
 	LastAct act.Hash
 	// Act is that act. It is not part of the standing, so only a replay has it.
 	Act *registryv1.Act
+	// Served has the keys that any act has labelled as served. Only a replay has it.
+	Served []declaration.KeyID
 	// Earlier lists the logs that the member's log continues, oldest first.
 	Earlier []Earlier
 
@@ -346,3 +348,8 @@ func parseStopped(k *registryv1.StoppedKey) (Stopped, error) {
 
 // codec is derived from the proto once. A proto that has no single encoding fails the first test.
 var codec = sync.OnceValue(func() *canonical.Codec { return canonical.MustCodec(&registryv1.Standing{}) })
+
+// IsServed reports whether one of the keys in Served can still sign.
+func (m *Member) IsServed() bool {
+	return !m.Left && slices.ContainsFunc(m.Officers(), func(k ed25519.PublicKey) bool { return slices.Contains(m.Served, declaration.KeyIDOf(k)) })
+}

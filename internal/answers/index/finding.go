@@ -97,11 +97,20 @@ func (v *View) Exchanges(ctx context.Context, finding *Record) (out []Exchange, 
 	return out, nil
 }
 
-// DeclaredAt returns when a revision was signed, by its signer's own clock.
-func (v *View) DeclaredAt(ctx context.Context, r *Record) (time.Time, error) {
+// Signed returns a revision's statement with its signatures.
+func (v *View) Signed(ctx context.Context, r *Record) (*declaration.Signed, error) {
 	s, err := declaration.ParseSigned(value[[]byte](ctx, v.conn, "SELECT envelope FROM statement WHERE id = ?", r.ID))
 	if err != nil {
-		return time.Time{}, cmp.Or(v.err, errDamaged)
+		return nil, cmp.Or(v.err, errDamaged)
+	}
+	return s, nil
+}
+
+// DeclaredAt returns when a revision was signed, by its signer's own clock.
+func (v *View) DeclaredAt(ctx context.Context, r *Record) (time.Time, error) {
+	s, err := v.Signed(ctx, r)
+	if err != nil {
+		return time.Time{}, err
 	}
 	return s.Statement.DeclaredAt, nil
 }

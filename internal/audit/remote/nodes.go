@@ -1,6 +1,7 @@
 package remote
 
 import (
+	"fmt"
 	"os"
 	"strings"
 	"sync"
@@ -19,6 +20,8 @@ const nodeTimeout = 15 * time.Second
 type Nodes struct {
 	// Cache keeps the registry between replays. Set it before the first use.
 	Cache memory.Cache
+	// Allowed, if set, says whether a server may be called. It gets what client.Server returns.
+	Allowed func(server string) bool
 
 	opts *client.HTTPOptions // nil in the zero value
 
@@ -31,7 +34,7 @@ type Nodes struct {
 func New(opts client.HTTPOptions) *Nodes { return &Nodes{opts: &opts} }
 
 // Clone returns Nodes with the same options and cache, and no clients yet.
-func (n *Nodes) Clone() Nodes { return Nodes{Cache: n.Cache, opts: n.opts} }
+func (n *Nodes) Clone() Nodes { return Nodes{Cache: n.Cache, Allowed: n.Allowed, opts: n.opts} }
 
 // Web returns a client for the files below a URL.
 func (n *Nodes) Web(url string) (*client.Web, error) {
@@ -46,6 +49,9 @@ func (n *Nodes) Web(url string) (*client.Web, error) {
 	}
 	web := n.webs[server]
 	if web == nil {
+		if n.Allowed != nil && !n.Allowed(server) {
+			return nil, fmt.Errorf("%s is not among the servers that this program may call", server)
+		}
 		if web, err = client.NewWeb(server, n.options()); err != nil {
 			return nil, err
 		}

@@ -62,7 +62,7 @@ for a new key.`,
 		},
 	}
 	ret.flags(retire)
-	cmd.AddCommand(request, keyApproveCommand(a), retire, keyDoctorCommand(a), keyProtectCommand(a))
+	cmd.AddCommand(request, keyApproveCommand(a), retire, keyDoctorCommand(a), keyProtectCommand(a), keyFromSheetCommand(a))
 	return cmd
 }
 

@@ -29,8 +29,8 @@ import (
 )
 
 type pilotFlags struct {
-	name, url, dir, id, http, passphraseFile string
-	plain                                    bool
+	name, url, dir, id, http, desks, passphraseFile string
+	plain                                           bool
 }
 
 func pilotCommand(a *app.App) *cobra.Command {
@@ -60,6 +60,7 @@ two in DIR/node/keys that admit cities, are unencrypted even without --plain.`,
 	f.StringVar(&p.dir, "dir", "", "the pilot's `folder`")
 	f.StringVar(&p.id, "id", "", "the secretariat's member `id` (default xx-secretariat)")
 	f.StringVar(&p.http, "http", "", "`address` to listen on (default: as at the founding; there 127.0.0.1:8080, or that of an http URL)")
+	f.StringVar(&p.desks, "desks", "", "`address` at which you run cityproof desks; it is saved, and invitations lead there")
 	f.BoolVar(&p.plain, "plain", false, "at the founding: do not encrypt the keys in DIR/secretariat")
 	f.StringVar(&p.passphraseFile, "passphrase-file", "", "at the founding: read their passphrase from this `file`")
 	_ = cmd.MarkFlagRequired("dir")
@@ -87,6 +88,10 @@ func (p *pilotFlags) run(ctx context.Context, a *app.App) error {
 		debug.FreeOSMemory() // Encrypting the keys takes several times what the node needs.
 	}
 	cfg, v, err := p.load()
+	if err == nil && p.desks != "" {
+		cfg.Desks = strings.TrimRight(p.desks, "/")
+		err = config.Edit(pilot.ConfigFile(p.dir), map[string]any{"desks": cfg.Desks})
+	}
 	if err != nil {
 		return err
 	}

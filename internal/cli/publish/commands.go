@@ -11,6 +11,7 @@ func Commands(a *app.App) []*cobra.Command {
 	return []*cobra.Command{
 		tryCommand(a),
 		deskCommand(a),
+		desksCommand(a),
 		keygenCommand(a),
 		newCommand(a),
 		codesCommand(a),

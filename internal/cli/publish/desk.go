@@ -25,6 +25,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/serve/desk"
+	"github.com/cityproof/cityproof/internal/serve/gate"
 )
 
 func deskCommand(a *app.App) *cobra.Command {
@@ -82,8 +83,10 @@ yourself.`,
 type access struct {
 	a            *app.App
 	p            Publisher
-	last         bool // the desk chooses its folder
-	trustIsNamed bool // by a flag, so that the desk must not choose another
+	last         bool       // the desk chooses its folder
+	trustIsNamed bool       // by a flag, so that the desk must not choose another
+	seat         *gate.Seat // nil on the officer's own computer
+	isServable   bool       // see followOperator
 }
 
 // options finds the folder and its workspace.
@@ -136,7 +139,7 @@ func (o *access) serve(ctx context.Context, listener net.Listener, d *desk.Desk)
 	return errors.Join(serveLocally(ctx, listener, d), d.Close())
 }
 
-// serveLocally serves the officer's own browser until ctx ends.
+// serveLocally serves the officer's own browser, or a proxy, until ctx ends.
 func serveLocally(ctx context.Context, listener net.Listener, pages http.Handler) error {
 	server := &http.Server{Handler: pages, ReadHeaderTimeout: 10 * time.Second, ReadTimeout: 5 * time.Minute, IdleTimeout: time.Minute}
 	failed := make(chan error, 1)
@@ -165,6 +168,9 @@ func (o *access) with(passphrase string) *Publisher {
 
 // Dial implements desk.Access.
 func (o *access) Dial(ctx context.Context) (*client.Client, error) {
+	if err := o.followOperator(ctx); err != nil {
+		return nil, err
+	}
 	c, err := o.a.Dial(ctx, o.p.Connection, o.p.ws)
 	if err == nil && o.followOwnKey(ctx, c.Known().Publishers) {
 		c.Close()
@@ -184,7 +190,7 @@ func (o *access) Dial(ctx context.Context) (*client.Client, error) {
 // Open implements desk.Access.
 func (o *access) Open(ctx context.Context, passphrase string) (_ *office.Office, err error) {
 	p := o.with(passphrase)
-	if p.key, err = openKey(o.a, p.keyFlags); err != nil {
+	if p.key, err = o.openKey(passphrase); err != nil {
 		return nil, err
 	}
 	if p.client, err = o.Dial(ctx); err != nil {
@@ -219,6 +225,9 @@ func (o *access) Duties(ctx context.Context, city string, read func(*index.View,
 
 // Judge implements desk.Access.
 func (o *access) Judge(ctx context.Context, city string, f func(*finding.Register) error) error {
+	if err := o.followOperator(ctx); err != nil {
+		return err
+	}
 	source, done := app.RegisterAt(o.a, o.p.Connection), false
 	source.Only(city)
 	err := source.UseLogs(ctx, o.a, func(x *index.Index, logs *local.Logs) error {

@@ -60,6 +60,9 @@ func (o *access) readWorkspace(folder string) error {
 
 // Folder implements desk.Setup.
 func (o *access) Folder(folder string) (shorthand.Workspace, error) {
+	if o.seat != nil {
+		return o.seatWorkspace()
+	}
 	if !filepath.IsAbs(folder) {
 		return shorthand.Workspace{}, fmt.Errorf("%q is not a whole path, such as %s", folder, filepath.Join(o.a.Profile().Documents(), "Cityproof"))
 	}
@@ -89,10 +92,15 @@ func (o *access) Settle(folder string, ws shorthand.Workspace) error {
 	if err := os.MkdirAll(folder, 0o750); err != nil {
 		return err
 	}
-	if err := app.WriteFile(filepath.Join(folder, shorthand.WorkspaceFile), text); err != nil {
-		return err
+	if file := filepath.Join(folder, shorthand.WorkspaceFile); o.seat == nil || !exists(file) { // A served city may join again after a pilot's restore.
+		if err := app.WriteFile(file, text); err != nil {
+			return err
+		}
 	}
 	_, err := o.Folder(folder)
+	if err == nil && o.seat != nil {
+		err = o.seat.Joined()
+	}
 	return err
 }
 

@@ -49,6 +49,11 @@ func (o *access) Ask(ctx context.Context, text, name, host, passphrase string) (
 	applicant.Name, applicant.Host = name, host
 	applicant.Choose = func() (string, error) { return passphrase, nil }
 	applicant.Open = func(string) (string, error) { return passphrase, nil }
+	if o.seat != nil {
+		if applicant.Held, err = o.seatKeys(ctx, text, passphrase); err != nil {
+			return nil, err
+		}
+	}
 	request, err := applicant.Sign(ctx, o.a.Profile(), invitation)
 	if err != nil {
 		return nil, forDesk(err)
@@ -63,14 +68,31 @@ func (o *access) Ask(ctx context.Context, text, name, host, passphrase string) (
 	if err := o.noteKey(request.Keys[0], ""); err != nil {
 		return nil, err
 	}
-	if err := request.Send(ctx, o.a.Profile()); err != nil {
-		return nil, err
+	asked := &desk.Asked{Offer: offer, Number: request.Number(), Country: request.Member.Entry.GetCountry(), Keys: request.Keys}
+	if request.Keys = nil; o.seat == nil {
+		if err := request.Send(ctx, o.a.Profile()); err != nil {
+			return nil, err
+		}
+		asked.Recovery = applicant.Keys[1]
+		return asked, nil
 	}
-	return &desk.Asked{
-		Offer:    offer,
-		Number:   request.Number(),
-		Country:  request.Member.Entry.GetCountry(),
-		Recovery: applicant.Keys[1],
-		Keys:     request.Keys,
-	}, nil
+	if request.Member.Entry.GetKind() == membership.SecretariatKind {
+		return nil, errSecretariat
+	}
+	if request.Root == nil {
+		return nil, errors.New("the alliance is still being founded, and its founders join from their own computers")
+	}
+	asked.Send = func(ctx context.Context) error {
+		if err := offer.Trust(ctx); err != nil { // It names the registry, which the desk may not call otherwise.
+			return err
+		}
+		err := request.Send(ctx, o.a.Profile())
+		if closed, ok := errors.AsType[*membership.ClosedError](err); ok && closed.State == client.InvitationAdmitted {
+			if _, m, _ := membership.FindMember(ctx, o.a.Profile(), "", offer.City); m != nil && m.Equal(request.Member) {
+				return nil // Only the answer was lost.
+			}
+		}
+		return forDesk(err)
+	}
+	return asked, nil
 }

@@ -12,6 +12,7 @@ import (
 	"os"
 	"slices"
 
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
@@ -81,9 +82,14 @@ func (o *access) Locked(officers []ed25519.PublicKey) (bool, error) {
 	return k.Locked, nil
 }
 
+func (o *access) openKey(passphrase string) (key *signingkey.Key, err error) {
+	err = o.seat.WithKey(func() error { key, err = openKey(o.a, o.with(passphrase).keyFlags); return err })
+	return key, err
+}
+
 // Unlock implements desk.Keyring.
 func (o *access) Unlock(passphrase string) (*signingkey.Key, error) {
-	key, err := openKey(o.a, o.with(passphrase).keyFlags)
+	key, err := o.openKey(passphrase)
 	if err == nil && o.Key().Public == nil {
 		err = o.noteKey(key, "")
 	}
@@ -95,7 +101,8 @@ func (o *access) Unlock(passphrase string) (*signingkey.Key, error) {
 
 // Keep implements desk.Keyring.
 func (o *access) Keep(key *signingkey.Key, passphrase string) error {
-	content, err := key.Encrypt(passphrase)
+	var content []byte
+	err := o.seat.WithKey(func() (err error) { content, err = key.Encrypt(passphrase); return err })
 	if err != nil {
 		return err
 	}
@@ -133,7 +140,7 @@ func (o *access) Request(ctx context.Context, key *signingkey.Key) error {
 	if err != nil {
 		return err
 	}
-	number, err := membership.RequestKey(ctx, o.a.Profile(), o.p.Root, city, key)
+	number, err := membership.RequestKey(ctx, o.a.Profile(), o.p.Root, city, key, o.seat != nil)
 	if err != nil {
 		return err
 	}
@@ -153,5 +160,19 @@ func (o *access) Find(ctx context.Context, n act.Number) (*desk.KeyChange, error
 	approve := func(ctx context.Context, keys ...*signingkey.Key) (bool, error) {
 		return c.Approve(ctx, o.a.Profile(), keys...)
 	}
-	return &desk.KeyChange{Number: n, Adds: c.Adds, Retires: c.Retires, Reason: c.Reason, Approve: approve}, nil
+	return &desk.KeyChange{Number: n, Adds: c.Adds, Retires: c.Retires, Reason: c.Reason, Spare: c.Spare, Signed: c.SignedBy(o.Key().Public), Approve: approve}, nil
+}
+
+// Officers implements desk.Keyring.
+func (o *access) Officers(ctx context.Context, city string) ([]*registryv1.PublisherKey, error) {
+	_, m, err := membership.FindMember(ctx, o.a.Profile(), o.p.Root, city)
+	if err != nil {
+		return nil, err
+	}
+	return m.Entry.GetPublishers(), nil
+}
+
+// Retire implements desk.Keyring.
+func (o *access) Retire(ctx context.Context, city string, ids []string, keys ...*signingkey.Key) (act.Number, error) {
+	return membership.RequestRetirement(ctx, o.a.Profile(), o.p.Root, city, ids, keys...)
 }

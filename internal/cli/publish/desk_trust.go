@@ -135,7 +135,7 @@ func (o *access) findNode(ctx context.Context, address string) (node, city strin
 			c.Close()
 			return u.String(), c.Known().City, nil
 		}
-		if u.Path == "" || !client.IsNotFound(err) {
+		if u.Path == "" || o.seat != nil || !client.IsNotFound(err) {
 			return "", "", err
 		}
 		u.Path = path.Dir(u.Path)
@@ -173,7 +173,7 @@ func (o *access) allianceOffer(ctx context.Context, node string, served *root.Ro
 	}
 	alone := o.a.Profile().ConfigFile(trustName(node)) // from before the city joined
 	offer := &desk.Offer{Node: node, Alliance: served.Terms.Name, Pilot: served.IsPilot(), Fingerprint: served.ID.String()}
-	offer.Proven = follows && !exists(alone)
+	offer.Proven = follows && !exists(alone) || o.seat != nil // See followOperator.
 	offer.Trust = func(ctx context.Context) error {
 		defer o.findTrust()
 		if !follows {
@@ -216,6 +216,7 @@ func (o *access) loneOffer(ctx context.Context, web *client.Web, node, city stri
 		offer.Proven = addsOnly(t, served, o.Key().Public)
 		offer.Changed = !offer.Proven
 	}
+	offer.Proven = offer.Proven || o.seat != nil // See followOperator.
 	offer.Trust = func(context.Context) error { return o.keepTrust(node, served, file) }
 	return offer, nil
 }

@@ -44,6 +44,8 @@ type Config struct {
 	Organisations string `yaml:"organisations"`
 	// Cities is the folder in which a pilot has a node's folder for each city; empty: this is no pilot.
 	Cities string `yaml:"cities"`
+	// Desks is the address at which cityproof desks serves this node's cities; empty: nowhere.
+	Desks string `yaml:"desks"`
 	// Left has the own configuration of each city in that folder that has left the pilot.
 	Left []*Config `yaml:"-"`
 
@@ -403,6 +405,9 @@ func (c *Config) check() error {
 	}
 	if c.Cities != "" && (c.Store.IsSet() || len(c.Members) < 2 || !c.Members[1].Registry) {
 		return errors.New("cities: it is for the node that cityproof-node pilot makes, which has no store")
+	}
+	if u, err := url.Parse(c.Desks); c.Desks != "" && (err != nil || u.Host == "" || c.Desks != "https://"+u.Host && c.Desks != "http://"+u.Host) {
+		return fmt.Errorf("desks: %q: want an address without a path or a last slash, such as https://desks.town.example", c.Desks)
 	}
 	if (c.TLS.Certificate == "") != (c.TLS.Key == "") {
 		return errors.New("tls: certificate and key go together")

@@ -28,6 +28,8 @@ import (
 type Applicant struct {
 	Name string   // of the city
 	Keys []string // files; those that are missing are made. Default: two in the settings folder
+	// Held, if set, are her keys. No file is read or written then.
+	Held []*signingkey.Key
 	// Choose returns the passphrase of new keys. If it is nil, they are not encrypted.
 	Choose func() (string, error)
 	// Open returns the passphrase of keys that exist.
@@ -42,7 +44,7 @@ type Applicant struct {
 }
 
 func (p *Applicant) nameKeys(u *profile.Profile) (err error) {
-	if len(p.Keys) == 0 {
+	if len(p.Keys) == 0 && p.Held == nil {
 		p.Keys, err = u.DefaultKeys("publisher.key", "recovery.key")
 	}
 	return err
@@ -53,6 +55,7 @@ func (p *Applicant) Wish(u *profile.Profile) (e *registryv1.Member, keys []*sign
 	if err := p.nameKeys(u); err != nil {
 		return nil, nil, err
 	}
+	keys = p.Held
 	for _, file := range p.Keys {
 		role, label := signingkey.Publisher, profile.LabelFrom(file)
 		if strings.Contains(label, "recovery") {

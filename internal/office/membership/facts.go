@@ -73,9 +73,11 @@ func KindOf(m *act.Member) string {
 }
 
 // FreeLabel returns the first label officer-N that the member does not use.
-func FreeLabel(m *roster.Member) string {
-	for i := 1; ; i++ {
-		label := fmt.Sprintf("officer-%d", i)
+func FreeLabel(m *roster.Member) string { return freeLabel(m, "officer-", 1) }
+
+func freeLabel(m *roster.Member, stem string, first int) string {
+	for i := first; ; i++ {
+		label := fmt.Sprint(stem, i)
 		if !slices.ContainsFunc(m.Entry.GetPublishers(), func(p *registryv1.PublisherKey) bool { return p.GetLabel() == label }) {
 			return label
 		}

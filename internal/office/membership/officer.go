@@ -1,7 +1,9 @@
 package membership
 
 import (
+	"bytes"
 	"context"
+	"crypto/ed25519"
 	"errors"
 	"fmt"
 	"slices"
@@ -14,27 +16,59 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/profile"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// RequestKey asks to enter a key
-// under the first label that the city does not use, and returns the number that colleagues approve.
-func RequestKey(ctx context.Context, u *profile.Profile, rootFile, city string, key *signingkey.Key) (act.Number, error) {
+// RequestKey asks to enter a key under a label that the city does not use, and returns the number that
+// colleagues approve. served says that a server keeps the key.
+func RequestKey(ctx context.Context, u *profile.Profile, rootFile, city string, key *signingkey.Key, served bool) (act.Number, error) {
 	in, m, err := FindMember(ctx, u, rootFile, city)
 	if err != nil {
 		return "", err
 	}
-	e := proto.CloneOf(m.Entry)
-	e.Publishers = append(e.Publishers, &registryv1.PublisherKey{Key: key.Public(), Label: new(FreeLabel(m))})
+	e, label := proto.CloneOf(m.Entry), FreeLabel(m)
+	if served {
+		label = freeLabel(m, act.ServedLabel, len(m.Served)+1)
+	}
+	e.Publishers = append(e.Publishers, &registryv1.PublisherKey{Key: key.Public(), Label: &label})
 	p := &Paper{What: ActOn(u.Now(), in.Roster, m, act.Change, e, "")}
 	p.Warn(u, in)
 	_, err = p.Advance(ctx, u, in, key)
 	return p.Number, err
 }
 
-// KeyChange is a request that adds or retires officers' keys, and changes nothing else.
+// RequestRetirement asks to retire officers' keys, and returns the number that a second key approves. keys are
+// an officer's own, and then any new recovery key.
+func RequestRetirement(ctx context.Context, u *profile.Profile, rootFile, city string, ids []string, keys ...*signingkey.Key) (act.Number, error) {
+	in, m, err := FindMember(ctx, u, rootFile, city)
+	if err != nil {
+		return "", err
+	}
+	e := proto.CloneOf(m.Entry)
+	e.Publishers = slices.DeleteFunc(e.Publishers, func(p *registryv1.PublisherKey) bool {
+		return slices.Contains(ids, declaration.KeyIDOf(p.GetKey()).String())
+	})
+	if err := PutKeys(e, keys[1:]...); err != nil {
+		return "", err
+	}
+	if len(e.Publishers) == 0 || proto.Equal(e, m.Entry) {
+		return "", ErrRetirement
+	}
+	p := &Paper{What: ActOn(u.Now(), in.Roster, m, act.Change, e, "")}
+	p.Warn(u, in)
+	_, err = p.Advance(ctx, u, in, keys...)
+	return p.Number, err
+}
+
+// ErrRetirement means that a request would retire no key, or those of all officers.
+var ErrRetirement = errors.New("choose at least one key, and leave one that can sign")
+
+// KeyChange is a request that adds or retires people's keys, and changes nothing else.
 type KeyChange struct {
 	Adds, Retires []string // labels
 	Reason        string
+	Spare         bool // it replaces the recovery key
+	SignedBy      func(ed25519.PublicKey) bool
 
 	in    *remote.Registry
 	paper *Paper
@@ -53,13 +87,17 @@ func FindKeyChange(ctx context.Context, u *profile.Profile, rootFile, city strin
 	}
 	was, now := m.Entry, proto.CloneOf(p.What.GetMember())
 	c := &KeyChange{
-		Adds:    labelsOnlyIn(now, was),
-		Retires: labelsOnlyIn(was, now),
-		Reason:  p.What.GetReason(),
-		in:      in,
-		paper:   p,
+		Adds:     labelsOnlyIn(now, was),
+		Retires:  labelsOnlyIn(was, now),
+		Reason:   p.What.GetReason(),
+		SignedBy: p.Signed.SignedBy,
+		in:       in,
+		paper:    p,
 	}
 	now.Publishers = was.GetPublishers()
+	if c.Adds == nil && slices.ContainsFunc(m.Officers(), c.SignedBy) { // No newcomer may get two keys at once.
+		c.Spare, now.RecoveryKey = !bytes.Equal(now.GetRecoveryKey(), was.GetRecoveryKey()), was.GetRecoveryKey()
+	}
 	if !proto.Equal(now, was) {
 		return nil, office.Refusal.Of(fmt.Errorf("the request %s is about more than the officers' keys of %s", n, city),
 			"cityproof key approve NUMBER shows all that it changes")

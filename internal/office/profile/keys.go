@@ -29,15 +29,20 @@ func MakeKey(file string, role signingkey.Role, label string, alg signingkey.Alg
 	if err != nil {
 		return nil, office.Misuse.Of(err, "the label names an office, never a person; for example: cityproof keygen officer-2.key --label officer-2")
 	}
+	return key, SaveKey(file, key, choose)
+}
+
+// SaveKey writes a new key file, as MakeKey does.
+func SaveKey(file string, key *signingkey.Key, choose func() (string, error)) error {
 	content := key.Format()
 	if choose != nil {
 		pass, err := choose()
 		if err != nil {
-			return nil, err
+			return err
 		}
 		if content, err = key.Encrypt(pass); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	return key, signingkey.WriteFile(file, content)
+	return signingkey.WriteFile(file, content)
 }

@@ -6,6 +6,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io/fs"
+	"os"
 	"slices"
 	"strings"
 
@@ -195,4 +197,10 @@ func (s *Sheet) keepLeftOut() {
 		Give(m, fields)
 		s.Guess(m)
 	}
+}
+
+// MappingFiles returns the files in which a folder may say what columns mean.
+func MappingFiles(folder workspace.Folder) []string {
+	files, _ := fs.Glob(os.DirFS(string(folder)), "*"+mapping.Suffix) // The pattern is valid.
+	return append(files, choicesFile)
 }

@@ -96,6 +96,9 @@ func (e WriteError) Unwrap() error { return e.error }
 
 // Write replaces a file, and makes its subfolder if need be. Its error is a WriteError.
 func (f Folder) Write(file string, content []byte) error {
+	if !filepath.IsLocal(file) {
+		return WriteError{fmt.Errorf("%q is not in the folder", file)}
+	}
 	mode := fs.FileMode(0o644)
 	if file == filing.NamesFile || bytes.Contains(content, []byte("withheld:")) { // It may contain the withheld value.
 		mode = 0o600

@@ -122,7 +122,11 @@ func saidThen(ctx context.Context, rd *Reader, d *dossier, key string) ([]*index
 		}
 		d.Title = rd.Say(id, "observer", rd.CityName(r.City), "name", Owner(rd, r), "record", rd.Quote(s.Link.Text), "date", rd.Date(rd.Day))
 	}
-	d.Caveats = caveatsOf(rd, r)
+	served, err := servedCaveats(ctx, rd, r)
+	if err != nil {
+		return nil, err
+	}
+	d.Caveats = append(caveatsOf(rd, r), served...)
 	if later := notYetInForce(rd, s); later != nil {
 		d.Caveats = append(d.Caveats, Caveat{Text: later})
 	}

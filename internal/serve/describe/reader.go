@@ -26,6 +26,8 @@ type Register struct {
 	Policy *policy.Policy
 	// Losses are those that a lone city has declared.
 	Losses []root.Loss
+	// Served says that a lone city has served desks.
+	Served bool
 	// Roster returns the alliance's members with their keys. It may be nil.
 	Roster func() *roster.Roster
 	// Fork returns a proof that the log with an origin signed two histories, or nil. It may be nil.

@@ -91,9 +91,10 @@ func Revision(ctx context.Context, rd *Reader, r, newest *index.Record, pinned b
 	if err = cmp.Or(err, addRemarks(ctx, rd, p), addWarnings(ctx, rd, p), addLaterWeakenings(ctx, rd, p, p.Linked)); err != nil {
 		return nil, err
 	}
-	p.Caveats = append(p.Caveats, otherSide...)
+	served, unread := servedCaveats(ctx, rd, r)
+	p.Caveats = slices.Concat(p.Caveats, otherSide, served)
 	p.Where, err = whereOf(ctx, rd, p.Summary, pinned)
-	if err = cmp.Or(err, addGaps(ctx, rd, p)); err != nil {
+	if err = cmp.Or(unread, err, addGaps(ctx, rd, p)); err != nil {
 		return nil, err
 	}
 	if !IsObserved(r) {

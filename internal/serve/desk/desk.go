@@ -27,7 +27,6 @@ import (
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
-	"github.com/cityproof/cityproof/internal/serve/streetmap"
 	"github.com/cityproof/cityproof/internal/serve/trial"
 )
 
@@ -60,6 +59,8 @@ type Access interface {
 type Options struct {
 	// Host is the address that the desk listens on, such as "127.0.0.1:8700".
 	Host string
+	// Served is nil on the officer's own computer.
+	Served *Served
 	// Folder holds the drafts.
 	Folder string
 	// Workspace is the zero value if the folder has none. The desk then asks for the node.
@@ -82,9 +83,10 @@ type Options struct {
 
 // Desk is the desk of one officer.
 type Desk struct {
-	opts Options
-	base string // "/TOKEN"
-	mux  *http.ServeMux
+	opts   Options
+	base   string // "/TOKEN", or "/CITY" behind a gate
+	origin string
+	mux    *http.ServeMux
 
 	warnings  sync.Map // the texts that the next page shows
 	bookmarks paging.Memory
@@ -107,7 +109,8 @@ type Desk struct {
 	back     string // the page that sent the officer to that of her key, without its first slash
 	whole    string // the origin of a log that had all of the folder's receipts
 	closed   bool
-	final    map[string]bool // the drafts whose receipts the witnesses have signed
+	own      map[string]string // for a state of shared files, the one into which this desk has changed it
+	final    map[string]bool   // the drafts whose receipts the witnesses have signed
 }
 
 // known is what the node last said.
@@ -151,6 +154,9 @@ func (d *Desk) read(ctx context.Context, f func(*client.Client) error) error {
 
 // inOffice calls f with the officer's office. The request's passphrase opens the key.
 func (v *visit) inOffice(ctx context.Context, f func(*office.Office) error) error {
+	if v.Served.IsColleague() {
+		return errColleague
+	}
 	o, err := v.desk.opts.Access.Open(ctx, v.r.PostFormValue("passphrase"))
 	if err != nil {
 		return v.desk.hinted(err)
@@ -174,25 +180,29 @@ func New(opts Options) *Desk {
 	}
 	d := &Desk{opts: opts, base: "/" + strings.ToLower(rand.Text()), mux: http.NewServeMux(), book: rulebook.Shipped(), final: map[string]bool{}}
 	d.first = startPage{Folder: opts.Folder, Movable: opts.Movable, Gone: opts.Gone}
-	for pattern, page := range routes() {
-		d.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) { d.serve(w, r, page) })
+	d.origin, d.own = "http://"+opts.Host, map[string]string{}
+	if s := opts.Served; s != nil {
+		d.origin, d.base = s.Origin, "/"+s.City
 	}
-	d.mux.HandleFunc("GET /static/{name}", serveStatic)
-	d.mux.HandleFunc("GET "+streetmap.Prefix()+"{name}", serveMapFile)
-	d.mux.HandleFunc("GET /map.pmtiles", d.serveStreets)
-	d.mux.HandleFunc("GET /tiles/{z}/{x}/{y}", d.serveRaster)
+	for pattern, to := range routes() {
+		d.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) { d.serve(w, r, to) })
+	}
+	for pattern, handler := range d.assets() {
+		d.mux.Handle(pattern, handler)
+	}
 	return d
 }
 
 // URL returns the address of the first page. Whoever knows it can use the desk.
-func (d *Desk) URL() string { return "http://" + d.opts.Host + d.base + "/" }
+func (d *Desk) URL() string { return d.origin + d.base + "/" }
 
 // policy is the Content-Security-Policy. It names no other origin, not even for the map.
 const policy = "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; connect-src 'self'; " +
 	"form-action 'self'; frame-ancestors 'none'; base-uri 'none'; img-src 'self'"
 
-// ServeHTTP answers the desk's own pages, and refuses every other sender.
-func (d *Desk) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+// Guard sets the headers of a private page. It reports whether a request is addressed to an origin
+// and, unless it only reads, comes from a form there.
+func Guard(w http.ResponseWriter, r *http.Request, origin string) bool {
 	h := w.Header()
 	h.Set("Content-Security-Policy", policy)
 	h.Set("X-Content-Type-Options", "nosniff")
@@ -200,10 +210,18 @@ func (d *Desk) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 	h.Set("Cross-Origin-Opener-Policy", "same-origin")
 	h.Set("Cache-Control", "no-store")
-	prefix := r.URL.Path[:min(len(r.URL.Path), len(d.base)+1)]
 	reads := r.Method == http.MethodGet || r.Method == http.MethodHead
-	if r.Host != d.opts.Host || subtle.ConstantTimeCompare([]byte(prefix), []byte(d.base+"/")) != 1 ||
-		!reads && (r.Method != http.MethodPost || r.Header.Get("Origin") != "http://"+d.opts.Host) {
+	_, host, _ := strings.Cut(origin, "://")
+	return r.Host == host && (reads || r.Method == http.MethodPost && r.Header.Get("Origin") == origin)
+}
+
+// ServeHTTP answers the desk's own pages, and refuses every other sender.
+func (d *Desk) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	token, want := r.URL.Path[:min(len(r.URL.Path), len(d.base)+1)], d.base+"/"
+	if s := d.opts.Served; s != nil {
+		token, want = r.Header.Get(TokenHeader), s.Token
+	}
+	if !Guard(w, r, d.origin) || subtle.ConstantTimeCompare([]byte(token), []byte(want)) != 1 {
 		http.Error(w, words.Match(r.Header.Get("Accept-Language")).Text("desk.forbidden"), http.StatusForbidden)
 		return
 	}
@@ -214,20 +232,22 @@ func (d *Desk) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	http.StripPrefix(d.base, d.mux).ServeHTTP(w, r)
 }
 
-func (d *Desk) serve(w http.ResponseWriter, r *http.Request, page func(*visit) error) {
+func (d *Desk) serve(w http.ResponseWriter, r *http.Request, to route) {
 	var uploads map[string]upload
 	var err error
 	if r.Method == http.MethodPost {
-		// A file that is too large is answered before it has arrived.
-		_ = http.NewResponseController(w).EnableFullDuplex() // Without it, the connection is closed instead.
+		defer AnswerEarly(w, r)()
 		uploads, err = readForm(w, r)
-		defer passOver(w, r)
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	v := &visit{Language: d.language, desk: d, w: w, r: r, uploads: uploads, fetched: map[[sha256.Size]byte][]byte{}}
+	v := &visit{Language: d.language, Served: d.opts.Served, desk: d, w: w, r: r, uploads: uploads, fetched: map[[sha256.Size]byte][]byte{}}
 	if v.Language == nil {
 		v.Language = words.Match(r.Header.Get("Accept-Language"))
+	}
+	page := to.page
+	if err == nil && v.Served != nil {
+		err = admitServed(v, to.who)
 	}
 	if v.NeedsSetup() && r.PathValue("tag") == "" && r.URL.Path != "/close" && !v.isTrying() {
 		page = (*visit).first
@@ -236,7 +256,7 @@ func (d *Desk) serve(w http.ResponseWriter, r *http.Request, page func(*visit) e
 		d.sheet = nil
 	}
 	if err == nil {
-		err = page(v)
+		err = unlessOvertaken(v, page)
 	}
 	if err != nil {
 		v.fail(err)

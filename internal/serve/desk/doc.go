@@ -32,6 +32,8 @@
 // random token, the Host header must be the desk's own, and a form must come from the desk's own origin. The token is in the
 // path and not in a cookie, because browsers send a cookie to every port of a host.
 //
+// Behind a gate, the token is in a header that the gate adds, and each route says which of a city's people may open it. See [Served].
+//
 // The passphrase opens the key for one request. What is signed is the text that the officer was shown: the form carries
 // its hash.
 package desk

@@ -96,6 +96,9 @@ func (v *visit) openRow(name, row string, age time.Duration, mustBeParsed bool) 
 func (v *visit) editing(edit func(*file) error) error {
 	name := v.r.PathValue("name")
 	if v.desk.folder().IsSigned(name) {
+		if v.posted() { // The next page would look as if these answers were published.
+			return Refuse(http.StatusConflict, "desk.error.changed")
+		}
 		return v.goTo(v.Link("/drafts/" + name + "/check"))
 	}
 	f, err := v.open(name, whileWriting)

@@ -16,14 +16,14 @@ import (
 )
 
 // startPilot runs a pilot in a folder. await waits until it serves a path.
-func startPilot(t *testing.T, dir string) (await func(path string)) {
+func startPilot(t testing.TB, dir string, flags ...string) (await func(path string)) {
 	ports, release, err := demo.FreePorts(1)
 	must(t, err)
 	t.Cleanup(release)
 	address, down := "http://"+ports[0], make(chan int, 1)
 	a := &app.App{Out: io.Discard, Err: io.Discard, Now: time.Now, Rand: rand.Reader, Getenv: func(string) string { return "" }}
 	go func() {
-		down <- operate.Main(t.Context(), a, []string{"pilot", "--name", "Harbour towns", "--url", address, "--dir", dir, "--plain"})
+		down <- operate.Main(t.Context(), a, append([]string{"pilot", "--name", "Harbour towns", "--url", address, "--dir", dir, "--plain"}, flags...))
 	}()
 	t.Cleanup(func() { <-down })
 	web, err := client.NewWeb(address, client.HTTPOptions{})

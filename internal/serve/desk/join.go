@@ -9,13 +9,15 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 )
 
-// Asked is a request to join that was sent.
+// Asked is a request to join that is signed.
 type Asked struct {
 	// Offer is the alliance's root.json. It has no fingerprint before the founding.
 	*Offer
 	Number   act.Number
 	Country  string // as the city's node has put it into the request
-	Recovery string // the file of the recovery key
+	Recovery string // the file of the recovery key, or "" if only its sheet has it
+	// Send is nil once the request is sent. Where no file has the recovery key, that waits until its sheet is printed.
+	Send func(context.Context) error
 	// Keys are the officer's key and the recovery key. The desk drops them once it has shown their sheets.
 	Keys []*signingkey.Key
 }
@@ -34,13 +36,12 @@ func (e *InvitationError) Error() string { return e.Err.Error() }
 func (e *InvitationError) Unwrap() error { return e.Err }
 
 // takeInvitation asks the node about an invitation, before the officer makes a key for it.
-func (v *visit) takeInvitation(ctx context.Context, p *startPage) *trouble {
-	invited, err := v.desk.opts.Setup.Invited(ctx, p.Address)
-	if err != nil {
-		return v.invitationTrouble("hosted.invitation.silent", err)
+func takeInvitation(ctx context.Context, d *Desk, p *startPage) error {
+	invited, err := d.opts.Setup.Invited(ctx, p.Address)
+	if err == nil {
+		p.Invited, p.Host, p.HostName, p.ToPilot = true, invited.Host, invited.HostName, invited.Pilot
 	}
-	p.Invited, p.Host, p.HostName, p.ToPilot = true, invited.Host, invited.HostName, invited.Pilot
-	return nil
+	return err
 }
 
 // invitationTrouble words an error. id is the message for one that has none of its own.
@@ -59,13 +60,21 @@ func (v *visit) invitationTrouble(id string, err error) *trouble {
 // join is the first start of an officer who has an invitation.
 func (v *visit) join(p *startPage) error {
 	answer := v.typed("answer")
-	switch {
-	case !v.posted():
+	switch unsent := p.Asked != nil && p.Asked.Send != nil; {
+	case answer == "printed" && (p.Asked == nil || v.typed("number") != p.Asked.Number.String()):
+		v.Trouble = &trouble{Text: v.Say("served.sheet.void")}
+	case answer == "printed" && unsent:
+		if err := p.Asked.Send(v.r.Context()); err != nil { // It may have arrived, so she must keep her sheets.
+			v.Trouble = v.invitationTrouble("desk.error.again", err)
+			return v.showSheets(sheetsPage{Asked: p.Asked})
+		}
+		p.Asked.Send = nil
+	case !v.posted(), answer == "printed", unsent && answer != "ask":
 	case answer == "ask":
 		if v.Trouble = v.askToJoin(p); v.Trouble == nil {
 			keys := p.Asked.Keys
 			p.Asked.Keys = nil
-			return v.showSheets(p.Asked.Node, p.Asked.City, keys...)
+			return v.showSheets(sheetsPage{Node: p.Asked.Node, City: p.Asked.City, Keys: keys, Asked: p.Asked})
 		}
 	case answer == "same" && p.Asked != nil && v.typed("number") == p.Asked.Number.String():
 		if v.Trouble = v.compared(p.Asked.Offer); v.Trouble == nil {
@@ -76,6 +85,9 @@ func (v *visit) join(p *startPage) error {
 		}
 	default:
 		p.Invited, p.Asked = false, nil
+		if v.Served != nil {
+			return Refuse(http.StatusConflict, "served.join.stopped")
+		}
 		v.Trouble = &trouble{Text: v.Say("desk.join.stopped")}
 		if p.ToPilot {
 			v.Trouble.Text = v.Say("invite.different")
@@ -88,14 +100,27 @@ func (v *visit) join(p *startPage) error {
 	if v.Trouble != nil {
 		status = http.StatusUnprocessableEntity
 	}
-	if p.Asked != nil && !p.Asked.Pilot {
+	if p.Sent() != nil && !p.Asked.Pilot {
 		return v.show(status, "join", v.Say("desk.join.call"), p)
 	}
 	return v.show(status, "join", v.Say("desk.join"), p)
 }
 
+// Sent returns the request once it is sent, or nil.
+func (p *startPage) Sent() *Asked {
+	if p.Asked == nil || p.Asked.Send != nil {
+		return nil
+	}
+	return p.Asked
+}
+
 func (v *visit) askToJoin(p *startPage) *trouble {
 	p.Name, p.Asked = v.typed("name"), nil
+	if v.Served != nil {
+		if t := takeLanguage(v, p); t != nil {
+			return t
+		}
+	}
 	passphrase, err := v.newPassphrase()
 	if err == nil {
 		p.Asked, err = v.desk.opts.Setup.Ask(v.r.Context(), p.Address, p.Name, p.Host, passphrase)

@@ -1,55 +1,86 @@
 package desk
 
+import (
+	"net/http"
+
+	"github.com/cityproof/cityproof/internal/serve/streetmap"
+)
+
+// audience says who may open a page of a served desk.
+type audience int
+
+const (
+	unserved audience = iota // It is the secretariat's, or for one's own computer.
+	officers
+	everyone // of the city's office
+)
+
+type route struct {
+	who  audience
+	page func(*visit) error
+}
+
+// assets returns the handlers that need no turn at the desk. They are for everyone.
+func (d *Desk) assets() map[string]http.HandlerFunc {
+	return map[string]http.HandlerFunc{
+		"GET /static/{name}":                   ServeStatic,
+		"GET " + streetmap.Prefix() + "{name}": serveMapFile,
+		"GET /map.pmtiles":                     d.serveStreets,
+		"GET /tiles/{z}/{x}/{y}":               d.serveRaster,
+	}
+}
+
 // routes returns the pages by the pattern of their address.
-func routes() map[string]func(*visit) error {
-	return map[string]func(*visit) error{
-		"GET /{$}":                          (*visit).home,
-		"GET /records":                      (*visit).records,
-		"GET /language/{tag}":               (*visit).switchLanguage,
-		"/start":                            (*visit).start,
-		"POST /close":                       (*visit).closeDesk,
-		"/complaints":                       (*visit).complaints,
-		"/lost":                             showLost,
-		"/waiting":                          (*visit).waiting,
-		"GET /undeclared":                   (*visit).undeclared,
-		"GET /late":                         (*visit).lateMembers,
-		"/late/{city}":                      (*visit).lateMember,
-		"/from":                             (*visit).from,
-		"/round":                            (*visit).round,
-		"/round/remind/{year}/{city}":       (*visit).remind,
-		"GET /round/report/{year}":          (*visit).yearReport,
-		"/report/{year}":                    (*visit).annual,
-		"/try":                              (*visit).try,
-		"/bring":                            (*visit).bring,
-		"GET /filings":                      (*visit).filings,
-		"/filings/{kind}":                   (*visit).filing,
-		"/columns":                          (*visit).columns,
-		"/complete":                         (*visit).complete,
-		"/update":                           (*visit).update,
-		"GET /columns/places":               (*visit).sheetPlaces,
-		"/new/{case}":                       (*visit).begin,
-		"GET /change/{kind}/{number}":       (*visit).change,
-		"GET /drafts/{name}":                (*visit).resume,
-		"/drafts/{name}/ask/{page}":         (*visit).ask,
-		"/drafts/{name}/table":              (*visit).table,
-		"/drafts/{name}/check":              (*visit).check,
-		"GET /drafts/{name}/places":         (*visit).draftPlaces,
-		"GET /drafts/{name}/done":           (*visit).done,
-		"GET /drafts/{name}/file":           (*visit).download,
-		"/drafts/{name}/workbook":           (*visit).askColleague,
-		"/drafts/{name}/workbook/{id}":      (*visit).returnedWorkbook,
-		"POST /drafts/{name}/discard":       (*visit).discard,
-		"POST /drafts/{name}/withdraw":      (*visit).withdraw,
-		"/drafts/{name}/withhold":           (*visit).withhold,
-		"/reveal/{kind}/{number}":           (*visit).reveal,
-		"/erase/{kind}/{number}":            (*visit).erase,
-		"POST /drafts/{name}/imported":      (*visit).stayImported,
-		"/admit":                            (*visit).admit,
-		"/checks":                           (*visit).checks,
-		"/checks/{city}":                    (*visit).failedCheck,
-		"/scores":                           (*visit).scorecard,
-		"GET /findings":                     (*visit).listFindings,
-		"GET /findings/{city}/fin/{number}": (*visit).verifyFinding,
-		"/":                                 (*visit).notFound,
+func routes() map[string]route {
+	return map[string]route{
+		"GET /{$}":                          {everyone, (*visit).home},
+		"GET /records":                      {everyone, (*visit).records},
+		"GET /language/{tag}":               {everyone, (*visit).switchLanguage},
+		"/start":                            {officers, (*visit).start},
+		"POST /close":                       {unserved, (*visit).closeDesk},
+		"/complaints":                       {officers, (*visit).complaints},
+		"/files":                            {officers, showFiles},
+		"/lost":                             {officers, showLost},
+		"/waiting":                          {officers, (*visit).waiting},
+		"GET /undeclared":                   {everyone, (*visit).undeclared},
+		"GET /late":                         {unserved, (*visit).lateMembers},
+		"/late/{city}":                      {unserved, (*visit).lateMember},
+		"/from":                             {everyone, (*visit).from},
+		"/round":                            {unserved, (*visit).round},
+		"/round/remind/{year}/{city}":       {unserved, (*visit).remind},
+		"GET /round/report/{year}":          {unserved, (*visit).yearReport},
+		"/report/{year}":                    {everyone, (*visit).annual},
+		"/try":                              {unserved, (*visit).try},
+		"/bring":                            {everyone, (*visit).bring},
+		"GET /filings":                      {everyone, (*visit).filings},
+		"/filings/{kind}":                   {everyone, (*visit).filing},
+		"/columns":                          {everyone, (*visit).columns},
+		"/complete":                         {everyone, (*visit).complete},
+		"/update":                           {everyone, (*visit).update},
+		"GET /columns/places":               {everyone, (*visit).sheetPlaces},
+		"/new/{case}":                       {everyone, (*visit).begin},
+		"GET /change/{kind}/{number}":       {everyone, (*visit).change},
+		"GET /drafts/{name}":                {everyone, (*visit).resume},
+		"/drafts/{name}/ask/{page}":         {everyone, (*visit).ask},
+		"/drafts/{name}/table":              {everyone, (*visit).table},
+		"/drafts/{name}/check":              {everyone, (*visit).check},
+		"GET /drafts/{name}/places":         {everyone, (*visit).draftPlaces},
+		"GET /drafts/{name}/done":           {everyone, (*visit).done},
+		"GET /drafts/{name}/file":           {everyone, (*visit).download},
+		"/drafts/{name}/workbook":           {everyone, (*visit).askColleague},
+		"/drafts/{name}/workbook/{id}":      {everyone, (*visit).returnedWorkbook},
+		"POST /drafts/{name}/discard":       {everyone, (*visit).discard},
+		"POST /drafts/{name}/withdraw":      {everyone, (*visit).withdraw},
+		"/drafts/{name}/withhold":           {everyone, (*visit).withhold},
+		"/reveal/{kind}/{number}":           {officers, (*visit).reveal},
+		"/erase/{kind}/{number}":            {officers, (*visit).erase},
+		"POST /drafts/{name}/imported":      {everyone, (*visit).stayImported},
+		"/admit":                            {unserved, (*visit).admit},
+		"/checks":                           {unserved, (*visit).checks},
+		"/checks/{city}":                    {unserved, (*visit).failedCheck},
+		"/scores":                           {unserved, (*visit).scorecard},
+		"GET /findings":                     {everyone, (*visit).listFindings},
+		"GET /findings/{city}/fin/{number}": {everyone, (*visit).verifyFinding},
+		"/":                                 {everyone, (*visit).notFound},
 	}
 }

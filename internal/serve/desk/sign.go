@@ -56,6 +56,8 @@ func (d *Desk) locked() (bool, error) { return d.opts.Access.Locked(d.known.offi
 func (v *visit) signing(seal string) *signing {
 	locked, err := v.desk.locked()
 	switch {
+	case v.Served.IsColleague():
+		v.Notice = &notice{Text: v.Say("served.colleague")}
 	case err == nil:
 		return &signing{Seal: seal, Locked: locked}
 	case errors.Is(err, ErrNoKey):

@@ -82,6 +82,9 @@ func (v *visit) NeedsSetup() bool { return v.desk.opts.Workspace.Node == "" }
 
 // first stands in for every page until the desk has a workspace.
 func (v *visit) first() error {
+	if v.Served != nil {
+		return firstServed(v)
+	}
 	d := v.desk
 	p := &d.first
 	switch answer := v.r.PostFormValue("answer"); {
@@ -137,11 +140,10 @@ func (v *visit) takeAddress(p *startPage) *trouble {
 		d.opts.Folder, d.opts.Workspace = p.Folder, ws
 		return nil
 	}
-	tag, err := language.Parse(p.Language)
-	if err != nil || tag == language.Und {
-		return &trouble{Text: v.Say("desk.join.language.hint")}
+	if t := takeLanguage(v, p); t != nil {
+		return t
 	}
-	p.Language, p.Gone = tag.String(), false
+	p.Gone = false
 	if p.Address == "" {
 		return &trouble{Text: v.Say("start.address.missing")}
 	}
@@ -149,7 +151,7 @@ func (v *visit) takeAddress(p *startPage) *trouble {
 	ctx, cancel := context.WithTimeout(v.r.Context(), nodePatience)
 	defer cancel()
 	if strings.Contains(p.Address, "/#") {
-		return v.takeInvitation(ctx, p)
+		return v.invitationTrouble("hosted.invitation.silent", takeInvitation(ctx, d, p))
 	}
 	offer, err := d.opts.Setup.Look(ctx, p.Address)
 	if err != nil {
@@ -163,6 +165,15 @@ func (v *visit) takeAddress(p *startPage) *trouble {
 		return t
 	}
 	return v.settle(p, offer.Node, offer.City)
+}
+
+func takeLanguage(v *visit, p *startPage) *trouble {
+	tag, err := language.Parse(v.typed("language"))
+	if err != nil || tag == language.Und {
+		return &trouble{Text: v.Say("desk.join.language.hint")}
+	}
+	p.Language = tag.String()
+	return nil
 }
 
 // withScheme completes an address that was typed without its scheme. It takes plain HTTP only for
@@ -211,6 +222,9 @@ func (v *visit) settle(p *startPage, node, city string) *trouble {
 		return v.troubleOf("start.folder.wrong", err)
 	}
 	v.desk.opts.Folder, v.desk.opts.Workspace = p.Folder, ws
+	if v.Served != nil {
+		v.Served.Invitation = ""
+	}
 	return nil
 }
 

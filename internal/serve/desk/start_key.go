@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"bytes"
 	"context"
 	"crypto/ed25519"
 	"encoding/base64"
@@ -10,8 +11,12 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office/membership"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // Errors of Access.Locked that the officer can mend on the page of her key.
@@ -30,6 +35,10 @@ type Keyring interface {
 	Keep(key *signingkey.Key, passphrase string) error
 	// Request asks the city's other officers to approve the key. Key then knows the number.
 	Request(ctx context.Context, key *signingkey.Key) error
+	// Officers returns the keys that the alliance's registry has for the city's officers.
+	Officers(ctx context.Context, city string) ([]*registryv1.PublisherKey, error)
+	// Retire is membership.RequestRetirement.
+	Retire(ctx context.Context, city string, ids []string, keys ...*signingkey.Key) (act.Number, error)
 	// Find fetches a colleague's request.
 	Find(ctx context.Context, n act.Number) (*KeyChange, error)
 }
@@ -49,8 +58,15 @@ type KeyChange struct {
 	Number        act.Number
 	Adds, Retires []string // labels
 	Reason        string
+	Spare         bool // it replaces the recovery key
+	Signed        bool // by this officer
 	// Approve signs it, and reports whether that was the last signature that it needed.
 	Approve func(context.Context, ...*signingkey.Key) (entered bool, err error)
+}
+
+// Serves reports whether it adds a key that a server keeps.
+func (c *KeyChange) Serves() bool {
+	return slices.ContainsFunc(c.Adds, func(label string) bool { return strings.HasPrefix(label, act.ServedLabel) })
 }
 
 // deskLabel is the label in the file of a key that the desk makes. An alliance's registry has its own.
@@ -66,7 +82,8 @@ type keyPage struct {
 	Answer   string // the button that was pressed
 	Code     string // as it was typed, if it was wrong
 	Change   *KeyChange
-	Approved string // the message that says how far a colleague's request has come
+	Officers []choice // by the ids of their keys; her own is chosen
+	Approved string   // the message that says how far a colleague's request has come
 }
 
 // Encoded returns the public key as an operator enters it.
@@ -98,10 +115,15 @@ func (v *visit) start() error {
 		v.Trouble = v.keyTrouble("start.failed", err)
 	}
 	if sheet != nil {
-		return v.showSheets(d.opts.Workspace.Node, v.CityID(), sheet)
+		return v.showSheets(sheetsPage{Node: d.opts.Workspace.Node, City: v.CityID(), Keys: []*signingkey.Key{sheet}, Change: p.Change})
 	}
 	p.Key = d.opts.Keyring.Key()
-	p.Accepted = d.accepts(p.Public)
+	if p.Accepted = d.accepts(p.Public); p.Accepted && p.InAlliance {
+		all, _ := d.opts.Keyring.Officers(v.r.Context(), v.CityID()) // Without the registry, no key can be retired.
+		for _, k := range all {
+			p.Officers = append(p.Officers, choice{Value: declaration.KeyIDOf(k.GetKey()).String(), Label: words.Own(k.GetLabel(), ""), Chosen: bytes.Equal(k.GetKey(), p.Public)})
+		}
+	}
 	status, title := http.StatusOK, "start.key"
 	if v.Trouble != nil {
 		status = http.StatusUnprocessableEntity
@@ -156,8 +178,32 @@ func (v *visit) answerAboutKey(p *keyPage) (sheet *signingkey.Key, err error) {
 		return nil, v.requestApproval(key)
 	case "find", "approve":
 		return nil, v.approveKey(p)
+	case "retire":
+		return retireKeys(v, p)
 	}
 	return nil, nil
+}
+
+// retireKeys makes the request, which a second key then approves like any other. It returns the new spare key, if any.
+func retireKeys(v *visit, p *keyPage) (spare *signingkey.Key, err error) {
+	ring := v.desk.opts.Keyring
+	own, err := ring.Unlock(v.r.PostFormValue("passphrase"))
+	keys := []*signingkey.Key{own}
+	if err == nil && v.r.PostForm.Has("renew") {
+		spare, err = signingkey.Generate(signingkey.Recovery, "recovery", signingkey.Ed25519)
+		keys = append(keys, spare)
+	}
+	if err != nil {
+		return nil, err
+	}
+	number, err := ring.Retire(v.r.Context(), v.CityID(), v.r.PostForm["retire"], keys...)
+	if err == nil {
+		p.Change, err = ring.Find(v.r.Context(), number)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return spare, nil
 }
 
 // takeKey makes a key, or takes one from a sheet or a file.
@@ -172,6 +218,11 @@ func (v *visit) takeKey(p *keyPage) (sheet *signingkey.Key, err error) {
 	switch now := ring.Key(); {
 	case p.Answer == "recover":
 		key, err = v.broughtKey(signingkey.Publisher, passphrase)
+		// Readers would not learn that a server has any other key.
+		if err == nil && v.Served != nil && !now.Public.Equal(key.Public()) {
+			v.Trouble, p.Code = &trouble{Text: v.Say("served.recover")}, ""
+			return nil, nil
+		}
 	case v.typed("version") == now.Version:
 		key, err = signingkey.Generate(signingkey.Publisher, deskLabel, signingkey.Ed25519)
 		sheet = key
@@ -228,11 +279,14 @@ func (v *visit) approveKey(p *keyPage) error {
 	if err != nil || p.Answer == "find" {
 		return err
 	}
-	own, err := ring.Unlock(v.r.PostFormValue("passphrase"))
-	if err != nil {
-		return err
+	var keys []*signingkey.Key
+	if !p.Change.Signed {
+		own, err := ring.Unlock(v.r.PostFormValue("passphrase"))
+		if err != nil {
+			return err
+		}
+		keys = append(keys, own)
 	}
-	keys := []*signingkey.Key{own}
 	if _, hasFile := v.uploads["key"]; hasFile || v.typed("code") != "" {
 		spare, err := v.broughtKey(signingkey.Recovery, v.r.PostFormValue("spare"))
 		if err != nil {
@@ -242,6 +296,7 @@ func (v *visit) approveKey(p *keyPage) error {
 	}
 	entered, err := p.Change.Approve(ctx, keys...)
 	if entered {
+		v.city(atOnce)
 		p.Change, p.Approved = nil, "start.approve.done"
 	} else if err == nil {
 		p.Change, p.Approved = nil, "start.approve.more"
@@ -268,6 +323,8 @@ func (v *visit) keyTrouble(id string, err error) *trouble {
 		return nil
 	case errors.Is(err, errNewPassphrase):
 		return &trouble{Text: v.Say("desk.join.passphrase.wrong")}
+	case errors.Is(err, membership.ErrRetirement):
+		return &trouble{Text: v.Say("start.retire.wrong")}
 	case errors.Is(err, signingkey.ErrPassphrase):
 		return &trouble{Text: v.Say("desk.wrong.passphrase")}
 	case errors.Is(err, signingkey.ErrSheet), errors.Is(err, signingkey.ErrNotKey):
@@ -280,10 +337,14 @@ func (v *visit) keyTrouble(id string, err error) *trouble {
 type sheetsPage struct {
 	Node, City, Day string
 	Keys            []*signingkey.Key
+	// Either may be the request that goes on once the sheets are printed.
+	Asked  *Asked
+	Change *KeyChange
 }
 
 // showSheets answers the request that held the passphrase. No address leads to this page, and the
 // desk keeps nothing of it.
-func (v *visit) showSheets(node, city string, keys ...*signingkey.Key) error {
-	return v.show(http.StatusOK, "start-sheet", v.Say("start.sheet"), sheetsPage{node, city, v.Day(v.desk.opts.Now()), keys})
+func (v *visit) showSheets(p sheetsPage) error {
+	p.Day = v.Day(v.desk.opts.Now())
+	return v.show(http.StatusOK, "start-sheet", v.Say("start.sheet"), p)
 }

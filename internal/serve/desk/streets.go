@@ -104,7 +104,7 @@ func (d *Desk) serveRaster(w http.ResponseWriter, r *http.Request) {
 	limit := uint64(deepestZoom + 1)
 	for _, part := range []string{"z", "x", "y"} {
 		n, err := strconv.ParseUint(r.PathValue(part), 10, 32)
-		if err != nil || n >= limit {
+		if err != nil || n >= limit || address == "" {
 			http.Error(w, "there is no such tile", http.StatusBadRequest)
 			return
 		}
@@ -116,8 +116,14 @@ func (d *Desk) serveRaster(w http.ResponseWriter, r *http.Request) {
 	d.relay(w, r, address, "")
 }
 
-// raster returns the pattern of the raster tiles' addresses. ParseWorkspace has checked it.
-func (d *Desk) raster() string { return cmp.Or(d.opts.Workspace.Map, openStreetMap) }
+// raster returns the pattern of the raster tiles' addresses. ParseWorkspace has checked it. A served desk
+// has only what its operator has named, which may be nothing.
+func (d *Desk) raster() string {
+	if d.opts.Served != nil {
+		return d.opts.Workspace.Map
+	}
+	return cmp.Or(d.opts.Workspace.Map, openStreetMap)
+}
 
 func hostOf(address string) string {
 	u, err := url.Parse(address)
@@ -173,7 +179,7 @@ func (d *Desk) fetch(ctx context.Context, address, wanted string) (got fetched, 
 	}
 	// Raster servers want to know who asks.
 	r.Header.Set("User-Agent", "cityproof-desk")
-	r.Header.Set("Referer", "http://"+d.opts.Host+"/")
+	r.Header.Set("Referer", d.origin+"/")
 	status := http.StatusOK
 	if wanted != "" {
 		r.Header.Set("Range", wanted)

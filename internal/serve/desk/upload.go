@@ -115,11 +115,14 @@ func readUpload(part *multipart.Part, length, room int64) upload {
 	return u
 }
 
-// passOver drops the rest of a request after its answer was written. A browser reads no answer
-// before it has sent everything, and would show a broken connection in place of the page.
-func passOver(w http.ResponseWriter, r *http.Request) {
-	if http.NewResponseController(w).Flush() == nil {
-		_, _ = io.Copy(io.Discard, r.Body) // The server's ReadTimeout bounds it.
+// AnswerEarly lets a form be answered before all of it has arrived. Call passOver after the answer. It drops the rest, because
+// a browser reads no answer before it has sent everything, and would show a broken connection in place of the page.
+func AnswerEarly(w http.ResponseWriter, r *http.Request) (passOver func()) {
+	_ = http.NewResponseController(w).EnableFullDuplex() // Without it, the connection is closed instead.
+	return func() {
+		if http.NewResponseController(w).Flush() == nil {
+			_, _ = io.Copy(io.Discard, r.Body) // The server's ReadTimeout bounds it.
+		}
 	}
 }
 

@@ -15,6 +15,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -37,12 +38,14 @@ type visit struct {
 	// Notice says what keeps the officer from signing.
 	Notice *notice
 	Data   any
+	Served *Served // nil on the officer's own computer
 
 	desk    *Desk
 	w       http.ResponseWriter
 	r       *http.Request
 	uploads map[string]upload            // by their fields
 	fetched map[[sha256.Size]byte][]byte // see attachment
+	seen    string                       // see unlessOvertaken
 
 	// These are set once the register was read; see inRegister.
 	gaps     map[string][]error
@@ -88,7 +91,10 @@ func (v *visit) show(status int, name string, title words.Phrase, data any) erro
 	}
 	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	page := bytes.ReplaceAll(b.Bytes(), []byte("\r\n"), []byte("\n")) // Browsers submit line ends as CRLF.
-	page = bytes.Map(words.Inert, page)
+	page = withSeen(v, bytes.Map(words.Inert, page))
+	for i := 0; v.Served != nil && i < len(v.Served.Paths); i++ {
+		page = bytes.ReplaceAll(page, []byte(template.HTMLEscapeString(v.Served.Paths[i])), []byte("…"))
+	}
 	v.w.Header().Set("Content-Length", strconv.Itoa(len(page)))
 	v.w.WriteHeader(status)
 	_, _ = v.w.Write(page) // An error means that the browser is gone.
@@ -117,6 +123,9 @@ func (v *visit) fail(err error) {
 	v.Trouble = nil
 	why := v.troubleOf(id+".help", err)
 	why.Text = v.Say(id+".help", "size", v.Number(int(limit>>20)))
+	if refusal, ok := errors.AsType[*RefusalError](err); ok {
+		status, id, why = refusal.Status, "served.refused", &trouble{Text: refusal.In(v.Language)}
+	}
 	if err := v.show(status, "error", v.Say(id), why); err != nil {
 		http.Error(v.w, err.Error(), http.StatusInternalServerError)
 	}
@@ -185,7 +194,8 @@ func (v *visit) CityName() words.Phrase {
 // Offline returns why the node could not be read the last time, or nil.
 func (v *visit) Offline() error { return v.desk.known.err }
 
-func serveStatic(w http.ResponseWriter, r *http.Request) {
+// ServeStatic answers with the style sheet, font, picture or script of the path value "name".
+func ServeStatic(w http.ResponseWriter, r *http.Request) {
 	name := r.PathValue("name")
 	content, contentType := describe.Static(name)
 	if own, err := files.ReadFile("static/" + name); err == nil {
@@ -196,6 +206,7 @@ func serveStatic(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	w.Header().Set("Content-Type", contentType)
-	w.Header().Set("Cache-Control", "private, max-age=86400") // The next desk has another token.
-	_, _ = w.Write(content)                                   //nolint:gosec // one of our own files
+	w.Header().Set("Cache-Control", "private, max-age=300") // A served desk keeps its address through upgrades.
+	w.Header().Set("ETag", strconv.Quote(shortHash(content)))
+	http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(content))
 }

@@ -61,7 +61,7 @@ func messages(lang string) []byte {
 // scripts returns the scripts and their messages by name, and a folder that is named after their hash.
 var scripts = sync.OnceValues(func() (string, map[string][]byte) {
 	files := map[string][]byte{}
-	for _, name := range []string{"start.js", "line.js", "lone.js", "pilot.js", "wholeline.js", "form.js", "save.js", "ed25519.js", "mldsa.js"} {
+	for _, name := range []string{"start.js", "line.js", "lone.js", "pilot.js", "wholeline.js", "form.js", "save.js", "ed25519.js", "mldsa.js", "invitation.js"} {
 		files[name] = must(embedded.ReadFile("dist/" + name))
 	}
 	for _, lang := range words.Tags() {
@@ -73,6 +73,17 @@ var scripts = sync.OnceValues(func() (string, map[string][]byte) {
 	}
 	return fmt.Sprintf("/static/%.5x/", hash.Sum(nil)), files
 })
+
+// InvitationScript carries an invitation's code to a served desk.
+//
+//go:embed dist/invitation.js
+var InvitationScript string
+
+// InvitationPath returns the path of that script among Files.
+func InvitationPath() string {
+	folder, _ := scripts()
+	return folder + "invitation.js"
+}
 
 // Files returns what the markup refers to, by path below the site's base. Only StandalonePath changes its content from
 // one version to the next. The caller must not change the bytes.

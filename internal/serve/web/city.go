@@ -33,6 +33,7 @@ type cityPage struct {
 	Contacts []describe.Field
 	Log      words.Phrase
 	Host     words.Phrase // nil unless another member runs its node
+	Served   words.Phrase
 
 	Owed         *duties.Owed
 	Score        *duties.ScoreRow
@@ -57,7 +58,7 @@ func cityPageOf(ctx context.Context, rv *duties.Review, id string) (*page, error
 	if err := rv.LoadTotals(ctx); err != nil {
 		return nil, err
 	}
-	data := cityPage{Member: rv.Member(id), Host: hostOf(rv.Reader, id), Departure: describe.Departure(rv.Reader, id)}
+	data := cityPage{Member: rv.Member(id), Host: hostOf(rv.Reader, id), Served: describe.Served(rv.Reader, id), Departure: describe.Departure(rv.Reader, id)}
 	data.Log, data.Contacts = describe.LogState(rv.Reader, data.Member), contacts(rv.Language, data.Member)
 	m, err := matrixOf(ctx, rv.Reader, rv.Group.Has, false)
 	if err != nil {

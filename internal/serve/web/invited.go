@@ -1,6 +1,9 @@
 package web
 
-import "github.com/cityproof/cityproof/internal/register/words"
+import (
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/verifier"
+)
 
 // invitedPage returns the first page of a pilot's city that has not joined yet, or else nil. An
 // invitation leads here. Its code follows a #, so no browser sends it.
@@ -11,5 +14,6 @@ func invitedPage(opts *Options, in *words.Language) *page {
 	if members := opts.Roster(); members.Root() == nil || members.Member(opts.City) != nil {
 		return nil
 	}
-	return &page{Template: "invited", Title: in.Say("invite.page"), Lede: in.Say("invite.once"), Data: opts.URL}
+	data := struct{ URL, City, Desks, Script string }{opts.URL, opts.City, opts.Desks, opts.Base + verifier.InvitationPath()}
+	return &page{Template: "invited", Title: in.Say("invite.page"), Lede: in.Say("invite.once"), Data: data}
 }

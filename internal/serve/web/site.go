@@ -45,6 +45,8 @@ type Options struct {
 	Policy *policy.Policy
 	// Losses are those that a lone city has declared.
 	Losses []root.Loss
+	// Desks is the address at which desks are served for City, or empty.
+	Desks string
 	// Complain takes a complaint about one of City's records, or returns an error of package ticket. If it is nil, the pages
 	// have no form.
 	Complain func(*http.Request, ticket.Submission) (*ticket.Complaint, error)

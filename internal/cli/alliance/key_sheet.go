@@ -1,0 +1,49 @@
+package alliance
+
+import (
+	"errors"
+	"io"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office/profile"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+func keyFromSheetCommand(a *app.App) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "from-sheet FILE",
+		Short: "Write the key of a recovery sheet into a file",
+		Long: `Asks for the code on a sheet that the desk has printed, or reads it from the
+input, and writes a key file for the commands. The file's name becomes the key's
+label, so keep that of a served key.`,
+		Example: "  cityproof key from-sheet recovery.key\n  cityproof key from-sheet served-1.key",
+		Args:    cobra.ExactArgs(1),
+	}
+	passphraseFile := cmd.Flags().String("passphrase-file", "", "read the new file's passphrase from this `file`")
+	cmd.RunE = func(_ *cobra.Command, args []string) error {
+		read := func() ([]byte, error) { return io.ReadAll(io.LimitReader(a.In, 1<<10)) }
+		if a.Terminal {
+			a.Note("Type the code in one line. It is not shown.")
+			read = a.ReadPassword
+		}
+		code, err := read()
+		if err != nil {
+			return err
+		}
+		key, err := signingkey.FromSheet(string(code), signingkey.Publisher, profile.LabelFrom(args[0]))
+		if errors.Is(err, signingkey.ErrSheet) {
+			key, err = signingkey.FromSheet(string(code), signingkey.Recovery, profile.LabelFrom(args[0]))
+		}
+		if err != nil {
+			return app.Usage(err, "check each character; nothing was written")
+		}
+		if err = profile.SaveKey(args[0], key, a.ChoosePassphrase(false, *passphraseFile)); err == nil {
+			a.Say("Wrote the %s key %s to %s.", key.Role, declaration.KeyIDOf(key.Public()), args[0])
+		}
+		return err
+	}
+	return cmd
+}

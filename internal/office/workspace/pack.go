@@ -1,0 +1,50 @@
+package workspace
+
+import (
+	"archive/zip"
+	"errors"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+)
+
+// Pack adds the folder's files to an archive, below a path, and returns their names there. It leaves out links.
+func (f Folder) Pack(archive *zip.Writer, below string) (names []string, _ error) {
+	root, err := os.OpenRoot(string(f))
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = root.Close() }() // only read
+	err = fs.WalkDir(root.FS(), ".", func(name string, d fs.DirEntry, err error) error {
+		if err == nil && d.Type().IsRegular() {
+			if err = packFile(archive, root, name, path.Join(below, name)); err == nil {
+				names = append(names, path.Join(below, name))
+			}
+		}
+		if errors.Is(err, fs.ErrNotExist) { // It was the new copy of a file that has just been replaced.
+			return nil
+		}
+		return err
+	})
+	return names, err
+}
+
+func packFile(archive *zip.Writer, root *os.Root, name, as string) error {
+	file, err := root.Open(name)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = file.Close() }() // only read
+	info, err := file.Stat()
+	if err != nil {
+		return err
+	}
+	header := &zip.FileHeader{Name: as, Method: zip.Deflate, Modified: info.ModTime()}
+	header.SetMode(info.Mode())
+	w, err := archive.CreateHeader(header)
+	if err == nil {
+		_, err = io.Copy(w, file)
+	}
+	return err
+}

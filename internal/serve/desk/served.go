@@ -1,0 +1,101 @@
+package desk
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/http"
+
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// TokenHeader carries Served.Token.
+const TokenHeader = "Cityproof-Desk"
+
+// Served describes a desk that stands behind a gate. See package gate.
+type Served struct {
+	Origin, City string // The desk's address is ORIGIN/CITY/.
+	Token        string // Only the gate knows it.
+	Node         string // of the city
+	Officer      bool   // If not, the person can only draft.
+	// Invitation is empty unless the person came with one, and has not finished joining.
+	Invitation string
+	// Paths are folders of the server, which no page shows.
+	Paths []string
+	// Guessing reports whether there were too many wrong passphrases of late.
+	Guessing func() bool `json:"-"`
+}
+
+// IsColleague reports whether the person can only draft. s may be nil.
+func (s *Served) IsColleague() bool { return s != nil && !s.Officer }
+
+// RefusalError is an answer that needs only its message.
+type RefusalError struct {
+	Status int
+	id     string
+	args   []any
+}
+
+// Refuse returns a *RefusalError.
+func Refuse(status int, id string, args ...any) error { return &RefusalError{status, id, args} }
+
+// In returns the message in a language.
+func (e *RefusalError) In(l *words.Language) words.Phrase { return l.Say(e.id, e.args...) }
+
+func (e *RefusalError) Error() string { return e.In(words.English()).String() }
+
+var (
+	errColleague = Refuse(http.StatusForbidden, "served.colleague")
+	errUnserved  = Refuse(http.StatusForbidden, "served.unserved")
+	errGuessing  = Refuse(http.StatusTooManyRequests, "served.guessing")
+	errUnsettled = Refuse(http.StatusConflict, "served.unsettled")
+)
+
+// admitServed refuses what the person may not do. It also reads the workspace, which a colleague may have changed.
+func admitServed(v *visit, who audience) (err error) {
+	d, s := v.desk, v.Served
+	if s.Invitation == "" {
+		d.opts.Workspace, err = d.opts.Setup.Folder(d.opts.Folder)
+	}
+	_, hasKey := v.uploads["key"] // Such a file says how much memory it takes to open it.
+	switch {
+	case who == unserved || hasKey:
+		return errUnserved
+	case who == officers && !s.Officer:
+		return errColleague
+	case v.r.PostForm.Has("passphrase") && s.Guessing():
+		return errGuessing
+	case err == nil && v.NeedsSetup() && !s.Officer:
+		return errUnsettled
+	}
+	return err
+}
+
+// firstServed is the first start behind a gate, where nobody types an address or a folder.
+func firstServed(v *visit) error {
+	p, s := &v.desk.first, v.Served
+	ctx, cancel := context.WithTimeout(v.r.Context(), nodePatience)
+	defer cancel()
+	p.Language = cmp.Or(p.Language, v.Tag())
+	if s.Invitation != "" && !p.Invited {
+		p.Address = s.Invitation
+		err := takeInvitation(ctx, v.desk, p)
+		if closed, ok := errors.AsType[*InvitationError](err); ok && closed.Why == string(client.InvitationAdmitted) {
+			s.Invitation = "" // The desk was stopped after the admission.
+		} else if err != nil {
+			return v.show(http.StatusConflict, "error", v.Say("desk.join"), v.invitationTrouble("hosted.invitation.silent", err))
+		}
+	}
+	if p.Invited {
+		return v.join(p)
+	}
+	if v.typed("answer") != "address" {
+		return v.show(http.StatusOK, "start", v.Say("start.title"), p)
+	}
+	v.r.PostForm.Set("address", s.Node)
+	if v.Trouble = v.takeAddress(p); v.Trouble != nil {
+		return v.show(http.StatusUnprocessableEntity, "start", v.Say("start.title"), p)
+	}
+	return v.goTo(v.Link("/start"))
+}

@@ -1,0 +1,100 @@
+package gate
+
+import (
+	"archive/zip"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/office/workspace"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// markOf returns the comment of a backup's ZIP file. It covers the names, for which ZIP has no checksum.
+func markOf(names []string) string { return "cityproof desks 1 " + hashOf(strings.Join(names, "\x00")) }
+
+// Backup replaces a ZIP file with all cities' people, workspaces and homes. The gate may run meanwhile.
+func (f Folder) Backup(ctx context.Context, file string) (cities []string, err error) {
+	if cities, err = f.Cities(); err != nil {
+		return nil, err
+	}
+	return cities, durable.Replace(file, 0o600, func(w io.Writer) error {
+		archive, all := zip.NewWriter(w), []string{}
+		for _, city := range cities {
+			unlock, err := f.lock(ctx, city)
+			if err != nil {
+				return err
+			}
+			names, err := workspace.Folder(f.path("cities", city)).Pack(archive, city)
+			all = append(all, names...)
+			if unlock(); err != nil {
+				return err
+			}
+		}
+		return errors.Join(archive.SetComment(markOf(all)), archive.Close())
+	})
+}
+
+// Restore takes from a backup each city that the folder lacks. It changes no other, and none at all
+// if the backup is damaged.
+func (f Folder) Restore(ctx context.Context, file string) (restored []string, err error) {
+	archive, err := zip.OpenReader(file)
+	if err != nil {
+		return nil, fmt.Errorf("%s is no whole backup: %w", file, err)
+	}
+	defer func() { _ = archive.Close() }() // only read
+	var names []string
+	for _, entry := range archive.File {
+		names = append(names, entry.Name)
+	}
+	if archive.Comment != markOf(names) {
+		return nil, fmt.Errorf("%s is damaged, or was not written by cityproof desks backup", file)
+	}
+	if err = checkOwner(string(f)); err == nil {
+		err = os.MkdirAll(f.path("cities"), 0o700)
+	}
+	if err != nil {
+		return nil, err
+	}
+	unlock, err := f.claim(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer unlock()
+	draft := Folder(f.path("restoring"))
+	defer func() { err = errors.Join(err, os.RemoveAll(string(draft))) }()
+	err = os.RemoveAll(string(draft))
+	for _, entry := range archive.File {
+		if err := cmp.Or(err, ctx.Err(), draft.unpack(entry)); err != nil {
+			return nil, fmt.Errorf("unpacking %.200q from %s: %w", entry.Name, file, err)
+		}
+	}
+	cities, err := draft.Cities()
+	for _, city := range cities {
+		if _, absent := os.Lstat(f.path("cities", city)); err == nil && errors.Is(absent, fs.ErrNotExist) {
+			restored, err = append(restored, city), os.Rename(draft.path("cities", city), f.path("cities", city))
+		}
+	}
+	return restored, cmp.Or(err, durable.SyncDir(f.path("cities")))
+}
+
+func (f Folder) unpack(entry *zip.File) error {
+	name, err := filepath.Localize(entry.Name)
+	if city, _, _ := strings.Cut(entry.Name, "/"); err != nil || declaration.CheckMemberID(city) != nil {
+		return errors.New("it is no file of a city")
+	}
+	from, err := entry.Open()
+	if err != nil {
+		return err
+	}
+	name = f.path("cities", name)
+	fill := func(w io.Writer) error { _, err := io.Copy(w, from); return err } //nolint:gosec // The operator's own file says its size.
+	return cmp.Or(os.MkdirAll(filepath.Dir(name), 0o700), durable.Replace(name, 0o600, fill), from.Close(), os.Chtimes(name, entry.Modified, entry.Modified))
+}

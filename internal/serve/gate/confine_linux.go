@@ -1,0 +1,66 @@
+package gate
+
+import (
+	"cmp"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"syscall"
+	"time"
+
+	"github.com/landlock-lsm/go-landlock/landlock"
+	landlockcall "github.com/landlock-lsm/go-landlock/landlock/syscall"
+)
+
+// CheckConfinement says why this system can't keep a desk from other files, or returns nil.
+func CheckConfinement() error {
+	if version, _ := landlockcall.LandlockGetABIVersion(); version < 2 {
+		return errors.New("this system can't confine a desk: that needs Linux 5.19 or later with Landlock")
+	}
+	return nil
+}
+
+// confine limits this process's memory, and its files to those of the seat, for good.
+func (s *Seat) confine() error {
+	_ = os.WriteFile("/proc/self/oom_score_adj", []byte("500"), 0) // If memory runs out, the kernel should spare the gate and the node.
+	usage, err := os.Open("/proc/self/statm")
+	if err = cmp.Or(err, syscall.Setrlimit(syscall.RLIMIT_CORE, &syscall.Rlimit{})); err != nil { // A core file would hold the key.
+		return err
+	}
+	go endAboveMaxMemory(usage)
+	if !s.Confined {
+		return nil
+	}
+	// Go reads these once, from places that differ between systems.
+	_, _ = x509.SystemCertPool()
+	time.Now().Zone()
+	net.DefaultResolver.PreferGo = true // The C library would load further files.
+	rules := landlock.V9.BestEffort()
+	return cmp.Or(CheckConfinement(), rules.RestrictScoped(), rules.RestrictPaths(
+		landlock.RWDirs(s.Workspace, s.Home, s.Cache, s.Temp).WithRefer(),
+		landlock.ROFiles(append(s.Turns, "/etc/resolv.conf", "/etc/hosts", "/etc/nsswitch.conf", "/dev/urandom")...).IgnoreIfMissing(),
+	))
+}
+
+// endAboveMaxMemory runs as long as the process. The kernel's own limits would also count the memory that Go has given back.
+func endAboveMaxMemory(statm *os.File) {
+	for range time.Tick(200 * time.Millisecond) {
+		var mapped, resident int
+		if _, _ = fmt.Fscan(io.NewSectionReader(statm, 0, 100), &mapped, &resident); resident > maxMemory/os.Getpagesize() {
+			fmt.Fprintf(os.Stderr, "it has taken more than %d MiB", maxMemory>>20)
+			os.Exit(1)
+		}
+	}
+}
+
+// checkOwner refuses a folder of another user, whose gate could not read what this one writes.
+func checkOwner(dir string) error {
+	var st syscall.Stat_t
+	if syscall.Stat(dir, &st) == nil && int(st.Uid) != os.Geteuid() {
+		return fmt.Errorf("%s belongs to another user: run this as that user, for example after sudo -u cityproof-desks", dir)
+	}
+	return nil
+}

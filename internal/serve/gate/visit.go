@@ -1,0 +1,115 @@
+package gate
+
+import (
+	"bytes"
+	"cmp"
+	"embed"
+	"errors"
+	"io/fs"
+	"net/http"
+	"strconv"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/desk"
+)
+
+//go:embed templates
+var files embed.FS
+
+var templates = describe.Templates{Folders: []fs.FS{files}}
+
+// The refusals.
+var (
+	errOrigin     = desk.Refuse(http.StatusForbidden, "served.origin")
+	errColleague  = desk.Refuse(http.StatusForbidden, "served.colleague")
+	errLink       = desk.Refuse(http.StatusGone, "served.link.gone")
+	errInvitation = desk.Refuse(http.StatusForbidden, "served.join.closed")
+	errNode       = desk.Refuse(http.StatusBadGateway, "desk.error.offline")
+	errAddress    = desk.Refuse(http.StatusUnprocessableEntity, "served.address.wrong")
+	errStaff      = desk.Refuse(http.StatusUnprocessableEntity, "served.people.wrong", "count", maxPeople)
+	errOften      = desk.Refuse(http.StatusTooManyRequests, "served.often")
+	errBusy       = desk.Refuse(http.StatusServiceUnavailable, "served.busy")
+	errLarge      = desk.Refuse(http.StatusRequestEntityTooLarge, "desk.error.large.help", "size", maxUpload>>20)
+	errFull       = desk.Refuse(http.StatusInsufficientStorage, "served.full")
+	errMissing    = desk.Refuse(http.StatusNotFound, "desk.error.missing")
+	errStopped    = desk.Refuse(http.StatusBadGateway, "served.stopped")
+)
+
+// visit is one request. The templates use its exported fields and methods.
+type visit struct {
+	*words.Language
+	City     string // of the path, or empty
+	Person   Person // set on private pages
+	SignedOn string // whom the proxy has named
+	Title    string // a message
+	Trouble  words.Phrase
+	Data     any
+
+	w      http.ResponseWriter
+	r      *http.Request
+	status int
+}
+
+func (v *visit) posted() bool { return v.r.Method == http.MethodPost }
+
+// show sends one of the gate's own pages, with a refusal if there is one. It returns any other error.
+func (v *visit) show(name string, data any, failure error) error {
+	if refusal, ok := errors.AsType[*desk.RefusalError](failure); ok {
+		v.status, v.Trouble = refusal.Status, refusal.In(v.Language)
+	} else if failure != nil {
+		return failure
+	}
+	v.Title, v.Data = "served."+name, data
+	var b bytes.Buffer
+	for _, part := range []string{"top", name, "bottom"} {
+		if err := templates.Execute(&b, v.Language, part, v); err != nil {
+			return err
+		}
+	}
+	v.w.Header().Set("Content-Type", "text/html; charset=utf-8")
+	v.w.Header().Set("Content-Length", strconv.Itoa(b.Len()))
+	v.w.WriteHeader(cmp.Or(v.status, http.StatusOK))
+	_, _ = b.WriteTo(v.w) // An error means that the browser is gone.
+	return nil
+}
+
+func (v *visit) goTo(address string) error {
+	http.Redirect(v.w, v.r, address, http.StatusSeeOther)
+	return nil
+}
+
+func (v *visit) cookie(name string) string {
+	if c, err := v.r.Cookie(name); err == nil {
+		return c.Value
+	}
+	return ""
+}
+
+func (v *visit) setCookie(name, value string, life time.Duration) {
+	http.SetCookie(v.w, &http.Cookie{Name: name, Value: value, Path: "/", MaxAge: int(life.Seconds()), Secure: true, HttpOnly: true, SameSite: http.SameSiteLaxMode})
+}
+
+// chooseLanguage keeps her choice in a cookie, because her desk forgets it when it is stopped.
+func (v *visit) chooseLanguage() {
+	tag := cmp.Or(v.r.PathValue("tag"), v.r.URL.Query().Get("lang"))
+	if v.Language = words.Match(cmp.Or(tag, v.cookie(languageCookie), v.r.Header.Get("Accept-Language"))); tag != "" {
+		v.setCookie(languageCookie, v.Tag(), 365*24*time.Hour)
+	}
+}
+
+// Languages returns this page in each language.
+func (v *visit) Languages() (all []words.Link) {
+	for _, tag := range words.Tags() {
+		query := v.r.URL.Query()
+		query.Set("lang", tag)
+		all = append(all, words.Link{Text: words.Own(words.In(tag).Name(), tag), Href: "?" + query.Encode()})
+	}
+	return all
+}
+
+// DeskOf names a city's desk.
+func (v *visit) DeskOf(city string) words.Phrase {
+	return v.Say("desk.name", "city", describe.NameFromID(cmp.Or(city, "Cityproof")))
+}

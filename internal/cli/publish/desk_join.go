@@ -92,6 +92,9 @@ func (o *access) Ask(ctx context.Context, text, name, host, passphrase string) (
 				return nil // Only the answer was lost.
 			}
 		}
+		if err == nil {
+			return o.seat.Sent(asked)
+		}
 		return forDesk(err)
 	}
 	return asked, nil

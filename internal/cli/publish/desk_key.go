@@ -111,7 +111,7 @@ func (o *access) Keep(key *signingkey.Key, passphrase string) error {
 	}
 	file := o.keyFile()
 	earlier, err := app.ReadLimited(file, maxSetting)
-	if err == nil {
+	if err == nil && (o.seat == nil || !o.Key().Public.Equal(key.Public())) { // On a server, she could not delete the copy with her old passphrase.
 		// The name comes from the content, so no other key is ever overwritten.
 		err = durable.WriteFile(fmt.Sprintf("%s.%.16s.old", file, o.keyVersion()), earlier, 0o600)
 	}

@@ -56,6 +56,7 @@ can sign only once the city has approved her new key.`,
 			if err != nil {
 				return err
 			}
+			a.Note("%s.", staffOf(f, city))
 		}
 		link, err := f.Link(s.URL, city, address, "", a.Now().Add(gate.LongLink))
 		if errors.Is(err, gate.ErrStranger) {
@@ -74,7 +75,8 @@ func checkServable(ctx context.Context, a *app.App, s gate.Settings, city string
 	if err != nil {
 		return err
 	}
-	switch v, err := client.GetRoot(ctx, web, 0); {
+	v, err := client.GetRoot(ctx, web, 0)
+	switch {
 	case err != nil && !client.IsNotFound(err):
 		return err
 	case s.City == "" && !v.IsPilot():
@@ -85,10 +87,13 @@ func checkServable(ctx context.Context, a *app.App, s gate.Settings, city string
 	c, err := client.Dial(ctx, client.Options{Node: s.NodeOf(city), City: city, Now: a.Now})
 	if client.IsNotFound(err) {
 		return app.Refused(fmt.Errorf("%s has no log of %s", s.Node, city), "check the id; a new city needs an invitation")
-	} else if err == nil {
-		c.Close()
+	} else if err != nil {
+		return err
 	}
-	return err
+	if c.Close(); v != nil && len(c.Known().Publishers) == 0 {
+		return app.Refused(fmt.Errorf("%s is no member yet", city), "its first officer comes by the invitation; after that, leave out --officer")
+	}
+	return nil
 }
 
 func staffOf(f gate.Folder, city string) string {

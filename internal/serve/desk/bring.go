@@ -37,7 +37,11 @@ func (v *visit) bring() error {
 		}
 		v.Trouble, status = v.uploadTrouble(err)
 	}
-	return v.show(status, "bring", v.Say("desk.bring"), importer.MaxInput>>20)
+	limit := importer.MaxInput
+	if v.Served != nil {
+		limit = MaxServedUpload
+	}
+	return v.show(status, "bring", v.Say("desk.bring"), limit>>20)
 }
 
 func (v *visit) take() error {

@@ -53,7 +53,7 @@ func (v *visit) saveTrouble(err error) (*trouble, int) {
 func (v *visit) freeName(city *interview.City, name string) string {
 	return interview.Nickname(name, "", func(n string) bool {
 		return !workspace.IsDraftName(n) || changeName.MatchString(n) || v.desk.folder().Exists(v.desk.folder().File(n)) || v.desk.folder().Exists(n+workspace.ExtReceipt) ||
-			v.desk.folder().Exists(n+workspace.ExtAccount) || v.desk.folder().IsFilingsOnly(n) || city.Find(n) != nil
+			v.desk.folder().Exists(n+workspace.ExtAccount) || v.desk.folder().Exists(n+workspace.ExtDiscarded) || v.desk.folder().IsFilingsOnly(n) || city.Find(n) != nil
 	})
 }
 

@@ -218,6 +218,9 @@ func BenchmarkGate(b *testing.B) {
 		peak = max(peak, memoryOf("Pss", all...))
 	}
 	waited := time.Since(begun)
+	if peak > 1024 {
+		b.Errorf("signing took %.0f MiB, and the manual promises 1 GiB", peak)
+	}
 
 	homes, _ := filepath.Glob(g.dir + "/cities/nl-town-0/homes/*")
 	local, address := g.launch(homes[0], "desk", g.dir+"/cities/nl-town-0/workspace")

@@ -17,9 +17,9 @@ type Asked struct {
 	Country  string // as the city's node has put it into the request
 	Recovery string // the file of the recovery key, or "" if only its sheet has it
 	// Send is nil once the request is sent. Where no file has the recovery key, that waits until its sheet is printed.
-	Send func(context.Context) error
+	Send func(context.Context) error `json:"-"`
 	// Keys are the officer's key and the recovery key. The desk drops them once it has shown their sheets.
-	Keys []*signingkey.Key
+	Keys []*signingkey.Key `json:"-"`
 }
 
 // InvitationError says why an invitation can't be used.
@@ -85,8 +85,10 @@ func (v *visit) join(p *startPage) error {
 		}
 	default:
 		p.Invited, p.Asked = false, nil
-		if v.Served != nil {
+		if v.Served != nil && answer == "other" {
 			return Refuse(http.StatusConflict, "served.join.stopped")
+		} else if v.Served != nil {
+			return Refuse(http.StatusConflict, "desk.join.stopped")
 		}
 		v.Trouble = &trouble{Text: v.Say("desk.join.stopped")}
 		if p.ToPilot {

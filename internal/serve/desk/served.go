@@ -1,14 +1,20 @@
 package desk
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"net/http"
+	"slices"
 
+	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
+
+// MaxServedUpload bounds a form behind a gate, in bytes.
+const MaxServedUpload = 64 << 20
 
 // TokenHeader carries Served.Token.
 const TokenHeader = "Cityproof-Desk"
@@ -21,6 +27,8 @@ type Served struct {
 	Officer      bool   // If not, the person can only draft.
 	// Invitation is empty unless the person came with one, and has not finished joining.
 	Invitation string
+	// Asked is the request that she has sent with it before this desk was started, or nil.
+	Asked *Asked
 	// Paths are folders of the server, which no page shows.
 	Paths []string
 	// Guessing reports whether there were too many wrong passphrases of late.
@@ -81,10 +89,17 @@ func firstServed(v *visit) error {
 	if s.Invitation != "" && !p.Invited {
 		p.Address = s.Invitation
 		err := takeInvitation(ctx, v.desk, p)
-		if closed, ok := errors.AsType[*InvitationError](err); ok && closed.Why == string(client.InvitationAdmitted) {
+		closed, isClosed := errors.AsType[*InvitationError](err)
+		switch {
+		case isClosed && closed.Why == string(client.InvitationAdmitted) && isOfficer(ctx, v.desk):
 			s.Invitation = "" // The desk was stopped after the admission.
-		} else if err != nil {
-			return v.show(http.StatusConflict, "error", v.Say("desk.join"), v.invitationTrouble("hosted.invitation.silent", err))
+		case isClosed:
+			return Refuse(http.StatusForbidden, "served.join.over")
+		case err != nil:
+			return Refuse(http.StatusBadGateway, "desk.error.offline")
+		case s.Asked != nil && !s.Asked.Pilot:
+			p.Asked, s.Asked = s.Asked, nil
+			p.Asked.Trust = func(context.Context) error { return nil } // It was saved with the request.
 		}
 	}
 	if p.Invited {
@@ -98,4 +113,10 @@ func firstServed(v *visit) error {
 		return v.show(http.StatusUnprocessableEntity, "start", v.Say("start.title"), p)
 	}
 	return v.goTo(v.Link("/start"))
+}
+
+// isOfficer reports whether the registry has the person's key. Somebody else may have joined for the city.
+func isOfficer(ctx context.Context, d *Desk) bool {
+	all, _ := d.opts.Keyring.Officers(ctx, d.opts.Served.City) // Whoever has sent no request trusts no registry.
+	return slices.ContainsFunc(all, func(k *registryv1.PublisherKey) bool { return bytes.Equal(k.GetKey(), d.opts.Keyring.Key().Public) })
 }

@@ -241,7 +241,7 @@ func TestALoneCityIsServed(t *testing.T) {
 	g.start("--node", town.URL, "--city", towntest.City)
 	run(t, "desks", "link", towntest.City, "it@town.example", "--dir", g.dir).exit(t, 1, "--officer")
 	link := run(t, "desks", "link", towntest.City, "it@town.example", "--dir", g.dir, "--officer").out
-	b := browser(t).visit(strings.TrimSpace(link)).press("Log in").lacks(say("start.address"), say("trial.offer")).press("Continue").shows(say("served.warning"))
+	b := browser(t).visit(anAddress.FindString(link)).press("Log in").lacks(say("start.address"), say("trial.offer")).press("Continue").shows(say("served.warning"))
 	b.fill("Passphrase", passphrase, "Once more", passphrase).press(say("start.make")).press(say("start.sheet.done")).shows("publisher add", "desks: "+g.url)
 	b.draftPromise("/"+towntest.City+"/", "We count the herons.").shows(say("start.unaccepted")).lacks(say("start.stale"), say("desk.offline"))
 }

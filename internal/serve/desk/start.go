@@ -51,7 +51,7 @@ type Offer struct {
 	// Changed says that other keys of this node were trusted so far.
 	Changed bool
 	// Trust saves the keys that have this fingerprint.
-	Trust func(context.Context) error
+	Trust func(context.Context) error `json:"-"`
 }
 
 // Groups returns the fingerprint in parts that can be read aloud.

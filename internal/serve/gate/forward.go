@@ -18,10 +18,11 @@ import (
 
 // What one city may take.
 const (
-	maxUpload   = 64 << 20
+	maxUpload   = desk.MaxServedUpload
 	maxDisk     = 2 << 30
 	maxRequests = 64 // of one person at a time
 	maxDesks    = 8  // that run at a time
+	maxTurn     = 15 * time.Minute
 )
 
 // office is what the gate holds in memory for a city.
@@ -46,15 +47,17 @@ func (g *Gate) forward(v *visit) (err error) {
 	if err := p.ready(); err != nil {
 		return err
 	}
-	r := v.r
+	r, endTurn := v.r, func() {}
+	_ = http.NewResponseController(v.w).SetWriteDeadline(time.Now().Add(time.Hour)) // Only a test's writer has none.
 	if v.posted() {
 		unlock, err := g.awaitTurn(v, o)
 		if err != nil {
 			return err
 		}
-		defer unlock()
+		endTurn = sync.OnceFunc(unlock)
+		defer endTurn()
 		// A desk goes on publishing when the page is closed, so the turn must last too.
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), 15*time.Minute)
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), maxTurn)
 		defer cancel()
 		r = r.WithContext(ctx)
 		r.Body = http.MaxBytesReader(nil, io.NopCloser(r.Body), maxUpload)
@@ -68,6 +71,7 @@ func (g *Gate) forward(v *visit) (err error) {
 			r.Out.Header.Set(desk.TokenHeader, p.token)
 		},
 		ModifyResponse: func(answer *http.Response) error {
+			endTurn() // A desk answers after its work, and the browser may read slowly.
 			answer.Header.Del("Set-Cookie")
 			for name := range answer.Header {
 				v.w.Header().Del(name)

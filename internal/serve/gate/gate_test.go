@@ -194,10 +194,12 @@ func TestAnInvitationOpensOnlyItsOwnCityOnce(t *testing.T) {
 	stranger := cookieIn(s.wants(303, "POST /nl-zee/join address="+officer+"&code=good111111111111"))
 	s.wants(403, "POST /nl-zee/join address=c@b.example&code=good111111111111")
 	s.wants(403, "POST /nl-zee/join address=c@b.example&code=good111111111111%20.")
-	s.wants(200, "GET /nl-zee/people", stranger...)
+	s.wants(303, "POST /nl-zee/people address=friend@b.example&role=officer", stranger...) // She must join first.
 	s.wants(403, "GET /nl-dorp/people", stranger...)
-	s.wants(303, "POST /nl-zee/join address=c@b.example&code=good222222222222")
+	second := cookieIn(s.wants(303, "POST /nl-zee/join address=c@b.example&code=good222222222222"))
 	s.wants(403, "GET /nl-zee/people", stranger...)
+	check(t, s.opts.Folder.Appoint(t.Context(), "nl-zee", "real@zee.example"))
+	s.wants(403, "GET /nl-zee/people", second...)
 }
 
 func TestAHeaderCountsOnlyFromTheProxy(t *testing.T) {

@@ -90,7 +90,7 @@ func (g *Gate) login(v *visit) error {
 		return v.show("login", p, nil)
 	}
 	address, err := ParseAddress(v.r.PostFormValue("address"))
-	if err == nil && (!g.limits.allow(crowd.Sender(v.r).String(), maxPerNetwork) || !g.limits.allow("mails "+v.City+" "+address, maxTries)) {
+	if err == nil && (!g.limits.allow(crowd.Sender(v.r).String(), maxPerNetwork) || !g.limits.allow("mails "+address, maxTries)) {
 		err = errOften
 	}
 	if err != nil {
@@ -186,7 +186,7 @@ func (g *Gate) join(v *visit) error {
 		}
 		*s = Staff{Invitation: hashOf(code)}
 		first = s.put(address, true)
-		return Folder(g.opts.Folder.home(v.City, address)).write(code, invitationFile)
+		return Folder(g.opts.Folder.home(v.City, address)).write(joining{Code: code}, invitationFile)
 	})
 	if err != nil {
 		return v.show("join", typed, err)

@@ -7,6 +7,8 @@ import (
 	"io/fs"
 	"log/slog"
 	"net/mail"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"unicode"
@@ -93,9 +95,19 @@ func ParseAddress(text string) (string, error) {
 	return text, nil
 }
 
-// Appoint makes somebody an officer of a city.
+// isJoining reports whether a person has come by an invitation, and has not yet joined with it.
+func (f Folder) isJoining(city, address string) bool {
+	_, err := os.Lstat(filepath.Join(f.home(city, address), invitationFile))
+	return err == nil
+}
+
+// Appoint makes somebody an officer of a city that is a member. Anybody who is still joining had a stray invitation, and goes.
 func (f Folder) Appoint(ctx context.Context, city, address string) error {
-	return f.edit(ctx, city, func(s *Staff) error { s.put(address, true); return nil })
+	return f.edit(ctx, city, func(s *Staff) error {
+		s.People = slices.DeleteFunc(s.People, func(p Person) bool { return f.isJoining(city, p.Address) })
+		s.put(address, true)
+		return os.RemoveAll(filepath.Join(f.home(city, address), invitationFile))
+	})
 }
 
 // peoplePage is the data of the template "people".
@@ -115,6 +127,9 @@ type personRow struct {
 func (g *Gate) people(v *visit) error {
 	if !v.Person.Officer {
 		return errColleague
+	}
+	if g.opts.Folder.isJoining(v.City, v.Person.Address) {
+		return v.goTo("/" + v.City + "/")
 	}
 	p := &peoplePage{}
 	var failure error
@@ -153,7 +168,7 @@ func (g *Gate) changePeople(v *visit, p *peoplePage) error {
 			return errOften
 		}
 		s.put(address, role == "officer")
-		return nil
+		return os.RemoveAll(filepath.Join(g.opts.Folder.home(v.City, address), invitationFile))
 	})
 	if err != nil {
 		return err

@@ -35,6 +35,14 @@ type Seat struct {
 	Map                          string
 	Turns                        []string // files, one of which is locked while a passphrase is tried
 	Confined                     bool
+
+	joining joining
+}
+
+// joining is the invitationFile. While a person has it, she can do nothing but join.
+type joining struct {
+	Code  string      `json:"code"`
+	Asked *desk.Asked `json:"asked,omitempty"`
 }
 
 // turns are two, because opening or encrypting a key takes 256 MiB.
@@ -77,8 +85,8 @@ func TakeSeat(from io.Reader) (s *Seat, err error) {
 	if err != nil {
 		return nil, err
 	}
-	if code := ""; Folder(s.Home).read(&code, invitationFile) == nil {
-		s.Invitation = membership.Invitation{URL: s.Node, Code: code}.String()
+	if Folder(s.Home).read(&s.joining, invitationFile) == nil {
+		s.Invitation, s.Asked = membership.Invitation{URL: s.Node, Code: s.joining.Code}.String(), s.joining.Asked
 	}
 	s.Guessing = func() bool { return len(s.wrong()) >= maxTries }
 	return s, nil
@@ -86,6 +94,11 @@ func TakeSeat(from io.Reader) (s *Seat, err error) {
 
 // Socket returns the path on which the desk listens.
 func (s *Seat) Socket() string { return filepath.Join(s.Temp, "socket") }
+
+// Sent keeps a request to join, on which the secretariat may act days later.
+func (s *Seat) Sent(asked *desk.Asked) error {
+	return Folder(s.Home).write(joining{s.joining.Code, asked}, invitationFile)
+}
 
 // Joined forgets the invitation.
 func (s *Seat) Joined() error { return os.RemoveAll(filepath.Join(s.Home, invitationFile)) }

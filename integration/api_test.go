@@ -13,9 +13,9 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
-// apiExamples returns the commands of api/README.md for any node, and those that need an alliance.
+// apiExamples returns the commands of docs/reference/api.md for any node, and those that need an alliance.
 func apiExamples(t *testing.T) (general, allied string) {
-	for section := range strings.SplitSeq(string(read(t, "../api/README.md")), "\n## ") {
+	for section := range strings.SplitSeq(string(read(t, "../docs/reference/api.md")), "\n## ") {
 		for _, example := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(section, -1) {
 			if strings.HasPrefix(section, "Members and evidence") {
 				allied += example[1]

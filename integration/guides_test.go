@@ -235,7 +235,8 @@ func TestDocsNameOnlyCommandsThatExist(t *testing.T) {
 		for _, call := range callsOn(t, name) {
 			word := help.unknownIn(t, call)
 			// Signed bytes, such as "cityproof ticket v1", begin like a command.
-			isFormat := slices.Contains([]string{"FORMAT.md", "PROTOCOL.md"}, d.Name())
+			isFormat := slices.Contains([]string{"FORMAT.md", "PROTOCOL.md"}, d.Name()) || strings.HasPrefix(name, "docs/spec/") ||
+				name == "docs/reference/complaints.md" || name == "docs/reference/evidence.md"
 			if word != "" && (!isFormat || word != call[1]) {
 				t.Errorf("%s has %q, but --help does not list %s", name, strings.Join(call, " "), word)
 			}

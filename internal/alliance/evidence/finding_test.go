@@ -113,9 +113,9 @@ func TestInventedOriginIsQuoted(t *testing.T) {
 	}
 }
 
-// The example in FORMAT.md is what the code makes.
+// The example in evidence.md is what the code makes.
 func TestFormatExample(t *testing.T) {
-	doc, err := os.ReadFile("FORMAT.md")
+	doc, err := os.ReadFile("../../../docs/reference/evidence.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -124,11 +124,11 @@ func TestFormatExample(t *testing.T) {
 		before, rest, ok1 := strings.Cut(string(doc), "```\n")
 		_, after, ok2 := strings.Cut(rest, "```\n")
 		if !ok1 || !ok2 {
-			t.Fatal("FORMAT.md has no example to replace")
+			t.Fatal("evidence.md has no example to replace")
 		}
-		writeGolden(t, "FORMAT.md", []byte(before+"```\n"+example+"```\n"+after))
+		writeGolden(t, "../../../docs/reference/evidence.md", []byte(before+"```\n"+example+"```\n"+after))
 	} else if !strings.Contains(string(doc), "```\n"+example+"```\n") {
-		t.Errorf("FORMAT.md does not have the example\n%s", example)
+		t.Errorf("evidence.md does not have the example\n%s", example)
 	}
 }
 

@@ -47,7 +47,7 @@ func TestTheDutchRegisterComesOutAsItWentIn(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// The register itself assigns the last two. README.md lists them all.
+	// The register itself assigns the last two. docs/reference/filing-items.md lists them all.
 	notHeld := []string{"lawful_basis_grouping", "process_index_url", "source_data_grouping", "tags", "org_id", "publication_dt"}
 	for _, file := range [][]byte{official, []byte(everyDutchKey)} {
 		in, err := csv.NewReader(bytes.NewReader(bytes.TrimPrefix(file, []byte("\uFEFF")))).ReadAll()

@@ -206,12 +206,12 @@ func TestParseNamesTheMistake(t *testing.T) {
 }
 
 func FuzzParse(f *testing.F) {
-	guide, err := os.ReadFile("FORMAT.md")
+	guide, err := os.ReadFile("../../../docs/reference/filing-format.md")
 	if err != nil {
 		f.Fatal(err)
 	}
 	example := strings.TrimPrefix(strings.Split(string(guide), "```")[1], "yaml")
-	if _, err := Parse("FORMAT.md", []byte(example)); err != nil {
+	if _, err := Parse("filing-format.md", []byte(example)); err != nil {
 		f.Fatal(err)
 	}
 	f.Add(example)

@@ -13,10 +13,10 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// TestFormatDocumentsEveryColumn holds FORMAT.md to the code: a section for each
+// TestFormatDocumentsEveryColumn holds columns.md to the code: a section for each
 // format, and each column that it knows.
 func TestFormatDocumentsEveryColumn(t *testing.T) {
-	data, err := os.ReadFile("FORMAT.md")
+	data, err := os.ReadFile("../../../docs/reference/columns.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -32,11 +32,11 @@ func TestFormatDocumentsEveryColumn(t *testing.T) {
 		names = append(names, f.Name)
 		section, ok := sections[f.Name]
 		if !ok || f.Title == "" || f.Files == "" {
-			t.Errorf("%s has no section in FORMAT.md, no title or no description of its files", f.Name)
+			t.Errorf("%s has no section in columns.md, no title or no description of its files", f.Name)
 		}
 		for _, column := range f.Known() {
 			if !strings.Contains(section, "`"+column+"`") {
-				t.Errorf("FORMAT.md, %s: says nothing of column %s", f.Name, column)
+				t.Errorf("columns.md, %s: says nothing of column %s", f.Name, column)
 			}
 		}
 	}

@@ -248,15 +248,15 @@ func TestLinePointsAtLongestKnownPath(t *testing.T) {
 	}
 }
 
-// TestFormatDocumentExample holds FORMAT.md's example to Format, byte for byte.
+// TestFormatDocumentExample holds drafts.md's example to Format, byte for byte.
 func TestFormatDocumentExample(t *testing.T) {
-	data, err := os.ReadFile("FORMAT.md")
+	data, err := os.ReadFile("../../../docs/reference/drafts.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, rest, _ := strings.Cut(string(data), "```yaml\n")
 	text, _, _ := strings.Cut(rest, "```")
-	drafts, err := draft.Parse("FORMAT.md", []byte(text))
+	drafts, err := draft.Parse("drafts.md", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}

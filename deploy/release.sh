@@ -75,9 +75,7 @@ deb() {
   install -D -m 644 -t "$root/lib/systemd/system" deploy/*.service deploy/*.timer
   # The unit of a hosted city is the same, with a user and a folder of its own.
   sed -E 's,^(User|StateDirectory)=cityproof,&-%i,; s,/var/lib/cityproof,&-%i,; s,^Description=.*,& of %i,' deploy/cityproof-node.service >"$root/lib/systemd/system/cityproof-node@.service"
-  install -D -m 644 -t "$root/usr/share/doc/cityproof/security" docs/security/*.md
-  install -D -m 644 -t "$root/usr/share/doc/cityproof/reference" docs/reference/*.md
-  install -D -m 644 -t "$root/usr/share/doc/cityproof" docs/*.md deploy/*.yaml deploy/*.conf deploy/*.cfg deploy/*.json deploy/*Caddyfile CHANGELOG.md SECURITY.md
+  bash deploy/manual.sh "$root/usr/share/doc/cityproof"
   install -m 644 "$1/LICENSE" "$root/usr/share/doc/cityproof/copyright"
   install -D -m 755 -t "$root/DEBIAN" deploy/debian/postinst deploy/debian/prerm
   sed "s/VERSION/$version/; s/ARCH/$2/" deploy/debian/control | awk -v name="$maintainer" '$1 == "Maintainer:" { $2 = name } 1' >"$root/DEBIAN/control"

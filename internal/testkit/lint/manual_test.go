@@ -4,6 +4,7 @@ import (
 	"io/fs"
 	"maps"
 	"os"
+	"os/exec"
 	"path"
 	"regexp"
 	"slices"
@@ -65,6 +66,37 @@ func TestHintsNameRealPages(t *testing.T) {
 		for _, m := range page.FindAllStringSubmatch(text, -1) {
 			if files[m[1]] == "" || m[2] != "" && !slices.Contains(anchorsOf(files[m[1]]), m[2]) {
 				t.Errorf("%s names %q, which does not exist", name, m[0])
+			}
+		}
+	}
+}
+
+func TestManualDoesNotLinkIntoTheCode(t *testing.T) {
+	for name, page := range readFiles(t, os.DirFS(testenv.Root(t)+"/docs"), ".md") {
+		for _, m := range linkTarget.FindAllStringSubmatch(page, -1) {
+			if link := m[1] + m[2]; within(path.Join("docs", path.Dir(name), link), "internal") {
+				t.Errorf("docs/%s links to %s: put what users look up into docs/reference", name, link)
+			}
+		}
+	}
+}
+
+func TestInstalledManualHasAllThatItNames(t *testing.T) {
+	_, err := exec.LookPath("bash")
+	testenv.Require(t, "bash", err == nil, "the program bash")
+	root, dir := testenv.Root(t), t.TempDir()
+	if out, err := exec.CommandContext(t.Context(), "bash", root+"/deploy/manual.sh", dir).CombinedOutput(); err != nil {
+		t.Fatalf("deploy/manual.sh: %v\n%s", err, out)
+	}
+	installed := os.DirFS(dir)
+	for _, problem := range brokenLinks(t, installed) {
+		t.Errorf("in what deploy/manual.sh installs, %s", problem)
+	}
+	installedPath := regexp.MustCompile(`/usr/share/doc/cityproof/([\w/-]+\.\w+)`)
+	for name, text := range readFiles(t, os.DirFS(root), ".md", ".service", ".timer", ".sh") {
+		for _, m := range installedPath.FindAllStringSubmatch(text, -1) {
+			if _, err := fs.Stat(installed, m[1]); err != nil {
+				t.Errorf("%s names %s, which deploy/manual.sh does not install", name, m[0])
 			}
 		}
 	}

@@ -59,6 +59,13 @@ type Form map[string][]string
 // Shown is a prefix of names in a Form.
 const Shown = "was:"
 
+// unseen is the prefix under which Fill marks an answer that a colleague has changed, and of which it has not told the officer.
+const unseen = "unseen:"
+
+// Hides reports whether Fill has marked a question so. If the page is shown again as it was sent, that question must
+// keep its Digest. Otherwise its old answer would count as her change.
+func (f Form) Hides(q *Question) bool { return f[unseen+q.Name] != nil }
+
 // Has reports whether the page showed a question.
 func (f Form) Has(q *Question) bool {
 	return f[Shown+q.Name] != nil || slices.ContainsFunc(q.Beside, f.Has)
@@ -91,7 +98,11 @@ type filling struct {
 // missing answer and a broken publication rule are mistakes too.
 func (b *Batch) Fill(p *Page, form Form, finish bool) Mistakes {
 	f := &filling{b, form, finish, map[string]string{}, Mistakes{}}
-	p.Each(func(q *Question) { f.before[q.Name] = b.Digest(q) })
+	p.Each(func(q *Question) {
+		if f.before[q.Name] = b.Digest(q); form[Shown+q.Name] != nil && firstOf(form[Shown+q.Name]) != f.before[q.Name] {
+			form[unseen+q.Name] = []string{}
+		}
+	})
 	derived, summary := b.derive(), b.summary()
 	for _, q := range p.Questions {
 		if p.ID != Texts || q.id != "reason" {
@@ -135,8 +146,10 @@ func (f *filling) take(q *Question, fresh bool) {
 		case now == shown && !fresh:
 		case f.before[q.Name] != shown && f.before[q.Name] != now && !fresh:
 			f.mistakes[q.Name] = f.l.Say("desk.wrong.colleague", "answer", f.l.List(f.Told(q)...))
+			delete(f.form, unseen+q.Name)
 			return
 		default:
+			delete(f.form, unseen+q.Name)
 			f.apply(q, values)
 		}
 		if problem == "" && f.finish && len(values) == 0 && f.isMissing(q) {

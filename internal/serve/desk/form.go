@@ -93,7 +93,7 @@ func (f *form) field(q *interview.Question, inner bool) *field {
 	} else if q.Widget != interview.Group && f.page == interview.Facts {
 		out.From = f.Batch.Source(q)
 	}
-	if f.unsaved {
+	if f.unsaved || f.sent.Hides(q) {
 		out.Shown = strings.Join(f.sent[interview.Shown+q.Name], "")
 	}
 	if out.Mistake != nil {

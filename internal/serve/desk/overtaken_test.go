@@ -16,9 +16,9 @@ func TestNobodysChangeIsOverwrittenUnnoticed(t *testing.T) {
 	open := func(home string) *tab { return newTab(t).visit(home + check).press(say("desk.page.what")) }
 
 	mine, discarding := open(o.home), o.visit(check)
-	open(other).fill(question, "Theirs.").press("Continue")
-	mine.fill(question, "Mine.").press("Continue").shows("meanwhile, to: Theirs.")
-	discarding.press(say("desk.discard")).shows(say("desk.overtaken")).press(say("desk.overtaken.look")).shows("Theirs.")
+	open(other).fill(question, "Theirs.", "How many", "9").press("Continue")
+	mine.fill(question, "Mine.").press("Continue").shows("meanwhile, to: Theirs.").press("Continue").shows("Mine.", "9 devices").press(say("desk.page.what"))
+	discarding.press(say("desk.discard")).shows(say("desk.overtaken")).press(say("desk.overtaken.look")).shows("Mine.")
 
 	withholding := func(home, law string) *tab {
 		b := newTab(t).visit(home + check).press(say("order.withhold"))
@@ -33,6 +33,6 @@ func TestNobodysChangeIsOverwrittenUnnoticed(t *testing.T) {
 		t.Error("the colleague's change is gone")
 	}
 	late.press(say("desk.overtaken.send")).sign()
-	o.ask("show", "dep/1").exit(t, 0, `Act "<b>" $1`, "Theirs.")
+	o.ask("show", "dep/1").exit(t, 0, `Act "<b>" $1`, "Mine.")
 	mine.press("Continue").shows(say("desk.error.changed"))
 }

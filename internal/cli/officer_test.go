@@ -71,7 +71,7 @@ func TestDeskAddsAnOfficerByTwoApprovals(t *testing.T) {
 	refuses(city, other, "more than the officers' keys")
 
 	newcomer := key("a newcomer", signingkey.Publisher)
-	number, err := membership.RequestKey(ctx, a.Profile(), "", city, newcomer)
+	number, err := membership.RequestKey(ctx, a.Profile(), "", city, newcomer, false)
 	must(t, err)
 	refuses("jp-minato", number, "more than the officers' keys")
 	for i, signer := range []*signingkey.Key{newcomer, key(city+" officer-1", signingkey.Publisher), key(city+" recovery", signingkey.Recovery)} {
@@ -116,7 +116,7 @@ func TestDeskAndCommandAskForAKeyAlike(t *testing.T) {
 			desk := &app.App{Now: func() time.Time { return alliancetest.FoundedAt.AddDate(0, 0, w.days) }, Rand: rand.Reader, Getenv: func(string) string { return w.settings },
 				Show: func(w profile.Warning) { shown = append(shown, w.Text) }}
 			defer desk.Nodes.Close()
-			number, err := membership.RequestKey(t.Context(), desk.Profile(), "", city, key)
+			number, err := membership.RequestKey(t.Context(), desk.Profile(), "", city, key, false)
 			if (err != nil) != c.fails || (shown != nil) != c.warns {
 				t.Fatalf("the desk gets %v and the warnings %q", err, shown)
 			}

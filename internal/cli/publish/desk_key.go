@@ -1,6 +1,7 @@
 package publish
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/ed25519"
@@ -111,7 +112,7 @@ func (o *access) Keep(key *signingkey.Key, passphrase string) error {
 	}
 	file := o.keyFile()
 	earlier, err := app.ReadLimited(file, maxSetting)
-	if err == nil && (o.seat == nil || !o.Key().Public.Equal(key.Public())) { // On a server, she could not delete the copy with her old passphrase.
+	if err == nil && (o.seat == nil || !bytes.Equal(o.Key().Public, key.Public())) { // On a server, she could not delete the copy with her old passphrase.
 		// The name comes from the content, so no other key is ever overwritten.
 		err = durable.WriteFile(fmt.Sprintf("%s.%.16s.old", file, o.keyVersion()), earlier, 0o600)
 	}
@@ -163,13 +164,16 @@ func (o *access) Find(ctx context.Context, n act.Number) (*desk.KeyChange, error
 	return &desk.KeyChange{Number: n, Adds: c.Adds, Retires: c.Retires, Reason: c.Reason, Spare: c.Spare, Signed: c.SignedBy(o.Key().Public), Approve: approve}, nil
 }
 
-// Officers implements desk.Keyring.
-func (o *access) Officers(ctx context.Context, city string) ([]*registryv1.PublisherKey, error) {
+// Entry implements desk.Keyring.
+func (o *access) Entry(ctx context.Context, city string) (*registryv1.Member, error) {
+	if !o.inAlliance() {
+		return nil, nil
+	}
 	_, m, err := membership.FindMember(ctx, o.a.Profile(), o.p.Root, city)
 	if err != nil {
 		return nil, err
 	}
-	return m.Entry.GetPublishers(), nil
+	return m.Entry, nil
 }
 
 // Retire implements desk.Keyring.

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"golang.org/x/net/http/httpguts"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/notify"
@@ -104,6 +105,9 @@ func (g *gateFlags) checkLogins(a *app.App) error {
 		return errors.New("--login-header and --proxy-secret-file go together: anybody could send the header alone")
 	}
 	if g.secretFile != "" {
+		if !httpguts.ValidHeaderFieldName(g.Header) {
+			return fmt.Errorf("%q is no name of a header: want for example X-Forwarded-Email", g.Header)
+		}
 		const least = 32
 		b, err := userfile.ReadText(g.secretFile, maxSetting)
 		if g.ProxySecret = strings.TrimSpace(string(b)); len(g.ProxySecret) < least || strings.ContainsAny(g.ProxySecret, "\r\n") {
@@ -149,6 +153,9 @@ func (g *gateFlags) run(ctx context.Context, a *app.App) error {
 	}
 	ended := make(chan error, 1)
 	go func() { ended <- serveLocally(ctx, listener, open) }()
+	if err := checkServable(ctx, a, g.Settings, g.City); err != nil && ctx.Err() == nil { // The node may only be starting.
+		g.Logger.Warn("nobody can publish yet: check the node, and --pilot or --node and --city", slog.Any("err", err))
+	}
 	for {
 		select {
 		case err := <-ended:

@@ -20,7 +20,7 @@ import (
 func gateSettings(dir string) (gate.Settings, error) {
 	s, err := gate.Folder(dir).Settings()
 	if err != nil {
-		return s, app.Usage(err, "give --dir the folder in which cityproof desks runs, as the user who runs it")
+		return s, app.Usage(err, "start cityproof desks first; then give its --dir, as the user who runs it")
 	}
 	return s, nil
 }
@@ -70,6 +70,7 @@ can sign only once the city has approved her new key.`,
 }
 
 // checkServable refuses an unknown city, the keeper of a registry, and an alliance that is taken for a pilot.
+// For a pilot, city may be empty.
 func checkServable(ctx context.Context, a *app.App, s gate.Settings, city string) error {
 	web, err := a.Nodes.Web(s.Node)
 	if err != nil {
@@ -79,8 +80,10 @@ func checkServable(ctx context.Context, a *app.App, s gate.Settings, city string
 	switch {
 	case err != nil && !client.IsNotFound(err):
 		return err
-	case s.City == "" && !v.IsPilot():
+	case s.City == "" && (!v.IsPilot() || strings.Count(s.Node, "/") > 2):
 		return app.Refused(fmt.Errorf("%s is no pilot", s.Node), "a member of an alliance that asks for it gets a gate of its own, with --node and --city")
+	case city == "":
+		return nil
 	case v != nil && (v.Terms.Registry.URL == s.NodeOf(city)+"/registry" || v.IsPilot() && v.Witness(city) != nil):
 		return errSecretariat
 	}

@@ -94,6 +94,9 @@ func VersionsOf(ctx context.Context, rd *Reader, r *index.Record, entry string, 
 		return nil, err
 	}
 	data.Caveats = slices.Concat(data.Caveats, successors, gaps)
+	if served := Served(rd, r.City); served != nil {
+		data.Caveats = append(data.Caveats, Caveat{Text: served})
+	}
 	chosen, err := chooseStep(rd, steps, all, entry, data)
 	if err != nil {
 		return nil, err

@@ -116,6 +116,7 @@ type Desk struct {
 // known is what the node last said.
 type known struct {
 	city     string
+	name     string // in the alliance's registry, or empty
 	records  []interview.Record
 	owned    map[declaration.Subject]bool // see changes.History.WasOwn
 	officers []ed25519.PublicKey
@@ -280,6 +281,10 @@ func (v *visit) city(age time.Duration) *interview.City {
 		ctx, cancel := context.WithTimeout(v.r.Context(), nodePatience)
 		defer cancel()
 		k.err = d.read(ctx, func(node *client.Client) error { return k.load(ctx, node) })
+		if k.err == nil && k.name == "" && d.opts.Keyring != nil {
+			entry, _ := d.opts.Keyring.Entry(ctx, k.city) // It is asked for again the next time.
+			k.name = entry.GetName()
+		}
 		k.at = time.Now()
 		k.stale = d.opts.Setup != nil && d.opts.Setup.Outdated(k.officers, isUnchecked(k.err))
 	}

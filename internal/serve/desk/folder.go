@@ -9,12 +9,14 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/goccy/go-yaml"
 
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office/workspace"
+	"github.com/cityproof/cityproof/internal/register/spelling"
 )
 
 // filesPage is the data of templates/files.html. It stands in for a file manager.
@@ -30,13 +32,12 @@ type filesPage struct {
 // workspaceLine is a line of cityproof.yaml.
 type workspaceLine struct{ Key, Value string }
 
-// bundle is a file with all that is named after it. It is deleted as a whole, because a draft
-// without its receipt would look unpublished, and one without its mark would look public.
+// bundle is a file with all that is named after it, or with as much of that as a search has found.
 type bundle struct {
 	Name      string
-	Files     []fs.DirEntry
+	Files     []string
+	Folders   []string
 	Discarded bool
-	Secret    bool
 }
 
 // showFiles is only for a served desk. On her own computer, the folder may hold anything.
@@ -60,6 +61,9 @@ func showFiles(v *visit) (err error) {
 	if answer == "ask" || answer == "delete" {
 		p.Bundles = slices.DeleteFunc(p.Bundles, func(b *bundle) bool { return !slices.Contains(v.r.PostForm["bundle"], b.Name) })
 	}
+	if p.Words != "" {
+		p.Bundles = slices.DeleteFunc(p.Bundles, func(b *bundle) bool { return !b.narrow(folder, p.Words) })
+	}
 	switch {
 	case answer == "download":
 		return sendFolder(v)
@@ -71,13 +75,14 @@ func showFiles(v *visit) (err error) {
 		err = deleteBundles(folder, p.Bundles)
 	case workspace.IsDraftName(back) && !folder.Exists(folder.File(back)):
 		err = folder.Rename(back+workspace.ExtDiscarded, back+workspace.ExtDraft)
-	case p.Words != "":
-		p.Bundles = slices.DeleteFunc(p.Bundles, func(b *bundle) bool { return !b.holds(folder, p.Words) })
 	}
 	if err = cmp.Or(err, takeDefaults(v, p)); err != nil {
 		v.Trouble, status = v.troubleOf("start.failed", err), http.StatusUnprocessableEntity
 	} else if answer == "delete" || answer == "defaults" || back != "" {
 		return v.goTo(v.Link("/files", "done", "1"))
+	}
+	if p.Words == "" && !p.Doomed { // Only an erasure is a reason to delete what the desk remembers of tables.
+		p.Bundles = slices.DeleteFunc(p.Bundles, func(b *bundle) bool { return b.Name[0] == '.' && b.Folders == nil })
 	}
 	const most = 200
 	p.Bundles, p.More = p.Bundles[:min(most, len(p.Bundles))], max(0, len(p.Bundles)-most)
@@ -99,35 +104,60 @@ func bundlesIn(folder workspace.Folder) (all []*bundle, _ error) {
 			all = append(all, byName[name])
 		}
 		b := byName[name]
-		b.Files, b.Secret = append(b.Files, e), b.Secret || path.Ext(e.Name()) == ".secret"
+		if e.IsDir() {
+			b.Folders = append(b.Folders, e.Name())
+		} else {
+			b.Files = append(b.Files, e.Name())
+		}
 		b.Discarded = b.Discarded || e.Name() == name+workspace.ExtDiscarded && !folder.Exists(folder.File(name))
 	}
 	return all, err
 }
 
-// holds reports whether a bundle has some words in a name or a text, whatever their case and spacing.
-func (b *bundle) holds(folder workspace.Folder, sought string) (found bool) {
-	for _, e := range b.Files {
-		_ = fs.WalkDir(os.DirFS(string(folder)), e.Name(), func(name string, _ fs.DirEntry, _ error) error {
-			content, _ := folder.ReadFile(name) // A subfolder has only its name.
-			r, err := receipt.Parse(content)
-			found = found || err == nil && holds(r.Body, sought) || strings.Contains(strings.ToLower(spaced(name+" "+string(content))), strings.ToLower(spaced(sought)))
+// HasSecret reports whether it has a withheld value.
+func (b *bundle) HasSecret() bool {
+	return slices.ContainsFunc(b.Files, func(name string) bool { return path.Ext(name) == ".secret" })
+}
+
+// narrow keeps the files that have some words in their name or their text, and reports whether there are any.
+func (b *bundle) narrow(folder workspace.Folder, sought string) bool {
+	finder, _ := spelling.NewFinder("*" + sought + "*") // It finds a phrase that is too long for the word lists, too.
+	var found []string
+	for _, top := range slices.Concat(b.Files, b.Folders) {
+		_ = fs.WalkDir(os.DirFS(string(folder)), top, func(name string, _ fs.DirEntry, _ error) error {
+			content, unread := folder.ReadFile(name) // It may be a subfolder.
+			if r, err := receipt.Parse(content); err == nil {
+				content = r.Body
+			}
+			if text := strings.NewReplacer(`\n`, " ", `\"`, `"`).Replace(string(content)); unread == nil && (finder.In(name) || utf8.Valid(content) && finder.In(text)) {
+				found = append(found, name)
+			}
 			return nil
 		})
 	}
-	return found
-}
-
-func deleteBundles(folder workspace.Folder, all []*bundle) (err error) {
-	for _, b := range all {
-		if workspace.IsDraftName(b.Name) && err == nil { // The draft goes first.
-			err = folder.Remove(folder.File(b.Name))
-		}
-		for i := 0; i < len(b.Files) && err == nil; i++ {
-			err = folder.Remove(b.Files[i].Name())
+	// Without its receipt a draft would look unpublished, and without its mark public.
+	for _, ext := range []string{workspace.ExtReceipt, workspace.ExtPending, workspace.ExtFilingsOnly} {
+		if draft := folder.File(b.Name); slices.Contains(found, b.Name+ext) && !slices.Contains(found, draft) && folder.Exists(draft) {
+			found = append(found, draft)
 		}
 	}
-	return err
+	b.Files, b.Folders = found, nil
+	return found != nil
+}
+
+func deleteBundles(folder workspace.Folder, all []*bundle) error {
+	for _, b := range all {
+		names := slices.Concat(b.Files, b.Folders)
+		if i := slices.Index(names, folder.File(b.Name)); i > 0 { // The draft goes first; see narrow.
+			names[0], names[i] = names[i], names[0]
+		}
+		for _, name := range names {
+			if err := folder.Remove(name); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 // takeDefaults reads the defaults of cityproof.yaml, and saves those of the form if it has them.

@@ -132,7 +132,12 @@ func (g *servedPilot) join(city string) (*tab, []string) {
 	b := browser(g.t).visit(link).press(say("served.open")).fill("Mail address", "Officer@"+city+".example", "Your invitation", link).press("Continue")
 	b.shows(say("served.warning")).lacks("this computer", say("invite.steps"))
 	codes := b.fill("What is your city called?", "Town "+city, "Passphrase", passphrase, "Once more", passphrase).press("Ask to join").codes()
-	b.press(say("start.sheet.done")).lacks(g.dir, say("desk.join.recovery")).tick(say("invite.compared")).press("Continue").shows("My desk")
+	b.press(say("start.sheet.done")).lacks(g.dir, say("desk.join.recovery"))
+	if len(g.desks()) == 1 { // A new desk goes on where this one was.
+		end(g.process)
+		g.start("--pilot", g.node)
+	}
+	b.tick(say("invite.compared")).press("Continue").shows("My desk")
 	g.await(city + "/log/final")
 	return b, codes
 }

@@ -62,7 +62,7 @@ func (v *visit) join(p *startPage) error {
 	answer := v.typed("answer")
 	switch unsent := p.Asked != nil && p.Asked.Send != nil; {
 	case answer == "printed" && (p.Asked == nil || v.typed("number") != p.Asked.Number.String()):
-		v.Trouble = &trouble{Text: v.Say("served.sheet.void")}
+		v.Trouble = &trouble{Text: v.Say("desk.join.failed")}
 	case answer == "printed" && unsent:
 		if err := p.Asked.Send(v.r.Context()); err != nil { // It may have arrived, so she must keep her sheets.
 			v.Trouble = v.invitationTrouble("desk.error.again", err)
@@ -101,6 +101,9 @@ func (v *visit) join(p *startPage) error {
 	status := http.StatusOK
 	if v.Trouble != nil {
 		status = http.StatusUnprocessableEntity
+	}
+	if v.Served != nil && p.Sent() == nil && v.desk.opts.Keyring.Key().Version != "" {
+		v.Notice = &notice{Text: v.Say("served.join.again")}
 	}
 	if p.Sent() != nil && !p.Asked.Pilot {
 		return v.show(status, "join", v.Say("desk.join.call"), p)

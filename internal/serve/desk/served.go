@@ -2,7 +2,6 @@ package desk
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -85,21 +84,24 @@ func firstServed(v *visit) error {
 	p, s := &v.desk.first, v.Served
 	ctx, cancel := context.WithTimeout(v.r.Context(), nodePatience)
 	defer cancel()
-	p.Language = cmp.Or(p.Language, v.Tag())
+	if p.Language == "" && takeLanguage(v, p) != nil { // A form may be older than this desk.
+		p.Language = v.Tag()
+	}
 	if s.Invitation != "" && !p.Invited {
 		p.Address = s.Invitation
 		err := takeInvitation(ctx, v.desk, p)
 		closed, isClosed := errors.AsType[*InvitationError](err)
+		isIn := isClosed && closed.Why == string(client.InvitationAdmitted) && isOfficer(ctx, v.desk)
 		switch {
-		case isClosed && closed.Why == string(client.InvitationAdmitted) && isOfficer(ctx, v.desk):
-			s.Invitation = "" // The desk was stopped after the admission.
+		case s.Asked != nil && (isIn || err == nil && !s.Asked.Pilot):
+			p.Invited, p.Name, p.Asked, s.Asked = true, s.City, s.Asked, nil
+			p.Asked.Trust = func(context.Context) error { return nil } // It was saved with the request.
+		case isIn:
+			s.Invitation = ""
 		case isClosed:
 			return Refuse(http.StatusForbidden, "served.join.over")
 		case err != nil:
 			return Refuse(http.StatusBadGateway, "desk.error.offline")
-		case s.Asked != nil && !s.Asked.Pilot:
-			p.Asked, s.Asked = s.Asked, nil
-			p.Asked.Trust = func(context.Context) error { return nil } // It was saved with the request.
 		}
 	}
 	if p.Invited {
@@ -117,6 +119,6 @@ func firstServed(v *visit) error {
 
 // isOfficer reports whether the registry has the person's key. Somebody else may have joined for the city.
 func isOfficer(ctx context.Context, d *Desk) bool {
-	all, _ := d.opts.Keyring.Officers(ctx, d.opts.Served.City) // Whoever has sent no request trusts no registry.
-	return slices.ContainsFunc(all, func(k *registryv1.PublisherKey) bool { return bytes.Equal(k.GetKey(), d.opts.Keyring.Key().Public) })
+	entry, _ := d.opts.Keyring.Entry(ctx, d.opts.Served.City) // Whoever has sent no request trusts no registry.
+	return slices.ContainsFunc(entry.GetPublishers(), func(k *registryv1.PublisherKey) bool { return bytes.Equal(k.GetKey(), d.opts.Keyring.Key().Public) })
 }

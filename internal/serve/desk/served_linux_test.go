@@ -73,6 +73,9 @@ func (g *servedOffice) publishes(t *testing.T) {
 	const table = "council-article-30.xlsx"
 	b := g.officer.by(t).visit(dorp+"bring").attach(say("desk.upload"), table, string(read(t, "testdata/"+table)))
 	b.press("Continue").press("Continue").press("Continue").typePassphrase(passphrase).sign()
+	if !bytes.Contains(read(t, g.dir+"/cities/nl-dorp/workspace/council-article-30.receipt"), []byte(`"Town nl-dorp"`)) {
+		t.Error("the accountable body lacks the name under which the city joined")
+	}
 	draft := g.colleague.by(t).draftPromise(dorp, "We count the herons.").shows(say("served.colleague")).lacks(say("desk.sign.button"))
 	signing := b.visit(draft.url.Path).typePassphrase(passphrase)
 	draft.load(signing.pressing(say("desk.sign.button"))).shows(say("served.colleague"))
@@ -158,6 +161,10 @@ func (g *servedOffice) managesFiles(t *testing.T) {
 	b := g.officer.by(t).draftPromise(dorp, "We count the swans.").press(say("desk.discard"))
 	b.visit(dorp+"files").fill(say("served.files.words"), "THE  herons").press(say("desk.search.button")).shows("promise.receipt").lacks("council-article", "promise-2")
 	b.tick("promise").press(say("served.files.delete")).shows("promise.yaml").press(say("served.files.delete")).lacks("promise.receipt", "promise.yaml")
+	b.fill(say("served.files.words"), "bodyworn caméras").tick("council").press(say("served.files.delete")).press(say("served.files.delete")).lacks("council-article-30.yaml")
+	if left, _ := filepath.Glob(g.dir + "/cities/nl-dorp/workspace/council*.receipts/*.receipt"); len(left) != 23 {
+		t.Errorf("%d of the table's further receipts are left, want all but one of 24", len(left))
+	}
 	b.press(say("served.files.restore")).visit(dorp).shows("swans")
 	b.visit(dorp+"files").fill("country's code", "Holland").press("Save").shows("this is not a country")
 	const office = "Office: #1\"'"
@@ -202,10 +209,16 @@ func (g *servedOffice) handsOver(t *testing.T) {
 		return b.tick(label).typeInto("retire-passphrase", passphrase).press(say("start.retire"))
 	}
 	first := g.officer.by(t)
+	recoverKey := func(b *tab, code string) *tab {
+		return b.visit(dorp+"start").typeInto("code", code, "anew-passphrase", passphrase, "anew-again", passphrase).press(say("start.recover.button"))
+	}
+	if recoverKey(first, g.own).status != http.StatusOK {
+		t.Fatal("her own sheet is refused")
+	}
 	next := g.add(first, "next@dorp.example")
 	first.press("Remove: officer@").shows("at least one officer").press("Make an officer: next@")
 	withSpare(find(first, makeKey(next.visit(dorp+"start").shows(say("served.warning")))).shows("served-2", say("served.approve")))
-	next.awaits(dorp+"start", say("start.accepted")).typeInto("code", g.own, "anew-passphrase", passphrase, "anew-again", passphrase).press(say("start.recover.button"))
+	recoverKey(next.awaits(dorp+"start", say("start.accepted")), g.own)
 	withSpare(retire(next.shows("served-2 (My key)"), "served-1"))
 	next.visit(dorp + "people").press("Remove: officer@").shows(say("served.people.key"))
 

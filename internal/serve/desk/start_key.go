@@ -35,8 +35,8 @@ type Keyring interface {
 	Keep(key *signingkey.Key, passphrase string) error
 	// Request asks the city's other officers to approve the key. Key then knows the number.
 	Request(ctx context.Context, key *signingkey.Key) error
-	// Officers returns the keys that the alliance's registry has for the city's officers.
-	Officers(ctx context.Context, city string) ([]*registryv1.PublisherKey, error)
+	// Entry returns what the alliance's registry has for the city. A lone city has nil.
+	Entry(ctx context.Context, city string) (*registryv1.Member, error)
 	// Retire is membership.RequestRetirement.
 	Retire(ctx context.Context, city string, ids []string, keys ...*signingkey.Key) (act.Number, error)
 	// Find fetches a colleague's request.
@@ -75,15 +75,16 @@ const deskLabel = "officer"
 // keyPage is the data of templates/start-key.html.
 type keyPage struct {
 	Key
-	Accepted bool
-	Offer    *Offer // what is trusted; nil if that is not known
-	Folder   string
-	Back     string
-	Answer   string // the button that was pressed
-	Code     string // as it was typed, if it was wrong
-	Change   *KeyChange
-	Officers []choice // by the ids of their keys; her own is chosen
-	Approved string   // the message that says how far a colleague's request has come
+	Accepted  bool
+	Offer     *Offer // what is trusted; nil if that is not known
+	Folder    string
+	Back      string
+	Answer    string // the button that was pressed
+	Code      string // as it was typed, if it was wrong
+	Change    *KeyChange
+	Officers  []choice // by the ids of their keys; her own is chosen
+	WasServed bool     // one of these is on a server, and this desk is not
+	Approved  string   // the message that says how far a colleague's request has come
 }
 
 // Encoded returns the public key as an operator enters it.
@@ -119,8 +120,9 @@ func (v *visit) start() error {
 	}
 	p.Key = d.opts.Keyring.Key()
 	if p.Accepted = d.accepts(p.Public); p.Accepted && p.InAlliance {
-		all, _ := d.opts.Keyring.Officers(v.r.Context(), v.CityID()) // Without the registry, no key can be retired.
-		for _, k := range all {
+		entry, _ := d.opts.Keyring.Entry(v.r.Context(), v.CityID()) // Without the registry, no key can be retired.
+		for _, k := range entry.GetPublishers() {
+			p.WasServed = p.WasServed || v.Served == nil && strings.HasPrefix(k.GetLabel(), act.ServedLabel)
 			p.Officers = append(p.Officers, choice{Value: declaration.KeyIDOf(k.GetKey()).String(), Label: words.Own(k.GetLabel(), ""), Chosen: bytes.Equal(k.GetKey(), p.Public)})
 		}
 	}
@@ -219,7 +221,7 @@ func (v *visit) takeKey(p *keyPage) (sheet *signingkey.Key, err error) {
 	case p.Answer == "recover":
 		key, err = v.broughtKey(signingkey.Publisher, passphrase)
 		// Readers would not learn that a server has any other key.
-		if err == nil && v.Served != nil && !now.Public.Equal(key.Public()) {
+		if err == nil && v.Served != nil && !bytes.Equal(now.Public, key.Public()) {
 			v.Trouble, p.Code = &trouble{Text: v.Say("served.recover")}, ""
 			return nil, nil
 		}
@@ -345,6 +347,6 @@ type sheetsPage struct {
 // showSheets answers the request that held the passphrase. No address leads to this page, and the
 // desk keeps nothing of it.
 func (v *visit) showSheets(p sheetsPage) error {
-	p.Day = v.Day(v.desk.opts.Now())
+	p.Day = v.Day(v.desk.opts.Now()) + v.desk.opts.Now().UTC().Format(" · 15:04 MST") // It tells a new spare key from the old one.
 	return v.show(http.StatusOK, "start-sheet", v.Say("start.sheet"), p)
 }

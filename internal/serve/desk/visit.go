@@ -181,12 +181,15 @@ func (v *visit) switchLanguage() error {
 // CityID returns the city's id, if it is known.
 func (v *visit) CityID() string { return cmp.Or(v.desk.opts.Workspace.City, v.desk.known.city) }
 
-// CityName returns the name that the city has published, or else its id.
+// CityName returns the name that the city has published, or else the one under which it joined, or its id.
 func (v *visit) CityName() words.Phrase {
 	for _, r := range slices.Backward(v.desk.known.records) {
 		if name := v.Own(r.Body.GetMember().GetNames()); name != nil {
 			return name
 		}
+	}
+	if name := v.desk.known.name; name != "" && name != v.CityID() {
+		return words.Own(name, "")
 	}
 	return describe.NameFromID(cmp.Or(v.CityID(), "Cityproof"))
 }

@@ -178,11 +178,13 @@ func TestNothingOutlivesARemoval(t *testing.T) {
 	const change = "POST /nl-dorp/people address=b@dorp.example&role="
 	s.wants(200, change+"officer", cookie...)
 	to, other := s.mailed(), s.loggedIn(city, "b@dorp.example")
+	s.wants(200, change, cookie...)
+	s.wants(200, "GET /nl-dorp/people", other...)
 	s.wants(200, change+"none", cookie...)
 	s.wants(200, change+"officer", cookie...)
 	s.wants(410, "POST "+to)
 	s.wants(403, "GET /nl-dorp/people", other...)
-	for _, bad := range []string{"", "root", "A <a@b.example>", "a@b.example,c@d.example", "a@b.example\r\nBcc: c@d.example", "a\u202e@b.example"} {
+	for _, bad := range []string{"", "root", "A <a@b.example>", "a@b.example,c@d.example", "a@b.example\r\nBcc: c@d.example", "a\u202e@b.example", "a@b.example\u200b"} {
 		s.wants(422, "POST /nl-dorp/people address="+url.QueryEscape(bad), cookie...)
 	}
 }

@@ -17,7 +17,6 @@ import (
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
-	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 // ProxyHeader carries Options.ProxySecret.
@@ -118,10 +117,10 @@ func (g *Gate) mailLink(ctx context.Context, in *words.Language, city, address, 
 	}
 	to, err := g.opts.Folder.Link(g.opts.URL, city, address, page, g.opts.Now().Add(life))
 	if err == nil {
-		err = server.Send(ctx, "", "Cityproof: "+in.Text("desk.name", "city", describe.NameFromID(city)), text+"\n\n"+to+"\n")
+		err = server.Send(ctx, "", "Cityproof: "+in.Text("desk.name", "city", city), text+"\n\n"+to+"\n")
 	}
 	if err != nil && !errors.Is(err, ErrStranger) {
-		g.opts.Logger.Error("a link was not mailed; cityproof desks link makes one", slog.String("city", city), slog.Any("err", err))
+		g.opts.Logger.Error("a link was not mailed; cityproof desks link makes one", slog.String("city", city), slog.String("person", address), slog.Any("err", err))
 	}
 	return err == nil
 }

@@ -89,7 +89,7 @@ func ParseAddress(text string) (string, error) {
 		}
 		return r
 	}, strings.TrimSpace(text))
-	if parsed, err := mail.ParseAddress(text); err != nil || parsed.Address != text || notify.CheckAddresses(text) != nil || strings.Map(words.Inert, text) != text {
+	if parsed, err := mail.ParseAddress(text); err != nil || parsed.Address != text || notify.CheckAddresses(text) != nil || strings.ContainsFunc(text, func(r rune) bool { return !unicode.IsPrint(r) }) {
 		return "", errAddress
 	}
 	return text, nil
@@ -166,6 +166,9 @@ func (g *Gate) changePeople(v *visit, p *peoplePage) error {
 		}
 		if isNew = s.find(address) == nil; isNew && (!g.limits.allow("adds "+v.City, maxPeople) || !g.limits.allow("added "+v.City+address, maxTries)) {
 			return errOften
+		}
+		if role == "" && !isNew && s.find(address).Officer { // Adding her again changes nothing.
+			role = "officer"
 		}
 		s.put(address, role == "officer")
 		return os.RemoveAll(filepath.Join(g.opts.Folder.home(v.City, address), invitationFile))

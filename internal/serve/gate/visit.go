@@ -111,5 +111,5 @@ func (v *visit) Languages() (all []words.Link) {
 
 // DeskOf names a city's desk.
 func (v *visit) DeskOf(city string) words.Phrase {
-	return v.Say("desk.name", "city", describe.NameFromID(cmp.Or(city, "Cityproof")))
+	return v.Say("desk.name", "city", cmp.Or(city, "Cityproof"))
 }

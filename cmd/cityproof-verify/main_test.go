@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
+	"github.com/cityproof/cityproof/internal/testkit/vectors"
 )
 
 const frozen = "../../integration/testdata/frozen/"
@@ -60,4 +61,11 @@ func TestWrongUsageGivesNoVerdict(t *testing.T) {
 			t.Errorf("run(%q) = %d, want %d\n%s%s", args, got, exitUsage, &out, &errOut)
 		}
 	}
+}
+
+func TestVectors(t *testing.T) {
+	vectors.OfCommand(t, func(t *testing.T, args ...string) (int, string) {
+		var out strings.Builder
+		return run(args, &out, t.Output()), out.String()
+	})
 }

@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -30,7 +31,7 @@ func (m mutant) mutate(root string) (string, error) {
 
 func TestMutantsFitTheSource(t *testing.T) {
 	root := testenv.Root(t)
-	for _, m := range mutants {
+	for _, m := range slices.Concat(mutants, mutantsOfTheVerifier()) {
 		if _, err := m.mutate(root); err != nil {
 			t.Error(err)
 		}
@@ -124,10 +125,10 @@ func (m mutant) test(t *testing.T, root string, packages []string, run string) (
 	if err := errors.Join(os.WriteFile(mutated, []byte(text), 0o600), os.WriteFile(overlay, list, 0o600)); err != nil {
 		t.Fatal(err)
 	}
-	args := append([]string{"test", "-failfast", "-vet=off", "-short", "-count=1", "-timeout=90s", "-run", run}, packages...)
+	args := append([]string{"test", "-failfast", "-vet=off", "-ldflags=-w", "-short", "-count=1", "-timeout=90s", "-run", run}, packages...)
 	cmd := exec.Command("go", args...)
 	cmd.Dir = root
-	cmd.Env = append(os.Environ(), "CITYPROOF_MUTANTS=", testenv.LongVar+"=1", "GOFLAGS=-overlay="+overlay) // also for the programs that tests build
+	cmd.Env = append(os.Environ(), "CITYPROOF_MUTANTS=", testenv.LongVar+"=1", "GOFLAGS="+os.Getenv("GOFLAGS")+" -overlay="+overlay) // also for the programs that tests build
 	out, err := cmd.CombinedOutput()
 	return string(out), err
 }

@@ -30,6 +30,17 @@ for (const { name, root, trust, receipt, replace = ["", ""], want } of JSON.pars
   });
 }
 
+const vector = (name) => readFileSync("../../docs/spec/vectors/" + name);
+
+for (const { kind, root, trust, file, verdict } of JSON.parse(vector("index.json"))) {
+  if (kind !== "keys" && kind !== "receipt") continue;
+  test(file, async () => {
+    const opening = trust ? forLog(vector(trust)) : forAlliance(vector(root)).catch(() => forPilot(vector(root)));
+    const { answer } = await opening.then((verify) => verify(vector(file)), () => ({ answer: "refused" }));
+    assert.equal(answer.replace("untold", "could not tell"), verdict);
+  });
+}
+
 test("only forPilot takes a pilot", async () => {
   const root = readFileSync("../testdata/pilot-root.json");
   const receipt = readFileSync("../testdata/pilot.receipt", "utf8");

@@ -359,5 +359,5 @@ func TestFormatShowsAnAct(t *testing.T) {
 	a := c.ActWith(t, roll, act.Change, func(m *registryv1.Act) {
 		m.Previous, m.Reason, m.Checkpoint = first[:], new("officer-2 has left"), nil
 	}, c.Keys("officer-1", "officer-3", "recovery")...)
-	alliancetest.CheckExample(t, "FORMAT.md", a.Envelope.Payload)
+	alliancetest.CheckExample(t, "../../../docs/spec/registry.md", a.Envelope.Payload)
 }

@@ -199,15 +199,14 @@ func FuzzParse(f *testing.F) {
 
 func TestFormatShowsAnAuthority(t *testing.T) {
 	a := found(t, 4)
-	alliancetest.CheckExample(t, "FORMAT.md", text(t, a, a.Witnesses()[:3]...))
+	alliancetest.CheckExample(t, "../../../docs/spec/README.md", text(t, a, a.Witnesses()[:3]...))
 }
 
 func TestFormatOfTheRosterShowsAStanding(t *testing.T) {
-	const doc = "../roster/FORMAT.md"
 	a := found(t, 4)
 	c := a.Cities[kanaalstad].Edit(func(m *registryv1.Member) { m.Publishers = m.Publishers[:1] })
 	a.Do(c, act.Change, kanaalstad+" officer-1", kanaalstad+" recovery")
 	a.End(c, 40, proof.LeafHash(nil))
-	alliancetest.CheckExample(t, doc, a.Registry.Entries[len(a.Registry.Entries)-1])
-	alliancetest.CheckExample(t, doc, a.Roster.Prove(kanaalstad).Standing)
+	alliancetest.CheckExample(t, "../../../docs/spec/registry.md", a.Registry.Entries[len(a.Registry.Entries)-1])
+	alliancetest.CheckExample(t, "../../../docs/spec/README.md", a.Roster.Prove(kanaalstad).Standing)
 }

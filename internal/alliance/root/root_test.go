@@ -148,5 +148,5 @@ func FuzzParse(f *testing.F) {
 }
 
 func TestFormatShowsAVersion(t *testing.T) {
-	alliancetest.CheckExample(t, "FORMAT.md", format(t, first(t)))
+	alliancetest.CheckExample(t, "../../../docs/spec/README.md", format(t, first(t)))
 }

@@ -15,25 +15,25 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// example is the declaration of FORMAT.md.
+// example is the declaration of the specification.
 func example(t *testing.T) (body, payload, entry string) {
 	t.Helper()
 	payload = string(sampleStatement(t, declaration.Notice).Format())
 	return string(sampleBytes(t, declaration.Notice)), payload, string(sign(t, []byte(payload), 1).Format())
 }
 
-// TestFormatExample checks the example of FORMAT.md as its reader would: with
+// TestFormatExample checks the example of the specification as its reader would: with
 // SHA-256, Ed25519, base64 and a JSON parser, and nothing of ours. Then it holds
 // the example to what the package writes.
 func TestFormatExample(t *testing.T) {
-	doc, err := os.ReadFile("FORMAT.md")
+	doc, err := os.ReadFile("../../../docs/spec/README.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	block := func(name string) string {
 		m := regexp.MustCompile("(?s)" + regexp.QuoteMeta(name) + ":\n\n```[a-z]*\n(.*?)\n```\n").FindSubmatch(doc)
 		if m == nil {
-			t.Fatalf("FORMAT.md has no block %q", name)
+			t.Fatalf("the specification has no block %q", name)
 		}
 		return string(m[1])
 	}
@@ -85,6 +85,6 @@ func TestFormatExample(t *testing.T) {
 		t.Errorf("the package writes otherwise:\n%s\n%s\n%s", wantBody, wantPayload, wantEntry)
 	}
 	if want := hex.EncodeToString(testSeed(1)); !strings.Contains(string(doc), want) {
-		t.Errorf("FORMAT.md does not publish the key's seed %s", want)
+		t.Errorf("the specification does not publish the key's seed %s", want)
 	}
 }

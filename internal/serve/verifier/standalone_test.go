@@ -21,6 +21,7 @@ func TestStandalone(t *testing.T) {
 	if err := os.WriteFile(page, verifier.Standalone(), 0o600); err != nil {
 		t.Fatal(err)
 	}
+	run(t, "vectors.js", map[string]any{"page": page})
 	w := newWorld(t)
 	files := map[string]string{"root 1": w.rootFile(), "trust": w.trustFile(), "usurped": usurped(w)}
 	files["policy"], files["quorum"], files["no quorum"] = w.trustWith(w.policy()), w.seenBy(0b0111), w.seenBy(0b1110)

@@ -10,7 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// The examples in FORMAT.md, here and in package proof, are what the code makes.
+// The examples in the specification are what the code makes.
 func TestFormatExamples(t *testing.T) {
 	p := newParty(t)
 	var leaves []proof.Hash
@@ -39,8 +39,7 @@ func TestFormatExamples(t *testing.T) {
 	}
 
 	for name, examples := range map[string][]string{
-		"FORMAT.md":          {string(note), checkpoint.FormatVKey(p.logEd.Key()), checkpoint.FormatVKey(p.w1.Key())},
-		"../proof/FORMAT.md": {string(file)},
+		"../../../docs/spec/README.md": {string(note), string(file), checkpoint.FormatVKey(p.logEd.Key()), checkpoint.FormatVKey(p.w1.Key())},
 	} {
 		doc, err := os.ReadFile(name)
 		if err != nil {

@@ -1,0 +1,71 @@
+package vectors
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+// Vector is an item of docs/spec/vectors/index.json. The README beside that file explains it.
+type Vector struct {
+	Name    string   `json:"name"`
+	Kind    string   `json:"kind"`
+	Root    string   `json:"root,omitempty"`
+	Trust   string   `json:"trust,omitempty"`
+	File    string   `json:"file"`
+	Verdict string   `json:"verdict"`
+	Check   string   `json:"check,omitempty"`
+	MLDSA   bool     `json:"ml_dsa,omitempty"`
+	Date    string   `json:"date,omitempty"`
+	Entries []string `json:"entries,omitempty"`
+}
+
+// Updating reports whether the test is to rewrite its files.
+func Updating() bool { return *update }
+
+// OfSpec runs a subtest for each of the specification's vectors of logs, or for each of the others. Their paths are whole.
+func OfSpec(t *testing.T, logs bool, try func(*testing.T, Vector)) {
+	t.Helper()
+	dir := filepath.Join(testenv.Root(t), "docs", "spec", "vectors")
+	var all []Vector
+	b, err := os.ReadFile(filepath.Join(dir, "index.json"))
+	err = cmp.Or(err, json.Unmarshal(b, &all))
+	if all = slices.DeleteFunc(all, func(v Vector) bool { return (v.Kind == "log") != logs }); err != nil || len(all) == 0 {
+		t.Fatalf("there are no vectors: %v", err)
+	}
+	for _, v := range all {
+		name := path.Base(v.File)
+		for _, file := range []*string{&v.Root, &v.Trust, &v.File} {
+			if *file != "" {
+				*file = filepath.Join(dir, *file)
+			}
+		}
+		t.Run(name, func(t *testing.T) { try(t, v) })
+	}
+}
+
+// OfCommand runs a verifying command on the vectors, with --json. It returns its exit code and its standard output.
+func OfCommand(t *testing.T, run func(t *testing.T, args ...string) (code int, out string)) {
+	t.Helper()
+	OfSpec(t, false, func(t *testing.T, v Vector) {
+		keys := "--root=" + v.Root
+		if v.Root == "" {
+			keys = "--trust=" + v.Trust
+		}
+		code, out := run(t, v.File, keys, "--json")
+		if want, isVerdict := map[string]int{"true": 0, "false": 1, "could not tell": 3}[v.Verdict]; isVerdict && code != want || !isVerdict && (code == 0 || out != "") {
+			t.Errorf("exit code %d, want %s\n%s", code, v.Verdict, out)
+		}
+		if _, date, _ := strings.Cut(out, `"dated": "`); v.Kind == "date" && fmt.Sprintf("%.20s", date) != v.Date {
+			t.Errorf("the date is %.20q, want %q", date, v.Date)
+		}
+	})
+}

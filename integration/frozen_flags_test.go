@@ -37,7 +37,7 @@ func (r release) help(command string, flags ...string) (text string, ok bool) {
 
 var (
 	flagInHelp     = regexp.MustCompile(`(?m)^  (?:(-\w), |    )(--[\w-]+)( \S+)?(?:  |$)`)
-	commandsInHelp = regexp.MustCompile(`(?m)^Available Commands:\n((?:  .*\n)+)`)
+	commandsInHelp = regexp.MustCompile(`(?m)^(?:\w+ Commands|Commands for .*):\n((?:  .*\n)+)`)
 	usageInHelp    = regexp.MustCompile(`(?m)^Usage:\n.*`)
 	flagFact       = regexp.MustCompile(`^(--[\w-]+)(?: (-\w))?(?: (\w+))?$`)
 )
@@ -70,7 +70,7 @@ func listCommands(t *testing.T, r release) factList {
 				list.add(command, fact)
 			}
 		}
-		if below := commandsInHelp.FindStringSubmatch(text); below != nil {
+		for _, below := range commandsInHelp.FindAllStringSubmatch(text, -1) {
 			for line := range strings.Lines(below[1]) {
 				visit(command + " " + strings.Fields(line)[0])
 			}

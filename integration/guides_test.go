@@ -189,8 +189,7 @@ func (h helpTexts) unknownIn(t *testing.T, call []string) string {
 	n := 1
 	for ; n < len(call) && subcommand.MatchString(call[n]); n++ {
 		help := h.of(t, call[:n])
-		_, commands, _ := strings.Cut(help, "\nAvailable Commands:")
-		commands, _, _ = strings.Cut(commands, "\n\n")
+		commands := strings.Join(commandsInHelp.FindAllString(help, -1), "")
 		if strings.Contains(commands, "\n  "+call[n]+" ") {
 			continue
 		}

@@ -26,18 +26,12 @@ func rootCommand(a *app.App) *cobra.Command {
 data it uses, in the city's public log. It also checks any city's log without
 trusting the server.
 
-To begin:     try
-To publish:   desk  keygen  key  new  codes  validate  publish  amend
-              withdraw  reinstate  erase  resend  desks
-To check:     show  history  verify  receipt  audit  watch
-To ask:       search  changes  diff  query  dossier
-To oversee:   commitments  findings  scores  rules
-To complain:  complaint
-To move data: import  export  archive  observe
-An alliance:  use  join-request  member  alliance  evidence
-
 Exit codes: 0 true or done, 1 verification failed or refused, 2 usage, 3 could
-not tell.`,
+not tell.` + app.AboutManual,
+		Example: `  cityproof try
+  cityproof publish camera.yaml
+  cityproof use log.kanaalstad.example
+  cityproof search camera`,
 	}
 	cmd.AddCommand(publish.Commands(a)...)
 	cmd.AddCommand(check.Commands(a, oversee.Score)...)
@@ -45,6 +39,10 @@ not tell.`,
 	cmd.AddCommand(check.ComplaintCommand(a, publish.ComplaintCommands(a)...))
 	cmd.AddCommand(alliance.Commands(a, oversee.ReportCommand(a))...)
 	cmd.AddCommand(manCommand())
+	app.Group(cmd, "a city's officers", "try desk keygen key new codes validate publish amend withdraw reinstate approve reveal erase resend import filing")
+	app.Group(cmd, "residents, journalists and auditors", "use show history verify receipt audit watch search changes diff query export dossier complaint commitments")
+	app.Group(cmd, "an alliance's members and secretariat", "join-request member alliance evidence findings scores rules archive")
+	app.Group(cmd, "operators and developers", "desks observe schema fmt")
 	takeAddresses(a, cmd)
 	retired.Apply(a, cmd)
 	return cmd

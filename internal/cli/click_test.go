@@ -19,7 +19,7 @@ func TestTypedNamePrintsHelpAndFailedClickWaits(t *testing.T) {
 		in := strings.NewReader("\n")
 		a := &app.App{In: in, Out: &out, Err: &out, Terminal: true, Now: time.Now, Getenv: func(string) string { return noFolder }}
 		code := cli.Run(t.Context(), a, launch.Start{OS: "windows", Args: []string{"cityproof.exe"}, Terminal: true, ByExplorer: clicked})
-		want := map[bool]string{false: "Available Commands", true: noFolder}[clicked]
+		want := map[bool]string{false: "Commands for", true: noFolder}[clicked]
 		if waited := in.Len() == 0; (code != 0) != clicked || waited != clicked || !strings.Contains(out.String(), want) {
 			t.Errorf("clicked %v: exits %d, waited %v, and says\n%s", clicked, code, waited, &out)
 		}

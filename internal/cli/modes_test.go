@@ -124,9 +124,8 @@ func (b *flagBench) commands(path string, all map[string][]string) {
 			all[path] = append(all[path], m[1]+strings.Repeat("=", len(m[2])))
 		}
 	}
-	_, below, _ := strings.Cut(usage, "Available Commands:\n")
-	for line := range strings.Lines(below) {
-		if name := strings.Fields(line)[0]; name != "completion" { // Cobra's own
+	for _, name := range commandsIn(usage) {
+		if name != "completion" { // Cobra's own
 			b.commands(strings.TrimSpace(path+" "+name), all)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"runtime/debug"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -24,6 +25,10 @@ func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string
 		Use: "version", Short: "Print the version", Args: cobra.NoArgs,
 		Run: func(*cobra.Command, []string) { a.Say("%s %s", program.Name(), program.Version) },
 	})
+	const everybody = "everybody"
+	Group(program, everybody, "version")
+	program.SetHelpCommandGroupID(everybody)
+	program.SetCompletionCommandGroupID(everybody)
 	program.SetFlagErrorFunc(func(c *cobra.Command, err error) error {
 		return Usage(err, c.CommandPath()+" --help shows the options")
 	})
@@ -59,6 +64,23 @@ func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string
 		fmt.Fprintln(a.Err, a.Fit("hint: "+hint))
 	}
 	return code
+}
+
+// AboutManual ends the description of a program.
+const AboutManual = `
+
+The manual is in docs/ of the source, and the Debian package installs it in
+/usr/share/doc/cityproof. Begin with README.md.`
+
+// Group lists some of a program's commands, as in "show verify", under those who type them.
+func Group(program *cobra.Command, who, names string) {
+	program.AddGroup(&cobra.Group{ID: who, Title: "Commands for " + who + ":"})
+	listed := strings.Fields(names)
+	for _, c := range program.Commands() {
+		if slices.Contains(listed, c.Name()) {
+			c.GroupID = who
+		}
+	}
 }
 
 // release is set by deploy/release.sh, so that a program names the same version as its package.

@@ -16,11 +16,19 @@ func Main(ctx context.Context, a *app.App, args []string, extra ...*cobra.Comman
 	cmd := &cobra.Command{
 		Use:   "cityproof-node",
 		Short: "One city's node: publishes signed declarations in a log that anybody can check",
+		Long: `cityproof-node runs one city's node, which publishes signed declarations in a
+log that anybody can check.` + app.AboutManual,
+		Example: `  cityproof-node demo --once
+  cityproof-node init --city xx-test --url http://localhost:8080 --dir node
+  cityproof-node run --config node/node.yaml`,
 	}
 	cmd.AddCommand(runCommand(a), checkCommand(a), initCommand(a), keysCommand(a), publisherCommand(a),
 		fsckCommand(a), backupCommand(a), restoreCommand(a), adoptCommand(a), moveStoreCommand(a), witnessesCommand(a), hostCommand(a))
 	cmd.AddCommand(pilotCommand(a), leavePilotCommand(a), movePilotCommand(a), inviteCommand(a), testAlertsCommand(a))
 	cmd.AddCommand(extra...)
+	app.Group(cmd, "newcomers", "demo")
+	app.Group(cmd, "a node's operator", "init run check keys publisher witnesses host test-alerts fsck backup restore adopt move-store")
+	app.Group(cmd, "a pilot's operator", "pilot invite move-pilot leave-pilot")
 	return a.Execute(ctx, cmd, args, explain, modes()...)
 }
 

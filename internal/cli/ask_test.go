@@ -106,3 +106,15 @@ func TestI10AskTrustsNoServer(t *testing.T) {
 	log.Entries[3] = log.Entries[0]
 	w.do("changes").exit(t, 1, "false data")
 }
+
+func TestT38QueryWritesCSV(t *testing.T) {
+	t.Parallel()
+	w, _ := askWorld(t)
+	r := w.do("query", "--csv", "--limit=1", `SELECT '=1+1' AS "@a", -2 AS b, NULL AS c, x'0aff' AS d, 'x,y' AS e FROM city`)
+	r.exit(t, 0, "raise --limit")
+	if want := "'@a,b,c,d,e\n'=1+1,-2,,0aff,\"x,y\"\n"; r.out != want {
+		t.Errorf("query --csv prints %q, want %q", r.out, want)
+	}
+	w.columns = 80
+	w.do("query", "--csv", "SELECT name FROM deployment").exit(t, 1, "control characters")
+}

@@ -39,6 +39,7 @@ func readingModes() []app.Mode {
 		{On: "watch", When: app.With("once"), Idle: "every", Why: "--once asks only once"},
 		{On: "watch", When: app.With("node trust"), Idle: "amber red", Why: "only a log in an alliance has lights"},
 		{On: "changes", When: app.With("by"), Idle: "limit lang", Why: "--by counts all changes, and words none"},
+		{On: "query", When: app.With("json"), Idle: "csv", Why: "--json chooses the format"},
 		{On: "evidence show", When: app.With("node"), Idle: "root", Why: "the proof is taken from --node unchecked; cityproof evidence verify checks it"},
 		{On: "rules, rules export", When: app.With("book shipped version"), Idle: "node trust root workspace as-of", Why: "the book is named, so no register is read"},
 		{On: "rules, rules export", When: always, Idle: "organisations-file", Why: "the rule book names no organisation"},

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"bytes"
 	"context"
 	"encoding/hex"
 	"errors"
@@ -12,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/drafting/spreadsheet"
 )
 
 func queryCommand(a *app.App) *cobra.Command {
@@ -20,6 +22,7 @@ func queryCommand(a *app.App) *cobra.Command {
 		limit   int
 		timeout time.Duration
 		asJSON  bool
+		asCSV   bool
 	)
 	cmd := &cobra.Command{
 		Use:   "query SQL",
@@ -44,6 +47,7 @@ The table city has the heads. To list the columns of a view:
 	cmd.Flags().IntVar(&limit, "limit", 10_000, "show at most `n` rows; 0 for all")
 	cmd.Flags().DurationVar(&timeout, "timeout", 10*time.Second, "stop the query after this `time`")
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print JSON")
+	cmd.Flags().BoolVar(&asCSV, "csv", false, "print CSV; a text that looks like a formula gets an apostrophe")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		return r.Use(cmd.Context(), a, func(x *index.Index) error {
 			ctx, cancel := context.WithTimeout(cmd.Context(), timeout)
@@ -56,12 +60,33 @@ The table city has the heads. To list the columns of a view:
 				return err
 			case asJSON:
 				return a.PrintResult(map[string]any{"columns": t.Columns, "rows": append([][]any{}, t.Rows...), "more": t.More})
+			case asCSV:
+				err = printCSV(a, t)
+			default:
+				printTable(a, t)
 			}
-			printTable(a, t)
-			return nil
+			if t.More {
+				a.Note("warning: only the first %s shown; raise --limit", term.Count(len(t.Rows), "row is", "rows are"))
+			}
+			return err
 		})
 	}
 	return cmd
+}
+
+func printCSV(a *app.App, t *index.Table) error {
+	for _, row := range t.Rows {
+		for i, value := range row {
+			if blob, ok := value.([]byte); ok {
+				row[i] = hex.EncodeToString(blob)
+			}
+		}
+	}
+	var out bytes.Buffer
+	if err := spreadsheet.WriteAll(spreadsheet.NewCSV(&out, t.Columns, spreadsheet.ForPrograms), t.Rows); err != nil {
+		return err
+	}
+	return a.Exact(out.Bytes())
 }
 
 func printTable(a *app.App, t *index.Table) {
@@ -86,7 +111,4 @@ func printTable(a *app.App, t *index.Table) {
 		}
 	}
 	term.Columns(a.Out, rows)
-	if t.More {
-		a.Note("warning: only the first %s shown; raise --limit", term.Count(len(t.Rows), "row is", "rows are"))
-	}
 }

@@ -41,6 +41,9 @@ type position struct {
 // or at the first error. The empty position is the log's beginning. Where there are witnesses, the
 // end is the newest final head. Anchors and entries that don't count are left out.
 //
+// A maintenance page is an error that does not wrap ErrFalse. What a member's node fails to serve
+// is read from the witnesses' mirrors.
+//
 // Save the position that it returns, also with an error: it stands before the first entry that each
 // has not accepted. The next call proves that the log still begins with what was read.
 func (l *Log) Follow(ctx context.Context, from []byte, each func(Entry) error) ([]byte, error) {
@@ -52,18 +55,19 @@ func (l *Log) Follow(ctx context.Context, from []byte, each func(Entry) error) (
 	at.Log.Statements = at.Statements
 	live, err := audit.Resume(*at.Log)
 	news := &backlog{next: at.Next}
+	files := client.NewLogReader(&mirrored{log: l})
 	if err == nil && at.Next < live.Size() {
 		err = live.Replay(news.add)
 	}
 	if err == nil {
-		err = l.readFinal(ctx, live, news.add)
+		err = l.readFinal(ctx, files, live, news.add)
 	}
 	if err = cmp.Or(err, news.err); err != nil {
 		return from, explain(err)
 	}
 	at.Log, at.Next = new(live.Position()), live.Size()
 	witnessed := l.opts.Root != nil || l.trust.Policy != nil
-	err = news.drain(ctx, l, func(r *client.Record) error {
+	err = news.drain(ctx, l, files, func(r *client.Record) error {
 		s := r.Statement
 		return each(Entry{r.Index, s.Subject.String(), s.Revision, string(s.Operation), s.DeclaredAt, r.Raw, witnessed})
 	})
@@ -75,18 +79,18 @@ func (l *Log) Follow(ctx context.Context, from []byte, each func(Entry) error) (
 }
 
 // readFinal brings live up to the newest head that has all the signatures which the caller asks for.
-func (l *Log) readFinal(ctx context.Context, live *audit.Live, each func(audit.Entry)) (err error) {
+func (l *Log) readFinal(ctx context.Context, files *client.LogReader, live *audit.Live, each func(audit.Entry)) (err error) {
 	if l.registry == nil {
-		note, final := remote.LoneFinal(ctx, l.trust, l.files)
+		note, final := remote.LoneFinal(ctx, l.trust, files)
 		if l.trust.Policy == nil {
-			note, err = l.files.Checkpoint(ctx)
+			note, err = files.Checkpoint(ctx)
 		} else if !final {
 			err = errors.New("the node shows no head that the trust file's witnesses have signed; " + receipt.OutdatedAdvice)
 		}
 		if err != nil {
 			return err
 		}
-		return live.UpdateOwn(ctx, nil, l.trust, l.files, note, each)
+		return live.UpdateOwn(ctx, nil, l.trust, files, note, each)
 	}
 	for range 3 { // By a registry that is older than the head, a stopped key's entries would count.
 		if err := l.updateKeys(ctx); err != nil {
@@ -97,7 +101,7 @@ func (l *Log) readFinal(ctx context.Context, live *audit.Live, each func(audit.E
 			return cmp.Or(err, errors.New("the witnesses show no final head of this log yet; try again later"))
 		}
 		if l.roster.Size() >= head.City.Registry.Head.Size {
-			return live.Update(ctx, l.roster, l.roster.Member(l.opts.City), l.files, head.Trimmed.Checkpoint, each)
+			return live.Update(ctx, l.roster, l.roster.Member(l.opts.City), files, head.Trimmed.Checkpoint, each)
 		}
 	}
 	return errors.New("the witnesses show a registry that is older than the log's head; try again later")
@@ -122,11 +126,11 @@ func (b *backlog) add(e audit.Entry) {
 }
 
 // drain hands the entries to each with their bodies. After an error, the one that failed is the first.
-func (b *backlog) drain(ctx context.Context, l *Log, each func(*client.Record) error) (err error) {
+func (b *backlog) drain(ctx context.Context, l *Log, files *client.LogReader, each func(*client.Record) error) (err error) {
 	for ; len(b.entries) > 0; b.entries = b.entries[1:] {
 		e := b.entries[0]
 		r := &client.Record{Leaf: &client.Leaf{Index: e.Index, Hash: e.Leaf, Statement: e.Statement}}
-		r.Raw, err = l.files.Body(ctx, e.Statement.BodySHA256, e.Statement.BodySize)
+		r.Raw, err = files.Body(ctx, e.Statement.BodySHA256, e.Statement.BodySize)
 		if gone, ok := errors.AsType[*client.GoneError](err); ok {
 			r.ErasedBy = &client.Record{Leaf: &client.Leaf{}}
 			_, r.ErasedBy.Index, err = client.CheckGone(gone.Answer, l.trust, e.Statement, e.Leaf)

@@ -52,7 +52,7 @@ type Log struct {
 // New checks the options, and sends nothing. Close the log after use.
 func New(opts Options) (_ *Log, err error) {
 	opts.Node = strings.TrimRight(opts.Node, "/")
-	l := &Log{opts: opts, nodes: remote.New(client.HTTPOptions{TLS: opts.TLS, Patient: true})}
+	l := &Log{opts: opts, nodes: remote.New(client.HTTPOptions{TLS: opts.TLS, Patient: true, NoPages: true})}
 	switch {
 	case opts.Trust != nil && opts.Root == nil && opts.Pilot == nil && opts.City == "":
 		l.trust, err = receipt.ParseTrust(textfile.Lines(opts.Trust))

@@ -201,7 +201,7 @@ func (p *Publisher) refresh(ctx context.Context) error {
 	if err = cmp.Or(err, p.news.err); err != nil {
 		return err
 	}
-	return p.news.drain(ctx, p.log, func(r *client.Record) error {
+	return p.news.drain(ctx, p.log, p.log.files, func(r *client.Record) error {
 		subject := r.Statement.Subject
 		p.newest[subject], p.subjects[r.Hash] = r, subject
 		if id := (sourceID{subject.Kind, r.Body.GetSourceId()}); id.id != "" && !slices.Contains(p.ids[id], subject) {

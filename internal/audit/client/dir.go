@@ -57,7 +57,7 @@ func readAll(r io.Reader, limit int) ([]byte, error) {
 		return nil, err
 	}
 	if len(data) > limit {
-		return nil, fmt.Errorf("%w (%d bytes)", errTooLarge, limit)
+		return data, fmt.Errorf("%w (%d bytes)", errTooLarge, limit) // Its start shows what it is.
 	}
 	return data, nil
 }

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -34,6 +35,9 @@ type HTTPOptions struct {
 	Tries int
 	// Patient keeps retrying for up to 20 s while the server answers with Retry-After.
 	Patient bool
+	// NoPages is for a caller that fetches no HTML, and so no attachments. A web page in a file's
+	// place, such as a notice of maintenance, is then a failure to read, and no *DamagedError.
+	NoPages bool
 	// Transport replaces the connections to the network; TLS is then not used. A
 	// test sets it; default: connections of our own.
 	Transport http.RoundTripper
@@ -244,7 +248,7 @@ func (w *Web) try(ctx context.Context, path string, limit int) ([]byte, error) {
 	defer resp.Body.Close()
 	switch resp.StatusCode {
 	case http.StatusOK:
-		data, err := readBody(resp, limit)
+		data, err := w.readFile(resp, limit)
 		if errors.Is(err, errTooLarge) || errors.Is(err, errEncoding) {
 			return nil, &DamagedError{From: w.base, Path: path, Err: err}
 		}
@@ -265,6 +269,26 @@ func (w *Web) try(ctx context.Context, path string, limit int) ([]byte, error) {
 		return nil, &troubleError{w.base, path, retryAfter(resp), fmt.Errorf("the server answers %d", resp.StatusCode)}
 	}
 	return nil, fmt.Errorf("reading %s from %s: the server answers %d", path, w.base, resp.StatusCode)
+}
+
+// webPage matches the start of HTML. Neither the media type nor http.DetectContentType will do: a
+// server may call any file text/html, and a tile's first hash may begin with "<p>".
+var webPage = lazy.Regexp(`(?is)^\x{FEFF}?\s*(<.*)?<(!doctype html|html|head|body|title|/h1|/div|/p)[\s>]`)
+
+// readFile is readBody with the check of HTTPOptions.NoPages.
+func (w *Web) readFile(resp *http.Response, limit int) ([]byte, error) {
+	if !w.opts.NoPages {
+		return readBody(resp, limit)
+	}
+	const start = 1024 // A tile may be shorter than a page's first tag.
+	data, err := readBody(resp, max(limit, start))
+	switch {
+	case webPage.Match(data[:min(len(data), start)]):
+		return nil, errors.New("the server answers with a web page, and may be under maintenance")
+	case len(data) > limit:
+		return nil, fmt.Errorf("%w (%d bytes)", errTooLarge, limit)
+	}
+	return data, err
 }
 
 var errEncoding = errors.New("its content encoding can't be read")

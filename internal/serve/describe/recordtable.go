@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/listing"
@@ -45,7 +46,7 @@ type answerColumn struct {
 // answerColumns returns the columns in which some row says something, and those that the reader
 // filters by. A register says first whether a system runs and was assessed. A member says first what
 // it does with data, and the line under the name has its status.
-func answerColumns(l *words.Language, rows []*Summary, copies bool, filter map[string][]string) (out []answerColumn) {
+func answerColumns(l *words.Language, rows []*Summary, copies bool, opts TableOptions) (out []answerColumn) {
 	status := answerColumn{"status", FacetName(l, "status"), func(s *Summary) Answer { return s.Status }}
 	assessed := answerColumn{"assessed", FacetName(l, "assessed"), func(s *Summary) Answer { return s.Assessed }}
 	all := []answerColumn{
@@ -70,7 +71,10 @@ func answerColumns(l *words.Language, rows []*Summary, copies bool, filter map[s
 			a := c.of(s)
 			return a.Code != "" && a.Code != index.NotSaid || a.InWords || a.said
 		})
-		if said && len(out) < maxAnswerColumns || len(filter[c.facet]) > 0 {
+		if opts.Counts != nil {
+			said = index.SumOf(opts.Counts[c.facet]) > index.CountOf(opts.Counts[c.facet], index.NotSaid)
+		}
+		if said && len(out) < maxAnswerColumns || len(opts.Filter[c.facet]) > 0 {
 			out = append(out, c)
 		}
 	}
@@ -82,15 +86,19 @@ type TableOptions struct {
 	Filter   map[string][]string // by facet; a facet that is filtered by keeps its column
 	OfOne    bool                // the table stands under the name of one organisation
 	OfMember bool                // all rows are from the log of that one
+	// Counts are the facets of a list with several pages. They choose the columns in place of the
+	// rows, so that all its pages have the same.
+	Counts map[string][]index.Count
 }
 
 // TableOf lays out the rows of a list. Copies get a column for their organisation, or for the
 // day of reading if the table is about that one organisation.
 func TableOf(rd *Reader, rows []*Summary, opts TableOptions) RecordTable {
 	copies := slices.ContainsFunc(rows, func(s *Summary) bool { return s.Copied })
+	copies = copies || index.CountOf(opts.Counts["provenance"], string(declaration.ImportedByOthers)) > 0
 	several := slices.ContainsFunc(rows, func(s *Summary) bool { return s.Organisation != rows[0].Organisation })
 	byOrganisation := copies && (several || !opts.OfOne)
-	answers := answerColumns(rd.Language, rows, copies, opts.Filter)
+	answers := answerColumns(rd.Language, rows, copies, opts)
 	hasStatus := len(answers) > 0 && answers[0].facet == "status"
 
 	columns := answers

@@ -109,3 +109,22 @@ func TestALinkToTheNextPartNeverFails(t *testing.T) {
 		t.Error("no header says that the list begins again")
 	}
 }
+
+func TestEachPageOfTheRecordsHasTheSameColumns(t *testing.T) {
+	w := worldWithRegister(t, "")
+	for i := range listing.PageRows {
+		w.say(fmt.Sprint(town, "/svc/", i+1), declaration.Publish, `service {name `+english("A permit")+`}`)
+	}
+	w.endDay()
+	for query, want := range map[string]string{
+		"":              "Organisation, Status, Impact assessment, Can it identify me?",
+		"&city=" + town: "Can it identify me?, Kept, Who can look?",
+	} {
+		for _, page := range []string{"1", "2"} {
+			path := "/en/records?order=name&page=" + page + query
+			if got := w.get(path, ok).heads(); got != want {
+				t.Errorf("%s has the columns %q, want %q", path, got, want)
+			}
+		}
+	}
+}

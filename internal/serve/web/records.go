@@ -39,6 +39,9 @@ func (v *visit) records(ctx context.Context) (*page, error) {
 	if found.Mapped, err = v.mayHaveSites(ctx, found); err != nil {
 		return nil, err
 	}
+	if found.list.Total > len(found.Rows) {
+		v.listCounts = found.counts
+	}
 	p := &page{Template: "records", Title: v.Say("pages.records.title", "n", found.list.Total), List: found.list, Data: found}
 	if v.query.Has("q") {
 		p.Title = v.Say("pages.records.found", "n", found.list.Total, "text", v.Quote(words.Own(v.Param("q"), "")))
@@ -235,7 +238,9 @@ func (v *visit) Nothing() describe.Caveat {
 
 // RecordTable lays out the rows of this page's list.
 func (v *visit) RecordTable(rows []*describe.Summary) describe.RecordTable {
-	return describe.TableOf(v.Reader, rows, describe.TableOptions{Filter: v.query, OfOne: len(v.args) > 0, OfMember: v.route.pattern == "/cities/*"})
+	return describe.TableOf(v.Reader, rows, describe.TableOptions{
+		Filter: v.query, OfOne: len(v.args) > 0, OfMember: v.route.pattern == "/cities/*", Counts: v.listCounts,
+	})
 }
 
 // didYouMean returns a search that finds much more than one that found total records, or nil.

@@ -63,6 +63,8 @@ type visit struct {
 	promises bool // an observatory's log has commitments
 	compared index.Compared
 	Groups   groupFilters // only on the pages that call chooseGroup
+
+	listCounts map[string][]index.Count // see describe.TableOptions.Counts
 }
 
 // newVisit parses an address. Even with an error it returns a visit that can show that error.

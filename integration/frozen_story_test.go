@@ -12,7 +12,11 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
+	"github.com/cityproof/cityproof/internal/answers/finding"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -118,7 +122,7 @@ func playStory(t *testing.T, a *alliance) *story {
 	s.publishSchema4()
 	s.forkTown()
 	s.fillTray()
-	s.overseer.must(0, "cityproof scores publish --yes --final")
+	s.publishScorecard()
 	s.settle()
 	return s
 }
@@ -157,6 +161,16 @@ func (s *story) publishSchema4() {
 	c.write("quay.csv", places+"C3,Ferry,52.13,4.93,1,0\n")
 	c.must(0, "cityproof import table quay.csv --as quay --update --yes")
 	c.write("quay.csv", strings.Replace(places, ",2,90", ",3,90", 1)+"C4,Crane,52.14,4.94,1,270\n")
+}
+
+// publishScorecard publishes an empty one from a file, because "scores publish" has no day to count
+// on an alliance's first.
+func (s *story) publishScorecard() {
+	c := s.overseer
+	d, table := finding.Scorecard(&rulebook.Report{Day: rulebook.AddDays(c.vars["today"], -1), Book: rulebook.Shipped()})
+	c.write(d.Files[0].Name, string(table))
+	noError(s.t, os.WriteFile(c.file("scores.yaml"), shorthand.Format([]*draft.Draft{d}, "en"), 0o600))
+	c.must(0, "cityproof publish scores.yaml --yes --final")
 }
 
 func (s *story) forkTown() {

@@ -7,6 +7,7 @@ import (
 	"crypto/rand"
 	"encoding/base64"
 	"encoding/hex"
+	"encoding/json"
 	"fmt"
 	"html"
 	"io"
@@ -335,4 +336,24 @@ func TestOneMembersGapFailsNoPageAndBlamesNobody(t *testing.T) {
 	if entries, err := os.ReadDir(b.dir); err != nil || len(entries) != 1 {
 		t.Errorf("the desk has written %v, %v", entries, err)
 	}
+}
+
+func TestNoScoresArePublishedOfADayBeforeTheAlliance(t *testing.T) {
+	t.Parallel()
+	w, day := lateWorld(t)
+	before := alliancetest.FoundedAt.AddDate(0, 0, -1).Format(time.DateOnly)
+	b, town := w.bureau(t), towntest.Start(t)
+	var card struct{ SHA256 string }
+	must(t, json.Unmarshal([]byte(w.do("scores", "--json", "--as-of", before).out), &card))
+	if page := b.open("scores?day="+before, "seal", card.SHA256); strings.Contains(page.path, "drafts") {
+		t.Errorf("the desk offers %s", page.path)
+	}
+	publish := []string{
+		"scores", "publish", "--dir", w.dir, "--trust", town.Trust,
+		"--key", write(t, w.dir, "officer.key", towntest.KeyFile(towntest.Officer())),
+		"--workspace", write(t, w.dir, "cityproof.yaml", []byte("city: "+towntest.City+"\nlanguage: en\nnode: "+town.URL+"\n")),
+	}
+	w.do(append(publish, "--as-of", before)...).exit(t, 2, "did not exist on "+before)
+	w.do(append(publish, "--as-of", day)...) // It writes the table, and stops at the question.
+	read(t, w.in("scores-"+day+".txt"))
 }

@@ -157,3 +157,12 @@ func (v *View) Ignored(ctx context.Context, city string, limit int) []int64 {
 	return list[int64](ctx, v.conn, "SELECT id % 1000000000 FROM city c JOIN ignored ON id"+cityIDs+
 		" WHERE c.city = ? ORDER BY id DESC LIMIT ?", city, limit)
 }
+
+// HasMembers reports whether anybody had been admitted by the day. Cities can't tell, because it also
+// lists a later member whose readings of a register are that old.
+func (v *View) HasMembers(ctx context.Context) (found bool, err error) {
+	for scan := range v.rows(ctx, withDay+"SELECT EXISTS (SELECT 1 FROM as_of, city c WHERE "+admitted+")", v.Day, v.upto) {
+		scan(&found)
+	}
+	return found, v.err
+}

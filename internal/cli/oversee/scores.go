@@ -344,6 +344,9 @@ confirm or contradict them with its own count.`,
 			return app.Usage(errors.New("others can verify only past days"), "give --as-of "+yesterday(a)+" or earlier")
 		}
 		return p.use(ctx, a, func(r *register) error {
+			if err := r.checkFounded(ctx, day); err != nil {
+				return err
+			}
 			card, err := r.scorecard(ctx, day, 0, nil)
 			if err != nil {
 				return err
@@ -365,4 +368,14 @@ confirm or contradict them with its own count.`,
 		})
 	}
 	return cmd
+}
+
+// checkFounded refuses a day before the alliance existed.
+func (r *register) checkFounded(ctx context.Context, day string) error {
+	return r.index.Read(ctx, day, func(v *index.View) error {
+		if founded, err := v.HasMembers(ctx); founded || err != nil {
+			return err
+		}
+		return app.Usage(fmt.Errorf("the alliance did not exist on %s", day), "give a later --as-of; the first scores can be published on the day after the founding")
+	})
 }

@@ -28,9 +28,12 @@ Usage:
   cityproof-verify --trust trust.json FILE…   for a city in no alliance
 
 Get root.json or trust.json yourself, and not from whoever sent the files.
-Compare the fingerprint in the last lines with the one that the alliance has
-published last. The exit code is 0 for true, 1 for false, 2 for wrong usage and
-3 for could not tell.
+Compare the fingerprint in the last lines with two other members, a pilot's with
+its secretariat, and a lone city's keys with its operator: by telephone, in
+person or on signed paper, and never through the site that served the file.
+
+The exit code is 0 for true, 1 for false, 2 for wrong usage and 3 for could not
+tell.
 
 Flags:
 `

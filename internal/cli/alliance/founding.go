@@ -72,7 +72,7 @@ own. The one whose node keeps the registry is the secretariat.
  5. The secretariat puts root.json beside its node.yaml. Each founder's init
     then fetches it, and has the operator compare its fingerprint.
  6. The secretariat:  cityproof alliance admit NUMBER… --root root.json …
- 7. Everybody publishes the file's fingerprint. Outsiders compare it:
+ 7. Outsiders compare the file's fingerprint with two other members:
                       cityproof use HOST
 
 --make-keys makes the keys of step 2 in a folder: for a trial, or to be handed

@@ -21,8 +21,11 @@ func useCommand(a *app.App) *cobra.Command {
 		Use:   "use HOST",
 		Short: "Fetch an alliance's root.json and make it the default",
 		Long: `Fetches root.json from a member's node and prints its fingerprint. Compare the
-fingerprint with two other cities, by telephone or on paper, because all later
-checks depend on it. The file is then saved, and commands no longer need --root.
+fingerprint with two other members, or a pilot's with its secretariat, because
+all later checks depend on it. Ask by telephone, in person or on signed paper,
+and never through the site that served the file.
+
+The file is then saved, and commands no longer need --root.
 They fetch later versions automatically and verify each against the one before.
 If the alliance has ended, give the folder of its archive as HOST.`,
 		Example: "  cityproof use log.kanaalstad.example",
@@ -51,19 +54,19 @@ func isArchive(place string) bool {
 	return err == nil
 }
 
-const askOthers = "Compare the fingerprint with %s, by telephone or on paper. Don't ask\nthe node that you got it from."
+const askOthers = "Compare the fingerprint with %s: by telephone, in person or on\nsigned paper, and never through the site that served the file."
 
 // confirmRoot saves the user's first root.json, once they have compared it.
 func confirmRoot(ctx context.Context, a *app.App, host string, served *root.Root, yes bool) error {
 	sayVersion(a, served)
 	a.NotePilot(served)
 	switch {
-	case isArchive(host):
-		a.Say("Compare the fingerprint with the one that the alliance published last, such as in\na member's official gazette. Don't take it from this archive.")
 	case served.IsPilot():
 		a.Say(askOthers, "the secretariat")
+	case isArchive(host):
+		a.Say(askOthers, "two former members")
 	default:
-		a.Say(askOthers, "two of the witnesses")
+		a.Say(askOthers, "two other members")
 	}
 	if err := a.Confirm(yes, "Is it the same?", "all later checks depend on this file", "nothing was kept"); err != nil {
 		return err

@@ -47,7 +47,7 @@ CITY is the city's id. It is part of the log's name for ever.`,
 		}
 		a.Say("Send this link to the officer of %s, and to nobody else:\n\n    %s\n", req.City, term.Line(link.Invitation))
 		a.Say("Whoever uses it first publishes for the city. It holds until %s.", link.Expires.Format("2 January 2006"))
-		a.Say("Give them the pilot's fingerprint too, by telephone or on paper:\n\n    %s", term.Line(link.Fingerprint))
+		a.Say("Give them the pilot's fingerprint too, by telephone, in person or on signed paper:\n\n    %s", term.Line(link.Fingerprint))
 		return nil
 	}
 	return cmd

@@ -114,7 +114,7 @@ func (p *place) command(ctx context.Context, program string, args ...string) *ex
 // run runs a program. It returns what was printed and the exit code.
 func (p *place) run(program string, args ...string) (string, int) {
 	p.t.Helper()
-	ctx, cancel := context.WithTimeout(p.t.Context(), patience)
+	ctx, cancel := context.WithTimeout(p.t.Context(), 3*patience) // An archive draws a thousand pages, while other tests share the cores.
 	defer cancel()
 	cmd := p.command(ctx, program, args...)
 	out, err := cmd.CombinedOutput()

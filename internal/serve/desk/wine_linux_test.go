@@ -94,7 +94,7 @@ func TestWindowsOfficerPublishesAfterADoubleClick(t *testing.T) {
 	t.Parallel()
 	w, o := startWindows(t), startOperator(t)
 	typed, err := w.command(t.Context(), "wine", "cmd", "/c", `C:\cityproof.exe`).Output()
-	if err != nil || !strings.Contains(string(typed), "Available Commands") {
+	if err != nil || !strings.Contains(string(typed), "Commands for") {
 		t.Errorf("typed in cmd.exe, the program ends with %v and says\n%s", err, typed)
 	}
 

@@ -188,9 +188,15 @@ var absenceCases = cases{
 	"true a pilot":                         func(s *scene) { s.inPilot(); s.absent(faces, 0) },
 	"true by a later version":              func(s *scene) { s.succeeded(nil); s.absent(faces, 0) },
 
-	"P2 a head that is not final":             func(s *scene) { s.seen, s.Verdict = s.seen[:2], "could not tell"; s.absent(faces, 0) },
-	"P2 a forged head":                        func(s *scene) { s.log[0].key += "!forged"; s.Verdict = "false"; s.absent(faces, 0) },
-	"N1 no such day":                          func(s *scene) { s.lone().absent(faces, 0)["day"] = "2026-11-31" },
+	"P2 a head that is not final": func(s *scene) { s.seen, s.Verdict = s.seen[:2], "could not tell"; s.absent(faces, 0) },
+	"P2 a forged head":            func(s *scene) { s.log[0].key += "!forged"; s.Verdict = "false"; s.absent(faces, 0) },
+	"N1 no such day":              func(s *scene) { s.lone().absent(faces, 0)["day"] = "2026-11-31" },
+	"N1 a year before 1000":       func(s *scene) { s.lone().absent(faces, 0)["day"] = "0001-01-01" },
+	"N1 a name in capitals": func(s *scene) {
+		p := s.lone().absent(faces, 0)
+		p["DAY"] = p["day"]
+		delete(p, "day")
+	},
 	"N1 rules as a text":                      func(s *scene) { s.lone().unsaid("zeppelin")["rules"] = "2" },
 	"N2 a system is replaced":                 func(s *scene) { s.lone().scansFaces(1).absent(faces, 0)["entries"].([][]byte)[1] = []byte(complaints) },
 	"N2 a wrong hash":                         func(s *scene) { s.anchor(6, 6, 6).tell().absent(faces, 2)["consistency"].([][32]byte)[0][0]++ },
@@ -253,6 +259,11 @@ func wordCases() cases {
 		"N7 a sharp s":                    {"Straße", "An der STRASSE."},
 		"N7 a trade mark":                 {"Acme", "Acme™ cameras"},
 		"N7 a number apart":               {"ISO27001", "ISO 27001"},
+		"N7 a middle dot":                 {"ナンバープレート", "ナンバー・プレート"},
+		"N7 a repeated kana":              {"イスヾ", "いすゞ"},
+		"N7 an accent for an apostrophe":  {"ONeil", "O´Neil"},
+		"N7 the Arabic article":           {"كاميرا", "الكاميرا"},
+		"N7 a Persian keyboard":           {"کامیرا", "كاميرا"},
 		"N7 a script without spaces":      {"かめら", "防犯カメラを設置"},
 	} {
 		all[name] = func(s *scene) { s.lone().say("not/2", notice(c[1])).unsaid(c[0]) }

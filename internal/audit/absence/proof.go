@@ -5,8 +5,10 @@ import (
 	"crypto/ed25519"
 	"crypto/sha256"
 	"encoding/binary"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -36,6 +38,26 @@ type Proof struct {
 	Bodies  [][]byte `json:"bodies"`
 	// Consistency links the entries to the signed head.
 	Consistency []proof.Hash `json:"consistency"`
+}
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (p *Proof) UnmarshalJSON(b []byte) error {
+	return readMembers(b, map[string]any{
+		"term": &p.Term, "word": &p.Word, "rules": &p.Rules, "day": &p.Day, "entries": &p.Entries, "bodies": &p.Bodies, "consistency": &p.Consistency,
+	})
+}
+
+// readMembers reads an object as browsers do. A struct would also take "Term" for "term", and
+// two verifiers would then check different claims in one file.
+func readMembers(b []byte, into map[string]any) error {
+	var members map[string]json.RawMessage
+	err := json.Unmarshal(b, &members)
+	for _, name := range slices.Sorted(maps.Keys(into)) {
+		if text := members[name]; err == nil && text != nil {
+			err = json.Unmarshal(text, into[name])
+		}
+	}
+	return err
 }
 
 // Head is a verified head of a city's log.
@@ -128,7 +150,7 @@ func seemsLater(note []byte, end time.Time) bool {
 // lastSecond returns the end of a day.
 func lastSecond(day string) (time.Time, error) {
 	start, err := time.Parse(time.DateOnly, day)
-	if err != nil {
+	if err != nil || start.Year() < 1000 {
 		return start, fmt.Errorf("%.20q is not a day", day)
 	}
 	return start.Add(24*time.Hour - time.Second), nil

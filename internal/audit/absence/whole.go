@@ -2,9 +2,7 @@ package absence
 
 import (
 	"bytes"
-	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -32,13 +30,9 @@ type Whole struct {
 	Admitted []uint64 `json:"admitted,omitempty"`
 }
 
-// UnmarshalJSON takes names only in their own case, as browsers do.
+// UnmarshalJSON implements json.Unmarshaler.
 func (w *Whole) UnmarshalJSON(b []byte) error {
-	members := map[string]json.RawMessage{"admitted": []byte("[]")}
-	if err := json.Unmarshal(b, &members); err != nil {
-		return err
-	}
-	return cmp.Or(json.Unmarshal(members["about"], &w.About), json.Unmarshal(members["entries"], &w.Entries), json.Unmarshal(members["admitted"], &w.Admitted))
+	return readMembers(b, map[string]any{"about": &w.About, "entries": &w.Entries, "admitted": &w.Admitted})
 }
 
 // LastWords is what the entries of a Whole show. It is proven if LeftOut and Open are empty.

@@ -81,7 +81,7 @@ func (r *Result) ask(p *Proof) (err error) {
 		if utf8.RuneCountInString(name) >= distinctive {
 			names = append(names, name+"*")
 		}
-		names = append(names, name, name+"s", "ال"+name) // also as a plural, and with the Arabic article
+		names = append(names, name, name+"s") // also as a plural
 	}
 	r.name, _ = spelling.NewFinder(names...) // A label that is a whole sentence is no name.
 	return nil

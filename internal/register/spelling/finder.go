@@ -31,7 +31,8 @@ func NewFinder(phrases ...string) (f *Finder, err error) {
 	f.Listed, err = vocabulary.NewFinder(phrases...)
 	for _, phrase := range phrases {
 		phrase = strings.TrimSpace(phrase)
-		for _, r := range runsOf(strings.Trim(phrase, "*")) {
+		text := strings.Trim(phrase, "*")
+		for _, r := range append(runsOf(text), runsOf("ال"+text)...) { // Arabic joins its article to the word.
 			f.needles = append(f.needles, needle{r, strings.HasPrefix(phrase, "*"), strings.HasSuffix(phrase, "*")})
 		}
 	}
@@ -66,11 +67,14 @@ type run struct {
 	gaps []gap
 }
 
+// alike replaces the characters that another keyboard or writer has in place of these.
+var alike = strings.NewReplacer("・", "-", "･", "-", "´", "-", "ゝ", "ヽ", "ゞ", "ヾ", "\u06a9", "\u0643", "\u06cc", "\u064a")
+
 // runsOf returns one run, or two if a letter can be typed in two ways.
 func runsOf(text string) []run {
 	var runs [2]run
 	before, isInitial := space, false
-	for _, r := range normal(text) {
+	for _, r := range normal(alike.Replace(text)) {
 		var typed []string
 		after := noGap
 		switch {

@@ -158,11 +158,14 @@ func (v *View) Ignored(ctx context.Context, city string, limit int) []int64 {
 		" WHERE c.city = ? ORDER BY id DESC LIMIT ?", city, limit)
 }
 
-// HasMembers reports whether anybody had been admitted by the day. Cities can't tell, because it also
-// lists a later member whose readings of a register are that old.
-func (v *View) HasMembers(ctx context.Context) (found bool, err error) {
-	for scan := range v.rows(ctx, withDay+"SELECT EXISTS (SELECT 1 FROM as_of, city c WHERE "+admitted+")", v.Day, v.upto) {
-		scan(&found)
-	}
-	return found, v.err
+// HadMembers reports whether anybody had been admitted by a day. View.Cities can't tell, because it
+// also lists a later member whose readings of a register are that old.
+func (x *Index) HadMembers(ctx context.Context, day string) (found bool, err error) {
+	err = x.Read(ctx, day, func(v *View) error {
+		for scan := range v.rows(ctx, withDay+"SELECT EXISTS (SELECT 1 FROM as_of, city c WHERE "+admitted+")", v.Day, v.upto) {
+			scan(&found)
+		}
+		return v.err
+	})
+	return found, err
 }

@@ -372,10 +372,8 @@ confirm or contradict them with its own count.`,
 
 // checkFounded refuses a day before the alliance existed.
 func (r *register) checkFounded(ctx context.Context, day string) error {
-	return r.index.Read(ctx, day, func(v *index.View) error {
-		if founded, err := v.HasMembers(ctx); founded || err != nil {
-			return err
-		}
-		return app.Usage(fmt.Errorf("the alliance did not exist on %s", day), "give a later --as-of; the first scores can be published on the day after the founding")
-	})
+	if founded, err := r.index.HadMembers(ctx, day); founded || err != nil {
+		return err
+	}
+	return app.Usage(fmt.Errorf("the alliance did not exist on %s", day), "give a later --as-of; the first scores can be published on the day after the founding")
 }

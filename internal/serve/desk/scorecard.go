@@ -44,14 +44,19 @@ func (v *visit) scorecard() error {
 		return show(http.StatusUnprocessableEntity)
 	}
 	var report *rulebook.Report
+	var founded bool
 	err := v.inRegister("", func(ctx context.Context, r *finding.Register) (err error) {
-		report, err = r.Judge.Report(ctx, p.Day, 0)
+		if founded, err = r.Index.HadMembers(ctx, p.Day); err == nil {
+			report, err = r.Judge.Report(ctx, p.Day, 0)
+		}
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	v.describeScores(p, report)
+	if v.describeScores(p, report); !founded {
+		p.Rows = nil
+	}
 	switch {
 	case !v.posted() || p.Same || p.Rows == nil:
 		return show(http.StatusOK)

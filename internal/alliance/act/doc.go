@@ -1,5 +1,5 @@
 // Package act reads, writes and signs acts: decisions about one member of an
-// alliance, which are files of its registry. FORMAT.md in this folder shows the
+// alliance, which are files of its registry. docs/spec/registry.md shows the
 // bytes, the proto package cityproof.registry.v1 the fields.
 //
 // It checks form, and which keys signed. Package roster decides whether an act

@@ -1,10 +1,10 @@
 // Package evidence parses, builds and verifies proofs that a log, the registry or a witness signed two contradicting
-// heads. FORMAT.md defines the four kinds, E1 to E4. A proof is one text of at most MaxSize bytes.
+// heads. docs/reference/evidence.md defines the four kinds, E1 to E4. A proof is one text of at most MaxSize bytes.
 // Verifying it needs only trusted keys and works offline.
 //
 // It is part of the trust root: on a finding, cities stop vouching for another city. So nothing counts but what is
 // signed and shown: a proof that fails, an answer that does not come or an index that nobody signed is never evidence
-// (T-26). FORMAT.md shows why an honest log or witness can't be accused with any bytes whatever.
+// (T-26). docs/reference/evidence.md shows why an honest log or witness can't be accused with any bytes whatever.
 //
 // Invariants kept here: I5 (the bytes that a key signed are kept as they were made), I7 (Parse and Evidence.Format are
 // inverse in both directions, and the builders give one encoding to one contradiction), I8 (MaxSize, MaxText).

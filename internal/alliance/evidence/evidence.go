@@ -36,7 +36,7 @@ var (
 // Kind is a kind of misbehaviour.
 type Kind int
 
-// The kinds of proof. FORMAT.md numbers them, and says what each proves.
+// The kinds of proof. docs/reference/evidence.md numbers them, and says what each proves.
 const (
 	TwoRoots     Kind = iota + 1 // E1: a log signed two roots of one size
 	Rewritten                    // E2: a log signed a history, and another that does not begin with it

@@ -17,7 +17,7 @@ import (
 // Accused is the party that a finding blames.
 type Accused int
 
-// Whom evidence accuses: FORMAT.md, "Whom it accuses".
+// Whom evidence accuses: docs/reference/evidence.md, "Whom it accuses".
 const (
 	AccusedLog     Accused = iota + 1 // the log, and so the city that runs it
 	AccusedWitness                    // the witness or mirror
@@ -35,7 +35,7 @@ func (a Accused) String() string {
 	return "key"
 }
 
-// Finding is the result of verifying evidence. A finding is permanent: see FORMAT.md, "Whom it accuses".
+// Finding is the result of verifying evidence. A finding is permanent: see docs/reference/evidence.md, "Whom it accuses".
 type Finding struct {
 	Kind    Kind
 	Accused Accused

@@ -1,7 +1,7 @@
 // Package root parses, writes, signs and verifies root.json, the one file that a verifier must get from a trusted
 // source. The file names the registry, the witnesses and their quorum, and the secretariat's keys. It is a strict
 // subset of the root metadata of The Update Framework (theupdateframework.github.io/specification), and the tests
-// compare it with go-tuf. FORMAT.md in this folder describes the subset and the added field "cityproof".
+// compare it with go-tuf. docs/spec/README.md describes the subset and the added field "cityproof".
 //
 // Thresholds count distinct public keys and are never below 2 (T-11). A new
 // version is signed by thresholds of the old keys and of its own.

@@ -120,7 +120,7 @@ func (f *Final) NewestAt(quorum int) int64 {
 func (f *Final) Witnesses() []string { return slices.Sorted(maps.Keys(f.Times)) }
 
 // SignedAfter counts the witnesses that signed f at least gap seconds after other, each by its own clock. A quorum of
-// them proves the order of the two heads, regardless of other witnesses and of clock offsets (roster/FORMAT.md,
+// them proves the order of the two heads, regardless of other witnesses and of clock offsets (docs/spec/registry.md,
 // "Order").
 func (f *Final) SignedAfter(other *Final, gap int64) (n int) {
 	for w, at := range other.Times {

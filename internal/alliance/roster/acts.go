@@ -25,7 +25,7 @@ const maxOwnStanding = 48 << 10
 // ErrTooFew is wrapped when too few authorized keys have signed.
 var ErrTooFew = errors.New("too few have signed")
 
-// checkAct checks an act by the rules of FORMAT.md and returns its effect.
+// checkAct checks an act by the rules of docs/spec/registry.md and returns its effect.
 func (r *Roster) checkAct(file []byte) (*change, error) {
 	a, err := act.Parse(file)
 	if err != nil {

@@ -1,6 +1,6 @@
 // Package roster computes who is a member of an alliance, and with which keys, from
 // the entries of its registry: a pure function, so that everybody computes the same.
-// FORMAT.md in this folder has the rules.
+// docs/spec/registry.md has the rules.
 //
 // The same code checks an entry at the registry's door, at each witness before it
 // signs, and at every node and auditor that replays. An entry that breaks a rule is

@@ -46,7 +46,7 @@ func (r *Roster) checkAnchor(note []byte, head checkpoint.Checkpoint) (*change, 
 
 // checkEnd checks an END, which ends a member's stopped keys and moved logs. A quorum must have signed the head after
 // signing an anchor that covers the stop. So no larger head was final before the stop, and the end is never retroactive
-// (FORMAT.md, "Order").
+// (docs/spec/registry.md, "Order").
 func (r *Roster) checkEnd(note []byte, head checkpoint.Checkpoint) (*change, error) {
 	m := r.ByOrigin(head.Origin)
 	if m == nil {

@@ -1,4 +1,4 @@
-// Package index derives a SQLite database from logs, and answers questions about any day from it. README.md describes
+// Package index derives a SQLite database from logs, and answers questions about any day from it. docs/reference/sql.md describes
 // the tables and the decisions.
 //
 // Step and Update follow the logs. They take only what an audit accepts: entries under a signed head, signed by a key

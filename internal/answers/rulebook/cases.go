@@ -15,7 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/lazy"
 )
 
-// The world of every test case. README.md describes the syntax.
+// The world of every test case. docs/reference/rule-book.md describes the syntax.
 const (
 	caseAdmitted    = "2025-01-01"
 	caseLogged      = "2026-01-10" // the day of a line that names none

@@ -1,4 +1,4 @@
-// Package rulebook says what the members of an alliance owe, and how well they keep it. README.md describes the rules' format.
+// Package rulebook says what the members of an alliance owe, and how well they keep it. docs/reference/rule-book.md describes the rules' format.
 //
 // A Book is data: one file for each rule, with a sentence, a query of the index and test cases. A Judge runs the book that is
 // in force on a day. That gives Marks, an Account for each member, and the Scorecard.

@@ -10,7 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// Dates holds date proofs: tlog-proofs under older heads than a receipt's. FORMAT.md has the rules,
+// Dates holds date proofs: tlog-proofs under older heads than a receipt's. docs/spec/README.md has the rules,
 // and src/date.ts in package verifier is a port. Nothing in it is verified.
 type Dates struct {
 	// Roots are versions of root.json.

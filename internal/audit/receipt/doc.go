@@ -1,6 +1,6 @@
 // Package receipt reads, writes and verifies receipts: files that prove offline
 // that a declaration is in a city's log. It also reads and writes trust files,
-// which say whose keys a verifier believes. FORMAT.md in this folder shows both.
+// which say whose keys a verifier believes. docs/spec/README.md shows both.
 //
 // It is part of the trust root. No key is trusted merely because a receipt contains
 // it: Verify judges by a trust file, VerifyIn by an alliance's root.json. Neither

@@ -97,7 +97,7 @@ func (a *alliance) ownRegistry(by ...*alliancetest.City) *authority.Authority {
 
 // TestStoppedOfficerFindsNoOlderRegistry: a thief goes on with a key that has its END, and the city's log takes it. With one corrupt
 // witness of four he looks for a head of the registry from before the stop that passes as newer than the city's head
-// (roster/FORMAT.md, "Order").
+// (docs/spec/registry.md, "Order").
 func TestStoppedOfficerFindsNoOlderRegistry(t *testing.T) {
 	a := newAlliance(t)
 	corrupt := a.Witnesses()[3]

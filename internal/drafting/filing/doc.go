@@ -1,7 +1,7 @@
 // Package filing writes what a city must file elsewhere, such as its record of processing
 // activities, from the records that it has declared.
 //
-// A [Kind] is data: one file of items and the fields that fill them, as FORMAT.md describes.
+// A [Kind] is data: one file of items and the fields that fill them, as docs/reference/filing-format.md describes.
 // [Kind.Fill] gives a [Filing], which has the rows and lists its gaps, each with the fields that
 // would close it.
 //

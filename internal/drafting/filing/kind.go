@@ -18,7 +18,7 @@ import (
 // MaxFile is the size of the largest file of a kind, and of the largest file of names, in bytes.
 const MaxFile = 256 << 10
 
-// Kind is one kind of filing. FORMAT.md explains its fields.
+// Kind is one kind of filing. docs/reference/filing-format.md explains its fields.
 type Kind struct {
 	Name      string              `yaml:"kind"`
 	Title     Text                `yaml:"title"`

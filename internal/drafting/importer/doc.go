@@ -10,7 +10,7 @@
 //	drafts, report, err := in.Apply(opt)
 //
 // The format "table" takes any table. The other formats are known registers: a mapping in the
-// folder registers, and Go code for what a mapping can't say. FORMAT.md says of each what becomes
+// folder registers, and Go code for what a mapping can't say. docs/reference/columns.md says of each what becomes
 // of its columns.
 //
 // [Input.Trace] is Apply for package update. It also tells which rows each system was made of.

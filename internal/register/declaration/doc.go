@@ -1,7 +1,7 @@
 // Package declaration is the two layers of a declaration as bytes: the signed
 // statement that becomes a leaf of the city's log (a DSSE envelope around a JCS
 // payload), and the body beside the log that the statement commits to by hash.
-// FORMAT.md in this folder shows both, byte for byte.
+// docs/spec/README.md shows both, byte for byte.
 //
 // Parsing is strict: one encoding per meaning (invariant I7). Signed bytes are
 // kept as received and never encoded again.

@@ -77,7 +77,7 @@ func hasUnspecified(m protoreflect.Message) bool {
 }
 
 // payloadJSON is a statement to encoding/json, and payloadPatterns what its
-// strings look like: the regular expressions of FORMAT.md.
+// strings look like: the regular expressions of docs/spec/README.md.
 type payloadJSON struct {
 	Body struct {
 		SHA256 string `json:"sha256"`

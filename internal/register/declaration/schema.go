@@ -12,7 +12,7 @@ import (
 )
 
 // Schema is the newest schema that this program knows. It reads every schema from
-// 1 on; see "Schemas" in FORMAT.md.
+// 1 on; see "Schemas" in docs/spec/bodies.md.
 const Schema = 5
 
 // Unexplained lists the fields and enum values of a later schema that this program

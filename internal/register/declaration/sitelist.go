@@ -41,7 +41,7 @@ type SiteList struct {
 }
 
 // SiteLists returns the attachments in which a deployment's sites are to be looked for, by "Lists of
-// sites" in FORMAT.md. Either they are all marked, and add to the sites in the body. Or none is
+// sites" in docs/spec/bodies.md. Either they are all marked, and add to the sites in the body. Or none is
 // marked: then the first whose content fits holds all sites, and the others hold none.
 func SiteLists(body *declarationv1.Body) []SiteList {
 	if body.GetDeployment() == nil {

@@ -1,7 +1,7 @@
 // Package draft holds declarations before they are signed: the record as far as it is
 // known, nicknames instead of numbers, and the source line of each field. Drafts come from
 // package shorthand, from package importer, and from the long form that this package reads
-// and writes (FORMAT.md). Number and Seal turn them into submissions.
+// and writes (docs/reference/drafts.md). Number and Seal turn them into submissions.
 //
 // Read turns YAML and JSON into nodes of text, also for package shorthand. It is the one
 // place that bounds a hand-written file and checks it for invisible characters and repeated

@@ -16,7 +16,7 @@ import (
 // applies to has not been fetched.
 const Unresolved = "unresolved"
 
-// Parse reads drafts in the long form (FORMAT.md) from YAML, JSON or JSON Lines. It refuses
+// Parse reads drafts in the long form (docs/reference/drafts.md) from YAML, JSON or JSON Lines. It refuses
 // unknown keys, repeated keys and values of the wrong type; package publication checks
 // their meaning. It returns all mistakes at once as Problems.
 func Parse(file string, data []byte) ([]*Draft, error) {

@@ -4,5 +4,5 @@
 //
 // A body holds at most [MaxInBody] sites. A longer list, of at most [Max], lies in GeoJSON
 // attachments that the body marks with their number of places. All also reads the unmarked lists of
-// programs before schema 4; see "Lists of sites" in the FORMAT.md of package declaration.
+// programs before schema 4; see "Lists of sites" in docs/spec/bodies.md.
 package places

@@ -14,6 +14,6 @@
 // [Table.Left] with a reason. Where two readings fit, Read returns an [AmbiguousError] and does not
 // guess, because a garbled name that was signed can't be taken back.
 //
-// The package is pure. It knows nothing of cities, and gives no meaning to a cell. FORMAT.md has
+// The package is pure. It knows nothing of cities, and gives no meaning to a cell. docs/reference/table-files.md has
 // the rules and the limits.
 package table

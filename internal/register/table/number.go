@@ -73,7 +73,7 @@ func appendClock(out []byte, seconds int64) []byte {
 	return fmt.Appendf(out, "%02d:%02d:%02d", seconds/3600, seconds/60%60, seconds%60)
 }
 
-// appendNumber writes a stored number as FORMAT.md says. What is no number stays as it is.
+// appendNumber writes a stored number as docs/reference/table-files.md says. What is no number stays as it is.
 func (f numberFormat) appendNumber(out, text []byte, from1904 bool) []byte {
 	n, err := strconv.ParseFloat(string(bytes.TrimSpace(text)), 64)
 	if err != nil || math.IsInf(n, 0) || math.IsNaN(n) {

@@ -208,7 +208,7 @@ func (r *odsReader) endCell() {
 	r.col += n
 }
 
-// value returns the cell as FORMAT.md has it, or the text of its error.
+// value returns the cell as docs/reference/table-files.md has it, or the text of its error.
 func (r *odsReader) value() (text []byte, failed bool) {
 	for _, a := range r.cell {
 		if a.Name.Local == "value-type" && a.Value == "error" { // LibreOffice's second type of a cell

@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// CheckExample checks that a FORMAT.md shows bytes as the code makes them. JSON is laid out for reading: each value is on one line
+// CheckExample checks that a page shows bytes as the code makes them. JSON is laid out for reading: each value is on one line
 // where it fits, and of long keys, signatures, texts and lists only the beginning is there.
 func CheckExample(t *testing.T, doc string, b []byte) {
 	t.Helper()

@@ -26,5 +26,5 @@
 //
 // A process remembers the keys and signatures that it has recently found valid, by all their bytes (memo.go).
 //
-// See FORMAT.md for the bytes.
+// See docs/spec/README.md for the bytes.
 package checkpoint

@@ -14,5 +14,5 @@
 // The package does not build proofs (package tile does), does not know which root to believe (package checkpoint does),
 // and does not look inside the checkpoint that a proof file carries beyond the rules every signed note obeys.
 //
-// See FORMAT.md for the bytes of a proof file.
+// See docs/spec/README.md for the bytes of a proof file.
 package proof

@@ -12,5 +12,5 @@
 // The package does not fetch, store or cache anything, and it does not judge what a Source answers: whoever asks for a
 // proof checks it with package proof against a root from a verified checkpoint.
 //
-// See FORMAT.md for paths and bytes.
+// See docs/spec/README.md for paths and bytes.
 package tile

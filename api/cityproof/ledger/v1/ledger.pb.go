@@ -7,13 +7,14 @@
 package ledgerv1
 
 import (
+	reflect "reflect"
+	sync "sync"
+	unsafe "unsafe"
+
 	_ "github.com/grpc-ecosystem/grpc-gateway/v2/protoc-gen-openapiv2/options"
 	_ "google.golang.org/genproto/googleapis/api/annotations"
 	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
 	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
-	reflect "reflect"
-	sync "sync"
-	unsafe "unsafe"
 )
 
 const (
@@ -1207,7 +1208,7 @@ func (*UploadAttachmentRequest_Header) isUploadAttachmentRequest_Part() {}
 func (*UploadAttachmentRequest_Chunk) isUploadAttachmentRequest_Part() {}
 
 // AttachmentHeader names a file before it is sent. The signature is over the
-// upload statement of internal/register/declaration/FORMAT.md.
+// upload statement of docs/spec/bodies.md.
 type AttachmentHeader struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Sha256 []byte                 `protobuf:"bytes,1,opt,name=sha256,proto3" json:"sha256,omitempty"`

@@ -7,11 +7,12 @@
 package registryv1
 
 import (
-	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
-	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
+
+	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
+	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 )
 
 const (
@@ -22,7 +23,7 @@ const (
 )
 
 // Authority is what a receipt carries so that somebody who has root.json alone knows whose
-// keys count (internal/alliance/authority/FORMAT.md).
+// keys count (docs/spec/README.md).
 type Authority struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// A final head of the registry, which the same witnesses signed after the city's head.

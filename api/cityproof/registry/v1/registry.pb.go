@@ -7,11 +7,12 @@
 package registryv1
 
 import (
-	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
-	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
+
+	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
+	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 )
 
 const (
@@ -144,7 +145,7 @@ func (MemberKind) EnumDescriptor() ([]byte, []int) {
 
 // Act is a signed decision about one member: the payload of an envelope of type
 // application/vnd.cityproof.act.v1+json. The envelope is a file of the registry.
-// internal/alliance/act/FORMAT.md shows the bytes, internal/alliance/roster/FORMAT.md who must sign what.
+// docs/spec/registry.md shows the bytes and who must sign what.
 type Act struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Which alliance: the origin of its first registry.

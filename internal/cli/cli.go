@@ -28,7 +28,7 @@ trusting the server.
 
 Exit codes: 0 true or done, 1 verification failed or refused, 2 usage, 3 could
 not tell.` + app.AboutManual,
-		Example: `  cityproof try
+		Example: `  cityproof try register.xlsx
   cityproof publish camera.yaml
   cityproof use log.kanaalstad.example
   cityproof search camera`,

@@ -81,7 +81,7 @@ func Parse(name string, page []byte) (_ *Contents, err error) {
 	}
 	c := &Contents{}
 	if err := cmp.Or(member(members["absence"], &c.Absence), member(members["word_absence"], &c.WordAbsence), member(members["whole"], &c.Whole)); err != nil {
-		return nil, refuted(fmt.Errorf("reading the log in %s: %w", name, err), "the file is damaged or forged")
+		return nil, refuted(fmt.Errorf("the log in %s is not well formed: %w", name, err), "the file is damaged or forged")
 	}
 	_, _ = json.Unmarshal(members["keys"], &c.Keys), json.Unmarshal(members["dates"], &c.Dates) // Without them, less is proved.
 	for _, r := range receipts {

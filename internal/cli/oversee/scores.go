@@ -341,7 +341,7 @@ confirm or contradict them with its own count.`,
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		ctx := cmd.Context()
 		if day = cmp.Or(day, yesterday(a)); day >= today(a) {
-			return app.Usage(errors.New("others can verify only past days"), "give --as-of "+yesterday(a)+" or earlier")
+			return app.Usage(errors.New("others can verify only past days"), "wait until that day is over, or give --as-of "+yesterday(a)+" or earlier")
 		}
 		return p.use(ctx, a, func(r *register) error {
 			if err := r.checkFounded(ctx, day); err != nil {

@@ -13,7 +13,7 @@ import (
 // donePage is the data of templates/done.html.
 type donePage struct {
 	Entry         uint64
-	Final         bool
+	Final, Many   bool
 	Page, Receipt string
 	Next          []task
 }
@@ -40,7 +40,8 @@ func (v *visit) done() error {
 		subject = m[1] + "/" + m[2]
 	}
 	key := signed.Statement.City + "/" + subject
-	p := donePage{r.Proof.Index, v.desk.final[name], v.Public("/records/" + key), v.Link("/drafts/"+name+"/file", "receipt", "1"), nil}
+	many := v.desk.folder().Exists(name + workspace.ExtReceipt + "s")
+	p := donePage{r.Proof.Index, v.desk.final[name], many, v.Public("/records/" + key), v.Link("/drafts/"+name+"/file", "receipt", "1"), nil}
 	if record := city.Find(subject); record != nil && record.Stands() {
 		d := record.Body.GetDeployment()
 		if d.GetSensesPeople() > 1 {

@@ -97,7 +97,7 @@ func (v *visit) editing(edit func(*file) error) error {
 	name := v.r.PathValue("name")
 	if v.desk.folder().IsSigned(name) {
 		if v.posted() { // The next page would look as if these answers were published.
-			return Refuse(http.StatusConflict, "desk.error.changed")
+			return refuseSigned(v)
 		}
 		return v.goTo(v.Link("/drafts/" + name + "/check"))
 	}

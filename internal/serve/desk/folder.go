@@ -200,7 +200,7 @@ func takeDefaults(v *visit, p *filesPage) error {
 func sendFolder(v *visit) error {
 	_ = v.send(v.Served.City+".zip", nil) // It only sets the headers.
 	archive := zip.NewWriter(v.w)
-	if _, err := v.desk.folder().Pack(archive, v.Served.City); err != nil {
+	if _, err := v.desk.folder().Pack(archive, ""); err != nil {
 		panic(http.ErrAbortHandler) // The browser must not take a part for the whole.
 	}
 	return archive.Close()

@@ -3,17 +3,21 @@ package desk
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
 	"os"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/drafting/filing"
+	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // Several people may work in one folder. The interview compares each answer with the one that it showed, and some forms have a seal.
@@ -92,4 +96,15 @@ func unlessOvertaken(v *visit, page func(*visit) error) error {
 		d.own[v.seen] = after
 	}
 	return err
+}
+
+// refuseSigned gives back the answers for a draft that somebody has signed meanwhile.
+func refuseSigned(v *visit) error {
+	why, sent := &trouble{Text: v.Say("desk.overtaken.signed")}, v.r.PostForm
+	for _, name := range slices.Sorted(maps.Keys(sent)) {
+		if text := strings.TrimSpace(strings.Join(sent[name], " ")); text != "" && sent.Has(interview.Shown+name) {
+			why.Items = append(why.Items, words.Plain(text))
+		}
+	}
+	return v.show(http.StatusConflict, "error", v.Say("served.refused"), why)
 }

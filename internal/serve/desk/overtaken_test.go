@@ -34,5 +34,5 @@ func TestNobodysChangeIsOverwrittenUnnoticed(t *testing.T) {
 	}
 	late.press(say("desk.overtaken.send")).sign()
 	o.ask("show", "dep/1").exit(t, 0, `Act "<b>" $1`, "Mine.")
-	mine.press("Continue").shows(say("desk.error.changed"))
+	mine.fill(question, "Too late.").press("Continue").shows(say("desk.overtaken.signed"), "Too late.")
 }

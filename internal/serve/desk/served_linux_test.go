@@ -230,7 +230,7 @@ func (g *servedOffice) handsOver(t *testing.T) {
 	must(t, err)
 	folder := t.TempDir()
 	must(t, os.CopyFS(folder, archive))
-	home := openDesk(t, t.TempDir(), folder+"/nl-dorp")
+	home := openDesk(t, t.TempDir(), folder)
 	local := newTab(t).visit(home + "start").press(say("start.compare.same"))
 	withSpare(find(next, makeKey(local)).lacks(say("served.approve")))
 	spare := retire(local.awaits(home+"start", say("start.accepted")).tick(say("start.retire.spare")), "served-2").codes()[0]

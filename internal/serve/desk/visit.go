@@ -23,6 +23,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/verifier"
 )
 
 //go:embed templates static
@@ -203,6 +204,8 @@ func ServeStatic(w http.ResponseWriter, r *http.Request) {
 	content, contentType := describe.Static(name)
 	if own, err := files.ReadFile("static/" + name); err == nil {
 		content, contentType = own, mime.TypeByExtension(path.Ext(name))
+	} else if script, err := verifier.DeskScripts.ReadFile("dist/" + name); err == nil {
+		content, contentType = script, describe.ContentTypes[".js"]
 	}
 	if content == nil {
 		http.NotFound(w, r)

@@ -36,7 +36,7 @@ func (s *Seat) confine() error {
 	}
 	// Go reads these once, from places that differ between systems.
 	_, _ = x509.SystemCertPool()
-	time.Now().Zone()
+	_ = time.Local.String()
 	net.DefaultResolver.PreferGo = true // The C library would load further files.
 	rules := landlock.V9.BestEffort()
 	return cmp.Or(CheckConfinement(), rules.RestrictScoped(), rules.RestrictPaths(

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"log/slog"
 	"net/http"
 	"net/url"
@@ -17,9 +16,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/notify"
-	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/desk"
-	"github.com/cityproof/cityproof/internal/serve/verifier"
 )
 
 // Options configure a Gate. Only those that say so may be empty.
@@ -109,9 +106,6 @@ func (g *Gate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch name, isStatic := strings.CutPrefix(r.URL.Path, "/static/"); {
 	case !desk.Guard(w, r, g.opts.URL):
 		g.serve(w, r, func(*visit) error { return errOrigin })
-	case name == "invitation.js":
-		w.Header().Set("Content-Type", describe.ContentTypes[".js"])
-		_, _ = io.WriteString(w, verifier.InvitationScript) // An error means that the browser is gone.
 	case isStatic:
 		r.SetPathValue("name", name)
 		desk.ServeStatic(w, r)

@@ -47,13 +47,13 @@ func TestMain(m *testing.M) {
 		panic(err)
 	}
 	go func() {
-		_ = http.Serve(listener, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		_ = http.Serve(listener, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { //nolint:gosec // Only the test calls it.
 			_, unread := os.ReadFile(r.FormValue("file"))
 			if r.FormValue("greedy") != "" {
 				defer runtime.KeepAlive(bytes.Repeat([]byte{1}, maxMemory))
 				time.Sleep(time.Minute)
 			}
-			fmt.Fprintln(w, os.Getpid(), "read:", unread, "write:", os.WriteFile(r.FormValue("file")+".new", nil, 0o600), r.Header)
+			fmt.Fprintln(w, os.Getpid(), "read:", unread, "write:", os.WriteFile(r.FormValue("file")+".new", nil, 0o600), r.Header) //nolint:gosec // No browser reads it.
 		}))
 	}()
 	fmt.Println()

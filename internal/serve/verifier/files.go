@@ -74,12 +74,12 @@ var scripts = sync.OnceValues(func() (string, map[string][]byte) {
 	return fmt.Sprintf("/static/%.5x/", hash.Sum(nil)), files
 })
 
-// InvitationScript carries an invitation's code to a served desk.
+// DeskScripts has, below dist/, the scripts that the desk and its gate serve.
 //
-//go:embed dist/invitation.js
-var InvitationScript string
+//go:embed dist/invitation.js dist/once.js
+var DeskScripts embed.FS
 
-// InvitationPath returns the path of that script among Files.
+// InvitationPath returns the path among Files of the script that carries an invitation's code to a gate.
 func InvitationPath() string {
 	folder, _ := scripts()
 	return folder + "invitation.js"

@@ -212,6 +212,8 @@ test("a newcomer asks to join", async (t) => {
   const [o, page] = await sit(t, "join");
   await page.goto(input.newcomer);
   await o.type("Your node's address, or your invitation", input.invitation);
+  const clickAgain = (button) => button.dispatchEvent(new MouseEvent("click", { detail: 2, bubbles: true, cancelable: true }));
+  assert.equal(await page.locator("main form button").first().evaluate(clickAgain), false, "a double-click sends the form twice");
   await o.press("Continue", /What is your city called/);
   await o.type("What is your city called?", "Skarhaven");
   await o.type("Passphrase", input.passphrase);

@@ -7,7 +7,7 @@ import { pathToFileURL } from "node:url";
 import { choose, input, open } from "./browser.js";
 
 const read = (name) => readFileSync("../../../docs/spec/vectors/" + name);
-const verdicts = { proved: "true", if: "true", alone: "true", failed: "false", unknown: "could not tell" };
+const verdicts = { proved: "true", if: "true", alone: "true", failed: "false", unknown: "could not tell", notfinal: "could not tell" };
 
 test("verifier.html", async (t) => {
   const page = await open(t, { offline: true });

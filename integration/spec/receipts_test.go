@@ -25,6 +25,10 @@ var keyCases = cases{
 	"K2 a quorum of half the witnesses":   func(s *scene) { s.rootWith(`"quorum":3`, `"quorum":2`) },
 	"K2 a threshold of one":               func(s *scene) { s.rootWith(`"threshold":3`, `"threshold":1`) },
 	"K2 two witnesses of one operator":    func(s *scene) { s.rootWith(`"operator":"pt-farol"`, `"operator":"fr-quai"`) },
+	"K2 two witnesses with one key": func(s *scene) {
+		both := witnesses(day(10), "fr-quai", "pt-farol")
+		s.rootWith(vkeys(both[1])[0], vkeys(line{name: both[1].name, key: both[0].key, kind: 4})[0])
+	},
 	"K2 a root key as a witness": func(s *scene) {
 		last := witnesses(day(10), "pt-farol")[0]
 		s.rootWith(vkeys(last)[0], vkeys(line{name: last.name, key: "root 5", kind: 4})[0])

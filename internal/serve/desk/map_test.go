@@ -87,7 +87,7 @@ func (b *tab) get(address, wanted string) (status int, header http.Header, conte
 	if wanted != "" {
 		r.Header.Set("Range", wanted)
 	}
-	answer, err := b.client.Do(r)
+	answer, err := b.do(r)
 	must(b.t, err)
 	defer answer.Body.Close()
 	content, err = io.ReadAll(answer.Body)

@@ -29,6 +29,10 @@ type tab struct {
 
 func newTab(t testing.TB) *tab { return &tab{t: t, url: &url.URL{}} }
 
+func (b *tab) do(r *http.Request) (*http.Response, error) {
+	return cmp.Or(b.client, http.DefaultClient).Do(r)
+}
+
 var messageID = regexp.MustCompile(`\bdesk\.[a-z_.]+`)
 
 // say returns a message as the text of an English page has it.
@@ -85,7 +89,7 @@ func (b *tab) text() string { return textOf(elements(b.doc, "body")[0]) }
 
 func (b *tab) load(r *http.Request) *tab {
 	b.t.Helper()
-	answer, err := cmp.Or(b.client, http.DefaultClient).Do(r)
+	answer, err := b.do(r)
 	must(b.t, err)
 	defer answer.Body.Close()
 	b.url, b.status, b.files = answer.Request.URL, answer.StatusCode, map[string][2]string{}

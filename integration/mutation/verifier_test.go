@@ -13,7 +13,9 @@ func never(condition string) edit  { return edit{condition, "false && (" + condi
 func always(condition string) edit { return edit{condition, "(true || " + condition + ")"} }
 
 // ignored drops the error of a call in "if err := CALL; err != nil".
-func ignored(callEnd string) edit { return edit{callEnd + "; err != nil", callEnd + "; false && err != nil"} }
+func ignored(callEnd string) edit {
+	return edit{callEnd + "; err != nil", callEnd + "; false && err != nil"}
+}
 
 // verifierMutants are by file, and by the check of docs/spec that a vector must then fail.
 var verifierMutants = map[string]map[string]edit{

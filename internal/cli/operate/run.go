@@ -18,7 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
-// gcPercent is half of Go's default. That saves a node in an alliance of 100 about 20 MiB (docs/performance.md).
+// gcPercent is half of Go's default, which trades processor time for memory.
 const gcPercent = 50
 
 func runCommand(a *app.App) *cobra.Command {

@@ -55,7 +55,7 @@ func askEverything(t *testing.T, r release) answers {
 			for _, m := range nodes[rest] {
 				m.stop()
 			}
-		case "cityproof", "cityproof-node":
+		case "cityproof", "cityproof-node", "cityproof-verify":
 			all.askCommand(clerks[who], heading, line)
 		default:
 			all.askRoute(clerks[who], heading, verb, rest)
@@ -110,7 +110,7 @@ func (all answers) askCommand(c *clerk, heading, line string) {
 	switch {
 	case len(out) > 0 && (strings.Contains(line, "--json") || strings.Contains(line, "--format json")):
 		all["json-keys"].add(heading, jsonKeys(c.t, out)...)
-	case strings.Contains(line, "--format csv"):
+	case strings.Contains(line, "--format csv"), strings.Contains(line, "--csv"):
 		all["csv-columns"].add(heading, csvColumns(c.t, out)...)
 	case strings.HasSuffix(line, ".sqlite"):
 		all.addViews(c.t, c.file(line[strings.LastIndex(line, " ")+1:]))

@@ -86,6 +86,8 @@ func freezeStores(t *testing.T) {
 	want.Nodes[hosted.id], want.Invitations = frozenNode{URL: hosted.url}, invitations
 	pilot, served := playPilot(t, a)
 	want.Nodes[pilot.id] = served
+	restored, served := playRestored(t, a)
+	want.Nodes[restored.id] = served
 	s.settle()
 	for file, args := range frozenDossiers {
 		c.must(0, "cityproof dossier "+args+" --out "+file)
@@ -116,6 +118,7 @@ func freezeStores(t *testing.T) {
 	keep(tables, ".")
 	keep(hosted, ".")
 	keep(pilot, "pilot", hostedID, "older", "monitor", "memory", "position.json", "dossier.html")
+	keep(restored, "pilot", hostedID, "saved", "keys.tar", "dossier.html", "desks", "desks.zip", "link.txt")
 	keep(s.secretariat, "node")
 	keep(s.city, "node", "site", "officer.key", "officer-2.key", "second.ticket")
 	keep(inStore, "node/keys", "node/node.yaml", "node/trust.json", "node/root.json", "officer.key")
@@ -244,9 +247,10 @@ func (s *story) loseAnswer(name, target string) {
 }
 
 // recordNode asks a node for all entries, bodies and heads that it has, of its log and of others'.
-func recordNode(t *testing.T, m *member, members []*member) frozenNode {
+// hosted are the paths of further logs.
+func recordNode(t *testing.T, m *member, members []*member, hosted ...string) frozenNode {
 	n := frozenNode{m.url, map[string]string{}, map[string]uint64{}}
-	logs := []string{"/log", "/registry/log"}
+	logs := append([]string{"/log", "/registry/log"}, hosted...)
 	heads := []string{"/log/final"}
 	origins := []string{registryLog}
 	for _, o := range members {

@@ -1,14 +1,12 @@
 package integration_test
 
 import (
-	"bytes"
 	"net/http"
 	"os"
 	"strings"
 	"testing"
 
 	"github.com/cityproof/cityproof/api/client"
-	"github.com/cityproof/cityproof/internal/cli/operate"
 )
 
 // pilotID is the folder of a pilot with one city, and of all that its readers have kept.
@@ -74,15 +72,13 @@ func pilotGoesOn(n *thawed) {
 	copyAll(t, n.file("memory"), n.a.file(".local"))
 	contains(t, n.cityproof(0, "search apples --node ./older"+root), "nl-dorp", "no source has the saved head")
 
-	server, node := *n, *n.member
-	server.member, node.dir = &node, n.file("pilot")
-	t.Cleanup(node.end)
+	node := n.pilotNode()
 	for _, id := range []string{"xx-secretariat", hostedID, "nl-zee"} {
 		node.must(0, cityproofNode, "fsck", "--deep", "--config", node.config(), "--city", id)
 	}
 	node.must(0, cityproofNode, "adopt", "--config", node.config(), "--yes-the-other-copy-is-destroyed")
 	node.start()
-	server.servesAll()
+	node.servesAll()
 	until(t, "the invited city has its log", func() bool {
 		_, code, _ := n.get(n.member, "/nl-zee/log/checkpoint")
 		return code == http.StatusOK
@@ -101,21 +97,12 @@ func pilotGoesOn(n *thawed) {
 	}
 
 	// The keys of that release are enough for a restore.
-	operator := func(args ...string) {
-		var out bytes.Buffer
-		if code := operate.Main(t.Context(), n.app(&out), append(args, n.file("saved"), "--config", node.config())); code != 0 {
-			t.Fatalf("cityproof-node %s: exit code %d\n%s", args, code, &out)
-		}
-	}
-	operator("backup")
+	node.operate("backup", n.file("saved"))
 	node.kill()
 	node.must(0, "bash", "-ec", `cd "$0"; tar cf ../keys.tar secretariat node/registry/keys {node,cities/*}/{keys,*.yaml,*.json}; rm -r ./*; tar xf ../keys.tar`, node.dir)
-	operator("restore", "--after-loss")
+	node.operate("restore", n.file("saved"), "--after-loss")
 	node.start()
-	until(t, "the restored log is final", func() bool {
-		_, code, _ := n.get(n.member, "/nl-dorp/log/final")
-		return code == http.StatusOK
-	})
+	n.awaitFinal(hostedID)
 	contains(t, n.cityproof(0, "audit nl-dorp"+root), "restored")
 	contains(t, n.cityproof(0, "search plums"+root), "not/3")
 }

@@ -43,6 +43,11 @@ func TestFrozenStores(t *testing.T) {
 			if bytes.Contains(read(t, filepath.Join(dir, "expected.json")), []byte(pilotID)) {
 				t.Run("pilot", func(t *testing.T) { pilotGoesOn(thawNode(t, dir, pilotID)) })
 			}
+			if bytes.Contains(read(t, filepath.Join(dir, "expected.json")), []byte(restoredID)) {
+				t.Run("restored", func(t *testing.T) { restoredGoesOn(thawNode(t, dir, restoredID)) })
+				t.Run("backup", func(t *testing.T) { backupRestores(thawNode(t, dir, restoredID)) })
+				t.Run("gate", func(t *testing.T) { gateGoesOn(thawNode(t, dir, restoredID)) })
+			}
 		})
 	}
 }

@@ -1,9 +1,9 @@
 package vectors
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
+	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
@@ -32,24 +32,59 @@ type Vector struct {
 func Updating() bool { return *update }
 
 // OfSpec runs a subtest for each of the specification's vectors of logs, or for each of the others. Their paths are whole.
+// It adds each vector of a frozen release that the specification no longer has as it was.
 func OfSpec(t *testing.T, logs bool, try func(*testing.T, Vector)) {
 	t.Helper()
-	dir := filepath.Join(testenv.Root(t), "docs", "spec", "vectors")
-	var all []Vector
-	b, err := os.ReadFile(filepath.Join(dir, "index.json"))
-	err = cmp.Or(err, json.Unmarshal(b, &all))
-	if all = slices.DeleteFunc(all, func(v Vector) bool { return (v.Kind == "log") != logs }); err != nil || len(all) == 0 {
-		t.Fatalf("there are no vectors: %v", err)
+	root := testenv.Root(t)
+	frozen, err := fs.Glob(os.DirFS(root), "integration/testdata/frozen/release-*/vectors")
+	if len(frozen) == 0 {
+		t.Fatalf("no release has frozen vectors: %v", err)
 	}
-	for _, v := range all {
-		name := path.Base(v.File)
-		for _, file := range []*string{&v.Root, &v.Trust, &v.File} {
-			if *file != "" {
-				*file = filepath.Join(dir, *file)
+	tried := map[string]bool{}
+	for _, dir := range append([]string{"docs/spec/vectors"}, frozen...) {
+		dir = filepath.Join(root, dir)
+		for _, v := range listed(t, dir, logs) {
+			name := path.Base(v.File)
+			content := v.locate(t, dir)
+			if !tried[content] {
+				t.Run(name, func(t *testing.T) { try(t, v) })
 			}
+			tried[content] = true
 		}
-		t.Run(name, func(t *testing.T) { try(t, v) })
 	}
+}
+
+// listed reads the index.json of a folder.
+func listed(t *testing.T, dir string, logs bool) (all []Vector) {
+	t.Helper()
+	b, err := os.ReadFile(filepath.Join(dir, "index.json"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = json.Unmarshal(b, &all)
+	all = slices.DeleteFunc(all, func(v Vector) bool { return (v.Kind == "log") != logs })
+	if err != nil || len(all) == 0 {
+		t.Fatalf("there are no vectors in %s: %v", dir, err)
+	}
+	return all
+}
+
+// locate makes the vector's paths whole. It returns all that the vector and its files say.
+func (v *Vector) locate(t *testing.T, dir string) string {
+	t.Helper()
+	content := fmt.Append(nil, *v)
+	for _, file := range []*string{&v.Root, &v.Trust, &v.File} {
+		if *file == "" {
+			continue
+		}
+		*file = filepath.Join(dir, *file)
+		b, err := os.ReadFile(*file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		content = append(content, b...)
+	}
+	return string(content)
 }
 
 // OfCommand runs a verifying command on the vectors, with --json. It returns its exit code and its standard output.

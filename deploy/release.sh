@@ -15,8 +15,7 @@ cd "$(dirname "$0")/.."
 
 SOURCE_DATE_EPOCH=$(git log -1 --format=%ct)
 export SOURCE_DATE_EPOCH TZ=UTC LC_ALL=C
-version=$(git describe --tags --exact-match 2>/dev/null || git log -1 --format=v0.0.0~%cd.%h --date=format-local:%Y%m%d%H%M%S --abbrev=12)
-version=${version#v}
+version=$(bash deploy/version.sh)
 maintainer="${DEBFULLNAME:-$(git log -1 --format=%cn)} <${DEBEMAIL:-$(git log -1 --format=%ce)}>"
 verifier=internal/serve/verifier
 work=$(mktemp -d)
@@ -109,7 +108,7 @@ for target; do
   echo "building $name"
   programs=./cmd/...
   [ "$os" != windows ] || programs="./cmd/cityproof ./cmd/cityproof-verify" # A node must sync folders, and Windows can't.
-  CGO_ENABLED=0 GOOS=$os GOARCH=$arch GOFLAGS=-buildvcs=false go build -trimpath -ldflags="-s -w -X $(go list -m)/internal/cli/app.release=$version" -o "$work/$name/" $programs
+  CGO_ENABLED=0 GOOS=$os GOARCH=$arch GOFLAGS=-buildvcs=false go build -trimpath -ldflags="-s -w -X $(go list -m)/internal/cli/version.number=$version" -o "$work/$name/" $programs
   sbom "$name" "$work/$name"/* >"$out/$name.spdx"
   licences "$work/$name"/cityproof* >"$work/$name/LICENSE"
   if [ "$os" = linux ]; then

@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/cli/version"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 )
@@ -53,6 +54,7 @@ func run(args []string, out, errOut io.Writer) int {
 	rootFile := flags.String("root", "", "the alliance's newest root.json `file`")
 	trustFile := flags.String("trust", "", "the trust `file` of a city in no alliance")
 	asJSON := flags.Bool("json", false, "print JSON, as cityproof verify does")
+	showVersion := flags.Bool("version", false, "print the version")
 	flags.SetOutput(errOut)
 	flags.Usage = func() {
 		fmt.Fprint(errOut, usage)
@@ -68,6 +70,12 @@ func run(args []string, out, errOut io.Writer) int {
 		return exitTrue
 	case err != nil:
 		return exitUsage
+	case *showVersion && len(args) > 1:
+		say(errOut, "error: --version checks no file, so give it alone")
+		return exitUsage
+	case *showVersion:
+		say(out, "cityproof-verify %s", version.Number())
+		return exitTrue
 	case len(files) == 0 || (*rootFile == "") == (*trustFile == ""):
 		fmt.Fprint(errOut, "error: give either --root or --trust, and at least one file\n\n")
 		flags.Usage()

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
+	"github.com/cityproof/cityproof/internal/cli/version"
 	"github.com/cityproof/cityproof/internal/testkit/vectors"
 )
 
@@ -68,4 +69,19 @@ func TestVectors(t *testing.T) {
 		var out strings.Builder
 		return run(args, &out, t.Output()), out.String()
 	})
+}
+
+func TestVersionNeedsNoKeys(t *testing.T) {
+	var out strings.Builder
+	code := run([]string{"--version"}, &out, &out)
+	if want := "cityproof-verify " + version.Number() + "\n"; code != exitTrue || out.String() != want {
+		t.Errorf("--version exits with %d and prints %q, want %q", code, &out, want)
+	}
+}
+
+// A script would take exit code 0 for a true proof.
+func TestVersionWithAFileIsWrongUsage(t *testing.T) {
+	if code := run([]string{"forged.receipt", "--version"}, t.Output(), t.Output()); code != exitUsage {
+		t.Errorf("exit code %d, want %d", code, exitUsage)
+	}
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/version"
 )
 
 func manCommand() *cobra.Command {
@@ -51,7 +52,7 @@ func manPage(c *cobra.Command) string {
 	var b strings.Builder
 	section := func(name string) { fmt.Fprintf(&b, ".SH %s\n", name) }
 	verbatim := func(text string) { fmt.Fprintf(&b, ".nf\n%s\n.fi\n", roff(text)) }
-	fmt.Fprintf(&b, ".TH \"%s\" 1 \"\" \"cityproof %s\"\n", roff(strings.ToUpper(manName(c))), roff(app.Version()))
+	fmt.Fprintf(&b, ".TH \"%s\" 1 \"\" \"cityproof %s\"\n", roff(strings.ToUpper(manName(c))), roff(version.Number()))
 	section("NAME")
 	fmt.Fprintf(&b, "%s \\- %s\n", roff(manName(c)), roff(c.Short))
 	section("SYNOPSIS")

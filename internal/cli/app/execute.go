@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"runtime/debug"
 	"slices"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/memory"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/cli/version"
 )
 
 // Execute runs a program's root command with args and returns the exit code. It adds the
@@ -20,7 +20,7 @@ import (
 func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string, explain func(error) (code int, hint string), modes ...Mode) int {
 	a.call, a.Nodes.Cache = nil, memory.Cache(a.Profile().CacheFile(""))
 	defer a.Nodes.Close()
-	program.SilenceErrors, program.SilenceUsage, program.Version = true, true, Version()
+	program.SilenceErrors, program.SilenceUsage, program.Version = true, true, version.Number()
 	program.AddCommand(&cobra.Command{
 		Use: "version", Short: "Print the version", Args: cobra.NoArgs,
 		Run: func(*cobra.Command, []string) { a.Say("%s %s", program.Name(), program.Version) },
@@ -81,28 +81,4 @@ func Group(program *cobra.Command, who, names string) {
 			c.GroupID = who
 		}
 	}
-}
-
-// release is set by deploy/release.sh, so that a program names the same version as its package.
-var release string
-
-// Version is the release, or else the module's version or commit as the Go
-// toolchain recorded it; "devel" where it recorded nothing.
-func Version() string {
-	if release != "" {
-		return release
-	}
-	info, ok := debug.ReadBuildInfo()
-	if !ok {
-		return "devel"
-	}
-	if v := info.Main.Version; v != "" && v != "(devel)" {
-		return v
-	}
-	for _, s := range info.Settings {
-		if s.Key == "vcs.revision" && len(s.Value) >= 12 {
-			return "devel-" + s.Value[:12]
-		}
-	}
-	return "devel"
 }

@@ -14,6 +14,7 @@ import (
 	"google.golang.org/grpc/grpclog"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/version"
 	"github.com/cityproof/cityproof/internal/node"
 	"github.com/cityproof/cityproof/internal/node/config"
 )
@@ -83,6 +84,6 @@ func runNodeWith(ctx context.Context, a *app.App, cfg *config.Config, opts node.
 	hup := make(chan os.Signal, 1)
 	signal.Notify(hup, syscall.SIGHUP)
 	defer signal.Stop(hup)
-	opts.Version, opts.Reload = app.Version(), hup
+	opts.Version, opts.Reload = version.Number(), hup
 	return node.Run(ctx, cfg, opts)
 }

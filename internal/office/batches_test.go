@@ -157,7 +157,7 @@ func TestLinkedRecordsArePublishedOnceWhereverSendingStops(t *testing.T) {
 					to[i] = link(random, i, len(to))
 				}
 				c.dir = t.TempDir()
-				c.SetChunk(2 + random.IntN(5))
+				c.BatchSize = 2 + random.IntN(5)
 				c.publishWithStops(random, fmt.Sprintf("s%d-", seed), to, seed%ways)
 			}
 		})
@@ -209,7 +209,7 @@ func (c *clerk) newest(name string) *client.Record {
 func TestRecordThatIsNamedByNumberKeepsIt(t *testing.T) {
 	t.Parallel()
 	c := newClerk(t)
-	c.SetChunk(2)
+	c.BatchSize = 2
 	c.publish("a.yaml", strings.Replace(linked("p", []int{3, 1, 2, 3, 4}), "[p3]", "[com/4]", 1))
 	if got := c.newest("com/4").Body.GetNickname(); got != "p3" {
 		t.Errorf("com/4 is %s, want p3", got)
@@ -234,7 +234,7 @@ func TestCircleThatNoBatchHoldsIsRefusedUnsent(t *testing.T) {
 func TestRestIsSignedUnseenOnlyAsItWasAgreed(t *testing.T) {
 	t.Parallel()
 	c := newClerk(t)
-	c.SetChunk(2)
+	c.BatchSize = 2
 	text := linked("p", []int{0, 1, 2, 3, 4})
 	if c.stop(c.plan(c.write("a.yaml", text)), killed, 1) == nil {
 		t.Fatal("it did not stop")
@@ -255,7 +255,7 @@ func TestRestIsSignedUnseenOnlyAsItWasAgreed(t *testing.T) {
 func TestEachBatchOfChangesWaitsWithItsNotices(t *testing.T) {
 	t.Parallel()
 	c := newClerk(t, towntest.TwoSignatures(t))
-	c.SetChunk(1)
+	c.BatchSize = 1
 	c.publish("p.yaml", linked("p", []int{0, 1, 2}))
 	plan := c.plan(c.write("a.yaml", "withdraw: p0\nreason: Gone.\n---\nwithdraw: p1\nreason: Gone.\n---\nwithdraw: p2\nreason: Gone.\n"))
 	second := c.colleague()
@@ -282,7 +282,7 @@ func TestRefusalAfterAColleaguesChangeLeavesTheRestToMend(t *testing.T) {
 	t.Parallel()
 	c := newClerk(t)
 	c.publish("cameras.yaml", towntest.Cameras())
-	c.SetChunk(2)
+	c.BatchSize = 2
 	text := linked("p", []int{0, 1, 2, 3})
 	plan := c.plan(c.write("a.yaml", text+"scope: [dep/1]\n"))
 	c.publish("gone.yaml", "withdraw: dep/1\nreason: Gone.\n")
@@ -298,7 +298,7 @@ func TestRefusalAfterAColleaguesChangeLeavesTheRestToMend(t *testing.T) {
 func TestAbandonedSourceGetsItsReceiptsAndPublishesNoMore(t *testing.T) {
 	t.Parallel()
 	c := newClerk(t)
-	c.SetChunk(2)
+	c.BatchSize = 2
 	for i, way := range []int{unsent, killed} {
 		if c.stop(c.plan(c.write("a.yaml", linked(fmt.Sprint("p", way), []int{0, 1, 2, 3, 4}))), way, 3) == nil {
 			t.Fatal("it did not stop")
@@ -328,7 +328,7 @@ func TestLongFileCannotTakeANickname(t *testing.T) {
 	c := newClerk(t)
 	c.publish("old.yaml", linked("p", make([]int, 102))) // more than a page
 	c.publish("gone.yaml", "withdraw: p101\nreason: It is over.\n")
-	c.SetChunk(1)
+	c.BatchSize = 1
 	for _, taken := range []string{"p0", "p101"} {
 		if _, err := c.prepare(c.write("a.yaml", pledge("free")+"---\n"+pledge(taken))); err == nil || !strings.Contains(err.Error(), "already belongs") {
 			t.Errorf("Prepare() = %v for the nickname %s", err, taken)

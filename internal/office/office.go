@@ -21,6 +21,6 @@ type Office struct {
 	Rand io.Reader
 	// AllowSecrets says that a person wants links with passwords or access tokens published.
 	AllowSecrets bool
-
-	chunk int // replaces maxChunk if it is not zero
+	// BatchSize is how many records of a long file are sent at once. It may be zero, which means 500.
+	BatchSize int
 }

@@ -53,7 +53,7 @@ func TestPlanWithAProblemIsNotSigned(t *testing.T) {
 func TestRefusalNamesItsDraftAndPublishesNothing(t *testing.T) {
 	t.Parallel()
 	c := newClerk(t)
-	c.SetChunk(3)
+	c.BatchSize = 3
 	for _, good := range []int{2, 7} {
 		var text strings.Builder
 		for i := range good {

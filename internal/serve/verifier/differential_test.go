@@ -20,6 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
+	"github.com/cityproof/cityproof/internal/testkit/vectors"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -280,7 +281,7 @@ func (ts *trials) signedByCity(w *world) {
 	forged := must(declaration.Sign(declaration.PayloadType, payload, officer))
 	forged.Signatures[0].Sig[0] ^= 1
 	state("a wrong signature", forged)
-	forged.Signatures[0].Sig = alliancetest.SignWithNeutralPoint(officer, forged.PAE())
+	forged.Signatures[0].Sig = vectors.SignWithNeutralPoint(officer, forged.PAE())
 	state("a signature of small order", forged)
 	// An entry is judged by the same code with and without an alliance. Without witnesses and
 	// ML-DSA, a trial checks two signatures instead of a dozen.

@@ -54,6 +54,7 @@ var pure = map[string][]string{
 	"internal/register/changes":     {"sync"},
 	"internal/register/words":       {"sync"},
 	"internal/register/vocabulary":  {"sync", "io/fs"}, // io/fs reads the embedded lists
+	"internal/office/chunking":      nil,
 	"internal/alliance/act":         {"sync"},
 	"internal/alliance/entry":       nil,
 	"internal/alliance/ticket":      nil,

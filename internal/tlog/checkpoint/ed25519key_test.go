@@ -6,7 +6,6 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/vectors"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -53,8 +52,8 @@ func TestT07WhySmallOrderKeysAreRefused(t *testing.T) {
 }
 
 func TestT07SignatureOfSmallOrder(t *testing.T) {
-	key, message := alliancetest.Key("witness"), []byte("a head")
-	public, sig := key.Public().(ed25519.PublicKey), alliancetest.SignWithNeutralPoint(key, message)
+	key, message := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)), []byte("a head")
+	public, sig := key.Public().(ed25519.PublicKey), vectors.SignWithNeutralPoint(key, message)
 	if !ed25519.Verify(public, message, sig) {
 		t.Fatal("crypto/ed25519 refuses the signature; is the check still needed?")
 	}

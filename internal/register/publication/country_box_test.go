@@ -1,4 +1,4 @@
-package coordinates_test
+package publication_test
 
 import (
 	"testing"

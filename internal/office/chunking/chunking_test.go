@@ -1,4 +1,4 @@
-package office
+package chunking
 
 import (
 	"math/rand/v2"
@@ -6,10 +6,8 @@ import (
 	"testing"
 )
 
-// SetChunk makes batches small, so that a test needs few records to fill several.
-func (o *Office) SetChunk(n int) { o.chunk = n }
-
 func TestNoChunkNeedsALaterOne(t *testing.T) {
+	const maxChunk = 500
 	random := rand.New(rand.NewPCG(1, 2))
 	for round := range 300 {
 		n, hasCircles := 1+random.IntN(3000), round%2 == 0
@@ -20,7 +18,7 @@ func TestNoChunkNeedsALaterOne(t *testing.T) {
 			}
 		}
 		sent := make([]int, n)
-		for _, chunk := range chunks(needs, slices.Repeat([]int{1}, n), maxChunk) {
+		for _, chunk := range Split(needs, slices.Repeat([]int{1}, n), maxChunk) {
 			if !hasCircles && len(chunk) > maxChunk || !slices.IsSorted(chunk) {
 				t.Fatalf("round %d: a chunk of %d is too large or out of order", round, len(chunk))
 			}
@@ -40,8 +38,8 @@ func TestNoChunkNeedsALaterOne(t *testing.T) {
 }
 
 func TestChunkEndsBetweenRows(t *testing.T) {
-	got := chunks([][]int{nil, {2}, nil, {4}, nil}, []int{1, 1, 1, 1, 1}, 4)
+	got := Split([][]int{nil, {2}, nil, {4}, nil}, []int{1, 1, 1, 1, 1}, 4)
 	if want := [][]int{{0, 1, 2}, {3, 4}}; !slices.EqualFunc(got, want, slices.Equal) {
-		t.Errorf("chunks() = %v, want %v", got, want)
+		t.Errorf("Split() = %v, want %v", got, want)
 	}
 }

@@ -1,4 +1,4 @@
-package observing_test
+package office_test
 
 import (
 	"context"
@@ -13,13 +13,6 @@ import (
 	"github.com/cityproof/cityproof/internal/office/observing"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
 
 func TestAVersionCountsOnlyOnceItIsPublished(t *testing.T) {
 	o := towntest.Start(t).Office(t, towntest.Officer())

@@ -1,4 +1,4 @@
-package alliancetest
+package vectors
 
 import (
 	"crypto/ed25519"

@@ -44,6 +44,19 @@ type Options struct {
 	Worked func(ctx context.Context, took time.Duration, entries uint64)
 }
 
+func (opts Options) withDefaults() Options {
+	if opts.Now == nil {
+		opts.Now = time.Now
+	}
+	if opts.Room == nil {
+		opts.Room = func() int64 { return math.MaxInt64 }
+	}
+	if opts.Worked == nil {
+		opts.Worked = func(context.Context, time.Duration, uint64) {}
+	}
+	return opts
+}
+
 // readers is the number of concurrent Reads. Each has a page cache of 1 MiB.
 const readers = 3
 
@@ -71,23 +84,15 @@ type Index struct {
 	file fs.FileInfo
 	idle chan *conn // the readers; nil stands for one that is not connected
 
-	settled map[string]settled // by city
-	purgeAt time.Time          // the earliest time of the next purge
+	settled  map[string]settled // by city
+	purgeAt  time.Time          // the earliest time of the next purge
+	openedAt int64              // the dataVersion of w when it was opened
 }
 
 // Open returns the index in dir, which belongs to it. If the file can't be opened, queries return ErrUnavailable, and Step
 // tries again and returns the cause.
 func Open(dir string, opts Options) *Index {
-	if opts.Now == nil {
-		opts.Now = time.Now
-	}
-	if opts.Room == nil {
-		opts.Room = func() int64 { return math.MaxInt64 }
-	}
-	if opts.Worked == nil {
-		opts.Worked = func(context.Context, time.Duration, uint64) {}
-	}
-	x := &Index{dir: dir, opts: opts, idle: make(chan *conn, readers), settled: map[string]settled{}}
+	x := &Index{dir: dir, opts: opts.withDefaults(), idle: make(chan *conn, readers), settled: map[string]settled{}}
 	x.offer.turn = make(chan struct{}, 1)
 	for range readers {
 		x.idle <- nil
@@ -144,6 +149,7 @@ func (x *Index) openFile(ctx context.Context) error {
 		c.exec(ctx, "PRAGMA cache_size = -32768; PRAGMA wal_autocheckpoint = 16384")
 	}
 	err = c.transact(ctx, "BEGIN IMMEDIATE", func() error {
+		x.openedAt = dataVersion(ctx, c)
 		if value[int](ctx, c, "SELECT count(*) FROM sqlite_schema") == 0 {
 			c.exec(ctx, fmt.Sprintf("%sPRAGMA user_version = %d", createTables(), formatNumber(x.opts.Directory)))
 		} else if value[int64](ctx, c, "PRAGMA user_version") != formatNumber(x.opts.Directory) {

@@ -22,6 +22,8 @@ type Options struct {
 	// Dir keeps the index between runs. If it is empty or can't be written, the index is built in
 	// a temporary folder, and deleted afterwards.
 	Dir string
+	// Held, if set, keeps the index in Dir open after a Use without an error.
+	Held *Held
 	// Unkept is called if Dir can't be written.
 	Unkept func()
 	// Need has an effect only if the Logs were found for one city.
@@ -90,6 +92,7 @@ func (l *Logs) use(ctx context.Context, opts Options, f func(*index.Index) error
 		}
 		defer func() { _ = os.RemoveAll(dir) }()
 		opts.Dir = dir
+		opts.Held = nil
 	}
 	x, err := l.build(ctx, opts)
 	if errors.Is(err, index.ErrUnavailable) && !index.IsDamage(err) && kept {
@@ -98,7 +101,8 @@ func (l *Logs) use(ctx context.Context, opts Options, f func(*index.Index) error
 		opts.Dir = ""
 		return l.use(ctx, opts, f)
 	}
-	defer func() { _ = x.Close() }()
+	var next *Held // While it is nil, put closes the index.
+	defer func() { next.put(x) }()
 	if errors.Is(err, proof.ErrMismatch) {
 		return &FalseDataError{err}
 	}
@@ -110,7 +114,11 @@ func (l *Logs) use(ctx context.Context, opts Options, f func(*index.Index) error
 	if err := x.Read(ctx, "", func(v *index.View) error { return l.review(ctx, v, opts.Remark) }); err != nil {
 		return err
 	}
-	return f(x)
+	if err := f(x); err != nil {
+		return err
+	}
+	next = opts.Held
+	return nil
 }
 
 // build opens the index and updates it. The caller closes it, also after an error.
@@ -128,7 +136,7 @@ func (l *Logs) build(ctx context.Context, opts Options) (*index.Index, error) {
 			report(done, total)
 		}
 	}
-	x = index.Open(opts.Dir, index.Options{Now: opts.Now, NoSearch: opts.NoSearch, NoFacets: opts.NoFacets, Directory: opts.Directory, Worked: worked})
+	x = opts.Held.open(ctx, opts.Dir, index.Options{Now: opts.Now, NoSearch: opts.NoSearch, NoFacets: opts.NoFacets, Directory: opts.Directory, Worked: worked})
 	if err := l.update(ctx, x, logs); err != nil || opts.Need != Records {
 		return x, err
 	}

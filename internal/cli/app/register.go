@@ -23,8 +23,9 @@ import (
 // Register holds the flags of the commands that ask the local index, which is built from verified logs.
 type Register struct {
 	AsOf string // empty: now
-	// Repeatable is as in local.Options.
+	// Repeatable and Held are as in local.Options.
 	Repeatable bool
+	Held       *local.Held
 	// Keep is how many bytes of the log of Only stay in memory, for a command that reads it again.
 	Keep int
 
@@ -166,6 +167,7 @@ func (r *Register) UseLogs(ctx context.Context, a *App, f func(*index.Index, *lo
 		NoFacets:   r.fresh,
 		Directory:  directory,
 		Repeatable: r.Repeatable,
+		Held:       r.Held,
 		Now:        r.clock(a, logs),
 		Progress:   func() (func(done, total uint64), func()) { return a.Progress("indexing") },
 		Remark:     func(line string) { a.Note("%s", a.Fit(line)) },

@@ -57,6 +57,7 @@ yourself.`,
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		ctx, stop := untilHangUp(cmd.Context())
 		defer stop()
+		defer o.index.Close()
 		opts, err := o.options(strings.Join(args, ""))
 		if err != nil {
 			return err
@@ -87,6 +88,7 @@ type access struct {
 	trustIsNamed bool       // by a flag, so that the desk must not choose another
 	seat         *gate.Seat // nil on the officer's own computer
 	isServable   bool       // see followOperator
+	index        local.Held
 }
 
 // options finds the folder and its workspace.
@@ -230,6 +232,7 @@ func (o *access) Judge(ctx context.Context, city string, f func(*finding.Registe
 	}
 	source, done := app.RegisterAt(o.a, o.p.Connection), false
 	source.Only(city)
+	source.Held = &o.index
 	err := source.UseLogs(ctx, o.a, func(x *index.Index, logs *local.Logs) error {
 		err := f(&finding.Register{Index: x, Judge: rulebook.New(x, rulebook.Options{}), Logs: logs, Open: o.a.Nodes.Open, Now: o.a.Now})
 		done = err == nil

@@ -39,6 +39,7 @@ func runSeat(ctx context.Context, a *app.App) error {
 		return err
 	}
 	o := &access{a: a, seat: seat}
+	defer o.index.Close()
 	o.p.Node = seat.Node
 	d := desk.New(desk.Options{Served: &seat.Served, Folder: seat.Workspace, Access: o, Setup: o, Keyring: o, IsPilot: o.inPilot, Now: a.Now})
 	a.Show, a.Nodes.Allowed = d.Warn, o.mayCall

@@ -119,7 +119,7 @@ func (b *Batch) choices(q *Question) []*Option {
 	all := *q
 	if q.Searchable {
 		all.Options = slices.Clone(q.Options)
-		b.offer(&all, terms(b.describe(q.path), ""))
+		b.offer(&all, allTerms(b.describe(q.path)))
 	}
 	return all.Options
 }

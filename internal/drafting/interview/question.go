@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"sync"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
@@ -132,7 +133,7 @@ func (b *Batch) ask(id, path string, offer ...string) *Question {
 	}
 	b.offer(q, slices.Concat(offer, b.get(path)))
 	const longList = 9
-	if q.Searchable = typeOf(fd) == "Term" && len(terms(fd, "")) > len(q.Options)+1; len(q.Options) > longList && !q.Many && !q.Searchable {
+	if q.Searchable = typeOf(fd) == "Term" && len(allTerms(fd)) > len(q.Options)+1; len(q.Options) > longList && !q.Many && !q.Searchable {
 		q.Widget = Menu
 	}
 	return q
@@ -198,8 +199,8 @@ func (b *Batch) allValues(fd protoreflect.FieldDescriptor) (out []string) {
 			out = append(out, draft.ShortEnum(fd.Enum(), fd.Enum().Values().Get(i).Number()))
 		}
 	case typeOf(fd) == "Term":
-		if all := terms(fd, ""); len(all) <= fewTerms {
-			return all
+		if all := allTerms(fd); len(all) <= fewTerms {
+			return slices.Clone(all)
 		}
 	case typeOf(fd) == "":
 		kinds := declaration.RulesOf(fd).GetRefersTo()
@@ -279,6 +280,20 @@ func (b *Batch) valueLabel(fd protoreflect.FieldDescriptor, value string) words.
 	return words.Own(value, "")
 }
 
+// termsByField holds the results of allTerms.
+var termsByField sync.Map
+
+// allTerms returns all terms of a field but "other". Callers share them, and must not modify them.
+func allTerms(fd protoreflect.FieldDescriptor) []string {
+	known, _ := termsByField.Load(fd.FullName())
+	all, ok := known.([]string)
+	if !ok {
+		all = slices.Clip(terms(fd, ""))
+		termsByField.Store(fd.FullName(), all)
+	}
+	return all
+}
+
 // terms returns the terms of a field that fit some words, the best first. It leaves out "other".
 func terms(fd protoreflect.FieldDescriptor, text string) (out []string) {
 	schemes, kind := declaration.RulesOf(fd).GetSchemes(), ""
@@ -305,7 +320,7 @@ func (b *Batch) Search(q *Question, text string) {
 		return
 	}
 	fd := b.describe(q.path)
-	found := slices.DeleteFunc(terms(fd, ""), func(value string) bool {
+	found := slices.DeleteFunc(slices.Clone(allTerms(fd)), func(value string) bool {
 		t, _ := lookup(value)
 		return !strings.Contains(strings.ToLower(t.Label(b.l.Tag())), strings.ToLower(text))
 	})

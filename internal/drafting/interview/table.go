@@ -158,7 +158,7 @@ func (b *Batch) addCells(columns []Column, q *Question, rows ...int) []Column {
 		q.Options = slices.DeleteFunc(q.Options, func(o *Option) bool { return o.Value == "done" })
 	}
 	if q.id == "purpose" && q.Searchable { // A cell has no search.
-		b.offer(q, terms(b.describe(q.path), ""))
+		b.offer(q, allTerms(b.describe(q.path)))
 		q.Searchable = false
 	}
 	at := slices.IndexFunc(columns, func(c Column) bool { return c.Name == q.Name })

@@ -50,7 +50,7 @@ var pure = map[string][]string{
 	"internal/drafting/update":      nil,
 	"internal/drafting/shorthand":   nil,
 	"internal/drafting/oneline":     {"sync"},
-	"internal/drafting/interview":   nil,
+	"internal/drafting/interview":   {"sync"},
 	"internal/register/changes":     {"sync"},
 	"internal/register/words":       {"sync"},
 	"internal/register/vocabulary":  {"sync", "io/fs"}, // io/fs reads the embedded lists

@@ -56,7 +56,7 @@ func Require(t testing.TB, thing string, have bool, what string) {
 	case required(os.Getenv(RequireVar), thing):
 		t.Fatalf("%s is missing, and %s asks for %q", what, RequireVar, thing)
 	default:
-		t.Skipf("%s is missing", what)
+		t.Skipf("left out: %s is missing", what) // .ci/steps looks for these words.
 	}
 }
 

@@ -45,8 +45,8 @@ func TestRequire(t *testing.T) {
 		want       string
 	}{
 		{"present thing goes on", "strace", true, "went on"},
-		{"missing thing nobody asked for skips", "", false, "skip: the program strace is missing"},
-		{"another word does not ask for it", "data straces", false, "skip: the program strace is missing"},
+		{"missing thing nobody asked for skips", "", false, "skip: left out: the program strace is missing"},
+		{"another word does not ask for it", "data straces", false, "skip: left out: the program strace is missing"},
 		{"missing thing on the list fails", "data strace", false,
 			`fatal: the program strace is missing, and CITYPROOF_REQUIRE asks for "strace"`},
 		{"commas separate too", "data,strace", false,
@@ -65,7 +65,7 @@ func TestRequire(t *testing.T) {
 func TestSharedFileThatIsMissing(t *testing.T) {
 	t.Setenv(testenv.RequireVar, "")
 	got := ending(t, func(tb testing.TB) { testenv.Shared(tb, "no-such-register.csv") })
-	if want := "skip: shared data no-such-register.csv is missing"; got != want {
+	if want := "skip: left out: shared data no-such-register.csv is missing"; got != want {
 		t.Errorf("Shared ended with %q, want %q", got, want)
 	}
 	t.Setenv(testenv.RequireVar, "data")

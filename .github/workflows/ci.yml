@@ -1,0 +1,55 @@
+# This workflow is checked with actionlint, and has not run on GitHub.
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: "17 4 * * 1" # A vulnerability may be published while no commit comes.
+  workflow_dispatch:
+    inputs:
+      script:
+        description: The script in .ci
+        type: choice
+        options: [run, full, systems]
+        default: run
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    if: github.event_name != 'schedule'
+    runs-on: ubuntu-latest
+    timeout-minutes: 240
+    # The scripts install Debian's packages as root. Tests trace processes, make network namespaces and start Chromium.
+    container:
+      image: golang:1.26-bookworm
+      options: --privileged --init --shm-size 2g
+    env:
+      GOTOOLCHAIN: auto
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # Earlier releases and protos come from the history.
+          persist-credentials: false
+      - run: git config --system --add safe.directory '*' # The clone belongs to the runner's user.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: bash ".ci/$SCRIPT"
+        env:
+          SCRIPT: ${{ inputs.script || 'run' }}
+
+  vulnerabilities:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: stable
+      - run: go run golang.org/x/vuln/cmd/govulncheck@v1.11.0 ./...

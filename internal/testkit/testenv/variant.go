@@ -1,0 +1,23 @@
+package testenv
+
+import (
+	"flag"
+	"os"
+	"testing"
+)
+
+// VariantsVar names the environment variable that adds the variants to a quick run, if it is 1.
+// It changes no test's size. .ci/run sets it, and a long run has them too.
+const VariantsVar = "CITYPROOF_VARIANTS"
+
+// Variant marks a costly test whose code other quick tests run too, with other inputs. A plain
+// go test skips it, but not one that chooses its tests with -run. No test of an invariant or of a
+// threat is a variant.
+func Variant(t testing.TB) {
+	t.Helper()
+	isChosen := flag.Lookup("test.run").Value.String() != ""
+	isLong := Pick(false, true)
+	if !isChosen && !isLong && os.Getenv(VariantsVar) != "1" {
+		t.Skipf("a variant: set %s=1 to run it", VariantsVar)
+	}
+}

@@ -334,7 +334,7 @@ func dropWhatIsOfThisMachine(t *testing.T, dir string) {
 }
 
 // deskAddress reads what a desk prints, and returns its address without the last slash.
-func deskAddress(t *testing.T, printed io.Reader) string {
+func deskAddress(t testing.TB, printed io.Reader) string {
 	t.Helper()
 	var words []string
 	for word := ""; !strings.HasPrefix(word, "http://127.0.0.1"); words = append(words, word) {

@@ -11,11 +11,13 @@ import (
 )
 
 // cpu returns the processor time that the node has used. Linux counts it in hundredths of a second.
-func (m *member) cpu() time.Duration {
-	_, fields, _ := strings.Cut(string(read(m.a.t, fmt.Sprintf("/proc/%d/stat", m.run.Process.Pid))), ") ")
+func (m *member) cpu() time.Duration { return processorTime(m.a.t, m.run.Process.Pid) }
+
+func processorTime(t testing.TB, pid int) time.Duration {
+	_, fields, _ := strings.Cut(string(read(t, fmt.Sprintf("/proc/%d/stat", pid))), ") ")
 	var user, system time.Duration
 	_, err := fmt.Sscan(strings.Join(strings.Fields(fields)[11:13], " "), &user, &system)
-	noError(m.a.t, err)
+	noError(t, err)
 	return (user + system) * 10 * time.Millisecond
 }
 

@@ -2,6 +2,8 @@ package integration_test
 
 import (
 	"bufio"
+	"cmp"
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -17,11 +19,15 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
-// buildLastRelease returns the folder of the last release's programs.
-func buildLastRelease(b *testing.B) string {
+var beside = flag.String("beside", "", "the `commit` that benchmarks take for the last release")
+
+func lastRelease(b *testing.B) string {
 	all := releases(b)
-	return buildRelease(b, all[len(all)-1])
+	return cmp.Or(*beside, all[len(all)-1])
 }
+
+// buildLastRelease returns the folder of the last release's programs.
+func buildLastRelease(b *testing.B) string { return buildRelease(b, lastRelease(b)) }
 
 // BenchmarkFinalBesideRelease runs two alliances of 15 nodes, one of the last release and one of
 // this code. They publish by turns, so that both meet the same machine. Below 1 is better.

@@ -186,9 +186,9 @@ func sayAct(a *app.App, p *membership.Paper, known *roster.Member) error {
 		return app.Usage(err, "fix this and run the command again")
 	}
 	a.Say("This would %s (%s):", membership.Headline(p.What), term.Line(m.Entry.GetName()))
-	rows, newKeys := membership.Facts(m), p.What.GetKind() != act.Remove && p.What.GetKind() != act.Leave
+	rows, newKeys := membership.Rows(membership.Facts(m)), p.What.GetKind() != act.Remove && p.What.GetKind() != act.Leave
 	if known != nil {
-		rows, newKeys = membership.Differences(membership.Facts(known.Member), rows), len(m.NewKeys(known.Member)) > 0
+		rows, newKeys = membership.Differences(membership.Rows(membership.Facts(known.Member)), rows), len(m.NewKeys(known.Member)) > 0
 	}
 	for _, row := range rows {
 		row[len(row)-1] = term.Line(row[len(row)-1])

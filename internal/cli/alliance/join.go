@@ -187,9 +187,10 @@ func handOver(a *app.App, file string, request *act.Act) error {
 	}
 	sayKind(a, request.Member)
 	a.Say("Wrote %s: %s asks to join %s.\nThe secretariat will compare these fingerprints with you by telephone:", file, request.Member.ID(), term.Line(request.Message.GetAlliance()))
-	term.Table(a.Out, slices.DeleteFunc(membership.Facts(request.Member), func(row []string) bool {
-		return !strings.HasSuffix(row[0], " key") && !strings.HasSuffix(row[0], "officer")
-	}), a.Width())
+	keys := slices.DeleteFunc(membership.Facts(request.Member), func(f membership.Fact) bool {
+		return f.Field != membership.FieldKey && f.Field != membership.FieldOfficer
+	})
+	term.Table(a.Out, membership.Rows(keys), a.Width())
 	a.Say("Hand it to the secretariat, which runs\n  cityproof alliance admit %s --key SECRETARIAT.key", file)
 	return nil
 }

@@ -45,7 +45,7 @@ func allianceShowCommand(a *app.App) *cobra.Command {
 			return a.PrintResult(json.RawMessage(b))
 		}
 		a.Say("%s: %s", m.ID(), standingOf(in, m))
-		term.Table(a.Out, append(membership.Facts(m.Member), history(m)...), a.Width())
+		term.Table(a.Out, append(membership.Rows(membership.Facts(m.Member)), history(m)...), a.Width())
 		return nil
 	}
 	return cmd

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"strings"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -64,7 +63,8 @@ func (s secretary) Find(ctx context.Context, n act.Number) (*desk.Admission, err
 	found := &desk.Admission{
 		Number:  n,
 		Name:    r.Name,
-		Facts:   [][2]string{{"id", r.City}},
+		City:    r.City,
+		Facts:   r.Facts,
 		Host:    r.Host,
 		Reason:  r.Reason,
 		Entered: r.Entered,
@@ -72,9 +72,6 @@ func (s secretary) Find(ctx context.Context, n act.Number) (*desk.Admission, err
 		Signed:  r.Signed,
 		Needed:  r.Needed,
 		Sign:    func(ctx context.Context, key *signingkey.Key) (bool, error) { return r.Sign(ctx, s.a.Profile(), key) },
-	}
-	for _, row := range r.Facts {
-		found.Facts = append(found.Facts, [2]string{strings.TrimSpace(row[0]), row[1]})
 	}
 	return found, nil
 }

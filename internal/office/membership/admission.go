@@ -16,8 +16,8 @@ type Admission struct {
 	City, Name string
 	// Host is who runs the node, if the city does not.
 	Host string
-	// Facts are the rows that the command shows, each a label in English and a value.
-	Facts  [][]string
+	// Facts are those of the entry that the city asks for.
+	Facts  []Fact
 	Reason string
 	// Entered says that the registry has this very request already.
 	Entered bool
@@ -53,7 +53,7 @@ func FindAdmission(ctx context.Context, u *profile.Profile, rootFile string, n a
 		r.Host = operator
 	}
 	if known := in.Member(m.ID()); known != nil {
-		r.Entered = slices.EqualFunc(Facts(known.Member), r.Facts, slices.Equal)
+		r.Entered = slices.Equal(Facts(known.Member), r.Facts)
 	}
 	for _, key := range secretariat.Keys {
 		if r.Keys = append(r.Keys, key); p.Signed.SignedBy(key) {

@@ -26,22 +26,79 @@ func Headline(what *registryv1.Act) string {
 	return fmt.Sprintf(text, what.GetMember().GetId())
 }
 
-// Facts returns a member's entry as table rows. Their texts are untrusted.
-func Facts(m *act.Member) (rows [][]string) {
-	e := m.Entry
-	for _, f := range [][2]string{{"name", e.GetName()}, {"country", e.GetCountry()}, {"region", e.GetRegion()}, {"run by", e.GetOperator()}, {"log", e.GetOrigin()}, {"address", e.GetHttp()}, {"grpc", e.GetGrpc()}} {
-		if f[1] != "" {
-			rows = append(rows, []string{"  " + f[0], f[1]})
-		}
+// Field is a part of a member's entry.
+type Field int
+
+// The fields, in the order in which Facts returns them.
+const (
+	FieldName Field = iota
+	FieldCountry
+	FieldRegion
+	FieldOperator
+	FieldOrigin
+	FieldHTTP
+	FieldGRPC
+	FieldKind
+	FieldOfficer // once for each officer
+	FieldKey     // once for each key that is no officer's
+)
+
+var labels = [...]string{
+	FieldName:     "name",
+	FieldCountry:  "country",
+	FieldRegion:   "region",
+	FieldOperator: "run by",
+	FieldOrigin:   "log",
+	FieldHTTP:     "address",
+	FieldGRPC:     "grpc",
+	FieldKind:     "kind",
+	FieldOfficer:  "officer",
+}
+
+// Fact is one value of a member's entry.
+type Fact struct {
+	Field Field
+	Role  act.Role // only of a FieldKey
+	Value string   // untrusted
+}
+
+// Label names the fact in English.
+func (f Fact) Label() string {
+	if f.Field == FieldKey {
+		return string(f.Role) + " key"
 	}
-	rows = append(rows, []string{"  kind", KindOf(m)})
+	return labels[f.Field]
+}
+
+// Facts returns what a member's entry says. It leaves out empty fields.
+func Facts(m *act.Member) []Fact {
+	e := m.Entry
+	facts := []Fact{
+		{Field: FieldName, Value: e.GetName()},
+		{Field: FieldCountry, Value: e.GetCountry()},
+		{Field: FieldRegion, Value: e.GetRegion()},
+		{Field: FieldOperator, Value: e.GetOperator()},
+		{Field: FieldOrigin, Value: e.GetOrigin()},
+		{Field: FieldHTTP, Value: e.GetHttp()},
+		{Field: FieldGRPC, Value: e.GetGrpc()},
+		{Field: FieldKind, Value: KindOf(m)},
+	}
+	facts = slices.DeleteFunc(facts, func(f Fact) bool { return f.Value == "" })
 	for _, p := range e.GetPublishers() {
-		rows = append(rows, []string{"  officer", fmt.Sprintf("%s, key %s", p.GetLabel(), KeyName(p.GetKey()))})
+		facts = append(facts, Fact{Field: FieldOfficer, Value: fmt.Sprintf("%s, key %s", p.GetLabel(), KeyName(p.GetKey()))})
 	}
 	for _, k := range m.Keys() {
 		if k.Role != act.RolePublisher {
-			rows = append(rows, []string{fmt.Sprintf("  %s key", k.Role), KeyName(k.Raw)})
+			facts = append(facts, Fact{Field: FieldKey, Role: k.Role, Value: KeyName(k.Raw)})
 		}
+	}
+	return facts
+}
+
+// Rows returns facts as the indented rows of a command's table.
+func Rows(facts []Fact) (rows [][]string) {
+	for _, f := range facts {
+		rows = append(rows, []string{"  " + f.Label(), f.Value})
 	}
 	return rows
 }

@@ -6,10 +6,10 @@ import (
 	"errors"
 	"net/http"
 	"slices"
-	"strings"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -29,10 +29,11 @@ type Secretary interface {
 // Admission is a city's request to join.
 type Admission struct {
 	Number       act.Number
+	City         string // its id
 	Name, Reason string
-	Host         string      // who runs the node, if the city does not
-	Facts        [][2]string // a label in English, and a value
-	Entered      bool        // the city is a member by this request
+	Host         string // who runs the node, if the city does not
+	Facts        []membership.Fact
+	Entered      bool // the city is a member by this request
 	// Keys are the secretariat's, of which Needed must sign. Signed has those that did.
 	Keys, Signed []ed25519.PublicKey
 	Needed       int
@@ -44,9 +45,35 @@ type Admission struct {
 type admitPage struct {
 	*Admission    // nil until a request is found
 	Typed         string
-	Rows, KeyRows []answer
+	Rows, KeyRows []factRow
 	HasKey        bool
 	HasSigned     bool // with this request
+}
+
+type factRow struct{ Label, Value words.Phrase }
+
+// factMessages name the fields that a secretary reads. The others are technical, and stay in English.
+var factMessages = map[membership.Field]string{
+	membership.FieldName:     "office.fact.name",
+	membership.FieldCountry:  "office.fact.country",
+	membership.FieldRegion:   "office.fact.region",
+	membership.FieldOperator: "office.fact.run_by",
+	membership.FieldOrigin:   "office.fact.log",
+	membership.FieldHTTP:     "office.fact.address",
+	membership.FieldKind:     "office.fact.kind",
+	membership.FieldOfficer:  "office.fact.officer",
+}
+
+func (p *admitPage) addFacts(l *words.Language) {
+	p.Rows = []factRow{{l.Say("office.fact.id"), words.Own(p.City, "")}}
+	for _, f := range p.Facts {
+		value := words.Own(f.Value, "")
+		if id, ok := factMessages[f.Field]; ok {
+			p.Rows = append(p.Rows, factRow{l.Say(id), value})
+		} else {
+			p.KeyRows = append(p.KeyRows, factRow{words.Own(f.Label(), "en"), value})
+		}
+	}
 }
 
 // Missing returns how many more people must sign.
@@ -84,15 +111,7 @@ func (v *visit) answerRequest(p *admitPage) *trouble {
 	if p.Admission, err = v.desk.opts.Secretary.Find(ctx, number); err != nil {
 		return v.troubleOf("office.admit.unusable", v.desk.hinted(err))
 	}
-	for _, f := range p.Facts {
-		row, rows := answer{Question: words.Own(f[0], "en"), Values: []words.Phrase{words.Own(f[1], "")}}, &p.Rows
-		if id := "office.fact." + strings.ReplaceAll(f[0], " ", "_"); v.Has(id) {
-			row.Question = v.Say(id)
-		} else if strings.HasSuffix(f[0], " key") || f[0] == "grpc" {
-			rows = &p.KeyRows
-		}
-		*rows = append(*rows, row)
-	}
+	p.addFacts(v.Language)
 	switch {
 	case p.Entered || v.typed("answer") != "sign":
 		return nil

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
@@ -108,8 +109,12 @@ func (s *Sheet) NoteImport(drafts []*draft.Draft) error {
 
 // Save keeps the private rows, and what the table said. Call it before the drafts are signed.
 func (s *Sheet) Save(out *update.Outcome) error {
+	isTaken := func(name string) bool { return s.folder.Exists(s.folder.File(name)) || s.folder.IsSigned(name) }
 	for _, file := range out.Private {
-		if err := s.folder.WritePrivate(file, workspace.NameOf(s.Name), s.ws.Language); err != nil {
+		if file.Name == "" {
+			file.Name = interview.Nickname(workspace.NameOf(s.Name), workspace.ByColumn, isTaken)
+		}
+		if err := s.folder.WritePrivate(file, s.ws.Language); err != nil {
 			return err
 		}
 	}

@@ -8,15 +8,14 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/drafting/importer"
-	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
-// byColumn is in the name of a draft whose rows a column of their table keeps private.
-const byColumn = "-not-published"
+// ByColumn is in the name of a draft whose rows a column of their table keeps private.
+const ByColumn = "-not-published"
 
 // Private returns the drafts that are only for filings. One that can't be read is an error, because
 // its rows would count as new.
@@ -36,17 +35,14 @@ func (f Folder) Private(ws shorthand.Workspace) (all []update.PrivateFile, _ err
 				d.Files[i].Content, _ = f.Content(file) // Whoever needs it reports that it is gone.
 			}
 		}
-		all = append(all, update.PrivateFile{Name: name, Drafts: drafts, ByColumn: strings.Contains(name, byColumn)})
+		all = append(all, update.PrivateFile{Name: name, Drafts: drafts, ByColumn: strings.Contains(name, ByColumn)})
 	}
 	return all, err
 }
 
-// WritePrivate saves such a draft. One without a name is named after stem. The mark is written first
-// and removed last, so that the draft never stands without it.
-func (f Folder) WritePrivate(p update.PrivateFile, stem, language string) error {
-	if p.Name == "" {
-		p.Name = interview.Nickname(stem, byColumn, func(name string) bool { return f.Exists(f.File(name)) || f.IsSigned(name) })
-	}
+// WritePrivate saves such a draft, which must have a name. The mark is written first and removed
+// last, so that the draft never stands without it.
+func (f Folder) WritePrivate(p update.PrivateFile, language string) error {
 	file := f.File(p.Name)
 	if len(p.Drafts) == 0 {
 		if err := f.Remove(file); err != nil {

@@ -79,7 +79,7 @@ yourself.`,
 	return cmd
 }
 
-// access implements desk.Access, desk.Setup and desk.Keyring with the command's flags and the user's
+// access implements desk.Access, start.Setup and start.Keyring with the command's flags and the user's
 // settings. The desk calls one method at a time.
 type access struct {
 	a            *app.App

@@ -58,7 +58,7 @@ func (o *access) readWorkspace(folder string) error {
 	return nil
 }
 
-// Folder implements desk.Setup.
+// Folder implements start.Setup.
 func (o *access) Folder(folder string) (shorthand.Workspace, error) {
 	if o.seat != nil {
 		return o.seatWorkspace()
@@ -80,7 +80,7 @@ func (o *access) Folder(folder string) (shorthand.Workspace, error) {
 	return o.p.ws, nil
 }
 
-// Settle implements desk.Setup.
+// Settle implements start.Setup.
 func (o *access) Settle(folder string, ws shorthand.Workspace) error {
 	text := fmt.Appendf(nil, "city: %s\nnode: %q\nlanguage: %q\n", ws.City, ws.Node, ws.Language)
 	if ws.Country != "" {

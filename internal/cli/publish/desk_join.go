@@ -7,7 +7,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/office/membership"
-	"github.com/cityproof/cityproof/internal/serve/desk"
+	"github.com/cityproof/cityproof/internal/serve/desk/start"
 )
 
 // applicant returns an applicant with the desk's key files.
@@ -18,7 +18,7 @@ func (o *access) applicant() *membership.Applicant {
 	return &membership.Applicant{Keys: []string{o.p.file, filepath.Join(filepath.Dir(o.p.file), "recovery.key")}}
 }
 
-// Invited implements desk.Setup.
+// Invited implements start.Setup.
 func (o *access) Invited(ctx context.Context, text string) (*client.Invited, error) {
 	invitation, err := membership.ParseInvitation(text)
 	if err != nil {
@@ -31,16 +31,16 @@ func (o *access) Invited(ctx context.Context, text string) (*client.Invited, err
 // forDesk marks the errors for which the desk has words of its own.
 func forDesk(err error) error {
 	if closed, ok := errors.AsType[*membership.ClosedError](err); ok {
-		return &desk.InvitationError{Err: err, Why: string(closed.State), ForHost: closed.Command()}
+		return &start.InvitationError{Err: err, Why: string(closed.State), ForHost: closed.Command()}
 	}
 	if errors.Is(err, membership.ErrNoDNS) {
-		return &desk.InvitationError{Err: err, Why: "dns"}
+		return &start.InvitationError{Err: err, Why: "dns"}
 	}
 	return err
 }
 
-// Ask implements desk.Setup with the code of join-request.
-func (o *access) Ask(ctx context.Context, text, name, host, passphrase string) (*desk.Asked, error) {
+// Ask implements start.Setup with the code of join-request.
+func (o *access) Ask(ctx context.Context, text, name, host, passphrase string) (*start.Asked, error) {
 	invitation, err := membership.ParseInvitation(text)
 	if err != nil {
 		return nil, err
@@ -58,7 +58,7 @@ func (o *access) Ask(ctx context.Context, text, name, host, passphrase string) (
 	if err != nil {
 		return nil, forDesk(err)
 	}
-	offer := &desk.Offer{Node: invitation.URL, Trust: func(context.Context) error { return nil }}
+	offer := &start.Offer{Node: invitation.URL, Trust: func(context.Context) error { return nil }}
 	if request.Root != nil {
 		if offer, err = o.allianceOffer(ctx, invitation.URL, request.Root); err != nil {
 			return nil, err
@@ -68,7 +68,7 @@ func (o *access) Ask(ctx context.Context, text, name, host, passphrase string) (
 	if err := o.noteKey(request.Keys[0], ""); err != nil {
 		return nil, err
 	}
-	asked := &desk.Asked{Offer: offer, Number: request.Number(), Country: request.Member.Entry.GetCountry(), Keys: request.Keys}
+	asked := &start.Asked{Offer: offer, Number: request.Number(), Country: request.Member.Entry.GetCountry(), Keys: request.Keys}
 	if request.Keys = nil; o.seat == nil {
 		if err := request.Send(ctx, o.a.Profile()); err != nil {
 			return nil, err

@@ -20,6 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/serve/desk"
+	"github.com/cityproof/cityproof/internal/serve/desk/start"
 )
 
 // keyNote is what the user's settings say about an encrypted key, so that the desk can tell without
@@ -55,9 +56,9 @@ func (o *access) noteKey(key *signingkey.Key, number act.Number) error {
 	return o.a.Profile().SaveSetting(keyNoteName, note)
 }
 
-// Key implements desk.Keyring.
-func (o *access) Key() desk.Key {
-	k := desk.Key{Version: o.keyVersion(), InAlliance: o.inAlliance()}
+// Key implements start.Keyring.
+func (o *access) Key() start.Key {
+	k := start.Key{Version: o.keyVersion(), InAlliance: o.inAlliance()}
 	k.Locked = o.p.passphraseFile == "" && signingkey.IsEncrypted(o.keyFile())
 	var note keyNote
 	if b, err := app.ReadLimited(o.a.Profile().ConfigFile(keyNoteName), maxSetting); err == nil && json.Unmarshal(b, &note) == nil && note.File == k.Version {
@@ -88,7 +89,7 @@ func (o *access) openKey(passphrase string) (key *signingkey.Key, err error) {
 	return key, err
 }
 
-// Unlock implements desk.Keyring.
+// Unlock implements start.Keyring.
 func (o *access) Unlock(passphrase string) (*signingkey.Key, error) {
 	key, err := o.openKey(passphrase)
 	if err == nil && o.Key().Public == nil {
@@ -100,7 +101,7 @@ func (o *access) Unlock(passphrase string) (*signingkey.Key, error) {
 	return key, nil
 }
 
-// Keep implements desk.Keyring.
+// Keep implements start.Keyring.
 func (o *access) Keep(key *signingkey.Key, passphrase string) error {
 	var content []byte
 	err := o.seat.WithKey(func() (err error) { content, err = key.Encrypt(passphrase); return err })
@@ -135,7 +136,7 @@ func (o *access) city(ctx context.Context) (string, error) {
 	return c.Known().City, nil
 }
 
-// Request implements desk.Keyring.
+// Request implements start.Keyring.
 func (o *access) Request(ctx context.Context, key *signingkey.Key) error {
 	city, err := o.city(ctx)
 	if err != nil {
@@ -148,8 +149,8 @@ func (o *access) Request(ctx context.Context, key *signingkey.Key) error {
 	return o.noteKey(key, number)
 }
 
-// Find implements desk.Keyring.
-func (o *access) Find(ctx context.Context, n act.Number) (*desk.KeyChange, error) {
+// Find implements start.Keyring.
+func (o *access) Find(ctx context.Context, n act.Number) (*start.KeyChange, error) {
 	city, err := o.city(ctx)
 	if err != nil {
 		return nil, err
@@ -161,10 +162,10 @@ func (o *access) Find(ctx context.Context, n act.Number) (*desk.KeyChange, error
 	approve := func(ctx context.Context, keys ...*signingkey.Key) (bool, error) {
 		return c.Approve(ctx, o.a.Profile(), keys...)
 	}
-	return &desk.KeyChange{Number: n, Adds: c.Adds, Retires: c.Retires, Reason: c.Reason, Spare: c.Spare, Signed: c.SignedBy(o.Key().Public), Approve: approve}, nil
+	return &start.KeyChange{Number: n, Adds: c.Adds, Retires: c.Retires, Reason: c.Reason, Spare: c.Spare, Signed: c.SignedBy(o.Key().Public), Approve: approve}, nil
 }
 
-// Entry implements desk.Keyring.
+// Entry implements start.Keyring.
 func (o *access) Entry(ctx context.Context, city string) (*registryv1.Member, error) {
 	if !o.inAlliance() {
 		return nil, nil
@@ -176,7 +177,7 @@ func (o *access) Entry(ctx context.Context, city string) (*registryv1.Member, er
 	return m.Entry, nil
 }
 
-// Retire implements desk.Keyring.
+// Retire implements start.Keyring.
 func (o *access) Retire(ctx context.Context, city string, ids []string, keys ...*signingkey.Key) (act.Number, error) {
 	return membership.RequestRetirement(ctx, o.a.Profile(), o.p.Root, city, ids, keys...)
 }

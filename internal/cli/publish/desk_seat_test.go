@@ -4,13 +4,13 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
-	"github.com/cityproof/cityproof/internal/serve/desk"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 	"github.com/cityproof/cityproof/internal/serve/gate"
 )
 
 func TestAServedDeskCallsOnlyNamedServers(t *testing.T) {
 	home := t.TempDir()
-	o := &access{a: &app.App{Getenv: func(string) string { return home }}, seat: &gate.Seat{Served: desk.Served{Node: "https://pilot.example/nl-dorp"}}}
+	o := &access{a: &app.App{Getenv: func(string) string { return home }}, seat: &gate.Seat{Served: frame.Served{Node: "https://pilot.example/nl-dorp"}}}
 	o.a.Nodes.Allowed = o.mayCall
 	nodes := o.a.Nodes.Clone()
 	for address, want := range map[string]bool{

@@ -19,7 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/office/profile"
-	"github.com/cityproof/cityproof/internal/serve/desk"
+	"github.com/cityproof/cityproof/internal/serve/desk/start"
 )
 
 // trustName returns the name, in the user's settings, of the trust file that was compared for a
@@ -60,7 +60,7 @@ func (o *access) inPilot() bool {
 	return v.IsPilot()
 }
 
-// Outdated implements desk.Setup.
+// Outdated implements start.Setup.
 func (o *access) Outdated(officers []ed25519.PublicKey, failed bool) bool {
 	if o.trustIsNamed || o.inAlliance() { // An alliance's registry proves each change of keys.
 		return false
@@ -83,8 +83,8 @@ func (o *access) followOwnKey(ctx context.Context, officers []ed25519.PublicKey)
 	return err == nil && offer.Proven && offer.Trust(ctx) == nil // If not, the desk asks for a comparison.
 }
 
-// Look implements desk.Setup.
-func (o *access) Look(ctx context.Context, address string) (*desk.Offer, error) {
+// Look implements start.Setup.
+func (o *access) Look(ctx context.Context, address string) (*start.Offer, error) {
 	if address == "" && o.trustIsNamed {
 		return nil, nil
 	}
@@ -155,7 +155,7 @@ func (o *access) checkMember(ctx context.Context, node, city string) error {
 
 // allianceOffer offers a root.json. If the user follows that alliance already, the served file
 // counts for nothing: later versions come from the witnesses, each proven by the one before.
-func (o *access) allianceOffer(ctx context.Context, node string, served *root.Root) (*desk.Offer, error) {
+func (o *access) allianceOffer(ctx context.Context, node string, served *root.Root) (*start.Offer, error) {
 	if err := served.Verify(); err != nil {
 		return nil, fmt.Errorf("what %s serves is no root.json of an alliance: %w", node, err)
 	}
@@ -172,7 +172,7 @@ func (o *access) allianceOffer(ctx context.Context, node string, served *root.Ro
 		served = known
 	}
 	alone := o.a.Profile().ConfigFile(trustName(node)) // from before the city joined
-	offer := &desk.Offer{Node: node, Alliance: served.Terms.Name, Pilot: served.IsPilot(), Fingerprint: served.ID.String()}
+	offer := &start.Offer{Node: node, Alliance: served.Terms.Name, Pilot: served.IsPilot(), Fingerprint: served.ID.String()}
 	offer.Proven = follows && !exists(alone) || o.seat != nil // See followOperator.
 	offer.Trust = func(ctx context.Context) error {
 		defer o.findTrust()
@@ -190,7 +190,7 @@ func (o *access) allianceOffer(ctx context.Context, node string, served *root.Ro
 }
 
 // loneOffer offers the trust file that a node in no alliance serves.
-func (o *access) loneOffer(ctx context.Context, web *client.Web, node, city string) (*desk.Offer, error) {
+func (o *access) loneOffer(ctx context.Context, web *client.Web, node, city string) (*start.Offer, error) {
 	file, err := web.Get(ctx, "trust.json", receipt.MaxTrust)
 	if client.IsNotFound(err) {
 		return nil, app.Unknown(fmt.Errorf("%s has neither root.json nor trust.json", node), "if its alliance is still being founded, try again when that is done")
@@ -202,7 +202,7 @@ func (o *access) loneOffer(ctx context.Context, web *client.Web, node, city stri
 	if err != nil {
 		return nil, fmt.Errorf("reading the trust.json of %s: %w", node, err)
 	}
-	offer := &desk.Offer{Node: node, City: cmp.Or(served.City, city)}
+	offer := &start.Offer{Node: node, City: cmp.Or(served.City, city)}
 	if offer.Fingerprint, err = served.Fingerprint(); err != nil {
 		return nil, err
 	}

@@ -13,22 +13,22 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office/membership"
-	"github.com/cityproof/cityproof/internal/serve/desk"
+	"github.com/cityproof/cityproof/internal/serve/desk/secretariat"
 )
 
-// secretary implements desk.Secretary. Her key for admissions lies in the user's settings, beside
+// secretary implements secretariat.Secretary. Her key for admissions lies in the user's settings, beside
 // the one with which she publishes.
 type secretary struct{ *access }
 
 func (s secretary) file() string { return s.a.Profile().ConfigFile("secretariat.key") }
 
-// HasKey implements desk.Secretary.
+// HasKey implements secretariat.Secretary.
 func (s secretary) HasKey() bool {
 	_, err := os.Lstat(s.file())
 	return err == nil
 }
 
-// Unlock implements desk.Secretary.
+// Unlock implements secretariat.Secretary.
 func (s secretary) Unlock(passphrase string) (*signingkey.Key, error) {
 	return signingkey.ReadFile(s.file(), func(string) (string, error) {
 		if passphrase == "" {
@@ -38,7 +38,7 @@ func (s secretary) Unlock(passphrase string) (*signingkey.Key, error) {
 	})
 }
 
-// Keep implements desk.Secretary.
+// Keep implements secretariat.Secretary.
 func (s secretary) Keep(content []byte) error {
 	if err := os.MkdirAll(s.a.Profile().ConfigFile(""), 0o700); err != nil {
 		return err
@@ -54,13 +54,13 @@ func (s secretary) Keep(content []byte) error {
 	return durable.WriteFile(s.file(), content, 0o600)
 }
 
-// Find implements desk.Secretary.
-func (s secretary) Find(ctx context.Context, n act.Number) (*desk.Admission, error) {
+// Find implements secretariat.Secretary.
+func (s secretary) Find(ctx context.Context, n act.Number) (*secretariat.Admission, error) {
 	r, err := membership.FindAdmission(ctx, s.a.Profile(), s.p.Root, n)
 	if err != nil {
 		return nil, err
 	}
-	found := &desk.Admission{
+	found := &secretariat.Admission{
 		Number:  n,
 		Name:    r.Name,
 		City:    r.City,

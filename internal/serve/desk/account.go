@@ -311,5 +311,5 @@ func (v *visit) sendAccounts(name string, all []*account) error {
 		}
 	}
 	_ = w.Close()
-	return v.send(name+"-account.csv", b.Bytes())
+	return v.Send(name+"-account.csv", b.Bytes())
 }

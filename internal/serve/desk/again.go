@@ -9,6 +9,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // againPage is the data of templates/again.html.
@@ -16,7 +17,7 @@ type againPage struct {
 	Text, Button words.Phrase
 	Standing     words.Phrase // of a draft that goes in several batches
 	Held         bool
-	Signing      *signing
+	Signing      *frame.Signing
 }
 
 func (d *Desk) isHeld(name string) bool {
@@ -49,16 +50,16 @@ func (v *visit) sendAgain(name string) error {
 // If verify is not nil, it is called once the records are in the log.
 func (v *visit) sendSigned(name, check string, source func() (*office.Source, error), verify func() error) error {
 	d := v.desk
-	ctx, file := v.r.Context(), d.folder().Path(d.folder().File(name))
+	ctx, file := v.R.Context(), d.folder().Path(d.folder().File(name))
 	s := v.signing("")
-	send := v.posted() && s != nil
+	send := v.Posted() && s != nil
 	if send && d.isHeld(name) { // Sending can't tell whether it still waits.
-		err := v.inOffice(ctx, func(o *office.Office) error { return o.Follow(ctx, file, v.r.PostForm.Has("back")) })
+		err := v.inOffice(ctx, func(o *office.Office) error { return o.Follow(ctx, file, v.R.PostForm.Has("back")) })
 		switch send, s.Wrong = err == nil, errors.Is(err, signingkey.ErrPassphrase); {
 		case errors.Is(err, office.ErrReturned):
-			return v.goTo(v.Link(check, "returned", "1"))
+			return v.GoTo(v.Link(check, "returned", "1"))
 		case errors.Is(err, client.ErrWaiting):
-			v.Trouble = &trouble{Text: v.Say("desk.held.still")}
+			v.Trouble = &frame.Trouble{Text: v.Say("desk.held.still")}
 		case !send && !s.Wrong:
 			v.Trouble = v.unsent("desk.error.again", err)
 		}
@@ -69,10 +70,10 @@ func (v *visit) sendSigned(name, check string, source func() (*office.Source, er
 		if err := verify(); err != nil {
 			return err
 		}
-		return v.goTo(v.Link(check))
+		return v.GoTo(v.Link(check))
 	case !d.folder().IsPending(name):
-		return v.goTo(v.Link(check))
-	case v.Trouble != nil && !v.Trouble.unchecked:
+		return v.GoTo(v.Link(check))
+	case v.Trouble != nil && !v.Trouble.Unchecked:
 		v.Trouble.Text = v.Say("desk.error.again")
 	}
 	id := d.unfinished(name)
@@ -84,10 +85,10 @@ func (v *visit) sendSigned(name, check string, source func() (*office.Source, er
 }
 
 // resend is publish for a draft that is signed already.
-func (v *visit) resend(name string, signed func() (*office.Source, error), s *signing) bool {
+func (v *visit) resend(name string, signed func() (*office.Source, error), s *frame.Signing) bool {
 	source, err := signed()
 	if err != nil {
-		v.Trouble = v.troubleOf("desk.error.again", err)
+		v.Trouble = v.TroubleOf("desk.error.again", err)
 		return false
 	}
 	return v.publish(name, source, s)

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // This file begins the city's yearly report, which then is a draft like any other.
@@ -53,9 +54,9 @@ func (v *visit) reportName(year int) words.Phrase {
 // annual leads to a year's report or its draft. Without either, it shows what the log knows of the
 // year, and begins the draft with that.
 func (v *visit) annual() error {
-	year, err := strconv.Atoi(v.r.PathValue("year"))
+	year, err := strconv.Atoi(v.R.PathValue("year"))
 	if err != nil || year < firstYear {
-		return errNotFound
+		return frame.ErrNotFound
 	}
 	p := annualPage{Running: year == v.thisYear(), Action: v.reportLink(year), Years: v.reportLinks(year)}
 	if year > v.thisYear() {
@@ -64,11 +65,11 @@ func (v *visit) annual() error {
 	}
 	city := v.city(atOnce)
 	if r := city.Report(year); r != nil {
-		return v.goTo(v.changeLink(r.Statement.Subject.String()))
+		return v.GoTo(v.changeLink(r.Statement.Subject.String()))
 	}
 	f := &file{visit: v, name: v.reportDraft(year)}
 	if v.desk.folder().Exists(v.desk.folder().File(f.name)) {
-		return v.goTo(f.Link(""))
+		return v.GoTo(f.Link(""))
 	}
 	if err := v.Offline(); err != nil { // A report that was begun now would lack what the log knows.
 		return fmt.Errorf("%w: %w", interview.ErrUnknownRecord, err)
@@ -81,9 +82,9 @@ func (v *visit) annual() error {
 		return err
 	}
 	status := http.StatusOK
-	if f.Batch = f.whole; v.posted() {
+	if f.Batch = f.whole; v.Posted() {
 		if err = f.save(); err == nil {
-			return v.goTo(f.Link("/ask/" + firstReportPage(f.Batch).ID))
+			return v.GoTo(f.Link("/ask/" + firstReportPage(f.Batch).ID))
 		}
 		v.Trouble, status = v.saveTrouble(err)
 	}
@@ -111,7 +112,7 @@ func (v *visit) reportDraft(year int) string {
 }
 
 func (v *visit) yearFacts(year int) (facts *index.YearFacts, err error) {
-	ctx, cancel := context.WithTimeout(v.r.Context(), indexPatience)
+	ctx, cancel := context.WithTimeout(v.R.Context(), indexPatience)
 	defer cancel()
 	err = v.desk.opts.Access.Judge(ctx, v.CityID(), func(r *finding.Register) error {
 		if err := errors.Join(r.Logs.GapsByCity()[v.CityID()]...); err != nil { // The numbers would be too low.

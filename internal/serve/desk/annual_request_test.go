@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 )
 
@@ -68,7 +69,7 @@ func TestMyDeskShowsARequestOnce(t *testing.T) {
 	if len(rounds["jp-minato"]) != 0 {
 		t.Error("a city that has answered is still asked")
 	}
-	v := &visit{Language: words.English(), desk: New(Options{Folder: t.TempDir()})}
+	v := &visit{Visit: frame.Visit{Language: words.English()}, desk: New(Options{Folder: t.TempDir()})}
 	year := now.Format("2006")
 	for name, c := range map[string]struct {
 		marks []rulebook.Mark

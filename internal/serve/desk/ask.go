@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // askPage is the data of templates/ask.html.
@@ -41,19 +42,19 @@ type step struct {
 
 // begin shows the first page of a new draft. The draft gets its file when that page is sent.
 func (v *visit) begin() error {
-	name, q, city := v.r.PathValue("case"), v.r.URL.Query(), v.city(whileWriting)
+	name, q, city := v.R.PathValue("case"), v.R.URL.Query(), v.city(whileWriting)
 	isReply := name == "dispute" || name == "decision"
 	if !slices.Contains(interview.Cases(), name) && name != "response" && name != "sighting" && !isReply {
-		return errNotFound
+		return frame.ErrNotFound
 	}
 	wish := name
 	for _, kind := range []string{"deployment", "service", "data_use"} {
-		wish = cmp.Or(interview.Slug(v.r.PostFormValue(kind+".name")), wish)
+		wish = cmp.Or(interview.Slug(v.R.PostFormValue(kind+".name")), wish)
 	}
 	if about := city.Find(q.Get("about")); about != nil {
 		wish = about.Body.GetNickname() + "-" + name
 	}
-	if v.posted() { // The file's name becomes the record's nickname, which no row of a table may have.
+	if v.Posted() { // The file's name becomes the record's nickname, which no row of a table may have.
 		wish = interview.Nickname(v.freeName(city, wish), "", v.taken(city, false))
 	}
 	f, err := &file{visit: v, name: v.freeName(city, wish)}, error(nil)
@@ -86,22 +87,22 @@ func (v *visit) resume() error {
 		case f.Batch.Changes() && f.rows == nil:
 			return f.overview()
 		case f.rows != nil && f.row == "":
-			return v.goTo(f.Link("/table"))
+			return v.GoTo(f.Link("/table"))
 		}
 		for _, p := range f.Batch.Pages() {
 			if len(f.Batch.Open(p)) > 0 {
-				return v.goTo(f.Link("/ask/" + p.ID))
+				return v.GoTo(f.Link("/ask/" + p.ID))
 			}
 		}
-		return v.goTo(f.Link("/check"))
+		return v.GoTo(f.Link("/check"))
 	})
 }
 
 func (v *visit) ask() error {
 	return v.editing(func(f *file) error {
-		page := f.Batch.Page(v.r.PathValue("page"))
+		page := f.Batch.Page(v.R.PathValue("page"))
 		if page == nil {
-			return v.goTo(f.Link("")) // An answer has taken that page away.
+			return v.GoTo(f.Link("")) // An answer has taken that page away.
 		}
 		return f.ask(page, f.Link("/ask/"+page.ID))
 	})
@@ -110,12 +111,12 @@ func (v *visit) ask() error {
 // ask shows a page of the interview, or takes its answers. action is where its form goes.
 func (f *file) ask(page *interview.Page, action string) error {
 	form := &form{file: f, page: page.ID}
-	if !f.posted() {
+	if !f.Posted() {
 		return form.show(http.StatusOK, page, action)
 	}
-	form.sent = interview.Form(f.r.PostForm)
-	jump := f.Batch.Page(f.r.PostFormValue("step"))
-	leaves, finds := f.r.PostForm.Has("leave") || f.r.PostForm.Has("colleague") || jump != nil, f.finds(page) && jump == nil
+	form.sent = interview.Form(f.R.PostForm)
+	jump := f.Batch.Page(f.R.PostFormValue("step"))
+	leaves, finds := f.R.PostForm.Has("leave") || f.R.PostForm.Has("colleague") || jump != nil, f.finds(page) && jump == nil
 	places, err := f.openPlaces(page)
 	form.mistakes = f.Batch.Fill(page, form.sent, !leaves && !finds && err == nil && places == nil)
 	status := http.StatusUnprocessableEntity
@@ -128,7 +129,7 @@ func (f *file) ask(page *interview.Page, action string) error {
 		return form.show(status, page, action)
 	}
 	if places != nil && len(form.mistakes) > 0 && f.Trouble == nil {
-		f.Trouble = &trouble{Text: f.Say("desk.upload.again")}
+		f.Trouble = &frame.Trouble{Text: f.Say("desk.upload.again")}
 	}
 	switch {
 	case len(form.mistakes) > 0 || f.Trouble != nil:
@@ -138,23 +139,23 @@ func (f *file) ask(page *interview.Page, action string) error {
 	case finds:
 		return form.show(http.StatusOK, page, f.Link("/ask/"+page.ID))
 	case jump != nil:
-		return f.goTo(f.Link("/ask/" + jump.ID))
-	case f.r.PostForm.Has("colleague"):
-		return f.goTo(f.Link("/workbook"))
+		return f.GoTo(f.Link("/ask/" + jump.ID))
+	case f.R.PostForm.Has("colleague"):
+		return f.GoTo(f.Link("/workbook"))
 	case leaves:
-		return f.goTo(f.visit.Link("/"))
+		return f.GoTo(f.visit.Link("/"))
 	}
-	return f.goTo(f.Link(f.after(page)))
+	return f.GoTo(f.Link(f.after(page)))
 }
 
 // finds reports whether the officer wants to search. Enter in a search field presses the page's first button, so a search
 // whose results were not shown yet counts too.
 func (f *file) finds(page *interview.Page) (finds bool) {
 	page.Each(func(q *interview.Question) {
-		text := f.r.PostFormValue(searchField + q.Name)
-		finds = finds || text != "" && text != f.r.PostFormValue(interview.Shown+searchField+q.Name)
+		text := f.R.PostFormValue(searchField + q.Name)
+		finds = finds || text != "" && text != f.R.PostFormValue(interview.Shown+searchField+q.Name)
 	})
-	return finds || f.r.PostForm.Has("find")
+	return finds || f.R.PostForm.Has("find")
 }
 
 // after returns the page that follows one. It skips what is answered, so that a correction leads back to the check.
@@ -197,7 +198,7 @@ func (f *form) show(status int, page *interview.Page, action string) error {
 	p := &askPage{form: f, Action: action, Name: b.Name(b.Drafts[0].Body), Fields: f.fields(f.questions(page), false)}
 	isNew := strings.Contains(action, "/new/")
 	if isNew {
-		p.Name, p.Like = f.Say("desk.case."+f.r.PathValue("case")), f.like()
+		p.Name, p.Like = f.Say("desk.case."+f.R.PathValue("case")), f.like()
 	}
 	pages := slices.DeleteFunc(b.Pages(), func(other *interview.Page) bool {
 		return other.ID == interview.Facts && other.ID != page.ID && !b.Changes() && len(b.Open(other)) == 0
@@ -233,8 +234,8 @@ func (f *form) show(status int, page *interview.Page, action string) error {
 func (f *file) like() *link {
 	kind := f.Batch.Drafts[0].Body.GetDeployment().GetType()
 	for _, r := range slices.Backward(f.desk.known.records) {
-		if kind != 0 && r.Stands() && r.Body.GetDeployment().GetType() == kind && !r.Statement.Provenance.Imported() && f.r.FormValue("like") == "" {
-			return &link{f.Say("desk.like", "name", f.Batch.Name(r.Body)), f.visit.Link(f.r.URL.Path, "like", r.Statement.Subject.String(), "seen", f.r.FormValue("seen"))}
+		if kind != 0 && r.Stands() && r.Body.GetDeployment().GetType() == kind && !r.Statement.Provenance.Imported() && f.R.FormValue("like") == "" {
+			return &link{f.Say("desk.like", "name", f.Batch.Name(r.Body)), f.visit.Link(f.R.URL.Path, "like", r.Statement.Subject.String(), "seen", f.R.FormValue("seen"))}
 		}
 	}
 	return nil

@@ -25,12 +25,13 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // bring takes a file: a colleague's draft, or a table of systems or of places.
 func (v *visit) bring() error {
 	status := http.StatusOK
-	if v.posted() {
+	if v.Posted() {
 		err := v.take()
 		if err == nil {
 			return nil
@@ -39,7 +40,7 @@ func (v *visit) bring() error {
 	}
 	limit := importer.MaxInput
 	if v.Served != nil {
-		limit = MaxServedUpload
+		limit = frame.MaxServedUpload
 	}
 	return v.show(status, "bring", v.Say("desk.bring"), limit>>20)
 }
@@ -56,14 +57,14 @@ func (v *visit) take() error {
 		return v.takeDraft(u)
 	}
 	// The page has no fields format and only. A program may send them, and then needs no second page.
-	format := v.r.PostFormValue("format")
+	format := v.R.PostFormValue("format")
 	v.city(atOnce) // A colleague may have published the same table a moment ago.
 	s, err := v.openSheet(u, cmp.Or(format, importer.Table), nil)
 	if err != nil {
 		return err
 	}
 	if format != "" {
-		if err := s.chooseOrganisation(strings.TrimSpace(v.r.PostFormValue("only"))); err != nil {
+		if err := s.chooseOrganisation(strings.TrimSpace(v.R.PostFormValue("only"))); err != nil {
 			return err
 		}
 	}
@@ -105,7 +106,7 @@ func (v *visit) takeDraft(u upload) error {
 	if err := v.desk.folder().Write(name+workspace.ExtDraft, u.content); err != nil {
 		return err
 	}
-	return v.goTo(v.Link("/drafts/" + name))
+	return v.GoTo(v.Link("/drafts/" + name))
 }
 
 // chooseOrganisation takes the rows of the register's one organisation that has some words in its name.
@@ -258,7 +259,7 @@ func (v *visit) readRows(s *sheet, city *interview.City, opt importer.Options) (
 	if err != nil {
 		return nil, err
 	}
-	out, err := found.Drafts(update.Choices{Reason: anyReason, Confirm: v.r.PostForm["confirm"]})
+	out, err := found.Drafts(update.Choices{Reason: anyReason, Confirm: v.R.PostForm["confirm"]})
 	if err != nil {
 		return nil, err
 	}
@@ -329,7 +330,7 @@ func (p *columnsPage) finish() error {
 		return p.showUpdate()
 	}
 	if len(r.rows) == 0 && len(r.sites) == 0 {
-		p.Trouble = &trouble{Text: p.Say("desk.columns.nothing")}
+		p.Trouble = &frame.Trouble{Text: p.Say("desk.columns.nothing")}
 		return p.show(http.StatusUnprocessableEntity)
 	}
 	if s.IsTrial {
@@ -349,7 +350,7 @@ func (p *columnsPage) finish() error {
 	if err := s.Remember(r.out); err != nil {
 		return err
 	}
-	return p.goTo(next)
+	return p.GoTo(next)
 }
 
 // saveRows saves the new systems under a name, or under a free one like it.
@@ -400,7 +401,7 @@ var errUncompared = errors.New("the city's records can't be read")
 // it returns errUncompared, and the desk counts as offline.
 func (v *visit) compare(s *sheet, city *interview.City, opt importer.Options) (*update.Result, error) {
 	const patience = 5 * time.Minute
-	ctx, cancel := context.WithTimeout(v.r.Context(), patience)
+	ctx, cancel := context.WithTimeout(v.R.Context(), patience)
 	defer cancel()
 	d := v.desk
 	log := update.Log{Records: city.Records, Attachment: city.Attachment, WasOwn: city.WasOwn, IsWordless: d.known.wordless}

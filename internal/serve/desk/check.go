@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/withholding"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // checkPage is the data of templates/check.html and overview.html.
@@ -44,7 +45,7 @@ type checkPage struct {
 	Pages, Details []link
 	Owed           []task
 	Shared         []words.Phrase
-	Signing        *signing // nil while the draft can't be signed
+	Signing        *frame.Signing // nil while the draft can't be signed
 }
 
 // section is the answers of one page.
@@ -211,7 +212,7 @@ func (f *file) LosesWords() bool {
 func (f *file) Stands() bool { return f.Batch.Drafts[0].Operation == declaration.Amend }
 
 // Returned reports whether the draft has just come back from the tray.
-func (f *file) Returned() bool { return f.r.URL.Query().Has("returned") }
+func (f *file) Returned() bool { return f.R.URL.Query().Has("returned") }
 
 // IsSaved reports whether the draft has a file.
 func (f *file) IsSaved() bool { return f.content != nil }
@@ -229,17 +230,17 @@ func (f *file) overview() error {
 
 // check shows what will be published, and signs it.
 func (v *visit) check() error {
-	name := v.r.PathValue("name")
+	name := v.R.PathValue("name")
 	switch {
 	case !workspace.IsDraftName(name):
-		return errNotFound
+		return frame.ErrNotFound
 	case v.desk.folder().IsPublished(name):
-		if _, sent := v.desk.final[name]; v.posted() && !sent {
+		if _, sent := v.desk.final[name]; v.Posted() && !sent {
 			if err := v.checkReceipt(name); err != nil {
 				return err
 			}
 		}
-		return v.goTo(v.Link("/drafts/" + name + "/done"))
+		return v.GoTo(v.Link("/drafts/" + name + "/done"))
 	case v.desk.folder().IsPending(name):
 		return v.sendAgain(name)
 	}
@@ -247,32 +248,32 @@ func (v *visit) check() error {
 	if err != nil {
 		return err
 	}
-	if v.r.PostForm.Has("kept") {
-		return f.markKept(v.r.PostFormValue("kept") == "yes")
+	if v.R.PostForm.Has("kept") {
+		return f.markKept(v.R.PostFormValue("kept") == "yes")
 	}
-	if v.posted() && f.IsFilingsOnly() { // The page is older than the mark.
-		return v.goTo(f.Link("/check"))
+	if v.Posted() && f.IsFilingsOnly() { // The page is older than the mark.
+		return v.GoTo(f.Link("/check"))
 	}
 	p, status := f.newCheckPage(), http.StatusOK
 	if p.Count == 0 {
-		return v.goTo(f.Link(""))
+		return v.GoTo(f.Link(""))
 	}
 	if f.isReadyImport() { // Signed like this, its rows would count as incomplete.
-		return v.goTo(f.Link("/table"))
+		return v.GoTo(f.Link("/table"))
 	}
 	if p.findProblems(); p.Problems == nil && v.Offline() == nil && f.row == "" && !f.IsFilingsOnly() {
 		p.Signing = v.signing(f.seal())
 	}
-	if v.posted() {
+	if v.Posted() {
 		if v.Offline() != nil { // The page advises a reload. Redirect, so that a reload can't sign.
-			return v.goTo(f.Link("/check") + "#offline")
+			return v.GoTo(f.Link("/check") + "#offline")
 		}
 		signed, err := f.sign(p.Signing)
 		if err != nil {
 			return err
 		}
 		if signed {
-			return v.goTo(f.Link("/check"))
+			return v.GoTo(f.Link("/check"))
 		}
 		status = http.StatusConflict
 	}
@@ -308,7 +309,7 @@ func (p *checkPage) describe() error {
 			p.Pages = append(p.Pages, link{page.Title, p.Link("/ask/" + page.ID)})
 		}
 	}
-	if err := p.foresee(p.r.Context()); err != nil {
+	if err := p.foresee(p.R.Context()); err != nil {
 		return err
 	}
 	if !p.IsTable() && !p.Batch.Changes() {

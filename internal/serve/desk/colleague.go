@@ -24,12 +24,12 @@ type colleaguePage struct {
 
 // askColleague gives the open questions of a draft as a workbook, in the city's language.
 func (v *visit) askColleague() error {
-	name := v.r.PathValue("name")
+	name := v.R.PathValue("name")
 	if v.desk.folder().IsSigned(name) {
-		return v.goTo(v.Link("/drafts/" + name + "/check"))
+		return v.GoTo(v.Link("/drafts/" + name + "/check"))
 	}
 	ws := v.desk.opts.Workspace
-	f, err := v.openIn(words.In(ws.Language), name, v.r.URL.Query().Get("row"))
+	f, err := v.openIn(words.In(ws.Language), name, v.R.URL.Query().Get("row"))
 	if err != nil {
 		return err
 	}
@@ -38,16 +38,16 @@ func (v *visit) askColleague() error {
 		return err
 	}
 	letter := questionnaire.Letter{Draft: name, From: cmp.Or(ws.Accountable, f.CityName().String()), ReplyTo: ws.Contact}
-	if v.posted() && q != nil {
+	if v.Posted() && q != nil {
 		typed := func(field string) string {
-			return strings.TrimSpace(strings.ReplaceAll(v.r.PostFormValue(field), "\r\n", "\n"))
+			return strings.TrimSpace(strings.ReplaceAll(v.R.PostFormValue(field), "\r\n", "\n"))
 		}
 		letter.From, letter.ReplyTo, letter.Message = cmp.Or(typed("from"), letter.From), typed("to"), typed("message")
 		var book bytes.Buffer
 		if err := q.Write(&book, letter); err != nil {
 			return err
 		}
-		return v.send(name+"-"+f.Text("colleague.sheet.questions")+".xlsx", book.Bytes())
+		return v.Send(name+"-"+f.Text("colleague.sheet.questions")+".xlsx", book.Bytes())
 	}
 	p := &colleaguePage{Name: v.titleOf(f), Back: f.Link(""), Letter: letter, Open: q != nil, Returned: v.returnedLinks(name, "")}
 	if q != nil {

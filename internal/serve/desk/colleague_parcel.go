@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // parcelFolder keeps what colleagues have sent back, until all of it is in a draft or the officer
@@ -63,7 +64,7 @@ func (p parcel) writeNames(workbook string, documents []string) error {
 
 func (p parcel) open() (*questionnaire.Returned, error) {
 	if !parcelID.MatchString(p.id) {
-		return nil, errNotFound
+		return nil, frame.ErrNotFound
 	}
 	content, err := p.desk.folder().Read(p.path("workbook"), importer.MaxInput)
 	if err != nil {
@@ -141,7 +142,7 @@ func (v *visit) takeAnswers(files []upload) (taken bool, err error) {
 		}
 	}
 	refuse := func(id string, name string) (bool, error) {
-		v.Trouble = &trouble{Text: v.Say(id, "file", words.Own(name, ""))}
+		v.Trouble = &frame.Trouble{Text: v.Say(id, "file", words.Own(name, ""))}
 		return true, v.show(http.StatusUnprocessableEntity, "bring", v.Say("desk.bring"), importer.MaxInput>>20)
 	}
 	if books == nil && len(files) > 1 {
@@ -167,7 +168,7 @@ func (v *visit) takeAnswers(files []upload) (taken bool, err error) {
 	if next == "" {
 		return false, nil
 	}
-	return true, v.goTo(next)
+	return true, v.GoTo(next)
 }
 
 // keep saves a workbook and its documents. One that can't be attached is only listed, so that it

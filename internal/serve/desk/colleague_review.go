@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/questionnaire"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // Names of the review's fields, or their prefixes.
@@ -84,27 +85,27 @@ func (r *review) hasLines(verdicts ...string) bool {
 
 // returnedWorkbook shows what a workbook would do to a draft, and does it.
 func (v *visit) returnedWorkbook() (err error) {
-	r := &review{visit: v, parcel: parcel{v.desk, v.r.PathValue("id")}, draft: v.r.PathValue("name")}
+	r := &review{visit: v, parcel: parcel{v.desk, v.R.PathValue("id")}, draft: v.R.PathValue("name")}
 	if !workspace.IsDraftName(r.draft) {
-		return errNotFound
+		return frame.ErrNotFound
 	}
 	if r.book, err = r.parcel.open(); err != nil {
 		return err
 	}
 	switch {
-	case !v.posted():
-		r.Done = v.r.FormValue("done") != ""
+	case !v.Posted():
+		r.Done = v.R.FormValue("done") != ""
 		return r.preview(http.StatusOK)
-	case v.r.PostForm.Has("remove"):
+	case v.R.PostForm.Has("remove"):
 		if err := r.parcel.remove(); err != nil {
 			return err
 		}
-		return v.goTo(v.Link("/"))
-	case v.r.PostForm.Has("restore") && r.isRestorable():
+		return v.GoTo(v.Link("/"))
+	case v.R.PostForm.Has("restore") && r.isRestorable():
 		if err := v.desk.folder().Rename(r.draft+workspace.ExtDiscarded, r.draft+workspace.ExtDraft); err != nil {
 			return err
 		}
-		return v.goTo(r.address(r.draft))
+		return v.GoTo(r.address(r.draft))
 	}
 	return r.take()
 }
@@ -115,7 +116,7 @@ func (r *review) address(draft string, query ...string) string {
 
 // mended returns the names of the mends that the officer has chosen.
 func (r *review) mended() []string {
-	return strings.FieldsFunc(r.r.URL.Query().Get(mendedField), func(c rune) bool { return c == '.' })
+	return strings.FieldsFunc(r.R.URL.Query().Get(mendedField), func(c rune) bool { return c == '.' })
 }
 
 func (r *review) isMended(name string) bool { return slices.Contains(r.mended(), name) }
@@ -158,7 +159,7 @@ func (r *review) preview(status int) error {
 
 // take writes the answers into the draft, as the officer has chosen.
 func (r *review) take() error {
-	form := r.r.PostForm
+	form := r.R.PostForm
 	for field, u := range r.uploads {
 		if name, ok := strings.CutPrefix(field, documentField); ok {
 			if err := r.parcel.keepDocument(name, u); err != nil {
@@ -181,10 +182,10 @@ func (r *review) take() error {
 	case err != nil:
 		return err
 	case r.file == nil || form.Get("seal") != r.Seal:
-		r.Trouble = &trouble{Text: r.Say("desk.error.changed")}
+		r.Trouble = &frame.Trouble{Text: r.Say("desk.error.changed")}
 		return r.preview(http.StatusConflict)
 	case isUndecided:
-		r.Trouble = &trouble{Text: r.Say("desk.wrong.choose")}
+		r.Trouble = &frame.Trouble{Text: r.Say("desk.wrong.choose")}
 		return r.preview(http.StatusUnprocessableEntity)
 	}
 	if err := r.save(); err != nil {
@@ -193,12 +194,12 @@ func (r *review) take() error {
 		return r.preview(status)
 	}
 	if r.hasLines("unread", "unsent", "unplaced") || r.Notes != nil || r.Unused != nil || !useHidden || isUnseen {
-		return r.goTo(r.address(r.draft, "done", "1", mendedField, strings.Join(r.mended(), ".")))
+		return r.GoTo(r.address(r.draft, "done", "1", mendedField, strings.Join(r.mended(), ".")))
 	}
 	if err := r.parcel.remove(); err != nil {
 		return err
 	}
-	return r.goTo(r.Next)
+	return r.GoTo(r.Next)
 }
 
 // save writes the draft, after the documents that it names.
@@ -309,7 +310,7 @@ func (r *review) add(o interview.Outcome, s *questionnaire.System, row int) {
 	line := r.byText[text]
 	if line == nil {
 		line = &answerLine{Outcome: o, Question: words.Own(cmp.Or(o.Reply.Label, "…"), r.book.Language.Tag())}
-		line.Chosen = r.r.PostFormValue(choiceField + o.Choice)
+		line.Chosen = r.R.PostFormValue(choiceField + o.Choice)
 		r.explain(line)
 		r.byText[text], r.lines[part] = line, append(r.lines[part], line)
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // This file takes the form of templates/columns.html.
@@ -20,13 +21,13 @@ import (
 // columns takes what the officer says about the uploaded table. It makes the drafts once the page
 // that was sent has shown their account. Until then it shows that page again.
 func (v *visit) columns() error {
-	s, form := v.desk.sheet, v.r.PostForm
+	s, form := v.desk.sheet, v.R.PostForm
 	if s == nil {
-		return v.goTo(v.Link("/bring"))
+		return v.GoTo(v.Link("/bring"))
 	}
-	if !v.posted() {
+	if !v.Posted() {
 		p := v.newColumnsPage(s)
-		if v.r.FormValue("account") != "" && p.result != nil {
+		if v.R.FormValue("account") != "" && p.result != nil {
 			return v.sendAccounts(workspace.NameOf(s.Name), []*account{p.result.account})
 		}
 		return p.show(http.StatusOK)
@@ -34,16 +35,16 @@ func (v *visit) columns() error {
 	isProgram := !form.Has("shown") // It sends only case and column, and reads no account.
 	switch {
 	case isProgram && (s.In.Table == nil || len(form["column"]) != len(s.In.Table.Columns)):
-		return v.goTo(v.Link("/bring"))
+		return v.GoTo(v.Link("/bring"))
 	case !isProgram && form.Get("form") != s.layout():
-		v.Trouble = &trouble{Text: v.Say("desk.columns.stale")}
+		v.Trouble = &frame.Trouble{Text: v.Say("desk.columns.stale")}
 		return v.newColumnsPage(s).show(http.StatusConflict)
 	case isProgram && s.target == nil && slices.Contains(form["column"], string(mapping.Name)):
 		s.In.Mapping.Rows = mapping.Systems
 	}
 	s.isSettled, s.Options.Declared = false, v.declared()
 	if err := v.takeChoices(s, isProgram); err != nil {
-		v.Trouble = v.troubleOf("desk.columns.unread", err)
+		v.Trouble = v.TroubleOf("desk.columns.unread", err)
 		return v.newColumnsPage(s).show(http.StatusUnprocessableEntity)
 	}
 	p := v.newColumnsPage(s)
@@ -64,7 +65,7 @@ func (v *visit) columns() error {
 
 // takeChoices changes the sheet's mapping as the form says.
 func (v *visit) takeChoices(s *sheet, isProgram bool) error {
-	form, m := v.r.PostForm, s.In.Mapping.Clone()
+	form, m := v.R.PostForm, s.In.Mapping.Clone()
 	m.Type, s.TypesDiffer = typeNamed(form.Get("case")), form.Get("case") == mixedCase
 	m.Name = strings.TrimSpace(form.Get("name"))
 	s.replace = form.Has("replace")
@@ -93,7 +94,7 @@ func (v *visit) takeChoices(s *sheet, isProgram bool) error {
 
 // takeReading takes the settings after which the file must be read again, and reports whether one has changed.
 func (v *visit) takeReading(s *sheet, m *mapping.Mapping) bool {
-	form, t := v.r.PostForm, s.In.Table
+	form, t := v.R.PostForm, s.In.Table
 	if t == nil {
 		return false
 	}
@@ -119,7 +120,7 @@ func (v *visit) takeReading(s *sheet, m *mapping.Mapping) bool {
 // takeDetails takes the answers to the open questions, and what the form says of dates, units,
 // coordinates, values and owners.
 func (v *visit) takeDetails(s *sheet, m *mapping.Mapping) error {
-	form := v.r.PostForm
+	form := v.R.PostForm
 	if order := cell.Order(form.Get("dates")); order != orderOf(m) && slices.Contains(orders, order) {
 		for i, c := range m.Columns {
 			if c.To.IsDate() {
@@ -174,7 +175,7 @@ func setSystem(m *mapping.Mapping, code string) error {
 // takeOwners takes the field own: places in the list of owners, and answers such as mapping.OwnAll.
 func (v *visit) takeOwners(s *sheet, m *mapping.Mapping) error {
 	ticked := map[string]bool{}
-	for _, value := range v.r.PostForm["own"] {
+	for _, value := range v.R.PostForm["own"] {
 		ticked[value] = true
 	}
 	if ticked[mapping.OwnNone] && len(ticked) > 1 {

@@ -19,6 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/sensitive"
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // columnsPage is the data of templates/columns.html.
@@ -42,7 +43,7 @@ type columnsPage struct {
 	Columns  []column
 	Account  *accountView
 	Plot     *plot
-	Lacks    *trouble // what keeps the sheet from giving drafts, or nil
+	Lacks    *frame.Trouble // what keeps the sheet from giving drafts, or nil
 
 	sheet  *sheet
 	result *result
@@ -117,28 +118,28 @@ func (v *visit) newColumnsPage(s *sheet) *columnsPage {
 	if s.In.Table != nil && s.hasSystems() && s.In.Mapping.Type == "" && !s.In.Mapping.Has(mapping.Type) && !s.In.IsRegister() && !s.IsMixed() {
 		// This comes last, because the account does not depend on it.
 		p.Asks[slices.IndexFunc(p.Asks, func(ask *setting) bool { return ask.Name == "case" })].Needed = true
-		p.Lacks = cmp.Or(p.Lacks, &trouble{Text: v.Say("desk.columns.open")})
+		p.Lacks = cmp.Or(p.Lacks, &frame.Trouble{Text: v.Say("desk.columns.open")})
 	}
 	return p
 }
 
 // settle works out what the sheet gives, or says what keeps it from that.
-func (p *columnsPage) settle() *trouble {
+func (p *columnsPage) settle() *frame.Trouble {
 	if slices.ContainsFunc(p.Asks, func(s *setting) bool { return s.Needed }) {
-		return &trouble{Text: p.Say("desk.columns.open")}
+		return &frame.Trouble{Text: p.Say("desk.columns.open")}
 	}
 	var err error
 	p.result, err = p.apply(p.sheet)
 	switch {
 	case errors.Is(err, importer.ErrNoKnownColumn) && p.sheet.In.Mapping.Rows == mapping.Places:
-		return &trouble{Text: p.Say("desk.columns.missing.places")}
+		return &frame.Trouble{Text: p.Say("desk.columns.missing.places")}
 	case errors.Is(err, importer.ErrNoKnownColumn):
-		return &trouble{Text: p.Say("desk.columns.missing")}
+		return &frame.Trouble{Text: p.Say("desk.columns.missing")}
 	case errors.Is(err, errUncompared):
 		p.isUncompared = true
-		return &trouble{Text: p.Say("update.offline")}
+		return &frame.Trouble{Text: p.Say("update.offline")}
 	case err != nil:
-		return p.troubleOf("desk.columns.unread", err)
+		return p.TroubleOf("desk.columns.unread", err)
 	}
 	return nil
 }
@@ -158,7 +159,7 @@ func (p *columnsPage) show(status int) error {
 // no draft, it is read by a guess that only a person can check, or she is correcting it.
 func (p *columnsPage) DoubtsReading() bool {
 	in := p.sheet.In
-	return p.result == nil || p.r.PostForm.Has("again") || p.Trouble != nil || in.Mapping.Rows != mapping.Systems || in.Mapping.Coordinates != ""
+	return p.result == nil || p.R.PostForm.Has("again") || p.Trouble != nil || in.Mapping.Rows != mapping.Systems || in.Mapping.Coordinates != ""
 }
 
 // MayRepeat reports whether the desk can't tell if the sheet's systems are published already.

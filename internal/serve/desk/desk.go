@@ -7,6 +7,7 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"crypto/subtle"
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -27,6 +28,9 @@ import (
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
+	"github.com/cityproof/cityproof/internal/serve/desk/secretariat"
+	"github.com/cityproof/cityproof/internal/serve/desk/start"
 	"github.com/cityproof/cityproof/internal/serve/trial"
 )
 
@@ -55,12 +59,20 @@ type Access interface {
 	Hint(error) string
 }
 
+// Errors of Access.Locked that the officer can mend on the page of her key.
+var (
+	ErrNoKey       = errors.New("you have no key yet")
+	ErrNotAccepted = errors.New("your key is not among the keys that your city's node takes")
+)
+
 // Options configure a Desk.
 type Options struct {
 	// Host is the address that the desk listens on, such as "127.0.0.1:8700".
 	Host string
 	// Served is nil on the officer's own computer.
-	Served *Served
+	Served *frame.Served
+	// Asked is the request that was sent with Served.Invitation before this desk was started, or nil.
+	Asked *start.Asked
 	// Folder holds the drafts.
 	Folder string
 	// Workspace is the zero value if the folder has none. The desk then asks for the node.
@@ -70,10 +82,10 @@ type Options struct {
 	Movable, Gone bool
 
 	Access  Access
-	Setup   Setup
-	Keyring Keyring
+	Setup   start.Setup
+	Keyring start.Keyring
 	// Secretary may be nil. The desk then admits nobody.
-	Secretary Secretary
+	Secretary secretariat.Secretary
 	// IsPilot reports whether the city is in a pilot, as every page then says. It may be nil.
 	IsPilot func() bool
 	// Close ends the program, once the request that calls it is answered.
@@ -101,12 +113,11 @@ type Desk struct {
 	oversees bool                    // the desk is the secretariat's, at that time
 	members  []index.City            // at that time
 	names    map[string]finding.Name // of the records that findings are about, by their keys
-	checking checking
+	checking secretariat.Checking
 	kept     *keptTable
 	sheet    *sheet
 	cityMap  cityMap
-	first    startPage
-	back     string // the page that sent the officer to that of her key, without its first slash
+	first    start.Progress
 	whole    string // the origin of a log that had all of the folder's receipts
 	closed   bool
 	own      map[string]string // for a state of shared files, the one into which this desk has changed it
@@ -158,7 +169,7 @@ func (v *visit) inOffice(ctx context.Context, f func(*office.Office) error) erro
 	if v.Served.IsColleague() {
 		return errColleague
 	}
-	o, err := v.desk.opts.Access.Open(ctx, v.r.PostFormValue("passphrase"))
+	o, err := v.desk.opts.Access.Open(ctx, v.R.PostFormValue("passphrase"))
 	if err != nil {
 		return v.desk.hinted(err)
 	}
@@ -180,7 +191,7 @@ func New(opts Options) *Desk {
 		opts.Now = time.Now
 	}
 	d := &Desk{opts: opts, base: "/" + strings.ToLower(rand.Text()), mux: http.NewServeMux(), book: rulebook.Shipped(), final: map[string]bool{}}
-	d.first = startPage{Folder: opts.Folder, Movable: opts.Movable, Gone: opts.Gone}
+	d.first = start.Progress{Folder: opts.Folder, Movable: opts.Movable, Gone: opts.Gone, Earlier: opts.Asked}
 	d.origin, d.own = "http://"+opts.Host, map[string]string{}
 	if s := opts.Served; s != nil {
 		d.origin, d.base = s.Origin, "/"+s.City
@@ -197,32 +208,13 @@ func New(opts Options) *Desk {
 // URL returns the address of the first page. Whoever knows it can use the desk.
 func (d *Desk) URL() string { return d.origin + d.base + "/" }
 
-// policy is the Content-Security-Policy. It names no other origin, not even for the map.
-const policy = "default-src 'none'; script-src 'self'; style-src 'self'; font-src 'self'; connect-src 'self'; " +
-	"form-action 'self'; frame-ancestors 'none'; base-uri 'none'; img-src 'self'"
-
-// Guard sets the headers of a private page. It reports whether a request is addressed to an origin
-// and, unless it only reads, comes from a form there.
-func Guard(w http.ResponseWriter, r *http.Request, origin string) bool {
-	h := w.Header()
-	h.Set("Content-Security-Policy", policy)
-	h.Set("X-Content-Type-Options", "nosniff")
-	h.Set("Referrer-Policy", "same-origin")
-	h.Set("Cross-Origin-Resource-Policy", "same-origin")
-	h.Set("Cross-Origin-Opener-Policy", "same-origin")
-	h.Set("Cache-Control", "no-store")
-	reads := r.Method == http.MethodGet || r.Method == http.MethodHead
-	_, host, _ := strings.Cut(origin, "://")
-	return r.Host == host && (reads || r.Method == http.MethodPost && r.Header.Get("Origin") == origin)
-}
-
 // ServeHTTP answers the desk's own pages, and refuses every other sender.
 func (d *Desk) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	token, want := r.URL.Path[:min(len(r.URL.Path), len(d.base)+1)], d.base+"/"
 	if s := d.opts.Served; s != nil {
-		token, want = r.Header.Get(TokenHeader), s.Token
+		token, want = r.Header.Get(frame.TokenHeader), s.Token
 	}
-	if !Guard(w, r, d.origin) || subtle.ConstantTimeCompare([]byte(token), []byte(want)) != 1 {
+	if !frame.Guard(w, r, d.origin) || subtle.ConstantTimeCompare([]byte(token), []byte(want)) != 1 {
 		http.Error(w, words.Match(r.Header.Get("Accept-Language")).Text("desk.forbidden"), http.StatusForbidden)
 		return
 	}
@@ -237,21 +229,18 @@ func (d *Desk) serve(w http.ResponseWriter, r *http.Request, to route) {
 	var uploads map[string]upload
 	var err error
 	if r.Method == http.MethodPost {
-		defer AnswerEarly(w, r)()
+		defer frame.AnswerEarly(w, r)()
 		uploads, err = readForm(w, r)
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	v := &visit{Language: d.language, Served: d.opts.Served, desk: d, w: w, r: r, uploads: uploads, fetched: map[[sha256.Size]byte][]byte{}}
-	if v.Language == nil {
-		v.Language = words.Match(r.Header.Get("Accept-Language"))
-	}
+	v := d.newVisit(w, r, uploads)
 	page := to.page
 	if err == nil && v.Served != nil {
 		err = admitServed(v, to.who)
 	}
 	if v.NeedsSetup() && r.PathValue("tag") == "" && r.URL.Path != "/close" && !v.isTrying() {
-		page = (*visit).first
+		page = ofStart((*start.Visit).First)
 	}
 	if d.sheet != nil && d.sheet.IsTrial && !v.NeedsSetup() { // It was read without the workspace.
 		d.sheet = nil
@@ -264,9 +253,6 @@ func (d *Desk) serve(w http.ResponseWriter, r *http.Request, to route) {
 	}
 }
 
-// nodePatience is how long a page waits for one answer of the node.
-const nodePatience = 30 * time.Second
-
 // Ages at which the city's records are read again.
 const (
 	whileWriting = 2 * time.Minute
@@ -278,7 +264,7 @@ const (
 func (v *visit) city(age time.Duration) *interview.City {
 	d := v.desk
 	if k := &d.known; !v.NeedsSetup() && (k.at.IsZero() || time.Since(k.at) >= age) {
-		ctx, cancel := context.WithTimeout(v.r.Context(), nodePatience)
+		ctx, cancel := context.WithTimeout(v.R.Context(), frame.NodePatience)
 		defer cancel()
 		k.err = d.read(ctx, func(node *client.Client) error { return k.load(ctx, node) })
 		if k.err == nil && k.name == "" && d.opts.Keyring != nil {
@@ -304,7 +290,7 @@ func (v *visit) wasOwn(subject declaration.Subject) bool {
 	if known || k.err != nil {
 		return own
 	}
-	ctx, cancel := context.WithTimeout(v.r.Context(), nodePatience)
+	ctx, cancel := context.WithTimeout(v.R.Context(), frame.NodePatience)
 	defer cancel()
 	k.err = v.desk.read(ctx, func(node *client.Client) error {
 		log := office.NewHistory(ctx, node)
@@ -322,7 +308,7 @@ func (v *visit) attachment(sum [sha256.Size]byte) ([]byte, error) {
 	if content, ok := v.fetched[sum]; ok {
 		return content, nil
 	}
-	ctx, cancel := context.WithTimeout(v.r.Context(), nodePatience)
+	ctx, cancel := context.WithTimeout(v.R.Context(), frame.NodePatience)
 	defer cancel()
 	var content []byte
 	err := v.desk.read(ctx, func(node *client.Client) (err error) {

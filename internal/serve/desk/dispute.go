@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // charge is a record of another member that calls for a reply. For a city that is a finding of the secretariat, and for the
@@ -137,7 +138,7 @@ func (f *file) reply(page *interview.Page, name, to string) error {
 	}
 	c := f.charge(key)
 	if c == nil || c.Operation == declaration.Withdraw || strconv.Itoa(int(c.Revision)) != revision || (c.Body.GetFinding() != nil) != (name == "dispute") {
-		return errNotFound
+		return frame.ErrNotFound
 	}
 	f.Batch.Drafts[0].Body.GetNotice().AboutRef = &declarationv1.LeafRef{Origin: &c.origin, Leaf: c.Leaf[:]}
 	q := page.Questions[0]

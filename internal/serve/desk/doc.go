@@ -9,10 +9,10 @@
 // Package office signs and sends. The program that runs a desk gives it the key and the connections
 // through [Access].
 //
-// A desk without a workspace shows the first start in place of every page. It asks for the node or an
-// invitation, and has a fingerprint compared before [Setup] saves anything to trust. The page of the
-// officer's key makes that key, prints and takes in its recovery sheet, and has it approved, through
-// [Keyring]. Everything but signing and reading the node's tray works without a key.
+// The pages for other readers have packages of their own: start has the first start and the officer's
+// key, and secretariat the secretariat's work. This package routes to them, and readers.go gives them
+// what they need. Package frame has what all pages share. Everything but signing and reading the
+// node's tray works without a key.
 //
 // An uploaded table is read by package importer. It waits in memory as a sheet while the officer
 // corrects its mapping, and its account is saved beside the draft that it becomes.
@@ -21,18 +21,13 @@
 // raster server, so its pages talk to no other origin. A plot holds the places of a sheet or a
 // draft, and says in words which of them seem wrong.
 //
-// The secretariat's pages admit cities through [Secretary], and do the work of package finding. What
-// they publish becomes a draft like any other. The results of node checks stay in memory until
-// then. They read the register with inRegister, which turns a gap in one member's log into a line
-// about that member.
-//
 // # Who can use it
 //
 // Whoever can send a request can prepare a declaration, and with an unencrypted key sign it. So every address begins with a
 // random token, the Host header must be the desk's own, and a form must come from the desk's own origin. The token is in the
 // path and not in a cookie, because browsers send a cookie to every port of a host.
 //
-// Behind a gate, the token is in a header that the gate adds, and each route says which of a city's people may open it. See [Served].
+// Behind a gate, the token is in a header that the gate adds, and each route says which of a city's people may open it. See [frame.Served].
 //
 // The passphrase opens the key for one request. What is signed is the text that the officer was shown: the form carries
 // its hash.

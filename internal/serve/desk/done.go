@@ -8,6 +8,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // donePage is the data of templates/done.html.
@@ -19,9 +20,9 @@ type donePage struct {
 }
 
 func (v *visit) done() error {
-	name := v.r.PathValue("name")
+	name := v.R.PathValue("name")
 	if !workspace.IsDraftName(name) || !v.desk.folder().IsPublished(name) {
-		return errNotFound
+		return frame.ErrNotFound
 	}
 	content, err := v.desk.folder().ReadFile(name + workspace.ExtReceipt)
 	if err != nil {

@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // erasePage is the data of templates/erase.html.
@@ -58,12 +59,12 @@ func (v *visit) erase() error {
 		name := ground.String()
 		p.Grounds = append(p.Grounds, choice{Value: name, Label: words.Plain(words.Capital(v.Enum(ground))), Chosen: o.Chosen("ground", name)})
 	}
-	if o.r.PostForm.Has("also") { // The longer list must be shown before it is signed.
-		o.r.PostForm.Del("seal")
+	if o.R.PostForm.Has("also") { // The longer list must be shown before it is signed.
+		o.R.PostForm.Del("seal")
 	}
 	drafts := p.notices()
-	if drafts == nil && o.r.PostForm.Has("seal") { // The button was pressed twice.
-		return o.goTo(o.Address())
+	if drafts == nil && o.R.PostForm.Has("seal") { // The button was pressed twice.
+		return o.GoTo(o.Address())
 	}
 	return o.carryOut(p, p.open(drafts), drafts)
 }
@@ -72,7 +73,7 @@ func (v *visit) erase() error {
 // A notice of change quotes old values, so words that must go may stand there too. Whatever
 // else quotes a ticked version is added, and marked.
 func (p *erasePage) readVersions() error {
-	ctx, cancel := context.WithTimeout(p.r.Context(), nodePatience)
+	ctx, cancel := context.WithTimeout(p.R.Context(), frame.NodePatience)
 	defer cancel()
 	return p.desk.read(ctx, func(node *client.Client) error {
 		subjects, quoting := []string{p.Subject}, map[[32]byte]bool{}
@@ -83,7 +84,7 @@ func (p *erasePage) readVersions() error {
 		for i := 0; i < len(subjects); i++ {
 			history, err := node.History(ctx, subjects[i], "")
 			if client.IsMissing(err) {
-				return errNotFound
+				return frame.ErrNotFound
 			} else if err != nil {
 				return err
 			}

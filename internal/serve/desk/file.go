@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // file is a draft's file while a request works on it.
@@ -39,14 +40,14 @@ var errChanged = errors.New("the draft has changed")
 
 // saveTrouble says why a draft was not saved, and returns the status of the page. Only a fault of the
 // disk is the desk's own.
-func (v *visit) saveTrouble(err error) (*trouble, int) {
+func (v *visit) saveTrouble(err error) (*frame.Trouble, int) {
 	if _, ok := errors.AsType[workspace.WriteError](err); ok {
-		return v.troubleOf("desk.error.unsaved", err), http.StatusInternalServerError
+		return v.TroubleOf("desk.error.unsaved", err), http.StatusInternalServerError
 	}
 	if errors.Is(err, errChanged) {
-		return &trouble{Text: v.Say("desk.error.changed")}, http.StatusConflict
+		return &frame.Trouble{Text: v.Say("desk.error.changed")}, http.StatusConflict
 	}
-	return v.troubleOf("desk.error.unfit", err), http.StatusUnprocessableEntity
+	return v.TroubleOf("desk.error.unfit", err), http.StatusUnprocessableEntity
 }
 
 // freeName returns a name for a new file that no file and no published record has.
@@ -59,14 +60,14 @@ func (v *visit) freeName(city *interview.City, name string) string {
 
 // open reads a draft. age is how old the city's records may be.
 func (v *visit) open(name string, age time.Duration) (*file, error) {
-	return v.openRow(name, v.r.URL.Query().Get("row"), age, true)
+	return v.openRow(name, v.R.URL.Query().Get("row"), age, true)
 }
 
 // openRow is like open for a row, or for the whole file if row is "". Unless mustBeParsed is set, it
 // may return a table as the last request left it.
 func (v *visit) openRow(name, row string, age time.Duration, mustBeParsed bool) (f *file, err error) {
 	if !workspace.IsDraftName(name) {
-		return nil, errNotFound
+		return nil, frame.ErrNotFound
 	}
 	f, changing := &file{visit: v, name: name, row: row}, ""
 	if m := changeName.FindStringSubmatch(name); m != nil {
@@ -85,7 +86,7 @@ func (v *visit) openRow(name, row string, age time.Duration, mustBeParsed bool) 
 	if f.row != "" {
 		i, err := strconv.Atoi(f.row)
 		if err != nil || i < 0 || i >= len(f.rows) {
-			return nil, errNotFound
+			return nil, frame.ErrNotFound
 		}
 		f.Batch = f.rows[i]
 	}
@@ -94,12 +95,12 @@ func (v *visit) openRow(name, row string, age time.Duration, mustBeParsed bool) 
 
 // editing calls edit with the draft in the address. A draft that is signed can't be changed any more.
 func (v *visit) editing(edit func(*file) error) error {
-	name := v.r.PathValue("name")
+	name := v.R.PathValue("name")
 	if v.desk.folder().IsSigned(name) {
-		if v.posted() { // The next page would look as if these answers were published.
+		if v.Posted() { // The next page would look as if these answers were published.
 			return refuseSigned(v)
 		}
-		return v.goTo(v.Link("/drafts/" + name + "/check"))
+		return v.GoTo(v.Link("/drafts/" + name + "/check"))
 	}
 	f, err := v.open(name, whileWriting)
 	if err != nil {
@@ -204,15 +205,15 @@ func (f *file) write(text []byte) error {
 }
 
 func (v *visit) download() error {
-	name := v.r.PathValue("name")
+	name := v.R.PathValue("name")
 	ext := filepath.Ext(v.desk.folder().File(name))
-	if v.r.FormValue("receipt") != "" {
+	if v.R.FormValue("receipt") != "" {
 		ext = workspace.ExtReceipt
 	}
 	if !workspace.IsDraftName(name) {
-		return errNotFound
+		return frame.ErrNotFound
 	}
-	if v.r.FormValue("account") != "" {
+	if v.R.FormValue("account") != "" {
 		all, err := v.desk.accounts(name)
 		if err != nil {
 			return err
@@ -223,14 +224,14 @@ func (v *visit) download() error {
 	if err != nil {
 		return err
 	}
-	return v.send(name+ext, content)
+	return v.Send(name+ext, content)
 }
 
 // discard renames a draft, so that a wrong click loses nothing.
 func (v *visit) discard() error {
-	d, name := v.desk, v.r.PathValue("name")
+	d, name := v.desk, v.R.PathValue("name")
 	if !workspace.IsDraftName(name) || d.folder().IsSigned(name) {
-		return errNotFound
+		return frame.ErrNotFound
 	}
 	if err := d.folder().Rename(d.folder().File(name), name+workspace.ExtDiscarded); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
@@ -240,20 +241,20 @@ func (v *visit) discard() error {
 			return err
 		}
 	}
-	return v.goTo(v.Link("/"))
+	return v.GoTo(v.Link("/"))
 }
 
 // change leads to the open change of a published record, or to a new one.
 func (v *visit) change() error {
-	kind, number := v.r.PathValue("kind"), v.r.PathValue("number")
+	kind, number := v.R.PathValue("kind"), v.R.PathValue("number")
 	if !changeName.MatchString("change-" + kind + "-" + number) {
-		return errNotFound
+		return frame.ErrNotFound
 	}
 	v.city(atOnce)
-	if v.r.FormValue("page") == interview.Texts {
-		return v.goTo(v.changeLink(kind+"/"+number) + "/ask/" + interview.Texts)
+	if v.R.FormValue("page") == interview.Texts {
+		return v.GoTo(v.changeLink(kind+"/"+number) + "/ask/" + interview.Texts)
 	}
-	return v.goTo(v.changeLink(kind + "/" + number))
+	return v.GoTo(v.changeLink(kind + "/" + number))
 }
 
 // changeLink returns the address of the draft that changes a published record, such as "dep/17".
@@ -269,13 +270,13 @@ func (d *Desk) changeOf(subject string) string {
 func (v *visit) withdraw() error {
 	return v.editing(func(f *file) error {
 		if !f.Batch.Changes() {
-			return errNotFound
+			return frame.ErrNotFound
 		}
 		f.Batch.Withdraw()
 		if err := f.save(); err != nil {
 			return err
 		}
-		return v.goTo(f.Link("/ask/" + interview.Why))
+		return v.GoTo(f.Link("/ask/" + interview.Why))
 	})
 }
 
@@ -292,7 +293,7 @@ func (f *file) markKept(isKept bool) error {
 	if err := f.desk.folder().SetFilingsOnly(f.name, isKept && (f.CanKeep() || f.IsFilingsOnly())); err != nil {
 		return err
 	}
-	return f.goTo(f.Link("/check"))
+	return f.GoTo(f.Link("/check"))
 }
 
 func (d *Desk) folder() workspace.Folder { return workspace.Folder(d.opts.Folder) }

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/filing"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // filingKind is a kind of filing in the desk's language.
@@ -79,14 +80,14 @@ const nameField = "name:"
 
 // filing sends a filing, or shows its gaps as questions and takes their answers.
 func (v *visit) filing() error {
-	k, err := filing.Shipped(v.r.PathValue("kind"))
+	k, err := filing.Shipped(v.R.PathValue("kind"))
 	if errors.Is(err, filing.ErrUnknownKind) {
-		return errNotFound
+		return frame.ErrNotFound
 	} else if err != nil {
 		return err
 	}
-	query, age := v.r.URL.Query(), atOnce*time.Second
-	if v.posted() || strings.Contains(v.r.URL.RawQuery, "find") { // A search asks at each key that is typed.
+	query, age := v.R.URL.Query(), atOnce*time.Second
+	if v.Posted() || strings.Contains(v.R.URL.RawQuery, "find") { // A search asks at each key that is typed.
 		age = whileWriting
 	}
 	p := &filingPage{visit: v, city: v.city(age), WithDrafts: query.Get("drafts") != "", files: map[string]*gapFile{}}
@@ -106,10 +107,10 @@ func (v *visit) filing() error {
 		return err
 	}
 	status := http.StatusOK
-	if v.posted() {
+	if v.Posted() {
 		var isDone bool
 		if isDone, status = p.takeAnswers(); isDone {
-			return v.goTo(p.next())
+			return v.GoTo(p.next())
 		}
 	}
 	p.describe()
@@ -121,9 +122,9 @@ func (p *filingPage) fill(k *filing.Kind) (err error) {
 	if own.Names, err = folder.Names(); err != nil {
 		return err
 	}
-	if year := p.r.URL.Query().Get("year"); year != "" {
+	if year := p.R.URL.Query().Get("year"); year != "" {
 		if own.Year, err = strconv.Atoi(year); err != nil {
-			return errNotFound
+			return frame.ErrNotFound
 		}
 	}
 	if p.names = own.Names; p.WithDrafts {
@@ -149,22 +150,22 @@ func (p *filingPage) address(query ...string) string {
 func (p *filingPage) sendAs(output string) error {
 	var b bytes.Buffer
 	if !slices.Contains(p.Filing.Kind.Outputs, output) || output == filing.PDF {
-		return errNotFound
+		return frame.ErrNotFound
 	}
 	if err := p.Filing.Write(&b, output); err != nil {
 		return err
 	}
 	if output != filing.HTML {
-		return p.send(p.Filing.Kind.Name+"-"+p.Filing.Today+"."+output, b.Bytes())
+		return p.Send(p.Filing.Kind.Name+"-"+p.Filing.Today+"."+output, b.Bytes())
 	}
-	p.w.Header().Set("Content-Security-Policy", filing.PagePolicy())
-	p.w.Header().Set("Content-Type", "text/html; charset=utf-8")
-	_, _ = p.w.Write(b.Bytes()) // An error means that the browser is gone.
+	p.W.Header().Set("Content-Security-Policy", filing.PagePolicy())
+	p.W.Header().Set("Content-Type", "text/html; charset=utf-8")
+	_, _ = p.W.Write(b.Bytes()) // An error means that the browser is gone.
 	return nil
 }
 
 func (p *filingPage) describe() {
-	p.Action = p.address("after", p.r.URL.Query().Get("after"))
+	p.Action = p.address("after", p.R.URL.Query().Get("after"))
 	for _, year := range p.Filing.Years {
 		p.Years = append(p.Years, choice{Value: strconv.Itoa(year), Label: words.Plain(strconv.Itoa(year)), Chosen: year == p.Filing.Year})
 	}
@@ -178,8 +179,8 @@ func (p *filingPage) describe() {
 	}
 	for _, name := range p.Filing.Names {
 		value := p.names[name.Key]
-		if p.r.PostForm.Has(nameField + name.Key) {
-			value = p.r.PostFormValue(nameField + name.Key)
+		if p.R.PostForm.Has(nameField + name.Key) {
+			value = p.R.PostFormValue(nameField + name.Key)
 		}
 		p.Names = append(p.Names, filingName{nameField + name.Key, name.Item.LabelIn(p.Tag()), value})
 	}
@@ -213,8 +214,8 @@ func (p *filingPage) Notes() []string {
 func (p *filingPage) saveNames() error {
 	before := p.names.Format()
 	for _, name := range p.Filing.Names {
-		if p.r.PostForm.Has(nameField + name.Key) {
-			p.names[name.Key] = strings.Join(strings.Fields(p.r.PostFormValue(nameField+name.Key)), " ")
+		if p.R.PostForm.Has(nameField + name.Key) {
+			p.names[name.Key] = strings.Join(strings.Fields(p.R.PostFormValue(nameField+name.Key)), " ")
 		}
 	}
 	switch text := p.names.Format(); {

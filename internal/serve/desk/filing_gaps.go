@@ -91,7 +91,7 @@ func (p *filingPage) gapSections() (all []*gapSection) {
 func compareKeys(a, b string) int { return cmp.Or(len(a)-len(b), strings.Compare(a, b)) }
 
 func (p *filingPage) findQuestions() error {
-	after := p.r.URL.Query().Get("after")
+	after := p.R.URL.Query().Get("after")
 	p.all = p.gapSections()
 	all := slices.DeleteFunc(slices.Clone(p.all), func(s *gapSection) bool { return compareKeys(s.key(), after) <= 0 })
 	p.Sections, p.More = all[:min(len(all), recordsPerPage)], len(all) > recordsPerPage
@@ -183,7 +183,7 @@ func (p *filingPage) takeAnswers() (isDone bool, status int) {
 		isDone = isDone && !q.form.finds(&interview.Page{Questions: []*interview.Question{&q.Question}})
 	}
 	for _, f := range p.files {
-		f.form.sent, f.form.unsaved, f.form.mistakes = interview.Form(p.r.PostForm), true, mistakes
+		f.form.sent, f.form.unsaved, f.form.mistakes = interview.Form(p.R.PostForm), true, mistakes
 		for name, mistake := range f.form.Batch.FillFields(f.questions, answers, why) {
 			mistakes[cmp.Or(from[name], name)] = mistake
 		}
@@ -220,8 +220,8 @@ func (f *form) isAnswered(questions []*interview.Question, sent interview.Form) 
 // next returns where the officer goes once the answers are saved.
 func (p *filingPage) next() string {
 	switch {
-	case p.r.PostFormValue("next") != "":
-		return p.address("after", p.r.PostFormValue("next"))
+	case p.R.PostFormValue("next") != "":
+		return p.address("after", p.R.PostFormValue("next"))
 	case p.desk.folder().Exists(p.changesName() + workspace.ExtDraft):
 		return p.Link("/drafts/" + p.changesName() + "/check")
 	}

@@ -65,13 +65,13 @@ func (p *filingPage) share() {
 }
 
 func (p *filingPage) isSent(name string) bool {
-	return strings.TrimSpace(p.r.PostFormValue(name)) != ""
+	return strings.TrimSpace(p.R.PostFormValue(name)) != ""
 }
 
 // spread returns the form as if each shared answer had been given for every record that has none of
 // its own. from has the shared names by those of the questions that they answer.
 func (p *filingPage) spread() (answers interview.Form, from map[string]string) {
-	answers, from = interview.Form(maps.Clone(p.r.PostForm)), map[string]string{}
+	answers, from = interview.Form(maps.Clone(p.R.PostForm)), map[string]string{}
 	for _, s := range p.all {
 		for _, q := range s.questions {
 			if name := s.sharedName(q); name != "" && p.isSent(name) && !p.isSent(q.Name) {

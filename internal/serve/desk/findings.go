@@ -12,6 +12,8 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
+	"github.com/cityproof/cityproof/internal/serve/desk/secretariat"
 )
 
 // findingsPage is the data of templates/findings.html.
@@ -23,16 +25,16 @@ type findingsPage struct {
 // listFindings lists the disputes that wait for an answer, and the findings of all members.
 func (v *visit) listFindings() error {
 	const perPage = 100
-	number, _ := strconv.ParseInt(v.r.URL.Query().Get("page"), 10, 16) // Anything else is the first.
+	number, _ := strconv.ParseInt(v.R.URL.Query().Get("page"), 10, 16) // Anything else is the first.
 	page := max(0, int(number))
-	cursor, err := v.desk.bookmarks.Open(v.r.FormValue("seen"), page*perPage)
+	cursor, err := v.desk.bookmarks.Open(v.R.FormValue("seen"), page*perPage)
 	if err != nil {
-		return errNotFound
+		return frame.ErrNotFound
 	}
 	var p findingsPage
 	v.city(atOnce)
 	if _, err := v.duties(); err != nil {
-		v.Trouble = v.troubleOf("desk.home.unknown", err)
+		v.Trouble = v.TroubleOf("desk.home.unknown", err)
 	}
 	err = v.judge("", func(ctx context.Context, x *index.Index, _ *rulebook.Judge) error {
 		return x.Read(ctx, "", func(view *index.View) error {
@@ -115,7 +117,7 @@ type verifyPage struct {
 
 // verifyFinding counts a finding or a scorecard again, and leads to the answers to its disputes.
 func (v *visit) verifyFinding() error {
-	key := v.r.PathValue("city") + "/fin/" + v.r.PathValue("number")
+	key := v.R.PathValue("city") + "/fin/" + v.R.PathValue("number")
 	p := &verifyPage{Public: v.Public("/records/" + key)}
 	var t task
 	err := v.inRegister("", func(ctx context.Context, r *finding.Register) error {
@@ -140,7 +142,7 @@ func (v *visit) verifyFinding() error {
 		return err
 	})
 	if errors.Is(err, index.ErrNotFound) {
-		return errNotFound
+		return frame.ErrNotFound
 	} else if err != nil {
 		return err
 	}
@@ -201,7 +203,7 @@ func (v *visit) describeVerification(p *verifyPage, c *finding.Verification, rec
 	}
 	for _, d := range c.Differences {
 		text := v.Say("office.verify.differs", "city", v.memberName(d.City), "theirs", score(d.Theirs), "ours", score(d.Ours))
-		p.Lines = append(p.Lines, link{text, v.whyScore(d.City, c.Report.Day)})
+		p.Lines = append(p.Lines, link{text, v.Public(secretariat.WhyScore(d.City, c.Report.Day))})
 	}
 	if f.GetScorecardSha256() != nil && c.Report != nil {
 		p.Lines = append(p.Lines, link{v.Say("duties.findings.scorecard", "date", v.Date(c.Report.Day)), v.Link("/scores", "day", c.Report.Day)})

@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/spelling"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // filesPage is the data of templates/files.html. It stands in for a file manager.
@@ -43,23 +44,23 @@ type bundle struct {
 // showFiles is only for a served desk. On her own computer, the folder may hold anything.
 func showFiles(v *visit) (err error) {
 	if v.Served == nil {
-		return errNotFound
+		return frame.ErrNotFound
 	}
 	folder, status := v.desk.folder(), http.StatusOK
-	if name := v.r.FormValue("file"); name != "" {
+	if name := v.R.FormValue("file"); name != "" {
 		content, err := folder.ReadFile(name)
 		if err != nil {
-			return errNotFound
+			return frame.ErrNotFound
 		}
-		return v.send(path.Base(name), content)
+		return v.Send(path.Base(name), content)
 	}
-	p := &filesPage{Words: v.typed("words"), Done: v.r.Form.Has("done")}
+	p := &filesPage{Words: v.Typed("words"), Done: v.R.Form.Has("done")}
 	if p.Bundles, err = bundlesIn(folder); err != nil {
 		return err
 	}
-	answer, back := v.typed("answer"), v.typed("restore")
+	answer, back := v.Typed("answer"), v.Typed("restore")
 	if answer == "ask" || answer == "delete" {
-		p.Bundles = slices.DeleteFunc(p.Bundles, func(b *bundle) bool { return !slices.Contains(v.r.PostForm["bundle"], b.Name) })
+		p.Bundles = slices.DeleteFunc(p.Bundles, func(b *bundle) bool { return !slices.Contains(v.R.PostForm["bundle"], b.Name) })
 	}
 	if p.Words != "" {
 		p.Bundles = slices.DeleteFunc(p.Bundles, func(b *bundle) bool { return !b.narrow(folder, p.Words) })
@@ -68,7 +69,7 @@ func showFiles(v *visit) (err error) {
 	case answer == "download":
 		return sendFolder(v)
 	case answer == "ask" && len(p.Bundles) == 0:
-		return v.goTo(v.Link("/files"))
+		return v.GoTo(v.Link("/files"))
 	case answer == "ask":
 		p.Doomed = true
 	case answer == "delete":
@@ -77,9 +78,9 @@ func showFiles(v *visit) (err error) {
 		err = folder.Rename(back+workspace.ExtDiscarded, back+workspace.ExtDraft)
 	}
 	if err = cmp.Or(err, takeDefaults(v, p)); err != nil {
-		v.Trouble, status = v.troubleOf("start.failed", err), http.StatusUnprocessableEntity
+		v.Trouble, status = v.TroubleOf("start.failed", err), http.StatusUnprocessableEntity
 	} else if answer == "delete" || answer == "defaults" || back != "" {
-		return v.goTo(v.Link("/files", "done", "1"))
+		return v.GoTo(v.Link("/files", "done", "1"))
 	}
 	if p.Words == "" && !p.Doomed { // Only an erasure is a reason to delete what the desk remembers of tables.
 		p.Bundles = slices.DeleteFunc(p.Bundles, func(b *bundle) bool { return b.Name[0] == '.' && b.Folders == nil })
@@ -162,7 +163,7 @@ func deleteBundles(folder workspace.Folder, all []*bundle) error {
 
 // takeDefaults reads the defaults of cityproof.yaml, and saves those of the form if it has them.
 func takeDefaults(v *visit, p *filesPage) error {
-	all, saves := map[string]any{}, v.typed("answer") == "defaults"
+	all, saves := map[string]any{}, v.Typed("answer") == "defaults"
 	text, err := v.desk.folder().ReadFile(shorthand.WorkspaceFile)
 	if err = cmp.Or(err, yaml.Unmarshal(text, &all)); err != nil {
 		return err
@@ -174,7 +175,7 @@ func takeDefaults(v *visit, p *filesPage) error {
 			value = strings.TrimSpace(string(flow))
 		}
 		if saves {
-			value = v.typed(key)
+			value = v.Typed(key)
 		}
 		p.Defaults = append(p.Defaults, workspaceLine{key, value})
 		var nested map[string]string
@@ -198,8 +199,8 @@ func takeDefaults(v *visit, p *filesPage) error {
 }
 
 func sendFolder(v *visit) error {
-	_ = v.send(v.Served.City+".zip", nil) // It only sets the headers.
-	archive := zip.NewWriter(v.w)
+	_ = v.Send(v.Served.City+".zip", nil) // It only sets the headers.
+	archive := zip.NewWriter(v.W)
 	if _, err := v.desk.folder().Pack(archive, ""); err != nil {
 		panic(http.ErrAbortHandler) // The browser must not take a part for the whole.
 	}

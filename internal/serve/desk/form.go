@@ -11,13 +11,13 @@ import (
 
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // Prefixes of a form's names, before that of a question.
 const (
 	searchField = "find:"
 	uploadField = "file:"
-	dateField   = "date:" // in the query with which desk.js asks what a text means
 )
 
 // field is a question as a form shows it.
@@ -86,7 +86,7 @@ func (f *form) fields(questions []*interview.Question, inner bool) (out []*field
 
 func (f *form) field(q *interview.Question, inner bool) *field {
 	out := &field{Question: q, ID: elementID(q.Name), Shown: f.Batch.Digest(q), Mistake: f.mistakes[q.Name], Inner: inner}
-	out.Bare, out.Focus = strings.HasPrefix(f.page, "details"), f.r.PostFormValue("find") == out.ID
+	out.Bare, out.Focus = strings.HasPrefix(f.page, "details"), f.R.PostFormValue("find") == out.ID
 	values := f.Batch.Answer(q)
 	if len(values) == 0 {
 		values = q.Suggested
@@ -113,9 +113,9 @@ func (f *form) field(q *interview.Question, inner bool) *field {
 		out.Map = f.streetMap()
 	}
 	if q.Widget == interview.Date && out.Mistake == nil {
-		out.InWords = f.Batch.DateInWords(q, cmp.Or(f.r.FormValue(dateField+q.Name), out.Value))
+		out.InWords = f.Batch.DateInWords(q, cmp.Or(f.R.FormValue(frame.DateField+q.Name), out.Value))
 	}
-	out.Search = f.r.FormValue(searchField + q.Name)
+	out.Search = f.R.FormValue(searchField + q.Name)
 	f.Batch.Search(q, out.Search)
 	for _, o := range q.Options {
 		c := choice{elementID(q.Name + "=" + o.Value), o.Value, o.Label, o.Hint, slices.Contains(values, o.Value), f.fields(o.Then, true)}

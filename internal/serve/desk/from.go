@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/startingpoint"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // fromPage is the data of templates/from.html.
@@ -35,12 +36,12 @@ type original struct {
 
 // from lets the officer choose a record to start from, and then read what is taken over.
 func (v *visit) from() error {
-	if v.posted() {
-		content := []byte(v.r.PostFormValue("file"))
+	if v.Posted() {
+		content := []byte(v.R.PostFormValue("file"))
 		names, _ := startingpoint.IsFile(content)
 		return v.takeStartingPoint(content, names)
 	}
-	p, status := &fromPage{Text: strings.TrimSpace(v.r.FormValue("q"))}, http.StatusOK
+	p, status := &fromPage{Text: strings.TrimSpace(v.R.FormValue("q"))}, http.StatusOK
 	text := p.Text
 	if key, isKey := startingpoint.ParseKey(text); isKey {
 		content, err := v.startingPointOf(key)
@@ -53,7 +54,7 @@ func (v *visit) from() error {
 		}
 		text, status = "", http.StatusUnprocessableEntity
 	} else if strings.Contains(text, "://") {
-		v.Trouble = &trouble{Text: v.Say("follow.address")}
+		v.Trouble = &frame.Trouble{Text: v.Say("follow.address")}
 		text, status = "", http.StatusUnprocessableEntity
 	}
 	err := v.readRegister("", func(ctx context.Context, view *index.View) (err error) {
@@ -95,13 +96,13 @@ func (v *visit) startingPointOf(key string) (content []byte, err error) {
 }
 
 // whyNoStart explains why a record is no starting point. It returns nil for other errors.
-func (v *visit) whyNoStart(key string, err error) *trouble {
+func (v *visit) whyNoStart(key string, err error) *frame.Trouble {
 	if errors.Is(err, index.ErrNotFound) {
-		return &trouble{Text: v.Say("follow.missing", "record", words.Own(key, ""), "page", v.Say("desk.menu.bring"))}
+		return &frame.Trouble{Text: v.Say("follow.missing", "record", words.Own(key, ""), "page", v.Say("desk.menu.bring"))}
 	}
 	for _, unfit := range []error{index.ErrGone, index.ErrCopy, startingpoint.ErrKind, startingpoint.ErrNoMethod} {
 		if errors.Is(err, unfit) {
-			return &trouble{Text: v.Say("follow.unfit"), Details: []string{key + ": " + unfit.Error()}}
+			return &frame.Trouble{Text: v.Say("follow.unfit"), Details: []string{key + ": " + unfit.Error()}}
 		}
 	}
 	return nil

@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // readingPage is the data of templates/from-read.html. No draft exists before it is sent.
@@ -58,7 +59,7 @@ func (v *visit) takeStartingPoint(content []byte, names []string) error {
 	if !isStartingPoint(b.Drafts) {
 		return errNoStartingPoint
 	}
-	body, isSent := b.Drafts[0].Body, v.posted() && v.r.URL.Path == "/from"
+	body, isSent := b.Drafts[0].Body, v.Posted() && v.R.URL.Path == "/from"
 	from := startingpoint.BasedOn(body)[0]
 	p := &readingPage{File: string(content), Original: words.Own(from.GetOrigin()+" "+from.GetSubject(), "")}
 	for _, t := range startingpoint.Texts(body) {
@@ -67,9 +68,9 @@ func (v *visit) takeStartingPoint(content []byte, names []string) error {
 	if !isSent {
 		return v.show(http.StatusOK, "from-read", v.Say("follow.read"), p)
 	}
-	p.Unread = p.Texts != nil && !v.r.PostForm.Has("read")
+	p.Unread = p.Texts != nil && !v.R.PostForm.Has("read")
 	if p.Unread || slices.ContainsFunc(p.Texts, func(t takenText) bool { return t.Wrong }) {
-		v.Trouble = &trouble{Text: v.Say("follow.again")}
+		v.Trouble = &frame.Trouble{Text: v.Say("follow.again")}
 		return v.show(http.StatusUnprocessableEntity, "from-read", v.Say("follow.read"), p)
 	}
 	startingpoint.Rewrite(body, body.GetLanguage(), v.wording)
@@ -81,7 +82,7 @@ func (v *visit) takeStartingPoint(content []byte, names []string) error {
 		v.Trouble, status = v.saveTrouble(err)
 		return v.show(status, "from-read", v.Say("follow.read"), p)
 	}
-	return v.goTo(f.Link("/ask/" + b.Pages()[0].ID))
+	return v.GoTo(f.Link("/ask/" + b.Pages()[0].ID))
 }
 
 // takenWithData returns a test for the names that a new file, its record or its data use can't have.
@@ -92,7 +93,7 @@ func (v *visit) takenWithData(city *interview.City) func(string) bool {
 
 // wording returns what the officer has made of the text at a path.
 func (v *visit) wording(path string) string {
-	return strings.TrimSpace(strings.ReplaceAll(v.r.PostFormValue(path), "\r\n", "\n"))
+	return strings.TrimSpace(strings.ReplaceAll(v.R.PostFormValue(path), "\r\n", "\n"))
 }
 
 func (v *visit) takenText(t startingpoint.Text, language string, names []string, isSent bool) takenText {
@@ -114,7 +115,7 @@ func (v *visit) takenText(t startingpoint.Text, language string, names []string,
 		}
 	}
 	if isSent {
-		out.Value, out.Stays = v.wording(t.Path), v.r.PostForm.Has("stays:"+t.Path)
+		out.Value, out.Stays = v.wording(t.Path), v.R.PostForm.Has("stays:"+t.Path)
 	}
 	out.Rows = min(2+len([]rune(out.Value))/perRow, mostRows)
 	if named := startingpoint.Named(out.Value, names); named != nil {

@@ -21,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // homePage is the data of templates/home.html.
@@ -124,7 +125,7 @@ func (v *visit) home() error {
 		p.Findings, p.Forks = v.findings(), v.forks()
 	}
 	if v.Offline() == nil {
-		lost, _ := findLost(v.r.Context(), v.desk) // The duties say what is wrong with the node.
+		lost, _ := findLost(v.R.Context(), v.desk) // The duties say what is wrong with the node.
 		p.Lost = len(lost)
 		if list, err := v.openSightings(1); err == nil { // An older node has no such list.
 			p.Undeclared = list.Total
@@ -149,7 +150,7 @@ func (v *visit) tray(locked bool) (out []link) {
 	if locked {
 		return []link{complaints, waiting}
 	}
-	ctx := v.r.Context()
+	ctx := v.R.Context()
 	err := v.inOffice(ctx, func(o *office.Office) error {
 		letters, err := o.Letters(ctx)
 		letters = slices.DeleteFunc(letters, isAnswered)
@@ -170,12 +171,12 @@ func (v *visit) tray(locked bool) (out []link) {
 }
 
 func openComplaints(v *visit) (int, error) {
-	node, err := v.desk.opts.Access.Dial(v.r.Context())
+	node, err := v.desk.opts.Access.Dial(v.R.Context())
 	if err != nil {
 		return 0, err
 	}
 	defer node.Close()
-	return node.OpenComplaints(v.r.Context())
+	return node.OpenComplaints(v.R.Context())
 }
 
 func isAnswered(l ticket.Letter) bool { return l.AnsweredOn != "" }
@@ -200,7 +201,7 @@ const indexPatience = 45 * time.Second
 
 // duties returns the city's marks by their dates. Each of also reads the same register.
 func (v *visit) duties(also ...func(context.Context, *index.View) error) ([]rulebook.Mark, error) {
-	ctx, cancel := context.WithTimeout(v.r.Context(), indexPatience)
+	ctx, cancel := context.WithTimeout(v.R.Context(), indexPatience)
 	defer cancel()
 	marks, book, err := v.desk.opts.Access.Duties(ctx, v.CityID(), func(view *index.View, marks []rulebook.Mark) error {
 		cities, err := view.Cities(ctx)
@@ -426,19 +427,19 @@ func (v *visit) records() error {
 
 // complaintsPage is the data of templates/complaints.html.
 type complaintsPage struct {
-	Signing *signing // set while the passphrase is needed
+	Signing *frame.Signing // set while the passphrase is needed
 	Letters []task
 }
 
 // complaints shows the unanswered complaints. Only an officer's key opens the tray.
 func (v *visit) complaints() error {
 	city, p := v.city(whileWriting), complaintsPage{Signing: v.signing("")}
-	if p.Signing == nil || p.Signing.Locked && !v.posted() {
+	if p.Signing == nil || p.Signing.Locked && !v.Posted() {
 		return v.show(http.StatusOK, "complaints", v.Say("desk.complaints"), p)
 	}
 	var letters []ticket.Letter
-	err := v.inOffice(v.r.Context(), func(o *office.Office) (err error) {
-		letters, err = o.Letters(v.r.Context())
+	err := v.inOffice(v.R.Context(), func(o *office.Office) (err error) {
+		letters, err = o.Letters(v.R.Context())
 		return err
 	})
 	if p.Signing.Wrong = errors.Is(err, signingkey.ErrPassphrase); p.Signing.Wrong {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // stayImported lets a change of an imported record be signed although the record is still incomplete.
@@ -13,16 +14,16 @@ import (
 func (v *visit) stayImported() error {
 	return v.editing(func(f *file) error {
 		if !f.Batch.Changes() {
-			return errNotFound
+			return frame.ErrNotFound
 		}
 		f.Batch.StayImported()
 		if err := f.save(); err != nil {
 			return err
 		}
 		if len(f.Batch.Signed()) == 0 {
-			return v.goTo(f.Link(""))
+			return v.GoTo(f.Link(""))
 		}
-		return v.goTo(f.Link("/ask/" + interview.Why))
+		return v.GoTo(f.Link("/ask/" + interview.Why))
 	})
 }
 
@@ -35,21 +36,21 @@ func (v *visit) complete() error {
 	for _, row := range rows {
 		ticks.Choices = append(ticks.Choices, choice{Value: row.Drafts[0].Target, Label: row.Name(row.Drafts[0].Body)})
 	}
-	if !v.posted() || rows == nil {
+	if !v.Posted() || rows == nil {
 		return v.show(http.StatusOK, "complete", v.Say("complete.title"), ticks)
 	}
-	if ticked := v.r.PostForm["record"]; ticked != nil {
+	if ticked := v.R.PostForm["record"]; ticked != nil {
 		rows = slices.DeleteFunc(rows, func(row *interview.Batch) bool { return !slices.Contains(ticked, row.Drafts[0].Target) })
 	}
 	if len(rows) == 0 { // Somebody has completed them meanwhile.
-		return v.goTo(v.Link("/complete"))
+		return v.GoTo(v.Link("/complete"))
 	}
 	rows.Settle()
 	f := &file{visit: v, name: v.freeName(city, "completion"), rows: rows}
 	if err := f.save(); err != nil {
 		return err
 	}
-	return v.goTo(f.Link("/table"))
+	return v.GoTo(f.Link("/table"))
 }
 
 // HasImports reports whether the city has imported systems or data uses to complete.

@@ -10,11 +10,12 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // lostPage is the data of templates/lost.html.
 type lostPage struct {
-	Signing *signing
+	Signing *frame.Signing
 	Records []*office.Lost
 	Sent    int
 }
@@ -44,13 +45,13 @@ func findLost(ctx context.Context, d *Desk) ([]*office.Lost, error) {
 
 // showLost lists those records, and sends or gives up the ones that are ticked.
 func showLost(v *visit) (err error) {
-	ctx, p := v.r.Context(), &lostPage{Signing: v.signing("")}
+	ctx, p := v.R.Context(), &lostPage{Signing: v.signing("")}
 	if p.Records, err = findLost(ctx, v.desk); err != nil {
 		return err
 	}
-	giveUp := v.r.PostFormValue("give-up") != ""
+	giveUp := v.R.PostFormValue("give-up") != ""
 	isLeft := func(l *office.Lost) bool {
-		return !slices.Contains(v.r.PostForm["body"], fmt.Sprintf("%x", l.Statement.BodySHA256))
+		return !slices.Contains(v.R.PostForm["body"], fmt.Sprintf("%x", l.Statement.BodySHA256))
 	}
 	if ticked := slices.DeleteFunc(slices.Clone(p.Records), isLeft); giveUp {
 		for _, l := range ticked {

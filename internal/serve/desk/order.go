@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // order is the erasure of a record's texts, or the revealing of its withheld values. Neither can be
@@ -27,7 +28,7 @@ type order struct {
 	Subject string
 	Name    words.Phrase
 	// Signing is set once the form is complete. The page then shows what will happen, and signs it.
-	Signing *signing
+	Signing *frame.Signing
 }
 
 // pendingOrder matches the file of an order that is signed and not yet in the log.
@@ -35,9 +36,9 @@ var pendingOrder = regexp.MustCompile(`^(erase|reveal)-([a-z]{3})-([0-9]+)\` + w
 
 // newOrder returns the order about the record in the address.
 func (v *visit) newOrder(verb string) (*order, error) {
-	subject, err := declaration.ParseSubject(v.r.PathValue("kind") + "/" + v.r.PathValue("number"))
+	subject, err := declaration.ParseSubject(v.R.PathValue("kind") + "/" + v.R.PathValue("number"))
 	if err != nil {
-		return nil, errNotFound
+		return nil, frame.ErrNotFound
 	}
 	o := &order{visit: v, verb: verb, Subject: subject.String(), Name: words.Plain(subject.String())}
 	city := v.city(atOnce)
@@ -68,14 +69,14 @@ func (o *order) finish() error {
 
 // Typed returns what was typed into a field of the form.
 func (o *order) Typed(name string) string {
-	return strings.TrimSpace(strings.ReplaceAll(o.r.PostFormValue(name), "\r\n", "\n"))
+	return strings.TrimSpace(strings.ReplaceAll(o.R.PostFormValue(name), "\r\n", "\n"))
 }
 
 // Chosen reports whether a box of the form was ticked.
-func (o *order) Chosen(name, value string) bool { return slices.Contains(o.r.PostForm[name], value) }
+func (o *order) Chosen(name, value string) bool { return slices.Contains(o.R.PostForm[name], value) }
 
 // Returned reports whether the order has just come back from the tray.
-func (o *order) Returned() bool { return o.r.URL.Query().Has("returned") }
+func (o *order) Returned() bool { return o.R.URL.Query().Has("returned") }
 
 // draft returns a body as a draft, and a text of the form, in a language or else in the city's.
 func (o *order) draft(language, field string) (*draft.Draft, *declarationv1.LocalizedText) {
@@ -89,18 +90,18 @@ func (o *order) draft(language, field string) (*draft.Draft, *declarationv1.Loca
 func (o *order) carryOut(page any, open []words.Phrase, drafts []*draft.Draft) error {
 	status := http.StatusOK
 	switch {
-	case !o.posted(), o.r.PostForm.Has("back"):
+	case !o.Posted(), o.R.PostForm.Has("back"):
 	case open != nil:
-		o.Trouble, status = &trouble{Text: o.Say("desk.mistakes", "n", len(open)), Items: open}, http.StatusUnprocessableEntity
+		o.Trouble, status = &frame.Trouble{Text: o.Say("desk.mistakes", "n", len(open)), Items: open}, http.StatusUnprocessableEntity
 	default:
 		o.Signing = o.signing(sealOfDrafts(drafts))
 	}
-	if seal := o.r.PostFormValue("seal"); o.Signing != nil && seal != "" {
+	if seal := o.R.PostFormValue("seal"); o.Signing != nil && seal != "" {
 		status = http.StatusConflict
 		if seal != o.Signing.Seal {
-			o.Trouble = &trouble{Text: o.Say("desk.error.changed")}
+			o.Trouble = &frame.Trouble{Text: o.Say("desk.error.changed")}
 		} else if o.send(drafts) {
-			return o.goTo(o.Address())
+			return o.GoTo(o.Address())
 		}
 	}
 	return o.show(status, o.verb, o.Say("order."+o.verb), page)

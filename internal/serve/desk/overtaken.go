@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // Several people may work in one folder. The interview compares each answer with the one that it showed, and some forms have a seal.
@@ -26,10 +27,10 @@ import (
 // sharedState returns the name of that field, and its value now. Both are empty for a page that
 // changes no such file.
 func sharedState(v *visit) (field, state string) {
-	folder, name := v.desk.folder(), v.r.PathValue("name")
+	folder, name := v.desk.folder(), v.R.PathValue("name")
 	var files []string
-	switch page, _, _ := strings.Cut(strings.TrimPrefix(v.r.URL.Path, "/"), "/"); {
-	case workspace.IsDraftName(name) && v.r.PathValue("page") == "":
+	switch page, _, _ := strings.Cut(strings.TrimPrefix(v.R.URL.Path, "/"), "/"); {
+	case workspace.IsDraftName(name) && v.R.PathValue("page") == "":
 		files = []string{folder.File(name)}
 	case page == "filings":
 		name, files = "/filings", []string{filing.NamesFile}
@@ -58,7 +59,7 @@ func withSeen(v *visit, page []byte) []byte {
 	if field == "" {
 		return page
 	}
-	if !v.posted() { // The files may have changed while the page was made.
+	if !v.Posted() { // The files may have changed while the page was made.
 		state = cmp.Or(v.seen, state)
 	}
 	return postForm.ReplaceAll(page, fmt.Appendf(nil, `$0<input type="hidden" name="%s" value="%s">`, field, state))
@@ -74,10 +75,10 @@ type overtakenPage struct {
 // unlessOvertaken runs a page. A form that is held back keeps its answers, and can be sent again.
 func unlessOvertaken(v *visit, page func(*visit) error) error {
 	var field string
-	if field, v.seen = sharedState(v); field == "" || !v.posted() {
+	if field, v.seen = sharedState(v); field == "" || !v.Posted() {
 		return page(v)
 	}
-	d, sent := v.desk, v.r.PostForm
+	d, sent := v.desk, v.R.PostForm
 	shown := sent.Get(field)
 	sent.Del(field)
 	// After the browser's Back, the changes since then are her own.
@@ -86,8 +87,8 @@ func unlessOvertaken(v *visit, page func(*visit) error) error {
 	}
 	if shown != "" && shown != v.seen && !sent.Has("seal") && !sent.Has("passphrase") { // Those forms have a check of their own.
 		p := overtakenPage{Sent: sent, Now: d.base + v.Here(), HadFiles: len(v.uploads) > 0}
-		if strings.HasPrefix(v.r.Pattern, http.MethodPost) {
-			p.Now = v.Link(path.Dir(v.r.URL.Path))
+		if strings.HasPrefix(v.R.Pattern, http.MethodPost) {
+			p.Now = v.Link(path.Dir(v.R.URL.Path))
 		}
 		return v.show(http.StatusConflict, "overtaken", v.Say("desk.overtaken"), p)
 	}
@@ -100,7 +101,7 @@ func unlessOvertaken(v *visit, page func(*visit) error) error {
 
 // refuseSigned gives back the answers for a draft that somebody has signed meanwhile.
 func refuseSigned(v *visit) error {
-	why, sent := &trouble{Text: v.Say("desk.overtaken.signed")}, v.r.PostForm
+	why, sent := &frame.Trouble{Text: v.Say("desk.overtaken.signed")}, v.R.PostForm
 	for _, name := range slices.Sorted(maps.Keys(sent)) {
 		if text := strings.TrimSpace(strings.Join(sent[name], " ")); text != "" && sent.Has(interview.Shown+name) {
 			why.Items = append(why.Items, words.Plain(text))

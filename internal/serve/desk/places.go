@@ -49,7 +49,7 @@ func (f *file) askPlaces(s *sheet) error {
 		s.target.places = max(s.target.places, 1) // An old list does not say how many it has.
 	}
 	f.desk.sheet = s
-	return f.goTo(f.visit.Link("/columns"))
+	return f.GoTo(f.visit.Link("/columns"))
 }
 
 // replacing asks what becomes of the places that the system has.

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/places"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // plot is the places of a draft or of a sheet, as the officer checks them. The page holds only
@@ -212,7 +213,7 @@ func (p *plotted) label() string { return cmp.Or(p.GetLabel(), p.GetId()) }
 
 // draftPlaces answers the map of the page that signs a draft.
 func (v *visit) draftPlaces() error {
-	f, err := v.open(v.r.PathValue("name"), whileWriting)
+	f, err := v.open(v.R.PathValue("name"), whileWriting)
 	if err != nil {
 		return err
 	}
@@ -222,8 +223,8 @@ func (v *visit) draftPlaces() error {
 // sheetPlaces answers the map of the page that explains a sheet.
 func (v *visit) sheetPlaces() error {
 	s := v.desk.sheet
-	if s == nil || s.id != v.r.FormValue("sheet") {
-		return errNotFound
+	if s == nil || s.id != v.R.FormValue("sheet") {
+		return frame.ErrNotFound
 	}
 	return v.sendPlot(s.plot)
 }
@@ -235,7 +236,7 @@ func (v *visit) sheetPlaces() error {
 // An area has a longitude and a latitude for each corner.
 func (v *visit) sendPlot(p *plot) error {
 	if p == nil {
-		return errNotFound
+		return frame.ErrNotFound
 	}
 	systems := make([]string, len(p.systems))
 	for i, name := range p.systems {
@@ -253,7 +254,7 @@ func (v *visit) sendPlot(p *plot) error {
 	if err != nil {
 		return err
 	}
-	v.w.Header().Set("Content-Type", "application/json")
-	_, _ = v.w.Write(content) // An error means that the browser is gone.
+	v.W.Header().Set("Content-Type", "application/json")
+	_, _ = v.W.Write(content) // An error means that the browser is gone.
 	return nil
 }

@@ -9,12 +9,12 @@ import (
 	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // Oversees reports whether the desk is the secretariat's.
@@ -26,19 +26,16 @@ func (v *visit) Pilot() bool { return v.desk.opts.IsPilot != nil && v.desk.opts.
 // inRegister calls f with the register. If city is not empty, the page is about that city alone.
 //
 // A gap in a log is a fact about one member. So it never fails the page, and it is never passed
-// over: the frame says whose records may be incomplete, and a page asks isUnsure before it says
+// over: the frame says whose records may be incomplete, and a page asks IsUnsure before it says
 // anything against a member.
 func (v *visit) inRegister(city string, f func(context.Context, *finding.Register) error) error {
 	const patience = 3 * time.Minute
-	ctx, cancel := context.WithTimeout(v.r.Context(), patience)
+	ctx, cancel := context.WithTimeout(v.R.Context(), patience)
 	defer cancel()
 	v.city(whileWriting)
 	return v.desk.hinted(v.desk.opts.Access.Judge(ctx, city, func(r *finding.Register) error {
-		v.gaps = r.Logs.GapsByCity()
-		maps.DeleteFunc(v.gaps, func(id string, _ []error) bool { return city != "" && id != "" && id != city })
-		if heads := r.Logs.Heads; heads != nil {
-			v.founding = heads.Roster.Root()
-		}
+		v.Gaps = r.Logs.GapsByCity()
+		maps.DeleteFunc(v.Gaps, func(id string, _ []error) bool { return city != "" && id != "" && id != city })
 		if err := r.Index.Read(ctx, "", func(view *index.View) error { return v.learn(ctx, view) }); err != nil {
 			return err
 		}
@@ -54,26 +51,20 @@ func (v *visit) judge(city string, f func(context.Context, *index.Index, *rulebo
 	return v.inRegister(city, func(ctx context.Context, r *finding.Register) error { return f(ctx, r.Index, r.Judge) })
 }
 
-// root returns the alliance's root.json once the register was read, or nil for a lone log.
-func (v *visit) root() *root.Root { return v.founding }
-
-// isUnsure reports whether the desk may lack some of a member's records.
-func (v *visit) isUnsure(city string) bool { return v.gaps[city] != nil }
-
-// Gaps says whose records may be incomplete, or is nil. The frame shows it.
-func (v *visit) Gaps() *trouble {
-	if len(v.gaps) == 0 {
+// sayGaps says whose records may be incomplete, or is nil. The frame shows it.
+func (v *visit) sayGaps() *frame.Trouble {
+	if len(v.Gaps) == 0 {
 		return nil
 	}
-	t := &trouble{Text: v.Say("office.gaps.all")}
+	t := &frame.Trouble{Text: v.Say("office.gaps.all")}
 	var names []words.Phrase
-	for _, id := range slices.Sorted(maps.Keys(v.gaps)) {
+	for _, id := range slices.Sorted(maps.Keys(v.Gaps)) {
 		names = append(names, v.memberName(id))
-		for _, err := range v.gaps[id] {
+		for _, err := range v.Gaps[id] {
 			t.Details = append(t.Details, err.Error())
 		}
 	}
-	if v.gaps[""] == nil {
+	if v.Gaps[""] == nil {
 		t.Text = v.Say("office.gaps", "cities", v.List(names...))
 	}
 	return t
@@ -145,7 +136,7 @@ func (v *visit) sayFinding(f *declarationv1.Finding) words.Phrase {
 	if v.desk.names == nil { // The register has not been read since the desk started.
 		v.desk.names = map[string]finding.Name{}
 		_ = v.inRegister("", func(context.Context, *finding.Register) error { return nil }) // Ids stand in for names.
-		v.gaps = nil
+		v.Gaps = nil
 	}
 	about := v.memberName(f.GetAbout().GetCity())
 	if name, ok := v.desk.names[keyAbout(f)]; ok {

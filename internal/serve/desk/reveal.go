@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/register/withholding"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // revealPage is the data of templates/reveal.html.
@@ -50,7 +51,7 @@ func (v *visit) reveal() error {
 		if err := p.takeSecret(records, u); err != nil {
 			return err
 		}
-		o.r.PostForm.Set("back", "1") // She has yet to see the value.
+		o.R.PostForm.Set("back", "1") // She has yet to see the value.
 	}
 	var drafts []*draft.Draft
 	for _, r := range records {
@@ -58,8 +59,8 @@ func (v *visit) reveal() error {
 			drafts = append(drafts, d)
 		}
 	}
-	if drafts == nil && o.r.PostForm.Has("seal") { // The button was pressed twice.
-		return o.goTo(o.Address())
+	if drafts == nil && o.R.PostForm.Has("seal") { // The button was pressed twice.
+		return o.GoTo(o.Address())
 	}
 	var open []words.Phrase
 	if drafts == nil {
@@ -115,7 +116,7 @@ func (p *revealPage) takeSecret(records []*interview.Record, u upload) error {
 			}
 		}
 	}
-	p.Trouble = &trouble{Text: p.Say("order.reveal.other", "file", words.Own(u.name, ""))}
+	p.Trouble = &frame.Trouble{Text: p.Say("order.reveal.other", "file", words.Own(u.name, ""))}
 	return nil
 }
 

@@ -3,6 +3,9 @@ package desk
 import (
 	"net/http"
 
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
+	"github.com/cityproof/cityproof/internal/serve/desk/secretariat"
+	"github.com/cityproof/cityproof/internal/serve/desk/start"
 	"github.com/cityproof/cityproof/internal/serve/streetmap"
 )
 
@@ -23,7 +26,7 @@ type route struct {
 // assets returns the handlers that need no turn at the desk. They are for everyone.
 func (d *Desk) assets() map[string]http.HandlerFunc {
 	return map[string]http.HandlerFunc{
-		"GET /static/{name}":                   ServeStatic,
+		"GET /static/{name}":                   frame.ServeStatic,
 		"GET " + streetmap.Prefix() + "{name}": serveMapFile,
 		"GET /map.pmtiles":                     d.serveStreets,
 		"GET /tiles/{z}/{x}/{y}":               d.serveRaster,
@@ -36,19 +39,19 @@ func routes() map[string]route {
 		"GET /{$}":                          {everyone, (*visit).home},
 		"GET /records":                      {everyone, (*visit).records},
 		"GET /language/{tag}":               {everyone, (*visit).switchLanguage},
-		"/start":                            {officers, (*visit).start},
+		"/start":                            {officers, ofStart((*start.Visit).Key)},
 		"POST /close":                       {unserved, (*visit).closeDesk},
 		"/complaints":                       {officers, (*visit).complaints},
 		"/files":                            {officers, showFiles},
 		"/lost":                             {officers, showLost},
 		"/waiting":                          {officers, (*visit).waiting},
 		"GET /undeclared":                   {everyone, (*visit).undeclared},
-		"GET /late":                         {unserved, (*visit).lateMembers},
-		"/late/{city}":                      {unserved, (*visit).lateMember},
+		"GET /late":                         {unserved, ofSecretariat((*secretariat.Visit).LateMembers)},
+		"/late/{city}":                      {unserved, ofSecretariat((*secretariat.Visit).LateMember)},
 		"/from":                             {everyone, (*visit).from},
-		"/round":                            {unserved, (*visit).round},
-		"/round/remind/{year}/{city}":       {unserved, (*visit).remind},
-		"GET /round/report/{year}":          {unserved, (*visit).yearReport},
+		"/round":                            {unserved, ofSecretariat((*secretariat.Visit).Round)},
+		"/round/remind/{year}/{city}":       {unserved, ofSecretariat((*secretariat.Visit).Remind)},
+		"GET /round/report/{year}":          {unserved, ofSecretariat((*secretariat.Visit).YearReport)},
 		"/report/{year}":                    {everyone, (*visit).annual},
 		"/try":                              {unserved, (*visit).try},
 		"/bring":                            {everyone, (*visit).bring},
@@ -75,10 +78,10 @@ func routes() map[string]route {
 		"/reveal/{kind}/{number}":           {officers, (*visit).reveal},
 		"/erase/{kind}/{number}":            {officers, (*visit).erase},
 		"POST /drafts/{name}/imported":      {everyone, (*visit).stayImported},
-		"/admit":                            {unserved, (*visit).admit},
-		"/checks":                           {unserved, (*visit).checks},
-		"/checks/{city}":                    {unserved, (*visit).failedCheck},
-		"/scores":                           {unserved, (*visit).scorecard},
+		"/admit":                            {unserved, ofSecretariat((*secretariat.Visit).Admit)},
+		"/checks":                           {unserved, ofSecretariat((*secretariat.Visit).Checks)},
+		"/checks/{city}":                    {unserved, ofSecretariat((*secretariat.Visit).FailedCheck)},
+		"/scores":                           {unserved, ofSecretariat((*secretariat.Visit).Scorecard)},
 		"GET /findings":                     {everyone, (*visit).listFindings},
 		"GET /findings/{city}/fin/{number}": {everyone, (*visit).verifyFinding},
 		"/":                                 {everyone, (*visit).notFound},

@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // seenPlace is a place in somebody else's list. The links that answer it carry it as JSON, so the
@@ -44,7 +45,7 @@ type sightingList struct {
 // is the node's word and is not verified: it only prompts the officer, who checks the draft.
 func (v *visit) openSightings(page int) (*sightingList, error) {
 	const patience, maxBytes = 5 * time.Second, 4 << 20
-	ctx, cancel := context.WithTimeout(v.r.Context(), patience)
+	ctx, cancel := context.WithTimeout(v.R.Context(), patience)
 	defer cancel()
 	node, err := client.NewWeb(v.desk.opts.Workspace.Node, client.HTTPOptions{Tries: 1})
 	if err != nil {
@@ -53,7 +54,7 @@ func (v *visit) openSightings(page int) (*sightingList, error) {
 	defer node.Close()
 	query := url.Values{"city": {v.CityID()}, "answer": {"open"}, "page": {strconv.Itoa(page)}}
 	if page > 1 {
-		query.Set("seen", v.r.FormValue("seen"))
+		query.Set("seen", v.R.FormValue("seen"))
 	}
 	data, err := node.Get(ctx, v.Tag()+"/undeclared.json?"+query.Encode(), maxBytes)
 	if err != nil {
@@ -84,9 +85,9 @@ type sighting struct {
 // undeclared lists what others have seen and the city has not declared, with the ways to answer.
 func (v *visit) undeclared() error {
 	v.city(whileWriting) // The city's id may be known only from its node.
-	number, err := strconv.Atoi(cmp.Or(v.r.FormValue("page"), "1"))
+	number, err := strconv.Atoi(cmp.Or(v.R.FormValue("page"), "1"))
 	if err != nil || number < 1 {
-		return errNotFound
+		return frame.ErrNotFound
 	}
 	list, err := v.openSightings(number)
 	if err != nil {
@@ -151,11 +152,11 @@ func (f *file) startFromSighting(seen, ground string) error {
 	}
 	var p seenPlace
 	if json.Unmarshal([]byte(seen), &p) != nil || math.Abs(p.Latitude) > 90 || math.Abs(p.Longitude) > 180 {
-		return errNotFound
+		return frame.ErrNotFound
 	}
 	observer, subject, _ := strings.Cut(p.Record, "/")
 	if _, err := declaration.ParseSubject(subject); err != nil {
-		return errNotFound
+		return frame.ErrNotFound
 	}
 	point := &declarationv1.Point{
 		LatitudeE7:  new(int32(math.Round(p.Latitude * 1e7))),

@@ -21,15 +21,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
-
-// signing is the data of the form that asks for the passphrase.
-type signing struct {
-	Seal   string
-	Locked bool
-	Wrong  bool
-	Secret bool // the officer may allow a link with a password or a token
-}
 
 // seal identifies all that the officer is shown before signing.
 func (f *file) seal() string {
@@ -53,31 +46,31 @@ func (f *file) seal() string {
 func (d *Desk) locked() (bool, error) { return d.opts.Access.Locked(d.known.officers) }
 
 // signing returns the form that signs. If the officer can't sign, it returns nil and has the page say why.
-func (v *visit) signing(seal string) *signing {
+func (v *visit) signing(seal string) *frame.Signing {
 	locked, err := v.desk.locked()
 	switch {
 	case v.Served.IsColleague():
-		v.Notice = &notice{Text: v.Say("served.colleague")}
+		v.Notice = &frame.Notice{Text: v.Say("served.colleague")}
 	case err == nil:
-		return &signing{Seal: seal, Locked: locked}
+		return &frame.Signing{Seal: seal, Locked: locked}
 	case errors.Is(err, ErrNoKey):
-		v.Notice = v.noticeOf("start.nokey", "start.make")
+		v.Notice = v.NoticeOf("start.nokey", "start.make")
 	case errors.Is(err, ErrNotAccepted):
-		v.Notice = v.noticeOf("start.unaccepted", "start.key")
+		v.Notice = v.NoticeOf("start.unaccepted", "start.key")
 	default:
-		v.Trouble = v.troubleOf("desk.error.key", err)
+		v.Trouble = v.TroubleOf("desk.error.key", err)
 	}
 	return nil
 }
 
 // sign signs and sends the draft, if it is still the one that the page showed. It reports whether the draft is signed now,
 // even if it has not reached the log. s is nil if the draft can't be signed.
-func (f *file) sign(s *signing) (signed bool, err error) {
+func (f *file) sign(s *frame.Signing) (signed bool, err error) {
 	if s == nil && f.Notice != nil {
 		return false, nil
 	}
-	if s == nil || f.r.PostFormValue("seal") != s.Seal {
-		f.Trouble = &trouble{Text: f.Say("desk.error.changed")}
+	if s == nil || f.R.PostFormValue("seal") != s.Seal {
+		f.Trouble = &frame.Trouble{Text: f.Say("desk.error.changed")}
 		return false, nil
 	}
 	shown, err := f.Batch.Numbered()
@@ -86,7 +79,7 @@ func (f *file) sign(s *signing) (signed bool, err error) {
 	}
 	private, err := f.desk.folder().Private(f.Batch.City().Workspace)
 	if err = cmp.Or(err, workspace.CheckPublic(shown, private)); err != nil {
-		f.Trouble = &trouble{Text: f.Say("desk.kept.repeated"), Items: []words.Phrase{words.Own(err.Error(), "en")}}
+		f.Trouble = &frame.Trouble{Text: f.Say("desk.kept.repeated"), Items: []words.Phrase{words.Own(err.Error(), "en")}}
 		return false, nil
 	}
 	published := f.publish(f.name, office.Shown(f.desk.folder().Path(f.desk.folder().File(f.name)), f.content, shown), s)
@@ -94,14 +87,14 @@ func (f *file) sign(s *signing) (signed bool, err error) {
 }
 
 // publish signs and sends a draft, and reports whether it is in the log. If not, it says why in Trouble or in s.
-func (v *visit) publish(name string, source *office.Source, s *signing) bool {
+func (v *visit) publish(name string, source *office.Source, s *frame.Signing) bool {
 	const patience = 10 * time.Minute
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(v.r.Context()), patience) // Closing the page must not stop it halfway.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(v.R.Context()), patience) // Closing the page must not stop it halfway.
 	defer cancel()
 	d := v.desk
 	final := false
 	err := v.inOffice(ctx, func(o *office.Office) error {
-		o.AllowSecrets = v.r.PostForm.Has("secrets")
+		o.AllowSecrets = v.R.PostForm.Has("secrets")
 		plan, err := o.Prepare(ctx, source)
 		if err != nil {
 			return err
@@ -126,9 +119,9 @@ func (v *visit) publish(name string, source *office.Source, s *signing) bool {
 
 // brokenRules lists the rules for which a draft was refused, each with the name of its record. The
 // page has checked the draft before, so these are what only the node knows, or what has changed since.
-func (v *visit) brokenRules(e *office.RulesError) *trouble {
+func (v *visit) brokenRules(e *office.RulesError) *frame.Trouble {
 	const most = 20
-	t, city := &trouble{Text: v.Say("desk.error.refused")}, v.city(whileWriting)
+	t, city := &frame.Trouble{Text: v.Say("desk.error.refused")}, v.city(whileWriting)
 	shown := e.Problems[:min(len(e.Problems), most)]
 	for _, p := range shown {
 		why := words.Own(strings.TrimSpace(p.Message+" "+p.Hint), "en")

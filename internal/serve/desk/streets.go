@@ -14,6 +14,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 	"github.com/cityproof/cityproof/internal/serve/pmtiles"
 )
 
@@ -53,7 +54,7 @@ func (v *visit) cityBounds() *box {
 		return nil
 	}
 	if time.Since(d.cityMap.at) >= whileWriting {
-		ctx, cancel := context.WithTimeout(v.r.Context(), streetsPatience)
+		ctx, cancel := context.WithTimeout(v.R.Context(), streetsPatience)
 		defer cancel()
 		d.cityMap = cityMap{bounds: d.readBounds(ctx), at: time.Now()}
 	}
@@ -135,7 +136,7 @@ func hostOf(address string) string {
 
 // relay answers with a file of another server, or with a range of it.
 func (d *Desk) relay(w http.ResponseWriter, r *http.Request, address, wanted string) {
-	ctx, cancel := context.WithTimeout(r.Context(), nodePatience)
+	ctx, cancel := context.WithTimeout(r.Context(), frame.NodePatience)
 	defer cancel()
 	got, err := d.fetch(ctx, address, wanted)
 	if err != nil {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // Bounds of the table on one page. The answer for all also goes to the rows that are not shown.
@@ -63,35 +64,35 @@ type tableCell struct {
 
 // table completes many systems at once: one answer for all, and then the exceptions.
 func (v *visit) table() error {
-	name := v.r.PathValue("name")
+	name := v.R.PathValue("name")
 	if v.desk.folder().IsSigned(name) {
-		return v.goTo(v.Link("/drafts/" + name + "/check"))
+		return v.GoTo(v.Link("/drafts/" + name + "/check"))
 	}
-	f, err := v.openRow(name, v.r.URL.Query().Get("row"), whileWriting, false)
+	f, err := v.openRow(name, v.R.URL.Query().Get("row"), whileWriting, false)
 	if err != nil {
 		return err
 	}
 	if !f.IsTable() {
-		return v.goTo(f.Link(""))
+		return v.GoTo(f.Link(""))
 	}
 	p := &tablePage{file: f, Seal: sealOf(f.content), Action: v.desk.base + v.Here()}
-	p.Continues = v.r.URL.Query().Has("saved")
-	if query := v.r.URL.Query(); f.rows.DataUses() > 0 && !f.Batch.Changes() && !v.posted() && !p.Continues && !query.Has("question") && !f.rows.IsComplete() {
+	p.Continues = v.R.URL.Query().Has("saved")
+	if query := v.R.URL.Query(); f.rows.DataUses() > 0 && !f.Batch.Changes() && !v.Posted() && !p.Continues && !query.Has("question") && !f.rows.IsComplete() {
 		return v.show(http.StatusOK, "uses", v.Say("update.uses.title"), p) // Its own words answer a resident, so nothing need be asked.
 	}
 	columns, err := p.columns()
 	switch {
 	case err != nil:
 		return err
-	case !v.posted():
+	case !v.Posted():
 		f.keep(false)
 		return p.show(http.StatusOK, columns, nil)
-	case v.r.PostFormValue("seal") != p.Seal: // The rows may have been reordered.
-		v.Trouble, v.r.PostForm = &trouble{Text: v.Say("desk.error.changed")}, nil
+	case v.R.PostFormValue("seal") != p.Seal: // The rows may have been reordered.
+		v.Trouble, v.R.PostForm = &frame.Trouble{Text: v.Say("desk.error.changed")}, nil
 		return p.show(http.StatusConflict, columns, nil)
-	case v.r.PostForm.Has("ready"):
+	case v.R.PostForm.Has("ready"):
 		return f.splitOffReady()
-	case v.r.PostForm.Has("ahead") && len(columns) > 0:
+	case v.R.PostForm.Has("ahead") && len(columns) > 0:
 		return f.splitOff("-part", "/table", func(i int) bool { return f.isAhead(i, columns[0]) })
 	}
 	return p.take(columns)
@@ -104,7 +105,7 @@ func (p *tablePage) take(columns []interview.Column) error {
 	const status = http.StatusUnprocessableEntity
 	mistakes, examples := p.takeCells(columns)
 	if len(mistakes) > 0 {
-		p.Trouble = &trouble{Text: p.Say("desk.mistakes", "n", len(mistakes))}
+		p.Trouble = &frame.Trouble{Text: p.Say("desk.mistakes", "n", len(mistakes))}
 	}
 	// If some rows were saved, the page would not find them again.
 	if p.Now != nil && len(mistakes) > 0 || p.hidesMistake(columns, mistakes) {
@@ -116,7 +117,7 @@ func (p *tablePage) take(columns []interview.Column) error {
 	}
 	if len(mistakes) == 0 {
 		p.keep(false)
-		return p.goTo(p.visit.Link("/drafts/"+p.name+"/table", "saved", "1"))
+		return p.GoTo(p.visit.Link("/drafts/"+p.name+"/table", "saved", "1"))
 	}
 	// The good answers are saved, so the page shows only the columns with mistakes.
 	p.Seal = sealOf(p.content)
@@ -146,7 +147,7 @@ func (p *tablePage) IsLong() bool { return len(p.Rows) > fewRows }
 // columns returns the open questions. If the address names a question and a row, it returns that question for all rows with
 // the same answer.
 func (p *tablePage) columns() ([]interview.Column, error) {
-	query := p.r.URL.Query()
+	query := p.R.URL.Query()
 	if !query.Has("question") {
 		return p.surveyed().open, nil
 	}
@@ -156,7 +157,7 @@ func (p *tablePage) columns() ([]interview.Column, error) {
 			return p.rows.ColumnsOf(t), nil
 		}
 	}
-	return nil, errNotFound
+	return nil, frame.ErrNotFound
 }
 
 func (p *tablePage) rowLink(i int) link {
@@ -198,7 +199,7 @@ func (f *file) hidesMistake(asked []interview.Column, mistakes map[string]words.
 
 // cellFor returns the name of the cell that answers for a row: its own, or else the one for all.
 func (f *file) cellFor(c interview.Column, row int) string {
-	if f.r.PostFormValue(cellName(c, row)) == "" {
+	if f.R.PostFormValue(cellName(c, row)) == "" {
 		row = allRows
 	}
 	return cellName(c, row)
@@ -215,7 +216,7 @@ func (f *file) takeCells(columns []interview.Column) (mistakes map[string]words.
 		q    *interview.Question
 		text string
 	}
-	seen, form := map[given]bool{}, f.r.PostForm
+	seen, form := map[given]bool{}, f.R.PostForm
 	wrong := f.rows.Take(columns, func(at interview.Cell) []string {
 		q := columns[at.Column].Rows[at.Row]
 		sent, all := form[prefixes[at.Column]+strconv.Itoa(at.Row)], form[prefixes[at.Column]+strconv.Itoa(allRows)]
@@ -285,8 +286,8 @@ func (p *tablePage) fill(columns []interview.Column, mistakes map[string]words.P
 
 func (p *tablePage) cell(c interview.Column, q *interview.Question, row int, mistakes map[string]words.Phrase, menus menus) *tableCell {
 	name := cellName(c, row)
-	sent := p.r.PostForm[name]
-	out := &tableCell{Name: name, Label: c.Label, Mistake: mistakes[name], All: row == allRows, Value: p.r.PostForm.Get(name)}
+	sent := p.R.PostForm[name]
+	out := &tableCell{Name: name, Label: c.Label, Mistake: mistakes[name], All: row == allRows, Value: p.R.PostForm.Get(name)}
 	out.Many = q.IsList() || p.Now != nil && q.Many && q.Options != nil
 	said := ""
 	if !out.All || p.Only != nil {
@@ -395,5 +396,5 @@ func (f *file) splitOff(suffix, page string, moves func(row int) bool) error {
 	if err := f.save(); err != nil {
 		return err
 	}
-	return f.goTo(to.Link(page))
+	return f.GoTo(to.Link(page))
 }

@@ -13,14 +13,14 @@ import (
 
 // isTrying reports whether the request is for a page of a trial, which needs no workspace.
 func (v *visit) isTrying() bool {
-	return v.Served == nil && slices.Contains([]string{"/try", "/columns", "/columns/places"}, v.r.URL.Path)
+	return v.Served == nil && slices.Contains([]string{"/try", "/columns", "/columns/places"}, v.R.URL.Path)
 }
 
 // try takes a table from somebody who has no node yet, and leads to the page about its columns.
 func (v *visit) try() error {
 	d, u := v.desk, v.uploads["file"]
-	if !v.NeedsSetup() || !v.posted() {
-		return v.goTo(v.Link("/bring"))
+	if !v.NeedsSetup() || !v.Posted() {
+		return v.GoTo(v.Link("/bring"))
 	}
 	s, err := v.openSheet(u, importer.Table, nil)
 	if u.content == nil {
@@ -32,10 +32,10 @@ func (v *visit) try() error {
 	if err != nil {
 		var status int
 		v.Trouble, status = v.uploadTrouble(err)
-		return v.show(status, "start", v.Say("start.title"), &d.first)
+		return v.start().ShowFirst(status)
 	}
 	d.sheet, s.IsTrial = s, true
-	return v.goTo(v.Link("/columns"))
+	return v.GoTo(v.Link("/columns"))
 }
 
 // showTrial saves the sheet's mapping, and leads to its register. The sheet stays, so that the
@@ -46,12 +46,12 @@ func (p *columnsPage) showTrial() error {
 	if err = cmp.Or(err, p.sheet.SaveTried()); err != nil {
 		return err
 	}
-	site, err := trial.Open(p.r.Context(), []*office.Source{office.Shown(p.sheet.Name, nil, out.New)},
+	site, err := trial.Open(p.R.Context(), []*office.Source{office.Shown(p.sheet.Name, nil, out.New)},
 		trial.Options{Host: d.opts.Host, Base: p.Link("/trial"), Desk: p.Link("/"), Now: d.opts.Now})
 	if err != nil {
 		return err
 	}
-	return cmp.Or(d.trial.Swap(site).Close(), p.goTo(p.Link("/trial/"+p.Tag()+"/records")))
+	return cmp.Or(d.trial.Swap(site).Close(), p.GoTo(p.Link("/trial/"+p.Tag()+"/records")))
 }
 
 // Close deletes what a trial keeps on disk. Call it after the last request.

@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // UncheckedError is what an Access returns if the node answers, but no checked connection can be
@@ -36,17 +37,17 @@ func (v *visit) WhyOffline() string {
 	return "desk.error.offline"
 }
 
-// unsent is troubleOf for an error of sending. If the answer could not be checked, the change may
+// unsent is TroubleOf for an error of sending. If the answer could not be checked, the change may
 // be in the log, so the message id would be wrong.
-func (v *visit) unsent(id string, err error) *trouble {
+func (v *visit) unsent(id string, err error) *frame.Trouble {
 	if !isUnchecked(err) {
-		return v.troubleOf(id, err)
+		return v.TroubleOf(id, err)
 	}
 	id = "desk.error.unchecked.sent"
 	if d := v.desk; d.opts.Setup != nil && d.opts.Setup.Outdated(nil, true) {
 		id, d.known.stale = "start.unchecked.sent", true
 	}
-	t := v.troubleOf(id, err)
-	t.unchecked = true
+	t := v.TroubleOf(id, err)
+	t.Unchecked = true
 	return t
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // This file takes the form of templates/update.html. The differences become a draft's file only
@@ -29,27 +30,27 @@ const newSuffix = "-new"
 // update shows how the uploaded table differs from what it declared before, and signs that.
 func (v *visit) update() error {
 	d, s := v.desk, v.desk.sheet
-	if name := tables.SignedFrom(d.folder(), v.r.PostFormValue("sheet")); name != "" { // The button was pressed twice.
-		return v.goTo(v.Link("/drafts/" + name + "/check"))
+	if name := tables.SignedFrom(d.folder(), v.R.PostFormValue("sheet")); name != "" { // The button was pressed twice.
+		return v.GoTo(v.Link("/drafts/" + name + "/check"))
 	}
 	if s == nil {
-		return v.goTo(v.Link("/bring"))
+		return v.GoTo(v.Link("/bring"))
 	}
 	v.city(atOnce)
 	columns := v.newColumnsPage(s)
 	if !columns.isUpdate() || !s.isSettled {
-		return v.goTo(v.Link("/columns"))
+		return v.GoTo(v.Link("/columns"))
 	}
 	p, err := columns.newUpdatePage()
 	switch {
 	case err != nil:
 		return err
-	case v.r.FormValue("all") != "" && p.found != nil:
+	case v.R.FormValue("all") != "" && p.found != nil:
 		return p.sendDifferences()
-	case !v.posted() || p.found == nil:
+	case !v.Posted() || p.found == nil:
 		return p.show(http.StatusOK)
-	case v.r.PostFormValue("sheet") != s.id || v.r.PostFormValue("seal") != p.Seal:
-		v.Trouble = &trouble{Text: v.Say("update.stale")}
+	case v.R.PostFormValue("sheet") != s.id || v.R.PostFormValue("seal") != p.Seal:
+		v.Trouble = &frame.Trouble{Text: v.Say("update.stale")}
 		p.untick()
 		return p.show(http.StatusConflict)
 	}
@@ -105,7 +106,7 @@ func (p *updatePage) seal(f *file) string {
 
 // choices returns what the form says. A row that has no box on the page gets no yes of its own.
 func (p *updatePage) choices() update.Choices {
-	form := p.r.PostForm
+	form := p.R.PostForm
 	c := update.Choices{Reason: p.Reason, Yes: map[string]bool{}, Keep: map[string]bool{}, Confirm: form["confirm"], AddWords: p.AddWords}
 	for _, row := range slices.Concat(p.Missing.First, p.Missing.Folded, p.Notes) {
 		c.Yes[row.Key] = row.Box != nil && row.Box.Chosen
@@ -123,13 +124,13 @@ func (p *updatePage) choices() update.Choices {
 
 // typedReason returns the form's reason as a record can hold it.
 func (v *visit) typedReason() string {
-	return norm.NFC.String(strings.Join(strings.Fields(v.r.PostFormValue("reason")), " "))
+	return norm.NFC.String(strings.Join(strings.Fields(v.R.PostFormValue("reason")), " "))
 }
 
 // take does what the officer has pressed a button for.
 func (p *updatePage) take() error {
-	if p.r.PostForm.Has("open") {
-		return p.openHeld(p.r.PostFormValue("open"))
+	if p.R.PostForm.Has("open") {
+		return p.openHeld(p.R.PostFormValue("open"))
 	}
 	c := p.choices()
 	c.Reason = cmp.Or(c.Reason, anyReason) // It is asked for below, if anything needs it.
@@ -146,17 +147,17 @@ func (p *updatePage) take() error {
 	name := p.freeName(p.city(whileWriting), workspace.NameOf(p.sheet.Name))
 	f := p.changesOf(out, name)
 	switch {
-	case p.r.PostForm.Has("new") && len(p.result.rows) == 0 && p.Doubtful.Count() > 0:
-		p.Trouble = &trouble{Text: p.Say("update.nothing")}
-	case p.r.PostForm.Has("new") || f == nil && len(p.result.rows) > 0:
+	case p.R.PostForm.Has("new") && len(p.result.rows) == 0 && p.Doubtful.Count() > 0:
+		p.Trouble = &frame.Trouble{Text: p.Say("update.nothing")}
+	case p.R.PostForm.Has("new") || f == nil && len(p.result.rows) > 0:
 		return p.goOnWithNew(name, out)
 	case f == nil && len(c.Keep) > 0:
 		if err := p.sheet.Remember(out); err != nil {
 			return err
 		}
-		return p.goTo(p.Link("/update"))
+		return p.GoTo(p.Link("/update"))
 	case f == nil:
-		p.Trouble = &trouble{Text: p.Say("update.nothing")}
+		p.Trouble = &frame.Trouble{Text: p.Say("update.nothing")}
 	case p.Reason == "":
 		p.LacksReason = true
 	case p.Signing != nil:
@@ -199,7 +200,7 @@ func (p *updatePage) sign(f *file, out *update.Outcome) (signed bool, err error)
 		return false, err
 	}
 	if problems := saved.Batch.Blocking(); problems != nil {
-		p.Trouble = &trouble{Text: p.Say("desk.check.problems", "n", len(problems))}
+		p.Trouble = &frame.Trouble{Text: p.Say("desk.check.problems", "n", len(problems))}
 		for _, problem := range problems[:min(len(problems), shownRows)] {
 			name := saved.Batch.Name(saved.Batch.Drafts[problem.Record].Body)
 			p.Trouble.Items = append(p.Trouble.Items, p.Say("pages.pair", "name", name, "value", problem.Text))
@@ -222,13 +223,13 @@ func (p *updatePage) finish(name string, out *update.Outcome) error {
 	if err != nil {
 		return fmt.Errorf("the changes are signed, but bring the file again for the rest: %w", err)
 	}
-	return p.goTo(p.Link("/drafts/" + name + "/check"))
+	return p.GoTo(p.Link("/drafts/" + name + "/check"))
 }
 
 // goOnWithNew saves the new systems as a draft, and leads to its questions.
 func (p *updatePage) goOnWithNew(name string, out *update.Outcome) error {
 	if len(p.result.rows) == 0 { // The button was pressed twice.
-		return p.goTo(p.Link("/"))
+		return p.GoTo(p.Link("/"))
 	}
 	next, err := p.saveRows(name + newSuffix)
 	if err == nil {
@@ -239,7 +240,7 @@ func (p *updatePage) goOnWithNew(name string, out *update.Outcome) error {
 		p.Trouble, status = p.saveTrouble(err)
 		return p.show(status)
 	}
-	return p.goTo(next)
+	return p.GoTo(next)
 }
 
 // afterUpdate returns the task of finishing the new systems that came with a signed draft, if there

@@ -10,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // canOpen reports whether a row that is held back can become a change of its record. It must not
@@ -35,7 +36,7 @@ func (p *updatePage) canOpen(row update.Row) bool {
 func (p *updatePage) openHeld(key string) error {
 	at := slices.IndexFunc(p.Held.all, func(row update.Row) bool { return row.Key == key })
 	if at < 0 || !p.canOpen(p.Held.all[at]) {
-		p.Trouble = &trouble{Text: p.Say("update.stale")}
+		p.Trouble = &frame.Trouble{Text: p.Say("update.stale")}
 		return p.show(http.StatusConflict)
 	}
 	out, err := p.found.Drafts(update.Choices{Reason: cmp.Or(p.Reason, anyReason), Confirm: []string{key}})
@@ -53,7 +54,7 @@ func (p *updatePage) openHeld(key string) error {
 	}
 	f := p.changesOf(out, p.desk.changeOf(p.Held.all[at].Subject.String()))
 	if f == nil {
-		return errNotFound
+		return frame.ErrNotFound
 	}
 	if err := f.saveWith(namedBy(f.Batch.Drafts, out.Files), p.result.account); err != nil {
 		var status int
@@ -65,10 +66,10 @@ func (p *updatePage) openHeld(key string) error {
 	}
 	for _, page := range f.Batch.Pages() {
 		if len(f.Batch.Open(page)) > 0 {
-			return p.goTo(f.Link("/ask/" + page.ID))
+			return p.GoTo(f.Link("/ask/" + page.ID))
 		}
 	}
-	return p.goTo(f.Link("/check"))
+	return p.GoTo(f.Link("/check"))
 }
 
 // setApart notes why some changed rows can't be published. New rows are checked in their draft,

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // Bounds of each list on the page. The download has all rows.
@@ -46,7 +47,7 @@ type updatePage struct {
 	AllMissing  bool
 	AddWords    bool
 	CanSign     bool // there is something that a signature could publish
-	Signing     *signing
+	Signing     *frame.Signing
 
 	found *update.Result            // nil if the file can't be compared, or Pending is set
 	held  map[string][]words.Phrase // why rows are set apart, by their keys
@@ -99,7 +100,7 @@ func (p *columnsPage) isUpdate() bool {
 }
 
 func (p *columnsPage) newUpdatePage() (*updatePage, error) {
-	u := &updatePage{columnsPage: p, Sheet: p.sheet.id, Reason: p.typedReason(), AllMissing: p.r.PostForm.Has("all-missing")}
+	u := &updatePage{columnsPage: p, Sheet: p.sheet.id, Reason: p.typedReason(), AllMissing: p.R.PostForm.Has("all-missing")}
 	if p.isUncompared {
 		return u, nil
 	}
@@ -123,7 +124,7 @@ func (p *columnsPage) newUpdatePage() (*updatePage, error) {
 		}
 	}
 	u.Same, u.Seal = u.found.IsEmpty() && u.found.Differing+len(u.found.Offers) == 0, u.seal(f)
-	u.Offers.all, u.AddWords = slices.Clone(u.found.Offers), p.r.PostForm.Has("words")
+	u.Offers.all, u.AddWords = slices.Clone(u.found.Offers), p.R.PostForm.Has("words")
 	u.fill(&u.Offers, listedRows)
 	u.addRows()
 	u.addPrivate()
@@ -310,7 +311,7 @@ func (p *updatePage) tally(rows []update.Row) (out []effect) {
 }
 
 func (p *updatePage) box(name, key string, label words.Phrase) *checkbox {
-	return &checkbox{name, label, slices.Contains(p.r.PostForm[name], key)}
+	return &checkbox{name, label, slices.Contains(p.R.PostForm[name], key)}
 }
 
 func (p *updatePage) differenceOf(row update.Row) difference {
@@ -464,5 +465,5 @@ func (p *updatePage) sendDifferences() error {
 		write(p.Text("update.differing"), n.Sheet, n.Line, p.noteOf(n))
 	}
 	_ = w.Close()
-	return p.send(workspace.NameOf(p.sheet.Name)+"-differences.csv", b.Bytes())
+	return p.Send(workspace.NameOf(p.sheet.Name)+"-differences.csv", b.Bytes())
 }

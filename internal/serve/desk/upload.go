@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 const (
@@ -115,17 +116,6 @@ func readUpload(part *multipart.Part, length, room int64) upload {
 	return u
 }
 
-// AnswerEarly lets a form be answered before all of it has arrived. Call passOver after the answer. It drops the rest, because
-// a browser reads no answer before it has sent everything, and would show a broken connection in place of the page.
-func AnswerEarly(w http.ResponseWriter, r *http.Request) (passOver func()) {
-	_ = http.NewResponseController(w).EnableFullDuplex() // Without it, the connection is closed instead.
-	return func() {
-		if http.NewResponseController(w).Flush() == nil {
-			_, _ = io.Copy(io.Discard, r.Body) // The server's ReadTimeout bounds it.
-		}
-	}
-}
-
 // isTooLarge returns the limit that an error says was passed, or false.
 func isTooLarge(err error) (limit int64, ok bool) {
 	if e, ok := errors.AsType[*userfile.TooLargeError](err); ok {
@@ -138,9 +128,9 @@ func isTooLarge(err error) (limit int64, ok bool) {
 }
 
 // uploadTrouble says why a file could not be used, and returns the status of the page.
-func (v *visit) uploadTrouble(err error) (*trouble, int) {
+func (v *visit) uploadTrouble(err error) (*frame.Trouble, int) {
 	if limit, ok := isTooLarge(err); ok {
-		return &trouble{Text: v.Say("desk.error.large.help", "size", v.Number(int(limit>>20)))}, http.StatusRequestEntityTooLarge
+		return &frame.Trouble{Text: v.Say("desk.error.large.help", "size", v.Number(int(limit>>20)))}, http.StatusRequestEntityTooLarge
 	}
-	return v.troubleOf("desk.error.upload", err), http.StatusUnprocessableEntity
+	return v.TroubleOf("desk.error.upload", err), http.StatusUnprocessableEntity
 }

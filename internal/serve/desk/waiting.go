@@ -14,11 +14,12 @@ import (
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // waitingPage is the data of templates/waiting.html.
 type waitingPage struct {
-	Signing *signing
+	Signing *frame.Signing
 	Open    bool // the tray was read
 	Done    bool
 	Batches []shownBatch
@@ -35,16 +36,16 @@ type shownBatch struct {
 func (v *visit) waiting() error {
 	city := v.city(whileWriting)
 	p, title := waitingPage{Signing: v.signing("")}, v.Say("desk.waiting")
-	if p.Signing == nil || p.Signing.Locked && !v.posted() {
+	if p.Signing == nil || p.Signing.Locked && !v.Posted() {
 		return v.show(http.StatusOK, "waiting", title, p)
 	}
-	ctx, status := v.r.Context(), http.StatusOK
+	ctx, status := v.R.Context(), http.StatusOK
 	var batches []*office.Batch
 	err := v.inOffice(ctx, func(o *office.Office) (err error) {
-		if id := v.r.PostFormValue("batch"); id != "" {
-			reject := v.r.PostFormValue("reject") != ""
+		if id := v.R.PostFormValue("batch"); id != "" {
+			reject := v.R.PostFormValue("reject") != ""
 			if err := decide(ctx, o, id, reject); err != nil {
-				v.Trouble, status = v.troubleOf("desk.error.refused", v.desk.hinted(err)), http.StatusConflict
+				v.Trouble, status = v.TroubleOf("desk.error.refused", v.desk.hinted(err)), http.StatusConflict
 			} else {
 				p.Done = !reject
 			}

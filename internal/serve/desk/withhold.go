@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/withholding"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // withholdPage is the data of templates/withhold.html.
@@ -29,23 +30,23 @@ type withholdPage struct {
 func (v *visit) withhold() error {
 	return v.editing(func(f *file) error {
 		if f.IsTable() || f.Batch.Withdraws() {
-			return errNotFound
+			return frame.ErrNotFound
 		}
 		p, status := &withholdPage{file: f}, http.StatusOK
 		why := f.pendingReason()
-		if f.posted() {
+		if f.Posted() {
 			why = &declarationv1.Withheld{
-				Reason:        declarationv1.WithheldReason(declarationv1.WithheldReason_value[f.r.PostFormValue("reason")]).Enum(),
-				LegalCitation: said(strings.TrimSpace(f.r.PostFormValue("law"))),
-				ReviewOn:      said(f.r.PostFormValue("review")),
+				Reason:        declarationv1.WithheldReason(declarationv1.WithheldReason_value[f.R.PostFormValue("reason")]).Enum(),
+				LegalCitation: said(strings.TrimSpace(f.R.PostFormValue("law"))),
+				ReviewOn:      said(f.R.PostFormValue("review")),
 			}
-			f.setWithheld(f.r.PostForm["value"], why)
+			f.setWithheld(f.R.PostForm["value"], why)
 			if open := f.openAboutWithholding(why); open != nil {
-				f.Trouble, status = &trouble{Text: f.Say("desk.mistakes", "n", len(open)), Items: open}, http.StatusUnprocessableEntity
+				f.Trouble, status = &frame.Trouble{Text: f.Say("desk.mistakes", "n", len(open)), Items: open}, http.StatusUnprocessableEntity
 			} else if err := f.save(); err != nil {
 				f.Trouble, status = f.saveTrouble(err)
 			} else {
-				return f.goTo(f.Link("/check"))
+				return f.GoTo(f.Link("/check"))
 			}
 		}
 		p.Values, p.Law, p.ReviewOn = f.withholdable(), why.GetLegalCitation(), why.GetReviewOn()

@@ -13,12 +13,12 @@ import (
 	"sync"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/serve/desk"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // What one city may take.
 const (
-	maxUpload   = desk.MaxServedUpload
+	maxUpload   = frame.MaxServedUpload
 	maxDisk     = 2 << 30
 	maxRequests = 64 // of one person at a time
 	maxDesks    = 8  // that run at a time
@@ -68,7 +68,7 @@ func (g *Gate) forward(v *visit) (err error) {
 			r.Out.URL.Scheme, r.Out.URL.Host = "http", "desk"
 			keepOnly(r.Out.Header, "Content-Type", "Origin", "Range", "If-None-Match") // A desk gets no cookie, and no proxy's secret.
 			r.Out.Header.Set("Accept-Language", v.Tag())
-			r.Out.Header.Set(desk.TokenHeader, p.token)
+			r.Out.Header.Set(frame.TokenHeader, p.token)
 		},
 		ModifyResponse: func(answer *http.Response) error {
 			endTurn() // A desk answers after its work, and the browser may read slowly.

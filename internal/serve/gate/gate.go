@@ -16,7 +16,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/notify"
-	"github.com/cityproof/cityproof/internal/serve/desk"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // Options configure a Gate. Only those that say so may be empty.
@@ -104,11 +104,11 @@ func (f Folder) claim(ctx context.Context) (unlock func(), err error) {
 // ServeHTTP refuses other hosts, and forms of other sites, before anything else.
 func (g *Gate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch name, isStatic := strings.CutPrefix(r.URL.Path, "/static/"); {
-	case !desk.Guard(w, r, g.opts.URL):
+	case !frame.Guard(w, r, g.opts.URL):
 		g.serve(w, r, func(*visit) error { return errOrigin })
 	case isStatic:
 		r.SetPathValue("name", name)
-		desk.ServeStatic(w, r)
+		frame.ServeStatic(w, r)
 	default:
 		g.mux.ServeHTTP(w, r)
 	}
@@ -117,7 +117,7 @@ func (g *Gate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func (g *Gate) serve(w http.ResponseWriter, r *http.Request, page func(*visit) error) {
 	v, err := &visit{City: r.PathValue("city"), w: w, r: r}, errMissing
 	if v.chooseLanguage(); v.posted() {
-		defer desk.AnswerEarly(w, r)()
+		defer frame.AnswerEarly(w, r)()
 	}
 	if r.Pattern != "/{city}/" {
 		r.Body = http.MaxBytesReader(w, r.Body, 4<<10)

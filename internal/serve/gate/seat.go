@@ -16,7 +16,8 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office/membership"
-	"github.com/cityproof/cityproof/internal/serve/desk"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
+	"github.com/cityproof/cityproof/internal/serve/desk/start"
 )
 
 // Files in a person's home.
@@ -30,19 +31,21 @@ const maxMemory = 1 << 30
 
 // Seat is all that one person's desk is told, and may reach. Its methods run in the desk's process.
 type Seat struct {
-	desk.Served
+	frame.Served
 	Workspace, Home, Cache, Temp string // folders
 	Map                          string
 	Turns                        []string // files, one of which is locked while a passphrase is tried
 	Confined                     bool
+	// Asked is the request that she has sent with her invitation before this desk was started, or nil.
+	Asked *start.Asked
 
 	joining joining
 }
 
 // joining is the invitationFile. While a person has it, she can do nothing but join.
 type joining struct {
-	Code  string      `json:"code"`
-	Asked *desk.Asked `json:"asked,omitempty"`
+	Code  string       `json:"code"`
+	Asked *start.Asked `json:"asked,omitempty"`
 }
 
 // turns are two, because opening or encrypting a key takes 256 MiB.
@@ -51,7 +54,7 @@ func (f Folder) turns() []string { return []string{f.path("locks", "key1"), f.pa
 func (g *Gate) newSeat(city string, who Person) (s *Seat, err error) {
 	f := g.opts.Folder
 	s = &Seat{
-		Served:    desk.Served{Origin: g.opts.URL, City: city, Token: rand.Text(), Node: g.opts.NodeOf(city), Officer: who.Officer},
+		Served:    frame.Served{Origin: g.opts.URL, City: city, Token: rand.Text(), Node: g.opts.NodeOf(city), Officer: who.Officer},
 		Workspace: f.path("cities", city, "workspace"), Home: f.home(city, who.Address), Cache: f.path("cache", city, hashOf(who.Address)),
 		Map: g.opts.Map, Turns: f.turns(), Confined: g.opts.Unconfined == nil,
 	}
@@ -96,7 +99,7 @@ func TakeSeat(from io.Reader) (s *Seat, err error) {
 func (s *Seat) Socket() string { return filepath.Join(s.Temp, "socket") }
 
 // Sent keeps a request to join, on which the secretariat may act days later.
-func (s *Seat) Sent(asked *desk.Asked) error {
+func (s *Seat) Sent(asked *start.Asked) error {
 	return Folder(s.Home).write(joining{s.joining.Code, asked}, invitationFile)
 }
 

@@ -12,7 +12,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
-	"github.com/cityproof/cityproof/internal/serve/desk"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 //go:embed templates
@@ -22,19 +22,19 @@ var templates = describe.Templates{Folders: []fs.FS{files}}
 
 // The refusals.
 var (
-	errOrigin     = desk.Refuse(http.StatusForbidden, "served.origin")
-	errColleague  = desk.Refuse(http.StatusForbidden, "served.colleague")
-	errLink       = desk.Refuse(http.StatusGone, "served.link.gone")
-	errInvitation = desk.Refuse(http.StatusForbidden, "served.join.closed")
-	errNode       = desk.Refuse(http.StatusBadGateway, "desk.error.offline")
-	errAddress    = desk.Refuse(http.StatusUnprocessableEntity, "served.address.wrong")
-	errStaff      = desk.Refuse(http.StatusUnprocessableEntity, "served.people.wrong", "count", maxPeople)
-	errOften      = desk.Refuse(http.StatusTooManyRequests, "served.often")
-	errBusy       = desk.Refuse(http.StatusServiceUnavailable, "served.busy")
-	errLarge      = desk.Refuse(http.StatusRequestEntityTooLarge, "desk.error.large.help", "size", maxUpload>>20)
-	errFull       = desk.Refuse(http.StatusInsufficientStorage, "served.full")
-	errMissing    = desk.Refuse(http.StatusNotFound, "desk.error.missing")
-	errStopped    = desk.Refuse(http.StatusBadGateway, "served.stopped")
+	errOrigin     = frame.Refuse(http.StatusForbidden, "served.origin")
+	errColleague  = frame.Refuse(http.StatusForbidden, "served.colleague")
+	errLink       = frame.Refuse(http.StatusGone, "served.link.gone")
+	errInvitation = frame.Refuse(http.StatusForbidden, "served.join.closed")
+	errNode       = frame.Refuse(http.StatusBadGateway, "desk.error.offline")
+	errAddress    = frame.Refuse(http.StatusUnprocessableEntity, "served.address.wrong")
+	errStaff      = frame.Refuse(http.StatusUnprocessableEntity, "served.people.wrong", "count", maxPeople)
+	errOften      = frame.Refuse(http.StatusTooManyRequests, "served.often")
+	errBusy       = frame.Refuse(http.StatusServiceUnavailable, "served.busy")
+	errLarge      = frame.Refuse(http.StatusRequestEntityTooLarge, "desk.error.large.help", "size", maxUpload>>20)
+	errFull       = frame.Refuse(http.StatusInsufficientStorage, "served.full")
+	errMissing    = frame.Refuse(http.StatusNotFound, "desk.error.missing")
+	errStopped    = frame.Refuse(http.StatusBadGateway, "served.stopped")
 )
 
 // visit is one request. The templates use its exported fields and methods.
@@ -56,7 +56,7 @@ func (v *visit) posted() bool { return v.r.Method == http.MethodPost }
 
 // show sends one of the gate's own pages, with a refusal if there is one. It returns any other error.
 func (v *visit) show(name string, data any, failure error) error {
-	if refusal, ok := errors.AsType[*desk.RefusalError](failure); ok {
+	if refusal, ok := errors.AsType[*frame.RefusalError](failure); ok {
 		v.status, v.Trouble = refusal.Status, refusal.In(v.Language)
 	} else if failure != nil {
 		return failure

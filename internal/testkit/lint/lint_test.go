@@ -134,6 +134,15 @@ func TestCommandStaysLight(t *testing.T) {
 	}
 }
 
+// The desk links the interview, so this also keeps the gate from importing the desk.
+func TestOnlyTheOfficersPagesLinkTheInterview(t *testing.T) {
+	for _, dir := range []string{"gate", "desk/frame", "desk/start", "desk/secretariat"} {
+		if slices.Contains(links(t, "./internal/serve/"+dir), module+"internal/drafting/interview") {
+			t.Errorf("serve/%s links drafting/interview; let serve/desk pass it what it needs", dir)
+		}
+	}
+}
+
 // links returns the packages that a command links.
 func links(t *testing.T, command string) []string {
 	t.Helper()

@@ -16,7 +16,7 @@ const maxMethods = 120
 var methodLimits = map[string]int{
 	"internal/answers/index.View":       190,
 	"internal/drafting/interview.Batch": 210,
-	"internal/serve/desk.visit":         245,
+	"internal/serve/desk.visit":         168,
 	"internal/serve/web.visit":          235,
 
 	// Every wording takes one of these, so each could become a method.

@@ -1,4 +1,4 @@
-package desk
+package start
 
 import (
 	"context"
@@ -7,6 +7,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // Asked is a request to join that is signed.
@@ -36,8 +37,8 @@ func (e *InvitationError) Error() string { return e.Err.Error() }
 func (e *InvitationError) Unwrap() error { return e.Err }
 
 // takeInvitation asks the node about an invitation, before the officer makes a key for it.
-func takeInvitation(ctx context.Context, d *Desk, p *startPage) error {
-	invited, err := d.opts.Setup.Invited(ctx, p.Address)
+func takeInvitation(ctx context.Context, v *Visit, p *Progress) error {
+	invited, err := v.Setup.Invited(ctx, p.Address)
 	if err == nil {
 		p.Invited, p.Host, p.HostName, p.ToPilot = true, invited.Host, invited.HostName, invited.Pilot
 	}
@@ -45,12 +46,12 @@ func takeInvitation(ctx context.Context, d *Desk, p *startPage) error {
 }
 
 // invitationTrouble words an error. id is the message for one that has none of its own.
-func (v *visit) invitationTrouble(id string, err error) *trouble {
+func (v *Visit) invitationTrouble(id string, err error) *frame.Trouble {
 	known, ok := errors.AsType[*InvitationError](err)
 	if !ok {
 		return v.keyTrouble(id, err)
 	}
-	t := &trouble{Text: v.Say("hosted.invitation." + known.Why)}
+	t := &frame.Trouble{Text: v.Say("hosted.invitation." + known.Why)}
 	if known.ForHost != "" {
 		t.Details = []string{known.ForHost}
 	}
@@ -58,52 +59,52 @@ func (v *visit) invitationTrouble(id string, err error) *trouble {
 }
 
 // join is the first start of an officer who has an invitation.
-func (v *visit) join(p *startPage) error {
-	answer := v.typed("answer")
+func (v *Visit) join(p *Progress) error {
+	answer := v.Typed("answer")
 	switch unsent := p.Asked != nil && p.Asked.Send != nil; {
-	case answer == "printed" && (p.Asked == nil || v.typed("number") != p.Asked.Number.String()):
-		v.Trouble = &trouble{Text: v.Say("desk.join.failed")}
+	case answer == "printed" && (p.Asked == nil || v.Typed("number") != p.Asked.Number.String()):
+		v.Trouble = &frame.Trouble{Text: v.Say("desk.join.failed")}
 	case answer == "printed" && unsent:
-		if err := p.Asked.Send(v.r.Context()); err != nil { // It may have arrived, so she must keep her sheets.
+		if err := p.Asked.Send(v.R.Context()); err != nil { // It may have arrived, so she must keep her sheets.
 			v.Trouble = v.invitationTrouble("desk.error.again", err)
 			return v.showSheets(sheetsPage{Asked: p.Asked})
 		}
 		p.Asked.Send = nil
-	case !v.posted(), answer == "printed", unsent && answer != "ask":
+	case !v.Posted(), answer == "printed", unsent && answer != "ask":
 	case answer == "ask":
 		if v.Trouble = v.askToJoin(p); v.Trouble == nil {
 			keys := p.Asked.Keys
 			p.Asked.Keys = nil
 			return v.showSheets(sheetsPage{Node: p.Asked.Node, City: p.Asked.City, Keys: keys, Asked: p.Asked})
 		}
-	case answer == "same" && p.Asked != nil && v.typed("number") == p.Asked.Number.String():
+	case answer == "same" && p.Asked != nil && v.Typed("number") == p.Asked.Number.String():
 		if v.Trouble = v.compared(p.Asked.Offer); v.Trouble == nil {
 			v.Trouble = v.settle(p, p.Asked.Node, p.Asked.City)
 		}
 		if v.Trouble == nil {
-			return v.goTo(v.Link("/"))
+			return v.GoTo(v.Link("/"))
 		}
 	default:
 		p.Invited, p.Asked = false, nil
 		if v.Served != nil && answer == "other" {
-			return Refuse(http.StatusConflict, "served.join.stopped")
+			return frame.Refuse(http.StatusConflict, "served.join.stopped")
 		} else if v.Served != nil {
-			return Refuse(http.StatusConflict, "desk.join.stopped")
+			return frame.Refuse(http.StatusConflict, "desk.join.stopped")
 		}
-		v.Trouble = &trouble{Text: v.Say("desk.join.stopped")}
+		v.Trouble = &frame.Trouble{Text: v.Say("desk.join.stopped")}
 		if p.ToPilot {
 			v.Trouble.Text = v.Say("invite.different")
 		} else if answer == "other" {
 			v.Trouble.Text = v.Say("hosted.different.text")
 		}
-		return v.show(http.StatusOK, "start", v.Say("start.title"), p)
+		return v.ShowFirst(http.StatusOK)
 	}
 	status := http.StatusOK
 	if v.Trouble != nil {
 		status = http.StatusUnprocessableEntity
 	}
-	if v.Served != nil && p.Sent() == nil && v.desk.opts.Keyring.Key().Version != "" {
-		v.Notice = &notice{Text: v.Say("served.join.again")}
+	if v.Served != nil && p.Sent() == nil && v.Keyring.Key().Version != "" {
+		v.Notice = &frame.Notice{Text: v.Say("served.join.again")}
 	}
 	if p.Sent() != nil && !p.Asked.Pilot {
 		return v.show(status, "join", v.Say("desk.join.call"), p)
@@ -112,15 +113,15 @@ func (v *visit) join(p *startPage) error {
 }
 
 // Sent returns the request once it is sent, or nil.
-func (p *startPage) Sent() *Asked {
+func (p *Progress) Sent() *Asked {
 	if p.Asked == nil || p.Asked.Send != nil {
 		return nil
 	}
 	return p.Asked
 }
 
-func (v *visit) askToJoin(p *startPage) *trouble {
-	p.Name, p.Asked = v.typed("name"), nil
+func (v *Visit) askToJoin(p *Progress) *frame.Trouble {
+	p.Name, p.Asked = v.Typed("name"), nil
 	if v.Served != nil {
 		if t := takeLanguage(v, p); t != nil {
 			return t
@@ -128,7 +129,7 @@ func (v *visit) askToJoin(p *startPage) *trouble {
 	}
 	passphrase, err := v.newPassphrase()
 	if err == nil {
-		p.Asked, err = v.desk.opts.Setup.Ask(v.r.Context(), p.Address, p.Name, p.Host, passphrase)
+		p.Asked, err = v.Setup.Ask(v.R.Context(), p.Address, p.Name, p.Host, passphrase)
 	}
 	return v.invitationTrouble("desk.join.failed", err)
 }

@@ -1,4 +1,4 @@
-package desk
+package secretariat
 
 import (
 	"crypto/sha256"
@@ -8,9 +8,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // reminder is a letter that asks one member for its report.
@@ -33,8 +33,8 @@ type reminderPage struct {
 func reminderOf(year int, city string) string { return "report-" + strconv.Itoa(year) + "-" + city }
 
 // sayReminded says when a member got its last reminder for a year, or is nil.
-func (v *visit) sayReminded(year int, city string) (words.Phrase, error) {
-	days, err := v.desk.toldOn(reminderOf(year, city))
+func (v *Visit) sayReminded(year int, city string) (words.Phrase, error) {
+	days, err := v.toldOn(reminderOf(year, city))
 	if len(days) == 0 {
 		return nil, err
 	}
@@ -51,7 +51,7 @@ func languageOf(row describe.RoundRow) *words.Language {
 	return words.English()
 }
 
-func (v *visit) writeReminder(l *words.Language, r *describe.Round, row describe.RoundRow) reminder {
+func (v *Visit) writeReminder(l *words.Language, r *describe.Round, row describe.RoundRow) reminder {
 	year, name := strconv.Itoa(r.Year), l.Own(row.City.Member.GetNames())
 	if name == nil {
 		name = row.Name
@@ -60,7 +60,7 @@ func (v *visit) writeReminder(l *words.Language, r *describe.Round, row describe
 		l.Text("round.letter.dear"),
 		l.Text("round.letter.asked", "date", l.Date(r.AskedOn), "year", year, "due", l.Date(r.DueOn), "city", strings.Join(strings.Fields(name.String()), " ")),
 		l.Text("round.letter.how"),
-		strings.TrimSuffix(v.desk.opts.Workspace.Node, "/") + "/" + l.Tag() + "/reports?year=" + year,
+		strings.TrimSuffix(v.Workspace.Node, "/") + "/" + l.Tag() + "/reports?year=" + year,
 		l.Text("round.letter.yours") + "\n" + v.CityName().String(),
 	}
 	if row.DueOn > r.DueOn {
@@ -70,13 +70,13 @@ func (v *visit) writeReminder(l *words.Language, r *describe.Round, row describe
 	return reminder{l.Tag(), l.Dir(), l.Text("round.letter.subject", "year", year), text}
 }
 
-// remind shows the reminder to a member that has not reported. Its form keeps a copy, whose name
+// Remind shows the reminder to a member that has not reported. Its form keeps a copy, whose name
 // has the day.
-func (v *visit) remind() error {
-	city := v.r.PathValue("city")
-	year, err := v.yearIn(v.r.PathValue("year"))
-	if err != nil || !workspace.IsDraftName(city) {
-		return errNotFound
+func (v *Visit) Remind() error {
+	city := v.R.PathValue("city")
+	year, err := v.yearIn(v.R.PathValue("year"))
+	if err != nil || !v.Drafts.IsName(city) {
+		return frame.ErrNotFound
 	}
 	r, err := v.loadRound(year)
 	if err != nil {
@@ -85,7 +85,7 @@ func (v *visit) remind() error {
 	back := v.Link("/round", "year", strconv.Itoa(year))
 	i := slices.IndexFunc(r.Rows, func(row describe.RoundRow) bool { return row.City.ID == city && row.IsOwed() })
 	if i < 0 || !v.Oversees() { // It may have answered since the link was shown.
-		return v.goTo(back)
+		return v.GoTo(back)
 	}
 	row := r.Rows[i]
 	p := reminderPage{reminder: v.writeReminder(languageOf(row), r, row), Contact: row.City.Member.GetContact()}
@@ -97,13 +97,13 @@ func (v *visit) remind() error {
 		return err
 	}
 	status := http.StatusOK
-	if v.posted() && v.r.PostFormValue("seal") != p.Seal {
-		v.Trouble, status = &trouble{Text: v.Say("desk.letter.changed")}, http.StatusUnprocessableEntity
-	} else if v.posted() {
-		if err := v.desk.folder().Write(letterFile(reminderOf(year, city), v.today()), []byte(p.Subject+"\n\n"+p.Text+"\n")); err != nil {
+	if v.Posted() && v.R.PostFormValue("seal") != p.Seal {
+		v.Trouble, status = &frame.Trouble{Text: v.Say("desk.letter.changed")}, http.StatusUnprocessableEntity
+	} else if v.Posted() {
+		if err := v.Drafts.Folder.Write(letterFile(reminderOf(year, city), v.today()), []byte(p.Subject+"\n\n"+p.Text+"\n")); err != nil {
 			return err
 		}
-		return v.goTo(back)
+		return v.GoTo(back)
 	}
 	return v.show(status, "round-letter", v.Say("round.remind.title", "city", row.Name), p)
 }

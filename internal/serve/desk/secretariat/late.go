@@ -1,4 +1,4 @@
-package desk
+package secretariat
 
 import (
 	"cmp"
@@ -17,21 +17,21 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
-	"github.com/cityproof/cityproof/internal/drafting/interview"
-	"github.com/cityproof/cityproof/internal/drafting/shorthand"
-	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 func letterFile(topic, day string) string { return finding.LetterFile(topic, day) }
 
 // toldOn returns the days on which a letter with a topic was sent, the oldest first.
-func (d *Desk) toldOn(topic string) ([]string, error) { return finding.ToldOn(d.opts.Folder, topic) }
+func (v *Visit) toldOn(topic string) ([]string, error) {
+	return finding.ToldOn(v.Drafts.Folder.Path("."), topic)
+}
 
 // sayTold says when a city got its last letter. wait is the number of days that the city then has.
-func (v *visit) sayTold(days []string, wait int) words.Phrase {
+func (v *Visit) sayTold(days []string, wait int) words.Phrase {
 	if len(days) == 0 {
 		return v.Say("desk.members.untold")
 	}
@@ -41,28 +41,33 @@ func (v *visit) sayTold(days []string, wait int) words.Phrase {
 
 // membersPage is the data of templates/members.html.
 type membersPage struct {
-	Late    []task
+	Late    []lateRow
 	Unknown []words.Phrase // the members whose logs could not be judged
 }
 
-// lateMembers lists the other members that have overdue duties, the longest overdue first.
-func (v *visit) lateMembers() error {
+type lateRow struct {
+	When, Name, Overdue, Told words.Phrase
+	Href                      string
+}
+
+// LateMembers lists the other members that have overdue duties, the longest overdue first.
+func (v *Visit) LateMembers() error {
 	var p membersPage
-	err := v.judge("", func(ctx context.Context, _ *index.Index, j *rulebook.Judge) error {
-		report, err := j.Report(ctx, "", time.Minute) // The page names the members that are left over.
+	err := v.Register.Read("", func(ctx context.Context, r *finding.Register) error {
+		report, err := r.Judge.Report(ctx, "", time.Minute) // The page names the members that are left over.
 		if err != nil {
 			return err
 		}
-		wait, err := j.TellDays(ctx, "")
+		wait, err := r.Judge.TellDays(ctx, "")
 		if err != nil {
 			return err
 		}
 		listed := map[string]bool{v.CityID(): true}
 		for _, a := range report.Accounts {
-			if v.isUnsure(a.City) { // The frame names it.
+			if v.IsUnsure(a.City) { // The frame names it.
 				listed[a.City] = true
 			} else if !a.Judged() {
-				p.Unknown, listed[a.City] = append(p.Unknown, v.memberName(a.City)), true
+				p.Unknown, listed[a.City] = append(p.Unknown, v.Register.MemberName(a.City)), true
 			}
 		}
 		for _, m := range report.Overdue() {
@@ -70,11 +75,15 @@ func (v *visit) lateMembers() error {
 				continue
 			}
 			listed[m.City] = true
-			told, unread := v.desk.toldOn(m.City)
+			told, unread := v.toldOn(m.City)
 			err = cmp.Or(err, unread)
-			p.Late = append(p.Late, task{When: v.Say("desk.late", "n", rulebook.DaysBetween(m.DueOn, report.Day)), Late: true,
-				Title: v.memberName(m.City), About: v.Say("duties.title.late", "n", report.Account(m.City).Overdue),
-				Why: v.sayTold(told, wait), Action: link{v.Say("desk.action.continue"), v.Link("/late/" + m.City)}})
+			p.Late = append(p.Late, lateRow{
+				When:    v.Say("desk.late", "n", rulebook.DaysBetween(m.DueOn, report.Day)),
+				Name:    v.Register.MemberName(m.City),
+				Overdue: v.Say("duties.title.late", "n", report.Account(m.City).Overdue),
+				Told:    v.sayTold(told, wait),
+				Href:    v.Link("/late/" + m.City),
+			})
 		}
 		return err
 	})
@@ -106,11 +115,11 @@ type matter struct {
 	findings func(ctx context.Context, r *finding.Register, told string) ([]*declarationv1.Body, error)
 }
 
-// lateMember follows up on a city's overdue duties.
-func (v *visit) lateMember() error {
-	city := v.r.PathValue("city")
-	if !workspace.IsDraftName(city) {
-		return errNotFound
+// LateMember follows up on a city's overdue duties.
+func (v *Visit) LateMember() error {
+	city := v.R.PathValue("city")
+	if !v.Drafts.IsName(city) {
+		return frame.ErrNotFound
 	}
 	caseIn := func(r *finding.Register) *finding.Case {
 		return &finding.Case{Index: r.Index, Judge: r.Judge, By: v.CityID(), City: city}
@@ -125,16 +134,16 @@ func (v *visit) lateMember() error {
 }
 
 // followUp shows the letter to a city. Its two forms keep a copy of the letter, and draft the findings.
-func (v *visit) followUp(m matter) error {
-	p, today := letterPage{ToldOn: strings.TrimSpace(v.r.PostFormValue("told"))}, v.today()
-	drafting := v.r.PostForm.Has("told")
-	told, err := v.desk.toldOn(m.topic)
+func (v *Visit) followUp(m matter) error {
+	p, today := letterPage{ToldOn: strings.TrimSpace(v.R.PostFormValue("told"))}, v.today()
+	drafting := v.R.PostForm.Has("told")
+	told, err := v.toldOn(m.topic)
 	if err != nil {
 		return err
 	}
 	var bodies []*declarationv1.Body
-	err = v.inRegister(m.city, func(ctx context.Context, r *finding.Register) (err error) {
-		if len(v.gaps) > 0 { // The records that the desk lacks may be those that settle the matter.
+	err = v.Register.Read(m.city, func(ctx context.Context, r *finding.Register) (err error) {
+		if len(v.Gaps) > 0 { // The records that the desk lacks may be those that settle the matter.
 			return nil
 		}
 		if p.Wait, err = r.Judge.TellDays(ctx, ""); err == nil {
@@ -146,55 +155,51 @@ func (v *visit) followUp(m matter) error {
 		if bodies, err = m.findings(ctx, r, p.ToldOn); err != nil {
 			return err
 		}
-		var keys []string
-		for _, b := range bodies {
-			keys = append(keys, keyAbout(b.GetFinding()))
+		if len(bodies) == 0 {
+			v.Trouble = &frame.Trouble{Text: v.Say("desk.letter.nothing")}
 		}
-		if keys == nil {
-			v.Trouble = &trouble{Text: v.Say("desk.letter.nothing")}
-		}
-		return r.Index.Read(ctx, "", func(view *index.View) error { return v.learnNames(ctx, view, keys...) })
+		return r.Index.Read(ctx, "", func(view *index.View) error { return v.Register.LearnNames(ctx, view, bodies) })
 	})
 	switch {
 	case err != nil:
 		return err
-	case len(v.gaps) > 0:
-		return v.show(http.StatusOK, "unsure", v.Say("desk.letter", "city", v.memberName(m.city)), v.Link(m.back))
+	case len(v.Gaps) > 0:
+		return v.show(http.StatusOK, "unsure", v.Say("desk.letter", "city", v.Register.MemberName(m.city)), v.Link(m.back))
 	case p.Letter == nil:
-		return v.goTo(v.Link(m.back))
+		return v.GoTo(v.Link(m.back))
 	case len(bodies) > 0:
 		return v.draftFindings(m.draft+"-"+today, bodies)
 	}
 	p.Text = strings.Join(p.Lines, "\n")
 	p.Seal = fmt.Sprintf("%x", sha256.Sum256([]byte(p.Text)))
-	if v.posted() && !drafting && v.r.PostFormValue("seal") != p.Seal {
-		v.Trouble = &trouble{Text: v.Say("desk.letter.changed")}
-	} else if v.posted() && !drafting {
-		if err := v.desk.folder().Write(letterFile(m.topic, today), []byte(p.Subject+"\n\n"+p.Text+"\n")); err != nil {
+	if v.Posted() && !drafting && v.R.PostFormValue("seal") != p.Seal {
+		v.Trouble = &frame.Trouble{Text: v.Say("desk.letter.changed")}
+	} else if v.Posted() && !drafting {
+		if err := v.Drafts.Folder.Write(letterFile(m.topic, today), []byte(p.Subject+"\n\n"+p.Text+"\n")); err != nil {
 			return err
 		}
-		return v.goTo(v.Link(m.back))
+		return v.GoTo(v.Link(m.back))
 	}
 	return v.showLetter(told, today, &p)
 }
 
 // mayPublish checks the day on which the city was told. If it does not allow findings, the page says why.
-func (v *visit) mayPublish(p *letterPage, letters []string) bool {
+func (v *Visit) mayPublish(p *letterPage, letters []string) bool {
 	err := finding.CheckTold(p.ToldOn, v.today(), p.Wait, letters)
 	switch early, isEarly := errors.AsType[*finding.EarlyError](err); {
 	case isEarly:
-		v.Trouble = &trouble{Text: v.Say("desk.letter.early", "date", v.Date(early.From))}
+		v.Trouble = &frame.Trouble{Text: v.Say("desk.letter.early", "date", v.Date(early.From))}
 	case errors.Is(err, finding.ErrUnrecorded):
-		if p.Unrecorded = v.r.PostFormValue("otherwise") != p.ToldOn; p.Unrecorded {
-			v.Trouble = &trouble{Text: v.Say("desk.letter.unrecorded", "date", v.Date(p.ToldOn))}
+		if p.Unrecorded = v.R.PostFormValue("otherwise") != p.ToldOn; p.Unrecorded {
+			v.Trouble = &frame.Trouble{Text: v.Say("desk.letter.unrecorded", "date", v.Date(p.ToldOn))}
 		}
 	case err != nil:
-		v.Trouble = &trouble{Text: v.Say("desk.letter.no_day", "example", v.today())}
+		v.Trouble = &frame.Trouble{Text: v.Say("desk.letter.no_day", "example", v.today())}
 	}
 	return v.Trouble == nil
 }
 
-func (v *visit) showLetter(told []string, today string, p *letterPage) error {
+func (v *Visit) showLetter(told []string, today string, p *letterPage) error {
 	for _, day := range slices.Backward(told) { // The newest letter that is old enough covers the most duties.
 		if p.ToldOn == "" && rulebook.AddDays(day, p.Wait) <= today {
 			p.ToldOn = day
@@ -219,25 +224,10 @@ func mailto(contact, subject, text string) string {
 }
 
 // draftFindings saves findings as a draft, and leads to the page that signs it. It replaces an unsigned draft of the same day.
-func (v *visit) draftFindings(name string, bodies []*declarationv1.Body) error {
+func (v *Visit) draftFindings(name string, bodies []*declarationv1.Body) error {
 	var drafts []*draft.Draft
 	for _, b := range bodies {
 		drafts = append(drafts, &draft.Draft{Operation: declaration.Publish, Provenance: declaration.CityOwn, Body: b})
 	}
-	return v.offerDrafts(v.unpublishedName(name), drafts...)
-}
-
-// unpublishedName returns a draft's name, with a number if a published draft has that name.
-func (v *visit) unpublishedName(name string) string {
-	return interview.Nickname(name, "", v.desk.folder().IsPublished)
-}
-
-// offerDrafts saves drafts under a name, and leads to the page that signs them.
-func (v *visit) offerDrafts(name string, drafts ...*draft.Draft) error {
-	if !v.desk.folder().IsPending(name) { // Otherwise it is signed already, and the next page sends it again.
-		if err := v.desk.folder().Write(name+workspace.ExtDraft, shorthand.Format(drafts, v.desk.opts.Workspace.Language)); err != nil {
-			return err
-		}
-	}
-	return v.goTo(v.Link("/drafts/" + name + "/check"))
+	return v.Drafts.Offer(v.Drafts.UnpublishedName(name), drafts...)
 }

@@ -1,4 +1,4 @@
-package desk
+package secretariat
 
 import (
 	"cmp"
@@ -12,9 +12,10 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
-	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 	"github.com/cityproof/cityproof/internal/serve/yearly"
 )
 
@@ -22,7 +23,7 @@ import (
 type roundPage struct {
 	*describe.Round
 	Year    string
-	Choices []link // of years; the page's own has no address
+	Choices []words.Link // of years; the page's own has no address
 	Members []roundMember
 	// Form is nil if the request is signed, or if the desk is not the secretariat's.
 	Form *requestForm
@@ -45,45 +46,45 @@ type requestForm struct {
 }
 
 // yearIn reads a year that has begun.
-func (v *visit) yearIn(text string) (int, error) {
+func (v *Visit) yearIn(text string) (int, error) {
 	const first = 1900
 	year, err := strconv.Atoi(text)
-	if err != nil || year < first || year > v.desk.opts.Now().UTC().Year() || strconv.Itoa(year) != text {
-		return 0, errNotFound
+	if err != nil || year < first || year > v.Now().UTC().Year() || strconv.Itoa(year) != text {
+		return 0, frame.ErrNotFound
 	}
 	return year, nil
 }
 
-// describable returns a register that judge has opened.
-func (v *visit) describable(x *index.Index) describe.Register {
-	reg := describe.Register{Index: x, Now: v.desk.opts.Now, City: v.CityID()}
-	if v.root() != nil {
-		reg.Root = v.root
+// describable returns a register that Register.Read has opened.
+func (v *Visit) describable(r *finding.Register) describe.Register {
+	reg := describe.Register{Index: r.Index, Now: v.Now, City: v.CityID()}
+	if heads := r.Logs.Heads; heads != nil && heads.Roster.Root() != nil {
+		reg.Root = heads.Roster.Root
 	}
 	return reg
 }
 
 // mayLack reports whether a gap in a member's log, or one in all logs, may hide its report.
-func (v *visit) mayLack(city string) bool { return v.isUnsure(city) || v.isUnsure("") }
+func (v *Visit) mayLack(city string) bool { return v.IsUnsure(city) || v.IsUnsure("") }
 
 // loadRound returns the round of a year, or for 0 the current one.
-func (v *visit) loadRound(year int) (r *describe.Round, err error) {
-	err = v.judge("", func(ctx context.Context, x *index.Index, _ *rulebook.Judge) error {
-		r, err = describe.ReadRound(ctx, v.describable(x), v.Tag(), year, v.mayLack)
+func (v *Visit) loadRound(year int) (r *describe.Round, err error) {
+	err = v.Register.Read("", func(ctx context.Context, reg *finding.Register) error {
+		r, err = describe.ReadRound(ctx, v.describable(reg), v.Tag(), year, v.mayLack)
 		return err
 	})
 	return r, err
 }
 
-// round shows who has reported on a year. Its form drafts the secretariat's request.
-func (v *visit) round() (err error) {
+// Round shows who has reported on a year. Its form drafts the secretariat's request.
+func (v *Visit) Round() (err error) {
 	year := 0
-	if text := v.r.URL.Query().Get("year"); text != "" {
+	if text := v.R.URL.Query().Get("year"); text != "" {
 		if year, err = v.yearIn(text); err != nil {
 			return err
 		}
 	}
-	if typed, asked := v.r.URL.Query()[dateField+"due"]; asked { // desk.js asks at each key, which must not fetch all logs.
+	if typed, asked := v.R.URL.Query()[frame.DateField+"due"]; asked { // desk.js asks at each key, which must not fetch all logs.
 		form := &requestForm{Due: typed[0]}
 		v.readDue(form)
 		form.InWords = slices.Concat(form.InWords, form.DueMistake)
@@ -102,7 +103,7 @@ func (v *visit) round() (err error) {
 	} else if v.Oversees() && r.Request == nil {
 		p.Form = &requestForm{Text: words.In(v.writesIn()).Text("round.ask.usual", "year", p.Year)}
 	}
-	if !v.posted() || p.Form == nil {
+	if !v.Posted() || p.Form == nil {
 		return v.show(http.StatusOK, "round", r.Title, p)
 	}
 	if body := v.readRequest(p.Form, r.Year); body != nil {
@@ -112,15 +113,15 @@ func (v *visit) round() (err error) {
 }
 
 // writesIn returns the language of the desk's records.
-func (v *visit) writesIn() string { return cmp.Or(v.desk.opts.Workspace.Language, "en") }
+func (v *Visit) writesIn() string { return cmp.Or(v.Workspace.Language, "en") }
 
 // roundYears returns the years that have a round, and the two for which one may begin.
-func (v *visit) roundYears(r *describe.Round) (out []link) {
-	now := v.desk.opts.Now().UTC().Year()
+func (v *Visit) roundYears(r *describe.Round) (out []words.Link) {
+	now := v.Now().UTC().Year()
 	years := slices.Concat(r.Years, []int{r.Year, now, now - 1})
 	slices.Sort(years)
 	for _, year := range slices.Backward(slices.Compact(years)) {
-		to := link{Text: words.Plain(strconv.Itoa(year))}
+		to := words.Link{Text: words.Plain(strconv.Itoa(year))}
 		if year != r.Year {
 			to.Href = v.Link("/round", "year", strconv.Itoa(year))
 		}
@@ -130,7 +131,7 @@ func (v *visit) roundYears(r *describe.Round) (out []link) {
 }
 
 // roundMembers returns the rows of the page. Those that owe a report come first.
-func (v *visit) roundMembers(r *describe.Round) ([]roundMember, error) {
+func (v *Visit) roundMembers(r *describe.Round) ([]roundMember, error) {
 	var owing, others []roundMember
 	for _, row := range r.Rows {
 		m := roundMember{RoundRow: row}
@@ -153,9 +154,10 @@ func (v *visit) roundMembers(r *describe.Round) ([]roundMember, error) {
 
 // signedRequest returns the desk's standing request for a year, or nil. Its node has it before the
 // witnesses have confirmed it, and so before the register does.
-func (v *visit) signedRequest(year int) *interview.Record {
-	records := v.city(atOnce).Records
-	i := slices.IndexFunc(records, func(r interview.Record) bool {
+func (v *Visit) signedRequest(year int) *publication.Published {
+	v.Node.Reload()
+	records := v.Node.Records()
+	i := slices.IndexFunc(records, func(r publication.Published) bool {
 		return r.Stands() && int(r.Body.GetNotice().GetRequestedYear()) == year
 	})
 	if i < 0 {
@@ -165,11 +167,10 @@ func (v *visit) signedRequest(year int) *interview.Record {
 }
 
 // readDue returns the day that the form names, or "" after noting what is wrong with it.
-func (v *visit) readDue(form *requestForm) string {
+func (v *Visit) readDue(form *requestForm) string {
 	const mostDays = 5 * 366
-	city, today := &interview.City{Workspace: v.desk.opts.Workspace}, v.today()
-	city.Workspace.City = v.CityID()
-	day, problem := city.ReadDeadline(v.Language, form.Due)
+	today := v.today()
+	day, problem := v.Drafts.ReadDeadline(form.Due)
 	switch {
 	case problem != nil:
 		form.DueMistake = problem
@@ -185,9 +186,9 @@ func (v *visit) readDue(form *requestForm) string {
 }
 
 // readRequest returns the request that was typed, or nil if the form has a mistake.
-func (v *visit) readRequest(form *requestForm, year int) *declarationv1.Body {
-	form.Due = v.r.PostFormValue("due")
-	form.Text = strings.TrimSpace(strings.ReplaceAll(strings.ToValidUTF8(v.r.PostFormValue("text"), "\ufffd"), "\r\n", "\n"))
+func (v *Visit) readRequest(form *requestForm, year int) *declarationv1.Body {
+	form.Due = v.R.PostFormValue("due")
+	form.Text = strings.TrimSpace(strings.ReplaceAll(strings.ToValidUTF8(v.R.PostFormValue("text"), "\ufffd"), "\r\n", "\n"))
 	if form.Text == "" {
 		form.TextMistake = v.Say("desk.wrong.missing")
 	}
@@ -210,18 +211,18 @@ type paperPage struct {
 	Year string
 }
 
-// yearReport shows the year's report as a page to print, or sends it as a file.
-func (v *visit) yearReport() error {
-	text := v.r.PathValue("year")
+// YearReport shows the year's report as a page to print, or sends it as a file.
+func (v *Visit) YearReport() error {
+	text := v.R.PathValue("year")
 	if _, err := v.yearIn(text); err != nil {
 		return err
 	}
 	var report *yearly.Report
-	isPartial := v.r.URL.Query().Has("partial")
-	err := v.inRegister("", func(ctx context.Context, r *finding.Register) error {
+	isPartial := v.R.URL.Query().Has("partial")
+	err := v.Register.Read("", func(ctx context.Context, r *finding.Register) error {
 		accounts, err := r.Judge.Year(ctx, text, r.Today(), 0)
 		if err == nil && len(accounts.Accounts) > 0 {
-			report, err = yearly.Make(ctx, v.describable(r.Index), v.Tag(), accounts, v.mayLack)
+			report, err = yearly.Make(ctx, v.describable(r), v.Tag(), accounts, v.mayLack)
 		}
 		return err
 	})
@@ -229,11 +230,11 @@ func (v *visit) yearReport() error {
 	case err != nil:
 		return err
 	case report == nil:
-		return v.show(http.StatusNotFound, "error", v.Say("round.paper"), &trouble{Text: v.Say("round.paper.none", "year", text)})
-	case v.Gaps() != nil && !isPartial: // The paper is passed on, and nobody reloads it.
+		return v.show(http.StatusNotFound, "error", v.Say("round.paper"), &frame.Trouble{Text: v.Say("round.paper.none", "year", text)})
+	case len(v.Gaps) > 0 && !isPartial: // The paper is passed on, and nobody reloads it.
 		return v.show(http.StatusServiceUnavailable, "round-report", report.Title, paperPage{Year: text})
-	case v.r.URL.Query().Has("file"):
-		return v.send("report-"+text+".html", report.File)
+	case v.R.URL.Query().Has("file"):
+		return v.Send("report-"+text+".html", report.File)
 	}
 	return v.show(http.StatusOK, "round-report", report.Title, paperPage{report, text})
 }

@@ -1,22 +1,18 @@
-package desk
+package start
 
 import (
 	"context"
 	"crypto/ed25519"
 	"net/http"
 	"net/url"
-	"slices"
 	"strings"
-	"time"
 
 	"golang.org/x/text/language"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
-	"github.com/cityproof/cityproof/internal/office/tables"
-	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/publication"
-	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // Setup keeps the officer's settings: her folder, and whom she trusts.
@@ -55,16 +51,11 @@ type Offer struct {
 }
 
 // Groups returns the fingerprint in parts that can be read aloud.
-func (o *Offer) Groups() (groups []string) {
-	for group := range slices.Chunk([]byte(o.Fingerprint), 4) {
-		groups = append(groups, string(group))
-	}
-	return groups
-}
+func (o *Offer) Groups() []string { return frame.Groups(o.Fingerprint) }
 
-// startPage is the data of templates/start.html and of templates/join.html. It lasts from the
-// first answer until the desk has a workspace.
-type startPage struct {
+// Progress is the data of templates/start.html and of templates/join.html. The desk keeps it
+// between requests.
+type Progress struct {
 	Address, Folder, Language, Name string
 
 	Offer   *Offer // waits for the comparison
@@ -73,28 +64,28 @@ type startPage struct {
 	Asked   *Asked
 	// Host and HostName say who hosts the invited city. Both are empty if it runs its own node.
 	Host, HostName string
-	// Movable and Gone are Options.Movable and Options.Gone.
+	// Movable and Gone are those of desk.Options.
 	Movable, Gone bool
+	// Earlier is the request that was sent with a served desk's invitation before that desk was started, or nil.
+	Earlier *Asked
+
+	back string // the page that sent the officer to that of her key, without its first slash
 }
 
-// NeedsSetup reports whether the desk has no workspace yet.
-func (v *visit) NeedsSetup() bool { return v.desk.opts.Workspace.Node == "" }
-
-// first stands in for every page until the desk has a workspace.
-func (v *visit) first() error {
+// First stands in for every page until the desk has a workspace.
+func (v *Visit) First() error {
 	if v.Served != nil {
 		return firstServed(v)
 	}
-	d := v.desk
-	p := &d.first
-	switch answer := v.r.PostFormValue("answer"); {
+	p := v.Progress
+	switch answer := v.R.PostFormValue("answer"); {
 	case answer == "address":
 		v.Trouble = v.takeAddress(p)
 	case answer == "back":
 		p.Offer, p.Invited, p.Asked = nil, false, nil
 	case p.Invited:
 		return v.join(p)
-	case p.Offer != nil && v.posted():
+	case p.Offer != nil && v.Posted():
 		offer := p.Offer
 		p.Offer = nil
 		if v.Trouble = v.compared(offer); v.Trouble == nil {
@@ -103,41 +94,41 @@ func (v *visit) first() error {
 	case p.Language == "":
 		p.Language = v.Tag()
 	}
-	if p.Gone && !v.posted() { // A network drive may be back.
-		if ws, err := d.opts.Setup.Folder(d.opts.Folder); err == nil {
-			d.opts.Workspace = ws
+	if p.Gone && !v.Posted() { // A network drive may be back.
+		if ws, err := v.Setup.Folder(*v.Folder); err == nil {
+			*v.Workspace = ws
 		}
 	}
 	switch {
-	case !v.NeedsSetup() && !v.posted():
-		return v.goTo(v.Link("/"))
+	case v.Workspace.Node != "" && !v.Posted():
+		return v.GoTo(v.Link("/"))
 	case v.Trouble != nil:
-		return v.show(http.StatusUnprocessableEntity, "start", v.Say("start.title"), p)
-	case v.posted():
-		return v.goTo(v.Link("/start"))
+		return v.ShowFirst(http.StatusUnprocessableEntity)
+	case v.Posted():
+		return v.GoTo(v.Link("/start"))
 	case p.Offer != nil:
 		return v.show(http.StatusOK, "start-compare", v.Say("start.compare"), p.Offer)
 	}
-	return v.show(http.StatusOK, "start", v.Say("start.title"), p)
+	return v.ShowFirst(http.StatusOK)
 }
 
 // takeAddress reads the first page.
-func (v *visit) takeAddress(p *startPage) *trouble {
-	d := v.desk
-	p.Address, p.Language = v.typed("address"), v.typed("language")
+func (v *Visit) takeAddress(p *Progress) *frame.Trouble {
+	p.Address, p.Language = v.Typed("address"), v.Typed("language")
 	p.Offer, p.Invited, p.Asked = nil, false, nil
 	if p.Movable {
-		p.Folder = strings.Trim(v.typed("folder"), `"`) // Explorer copies a path with quotes.
+		p.Folder = strings.Trim(v.Typed("folder"), `"`) // Explorer copies a path with quotes.
 	}
-	ws, err := d.opts.Setup.Folder(p.Folder)
+	ws, err := v.Setup.Folder(p.Folder)
 	if err == nil && ws.Node != "" {
-		err = tables.CopyTried(d.folder(), workspace.Folder(p.Folder))
+		err = v.CopyTried(p.Folder)
 	}
 	if err != nil {
-		return v.troubleOf("start.folder.wrong", err)
+		return v.TroubleOf("start.folder.wrong", err)
 	}
 	if ws.Node != "" {
-		d.opts.Folder, d.opts.Workspace = p.Folder, ws
+		*v.Folder = p.Folder
+		*v.Workspace = ws
 		return nil
 	}
 	if t := takeLanguage(v, p); t != nil {
@@ -145,17 +136,17 @@ func (v *visit) takeAddress(p *startPage) *trouble {
 	}
 	p.Gone = false
 	if p.Address == "" {
-		return &trouble{Text: v.Say("start.address.missing")}
+		return &frame.Trouble{Text: v.Say("start.address.missing")}
 	}
 	p.Address = withScheme(p.Address)
-	ctx, cancel := context.WithTimeout(v.r.Context(), nodePatience)
+	ctx, cancel := context.WithTimeout(v.R.Context(), frame.NodePatience)
 	defer cancel()
 	if strings.Contains(p.Address, "/#") {
-		return v.invitationTrouble("hosted.invitation.silent", takeInvitation(ctx, d, p))
+		return v.invitationTrouble("hosted.invitation.silent", takeInvitation(ctx, v, p))
 	}
-	offer, err := d.opts.Setup.Look(ctx, p.Address)
+	offer, err := v.Setup.Look(ctx, p.Address)
 	if err != nil {
-		return v.troubleOf("start.address.wrong", d.hinted(err))
+		return v.TroubleOf("start.address.wrong", v.Hinted(err))
 	}
 	if !offer.Proven {
 		p.Offer = offer
@@ -167,10 +158,10 @@ func (v *visit) takeAddress(p *startPage) *trouble {
 	return v.settle(p, offer.Node, offer.City)
 }
 
-func takeLanguage(v *visit, p *startPage) *trouble {
-	tag, err := language.Parse(v.typed("language"))
+func takeLanguage(v *Visit, p *Progress) *frame.Trouble {
+	tag, err := language.Parse(v.Typed("language"))
 	if err != nil || tag == language.Und {
-		return &trouble{Text: v.Say("desk.join.language.hint")}
+		return &frame.Trouble{Text: v.Say("desk.join.language.hint")}
 	}
 	p.Language = tag.String()
 	return nil
@@ -190,65 +181,38 @@ func withScheme(address string) string {
 	return "https://" + address
 }
 
-// typed returns an answer of the form.
-func (v *visit) typed(name string) string { return strings.TrimSpace(v.r.PostFormValue(name)) }
-
 // compared trusts an offer if the officer has said yes to this very fingerprint.
-func (v *visit) compared(offer *Offer) *trouble {
-	if v.typed("answer") != "same" || v.typed("compared") != offer.Fingerprint {
-		return &trouble{Text: v.Say("start.compare.stopped")}
+func (v *Visit) compared(offer *Offer) *frame.Trouble {
+	if v.Typed("answer") != "same" || v.Typed("compared") != offer.Fingerprint {
+		return &frame.Trouble{Text: v.Say("start.compare.stopped")}
 	}
 	return v.trust(offer)
 }
 
-func (v *visit) trust(offer *Offer) *trouble {
-	v.desk.known.at = time.Time{}
-	if err := offer.Trust(v.r.Context()); err != nil {
-		return v.troubleOf("start.failed", v.desk.hinted(err))
+func (v *Visit) trust(offer *Offer) *frame.Trouble {
+	v.ForgetCity()
+	if err := offer.Trust(v.R.Context()); err != nil {
+		return v.TroubleOf("start.failed", v.Hinted(err))
 	}
 	return nil
 }
 
 // settle writes the workspace, which ends the first start.
-func (v *visit) settle(p *startPage, node, city string) *trouble {
+func (v *Visit) settle(p *Progress, node, city string) *frame.Trouble {
 	ws := shorthand.Workspace{City: city, Node: node, Language: p.Language}
 	if country, _, _ := strings.Cut(strings.ToUpper(city), "-"); publication.IsCountry(country) {
 		ws.Country = country
 	}
-	if err := tables.CopyTried(v.desk.folder(), workspace.Folder(p.Folder)); err != nil {
-		return v.troubleOf("start.folder.wrong", err)
+	if err := v.CopyTried(p.Folder); err != nil {
+		return v.TroubleOf("start.folder.wrong", err)
 	}
-	if err := v.desk.opts.Setup.Settle(p.Folder, ws); err != nil {
-		return v.troubleOf("start.folder.wrong", err)
+	if err := v.Setup.Settle(p.Folder, ws); err != nil {
+		return v.TroubleOf("start.folder.wrong", err)
 	}
-	v.desk.opts.Folder, v.desk.opts.Workspace = p.Folder, ws
+	*v.Folder = p.Folder
+	*v.Workspace = ws
 	if v.Served != nil {
 		v.Served.Invitation = ""
 	}
 	return nil
-}
-
-// notice is a line above a page, which leads to what the officer must do before she can sign.
-type notice struct {
-	Text   words.Phrase
-	Action link
-}
-
-func (v *visit) noticeOf(text, action string) *notice {
-	return &notice{v.Say(text), link{v.Say(action), v.Link("/start", "back", v.Here())}}
-}
-
-// MayClose reports whether a page can close the desk.
-func (v *visit) MayClose() bool { return v.desk.opts.Close != nil && !v.desk.closed }
-
-// IsClosed reports whether this is the desk's last page, on which no link would work.
-func (v *visit) IsClosed() bool { return v.desk.closed }
-
-func (v *visit) closeDesk() error {
-	if !v.MayClose() {
-		return errNotFound
-	}
-	v.desk.closed = true
-	defer v.desk.opts.Close()
-	return v.show(http.StatusOK, "start-closed", v.Say("start.closed"), nil)
 }

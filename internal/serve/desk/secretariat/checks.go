@@ -1,4 +1,4 @@
-package desk
+package secretariat
 
 import (
 	"context"
@@ -14,8 +14,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// checking is the checks of nodes that the desk has made today, and those that it is still to make.
-type checking struct {
+// Checking is the checks of nodes that the desk has made today, and those that it is still to make.
+type Checking struct {
 	day     string
 	waiting []string // cities
 	total   int      // of the run that they belong to
@@ -45,23 +45,23 @@ type checkRow struct {
 }
 
 // todaysChecks forgets the results of an earlier day, which says nothing about today.
-func (v *visit) todaysChecks() *checking {
-	if c := &v.desk.checking; c.day != v.today() {
-		*c = checking{day: v.today(), results: map[string]checkResult{}}
+func (v *Visit) todaysChecks() *Checking {
+	if c := v.Checking; c.day != v.today() {
+		*c = Checking{day: v.today(), results: map[string]checkResult{}}
 	}
-	return &v.desk.checking
+	return v.Checking
 }
 
 // checkable returns the members whose nodes the secretariat checks.
-func (v *visit) checkable() []index.City {
-	return slices.DeleteFunc(slices.Clone(v.desk.members), func(c index.City) bool { return c.Secretariat || c.Left || c.ID == v.CityID() })
+func (v *Visit) checkable() []index.City {
+	return slices.DeleteFunc(slices.Clone(v.Register.Members()), func(c index.City) bool { return c.Secretariat || c.Left || c.ID == v.CityID() })
 }
 
 // lastChecks returns the findings of the newest check of each city's node. They come from the
 // desk's own log, which has them before they are final.
-func (v *visit) lastChecks() map[string][]*declarationv1.Finding {
+func (v *Visit) lastChecks() map[string][]*declarationv1.Finding {
 	last := map[string][]*declarationv1.Finding{}
-	for _, r := range v.desk.known.records {
+	for _, r := range v.Node.Records() {
 		f := r.Body.GetFinding()
 		if !r.Stands() || r.Statement.Revision != 1 || !finding.IsOfNode(f) { // The rules count no changed one.
 			continue
@@ -78,7 +78,7 @@ func (v *visit) lastChecks() map[string][]*declarationv1.Finding {
 }
 
 // isCheckDue reports whether a city's last check is more than a year old, or there is none.
-func (v *visit) isCheckDue(last []*declarationv1.Finding) bool {
+func (v *Visit) isCheckDue(last []*declarationv1.Finding) bool {
 	const year = 365
 	return last == nil || rulebook.AddDays(last[0].GetAsOf(), year) < v.today()
 }
@@ -95,21 +95,21 @@ func (r checkResult) isNew(last []*declarationv1.Finding) bool {
 	})
 }
 
-// checks lists when each member's node was last checked. A form only says which nodes to ask. Each
+// Checks lists when each member's node was last checked. A form only says which nodes to ask. Each
 // view of the page then asks some of them, and has the browser load it again until all are done.
-func (v *visit) checks() error {
-	if v.posted() {
+func (v *Visit) Checks() error {
+	if v.Posted() {
 		return v.orderChecks()
 	}
 	c := v.todaysChecks()
-	if err := v.inRegister("", v.askNodes); err != nil {
+	if err := v.Register.Read("", v.askNodes); err != nil {
 		c.waiting = nil
 		return err
 	}
 	var p checksPage
 	if len(c.waiting) > 0 {
 		p.Done, p.Total = c.total-len(c.waiting), c.total
-		v.w.Header().Set("Refresh", "1")
+		v.W.Header().Set("Refresh", "1")
 	}
 	last := v.lastChecks()
 	for _, m := range v.checkable() {
@@ -122,28 +122,28 @@ func (v *visit) checks() error {
 	return v.show(http.StatusOK, "checks", v.Say("office.checks"), p)
 }
 
-func (v *visit) checkRow(city string, last []*declarationv1.Finding) checkRow {
-	r := v.desk.checking.results[city]
-	row := checkRow{City: city, Name: v.memberName(city), Last: v.Say("office.checks.never"), Due: v.isCheckDue(last), Err: r.err}
+func (v *Visit) checkRow(city string, last []*declarationv1.Finding) checkRow {
+	r := v.Checking.results[city]
+	row := checkRow{City: city, Name: v.Register.MemberName(city), Last: v.Say("office.checks.never"), Due: v.isCheckDue(last), Err: r.err}
 	if last != nil {
 		row.Last = v.Say("office.checks.last", "date", v.Date(last[0].GetAsOf()))
 	}
 	if r.isNew(last) {
 		row.Failed = r.Failed()
 		for _, result := range r.Results {
-			row.Results = append(row.Results, v.sayVerdict(result.Rule, v.EnumName("VERDICT_"+string(result.Verdict()))))
+			row.Results = append(row.Results, v.Register.SayVerdict(result.Rule, v.EnumName("VERDICT_"+string(result.Verdict()))))
 		}
 	}
 	return row
 }
 
 // askNodes checks waiting nodes for a few seconds, and at least one.
-func (v *visit) askNodes(ctx context.Context, r *finding.Register) error {
+func (v *Visit) askNodes(ctx context.Context, r *finding.Register) error {
 	const stretch = 5 * time.Second
-	c := &v.desk.checking
+	c := v.Checking
 	for start := time.Now(); len(c.waiting) > 0 && time.Since(start) < stretch; c.waiting = c.waiting[1:] {
 		result := v.askNode(ctx, r, c.waiting[0])
-		if v.r.Context().Err() != nil { // The officer has left the page, which is no fault of that node.
+		if v.R.Context().Err() != nil { // The officer has left the page, which is no fault of that node.
 			break
 		}
 		c.results[c.waiting[0]] = result
@@ -152,8 +152,8 @@ func (v *visit) askNodes(ctx context.Context, r *finding.Register) error {
 }
 
 // askNode checks one node, unless its answers would be held against a part of its log.
-func (v *visit) askNode(ctx context.Context, r *finding.Register, city string) (result checkResult) {
-	if result.err = errors.Join(v.gaps[city]...); result.err == nil {
+func (v *Visit) askNode(ctx context.Context, r *finding.Register, city string) (result checkResult) {
+	if result.err = errors.Join(v.Gaps[city]...); result.err == nil {
 		result.Check, result.err = r.Check(ctx, city)
 	}
 	if errors.Is(result.err, index.ErrNotFound) {
@@ -163,46 +163,46 @@ func (v *visit) askNode(ctx context.Context, r *finding.Register, city string) (
 }
 
 // orderChecks does what a button of the list asks for.
-func (v *visit) orderChecks() error {
+func (v *Visit) orderChecks() error {
 	c := v.todaysChecks()
-	if v.r.PostForm.Has("publish") {
+	if v.R.PostForm.Has("publish") {
 		return v.draftPassed()
 	}
 	c.waiting = nil
 	for _, m := range v.checkable() {
-		if v.r.PostForm.Has("all") || v.r.PostFormValue("city") == m.ID {
+		if v.R.PostForm.Has("all") || v.R.PostFormValue("city") == m.ID {
 			c.waiting = append(c.waiting, m.ID)
 			delete(c.results, m.ID)
 		}
 	}
 	c.total = len(c.waiting)
-	return v.goTo(v.Link("/checks"))
+	return v.GoTo(v.Link("/checks"))
 }
 
 // draftPassed drafts the results of the nodes that lack nothing.
-func (v *visit) draftPassed() error {
-	v.city(atOnce)
+func (v *Visit) draftPassed() error {
+	v.Node.Reload()
 	var bodies []*declarationv1.Body
 	last := v.lastChecks()
 	for _, m := range v.checkable() {
-		if r := v.desk.checking.results[m.ID]; r.isNew(last[m.ID]) && !r.Failed() {
+		if r := v.Checking.results[m.ID]; r.isNew(last[m.ID]) && !r.Failed() {
 			bodies = append(bodies, r.Findings("")...)
 		}
 	}
 	if bodies == nil {
-		return v.goTo(v.Link("/checks"))
+		return v.GoTo(v.Link("/checks"))
 	}
 	return v.draftFindings("checks-"+v.today(), bodies)
 }
 
-// failedCheck shows the letter to a city whose node has failed today's check. Like any finding
+// FailedCheck shows the letter to a city whose node has failed today's check. Like any finding
 // against a city, the result is published only after the city's time to reply.
-func (v *visit) failedCheck() error {
-	city := v.r.PathValue("city")
-	v.city(atOnce)
+func (v *Visit) FailedCheck() error {
+	city := v.R.PathValue("city")
+	v.Node.Reload()
 	result := v.todaysChecks().results[city]
 	if !result.isNew(v.lastChecks()[city]) || !result.Failed() {
-		return v.goTo(v.Link("/checks"))
+		return v.GoTo(v.Link("/checks"))
 	}
 	return v.followUp(matter{
 		city: city, topic: finding.NodeTopic(city), back: "/checks", draft: "checks-" + city,
@@ -216,7 +216,7 @@ func (v *visit) failedCheck() error {
 }
 
 // Unchecked returns how many members' nodes have no check of the last year.
-func (v *visit) Unchecked() (n int) {
+func (v *Visit) Unchecked() (n int) {
 	last := v.lastChecks()
 	for _, m := range v.checkable() {
 		if v.isCheckDue(last[m.ID]) {

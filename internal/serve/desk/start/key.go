@@ -1,4 +1,4 @@
-package desk
+package start
 
 import (
 	"bytes"
@@ -17,12 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
-)
-
-// Errors of Access.Locked that the officer can mend on the page of her key.
-var (
-	ErrNoKey       = errors.New("you have no key yet")
-	ErrNotAccepted = errors.New("your key is not among the keys that your city's node takes")
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // Keyring keeps the officer's key.
@@ -87,27 +82,32 @@ type keyPage struct {
 	Approved  string   // the message that says how far a colleague's request has come
 }
 
+type choice struct {
+	Value  string
+	Label  words.Phrase
+	Chosen bool
+}
+
 // Encoded returns the public key as an operator enters it.
 func (p *keyPage) Encoded() string { return base64.StdEncoding.EncodeToString(p.Public) }
 
-// start shows what the officer must do next before she can sign: compare a fingerprint, make a key,
+// Key shows what the officer must do next before she can sign: compare a fingerprint, make a key,
 // or have it approved.
-func (v *visit) start() error {
-	d := v.desk
-	if d.opts.Setup == nil {
-		return errNotFound
+func (v *Visit) Key() error {
+	if v.Setup == nil {
+		return frame.ErrNotFound
 	}
-	if back := v.r.URL.Query().Get("back"); back != "" {
-		d.back = strings.TrimPrefix(back, "/")
+	if back := v.R.URL.Query().Get("back"); back != "" {
+		v.Progress.back = strings.TrimPrefix(back, "/")
 	}
-	p := &keyPage{Folder: d.opts.Folder, Back: d.base + "/" + d.back, Answer: v.typed("answer")}
+	p := &keyPage{Folder: *v.Folder, Back: v.Base + "/" + v.Progress.back, Answer: v.Typed("answer")}
 	offer, unread := v.lookAgain()
 	if offer != nil && !offer.Proven {
 		return v.compareAgain(offer)
 	}
-	v.city(atOnce)
-	if unread != nil && d.known.stale { // It is not even known who must approve a key.
-		v.Trouble = v.troubleOf("start.failed", d.hinted(unread))
+	v.city = v.ReadCity()
+	if unread != nil && v.city.Stale { // It is not even known who must approve a key.
+		v.Trouble = v.TroubleOf("start.failed", v.Hinted(unread))
 		return v.show(http.StatusServiceUnavailable, "start-unread", v.Say("start.key"), p)
 	}
 	p.Offer = offer
@@ -116,11 +116,11 @@ func (v *visit) start() error {
 		v.Trouble = v.keyTrouble("start.failed", err)
 	}
 	if sheet != nil {
-		return v.showSheets(sheetsPage{Node: d.opts.Workspace.Node, City: v.CityID(), Keys: []*signingkey.Key{sheet}, Change: p.Change})
+		return v.showSheets(sheetsPage{Node: v.Workspace.Node, City: v.city.ID, Keys: []*signingkey.Key{sheet}, Change: p.Change})
 	}
-	p.Key = d.opts.Keyring.Key()
-	if p.Accepted = d.accepts(p.Public); p.Accepted && p.InAlliance {
-		entry, _ := d.opts.Keyring.Entry(v.r.Context(), v.CityID()) // Without the registry, no key can be retired.
+	p.Key = v.Keyring.Key()
+	if p.Accepted = v.city.accepts(p.Public); p.Accepted && p.InAlliance {
+		entry, _ := v.Keyring.Entry(v.R.Context(), v.city.ID) // Without the registry, no key can be retired.
 		for _, k := range entry.GetPublishers() {
 			p.WasServed = p.WasServed || v.Served == nil && strings.HasPrefix(k.GetLabel(), act.ServedLabel)
 			p.Officers = append(p.Officers, choice{Value: declaration.KeyIDOf(k.GetKey()).String(), Label: words.Own(k.GetLabel(), ""), Chosen: bytes.Equal(k.GetKey(), p.Public)})
@@ -137,33 +137,33 @@ func (v *visit) start() error {
 }
 
 // lookAgain returns what the city's node wants to have trusted, and saves it if it is proven.
-func (v *visit) lookAgain() (*Offer, error) {
-	ctx, cancel := context.WithTimeout(v.r.Context(), nodePatience)
+func (v *Visit) lookAgain() (*Offer, error) {
+	ctx, cancel := context.WithTimeout(v.R.Context(), frame.NodePatience)
 	defer cancel()
-	offer, err := v.desk.opts.Setup.Look(ctx, "")
+	offer, err := v.Setup.Look(ctx, "")
 	if offer != nil && offer.Proven {
 		v.Trouble = v.trust(offer)
 	}
 	return offer, err
 }
 
-func (v *visit) compareAgain(offer *Offer) error {
-	if !v.r.PostForm.Has("compared") {
+func (v *Visit) compareAgain(offer *Offer) error {
+	if !v.R.PostForm.Has("compared") {
 		return v.show(http.StatusOK, "start-compare", v.Say("start.compare"), offer)
 	}
 	if v.Trouble = v.compared(offer); v.Trouble != nil {
 		return v.show(http.StatusConflict, "start-compare", v.Say("start.compare"), offer)
 	}
-	return v.goTo(v.Link("/start"))
+	return v.GoTo(v.Link("/start"))
 }
 
-func (d *Desk) accepts(key ed25519.PublicKey) bool {
-	return slices.ContainsFunc(d.known.officers, func(k ed25519.PublicKey) bool { return k.Equal(key) })
+func (c City) accepts(key ed25519.PublicKey) bool {
+	return slices.ContainsFunc(c.Officers, func(k ed25519.PublicKey) bool { return k.Equal(key) })
 }
 
 // answerAboutKey does what a button of the page asks for. It returns a key whose sheet is to be shown.
-func (v *visit) answerAboutKey(p *keyPage) (sheet *signingkey.Key, err error) {
-	ring, passphrase := v.desk.opts.Keyring, v.r.PostFormValue("passphrase")
+func (v *Visit) answerAboutKey(p *keyPage) (sheet *signingkey.Key, err error) {
+	ring, passphrase := v.Keyring, v.R.PostFormValue("passphrase")
 	switch p.Answer {
 	case "make", "recover":
 		return v.takeKey(p)
@@ -187,20 +187,20 @@ func (v *visit) answerAboutKey(p *keyPage) (sheet *signingkey.Key, err error) {
 }
 
 // retireKeys makes the request, which a second key then approves like any other. It returns the new spare key, if any.
-func retireKeys(v *visit, p *keyPage) (spare *signingkey.Key, err error) {
-	ring := v.desk.opts.Keyring
-	own, err := ring.Unlock(v.r.PostFormValue("passphrase"))
+func retireKeys(v *Visit, p *keyPage) (spare *signingkey.Key, err error) {
+	ring := v.Keyring
+	own, err := ring.Unlock(v.R.PostFormValue("passphrase"))
 	keys := []*signingkey.Key{own}
-	if err == nil && v.r.PostForm.Has("renew") {
+	if err == nil && v.R.PostForm.Has("renew") {
 		spare, err = signingkey.Generate(signingkey.Recovery, "recovery", signingkey.Ed25519)
 		keys = append(keys, spare)
 	}
 	if err != nil {
 		return nil, err
 	}
-	number, err := ring.Retire(v.r.Context(), v.CityID(), v.r.PostForm["retire"], keys...)
+	number, err := ring.Retire(v.R.Context(), v.city.ID, v.R.PostForm["retire"], keys...)
 	if err == nil {
-		p.Change, err = ring.Find(v.r.Context(), number)
+		p.Change, err = ring.Find(v.R.Context(), number)
 	}
 	if err != nil {
 		return nil, err
@@ -209,9 +209,9 @@ func retireKeys(v *visit, p *keyPage) (spare *signingkey.Key, err error) {
 }
 
 // takeKey makes a key, or takes one from a sheet or a file.
-func (v *visit) takeKey(p *keyPage) (sheet *signingkey.Key, err error) {
-	ring := v.desk.opts.Keyring
-	p.Code = v.typed("code")
+func (v *Visit) takeKey(p *keyPage) (sheet *signingkey.Key, err error) {
+	ring := v.Keyring
+	p.Code = v.Typed("code")
 	passphrase, err := v.newPassphrase()
 	if err != nil {
 		return nil, err
@@ -222,10 +222,10 @@ func (v *visit) takeKey(p *keyPage) (sheet *signingkey.Key, err error) {
 		key, err = v.broughtKey(signingkey.Publisher, passphrase)
 		// Readers would not learn that a server has any other key.
 		if err == nil && v.Served != nil && !bytes.Equal(now.Public, key.Public()) {
-			v.Trouble, p.Code = &trouble{Text: v.Say("served.recover")}, ""
+			v.Trouble, p.Code = &frame.Trouble{Text: v.Say("served.recover")}, ""
 			return nil, nil
 		}
-	case v.typed("version") == now.Version:
+	case v.Typed("version") == now.Version:
 		key, err = signingkey.Generate(signingkey.Publisher, deskLabel, signingkey.Ed25519)
 		sheet = key
 	case now.Locked: // The sheet was loaded again, which must not replace the key that it shows.
@@ -243,24 +243,23 @@ func (v *visit) takeKey(p *keyPage) (sheet *signingkey.Key, err error) {
 	return sheet, v.requestApproval(key)
 }
 
-func (v *visit) requestApproval(key *signingkey.Key) error {
-	d := v.desk
-	if !d.opts.Keyring.Key().InAlliance || d.accepts(key.Public()) {
+func (v *Visit) requestApproval(key *signingkey.Key) error {
+	if !v.Keyring.Key().InAlliance || v.city.accepts(key.Public()) {
 		return nil
 	}
-	return d.opts.Keyring.Request(v.r.Context(), key)
+	return v.Keyring.Request(v.R.Context(), key)
 }
 
 // broughtKey returns the key of the form's file, or else of its code.
-func (v *visit) broughtKey(role signingkey.Role, passphrase string) (*signingkey.Key, error) {
-	file, ok := v.uploads["key"]
-	if !ok {
-		return signingkey.FromSheet(v.typed("code"), role, deskLabel)
+func (v *Visit) broughtKey(role signingkey.Role, passphrase string) (*signingkey.Key, error) {
+	file := v.KeyFile
+	if file == nil {
+		return signingkey.FromSheet(v.Typed("code"), role, deskLabel)
 	}
-	if file.err != nil {
-		return nil, file.err
+	if file.Err != nil {
+		return nil, file.Err
 	}
-	key, err := signingkey.Decode(file.content, passphrase)
+	key, err := signingkey.Decode(file.Content, passphrase)
 	if err == nil && key.Role != role {
 		return nil, signingkey.ErrNotKey
 	}
@@ -269,28 +268,28 @@ func (v *visit) broughtKey(role signingkey.Role, passphrase string) (*signingkey
 
 // approveKey shows a colleague's request, or signs it. Its number covers all that it holds, so what
 // is signed is what was shown.
-func (v *visit) approveKey(p *keyPage) error {
-	ring, ctx := v.desk.opts.Keyring, v.r.Context()
-	number, err := act.ReadNumber(v.typed("number"))
+func (v *Visit) approveKey(p *keyPage) error {
+	ring, ctx := v.Keyring, v.R.Context()
+	number, err := act.ReadNumber(v.Typed("number"))
 	if err == nil {
 		p.Change, err = ring.Find(ctx, number)
 	}
 	if err != nil {
-		v.Trouble = v.troubleOf("start.approve.unusable", err)
+		v.Trouble = v.TroubleOf("start.approve.unusable", err)
 	}
 	if err != nil || p.Answer == "find" {
 		return err
 	}
 	var keys []*signingkey.Key
 	if !p.Change.Signed {
-		own, err := ring.Unlock(v.r.PostFormValue("passphrase"))
+		own, err := ring.Unlock(v.R.PostFormValue("passphrase"))
 		if err != nil {
 			return err
 		}
 		keys = append(keys, own)
 	}
-	if _, hasFile := v.uploads["key"]; hasFile || v.typed("code") != "" {
-		spare, err := v.broughtKey(signingkey.Recovery, v.r.PostFormValue("spare"))
+	if v.KeyFile != nil || v.Typed("code") != "" {
+		spare, err := v.broughtKey(signingkey.Recovery, v.R.PostFormValue("spare"))
 		if err != nil {
 			return err
 		}
@@ -298,7 +297,7 @@ func (v *visit) approveKey(p *keyPage) error {
 	}
 	entered, err := p.Change.Approve(ctx, keys...)
 	if entered {
-		v.city(atOnce)
+		v.city = v.ReadCity()
 		p.Change, p.Approved = nil, "start.approve.done"
 	} else if err == nil {
 		p.Change, p.Approved = nil, "start.approve.more"
@@ -309,30 +308,30 @@ func (v *visit) approveKey(p *keyPage) error {
 var errNewPassphrase = errors.New("the passphrase is too short, or was not repeated")
 
 // newPassphrase returns the passphrase that the officer has chosen.
-func (v *visit) newPassphrase() (string, error) {
-	passphrase := v.r.PostFormValue("passphrase")
+func (v *Visit) newPassphrase() (string, error) {
+	passphrase := v.R.PostFormValue("passphrase")
 	tooShort := utf8.RuneCountInString(strings.TrimSpace(passphrase)) < signingkey.MinPassphrase
-	if tooShort || passphrase != v.r.PostFormValue("again") {
+	if tooShort || passphrase != v.R.PostFormValue("again") {
 		return "", errNewPassphrase
 	}
 	return passphrase, nil
 }
 
 // keyTrouble words an error of a form about keys. id is the message for those that have none of their own.
-func (v *visit) keyTrouble(id string, err error) *trouble {
+func (v *Visit) keyTrouble(id string, err error) *frame.Trouble {
 	switch {
 	case err == nil:
 		return nil
 	case errors.Is(err, errNewPassphrase):
-		return &trouble{Text: v.Say("desk.join.passphrase.wrong")}
+		return &frame.Trouble{Text: v.Say("desk.join.passphrase.wrong")}
 	case errors.Is(err, membership.ErrRetirement):
-		return &trouble{Text: v.Say("start.retire.wrong")}
+		return &frame.Trouble{Text: v.Say("start.retire.wrong")}
 	case errors.Is(err, signingkey.ErrPassphrase):
-		return &trouble{Text: v.Say("desk.wrong.passphrase")}
+		return &frame.Trouble{Text: v.Say("desk.wrong.passphrase")}
 	case errors.Is(err, signingkey.ErrSheet), errors.Is(err, signingkey.ErrNotKey):
-		return &trouble{Text: v.Say("start.code.wrong")}
+		return &frame.Trouble{Text: v.Say("start.code.wrong")}
 	}
-	return v.troubleOf(id, v.desk.hinted(err))
+	return v.TroubleOf(id, v.Hinted(err))
 }
 
 // sheetsPage is the data of templates/start-sheet.html.
@@ -346,7 +345,7 @@ type sheetsPage struct {
 
 // showSheets answers the request that held the passphrase. No address leads to this page, and the
 // desk keeps nothing of it.
-func (v *visit) showSheets(p sheetsPage) error {
-	p.Day = v.Day(v.desk.opts.Now()) + v.desk.opts.Now().UTC().Format(" · 15:04 MST") // It tells a new spare key from the old one.
+func (v *Visit) showSheets(p sheetsPage) error {
+	p.Day = v.Day(v.Now()) + v.Now().UTC().Format(" · 15:04 MST") // It tells a new spare key from the old one.
 	return v.show(http.StatusOK, "start-sheet", v.Say("start.sheet"), p)
 }

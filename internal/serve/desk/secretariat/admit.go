@@ -1,4 +1,4 @@
-package desk
+package secretariat
 
 import (
 	"context"
@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // Secretary finds requests to join, and keeps the key that admits cities. That key is named in
@@ -79,19 +80,19 @@ func (p *admitPage) addFacts(l *words.Language) {
 // Missing returns how many more people must sign.
 func (p *admitPage) Missing() int { return max(p.Needed-len(p.Signed), 0) }
 
-// admit finds a request by the number that was heard on the telephone, and signs it. The number
+// Admit finds a request by the number that was heard on the telephone, and signs it. The number
 // covers all that the request holds, so what is signed is what was shown.
-func (v *visit) admit() error {
-	secretary := v.desk.opts.Secretary
+func (v *Visit) Admit() error {
+	secretary := v.Secretary
 	if secretary == nil {
-		return errNotFound
+		return frame.ErrNotFound
 	}
-	v.city(whileWriting)
+	v.Node.ReloadIfOld()
 	if v.Pilot() {
 		return v.invite()
 	}
-	p, status := &admitPage{Typed: v.typed("number")}, http.StatusOK
-	if v.posted() {
+	p, status := &admitPage{Typed: v.Typed("number")}, http.StatusOK
+	if v.Posted() {
 		v.Trouble = v.answerRequest(p)
 	}
 	if v.Trouble != nil {
@@ -101,66 +102,68 @@ func (v *visit) admit() error {
 	return v.show(status, "admit", v.Say("office.admit"), p)
 }
 
-func (v *visit) answerRequest(p *admitPage) *trouble {
+func (v *Visit) answerRequest(p *admitPage) *frame.Trouble {
 	number, err := act.ReadNumber(p.Typed)
 	if err != nil {
-		return &trouble{Text: v.Say("office.admit.malformed")}
+		return &frame.Trouble{Text: v.Say("office.admit.malformed")}
 	}
 	// Closing the page must not stop it between signing and sending. Each call has its own deadline.
-	ctx := context.WithoutCancel(v.r.Context())
-	if p.Admission, err = v.desk.opts.Secretary.Find(ctx, number); err != nil {
-		return v.troubleOf("office.admit.unusable", v.desk.hinted(err))
+	ctx := context.WithoutCancel(v.R.Context())
+	if p.Admission, err = v.Secretary.Find(ctx, number); err != nil {
+		return v.TroubleOf("office.admit.unusable", v.Hinted(err))
 	}
 	p.addFacts(v.Language)
 	switch {
-	case p.Entered || v.typed("answer") != "sign":
+	case p.Entered || v.Typed("answer") != "sign":
 		return nil
-	case !v.r.PostForm.Has("called"):
-		return &trouble{Text: v.Say("office.admit.caution")}
+	case !v.R.PostForm.Has("called"):
+		return &frame.Trouble{Text: v.Say("office.admit.caution")}
 	}
 	return v.signRequest(ctx, p)
 }
 
-func (v *visit) signRequest(ctx context.Context, p *admitPage) *trouble {
+func (v *Visit) signRequest(ctx context.Context, p *admitPage) *frame.Trouble {
 	key, brought, err := v.admissionKey()
 	isKey := func(k ed25519.PublicKey) bool { return k.Equal(ed25519.PublicKey(key.Public())) }
 	switch {
 	case errors.Is(err, signingkey.ErrPassphrase):
-		return &trouble{Text: v.Say("desk.wrong.passphrase")}
-	case errors.Is(err, ErrNoKey):
-		return &trouble{Text: v.Say("office.admit.key.hint")}
+		return &frame.Trouble{Text: v.Say("desk.wrong.passphrase")}
+	case errors.Is(err, errNoKey):
+		return &frame.Trouble{Text: v.Say("office.admit.key.hint")}
 	case errors.Is(err, signingkey.ErrNotKey), err == nil && !slices.ContainsFunc(p.Keys, isKey):
-		return &trouble{Text: v.Say("office.admit.key.wrong")}
+		return &frame.Trouble{Text: v.Say("office.admit.key.wrong")}
 	case err != nil:
-		return v.troubleOf("desk.error.key", err)
+		return v.TroubleOf("desk.error.key", err)
 	case slices.ContainsFunc(p.Signed, isKey) && p.Missing() > 0:
-		return &trouble{Text: v.Say("office.admit.twice")}
+		return &frame.Trouble{Text: v.Say("office.admit.twice")}
 	}
-	if brought != nil && v.r.PostForm.Has("keep") {
-		if err := v.desk.opts.Secretary.Keep(brought); err != nil {
-			return v.troubleOf("desk.error.key", err)
+	if brought != nil && v.R.PostForm.Has("keep") {
+		if err := v.Secretary.Keep(brought); err != nil {
+			return v.TroubleOf("desk.error.key", err)
 		}
 	}
 	// After an error the request may be entered all the same, if only the witnesses were slow.
 	if p.Entered, err = p.Sign(ctx, key); err != nil && !p.Entered {
-		return v.troubleOf("desk.error.again", v.desk.hinted(err))
+		return v.TroubleOf("desk.error.again", v.Hinted(err))
 	}
 	p.Signed, p.HasSigned = append(p.Signed, key.Public()), true
 	return nil
 }
 
+var errNoKey = errors.New("this computer has no key for admissions")
+
 // admissionKey returns the key of the form's file with its content, or else the one that is kept.
-func (v *visit) admissionKey() (key *signingkey.Key, brought []byte, err error) {
-	secretary, passphrase := v.desk.opts.Secretary, v.r.PostFormValue("passphrase")
-	file, isBrought := v.uploads["key"]
+func (v *Visit) admissionKey() (key *signingkey.Key, brought []byte, err error) {
+	secretary, passphrase := v.Secretary, v.R.PostFormValue("passphrase")
+	file := v.KeyFile
 	switch {
-	case isBrought && file.err != nil:
-		return nil, nil, file.err
-	case isBrought:
-		key, err = signingkey.Decode(file.content, passphrase)
-		return key, file.content, err
+	case file != nil && file.Err != nil:
+		return nil, nil, file.Err
+	case file != nil:
+		key, err = signingkey.Decode(file.Content, passphrase)
+		return key, file.Content, err
 	case !secretary.HasKey():
-		return nil, nil, ErrNoKey
+		return nil, nil, errNoKey
 	}
 	key, err = secretary.Unlock(passphrase)
 	return key, nil, err

@@ -1,4 +1,4 @@
-package desk
+package secretariat
 
 import (
 	"cmp"
@@ -11,8 +11,9 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
-	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // scorecardPage is the data of templates/scorecard.html.
@@ -27,25 +28,25 @@ type scorecardPage struct {
 }
 
 type scoreRow struct {
-	link
+	words.Link
 	Rank   int
 	Scores []words.Phrase // by Columns; none if the city has no score
 	Why    words.Phrase   // it has no rank
 }
 
-// scorecard counts the scores of a day that is over. Its form drafts them, if they are still those
+// Scorecard counts the scores of a day that is over. Its form drafts them, if they are still those
 // that were shown.
-func (v *visit) scorecard() error {
+func (v *Visit) Scorecard() error {
 	p := &scorecardPage{Latest: rulebook.AddDays(v.today(), -1)}
-	p.Day = cmp.Or(strings.TrimSpace(v.r.URL.Query().Get("day")), p.Latest)
+	p.Day = cmp.Or(strings.TrimSpace(v.R.URL.Query().Get("day")), p.Latest)
 	show := func(status int) error { return v.show(status, "scorecard", v.Say("office.scores"), p) }
 	if !rulebook.IsDay(p.Day) || p.Day > p.Latest {
-		v.Trouble = &trouble{Text: v.Say("office.scores.past", "example", p.Latest)}
+		v.Trouble = &frame.Trouble{Text: v.Say("office.scores.past", "example", p.Latest)}
 		return show(http.StatusUnprocessableEntity)
 	}
 	var report *rulebook.Report
 	var founded bool
-	err := v.inRegister("", func(ctx context.Context, r *finding.Register) (err error) {
+	err := v.Register.Read("", func(ctx context.Context, r *finding.Register) (err error) {
 		if founded, err = r.Index.HadMembers(ctx, p.Day); err == nil {
 			report, err = r.Judge.Report(ctx, p.Day, 0)
 		}
@@ -58,42 +59,42 @@ func (v *visit) scorecard() error {
 		p.Rows = nil
 	}
 	switch {
-	case !v.posted() || p.Same || p.Rows == nil:
+	case !v.Posted() || p.Same || p.Rows == nil:
 		return show(http.StatusOK)
-	case v.r.PostFormValue("seal") != p.Hash:
-		v.Trouble = &trouble{Text: v.Say("desk.error.changed")}
+	case v.R.PostFormValue("seal") != p.Hash:
+		v.Trouble = &frame.Trouble{Text: v.Say("desk.error.changed")}
 		return show(http.StatusConflict)
 	}
 	d, table := finding.Scorecard(report)
-	name := v.unpublishedName("scores-" + p.Day)
-	if !v.desk.folder().IsPending(name) { // What is signed already needs its own table.
-		if err := v.desk.folder().Write(d.Files[0].Name, table); err != nil {
+	name := v.Drafts.UnpublishedName("scores-" + p.Day)
+	if !v.Drafts.Folder.IsPending(name) { // What is signed already needs its own table.
+		if err := v.Drafts.Folder.Write(d.Files[0].Name, table); err != nil {
 			return err
 		}
 	}
-	return v.offerDrafts(name, d)
+	return v.Drafts.Offer(name, d)
 }
 
-func (v *visit) describeScores(p *scorecardPage, report *rulebook.Report) {
+func (v *Visit) describeScores(p *scorecardPage, report *rulebook.Report) {
 	p.Hash = report.Hash()
 	for principle := range rulebook.Principles + 1 {
 		p.Columns = append(p.Columns, report.Book.SayColumn(v.Language, principle))
 	}
 	var unchecked []words.Phrase
 	places := report.Scorecard(0)
-	if len(v.gaps) > 0 { // A rank would blame a city for what this computer could not read.
+	if len(v.Gaps) > 0 { // A rank would blame a city for what this computer could not read.
 		slices.SortFunc(places, func(a, b rulebook.Place) int { return strings.Compare(a.City, b.City) })
 	}
 	for _, place := range places {
 		p.Rows = append(p.Rows, v.scoreRow(report, place))
 		if report.Unchecked(place.Account) {
-			unchecked = append(unchecked, v.memberName(place.City))
+			unchecked = append(unchecked, v.Register.MemberName(place.City))
 		}
 	}
 	if unchecked != nil {
 		p.Unchecked = v.Say("duties.unchecked", "cities", v.List(unchecked...))
 	}
-	for _, r := range v.desk.known.records {
+	for _, r := range v.Node.Records() {
 		if sum := publishedScores(r, p.Day); sum != "" {
 			p.Same, p.Other = p.Same || sum == p.Hash, p.Other || sum != p.Hash
 		}
@@ -101,28 +102,28 @@ func (v *visit) describeScores(p *scorecardPage, report *rulebook.Report) {
 }
 
 // publishedScores returns the hash of a record that is a standing scorecard of a day, or "".
-func publishedScores(r interview.Record, day string) string {
+func publishedScores(r publication.Published, day string) string {
 	if f := r.Body.GetFinding(); r.Stands() && f.GetAsOf() == day {
 		return hex.EncodeToString(f.GetScorecardSha256())
 	}
 	return ""
 }
 
-// whyScore returns the public page that shows each rule's part in a city's score.
-func (v *visit) whyScore(city, day string) string {
-	return v.Public("/scores?" + url.Values{"city": {city}, "as_of": {day}}.Encode())
+// WhyScore returns the path of the public page that shows each rule's part in a city's score.
+func WhyScore(city, day string) string {
+	return "/scores?" + url.Values{"city": {city}, "as_of": {day}}.Encode()
 }
 
-func (v *visit) scoreRow(report *rulebook.Report, place rulebook.Place) scoreRow {
-	row := scoreRow{link: link{v.memberName(place.City), v.whyScore(place.City, report.Day)}}
-	if len(v.gaps) == 0 {
+func (v *Visit) scoreRow(report *rulebook.Report, place rulebook.Place) scoreRow {
+	row := scoreRow{Link: words.Link{Text: v.Register.MemberName(place.City), Href: v.Public(WhyScore(place.City, report.Day))}}
+	if len(v.Gaps) == 0 {
 		row.Rank = place.Rank
 	}
-	if v.isUnsure(place.City) {
+	if v.IsUnsure(place.City) {
 		row.Why = v.Say("office.gaps.row")
 		return row
 	}
-	if id := "duties.unranked." + place.Unranked; v.Has(id) && (place.Unranked != rulebook.SilentLog || len(v.gaps) == 0) {
+	if id := "duties.unranked." + place.Unranked; v.Has(id) && (place.Unranked != rulebook.SilentLog || len(v.Gaps) == 0) {
 		row.Why = v.Say("duties.not_ranked", "why", v.Say(id))
 	} else if place.Unranked != "" {
 		row.Why = v.Say("duties.unranked")

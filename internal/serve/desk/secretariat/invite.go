@@ -1,0 +1,60 @@
+package secretariat
+
+import (
+	"errors"
+	"net/http"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
+)
+
+// invitePage is the data of templates/invite.html.
+type invitePage struct {
+	client.InviteRequest
+	Signing *frame.Signing
+	Made    *client.Link
+}
+
+// Groups returns the pilot's fingerprint as the officer will see it.
+func (p *invitePage) Groups() []string { return frame.Groups(p.Made.Fingerprint) }
+
+// invite takes the place of Admit in a pilot: it adds a city, and shows the link for its officer.
+func (v *Visit) invite() error {
+	p, status := &invitePage{Signing: v.Node.Signing("")}, http.StatusOK
+	if v.Posted() && p.Signing != nil {
+		if v.Trouble = v.makeLink(p); v.Trouble != nil {
+			p.Made, status = nil, http.StatusUnprocessableEntity
+		}
+	}
+	return v.show(status, "invite", v.Say("office.admit"), p)
+}
+
+func (v *Visit) makeLink(p *invitePage) *frame.Trouble {
+	p.City, p.Replace = v.Typed("city"), v.Typed("replace") != ""
+	p.Remind, p.Language = strings.Fields(strings.ReplaceAll(v.Typed("remind"), ",", " ")), v.Typed("language")
+	if declaration.CheckMemberID(p.City) != nil {
+		return &frame.Trouble{Text: v.Say("invite.id.hint")}
+	}
+	err := v.Node.InOffice(v.R.Context(), func(o *office.Office) error {
+		pilot, err := o.Web()
+		if err == nil {
+			p.Log, p.At = o.Node.Known().Origin, o.Now()
+			p.Made, err = client.Invite(v.R.Context(), pilot, p.InviteRequest, o.Key.Signer())
+		}
+		return err
+	})
+	if refused, ok := errors.AsType[*client.RefusedError](err); ok && v.Has("invite.refused."+refused.Reason) {
+		return &frame.Trouble{Text: v.Say("invite.refused." + refused.Reason)}
+	}
+	switch {
+	case errors.Is(err, signingkey.ErrPassphrase):
+		return &frame.Trouble{Text: v.Say("desk.wrong.passphrase")}
+	case err != nil:
+		return v.TroubleOf("invite.failed", err)
+	}
+	return nil
+}

@@ -86,17 +86,31 @@ func (o Offline) Append(ctx context.Context, b, file []byte) error {
 
 // Unsign makes a backup's data fit for a new origin, and returns the last head that the old one signed.
 func (o Offline) Unsign(ctx context.Context) (note []byte, err error) {
-	note, unread := o.l.storedNote()
+	note, err = o.l.storedNote()
+	if err != nil {
+		return nil, err
+	}
 	marked, err := o.l.bodies.AllErased(ctx)
+	if err != nil {
+		return nil, err
+	}
 	size, _ := o.Head()
 	for sum, notice := range marked {
 		if notice >= size {
-			err = errors.Join(err, o.l.bodies.Erase(sum, noticeLost))
+			if err := o.l.bodies.Erase(sum, noticeLost); err != nil {
+				return nil, err
+			}
 		}
 	}
 	b := o.l.db.NewBatch()
 	defer b.Close() // its error is Commit's
-	return note, errors.Join(unread, err, b.Delete(metaSigned, nil), b.Delete(metaFinal, nil), o.l.db.Commit(b))
+	if err := b.Delete(metaSigned, nil); err != nil {
+		return nil, err
+	}
+	if err := b.Delete(metaFinal, nil); err != nil {
+		return nil, err
+	}
+	return note, o.l.db.Commit(b)
 }
 
 // Settle makes the live records, and erases bodies, so that the door refuses them too. A notice of

@@ -257,8 +257,11 @@ func (r *refill) attachments() error {
 			return err
 		}
 		here, err := r.l.bodies.HasAttachment(u.Attachment)
-		if err != nil || here { // A backup may have it as an upload that no record named then.
-			return errors.Join(err, r.l.db.Note(unnamedKey(u.Attachment[:]), nil))
+		if err != nil {
+			return err
+		}
+		if here { // A backup may have it as an upload that no record named then.
+			return r.l.db.Note(unnamedKey(u.Attachment[:]), nil)
 		}
 		data, err := r.from.Attachment(u.Attachment)
 		if err != nil {

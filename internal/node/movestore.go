@@ -42,12 +42,21 @@ func MoveToStore(ctx context.Context, cfg *config.Config, progress func(done, to
 		moving.Members, logs[origin] = append(moving.Members, m), &shared{Writer: w, state: map[string][]byte{}}
 	}
 	heads, err := reconcile(ctx, &moving, logs, progress, logger)
-	for i := 0; err == nil && i < len(heads); i++ {
-		if err = errors.Join(folder.SetMachine(moving.Members[i], machine), folder.SetWriter(moving.Members[i], cfg.Now())); err == nil {
-			err = logs[heads[i].Origin].Finish(ctx)
+	if err != nil {
+		return heads, err
+	}
+	for i, head := range heads {
+		if err := folder.SetMachine(moving.Members[i], machine); err != nil {
+			return heads, err
+		}
+		if err := folder.SetWriter(moving.Members[i], cfg.Now()); err != nil {
+			return heads, err
+		}
+		if err := logs[head.Origin].Finish(ctx); err != nil {
+			return heads, err
 		}
 	}
-	return heads, err
+	return heads, nil
 }
 
 // isInStore reports whether a log has been moved. It returns an error if the disk and the store

@@ -2,7 +2,6 @@ package office
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"crypto/ed25519"
 	"crypto/sha256"
@@ -59,7 +58,10 @@ func (o *Office) resend(ctx context.Context, dir string, batch []*Lost, sent *Re
 	out, err := o.Node.Publish(ctx, subs)
 	for i := 0; out != nil && i < len(out.Placed); i++ {
 		b, unsaved := out.Placed[i].Receipt().Format()
-		if unsaved = cmp.Or(unsaved, batch[i].setAside()); unsaved == nil {
+		if unsaved == nil {
+			unsaved = batch[i].setAside()
+		}
+		if unsaved == nil {
 			unsaved = writePublic(batch[i].File, b)
 		}
 		err, sent.Files = errors.Join(err, unsaved), append(sent.Files, batch[i].File)

@@ -2,7 +2,6 @@ package check
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -39,8 +38,10 @@ func (g *graph) add(t thing) error {
 	if !g.started {
 		before, g.started = ldContext, true
 	}
-	_, err := io.WriteString(g.w, before)
-	return errors.Join(err, term.PrintJSONLine(g.w, t))
+	if _, err := io.WriteString(g.w, before); err != nil {
+		return err
+	}
+	return term.PrintJSONLine(g.w, t)
 }
 
 // siteOf returns the address of a city's pages, below which its records have their lasting addresses.

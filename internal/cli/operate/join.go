@@ -65,7 +65,10 @@ func (j *joinFlags) invite(ctx context.Context, a *app.App, file string) error {
 		return err
 	}
 	m := cfg.Members[0]
-	if err := errors.Join(j.writeRoot(m.Root), sayInvitation(a, cfg, m)); err != nil {
+	if err := j.writeRoot(m.Root); err != nil {
+		return err
+	}
+	if err := sayInvitation(a, cfg, m); err != nil {
 		return err
 	}
 	if j.noStart {
@@ -93,8 +96,11 @@ func (j *joinFlags) awaitFounding(ctx context.Context, a *app.App, m config.Memb
 		case <-time.After(time.Second):
 		}
 		err := j.fetchRoot(ctx, a, m.Join)
-		if code, _ := app.Explain(err); err == nil || code != app.ExitUnknown {
-			return errors.Join(err, j.writeRoot(m.Root))
+		if err == nil {
+			return j.writeRoot(m.Root)
+		}
+		if code, _ := app.Explain(err); code != app.ExitUnknown {
+			return err
 		}
 	}
 }

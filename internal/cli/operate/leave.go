@@ -99,7 +99,10 @@ func (l *leaveFlags) run(ctx context.Context, a *app.App, city string) error {
 			return err
 		}
 	}
-	if err := errors.Join(departure.Write(trust, a.Now()), l.writeRoot(departure.Config.Members[0].Root)); err != nil {
+	if err := departure.Write(trust, a.Now()); err != nil {
+		return err
+	}
+	if err := l.writeRoot(departure.Config.Members[0].Root); err != nil {
 		return err
 	}
 	if err := pilot.Release(ctx, cfg, city); err != nil {

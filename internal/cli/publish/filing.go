@@ -216,7 +216,10 @@ func (r *filer) write(ctx context.Context, f *filing.Filing, output string) erro
 	}
 	defer func() { _ = os.RemoveAll(dir) }()
 	page := filepath.Join(dir, "filing.html")
-	if err := cmp.Or(f.Write(&b, filing.HTML), app.WriteFile(page, b.Bytes())); err != nil {
+	if err := f.Write(&b, filing.HTML); err != nil {
+		return err
+	}
+	if err := app.WriteFile(page, b.Bytes()); err != nil {
 		return err
 	}
 	if err := app.PrintPDF(ctx, page, r.out); err != nil {

@@ -76,5 +76,8 @@ func writeNew(out, text string) error {
 		return err
 	}
 	_, err = f.WriteString(schemaLine + text)
-	return errors.Join(err, f.Close(), writeSchemaBeside(out))
+	if err := errors.Join(err, f.Close()); err != nil {
+		return err
+	}
+	return writeSchemaBeside(out)
 }

@@ -208,10 +208,13 @@ func Restore(ctx context.Context, m config.Member, dir string, opts RestoreOptio
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("restoring: %w", err), os.RemoveAll(tmp))
 	}
-	if err = ctx.Err(); err == nil {
-		err = errors.Join(removeEmpty(m.Data), os.Rename(tmp, m.Data))
+	if err := ctx.Err(); err != nil {
+		return nil, fmt.Errorf("restoring: %w", err)
 	}
-	if err != nil {
+	if err := removeEmpty(m.Data); err != nil {
+		return nil, fmt.Errorf("restoring: %w", err)
+	}
+	if err := os.Rename(tmp, m.Data); err != nil {
 		return nil, fmt.Errorf("restoring: %w", err)
 	}
 	// It stays, because it may be all that is left.

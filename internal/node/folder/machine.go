@@ -45,7 +45,13 @@ func SetMachine(m config.Member, name string) error {
 
 // RemoveMachine marks the log as being on this disk alone.
 func RemoveMachine(m config.Member) error {
-	return errors.Join(os.Remove(filepath.Join(m.State, machineFile)), os.RemoveAll(filepath.Join(m.State, writerFile)), durable.SyncDir(m.State))
+	if err := os.Remove(filepath.Join(m.State, machineFile)); err != nil {
+		return err
+	}
+	if err := os.RemoveAll(filepath.Join(m.State, writerFile)); err != nil {
+		return err
+	}
+	return durable.SyncDir(m.State)
 }
 
 // SetWriter records since when this machine is the log's writer.

@@ -218,7 +218,10 @@ func (o *Options) make(own config.Member, name, home string, others []neighbour)
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(durable.WriteFile(filepath.Join(node.Dir, "root.json"), file, 0o600), invite(draft, "node", o.Now)); err != nil {
+	if err := durable.WriteFile(filepath.Join(node.Dir, "root.json"), file, 0o600); err != nil {
+		return err
+	}
+	if err := invite(draft, "node", o.Now); err != nil {
 		return err
 	}
 	if o.AddUser != nil { // The service's StateDirectory gives the folder to this user when it starts.

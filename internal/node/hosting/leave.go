@@ -83,5 +83,11 @@ func (d *Departure) Write(trust *receipt.Trust, now time.Time) error {
 			return err
 		}
 	}
-	return errors.Join(folder.WriteTrust(m.Trust, trust), invite(filepath.Dir(d.File), ".", now), durable.WriteFile(d.File, d.text, 0o600))
+	if err := folder.WriteTrust(m.Trust, trust); err != nil {
+		return err
+	}
+	if err := invite(filepath.Dir(d.File), ".", now); err != nil {
+		return err
+	}
+	return durable.WriteFile(d.File, d.text, 0o600)
 }

@@ -69,7 +69,10 @@ func MakePilotCity(pilot *config.Config, req client.InviteRequest) error {
 	if err := invite(draft, ".", req.At); err != nil {
 		return err
 	}
-	return errors.Join(os.Rename(draft, filepath.Join(pilot.Cities, req.City)), durable.SyncDir(pilot.Cities))
+	if err := os.Rename(draft, filepath.Join(pilot.Cities, req.City)); err != nil {
+		return err
+	}
+	return durable.SyncDir(pilot.Cities)
 }
 
 // replaceInvitation takes each request once, so that a copy of it neither learns nor revives a link.

@@ -3,7 +3,6 @@ package rescue
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -104,15 +103,24 @@ func (c *council) keepVersions(cfg *config.Config) error {
 func (c *council) handOut(cfg *config.Config) error {
 	dir := pilot.Workspace(filepath.Dir(cfg.Cities))
 	newest, _ := c.roster.Root().Format() // It has been parsed.
-	return errors.Join(c.writeVersions(dir, "root.%d.json"), c.writeVersions(filepath.Dir(cfg.Members[0].Root), "root.%d.json"),
-		durable.WriteFile(filepath.Join(dir, "root.json"), newest, 0o644))
+	if err := c.writeVersions(dir, "root.%d.json"); err != nil {
+		return err
+	}
+	if err := c.writeVersions(filepath.Dir(cfg.Members[0].Root), "root.%d.json"); err != nil {
+		return err
+	}
+	return durable.WriteFile(filepath.Join(dir, "root.json"), newest, 0o644)
 }
 
 func (c *council) writeVersions(dir, pattern string) error {
-	err := os.MkdirAll(dir, 0o700)
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
 	for _, v := range c.roster.Roots() {
 		b, _ := v.Format() // It has been parsed.
-		err = errors.Join(err, durable.WriteFile(filepath.Join(dir, fmt.Sprintf(pattern, v.Version)), b, 0o644))
+		if err := durable.WriteFile(filepath.Join(dir, fmt.Sprintf(pattern, v.Version)), b, 0o644); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }

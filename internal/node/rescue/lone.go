@@ -141,5 +141,11 @@ func orNil(v *receipt.Verdict, err error) *receipt.Verdict {
 }
 
 func putInPlace(from, to string) error {
-	return errors.Join(os.RemoveAll(to), os.Rename(from, to), durable.SyncDir(filepath.Dir(to)))
+	if err := os.RemoveAll(to); err != nil {
+		return err
+	}
+	if err := os.Rename(from, to); err != nil {
+		return err
+	}
+	return durable.SyncDir(filepath.Dir(to))
 }

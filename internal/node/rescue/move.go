@@ -53,7 +53,10 @@ func Move(ctx context.Context, o Options) (_ *root.Root, err error) {
 		if size < max(signed.Size, 2) {
 			return errors.New("the registry's data are not whole: run the pilot until it is ready, and try again")
 		}
-		if err := errors.Join(registry.Replay(ctx, c.roster, data, checkpoint.Checkpoint{Size: size, Root: hash}), c.convene(cfg)); err != nil {
+		if err := registry.Replay(ctx, c.roster, data, checkpoint.Checkpoint{Size: size, Root: hash}); err != nil {
+			return err
+		}
+		if err := c.convene(cfg); err != nil {
 			return err
 		}
 		if err := c.announce(); err != nil {

@@ -352,18 +352,26 @@ func (r *pilotRestore) retire(l *restoredLog) error {
 // sortFolders hides the folders of cities that are no members, and leaves those to themselves that have
 // joined an alliance.
 func (r *pilotRestore) sortFolders() error {
-	err := os.MkdirAll(r.cfg.Cities, 0o700)
-	folders, _, unread := r.cfg.CityFolders()
+	if err := os.MkdirAll(r.cfg.Cities, 0o700); err != nil {
+		return err
+	}
+	folders, _, err := r.cfg.CityFolders()
+	if err != nil {
+		return err
+	}
 	for _, dir := range folders {
 		id := filepath.Base(dir)
 		if m := r.roster.Member(id); m == nil {
 			r.out.Uninvited = append(r.out.Uninvited, id)
-			err = errors.Join(err, os.Rename(dir, filepath.Join(r.cfg.Cities, "."+id+"-"+r.unique)))
+			err = os.Rename(dir, filepath.Join(r.cfg.Cities, "."+id+"-"+r.unique))
 		} else if m.Left {
-			err = errors.Join(err, durable.WriteFile(filepath.Join(dir, config.LeftMark), nil, 0o600))
+			err = durable.WriteFile(filepath.Join(dir, config.LeftMark), nil, 0o600)
+		}
+		if err != nil {
+			return err
 		}
 	}
-	return errors.Join(err, unread)
+	return nil
 }
 
 func (r *pilotRestore) install() error {
@@ -381,11 +389,17 @@ func (r *pilotRestore) install() error {
 		if l.member == nil {
 			place = 1
 		}
-		if err := errors.Join(putInPlace(l.data, own.Members[place].Data), l.install(l.file, place, own.Members[place])); err != nil {
+		if err := putInPlace(l.data, own.Members[place].Data); err != nil {
+			return err
+		}
+		if err := l.install(l.file, place, own.Members[place]); err != nil {
 			return err
 		}
 	}
-	return errors.Join(empty(r.cfg.Members[0].Mirror), r.keepVersions(r.cfg))
+	if err := empty(r.cfg.Members[0].Mirror); err != nil {
+		return err
+	}
+	return r.keepVersions(r.cfg)
 }
 
 // keepCopies gives the new mirror the logs that no node of the pilot serves, so that they are still audited.
@@ -409,12 +423,18 @@ func (r *pilotRestore) keepCopies(ctx context.Context) (err error) {
 	defer func() { err = errors.Join(err, opts.Store.Close()) }()
 	for _, s := range r.kept {
 		opts.Logs = s
-		m, unmade := mirror.New(opts)
-		log, err := opts.Store.Log(sha256.Sum256([]byte(s.Origins()[0])))
-		if err = errors.Join(unmade, err); err == nil {
-			err = errors.Join(m.Follow(ctx, s.Origins()[0]), log.SetFinal(s.note))
-		}
+		m, err := mirror.New(opts)
 		if err != nil {
+			return err
+		}
+		log, err := opts.Store.Log(sha256.Sum256([]byte(s.Origins()[0])))
+		if err != nil {
+			return err
+		}
+		if err := m.Follow(ctx, s.Origins()[0]); err != nil {
+			return err
+		}
+		if err := log.SetFinal(s.note); err != nil {
 			return err
 		}
 	}

@@ -69,6 +69,9 @@ func (o Options) carryErasures(ctx context.Context, data ledger.Offline, city st
 		e := p.Statement.Erasure(p.Body)
 		isThere, err1 := data.Has(p.Leaf)
 		hasText, err2 := data.Has(e.Leaf)
+		if err := errors.Join(err1, err2); err != nil {
+			return 0, 0, err
+		}
 		signed, err := declaration.ParseSigned(p.notice.Statement)
 		_, unread := data.File(ctx, p.Statement.BodySHA256) // A notice that was sent again has the same body.
 		switch size, _ := data.Head(); {
@@ -82,7 +85,7 @@ func (o Options) carryErasures(ctx context.Context, data ledger.Offline, city st
 			o.User.Warn(profile.Warning{Code: "notice-lost", Text: fmt.Sprintf("the text that %s/%s erased is left out, but the backup does not know that notice's key or log. "+
 				"No audit of %[1]s passes until its officer has run cityproof resend with that receipt.", city, p.Statement.Subject)})
 		}
-		if err := errors.Join(err, err1, err2); err != nil {
+		if err != nil {
 			return 0, 0, err
 		}
 	}

@@ -91,7 +91,10 @@ func (o Options) whileMarked(command string, steps ...func() error) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(os.Remove(config.Mark(o.File)), durable.SyncDir(filepath.Dir(o.File)))
+	if err := os.Remove(config.Mark(o.File)); err != nil {
+		return err
+	}
+	return durable.SyncDir(filepath.Dir(o.File))
 }
 
 // lossSince returns the period in whole minutes. It begins a little before the backup, whose heads lack
@@ -175,13 +178,18 @@ func (s *successor) install(file string, place int, m config.Member) error {
 	if err != nil {
 		return err
 	}
+	if err := errors.Join(state.MadeFor(s.keys[0]), state.Close()); err != nil {
+		return err
+	}
 	at := fmt.Sprintf("members.%d.", place)
 	settings := map[string]any{at + "origin": s.origin, at + "log_name": nil, at + "keys.next_log_ed25519": nil, at + "keys.next_log_mldsa44": nil}
 	if s.trust != nil {
 		s.trust.Origin, s.trust.Log, settings[at+"first_number"] = s.origin, s.verifiers(), s.first
-		err = folder.WriteTrust(m.Trust, s.trust)
+		if err := folder.WriteTrust(m.Trust, s.trust); err != nil {
+			return err
+		}
 	}
-	return errors.Join(err, state.MadeFor(s.keys[0]), state.Close(), config.Edit(file, settings))
+	return config.Edit(file, settings)
 }
 
 // empty removes what a folder holds. The folder itself may be a disk's mount point.

@@ -56,7 +56,10 @@ func CopyTried(from, to workspace.Folder) error {
 		case to.Exists(file):
 			return fmt.Errorf("%s has your choices from a trial, and %s has others: remove the one that should not count", from.Path(file), to.Path(file))
 		}
-		if err := cmp.Or(os.MkdirAll(string(to), 0o750), to.Write(file, text)); err != nil {
+		if err := os.MkdirAll(string(to), 0o750); err != nil {
+			return err
+		}
+		if err := to.Write(file, text); err != nil {
 			return err
 		}
 	}

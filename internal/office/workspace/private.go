@@ -68,7 +68,10 @@ func (f Folder) WritePrivate(p update.PrivateFile, language string) error {
 	if len(p.Drafts) > draft.MaxDocuments || len(text) > draft.MaxSource {
 		return fmt.Errorf("the private rows don't fit into %s: bring the table in parts", file)
 	}
-	if err := cmp.Or(err, f.SetFilingsOnly(p.Name, true)); err != nil {
+	if err != nil {
+		return err
+	}
+	if err := f.SetFilingsOnly(p.Name, true); err != nil {
 		return err
 	}
 	old, _ := f.ReadFile(file) // It may be new.

@@ -77,8 +77,11 @@ func EraseNow(ctx context.Context, log *mirrorstore.Log, member *roster.Member) 
 	size, _ := log.Head()
 	j := newJudge(log, member, size, &rulings{})
 	notices, err := log.Notices(nil)
+	if err != nil {
+		return err
+	}
 	notices = slices.DeleteFunc(notices, func(n mirrorstore.Notice) bool { return !j.counts(n) || !j.isFirst(ctx, n) })
-	return errors.Join(err, log.Erase(ctx, j.choose(notices, size, size), attachmentsOf))
+	return log.Erase(ctx, j.choose(notices, size, size), attachmentsOf)
 }
 
 // due returns the notices that need not wait: they are KeepErased old or cite an emergency order, or the body never came.

@@ -58,12 +58,15 @@ func Follow(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoin
 			continue
 		}
 		notices, err := log.Notices(nil)
+		if err != nil {
+			return errors.Join(copying, err)
+		}
 		notices = slices.DeleteFunc(notices, func(n mirrorstore.Notice) bool { return !absent(log, n) })
 		whole := head.Size
 		if copying != nil {
 			whole = 0
 		}
-		return errors.Join(copying, err, log.Erase(ctx, f.judge.choose(notices, head.Size, whole), attachmentsOf))
+		return errors.Join(copying, log.Erase(ctx, f.judge.choose(notices, head.Size, whole), attachmentsOf))
 	}
 }
 

@@ -70,9 +70,14 @@ func (f Folder) Restore(ctx context.Context, file string) (restored []string, er
 	defer unlock()
 	draft := Folder(f.path("restoring"))
 	defer func() { err = errors.Join(err, os.RemoveAll(string(draft))) }()
-	err = os.RemoveAll(string(draft))
+	if err := os.RemoveAll(string(draft)); err != nil {
+		return nil, err
+	}
 	for _, entry := range archive.File {
-		if err := cmp.Or(err, ctx.Err(), draft.unpack(entry)); err != nil {
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+		if err := draft.unpack(entry); err != nil {
 			return nil, fmt.Errorf("unpacking %.200q from %s: %w", entry.Name, file, err)
 		}
 	}
@@ -94,7 +99,14 @@ func (f Folder) unpack(entry *zip.File) error {
 	if err != nil {
 		return err
 	}
+	defer func() { _ = from.Close() }() // only read
 	name = f.path("cities", name)
 	fill := func(w io.Writer) error { _, err := io.Copy(w, from); return err } //nolint:gosec // The operator's own file says its size.
-	return cmp.Or(os.MkdirAll(filepath.Dir(name), 0o700), durable.Replace(name, 0o600, fill), from.Close(), os.Chtimes(name, entry.Modified, entry.Modified))
+	if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
+		return err
+	}
+	if err := durable.Replace(name, 0o600, fill); err != nil {
+		return err
+	}
+	return os.Chtimes(name, entry.Modified, entry.Modified)
 }

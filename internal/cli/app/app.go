@@ -34,6 +34,7 @@ type App struct {
 	Nodes remote.Nodes
 	call  *Call                      // nil until Execute has understood the command line
 	keys  map[string]*signingkey.Key // by file name, so that each passphrase is asked for once
+	root  profile.LastRoot
 }
 
 // ToStderr returns an App for the same command that prints everything to standard error, so that

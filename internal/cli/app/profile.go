@@ -9,7 +9,7 @@ import (
 // Profile returns the user's settings.
 func (a *App) Profile() *profile.Profile {
 	return &profile.Profile{
-		Getenv: a.Getenv, Nodes: &a.Nodes, Now: a.Now, Rand: a.Rand, Warn: a.Warn,
+		Getenv: a.Getenv, Nodes: &a.Nodes, Now: a.Now, Rand: a.Rand, Warn: a.Warn, LastRoot: &a.root,
 		Named: func(flag string) { a.use(flag) }, UsedRoot: a.NotePilot,
 		UsedTrust: func(t *receipt.Trust) {
 			if a.call != nil {

@@ -15,6 +15,8 @@ type Profile struct {
 	Nodes  *remote.Nodes
 	Now    func() time.Time
 	Rand   io.Reader
+	// LastRoot is shared by the profiles of one program.
+	LastRoot *LastRoot
 	// Warn gets what the user should know although the work goes on.
 	Warn func(Warning)
 	// Named hears "root" or "trust" before such a file that the user named is read. The others hear what was read.

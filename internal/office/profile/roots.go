@@ -20,13 +20,22 @@ import (
 
 // ReadRoot parses a root.json file. It does not verify the signatures.
 func ReadRoot(file string) (*root.Root, error) {
+	b, err := readRootFile(file)
+	if err != nil {
+		return nil, err
+	}
+	return parseRoot(file, b)
+}
+
+func readRootFile(file string) ([]byte, error) {
 	b, err := userfile.ReadText(file, root.MaxFile)
 	if errors.As(err, new(*userfile.TooLargeError)) {
 		return nil, office.Refusal.Of(err, "check that this is the right file; docs/limits.md says what to do beyond each limit")
 	}
-	if err != nil {
-		return nil, err
-	}
+	return b, err
+}
+
+func parseRoot(file string, b []byte) (*root.Root, error) {
 	v, err := root.Parse(textfile.Trim(b))
 	if errors.Is(err, root.ErrFormer) {
 		return nil, office.Outage.Of(fmt.Errorf("%s: %w", file, err), "give the city's trust.json with --trust, and no --root. "+
@@ -39,21 +48,20 @@ func ReadRoot(file string) (*root.Root, error) {
 }
 
 // KnownRoot reads and verifies the named root.json or, if file is empty, the saved one. It does not use the
-// network.
+// network. Callers share the result, and must not modify it.
 func (p *Profile) KnownRoot(file string) (*root.Root, error) {
 	if file != "" {
 		p.Named("root")
 	}
-	v, err := ReadRoot(cmp.Or(file, p.ConfigFile("root.json")))
+	v, err := p.LastRoot.read(cmp.Or(file, p.ConfigFile("root.json")))
 	if file == "" && p.noSettings(err) {
 		return nil, office.Misuse.Of(errors.New("which alliance?"), "run cityproof use HOST once, where HOST is any member's node; or give --root root.json")
 	}
 	if errors.Is(err, fs.ErrNotExist) && p.UsesAlliance("", "") {
 		return nil, office.Misuse.Of(err, "leave out --root to use the root.json that cityproof use saved")
 	}
-	if err == nil {
+	if v != nil {
 		p.UsedRoot(v)
-		err = v.Verify()
 	}
 	return v, err
 }

@@ -190,6 +190,7 @@ func Restore(ctx context.Context, m config.Member, dir string, opts RestoreOptio
 	if err = os.RemoveAll(tmp); err != nil {
 		return nil, fmt.Errorf("restoring: %w", err)
 	}
+	defer func() { err = errors.Join(err, os.RemoveAll(tmp)) }() // It may hold erased texts.
 	if err = b.copyOut(tmp); err != nil {
 		return nil, fmt.Errorf("restoring: %w", err)
 	}
@@ -206,7 +207,7 @@ func Restore(ctx context.Context, m config.Member, dir string, opts RestoreOptio
 		}
 	}
 	if err != nil {
-		return nil, errors.Join(fmt.Errorf("restoring: %w", err), os.RemoveAll(tmp))
+		return nil, fmt.Errorf("restoring: %w", err)
 	}
 	if err := ctx.Err(); err != nil {
 		return nil, fmt.Errorf("restoring: %w", err)

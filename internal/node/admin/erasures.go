@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger"
@@ -39,8 +40,8 @@ type laterErasures struct {
 }
 
 // eraseAgain deletes from the copy of a backup what the state, the data that were moved aside and
-// the named paths know to be erased. Only a named path can make it fail, because the rest may be
-// as damaged as whatever made the restore necessary.
+// the named paths know to be erased. Only a named path or the disk of the copy can make it fail,
+// because the rest may be as damaged as whatever made the restore necessary.
 func (out *Restored) eraseAgain(ctx context.Context, m config.Member, data string, named []string, logger *slog.Logger) (err error) {
 	e := &laterErasures{m: m, logger: logger}
 	if e.size, e.root, err = headOf(data, logger); err != nil {
@@ -66,6 +67,9 @@ func (out *Restored) eraseAgain(ctx context.Context, m config.Member, data strin
 	if err == nil {
 		out.Erased, err = ledger.EraseAgain(ctx, db, e.found)
 		err = errors.Join(err, db.Close())
+	}
+	if errors.As(err, new(syscall.Errno)) && !errors.Is(err, fs.ErrNotExist) { // A missing file is the backup's damage.
+		return fmt.Errorf("erasing again: %w", err)
 	}
 	if err != nil {
 		out.Troubles = append(out.Troubles, fmt.Errorf("erasing again: %w", err))

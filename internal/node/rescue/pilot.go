@@ -75,15 +75,7 @@ func restorePilot(ctx context.Context, o Options, cfg *config.Config) (_ *Restor
 	if err != nil {
 		return nil, err
 	}
-	defer func() {
-		if r.store != nil {
-			_ = r.store.Close() // It is a copy.
-		}
-		for _, l := range r.logs {
-			err = errors.Join(err, os.RemoveAll(l.data))
-		}
-		err = errors.Join(err, os.RemoveAll(r.scratch), lock.Close())
-	}()
+	defer func() { err = errors.Join(err, r.removeStaged(), lock.Close()) }()
 	if err := o.checkLost(own.Mirror, own.State); err != nil {
 		return nil, err
 	}
@@ -92,11 +84,49 @@ func restorePilot(ctx context.Context, o Options, cfg *config.Config) (_ *Restor
 			return nil, err
 		}
 	}
-	if err := o.whileMarked(restoring, r.sortFolders, r.install, func() error { return r.keepCopies(ctx) }, func() error { return o.readdress(cfg) }); err != nil {
-		return nil, err
+	err = o.whileMarked(restoring,
+		r.sortFolders,
+		r.install,
+		func() error { return r.keepCopies(ctx) },
+		func() error { return o.readdress(cfg) },
+		r.removeStaged,
+		func() error { return r.handOut(cfg) })
+	if err != nil {
+		return nil, errors.Join(err, r.takeBack())
 	}
 	r.out.IsPilot, r.out.Logs, r.out.Fingerprint = true, len(r.heads.Final), r.roster.Root().ID.String()
-	return &r.out, r.handOut(cfg)
+	return &r.out, nil
+}
+
+// removeStaged removes the copy of the backup, and all that is not in its place.
+func (r *pilotRestore) removeStaged() (err error) {
+	if r.store != nil {
+		_ = r.store.Close() // It is a copy.
+		r.store = nil
+	}
+	for _, l := range r.logs {
+		err = errors.Join(err, os.RemoveAll(l.data))
+	}
+	return errors.Join(err, os.RemoveAll(r.scratch))
+}
+
+// takeBack removes the two versions of root.json that an unfinished restore has handed out. No node
+// has served them, and the next run would build on them and declare the loss twice. The secretariat's
+// root.json may stay, because it counts for nothing without the version before it.
+func (r *pilotRestore) takeBack() (err error) {
+	if config.Unfinished(r.File) != restoring {
+		return nil
+	}
+	versions := r.roster.Roots()
+	for _, v := range versions[len(versions)-2:] {
+		for _, dir := range []string{pilot.Workspace(filepath.Dir(r.cfg.Cities)), filepath.Dir(r.cfg.Members[0].Root)} {
+			file := filepath.Join(dir, fmt.Sprintf("root.%d.json", v.Version))
+			if there, unread := folder.ReadRoot(file); unread == nil && there.Same(v) {
+				err = errors.Join(err, os.Remove(file))
+			}
+		}
+	}
+	return err
 }
 
 // readBackup replays the registry in a copy of the backup, because opening a store changes it.

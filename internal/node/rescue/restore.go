@@ -94,7 +94,11 @@ func (o Options) whileMarked(command string, steps ...func() error) error {
 	if err := os.Remove(config.Mark(o.File)); err != nil {
 		return err
 	}
-	return durable.SyncDir(filepath.Dir(o.File))
+	if err := durable.SyncDir(filepath.Dir(o.File)); err != nil {
+		// Without the mark, a restore that has reported a failure could not be run again.
+		return errors.Join(err, durable.WriteFile(config.Mark(o.File), []byte(command), 0o600))
+	}
+	return nil
 }
 
 // lossSince returns the period in whole minutes. It begins a little before the backup, whose heads lack

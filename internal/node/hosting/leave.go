@@ -78,6 +78,11 @@ func PlanDeparture(pilot *config.Config, city config.Member, secretariat string,
 // its new alliance's.
 func (d *Departure) Write(trust *receipt.Trust, now time.Time) error {
 	m := d.Config.Members[0]
+	if v, err := folder.ReadRoot(m.Root); err == nil && !v.IsPilot() { // An earlier run has fetched it.
+		if err := os.Remove(m.Root); err != nil {
+			return err
+		}
+	}
 	for _, old := range []string{m.Root, filepath.Join(m.State, "root")} {
 		if err := os.Rename(old, old+".pilot"); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err

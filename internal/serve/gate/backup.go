@@ -2,7 +2,6 @@ package gate
 
 import (
 	"archive/zip"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -43,7 +42,7 @@ func (f Folder) Backup(ctx context.Context, file string) (cities []string, err e
 }
 
 // Restore takes from a backup each city that the folder lacks. It changes no other, and none at all
-// if the backup is damaged.
+// if the backup is damaged or a write fails.
 func (f Folder) Restore(ctx context.Context, file string) (restored []string, err error) {
 	archive, err := zip.OpenReader(file)
 	if err != nil {
@@ -69,7 +68,12 @@ func (f Folder) Restore(ctx context.Context, file string) (restored []string, er
 	}
 	defer unlock()
 	draft := Folder(f.path("restoring"))
-	defer func() { err = errors.Join(err, os.RemoveAll(string(draft))) }()
+	defer func() {
+		left := os.RemoveAll(string(draft))
+		if err != nil { // Otherwise it holds no file.
+			err = errors.Join(err, left)
+		}
+	}()
 	if err := os.RemoveAll(string(draft)); err != nil {
 		return nil, err
 	}
@@ -82,12 +86,43 @@ func (f Folder) Restore(ctx context.Context, file string) (restored []string, er
 		}
 	}
 	cities, err := draft.Cities()
+	if err != nil {
+		return nil, err
+	}
 	for _, city := range cities {
-		if _, absent := os.Lstat(f.path("cities", city)); err == nil && errors.Is(absent, fs.ErrNotExist) {
-			restored, err = append(restored, city), os.Rename(draft.path("cities", city), f.path("cities", city))
+		if _, err := os.Lstat(f.path("cities", city)); errors.Is(err, fs.ErrNotExist) {
+			restored = append(restored, city)
+			continue
+		}
+		if err := os.RemoveAll(draft.path("cities", city)); err != nil {
+			return nil, err
 		}
 	}
-	return restored, cmp.Or(err, durable.SyncDir(f.path("cities")))
+	if err := f.takeCities(draft, restored); err != nil {
+		return nil, err
+	}
+	return restored, nil
+}
+
+// takeCities moves all these cities here, or none: the next run would not name the people of one
+// that has stayed.
+func (f Folder) takeCities(from Folder, cities []string) (err error) {
+	var moved []string
+	defer func() {
+		if err == nil {
+			return
+		}
+		for _, city := range moved {
+			err = errors.Join(err, os.Rename(f.path("cities", city), from.path("cities", city)))
+		}
+	}()
+	for _, city := range cities {
+		if err := os.Rename(from.path("cities", city), f.path("cities", city)); err != nil {
+			return err
+		}
+		moved = append(moved, city)
+	}
+	return durable.SyncDir(f.path("cities"))
 }
 
 func (f Folder) unpack(entry *zip.File) error {

@@ -113,7 +113,10 @@ func (d *Desk) shareAccounts(from, to string) error {
 	for _, a := range all {
 		a.Split = true
 	}
-	return errors.Join(d.writeAccounts(to, all), d.writeAccounts(from, all))
+	if err := d.writeAccounts(to, all); err != nil {
+		return err
+	}
+	return d.writeAccounts(from, all)
 }
 
 // accountView is the data of the template "account".

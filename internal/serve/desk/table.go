@@ -3,7 +3,6 @@ package desk
 import (
 	"cmp"
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"html/template"
 	"net/http"
@@ -385,7 +384,10 @@ func (f *file) splitOff(suffix, page string, moves func(row int) bool) error {
 	to := f
 	if moved != nil && rest != nil { // The new file comes first: a crash then leaves rows twice, and loses none.
 		to = &file{visit: f.visit, name: f.freeName(f.city(whileWriting), f.name+suffix), rows: moved}
-		if err := errors.Join(f.desk.shareAccounts(f.name, to.name), f.desk.folder().SetFilingsOnly(to.name, f.IsFilingsOnly())); err != nil {
+		if err := f.desk.shareAccounts(f.name, to.name); err != nil {
+			return err
+		}
+		if err := f.desk.folder().SetFilingsOnly(to.name, f.IsFilingsOnly()); err != nil {
 			return err
 		}
 		if err := to.save(); err != nil {

@@ -43,7 +43,10 @@ func (v *visit) try() error {
 func (p *columnsPage) showTrial() error {
 	d := p.desk
 	_, out, err := p.sheet.Try()
-	if err = cmp.Or(err, p.sheet.SaveTried()); err != nil {
+	if err != nil {
+		return err
+	}
+	if err := p.sheet.SaveTried(); err != nil {
 		return err
 	}
 	site, err := trial.Open(p.R.Context(), []*office.Source{office.Shown(p.sheet.Name, nil, out.New)},

@@ -42,7 +42,9 @@ func (f Folder) write(value any, parts ...string) error {
 
 // lock waits for the lock with a name, such as a city's id.
 func (f Folder) lock(ctx context.Context, name string) (unlock func(), _ error) {
-	_ = os.Mkdir(f.path("locks"), 0o700) // Opening reports it.
+	if err := os.Mkdir(f.path("locks"), 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
+		return nil, err
+	}
 	return lockAny(ctx, f.path("locks", name))
 }
 

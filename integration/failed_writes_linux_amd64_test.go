@@ -80,9 +80,6 @@ func (s *writeSweep) choose(all []diskWrite) (chosen []diskWrite) {
 	}
 	named := regexp.MustCompile(pattern)
 	for i, w := range all {
-		if w.call == "remove" && strings.HasSuffix(w.path, ".sst") {
-			continue // pebbledb's Purge takes such a table for a reader's, and waits until it is interrupted.
-		}
 		isSample := *failWrites == "" && s.stride > 0 && i%s.stride == 0
 		if isSample || named.MatchString(w.String()) {
 			chosen = append(chosen, w)
@@ -218,7 +215,7 @@ func TestFailedWriteInALoneRestoreAfterALoss(t *testing.T) {
 	p.must(0, "rm", "-r", "node/data")
 	s := &writeSweep{place: p, folder: p.nodeDir, program: cityproofNode, args: []string{"restore", "saved", "--config", p.config, "--after-loss"}}
 	s.stride = testenv.PickDeep(23, 7)
-	s.always = `^rename 1 of (data|trust.json|state/firstkey)$|restoring/LOCK|^sync . of \.$`
+	s.always = `^rename 1 of (data|trust.json|state/firstkey)$|restoring/LOCK|^sync . of \.$|^remove .*\.sst$`
 	s.isWhole = func(string) {
 		noError(t, ledger.WithOffline(filepath.Join(p.nodeDir, "data"), func(data ledger.Offline) error {
 			if text, err := data.File(t.Context(), sha256.Sum256(erased.Body)); err == nil {
@@ -358,7 +355,7 @@ func TestFailedWriteInARestoreOfDesks(t *testing.T) {
 	_, err := gate.Folder(old).Backup(t.Context(), filepath.Join(p.dir, "desks.zip"))
 	noError(t, err)
 	p.write("old/cities/nl-veen/workspace/draft.yaml", notice("A later report."))
-	p.must(0, "bash", "-c", "mkdir -p desks/{cities,locks} && cp -a old/cities/nl-veen desks/cities")
+	p.must(0, "bash", "-c", "mkdir -p desks/cities && cp -a old/cities/nl-veen desks/cities")
 	s := &writeSweep{place: p, folder: filepath.Join(p.dir, "desks"), program: cityproof, args: []string{"desks", "restore", "desks.zip", "--dir", "desks"}}
 	s.isWhole = func(out string) {
 		contains(t, out, "officer@nl-dorp.example", "officer@no-vik.example")

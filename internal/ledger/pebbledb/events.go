@@ -52,7 +52,12 @@ func (d *DB) listener(log *slog.Logger) pebble.EventListener {
 		},
 		FlushEnd:      func(pebble.FlushInfo) { token(d.progress) },
 		CompactionEnd: func(pebble.CompactionInfo) { token(d.progress) },
-		TableDeleted:  func(pebble.TableDeleteInfo) { token(d.deleted) },
-		WALDeleted:    func(pebble.WALDeleteInfo) { token(d.deleted) },
+		TableDeleted: func(info pebble.TableDeleteInfo) {
+			if info.Err != nil { // It may hold erased texts, and Pebble tries again only when it is opened.
+				d.fence.halt(fmt.Errorf("removing an old table: %w", info.Err))
+			}
+			token(d.deleted)
+		},
+		WALDeleted: func(pebble.WALDeleteInfo) { token(d.deleted) },
 	}
 }

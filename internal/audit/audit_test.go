@@ -22,7 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) { goleak.VerifyTestMain(testenv.CollectLess(m)) }
 
 // square publishes n camera networks, each with its data use and assessment. The
 // deployment comes first and names what follows, as in one batch.

@@ -22,7 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) { goleak.VerifyTestMain(testenv.CollectLess(m)) }
 
 func newDB(t *testing.T, dir string, fsys vfs.FS) *pebbledb.DB {
 	t.Helper()

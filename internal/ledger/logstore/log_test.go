@@ -23,7 +23,7 @@ import (
 
 func TestMain(m *testing.M) {
 	// Pebble's Open leaves this goroutine behind when it fails, and the fault tests make it fail.
-	goleak.VerifyTestMain(m, goleak.IgnoreTopFunction("github.com/cockroachdb/pebble/v2.(*ConcurrencyLimitScheduler).periodicGranter"))
+	goleak.VerifyTestMain(testenv.CollectLess(m), goleak.IgnoreTopFunction("github.com/cockroachdb/pebble/v2.(*ConcurrencyLimitScheduler).periodicGranter"))
 }
 
 // store is a database with its log.

@@ -3,16 +3,12 @@ package alliancetest
 import (
 	"cmp"
 	"crypto"
-	"crypto/ed25519"
-	"crypto/sha256"
-	"io"
 	"maps"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"filippo.io/mldsa"
 	"google.golang.org/protobuf/proto"
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
@@ -58,32 +54,6 @@ func (c *City) setKeys(t testing.TB) {
 	c.Entry.WitnessVkey = proto.String(checkpoint.FormatVKey(c.Witness(t).Key()))
 	c.Entry.MirrorVkey = proto.String(checkpoint.FormatVKey(c.Mirror(t).Key()))
 	c.Entry.NodeKey, c.Entry.RecoveryKey, c.Entry.TlsKey = Public(c.name("node")), Public(c.name("recovery")), Public(c.name("tls"))
-}
-
-// Key derives the Ed25519 key of a name: "nl-kanaalstad log", "root 1".
-func Key(name string) ed25519.PrivateKey {
-	seed := sha256.Sum256([]byte("cityproof test key " + name))
-	return ed25519.NewKeyFromSeed(seed[:])
-}
-
-// Public returns the public side of Key.
-func Public(name string) ed25519.PublicKey { return Key(name).Public().(ed25519.PublicKey) }
-
-// repeatable signs without the random bytes of ML-DSA: what a test founds, and so its seeds, are the same in every run.
-type repeatable struct{ *mldsa.PrivateKey }
-
-func (r repeatable) Sign(_ io.Reader, msg []byte, opts crypto.SignerOpts) ([]byte, error) {
-	return r.SignDeterministic(msg, opts)
-}
-
-func pqKey(t testing.TB, name string) crypto.Signer {
-	t.Helper()
-	seed := sha256.Sum256([]byte("cityproof test key " + name + " ml-dsa-44"))
-	k, err := mldsa.NewPrivateKey(mldsa.MLDSA44(), seed[:])
-	if err != nil {
-		t.Fatal(err)
-	}
-	return repeatable{k}
 }
 
 // NewCity makes a city: keys are named after the id, and the log lies at <name>.example/log.

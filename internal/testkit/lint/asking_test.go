@@ -3,12 +3,9 @@ package lint
 import (
 	"fmt"
 	"go/ast"
-	"os"
 	"path"
 	"testing"
 	"testing/fstest"
-
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // askingCalls are the functions that no command may use, by package.
@@ -49,7 +46,7 @@ func checkAsking(files []*goFile) []string {
 }
 
 func TestCommandsAskThroughRemote(t *testing.T) {
-	files, err := load(os.DirFS(testenv.Root(t)))
+	files, err := ownSources()
 	if err != nil {
 		t.Fatal(err)
 	}

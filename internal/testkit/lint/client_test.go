@@ -2,14 +2,11 @@ package lint
 
 import (
 	"go/ast"
-	"os"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestClientLinksNoStoreAndNoServer(t *testing.T) {
@@ -21,7 +18,7 @@ func TestClientLinksNoStoreAndNoServer(t *testing.T) {
 }
 
 func TestClientShowsNoInternalType(t *testing.T) {
-	files, err := load(os.DirFS(testenv.Root(t)))
+	files, err := ownSources()
 	files = slices.DeleteFunc(files, func(f *goFile) bool { return f.test || f.dir != "api/client" })
 	if len(files) == 0 {
 		t.Fatalf("api/client has no files: %v", err)

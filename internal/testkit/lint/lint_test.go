@@ -23,7 +23,7 @@ var rules = map[string]rule{
 
 // TestSources holds the whole module to every rule.
 func TestSources(t *testing.T) {
-	files, err := load(os.DirFS(testenv.Root(t)))
+	files, err := ownSources()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -2,16 +2,13 @@ package lint
 
 import (
 	"go/ast"
-	"os"
 	"strings"
 	"testing"
-
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // Every command links all of register, and would pay for each expression at its start.
 func TestRegisterCompilesNoExpressionAtStartUp(t *testing.T) {
-	files, err := load(os.DirFS(testenv.Root(t)))
+	files, err := ownSources()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,9 +6,11 @@ import (
 	"go/parser"
 	"go/token"
 	"io/fs"
+	"os"
 	"path"
 	"strconv"
 	"strings"
+	"sync"
 )
 
 // module is the module's path; what it imports below this is ours.
@@ -72,6 +74,9 @@ func load(root fs.FS) ([]*goFile, error) {
 	}
 	return files, nil
 }
+
+// ownSources loads the repository once for all tests, which must not modify its files.
+var ownSources = sync.OnceValues(func() ([]*goFile, error) { return load(os.DirFS("../../..")) })
 
 func ofModule(root fs.FS, dir string) bool {
 	base := path.Base(dir)

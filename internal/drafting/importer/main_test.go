@@ -1,0 +1,9 @@
+package importer_test
+
+import (
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+func TestMain(m *testing.M) { testenv.CollectLess(m).Run() }

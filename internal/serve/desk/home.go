@@ -334,7 +334,7 @@ func (v *visit) drafts() (out, kept []task, err error) {
 	names, err := v.desk.folder().Unpublished()
 	modified := map[string]time.Time{}
 	for _, name := range names {
-		info, err := os.Stat(v.desk.folder().Path(v.desk.folder().File(name)))
+		info, err := os.Stat(v.desk.folder().Path(v.desk.folder().File(name))) //nolint:gosec // The folder has listed this name.
 		if err != nil {
 			continue
 		}

@@ -43,7 +43,7 @@ func sharedState(v *visit) (field, state string) {
 	}
 	all := []byte(name)
 	for _, file := range files {
-		if info, err := os.Stat(folder.Path(file)); err == nil {
+		if info, err := os.Stat(folder.Path(file)); err == nil { //nolint:gosec // IsDraftName has checked the one name that a request gives.
 			all = fmt.Appendln(all, file, info.Size(), info.ModTime().UnixNano())
 		}
 	}

@@ -164,5 +164,3 @@ func (v *visit) quoteFinding(f *declarationv1.Finding) words.Phrase {
 	}
 	return said
 }
-
-func (v *visit) today() string { return v.desk.opts.Now().UTC().Format(time.DateOnly) }

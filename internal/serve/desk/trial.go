@@ -27,7 +27,7 @@ func (v *visit) try() error {
 		err = cmp.Or(u.err, errors.New("no file was chosen"))
 	}
 	if err == nil {
-		err = os.MkdirAll(d.opts.Folder, 0o750) // for the mapping
+		err = os.MkdirAll(d.opts.Folder, 0o750) //nolint:gosec // The officer has chosen this folder, which is to hold the mapping.
 	}
 	if err != nil {
 		var status int

@@ -19,7 +19,7 @@ func TestClientLinksNoStoreAndNoServer(t *testing.T) {
 
 func TestClientShowsNoInternalType(t *testing.T) {
 	files, err := ownSources()
-	files = slices.DeleteFunc(files, func(f *goFile) bool { return f.test || f.dir != "api/client" })
+	files = slices.DeleteFunc(slices.Clone(files), func(f *goFile) bool { return f.test || f.dir != "api/client" })
 	if len(files) == 0 {
 		t.Fatalf("api/client has no files: %v", err)
 	}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 type backedUp struct {
@@ -62,6 +63,7 @@ func (p *place) noCheckpoint() {
 
 // TestBackupOfARunningNode makes backups while officers publish. What was receipted before a backup began is in it.
 func TestBackupOfARunningNode(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	p := newPlace(t)
 	n := p.start(true)
@@ -139,6 +141,7 @@ func (p *place) head(n *process) (root string, size uint64) {
 }
 
 func TestBackupGoesIntoNoOtherFolder(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	p, other := newPlace(t), newPlace(t)
 	n := p.start(true)
@@ -171,6 +174,7 @@ func TestBackupGoesIntoNoOtherFolder(t *testing.T) {
 
 // TestKilledBackupsLeaveAWholeOne kills the command at random points, and once the node under it.
 func TestKilledBackupsLeaveAWholeOne(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	p := newPlace(t)
 	n := p.start(true)
@@ -245,6 +249,7 @@ func TestKilledBackupsLeaveAWholeOne(t *testing.T) {
 }
 
 func TestBackupOfARunningNodeHasItsNewestHead(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	m := lone(t)
 	m.loneOfficer(1).declare(1)
@@ -263,6 +268,7 @@ func TestBackupOfARunningNodeHasItsNewestHead(t *testing.T) {
 
 // An entry rots on a lone node's disk, and an officer publishes before anybody knows.
 func TestBackupTakesOverNoDamage(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	p := newPlace(t)
 	n, dir := p.start(true), filepath.Join(t.TempDir(), "backup")
@@ -287,6 +293,7 @@ func TestBackupTakesOverNoDamage(t *testing.T) {
 }
 
 func TestBackupKeepsTheLastTrustFileThatParses(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	m := lone(t)
 	m.stop()
@@ -300,6 +307,7 @@ func TestBackupKeepsTheLastTrustFileThatParses(t *testing.T) {
 }
 
 func TestRestoreRefusesABackupThatIsBeingWritten(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	m := lone(t)
 	m.stop()
@@ -314,6 +322,7 @@ func TestRestoreRefusesABackupThatIsBeingWritten(t *testing.T) {
 
 // Whoever owns the backup's disk plants links where Pebble keeps its locks.
 func TestBackupEmptiesNoKeyThroughALink(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	m := lone(t)
 	m.stop()
@@ -330,6 +339,7 @@ func TestBackupEmptiesNoKeyThroughALink(t *testing.T) {
 }
 
 func TestRestoreRefusesEntriesThatWereNeverSigned(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	p := newPlace(t)
 	n, dir, state := p.start(true), filepath.Join(t.TempDir(), "backup"), filepath.Join(p.nodeDir, "state/lastsigned")
@@ -344,6 +354,7 @@ func TestRestoreRefusesEntriesThatWereNeverSigned(t *testing.T) {
 }
 
 func TestRestoreRefusesAnotherHistory(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	mine, other, dir := newPlace(t), newPlace(t), filepath.Join(t.TempDir(), "backup")
 	for _, p := range []*place{mine, other} {

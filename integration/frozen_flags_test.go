@@ -14,6 +14,8 @@ import (
 
 	"github.com/goccy/go-yaml"
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // Commands, flags and settings may be hidden from the help and still work. So a release's are read
@@ -207,6 +209,7 @@ func settingsOf(t *testing.T, facts []string) map[string]any {
 }
 
 func TestSurfaceComparisonAsksThePrograms(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	commands := factList{
 		"cityproof":                 nil,

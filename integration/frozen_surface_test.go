@@ -65,6 +65,7 @@ func freezeSurface(t *testing.T) {
 
 // TestFrozenSurface holds today's programs to what each release offered to other programs.
 func TestFrozenSurface(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	if *freezeRelease != "" {
 		t.Run("freeze", freezeSurface)

@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // The guides' commands are tested in two ways. This file checks that every command and flag that a
@@ -209,6 +211,7 @@ func (h helpTexts) unknownIn(t *testing.T, call []string) string {
 }
 
 func TestDocsNameOnlyCommandsThatExist(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	help := helpTexts{}
 	for script, want := range map[string]string{

@@ -21,6 +21,7 @@ import (
 )
 
 func TestHeadersAreBoundedOnThePublicPort(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	p := newPlace(t)
 	r := p.refuser(p.start(true))

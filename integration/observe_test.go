@@ -56,6 +56,7 @@ func (o observer) reads(day, n int, assessed, want string) {
 }
 
 func TestAnObserverFollowsARegister(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := newObserver(t, "rows.json")
 	o.reads(1, 4, "Ja", "In the log: 5 records")
@@ -90,6 +91,7 @@ func TestAnObserverFollowsARegister(t *testing.T) {
 }
 
 func TestDailyReadingsPrintOnlyJSON(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := newObserver(t, "rows.json")
 	o.reads(1, 1, "Ja", "In the log")
@@ -152,6 +154,7 @@ func TestAnObserverFollowsATable(t *testing.T) {
 }
 
 func TestAnObserverSeesAPlaceOfALongList(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	p := newPlace(t)
 	o := observer{p, p.start(true)}

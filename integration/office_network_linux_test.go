@@ -17,6 +17,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // behindOfficeCertificate serves a node with a certificate that nobody knows, and writes that to
@@ -57,6 +59,7 @@ func officeProxy(t *testing.T, user, to string) string {
 }
 
 func TestOfficerNeedsOnlyTheWebPort(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	m := lone(t)
 	web := behindOfficeCertificate(t, m)

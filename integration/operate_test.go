@@ -6,9 +6,12 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestSecondNodeOnTheSameDataIsRefused(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	p := newPlace(t)
 	n := p.start(true)
@@ -20,6 +23,7 @@ func TestSecondNodeOnTheSameDataIsRefused(t *testing.T) {
 }
 
 func TestPortInUseIsRefused(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	p := newPlace(t)
 	l, err := net.Listen("tcp", "127.0.0.1:0")
@@ -50,6 +54,7 @@ func (p *place) configure(from, to string) {
 }
 
 func TestMissingKeyFileIsRefused(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	p := newPlace(t)
 	for _, name := range []string{"log-ed25519.key", "log-mldsa44.key"} {
@@ -109,6 +114,7 @@ func TestT44DamagedDatabaseIsRefused(t *testing.T) {
 }
 
 func TestBackupAndRestore(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	p := newPlace(t)
 	n := p.start(true)

@@ -146,6 +146,7 @@ func TestGuidesOfAPilot(t *testing.T) {
 }
 
 func TestPilotRefusesBeforeItWrites(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	p := newPilot(t)
 	taken, err := net.Listen("tcp", freePorts(t, 1)[0])

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // sensors is an officer's own file.
@@ -82,6 +83,7 @@ func TestPublishedDeclarationVerifiesAndOneChangedByteDoesNot(t *testing.T) {
 }
 
 func TestKeyThatWasNotAddedMayNotPublishAndAnEndedOneNoMore(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	p := newPlace(t)
 	second := p.key + "2"

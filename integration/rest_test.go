@@ -11,6 +11,7 @@ import (
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -44,6 +45,7 @@ func (n *process) call(t *testing.T, method, path string, body any) (status int,
 // The REST twin publishes the same signed bytes and answers with a receipt that
 // verifies.
 func TestRESTPublishesAndAnswersWithAReceipt(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	p := newPlace(t)
 	n := p.start(true)

@@ -143,6 +143,7 @@ func TestStalledBackupStopsNeitherWriterNorStandby(t *testing.T) {
 }
 
 func TestErasureDuringABackupIsPurgedAfterIt(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	m := lone(t)
 	m.pledge("secret", "open_data")

@@ -13,6 +13,8 @@ import (
 	"golang.org/x/crypto/cryptobyte"
 	"golang.org/x/mod/sumdb/note"
 	"golang.org/x/mod/sumdb/tlog"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // stranger reads a log with what Go's checksum database is read with. It knows tlog-tiles and nothing of Cityproof.
@@ -145,6 +147,7 @@ func (p *place) logVKeys() []string {
 
 // TestLogIsReadableByATlogTilesClientThatKnowsNothingOfCityproof also crosses a full tile: 300 entries.
 func TestLogIsReadableByATlogTilesClientThatKnowsNothingOfCityproof(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	p := newPlace(t)
 	n := p.start(true)

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -73,6 +74,7 @@ func follow(t *testing.T, log *client.Log, from []byte) (all []client.Entry, to 
 }
 
 func TestEachEntryIsAcceptedOnceWhereverTheReaderStops(t *testing.T) {
+	testenv.Variant(t)
 	l, random, stop := newLiar(t), rand.New(rand.NewPCG(1, 2)), errors.New("stop")
 	var position []byte
 	var next uint64

@@ -158,6 +158,7 @@ func cameras(edits ...string) client.Record {
 }
 
 func TestOnlyWhatHasChangedIsAppended(t *testing.T) {
+	testenv.Variant(t)
 	j := newJob(t)
 	j.put(cameras(), "dep/1@1* use/1@1*")
 	j.put(cameras(), "dep/1@1 use/1@1")
@@ -201,6 +202,7 @@ func TestWithheldValueStaysHidden(t *testing.T) {
 }
 
 func TestJobCanBeRepeatedAfterAnyLoss(t *testing.T) {
+	testenv.Variant(t)
 	j, random := newJob(t), rand.New(rand.NewPCG(3, 4))
 	for n := 1; n <= 10; n++ {
 		id, revision, inLog := fmt.Sprint(n), 0, ""
@@ -227,6 +229,7 @@ func TestJobCanBeRepeatedAfterAnyLoss(t *testing.T) {
 }
 
 func TestErasedTextDoesNotComeBack(t *testing.T) {
+	testenv.Variant(t)
 	j := newJob(t)
 	j.put(pledge("old", "Jansen"), "com/1@1*")
 	j.put(pledge("old", "bees"), "com/1@2*")
@@ -277,6 +280,7 @@ func TestSecondOfficerSeesOnlyTheLatestVersion(t *testing.T) {
 }
 
 func TestExampleRunsInAnotherModule(t *testing.T) {
+	testenv.Variant(t)
 	j, root := newJob(t), testenv.Root(t)
 	const module = "github.com/cityproof/cityproof"
 	for name, content := range map[string]string{

@@ -13,10 +13,12 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 func TestListGivesEveryNewestRevision(t *testing.T) {
+	testenv.Variant(t)
 	c := startTown(t)
 	ctx := context.Background()
 	cl := dial(t, client.Options{Node: c.http, Trust: c.trust})
@@ -134,6 +136,7 @@ func TestListBelievesNoList(t *testing.T) {
 }
 
 func TestLongHistoryComesInPages(t *testing.T) {
+	testenv.Variant(t)
 	c := startTown(t)
 	cl := dial(t, client.Options{Node: c.http, Trust: c.trust})
 	const revisions = 130

@@ -33,6 +33,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/policy"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -222,6 +223,7 @@ func TestPublishReadAndProve(t *testing.T) {
 }
 
 func TestErrorsCarryTheNodesReasons(t *testing.T) {
+	testenv.Variant(t)
 	c := startTown(t)
 	ctx := context.Background()
 	cl := dial(t, client.Options{GRPC: c.grpc, Trust: c.trust})
@@ -349,6 +351,7 @@ func TestAttachmentsAndFiles(t *testing.T) {
 
 // T-36.
 func TestErasedBodyNeedsItsNotice(t *testing.T) {
+	testenv.Variant(t)
 	c := startTown(t)
 	ctx := context.Background()
 	cl := dial(t, client.Options{Node: c.http, Trust: c.trust})

@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // front returns a client behind a web proxy, which serves the node below a path and names grpcAddr as
@@ -82,6 +83,7 @@ func story(t *testing.T, cl *client.Client) (told []string) {
 }
 
 func TestEveryWayAnswersAsGRPCDoes(t *testing.T) {
+	testenv.Variant(t)
 	direct, closed := startTown(t), startTown(t)
 	want := strings.Join(story(t, dial(t, client.Options{GRPC: direct.grpc, Trust: direct.trust})), "\n")
 	for _, part := range []string{"StaleError", "RuleError", "NodeError", "com/3"} {

@@ -22,6 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 const busan = "kr-busan"
@@ -276,6 +277,7 @@ func TestT14ForkOfTheRegistry(t *testing.T) {
 
 // An entry that breaks a rule makes the registry false if its keys have signed it, and a mirror a liar if not.
 func TestInvalidEntryOfTheRegistry(t *testing.T) {
+	testenv.Variant(t)
 	n := alive(t)
 	size := n.Roster.Size()
 	n.spoil(client.MirrorURL(minatoNode, alliancetest.RegistryOrigin), fmt.Sprintf("tile/entries/000.p/%d", size))
@@ -371,6 +373,7 @@ func TestAuditTellsWhatSpeaksAgainstAMember(t *testing.T) {
 
 // T-23: lag is told for each city, as of the moment asked for.
 func TestAuditTellsLagAsOfAMoment(t *testing.T) {
+	testenv.Variant(t)
 	n := alive(t)
 	first := n.Now
 	n.Now = first.Add(3 * time.Hour)
@@ -414,6 +417,7 @@ func TestT13StoppedOfficersKey(t *testing.T) {
 }
 
 func TestAuditGoesOnFromAnOldRoot(t *testing.T) {
+	testenv.Variant(t)
 	n := alive(t)
 	lyon := alliancetest.NewCity(t, "fr-lyon")
 	n.Admit(lyon)

@@ -35,6 +35,7 @@ func (c *city) squares(from, to int) {
 }
 
 func TestHonestLogIsTrue(t *testing.T) {
+	testenv.Variant(t)
 	c := newCity(t)
 	c.squares(1, 200) // 600 leaves: two full bundles and a partial one
 	c.publish("use/3", declaration.Amend, reason(video(3), "korter"))
@@ -61,6 +62,7 @@ func TestHonestLogIsTrue(t *testing.T) {
 
 // An empty log is valid, and a reader must not break on it.
 func TestSizes0To2AndAroundBundlesAreTrue(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	c := newCity(t)
 	for size := range uint64(3) {
@@ -106,6 +108,7 @@ func TestI9SameHeadSameBytes(t *testing.T) {
 }
 
 func TestHeadSeenBefore(t *testing.T) {
+	testenv.Variant(t)
 	c := newCity(t)
 	c.squares(1, 1)
 	old := c.sign()
@@ -153,6 +156,7 @@ func TestOlderHeadOfAGrownLog(t *testing.T) {
 }
 
 func TestCancelledAuditIsNoReport(t *testing.T) {
+	testenv.Variant(t)
 	c := newCity(t)
 	c.squares(1, 100)
 	c.sign()
@@ -184,6 +188,7 @@ func TestWithoutBodies(t *testing.T) {
 
 // A log is files: from a folder, and behind any web server, the audit is the same.
 func TestFoldersAndStaticServers(t *testing.T) {
+	testenv.Variant(t)
 	c := newCity(t)
 	c.squares(1, 90)
 	c.sign()

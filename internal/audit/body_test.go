@@ -10,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
@@ -32,6 +33,7 @@ func (c *city) auditBundled(edit func([]byte) []byte) (*audit.Report, int64) {
 }
 
 func TestAuditAsksForBodiesInBundles(t *testing.T) {
+	testenv.Variant(t)
 	c := newCity(t)
 	c.squares(1, 667)
 	c.sign()

@@ -8,6 +8,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // spoil flips a bit of the last byte of a file.
@@ -45,6 +46,7 @@ const (
 )
 
 func TestLiveFollowsFromHeadToHeadAtAnyNode(t *testing.T) {
+	testenv.Variant(t)
 	n := newInternet(t)
 	l := audit.NewLive()
 	if out, err := n.follow(l, minato, minatoNode, n.newest(minato)); err != nil || len(out) != 0 {

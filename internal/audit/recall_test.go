@@ -10,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/memory"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func (n *internet) finalNote() []byte {
@@ -27,6 +28,7 @@ func (n *internet) recall(dir string, note []byte, want audit.Outcome) audit.Con
 }
 
 func TestCommandsAtOnceKeepTheLargestHead(t *testing.T) {
+	testenv.Variant(t)
 	n, dir := alive(t), t.TempDir()
 	n.recall(dir, n.finalNote(), audit.NotCompared)
 	var notes [][]byte

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func since(s *audit.Saved, places ...string) func(*audit.AllianceOptions) {
@@ -45,6 +46,7 @@ func move(n *internet, byHolders bool) {
 }
 
 func TestAllianceSinceSavedHeads(t *testing.T) {
+	testenv.Variant(t)
 	for _, tc := range []struct {
 		name    string
 		then    func(*internet) // busan has four entries
@@ -93,6 +95,7 @@ func TestAllianceSinceSavedHeads(t *testing.T) {
 }
 
 func TestRegistrySinceItsSavedHead(t *testing.T) {
+	testenv.Variant(t)
 	n := alive(t)
 	before := n.Copy(t)
 	n.Admit(alliancetest.NewCity(t, "fr-lyon"))
@@ -108,6 +111,7 @@ func TestRegistrySinceItsSavedHead(t *testing.T) {
 }
 
 func TestDamagedSavedHeadsAccuseNobody(t *testing.T) {
+	testenv.Variant(t)
 	n := alive(t)
 	saved := n.audit(nil).Heads
 	b, err := json.Marshal(saved)

@@ -281,6 +281,7 @@ func TestMarks(t *testing.T) {
 // A batch is not seen in a log. What a later leaf of the same batch may have excused
 // is no mark, and what comes later than any batch reaches excuses nothing.
 func TestReferencesForward(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	for gap, marked := range map[int]uint64{0: 0, 1: 0, 1997: 0, 1999: 1} {
 		c := newCity(t)

@@ -7,6 +7,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // hear reads the end of a member's log at its node. It counts the anchors that are judged.
@@ -32,6 +33,7 @@ func (n *internet) beats(id string, count int) {
 }
 
 func TestTailTellsTheHeartbeatOfALongLog(t *testing.T) {
+	testenv.Variant(t)
 	n := newInternet(t)
 	if heard, _, err := n.hear(minato, audit.Heard{}); err != nil || heard.Clock.Len() != 0 {
 		t.Errorf("of an empty log: %d anchors, %v", heard.Clock.Len(), err)
@@ -70,6 +72,7 @@ func TestTailTellsTheHeartbeatOfALongLog(t *testing.T) {
 
 // What was heard is not judged again, what is behind it is, and a log that shows less than before is read anew.
 func TestTailGoesOnFromWhatWasHeard(t *testing.T) {
+	testenv.Variant(t)
 	n := newInternet(t)
 	n.beats(minato, 70)
 	before, judged, err := n.hear(minato, audit.Heard{})

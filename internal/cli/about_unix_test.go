@@ -65,6 +65,7 @@ func readersMailbox(t *testing.T) (address string, mails chan string) {
 }
 
 func TestTheSitesCommandsSetUpAMonitor(t *testing.T) {
+	testenv.Variant(t)
 	_, err := exec.LookPath("curl")
 	testenv.Require(t, "curl", err == nil, "the program curl")
 	follow := func(opts web.Options, now string, publish func()) {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -70,6 +71,7 @@ func (c *town) poseAs(city string, w http.ResponseWriter, path string) {
 }
 
 func TestAnAddressOnOneMembersSiteNamesAnother(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w, _ := askWorld(t)
 	site := w.url + "/jp-minato/ja/"

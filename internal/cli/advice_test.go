@@ -5,9 +5,11 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestThereIsOneAdviceOnConfirmingAFingerprint(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	use := func(w *world) string { return w.do("use", w.url+"/jp-minato", "--yes").out }
 	text := words.English().Text

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // T-11: what is kept at first contact is signed, and kept only if a person says that it is the right one. Later versions are taken
@@ -79,6 +80,7 @@ func TestOfficersKeyComesInByTwoSignaturesAndGoesByTwo(t *testing.T) {
 }
 
 func TestCityChangesItsEntryAndLeaves(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
@@ -101,6 +103,7 @@ func TestCityChangesItsEntryAndLeaves(t *testing.T) {
 }
 
 func TestRootHoldersDecideOfflineOneAfterAnother(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
 	t.Chdir(w.dir)
@@ -117,6 +120,7 @@ func TestRootHoldersDecideOfflineOneAfterAnother(t *testing.T) {
 }
 
 func TestShowTellsAllOfAMemberIn80Columns(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
@@ -192,6 +196,7 @@ func TestRenewalKeepsTheWitnesses(t *testing.T) {
 }
 
 func TestSecretariatAdmitsSeveralAtOnce(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
@@ -212,6 +217,7 @@ func TestSecretariatAdmitsSeveralAtOnce(t *testing.T) {
 }
 
 func TestAuditAndWatchAnAlliance(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.kept = []byte(`{"evidence": []}`)

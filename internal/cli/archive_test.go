@@ -48,6 +48,7 @@ func archivedWorld(t *testing.T, fill func(*alliancetest.Log)) (*world, *allianc
 }
 
 func TestArchiveVerifiesWithoutAnyNode(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	n := testenv.Pick(3, tile.FullWidth+1)
 	var sum [sha256.Size]byte

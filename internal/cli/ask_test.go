@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // askWorld is an alliance in which Kanaalstad has lengthened a retention, and nobody else has published.
@@ -41,6 +42,7 @@ func askWorld(t *testing.T) (*world, *alliancetest.Log) {
 }
 
 func TestAsk(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w, _ := askWorld(t)
 	w.away["nl-kanaalstad"] = true // Its mirrors will do.
@@ -72,6 +74,7 @@ func TestAsk(t *testing.T) {
 }
 
 func TestVoidEntrySpoilsNoAnswer(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w, log := askWorld(t)
 	log.Append([]byte("junk"))

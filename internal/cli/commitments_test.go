@@ -6,9 +6,11 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestCommitments(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w, log := askWorld(t)
 	log.State("com/1", declaration.Publish, pledge("no-faces", nil), "officer-1")
@@ -40,6 +42,7 @@ func TestCommitments(t *testing.T) {
 }
 
 func TestCommitmentsNameALoneCityAsItsSiteDoes(t *testing.T) {
+	testenv.Variant(t)
 	c := startTown(t)
 	c.publish("com/1", pledge("promise", texts("nl", "Geen faces.")), nil)
 	c.ask("commitments", "--json").exit(t, 0, `"city_name": "Kanaalstad"`)

@@ -26,6 +26,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -169,6 +170,7 @@ func TestI8ComplaintsAreBoundedAndPrivate(t *testing.T) {
 }
 
 func TestOnlyLogTimeAndACurrentKeyProveASwallowedTicket(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w, log := askWorld(t)
 	check := func(daysAgo int, by *alliancetest.City) ran {

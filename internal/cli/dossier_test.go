@@ -9,10 +9,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 func TestDossier(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w, _ := askWorld(t)
 	record, absent := w.in("record.html"), w.in("absent.html")
@@ -93,6 +95,7 @@ func TestT37WithholdAndReveal(t *testing.T) {
 }
 
 func TestDossierOfALoneLog(t *testing.T) {
+	testenv.Variant(t)
 	c := startTown(t)
 	desk(t)
 	c.sign("publish", write(t, ".", "a.yaml", []byte(meters))).exit(t, 0)

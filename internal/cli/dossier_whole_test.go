@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -31,6 +32,7 @@ func withoutLastReceipt(c *prooffile.Contents) {
 }
 
 func TestDossierOfAWord(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w, log := askWorld(t)
 	log.State("svc/2", declaration.Publish, &declarationv1.Body{

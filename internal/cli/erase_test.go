@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -57,6 +58,7 @@ func amending(subject, reason, set string) string {
 }
 
 func TestEraseTakesTheNoticesThatQuoteTheText(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	type story struct {
 		language, erase, secret string
@@ -95,6 +97,7 @@ func TestEraseTakesTheNoticesThatQuoteTheText(t *testing.T) {
 }
 
 func TestEraseTakesNoNoticeUnasked(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	for name, tc := range map[string]struct {
 		typed       io.Reader

@@ -11,10 +11,12 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
 func TestExportForSpreadsheets(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	c := startTown(t)
 	dir := t.TempDir()

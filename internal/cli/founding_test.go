@@ -10,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // nodeFolder makes the keys and the configuration of a node, as cityproof-node init does. more goes into the configuration.
@@ -39,6 +40,7 @@ func nodeFolder(t *testing.T, id, more string) (dir string) {
 
 // An alliance of four is founded with one command for each city, one for root.json, and one for who signs it.
 func TestFoundingOfAnAlliance(t *testing.T) {
+	testenv.Variant(t)
 	alliance := "secretariat.example/registry/log"
 	secretariat := nodeFolder(t, "xx-secretariat", "  - city: xx-secretariat\n    url: https://secretariat.example/registry\n    registry: true\n    root: root.json\n")
 	folders := []string{secretariat, nodeFolder(t, "nl-kanaalstad", ""), nodeFolder(t, "jp-minato", ""), nodeFolder(t, "ke-mwambao", "")}

@@ -9,6 +9,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/cli"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // homeless runs the command for a person whose home is a file, which not even root can write into.
@@ -23,6 +24,7 @@ func homeless(t *testing.T, args ...string) ran {
 }
 
 func TestReadingACityNeedsNoHome(t *testing.T) {
+	testenv.Variant(t)
 	c := startTown(t)
 	c.publish("com/1", pledge("promise", texts("nl", "Geen faces.")), nil)
 	for _, args := range [][]string{
@@ -48,6 +50,7 @@ func TestReadingACityNeedsNoHome(t *testing.T) {
 }
 
 func TestAnAllianceNeedsAHomeOnlyToSaveSomething(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	host := w.url + "/jp-minato"
 	w.do("use", host, "--yes").exit(t, 0)

@@ -18,12 +18,14 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/mailed"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 const trueReceipt, itsTrust = "../audit/receipt/testdata/service.receipt", "../audit/receipt/testdata/trust.json"
 
 func TestMailedFilesWork(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	const frozen = "../../integration/testdata/frozen/alliance-1/"
 	const workspace = "city: nl-kanaalstad\nlanguage: en\ncountry: NL\naccountable: City of Kanaalstad\ncontact: open@kanaalstad.example\n"
@@ -55,6 +57,7 @@ func TestMailedFilesWork(t *testing.T) {
 }
 
 func TestMailedFilesReachTheRegistryInTheirOneEncoding(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
@@ -120,6 +123,7 @@ func TestLargeFileIsRefusedByItsSize(t *testing.T) {
 
 // A status of 429 or 5xx would tell the sender to try the same request again.
 func TestRequestThatIsTooLargeIsTheSendersFault(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	town := startTown(t)
 	for _, size := range []int{300 << 10, 400 << 10, 600 << 10} {

@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // atHome runs the command for a person whose home stays.
@@ -179,6 +180,7 @@ func TestT15AllReadersAgreeAboutALogThatChanged(t *testing.T) {
 }
 
 func TestForkOutlastsTheCacheAndTheOldHistory(t *testing.T) {
+	testenv.Variant(t)
 	s := newSeenLog(t, false)
 	honest := s.logs[s.city.Origin]
 	s.change(putBack(2, 1))
@@ -193,6 +195,7 @@ func TestForkOutlastsTheCacheAndTheOldHistory(t *testing.T) {
 }
 
 func TestReaderAcceptsARestoredLogAsTheHintSays(t *testing.T) {
+	testenv.Variant(t)
 	for more, code := range map[int]int{0: 3, 1: 1, 5: 1} {
 		s := newSeenLog(t, true)
 		s.change(putBack(2, more))
@@ -226,6 +229,7 @@ func TestCommandsThatAskOneNodeRememberIt(t *testing.T) {
 }
 
 func TestIndexOutlastsAnEmptyMemory(t *testing.T) {
+	testenv.Variant(t)
 	for _, lone := range []bool{true, false} {
 		for more, code := range map[int]int{0: 3, 2: 1, 5: 1} {
 			s := newSeenLog(t, lone)
@@ -244,6 +248,7 @@ func TestIndexOutlastsAnEmptyMemory(t *testing.T) {
 }
 
 func TestHeadThatIsBehindProvesNoSilence(t *testing.T) {
+	testenv.Variant(t)
 	for _, lone := range []bool{true, false} {
 		s := newSeenLog(t, lone)
 		s.change(putBack(2, 0))
@@ -261,6 +266,7 @@ func TestHeadThatIsBehindProvesNoSilence(t *testing.T) {
 }
 
 func TestOwnNodeIsNoMirrorUnderAnotherName(t *testing.T) {
+	testenv.Variant(t)
 	for keys, lone := range map[string]bool{"trust": true, "root": false} {
 		s := newSeenLog(t, lone)
 		s.change(putBack(2, 0))
@@ -270,6 +276,7 @@ func TestOwnNodeIsNoMirrorUnderAnotherName(t *testing.T) {
 }
 
 func TestNodeThatWentBackLeadsToTheMirrors(t *testing.T) {
+	testenv.Variant(t)
 	s := newSeenLog(t, false)
 	log := s.logs[s.city.Origin]
 	a := &app.App{Err: io.Discard, Getenv: func(name string) string { return map[string]string{"HOME": s.home}[name] }}
@@ -283,6 +290,7 @@ func TestNodeThatWentBackLeadsToTheMirrors(t *testing.T) {
 }
 
 func TestAuditOfALoneForkEndsWithItsProofAndAWarning(t *testing.T) {
+	testenv.Variant(t)
 	s := newSeenLog(t, true)
 	s.change(putBack(2, 2))
 	r := s.read(s.home, "audit")
@@ -293,6 +301,7 @@ func TestAuditOfALoneForkEndsWithItsProofAndAWarning(t *testing.T) {
 }
 
 func TestLogIsNamedByItsOriginOrARecord(t *testing.T) {
+	testenv.Variant(t)
 	s := newSeenLog(t, true)
 	s.read(s.home, "watch --once "+s.city.Origin).exit(t, 0)
 	s.read(s.home, "audit nl-kanaalstad/com/1").exit(t, 2, "names a record")

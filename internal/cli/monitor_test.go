@@ -23,6 +23,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -92,6 +93,7 @@ func (in *inbox) take(thenBroken bool) (mails []string, posts []watch.Event) {
 }
 
 func TestMonitorTellsEachThingOnce(t *testing.T) {
+	testenv.Variant(t)
 	w, in := newWorld(t), newInbox(t)
 	t.Chdir(w.dir)
 	promise := func(city, subject string, op declaration.Operation, days int) {
@@ -185,6 +187,7 @@ func (f lineFunc) Write(b []byte) (int, error) {
 }
 
 func TestMonitorRunsOnAndKeepsItsFolder(t *testing.T) {
+	testenv.Variant(t)
 	c := startTown(t)
 	c.publish("com/1", pledge("een", texts("nl", "een")), nil)
 	args := []string{"watch", "--state", t.TempDir(), "--node", c.url, "--trust", c.trust}
@@ -237,6 +240,7 @@ func TestMonitorRefusesBadFlags(t *testing.T) {
 }
 
 func TestMonitorSaysWhyItCannotTellWhatIsOverdue(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	t.Chdir(w.dir)
 	w.Anchor()
@@ -256,6 +260,7 @@ func TestMonitorSaysWhyItCannotTellWhatIsOverdue(t *testing.T) {
 }
 
 func TestMonitorTellsAPublishedDecisionOnceAndAcceptsAnErasure(t *testing.T) {
+	testenv.Variant(t)
 	c := startTown(t)
 	desk(t)
 	write(t, ".", "cityproof.yaml", []byte("language: en\ncountry: NL\n"))

@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/operate"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -54,6 +55,7 @@ func get(t *testing.T, url string, status int, want string) []byte {
 const noFaces = "declares_none: [FaceRecognition]\nlanguage: en\nsince: 2026-01-01\nuntil: 2027-12-01\n"
 
 func TestReceiptsAreFetched(t *testing.T) {
+	testenv.Variant(t)
 	c := startTown(t)
 	desk(t)
 	get(t, c.url, 200, "Nothing is declared yet")
@@ -78,6 +80,7 @@ func TestReceiptsAreFetched(t *testing.T) {
 }
 
 func TestPublishShowsTheWordsAndSkipsWhatIsPublished(t *testing.T) {
+	testenv.Variant(t)
 	c := startTown(t)
 	desk(t, "2026-03-02-square-cameras.yaml", "sluisplein-cameras.csv", "sluisplein-pia.pdf")
 	c.ask("publish", ".", "--key", "officer.key").exit(t, 2, "dep/1 sluisplein-cameras (new)\n    Name ", "[nl]", "[en]", "Retention", "needs a terminal")
@@ -103,6 +106,7 @@ func (c *town) interrupt(name string, args ...string) {
 }
 
 func TestInterruptedWithdrawalIsResumed(t *testing.T) {
+	testenv.Variant(t)
 	c := startTown(t)
 	desk(t, "2025-11-14-air-quality.yaml", "lucht-meetnet.csv")
 	c.sign("publish", ".").exit(t, 0)
@@ -134,6 +138,7 @@ func TestPermissionDeniedIsNotANetworkError(t *testing.T) {
 }
 
 func TestSavedAllianceIsTheDefault(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)

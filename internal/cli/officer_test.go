@@ -19,6 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // keepRequests gives a world a registry at which requests wait under their numbers.
@@ -92,6 +93,7 @@ func TestDeskAddsAnOfficerByTwoApprovals(t *testing.T) {
 
 // The desk calls package membership, and shows its warnings through App.Show.
 func TestDeskAndCommandAskForAKeyAlike(t *testing.T) {
+	testenv.Variant(t)
 	const city = "nl-kanaalstad"
 	for name, c := range map[string]struct {
 		happen       func(*world)

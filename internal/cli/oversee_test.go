@@ -143,6 +143,7 @@ func TestCityShowsWhetherAFindingIsRight(t *testing.T) {
 }
 
 func TestAnAllianceHasADraftReportOnItsFirstDay(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w, _ := askWorld(t)
 	year := w.Now.Format("2006")

@@ -6,9 +6,11 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestReadersOfAPilotSaySo(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	const words = "nobody independent has witnessed"
 	w := witnessedWorld(t, 1)

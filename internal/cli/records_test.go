@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"google.golang.org/protobuf/proto"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestShowAndHistory(t *testing.T) {
@@ -88,6 +90,7 @@ func TestErasedRecordShowsItsNotice(t *testing.T) {
 }
 
 func TestExport(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	c := startTown(t)
 	formula := pledge("formule", texts("nl", `=HYPERLINK("http://x.example";"klik")`))

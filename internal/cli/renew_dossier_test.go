@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/verify"
 )
@@ -89,6 +90,7 @@ func TestDossiersAreRenewedFromAnArchive(t *testing.T) {
 }
 
 func TestRenewedDossierTellsALaterErasure(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w, log := askWorld(t)
 	asked := map[string][]string{"erased": {owner + "/svc/1"}, "searched": {owner, "--absent-word", "Acme"}, "other": {owner + "/dep/1"}}
@@ -109,6 +111,7 @@ func TestRenewedDossierTellsALaterErasure(t *testing.T) {
 
 // A frozen log gets no anchor by the next witnesses, so only the first renewal shows that they saw it in time.
 func TestSecondRenewalOfAFrozenLogKeepsItsDate(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w, log := askWorld(t)
 	size, hash := log.Head()
@@ -140,6 +143,7 @@ func (w *world) replaceWitnesses() {
 }
 
 func TestRenewedReceiptKeepsItsTime(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)

@@ -13,12 +13,14 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // A receipt is renewed from whoever has a copy of the log: when its head became final, when all witnesses were replaced, and when
 // the city's node is gone.
 func TestReceiptIsRenewedByTheWitnessesOfToday(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)

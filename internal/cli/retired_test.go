@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/operate"
 	"github.com/cityproof/cityproof/internal/demo"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // runLine runs a command line that begins with the program's name.
@@ -119,6 +120,7 @@ func TestRetiredNamesAreInNoHelp(t *testing.T) {
 }
 
 func TestFinalWaitsAndRewritesTheReceipt(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
 	log := w.logs["kanaalstad.example/log"]
@@ -141,6 +143,7 @@ func TestFinalWaitsAndRewritesTheReceipt(t *testing.T) {
 }
 
 func TestRetiredCommandsChangeTheRegistry(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
 	t.Chdir(w.dir)
@@ -185,6 +188,7 @@ func TestRetiredCommandsRenewRootJSON(t *testing.T) {
 }
 
 func TestRetiredCommandsMoveALog(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
 	dir := nodeFolder(t, "jp-minato", "    log_name: log-2\n")
@@ -204,6 +208,7 @@ func TestRetiredCommandsMoveALog(t *testing.T) {
 }
 
 func TestRetiredFlagsFoundAnAlliance(t *testing.T) {
+	testenv.Variant(t)
 	const alliance = "secretariat.example/registry/log"
 	secretariat := nodeFolder(t, "xx-secretariat", "  - city: xx-secretariat\n    url: https://secretariat.example/registry\n    registry: true\n    root: root.json\n")
 	t.Chdir(t.TempDir())

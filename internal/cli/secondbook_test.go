@@ -7,6 +7,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestAllianceIsFoundedWithTheSecondBookUnlessToldOtherwise(t *testing.T) {
@@ -29,6 +30,7 @@ func TestAllianceIsFoundedWithTheSecondBookUnlessToldOtherwise(t *testing.T) {
 }
 
 func TestAllianceAdoptsTheSecondBook(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w := newWorld(t)
 	w.Anchor()

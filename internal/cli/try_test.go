@@ -22,6 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/office/workspace"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 const (
@@ -198,6 +199,7 @@ func answerAtFirstPage(t *testing.T) {
 }
 
 func TestTrialDoesNotHoldOnToAGuess(t *testing.T) {
+	testenv.Variant(t)
 	t.Chdir(t.TempDir())
 	write(t, ".", "list.csv", []byte("Name,Description\nTax chat,Answers questions.\n"))
 	openLocally(t, "", "try", "list.csv").close()
@@ -273,6 +275,7 @@ func TestTrialOfPlacesAtAnAddress(t *testing.T) {
 }
 
 func TestTrialOfDrafts(t *testing.T) {
+	testenv.Variant(t)
 	t.Chdir(t.TempDir())
 	must(t, os.Mkdir("my.drafts", 0o750))
 	for name, text := range map[string]string{

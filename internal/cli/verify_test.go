@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 const vectors = "../audit/receipt/testdata/"
@@ -38,6 +39,7 @@ func TestVerifySaysWhatEachClaimRestsOn(t *testing.T) {
 // TestOneChangedByteFailsVerification changes every byte of a receipt in turn. Only
 // signature lines by keys that nobody asked about may differ, and there are none.
 func TestOneChangedByteFailsVerification(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	file, trust := good(t)
 	dir := t.TempDir()

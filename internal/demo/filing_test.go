@@ -9,9 +9,11 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestStoryGivesCompleteFilings(t *testing.T) {
+	testenv.Variant(t)
 	for _, c := range []struct {
 		city, kind, language string
 		rows                 int // at least

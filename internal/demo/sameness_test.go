@@ -35,6 +35,7 @@ import (
 
 // TestAChangeIsToldAlikeEverywhere gives each log a lone node. The quick run takes one city.
 func TestAChangeIsToldAlikeEverywhere(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	cities := demo.StoryCities()
 	for _, city := range testenv.Pick(cities[:1], cities) {

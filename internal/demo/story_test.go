@@ -19,6 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/withholding"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -163,6 +164,7 @@ func publishStory(t *testing.T, id string, today time.Time) (all []*draft.Draft)
 }
 
 func TestStoryKeepsEveryRuleOnAnyDay(t *testing.T) {
+	testenv.Variant(t)
 	for _, today := range []time.Time{storyToday, time.Date(2040, 2, 29, 0, 0, 0, 0, time.UTC)} {
 		for _, p := range people {
 			t.Run(today.Format("2006/")+p.id, func(t *testing.T) { publishStory(t, p.id, today) })

@@ -23,6 +23,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -154,6 +155,7 @@ func crawl(t *testing.T, site *url.URL, queue ...string) map[string]bool {
 }
 
 func TestSiteStaysBelowThePathOfItsURL(t *testing.T) {
+	testenv.Variant(t)
 	for _, p := range []placement{
 		{name: "the proxy passes the path on", host: "127.0.0.1", path: "/open/register"},
 		{name: "the proxy strips the path", host: "127.0.0.1", path: "/register", strip: "/register"},

@@ -27,6 +27,7 @@ import (
 	"github.com/cityproof/cityproof/internal/serve/priority"
 	"github.com/cityproof/cityproof/internal/serve/tileserver"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -198,6 +199,7 @@ func TestCityAnswersItsDoorByItsStanding(t *testing.T) {
 }
 
 func TestConfigurationChoosesTheRole(t *testing.T) {
+	testenv.Variant(t)
 	first := must(alliancetest.NewInternet(t).Root.Format())
 	for name, tc := range map[string]struct {
 		init      admin.InitOptions
@@ -242,6 +244,7 @@ func TestConfigurationChoosesTheRole(t *testing.T) {
 }
 
 func TestStartNeedsNoSourceForTheCachedRegistry(t *testing.T) {
+	testenv.Variant(t)
 	others := alliancetest.NewInternet(t)
 	for range 24 {
 		others.Anchor()

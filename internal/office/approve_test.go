@@ -6,6 +6,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -28,6 +29,7 @@ func signFirst(t *testing.T) (first, second *clerk, b *office.Batch) {
 }
 
 func TestOnlyAColleagueApproves(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	first, second, b := signFirst(t)
 	ctx, file := t.Context(), first.path("keep.yaml")
@@ -53,6 +55,7 @@ func TestOnlyAColleagueApproves(t *testing.T) {
 }
 
 func TestBatchThatLeavesTheTrayIsADraftAgain(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	for _, takeBack := range []bool{true, false} {
 		first, second, b := signFirst(t)

@@ -138,6 +138,7 @@ func (c *clerk) unseen() (*office.Plan, error) {
 }
 
 func TestLinkedRecordsArePublishedOnceWhereverSendingStops(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	for shape, link := range map[string]func(r *rand.Rand, i, n int) int{
 		"forward chain":  func(_ *rand.Rand, i, n int) int { return min(i+1, n-1) },
@@ -253,6 +254,7 @@ func TestRestIsSignedUnseenOnlyAsItWasAgreed(t *testing.T) {
 }
 
 func TestEachBatchOfChangesWaitsWithItsNotices(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	c := newClerk(t, towntest.TwoSignatures(t))
 	c.BatchSize = 1
@@ -324,6 +326,7 @@ func TestNoReceiptOverwritesAnother(t *testing.T) {
 
 // A long file learns the nicknames from a list. The node itself would let that of a withdrawn record pass.
 func TestLongFileCannotTakeANickname(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	c := newClerk(t)
 	c.publish("old.yaml", linked("p", make([]int, 102))) // more than a page

@@ -9,6 +9,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -38,6 +39,7 @@ func (c *clerk) planOf(sources ...*office.Source) *office.Plan {
 type form func(c *clerk, name string, days int) *office.Source
 
 func TestLongFormIsComparedWithTheFileBeforeIt(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	for name, first := range map[string]form{"shorthand": (*clerk).amending, "long form": (*clerk).whole} {
 		t.Run(name, func(t *testing.T) {
@@ -83,6 +85,7 @@ func TestLongFormIsComparedWithWhatAnEarlierRunSigned(t *testing.T) {
 }
 
 func TestLongFormNoticesAColleaguesChange(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	c := newClerk(t)
 	c.publish("cameras.yaml", towntest.Cameras())

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -26,6 +27,7 @@ func (c *clerk) fate(name, text string, age time.Duration) string {
 }
 
 func TestContentDecidesWhatIsSkipped(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	c := newClerk(t)
 	const (

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 const (
@@ -82,6 +83,7 @@ func TestWordsFollowTheirFields(t *testing.T) {
 }
 
 func TestAFirstRevisionLosesCorrectedAndWithheldCells(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	drafts, err := shorthand.Parse("", []byte(allotments), shorthand.Workspace{Language: "en"}, nil)
 	must(t, err)

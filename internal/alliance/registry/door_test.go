@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -133,6 +134,7 @@ func TestDoorRefusesWhatBreaksARule(t *testing.T) {
 
 // Of many that submit at once each has its effect, and none twice; what comes out keeps the rules.
 func TestManySubmitAtOnce(t *testing.T) {
+	testenv.Variant(t)
 	a := newAlliance(t)
 	d, log := door(t, a)
 	var g sync.WaitGroup

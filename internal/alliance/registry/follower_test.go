@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -100,6 +101,7 @@ func TestOlderHeadsChangeNothing(t *testing.T) {
 
 // A source that lies is neither a fork of the registry nor an entry that breaks a rule: nobody is accused for it.
 func TestLyingSourceAccusesNobody(t *testing.T) {
+	testenv.Variant(t)
 	a := newAlliance(t)
 	for name, spoil := range map[string]func(s *source){
 		"an entry is another": func(s *source) {
@@ -227,6 +229,7 @@ func TestT14ForkOfTheRegistryIsTold(t *testing.T) {
 
 // A witness checks heads before they are final; what it checked is not read again, and binds only itself.
 func TestCheck(t *testing.T) {
+	testenv.Variant(t)
 	a, other := branch(t, "fr-lyon"), branch(t, "es-sevilla", "pt-porto")
 	src := &source{Log: a.Registry}
 	f := newFollower(t, a.Root)

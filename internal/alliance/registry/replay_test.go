@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // distant is a source for which each request for files takes some time.
@@ -41,6 +42,7 @@ func (d *distant) Files(ctx context.Context, index uint64, width int) ([][]byte,
 }
 
 func TestReplayReadsBundlesFromTheQuickestSource(t *testing.T) {
+	testenv.Variant(t)
 	a := newAlliance(t)
 	for a.Roster.Size() < 270 {
 		a.Anchor()

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -279,6 +280,7 @@ func TestAssumedRegistryDecidesNoKeys(t *testing.T) {
 }
 
 func TestReplacedKeysSignNoNewAct(t *testing.T) {
+	testenv.Variant(t)
 	admit := func(a *alliancetest.Alliance) { a.Admit(alliancetest.NewCity(t, "xx-ghost")) }
 	remove := func(a *alliancetest.Alliance) { a.Do(a.Cities["jp-minato"], act.Remove, holders...) }
 	leave := func(a *alliancetest.Alliance) {

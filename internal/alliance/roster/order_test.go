@@ -49,6 +49,7 @@ func honestSignings() (out []signing) {
 }
 
 func TestNoKeyEndsBelowAFinalHead(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	a := newAlliance(t)
 	a.Do(a.Cities[victim].Edit(dropOfficer), act.Change, victim+" officer-1", victim+" officer-2")

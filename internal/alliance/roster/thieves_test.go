@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // thief has keys that are others'. He makes more keys himself: those named "thief …", and all of the city xx-straw.
@@ -256,6 +257,7 @@ func (x *signatures) format(v *root.Root) []byte {
 
 // Two stolen keys of a city could change its log keys for ever, and every receipt would carry them all.
 func TestTwoKeysMakeNoStandingTooLargeForReceipts(t *testing.T) {
+	testenv.Variant(t)
 	a := newAlliance(t)
 	id := "kr-busan"
 	change := func(i int, signers ...string) error {

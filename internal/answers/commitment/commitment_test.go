@@ -19,6 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -112,6 +113,7 @@ func certificate(expires string) string {
 }
 
 func TestNoStateHidesAnother(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	firstDay, soon, late := w.in(0), w.in(2), w.in(400)
 	planned, done := pledge("Signs", "PLANNED", soon), pledge("Signs", "DONE", soon)
@@ -183,6 +185,7 @@ func TestNoStateHidesAnother(t *testing.T) {
 }
 
 func TestStatesAgreeWithMarksAndChanges(t *testing.T) {
+	testenv.Variant(t)
 	const subjects = 24
 	w, random := newWorld(t), rand.New(rand.NewPCG(1, 2))
 	rules := &root.Rules{From: w.in(rulebook.NoticeDays+1) + "T00:00:00Z"}
@@ -257,6 +260,7 @@ func TestCommitmentWithoutTextHasANameThatNoRuleSees(t *testing.T) {
 }
 
 func TestARowSaysWhoseEachDateIs(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	rules := &root.Rules{From: w.in(rulebook.NoticeDays+1) + "T00:00:00Z"}
 	rules.Book, _ = hex.DecodeString(rulebook.Second().Hash)

@@ -10,10 +10,12 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // A plain account of what the city did is the judge.
 func TestOnlyAPromiseThatWasSimplyKeptReadsSo(t *testing.T) {
+	testenv.Variant(t)
 	type promise struct {
 		text, due, actual     string
 		done, withdrawn, flaw bool
@@ -74,6 +76,7 @@ func TestOnlyAPromiseThatWasSimplyKeptReadsSo(t *testing.T) {
 }
 
 func TestWhatContradictsADenial(t *testing.T) {
+	testenv.Variant(t)
 	// Each step takes ten days, and the denial is made on day 0. A system has its status and its start.
 	for steps, want := range map[string]string{
 		"IN_USE:5":                    "[contradicted] 5",

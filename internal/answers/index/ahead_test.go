@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -50,6 +51,7 @@ func (w *world) counting() ([]index.Log, *counted) {
 }
 
 func TestEachPartIsFetchedOnce(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	for n := range 6 {
 		w.publish(fmt.Sprint("dep/", n+1), camera(strings.Repeat("long ", 1000*n), "use/1"))
@@ -68,6 +70,7 @@ func TestEachPartIsFetchedOnce(t *testing.T) {
 }
 
 func TestUpdateGoesOnFromWhatIsStored(t *testing.T) {
+	testenv.Variant(t)
 	for _, between := range []string{"an interruption", "another program"} {
 		t.Run(between, func(t *testing.T) {
 			w := newWorld(t)
@@ -100,6 +103,7 @@ func TestUpdateGoesOnFromWhatIsStored(t *testing.T) {
 }
 
 func TestDamagedProgressAccusesNobody(t *testing.T) {
+	testenv.Variant(t)
 	w := plaza(t)
 	for _, harm := range []string{"'$.Root', 'AAAA'", "'$.Root', '" + proof.Hash{1}.String() + "'", "'$.Size', 1", "'$.Next', 1"} {
 		index.Exec(t, w.x, "UPDATE city SET progress = json_set(progress, "+harm+") WHERE tree_size > 0")

@@ -9,9 +9,11 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestAlertPassesAllThatTheSearchFinds(t *testing.T) {
+	testenv.Variant(t)
 	w, random := newWorld(t), rand.New(rand.NewPCG(1, 2))
 	written := strings.Split("Wi-Fi,Wi Fi,wifi,Kestrel™,Müller,Muller,Mueller,Hauptstraße,scanauto,scan auto,E-step,l’école,gauges,gauge,ISO 27001,"+
 		"Facial recognition,gezichtsherkenning,ANPR,防犯カメラ,방범 카메라,الكاميرات,B.V.,Οδός,toezichtsmast", ",")

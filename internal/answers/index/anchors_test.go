@@ -16,6 +16,7 @@ import (
 )
 
 func TestRestingLogCostsOneAnchorADay(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.Now = w.Now.Truncate(24 * time.Hour)
 	for range 3 * 24 {

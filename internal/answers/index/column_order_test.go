@@ -5,10 +5,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // A program may read the result of SELECT * by position, so a new field must not move a column.
 func TestViewsBeginWithTheReleasedColumns(t *testing.T) {
+	testenv.Variant(t)
 	released, err := os.ReadFile("../../../integration/testdata/frozen/release-38863a5/surface/sql-columns.txt")
 	if err != nil {
 		t.Fatal(err)

@@ -31,6 +31,7 @@ func (w *world) wantComplaints(day, want string) {
 }
 
 func TestComplaintsAreCountedFromTheLog(t *testing.T) {
+	testenv.Variant(t)
 	const toAll = `"notice":{"type":"NOTICE_TYPE_RESPONSE","in_reply_to":"dep/1"}`
 	to := func(h ticket.Hash) string {
 		return `"notice":{"type":"NOTICE_TYPE_RESPONSE","in_reply_to_ticket":"` + base64.StdEncoding.EncodeToString(h[:]) + `"}`

@@ -8,6 +8,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestBadDirectoriesNameTheLineAndAWayOut(t *testing.T) {
@@ -73,6 +74,7 @@ func (w *world) copyOwnedRow(subject string, op declaration.Operation, day int, 
 }
 
 func TestTheDirectoryMergesAndGroupsInQueriesAndInSQL(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.copyOwnedRow("dep/1", declaration.Publish, 1, "Gemeente Oudendam", "zicht bv.", "yes")
 	w.copyOwnedRow("dep/2", declaration.Publish, 1, "GEMEENTE  NIEUWENDAM", "Zicht BV", "")

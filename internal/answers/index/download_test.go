@@ -42,6 +42,7 @@ func (w *world) download(day, encoding string) []byte {
 }
 
 func TestOneCopyServesAllDays(t *testing.T) {
+	testenv.Variant(t)
 	w := plaza(t)
 	var first fs.FileInfo
 	for day, want := range map[string]int{day1: 7, day2: 28, "": 90} {
@@ -62,6 +63,7 @@ func TestOneCopyServesAllDays(t *testing.T) {
 }
 
 func TestSQLite3ReadsTheDownload(t *testing.T) {
+	testenv.Variant(t)
 	program, err := exec.LookPath("sqlite3")
 	testenv.Require(t, "sqlite3", err == nil, "the program sqlite3")
 	w := plaza(t)

@@ -110,6 +110,7 @@ func TestT13KeysChange(t *testing.T) {
 }
 
 func TestAdoptedKeyIsDatedByTheRegistry(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.publish("dep/1", camera("Seen", "use/1"))
 	w.log.State("dep/2", declaration.Publish, w.body(camera("Hidden", "use/1")), "officer-3")
@@ -142,6 +143,7 @@ func TestOwnRecordStaysOwnThroughCopies(t *testing.T) {
 }
 
 func TestOtherHeads(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.publish("dep/1", camera("Common", "use/1"))
 	w.publish("dep/2", camera("First", "use/1"))
@@ -202,6 +204,7 @@ func TestLoneLogHasItsOwnClock(t *testing.T) {
 
 // TestFollowingEqualsRebuilding plays random histories in which bodies come late and are erased.
 func TestFollowingEqualsRebuilding(t *testing.T) {
+	testenv.Variant(t)
 	for seed := range testenv.Size(2, testenv.Pick[uint64](2, 20)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			w, random := newWorld(t), rand.New(rand.NewPCG(seed, 0))

@@ -32,6 +32,7 @@ func (w *world) wantWeakenings(from int, want []string) {
 }
 
 func TestIndexAgreesOnEveryHistory(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	for _, c := range histories.All() {
 		t.Run(c.Name, func(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // state signs a revision that names a day, as the city's own or as a copy.
@@ -50,6 +51,7 @@ func TestOnlyACopyIsKnownFromItsReading(t *testing.T) {
 // Whatever days a log states, a record's revisions follow each other without a gap, and what the
 // city said itself is known from its log time.
 func TestKnownDaysOfAnyHistoryAreInOrder(t *testing.T) {
+	testenv.Variant(t)
 	for seed := range uint64(6) {
 		w, random := newWorld(t), rand.New(rand.NewPCG(seed, 1))
 		seen := map[string]bool{}
@@ -94,6 +96,7 @@ func assessment(state, covers string) string {
 }
 
 func TestAssessedFollowsTheAssessments(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.publish("dep/1", camera("Covered", "use/1"))
 	w.publish("dep/2", camera("Names one", "use/1", `"assessments":["asm/1"]`))
@@ -115,6 +118,7 @@ func TestAssessedFollowsTheAssessments(t *testing.T) {
 }
 
 func TestAssessedReadsARegistersCell(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	cells := [][2]string{
 		{"Ja", "YES"}, {"yes", "YES"}, {"Data Protection Impact Assessment (DPIA)", "NOT_SAID"}, {"2024-03-01", "YES"}, {"https://example.org/dpia.pdf", "YES"},

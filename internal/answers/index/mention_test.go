@@ -6,9 +6,11 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestMentionsCountForNoCityAndLeaveWithTheirBody(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	const faces = `"capabilities":[{"scheme":"SCHEME_DPV_AI","code":"FaceRecognition"}]`
 	copied := func(subject string, more ...string) {

@@ -5,9 +5,11 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestGoAndSQLAgreeAroundAStartDate(t *testing.T) {
+	testenv.Variant(t)
 	const starts = `,"starts_on":"` + day2 + `"`
 	for fields, want := range map[string][3]string{
 		`"status":"STATUS_PLANNED"` + starts:   {"PLANNED", "IN_USE", "IN_USE"},

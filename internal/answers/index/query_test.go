@@ -35,6 +35,7 @@ func plaza(t testing.TB) *world {
 }
 
 func TestAsOf(t *testing.T) {
+	testenv.Variant(t)
 	w := plaza(t)
 	w.wantRecords("2026-11-23", where(), "[]")
 	w.wantRecords(day1, where("kept", "WEEK", "identifiable", "YES"), "[use/1@1 dep/1@1]")
@@ -90,6 +91,7 @@ func TestRelinkingLaundersNothing(t *testing.T) {
 }
 
 func TestWhoUsesWhat(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.publish("com/1", `"commitment":{"kind":"COMMITMENT_KIND_NEGATIVE_STATEMENT","negative":{"until":"`+day1+`","term":`+faces+`}}`)
 	gate := camera("Gate", "use/1", `"capabilities":[`+faces+`]`)
@@ -127,6 +129,7 @@ func TestSearch(t *testing.T) {
 }
 
 func TestBadQueries(t *testing.T) {
+	testenv.Variant(t)
 	w, ctx := plaza(t), t.Context()
 	w.wantRecords("", index.Query{Offset: math.MaxInt}, "[]")
 	w.wantRecords("", where("' OR 1", "x"), `[invalid query: there is no facet "' OR 1"]`)
@@ -180,6 +183,7 @@ func TestI8HugeBodiesHideNoOthers(t *testing.T) {
 
 // Many hits are read in order, and few are sorted.
 func TestLongListHasTheOrderOfAShortOne(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	w := newWorld(t)
 	w.publish("dep/1", camera("First", "use/1"))

@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func yearlyReport(year int, more string) string {
@@ -35,6 +36,7 @@ func (w *world) wantRound(day string, year int, want string) {
 }
 
 func TestARoundSaysWhoHasAnswered(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	secretariat := alliancetest.NewCity(t, "xx-office").Edit(func(m *registryv1.Member) { m.Kind = registryv1.MemberKind_MEMBER_KIND_SECRETARIAT.Enum() })
 	w.Admit(secretariat)
@@ -89,6 +91,7 @@ func TestAnErasedVersionKeepsTheDateOfAReport(t *testing.T) {
 }
 
 func TestTheListsOfAReportAreViews(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	policy := func(code, stage, document string) string {
 		return fmt.Sprintf(`{"policy":{"scheme":"SCHEME_GSCA_POLICY","code":%q},"stage":"POLICY_STAGE_%s"%s}`, code, stage, document)

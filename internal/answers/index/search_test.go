@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // publishNamed publishes dep/1, dep/2 and so on. Each is "name" or "name|summary".
@@ -42,6 +43,7 @@ func (w *world) found(typed string) (names []string, meant string) {
 }
 
 func TestSearchFindsWhatPeopleType(t *testing.T) {
+	testenv.Variant(t)
 	// Each name, the texts that find it, and after "!" some that must not.
 	cases := [][]string{
 		{"Hauptstraße", "Hauptstrasse", "HAUPTSTRAẞE", "strasse", "straße", "hauptstras"},
@@ -102,6 +104,7 @@ func TestSearchFindsWhatPeopleType(t *testing.T) {
 }
 
 func TestSearchFindsAnyNameByItself(t *testing.T) {
+	testenv.Variant(t)
 	pieces := strings.Fields(`a s ue Ü ß ø İ ı ij cam OR NEAR 7 20 ال كا カ め 防 한 ก ς ё é ʼ - ' ’ . / * : ( " “ ” ^`)
 	pieces = append(pieces, " ", " ", " ", "\u0301", "\u00ad")
 	random := rand.New(rand.NewPCG(1, 2))
@@ -125,6 +128,7 @@ func TestSearchFindsAnyNameByItself(t *testing.T) {
 }
 
 func TestSearchFindsWhatTheListShows(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.publish("dep/1", camera("Tide", "use/1", `"type":"DEPLOYMENT_TYPE_SENSOR_NETWORK","status":"STATUS_IN_USE"`))
 	w.publish("dep/10", camera("Lock", "use/1", `"type":"DEPLOYMENT_TYPE_CONNECTIVITY","status":"STATUS_PLANNED","starts_on":"`+day2+`"`))
@@ -151,6 +155,7 @@ func TestSearchFindsWhatTheListShows(t *testing.T) {
 }
 
 func TestSearchKnowsATechnologyByAllItsNames(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	for i, term := range vocabulary.WatchTerms() {
 		w.publish(fmt.Sprint("dep/", i+1), camera(term.Name, "use/1", `"summary":`+text(term.Term.Label("nl"))))
@@ -203,6 +208,7 @@ func TestDidYouMean(t *testing.T) {
 }
 
 func TestErasedWordsLeaveTheSearch(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.publishNamed("Zwartbaard Müller|Anne-Marie and the Kørsel haven", "Muller|Anne Marie at the Kørsel haven")
 	_, meant := w.found("zwartbaart")

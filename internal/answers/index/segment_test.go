@@ -213,6 +213,7 @@ func (h *history) check() {
 }
 
 func TestListsAgreeWithSQLOverRandomHistories(t *testing.T) {
+	testenv.Variant(t)
 	for seed := range uint64(testenv.Size(2, testenv.Pick(2, 12))) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			h := &history{world: newWorld(t), random: rand.New(rand.NewPCG(seed, 0)), revised: map[string]bool{}}

@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/places"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // listed returns a deployment with n places in an attachment, and that file. The last is at a street.
@@ -41,6 +42,7 @@ func (w *world) wantSites(want string) {
 }
 
 func TestListComesLateIsSharedAndIsErased(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	const street = "흑교로 74 Reigerkade"
 	body, file := w.listed("Street cameras", street, 2001)

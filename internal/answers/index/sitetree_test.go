@@ -7,6 +7,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // withTree returns a world whose entry 0 lists sites, and which holds their tree in memory.
@@ -25,6 +26,7 @@ func withTree(t *testing.T) *world {
 }
 
 func TestATreeOutlastsWritesButNoErasure(t *testing.T) {
+	testenv.Variant(t)
 	w := withTree(t)
 	w.publish("use/1", video("video", "P7D"))
 	w.update()

@@ -8,6 +8,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // readRow logs a row of a register as it was read on a day of May 2026.
@@ -21,6 +22,7 @@ func (w *world) readRow(subject string, op declaration.Operation, day int, organ
 
 // The timelines follow writes, anchors and erasures in memory. SQL on the same file is the oracle.
 func TestTheTimelinesAgreeWithTheTables(t *testing.T) {
+	testenv.Variant(t)
 	w, random := newWorld(t), rand.New(rand.NewPCG(1, 2))
 	w.opts.Replace = true
 	w.reopen()

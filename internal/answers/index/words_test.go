@@ -4,9 +4,11 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestWordsAreFoundAndGiveRulesNoAnswer(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	use := func(subject, name, more string, pieces ...string) {
 		body := w.body(`"data_use":{"name":` + text(name) + more + `},"source_id":"A1"`)

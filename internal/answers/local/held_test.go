@@ -16,7 +16,8 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
-func TestI6HeldIndexJudgesAsANewOne(t *testing.T) {
+func TestHeldIndexJudgesAsANewOne(t *testing.T) {
+	testenv.Variant(t)
 	ctx := t.Context()
 	n, _ := declared(t)
 	use := func(opts local.Options, f func(*index.Index) error) error {

@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // reader asks an alliance for its records, and keeps its index.
@@ -53,6 +54,7 @@ func (r *reader) ask(ctx context.Context, only string) (records int, err error) 
 func (r *reader) last() string { return r.progress[len(r.progress)-1] }
 
 func TestOnlyTheNeededLogsAreRead(t *testing.T) {
+	testenv.Variant(t)
 	r := &reader{Internet: alliancetest.NewInternet(t), Options: local.Options{Dir: t.TempDir()}}
 	office := alliancetest.NewCity(t, "xx-office")
 	office.Entry.Kind = registryv1.MemberKind_MEMBER_KIND_SECRETARIAT.Enum()
@@ -94,6 +96,7 @@ func TestInterruptedQuestionCountsOnlyWhatIsLeft(t *testing.T) {
 }
 
 func TestDamagedIndexIsReadAgain(t *testing.T) {
+	testenv.Variant(t)
 	n, sum := declared(t)
 	r := &reader{Internet: n, Options: local.Options{Dir: t.TempDir(), Unkept: func() { t.Error("the index is not kept") }}}
 	_, err := r.ask(t.Context(), "")

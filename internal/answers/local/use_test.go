@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 const busan = "kr-busan"
@@ -102,6 +103,7 @@ func TestI10AnswerNamesItsGaps(t *testing.T) {
 }
 
 func TestKeptIndexNoticesARewrittenLog(t *testing.T) {
+	testenv.Variant(t)
 	n, _ := declared(t)
 	opts := local.Options{Dir: t.TempDir(), Unkept: func() { t.Error("the index is not kept") }}
 	_, err := read(t, n, "", opts)

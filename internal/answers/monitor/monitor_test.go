@@ -159,6 +159,7 @@ func (n *world) want(verdict audit.Verdict, kinds ...watch.Kind) (texts string) 
 
 // A watcher that never stops says what each channel must get. Only a kill during a delivery may repeat one.
 func TestNoFaultLosesAnEvent(t *testing.T) {
+	testenv.Variant(t)
 	for seed := range testenv.Pick[uint64](2, 12) {
 		n, random := newWorld(t, seed%2 == 1), rand.New(rand.NewPCG(seed, 1))
 		var want []watch.Event
@@ -256,6 +257,7 @@ func TestRefusedEventsHoldUpNoOthers(t *testing.T) {
 }
 
 func TestCityThatWasPutBackIsToldOnce(t *testing.T) {
+	testenv.Variant(t)
 	for _, lone := range []bool{false, true} {
 		for _, more := range []int{1, 2, 5} { // Its new history is shorter, as long, and longer.
 			n := newWorld(t, lone)
@@ -278,6 +280,7 @@ func TestCityThatWasPutBackIsToldOnce(t *testing.T) {
 }
 
 func TestConditionsAreToldOnceAndCountWhileTheyLast(t *testing.T) {
+	testenv.Variant(t)
 	for _, lone := range []bool{false, true} {
 		n := newWorld(t, lone)
 		n.opts.Silence = time.Hour
@@ -320,6 +323,7 @@ func TestWhatCouldNotBeJudgedIsToldLater(t *testing.T) {
 }
 
 func TestMembersComeMoveAndLeaveBetweenRuns(t *testing.T) {
+	testenv.Variant(t)
 	n := newWorld(t, false)
 	n.opts.Members = nil
 	n.want(audit.True)
@@ -358,6 +362,7 @@ func TestNarrowing(t *testing.T) {
 }
 
 func TestResumedRunReadsNoOldEntries(t *testing.T) {
+	testenv.Variant(t)
 	n := newWorld(t, false)
 	n.Logs[city].Declare(300, "officer-1")
 	n.want(audit.True)
@@ -371,6 +376,7 @@ func TestResumedRunReadsNoOldEntries(t *testing.T) {
 }
 
 func TestFolderThatCannotBeUsedStopsTheRun(t *testing.T) {
+	testenv.Variant(t)
 	n := newWorld(t, false)
 	n.want(audit.True)
 	stops := func(why string, want error) {
@@ -415,6 +421,7 @@ func (n *world) failing(part string, err error) {
 }
 
 func TestUnprovenErasureLosesNoWeakening(t *testing.T) {
+	testenv.Variant(t)
 	for _, lone := range []bool{false, true} {
 		n := newWorld(t, lone)
 		n.want(audit.True)
@@ -427,6 +434,7 @@ func TestUnprovenErasureLosesNoWeakening(t *testing.T) {
 }
 
 func TestFailedFirstLookMakesNoHistoryNews(t *testing.T) {
+	testenv.Variant(t)
 	for _, part := range []string{"tile/entries/001", client.FinalPath("kanaalstad.example/log")} {
 		n := newWorld(t, false)
 		n.opts.Silence = time.Hour
@@ -442,6 +450,7 @@ func TestFailedFirstLookMakesNoHistoryNews(t *testing.T) {
 }
 
 func TestMemberThatLeftIsReadToItsEnd(t *testing.T) {
+	testenv.Variant(t)
 	n := newWorld(t, false)
 	n.opts.Members, n.opts.Kinds = nil, []watch.Kind{watch.Declared}
 	n.want(audit.True)

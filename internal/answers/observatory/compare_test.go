@@ -101,6 +101,7 @@ func TestOrderSpacingAndAddressesMakeNoChange(t *testing.T) {
 }
 
 func TestAHeldChangeWaitsUntilItIsAccepted(t *testing.T) {
+	testenv.Variant(t)
 	const held = " Held: %d assessments from Ja to Nee at %[1]d organisations, while the register's dates stood still."
 	r := newRegister(t, "CC0")
 	r.set(3, "impactassessment", "Nee")
@@ -138,6 +139,7 @@ func TestADismissedColumnIsNeverPublished(t *testing.T) {
 }
 
 func TestMissingRows(t *testing.T) {
+	testenv.Variant(t)
 	r := newRegister(t, "CC0")
 	all := r.rows
 	r.rows = all[6:]
@@ -180,6 +182,7 @@ func mustRead(t *testing.T, path ...string) []byte {
 }
 
 func TestEveryFormatCanBeObserved(t *testing.T) {
+	testenv.Variant(t)
 	files := map[string]string{dutch: "nl-extract.json nl-standard.json", "uk-atrs": "atrs.json atrs.csv", "nyc-local-law-35": "nyc.csv",
 		"flock-portal": "flock.csv", "camera-csv": "camera.csv", "camera-geojson": "camera.geojson sensors.json", "table": "nyc.csv"}
 	for _, f := range importer.Formats() {
@@ -202,6 +205,7 @@ func TestEveryFormatCanBeObserved(t *testing.T) {
 }
 
 func TestTheDutchRegisterFromMayToJune(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	t.Parallel()
 	dir := testenv.Shared(t, "nl-algoritmeregister")
@@ -217,6 +221,7 @@ func TestTheDutchRegisterFromMayToJune(t *testing.T) {
 }
 
 func TestRenumberingWithdrawsNothing(t *testing.T) {
+	testenv.Variant(t)
 	r := newRegister(t, "CC0")
 	r.rows[100]["title"] = r.rows[0]["title"]
 	r.want("0 new. 1 changed.", 1)
@@ -244,6 +249,7 @@ func TestTextsThatAreCutShortAreHeld(t *testing.T) {
 }
 
 func TestALostColumnHoldsTheReading(t *testing.T) {
+	testenv.Variant(t)
 	const held = quiet + " Held: the whole reading, because the file has no column impactassessment any more."
 	r := newRegister(t, "CC0")
 	lose := func() {

@@ -6,9 +6,11 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestAQuietReadingLeavesItsDayInTheLog(t *testing.T) {
+	testenv.Variant(t)
 	r := newRegister(t, "CC0-1.0")
 	var logged Record
 	for _, step := range []struct {

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/table"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // service is a register that answers in pages.
@@ -120,6 +121,7 @@ func (s service) page(w http.ResponseWriter, from, total int) string {
 
 // The register grows while its first page stays the same, so a conditional request would hide rows.
 func TestEveryServiceIsReadToItsEnd(t *testing.T) {
+	testenv.Variant(t)
 	for name, s := range services {
 		var total atomic.Int32
 		address, store := s.start(t, &total, nil), openStore(t)
@@ -195,6 +197,7 @@ func TestALaterPageMayAskForARest(t *testing.T) {
 }
 
 func TestPagesWithoutEndAreCutOff(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	server := serve(t, routes{"/rows": func(w http.ResponseWriter, r *http.Request) {
 		n, _ := strconv.Atoi(cmp.Or(r.URL.Query().Get("n"), "1"))

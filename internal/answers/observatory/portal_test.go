@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/register/table"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // namesAt returns the column "name" of a register, which must be whole.
@@ -29,6 +30,7 @@ func namesAt(t *testing.T, address string) (names []string) {
 }
 
 func TestArcGISGivesEachRowOnceWhateverItsFilterDrops(t *testing.T) {
+	testenv.Variant(t)
 	for seed := range uint64(60) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		row := []string{services["ArcGIS"].row, `{"type": "Feature", "id": %d, "geometry": null, "properties": {"name": "Pole %[1]d"}}`}[seed%2]

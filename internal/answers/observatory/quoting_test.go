@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // followMapped follows a table that has the columns Name and Body, and further ones.
@@ -123,6 +124,7 @@ func TestAChosenColumnIsOnlyText(t *testing.T) {
 }
 
 func TestNamesakesComeWithoutChangingEachOther(t *testing.T) {
+	testenv.Variant(t)
 	for seed := range uint64(5) {
 		var rows [][]string
 		for i := range 12 {

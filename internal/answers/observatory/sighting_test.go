@@ -8,9 +8,11 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestAnAcceptedChangeHasTheReadingThatFirstShowedIt(t *testing.T) {
+	testenv.Variant(t)
 	r := newRegister(t, "CC0")
 	read := func() {
 		data, _ := json.Marshal(r.rows)

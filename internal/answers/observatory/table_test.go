@@ -59,6 +59,7 @@ func systems() (rows [][]string) {
 }
 
 func TestRowsWithoutAnIDKeepTheirRecords(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	random := rand.New(rand.NewPCG(1, 2))
 	rows := systems()
@@ -152,6 +153,7 @@ func TestNewYorksNewColumnsAreCompared(t *testing.T) {
 }
 
 func TestMovingToTheOfficialExportIsNoChange(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	const head = "algorithm_id,name,organization,status,goal,description_short,provider,publication_dt"
 	r := newRegister(t, "CC0")

@@ -22,6 +22,7 @@ func must(t testing.TB, err error) {
 }
 
 func TestShippedRulesPassTheirCases(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	must(t, Shipped().Check(t.Context()))
 	var ids, want []string

@@ -125,6 +125,7 @@ func (w *world) story() (days []string) {
 }
 
 func TestSilenceDoesNotBeatCandour(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.say(silent, evasive()...)
 	w.say(candid, slices.Concat(evasive(), oldCamera)...)
@@ -163,6 +164,7 @@ func names(marks []Mark) (out []string) {
 }
 
 func TestSinceTellsNewOpenAndSettled(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	days := w.story()
 	fresh, open, settled := w.report("").Since(w.report(AddDays(days[3], -9)))
@@ -197,6 +199,7 @@ func TestI9SameLogsGiveTheSameBytes(t *testing.T) {
 }
 
 func TestPastDayDoesNotSeeTheFuture(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	then := map[string][]*Account{}
 	w.after = func(day string) { then[day] = w.report(day).Accounts }
@@ -211,6 +214,7 @@ func TestPastDayDoesNotSeeTheFuture(t *testing.T) {
 }
 
 func TestSQLite3GivesTheSameMarks(t *testing.T) {
+	testenv.Variant(t)
 	program, err := exec.LookPath("sqlite3")
 	testenv.Require(t, "sqlite3", err == nil, "the program sqlite3")
 	w := newWorld(t)
@@ -278,6 +282,7 @@ func TestMissingBodyGivesNoMarks(t *testing.T) {
 }
 
 func TestOnlyAChangedLogIsJudgedAgain(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.story()
 	before := w.report("")

@@ -13,6 +13,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func (w *world) kept() *Report {
@@ -23,6 +24,7 @@ func (w *world) kept() *Report {
 }
 
 func TestKeptRunsNoRuleAndKeepCatchesUp(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.pass(1)
 	before := w.kept() // The first reader waits.
@@ -59,6 +61,7 @@ func TestKeptRunsNoRuleAndKeepCatchesUp(t *testing.T) {
 }
 
 func TestAnchorsThatDateNothingLeaveTheAccountsAlone(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.say(candid, oldCamera...)
 	w.pass(1)
@@ -84,6 +87,7 @@ func TestTheSecretariatDoesNotCrowdOutWhatCitiesOwe(t *testing.T) {
 }
 
 func TestLongestOverdueIsTheStartOfOverdue(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.say(candid, oldCamera...)
 	w.say(silent, oldCamera...)
@@ -123,6 +127,7 @@ func TestI9AnIndexWithoutFacetsGivesTheSameMarks(t *testing.T) {
 }
 
 func TestFormerMemberOwesOnlyWhatWasLateWhenItLeft(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	for i, days := range []int{5, 50} {
 		w.say(candid, fmt.Sprintf("com/%d {kind: ADOPT_POLICY, target: {code: open_data}, state: PLANNED, due_on: %s}", i+1, w.Now.AddDate(0, 0, days).Format(time.DateOnly)))

@@ -10,9 +10,11 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestQuietAnchorsChangeNoScore(t *testing.T) {
+	testenv.Variant(t)
 	type result struct {
 		Account   Account
 		Verdicts  map[string]any

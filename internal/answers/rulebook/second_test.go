@@ -43,6 +43,7 @@ func foundedWith(t *testing.T, b *Book) *world {
 }
 
 func TestSecondBookPassesItsCases(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	t.Parallel()
 	must(t, Second().Check(t.Context()))
@@ -137,6 +138,7 @@ func TestOnlyAFoundingBookThatNoOlderProgramReadsStartsAtOnce(t *testing.T) {
 }
 
 func TestAllianceWithTheSecondBook(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	const secretariat = "xx-secretariat"
 	w := foundedWith(t, Second())
@@ -224,6 +226,7 @@ func TestSecondBookReadsNoFacets(t *testing.T) {
 }
 
 func TestCityThatLeftWhileNewGetsNoScore(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w := foundedWith(t, Second())
 	w.pass(0)

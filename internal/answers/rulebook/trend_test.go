@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -46,6 +47,7 @@ func (w *world) checkTrend(when string, days []string, wantReady bool) []TrendDa
 }
 
 func TestTrendIsCountedOnceAndByEachDaysBook(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.say(candid, slices.Concat(evasive(), oldCamera)...)
 	days := []string{w.pass(0)}
@@ -77,6 +79,7 @@ func TestTrendIsCountedOnceAndByEachDaysBook(t *testing.T) {
 }
 
 func TestKeepCountsTheTrendThatReadersAskFor(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.say(candid, slices.Concat(evasive(), oldCamera)...)
 	days := []string{w.pass(0), w.pass(1)}

@@ -74,6 +74,7 @@ func (w *world) collect(on time.Time) (*absence.Head, *absence.Proof) {
 }
 
 func TestEitherClockCountsForTheCity(t *testing.T) {
+	testenv.Variant(t)
 	for _, c := range []struct {
 		declared, anchored time.Duration
 		want, later        int

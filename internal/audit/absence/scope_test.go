@@ -10,9 +10,11 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/absence"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestAProofTellsWhetherItsLogOnlyCopies(t *testing.T) {
+	testenv.Variant(t)
 	const copied = `deployment {name {texts {lang: "nl" value: "Gezichtsvergelijking"}}}`
 	for _, c := range []struct {
 		own, copied string

@@ -11,9 +11,11 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/absence"
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestWhatASearchFinds(t *testing.T) {
+	testenv.Variant(t)
 	named := func(name string) string { return fmt.Sprintf(`deployment {name {texts {lang: "en" value: %q}}}`, name) }
 	const drone = "unmanned_aircraft_system"
 	for _, c := range []struct {

@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/memory"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
@@ -102,6 +103,7 @@ func replay(t *testing.T, cache memory.Cache, a *alliancetest.Alliance, reads ui
 }
 
 func TestCacheSparesTheEntriesThatItHolds(t *testing.T) {
+	testenv.Variant(t)
 	n, cache, random := alliancetest.NewInternet(t), memory.Cache(t.TempDir()), rand.New(rand.NewPCG(3, 4))
 	n.Beat(time.Hour)
 	before := n.Copy(t)

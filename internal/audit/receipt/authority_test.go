@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -134,6 +135,7 @@ func TestReceiptIsTrueByRootAlone(t *testing.T) {
 
 // TestReceiptMustBeFinal: a quorum must have signed the city's head, and the registry's no earlier.
 func TestReceiptMustBeFinal(t *testing.T) {
+	testenv.Variant(t)
 	for name, c := range map[string]struct {
 		make func(*alliance) *receipt.Receipt
 		want string

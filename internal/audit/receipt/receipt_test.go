@@ -122,6 +122,7 @@ func TestI7ByteExactInsideJSON(t *testing.T) {
 
 // TestEveryByteCounts flips each bit of each byte of a receipt: none is accepted.
 func TestEveryByteCounts(t *testing.T) {
+	testenv.Variant(t)
 	w, r := sample(t)
 	file, trust := format(t, r), w.trust()
 	if err := check(file, trust); err != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/histories"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func emptyWorld(t *testing.T) *world {
@@ -22,6 +23,7 @@ func emptyWorld(t *testing.T) *world {
 
 // One watcher has seen the whole history. The other begins just before its last batch.
 func TestWatchAgreesOnEveryHistory(t *testing.T) {
+	testenv.Variant(t)
 	for _, c := range histories.All() {
 		t.Run(c.Name, func(t *testing.T) {
 			n := emptyWorld(t)

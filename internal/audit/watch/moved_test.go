@@ -11,10 +11,12 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/watch"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // The watcher relies on members never vanishing from its roster. It refuses a moved registry that lacks one.
 func TestMovedRegistryWithoutAWatchedMemberIsRefused(t *testing.T) {
+	testenv.Variant(t)
 	n := newWorld(t)
 	without := n.Copy(t)
 	n.Admit(alliancetest.NewCity(t, "fr-lyon"))

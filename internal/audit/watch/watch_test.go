@@ -24,6 +24,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/watch"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -129,6 +130,7 @@ func video(kept string) *declarationv1.Body {
 }
 
 func TestWatchTellsWhatIsNewAndWhatItWeakens(t *testing.T) {
+	testenv.Variant(t)
 	n := newWorld(t)
 	events := n.round()
 	for id := range n.Cities {
@@ -165,6 +167,7 @@ func TestWatchTellsWhatIsNewAndWhatItWeakens(t *testing.T) {
 }
 
 func TestWatchTellsWhatTheRegistrySaysOfMembers(t *testing.T) {
+	testenv.Variant(t)
 	n := newWorld(t, city)
 	n.round()
 	lyon, minato := alliancetest.NewCity(t, "fr-lyon"), n.Cities["jp-minato"]
@@ -217,6 +220,7 @@ func TestWatchingWhoIsNoMemberIsAnError(t *testing.T) {
 }
 
 func TestWatchTellsSilenceAndAbsenceOnce(t *testing.T) {
+	testenv.Variant(t)
 	n := newWorld(t)
 	n.round()
 	n.Now = n.Now.Add(2 * time.Hour)

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // withCells returns a city whose first record has the cells "HEAD|MEANING|VALUE".
@@ -46,6 +47,7 @@ func TestWordsHideNothingThatTheCodesAdd(t *testing.T) {
 }
 
 func TestEveryFilledCellIsFiledWholeAndAsText(t *testing.T) {
+	testenv.Variant(t)
 	for kind, items := range map[string]string{
 		"gdpr-30": "activity=name purposes=purpose legal_basis=legal_basis subjects=subjects categories=personal_data " +
 			"recipients=recipients transfers=transfers erasure=retention security=safeguards",

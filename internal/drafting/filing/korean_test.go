@@ -81,6 +81,7 @@ func koreanRoundTrip(t *testing.T, file []byte, city string) (in, out [][]string
 }
 
 func TestBusanComesOutAsItWentIn(t *testing.T) {
+	testenv.Variant(t)
 	file, err := os.ReadFile(testenv.Shared(t, "busan-cameras/cctv.csv"))
 	if err != nil {
 		t.Fatal(err)

@@ -16,6 +16,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // tableCase is an invented file in the shape of a real one, with what is right for it.
@@ -42,6 +43,7 @@ type tableCase struct {
 }
 
 func TestTablesAsPeopleSaveThem(t *testing.T) {
+	testenv.Variant(t)
 	read := func(name string) []byte {
 		data, err := os.ReadFile(filepath.Join("testdata", "tables", name))
 		if err != nil {

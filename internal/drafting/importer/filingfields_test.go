@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/places"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 const processingRegister = `Naam verwerking;Verwerkingsverantwoordelijke;Afdeling;Postadres;Verwerker;Categorieën betrokkenen;Ontvangers;Doorgifte derde landen;Beveiligingsmaatregelen;Publicatiecategorie
@@ -55,6 +56,7 @@ func TestAProcessingRegisterFillsTheFieldsForFilings(t *testing.T) {
 }
 
 func TestAKoreanListKeepsEachRowsDetails(t *testing.T) {
+	testenv.Variant(t)
 	opt := importer.Options{As: "cctv", Language: "ko", Country: "KR", Accountable: "해솔시"}
 	const first = `{"label": "가람로 74", "point": {"latitude_e7": 351034675, "longitude_e7": 1290339846}, "units": 3, "address": "가람로 74",
 		"lot_address": "가람동 5-1", "purpose": "다목적", "pixels": 2000000, "view": "360도 전방면", "kept_for": "P30D",

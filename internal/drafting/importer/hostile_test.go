@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 var cameraOptions = importer.Options{As: "plaza", Language: "nl", Accountable: "Gemeente Kanaalstad"}
@@ -70,6 +71,7 @@ func TestI8InputIsBounded(t *testing.T) {
 }
 
 func TestReportIsBounded(t *testing.T) {
+	testenv.Variant(t)
 	var b strings.Builder
 	b.WriteString("lat,lng\n")
 	for i := range 12_000 {
@@ -149,6 +151,7 @@ func holdsNoAddress(t *testing.T, format, in string, opt importer.Options) {
 }
 
 func TestManySitesBecomeAnAttachment(t *testing.T) {
+	testenv.Variant(t)
 	list := func(rows, label int) []byte {
 		var b strings.Builder
 		b.WriteString("camera_id,location,latitude,longitude\n")

@@ -7,9 +7,11 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestDutchRegisterJune(t *testing.T) {
+	testenv.Variant(t)
 	drafts, rep := importShared(t, "nl-algorithm-register", "nl-algoritmeregister/algoritmes-2026-06-12.json", importer.Options{})
 	status := func(s declarationv1.Status) int {
 		return count(drafts, func(d *declarationv1.Deployment) bool { return d.GetStatus() == s })

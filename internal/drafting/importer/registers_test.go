@@ -10,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestATRSOnRecord(t *testing.T) {
@@ -62,6 +63,7 @@ func TestNewYorkOnRecord(t *testing.T) {
 }
 
 func TestFlockOnRecord(t *testing.T) {
+	testenv.Variant(t)
 	drafts, rep := importShared(t, "flock-portal", "us-flock-portals/latest_usage04262023.csv", importer.Options{})
 	kept := map[string]int{}
 	full, none, listed := 0, 0, 0
@@ -130,6 +132,7 @@ func TestCameraListsOnRecord(t *testing.T) {
 }
 
 func TestPerthPoliceNeverMixWithTheCity(t *testing.T) {
+	testenv.Variant(t)
 	drafts, rep := importShared(t, "camera-geojson", "perth-cameras/cameras_database.json",
 		importer.Options{As: "citywatch", Language: "en", Country: "AU", Accountable: "City of Perth"})
 	own, others := 0, 0
@@ -203,6 +206,7 @@ func TestDutchStandardOnRecord(t *testing.T) {
 }
 
 func TestOneCityPerMunicipality(t *testing.T) {
+	testenv.Variant(t)
 	const name = "nl-algoritmeregister/algoritmes-2026-06-12.json"
 	organisations := organisationsOf(t, "nl-algorithm-register", readShared(t, name), importer.Options{})
 	municipalities, rows := 0, 0
@@ -226,6 +230,7 @@ func TestOneCityPerMunicipality(t *testing.T) {
 }
 
 func TestDutchRegisterMay(t *testing.T) {
+	testenv.Variant(t)
 	drafts, rep := importShared(t, "nl-algorithm-register", "nl-algoritmeregister/algoritmes-2026-05-13.json", importer.Options{})
 	compare(t, []counted{
 		{"rows", rep.Rows, 1431},
@@ -265,6 +270,7 @@ func unusedRows(rep *importer.Report, head string) int {
 }
 
 func TestBusanOnRecord(t *testing.T) {
+	testenv.Variant(t)
 	opt := importer.Options{As: "cctv", Language: "ko", Country: "KR", Accountable: "부산광역시"}
 	drafts, rep := importShared(t, importer.Table, "busan-cameras/cctv.csv", opt)
 	far := 0
@@ -286,6 +292,7 @@ func TestBusanOnRecord(t *testing.T) {
 }
 
 func TestFederalInventoryOnRecord(t *testing.T) {
+	testenv.Variant(t)
 	drafts, rep, err := importer.Import(importer.Table, open(t, "us-federal-ai/use_cases.redacted.csv"), importer.Options{Language: "en", Country: "US"})
 	if err != nil {
 		t.Fatal(err)

@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/testkit/tabletest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 var (
@@ -73,6 +74,7 @@ func bodies(t *testing.T, drafts []*draft.Draft) (out []string) {
 
 // importTwice holds for each table that every row is used or left out, and that no rule refuses a draft.
 func TestEveryFormOfATableGivesTheSameDrafts(t *testing.T) {
+	testenv.Variant(t)
 	for seed := range uint64(16) {
 		opt := []importer.Options{dutchSystems, dutchPlaces}[seed%2]
 		heads, rows := randomTable(rand.New(rand.NewPCG(seed, 1)), opt.As != "")
@@ -112,6 +114,7 @@ func asCSV(heads []string, rows [][]string) []byte {
 }
 
 func TestEveryOddCellIsListedWithItsLine(t *testing.T) {
+	testenv.Variant(t)
 	odd := []string{"ooit", "gisteren", "zolang nodig", "misschien"}
 	for seed := range uint64(40) {
 		heads, rows := randomTable(rand.New(rand.NewPCG(seed, 2)), false)
@@ -133,6 +136,7 @@ func TestEveryOddCellIsListedWithItsLine(t *testing.T) {
 }
 
 func TestIDsDoNotDependOnOrderOrRunningNumber(t *testing.T) {
+	testenv.Variant(t)
 	for seed := range uint64(40) {
 		rng := rand.New(rand.NewPCG(seed, 3))
 		heads, rows := randomTable(rng, false)

@@ -91,6 +91,7 @@ func readBack(b *declarationv1.Body, head string) string {
 }
 
 func TestEveryCellIsCountedAndThePublishedOnesComeBack(t *testing.T) {
+	testenv.Variant(t)
 	columns := [][]string{
 		{"summary", "Pays staff."}, {"purpose", "Paying staff"}, {"text", "=1+1"}, {"text too", "月見橋"}, {"status", "Live"},
 		{"retention", "6 years", "up to 6 years", "Permanent", "7 years after the case is closed", "31 days, or 6 years as evidence"},
@@ -204,6 +205,7 @@ func TestACodeOnlyWhereItIsCertain(t *testing.T) {
 }
 
 func TestARowThatDoesNotFitIsSetApart(t *testing.T) {
+	testenv.Variant(t)
 	heads := []string{"name", "text", "text 2", "text 3", "text 4", "retention"}
 	long := strings.Repeat("word ", 11_000) + "end"
 	file := asCSV(heads, [][]string{{"Long", long, long, long, long, long}, {"Short", long, "", "", "", ""}})

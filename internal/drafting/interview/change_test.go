@@ -9,6 +9,7 @@ import (
 
 // An officer who picks another option in a published record must get past that page, and be led to a question for whatever else it needs.
 func TestAnyOtherOptionLeadsSomewhere(t *testing.T) {
+	testenv.Variant(t)
 	for _, name := range testenv.Pick([]string{"camera"}, []string{"camera", "sensor", "algorithm", "platform", "service"}) {
 		city := newCity()
 		o := begin(t, city, name)

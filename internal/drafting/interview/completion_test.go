@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func importedCity(t *testing.T, pick func(...string) string) *City {
@@ -45,6 +46,7 @@ func importedCity(t *testing.T, pick func(...string) string) *City {
 }
 
 func TestCompletingWeakensNothingAndHidesNothing(t *testing.T) {
+	testenv.Variant(t)
 	random := rand.New(rand.NewPCG(1, 2))
 	pick := func(all ...string) string { return all[random.IntN(len(all))] }
 	kind, err := filing.Shipped("gdpr-30")

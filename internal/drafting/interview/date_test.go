@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func cityIn(country string) *City {
@@ -56,6 +57,7 @@ func TestDates(t *testing.T) {
 // A day is read back from each way in which its country writes it, and from the desk's own words in
 // each language. Where both orders are common, it is read rightly or not at all.
 func TestEveryDayIsReadAsItsCountryWritesIt(t *testing.T) {
+	testenv.Variant(t)
 	const seed = 43
 	r := rand.New(rand.NewPCG(seed, seed))
 	dayFirst := []string{"2/1/2006", "02-01-2006", "2.1.2006", "2. 1. 2006", "02/01/06", "2 Jan 2006"}

@@ -25,6 +25,7 @@ func cityWithCameras(t *testing.T) *City {
 }
 
 func TestEveryCaseEndsInRecordsThatTheNodeTakes(t *testing.T) {
+	testenv.Variant(t)
 	for _, name := range Cases() {
 		t.Run(name, func(t *testing.T) { begin(t, cityWithCameras(t), name).publish() })
 	}
@@ -32,6 +33,7 @@ func TestEveryCaseEndsInRecordsThatTheNodeTakes(t *testing.T) {
 
 // Some answers contradict each other. Then the officer must be led to a question, and never to a page of bare fields.
 func TestAnyAnswersLeadSomewhere(t *testing.T) {
+	testenv.Variant(t)
 	for _, name := range Cases() {
 		t.Run(name, func(t *testing.T) {
 			city := cityWithCameras(t)
@@ -54,6 +56,7 @@ func TestAnyAnswersLeadSomewhere(t *testing.T) {
 const keptFor = "data_use.retention[0]/fixed/data_use.retention[0].duration"
 
 func TestSendingAPageUnchangedChangesNothing(t *testing.T) {
+	testenv.Variant(t)
 	cameras := cityWithCameras(t).Records
 	for _, name := range Cases() {
 		city, known := newCity(), len(cameras)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // tableOf returns imported systems that have only their names. Row i is of the case cases[i].
@@ -43,6 +44,7 @@ func reread(t *testing.T, table Table) Table {
 // A table shares one interview between the rows of a shape, and stays in memory between pages.
 // Neither may change what a row is asked, or what its answers make of it.
 func TestRowsThatShareQuestionsAreAskedTheirOwn(t *testing.T) {
+	testenv.Variant(t)
 	for seed := range uint64(4) {
 		cases := slices.Repeat([]string{"camera", "sensor", "algorithm", "platform", "app"}, 4)
 		table := tableOf(t, cityWithCameras(t), cases...)

@@ -3,11 +3,14 @@ package interview
 import (
 	"slices"
 	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // In every kind of record, each text on the page of texts can be corrected alone. The batch can then
 // be signed, and its corrections have the new words.
 func TestEachTextOfEachCaseCanBeCorrected(t *testing.T) {
+	testenv.Variant(t)
 	for _, name := range Cases() {
 		city := newCity()
 		if name == "assessment" || name == "notice" { // These are about a system.

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/table"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func guessText(t *testing.T, rows Rows, text string) (*table.Table, *Mapping) {
@@ -21,6 +22,7 @@ func guessText(t *testing.T, rows Rows, text string) (*table.Table, *Mapping) {
 }
 
 func TestUnknownWordLeavesNoHeadCertain(t *testing.T) {
+	testenv.Variant(t)
 	random, used := rand.New(rand.NewPCG(1, 2)), 0
 	pick := func(all ...string) string { return all[random.IntN(len(all))] }
 	all := slices.Concat(lines(headsFile), lines(dataUsesFile))

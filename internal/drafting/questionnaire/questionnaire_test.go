@@ -196,6 +196,7 @@ func (f *form) maul(random *rand.Rand) (file []byte, notes []string) {
 }
 
 func TestNoHandlingOfAWorkbookLosesAnAnswer(t *testing.T) {
+	testenv.Variant(t)
 	drafts := []string{camera, algorithm, sensor, three, "service: permits\n", "assessment: square\ncovers: [dep/1]\n", "commitment: word\nkind: pledge\n", "notice: correction\n"}
 	for n, draft := range drafts {
 		l := words.In(words.Tags()[n%len(words.Tags())])
@@ -289,6 +290,7 @@ func TestWhatBecomesOfAnAnswer(t *testing.T) {
 }
 
 func TestASystemsOwnAnswerComesBeforeThatForAll(t *testing.T) {
+	testenv.Variant(t)
 	summary := words.English().Text("desk.q.summary")
 	f := ask(t, words.English(), three).say(2, summary, "For all.").say(4, summary, "Its own.")
 	after, _, outcomes := bring(t, three, f.save())
@@ -301,6 +303,7 @@ func TestASystemsOwnAnswerComesBeforeThatForAll(t *testing.T) {
 }
 
 func TestAnswersThatWereSortedAwayFromTheirCodesAreOnlyNotes(t *testing.T) {
+	testenv.Variant(t)
 	f := ask(t, words.English(), camera).say(2, words.English().Text("desk.q.summary"), "It films.")
 	for i := 1; i+1 < len(f.rows); i++ {
 		f.rows[i][4], f.rows[i+1][4] = f.rows[i+1][4], f.rows[i][4]

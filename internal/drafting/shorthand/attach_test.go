@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func parseOne(t *testing.T, text string, files shorthand.Files) *draft.Draft {
@@ -43,6 +44,7 @@ func titles(body *declarationv1.Body) string {
 }
 
 func TestLongFileIsStoredInParts(t *testing.T) {
+	testenv.Variant(t)
 	long := strings.Repeat("x", declaration.MaxAttachment) + "y"
 	files := memory{"long.pdf": long, "full.pdf": long[1:]}
 	d := parseOne(t, "assessment: x\nreport: {file: long.pdf, title: Report}\nattachments: [full.pdf]\n", files)

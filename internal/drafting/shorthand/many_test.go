@@ -7,6 +7,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // catalogue is a city's services in one file.
@@ -25,6 +26,7 @@ func catalogue(t testing.TB, n int) string {
 
 // TestWholeCatalogue: 1,000 services and more are one batch.
 func TestWholeCatalogue(t *testing.T) {
+	testenv.Variant(t)
 	drafts := mustParse(t, catalogue(t, 1500))
 	if len(drafts) != 1500 {
 		t.Fatalf("%d drafts, want 1500", len(drafts))

@@ -16,6 +16,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // validator returns a function that checks each document of a file, as an editor does.
@@ -47,6 +48,7 @@ func validator(t *testing.T) func(text string) error {
 }
 
 func TestSchemaAcceptsOurFiles(t *testing.T) {
+	testenv.Variant(t)
 	validate, ws := validator(t), workspace(t)
 	texts := map[string]string{}
 	for _, pattern := range []string{"testdata/examples/*.yaml", "../../demo/story/*/*.yaml"} {
@@ -78,6 +80,7 @@ func TestSchemaAcceptsOurFiles(t *testing.T) {
 }
 
 func TestSchemaRefusesMistakes(t *testing.T) {
+	testenv.Variant(t)
 	validate := validator(t)
 	for _, c := range []struct{ text, right, wrong string }{
 		{"%s: x", "deployment", "deploymnet"},
@@ -109,6 +112,7 @@ func TestSchemaRefusesMistakes(t *testing.T) {
 
 // TestComments holds comments.tsv to the protos, and finds the comments in the schema.
 func TestComments(t *testing.T) {
+	testenv.Variant(t)
 	names, _ := filepath.Glob("../../../proto/cityproof/declaration/v1/*.proto")
 	declared := regexp.MustCompile(`^message (\w+)|^(?:optional |repeated )?\w+ (\w+) = \d`)
 	known, want := messages(t), ""

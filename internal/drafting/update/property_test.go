@@ -132,6 +132,7 @@ func systemsSheet(seed uint64, hasID bool) *sheet {
 }
 
 func TestEditsOfSystemsGiveExactlyThoseDifferences(t *testing.T) {
+	testenv.Variant(t)
 	for seed := range uint64(testenv.Pick(4, 60)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			c, s := newCity(t), systemsSheet(seed, seed%2 == 0)
@@ -205,6 +206,7 @@ func sameAsImport(c *city, file []byte) {
 }
 
 func TestEditsOfPlacesGiveExactlyThoseDifferences(t *testing.T) {
+	testenv.Variant(t)
 	for seed := range uint64(testenv.Pick(4, 60)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			c, s := newCity(t), placesSheet(seed)
@@ -221,6 +223,7 @@ func TestEditsOfPlacesGiveExactlyThoseDifferences(t *testing.T) {
 
 // Equal rows are further devices at one site, so nobody can tell which of them was edited.
 func TestEditsOfEqualRowsGiveTheSitesOfAnImport(t *testing.T) {
+	testenv.Variant(t)
 	for seed := range uint64(testenv.Pick(4, 60)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			c, s := newCity(t), placesSheet(seed)
@@ -244,6 +247,7 @@ func TestEditsOfEqualRowsGiveTheSitesOfAnImport(t *testing.T) {
 }
 
 func TestAListCrossesTheLimitOfABody(t *testing.T) {
+	testenv.Variant(t)
 	c, s := newCity(t), placesSheet(1)
 	c.opt.As, s.head = "cameras", s.head[:5]
 	invent := s.invent

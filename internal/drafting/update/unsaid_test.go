@@ -12,6 +12,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // full has a value in every cell, and texts that are too long for their fields.
@@ -62,6 +63,7 @@ func staysUnsaid(t *testing.T, as string, rows [][]string, why update.Why, edit 
 }
 
 func TestALostColumnOrAnEmptiedCellChangesNothing(t *testing.T) {
+	testenv.Variant(t)
 	withoutPurpose := full()
 	for i := range withoutPurpose {
 		withoutPurpose[i] = slices.Delete(withoutPurpose[i], 3, 4)
@@ -101,6 +103,7 @@ func TestACellCountsAgainAfterItWasEmpty(t *testing.T) {
 }
 
 func TestAPlaceThatChangesAndSaysLessStaysOnItsList(t *testing.T) {
+	testenv.Variant(t)
 	for column := 4; column < len(fullPlaces()[0]); column++ {
 		for _, isDropped := range []bool{true, false} {
 			bothWays(t, "cameras", fileOf(fullPlaces(), whole), func(t *testing.T, c *city) {

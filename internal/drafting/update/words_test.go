@@ -51,6 +51,7 @@ func (c *city) wantKept(name, want string) {
 }
 
 func TestEveryChangedCellOfADataUseIsPublished(t *testing.T) {
+	testenv.Variant(t)
 	for seed := range uint64(testenv.Pick(12, 120)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			c, s := newCity(t), &sheet{Rand: rand.New(rand.NewPCG(seed, 4)), head: strings.Split("No.,"+usesHead, ",")}
@@ -255,6 +256,7 @@ func TestAnOlderNodeGetsTheWordsOnceItIsUpgraded(t *testing.T) {
 }
 
 func TestAnIDDoesNotOutweighANameAndAText(t *testing.T) {
+	testenv.Variant(t)
 	for _, rows := range [][]string{{head, permits, bins, lights}, {usesHead, payroll, news, graves},
 		{"ID,Name,Description", "A-1,Counter,Counts cars.", "A-2,Counter,Counts bikes.", "A-3,Counter,Counts boats."}} {
 		bothWays(t, "", lines(rows...), func(_ *testing.T, c *city) {

@@ -103,6 +103,7 @@ func check(t *testing.T, db *pebbledb.DB, v *entrystore.View) {
 }
 
 func TestEveryBoundaryIsReadBack(t *testing.T) {
+	testenv.Variant(t)
 	const file = entrystore.FileEntries
 	db := openDB(t)
 	v := open(t, db, 0, 0)

@@ -147,6 +147,7 @@ func TestEveryWriteFailedOnce(t *testing.T) {
 
 // TestPairsOfWritesFailed fails a write and another one soon after, while the first failure is being handled.
 func TestPairsOfWritesFailed(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	sweep(t, 3*sweepStep(), func(k int64) func(int64, errorfs.Op) error {
 		return func(n int64, _ errorfs.Op) error {

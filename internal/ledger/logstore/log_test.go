@@ -180,6 +180,7 @@ func verifyProofs(l *logstore.Log, tree *inmemory.Tree, size uint64) error {
 }
 
 func TestServesWhatWasAppended(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	for _, size := range append([]uint64{0, 1, 2, 255, 256, 257, 511, 512, 65537}, testenv.PickDeep(nil, []uint64{65535, 65536, 66000})...) {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {

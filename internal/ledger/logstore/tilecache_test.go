@@ -31,6 +31,7 @@ func (u uncached) Expanded() {} // hides the method that makes a Log an Expanded
 // TestProofsFromTheCacheVerify makes proofs of random leaves and sizes, with a cache of two tiles, so that nearly all are
 // evicted, and with one that holds all.
 func TestProofsFromTheCacheVerify(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	size := testenv.PickDeep[uint64](3_000, 70_000)
 	for _, bytes := range []int{1, 20_000, 0} {
@@ -179,6 +180,7 @@ func TestI3EntriesThatDifferAreTold(t *testing.T) {
 
 // TestReadersWhileTheLogGrows proves leaves from several goroutines while others append.
 func TestReadersWhileTheLogGrows(t *testing.T) {
+	testenv.Variant(t)
 	s := newStore(t, vfs.NewMem(), logstore.Options{TileCacheBytes: 1 << 15})
 	fill(t, s.log, 300)
 	stop := make(chan struct{})

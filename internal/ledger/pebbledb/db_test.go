@@ -309,6 +309,7 @@ func TestFailedBackupDoesNotHalt(t *testing.T) {
 
 // Opening flushes what the last run left in its log. The node must exit, so that its supervisor tries again.
 func TestOpenOnAFullDiskFails(t *testing.T) {
+	testenv.Variant(t)
 	mem := vfs.NewCrashableMem()
 	db := open(t, "data", pebbledb.Options{FS: mem, MemTableSize: 64 << 10})
 	defer closeDB(t, db)

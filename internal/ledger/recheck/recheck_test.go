@@ -14,6 +14,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 
 	"github.com/cityproof/cityproof/internal/ledger/recheck"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func mustOpen(t *testing.T, s recheck.Store, size int, root [32]byte) *recheck.Checker {
@@ -331,6 +332,7 @@ func TestSecondPathStopsAtAFailedRead(t *testing.T) {
 }
 
 func TestSecondPathReadsTheLongestEntries(t *testing.T) {
+	testenv.Variant(t)
 	h := newHandmade(t)
 	for i := range 300 {
 		entry := make([]byte, 1+(i*40503)%65535)

@@ -86,6 +86,7 @@ func outside(t *testing.T, f func(ctx context.Context, key []byte) error) func(c
 
 // What rots in the city's own log is mended with what mirrors hold, by hash, and is then on no list any more.
 func TestOwnLogIsMendedFromMirrors(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	bodyKey := pebbledb.HashKey(pebbledb.PrefixBody, sha256.Sum256(body(7)))
 	fileKey := pebbledb.HashKey(pebbledb.PrefixAttachment, sha256.Sum256(append([]byte("attached "), body(7)...)))
@@ -145,6 +146,7 @@ func TestOwnLogIsMendedFromMirrors(t *testing.T) {
 
 // What a reader finds is mended at once, not only when the scrub comes by.
 func TestWhatAReaderFindsIsMendedAtOnce(t *testing.T) {
+	testenv.Variant(t)
 	s := openMaster(t)
 	s.flipFile("entry 777", "entsy 777")
 	o := s.options(24*time.Hour, fast)

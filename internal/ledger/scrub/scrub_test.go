@@ -323,6 +323,7 @@ func (s *store) fsck() (found []logstore.Damage) {
 }
 
 func TestACycleIsSpreadOverThePeriod(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	s := openMaster(t)
 	sc := scrub.New(s.options(24*time.Hour, fast))
@@ -355,6 +356,7 @@ func TestACycleIsSpreadOverThePeriod(t *testing.T) {
 }
 
 func TestTheCeilingHoldsWhateverThePeriod(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	s := openMaster(t)
 	const rate = 200_000
@@ -378,6 +380,7 @@ func TestTheCeilingHoldsWhateverThePeriod(t *testing.T) {
 }
 
 func TestARestartGoesOnWhereItWas(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	s := openMaster(t)
 	const day = 24 * time.Hour
@@ -414,6 +417,7 @@ func TestARestartGoesOnWhereItWas(t *testing.T) {
 }
 
 func TestDamageIsKnownAfterARestart(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	s := openMaster(t)
 	back := s.flipFile("entry 777", "entsy 777")
@@ -451,6 +455,7 @@ func TestDamageIsKnownAfterARestart(t *testing.T) {
 }
 
 func TestWhatAReadFoundLeavesAfterAWholeCycle(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	s := openMaster(t)
 	s.damages.Found("a tile that a reader asked for")
@@ -482,6 +487,7 @@ func TestWhatAReadFoundLeavesAfterAWholeCycle(t *testing.T) {
 }
 
 func TestMissingBodyIsDamage(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	s := openMaster(t)
 	o := s.options(time.Hour, fast)
@@ -500,6 +506,7 @@ func TestMissingBodyIsDamage(t *testing.T) {
 
 // TestAWholeLogInUseHasNoDamage scrubs without a pause while entries are appended and bodies come and are erased.
 func TestAWholeLogInUseHasNoDamage(t *testing.T) {
+	testenv.Variant(t)
 	s := openMaster(t)
 	sc := scrub.New(s.options(1, fast))
 	ctx, cancel := context.WithCancel(context.Background())

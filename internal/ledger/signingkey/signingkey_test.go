@@ -53,6 +53,7 @@ func TestI7KeyFileRoundTrip(t *testing.T) {
 }
 
 func TestEncryptedKeyFile(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	k := newKey(t, signingkey.Publisher, signingkey.Ed25519)
 	b, err := k.Encrypt("a long sentence")

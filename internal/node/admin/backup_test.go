@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -42,6 +43,7 @@ func grow(t *testing.T, data string, size uint64) {
 // TestInterruptedBackupsLeaveAWholeOne goes through what a backup leaves when it ends between any
 // two of its steps.
 func TestInterruptedBackupsLeaveAWholeOne(t *testing.T) {
+	testenv.Variant(t)
 	for name, tc := range map[string]struct {
 		interrupt func(b *backupDir) error
 		size      uint64 // of the whole one

@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // inAlliance is a member that knows the registry as it is now, and nothing else.
@@ -67,6 +68,7 @@ func TestStoppedOfficerStaysStoppedWhenTheFinalRegistryIsOld(t *testing.T) {
 // An alliance grows to more logs than each member mirrors: those that a member has go on, and no
 // new ones begin, unless they are named.
 func TestGrowingAllianceStopsNoCopy(t *testing.T) {
+	testenv.Variant(t)
 	a := found(t)
 	for i := range mirrorAll {
 		a.Admit(alliancetest.NewCity(t, fmt.Sprintf("xx-town-%03d", i)))

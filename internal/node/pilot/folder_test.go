@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func check(t *testing.T, err error) {
@@ -29,6 +30,7 @@ func founding(dir string) Founding {
 }
 
 func TestAFoundingThatEndsAfterAnyStepIsFinished(t *testing.T) {
+	testenv.Variant(t)
 	for done := range len(founding("").steps()) + 1 {
 		dir := t.TempDir()
 		for _, step := range founding(dir).steps()[:done] {

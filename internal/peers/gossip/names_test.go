@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/peers/gossip"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // checkOf computes a check as PROTOCOL.md says, beside the code.
@@ -108,6 +109,7 @@ func TestARepeatedNameIsAnsweredOnce(t *testing.T) {
 
 // What names nothing is a misbehaving peer's.
 func TestBadNamesAreRefused(t *testing.T) {
+	testenv.Variant(t)
 	for name, spoil := range map[string]func(*gossipv1.ExchangeRequest){
 		"no salt":           func(r *gossipv1.ExchangeRequest) { r.Hello.Salt = nil },
 		"a short salt":      func(r *gossipv1.ExchangeRequest) { r.Hello.Salt = make([]byte, 15) },

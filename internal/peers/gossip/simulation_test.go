@@ -296,6 +296,7 @@ func quantile(all []int, q float64) int {
 // A new head reaches everybody within 8 rounds at p99, and within 10 with 30 % offline, for 10,000 cities:
 // go test ./internal/peers/gossip -run Spread -cities 10000 -v -timeout 30m
 func TestSimulationNewHeadsSpread(t *testing.T) {
+	testenv.Variant(t)
 	n := *cityCount
 	for _, c := range []struct {
 		name     string
@@ -329,6 +330,7 @@ func TestSimulationNewHeadsSpread(t *testing.T) {
 // many a second, stand for them, but they must have more logs than an exchange names.
 // GOGC=40 go test ./internal/peers/gossip -run Steady -cities 10000 -v -timeout 120m
 func TestSimulationSteadyTraffic(t *testing.T) {
+	testenv.Variant(t)
 	n := *cityCount
 	w := newNet(t, n, 11)
 	between := int(time.Minute/period) / *perMinute // rounds from one head of a log to the next
@@ -474,6 +476,7 @@ func TestSimulationPartitionHeals(t *testing.T) {
 
 // Who was away for a day, and whose peers forgot nothing, catches up by a full reconcile.
 func TestSimulationReconcileAfterADay(t *testing.T) {
+	testenv.Variant(t)
 	n := 200
 	w := newNet(t, n, 5)
 	w.offline[7] = true

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -49,6 +50,7 @@ func (w *world) attached(subject string, revision uint32, files ...[]byte) [sha2
 
 // What a live record names is mirrored as the bodies are, and found by clients when the city is away.
 func TestAttachmentsAreMirrored(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	small, large := []byte("a small report"), bytes.Repeat([]byte("large"), declaration.MaxAttachment/5)
 	w.attached("dep/1", 1, small, large)

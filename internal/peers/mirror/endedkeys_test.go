@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -25,6 +26,7 @@ func (w *world) stoppedKey(name string) func(uint64) {
 }
 
 func TestRevisionByEndedKeyFreesNoAttachment(t *testing.T) {
+	testenv.Variant(t)
 	for _, late := range []bool{false, true} {
 		w := newWorld(t)
 		f := []byte("the impact assessment")
@@ -72,6 +74,7 @@ func TestT36NoticeByAStoppedKeyExcusesNoGap(t *testing.T) {
 }
 
 func TestNewLogKeysDropTheEntriesThatNobodySigned(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.log.Declare(250, "officer-1")
 	w.mustFollow()

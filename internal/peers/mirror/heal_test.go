@@ -71,6 +71,7 @@ func (w *world) settle(d time.Duration, run func(ctx context.Context)) {
 // T-33: whatever byte rots in a copy is never served, is found by the scrub and by who reads it, and is mended
 // with what others give, if the signed tree has it there.
 func TestRottenCopyIsMendedByHash(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	u64 := func(level ...byte) []byte { return append(append([]byte{}, level...), 0, 0, 0, 0, 0, 0, 0, 1) }
 	for name, c := range map[string]struct {
@@ -167,6 +168,7 @@ func TestRottenTreeIsMendedFromAbove(t *testing.T) {
 
 // What all else is compared with is never trusted when it is damaged: it is fetched again.
 func TestRottenEdgeIsFetchedAgain(t *testing.T) {
+	testenv.Variant(t)
 	for kind, held := range map[byte]uint64{'h': 0, 'r': 512} {
 		w := newWorld(t)
 		w.log.Declare(700, "officer-1")
@@ -290,6 +292,7 @@ func (w *world) refetches(want []byte) {
 // A byte that rots inside a file of the database itself halts the mirror, and is never served; at the next start all is
 // fetched again, and nothing smaller than before is cosigned.
 func TestRottenDatabaseIsFetchedAgain(t *testing.T) {
+	testenv.Variant(t)
 	for name, spoil := range map[string]func(name string, b []byte){"a table": spoilTable, "the list of tables": spoilList} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -311,6 +314,7 @@ func TestRottenDatabaseIsFetchedAgain(t *testing.T) {
 // A mirror that runs needs no restart for it, while others read from it and it follows; who still holds the copy of
 // before is told so.
 func TestRottenDatabaseIsMadeAnewWhileTheMirrorRuns(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.log.Declare(600, "officer-1")
 	w.mustFollow()

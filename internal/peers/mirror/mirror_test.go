@@ -241,6 +241,7 @@ func (w *world) mustFollow() {
 }
 
 func TestCopyIsTheLogByteForByte(t *testing.T) {
+	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	w := newWorld(t)
 	mux := http.NewServeMux()
@@ -373,6 +374,7 @@ func TestT33LyingSourceGetsNothingCosigned(t *testing.T) {
 }
 
 func TestErasedBodyNeedsItsNotice(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.log.Declare(3, "officer-1")
 	lost := w.log.Declare(1, "officer-1")
@@ -503,6 +505,7 @@ func TestTwoFollowersOfOneLog(t *testing.T) {
 }
 
 func TestAddCheckpointFetchesInTheSameCall(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.log.Declare(700, "officer-1")
 	note, _ := w.log.Checkpoint(t.Context())

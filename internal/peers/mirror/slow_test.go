@@ -128,6 +128,7 @@ func TestT17SlowAnswerIsNoChallenge(t *testing.T) {
 
 // What is damaged is mended though the first source is slow on purpose.
 func TestSlowSourceHoldsUpNoMending(t *testing.T) {
+	testenv.Variant(t)
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		var sums [][sha256.Size]byte

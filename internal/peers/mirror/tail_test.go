@@ -19,6 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/witness"
 	"github.com/cityproof/cityproof/internal/serve/priority"
 	"github.com/cityproof/cityproof/internal/serve/tileserver"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
@@ -62,6 +63,7 @@ func followInSteps(t *testing.T, servesTails bool) (w *world, paths []string, se
 }
 
 func TestMirrorIsSentEachEntryAndBodyOnce(t *testing.T) {
+	testenv.Variant(t)
 	w, paths, sent := followInSteps(t, true)
 	for i, e := range w.log.Entries {
 		if n, m := bytes.Count(sent, e), bytes.Count(sent, w.log.FileOf(i)); n != 1 || m != 1 {
@@ -74,6 +76,7 @@ func TestMirrorIsSentEachEntryAndBodyOnce(t *testing.T) {
 }
 
 func TestServerWithoutTailsIsAskedForThemOnce(t *testing.T) {
+	testenv.Variant(t)
 	_, paths, _ := followInSteps(t, false)
 	if n := strings.Count(strings.Join(paths, " "), "/from/"); n < 1 || n > 2 {
 		t.Errorf("%d requests were for tails, want only those of one head", n)

@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/takeover"
 	"github.com/cityproof/cityproof/internal/peers/witness"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
@@ -164,6 +165,7 @@ func (g *group) acceptsOf(origin string, w *takeover.Witness, size uint64, why s
 }
 
 func TestNewWitnessesGoOnFromAQuorum(t *testing.T) {
+	testenv.Variant(t)
 	g := newGroup(t)
 	g.sign(40, old[:3]...)
 	g.sign(30, old[3])
@@ -179,6 +181,7 @@ func TestNewWitnessesGoOnFromAQuorum(t *testing.T) {
 
 // Nobody shows the log to the second group: the third one must not begin it anew.
 func TestQuietLogIsNotForgotten(t *testing.T) {
+	testenv.Variant(t)
 	g := newGroup(t)
 	g.sign(40, old...)
 	g.change(same, newer...)
@@ -209,6 +212,7 @@ func TestOneKeySignsOneHistory(t *testing.T) {
 // A thief of the log's keys had one witness sign another history, and nobody shows the log to the second group. Neither that honest witness,
 // when it is one again, nor a corrupt one of the second group keeps the third one from going on.
 func TestOtherHistoryHoldsUpNobody(t *testing.T) {
+	testenv.Variant(t)
 	g := newGroup(t)
 	g.sign(40, old[:3]...)
 	ours, theirs := g.tree, alliancetest.NewTree(100, "b")
@@ -226,6 +230,7 @@ func TestOtherHistoryHoldsUpNobody(t *testing.T) {
 
 // A thief has a key of the log that was stopped, and one of the witnesses before. He stops nobody with a head of another history.
 func TestStoppedKeyHoldsUpNobody(t *testing.T) {
+	testenv.Variant(t)
 	g := newGroup(t)
 	c := g.Cities["nl-kanaalstad"]
 	g.sign(40, old...)
@@ -300,6 +305,7 @@ func TestNewestRootAloneBeginsNoRegistry(t *testing.T) {
 
 // A log that must not grow any more: new witnesses sign what those before them have signed, and nothing that follows.
 func TestLogThatEndedGrowsNoMore(t *testing.T) {
+	testenv.Variant(t)
 	g := newGroup(t)
 	g.sign(40, old...)
 	g.change(same, newer...)
@@ -319,6 +325,7 @@ func TestLogThatEndedGrowsNoMore(t *testing.T) {
 }
 
 func TestContradictingAnswersWait(t *testing.T) {
+	testenv.Variant(t)
 	g := newGroup(t)
 	g.sign(40, old[:2]...)
 	g.tree = alliancetest.NewTree(100, "b")
@@ -329,6 +336,7 @@ func TestContradictingAnswersWait(t *testing.T) {
 
 // The holders name heads where too few of the witnesses before are left. That holds for later versions, too.
 func TestNamedHeadIsTheBeginning(t *testing.T) {
+	testenv.Variant(t)
 	g := newGroup(t)
 	g.sign(40, old...)
 	for _, id := range old {
@@ -343,6 +351,7 @@ func TestNamedHeadIsTheBeginning(t *testing.T) {
 
 // The witnesses before come back while the holders sign a version that names heads. What they made final meanwhile is not forgotten.
 func TestNamedHeadForgetsNothing(t *testing.T) {
+	testenv.Variant(t)
 	g := newGroup(t)
 	g.sign(50, old...)
 	hash := g.tree.Root(40)
@@ -352,6 +361,7 @@ func TestNamedHeadForgetsNothing(t *testing.T) {
 
 // Where a head is named, two honest ones of the witnesses before are still heard, though they are too few to go on by themselves.
 func TestNamedHeadStandsBelowWhatTwoSigned(t *testing.T) {
+	testenv.Variant(t)
 	g := newGroup(t)
 	g.sign(50, old...)
 	hash := g.tree.Root(40)
@@ -371,6 +381,7 @@ func TestNamedHeadStandsBelowWhatTwoSigned(t *testing.T) {
 
 // The head that holders have named of the registry binds its witnesses also when a version without heads has followed.
 func TestNamedHeadOfTheRegistryStays(t *testing.T) {
+	testenv.Variant(t)
 	g := newGroup(t)
 	first, size, hash := g.Root, g.Roster.Size(), g.Roster.TreeRoot()
 	g.change(func(d *root.Draft) {
@@ -391,6 +402,7 @@ func TestNamedHeadOfTheRegistryStays(t *testing.T) {
 
 // A lying registry shows new witnesses, which know no final head of it yet, that a log was admitted after they came.
 func TestOrderOfEntriesForgetsNothing(t *testing.T) {
+	testenv.Variant(t)
 	g := newGroup(t)
 	liar, c := g.Copy(t), alliancetest.NewCity(t, "at-graz")
 	g.Admit(c)
@@ -416,6 +428,7 @@ func TestOrderOfEntriesForgetsNothing(t *testing.T) {
 
 // A log that goes on from another one can't be begun before that has its end: it could have other entries.
 func TestMovedLogWaitsForTheEnd(t *testing.T) {
+	testenv.Variant(t)
 	g := newGroup(t)
 	c := g.Cities["nl-kanaalstad"]
 	next := c.Renew(t, "kanaalstad.example/log2", map[string]string{"log": "another log key"})
@@ -430,6 +443,7 @@ func TestMovedLogWaitsForTheEnd(t *testing.T) {
 
 // The holders name the registry's head, and then move it before the new witnesses have signed anything.
 func TestNamedHeadBindsAMovedRegistry(t *testing.T) {
+	testenv.Variant(t)
 	g := newGroup(t)
 	size, hash := g.Roster.Size(), g.Roster.TreeRoot()
 	g.change(func(d *root.Draft) {

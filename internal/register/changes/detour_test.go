@@ -7,6 +7,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // every returns each way to take one text from every list.
@@ -95,6 +96,7 @@ func families() map[string][]string {
 
 // If a revision from A to C weakens, then one from A to B or one from B to C must weaken too.
 func TestNoChainOfRevisionsHidesAWeakening(t *testing.T) {
+	testenv.Variant(t)
 	others := map[string]*declarationv1.Body{
 		"use/1": body(t, use(keeps("video", "P7D"))),
 		"use/2": body(t, use(keeps("footage", "P28D"))),

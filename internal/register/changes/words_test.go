@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func useWith(cells ...declaration.Cell) *declarationv1.Body {
@@ -23,6 +24,7 @@ func useWith(cells ...declaration.Cell) *declarationv1.Body {
 }
 
 func TestExactlyTheChangedCellsAreTold(t *testing.T) {
+	testenv.Variant(t)
 	meanings := []string{"text", "summary", "retention", "recipients", "personal_data", "purpose", "transfers", "safeguards"}
 	long := strings.Repeat("We keep it. ", 500)
 	values := []string{"", "None", "India", long + "For 2 years", long + "For 20 years"}

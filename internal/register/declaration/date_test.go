@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // oracleDate counts days as the calendar says, without package time.
@@ -30,6 +31,7 @@ func oracleDate(s string) bool {
 // TestParseDateKnowsTheCalendar tries every day that could be written in 1,000
 // years around leap centuries, and some that no year has.
 func TestParseDateKnowsTheCalendar(t *testing.T) {
+	testenv.Variant(t)
 	for year := 1895; year <= 2405; year++ {
 		for month := range 14 {
 			for day := range 33 {

@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/places"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // store holds attachments.
@@ -109,6 +110,7 @@ func randomSite(r *rand.Rand) *pb.Site {
 }
 
 func TestSitesComeBackAsTheyWerePut(t *testing.T) {
+	testenv.Variant(t)
 	r := rand.New(rand.NewPCG(1, 2))
 	for n, files := range map[int]int{0: 0, 100: 0, 1500: 1, 2001: 1, 36_000: 2} {
 		var sites []*pb.Site
@@ -159,6 +161,7 @@ func TestPutNamesTheLimit(t *testing.T) {
 }
 
 func TestWhichUnmarkedFilesAreLists(t *testing.T) {
+	testenv.Variant(t)
 	s := store{}
 	const labelled, named = `"label":"Pole %d"`, `"name":"Pole","label":%d,"height":[3]`
 	withheld := cameras()

@@ -11,6 +11,7 @@ import (
 	pb "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // draw makes some body of a small city: few names and numbers, so that they meet.
@@ -46,6 +47,7 @@ func draw(t *rapid.T) (declaration.Subject, *pb.Body) {
 // TestMemoryAgreesWithBruteForce applies any sequence of revisions and asks for
 // everything: Memory's indexes must say what looking at every record says.
 func TestMemoryAgreesWithBruteForce(t *testing.T) {
+	testenv.Variant(t)
 	rapid.Check(t, func(t *rapid.T) {
 		m := publication.NewMemory()
 		newest := map[declaration.Subject]publication.Record{}

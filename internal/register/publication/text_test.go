@@ -11,6 +11,7 @@ import (
 	pb "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // refusedText returns what CheckRecord says of a purpose text (prose) and of a name
@@ -134,6 +135,7 @@ func TestT04NamesAreASCII(t *testing.T) {
 // look of its own (controls, formats, surrogates, private use, separators) is
 // refused in a name, but for those that scripts need.
 func TestNoFormatCharacterIsForgotten(t *testing.T) {
+	testenv.Variant(t)
 	needed := map[rune]string{
 		0x061c: "ALM", 0x200c: "ZWNJ", 0x200d: "ZWJ", 0x200e: "LRM", 0x200f: "RLM",
 		0x0600: "Arabic number sign", 0x0601: "", 0x0602: "", 0x0603: "", 0x0604: "", 0x0605: "", // these six and the next are visible

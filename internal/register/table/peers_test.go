@@ -163,6 +163,7 @@ func TestOldWorkbookAgreesWithLibreOffice(t *testing.T) {
 }
 
 func TestGeoPackageAgreesWithSQLite(t *testing.T) {
+	testenv.Variant(t)
 	const contents = `;CREATE TABLE gpkg_contents(table_name, data_type); INSERT INTO gpkg_contents VALUES ('t', 'attributes');`
 	const plain = `CREATE TABLE t(a); INSERT INTO t VALUES (1)` + contents
 	count := func(n int) string {

@@ -106,6 +106,7 @@ func randomTable(r *rand.Rand) ([]string, [][]string) {
 }
 
 func TestEveryFormGivesTheSameCells(t *testing.T) {
+	testenv.Variant(t)
 	for seed := range uint64(testenv.Pick(25, 250)) {
 		heads, rows := randomTable(rand.New(rand.NewPCG(seed, 0)))
 		want := append([][]string{heads}, rows...)
@@ -124,6 +125,7 @@ func TestEveryFormGivesTheSameCells(t *testing.T) {
 }
 
 func TestEveryLineIsTheHeaderARowOrLeft(t *testing.T) {
+	testenv.Variant(t)
 	kinds := []string{
 		"", ",,", "A title", "name,cameras,lat", "NAME,Cameras,LAT", ",(units),degrees", "Fuller Street,2,53.1",
 		"Tenter Square,3,53.2,more", "Total,5,", "Source: the council", "Mill Lane",
@@ -219,6 +221,7 @@ func TestOtherFilesAreNamed(t *testing.T) {
 }
 
 func TestLimitsAreNamed(t *testing.T) {
+	testenv.Variant(t)
 	var keys []string
 	for i := range table.MaxColumns + 1 {
 		keys = append(keys, fmt.Sprintf(`{"k%d":1}`, i))

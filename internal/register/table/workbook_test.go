@@ -10,6 +10,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/testkit/tabletest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // book writes a workbook with excelize. A sheet is "name: head|head / cell|cell".
@@ -169,6 +170,7 @@ func TestCellsWithoutAValueAreListed(t *testing.T) {
 }
 
 func TestDamagedWorkbooks(t *testing.T) {
+	testenv.Variant(t)
 	whole := rawBook(`<row><c><v>1</v></c></row>`, "")
 	expect(t, whole[:len(whole)/2], table.Options{}, "error: cut short")
 	expect(t, rawBook(`<row><c><v>1</v></c>`, ""), table.Options{}, "error: damaged")

@@ -11,6 +11,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/nicksnyder/go-i18n/v2/i18n"
 	"github.com/nicksnyder/go-i18n/v2/i18n/template"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 var placeholder = regexp.MustCompile(`\{\w+\}`)
@@ -23,6 +25,7 @@ func placeholders(text, ignore string) []string {
 }
 
 func TestEveryLanguageIsComplete(t *testing.T) {
+	testenv.Variant(t)
 	all := map[string]bool{}
 	for _, l := range languages() {
 		for name, load := range l.areas {

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -94,6 +95,7 @@ func (b *tab) entered() int {
 }
 
 func TestTheReportOfTenSystemsNeedsAtMost30Values(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o, year := startReporting(t, 10)
 	b := o.visit("report/"+year).shows("Counter Pine", "Counter Alder: 1", "We publish every counter.", "Open data decision", say("annual.from.adopted"))
@@ -143,6 +145,7 @@ func TestAReportIsHeldAgainstTheLogAndChangedWithTwoSignatures(t *testing.T) {
 }
 
 func TestAColleagueAnswersForOneSystemOfAReport(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o, year := startReporting(t, 2)
 	c := o.visit("report/" + year).press(say("annual.start")).press(say("colleague.ask")).askColleague(t)

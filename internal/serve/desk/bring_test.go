@@ -120,6 +120,7 @@ func TestDeskMakesNoDraftOfWhatIsNoTable(t *testing.T) {
 }
 
 func TestDeskAsksWhatAFileDoesNotSettleAndRemembersIt(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	const heads = "Name;Start;Status;Owner;Xq\n"
@@ -137,6 +138,7 @@ func TestDeskAsksWhatAFileDoesNotSettleAndRemembersIt(t *testing.T) {
 }
 
 func TestDeskDoesNotAskAgainWhatTheFileSaid(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	b := o.upload("list.csv", "Name;Type;Status;Retention;Legal basis;Personal data;Recipients;DPIA\n"+
@@ -192,6 +194,7 @@ func TestDeskReadsAFileAsTheOfficerSays(t *testing.T) {
 }
 
 func TestDeskMakesNoDraftThatItThenRefuses(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.publishCameras()
@@ -205,6 +208,7 @@ func TestDeskMakesNoDraftThatItThenRefuses(t *testing.T) {
 }
 
 func TestDeskShowsEachKindOfRowOfALargeTable(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	var rows strings.Builder
 	rows.WriteString("Name;Retention\n")
@@ -231,6 +235,7 @@ func cameraRows(n int) string {
 }
 
 func TestDeskTakesALongListOfPlacesFromTheUploadToTheLog(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	b := o.upload("list.csv", cameraRows(places.MaxInBody+1)).chosen("Each row is", "places", "What kind of system", "camera").shows("2,001", "4,002")
@@ -263,6 +268,7 @@ func TestDeskReadsThePlacesOfOneSystemLikeAnyTable(t *testing.T) {
 }
 
 func TestDeskKeepsTheLongListThatADraftNames(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.draftCameras()
@@ -275,6 +281,7 @@ func TestDeskKeepsTheLongListThatADraftNames(t *testing.T) {
 }
 
 func TestDeskAttachesALongFileAsOne(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	long := strings.Repeat("a line of the plan\n", testenv.Pick(11<<20, declaration.MaxFile)/19)
@@ -347,6 +354,7 @@ func TestDeskUnderstandsTheFormsAndFilesOfItsRelease(t *testing.T) {
 }
 
 func TestDeskNamesTheLimitOfAFileThatIsTooLarge(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	b := o.visit("bring").attach("Choose a file", "huge.csv", "CONTENT")

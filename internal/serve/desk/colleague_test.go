@@ -13,6 +13,8 @@ import (
 	"testing"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // colleague fills in a workbook of questions.
@@ -88,6 +90,7 @@ func (o *workplace) draftSays(name string, want bool, texts ...string) {
 }
 
 func TestAColleagueAnswersInAWorkbook(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o, take := startDesk(t, false), say("colleague.take")
 	c := o.visit("new/camera").fill(say("desk.q.name"), "Park").press(say("colleague.ask")).askColleague(t)
@@ -172,6 +175,7 @@ func TestAnswersFollowTheirSystem(t *testing.T) {
 }
 
 func TestATypoCostsOnlyItsPartOfACell(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o, take := startDesk(t, false), say("colleague.take")
 	c := o.visit("new/camera").fill(say("desk.q.name"), "Park").press(say("colleague.ask")).askColleague(t)

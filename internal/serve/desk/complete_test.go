@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 const twoUses = "Processing activity,Purpose,Categories of personal data,Special category data?,Lawful basis,Recipients,Retention period\n" +
@@ -19,6 +21,7 @@ func (o *workplace) weakens(shown, ruled int) {
 }
 
 func TestImportedRecordsAreCompletedTogether(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.upload("uses.csv", twoUses).press("Continue").press("Continue").sign()

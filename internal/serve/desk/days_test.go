@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // keepLonger publishes cameras, and then keeps their video longer from a day on.
@@ -26,6 +28,7 @@ func (o *workplace) awaitPage(path, text string) {
 }
 
 func TestNoAmendmentBringsAPlanForwardUnasked(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.keepLonger(inDays(60))
@@ -39,6 +42,7 @@ func TestNoAmendmentBringsAPlanForwardUnasked(t *testing.T) {
 }
 
 func TestDeskCorrectsTheDayOfAChange(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.keepLonger(inDays(-365))
@@ -48,6 +52,7 @@ func TestDeskCorrectsTheDayOfAChange(t *testing.T) {
 }
 
 func TestErasureNamesWhatTheTextWasAbout(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.publishCameras()
@@ -59,6 +64,7 @@ func TestErasureNamesWhatTheTextWasAbout(t *testing.T) {
 }
 
 func TestNoImprovementIsDatedInTheFuture(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.keepLonger(inDays(0))
@@ -81,6 +87,7 @@ func TestNoImprovementIsDatedInTheFuture(t *testing.T) {
 }
 
 func TestMovingADayIsAChange(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.keepLonger(inDays(60))
@@ -93,6 +100,7 @@ func TestMovingADayIsAChange(t *testing.T) {
 }
 
 func TestANewPowerCanBeAnnouncedWithItsLaw(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.publishCameras()

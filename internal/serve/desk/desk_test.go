@@ -34,6 +34,7 @@ func TestDeskReadsAYearAsItsEnd(t *testing.T) {
 }
 
 func TestDeskAssumesNoLawInSilence(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.cameras().sign()
@@ -52,6 +53,7 @@ func TestDeskAssumesNoLawInSilence(t *testing.T) {
 }
 
 func TestDeskPublishesChangesAndWithdrawsWithoutJavaScript(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.cameras().shows(say("desk.check"), "7 days", "Assess the impact").sign()
@@ -69,6 +71,7 @@ func TestDeskPublishesChangesAndWithdrawsWithoutJavaScript(t *testing.T) {
 }
 
 func TestTheCommandPublishesADraftOfTheDesk(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	b := o.cameras()
@@ -182,6 +185,7 @@ func TestDeskSignsNoDraftThatItLeftOut(t *testing.T) {
 }
 
 func TestSecondOfficerSeesWhatAReinstatementChanges(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	c := startSecondDesk(t)
 	c.ask("withdraw", write(t, c.dir, "gone.yaml", []byte("withdraw: dep/1\nreason: Gone.\n")), "--key", c.key, "--yes").exit(t, 3)
@@ -228,6 +232,7 @@ func TestDeskWritesWhileTheNodeIsAway(t *testing.T) {
 
 // The node takes the record, and the desk can't check the answer.
 func TestDeskFinishesAPublicationThatWasCutOff(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	for name, begin := range map[string]func(*workplace) *tab{
 		"promise": (*workplace).promise,
@@ -261,6 +266,7 @@ func finishCutOff(t *testing.T, o *workplace, b *tab, name string) {
 }
 
 func TestDeskKeepsAnswersThatItCannotSave(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	b := o.visit("new/camera").fill("What do people call it?", "Bridge cameras")
@@ -294,6 +300,7 @@ func TestDeskShowsEveryFirstPageInEveryLanguage(t *testing.T) {
 
 // The officer gives one answer for all rows in each column, and publishes the rows that are then complete.
 func TestDeskCompletes300Rows(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	rows := testenv.Size(6, testenv.Pick(6, 300))
 	sheet := "Naam;Doel;Sinds;Geheim\n"
@@ -358,6 +365,7 @@ func TestDeskImportsWhatTheFileSays(t *testing.T) {
 }
 
 func TestDeskNamesAKeyThatIsNotTheCitys(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	if text := o.visit("").text(); strings.Contains(text, "can't be used") {
@@ -370,6 +378,7 @@ func TestDeskNamesAKeyThatIsNotTheCitys(t *testing.T) {
 
 // A fourth officer's walk lost a report, met an answer without words, and declared systems twice.
 func TestDeskKeepsAFileWhileAnotherAnswerIsWrong(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	b := o.visit("new/promise").fill("What will your city do", "We publish our contracts.", "By when", "31 April 2030").
@@ -382,6 +391,7 @@ func TestDeskKeepsAFileWhileAnotherAnswerIsWrong(t *testing.T) {
 }
 
 func TestDeskWarnsOfSystemsThatAreDeclaredTwice(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.publishCameras()
@@ -399,6 +409,7 @@ func TestDeskWarnsOfANamesakeAfterTheFirstPage(t *testing.T) {
 }
 
 func TestDeskLabelsAPlatformWithoutPersonalData(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.visit("new/platform").fill("What do people call it", "Data hub").press("Save and leave")
@@ -407,6 +418,7 @@ func TestDeskLabelsAPlatformWithoutPersonalData(t *testing.T) {
 
 // A fifth officer's walk lost a page to the list of steps, gave plates the video's time, and missed two of three places.
 func TestDeskAsksAboutPlatesAndKeepsAPageThatIsLeft(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.draftCameras()
@@ -445,6 +457,7 @@ func TestDeskNamesUnreadCellsAndSavesTheGoodOnes(t *testing.T) {
 
 // An officer signed two wrong answers that the last page of an import did not show, and could correct them only row by row.
 func TestDeskShowsAndChangesAnAnswerOfAllRows(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.promise().press("Sign and publish")
@@ -483,6 +496,7 @@ func TestDeskShowsAndChangesAnAnswerOfAllRows(t *testing.T) {
 }
 
 func TestDeskAsksWhyDataGoAbroad(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.publishCameras()

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 const officersName = "NAME-OF-A-PERSON"
@@ -25,6 +27,7 @@ func (o *workplace) filed(args ...string) ran {
 }
 
 func TestFilingAsksForItsGapsWithOneSignature(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.publishCameras()
@@ -159,6 +162,7 @@ items:
 }
 
 func TestASystemWithoutATypeIsAskedAboutAndThenFiled(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	untyped := write(t, o.dir, "gate.yaml", []byte(importedWithoutType))
@@ -177,6 +181,7 @@ func TestASystemWithoutATypeIsAskedAboutAndThenFiled(t *testing.T) {
 const importedWithoutType = "deployment: gate\nname: Gate\nprovenance: imported_by_city\nimported_from: https://city.example/register\n"
 
 func TestFilingAsksOnceWhatIsTheSameForAllRecords(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	var uses []string

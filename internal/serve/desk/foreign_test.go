@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -36,6 +37,7 @@ func TestDeskShowsEveryFieldOfABroughtDraft(t *testing.T) {
 }
 
 func TestDeskRefusesWhatCouldMeanSomethingElse(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	system, use := camerasDraft()
@@ -114,6 +116,7 @@ func TestDeskSignsTheLinkThatItShowed(t *testing.T) {
 }
 
 func TestDeskSignsTheNoticeThatItShowed(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	for _, useFirst := range []bool{true, false} {
 		t.Run(fmt.Sprint(useFirst), func(t *testing.T) {
@@ -133,6 +136,7 @@ func TestDeskSignsTheNoticeThatItShowed(t *testing.T) {
 }
 
 func TestOfficersSeeTheWeakeningsThatThePublicWill(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	const want, data = "900 days instead of 7", "station-square-cameras-data"
 	for _, name := range []string{"decoy", "swap", "namesake"} {
@@ -157,6 +161,7 @@ func TestOfficersSeeTheWeakeningsThatThePublicWill(t *testing.T) {
 }
 
 func TestDeskRecallsAPromiseOnlyForItsSystem(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	system, use := camerasDraft()
@@ -179,6 +184,7 @@ func TestDeskListsTheRowsThatItCut(t *testing.T) {
 }
 
 func TestDeskShowsWhatALaterRowHides(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	system, use := camerasDraft()
@@ -208,6 +214,7 @@ func TestDeskShowsWhatALaterRowHides(t *testing.T) {
 }
 
 func TestDeskKeepsACopyOfAFileWithComments(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	original := fmt.Sprintf(policyDraft, `"Fine." # ask the mayor`)

@@ -21,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/desk"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 const assessmentTemplate = `notice: template
@@ -38,6 +39,7 @@ template:
 `
 
 func TestDeskStartsFromATemplate(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.publishCameras()
@@ -144,6 +146,7 @@ func TestDeskHasAForeignTextTranslatedBeforeItIsSigned(t *testing.T) {
 }
 
 func TestDeskAsksForTheFactsOfASystemThatIsTakenOver(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.publishCameras()

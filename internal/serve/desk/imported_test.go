@@ -4,9 +4,12 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestDeskCorrectsOneAnswerOfAnImportedDataUse(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o, dir := startDesk(t, false), t.TempDir()
 	write(t, dir, "plots.yaml", []byte(`use: plots

@@ -3,10 +3,13 @@ package desk_test
 import (
 	"os"
 	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // A second town has the same name and officer, and so stands for the first after a loss of everything.
 func TestDeskSendsLostRecordsAgainButNoErasedOne(t *testing.T) {
+	testenv.Variant(t)
 	before, after := startDesk(t, false), startDesk(t, true)
 	before.publishCameras()
 	before.promise().sign()

@@ -155,6 +155,7 @@ const doubtfulSites = `  - {label: Dam, point: {latitude: 52.3731, longitude: 4.
 `
 
 func TestDeskSaysWhichPlacesSeemWrong(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startMapDesk(t, "NL", amsterdam(t))
 	write(t, o.dir, "square.yaml", withSites(doubtfulSites))

@@ -3,6 +3,8 @@ package desk_test
 import (
 	"strings"
 	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 const mixedRegister = "No.,System,What it is for,Dept,State,Live since,Personal data?,Kept for\n" +
@@ -42,6 +44,7 @@ func TestDeskTakesADepartmentAsTheCitys(t *testing.T) {
 }
 
 func TestDeskDoesNotSignADraftThatIsOnlyForFilings(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	b := o.bringAlgorithms("Payroll;Pays staff.\n").finishTable().press("Check and sign")
@@ -54,6 +57,7 @@ func TestDeskDoesNotSignADraftThatIsOnlyForFilings(t *testing.T) {
 }
 
 func TestAChangeOfAnImportNeedNotCompleteIt(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.upload("register.csv", mixedRegister).fill("What kind of system", "mixed").makeDrafts().press("No time?").sign()

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // erasing fills in the form that erases the versions whose titles begin as given, and returns the page that signs it.
@@ -20,6 +22,7 @@ func (o *workplace) erasing(subject string, versions ...string) *tab {
 }
 
 func TestDeskErasesTheVersionsThatWereTicked(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.publishCameras()
@@ -49,6 +52,7 @@ func TestDeskErasesTheVersionsThatWereTicked(t *testing.T) {
 }
 
 func TestDeskOffersTheNoticesThatQuoteAVersion(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.publishCameras()
@@ -60,6 +64,7 @@ func TestDeskOffersTheNoticesThatQuoteAVersion(t *testing.T) {
 }
 
 func TestDeskErasesNothingButWhatItShowed(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, true)
 	o.ask("publish", o.draftCameras(), "--key", o.key, "--yes", "--passphrase-file", write(t, t.TempDir(), "p", []byte(passphrase))).exit(t, 0)
@@ -134,6 +139,7 @@ func revealWithAColleaguesFile(t *testing.T, o *workplace) {
 
 // Each kind of value must keep its path through the draft's file, and the record must stay open to changes.
 func TestDeskWithholdsEveryKindOfValue(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	more := "\nunits: 73519\nsites: [{label: SECRET corner}]\nparties:\n  - {name: Lens Ltd, role: vendor, contract_ref: SECRET-7}"

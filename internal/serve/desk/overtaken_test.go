@@ -4,10 +4,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
 func TestNobodysChangeIsOverwrittenUnnoticed(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	const question, check = "What does it do?", "drafts/station-square-cameras/check"

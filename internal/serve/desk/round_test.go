@@ -25,6 +25,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/desk"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 const asker = "xx-office"
@@ -158,6 +159,7 @@ func TestSecretariatRemindsTheSilentAndPrintsTheYear(t *testing.T) {
 }
 
 func TestSecretariatHasADraftOnTheFirstDayOfAllianceAndYear(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	w := newRoundWorld(t)
 	home := w.deskOf(asker)

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -39,6 +40,7 @@ func (c *twoOfficers) firstWaiting() string {
 }
 
 func TestDesksGiveTwoSignatures(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	c := startSecondDesk(t)
 	first := c.visit("change/dep/1").press("How long").fill("For how long?", "30").press("Continue").
@@ -60,6 +62,7 @@ func TestDesksGiveTwoSignatures(t *testing.T) {
 
 // Only the node knows that another change waits, so the page could not warn of it.
 func TestDeskListsTheRulesThatTheNodeFoundBroken(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	c := startSecondDesk(t)
 	c.amend("60").exit(t, 3)

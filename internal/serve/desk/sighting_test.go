@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // seenCameras is somebody else's list. The town holds it in its own log, which saves a second node.
@@ -85,6 +87,7 @@ func verdicts(marks string) (out string) {
 }
 
 func TestDeskSaysNothingOfSightingsAtAnOlderNode(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	node, err := url.Parse(o.URL)

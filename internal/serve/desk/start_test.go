@@ -179,6 +179,7 @@ func TestRecoverySheetSignsOnAnotherComputer(t *testing.T) {
 }
 
 func TestLaterStartsFindTheFolderAndTheDesk(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o, settings, dir := startOperator(t), t.TempDir(), filepath.Join(t.TempDir(), "drafts")
 	// session opens the desk as a double-click does, and closes it from its page.

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"golang.org/x/net/html"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // answerAllRows fills in the row "All rows" of an import's table.
@@ -54,6 +56,7 @@ func TestDeskRefusesAMisspeltCountryInATable(t *testing.T) {
 }
 
 func TestDeskAsksEachQuestionOfATableOnce(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	for _, kind := range []string{"camera", "algorithm"} {
 		b := startDesk(t, false).visit("bring").attach("Choose a file", "list.csv", "Name\nNorth Gate\nSouth Gate\n").press("Continue").
@@ -119,6 +122,7 @@ func TestDeskGoesOnWithSomeRowsOfATable(t *testing.T) {
 }
 
 func TestDeskCompletesAnImportedRecordWithoutAChange(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	b := o.visit("bring").attach("Choose a file", "list.csv", "Name\nNorth Gate\n").press("Continue").
@@ -132,6 +136,7 @@ func TestDeskCompletesAnImportedRecordWithoutAChange(t *testing.T) {
 }
 
 func TestDeskKnowsAListByItsPlaces(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o, list := startDesk(t, false), cameraRows(3)
 	o.upload("a.csv", list).makeDrafts().press("No time?").sign()
@@ -141,6 +146,7 @@ func TestDeskKnowsAListByItsPlaces(t *testing.T) {
 }
 
 func TestDeskGivesNoPersonalDataToARowThatHasNone(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	b := o.upload("list.csv", "Name;Type;Retention;Personal data\nBenefits;Algorithm;7 days;yes\nBins;Algorithm;7 days;no\n").makeDrafts()
@@ -154,6 +160,7 @@ func TestDeskGivesNoPersonalDataToARowThatHasNone(t *testing.T) {
 }
 
 func TestDeskSumsUpEveryRecipient(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	b := startDesk(t, false).upload("list.csv", "Name,Type,Personal data,Recipients\nBenefits,Algorithm,yes,UWV; Tax office\nBins,Algorithm,yes,UWV\n").makeDrafts()
 	b.finishTable().press("Check and sign").lacks("Another company")

@@ -4,9 +4,12 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestATypoIsCorrectedOnTwoPages(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.publishCameras()
@@ -26,6 +29,7 @@ func TestATypoIsCorrectedOnTwoPages(t *testing.T) {
 
 // The short last page must never stand for a draft that changes more than words.
 func TestACorrectionHidesNoOtherChange(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	o.publishCameras()
@@ -53,6 +57,7 @@ func TestATypedDateIsShownBackInWords(t *testing.T) {
 }
 
 func TestNobodyElseIsSaidUntilSomebodyIsNamed(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	saysNobody := func() bool {

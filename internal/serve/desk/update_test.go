@@ -71,6 +71,7 @@ func (o *workplace) unfinished() (names []string) {
 }
 
 func TestDeskSignsTheDifferencesOfATable(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, true).publishRegister(ownRegister)
 	o.upload("copy.csv", ownRegister).shows(say("update.same")).lacks(say("desk.sign.button"))
@@ -106,6 +107,7 @@ func TestDeskSignsTheDifferencesOfATable(t *testing.T) {
 }
 
 func TestDeskAsksAboutAFamiliarTableOnlyWhatIsInDoubt(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false).publishRegister(ownRegister)
 	lines := strings.SplitAfter(ownRegister, "\n")
@@ -138,6 +140,7 @@ func (o *workplace) keepData(use, period, lines string) {
 }
 
 func TestDeskSignsOnlyTheDifferencesThatItShowed(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false).publishRegister(ownRegister)
 	first := o.upload("register.csv", edited(ownRegister, "28 days", "30 days")).because("Longer.")
@@ -154,6 +157,7 @@ func TestDeskSignsOnlyTheDifferencesThatItShowed(t *testing.T) {
 }
 
 func TestDeskCallsNothingNewWhileTheNodeIsAway(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false).publishRegister(ownRegister)
 	o.cut.Store(true)
@@ -173,6 +177,7 @@ func TestDeskCallsNothingNewWhileTheNodeIsAway(t *testing.T) {
 }
 
 func TestDeskHoldsAnUpdateForASecondSignature(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false, towntest.TwoSignatures(t)).publishRegister(ownRegister)
 	next := edited(ownRegister, "28 days", "30 days", parkRow, "")
@@ -189,6 +194,7 @@ func TestDeskHoldsAnUpdateForASecondSignature(t *testing.T) {
 }
 
 func TestDeskSignsTheOtherRowsIfOneCannotBePublished(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false).publishRegister(ownRegister)
 	o.keepData("use/2", "14 days", "effective: "+time.Now().AddDate(0, 1, 0).Format(time.DateOnly)+"\n")
@@ -201,6 +207,7 @@ func TestDeskSignsTheOtherRowsIfOneCannotBePublished(t *testing.T) {
 }
 
 func TestDeskShowsHiddenRowsBeforeTheyAreSigned(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false).publishRegister(ownRegister)
 	book := excelize.NewFile()
@@ -217,6 +224,7 @@ func TestDeskShowsHiddenRowsBeforeTheyAreSigned(t *testing.T) {
 }
 
 func TestDeskSignsTheDifferencesOfAListOfPlaces(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	for _, n := range testenv.Pick([]int{30}, []int{30, places.MaxInBody + 5}) {
 		o, list := startDesk(t, false), cameraRows(n)
@@ -265,6 +273,7 @@ func TestDeskKeepsThousandsOfDifferencesToOnePage(t *testing.T) {
 }
 
 func TestDeskHoldsBackARowThatBreaksARule(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	const rows = "Name;Summary;Personal data\nBin routes;Plans rounds.;no\nFerry times;Plans trips.;no\n"
 	o := startDesk(t, false)
@@ -277,6 +286,7 @@ func TestDeskHoldsBackARowThatBreaksARule(t *testing.T) {
 }
 
 func TestDeskFilesThatNobodyGetsTheDataOfATable(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false).publishRegister(ownRegister)
 	o.visit("filings/gdpr-30?as=html").shows("Park cameras", "28 days").lacks("Recipients: not said")

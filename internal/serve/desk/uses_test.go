@@ -5,9 +5,12 @@ import (
 	"testing"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestDeskTakesARecordOfProcessingToItsFiling(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	const name, purpose, transfers, retention = "council-article-30.xlsx", 3, 11, 12
 	file := string(read(t, "testdata/"+name))
@@ -54,6 +57,7 @@ func TestDeskTakesARecordOfProcessingToItsFiling(t *testing.T) {
 }
 
 func TestDeskCompletesATableOfDataUses(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	const rows = "Processing activity;Purpose of processing;Retention period\nPayroll;Paying staff;7 years after leaving\nBurials;Recording graves;See the schedule\n"
 	o := startDesk(t, false)
@@ -63,6 +67,7 @@ func TestDeskCompletesATableOfDataUses(t *testing.T) {
 }
 
 func TestWordsAreAddedOnlyWithAYes(t *testing.T) {
+	testenv.Variant(t)
 	const rows = "Name;Description;Retention\nBins;Plans rounds.;See the schedule\n"
 	for _, way := range []string{"desk", "command"} {
 		o := startDesk(t, false)

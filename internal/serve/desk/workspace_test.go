@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // These tests hold the desk and the commands to one workspace. A command saves its receipts in the
@@ -58,6 +59,7 @@ func (b *tab) means(i int, field string) *tab {
 }
 
 func TestDeskAndCommandGiveTheSameUpdate(t *testing.T) {
+	testenv.Variant(t)
 	first := edited(ownRegister, "Retention", "Xq")
 	longer := edited(first, "28 days", "30 days")
 	steps := []struct {
@@ -96,6 +98,7 @@ func TestDeskAndCommandGiveTheSameUpdate(t *testing.T) {
 }
 
 func TestLeftOutColumnStaysOut(t *testing.T) {
+	testenv.Variant(t)
 	o := startDesk(t, false)
 	o.bringCameras(ownRegister).means(3, "").makeDrafts().finishTable().press("Check and sign").sign()
 	o.command(edited(ownRegister, "Vendor", "Supplier")).exit(t, 0, "stays out")
@@ -116,6 +119,7 @@ func TestLeftOutColumnStaysOut(t *testing.T) {
 }
 
 func TestMarkedDraftIsPublishedByNoWay(t *testing.T) {
+	testenv.Variant(t)
 	o := startDesk(t, false)
 	o.bringCameras(ownRegister).makeDrafts().finishTable().press("Check and sign").press("keep it only for filings")
 	publish := func(name string) ran { return o.ask("publish", filepath.Join(o.dir, name), "--key", o.key, "--yes") }
@@ -152,6 +156,7 @@ func TestMarkedListOfPlacesFollowsItsTable(t *testing.T) {
 }
 
 func TestPublishColumnKeepsRowsPrivate(t *testing.T) {
+	testenv.Variant(t)
 	o := startDesk(t, false)
 	rows := "Name;Description;Publish\nBins;Plans rounds.;yes\nPayroll;Pays staff.;no\n"
 	o.bringCameras(rows).makeDrafts().finishTable().press("Check and sign").sign()
@@ -176,6 +181,7 @@ func TestPublishColumnKeepsRowsPrivate(t *testing.T) {
 }
 
 func TestErasedTextNeedsAYesOfItsOwn(t *testing.T) {
+	testenv.Variant(t)
 	o := startDesk(t, false)
 	rows := "ID;Name;Description\nA;Bins;Plans rounds.\nB;Claims;After Mrs Quill.\nC;Lights;For Mr Quill.\n"
 	erase := func(args ...string) {

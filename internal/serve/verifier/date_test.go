@@ -9,6 +9,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
@@ -76,6 +77,7 @@ func TestOnlyTheTrueDateProofHolds(t *testing.T) {
 }
 
 func TestFindDateTakesTheFirstAnchorThatCoversAnEntry(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	first := w.Now
 	late := alliancetest.WithoutPQ(t, w.head(), w.log.City)

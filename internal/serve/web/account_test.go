@@ -10,9 +10,11 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestAWithdrawnRecordNamesItsSuccessor(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	named := func(name string) string { return `deployment {name ` + english(name) + `}` }
 	for subject, name := range map[string]string{"/dep/1": "Gate", "/dep/2": "Quay", "/dep/3": "Park"} {
@@ -35,6 +37,7 @@ func TestAWithdrawnRecordNamesItsSuccessor(t *testing.T) {
 }
 
 func TestACopyHasItsDayOfReadingAndOnlyItsOwnRows(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	read := func(op declaration.Operation, day int, goal string) {
 		body := &declarationv1.Body{}

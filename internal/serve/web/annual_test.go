@@ -6,9 +6,11 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestAYearlyReportHasItsOwnPage(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	report := func(uses string) string {

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -80,6 +81,7 @@ func TestSecretariatSeesWhatIsLateAndWhatItOwes(t *testing.T) {
 }
 
 func TestFindingsOutlastAHandover(t *testing.T) {
+	testenv.Variant(t)
 	for _, successor := range []string{"xx-earlier", "xx-second"} { // before and after office
 		w := newWorld(t)
 		w.say(town+"/not/1", declaration.Publish, w.notice("DISPUTE", office, w.overdueDrone(), "It never flew."))
@@ -93,6 +95,7 @@ func TestFindingsOutlastAHandover(t *testing.T) {
 }
 
 func TestBoardNamesWhatNeedsANewRoot(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	w.get("/board", ok).lacks("as a witness", "Renew the founding file")
@@ -105,6 +108,7 @@ func TestBoardNamesWhatNeedsANewRoot(t *testing.T) {
 }
 
 func TestFindingsSayWhoseTheyAre(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.overdueDrone()
 	w.say(office+"/fin/2", declaration.Publish, finding("2026-11-26"))
@@ -117,6 +121,7 @@ func TestFindingsSayWhoseTheyAre(t *testing.T) {
 }
 
 func TestBoardCitesNoVoidOrWithdrawnFinding(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.overdueDrone()
 	w.say(office+"/fin/1", declaration.Withdraw, finding("2026-11-01"))
@@ -133,6 +138,7 @@ func TestBoardCitesNoVoidOrWithdrawnFinding(t *testing.T) {
 }
 
 func TestScoreLeadsDownToTheProof(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.overdueDrone()
 	why := w.get("/scores", ok).says("Kanaalstad scores", "It declares no system in use").
@@ -149,6 +155,7 @@ func TestScoreLeadsDownToTheProof(t *testing.T) {
 }
 
 func TestBoardTellsWhoJoinedAndLeft(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	founded, _, _ := w.square()
 	w.get("/board?since="+founded, ok).lacks("Membership since")
@@ -162,6 +169,7 @@ func TestBoardTellsWhoJoinedAndLeft(t *testing.T) {
 }
 
 func TestUnreadLogIsNotCalledPunctual(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.endDay(town)
 	w.get("/board", ok).says("Nothing is known about what City of kanaalstad owes").lacks("kanaalstad</bdi> and", "kanaalstad</bdi>, ")
@@ -169,6 +177,7 @@ func TestUnreadLogIsNotCalledPunctual(t *testing.T) {
 }
 
 func TestCalendarAndFeedFollowAnySearch(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.overdueDrone()
 	for query, want := range map[string]int{"": 3, "city=" + town: 3, "city=jp-minato": 0, "rule=O-01": 1, "q=drone": 1, "party=Sky+Ltd": 1, "watch=face+recognition": 1} {
@@ -187,6 +196,7 @@ func TestCalendarAndFeedFollowAnySearch(t *testing.T) {
 }
 
 func TestBoardCallsNoPostponedDutySettled(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	crisis := func(end string) string {
 		return `data_use {name ` + english("Phone locations") + ` government_access {mode: ACCESS_MODE_CONDITIONAL crisis_ends_on: "` + end + `"}}`
@@ -224,6 +234,7 @@ func TestNobodyMovesAReplyUnderOtherWords(t *testing.T) {
 }
 
 func TestNoMemberCrowdsOutAnothersDispute(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.overdueDrone()
 	scorecard := w.say(office+"/fin/2", declaration.Publish, `finding {type: FINDING_TYPE_SCORECARD as_of: "2026-11-25"}`)
@@ -255,6 +266,7 @@ func TestSecretariatCannotShakeOffADispute(t *testing.T) {
 }
 
 func TestHiddenDisputeMakesNobodyLate(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	found := w.overdueDrone()
 	first := w.say(town+"/not/1", declaration.Publish, w.notice("DISPUTE", office, found, "It never flew."))
@@ -269,6 +281,7 @@ func TestHiddenDisputeMakesNobodyLate(t *testing.T) {
 }
 
 func TestDisputeIsQuotedInAllItsLanguages(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	dispute := w.notice("DISPUTE", office, w.overdueDrone(), "A typo.")
 	w.say(town+"/not/1", declaration.Publish, strings.Replace(dispute, "texts", `texts {lang: "nl" value: "Vervalst."} texts`, 1))

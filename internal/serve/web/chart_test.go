@@ -20,6 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/listing"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 const (
@@ -69,6 +70,7 @@ func (w *world) chartFile(address string) (f chartFile) {
 }
 
 func TestEveryChartAddsUpAndEachBarLeadsToItsRows(t *testing.T) {
+	testenv.Variant(t)
 	w := chartedWorld(t)
 	w.get("/en/organisations", ok).lacks("by=region") // None has a region.
 	for _, list := range []string{"/en/records?", "/en/records?kind=deployment&q=body", "/en/changes?", "/en/who-uses-what?", "/en/overdue?due=all", "/en/new?since=2026-02-01&what=new"} {
@@ -99,6 +101,7 @@ func TestEveryChartAddsUpAndEachBarLeadsToItsRows(t *testing.T) {
 }
 
 func TestChartTravelsWithItsSource(t *testing.T) {
+	testenv.Variant(t)
 	w := chartedWorld(t)
 	const copies, source = "?city=kr-busan&kind=deployment", "the Dutch Algorithm Register, as copied by De Krant"
 	page := w.get("/en/records"+copies, ok).click("Next page").click("Chart").says("Systems (City: De Krant), by organisation", oddBody+"3", "Counted in all: 37.", source)
@@ -154,6 +157,7 @@ func TestChartTravelsWithItsSource(t *testing.T) {
 }
 
 func TestWorkbookHoldsTheWholeListOrSaysSo(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	const n = index.MaxLimit + 5
 	w.Logs["kr-busan"].Declare(n, "officer-1")

@@ -11,10 +11,12 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/withholding"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 func TestCityShowsWhatExpires(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	day := w.Now.UTC().Format("2006-01-02")
 	const crisis = `data_use {government_access {mode: ACCESS_MODE_CONDITIONAL circumstances: CIRCUMSTANCES_CRISIS_ONLY `
@@ -32,6 +34,7 @@ func TestCityShowsWhatExpires(t *testing.T) {
 }
 
 func TestCityShowsWitnessesAndKeys(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.endDay("jp-minato")
 	key := declaration.KeyIDOf(w.Roster.Member(town).Officers()[0]).String()
@@ -84,6 +87,7 @@ func TestT37PageChecksRevealedValues(t *testing.T) {
 
 // People quote the pages of an earlier day, so these must warn too.
 func TestEarlierDaysWarnOfALaterFork(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	day, _, _ := w.square()
 	record := "/records/" + town + "/dep/1"
@@ -103,6 +107,7 @@ func TestEarlierDaysWarnOfALaterFork(t *testing.T) {
 }
 
 func TestAPromiseWarnsOfWhatItsSystemWeakenedSince(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	w.say(town+"/com/8", declaration.Publish, `commitment {kind: COMMITMENT_KIND_PLEDGE scope: "dep/1" text `+english("Never longer than 31 days.")+`}`)
@@ -119,6 +124,7 @@ func TestAPromiseWarnsOfWhatItsSystemWeakenedSince(t *testing.T) {
 }
 
 func TestPagesSayWhoseCopyTheyAreAndWhatAnOldProofLacks(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	day, _, _ := w.square()
 	w.get("/about", ok).says("You are reading the copy of Kanaalstad at https://site.example/town.")
@@ -139,6 +145,7 @@ func TestChangesCountDecisions(t *testing.T) {
 }
 
 func TestNoPersonalDataIsAnAnswer(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	const system = `deployment {type: DEPLOYMENT_TYPE_ALGORITHM_OR_AI exemption {ground: EXEMPTION_GROUND_NO_PERSONAL_DATA} senses_people: SENSES_PEOPLE_`
 	w.say(town+"/dep/1", declaration.Publish, system+"NO}")
@@ -150,6 +157,7 @@ func TestNoPersonalDataIsAnAnswer(t *testing.T) {
 
 // A city that reports a data breach seldom uses those words.
 func TestIncidentIsFoundWithoutItsOwnWords(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	const text = "A list lay open on a test server."
 	w.say(town+"/not/1", declaration.Publish, `notice {type: NOTICE_TYPE_INCIDENT incident_kinds: INCIDENT_KIND_CONFIDENTIALITY text `+english(text)+`}`)
@@ -163,6 +171,7 @@ func TestIncidentIsFoundWithoutItsOwnWords(t *testing.T) {
 }
 
 func TestCityFeedPutsAWeakeningIntoItsTitle(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	w.get("/records.atom?city="+town, ok).says("Weakens: Kanaalstad keeps video 28 days instead of 7")
@@ -182,6 +191,7 @@ func TestListSaysWhichDataAPeriodIsFor(t *testing.T) {
 }
 
 func TestCityFeedTellsEveryWeakeningOfARevision(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	w.say(town+"/use/1", declaration.Amend, `reason `+english("The police asked.")+strings.Replace(video("P60D"), "CONDITIONAL", "ROUTINE", 1))
@@ -200,6 +210,7 @@ func TestOrganisationsHaveTheirRoles(t *testing.T) {
 }
 
 func TestARecordWarnsOfItsIncident(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	w.say(town+"/not/1", declaration.Publish, `notice {type: NOTICE_TYPE_CONSULTATION about: "dep/1"}`)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/listing"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // promise publishes more commitments than a page of a list holds.
@@ -33,6 +34,7 @@ func (r reply) isWholeList() {
 }
 
 func TestCommitments(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.promise()
 	w.square()
@@ -53,6 +55,7 @@ func TestCommitments(t *testing.T) {
 }
 
 func TestCommitmentsOfALoneCity(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.promise()
 	w.leaveAlliance()
@@ -60,6 +63,7 @@ func TestCommitmentsOfALoneCity(t *testing.T) {
 }
 
 func TestCommitmentsOfALogThatCopies(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.readInMay(20, 1, declaration.Publish, "Tolhuis", "Nee")
 	w.say(town+"/com/1", declaration.Publish, `commitment {kind: COMMITMENT_KIND_PLEDGE due_on: "2099"}`)

@@ -8,10 +8,12 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // Package cli tests the form, on a real node.
 func TestComplaintsOfAnotherCity(t *testing.T) {
+	testenv.Variant(t)
 	const city, record = "jp-minato", "/en/records/jp-minato/com/1"
 	w := newWorld(t)
 	_, day, _ := w.square()
@@ -42,6 +44,7 @@ func TestComplaintsOfAnotherCity(t *testing.T) {
 }
 
 func TestADataUseLeadsToTheComplaintsAboutItsSystem(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	w.get("/records/"+town+"/use/1", http.StatusOK).says("lists no complaint").click("Square cameras: 1 received")

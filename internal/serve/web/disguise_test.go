@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestNameOfAPartyHidesNoFacet(t *testing.T) {
@@ -15,6 +16,7 @@ func TestNameOfAPartyHidesNoFacet(t *testing.T) {
 }
 
 func TestMemberCannotTakeANameByAddingASpace(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	name := w.Logs[town].City.Entry.GetName()
 	w.say("kr-busan/mem/1", declaration.Publish, `member {id:"kr-busan" names `+english(name+" ")+`}`)

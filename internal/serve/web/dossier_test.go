@@ -9,9 +9,11 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestDossierTellsWhatBecameOfARecord(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	_, second, _ := w.square()
 	w.say(town+"/use/2", declaration.Publish, video("P90D"))

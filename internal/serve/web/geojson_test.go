@@ -23,6 +23,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/places"
 	"github.com/cityproof/cityproof/internal/serve/geo"
 	"github.com/cityproof/cityproof/internal/serve/listing"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -132,6 +133,7 @@ func labelsIn(sites []*declarationv1.Site, west, south, east, north float64) (la
 }
 
 func TestEveryViewAddsUpToItsPlaces(t *testing.T) {
+	testenv.Variant(t)
 	const seed = 42
 	random := rand.New(rand.NewPCG(seed, seed))
 	w := newWorld(t)
@@ -248,6 +250,7 @@ func TestAbsurdViewsAreRefused(t *testing.T) {
 }
 
 func TestLongOutlinesKeepAViewSmall(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	var sites []*declarationv1.Site
 	for i := range 200 {

@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/spreadsheet"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/priority"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // fill sets every field of m, with text in each string but the references.
@@ -131,6 +132,7 @@ func TestSlowPagesLeaveTheGateToMirrors(t *testing.T) {
 }
 
 func TestMemberCannotTakeTheNameOfAnother(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	name := w.Logs[town].City.Entry.GetName()
 	w.say("kr-busan/mem/1", declaration.Publish, `member {id: "kr-busan" names `+english(name)+`}`)

@@ -11,6 +11,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // twoSources is an observer that read "rows" on 1 and 20 May, and "poles" for the first time on 10 May.
@@ -36,6 +37,7 @@ func twoSources(t *testing.T) *world {
 }
 
 func TestListsTellTheirSourcesApart(t *testing.T) {
+	testenv.Variant(t)
 	w := twoSources(t)
 	for path, want := range map[string][]string{
 		"/records.csv?register=poles":                {"poles", "poles"},

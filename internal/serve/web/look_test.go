@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/listing"
 	"github.com/cityproof/cityproof/internal/serve/look"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // dress gives the site a look, a complaint form, and two sites that may frame it.
@@ -56,6 +57,7 @@ func (w *world) leaveAlliance() {
 }
 
 func TestLookIsOnlyOnTheCitysOwnPages(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	w.get(cameras, ok).lacks("colour.css", "own-logo", "This site:", "iframe")
@@ -84,6 +86,7 @@ func TestLookIsOnlyOnTheCitysOwnPages(t *testing.T) {
 }
 
 func TestArchiveHasTheLookAndNoFrames(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.leaveAlliance()
 	w.dress()
@@ -107,6 +110,7 @@ func TestArchiveHasTheLookAndNoFrames(t *testing.T) {
 }
 
 func TestOnlySlimListsAndRecordsMayBeFramed(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	w.dress()
@@ -165,6 +169,7 @@ func TestFiltersAndPagingStayInTheFrame(t *testing.T) {
 }
 
 func TestLoneCityHasNoScore(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.say(town+"/use/1", declaration.Publish, video("P7D"))
 	w.say(town+"/dep/1", declaration.Publish, `deployment {name `+english("Cameras")+` status: STATUS_IN_USE data_uses: "use/1"}`)
@@ -197,6 +202,7 @@ func TestLoneCityHasNoScore(t *testing.T) {
 }
 
 func TestOverdueConditionStandsBesideTheTick(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	due := w.Now.AddDate(0, 0, 1).Format("2006-01-02")
 	assessment := func(met bool) string {

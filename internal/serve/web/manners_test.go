@@ -14,6 +14,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/manners"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // examples returns an English address for every route, in the world of square.
@@ -35,6 +36,7 @@ func (w *world) try(path string) reply {
 }
 
 func TestEveryRouteNamesAnUnknownParameter(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	for _, path := range examples() {
@@ -48,6 +50,7 @@ func TestEveryRouteNamesAnUnknownParameter(t *testing.T) {
 }
 
 func TestMistypedFilterIsNamedInEveryFormat(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	for format := range formats {
@@ -79,6 +82,7 @@ func TestUnknownParametersStayOutOfTheCache(t *testing.T) {
 }
 
 func TestFeedsAndCalendarsAreQuietOnAQuietDay(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	stamps := func() map[string][]string {
@@ -123,6 +127,7 @@ func TestFeedsAndCalendarsAreQuietOnAQuietDay(t *testing.T) {
 }
 
 func TestEmptyCalendarHasAComponent(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	const zone = "BEGIN:VTIMEZONE\r\nTZID:UTC\r\nBEGIN:STANDARD\r\nDTSTART:19700101T000000\r\nTZOFFSETFROM:+0000\r\nTZOFFSETTO:+0000\r\n"
@@ -141,6 +146,7 @@ func TestReaderEastOfUTCMayAskForTheirToday(t *testing.T) {
 }
 
 func TestSearchesAndFiltersAreNotListed(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	day, _, _ := w.square()
 	for query, want := range map[string]bool{"": false, "page=1": false, "q=": false, "q=camera": true, "kind=deployment": true, "as_of=" + day: true} {
@@ -173,6 +179,7 @@ func (w *world) sitemap(path string) (pages []string, files int) {
 }
 
 func TestSitemapListsEachStandingRecordOnce(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.say(town+"/dep/2", declaration.Publish, `deployment {name `+english("Poles")+`}`)
 	w.endDay()

@@ -13,6 +13,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // watchRows returns some columns of the rows of who-uses-what.
@@ -37,6 +38,7 @@ func systemSaying(name, summary string) string {
 }
 
 func TestAMentionChangesNoAnswerAndHidesBehindNone(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.say(town+"/mem/1", declaration.Publish, `member {id: "`+town+`" names `+english("Kanaalstad")+`}`)
 	before := w.endDay()
@@ -93,6 +95,7 @@ func TestTheMapCountsOnlyRunningSystemsAsIdentifying(t *testing.T) {
 }
 
 func TestARowOfAnotherOwnerIsNeitherARegistersNorTheCitys(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.say(town+"/mem/1", declaration.Publish, `member {id: "`+town+`" names `+english("Kanaalstad")+`}`)
 	for i, op := range []declaration.Operation{declaration.Publish, declaration.Amend, declaration.Withdraw} {

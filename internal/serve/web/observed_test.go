@@ -11,9 +11,11 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/geo"
 	"github.com/cityproof/cityproof/internal/serve/listing"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestAnObservedOrganisationNeverSpeaks(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	const attack = `<script>alert(1)</script>`
 	read := func(op declaration.Operation, day int, assessed string) {

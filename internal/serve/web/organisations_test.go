@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // awkwardName has what a proxy, a page or a spreadsheet could take for something else.
@@ -121,6 +122,7 @@ func TestListsFilterByOrganisation(t *testing.T) {
 }
 
 func TestListsShowOnlyTheColumnsThatTheirRowsHave(t *testing.T) {
+	testenv.Variant(t)
 	w := worldWithRegister(t, "")
 	w.say("jp-minato/svc/1", declaration.Publish, `service {name `+english("Permit")+`}`)
 	w.say("jp-minato/dep/1", declaration.Publish, `deployment {name `+english("Counter")+` exemption {ground: EXEMPTION_GROUND_NO_PERSONAL_DATA}}`)
@@ -142,6 +144,7 @@ func TestListsShowOnlyTheColumnsThatTheirRowsHave(t *testing.T) {
 }
 
 func TestEachOrganisationHasOneRowAndOnePage(t *testing.T) {
+	testenv.Variant(t)
 	w := worldWithRegister(t, "names:\n  Gemeente Oudwal: Gemeente Nieuwal")
 	for query, want := range map[string]string{
 		"organisation_kind=municipality": "Gemeente Nieuwal,1,1; Gemeente Oeverdam,3,3; Gemeente Súdwal,1,1",
@@ -171,6 +174,7 @@ func TestEachOrganisationHasOneRowAndOnePage(t *testing.T) {
 }
 
 func TestCopiesThatAreMergedIntoAMemberStayCopies(t *testing.T) {
+	testenv.Variant(t)
 	w := worldWithRegister(t, "names:\n  Gemeente Oudwal: "+town)
 	w.get("/organisations/Gemeente%20Oudwal", ok).says("Square cameras", ", copied by City of busan", "not signed by").
 		click("Records that name it").says("Row 4").lacks("Square cameras")

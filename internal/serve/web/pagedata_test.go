@@ -14,10 +14,12 @@ import (
 	"github.com/cityproof/cityproof/internal/serve/duties"
 	"github.com/cityproof/cityproof/internal/serve/geo"
 	"github.com/cityproof/cityproof/internal/serve/listing"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // TestPageDataNeedsNoRequest makes the data of the main pages from a reader alone.
 func TestPageDataNeedsNoRequest(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	firstDay, _, _ := w.square()
 	reg := describe.Register{Index: w.index, Root: w.Roster.Root, Now: func() time.Time { return w.Now }, Base: "/elsewhere"}

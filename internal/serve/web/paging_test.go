@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/listing"
 	"github.com/cityproof/cityproof/internal/serve/manners"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 var nextLink = regexp.MustCompile(`(?:^<|rel="next" href=")` + base + `([^">]+)`)
@@ -45,6 +46,7 @@ func tools(t *testing.T, n int) (w *world, tool func(int, declaration.Operation,
 }
 
 func TestPagingLosesNothingWhileTheCityPublishes(t *testing.T) {
+	testenv.Variant(t)
 	const n = 45
 	w, tool := tools(t, n)
 	for i := 1; i <= n; i++ {
@@ -111,6 +113,7 @@ func TestALinkToTheNextPartNeverFails(t *testing.T) {
 }
 
 func TestEachPageOfTheRecordsHasTheSameColumns(t *testing.T) {
+	testenv.Variant(t)
 	w := worldWithRegister(t, "")
 	for i := range listing.PageRows {
 		w.say(fmt.Sprint(town, "/svc/", i+1), declaration.Publish, `service {name `+english("A permit")+`}`)

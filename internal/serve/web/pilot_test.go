@@ -7,9 +7,11 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestPilotsPagesAndListsSaySo(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
 	const record = "/records/" + town + "/dep/1"
 	for isPilot, w := range map[bool]*world{true: worldOf(t, alliancetest.NewPilot(t)), false: newWorld(t)} {

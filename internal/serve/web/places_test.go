@@ -11,9 +11,11 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/places"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestPlacesInAnAttachment(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	var sites []*declarationv1.Site
 	for i := range int32(12_000) {

@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 const (
@@ -53,6 +54,7 @@ func (w *world) observeUse(subject string, op declaration.Operation, cells strin
 }
 
 func TestWordsAnswerAResident(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.say(town+"/use/1", declaration.Publish, allotments("six"))
 	w.say(town+"/use/2", declaration.Publish, `data_use {name `+english("Burials")+` no_recipients: true}`)
@@ -71,6 +73,7 @@ func TestWordsAnswerAResident(t *testing.T) {
 }
 
 func TestWordsAreNeitherRepeatedNorCalledSilence(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.say(town+"/use/1", declaration.Publish, `data_use {categories {scheme: SCHEME_DPV_PD code: "Name"} categories {code: "other" other `+english("shoe size")+`}}`+
 		ownCell("Items", "personal_data", "Name, shoe size")+ownCell("Other uses", "text", "Sent to the cobbler"))
@@ -81,6 +84,7 @@ func TestWordsAreNeitherRepeatedNorCalledSilence(t *testing.T) {
 }
 
 func TestWordsOfAnObserverAnswerAResident(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.observeUse("use/1", declaration.Publish, ownCell("Disposal", "retention", "Four years after")+
 		ownCell("Disposal", "retention", "the licence ends")+ownCell("Aim", "purpose", "sha256:00"))
@@ -89,6 +93,7 @@ func TestWordsOfAnObserverAnswerAResident(t *testing.T) {
 }
 
 func TestWordsOfEveryMeaningAreShownWhole(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	var cells string
 	var values []string
@@ -124,6 +129,7 @@ func TestWordsAreNotHiddenByAShortPeriod(t *testing.T) {
 }
 
 func TestWordsThatChangeStandBesideTheWeakenings(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.say(town+"/use/1", declaration.Publish, allotments("six"))
 	w.endDay()
@@ -169,6 +175,7 @@ func TestT38HostileWordsStayText(t *testing.T) {
 }
 
 func TestWordsComeBeforeACodeThatTheyDontGive(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.say(town+"/use/1", declaration.Publish, `data_use {special_category: false retention {mode: RETENTION_MODE_FIXED duration: "P12M"}}`+
 		ownCell("Kept", "retention", "At least 10 years")+ownCell("Special", "special_categories", "Sometimes"))

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/yearly"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -51,6 +52,7 @@ func (w *world) states(path string) string {
 }
 
 func TestReportsCallOnlyTheSilentSilent(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.askForReports("fr-gone", "fr-erased", "fr-unread", "fr-withdrawn")
 	w.say(town+"/not/1", declaration.Publish, yearlyReport(2025, "We began."))
@@ -120,6 +122,7 @@ func (w *world) year(lang string, unsure func(string) bool) (*yearly.Report, rep
 }
 
 func TestYearBeginsWithWhatMembersDid(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.eventfulYear()
 	made, page := w.year("en", nil)
@@ -150,6 +153,7 @@ func TestYearBeginsWithWhatMembersDid(t *testing.T) {
 }
 
 func TestARegionHasItsOwnBoard(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.eventfulYear()
 	w.get("/board?since=2026-11-01&region=Asia", ok).says("1 of 2 received", "A public list", "90 days").lacks("Square cameras", "28 days")

@@ -19,6 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // ranked gives a city what it needs for a rank, and a data use without a name. facts go into its
@@ -81,6 +82,7 @@ func (r reply) csvColumn(name string) (cells []string) {
 }
 
 func TestListsFilterByRegionAndSize(t *testing.T) {
+	testenv.Variant(t)
 	w := regions(t)
 	for _, path := range []string{"/cities", "/scores", "/who-uses-what"} {
 		for query, want := range map[string]string{
@@ -103,6 +105,7 @@ func TestListsFilterByRegionAndSize(t *testing.T) {
 
 // The parts share one alliance, because judging its months takes most of the time. The last forks a city.
 func TestScoresUnderTwoBooks(t *testing.T) {
+	testenv.Variant(t)
 	w := twoBooks(t)
 	checkTrendHasGapsAndBreaks(t, w)
 	checkCaveatsOnceAndThingsInWords(t, w)
@@ -142,6 +145,7 @@ func checkTrendHasGapsAndBreaks(t *testing.T, w *world) {
 }
 
 func TestPagesDoNotWaitForTheTrend(t *testing.T) {
+	testenv.Variant(t)
 	w := regions(t)
 	w.until("2026-11-30")
 	w.get("/overdue", ok) // Today's accounts are at hand, however slow the machine is.

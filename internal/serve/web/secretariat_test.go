@@ -7,9 +7,11 @@ import (
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestSecretariatIsNoCityWhateverItPublishes(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	cities := len(w.Logs)
 	w.Admit(alliancetest.NewCity(t, office).Edit(func(m *registryv1.Member) { m.Kind = registryv1.MemberKind_MEMBER_KIND_SECRETARIAT.Enum() }))

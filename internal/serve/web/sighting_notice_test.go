@@ -7,9 +7,11 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestTheAnswerToASightingLeadsToTheList(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	for i, observer := range []string{town, "nl-elsewhere"} {

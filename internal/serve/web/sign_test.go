@@ -11,12 +11,14 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 const signMarkup = `<article class="sign"`
 
 func TestSignGivesTheRecordsAnswersInTwoLanguages(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	day, _, _ := w.square()
 	w.say(town+"/mem/1", declaration.Amend, `member {id: "`+town+`" languages: "nl"}`)
@@ -49,6 +51,7 @@ func TestSignNamesThePoliceAndTheOtherCity(t *testing.T) {
 }
 
 func TestPagesSayWhenAnAnswerBeginsToHold(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	w.get(cameras+"/sign", ok).lacks("holds only from")
@@ -78,6 +81,7 @@ func TestPagesSayWhenAnAnswerBeginsToHold(t *testing.T) {
 
 // A city whose node ignores rule V-07 announces the end of a use, and then says that it meant 2099.
 func TestAPlanToStopDoesNotCountAsStopping(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	stopped := &declarationv1.Body{Record: &declarationv1.Body_Deployment{Deployment: &declarationv1.Deployment{}}}
@@ -91,6 +95,7 @@ func TestAPlanToStopDoesNotCountAsStopping(t *testing.T) {
 }
 
 func TestASystemWarnsOfAPostdatedAssessment(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	body := &declarationv1.Body{Record: &declarationv1.Body_Assessment{Assessment: &declarationv1.Assessment{Covers: []string{"dep/1"}}}}
@@ -123,6 +128,7 @@ func TestSignShrinksItsTypeForLongTexts(t *testing.T) {
 }
 
 func TestNoSignThatWouldMislead(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	log := w.Logs[town]
 	w.say(town+"/use/1", declaration.Publish, video("P7D"))
@@ -174,6 +180,7 @@ func TestI10BadgeShowsTheScoreAndClaimsNoProof(t *testing.T) {
 }
 
 func TestAtFirstMeansADayAtMost(t *testing.T) {
+	testenv.Variant(t)
 	for raw, want := range map[string]bool{"PT1H": true, "P10Y": false} {
 		w := newWorld(t)
 		w.square()

@@ -26,6 +26,7 @@ const (
 )
 
 func TestResidentAndJournalistFindTheirAnswers(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	_, _, entry := w.square()
 	home := w.get("/", ok).says("How 3 cities", "1 of 3 cities uses face recognition. 1 is silent.")
@@ -52,6 +53,7 @@ func TestResidentAndJournalistFindTheirAnswers(t *testing.T) {
 }
 
 func TestAsOfShowsThePast(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	day, _, _ := w.square()
 	w.get(cameras+"?as_of="+day, ok).says("How long is data kept? 7 days").click("Back to today").says("How long is data kept? 28 days")
@@ -178,6 +180,7 @@ func TestT39HeadersChooseOnlyWhatVaryNames(t *testing.T) {
 }
 
 func TestFilesHoldTheWholeList(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	const n = index.MaxLimit + 5
 	w.Logs["kr-busan"].Declare(n, "officer-1")
@@ -216,6 +219,7 @@ func TestErasedTextLeavesEveryPage(t *testing.T) {
 
 // The notice of erasure does not say what the erased text was about.
 func TestAnErasedIncidentLeavesAGapAtItsSystem(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	entry := w.say(town+"/not/50", declaration.Publish, `notice {type: NOTICE_TYPE_INCIDENT about: "dep/1"}`)
@@ -227,6 +231,7 @@ func TestAnErasedIncidentLeavesAGapAtItsSystem(t *testing.T) {
 }
 
 func TestManyVersions(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	for i := range listing.PageRows + 1 {
@@ -241,6 +246,7 @@ func TestManyVersions(t *testing.T) {
 }
 
 func TestReplacementShowsTheOldPromise(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	w.say(town+"/use/2", declaration.Publish, `replaces: "use/1" `+video("P90D"))
@@ -268,6 +274,7 @@ func TestUnreadLogIsNotCalledSilent(t *testing.T) {
 }
 
 func TestLoneCityFromItsFirstDay(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.site.opts.Root = nil
 	trust, err := receipt.TrustIn(w.Roster.Member(town))
@@ -286,6 +293,7 @@ func TestLoneCityFromItsFirstDay(t *testing.T) {
 }
 
 func TestFirstViewFitsItsBudget(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	for _, tag := range words.Tags() {
@@ -312,6 +320,7 @@ func TestVersionsShowThatADenialWasWithdrawn(t *testing.T) {
 }
 
 func TestSmallWeakeningDisplacesNoOther(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	cameras := `deployment {name ` + english("Cameras") + ` data_uses: "use/1" starts_on: `
 	w.say(town+"/use/1", declaration.Publish, video("P28D"))

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // followed lets another member follow an assessment of the town, and returns the follower's key.
@@ -26,6 +27,7 @@ func (w *world) followed() (key, record string) {
 }
 
 func TestOriginalAndFollowerNameEachOther(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	key, record := w.followed()
 	const original = "/en/records/" + town + "/asm/1"
@@ -43,6 +45,7 @@ func TestOriginalAndFollowerNameEachOther(t *testing.T) {
 }
 
 func TestATemplateIsNoSystemInUse(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	pages := []string{"/en/scores.csv", "/en/overdue.csv", "/en/who-uses-what.csv", "/en/map.csv", "/en/records.csv?kind=deployment", "/en/organisations.csv?role=VENDOR"}

@@ -6,9 +6,11 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/serve/streetmap"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestOnlyPagesWithAMapLoadItsFiles(t *testing.T) {
+	testenv.Variant(t)
 	const record = "/en/records/" + town + "/dep/1"
 	for name, streets := range map[string]Streets{
 		"no streets": {},
@@ -40,6 +42,7 @@ func TestOnlyPagesWithAMapLoadItsFiles(t *testing.T) {
 }
 
 func TestMapsHaveTheLayerOfWhatWasSeen(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.site.opts.Streets = func() Streets { return Streets{File: base + "/map.pmtiles"} }
 	w.square()

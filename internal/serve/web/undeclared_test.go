@@ -177,6 +177,7 @@ func TestSeenAndAnswered(t *testing.T) {
 }
 
 func TestAComparisonOutlastsOtherWrites(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	w.seen()
@@ -224,6 +225,7 @@ func (w *world) observe(city string, s observatory.Source, file []byte) {
 }
 
 func TestTwoCamerasLeftOutOfTheSwissList(t *testing.T) {
+	testenv.Variant(t)
 	file, err := os.ReadFile(testenv.Shared(t, "osm-cameras-ch/surveillance.json"))
 	if err != nil {
 		t.Fatal(err)

@@ -8,6 +8,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestARefusedValueComesWithThePossibleOnes(t *testing.T) {
@@ -30,6 +31,7 @@ func TestARefusedValueComesWithThePossibleOnes(t *testing.T) {
 }
 
 func TestAFilterTakesEachLabelOfATechnology(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.square()
 	for _, term := range vocabulary.WatchTerms() {

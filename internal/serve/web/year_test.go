@@ -10,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/listing"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestTheYearIsADraftUntilItIsOver(t *testing.T) {
@@ -25,6 +26,7 @@ func TestTheYearIsADraftUntilItIsOver(t *testing.T) {
 }
 
 func TestADraftOfTodayClaimsNoFingerprint(t *testing.T) {
+	testenv.Variant(t)
 	w := newWorld(t)
 	w.askForReports()
 	w.say(town+"/not/1", declaration.Publish, yearlyReport(2026, "We began."))
@@ -42,6 +44,7 @@ func TestARegisterThatBeginsInSpringIsAskedAboutThatYear(t *testing.T) {
 }
 
 func TestOneDecisionCountsOnce(t *testing.T) {
+	testenv.Variant(t)
 	const records = index.MaxLimit + 10 // The largest decision is read in two parts.
 	w := newWorld(t)
 	use := func(n int) string { return fmt.Sprintf("%s/use/%d", town, n+1) }

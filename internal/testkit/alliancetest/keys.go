@@ -27,7 +27,7 @@ func remembered[V any](table *sync.Map, key any, compute func() (V, error)) (V, 
 	return value, err
 }
 
-// Key returns the private key of a name, which is the same in every run. Callers must not modify it.
+// Key derives the Ed25519 key of a name: "nl-kanaalstad log", "root 1". Callers must not modify it.
 func Key(name string) ed25519.PrivateKey {
 	key, _ := remembered(&edKeys, name, func() (ed25519.PrivateKey, error) {
 		seed := sha256.Sum256([]byte("cityproof test key " + name))

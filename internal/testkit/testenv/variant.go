@@ -10,7 +10,7 @@ import (
 // It changes no test's size. .ci/run sets it, and a long run has them too.
 const VariantsVar = "CITYPROOF_VARIANTS"
 
-// Variant marks a costly test whose code other quick tests run too, with other inputs. A plain
+// Variant marks a costly test that reaches little code beyond what other quick tests reach. A plain
 // go test skips it, but not one that chooses its tests with -run. No test of an invariant or of a
 // threat is a variant.
 func Variant(t testing.TB) {

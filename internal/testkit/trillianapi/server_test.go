@@ -24,6 +24,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/trillianapi"
 )
 
@@ -125,6 +126,7 @@ func wantCode(t *testing.T, what string, err error, want codes.Code) {
 
 // TestTrillianIntegrationSuite runs Trillian's own suite, unchanged, against a scratch tree.
 func TestTrillianIntegrationSuite(t *testing.T) {
+	testenv.Variant(t)
 	e := newEnv(t)
 	e.init(t, scratchID)
 	params := integration.DefaultTestParameters(scratchID)

@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/mod/sumdb/tlog"
 
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
@@ -71,6 +72,7 @@ func (s expandedStore) Expanded(ctx context.Context, level int, index uint64, wi
 }
 
 func TestProofsFromExpandedTiles(t *testing.T) {
+	testenv.Variant(t)
 	const size = 70_000
 	o, s := newOracle(t, size), newStore(t)
 	s.grow(size)

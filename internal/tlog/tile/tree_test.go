@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/mod/sumdb/tlog"
 
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
@@ -112,6 +113,7 @@ var sizes = []uint64{0, 1, 2, 3, 5, 8, 100, 127, 128, 129, 200, 254, 255, 256, 2
 	65_279, 65_280, 65_535, 65_536, 65_537, 65_791, 65_792, 65_793, 70_000}
 
 func TestEdgeAgreesWithOracle(t *testing.T) {
+	testenv.Variant(t)
 	const size = 70_000
 	o, s := newOracle(t, size), newStore(t)
 	for n := uint64(0); n <= size; n++ {
@@ -160,6 +162,7 @@ func TestEdgeAgreesWithOracle(t *testing.T) {
 
 // An edge rebuilt from its partial tiles goes on like the one that never stopped.
 func TestEdgeRebuilt(t *testing.T) {
+	testenv.Variant(t)
 	const grown = 600
 	for _, size := range sizes {
 		s := newStore(t)
@@ -260,6 +263,7 @@ func TestEdgeAtTheEnd(t *testing.T) {
 }
 
 func TestProofsFromTiles(t *testing.T) {
+	testenv.Variant(t)
 	const size = 70_000
 	ctx := t.Context()
 	o, s := newOracle(t, size), newStore(t)

@@ -21,7 +21,7 @@ copy CHANGELOG.md SECURITY.md examples proto/cityproof api/datasette.json api/cl
 chmod -R u=rwX,go=rX "$out"
 
 # Pages for contributors lead into the code, so a link to one becomes its path in the source.
-contributors='s,\[([^]]*)\]\((\.\./)*((ARCHITECTURE|CONVENTIONS)\.md|integration/[^)#]*)[^)]*\),\1 (`\3` in the source),g'
+contributors='s,\[([^]]*)\]\((\.\./)*((ARCHITECTURE|CONTRIBUTING|CONVENTIONS)\.md|integration/[^)#]*)[^)]*\),\1 (`\3` in the source),g'
 to_top='s,\]\(((\.\./)*)(docs|deploy)/,](\1,g'
 (cd "$out" && find . -name '*.md') | while read -r page; do
   if [ -f "docs/$page" ]; then

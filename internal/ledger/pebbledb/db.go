@@ -135,6 +135,8 @@ type DB struct {
 	progress chan struct{}
 	// deleted holds a token when a file has been deleted since the last look.
 	deleted chan struct{}
+	// unremoved holds the names of old tables that Pebble could not remove. It does not try again.
+	unremoved sync.Map
 
 	// roomMu guards sinceRoom, and lets one commit at a time wait for room.
 	roomMu    sync.Mutex

@@ -53,8 +53,8 @@ func (d *DB) listener(log *slog.Logger) pebble.EventListener {
 		FlushEnd:      func(pebble.FlushInfo) { token(d.progress) },
 		CompactionEnd: func(pebble.CompactionInfo) { token(d.progress) },
 		TableDeleted: func(info pebble.TableDeleteInfo) {
-			if info.Err != nil { // It may hold erased texts, and Pebble tries again only when it is opened.
-				d.fence.halt(fmt.Errorf("removing an old table: %w", info.Err))
+			if info.Err != nil {
+				d.unremoved.Store(d.fs.PathBase(info.Path), true)
 			}
 			token(d.deleted)
 		},

@@ -139,6 +139,9 @@ func (d *DB) removeWALs(last uint64) error {
 // waitDeleted waits until each of the tables is in use again or gone. One that stays is held by a reader.
 func (d *DB) waitDeleted(ctx context.Context, tables map[string]bool) error {
 	for {
+		if err := d.removeUnremoved(); err != nil {
+			return fmt.Errorf("purging: %w", err)
+		}
 		live, err := d.liveTables()
 		if err != nil {
 			return fmt.Errorf("purging: %w", err)
@@ -156,6 +159,18 @@ func (d *DB) waitDeleted(ctx context.Context, tables map[string]bool) error {
 			return fmt.Errorf("purging: %d old tables are still held by readers: %w", len(left), context.Cause(ctx))
 		}
 	}
+}
+
+// removeUnremoved tries again where Pebble has given up.
+func (d *DB) removeUnremoved() error {
+	for name := range d.unremoved.Range {
+		err := d.fence.Remove(d.fence.root + fmt.Sprint(name))
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return fmt.Errorf("removing an old table: %w", err)
+		}
+		d.unremoved.Delete(name)
+	}
+	return nil
 }
 
 func (d *DB) liveTables() (map[uint64]bool, error) {

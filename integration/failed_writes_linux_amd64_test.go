@@ -41,8 +41,9 @@ type writeSweep struct {
 	// isWhole checks the folder and the output of a run that has succeeded.
 	isWhole func(out string)
 
-	saved string          // the folder before the command
-	seen  map[string]bool // what failures have left of it
+	saved  string          // the folder before the command
+	writes []diskWrite     // of a run without a failure
+	seen   map[string]bool // what failures have left of it
 }
 
 func (s *writeSweep) sweep() {
@@ -60,6 +61,7 @@ func (s *writeSweep) sweep() {
 		t.Fatalf("without a failure: exit code %d after %d writes\n%s", code, len(all.before), out)
 	}
 	s.isWhole(out)
+	s.writes = all.before
 	chosen := s.choose(all.before)
 	failed := 0
 	for _, w := range chosen {
@@ -68,7 +70,7 @@ func (s *writeSweep) sweep() {
 		}
 	}
 	t.Logf("%d of %d writes have failed, and left the folder in %d states", failed, len(all.before), len(s.seen))
-	if failed < len(chosen)*3/4 { // Pebble's work in the background differs between runs.
+	if failed == 0 || failed < len(chosen)*3/4 { // Pebble's work in the background differs between runs.
 		t.Errorf("only %d of %d chosen writes came again", failed, len(chosen))
 	}
 }
@@ -133,6 +135,18 @@ func (s *writeSweep) try(w diskWrite) bool {
 	}
 	s.isWhole(out)
 	return true
+}
+
+// failAt runs the command on the folder as it is, and lets one of the sweep's writes fail.
+func (s *writeSweep) failAt(name string) {
+	i := slices.IndexFunc(s.writes, func(w diskWrite) bool { return w.String() == name })
+	if i < 0 {
+		s.t.Fatalf("the command has no %s", name)
+	}
+	tr := &writeTracer{dir: s.folder, fail: s.writes[i]}
+	if out, code := tr.run(s.place, s.program, s.args...); code == 0 || !tr.hasFailed {
+		s.t.Fatalf("%s did not stop the command:\n%s", name, out)
+	}
 }
 
 // putsInPlace reports whether a write replaces a file that is neither staged nor the mark.
@@ -228,6 +242,12 @@ func TestFailedWriteInALoneRestoreAfterALoss(t *testing.T) {
 		contains(t, laptop(t).must(0, cityproof, "show", "not/1", "--node", restored.http, "--trust", p.trust), "bridges")
 	}
 	s.sweep()
+
+	// The first run fails once it has replaced the state, and the second once it has removed the first one's data.
+	s.putBack()
+	s.failAt("rename 1 of trust.json")
+	s.failAt("rename 1 of data")
+	s.isWhole(s.must(0, s.program, s.args...))
 }
 
 // wantWhole starts a pilot that has a number of versions of root.json, and audits it.

@@ -24,13 +24,16 @@ const (
 	erasedLine = "%x %d\n"
 )
 
+// ErasedPath returns the file in which a state directory lists its erasures.
+func ErasedPath(state string) string { return filepath.Join(state, erasedFile) }
+
 // Erased gives the index of the notice for the SHA-256 of each erased body.
 type Erased = map[[32]byte]uint64
 
 // ReadErased returns the erasures that a state directory lists. With an error, it still returns
 // those that it could read.
 func ReadErased(state string) (Erased, error) {
-	all, path := Erased{}, filepath.Join(state, erasedFile)
+	all, path := Erased{}, ErasedPath(state)
 	b, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return all, nil
@@ -61,7 +64,7 @@ func (l *Ledger) listErased(ctx context.Context) {
 			lines = append(lines, fmt.Sprintf(erasedLine, sum, notice))
 		}
 		slices.Sort(lines)
-		err = durable.WriteFile(filepath.Join(l.state, erasedFile), []byte(strings.Join(lines, "")), 0o600)
+		err = durable.WriteFile(ErasedPath(l.state), []byte(strings.Join(lines, "")), 0o600)
 	}
 	if err != nil {
 		l.logger.Warn("erasures are not listed for a restore", slog.String("origin", l.origin), slog.Any("err", err))

@@ -84,6 +84,7 @@ func restoreLone(ctx context.Context, o Options, cfg *config.Config) (*Restored,
 		func() error { return o.readdress(cfg) }); err != nil {
 		return nil, err
 	}
+	_ = os.Remove(ledger.ErasedPath(m.State)) // It points to lost notices. The node lists its data's erasures anew.
 	out.Erased = max(out.Erased, found.Erased)
 	out.Fingerprint, err = trust.Fingerprint()
 	return out, err

@@ -79,6 +79,9 @@ func restorePilot(ctx context.Context, o Options, cfg *config.Config) (_ *Restor
 	if err := o.checkLost(own.Mirror, own.State); err != nil {
 		return nil, err
 	}
+	if err := r.takeBack(); err != nil {
+		return nil, err
+	}
 	for _, step := range []func(context.Context) error{r.readBackup, r.learn, r.plan, r.rebuild, r.declare} {
 		if err := step(ctx); err != nil {
 			return nil, err
@@ -90,15 +93,17 @@ func restorePilot(ctx context.Context, o Options, cfg *config.Config) (_ *Restor
 		func() error { return r.keepCopies(ctx) },
 		func() error { return o.readdress(cfg) },
 		r.removeStaged,
+		r.noteHandOut,
 		func() error { return r.handOut(cfg) })
 	if err != nil {
-		return nil, errors.Join(err, r.takeBack())
+		return nil, err
 	}
+	_ = os.Remove(r.handOutNote()) // It counts for nothing without the mark.
 	r.out.IsPilot, r.out.Logs, r.out.Fingerprint = true, len(r.heads.Final), r.roster.Root().ID.String()
 	return &r.out, nil
 }
 
-// removeStaged removes the copy of the backup, and all that is not in its place.
+// removeStaged removes the copy of the backup, and any staged data that was not installed.
 func (r *pilotRestore) removeStaged() (err error) {
 	if r.store != nil {
 		_ = r.store.Close() // It is a copy.
@@ -108,25 +113,6 @@ func (r *pilotRestore) removeStaged() (err error) {
 		err = errors.Join(err, os.RemoveAll(l.data))
 	}
 	return errors.Join(err, os.RemoveAll(r.scratch))
-}
-
-// takeBack removes the two versions of root.json that an unfinished restore has handed out. No node
-// has served them, and the next run would build on them and declare the loss twice. The secretariat's
-// root.json may stay, because it counts for nothing without the version before it.
-func (r *pilotRestore) takeBack() (err error) {
-	if config.Unfinished(r.File) != restoring {
-		return nil
-	}
-	versions := r.roster.Roots()
-	for _, v := range versions[len(versions)-2:] {
-		for _, dir := range []string{pilot.Workspace(filepath.Dir(r.cfg.Cities)), filepath.Dir(r.cfg.Members[0].Root)} {
-			file := filepath.Join(dir, fmt.Sprintf("root.%d.json", v.Version))
-			if there, unread := folder.ReadRoot(file); unread == nil && there.Same(v) {
-				err = errors.Join(err, os.Remove(file))
-			}
-		}
-	}
-	return err
 }
 
 // readBackup replays the registry in a copy of the backup, because opening a store changes it.

@@ -6,10 +6,12 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
@@ -175,7 +177,8 @@ func (s *successor) install(file string, place int, m config.Member) error {
 			return err
 		}
 	}
-	if err := errors.Join(empty(m.State), os.RemoveAll(m.Index)); err != nil {
+	// The list of erasures stays, because a run that is repeated begins with the backup again.
+	if err := errors.Join(empty(m.State, ledger.ErasedPath(m.State)), os.RemoveAll(m.Index)); err != nil {
 		return err
 	}
 	state, err := signingkey.MakeState(m.State)
@@ -196,11 +199,13 @@ func (s *successor) install(file string, place int, m config.Member) error {
 	return config.Edit(file, settings)
 }
 
-// empty removes what a folder holds. The folder itself may be a disk's mount point.
-func empty(dir string) (err error) {
+// empty removes what a folder holds, apart from some paths. The folder itself may be a disk's mount point.
+func empty(dir string, except ...string) (err error) {
 	files, _ := os.ReadDir(dir) // It may be missing.
 	for _, f := range files {
-		err = errors.Join(err, os.RemoveAll(filepath.Join(dir, f.Name())))
+		if path := filepath.Join(dir, f.Name()); !slices.Contains(except, path) {
+			err = errors.Join(err, os.RemoveAll(path))
+		}
 	}
 	return err
 }

@@ -21,7 +21,6 @@ import (
 )
 
 func TestHeadersAreBoundedOnThePublicPort(t *testing.T) {
-	testenv.Variant(t)
 	t.Parallel()
 	p := newPlace(t)
 	r := p.refuser(p.start(true))

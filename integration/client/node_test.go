@@ -351,7 +351,6 @@ func TestAttachmentsAndFiles(t *testing.T) {
 
 // T-36.
 func TestErasedBodyNeedsItsNotice(t *testing.T) {
-	testenv.Variant(t)
 	c := startTown(t)
 	ctx := context.Background()
 	cl := dial(t, client.Options{Node: c.http, Trust: c.trust})

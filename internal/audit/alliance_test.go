@@ -373,7 +373,6 @@ func TestAuditTellsWhatSpeaksAgainstAMember(t *testing.T) {
 
 // T-23: lag is told for each city, as of the moment asked for.
 func TestAuditTellsLagAsOfAMoment(t *testing.T) {
-	testenv.Variant(t)
 	n := alive(t)
 	first := n.Now
 	n.Now = first.Add(3 * time.Hour)

@@ -100,7 +100,6 @@ func TestNoFlippedByteIsTrue(t *testing.T) {
 
 // T-33, where tiles are full and stand on tiles.
 func TestNoFlippedByteOfAFullTileIsTrue(t *testing.T) {
-	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	c := deep(t)
 	paths := slices.DeleteFunc(slices.Sorted(maps.Keys(c.files)), func(p string) bool { return !strings.HasPrefix(p, "tile/") })
@@ -151,7 +150,6 @@ func TestNoFileOfAnotherLengthIsTrue(t *testing.T) {
 
 // T-17.
 func TestWithheldFileCouldNotTell(t *testing.T) {
-	testenv.Variant(t)
 	for _, c := range []*city{small(t), deep(t)} {
 		each(c.paths(), func(path string) {
 			files := c.clone()

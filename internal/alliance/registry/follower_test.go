@@ -101,7 +101,6 @@ func TestOlderHeadsChangeNothing(t *testing.T) {
 
 // A source that lies is neither a fork of the registry nor an entry that breaks a rule: nobody is accused for it.
 func TestLyingSourceAccusesNobody(t *testing.T) {
-	testenv.Variant(t)
 	a := newAlliance(t)
 	for name, spoil := range map[string]func(s *source){
 		"an entry is another": func(s *source) {

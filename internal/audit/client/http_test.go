@@ -22,7 +22,6 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -106,7 +105,6 @@ func endless(w io.Writer, chunk []byte) {
 
 // T-27.
 func TestHostileServersAreBounded(t *testing.T) {
-	testenv.Variant(t)
 	bomb := gzipped(make([]byte, 64<<20)) // 64 KB that become 64 MiB
 	hole := bytes.Repeat(gzipped(nil), 1000)
 	half := gzipped([]byte(strings.Repeat("x", 5000)))

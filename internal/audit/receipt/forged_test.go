@@ -12,7 +12,6 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -20,7 +19,6 @@ import (
 // TestSecretariatForgesNoReceipt: a thief has every key of the secretariat (those that admit members, the registry's, those of
 // its node, which is a witness) and one officer's key of Kanaalstad. He can't make a receipt of Kanaalstad's.
 func TestSecretariatForgesNoReceipt(t *testing.T) {
-	testenv.Variant(t)
 	for name, forge := range map[string]func(*alliance) *receipt.Receipt{
 		"a registry of his own says that his log keys are the city's": func(a *alliance) *receipt.Receipt {
 			a.takeLog()

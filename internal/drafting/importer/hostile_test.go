@@ -71,7 +71,6 @@ func TestI8InputIsBounded(t *testing.T) {
 }
 
 func TestReportIsBounded(t *testing.T) {
-	testenv.Variant(t)
 	var b strings.Builder
 	b.WriteString("lat,lng\n")
 	for i := range 12_000 {

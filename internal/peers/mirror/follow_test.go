@@ -8,7 +8,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -25,7 +24,6 @@ func TestDeclarationInALogWithoutOfficersIsCopied(t *testing.T) {
 }
 
 func TestLargeFilesAreFetchedInBoundedSteps(t *testing.T) {
-	testenv.Variant(t)
 	w := newWorld(t)
 	file := bytes.Repeat([]byte("x"), entry.MaxFile/4)
 	b := (&entry.Registry{File: sha256.Sum256(file)}).Format()

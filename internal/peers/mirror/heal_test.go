@@ -71,7 +71,6 @@ func (w *world) settle(d time.Duration, run func(ctx context.Context)) {
 // T-33: whatever byte rots in a copy is never served, is found by the scrub and by who reads it, and is mended
 // with what others give, if the signed tree has it there.
 func TestRottenCopyIsMendedByHash(t *testing.T) {
-	testenv.Variant(t)
 	testenv.SkipInRace(t)
 	u64 := func(level ...byte) []byte { return append(append([]byte{}, level...), 0, 0, 0, 0, 0, 0, 0, 1) }
 	for name, c := range map[string]struct {

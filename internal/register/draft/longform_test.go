@@ -268,7 +268,6 @@ func TestFormatDocumentExample(t *testing.T) {
 // TestHostileSourcesEnd: each input is at the size limit and built to make a reader
 // slow or deep. The test's own time limit is the bound.
 func TestHostileSourcesEnd(t *testing.T) {
-	testenv.Variant(t)
 	size := testenv.Pick(draft.MaxDocument/16, draft.MaxDocument-100)
 	fill := func(unit string) string { return strings.Repeat(unit, size/len(unit)) }
 	for name, text := range map[string]string{

@@ -9,14 +9,15 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
-var guardingTest = regexp.MustCompile(`^Test[IT]\d\w*`)
+var guardingNumber = regexp.MustCompile(`func Test[IT]\d|\b(I|T-)\d+\b`)
 
-// guardingVariants returns the tests of invariants and threats that call testenv.Variant.
+// guardingVariants returns the variants that have the number of an invariant or a threat in their
+// names or in their comments.
 func guardingVariants(src string) (names []string) {
-	for function := range strings.SplitSeq(src, "\nfunc ") {
-		name := guardingTest.FindString(function)
-		if name != "" && strings.Contains(function, "testenv.Variant(") {
-			names = append(names, name)
+	for paragraph := range strings.SplitSeq(src, "\n\n") {
+		head, _, isVariant := strings.Cut(paragraph, "\ttestenv.Variant(")
+		if isVariant && guardingNumber.MatchString(head) {
+			names = append(names, regexp.MustCompile(`Test\w+`).FindString(head))
 		}
 	}
 	return names
@@ -28,5 +29,7 @@ func TestNoInvariantOrThreatIsAVariant(t *testing.T) {
 			t.Errorf("%s: %s must stay in the quick run, so it can't be a variant", file, name)
 		}
 	}
-	wantFinding(t, guardingVariants("\nfunc TestI2A() { testenv.Variant(t) }\nfunc TestItem() { testenv.Variant(t) }"), "TestI2A")
+	const body = "() {\n\ttestenv.Variant(t)\n}\n\n"
+	wantFinding(t, guardingVariants("func TestI2A"+body+"func TestItem"+body), "TestI2A")
+	wantFinding(t, guardingVariants("// T-17.\nfunc TestB"+body), "TestB")
 }

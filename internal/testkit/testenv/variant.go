@@ -11,8 +11,8 @@ import (
 const VariantsVar = "CITYPROOF_VARIANTS"
 
 // Variant marks a costly test that reaches little code beyond what other quick tests reach. A plain
-// go test skips it, but not one that chooses its tests with -run. No test of an invariant or of a
-// threat is a variant.
+// go test skips it, but not one that chooses its tests with -run. No test with the number of an
+// invariant or a threat is a variant.
 func Variant(t testing.TB) {
 	t.Helper()
 	isChosen := flag.Lookup("test.run").Value.String() != ""

@@ -25,7 +25,7 @@ func (x *Index) Resume(ctx context.Context, dir string, opts Options) bool {
 	opts = opts.withDefaults()
 	x.opts.Now = opts.Now
 	x.opts.Worked = opts.Worked
-	x.purgeAt = time.Time{} // No later Step may come to finish an erasure.
+	x.purgeAt = time.Time{} // Allow a purge now, because this may be the last update.
 	return true
 }
 

@@ -48,6 +48,25 @@ func AssessedIn(b *declarationv1.Body) (answer Assessed) {
 	return answer
 }
 
+// AssessedInWords returns the answer of a row that a city has imported from a known register. Any
+// other head may ask something else, such as whether an assessment is needed. The city's later word
+// that there is none yet counts more.
+func AssessedInWords(b *declarationv1.Body) (answer Assessed) {
+	isOwed := b.GetDeployment().GetExemption().GetGround() == declarationv1.ExemptionGround_EXEMPTION_GROUND_NOT_YET_ASSESSED
+	if isOwed || strings.HasPrefix(b.GetSourceId(), "table:") {
+		return answer
+	}
+	for _, c := range declaration.Words(b, "assessment") {
+		switch column := Column(strings.TrimSuffix(c.Head, ".title")); {
+		case column == DutchAssessments:
+			answer = max(answer, AssessedBy(TermOfTitles(c.Value)))
+		case registerColumns[column] == "assessment":
+			answer = max(answer, AssessedBy(evidentTerm(c.Value, b)))
+		}
+	}
+	return answer
+}
+
 // evidentTerms are for cells from before schema 5. They don't grow with the words that mappings
 // know, so that what is published keeps its answer.
 var evidentTerms = map[string]string{

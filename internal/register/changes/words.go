@@ -1,6 +1,7 @@
 package changes
 
 import (
+	"bytes"
 	"cmp"
 	"slices"
 	"strings"
@@ -41,11 +42,26 @@ func topicOfWords(meaning string) string {
 	return TopicWording
 }
 
+// SameDetails reports whether two bodies attach the same details of their places, or none.
+func SameDetails(a, b *declarationv1.Body) bool {
+	hashes := func(body *declarationv1.Body) (all []byte) {
+		for _, attached := range body.GetAttachments() {
+			if declaration.IsDetails(attached) {
+				all = append(all, attached.GetSha256()...)
+			}
+		}
+		return all
+	}
+	return bytes.Equal(hashes(a), hashes(b))
+}
+
 // words reports each cell that came, went or differs. The order of cells does not matter.
 func (d *differ) words(at place) {
+	// A new file of details is a change of its own. Their words would repeat a place that was taken out.
+	isTold := !SameDetails(at.old, at.new)
 	cells := func(body *declarationv1.Body) (out []protoreflect.Value) {
 		for _, c := range first(declaration.Words(body), declaration.MaxPieces) {
-			if !c.IsWithheld(at.new) { // The cell is hidden with its field, so no notice may quote it.
+			if !c.IsWithheld(at.new) && !(isTold && c.IsDetail()) { // The cell is hidden with its field, so no notice may quote it.
 				out = append(out, protoreflect.ValueOfMessage((&declarationv1.Cell{Head: &c.Head, Meaning: &c.Meaning, Value: &c.Value}).ProtoReflect()))
 			}
 		}

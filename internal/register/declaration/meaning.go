@@ -93,5 +93,6 @@ var meanings = []struct {
 	{"site.kept_for", []string{"deployment.sites.kept_for"}},
 	{"site.installed_on", []string{"deployment.sites.installed_on"}},
 	{"site.contact", []string{"deployment.sites.contact"}},
+	{DetailsMeaning, []string{"deployment.sites"}},
 	{"site.as_of", []string{"deployment.sites.as_of"}},
 }

@@ -52,6 +52,9 @@ func fingerprint(parts ...any) string {
 
 // coded returns the fingerprints of the single values in the cell's field, and of its number of items.
 func (c Cell) coded(body *declarationv1.Body) (values []string, count string) {
+	if c.IsDetail() {
+		return []string{placesOf(body)}, "0"
+	}
 	field, items := c.Path(body), 0
 	var visit func(path string, v protoreflect.Value)
 	visit = func(path string, v protoreflect.Value) {

@@ -105,7 +105,8 @@ func (c Cell) IsWithheld(body *declarationv1.Body) bool {
 	})
 }
 
-// DropWords removes some cells from a body, and returns them.
+// DropWords removes some cells from a body, and returns them. The details of its places take their
+// file along.
 func DropWords(body *declarationv1.Body, drop func(Cell) bool) (dropped []Cell) {
 	var kept []*declarationv1.Cell
 	for cell, pieces := range cellsOf(body) {
@@ -118,6 +119,9 @@ func DropWords(body *declarationv1.Body, drop func(Cell) bool) (dropped []Cell) 
 	if dropped != nil {
 		body.Words = kept
 	}
+	if slices.ContainsFunc(dropped, Cell.IsDetail) {
+		body.Attachments = slices.DeleteFunc(body.Attachments, IsDetails)
+	}
 	return dropped
 }
 
@@ -129,7 +133,7 @@ func WithoutWords(body *declarationv1.Body) *declarationv1.Body {
 		return body
 	}
 	body = proto.CloneOf(body)
-	body.Words = nil
+	DropWords(body, func(Cell) bool { return true })
 	for _, c := range body.GetSource().GetSaid() {
 		c.Meaning, c.Term = nil, nil
 	}

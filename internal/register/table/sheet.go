@@ -138,6 +138,11 @@ func fromSheet(s *sheet, opt Options) (*Table, error) {
 	if len(s.rows) == 0 {
 		return nil, errEmpty
 	}
+	if opt.Turned {
+		if err := s.turnAsTold(&packer{}); err != nil {
+			return nil, err
+		}
+	}
 	s.arrange(opt)
 	return join([]*sheet{s}, opt)
 }
@@ -154,6 +159,10 @@ func fromSheets(container string, sheets []*sheet, p *packer, opt Options) (*Tab
 		if s.turn(p, opt) {
 			if how.HeaderRow = 1; !s.hidden || opt.Hidden {
 				turned = append(turned, s.name)
+			}
+		} else if opt.Turned && len(s.rows) > 0 && (opt.Sheet == "" || strings.Contains(opt.Sheet, s.name)) {
+			if err := s.turnAsTold(p); err != nil {
+				return nil, err
 			}
 		}
 		if p.err != nil {
@@ -181,6 +190,14 @@ func fromSheets(container string, sheets []*sheet, p *packer, opt Options) (*Tab
 	t.Container = container
 	t.Sheets = list
 	return t, nil
+}
+
+// turnAsTold exchanges the rows and columns of a sheet for Options.Turned.
+func (s *sheet) turnAsTold(p *packer) error {
+	if !s.turn(p, Options{Sideways: slices.Clone[[]string]}) {
+		return fmt.Errorf("a table of more than %d lines can't be turned", MaxColumns)
+	}
+	return p.err
 }
 
 // turn exchanges the rows and columns of a sheet that Options.Sideways knows, and reports that.

@@ -37,6 +37,8 @@ type Options struct {
 	// Relies reports whether the caller's settings name a head, or a code under it if code is not
 	// "". A layer's alias or word for it then does not replace it. It may be nil.
 	Relies func(head, code string) bool
+	// Turned has the rows and columns of each sheet exchanged before its header is looked for.
+	Turned bool
 	// Sideways gets the first column of a sheet. If the caller knows it as that of a sheet with a
 	// column for each record, it returns a head for each of its cells. It may be nil.
 	Sideways func(titles []string) []string

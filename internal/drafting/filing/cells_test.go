@@ -22,7 +22,7 @@ func withCells(t *testing.T, text string, cells ...string) City {
 func TestWordsHideNothingThatTheCodesAdd(t *testing.T) {
 	const police = "recipients: [{party: {name: Police, role: third_party}}]\n"
 	for _, c := range []struct{ fields, cells, key, want string }{
-		{"keeps: [{what: all, mode: fixed, duration: 6 years}]", "Kept|retention|Current year + 6", "erasure", "Current year + 6"},
+		{"keeps: [{what: all, mode: fixed, duration: 6 years}]", "Kept|retention|Current year + 6", "erasure", "Current year + 6\nall, 6 years"},
 		{"keeps: [{what: these data, mode: fixed, duration: 6 years}]", "Remark|text|Old", "erasure", "6 years"},
 		{"", "Art. 6|legal_basis|Contract&Art. 9|legal_basis|9(2)(b)", "legal_basis", "Art. 6: Contract\nArt. 9: 9(2)(b)"},
 		{"special_category: yes", "Data|personal_data|Injuries", "categories", "Injuries\nIncludes special categories"},

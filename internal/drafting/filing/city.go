@@ -46,7 +46,8 @@ type Record struct {
 	File  string
 	Place int
 
-	withdrawn bool
+	withdrawn  bool
+	provenance declaration.Provenance
 }
 
 // IsDraft reports whether the record was never published.
@@ -65,7 +66,7 @@ func (c *City) Add(s *declaration.Statement, body *declarationv1.Body) {
 	if body == nil || s.Provenance == declaration.ImportedByOthers {
 		return
 	}
-	r := &Record{ID: s.Subject.String(), Body: body, Date: s.EffectiveOn.String()}
+	r := &Record{ID: s.Subject.String(), Body: body, Date: s.EffectiveOn.String(), provenance: s.Provenance}
 	if c.published == nil {
 		c.published, c.withdrawn = map[string]bool{}, map[string]*Record{}
 	}
@@ -90,7 +91,7 @@ func (c *City) AddDrafts(file string, drafts []*draft.Draft) {
 	for i, d := range drafts {
 		isPublished := d.Nickname() != "" && c.published[string(d.Kind())+" "+d.Nickname()]
 		if d.Operation == declaration.Publish && d.Provenance != declaration.ImportedByOthers && !isPublished {
-			c.Records = append(c.Records, &Record{ID: d.Nickname(), Body: withholding.Preview(d.Body), File: file, Place: i})
+			c.Records = append(c.Records, &Record{ID: d.Nickname(), Body: withholding.Preview(d.Body), File: file, Place: i, provenance: d.Provenance})
 		}
 	}
 }

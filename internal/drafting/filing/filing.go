@@ -51,9 +51,10 @@ type Cell struct {
 	// HasGap says that the filing lists a gap for it.
 	HasGap bool
 
-	number  bool     // all texts are numbers
-	free    bool     // the first text is in the city's own words
-	objects [][]Cell // if the item has items
+	number  bool             // all texts are numbers
+	said    declaration.Said // of a cell without texts
+	free    bool             // the first text is in the city's own words
+	objects [][]Cell         // if the item has items
 }
 
 // Drafts returns the number of rows that come from drafts.
@@ -180,6 +181,9 @@ func (f *filler) cell(at node, it *Item) Cell {
 		y.values = f.underLabel(it)
 	}
 	c := Cell{Item: it, Texts: y.texts(f.Language)}
+	if f.record != nil && c.Texts == nil {
+		c.said = declaration.CluesIn(f.record.provenance, f.record.Body).Said()
+	}
 	report := func(reason Reason, value string, fields []Field) {
 		c.HasGap = true
 		f.report(it, reason, value, fields)
@@ -300,10 +304,14 @@ func (f *Filing) Text(c Cell) string {
 	switch {
 	case c.None:
 		return f.Language.Text("filing.none")
-	case c.Texts == nil && (c.HasGap || c.Item.Source.Value == nil):
-		return f.Language.Text("filing.not_said")
+	case c.Texts != nil || !c.HasGap && c.Item.Source.Value != nil:
+		return c.joined()
+	case c.said == declaration.MaybeInWords:
+		return "[" + f.Language.Text("quoted.no_field") + "]"
+	case c.said == declaration.NotImported:
+		return "[" + f.Language.Text("quoted.not_imported") + "]"
 	}
-	return c.joined()
+	return f.Language.Text("filing.not_said")
 }
 
 // Disclaimer names the filing's legal source and the day on which it was read, and says that the

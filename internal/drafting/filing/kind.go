@@ -81,6 +81,8 @@ type Source struct {
 	After string          `yaml:"after"`
 	Map   map[string]Text `yaml:"map"`
 	As    string          `yaml:"as"`
+	// Beside says that in a From, a completed record gives this source beside the cells before it.
+	Beside bool `yaml:"beside"`
 
 	written string // a bare path, in place of all the above
 	path    *path

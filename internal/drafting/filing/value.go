@@ -1,6 +1,7 @@
 package filing
 
 import (
+	"cmp"
 	"encoding/hex"
 	"slices"
 	"strconv"
@@ -82,15 +83,27 @@ func (f *filler) gather(at node, s *Source) (y yield) {
 	for _, n := range plainNodes(s.Value.In(f.Language.Tag())) {
 		y.values = append(y.values, value{node: n, text: n.value.String(), coded: true})
 	}
-	for _, part := range slices.Concat(s.From, s.All) {
+	for i, part := range slices.Concat(s.From, s.All) {
 		more := f.yield(at, part)
 		y = yield{append(y.values, more.values...), append(y.unfit, more.unfit...), y.withheld || more.withheld}
 		if s.From != nil && (y.values != nil || y.withheld) {
 			y.unfit = more.unfit // What an earlier source could not say, this one has said.
+			if i+1 < len(s.From) && s.From[i+1].Beside && y.values != nil && y.values[0].quoted && !y.values[0].record.provenance.Imported() {
+				y.values = append(y.values, f.beside(at, s.From[i+1])...)
+			}
 			break
 		}
 	}
 	return y
+}
+
+// beside returns the officer's answers to a question on which the record also has a cell.
+func (f *filler) beside(at node, s *Source) []value {
+	values := slices.Clone(f.yield(at, s).values)
+	for i, v := range values {
+		values[i].name = cmp.Or(v.name, v.text)
+	}
+	return values
 }
 
 var rowDigest = lazy.Regexp(`#[0-9a-f]{16}.*`)

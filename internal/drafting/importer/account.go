@@ -45,6 +45,8 @@ var whyNotPublished = map[Reason]string{
 	Private:           "the row is kept private",
 	Filtered:          "the mapping filters the row out",
 	OtherOrganisation: "the row is of another organisation",
+	NotHad:            "by your answer the city neither has nor plans it",
+	Unanswered:        "nobody has decided about a value of the row",
 	RunningNumber:     "a running number",
 	Placeholder:       "a placeholder that says nothing",
 	Unfit:             "no field takes it, and such a cell is never published as words",
@@ -125,7 +127,7 @@ func (im *importer) account(which []int) CellAccount {
 		}
 	}
 	for k, n := range counts {
-		isPrivate := k.reason == PrivateColumn || k.reason == Private || k.reason == Filtered
+		isPrivate := k.reason == PrivateColumn || k.reason == Private || k.reason == Filtered || k.reason == NotHad
 		if isPrivate {
 			a.Private += n
 		} else {
@@ -141,10 +143,11 @@ func (im *importer) account(which []int) CellAccount {
 // columnReasons returns for each column why none of its cells is published, or "".
 func (im *importer) columnReasons(columns []ColumnUse) []Reason {
 	reasons := make([]Reason, len(columns))
+	isUndecided := im.isUndecided()
 	for i, c := range columns {
 		if c.Field == mapping.Number {
 			reasons[i] = RunningNumber
-		} else if c.Field == mapping.Unused && im.Mapping.IsGuess {
+		} else if isUndecided[i] {
 			reasons[i] = UnknownColumn
 		} else if !c.Field.IsPublished() {
 			reasons[i] = PrivateColumn

@@ -40,6 +40,8 @@ type Options struct {
 	Now time.Time
 	// IsAsGiven says that the user chose As. An update then continues no list of another name.
 	IsAsGiven bool
+	// IsAsked says that a person is there to answer questions.
+	IsAsked bool
 	// ByOrganisation says that each organisation gets drafts of its own, so none is asked about.
 	ByOrganisation bool
 	// Declared returns the city's published places, with which a guessed grid is compared. It may be nil.

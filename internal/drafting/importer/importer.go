@@ -27,10 +27,12 @@ type importer struct {
 	worded  []mapping.Field // the mapped fields that are published, but for those of sites
 	locator *mapping.Locator
 	isPlain bool // see IsPlainList
+	isSites bool // see Input.Sites; no row can be marked as copied
 	isOSM   bool // see mapping.IsOpenStreetMap
 	spread  coordinates.Spread
 	heads   map[string][]int // where the columns that a register's code asks for are
 	own     map[string]bool
+	answers []rowAnswer
 	// systemNames has the keys of Mapping.Systems.
 	systemNames map[string]bool
 
@@ -60,6 +62,7 @@ func (in *Input) start(opt Options) (*importer, error) {
 	}
 	im := &importer{Input: in, opt: opt, lang: opt.Language, country: opt.Country, rep: newTally(),
 		columns: map[mapping.Field][]*column{}, heads: map[string][]int{}, own: map[string]bool{}, ids: map[string]int{}, nicknames: map[string]int{}}
+	im.answers = in.rowAnswers()
 	im.isOSM = mapping.IsOpenStreetMap(in.Table)
 	im.opt.Provenance = cmp.Or(opt.Provenance, declaration.ImportedByCity)
 	if in.register != nil {
@@ -174,7 +177,7 @@ func (im *importer) row(i int) *row {
 func (im *importer) begin(r *row) bool {
 	im.rep.Rows++
 	if im.isLenient() {
-		return true
+		return !r.isRuledOut()
 	}
 	if im.opt.Only != "" && r.organisation() != im.opt.Only {
 		r.leaveOut(OtherOrganisation, r.organisation(), "it is of another organisation")
@@ -186,12 +189,18 @@ func (im *importer) begin(r *row) bool {
 			return false
 		}
 	}
-	return true
+	return !r.leaveAsAnswered()
 }
 
-// publishTerm returns what the row's Publish columns say, or "" if they say nothing. A word that is
+// publishTerm returns what the officer and the row's Publish columns say, or "" if they say nothing. A word that is
 // not understood keeps the row private.
 func (r *row) publishTerm() (term string) {
+	if !r.is(mapping.Public) {
+		return mapping.LeaveOut
+	}
+	if r.im.Mapping.Restricts(mapping.Public) {
+		term = mapping.Keep
+	}
 	for _, c := range r.im.columns[mapping.Publish] {
 		says := c.blank
 		if text := r.cells.Cell(c.index); text != "" {
@@ -209,7 +218,11 @@ func (r *row) leavePrivate() bool {
 	if r.im.isLenient() || r.publishTerm() != mapping.LeaveOut {
 		return false
 	}
-	r.leaveOut(Private, cmp.Or(r.peek(mapping.Label), r.peek(mapping.Name)), fmt.Sprintf("the column %q keeps it private", r.im.headOf(mapping.Publish)))
+	why := fmt.Sprintf("the column %q keeps it private", r.im.headOf(mapping.Publish))
+	if !r.is(mapping.Public) {
+		why = "by your answer it may not be public"
+	}
+	r.leaveOut(Private, cmp.Or(r.peek(mapping.Label), r.peek(mapping.Name)), why)
 	return true
 }
 

@@ -75,6 +75,16 @@ func (e *MissingColumnsError) Error() string {
 	return "the file lacks columns that the mapping uses: " + quoted(e.Heads)
 }
 
+// LostAnswerError means that the file lacks or hides the column on which an answer depends.
+type LostAnswerError struct {
+	Question mapping.RowQuestion
+	Column   string
+}
+
+func (e *LostAnswerError) Error() string {
+	return fmt.Sprintf("your answer %q depends on the column %q, which the file lacks or hides", e.Question, e.Column)
+}
+
 // ErrNoKnownColumn means that nothing in the file names a system or a place. An error page is such a file.
 var ErrNoKnownColumn = errors.New("no known column")
 
@@ -127,6 +137,7 @@ func (in *Input) read(f Format, data []byte, opt Options) error {
 		}
 	}
 	how.Known = func(head string) bool { return named[table.Key(head)] || mapping.Known(head) }
+	how.Turned = m.IsTurned()
 	how.Relies, how.Sideways = reliedOn(m), nlSideways
 	t, err := table.Read(data, how)
 	if doubt, ok := errors.AsType[*table.AmbiguousError](err); ok {
@@ -235,6 +246,7 @@ func recognise(t *table.Table) (string, *register) {
 // Hints returns what mapping.Guess needs of the options.
 func (in *Input) Hints(opt Options) mapping.Hints {
 	return mapping.Hints{Country: opt.Country, Language: opt.Language, Accountable: opt.Accountable, Nickname: opt.As, IsCopy: opt.Quote, Declared: opt.Declared,
+		IsAsked:     opt.IsAsked,
 		IsRegister:  in.register != nil,
 		KnowsOwners: in.register != nil || opt.Only != "" || opt.ByOrganisation || opt.Provenance == declaration.ImportedByOthers}
 }
@@ -245,7 +257,7 @@ func (in *Input) guess(f Format, opt Options) {
 	isGuessed := len(m.Columns) == 0
 	switch {
 	case in.register != nil:
-		in.register.complete(m, in.Table)
+		in.register.complete(m, in.Table, opt.Quote)
 	case f.isList:
 		m.Rows, m.Type = mapping.Places, cmp.Or(m.Type, "camera_system")
 	case m.Rows == "" && opt.As != "":
@@ -268,7 +280,7 @@ func (in *Input) guess(f Format, opt Options) {
 	for _, q := range in.Questions {
 		for i := range in.Mapping.Columns {
 			if c := &in.Mapping.Columns[i]; c.To == q.Field && !isAboutPlaces(q) {
-				*c = mapping.Column{Head: c.Head, To: mapping.Unused}
+				*c = mapping.Column{Head: c.Head, To: mapping.Unused, Undecided: true}
 			}
 		}
 	}
@@ -293,6 +305,11 @@ func (in *Input) Check() error {
 			missing = append(missing, c.Head)
 		} else if c.To == mapping.Publish && in.Table.Columns[in.Table.Column(c.Head)].Hidden && !m.Hidden {
 			return fmt.Errorf("the column %q says which rows are private, and is hidden: show it, and save the file again", c.Head)
+		}
+	}
+	for _, a := range in.rowAnswers() {
+		if in.Lacks(a.RowAnswer) {
+			return &LostAnswerError{a.question, a.Column}
 		}
 	}
 	_, err := m.Locator(in.Table)

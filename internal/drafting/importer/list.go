@@ -23,11 +23,11 @@ type groupKey struct{ owner, name, status, kind string }
 type group struct {
 	groupKey
 	*row
-	rows    int
-	devices uint64
-	sites   []*declarationv1.Site
-	known   map[siteKey]*declarationv1.Site
-	seen    map[valueKey]int // where a value stands in row.given
+	devices     uint64
+	isUncounted bool // some row is not known to be a device
+	sites       []*declarationv1.Site
+	known       map[siteKey]*declarationv1.Site
+	seen        map[valueKey]int // where a value stands in row.given
 }
 
 // siteKey is a digest of what a row says of its place, but for its number of devices.
@@ -75,6 +75,7 @@ func (im *importer) gather(which []int, bySystem bool) (groups []*group) {
 	im.traceShared(shared)
 	byKey := map[groupKey]*group{}
 	ids := map[string]idUse{}
+	mayHaveDetails := slices.ContainsFunc(shared, im.takesDetails)
 	for _, i := range which {
 		r := im.row(i)
 		if !im.begin(r) || r.leavePrivate() {
@@ -112,7 +113,12 @@ func (im *importer) gather(which []int, bySystem bool) (groups []*group) {
 		g.rows++
 		before := len(g.sites)
 		g.addSite(r, s, isPlace)
-		g.places = append(g.places, r.tracePlaces(s, isPlace && len(g.sites) == before)...)
+		if joins := isPlace && len(g.sites) == before; !joins || r.is(mapping.Devices) {
+			g.places = append(g.places, r.tracePlaces(s, joins)...)
+		}
+		if mayHaveDetails {
+			g.members = append(g.members, member{i, keyOfPlace(s.sites()[0])})
+		}
 		for _, f := range shared {
 			g.addValues(f, r.said(f))
 		}
@@ -185,6 +191,7 @@ func (g *group) addSite(r *row, s site, isPlace bool) {
 		devices = uint32(max(len(s.points), 1)) //nolint:gosec // a cell is shorter than that
 	}
 	g.devices += uint64(devices)
+	g.isUncounted = g.isUncounted || !r.is(mapping.Devices)
 	if !isPlace {
 		r.problem(r.valueOf("", mapping.Label, s.id), "it has neither a name nor a point: it counts as a device, and is no place")
 		return
@@ -197,9 +204,17 @@ func (g *group) addSite(r *row, s site, isPlace bool) {
 	for _, p := range s.points {
 		text = fmt.Appendf(text, " %d %d", p.Latitude, p.Longitude)
 	}
+	if s.points == nil && !g.im.opt.Quote { // Only its words tell it from another place on the same road.
+		for _, v := range r.said(mapping.Text) {
+			text = fmt.Appendf(text, "\x00%d %s", v.index, v.text)
+		}
+	}
 	sum := sha256.Sum256(text)
 	key := siteKey(sum[:len(siteKey{})])
 	if same := g.known[key]; same != nil && !s.isOwnRow() {
+		if !r.is(mapping.Devices) {
+			return
+		}
 		before := uint64(1)
 		if same.Units != nil {
 			before = uint64(same.GetUnits())
@@ -264,7 +279,9 @@ func (g *group) draft(nickname string) error {
 	// A list has no id, so later imports identify it by its nickname.
 	r.d.Body.Nickname = new(im.nickname(nickname, ""))
 	r.d.Body.SourceId = new(im.Format + ":" + r.d.Nickname())
-	r.dep.Units = new(uint32(min(g.devices, math.MaxInt32)))
+	if !g.isUncounted {
+		r.dep.Units = new(uint32(min(g.devices, math.MaxInt32)))
+	}
 	r.describe()
 	if g.status == retired && r.dep.Status == nil {
 		r.dep.Status = new(declarationv1.Status_STATUS_RETIRED)

@@ -93,7 +93,7 @@ func (r *register) knows(head string) bool {
 }
 
 // complete fills in from the shipped mapping what a person's mapping leaves open.
-func (r *register) complete(m *mapping.Mapping, t *table.Table) {
+func (r *register) complete(m *mapping.Mapping, t *table.Table, isCopy bool) {
 	all := r.mapping().Clone()
 	m.Rows, m.Type, m.Dates = mapping.Systems, cmp.Or(m.Type, all.Type), cmp.Or(m.Dates, all.Dates)
 	m.Coordinates, m.Exchanged = cmp.Or(m.Coordinates, all.Coordinates), cmp.Or(m.Exchanged, all.Exchanged)
@@ -104,6 +104,9 @@ func (r *register) complete(m *mapping.Mapping, t *table.Table) {
 		return
 	}
 	for _, c := range all.Columns {
+		if isCopy && c.IsShown() { // An observer publishes only the columns in quoted.
+			c.To, c.As = mapping.Note, ""
+		}
 		for _, i := range r.find(t, c.Head) {
 			c.Head = t.Columns[i].Head
 			if m.Column(c.Head) == nil {
@@ -113,7 +116,7 @@ func (r *register) complete(m *mapping.Mapping, t *table.Table) {
 	}
 	for _, c := range t.Columns {
 		if m.Column(c.Head) == nil {
-			m.Columns = append(m.Columns, mapping.Column{Head: c.Head, To: mapping.Unused})
+			m.Columns = append(m.Columns, mapping.Column{Head: c.Head, To: mapping.Unused, Undecided: !r.knows(c.Head)})
 		}
 	}
 }

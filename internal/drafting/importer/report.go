@@ -30,7 +30,7 @@ type Report struct {
 	Skipped int // rows that did not
 	Drafts  int // drafts made: a row may give several, or many rows one
 	Places  int // sites in all drafts
-	Devices int // their units
+	Devices int // their units, as far as they are known
 	// Unmapped counts the places that have neither a point nor an area.
 	Unmapped int
 
@@ -59,6 +59,8 @@ type Report struct {
 
 	// Files are attachments that drafts name (draft.File), to be written beside them.
 	Files []File
+	// Details belong to the result of Input.Sites, and may be nil.
+	Details *Details `json:"-"`
 }
 
 // Reason says why a line was left out. Beside these, it is one of table.Why.
@@ -69,6 +71,8 @@ const (
 	OtherOrganisation Reason = "other-organisation"
 	Filtered          Reason = "filtered"
 	Private           Reason = "private"
+	NotHad            Reason = "not-had"
+	Unanswered        Reason = "unanswered"
 	Nameless          Reason = "no-name"
 	Repeat            Reason = "repeat"
 	SameID            Reason = "same-id"

@@ -38,9 +38,13 @@ type row struct {
 	at    place
 	cells table.Row
 	// given has values that stand in for the row's cells. A list of places has only these.
-	given  map[mapping.Field][]value
-	isList bool
-	gaps   []mapping.Field // for which some place of the list says nothing
+	given    map[mapping.Field][]value
+	isList   bool
+	rows     int       // of a list
+	members  []member  // of a list that may have Details
+	detailed []*column // see keepDetail
+	ofPlaces *Details
+	gaps     []mapping.Field // for which some place of the list says nothing
 
 	id   string // the source's, for reports
 	lang string // of the texts

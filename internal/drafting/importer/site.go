@@ -34,7 +34,9 @@ func (r *row) site() (s site, ok bool) {
 		s.id = r.fit(v, r.line(v), maxSiteID, "deployment.sites")
 		r.id = s.id
 	}
-	if v, ok := r.firstSaid(mapping.SiteUnits); ok {
+	if v, ok := r.firstSaid(mapping.SiteUnits); ok && !r.is(mapping.Devices) {
+		r.notUnderstood(v, "by your answer the row gives no number of devices")
+	} else if ok {
 		if n, err := cell.Count(v.text); err != nil {
 			r.notUnderstood(v, err.Error()+": the row counts as one device")
 		} else {

@@ -36,11 +36,12 @@ func (in *Input) IsPlainList() bool {
 var choosing = []mapping.Field{mapping.Number, mapping.Filter, mapping.Publish, mapping.Status, mapping.End}
 
 // Sites returns the places of a system that is described elsewhere. It leaves out the rows that are
-// out of use. Columns about anything else are reported as unused. The report's Devices counts the places' devices.
+// out of use. Columns about the whole system are reported as unused. The report's Devices counts the
+// places' devices, and is 0 if their number is not known.
 func (in *Input) Sites(opt Options) ([]*declarationv1.Site, *Report, error) {
 	only := *in
 	only.Mapping = in.Mapping.Clone()
-	only.Questions = slices.DeleteFunc(slices.Clone(in.Questions), func(q mapping.Question) bool { return q.Field != "" && !q.Field.IsSite() })
+	only.Questions = slices.DeleteFunc(slices.Clone(in.Questions), func(q mapping.Question) bool { return !q.ConcernsSites() })
 	isPlain := in.IsPlainList() && (opt.Mapping == nil || len(opt.Mapping.Columns) == 0)
 	if isPlain {
 		only.Questions = slices.DeleteFunc(only.Questions, func(q mapping.Question) bool { return q.Field == mapping.Label })
@@ -56,7 +57,7 @@ func (in *Input) Sites(opt Options) ([]*declarationv1.Site, *Report, error) {
 	for i, c := range only.Mapping.Columns {
 		if detail, ok := ofEachPlace[c.To]; ok && !c.Open && in.keepsDetails(opt) {
 			only.Mapping.Columns[i].To = detail
-		} else if c.Open && !c.To.IsSite() || !c.To.IsSite() && !slices.Contains(choosing, c.To) {
+		} else if c.Open && !c.To.IsSite() || !c.To.IsSite() && !slices.Contains(choosing, c.To) && c.To != mapping.Text {
 			only.Mapping.Columns[i] = mapping.Column{Head: c.Head, To: mapping.Unused}
 		}
 	}
@@ -65,13 +66,17 @@ func (in *Input) Sites(opt Options) ([]*declarationv1.Site, *Report, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	im.isPlain = isPlain
+	im.isPlain, im.isSites = isPlain, true
 	im.accountForFile()
 	var sites []*declarationv1.Site
 	for _, g := range im.gather(im.all(), false) {
 		sites = g.sites
 		im.rep.addPlaces(sites)
-		im.rep.Devices = int(min(g.devices, math.MaxInt32))
+		if !g.isUncounted {
+			im.rep.Devices = int(min(g.devices, math.MaxInt32))
+		}
+		g.detailed = im.columns[mapping.Text]
+		im.rep.Details = g.gatherDetails()
 	}
 	return sites, im.report(), nil
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -152,6 +153,14 @@ func (r *row) finish(sites []*declarationv1.Site) error {
 	if !im.isLenient() && slices.ContainsFunc(drafts, isTooLong) {
 		return errTooLong
 	}
+	r.ofPlaces = r.gatherDetails()
+	if r.ofPlaces != nil {
+		files, err := r.ofPlaces.Put(r.d, r.d.Nickname())
+		if err != nil {
+			return err
+		}
+		im.rep.Files = append(im.rep.Files, files...)
+	}
 	if sites != nil {
 		files, err := places.Put(r.d, r.d.Nickname(), sites)
 		if err != nil {
@@ -263,8 +272,9 @@ func (r *row) accountable() {
 	if isNamed {
 		name = r.line(v)
 	}
-	isOwn := name != "" && (v.To == mapping.Office || im.isOwn(name))
-	if name == "" && im.register == nil && !im.Mapping.UnownedAreOthers {
+	mayBeOwn := im.Mapping.RowAnswers[mapping.Ours].Column != "" || !im.Mapping.Restricts(mapping.Ours)
+	isOwn := mayBeOwn && name != "" && (v.To == mapping.Office || im.isOwn(name))
+	if mayBeOwn && name == "" && im.register == nil && !im.Mapping.UnownedAreOthers {
 		name, isOwn = im.opt.Accountable, true
 		v = r.valueOf(im.headOf(mapping.Accountable), mapping.Accountable, name)
 		if v.Head != "" && name != "" {
@@ -354,6 +364,9 @@ func (r *row) isNone(text string) bool {
 func (r *row) names(v value) []string {
 	text := r.words(v)
 	names, others := cell.Names(text)
+	if at := slices.IndexFunc(names, isRemark); v.To == mapping.Vendor && v.isStrict && at > 0 {
+		names, others = names[:at], append(others, names[at:]...)
+	}
 	if slices.ContainsFunc(others, func(s string) bool { return !namesNobody(s) }) {
 		r.notUnderstood(v, "it is a sentence, and no list of names")
 	} else if yes, _ := cell.YesNoIn(text, r.lang); yes {
@@ -367,6 +380,13 @@ func (r *row) names(v value) []string {
 		r.code(v)
 	}
 	return names
+}
+
+// isRemark reports whether an item that follows a supplier's name goes on in small letters, as a
+// sentence does.
+func isRemark(item string) bool {
+	first, _, hasMore := strings.Cut(item, " ")
+	return hasMore && !strings.ContainsFunc(first, func(c rune) bool { return !unicode.IsLower(c) })
 }
 
 // addParty lists an organisation once.
@@ -407,11 +427,14 @@ func splitAt(text, marks string) (out []string) {
 
 // notes keeps on the draft what the mapping wants the officer to see.
 func (r *row) notes() {
-	for _, v := range r.said(mapping.Note) {
-		r.note(v, v.About, cmp.Or(v.Why, whyNoField))
+	isNoted := func(c *column) bool { return c.To == mapping.Note || c.IsShown() }
+	for _, v := range slices.Concat(r.said(mapping.Note), r.said(mapping.Text)) {
+		if isNoted(v.column) {
+			r.note(v, v.About, cmp.Or(v.Why, whyNoField))
+		}
 	}
-	for _, c := range r.im.columns[mapping.Note] {
-		if text := r.cells.Cell(c.index); !r.isList && !cell.Said(text) && r.cells.Has(c.index) {
+	for _, c := range slices.Concat(r.im.columns[mapping.Note], r.im.columns[mapping.Text]) {
+		if text := r.cells.Cell(c.index); isNoted(c) && !r.isList && !cell.Said(text) && r.cells.Has(c.index) {
 			r.unsaid(value{c, r.at, text, 1})
 		}
 	}

@@ -82,7 +82,7 @@ var breaks = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\u2028", "\n", "\u20
 
 func visible(r rune) rune {
 	switch {
-	case r == '\n':
+	case r == '\n', ' ' <= r && r <= '~':
 		return r
 	case unicode.Is(unicode.Cc, r):
 		return -1

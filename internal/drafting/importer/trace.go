@@ -27,6 +27,8 @@ type System struct {
 	// Cells has each field that a column fills, but for a list not those of its places.
 	Cells  map[mapping.Field]CellState
 	Places []Place
+	// Details are those of a list, or nil.
+	Details *Details
 	// Publish is mapping.LeaveOut for a row that its table keeps private, and that Apply leaves out.
 	// It is mapping.Keep if the table says yes, and otherwise empty.
 	Publish string
@@ -145,7 +147,7 @@ func (r *row) traceSystem(drafts []*draft.Draft) {
 	if t == nil {
 		return
 	}
-	s := &System{Drafts: drafts, Line: r.at.line, Sheet: r.at.sheet, ID: RowID(r.d.Body), Places: r.places, Row: r.at.row}
+	s := &System{Drafts: drafts, Line: r.at.line, Sheet: r.at.sheet, ID: RowID(r.d.Body), Places: r.places, Details: r.ofPlaces, Row: r.at.row}
 	if !r.isList {
 		s.Publish = r.publishTerm()
 	}

@@ -55,6 +55,12 @@ func (r *row) noteLabel(v value, word, label string) {
 func (r *row) keepWords() {
 	for _, f := range r.im.worded {
 		cells := r.written(f)
+		if r.differsByPlace(f, cells) {
+			for _, v := range cells {
+				r.keepDetail(v)
+			}
+			continue
+		}
 		isPartial := slices.Contains(r.partly, f)
 		isOpen := func(v value) bool { return v.index >= 0 && (isPartial || !r.coded[valueKey{v.column, v.text}]) }
 		if !slices.ContainsFunc(cells, isOpen) {
@@ -65,18 +71,24 @@ func (r *row) keepWords() {
 			continue
 		}
 		for _, v := range cells {
-			if why == "" {
+			switch {
+			case why == "", f == mapping.Text && v.rows == r.rows:
 				r.keep(v)
-			} else if isOpen(v) && !(r.isList && ofEachPlace[f] != "" && r.im.keepsDetails(r.im.opt)) {
+			case !isOpen(v), r.isList && ofEachPlace[f] != "" && r.im.keepsDetails(r.im.opt):
+			case why == OfOnePlace && r.im.takesDetails(f):
+				r.keepDetail(v)
+			default:
 				r.lose(v, why)
 			}
 		}
 	}
 }
 
-// written is like said. In a register of data uses, "to be confirmed" is an answer too.
+// written is like said. In a register of data uses, and in a column that a person has chosen to
+// publish, "to be confirmed" is an answer too.
 func (r *row) written(f mapping.Field) (out []value) {
-	if r.im.Mapping.Rows != mapping.DataUses || f == mapping.ID || !TakesWords(f) {
+	isChosen := f == mapping.Text && !r.isList && r.im.register == nil && r.im.IsAttended()
+	if r.im.Mapping.Rows != mapping.DataUses && !isChosen || f == mapping.ID || !TakesWords(f) {
 		return r.said(f)
 	}
 	for _, c := range r.im.columns[f] {
@@ -113,16 +125,26 @@ func (r *row) keep(v value) {
 		r.dataUse()
 		body = r.use.Body
 	}
-	head, _ := clean(v.Head, false)
-	head, isCut := shorten(cmp.Or(head, "?"), maxLabel-len(" (65535)"))
-	if n := len(body.Words); isCut || n > 0 && body.Words[n-1].GetHead() == head { // Two cells would be read as one.
-		head += fmt.Sprintf(" (%d)", v.index+1)
+	last := ""
+	if n := len(body.Words); n > 0 {
+		last = body.Words[n-1].GetHead()
 	}
-	body.Words = append(body.Words, declaration.Cell{Head: head, Meaning: string(v.To), Value: text}.Pieces()...)
+	body.Words = append(body.Words, declaration.Cell{Head: v.headAfter(last), Meaning: string(cmp.Or(v.As, v.To)), Value: text}.Pieces()...)
 	r.im.rep.fates[v.cellAt()] = fate{"", v.rows}
 	if !cell.Said(v.text) {
 		r.unread = append(r.unread, v.To)
 	}
+}
+
+// headAfter returns the head under which a column is published. It differs from the earlier ones,
+// because two cells would otherwise be read as one.
+func (c *column) headAfter(earlier ...string) string {
+	head, _ := clean(c.Head, false)
+	head, isCut := shorten(cmp.Or(head, "?"), maxLabel-len(" (65535)"))
+	if isCut || slices.Contains(earlier, head) {
+		head += fmt.Sprintf(" (%d)", c.index+1)
+	}
+	return head
 }
 
 // isTooLong reports whether a draft has more words than a record holds.

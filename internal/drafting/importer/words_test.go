@@ -220,10 +220,11 @@ func TestARowThatDoesNotFitIsSetApart(t *testing.T) {
 	}
 }
 
-func TestAListHasOnlyTheWordsThatItsPlacesShare(t *testing.T) {
+func TestAListCountsTheWordsThatItsPlacesDoNotShare(t *testing.T) {
 	const file = "site.label,text,retention,site.units\nMarket,By the bakery,As the judge says,many\nQuay,On the crane,As the judge says,2\nGate,On the crane,As the judge says,N/A\n"
 	drafts, rep := importTwice(t, importer.Table, []byte(file), mapped(mapping.Places, "site.label", "text", "retention", "site.units"))
-	if drafts[0].Body.Words != nil || readBack(drafts[1].Body, "retention") != "As the judge says" || rep.Cells.Published != 7 || rep.Cells.LeftOut != 5 {
+	if readBack(drafts[0].Body, "text") != "On the crane (2×); By the bakery (1×)" || readBack(drafts[1].Body, "retention") != "As the judge says" ||
+		rep.Cells.Published != 10 || rep.Cells.LeftOut != 2 {
 		t.Errorf("the list gives %s and %+v", bodies(t, drafts), rep.Cells)
 	}
 }

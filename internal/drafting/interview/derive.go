@@ -54,7 +54,8 @@ func (b *Batch) settle(before derivations) derivations {
 			}
 		}
 		for _, d := range now {
-			if (b.isNew(d.path) || before.at(d.path).values == nil) && !b.has(d.path) {
+			isMissed := b.isNew(d.path) && d.path != "deployment.units" // Places need not be devices.
+			if (isMissed || before.at(d.path).values == nil) && !b.has(d.path) {
 				b.set(d.path, d.values...)
 				changed = true
 			}
@@ -113,6 +114,9 @@ func (b *Batch) derive() derivations {
 	if b.has("data_use") {
 		b.deriveData(&all)
 		b.deriveDataFacts(&all)
+	}
+	if b.has("data_use") && b.imported() {
+		b.deriveFromCells(&all)
 	}
 	return all
 }

@@ -16,13 +16,17 @@ import (
 // "Facial Recognition Technology" recognises no faces.
 
 // Mentions warns of each watched technology that a system's name or description has, and its answers lack. It also warns of an
-// imported row that has no personal data, and yet names a personal kind of data.
+// imported row that has no personal data, and yet names a personal kind of data, and of a period that its cell does not name.
 func (b *Batch) Mentions() (out []Problem) {
 	at := b.positions()
 	for _, d := range b.Signed() {
 		if kinds := b.deniedKinds(d.Body.GetDataUse()); kinds != nil && b.imported() {
 			text := b.l.Say("desk.wrong.personal", "kinds", b.l.List(kinds...))
 			out = append(out, Problem{Record: at[d], Field: "data_use.categories", Text: text})
+		}
+		if said, answer := contradictedCell(d.Body); said != "" && (b.imported() || b.Completes(d)) {
+			text := b.l.Say("complete.contradicts", "answer", b.l.Duration(answer), "cell", b.l.Quote(words.Own(clip(said, 200), "")))
+			out = append(out, Problem{Record: at[d], Field: "data_use.retention", Text: text})
 		}
 		if system := d.Body.GetDeployment(); system != nil && !b.Withdraws() {
 			for _, t := range b.city.unticked(system) {

@@ -8,6 +8,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/places"
@@ -50,27 +51,40 @@ func devices(sites []*declarationv1.Site) (n int) {
 }
 
 // PutPlaces gives the system more sites, or with replace other ones, and counts their devices anew.
-// count is the number of devices that come with the sites. A list that is too long for the record
+// count is the number of devices that come with the sites, or 0 if that is not known. A list that is too long for the record
 // becomes attachments, which the caller must save beside the batch's file. Their names begin with stem.
-func (b *Batch) PutPlaces(stem string, sites []*declarationv1.Site, count int, replace bool) ([]places.File, error) {
+func (b *Batch) PutPlaces(stem string, sites []*declarationv1.Site, details *importer.Details, count int, replace bool) ([]places.File, error) {
 	d := b.System()
 	if d == nil {
 		return nil, errors.New("only a system has places")
 	}
 	before, system := b.derive(), d.Body.GetDeployment()
 	if replace {
+		declaration.DropWords(d.Body, declaration.Cell.IsDetail)
 		for _, list := range declaration.SiteLists(d.Body) {
 			d.Body.Attachments = slices.DeleteFunc(d.Body.Attachments, func(a *declarationv1.Attachment) bool { return a == list.Attachment })
 		}
 		dropLooseParts(d)
 		system.Sites = nil
 	}
+	isCounted := count > 0 && (system.Units != nil || len(system.GetSites()) == 0)
 	count += devices(system.GetSites())
-	files, err := places.Put(d, stem, slices.Concat(system.GetSites(), sites))
+	earlier, err := importer.ReadDetails(d.Body, b.attachment, system.GetSites())
+	if err != nil {
+		return nil, err
+	}
+	files, err := details.Adding(earlier).Put(d, stem)
+	if err != nil {
+		return nil, err
+	}
+	lists, err := places.Put(d, stem, slices.Concat(system.GetSites(), sites))
 	if err != nil {
 		return nil, err
 	}
 	b.settle(before)
 	system.Units = proto.Uint32(uint32(min(count, math.MaxInt32))) //nolint:gosec // It is not negative.
-	return files, nil
+	if !isCounted {
+		system.Units = nil
+	}
+	return append(files, lists...), nil
 }

@@ -310,9 +310,12 @@ func (b *Batch) refusal() *Question {
 	if b.senses() {
 		return b.choose("avoid", at, option("way", at+".consequence=alternative_offered", b.ask("avoid.how", at+".text")), cannot)
 	}
+	law := b.ask("refusal.law", at+".citation")
+	const basis = "data_use.legal_basis[0].term" // A table's row is asked for its law only once.
+	law.Optional = b.imported() && (b.isPersonal() && !b.has(basis) || b.anyTerm(basis, vocabulary.CitationLegalBasis))
 	return b.choose("refusal", at, option("nothing", at+".consequence=none"),
 		option("way", at+".consequence=alternative_offered", b.ask("refusal.how", at+".text")),
-		option("denied", at+".consequence=service_denied", b.ask("refusal.law", at+".citation")), cannot)
+		option("denied", at+".consequence=service_denied", law), cannot)
 }
 
 func (b *Batch) assessed() *Question {
@@ -425,9 +428,16 @@ func (b *Batch) abroad() (out []*Question) {
 			if country == "" || country == cmp.Or(home, b.city.Workspace.Country) {
 				continue
 			}
-			q := b.group("", b.ask("law.basis", at+".legal_basis.term", in("DPV_LEGAL_BASIS", "LegalObligation PublicInterest Contract Consent")...).optional(),
-				b.ask("law.citation", at+".legal_basis.citation").optional())
+			basis := b.ask("law.basis", at+".legal_basis.term", in("DPV_LEGAL_BASIS", "LegalObligation PublicInterest Contract Consent")...).optional()
+			citation := b.ask("law.citation", at+".legal_basis.citation").optional()
+			q := b.group("", basis, citation)
 			q.Label = b.l.Say("desk.q.abroad", "country", b.l.Country(country))
+			if b.imported() { // A table shows only what must be answered, and the rule would then fail in public.
+				b.offer(basis, in("DPV_LEGAL_BASIS", "A45-3 A46-2-c A46-2-b"))
+				basis.Optional = false
+				basis.Label = b.l.Say("complete.abroad")
+				citation.Optional = !b.anyTerm(at+".legal_basis.term", vocabulary.CitationLegalBasis)
+			}
 			out = append(out, q)
 		}
 	}

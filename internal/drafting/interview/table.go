@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -268,7 +269,9 @@ func (b *Batch) FileSays(q *Question) string {
 		return strings.Join(labels, ", ")
 	}
 	field := map[string]string{"assessed": "deployment.assessments", "law.basis": fileLaw, "law.citation": fileLaw}[q.id]
-	field = cmp.Or(field, q.path)
+	if field == "" || strings.HasPrefix(q.path, "data_use.storage") {
+		field = q.path
+	}
 	said := b.Drafts[0].SourceSays(field)
 	for _, d := range b.Drafts { // A published row has only its words.
 		for _, c := range declaration.Words(d.Body) {
@@ -445,7 +448,8 @@ func (b *Batch) Adopt() {
 	}
 	for _, d := range b.Drafts {
 		if d.Kind() != declaration.Assessment {
-			d.Provenance, d.Unknown = declaration.CityOwn, nil
+			d.Provenance = declaration.CityOwn
+			d.Unknown = slices.DeleteFunc(d.Unknown, func(u draft.Unknown) bool { return !assumption.IsNote(u) })
 		}
 	}
 }

@@ -29,7 +29,7 @@ func (g *guesser) choices() {
 		for _, c := range claims {
 			switch {
 			case isChosen:
-				c.To, c.Open = Unused, false
+				c.To, c.Open, c.Undecided = Unused, false, !g.hints.IsCopy
 			case len(claims) == 1:
 				c.Open = false
 			default:
@@ -141,6 +141,10 @@ func (g *guesser) values(c *Column, col int) {
 		term := c.Term(text, g.hints.Language)
 		if c.Values[text] = term; !g.hints.IsCopy && !g.hints.IsRegister && Reassures(c.To, term) && IsHedged(c.To, text) {
 			c.Values[text] = ""
+		}
+		if c.To == Publish && g.doubtsYes(c) && passes(cell.YesNoIn(text, g.hints.Language)) {
+			c.Values[text] = ""
+			c.Asked = append(c.Asked, text)
 		}
 		if c.To == Filter {
 			c.Values[text] = cmp.Or(c.Values[text], Keep)

@@ -47,7 +47,7 @@ const (
 // is found here. What a file has lost, and a secret, are told whoever chose the columns.
 func (g *guesser) doubts(isGuessed bool) {
 	m := g.m
-	m.IsGuess, m.Doubts = m.IsGuess || isGuessed, nil
+	m.Doubts = nil
 	if g.hints.IsCopy || g.hints.IsRegister {
 		return
 	}
@@ -60,10 +60,7 @@ func (g *guesser) doubts(isGuessed bool) {
 			continue
 		}
 		add := func(d Doubt) bool {
-			d.Column, d.Field, d.Value = c.Head, c.To, canonical.Clip(sensitive.Mask(d.Value), maxExample)
-			if strings.Contains(d.Value, "@") {
-				d.Value = "…@…"
-			}
+			d.Column, d.Field, d.Value = c.Head, c.To, Sample(d.Value)
 			if d.Why != "" {
 				m.Doubts = append(m.Doubts, d)
 			}
@@ -72,7 +69,7 @@ func (g *guesser) doubts(isGuessed bool) {
 		if line := g.t.Columns[col].CutAt; line > 0 && c.To.IsPublished() {
 			add(Doubt{Why: DoubtCut, Line: line})
 		}
-		isAsked := (isGuessed || c.Unsure) && !m.IsSeen && !c.Sure
+		isAsked := (isGuessed || c.Unsure) && !c.Seen && !c.Sure
 		switch found := g.sensitiveIn(c, col); {
 		case isAsked && c.To == Unused:
 			c.Unsure = add(g.doubtUnused(col))
@@ -82,6 +79,20 @@ func (g *guesser) doubts(isGuessed bool) {
 			add(found)
 		}
 	}
+}
+
+// Sample returns a cell as a report may show it: short, and without a secret or a mail address.
+func Sample(text string) string {
+	text = canonical.Clip(sensitive.Mask(text), maxExample)
+	if strings.Contains(text, "@") {
+		return "…@…"
+	}
+	return text
+}
+
+// IsCovered reports whether the questions about a table's rows and columns settle the doubt.
+func (d Doubt) IsCovered() bool {
+	return d.Why == DoubtCount && d.Rows > 0 || slices.Contains([]string{DoubtStatus, DoubtPrivate, DoubtApart}, d.Why)
 }
 
 // firstCell returns a doubt about the first filled cell that passes a test, or else none.
@@ -193,23 +204,19 @@ func (g *guesser) mentions(head string, fields ...Field) bool {
 	})
 }
 
-// doubtCount takes small whole numbers for devices. Unless the head speaks of those, the rows must be
-// places that have no other count, and the numbers must not be their ids.
+// doubtCount takes whole numbers for devices, if the head speaks of those and they are not ids.
 func (g *guesser) doubtCount(col int) Doubt {
-	const largest, usual, few = 999, 100, 20
+	const few = 20
 	head, d, seen := g.t.Columns[col].Head, Doubt{Why: DoubtCount}, map[uint32]bool{}
-	isNamed := kindsIn(head) != nil || g.mentions(head, Units)
-	if !isNamed && (g.m.Rows != Places || g.m.Has(SiteUnits) || g.isOpenStreetMap()) {
+	if kindsIn(head) == nil && !g.mentions(head, Units) {
 		return Doubt{}
 	}
 	for _, row := range g.t.Rows {
-		if n, err := cell.Count(row.Cell(col)); err == nil && n > largest && !isNamed {
-			return Doubt{}
-		} else if err == nil {
+		if n, err := cell.Count(row.Cell(col)); err == nil {
 			d.Rows, d.Sum, seen[n] = d.Rows+1, d.Sum+int(n), true
 		}
 	}
-	if d.Sum == d.Rows || d.Sum == 0 || !isNamed && d.Sum > usual*d.Rows || d.Rows > few && len(seen) == d.Rows || g.isOpenStreetMap() && !g.mentions(head, Units) {
+	if d.Sum == d.Rows || d.Sum == 0 || d.Rows > few && len(seen) == d.Rows || g.isOpenStreetMap() && !g.mentions(head, Units) {
 		return Doubt{}
 	}
 	if d.Rows = len(g.t.Rows); g.m.Rows != Places || g.m.Has(SiteUnits) {

@@ -59,7 +59,7 @@ func TestRemarkLeavesNoAnswerCertain(t *testing.T) {
 
 func TestDoubtLastsUntilAPersonHasSeenIt(t *testing.T) {
 	for why, text := range map[string]string{
-		DoubtCount:   "Location,Qq\nWeir,32\nQuay,9",
+		DoubtCount:   "Location,Qq cameras\nWeir,32\nQuay,9",
 		DoubtStatus:  "Location,Qq\nWeir,\nQuay,2016-11-21",
 		DoubtApart:   "Location,Qq\nHigh Street,Alderton\nHigh Street,Birchley",
 		DoubtLabel:   "Lat,Lon,Qq\n52.1,-1.1,Alder Square\n52.2,-1.2,Birch Bridge",
@@ -73,7 +73,9 @@ func TestDoubtLastsUntilAPersonHasSeenIt(t *testing.T) {
 			t.Fatal(err)
 		}
 		again, _ := Guess(read, saved, Hints{Country: "GB"})
-		saved.IsSeen = true
+		for i := range saved.Columns {
+			saved.Columns[i].Seen = true
+		}
 		seen, _ := Guess(read, saved, Hints{Country: "GB"})
 		if len(m.Doubts) != 1 || m.Doubts[0].Why != why || !slices.Equal(again.Doubts, m.Doubts) || seen.Doubts != nil {
 			t.Errorf("%q has the doubts %v, then %v, and once seen %v; want %s", text, m.Doubts, again.Doubts, seen.Doubts, why)

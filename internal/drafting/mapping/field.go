@@ -260,10 +260,10 @@ func (f Field) takesMany(rows Rows) bool {
 func (f Field) IsPublished() bool { return f == Text || f.Path() != "" }
 
 // Suits reports whether such rows have a use for the field. A data use has no type, status or
-// place, and places have no words for each row.
+// place.
 func (f Field) Suits(rows Rows) bool {
 	if paths := declaration.PathsOf(string(f)); rows == DataUses && paths != nil {
 		return f == Assessment || !strings.HasPrefix(paths[len(paths)-1], "deployment.")
 	}
-	return f != Text || rows != Places
+	return true
 }

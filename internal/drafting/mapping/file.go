@@ -35,6 +35,7 @@ func Parse(file string, data []byte) (*Mapping, error) {
 		return nil, draft.Problems{{File: file, Problem: "want one mapping", Do: "cityproof import table writes one to begin with"}}
 	}
 	p, m := &parser{file: file}, &Mapping{}
+	var undecided []string
 	p.keys(docs[0], map[string]func(*draft.Node){
 		"rows":        func(n *draft.Node) { m.Rows = Rows(p.oneOf(n, string(Systems), string(Places), string(DataUses))) },
 		"type":        func(n *draft.Node) { m.Type = p.oneOf(n, Type.Terms()...) },
@@ -46,11 +47,14 @@ func Parse(file string, data []byte) (*Mapping, error) {
 		"hidden":      func(n *draft.Node) { m.Hidden = p.yes(n) },
 		"dates":       func(n *draft.Node) { m.Dates = cell.Order(p.oneOf(n, orders...)) },
 		"coordinates": func(n *draft.Node) { m.Coordinates = p.system(n) },
-		"exchanged": func(n *draft.Node) {
-			if p.text(n) != "" {
-				m.Exchanged = new(p.yes(n))
-			}
-		},
+		"exchanged":   func(n *draft.Node) { m.Exchanged = p.yesOrOpen(n) },
+		"turned":      func(n *draft.Node) { m.Turned = p.yesOrOpen(n) },
+		"ours":        p.rowAnswer(m, Ours),
+		"public":      p.rowAnswer(m, Public),
+		"have":        p.rowAnswer(m, Have),
+		"devices":     p.rowAnswer(m, Devices),
+		"uses":        func(n *draft.Node) { p.uses(m, n) },
+		"undecided":   func(n *draft.Node) { undecided = p.literals(n) },
 		"own": func(n *draft.Node) {
 			if slices.Contains([]string{open, OwnAll, OwnUnnamed, OwnNone}, n.Text) {
 				m.OwnRows = p.text(n)
@@ -69,6 +73,7 @@ func Parse(file string, data []byte) (*Mapping, error) {
 	if len(p.problems) > 0 {
 		return nil, p.problems
 	}
+	m.markUndecided(undecided)
 	return m, nil
 }
 
@@ -127,6 +132,20 @@ func (p *parser) yes(n *draft.Node) bool {
 	return s == "yes" || s == "true"
 }
 
+func (p *parser) yesOrOpen(n *draft.Node) *bool {
+	if p.text(n) == "" {
+		return nil
+	}
+	return new(p.yes(n))
+}
+
+func fieldNames() (names []string) {
+	for _, f := range Fields() {
+		names = append(names, string(f))
+	}
+	return names
+}
+
 func (p *parser) line(n *draft.Node) int {
 	s := p.text(n)
 	line, err := strconv.Atoi(s)
@@ -168,11 +187,7 @@ func (p *parser) column(e draft.Entry) Column {
 		}
 		c.To, c.Open = Field(name), isOpen
 		if !slices.Contains(Fields(), c.To) {
-			var names []string
-			for _, f := range Fields() {
-				names = append(names, string(f))
-			}
-			p.fail(n.Line, name, "unknown field", names)
+			p.fail(n.Line, name, "unknown field", fieldNames())
 		}
 	}
 	if e.Value.Shape == draft.Scalar {
@@ -191,6 +206,7 @@ func (p *parser) column(e draft.Entry) Column {
 		"unit":    func(n *draft.Node) { c.Unit = cell.Unit(p.oneOf(n, units...)) },
 		"dates":   func(n *draft.Node) { c.Dates = cell.Order(p.oneOf(n, orders...)) },
 		"about":   func(n *draft.Node) { c.About = p.text(n) },
+		"as":      func(n *draft.Node) { c.As = Field(p.oneOf(n, fieldNames()...)) },
 		"why":     func(n *draft.Node) { c.Why = p.text(n) },
 		"values":  func(n *draft.Node) { values = n },
 	})
@@ -227,11 +243,8 @@ func (m *Mapping) Format(questions []Question) []byte {
 	}
 	w.setting("", Dates, "", string(m.Dates))
 	w.setting("", Coordinates, "", m.Coordinates)
-	exchanged := ""
-	if m.Exchanged != nil {
-		exchanged = map[bool]string{true: "yes", false: "no"}[*m.Exchanged]
-	}
-	w.setting("", Exchanged, "", exchanged)
+	w.yesOrOpen(Exchanged, m.Exchanged)
+	w.yesOrOpen(Turned, m.Turned)
 	w.setting("", Own, "", m.OwnRows)
 	if m.Own != nil {
 		w.WriteString("# The owners that are the city's own offices. The rows of others are marked as copied.\nown:\n")
@@ -248,6 +261,9 @@ func (m *Mapping) Format(questions []Question) []byte {
 	for _, name := range m.Systems {
 		fmt.Fprintf(w, "  - %s\n", quote(name))
 	}
+	w.rowAnswers(m)
+	w.uses(m.Uses)
+	w.undecided(m.Columns)
 	if len(m.Columns) > 0 {
 		w.WriteString("columns:\n")
 	}
@@ -284,6 +300,14 @@ func (w *writer) setting(indent string, key Setting, head, value string) {
 	}
 }
 
+func (w *writer) yesOrOpen(key Setting, yes *bool) {
+	value := ""
+	if yes != nil {
+		value = yesOrNo(*yes)
+	}
+	w.setting("", key, "", value)
+}
+
 func (w *writer) column(c Column) {
 	to := string(c.To)
 	if c.Open {
@@ -291,7 +315,7 @@ func (w *writer) column(c Column) {
 		to += open
 	}
 	isAsked := w.asked(Dates, c.Head) != nil || w.asked(Unit, c.Head) != nil
-	if !isAsked && !c.Sure && !c.Unsure && !c.Secrets && c.Unit == "" && c.Dates == "" && c.About == "" && c.Why == "" && len(c.Values) == 0 {
+	if !isAsked && !c.Sure && !c.Unsure && !c.Secrets && c.Unit == "" && c.Dates == "" && c.About == "" && c.As == "" && c.Why == "" && len(c.Values) == 0 {
 		fmt.Fprintf(w, "  %s: %s\n", quote(c.Head), to)
 		return
 	}
@@ -307,6 +331,7 @@ func (w *writer) column(c Column) {
 	}
 	w.setting(indent, Unit, c.Head, string(c.Unit))
 	w.setting(indent, Dates, c.Head, string(c.Dates))
+	w.setting(indent, "as", c.Head, string(c.As))
 	w.setting(indent, "about", c.Head, c.About)
 	w.setting(indent, "why", c.Head, c.Why)
 	if len(c.Asked) > 0 {

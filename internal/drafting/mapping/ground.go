@@ -69,7 +69,7 @@ func (g *guesser) reconsider(col int, f Field, r rank) (Field, rank) {
 	switch {
 	case f == "" && c.HeadIsFull:
 		return g.completeHead(col), partly
-	case r == partly && strings.HasPrefix(f.Path(), "data_use.") && Text.Suits(g.m.Rows) && hasAny(tokens(brackets.ReplaceAllString(c.Head, "")), negations) &&
+	case r == partly && strings.HasPrefix(f.Path(), "data_use.") && g.m.Rows != Places && hasAny(tokens(brackets.ReplaceAllString(c.Head, "")), negations) &&
 		!hasAny(tokens(c.Head), "yes,ja,oui") && g.fits(col, f, r):
 		return Text, r // "Not shared with" says the opposite.
 	case (f == Label || f == Address) && g.share(col, func(s string) bool { return strings.HasPrefix(s, "{") && !isShape(s) }) > 0.5:

@@ -22,6 +22,7 @@ type Hints struct {
 	// IsUnattended says that an observer reads it again and again without a saved mapping. Nobody
 	// could answer for its values then, and the list must not fall into other systems.
 	IsUnattended bool
+	IsAsked      bool // a person answers its questions at once
 	IsRegister   bool // its mapping is shipped
 	KnowsOwners  bool // the caller says whose the rows are
 	// Declared returns the city's published places. It may be nil, and is called only to check a grid.
@@ -49,6 +50,13 @@ func Guess(t *table.Table, given *Mapping, hints Hints) (*Mapping, []Question) {
 	g.m.Rows = cmp.Or(g.m.Rows, Systems)
 	if isGuessed {
 		g.columns()
+		g.askTurned()
+	}
+	if g.questions != nil { // Its columns mean nothing yet.
+		return given.Clone(), g.questions
+	}
+	for i, c := range g.m.Columns {
+		g.m.Columns[i].Undecided = c.To == Unused && (c.Undecided || isGuessed) && !hints.IsCopy
 	}
 	if !hints.IsCopy {
 		g.publishColumns(isGuessed)

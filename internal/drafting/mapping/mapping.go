@@ -36,6 +36,8 @@ type Mapping struct {
 	Sheet    string
 	Header   int  // the header's line, from 1
 	Hidden   bool // hidden rows, columns and sheets are used
+	// Turned says that the table has a column for each record. It is nil if nobody has decided that.
+	Turned *bool
 
 	Dates       cell.Order // for the columns that have no order of their own
 	Coordinates string     // for example EPSG:4326
@@ -58,11 +60,12 @@ type Mapping struct {
 	Columns []Column
 	// Answers complete the published rows.
 	Answers []Answer
+	// RowAnswers and Uses have only what a person has said.
+	RowAnswers map[RowQuestion]RowAnswer
+	Uses       map[Use]bool
 
-	// These are not in the file. IsGuess says that nobody gave the columns, and IsSeen that a person
-	// has given or accepted this mapping. Guess finds the Doubts.
-	IsGuess, IsSeen bool
-	Doubts          []Doubt
+	// Doubts are not in the file. Guess finds them.
+	Doubts []Doubt
 }
 
 // Column is the meaning of one column.
@@ -75,6 +78,10 @@ type Column struct {
 	Sure bool
 	// Unsure says that the meaning is a guess with a Doubt. The file has it as "sure: no".
 	Unsure bool
+	// Seen says that a person has accepted the guess with its doubt. It is not in the file.
+	Seen bool
+	// Undecided says that the column is Unused only because nobody has said what becomes of it.
+	Undecided bool
 	// Secrets says that its links may be published with their passwords and tokens.
 	Secrets bool
 	Unit    cell.Unit  // of a Retention that is a bare number
@@ -84,9 +91,14 @@ type Column struct {
 	Values map[string]string
 	// Asked lists the Values for which somebody must give a term, or Unsaid.
 	Asked []string
-	// About and Why belong to a Note: the path that stays unsaid, and the reason.
+	// About and Why belong to a Note or a Text: the path that stays unsaid, and the reason.
 	About, Why string
+	// As is the field under whose question the words of a Text stand. They give it no code.
+	As Field
 }
+
+// IsShown reports whether a shipped mapping publishes the column because its register shows it.
+func (c *Column) IsShown() bool { return c.To == Text && c.About != "" }
 
 // Clone returns a deep copy. The copy of nil is an empty mapping.
 func (m *Mapping) Clone() *Mapping {
@@ -98,6 +110,11 @@ func (m *Mapping) Clone() *Mapping {
 	out.Columns, out.Answers = slices.Clone(m.Columns), slices.Clone(m.Answers)
 	for i := range out.Columns {
 		out.Columns[i].Values = maps.Clone(m.Columns[i].Values)
+	}
+	out.Uses, out.RowAnswers = maps.Clone(m.Uses), nil
+	for q, a := range m.RowAnswers {
+		a.Values = maps.Clone(a.Values)
+		out.AnswerRows(q, a)
 	}
 	return &out
 }
@@ -133,6 +150,7 @@ const (
 	Coordinates Setting = "coordinates"
 	Exchanged   Setting = "exchanged"
 	Own         Setting = "own"
+	Turned      Setting = "turned"
 	Value       Setting = "values" // which term Question.Value stands for
 )
 
@@ -148,6 +166,11 @@ type Question struct {
 	// Readings are the answers that fit. Any EPSG code answers a question about Coordinates too,
 	// which has no reading if we know no grid that fits.
 	Readings []Reading `json:"readings"`
+}
+
+// ConcernsSites reports whether the question must be answered even if only a table's places are used.
+func (q Question) ConcernsSites() bool {
+	return q.Field == "" || q.Field.IsSite() || q.Field == Publish
 }
 
 // Reading is an answer to a question, with what the file then says.
@@ -185,6 +208,10 @@ func (q Question) String() string {
 		return fmt.Sprintf("the coordinates %q in %q could be %s, or in another grid, whose EPSG code the file's maker knows", q.Value, q.Column, all)
 	case q.Setting == Own:
 		return fmt.Sprintf("no owner in the column %q, such as %q, is the city by name: its own rows could be %s, unless the column means something else", q.Column, q.Value, all)
+	case q.Setting == Turned:
+		return fmt.Sprintf("the column %q holds what look like heads, so the table may have one system in each column: turned could be %s", q.Column, all)
+	case q.Setting == Value && q.Field == Publish:
+		return fmt.Sprintf("under %q, a row with %q could be public (%s) or private (%s)", q.Column, q.Value, Keep, LeaveOut)
 	case q.Setting == Value:
 		return fmt.Sprintf("in the column %q, %q is no known %s", q.Column, q.Value, q.Field)
 	}
@@ -203,6 +230,8 @@ func (m *Mapping) Answer(q Question, value string) {
 		m.Coordinates = value
 	case q.Setting == Exchanged:
 		m.Exchanged = new(value == "yes")
+	case q.Setting == Turned:
+		m.Turned = new(value == "yes")
 	case q.Setting == Own:
 		m.Own, m.OwnRows = nil, value
 	case q.Setting == Value && c != nil:

@@ -45,6 +45,14 @@ func (c *Column) Forbids() bool {
 	return isAmong(c.Head, sureForbid) || isAmong(c.Head, looseForbid) || hasAny(tokens(c.Head), forbidStems) && !hasAny(tokens(c.Head), "not,non,niet,nicht")
 }
 
+// doubtsYes reports whether to ask what a yes in a Publish column means. Under "Exempt from
+// publication?" it is no leave to publish. A script is stopped only by such a head, which says more
+// of publishing than we can read. Under any other, its author has said that a yes publishes.
+func (g *guesser) doubtsYes(c *Column) bool {
+	isKnown := c.Sure || c.Forbids() || isAmong(c.Head, surePublish) || isAmong(c.Head, loosePublish)
+	return !isKnown && !g.hints.IsCopy && (g.hints.IsAsked || hasAny(tokens(c.Head), publishStems))
+}
+
 // publishColumns finds the Publish columns, also where a mapping lacks them or has them unused. That
 // mapping may be older than the column, and its private rows would then be published.
 func (g *guesser) publishColumns(isGuessed bool) {

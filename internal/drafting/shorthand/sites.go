@@ -57,6 +57,12 @@ func readSites(v value, m protoreflect.Message) {
 		return
 	}
 	d := at.rec.d
+	if report.Details != nil {
+		if _, err := report.Details.Put(d, stem); err != nil {
+			at.fail(err.Error(), "")
+			return
+		}
+	}
 	if _, err := places.Put(d, stem, append(d.Body.GetDeployment().GetSites(), sites...)); err != nil {
 		at.fail(err.Error(), "")
 	}

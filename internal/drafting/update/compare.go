@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/pairing"
@@ -170,7 +171,7 @@ func (c *comparison) take() {
 	c.addFiles(c.Report)
 	for _, column := range c.in.Mapping.Columns {
 		if at := c.in.Table.Column(column.Head); at >= 0 && column.To.IsPublished() {
-			c.used = append(c.used, usedColumn{fingerprint(table.Key(column.Head)), column.Head, column.To, at})
+			c.used = append(c.used, usedColumn{fingerprint(table.Key(column.Head)), column.Head, column.To, at, column.IsShown()})
 		}
 	}
 	for _, s := range c.trace.Systems {
@@ -227,6 +228,7 @@ func (c *comparison) comparable(b *declarationv1.Body) *declarationv1.Body {
 	}
 	b = editable(b)
 	dropSites(b)
+	declaration.DropWords(b, declaration.Cell.IsDetail)
 	return b
 }
 
@@ -282,7 +284,7 @@ func (c *comparison) recall(r *Record) (*candidate, error) {
 		if part == r || declaration.DataUses(c.firsts[r].Body) != nil { // A later data use may hold only offered words.
 			out.base.HasWords = out.base.HasWords || first.Body.Words != nil
 		}
-		out.base.Bodies = append(out.base.Bodies, stored{blindBody(c.comparable(first.Body))})
+		out.base.Bodies = append(out.base.Bodies, stored{blindBody(c.comparable(assumption.WithoutConfirmed(first.Body)))})
 	}
 	out.base.HasWords = out.base.HasWords || r.Body.GetDataUse() != nil && !c.log.IsWordless
 	return out, nil

@@ -264,18 +264,24 @@ func (e *siteEditor) edit(moves []*move, choices Choices) (isEdited bool) {
 // withSites gives the drafts of a list its new sites.
 func (c *comparison) withSites(p *pair, drafts []*draft.Draft, choices Choices) ([]*draft.Draft, error) {
 	e := &siteEditor{pair: p, out: slices.Clone(p.sites), left: slices.Clone(p.rows), joins: map[string]bool{}}
-	if !e.edit(c.moves, choices) {
+	isEdited := e.edit(c.moves, choices)
+	if !isEdited && (p.system == nil || choices.Keep[p.record.Key()]) {
 		return drafts, nil
+	}
+	drafts = c.withoutCount(p, drafts)
+	if !isEdited {
+		return c.withDetails(p, drafts, e.out)
 	}
 	stays := func(m *move) bool { return m.new == nil && m.old.of == p && !m.isChosen(choices) }
 	if p.system == nil && e.isTaken && len(e.out) == 0 && !slices.ContainsFunc(c.moves, stays) {
 		return c.retire(p.record, declaration.Withdraw), nil
 	}
-	if len(drafts) == 0 || drafts[0].Target != p.record.Key() {
-		drafts = slices.Insert(drafts, 0, c.revise(p.record, declaration.Amend, editable(p.record.Body)))
+	drafts, err := c.withDetails(p, c.amendment(p, drafts), e.out)
+	if err != nil {
+		return nil, err
 	}
 	d := drafts[0]
-	if dep := d.Body.GetDeployment(); dep.Units != nil && !c.in.Mapping.Has(mapping.Units) {
+	if dep := d.Body.GetDeployment(); dep.Units != nil && !p.isUncounted() && !c.in.Mapping.Has(mapping.Units) {
 		dep.Units = new(uint32(min(max(int64(dep.GetUnits())+int64(e.devices), 0), math.MaxInt32)))
 	}
 	dropSites(d.Body)

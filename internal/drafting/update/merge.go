@@ -240,6 +240,7 @@ func (m *merger) withholds(path string) bool {
 func (c *comparison) merged(r *Record, base, file *declarationv1.Body, sc *scope, t trust) (ours, next *declarationv1.Body, _ *effects) {
 	for keepAll := false; ; keepAll = true {
 		ours = editable(r.Body)
+		putBack := takeDetails(ours)
 		m := &merger{scope: sc, trust: t, isOwn: !r.Statement.Provenance.Imported(), keepAll: keepAll, effects: &effects{}}
 		for _, w := range r.Body.GetWithheld() {
 			m.withheld = append(m.withheld, w.GetFieldPath())
@@ -251,6 +252,7 @@ func (c *comparison) merged(r *Record, base, file *declarationv1.Body, sc *scope
 		m.message("", s)
 		next, m.isCitys = s.next.Interface().(*declarationv1.Body), m.changed != nil
 		next.Words = piecesOf(m.words(rebased, m.file, ours, func(word declaration.Cell) bool { return c.mayAdd(r, rebased, word) }))
+		putBack()
 		if keepAll || !m.hasRemoved || c.refusals(r, ours) <= c.refusals(r, r.Body) {
 			return ours, next, m.effects
 		}

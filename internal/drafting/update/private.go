@@ -303,6 +303,9 @@ func (c *comparison) followPrivate(p *pair, s *privateSystem) error {
 	dropSites(system.Body)
 	system.Body.GetDeployment().Units = list.Body.GetDeployment().Units
 	p.change(sitesPath)
+	if _, err := p.system.Details.Put(system, system.Nickname()); err != nil {
+		return err
+	}
 	_, err = places.Put(c.withFiles(system), system.Nickname(), sites)
 	return err
 }

@@ -166,6 +166,11 @@ func (r *Result) Count(s State) (n int) {
 // IsEmpty reports whether the file is as it was.
 func (r *Result) IsEmpty() bool { return len(r.Rows)+len(r.Lists) == 0 }
 
+// HasNewRows reports whether the file has a row that no record has yet.
+func (r *Result) HasNewRows() bool {
+	return slices.ContainsFunc(r.Rows, func(row Row) bool { return row.State == New })
+}
+
 // Choices are the officer's answers.
 type Choices struct {
 	// Reason is published with every amendment and withdrawal, as a text in that record's language.

@@ -9,6 +9,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 // reach says how far a file speaks for a field.
@@ -46,7 +47,8 @@ type scope struct {
 	isEarlier       bool
 	earlier, reread map[string]string // said.Earlier of the base, and of the next one
 	guessed         []mapping.Field   // see findGuessed
-	plain           cells             // see plainCells
+	isShown         func(declaration.Cell) bool
+	plain           cells // see plainCells
 }
 
 // neverMerged are the fields of a draft that no cell fills.
@@ -62,6 +64,7 @@ func (c *comparison) scopeOf(p *pair, of *candidate, r *Record) *scope {
 	sc.isWordless, sc.addsWords = c.log.IsWordless, c.addsWords && !p.isDoubtful
 	sc.isEarlier, sc.earlier, sc.reread = !of.base.HasWords, of.base.Earlier, map[string]string{}
 	sc.plain, sc.guessed, sc.isList = c.plainCells(p), c.guessed, c.isPlaces
+	sc.isShown = c.isShown
 	state := func(f mapping.Field, path string) {
 		if cell, isMapped := s.Cells[f]; isMapped {
 			sc.states[path] = max(sc.states[path], cell)

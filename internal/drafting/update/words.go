@@ -69,9 +69,12 @@ func recordIn(b *declarationv1.Body) protoreflect.Message {
 
 // filledIn says for the blinded head of each column in use whether a row fills it.
 func (c *comparison) filledIn(s *importer.System) map[string]bool {
-	out := map[string]bool{}
+	out, detailed := map[string]bool{}, map[string]bool{}
+	for _, summed := range declaration.Words(s.Drafts[0].Body, declaration.DetailsMeaning) {
+		detailed[blindCell(summed).Head] = true
+	}
 	for _, column := range c.used {
-		out[column.head] = c.isPlaces && s.Cells[column.to] != importer.Empty || cell.Said(c.cellOf(s, column))
+		out[column.head] = c.isPlaces && s.Cells[column.to] != importer.Empty || detailed[column.head] || cell.Said(c.cellOf(s, column))
 	}
 	return out
 }
@@ -81,6 +84,13 @@ type usedColumn struct {
 	head, title string
 	to          mapping.Field
 	index       int
+	isShown     bool // see mapping.Column.IsShown
+}
+
+// isShown reports whether a blinded cell is published because its register shows it. Earlier
+// releases left all such cells out, so a record that has none is only offered them.
+func (c *comparison) isShown(blinded declaration.Cell) bool {
+	return slices.ContainsFunc(c.used, func(column usedColumn) bool { return column.isShown && column.head == blinded.Head })
 }
 
 func (c *comparison) cellOf(s *importer.System, column usedColumn) string {
@@ -134,6 +144,7 @@ func (m *merger) rebase(base, file, ours *declarationv1.Body) *declarationv1.Bod
 func (m *merger) words(base, file, ours *declarationv1.Body, mayAdd func(declaration.Cell) bool) (next cells) {
 	was, has, out := declaration.Words(base), blindWords(ours), declaration.Words(ours)
 	recoded := slices.Clone(m.changed)
+	lacksShown := !slices.ContainsFunc(has, m.isShown)
 	for _, c := range declaration.Words(file) {
 		says := blindCell(c)
 		fd, path := fieldOf(ours, c)
@@ -145,7 +156,7 @@ func (m *merger) words(base, file, ours *declarationv1.Body, mayAdd func(declara
 		if at >= 0 {
 			published, has[at] = has[at], published
 		}
-		mayBeOld := m.isEarlier && before.Value == "" && at < 0 && !slices.Contains(m.differing, path)
+		mayBeOld := m.isEarlier && before.Value == "" && at < 0 && !slices.Contains(m.differing, path) || lacksShown && m.isShown(says)
 		isOld := before.Value == says.Value && before.Meaning == c.Meaning || mayBeOld
 		switch {
 		case published.Value == says.Value && published.Meaning == c.Meaning:
@@ -229,13 +240,17 @@ func (m *merger) isSuperseded(c declaration.Cell, path string, wasSaid bool, rec
 // mayAdd reports whether a record lacks a cell only because its release or its node kept no words:
 // nobody has corrected the field, removed the cell or erased a revision.
 func (c *comparison) mayAdd(r *Record, base *declarationv1.Body, word declaration.Cell) bool {
-	first := r.Body
+	first, isShown := r.Body, c.isShown(blindCell(word))
+	isLike := func(o declaration.Cell) bool { return o.Meaning == word.Meaning && (!isShown || o.Head == word.Head) }
 	for n := r.Statement.Revision; n > 1; n-- {
 		var err error
 		_, first, err = c.revision(r, n-1)
-		if c.err = cmp.Or(c.err, err); first == nil || declaration.Words(first, word.Meaning) != nil {
+		if c.err = cmp.Or(c.err, err); first == nil || slices.ContainsFunc(declaration.Words(first), isLike) {
 			return false
 		}
+	}
+	if isShown {
+		return true
 	}
 	fd, _ := fieldOf(r.Body, word)
 	if len(first.GetWords()) > 0 || fd == nil {

@@ -46,6 +46,7 @@ var pure = map[string][]string{
 	"internal/drafting/mapping":     {"sync"},
 	"internal/drafting/importer":    nil,
 	"internal/drafting/filing":      nil,
+	"internal/drafting/assumption":  nil,
 	"internal/drafting/pairing":     nil,
 	"internal/drafting/update":      nil,
 	"internal/drafting/shorthand":   nil,

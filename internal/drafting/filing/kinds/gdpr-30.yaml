@@ -85,17 +85,20 @@ items:
     label: {en: Legal basis, nl: Rechtsgrond, fr: Base juridique, es: Base jurídica, ar: الأساس القانوني, ja: 法的根拠, zh: 法律依据, ko: 법적 근거}
     optional: true
     owed_in: [ES]
-    from: [words.legal_basis, {from: legal_basis, show: [term, citation]}]
+    from: [words.legal_basis, {from: legal_basis, show: [term, citation], beside: true}]
   - key: subjects # (c)
     label: {en: Categories of data subjects, nl: Categorieën van betrokkenen, fr: Catégories de personnes concernées, es: Categorías de interesados, ar: فئات أصحاب البيانات, ja: データ主体の類型, zh: 数据主体类别, ko: 정보주체의 범주}
-    from: [words.subjects, subjects]
+    from: [words.subjects, {from: subjects, beside: true}]
   - key: categories # (c)
     label: {en: Categories of personal data, nl: Categorieën van persoonsgegevens, fr: Catégories de données personnelles, es: Categorías de datos personales, ar: فئات البيانات الشخصية, ja: 個人データの種類, zh: 个人数据类别, ko: 개인정보의 범주}
     all:
-      - from: [words.personal_data, categories, words.recorded_items, recorded_items]
-      - {from: headed.special_categories, when: [categories or words.personal_data or recorded_items]}
-      - when: [categories or words.personal_data or recorded_items, special_category=yes, "!words.special_categories"]
-        value: {en: Includes special categories, nl: Bevat bijzondere categorieën, fr: Comprend des catégories particulières, es: Incluye categorías especiales, ar: تتضمن فئات خاصة, ja: 特別な種類のデータを含む, zh: 包含特殊类别, ko: 특수 범주 포함}
+      - from: [words.personal_data, {from: categories, beside: true}, words.recorded_items, recorded_items]
+      - when: [categories or words.personal_data or recorded_items]
+        from:
+          - headed.special_categories
+          - when: [special_category=yes]
+            beside: true
+            value: {en: Includes special categories, nl: Bevat bijzondere categorieën, fr: Comprend des catégories particulières, es: Incluye categorías especiales, ar: تتضمن فئات خاصة, ja: 特別な種類のデータを含む, zh: 包含特殊类别, ko: 특수 범주 포함}
   - key: recipients # (d). An authority that asks in a particular inquiry is no recipient: Article 4(9).
     label: {en: Recipients, nl: Ontvangers, fr: Destinataires, es: Destinatarios, ar: المتلقون, ja: 取得者, zh: 接收者, ko: 수령인}
     all:
@@ -143,10 +146,10 @@ items:
     ask: [storage, "record[words.recipients,!no_recipients].recipients"]
   - key: erasure # (f)
     label: {en: Time limits for erasure, nl: Bewaartermijnen, fr: Délais d'effacement, es: Plazos de supresión, ar: مهل المحو, ja: 消去の期限, zh: 删除期限, ko: 삭제 기한}
-    from: [words.retention, {from: retention, show: [what, {from: [duration, mode]}, until, event]}]
+    from: [words.retention, {from: retention, show: [what, {from: [duration, mode]}, until, event], named: event, beside: true}]
   - key: security # (g)
     label: {en: Security measures, nl: Beveiligingsmaatregelen, fr: Mesures de sécurité, es: Medidas de seguridad, ar: التدابير الأمنية, ja: 安全管理措置, zh: 安全措施, ko: 보안 조치}
-    from: [words.safeguards, safeguards]
+    from: [words.safeguards, {from: safeguards, beside: true}]
   - key: reference
     label: {en: Reference, nl: Kenmerk, fr: Référence, es: Referencia, ar: المرجع, ja: 管理番号, zh: 编号, ko: 관리번호}
     optional: true

@@ -44,14 +44,14 @@ items:
     all: [words.personal_data, {from: [words.recorded_items, {from: recorded_items, named: record.recorded_items}]}]
   - key: subjects
     label: {ja: 記録範囲, en: Whose data are recorded}
-    from: [words.subjects, subjects]
+    from: [words.subjects, {from: subjects, beside: true}]
     join: 、
   - key: how_collected
     label: {ja: 記録情報の収集方法, en: How the data are collected}
-    from: [words.how_collected, how_collected, words.data_source, source]
+    from: [words.how_collected, how_collected, words.data_source, {from: source, beside: true}]
   - key: special_category
     label: {ja: 要配慮個人情報が含まれるときは、その旨, en: Whether it holds sensitive data}
-    from: [words.special_categories, {from: special_category, map: {"yes": 含む, "no": 含まない}}]
+    from: [words.special_categories, {from: special_category, map: {"yes": 含む, "no": 含まない}, beside: true}]
   - key: recipients
     label: {ja: 記録情報の経常的提供先, en: Regular recipients}
     all:

@@ -72,7 +72,7 @@ items:
     show: [{from: [text, harm]}, mitigation, acceptance]
     max: 2500
     optional: true
-  - {key: lawful_basis, label: {nl: Wettelijke basis, en: Legal basis}, from: [words.task_basis, task_basis], max: 2500, optional: true}
+  - {key: lawful_basis, label: {nl: Wettelijke basis, en: Legal basis}, from: [words.task_basis, task_basis, words.legal_basis], max: 2500, optional: true}
   - key: impacttoetsen_grouping
     label: {nl: Impacttoetsen, en: Impact assessments}
     from: "assessments[state=completed,kind]"

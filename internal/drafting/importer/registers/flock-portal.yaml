@@ -8,12 +8,12 @@ columns:
   data_retention_in_days: {to: retention, unit: days}
   external_organizations_with_access: recipients
   prohibited_uses: prohibited_uses
-  whats_detected: {to: note, about: data_use.categories}
-  whats_not_detected: {to: note, about: data_use.summary}
-  acceptable_use_policy: {to: note, about: data_use.purposes}
-  access_policy: {to: note, about: data_use.recipients}
-  hotlists_alerted_on: {to: note, about: deployment.purpose_text}
-  hotlist_policy: {to: note, about: deployment.purpose_text}
+  whats_detected: {to: text, about: data_use.categories}
+  whats_not_detected: {to: text, about: data_use.summary}
+  acceptable_use_policy: {to: text, about: data_use.purposes}
+  access_policy: {to: text, about: data_use.recipients}
+  hotlists_alerted_on: {to: text, about: deployment.purpose_text}
+  hotlist_policy: {to: text, about: deployment.purpose_text}
   accessed: unused
   id: unused
   updated: unused

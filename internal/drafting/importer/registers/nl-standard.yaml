@@ -21,15 +21,15 @@ columns:
   proportionality: proportionality
   lawful_basis: task_basis
   methods_and_models: how_it_works
-  category: {to: note, about: deployment.sectors, why: "only the themes Verkeer, Natuur en milieu, and Zorg en gezondheid fill a sector: choose one for any other"}
-  risks: {to: note, about: assessment.risks}
-  lawful_basis_grouping: {to: note, about: data_use.legal_basis}
-  process_index_url: {to: note, about: data_use.legal_basis}
-  impacttoetsen: {to: note, about: deployment.assessments}
-  impacttoetsen_grouping: {to: note, about: deployment.assessments}
-  dpia: {to: note, about: deployment.assessments}
-  source_data: {to: note, about: data_use.categories}
-  source_data_grouping: {to: note, about: data_use.categories}
+  category: {to: text, about: deployment.sectors, why: "only the themes Verkeer, Natuur en milieu, and Zorg en gezondheid fill a sector: choose one for any other"}
+  risks: {to: text, about: assessment.risks}
+  lawful_basis_grouping: {to: text, as: legal_basis, about: data_use.legal_basis}
+  process_index_url: {to: text, about: data_use.legal_basis}
+  impacttoetsen: {to: text, as: assessment, about: deployment.assessments}
+  impacttoetsen_grouping: {to: text, as: assessment, about: deployment.assessments}
+  dpia: {to: text, as: assessment, about: deployment.assessments}
+  source_data: {to: text, as: recorded_items, about: data_use.categories}
+  source_data_grouping: {to: text, as: recorded_items, about: data_use.categories}
   source_id: unused
   lang: unused
   tags: unused

@@ -1,0 +1,88 @@
+package importer
+
+import (
+	"bytes"
+	"cmp"
+	"crypto/sha256"
+	"encoding/csv"
+	"slices"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// ReadDetails returns what the attached details of a body say of some sites, or nil.
+func ReadDetails(body *declarationv1.Body, get declaration.Getter, sites []*declarationv1.Site) (*Details, error) {
+	var content []byte
+	for _, a := range body.GetAttachments() {
+		if !declaration.IsDetails(a) || len(a.GetSha256()) != sha256.Size {
+			continue
+		}
+		part, err := get([sha256.Size]byte(a.GetSha256()))
+		if err != nil {
+			return nil, err
+		}
+		content = append(content, part...)
+	}
+	lines, err := csv.NewReader(bytes.NewReader(content)).ReadAll()
+	if err != nil || len(lines) == 0 || len(lines[0]) <= len(placeHeads) {
+		return nil, err
+	}
+	byWritten := map[placeKey]placeKey{} // The file has an apostrophe before what looks like a formula.
+	for _, s := range sites {
+		k := keyOfPlace(s)
+		byWritten[placeKey{words.Cell(k[0]), words.Cell(k[1]), k[2], k[3]}] = k
+	}
+	d := &Details{heads: lines[0][len(placeHeads):]}
+	for _, line := range lines[1:] {
+		d.rows = append(d.rows, detailRow{cmp.Or(byWritten[placeKey(line)], placeKey(line)), line[len(placeHeads):]})
+	}
+	return d.Of(sites), nil
+}
+
+// Heads returns those of the columns. d may be nil, and the caller must not change the result.
+func (d *Details) Heads() []string {
+	if d == nil {
+		return nil
+	}
+	return d.heads
+}
+
+// Keeping returns d with what earlier details say, in d's columns, of the places that d lacks.
+// Either may be nil.
+func (d *Details) Keeping(earlier *Details) *Details { return d.joined(earlier, d.Heads()) }
+
+// Adding is like Keeping, with the columns of both.
+func (d *Details) Adding(earlier *Details) *Details {
+	heads := slices.Concat(d.Heads(), earlier.Heads())
+	slices.Sort(heads)
+	return cmp.Or(d.joined(earlier, slices.Compact(heads)), earlier)
+}
+
+func (d *Details) joined(earlier *Details, heads []string) *Details {
+	if d == nil || earlier == nil {
+		return d
+	}
+	out, has := &Details{heads: heads}, map[placeKey]bool{}
+	add := func(from *Details, r detailRow) {
+		cells := make([]string, len(heads))
+		for i, head := range heads {
+			if at := slices.Index(from.heads, head); at >= 0 {
+				cells[i] = r.cells[at]
+			}
+		}
+		out.rows = append(out.rows, detailRow{r.place, cells})
+	}
+	for _, r := range d.rows {
+		has[r.place] = true
+		add(d, r)
+	}
+	for _, r := range earlier.rows {
+		if !has[r.place] && r.place.isPlace() {
+			add(earlier, r)
+		}
+	}
+	out.sort()
+	return out
+}

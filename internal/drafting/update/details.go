@@ -1,0 +1,112 @@
+package update
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+)
+
+// This file lets the details of a list's places follow the table. They are not merged: the file is
+// made anew for the places that the record has once its drafts are signed.
+
+// takeDetails takes the details out of a body, and returns a function that puts them back.
+func takeDetails(b *declarationv1.Body) (putBack func()) {
+	files := slices.DeleteFunc(slices.Clone(b.GetAttachments()), func(a *declarationv1.Attachment) bool { return !declaration.IsDetails(a) })
+	taken := declaration.DropWords(b, declaration.Cell.IsDetail)
+	return func() {
+		if taken != nil {
+			b.Words = append(b.Words, piecesOf(taken)...)
+			b.Attachments = append(b.Attachments, files...)
+		}
+	}
+}
+
+// amendment returns a list's drafts, the first of which amends its own record.
+func (c *comparison) amendment(p *pair, drafts []*draft.Draft) []*draft.Draft {
+	if len(drafts) > 0 && drafts[0].Target == p.record.Key() {
+		return drafts
+	}
+	return slices.Insert(slices.Clone(drafts), 0, c.revise(p.record, declaration.Amend, editable(p.record.Body)))
+}
+
+// detailsOf returns the details of a list's sites, or nil. A place that stays although the table no
+// longer has it keeps what was published of it. So do all places as long as this folder has not
+// decided about one of the published columns, or if the file has lost them all.
+func (c *comparison) detailsOf(p *pair, sites []*declarationv1.Site) (*importer.Details, error) {
+	if c.log.IsWordless || declaration.WithholdsSites(p.record.Body) {
+		return nil, nil
+	}
+	earlier, err := importer.ReadDetails(p.record.Body, c.attachment, sites)
+	if err != nil || p.system == nil {
+		return earlier, err
+	}
+	isInFile := func(head string) bool { return c.in.Table.Column(head) >= 0 }
+	isUnchosen := func(head string) bool {
+		column := c.in.Mapping.Column(head)
+		return isInFile(head) && (column == nil || column.Undecided || !c.in.IsAttended() && column.To.Path() != "")
+	}
+	if slices.ContainsFunc(earlier.Heads(), isUnchosen) || p.system.Details == nil && !slices.ContainsFunc(earlier.Heads(), isInFile) {
+		return earlier, nil
+	}
+	return p.system.Details.Of(sites).Keeping(earlier), nil
+}
+
+// withDetails gives the drafts of a list the details of its sites. A record that has no words from
+// these columns is only offered them.
+func (c *comparison) withDetails(p *pair, drafts []*draft.Draft, sites []*declarationv1.Site) ([]*draft.Draft, error) {
+	details, err := c.detailsOf(p, sites)
+	if err != nil {
+		return nil, fmt.Errorf("the details of %s: %w", p.name(), err)
+	}
+	says := details.Cells()
+	isPublished := slices.ContainsFunc(declaration.Words(p.record.Body), func(has declaration.Cell) bool {
+		return has.IsDetail() || slices.ContainsFunc(says, func(o declaration.Cell) bool { return o.Head == has.Head })
+	})
+	if !isPublished && (says == nil || c.erasuresOf(p.record) > 0) {
+		return drafts, nil
+	}
+	if !isPublished && !c.addsWords {
+		for _, summed := range says {
+			p.offered = append(p.offered, Cell{summed.Head, summed.Value})
+		}
+		return drafts, nil
+	}
+	amended := c.amendment(p, drafts)
+	stem := fmt.Sprintf("%s-r%d", strings.ReplaceAll(p.record.Key(), "/", "-"), p.record.Statement.Revision+1)
+	next := cloneDraft(amended[0])
+	if _, err := details.Put(next, stem); err != nil {
+		return nil, fmt.Errorf("the places of %s: %w", p.name(), err)
+	}
+	if changes.SameDetails(next.Body, p.record.Body) {
+		return drafts, nil
+	}
+	p.change("attachments")
+	amended[0] = next
+	return amended, nil
+}
+
+// isUncounted reports whether the officer has said that a list's rows are not each one device.
+func (p *pair) isUncounted() bool {
+	return p.system != nil && p.system.Drafts[0].Body.GetDeployment().Units == nil
+}
+
+// withoutCount takes a number of devices out of a list's record, if it only counted the rows.
+func (c *comparison) withoutCount(p *pair, drafts []*draft.Draft) []*draft.Draft {
+	rows := uint32(0)
+	for _, s := range p.sites {
+		rows += unitsOf(s)
+	}
+	if !p.isUncounted() || rows == 0 || p.record.Body.GetDeployment().GetUnits() != rows {
+		return drafts
+	}
+	drafts = c.amendment(p, drafts)
+	drafts[0].Body.GetDeployment().Units = nil
+	p.change("deployment.units")
+	return drafts
+}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 )
@@ -21,6 +22,9 @@ type Office struct {
 	Rand io.Reader
 	// AllowSecrets says that a person wants links with passwords or access tokens published.
 	AllowSecrets bool
+	// Ask puts to the officer a question that the import of a table has left open. It is nil where
+	// nobody attends, and the import's assumption then holds.
+	Ask func(*Source, assumption.Assumption) (yes bool, err error)
 	// BatchSize is how many records of a long file are sent at once. It may be zero, which means 500.
 	BatchSize int
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -39,6 +40,8 @@ type Part struct {
 	Problems []Result
 	// Doubts holds what they have that is seldom meant to be public.
 	Doubts []Result
+	// Assumed holds the open questions of their import, if nobody could be asked.
+	Assumed []assumption.Assumption
 	// Remarks and Promises are empty until Review is called.
 	Remarks  []Result
 	Promises []Promise
@@ -157,6 +160,9 @@ func (o *Office) Prepare(ctx context.Context, sources ...*Source) (*Plan, error)
 func (o *Office) prepare(ctx context.Context, p *Part, free *numbers, ahead *outlook) error {
 	rest, err := o.resume(ctx, p)
 	if err != nil {
+		return err
+	}
+	if err := o.settleAssumed(p); err != nil {
 		return err
 	}
 	if err := ahead.addSigned(p, free); err != nil {

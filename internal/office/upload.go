@@ -9,7 +9,10 @@ import (
 	"slices"
 	"strings"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/filing"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/withholding"
 )
@@ -29,10 +32,22 @@ func (o *Office) uploadFile(ctx context.Context, data []byte) error {
 	return nil
 }
 
+// isDroppedDetails reports whether a file has the details of places that were since withheld or corrected.
+func isDroppedDetails(d *draft.Draft, f draft.File) bool {
+	if !strings.HasSuffix(f.Name, importer.DetailsSuffix) {
+		return false
+	}
+	signed := declaration.Attachments(declaration.Joined(withholding.Preview(d.Body)))
+	return !slices.ContainsFunc(signed, func(a *declarationv1.Attachment) bool { return bytes.Equal(a.GetSha256(), f.SHA256[:]) })
+}
+
 // eachFile reads the files that the drafts name, and refuses one that must not be published.
 func (p *Part) eachFile(use func([]byte) error) error {
 	for _, d := range p.Unsigned {
 		for _, f := range d.Files {
+			if isDroppedDetails(d, f) {
+				continue
+			}
 			data, err := p.Folder.Content(f)
 			if err != nil {
 				return fmt.Errorf("reading attachment: %w", err)

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -15,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // This file decides which mapping counts: one that the officer names, then NAME.mapping.yaml, then
@@ -22,9 +24,6 @@ import (
 
 // OpenWith reads the file for a command. m may be nil, and isNamed says that the officer has named it.
 func (s *Sheet) OpenWith(m *mapping.Mapping, isNamed bool) error {
-	if isNamed && len(m.Columns) > 0 && !m.IsGuess {
-		m.IsSeen = true
-	}
 	if err := s.Open(m); err != nil || s.In.Table == nil {
 		return err
 	}
@@ -36,6 +35,7 @@ func (s *Sheet) OpenWith(m *mapping.Mapping, isNamed bool) error {
 		s.guessForTrial(m.Clone())
 	}
 	if isNamed && len(m.Columns) > 0 {
+		s.keepDecisions()
 		return nil
 	}
 	s.keepLeftOut()
@@ -94,7 +94,7 @@ func (s *Sheet) useSaved() error {
 		return err
 	}
 	before := s.In
-	m.Type, m.IsSeen = cmp.Or(m.Type, before.Mapping.Type), before.Mapping.IsSeen
+	m.Type = cmp.Or(m.Type, before.Mapping.Type)
 	if s.Open(m) != nil || s.In.Table == nil || errors.As(s.In.Check(), new(*importer.MissingColumnsError)) {
 		s.In = before
 		return nil
@@ -106,7 +106,7 @@ func (s *Sheet) useSaved() error {
 	}
 	for _, c := range t.Columns {
 		if m.Column(c.Head) == nil {
-			m.Columns = append(m.Columns, mapping.Column{Head: c.Head, To: mapping.Unused})
+			m.Columns = append(m.Columns, mapping.Column{Head: c.Head, To: mapping.Unused, Undecided: true})
 		}
 	}
 	s.saved = m.Clone()
@@ -123,8 +123,8 @@ func (s *Sheet) isCorrected() bool {
 func (s *Sheet) remembered() (out []*mapping.Mapping) {
 	all := readMap[choices](s.folder, choicesFile)
 	_, isSame := all[s.key(s.firstHeads)]
-	for key, c := range all {
-		m, err := mapping.Parse(choicesFile, []byte(c.Mapping))
+	for _, key := range slices.Sorted(maps.Keys(all)) {
+		m, err := all[key].parse()
 		if err != nil || isSame && key != s.key(s.firstHeads) {
 			continue
 		}
@@ -165,6 +165,7 @@ func (s *Sheet) keepPublishColumns(old *mapping.Mapping) {
 // half of these heads. So neither another file name nor further columns publish it. If such a column
 // is gone, it may have been renamed, and no new column is used.
 func (s *Sheet) keepLeftOut() {
+	s.keepDecisions()
 	t, m, isOut := s.In.Table, s.In.Mapping, map[int]bool{}
 	for _, old := range s.remembered() {
 		had, isRenamed := map[int]mapping.Field{}, false
@@ -195,6 +196,10 @@ func (s *Sheet) keepLeftOut() {
 	}
 	if s.LeftOut != nil {
 		Give(m, fields)
+		private := s.privateHeads()
+		for _, head := range s.LeftOut {
+			m.Column(head).Undecided = !private[table.Key(head)]
+		}
 		s.Guess(m)
 	}
 }

@@ -40,6 +40,20 @@ type choices struct {
 	Owners []string     `json:"owners,omitempty"`
 	Signed SignedUpdate `json:"signed,omitzero"`
 	Mixed  bool         `json:"mixed,omitempty"` // see Sheet.IsMixed
+	// Unseen says that a command kept the mapping, and nobody has accepted its doubts.
+	Unseen bool `json:"unseen,omitempty"`
+}
+
+// parse returns the mapping, with its guesses marked as seen if a person has accepted them.
+func (c choices) parse() (*mapping.Mapping, error) {
+	m, err := mapping.Parse(choicesFile, []byte(c.Mapping))
+	if err != nil {
+		return nil, err
+	}
+	for i := range m.Columns {
+		m.Columns[i].Seen = !c.Unseen
+	}
+	return m, nil
 }
 
 // SignedUpdate is the draft that the differences of an upload were signed as.
@@ -136,7 +150,7 @@ func (s *Sheet) Remember(out *update.Outcome) error {
 			return err
 		}
 	}
-	all, c := readMap[choices](s.folder, choicesFile), choices{string(s.In.Mapping.Format(nil)), s.Options.Only, s.Owners(), s.Signed, s.IsMixed()}
+	all, c := readMap[choices](s.folder, choicesFile), choices{string(s.In.Mapping.Format(nil)), s.Options.Only, s.Owners(), s.Signed, s.IsMixed(), !s.Options.IsAsked && len(s.In.Mapping.Doubts) > 0}
 	all[s.key(headsOf(s.In.Table))] = c
 	all[s.key(s.firstHeads)] = c
 	content, _ := json.MarshalIndent(all, "", "  ") // strings only
@@ -148,7 +162,7 @@ func (s *Sheet) Remember(out *update.Outcome) error {
 func (s *Sheet) recall() {
 	all := readMap[choices](s.folder, choicesFile)
 	c, isSame := all[s.key(s.firstHeads)]
-	old, err := mapping.Parse(choicesFile, []byte(c.Mapping))
+	old, err := c.parse()
 	if !isSame {
 		c, old = s.nearest(all)
 	} else if err != nil {
@@ -165,7 +179,7 @@ func (s *Sheet) recall() {
 	// Nobody has seen what this file hides, and it may be another system's. What its own cells
 	// prove about dates and coordinates counts more than what held for the last one.
 	m := old.Clone()
-	m.IsSeen = isSame
+	keepShownWords(m, s.In.Mapping)
 	m.Hidden, m.Name, m.Dates, m.Coordinates, m.Exchanged = false, "", "", "", nil
 	for i := range m.Columns {
 		m.Columns[i].Dates = ""
@@ -224,7 +238,7 @@ func (s *Sheet) nearest(all map[string]choices) (c choices, m *mapping.Mapping) 
 		return c, nil
 	}
 	for _, key := range slices.Sorted(maps.Keys(all)) {
-		old, err := mapping.Parse(choicesFile, []byte(all[key].Mapping))
+		old, err := all[key].parse()
 		if err != nil || strings.HasPrefix(key, placesKey) {
 			continue
 		}
@@ -242,7 +256,7 @@ func (s *Sheet) nearest(all map[string]choices) (c choices, m *mapping.Mapping) 
 			continue
 		}
 		if m.Rows != s.In.Mapping.Rows || m.Has(guessed.To) {
-			guessed = mapping.Column{Head: guessed.Head, To: mapping.Unused}
+			guessed = mapping.Column{Head: guessed.Head, To: mapping.Unused, Undecided: true}
 		}
 		m.Columns = append(m.Columns, guessed)
 	}

@@ -73,7 +73,7 @@ func (s *Sheet) Import(opt importer.Options) (*update.Result, *update.Outcome, e
 	if err != nil {
 		return nil, nil, err
 	}
-	if private == nil && !s.In.Mapping.Has(mapping.Publish) {
+	if private == nil && !s.In.Mapping.Has(mapping.Publish) && !s.In.Mapping.Restricts(mapping.Public) {
 		drafts, report, err := s.In.Apply(opt)
 		if err != nil {
 			return nil, nil, err
@@ -142,7 +142,8 @@ func (s *Sheet) Open(m *mapping.Mapping) error {
 // sheet is as it was.
 func (s *Sheet) Read(m *mapping.Mapping) error {
 	isFirst := s.In == nil || s.In.Table == nil
-	m = &mapping.Mapping{Rows: m.Rows, Type: m.Type, Name: m.Name, Encoding: m.Encoding, Sheet: m.Sheet, Header: m.Header, Hidden: m.Hidden}
+	m = &mapping.Mapping{Rows: m.Rows, Type: m.Type, Name: m.Name, Encoding: m.Encoding, Sheet: m.Sheet, Header: m.Header, Hidden: m.Hidden,
+		Turned: m.Turned, RowAnswers: m.RowAnswers, Uses: m.Uses}
 	if err := s.Open(m); err != nil {
 		return err
 	}
@@ -173,17 +174,17 @@ func (s *Sheet) Guess(m *mapping.Mapping) {
 	}
 	for i, c := range s.In.Mapping.Columns {
 		if !slices.Contains(s.Fields(), c.To) {
-			s.In.Mapping.Columns[i] = mapping.Column{Head: c.Head, To: mapping.Unused}
+			s.In.Mapping.Columns[i] = mapping.Column{Head: c.Head, To: mapping.Unused, Undecided: true}
 		}
 	}
-	s.In.Mapping.Doubts = slices.DeleteFunc(s.In.Mapping.Doubts, func(d mapping.Doubt) bool { return d.Field.IsPublished() && !d.Field.IsSite() })
-	s.In.Questions = slices.DeleteFunc(s.In.Questions, func(q mapping.Question) bool { return q.Field != "" && !q.Field.IsSite() })
+	s.In.Mapping.Doubts = slices.DeleteFunc(s.In.Mapping.Doubts, func(d mapping.Doubt) bool { return d.Field.Path() != "" && !d.Field.IsSite() })
+	s.In.Questions = slices.DeleteFunc(s.In.Questions, func(q mapping.Question) bool { return !q.ConcernsSites() })
 }
 
 // Fields lists what the sheet's columns can fill.
 func (s *Sheet) Fields() []mapping.Field {
 	return slices.DeleteFunc(mapping.Fields(), func(f mapping.Field) bool {
-		return s.IsSites && !f.IsSite() && f.IsPublished()
+		return s.IsSites && !f.IsSite() && f.Path() != ""
 	})
 }
 
@@ -191,10 +192,10 @@ func (s *Sheet) Fields() []mapping.Field {
 func Give(m *mapping.Mapping, fields map[string]mapping.Field) {
 	for i, c := range m.Columns {
 		f, isGiven := fields[c.Head]
-		if !isGiven || f == c.To && !c.Open {
+		if !isGiven || f == c.To && !c.Open && !c.Undecided {
 			continue
 		}
-		m.Columns[i], m.IsGuess = mapping.Column{Head: c.Head, To: f}, m.IsGuess && f != mapping.Unused
+		m.Columns[i] = mapping.Column{Head: c.Head, To: f}
 		if mapping.IsCoordinate(f) || mapping.IsCoordinate(c.To) {
 			m.Coordinates, m.Exchanged = "", nil
 		}

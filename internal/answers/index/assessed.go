@@ -11,15 +11,16 @@ import (
 
 // assessed answers whether a system has a completed impact assessment, at the entry with the id at.
 //
-// It is YES for an assessment that rule O-01 accepts, or if a copied register says so. It is NO if
-// the system has only other assessments, or an exemption, or if the register says so.
+// It is YES for an assessment that rule O-01 accepts, or if a register or the city's table says so,
+// which need not name the kind. It is NO if the system has only other assessments, or an exemption,
+// or if the register says so.
 func (w *writer) assessed(ctx context.Context, id int64, b *declarationv1.Body, at int64) string {
-	answer := cmp.Or(map[changes.Assessed]string{changes.AssessedNo: "NO", changes.AssessedYes: "YES"}[changes.AssessedIn(b)], NotSaid)
+	answer := cmp.Or(map[changes.Assessed]string{changes.AssessedNo: "NO", changes.AssessedYes: "YES"}[max(changes.AssessedIn(b), changes.AssessedInWords(b))], NotSaid)
 	if b.GetDeployment().GetExemption() != nil {
 		answer = later(answer, "NO", assessedOrder...)
 	}
 	// It looks at the newest 200 revisions that cover the system (I8).
-	for scan := range w.rows(ctx, `SELECT iif(f.state = 'COMPLETED' AND f.kind IN ('PIA', 'DPIA', 'FRIA', 'IAMA', 'FRAIA', 'AIIA', 'AIA')
+	for scan := range w.rows(ctx, `SELECT iif(f.state = 'COMPLETED' AND ifnull(f.kind IN ('PIA', 'DPIA', 'FRIA', 'IAMA', 'FRAIA', 'AIIA', 'AIA'), a.provenance <> 'CITY_OWN')
 			AND NOT ifnull(f.threshold_only, 0), 'YES', 'NO')
 		FROM (SELECT (SELECT max(id) FROM record_revision WHERE subject = l.target AND id <= ?2) AS id FROM link l WHERE l.id = ?1 AND l.field = 'assessments'
 			UNION ALL SELECT * FROM (SELECT id FROM link WHERE target = (SELECT subject FROM record_revision WHERE id = ?1)

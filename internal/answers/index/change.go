@@ -99,6 +99,9 @@ type Change struct {
 	// Alike counts the other records in which a register gave the organisation the same new name
 	// on that day. It is set only for a query with Fold.
 	Alike int
+	// Completes says that the change stands for all neutral ones by which the city completed Record,
+	// and Alike other imported records, on that day. It is set only for a query with FoldCompletions.
+	Completes bool
 }
 
 // Dated adds to a sentence about c from which day it holds, if that is after today or the city has since named another.
@@ -169,6 +172,9 @@ type ChangeQuery struct {
 	Since, Until string
 	// Fold returns and counts as one the changes by which a register renames an organisation on one day.
 	Fold bool
+	// FoldCompletions does the same for the answers by which a city completes its imports on one day,
+	// unless the query names a record or a field.
+	FoldCompletions bool
 	// Limit is at most MaxLimit, which is also its default.
 	Offset, Limit int
 	// Cursor, if not nil, knows which rows the reader has got.
@@ -186,6 +192,7 @@ func (v *View) changeSieve(ctx context.Context, q ChangeQuery) (*eventSieve, err
 		return nil, fmt.Errorf("%w: the effect %.20q is not weakens, not_compared, strengthens or neutral", ErrBadQuery, q.Effect)
 	}
 	s := &eventSieve{city: q.City, since: q.Since, until: q.Until, changes: true, fold: q.Fold}
+	s.foldCompletions = q.FoldCompletions && q.Subject == "" && q.Field == ""
 	s.scope = scope{q.Organisations, q.Regions, q.OrganisationKinds, q.Statuses, q.Registers}
 	s.fits = func(t *timeline, r *revisionLabel, c *changeLabel) bool {
 		isBeside := q.Beside && effect == changes.Weakens && c.effect == changes.NotCompared
@@ -233,10 +240,24 @@ func (v *View) Changes(ctx context.Context, q ChangeQuery) (page []Change, total
 			v.fail(errDamaged)
 			break
 		}
-		told.Alike = int(h.alike)
+		told.Alike, told.Completes = int(h.alike), h.completes
 		page = append(page, v.change(ctx, told, serials[h.nth]))
 	}
 	return page, total, cmp.Or(err, v.err)
+}
+
+// SameChanges counts the records of a log in which the same has changed on the day of c, with its own.
+func (v *View) SameChanges(ctx context.Context, c Change) (int, error) {
+	like, err := json.Marshal(c.Change)
+	if err != nil {
+		return 0, err
+	}
+	base := c.Record.ID - c.Record.ID%perCity
+	n := value[int](ctx, v.conn, `SELECT count(DISTINCT d.json ->> 'record') FROM main.difference d CROSS JOIN record_revision r USING (id)
+		WHERE d.id BETWEEN ?1 AND ?2 AND d.field = ?3 AND d.shown = ?4 AND r.known_on = ?5
+		AND json_extract(d.json, '$.of', '$.item', '$.old', '$.new', ?7) = json_extract(?6, '$.of', '$.item', '$.old', '$.new', ?7)`,
+		base, base+perCity-1, c.Field, c.Effect, c.Record.KnownOn, string(like), map[bool]string{true: "$.edits", false: "$.field"}[c.InWords()])
+	return n, v.err
 }
 
 // serials returns the rows of difference that a revision has, in their order.

@@ -31,6 +31,11 @@ func mentionsIn(b *declarationv1.Body) (out []Mention) {
 	for _, text := range prose {
 		texts, languages = append(texts, text.GetValue()), append(languages, text.GetLang())
 	}
+	for _, c := range declaration.Words(b, "text", declaration.DetailsMeaning) { // Only its head says what such a cell means.
+		if at := slices.Index(texts, c.Value); at >= 0 {
+			texts[at] = c.Head + ": " + c.Value
+		}
+	}
 	if coded := watched(b); coded != nil {
 		for _, w := range vocabulary.WatchTerms() {
 			if slices.Contains(coded, w.Name) {

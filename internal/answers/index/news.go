@@ -62,10 +62,13 @@ func (q NewsQuery) sieve(quiet bool) *eventSieve {
 		if r.kind == string(declaration.Member) || t.isUpkeep(r) || !oneOf(q.Kinds, r.kind) {
 			return false
 		}
+		if q.Fold && r.completes && r.kind == string(declaration.Notice) && len(q.Kinds) == 0 { // The completion tells it.
+			return false
+		}
 		return (r.what != "" || quiet) && cmp.Or(q.What, r.what) == r.what
 	}
 	about := scope{q.Organisations, q.Regions, q.OrganisationKinds, q.Statuses, q.Registers}
-	return &eventSieve{scope: about, city: q.City, since: q.Since, until: q.Until, fits: fits, skipFirst: !q.WithFirst, fold: q.Fold}
+	return &eventSieve{scope: about, city: q.City, since: q.Since, until: q.Until, fits: fits, skipFirst: !q.WithFirst, fold: q.Fold, foldCompletions: q.Fold}
 }
 
 // isUpkeep reports whether a revision is an observer's notice about its own readings.
@@ -78,7 +81,10 @@ func (v *View) News(ctx context.Context, q NewsQuery) (page []News, total int, e
 		n := News{What: h.what, Record: v.load(ctx, h.id), Status: h.status, FirstReading: h.first}
 		if serials := v.serials(ctx, h.id); len(serials) > 0 {
 			told := v.changesOf(ctx, h.id)
-			told.Alike = int(h.alike)
+			told.Alike, told.Completes = int(h.alike), h.completes
+			if h.completes {
+				serials = serials[:1]
+			}
 			n.More = max(0, len(serials)-maxTold)
 			for _, serial := range serials[:len(serials)-n.More] {
 				n.Changes = append(n.Changes, v.change(ctx, told, serial))

@@ -30,12 +30,14 @@ type eventSieve struct {
 	skipFirst bool
 	// fold makes one hit of the events of one renaming.
 	fold bool
+	// foldCompletions does the same for the records that a city completes on one day.
+	foldCompletions bool
 }
 
 // window is the days on which the events with one label pass a sieve. No day is in the zero window.
 type window struct {
 	first, last dayNumber
-	renaming    bool
+	folds       bool
 }
 
 // sifted is a part of a timeline, with a window for each label.
@@ -113,7 +115,7 @@ func (p *sifted) open(s *eventSieve, period window, inScope func(string) bool) (
 		if len(s.registers) > 0 && !slices.Contains(s.registers, r.register) {
 			continue
 		}
-		p.windows[i] = window{period.first, period.last, s.fold && c.renaming != ""}
+		p.windows[i] = window{period.first, period.last, s.fold && c.renaming != "" || s.foldCompletions && c.completes}
 		if s.skipFirst && r.what == New {
 			p.windows[i].first = max(period.first, p.firstReading(&r)+1)
 		}
@@ -175,13 +177,14 @@ func (v *View) kindAndRegion(ctx context.Context, id string) (kind, region strin
 
 // hit is an event that passed a sieve.
 type hit struct {
-	id     int64
-	at     uint32
-	nth    int32 // among the changes of its revision
-	alike  int32 // the other events of its renaming
-	what   What
-	status string
-	first  bool // it is of its register's first reading
+	id        int64
+	at        uint32
+	nth       int32 // among the changes of its revision
+	completes bool  // it stands for completed records
+	alike     int32 // the other events of its renaming
+	what      What
+	status    string
+	first     bool // it is of its register's first reading
 }
 
 func newestHit(a, b hit) int {
@@ -221,10 +224,13 @@ func (v *View) pick(ctx context.Context, s *eventSieve, c *paging.Cursor, offset
 			if !ok {
 				continue
 			}
-			if p.windows[e.label].renaming {
+			if p.windows[e.label].folds {
 				key := renaming{day, p.labels[e.label].change.Value().renaming}
 				h := p.hit(i) // The oldest stands for all, so that a feed's entry keeps its id while more arrive.
-				if later, seen := folded[key]; seen {
+				h.completes = key.names == ""
+				if later, seen := folded[key]; seen && later.id == h.id {
+					h.alike = later.alike
+				} else if seen {
 					h.alike = later.alike + 1
 				}
 				folded[key] = h

@@ -52,6 +52,8 @@ type revisionLabel struct {
 	byReading            bool
 	// upkeepOn is the day that an observer's notice about its own readings states, and 0 otherwise.
 	upkeepOn dayNumber
+	// completes says that the revision makes an import the city's own, or is the notice of that.
+	completes bool
 }
 
 type changeLabel struct {
@@ -61,6 +63,8 @@ type changeLabel struct {
 	// renaming has both names if a register names another organisation. A revision has it if that
 	// is its only change.
 	renaming string
+	// completes says that it is a neutral change of such a revision. A revision has it if all its changes do.
+	completes bool
 }
 
 // dayNumber is a day as YYYYMMDD.
@@ -240,12 +244,14 @@ func (c *conn) readTimeline(ctx context.Context, l logNumber, old *timeline, fro
 		if len(changed[id]) == 1 {
 			only.renaming = changed[id][0].renaming
 		}
+		only.completes = r.completes && len(changed[id]) > 0 && !slices.ContainsFunc(changed[id], func(c changeLabel) bool { return c.effect != changes.Neutral })
 		if r.what == "" && len(changed[id]) > 0 {
 			r.what = Changed
 		}
 		handle := unique.Make(r)
 		t.revisions = append(t.revisions, labelled(e, handle, only))
 		for _, change := range changed[id] {
+			change.completes = r.completes && change.effect == changes.Neutral
 			change.copied = change.copied || r.byReading && r.what != New
 			t.changes = append(t.changes, labelled(e, handle, change))
 		}
@@ -269,7 +275,11 @@ const revisionLabels = `SELECT r.id, r.known_on, r.known_at, r.kind, r.operation
 	ifnull((SELECT organisation FROM record_revision WHERE id = r.previous_id AND organisation IS NOT r.organisation), ''),
 	ifnull(a.facets, ''), ifnull(a.starts_on, ''),
 	iif(r.kind = 'notice' AND instr(a.facets, '|notice=DECISION|') AND (SELECT json ->> 'nickname' GLOB '` + changes.HeldPrefix + `*'
-		OR json ->> 'nickname' GLOB '` + changes.ReadPrefix + `*' FROM body WHERE id = r.id AND octet_length(json) < 8192), r.effective_on, '')
+		OR json ->> 'nickname' GLOB '` + changes.ReadPrefix + `*' FROM body WHERE id = r.id AND octet_length(json) < 8192), r.effective_on, ''),
+	EXISTS (SELECT 1 FROM record_revision own CROSS JOIN record_revision was ON was.id = own.previous_id
+		WHERE own.provenance = 'CITY_OWN' AND own.operation = 'AMEND' AND was.provenance = 'IMPORTED_BY_CITY' AND own.known_on = r.known_on
+		AND own.id = iif(instr(a.facets, '|notice=CHANGE|'), (SELECT max(x.id) FROM link l CROSS JOIN record_revision x ON x.subject = l.target
+			WHERE l.id = r.id AND l.field = 'about' AND x.id < r.id), r.id))
 	FROM record_revision r
 	LEFT JOIN answer a ON a.kind = r.kind AND a.id = iif(r.operation = 'WITHDRAW', r.previous_id, r.id) AND a.since = a.id
 	WHERE r.id BETWEEN ?1 AND ?2 ORDER BY r.id`
@@ -278,7 +288,7 @@ func scanRevisionLabel(scan scanner) (id int64, e event, r revisionLabel) {
 	var at int64
 	var operation declaration.Operation
 	var day, facets, startsOn, upkeepOn string
-	scan(&id, &day, &at, &r.kind, &operation, &r.own, &r.byReading, &r.organisation, &r.former, &facets, &startsOn, &upkeepOn)
+	scan(&id, &day, &at, &r.kind, &operation, &r.own, &r.byReading, &r.organisation, &r.former, &facets, &startsOn, &upkeepOn, &r.completes)
 	for facet, value := range pairs(facets) {
 		switch facet {
 		case "status":

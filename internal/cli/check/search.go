@@ -174,6 +174,10 @@ func (s *searcher) run(ctx context.Context, a *app.App, v *index.View, q index.Q
 			h.Name = "(copied) " + h.Name
 		}
 		identifies := strings.ReplaceAll(strings.ToLower(strings.Join(h.Facets["identifiable"], "")), "_", " ")
+		clues := declaration.CluesIn(declaration.Provenance(cmp.Or(h.Facets["provenance"]...)))
+		if identifies == "not said" && clues.Said() != declaration.NotSaid {
+			identifies = "not coded"
+		}
 		rows = append(rows, []string{h.Record, identifies, term.Clip(term.Line(h.Name), 80)})
 	}
 	if len(hits) > 0 {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 )
@@ -15,6 +16,8 @@ import (
 // tableAccount says how a table was read, and what became of each of its rows, columns and cells.
 type tableAccount struct {
 	Unsure        []unsure             `json:"unsure"`
+	Assumed       []assumed            `json:"assumed"`
+	Undecided     []importer.Undecided `json:"undecided"`
 	Read          tableRead            `json:"read"`
 	Rows          int                  `json:"rows"`
 	Used          int                  `json:"rows_used"`
@@ -54,6 +57,7 @@ type tableSheet struct {
 func newTableAccount(in *importer.Input) tableAccount {
 	acc := tableAccount{Columns: []importer.ColumnUse{}, Left: []importer.Left{}, NotRows: []importer.Left{}, NotUnderstood: []importer.Cell{}}
 	acc.Unsure = unsureOf(in.Mapping)
+	acc.Assumed, acc.Undecided = []assumed{}, []importer.Undecided{}
 	acc.Read = tableRead{Format: in.Format, Rows: in.Mapping.Rows, Coordinates: in.Mapping.Coordinates}
 	t := in.Table
 	if t == nil {
@@ -64,6 +68,8 @@ func newTableAccount(in *importer.Input) tableAccount {
 		acc.Read.Sheets = append(acc.Read.Sheets, tableSheet{s.Name, s.Rows, s.Hidden, s.Used})
 	}
 	acc.Columns = in.Columns()
+	acc.assume(assumption.About(in))
+	acc.Undecided = append(acc.Undecided, slices.Concat(in.UndecidedColumns(), in.UndecidedValues())...)
 	acc.Offers = slices.DeleteFunc(in.Offers(), func(o importer.Offer) bool { return slices.Contains(in.Mapping.Systems, o.Name) })
 	return acc
 }
@@ -200,7 +206,9 @@ func printValues(a *app.App, c mapping.Column) {
 
 // print lists the lines that are in no draft, and the cells that were not understood.
 func (acc *tableAccount) print(a *app.App, isTrial bool) {
-	if acc.Places > 0 {
+	if acc.Places > 0 && acc.Devices == 0 {
+		a.Say("%s, without a number of devices", term.Count(acc.Places, "place", "places"))
+	} else if acc.Places > 0 {
 		a.Say("%s with %s", term.Count(acc.Places, "place", "places"), term.Count(acc.Devices, "device", "devices"))
 	}
 	if acc.Unmapped > 0 {

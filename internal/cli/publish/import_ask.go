@@ -1,18 +1,18 @@
 package publish
 
 import (
-	"bufio"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
-	"io"
 	"strconv"
-	"strings"
 	"sync"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office"
@@ -23,7 +23,6 @@ import (
 // ask puts the table's questions to the person at the terminal, and saves the answers in the
 // mapping. It ends at the first question that gets no fitting answer.
 func (im *importing) ask(a *app.App) error {
-	lines := bufio.NewReader(io.LimitReader(a.In, 1<<16))
 	for a.Terminal && !im.asJSON && !im.update.yes && len(im.In.Questions) > 0 {
 		q, m := im.In.Questions[0], im.In.Mapping
 		a.Note("%s", a.Fit("The file does not settle this: "+term.Line(q.String())+"."))
@@ -31,8 +30,8 @@ func (im *importing) ask(a *app.App) error {
 			a.Note("  %d  %s", i+1, term.Line(r.Value))
 		}
 		fmt.Fprint(a.Err, "Type your answer or its number, or press Enter to answer in a file: ")
-		line, _ := lines.ReadString('\n') // The end of the input is no answer.
-		answer := answerTo(q, strings.TrimSpace(line))
+		line, _ := askLine(a, "") // The end of the input is no answer.
+		answer := answerTo(q, line)
 		if answer == "" {
 			break
 		}
@@ -42,11 +41,55 @@ func (im *importing) ask(a *app.App) error {
 		}
 		im.isAnswered = true
 	}
-	im.showDoubts(a, lines)
+	if !im.isAttended(a) && !im.asJSON && !im.update.isOn && im.In.Check() == nil {
+		printAssumed(a, assumption.About(im.In))
+	}
+	im.showDoubts(a)
+	if im.isAttended(a) && len(im.In.Questions) == 0 {
+		im.askName(a)
+		im.askUnsettled(a)
+	}
+	if im.isAttended(a) && !im.update.isOn && im.In.Check() == nil { // An update first looks for new rows.
+		im.askRows(a)
+		im.askOffers(a)
+		im.askSystems(a)
+	}
+	return im.saveAnswers(a)
+}
+
+// askName asks for the one column without which a table in an unknown language gives no draft.
+func (im *importing) askName(a *app.App) {
+	if !errors.Is(im.In.Check(), importer.ErrNoKnownColumn) {
+		return
+	}
+	m, columns := im.In.Mapping, im.In.Table.Columns
+	a.Note("Which column has the name of each row?")
+	for i, c := range columns {
+		a.Note("%3d  %s: %s", i+1, quoted(c.Head, 40), term.Clip(term.Line(im.In.Example(i)), 40))
+	}
+	a.Note("%s", a.Fit(`If each column is one system, press Enter, write "turned: yes" into the mapping, and remove its columns.`))
+	n, _ := strconv.Atoi(prompt(a, "Type its number, or press Enter to give all columns their meanings in a file: "))
+	if n < 1 || n > len(columns) {
+		return
+	}
+	im.Edits[columns[n-1].Head] = mapping.Name
+	if m.Rows == mapping.Places {
+		im.Edits[columns[n-1].Head] = mapping.Label
+	}
+	tables.Give(m, im.Edits)
+	im.Guess(m)
+	im.isAnswered = true
+}
+
+// saveAnswers writes what was said at the terminal into the mapping.
+func (im *importing) saveAnswers(a *app.App) error {
 	if !im.isAnswered || im.update.dryRun {
 		return nil
 	}
 	file, isSaved, err := im.saveMapping()
+	if isSaved {
+		im.mapping = file // Later answers go there too.
+	}
 	if err == nil && !isSaved {
 		a.Note("warning: your answers are not saved, because %s is there already. Give it with --mapping, or remove it.", term.Line(file))
 	}

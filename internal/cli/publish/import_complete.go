@@ -42,11 +42,15 @@ func (im *importing) completeRows(ctx context.Context, a *app.App) error {
 			a.Say("%s", term.Hang("Filled in: ", term.Line(words.Typed(fmt.Sprintf("%s %s (%s)", t.Question, words.Join(", ", t.Values...), t.From))), a.Width()))
 		}
 	}
+	all := rows.Batch()
+	for _, p := range all.Mentions() {
+		a.Say("%s", term.Hang("Check: ", typed(all.Name(all.Drafts[p.Record].Body))+": "+typed(p.Text), a.Width()))
+	}
 	if u.dryRun {
 		a.Say("%s would be completed.", term.Count(len(rows), "row", "rows"))
 		return nil
 	}
-	drafts, err := rows.Batch().Numbered()
+	drafts, err := all.Numbered()
 	if err != nil {
 		return err
 	}

@@ -1,7 +1,6 @@
 package publish
 
 import (
-	"bufio"
 	"fmt"
 	"os"
 	"slices"
@@ -78,20 +77,21 @@ func printDoubts(a *app.App, texts []string) {
 }
 
 // showDoubts prints all that is unsure. A person at the terminal settles it, one line for each.
-func (im *importing) showDoubts(a *app.App, lines *bufio.Reader) {
+func (im *importing) showDoubts(a *app.App) {
 	for !im.asJSON && len(im.In.Mapping.Doubts) > 0 {
 		m := im.In.Mapping
 		var texts []string
-		for _, u := range unsureOf(m) {
+		shown := slices.DeleteFunc(unsureOf(m), func(u unsure) bool { return im.isAttended(a) && u.IsCovered() })
+		for _, u := range shown {
 			texts = append(texts, u.Text)
 		}
-		if printDoubts(a, texts); !a.Terminal || im.update.yes || im.isTrial || len(im.In.Questions) > 0 {
+		if printDoubts(a, texts); texts == nil || !a.Terminal || im.update.yes || im.isTrial || len(im.In.Questions) > 0 {
 			return
 		}
 		a.Note("%s", a.Fit(`Type a number and "sure" if it is right, "text" to publish it under its own head, "unused" to leave it out, `+
 			`or another meaning, such as "1 site.units".`))
 		fmt.Fprint(a.Err, "Press Enter to go on as shown: ")
-		line, _ := lines.ReadString('\n') // The end of the input is no answer.
+		line, _ := askLine(a, "") // The end of the input is no answer.
 		number, meaning, _ := strings.Cut(strings.TrimSpace(line), " ")
 		n, _ := strconv.Atoi(number)
 		fields := slices.DeleteFunc(im.Fields(), func(f mapping.Field) bool { return !f.Suits(m.Rows) })
@@ -102,9 +102,9 @@ func (im *importing) showDoubts(a *app.App, lines *bufio.Reader) {
 			a.Note("%s", a.Fit(fmt.Sprintf("That is no number from the list with a meaning. The meanings are: %s", strings.Trim(fmt.Sprint(fields), "[]"))))
 			continue
 		case f == "sure":
-			tables.Vouch(m, m.Doubts[n-1])
+			tables.Vouch(m, shown[n-1].Doubt)
 		default:
-			im.Edits[m.Doubts[n-1].Column] = f
+			im.Edits[shown[n-1].Column] = f
 			tables.Give(m, im.Edits)
 		}
 		im.Guess(m)

@@ -1,6 +1,7 @@
 package publish
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/sha256"
@@ -15,6 +16,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/drafting/update"
@@ -115,7 +117,7 @@ func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Work
 	if !u.dryRun {
 		u.collectUpdates(ctx, a, im.file)
 	}
-	result, err := u.compare(ctx, a, im)
+	result, err := u.askAndCompare(ctx, a, im)
 	if err != nil {
 		return err
 	}
@@ -136,6 +138,9 @@ func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Work
 		return im.completeRows(ctx, a)
 	}
 	if !im.asJSON {
+		if result.HasNewRows() {
+			printAssumed(a, assumption.About(im.In))
+		}
 		shown.print(a, im, result)
 		return publish()
 	}
@@ -144,6 +149,26 @@ func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Work
 	err = publish()
 	a.Out = out
 	return errors.Join(err, term.PrintJSON(out, shown))
+}
+
+// askAndCompare is compare after the officer's answers. Only new rows need those about the rows.
+func (u *updating) askAndCompare(ctx context.Context, a *app.App, im *importing) (*update.Result, error) {
+	result, err := u.compare(ctx, a, im)
+	if err != nil || !im.isAttended(a) {
+		return result, err
+	}
+	before := im.In.Mapping.Format(nil)
+	if result.HasNewRows() {
+		im.askRows(a)
+	}
+	im.askOffers(a)
+	if bytes.Equal(before, im.In.Mapping.Format(nil)) {
+		return result, nil
+	}
+	if err := im.saveAnswers(a); err != nil {
+		return nil, err
+	}
+	return u.compare(ctx, a, im)
 }
 
 // compare reads the city's records, and holds the file against them.
@@ -234,6 +259,7 @@ func (u *updating) publish(ctx context.Context, a *app.App, im *importing, resul
 	if err != nil {
 		return err
 	}
+	shown.assume(im.noteAssumed(a, out.New))
 	refused, err := result.SetApart(out)
 	if err != nil {
 		return err

@@ -40,6 +40,10 @@ Correct it there, and give it with --mapping. Where two readings fit, it asks;
 without a terminal it stops and names both. What it has only guessed comes
 first, as the page will say it. It lists all that it does not use.
 
+In a terminal it asks whose the rows are, whether they may be public, whether
+the city has them, and which unknown columns to publish. Otherwise it begins
+with what it has assumed.
+
 With --update it writes no drafts. It compares the file with the records that
 came from it, shows the new, changed and missing rows, asks one reason, and
 publishes the difference. A missing row is withdrawn only if you say so for that
@@ -187,6 +191,7 @@ func (im *importing) open(ctx context.Context, a *app.App, ws shorthand.Workspac
 	im.useSavedMapping(a)
 	im.Sheet = tables.New(workspace.Folder(filepath.Dir(im.update.workspaceFile())), ws, a.Now(), filepath.Base(im.file), format, data)
 	im.IsTrial = im.isTrial
+	im.Options.IsAsked = im.isAttended(a)
 	if err := im.options(); err != nil {
 		return err
 	}
@@ -266,21 +271,26 @@ func importAll(a *app.App, im *importing) (*imported, error) {
 	return done, err
 }
 
-// summarise counts the drafts of a whole file, and warns of rows that may be private.
+// summarise notes what is assumed of the drafts of a whole file, counts them, and warns of rows that may be private.
 func (im *importing) summarise(a *app.App, found *update.Result, drafts []*draft.Draft) *imported {
 	for _, r := range found.Doubtful {
 		a.Note("warning: %s may be one of your private rows. If it is, take it out of the drafts before you publish.", nameOfRow(r))
 	}
+	open := im.noteAssumed(a, drafts)
+	if !im.asJSON {
+		printAssumed(a, open)
+	}
 	done := newImported(im.In)
+	done.assume(open)
 	done.add(drafts, found.Report, im.Options.City, a.Now())
 	done.Private, done.private = differences(found.Private), found.Private
 	return done
 }
 
-// keep saves an outcome in the workspace, with the choices of --mapping or of a trial elsewhere. The
+// keep saves an outcome in the workspace, with the choices of the terminal, of --mapping or of a trial elsewhere. The
 // next import, here or at the desk, may not be given that file.
 func (im *importing) keep(out *update.Outcome) error {
-	if (im.isMappingNamed || im.isMappingAway) && (im.update.isOn || im.update.workspaceFile() != "") {
+	if (im.isMappingNamed || im.isMappingAway || im.isAnswered) && (im.update.isOn || im.update.workspaceFile() != "") {
 		return im.Remember(out)
 	}
 	return im.Save(out)
@@ -345,6 +355,7 @@ func importByCity(ctx context.Context, a *app.App, im *importing) (*imported, er
 		if err != nil {
 			return nil, app.Usage(err, formatsHint)
 		}
+		done.assume(im.noteAssumed(a, drafts))
 		done.add(drafts, rep, im.Options.City, a.Now())
 		if len(drafts) > 0 {
 			path := filepath.Join(dir, folderName(org.Name, folders), "drafts.jsonl")

@@ -28,6 +28,7 @@ func printFindings(a *app.App, plan *office.Plan, hasShownChanges bool) {
 		if s := part.Skipped; s != nil {
 			printSkipped(a, part.File, s)
 		}
+		printAssumed(a, part.Assumed)
 		printDoubts(a, doubtsOf(part))
 		for _, c := range part.Changes {
 			if !hasShownChanges && !slices.ContainsFunc(part.Problems, func(r office.Result) bool { return r.Rule == office.SecretRule }) {

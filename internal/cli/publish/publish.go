@@ -148,6 +148,9 @@ func (p *Publisher) Publish(ctx context.Context, a *app.App, sources ...*office.
 	if len(sources) > 0 && !p.copying {
 		p.noteLost(ctx, a, filepath.Dir(sources[0].Name))
 	}
+	if a.Terminal && !p.yes {
+		o.Ask = askerAt(a)
+	}
 	plan, err := o.Prepare(ctx, sources...)
 	printFindings(a, plan, p.hasShownChanges)
 	if err != nil {

@@ -1,0 +1,317 @@
+package publish
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// This file asks the person at the terminal about a table's rows, columns and technologies. Enter
+// leaves a question open, and publishing then asks it again.
+
+// isAttended reports whether there is such a person.
+func (im *importing) isAttended(a *app.App) bool {
+	return a.Terminal && !im.asJSON && !im.update.yes && !im.update.dryRun && !im.isTrial && !im.byCity
+}
+
+func typed(p words.Phrase) string { return term.Line(words.Typed(p.String())) }
+
+// prompt returns a line in small letters. The end of the input is no answer.
+func prompt(a *app.App, text string) string {
+	line, _ := askLine(a, text)
+	return strings.ToLower(line)
+}
+
+func yesOrNo(line string) (yes, isAnswer bool) {
+	yes = line == "y" || line == "yes"
+	return yes, yes || line == "n" || line == "no"
+}
+
+// askRows asks the open questions about the rows.
+func (im *importing) askRows(a *app.App) {
+	if slices.Contains(im.In.OpenRowQuestions(), mapping.Have) {
+		im.askStatuses(a)
+	}
+	for _, q := range im.In.OpenRowQuestions() {
+		im.askRow(a, q)
+	}
+}
+
+// askUnsettled asks about new values, and again where a column is gone.
+func (im *importing) askUnsettled(a *app.App) {
+	for _, q := range im.Unsettled() {
+		if answer := im.In.Mapping.RowAnswers[q]; im.In.Lacks(answer) {
+			a.Note("\nThe file no longer has the column %s.", quoted(answer.Column, 60))
+			im.askRow(a, q)
+		} else {
+			im.askValues(a, q, answer)
+		}
+	}
+}
+
+func (im *importing) askStatuses(a *app.App) {
+	const most = 12 // More are rather sentences than statuses.
+	terms := mapping.Status.Terms()
+	for _, c := range im.In.Mapping.Columns {
+		if c.To != mapping.Status || len(c.UnknownValues()) > most {
+			continue
+		}
+		for _, value := range c.UnknownValues() {
+			a.Note("\nWhich status is %s?", quoted(value, 100))
+			line := "?"
+			for line != "" && !slices.Contains(terms, line) {
+				line = prompt(a, "Type "+strings.Join(terms, ", ")+", or press Enter for none: ")
+			}
+			c.Values[value] = line
+			im.isAnswered = im.isAnswered || line != ""
+		}
+	}
+}
+
+func (im *importing) askRow(a *app.App, q mapping.RowQuestion) {
+	l, columns := words.English(), mapping.Deciders(im.In.Table)
+	list := func(n int) {
+		for i, c := range columns[:min(len(columns), n)] {
+			a.Note("%s", term.Hang(fmt.Sprintf("%3d  ", i+1), quoted(c.Head, 60)+": "+typed(c.Say(l)), a.Width()))
+		}
+	}
+	const few = 8
+	a.Note("\n%s\n  y  Yes\n  n  %s\nOr it depends on a column:", typed(l.Say("rows."+string(q))), typed(l.Say("rows."+string(q)+".no")))
+	list(few)
+	if len(columns) > few {
+		a.Note(`Type "more" to see all %d columns.`, len(columns))
+	}
+	for {
+		line := prompt(a, "Type y, n or a column's number, or press Enter to decide later: ")
+		yes, isAnswer := yesOrNo(line)
+		n, _ := strconv.Atoi(line) // What is no number is asked again.
+		switch {
+		case line == "":
+			return
+		case line == "more":
+			list(len(columns))
+		case isAnswer:
+			im.In.Mapping.AnswerRows(q, mapping.RowAnswer{All: yes})
+			im.isAnswered = true
+			return
+		case n >= 1 && n <= len(columns):
+			im.askColumn(a, q, columns[n-1].Head)
+			return
+		}
+	}
+}
+
+// askColumn asks how an answer depends on a column.
+func (im *importing) askColumn(a *app.App, q mapping.RowQuestion, head string) {
+	m, answer := im.In.Mapping, mapping.RowAnswer{Column: head, Values: map[string]bool{}}
+	isRicher := false
+	if slices.Contains(im.Fields(), q.Richer()) {
+		isRicher, _ = yesOrNo(prompt(a, typed(words.English().Say("rows."+string(q)+".richer"))+" Is that so? [y/N] "))
+	}
+	if isRicher && q == mapping.Devices {
+		m.AnswerRows(q, answer)
+	} else if !im.askValues(a, q, answer) {
+		return
+	}
+	if isRicher {
+		im.Enrich(m, q)
+		im.Guess(m)
+		im.isAnswered = true
+	}
+}
+
+// askValues asks about the values that an answer does not cover, and reports whether it was told.
+func (im *importing) askValues(a *app.App, q mapping.RowQuestion, answer mapping.RowAnswer) bool {
+	l, values := words.English(), answer.NewValues(im.In.Table)
+	a.Note("\n%s", a.Fit(typed(l.Say("rows."+string(q)+".tick", "column", l.Quote(words.Own(answer.Column, ""))))))
+	for i, c := range values {
+		a.Note("%3d  %s", i+1, typed(c.Say(l)))
+	}
+	ticked := askTicks(a, slices.Repeat([]bool{true}, len(values)), func(string) {})
+	if ticked == nil {
+		return false
+	}
+	for i, c := range values {
+		answer.Values[c.Value] = ticked[i]
+	}
+	im.In.Mapping.AnswerRows(q, answer)
+	im.isAnswered = true
+	if said := im.SayOutgoing(l); said != nil {
+		a.Note("%s", a.Fit(typed(said)))
+	}
+	return true
+}
+
+// askTicks returns which items of a list were chosen, or nil after Enter. all is what "all" chooses,
+// and other gets each line that chooses nothing.
+func askTicks(a *app.App, all []bool, other func(line string)) []bool {
+	for {
+		line := prompt(a, `Type numbers such as "1 3-5", "all" or "none", or press Enter to decide later: `)
+		if line == "" {
+			return nil
+		}
+		if ticked := parseTicks(line, all); ticked != nil {
+			return ticked
+		}
+		other(line)
+	}
+}
+
+func parseTicks(line string, all []bool) []bool {
+	ticked := make([]bool, len(all))
+	if line == "none" {
+		return ticked
+	}
+	if rest, isAll := strings.CutPrefix(line, "all"); isAll {
+		copy(ticked, all)
+		line = rest
+	}
+	for part := range strings.FieldsSeq(strings.ReplaceAll(line, ",", " ")) {
+		from, to, _ := strings.Cut(part, "-")
+		first, _ := strconv.Atoi(from) // What is no number gives 0, which is refused.
+		last, _ := strconv.Atoi(cmp.Or(to, from))
+		if first < 1 || last < first || last > len(all) {
+			return nil
+		}
+		for i := first; i <= last; i++ {
+			ticked[i-1] = true
+		}
+	}
+	return ticked
+}
+
+// askOffers asks which of the undecided columns are published in their own words.
+func (im *importing) askOffers(a *app.App) {
+	l, offers := words.English(), im.Offers()
+	if offers == nil {
+		return
+	}
+	a.Note("\n%s", a.Fit(typed(l.Say("rows.offers"))+" "+typed(l.Say("rows.offers.hint"))))
+	var all []bool
+	for i, o := range offers {
+		text := quoted(o.Column, 60) + ": " + term.Line(strings.Join(o.Values, " | "))
+		if o.IsDelicate {
+			text += ` (not in "all")`
+		}
+		all = append(all, !o.IsDelicate)
+		a.Note("%s", term.Hang(fmt.Sprintf("%3d  ", i+1), text, a.Width()))
+	}
+	a.Note("%s", a.Fit(`If one of them decides which rows go out, first type "ours", "public" or "have".`))
+	ticked := askTicks(a, all, func(line string) {
+		if q := mapping.RowQuestion(line); slices.Contains(mapping.RowQuestions(im.In.Mapping.Rows), q) {
+			im.askRow(a, q)
+			a.Note("\n%s", typed(l.Say("rows.offers")))
+		}
+	})
+	for i, isPublic := range ticked {
+		if c := im.In.Mapping.Column(offers[i].Column); c == nil || c.Undecided {
+			im.In.Mapping.Decide(offers[i].Column, isPublic)
+		}
+	}
+	if ticked != nil {
+		im.Guess(im.In.Mapping)
+		im.isAnswered = true
+	}
+}
+
+// askAssumed puts one question. isAnswer is false after Enter.
+func askAssumed(a *app.App, q assumption.Assumption) (yes, isAnswer bool) {
+	if q.Question == assumption.Uses {
+		a.Note("\n%s", term.Hang("The table says: ", term.Line(q.Quote), a.Width()))
+	}
+	for {
+		line := prompt(a, a.Fit(typed(q.Ask(words.English())))+" [y/n] ")
+		if yes, isAnswer = yesOrNo(line); isAnswer || line == "" {
+			return yes, isAnswer
+		}
+	}
+}
+
+// askSystems asks about the data uses that name a technology. One that uses it is a system too,
+// because only a system can have its code.
+func (im *importing) askSystems(a *app.App) {
+	m := im.In.Mapping
+	for _, o := range im.In.Offers() {
+		q := assumption.Assumption{Question: assumption.Uses, Row: o.Name, Technology: o.Technology, Quote: o.Sentence}
+		if _, isAnswered := m.Uses[q.Use()]; isAnswered || slices.Contains(m.Systems, o.Name) {
+			continue
+		}
+		yes, isAnswer := askAssumed(a, q)
+		if !isAnswer {
+			continue
+		}
+		m.AnswerUse(q.Use(), yes)
+		im.isAnswered = true
+		if yes {
+			m.Systems = append(m.Systems, o.Name)
+		}
+	}
+}
+
+// askerAt returns an office.Office.Ask for the terminal.
+func askerAt(a *app.App) func(*office.Source, assumption.Assumption) (bool, error) {
+	var last *office.Source
+	return func(s *office.Source, q assumption.Assumption) (bool, error) {
+		if s != last {
+			a.Note("%s comes from a table with open questions.", term.Line(s.File))
+		}
+		last = s
+		yes, _ := askAssumed(a, q)
+		return yes, nil
+	}
+}
+
+// noteAssumed asks about the technologies that new drafts name, and notes on the drafts all that is
+// still open. It returns the open questions about technologies.
+func (im *importing) noteAssumed(a *app.App, drafts []*draft.Draft) []assumption.Assumption {
+	m := im.In.Mapping
+	isAnswered := func(q assumption.Assumption) bool {
+		_, is := m.Uses[q.Use()]
+		return is
+	}
+	if im.isAttended(a) {
+		for _, q := range slices.DeleteFunc(assumption.UsesIn(drafts), isAnswered) {
+			if yes, isAnswer := askAssumed(a, q); isAnswer {
+				m.AnswerUse(q.Use(), yes)
+				im.isAnswered = true
+			}
+		}
+	}
+	return slices.DeleteFunc(assumption.Note(im.In, drafts), isAnswered)
+}
+
+// assumed is an assumption in the JSON of import.
+type assumed struct {
+	assumption.Assumption
+	Text string `json:"text"`
+}
+
+func (acc *tableAccount) assume(all []assumption.Assumption) {
+	for _, q := range all {
+		acc.Assumed = append(acc.Assumed, assumed{q, words.Typed(q.Say(words.English()).String())})
+	}
+}
+
+func printAssumed(a *app.App, all []assumption.Assumption) {
+	if len(all) == 0 {
+		return
+	}
+	a.Say("Assumed, until you answer in a terminal, at the desk or in the mapping:")
+	for _, q := range all[:min(len(all), term.MaxItems)] {
+		a.Say("%s", term.Hang(fmt.Sprintf("  %-9s", q.Question), typed(q.Say(words.English())), a.Width()))
+	}
+	if more := len(all) - term.MaxItems; more > 0 {
+		a.Say("  … and %d more", more)
+	}
+	a.Say("")
+}

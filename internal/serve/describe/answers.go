@@ -78,6 +78,9 @@ func Summarise(ctx context.Context, rd *Reader, r *index.Record) (*Summary, erro
 	}
 	plain := func(facet string) Answer {
 		code := cmp.Or(cmp.Or(facets[facet]...), index.NotSaid)
+		if code == index.NotSaid {
+			return s.unanswered(rd.Language)
+		}
 		return Answer{Link: words.Link{Text: FacetValue(rd, facet, code)}, Code: code}
 	}
 	s.HasData, s.Identifies, s.Kept, s.Access = true, plain("identifiable"), plain("kept"), plain("access")
@@ -342,7 +345,7 @@ func accessTerms(l *words.Language, who words.Phrase, g *declarationv1.Governmen
 
 // assessmentAnswer answers from the assessment that has come furthest, or else from the deployment's exemption.
 func assessmentAnswer(rd *Reader, r *Summary, assessments []*index.Record) Answer {
-	a := Answer{Link: words.Link{Text: rd.Say("pages.not_said")}, Code: index.NotSaid}
+	a := r.unanswered(rd.Language)
 	if r.Body.GetDataUse() != nil && !r.alone {
 		a.Link = words.Link{Text: rd.Say("pages.assessed.elsewhere"), Href: "#related"}
 	}
@@ -361,6 +364,11 @@ func assessmentAnswer(rd *Reader, r *Summary, assessments []*index.Record) Answe
 		} else if e.ReviewOn != nil {
 			a.AddDetail(rd.Say("pages.assessed.review", "date", rd.Date(e.GetReviewOn())))
 		}
+	}
+	if len(assessments) == 0 && r.Assessed.Code == index.Yes && r.hasCell("assessment") {
+		a = Answer{Link: words.Link{Text: rd.Say("quoted.assessed")}, Code: "DONE"}
+	} else if a.Code == index.NotSaid && r.Assessed.Code == index.No {
+		a = r.Assessed
 	}
 	if len(assessments) == 0 {
 		a.quote(rd.Language, r.take("assessment"))

@@ -45,6 +45,8 @@ type Change struct {
 	sources []*index.Record
 
 	Stored index.Change
+
+	isShared bool // its line is about several records
 }
 
 // weakensAfter reports whether c weakened something on a later day than r was logged. c may be nil.
@@ -117,7 +119,7 @@ func retentionDays(c index.Change) (before, after int, ok bool) {
 
 // Occasion is equal for the changes that a city made on one day for one reason, and that take effect together.
 func Occasion(rd *Reader, c index.Change) string {
-	return fmt.Sprint(c.Record.City, c.Record.KnownOn, c.Of, Quotation(rd.Language, c.Record.Body.GetReason()), c.Dated(rd.Language, nil, rd.Day))
+	return fmt.Sprint(c.Record.City, c.Record.KnownOn, c.Completes, c.Of, Quotation(rd.Language, c.Record.Body.GetReason()), c.Dated(rd.Language, nil, rd.Day))
 }
 
 // ChangeLines tells changes, newest first. Changes of one kind and one occasion become one line.
@@ -139,6 +141,7 @@ func ChangeLines(rd *Reader, all []index.Change) []*Change {
 				told.Edits = nil
 			}
 			if slices.ContainsFunc(line, func(other changes.Change) bool { return other.Record != line[0].Record }) {
+				told.isShared = true
 				told.Href = rd.Link("/changes", "city", c.Record.City, "field", c.Topic, "since", told.Day, "until", told.Day)
 			}
 			out = append(out, told)
@@ -151,8 +154,33 @@ func ChangeLines(rd *Reader, all []index.Change) []*Change {
 // NewestChanges returns the newest lines, and the number of all changes that match q.
 func NewestChanges(ctx context.Context, rd *Reader, q index.ChangeQuery, most int) ([]*Change, int, error) {
 	q.Limit, q.Fold = listing.PageRows, true // Unfolded, a renaming would count only the records of one page.
+	q.FoldCompletions = true
 	all, total, err := rd.View.Changes(ctx, q)
-	return first(FoldedLines(rd, all), most), total, err
+	if err != nil {
+		return nil, 0, err
+	}
+	lines := first(FoldedLines(rd, all), most)
+	return lines, total, CountBeyond(ctx, rd, lines, q, all, total)
+}
+
+// CountBeyond corrects the lines that were made of one page of a longer list. At either end of the
+// page, the same change may go on in records that are not on it.
+func CountBeyond(ctx context.Context, rd *Reader, lines []*Change, q index.ChangeQuery, page []index.Change, total int) error {
+	if len(page) == total || q.Subject != "" {
+		return nil
+	}
+	for _, c := range lines {
+		if at := Occasion(rd, c.Stored); !c.isShared || at != Occasion(rd, page[0]) && at != Occasion(rd, page[len(page)-1]) {
+			continue
+		}
+		n, err := rd.View.SameChanges(ctx, c.Stored)
+		if err != nil {
+			return err
+		}
+		sentence := c.Stored.Sentence(rd.Language, rd.CityName(c.Stored.Record.City))
+		c.Text = c.Stored.Dated(rd.Language, rd.Say("change.line.records", "sentence", sentence, "n", n-1), rd.Day)
+	}
+	return nil
 }
 
 // mainChange returns a record's newest change that is not neutral, else its newest change, else nil.
@@ -193,6 +221,9 @@ func weakenings(ctx context.Context, rd *Reader, key string) (newest []*Change, 
 
 // AddSources gives a change the revisions after and before it, and its drawing.
 func AddSources(ctx context.Context, rd *Reader, c *Change) error {
+	if c.Stored.Completes { // It stands for many revisions.
+		return nil
+	}
 	r := c.Stored.Record
 	c.Periods = drawPeriods(rd.Language, c.Stored)
 	c.sources = []*index.Record{r}
@@ -217,7 +248,11 @@ func FoldedLines(rd *Reader, all []index.Change) []*Change {
 
 // LeadToAlike makes a folded change lead to the list of all that it stands for.
 func LeadToAlike(rd *Reader, c *Change) *Change {
-	if r := c.Stored.Record; c.Stored.Alike > 0 {
+	if r := c.Stored.Record; c.Stored.Completes {
+		c.Text = rd.Say("complete.line", "city", rd.CityName(r.City), "n", c.Stored.Alike+1)
+		c.Href = rd.Link("/changes", "city", r.City, "since", c.Day, "until", c.Day)
+		c.Brief, c.Edits = c.Text, nil
+	} else if c.Stored.Alike > 0 {
 		c.Href = rd.Link("/changes", "city", r.City, "organisation", r.Organisation, "field", c.Stored.Topic, "since", c.Day, "until", c.Day)
 	}
 	return c

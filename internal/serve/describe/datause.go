@@ -41,14 +41,12 @@ func useQuestions(l *words.Language, s *Summary) []question {
 	access.Details, access.Quotes = append(access.Details, recipients...), append(access.Quotes, s.take("transfers")...)
 	if access.Code == index.NotSaid && recipients != nil {
 		access.InWords = true
-	} else if access.Code == index.NotSaid && !access.said && s.hasCell("text") {
-		access.Text = l.Say("quoted.below")
 	}
 	coded := whatIsHeld(l, s)
-	held := answerOf(l, coded, s.take("personal_data", "recorded_items", "special_categories", "subjects", "summary"))
+	held := s.answerOf(l, coded, s.take("personal_data", "recorded_items", "special_categories", "subjects", "summary"))
 	return []question{
 		{held, l.Say("quoted.held"), "M-6-9H3l4 4V9H-6zM-3-1H4M-3 4H4"},
-		{answerOf(l, purposes, s.take("purpose", "purpose_term")), l.Say("quoted.why"), purposeSymbol},
+		{s.answerOf(l, purposes, s.take("purpose", "purpose_term")), l.Say("quoted.why"), purposeSymbol},
 		{s.Kept, l.Say("pages.facet.kept"), keptSymbol},
 		{access, l.Say("quoted.who"), accessSymbol},
 	}
@@ -59,7 +57,7 @@ func isProcessor(p *declarationv1.Party) bool {
 }
 
 // answerOf returns an answer of whole lines and cells. It leaves out a line that a cell repeats.
-func answerOf(l *words.Language, lines []words.Phrase, cells []quote) Answer {
+func (s *Summary) answerOf(l *words.Language, lines []words.Phrase, cells []quote) Answer {
 	a := Answer{Quotes: cells, InWords: true}
 	for _, line := range lines {
 		if line.String() != "" && !repeats(cells, line) {
@@ -67,7 +65,7 @@ func answerOf(l *words.Language, lines []words.Phrase, cells []quote) Answer {
 		}
 	}
 	if a.Details == nil && len(cells) == 0 {
-		return Answer{Link: words.Link{Text: l.Say("pages.not_said")}, Code: index.NotSaid}
+		return s.unanswered(l)
 	}
 	return a
 }

@@ -89,6 +89,14 @@ func (s *Summary) take(meanings ...string) (out []quote) {
 	return out
 }
 
+// fallBack lets the cells with a meaning answer in a list, if no code does. It leaves them for the
+// record's own page. A copy's cells have a page of their own.
+func (s *Summary) fallBack(l *words.Language, a *Answer, meaning string) {
+	if a.Code == index.NotSaid && s.Body.GetSource() == nil {
+		a.quote(l, slices.DeleteFunc(slices.Clone(s.Unplaced), func(q quote) bool { return q.cell.Meaning != meaning }))
+	}
+}
+
 func (s *Summary) hasCell(meaning string) bool {
 	return slices.ContainsFunc(s.Unplaced, func(q quote) bool { return q.cell.Meaning == meaning })
 }
@@ -125,6 +133,8 @@ func quoteAnswers(l *words.Language, s *Summary) {
 		s.Kept.AddDetail(s.Kept.Text)
 		s.Kept.Text, s.Kept.InWords = s.Kept.Quotes[0].brief(l), true
 	}
+	s.fallBack(l, &s.Status, "status")
+	s.fallBack(l, &s.Assessed, "assessment")
 	s.Identifies.quote(l, s.take("identifiability"))
 	if s.Body.GetDataUse() == nil {
 		s.Identifies.quote(l, s.take("personal_data"))

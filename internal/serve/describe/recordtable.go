@@ -212,7 +212,7 @@ func RecordItem(rd *Reader, s *Summary, receipt string) listing.Item {
 		ID: s.Leaf.String(), Link: title, Updated: s.KnownAt, Summary: words.Join(" · ", about...),
 		Cells: []any{
 			s.Key(), s.City, string(s.Subject.Kind), s.Link.Text.String(), s.What.Text.String(), description.String(),
-			s.Identifies.Code, s.Kept.Code, s.Kept.Text.String(), s.Access.Code,
+			s.Identifies.Code, s.Kept.Code, keptCell(rd.Language, s), s.Access.Code,
 			s.Revision, LoggedOn(s.Record), string(s.Provenance), s.Member.InDoubt, receipt, s.LastToApply.EffectiveOn,
 			o.Name, statusCell(s), strings.ToLower(strings.ReplaceAll(s.Assessed.Code, "_", " ")), o.ID, o.Kind, o.Region, s.KnownOn,
 			s.Body.GetSource().GetRegister(), wordsCell(s),

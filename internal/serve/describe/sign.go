@@ -91,7 +91,7 @@ func addToSign(rd *Reader, p *Sign, s *Summary) {
 		}
 		q := question{Ask: rd.Say(ask), Symbol: symbol}
 		if q.Text = words.Join(" · ", words.Few(rd.Language, values, 1)...); q.Text == nil {
-			q.Text, q.Code = rd.Say("pages.not_said"), index.NotSaid
+			q.Answer = s.unanswered(rd.Language)
 		}
 		q.AddDetail(words.Join(" · ", more...))
 		return q

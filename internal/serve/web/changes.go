@@ -34,6 +34,7 @@ func (v *visit) changes(ctx context.Context) (*page, error) {
 	// A line about several records leads to one field on one day, so that list spells them out.
 	spelled := q.Since != "" && q.Since == q.Until
 	q.Fold = v.foldsRenamings() && (!spelled || q.Field == "")
+	q.FoldCompletions = v.foldsRenamings() && !spelled
 	q.Beside = v.format == ".atom"
 	counts, err := v.View.ChangeFacets(ctx, q)
 	if err != nil {
@@ -45,6 +46,9 @@ func (v *visit) changes(ctx context.Context) (*page, error) {
 	}
 	p := &page{Template: "changes", List: l}
 	p.Title, p.Lede = changesHeading(v.Reader, q, counts)
+	if l.Total == 1 && len(all) == 1 && all[0].Completes {
+		p.Title = describe.FoldedLines(v.Reader, all)[0].Text
+	}
 	var data changesPage
 	if index.CountOf(counts["copied"], index.Yes) > 0 {
 		data.Note = v.Say("news.days")
@@ -72,6 +76,9 @@ func (v *visit) changes(ctx context.Context) (*page, error) {
 		for _, c := range all {
 			lines = append(lines, describe.LeadToAlike(v.Reader, describe.NewChange(v.Reader, c)))
 		}
+	}
+	if err := describe.CountBeyond(ctx, v.Reader, lines, q, all, l.Total); err != nil {
+		return nil, err
 	}
 	for i, c := range lines {
 		if i == 0 || c.Day != lines[i-1].Day {

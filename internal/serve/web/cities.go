@@ -51,7 +51,10 @@ func (v *visit) cities(ctx context.Context) (*page, error) {
 		row := cityRow{Member: m, About: words.Plain(v.Country(m.Country)),
 			Log: describe.LogState(v.Reader, m), Declared: m.Records - index.CountOf(descriptions["city"], m.ID)}
 		if w := watched.row(m.ID); w != nil && !m.Unread() {
-			row.Answers = v.Say("pages.cities.of", "count", len(w.Cells)-len(w.Silent), "total", len(w.Cells))
+			row.Answers = v.Say("pages.cities.of", "count", len(w.Cells)-len(w.Silent)-len(w.InWords), "total", len(w.Cells))
+			if w.InWords != nil {
+				row.Answers = words.Join(" · ", row.Answers, v.Say("mentions.home", "count", len(w.InWords), "total", len(w.Cells)))
+			}
 		}
 		row.Host = hostOf(v.Reader, m.ID)
 		if !m.Governs() {

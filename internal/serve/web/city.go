@@ -97,15 +97,12 @@ func cityPageOf(ctx context.Context, rv *duties.Review, id string) (*page, error
 	if data.Watch == nil || data.Member.Unread() {
 		return p, nil
 	}
-	p.Title, p.Lede = rv.Say("pages.city.title", "city", name, "n", data.Systems), rv.Say("pages.city.candid")
+	p.Title, p.Lede = rv.Say("pages.city.title", "city", name, "n", data.Systems), watchLede(rv.Language, data.Watch)
 	if data.Systems == 0 && data.Uses > 0 {
 		p.Title = rv.Say("quoted.city.title", "city", name, "n", data.Uses)
 	}
 	if identifying > 0 {
 		p.Title = words.Join(" ", p.Title, rv.Say("pages.records.identify", "n", identifying))
-	}
-	if len(data.Watch.Silent) > 0 {
-		p.Lede = rv.Say("pages.city.silent", "technologies", rv.List(data.Watch.Silent...))
 	}
 	if data.Score != nil && rv.Scored() && rv.Report.Account(id).IsNew() {
 		if p.Lede = nil; !data.Member.Left {
@@ -115,7 +112,21 @@ func cityPageOf(ctx context.Context, rv *duties.Review, id string) (*page, error
 			p.Title = name
 		}
 	}
-	return p, nil
+	return p, data.Watch.addQuotes(ctx, rv.Reader)
+}
+
+// watchLede says on which technologies a city gives no yes or no.
+func watchLede(l *words.Language, row *matrixRow) (lede words.Phrase) {
+	if row.InWords == nil && row.Silent == nil {
+		return l.Say("pages.city.candid")
+	}
+	if row.InWords != nil {
+		lede = l.Say("mentions.city", "technologies", l.List(row.InWords...))
+	}
+	if row.Silent != nil {
+		lede = words.Join(" ", lede, l.Say("pages.city.silent", "technologies", l.List(row.Silent...)))
+	}
+	return lede
 }
 
 // cityFacts adds a city's duties and score, its services and incidents, what expires, and the health of its log.

@@ -54,6 +54,7 @@ type measure struct {
 	City     words.Phrase
 	Watch    string // the class of an answer about a watched technology
 	Percent  int
+	Quote    *cellQuote // of a technology that is only named, or nil
 
 	amount   float64 // negative: the answer is no number
 	silent   bool    // it is no answer at all
@@ -220,6 +221,8 @@ func byAmount(a, b measure) int { return cmp.Compare(a.amount, b.amount) }
 func spread(row []measure) float64 {
 	said := func(x measure) string { return cmp.Or(x.Watch, x.Text.String()) }
 	switch {
+	case len(row) > 1 && !slices.ContainsFunc(row, func(x measure) bool { return x.Watch != "in_words" }):
+		return 1 // One sentence may affirm what another denies.
 	case !slices.ContainsFunc(row, func(x measure) bool { return said(x) != said(row[0]) }):
 		return 0
 	case slices.ContainsFunc(row, func(x measure) bool { return x.silent && x.Watch != "" }):
@@ -252,8 +255,13 @@ func measuresOf(ctx context.Context, rv *duties.Review, c compared, withObserved
 		own = filter{"organisation": {c.ID}, "kind": {"deployment"}}
 		changed, params = index.ChangeQuery{Organisations: []string{c.ID}}, []string{"organisation", c.ID}
 	}
+	if !c.Observed() {
+		if err := c.watch.addQuotes(ctx, rv.Reader); err != nil {
+			return nil, err
+		}
+	}
 	q := index.Query{Filter: own, Order: index.KeptLongest, Limit: 1}
-	counts, err := rv.View.Facets(ctx, q, "kind", "identifiable", "access", "status", "mentions")
+	counts, err := rv.View.Facets(ctx, q, "kind", "identifiable", "access", "status", "mentions", "provenance")
 	if err != nil {
 		return nil, err
 	}
@@ -261,7 +269,7 @@ func measuresOf(ctx context.Context, rv *duties.Review, c compared, withObserved
 	if err != nil {
 		return nil, err
 	}
-	kept, err := keptMeasure(ctx, rv.Reader, q)
+	kept, err := keptMeasure(ctx, rv.Reader, q, counts)
 	if err != nil {
 		return nil, err
 	}
@@ -270,8 +278,8 @@ func measuresOf(ctx context.Context, rv *duties.Review, c compared, withObserved
 		return measure{Link: words.Link{Text: words.Plain(rv.Number(n)), Href: rv.Link(path, slices.Concat(more, params)...)}, Question: question, amount: float64(n)}
 	}
 	share := func(question words.Phrase, facet, value string) measure {
-		if index.SumOf(counts[facet]) == index.CountOf(counts[facet], index.NotSaid) { // Silence must not look like zero.
-			return silentOn(rv.Language, question)
+		if index.SumOf(counts[facet]) == index.CountOf(counts[facet], index.NotSaid)+index.CountOf(counts[facet], index.InWords) { // Silence must not look like zero.
+			return silentOn(rv.Language, counts, question)
 		}
 		return count(question, index.CountOf(counts[facet], value), "/records", "kind", "deployment", facet, value)
 	}
@@ -303,10 +311,10 @@ func measuresOf(ctx context.Context, rv *duties.Review, c compared, withObserved
 	lacking := count(rv.Say("organisations.compare.lacking"), index.SumOf(inUse["assessed"])-done,
 		"/records", append(running, "assessed", index.No, "assessed", index.NotSaid)...)
 	if silent := index.CountOf(inUse["assessed"], index.NotSaid); silent == index.SumOf(inUse["assessed"]) && (silent > 0 || len(counts["status"]) == 0) {
-		assessed = silentOn(rv.Language, assessed.Question)
+		assessed = silentOn(rv.Language, counts, assessed.Question)
 	}
 	if len(counts["status"]) == 0 { // Nobody knows which are in use.
-		lacking = silentOn(rv.Language, lacking.Question)
+		lacking = silentOn(rv.Language, counts, lacking.Question)
 	}
 	return append(out, share(rv.Say("organisations.compare.in_use"), "status", "IN_USE"), assessed, lacking), err
 }
@@ -315,8 +323,8 @@ func changesWith(rd *describe.Reader, effect string) words.Phrase {
 	return rd.Say("pages.pair", "name", rd.Say("pages.menu.changes"), "value", describe.FacetValue(rd, "effect", effect))
 }
 
-func silentOn(l *words.Language, question words.Phrase) measure {
-	return measure{Link: words.Link{Text: l.Say("pages.not_said")}, Question: question, amount: -1, silent: true}
+func silentOn(l *words.Language, counts map[string][]index.Count, question words.Phrase) measure {
+	return measure{Link: words.Link{Text: describe.UnansweredAmong(l, counts)}, Question: question, amount: -1, silent: true}
 }
 
 // watchMeasures returns a member's answers on the watched technologies. A copy gives none.
@@ -329,7 +337,7 @@ func watchMeasures(l *words.Language, c compared) (out []measure) {
 	}
 	for _, cell := range c.watch.Cells {
 		out = append(out, measure{
-			Link: cell.Link, Question: words.Capitalised(cell.Technology.Name), Watch: cell.Answer,
+			Link: cell.Link, Question: words.Capitalised(cell.Technology.Name), Watch: cell.Shown(), Quote: cell.Quote,
 			sentence: cell.Sentence,
 		})
 	}
@@ -337,12 +345,12 @@ func watchMeasures(l *words.Language, c compared) (out []measure) {
 }
 
 // keptMeasure returns the longest time for which the cameras among some systems keep their data.
-func keptMeasure(ctx context.Context, rd *describe.Reader, q index.Query) (measure, error) {
+func keptMeasure(ctx context.Context, rd *describe.Reader, q index.Query, counts map[string][]index.Count) (measure, error) {
 	q.Filter = maps.Clone(q.Filter)
 	q.Filter["type"] = []string{"CAMERA_SYSTEM"}
 	cameras, _, err := describe.Summaries(ctx, rd, q)
-	kept := silentOn(rd.Language, rd.Say("pages.compare.kept"))
-	if len(cameras) > 0 && cameras[0].LongestKept != nil {
+	kept := silentOn(rd.Language, counts, rd.Say("pages.compare.kept"))
+	if len(cameras) > 0 && (cameras[0].LongestKept != nil || cameras[0].Kept.InWords) {
 		kept.Link, kept.silent = words.Link{Text: cameras[0].Kept.Text, Href: cameras[0].Link.Href}, false
 		if minutes := index.KeptFor(cameras[0].LongestKept); minutes != index.OpenEnded {
 			kept.amount = float64(minutes)

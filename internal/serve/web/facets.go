@@ -112,6 +112,9 @@ func filterValue(rv *duties.Review, name, value string) words.Phrase {
 	if name == "rule" {
 		return rv.RuleTitle(value)
 	}
+	if value == index.NotSaid && name != "size" && !rv.Observatory() { // It also selects imports, and records that have words.
+		return rv.Say("quoted.no_field")
+	}
 	return describe.FacetValue(rv.Reader, name, value)
 }
 

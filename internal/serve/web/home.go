@@ -34,6 +34,7 @@ type homePage struct {
 	Matrix         *matrix
 	Finding, Users words.Phrase
 	Hexagons       []matrixRow
+	Quoted         []matrixRow // the first cities that have only words on the technology of Finding
 }
 
 func (v *visit) home(ctx context.Context) (*page, error) {
@@ -75,7 +76,9 @@ func homePageOf(ctx context.Context, rv *duties.Review) (*page, error) {
 	if err = cmp.Or(err, addQuestions(ctx, rv.Reader, &data)); err != nil {
 		return nil, err
 	}
-	if len(data.Kinds) == 0 {
+	if len(data.Kinds) == 0 && data.Uses > 0 {
+		systems.Filter = filter{"kind": {"data_use"}}
+	} else if len(data.Kinds) == 0 {
 		systems.Filter = nil
 	}
 	if data.Newest, _, err = describe.Summaries(ctx, rv.Reader, systems); err != nil {
@@ -90,6 +93,9 @@ func homePageOf(ctx context.Context, rv *duties.Review) (*page, error) {
 		return cmp.Or(b.Uses-a.Uses, len(a.Silent)-len(b.Silent))
 	}), maxHexagons)
 
+	if err := addHomeQuotes(ctx, rv.Reader, &data); err != nil {
+		return nil, err
+	}
 	p := &page{Template: "home", Title: rv.Say("pages.home.title", "n", len(rows)), Lede: rv.Say("pages.home.lede"), Data: data}
 	switch len(rows) {
 	case 0:
@@ -100,13 +106,28 @@ func homePageOf(ctx context.Context, rv *duties.Review) (*page, error) {
 	return p, nil
 }
 
+// addHomeQuotes quotes the words behind the finding, or all those of a single city.
+func addHomeQuotes(ctx context.Context, rd *describe.Reader, data *homePage) error {
+	const most = 3
+	for _, row := range data.Matrix.cities() {
+		if len(data.Hexagons) > 1 && (!row.Cells[0].InWords || len(data.Quoted) == most) {
+			continue
+		}
+		if err := row.addQuotes(ctx, rd); err != nil {
+			return err
+		}
+		data.Quoted = append(data.Quoted, row)
+	}
+	return nil
+}
+
 // addQuestions counts what is new, and the systems in use without an assessment.
 func addQuestions(ctx context.Context, rd *describe.Reader, data *homePage) error {
 	since, _, err := weekOfNews(ctx, rd, "")
 	if err != nil {
 		return err
 	}
-	week := index.NewsQuery{Since: since}
+	week := index.NewsQuery{Since: since, Fold: true}
 	counts, err := rd.View.NewsFacets(ctx, week)
 	if err != nil {
 		return err
@@ -139,7 +160,7 @@ func newestByEffect(ctx context.Context, rd *describe.Reader) ([]describe.News, 
 		if kind.effect == describe.Neutral && (out != nil || rd.Observatory()) {
 			continue
 		}
-		q := index.ChangeQuery{Effect: kind.effect, Copied: new(kind.effect == ""), Fold: true, Limit: listing.PageRows}
+		q := index.ChangeQuery{Effect: kind.effect, Copied: new(kind.effect == ""), Fold: true, FoldCompletions: true, Limit: listing.PageRows}
 		all, total, err := rd.View.Changes(ctx, q)
 		if err != nil {
 			return nil, err
@@ -154,7 +175,11 @@ func newestByEffect(ctx context.Context, rd *describe.Reader) ([]describe.News, 
 		lines = slices.CompactFunc(lines, func(a, b *describe.Change) bool {
 			return describe.Occasion(rd, a.Stored) == describe.Occasion(rd, b.Stored)
 		})
-		if lines = first(lines, kind.lines); len(lines) > 0 {
+		lines = first(lines, kind.lines)
+		if err := describe.CountBeyond(ctx, rd, lines, q, all, total); err != nil {
+			return nil, err
+		}
+		if len(lines) > 0 {
 			// A count of all changed fields would seem to contradict the week's count of changed records.
 			to := words.Link{Text: rd.Say("pages.changes.all"), Href: rd.Link("/changes")}
 			if kind.effect != describe.Neutral && kind.effect != "" {

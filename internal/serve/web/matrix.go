@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
@@ -23,6 +24,7 @@ type technology struct {
 	Term          string // as in addresses
 	Name, Short   words.Phrase
 	Users, Silent []words.Phrase
+	InWords       int // cities that have only words on it
 	Unknown       int // cities whose answer this site does not know
 	// Mentions counts the records that mention it, by organisation, as View.Mentioned does.
 	Mentions  []index.Count
@@ -33,9 +35,10 @@ type technology struct {
 
 type matrixRow struct {
 	describe.Member
-	Cells  []matrixCell
-	Uses   int
-	Silent []words.Phrase // technologies
+	Cells []matrixCell
+	Uses  int
+	// Silent has the technologies on which the city has nothing, and InWords those on which it has only words.
+	Silent, InWords []words.Phrase
 }
 
 type matrixCell struct {
@@ -45,6 +48,48 @@ type matrixCell struct {
 	Short      words.Phrase
 	Sentence   words.Phrase
 	keys       []string
+
+	// InWords says that a record names the technology, though no field answers. Files call that silent,
+	// as the rules do, and pages don't.
+	InWords bool
+	Quote   *cellQuote // see addQuotes
+}
+
+// cellQuote is a sentence that names a technology, with its record.
+type cellQuote struct {
+	index.Mention
+	Record words.Link
+}
+
+// Shown returns the answer as pages tell it.
+func (c matrixCell) Shown() string {
+	if c.InWords {
+		return "in_words"
+	}
+	return c.Answer
+}
+
+// addQuotes gives the cells that have only words their first sentence, which may deny the use.
+func (r *matrixRow) addQuotes(ctx context.Context, rd *describe.Reader) error {
+	for i, c := range r.Cells {
+		if !c.InWords {
+			continue
+		}
+		all, err := rd.View.Mentions(ctx, c.Technology.Term, r.ID)
+		if err != nil {
+			return err
+		}
+		at := slices.IndexFunc(all, func(m index.Mention) bool { return !m.Copied })
+		if at < 0 {
+			continue
+		}
+		record, err := rd.View.Record(ctx, all[at].Key)
+		if err != nil {
+			return err
+		}
+		r.Cells[i].Quote = &cellQuote{all[at], describe.RecordLink(rd, record)}
+	}
+	return nil
 }
 
 func technologies(l *words.Language) []*technology {
@@ -104,7 +149,10 @@ func matrixOf(ctx context.Context, rd *describe.Reader, keep func(organisation s
 			if row.Cells = append(row.Cells, cell); city.Secretariat {
 				continue
 			}
-			switch cell.Answer {
+			switch cell.Shown() {
+			case "in_words":
+				row.InWords = append(row.InWords, t.Name)
+				t.InWords++
 			case "unknown":
 				t.Unknown++
 			case "silent":
@@ -138,6 +186,7 @@ func matrixCellOf(rd *describe.Reader, city describe.Member, t *technology, w in
 	case city.Unread():
 		cell.Answer = "unknown"
 	}
+	cell.InWords = declaration.Clues{Field: cell.Answer != "silent", Words: mentions > 0}.Said() == declaration.InWords
 	id := "pages.watch." + cell.Answer
 	cell.Text, cell.Short = rd.Say(id, "n", len(w.Keys)), rd.Say(id+".short")
 	cell.Sentence = rd.Say(id+".sentence", "city", city.Link.Text, "technology", t.Name)
@@ -196,6 +245,11 @@ func matrixFinding(l *words.Language, m *matrix, column int) words.Phrase {
 	title, told := l.Say("pages.watch.title", "n", len(t.Users), "total", len(m.cities()), "technology", t.Name), 0
 	if len(t.Users) == 0 && t.Unknown > 0 {
 		title = l.Say("mentions.title.unread", "technology", t.Name)
+	}
+	if inWords := l.Say("mentions.title.cities", "n", t.InWords, "technology", t.Name); t.InWords > 0 && len(t.Users) == 0 {
+		title, told = inWords, t.InWords // "No city says" would be false of those words.
+	} else if t.InWords > 0 {
+		title, told = words.Join(" ", title, inWords), t.InWords
 	}
 	if len(t.Silent) > 0 {
 		title = words.Join(" ", title, l.Say("pages.watch.title.silent", "n", len(t.Silent)))

@@ -51,7 +51,7 @@ func TestAMentionChangesNoAnswerAndHidesBehindNone(t *testing.T) {
 		t.Error(diff)
 	}
 	const finding = "Records about 1 organisation mention face recognition."
-	w.get("/en/", http.StatusOK).says("No city says that it uses face recognition.", finding)
+	w.get("/en/", http.StatusOK).says("Records about 1 city mention face recognition.", "is used.")
 	page := w.get("/en/cities/"+town, http.StatusOK).click("Mentioned in 1 record").says(finding, "the sentence may deny the use")
 	if !strings.Contains(page.Body.String(), "&lt;b&gt;No&lt;/b&gt; <mark>face-recognition</mark> is used.") {
 		t.Errorf("%s does not mark the words in the escaped sentence", page.path)

@@ -168,9 +168,9 @@ func TestEachOrganisationHasOneRowAndOnePage(t *testing.T) {
 	for _, old := range []string{"Gemeente%20Oudwal", "gemeenteoudwal", "gemeentenieuwal"} {
 		w.get("/organisations/"+old, ok).says("One system of Gemeente Nieuwal is copied here").lacks("declares")
 	}
-	w.get("/organisations/A%2FB%20%3F%23%25%20eyes%2Ejson", ok).says("is named in 1 record", "what the members say")
+	w.get("/organisations/A%2FB%20%3F%23%25%20eyes%2Ejson", ok).says("is named in 1 record", "what the members’ own records say")
 	w.get("/organisations/gemeenteoeverdam.atom", ok).says("Gemeente Oeverdam, copied by City of busan")
-	w.get("/organisations/"+town, ok).says("Square cameras").lacks("has not said this here", "what the members say")
+	w.get("/organisations/"+town, ok).says("Square cameras").lacks("has not said this here", "what the members’ own records say")
 }
 
 func TestCopiesThatAreMergedIntoAMemberStayCopies(t *testing.T) {

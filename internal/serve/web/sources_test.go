@@ -52,7 +52,7 @@ func TestMessagesExistAndAreUsed(t *testing.T) {
 }
 
 func TestStylesheetHasNoDeadClass(t *testing.T) {
-	used := strings.Fields(strings.ToLower(strings.Join(slices.Concat(scales["effect"], scales["identifiable"]), " ")) + " uses planned_or_paused new open postponed answered overdue")
+	used := strings.Fields(strings.ToLower(strings.Join(slices.Concat(scales["effect"], scales["identifiable"]), " ")) + " uses planned_or_paused in_words new open postponed answered overdue")
 	for _, class := range regexp.MustCompile(`class="[^"]*"`).FindAllString(sources(t, "templates/*", "templates.go"), -1) {
 		used = append(used, regexp.MustCompile(`[a-z_-]+`).FindAllString(class, -1)...)
 	}

@@ -49,6 +49,9 @@ type watchRow struct {
 	records int         // of a mention
 }
 
+// isInWords reports whether the row is silent only in a file. Its mentions have a row of their own.
+func (r watchRow) isInWords() bool { return r.cell != nil && r.cell.InWords }
+
 func (r watchRow) key() paging.Key {
 	return paging.KeyOf(r.organisation.ID + " " + r.technology.Term + " " + r.answer)
 }
@@ -112,7 +115,14 @@ func (v *visit) whoUsesWhat(ctx context.Context) (*page, error) {
 		slices.SortStableFunc(m.Rows, func(a, b matrixRow) int { return rank(a) - rank(b) })
 	}
 	answers, mentions := v.watchRows(m)
-	all := slices.Concat(answers, mentions)
+	counted := answers
+	if v.format == "" { // Pages and charts don't call a city silent whose words speak. Files keep their rows.
+		counted = slices.DeleteFunc(slices.Clone(answers), watchRow.isInWords)
+	}
+	if v.query.Has("answer") {
+		answers = counted
+	}
+	all := slices.Concat(counted, mentions)
 	l, err := v.watchList(ctx, all)
 	if err != nil {
 		return nil, err

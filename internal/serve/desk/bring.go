@@ -15,6 +15,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
@@ -71,7 +72,7 @@ func (v *visit) take() error {
 	v.desk.sheet = s
 	p := v.newColumnsPage(s)
 	switch {
-	case p.Unsure != nil && format == "":
+	case (p.Unsure != nil || p.isUnanswered || p.hasUndecided) && format == "":
 	case p.isUpdate() && s.IsFamiliar && p.hidden() == nil:
 		return p.showUpdate()
 	case format != "" && p.Lacks == nil:
@@ -183,9 +184,11 @@ func (d *Desk) unpublished(city *interview.City) iter.Seq2[string, *draft.Draft]
 // result is what a sheet gives with the choices that were made.
 type result struct {
 	account *account
-	sites   siteList        // if the sheet holds the places of a draft
-	rows    interview.Table // the new systems
-	files   []importer.File // that the rows name
+	sites   siteList                // if the sheet holds the places of a draft
+	details *importer.Details       // of those places, or nil
+	uses    []assumption.Assumption // the technologies that the new systems name
+	rows    interview.Table         // the new systems
+	files   []importer.File         // that the rows name
 	// found is nil if the sheet holds the places of a draft, or the city's records can't be read.
 	found *update.Result
 	out   *update.Outcome
@@ -203,7 +206,7 @@ func (v *visit) apply(s *sheet) (*result, error) {
 		if err != nil {
 			return nil, err
 		}
-		return &result{account: newAccount(s, report), sites: sites, out: &update.Outcome{}}, nil
+		return &result{account: newAccount(s, report), sites: sites, details: report.Details, out: &update.Outcome{}}, nil
 	}
 	if s.In.Mapping.Rows == mapping.Places {
 		opt.As = v.freeName(city, cmp.Or(interview.Slug(s.In.Mapping.Name), workspace.NameOf(s.Name)))
@@ -216,6 +219,7 @@ func (v *visit) apply(s *sheet) (*result, error) {
 	if err != nil {
 		return nil, err
 	}
+	r.uses = assumption.Note(s.In, r.out.New)
 	if len(r.out.New) > 0 {
 		r.rows = interview.Of(city, v.Language, r.out.New).Table()
 	}

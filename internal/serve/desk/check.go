@@ -318,6 +318,14 @@ func (p *checkPage) describe() error {
 	return nil
 }
 
+// Failing returns the checks that the city would fail once the draft is signed.
+func (p *checkPage) Failing() []task {
+	return slices.DeleteFunc(slices.Clone(p.Owed), func(t task) bool { return !t.Late })
+}
+
+// IsLong reports whether the page begins with a summary, and folds its records away.
+func (p *checkPage) IsLong() bool { return p.IsTable() && len(p.rows) > fewRows }
+
 func (p *checkPage) title() words.Phrase {
 	weakened := len(slices.DeleteFunc(slices.Clone(p.Effects), func(e effect) bool { return e.Effect != changes.Weakens }))
 	switch {

@@ -51,6 +51,9 @@ func (v *visit) columns() error {
 	switch {
 	case form.Has("again"):
 		return p.show(http.StatusOK)
+	case p.isUnanswered && !isProgram: // A program's drafts carry the questions to the signature.
+		v.Trouble = cmp.Or(p.Lacks, &frame.Trouble{Text: v.Say("desk.columns.open")})
+		return p.show(http.StatusUnprocessableEntity)
 	case p.isUpdate(): // That page has the account.
 		return p.showUpdate()
 	case p.Lacks != nil:
@@ -82,11 +85,17 @@ func (v *visit) takeChoices(s *sheet, isProgram bool) error {
 		if err := v.takeDetails(s, m); err != nil {
 			return err
 		}
-		if v.takeReading(s, m) || s.In.Table == nil {
+		if s.In.Table == nil || len(m.Columns) == 0 { // The page has only asked how to read the file.
 			return s.Read(m)
 		}
+		s.takeOffers(form, edits)
 	}
 	tables.Give(m, edits)
+	s.takeRowAnswers(form, m)
+	s.takeUses(form, m)
+	if !isProgram && v.takeReading(s, m) {
+		return s.Read(m)
+	}
 	s.OwnersSaid = s.OwnersSaid && m.Own != nil
 	s.Guess(m)
 	return nil
@@ -95,9 +104,6 @@ func (v *visit) takeChoices(s *sheet, isProgram bool) error {
 // takeReading takes the settings after which the file must be read again, and reports whether one has changed.
 func (v *visit) takeReading(s *sheet, m *mapping.Mapping) bool {
 	form, t := v.R.PostForm, s.In.Table
-	if t == nil {
-		return false
-	}
 	changed := func(name, was string) bool { return form.Has(name) && form.Get(name) != was }
 	was := *m
 	if header, err := strconv.Atoi(strings.TrimSpace(form.Get("header"))); err == nil && header > 0 && header != t.HeaderRow {
@@ -113,8 +119,11 @@ func (v *visit) takeReading(s *sheet, m *mapping.Mapping) bool {
 		m.Rows = rows
 		clear(s.Edits) // A head means something else for a place than for a system.
 	}
+	if form.Has("turned") != m.IsTurned() {
+		m.Turned, m.Header = new(form.Has("turned")), 0
+	}
 	m.Hidden = form.Has("hidden")
-	return m.Header != was.Header || m.Sheet != was.Sheet || m.Encoding != was.Encoding || m.Rows != was.Rows || m.Hidden != was.Hidden
+	return m.Turned != was.Turned || m.Header != was.Header || m.Sheet != was.Sheet || m.Encoding != was.Encoding || m.Rows != was.Rows || m.Hidden != was.Hidden
 }
 
 // takeDetails takes the answers to the open questions, and what the form says of dates, units,

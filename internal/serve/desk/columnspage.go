@@ -15,7 +15,6 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/canonical"
-	"github.com/cityproof/cityproof/internal/register/coordinates"
 	"github.com/cityproof/cityproof/internal/register/sensitive"
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -45,8 +44,14 @@ type columnsPage struct {
 	Plot     *plot
 	Lacks    *frame.Trouble // what keeps the sheet from giving drafts, or nil
 
-	sheet  *sheet
-	result *result
+	RowQuestions, Settled []*rowQuestion
+	Outgoing              words.Phrase
+	Offers                *setting
+	Uses                  []*setting
+
+	isUnanswered, hasUndecided bool // about the rows, and about the columns
+	sheet                      *sheet
+	result                     *result
 	// isUncompared says that the table was brought before, and the city's records can't be read.
 	isUncompared bool
 }
@@ -98,8 +103,14 @@ func (v *visit) newColumnsPage(s *sheet) *columnsPage {
 			p.Asks = append(p.Asks, &setting{Kind: "text", Name: questionName(q) + otherAnswer, Label: v.Say("desk.ask.coordinates.other"), Hint: v.Say("desk.ask.coordinates.hint")})
 		}
 	}
+	if s.In.Table != nil && len(s.In.Mapping.Columns) == 0 { // It may have to be turned first.
+		p.addRows()
+		p.Lacks = p.settle()
+		return p
+	}
 	if s.In.Table != nil {
 		p.addRows()
+		p.addOffers()
 		p.addAsks()
 		p.addSettings()
 		p.addColumns()
@@ -113,7 +124,14 @@ func (v *visit) newColumnsPage(s *sheet) *columnsPage {
 				unknown = append(unknown, value.Name)
 			}
 		}
-		p.Shown = sealOf(fmt.Append(nil, p.Form, unknown, s.In.Mapping.Doubts, p.result.account.gist()))
+		doubts := slices.DeleteFunc(slices.Clone(s.In.Mapping.Doubts), func(d mapping.Doubt) bool { return d.Field == mapping.Unused })
+		p.Shown = sealOf(fmt.Append(nil, p.Form, unknown, doubts, p.result.account.gist()))
+		if !s.IsTrial {
+			p.addUses()
+		}
+	}
+	if s.In.Table != nil {
+		p.addRowQuestions(!p.isUncompared && (p.result == nil || p.result.found == nil || p.result.found.HasNewRows()))
 	}
 	if s.In.Table != nil && s.hasSystems() && s.In.Mapping.Type == "" && !s.In.Mapping.Has(mapping.Type) && !s.In.IsRegister() && !s.IsMixed() {
 		// This comes last, because the account does not depend on it.
@@ -135,6 +153,8 @@ func (p *columnsPage) settle() *frame.Trouble {
 		return &frame.Trouble{Text: p.Say("desk.columns.missing.places")}
 	case errors.Is(err, importer.ErrNoKnownColumn):
 		return &frame.Trouble{Text: p.Say("desk.columns.missing")}
+	case errors.As(err, new(*importer.LostAnswerError)):
+		return &frame.Trouble{Text: p.Say("desk.columns.open")}
 	case errors.Is(err, errUncompared):
 		p.isUncompared = true
 		return &frame.Trouble{Text: p.Say("update.offline")}
@@ -159,7 +179,7 @@ func (p *columnsPage) show(status int) error {
 // no draft, it is read by a guess that only a person can check, or she is correcting it.
 func (p *columnsPage) DoubtsReading() bool {
 	in := p.sheet.In
-	return p.result == nil || p.R.PostForm.Has("again") || p.Trouble != nil || in.Mapping.Rows != mapping.Systems || in.Mapping.Coordinates != ""
+	return p.result == nil || p.R.PostForm.Get("again") == "1" || p.Trouble != nil || in.Mapping.Rows != mapping.Systems || in.Mapping.Coordinates != ""
 }
 
 // MayRepeat reports whether the desk can't tell if the sheet's systems are published already.
@@ -211,7 +231,7 @@ func (p *columnsPage) question(q mapping.Question) *setting {
 			c.Label = p.Say("desk.unit." + r.Value)
 		case mapping.Value:
 			c.Label = p.termLabel(q.Field, r.Value)
-		case mapping.Exchanged:
+		case mapping.Exchanged, mapping.Turned:
 			c.Label = p.Say("desk.option." + r.Value)
 		case mapping.Encoding: // A clerk knows the right words, and not the name of a code page.
 			c.Label, c.Hint = c.Hint, c.Label
@@ -347,98 +367,6 @@ func (p *columnsPage) hidden() words.Phrase {
 		return nil
 	}
 	return p.List(all...)
-}
-
-// sheetsOf returns the sheets that were read, as table.Options names them.
-func sheetsOf(t *table.Table) string {
-	var used []string
-	for _, s := range t.Sheets {
-		if s.Used {
-			used = append(used, s.Name)
-		}
-	}
-	return strings.Join(used, "/")
-}
-
-// addSettings shows how the file was read.
-func (p *columnsPage) addSettings() {
-	s, t, m := p.sheet, p.sheet.In.Table, p.sheet.In.Mapping
-	add := func(name, chosen string, values []string, label func(string) words.Phrase) *setting {
-		out := &setting{Kind: "menu", Name: name, Label: p.Say("desk.setting." + name)}
-		if !slices.Contains(values, chosen) {
-			values = append([]string{chosen}, values...)
-		}
-		for _, value := range values {
-			out.Choices = append(out.Choices, choice{Value: value, Label: label(value), Chosen: value == chosen})
-		}
-		p.Settings = append(p.Settings, out)
-		return out
-	}
-	asIs := func(value string) words.Phrase { return words.Own(value, "") }
-	isAsked := func(settings ...mapping.Setting) bool {
-		return slices.ContainsFunc(s.In.Questions, func(q mapping.Question) bool { return slices.Contains(settings, q.Setting) })
-	}
-	if s.target == nil && !s.In.IsRegister() {
-		add("rows", string(m.Rows), kindsOfRows, func(v string) words.Phrase { return p.Say("desk.setting.rows." + v) })
-	}
-	if len(t.Sheets) > 1 || t.HeaderRow > 0 && len(t.Sheets) > 0 {
-		var names []string
-		for _, sheet := range t.Sheets {
-			if !sheet.Hidden || m.Hidden {
-				names = append(names, sheet.Name)
-			}
-		}
-		add("sheet", sheetsOf(t), names, asIs)
-	}
-	if t.HeaderRow > 0 {
-		p.Settings = append(p.Settings, &setting{Kind: "number", Name: "header", Label: p.Say("desk.setting.header"), Value: strconv.Itoa(t.HeaderRow)})
-	}
-	if t.Encoding != "" {
-		add("encoding", t.Encoding, table.Encodings(), encodingLabel).Hint = p.Say("desk.setting.encoding.hint")
-	}
-	if slices.ContainsFunc(m.Columns, func(c mapping.Column) bool { return c.To.IsDate() }) && !isAsked(mapping.Dates) {
-		add("dates", string(orderOf(m)), []string{string(orders[0]), string(orders[1]), string(orders[2])}, func(v string) words.Phrase {
-			return p.Say("desk.setting.dates." + cmp.Or(v, "clear"))
-		})
-	}
-	if m.Coordinates != "" && !isAsked(mapping.Coordinates, mapping.Exchanged) {
-		codes := []string{"EPSG:4326"}
-		for _, grid := range coordinates.Grids(p.desk.opts.Workspace.Country) {
-			codes = append(codes, grid.Code)
-		}
-		add("coordinates", m.Coordinates, codes, func(code string) words.Phrase {
-			system, _ := coordinates.Lookup(code) // The mapping has looked it up before.
-			return words.Own(system.Name+" ("+code+")", "en")
-		}).Hint = p.firstPlace()
-		p.Settings = append(p.Settings, &setting{Kind: "tick", Name: "exchanged", Label: p.Say("desk.setting.exchanged"),
-			Choices: []choice{{Value: "yes", Chosen: m.Exchanged != nil && *m.Exchanged}}})
-	}
-}
-
-// encodingLabel names an encoding by languages that use it, each in its own words.
-func encodingLabel(name string) words.Phrase {
-	known := map[string]string{
-		"cp1250": "Polski, Čeština", "cp1251": "Кириллица", "cp1252": "English, Français, Español", "cp1253": "Ελληνικά", "cp1254": "Türkçe",
-		"cp1255": "עברית", "cp1256": "العربية", "cp1257": "Lietuvių, Latviešu", "cp1258": "Tiếng Việt", "cp874": "ไทย",
-		"cp932": "日本語 Shift JIS", "euc-jp": "日本語", "cp949": "한국어", "cp936": "简体中文", "cp950": "繁體中文",
-	}
-	if known[name] == "" {
-		return words.Own(strings.ToUpper(name), "")
-	}
-	return words.Own(strings.ToUpper(name)+" · "+known[name], "")
-}
-
-// firstPlace says where the first row with coordinates lies, or returns nil.
-func (p *columnsPage) firstPlace() words.Phrase {
-	const most = 100
-	t := p.sheet.In.Table
-	l, err := p.sheet.In.Mapping.Locator(t)
-	for i := 0; err == nil && l != nil && i < min(len(t.Rows), most); i++ {
-		if points, _, err := l.Read(t.Rows[i]); err == nil {
-			return p.Say("desk.setting.coordinates.hint", "place", words.Own(points[0].String(), "en"))
-		}
-	}
-	return nil
 }
 
 func (p *columnsPage) addColumns() {

@@ -79,7 +79,7 @@ func (p *columnsPage) savePlaces() (next string, err error) {
 	stem := interview.Nickname(t.name, "", func(stem string) bool {
 		return slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return strings.HasPrefix(e.Name(), stem+"-sites") })
 	})
-	files, err := f.Batch.PutPlaces(stem, p.result.sites, p.result.account.Devices, p.sheet.replace || t.attached)
+	files, err := f.Batch.PutPlaces(stem, p.result.sites, p.result.details, p.result.account.Devices, p.sheet.replace || t.attached)
 	if err != nil {
 		return "", err
 	}

@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"sync"
 
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/office/tables"
 )
@@ -12,17 +13,20 @@ import (
 // sheet is an uploaded table that has not become drafts yet. The desk holds one at a time.
 type sheet struct {
 	*tables.Sheet
-	id        string  // tells its page from that of an earlier upload in another tab
-	target    *target // nil unless its rows are the places of a system that has a draft
-	replace   bool    // the places replace those of the target
-	isSettled bool    // the officer need not see the page about its columns again
-	plot      *plot   // the places that its page last showed, or nil
+	id        string                  // tells its page from that of an earlier upload in another tab
+	target    *target                 // nil unless its rows are the places of a system that has a draft
+	replace   bool                    // the places replace those of the target
+	isSettled bool                    // the officer need not see the page about its columns again
+	offers    []tables.Offer          // the columns that its page last offered
+	uses      []assumption.Assumption // the technologies that it last asked about
+	plot      *plot                   // the places that its page last showed, or nil
 }
 
 // openSheet reads an upload, with the choices that were made for the last file of its heads.
 func (v *visit) openSheet(u upload, format string, to *target) (*sheet, error) {
 	city, m := v.city(whileWriting), &mapping.Mapping{}
 	s := &sheet{Sheet: tables.New(v.desk.folder(), city.Workspace, city.Now, u.name, format, u.content), id: rand.Text(), target: to}
+	s.Options.IsAsked = true
 	s.Options.Declared = v.declared()
 	if to != nil {
 		s.IsSites, m.Rows = true, mapping.Places

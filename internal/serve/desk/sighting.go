@@ -163,7 +163,7 @@ func (f *file) startFromSighting(seen, ground string) error {
 		LongitudeE7: new(int32(math.Round(p.Longitude * 1e7))),
 	}
 	if !answers { // The id stays behind: it is the observer's, and a site's id is its owner's.
-		_, err := f.Batch.PutPlaces(f.name, []*declarationv1.Site{{Point: point, Label: said(p.Label)}}, 1, true)
+		_, err := f.Batch.PutPlaces(f.name, []*declarationv1.Site{{Point: point, Label: said(p.Label)}}, nil, 1, true)
 		return err
 	}
 	notice.Sighting = &declarationv1.Sighting{City: &observer, Subject: &subject, Id: said(p.ID), Point: point}

@@ -95,6 +95,7 @@ func (v *visit) publish(name string, source *office.Source, s *frame.Signing) bo
 	final := false
 	err := v.inOffice(ctx, func(o *office.Office) error {
 		o.AllowSecrets = v.R.PostForm.Has("secrets")
+		o.Ask = answersIn(v.R.PostForm)
 		plan, err := o.Prepare(ctx, source)
 		if err != nil {
 			return err
@@ -111,6 +112,10 @@ func (v *visit) publish(name string, source *office.Source, s *frame.Signing) bo
 	if broken, ok := errors.AsType[*office.RulesError](err); ok {
 		v.Trouble = v.brokenRules(broken)
 		s.Secret = slices.ContainsFunc(broken.Problems, func(r office.Result) bool { return r.Rule == office.SecretRule })
+	} else if errors.Is(err, errUnanswered) {
+		v.Trouble = &frame.Trouble{Text: v.Say("desk.columns.open")}
+	} else if errors.Is(err, office.ErrAssumed) {
+		v.Trouble = &frame.Trouble{Text: v.Say("rows.refused")}
 	} else if err != nil && !s.Wrong && !errors.Is(err, client.ErrWaiting) {
 		v.Trouble = v.unsent("desk.error.refused", err)
 	}

@@ -25,6 +25,8 @@ type tab struct {
 	status int
 	doc    *html.Node
 	files  map[string][2]string // by the field: name and content
+
+	isLiteral bool // see literally
 }
 
 func newTab(t testing.TB) *tab { return &tab{t: t, url: &url.URL{}} }
@@ -140,6 +142,11 @@ func (b *tab) find(in *html.Node, names, text string) *html.Node {
 func (b *tab) field(in *html.Node, label string) *html.Node {
 	b.t.Helper()
 	n := b.find(in, "label", label)
+	for _, other := range elements(in, "label") { // A column's head labels its menu, and also the ticks before that.
+		if id := attr(n, "for"); (strings.HasPrefix(id, "rows.") || strings.HasPrefix(id, "words-")) && in == b.doc && strings.Contains(textOf(other), label) {
+			n = other
+		}
+	}
 	fields := elements(b.doc, "input textarea select")
 	return fields[slices.IndexFunc(fields, func(f *html.Node) bool {
 		return f.Parent == n || attr(n, "for") != "" && attr(f, "id") == attr(n, "for")
@@ -203,6 +210,7 @@ func (b *tab) pressing(label string) *http.Request {
 	for form.Data != "form" {
 		form = form.Parent
 	}
+	b.answerPlainly(form)
 	var body bytes.Buffer
 	w, values := multipart.NewWriter(&body), url.Values{}
 	for _, f := range append(elements(form, "input textarea select"), button) {

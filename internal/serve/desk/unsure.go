@@ -24,6 +24,9 @@ func unsureName(d mapping.Doubt) string { return elementID("unsure\x00" + d.Why 
 
 func (p *columnsPage) addUnsure() {
 	for _, d := range p.sheet.In.Mapping.Doubts {
+		if d.IsCovered() && !p.sheet.IsTrial {
+			continue
+		}
 		u := unsureColumn{Text: d.Say(p.Language), Name: unsureName(d)}
 		if d.Why != mapping.DoubtOpen && d.Why != mapping.DoubtCut {
 			u.Options = p.meanings(d.Field)

@@ -179,9 +179,12 @@ test("a spreadsheet is completed in a table", async (t) => {
   await page.getByLabel("Choose a file").setInputFiles({ name: "ours.csv", mimeType: "text/csv", buffer: Buffer.from(rows) });
   await o.press("Continue", /columns of these 4 rows/);
   for (const [label, value] of [["What kind of system", "algorithm"], ["Naam", "name"], ["Doel", "summary"], ["Sinds", "start"]]) {
-    await page.getByLabel(label).selectOption(value);
+    await page.getByRole("combobox", { name: label }).selectOption(value);
   }
   await o.press("Show what my changes do", /Rows used\s+4/);
+  for (const question of await page.locator("fieldset.needed:has([name^='rows.'])").all()) {
+    await question.getByText(/Facial recognition/.test(await question.locator("legend").innerText()) ? /^No, or/ : /^Yes/).click();
+  }
   await o.press("Continue", /0 of 4 drafts are complete/);
   for (const name of [/Bridge/, /Bin/, /Facial/]) await page.getByRole("row", { name }).getByRole("combobox").first().selectOption({ index: 1 });
   await o.press("Save these answers", /Go on with only the rows that have this answer \(3\)/);

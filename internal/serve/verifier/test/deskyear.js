@@ -122,6 +122,7 @@ test("an officer keeps her spreadsheet, signs its difference, and files her reco
 
   await bring("first", register, /columns of these 3 rows/);
   await page.getByLabel("What kind of system").selectOption("camera");
+  for (const question of await page.locator("fieldset.needed:has([name^='rows.'])").all()) await question.getByText("Yes", { exact: true }).click();
   await she.press("Continue", /0 of 3 drafts/);
   while (await page.locator("tr.all").count()) {
     await answerAll(page);

@@ -90,7 +90,8 @@ func (s *story) nameThings() {
 	noError(s.t, os.WriteFile(c.file("forged.receipt"), forged, 0o600))
 	c.write("wrong.yaml", "deployment: wrong\nname: Wrong\nunitz: 2\n")
 	c.write("early.yaml", "notice: forthcoming\ndue: $soon\neffective: $soon\ntext: It takes effect later.\n")
-	c.write("rows.json", registerRows(1, "Ja"))
+	// Without a cell that is left out, the list of reasons is empty and shows no keys.
+	c.write("rows.json", strings.ReplaceAll(registerRows(1, "Ja"), `"title"`, `"toegevoegd":"2026-01-05","title"`))
 	c.write("systems.csv", systemsTable)
 	c.write("list.csv", "location,latitude,longitude\nSquare,52.1,4.9\nNowhere,,\n")
 }

@@ -259,7 +259,10 @@ func openTerminal(t *testing.T, dir string, env []string, script string) *termin
 	return term
 }
 
-var passphrasePrompt = regexp.MustCompile(`(?i)(passphrase[^\n]*|again): $`)
+var (
+	passphrasePrompt = regexp.MustCompile(`(?i)(passphrase[^\n]*|again): $`)
+	yesOrNoPrompt    = regexp.MustCompile(`(\[y/N]|Type y, n .*:) $`)
+)
 
 // converse reads until no program has the terminal open. It confirms every question, and uses one
 // passphrase for all keys.
@@ -274,7 +277,7 @@ func (term *terminal) converse(keyboard *os.File) {
 		term.out = append(term.out, buf[:n]...)
 		line := string(term.out[bytes.LastIndexByte(term.out, '\n')+1:])
 		term.mu.Unlock()
-		if strings.HasSuffix(line, "[y/N] ") {
+		if yesOrNoPrompt.MatchString(line) {
 			fmt.Fprintln(keyboard, "y")
 		} else if passphrasePrompt.MatchString(line) {
 			fmt.Fprintln(keyboard, "four words for testing")

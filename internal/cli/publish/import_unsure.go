@@ -85,14 +85,15 @@ func (im *importing) showDoubts(a *app.App) {
 		for _, u := range shown {
 			texts = append(texts, u.Text)
 		}
-		if printDoubts(a, texts); texts == nil || !a.Terminal || im.update.yes || im.isTrial || len(im.In.Questions) > 0 {
+		printDoubts(a, texts)
+		if texts == nil || !a.Terminal || im.update.yes || im.isTrial || len(im.In.Questions) > 0 {
 			return
 		}
 		a.Note("%s", a.Fit(`Type a number and "sure" if it is right, "text" to publish it under its own head, "unused" to leave it out, `+
 			`or another meaning, such as "1 site.units".`))
 		fmt.Fprint(a.Err, "Press Enter to go on as shown: ")
 		line, _ := askLine(a, "") // The end of the input is no answer.
-		number, meaning, _ := strings.Cut(strings.TrimSpace(line), " ")
+		number, meaning, _ := strings.Cut(line, " ")
 		n, _ := strconv.Atoi(number)
 		fields := slices.DeleteFunc(im.Fields(), func(f mapping.Field) bool { return !f.Suits(m.Rows) })
 		switch f := mapping.Field(strings.TrimSpace(meaning)); {

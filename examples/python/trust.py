@@ -111,7 +111,7 @@ def parse_policy(lines: list[str]) -> Policy:
         elif word == "group" and rest:
             number, *members = rest
             match(number, DECIMAL, "a group's number")
-            distinct(members, "a group's member")
+            distinct([*members, *(other for _, taken in policy.groups.values() for other in taken)], "a member of the groups")
             need(1 <= int(number) <= len(members) and known.issuperset(members), f"group {name} is not valid")
             policy.groups[name] = (int(number), members)
         else:

@@ -236,35 +236,74 @@ var absenceCases = cases{
 	},
 	"N11 a head from before the day":              func(s *scene) { s.lone().absent(faces, 0)["day"] = "2026-12-11" },
 	"N11 one of the quorum signed before the day": func(s *scene) { s.seen[0].at = day(4); s.absent(faces, 0) },
+
+	"N12 named in Dutch":            func(s *scene) { s.lone().say("dep/1", named("Gezichtsherkenning", "APP")).absent(faces, 0) },
+	"N12 named beside another code": func(s *scene) { s.lone().say("dep/1", named("Face recognition", "APP", "radar")).absent(faces, 0) },
+	"N12 named by a pair":           func(s *scene) { s.lone().say("dep/1", named("Het vergelijkt uw gezicht", "APP")).absent(faces, 0) },
+	"N12 named by a narrower word": func(s *scene) {
+		s.lone().say("dep/1", named("顔認証ゲート", "APP")).absent("BiometricIdentification", 0)
+	},
+	"N12 named in a cell": func(s *scene) {
+		body := named("A list", "OTHER")
+		body["words"] = []object{{"head": "Type", "meaning": "text", "value": "ANPR"}}
+		s.lone().say("dep/1", body, "schema", 5, "provenance", "IMPORTED_BY_CITY").absent("licence plates", 0)
+	},
+	"N12 named in a statement in doubt":   func(s *scene) { s.say("dep/1", named("CCTV", "APP"), "declared_at", stamp(day(6))).absent("cctv", 0) },
+	"N12 a type without codes":            func(s *scene) { s.lone().say("dep/1", named("The quay", "CAMERA_SYSTEM")).absent("cctv", 0) },
+	"N12 a type with only the code other": func(s *scene) { s.lone().say("dep/1", named("The quay", "CAMERA_SYSTEM", "other")).absent("cctv", 0) },
+	"N12 a narrower code":                 func(s *scene) { s.lone().say("dep/1", named("Bins", "APP", "identifiable_rfid")).absent("rfid", 0) },
+	"N12 an overlapping code":             func(s *scene) { s.lone().say("dep/1", named("The quay", "APP", "image")).absent("cctv", 0) },
+	"true a type beside a code":           func(s *scene) { s.lone().say("dep/1", named("The quay", "CAMERA_SYSTEM", "li_dar")).absent("cctv", 0) },
+	"true one side of a pair": func(s *scene) {
+		s.lone().say("dep/1", named("Het vergelijkt adressen", "APP", "radar")).absent(faces, 0)
+	},
+}
+
+// named returns a system with a name, a type, and some codes of devices.
+func named(name, systemType string, devices ...string) object {
+	record := object{"name": text(name), "type": "DEPLOYMENT_TYPE_" + systemType}
+	var tech []object
+	for _, code := range devices {
+		tech = append(tech, object{"scheme": "SCHEME_DTPR_DEVICE_TECH", "code": code})
+		record["tech"] = tech
+	}
+	return object{"deployment": record}
 }
 
 func wordCases() cases {
 	all := cases{}
 	for name, c := range map[string][2]string{
-		"true a word inside another":      {"drone", "Two hydrones and some drones."},
-		"true two words for one":          {"atone", "We meet at one."},
-		"true a name of a field":          {"notice", "A report."},
-		"true a value of an enum":         {"forthcoming", "A report."},
-		"true a language's tag":           {"en", "A report."},
-		"true letters that are no umlaut": {"bok", "Het boek."},
-		"N6 a hidden character":           {"dro\u202ene", "A report."},
-		"N6 a star in the middle":         {"dr*ne", "A report."},
-		"N6 one letter":                   {"x", "A report."},
-		"N7 case and accents":             {"CAMERA", "Une caméra."},
-		"N7 an open end":                  {"drone*", "Some drones."},
-		"N7 an open start":                {"*camera", "Een scancamera."},
-		"N7 a hyphen":                     {"wifi", "Free Wi-Fi."},
-		"N7 initials":                     {"IBM", "Made by I.B.M. here."},
-		"N7 an umlaut spelled out":        {"Mueller", "Müller AG"},
-		"N7 a sharp s":                    {"Straße", "An der STRASSE."},
-		"N7 a trade mark":                 {"Acme", "Acme™ cameras"},
-		"N7 a number apart":               {"ISO27001", "ISO 27001"},
-		"N7 a middle dot":                 {"ナンバープレート", "ナンバー・プレート"},
-		"N7 a repeated kana":              {"イスヾ", "いすゞ"},
-		"N7 an accent for an apostrophe":  {"ONeil", "O´Neil"},
-		"N7 the Arabic article":           {"كاميرا", "الكاميرا"},
-		"N7 a Persian keyboard":           {"کامیرا", "كاميرا"},
-		"N7 a script without spaces":      {"かめら", "防犯カメラを設置"},
+		"true a word inside another":       {"drone", "Two hydrones and some drones."},
+		"true two words for one":           {"atone", "We meet at one."},
+		"true a name of a field":           {"notice", "A report."},
+		"true a value of an enum":          {"forthcoming", "A report."},
+		"true a language's tag":            {"en", "A report."},
+		"true letters that are no umlaut":  {"bok", "Het boek."},
+		"true Japanese with Latin letters": {"AIカメラ", "A report."},
+		"true Korean":                      {"안면 인식", "A report."},
+		"true Cyrillic":                    {"Яндекс Go", "A report."},
+		"true a digit and a letter":        {"5G", "A report."},
+		"N13 one Cyrillic letter":          {"K\u0435strel", "Made by Kestrel."},
+		"N13 one Greek letter":             {"\u039aestrel", "Made by Kestrel."},
+		"N13 a letter that nobody sees":    {"Kestrel\u1160", "Made by Kestrel."},
+		"N6 a hidden character":            {"dro\u202ene", "A report."},
+		"N6 a star in the middle":          {"dr*ne", "A report."},
+		"N6 one letter":                    {"x", "A report."},
+		"N7 case and accents":              {"CAMERA", "Une caméra."},
+		"N7 an open end":                   {"drone*", "Some drones."},
+		"N7 an open start":                 {"*camera", "Een scancamera."},
+		"N7 a hyphen":                      {"wifi", "Free Wi-Fi."},
+		"N7 initials":                      {"IBM", "Made by I.B.M. here."},
+		"N7 an umlaut spelled out":         {"Mueller", "Müller AG"},
+		"N7 a sharp s":                     {"Straße", "An der STRASSE."},
+		"N7 a trade mark":                  {"Acme", "Acme™ cameras"},
+		"N7 a number apart":                {"ISO27001", "ISO 27001"},
+		"N7 a middle dot":                  {"ナンバープレート", "ナンバー・プレート"},
+		"N7 a repeated kana":               {"イスヾ", "いすゞ"},
+		"N7 an accent for an apostrophe":   {"ONeil", "O´Neil"},
+		"N7 the Arabic article":            {"كاميرا", "الكاميرا"},
+		"N7 a Persian keyboard":            {"کامیرا", "كاميرا"},
+		"N7 a script without spaces":       {"かめら", "防犯カメラを設置"},
 	} {
 		all[name] = func(s *scene) { s.lone().say("not/2", notice(c[1])).unsaid(c[0]) }
 	}
@@ -280,8 +319,8 @@ func (s *scene) amended() *scene {
 	return s.say("not/1", notice("It is shut."), s.after(0, 2, "AMEND")...)
 }
 
-func (s *scene) pledge(subject string) *scene {
-	return s.say(subject, object{"commitment": object{"text": text(subject)}})
+func (s *scene) pledge(subject string, changes ...any) *scene {
+	return s.say(subject, object{"commitment": object{"text": text(subject)}}, changes...)
 }
 
 var lastWordCases = cases{
@@ -302,4 +341,25 @@ var lastWordCases = cases{
 	},
 	"L5 an admitted revision":        func(s *scene) { s.lone().amended().whole("records", 0)["admitted"] = []int{1} },
 	"L5 an entry that can't be read": func(s *scene) { s.lone().add("{junk").whole("records", 0) },
+
+	"true a repeat of the newest revision":     func(s *scene) { s.lone().withdrawn().repeat(2).whole("records", 3) },
+	"true a repeat before the newest revision": func(s *scene) { s.lone().repeat(0).amended().whole("records", 2) },
+	"L6 a repeat after a withdrawal":           func(s *scene) { s.lone().withdrawn().repeat(1).whole("commitments", 3) },
+	"L6 a repeat with other signatures":        func(s *scene) { s.lone().withdrawn().pledge("com/1", "by", "newcomer").whole("records", 3) },
+	"L6 a second revision 2":                   func(s *scene) { s.lone().withdrawn().pledge("com/1", s.after(1, 2, "AMEND")...).whole("records", 3) },
+	"L6 an amendment of a withdrawal":          func(s *scene) { s.lone().withdrawn().pledge("com/1", s.after(2, 3, "AMEND")...).whole("records", 3) },
+	"L7 a data use of the second receipt": func(s *scene) {
+		s.lone().say("use/1", object{"data_use": object{"name": text("Video")}}).say("dep/1", object{"deployment": object{"data_uses": []string{"use/1"}}}).whole("records", 0, 2)
+	},
+}
+
+func (s *scene) repeat(index int) *scene {
+	s.bodies[len(s.entries)] = s.bodies[index]
+	return s.add(s.entries[index])
+}
+
+// withdrawn appends a pledge and its withdrawal.
+func (s *scene) withdrawn() *scene {
+	s.pledge("com/1")
+	return s.pledge("com/1", s.after(len(s.entries)-1, 2, "WITHDRAW")...)
 }

@@ -17,6 +17,10 @@ func (s *scene) signedBy(names ...string) {
 }
 
 var keyCases = cases{
+	"K1 a witness in two groups": func(s *scene) {
+		policy := s.withPolicy(0).trust["witness_policy"].([]string)
+		s.trust["witness_policy"] = append(policy[:3], "group west 1 a b", "group east 1 a c", "group both 2 west east", "quorum both")
+	},
 	"K1 an unknown member":                func(s *scene) { s.lone().trust["quorum"] = 2 },
 	"K1 a publisher's key of small order": func(s *scene) { s.lone().trust["publishers"].([]object)[1]["key"] = neutral },
 	"K1 a publisher twice":                func(s *scene) { s.lone().trust["publishers"].([]object)[1]["key"] = public(officer) },

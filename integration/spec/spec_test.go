@@ -21,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/absence"
+	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
@@ -86,7 +87,7 @@ func (u *suite) keep(kind, content string) string {
 }
 
 func TestEachCheckHasAVectorAndAllFilesAreCurrent(t *testing.T) {
-	u := &suite{t: t, outcomes: map[string]string{}, files: map[string]string{"../schema.json": schema(), "../terms.json": terms()}}
+	u := &suite{t: t, outcomes: map[string]string{}, files: map[string]string{"../schema.json": schema(), "../terms.json": terms(t), "../lines.json": wordings()}}
 	for _, row := range regexp.MustCompile(`(?m)^\| ([A-Z]\d+) \|.*\| ([a-z ]+) \|$`).FindAllStringSubmatch(string(must(os.ReadFile(dir+"README.md"))), -1) {
 		u.outcomes[row[1]] = row[2]
 	}
@@ -101,6 +102,7 @@ func TestEachCheckHasAVectorAndAllFilesAreCurrent(t *testing.T) {
 	u.collect("absence", wordCases())
 	u.collect("last-word", lastWordCases)
 	u.collect("log", logCases)
+	u.collectSummaries()
 	for check := range u.outcomes {
 		if !slices.ContainsFunc(u.all, func(v vectors.Vector) bool { return v.Check == check }) {
 			t.Errorf("%s has no vector", check)
@@ -178,35 +180,62 @@ func schema() string {
 	return regexp.MustCompile(`\n {4}|\n {3}(})`).ReplaceAllString(all, " $1") // a line for each field
 }
 
-func terms() string {
-	var all []vocabulary.Term
-	for _, scheme := range vocabulary.Schemes() {
-		all = append(all, vocabulary.Terms(scheme)...)
-	}
+func wordings() string {
+	return `{"claims":` + lines(prooffile.ClaimWordings()) + `,"limits":` + lines(prooffile.LimitWordings()) + "}\n"
+}
+
+func terms(t *testing.T) string {
+	all := absence.AllTechnologies()
 	var out []object
-	for _, t := range all {
-		var names []string
-		for _, name := range append([]string{t.Code}, t.Aliases()...) {
-			name = regexp.MustCompile(`[^\pL\p{Nd}]`).ReplaceAllString(strings.ToLower(name), "")
-			if found, err := absence.Resolve(name); err == nil && found == t && !slices.Contains(names, name) {
-				names = append(names, name)
+	for _, scheme := range vocabulary.Schemes() {
+		for _, term := range vocabulary.Terms(scheme) {
+			names := namesOf(term)
+			if names == nil {
+				continue
 			}
-		}
-		if names == nil {
-			continue
-		}
-		var carriers []object
-		for _, by := range all {
-			if vocabulary.Carries(by.Scheme, by.Code, t.Scheme, t.Code) {
-				carriers = append(carriers, object{"scheme": "SCHEME_" + by.Scheme, "code": by.Code})
+			at := slices.IndexFunc(all, func(known absence.Technology) bool { return known.Term == term })
+			if at < 0 {
+				t.Fatalf("technologies.tsv lacks %s", term.Code)
 			}
-		}
-		out = append(out, object{"names": names, "carried_by": carriers})
-		for _, w := range vocabulary.WatchTerms() {
-			if w.Term == t {
-				out[len(out)-1]["phrase"] = w.Name
-			}
+			out = append(out, termObject(all, all[at], names))
 		}
 	}
 	return lines(out)
+}
+
+// namesOf returns nothing for a term that is no technology.
+func namesOf(t vocabulary.Term) (names []string) {
+	for _, name := range append([]string{t.Code}, t.Aliases()...) {
+		name = regexp.MustCompile(`[^\pL\p{Nd}]`).ReplaceAllString(strings.ToLower(name), "")
+		if found, err := absence.Resolve(name); err == nil && found == t && !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+func termObject(all absence.Technologies, t absence.Technology, names []string) object {
+	codes := func(some absence.Technologies) []object {
+		out := []object{}
+		for _, by := range some {
+			out = append(out, object{"scheme": "SCHEME_" + by.Scheme, "code": by.Code})
+		}
+		return out
+	}
+	out := object{
+		"scheme": "SCHEME_" + t.Scheme, "code": t.Code, "label": t.Label("en"), "names": names, "words": t.Words,
+		"carried_by": codes(all.Carrying(t.Term)), "doubted_by": codes(all.Doubting(t.Term)),
+	}
+	if t.Pairs != nil {
+		out["pairs"] = t.Pairs
+	}
+	if t.Type != "" {
+		out["type"] = t.Type
+	}
+	for _, w := range vocabulary.WatchTerms() {
+		if w.Term == t.Term {
+			out["phrase"] = w.Name
+		}
+	}
+	return out
 }

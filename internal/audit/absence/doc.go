@@ -10,6 +10,9 @@
 // A system counts even if it is planned, retired or withdrawn, or its signature is invalid. A system whose body is erased,
 // missing or not fully understood makes the proof inconclusive.
 //
+// Imported records have few codes. So a system whose words, type or other codes may mean the technology makes the proof
+// inconclusive too, and one without any code is not covered. technologies.tsv has those words and codes.
+//
 // A system that the log's owner copied from others does not count. So a proof shows nothing about the
 // bodies that such copies are about, and whoever shows a result must tell its [Scope] first.
 //
@@ -29,5 +32,6 @@
 //
 // A [Whole] holds all entries under a head. Their statements say which record each is about, so
 // it needs no bodies. It checks no signature of a later entry: it names the entry, which may be
-// void. It shows nothing after the head, so whoever shows a result must tell the head's time.
+// void. A record's entries must form one chain, or a repeat could pass for the newest.
+// It shows nothing after the head, so whoever shows a result must tell the head's time.
 package absence

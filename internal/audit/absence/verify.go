@@ -11,7 +11,6 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -26,21 +25,33 @@ type Result struct {
 	Until time.Time
 	// Entries is the size of the proof, and Searched the number of its bodies that are in time.
 	Entries, Searched int
+	// IsEarly says that no statement is in time.
+	IsEarly bool
 	Scope
 
 	Declared   []Entry // systems with the term; any of them refutes the absence
 	Later      []Entry // systems with the term that only the city's own word dates after the day
 	Overlooked []Entry // records with the word in a spelling that the proof's older rules did not find
-	Mentions   []Entry // other records that have the term or its name, such as denials; or that have a similar word
+	Doubted    []Entry // systems without the term whose words, type or other codes may mean it
+	Uncovered  []Entry // other systems that list no technology at all
+	Related    []Entry // other records that name or deny the term, or have a part of the word
+	Mentions   []Entry // for a term, the same; for a word, records with a similar word or label
 	Gaps       []Entry // what could not be read
 	// Partial are records with attachments or withheld values. Only the rest of them was searched.
 	Partial []Entry
 	// Singles are the words of a Word that is a phrase.
 	Singles []Single
 
-	name    *spelling.Finder
-	similar *vocabulary.Finder
-	rules   int
+	find func(*declarationv1.Body) finding
+}
+
+// finding is what one body says about a term or a word.
+type finding struct {
+	has bool
+	// overlooked says that the proof's maker could miss the word in good faith.
+	overlooked         bool
+	doubts, uncoded    bool
+	related, resembles bool
 }
 
 // Entry is an entry of the log. Statement is nil if it can't be read.
@@ -94,7 +105,7 @@ func (h *Head) Verify(p *Proof) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &Result{Head: h, Day: p.Day, Until: end, Entries: len(p.Entries), Scope: p.Scope()}
+	r := &Result{Head: h, Day: p.Day, Until: end, Entries: len(p.Entries), IsEarly: true, Scope: p.Scope()}
 	if err := r.ask(p); err != nil {
 		return nil, err
 	}
@@ -110,11 +121,10 @@ func (h *Head) Verify(p *Proof) (*Result, error) {
 		case err != nil:
 			r.Gaps = append(r.Gaps, Entry{Index: i})
 		case e.Signed != nil && (i < anchored || !e.Signed.Statement.DeclaredAt.After(end)):
-			r.search(Entry{i, e.Signed.Statement}, bodies[e.Signed.Statement.BodySHA256])
+			r.IsEarly = false
+			r.search(Entry{i, e.Signed.Statement}, bodies[e.Signed.Statement.BodySHA256], true)
 		case e.Signed != nil && h.root != nil && i < late && r.Counts(Entry{i, e.Signed.Statement}):
-			doubt := &Result{Term: r.Term, Word: r.Word, name: r.name, similar: r.similar, rules: Rules} // The city can postdate an entry, and leave its anchors out.
-			doubt.search(Entry{i, e.Signed.Statement}, bodies[e.Signed.Statement.BodySHA256])
-			r.Later, r.Gaps = append(r.Later, doubt.Declared...), append(r.Gaps, doubt.Gaps...)
+			r.search(Entry{i, e.Signed.Statement}, bodies[e.Signed.Statement.BodySHA256], false) // The city can postdate an entry, and leave its anchors out.
 		}
 	}
 	return r, nil
@@ -147,65 +157,63 @@ func (h *Head) verifyEntries(p *Proof, end time.Time) (anchored, late uint64, er
 	return anchored, late, nil
 }
 
-func (r *Result) search(e Entry, raw []byte) {
+// ask sets what a search looks for.
+func (r *Result) ask(p *Proof) (err error) {
+	if p.Word != "" && p.Term == "" {
+		return r.askWord(p)
+	}
+	r.Term, err = Resolve(p.Term)
+	if err != nil {
+		return err
+	}
+	r.find = searchFor(r.Term).find
+	return nil
+}
+
+// search puts a statement into the lists where it belongs. One that is not in time is in doubt.
+func (r *Result) search(e Entry, raw []byte, inTime bool) {
 	body, skipped, err := e.Statement.ReadBody(raw)
-	has, hints := r.find(body)
-	switch {
-	case has && r.overlooks(body):
-		r.Overlooked = append(r.Overlooked, e)
-	case has && r.Counts(e):
-		r.Declared = append(r.Declared, e)
-	case err != nil || len(skipped) > 0:
+	if err != nil {
 		r.Gaps = append(r.Gaps, e)
 		return
-	case has || hints:
-		r.Mentions = append(r.Mentions, e)
 	}
-	if len(body.GetWithheld())+len(declaration.Attachments(body)) > 0 {
+	f, counts := r.find(body), r.Counts(e)
+	switch {
+	case f.has && !inTime:
+		r.Later = append(r.Later, e)
+	case f.overlooked:
+		r.Overlooked = append(r.Overlooked, e)
+	case f.has && counts:
+		r.Declared = append(r.Declared, e)
+	case len(skipped) > 0:
+		r.Gaps = append(r.Gaps, e)
+		return
+	case f.doubts && counts:
+		r.Doubted = append(r.Doubted, e)
+	case f.uncoded && counts:
+		r.Uncovered = append(r.Uncovered, e)
+	default:
+		r.pointTo(e, f)
+	}
+	if IsPartial(body) {
 		r.Partial = append(r.Partial, e)
 	}
-	r.Searched++
-}
-
-// overlooks reports whether the proof's maker could miss the word in good faith.
-func (r *Result) overlooks(body *declarationv1.Body) bool {
-	texts, _ := textsOf(body)
-	return r.Word != "" && r.rules < Rules && !r.name.Listed.In(texts...)
-}
-
-// find reports whether a body has the term or the word, and whether a reader should look at it.
-func (r *Result) find(body *declarationv1.Body) (has, hints bool) {
-	if body == nil {
-		return false, false
+	if inTime {
+		r.Searched++
 	}
-	texts, labels := textsOf(body)
-	if r.Word != "" {
-		for i, single := range r.Singles {
-			if single.finder.In(texts...) {
-				r.Singles[i].Texts++
-			}
-		}
-		return r.name.In(texts...), r.name.In(labels...) || slices.ContainsFunc(texts, r.resembles)
-	}
-	has = slices.ContainsFunc(slices.Concat(body.GetDeployment().GetTech(), body.GetDeployment().GetCapabilities()), func(t *declarationv1.Term) bool {
-		return vocabulary.Carries(schemeOf(t), t.GetCode(), r.Term.Scheme, r.Term.Code)
-	})
-	denial := body.GetCommitment().GetNegative().GetTerm()
-	return has, r.name.In(texts...) || r.mentioned(body) || vocabulary.Carries(r.Term.Scheme, r.Term.Code, schemeOf(denial), denial.GetCode())
 }
 
-// mentioned reports whether a body has a word from the list of a watch term that implies the term.
-func (r *Result) mentioned(body *declarationv1.Body) bool {
-	for _, text := range declaration.Prose(body) {
-		for _, m := range vocabulary.Mentions(text.GetValue()) {
-			if t, err := Resolve(m.Term); err == nil && vocabulary.Carries(t.Scheme, t.Code, r.Term.Scheme, r.Term.Code) {
-				return true
-			}
-		}
+// pointTo lists a record that decides nothing, if a reader should look at it.
+func (r *Result) pointTo(e Entry, f finding) {
+	if f.related {
+		r.Related = append(r.Related, e)
 	}
-	return false
+	if f.resembles {
+		r.Mentions = append(r.Mentions, e)
+	}
 }
 
-func schemeOf(t *declarationv1.Term) vocabulary.Scheme {
-	return vocabulary.Scheme(strings.TrimPrefix(t.GetScheme().String(), "SCHEME_"))
+// IsPartial reports whether a record has attachments or withheld values.
+func IsPartial(body *declarationv1.Body) bool {
+	return len(body.GetWithheld())+len(declaration.Attachments(body)) > 0
 }

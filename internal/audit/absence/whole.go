@@ -43,7 +43,7 @@ type LastWords struct {
 	Last    []Entry // the last receipt of each record
 	Erased  []Entry // those of Last that have the receipt of their erasure instead
 	LeftOut []Entry // entries after these, or about other commitments; they may be void
-	Open    []Entry // such entries that the proof admits, and entries that can't be read
+	Open    []Entry // entries that may say more: admitted, unreadable, out of their chain, or of a data use that is not shown
 }
 
 // CollectWhole reads all entries under the head.
@@ -80,19 +80,26 @@ func (h *Head) VerifyWhole(w *Whole, receipts []*receipt.Receipt) (*LastWords, e
 	}
 	erased := w.showErased(receipts, shown)
 	out, admitted := &LastWords{Head: h, About: w.About}, slices.Sorted(slices.Values(w.Admitted))
+	uses, chains := usesOfLast(receipts, shown), newChains()
 	for i := range h.Size {
-		s, err := statementIn(w.Entries[i])
+		signed, err := statementIn(w.Entries[i])
 		if err != nil {
 			out.Open = append(out.Open, Entry{Index: i})
 		}
-		if s == nil {
+		if signed == nil {
 			continue
 		}
+		s := signed.Statement
 		end, asked := shown[s.Subject.String()]
 		if w.About == Commitments {
 			asked = s.Subject.Kind == declaration.Commitment
 		}
+		if asked && i < end {
+			out.Open = append(out.Open, chains.add(i, w.Entries[i], signed, i+1 == end)...)
+		}
 		switch _, isAdmitted := slices.BinarySearch(admitted, i); {
+		case !asked && w.About == Records && uses[s.Subject.String()]:
+			out.Open = append(out.Open, Entry{i, s})
 		case !asked || i+1 < end:
 		case i+1 == end:
 			if out.Last = append(out.Last, Entry{i, s}); erased[i] {
@@ -129,21 +136,37 @@ func (w *Whole) shownBy(receipts []*receipt.Receipt) (map[string]uint64, error) 
 	return shown, nil
 }
 
+// usesOfLast returns the data uses that the last receipt of any record names (L7).
+func usesOfLast(receipts []*receipt.Receipt, shown map[string]uint64) map[string]bool {
+	uses := map[string]bool{}
+	for _, r := range receipts {
+		signed, _ := statementIn(r.Statement) // The caller has verified the statement and the body.
+		body, _ := declaration.PeekBody(r.Body)
+		if shown[signed.Statement.Subject.String()] != r.Proof.Index+1 {
+			continue
+		}
+		for _, use := range declaration.DataUses(body) {
+			uses[use] = true
+		}
+	}
+	return uses
+}
+
 // showErased counts a commitment as shown if a receipt erases its text, and returns such indexes.
 // The file's own word is not enough, or anybody could drop a text.
 func (w *Whole) showErased(receipts []*receipt.Receipt, shown map[string]uint64) map[uint64]bool {
 	leaves, erased := map[proof.Hash]bool{}, map[uint64]bool{}
 	for _, r := range receipts {
 		s, _ := statementIn(r.Statement)
-		if body, err := declaration.PeekBody(r.Body); w.About == Commitments && err == nil && s != nil && s.Erasure(body) != nil {
-			leaves[s.Erasure(body).Leaf] = true
+		if body, err := declaration.PeekBody(r.Body); w.About == Commitments && err == nil && s != nil && s.Statement.Erasure(body) != nil {
+			leaves[s.Statement.Erasure(body).Leaf] = true
 		}
 	}
 	for i := uint64(0); len(leaves) > 0 && i < uint64(len(w.Entries)); i++ {
 		if leaf := proof.LeafHash(w.Entries[i]); leaves[leaf] {
 			delete(leaves, leaf) // A repeat must not hide the revisions before it.
-			if s, _ := statementIn(w.Entries[i]); s != nil && i >= shown[s.Subject.String()] {
-				shown[s.Subject.String()], erased[i] = i+1, true
+			if s, _ := statementIn(w.Entries[i]); s != nil && i >= shown[s.Statement.Subject.String()] {
+				shown[s.Statement.Subject.String()], erased[i] = i+1, true
 			}
 		}
 	}
@@ -151,13 +174,13 @@ func (w *Whole) showErased(receipts []*receipt.Receipt, shown map[string]uint64)
 }
 
 // statementIn returns nil for an entry of a kind that is about no record, such as an anchor.
-func statementIn(b []byte) (*declaration.Statement, error) {
+func statementIn(b []byte) (*declaration.Signed, error) {
 	if !bytes.HasPrefix(b, []byte("{")) {
 		return nil, nil
 	}
 	signed, err := declaration.ParseSigned(b)
 	if err == nil {
-		return signed.Statement, nil
+		return signed, nil
 	}
 	other, ok := errors.AsType[*declaration.PayloadTypeError](err)
 	if ok && (other.PayloadType == act.PayloadType || other.PayloadType == entry.FormerEvidenceType) {

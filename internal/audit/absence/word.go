@@ -57,33 +57,34 @@ func singlesOf(phrase string) (out []Single) {
 	return out
 }
 
-// ask sets what a search looks for.
-func (r *Result) ask(p *Proof) (err error) {
-	if p.Word != "" && p.Term == "" {
-		if r.Word, r.rules = p.Word, p.Rules; p.Rules > Rules {
-			return ErrNewerRules
-		}
-		if r.name, err = WordFinder(p.Word); err == nil {
-			r.Singles = singlesOf(p.Word)
-			// What can't be searched for without its punctuation has no similar spellings.
-			r.similar, _ = vocabulary.NewFinder(bare(p.Word)+"*", "*"+bare(p.Word))
-		}
+// askWord sets the word that a search looks for.
+func (r *Result) askWord(p *Proof) error {
+	if p.Rules > Rules {
+		return ErrNewerRules
+	}
+	word, err := WordFinder(p.Word)
+	if err != nil {
 		return err
 	}
-	if r.Term, err = Resolve(p.Term); err != nil {
-		return err
-	}
-	var names []string
-	for _, lang := range vocabulary.Languages() {
-		name, _, _ := strings.Cut(r.Term.Label(lang), " (") // as in "Drone (unmanned aircraft)"
-		name, _, _ = strings.Cut(name, "（")                 // the bracket of Chinese and Japanese
-		const distinctive = 8                               // So many letters begin no other word by chance.
-		if utf8.RuneCountInString(name) >= distinctive {
-			names = append(names, name+"*")
+	r.Word, r.Singles = p.Word, singlesOf(p.Word)
+	trimmed := strings.TrimSpace(p.Word)
+	inCompound := finderOf([]string{trimmed + "*", "*" + trimmed})
+	// What can't be searched for without its punctuation has no similar spellings.
+	similar, _ := vocabulary.NewFinder(bare(p.Word)+"*", "*"+bare(p.Word))
+	resembles := func(text string) bool { return hasOtherSpaces(text, p.Word) || similar.In(bare(text)) }
+	r.find = func(body *declarationv1.Body) finding {
+		texts, labels := textsOf(body)
+		f := finding{related: inCompound.In(texts...), resembles: word.In(labels...) || slices.ContainsFunc(texts, resembles)}
+		f.has = word.In(texts...)
+		f.overlooked = f.has && p.Rules < Rules && !word.Listed.In(texts...)
+		for i, single := range r.Singles {
+			if single.finder.In(texts...) {
+				r.Singles[i].Texts++
+				f.related = true
+			}
 		}
-		names = append(names, name, name+"s") // also as a plural
+		return f
 	}
-	r.name, _ = spelling.NewFinder(names...) // A label that is a whole sentence is no name.
 	return nil
 }
 
@@ -100,10 +101,10 @@ func bare(text string) string {
 	}, strings.ReplaceAll(text, "ß", "ss"))
 }
 
-// resembles reports whether a text has the word in a compound, or with other punctuation or spaces.
-func (r *Result) resembles(text string) bool {
+// hasOtherSpaces reports whether a text has the word with other punctuation or spaces.
+func hasOtherSpaces(text, word string) bool {
 	text = bare(text)
-	joined, all := strings.Join(strings.Fields(bare(r.Word)), ""), strings.Fields(text)
+	joined, all := strings.Join(strings.Fields(bare(word)), ""), strings.Fields(text)
 	for first := range all {
 		for i, rest, fits := first, joined, true; fits && i < len(all); i++ {
 			if rest, fits = strings.CutPrefix(rest, all[i]); fits && rest == "" {
@@ -111,7 +112,7 @@ func (r *Result) resembles(text string) bool {
 			}
 		}
 	}
-	return r.similar.In(text)
+	return false
 }
 
 // textsOf returns every text in a body, with names, addresses and codes, and the labels by which

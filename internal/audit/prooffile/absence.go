@@ -44,24 +44,49 @@ func (p *Proof) checkAbsence(out *Result, head *absence.Head) error {
 	if err := AbsenceError(result); err != nil {
 		return err
 	}
-	out.Absent = fmt.Sprintf("%s had declared no system with %s by %s", out.City, result.Term.Code, result.Until.Format(time.RFC3339))
-	if result.Word != "" {
-		out.Absent = fmt.Sprintf("no record of %s had the word %q in its text by %s", out.City, result.Word, result.Until.Format(time.RFC3339))
-		if len(result.Singles) > 0 {
-			out.Absent += "; " + singles(result)
-		}
-		if len(result.Partial) > 0 {
-			out.Absent += "; attachments and withheld values were not searched"
-		}
-	}
-	if result.OnlyCopies {
-		out.Absent = copiesWarning(result.Scope) + "; " + out.Absent
-	}
+	out.Absent = absent(result)
+	out.noteAbsence(result)
 	return nil
+}
+
+// absent says in one sentence what a true search shows. Programs quote it alone.
+func absent(r *absence.Result) string {
+	var parts []string
+	if r.OnlyCopies {
+		parts = append(parts, copiesWarning(r.Scope))
+	}
+	if r.Word == "" {
+		parts = append(parts, fmt.Sprintf("%s had declared no system with %s by %s", r.Head.City, r.Term.Code, stamp(r.Until)))
+	} else {
+		parts = append(parts, fmt.Sprintf("no record of %s had the word %q in its text by %s", r.Head.City, r.Word, stamp(r.Until)))
+	}
+	if len(r.Uncovered) > 0 {
+		parts = append(parts, uncovered(r))
+	}
+	if len(r.Singles) > 0 {
+		parts = append(parts, singles(r))
+	}
+	if r.Word != "" && len(r.Partial) > 0 {
+		parts = append(parts, "attachments and withheld values were not searched")
+	}
+	if _, numbered := absence.Spell(r.Word); numbered != r.Word {
+		parts = append(parts, fmt.Sprintf("the word is spelled %q", numbered))
+	}
+	if r.IsEarly {
+		parts = append(parts, "the log had no record at all by then")
+	}
+	return strings.Join(parts, "; ")
+}
+
+func uncovered(r *absence.Result) string {
+	return "these systems list no technology, and are not covered: " + entryNames(r.Uncovered)
 }
 
 // Remarks returns what whoever has made a search should read beside its result.
 func Remarks(r *absence.Result) (lines []string) {
+	if len(r.Uncovered) > 0 {
+		lines = append(lines, "Note: "+uncovered(r))
+	}
 	if len(r.Singles) > 0 {
 		lines = append(lines, "Note: "+singles(r))
 	}
@@ -89,11 +114,17 @@ func AbsenceError(r *absence.Result) error {
 	case len(r.Later) > 0:
 		return undecided(fmt.Errorf("%s has declared it, and no witness shows that this was after %s: %s", r.Head.City, r.Day, entryNames(r.Later)),
 			"the city dates it later; try an earlier day with --on")
+	case len(r.Doubted) > 0:
+		return undecided(fmt.Errorf("the absence of %s can't be proved, because the words, type or codes of these systems of %s may mean it: %s", r.Term.Code, r.Head.City, entryNames(r.Doubted)),
+			fmt.Sprintf("read them, since they may also deny it; cityproof dossier %s/%s shows what the first one said", r.Head.City, r.Doubted[0].Statement.Subject))
 	case r.Hidden():
 		hidden := slices.DeleteFunc(slices.Clone(r.Gaps), func(e absence.Entry) bool { return !r.Counts(e) })
 		return undecided(fmt.Errorf("an erased or unreadable text may have declared it: %s", entryNames(hidden)), "only the other entries are shown not to declare it")
 	case r.Until.Format(time.DateOnly) < r.Day:
 		return undecided(fmt.Errorf("the signed head is of %s, before %s", r.Until.Format(time.RFC3339), r.Day), "the absence is shown only up to that time")
+	}
+	if err := absence.CheckLetters(r.Word); err != nil {
+		return undecided(err, "it is not the word that it looks like, so don't rely on this file; cityproof dossier --absent-word writes a new one")
 	}
 	return nil
 }
@@ -118,17 +149,16 @@ func unsearched(r *absence.Result) string {
 }
 
 func entryNames(entries []absence.Entry) string {
-	const most = 20
 	var names []string
-	for _, e := range entries[:min(len(entries), most)] {
+	for _, e := range entries[:min(len(entries), maxNamed)] {
 		name := fmt.Sprint("entry ", e.Index)
 		if e.Statement != nil {
 			name = fmt.Sprintf("%s (%s)", e.Statement.Subject, name)
 		}
 		names = append(names, name)
 	}
-	if len(entries) > most {
-		names = append(names, fmt.Sprint(len(entries)-most, " more"))
+	if len(entries) > maxNamed {
+		names = append(names, fmt.Sprint(len(entries)-maxNamed, " more"))
 	}
 	return strings.Join(names, ", ")
 }

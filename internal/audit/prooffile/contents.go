@@ -25,11 +25,11 @@ const MaxPage = MaxReceipts*receipt.MaxFile + absence.MaxSize*3/2
 type Contents struct {
 	Keys     string     `json:"keys"` // root.json or a trust file
 	Receipts []Enclosed `json:"receipts"`
-	// Absence belongs to the head of the first receipt. The browser's script does not check it.
+	// Absence belongs to the head of the first receipt.
 	Absence *absence.Proof `json:"absence,omitempty"`
 	// WordAbsence is such a proof about a word, which older programs would call forged.
 	WordAbsence *absence.Proof `json:"word_absence,omitempty"`
-	// Whole belongs to that head too. The script checks it as well.
+	// Whole belongs to that head too.
 	Whole *absence.Whole `json:"whole,omitempty"`
 	// Dates carry the receipts' dates past changes of witnesses. Older programs ignore them.
 	Dates receipt.Dates `json:"dates,omitzero"`

@@ -127,29 +127,45 @@ func (p *Proof) check(versions []*root.Root, t *receipt.Trust) *Result {
 }
 
 func (p *Proof) checkReceipt(out *Result, versions []*root.Root, t *receipt.Trust) error {
-	err := p.Unread
-	if err == nil {
-		var v *receipt.Verdict
-		if out.By == nil {
-			v, err = receipt.Verify(p.Receipt, t)
-		} else if v, err = receipt.VerifyIn(p.Receipt, out.By); err == nil && p.file != nil {
+	if p.Enclosed {
+		defer out.untold("page", "what this file displays in a browser was not checked; only the record in its receipt is signed")
+	}
+	if p.Unread != nil {
+		return p.Unread
+	}
+	v, err := p.verifyReceipt(versions, t)
+	out.fill(v)
+	untold, isUntold := errors.AsType[*receipt.CouldNotTellError](err)
+	switch {
+	case err == nil:
+		out.Signed, out.Body = v, p.Receipt.Body
+	case isUntold && p.Bodyless && untold.Claim == receipt.ClaimBody:
+		out.untold(receipt.ClaimBody, "what the entry commits to was not looked at: give it with --body")
+	default:
+		return err
+	}
+	out.noteReceipt(p.Receipt, v)
+	if out.By == nil {
+		out.noteTrust(t, v)
+	} else {
+		out.noteAlliance(versions, v)
+	}
+	return nil
+}
+
+func (p *Proof) verifyReceipt(versions []*root.Root, t *receipt.Trust) (*receipt.Verdict, error) {
+	if len(versions) > 0 {
+		v, err := receipt.VerifyIn(p.Receipt, versions[len(versions)-1])
+		if err == nil && p.file != nil {
 			v.Date(p.Receipt, p.file.dates, versions)
 		}
-		if out.fill(v); err == nil {
-			out.Signed, out.Body = v, p.Receipt.Body
-		}
+		return v, err
 	}
-	if p.Enclosed {
-		out.untold("page", "what this file displays in a browser was not checked; only the record in its receipt is signed")
-	}
-	if untold, ok := errors.AsType[*receipt.CouldNotTellError](err); ok && p.Bodyless && untold.Claim == receipt.ClaimBody {
-		out.untold(receipt.ClaimBody, "what the entry commits to was not looked at: give it with --body")
-		return nil
-	}
-	if falsified, ok := errors.AsType[*receipt.FalseError](err); ok && t != nil && t.LacksSigner(falsified.Err.Error()) {
+	v, err := receipt.Verify(p.Receipt, t)
+	if falsified, ok := errors.AsType[*receipt.FalseError](err); ok && t.LacksSigner(falsified.Err.Error()) {
 		falsified.Err = fmt.Errorf("%w: %w", falsified.Err, ErrUnlisted)
 	}
-	return err
+	return v, err
 }
 
 // ErrUnlisted is wrapped if a newer trust file may list a receipt's signer.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/absence"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 )
 
@@ -47,6 +48,9 @@ type Result struct {
 	// Dated is a time by which witnesses had seen a true receipt's entry, if a date proof shows one.
 	Dated time.Time `json:"dated,omitzero"`
 
+	// Summary is that of the whole file. Keys.CheckFile sets it in the file's last result.
+	Summary *Summary `json:"summary,omitempty"`
+
 	// Err is nil if the verdict is True.
 	Err error `json:"-"`
 	// By is the version of root.json that decided, or nil.
@@ -55,7 +59,9 @@ type Result struct {
 	Signed *receipt.Verdict `json:"-"`
 	Body   []byte           `json:"-"`
 
-	seen time.Time // when witnesses signed the head, or zero
+	seen  time.Time       // when witnesses signed the head, or zero
+	lines []Line          // what it adds to the Summary
+	last  []absence.Entry // of a true proof of the last word
 }
 
 // Sentence says the verdict in one line.

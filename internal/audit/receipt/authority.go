@@ -125,7 +125,8 @@ func (v *Verdict) final(note []byte, r *root.Root, t *Trust, registry *root.Fina
 			"%s saw this very log", strings.Join(f.Witnesses(), ", "))
 		v.tell(ClaimTime, "the median of the witnesses' clocks", "they saw it at %s", when.Format(time.RFC3339))
 	}
-	if r.ExpiredAt(when) {
+	v.Expired = r.ExpiredAt(when)
+	if v.Expired {
 		v.untold(ClaimAuthority, "root.json had expired at that time: get the newest version")
 	}
 	return nil

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	reflect "reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -26,6 +27,28 @@ type Vector struct {
 	MLDSA   bool     `json:"ml_dsa,omitempty"`
 	Date    string   `json:"date,omitempty"`
 	Entries []string `json:"entries,omitempty"`
+	Summary Summary  `json:"summary,omitempty"`
+}
+
+// Summary has the closing lines by "claims" and "limits".
+type Summary map[string][]map[string]any
+
+// CheckSummary compares the JSON of a verifier's closing lines with those of a vector that has any.
+func (v Vector) CheckSummary(t *testing.T, text []byte) {
+	t.Helper()
+	if v.Summary == nil {
+		return
+	}
+	var got Summary
+	if err := json.Unmarshal(text, &got); err != nil {
+		t.Fatal(err)
+	}
+	for _, line := range slices.Concat(got["claims"], got["limits"]) {
+		delete(line, "text")
+	}
+	if !reflect.DeepEqual(got, v.Summary) {
+		t.Errorf("the closing lines are\n%v, want\n%v", got, v.Summary)
+	}
 }
 
 // Updating reports whether the test is to rewrite its files.
@@ -102,5 +125,13 @@ func OfCommand(t *testing.T, run func(t *testing.T, args ...string) (code int, o
 		if _, date, _ := strings.Cut(out, `"dated": "`); v.Kind == "date" && fmt.Sprintf("%.20s", date) != v.Date {
 			t.Errorf("the date is %.20q, want %q", date, v.Date)
 		}
+		if v.Summary == nil {
+			return
+		}
+		var results []struct{ Summary json.RawMessage }
+		if err := json.Unmarshal([]byte(out), &results); err != nil {
+			t.Fatal(err)
+		}
+		v.CheckSummary(t, results[len(results)-1].Summary)
 	})
 }

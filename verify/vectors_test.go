@@ -1,6 +1,7 @@
 package verify_test
 
 import (
+	"encoding/json"
 	"errors"
 	"testing"
 	"time"
@@ -26,6 +27,10 @@ func TestVectors(t *testing.T) {
 			proved, err = v.VerifyFile(read(want.File))
 			if got = verdictOf(err); err == nil && !proved[0].Dated.IsZero() {
 				date = proved[0].Dated.Format(time.RFC3339)
+			}
+			if err == nil {
+				summary, _ := json.Marshal(proved[0].Summary) // CheckSummary fails without it.
+				want.CheckSummary(t, summary)
 			}
 			if _, alone := v.Verify(read(want.File)); want.Kind == "receipt" && verdictOf(alone) != got {
 				t.Errorf("Verify() = %v, but VerifyFile() = %v", alone, err)

@@ -74,7 +74,8 @@ func ForLog(trustJSON []byte) (*Verifier, error) {
 }
 
 // Verify checks the content of a .receipt file. Like root.json and trust.json, it may have other
-// line ends, a byte order mark, blank lines around it, or be in UTF-16.
+// line ends, a byte order mark, blank lines around it, or be in UTF-16. VerifyFile also gives
+// the limits of what it proves.
 func (v *Verifier) Verify(file []byte) (*Declaration, error) {
 	if prooffile.IsPage(file) {
 		if _, err := prooffile.Parse("", textfile.Decode(file)); err == nil {
@@ -106,7 +107,17 @@ type Proved struct {
 	// Fingerprint is that of the root.json that decided, or empty for a trust.json. A file may bring
 	// later versions than the verifier's, which count if the root holders' signatures lead to them.
 	Fingerprint string
+	// Summary is that of the whole file, and the same in each of its items.
+	Summary *Summary
 }
+
+// Summary has the Claims of a true file and their Limits, each a list of Line. Every verifier ends with
+// these lines, so show them all.
+type Summary = prooffile.Summary
+
+// Line is a claim or a limit. Text says it in English. Kind names it, and City, Term, Word, From, Time and
+// Records are its values, as in "The closing lines" of the specification.
+type Line = prooffile.Line
 
 // VerifyFile checks a receipt, a dossier or a file from "Save the proof", and returns what it
 // proves. Unless all of it is true, it returns only an error. What such a file displays in a
@@ -122,10 +133,10 @@ func (v *Verifier) VerifyDated(file, dates []byte) ([]Proved, error) {
 	if err != nil {
 		return nil, public(err)
 	}
-	all, out := make([]*prooffile.Result, len(proofs)), make([]Proved, len(proofs))
-	for i, p := range proofs {
-		r := v.keys.Check(p)
-		all[i], out[i] = r, Proved{Declaration: declarationOf(p, r), Dated: r.Dated, Absent: r.Absent, LastWord: r.LastWord}
+	all, out := v.keys.CheckFile(proofs), make([]Proved, len(proofs))
+	summary := all[len(all)-1].Summary
+	for i, r := range all {
+		out[i] = Proved{Declaration: declarationOf(proofs[i], r), Dated: r.Dated, Absent: r.Absent, LastWord: r.LastWord, Summary: summary}
 		if r.By != nil {
 			out[i].Fingerprint = r.By.ID.String()
 		}
@@ -133,6 +144,9 @@ func (v *Verifier) VerifyDated(file, dates []byte) ([]Proved, error) {
 			if !c.Told {
 				out[i].Limits = append(out[i].Limits, c.Text)
 			}
+		}
+		for _, l := range summary.Limits {
+			out[i].Limits = append(out[i].Limits, l.Text)
 		}
 	}
 	if err := prooffile.Worst(all); err != nil {

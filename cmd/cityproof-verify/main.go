@@ -6,8 +6,10 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
@@ -33,6 +35,7 @@ Compare the fingerprint in the last lines with two other members, a pilot's with
 its secretariat, and a lone city's keys with its operator: by telephone, in
 person or on signed paper, and never through the site that served the file.
 
+The last lines also say what each file proves, and the limits of that.
 The exit code is 0 for true, 1 for false, 2 for wrong usage and 3 for could not
 tell.
 
@@ -107,7 +110,7 @@ func run(args []string, out, errOut io.Writer) int {
 	} else {
 		printResults(out, all)
 	}
-	return conclude(out, all)
+	return conclude(out, files, all)
 }
 
 func readKeys(rootFile, trustFile string) (keys prooffile.Keys, err error) {
@@ -139,30 +142,55 @@ func check(keys prooffile.Keys, files []string) (all []*prooffile.Result, err er
 		if err != nil {
 			return nil, err
 		}
-		for _, p := range proofs {
-			all = append(all, keys.Check(p))
-		}
+		all = append(all, keys.CheckFile(proofs)...)
 	}
 	return all, nil
 }
 
+// printResults says each claim once, because a dossier's receipts share their head and their keys.
 func printResults(out io.Writer, all []*prooffile.Result) {
+	said := map[receipt.Claim]bool{}
 	for _, r := range all {
 		for _, c := range r.Claims {
-			say(out, "%-4s%-12s%s", map[bool]string{true: "yes", false: "?"}[c.Told], c.Name, c.Text)
-			if c.RestsOn != "" {
-				say(out, "%16srests on %s", "", c.RestsOn)
+			if !said[c] {
+				printClaim(out, c)
 			}
+			said[c] = true
 		}
 		if r.Body != nil {
 			say(out, "The signed record says:")
-			printIndented(out, json.RawMessage(r.Body))
+			printFields(out, "  ", r.Body, 2)
 		}
-		say(out, "%s", r.Sentence())
+		if len(all) > 1 {
+			say(out, "%s", r.Sentence())
+		}
 		if r.Verdict == prooffile.True && !r.Dated.IsZero() {
 			say(out, "Witnesses had seen it by %s.", r.Dated.Format(time.RFC3339))
 		}
 		say(out, "")
+		if r.Summary != nil { // The next file begins.
+			clear(said)
+		}
+	}
+}
+
+func printClaim(out io.Writer, c receipt.Claim) {
+	say(out, "%-4s%-12s%s", map[bool]string{true: "yes", false: "?"}[c.Told], c.Name, c.Text)
+	if c.RestsOn != "" {
+		say(out, "%16srests on %s", "", c.RestsOn)
+	}
+}
+
+// printFields gives each member of some levels of objects one line, with its value as it was signed.
+func printFields(out io.Writer, path string, value []byte, levels int) {
+	var members map[string]json.RawMessage
+	_ = json.Unmarshal(value, &members) // Any other value has no members.
+	if levels == 0 || len(members) == 0 {
+		say(out, "%s: %s", strings.TrimSuffix(path, "."), value)
+		return
+	}
+	for _, name := range slices.Sorted(maps.Keys(members)) {
+		printFields(out, path+name+".", members[name], levels-1)
 	}
 }
 
@@ -185,14 +213,14 @@ func printIndented(out io.Writer, value any) {
 	e := json.NewEncoder(&text)
 	e.SetEscapeHTML(false)
 	e.SetIndent("", "  ")
-	_ = e.Encode(value) // Results and verified bodies can be encoded.
+	_ = e.Encode(value) // Results can be encoded.
 	for line := range strings.Lines(text.String()) {
 		say(out, "%s", strings.TrimSuffix(line, "\n"))
 	}
 }
 
 // conclude prints the verdict on all files, and returns its exit code.
-func conclude(out io.Writer, all []*prooffile.Result) int {
+func conclude(out io.Writer, files []string, all []*prooffile.Result) int {
 	said := map[root.Hash]bool{}
 	for _, r := range all {
 		if v := r.By; v != nil && !said[v.ID] {
@@ -201,19 +229,23 @@ func conclude(out io.Writer, all []*prooffile.Result) int {
 			say(out, "  %s", v.ID)
 		}
 	}
-	err := prooffile.Worst(all)
-	if err == nil {
-		say(out, "TRUE: every proof above holds.")
-		return exitTrue
+	for _, r := range all {
+		if r.Summary != nil {
+			r.Summary.Print(files[0], func(bullet, text string) { say(out, "%s%s", bullet, text) })
+			files = files[1:]
+		}
 	}
+	err := prooffile.Worst(all)
 	if known, ok := errors.AsType[*prooffile.Error](err); ok {
 		say(out, "hint: %s", known.Hint)
 	}
-	if prooffile.IsFalse(err) {
-		say(out, "FALSE: %v", err)
+	say(out, "%s", prooffile.Conclusion(all))
+	switch {
+	case err == nil:
+		return exitTrue
+	case prooffile.IsFalse(err):
 		return exitFalse
 	}
-	say(out, "COULD NOT TELL: %v", err)
 	return exitUnknown
 }
 

@@ -150,6 +150,7 @@ def check_in_log(receipt: Receipt, trust: Trust, schema: Schema, notes: list[str
     check("R17", UNTOLD, trust.policy.is_met(set(times)), "no quorum of witnesses has signed the head")
 
     notes.append(f"Entry {index} of {trust.origin} is revision {statement['revision']} of {statement['subject']}.")
+    notes.extend(losses([*(origin for origin, _ in trust.earlier), trust.origin]))
     if unknown:
         notes.append(f"These parts of a later schema were not understood: {', '.join(unknown)}.")
     return times
@@ -209,6 +210,10 @@ def check_in_alliance(receipt: Receipt, root: Root, schema: Schema, notes: list[
     pending = {sha256(key).hex() for key, end in ends.items() if end == inf}
     signers = {signature["keyid"] for signature in receipt.envelope["signatures"]}
     check("A13", UNTOLD, not signers & pending, "a signer's key was stopped, and has no end yet")
+    served = [officer for officer in entry.get("publishers", []) if str(officer.get("label")).startswith("served-")]
+    if signers & {sha256(unb64(officer["key"])).hex() for officer in served}:
+        notes.append("A signer's key was kept on a server, whose operator could also sign with it.")
+    notes.extend(losses([root.registry_key.name]))
 
 
 def verify(receipt: Receipt, trusted: Root | Trust, schema: Schema, notes: list[str]) -> None:
@@ -217,6 +222,11 @@ def verify(receipt: Receipt, trusted: Root | Trust, schema: Schema, notes: list[
         check_in_alliance(receipt, trusted, schema, notes)
     else:
         check_in_log(receipt, trusted, schema, notes)
+
+
+def losses(origins: list[str]) -> list[str]:
+    periods = re.findall(r"/restored-(\d{12})-(\d{12})-", " ".join(origins))
+    return [f"The log was restored from a backup, and lost what was published from {start} to {end}." for start, end in periods]
 
 
 def caveats(trusted: Root | Trust) -> list[str]:

@@ -91,7 +91,7 @@ func (d *dossier) writeAbsence(ctx context.Context, a *app.App) error {
 	if err != nil {
 		return err
 	}
-	if len(result.Declared)+len(result.Later) > 0 {
+	if len(result.Declared)+len(result.Later)+len(result.Doubted) > 0 { // Earlier releases would call a doubted file true.
 		return prooffile.AbsenceError(result)
 	}
 	told, err := describe.AbsenceDossier(ctx, d.register, d.lang, result)

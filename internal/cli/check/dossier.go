@@ -59,10 +59,12 @@ what became of it. The file holds the receipts, root.json and a verifier, and
 checks itself in a browser without a network. cityproof verify checks it too.
 
 With --absent it shows that the city had declared no system with a technology.
-The file then holds the whole log up to that day, and cityproof verify repeats
+The file then holds the whole log up to that day, and each check repeats
 the search. It does not show that the city used none. If a system's text is
 erased or missing, the file says so and the exit code is 3. If the city had
-declared one, nothing is written and the exit code is 1.
+declared one, nothing is written and the exit code is 1. If a system's words,
+type or other codes may mean the technology, nothing is written and the exit
+code is 3. Systems that list no technology are named as not covered.
 
 --absent-word does the same for any word or name, such as a vendor's, in all
 records. It finds whole words; a star at either end lets the word go on.
@@ -160,6 +162,9 @@ func (d *dossier) topic(subject string) (string, error) {
 	case d.word != "":
 		if _, err := absence.WordFinder(d.word); err != nil {
 			return "", app.Usage(err, "give one word, or the part of a name that all its spellings share")
+		}
+		if err := absence.CheckLetters(d.word); err != nil {
+			return "", app.Unknown(err, "type the word again instead of pasting it, or put a hyphen between its alphabets")
 		}
 		parts := strings.FieldsFunc(d.word, func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M, unicode.N) })
 		return fmt.Sprintf("word-%.30s", strings.Join(parts, "-")), nil

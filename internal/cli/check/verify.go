@@ -35,7 +35,7 @@ it, and that the publisher's key was valid at the time. It works offline and
 trusts only the trust file or the alliance's root.json. It also checks the
 receipts inside an HTML file from "Save the proof" or cityproof dossier, and
 repeats the search of a dossier that shows an absence, a last word, or all of a
-city's commitments.
+city's commitments. The last lines say what each file proves, and its limits.
 
 A bare proof (c2sp.org/tlog-proof) is checked together with the entry that it is
 about: --entry FILE, and --body FILE for what the entry commits to.`,
@@ -61,35 +61,32 @@ func runVerify(a *app.App, v *verifier, files []string) error {
 	if (v.entry != "" || v.body != "") && len(files) != 1 {
 		return app.Usage(errors.New("--entry and --body belong to one proof"), "check one proof at a time")
 	}
-	var proofs []*prooffile.Proof
+	var proofs [][]*prooffile.Proof // by file
 	for _, file := range files {
 		found, err := v.read(file)
 		if err != nil {
 			return err
 		}
-		proofs = append(proofs, found...)
+		proofs = append(proofs, found)
 	}
 	keys, err := v.keys(a)
 	if err != nil {
 		return err
 	}
-	for _, p := range proofs {
-		if warning := p.Warning(); warning != "" && !v.asJSON {
-			a.Say("%s\n", a.Fit(fmt.Sprintf("Note on %s: %s.", term.Line(p.Name), warning)))
-		}
-	}
-	all := make([]*prooffile.Result, len(proofs))
-	for i, p := range proofs {
-		if all[i] = keys.Check(p); v.asJSON {
-			continue
-		}
-		if i > 0 {
-			a.Say("")
-		}
-		printVerified(a, all[i], p.Enclosed)
+	var all []*prooffile.Result
+	var summaries []*prooffile.Summary
+	for _, ofFile := range proofs {
+		all = append(all, keys.CheckFile(ofFile)...)
+		summaries = append(summaries, all[len(all)-1].Summary)
 	}
 	if v.asJSON {
 		err = a.PrintResult(all)
+	} else {
+		printParts(a, slices.Concat(proofs...), all)
+		for i, s := range summaries {
+			s.Print(files[i], func(bullet, text string) { a.Say("%s", term.Hang(bullet, term.Line(text), a.Width())) })
+		}
+		a.Say("%s", a.Fit(term.Line(prooffile.Conclusion(all))))
 	}
 	return cmp.Or(err, prooffile.OneHistory(all), verdictError(a, prooffile.Gravest(all)))
 }
@@ -219,7 +216,23 @@ func signedLine(file []byte) []byte { return bytes.Trim(textfile.Decode(file), "
 // proofHeader is the first line of a bare proof: c2sp.org/tlog-proof.
 const proofHeader = "c2sp.org/tlog-proof@v1\n"
 
-// printVerified prints each claim with what it rests on, and the verdict in one line. It prints the record
+// printParts prints how each proof was checked. The verdict on a single one is the last line of all.
+func printParts(a *app.App, proofs []*prooffile.Proof, all []*prooffile.Result) {
+	for _, p := range proofs {
+		if warning := p.Warning(); warning != "" {
+			a.Say("%s\n", a.Fit(fmt.Sprintf("Note on %s: %s.", term.Line(p.Name), warning)))
+		}
+	}
+	for i, r := range all {
+		printVerified(a, r, proofs[i].Enclosed)
+		if len(all) > 1 {
+			a.Say("%s", a.Fit(term.Line(r.Sentence())))
+		}
+		a.Say("")
+	}
+}
+
+// printVerified prints each claim with what it rests on. It prints the record
 // of an enclosed receipt too, because the page around it may show other words.
 func printVerified(a *app.App, res *prooffile.Result, enclosed bool) {
 	columns := a.Width()
@@ -242,5 +255,4 @@ func printVerified(a *app.App, res *prooffile.Result, enclosed bool) {
 		}
 		a.Say("")
 	}
-	a.Say("%s", a.Fit(term.Line(res.Sentence())))
 }

@@ -19,9 +19,9 @@ export interface Declaration {
  * "false" means damaged or forged. "untold" means neither true nor false: for example, the receipt must be renewed. The reason
  * "former" means that the receipt is of an alliance of the first release: check it with forLog and its city's trust.json.
  * forAlliance rejects such an alliance's root.json with the same word. The reason "dossier" is for a dossier or a saved proof,
- * which cityproof-verify and the Go package check.
+ * which `file` checks.
  */
-export type Verdict = { answer: "true"; declaration: Declaration } | { answer: "false" | "untold"; reason: string };
+export type Verdict = { answer: "true"; declaration: Declaration; summary: Summary } | { answer: "false" | "untold"; reason: string };
 
 /**
  * Checks the content of a .receipt file. Like root.json and trust.json, it may have other line ends, a byte order mark, blank lines
@@ -29,14 +29,40 @@ export type Verdict = { answer: "true"; declaration: Declaration } | { answer: "
  */
 export type Verify = (receipt: Uint8Array) => Promise<Verdict>;
 
+/** A claim or a limit, as in "The closing lines" of the specification. Its kind says which values it has. */
+export interface Line {
+  kind: string;
+  /** Says it in English. */
+  text: string;
+  city?: string;
+  term?: string;
+  word?: string;
+  from?: string;
+  time?: string;
+  records?: string[];
+}
+
+/** Every verifier ends with these lines, so show them all. A file that is not true has no claims. */
+export interface Summary {
+  claims: Line[];
+  limits: Line[];
+}
+
+export type FileVerdict = { summary: Summary } & ({ answer: "true"; declarations: Declaration[] } | { answer: "false" | "untold"; reason: string });
+
+export interface Verifier extends Verify {
+  /** Checks a receipt, a saved proof or any dossier. It rejects a page that holds no receipt, or is too large for a browser. */
+  file(content: Uint8Array): Promise<FileVerdict>;
+}
+
 /** For all members of an alliance. Anybody can make a root.json, so compare its fingerprint with the members first. */
-export function forAlliance(rootJSON: Uint8Array | string): Promise<Verify>;
+export function forAlliance(rootJSON: Uint8Array | string): Promise<Verifier>;
 
 /**
  * For the cities of a pilot, whose root.json forAlliance rejects. One operator runs everything, and nobody independent has
  * witnessed it: say so wherever you show a result. It rejects an alliance's root.json.
  */
-export function forPilot(rootJSON: Uint8Array | string): Promise<Verify>;
+export function forPilot(rootJSON: Uint8Array | string): Promise<Verifier>;
 
 /** For one city that is in no alliance. Unless its trust.json names witnesses, a receipt rests on the city's keys alone. */
-export function forLog(trustJSON: Uint8Array | string): Promise<Verify>;
+export function forLog(trustJSON: Uint8Array | string): Promise<Verifier>;

@@ -32,12 +32,14 @@ for (const { name, root, trust, receipt, replace = ["", ""], want } of JSON.pars
 
 const vector = (name) => readFileSync("../../docs/spec/vectors/" + name);
 
-for (const { kind, root, trust, file, verdict } of JSON.parse(vector("index.json"))) {
-  if (kind !== "keys" && kind !== "receipt") continue;
+for (const { kind, root, trust, file, verdict, summary } of JSON.parse(vector("index.json"))) {
+  if (kind === "log") continue;
   test(file, async () => {
     const opening = trust ? forLog(vector(trust)) : forAlliance(vector(root)).catch(() => forPilot(vector(root)));
-    const { answer } = await opening.then((verify) => verify(vector(file)), () => ({ answer: "refused" }));
-    assert.equal(answer.replace("untold", "could not tell"), verdict);
+    const got = await opening.then((verify) => verify.file(vector(file))).catch(() => ({ answer: "refused" }));
+    assert.equal(got.answer.replace("untold", "could not tell"), verdict);
+    if (kind === "receipt") assert.equal((await (await opening)(vector(file))).answer, got.answer);
+    if (summary) assert.deepEqual(JSON.parse(JSON.stringify(got.summary, (key, value) => (key === "text" ? undefined : value))), summary);
   });
 }
 

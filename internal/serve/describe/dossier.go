@@ -42,6 +42,7 @@ type dossier struct {
 
 	Absence        *absence.Result
 	Mentions, Gaps []exhibit
+	Uncovered      words.Phrase
 
 	Whole  *absence.LastWords
 	IsList bool // Since has all commitments
@@ -305,12 +306,17 @@ func AbsenceDossier(ctx context.Context, reg Register, lang string, r *absence.R
 		}
 		if r.Hidden() {
 			id += ".hidden"
+		} else if len(r.Uncovered) > 0 {
+			id += ".in_part"
 		}
 		if r.Until.Equal(r.Head.Time) {
 			when = rd.Time(r.Until)
 		}
 		d.Title = rd.Say(id, "city", rd.CityName(r.Head.City), "term", rd.Quote(sought), "date", when)
 		warnOfCopies(rd, d)
+		if d.Uncovered, err = uncovered(ctx, rd, r); err != nil {
+			return err
+		}
 		if d.Mentions, err = exhibitsOf(ctx, rd, d, r.Mentions); err != nil {
 			return err
 		}
@@ -321,6 +327,27 @@ func AbsenceDossier(ctx context.Context, reg Register, lang string, r *absence.R
 		return err
 	})
 	return out, err
+}
+
+// uncovered names the first systems that a search does not cover.
+func uncovered(ctx context.Context, rd *Reader, found *absence.Result) (words.Phrase, error) {
+	var names []words.Phrase
+	for _, e := range first(found.Uncovered, prooffile.MaxReceipts) {
+		subject := e.Statement.Subject.String()
+		r, err := rd.View.Revision(ctx, found.Head.City+"/"+subject, int(e.Statement.Revision))
+		switch {
+		case errors.Is(err, index.ErrNotFound): // It is void.
+			names = append(names, words.Own(subject, ""))
+		case err != nil:
+			return nil, err
+		default:
+			names = append(names, rd.Say("pages.pair", "name", words.Own(subject, ""), "value", RecordName(rd.Language, r)))
+		}
+	}
+	if more := len(found.Uncovered) - len(names); more > 0 {
+		names = append(names, rd.Say("pages.more", "n", more))
+	}
+	return words.Join(" · ", names...), nil
 }
 
 // exhibitsOf describes the first entries of a list.

@@ -9,6 +9,7 @@ import (
 	"html/template"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/cityproof/cityproof/internal/audit"
@@ -36,6 +37,13 @@ func must[T any](v T, err error) T {
 	return v
 }
 
+// sharedLines are the closing lines that pages say too. The others are in the area verdict.
+var sharedLines = map[string]string{
+	"copies": "gaps.absent.copies", "observer": "gaps.absent.only_copies", "undated": "whole.proof.undated", "served": "served.record", "pilot": "pilot.notice",
+	"copied": "proof.warning.copied", "schema": "proof.warning.schema", "doubt": "proof.warning.doubt", "left": "proof.warning.left",
+	"expired": "proof.warning.expired", "former": "proof.warning.former",
+}
+
 // messages returns the script's messages and the names of kinds of record, fields, enum values and watched terms, as JSON.
 func messages(lang string) []byte {
 	l := words.In(lang)
@@ -43,6 +51,12 @@ func messages(lang string) []byte {
 	all["pilot"] = l.Text("pilot.notice")
 	for id, text := range l.Patterns("whole.proof.") {
 		all["whole."+id] = text
+	}
+	for id, text := range l.Patterns("verdict.") {
+		all["verdict."+id] = text
+	}
+	for kind, id := range sharedLines {
+		all["verdict."+kind] = strings.ReplaceAll(l.Text(id), "{observer}", "{city}")
 	}
 	for _, kind := range declaration.Kinds() {
 		all[string(kind)] = words.Capital(l.Kind(string(kind)))
@@ -61,7 +75,7 @@ func messages(lang string) []byte {
 // scripts returns the scripts and their messages by name, and a folder that is named after their hash.
 var scripts = sync.OnceValues(func() (string, map[string][]byte) {
 	files := map[string][]byte{}
-	for _, name := range []string{"start.js", "line.js", "lone.js", "pilot.js", "wholeline.js", "form.js", "save.js", "ed25519.js", "mldsa.js", "invitation.js"} {
+	for _, name := range []string{"start.js", "line.js", "lone.js", "pilot.js", "wholeline.js", "form.js", "absence.js", "save.js", "ed25519.js", "mldsa.js", "invitation.js"} {
 		files[name] = must(embedded.ReadFile("dist/" + name))
 	}
 	for _, lang := range words.Tags() {

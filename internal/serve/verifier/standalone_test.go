@@ -3,14 +3,19 @@ package verifier_test
 import (
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/prooffile"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/verifier"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
+	"github.com/cityproof/cityproof/internal/testkit/vectors"
 )
 
 // TestStandalone opens verifier.html from a disk, without a network.
@@ -21,7 +26,7 @@ func TestStandalone(t *testing.T) {
 	if err := os.WriteFile(page, verifier.Standalone(), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	run(t, "vectors.js", map[string]any{"page": page})
+	run(t, "vectors.js", map[string]any{"page": page, "vectors": vectorsWithLines(t)})
 	w := newWorld(t)
 	files := map[string]string{"root 1": w.rootFile(), "trust": w.trustFile(), "usurped": usurped(w)}
 	files["policy"], files["quorum"], files["no quorum"] = w.trustWith(w.policy()), w.seenBy(0b0111), w.seenBy(0b1110)
@@ -39,6 +44,39 @@ func TestStandalone(t *testing.T) {
 	dated, dates := dateProofs(newWorld(t))
 	files["dated"] = dated
 	run(t, "standalone.js", map[string]any{"page": page, "files": files, "dates": dates, "handovers": handovers(t), "fingerprint": w.Roster.Roots()[0].ID.String()})
+}
+
+// toldVector has the sentences with which Go ends its verdict.
+type toldVector struct {
+	vectors.Vector
+	Lines []string `json:"lines"`
+}
+
+func vectorsWithLines(t *testing.T) (all []toldVector) {
+	vectors.OfSpec(t, false, func(_ *testing.T, v vectors.Vector) { all = append(all, toldVector{v, closingLines(v)}) })
+	slices.SortStableFunc(all, func(a, b toldVector) int { return strings.Compare(a.Root+a.Trust, b.Root+b.Trust) })
+	return all
+}
+
+func closingLines(v vectors.Vector) (lines []string) {
+	switch v.Verdict {
+	case "refused":
+		return nil
+	case prooffile.False, prooffile.CouldNotTell:
+		return []string{prooffile.LimitWordings()[0].Text}
+	}
+	var keys prooffile.Keys
+	if v.Root != "" {
+		keys.Root = must(root.Parse(must(os.ReadFile(v.Root))))
+	} else {
+		keys.Trust = must(receipt.ParseTrust(must(os.ReadFile(v.Trust))))
+	}
+	results := keys.CheckFile(must(prooffile.Read("", must(os.ReadFile(v.File)), nil)))
+	summary := results[len(results)-1].Summary
+	for _, l := range slices.Concat(summary.Claims, summary.Limits) {
+		lines = append(lines, l.Text)
+	}
+	return lines
 }
 
 // withdrawnDenial returns the receipts of a statement that the city uses no predictive policing, and of its withdrawal.

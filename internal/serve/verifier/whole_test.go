@@ -112,7 +112,10 @@ func (s *story) serve(head []byte) string {
 }
 
 // wholeCase is a dossier, and what Go finds in it: a verdict, and the entries that decide it.
-type wholeCase struct{ Name, File, Answer, Time string }
+type wholeCase struct {
+	Name, File, Answer, Time string
+	Last                     []string // the records of a true one
+}
 
 func (s *story) dossier(name, want, about string, shown []int, forge func(*absence.Whole)) wholeCase {
 	c := prooffile.Contents{Keys: s.keys, Whole: &absence.Whole{About: about, Entries: slices.Clone(s.log.Entries)}}
@@ -139,7 +142,11 @@ func (s *story) dossier(name, want, about string, shown []int, forge func(*absen
 	default:
 		answer, named = "true", found.Last
 	}
+	var last []string
 	for _, e := range named {
+		if s := e.Statement; s != nil {
+			last = append(last, fmt.Sprintf("%s v%d", s.Subject, s.Revision))
+		}
 		answer += fmt.Sprint(" ", e.Index)
 	}
 	if answer != want {
@@ -149,7 +156,7 @@ func (s *story) dossier(name, want, about string, shown []int, forge func(*absen
 	if when.IsZero() {
 		when = head.Time
 	}
-	return wholeCase{name, string(must(verifier.ProofFile(verifier.Account{Lang: "en", Title: name}, c))), answer, when.Format(time.TimeOnly)}
+	return wholeCase{name, string(must(verifier.ProofFile(verifier.Account{Lang: "en", Title: name}, c))), answer, when.Format(time.TimeOnly), last}
 }
 
 func wholeCases(t *testing.T) (all []wholeCase) {

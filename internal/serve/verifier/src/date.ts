@@ -26,12 +26,16 @@ const maxVersions = 1000;
 const listOf = (value: unknown): string[] => (Array.isArray(value) ? value : []);
 const proofsOf = (dates: Dates | undefined, leaf: Bytes) => listOf(dates?.proofs?.[btoa(String.fromCharCode(...leaf))]);
 
-/** versionsBefore is root.Before for the versions in a file, but returns the trusted one first. */
-export async function versionsBefore(root: Root, keys?: string, dates?: Dates): Promise<Root[]> {
-  const files = root.previous ? [keys ?? "", ...listOf(dates?.roots).slice(0, maxVersions)] : [];
-  const others = await Promise.all(files.map((file) => readRoot(file).catch(() => undefined)));
+/** enclosedVersions returns the versions of root.json in a file. Nothing vouches for them yet. */
+export async function enclosedVersions(keys = "", dates?: Dates): Promise<Root[]> {
+  const all = await Promise.all([keys, ...listOf(dates?.roots).slice(0, maxVersions)].map((file) => readRoot(file).catch(() => [])));
+  return all.flat();
+}
+
+/** versionsBefore is root.Before, but returns the trusted one first. */
+export function versionsBefore(root: Root, others: Root[]): Root[] {
   const chain: Root[] = [];
-  for (let v: Root | undefined = root; v; v = others.find((o) => o && o.id === chain.at(-1)!.previous)) chain.push(v);
+  for (let v: Root | undefined = root; v; v = others.find((o) => o.id === chain.at(-1)!.previous)) chain.push(v);
   return chain;
 }
 

@@ -10,10 +10,10 @@ import { wordwise } from "./wordwise";
 export const recordsAt = (about: string) => about.replace(/about$/, "records");
 
 /** summary tells a reader what the receipts of a file say. about is the address of the site's About page, if there is a site. */
-export function summary(receipts: Checked[], about?: string, isWhole?: boolean): HTMLElement[] {
+export function summary(receipts: Checked[], about?: string): HTMLElement[] {
   const { city, subject } = receipts[0].statement!;
   return [
-    el("p.cp-proof-warning", !isWhole && say("later"), " ", about && link("later.link", `${recordsAt(about)}/${city}/${subject}`)),
+    ...(about ? [el("p", link("later.link", `${recordsAt(about)}/${city}/${subject}`))] : []),
     ...(receipts.some((v) => !v.dated && v.head?.witnessTimes.some(Boolean)) ? [el("p", say("later.dates"))] : []),
     ...differences(receipts),
   ];

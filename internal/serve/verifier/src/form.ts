@@ -1,25 +1,22 @@
-// The form that checks a reader's own files. Once it has started, it needs no network.
+// The form that checks a reader's own files. Once it has started, it needs the network only to load the search for an absence.
 
 import { type Bytes, Untold } from "./bytes";
-import { type Dates, verifyDate, versionsBefore } from "./date";
-import { dated, facts, read, recordsAt, summary } from "./differences";
+import type { Dates } from "./date";
+import { recordsAt } from "./differences";
 import { el, language, link, say } from "./dom";
 import { get, getText, versionsAt } from "./fetch";
+import { type Given, type Tools, checkFile, fromPage, maxPage, maxReceipts } from "./file";
+import { tellFile } from "./filereport";
 import { basisOf, remembered } from "./founding";
-import { unpack } from "./prooffile";
-import { isRoot, maxFile, verifier } from "./receipt";
-import { type Checked, type Report, draw, inPilot, stopped, tell, worst } from "./report";
-import type { Root } from "./root";
+import { start, unpack } from "./prooffile";
+import { isRoot, maxFile } from "./receipt";
+import { type Report, draw, stopped, tell } from "./report";
 import { fallback, preload } from "./signature";
 import { lines, maxSaved, trim } from "./textfile";
-import { type LastWords, type Whole, isProven, verifyWhole } from "./whole";
-import { drawProgress, entryList, sentences, tellUnproven } from "./wholereport";
+import { drawProgress } from "./wholereport";
 
 // Chromium shares one storage among all local files, so any file that the reader has opened could confirm its own root.
 if (location.protocol === "file:") Object.defineProperty(window, "localStorage", { value: null });
-
-/** maxReceipts is more than any page is made from. */
-const maxReceipts = 100;
 
 /** maxTrust is the size of the largest trust file, which is more than that of root.json. */
 const maxTrust = 1 << 20;
@@ -27,109 +24,77 @@ const maxTrust = 1 << 20;
 /** limitOf returns the most bytes of the kind of file that begins with head. */
 function limitOf(head: Bytes): number {
   const begins = trim(head);
-  if (begins.startsWith("<")) return maxReceipts * maxFile;
+  if (begins.startsWith("<")) return maxPage;
   return begins.startsWith('{"statement"') ? maxFile : maxTrust;
 }
 
 const bytesOf = async (blob: Blob) => new Uint8Array(await blob.arrayBuffer());
 
 /** run is the entry point. */
-export async function run(form: HTMLElement, messages: Record<string, string>, loadFallback: typeof fallback.load): Promise<void> {
+export async function run(form: HTMLElement, messages: Record<string, string>, loadFallback: typeof fallback.load, loadSearch: () => Promise<Pick<Tools, "search">>): Promise<void> {
   language.messages = messages;
   fallback.load = loadFallback;
   await preload();
-  return startForm(form);
+  return startForm(form, async (...args) => {
+    const { search } = await loadSearch().catch(() => Promise.reject(new Untold("network")));
+    return search(...args);
+  });
 }
 
-async function startForm(form: HTMLElement): Promise<void> {
+async function startForm(form: HTMLElement, search: Tools["search"]): Promise<void> {
   const { base = "", keys, about } = form.dataset;
   const box = form.querySelector<HTMLElement>(".cp-verdict")!;
   const input = form.querySelector("input")!;
   let served: string | undefined;
   let brought: string | undefined;
-  let enclosed: string | undefined; // in a proof file; whoever made that chose it, so any other comes first
-  let receipts: { name: string; file: Bytes; date?: string; dates?: Dates; absence?: boolean; whole?: Whole; packed?: boolean }[] = [];
+  let given: Given | undefined;
   let beside: Dates | undefined; // the file NAME.receipt.dates
-  let dropped = false; // the receipts are not those of the file that this script is in
   let runs = 0;
   const own = document.querySelector("#proof-file");
 
+  /** findBasis takes a proof file's own keys last, because its sender chose them. */
   async function findBasis() {
-    if (brought) return basisOf(brought);
+    if (brought) return { basis: await basisOf(brought) };
     if (keys) served ??= await getText(keys).catch(() => undefined);
-    const file = served ?? remembered()?.file;
-    if (!file && enclosed) return basisOf(enclosed);
+    const known = remembered();
+    const enclosed = given?.page?.keys;
+    // Without a site, an unconfirmed memory may only be what an earlier file enclosed.
+    if (!served && enclosed && !(known && (keys || known.confirmed))) return { basis: await basisOf(enclosed), isSenders: true };
+    const file = served ?? known?.file;
     if (!file) throw new Untold("no_root");
-    return basisOf(file, versionsAt(base));
-  }
-
-  /** lookBack dates the true receipts, and finds those that are true only by an earlier version of root.json. */
-  async function lookBack(all: (Checked & (typeof receipts)[number])[], root: Root) {
-    for (const dates of new Set(all.map((v) => v.dates ?? beside))) {
-      const versions = await versionsBefore(root, enclosed, dates);
-      const earlier = versions.slice(1).map(verifier);
-      for (const v of all.filter((v) => (v.dates ?? beside) === dates)) {
-        if (v.answer === "true") v.dated = await verifyDate(v, versions, v.date, dates);
-        for (const verify of earlier) if (/^(other_root|few|renew)$/.test(v.why!) && (await verify(v.file)).answer === "true") v.why = "replaced";
-      }
-    }
+    return { basis: await basisOf(file, versionsAt(base)) };
   }
 
   async function check() {
     const run = ++runs;
     const report: Report = { receipts: [], about, again: check };
-    const logs: LastWords[] = [];
-    draw(box, "checking", [el("h2", say("checking"))]);
+    const progress = drawProgress(box, "h2");
     try {
-      report.basis = await findBasis();
-      if (!receipts.length || receipts.length > maxReceipts) throw new Untold("no_receipt");
-      const { by } = report.basis;
-      const verify = verifier(by);
-      const all: (Checked & (typeof receipts)[number])[] = await Promise.all(receipts.map(async (r) => ({ ...r, ...(await verify(r.file)) })));
-      if (isRoot(by) && !inPilot(report)) await lookBack(all, by);
-      // The sender chose the names, so none may stand in a true verdict, or name a download.
-      for (const v of all) if (v.answer === "true") v.name = `${v.statement!.city}-${v.statement!.subject.replace("/", "-")}-v${v.statement!.revision}.receipt`;
-      if (all.every((v) => v.answer === "true")) {
-        if (new Set(all.map((v) => v.statement!.city)).size > 1) throw new Untold("cities"); // the answer names one
-        if (all.some((v) => v.absence)) throw new Untold("absence"); // green would read as proof of it
-        for (const whole of new Set(all.map((v) => v.whole))) {
-          if (whole !== undefined && run === runs) logs.push(await verifyWhole(whole, all.filter((v) => v.whole === whole), drawProgress(box, "h2")));
-        }
-        report.isWhole = all.every((v) => v.whole && (v.whole.about === "records" || v.statement!.kind === "commitment"));
-        report.summary = [...logs.flatMap((found) => [el("p", ...sentences(found, by)), entryList(found, about)]), ...summary(all, about, report.isWhole)];
-        // The file names members' sites too, but a forger would name its own.
-        if (isRoot(by) && !inPilot(report) && !report.basis.confirmed) report.summary.unshift(el("p", say("alliance", { name: by.terms.name })));
-        for (const v of all) v.facts = [...facts(v, all), ...read(v), ...dated(v)];
-      }
-      report.receipts = all;
+      const { basis, isSenders = false } = await findBasis();
+      report.basis = basis;
+      if (!given || given.receipts.length > maxReceipts) throw new Untold("no_receipt");
+      const outcome = await checkFile({ dates: beside, ...given }, basis.by, { search, progress });
+      if (outcome.answer === "true" && new Set(outcome.receipts.map((v) => v.statement!.city)).size > 1) throw new Untold("cities"); // the answer names one
+      if (isRoot(outcome.by)) report.basis = { ...basis, by: outcome.by, file: outcome.by.file };
+      if (run !== runs) return; // the reader has chosen another file since
+      tellFile(box, report, outcome, isSenders);
     } catch (e) {
-      report.receipts = [stopped(e)];
+      if (run === runs) tell(box, { ...report, receipts: [stopped(e)] });
     }
-    if (run !== runs) return; // the reader has chosen another file since
-    const unproven = logs.find((found) => !isProven(found));
-    if (unproven && !report.basis!.conflict) return tellUnproven(box, "h2", unproven, about);
-    tell(box, report);
-    const named = report.receipts.length === 1 ? report.receipts[0] : worst(report.receipts);
-    if (named?.name) box.querySelector("[role]")!.append(el("small", el("bdi", named.name)));
-    if (box.dataset.state === "proved") box.querySelector("[role]")!.append(el("small", say("confirmed")));
-    const claimed = box.dataset.state === "failed" && named?.statement;
-    if (claimed && about) box.append(el("p", link("genuine", `${recordsAt(about)}/${claimed.city}/${claimed.subject}/revisions`)));
-    // A proof file carries its own checker, which its sender may have changed. Only the receipts in it were checked here.
-    if (report.summary && receipts.some((r) => r.packed) && dropped) box.querySelector("[role]")!.append(el("small.cp-proof-warning", say("warning.packed")));
-    if (!own) box.scrollIntoView({ block: "nearest" });
+    if (!own) box.querySelector("h2")!.scrollIntoView({ block: "center" });
   }
 
   function refuse(why: string) {
     runs++;
-    receipts = [];
+    given = undefined;
     tell(box, { receipts: [stopped(new Untold(why))], again: check });
   }
 
-  function refuseSize(f: File, limit: number) {
+  function refuseSize(f: { name: string; size: number }, limit: number) {
     runs++;
-    receipts = [];
-    const [size, most] = [f.size, limit].map((n) => n.toLocaleString(document.documentElement.lang));
-    draw(box, "unknown", [el("h2", say("unknown")), " ", say("why.too_large", { size, most }), el("small", el("bdi", f.name))]);
+    given = undefined;
+    const why = limit === maxPage ? "why.too_large.dossier" : "why.too_large";
+    draw(box, "unknown", [el("h2", say("unknown")), " ", say(why, { size: f.size, most: limit }), el("small", el("bdi", f.name))]);
   }
 
   /** leadTo links to the page that follows a complaint's ticket. It checks nothing. */
@@ -138,15 +103,8 @@ async function startForm(form: HTMLElement): Promise<void> {
     if (about) box.append(el("p", link("follow_ticket", `${recordsAt(about)}/${record}/complaints?ticket=${hash}&received=${received}`)));
   }
 
-  function open(html: string) {
-    const contents = unpack(html);
-    enclosed = contents.keys;
-    const absence = "absence" in contents || "word_absence" in contents;
-    return contents.receipts.map(({ text, date }, i) => ({ name: `${i + 1}/${contents.receipts.length}`, file: new TextEncoder().encode(text), date, dates: contents.dates, absence, whole: contents.whole, packed: true }));
-  }
-
   async function take(files: File[]) {
-    const taken: typeof receipts = [];
+    const taken: Given[] = [];
     try {
       for (const f of files) {
         const head = await bytesOf(f.slice(0, 4096));
@@ -156,9 +114,9 @@ async function startForm(form: HTMLElement): Promise<void> {
         const s = trim(file);
         const ticket = /^cityproof ticket v1\nabout ([a-z\d-]+\/[a-z]+\/\d+)\nreceived ([\d-]+)\nhash (\w+)(?:\n|$)/.exec(s);
         if (ticket) return leadTo(ticket);
-        if (s.startsWith("<")) taken.push(...open(s));
+        if (s.startsWith("<")) taken.push(fromPage(unpack(s)));
         else if (/^{"(roots|proofs)":/.test(s)) beside = JSON.parse(s);
-        else if (/"(statement|tlog_proof)"|^{\s*"receipt"/.test(s)) taken.push({ name: f.name, file: lines(file) });
+        else if (/"(statement|tlog_proof)"|^{\s*"receipt"/.test(s)) taken.push({ receipts: [{ name: f.name, file: lines(file) }] });
         else if (/"log_vkeys"/.test(s)) brought = s + "\n";
         else if (/"signed"/.test(s)) brought = s;
         else return refuse("no_receipt");
@@ -166,7 +124,8 @@ async function startForm(form: HTMLElement): Promise<void> {
     } catch {
       return refuse("no_receipt");
     }
-    if (taken.length) [receipts, dropped] = [taken, true];
+    if (taken.length > 1 && taken.some((t) => t.page)) return refuse("several"); // One file's claims must not pass for another's.
+    if (taken.length) given = { ...taken[0], receipts: taken.flatMap((t) => t.receipts) };
     await check();
   }
 
@@ -184,9 +143,9 @@ async function startForm(form: HTMLElement): Promise<void> {
   });
   if (own) {
     form.classList.add("cp-proof-file");
-    receipts = open(own.outerHTML);
-    brought = enclosed;
-    await check();
+    const contents = own.textContent!;
+    if (contents.length > maxPage) refuseSize({ name: "", size: contents.length }, maxPage);
+    else await take([new File([start, contents], "")]);
   }
   await findBasis().catch(() => undefined); // fetches now what a later check needs; that check reports any fault
   input.disabled = false;

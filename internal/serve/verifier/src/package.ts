@@ -1,26 +1,49 @@
 // The entry point of the npm package in verify/npm.
 
+import { search } from "./absence";
 import { loadBundled } from "./bundled";
 import type { Bytes } from "./bytes";
-import { start } from "./prooffile";
-import { maxFile, verifier } from "./receipt";
+import { type Given, type Outcome, checkFile, fromPage, maxPage } from "./file";
+import { start, unpack } from "./prooffile";
+import { type Verdict, maxFile } from "./receipt";
 import { type Root, isPilot, readRoot } from "./root";
 import { fallback } from "./signature";
 import { lines, maxSaved, trim } from "./textfile";
 import { type Trust, readTrust } from "./trust";
 
+// The parser refuses a receipt that is too large by its size, so that one is not copied.
+const fromReceipt = (file: Bytes): Given => ({ receipts: [{ name: "", file: file.length > maxSaved(file, maxFile) ? file : lines(file) }] });
+const isPage = (file: Bytes) => trim(file.subarray(0, 4096)).startsWith("<");
+
+function declarationOf({ statement, index, body, former }: Verdict) {
+  const { city, subject, revision, operation, declared_at } = statement!;
+  return { city, subject, revision, operation, declaredAt: declared_at, index, body, ...(former && { formerAuthority: true }) };
+}
+
+function reasonFor({ answer, receipts, searches, forked }: Outcome): string {
+  const receipt = receipts.find((v) => v.answer === answer);
+  return receipt?.why ?? receipt?.step ?? searches.find((s) => s.answer === answer)?.why ?? (forked ? "forked" : "last_word");
+}
+
 function check(by: Root | Trust) {
   fallback.load = loadBundled;
-  return async (receipt: Bytes) => {
-    if (trim(receipt.subarray(0, 4096)).startsWith("<") && trim(receipt).includes(start)) return { answer: "untold", reason: "dossier" };
-    // The parser refuses a file that is too large by its size, so that one is not copied.
-    const file = receipt.length > maxSaved(receipt, maxFile) ? receipt : lines(receipt);
-    const { answer, step, why, statement, index, body, former } = await verifier(by)(file); // A verifier keeps what it has seen, so each call gets its own.
-    // A verdict also holds what was only read. None of that may pass for proved.
-    if (answer !== "true") return { answer, reason: why ?? step };
-    const { city, subject, revision, operation, declared_at } = statement!;
-    return { answer, declaration: { city, subject, revision, operation, declaredAt: declared_at, index, body, ...(former && { formerAuthority: true }) } };
-  };
+  async function verdictOn(given: Given) {
+    const outcome = await checkFile(given, by, { search, progress() {} });
+    const { answer, closing: summary } = outcome;
+    // An outcome also holds what was only read. None of that may pass for proved.
+    return answer === "true" ? { answer, summary, declarations: outcome.receipts.map(declarationOf) } : { answer, summary, reason: reasonFor(outcome) };
+  }
+  async function verify(receipt: Bytes) {
+    if (isPage(receipt) && trim(receipt).includes(start)) return { answer: "untold", reason: "dossier" };
+    const { answer, summary, declarations, reason } = await verdictOn(fromReceipt(receipt));
+    return declarations ? { answer, declaration: declarations[0], summary } : { answer, reason };
+  }
+  async function file(bytes: Bytes) {
+    if (!isPage(bytes)) return verdictOn(fromReceipt(bytes));
+    if (bytes.length > maxSaved(bytes, maxPage)) throw new Error(`the file has more than ${maxPage} bytes: check it with cityproof-verify`);
+    return verdictOn(fromPage(unpack(trim(bytes))));
+  }
+  return Object.assign(verify, { file });
 }
 
 async function forRoot(rootJSON: Bytes | string, wantPilot: boolean) {

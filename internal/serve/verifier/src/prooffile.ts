@@ -9,7 +9,7 @@ export interface Contents {
   keys: string;
   /** date is a date proof. A lone log has none, and neither has an entry of the last hour. */
   receipts: { name: string; text: string; date?: string }[];
-  /** absence is in a dossier of what was not declared. Only the command can check it. */
+  /** absence is in a dossier of what was not declared. */
   absence?: unknown;
   word_absence?: unknown;
   whole?: Whole;
@@ -28,7 +28,9 @@ export function unpack(html: string): Contents {
     // These stop older checkers: see guard in package prooffile.
     const guards = ["word_absence", "whole"].filter((member) => member in contents).map((member) => `{"needs_newer_cityproof":"${member}"}`);
     contents.receipts = contents.receipts.filter((r) => !guards.includes(r.text));
-    if ([contents.keys, ...contents.receipts.flatMap((r) => [r.name, r.text])].every((s) => typeof s === "string")) return contents;
+    if (typeof contents.keys !== "string") contents.keys = "";
+    const texts = contents.receipts.flatMap((r) => [r.text, ...Object.values(r)]);
+    if (html.includes(start) && texts.length && texts.every((s) => typeof s === "string")) return contents;
   } catch {
     // It is some other web page.
   }

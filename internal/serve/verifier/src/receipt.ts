@@ -2,7 +2,7 @@
 
 import { fromAnswer } from "./answer";
 import { type Member, cosigners, parseAuthority, verifyAuthority } from "./authority";
-import { type Bytes, Untold, Wrong, hex, match, need, needSame, sha256, text } from "./bytes";
+import { type Bytes, Untold, Wrong, hex, match, need, needSame, sha256, text, unbase64 } from "./bytes";
 import { type JSONValue, isObject, parseCanonical, parseJSON } from "./canonical";
 import { type Head, parseCheckpoint, parseNote, verifyNote } from "./checkpoint";
 import { type Statement, parseEnvelope, parseStatement, readBody, statementType } from "./declaration";
@@ -35,6 +35,8 @@ export interface Verdict {
   member?: Member;
   /** former says that the receipt has an authority of the first release, which was not checked. */
   former?: boolean;
+  /** served says that a signer's label is that of a key on a server. */
+  served?: boolean;
 }
 
 /** failure describes an error. Only Wrong makes a receipt false. */
@@ -156,6 +158,13 @@ async function verifyIn(v: Verdict, r: Receipt, root: Root, once: Once): Promise
 
   v.step = "signature";
   if (pending) throw new Untold("renew");
+  brought: v.served = await isServed(r);
+}
+
+async function isServed(r: Receipt): Promise<boolean> {
+  const officers: { key: string; label: string }[] = parseJSON(r.authority.standing).entry.publishers;
+  const ids = await Promise.all(officers.filter((p) => p.label.startsWith("served-")).map((p) => sha256(unbase64(p.key))));
+  return r.envelope.signatures.some((s) => ids.map(hex).includes(s.id));
 }
 
 /** witnessesOf leaves out a witness for which root.json names the log's own key (root.apartFrom). */

@@ -108,6 +108,7 @@ export function tell(box: HTMLElement, r: Report): void {
   let sentences = [heading, " ", say(state === "if" ? "if.condition" : reason, values), state === "if" && small(reason), signed && small("values"), holds && root && !!r.shown && small("dates"), ...(holds ? warnings(r, v, values) : [])];
   pilot: if (holds && inPilot(r)) {
     sentences = [heading, " ", say("pilot"), ...warnings(r, v, values)];
+    brought: if (!r.shown) sentences = [heading];
     // The witnesses' step gets no tick, as for a lone log.
     v.held = v.held.filter((step) => step !== "witnesses");
     v.step = v.held.at(-1)!;
@@ -130,12 +131,12 @@ export function tell(box: HTMLElement, r: Report): void {
 
 /** warnings are what a reader should know although the receipts are true. */
 function warnings(r: Report, v: Verdict, values: Values): Child[] {
+  brought: if (!r.shown) return []; // The closing lines of a file say all this.
   // Witnesses sign the last head of a silent log again, so the log's own time counts too. A lone log has no heartbeat.
   const last = Math.min(...r.receipts.flatMap((v) => [seenAt(v), signedAt(v)]));
   return Object.entries({
-    old: r.shown && rootOf(r) && Date.now() / 1000 - last >= oldAfter,
+    old: rootOf(r) && Date.now() / 1000 - last >= oldAfter,
     doubt: r.receipts.some((v) => v.member?.inDoubt),
-    former: r.receipts.some((v) => v.former),
     left: v.member?.left,
     expired: seenAt(v) > (rootOf(r)?.expires ?? Infinity),
     copied: r.receipts.some((v) => v.statement!.provenance === "IMPORTED_BY_OTHERS"),

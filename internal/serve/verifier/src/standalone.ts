@@ -1,5 +1,6 @@
 // The entry point of verifier.html, which holds the form in every language and uses no network.
 
+import * as absence from "./absence";
 import { loadBundled } from "./bundled";
 import { run } from "./form";
 
@@ -16,7 +17,7 @@ function show() {
   Object.assign(document.documentElement, { lang: template.lang, dir: template.dir });
   main.replaceChildren(template.content.cloneNode(true));
   if (!dossier) document.title = main.querySelector("h1")!.textContent!;
-  run(main, JSON.parse(template.dataset.messages!), loadBundled);
+  run(main, JSON.parse(template.dataset.messages!), loadBundled, async () => absence);
 }
 
 addEventListener("hashchange", show);

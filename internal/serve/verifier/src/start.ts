@@ -14,7 +14,7 @@ async function start(element: HTMLElement) {
   const { checker, messages } = element.dataset as Record<string, string>;
   try {
     const [module, texts] = await Promise.all([load(checker), fetch(messages).then((r) => r.json())]);
-    await (module as typeof import("./line")).run(element, texts, (name) => load(`./${name}.js`));
+    await (module as typeof import("./form")).run(element, texts, (name) => load(`./${name}.js`), () => load("./absence.js"));
   } catch {
     const status = element.querySelector<HTMLElement>("[role]")!;
     status.textContent = element.dataset.fault!;

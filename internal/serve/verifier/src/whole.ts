@@ -1,10 +1,13 @@
 // Reads a whole log, to show that some revisions are its last word. whole.go in package audit/absence is the reference.
 
 import { type Bytes, Wrong, between, hex, need, needSame, sha256, text, unbase64 } from "./bytes";
+import type { JSONValue } from "./canonical";
+import { chains } from "./chains";
 import type { Head } from "./checkpoint";
 import { type Statement, parseEnvelope, parseStatement, statementType } from "./declaration";
 import { type Verdict, isRoot } from "./receipt";
 import { type Root, isPilot } from "./root";
+import { rootOf } from "./tree";
 import type { Trust } from "./trust";
 
 export const bundleWidth = 256;
@@ -25,12 +28,16 @@ export interface Claim {
   admitted?: number[];
   /** erased has the leaves, in base64, of which a receipt says that their text is erased. */
   erased?: string[];
+  /** named has the data uses that any record's last shown revision names. */
+  named?: string[];
 }
 
 /** A Logged entry has no statement if it can't be read. */
 export interface Logged {
   index: number;
   statement?: Statement;
+  /** name is the record's own, if its body is at hand. */
+  name?: JSONValue;
 }
 
 /** LastWords is what the entries show. */
@@ -58,8 +65,12 @@ export function verifyWhole(whole: Whole, receipts: Verdict[], progress: Progres
   }
   const notices = receipts.filter((v) => v.statement!.revision === 1).map((v) => v.body.notice);
   const erased = notices.filter((n) => n?.type === "NOTICE_TYPE_ERASURE" && /^[^=]{43}=$/.test(n.erasure?.body_sha256)).map((n) => n.erasure.leaf);
-  return readLog({ about: whole?.about, admitted: whole?.admitted, erased, first, shown }, bundle, progress);
+  const isLast = (v: Verdict) => !shown.some((e) => e.subject === v.statement!.subject && e.index > v.index!);
+  const named = receipts.filter(isLast).flatMap(usesOf);
+  return readLog({ about: whole?.about, admitted: whole?.admitted ?? [], erased, named, first, shown }, bundle, progress);
 }
+
+const usesOf = ({ body }: Verdict): string[] => (body.deployment ?? body.service)?.data_uses ?? [];
 
 type Bundles = (n: number, width: number) => Promise<Bytes[]>;
 
@@ -91,21 +102,25 @@ export async function readLog(claim: Claim, bundles: Bundles, progress: Progress
 function sorter({ claim, last, leftOut, open }: LastWords) {
   const { about, first, shown, admitted = [] } = claim;
   need(Array.isArray(admitted) && admitted.every((index) => between(0, index, Infinity)));
-  const { deployment, service } = first.body;
-  const uses: string[] = (deployment ?? service)?.data_uses ?? [];
+  const follow = chains();
+  const unordered: Logged[] = []; // They count only up to a record's last shown revision, which an erasure can move.
   const erased = new Set(about === "commitments" ? claim.erased : []);
-  const newest = new Map(uses.map((use) => [use, -1]));
+  const newest = new Map(usesOf(first).map((use) => [use, -1]));
   for (const e of shown) newest.set(e.subject, Math.max(e.index, newest.get(e.subject) ?? -1));
   return (index: number, entry: Bytes, leaf: Bytes) => {
     const statement = statementIn(entry);
     for (const e of shown) if (e.index === index) need(statement && statement.subject === e.subject && e.fits(statement, hex(leaf)));
     if (statement === undefined) open.push({ index });
+    if (statement && about === "records" && !newest.has(statement.subject) && claim.named?.includes(statement.subject)) open.push({ index, statement });
     if (!statement || !(about === "commitments" ? statement.kind === "commitment" : newest.has(statement.subject))) return;
     let end = newest.get(statement.subject) ?? -1;
     if (erased.delete(btoa(String.fromCharCode(...leaf))) && index > end) {
       end = index;
       for (const list of [last, leftOut, open]) for (const e of list.splice(0)) if (e.statement?.subject !== statement.subject) list.push(e);
     }
+    const doubt = follow({ index, statement, leaf: hex(leaf) }, index === end);
+    if (doubt) unordered.push(doubt);
+    if (index === end) open.push(...unordered.filter((e) => e.statement!.subject === statement.subject));
     if (index === end) last.push({ index, statement });
     if (index > end) (admitted.includes(index) ? open : leftOut).push({ index, statement });
   };
@@ -126,13 +141,8 @@ function statementIn(entry: Bytes): Statement | null | undefined {
   }
 }
 
-/** rootOf hashes one level of a tree up to its root (RFC 9162, section 2.1.1). */
-async function rootOf(level: Bytes[]): Promise<Bytes> {
-  if (level.length <= 1) return level[0];
-  const above = [];
-  for (let i = 0; i < level.length; i += 2) above.push(level[i + 1] ? sha256(1, level[i], level[i + 1]) : level[i]);
-  return rootOf(await Promise.all(above));
-}
+/** logTime is the Unix time at which a log says that it signed a head, or 0. */
+export const logTime = (head: Head): number => Number(head.logTimes.filter(Boolean).at(-1) ?? 0);
 
 /** witnessedAt is the latest Unix time at or after which a quorum signed, or 0. Fewer could make an old head look new. */
 export function witnessedAt({ witnessTimes }: Head, by: Root | Trust): number {

@@ -2,10 +2,10 @@
 
 import { recordsAt } from "./differences";
 import { type Child, el, fill, locale, say } from "./dom";
-import { draw } from "./report";
+import { draw, words } from "./report";
 import type { Root } from "./root";
 import type { Trust } from "./trust";
-import { type LastWords, type Logged, type Progress, isProven, witnessedAt } from "./whole";
+import { type LastWords, type Logged, type Progress, isProven, logTime, witnessedAt } from "./whole";
 
 /** maxListed is the most entries that an answer names. */
 const maxListed = 1000;
@@ -26,7 +26,7 @@ export function sentences(found: LastWords, by: Root | Trust): Child[] {
   if (!isProven(found)) return [];
   const head = found.claim.first.head!;
   const witnessed = witnessedAt(head, by);
-  const signed = Number(head.logTimes.filter(Boolean).at(-1) ?? 0);
+  const signed = logTime(head);
   const when = witnessed ? "witnessed" : signed ? "signed" : "undated";
   return [
     el("b", say("whole." + found.claim.about, { city: cityOf(found), count: found.last.length })),
@@ -36,14 +36,17 @@ export function sentences(found: LastWords, by: Root | Trust): Child[] {
 }
 
 /** entryList names the entries that decide the answer. about is the address of the site's About page, if there is a site. */
-export function entryList(found: LastWords, about?: string): HTMLElement {
-  function item({ index, statement: s }: Logged) {
+export const entryList = (found: LastWords, about?: string): HTMLElement =>
+  listEntries(isProven(found) ? found.last : [...found.leftOut, ...found.open], found.claim.first.statement!.city, about);
+
+/** listEntries names some entries of a city's log. */
+export function listEntries(all: Logged[], city: string, about?: string): HTMLElement {
+  function item({ index, statement: s, name }: Logged) {
     if (!s) return el("li", say("whole.unread", { index }));
-    const key = `${found.claim.first.statement!.city}/${s.subject}`;
+    const key = `${city}/${s.subject}`;
     const record = about ? Object.assign(el("a", key), { href: `${recordsAt(about)}/${key}` }) : key;
-    return el("li", say(s.operation === "WITHDRAW" ? "whole.withdrawal" : "whole.entry", { record, revision: s.revision, index }));
+    return el("li", say(s.operation === "WITHDRAW" ? "whole.withdrawal" : "whole.entry", { record, revision: s.revision, index }), " ", words(name) && el("q", words(name)));
   }
-  const all = isProven(found) ? found.last : [...found.leftOut, ...found.open];
   return el("ul.cp-proof-entries", ...all.slice(0, maxListed).map(item), all.length > maxListed && el("li", "…"));
 }
 

@@ -45,7 +45,7 @@ test("verifier.html", async (t) => {
   });
 
   await t.test("it says in words what a city denied, and that it withdrew that", async () => {
-    await says(["denial"], /^proved: .*may have been changed, fulfilled or withdrawn since.*Not used: predictive policing.*Since.*2040/i);
+    await says(["denial"], /^proved: .*may have been changed or withdrawn since.*Not used: predictive policing.*Since.*2040/i);
     await says(["denial", "denial withdrawn"], /^proved: .*withdrew “Not used: predictive policing”/i);
     await says(["denial withdrawn"], /^proved: .*withdrew “Not used: predictive policing”/i);
   });

@@ -1,7 +1,7 @@
 // Tries "its last word" and "that is all" on honest and lying sites, and on dossiers that Go has judged.
 
 import assert from "node:assert/strict";
-import { writeFileSync } from "node:fs";
+import { truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
@@ -53,14 +53,39 @@ test("an old head, changed entries and a failing network prove nothing", async (
 
 test("the script finds in a dossier what Go finds", async (t) => {
   const page = await open(t, { offline: true });
-  for (const [i, { Name, File, Answer, Time }] of input.dossiers.entries()) {
+  for (const [i, { Name, File, Answer, Time, Last }] of input.dossiers.entries()) {
     const path = join(input.dir, `${i}.html`);
     writeFileSync(path, File);
     // The first three have different keys, and check themselves. The others are dropped on the third.
     const said = i < 3 ? await page.goto(pathToFileURL(path).href).then(() => outcome(page)) : await choose(page, path);
     const verdict = { if: "true", alone: "true", failed: "false", unknown: "untold" }[said.split(":")[0]];
+    if (verdict === "true") assert.match(said, /The keys came with this file/);
     const named = (await page.locator(".cp-proof-entries li").allTextContents()).map((item) => /entry (\d+)/i.exec(item)[1]);
-    assert.equal([verdict, ...named].join(" "), Answer, `${Name}: ${said}`);
+    if (verdict === "true") assert.ok(said.includes(`: ${Last.join(", ")}.`), `${Name} proves ${Last}: ${said}`);
+    assert.equal([verdict, ...named].join(" "), Answer.replace(/^true.*/, "true"), `${Name}: ${said}`);
     if (verdict === "true") assert.ok(said.includes(`${Time} UTC`), `${Name} is of ${Time}: ${said}`);
   }
+});
+
+test("the site's form loads the search only for an absence", async (t) => {
+  const page = await open(t, { viewport: { width: 360, height: 800 } });
+  const loads = [];
+  page.on("request", (r) => r.url().includes("absence.js") && loads.push(r.url()));
+  await page.goto(input.sites.lone.honest + "/en/verify");
+  const vector = (name) => "../../../docs/spec/vectors/" + name;
+  const [receipts, absence] = ["dossier/true-two-receipts.html", "absence/true-lines-of-a-system-without-codes.html"].map(vector);
+  assert.match(await choose(page, receipts, vector("keys/trust-0b9662.json")), /^alone: .*holds no proof that a technology/);
+  assert.match(await choose(page, receipts, absence), /^unknown: .*one dossier/);
+
+  const large = join(input.dir, "large.html");
+  writeFileSync(large, "<!doctype html>");
+  truncateSync(large, 300e6);
+  assert.match(await choose(page, large), /^unknown: .*too large for a browser.*cityproof verify/);
+  assert.deepEqual(loads, []);
+
+  await page.route(/absence\.js/, (r) => r.abort(), { times: 1 });
+  assert.match(await choose(page, absence), /^unknown: .*did not arrive/);
+  assert.match(await choose(page, vector("absence/N12-named-in-Dutch.html")), /^unknown: .*dep\/1.*Gezichtsherkenning/);
+  assert.match(await choose(page, absence), /^alone: .*no system with “Face recognition”, unless.*dep\/2 v1/);
+  assert.deepEqual([...(await page.evaluate(overflow)), ...(await violations(page))], []);
 });

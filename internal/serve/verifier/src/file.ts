@@ -1,0 +1,133 @@
+// Gives the verdict on a whole file, as package audit/prooffile does. The form and the npm package share it.
+
+import type { Log, Search, search } from "./absence";
+import { cosigners } from "./authority";
+import { type Bytes, Wrong, hex, utf8 } from "./bytes";
+import { verifyNote } from "./checkpoint";
+import { linesOfLastWords, linesOfReceipts } from "./claims";
+import { type Dates, enclosedVersions, verifyDate, versionsBefore } from "./date";
+import type { Contents } from "./prooffile";
+import { type Verdict, isRoot, logKeysOf, maxFile, verifier, witnessesOf } from "./receipt";
+import { type Checked, seenAt, worst } from "./report";
+import { type Root, isPilot } from "./root";
+import { type Labels, type Line, type Summary, summarize, when } from "./summary";
+import type { Trust } from "./trust";
+import { versionsAfter } from "./versions";
+import { type LastWords, type Progress, isProven, logTime, verifyWhole, witnessedAt } from "./whole";
+
+/** maxReceipts is more than any page is made from, and maxPage the most bytes of a dossier that are read. */
+export const maxReceipts = 100;
+export const maxPage = maxReceipts * maxFile;
+
+/** Given is a page with its receipts, or some receipts alone. */
+export interface Given {
+  receipts: { name: string; file: Bytes; date?: string }[];
+  dates?: Dates;
+  page?: Contents;
+}
+
+export function fromPage(page: Contents): Given {
+  const receipts = page.receipts.map(({ text, date }, i) => ({ name: `${i + 1}/${page.receipts.length}`, file: utf8(text), date }));
+  return { page, receipts, dates: page.dates };
+}
+
+export interface Tools {
+  search: typeof search;
+  progress: Progress;
+}
+
+/** Parts are the verdicts on a file's parts. by is the version of root.json that decided, or the trust file. */
+interface Parts {
+  by: Root | Trust;
+  receipts: Checked[];
+  /** forked says that two true receipts contradict each other. */
+  forked: boolean;
+  searches: Search[];
+  whole?: LastWords;
+}
+
+export interface Outcome extends Parts {
+  answer: Verdict["answer"];
+  closing: Summary;
+  labels: Labels;
+}
+
+/** checkFile throws only if it could not tell. If the reader's root.json can't, a later version that follows from it decides. */
+export async function checkFile(given: Given, by: Root | Trust, tools: Tools): Promise<Outcome> {
+  if (!isRoot(by)) return checkBy(given, by, [], tools);
+  const others = await enclosedVersions(given.page?.keys, given.dates);
+  const known = versionsBefore(by, others);
+  const outcome = await checkBy(given, by, known, tools);
+  const all = outcome.answer === "untold" ? await versionsAfter(known, others) : known;
+  return all[0] === by ? outcome : checkBy(given, all[0], all, tools);
+}
+
+async function checkBy(given: Given, by: Root | Trust, versions: Root[], tools: Tools): Promise<Outcome> {
+  const { page } = given;
+  const receipts = await checkReceipts(given, by, versions);
+  const parts: Parts = { by, receipts, forked: isForked(receipts.filter((v) => v.answer === "true")), searches: [] };
+  for (const proof of [page?.absence, page?.word_absence]) {
+    if (proof !== undefined && receipts[0].answer === "true") parts.searches.push(await tools.search(proof, logOf(receipts[0], by), tools.progress));
+  }
+  if (page?.whole !== undefined && !worst(receipts)) parts.whole = await verifyWhole(page.whole, receipts, tools.progress);
+  const answer = answerTo(parts);
+  const labels: Labels = Object.fromEntries(parts.searches.filter((s) => s.term).map((s) => [s.term, s.sought]));
+  const lines = answer === "true" ? linesOf(parts, versions, !!page) : [{ kind: "unproved" }];
+  return { ...parts, answer, labels, closing: summarize(lines, labels) };
+}
+
+/** checkReceipts also dates the true receipts, and finds those that are true only by an earlier version of root.json. */
+function checkReceipts({ receipts, dates }: Given, by: Root | Trust, versions: Root[]): Promise<Checked[]> {
+  const verify = verifier(by);
+  const earlier = versions.slice(1).map(verifier);
+  return Promise.all(
+    receipts.map(async ({ name, file, date }) => {
+      const v: Checked = { name, file, ...(await verify(file)) };
+      if (!isRoot(by) || isPilot(by.terms)) return v;
+      if (v.answer === "true") v.dated = await verifyDate(v, versions, date, dates);
+      for (const then of earlier) if (/^(other_root|few|renew)$/.test(v.why!) && (await then(file)).answer === "true") v.why = "replaced";
+      return v;
+    }),
+  );
+}
+
+/** isForked makes the check P3. */
+function isForked(all: Verdict[]): boolean {
+  const differ = (a: Verdict, b: Verdict): boolean =>
+    (a.index === b.index && a.leaf !== b.leaf) || (a.head!.size === b.head!.size && hex(a.head!.root) !== hex(b.head!.root));
+  return all.some((a) => all.some((b) => a.head!.origin === b.head!.origin && differ(a, b)));
+}
+
+/** logOf is absence.HeadOf. */
+function logOf(first: Verdict, by: Root | Trust): Log {
+  const log = { city: first.statement!.city, head: first.head!, time: logTime(first.head!) || -Infinity };
+  if (!isRoot(by)) return log;
+  const witnessed: Log["witnessed"] = async (anchor) => {
+    try {
+      const keys = logKeysOf(first.member!, anchor).slice(0, 1);
+      const head = await verifyNote(anchor, keys, witnessesOf(by, keys));
+      const time = seenAt({ head });
+      // A pilot's one witness is its quorum.
+      if (cosigners(head) >= by.quorum) return { size: Number(head.size), time, quorumTime: witnessedAt(head, by) || time };
+    } catch (e) {
+      if (!(e instanceof Wrong)) throw e;
+    }
+  };
+  return { ...log, time: witnessedAt(log.head, by) || log.time, witnessed };
+}
+
+function answerTo({ receipts, forked, searches, whole }: Parts): Verdict["answer"] {
+  const answers = [...receipts, ...searches].map((part) => part.answer);
+  if (forked || answers.includes("false") || whole?.wrong || whole?.leftOut.length) return "false";
+  return answers.includes("untold") || (whole && !isProven(whole)) ? "untold" : "true";
+}
+
+function linesOf({ by, receipts, searches, whole }: Parts, versions: Root[], isPage: boolean): Line[] {
+  return [
+    ...linesOfReceipts(receipts, by, versions, whole),
+    ...searches.flatMap((s) => s.lines!),
+    ...(whole ? linesOfLastWords(whole, by) : []),
+    ...when(isPage && !searches.length, { kind: "no_search" }),
+    ...when(isPage, { kind: "page" }),
+  ];
+}

@@ -328,7 +328,7 @@ var lastWordCases = cases{
 	"true all commitments":   func(s *scene) { s.lone().pledge("com/1").pledge("com/2").amended().whole("commitments", 0, 1, 2) },
 	"true an erased commitment": func(s *scene) {
 		s.lone().pledge("com/1")
-		s.say("not/2", object{"notice": object{"type": "NOTICE_TYPE_ERASURE", "erasure": object{"leaf": leaf(s.entries[1]), "body_sha256": sum(s.bodies[1])}}}).whole("commitments", 2)
+		s.say("not/2", s.erasureOf(1)).whole("commitments", 2)
 	},
 	"L1 about something else":          func(s *scene) { s.lone().whole("systems", 0) },
 	"L2 the last entry is cut":         func(s *scene) { s.lone().amended().whole("records", 0)["entries"] = asBytes(s.entries[:1]) },

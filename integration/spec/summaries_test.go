@@ -64,8 +64,8 @@ func (s *scene) served() {
 	s.standing["entry"].(object)["publishers"].([]any)[0].(object)["label"] = "served-1"
 }
 
-func (s *scene) erase(subject string, index int) *scene {
-	return s.say(subject, object{"notice": object{"type": "NOTICE_TYPE_ERASURE", "erasure": object{"leaf": leaf(s.entries[index]), "body_sha256": sum(s.bodies[index])}}})
+func (s *scene) erasureOf(index int) object {
+	return object{"notice": object{"type": "NOTICE_TYPE_ERASURE", "erasure": object{"leaf": leaf(s.entries[index]), "body_sha256": sum(s.bodies[index])}}}
 }
 
 var receiptSummaries = cases{
@@ -131,7 +131,8 @@ var lastWordSummaries = cases{
 		s.closes("last_word|com/1 v2", "as_of|"+stamp(day(9)), "signed|com/1 v1|com/1 v2", "withdrawn|com/1 v2", "witnessed|"+headTime, "declared", "no_search", "page")
 	},
 	"true lines of an erased withdrawal": func(s *scene) {
-		s.lone().withdrawn().erase("not/2", 2).whole("commitments", 3)
+		s.lone().withdrawn()
+		s.say("not/2", s.erasureOf(2)).whole("commitments", 3)
 		s.closes("commitments|com/1 v2", "as_of|"+headTime, "signed|not/2 v1", "withdrawn|com/1 v2", "unread|com/1 v2", "later|not/2 v1", "alone", "declared", "no_search", "page")
 	},
 	"true lines of a log without a clock": func(s *scene) {

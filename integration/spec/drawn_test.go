@@ -200,7 +200,7 @@ func (w *town) lastEntries(beginnings ...string) (indexes []int) {
 }
 
 // disguises are pairs of a text and of one that looks the same.
-var disguises = [][2]string{{"e", "\u0435"}, {"o", "\u03bf"}, {"l", "I"}, {"r", "r\u1160"}, {"r", "r\u200b"}, {"P", "\u13e2"}}
+var disguises = [][2]string{{"e", "\u0435"}, {"o", "\u03bf"}, {"l", "I"}, {"r", "r\u1160"}, {"r", "r\u200b"}, {"P", "\u146d"}}
 
 func withoutOne[T any](r *rand.Rand, all []T) []T {
 	if len(all) < 2 {

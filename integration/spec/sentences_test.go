@@ -163,7 +163,7 @@ type match struct {
 // drawnMatches puts each word into its text with a few changes, so that many nearly match.
 func drawnMatches(n int) (all []match) {
 	r := rand.New(rand.NewPCG(1, 1))
-	letters := strings.Split("aeosIB  ..-_'’`´·*5²äÄøßẞİıǅﬁéΣςάеЙÿəʼ™©–ーかカｶがゝゞ・顔안กีالكکةـأ𝐀😀(+\u0301\u0308\u064e\u3099\u00ad\u200d\u1160\ufe0f\u00a0\ufeff\u0085", "")
+	letters := strings.Split("aeosIB  ..-_'’`´·*5²äÄøßẞİıǅﬁéΣςάеЙμօÿəʼ™©–ーかカｶがゝゞ・顔안กีالكکةـأ𝐀😀(+\u0301\u0308\u064e\u3099\u00ad\u200d\u1160\ufe0f\u00a0\ufeff\u0085", "")
 	some := func(most int) (text string) {
 		for range r.IntN(most + 1) {
 			text += pick(r, letters)

@@ -92,7 +92,7 @@ var receiptSummaries = cases{
 }
 
 var dossierSummaries = cases{
-	"true lines without a search": func(s *scene) { s.lone().closes(signed, mayChange, "alone", "declared", "no_search", "page") },
+	"true lines without a search": func(s *scene) { s.lone().closes(signed, "no_search", mayChange, "alone", "declared", "page") },
 	"P2 lines of a search that was cut out": func(s *scene) {
 		s.lone().show(0).Verdict = "could not tell"
 		s.receipts = append(s.receipts, object{"name": "word_absence", "text": `{"needs_newer_cityproof":"word_absence"}`})
@@ -107,11 +107,19 @@ var absenceSummaries = cases{
 		s.lone().scansFaces(1, "provenance", "IMPORTED_BY_OTHERS").say("dep/2", list).tell().erased()
 		s.say("dep/3", system("capabilities", "DPV_AI", "BiometricCapability")).absent("face recognition", 0)
 		s.closes("absent_in_part|"+dayEnd+"|FaceRecognition|dep/2 v1", signed,
-			"related|dep/1 v1|dep/3 v1", "copies", "unread|not/4 v1", "attachments|dep/2 v1", mayChange, "alone", "declared", "page")
+			"sought", "related|dep/1 v1|dep/3 v1", "copies", "unread|not/4 v1", "attachments|dep/2 v1", mayChange, "alone", "declared", "page")
 	},
 	"true lines of a day before an observer's log": func(s *scene) {
 		s.lone().scansFaces(1, "provenance", "IMPORTED_BY_OTHERS").absent("cctv", 0)["day"] = "2020-01-01"
-		s.closes("absent|2020-01-01T23:59:59Z|video_camera", signed, "early", "observer", mayChange, "alone", "declared", "page")
+		s.closes("absent|2020-01-01T23:59:59Z|video_camera", signed, "early", "sought", "observer", mayChange, "alone", "declared", "page")
+	},
+	"true lines of a town without any codes": func(s *scene) {
+		s.lone().say("dep/1", named("A list", "APP")).absent("cctv", 0)
+		s.closes("absent_in_part|"+dayEnd+"|video_camera|dep/1 v1", signed, "uncoded", "sought", mayChange, "alone", "declared", "page")
+	},
+	"true lines of a type beside a device": func(s *scene) {
+		s.lone().say("dep/1", named("The quay", "CAMERA_SYSTEM", "li_dar")).absent("cctv", 0)
+		s.closes("absent|"+dayEnd+"|video_camera", signed, "sought", "related|dep/1 v1", mayChange, "alone", "declared", "page")
 	},
 	"true lines of a capital I": func(s *scene) {
 		s.afterLoss().unsaid("KestreI")
@@ -128,17 +136,17 @@ var lastWordSummaries = cases{
 	"true lines of a withdrawal": func(s *scene) {
 		s.seen[0].at = day(9)
 		s.withdrawn().whole("records", 1, 2)
-		s.closes("last_word|com/1 v2", "as_of|"+stamp(day(9)), "signed|com/1 v1|com/1 v2", "withdrawn|com/1 v2", "witnessed|"+headTime, "declared", "no_search", "page")
+		s.closes("last_word|com/1 v2", "as_of|"+stamp(day(9)), "signed|com/1 v1|com/1 v2", "withdrawn|com/1 v2", "witnessed|"+headTime, "no_search", "declared", "page")
 	},
 	"true lines of an erased withdrawal": func(s *scene) {
 		s.lone().withdrawn()
 		s.say("not/2", s.erasureOf(2)).whole("commitments", 3)
-		s.closes("commitments|com/1 v2", "as_of|"+headTime, "signed|not/2 v1", "withdrawn|com/1 v2", "unread|com/1 v2", "later|not/2 v1", "alone", "declared", "no_search", "page")
+		s.closes("commitments|com/1 v2", "as_of|"+headTime, "signed|not/2 v1", "withdrawn|com/1 v2", "no_search", "unread|com/1 v2", "later|not/2 v1", "alone", "declared", "page")
 	},
 	"true lines of a log without a clock": func(s *scene) {
 		s.log = s.log[:1]
 		s.lone().whole("commitments", 0)
-		s.closes("no_commitments", signed, "undated", mayChange, "alone", "declared", "no_search", "page")
+		s.closes("no_commitments", signed, "no_search", "undated", mayChange, "alone", "declared", "page")
 	},
 }
 

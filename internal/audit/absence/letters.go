@@ -11,11 +11,14 @@ import (
 // signs the word, so whoever passes a dossier on can choose it.
 func CheckLetters(word string) error {
 	_, numbered := Spell(word)
-	alphabets := []*unicode.RangeTable{unicode.Latin, unicode.Greek, unicode.Cyrillic}
+	alphabets := []*unicode.RangeTable{unicode.Latin, unicode.Greek, unicode.Cyrillic, unicode.Armenian, unicode.Cherokee, unicode.Coptic, unicode.Lisu}
 	before := -1
 	for _, r := range word {
 		if unicode.In(r, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector) {
 			return fmt.Errorf("the word %q has an invisible character", numbered)
+		}
+		if r == '\u03bc' || unicode.In(r, unicode.Cf, unicode.M) { // The first is in units such as μg.
+			continue
 		}
 		alphabet := slices.IndexFunc(alphabets, func(t *unicode.RangeTable) bool { return unicode.Is(t, r) })
 		if min(alphabet, before) >= 0 && alphabet != before {

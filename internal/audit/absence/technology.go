@@ -16,7 +16,7 @@ var technologies string
 // Technology is an item of terms.json in the specification.
 type Technology struct {
 	vocabulary.Term
-	// Type is that of the systems which may have it although they list no code, or "".
+	// Type is that of the systems which may have it although they list no device, or "".
 	Type string
 	// Words name it in a text. So does a word of each side of one of the Pairs.
 	Words []string
@@ -141,8 +141,9 @@ func (s *technologySearch) find(body *declarationv1.Body) finding {
 	system := body.GetDeployment()
 	codes := slices.Concat(system.GetTech(), system.GetCapabilities())
 	f := finding{has: s.carrying.hasAny(codes...), uncoded: !s.all.hasAny(codes...)}
-	f.doubts = s.doubting.hasAny(codes...) || slices.ContainsFunc(texts, s.isNamedIn) || f.uncoded && system.GetType().String() == s.systemType
-	f.related = f.has || f.doubts || s.wider.hasAny(codes...) || s.wider.hasAny(body.GetCommitment().GetNegative().GetTerm())
+	hasType := system.GetType().String() == s.systemType
+	f.doubts = s.doubting.hasAny(codes...) || slices.ContainsFunc(texts, s.isNamedIn) || hasType && !s.all.hasAny(system.GetTech()...)
+	f.related = f.has || f.doubts || hasType || s.wider.hasAny(codes...) || s.wider.hasAny(body.GetCommitment().GetNegative().GetTerm())
 	f.resembles = f.related
 	return f
 }

@@ -27,12 +27,14 @@ type Result struct {
 	Entries, Searched int
 	// IsEarly says that no statement is in time.
 	IsEarly bool
+	// Covered is the number of searched systems that list a technology.
+	Covered int
 	Scope
 
 	Declared   []Entry // systems with the term; any of them refutes the absence
 	Later      []Entry // systems with the term that only the city's own word dates after the day
 	Overlooked []Entry // records with the word in a spelling that the proof's older rules did not find
-	Doubted    []Entry // systems without the term whose words, type or other codes may mean it
+	Doubted    []Entry // systems without the term whose words, type or other codes may mean it, or records with the word but for its last punctuation
 	Uncovered  []Entry // other systems that list no technology at all
 	Related    []Entry // other records that name or deny the term, or have a part of the word
 	Mentions   []Entry // for a term, the same; for a word, records with a similar word or label
@@ -194,6 +196,9 @@ func (r *Result) search(e Entry, raw []byte, inTime bool) {
 		r.Uncovered = append(r.Uncovered, e)
 	default:
 		r.pointTo(e, f)
+	}
+	if counts && !f.uncoded {
+		r.Covered++
 	}
 	if IsPartial(body) {
 		r.Partial = append(r.Partial, e)

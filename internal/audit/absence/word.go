@@ -69,6 +69,10 @@ func (r *Result) askWord(p *Proof) error {
 	r.Word, r.Singles = p.Word, singlesOf(p.Word)
 	trimmed := strings.TrimSpace(p.Word)
 	inCompound := finderOf([]string{trimmed + "*", "*" + trimmed})
+	// A reader takes the comma of "Acme," for the sentence's own.
+	short := strings.TrimRight(p.Word, " ,.;:!?")
+	unpunctuated, err := spelling.NewFinder(short)
+	isPunctuated := err == nil && short != p.Word
 	// What can't be searched for without its punctuation has no similar spellings.
 	similar, _ := vocabulary.NewFinder(bare(p.Word)+"*", "*"+bare(p.Word))
 	resembles := func(text string) bool { return hasOtherSpaces(text, p.Word) || similar.In(bare(text)) }
@@ -76,6 +80,7 @@ func (r *Result) askWord(p *Proof) error {
 		texts, labels := textsOf(body)
 		f := finding{related: inCompound.In(texts...), resembles: word.In(labels...) || slices.ContainsFunc(texts, resembles)}
 		f.has = word.In(texts...)
+		f.doubts = isPunctuated && unpunctuated.In(texts...)
 		f.overlooked = f.has && p.Rules < Rules && !word.Listed.In(texts...)
 		for i, single := range r.Singles {
 			if single.finder.In(texts...) {

@@ -114,6 +114,8 @@ func AbsenceError(r *absence.Result) error {
 	case len(r.Later) > 0:
 		return undecided(fmt.Errorf("%s has declared it, and no witness shows that this was after %s: %s", r.Head.City, r.Day, entryNames(r.Later)),
 			"the city dates it later; try an earlier day with --on")
+	case len(r.Doubted) > 0 && r.Word != "":
+		return undecided(fmt.Errorf("%q does stand in a record, without the punctuation at its end: %s", r.Word, entryNames(r.Doubted)), "a reader would overlook that difference, so it proves nothing")
 	case len(r.Doubted) > 0:
 		return undecided(fmt.Errorf("the absence of %s can't be proved, because the words, type or codes of these systems of %s may mean it: %s", r.Term.Code, r.Head.City, entryNames(r.Doubted)),
 			fmt.Sprintf("read them, since they may also deny it; cityproof dossier %s/%s shows what the first one said", r.Head.City, r.Doubted[0].Statement.Subject))

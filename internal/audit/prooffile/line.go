@@ -48,10 +48,13 @@ func ClaimWordings() []Wording {
 func LimitWordings() []Wording {
 	return []Wording{
 		{"unproved", "Rely on nothing in this file, even if some of its parts hold."},
+		{"no_search", "This file holds no proof that a technology or a word is absent."},
+		{"uncoded", "None of the systems of {city} lists a technology. So this shows only that their texts lack its usual names."},
 		{"early", "The log of {city} had no record at all by then, so the absence means nothing."},
 		{"loss", "The log was restored from a backup. At least what was published from {from} to {time} is lost, unless it was sent again."},
 		{"letters", "The word has characters that may only look like those you expect. Here they are shown by their numbers: {word}"},
 		{"spelling", "Only this spelling was sought, and no other name or language. Letters can look alike, so read it in lower case too: {word}"},
+		{"sought", "Only the technologies that systems list, and a fixed list of names, were sought. A system may be described in other words."},
 		{"related", "These records of {city} name or deny it, or have something similar, so read them: {records}."},
 		{"copies", "The log of {city} also lists systems of other bodies. This shows nothing about those bodies."},
 		{"observer", "This shows nothing about the observed bodies: {city} only copies what others published."},
@@ -71,7 +74,6 @@ func LimitWordings() []Wording {
 		{"alone", "Nobody has witnessed this log. All times are the word of {city}, which could show others another log."},
 		{"pilot", "This is a pilot: one operator runs everything, and nobody independent has witnessed it."},
 		{"declared", "This shows what a log says, and not what a city really does or has said elsewhere."},
-		{"no_search", "This file holds no proof that a technology or a word is absent."},
 		{"page", "What this file shows when you open it was not checked, and its sender could have changed even the headline. Quote only these lines and the signed texts."},
 	}
 }

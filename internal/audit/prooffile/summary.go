@@ -166,6 +166,8 @@ func (out *Result) noteAbsence(r *absence.Result) {
 	if r.Word == "" {
 		out.note(len(r.Uncovered) == 0, Line{Kind: "absent", City: out.City, Term: r.Term.Code, Time: until})
 		out.noteRecords(Line{Kind: "absent_in_part", Term: r.Term.Code, Time: until}, r.Uncovered)
+		out.note(len(r.Uncovered) > 0 && r.Covered == 0, Line{Kind: "uncoded", City: out.City})
+		out.note(true, Line{Kind: "sought"})
 	} else {
 		lower, numbered := absence.Spell(r.Word)
 		out.note(true, Line{Kind: "absent_word", City: out.City, Word: r.Word, Time: until})

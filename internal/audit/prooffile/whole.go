@@ -35,7 +35,7 @@ func WholeError(found *absence.LastWords) error {
 	case len(found.LeftOut) > 0:
 		return refuted(fmt.Errorf("the log has entries that the file leaves out: %s", entryNames(found.LeftOut)), voidHint)
 	case len(found.Open) > 0:
-		return undecided(fmt.Errorf("these entries may say more, and the file has no text of them or they are out of order: %s", entryNames(found.Open)), voidHint)
+		return undecided(fmt.Errorf("these entries may say more, and they are out of order or the file has no text of them: %s", entryNames(found.Open)), voidHint)
 	}
 	return nil
 }

@@ -21,7 +21,7 @@ export interface Log {
   witnessed?(anchor: string): Promise<{ size: number; time: number; quorumTime: number } | undefined>;
 }
 
-/** A Search is the verdict on a proof. why names a message, and against has the entries that it is about. */
+/** A Search is the verdict on a proof. why names a message, and against has the entries that a reader should look at. */
 export interface Search {
   answer: "true" | "false" | "untold";
   why?: string;
@@ -45,7 +45,7 @@ export async function search(raw: unknown, log: Log, progress: Progress): Promis
     const objection = objectionTo(found, question, log.time > proof.end - secondsOfADay);
     if (objection) return { ...asked, ...objection };
     const lines = [...linesOf(found, question, log.city, Math.min(proof.end, log.time)), ...scopeOf(period, bodies, log.city)];
-    return { ...asked, answer: "true", lines };
+    return { ...asked, answer: "true", lines, against: [...found.related, ...found.uncovered] };
   } catch (e) {
     if (e instanceof Wrong) return { answer: "false", why: "search.wrong" };
     if (e instanceof Untold) return { answer: "untold", why: e.message };
@@ -148,10 +148,10 @@ function read(s: Statement, raw?: Bytes): { body: JSONValue; isKnown: boolean } 
 }
 
 /** Found has the lists of absence.Result. hidden are the gaps that count. */
-type Found = Record<"declared" | "later" | "overlooked" | "doubted" | "hidden" | "unread" | "uncovered" | "related" | "partial", Logged[]>;
+type Found = Record<"declared" | "later" | "overlooked" | "doubted" | "hidden" | "unread" | "covered" | "uncovered" | "related" | "partial", Logged[]>;
 
 async function sort(period: Period, bodies: Bodies, question: Question, pause: Pause): Promise<Found> {
-  const found: Found = { declared: [], later: [], overlooked: [], doubted: [], hidden: [], unread: [], uncovered: [], related: [], partial: [] };
+  const found: Found = { declared: [], later: [], overlooked: [], doubted: [], hidden: [], unread: [], covered: [], uncovered: [], related: [], partial: [] };
   for (const [index, entry] of period.entries.entries()) {
     await pause(index);
     if (!entry) found.hidden.push({ index });
@@ -170,6 +170,7 @@ async function sort(period: Period, bodies: Bodies, question: Question, pause: P
     else if (finding.doubts && counts) found.doubted.push(logged);
     else if (finding.uncoded && counts) found.uncovered.push(logged);
     else if (finding.related) found.related.push(logged);
+    if (counts && !finding.uncoded) found.covered.push(logged);
     if (isKnown && isPartial(body)) found.partial.push(logged);
   }
   return found;
@@ -178,7 +179,8 @@ async function sort(period: Period, bodies: Bodies, question: Question, pause: P
 /** objectionTo makes the checks N7 to N13. */
 function objectionTo(found: Found, { word }: Question, reachesDay: boolean): Search | undefined {
   if (found.declared.length) return { answer: "false", why: "search.declared", against: found.declared };
-  if (found.overlooked.length) return { answer: "untold", why: "search.declared", against: found.overlooked };
+  const missed = word ? [...found.overlooked, ...found.doubted] : [];
+  if (missed.length) return { answer: "untold", why: "search.declared", against: missed };
   for (const list of ["later", "doubted", "hidden"] as const) {
     if (found[list].length) return { answer: "untold", why: "search." + list, against: found[list] };
   }
@@ -192,6 +194,8 @@ function linesOf(found: Found, { word, term }: Question, city: string, until: nu
   return [
     ...when(term && !found.uncovered.length, { kind: "absent", city, term, time }),
     ...about({ kind: "absent_in_part", city, term, time }, found.uncovered),
+    ...when(found.uncovered.length && !found.covered.length, { kind: "uncoded", city }),
+    ...when(term, { kind: "sought" }),
     ...when(word, { kind: "absent_word", city, word, time }),
     ...when(word, { kind: "spelling", word: lower }),
     ...when(numbered !== lower, { kind: "letters", word: numbered }),

@@ -1,7 +1,7 @@
 // Tells a reader the verdict on a file that she brought.
 
 import { dated, facts, read, recordsAt, summary } from "./differences";
-import { type Child, el, language, link, say } from "./dom";
+import { type Child, el, fill, language, link, say } from "./dom";
 import type { Outcome } from "./file";
 import { isRoot } from "./receipt";
 import { type Report, draw, inPilot, tell, worst } from "./report";
@@ -14,9 +14,10 @@ const labelsOf = ({ labels }: Outcome): Labels =>
 
 function closing(outcome: Outcome): HTMLElement {
   const { claims, limits } = outcome.closing;
-  const list = (lines: Line[]): HTMLElement => el("ul", ...lines.map((line) => el("li", say("verdict." + line.kind, valuesOf(line, labelsOf(outcome))), " ")));
+  const list = (lines: Line[]): HTMLElement => el("ul", ...lines.map((line) => el("li.is-" + line.kind, say("verdict." + line.kind, valuesOf(line, labelsOf(outcome))), " ")));
   const proved = claims.length ? [el("h3", say("verdict.claims")), list(claims), el("h3", say("verdict.limits"))] : [];
-  return el("div.cp-closing", ...proved, list(limits));
+  const headline = limits.some((line) => line.kind === "page") && el("p.cp-proof-warning", say("verdict.compare"));
+  return el("div.cp-closing", headline, ...proved, list(limits));
 }
 
 /** tellFile takes a report that has its basis. sendersKeys says that this came with the file. */
@@ -26,12 +27,14 @@ export function tellFile(box: HTMLElement, report: Report, outcome: Outcome, sen
   if (report.basis!.conflict) return tell(box, report);
   if (outcome.answer === "true") tellTrue(box, report, outcome);
   else tellObjection(box, report, outcome);
+  // Without witnesses or a fingerprint to compare, nothing else in the heading would depend on the keys.
+  if (sendersKeys && box.dataset.state === "alone") fill(status, el("h2", say("verdict.unconfirmed")), " ");
   if (box.dataset.state === "proved") status.append(el("small", say("confirmed")));
   else if (sendersKeys && outcome.answer === "true") status.append(el("small.cp-proof-warning", say("verdict.senders_keys")));
   status.append(closing(outcome));
 }
 
-function tellTrue(box: HTMLElement, report: Report, { receipts, by, closing }: Outcome): void {
+function tellTrue(box: HTMLElement, report: Report, { receipts, searches, by, closing }: Outcome): void {
   for (const v of receipts) {
     const { city, subject, revision } = v.statement!;
     // The sender chose the names, so none may stand in a true verdict, or name a download.
@@ -39,7 +42,10 @@ function tellTrue(box: HTMLElement, report: Report, { receipts, by, closing }: O
     v.facts = [...facts(v, receipts), ...read(v), ...dated(v)];
   }
   report.isWhole = !closing.limits.some((line) => line.kind === "later");
-  report.summary = summary(receipts, report.about);
+  const toRead = searches.flatMap((s) => s.against ?? []);
+  report.summary = summary(receipts, searches.length ? undefined : report.about);
+  if (searches.length) report.summary.unshift(el("p", say("verdict.carrier")));
+  if (toRead.length) report.summary.unshift(el("b", say("verdict.to_read")), listEntries(toRead, receipts[0].statement!.city, report.about));
   // The file names members' sites too, but a forger would name its own.
   if (isRoot(by) && !inPilot(report) && !report.basis!.confirmed) report.summary.unshift(el("p", say("alliance", { name: by.terms.name })));
   tell(box, report);

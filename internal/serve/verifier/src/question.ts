@@ -49,18 +49,21 @@ export function aboutWord(word: string, rules: number): Question {
   const singles = word.split(/[^*\p{L}\p{M}\p{N}]/u).filter(canBeSought);
   const today = finderOf([word]);
   const then = finderOf([word], rules);
+  const unpunctuated = finderOf([word.replace(/[ ,.;:!?]+$/, "")].filter(canBeSought));
   const related = finderOf([trimSpace(word) + "*", "*" + trimSpace(word), ...singles]);
   function find(body: JSONValue): Finding {
     const texts = textsOf(body);
     const has = texts.some(today);
-    return { has, overlooked: has && !texts.some(then), related: texts.some(related) };
+    return { has, doubts: texts.some(unpunctuated), overlooked: has && !texts.some(then), related: texts.some(related) };
   }
   return { word, find };
 }
 
+const scripts = ["Latin", "Greek", "Cyrillic", "Armenian", "Cherokee", "Coptic", "Lisu"].map((name) => RegExp(`\\p{sc=${name}}`, "u"));
+
 /** isDeceptive reports whether a word fails N13. */
 export function isDeceptive(word: string): boolean {
-  const alphabets = [...word].map((c) => [/\p{sc=Latin}/u, /\p{sc=Greek}/u, /\p{sc=Cyrillic}/u].findIndex((script) => script.test(c)));
+  const alphabets = [...word.replace(/[\u03bc\p{Cf}\p{M}]/gu, "")].map((c) => scripts.findIndex((script) => script.test(c)));
   return /(?!\p{Cf})\p{Default_Ignorable_Code_Point}/u.test(word) || alphabets.some((a, i) => a >= 0 && alphabets[i - 1] >= 0 && a !== alphabets[i - 1]);
 }
 
@@ -86,8 +89,8 @@ export function aboutTechnology(term: string): Question {
     const codes: Code[] = [...tech, ...capabilities];
     const has = share(codes, sought.carried_by);
     const uncoded = !share(codes, technologies);
-    const doubts = share(codes, sought.doubted_by) || (uncoded && type === sought.type) || textsOf(body).some(namesIt);
-    return { has, uncoded, doubts, related: has || doubts || share([...codes, body.commitment?.negative?.term ?? {}], wider) };
+    const doubts = share(codes, sought.doubted_by) || (type === sought.type && !share(tech, technologies)) || textsOf(body).some(namesIt);
+    return { has, uncoded, doubts, related: has || doubts || type === sought.type || share([...codes, body.commitment?.negative?.term ?? {}], wider) };
   };
   return { term: sought.code, label: sought.label, find };
 }

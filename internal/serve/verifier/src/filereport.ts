@@ -29,6 +29,9 @@ export function tellFile(box: HTMLElement, report: Report, outcome: Outcome, sen
   else tellObjection(box, report, outcome);
   // Without witnesses or a fingerprint to compare, nothing else in the heading would depend on the keys.
   if (sendersKeys && box.dataset.state === "alone") fill(status, el("h2", say("verdict.unconfirmed")), " ");
+  // A dossier whose search was cut out must not get the heading of a whole one.
+  const isOnlyReceipts = !outcome.whole && outcome.closing.limits.some((line) => line.kind === "no_search");
+  if (isOnlyReceipts && !sendersKeys) status.querySelector("h2")!.append(" ", say("verdict.no_search"));
   if (box.dataset.state === "proved") status.append(el("small", say("confirmed")));
   else if (sendersKeys && outcome.answer === "true") status.append(el("small.cp-proof-warning", say("verdict.senders_keys")));
   status.append(closing(outcome));

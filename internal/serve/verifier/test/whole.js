@@ -74,7 +74,7 @@ test("the site's form loads the search only for an absence", async (t) => {
   await page.goto(input.sites.lone.honest + "/en/verify");
   const vector = (name) => "../../../docs/spec/vectors/" + name;
   const [receipts, absence] = ["dossier/true-two-receipts.html", "absence/true-lines-of-a-system-without-codes.html"].map(vector);
-  assert.match(await choose(page, receipts, vector("keys/trust-0b9662.json")), /^alone: .*holds no proof that a technology/);
+  assert.match(await choose(page, receipts, vector("keys/trust-0b9662.json")), /^alone: Signed by [^.]*\. This file holds no proof that a technology/);
   assert.match(await choose(page, receipts, absence), /^unknown: .*one dossier/);
 
   const large = join(input.dir, "large.html");

@@ -24,6 +24,11 @@ func TestDossier(t *testing.T) {
 	w.do("dossier", owner, "--absent", "telepathy").exit(t, 2, "cityproof codes")
 	w.do("dossier", "jp-minato", "--absent", "face recognition").exit(t, 3, "no readable record")
 	w.do("dossier", owner, "--absent", "face recognition", "-o", absent).exit(t, 0)
+	w.do("dossier", owner, "--absent-word", "Pl\u0430za").exit(t, 3, "pl<U+0430>za")
+	w.do("dossier", owner, "--absent", "cctv", "-o", w.in("doubted.html")).exit(t, 3, "may mean it: dep/1")
+	if _, err := os.Stat(w.in("doubted.html")); err == nil {
+		t.Error("a doubted absence was written, and earlier releases would call it true")
+	}
 	w.do("verify", record, absent).exit(t, 0, "28 days", "7 days", "first 4 entries", "FaceRecognition")
 	forged := bytes.Replace(read(t, absent), []byte(`"entries":["e`), []byte(`"entries":["f`), 1)
 	w.do("verify", write(t, w.dir, "forged.html", forged)).exit(t, 1, "FALSE: the search")

@@ -19,9 +19,9 @@ export interface Declaration {
  * "false" means damaged or forged. "untold" means neither true nor false: for example, the receipt must be renewed. The reason
  * "former" means that the receipt is of an alliance of the first release: check it with forLog and its city's trust.json.
  * forAlliance rejects such an alliance's root.json with the same word. The reason "dossier" is for a dossier or a saved proof,
- * which `file` checks.
+ * which verifyFile checks.
  */
-export type Verdict = { answer: "true"; declaration: Declaration; summary: Summary } | { answer: "false" | "untold"; reason: string };
+export type Verdict = { answer: "true"; declaration: Declaration; summary?: Summary } | { answer: "false" | "untold"; reason: string };
 
 /**
  * Checks the content of a .receipt file. Like root.json and trust.json, it may have other line ends, a byte order mark, blank lines
@@ -50,19 +50,20 @@ export interface Summary {
 
 export type FileVerdict = { summary: Summary } & ({ answer: "true"; declarations: Declaration[] } | { answer: "false" | "untold"; reason: string });
 
-export interface Verifier extends Verify {
-  /** Checks a receipt, a saved proof or any dossier. It rejects a page that holds no receipt, or is too large for a browser. */
-  file(content: Uint8Array): Promise<FileVerdict>;
-}
+/**
+ * Checks a receipt, a saved proof or any dossier, by the keys of a function from forAlliance, forPilot or forLog. It rejects a
+ * page that holds no receipt, or is too large for a browser.
+ */
+export function verifyFile(by: Verify, content: Uint8Array): Promise<FileVerdict>;
 
 /** For all members of an alliance. Anybody can make a root.json, so compare its fingerprint with the members first. */
-export function forAlliance(rootJSON: Uint8Array | string): Promise<Verifier>;
+export function forAlliance(rootJSON: Uint8Array | string): Promise<Verify>;
 
 /**
  * For the cities of a pilot, whose root.json forAlliance rejects. One operator runs everything, and nobody independent has
  * witnessed it: say so wherever you show a result. It rejects an alliance's root.json.
  */
-export function forPilot(rootJSON: Uint8Array | string): Promise<Verifier>;
+export function forPilot(rootJSON: Uint8Array | string): Promise<Verify>;
 
 /** For one city that is in no alliance. Unless its trust.json names witnesses, a receipt rests on the city's keys alone. */
-export function forLog(trustJSON: Uint8Array | string): Promise<Verifier>;
+export function forLog(trustJSON: Uint8Array | string): Promise<Verify>;

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { forAlliance, forLog, forPilot } from "@cityproof/verify";
+import { forAlliance, forLog, forPilot, verifyFile } from "@cityproof/verify";
 
 const read = (name) => readFileSync("../../integration/testdata/frozen/" + name, "utf8");
 
@@ -36,7 +36,7 @@ for (const { kind, root, trust, file, verdict, summary } of JSON.parse(vector("i
   if (kind === "log") continue;
   test(file, async () => {
     const opening = trust ? forLog(vector(trust)) : forAlliance(vector(root)).catch(() => forPilot(vector(root)));
-    const got = await opening.then((verify) => verify.file(vector(file))).catch(() => ({ answer: "refused" }));
+    const got = await opening.then((verify) => verifyFile(verify, vector(file))).catch(() => ({ answer: "refused" }));
     assert.equal(got.answer.replace("untold", "could not tell"), verdict);
     if (kind === "receipt") assert.equal((await (await opening)(vector(file))).answer, got.answer);
     if (summary) assert.deepEqual(JSON.parse(JSON.stringify(got.summary, (key, value) => (key === "text" ? undefined : value))), summary);

@@ -25,25 +25,33 @@ function reasonFor({ answer, receipts, searches, forked }: Outcome): string {
   return receipt?.why ?? receipt?.step ?? searches.find((s) => s.answer === answer)?.why ?? (forked ? "forked" : "last_word");
 }
 
+async function verdictOn(given: Given, by: Root | Trust) {
+  const outcome = await checkFile(given, by, { search, progress() {} });
+  const { answer, closing: summary } = outcome;
+  // An outcome also holds what was only read. None of that may pass for proved.
+  return answer === "true" ? { answer, summary, declarations: outcome.receipts.map(declarationOf) } : { answer, summary, reason: reasonFor(outcome) };
+}
+
+/** keysOf has the keys of each function that check has returned. */
+const keysOf = new WeakMap<object, Root | Trust>();
+
 function check(by: Root | Trust) {
   fallback.load = loadBundled;
-  async function verdictOn(given: Given) {
-    const outcome = await checkFile(given, by, { search, progress() {} });
-    const { answer, closing: summary } = outcome;
-    // An outcome also holds what was only read. None of that may pass for proved.
-    return answer === "true" ? { answer, summary, declarations: outcome.receipts.map(declarationOf) } : { answer, summary, reason: reasonFor(outcome) };
-  }
   async function verify(receipt: Bytes) {
     if (isPage(receipt) && trim(receipt).includes(start)) return { answer: "untold", reason: "dossier" };
-    const { answer, summary, declarations, reason } = await verdictOn(fromReceipt(receipt));
+    const { answer, summary, declarations, reason } = await verdictOn(fromReceipt(receipt), by);
     return declarations ? { answer, declaration: declarations[0], summary } : { answer, reason };
   }
-  async function file(bytes: Bytes) {
-    if (!isPage(bytes)) return verdictOn(fromReceipt(bytes));
-    if (bytes.length > maxSaved(bytes, maxPage)) throw new Error(`the file has more than ${maxPage} bytes: check it with cityproof-verify`);
-    return verdictOn(fromPage(unpack(trim(bytes))));
-  }
-  return Object.assign(verify, { file });
+  keysOf.set(verify, by);
+  return verify;
+}
+
+export async function verifyFile(verify: object, bytes: Bytes) {
+  const by = keysOf.get(verify);
+  if (!by) throw new Error("the first argument must come from forAlliance, forPilot or forLog");
+  if (!isPage(bytes)) return verdictOn(fromReceipt(bytes), by);
+  if (bytes.length > maxSaved(bytes, maxPage)) throw new Error(`the file has more than ${maxPage} bytes: check it with cityproof-verify`);
+  return verdictOn(fromPage(unpack(trim(bytes))), by);
 }
 
 async function forRoot(rootJSON: Bytes | string, wantPilot: boolean) {

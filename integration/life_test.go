@@ -307,7 +307,7 @@ func (l *life) end() {
 	out, _ := l.as("sleeper", "receipt", "renew", l.file("sleeper.html"), "--node", archive)
 	contains(l.t, out, "Renewed", "sleeper.old-1.html")
 	out = l.wants(l.visitor, 0, cityproofVerify, l.file("sleeper.html"), "--root", l.file("sleeper/.config/cityproof/root.json"))
-	contains(l.t, out, last.ID.String(), "\nTRUE: ")
+	contains(l.t, out, last.ID.String(), "Proved by", "TRUE: ")
 	if first := l.proofs[1]; !l.isFrozen(first.about.city) {
 		contains(l.t, out, "Witnesses had seen it by "+first.dated.Format(time.RFC3339))
 	}

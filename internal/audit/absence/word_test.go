@@ -19,37 +19,39 @@ func TestWhatASearchFinds(t *testing.T) {
 	named := func(name string) string { return fmt.Sprintf(`deployment {name {texts {lang: "en" value: %q}}}`, name) }
 	const drone = "unmanned_aircraft_system"
 	for _, c := range []struct {
-		term, word, body            string
-		declared, mentions, partial int
+		term, word, body                     string
+		declared, mentions, partial, doubted int
 	}{
-		{drone, "", named("Empadronamiento"), 0, 0, 0},
-		{drone, "", `nonce: "\x76\xba\x27" deployment {}`, 0, 0, 0}, // "dron" in base64
-		{drone, "", named("The drone club"), 0, 1, 0},
-		{"", "dron", named("Empadronamiento"), 0, 0, 0},
-		{"", "texts", named("Lamps"), 0, 0, 0},
-		{"", "en", named("Lamps"), 0, 0, 0},
-		{"", "acme", `deployment {parties {name: "Ácme Ltd"}}`, 1, 0, 0},
-		{"", "acme", `reason {texts {value: "No\nAcme"}} deployment {}`, 1, 0, 0},
-		{"", "acme", named("Acmesoftware"), 0, 1, 0},
-		{"", "clearview", named("By Clear View Ltd"), 0, 1, 0},
-		{"", "clearview", named("Clear-View"), 1, 0, 0},
-		{"", "ibm", named("By I.B.M."), 1, 0, 0},
-		{"", "Clear View", named("Clearview"), 1, 0, 0},
-		{"", "clearview", named("A nuclear view"), 0, 0, 0},
-		{"", "Gross BV", named("Groß, B.V."), 0, 1, 0},
-		{"", "drone", `deployment {tech {scheme: SCHEME_DTPR_DEVICE_TECH code: "` + drone + `"}}`, 0, 1, 0},
-		{"", "acme", `words {head: "Supplier" value: "By Ac"} words {head: "Supplier" value: "me Ltd"} deployment {}`, 1, 0, 0},
-		{"", "vendor", `words {head: "Supplier" meaning: "vendor" value: "None"} deployment {}`, 0, 0, 0},
-		{drone, "", `words {head: "Notes" meaning: "text" value: "Filmed by a drone"} deployment {}`, 0, 1, 0},
-		{"", "acme", `attachments {title: "Contract"} deployment {}`, 0, 0, 1},
-		{drone, "", `withheld {field_path: "deployment.sites"} deployment {}`, 0, 0, 1},
+		{drone, "", named("Empadronamiento"), 0, 0, 0, 0},
+		{drone, "", `nonce: "\x76\xba\x27" deployment {}`, 0, 0, 0, 0}, // "dron" in base64
+		{drone, "", named("The drone club"), 0, 0, 0, 1},
+		{"", "dron", named("Empadronamiento"), 0, 0, 0, 0},
+		{"", "texts", named("Lamps"), 0, 0, 0, 0},
+		{"", "en", named("Lamps"), 0, 0, 0, 0},
+		{"", "acme", `deployment {parties {name: "Ácme Ltd"}}`, 1, 0, 0, 0},
+		{"", "acme", `reason {texts {value: "No\nAcme"}} deployment {}`, 1, 0, 0, 0},
+		{"", "acme", named("Acmesoftware"), 0, 1, 0, 0},
+		{"", "clearview", named("By Clear View Ltd"), 0, 1, 0, 0},
+		{"", "clearview", named("Clear-View"), 1, 0, 0, 0},
+		{"", "ibm", named("By I.B.M."), 1, 0, 0, 0},
+		{"", "Clear View", named("Clearview"), 1, 0, 0, 0},
+		{"", "clearview", named("A nuclear view"), 0, 0, 0, 0},
+		{"", "Gross BV", named("Groß, B.V."), 0, 1, 0, 0},
+		{"", "drone", `deployment {tech {scheme: SCHEME_DTPR_DEVICE_TECH code: "` + drone + `"}}`, 0, 1, 0, 0},
+		{"", "acme", `words {head: "Supplier" value: "By Ac"} words {head: "Supplier" value: "me Ltd"} deployment {}`, 1, 0, 0, 0},
+		{"", "vendor", `words {head: "Supplier" meaning: "vendor" value: "None"} deployment {}`, 0, 0, 0, 0},
+		{drone, "", `words {head: "Notes" meaning: "text" value: "Filmed by a drone"} deployment {}`, 0, 0, 0, 1},
+		{"", "acme", `attachments {title: "Contract"} deployment {}`, 0, 0, 1, 0},
+		{drone, "", `withheld {field_path: "deployment.sites"} deployment {}`, 0, 0, 1, 0},
 	} {
 		w := newWorld(t)
 		w.say("dep/2", c.body, w.Now)
 		h, p := w.collect(w.Now)
 		p.Term, p.Word, p.Rules = c.term, c.word, absence.Rules
 		r, err := h.Verify(p)
-		if w.must(err); len(r.Declared) != c.declared || len(r.Mentions) != c.mentions || len(r.Partial) != c.partial || r.Hidden() {
+		w.must(err)
+		got := [...]int{len(r.Declared), len(r.Mentions), len(r.Partial), len(r.Doubted)}
+		if got != [...]int{c.declared, c.mentions, c.partial, c.doubted} || r.Hidden() {
 			t.Errorf("Verify() = %+v, want %+v", r, c)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
@@ -161,7 +162,7 @@ func (s *Sheet) Remember(out *update.Outcome) error {
 // that had a few columns more or less.
 func (s *Sheet) recall() {
 	all := readMap[choices](s.folder, choicesFile)
-	c, isSame := all[s.key(s.firstHeads)]
+	c, isSame := s.sameHeads(all)
 	old, err := c.parse()
 	if !isSame {
 		c, old = s.nearest(all)
@@ -211,6 +212,32 @@ func (s *Sheet) recall() {
 	}
 	s.IsFamiliar = isSame && !hasNewValues(s.In.Mapping, old) &&
 		!slices.ContainsFunc(s.Owners(), func(name string) bool { return !slices.Contains(c.Owners, name) && !slices.Contains(old.Own, name) })
+}
+
+// sameHeads returns the choices for a table with the sheet's heads. New rows can change which line
+// is guessed to hold those, so it also looks at the lines that held them before.
+func (s *Sheet) sameHeads(all map[string]choices) (choices, bool) {
+	if c, ok := all[s.key(s.firstHeads)]; ok {
+		return c, true
+	}
+	isTried := map[int]bool{0: true, s.In.Mapping.Header: true}
+	for _, key := range slices.Sorted(maps.Keys(all)) {
+		old, err := all[key].parse()
+		if err != nil || isTried[old.Header] {
+			continue
+		}
+		isTried[old.Header] = true
+		opt := s.Options
+		opt.Mapping = &mapping.Mapping{Header: old.Header}
+		in, err := importer.Open(s.format, s.data, opt)
+		if err != nil || in.Table == nil {
+			continue
+		}
+		if c, ok := all[s.key(headsOf(in.Table))]; ok {
+			return c, true
+		}
+	}
+	return choices{}, false
 }
 
 // hasNewValues reports whether a column of terms has a word that nobody has been asked about.

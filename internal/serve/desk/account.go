@@ -261,7 +261,7 @@ func (v *visit) cellList(title string, all []importer.Cell, more int) []accountL
 		return nil
 	}
 	list, cells := accountList{More: more}, more
-	for i, c := range all {
+	for i, c := range folded(all) {
 		cells += max(c.Rows, 1)
 		if i >= maxListed {
 			list.More += max(c.Rows, 1)
@@ -315,4 +315,24 @@ func (v *visit) sendAccounts(name string, all []*account) error {
 	}
 	_ = w.Close()
 	return v.Send(name+"-account.csv", b.Bytes())
+}
+
+// folded joins the cells that differ only in their line, if a page can't list all. One repeated
+// value would otherwise fill the list, and hide every other.
+func folded(all []importer.Cell) (out []importer.Cell) {
+	if len(all) <= maxListed {
+		return all
+	}
+	places := map[[4]string]int{}
+	for _, c := range all {
+		c.Rows = max(c.Rows, 1)
+		key := [4]string{c.Sheet, c.Column, c.Value, c.Why}
+		if at, ok := places[key]; ok {
+			out[at].Rows += c.Rows
+			continue
+		}
+		places[key] = len(out)
+		out = append(out, c)
+	}
+	return out
 }

@@ -2,11 +2,13 @@ package main
 
 import (
 	"context"
+	"io"
 	"os"
 	"os/signal"
 	"syscall"
 
 	_ "golang.org/x/crypto/x509roots/fallback" // for a machine without certificates, such as our container
+	"google.golang.org/grpc/grpclog"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/operate"
@@ -14,6 +16,9 @@ import (
 )
 
 func main() {
+	// gRPC would write a line to stderr for each bad request. The node logs its own errors.
+	// The logger has no lock, so it is set before anything else runs.
+	grpclog.SetLoggerV2(grpclog.NewLoggerV2(io.Discard, io.Discard, io.Discard))
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	code := operate.Main(ctx, app.Process(), os.Args[1:], demo.Command())
 	stop()

@@ -3,7 +3,6 @@ package operate
 import (
 	"context"
 	"encoding/json"
-	"io"
 	"os"
 	"os/signal"
 	"runtime/debug"
@@ -11,7 +10,6 @@ import (
 	"syscall"
 
 	"github.com/spf13/cobra"
-	"google.golang.org/grpc/grpclog"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/version"
@@ -78,8 +76,6 @@ func runNodeWith(ctx context.Context, a *app.App, cfg *config.Config, opts node.
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(gcPercent)
 	}
-	// gRPC would write a line to stderr for each bad request. The node logs its own errors.
-	grpclog.SetLoggerV2(grpclog.NewLoggerV2(io.Discard, io.Discard, io.Discard))
 	opts.Logger, opts.Level = cfg.Log.Logger(a.Err)
 	hup := make(chan os.Signal, 1)
 	signal.Notify(hup, syscall.SIGHUP)

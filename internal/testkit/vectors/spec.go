@@ -7,7 +7,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	reflect "reflect"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -29,11 +30,22 @@ func (l *Ledger) Finalize(ctx context.Context, note []byte) error {
 	if err := l.checkFinal(ctx, c); err != nil {
 		return err
 	}
-	if err := l.db.Note(metaFinal, note); err != nil {
-		return err
+	// Hourly cosignatures would be most of what a quiet log writes. After a start they are fetched again.
+	if f := l.final.Load(); f == nil || !differInTimeOnly(f.Note, note) {
+		if err := l.db.Note(metaFinal, note); err != nil {
+			return err
+		}
 	}
 	l.final.Store(&Published{c, note})
 	return nil
+}
+
+// differInTimeOnly reports whether the same keys have signed the same text in two valid notes.
+func differInTimeOnly(a, b []byte) bool {
+	one, _ := checkpoint.ParseNote(a)
+	other, _ := checkpoint.ParseNote(b)
+	sameKey := func(x, y checkpoint.Signature) bool { return x.Name == y.Name && x.KeyID == y.KeyID }
+	return one.Text == other.Text && slices.EqualFunc(one.Sigs, other.Sigs, sameKey)
 }
 
 // Final returns the newest final head; nil before the first.

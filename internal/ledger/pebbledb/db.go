@@ -95,6 +95,9 @@ type Options struct {
 	// CacheSize is how many bytes Pebble may hold, memtables counted in; default 96 MiB, which a log of a million leaves
 	// needs. A store of a few thousand keys does with 8 MiB.
 	CacheSize int
+
+	// Cache replaces the database's own, so that hundreds of small ones have one bound.
+	Cache *pebble.Cache
 }
 
 func (o *Options) setDefaults() {
@@ -130,6 +133,7 @@ type DB struct {
 	copies   bool
 	memTable int // bytes
 	cache    int // bytes
+	shared   *pebble.Cache
 
 	// progress holds a token when a flush or compaction has ended since the last look.
 	progress chan struct{}
@@ -189,6 +193,7 @@ func open(dir string, opts Options) (_ *DB, err error) {
 		copies:   opts.Copies,
 		memTable: opts.MemTableSize,
 		cache:    opts.CacheSize,
+		shared:   opts.Cache,
 		progress: make(chan struct{}, 1),
 		deleted:  make(chan struct{}, 1),
 	}
@@ -283,6 +288,7 @@ func (d *DB) pebbleOptions(log *slog.Logger) *pebble.Options {
 		FS:                          d.fence,
 		FormatMajorVersion:          pebble.FormatValueSeparation,
 		ReadOnly:                    d.readOnly,
+		Cache:                       d.shared,
 		CacheSize:                   int64(d.cache),
 		MemTableSize:                uint64(d.memTable),
 		MemTableStopWritesThreshold: neverStall,

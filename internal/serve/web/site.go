@@ -39,6 +39,9 @@ type Options struct {
 	URL string
 	// City is the member whose site this is. Its records also answer at /r/dep/17.
 	City string
+	// Host is the site of the pilot that serves this one beside many others, or nil. They share its
+	// bounds, and search engines are sent there for all that is not about City.
+	Host *Site
 	// Root returns the alliance's newest founding file. It is nil for a lone city.
 	Root func() *root.Root
 	// Policy names the outside witnesses of a lone city. It may be nil.
@@ -81,6 +84,11 @@ type Site struct {
 	archived  bool // see Archive
 	routes    []route
 	lookFiles lookFiles
+	*bounds
+}
+
+// bounds limit the memory and the work of a site, or of all sites of a pilot.
+type bounds struct {
 	responses cache
 	bookmarks paging.Memory
 	turns     *priority.Gate // bounds the pages that are being made
@@ -99,9 +107,13 @@ func New(x *index.Index, opts Options) *Site {
 		judging.Limit = JudgingLimit
 	}
 	judge := cmp.Or(opts.Judge, rulebook.New(x, judging))
+	shared := &bounds{turns: priority.New(), exporting: make(chan struct{}, 1)}
+	if opts.Host != nil {
+		shared = opts.Host.bounds
+	}
 	return &Site{
 		index: x, judge: judge, opts: opts, routes: append(routes(), opts.Trial.routes()...), lookFiles: newLookFiles(opts.Look),
-		turns: priority.New(), exporting: make(chan struct{}, 1),
+		bounds: shared,
 	}
 }
 
@@ -179,7 +191,7 @@ func (s *Site) answer(ctx context.Context, v *visit, from string, invalid error)
 	}
 	streets := s.streets()
 	key := strings.Join([]string{
-		v.Day, v.Fingerprint(), streets.File, streets.Attribution, v.format,
+		s.opts.City, v.Day, v.Fingerprint(), streets.File, streets.Attribution, v.format,
 		strconv.FormatBool(v.clicked), strconv.FormatBool(v.framed), v.Here(), v.bookmark,
 	}, " ")
 	var out *response

@@ -74,6 +74,9 @@ func (v *visit) sitemap(ctx context.Context) (*response, error) {
 				return err
 			}
 			for _, r := range records {
+				if !v.site.isHomeOf("/records/" + r.Key) {
+					continue
+				}
 				pages = append(pages, sitemapEntry{v.Absolute(v.Link("/records/" + r.Key)), r.LoggedAt.Format(time.RFC3339)})
 			}
 		}
@@ -100,6 +103,12 @@ func (v *visit) sitemapParts(parts []int64) []sitemapEntry {
 // mainPages returns the home page, the pages of the menu, and those of the members and of the
 // organisations that are named most.
 func (v *visit) mainPages(ctx context.Context) (entries []sitemapEntry, err error) {
+	if v.site.opts.Host != nil {
+		for _, tag := range words.Tags() {
+			entries = append(entries, sitemapEntry{Address: v.Absolute(v.In(words.In(tag)).Link("/"))})
+		}
+		return entries, nil
+	}
 	organisations, err := v.View.Organisations(ctx)
 	if err != nil {
 		return nil, err
@@ -126,6 +135,21 @@ func (v *visit) mainPages(ctx context.Context) (entries []sitemapEntry, err erro
 		entries = append(entries, sitemapEntry{Address: v.Absolute(address)})
 	}
 	return entries, nil
+}
+
+// isHomeOf reports whether search engines should find a page here. All sites of a pilot have all pages.
+func (s *Site) isHomeOf(page string) bool {
+	return s.opts.Host == nil || page == "/" || strings.HasPrefix(page, "/records/"+s.opts.City+"/")
+}
+
+// Canonical returns the address under which search engines should list this page, or "" for its own.
+func (v *visit) Canonical() string {
+	address := strings.TrimPrefix(v.Here(), v.site.opts.Base)
+	if v.Unlisted() || v.site.isHomeOf(strings.TrimPrefix(address, "/"+v.Tag())) {
+		return ""
+	}
+	host := v.site.opts.Host.opts
+	return host.origin() + host.Base + address
 }
 
 // formatSitemap writes an index if there are sitemaps, and else a list of pages.

@@ -59,6 +59,13 @@ groups:
           severity: warning
         annotations:
           summary: The public pages answer 503. Free at least 256 MiB of disk; they return within ten minutes, or at a restart.
+      - alert: CityproofCityClosed
+        expr: cityproof_cities_closed > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: A pilot can't open the folder of one of its cities, and serves the others. The node's log names it.
       - alert: CityproofWitnessDown
         expr: cityproof_witness_down > 0
         for: 10m

@@ -16,7 +16,7 @@ type allied struct {
 	alliance *federation.Alliance
 	local    *federation.Local
 
-	anchored  atomic.Int64  // Unix second of this process's last anchor
+	anchored  atomic.Int64  // Unix second of the last anchor that this process wrote or recalled
 	witnessed atomic.Uint64 // size of the last head that this process made final
 	unsigned  atomic.Bool   // the last attempt at that failed
 
@@ -32,11 +32,13 @@ func (a *allied) watch(metrics *telemetry.Metrics) {
 	metrics.WatchAlliance(a.origin, func() telemetry.AllianceState {
 		s := a.local.Metrics()
 		s.Anchored = uint64(a.anchored.Load()) //nolint:gosec // a clock's
-		if a.unsigned.Load() {
+		if a.unsigned.Load() && !a.hasLeftPilot() {
 			s.NotCosigned = 1
 		}
 		return s
 	})
-	metrics.WatchLags(a.origin, a.alliance.Lags)
+	if a.cfg.Folder == "" { // Each of a pilot's cities would repeat the lags of all.
+		metrics.WatchLags(a.origin, a.alliance.Lags)
+	}
 	metrics.WatchMirror(a.origin, a.local.MirrorMetrics)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -13,7 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 )
 
-// lastAnchor is the last anchor that this process wrote. After the zero value, a log does not rest.
+// lastAnchor is the last anchor that this process wrote or recalled. After the zero value, a log does not rest.
 type lastAnchor struct {
 	logtime.Anchor
 	version int64 // of root.json
@@ -23,6 +24,9 @@ type lastAnchor struct {
 // untilDue returns the times until a log of this size needs an anchor, and until its head is to be
 // cosigned again. A quiet log would otherwise learn only twice a day that the witnesses refuse it.
 func (c *cityRole) untilDue(size uint64, now time.Time) (anchor, cosigning time.Duration) {
+	if c.hasLeftPilot() { // Its log takes no anchor any more.
+		return math.MaxInt64, c.cosigned.Add(time.Duration(c.whole.Anchor.Interval)).Sub(now)
+	}
 	s := logtime.Schedule{Origin: c.origin, Interval: time.Duration(c.whole.Anchor.Interval), Quiet: c.whole.Anchor.Rest()}
 	awaited := c.last.erasing || size != c.last.Size+1 || c.last.version != c.alliance.Root().Version
 	anchor = s.Next(c.anchoredAt(now), time.Unix(c.last.Time, 0), awaited).Sub(now)
@@ -38,10 +42,33 @@ func (c *cityRole) untilRound() time.Duration {
 	return next
 }
 
-// remember notes the anchor that was just appended. If that fails, the log does not rest.
-func (c *cityRole) remember(ctx context.Context, own *roster.Member, index uint64, note []byte) {
+// recall takes up the schedule of the last run, if the log ends in an anchor by today's witnesses that
+// dates all of it. Otherwise each start would lengthen the log.
+func (c *cityRole) recall(ctx context.Context, own *roster.Member, size uint64) {
+	if c.anchored.Load() != 0 || size == 0 {
+		return
+	}
+	note, err := c.log.Entry(size - 1)
+	if err != nil || !entry.IsAnchor(note) {
+		return
+	}
+	keys, err := own.LogVerifiers()
+	if err != nil {
+		return
+	}
+	final, err := c.alliance.Root().Final(note, keys[:1])
+	if err != nil || final.Head.Size != size-1 {
+		return
+	}
+	c.anchored.Store(final.Time())
+	c.remember(ctx, own, c.alliance.Root().Version, size-1, note)
+}
+
+// remember notes the log's last anchor, and the version of root.json whose witnesses signed it.
+// If that fails, the log does not rest.
+func (c *cityRole) remember(ctx context.Context, own *roster.Member, version int64, index uint64, note []byte) {
 	c.last = lastAnchor{}
-	if v := c.alliance.Version(c.version); v != nil {
+	if v := c.alliance.Version(version); v != nil {
 		c.anchoredBy = v.Terms.WitnessesSince
 	}
 	if c.whole.Anchor.Rest() == 0 {
@@ -56,7 +83,7 @@ func (c *cityRole) remember(ctx context.Context, own *roster.Member, index uint6
 		c.logger.Warn("the log keeps to anchor.interval for now", slog.String("log", c.origin), slog.Any("err", err))
 		return
 	}
-	c.last = lastAnchor{a, c.version, erasing}
+	c.last = lastAnchor{a, version, erasing}
 }
 
 // erasureWaits reports whether mirrors still keep an erased body after an anchor. They count the

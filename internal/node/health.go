@@ -96,7 +96,10 @@ func (h *health) look(ctx context.Context) error {
 			return errors.New("the witnesses have private addresses: set peers.allow_private in node.yaml and restart the node")
 		}
 	}
-	for _, m := range h.members.all {
+	for _, m := range h.members.all.All() {
+		if m.cfg.Folder != "" { // The trouble of one of a pilot's cities is its own, and has its own alert.
+			continue
+		}
 		// Report this first: it usually explains why reads fail.
 		if why := m.ledger.ReadOnly(); why != "" {
 			return fmt.Errorf("%s: %w", m.origin, &ledger.ReadOnlyError{Reason: why})

@@ -45,7 +45,7 @@ type indexer struct {
 
 // openIndexes gives every site its index, in the directory of the first site of each alliance.
 func (n *node) openIndexes(directory index.Directory) (out []*indexer) {
-	for _, m := range n.members.sites {
+	for _, m := range n.members.sites.All() {
 		i := slices.IndexFunc(out, func(x *indexer) bool { return x.alliance != nil && x.alliance == m.alliance })
 		if i < 0 {
 			opts := index.Options{Now: n.cfg.Now, Replace: true, Directory: directory, Room: func() int64 { return roomIn(m.cfg.Index) }}
@@ -127,7 +127,7 @@ func (x *indexer) logs() (out []index.Log) {
 		}
 	}
 	for _, m := range x.sites {
-		if m.cfg.Folder == "" && !slices.ContainsFunc(out, func(l index.Log) bool { return l.City == m.cfg.City }) {
+		if !slices.ContainsFunc(out, func(l index.Log) bool { return l.City == m.cfg.City }) {
 			out = append(out, index.Log{
 				City: m.cfg.City, Trust: m.trust.Current(), URL: m.cfg.URL, Checkpoint: m.publishedNote(), Source: indexedLog{m.ledger},
 			})

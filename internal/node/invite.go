@@ -2,14 +2,15 @@ package node
 
 import (
 	"bytes"
+	"context"
 	"crypto/ed25519"
 	"encoding/json"
 	"errors"
 	"io"
 	"log/slog"
 	"net/http"
+	"path/filepath"
 	"sync"
-	"sync/atomic"
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
@@ -28,30 +29,26 @@ import (
 type inviter struct {
 	*site  // the secretariat's
 	keeper *keeper.Keeper
-	edited *atomic.Bool // the node's
+	// serve has the node serve a folder as it is now.
+	serve func(dir string) error
 
 	mu sync.Mutex // held while an invitation is made, or a city is admitted by one
 }
 
-// routeInvitations adds a pilot's POST /api/v1/invite, and POST /api/v1/admission of its cities.
-func (n *node) routeInvitations(mux *http.ServeMux) error {
-	if n.cfg.Cities == "" {
-		return nil
-	}
-	registry, ok := n.members.all[1].role.(*registryRole)
+// routeInvitations adds a pilot's POST /api/v1/invite. ctx is the node's.
+func (n *node) routeInvitations(ctx context.Context, mux *http.ServeMux) {
+	own := n.members.all.All()
+	registry, ok := own[1].role.(*registryRole)
 	if !ok || !registry.alliance.Root().IsPilot() {
-		return nil
+		return
 	}
-	v := &inviter{site: n.members.sites[0], keeper: registry.keeper, edited: &n.edited}
-	mux.HandleFunc("POST "+v.cfg.BasePath+"/api/v1/invite", v.invite)
-	for _, s := range n.members.sites[1:] {
-		p, err := openApplicant(n.cfg, s.cfg, s.alliance)
-		if err != nil {
-			return err
-		}
-		mux.HandleFunc("POST "+s.cfg.BasePath+"/api/v1/admission", func(w http.ResponseWriter, r *http.Request) { v.admit(w, r, p) })
-	}
-	return nil
+	n.inviter = &inviter{site: own[0].site, keeper: registry.keeper, serve: func(dir string) error { return n.towns.serve(ctx, dir) }}
+	mux.HandleFunc("POST "+own[0].cfg.BasePath+"/api/v1/invite", n.inviter.invite)
+}
+
+// routeAdmission adds a city's POST /api/v1/admission.
+func (v *inviter) routeAdmission(mux *http.ServeMux, s *site) {
+	mux.Handle("POST "+s.cfg.BasePath+"/api/v1/admission", applicantOf(v.whole, s.cfg, s.alliance).handle(v.admit))
 }
 
 func (v *inviter) invite(w http.ResponseWriter, r *http.Request) {
@@ -71,9 +68,8 @@ func (v *inviter) invite(w http.ResponseWriter, r *http.Request) {
 		v.fail(w, err)
 		return
 	}
-	if req.Replace && req.Remind != nil {
-		v.edited.Store(true)
-	}
+	// The link is good all the same. The operator is told, and the folder is tried again.
+	_ = v.serve(filepath.Join(v.whole.Cities, req.City))
 	v.logger.Info("a city is invited", slog.String("city", req.City))
 	reply.Private(w, client.Link{
 		City: req.City, URL: issued.URL, Invitation: issued.String(), Expires: issued.Expires, Fingerprint: v.alliance.Root().ID.String(),
@@ -107,7 +103,7 @@ func (v *inviter) verifyRequest(body io.Reader) (req client.InviteRequest, err e
 
 // admit adds the secretariat's signatures to a request, and enters it. They never leave the node
 // otherwise, so a replaced invitation leaves nothing behind that could still be entered.
-func (v *inviter) admit(w http.ResponseWriter, r *http.Request, p *applicant) {
+func (v *inviter) admit(p *applicant, w http.ResponseWriter, r *http.Request) {
 	var in client.Admission
 	unread := json.NewDecoder(http.MaxBytesReader(w, r.Body, 2*declaration.MaxEntry)).Decode(&in)
 	request, err := act.Parse(in.Request)

@@ -31,7 +31,7 @@ type applicant struct {
 	alliance *federation.Alliance // nil before it is founded
 	now      func() time.Time
 
-	mu          sync.Mutex // held from judging an invitation until its use is noted
+	mu          *sync.Mutex // held from judging an invitation until its use is noted
 	invitations joining.Invitations
 }
 
@@ -60,12 +60,46 @@ func routeJoin(mux *http.ServeMux, cfg *config.Config, m config.Member, a *feder
 	if m.Join == "" {
 		return nil
 	}
-	p, err := openApplicant(cfg, m, a)
-	if err == nil {
-		mux.Handle("POST "+m.BasePath+"/api/v1/join", p)
-		mux.HandleFunc("POST "+m.BasePath+"/api/v1/invitation", p.describe)
+	open := applicantOf(cfg, m, a)
+	if m.Folder == "" { // A pilot has checked its city's keys.
+		if _, err := open(); err != nil {
+			return err
+		}
 	}
-	return err
+	mux.Handle("POST "+m.BasePath+"/api/v1/join", open.handle((*applicant).ServeHTTP))
+	mux.Handle("POST "+m.BasePath+"/api/v1/invitation", open.handle((*applicant).describe))
+	return nil
+}
+
+// applicantSource gives the applicant for one request.
+type applicantSource func() (*applicant, error)
+
+// applicantOf reads the keys of a pilot's city each time, because those of all would be a quarter of its heap.
+func applicantOf(cfg *config.Config, m config.Member, a *federation.Alliance) applicantSource {
+	judging := new(sync.Mutex)
+	open := func() (*applicant, error) {
+		p, err := openApplicant(cfg, m, a)
+		if err != nil {
+			return nil, err
+		}
+		p.mu = judging
+		return p, nil
+	}
+	if m.Folder == "" || m.Keys.PassphraseFile != "" { // Strangers must not cause the work of decrypting.
+		return sync.OnceValues(open)
+	}
+	return open
+}
+
+func (open applicantSource) handle(serve func(*applicant, http.ResponseWriter, *http.Request)) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		p, err := open()
+		if err != nil {
+			http.Error(w, "the node can't read the city's keys; its operator runs cityproof-node check", http.StatusInternalServerError)
+			return
+		}
+		serve(p, w, r)
+	})
 }
 
 func (p *applicant) ServeHTTP(w http.ResponseWriter, r *http.Request) {

@@ -33,6 +33,8 @@ type member struct {
 	origin string
 	role   role
 	outbox *outbox.Outbox
+	site   *site // nil for a registry
+	store  pebbledb.Options
 
 	ledger  *ledger.Ledger
 	db      *pebbledb.DB
@@ -64,6 +66,10 @@ func (m *member) lost() bool {
 	loss, _ := m.ledger.Lost()
 	return loss != ledger.NotLost
 }
+
+// hasLeftPilot reports whether this is a pilot's city whose membership has ended. Its log is still
+// served, and it is no fault that it takes nothing.
+func (m *member) hasLeftPilot() bool { return m.cfg.Folder != "" && m.site.hasLeft() }
 
 // publishedNote returns the log's newest signed head, or nil.
 func (m *member) publishedNote() []byte {
@@ -116,7 +122,7 @@ func (m *member) openLog(ctx context.Context) (err error) {
 	if err = os.RemoveAll(folder.CheckpointDir(m.cfg)); err != nil {
 		return err
 	}
-	if m.db, err = pebbledb.Open(m.cfg.Data, pebbledb.Options{Logger: m.logger}); err != nil {
+	if m.db, err = pebbledb.Open(m.cfg.Data, m.store); err != nil {
 		return err
 	}
 	// An entry's identity is computed from the entry (package declaration).

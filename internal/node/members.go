@@ -8,32 +8,37 @@ import (
 	"slices"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/node/outbox"
+	"github.com/cockroachdb/pebble/v2"
 
+	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/federation"
+	"github.com/cityproof/cityproof/internal/node/growing"
+	"github.com/cityproof/cityproof/internal/node/outbox"
 	"github.com/cityproof/cityproof/internal/node/wake"
 )
 
 // members are the open logs of one node.
 type members struct {
-	all       []*member
-	sites     []*site                // of those that are cities' logs
+	cfg       *config.Config
+	logger    *slog.Logger
+	all       growing.List[*member]
+	sites     growing.List[*site]    // of those that are cities' logs
 	alliances []*federation.Alliance // each of them once
 	roots     []string               // the path of each alliance's root.json
 	outbox    *outbox.Outbox
-	self      *ownPort // nil unless the node runs a pilot
+	self      *ownPort      // nil unless the node runs a pilot
+	cache     *pebble.Cache // of the small stores; nil before the first
 }
 
-// openMembers opens all members of a node, or none. logs holds the logs that are in a store, by
+// openMembers opens all members of a node's own file, or none.
+// logs holds the logs that are in a store, by
 // origin.
 func openMembers(ctx context.Context, cfg *config.Config, logs map[string]*shared, self *ownPort, logger *slog.Logger) (*members, error) {
-	ms := &members{self: self, outbox: outbox.New(cfg, logger)}
+	ms := &members{cfg: cfg, logger: logger, self: self, outbox: outbox.New(cfg, logger)}
 	for _, mc := range cfg.Members {
-		m := &member{cfg: mc, whole: cfg, logger: logger, outbox: ms.outbox, changed: wake.New(), news: wake.New()}
-		ms.all = append(ms.all, m)
-		if err := m.open(ctx, logs, ms.chooseRole); err != nil {
-			return nil, errors.Join(fmt.Errorf("opening %s: %w", mc.City, err), ms.close())
+		if _, err := ms.open(ctx, mc, logs); err != nil {
+			return nil, errors.Join(err, ms.close())
 		}
 	}
 	for _, a := range ms.alliances {
@@ -44,10 +49,45 @@ func openMembers(ctx context.Context, cfg *config.Config, logs map[string]*share
 	return ms, nil
 }
 
+// open opens one member, or leaves nothing of it. Make one call at a time.
+func (ms *members) open(ctx context.Context, cfg config.Member, logs map[string]*shared) (*member, error) {
+	m := &member{cfg: cfg, whole: ms.cfg, logger: ms.logger, outbox: ms.outbox, store: ms.storeOf(cfg), changed: wake.New(), news: wake.New()}
+	if err := m.open(ctx, logs, ms.chooseRole); err != nil {
+		return nil, errors.Join(fmt.Errorf("opening %s: %w", cfg.City, err), m.close())
+	}
+	ms.all.Add(m)
+	if m.site != nil {
+		m.site.setRemind(cfg.Remind)
+		ms.sites.Add(m.site)
+	}
+	return m, nil
+}
+
+const (
+	// smallMemTable is for a hosted city. Pebble reserves as much on the disk for each write-ahead file,
+	// and even a quiet log fills its memtables in the end.
+	smallMemTable = 256 << 10
+	// smallStoresCache is shared by all of them. Their memtables count against it.
+	smallStoresCache = 256 << 20
+)
+
+func (ms *members) storeOf(cfg config.Member) pebbledb.Options {
+	if cfg.Folder == "" && cfg.HostedBy == "" {
+		return pebbledb.Options{Logger: ms.logger}
+	}
+	if ms.cache == nil {
+		ms.cache = pebble.NewCache(smallStoresCache)
+	}
+	return pebbledb.Options{Logger: ms.logger, MemTableSize: smallMemTable, Cache: ms.cache}
+}
+
 func (ms *members) close() error {
 	var errs []error
-	for _, m := range slices.Backward(ms.all) {
+	for _, m := range slices.Backward(ms.all.All()) {
 		errs = append(errs, m.close())
+	}
+	if ms.cache != nil {
+		ms.cache.Unref()
 	}
 	return errors.Join(errs...)
 }

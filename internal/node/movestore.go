@@ -122,8 +122,8 @@ func reconcile(ctx context.Context, cfg *config.Config, logs map[string]*shared,
 	if err != nil {
 		return nil, err
 	}
-	for i := 0; err == nil && i < len(members.all); i++ {
-		m := members.all[i]
+	for i := 0; err == nil && i < len(members.all.All()); i++ {
+		m := members.all.All()[i]
 		if err = m.flushAll(ctx); err != nil {
 			err = fmt.Errorf("%s: %w", m.origin, err)
 		}

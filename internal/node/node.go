@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"os"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -18,8 +17,11 @@ import (
 	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/node/growing"
 	"github.com/cityproof/cityproof/internal/node/telemetry"
 	"github.com/cityproof/cityproof/internal/serve/priority"
+	"github.com/cityproof/cityproof/internal/serve/tileserver"
+	"github.com/cityproof/cityproof/internal/serve/web"
 )
 
 // Options are what a node gets from its process.
@@ -30,7 +32,7 @@ type Options struct {
 	// Reload tells (SIGHUP) when to read trust and certificates again; may be nil.
 	Reload <-chan os.Signal
 	// Ready is called once the public ports answer; its error ends the node. May be
-	// nil. A pilot calls it again after each change of its cities.
+	// nil. A pilot calls it again after a city has gone.
 	Ready func(Addresses) error
 }
 
@@ -54,7 +56,7 @@ func Run(ctx context.Context, cfg *config.Config, opts Options) error {
 	if cfg.Store.IsSet() {
 		return runShared(ctx, cfg, opts)
 	}
-	if err := folder.CheckEmbedded(cfg); err != nil {
+	if err := folder.CheckEmbedded(cfg.WithoutCities()); err != nil {
 		return err
 	}
 	if cfg.Cities != "" {
@@ -82,7 +84,6 @@ func (n *node) run(ctx context.Context, logs map[string]*shared) (err error) {
 	}
 	defer func() { err = errors.Join(err, n.members.close()) }()
 	n.indexers = n.openIndexes(directory)
-	n.watch()
 	defer func() {
 		for _, x := range n.indexers {
 			err = errors.Join(err, x.index.Close())
@@ -104,24 +105,24 @@ type node struct {
 	self     *ownPort // reaches heldPort
 
 	indexers []*indexer
-	backups  []*admin.Control // of the members, or of a standby's copies
-
-	edited atomic.Bool // an invitation has changed the settings of a pilot's city
+	backups  []*admin.Control // of a standby's copies
+	mounts   growing.List[mount]
+	towns    *towns    // nil unless it runs a pilot
+	inviter  *inviter  // likewise
+	home     *web.Site // the first member's pages
 }
 
-func (n *node) watch() {
-	for _, s := range n.members.sites {
-		n.metrics.WatchPages(s.origin, s.index.Available)
+func (n *node) watch(m *member) {
+	if m.site != nil {
+		n.metrics.WatchPages(m.origin, m.site.index.Available)
 	}
-	for _, m := range n.members.all {
-		n.metrics.WatchScrub(m.origin, m.scrubState)
-		n.metrics.WatchDisk(m.origin, m.freeBytes)
-		m.role.watch(n.metrics)
-		n.metrics.WatchLog(m.origin, func() telemetry.LogState {
-			size, published, queued := m.ledger.State()
-			return telemetry.LogState{Size: size, PublishedSize: published, QueuedLeaves: queued, ReadOnly: m.ledger.ReadOnly() != ""}
-		})
-	}
+	n.metrics.WatchScrub(m.origin, m.scrubState)
+	n.metrics.WatchDisk(m.origin, m.freeBytes)
+	m.role.watch(n.metrics)
+	n.metrics.WatchLog(m.origin, func() telemetry.LogState {
+		size, published, queued := m.ledger.State()
+		return telemetry.LogState{Size: size, PublishedSize: published, QueuedLeaves: queued, ReadOnly: m.ledger.ReadOnly() != "" && !m.hasLeftPilot()}
+	})
 }
 
 func (n *node) serve(ctx context.Context) error {
@@ -137,9 +138,12 @@ func (n *node) serve(ctx context.Context) error {
 	if err != nil {
 		return errors.Join(err, httpListener.Close())
 	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
 	g, ctx := errgroup.WithContext(ctx)
 	if err = n.start(ctx, g, httpListener, grpcListener); err != nil {
-		return errors.Join(err, httpListener.Close(), grpcListener.Close())
+		cancel()
+		return errors.Join(err, g.Wait(), httpListener.Close(), grpcListener.Close())
 	}
 	n.opts.Logger.Info("node is up", slog.String("http", httpListener.Addr().String()), slog.String("grpc", grpcListener.Addr().String()))
 	if n.opts.Ready != nil {
@@ -164,12 +168,10 @@ func (n *node) start(ctx context.Context, g *errgroup.Group, httpListener, grpcL
 	if err != nil {
 		return err
 	}
-	handler, err := n.handler(ctx, conn, httpListener.Addr())
+	l := &launcher{node: n, group: g, api: api, conn: conn, mux: http.NewServeMux(), files: tileserver.New(n.gate, n.opts.Logger), serving: make(chan struct{})}
+	handler, err := l.launchAll(ctx, httpListener.Addr())
 	if err != nil {
 		return err
-	}
-	for _, m := range n.members.all {
-		n.backups = append(n.backups, admin.NewControl(m.cfg, m.db, nil, n.opts.Logger))
 	}
 	privates, err := n.openPrivate()
 	if err != nil {
@@ -185,18 +187,7 @@ func (n *node) start(ctx context.Context, g *errgroup.Group, httpListener, grpcL
 	}
 	g.Go(func() error { return n.reloads(ctx) })
 	g.Go(func() error { n.members.outbox.Run(ctx); return nil })
-	for i, m := range n.members.all {
-		g.Go(func() error { m.runScrub(ctx); return nil })
-		g.Go(func() error { m.role.run(ctx); return nil })
-		g.Go(func() error { n.backups[i].PurgeAfter(ctx, m.ledger); return nil })
-		if m.shared != nil {
-			g.Go(func() error { m.flush(ctx, n.opts.Logger); return nil })
-			g.Go(func() error { return m.stepDownOnHalt(ctx) })
-		}
-	}
-	for _, s := range n.members.sites {
-		g.Go(func() error { s.run(ctx); return nil })
-	}
+	close(l.serving)
 	for _, x := range n.indexers {
 		g.Go(func() error { x.run(ctx); return nil })
 		g.Go(func() error { x.judge.Keep(ctx, n.gate.Yield); return nil })
@@ -302,10 +293,10 @@ func (n *node) reloads(ctx context.Context) error {
 			return nil
 		case <-n.opts.Reload:
 		}
-		for _, m := range n.members.all {
+		for _, m := range n.members.all.All() {
 			m.wake() // An anchor is due if the clock was moved.
 		}
-		for _, s := range n.members.sites {
+		for _, s := range n.members.sites.All() {
 			s.reload()
 		}
 		if err := n.tls.reload(); err != nil {

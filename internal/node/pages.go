@@ -28,7 +28,13 @@ func (n *node) pages(s *site, streets func() web.Streets) http.Handler {
 		opts.Roster = s.alliance.Roster
 		opts.Fork = s.alliance.ProofAgainst
 	}
+	if s.cfg.Folder != "" {
+		opts.Host = n.home
+	}
 	pages := web.New(s.index, opts)
+	if n.home == nil {
+		n.home = pages
+	}
 	serve := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		pages.ServeHTTP(w, rebased(r, s.cfg.BasePath, opts.Base))
 	})

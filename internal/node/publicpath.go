@@ -23,6 +23,8 @@ func publicPath(m config.Member) string {
 // mount is the place of one member on the HTTP port.
 type mount struct{ public, base, city string }
 
+func mountOf(m config.Member) mount { return mount{publicPath(m), m.BasePath, m.City} }
+
 // mounts lets the members answer below their public paths as well as below their base paths. The
 // node cannot know which of the two will arrive: a proxy may pass the public path on, or strip it.
 type mounts struct {
@@ -33,13 +35,15 @@ type mounts struct {
 // publicHandler returns the handler of the HTTP port. mux has each member's routes below its base
 // path.
 func (n *node) publicHandler(mux *http.ServeMux) http.Handler {
-	ms := mounts{mux: mux}
 	for _, m := range n.cfg.Members {
-		ms.all = append(ms.all, mount{publicPath(m), m.BasePath, m.City})
+		n.mounts.Add(mountOf(m))
 	}
 	next := n.forwardLeft(n.counted(manners.Handler(mux)))
+	if n.towns != nil {
+		next = n.towns.explainClosed(n.cfg.Members[0], next)
+	}
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		m, r := ms.resolve(r)
+		m, r := mounts{n.mounts.All(), mux}.resolve(r)
 		if m.public != m.base {
 			w = &redirectWriter{w, m}
 		}

@@ -93,9 +93,10 @@ func TestPublicPathsLeadToTheirMembers(t *testing.T) {
 					fmt.Fprint(w, i, " page ", html.EscapeString(r.URL.EscapedPath()))
 				})
 			}
+			handler := n.publicHandler(mux)
 			for path, want := range tc.want {
 				answer := httptest.NewRecorder()
-				n.publicHandler(mux).ServeHTTP(answer, httptest.NewRequest(http.MethodGet, path, nil))
+				handler.ServeHTTP(answer, httptest.NewRequest(http.MethodGet, path, nil))
 				got := answer.Body.String()
 				if to := answer.Header().Get("Location"); to != "" {
 					got = "to " + to

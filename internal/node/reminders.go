@@ -22,11 +22,15 @@ import (
 // remind keeps the outbox told of what waits for the city's officers, until ctx ends. Its mails have
 // counts, dates and links, and no text of a complaint or a record.
 func (s *site) remind(ctx context.Context) {
-	r := &reminder{site: s, l: words.In(cmp.Or(s.cfg.Remind.Language, "en"))}
+	r := &reminder{site: s}
 	// The index needs a moment after each start.
-	for pause := time.Second; len(s.cfg.Remind.To) > 0 && ctx.Err() == nil; pause = min(2*pause, sweepInterval) {
+	for pause := time.Second; ctx.Err() == nil; pause = min(2*pause, sweepInterval) {
 		wake.Wait(ctx, pause, s.complaints.news)
-		r.Digest = outbox.Digest{}
+		to := s.remindTo.Load()
+		if len(to.To) == 0 || s.hasLeft() { // A former member can publish no answer.
+			continue
+		}
+		r.l, r.Digest = words.In(cmp.Or(to.Language, "en")), outbox.Digest{}
 		if err := errors.Join(r.addTray(ctx), r.addDuties(ctx)); err != nil && ctx.Err() == nil {
 			s.logger.Debug("a reminder may be incomplete", slog.Any("err", err))
 		}

@@ -50,7 +50,7 @@ func (ms *members) chooseRole(m *member) (role, error) {
 	if err != nil {
 		return nil, err
 	}
-	ms.sites = append(ms.sites, s)
+	m.site = s
 	alone := &loneRole{site: s}
 	if m.cfg.Root == "" {
 		s.role = alone
@@ -60,9 +60,9 @@ func (ms *members) chooseRole(m *member) (role, error) {
 	if err != nil {
 		return nil, err
 	}
-	city := &cityRole{allied: a, site: s, lone: alone}
+	city := &cityRole{allied: a, lone: alone}
 	if m.cfg.Folder != "" {
-		city.host, _ = ms.all[0].role.(*cityRole)
+		city.host, _ = ms.all.All()[0].role.(*cityRole)
 	}
 	s.role = city
 	s.alliance = a.alliance

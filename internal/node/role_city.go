@@ -27,7 +27,6 @@ import (
 // its heads final.
 type cityRole struct {
 	*allied
-	site   *site
 	host   *cityRole      // the secretariat, for a city in a pilot; otherwise nil
 	lone   *loneRole      // answers for the door until the registry has admitted the city
 	mirror *mirror.Mirror // nil without its key or its heads
@@ -254,12 +253,16 @@ func (c *cityRole) round(ctx context.Context) error {
 		return err
 	}
 	own := c.local.Entry()
+	if c.host != nil && c.alliance.Known().Member(c.cfg.City) == nil { // It is only invited.
+		return errNothingToShow
+	}
 	if own == nil {
 		return fmt.Errorf("%s is not in the registry yet with this log and its keys, as far as this node has read it", c.cfg.City)
 	}
 	if turned, err := c.turnKeys(own.Entry.GetLogVkeys()); turned || err != nil {
 		return err
 	}
+	c.recall(ctx, own, newest.Checkpoint.Size)
 	untilAnchor, untilCosigning := c.untilDue(newest.Checkpoint.Size, c.whole.Now())
 	if untilCosigning <= 0 || !c.isFinal(newest) {
 		if _, err := c.finalize(ctx, newest.Note, c.cfg.City, own.Entry.GetOperator()); err != nil {
@@ -272,7 +275,7 @@ func (c *cityRole) round(ctx context.Context) error {
 	return c.anchor(ctx, func(ctx context.Context, note []byte) error {
 		out, err := c.ledger.Append(ctx, note, nil)
 		if err == nil {
-			c.remember(ctx, own, out.Placed[0].Index, note)
+			c.remember(ctx, own, c.version, out.Placed[0].Index, note)
 		}
 		return err
 	})

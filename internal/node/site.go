@@ -5,10 +5,12 @@ import (
 	"crypto/ed25519"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/federation"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/peers/loglist"
@@ -29,6 +31,7 @@ type site struct {
 	complaints *complaints
 	index      *index.Index // shared by the sites of one alliance
 	judge      *rulebook.Judge
+	remindTo   atomic.Pointer[config.Remind] // A new invitation may change it.
 
 	witness        *witness.Witness   // nil without its key or its heads
 	outsideWitness *witness.Witness   // likewise
@@ -66,6 +69,24 @@ func newSite(m *member) (*site, error) {
 	s := &site{member: m, logKeys: logKeys, trust: trust}
 	s.complaints = newComplaints(s, m.whole.Now, m.logger)
 	return s, nil
+}
+
+// hasLeft reports whether the city's membership has ended.
+func (s *site) hasLeft() bool {
+	if s.alliance == nil {
+		return false
+	}
+	m := s.alliance.Known().Member(s.cfg.City)
+	return m != nil && m.Left
+}
+
+// setRemind says where the city's reminders go from now on.
+func (s *site) setRemind(to config.Remind) {
+	cfg := s.cfg
+	cfg.Remind = to
+	s.outbox.Serve(cfg)
+	s.remindTo.Store(&to)
+	s.complaints.news.Tell()
 }
 
 // run does the site's background work until ctx ends.

@@ -25,13 +25,14 @@ import (
 	gossipv1 "github.com/cityproof/cityproof/api/cityproof/gossip/v1"
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
 	"github.com/cityproof/cityproof/api/openapi"
+	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/federation"
+	"github.com/cityproof/cityproof/internal/node/growing"
 	"github.com/cityproof/cityproof/internal/peers/gossipnet"
 	"github.com/cityproof/cityproof/internal/peers/witness"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 	"github.com/cityproof/cityproof/internal/serve/grpcapi"
 	"github.com/cityproof/cityproof/internal/serve/manners"
-	"github.com/cityproof/cityproof/internal/serve/tileserver"
 	"github.com/cityproof/cityproof/internal/serve/web"
 )
 
@@ -40,6 +41,7 @@ import (
 type api struct {
 	public, internal *grpc.Server
 	health           *grpchealth.Server
+	members          growing.List[grpcapi.Member]
 }
 
 func (n *node) newAPI(listening string) *api {
@@ -47,14 +49,10 @@ func (n *node) newAPI(listening string) *api {
 	if public == n.cfg.GRPC.Listen {
 		public = listening // with the port that the kernel chose
 	}
-	var members []grpcapi.Member
-	for _, s := range n.members.sites { // A registry takes files at its own address.
-		members = append(members, grpcapi.Member{Ledger: s.ledger, Publishers: s.role.publishers, Earlier: s.role.earlier, Final: s.finalHead})
-	}
-	service := grpcapi.New(members, grpcapi.Options{
+	a := &api{health: grpchealth.NewServer()}
+	service := grpcapi.New(a.members.All, grpcapi.Options{
 		Version: n.opts.Version, Public: public, Observe: n.observePublication, Gate: n.gate, Now: n.cfg.Now, Logger: n.opts.Logger,
 	})
-	a := &api{health: grpchealth.NewServer()}
 	opts := grpcapi.ServerOptions(time.Duration(n.cfg.Limits.RequestTimeout), n.observeCall, n.opts.Logger)
 	a.internal = grpc.NewServer(opts...) // its readers have passed the gate at the HTTP port
 	opts = append(append(crowd.CountAnswers(gossipnet.Codec()), opts...), grpcapi.Gated(n.gate), grpc.MaxConcurrentStreams(callsAtOnce), grpc.ReadBufferSize(readBuffer))
@@ -124,39 +122,17 @@ func (n *node) observeCall(method string, err error) {
 	n.metrics.RPCs.WithLabelValues(method, status.Code(err).String()).Inc()
 }
 
-// handler is everything on the public HTTP port.
-func (n *node) handler(ctx context.Context, conn *grpc.ClientConn, addr net.Addr) (http.Handler, error) {
-	mux := http.NewServeMux()
-	newHealth(n.members, n.cfg.Peers, addr, n.tls.config != nil).routes(mux)
-	files := tileserver.New(n.gate, n.opts.Logger)
-	for _, m := range n.members.all {
-		files.Ledger(mux, m.cfg.BasePath, m.ledger)
-		m.role.routes(mux, files, n.gate)
-	}
-	for _, s := range n.members.sites {
-		if err := n.siteRoutes(ctx, mux, conn, s); err != nil {
-			return nil, err
-		}
-	}
-	if err := n.routeInvitations(mux); err != nil {
-		return nil, err
-	}
-	n.robotsRoutes(mux)
-	return n.publicHandler(mux), nil
+func placeOf(m config.Member) web.Options {
+	return web.Options{Base: publicPath(m), URL: strings.TrimSuffix(m.URL, "/")}
 }
 
-// robotsRoutes adds robots.txt. Crawlers read it only at the root of a host, so that one speaks for all
-// sites. A site with a base path has its own too, for a proxy that gives it a host of its own.
-func (n *node) robotsRoutes(mux *http.ServeMux) {
+// serveRobots speaks for all sites, because crawlers read robots.txt only at the root of a host.
+func (n *node) serveRobots(w http.ResponseWriter, r *http.Request) {
 	var all []web.Options
-	for _, s := range n.members.sites {
-		place := web.Options{Base: publicPath(s.cfg), URL: strings.TrimSuffix(s.cfg.URL, "/")}
-		all = append(all, place)
-		if s.cfg.BasePath != "" {
-			mux.Handle("GET "+s.cfg.BasePath+"/robots.txt", web.Robots(place))
-		}
+	for _, s := range n.members.sites.All() {
+		all = append(all, placeOf(s.cfg))
 	}
-	mux.Handle("GET /robots.txt", web.Robots(all...))
+	web.Robots(all...).ServeHTTP(w, r)
 }
 
 // siteRoutes adds what every city serves, in an alliance or alone.
@@ -170,6 +146,9 @@ func (n *node) siteRoutes(ctx context.Context, mux *http.ServeMux, conn *grpc.Cl
 	}
 	if err := routeJoin(mux, n.cfg, s.cfg, s.alliance); err != nil {
 		return err
+	}
+	if base != "" { // A proxy may give the site a host of its own.
+		mux.Handle("GET "+base+"/robots.txt", web.Robots(placeOf(s.cfg)))
 	}
 	// It would block the gate.
 	mux.Handle("GET "+base+"/register.sqlite", crowd.AtMost(4, manners.Parameters(s.index.Download(), "as_of")))
@@ -198,10 +177,9 @@ func (n *node) siteRoutes(ctx context.Context, mux *http.ServeMux, conn *grpc.Cl
 // describeAPI serves the OpenAPI description of an API that stands below a public path.
 func describeAPI(path string) http.Handler {
 	basePath := fmt.Appendf(nil, `"basePath": %q`, cmp.Or(path, "/"))
-	description := bytes.Replace(openapi.Ledger, []byte(`"basePath": "/"`), basePath, 1)
 	return http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
-		_, _ = w.Write(description)
+		_, _ = w.Write(bytes.Replace(openapi.Ledger, []byte(`"basePath": "/"`), basePath, 1))
 	})
 }
 
@@ -282,7 +260,7 @@ type private struct {
 	stop  func()
 }
 
-// openPrivate opens the control sockets and the debug port, or none.
+// openPrivate opens a standby's control sockets and the debug port, or none.
 func (n *node) openPrivate() (out []private, err error) {
 	defer func() {
 		if err != nil {

@@ -13,7 +13,7 @@ import (
 // Check validates the key files, trust files, certificates and the file of organisations that a
 // start needs. It takes no locks.
 func Check(cfg *config.Config) error {
-	var errs []error
+	errs := []error{cfg.Unread}
 	for _, m := range cfg.Members {
 		err := checkMember(m)
 		if err == nil {
@@ -39,6 +39,11 @@ func Check(cfg *config.Config) error {
 		}
 	}
 	return errors.Join(errs...)
+}
+
+// CheckCity is Check for one of a pilot's cities.
+func CheckCity(m config.Member) error {
+	return errors.Join(checkMember(m), folder.CheckEmbedded(&config.Config{Members: []config.Member{m}}))
 }
 
 func checkMember(m config.Member) error {

@@ -48,6 +48,8 @@ type Config struct {
 	Desks string `yaml:"desks"`
 	// Left has the own configuration of each city in that folder that has left the pilot.
 	Left []*Config `yaml:"-"`
+	// Unread says which of the folders in Cities could not be read, and so are not among the Members.
+	Unread error `yaml:"-"`
 
 	clock func() time.Time // see SetClock
 }

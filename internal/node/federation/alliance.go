@@ -25,6 +25,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/takeover"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // Alliance is what this node knows of its alliance, for all logs that it keeps: the versions of
@@ -188,7 +189,8 @@ func (a *Alliance) Hurry() { a.hurry.Tell() }
 
 // onOwnHead is called with heads that others show and that may be of a local log.
 func (a *Alliance) onOwnHead(note []byte) {
-	for _, l := range a.local {
+	head, _ := checkpoint.Unverified(note) // The log verifies it.
+	if l := a.local.own(head.Origin); l != nil {
 		l.ownHead(note)
 	}
 }
@@ -219,7 +221,7 @@ func (a *Alliance) Run(ctx context.Context) {
 
 // wakeAll starts a round of cosigning for every local log.
 func (a *Alliance) wakeAll() {
-	for _, m := range a.local {
+	for _, m := range a.local.All() {
 		m.wake()
 	}
 }

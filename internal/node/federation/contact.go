@@ -40,7 +40,7 @@ func (c *contact) note(asked, answered int, lacking bool, pause time.Duration) b
 
 // Trouble says what this node's operator must mend before it can play its part again, or returns nil.
 func (a *Alliance) Trouble() error {
-	for _, l := range a.local {
+	for _, l := range a.local.All() {
 		if err := l.signedAhead(); err != nil {
 			return fmt.Errorf("the witness of %s: %w", l.cfg.City, err)
 		}

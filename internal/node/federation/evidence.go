@@ -150,7 +150,7 @@ const maxStoppedListed = 128
 // nothing.
 func (a *Alliance) serveEvidence(w http.ResponseWriter, _ *http.Request) {
 	out, challenges := []shownEvidence{}, []mirror.Challenge{}
-	if m := a.local[0].mirror; m != nil {
+	if m := a.local.All()[0].mirror; m != nil {
 		challenges = append(challenges, m.Challenges()...)
 	}
 	keys := a.follower.Newest().EvidenceKeys()

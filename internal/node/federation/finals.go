@@ -98,7 +98,7 @@ func (a *Alliance) Final(ctx context.Context, origin string) (*client.Final, err
 	size := a.Roster().Size()
 	failedMeanwhile := asked.err != nil && asked.until.After(came.Add(finalAge))
 	until := asked.until
-	if asked.err == nil && asked.final != nil && overtaken(a.local, asked.final) {
+	if asked.err == nil && asked.final != nil && overtaken(a.local.All(), asked.final) {
 		until = until.Add(overtakenAge - finalAge)
 	}
 	if time.Now().Before(until) && asked.size == size || failedMeanwhile {
@@ -205,7 +205,7 @@ func (a *Alliance) TryHeads(ctx context.Context, m *roster.Member, origin string
 // heldBefore returns the mirrors' lines with which a witness of this node has signed a head, or nil.
 // The mirrors then need not be asked again for each reader.
 func (a *Alliance) heldBefore(m *roster.Member, head *checkpoint.Verified, keys []*checkpoint.Verifier) []byte {
-	for _, l := range a.local {
+	for _, l := range a.local.All() {
 		note, _ := l.witnessedNote(head.Checkpoint.Origin)
 		if own, err := checkpoint.Verify(note, keys, nil); err == nil && own.Note.Text == head.Note.Text {
 			if held, ok := convincing(a.follower.Root(), m, note, keys); ok {
@@ -293,7 +293,7 @@ func (a *Alliance) mayBeFinal(origin string) bool {
 	if m := a.Roster().ByOrigin(origin); m == nil || m.Origin() != origin || a.local.own(origin) != nil {
 		return false
 	}
-	return slices.ContainsFunc(a.local, func(h *Local) bool {
+	return slices.ContainsFunc(a.local.All(), func(h *Local) bool {
 		if h.witness == nil {
 			return false
 		}

@@ -51,7 +51,7 @@ func (a *Alliance) pollRegistry(ctx context.Context) {
 			failed = 0
 		}
 		wait := a.poll
-		joining := slices.ContainsFunc(a.local, func(h *Local) bool { return !h.cfg.Registry && h.Entry() == nil })
+		joining := slices.ContainsFunc(a.local.All(), func(h *Local) bool { return !h.cfg.Registry && h.cfg.Folder == "" && h.Entry() == nil })
 		fresh := a.Freshness()
 		if joining || !fresh.KnowsMembers() || fresh.KnowsNewestRoot() != nil || a.follower.State().Note == nil {
 			wait = min(wait, beginPoll) // others wait for this node, or it for them
@@ -147,7 +147,7 @@ func (a *Alliance) look(ctx context.Context) error {
 		}
 	}()
 	before := a.Roster()
-	for _, m := range a.local {
+	for _, m := range a.local.All() {
 		// A node whose registry has moved away follows the new one.
 		if m.origin == a.registryOrigin() && !m.lost() {
 			err := a.followOwn(ctx, m)
@@ -190,7 +190,7 @@ func (a *Alliance) resume(ctx context.Context, src registry.Source) {
 		}
 		_ = a.follower.Resume(ctx, src, note)
 	}
-	for _, h := range a.local {
+	for _, h := range a.local.All() {
 		if h.witness == nil {
 			continue
 		}

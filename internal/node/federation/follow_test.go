@@ -89,7 +89,8 @@ func TestT32OnlyPollsTakeTurnsAmongWitnesses(t *testing.T) {
 	m, _ := afterRetirement(t, "jp-minato", "kr-busan", "xx-secretariat")
 	a := m.alliance
 	a.learned.known.heardQuorum = true
-	a.looking, a.local, a.logger = make(chan struct{}, 1), locals{m}, slog.New(slog.DiscardHandler)
+	a.local.Add(m)
+	a.looking, a.logger = make(chan struct{}, 1), slog.New(slog.DiscardHandler)
 	late, cancel := context.WithCancel(t.Context())
 	cancel()
 	for range 3 {

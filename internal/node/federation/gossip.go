@@ -27,7 +27,7 @@ import (
 
 // openGossip sets up gossip if the first member has a TLS key.
 func (a *Alliance) openGossip() error {
-	m := a.local[0]
+	m := a.local.All()[0]
 	key, err := signingkey.ReadFile(m.cfg.Keys.TLS, folder.Passphrase(m.cfg.Keys))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -56,7 +56,7 @@ func (a *Alliance) openGossip() error {
 		Now:        a.cfg.Now,
 		Logger:     a.logger,
 	}
-	for _, m := range a.local {
+	for _, m := range a.local.All() {
 		opts.Origins = append(opts.Origins, m.origin)
 		if m.witness != nil {
 			own, err := signingkey.ReadFile(m.cfg.Keys.Witness, folder.Passphrase(m.cfg.Keys))
@@ -70,7 +70,7 @@ func (a *Alliance) openGossip() error {
 	for _, it := range a.evidence.Items() {
 		a.gossip.AddEvidence(it.Evidence.Format())
 	}
-	for _, m := range a.local {
+	for _, m := range a.local.All() {
 		if p := m.ledger.Published(); p != nil {
 			a.gossip.Learn(p.Note)
 		}

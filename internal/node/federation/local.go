@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/growing"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/peers/peerstore"
 	"github.com/cityproof/cityproof/internal/peers/witness"
@@ -59,11 +60,11 @@ type LocalOptions struct {
 	OwnHead func(note []byte)
 }
 
-// Add enters a log of this node. The first one speaks for all of them in gossip. Add comes before
+// Add prepares a log of this node. The first one speaks for all of them in gossip. Add comes before
 // the log is opened, because the log's door already asks who the members are. Call
 // [Local.SetLedger] afterwards.
 func (a *Alliance) Add(opts LocalOptions) *Local {
-	l := &Local{
+	return &Local{
 		alliance: a,
 		cfg:      opts.Config,
 		origin:   opts.Origin,
@@ -72,12 +73,17 @@ func (a *Alliance) Add(opts LocalOptions) *Local {
 		fit:      opts.Fit,
 		ownHead:  opts.OwnHead,
 	}
-	a.local = append(a.local, l)
-	return l
 }
 
-// SetLedger hands over the opened log. Every Local needs one before [Alliance.Connect].
-func (l *Local) SetLedger(log *ledger.Ledger) { l.ledger = log }
+// SetLedger hands over the opened log, which the alliance counts as local from then on. A log with a
+// witness must come before [Alliance.Connect]. Others may come while the alliance runs.
+func (l *Local) SetLedger(log *ledger.Ledger) {
+	l.ledger = log
+	l.alliance.local.Add(l)
+	if g := l.alliance.gossip; g != nil {
+		g.AddOwn(l.origin)
+	}
+}
 
 // Entry returns the registry's entry for this log. It returns nil if the city is no member yet, or
 // has another log or other keys.
@@ -127,11 +133,11 @@ func (l *Local) SignedFor(e *roster.Member) bool {
 }
 
 // locals lists the logs of one alliance on this node. The first member speaks for them in gossip.
-type locals []*Local
+type locals struct{ growing.List[*Local] }
 
 // own returns the Local whose own log has this origin, or nil.
-func (hs locals) own(origin string) *Local {
-	for _, h := range hs {
+func (hs *locals) own(origin string) *Local {
+	for _, h := range hs.All() {
 		if h.origin == origin {
 			return h
 		}
@@ -141,16 +147,16 @@ func (hs locals) own(origin string) *Local {
 
 // hasCity reports whether a city's log, witness and mirror run here. Its registry may run on
 // another node.
-func (hs locals) hasCity(city string) bool {
-	return slices.ContainsFunc(hs, func(h *Local) bool { return h.cfg.City == city && !h.cfg.Registry })
+func (hs *locals) hasCity(city string) bool {
+	return slices.ContainsFunc(hs.All(), func(h *Local) bool { return h.cfg.City == city && !h.cfg.Registry })
 }
 
 // log returns a log from this node's disk: the original, or else a copy.
-func (hs locals) log(origin string) (ledger.Stored, error) {
+func (hs *locals) log(origin string) (ledger.Stored, error) {
 	if h := hs.own(origin); h != nil {
 		return h.ledger, nil
 	}
-	for _, h := range hs {
+	for _, h := range hs.All() {
 		if h.copies == nil {
 			continue
 		}
@@ -162,14 +168,14 @@ func (hs locals) log(origin string) (ledger.Stored, error) {
 }
 
 // note returns the newest head up to which this node has all of a log, or nil.
-func (hs locals) note(origin string) []byte {
+func (hs *locals) note(origin string) []byte {
 	if h := hs.own(origin); h != nil {
 		if p := h.ledger.Published(); p != nil {
 			return p.Note
 		}
 		return nil
 	}
-	for _, h := range hs {
+	for _, h := range hs.All() {
 		if h.mirror == nil {
 			continue
 		}
@@ -181,7 +187,7 @@ func (hs locals) note(origin string) []byte {
 }
 
 // lastFinal returns the final note that is kept with a copy of a log, or nil.
-func (hs locals) lastFinal(origin string) []byte {
+func (hs *locals) lastFinal(origin string) []byte {
 	log, _ := hs.log(origin)
 	if copied, ok := log.(*mirrorstore.Log); ok {
 		note, _ := copied.Final()
@@ -191,7 +197,7 @@ func (hs locals) lastFinal(origin string) []byte {
 }
 
 // rootAt returns the root of a log at a size.
-func (hs locals) rootAt(ctx context.Context, origin string, size uint64) (proof.Hash, error) {
+func (hs *locals) rootAt(ctx context.Context, origin string, size uint64) (proof.Hash, error) {
 	log, err := hs.log(origin)
 	if err != nil {
 		return proof.Hash{}, err
@@ -200,7 +206,7 @@ func (hs locals) rootAt(ctx context.Context, origin string, size uint64) (proof.
 }
 
 // consistencyProof proves that a log only grew between two sizes. It never asks another node.
-func (hs locals) consistencyProof(ctx context.Context, origin string, small, large uint64) ([]proof.Hash, error) {
+func (hs *locals) consistencyProof(ctx context.Context, origin string, small, large uint64) ([]proof.Hash, error) {
 	log, err := hs.log(origin)
 	if err != nil {
 		return nil, err
@@ -209,7 +215,7 @@ func (hs locals) consistencyProof(ctx context.Context, origin string, small, lar
 }
 
 // cosigned returns the notes of a log that this node's witnesses and mirrors have cosigned.
-func (hs locals) cosigned(origin string) [][]byte {
+func (hs *locals) cosigned(origin string) [][]byte {
 	var out [][]byte
 	keep := func(w *witness.Witness) {
 		if note, ok, err := w.Checkpoint(originHash(origin)); ok || err != nil {
@@ -217,7 +223,7 @@ func (hs locals) cosigned(origin string) [][]byte {
 			out = append(out, note)
 		}
 	}
-	for _, h := range hs {
+	for _, h := range hs.All() {
 		if h.witness != nil {
 			keep(h.witness)
 		}
@@ -247,7 +253,7 @@ func (a *Alliance) Officers(own *roster.Member) []ed25519.PublicKey {
 // IsImpostor reports whether an entry of the registry has the id of a city on this node, although
 // that city's log keys never signed for it.
 func (a *Alliance) IsImpostor(e *roster.Member) bool {
-	return slices.ContainsFunc(a.local, func(l *Local) bool {
+	return slices.ContainsFunc(a.local.All(), func(l *Local) bool {
 		return !l.cfg.Registry && l.cfg.City == e.ID() && !l.SignedFor(e)
 	})
 }

@@ -10,8 +10,9 @@ func (l *Local) Metrics() telemetry.AllianceState {
 		RegistrySize: a.Roster().Size(), Evidence: len(a.evidence.Items()), RootExpires: a.Root().Expires.Unix(),
 	}
 	v := a.follower.Root()
-	w := v.Witness(l.cfg.City) // Any other member needs the same keys to copy logs.
-	if !l.cfg.Registry && (l.witness == nil || w != nil && (!w.Key.Key().Equal(l.witness.Key()) || l.peers.Err() != nil || l.Ready() != nil)) {
+	w := v.Witness(l.cfg.City)                          // Any other member needs the same keys to copy logs.
+	hasWitness := !l.cfg.Registry && l.cfg.Folder == "" // A pilot's city has none of its own.
+	if hasWitness && (l.witness == nil || w != nil && (!w.Key.Key().Equal(l.witness.Key()) || l.peers.Err() != nil || l.Ready() != nil)) {
 		s.WitnessDown = 1
 	}
 	s.SpareWitnesses = len(v.Witnesses) - v.Terms.Quorum

@@ -26,7 +26,7 @@ func (a *Alliance) placesOf(origin string) []string {
 	} else if m := a.follower.Newest().ByOrigin(origin); m != nil && m.Origin() == origin {
 		urls = append(urls, m.Entry.GetHttp()+"/log")
 	}
-	first := int(originHash(a.local[0].cfg.City + origin)[0]) % len(v.Witnesses)
+	first := int(originHash(a.local.All()[0].cfg.City + origin)[0]) % len(v.Witnesses)
 	for _, w := range slices.Concat(v.Witnesses[first:], v.Witnesses[:first]) {
 		if !a.local.hasCity(w.Member) {
 			urls = append(urls, client.MirrorURL(w.URL, origin))

@@ -65,7 +65,7 @@ func (a *Alliance) signedLast(origin string, version []byte) ([]byte, error) {
 		return nil, err
 	}
 	old := a.follower.Version(v.Version - 1)
-	for _, m := range a.local {
+	for _, m := range a.local.All() {
 		if m.witness != nil && old != nil && old.Witness(m.cfg.City) != nil {
 			note, err := a.takeover(m).Last(origin, version)
 			if err == nil { // Store the version, so that a restart can't bring the old one back.
@@ -169,7 +169,7 @@ func (a *Alliance) pendingTakeover(origin string) *Local {
 	if max(a.Roster().Since(origin), 1) >= v.Terms.WitnessesSince {
 		return nil
 	}
-	for _, h := range a.local {
+	for _, h := range a.local.All() {
 		if h.witness != nil && v.Witness(h.cfg.City) != nil {
 			if _, signed, _ := h.witness.Head(originHash(origin), takeover.Label(v.Terms.WitnessesSince)); !signed {
 				return h
@@ -186,7 +186,7 @@ func (a *Alliance) vouch(ctx context.Context, head checkpoint.Checkpoint) error 
 	if len(a.remoteURLs(v.Witnesses)) == len(v.Witnesses) {
 		return fmt.Errorf("by version %d of root.json this node is no witness", v.Version)
 	}
-	for _, h := range a.local {
+	for _, h := range a.local.All() {
 		if w := v.Witness(h.cfg.City); w != nil && !h.cfg.Registry && (h.witness == nil || !h.peers.Knows(w.Witness)) {
 			return errors.New("this node has lost what its witness signed")
 		}

@@ -188,7 +188,7 @@ func (a *Alliance) findVersions(ctx context.Context) error {
 }
 
 func (a *Alliance) nextVersion(ctx context.Context, newest *root.Root) (*root.Root, error) {
-	file := fmt.Sprintf("%s.%d.json", strings.TrimSuffix(a.local[0].cfg.Root, ".json"), newest.Version+1)
+	file := fmt.Sprintf("%s.%d.json", strings.TrimSuffix(a.local.All()[0].cfg.Root, ".json"), newest.Version+1)
 	next, err := folder.ReadRoot(file)
 	if err == nil {
 		return next, nil

@@ -29,15 +29,13 @@ type Channel = notify.Channel[notify.Message]
 
 // Channels returns those for the reminders of a member or, if city is empty, for the operator's alarms.
 func Channels(cfg *config.Config, city string) (all []Channel, _ error) {
-	a, same := cfg.Alerts, func(m notify.Message) notify.Message { return m }
-	mail, err := a.Mail.Open()
 	for _, m := range cfg.Members {
 		if m.City == city && !m.Registry {
-			own, _ := url.Parse(m.URL) // Package config has checked it.
-			mail.To, mail.From = m.Remind.To, cmp.Or(mail.From, "cityproof@"+own.Hostname())
-			return notify.Mailboxes("mail for "+city, mail, same), err
+			return mailboxesOf(cfg, m)
 		}
 	}
+	a := cfg.Alerts
+	mail, err := a.Mail.Open()
 	if a.Webhook != "" {
 		all = append(all, Channel{Name: "webhook", Send: func(ctx context.Context, m notify.Message) error { return a.Hook().Send(ctx, m, m) }})
 	}
@@ -47,6 +45,15 @@ func Channels(cfg *config.Config, city string) (all []Channel, _ error) {
 		}})
 	}
 	return append(all, notify.Mailboxes("mail", mail, same)...), err
+}
+
+func same(m notify.Message) notify.Message { return m }
+
+func mailboxesOf(cfg *config.Config, m config.Member) ([]Channel, error) {
+	mail, err := cfg.Alerts.Mail.Open()
+	own, _ := url.Parse(m.URL) // Package config has checked it.
+	mail.To, mail.From = m.Remind.To, cmp.Or(mail.From, "cityproof@"+own.Hostname())
+	return notify.Mailboxes("mail for "+m.City, mail, same), err
 }
 
 // Digest is all that waits for a city's officers.
@@ -83,7 +90,8 @@ type Outbox struct {
 	stored   []byte
 	channels map[string][]Channel // by city
 
-	mu        sync.Mutex // guards the following
+	mu        sync.Mutex      // guards the following
+	served    []config.Member // since the last round
 	alarms    []notify.Message
 	digests   map[string]Digest // by city
 	interrupt func()            // ends the present round of sending
@@ -101,6 +109,14 @@ func (o *Outbox) Alarm(subject, text string) {
 	defer o.mu.Unlock()
 	o.alarms = append(o.alarms, notify.Message{Subject: subject, Text: "The node of " + own.City + " reports:\n" + text, URL: strings.TrimSuffix(own.URL, "/") + "/board", Urgent: true})
 	o.interrupt()
+	o.news.Tell()
+}
+
+// Serve adds a city, or changes its addresses.
+func (o *Outbox) Serve(m config.Member) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.served = append(o.served, m)
 	o.news.Tell()
 }
 
@@ -151,6 +167,10 @@ func (o *Outbox) take(interrupt func()) bool {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	before, now, told := len(o.state.Waiting), o.cfg.Now().UTC(), o.state.Told
+	for _, m := range o.served {
+		o.channels[m.City], _ = mailboxesOf(o.cfg, m) // open has reported the mail server's settings.
+	}
+	o.served = nil
 	for _, m := range o.alarms {
 		o.queue("", m)
 	}
@@ -188,12 +208,22 @@ func (o *Outbox) send(ctx, round context.Context) {
 			ctx = round
 		}
 		for _, c := range o.channels[city] {
+			if !o.waitsFor(c) {
+				continue
+			}
 			if err := notify.Deliver(ctx, slices.Clone(o.state.Waiting), c, func(notify.Message) error { return nil }); err != nil && ctx.Err() == nil {
 				o.logger.Error("a message did not get through, and will be tried again", slog.String("way", c.Name), slog.Any("err", err))
 			}
 			o.save()
 		}
 	}
+}
+
+func (o *Outbox) waitsFor(c Channel) bool {
+	return slices.ContainsFunc(o.state.Waiting, func(w *notify.Waiting[notify.Message]) bool {
+		_, waits := w.Tries[c.Name]
+		return waits
+	})
 }
 
 // save may fail: an alarm must go out from a full disk too.

@@ -117,6 +117,12 @@ func (m *Metrics) WatchDisk(origin string, free func() uint64) {
 	m.registry.MustRegister(prometheus.NewGaugeFunc(opts, func() float64 { return float64(free()) }))
 }
 
+// WatchClosedCities adds a gauge that only a pilot has.
+func (m *Metrics) WatchClosedCities(names func() []string) {
+	opts := prometheus.GaugeOpts{Name: "cityproof_cities_closed", Help: "Only in a pilot: folders of cities that can't be opened. The node's log names them."}
+	m.registry.MustRegister(prometheus.NewGaugeFunc(opts, func() float64 { return float64(len(names())) }))
+}
+
 // WatchStandby adds a gauge that only a standby has.
 func (m *Metrics) WatchStandby(troubled func() bool) {
 	opts := prometheus.GaugeOpts{Name: "cityproof_standby_stuck", Help: "Only on a standby: 1 if it can't follow the store, or lacks some of its keys."}

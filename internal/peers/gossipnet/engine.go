@@ -124,8 +124,8 @@ type Engine struct {
 	mu     sync.Mutex // guards the following
 	view   *gossip.RosterView
 	state  *gossip.State
-	told   int                     // proofs that Evidence was told of
-	own    map[string]*gossip.Head // of the node's own logs, as Own was told
+	told   int // proofs that Evidence was told of
+	own    []ownLog
 	limits map[string]*quota
 	conns  map[string]*conn
 }
@@ -143,14 +143,30 @@ type conn struct {
 func New(opts Options) *Engine {
 	opts.setDefaults()
 	e := &Engine{
-		opts: opts, own: map[string]*gossip.Head{}, limits: map[string]*quota{}, conns: map[string]*conn{},
+		opts: opts, limits: map[string]*quota{}, conns: map[string]*conn{},
 		asks: make(chan struct{}, 1), urgent: make(chan struct{}, 1),
 	}
 	e.view = gossip.NewRosterView(opts.Self, opts.Roster())
 	var random [32]byte
 	_, _ = crand.Read(random[:]) // never fails
 	e.state = gossip.New(opts.Self, e.view, rand.NewChaCha8(random))
+	for _, origin := range opts.Origins {
+		e.AddOwn(origin)
+	}
 	return e
+}
+
+// ownLog is one of the node's own logs, with the head of which Own was told last.
+type ownLog struct {
+	short gossip.Short
+	told  *gossip.Head
+}
+
+// AddOwn adds one more to Options.Origins.
+func (e *Engine) AddOwn(origin string) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	e.own = append(e.own, ownLog{short: gossip.ShortOf(origin)})
 }
 
 // roster is the newest roster; that of an empty registry while none was read.
@@ -184,13 +200,13 @@ func (e *Engine) locked(f func(s *gossip.State)) (own [][]byte, proofs []gossip.
 	f(e.state)
 	proofs = e.state.Proofs()[e.told:]
 	e.told += len(proofs)
-	for _, origin := range e.opts.Origins {
-		log, ok := e.view.Lookup(gossip.ShortOf(origin))
+	for i, l := range e.own {
+		log, ok := e.view.Lookup(l.short)
 		if !ok {
 			continue
 		}
-		if h := e.state.Head(log); h != e.own[origin] {
-			e.own[origin], own = h, append(own, h.Note)
+		if h := e.state.Head(log); h != l.told {
+			e.own[i].told, own = h, append(own, h.Note)
 		}
 	}
 	if len(proofs) > 0 {

@@ -58,7 +58,7 @@ const CityKey = "cityproof-city"
 // Server implements ledgerv1.LedgerServiceServer over the members of one node.
 type Server struct {
 	ledgerv1.UnimplementedLedgerServiceServer
-	members []Member // at least one
+	members func() []Member
 	opts    Options
 	streams chan struct{} // a place for each stream that may be held in memory
 }
@@ -67,8 +67,8 @@ type Server struct {
 // in memory until it is whole.
 const maxStreams = 8
 
-// New returns the API of a node's members, at least one.
-func New(members []Member, opts Options) *Server {
+// New returns the API of a node's members, at least one. A pilot gains more while it runs.
+func New(members func() []Member, opts Options) *Server {
 	if opts.Now == nil {
 		opts.Now = time.Now
 	}
@@ -86,10 +86,11 @@ func (s *Server) status(err error) error { return toStatus(err, s.opts.Logger) }
 // member returns the member that a call is for.
 func (s *Server) member(ctx context.Context) (Member, error) {
 	named := metadata.ValueFromIncomingContext(ctx, CityKey)
-	if len(named) == 0 && len(s.members) == 1 {
-		return s.members[0], nil
+	members := s.members()
+	if len(named) == 0 && len(members) == 1 {
+		return members[0], nil
 	}
-	for _, m := range s.members {
+	for _, m := range members {
 		if len(named) == 1 && named[0] == m.Ledger.City() {
 			return m, nil
 		}

@@ -1,0 +1,176 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/node/admin"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/wake"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+const (
+	// townsPoll is how often a pilot looks into its folder of cities.
+	townsPoll = 500 * time.Millisecond
+	// townsRetry is how often it tries a folder that could not be opened.
+	townsRetry = 10 * time.Second
+)
+
+// errTownGone ends a pilot's node, which is then opened again. A city seldom leaves, so nothing in a
+// node has to expect that.
+var errTownGone = errors.New("a city's folder is no longer to be served")
+
+// towns opens the cities in a pilot's folder, each by itself, while the others are served.
+type towns struct {
+	node *node
+	// launch routes an open city, and starts its work.
+	launch func(*site) error
+
+	mu    sync.Mutex       // held while a city is opened; guards sites
+	sites map[string]*site // by folder
+
+	closed sync.Map // a closedTown by the name of each folder that could not be opened
+}
+
+type closedTown struct {
+	why   string
+	tried time.Time
+}
+
+// keep opens new folders until ctx ends or a city is gone.
+func (ts *towns) keep(ctx context.Context) error {
+	for {
+		wake.Wait(ctx, townsPoll, nil)
+		if ctx.Err() != nil {
+			return nil
+		}
+		if err := ts.look(ctx); errors.Is(err, errTownGone) {
+			return err
+		}
+	}
+}
+
+// look opens the folders that are not served yet. Only the folder of all cities can fail it.
+func (ts *towns) look(ctx context.Context) error {
+	ts.mu.Lock()
+	defer ts.mu.Unlock()
+	folders, _, err := ts.node.cfg.CityFolders()
+	if err != nil {
+		return err
+	}
+	present := map[string]bool{}
+	for _, dir := range folders {
+		present[filepath.Base(dir)] = true
+	}
+	for dir := range ts.sites {
+		if !present[filepath.Base(dir)] {
+			return errTownGone
+		}
+	}
+	for _, name := range ts.closedNames() {
+		if !present[name] {
+			ts.closed.Delete(name)
+		}
+	}
+	for _, dir := range folders {
+		if ts.sites[dir] == nil && time.Since(ts.whyClosed(dir).tried) >= townsRetry {
+			_ = ts.open(ctx, dir) // It tells the operator.
+		}
+	}
+	return nil
+}
+
+// serve opens a folder now or, if it is served, reads its addresses for reminders again.
+func (ts *towns) serve(ctx context.Context, dir string) error {
+	ts.mu.Lock()
+	defer ts.mu.Unlock()
+	s := ts.sites[dir]
+	if s == nil {
+		return ts.open(ctx, dir)
+	}
+	cfg, err := ts.node.cfg.ReadCity(dir)
+	if err != nil {
+		return err
+	}
+	s.setRemind(cfg.Remind)
+	return nil
+}
+
+// open tells the operator once of each cause for which a folder stays closed. The caller holds mu.
+func (ts *towns) open(ctx context.Context, dir string) error {
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	name := filepath.Base(dir)
+	err := ts.openSite(ctx, dir)
+	if err == nil {
+		ts.closed.Delete(name)
+		return nil
+	}
+	if ctx.Err() == nil && ts.whyClosed(dir).why != err.Error() {
+		ts.node.opts.Logger.Error("a city's folder can't be opened, and the others go on", slog.String("folder", dir), slog.Any("err", err))
+		ts.node.members.outbox.Alarm(name+" is not served", fmt.Sprintf("%v\nThe other cities go on. Mend the folder %s, or move it away if it is no city's.", err, dir))
+	}
+	ts.closed.Store(name, closedTown{err.Error(), time.Now()})
+	return err
+}
+
+func (ts *towns) openSite(ctx context.Context, dir string) error {
+	cfg, err := ts.node.cfg.ReadCity(dir)
+	if err != nil {
+		return err
+	}
+	for other, s := range ts.sites {
+		if s.cfg.City == cfg.City {
+			return fmt.Errorf("%s is served from %s", cfg.City, other)
+		}
+	}
+	if err := admin.CheckCity(cfg); err != nil {
+		return err
+	}
+	m, err := ts.node.members.open(ctx, cfg, nil)
+	if err != nil {
+		return err
+	}
+	ts.sites[dir] = m.site
+	return ts.launch(m.site)
+}
+
+// whyClosed returns the zero value for a folder that is served or new.
+func (ts *towns) whyClosed(dir string) closedTown {
+	value, _ := ts.closed.Load(filepath.Base(dir))
+	closed, _ := value.(closedTown)
+	return closed
+}
+
+func (ts *towns) closedNames() (names []string) {
+	for name := range ts.closed.Range {
+		names = append(names, name.(string))
+	}
+	slices.Sort(names)
+	return names
+}
+
+// explainClosed answers at the address of a city that could not be opened. Its cause may name files,
+// so only the operator gets that.
+func (ts *towns) explainClosed(host config.Member, next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		for _, name := range ts.closedNames() {
+			if declaration.CheckMemberID(name) == nil && below(r.URL.Path, host.BasePath+"/"+name) {
+				http.Error(w, fmt.Sprintf("The server can't open the log of %s, so nothing can be published there for now. That is no fault of the city.\n"+
+					"What it has published is at %s/cities/%[1]s", name, strings.TrimSuffix(host.URL, "/")), http.StatusServiceUnavailable)
+				return
+			}
+		}
+		next.ServeHTTP(w, r)
+	})
+}

@@ -59,6 +59,13 @@ groups:
           severity: warning
         annotations:
           summary: The public pages answer 503. Free at least 256 MiB of disk; they return within ten minutes, or at a restart.
+      - alert: CityproofMessagesFail
+        expr: cityproof_messages_failing > 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: An alarm, a reminder or an invitation does not get through. The node's log says which way fails.
       - alert: CityproofCityClosed
         expr: cityproof_cities_closed > 0
         for: 5m

@@ -23,12 +23,13 @@ type pilotServer struct {
 	url               string
 	direct            string   // the URL without any proxy
 	flags, env        []string // of the pilot, and of other commands
+	program           string   // that runs the pilot
 	process           *exec.Cmd
 }
 
 func newPilot(t testing.TB) *pilotServer {
 	t.Helper()
-	p := &pilotServer{t: t, home: t.TempDir(), url: "http://" + freePorts(t, 1)[0], flags: []string{"--plain"}}
+	p := &pilotServer{t: t, program: cityproofNode, home: t.TempDir(), url: "http://" + freePorts(t, 1)[0], flags: []string{"--plain"}}
 	p.dir, p.direct = filepath.Join(p.home, "pilot"), p.url
 	p.config, p.root = pilot.ConfigFile(p.dir), pilot.RootFile(p.dir)
 	t.Cleanup(func() {
@@ -45,7 +46,7 @@ func (p *pilotServer) launch() {
 	p.t.Helper()
 	out, err := os.Create(filepath.Join(p.home, "pilot.out"))
 	noError(p.t, err)
-	p.process = exec.Command(cityproofNode, append([]string{"pilot", "--name", "Harbour towns", "--url", p.url, "--dir", p.dir}, p.flags...)...)
+	p.process = exec.Command(p.program, append([]string{"pilot", "--name", "Harbour towns", "--url", p.url, "--dir", p.dir}, p.flags...)...)
 	p.process.Stdout, p.process.Stderr = out, out
 	noError(p.t, p.process.Start())
 	noError(p.t, out.Close())

@@ -182,6 +182,12 @@ func (l *Ledger) NextNumber(k declaration.Kind) (uint32, error) {
 	return max(next, l.firstNumber), err
 }
 
+// HasAny reports whether the log has a record of a kind.
+func (l *Ledger) HasAny(k declaration.Kind) (bool, error) {
+	next, err := records{l.db.Reader()}.nextNumber(k)
+	return next > 1, err
+}
+
 // Lookup finds the subject of a kind with a nickname: the live one, else one that
 // is withdrawn; ok is false if there is none.
 func (l *Ledger) Lookup(k declaration.Kind, nickname string) (s declaration.Subject, ok bool, err error) {

@@ -31,24 +31,26 @@ type inviter struct {
 	keeper *keeper.Keeper
 	// serve has the node serve a folder as it is now.
 	serve func(dir string) error
+	sites func() []*site
 
 	mu sync.Mutex // held while an invitation is made, or a city is admitted by one
 }
 
-// routeInvitations adds a pilot's POST /api/v1/invite. ctx is the node's.
+// routeInvitations adds a pilot's POST /api/v1/invite and /api/v1/invitees. ctx is the node's.
 func (n *node) routeInvitations(ctx context.Context, mux *http.ServeMux) {
 	own := n.members.all.All()
 	registry, ok := own[1].role.(*registryRole)
 	if !ok || !registry.alliance.Root().IsPilot() {
 		return
 	}
-	n.inviter = &inviter{site: own[0].site, keeper: registry.keeper, serve: func(dir string) error { return n.towns.serve(ctx, dir) }}
+	n.inviter = &inviter{site: own[0].site, keeper: registry.keeper, sites: n.members.sites.All, serve: func(dir string) error { return n.towns.serve(ctx, dir) }}
 	mux.HandleFunc("POST "+own[0].cfg.BasePath+"/api/v1/invite", n.inviter.invite)
+	mux.HandleFunc("POST "+own[0].cfg.BasePath+"/api/v1/invitees", n.inviter.list)
 }
 
 // routeAdmission adds a city's POST /api/v1/admission.
 func (v *inviter) routeAdmission(mux *http.ServeMux, s *site) {
-	mux.Handle("POST "+s.cfg.BasePath+"/api/v1/admission", applicantOf(v.whole, s.cfg, s.alliance).handle(v.admit))
+	mux.Handle("POST "+s.cfg.BasePath+"/api/v1/admission", s.applicant.handle(v.admit))
 }
 
 func (v *inviter) invite(w http.ResponseWriter, r *http.Request) {
@@ -63,6 +65,10 @@ func (v *inviter) invite(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, client.InviteTaken, http.StatusUnprocessableEntity)
 		return
 	}
+	if err := v.checkRoom(req.City); err != nil {
+		v.fail(w, err)
+		return
+	}
 	issued, err := hosting.Invite(v.whole, req)
 	if err != nil {
 		v.fail(w, err)
@@ -70,6 +76,9 @@ func (v *inviter) invite(w http.ResponseWriter, r *http.Request) {
 	}
 	// The link is good all the same. The operator is told, and the folder is tried again.
 	_ = v.serve(filepath.Join(v.whole.Cities, req.City))
+	if req.Send {
+		v.mail(req, issued.String())
+	}
 	v.logger.Info("a city is invited", slog.String("city", req.City))
 	reply.Private(w, client.Link{
 		City: req.City, URL: issued.URL, Invitation: issued.String(), Expires: issued.Expires, Fingerprint: v.alliance.Root().ID.String(),

@@ -29,6 +29,7 @@ type launcher struct {
 func (l *launcher) launchAll(ctx context.Context, addr net.Addr) (http.Handler, error) {
 	n := l.node
 	newHealth(n.members, n.cfg.Peers, addr, n.tls.config != nil).routes(l.mux)
+	n.metrics.WatchMessages(n.members.outbox.Failing)
 	l.mux.HandleFunc("GET /robots.txt", n.serveRobots)
 	for _, m := range n.members.all.All() {
 		if err := l.launch(ctx, m); err != nil {

@@ -62,6 +62,7 @@ func (ms *members) chooseRole(m *member) (role, error) {
 	}
 	city := &cityRole{allied: a, lone: alone}
 	if m.cfg.Folder != "" {
+		s.applicant = applicantOf(m.whole, m.cfg, a.alliance)
 		city.host, _ = ms.all.All()[0].role.(*cityRole)
 	}
 	s.role = city

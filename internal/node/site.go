@@ -31,6 +31,7 @@ type site struct {
 	complaints *complaints
 	index      *index.Index // shared by the sites of one alliance
 	judge      *rulebook.Judge
+	applicant  applicantSource               // only of a pilot's city
 	remindTo   atomic.Pointer[config.Remind] // A new invitation may change it.
 
 	witness        *witness.Witness   // nil without its key or its heads

@@ -23,13 +23,16 @@ type InviteRequest struct {
 	// Remind has the addresses that get a new city's reminders, in a Language.
 	Remind   []string `json:"remind,omitempty"`
 	Language string   `json:"language,omitempty"`
+	// Send has the pilot mail the link to those addresses.
+	Send bool `json:"send,omitempty"`
 }
 
 // The reasons of the *RefusedError with which a pilot answers an InviteRequest.
 const (
-	InviteTaken   = "taken"   // a member has or had the id
-	InviteWaiting = "waiting" // the city is invited already
-	InviteAbsent  = "absent"  // there is no invitation to replace
+	InviteTaken   = "taken"             // a member has or had the id
+	InviteWaiting = "waiting"           // the city is invited already
+	InviteAbsent  = "absent"            // there is no invitation to replace
+	InviteFull    = "the pilot is full" // this begins a longer reason
 )
 
 // Link is the answer to an InviteRequest.
@@ -41,8 +44,17 @@ type Link struct {
 	Fingerprint string    `json:"fingerprint"` // of the pilot's root.json
 }
 
-// Invite asks a pilot to add a city. The pilot begins to serve the city a moment after its answer.
+// Invite asks a pilot to add a city.
 func Invite(ctx context.Context, pilot *Web, req InviteRequest, secretary crypto.Signer) (*Link, error) {
+	signed, err := req.sign(secretary)
+	if err != nil {
+		return nil, err
+	}
+	link := &Link{}
+	return link, pilot.post(ctx, "api/v1/invite", signed, 4<<10, link)
+}
+
+func (req InviteRequest) sign(secretary crypto.Signer) ([]byte, error) {
 	b, err := json.Marshal(req)
 	if err != nil {
 		return nil, err
@@ -51,8 +63,41 @@ func Invite(ctx context.Context, pilot *Web, req InviteRequest, secretary crypto
 	if err != nil {
 		return nil, err
 	}
-	link := &Link{}
-	return link, pilot.post(ctx, "api/v1/invite", signed.Format(), 4<<10, link)
+	return signed.Format(), nil
+}
+
+// Invitees is the answer of POST /api/v1/invitees.
+type Invitees struct {
+	Cities []Invitee `json:"cities"`
+	Room   int       `json:"room"` // for more cities
+}
+
+// Invitee is a city that a pilot knows.
+type Invitee struct {
+	City    string    `json:"city"`
+	Name    string    `json:"name,omitempty"` // once it has joined
+	State   string    `json:"state"`
+	Expires time.Time `json:"expires,omitzero"` // of its link, until then
+}
+
+// The states of an Invitee.
+const (
+	InviteeInvited   = "invited"
+	InviteeExpired   = "expired"
+	InviteeJoined    = "joined"
+	InviteePublished = "published" // more than its record about itself
+	InviteeLeft      = "left"
+	InviteeUnserved  = "unserved" // its folder is missing or can't be read
+)
+
+// ListInvitees asks a pilot for all its cities. The request names none.
+func ListInvitees(ctx context.Context, pilot *Web, req InviteRequest, secretary crypto.Signer) (*Invitees, error) {
+	signed, err := req.sign(secretary)
+	if err != nil {
+		return nil, err
+	}
+	all := &Invitees{}
+	return all, pilot.post(ctx, "api/v1/invitees", signed, 4<<20, all)
 }
 
 // Admission is the body of POST /api/v1/admission.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -15,53 +16,101 @@ import (
 	"github.com/cityproof/cityproof/internal/node/hosting"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/node/wake"
+	"github.com/cityproof/cityproof/internal/office/invitees"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
+// inviteFlags holds the flags of invite.
+type inviteFlags struct {
+	req                      client.InviteRequest
+	dir, table, country, out string
+	list, yes, asJSON        bool
+}
+
 func inviteCommand(a *app.App) *cobra.Command {
-	var req client.InviteRequest
+	var f inviteFlags
 	cmd := &cobra.Command{
-		Use:   "invite CITY --dir DIR",
+		Use:   "invite (CITY | --table FILE | --list) --dir DIR",
 		Short: "Add a city to a running pilot, and print the link for its officer",
 		Long: `Adds a city to the pilot that runs in DIR. Whoever first brings the link to a
 desk, or to cityproof join-request, becomes the city's officer and can publish
 at once. The secretariat's desk makes such links too.
 
-CITY is the city's id. It is part of the log's name for ever.`,
-		Example: "  cityproof-node invite nl-dorp --dir pilot\n  cityproof-node invite nl-dorp --dir pilot --new-invitation",
-		Args:    cobra.ExactArgs(1),
+CITY is the city's id. It is part of the log's name for ever.
+
+--table invites all towns of a spreadsheet or a CSV file with their names and
+mail addresses. Columns "id" and "language" are optional. It names every bad row
+before it makes anything, and skips the towns that the pilot knows.
+
+--list says who is invited, who has joined and who has published.`,
+		Example: "  cityproof-node invite nl-dorp --dir pilot\n  cityproof-node invite nl-dorp --dir pilot --new-invitation\n" +
+			"  cityproof-node invite --table towns.csv --country nl --send --dir pilot",
+		Args: cobra.MaximumNArgs(1),
 	}
-	dir := cmd.Flags().String("dir", "", "the pilot's `folder`")
+	cmd.Flags().StringVar(&f.dir, "dir", "", "the pilot's `folder`")
 	_ = cmd.MarkFlagRequired("dir")
-	cmd.Flags().BoolVar(&req.Replace, "new-invitation", false, "make a new link for an invited city, and end the earlier one")
-	remindFlags(cmd, &req.Remind, &req.Language)
-	asJSON := cmd.Flags().Bool("json", false, "print JSON")
+	cmd.Flags().BoolVar(&f.req.Replace, "new-invitation", false, "make a new link for an invited city, and end the earlier one")
+	remindFlags(cmd, &f.req.Remind, &f.req.Language)
+	cmd.Flags().BoolVar(&f.req.Send, "send", false, "have the pilot mail each link to its officers")
+	cmd.Flags().StringVar(&f.table, "table", "", "invite the towns in this `file`")
+	cmd.Flags().StringVar(&f.country, "country", "", "the country's `code`, for the ids that a table lacks")
+	cmd.Flags().StringVar(&f.out, "out", "invitations.csv", "add a table's links to this `file`")
+	cmd.Flags().BoolVar(&f.yes, "yes", false, "take a table's ids without asking")
+	cmd.Flags().BoolVar(&f.list, "list", false, "list all towns, and how far they have got")
+	cmd.Flags().BoolVar(&f.asJSON, "json", false, "print JSON")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		req.City, req.At = args[0], a.Now()
-		link, err := invite(cmd.Context(), a, *dir, req)
+		run, err := f.choose(cmd, args)
 		if err != nil {
 			return err
 		}
-		if *asJSON {
-			return term.PrintJSON(a.Out, link)
+		s, err := openSecretary(a, f.dir)
+		if err != nil {
+			return err
 		}
-		a.Say("Send this link to the officer of %s, and to nobody else:\n\n    %s\n", req.City, term.Line(link.Invitation))
-		a.Say("Whoever uses it first publishes for the city. It holds until %s.", link.Expires.Format("2 January 2006"))
-		a.Say("Give them the pilot's fingerprint too, by telephone, in person or on signed paper:\n\n    %s", term.Line(link.Fingerprint))
-		return nil
+		return run(cmd.Context(), a, s)
 	}
 	return cmd
 }
 
-// invite asks the running pilot, which knows its members and must own the new files.
-func invite(ctx context.Context, a *app.App, dir string, req client.InviteRequest) (*client.Link, error) {
-	if err := declaration.CheckMemberID(req.City); err != nil {
-		return nil, app.Usage(err, "the id never changes, so agree on it with the city")
+// choose checks the arguments, and returns the job that they ask for.
+func (f *inviteFlags) choose(cmd *cobra.Command, args []string) (run func(context.Context, *app.App, *secretary) error, err error) {
+	var job, foreign string
+	switch {
+	case len(args) == 1:
+		run, job, foreign = f.inviteOne, "one city", "table list country out yes"
+		f.req.City = args[0]
+		if err := declaration.CheckMemberID(f.req.City); err != nil {
+			return nil, app.Usage(err, "the id never changes, so agree on it with the city")
+		}
+	case f.table != "":
+		run, job, foreign = f.inviteTable, "--table", "list remind new-invitation"
+	case f.list:
+		run, job, foreign = f.listInvitees, "--list", "remind new-invitation lang send country out yes"
+	default:
+		return nil, app.Usage(errors.New("nobody is named"), "give a city's id, --table FILE or --list")
 	}
-	if err := (config.Remind{To: req.Remind, Language: req.Language}).Check(); err != nil {
+	for flag := range strings.FieldsSeq(foreign) {
+		if cmd.Flags().Changed(flag) {
+			return nil, app.Usage(fmt.Errorf("--%s does not go with %s", flag, job), "leave it out")
+		}
+	}
+	if f.req.Send && f.table == "" && len(f.req.Remind) == 0 {
+		return nil, app.Usage(errors.New("--send has no address"), "add --remind officer@dorp.example")
+	}
+	if err := (config.Remind{To: f.req.Remind, Language: f.req.Language}).Check(); err != nil {
 		return nil, app.Usage(err, "write it like --remind officer@dorp.example --lang nl")
 	}
-	cfg, err := config.Load(pilot.ConfigFile(dir))
+	return run, nil
+}
+
+// secretary asks the running pilot, which knows its members and must own the new files.
+type secretary struct {
+	invitees.Secretary
+	url string
+}
+
+func openSecretary(a *app.App, dir string) (*secretary, error) {
+	cfg, err := config.LoadFile(pilot.ConfigFile(dir))
 	if err == nil && cfg.Cities == "" {
 		err = fmt.Errorf("%s holds no pilot", dir)
 	}
@@ -69,20 +118,44 @@ func invite(ctx context.Context, a *app.App, dir string, req client.InviteReques
 		return nil, app.Usage(err, "give the --dir of cityproof-node pilot, as a user who may read it. In an alliance, use cityproof-node host")
 	}
 	own := cfg.Members[0]
-	req.Log, _ = own.Origin() // Load has checked it.
-	key, keyErr := a.ReadKey(hosting.AdmissionKeys(cfg)[0], own.Keys.PassphraseFile)
-	web, err := a.Nodes.Web(own.URL)
-	if err := errors.Join(keyErr, err); err != nil {
+	origin, _ := own.Origin() // LoadFile has checked it.
+	key, err := a.ReadKey(hosting.AdmissionKeys(cfg)[0], own.Keys.PassphraseFile)
+	if err != nil {
 		return nil, err
 	}
-	link, err := client.Invite(ctx, web, req, key.Signer())
+	web, err := a.Nodes.Web(own.URL)
+	return &secretary{invitees.Secretary{Pilot: web, Log: origin, Key: key.Signer(), Now: a.Now}, own.URL}, err
+}
+
+func (f *inviteFlags) inviteOne(ctx context.Context, a *app.App, s *secretary) error {
+	link, err := s.invite(ctx, a, f.req)
 	if err != nil {
-		return nil, explainInvite(err, req.City, own.URL)
+		return err
+	}
+	if f.asJSON {
+		return term.PrintJSON(a.Out, link)
+	}
+	how := "Send"
+	if f.req.Send {
+		how = "The pilot now mails"
+	}
+	a.Say("%s this link to the officer of %s, and to nobody else:\n\n    %s\n", how, f.req.City, term.Line(link.Invitation))
+	a.Say("Whoever uses it first publishes for the city. It holds until %s.", link.Expires.Format("2 January 2006"))
+	a.Say("Give them the pilot's fingerprint too, by telephone, in person or on signed paper:\n\n    %s", term.Line(link.Fingerprint))
+	return nil
+}
+
+// invite waits until the city answers. A pilot of an earlier release needs a moment for that.
+func (s *secretary) invite(ctx context.Context, a *app.App, req client.InviteRequest) (*client.Link, error) {
+	req.Log, req.At = s.Log, s.Now()
+	link, err := client.Invite(ctx, s.Pilot, req, s.Key)
+	if err != nil {
+		return nil, explainInvite(err, req.City, s.url)
 	}
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	for ; ctx.Err() == nil; wake.Wait(ctx, 100*time.Millisecond, nil) { // A script uses the link at once.
-		if _, err := web.Get(ctx, req.City+"/api/v1/log", 1<<20); err == nil {
+		if _, err := s.Pilot.Get(ctx, req.City+"/api/v1/log", 1<<20); err == nil {
 			return link, nil
 		}
 	}
@@ -99,6 +172,9 @@ func explainInvite(err error, city, address string) error {
 			return app.Usage(fmt.Errorf("the id %s is taken: that city is invited already", city), "if its link is lost or has expired, add --new-invitation; another city needs another id")
 		case client.InviteAbsent:
 			return app.Usage(fmt.Errorf("%s was never invited", city), "check the id, or leave out --new-invitation")
+		}
+		if strings.HasPrefix(refused.Reason, client.InviteFull) {
+			return app.Refused(err, "cityproof-node invite --list shows who has not joined")
 		}
 	}
 	return app.Unknown(err, "cityproof-node pilot must be running, and this machine must reach it at "+address)

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
@@ -94,6 +95,20 @@ func replaceInvitation(dir string, req client.InviteRequest) error {
 func AdmissionKeys(pilot *config.Config) []string {
 	dir := filepath.Dir(pilot.Members[0].Keys.Node)
 	return []string{filepath.Join(dir, "secretariat-1.key"), filepath.Join(dir, "secretariat-2.key")}
+}
+
+// MaxCities is how many cities a pilot invites, former ones included. A version of root.json that
+// brings other witnesses names the head of each, of the secretariat and of the registry.
+const MaxCities = root.MaxHeads - 2
+
+// MaxCitiesAt returns MaxCities, or fewer if the secretariat's origin is so long that they would not fit.
+func MaxCitiesAt(origin string) int {
+	const (
+		allElse = 32 << 10 // bytes of root.json, with the most keys, signatures and witnesses
+		// A head's JSON, and an origin's part behind the host, are at their longest.
+		head = len(`{"origin":"","size":9007199254740991,"root":""},`) + 44 + len("/") + 64 + len("/log-12345678")
+	)
+	return min(MaxCities, (root.MaxFile-allElse)/(len(act.Host(origin))+head)-2)
 }
 
 // Unique returns a random part for an origin.

@@ -16,6 +16,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/notify"
@@ -81,17 +82,19 @@ type state struct {
 
 // Outbox is that of one node.
 type Outbox struct {
-	cfg    *config.Config
-	logger *slog.Logger
-	news   wake.Signal
+	cfg     *config.Config
+	logger  *slog.Logger
+	news    wake.Signal
+	failing atomic.Bool
 
 	// Only Run uses these.
 	state    state
 	stored   []byte
 	channels map[string][]Channel // by city
 
-	mu        sync.Mutex      // guards the following
-	served    []config.Member // since the last round
+	mu        sync.Mutex                // guards the following
+	served    []config.Member           // since the last round
+	letters   map[string]notify.Message // by city
 	alarms    []notify.Message
 	digests   map[string]Digest // by city
 	interrupt func()            // ends the present round of sending
@@ -99,7 +102,7 @@ type Outbox struct {
 
 // New returns the outbox of a node.
 func New(cfg *config.Config, logger *slog.Logger) *Outbox {
-	return &Outbox{cfg: cfg, logger: logger, news: wake.New(), digests: map[string]Digest{}, interrupt: func() {}}
+	return &Outbox{cfg: cfg, logger: logger, news: wake.New(), letters: map[string]notify.Message{}, digests: map[string]Digest{}, interrupt: func() {}}
 }
 
 // Alarm tells the operator, ahead of all else.
@@ -119,6 +122,17 @@ func (o *Outbox) Serve(m config.Member) {
 	o.served = append(o.served, m)
 	o.news.Tell()
 }
+
+// Send mails a city's officers once the city is served. It replaces a message that still waits for that.
+func (o *Outbox) Send(city string, m notify.Message) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.letters[city] = m
+	o.news.Tell()
+}
+
+// Failing reports whether a message has not got through, and still waits.
+func (o *Outbox) Failing() bool { return o.failing.Load() }
 
 // Remind says what waits for a city now. Call it again and again.
 func (o *Outbox) Remind(city string, d Digest) {
@@ -174,6 +188,12 @@ func (o *Outbox) take(interrupt func()) bool {
 	for _, m := range o.alarms {
 		o.queue("", m)
 	}
+	for city, m := range o.letters {
+		if len(o.channels[city]) > 0 {
+			o.queue(city, m)
+			delete(o.letters, city)
+		}
+	}
 	for city, d := range o.digests {
 		if now.Sub(told[city]).Abs() < digestGap {
 			continue
@@ -203,6 +223,8 @@ func (o *Outbox) queue(city string, m notify.Message) {
 
 // send tries all channels. A new alarm ends round, and so the sending of reminders.
 func (o *Outbox) send(ctx, round context.Context) {
+	failing := false
+	defer func() { o.failing.Store(failing) }()
 	for _, city := range slices.Sorted(maps.Keys(o.channels)) { // The operator's come first.
 		if city != "" {
 			ctx = round
@@ -213,6 +235,8 @@ func (o *Outbox) send(ctx, round context.Context) {
 			}
 			if err := notify.Deliver(ctx, slices.Clone(o.state.Waiting), c, func(notify.Message) error { return nil }); err != nil && ctx.Err() == nil {
 				o.logger.Error("a message did not get through, and will be tried again", slog.String("way", c.Name), slog.Any("err", err))
+				failing = true
+				o.failing.Store(true)
 			}
 			o.save()
 		}

@@ -117,6 +117,11 @@ func (m *Metrics) WatchDisk(origin string, free func() uint64) {
 	m.registry.MustRegister(prometheus.NewGaugeFunc(opts, func() float64 { return float64(free()) }))
 }
 
+// WatchMessages adds a gauge for the node's alarms, reminders and invitations.
+func (m *Metrics) WatchMessages(failing func() bool) {
+	m.watchFlag(prometheus.GaugeOpts{Name: "cityproof_messages_failing", Help: "1 if an alarm, a reminder or an invitation did not get through at the last try."}, failing)
+}
+
 // WatchClosedCities adds a gauge that only a pilot has.
 func (m *Metrics) WatchClosedCities(names func() []string) {
 	opts := prometheus.GaugeOpts{Name: "cityproof_cities_closed", Help: "Only in a pilot: folders of cities that can't be opened. The node's log names them."}

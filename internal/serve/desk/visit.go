@@ -46,6 +46,9 @@ func (d *Desk) newVisit(w http.ResponseWriter, r *http.Request, uploads map[stri
 	if v.Language == nil {
 		v.Language = words.Match(r.Header.Get("Accept-Language"))
 	}
+	if u, ok := uploads["file"]; ok {
+		v.Upload = &frame.File{Content: u.content, Err: u.err}
+	}
 	if u, ok := uploads["key"]; ok {
 		v.KeyFile = &frame.File{Content: u.content, Err: u.err}
 	}

@@ -22,6 +22,7 @@ type Visit struct {
 	Base    string        // "/TOKEN", or "/CITY" behind a gate
 	Served  *Served       // nil on the officer's own computer
 	KeyFile *File         // of the form's field "key", or nil
+	Upload  *File         // of its field "file", or nil
 
 	// Hinted adds a line to an error that says what to do.
 	Hinted func(error) error

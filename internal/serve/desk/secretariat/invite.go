@@ -8,6 +8,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/invitees"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
@@ -24,6 +25,9 @@ func (p *invitePage) Groups() []string { return frame.Groups(p.Made.Fingerprint)
 
 // invite takes the place of Admit in a pilot: it adds a city, and shows the link for its officer.
 func (v *Visit) invite() error {
+	if v.R.URL.Query().Has("towns") {
+		return v.towns()
+	}
 	p, status := &invitePage{Signing: v.Node.Signing("")}, http.StatusOK
 	if v.Posted() && p.Signing != nil {
 		if v.Trouble = v.makeLink(p); v.Trouble != nil {
@@ -39,13 +43,21 @@ func (v *Visit) makeLink(p *invitePage) *frame.Trouble {
 	if declaration.CheckMemberID(p.City) != nil {
 		return &frame.Trouble{Text: v.Say("invite.id.hint")}
 	}
+	return v.asSecretary(func(s invitees.Secretary) (err error) {
+		p.Log, p.At = s.Log, s.Now()
+		p.Made, err = client.Invite(v.R.Context(), s.Pilot, p.InviteRequest, s.Key)
+		return err
+	})
+}
+
+// asSecretary opens the officer's key for requests to the pilot.
+func (v *Visit) asSecretary(ask func(invitees.Secretary) error) *frame.Trouble {
 	err := v.Node.InOffice(v.R.Context(), func(o *office.Office) error {
 		pilot, err := o.Web()
-		if err == nil {
-			p.Log, p.At = o.Node.Known().Origin, o.Now()
-			p.Made, err = client.Invite(v.R.Context(), pilot, p.InviteRequest, o.Key.Signer())
+		if err != nil {
+			return err
 		}
-		return err
+		return ask(invitees.Secretary{Pilot: pilot, Log: o.Node.Known().Origin, Key: o.Key.Signer(), Now: o.Now})
 	})
 	if refused, ok := errors.AsType[*client.RefusedError](err); ok && v.Has("invite.refused."+refused.Reason) {
 		return &frame.Trouble{Text: v.Say("invite.refused." + refused.Reason)}

@@ -1,0 +1,84 @@
+package integration_test
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/office/invitees"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+// inviteTowns invites these rows of a table, and returns all of them.
+func (p *pilotServer) inviteTowns(rows string) (towns []invitees.Town) {
+	p.t.Helper()
+	noError(p.t, os.WriteFile(filepath.Join(p.home, "towns.csv"), []byte("name,mail\n"+rows), 0o600))
+	out := p.invite(0, "--table", "towns.csv", "--country", "nl", "--yes", "--json")
+	noError(p.t, json.Unmarshal([]byte(out[strings.Index(out, "["):]), &towns))
+	return towns
+}
+
+func TestATableOfTownsJoinsWithoutTroublingTheOthers(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	p := newPilot(t)
+	p.start()
+	p.publish(0, p.addCity("nl-dorp"), "plums")
+	before, _ := p.get("/nl-dorp/log/checkpoint")
+
+	noError(t, os.WriteFile(filepath.Join(p.home, "bad.csv"), []byte("name,mail\nDuin,a@duin.example\nVeen,nobody\n"), 0o600))
+	contains(t, p.invite(2, "--table", "bad.csv", "--country", "nl", "--yes"), "row 3", "nobody was invited")
+	const rows = "Dorp,a@dorp.example\nDuin,a@duin.example\nGemeente Veen,a@veen.example\n"
+	towns := p.inviteTowns(rows)
+	if towns[0].Link != nil || towns[1].Link == nil || towns[2].Link == nil {
+		t.Fatalf("the table gives %+v, want links for the last two", towns)
+	}
+	p.inviteTowns(rows)
+	if links := read(t, filepath.Join(p.home, "invitations.csv")); bytes.Count(links, []byte("#")) != 2 {
+		t.Errorf("after two runs the links are\n%s", links)
+	}
+	laptop(t).useLink(0, towns[1].Link.Invitation)
+	p.await("/nl-duin/log/final", "")
+	contains(t, strings.Join(strings.Fields(p.invite(0, "--list")), " "), "nl-dorp published", "nl-duin joined", "nl-veen invited", "room for 995")
+	if after, _ := p.get("/nl-dorp/log/checkpoint"); after != before || strings.Count(p.output(), "node is up") > 1 {
+		t.Errorf("the invitations have reopened the pilot, or changed another town's head")
+	}
+	p.await("/nl-duin/en/records/nl-dorp/not/1", `<link rel="canonical" href="`+p.url+`/en/records/nl-dorp/not/1">`)
+}
+
+func TestOneTownsFolderStopsNobodyElse(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	p := newPilot(t)
+	p.start()
+	dorp, duin := p.addCity("nl-dorp"), p.addCity("nl-duin")
+	p.publish(0, duin, "dunes")
+	folder := filepath.Join(p.dir, "cities", duin.id)
+	noError(t, os.Mkdir(filepath.Join(p.dir, "cities", "lost+found"), 0o700))
+	for i, name := range []string{"node.yaml", "trust.json", "keys/log-ed25519.key", "data/FORMAT"} {
+		p.stop()
+		if i == 0 {
+			noError(t, os.CopyFS(folder+".old", os.DirFS(folder)))
+		}
+		file := filepath.Join(folder, name)
+		whole := read(t, file)
+		noError(t, os.WriteFile(file, []byte("{damaged"), 0o600))
+		p.start()
+		p.await("/readyz", "ready")
+		p.publish(0, dorp, fmt.Sprint("plums", i))
+		p.await("/en/records/nl-duin/not/1", "dunes")
+		if body, status := p.get("/nl-duin/log/checkpoint"); status != http.StatusServiceUnavailable || !strings.Contains(body, "can't open the log of nl-duin") {
+			t.Errorf("with a damaged %s, the town answers %d: %.200s", name, status, body)
+		}
+		contains(t, p.output(), "can't be opened", "it is a copy of")
+		p.must(0, cityproofNode, "backup", "saved", "--config", p.config)
+		noError(t, os.WriteFile(file, whole, 0o600))
+	}
+	p.await("/nl-duin/log/final", "") // It needs no restart.
+	p.publish(0, duin, "again")
+}

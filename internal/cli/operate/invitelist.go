@@ -1,0 +1,129 @@
+package operate
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/office/invitees"
+)
+
+// listInvitees says how far each of a pilot's towns has got.
+func (f *inviteFlags) listInvitees(ctx context.Context, a *app.App, s *secretary) error {
+	known, err := s.Known(ctx)
+	if err != nil {
+		return explainInvite(err, "", s.url)
+	}
+	if f.asJSON {
+		return term.PrintJSON(a.Out, known)
+	}
+	rows, counts := [][]string{{"id", "state", "name", "link holds until"}}, map[string]int{}
+	for _, c := range known.Cities {
+		until := ""
+		if !c.Expires.IsZero() {
+			until = c.Expires.Format(time.DateOnly)
+		}
+		rows = append(rows, []string{term.Line(c.City), term.Line(c.State), term.Line(c.Name), until})
+		counts[c.State]++
+	}
+	term.Columns(a.Out, rows)
+	a.Say("")
+	for _, state := range slices.Sorted(maps.Keys(counts)) {
+		a.Say("%s: %d", term.Line(state), counts[state])
+	}
+	a.Say("The pilot has room for %d more.", known.Room)
+	return nil
+}
+
+// inviteTable invites the towns of a table that the pilot does not know yet.
+func (f *inviteFlags) inviteTable(ctx context.Context, a *app.App, s *secretary) error {
+	const nothing = "nobody was invited"
+	file, err := userfile.Read(f.table, invitees.MaxFile)
+	if err != nil {
+		return err
+	}
+	towns, err := invitees.Read(file, invitees.Defaults{Country: f.country, Language: f.req.Language})
+	if err != nil {
+		return app.Usage(err, nothing+"; mend the table or give --country, and run this again")
+	}
+	fresh, err := s.Plan(ctx, towns)
+	if err != nil && fresh == 0 {
+		return explainInvite(err, "", s.url)
+	}
+	if err != nil {
+		return app.Usage(err, nothing)
+	}
+	for _, t := range towns {
+		if t.State == invitees.New {
+			a.Note("%-32s %s <%s>", t.City, term.Line(t.Name), term.Line(strings.Join(t.Mail, ", ")))
+		}
+	}
+	if fresh > 0 {
+		question := fmt.Sprintf("Invite %s under these ids?", term.Count(fresh, "town", "towns"))
+		if err := a.Confirm(f.yes, question, "an id is part of a log's name for ever", nothing); err != nil {
+			return err
+		}
+		if err := f.makeLinks(ctx, a, s, towns, fresh); err != nil {
+			return err
+		}
+	}
+	if f.asJSON {
+		return term.PrintJSON(a.Out, towns)
+	}
+	f.sayInvited(a, towns, fresh)
+	return nil
+}
+
+// makeLinks saves each link at once, because the pilot tells none a second time.
+func (f *inviteFlags) makeLinks(ctx context.Context, a *app.App, s *secretary, towns []invitees.Town, fresh int) (err error) {
+	out, err := os.OpenFile(f.out, os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o600)
+	if err != nil {
+		return app.Usage(err, "nobody was invited; name another file for the links with --out")
+	}
+	defer func() { err = errors.Join(err, out.Close()) }()
+	switch first, _ := bufio.NewReader(out).ReadString('\n'); first {
+	case invitees.LinkHeads:
+	case "":
+		if _, err := out.WriteString(invitees.LinkHeads); err != nil {
+			return err
+		}
+	default:
+		return app.Usage(fmt.Errorf("%s is no file of links", f.out), "nobody was invited; name another file with --out")
+	}
+	report, end := a.Progress("inviting")
+	defer end()
+	var done uint64
+	err = s.Invite(ctx, towns, f.req.Send, func(t invitees.Town) error {
+		done++
+		report(done, uint64(max(fresh, 0)))
+		return invitees.WriteLink(out, t)
+	})
+	if err != nil {
+		return app.Unknown(err, f.out+" has the links so far. Run this again for the others; a town that is invited and has no link there needs --new-invitation")
+	}
+	return out.Sync()
+}
+
+func (f *inviteFlags) sayInvited(a *app.App, towns []invitees.Town, fresh int) {
+	a.Say("Invited now: %d. Known to the pilot already, and left as they are: %d.", fresh, len(towns)-fresh)
+	at := slices.IndexFunc(towns, func(t invitees.Town) bool { return t.Link != nil })
+	if at < 0 {
+		return
+	}
+	a.Say("The links are in %s. Whoever uses one first publishes for that town, so keep it private.", f.out)
+	if f.req.Send {
+		a.Say("The pilot now mails them. Its log says if a mail does not get through.")
+	} else {
+		a.Say("Nothing was mailed: send each officer their own link.")
+	}
+	a.Say("Give them the pilot's fingerprint too, by telephone, in person or on signed paper:\n\n    %s", term.Line(towns[at].Link.Fingerprint))
+}

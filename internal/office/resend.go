@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -100,20 +101,55 @@ func (o *Office) signAgain(ctx context.Context, l *Lost) (none draft.Submission,
 	return draft.Seal(d, place, nonce, o.Now(), o.Key.Signer())
 }
 
-// attachAgain uploads those of a body's files that lie in dir. The node says if it lacks another.
+// attachAgain uploads those of a body's files that dir has. The node says if it lacks another.
 func (o *Office) attachAgain(ctx context.Context, dir string, body *declarationv1.Body) error {
 	for _, a := range declaration.Attachments(declaration.Joined(body)) {
-		for file := range filesIn(dir) {
-			if info, err := os.Stat(file); err != nil || info.Size() != int64(a.GetSize()) {
-				continue
-			}
-			data, _ := userfile.Read(file, declaration.MaxFile)
-			if sum := sha256.Sum256(data); bytes.Equal(sum[:], a.GetSha256()) {
-				if err := o.uploadFile(ctx, data); err != nil {
-					return err
-				}
+		data := o.findAttachment(dir, a)
+		if data == nil {
+			continue
+		}
+		if err := o.uploadFile(ctx, data); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// findAttachment looks among the files in dir, and then among those that its drafts make, such as a
+// long list of places. It returns nil if none has the hash.
+func (o *Office) findAttachment(dir string, a *declarationv1.Attachment) []byte {
+	if a.Sha256 == nil {
+		return nil
+	}
+	for file := range filesIn(dir) {
+		if info, err := os.Stat(file); err != nil || info.Size() != int64(a.GetSize()) {
+			continue
+		}
+		data, _ := userfile.Read(file, declaration.MaxFile)
+		if sum := sha256.Sum256(data); bytes.Equal(sum[:], a.GetSha256()) {
+			return data
+		}
+	}
+	for file := range filesIn(dir) {
+		for _, made := range o.filesMadeBy(file) {
+			if made.Content != nil && bytes.Equal(made.SHA256[:], a.GetSha256()) {
+				return made.Content
 			}
 		}
 	}
 	return nil
+}
+
+// filesMadeBy returns nothing for a file that is no valid draft.
+func (o *Office) filesMadeBy(file string) (made []draft.File) {
+	if !slices.Contains([]string{".yaml", ".yml", ".json", ".jsonl"}, strings.ToLower(filepath.Ext(file))) {
+		return nil
+	}
+	sources, _ := Load([]string{file}, o.Workspace)
+	for _, s := range sources {
+		for _, d := range s.Drafts {
+			made = append(made, d.Files...)
+		}
+	}
+	return made
 }

@@ -23,7 +23,7 @@ import (
 var exportColumns = []string{
 	"subject", "nickname", "kind", "revision", "operation", "city", "effective_on", "declared_at", "provenance",
 	"language", "name", "summary", "type", "status", "public_page", "source_id", "index", "body_sha256", "erased_by",
-	"organisation", "assessed", "url", "words",
+	"organisation", "assessed", "url", "words", "left_on",
 }
 
 // exportRows writes records as the rows of a CSV file or a workbook.
@@ -33,6 +33,7 @@ type exportRows struct {
 	day       string                  // of --as-of; empty: now
 	names     map[string]words.Phrase // of the members
 	sites     map[string]*url.URL     // of the members that have one
+	leftOn    map[string]string       // the day on which each former member left
 	assessed  map[int64]string        // by the ids of standing systems
 	registers []index.Register
 	sources   map[string]bool // sentences that say whose words the rows so far are
@@ -40,12 +41,13 @@ type exportRows struct {
 
 // newRows begins a table in w. organisation is the name of the only one, or empty.
 func (e *exporter) newRows(ctx context.Context, v *index.View, organisation string, w io.Writer) (*exportRows, error) {
-	r := &exportRows{lang: e.lang, day: e.AsOf, sites: map[string]*url.URL{}, assessed: map[int64]string{}, sources: map[string]bool{}}
+	r := &exportRows{lang: e.lang, day: e.AsOf, leftOn: map[string]string{}, sites: map[string]*url.URL{}, assessed: map[int64]string{}, sources: map[string]bool{}}
 	cities, err := v.Cities(ctx)
 	if err != nil {
 		return nil, err
 	}
 	for _, c := range cities {
+		r.leftOn[c.ID] = c.LeftOn
 		// A lone log may have been read from a folder. A password must not reach a file that is passed on.
 		if u, err := url.Parse(c.URL); err == nil && (u.Scheme == "https" || u.Scheme == "http") {
 			r.sites[c.ID] = &url.URL{Scheme: u.Scheme, Host: u.Host, Path: u.Path}
@@ -112,7 +114,7 @@ func (r *exportRows) write(rec *index.Record, envelope []byte) error {
 		p.RecordField(body, "type", "kind", "life_event"), p.RecordField(body, "status", "state", "verdict"),
 		p.RecordField(body, "public_page", "website", "url"), body.GetSourceId(),
 		rec.Index, fmt.Sprintf("%x", s.BodySHA256), erasedBy,
-		rec.OrganisationName, r.assessed[rec.ID], r.page(rec), index.WordsText(body),
+		rec.OrganisationName, r.assessed[rec.ID], r.page(rec), index.WordsText(body), r.leftOn[s.City],
 	}
 	for i, cell := range row {
 		if text, ok := cell.(string); ok {

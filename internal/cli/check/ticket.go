@@ -97,6 +97,7 @@ type ticketReport struct {
 	AnswerText string  `json:"answer_text,omitempty"`
 
 	logged index.Complaint
+	left   bool  // the city is no longer a member
 	lost   error // set if a declared loss has taken its text
 }
 
@@ -111,6 +112,7 @@ func (t *ticketReport) lookUp(ctx context.Context, v *index.View, k ticket.Ticke
 		if city.ID != k.City {
 			continue
 		}
+		t.left = city.Left
 		if t.LogSize = city.Size; !city.Behind && !city.HeadAt.IsZero() {
 			t.LogDay = city.HeadAt.UTC().Format(time.DateOnly)
 		}
@@ -136,6 +138,10 @@ func (t *ticketReport) judge(k ticket.Ticket) error {
 	case t.Entry == nil && t.lost != nil:
 		t.Status = "UNLISTED"
 		return app.Unknown(fmt.Errorf("the log does not list the ticket: %w", t.lost), complainAgain)
+	case t.Entry == nil && t.LogDay <= k.ListBy() && t.left:
+		t.Status = "UNLISTED"
+		return app.Unknown(fmt.Errorf("%s is no longer a member, and its log ended before it had to list the ticket", k.City),
+			"no answer can be published there; keep the ticket, and write to the city, its successor or the secretariat")
 	case t.Entry == nil && t.LogDay <= k.ListBy():
 		t.Status = "UNLISTED"
 		return app.Unknown(errors.New("the log does not list the ticket yet"), "it must by the end of "+k.ListBy()+" (UTC); check again once the log has reached a later day")

@@ -171,7 +171,7 @@ var RecordColumns = []string{
 }
 
 // LaterRecordColumns name the others. A new column goes at their end.
-var LaterRecordColumns = []string{"organisation", "status", "assessed", "organisation_id", "organisation_kind", "region", "known_on", "register", "words"}
+var LaterRecordColumns = []string{"organisation", "status", "assessed", "organisation_id", "organisation_kind", "region", "known_on", "register", "words", "left_on"}
 
 // statusCell returns the status of a system or a service on the day, or else the state of an
 // assessment or a commitment, or the verdict of a finding.
@@ -215,7 +215,7 @@ func RecordItem(rd *Reader, s *Summary, receipt string) listing.Item {
 			s.Identifies.Code, s.Kept.Code, keptCell(rd.Language, s), s.Access.Code,
 			s.Revision, LoggedOn(s.Record), string(s.Provenance), s.Member.InDoubt, receipt, s.LastToApply.EffectiveOn,
 			o.Name, statusCell(s), strings.ToLower(strings.ReplaceAll(s.Assessed.Code, "_", " ")), o.ID, o.Kind, o.Region, s.KnownOn,
-			s.Body.GetSource().GetRegister(), wordsCell(s),
+			s.Body.GetSource().GetRegister(), wordsCell(s), s.Member.LeftOn,
 		},
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/paging"
@@ -79,7 +80,7 @@ type complaintsPage struct {
 // unlisted says what it means that a ticket is in no list.
 type unlisted struct {
 	Heading, Text words.Phrase
-	Early         bool // the city still has time
+	Early         bool // the city is not late
 }
 
 // unlisted judges by the day in the address, which is only the reader's word.
@@ -87,13 +88,29 @@ func (v *visit) unlisted(city string) *unlisted {
 	day, err := time.Parse(time.DateOnly, v.Param("received"))
 	t := ticket.Ticket{Day: day}
 	dates := []any{"date", v.Date(t.ReceivedOn()), "listed", v.Date(t.ListBy())}
+	loss := v.lostBefore(day)
 	switch {
+	case loss != nil:
+		return &unlisted{v.Say("complaint.unlisted"), v.Say("complaint.lost", "date", v.Time(loss.To)), true}
+	case v.Members[city].Left && (err != nil || v.Members[city].HeadAt.UTC().Format(time.DateOnly) <= t.ListBy()):
+		return &unlisted{v.Say("complaint.unlisted"), v.Say("pages.left", "city", v.CityName(city)), true}
 	case err == nil && v.Day <= t.ListBy():
 		return &unlisted{v.Say("complaint.early"), v.Say("complaint.early.text", dates...), true}
 	case err == nil && v.Members[city].HeadAt.UTC().Format(time.DateOnly) > t.ListBy():
 		return &unlisted{Heading: v.Say("complaint.unlisted"), Text: v.Say("complaint.swallowed", dates...)}
 	}
 	return &unlisted{Heading: v.Say("complaint.unlisted"), Text: v.Say("complaint.unlisted.text")}
+}
+
+// lostBefore returns the loss that may have taken a complaint of a day before it was listed, or nil.
+func (v *visit) lostBefore(day time.Time) *root.Loss {
+	listBy := ticket.Ticket{Day: day}.ListBy()
+	for _, loss := range v.Losses() {
+		if !day.After(loss.To) && listBy >= loss.From.Format(time.DateOnly) {
+			return &loss
+		}
+	}
+	return nil
 }
 
 type complaintRow struct {

@@ -66,6 +66,13 @@ groups:
           severity: warning
         annotations:
           summary: An alarm, a reminder or an invitation does not get through. The node's log says which way fails.
+      - alert: CityproofBackupOld
+        expr: time() - cityproof_backup_timestamp_seconds > 3600
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: No backup of the pilot's logs has succeeded for an hour, and no other server has them.
       - alert: CityproofCityClosed
         expr: cityproof_cities_closed > 0
         for: 5m

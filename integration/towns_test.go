@@ -82,3 +82,28 @@ func TestOneTownsFolderStopsNobodyElse(t *testing.T) {
 	p.await("/nl-duin/log/final", "") // It needs no restart.
 	p.publish(0, duin, "again")
 }
+
+func TestOperatorLearnsWhichBackupIsNotGood(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	p := newPilot(t)
+	p.start()
+	p.publish(0, p.addCity("nl-dorp"), "plums")
+	check := func(code int, want ...string) {
+		t.Helper()
+		out := p.must(code, cityproofNode, "check-backups", "--dir", p.dir, "--keys", "keys.tar", "--logs", "saved")
+		contains(t, strings.Join(strings.Fields(out), " "), want...)
+	}
+	check(1, "keys missing", "logs missing")
+	noError(t, os.MkdirAll(filepath.Join(p.home, "saved", "@eaDir"), 0o700))
+	p.must(0, "bash", "-c", "cd pilot && tar cf ../keys.tar secretariat node/registry/keys {node,cities/*}/{keys,*.yaml,*.json}")
+	p.must(0, cityproofNode, "backup", "saved", "--config", p.config)
+	check(0, "keys good", "logs good")
+	p.addCity("nl-duin")
+	check(1, "keys incomplete", "cities/nl-duin/", "logs incomplete it lacks these members: nl-duin")
+	noError(t, os.RemoveAll(filepath.Join(p.home, "saved", "logs", "pebble")))
+	check(1, "logs damaged")
+
+	p.must(1, cityproofNode, "backup", "nl-dorp", "--config", p.config) // That folder is an officer's.
+	until(t, "the pilot raises an alarm", func() bool { return strings.Contains(p.output(), "the last backup failed") })
+}

@@ -4,11 +4,13 @@ import (
 	"context"
 	"net"
 	"net/http"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 	"google.golang.org/grpc"
 
 	"github.com/cityproof/cityproof/internal/node/admin"
+	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/serve/grpcapi"
 	"github.com/cityproof/cityproof/internal/serve/tileserver"
 )
@@ -41,6 +43,8 @@ func (l *launcher) launchAll(ctx context.Context, addr net.Addr) (http.Handler, 
 	}
 	n.towns = &towns{node: n, sites: map[string]*site{}, launch: func(s *site) error { return l.launchTown(ctx, s) }}
 	n.metrics.WatchClosedCities(n.towns.closedNames)
+	n.metrics.WatchBackup(func() time.Time { return folder.ReadBackupMark(n.cfg).Good })
+	l.group.Go(func() error { n.watchBackups(ctx); return nil })
 	n.routeInvitations(ctx, l.mux)
 	if err := n.towns.look(ctx); err != nil {
 		return nil, err

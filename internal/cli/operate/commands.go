@@ -23,7 +23,7 @@ log that anybody can check.` + app.AboutManual,
   cityproof-node run --config node/node.yaml`,
 	}
 	cmd.AddCommand(runCommand(a), checkCommand(a), initCommand(a), keysCommand(a), publisherCommand(a),
-		fsckCommand(a), backupCommand(a), restoreCommand(a), adoptCommand(a), moveStoreCommand(a), witnessesCommand(a), hostCommand(a))
+		fsckCommand(a), backupCommand(a), checkBackupsCommand(a), restoreCommand(a), adoptCommand(a), moveStoreCommand(a), witnessesCommand(a), hostCommand(a))
 	cmd.AddCommand(pilotCommand(a), leavePilotCommand(a), movePilotCommand(a), inviteCommand(a), testAlertsCommand(a))
 	cmd.AddCommand(extra...)
 	app.Group(cmd, "newcomers", "demo")

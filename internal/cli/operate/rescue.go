@@ -24,7 +24,11 @@ func backupPilot(ctx context.Context, a *app.App, cfg *config.Config, dir string
 	}
 	report, end := a.Progress("copying logs")
 	got, err := rescue.Backup(ctx, rescue.Source{First: first, Place: strings.TrimSuffix(cfg.Members[0].URL, "/"), Nodes: &a.Nodes, Now: a.Now, Progress: report}, dir)
-	if end(); err != nil {
+	end()
+	if unmarked := folder.MarkBackup(cfg, a.Now(), err); unmarked != nil {
+		a.Note("warning: the pilot won't know of this run, so its alerts may be wrong: %v", unmarked)
+	}
+	if err != nil {
 		return fmt.Errorf("backing up: %w", err)
 	}
 	if asJSON {

@@ -172,8 +172,10 @@ func lockBackup(dir string, toWrite bool) (io.Closer, error) {
 	err := fs.WalkDir(os.DirFS(dir), ".", func(path string, d fs.DirEntry, err error) error {
 		top, _, _ := strings.Cut(path, "/")
 		switch {
-		case top == "lost+found":
+		case isDisksOwn(top) && d.IsDir():
 			return fs.SkipDir
+		case isDisksOwn(top):
+			return nil
 		case err == nil && (!d.IsDir() && !d.Type().IsRegular() || toWrite && top != "." && !strings.HasPrefix(top, headsFile) && !strings.HasPrefix(top, logsDir)):
 			return fmt.Errorf("%s is no part of a pilot's backup: choose a folder of its own", path)
 		}
@@ -192,8 +194,29 @@ func lockBackup(dir string, toWrite bool) (io.Closer, error) {
 	return f, nil
 }
 
+// isDisksOwn reports whether a file system or a storage box puts a name at the top of each share, as
+// @eaDir, #recycle, .snapshot or $RECYCLE.BIN.
+func isDisksOwn(name string) bool {
+	return name != "." && strings.ContainsAny(name[:1], ".@#$~") || slices.Contains([]string{"lost+found", "System Volume Information", "Thumbs.db", "desktop.ini"}, name)
+}
+
+// Members returns the ids of all members, and of the present ones that sign at a served desk.
+func (s Source) Members(ctx context.Context) (all, served []string, err error) {
+	_, r, err := s.heads(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, m := range r.Members() {
+		all = append(all, m.ID())
+		if m.IsServed() && !m.Left {
+			served = append(served, m.ID())
+		}
+	}
+	return all, served, nil
+}
+
 // heads returns a final head of each log, and a registry that covers them. A pilot has none for a
-// moment after each invitation.
+// moment after each start.
 func (s Source) heads(ctx context.Context) (*heads, *roster.Roster, error) {
 	const tries = 20
 	for try := 1; ; try++ {
@@ -208,7 +231,7 @@ func (s Source) heads(ctx context.Context) (*heads, *roster.Roster, error) {
 		}
 		for _, m := range found.Members {
 			if h.Final[m.Member.ID()] = string(m.Checkpoint); m.Checkpoint == nil && !m.Empty {
-				err = fmt.Errorf("the pilot shows no final head of %s; its /readyz says why", m.Member.ID())
+				err = fmt.Errorf("the pilot shows no final head of %s; its log says why", m.Member.ID())
 			}
 		}
 		if !strings.Contains(s.Place, "://") && found.Checkpoint != nil {

@@ -1,6 +1,8 @@
 package telemetry
 
 import (
+	"time"
+
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
 )
@@ -126,6 +128,12 @@ func (m *Metrics) WatchMessages(failing func() bool) {
 func (m *Metrics) WatchClosedCities(names func() []string) {
 	opts := prometheus.GaugeOpts{Name: "cityproof_cities_closed", Help: "Only in a pilot: folders of cities that can't be opened. The node's log names them."}
 	m.registry.MustRegister(prometheus.NewGaugeFunc(opts, func() float64 { return float64(len(names())) }))
+}
+
+// WatchBackup adds another. good returns the zero time before the first backup.
+func (m *Metrics) WatchBackup(good func() time.Time) {
+	opts := prometheus.GaugeOpts{Name: "cityproof_backup_timestamp_seconds", Help: "Only in a pilot: when a backup of its logs last succeeded; 0: never."}
+	m.registry.MustRegister(prometheus.NewGaugeFunc(opts, func() float64 { return float64(max(good().Unix(), 0)) }))
 }
 
 // WatchStandby adds a gauge that only a standby has.

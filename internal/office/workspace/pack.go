@@ -9,14 +9,18 @@ import (
 	"path"
 )
 
-// Pack adds the folder's files to an archive, below a path, and returns their names there. It leaves out links.
-func (f Folder) Pack(archive *zip.Writer, below string) (names []string, _ error) {
+// Pack adds the folder's files to an archive, below a path, and returns their names there. It leaves out links,
+// which could lead to another's files, and returns their names too.
+func (f Folder) Pack(archive *zip.Writer, below string) (names, links []string, _ error) {
 	root, err := os.OpenRoot(string(f))
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	defer func() { _ = root.Close() }() // only read
 	err = fs.WalkDir(root.FS(), ".", func(name string, d fs.DirEntry, err error) error {
+		if err == nil && d.Type()&fs.ModeSymlink != 0 {
+			links = append(links, path.Join(below, name))
+		}
 		if err == nil && d.Type().IsRegular() {
 			if err = packFile(archive, root, name, path.Join(below, name)); err == nil {
 				names = append(names, path.Join(below, name))
@@ -27,7 +31,7 @@ func (f Folder) Pack(archive *zip.Writer, below string) (names []string, _ error
 		}
 		return err
 	})
-	return names, err
+	return names, links, err
 }
 
 func packFile(archive *zip.Writer, root *os.Root, name, as string) error {

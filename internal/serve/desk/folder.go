@@ -201,7 +201,7 @@ func takeDefaults(v *visit, p *filesPage) error {
 func sendFolder(v *visit) error {
 	_ = v.Send(v.Served.City+".zip", nil) // It only sets the headers.
 	archive := zip.NewWriter(v.W)
-	if _, err := v.desk.folder().Pack(archive, ""); err != nil {
+	if _, _, err := v.desk.folder().Pack(archive, ""); err != nil {
 		panic(http.ErrAbortHandler) // The browser must not take a part for the whole.
 	}
 	return archive.Close()

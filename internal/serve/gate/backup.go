@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/ledger/durable"
@@ -20,42 +21,84 @@ import (
 func markOf(names []string) string { return "cityproof desks 1 " + hashOf(strings.Join(names, "\x00")) }
 
 // Backup replaces a ZIP file with all cities' people, workspaces and homes. The gate may run meanwhile.
+// If it had to leave out links, the file has all the rest, and the error names them.
 func (f Folder) Backup(ctx context.Context, file string) (cities []string, err error) {
 	if cities, err = f.Cities(); err != nil {
 		return nil, err
 	}
-	return cities, durable.Replace(file, 0o600, func(w io.Writer) error {
+	var left []string
+	err = durable.Replace(file, 0o600, func(w io.Writer) error {
 		archive, all := zip.NewWriter(w), []string{}
 		for _, city := range cities {
 			unlock, err := f.lock(ctx, city)
 			if err != nil {
 				return err
 			}
-			names, err := workspace.Folder(f.path("cities", city)).Pack(archive, city)
+			names, links, err := workspace.Folder(f.path("cities", city)).Pack(archive, city)
 			all = append(all, names...)
+			left = append(left, links...)
 			if unlock(); err != nil {
 				return err
 			}
 		}
 		return errors.Join(archive.SetComment(markOf(all)), archive.Close())
 	})
+	if err == nil && len(left) > 0 {
+		err = fmt.Errorf("%s is written, but these links are left out with all behind them; mount their disk at that place instead: %q", file, left)
+	}
+	return cities, err
 }
 
-// Restore takes from a backup each city that the folder lacks. It changes no other, and none at all
-// if the backup is damaged or a write fails.
-func (f Folder) Restore(ctx context.Context, file string) (restored []string, err error) {
+func openBackup(file string) (*zip.ReadCloser, error) {
 	archive, err := zip.OpenReader(file)
 	if err != nil {
 		return nil, fmt.Errorf("%s is no whole backup: %w", file, err)
 	}
-	defer func() { _ = archive.Close() }() // only read
 	var names []string
 	for _, entry := range archive.File {
 		names = append(names, entry.Name)
 	}
 	if archive.Comment != markOf(names) {
-		return nil, fmt.Errorf("%s is damaged, or was not written by cityproof desks backup", file)
+		return nil, errors.Join(fmt.Errorf("%s is damaged, or was not written by cityproof desks backup", file), archive.Close())
 	}
+	return archive, nil
+}
+
+// CitiesIn reads a backup to its end, and returns its cities.
+func CitiesIn(file string) (cities []string, err error) {
+	archive, err := openBackup(file)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = archive.Close() }() // only read
+	for _, entry := range archive.File {
+		if err := readThrough(entry); err != nil {
+			return nil, fmt.Errorf("reading %.200q in %s: %w", entry.Name, file, err)
+		}
+		city, _, _ := strings.Cut(entry.Name, "/")
+		cities = append(cities, city)
+	}
+	return slices.Compact(cities), nil
+}
+
+// readThrough has package zip compare a file with its checksum.
+func readThrough(entry *zip.File) error {
+	from, err := entry.Open()
+	if err != nil {
+		return err
+	}
+	_, err = io.Copy(io.Discard, from) //nolint:gosec // The operator's own file says its size.
+	return errors.Join(err, from.Close())
+}
+
+// Restore takes from a backup each city that the folder lacks. It changes no other, and none at all
+// if the backup is damaged or a write fails.
+func (f Folder) Restore(ctx context.Context, file string) (restored []string, err error) {
+	archive, err := openBackup(file)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = archive.Close() }() // only read
 	if err = checkOwner(string(f)); err == nil {
 		err = os.MkdirAll(f.path("cities"), 0o700)
 	}

@@ -1,0 +1,118 @@
+package operate
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/node/rescue"
+	"github.com/cityproof/cityproof/internal/serve/gate"
+)
+
+// backupPlaces holds the flags of check-backups.
+type backupPlaces struct{ dir, keys, logs, desks string }
+
+func checkBackupsCommand(a *app.App) *cobra.Command {
+	var p backupPlaces
+	cmd := &cobra.Command{
+		Use:   "check-backups --dir DIR --keys FILE --logs FOLDER [--desks FILE]",
+		Short: "Say which of a pilot's backups is missing, old or incomplete",
+		Long: `Reads a pilot's backups to their ends, and compares them with the running
+pilot. It changes none of them. The exit code is 1 unless all are good.
+
+The logs may be an hour old, and the desks two days. Without served desks, no
+backup of them is needed.`,
+		Example: "  cityproof-node check-backups --dir pilot --keys keys.tar --logs backup",
+		Args:    cobra.NoArgs,
+	}
+	cmd.Flags().StringVar(&p.dir, "dir", "", "the pilot's `folder`")
+	_ = cmd.MarkFlagRequired("dir")
+	cmd.Flags().StringVar(&p.keys, "keys", "", "the tar `file` of its keys and settings")
+	cmd.Flags().StringVar(&p.logs, "logs", "", "the `folder` of cityproof-node backup")
+	cmd.Flags().StringVar(&p.desks, "desks", "", "the newest `file` of cityproof desks backup")
+	asJSON := cmd.Flags().Bool("json", false, "print JSON")
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		found, err := p.inspect(cmd.Context(), a)
+		if err != nil {
+			return err
+		}
+		if err := printFindings(a, found, *asJSON); err != nil {
+			return err
+		}
+		if slices.ContainsFunc(found, func(f rescue.Finding) bool { return f.State != rescue.Good }) {
+			return app.Refused(errors.New("not all backups are good"), `"Backups" in docs/pilot.md says how each is made`)
+		}
+		return nil
+	}
+	return cmd
+}
+
+func printFindings(a *app.App, found []rescue.Finding, asJSON bool) error {
+	if asJSON {
+		return term.PrintJSON(a.Out, found)
+	}
+	for _, f := range found {
+		a.Say("%s", term.Hang(term.Padded(f.Backup, 7)+term.Padded(f.State, 12), term.Line(f.Text), a.Width()))
+	}
+	return nil
+}
+
+func (p *backupPlaces) inspect(ctx context.Context, a *app.App) ([]rescue.Finding, error) {
+	cfg, err := config.LoadFile(pilot.ConfigFile(p.dir))
+	if err != nil {
+		return nil, app.Usage(err, "give the --dir of cityproof-node pilot, as a user who may read it")
+	}
+	first, err := folder.ReadRoot(cfg.Members[0].Root)
+	if err != nil {
+		return nil, err
+	}
+	members, served, err := rescue.Source{First: first, Place: strings.TrimSuffix(cfg.Members[0].URL, "/"), Nodes: &a.Nodes, Now: a.Now}.Members(ctx)
+	if err != nil {
+		return nil, app.Unknown(err, "the backups are compared with the running pilot")
+	}
+	var found []rescue.Finding
+	look := func(backup, place string, inspect func() rescue.Finding) {
+		if place == "" {
+			found = append(found, rescue.Finding{Backup: backup, State: rescue.Missing, Text: "name it with --" + backup})
+			return
+		}
+		found = append(found, inspect())
+	}
+	look("keys", p.keys, func() rescue.Finding { return rescue.InspectKeys(p.keys, p.dir) })
+	look("logs", p.logs, func() rescue.Finding { return rescue.InspectLogs(ctx, p.logs, first, members, a.Now()) })
+	if len(served) > 0 || p.desks != "" {
+		look("desks", p.desks, func() rescue.Finding { return inspectDesks(p.desks, served, a.Now()) })
+	}
+	return found, nil
+}
+
+func inspectDesks(file string, served []string, now time.Time) rescue.Finding {
+	info, err := os.Stat(file)
+	if err != nil {
+		return rescue.Unreadable("desks", err)
+	}
+	saved, err := gate.CitiesIn(file)
+	if err != nil {
+		return rescue.Unreadable("desks", err)
+	}
+	lacks := slices.DeleteFunc(slices.Clone(served), func(id string) bool { return slices.Contains(saved, id) })
+	if len(lacks) > 0 {
+		return rescue.Lacking("desks", "these cities with a served key", lacks)
+	}
+	state := rescue.Good
+	if now.Sub(info.ModTime()) > 48*time.Hour {
+		state = rescue.Old
+	}
+	return rescue.Finding{Backup: "desks", State: state, Text: fmt.Sprintf("it has %s, and the file's date is %s", term.Count(len(saved), "city", "cities"), info.ModTime().Format(time.DateOnly))}
+}

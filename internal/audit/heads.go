@@ -87,6 +87,9 @@ func Heads(ctx context.Context, opts AllianceOptions) (*FinalHeads, error) {
 		a.rememberRegistry(ctx)
 	}
 	opts.Cache.Save(a.follower)
+	if len(opts.From) == 0 {
+		a.opts.Open = remote.AskOnce(ctx, a.follower, opts.Open)
+	}
 	a.evidence(ctx)
 	r := a.follower.Roster()
 	a.against("", &a.report.Registry.Findings)

@@ -13,6 +13,9 @@ type KnownEvidence struct {
 	Evidence []byte `json:"evidence"`
 }
 
+// EvidencePath is where a node serves that list.
+const EvidencePath = "api/v1/evidence"
+
 // MaxEvidenceList limits a node's list of evidence, in bytes.
 const MaxEvidenceList = 16 << 20
 
@@ -21,7 +24,7 @@ const maxEvidence = 4096
 
 // Evidence fetches the proofs of misbehaviour that a node keeps.
 func Evidence(ctx context.Context, node Getter) ([]KnownEvidence, error) {
-	b, err := node.Get(ctx, "api/v1/evidence", MaxEvidenceList)
+	b, err := node.Get(ctx, EvidencePath, MaxEvidenceList)
 	if err != nil {
 		return nil, err
 	}

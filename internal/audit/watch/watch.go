@@ -78,6 +78,7 @@ func (o *Options) setDefaults() {
 // Watcher watches an alliance, or a lone log.
 type Watcher struct {
 	opts     Options
+	open     remote.Opener      // Options.Open as it was given; a Round adds its answers to the one in opts
 	follower *registry.Follower // nil for a lone log
 	saved    *Saved             // mu guards its Said, Serial and Logs
 	broken   error              // why Options.Saved can't be used
@@ -100,7 +101,7 @@ type Watcher struct {
 // New makes a watcher. No source is read yet.
 func New(opts Options) (w *Watcher, err error) {
 	opts.setDefaults()
-	w = &Watcher{opts: opts, saved: cmp.Or(opts.Saved, &Saved{}), cities: map[string]*city{}}
+	w = &Watcher{opts: opts, open: opts.Open, saved: cmp.Or(opts.Saved, &Saved{}), cities: map[string]*city{}}
 	if opts.Lone == nil {
 		if w.follower, err = registry.NewFollower(opts.Root); err != nil {
 			return nil, err
@@ -119,6 +120,7 @@ func (w *Watcher) Round(ctx context.Context) error {
 		w.lone().lookAlone(ctx)
 		return cmp.Or(ctx.Err(), w.broken)
 	}
+	w.opts.Open = w.open
 	if w.current = w.registry(ctx); !w.current && w.keeps() { // A reader who is offline hears of it once, and not for each city.
 		w.unsure = true
 		return cmp.Or(ctx.Err(), w.broken)
@@ -127,11 +129,17 @@ func (w *Watcher) Round(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if len(w.opts.Members) == 0 && len(w.opts.From) == 0 {
+		w.opts.Open = remote.AskOnce(ctx, w.follower, w.open)
+	}
 	for _, m := range members {
 		w.city(m.ID()).look(ctx)
 	}
 	return cmp.Or(ctx.Err(), w.broken)
 }
+
+// Open is like Options.Open, but does not ask a pilot again what the last Round has asked.
+func (w *Watcher) Open(base string) (client.Getter, error) { return w.opts.Open(base) }
 
 // Current reports whether the last Round could read the registry, or the lone log.
 func (w *Watcher) Current() bool { return w.current }
@@ -143,6 +151,7 @@ func (w *Watcher) Run(ctx context.Context) error {
 		w.repeat(ctx, w.lone().lookAlone)
 		return nil
 	}
+	w.opts.Open = w.open
 	var g sync.WaitGroup
 	defer g.Wait()
 	ctx, stop := context.WithCancel(ctx)

@@ -206,7 +206,7 @@ func (m *monitoring) judge(ctx context.Context) (err error) {
 		if len(m.opts.Members) == 1 {
 			only = m.opts.Members[0]
 		}
-		logs, err = local.OfAlliance(ctx, audit.AllianceOptions{Root: m.opts.Root, Open: m.opts.Open, AsOf: m.a.Now(), Memory: m.opts.Memory, Cache: m.opts.Cache}, only)
+		logs, err = local.OfAlliance(ctx, audit.AllianceOptions{Root: m.opts.Root, Open: m.watcher.Open, AsOf: m.a.Now(), Memory: m.opts.Memory, Cache: m.opts.Cache}, only)
 	}
 	if err != nil {
 		return err

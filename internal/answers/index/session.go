@@ -25,6 +25,7 @@ type Session struct {
 
 	defined string // what Define has run
 	resumed bool   // that was in an earlier use, and Define has not been called in this one
+	hasRun  bool   // a query has
 	failed  bool   // a query has, after which the driver may refuse the connection
 }
 
@@ -154,11 +155,15 @@ func (s *Session) Show(ctx context.Context, city string) error {
 	})
 }
 
+// IsNew reports whether the session has run no query. Each takes longest at first, when it is planned.
+func (s *Session) IsNew() bool { return !s.hasRun }
+
 // Select is like Index.Query. After ctx has ended it, the session can't be used any more.
 func (s *Session) Select(ctx context.Context, query string, limit int) (*Table, error) {
 	if s.err != nil {
 		return nil, s.err
 	}
+	s.hasRun = true
 	t, err := s.table(ctx, query, limit)
 	s.err, s.failed = nil, s.failed || err != nil
 	return t, queryError(ctx, err)

@@ -81,6 +81,8 @@ const (
 	// The rest doubles with each timeout in a row, at most this often.
 	mostDoublings    = 6
 	forgivenTimeouts = 2
+	// Planning the rules may take as long as so many members.
+	planningShare = 6
 )
 
 var (
@@ -318,12 +320,7 @@ func (j *Judge) judgeDue(ctx, patient context.Context, s *index.Session, h *hear
 		if i > 0 && patient.Err() != nil {
 			break
 		}
-		start := time.Now()
-		var a *Account
-		err := j.limited(ctx, func(ctx context.Context) (err error) {
-			a, err = h.Book.judge(ctx, s, c)
-			return err
-		})
+		a, took, err := j.judgeOne(ctx, s, h.Book, c)
 		switch {
 		case errors.Is(err, errTooMuch):
 			a = &Account{City: c.ID, Secretariat: c.Secretariat, Unranked: TooCostly}
@@ -331,7 +328,7 @@ func (j *Judge) judgeDue(ctx, patient context.Context, s *index.Session, h *hear
 			a, err = &Account{City: c.ID, Secretariat: c.Secretariat, Unranked: RuleFailed, Failure: err}, nil
 		}
 		if a != nil && (err == nil || a.Unranked == TooCostly) {
-			k, pause := &kept{Account: a, book: h.Book.Hash}, rest*max(0, time.Since(start)-cheap)
+			k, pause := &kept{Account: a, book: h.Book.Hash}, rest*max(0, took-cheap)
 			k.own, k.others = h.stamps(c)
 			if a.Unranked == TooCostly {
 				k = k.timedOutAfter(j.kept(h.Day)[c.ID], mayRest)
@@ -348,9 +345,30 @@ func (j *Judge) judgeDue(ctx, patient context.Context, s *index.Session, h *hear
 	return nil
 }
 
-// limited runs f within the limit for one member.
-func (j *Judge) limited(ctx context.Context, f func(context.Context) error) error {
-	limited, cancel := context.WithTimeout(ctx, j.opts.Limit)
+// judgeOne returns a member's account, and the time that counts against that member. Planning the
+// rules does not. A timeout ends the session, so on a busy machine the first member would otherwise
+// pay for the planning at each new try, however small it is.
+func (j *Judge) judgeOne(ctx context.Context, s *index.Session, b *Book, c *index.City) (a *Account, took time.Duration, err error) {
+	start := time.Now()
+	if s.IsNew() && readable(c) {
+		err = limited(ctx, min(planningShare*j.opts.Limit, time.Minute), func(ctx context.Context) error {
+			return b.eachRule(ctx, s, "", "", func(*Rule, []Mark) {})
+		})
+	}
+	if err != nil && !errors.Is(err, index.ErrBadQuery) { // A rule need not work for nobody.
+		return nil, time.Since(start), err
+	}
+	start = time.Now()
+	err = limited(ctx, j.opts.Limit, func(ctx context.Context) (err error) {
+		a, err = b.judge(ctx, s, c)
+		return err
+	})
+	return a, time.Since(start), err
+}
+
+// limited runs f, and returns errTooMuch if it takes too long.
+func limited(ctx context.Context, limit time.Duration, f func(context.Context) error) error {
+	limited, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	err := f(limited)
 	if err != nil && limited.Err() != nil {
@@ -395,7 +413,7 @@ func (j *Judge) Marks(ctx context.Context, day string, cities []string, rule str
 			if k := j.kept(h.Day)[c.ID]; !slices.Contains(cities, c.ID) || !readable(&c) || k != nil && (k.Unranked == TooCostly || k.Unranked == RuleFailed) {
 				continue
 			}
-			err := j.limited(ctx, func(ctx context.Context) error {
+			err := limited(ctx, j.opts.Limit, func(ctx context.Context) error {
 				return h.Book.eachRule(ctx, s, c.ID, rule, func(_ *Rule, marks []Mark) { out = append(out, marks...) })
 			})
 			if err != nil {

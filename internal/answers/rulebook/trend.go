@@ -236,11 +236,7 @@ func (j *Judge) pastScore(ctx context.Context, s *index.Session, h *hearing, id 
 	if i < 0 { // It was no member yet.
 		return score, nil
 	}
-	var a *Account
-	err := j.limited(ctx, func(ctx context.Context) (err error) {
-		a, err = h.Book.judge(ctx, s, &h.cities[i])
-		return err
-	})
+	a, _, err := j.judgeOne(ctx, s, h.Book, &h.cities[i])
 	switch {
 	case errors.Is(err, errTooMuch):
 		return score, err

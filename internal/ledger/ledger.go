@@ -262,8 +262,11 @@ func (l *Ledger) publishStored(ctx context.Context, size uint64) error {
 // metaSigned is the key of the newest signed note as the data know it.
 var metaSigned = append([]byte{pebbledb.PrefixMeta}, "signed"...)
 
-func (l *Ledger) storedNote() ([]byte, error) {
-	note, err := l.db.Get(metaSigned)
+func (l *Ledger) storedNote() ([]byte, error) { return StoredNote(l.db) }
+
+// StoredNote returns the last signed head in a log's data, or nil. Nothing has verified it.
+func StoredNote(db *pebbledb.DB) ([]byte, error) {
+	note, err := db.Get(metaSigned)
 	if errors.Is(err, pebble.ErrNotFound) {
 		return nil, nil
 	}

@@ -10,11 +10,13 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -198,6 +200,9 @@ func Restore(ctx context.Context, m config.Member, dir string, opts RestoreOptio
 	if err == nil && state.Last() != nil && out.Size > out.Signed && !opts.TakeUnsigned {
 		err = fmt.Errorf("%w: it has size %d, and size %d is signed", ErrUnsigned, out.Size, out.Signed)
 	}
+	if err == nil && (state.Last() == nil || out.Size < out.Signed) {
+		err = checkOwnHead(ctx, m, tmp, logger)
+	}
 	if err == nil {
 		out.MayLackErasures = state.Last() == nil || out.Size < out.Signed
 		if !opts.InStore && (out.MayLackErasures || opts.ErasuresFrom != nil) {
@@ -249,6 +254,32 @@ func compareSigned(ctx context.Context, data string, note []byte, logger *slog.L
 		return nil, fmt.Errorf("the backup has other entries than this log has signed at size %d: use another backup", signed.Size)
 	}
 	return out, nil
+}
+
+// checkOwnHead verifies a copy by the head that it holds, where the node's last one can't vouch for it.
+// Keys that have been replaced since are not in the trust file, so their head gets only a warning.
+func checkOwnHead(ctx context.Context, m config.Member, data string, logger *slog.Logger) error {
+	var note []byte
+	err := withData(data, logger, func(db *pebbledb.DB, _ *logstore.Log) (err error) {
+		note, err = ledger.StoredNote(db)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	trust, err := folder.ReadTrust(m.Trust)
+	if err == nil && note != nil {
+		_, err = checkpoint.Verify(note, trust.Log, nil)
+		_, hasOtherKeys := errors.AsType[*checkpoint.MissingSignatureError](err)
+		if err != nil && !hasOtherKeys && !errors.Is(err, checkpoint.ErrOrigin) {
+			return fmt.Errorf("the backup's head has a false signature, so use another backup: %w", err)
+		}
+	}
+	if err != nil || note == nil {
+		logger.WarnContext(ctx, "the keys in the trust file have not signed the backup's head: audit the log once the node runs", slog.Any("err", err))
+	}
+	_, err = compareSigned(ctx, data, note, logger)
+	return err
 }
 
 func removeEmpty(dir string) error {

@@ -1,18 +1,23 @@
 package admin
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
 	"log/slog"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
+	"time"
 
+	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -133,5 +138,38 @@ func TestSecondBackupLeavesTheFirstAlone(t *testing.T) {
 	}
 	if _, err := os.Stat(first.at(backupNew)); errors.Join(err, lock.Close()) != nil {
 		t.Errorf("the first backup's copy is gone: %v", err)
+	}
+}
+
+func TestRestoreChecksTheBackupsOwnHead(t *testing.T) {
+	testenv.Variant(t)
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	city, dir, quiet := alliancetest.NewCity(t, "nl-dorp"), t.TempDir(), slog.New(slog.DiscardHandler)
+	trust, err := receipt.TrustIn(alliancetest.Found(t, city, alliancetest.NewCity(t, "nl-a"), alliancetest.NewCity(t, "nl-b"), alliancetest.NewCity(t, "nl-c")).Roster.Member(city.ID))
+	must(err)
+	m := config.Member{Data: filepath.Join(dir, "data"), Trust: filepath.Join(dir, "trust.json")}
+	must(folder.WriteTrust(m.Trust, trust))
+	grow(t, m.Data, 5)
+	size, root, err := headOf(m.Data, quiet)
+	must(err)
+	other := city.Note(t, size, proof.Hash{1}, time.Now())
+	for want, note := range map[string][]byte{
+		"<nil>":           city.Note(t, size, root, time.Now()),
+		"other entries":   other,
+		"false signature": bytes.Replace(other, []byte(proof.Hash{1}.String()), []byte(root.String()), 1),
+	} {
+		db, err := pebbledb.Open(m.Data, pebbledb.Options{})
+		must(err)
+		b := db.NewBatch()
+		must(b.Set(append([]byte{pebbledb.PrefixMeta}, "signed"...), note, nil))
+		must(errors.Join(db.Commit(b), b.Close(), db.Close()))
+		if err := checkOwnHead(t.Context(), m, m.Data, quiet); !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("checkOwnHead() = %v, want %s", err, want)
+		}
 	}
 }

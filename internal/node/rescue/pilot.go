@@ -393,6 +393,8 @@ func (r *pilotRestore) sortFolders() error {
 func (r *pilotRestore) install() error {
 	for _, l := range r.logs {
 		if _, err := os.Stat(l.file); err != nil { // The copy of the settings is older than its admission.
+			r.User.Warn(profile.Warning{Code: "settings-lost", Text: "the safe copy has no settings of " + l.member.ID() +
+				", so it gets the default ones. Its records are restored, but it gets no reminders until you put its mail address into " + l.file + " again."})
 			if err := hosting.MakePilotCity(r.cfg, client.InviteRequest{City: l.member.ID(), At: r.User.Now()}); err != nil {
 				return err
 			}

@@ -105,6 +105,19 @@ func (v *View) LastAnchor(ctx context.Context, city string) ([]byte, error) {
 	return note, v.err
 }
 
+// CitiesByID is like Cities, but costs a page nothing until the next write. The caller must not modify the map.
+func (v *View) CitiesByID(ctx context.Context) (map[string]City, error) {
+	byID := remember(v, "cities by id", func() (map[string]City, int) {
+		cities, _ := v.Cities(ctx) // The view keeps its error.
+		byID := make(map[string]City, len(cities))
+		for _, c := range cities {
+			byID[c.ID] = c
+		}
+		return byID, min(400*len(cities), maxMemo/8)
+	})
+	return byID, v.err
+}
+
 // Totals are a city's standing records, and its changes that weaken.
 type Totals struct{ Records, Weakened int }
 

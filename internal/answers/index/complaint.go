@@ -54,6 +54,7 @@ type Complaint struct {
 	ReceivedOn, DueOn string
 	Entry             uint64 // index of the list
 	Late              bool   // it had no answer by DueOn
+	Lost              bool   // one of View.Losses may have taken its text before that day; it is then never Late
 
 	AnsweredOn string // empty: no answer
 	Answer     string // the key of the notice
@@ -69,18 +70,23 @@ type ComplaintCounts struct{ Received, Answered, Late int }
 const MaxComplaints = 50_000
 
 // withComplaints begins a query of the table c: the view complaint for the record ?3 and a condition, with the deadlines.
-func withComplaints(condition string) string {
+func (v *View) withComplaints(condition string) string {
 	_, view, _ := strings.Cut(viewsSQL, "CREATE VIEW complaint AS")
 	view, _, _ = strings.Cut(view, ";")
 	due := fmt.Sprintf("date(received_on, '+%d days')", ticket.AnswerDays)
-	return withDay + ", c AS (SELECT *, " + due + " AS due_on, ifnull(answered_on, ?1) > " + due + " AS late FROM (" + view +
+	lost := "false"
+	for _, l := range v.Losses { // No backup has a complaint's text, so a loss takes all that were open.
+		lost += fmt.Sprintf(" OR received_on <= '%[1]s' AND %[2]s >= '%[1]s' AND ifnull(answered_on, ?1) >= '%[1]s'", l.From.UTC().Format(time.DateOnly), due)
+	}
+	return withDay + ", c AS (SELECT *, " + due + " AS due_on, (" + lost + ") AS lost, ifnull(answered_on, ?1) > " + due +
+		" AND NOT (" + lost + ") AS late FROM (" + view +
 		fmt.Sprintf(") WHERE about = ?3 AND %s LIMIT %d) ", condition, MaxComplaints+1)
 }
 
 // CountComplaints counts the complaints about a record.
 func (v *View) CountComplaints(ctx context.Context, key string) (ComplaintCounts, error) {
-	counts := remember(v, "complaints "+key, func() (n ComplaintCounts, _ int) {
-		for scan := range v.rows(ctx, withComplaints("true")+"SELECT count(*), count(answer), ifnull(sum(late), 0) FROM c", v.Day, v.upto, key) {
+	counts := remember(v, fmt.Sprint("complaints ", key, v.Losses), func() (n ComplaintCounts, _ int) {
+		for scan := range v.rows(ctx, v.withComplaints("true")+"SELECT count(*), count(answer), ifnull(sum(late), 0) FROM c", v.Day, v.upto, key) {
 			scan(&n.Received, &n.Answered, &n.Late)
 		}
 		return n, 0
@@ -114,12 +120,12 @@ func (v *View) complaints(ctx context.Context, key, hash string, limit int) (out
 	if hash == "" {
 		condition = "hash > ?4"
 	}
-	query := withComplaints(condition) + `SELECT hash, received_on, due_on, c.id, late, ifnull(answered_on, ''), ifnull(subject, ''), ifnull(revision, 0),
+	query := v.withComplaints(condition) + `SELECT hash, received_on, due_on, c.id, late, lost, ifnull(answered_on, ''), ifnull(subject, ''), ifnull(revision, 0),
 		target IS about FROM c LEFT JOIN record_revision r ON r.id = answer LEFT JOIN reply ON reply.id = answer
 		ORDER BY c.id DESC, hash LIMIT ?5`
 	for scan := range v.rows(ctx, query, v.Day, v.upto, key, hash, limit) {
 		var c Complaint
-		scan(&c.Hash, &c.ReceivedOn, &c.DueOn, &c.Entry, &c.Late, &c.AnsweredOn, &c.Answer, &c.Revision, &c.Shared)
+		scan(&c.Hash, &c.ReceivedOn, &c.DueOn, &c.Entry, &c.Late, &c.Lost, &c.AnsweredOn, &c.Answer, &c.Revision, &c.Shared)
 		c.Entry %= perCity
 		out = append(out, c)
 	}

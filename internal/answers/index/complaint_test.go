@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -98,4 +99,24 @@ func TestI8FloodHidesNoTicket(t *testing.T) {
 		w.want("the day of the last ticket", c.ReceivedOn, day1)
 		return err
 	})
+}
+
+func TestALostComplaintIsNotLate(t *testing.T) {
+	w := newWorld(t)
+	received := w.Now
+	w.list(day1, 1)
+	w.endDay()
+	w.Now = w.Now.AddDate(0, 0, 40)
+	w.endDay()
+	// A loss excuses neither a later complaint nor one that was late already.
+	for days, late := range map[int]int{-1: 1, 1: 0, 30: 0, 31: 1} {
+		w.read("", func(ctx context.Context, v *index.View) error {
+			v.Losses = []root.Loss{{From: received.AddDate(0, 0, days)}}
+			n, err := v.CountComplaints(ctx, kanaalstad+"/dep/1")
+			if n.Received != 1 || n.Late != late {
+				t.Errorf("with a loss after %d days, the counts are %+v, want %d late", days, n, late)
+			}
+			return err
+		})
+	}
 }

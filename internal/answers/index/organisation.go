@@ -25,6 +25,8 @@ type Organisation struct {
 	Roles           []string
 	// Systems counts the standing deployments that are about it.
 	Systems int
+	// AsParty is the id under which a member's own records name it, if that is another.
+	AsParty string
 }
 
 // Organisations returns those that standing records name, and the members that have systems.
@@ -41,8 +43,14 @@ func (v *View) Organisations(ctx context.Context) ([]Organisation, error) {
 		for _, o := range v.namedParties(ctx) {
 			named[o.ID] = v.x.opts.Directory.describe(o)
 		}
+		selves := v.selves(ctx)
 		for id, m := range v.memberOrganisations(ctx) {
-			if o, listed := named[id]; listed || systems[id] > 0 {
+			o, listed := named[id]
+			if self, ok := named[selves[id]]; ok && !listed && self.Cities == 1 && systems[self.ID] == 0 {
+				o, listed, m.AsParty = self, true, self.ID
+				delete(named, self.ID)
+			}
+			if listed || systems[id] > 0 {
 				m.Cities, m.Records, m.Roles = o.Cities, o.Records, o.Roles
 				named[id] = m
 			}
@@ -57,6 +65,27 @@ func (v *View) Organisations(ctx context.Context) ([]Organisation, error) {
 		return all, size
 	})
 	return all, v.err
+}
+
+// selves returns, by member, the accountable party of its own standing records that has the member's
+// name, with or without a title such as "Gemeente". A list shows the two as one only if no other log
+// names that party, so a member gains nobody's records by taking a name.
+func (v *View) selves(ctx context.Context) map[string]string {
+	const query = `SELECT DISTINCT p.organisation FROM city c JOIN party p ON p.id` + cityIDs + ` CROSS JOIN answer a ON a.id = p.id
+		WHERE c.city = ?1 AND p.role = 'ACCOUNTABLE' AND a.known_on <= ?2 AND a.known_until > ?2 LIMIT 100`
+	members, out := v.memberOrganisations(ctx), map[string]string{}
+	for _, pair := range perLog(ctx, v, "self", func(ctx context.Context, city string) [][2]string {
+		accountable := list[string](ctx, v.conn, query, city, v.upto)
+		for _, title := range []string{"", "Gemeente ", "City of ", "Town of ", "Municipality of ", "Ville de ", "Ayuntamiento de "} {
+			if id := OrganisationID(title + members[city].Name); slices.Contains(accountable, id) {
+				return [][2]string{{city, id}}
+			}
+		}
+		return nil
+	}) {
+		out[pair[0]] = pair[1]
+	}
+	return out
 }
 
 // memberOrganisations returns the members by id. The caller must not modify the map.

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -15,6 +16,8 @@ import (
 type View struct {
 	// Day is the day, as YYYY-MM-DD.
 	Day string
+	// Losses are those of a pilot's operator, for which no town is to blame. The reader sets them.
+	Losses []root.Loss
 
 	*conn
 	x       *Index
@@ -76,8 +79,11 @@ func (v *View) IsToday() bool { return v.upto == pending }
 // IsBehind reports whether entries or whole logs are not indexed yet, as while the index is built
 // anew. Lists and counts lack their records then.
 func (v *View) IsBehind(ctx context.Context) bool {
-	behind := perLog(ctx, v, "behind", func(ctx context.Context, city string) []bool {
-		return list[bool](ctx, v.conn, "SELECT entries < tree_size FROM city WHERE city = ?", city)
+	behind := remember(v, "behind", func() ([]bool, int) {
+		all := perLog(ctx, v, "behind", func(ctx context.Context, city string) []bool {
+			return list[bool](ctx, v.conn, "SELECT entries < tree_size FROM city WHERE city = ?", city)
+		})
+		return all, len(all)
 	})
 	return int64(len(behind)) < max(1, v.x.logs.Load()) || slices.Contains(behind, true)
 }

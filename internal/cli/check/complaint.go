@@ -125,6 +125,7 @@ type issuer struct {
 	url           string
 	keys, retired []*checkpoint.Verifier
 	loss          *root.Loss
+	ofOperator    []root.Loss // see index.View.Losses
 }
 
 func issuerOf(found *local.Logs, city string) (out issuer, err error) {
@@ -146,7 +147,8 @@ func issuerOf(found *local.Logs, city string) (out issuer, err error) {
 			}
 			out.retired = append(out.retired, key)
 		}
-		out.url, out.loss = m.Entry.GetHttp(), root.Span(root.Losses(l.Roster.Roots()))
+		out.ofOperator = root.Losses(l.Roster.Roots())
+		out.url, out.loss = m.Entry.GetHttp(), root.Span(out.ofOperator)
 		out.keys, err = m.LogVerifiers()
 		return out, err
 	}

@@ -64,7 +64,12 @@ the city broke its word (SWALLOWED, POSTDATED). 3: the log can't tell yet
 				}
 				return app.Refused(err, "it was changed, or it comes from another log")
 			}
-			if err := x.Read(ctx, "", func(v *index.View) error { return t.lookUp(ctx, v, c.Ticket) }); err != nil {
+			if err := x.Read(ctx, "", func(v *index.View) error {
+				if t.lost != nil {
+					v.Losses = city.ofOperator
+				}
+				return t.lookUp(ctx, v, c.Ticket)
+			}); err != nil {
 				return err
 			}
 			verdict := t.judge(c.Ticket)

@@ -81,7 +81,7 @@ func (r *rescuing) restore(ctx context.Context, a *app.App, file, backup string,
 	say("Which records were published. Each officer's desk, or cityproof resend, offers them again.")
 	say("Other erasures. Those texts are public again until their officers have done that.")
 	say("Other changes of keys. A retired key counts again and a new one does not, so have each city check its keys.")
-	say("Which complaints and changes were waiting. Older ones are gone too.")
+	say("Which complaints and changes were waiting. Older ones are gone too. A city closes its lost complaints with one public answer for each record.")
 	if got.IsPilot {
 		say("Which cities joined or left. All invitations have ended. Invite a missing city again, and remove one that had left.")
 		say("Any root.json that is not in the folder secretariat. Its readers must confirm the pilot anew.")

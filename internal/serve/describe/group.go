@@ -1,7 +1,6 @@
 package describe
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
@@ -58,7 +57,7 @@ func sizeName(l *words.Language, size string) words.Phrase {
 
 // GroupMembers is like AllMembers for the group.
 func GroupMembers(rd *Reader) []Member {
-	return slices.DeleteFunc(AllMembers(rd), func(m Member) bool { return !rd.Group.Has(m.ID) })
+	return SomeMembers(rd, rd.Group.Has)
 }
 
 // GroupLink is like Reader.Link, and keeps the regions and sizes of the group.

@@ -19,12 +19,8 @@ import (
 )
 
 // LoadMembers reads the members from the View. Nobody can be named before that.
-func (rd *Reader) LoadMembers(ctx context.Context) error {
-	cities, err := rd.View.Cities(ctx)
-	rd.Members = make(map[string]index.City, len(cities))
-	for _, c := range cities {
-		rd.Members[c.ID] = c
-	}
+func (rd *Reader) LoadMembers(ctx context.Context) (err error) {
+	rd.Members, err = rd.View.CitiesByID(ctx)
 	return err
 }
 
@@ -89,10 +85,15 @@ func (rd *Reader) Member(id string) Member {
 
 // AllMembers returns the members in the alphabetical order of the reader's language. Numbers sort by
 // their value, and 's-Hertogenbosch stands under S.
-func AllMembers(rd *Reader) []Member {
+func AllMembers(rd *Reader) []Member { return SomeMembers(rd, func(string) bool { return true }) }
+
+// SomeMembers returns those of AllMembers for whose ids keep holds.
+func SomeMembers(rd *Reader, keep func(id string) bool) []Member {
 	var all []Member
 	for id := range rd.Members {
-		all = append(all, rd.Member(id))
+		if keep(id) {
+			all = append(all, rd.Member(id))
+		}
 	}
 	alphabet := collate.New(language.Make(rd.Tag()), collate.Numeric)
 	name := func(m Member) string { return strings.TrimLeftFunc(m.Link.Text.String(), unicode.IsPunct) }

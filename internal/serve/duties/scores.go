@@ -41,6 +41,13 @@ func (t *ScoreTable) Others() ScoreTable {
 	return others
 }
 
+// Keep leaves only the rows of some members.
+func (t *ScoreTable) Keep(members map[string]bool) {
+	for _, rows := range []*[]ScoreRow{&t.Rows, &t.New, &t.Unranked} {
+		*rows = slices.DeleteFunc(*rows, func(r ScoreRow) bool { return !members[r.ID] })
+	}
+}
+
 // ScoreRow is one member's scores.
 type ScoreRow struct {
 	describe.Member

@@ -79,7 +79,7 @@ func (v *visit) cities(ctx context.Context) (*page, error) {
 		rows[i].Percent = chart.Percent(float64(rows[i].Records), float64(most))
 	}
 	data := citiesPage{rows, len(watched.Rows) > 0 || slices.ContainsFunc(rows, func(r cityRow) bool { return r.Weakened > 0 })}
-	p := &page{Template: "cities", Title: v.Say("pages.cities.title", "n", current), Lede: v.Say("pages.cities.lede"), List: l, Data: data}
+	p := &page{Template: "cities", Title: v.Say("pages.cities.title", "n", current), Lede: v.Say("pages.cities.lede"), List: l}
 	if len(absent) > 0 {
 		p.Title = words.Join(" ", p.Title, v.Say("pages.cities.absent", "n", len(absent)))
 		p.Lede = words.Join(" ", v.Say("pages.cities.absent.names", "cities", words.Some(v.Language, absent, 8)), p.Lede)
@@ -87,7 +87,10 @@ func (v *visit) cities(ctx context.Context) (*page, error) {
 		p.Title = words.Join(" ", p.Title, v.Say("pages.cities.present"))
 	}
 	p.Title = v.inGroupTitle(p.Title)
-	return p, nil
+	shown, err := v.takeMembers(l)
+	data.Rows = slices.DeleteFunc(rows, func(r cityRow) bool { return !shown[r.ID] })
+	p.Data = data
+	return p, err
 }
 
 // hostOf names the member that runs another's node, or is nil.

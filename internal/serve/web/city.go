@@ -60,11 +60,14 @@ func cityPageOf(ctx context.Context, rv *duties.Review, id string) (*page, error
 	}
 	data := cityPage{Member: rv.Member(id), Host: hostOf(rv.Reader, id), Served: describe.Served(rv.Reader, id), Departure: describe.Departure(rv.Reader, id)}
 	data.Log, data.Contacts = describe.LogState(rv.Reader, data.Member), contacts(rv.Language, data.Member)
-	m, err := matrixOf(ctx, rv.Reader, rv.Group.Has, false)
+	m, err := matrixOf(ctx, rv.Reader, func(other string) bool { return other == id }, false)
 	if err != nil {
 		return nil, err
 	}
-	data.Watch, data.Cities = m.row(id), len(m.Rows)
+	data.Watch = m.row(id)
+	for _, c := range rv.Members {
+		data.Cities += oneIf(c.ID == id || describe.Member{City: c}.Governs())
+	}
 	identifying, err := addCitySystems(ctx, rv.Reader, &data)
 	if err != nil {
 		return nil, err

@@ -174,6 +174,8 @@ func (v *visit) namedTicket(ctx context.Context, r *index.Record) ([]index.Compl
 
 func complaintStatus(rd *describe.Reader, c index.Complaint) words.Link {
 	switch {
+	case c.AnsweredOn == "" && c.Lost:
+		return words.Link{Text: rd.Say("complaint.status.lost")}
 	case c.AnsweredOn == "" && c.Late:
 		return words.Link{Text: rd.Say("complaint.status.late", "date", rd.Date(c.DueOn))}
 	case c.AnsweredOn == "":

@@ -32,7 +32,12 @@ func (v *visit) wait(d time.Duration) time.Duration {
 
 // reportOf returns the accounts of a day. What the judge has computed is kept, so a reader who is told to come back gets further.
 func (v *visit) reportOf(ctx context.Context, day string, d time.Duration, members ...string) (*rulebook.Report, error) {
-	return v.usable(v.site.judge.Report(ctx, day, v.wait(d), members...))
+	for {
+		r, err := v.site.judge.Report(ctx, day, v.wait(d), members...) // Others get their turn between two calls.
+		if err != nil || !r.Unfinished || d < patience || !v.allowance.extend() {
+			return v.usable(r, err)
+		}
+	}
 }
 
 // usable returns a report unless some of its accounts are not computed yet.

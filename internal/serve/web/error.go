@@ -62,7 +62,7 @@ func (v *visit) failure(ctx context.Context, err error) *response {
 	case errors.Is(err, rulebook.ErrBook):
 		e = &requestError{http.StatusInternalServerError, v.Say("duties.error.book")}
 	case errors.Is(err, index.ErrUnavailable) || errors.Is(err, rulebook.ErrBusy) || ctx.Err() != nil:
-		return v.busy()
+		return v.notReady()
 	default:
 		v.site.opts.Logger.ErrorContext(ctx, "a page could not be made", slog.String("page", v.route.pattern), slog.Any("err", err))
 		e = &requestError{http.StatusInternalServerError, v.Say("pages.error.internal")}
@@ -70,15 +70,32 @@ func (v *visit) failure(ctx context.Context, err error) *response {
 	if v.format != "" || v.route == &sitemapRoute {
 		return e.plain()
 	}
-	var reset string
+	var reset words.Link
 	if len(v.query) > 0 {
-		reset = v.Link(v.path)
+		reset = words.Link{Text: v.Say("pages.error.reset"), Href: v.Link(v.path)}
 	}
 	out, err := v.render(&page{Template: "error", Title: v.Say("pages.error.title." + strconv.Itoa(e.status)), Lede: e.advice, Data: reset})
 	if err != nil {
 		return e.plain()
 	}
 	out.status = e.status
+	return out
+}
+
+// notReady answers a reader who had her turn, and whose page could not be finished in it.
+func (v *visit) notReady() *response {
+	plain := v.busy()
+	if v.format != "" || v.route == &sitemapRoute {
+		return plain
+	}
+	v.provisional = false
+	out, err := v.render(&page{Template: "error", Title: v.Say("pages.error.title.503"), Lede: v.Say("pages.error.slow"),
+		Data: words.Link{Text: v.Say("pages.error.again"), Href: v.Here()}})
+	if err != nil {
+		return plain
+	}
+	out.status = plain.status
+	out.header.Set("Retry-After", plain.header.Get("Retry-After"))
 	return out
 }
 

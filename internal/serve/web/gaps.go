@@ -79,6 +79,9 @@ func (f frame) Erased() *describe.Caveat {
 	if f.Template == "city" || strings.HasPrefix(f.path, "/records/") {
 		cities = first(f.args, 1)
 	}
+	if town := f.OwnTown(); town != "" {
+		cities = []string{town}
+	}
 	if len(cities) == 1 {
 		to = f.Link("/erased", "city", cities[0])
 	}

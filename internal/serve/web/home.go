@@ -20,6 +20,7 @@ type homePage struct {
 	Members []describe.Member
 	Records int
 	Kinds   []listing.Choice // of systems
+	Former  words.Phrase     // see formerNote
 	Uses    int              // data uses
 	Newest  []*describe.Summary
 	News    []describe.News
@@ -33,6 +34,7 @@ type homePage struct {
 
 	Matrix         *matrix
 	Finding, Users words.Phrase
+	Cities         int // in the matrix
 	Hexagons       []matrixRow
 	Quoted         []matrixRow // the first cities that have only words on the technology of Finding
 }
@@ -41,7 +43,44 @@ func (v *visit) home(ctx context.Context) (*page, error) {
 	if p := invitedPage(&v.site.opts, v.Language); p != nil {
 		return p, nil
 	}
+	if town := v.OwnTown(); v.Members[town].ID != "" {
+		return cityPageOf(ctx, v.Review, town)
+	}
 	return homePageOf(ctx, v.Review)
+}
+
+// OwnTown returns the id of a pilot's town at the first page of its own address, and otherwise "".
+func (v *visit) OwnTown() string {
+	if v.site.opts.Host == nil || v.path != "/" {
+		return ""
+	}
+	return v.site.opts.City
+}
+
+// TownSearch returns a search in the records of OwnTown.
+func (v *visit) TownSearch() searchForm {
+	f := v.Search("/records", "pages.search.records")
+	f.Hidden.Set("city", v.OwnTown())
+	return f
+}
+
+func (v *visit) prepareHome(ctx context.Context) error {
+	if err := v.wantReport(ctx); err != nil || v.OwnTown() == "" {
+		return err
+	}
+	return v.loadTrend(ctx, v.OwnTown())
+}
+
+// hexagonsOf returns the cities that the home page draws. If not all fit, these are only the ones
+// that have something to show.
+func hexagonsOf(all []matrixRow) []matrixRow {
+	rows := slices.SortedStableFunc(slices.Values(all), func(a, b matrixRow) int {
+		return cmp.Or(b.Uses-a.Uses, len(a.Silent)-len(b.Silent))
+	})
+	if len(rows) > maxHexagons {
+		rows = slices.DeleteFunc(rows, func(r matrixRow) bool { return len(r.Silent) == len(r.Cells) && r.Weakened == 0 && !r.InDoubt })
+	}
+	return first(rows, maxHexagons)
 }
 
 func homePageOf(ctx context.Context, rv *duties.Review) (*page, error) {
@@ -53,10 +92,11 @@ func homePageOf(ctx context.Context, rv *duties.Review) (*page, error) {
 		data.Records += m.Records
 	}
 	systems := index.Query{Filter: filter{"kind": {"deployment"}}, Order: index.Newest, Limit: 3}
-	counts, err := rv.View.Facets(ctx, systems, "type", "kind")
+	counts, err := rv.View.Facets(ctx, systems, "type", "kind", "city")
 	if err != nil {
 		return nil, err
 	}
+	data.Former = formerNote(rv.Reader, counts["city"])
 	data.Kinds = countLinks(rv.Reader, counts, "type", "/records", "kind", "deployment")
 	if n := index.SumOf(counts["kind"]) - index.SumOf(counts["type"]); n > 0 { // No filter selects these.
 		data.Kinds = append(data.Kinds, listing.Choice{Link: words.Link{Text: rv.Say("news.untyped")}, Count: rv.Number(n)})
@@ -89,14 +129,11 @@ func homePageOf(ctx context.Context, rv *duties.Review) (*page, error) {
 	}
 	rows := data.Matrix.cities()
 	data.Finding, data.Users = matrixFinding(rv.Language, data.Matrix, 0), words.Some(rv.Language, data.Matrix.Technologies[0].Users, 8)
-	data.Hexagons = first(slices.SortedStableFunc(slices.Values(rows), func(a, b matrixRow) int {
-		return cmp.Or(b.Uses-a.Uses, len(a.Silent)-len(b.Silent))
-	}), maxHexagons)
-
+	data.Cities, data.Hexagons = len(rows), hexagonsOf(rows)
 	if err := addHomeQuotes(ctx, rv.Reader, &data); err != nil {
 		return nil, err
 	}
-	p := &page{Template: "home", Title: rv.Say("pages.home.title", "n", len(rows)), Lede: rv.Say("pages.home.lede"), Data: data}
+	p := &page{Template: "home", Title: rv.Say("pages.home.title", "n", len(rows)-data.Matrix.former()), Lede: rv.Say("pages.home.lede"), Data: data}
 	switch len(rows) {
 	case 0:
 		p.Title, p.Lede = rv.Say("pages.home.observer.title"), rv.Say("pages.home.observer.lede", "name", rv.SiteName())
@@ -110,7 +147,7 @@ func homePageOf(ctx context.Context, rv *duties.Review) (*page, error) {
 func addHomeQuotes(ctx context.Context, rd *describe.Reader, data *homePage) error {
 	const most = 3
 	for _, row := range data.Matrix.cities() {
-		if len(data.Hexagons) > 1 && (!row.Cells[0].InWords || len(data.Quoted) == most) {
+		if data.Cities > 1 && (!row.Cells[0].InWords || len(data.Quoted) == most) {
 			continue
 		}
 		if err := row.addQuotes(ctx, rd); err != nil {

@@ -37,7 +37,7 @@ func (v *visit) LastRead() words.Phrase {
 	if v.IsTrial {
 		return nil
 	}
-	only := ""
+	only := v.Members[v.OwnTown()].ID
 	if named := slices.Concat(first(v.args, 1), v.query["city"]); len(named) == 1 {
 		only = v.Members[named[0]].ID
 	}

@@ -90,13 +90,14 @@ func (v *visit) Form(path string, fields ...string) form {
 // searchForm is a form with one field of text.
 type searchForm struct {
 	form
+	ID          string // of the field
 	Label, Text string
 	Script      string // the address of the script that suggests results, if any
 }
 
 // Search returns a search form with the message id as its label. path is as for Form.
 func (v *visit) Search(path, id string) searchForm {
-	return searchForm{v.Form(path, append(v.ofOneView(), "q")...), v.Text(id), v.Param("q"), ""}
+	return searchForm{v.Form(path, append(v.ofOneView(), "q")...), "q", v.Text(id), v.Param("q"), ""}
 }
 
 // Suggesting returns the form with a script that suggests results.

@@ -121,7 +121,7 @@ func matrixOf(ctx context.Context, rd *describe.Reader, keep func(organisation s
 	said := map[[2]string]index.Watch{}
 	answered := map[string]bool{}
 	for _, w := range all {
-		if len(w.Keys) > 0 {
+		if len(w.Keys) > 0 && keep(w.City) {
 			said[[2]string{w.City, w.Term}], answered[w.City] = w, true
 		}
 	}
@@ -137,9 +137,9 @@ func matrixOf(ctx context.Context, rd *describe.Reader, keep func(organisation s
 		}
 		t.Mentioned = listing.Choice{Link: words.Link{Text: words.Capitalised(t.Name), Href: mentionsAddress(rd, t.Term, "")}, Count: rd.Number(t.organisations())}
 	}
-	for _, city := range describe.AllMembers(rd) {
+	for _, city := range describe.SomeMembers(rd, keep) {
 		isColumn := withSecretariat && describe.IsGovernment(city.Member.GetKind())
-		if (!city.Governs() && !isColumn || rd.CopiesOnly) && !answered[city.ID] || !keep(city.ID) {
+		if (!city.Governs() && !isColumn || rd.CopiesOnly) && !answered[city.ID] {
 			continue
 		}
 		row := matrixRow{Member: city}
@@ -215,6 +215,14 @@ func (m *matrix) cities() []matrixRow {
 	return slices.DeleteFunc(slices.Clone(m.Rows), func(r matrixRow) bool { return r.Secretariat })
 }
 
+// former counts the cities that have left.
+func (m *matrix) former() (n int) {
+	for i := range m.Rows {
+		n += oneIf(m.Rows[i].Left && !m.Rows[i].Secretariat)
+	}
+	return n
+}
+
 // row returns the row of a city, or nil.
 func (m *matrix) row(id string) *matrixRow {
 	if i := slices.IndexFunc(m.Rows, func(r matrixRow) bool { return r.ID == id }); i >= 0 {
@@ -253,6 +261,9 @@ func matrixFinding(l *words.Language, m *matrix, column int) words.Phrase {
 	}
 	if len(t.Silent) > 0 {
 		title = words.Join(" ", title, l.Say("pages.watch.title.silent", "n", len(t.Silent)))
+	}
+	if former := m.former(); former > 0 {
+		title = words.Join(" ", title, l.Say("pages.left.among", "count", former))
 	}
 	if len(m.Rows) == 1 { // Its sentence tells its own mentions.
 		title, told = m.Rows[0].Cells[column].Sentence, min(1, index.CountOf(t.Mentions, m.Rows[0].ID))

@@ -93,11 +93,11 @@ func mentioner(rd *describe.Reader, o index.Organisation) words.Link {
 func (v *visit) addMentions(ctx context.Context, data *whoUsesWhatPage, all []watchRow) (err error) {
 	const mostQuotes = 3
 	var rows []watchRow
-	if rows, data.Part, err = listing.Take(v.part(), all, watchRow.key); err != nil {
+	if rows, data.Part, err = listing.Take(v.mentionsPart(data), all, watchRow.key); err != nil {
 		return err
 	}
 	if len(rows) > 0 && v.query.Has("term") {
-		data.Records = v.sameQuery("/records", "term", "", "answer", "", "page", "", "mentions", v.Param("term"))
+		data.Records = v.sameQuery("/records", "term", "", "answer", "", "q", "", "page", "", "mentions", v.Param("term"))
 	}
 	for _, row := range rows {
 		found, err := v.View.Mentions(ctx, row.technology.Term, row.organisation.ID)

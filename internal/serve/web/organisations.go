@@ -69,7 +69,7 @@ func (v *visit) organisations(ctx context.Context) (*page, error) {
 			row.About = v.Say("search.former")
 		}
 		if o.Member {
-			row.About = words.Join(" · ", v.Say("pages.cities.member"), row.About)
+			row.About = words.Join(" · ", membership(v.Reader, o.ID), row.About)
 		}
 		data.Rows = append(data.Rows, row)
 		data.HasRegions = data.HasRegions || o.Region != ""
@@ -99,6 +99,13 @@ func (v *visit) organisations(ctx context.Context) (*page, error) {
 		l.Tally = listing.RowTally("organisations", all, func(o index.Organisation, _ string) string { return o.Region }, listing.ByRegion)
 	}
 	return p, nil
+}
+
+func membership(rd *describe.Reader, id string) words.Phrase {
+	if rd.Members[id].Left {
+		return rd.Say("pages.log.left")
+	}
+	return rd.Say("pages.cities.member")
 }
 
 // findOrganisations returns all that fit the search and the filters, in the order that is asked for.
@@ -146,9 +153,9 @@ func searchOrganisations(ctx context.Context, rd *describe.Reader, listed []inde
 	}
 	fits, isListed := nameSearch(text), map[string]bool{}
 	for _, o := range listed {
-		isListed[o.ID] = true
+		isListed[o.ID], isListed[o.AsParty] = true, true
 		shown := describe.OrganisationName(rd, o).String()
-		if o.ID == meant.ID || fits(shown) || slices.ContainsFunc(names[o.ID], func(name string) bool { return name != shown && fits(name) }) {
+		if o.ID == meant.ID || fits(shown) || slices.ContainsFunc(slices.Concat(names[o.ID], names[o.AsParty]), func(name string) bool { return name != shown && fits(name) }) {
 			found = append(found, o)
 		}
 	}

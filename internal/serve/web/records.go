@@ -172,6 +172,9 @@ func (v *visit) addListNotes(ctx context.Context, found *results) error {
 		found.Notes = append(found.Notes, c)
 		found.list.Tally.Note = words.Join(" ", found.list.Tally.Note, c.Text)
 	}
+	if text := formerNote(v.Reader, found.counts["city"]); text != nil {
+		note(describe.Caveat{Text: text})
+	}
 	if v.query.Has("mentions") {
 		note(describe.Caveat{Text: v.Say("mentions.note")})
 	}

@@ -59,6 +59,12 @@ func (v *visit) scores(ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	t, l := duties.ScoreTableOf(v.Review, principle, v.Param("city"))
+	title := duties.ScoresTitle(v.Review, t, principle)
+	shown, err := v.takeMembers(l)
+	if err != nil {
+		return nil, err
+	}
+	t.Keep(shown)
 	if !v.Scored() {
 		return &page{Template: "unscored", Title: v.Say("look.unscored.title"), Lede: v.Unscored(), List: l}, nil
 	}
@@ -68,7 +74,7 @@ func (v *visit) scores(ctx context.Context) (*page, error) {
 			return nil, err
 		}
 	}
-	return &page{Template: "scores", Title: v.inGroupTitle(duties.ScoresTitle(v.Review, t, principle)),
+	return &page{Template: "scores", Title: v.inGroupTitle(title),
 		Lede: v.Say("duties.scores.lede"), List: l, Data: data}, nil
 }
 

@@ -24,7 +24,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/policy"
 )
 
-// timeout bounds the waiting and the queries of one request, unless the site is patient.
+// timeout bounds the waiting of one request, and then its queries, unless the site is patient. See also allowance.
 const timeout = 10 * time.Second
 
 // gateShare is the longest that a page holds a place at the node's gate, where mirrors wait too.
@@ -93,6 +93,7 @@ type bounds struct {
 	bookmarks paging.Memory
 	turns     *priority.Gate // bounds the pages that are being made
 	exporting chan struct{}  // has an element while a list is written as a file
+	slow      chan struct{}  // has an element while a page outlasts the usual limits
 }
 
 // New returns the site of an index.
@@ -107,7 +108,7 @@ func New(x *index.Index, opts Options) *Site {
 		judging.Limit = JudgingLimit
 	}
 	judge := cmp.Or(opts.Judge, rulebook.New(x, judging))
-	shared := &bounds{turns: priority.New(), exporting: make(chan struct{}, 1)}
+	shared := &bounds{turns: priority.New(), exporting: make(chan struct{}, 1), slow: make(chan struct{}, 1)}
 	if opts.Host != nil {
 		shared = opts.Host.bounds
 	}
@@ -145,12 +146,6 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, long, http.StatusFound) //nolint:gosec,nolintlint // It is a path of this site. gosec reports this only on some runs.
 		return
 	}
-	ctx := r.Context()
-	if !s.opts.Patient {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, timeout)
-		defer cancel()
-	}
 	if v.negotiated {
 		w.Header().Add("Vary", "Accept-Language")
 	}
@@ -162,7 +157,7 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("X-Robots-Tag", "noindex")
 	}
 	manners.Report(w, v.unknown)
-	s.answer(ctx, v, r.RemoteAddr, err).send(w, r)
+	s.answer(r.Context(), v, r.RemoteAddr, err).send(w, r)
 }
 
 // Takes implements manners.Methods.
@@ -185,7 +180,13 @@ func (s *Site) answer(ctx context.Context, v *visit, from string, invalid error)
 	if err != nil {
 		return v.busy()
 	}
-	defer release()
+	v.allowance = &allowance{place: s.slow, endTurn: release}
+	defer v.allowance.end()
+	if !s.opts.Patient {
+		var cancel context.CancelFunc
+		ctx, cancel = v.allowance.limit(ctx)
+		defer cancel()
+	}
 	if invalid != nil {
 		return v.failure(ctx, invalid)
 	}
@@ -210,6 +211,11 @@ func (s *Site) answer(ctx context.Context, v *visit, from string, invalid error)
 // admit waits for a turn among the site's readers, and then among all of the node's. So slow pages delay only other
 // pages. Long files (see isLongFile) are made one at a time.
 func (s *Site) admit(ctx context.Context, from string, file bool) (release func(), err error) {
+	if !s.opts.Patient {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, timeout)
+		defer cancel()
+	}
 	endFile := func() {}
 	if file {
 		select {

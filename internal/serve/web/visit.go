@@ -42,6 +42,7 @@ type visit struct {
 
 	site       *Site
 	route      *route
+	allowance  *allowance // nil outside Site.answer
 	negotiated bool       // the language comes from Accept-Language
 	path       string     // escaped; without base, language and format
 	args       []string   // the segments that the route's stars match
@@ -227,6 +228,9 @@ func (v *visit) respond(ctx context.Context) (*response, error) {
 	var p *page
 	err := v.site.index.Read(ctx, v.AsOf, func(view *index.View) (err error) {
 		v.View, v.behind = view, view.IsBehind(ctx)
+		if v.Pilot() {
+			view.Losses = v.Losses()
+		}
 		if err := v.loadNames(ctx); err != nil {
 			return err
 		}

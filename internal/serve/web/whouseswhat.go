@@ -33,6 +33,7 @@ type whoUsesWhatPage struct {
 	Facets                     []facet
 	Mentions                   []mentionRow
 	Part                       *listing.List // which of the mentions are shown
+	MatrixPart                 *listing.List // which of the cities are shown; nil if all fit on one page
 	Records                    string        // the address of the records that mention the chosen technology
 	WordLists                  []wordLists
 	Silences                   []silence
@@ -98,7 +99,9 @@ func (v *visit) watchRows(m *matrix) (answers, mentions []watchRow) {
 			return cmp.Or(spelling.Compare(a.organisation.Name, b.organisation.Name), cmp.Compare(a.organisation.ID, b.organisation.ID))
 		})
 	}
-	return answers, mentions
+	isSearched := v.searchedNames()
+	isOther := func(r watchRow) bool { return !isSearched(r.organisation.ID) }
+	return slices.DeleteFunc(answers, isOther), slices.DeleteFunc(mentions, isOther)
 }
 
 func (v *visit) whoUsesWhat(ctx context.Context) (*page, error) {
@@ -132,6 +135,9 @@ func (v *visit) whoUsesWhat(ctx context.Context) (*page, error) {
 	data := &whoUsesWhatPage{matrix: m, ShowsMatrix: len(answers) > 0}
 	// A list that leaves mentions out must not say that none were found.
 	data.ShowsMentions = (m.Mentioned() || len(answers) == 0) && v.allows("answer", asInDatabase(mentionsAnswer))
+	if v.query.Has("q") && len(mentions) == 0 {
+		data.ShowsMentions = false
+	}
 	if len(m.Rows) == 0 || slices.Equal(v.query["answer"], []string{asInDatabase(mentionsAnswer)}) {
 		subject := m.Technologies[max(chosen, 0)]
 		if len(mentions) > 0 { // "No mention of faces" must not stand over the mentions of drones.
@@ -144,13 +150,37 @@ func (v *visit) whoUsesWhat(ctx context.Context) (*page, error) {
 	}
 	p.Data = data
 	v.addWatchChoices(data, all)
-	if data.ShowsMatrix {
-		data.Silences = silences(v.Language, m)
-		m.Rows = slices.DeleteFunc(slices.Clone(m.Rows), func(r matrixRow) bool {
-			return !slices.ContainsFunc(answers, func(a watchRow) bool { return a.city.ID == r.ID })
-		})
+	if err := v.takeMatrixPart(data, answers); err != nil {
+		return nil, err
 	}
 	return p, v.addMentions(ctx, data, mentions)
+}
+
+// takeMatrixPart leaves the cities that have one of the answers, and of many only a part.
+func (v *visit) takeMatrixPart(data *whoUsesWhatPage, answers []watchRow) (err error) {
+	hasAnswer := map[string]bool{}
+	for _, a := range answers {
+		hasAnswer[a.city.ID] = true
+	}
+	data.Rows = slices.DeleteFunc(slices.Clone(data.Rows), func(r matrixRow) bool { return !hasAnswer[r.ID] })
+	if len(data.Rows) > listing.PageRows {
+		data.Rows, data.MatrixPart, err = listing.Take(v.part(), data.Rows, func(r matrixRow) paging.Key { return paging.KeyOf(r.ID) })
+	}
+	data.Silences = silences(v.Language, data.matrix)
+	return err
+}
+
+// mentionsPart returns the part of the mentions that is shown. Below a matrix in parts it is the
+// first, and leads on to a page that has only mentions.
+func (v *visit) mentionsPart(data *whoUsesWhatPage) listing.Part {
+	part := v.part()
+	if data.MatrixPart != nil {
+		part.Number, part.Bookmark = "", ""
+		part.Link = func(params ...string) string {
+			return v.Here(append(params, "answer", asInDatabase(mentionsAnswer))...)
+		}
+	}
+	return part
 }
 
 func silences(l *words.Language, m *matrix) (out []silence) {

@@ -18,7 +18,7 @@ import (
 func (p *pilotServer) inviteTowns(rows string) (towns []invitees.Town) {
 	p.t.Helper()
 	noError(p.t, os.WriteFile(filepath.Join(p.home, "towns.csv"), []byte("name,mail\n"+rows), 0o600))
-	out := p.invite(0, "--table", "towns.csv", "--country", "nl", "--yes", "--json")
+	out := p.must(0, cityproofNode, "invite", "--dir", p.dir, "--table", "towns.csv", "--country", "nl", "--yes", "--json")
 	noError(p.t, json.Unmarshal([]byte(out[strings.Index(out, "["):]), &towns))
 	return towns
 }
@@ -44,7 +44,7 @@ func TestATableOfTownsJoinsWithoutTroublingTheOthers(t *testing.T) {
 	}
 	laptop(t).useLink(0, towns[1].Link.Invitation)
 	p.await("/nl-duin/log/final", "")
-	contains(t, strings.Join(strings.Fields(p.invite(0, "--list")), " "), "nl-dorp published", "nl-duin joined", "nl-veen invited", "room for 995")
+	contains(t, strings.Join(strings.Fields(p.must(0, cityproofNode, "invite", "--dir", p.dir, "--list")), " "), "nl-dorp published", "nl-duin joined", "nl-veen invited", "room for 995")
 	if after, _ := p.get("/nl-dorp/log/checkpoint"); after != before || strings.Count(p.output(), "node is up") > 1 {
 		t.Errorf("the invitations have reopened the pilot, or changed another town's head")
 	}

@@ -66,9 +66,9 @@ func (ms *members) open(ctx context.Context, cfg config.Member, logs map[string]
 const (
 	// smallMemTable is for a hosted city. Pebble reserves as much on the disk for each write-ahead file,
 	// and even a quiet log fills its memtables in the end.
-	smallMemTable = 256 << 10
+	smallMemTable = 64 << 10
 	// smallStoresCache is shared by all of them. Their memtables count against it.
-	smallStoresCache = 256 << 20
+	smallStoresCache = 96 << 20
 )
 
 func (ms *members) storeOf(cfg config.Member) pebbledb.Options {

@@ -116,6 +116,7 @@ func (c *Checker) check(ctx context.Context, size uint64, root Hash) error {
 
 // advance verifies the entries up to size. The tree is whole after each entry, also when ctx ends it early.
 func (c *Checker) advance(ctx context.Context, size uint64) error {
+	defer c.entries.release()
 	for c.at.next < size {
 		if c.at.next%tileWidth == 0 {
 			if err := ctx.Err(); err != nil {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"sync"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
@@ -84,7 +85,8 @@ func (e *entries) bytes(start int64, n int) ([]byte, error) {
 		return e.buf[i : i+int64(n)], nil
 	}
 	if e.buf == nil {
-		e.buf = make([]byte, readAhead)
+		buf, _ := buffers.Get().(*[readAhead]byte)
+		e.buf = buf[:]
 	}
 	got, err := e.file.ReadAt(e.buf[:readAhead], start)
 	e.from, e.buf = start, e.buf[:got]
@@ -103,4 +105,15 @@ func (e *entries) close() {
 		_ = e.file.Close() // only read
 	}
 	e.file, e.from, e.buf = nil, 0, e.buf[:0]
+}
+
+// buffers are shared, because a process may hold hundreds of quiet logs.
+var buffers = sync.Pool{New: func() any { return new([readAhead]byte) }}
+
+// release gives the buffer up until the next read.
+func (e *entries) release() {
+	if e.buf != nil {
+		buffers.Put((*[readAhead]byte)(e.buf[:readAhead]))
+		e.buf = nil
+	}
 }

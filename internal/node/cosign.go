@@ -33,7 +33,7 @@ func (a *allied) cosign(ctx context.Context, round func(context.Context) error, 
 		case <-a.changed:
 		case <-wait.C:
 		}
-		err := round(ctx)
+		err := a.inTurn(ctx, round)
 		if ctx.Err() != nil {
 			return
 		}
@@ -47,6 +47,16 @@ func (a *allied) cosign(ctx context.Context, round func(context.Context) error, 
 		}
 		wait.Reset(max(next, 0))
 	}
+}
+
+func (a *allied) inTurn(ctx context.Context, round func(context.Context) error) error {
+	if a.rounds != nil {
+		if err := a.rounds.Acquire(ctx, 1); err != nil {
+			return err
+		}
+		defer a.rounds.Release(1)
+	}
+	return round(ctx)
 }
 
 // errNothingToShow says that the log has no head to be cosigned: it is empty, or being brought

@@ -85,6 +85,9 @@ func (v *inviter) describe(id string, s *site) client.Invitee {
 	case s == nil:
 	case m == nil:
 		out.State, out.Expires = s.invitationState()
+		if v.outbox.FailsFor(id) {
+			out.State = client.InviteeUndelivered
+		}
 	default:
 		out.State = s.memberState()
 	}
@@ -119,9 +122,13 @@ func (s *site) invitationState() (state string, expires time.Time) {
 	return client.InviteeInvited, newest.Expires
 }
 
-// mail queues a link for the officers of its city. It leaves the fingerprint out, which must reach
+// mail queues a link for the officers of its city, if that is asked for. It leaves the fingerprint out, which must reach
 // them by another way.
 func (v *inviter) mail(req client.InviteRequest, link string) {
+	if !req.Send {
+		v.outbox.Send(req.City, notify.Message{})
+		return
+	}
 	l := words.In(req.Language)
 	subject := l.Text("invite.mail", "pilot", v.alliance.Root().Terms.Name, "city", req.City)
 	v.outbox.Send(req.City, notify.Message{Subject: subject, Text: subject + "\n\n" + l.Text("invite.mail.text") + " " + l.Text("invite.once"), URL: link})

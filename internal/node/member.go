@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"slices"
 
+	"golang.org/x/sync/semaphore"
+
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/bodystore"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
@@ -27,6 +29,8 @@ import (
 
 // member runs one log, whatever its role.
 type member struct {
+	rounds *semaphore.Weighted // nil unless it is a pilot's town
+
 	cfg    config.Member
 	whole  *config.Config // of the node
 	logger *slog.Logger

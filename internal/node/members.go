@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cockroachdb/pebble/v2"
+	"golang.org/x/sync/semaphore"
 
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/node/config"
@@ -27,15 +28,16 @@ type members struct {
 	alliances []*federation.Alliance // each of them once
 	roots     []string               // the path of each alliance's root.json
 	outbox    *outbox.Outbox
-	self      *ownPort      // nil unless the node runs a pilot
-	cache     *pebble.Cache // of the small stores; nil before the first
+	rounds    *semaphore.Weighted // see roundsAtOnce
+	self      *ownPort            // nil unless the node runs a pilot
+	cache     *pebble.Cache       // of the small stores; nil before the first
 }
 
 // openMembers opens all members of a node's own file, or none.
 // logs holds the logs that are in a store, by
 // origin.
 func openMembers(ctx context.Context, cfg *config.Config, logs map[string]*shared, self *ownPort, logger *slog.Logger) (*members, error) {
-	ms := &members{cfg: cfg, logger: logger, self: self, outbox: outbox.New(cfg, logger)}
+	ms := &members{cfg: cfg, logger: logger, self: self, rounds: semaphore.NewWeighted(roundsAtOnce), outbox: outbox.New(cfg, logger)}
 	for _, mc := range cfg.Members {
 		if _, err := ms.open(ctx, mc, logs); err != nil {
 			return nil, errors.Join(err, ms.close())
@@ -52,6 +54,9 @@ func openMembers(ctx context.Context, cfg *config.Config, logs map[string]*share
 // open opens one member, or leaves nothing of it. Make one call at a time.
 func (ms *members) open(ctx context.Context, cfg config.Member, logs map[string]*shared) (*member, error) {
 	m := &member{cfg: cfg, whole: ms.cfg, logger: ms.logger, outbox: ms.outbox, store: ms.storeOf(cfg), changed: wake.New(), news: wake.New()}
+	if cfg.Folder != "" {
+		m.rounds = ms.rounds
+	}
 	if err := m.open(ctx, logs, ms.chooseRole); err != nil {
 		return nil, errors.Join(fmt.Errorf("opening %s: %w", cfg.City, err), m.close())
 	}
@@ -67,6 +72,9 @@ const (
 	// smallMemTable is for a hosted city. Pebble reserves as much on the disk for each write-ahead file,
 	// and even a quiet log fills its memtables in the end.
 	smallMemTable = 64 << 10
+	// roundsAtOnce is how many of a pilot's towns have their heads cosigned at a time. After a start
+	// all want that at once, and each holds its requests in memory.
+	roundsAtOnce = 16
 	// smallStoresCache is shared by all of them. Their memtables count against it.
 	smallStoresCache = 96 << 20
 )

@@ -80,14 +80,24 @@ type Invitee struct {
 	Expires time.Time `json:"expires,omitzero"` // of its link, until then
 }
 
+// ByState returns the cities in each state.
+func (all *Invitees) ByState() map[string][]Invitee {
+	out := map[string][]Invitee{}
+	for _, c := range all.Cities {
+		out[c.State] = append(out[c.State], c)
+	}
+	return out
+}
+
 // The states of an Invitee.
 const (
-	InviteeInvited   = "invited"
-	InviteeExpired   = "expired"
-	InviteeJoined    = "joined"
-	InviteePublished = "published" // more than its record about itself
-	InviteeLeft      = "left"
-	InviteeUnserved  = "unserved" // its folder is missing or can't be read
+	InviteeInvited     = "invited"
+	InviteeUndelivered = "undelivered" // invited, but the mail has not got through
+	InviteeExpired     = "expired"
+	InviteeJoined      = "joined"
+	InviteePublished   = "published" // more than its record about itself
+	InviteeLeft        = "left"
+	InviteeUnserved    = "unserved" // its folder is missing or can't be read
 )
 
 // ListInvitees asks a pilot for all its cities. The request names none.

@@ -42,7 +42,7 @@ func modes() []app.Mode {
 		{On: "pilot", When: app.With("plain"), Idle: "passphrase-file", Why: "--plain makes keys without a passphrase"},
 		{On: "restore", When: app.Without("after-loss"), Idle: "url passphrase-file json", Why: "it goes with --after-loss"},
 		{On: "restore", When: app.With("after-loss"), Idle: "city take-unsigned", Why: "--after-loss restores all that the backup has"},
-		{On: "invite", When: app.Without("remind"), Idle: "lang", Why: "it goes with --remind"},
+		{On: "invite", When: app.Without("remind table"), Idle: "lang", Why: "it goes with --remind or --table"},
 		{On: "host", When: app.Without("remind"), Idle: "lang", Why: "it goes with --remind"},
 		{On: "witnesses", When: app.Without("request"), Idle: "contact list", Why: "it goes with --request"},
 	}

@@ -11,11 +11,22 @@ import (
 	"strings"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/office/invitees"
 )
+
+// inviteAgain gives a town a new link and a new address.
+const inviteAgain = "cityproof-node invite ID --new-invitation --remind ADDRESS --send"
+
+// waysOut follow the counts of the states that need the secretariat.
+var waysOut = map[string]string{
+	client.InviteeUndelivered: ". The pilot's log says why. For another address, run " + inviteAgain,
+	client.InviteeExpired:     ". For a new link, run " + inviteAgain,
+	client.InviteeUnserved:    ". Such a town's folder is missing or can't be opened; the pilot's log says why.",
+}
 
 // listInvitees says how far each of a pilot's towns has got.
 func (f *inviteFlags) listInvitees(ctx context.Context, a *app.App, s *secretary) error {
@@ -26,19 +37,18 @@ func (f *inviteFlags) listInvitees(ctx context.Context, a *app.App, s *secretary
 	if f.asJSON {
 		return term.PrintJSON(a.Out, known)
 	}
-	rows, counts := [][]string{{"id", "state", "name", "link holds until"}}, map[string]int{}
+	rows, states := [][]string{{"id", "state", "name", "link holds until"}}, known.ByState()
 	for _, c := range known.Cities {
 		until := ""
 		if !c.Expires.IsZero() {
 			until = c.Expires.Format(time.DateOnly)
 		}
 		rows = append(rows, []string{term.Line(c.City), term.Line(c.State), term.Line(c.Name), until})
-		counts[c.State]++
 	}
 	term.Columns(a.Out, rows)
 	a.Say("")
-	for _, state := range slices.Sorted(maps.Keys(counts)) {
-		a.Say("%s: %d", term.Line(state), counts[state])
+	for _, state := range slices.Sorted(maps.Keys(states)) {
+		a.Say("%s: %d%s", term.Line(state), len(states[state]), waysOut[state])
 	}
 	a.Say("The pilot has room for %d more.", known.Room)
 	return nil
@@ -115,13 +125,16 @@ func (f *inviteFlags) makeLinks(ctx context.Context, a *app.App, s *secretary, t
 
 func (f *inviteFlags) sayInvited(a *app.App, towns []invitees.Town, fresh int) {
 	a.Say("Invited now: %d. Known to the pilot already, and left as they are: %d.", fresh, len(towns)-fresh)
+	if slices.ContainsFunc(towns, func(t invitees.Town) bool { return t.State == client.InviteeUndelivered }) {
+		a.Say("Some earlier mails have not got through. A table changes no known town's address; this does: %s", inviteAgain)
+	}
 	at := slices.IndexFunc(towns, func(t invitees.Town) bool { return t.Link != nil })
 	if at < 0 {
 		return
 	}
 	a.Say("The links are in %s. Whoever uses one first publishes for that town, so keep it private.", f.out)
 	if f.req.Send {
-		a.Say("The pilot now mails them. Its log says if a mail does not get through.")
+		a.Say("The pilot now mails them. If a mail does not get through, invite --list says so.")
 	} else {
 		a.Say("Nothing was mailed: send each officer their own link.")
 	}

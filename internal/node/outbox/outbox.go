@@ -16,7 +16,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/notify"
@@ -72,6 +71,8 @@ const (
 	firstRetry, lastRetry = 5 * time.Second, 10 * time.Minute
 	// maxTries is a month of that. A mailbox that is closed for good must not fill the disk.
 	maxTries = 30 * 24 * 6
+	// letterMark follows the city in the id of a message of Send.
+	letterMark = ".invitation."
 )
 
 // state is the JSON of the file.
@@ -85,7 +86,7 @@ type Outbox struct {
 	cfg     *config.Config
 	logger  *slog.Logger
 	news    wake.Signal
-	failing atomic.Bool
+	failing sync.Map // has the cities, or "" for the operator, to whom a message did not get through
 
 	// Only Run uses these.
 	state    state
@@ -123,7 +124,8 @@ func (o *Outbox) Serve(m config.Member) {
 	o.news.Tell()
 }
 
-// Send mails a city's officers once the city is served. It replaces a message that still waits for that.
+// Send mails an invitation to a city's officers once the city is served. It withdraws any earlier one
+// that has not gone out, whose link has ended. With the zero Message it does only that.
 func (o *Outbox) Send(city string, m notify.Message) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -132,7 +134,18 @@ func (o *Outbox) Send(city string, m notify.Message) {
 }
 
 // Failing reports whether a message has not got through, and still waits.
-func (o *Outbox) Failing() bool { return o.failing.Load() }
+func (o *Outbox) Failing() bool {
+	for range o.failing.Range {
+		return true
+	}
+	return false
+}
+
+// FailsFor is like Failing for the mails to one city.
+func (o *Outbox) FailsFor(city string) bool {
+	_, fails := o.failing.Load(city)
+	return fails
+}
 
 // Remind says what waits for a city now. Call it again and again.
 func (o *Outbox) Remind(city string, d Digest) {
@@ -180,6 +193,12 @@ func (o *Outbox) open() {
 func (o *Outbox) take(interrupt func()) bool {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+	o.state.Waiting = slices.DeleteFunc(o.state.Waiting, func(w *notify.Waiting[notify.Message]) bool {
+		city, _, isLetter := strings.Cut(w.Event.ID, letterMark)
+		_, isReplaced := o.letters[city]
+		return isLetter && isReplaced
+	})
+	maps.DeleteFunc(o.letters, func(_ string, m notify.Message) bool { return m == notify.Message{} })
 	before, now, told := len(o.state.Waiting), o.cfg.Now().UTC(), o.state.Told
 	for _, m := range o.served {
 		o.channels[m.City], _ = mailboxesOf(o.cfg, m) // open has reported the mail server's settings.
@@ -190,6 +209,7 @@ func (o *Outbox) take(interrupt func()) bool {
 	}
 	for city, m := range o.letters {
 		if len(o.channels[city]) > 0 {
+			m.ID = city + letterMark
 			o.queue(city, m)
 			delete(o.letters, city)
 		}
@@ -213,7 +233,7 @@ func (o *Outbox) take(interrupt func()) bool {
 }
 
 func (o *Outbox) queue(city string, m notify.Message) {
-	m.ID = rand.Text()
+	m.ID += rand.Text()
 	w := &notify.Waiting[notify.Message]{Event: m, Tries: map[string]int{}}
 	for _, c := range o.channels[city] {
 		w.Tries[c.Name] = 0
@@ -223,8 +243,6 @@ func (o *Outbox) queue(city string, m notify.Message) {
 
 // send tries all channels. A new alarm ends round, and so the sending of reminders.
 func (o *Outbox) send(ctx, round context.Context) {
-	failing := false
-	defer func() { o.failing.Store(failing) }()
 	for _, city := range slices.Sorted(maps.Keys(o.channels)) { // The operator's come first.
 		if city != "" {
 			ctx = round
@@ -235,10 +253,12 @@ func (o *Outbox) send(ctx, round context.Context) {
 			}
 			if err := notify.Deliver(ctx, slices.Clone(o.state.Waiting), c, func(notify.Message) error { return nil }); err != nil && ctx.Err() == nil {
 				o.logger.Error("a message did not get through, and will be tried again", slog.String("way", c.Name), slog.Any("err", err))
-				failing = true
-				o.failing.Store(true)
+				o.failing.Store(city, true)
 			}
 			o.save()
+		}
+		if !slices.ContainsFunc(o.channels[city], o.waitsFor) {
+			o.failing.Delete(city)
 		}
 	}
 }

@@ -84,3 +84,24 @@ func TestEachCauseIsToldOnceAndAtMostOneMailAnHour(t *testing.T) {
 		o.save()
 	}
 }
+
+func TestAReplacedInvitationIsNotMailed(t *testing.T) {
+	server := inbox.Start(t)
+	cfg, _ := town(t, server)
+	cfg.Members[0].Remind.To = []string{"officer"}
+	o := New(cfg, slog.New(slog.DiscardHandler))
+	o.open()
+	for _, step := range []struct {
+		text          string
+		isDown, fails bool
+	}{{"first link", true, true}, {"", true, false}, {"second link", true, true}, {"third link", false, false}} {
+		server.Down.Store(step.isDown)
+		o.Send("nl-dorp", notify.Message{Text: step.text})
+		o.take(func() {})
+		o.send(t.Context(), t.Context())
+		if o.FailsFor("nl-dorp") != step.fails || o.Failing() != step.fails {
+			t.Errorf("after %+v, Failing() = %t", step, o.Failing())
+		}
+	}
+	server.Next(t, "third link")
+}

@@ -133,6 +133,9 @@ func (at columns) town(row table.Row, d Defaults) Town {
 	return t
 }
 
+// publicAddress is stricter than notify.CheckAddresses, which also takes the mailboxes of the server itself.
+var publicAddress = lazy.Regexp(`^[^@]+@[^@.]+(\.[^@.]+)+$`)
+
 // check takes the line of an earlier town with the same id, or 0.
 func (t Town) check(earlier int) error {
 	switch {
@@ -148,7 +151,7 @@ func (t Town) check(earlier int) error {
 		return errors.New("it has no mail address")
 	}
 	for _, address := range t.Mail {
-		if !strings.Contains(address, "@") {
+		if !publicAddress.MatchString(address) {
 			return fmt.Errorf("%.100q is no mail address", address)
 		}
 	}

@@ -15,6 +15,7 @@ func TestRead(t *testing.T) {
 		"a last row of one cell": {"name,mail\nDorp,a@b.example\nDuin,c@d.example\nVeen,\n", `row 4, "Veen"`},
 		"a letter that ids lack": {"name,mail\nTromsø,a@b.example\nDuin,c@d.example\n", `row 2, "Tromsø": "nl-" is no id`},
 		"a person and a town":    {"Naam,Gemeente,mail\nThe officer,Dorp,a@b.example\n", "not clear which column"},
+		"mistyped addresses":     {"name,mail\nDorp,a@@b.example\nDuin,c@d..example\nVeen,e@veen\n", "address\nrow 3, \"Duin\": \"c@d..example\" is no mail address\nrow 4"},
 		"no heads":               {"Dorp,a@b.example\nDuin,c@d.example\n", "head"},
 	} {
 		towns, err := Read([]byte(c.table), Defaults{Country: "NL"})

@@ -63,3 +63,21 @@ func TestACityJoinsAPilotFromDeskToDesk(t *testing.T) {
 	b.tick(say("invite.compared")).press("Continue").shows("My desk").lacks(say("start.unaccepted"))
 	await("nl-dorp/log/final")
 }
+
+func TestTheDeskInvitesATableOfTownsOnce(t *testing.T) {
+	t.Parallel()
+	testenv.Long(t)
+	dir := t.TempDir()
+	startPilot(t, dir)("log/final")
+	home := openDesk(t, t.TempDir(), pilot.Workspace(dir), "--root", pilot.RootFile(dir), "--key", pilot.KeyFile(dir, "officer-1"))
+	s := newTab(t).visit(home)
+	bring := func(rows string) *tab {
+		s.visit(home+"admit?towns=all").fill(say("invite.towns.country"), "nl")
+		return s.attach(say("invite.towns.file"), "towns.csv", "name,mail\n"+rows).press(say("invite.towns.read"))
+	}
+	const rows = "Dorp,a@dorp.example\nDuin,a@duin.example\n"
+	bring(rows+"Veen,nobody\n").shows(say("invite.towns.bad"), "row 4")
+	bring(rows).shows("nl-duin").press(say("invite.towns.button")).shows(say("invite.towns.save"))
+	bring(rows).press(say("invite.towns.button")).lacks(say("invite.towns.save"))
+	s.visit(home + "admit?towns=all").press(say("invite.towns.list")).shows(say("invite.state.invited") + " (2)")
+}

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/base64"
 	"fmt"
+	"html/template"
 	"net/http"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -24,6 +25,11 @@ type townsPage struct {
 	Done        bool
 	Links       string
 	Fingerprint []string
+}
+
+// LinksFile returns an address that holds the links, so that the desk need not keep them.
+func (p *townsPage) LinksFile() template.URL {
+	return template.URL("data:text/csv;base64," + base64.StdEncoding.EncodeToString([]byte(p.Links))) //nolint:gosec // It has only base64.
 }
 
 // towns invites a table of towns after a preview, or shows how far all towns have got.

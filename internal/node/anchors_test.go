@@ -25,7 +25,7 @@ func TestLogRestsOnlyWhileNothingWaits(t *testing.T) {
 		n.Now = n.Now.Add(d)
 		size, root := c.log.Head()
 		note := n.Final(n.Cities[busan], size, root)
-		c.remember(t.Context(), c.local.Entry(), add(note), note)
+		c.remember(t.Context(), c.local.Entry(), c.alliance.Root().Version, add(note), note)
 		c.anchored.Store(n.Now.Unix())
 		c.cosigned = n.Now
 	}

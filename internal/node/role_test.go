@@ -89,7 +89,8 @@ func (w *world) open(t *testing.T, change func()) *cityRole {
 		_ = a.Update(t.Context())
 	}
 	s := &site{member: m, trust: must(folder.OpenTrust(cfg.Trust, m.origin, vkeys))}
-	return &cityRole{allied: &allied{member: m, alliance: a, local: local}, site: s, lone: &loneRole{site: s}}
+	m.site = s
+	return &cityRole{allied: &allied{member: m, alliance: a, local: local}, lone: &loneRole{site: s}}
 }
 
 func TestCityAnswersItsDoorByItsStanding(t *testing.T) {
@@ -225,12 +226,12 @@ func TestConfigurationChoosesTheRole(t *testing.T) {
 			t.Cleanup(func() { _ = ms.close() })
 			var roles []string
 			mux, gate := http.NewServeMux(), priority.New()
-			for _, m := range ms.all {
+			for _, m := range ms.all.All() {
 				roles = append(roles, fmt.Sprintf("%T", m.role))
 				m.role.routes(mux, tileserver.New(gate, logger), gate)
 			}
-			if got := strings.Join(roles, " "); got != tc.roles || len(ms.sites) != 1 || len(ms.alliances) > 1 {
-				t.Errorf("the roles are %s, with %d sites in %d alliances, want %s", got, len(ms.sites), len(ms.alliances), tc.roles)
+			if got := strings.Join(roles, " "); got != tc.roles || len(ms.sites.All()) != 1 || len(ms.alliances) > 1 {
+				t.Errorf("the roles are %s, with %d sites in %d alliances, want %s", got, len(ms.sites.All()), len(ms.alliances), tc.roles)
 			}
 			for _, route := range slices.Concat(tc.served, tc.notServed) {
 				method, path, _ := strings.Cut(route, " ")

@@ -12,10 +12,10 @@ import (
 )
 
 // serveOwnHeads answers GET /own-heads from memory. It asks no witness.
-func (a *Alliance) serveOwnHeads(w http.ResponseWriter, r *http.Request) {
+func (hs *locals) serveOwnHeads(w http.ResponseWriter, r *http.Request) {
 	reply.OpenToAll(w)
 	out := client.OwnHeads{Logs: []client.OwnHead{}}
-	for _, l := range a.local.All() {
+	for _, l := range hs.All() {
 		final := l.final.Load() // It is read first, so that the checkpoint is not the older one.
 		if final == nil || final.Authority == nil {
 			continue

@@ -80,6 +80,7 @@ func (w *world) open(t *testing.T, change func()) *cityRole {
 		First: cfg, Config: &config.Config{}, Client: &http.Client{Transport: w}, Logger: slog.New(slog.DiscardHandler),
 	}))
 	local := a.Add(federation.LocalOptions{Config: cfg, Origin: m.origin, LogKeys: [][]string{vkeys}, Wake: func() {}})
+	local.SetLedger(nil)
 	if err := a.Connect(t.Context()); err != nil {
 		t.Fatal(err)
 	}

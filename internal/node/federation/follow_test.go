@@ -119,7 +119,7 @@ func start(t *testing.T, n *internet, dir string) *Alliance {
 	if err != nil {
 		t.Fatal(err)
 	}
-	a.Add(LocalOptions{Config: cfg, Origin: "newcomer.example/log", Wake: func() {}})
+	a.Add(LocalOptions{Config: cfg, Origin: "newcomer.example/log", Wake: func() {}}).SetLedger(nil)
 	if err := a.Connect(t.Context()); err != nil {
 		t.Fatal(err)
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/cli/app"
-	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/startingpoint"
+	"github.com/cityproof/cityproof/internal/register/spelling"
 )
 
 // readOriginal returns the verified record at an address.
@@ -51,7 +51,7 @@ func newFrom(ctx context.Context, a *app.App, c app.Connection, address, file st
 	if err != nil {
 		return err
 	}
-	drafts, err := o.Drafts(interview.Slug(strings.TrimSuffix(filepath.Base(file), filepath.Ext(file))))
+	drafts, err := o.Drafts(spelling.Slug(strings.TrimSuffix(filepath.Base(file), filepath.Ext(file))))
 	if err != nil {
 		return err
 	}

@@ -7,30 +7,16 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"golang.org/x/text/unicode/norm"
-
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-var (
-	accents    = lazy.Regexp(`[\pM'’]`)
-	notInNames = lazy.Regexp(`[^a-z0-9]+`)
-)
-
-// Slug returns the Latin letters and digits of a name, joined by hyphens. It is empty for a name in another script.
-func Slug(name string) string {
-	const most = 44 // leaves room for a suffix and a number
-	name = notInNames.ReplaceAllString(accents.ReplaceAllString(norm.NFKD.String(strings.ToLower(name)), ""), "-")
-	return strings.Trim(name[:min(len(name), most)], "-")
-}
-
 // Nickname returns a nickname of a name and a suffix that is not taken.
 func Nickname(name, suffix string, taken func(string) bool) string {
-	base := cmp.Or(Slug(name), "record") + suffix
+	base := cmp.Or(spelling.Slug(name), "record") + suffix
 	nickname := base
 	for n := 2; taken(nickname); n++ {
 		nickname = base + "-" + strconv.Itoa(n)

@@ -8,6 +8,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -467,7 +468,7 @@ func (b *Batch) Begin(taken func(string) bool) {
 	if !b.has("deployment.tech") {
 		b.set("deployment.tech", watching[0])
 	}
-	if use := Slug(b.Drafts[0].Nickname()) + "-data"; taken(use) {
+	if use := spelling.Slug(b.Drafts[0].Nickname()) + "-data"; taken(use) {
 		b.nicknames[use] = true
 	}
 	b.useData(true)

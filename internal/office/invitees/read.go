@@ -11,9 +11,9 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/notify"
-	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -114,10 +114,10 @@ var title = lazy.Regexp(`^(gemeente|gemeinde|stadt|(city|town|municipality)-of|(
 
 // shortName is empty for a name with a letter that an id would lose.
 func shortName(name string) string {
-	if strings.ContainsFunc(name, func(r rune) bool { return unicode.IsLetter(r) && interview.Slug(string(r)) == "" }) {
+	if strings.ContainsFunc(name, func(r rune) bool { return unicode.IsLetter(r) && spelling.Slug(string(r)) == "" }) {
 		return ""
 	}
-	return title.ReplaceAllString(interview.Slug(name), "")
+	return title.ReplaceAllString(spelling.Slug(name), "")
 }
 
 func (at columns) town(row table.Row, d Defaults) Town {

@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/register/spelling"
 )
 
 // TrialMark is a comment in a mapping that the officer has answered or corrected in a trial. A first
@@ -102,7 +103,7 @@ func (s *Sheet) Try() (*update.Result, *update.Outcome, error) {
 		defer func() { m.Own = nil }()
 	}
 	if m.Rows == mapping.Places {
-		opt.As = cmp.Or(opt.As, interview.Nickname(cmp.Or(interview.Slug(m.Name), workspace.NameOf(s.Name)), "", func(string) bool { return false }))
+		opt.As = cmp.Or(opt.As, interview.Nickname(cmp.Or(spelling.Slug(m.Name), workspace.NameOf(s.Name)), "", func(string) bool { return false }))
 	}
 	found, out, err := s.Import(opt)
 	if err != nil {

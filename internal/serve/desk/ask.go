@@ -10,6 +10,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
@@ -49,7 +50,7 @@ func (v *visit) begin() error {
 	}
 	wish := name
 	for _, kind := range []string{"deployment", "service", "data_use"} {
-		wish = cmp.Or(interview.Slug(v.R.PostFormValue(kind+".name")), wish)
+		wish = cmp.Or(spelling.Slug(v.R.PostFormValue(kind+".name")), wish)
 	}
 	if about := city.Find(q.Get("about")); about != nil {
 		wish = about.Body.GetNickname() + "-" + name

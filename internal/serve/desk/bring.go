@@ -25,6 +25,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
@@ -209,7 +210,7 @@ func (v *visit) apply(s *sheet) (*result, error) {
 		return &result{account: newAccount(s, report), sites: sites, details: report.Details, out: &update.Outcome{}}, nil
 	}
 	if s.In.Mapping.Rows == mapping.Places {
-		opt.As = v.freeName(city, cmp.Or(interview.Slug(s.In.Mapping.Name), workspace.NameOf(s.Name)))
+		opt.As = v.freeName(city, cmp.Or(spelling.Slug(s.In.Mapping.Name), workspace.NameOf(s.Name)))
 	}
 	if m := s.In.Mapping; opt.Accountable == "" && m.Has(mapping.Department, mapping.PostalAddress) && !m.Has(mapping.Accountable, mapping.Office) {
 		opt.Accountable = v.CityName().String() // The table names no other body that they could be of.

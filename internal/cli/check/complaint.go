@@ -103,6 +103,9 @@ func complain(ctx context.Context, a *app.App, r *app.Register, s ticket.Submiss
 	if err != nil {
 		return nil, err
 	}
+	if city.hasLeft {
+		return nil, app.Unknown(fmt.Errorf("%s is no longer a member, so it takes no complaints here", id), "write to the contact on the record's page")
+	}
 	node, err := a.Nodes.Web(city.url)
 	if err != nil {
 		return nil, err
@@ -123,6 +126,7 @@ func complain(ctx context.Context, a *app.App, r *app.Register, s ticket.Submiss
 // issuer is the node that takes a city's complaints, and the keys of its tickets.
 type issuer struct {
 	url           string
+	hasLeft       bool
 	keys, retired []*checkpoint.Verifier
 	loss          *root.Loss
 	ofOperator    []root.Loss // see index.View.Losses
@@ -147,6 +151,7 @@ func issuerOf(found *local.Logs, city string) (out issuer, err error) {
 			}
 			out.retired = append(out.retired, key)
 		}
+		out.hasLeft = m.Left
 		out.ofOperator = root.Losses(l.Roster.Roots())
 		out.url, out.loss = m.Entry.GetHttp(), root.Span(out.ofOperator)
 		out.keys, err = m.LogVerifiers()

@@ -18,6 +18,9 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
+	"github.com/cityproof/cityproof/internal/node/admin"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/pilot"
 )
 
 // A Finding is what is wrong with a backup, or what it holds if nothing is.
@@ -34,6 +37,7 @@ const (
 	Damaged    = "damaged"
 	Incomplete = "incomplete"
 	Old        = "old"
+	Unchecked  = "unchecked" // what it would be compared with is damaged
 )
 
 // Unreadable returns the finding for a backup that could not be read to its end.
@@ -120,17 +124,20 @@ var keyFiles = []string{
 }
 
 // InspectKeys compares a tar file with the keys and settings in a pilot's folder.
-func InspectKeys(file, pilot string) Finding {
+func InspectKeys(file, dir string) Finding {
 	saved, err := hashesIn(file)
 	if err != nil {
 		return Unreadable("keys", err)
 	}
+	if err := checkFolder(dir); err != nil {
+		return Finding{"keys", Unchecked, "the pilot's own folder is damaged. Keep your copy, and mend the folder before you make another: " + err.Error()}
+	}
 	var lacks []string
 	count := 0
 	for _, pattern := range keyFiles {
-		names, _ := fs.Glob(os.DirFS(pilot), pattern) // The patterns are valid.
+		names, _ := fs.Glob(os.DirFS(dir), pattern) // The patterns are valid.
 		for _, name := range slices.DeleteFunc(names, func(name string) bool { return strings.Contains(name, "/.") }) {
-			now, err := fs.ReadFile(os.DirFS(pilot), name)
+			now, err := fs.ReadFile(os.DirFS(dir), name)
 			if err != nil {
 				return Finding{"keys", Incomplete, "it can't be compared: " + err.Error()}
 			}
@@ -144,6 +151,14 @@ func InspectKeys(file, pilot string) Finding {
 		return Lacking("keys", "these files as they are now", lacks)
 	}
 	return Finding{"keys", Good, fmt.Sprintf("it has all %d keys and settings that are in the pilot's folder", count)}
+}
+
+func checkFolder(dir string) error {
+	cfg, err := config.Load(pilot.ConfigFile(dir))
+	if err != nil {
+		return err
+	}
+	return admin.Check(cfg)
 }
 
 func hashesIn(file string) (map[string][sha256.Size]byte, error) {

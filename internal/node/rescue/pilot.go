@@ -229,17 +229,25 @@ func (r *pilotRestore) plan(ctx context.Context) error {
 		if l.successor, err = newSuccessor(act.Host(m.Origin())+"/log-"+r.unique, nodeRoles()...); err != nil {
 			return err
 		}
-		own, err := config.LoadFile(l.file)
-		if err == nil {
-			l.data, l.first = own.Members[0].Data+staged, own.Members[0].FirstNumber
-			err = r.checkLost(own.Members[0].Data, own.Members[0].State)
-		}
-		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		if err := r.readSettings(l); err != nil {
 			return err
 		}
 		l.trust, r.logs = &receipt.Trust{City: m.ID()}, append(r.logs, l)
 	}
 	return nil
+}
+
+// readSettings leaves a member without settings to install, which makes them.
+func (r *pilotRestore) readSettings(l *restoredLog) error {
+	own, err := config.LoadFile(l.file)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return office.Refusal.Of(err, "nothing was changed; mend that file, or move its folder away: the town is then restored with the default settings")
+	}
+	l.data, l.first = own.Members[0].Data+staged, own.Members[0].FirstNumber
+	return r.checkLost(own.Members[0].Data, own.Members[0].State)
 }
 
 // verified returns a log of the backup whose head is final, without the texts that it has erased.

@@ -85,7 +85,7 @@ func TestT27CallThatSendsNothingEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		logger := slog.New(slog.DiscardHandler)
 		server := grpc.NewServer(ServerOptions(time.Second, func(string, error) {}, logger)...)
-		ledgerv1.RegisterLedgerServiceServer(server, New([]Member{{}}, Options{Logger: logger}))
+		ledgerv1.RegisterLedgerServiceServer(server, New(func() []Member { return []Member{{}} }, Options{Logger: logger}))
 		l := bufconn.Listen(1 << 16)
 		go func() { _ = server.Serve(l) }()
 		defer server.Stop()

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2"
 	"golang.org/x/sync/semaphore"
 
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
@@ -30,7 +29,7 @@ type members struct {
 	outbox    *outbox.Outbox
 	rounds    *semaphore.Weighted // see roundsAtOnce
 	self      *ownPort            // nil unless the node runs a pilot
-	cache     *pebble.Cache       // of the small stores; nil before the first
+	cache     *pebbledb.Cache     // of the small stores; nil before the first
 }
 
 // openMembers opens all members of a node's own file, or none.
@@ -84,7 +83,7 @@ func (ms *members) storeOf(cfg config.Member) pebbledb.Options {
 		return pebbledb.Options{Logger: ms.logger}
 	}
 	if ms.cache == nil {
-		ms.cache = pebble.NewCache(smallStoresCache)
+		ms.cache = pebbledb.NewCache(smallStoresCache)
 	}
 	return pebbledb.Options{Logger: ms.logger, MemTableSize: smallMemTable, Cache: ms.cache}
 }

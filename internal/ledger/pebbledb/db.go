@@ -97,8 +97,14 @@ type Options struct {
 	CacheSize int
 
 	// Cache replaces the database's own, so that hundreds of small ones have one bound.
-	Cache *pebble.Cache
+	Cache *Cache
 }
+
+// Cache is memory that several databases share.
+type Cache = pebble.Cache
+
+// NewCache returns a cache of so many bytes. Call its Unref once the databases are closed.
+func NewCache(size int64) *Cache { return pebble.NewCache(size) }
 
 func (o *Options) setDefaults() {
 	if o.MemTableSize == 0 {

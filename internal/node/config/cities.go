@@ -61,8 +61,8 @@ func (c *Config) WithCities() (*Config, error) {
 	own, next := c.WithoutCities(), c.WithoutCities()
 	next.Left, next.Unread = nil, nil
 	for _, dir := range left {
-		if own, err := LoadFile(filepath.Join(dir, "node.yaml")); err == nil { // It may have moved on.
-			next.Left = append(next.Left, own)
+		if gone, err := LoadFile(filepath.Join(dir, "node.yaml")); err == nil { // It may have moved on.
+			next.Left = append(next.Left, gone)
 		}
 	}
 	for _, dir := range folders {

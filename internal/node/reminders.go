@@ -146,12 +146,12 @@ func (r *reminder) addDuties(ctx context.Context) error {
 // addRequests returns what reminder.judged must be, or "" while the index lacks a part of the log.
 func (r *reminder) addRequests(ctx context.Context) (basis string, err error) {
 	err = r.index.Read(ctx, "", func(v *index.View) error {
-		cities, err := v.Cities(ctx)
-		i := slices.IndexFunc(cities, func(c index.City) bool { return c.ID == r.cfg.City && !c.Behind && !c.Left })
-		if i < 0 {
+		cities, err := v.CitiesByID(ctx)
+		city, known := cities[r.cfg.City]
+		if !known || city.Behind || city.Left {
 			return err
 		}
-		r.name, basis = cities[i].Name, fmt.Sprint(v.Day, " ", cities[i].Size)
+		r.name, basis = city.Name, fmt.Sprint(v.Day, " ", city.Size)
 		rounds, err := v.Requests(ctx, r.cfg.City)
 		for _, round := range rounds {
 			r.cause(strconv.Itoa(round.Year), round.DueOn)

@@ -56,7 +56,7 @@ const memberStateSQL = `CREATE VIEW member_state AS -- each member on the day; a
   SELECT c.city, c.kind, c.witnessed, ifnull(m.has_left, 0) AS has_left, ifnull(m.forked, 0) AS forked,
     ` + admittedDay + ` AS admitted_on,
     (SELECT h.day FROM heartbeat h WHERE h.id` + cityIDs + ` AND h.day <= as_of.day ORDER BY h.id DESC LIMIT 1) AS alive_on
-  FROM as_of JOIN city c ON c.number = ifnull(city_number, c.number)
+  FROM as_of JOIN city c ON c.number BETWEEN ifnull(city_number, 0) AND ifnull(city_number, 999999999)
   LEFT JOIN membership m ON m.city = c.city AND m.n = (SELECT max(n) FROM membership WHERE city = c.city AND logged_on <= upto)
   WHERE ` + admitted + `;
 `

@@ -11,6 +11,9 @@ CREATE TABLE city (              -- every member, and the head of its log that t
   incomplete INTEGER,            -- 1: some facets or changes are not computed, or an entry needs a newer program
   progress   TEXT                -- where the indexer goes on
 ) STRICT;
+-- With its checkpoint a row fills a page, so judging one city must not read them all.
+CREATE INDEX city_by_number ON city (number, city, kind, witnessed);
+CREATE INDEX city_secretariat ON city (kind) WHERE kind = 'SECRETARIAT';
 
 CREATE TABLE membership (        -- a city's admission, and each later change of its status
   city TEXT, n INTEGER, logged_on TEXT, has_left INTEGER, forked INTEGER,

@@ -409,8 +409,9 @@ func (j *Judge) Marks(ctx context.Context, day string, cities []string, rule str
 	patient, cancel := withPatience(ctx, patience)
 	defer cancel()
 	err = j.session(ctx, patient, day, func(s *index.Session, h *hearing) error {
+		accounts := j.kept(h.Day)
 		for _, c := range h.cities {
-			if k := j.kept(h.Day)[c.ID]; !slices.Contains(cities, c.ID) || !readable(&c) || k != nil && (k.Unranked == TooCostly || k.Unranked == RuleFailed) {
+			if k := accounts[c.ID]; !slices.Contains(cities, c.ID) || !readable(&c) || k != nil && (k.Unranked == TooCostly || k.Unranked == RuleFailed) {
 				continue
 			}
 			err := limited(ctx, j.opts.Limit, func(ctx context.Context) error {

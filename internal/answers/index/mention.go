@@ -81,6 +81,15 @@ const createMentionView = `CREATE VIEW mentions AS -- a word match in a standing
 // Mentioned counts the standing records that mention a watch term, by the id of their organisation.
 // Those that name no organisation are counted last, under "".
 func (v *View) Mentioned(ctx context.Context, term string) ([]Count, error) {
+	counts := remember(v, "mentioned "+term, func() ([]Count, int) {
+		counts, err := v.countMentions(ctx, term)
+		v.fail(err)
+		return counts, 64 * len(counts)
+	})
+	return slices.Clone(counts), v.err
+}
+
+func (v *View) countMentions(ctx context.Context, term string) ([]Count, error) {
 	counts, err := v.Facets(ctx, Query{Filter: map[string][]string{"mentions": {term}}}, "organisation", "kind")
 	unnamed := 0
 	for _, c := range counts["kind"] {

@@ -49,8 +49,16 @@ func (r *Report) Duties() (out []Mark) {
 }
 
 // Overdue returns those of Duties that are overdue.
-func (r *Report) Overdue() []Mark {
-	return slices.DeleteFunc(r.Duties(), func(m Mark) bool { return m.Verdict != Overdue })
+func (r *Report) Overdue() (out []Mark) {
+	for _, a := range r.Accounts {
+		for _, m := range a.Duties {
+			if m.Verdict == Overdue {
+				out = append(out, m)
+			}
+		}
+	}
+	slices.SortFunc(out, ByDate)
+	return out
 }
 
 // Since divides the overdue duties of two days into those that are new, still open and no longer overdue. A member that

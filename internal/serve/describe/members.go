@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"slices"
@@ -96,9 +97,13 @@ func SomeMembers(rd *Reader, keep func(id string) bool) []Member {
 		}
 	}
 	alphabet := collate.New(language.Make(rd.Tag()), collate.Numeric)
-	name := func(m Member) string { return strings.TrimLeftFunc(m.Link.Text.String(), unicode.IsPunct) }
+	var buffer collate.Buffer
+	order := make(map[string][]byte, len(all))
+	for _, m := range all {
+		order[m.ID] = alphabet.KeyFromString(&buffer, strings.TrimLeftFunc(m.Link.Text.String(), unicode.IsPunct))
+	}
 	slices.SortFunc(all, func(a, b Member) int {
-		return cmp.Or(alphabet.CompareString(name(a), name(b)), cmp.Compare(a.ID, b.ID))
+		return cmp.Or(bytes.Compare(order[a.ID], order[b.ID]), cmp.Compare(a.ID, b.ID))
 	})
 	return all
 }

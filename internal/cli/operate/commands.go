@@ -28,7 +28,7 @@ log that anybody can check.` + app.AboutManual,
 	cmd.AddCommand(extra...)
 	app.Group(cmd, "newcomers", "demo")
 	app.Group(cmd, "a node's operator", "init run check keys publisher witnesses host test-alerts fsck backup restore adopt move-store")
-	app.Group(cmd, "a pilot's operator", "pilot invite move-pilot leave-pilot")
+	app.Group(cmd, "a pilot's operator", "pilot invite check-backups move-pilot leave-pilot")
 	return a.Execute(ctx, cmd, args, explain, modes()...)
 }
 

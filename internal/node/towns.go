@@ -35,8 +35,9 @@ type towns struct {
 	// launch routes an open city, and starts its work.
 	launch func(*site) error
 
-	mu    sync.Mutex       // held while a city is opened; guards sites
+	mu    sync.Mutex       // held while a city is opened; guards the following
 	sites map[string]*site // by folder
+	stray []string         // at the last look
 
 	closed sync.Map // a closedTown by the name of each folder that could not be opened
 }
@@ -63,12 +64,18 @@ func (ts *towns) keep(ctx context.Context) error {
 func (ts *towns) look(ctx context.Context) error {
 	ts.mu.Lock()
 	defer ts.mu.Unlock()
-	folders, _, err := ts.node.cfg.CityFolders()
+	folders, err := ts.node.cfg.CityFolders()
 	if err != nil {
 		return err
 	}
+	for _, dir := range folders.Stray {
+		if !slices.Contains(ts.stray, dir) {
+			ts.node.opts.Logger.Warn("a folder is no city's, and is left alone", slog.String("folder", dir))
+		}
+	}
+	ts.stray = folders.Stray
 	present := map[string]bool{}
-	for _, dir := range folders {
+	for _, dir := range folders.Served {
 		present[filepath.Base(dir)] = true
 	}
 	for dir := range ts.sites {
@@ -81,7 +88,7 @@ func (ts *towns) look(ctx context.Context) error {
 			ts.closed.Delete(name)
 		}
 	}
-	for _, dir := range folders {
+	for _, dir := range folders.Served {
 		if ts.sites[dir] == nil && time.Since(ts.whyClosed(dir).tried) >= townsRetry {
 			_ = ts.open(ctx, dir) // It tells the operator.
 		}

@@ -15,8 +15,15 @@ import (
 // folder alone.
 const LeftMark = "left"
 
-// CityFolders lists the folders in Cities that are to be served, and those with a LeftMark.
-func (c *Config) CityFolders() (folders, left []string, err error) {
+// Folders are those in Cities.
+type Folders struct {
+	Served []string
+	Left   []string // with a LeftMark
+	Stray  []string // no city's
+}
+
+// CityFolders lists the folders in Cities.
+func (c *Config) CityFolders() (f Folders, err error) {
 	entries, err := os.ReadDir(c.Cities)
 	for _, e := range entries {
 		if e.Type().IsRegular() || e.Name()[0] == '.' {
@@ -24,15 +31,16 @@ func (c *Config) CityFolders() (folders, left []string, err error) {
 		}
 		dir := filepath.Join(c.Cities, e.Name())
 		if isStray(dir) {
+			f.Stray = append(f.Stray, dir)
 			continue
 		}
 		if _, err := os.Lstat(filepath.Join(dir, LeftMark)); err == nil {
-			left = append(left, dir)
+			f.Left = append(f.Left, dir)
 		} else {
-			folders = append(folders, dir)
+			f.Served = append(f.Served, dir)
 		}
 	}
-	return folders, left, err
+	return f, err
 }
 
 // isStray reports whether a folder has neither a city's name nor its settings, as lost+found.
@@ -54,18 +62,18 @@ func (c *Config) WithoutCities() *Config {
 // WithCities returns a copy of c whose members are those of its file, and then the cities that
 // CityFolders has now. A folder that can't be read fails only Unread.
 func (c *Config) WithCities() (*Config, error) {
-	folders, left, err := c.CityFolders()
+	folders, err := c.CityFolders()
 	if err != nil {
 		return nil, fmt.Errorf("cities: %w", err)
 	}
 	own, next := c.WithoutCities(), c.WithoutCities()
 	next.Left, next.Unread = nil, nil
-	for _, dir := range left {
+	for _, dir := range folders.Left {
 		if gone, err := LoadFile(filepath.Join(dir, "node.yaml")); err == nil { // It may have moved on.
 			next.Left = append(next.Left, gone)
 		}
 	}
-	for _, dir := range folders {
+	for _, dir := range folders.Served {
 		m, err := own.ReadCity(dir)
 		if err != nil {
 			next.Unread = errors.Join(next.Unread, fmt.Errorf("mend the folder %s, or move it away if it is no city's: %w", dir, err))

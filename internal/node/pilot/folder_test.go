@@ -85,8 +85,10 @@ func TestTheFolderDecidesWhichCitiesAreServed(t *testing.T) {
 		t.Fatalf("members = %+v, want nl-dorp as the third, with the pilot's root.json", cfg.Members)
 	}
 	for id, url := range map[string]string{"nl-dorp": "https://pilot.example/nl-dorp", "nl-stad": "https://stad.example"} {
-		if _, err := add("other", id, url); err == nil {
-			t.Errorf("another folder for %s at %s is served", id, url)
+		with, err := add("other", id, url)
+		check(t, err)
+		if len(with.Members) != 3 || with.Unread == nil {
+			t.Errorf("another folder for %s at %s is served, or not reported: %v", id, url, with.Unread)
 		}
 		check(t, os.RemoveAll(filepath.Join(dir, "cities", "other")))
 	}

@@ -85,8 +85,8 @@ func (c *council) announce() (err error) {
 // last, so a run that is repeated without a new address takes all back to the old one.
 func (o Options) readdress(cfg *config.Config) error {
 	address := cmp.Or(o.URL, strings.TrimSuffix(cfg.Members[0].URL, "/"))
-	folders, _, _ := cfg.CityFolders() // A lone node has none.
-	for _, dir := range folders {
+	folders, _ := cfg.CityFolders() // A lone node has none.
+	for _, dir := range folders.Served {
 		if err := setAddress(filepath.Join(dir, "node.yaml"), address+"/"+filepath.Base(dir), map[string]any{"members.0.join": address}); err != nil {
 			return err
 		}

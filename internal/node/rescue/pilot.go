@@ -379,11 +379,11 @@ func (r *pilotRestore) sortFolders() error {
 	if err := os.MkdirAll(r.cfg.Cities, 0o700); err != nil {
 		return err
 	}
-	folders, _, err := r.cfg.CityFolders()
+	folders, err := r.cfg.CityFolders()
 	if err != nil {
 		return err
 	}
-	for _, dir := range folders {
+	for _, dir := range folders.Served {
 		id := filepath.Base(dir)
 		if m := r.roster.Member(id); m == nil {
 			r.out.Uninvited = append(r.out.Uninvited, id)

@@ -108,8 +108,9 @@ func (l *life) wrongClocks() {
 	}
 	l.without(w[3:], func() {
 		before := w[2].head("/log/checkpoint").Size
-		l.boot(w[2])
-		until(l.t, "the log has an anchor", func() bool { return w[2].final().Size > before })
+		l.publish(w[2])
+		l.boot(w[2]) // A start dates what is new.
+		until(l.t, "the log has an anchor", func() bool { return w[2].final().Size > before+1 })
 		l.denyAbsence(l.publish(w[2]))
 	})
 }

@@ -110,6 +110,15 @@ func (c *country) pages(pattern string) float64 {
 	})
 }
 
+// quickPages reads 30 such pages in each language, so that one run of the garbage collector does not decide.
+func (c *country) quickPages(pattern string) (seconds float64) {
+	for language := range strings.FieldsSeq("en nl fr es ja ko zh ar") {
+		c.await(fmt.Sprintf("/"+language+pattern, c.towns), "") // It loads the language.
+		seconds += c.pages("/" + language + pattern)
+	}
+	return seconds
+}
+
 // peakMiB returns the most memory that the pilot has had.
 func (c *country) peakMiB() (mib float64) {
 	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", c.process.Process.Pid))
@@ -125,8 +134,8 @@ func (c *country) figures() map[string]float64 {
 	return map[string]float64{
 		"start":  c.restart(),
 		"board":  c.pages("/nl-town-%d/en/board"),
-		"record": c.pages("/en/records/nl-town-%d/dep/1"),
-		"town":   c.pages("/en/cities/nl-town-%d"),
+		"record": c.quickPages("/records/nl-town-%d/dep/1"),
+		"town":   c.quickPages("/cities/nl-town-%d"),
 		"audit":  c.run(fmt.Sprint("stranger", c.towns), "audit", "--root", c.root),
 	}
 }

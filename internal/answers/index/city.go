@@ -3,6 +3,7 @@ package index
 import (
 	"cmp"
 	"context"
+	"maps"
 	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -123,6 +124,15 @@ type Totals struct{ Records, Weakened int }
 
 // Totals returns them by city.
 func (v *View) Totals(ctx context.Context) (map[string]Totals, error) {
+	totals := remember(v, "totals", func() (map[string]Totals, int) {
+		totals, err := v.countTotals(ctx)
+		v.fail(err)
+		return totals, 64 * len(totals)
+	})
+	return maps.Clone(totals), v.err
+}
+
+func (v *View) countTotals(ctx context.Context) (map[string]Totals, error) {
 	records, err := v.Facets(ctx, Query{}, "city")
 	if err != nil {
 		return nil, err

@@ -51,6 +51,7 @@ func (v *View) facetColumn(ctx context.Context, facet string) facetColumn {
 type sieve struct {
 	upto     dayNumber
 	filters  []columnFilter
+	logs     []int64 // the bases of the only logs whose rows can pass, or nil for all
 	searches bool
 	hits     []int64 // of the search, ascending
 }
@@ -105,6 +106,11 @@ func (v *View) newSieve(ctx context.Context, q Query) (f *sieve, err error) {
 			f.filters = append(f.filters, columnFilter{v.facetColumn(ctx, facet), wanted})
 		}
 	}
+	for _, l := range v.logNumbers(ctx) {
+		if slices.Contains(q.Filter["city"], l.city) {
+			f.logs = append(f.logs, l.base)
+		}
+	}
 	if f.searches {
 		f.hits, err = v.matches(ctx, q.Text)
 	}
@@ -113,6 +119,9 @@ func (v *View) newSieve(ctx context.Context, q Query) (f *sieve, err error) {
 
 // rowsOf returns the rows of a segment that stand on the day and fit the query, or nil.
 func (f *sieve) rowsOf(s segment) rowSet {
+	if f.logs != nil && !slices.Contains(f.logs, s.base) {
+		return nil
+	}
 	hits := f.hits
 	if f.searches {
 		from, _ := slices.BinarySearch(hits, s.base)

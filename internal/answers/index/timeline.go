@@ -195,8 +195,11 @@ type logNumber struct {
 }
 
 func (v *View) logNumbers(ctx context.Context) []logNumber {
-	return perLog(ctx, v, "number", func(ctx context.Context, city string) []logNumber {
-		return []logNumber{{city, perCity * value[int64](ctx, v.conn, "SELECT number FROM city WHERE city = ?", city)}}
+	return remember(v, "log numbers", func() ([]logNumber, int) {
+		all := perLog(ctx, v, "number", func(ctx context.Context, city string) []logNumber {
+			return []logNumber{{city, perCity * value[int64](ctx, v.conn, "SELECT number FROM city WHERE city = ?", city)}}
+		})
+		return all, 24 * len(all)
 	})
 }
 

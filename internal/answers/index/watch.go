@@ -92,9 +92,12 @@ func watchQuery(ofCity, ofTag string) string {
 var watchCitySQL = withDay + watchQuery(" AND c.city = ?3", " AND t.id BETWEEN ?4 * 1000000000 AND ?4 * 1000000000 + 999999999")
 
 // Watch returns who uses what: an answer for each city and term, in that order. It reads the
-// records of only those cities that have written since the last call.
+// records of only those cities that have written since the last call. Callers must not modify the result.
 func (v *View) Watch(ctx context.Context) ([]Watch, error) {
-	all := perLog(ctx, v, "watch", v.watchCity)
+	all := remember(v, "watch", func() ([]Watch, int) {
+		all := perLog(ctx, v, "watch", v.watchCity)
+		return all, 80 * len(all)
+	})
 	return all, v.err
 }
 

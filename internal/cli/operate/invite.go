@@ -30,7 +30,7 @@ type inviteFlags struct {
 func inviteCommand(a *app.App) *cobra.Command {
 	var f inviteFlags
 	cmd := &cobra.Command{
-		Use:   "invite (CITY | --table FILE | --list) --dir DIR",
+		Use:   "invite [CITY | --table FILE | --list] --dir DIR",
 		Short: "Add a city to a running pilot, and print the link for its officer",
 		Long: `Adds a city to the pilot that runs in DIR. Whoever first brings the link to a
 desk, or to cityproof join-request, becomes the city's officer and can publish

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -17,6 +18,17 @@ func (m *member) withMetrics() *member {
 	addr := freePorts(m.a.t, 1)[0]
 	m.configure(func(text string) string { return text + "debug:\n  listen: " + addr + "\n" })
 	return &member{http: addr, url: "http://" + addr}
+}
+
+// pilotsMetrics returns the lines of a running pilot whose help says that only a pilot has them.
+func pilotsMetrics(t *testing.T) string {
+	p, addr := newPilot(t), freePorts(t, 1)[0]
+	p.start()
+	p.stop()
+	noError(t, config.Edit(p.config, map[string]any{"debug.listen": addr}))
+	p.start()
+	all, _ := (&pilotServer{t: t, direct: "http://" + addr}).get("/metrics")
+	return strings.Join(regexp.MustCompile(`# HELP \S+ Only in a pilot:(.*\n){3}`).FindAllString(all, -1), "")
 }
 
 // metric returns the value of a metric at the node's debug port.
@@ -50,6 +62,7 @@ func TestAlertsAndDashboardNameRealMetrics(t *testing.T) {
 	if free := m.metric(debug, "cityproof_disk_free_bytes"); free <= 0 || free > 1<<60 {
 		t.Errorf("the node says that %v bytes are free", free)
 	}
+	metrics = append(metrics, pilotsMetrics(t)...)
 	for _, file := range []string{"../deploy/alerts.yaml", "../deploy/grafana.json"} {
 		names := regexp.MustCompile(`\b(cityproof|process)_[a-z_]+`).FindAllString(string(read(t, file)), -1)
 		if len(names) == 0 {

@@ -157,7 +157,7 @@ func (f *Follower) Resume(ctx context.Context, src Source, note []byte) error {
 		if err != nil {
 			return err
 		}
-		if _, err := then.final(note); err != nil {
+		if final, err := then.final(note); err != nil || v.IsPilot() && root.IsBeyondSeal(f.Versions(), final.Head) {
 			continue
 		}
 		if v.Same(f.Root()) {
@@ -187,7 +187,12 @@ func ahead(a, b *roster.Roster) bool {
 
 // Adopt adds the next version of root.json. It ignores known versions, keeps the first of two versions with the same
 // number, and never rolls back.
-func (f *Follower) Adopt(next *root.Root) error {
+func (f *Follower) Adopt(next *root.Root) error { return f.adopt(next, root.Accept) }
+
+// AdoptConfirmed is Adopt for a version that a person has confirmed, which may be a crossing.
+func (f *Follower) AdoptConfirmed(next *root.Root) error { return f.adopt(next, root.AcceptConfirmed) }
+
+func (f *Follower) adopt(next *root.Root, accept func([]*root.Root, *root.Root) error) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for _, known := range f.versions {
@@ -199,7 +204,7 @@ func (f *Follower) Adopt(next *root.Root) error {
 	if next.Version <= newest.Version {
 		return nil
 	}
-	if err := root.Accept(f.versions, next); err != nil {
+	if err := accept(f.versions, next); err != nil {
 		return err
 	}
 	f.versions = append(f.versions, next)

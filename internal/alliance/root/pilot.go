@@ -1,20 +1,14 @@
 package root
 
 import (
-	"errors"
 	"slices"
 )
 
 // PilotNotice accompanies every result that rests on a pilot's root.json.
 const PilotNotice = "This is a pilot: one operator runs everything, and nobody independent has witnessed it."
 
-// ErrCrossing refuses a version that would turn a pilot into an alliance, or the reverse. One
-// operator would then for ever hold a quorum of that alliance's former or present witnesses.
-var ErrCrossing = errors.New("no version of root.json turns a pilot into an alliance, or an alliance into a pilot: " +
-	"found a new one, and let the cities join it")
-
 // IsPilot reports whether the registry's operator runs the only witness. Such a witness is no check
-// on that operator. All versions of one root.json agree in this. A nil Root is no pilot.
+// on that operator. A nil Root is no pilot.
 func (r *Root) IsPilot() bool {
 	return r != nil && len(r.Terms.Witnesses) == 1 && r.Terms.Witnesses[0].Operator == r.Terms.Registry.Operator
 }

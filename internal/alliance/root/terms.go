@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -46,6 +47,10 @@ type Terms struct {
 	Witnesses []Party `json:"witnesses"`
 	// WitnessesSince is the version that brought these witnesses.
 	WitnessesSince int64 `json:"witnesses_since"`
+	// Grown is the version that made a pilot this alliance, and Sealed the time at which the pilot
+	// ended. That version and all later ones have both, so programs that know no crossing refuse them.
+	Grown  int64  `json:"grown,omitempty"`
+	Sealed string `json:"sealed,omitempty"`
 	// Heads are the starting points for new witnesses, for logs whose old witnesses can no longer be asked.
 	Heads []Head `json:"heads,omitempty"`
 	// Rules is a new rule book. Only the version that brings it has this field.
@@ -108,6 +113,16 @@ type Head struct {
 	Root   []byte `json:"root"`
 }
 
+// HeadAt returns the head of a log with a size and a root. New refuses a size above MaxHeadSize.
+func HeadAt(origin string, size uint64, hash [sha256.Size]byte) Head {
+	return Head{Origin: origin, Size: int64(min(size, MaxHeadSize+1)), Root: hash[:]}
+}
+
+// SortHeads puts heads into the order of the file.
+func SortHeads(heads []Head) {
+	slices.SortFunc(heads, func(a, b Head) int { return strings.Compare(a.Origin, b.Origin) })
+}
+
 // Checkpoint converts the head to a checkpoint.
 func (h *Head) Checkpoint() checkpoint.Checkpoint {
 	return checkpoint.Checkpoint{Origin: h.Origin, Size: uint64(h.Size), Root: [sha256.Size]byte(h.Root)} //nolint:gosec // not negative
@@ -118,12 +133,11 @@ func Quorum(n int) int { return 2*n/3 + 1 }
 
 // HeadOf returns the head from which new witnesses of a log start, or nil if they must ask the old witnesses.
 func (r *Root) HeadOf(origin string) *Head {
-	for i := range r.Terms.Heads {
-		if r.Terms.Heads[i].Origin == origin {
-			return &r.Terms.Heads[i]
-		}
+	i, found := slices.BinarySearchFunc(r.Terms.Heads, origin, func(h Head, origin string) int { return strings.Compare(h.Origin, origin) })
+	if !found {
+		return nil
 	}
-	return nil
+	return &r.Terms.Heads[i]
 }
 
 // Witness returns a member's witness, or nil if the member is not a witness.
@@ -170,7 +184,7 @@ func (r *Root) checkTerms() error {
 			return errors.New("heads must be distinct and in ascending order of origins")
 		}
 	}
-	return nil
+	return r.checkGrown()
 }
 
 // claim records a key's purpose and rejects a second use.

@@ -58,8 +58,8 @@ func (r *Root) CheckNext(next *Root) error {
 	if !next.Follows(r) {
 		return fmt.Errorf("it follows another version %d than the one with the fingerprint %s", r.Version, r.ID)
 	}
-	if r.IsPilot() != next.IsPilot() {
-		return ErrCrossing
+	if err := r.checkKind(next); err != nil {
+		return err
 	}
 	since := next.Version
 	if r.SameWitnesses(next) {
@@ -73,7 +73,20 @@ func (r *Root) CheckNext(next *Root) error {
 
 // Accept checks the version after some others, given oldest first. Nodes, commands and the registry all decide by it.
 // Witnesses stop signing once they have adopted a version, so one that others refuse would halt the alliance.
+//
+// It answers a valid crossing with ErrUnconfirmed.
 func Accept(before []*Root, next *Root) error {
+	if err := AcceptConfirmed(before, next); err != nil {
+		return err
+	}
+	if next.IsCrossing() {
+		return ErrUnconfirmed
+	}
+	return nil
+}
+
+// AcceptConfirmed is Accept for a version that a person has confirmed, or on which nothing rests until then.
+func AcceptConfirmed(before []*Root, next *Root) error {
 	if err := before[len(before)-1].VerifyNext(next); err != nil {
 		return err
 	}
@@ -90,6 +103,9 @@ func CheckHistory(before []*Root, next *Root) error {
 		for key, was := range v.Uses() {
 			if what := uses[key]; what != "" && what != was {
 				return fmt.Errorf("%s in it is %s, or was", what, was)
+			}
+			if uses[key] != "" && v.IsPilot() && next.IsGrown() {
+				return fmt.Errorf("%s is the pilot's: the alliance needs a new one", was)
 			}
 		}
 		// A signature line names its key by name and 32 bits. With a twin, old receipts would seem forged.

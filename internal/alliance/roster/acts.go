@@ -57,6 +57,7 @@ func (r *Roster) checkAct(file []byte) (*change, error) {
 	if err := r.rules(a, m, next); err != nil {
 		return nil, err
 	}
+	next.SharesProcess = r.sharesProcess(next.Member, m)
 	holders := r.holders()
 	byHolders := holders.signed(a) >= holders.want
 	if byHolders {

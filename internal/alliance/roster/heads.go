@@ -125,7 +125,7 @@ func (r *Roster) Waiting() (out []*Member) {
 }
 
 // Heartbeat verifies the anchor at an index of a member's log, using the version of root.json whose witnesses signed
-// it. The caller checks that its root matches the log and that it covers the previous anchor (logtime.Clock).
+// it. A pilot's witness counts only below the seal. The caller checks that its root matches the log and that it covers the previous anchor (logtime.Clock).
 func (r *Roster) Heartbeat(m *Member, index uint64, note []byte) (logtime.Anchor, error) {
 	keys, err := m.LogKeys(note)
 	if err != nil {
@@ -134,6 +134,9 @@ func (r *Roster) Heartbeat(m *Member, index uint64, note []byte) (logtime.Anchor
 	var f *root.Final
 	for _, v := range slices.Backward(r.roots) {
 		if f, err = v.Final(note, keys[:1]); err == nil {
+			if v.IsPilot() && !r.isSealed(m, index, note, f) {
+				return logtime.Anchor{}, fmt.Errorf("%w: only the pilot's witness signed it, and the seal does not cover that", root.ErrNotFinal)
+			}
 			return logtime.Anchor{Index: index, Size: f.Head.Size, Time: f.Time()}, nil
 		}
 		if !errors.Is(err, root.ErrNotFinal) {

@@ -31,6 +31,8 @@ type Member struct {
 	Act *registryv1.Act
 	// Served has the keys that any act has labelled as served. Only a replay has it.
 	Served []declaration.KeyID
+	// SharesProcess says that it has no node of its own, but runs in that of its operator. Only a replay has it.
+	SharesProcess bool
 	// Earlier lists the logs that the member's log continues, oldest first.
 	Earlier []Earlier
 

@@ -30,6 +30,7 @@ type Roster struct {
 	last   []byte       // the newest entry
 
 	members map[string]*Member // by id; never changed, only replaced
+	sealed  map[string]*Member // the same at the crossing; never changed
 	ids     []string           // in ascending order: the places in the roster's tree
 	hashes  []proof.Hash       // of the members' standings, by place
 	hash    proof.Hash         // of the roster's tree
@@ -173,6 +174,9 @@ func (r *Roster) commit(c *change, hashes []proof.Hash, hash proof.Hash) {
 	if c.root != nil {
 		r.roots, r.rootIndexes = append(slices.Clip(r.roots), c.root), append(slices.Clip(r.rootIndexes), r.Size())
 		r.decided = append(r.decided, 0)
+		if c.root.IsCrossing() {
+			r.sealed = maps.Clone(r.members)
+		}
 		for key, what := range c.root.Uses() {
 			if r.claimed([]byte(key)) == "" {
 				r.keys[key] = what
@@ -372,8 +376,12 @@ func (r *Roster) checkRoot(file []byte) (*change, error) {
 		}
 		return &change{what: "root", root: next}, next.Verify()
 	}
-	if err := root.Accept(r.roots, next); err != nil {
+	// A follower uses no roster whose versions it has not accepted itself.
+	if err := root.AcceptConfirmed(r.roots, next); err != nil {
 		return nil, err
+	}
+	if next.IsCrossing() {
+		return &change{what: "root", root: next}, r.CheckSeal(next)
 	}
 	return &change{what: "root", root: next}, nil
 }

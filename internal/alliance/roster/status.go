@@ -61,7 +61,7 @@ const EraseAfterLeaving = "To erase a text from the other members' copies, the r
 // Addresses returns those of the nodes of all members that have not left.
 func (r *Roster) Addresses() (urls []string) {
 	for _, m := range r.Members() {
-		if !m.Left {
+		if !m.Left && !m.SharesProcess {
 			urls = append(urls, m.Entry.GetHttp())
 		}
 	}

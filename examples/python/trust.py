@@ -50,6 +50,8 @@ ALLIANCE = {
     "quorum": POSITIVE,
     "witnesses": [WITNESS, 1, 14],
     "witnesses_since": POSITIVE,
+    "grown?": POSITIVE,
+    "sealed?": parse_time,
     "heads?": [{"origin": ORIGIN, "size": SIZE, "root": BASE64_32}, 0, 1000],
     "rules?": {"from": parse_time, "book": BASE64_32, "changes": lambda text: need(unb64(text), "rules.changes is empty")},
 }
@@ -98,6 +100,7 @@ class Root:
     registry_key: Key  # Its name is the registry's origin.
     policy: Policy
     expires: datetime
+    sealed: str  # Until then it was a pilot. It is empty if it never was one.
 
 
 def parse_policy(lines: list[str]) -> Policy:
@@ -172,6 +175,9 @@ def read_root(path: Path) -> Root:
 
         operators = [member["operator"] for member in members]
         need(len(members) >= 4 or operators == [registry["operator"]], "it has too few witnesses, and is not a pilot's")
+        need(("grown" in alliance) == ("sealed" in alliance), "grown and sealed go together")
+        if "grown" in alliance:
+            need(2 <= alliance["grown"] <= alliance["witnesses_since"] and len(members) >= 4, "it can't have grown so")
         need(alliance["quorum"] == 2 * len(members) // 3 + 1, "the quorum does not fit the number of witnesses")
         distinct(operators, "a witness's operator")
         ascending([member["member"] for member in members], "the witnesses")
@@ -185,4 +191,5 @@ def read_root(path: Path) -> Root:
     signatures = [(holders[s["keyid"]], bytes.fromhex(s["sig"])) for s in file["signatures"] if s["keyid"] in holders]
     signers = {public for public, signature in signatures if verifies(public, signature, signed_part)}
     check("K3", REFUSED, len(signers) >= role["threshold"], "too few holders have signed the root file")
-    return Root(registry_keys[0], Policy(witnesses, {"final": (alliance["quorum"], list(witnesses))}, "final"), expires)
+    policy = Policy(witnesses, {"final": (alliance["quorum"], list(witnesses))}, "final")
+    return Root(registry_keys[0], policy, expires, alliance.get("sealed", ""))

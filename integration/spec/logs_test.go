@@ -89,15 +89,24 @@ var logCases = cases{
 	},
 }
 
-func TestTheAuditAndTheIndexAgreeWithTheVectorsOfLogs(t *testing.T) {
+func replayed(name string) *roster.Roster {
 	var files []string
-	must(0, json.Unmarshal(must(os.ReadFile(dir+"vectors/keys/registry.json")), &files))
+	must(0, json.Unmarshal(must(os.ReadFile(dir+"vectors/keys/"+name)), &files))
 	members := &roster.Roster{}
 	for _, file := range files {
 		entry, _, err := members.Entry([]byte(file))
 		must(members.Apply(must(entry, err), []byte(file)))
 	}
+	return members
+}
+
+func TestTheAuditAndTheIndexAgreeWithTheVectorsOfLogs(t *testing.T) {
+	founded, grown := replayed("registry.json"), replayed("registry-grown.json")
 	vectors.OfSpec(t, true, func(t *testing.T, v vectors.Vector) {
+		members := founded
+		if keys, _ := os.ReadFile(v.Root); bytes.Contains(keys, []byte(`"grown"`)) {
+			members = grown
+		}
 		var file struct {
 			Head            string
 			Entries, Bodies [][]byte

@@ -35,6 +35,7 @@ const dir = "../../docs/spec/"
 type suite struct {
 	t        *testing.T
 	alliance *alliancetest.Alliance
+	grown    *alliancetest.Alliance
 	outcomes map[string]string // the last column of the specification's tables, by check
 	files    map[string]string
 	all      []vectors.Vector
@@ -102,6 +103,7 @@ func TestEachCheckHasAVectorAndAllFilesAreCurrent(t *testing.T) {
 	u.collect("absence", wordCases())
 	u.collect("last-word", lastWordCases)
 	u.collect("log", logCases)
+	u.collectCrossings()
 	u.collectSummaries()
 	for check := range u.outcomes {
 		if !slices.ContainsFunc(u.all, func(v vectors.Vector) bool { return v.Check == check }) {
@@ -133,11 +135,15 @@ func (u *suite) found() {
 	a.Do(c.Edit(func(m *registryv1.Member) { m.Publishers = m.Publishers[:1] }), act.Change, officer, city+" recovery")
 	u.alliance = a
 	a.End(c, 2, proof.Hash(treeOf(u.newScene().tell("by", ended).entries...).Hash()))
+	u.keepRegistry("keys/registry.json", a)
+}
+
+func (u *suite) keepRegistry(name string, a *alliancetest.Alliance) {
 	var files []string
 	for i := range a.Registry.Entries {
 		files = append(files, string(a.Registry.FileOf(i)))
 	}
-	u.files["keys/registry.json"] = lines(files)
+	u.files[name] = lines(files)
 }
 
 // lines returns a list as JSON with one line for each item.

@@ -73,6 +73,9 @@ var receiptSummaries = cases{
 		s.afterLoss().served()
 		s.closes(signed, loss, mayChange, "served", "pilot", "declared")
 	},
+	"true lines of a grown alliance": func(s *scene) {
+		s.crossed().closes(signed, "witnessed|"+headTime, mayChange, "grown|"+stamp(day(3)), "declared")
+	},
 	"true lines of a troubled member": func(s *scene) {
 		d := s.draft(witnessIDs...)
 		d.Expires = day(9)

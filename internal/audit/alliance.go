@@ -149,7 +149,7 @@ func (a *allianceAuditor) nodes(own string) (out []string) {
 		all = client.NodesFor(a.follower.Root(), own)
 		if members := a.follower.Roster().Members(); len(members) <= smallAlliance && !a.follower.Root().IsPilot() {
 			for _, m := range members {
-				if !m.Left {
+				if !m.Left && !m.SharesProcess {
 					all = append(all, m.Entry.GetHttp())
 				}
 			}
@@ -196,7 +196,7 @@ func (a *allianceAuditor) registry(ctx context.Context) {
 			if err != nil && ctx.Err() == nil {
 				a.observe("", node, err)
 			}
-			if a.obstacle == nil && client.ObstacleOf(err) != "" {
+			if a.obstacle == nil && client.ObstacleOf(err) != "" || errors.Is(err, root.ErrUnconfirmed) {
 				a.obstacle = err
 			}
 		}
@@ -207,6 +207,10 @@ func (a *allianceAuditor) registry(ctx context.Context) {
 	if invalid := faults[a.follower.Root().Terms.Registry.VKeys[0]]; invalid != nil {
 		out.fail(fmt.Sprintf("the registry's keys signed an invalid entry: %v", invalid))
 	}
+	if a.report.Unconfirmed = errors.Is(a.obstacle, root.ErrUnconfirmed); a.report.Unconfirmed {
+		out.unknown(root.ErrUnconfirmed.Error())
+	}
+	a.report.Grown = a.follower.Root().GrownNotice()
 	r := a.follower.Roster()
 	out.Origin = a.follower.Root().Terms.Registry.Origin
 	if r.Root() == nil {

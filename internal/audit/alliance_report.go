@@ -17,6 +17,10 @@ type AllianceReport struct {
 	Members  []MemberReport `json:"members"`
 	// Losses are those that a pilot has declared.
 	Losses []root.Loss `json:"losses,omitempty"`
+	// Grown says until when the alliance was a pilot, if it was one.
+	Grown string `json:"grown,omitempty"`
+	// Unconfirmed says that the audit stopped at a crossing, which the reader has not confirmed.
+	Unconfirmed bool `json:"unconfirmed,omitempty"`
 	// Skipped are the former members whose logs no source shows.
 	Skipped []string `json:"skipped,omitempty"`
 	// Verifiers are those of the secretariat's log, if it was audited with its bodies.

@@ -21,6 +21,8 @@ type signedHead struct {
 	// retired says that it is not final and its keys were stopped. A thief may have signed it, so it says nothing
 	// about the log.
 	retired bool
+	// unsealed is as in isUnsealed.
+	unsealed bool
 }
 
 // readHead checks a note by the keys that its log has at its size. A final one needs only the log's Ed25519 line: its witnesses have
@@ -31,14 +33,14 @@ func readHead(r *roster.Roster, note []byte) (*signedHead, error) {
 		return nil, err
 	}
 	if f, err := r.Root().Final(note, keys[:1]); err == nil {
-		return &signedHead{f.Head, note, keys[:1], true, false}, nil
+		return &signedHead{Checkpoint: f.Head, note: note, keys: keys[:1], final: true}, nil
 	}
 	v, err := checkpoint.Verify(note, keys, nil)
 	if err != nil {
 		return nil, err
 	}
 	key, _ := r.EvidenceKeys().LogKey(keys[0].Key())
-	return &signedHead{v.Checkpoint, note, keys, false, key.Stopped}, nil
+	return &signedHead{Checkpoint: v.Checkpoint, note: note, keys: keys, retired: key.Stopped}, nil
 }
 
 // errUnproven means that two heads could not be compared.

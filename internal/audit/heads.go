@@ -29,7 +29,7 @@ type FinalHeads struct {
 	Proofs []Proof
 	// Recalled compares the registry and each head that was found with the memory.
 	Recalled []Continuation
-	// Obstacle is the first error that a proxy or a certificate caused while the registry was read, or nil.
+	// Obstacle is the first error that a proxy, a certificate or a crossing caused while the registry was read, or nil.
 	Obstacle error
 }
 

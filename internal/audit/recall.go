@@ -250,7 +250,8 @@ func (l *recollection) compare(ctx context.Context, known []memory.Head, now *si
 			loss = root.Span(l.trust.Losses(h.Origin))
 		}
 		// If other keys signed it, no evidence can be built with these.
-		c, _ := continuation(ctx, l.member, loss, sources, &signedHead{Checkpoint: h.Checkpoint, note: []byte(h.Note), keys: now.keys}, now, nil)
+		old := &signedHead{Checkpoint: h.Checkpoint, note: []byte(h.Note), keys: now.keys, unsealed: isUnsealed(l.roots, l.member, []byte(h.Note))}
+		c, _ := continuation(ctx, l.member, loss, sources, old, now, nil)
 		if c.Outcome == Dropped {
 			l.log.KeepDropped(h)
 		}

@@ -157,6 +157,10 @@ func (a *allianceAuditor) savedHead(member, text string) (*signedHead, error) {
 	if err != nil {
 		return nil, err
 	}
+	if isUnsealed(r.Roots(), r.Member(member), note) { // Its keys may be unknown, and it is only compared.
+		head, err := checkpoint.Unverified(note)
+		return &signedHead{Checkpoint: head, note: note, unsealed: true}, err
+	}
 	for _, key := range everyLogKey(r, member) {
 		known, ok := r.EvidenceKeys().LogKey(key)
 		if !ok || !slices.ContainsFunc(parsed.Sigs, func(s checkpoint.Signature) bool { return s.Name == key.Name && s.KeyID == key.ID() }) {
@@ -169,9 +173,9 @@ func (a *allianceAuditor) savedHead(member, text string) (*signedHead, error) {
 		}
 		final := slices.ContainsFunc(r.Roots(), func(version *root.Root) bool {
 			_, err := version.Final(note, keys)
-			return err == nil
+			return err == nil && (!version.IsPilot() || v.Checkpoint.Size <= r.PilotEnd(r.Member(member)))
 		})
-		return &signedHead{v.Checkpoint, note, keys, final, known.Stopped && !final}, nil
+		return &signedHead{Checkpoint: v.Checkpoint, note: note, keys: keys, final: final, retired: known.Stopped && !final}, nil
 	}
 	return nil, roster.ErrUnknownKey
 }
@@ -237,11 +241,13 @@ func continuation[S tile.Source](ctx context.Context, m *roster.Member, loss *ro
 	differs := err == nil && !same
 	end, chosen := chosenEnd(m, old.Origin)
 	switch {
+	case old.unsealed && (differs || old.Size > now.Size):
+		return found(Dropped, "the pilot's operator showed you %d entries, of which the alliance does not have all: its keys signed beside the crossing", old.Size)
 	case loss != nil && old.Origin != now.Origin && (differs || old.Size > now.Size):
 		c, _ := found(Dropped, "it was %s. It no longer has all of the %d entries that you saw", loss, old.Size)
 		c.Loss = loss
 		return c, nil
-	case loss == nil && m != nil && old.Origin != m.Origin() && !slices.ContainsFunc(m.Earlier, func(e roster.Earlier) bool { return e.Origin == old.Origin }):
+	case loss == nil && !old.unsealed && m != nil && old.Origin != m.Origin() && !slices.ContainsFunc(m.Earlier, func(e roster.Earlier) bool { return e.Origin == old.Origin }):
 		return found(Behind, "it has moved to %s, which the sources don't show: they are behind", old.Origin)
 	case chosen && old.Size > end:
 		return found(Dropped, "the root holders ended %s at size %d, which dropped %d of the %d saved entries", old.Origin, end, old.Size-end, old.Size)

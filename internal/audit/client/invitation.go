@@ -29,7 +29,8 @@ type Invited struct {
 	City     string          `json:"city,omitempty"`
 	Host     string          `json:"host,omitempty"` // the member that runs the node, if not the city
 	HostName string          `json:"host_name,omitempty"`
-	Pilot    bool            `json:"pilot,omitempty"` // the invitation alone admits the city
+	Pilot    bool            `json:"pilot,omitempty"`  // the invitation alone admits the city
+	Shared   bool            `json:"shared,omitempty"` // the city runs in the process of a host that was a pilot
 }
 
 // AskInvitation asks a node about the code of an invitation. Nodes of earlier releases lack this

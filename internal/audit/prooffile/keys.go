@@ -60,6 +60,9 @@ func (k Keys) Check(p *Proof) *Result {
 		out.Claims = append(out.Claims, receipt.Claim{Name: "root", Told: true, RestsOn: "the signatures of the root holders, from version to version",
 			Text: fmt.Sprintf("version %d of root.json, with the fingerprint %s, follows from your version %d", newest.Version, newest.ID, k.Root.Version)})
 	}
+	if out.Verdict == CouldNotTell && k.Root.IsPilot() && slices.ContainsFunc(others, func(v *root.Root) bool { return v.IsGrown() && v.Terms.Alliance == k.Root.Terms.Alliance }) {
+		return out.fail(undecided(root.ErrUnconfirmed, root.ConfirmAdvice))
+	}
 	for n := len(known) - 1; n > 0 && out.Verdict == CouldNotTell; n-- {
 		if known[n-1].SameSigners(known[n]) {
 			continue

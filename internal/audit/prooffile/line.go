@@ -73,6 +73,7 @@ func LimitWordings() []Wording {
 		{"outside", "{city} chose its witnesses itself."},
 		{"alone", "Nobody has witnessed this log. All times are the word of {city}, which could show others another log."},
 		{"pilot", "This is a pilot: one operator runs everything, and nobody independent has witnessed it."},
+		{"grown", "This alliance was a pilot until {time}, and has had independent witnesses only after that. Earlier dates are its operator's word."},
 		{"declared", "This shows what a log says, and not what a city really does or has said elsewhere."},
 		{"page", "What this file shows when you open it was not checked, and its sender could have changed even the headline. Quote only these lines and the signed texts."},
 	}

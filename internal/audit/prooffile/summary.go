@@ -145,6 +145,7 @@ func (out *Result) noteAlliance(versions []*root.Root, v *receipt.Verdict) {
 	out.note(m.Left, Line{Kind: "left", City: out.City})
 	out.note(v.Expired, Line{Kind: "expired"})
 	out.note(out.By.IsPilot(), Line{Kind: "pilot"})
+	out.note(out.By.IsGrown(), Line{Kind: "grown", Time: out.By.Terms.Sealed})
 	for _, e := range m.Earlier {
 		out.noteLoss(e.Origin)
 	}

@@ -101,7 +101,8 @@ func isEarlier(a, b time.Time) bool { return !a.IsZero() && (b.IsZero() || a.Bef
 // follow dates a leaf by one proof, whose head must be final by a later version than after.
 //
 // Whoever finds the keys of former witnesses can sign any time. So their head counts only if it is
-// itself proved to have been in the log before the version that replaced them expired.
+// itself proved to have been in the log before the version that replaced them expired. The
+// head of a pilot that has grown proves only the date on which the new witnesses covered it.
 func (d Dater) follow(leaf proof.Hash, p *proof.TLogProof, after int, dates *Dates) (out Date) {
 	f, by := d.Final(p.Checkpoint)
 	if by <= after || proof.VerifyInclusion(p.Index, f.Head.Size, leaf, p.Path, f.Head.Root) != nil {
@@ -112,7 +113,8 @@ func (d Dater) follow(leaf proof.Hash, p *proof.TLogProof, after int, dates *Dat
 		return Date{At: signed}
 	}
 	out = d.ofAnchor(proof.LeafHash(p.Checkpoint), by, dates)
-	if out.At.IsZero() || d.Versions[by+1].ExpiredAt(out.At) {
+	isOperatorsWord := d.Versions[by].IsPilot() && d.Versions[len(d.Versions)-1].IsGrown()
+	if out.At.IsZero() || isOperatorsWord || d.Versions[by+1].ExpiredAt(out.At) {
 		out.Unconfirmed = signed
 		return out
 	}
@@ -140,6 +142,7 @@ func (v *Verdict) Date(r *Receipt, dates *Dates, versions []*root.Root) {
 		return
 	}
 	d := Dater{versions, v.Member}.Of(r, dates)
+	trusted := versions[len(versions)-1]
 	when, clocks := d.At.Format(time.RFC3339), "the median of the witnesses' clocks"
 	if d.Version != 0 {
 		clocks = fmt.Sprintf("the witnesses of root.json, version %d, and on nobody having misused their keys by %s, when their successors saw those signatures",
@@ -148,13 +151,17 @@ func (v *Verdict) Date(r *Receipt, dates *Dates, versions []*root.Root) {
 	switch {
 	case d.At.IsZero():
 		v.untold(ClaimDate, "its date is not proved: the proof is damaged, or today's witnesses did not sign it")
-	case versions[0].IsPilot():
+	case trusted.IsPilot():
 		v.untold(ClaimDate, "only the pilot's operator says that the entry was in the log at %s", when)
 	default:
 		v.Dated = d.At
 		v.tell(ClaimDate, clocks, "the entry was already in the log at %s", when)
 	}
-	if !d.Unconfirmed.IsZero() {
+	switch {
+	case d.Unconfirmed.IsZero():
+	case !d.Unconfirmed.After(trusted.Sealed()):
+		v.untold(ClaimDate, "only the pilot's operator says that it was in the log at %s", d.Unconfirmed.Format(time.RFC3339))
+	default:
 		v.untold(ClaimDate, "only the keys of former witnesses say that it was in the log at %s", d.Unconfirmed.Format(time.RFC3339))
 	}
 }

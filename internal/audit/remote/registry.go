@@ -37,13 +37,15 @@ func (n *Nodes) AwaitRegistry(ctx context.Context, v *root.Root, size uint64, pa
 	defer cancel()
 	for try := 0; ; try++ {
 		head, err := n.NewestFinal(ctx, v, v.Terms.Registry.Origin)
-		if err != nil {
+		// For some seconds after a crossing, the nodes still show the pilot's last head.
+		isEarly := v.IsCrossing() && errors.As(err, new(*checkpoint.MissingSignatureError))
+		if err != nil && !isEarly {
 			return nil, err
 		}
 		if head != nil && head.Head.Size >= size {
 			return n.replay(ctx, v, head)
 		}
-		if head == nil && try == 0 {
+		if head == nil && try == 0 && !isEarly {
 			none()
 		}
 		select {

@@ -66,6 +66,9 @@ func (n *Nodes) finalUnder(ctx context.Context, v *root.Root, later []*root.Root
 		}
 		return n.replay(ctx, v, head)
 	}
+	if next := later[len(later)-1]; next.IsCrossing() {
+		return n.sealedRegistry(ctx, next, later[0])
+	}
 	f, err := registry.NewFollower(v)
 	if err != nil {
 		return nil, err
@@ -89,10 +92,21 @@ func (n *Nodes) finalUnder(ctx context.Context, v *root.Root, later []*root.Root
 	return &Registry{Roster: f.Roster(), Newest: newest}, nil
 }
 
+// sealedRegistry reads the registry up to its seal. The pilot's witness is not asked.
+func (n *Nodes) sealedRegistry(ctx context.Context, crossing, newest *root.Root) (*Registry, error) {
+	sealed := crossing.HeadOf(crossing.Terms.Registry.Origin)
+	if sealed == nil {
+		return nil, fmt.Errorf("%w of the registry, and the seal names none", ErrNoHead)
+	}
+	r := new(roster.Roster)
+	src := slices.Concat(n.registrySources(newest, sealed.Origin), n.registrySources(crossing, sealed.Origin))
+	return &Registry{Roster: r, Newest: newest}, registry.Replay(ctx, r, src, sealed.Checkpoint())
+}
+
 // LastHead returns the largest head of a member's log that a remaining witness has signed.
 func (n *Nodes) LastHead(ctx context.Context, in *Registry, m *roster.Member) (checkpoint.Checkpoint, error) {
 	heads := n.Witnessed(ctx, in.Newest, m, m.Origin())
-	if !in.Root().SameWitnesses(in.Newest) { // The newest witnesses may never have begun.
+	if !in.Root().SameWitnesses(in.Newest) && !(in.Root().IsPilot() && in.Newest.IsGrown()) { // The newest witnesses may never have begun.
 		heads = append(heads, n.Witnessed(ctx, in.Root(), m, m.Origin())...)
 	}
 	if len(heads) == 0 {
@@ -164,6 +178,9 @@ func sharedSize(r *roster.Roster, signed []signedRegistry, least uint64) uint64 
 func (n *Nodes) signedRegistries(ctx context.Context, in *Registry, versions []*root.Root) (signed []signedRegistry, silent []string) {
 	var all []*signedRegistry
 	for _, v := range versions {
+		if v.IsPilot() && in.Newest.IsGrown() { // The seal is its last word.
+			continue
+		}
 		for _, w := range v.Witnesses {
 			all = append(all, &signedRegistry{Roster: in.Clone(), witness: w, version: v})
 		}

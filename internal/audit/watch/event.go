@@ -61,6 +61,8 @@ type Event struct {
 	Light logtime.Light `json:"light,omitempty"`
 	// Loss is the period of a declared loss. Such an event passes every filter.
 	Loss *root.Loss `json:"loss,omitempty"`
+	// Crossing marks an event about a pilot that becomes an alliance. It passes every filter too.
+	Crossing bool `json:"crossing,omitempty"`
 	// Proof is the evidence itself.
 	Proof []byte `json:"proof,omitempty"`
 

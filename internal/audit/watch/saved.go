@@ -21,8 +21,9 @@ type Saved struct {
 	// The registry, as it was last reported.
 	Registry Presence          `json:"registry"`
 	Size     uint64            `json:"size"`
-	Roots    []string          `json:"roots"`   // fingerprints, from version 1
-	Members  map[string][]byte `json:"members"` // their standings
+	Roots    []string          `json:"roots"`           // fingerprints, from version 1
+	Grown    bool              `json:"grown,omitempty"` // one of them is a crossing
+	Members  map[string][]byte `json:"members"`         // their standings
 }
 
 // Presence is what was last reported of a log's signs of life.
@@ -70,7 +71,7 @@ func (w *Watcher) resume() error {
 	s, name, moved := w.saved, "", false
 	if lone := w.opts.Lone; lone != nil {
 		name, moved = lone.Trust.Origin, lone.Trust.Continues(s.Of)
-	} else if name = w.opts.Root.Terms.Alliance; s.Of == name {
+	} else if name = w.opts.Root.Terms.Alliance; s.Of == name && !w.isCrossing(w.opts.Root) {
 		w.checkRoot(w.opts.Root)
 	}
 	switch {

@@ -35,7 +35,7 @@ func (w *Watcher) Wants(k Kind) bool {
 
 // wantsEvent is like Wants, but lets no change of words pass by whoever asks for weakenings.
 func (w *Watcher) wantsEvent(e Event) bool {
-	return w.Wants(e.Kind) || e.Loss != nil || e.mayWeaken() && w.Wants(Weakened)
+	return w.Wants(e.Kind) || e.Loss != nil || e.Crossing || e.mayWeaken() && w.Wants(Weakened)
 }
 
 // report emits an event.

@@ -83,11 +83,12 @@ type Watcher struct {
 	saved    *Saved             // mu guards its Said, Serial and Logs
 	broken   error              // why Options.Saved can't be used
 
-	turn    int            // which other node is asked for the registry next
-	known   *roster.Roster // the last one reported; nil at first
-	passed  string         // see recall
-	current bool
-	kept    int64 // the version that Options.Keep got last
+	turn        int            // which other node is asked for the registry next
+	known       *roster.Roster // the last one reported; nil at first
+	passed      string         // see recall
+	current     bool
+	unconfirmed bool  // a node has shown a crossing in this look
+	kept        int64 // the version that Options.Keep got last
 
 	reading sync.Map // nodes whose evidence is being read
 
@@ -289,6 +290,8 @@ func (w *Watcher) readRegistry(ctx context.Context) (read, sure bool) {
 		var invalid *registry.InvalidError
 		var bad *client.DamagedError
 		switch {
+		case errors.Is(err, root.ErrUnconfirmed):
+			w.unconfirmed = true
 		case errors.As(err, &fork), errors.As(err, &invalid):
 			if !w.registryReplaced(ctx) {
 				w.once(Event{Kind: Alarm, name: "invalid " + w.follower.Root().Log[0].String(), Text: fmt.Sprintf("the registry's keys signed an invalid history: %v", err)})
@@ -307,7 +310,12 @@ func (w *Watcher) readRegistry(ctx context.Context) (read, sure bool) {
 // registry follows root.json and the registry, and reports whether the roster is up to date.
 func (w *Watcher) registry(ctx context.Context) bool {
 	v := w.follower.Root()
+	w.unconfirmed = false
 	read, sure := w.readRegistry(ctx)
+	if w.unconfirmed {
+		w.sayUnconfirmed()
+		return false
+	}
 	if (!sure || w.saved.Registry.Light == logtime.Red) && len(w.opts.From) == 0 {
 		if remote.FollowMembers(ctx, w.follower, w.opts.Open, w.otherMembers()); !w.follower.Root().Same(v) {
 			read, _ = w.readRegistry(ctx)
@@ -349,6 +357,7 @@ func (w *Watcher) checkRegistry(ctx context.Context) bool {
 	if w.checkRoot(now.Roster.Roots()[0]); w.broken != nil || w.recall(ctx, "", now.Note, &w.passed) != nil {
 		return false
 	}
+	w.cross(now.Roster)
 	if cmp.Or(len(now.Roster.Roots())-len(w.saved.Roots), cmp.Compare(now.Roster.Size(), w.saved.Size)) < 0 {
 		w.once(Event{Kind: Trouble, Text: "the nodes that answer show less of the registry than was read before"})
 		return false

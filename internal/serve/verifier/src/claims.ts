@@ -42,6 +42,7 @@ function ofKeys(v: Checked, by: Root | Trust, versions: Root[]): Line[] {
     ...when(v.member!.left, { kind: "left", city }),
     ...when(seenAt(v) > by.expires, { kind: "expired" }),
     ...when(isPilot(by.terms), { kind: "pilot" }),
+    ...when(by.terms.grown, { kind: "grown", time: by.terms.sealed }),
   ];
 }
 

@@ -6,7 +6,7 @@ import { verifyNote } from "./checkpoint";
 import { leafHash, parseProof, verifyInclusion } from "./proof";
 import { type Verdict, logKeysOf, witnessesOf } from "./receipt";
 import { seenAt } from "./report";
-import { type Root, readRoot } from "./root";
+import { type Root, isPilot, readRoot } from "./root";
 
 /** Dates is receipt.Dates. Whoever made the file chose all of it, and its shape. */
 export interface Dates {
@@ -52,7 +52,7 @@ export async function verifyDate(v: Verdict, versions: Root[], file?: string, da
       if (!i) return { at: seenAt({ head }) };
       const anchor = await leafHash(proof.note);
       const next = await follow(anchor, parseProof(proofsOf(dates, anchor)[0]), i);
-      return next.at > versions[i - 1].expires ? next : { at: seenAt({ head }), confirmed: next.at };
+      return isPilot(versions[i].terms) || next.at > versions[i - 1].expires ? next : { at: seenAt({ head }), confirmed: next.at };
     }
   }
 

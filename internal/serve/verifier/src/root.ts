@@ -81,7 +81,7 @@ function readHolders(keys: JSONValue, roles: JSONValue) {
 }
 
 async function readTerms(t: JSONValue, version: number, holders: Bytes[]) {
-  needMembers(t, `alliance ${version > 1 ? "previous " : ""}name registry secretariat quorum witnesses witnesses_since${t?.heads ? " heads" : ""}${t?.rules ? " rules" : ""}`);
+  needMembers(t, `alliance ${version > 1 ? "previous " : ""}name registry secretariat quorum witnesses witnesses_since${t?.grown ? " grown sealed" : ""}${t?.heads ? " heads" : ""}${t?.rules ? " rules" : ""}`);
   checkOrigin(t.alliance);
   checkName(t.name);
 
@@ -113,6 +113,7 @@ async function readTerms(t: JSONValue, version: number, holders: Bytes[]) {
   const witnesses = await keysOf("witness");
   need(distinct([...holders, ...secretariat, ...[...registry, ...witnesses, ...(await keysOf("mirror"))].map((k) => k.key)].map(hex)));
 
+  if (t.grown) need(fewest > 1 && between(2, t.grown, t.witnesses_since) && parseTime(t.sealed) < Infinity);
   if (t.heads) {
     const origins = list(t.heads, 1, 1000).map((h) => {
       needMembers(h, "origin size root");
@@ -140,6 +141,7 @@ export async function verifyNext(root: Root, next: Root): Promise<void> {
   const same = witnessesOf(root) === witnessesOf(next);
   need(next.version === root.version + 1 && next.previous === root.id && next.terms.alliance === root.terms.alliance);
   pilot: need(isPilot(root.terms) === isPilot(next.terms));
+  need(next.terms.grown === root.terms.grown && next.terms.sealed === root.terms.sealed); // So no crossing is taken.
   need(next.terms.witnesses_since === (same ? root.terms.witnesses_since : next.version));
   if (root.registry[0].name !== next.registry[0].name) need(same && next.registry.every((k, i) => hex(k.key) !== hex(root.registry[i].key)));
   await verifySigned(next, root);

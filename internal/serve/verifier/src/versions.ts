@@ -2,7 +2,7 @@
 
 import { Wrong, hex, need, unbase64 } from "./bytes";
 import { type VKey, parseVKey } from "./checkpoint";
-import { type Root, verifyNext } from "./root";
+import { type Root, isPilot, verifyNext } from "./root";
 import { ed25519 } from "./signature";
 
 /** versionsAfter extends trusted versions, the newest first, by those of others that pass V1 to V9. */
@@ -44,8 +44,9 @@ async function checkHistory(earlier: Root, last: Root, next: Root): Promise<void
   const { origin } = next.terms.registry;
   need(origin === last.terms.registry.origin || origin !== earlier.terms.registry.origin);
   const uses = await usesIn(next);
+  const mayStay = !(next.terms.grown && isPilot(earlier.terms));
   for (const was of await usesIn(earlier)) {
-    need(uses.every((now) => (hex(now.key) === hex(was.key) ? now.use === was.use : !now.ref || now.ref !== was.ref)));
+    need(uses.every((now) => (hex(now.key) === hex(was.key) ? mayStay && now.use === was.use : !now.ref || now.ref !== was.ref)));
   }
   const isWitnessIn = (root: Root) => (w: VKey): boolean => root.witnesses.some((own) => hex(own.key) === hex(w.key));
   const kept = next.witnesses.filter(isWitnessIn(earlier));

@@ -47,7 +47,9 @@ type Commitment struct {
 // withCity begins a query about the city ?3. Its table own has the last day on which the city's log
 // may have been brought along from before its admission.
 const withCity = withDay + `, own (first_id, brought_on) AS MATERIALIZED (SELECT number * 1000000000,
-	iif(c.witnessed, date(` + admittedDay + `, '+1 days'), '') FROM as_of, city c WHERE c.city = ?3) `
+	` + broughtOn + ` FROM as_of, city c WHERE c.city = ?3) `
+
+const broughtOn = "iif(c.witnessed, date(" + admittedDay + ", '+1 days'), '')"
 
 // saidOn returns the SQL for the day on which a revision was said. All that a city brought along has
 // the day of its first anchor, and would seem late by that.

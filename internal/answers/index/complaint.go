@@ -78,6 +78,9 @@ func (v *View) withComplaints(condition string) string {
 	for _, l := range v.Losses { // No backup has a complaint's text, so a loss takes all that were open.
 		lost += fmt.Sprintf(" OR received_on <= '%[1]s' AND %[2]s >= '%[1]s' AND ifnull(answered_on, ?1) >= '%[1]s'", l.From.UTC().Format(time.DateOnly), due)
 	}
+	// As in saidOn, an answer that the city brought along has its own day.
+	view = `SELECT id, hash, about, received_on, answer, iif(answered_on <= (SELECT ` + broughtOn + ` FROM as_of, city c WHERE c.city = substr(?3, 1, instr(?3, '/') - 1)),
+		min(answered_on, max(received_on, (SELECT effective_on FROM record_revision WHERE id = answer))), answered_on) AS answered_on FROM (` + view + ")"
 	return withDay + ", c AS (SELECT *, " + due + " AS due_on, (" + lost + ") AS lost, ifnull(answered_on, ?1) > " + due +
 		" AND NOT (" + lost + ") AS late FROM (" + view +
 		fmt.Sprintf(") WHERE about = ?3 AND %s LIMIT %d) ", condition, MaxComplaints+1)

@@ -93,7 +93,8 @@ func (l *Log) head(t *receipt.Trust) (c checkpoint.Checkpoint, err error) {
 	}
 	v, err := checkpoint.Verify(l.Checkpoint, keys, nil)
 	if err != nil && l.Roster != nil { // As in an audit, a final head needs only the log's first key.
-		if _, notFinal := l.Roster.Heartbeat(l.Roster.Member(l.City), 0, l.Checkpoint); notFinal == nil {
+		claimed, _ := checkpoint.Unverified(l.Checkpoint)
+		if _, notFinal := l.Roster.Heartbeat(l.Roster.Member(l.City), max(claimed.Size, 1)-1, l.Checkpoint); notFinal == nil {
 			v, err = checkpoint.Verify(l.Checkpoint, keys[:1], nil)
 		}
 	}
@@ -111,7 +112,8 @@ func (l *Log) lineage(t *receipt.Trust) string {
 	if l.Roster == nil {
 		return digest(t.Origin, t.Earlier, t.VKeys())
 	}
-	return digest(t.Origin, t.Earlier, l.Roster.Root().Terms.Alliance)
+	terms := &l.Roster.Root().Terms
+	return digest(t.Origin, t.Earlier, terms.Alliance+terms.Sealed) // A seal takes the pilot's later anchors back.
 }
 
 // keys identifies all keys that decide whether an entry counts.

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -20,7 +21,8 @@ type allied struct {
 	witnessed atomic.Uint64 // size of the last head that this process made final
 	unsigned  atomic.Bool   // the last attempt at that failed
 
-	// Only the goroutine that runs cosign uses these.
+	// rounding is held during a round. It guards the following, and what the roles keep between rounds.
+	rounding sync.Mutex
 	version  int64     // of the root.json whose witnesses signed the newest final head
 	cosigned time.Time // when they did so
 	said     time.Time // when the last "not final" warning was logged; zero if the newest head is final
@@ -32,7 +34,7 @@ func (a *allied) watch(metrics *telemetry.Metrics) {
 	metrics.WatchAlliance(a.origin, func() telemetry.AllianceState {
 		s := a.local.Metrics()
 		s.Anchored = uint64(a.anchored.Load()) //nolint:gosec // a clock's
-		if a.unsigned.Load() && !a.hasLeftPilot() {
+		if a.unsigned.Load() && !a.hasLeftHost() {
 			s.NotCosigned = 1
 		}
 		return s

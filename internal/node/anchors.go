@@ -24,7 +24,7 @@ type lastAnchor struct {
 // untilDue returns the times until a log of this size needs an anchor, and until its head is to be
 // cosigned again. A quiet log would otherwise learn only twice a day that the witnesses refuse it.
 func (c *cityRole) untilDue(size uint64, now time.Time) (anchor, cosigning time.Duration) {
-	if c.hasLeftPilot() { // Its log takes no anchor any more.
+	if c.hasLeftHost() { // Its log takes no anchor any more.
 		return math.MaxInt64, c.cosigned.Add(time.Duration(c.whole.Anchor.Interval)).Sub(now)
 	}
 	s := logtime.Schedule{Origin: c.origin, Interval: time.Duration(c.whole.Anchor.Interval), Quiet: c.whole.Anchor.Rest()}

@@ -26,27 +26,30 @@ const (
 func (a *allied) cosign(ctx context.Context, round func(context.Context) error, untilDue func() time.Duration) {
 	wait := time.NewTimer(0)
 	defer wait.Stop()
-	for {
+	for ctx.Err() == nil {
 		select {
 		case <-ctx.Done():
 			return
 		case <-a.changed:
 		case <-wait.C:
 		}
-		err := a.inTurn(ctx, round)
-		if ctx.Err() != nil {
-			return
-		}
-		next := untilDue()
-		if err != nil {
-			next = retryRound
-		}
-		if err != nil && !errors.Is(err, errNothingToShow) && time.Since(a.said) > repeatWarning {
-			a.logger.Warn("the newest head is not final", slog.String("log", a.origin), slog.Any("err", err))
-			a.said = time.Now()
-		}
-		wait.Reset(max(next, 0))
+		wait.Reset(max(a.runRound(ctx, round, untilDue), 0))
 	}
+}
+
+// runRound returns the time until the next round.
+func (a *allied) runRound(ctx context.Context, round func(context.Context) error, untilDue func() time.Duration) time.Duration {
+	a.rounding.Lock()
+	defer a.rounding.Unlock()
+	err := a.inTurn(ctx, round)
+	if err == nil {
+		return untilDue()
+	}
+	if ctx.Err() == nil && !errors.Is(err, errNothingToShow) && time.Since(a.said) > repeatWarning {
+		a.logger.Warn("the newest head is not final", slog.String("log", a.origin), slog.Any("err", err))
+		a.said = time.Now()
+	}
+	return retryRound
 }
 
 func (a *allied) inTurn(ctx context.Context, round func(context.Context) error) error {
@@ -59,7 +62,7 @@ func (a *allied) inTurn(ctx context.Context, round func(context.Context) error) 
 	return round(ctx)
 }
 
-// errNothingToShow says that the log has no head to be cosigned: it is empty, or being brought
+// errNothingToShow says that the log has no head to be cosigned: it is empty, sealed, or being brought
 // back.
 var errNothingToShow = errors.New("there is no head to show")
 

@@ -48,6 +48,7 @@ func newHealth(members *members, peers config.Peers, addr net.Addr, encrypted bo
 type ownPort struct {
 	url       url.URL
 	transport *http.Transport
+	public    string // the host by which others know it
 }
 
 func newOwnPort(addr net.Addr, encrypted bool) *ownPort {
@@ -59,7 +60,7 @@ func newOwnPort(addr net.Addr, encrypted bool) *ownPort {
 	if encrypted {
 		scheme = "https"
 	}
-	return &ownPort{url.URL{Scheme: scheme, Host: net.JoinHostPort(host, port)}, &http.Transport{
+	return &ownPort{url: url.URL{Scheme: scheme, Host: net.JoinHostPort(host, port)}, transport: &http.Transport{
 		// The node calls itself by IP address, which no certificate covers. The log's
 		// signatures protect the answer.
 		TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, //nolint:gosec // see above

@@ -127,7 +127,7 @@ func (x *indexer) logs() (out []index.Log) {
 		}
 	}
 	for _, m := range x.sites {
-		if !slices.ContainsFunc(out, func(l index.Log) bool { return l.City == m.cfg.City }) {
+		if !m.cfg.Follow && !slices.ContainsFunc(out, func(l index.Log) bool { return l.City == m.cfg.City }) {
 			out = append(out, index.Log{
 				City: m.cfg.City, Trust: m.trust.Current(), URL: m.cfg.URL, Checkpoint: m.publishedNote(), Source: indexedLog{m.ledger},
 			})

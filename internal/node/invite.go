@@ -40,7 +40,7 @@ type inviter struct {
 func (n *node) routeInvitations(ctx context.Context, mux *http.ServeMux) {
 	own := n.members.all.All()
 	registry, ok := own[1].role.(*registryRole)
-	if !ok || !registry.alliance.Root().IsPilot() {
+	if !ok {
 		return
 	}
 	n.inviter = &inviter{site: own[0].site, keeper: registry.keeper, sites: n.members.sites.All, serve: func(dir string) error { return n.towns.serve(ctx, dir) }}
@@ -83,7 +83,7 @@ func (v *inviter) invite(w http.ResponseWriter, r *http.Request) {
 	})
 }
 
-// verifyRequest reads a request that was just signed with a key for admissions, or by an officer of
+// verifyRequest reads a request that was just signed with a key for admissions, or by the node or an officer of
 // the secretariat.
 func (v *inviter) verifyRequest(body io.Reader) (req client.InviteRequest, err error) {
 	b, err := io.ReadAll(body)
@@ -102,6 +102,9 @@ func (v *inviter) verifyRequest(body io.Reader) (req client.InviteRequest, err e
 			if declaration.KeyIDOf(key) == id {
 				return key, true
 			}
+		}
+		if own := v.alliance.Known().Member(v.cfg.City); own != nil && declaration.KeyIDOf(own.Entry.GetNodeKey()) == id {
+			return own.Entry.GetNodeKey(), true
 		}
 		size, _ := v.log.Head()
 		return v.role.publisherAt(id, size, size)

@@ -131,5 +131,9 @@ func (v *inviter) mail(req client.InviteRequest, link string) {
 	}
 	l := words.In(req.Language)
 	subject := l.Text("invite.mail", "pilot", v.alliance.Root().Terms.Name, "city", req.City)
-	v.outbox.Send(req.City, notify.Message{Subject: subject, Text: subject + "\n\n" + l.Text("invite.mail.text") + " " + l.Text("invite.once"), URL: link})
+	how := l.Text("invite.mail.text")
+	if !v.alliance.Root().IsPilot() {
+		how = l.Text("invite.mail.grown")
+	}
+	v.outbox.Send(req.City, notify.Message{Subject: subject, Text: subject + "\n\n" + how + " " + l.Text("invite.once"), URL: link})
 }

@@ -28,6 +28,7 @@ import (
 type applicant struct {
 	node     *joining.Node
 	join     string
+	isShared bool                 // it runs in its host's process
 	alliance *federation.Alliance // nil before it is founded
 	now      func() time.Time
 
@@ -42,7 +43,7 @@ func openApplicant(cfg *config.Config, m config.Member, a *federation.Alliance) 
 	if err != nil {
 		return nil, err
 	}
-	return &applicant{node: n, join: m.Join, alliance: a, now: cfg.Now, invitations: joining.InvitationsOf(n, m)}, nil
+	return &applicant{node: n, join: m.Join, isShared: m.Folder != "", alliance: a, now: cfg.Now, invitations: joining.InvitationsOf(n, m)}, nil
 }
 
 // Invitation returns what the operator gives to the officer who asks to join.
@@ -181,7 +182,7 @@ func (p *applicant) describe(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, unreadInvitations, http.StatusInternalServerError)
 		return
 	}
-	out := client.Invited{State: state, Pilot: p.isPilot()}
+	out := client.Invited{State: state, Pilot: p.isPilot(), Shared: p.isShared && !p.isPilot()}
 	if state != client.InvitationUnknown {
 		out.City, out.Host = p.node.City, p.node.Host
 	}

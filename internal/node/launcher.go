@@ -50,6 +50,10 @@ func (l *launcher) launchAll(ctx context.Context, addr net.Addr) (http.Handler, 
 		return nil, err
 	}
 	l.group.Go(func() error { return n.towns.keep(ctx) })
+	if registry, ok := n.members.all.All()[1].role.(*registryRole); ok {
+		s := &sealer{members: n.members, registry: registry, files: folder.CrossingOf(n.cfg.Members[0])}
+		l.group.Go(func() error { s.run(ctx); return nil })
+	}
 	return n.publicHandler(l.mux), nil
 }
 
@@ -57,7 +61,7 @@ func (l *launcher) launchTown(ctx context.Context, s *site) error {
 	n := l.node
 	s.index, s.judge = n.indexers[0].index, n.indexers[0].judge
 	n.mounts.Add(mountOf(s.cfg))
-	if n.inviter != nil {
+	if n.inviter != nil && s.alliance.Root().IsPilot() { // In an alliance, two people admit.
 		n.inviter.routeAdmission(l.mux, s)
 	}
 	return l.launch(ctx, s.member)

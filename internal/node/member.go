@@ -9,7 +9,6 @@ import (
 	"io/fs"
 	"log/slog"
 	"os"
-	"path/filepath"
 	"slices"
 
 	"golang.org/x/sync/semaphore"
@@ -71,9 +70,15 @@ func (m *member) lost() bool {
 	return loss != ledger.NotLost
 }
 
-// hasLeftPilot reports whether this is a pilot's city whose membership has ended. Its log is still
-// served, and it is no fault that it takes nothing.
-func (m *member) hasLeftPilot() bool { return m.cfg.Folder != "" && m.site.hasLeft() }
+// hasLeftHost reports whether this is a hosted town whose membership has ended, or whose log has moved
+// to another node. Its log is still served, and it is no fault that it takes nothing.
+func (m *member) hasLeftHost() bool {
+	if m.cfg.Folder == "" {
+		return false
+	}
+	standing := m.site.alliance.Known().Member(m.cfg.City)
+	return standing != nil && (standing.Left || standing.Ended(m.origin))
+}
 
 // publishedNote returns the log's newest signed head, or nil.
 func (m *member) publishedNote() []byte {
@@ -205,10 +210,6 @@ func (m *member) close() error {
 	return errors.Join(errs...)
 }
 
-// lostMark is a file in a state directory that replaces a lost one. It stays until the witnesses
-// have named the last signed head. Without it, a restart would treat the log as new.
-const lostMark = "lost"
-
 // openState opens the member's state directory. In an alliance it creates a missing one and marks
 // it as lost.
 func (m *member) openState() error {
@@ -236,4 +237,4 @@ func (m *member) openState() error {
 	return err
 }
 
-func (m *member) lostMark() string { return filepath.Join(m.cfg.State, lostMark) }
+func (m *member) lostMark() string { return folder.LostMark(m.cfg) }

@@ -136,7 +136,7 @@ func (ms *members) allianceOf(m *member) (*federation.Alliance, error) {
 		Logger: m.logger,
 	}
 	if ms.self != nil && m.cfg.Root == m.whole.Members[0].Root {
-		opts.Client.Transport, opts.Dial = ms.self, dialNobody
+		opts.Client.Transport = hostTransport{ms.self, opts.Client.Transport, func() bool { return ms.alliances[0].Root().IsPilot() }}
 	}
 	if m.shared != nil {
 		opts.Store = m.shared

@@ -121,7 +121,7 @@ func (n *node) watch(m *member) {
 	m.role.watch(n.metrics)
 	n.metrics.WatchLog(m.origin, func() telemetry.LogState {
 		size, published, queued := m.ledger.State()
-		return telemetry.LogState{Size: size, PublishedSize: published, QueuedLeaves: queued, ReadOnly: m.ledger.ReadOnly() != "" && !m.hasLeftPilot()}
+		return telemetry.LogState{Size: size, PublishedSize: published, QueuedLeaves: queued, ReadOnly: m.ledger.ReadOnly() != "" && !m.hasLeftHost()}
 	})
 }
 

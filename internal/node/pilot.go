@@ -28,6 +28,7 @@ func runPilot(ctx context.Context, cfg *config.Config, opts Options) error {
 	defer func() { _ = port.Close() }() // Nothing is written to it.
 	self := newOwnPort(l.Addr(), cfg.TLS.Certificate != "" || len(cfg.TLS.Autocert.Hosts) > 0)
 	if public, err := url.Parse(cfg.Members[0].URL); err == nil {
+		self.public = public.Host
 		self.transport.TLSClientConfig.ServerName = public.Hostname() // Autocert needs a name.
 	}
 	for {
@@ -49,16 +50,22 @@ func runPilot(ctx context.Context, cfg *config.Config, opts Options) error {
 	}
 }
 
-// RoundTrip sends a request to the node's own port, whatever host it names. A pilot's witness and
-// mirror thus need neither its proxy nor its name in the DNS.
-func (p *ownPort) RoundTrip(r *http.Request) (*http.Response, error) {
-	r = r.Clone(r.Context())
-	r.URL.Scheme, r.URL.Host = p.url.Scheme, p.url.Host
-	return p.transport.RoundTrip(r)
+// hostTransport sends a host's requests for its own logs to its own port, so that its witness and mirror
+// need neither its proxy nor its name in the DNS. A pilot has no other logs.
+type hostTransport struct {
+	own     *ownPort
+	others  http.RoundTripper
+	isPilot func() bool
 }
 
-func dialNobody(context.Context, string, string) (net.Conn, error) {
-	return nil, errors.New("a pilot has no other node to gossip with")
+// RoundTrip implements http.RoundTripper.
+func (t hostTransport) RoundTrip(r *http.Request) (*http.Response, error) {
+	if r.URL.Host != t.own.public && !t.isPilot() {
+		return t.others.RoundTrip(r)
+	}
+	r = r.Clone(r.Context())
+	r.URL.Scheme, r.URL.Host = t.own.url.Scheme, t.own.url.Host
+	return t.own.transport.RoundTrip(r)
 }
 
 // admitSecretariat ends the founding of a pilot: its secretariat's admission follows root.json in

@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/node/federation"
+	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/priority"
@@ -31,9 +32,9 @@ type cityRole struct {
 	lone   *loneRole      // answers for the door until the registry has admitted the city
 	mirror *mirror.Mirror // nil without its key or its heads
 	begun  atomic.Bool    // a moved log was checked to begin with the entries of the old one
-	last   lastAnchor     // only for the goroutine that runs cosign
+	last   lastAnchor     // guarded by rounding
 
-	anchoredBy int64 // the version that brought the witnesses of that anchor, or 0; for the same goroutine
+	anchoredBy int64 // the version that brought the witnesses of that anchor, or 0; likewise
 }
 
 // publisher looks at the registry again if it does not know the key of a new entry, which may just
@@ -256,6 +257,9 @@ func (c *cityRole) round(ctx context.Context) error {
 	if c.host != nil && c.alliance.Known().Member(c.cfg.City) == nil { // It is only invited.
 		return errNothingToShow
 	}
+	if c.local.IsFollower() || c.alliance.Crossing.Stage() != folder.Open || own == nil && c.hasLeftHost() {
+		return errNothingToShow
+	}
 	if own == nil {
 		return fmt.Errorf("%s is not in the registry yet with this log and its keys, as far as this node has read it", c.cfg.City)
 	}
@@ -272,13 +276,15 @@ func (c *cityRole) round(ctx context.Context) error {
 	if untilAnchor > 0 {
 		return nil
 	}
-	return c.anchor(ctx, func(ctx context.Context, note []byte) error {
-		out, err := c.ledger.Append(ctx, note, nil)
-		if err == nil {
-			c.remember(ctx, own, c.version, out.Placed[0].Index, note)
-		}
-		return err
-	})
+	return c.anchor(ctx, func(ctx context.Context, note []byte) error { return c.appendAnchor(ctx, own, note) })
+}
+
+func (c *cityRole) appendAnchor(ctx context.Context, own *roster.Member, note []byte) error {
+	out, err := c.ledger.Append(ctx, note, nil)
+	if err == nil {
+		c.remember(ctx, own, c.version, out.Placed[0].Index, note)
+	}
+	return err
 }
 
 // findBeginning has nothing to ask: the registry says where a city's earlier log ended.

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/keeper"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/priority"
@@ -71,6 +72,9 @@ func (r *registryRole) run(ctx context.Context) {
 // untilAnchor returns the time until the next anchor is due. The first one of a process is due at
 // once. The registry never rests, because mirrors use its time only while that is fresh.
 func (r *registryRole) untilAnchor() time.Duration {
+	if r.alliance.Crossing.Stage() != folder.Open {
+		return retryRound // It looks whether the pilot has thawed.
+	}
 	now := r.whole.Now()
 	return time.Duration(r.whole.Anchor.Interval) - now.Sub(r.anchoredAt(now))
 }
@@ -132,8 +136,14 @@ func (r *registryRole) beginning() *checkpoint.Checkpoint { return r.keeper.Begi
 // misjudge.
 func (*registryRole) mayRefill() error { return nil }
 
-// signersOf returns the keys that this node has: no other registry lists those of the registry.
-func (r *registryRole) signersOf([]byte) (keys []*checkpoint.Verifier, err error) {
+// signersOf returns the keys that the last final registry names. The node's own may be newer, after
+// recover-host, or older, if it has next ones. They count if the registry is not known, or has moved here.
+func (r *registryRole) signersOf(note []byte) (keys []*checkpoint.Verifier, err error) {
+	if v := r.alliance.Newest().Root(); v != nil && v.Terms.Registry.Origin == r.origin {
+		if named, err := r.alliance.Newest().LogKeys(note); err == nil && named[0].Key().Equal(v.Log[0]) {
+			return named, nil
+		}
+	}
 	for _, text := range r.ledger.VKeys() {
 		key, err := checkpoint.ParseVerifier(text)
 		if err != nil {

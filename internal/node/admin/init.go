@@ -41,6 +41,8 @@ type InitOptions struct {
 	// Join is the address of the secretariat's node, if the city asks to join there. It implies
 	// Alliance.
 	Join string
+	// Follow says that the node keeps a copy of an alliance or a pilot. It implies Alliance.
+	Follow bool
 	// PublicGRPC sets grpc.public.
 	PublicGRPC string
 	// Gossip sets grpc.gossip, and HostedBy sets hosted_by.
@@ -255,11 +257,14 @@ func configText(opts InitOptions) string {
 	if opts.Origin != "" {
 		text += fmt.Sprintf("    origin: %q\n    first_number: %d\n", opts.Origin, opts.FirstNumber)
 	}
-	if opts.Alliance || opts.Registry || opts.Join != "" {
+	if opts.Alliance || opts.Follow || opts.Registry || opts.Join != "" {
 		text += "    root: root.json\n"
 	}
 	if opts.Join != "" {
 		text += fmt.Sprintf("    join: %q\n", opts.Join)
+	}
+	if opts.Follow {
+		text += "    follow: true\n"
 	}
 	if opts.HostedBy != "" {
 		text += "    hosted_by: " + opts.HostedBy + "\n"

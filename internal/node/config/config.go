@@ -77,6 +77,8 @@ type Member struct {
 	Root string `yaml:"root"`
 	// Join is the address of the secretariat's node, for a city that asks to join. The node then waits until Root is there.
 	Join string `yaml:"join"`
+	// Follow says that the node copies every log, and need not be a member.
+	Follow bool `yaml:"follow"`
 	// HostedBy is the member that runs this node for the city; empty: the city runs it itself.
 	HostedBy string `yaml:"hosted_by"`
 	// Map is the path of a PMTiles file, or the address of a raster server; empty: no streets.
@@ -534,6 +536,9 @@ func (m *Member) check() error {
 	}
 	if m.Join != "" && (m.Root == "" || m.Registry) {
 		return errors.New("join: it is for a city, which also needs root, for example root.json")
+	}
+	if m.Follow && (m.Root == "" || m.Registry) {
+		return errors.New("follow: it needs root, and is not for a registry")
 	}
 	if m.HostedBy != "" && (m.HostedBy == m.City || declaration.CheckMemberID(m.HostedBy) != nil) {
 		return fmt.Errorf("hosted_by: %q: want the id of the other member that runs this node", m.HostedBy)

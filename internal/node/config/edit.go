@@ -3,6 +3,7 @@ package config
 import (
 	"fmt"
 	"maps"
+	"net"
 	"os"
 	"path/filepath"
 	"slices"
@@ -71,4 +72,24 @@ func with(tree any, path []string, value any) any {
 		return nil
 	}
 	return items
+}
+
+// GossipSettings returns what Edit must set so that other members reach a host at a public host and
+// port. A pilot listens on a port that the kernel chooses; any other is the operator's choice, and stays.
+func (c *Config) GossipSettings(public string) map[string]any {
+	settings := map[string]any{"grpc.gossip": public}
+	if strings.HasSuffix(c.GRPC.Listen, ":0") {
+		settings["grpc.listen"] = ListenerFor(public)
+	}
+	return settings
+}
+
+// ListenerFor returns the address to listen on for a public host and port: on all interfaces, unless
+// that host is this machine's loopback.
+func ListenerFor(public string) string {
+	host, port, err := net.SplitHostPort(public)
+	if err != nil || host == "localhost" || net.ParseIP(host).IsLoopback() {
+		return public
+	}
+	return ":" + port
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/memory"
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/wake"
 	"github.com/cityproof/cityproof/internal/peers/cosigning"
 	"github.com/cityproof/cityproof/internal/peers/evidencestore"
@@ -31,6 +32,9 @@ import (
 // Alliance is what this node knows of its alliance, for all logs that it keeps: the versions of
 // root.json, the registry, the places of other nodes.
 type Alliance struct {
+	// Crossing is its part in the end of a pilot.
+	Crossing Crossing
+
 	local locals
 
 	follower    *registry.Follower
@@ -117,6 +121,8 @@ func Open(opts Options) (a *Alliance, err error) {
 		hurry:       wake.New(),
 		stopped:     make(chan struct{}),
 	}
+	a.Crossing.alliance, a.Crossing.files = a, folder.CrossingOf(opts.First)
+	a.Crossing.SetStage(a.Crossing.files.Stage())
 	if a.follower, err = a.versions.open(opts.First, opts.Store); err != nil {
 		return nil, err
 	}

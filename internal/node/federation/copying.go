@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/peers/takeover"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 const (
@@ -48,11 +49,15 @@ func (l *Local) mirrorLogs(ctx context.Context) {
 	quick := semaphore.NewWeighted(followsAtOnce)
 	slow := semaphore.NewWeighted(slowFollows)
 	var turns rota
+	var registry proof.Hash
 	for {
 		origins := mirrored{l}.Origins()
-		if g := l.alliance.gossip; g != nil {
+		// No gossip reaches a follower, so it looks at all logs whenever the registry has grown.
+		now := l.alliance.Roster().TreeRoot()
+		if g := l.alliance.gossip; g != nil && (now == registry || !l.IsFollower()) {
 			origins = turns.due(origins, g.Size, time.Now())
 		}
+		registry = now
 		for _, origin := range append(origins, l.origin) {
 			if _, running := busy.LoadOrStore(origin, true); running {
 				continue

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/remote"
+	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/reply"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -72,7 +73,7 @@ func (a *Alliance) Final(ctx context.Context, origin string) (*client.Final, err
 	if m == nil {
 		return nil, errNoLog
 	}
-	if own := a.local.own(m.Origin()); own != nil {
+	if own := a.local.own(m.Origin()); own != nil && a.Crossing.Stage() != folder.Sealed { // A sealed log has no rounds.
 		if f := own.final.Load(); f != nil {
 			return f, nil
 		}
@@ -276,6 +277,10 @@ func (a *Alliance) serveFinal(w http.ResponseWriter, r *http.Request) {
 		// Without Retry-After: a patient reader would wait in vain at every node.
 		if log, _ := a.known(origin); log.Frozen != "" {
 			http.Error(w, "the witnesses sign no head of this log now: "+log.Frozen, http.StatusServiceUnavailable)
+			return
+		}
+		if a.Root().IsPilot() && a.local.All()[0].IsFollower() {
+			http.Error(w, "the pilot does not confirm a head now; this copy keeps the last one at /last-final/", http.StatusServiceUnavailable)
 			return
 		}
 		w.Header().Set("Retry-After", "1")

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"log/slog"
 	"os"
-	"path/filepath"
 	"slices"
 	"time"
 
@@ -15,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/peers/cosigning"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -38,7 +38,7 @@ func (a *Alliance) pollRegistry(ctx context.Context) {
 		if warn(); a.Freshness().KnowsNewestRoot() == nil {
 			_ = a.checkClock(compareEvery) // Ready tells the result.
 		}
-		witnesses := len(a.follower.Root().Witnesses) // Warn only after each of them had its turn.
+		witnesses := max(len(a.follower.Root().Witnesses), root.MinWitnesses) // Warn only after each of them had its turn.
 		if err != nil {
 			failed++
 			if failed == witnesses {
@@ -51,7 +51,7 @@ func (a *Alliance) pollRegistry(ctx context.Context) {
 			failed = 0
 		}
 		wait := a.poll
-		joining := slices.ContainsFunc(a.local.All(), func(h *Local) bool { return !h.cfg.Registry && h.cfg.Folder == "" && h.Entry() == nil })
+		joining := slices.ContainsFunc(a.local.All(), func(h *Local) bool { return !h.cfg.Registry && h.cfg.Folder == "" && !h.cfg.Follow && h.Entry() == nil })
 		fresh := a.Freshness()
 		if joining || !fresh.KnowsMembers() || fresh.KnowsNewestRoot() != nil || a.follower.State().Note == nil {
 			wait = min(wait, beginPoll) // others wait for this node, or it for them
@@ -205,7 +205,7 @@ func (a *Alliance) resume(ctx context.Context, src registry.Source) {
 
 // finalFile holds the registry's newest final head. Without it, no node would know one after all
 // have restarted while the registry's node is away.
-func (a *Alliance) finalFile() string { return filepath.Join(a.versions.dir, "registry.note") }
+func (a *Alliance) finalFile() string { return folder.RegistryHeadFile(a.versions.first) }
 
 // saveFinal writes finalFile if the registry has grown.
 func (a *Alliance) saveFinal() {
@@ -352,10 +352,17 @@ func (a *Alliance) noteMissed(v *root.Root, note []byte) {
 // followTo follows the registry to a final head. If it finds a fork, it hands both heads to gossip,
 // which builds the evidence.
 func (a *Alliance) followTo(ctx context.Context, src registry.Source, note []byte) error {
-	before := a.Roster().Size()
+	first := a.local.All()[0]
+	if err := first.copyRegistry(ctx, note); err != nil {
+		return err
+	}
+	before := a.Roster()
 	err := a.follower.Follow(ctx, src, note)
-	if a.Roster().Size() != before {
+	if a.Roster().TreeRoot() != before.TreeRoot() {
 		a.news.Tell()
+	}
+	if len(a.Roster().Roots()) != len(before.Roots()) {
+		first.noteLoss()
 	}
 	a.saveFinal()
 	var fork *registry.ForkError

@@ -43,7 +43,12 @@ func (a *Alliance) openGossip() error {
 	}
 	opts := gossipnet.Options{
 		Self: m.cfg.City, Roster: a.follower.Directory, Certificate: a.certificate, Period: time.Duration(a.cfg.Peers.Gossip),
-		Dial:       func(ctx context.Context, addr string) (net.Conn, error) { return a.dial(ctx, "tcp", addr) },
+		Dial: func(ctx context.Context, addr string) (net.Conn, error) {
+			if m.IsFollower() && a.Root().Witness(m.cfg.City) == nil || a.Root().IsPilot() {
+				return nil, errors.New("only the members of an alliance gossip")
+			}
+			return a.dial(ctx, "tcp", addr)
+		},
 		Prove:      a.prove,
 		Held:       a.local.note,
 		RootHere:   a.local.rootAt,

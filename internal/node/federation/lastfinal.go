@@ -100,6 +100,9 @@ func (a *Alliance) lockLast(origin string) (last *lastFinal, file []byte) {
 func verifyLast(known *registry.Follower, origin string, f *client.Final) (file []byte, r reach, registrySize uint64) {
 	for _, v := range slices.Backward(known.Versions()) {
 		if h, err := f.Verify(v); err == nil && h.City != nil && h.Head.Origin == origin {
+			if all := known.Versions(); v.IsPilot() && (root.IsBeyondSeal(all, h.Head) || root.IsBeyondSeal(all, h.City.Registry.Head)) {
+				break
+			}
 			file, _ = h.Trimmed.Format() // It has just been parsed.
 			return file, reachOf(known, v, h.Head.Size, h.City.Member), h.City.Registry.Head.Size
 		}

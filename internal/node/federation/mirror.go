@@ -41,6 +41,7 @@ func (l *Local) OpenMirror(copies *mirrorstore.Store, signer *checkpoint.Signer)
 		Conflict: a.conflict,
 		Signed:   a.news.Tell,
 		Shown:    l.witnessedNote,
+		Hidden:   l.isDropped,
 		Now:      a.cfg.Now,
 		Logger:   a.logger,
 		Limits: mirror.Limits{
@@ -69,7 +70,8 @@ func (l *Local) witnessedNote(origin string) ([]byte, error) {
 	return note, err
 }
 
-// mirrored selects the logs that a member mirrors. A witness mirrors all. Above mirrorAll members,
+// mirrored selects the logs that a member mirrors. Witnesses and followers mirror all.
+// Above mirrorAll members,
 // other members mirror only those that the operator names or that they already have.
 type mirrored struct{ local *Local }
 
@@ -85,7 +87,7 @@ func (l mirrored) Origins() []string {
 	for _, m := range members {
 		all = append(all, m.Origin())
 	}
-	if a.follower.Root().Witness(l.local.cfg.City) == nil && len(members) > mirrorAll {
+	if a.follower.Root().Witness(l.local.cfg.City) == nil && !l.local.cfg.Follow && len(members) > mirrorAll {
 		all = slices.DeleteFunc(all, func(o string) bool {
 			return o != a.registryOrigin() && !slices.Contains(a.cfg.Mirror.Logs, o) && !l.copied(o)
 		})

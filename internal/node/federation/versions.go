@@ -31,6 +31,7 @@ import (
 // versions is where a node keeps the versions of root.json that it has seen. It starts from the
 // file that its operator compared, follows each next one, and never goes back.
 type versions struct {
+	first config.Member
 	dir   string    // state/root: those that came later
 	store RootStore // gets them too; may be nil
 
@@ -53,7 +54,7 @@ func (v *versions) open(cfg config.Member, store RootStore) (*registry.Follower,
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", cfg.Root, err)
 	}
-	v.dir = filepath.Join(cfg.State, "root")
+	v.first, v.dir = cfg, filepath.Join(cfg.State, "root")
 	v.kept = first.Version
 	v.store = store
 	if store != nil {
@@ -69,15 +70,28 @@ func (v *versions) open(cfg config.Member, store RootStore) (*registry.Follower,
 		next, err := folder.ReadRoot(file)
 		if errors.Is(err, fs.ErrNotExist) {
 			v.old = v.kept
+			adoptGiven(f, cfg)
 			return f, os.MkdirAll(v.dir, 0o700)
 		}
 		if err == nil {
-			err = f.Adopt(next)
+			err = f.AdoptConfirmed(next)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", file, err)
 		}
 		v.kept++
+	}
+}
+
+// adoptGiven takes a pilot's node through the versions that its operator has given it, up to a crossing.
+// A sealed pilot takes that only here, because it must start with its new keys.
+func adoptGiven(f *registry.Follower, cfg config.Member) {
+	for f.Root().IsPilot() {
+		before := f.Root()
+		next, err := folder.ReadRoot(folder.VersionFile(cfg, before.Version+1))
+		if err != nil || f.AdoptConfirmed(next) != nil || f.Root() == before { // findVersions reports a bad file.
+			return
+		}
 	}
 }
 
@@ -129,7 +143,7 @@ func (a *Alliance) askRoot(ctx context.Context, urls []string, version int64) it
 }
 
 func (v *versions) file(version int64) string {
-	return filepath.Join(v.dir, fmt.Sprintf("%d.json", version))
+	return folder.KeptVersionFile(v.first, version)
 }
 
 // keep writes what is new to the disk.
@@ -181,19 +195,20 @@ func (a *Alliance) findVersions(ctx context.Context) error {
 		if next == nil {
 			return a.versions.keep(a.follower.Versions(), a.logger)
 		}
-		if err := a.follower.Adopt(next); err != nil {
+		if err := a.follower.AdoptConfirmed(next); err != nil {
 			return fmt.Errorf("version %d of root.json: %w", next.Version, err)
 		}
 	}
 }
 
+// nextVersion returns a version that the operator has given, or that the node has just adopted, or nil.
 func (a *Alliance) nextVersion(ctx context.Context, newest *root.Root) (*root.Root, error) {
-	file := fmt.Sprintf("%s.%d.json", strings.TrimSuffix(a.local.All()[0].cfg.Root, ".json"), newest.Version+1)
+	file := folder.VersionFile(a.local.All()[0].cfg, newest.Version+1)
 	next, err := folder.ReadRoot(file)
-	if err == nil {
+	if err == nil && a.Crossing.Stage() == folder.Open {
 		return next, nil
 	}
-	if !errors.Is(err, fs.ErrNotExist) {
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("%s: %w", file, err)
 	}
 	ask := newest.Witnesses
@@ -214,7 +229,7 @@ func (a *Alliance) askVersion(ctx context.Context, newest *root.Root, ask []root
 	for next, err := range a.askRoot(ctx, urls, newest.Version+1) {
 		// One that is refused is that witness's fault, and the others still count. Without version
 		// 1 it can't be judged yet.
-		if err == nil && known[0].Version == 1 && root.Accept(known, next) == nil {
+		if err == nil && known[0].Version == 1 && next.Version == newest.Version+1 && a.Crossing.adopt(ctx, next) == nil {
 			return next
 		}
 		if client.IsNotFound(err) {
@@ -240,7 +255,7 @@ func (a *Alliance) takeVersion(w http.ResponseWriter, r *http.Request) {
 	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(3 * askTimeout))
 	file, err := io.ReadAll(http.MaxBytesReader(w, r.Body, root.MaxFile))
 	if err == nil {
-		err = a.versions.adopt(a.follower, file)
+		err = a.versions.adopt(r.Context(), a, file)
 	}
 	if err != nil {
 		http.Error(w, canonical.Clip(err.Error(), 1<<10), http.StatusUnprocessableEntity)
@@ -253,17 +268,17 @@ func (a *Alliance) takeVersion(w http.ResponseWriter, r *http.Request) {
 	a.hurry.Tell()
 }
 
-func (v *versions) adopt(known *registry.Follower, file []byte) error {
+func (v *versions) adopt(ctx context.Context, a *Alliance, file []byte) error {
 	v.taking.Lock()
 	defer v.taking.Unlock()
 	next, err := root.Parse(file)
 	if err != nil {
 		return err
 	}
-	if known.Versions()[0].Version > 1 {
+	if a.follower.Versions()[0].Version > 1 {
 		return errors.New("this node lacks the earlier versions, by which it would judge this one")
 	}
-	return known.Adopt(next)
+	return a.Crossing.adopt(ctx, next)
 }
 
 // rootJSON serves a version of root.json, or the newest one.

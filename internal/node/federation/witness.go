@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/peers/peerstore"
 	"github.com/cityproof/cityproof/internal/peers/takeover"
 	"github.com/cityproof/cityproof/internal/peers/witness"
@@ -83,6 +84,9 @@ func (a *Alliance) known(origin string) (log witness.Log, ok bool) {
 	// witnesses frozen at different heads could give no city a receipt.
 	if log.Frozen == "" && origin != a.registryOrigin() {
 		log.Frozen = a.EvidenceAgainst(origin)
+		if a.Crossing.Stage() == folder.Sealed {
+			log.Frozen = Frozen
+		}
 	}
 	return log, ok
 }

@@ -4,8 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"os"
+	"path/filepath"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -123,4 +126,23 @@ func OutsideSigners(m config.Member) (OutsideKeys, error) {
 	keys.Ed25519, edErr = checkpoint.NewSigner(name, checkpoint.TypeEd25519Cosignature, classical.Signer())
 	keys.MLDSA44, pqErr = checkpoint.NewSigner(name, checkpoint.TypeMLDSA44, quantum)
 	return keys, errors.Join(edErr, pqErr)
+}
+
+// WriteKey writes or replaces one of a member's key files, under the passphrase of the others.
+func WriteKey(keys config.Keys, file string, key *signingkey.Key) error {
+	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
+		return err
+	}
+	if keys.PassphraseFile == "" {
+		return durable.WriteFile(file, key.Format(), 0o600)
+	}
+	passphrase, err := signingkey.ReadPassphrase(keys.PassphraseFile)
+	if err != nil {
+		return err
+	}
+	content, err := key.Encrypt(passphrase)
+	if err != nil {
+		return err
+	}
+	return durable.WriteFile(file, content, 0o600)
 }

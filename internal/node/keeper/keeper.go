@@ -23,6 +23,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/federation"
+	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/wake"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -201,6 +202,12 @@ func (k *Keeper) submit(w http.ResponseWriter, r *http.Request) {
 	k.Enter(w, r, file)
 }
 
+// IsAtRest reports whether all entries are final, and no stopped key waits for its end.
+func (k *Keeper) IsAtRest() bool {
+	r := k.door.Roster()
+	return r.Size() == k.alliance.Roster().Size() && len(r.Waiting()) == 0
+}
+
 // HasMember reports whether the registry has ever admitted an id, also if that is not final yet.
 func (k *Keeper) HasMember(id string) bool { return k.door.Roster().Member(id) != nil }
 
@@ -225,6 +232,9 @@ func (k *Keeper) Enter(w http.ResponseWriter, r *http.Request, file []byte) {
 	if err == nil && event.What == "anchor" {
 		err = &registry.RefusedError{Err: errors.New("the registry's node writes the anchors itself")}
 	}
+	if next, _ := root.Parse(file); err == nil && next != nil && next.IsCrossing() {
+		err = &registry.RefusedError{Err: errors.New("the pilot's operator enters a crossing, with cityproof-node grow --finish")}
+	}
 	if err == nil && event.What == "end" {
 		file, err = k.trimEnd(file)
 	}
@@ -240,6 +250,9 @@ func (k *Keeper) Enter(w http.ResponseWriter, r *http.Request, file []byte) {
 		w.Header().Set("Retry-After", "3600")
 		http.Error(w, event.Member+" has changed its entry too often today: try again in an hour", http.StatusTooManyRequests)
 		return
+	}
+	if err == nil && k.alliance.Crossing.Stage() != folder.Open {
+		err = &registry.RefusedError{Err: errors.New("the pilot is sealed, to become an alliance: send this again after that")}
 	}
 	var index uint64
 	if err == nil {

@@ -94,12 +94,19 @@ func logName(id string) string { return cmp.Or(id, "the registry") }
 // Source is where a backup comes from.
 type Source struct {
 	First *root.Root // version 1
-	Place string     // the pilot's address, or the folder of an archive
-	Nodes *remote.Nodes
-	Now   func() time.Time
+	// Newest is a later version that is trusted, or nil. No crossing is followed without it.
+	Newest *root.Root
+	Place  string // the pilot's address, or the folder of an archive
+	Nodes  *remote.Nodes
+	Now    func() time.Time
+	// IsCopy says that the address is a follower's.
+	IsCopy bool
 	// Progress counts the logs.
 	Progress func(done, total uint64)
 }
+
+// followerLag is how long a follower may take to look at each log of the largest pilot once.
+const followerLag = 15 * time.Minute
 
 // Saved says what a backup holds.
 type Saved struct {
@@ -221,7 +228,7 @@ func (s Source) heads(ctx context.Context) (*heads, *roster.Roster, error) {
 	const tries = 20
 	for try := 1; ; try++ {
 		h := &heads{Version: 1, Pilot: s.First.ID.String(), Made: s.Now().UTC()}
-		found, err := audit.Heads(ctx, audit.AllianceOptions{Root: s.First, Open: s.Nodes.Open, From: []string{s.Place}, AsOf: h.Made, Cache: s.Nodes.Cache})
+		found, err := audit.Heads(ctx, audit.AllianceOptions{Root: cmp.Or(s.Newest, s.First), Open: s.Nodes.Open, From: []string{s.Place}, AsOf: h.Made, Cache: s.Nodes.Cache})
 		if err != nil {
 			return nil, nil, err
 		}
@@ -236,6 +243,8 @@ func (s Source) heads(ctx context.Context) (*heads, *roster.Roster, error) {
 		}
 		if !strings.Contains(s.Place, "://") && found.Checkpoint != nil {
 			h.Made = found.Time()
+		} else if last := found.Roster.Anchor(); s.IsCopy && last != nil {
+			h.Made = time.Unix(last.Time(), 0).UTC().Add(-followerLag)
 		}
 		if err == nil || try >= tries {
 			return h, found.Roster, err

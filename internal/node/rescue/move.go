@@ -23,6 +23,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/membership"
@@ -37,6 +38,12 @@ func Move(ctx context.Context, o Options) (_ *root.Root, err error) {
 	cfg, err := config.LoadFile(o.File)
 	if err != nil || cfg.Cities == "" || config.Unfinished(o.File) == restoring {
 		return nil, office.Misuse.Of(cmp.Or(err, fmt.Errorf("%s is not that of a whole pilot", o.File)), "give --dir the folder of cityproof-node pilot")
+	}
+	if v, err := folder.NewestRoot(cfg.Members[0]); err == nil && v.IsGrown() {
+		return nil, office.Refusal.Of(errGrown, "keep the address, and point it at the new server")
+	}
+	if folder.CrossingOf(cfg.Members[0]).Stage() != folder.Open {
+		return nil, office.Refusal.Of(errors.New("the pilot is sealed"), "open it first, with cityproof-node grow --thaw")
 	}
 	state, err := signingkey.OpenState(cfg.Members[1].State)
 	if err != nil {

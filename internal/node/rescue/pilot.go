@@ -43,6 +43,8 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
+var errGrown = errors.New("the pilot has become an alliance, so its root keys decide nothing any more")
+
 // pilotRestore is one restore of a pilot. Until install, it writes only to folders that it removes again.
 type pilotRestore struct {
 	*council
@@ -142,12 +144,16 @@ func (r *pilotRestore) readBackup(ctx context.Context) error {
 }
 
 func (r *pilotRestore) copyBackup(ctx context.Context, first *root.Root) (*heads, error) {
-	if v, err := folder.ReadRoot(filepath.Join(r.Backup, client.RootPath(1))); err == nil {
+	v, err := r.firstVersionIn(ctx, r.Backup)
+	if err != nil && strings.Contains(r.Backup, "://") {
+		return nil, err
+	}
+	if err == nil {
 		if !v.Same(first) {
-			return nil, fmt.Errorf("%s is the archive of another pilot", r.Backup)
+			return nil, fmt.Errorf("%s is a copy of another pilot", r.Backup)
 		}
-		if _, err := Backup(ctx, Source{first, r.Backup, r.User.Nodes, r.User.Now, r.Progress}, r.scratch); err != nil {
-			return nil, fmt.Errorf("reading the archive: %w", err)
+		if _, err := Backup(ctx, Source{First: first, Place: r.Backup, IsCopy: true, Nodes: r.User.Nodes, Now: r.User.Now, Progress: r.Progress}, r.scratch); err != nil {
+			return nil, fmt.Errorf("reading %s: %w", r.Backup, err)
 		}
 		return readHeads(r.scratch, first)
 	}
@@ -164,6 +170,15 @@ func (r *pilotRestore) copyBackup(ctx context.Context, first *root.Root) (*heads
 		err = fmt.Errorf("%s is no whole backup of a pilot: it needs both %s and %s", r.Backup, headsFile, logsDir)
 	}
 	return h, err
+}
+
+// firstVersionIn reads version 1 of root.json from an archive or a follower. A backup has none.
+func (r *pilotRestore) firstVersionIn(ctx context.Context, place string) (*root.Root, error) {
+	from, err := r.User.Nodes.Open(place)
+	if err != nil {
+		return nil, err
+	}
+	return client.GetRoot(ctx, from, 1)
 }
 
 func (r *pilotRestore) damaged(id string, err error) error {
@@ -184,6 +199,9 @@ func (r *pilotRestore) learn(context.Context) (err error) {
 				found = append(found, v)
 			}
 		}
+	}
+	if slices.ContainsFunc(append(found, r.roster.Root()), func(v *root.Root) bool { return v.IsGrown() && v.Terms.Alliance == r.roster.Root().Terms.Alliance }) {
+		return office.Refusal.Of(errGrown, "nothing was changed, and no loss need be declared: cityproof-node recover-host gets all that was final back from the partners")
 	}
 	for _, v := range root.After(r.roster.Roots(), found)[len(r.roster.Roots()):] {
 		if err := r.enter(v.Format()); err != nil {
@@ -333,7 +351,7 @@ func (r *pilotRestore) declare(ctx context.Context) error {
 	}
 	for _, origin := range slices.Sorted(maps.Keys(named)) {
 		head := r.heads.head(named[origin])
-		d.Terms.Heads = append(d.Terms.Heads, root.Head{Origin: origin, Size: int64(head.Size), Root: head.Root[:]}) //nolint:gosec // It is stored.
+		d.Terms.Heads = append(d.Terms.Heads, root.HeadAt(origin, head.Size, head.Root))
 	}
 	if err := r.enter(membership.SignVersion(d, r.holders)); err != nil {
 		return err
@@ -400,10 +418,8 @@ func (r *pilotRestore) sortFolders() error {
 
 func (r *pilotRestore) install() error {
 	for _, l := range r.logs {
-		if _, err := os.Stat(l.file); err != nil { // The copy of the settings is older than its admission.
-			r.User.Warn(profile.Warning{Code: "settings-lost", Text: "the safe copy has no settings of " + l.member.ID() +
-				", so it gets the default ones. Its records are restored, but it gets no reminders until you put its mail address into " + l.file + " again."})
-			if err := hosting.MakePilotCity(r.cfg, client.InviteRequest{City: l.member.ID(), At: r.User.Now()}); err != nil {
+		if l.member != nil {
+			if err := r.needSettings(r.cfg, l.member.ID(), l.file); err != nil {
 				return err
 			}
 		}

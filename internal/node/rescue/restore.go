@@ -10,12 +10,14 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/node/hosting"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/office/profile"
@@ -29,7 +31,7 @@ type Options struct {
 	File string
 	// URL is a new address, or empty.
 	URL string
-	// Backup is a folder that Backup or admin.Backup has written, or a pilot's archive.
+	// Backup is a folder that Backup or admin.Backup has written, a pilot's archive, or the address of its follower.
 	Backup string
 	// Receipts names files and folders with receipts from after the backup.
 	Receipts []string
@@ -58,7 +60,7 @@ type Restored struct {
 // restoring is the Mark of a restore, and staged ends the name of what it has not put in place yet.
 const restoring, staged = "restore --after-loss", ".restoring"
 
-// Restore makes a pilot or a lone node go on from a backup. It needs no network.
+// Restore makes a pilot or a lone node go on from a backup. Only a follower needs the network.
 func Restore(ctx context.Context, o Options) (*Restored, error) {
 	cfg, err := config.LoadFile(o.File)
 	switch {
@@ -82,6 +84,16 @@ func (o Options) checkLost(dirs ...string) error {
 		}
 	}
 	return nil
+}
+
+// needSettings makes a town's folder if the safe copy of the settings is older than its admission.
+func (o Options) needSettings(host *config.Config, id, file string) error {
+	if _, err := os.Stat(file); err == nil {
+		return nil
+	}
+	o.User.Warn(profile.Warning{Code: "settings-lost", Text: "the safe copy has no settings of " + id +
+		", so it gets the default ones. Its records are restored, but it gets no reminders until you put its mail address into " + file + " again."})
+	return hosting.MakePilotCity(host, client.InviteRequest{City: id, At: o.User.Now()})
 }
 
 // whileMarked runs steps that leave the folder unusable until all are done.
@@ -163,17 +175,7 @@ func (s *successor) verifiers() (all []*checkpoint.Verifier) {
 func (s *successor) install(file string, place int, m config.Member) error {
 	paths := []string{m.Keys.LogEd25519, m.Keys.LogMLDSA44, m.Keys.Witness, m.Keys.Mirror, m.Keys.Node, m.Keys.TLS}
 	for i, key := range s.keys {
-		content, err := key.Format(), os.MkdirAll(filepath.Dir(paths[i]), 0o700)
-		if err == nil && m.Keys.PassphraseFile != "" {
-			var passphrase string
-			if passphrase, err = signingkey.ReadPassphrase(m.Keys.PassphraseFile); err == nil {
-				content, err = key.Encrypt(passphrase)
-			}
-		}
-		if err == nil {
-			err = durable.WriteFile(paths[i], content, 0o600)
-		}
-		if err != nil {
+		if err := folder.WriteKey(m.Keys, paths[i], key); err != nil {
 			return err
 		}
 	}

@@ -44,7 +44,7 @@ func (v *RosterView) Update(r *roster.Roster) {
 		}
 	}
 	for _, m := range r.Members() {
-		if m.ID() != v.self && !m.Left {
+		if m.ID() != v.self && !m.Left && !m.SharesProcess {
 			v.peers = append(v.peers, Peer{m.ID(), m.Entry.GetCountry()})
 		}
 	}

@@ -81,6 +81,8 @@ type Options struct {
 	// Shown returns the newest note of a log that this node knows from elsewhere, for example as its witness; nil for none.
 	// Default: none.
 	Shown func(origin string) ([]byte, error)
+	// Hidden reports whether the copy of the log whose origin has a hash is kept from readers. Default: none is.
+	Hidden func(origin [sha256.Size]byte) bool
 	// Limits bound what is taken. The zero value is no bound.
 	Limits Limits
 	// Now is the clock of cosignatures, of days and of waiting. Default: time.Now.
@@ -407,5 +409,8 @@ func (m *Mirror) Cosigned(origin [sha256.Size]byte) (size uint64, root proof.Has
 
 // Copy returns the copy of the log whose origin has this hash, or nil. Don't keep it: a damaged database is replaced.
 func (m *Mirror) Copy(origin [sha256.Size]byte) (*mirrorstore.Log, error) {
+	if m.opts.Hidden != nil && m.opts.Hidden(origin) {
+		return nil, nil
+	}
 	return m.opts.Store.Find(origin)
 }

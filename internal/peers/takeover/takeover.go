@@ -279,6 +279,10 @@ const patience = time.Second
 
 // ask has the witnesses of old name the head of a log that they signed last.
 func (w *Witness) ask(ctx context.Context, origin string, brought, old *root.Root) ([]recovery.Named, error) {
+	if crossing := root.Crossing(w.Follower.Versions()); crossing != nil && old.IsPilot() {
+		sealed, _ := w.named(crossing, origin) // The seal is the last word of a pilot's witness.
+		return []recovery.Named{{Checkpoint: sealed}}, nil
+	}
 	version, err := brought.Format()
 	if err != nil {
 		return nil, err

@@ -19,6 +19,8 @@ type Admission struct {
 	// Facts are those of the entry that the city asks for.
 	Facts  []Fact
 	Reason string
+	// Fault is Paper.FaultOfLog.
+	Fault string
 	// Entered says that the registry has this very request already.
 	Entered bool
 	// Keys are the secretariat's, of which Needed must sign. Signed has those that did.
@@ -62,6 +64,7 @@ func FindAdmission(ctx context.Context, u *profile.Profile, rootFile string, n a
 	}
 	if !r.Entered {
 		p.Warn(u, in)
+		r.Fault = p.FaultOfLog(ctx, u)
 		_, err = Try(in.Clone(), p.Signed.Format())
 	}
 	return r, err

@@ -117,6 +117,9 @@ func (p *Profile) LaterRoots(ctx context.Context, v *root.Root, also []string) (
 		if err != nil {
 			return nil, err
 		}
+		if err := root.Accept(before, offered[0]); errors.Is(err, root.ErrUnconfirmed) { // A pilot has one witness.
+			return nil, err
+		}
 		return root.After(before, offered)[len(before):], nil
 	}
 	if none.Load() < int64(v.Terms.Quorum) {
@@ -215,16 +218,7 @@ func (p *Profile) Confirm(ctx context.Context, address string, v *root.Root) err
 	if err != nil {
 		return office.Outage.Of(err, "the newest version is saved, but earlier ones are missing; run this again with another member's node")
 	}
-	for _, older := range chain {
-		b, err := older.Format()
-		if err == nil {
-			err = p.SaveSetting(fmt.Sprintf("root.%d.json", older.Version), b)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return p.KeepRoot(chain[len(chain)-1])
+	return p.keepChain(chain)
 }
 
 // patience is how long a command waits for the witnesses to sign the registry.

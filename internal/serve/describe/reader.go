@@ -120,7 +120,18 @@ func (rd *Reader) SiteName() words.Phrase {
 }
 
 // Pilot reports whether one operator runs the whole alliance, so that nobody independent witnesses it.
-func (rd *Reader) Pilot() bool { return !rd.Lone() && rd.Register.Root().IsPilot() }
+// That lasts until the new witnesses have signed the registry with the crossing.
+func (rd *Reader) Pilot() bool {
+	return !rd.Lone() && (rd.Register.Root().IsPilot() || rd.Register.Roster != nil && rd.Register.Roster().Root().IsPilot())
+}
+
+// GrownNotice says until when the alliance was a pilot, or is nil if it never was one.
+func (rd *Reader) GrownNotice() words.Phrase {
+	if rd.Lone() || rd.Pilot() || !rd.Register.Root().IsGrown() {
+		return nil
+	}
+	return rd.Say("verdict.grown", "time", rd.Date(rd.Register.Root().Sealed().Format(time.DateOnly)))
+}
 
 // StartOfDay returns the start of the day that is shown.
 func StartOfDay(rd *Reader) time.Time {
@@ -135,7 +146,7 @@ func HasPassed(rd *Reader, date string) bool {
 
 // Losses returns the periods that restores have taken from the register.
 func (rd *Reader) Losses() []root.Loss {
-	if rd.Pilot() && rd.Register.Roster != nil {
+	if !rd.Lone() && rd.Register.Roster != nil {
 		return root.Losses(rd.Register.Roster().Roots())
 	}
 	return rd.Register.Losses

@@ -88,6 +88,8 @@ type Options struct {
 	Secretary secretariat.Secretary
 	// IsPilot reports whether the city is in a pilot, as every page then says. It may be nil.
 	IsPilot func() bool
+	// IsGrown reports whether its alliance began as one. It may be nil.
+	IsGrown func() bool
 	// Close ends the program, once the request that calls it is answered.
 	Close func()
 	Now   func() time.Time

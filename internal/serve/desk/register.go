@@ -23,6 +23,9 @@ func (v *visit) Oversees() bool { return v.desk.oversees }
 // Pilot reports whether one operator runs the city's whole alliance.
 func (v *visit) Pilot() bool { return v.desk.opts.IsPilot != nil && v.desk.opts.IsPilot() }
 
+// Hosts reports whether the alliance is or was a pilot.
+func (v *visit) Hosts() bool { return v.Pilot() || v.desk.opts.IsGrown != nil && v.desk.opts.IsGrown() }
+
 // inRegister calls f with the register. If city is not empty, the page is about that city alone.
 //
 // A gap in a log is a fact about one member. So it never fails the page, and it is never passed

@@ -209,7 +209,7 @@ func (g *Gate) checkInvitation(v *visit, code string) error {
 	case err != nil, invited.State == client.InvitationOpen && invited.City == "": // That stands for any refusal.
 		g.opts.Logger.Warn("the node says nothing of an invitation", slog.String("city", v.City), slog.Any("err", err))
 		return errNode
-	case invited.State != client.InvitationOpen, invited.City != v.City, g.opts.City == "" && !invited.Pilot:
+	case invited.State != client.InvitationOpen, invited.City != v.City, g.opts.City == "" && !invited.Pilot && !invited.Shared:
 		return errInvitation
 	}
 	return nil

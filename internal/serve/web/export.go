@@ -112,6 +112,9 @@ func (v *visit) writeJSON(p *page, b *bytes.Buffer) error {
 	if notice := pilotNotice(v.Reader); notice != "" {
 		out["pilot"] = notice
 	}
+	if notice := grownNotice(v.Reader); notice != "" {
+		out["grown"] = notice
+	}
 	if len(v.unknown) > 0 {
 		out["unknown_parameters"] = v.unknown
 	}
@@ -181,6 +184,14 @@ func (v *visit) writeAtom(p *page, b *bytes.Buffer) error {
 		Self: v.HereAs(v.format), Page: v.HereAs(""), Next: p.List.Next,
 		Items: v.feedItems(p), LastPublished: v.lastPublished,
 	})
+}
+
+// grownNotice is the value of the key "grown" in JSON, or "" if the alliance never was a pilot.
+func grownNotice(rd *describe.Reader) string {
+	if rd.GrownNotice() == nil {
+		return ""
+	}
+	return rd.Register.Root().GrownNotice()
 }
 
 // pilotNotice is the value of the key "pilot" in JSON, or "" if the site is no pilot's.

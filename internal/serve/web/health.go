@@ -50,6 +50,10 @@ func healthOf(rd *describe.Reader, m describe.Member, anchor []byte) *health {
 		if err != nil {
 			continue
 		}
+		if version.IsPilot() {
+			h.Vouched = rd.GrownNotice()
+			break
+		}
 		h.Vouched = rd.Say("city.log.vouched", "count", len(final.Times), "total", len(version.Witnesses), "quorum", version.Terms.Quorum)
 		for _, w := range version.Witnesses {
 			if _, ok := final.Times[w.Member]; ok {

@@ -5,10 +5,10 @@ import (
 	"github.com/cityproof/cityproof/internal/serve/verifier"
 )
 
-// invitedPage returns the first page of a pilot's city that has not joined yet, or else nil. An
+// invitedPage returns the first page of a hosted town that has not joined yet, or else nil. An
 // invitation leads here. Its code follows a #, so no browser sends it.
 func invitedPage(opts *Options, in *words.Language) *page {
-	if opts.Root == nil || opts.Roster == nil || !opts.Root().IsPilot() {
+	if opts.Root == nil || opts.Roster == nil || opts.Host == nil {
 		return nil
 	}
 	if members := opts.Roster(); members.Root() == nil || members.Member(opts.City) != nil {

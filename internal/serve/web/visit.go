@@ -228,7 +228,7 @@ func (v *visit) respond(ctx context.Context) (*response, error) {
 	var p *page
 	err := v.site.index.Read(ctx, v.AsOf, func(view *index.View) (err error) {
 		v.View, v.behind = view, view.IsBehind(ctx)
-		if v.Pilot() {
+		if !v.Lone() {
 			view.Losses = v.Losses()
 		}
 		if err := v.loadNames(ctx); err != nil {

@@ -88,7 +88,7 @@ func (v *Visit) Admit() error {
 		return frame.ErrNotFound
 	}
 	v.Node.ReloadIfOld()
-	if v.Pilot() {
+	if q := v.R.URL.Query(); v.Pilot() || v.Hosts() && (q.Has("invite") || q.Has("towns")) {
 		return v.invite()
 	}
 	p, status := &admitPage{Typed: v.Typed("number")}, http.StatusOK

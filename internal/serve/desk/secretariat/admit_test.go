@@ -25,6 +25,7 @@ type clerk struct {
 }
 
 func (*clerk) Pilot() bool { return false }
+func (*clerk) Hosts() bool { return false }
 
 func (*clerk) HasKey() bool { return true }
 

@@ -47,6 +47,8 @@ type Desk interface {
 	Oversees() bool
 	// Pilot reports whether one operator runs the whole alliance.
 	Pilot() bool
+	// Hosts reports whether the alliance is or was a pilot, whose server invites towns.
+	Hosts() bool
 	// Public returns the address of a page on the member's node.
 	Public(page string) string
 }

@@ -78,6 +78,7 @@ type keyPage struct {
 	Code      string // as it was typed, if it was wrong
 	Change    *KeyChange
 	Officers  []choice // by the ids of their keys; her own is chosen
+	Review    bool     // she is to look through them
 	WasServed bool     // one of these is on a server, and this desk is not
 	Approved  string   // the message that says how far a colleague's request has come
 }
@@ -110,7 +111,7 @@ func (v *Visit) Key() error {
 		v.Trouble = v.TroubleOf("start.failed", v.Hinted(unread))
 		return v.show(http.StatusServiceUnavailable, "start-unread", v.Say("start.key"), p)
 	}
-	p.Offer = offer
+	p.Offer, p.Review = offer, v.R.URL.Query().Has("keys")
 	sheet, err := v.answerAboutKey(p)
 	if v.Trouble == nil {
 		v.Trouble = v.keyTrouble("start.failed", err)
@@ -153,6 +154,9 @@ func (v *Visit) compareAgain(offer *Offer) error {
 	}
 	if v.Trouble = v.compared(offer); v.Trouble != nil {
 		return v.show(http.StatusConflict, "start-compare", v.Say("start.compare"), offer)
+	}
+	if offer.Witnesses != nil { // The pilot's root keys could have changed the city's.
+		return v.GoTo(v.Link("/start", "keys", "all"))
 	}
 	return v.GoTo(v.Link("/start"))
 }

@@ -44,6 +44,9 @@ type Offer struct {
 	// Proven says that nobody need compare the fingerprint, because all of it follows from what
 	// is trusted already.
 	Proven bool
+	// Witnesses are set if the pilot that was trusted so far says that it has become an alliance. They are
+	// the names of those that its operator does not run.
+	Witnesses []string
 	// Changed says that other keys of this node were trusted so far.
 	Changed bool
 	// Trust saves the keys that have this fingerprint.

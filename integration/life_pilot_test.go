@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -27,6 +28,7 @@ type pilotLife struct {
 	reader, monitor *place
 	list            []*published
 	losses          int
+	grown           *growth // nil while it is a pilot
 	told            string
 }
 
@@ -37,6 +39,8 @@ var pilotEvents = map[string]func(*pilotLife){
 	"correction":     (*pilotLife).correct,
 	"lost disk":      func(l *pilotLife) { l.lose(false) },
 	"lost machine":   func(l *pilotLife) { l.lose(true) },
+	"lost key":       (*pilotLife).loseKey,
+	"crossing":       (*pilotLife).cross,
 	"planned moving": (*pilotLife).move,
 }
 
@@ -44,6 +48,12 @@ func TestPilotOutlivesItsDiskAndItsAddress(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
 	livePilot(t, 1, "erasure", "new city", "correction", "lost machine", "planned moving", "backup", "lost disk")
+}
+
+func TestPilotGrowsAndItsHostOutlivesItsDisk(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	livePilot(t, 2, "lost key", "erasure", "lost disk", "crossing", "new city", "correction", "lost disk", "lost key")
 }
 
 func livePilot(t *testing.T, seed uint64, names ...string) {
@@ -70,7 +80,12 @@ func (l *pilotLife) join(city string) {
 }
 
 func (l *pilotLife) admit(city string) {
-	l.officers[city].useLink(0, l.invite(0, city))
+	out := l.officers[city].useLink(0, l.invite(0, city))
+	if l.grown != nil {
+		_, number, _ := strings.Cut(out, "aloud:")
+		l.grown.admit(strings.Join(strings.Fields(number)[:6], ""))
+		l.await("/"+city+"/log/final", "")
+	}
 	l.point(city)
 }
 
@@ -118,7 +133,60 @@ func (l *pilotLife) save() {
 	l.saved, l.savedRecords = slices.Collect(maps.Keys(l.officers)), len(l.list)
 }
 
+// loseKey has the root holders replace the only key of a town's officer.
+func (l *pilotLife) loseKey() {
+	city := l.list[l.draw.IntN(len(l.list))].city
+	o := l.officers[city]
+	label := regexp.MustCompile(`officer-\d+`).FindString(o.must(0, cityproof, "alliance", "show", city))
+	next := fmt.Sprint("officer-", len(l.list)+1, ".key")
+	o.must(0, cityproof, "keygen", next, "--plain")
+	args := []string{"member", "change", "--new", next, "--drop", label, "--yes"}
+	holders := []string{pilot.KeyFile(l.dir, "root-1"), pilot.KeyFile(l.dir, "root-2")}
+	if l.grown != nil {
+		holders = l.grown.holders()
+	}
+	for _, key := range holders {
+		args = append(args, "--key", key)
+	}
+	o.must(0, cityproof, args...)
+	o.must(0, "bash", "-c", `mv "$0" "$XDG_CONFIG_HOME/cityproof/publisher.key"`, next)
+	l.declare(city)
+	l.save()
+}
+
+// cross makes the pilot an alliance. It is killed and thawed on the way, and a town publishes while it is sealed.
+func (l *pilotLife) cross() {
+	if l.grown != nil {
+		return
+	}
+	g, o := l.findPartners(), l.officers["nl-dorp"]
+	g.draft(0)
+	if l.draw.IntN(2) == 0 {
+		l.must(0, cityproofNode, "grow", "--dir", l.dir, "--thaw")
+		l.declare("nl-dorp")
+		g.draft(0)
+	}
+	meanwhile := &published{city: "nl-dorp", word: fmt.Sprintf("word%dx", len(l.list))}
+	out := o.must(0, cityproof, "publish", o.write(meanwhile.word+".yaml", notice("Report on "+meanwhile.word+".")), "--yes")
+	meanwhile.subject, l.list = regexp.MustCompile(`not/\d+`).FindString(out), append(l.list, meanwhile)
+	l.kill()
+	l.start()
+	g.draft(0)
+	g.complete()
+	l.grown = g
+	contains(l.test, unwrap(l.reader.must(3, cityproof, "audit")), "only you can confirm")
+	contains(l.test, l.monitor.must(3, cityproof, "watch", "--once", "--state", "state", "--json"), `"crossing":true`)
+	l.reader.must(3, cityproof, "use", l.url, "--yes")
+	for _, person := range append(slices.Collect(maps.Values(l.officers)), l.reader, l.monitor) {
+		person.must(0, cityproof, "use", l.url, "--fingerprint", g.fingerprint())
+	}
+	l.save()
+}
+
 func (l *pilotLife) move() {
+	if l.grown != nil { // A host keeps its address.
+		return
+	}
 	l.stop()
 	l.newAddress()
 	l.must(0, cityproofNode, "move-pilot", "--dir", l.dir, "--url", l.url)
@@ -130,6 +198,11 @@ func (l *pilotLife) move() {
 // lose kills the first restores at random, and gives them the receipts of only some officers.
 func (l *pilotLife) lose(address bool) {
 	l.loseDisk()
+	if l.grown != nil {
+		l.grown.recoverHost()
+		l.save()
+		return
+	}
 	var flags []string
 	if address {
 		l.newAddress()

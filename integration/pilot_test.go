@@ -44,9 +44,14 @@ func newPilot(t testing.TB) *pilotServer {
 // launch starts the process, and does not wait for it.
 func (p *pilotServer) launch() {
 	p.t.Helper()
+	p.launchAs(append([]string{"pilot", "--name", "Harbour towns", "--url", p.url, "--dir", p.dir}, p.flags...))
+}
+
+func (p *pilotServer) launchAs(args []string) {
+	p.t.Helper()
 	out, err := os.Create(filepath.Join(p.home, "pilot.out"))
 	noError(p.t, err)
-	p.process = exec.Command(p.program, append([]string{"pilot", "--name", "Harbour towns", "--url", p.url, "--dir", p.dir}, p.flags...)...)
+	p.process = exec.Command(p.program, args...)
 	p.process.Stdout, p.process.Stderr = out, out
 	noError(p.t, p.process.Start())
 	noError(p.t, out.Close())

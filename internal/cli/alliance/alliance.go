@@ -136,6 +136,11 @@ version of root.json, name the previous version with --root.`,
 		Example: "  cityproof alliance sign root.json --key root-2.key",
 		Args:    cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if batch, err := readBatch(args[0]); err != nil {
+				return err
+			} else if batch != nil {
+				return signBatch(cmd.Context(), a, &s, args[0], batch)
+			}
 			if v, err := profile.ReadRoot(args[0]); err == nil {
 				return signRoot(cmd.Context(), a, &s, args[0], v)
 			}
@@ -183,6 +188,11 @@ follows the alliance's rules. A root.json goes to its witnesses too.`,
 		Example: "  cityproof alliance submit root.json",
 		Args:    cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if batch, err := readBatch(args[0]); err != nil {
+				return err
+			} else if batch != nil {
+				return submitBatch(cmd.Context(), a, args[0], batch)
+			}
 			b, err := app.ReadSigned(args[0], root.MaxFile, submittedForm)
 			if err != nil {
 				return err

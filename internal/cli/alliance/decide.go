@@ -20,6 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/textfile"
+	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -100,6 +101,9 @@ func decide(ctx context.Context, a *app.App, s *signing, in *remote.Registry, pa
 			return err
 		}
 		p.Warn(a.Profile(), in)
+		if fault := p.FaultOfLog(ctx, a.Profile()); fault != "" {
+			a.Say("%s", a.Fit("WARNING: "+words.English().Text("office.admit.unsound")+" ("+term.Line(fault)+")"))
+		}
 		if end := p.What.GetEnd(); end != nil {
 			compareEnd(ctx, a, in, end)
 		}

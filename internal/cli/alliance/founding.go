@@ -219,9 +219,9 @@ func writeVersion(a *app.App, v *version, d *root.Draft, in *roster.Roster) erro
 	if err != nil {
 		return err
 	}
-	sayVersion(a, r)
+	SayVersion(a, r)
 	if prev != nil {
-		sayChanges(a, prev, r)
+		SayChanges(a, prev, r)
 	}
 	saySigned(a, out, r, prev)
 	return app.WriteFile(out, b)
@@ -325,22 +325,29 @@ func nextVersion(ctx context.Context, a *app.App, v *version) error {
 			return err
 		}
 	}
-	slices.SortFunc(d.Terms.Heads, func(a, b root.Head) int { return strings.Compare(a.Origin, b.Origin) })
+	root.SortHeads(d.Terms.Heads)
 	return writeVersion(a, v, &d, then)
+}
+
+// showVersion shows a holder what they are to sign, and returns the version before it, if any.
+func showVersion(ctx context.Context, a *app.App, s *signing, file string, v *root.Root) (prev *root.Root, err error) {
+	SayVersion(a, v)
+	if v.Version > 1 { // nobody signs without seeing what changes
+		if prev, err = versionBefore(a, s.root, v); err != nil {
+			return nil, app.Usage(fmt.Errorf("what %s changes can't be shown: %w", file, err), fmt.Sprintf("name version %d with --root", v.Version-1))
+		}
+		SayChanges(a, prev, v)
+	}
+	if v.IsCrossing() {
+		a.Say("This ends the pilot. Sign only after cityproof-node vouch has accepted this very\nfingerprint at your own organisation's copy.")
+	}
+	return prev, checkRules(ctx, v)
 }
 
 // signRoot signs a version of root.json.
 func signRoot(ctx context.Context, a *app.App, s *signing, file string, v *root.Root) error {
-	var prev *root.Root
-	sayVersion(a, v)
-	if v.Version > 1 { // nobody signs without seeing what changes
-		var err error
-		if prev, err = versionBefore(a, s.root, v); err != nil {
-			return app.Usage(fmt.Errorf("what %s changes can't be shown: %w", file, err), fmt.Sprintf("name version %d with --root", v.Version-1))
-		}
-		sayChanges(a, prev, v)
-	}
-	if err := checkRules(ctx, v); err != nil {
+	prev, err := showVersion(ctx, a, s, file, v)
+	if err != nil {
 		return err
 	}
 	signers, err := confirmSigners(a, s)
@@ -360,8 +367,8 @@ func signRoot(ctx context.Context, a *app.App, s *signing, file string, v *root.
 	return app.WriteFile(file, b)
 }
 
-// sayVersion prints a summary of a version of root.json.
-func sayVersion(a *app.App, v *root.Root) {
+// SayVersion prints a summary of a version of root.json.
+func SayVersion(a *app.App, v *root.Root) {
 	t := &v.Terms
 	a.Say("%s: root.json version %d, good until %s", term.Line(t.Name), v.Version, v.Expires.Format(time.DateOnly))
 	rows := [][]string{
@@ -377,7 +384,14 @@ func sayVersion(a *app.App, v *root.Root) {
 	if v.Version == 1 { // A later version shows its book among its changes.
 		rows = append(rows, firstRulesOf(v)...)
 	}
-	for _, h := range t.Heads {
+	heads := t.Heads
+	if v.IsGrown() {
+		rows = append(rows, []string{"  a pilot until", t.Sealed})
+	}
+	if v.IsCrossing() { // Each partner's node checks them.
+		rows, heads = append(rows, []string{"  sealed", term.Count(len(heads), "log", "logs")}), nil
+	}
+	for _, h := range heads {
 		rows = append(rows, []string{"  last head", fmt.Sprintf("%s at size %d, root %x…", h.Origin, h.Size, h.Root[:10])})
 	}
 	term.Table(a.Out, rows, a.Width())
@@ -398,6 +412,8 @@ func saySigned(a *app.App, file string, v, prev *root.Root) {
 		a.Say("The next holder compares the fingerprint by telephone, then runs\n  cityproof alliance sign %s --key ROOT.key --root OLD.json\nOLD.json is version %d of root.json.", file, prev.Version)
 	case missing:
 		a.Say("The next holder compares the fingerprint by telephone, then runs\n  cityproof alliance sign %s --key ROOT.key", file)
+	case v.IsCrossing():
+		a.Say("Next, the pilot's operator runs\n  cityproof-node grow --dir DIR --finish %s", file)
 	case v.Version > 1:
 		a.Say("Next:\n  cityproof alliance submit %s", file)
 	default:

@@ -85,7 +85,7 @@ the recovery key. Move that one from this machine to a safe place.`,
 // joinPilot has the officer compare root.json first, because no telephone call follows.
 func joinPilot(ctx context.Context, a *app.App, r *membership.Request, address string, yes bool) (err error) {
 	if a.Profile().UsesAlliance("", "") {
-		err = fetchRoot(ctx, a, address, yes)
+		err = fetchRoot(ctx, a, address, comparing{yes: yes})
 	} else {
 		err = confirmRoot(ctx, a, address, r.Root, yes)
 	}

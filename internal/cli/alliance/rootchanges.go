@@ -40,9 +40,9 @@ func versionBefore(a *app.App, file string, v *root.Root) (*root.Root, error) {
 	return prev, cmp.Or(prev.CheckNext(v), root.CheckHistory(before, v))
 }
 
-// sayChanges shows a signer what a version of root.json changes. It lists each key, because a count would hide a
+// SayChanges shows a signer what a version of root.json changes. It lists each key, because a count would hide a
 // replaced one.
-func sayChanges(a *app.App, prev, v *root.Root) {
+func SayChanges(a *app.App, prev, v *root.Root) {
 	a.Say("It changes version %d, which has the fingerprint\n  %s:", prev.Version, prev.ID)
 	rows := membership.Differences(termsOf(prev), termsOf(v))
 	if rows = append(rows, rulesOf(v)...); len(rows) == 0 {
@@ -50,13 +50,13 @@ func sayChanges(a *app.App, prev, v *root.Root) {
 	}
 	term.Table(a.Out, rows, a.Width())
 	a.Say("Check that this is the fingerprint of the version in force.")
-	if !prev.SameKeys(v) {
+	if !prev.SameKeys(v) && !v.IsCrossing() {
 		a.Say("The old keys count until two minutes after the witnesses have this version.\nAfterwards, check with `cityproof alliance status` that the registry holds it.")
 	}
 }
 
 // termsOf returns, as table rows, everything that a next version may change. It omits the named heads, which
-// sayVersion prints.
+// SayVersion prints.
 func termsOf(v *root.Root) (rows [][]string) {
 	add := func(what, format string, args ...any) {
 		rows = append(rows, []string{what, fmt.Sprintf(format, args...)})

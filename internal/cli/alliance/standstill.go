@@ -86,16 +86,16 @@ func lastHeads(ctx context.Context, a *app.App, in *remote.Registry, versions []
 	if len(members) >= root.MaxHeads {
 		return nil, app.Usage(fmt.Errorf("root.json has no room for the heads of %d logs", len(members)), "choose the members whose logs go on first, with --heads-of")
 	}
-	named := func(origin string, size uint64, hash proof.Hash) root.Head {
-		return root.Head{Origin: origin, Size: int64(size), Root: hash[:]} //nolint:gosec // package checkpoint bounds it
-	}
-	out := []root.Head{named(in.Newest.Terms.Registry.Origin, last.Size(), last.TreeRoot())}
+	out := []root.Head{root.HeadAt(in.Newest.Terms.Registry.Origin, last.Size(), last.TreeRoot())}
 	for _, m := range members {
 		h, err := a.Nodes.LastHead(ctx, in, m)
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, named(m.Origin(), h.Size, h.Root))
+		if crossing := root.Crossing(versions); crossing != nil && crossing.HeadOf(m.Origin()) != nil && !root.IsBeyondSeal(versions, h) {
+			h = crossing.HeadOf(m.Origin()).Checkpoint()
+		}
+		out = append(out, root.HeadAt(m.Origin(), h.Size, h.Root))
 	}
 	a.Note("%s", a.Fit("warning: these heads rest on the witnesses that are left. Have each city compare its own before you sign."))
 	return out, nil

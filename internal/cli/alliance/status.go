@@ -161,7 +161,7 @@ has stopped signing. Exits with 3 if too few witnesses sign.`,
 		for _, origin := range s.Forked {
 			a.Say("%s\n", a.Red(term.Hang("FORK: ", "there is proof that the log "+origin+" signed two histories. Do not rely on its new entries.", a.Width())))
 		}
-		sayVersion(a, in.Newest)
+		SayVersion(a, in.Newest)
 		a.Say("\n%d members, registry at size %d:", len(slices.DeleteFunc(slices.Clone(in.Members()), func(m *roster.Member) bool { return m.Left })), s.RegistrySize)
 		var rows [][]string
 		for _, m := range in.Members() {

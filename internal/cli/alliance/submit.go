@@ -45,6 +45,16 @@ func submitVersion(ctx context.Context, a *app.App, name string, v *root.Root, f
 			"have one witness's operator put %s beside the node's root.json, as root.%d.json", name, v.Version))
 	}
 	a.Say("%d of the %d witnesses have it. Waiting for the registry to enter it.", taken, len(v.Witnesses))
+	in, err := awaitVersion(ctx, a, v)
+	if err != nil || in.Root().Version < v.Version {
+		return app.Unknown(unentered, "the registry's node enters it by itself once it runs; its /readyz says what it waits for")
+	}
+	a.Say("The registry has it, and the witnesses have signed.")
+	return nil
+}
+
+// awaitVersion waits for a registry that a version's witnesses have signed.
+func awaitVersion(ctx context.Context, a *app.App, v *root.Root) (*remote.Registry, error) {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	in, err := a.Profile().AwaitRegistry(ctx, v, 1)
@@ -52,9 +62,5 @@ func submitVersion(ctx context.Context, a *app.App, name string, v *root.Root, f
 		time.Sleep(time.Second)
 		in, err = a.Profile().AwaitRegistry(ctx, v, 1)
 	}
-	if err != nil || in.Root().Version < v.Version {
-		return app.Unknown(unentered, "the registry's node enters it by itself once it runs; its /readyz says what it waits for")
-	}
-	a.Say("The registry has it, and the witnesses have signed.")
-	return nil
+	return in, err
 }

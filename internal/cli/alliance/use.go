@@ -2,6 +2,7 @@ package alliance
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -16,7 +17,7 @@ import (
 )
 
 func useCommand(a *app.App) *cobra.Command {
-	var yes bool
+	var c comparing
 	cmd := &cobra.Command{
 		Use:   "use HOST",
 		Short: "Fetch an alliance's root.json and make it the default",
@@ -27,17 +28,19 @@ and never through the site that served the file.
 
 The file is then saved, and commands no longer need --root.
 They fetch later versions automatically and verify each against the one before.
+Only when a pilot becomes an alliance must you run this again, and compare.
 If the alliance has ended, give the folder of its archive as HOST.`,
 		Example: "  cityproof use log.kanaalstad.example",
 		Args:    cobra.ExactArgs(1),
 	}
-	cmd.Flags().BoolVar(&yes, "yes", false, "keep it without asking")
+	cmd.Flags().BoolVar(&c.yes, "yes", false, "keep it without asking, unless it ends the pilot that you follow")
+	cmd.Flags().StringVar(&c.fingerprint, "fingerprint", "", "take only the file with this `fingerprint`, which you were told")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		host := args[0]
 		if !isArchive(host) && !strings.Contains(host, "://") {
 			host = "https://" + host
 		}
-		if err := fetchRoot(cmd.Context(), a, host, yes); err != nil {
+		if err := fetchRoot(cmd.Context(), a, host, c); err != nil {
 			return err
 		}
 		v, err := a.Profile().KnownRoot("")
@@ -49,6 +52,37 @@ If the alliance has ended, give the folder of its archive as HOST.`,
 	return cmd
 }
 
+// comparing says how the user answers for a fingerprint.
+type comparing struct {
+	yes         bool
+	fingerprint string
+}
+
+// confirmCrossing ignores --yes, because a script that has it was not written for this question.
+func confirmCrossing(ctx context.Context, a *app.App, host string, pilot, grown *root.Root, c comparing) error {
+	SayVersion(a, grown)
+	if c.fingerprint == "" {
+		a.Say("%s", a.Fit("The pilot says that it has become this alliance. Its operator could have invented these witnesses, so count only organisations that you know to be independent of it, and look up their numbers yourself."))
+		a.Say(askOthers, "two of the others")
+		if !a.Terminal {
+			return app.Unknown(errors.New("the new root.json is not confirmed"), "run this again with --fingerprint, and give what they have told you")
+		}
+		if err := a.Confirm(false, "Is it the same?", "", "nothing was kept"); err != nil {
+			return err
+		}
+	}
+	rivals, err := a.Profile().Cross(ctx, host, pilot, grown)
+	if err != nil {
+		return err
+	}
+	for _, file := range rivals {
+		a.Say("%s", a.Fit("warning: the pilot's operator had given you another version, which is kept as "+file+". Show it to the witnesses."))
+	}
+	a.Say("Kept as %s.", a.Profile().ConfigFile("root.json"))
+	a.Say("%s", a.Fit("Earlier receipts are true by it after cityproof receipt renew. If you are an officer, check that cityproof alliance show CITY lists only your town's own keys."))
+	return nil
+}
+
 func isArchive(place string) bool {
 	_, err := os.Stat(filepath.Join(place, client.RootPath(1)))
 	return err == nil
@@ -58,7 +92,7 @@ const askOthers = "Compare the fingerprint with %s: by telephone, in person or o
 
 // confirmRoot saves the user's first root.json, once they have compared it.
 func confirmRoot(ctx context.Context, a *app.App, host string, served *root.Root, yes bool) error {
-	sayVersion(a, served)
+	SayVersion(a, served)
 	a.NotePilot(served)
 	switch {
 	case served.IsPilot():
@@ -80,7 +114,7 @@ func confirmRoot(ctx context.Context, a *app.App, host string, served *root.Root
 
 // fetchRoot fetches root.json from a node and saves it. The user must confirm the first version. Later versions
 // are verified against the saved one.
-func fetchRoot(ctx context.Context, a *app.App, host string, yes bool) error {
+func fetchRoot(ctx context.Context, a *app.App, host string, c comparing) error {
 	node, err := a.Nodes.Open(host)
 	if err != nil {
 		return app.Usage(err, "give the address of a member's node")
@@ -95,8 +129,11 @@ func fetchRoot(ctx context.Context, a *app.App, host string, yes bool) error {
 	if err := served.Verify(); err != nil {
 		return app.Refused(fmt.Errorf("what %s serves is no root.json of an alliance: %w", node, err), "do not use it; ask another member")
 	}
+	if c.fingerprint != "" && strings.ToLower(strings.Join(strings.Fields(c.fingerprint), "")) != served.ID.String() {
+		return app.Refused(fmt.Errorf("version %d of root.json at %s has another fingerprint", served.Version, node), "nothing was kept; ask for that version's, and if it is still another, tell those who gave it")
+	}
 	if !a.Profile().UsesAlliance("", "") {
-		return confirmRoot(ctx, a, host, served, yes)
+		return confirmRoot(ctx, a, host, served, c.yes || c.fingerprint != "")
 	}
 	known, err := a.Profile().KnownRoot("")
 	if err != nil {
@@ -105,6 +142,9 @@ func fetchRoot(ctx context.Context, a *app.App, host string, yes bool) error {
 	if known.Terms.Alliance != served.Terms.Alliance {
 		return app.Refused(fmt.Errorf("you follow another alliance: %s", term.Line(known.Terms.Name)),
 			"move "+a.Profile().ConfigFile("root.json")+" away first, or name this one's root.json with --root each time")
+	}
+	if known.IsPilot() && served.IsGrown() {
+		return confirmCrossing(ctx, a, host, known, served, c)
 	}
 	for known.Version < served.Version {
 		if known, err = a.Profile().NextRoot(ctx, host, known); err != nil {

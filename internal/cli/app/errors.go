@@ -7,6 +7,7 @@ import (
 	"net"
 	"os"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
@@ -65,6 +66,9 @@ var obstacleHints = map[client.Obstacle]string{
 // Explain returns the exit code and the hint for an error. A proxy or a certificate in the way comes
 // before any other advice, unless something was found false or refused.
 func Explain(err error) (code int, hint string) {
+	if errors.Is(err, root.ErrUnconfirmed) {
+		return ExitUnknown, root.ConfirmAdvice
+	}
 	code, hint = explainByType(err)
 	if obstacle := client.ObstacleOf(err); obstacle != "" && code != ExitFalse {
 		hint = obstacleHints[obstacle]

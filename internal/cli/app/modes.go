@@ -39,7 +39,8 @@ type Call struct {
 	outdated atomic.Bool                   // see CompareTrust
 	warned   atomic.Bool                   // of that
 
-	pilot atomic.Bool // see NotePilot
+	pilot atomic.Bool            // see NotePilot
+	grown atomic.Pointer[string] // see noteGrown
 
 	city   string // see Expect
 	visits bool

@@ -18,10 +18,32 @@ func (a *App) NotePilot(v *root.Root) {
 	}
 }
 
+// noteGrown says once which of the dates in a register's answers are only a pilot's, if any are.
+func (a *App) noteGrown(v *root.Root) {
+	notice := v.GrownNotice()
+	if notice != "" && a.call != nil && a.call.grown.Swap(&notice) == nil && a.call.Path != "watch" {
+		a.Note("%s", a.Fit(notice))
+	}
+}
+
+// notice returns the member of JSON that NotePilot or noteGrown asks for, or "".
+func (a *App) notice() string {
+	switch {
+	case a.call == nil:
+		return ""
+	case a.call.pilot.Load():
+		return fmt.Sprintf(`"pilot":%q`, root.PilotNotice)
+	case a.call.grown.Load() != nil && a.call.Path != "audit": // Its report has that key.
+		return fmt.Sprintf(`"grown":%q`, *a.call.grown.Load())
+	}
+	return ""
+}
+
 // PrintResult prints what a command has read from logs as JSON. If that rests on a pilot, the
-// object, or each object of the list, begins with the key "pilot".
+// object, or each object of the list, begins with the key "pilot", or later with "grown".
 func (a *App) PrintResult(v any) error {
-	if a.call == nil || !a.call.pilot.Load() {
+	notice := a.notice()
+	if notice == "" {
 		return term.PrintJSON(a.Out, v)
 	}
 	var b bytes.Buffer
@@ -30,18 +52,18 @@ func (a *App) PrintResult(v any) error {
 	}
 	var list []json.RawMessage
 	if json.Unmarshal(b.Bytes(), &list) != nil {
-		return term.PrintJSON(a.Out, withPilot(b.Bytes()))
+		return term.PrintJSON(a.Out, withNotice(notice, b.Bytes()))
 	}
 	for i := range list {
-		list[i] = withPilot(list[i])
+		list[i] = withNotice(notice, list[i])
 	}
 	return term.PrintJSON(a.Out, list)
 }
 
-// withPilot adds the notice to compact JSON, if that is an object with members.
-func withPilot(value []byte) json.RawMessage {
+// withNotice adds a notice to compact JSON, if that is an object with members.
+func withNotice(notice string, value []byte) json.RawMessage {
 	if !bytes.HasPrefix(value, []byte(`{"`)) {
 		return value
 	}
-	return fmt.Appendf(nil, `{"pilot":%q,%s`, root.PilotNotice, value[1:])
+	return fmt.Appendf(nil, `{%s,%s`, notice, value[1:])
 }

@@ -238,6 +238,7 @@ func (r *Register) allianceLogs(ctx context.Context, a *App) (*local.Logs, error
 	if err != nil {
 		return nil, err
 	}
+	a.noteGrown(known)
 	opts := audit.AllianceOptions{Root: known, Open: a.Nodes.Open, AsOf: a.Now(), From: r.from, Verified: r.verified}
 	if r.node != "" {
 		opts.From = []string{r.node}

@@ -193,7 +193,7 @@ var errLost = errors.New("the log no longer has this entry in its place")
 
 // checkKept wraps errLost if a pilot has declared a loss, and its log went on without a receipt's entry.
 func (a *App) checkKept(ctx context.Context, place string, v *root.Root, now *client.VerifiedFinal, old *receipt.Receipt) error {
-	if !v.IsPilot() || bytes.HasPrefix(old.Proof.Checkpoint, []byte(now.Head.Origin+"\n")) {
+	if !v.IsPilot() && !v.IsGrown() || bytes.HasPrefix(old.Proof.Checkpoint, []byte(now.Head.Origin+"\n")) {
 		return nil
 	}
 	versions, err := a.Profile().Roots(ctx, place, v)

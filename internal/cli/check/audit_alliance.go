@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -101,6 +102,9 @@ func explainAlliance(r *audit.AllianceReport) error {
 	case audit.False:
 		return app.Refused(errors.New("the registry or a log broke a rule"), "keep a copy of what is served now (--json has the proofs), and show it to other cities")
 	}
+	if r.Unconfirmed {
+		return root.ErrUnconfirmed
+	}
 	hint := "nothing was found false; the output above lists what is missing"
 	if r.Registry.Size == 0 {
 		hint += ". " + remote.StrandedAdvice + ". If the alliance has ended, name its archive with --from"
@@ -142,6 +146,9 @@ func printAlliance(a *app.App, r *audit.AllianceReport, isPilot bool) {
 	}
 	for _, id := range r.Skipped {
 		a.Say("Not audited: %s has left, and no source shows its log.", id)
+	}
+	if r.Grown != "" {
+		a.Say("%s", a.Fit(r.Grown))
 	}
 	for _, loss := range r.Losses {
 		a.Say("%s", a.Fit("This pilot was "+loss.String()+"."))

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -14,7 +13,6 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/node/config"
-	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/node/rescue"
 	"github.com/cityproof/cityproof/internal/serve/gate"
@@ -73,11 +71,11 @@ func (p *backupPlaces) inspect(ctx context.Context, a *app.App) ([]rescue.Findin
 	if err != nil {
 		return nil, app.Usage(err, "give the --dir of cityproof-node pilot, as a user who may read it")
 	}
-	first, err := folder.ReadRoot(cfg.Members[0].Root)
+	source, err := backupSource(a, cfg)
 	if err != nil {
 		return nil, err
 	}
-	members, served, err := rescue.Source{First: first, Place: strings.TrimSuffix(cfg.Members[0].URL, "/"), Nodes: &a.Nodes, Now: a.Now}.Members(ctx)
+	members, served, err := source.Members(ctx)
 	if err != nil {
 		return nil, app.Unknown(err, "the backups are compared with the running pilot")
 	}
@@ -90,7 +88,7 @@ func (p *backupPlaces) inspect(ctx context.Context, a *app.App) ([]rescue.Findin
 		found = append(found, inspect())
 	}
 	look("keys", p.keys, func() rescue.Finding { return rescue.InspectKeys(p.keys, p.dir) })
-	look("logs", p.logs, func() rescue.Finding { return rescue.InspectLogs(ctx, p.logs, first, members, a.Now()) })
+	look("logs", p.logs, func() rescue.Finding { return rescue.InspectLogs(ctx, p.logs, source.First, members, a.Now()) })
 	if len(served) > 0 || p.desks != "" {
 		look("desks", p.desks, func() rescue.Finding { return inspectDesks(p.desks, served, a.Now()) })
 	}

@@ -25,10 +25,12 @@ log that anybody can check.` + app.AboutManual,
 	cmd.AddCommand(runCommand(a), checkCommand(a), initCommand(a), keysCommand(a), publisherCommand(a),
 		fsckCommand(a), backupCommand(a), checkBackupsCommand(a), restoreCommand(a), adoptCommand(a), moveStoreCommand(a), witnessesCommand(a), hostCommand(a))
 	cmd.AddCommand(pilotCommand(a), leavePilotCommand(a), movePilotCommand(a), inviteCommand(a), testAlertsCommand(a))
+	cmd.AddCommand(followCommand(a), vouchCommand(a), growCommand(a), recoverHostCommand(a))
 	cmd.AddCommand(extra...)
 	app.Group(cmd, "newcomers", "demo")
 	app.Group(cmd, "a node's operator", "init run check keys publisher witnesses host test-alerts fsck backup restore adopt move-store")
-	app.Group(cmd, "a pilot's operator", "pilot invite check-backups move-pilot leave-pilot")
+	app.Group(cmd, "a pilot's operator", "pilot invite check-backups move-pilot leave-pilot grow recover-host")
+	app.Group(cmd, "the keeper of a copy", "follow vouch")
 	return a.Execute(ctx, cmd, args, explain, modes()...)
 }
 
@@ -40,6 +42,13 @@ func modes() []app.Mode {
 		{On: "init", When: app.With("fingerprint"), Idle: "yes", Why: "root.json must have the --fingerprint"},
 		{On: "init", When: app.With("join alliance registry"), Idle: "publisher", Why: "in an alliance the registry says who may publish, whatever trust.json lists"},
 		{On: "pilot", When: app.With("plain"), Idle: "passphrase-file", Why: "--plain makes keys without a passphrase"},
+		{On: "follow", When: app.Without("name"), Idle: "plain passphrase-file", Why: "it goes with --name"},
+		{On: "follow", When: app.With("plain"), Idle: "passphrase-file", Why: "--plain makes keys without a passphrase"},
+		{On: "follow", When: app.With("fingerprint"), Idle: "yes", Why: "root.json must have the --fingerprint"},
+		{On: "vouch", When: app.Without("key"), Idle: "passphrase-file", Why: "it goes with --key"},
+		{On: "grow", When: app.Without("check"), Idle: "json", Why: "it goes with --check"},
+		{On: "grow", When: app.With("check finish thaw"), Idle: "out passphrase-file yes", Why: "nothing is drafted"},
+		{On: "grow", When: app.With("finish thaw"), Idle: "grpc root-key secretariat-key", Why: "nothing is drafted"},
 		{On: "restore", When: app.Without("after-loss"), Idle: "url passphrase-file json", Why: "it goes with --after-loss"},
 		{On: "restore", When: app.With("after-loss"), Idle: "city take-unsigned", Why: "--after-loss restores all that the backup has"},
 		{On: "invite", When: app.Without("remind table"), Idle: "lang", Why: "it goes with --remind or --table"},

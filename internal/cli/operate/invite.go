@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/hosting"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/node/wake"
@@ -106,7 +107,8 @@ func (f *inviteFlags) choose(cmd *cobra.Command, args []string) (run func(contex
 // secretary asks the running pilot, which knows its members and must own the new files.
 type secretary struct {
 	invitees.Secretary
-	url string
+	url     string
+	isGrown bool
 }
 
 func openSecretary(a *app.App, dir string) (*secretary, error) {
@@ -119,12 +121,20 @@ func openSecretary(a *app.App, dir string) (*secretary, error) {
 	}
 	own := cfg.Members[0]
 	origin, _ := own.Origin() // LoadFile has checked it.
-	key, err := a.ReadKey(hosting.AdmissionKeys(cfg)[0], own.Keys.PassphraseFile)
+	file := hosting.AdmissionKeys(cfg)[0]
+	v, err := folder.NewestRoot(own)
+	if err != nil {
+		return nil, err
+	}
+	if v.IsGrown() { // That key has ended with the pilot.
+		file = own.Keys.Node
+	}
+	key, err := a.ReadKey(file, own.Keys.PassphraseFile)
 	if err != nil {
 		return nil, err
 	}
 	web, err := a.Nodes.Web(own.URL)
-	return &secretary{invitees.Secretary{Pilot: web, Log: origin, Key: key.Signer(), Now: a.Now}, own.URL}, err
+	return &secretary{invitees.Secretary{Pilot: web, Log: origin, Key: key.Signer(), Now: a.Now}, own.URL, v.IsGrown()}, err
 }
 
 func (f *inviteFlags) inviteOne(ctx context.Context, a *app.App, s *secretary) error {
@@ -141,8 +151,17 @@ func (f *inviteFlags) inviteOne(ctx context.Context, a *app.App, s *secretary) e
 	}
 	a.Say("%s this link to the officer of %s, and to nobody else:\n\n    %s\n", how, f.req.City, term.Line(link.Invitation))
 	a.Say("Whoever uses it first publishes for the city. It holds until %s.", link.Expires.Format("2 January 2006"))
-	a.Say("Give them the pilot's fingerprint too, by telephone, in person or on signed paper:\n\n    %s", term.Line(link.Fingerprint))
+	s.sayNext(a, link)
 	return nil
+}
+
+// sayNext says how an invited officer comes to trust root.json.
+func (s *secretary) sayNext(a *app.App, link *client.Link) {
+	if s.isGrown {
+		a.Say("The officer compares the fingerprint with two partners, and reads you a number.\nTwo people then admit the town: cityproof alliance admit NUMBER")
+		return
+	}
+	a.Say("Give them the pilot's fingerprint too, by telephone, in person or on signed paper:\n\n    %s", term.Line(link.Fingerprint))
 }
 
 // invite waits until the city answers. A pilot of an earlier release needs a moment for that.

@@ -89,7 +89,7 @@ func (f *inviteFlags) inviteTable(ctx context.Context, a *app.App, s *secretary)
 	if f.asJSON {
 		return term.PrintJSON(a.Out, towns)
 	}
-	f.sayInvited(a, towns, fresh)
+	f.sayInvited(a, s, towns, fresh)
 	return nil
 }
 
@@ -123,7 +123,7 @@ func (f *inviteFlags) makeLinks(ctx context.Context, a *app.App, s *secretary, t
 	return out.Sync()
 }
 
-func (f *inviteFlags) sayInvited(a *app.App, towns []invitees.Town, fresh int) {
+func (f *inviteFlags) sayInvited(a *app.App, s *secretary, towns []invitees.Town, fresh int) {
 	a.Say("Invited now: %d. Known to the pilot already, and left as they are: %d.", fresh, len(towns)-fresh)
 	if slices.ContainsFunc(towns, func(t invitees.Town) bool { return t.State == client.InviteeUndelivered }) {
 		a.Say("Some earlier mails have not got through. A table changes no known town's address; this does: %s", inviteAgain)
@@ -138,5 +138,5 @@ func (f *inviteFlags) sayInvited(a *app.App, towns []invitees.Town, fresh int) {
 	} else {
 		a.Say("Nothing was mailed: send each officer their own link.")
 	}
-	a.Say("Give them the pilot's fingerprint too, by telephone, in person or on signed paper:\n\n    %s", term.Line(towns[at].Link.Fingerprint))
+	s.sayNext(a, towns[at].Link)
 }

@@ -31,7 +31,7 @@ var errNotFounded = errors.New("the alliance is not founded yet")
 func (j *joinFlags) fetchRoot(ctx context.Context, a *app.App, address string) error {
 	web, err := a.Nodes.Web(address)
 	if err != nil {
-		return app.Usage(err, "give --join the secretariat's address, such as https://secretariat.example")
+		return app.Usage(err, "give the secretariat's address, such as https://secretariat.example")
 	}
 	v, err := client.GetRoot(ctx, web, 0)
 	if client.IsNotFound(err) {
@@ -50,7 +50,10 @@ func (j *joinFlags) fetchRoot(ctx context.Context, a *app.App, address string) e
 	}
 	a.NotePilot(v)
 	a.Say("The fingerprint of the root.json of %s is\n  %s", term.Line(v.Terms.Name), v.ID)
-	const question = "Ask two other cities for theirs, and not the secretariat. Is it the same?"
+	question := "Ask two other cities for theirs, and not the secretariat. Is it the same?"
+	if v.IsPilot() {
+		question = "Ask its secretariat by telephone or in person. Is it the same?"
+	}
 	if err := a.Confirm(j.yes || j.fingerprint != "", question, "better give --fingerprint, because the node trusts this file in everything", "the file was not kept"); err != nil {
 		return err
 	}

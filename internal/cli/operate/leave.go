@@ -69,6 +69,9 @@ func (l *leaveFlags) run(ctx context.Context, a *app.App, city string) error {
 	if err != nil {
 		return app.Usage(err, "give --dir the folder of cityproof-node pilot")
 	}
+	if v, err := folder.NewestRoot(cfg.Members[0]); err == nil && v.IsGrown() {
+		return app.Refused(errors.New("the pilot has become an alliance"), `see "A town gets a node of its own" in docs/growing.md`)
+	}
 	if i := slices.IndexFunc(cfg.Left, func(c *config.Config) bool { return c.Members[0].City == city }); i >= 0 {
 		a.Say("%s has left the pilot already, so nothing was changed.", city)
 		return sayDeparture(a, cfg.Left[i], filepath.Join(cfg.Cities, city, "node.yaml"))

@@ -39,6 +39,9 @@ func checkCommand(a *app.App) *cobra.Command {
 		for _, warning := range cfg.Warnings() {
 			a.Note("%s", term.Hang("warning: ", warning, a.Width()))
 		}
+		if cfg.Witnesses.Policy != "" && cfg.Members[0].Root != "" {
+			a.Note("%s", term.Hang("warning: ", "witnesses.policy has no effect on the logs of a pilot or an alliance: only root.json names their witnesses. See docs/growing.md.", a.Width()))
+		}
 		if err := checkLogos(cfg); err != nil {
 			return err
 		}

@@ -44,7 +44,7 @@ command goes on with it later, and then needs only --dir.
 A pilot has the registry, the pages and the rules of an alliance, with each city
 at URL/CITY. One operator runs all of it, so nobody independent witnesses its
 logs. Its pages and checks say so, but feeds, CSV and other data files don't.
-Its cities can take their logs into a real alliance. For an https address, put a
+It can grow into a real alliance in place. For an https address, put a
 proxy in front: see docs/pilot.md.
 
 A passphrase protects only the keys in DIR/secretariat. The nodes' keys, and the
@@ -167,7 +167,7 @@ func (p *pilotFlags) load() (*config.Config, *root.Root, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	if !v.IsPilot() || cfg.Cities == "" {
+	if !v.IsPilot() && !v.IsGrown() || cfg.Cities == "" {
 		return nil, nil, app.Refused(fmt.Errorf("%s holds a node that is no pilot", p.dir), "start it with cityproof-node run, or give --dir a new folder")
 	}
 	own := cfg.Members[0]
@@ -183,7 +183,7 @@ func (p *pilotFlags) load() (*config.Config, *root.Root, error) {
 
 func (p *pilotFlags) sayRunning(a *app.App, v *root.Root, address, listening string) {
 	dir := app.ShellWord(filepath.Clean(p.dir))
-	a.Say("%s runs at %s (listening on %s).\n%s", term.Line(v.Terms.Name), address, listening, a.Fit(root.PilotNotice))
+	a.Say("%s runs at %s (listening on %s).\n%s", term.Line(v.Terms.Name), address, listening, a.Fit(cmp.Or(v.GrownNotice(), root.PilotNotice)))
 	a.Say(`Fingerprint: %[2]s
 
 Add a city, and send its officer the link:
@@ -193,10 +193,14 @@ Open the secretariat's desk, here or in a copy of that folder:
   cityproof desk --root root.json --key keys/officer-1.key
 
 Back up the keys and settings in %[1]s, now and when they change:
-  secretariat  node/registry/keys  {node,cities/*}/{keys,*.yaml,*.json}
-Save its records on another disk every few minutes:
+  secretariat  node/registry/keys  {node,cities/*}/{keys,*.yaml,*.json}`, dir, v.ID)
+	if v.IsGrown() {
+		a.Say("With those, the partners' copies bring a lost disk back: see docs/growing.md.\n\nCtrl-C stops the host. To go on: cityproof-node pilot --dir %s", dir)
+		return
+	}
+	a.Say(`Save its records on another disk every few minutes:
   cityproof-node backup FOLDER --config %[1]s/node/node.yaml
 With both, the pilot can go on after a lost disk: see docs/pilot.md.
 
-Ctrl-C stops the pilot. To go on: cityproof-node pilot --dir %[1]s`, dir, v.ID)
+Ctrl-C stops the pilot. To go on: cityproof-node pilot --dir %[1]s`, dir)
 }

@@ -17,13 +17,25 @@ import (
 	"github.com/cityproof/cityproof/internal/node/rescue"
 )
 
+// backupSource returns the running host as the source of its backup.
+func backupSource(a *app.App, cfg *config.Config) (s rescue.Source, err error) {
+	own := cfg.Members[0]
+	s = rescue.Source{Place: strings.TrimSuffix(own.URL, "/"), Nodes: &a.Nodes, Now: a.Now}
+	if s.First, err = folder.ReadRoot(own.Root); err != nil {
+		return s, err
+	}
+	s.Newest, err = folder.NewestRoot(own)
+	return s, err
+}
+
 func backupPilot(ctx context.Context, a *app.App, cfg *config.Config, dir string, asJSON bool) error {
-	first, err := folder.ReadRoot(cfg.Members[0].Root)
+	source, err := backupSource(a, cfg)
 	if err != nil {
 		return err
 	}
 	report, end := a.Progress("copying logs")
-	got, err := rescue.Backup(ctx, rescue.Source{First: first, Place: strings.TrimSuffix(cfg.Members[0].URL, "/"), Nodes: &a.Nodes, Now: a.Now, Progress: report}, dir)
+	source.Progress = report
+	got, err := rescue.Backup(ctx, source, dir)
 	end()
 	if unmarked := folder.MarkBackup(cfg, a.Now(), err); unmarked != nil {
 		a.Note("warning: the pilot won't know of this run, so its alerts may be wrong: %v", unmarked)

@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/local"
@@ -87,6 +88,7 @@ type access struct {
 	last         bool       // the desk chooses its folder
 	trustIsNamed bool       // by a flag, so that the desk must not choose another
 	seat         *gate.Seat // nil on the officer's own computer
+	isCrossing   bool       // the last Dial has met a crossing that is not confirmed
 	isServable   bool       // see followOperator
 	index        local.Held
 }
@@ -94,7 +96,7 @@ type access struct {
 // options finds the folder and its workspace.
 func (o *access) options(folder string) (opts desk.Options, err error) {
 	o.trustIsNamed = o.p.Trust != "" || o.p.Root != ""
-	opts = desk.Options{Access: o, Setup: o, Keyring: o, Secretary: secretary{o}, IsPilot: o.inPilot, Now: o.a.Now, Movable: o.last}
+	opts = desk.Options{Access: o, Setup: o, Keyring: o, Secretary: secretary{o}, IsPilot: o.inPilot, IsGrown: func() bool { return o.knownRoot().IsGrown() }, Now: o.a.Now, Movable: o.last}
 	if o.last {
 		if folder != "" {
 			return opts, app.Usage(errors.New("--last chooses the folder"), "leave out the folder, or --last")
@@ -174,6 +176,10 @@ func (o *access) Dial(ctx context.Context) (*client.Client, error) {
 		return nil, err
 	}
 	c, err := o.a.Dial(ctx, o.p.Connection, o.p.ws)
+	o.isCrossing = errors.Is(err, root.ErrUnconfirmed)
+	if o.isCrossing && o.seat != nil && o.trustOperator(ctx) == nil {
+		c, err = o.a.Dial(ctx, o.p.Connection, o.p.ws)
+	}
 	if err == nil && o.followOwnKey(ctx, c.Known().Publishers) {
 		c.Close()
 		c, err = o.a.Dial(ctx, o.p.Connection, o.p.ws)

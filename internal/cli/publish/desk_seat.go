@@ -76,12 +76,8 @@ func (o *access) followOperator(ctx context.Context) error {
 	if o.seat == nil || o.isServable {
 		return nil
 	}
-	if o.Outdated(nil, false) {
-		offer, err := o.Look(ctx, "")
-		if err == nil {
-			err = offer.Trust(ctx)
-		}
-		if err != nil {
+	if o.Outdated(nil, false) || o.inPilot() { // A pilot may have grown.
+		if err := o.trustOperator(ctx); err != nil {
 			return err
 		}
 	}
@@ -96,6 +92,14 @@ func (o *access) followOperator(ctx context.Context) error {
 	}
 	o.isServable = true
 	return nil
+}
+
+func (o *access) trustOperator(ctx context.Context) error {
+	offer, err := o.Look(ctx, "")
+	if err != nil {
+		return err
+	}
+	return offer.Trust(ctx)
 }
 
 // seatKeys returns the first officer's key, and a recovery key that is written nowhere.

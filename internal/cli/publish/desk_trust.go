@@ -52,18 +52,21 @@ func (o *access) findTrust() {
 
 func (o *access) inAlliance() bool { return o.a.Profile().UsesAlliance(o.p.Root, o.p.Trust) }
 
-func (o *access) inPilot() bool {
+func (o *access) inPilot() bool { return o.knownRoot().IsPilot() }
+
+// knownRoot returns nil outside an alliance.
+func (o *access) knownRoot() *root.Root {
 	if !o.inAlliance() {
-		return false
+		return nil
 	}
 	v, _ := o.a.Profile().KnownRoot(o.p.Root) // Whatever needs that file reports the error.
-	return v.IsPilot()
+	return v
 }
 
 // Outdated implements start.Setup.
 func (o *access) Outdated(officers []ed25519.PublicKey, failed bool) bool {
 	if o.trustIsNamed || o.inAlliance() { // An alliance's registry proves each change of keys.
-		return false
+		return o.isCrossing && !o.trustIsNamed
 	}
 	t, err := o.a.Profile().NeedTrust(o.p.Trust)
 	return failed || err != nil || slices.ContainsFunc(officers, func(k ed25519.PublicKey) bool { return !lists(t, k) })
@@ -162,6 +165,9 @@ func (o *access) allianceOffer(ctx context.Context, node string, served *root.Ro
 	follows := o.a.Profile().UsesAlliance("", "")
 	if follows {
 		known, err := o.a.Profile().NewestRoot(ctx, "")
+		if errors.Is(err, root.ErrUnconfirmed) && served.IsGrown() {
+			return o.crossingOffer(node, known, served), nil
+		}
 		if err != nil {
 			return nil, err
 		}
@@ -187,6 +193,22 @@ func (o *access) allianceOffer(ctx context.Context, node string, served *root.Ro
 		return nil
 	}
 	return offer, nil
+}
+
+// crossingOffer offers the root.json of the alliance that the user's pilot has become.
+func (o *access) crossingOffer(node string, pilot, grown *root.Root) *start.Offer {
+	offer := &start.Offer{Node: node, Alliance: grown.Terms.Name, Fingerprint: grown.ID.String(), Proven: o.seat != nil}
+	for _, w := range grown.Witnesses {
+		if w.Operator != pilot.Terms.Registry.Operator {
+			offer.Witnesses = append(offer.Witnesses, w.Name)
+		}
+	}
+	offer.Trust = func(ctx context.Context) error {
+		_, err := o.a.Profile().Cross(ctx, node, pilot, grown) // It follows the pilot's newest version, so there is no rival.
+		o.isCrossing = err != nil
+		return err
+	}
+	return offer
 }
 
 // loneOffer offers the trust file that a node in no alliance serves.

@@ -80,7 +80,7 @@ func checkServable(ctx context.Context, a *app.App, s gate.Settings, city string
 	switch {
 	case err != nil && !client.IsNotFound(err):
 		return err
-	case s.City == "" && (!v.IsPilot() || strings.Count(s.Node, "/") > 2):
+	case s.City == "" && (!v.IsPilot() && !v.IsGrown() || strings.Count(s.Node, "/") > 2):
 		return app.Refused(fmt.Errorf("%s is no pilot", s.Node), "a member of an alliance that asks for it gets a gate of its own, with --node and --city")
 	case city == "":
 		return nil

@@ -1,0 +1,197 @@
+package operate
+
+import (
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"errors"
+	"fmt"
+	"io/fs"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/cli/alliance"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/node/growing"
+	"github.com/cityproof/cityproof/internal/office/profile"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/textfile"
+)
+
+type growFlags struct {
+	dir, grpc, out, finish, passphraseFile string
+	rootKeys, secretariatKeys              []string
+	check, thaw, yes, asJSON               bool
+}
+
+func growCommand(a *app.App) *cobra.Command {
+	var g growFlags
+	cmd := &cobra.Command{
+		Use:   "grow [PARTNER.join.json…] --dir DIR",
+		Short: "Make a pilot an alliance, with three partners who follow it",
+		Long: `Makes the running pilot an alliance in place. Its records, links, dates, keys and
+scores all stay, and its towns sign nothing. docs/growing.md has the whole way.
+
+ 1. With --check, it says what is still missing, and changes nothing.
+ 2. Without, it seals the pilot and writes the next root.json. Towns can still
+    publish, but nothing becomes final, so do the rest on the same day.
+ 3. Each partner checks and signs that file with cityproof-node vouch.
+ 4. Give the signed file as --finish, and restart the pilot.
+
+--thaw gives up before step 4. An interrupted step can be run again.`,
+		Example: `  cityproof-node grow --dir pilot --check
+  cityproof-node grow *.join.json --dir pilot --grpc pilot.example:9090 --root-key KEY,KEY,KEY,KEY --secretariat-key KEY,KEY
+  cityproof-node grow --dir pilot --finish crossing.json`,
+		RunE: func(cmd *cobra.Command, args []string) error { return g.run(cmd.Context(), a, args) },
+	}
+	f := cmd.Flags()
+	f.StringVar(&g.dir, "dir", "", "the pilot's `folder`")
+	f.StringVar(&g.grpc, "grpc", "", "`host:port` at which the partners will reach this node, without a proxy")
+	f.StringSliceVar(&g.rootKeys, "root-key", nil, "new public root `keys`: one of each partner, and yours")
+	f.StringSliceVar(&g.secretariatKeys, "secretariat-key", nil, "new public `keys` of at least two people who admit members")
+	f.StringVarP(&g.out, "out", "o", "crossing.json", "`file` to write")
+	f.StringVar(&g.passphraseFile, "passphrase-file", "", "read the passphrase of the pilot's root keys from this `file`")
+	f.BoolVar(&g.yes, "yes", false, "seal without asking")
+	f.BoolVar(&g.check, "check", false, "only say what is missing")
+	f.BoolVar(&g.asJSON, "json", false, "with --check: print JSON")
+	f.StringVar(&g.finish, "finish", "", "take this signed `file`")
+	f.BoolVar(&g.thaw, "thaw", false, "abandon the draft, and go on as a pilot")
+	_ = cmd.MarkFlagRequired("dir")
+	cmd.MarkFlagsMutuallyExclusive("check", "finish", "thaw")
+	return cmd
+}
+
+const upgradeFirst = "Programs of 0.5.0 and before can verify nothing new once the pilot has grown. Have officers, monitors and other readers upgrade first, " +
+	"and programs that use Cityproof's packages built again. Each of them must then confirm one fingerprint."
+
+func (g *growFlags) run(ctx context.Context, a *app.App, partners []string) error {
+	host, err := growing.OpenHost(g.dir, a.Profile())
+	switch {
+	case err != nil:
+		return err
+	case len(partners) > 0 && (g.thaw || g.finish != ""):
+		return app.Usage(errors.New("--finish and --thaw take no partners"), "leave out the requests")
+	case g.finish != "":
+		return g.takeSigned(ctx, a, host)
+	case !host.Root.IsPilot():
+		return app.Refused(errors.New("the pilot has become an alliance already"), "restart it if you have not. cityproof alliance next-root changes its witnesses")
+	case g.thaw:
+		if err := host.Thaw(); err != nil {
+			return err
+		}
+		a.Say("The pilot goes on, and any draft is void. Tell the partners.")
+		return nil
+	}
+	plan, err := g.plan(partners)
+	if err != nil {
+		return err
+	}
+	a.Note("%s", a.Fit("warning: "+upgradeFirst))
+	if err := g.sayNeeds(ctx, a, host, plan); err != nil || g.check {
+		return err
+	}
+	return g.writeDraft(ctx, a, host, plan)
+}
+
+func (g *growFlags) plan(partners []string) (p growing.Plan, err error) {
+	p.GRPC = g.grpc
+	for _, file := range partners {
+		b, err := app.ReadSigned(file, declaration.MaxEntry, textfile.Trim)
+		if err != nil {
+			return p, err
+		}
+		request, err := act.Parse(b)
+		if err != nil {
+			return p, app.Usage(fmt.Errorf("%s: %w", file, err), "give the files that cityproof-node follow --name has written")
+		}
+		p.Partners = append(p.Partners, request)
+	}
+	if p.RootKeys, err = parsePublicKeys(g.rootKeys); err != nil {
+		return p, err
+	}
+	p.SecretariatKeys, err = parsePublicKeys(g.secretariatKeys)
+	return p, err
+}
+
+func parsePublicKeys(texts []string) (keys []ed25519.PublicKey, err error) {
+	for _, text := range texts {
+		key, err := parsePublisher(text)
+		if err != nil {
+			return nil, err
+		}
+		keys = append(keys, key)
+	}
+	return keys, nil
+}
+
+func (g *growFlags) sayNeeds(ctx context.Context, a *app.App, host *growing.Host, plan growing.Plan) error {
+	needs, err := host.Check(ctx, plan, func(log string) (func(uint64, uint64), func()) { return a.Progress("auditing " + log) })
+	if err != nil {
+		return err
+	}
+	var rows [][]string
+	var missing error
+	for _, n := range needs {
+		state := "ready"
+		if n.Missing != "" {
+			state = "MISSING: " + term.Line(n.Missing)
+			missing = app.Refused(errors.New("the pilot can't grow yet"), "nothing was changed; docs/growing.md has the steps")
+		}
+		rows = append(rows, []string{n.What, state})
+	}
+	if g.asJSON && g.check {
+		return cmp.Or(term.PrintJSON(a.Out, needs), missing)
+	}
+	term.Table(a.Out, rows, a.Width())
+	return missing
+}
+
+func (g *growFlags) writeDraft(ctx context.Context, a *app.App, host *growing.Host, plan growing.Plan) error {
+	earlier, err := profile.ReadRoot(g.out)
+	if !errors.Is(err, fs.ErrNotExist) && (err != nil || !earlier.IsCrossing()) {
+		return app.Usage(fmt.Errorf("%s exists already", g.out), "choose another file with --out")
+	}
+	holders, err := rootKeys(a, g.dir, g.passphraseFile)
+	if err != nil {
+		return err
+	}
+	if err := a.Confirm(g.yes, "Seal the pilot?", "nothing becomes final until the partners have signed", "nothing was changed"); err != nil {
+		return err
+	}
+	a.Note("Anchoring and sealing all logs.")
+	draft, err := host.Draft(ctx, plan, holders)
+	if err != nil {
+		return err
+	}
+	if earlier == nil || !earlier.Same(draft) { // Otherwise it may have signatures.
+		if err := folder.WriteRoot(g.out, draft); err != nil {
+			return err
+		}
+	}
+	alliance.SayVersion(a, draft)
+	a.Say(`The pilot is sealed. Hand %[1]s from partner to partner. Each runs
+  cityproof-node vouch %[1]s --dir COPY --key ROOT.key
+When it comes back:
+  cityproof-node grow --dir %[2]s --finish %[1]s`, app.ShellWord(g.out), app.ShellWord(g.dir))
+	return nil
+}
+
+func (g *growFlags) takeSigned(ctx context.Context, a *app.App, host *growing.Host) error {
+	signed, err := profile.ReadRoot(g.finish)
+	if err != nil {
+		return err
+	}
+	if err := host.Finish(ctx, signed); err != nil {
+		return err
+	}
+	a.Say(`Restart the pilot now: it then runs as the alliance's host. After that:
+- Copy its keys and settings to their safe place again.
+- Two people admit the partners, one after the other:
+    cityproof alliance admit *.join.json --root %s --key SECRETARIAT.key
+- Tell officers and readers to ask two partners for the new fingerprint. They
+  confirm it at their desk, or with cityproof use.`, app.ShellWord(g.finish))
+	return nil
+}

@@ -1,0 +1,51 @@
+package operate
+
+import (
+	"path/filepath"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/node/rescue"
+)
+
+func recoverHostCommand(a *app.App) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:   "recover-host --dir DIR",
+		Short: "After a lost disk, get a grown alliance's towns back from the partners",
+		Long: `Prepares a folder that holds only the host's safe copy of keys and settings. It
+makes new keys for all its logs, its witness and its mirror, and writes one file
+for the root holders to sign. Once that is submitted, the host fetches every
+final entry from the partners' mirrors. With four witnesses, all three partners
+must run. If it is interrupted, run it again.
+
+Complaints and drafts are in no mirror. See docs/growing.md.`,
+		Example: "  cityproof-node recover-host --dir restored",
+		Args:    cobra.NoArgs,
+	}
+	dir := cmd.Flags().String("dir", "", "the `folder` into which you have unpacked the keys")
+	_ = cmd.MarkFlagRequired("dir")
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		report, end := a.Progress("making keys")
+		out := filepath.Join(*dir, "recovery.json")
+		got, err := rescue.RecoverHost(cmd.Context(), rescue.Options{File: pilot.ConfigFile(*dir), User: a.Profile(), Progress: report}, out)
+		if end(); err != nil {
+			return err
+		}
+		a.Say(`Made new keys for the registry and %s. Copy the keys to their safe place.
+Start the host:
+  cityproof-node pilot --dir %s
+%d root holders call you for the number %s, and run
+  cityproof alliance sign %s --key ROOT.key
+Then:
+  cityproof alliance submit %[5]s`, term.Count(len(got.Batch.Changes), "log", "logs"), app.ShellWord(*dir), got.Batch.Root.Threshold, got.Batch.Fingerprint(), app.ShellWord(out))
+		if len(got.Hidden) > 0 {
+			a.Say("%s", a.Fit("These have left, moved or not joined, so their folders are set aside: "+strings.Join(got.Hidden, ", ")+". Invite those again that have not joined."))
+		}
+		return nil
+	}
+	return cmd
+}

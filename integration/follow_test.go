@@ -104,7 +104,7 @@ func TestFollowerRaisesTheAlarmAtASecondHistory(t *testing.T) {
 	f.await("/en/records/nl-dorp/not/1", "plums")
 	p.stop()
 	p.must(0, "bash", "-c", "rm -rf pilot .local .cache nl-dorp/plums* && mv snapshot pilot")
-	p.must(0, cityproofNode, "adopt", "--config", p.config, "--yes")
+	p.must(0, cityproofNode, "adopt", "--config", p.config, "--yes-the-other-copy-is-destroyed")
 	p.start()
 	p.publish(0, town, "pears")
 	f.await("/api/v1/evidence", "/nl-dorp/log")

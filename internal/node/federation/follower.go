@@ -52,6 +52,12 @@ func (l *Local) noteLoss() {
 	a.alert("Cityproof: the pilot has declared a loss", "The pilot was "+loss.String()+".\n"+kept)
 }
 
+// hasLossAfter reports whether a later version declares a loss, so that the registry need not go on from where it stood.
+func (a *Alliance) hasLossAfter(v *root.Root) bool {
+	versions := a.follower.Versions()
+	return root.Losses(versions[max(v.Version-versions[0].Version, 0):]) != nil
+}
+
 // isDropped reports whether a copy is that of a log which a declared loss has ended. No erasure reaches
 // what the loss has dropped, so it must not be served.
 func (l *Local) isDropped(hash [sha256.Size]byte) bool {

@@ -140,7 +140,7 @@ func (l mirrored) Mirrored(origin string) (mirror.Log, bool) {
 	log.FinalElsewhere = func(ctx context.Context) []byte { return a.finalElsewhere(ctx, origin) }
 	log.Registry = origin == a.registryOrigin()
 	if log.Registry {
-		if r := a.Roster(); r.Root() != nil && r.Root().Terms.Registry.Origin != origin {
+		if r := a.Roster(); r.Root() != nil && r.Root().Terms.Registry.Origin != origin && !a.hasLossAfter(r.Root()) {
 			log.Inherited.Size = r.Size()
 			log.Inherited.Root = r.TreeRoot()
 		}

@@ -31,7 +31,7 @@ func (m mutant) mutate(root string) (string, error) {
 
 func TestMutantsFitTheSource(t *testing.T) {
 	root := testenv.Root(t)
-	for _, m := range slices.Concat(mutants, sentenceMutants, mutantsOfTheVerifier()) {
+	for _, m := range slices.Concat(mutants, sentenceMutants, mutantsOfTheVerifier(), mutantsOfTheCrossing()) {
 		if _, err := m.mutate(root); err != nil {
 			t.Error(err)
 		}

@@ -19,8 +19,8 @@ import (
 	"github.com/cityproof/cityproof/internal/node"
 	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/crossing"
 	"github.com/cityproof/cityproof/internal/node/folder"
-	"github.com/cityproof/cityproof/internal/node/growing"
 	"github.com/cityproof/cityproof/internal/node/joining"
 	"github.com/cityproof/cityproof/internal/office/membership"
 )
@@ -186,7 +186,7 @@ func (f *followFlags) catchUp(ctx context.Context, a *app.App, own config.Member
 	if err != nil {
 		return err
 	}
-	rivals, err := growing.Confirm(own, chain)
+	rivals, err := crossing.Confirm(own, chain)
 	for _, file := range rivals {
 		a.Note("%s", a.Fit("warning: the pilot's operator had given this node another version, which is kept as "+file+". Show it to the witnesses."))
 	}

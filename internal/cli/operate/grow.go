@@ -14,8 +14,8 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/alliance"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/node/crossing"
 	"github.com/cityproof/cityproof/internal/node/folder"
-	"github.com/cityproof/cityproof/internal/node/growing"
 	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/textfile"
@@ -68,7 +68,7 @@ const upgradeFirst = "Programs of 0.5.0 and before can verify nothing new once t
 	"and programs that use Cityproof's packages built again. Each of them must then confirm one fingerprint."
 
 func (g *growFlags) run(ctx context.Context, a *app.App, partners []string) error {
-	host, err := growing.OpenHost(g.dir, a.Profile())
+	host, err := crossing.OpenHost(g.dir, a.Profile())
 	switch {
 	case err != nil:
 		return err
@@ -96,7 +96,7 @@ func (g *growFlags) run(ctx context.Context, a *app.App, partners []string) erro
 	return g.writeDraft(ctx, a, host, plan)
 }
 
-func (g *growFlags) plan(partners []string) (p growing.Plan, err error) {
+func (g *growFlags) plan(partners []string) (p crossing.Plan, err error) {
 	p.GRPC = g.grpc
 	for _, file := range partners {
 		b, err := app.ReadSigned(file, declaration.MaxEntry, textfile.Trim)
@@ -127,7 +127,7 @@ func parsePublicKeys(texts []string) (keys []ed25519.PublicKey, err error) {
 	return keys, nil
 }
 
-func (g *growFlags) sayNeeds(ctx context.Context, a *app.App, host *growing.Host, plan growing.Plan) error {
+func (g *growFlags) sayNeeds(ctx context.Context, a *app.App, host *crossing.Host, plan crossing.Plan) error {
 	needs, err := host.Check(ctx, plan, func(log string) (func(uint64, uint64), func()) { return a.Progress("auditing " + log) })
 	if err != nil {
 		return err
@@ -149,7 +149,7 @@ func (g *growFlags) sayNeeds(ctx context.Context, a *app.App, host *growing.Host
 	return missing
 }
 
-func (g *growFlags) writeDraft(ctx context.Context, a *app.App, host *growing.Host, plan growing.Plan) error {
+func (g *growFlags) writeDraft(ctx context.Context, a *app.App, host *crossing.Host, plan crossing.Plan) error {
 	earlier, err := profile.ReadRoot(g.out)
 	if !errors.Is(err, fs.ErrNotExist) && (err != nil || !earlier.IsCrossing()) {
 		return app.Usage(fmt.Errorf("%s exists already", g.out), "choose another file with --out")
@@ -179,7 +179,7 @@ When it comes back:
 	return nil
 }
 
-func (g *growFlags) takeSigned(ctx context.Context, a *app.App, host *growing.Host) error {
+func (g *growFlags) takeSigned(ctx context.Context, a *app.App, host *crossing.Host) error {
 	signed, err := profile.ReadRoot(g.finish)
 	if err != nil {
 		return err

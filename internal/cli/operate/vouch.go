@@ -14,8 +14,8 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/crossing"
 	"github.com/cityproof/cityproof/internal/node/folder"
-	"github.com/cityproof/cityproof/internal/node/growing"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/profile"
 )
@@ -101,7 +101,7 @@ func (v *vouchFlags) checkDraft(ctx context.Context, a *app.App, cfg *config.Con
 	if err != nil {
 		return err
 	}
-	if err := growing.CheckOwnPart(own, draft); err != nil {
+	if err := crossing.CheckOwnPart(own, draft); err != nil {
 		return err
 	}
 	report, end := a.Progress("auditing your copy")
@@ -113,7 +113,7 @@ func (v *vouchFlags) checkDraft(ctx context.Context, a *app.App, cfg *config.Con
 		a.Say("%s", a.Fit("DROPPED: "+term.Line(what.Error())))
 		return nil
 	}
-	return growing.Copy{Dropped: dropped, Node: own.URL, Open: a.Nodes.Open, Now: a.Now(), Patience: 2 * time.Minute, Progress: report}.Vouch(ctx, pilot, draft)
+	return crossing.Copy{Dropped: dropped, Node: own.URL, Open: a.Nodes.Open, Now: a.Now(), Patience: 2 * time.Minute, Progress: report}.Vouch(ctx, pilot, draft)
 }
 
 func (v *vouchFlags) sign(a *app.App, file string, draft *root.Root) (*root.Root, error) {

@@ -100,6 +100,7 @@ func (a *allied) finalize(ctx context.Context, note []byte, city, operator strin
 		keys = append(keys, key)
 	}
 	shown := federation.Head{Note: note, Keys: keys, Tiles: a.ledger, City: city, Operator: operator}
+	a.alliance.CopyOwn(ctx, a.origin)
 	final, err := a.alliance.MakeFinal(ctx, shown)
 	a.unsigned.Store(err != nil)
 	if err != nil {

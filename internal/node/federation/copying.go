@@ -173,3 +173,18 @@ func (l *Local) keepFinal(ctx context.Context, origin string, size uint64) error
 	}
 	return nil
 }
+
+// isHost reports whether this node runs the towns of a pilot that has grown.
+func (a *Alliance) isHost() bool { return a.cfg.Cities != "" && a.Root().IsGrown() }
+
+// CopyOwn brings a host's copy of one of its own logs up to date, before a head of it becomes final. No
+// witness waits for that mirror any more, but readers ask it first, and would think that the log has gone back.
+func (a *Alliance) CopyOwn(ctx context.Context, origin string) {
+	host := a.local.All()[0]
+	if !a.isHost() || host.mirror == nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	defer cancel()
+	_ = host.mirror.Follow(ctx, origin) // Its next poll tries again.
+}

@@ -96,10 +96,10 @@ func (l mirrored) Origins() []string {
 }
 
 // skips reports whether a log is left to other members' mirrors. That is the member's own, unless
-// it is a pilot's witness, whose mirror is the only one that counts.
+// it is a pilot's witness, whose mirror is the only one that counts, or has been one and so has that copy.
 func (l mirrored) skips(origin string) bool {
 	v := l.local.alliance.follower.Root()
-	return origin == l.local.origin && (!v.IsPilot() || v.Witness(l.local.cfg.City) == nil)
+	return origin == l.local.origin && !l.local.alliance.isHost() && (!v.IsPilot() || v.Witness(l.local.cfg.City) == nil)
 }
 
 // copied reports whether there is a copy of a log. An error counts as yes.

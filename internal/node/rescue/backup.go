@@ -265,7 +265,20 @@ func (s Source) copy(ctx context.Context, log *mirrorstore.Log, head checkpoint.
 	if err != nil {
 		return err
 	}
-	return mirror.Follow(ctx, log, head, mirror.Log{Member: m, Registry: m == nil, Sources: []mirror.Source{from}})
+	return mirror.Follow(ctx, log, head, mirror.Log{Member: m, Registry: m == nil, Sources: append([]mirror.Source{from}, s.witnessesCopies(head.Origin)...)})
+}
+
+// witnessesCopies returns further sources once the pilot has grown. A partner's head may be final before the host has copied it.
+func (s Source) witnessesCopies(origin string) (all []mirror.Source) {
+	if !s.Newest.IsGrown() {
+		return nil
+	}
+	for _, w := range s.Newest.Witnesses {
+		if copied, err := s.Nodes.Reader(client.MirrorURL(w.URL, origin)); err == nil {
+			all = append(all, copied)
+		}
+	}
+	return all
 }
 
 // readAll finds damage in a stored log while there is still a pilot to copy.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -180,4 +181,23 @@ func (ts *towns) explainClosed(host config.Member, next http.Handler) http.Handl
 		}
 		next.ServeHTTP(w, r)
 	})
+}
+
+// redirectMoved leads from the address of a town that has moved to a node of its own, once its folder is
+// gone. Signs in the street have that address.
+func (ts *towns) redirectMoved(host *site, next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		id, rest, _ := strings.Cut(strings.TrimPrefix(r.URL.RequestURI(), host.cfg.BasePath+"/"), "/")
+		m := host.alliance.Roster().Member(id)
+		if m == nil || m.Earlier == nil || below(m.Entry.GetHttp(), strings.TrimSuffix(host.cfg.URL, "/")) || ts.hasFolder(id) {
+			next.ServeHTTP(w, r)
+			return
+		}
+		http.Redirect(w, r, m.Entry.GetHttp()+"/"+rest, http.StatusTemporaryRedirect)
+	})
+}
+
+func (ts *towns) hasFolder(id string) bool {
+	_, err := os.Lstat(filepath.Join(ts.node.cfg.Cities, id))
+	return err == nil
 }

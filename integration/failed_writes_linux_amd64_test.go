@@ -383,3 +383,32 @@ func TestFailedWriteInARestoreOfDesks(t *testing.T) {
 	}
 	s.sweep()
 }
+
+// The command changes a copy of the sealed pilot's folder, as in TestFailedWriteInADeparture.
+func TestFailedWriteInACrossing(t *testing.T) {
+	testenv.Long(t)
+	p := newPilot(t)
+	p.start()
+	p.publish(0, p.addCity("nl-dorp"), "bridges")
+	g := p.findPartners()
+	g.draft(0)
+	for _, f := range g.partners {
+		f.vouch(0, g.crossing)
+	}
+	p.stop()
+	p.must(0, "cp", "-a", "pilot", "copy")
+	p.start()
+	finishing := func(dir string) []string { return []string{"grow", "--dir", dir, "--finish", g.crossing} }
+	settings := func(dir string) string {
+		return p.must(0, "bash", "-c", `cd "$0" && sha256sum node/*.{yaml,json} secretariat/*.json`, dir)
+	}
+	var results []string
+	s := &writeSweep{place: &place{t: t, dir: p.home}, folder: filepath.Join(p.home, "copy"), program: cityproofNode, args: finishing("copy")}
+	s.isWhole = func(string) { results = append(results, settings("copy")) }
+	s.sweep()
+	p.must(0, cityproofNode, finishing(p.dir)...)
+	if results = slices.Compact(append(results, settings(p.dir))); len(results) != 1 {
+		t.Errorf("the runs leave different settings:\n%s", strings.Join(results, "\n"))
+	}
+	g.restartAsHost()
+}

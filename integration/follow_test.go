@@ -106,7 +106,9 @@ func TestFollowerRaisesTheAlarmAtASecondHistory(t *testing.T) {
 	p.must(0, "bash", "-c", "rm -rf pilot .local .cache nl-dorp/plums* && mv snapshot pilot")
 	p.must(0, cityproofNode, "adopt", "--config", p.config, "--yes-the-other-copy-is-destroyed")
 	p.start()
-	p.publish(0, town, "pears")
+	officer := &place{t: t, dir: town.dir}
+	// This is refused if the log has gone back visibly enough already.
+	officer.run(cityproof, "publish", officer.write("pears.yaml", notice("Report on pears.")), "--root", p.root, "--key", town.key, "--yes")
 	f.await("/api/v1/evidence", "/nl-dorp/log")
 	contains(t, f.output(), "ALARM")
 	f.await("/en/records/nl-dorp/not/1", "plums")

@@ -24,6 +24,7 @@ type pilotServer struct {
 	direct            string   // the URL without any proxy
 	flags, env        []string // of the pilot, and of other commands
 	program           string   // that runs the pilot
+	bin               string   // if set, the folder from which must takes both programs
 	process           *exec.Cmd
 }
 
@@ -111,6 +112,9 @@ func (p *pilotServer) must(want int, program string, args ...string) string {
 	p.t.Helper()
 	ctx, cancel := context.WithTimeout(p.t.Context(), 3*patience) // An archive takes about 8 s of processor time.
 	defer cancel()
+	if p.bin != "" && filepath.IsAbs(program) {
+		program = filepath.Join(p.bin, filepath.Base(program))
+	}
 	cmd := exec.CommandContext(ctx, program, args...)
 	cmd.Dir = p.home
 	cmd.Env = append(append(os.Environ(), "HOME="+p.home, "XDG_CONFIG_HOME="+filepath.Join(p.home, "settings")), p.env...)

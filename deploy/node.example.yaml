@@ -58,6 +58,9 @@ members:
     # The member that runs this node for the city (docs/hosting.md). The city's request
     # to join then names it, whatever the officer asks for. Empty: the city runs it.
     hosted_by: ""
+    # Set by cityproof-node follow: the node keeps a copy of every log, and need not
+    # be a member (docs/growing.md).
+    follow: false
     # The streets under the places on a map: a PMTiles file of the Protomaps basemap 4,
     # which the node serves as /map.pmtiles (docs/look.md). Or a raster server, like
     # https://maps.city.example/{z}/{x}/{y}.png, which is asked only if a reader wants

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/cli/alliance"
 	"github.com/cityproof/cityproof/internal/cli/app"
-	"github.com/cityproof/cityproof/internal/office/profile"
 )
 
 const (
@@ -72,12 +72,7 @@ func officeModes() []app.Mode {
 }
 
 func allianceModes() []app.Mode {
-	version := func(c *app.Call) int64 { // of the root.json to sign; 0 for a request
-		if v, err := profile.ReadRoot(c.Args[0]); err == nil {
-			return v.Version
-		}
-		return 0
-	}
+	version := func(c *app.Call) int64 { return alliance.VersionIn(c.Args[0]) }
 	return []app.Mode{
 		{On: "join-request", When: app.Without("config"), Idle: "city alliance", Why: "the invitation's node names the city and the alliance"},
 		{On: "join-request", When: app.With("config"), Idle: "yes", Why: "with --config nothing is asked"},

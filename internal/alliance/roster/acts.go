@@ -52,6 +52,7 @@ func (r *Roster) checkAct(file []byte) (*change, error) {
 	next := &Member{Member: a.Member, LastAct: a.Hash(), Act: a.Message, Served: a.Member.ServedKeys()}
 	if m != nil {
 		next.Stopped, next.Left, next.Doubts, next.Earlier, next.acts = m.Stopped, m.Left, m.Doubts, m.Earlier, m.acts
+		next.lostDisks = m.lostDisks
 		next.Served = append(slices.DeleteFunc(next.Served, func(id declaration.KeyID) bool { return slices.Contains(m.Served, id) }), m.Served...)
 	}
 	if err := r.rules(a, m, next); err != nil {
@@ -62,6 +63,7 @@ func (r *Roster) checkAct(file []byte) (*change, error) {
 	byHolders := holders.signed(a) >= holders.want
 	if byHolders {
 		next.acts = nil // This cancels any REMOVE that the holders signed earlier and that is not yet logged.
+		next.noteLostDisk()
 	}
 	next.acts = append(slices.Clip(next.acts), a.Hash())
 	if err := r.checkKeys(next.Member, m); err != nil {

@@ -10,6 +10,7 @@ import (
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -36,7 +37,8 @@ type Member struct {
 	// Earlier lists the logs that the member's log continues, oldest first.
 	Earlier []Earlier
 
-	acts []act.Hash // the last one that the root holders signed, or ADMIT, and those after it
+	acts      []act.Hash // the last one that the root holders signed, or ADMIT, and those after it
+	lostDisks []root.Loss
 }
 
 // Stopped is an officer's key or the two keys of a log.

@@ -111,7 +111,7 @@ func TestALostComplaintIsNotLate(t *testing.T) {
 	// A loss excuses neither a later complaint nor one that was late already.
 	for days, late := range map[int]int{-1: 1, 1: 0, 30: 0, 31: 1} {
 		w.read("", func(ctx context.Context, v *index.View) error {
-			v.Losses = []root.Loss{{From: received.AddDate(0, 0, days)}}
+			v.Losses = func(string) []root.Loss { return []root.Loss{{From: received.AddDate(0, 0, days)}} }
 			n, err := v.CountComplaints(ctx, kanaalstad+"/dep/1")
 			if n.Received != 1 || n.Late != late {
 				t.Errorf("with a loss after %d days, the counts are %+v, want %d late", days, n, late)

@@ -16,8 +16,8 @@ import (
 type View struct {
 	// Day is the day, as YYYY-MM-DD.
 	Day string
-	// Losses are those of a pilot's operator, for which no town is to blame. The reader sets them.
-	Losses []root.Loss
+	// Losses is Roster.ComplaintLosses, or nil. The reader sets it.
+	Losses func(town string) []root.Loss
 
 	*conn
 	x       *Index

@@ -8,6 +8,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/office/membership"
+	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
@@ -27,11 +28,26 @@ func readBatch(file string) (*membership.Batch, error) {
 	return b, nil
 }
 
+// VersionIn returns the number of the root.json in a file that is to be signed, or 0 for a request.
+func VersionIn(file string) int64 {
+	if b, _ := readBatch(file); b != nil {
+		return b.Root.Version
+	}
+	if v, err := profile.ReadRoot(file); err == nil {
+		return v.Version
+	}
+	return 0
+}
+
 func signBatch(ctx context.Context, a *app.App, s *signing, file string, b *membership.Batch) error {
+	if s.root == "" { // It saves the versions that the holder lacks. showVersion says if one is still missing.
+		_, _ = a.Profile().NewestRoot(ctx, "")
+	}
 	prev, err := showVersion(ctx, a, s, file, b.Root)
 	if err != nil {
 		return err
 	}
+	a.Say("Reason: %s", term.Line(b.Reason()))
 	a.Say("%s", a.Fit(fmt.Sprintf("It also gives new node keys to %s of the host %s. No officer's key and no address changes, and every final entry stays. "+
 		"Ask the host by telephone for this number of the whole file:", term.Count(len(b.Changes), "log", "logs"), b.Root.Terms.Registry.Operator)))
 	a.Say("  %s", b.Fingerprint())
@@ -84,6 +100,6 @@ func submitBatch(ctx context.Context, a *app.App, name string, b *membership.Bat
 		return app.Unknown(fmt.Errorf("%d of %d acts were not entered; the first is that of %w", len(failed), len(b.Changes), failed[0]),
 			"run this again. A town whose entry has changed meanwhile enters the log keys in its folder with cityproof member change --new")
 	}
-	a.Say("The registry has the new keys of %s. The host now fetches them from the\nmirrors; cityproof audit says TRUE when all are back.", term.Count(len(b.Changes), "log", "logs"))
+	a.Say("The registry has the new keys of %s. The host now fetches them from the\nmirrors, and each town can publish once its log is back.", term.Count(len(b.Changes), "log", "logs"))
 	return nil
 }

@@ -129,7 +129,7 @@ type issuer struct {
 	hasLeft       bool
 	keys, retired []*checkpoint.Verifier
 	loss          *root.Loss
-	ofOperator    []root.Loss // see index.View.Losses
+	ofOperator    func(town string) []root.Loss // see index.View.Losses
 }
 
 func issuerOf(found *local.Logs, city string) (out issuer, err error) {
@@ -152,8 +152,8 @@ func issuerOf(found *local.Logs, city string) (out issuer, err error) {
 			out.retired = append(out.retired, key)
 		}
 		out.hasLeft = m.Left
-		out.ofOperator = root.Losses(l.Roster.Roots())
-		out.url, out.loss = m.Entry.GetHttp(), root.Span(out.ofOperator)
+		out.ofOperator = l.Roster.ComplaintLosses
+		out.url, out.loss = m.Entry.GetHttp(), root.Span(out.ofOperator(city))
 		out.keys, err = m.LogVerifiers()
 		return out, err
 	}

@@ -56,7 +56,7 @@ the city broke its word (SWALLOWED, POSTDATED). 3: the log can't tell yet
 			}
 			t := &ticketReport{Ticket: c.Hash.String(), About: c.Record(), ReceivedOn: c.ReceivedOn(), DueOn: c.AnswerBy(), RetiredKey: c.Verify(city.keys) != nil}
 			if t.RetiredKey && city.loss != nil && t.ReceivedOn <= city.loss.To.Format(time.DateOnly) {
-				t.lost = fmt.Errorf("the register was %s. It has also lost the texts of all earlier complaints", city.loss)
+				t.lost = fmt.Errorf("the server was restored from a backup on %s, and has lost the texts of all earlier complaints", city.loss.To.Format(time.DateOnly))
 			}
 			if err := c.Verify(city.retired); t.RetiredKey && err != nil {
 				if t.lost != nil && city.retired == nil { // A lone log's trust file has no former keys.

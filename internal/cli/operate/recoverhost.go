@@ -36,7 +36,7 @@ Complaints and drafts are in no mirror. See docs/growing.md.`,
 			return err
 		}
 		a.Say(`Made new keys for the registry and %s. Copy the keys to their safe place.
-Start the host:
+Start the host, which reports each log as read-only until the last step:
   cityproof-node pilot --dir %s
 %d root holders call you for the number %s, and run
   cityproof alliance sign %s --key ROOT.key

@@ -206,7 +206,7 @@ func (r *hostRecovery) rekey(m *roster.Member, file string, roles ...signingkey.
 	if err := membership.PutKeys(e, s.keys...); err != nil {
 		return nil, err
 	}
-	p := &membership.Paper{What: membership.ActOn(r.User.Now(), r.roster, m, act.Change, e, "The host has lost its disk.")}
+	p := &membership.Paper{What: membership.ActOn(r.User.Now(), r.roster, m, act.Change, e, r.roster.LostDiskReason())}
 	if p.New, p.What.Checkpoint, err = membership.Possession(m.Origin(), s.keys, r.User.Now()); err != nil {
 		return nil, err
 	}

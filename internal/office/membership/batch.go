@@ -79,9 +79,20 @@ func ParseBatch(text []byte) (*Batch, error) {
 		if !changesOnlyNodeKeys(before, change) || change.Member.Entry.GetOperator() != v.Terms.Registry.Operator {
 			return nil, fmt.Errorf("its act about %s does more than give the host's node new keys", change.Member.ID())
 		}
+		if len(b.Changes) > 0 && change.Message.GetReason() != b.Reason() {
+			return nil, fmt.Errorf("its act about %s gives another reason than the others", change.Member.ID())
+		}
 		b.Changes = append(b.Changes, Change{before, &Paper{What: change.Message, Signed: change}})
 	}
 	return b, nil
+}
+
+// Reason returns the one that all its acts give.
+func (b *Batch) Reason() string {
+	if len(b.Changes) == 0 {
+		return ""
+	}
+	return b.Changes[0].Paper.What.GetReason()
 }
 
 func changesOnlyNodeKeys(before, change *act.Act) bool {

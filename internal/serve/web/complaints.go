@@ -88,7 +88,7 @@ func (v *visit) unlisted(city string) *unlisted {
 	day, err := time.Parse(time.DateOnly, v.Param("received"))
 	t := ticket.Ticket{Day: day}
 	dates := []any{"date", v.Date(t.ReceivedOn()), "listed", v.Date(t.ListBy())}
-	loss := v.lostBefore(day)
+	loss := v.lostBefore(city, day)
 	switch {
 	case loss != nil:
 		return &unlisted{v.Say("complaint.unlisted"), v.Say("complaint.lost", "date", v.Time(loss.To)), true}
@@ -103,9 +103,13 @@ func (v *visit) unlisted(city string) *unlisted {
 }
 
 // lostBefore returns the loss that may have taken a complaint of a day before it was listed, or nil.
-func (v *visit) lostBefore(day time.Time) *root.Loss {
+func (v *visit) lostBefore(city string, day time.Time) *root.Loss {
 	listBy := ticket.Ticket{Day: day}.ListBy()
-	for _, loss := range v.Losses() {
+	losses := v.Losses()
+	if v.View.Losses != nil {
+		losses = v.View.Losses(city)
+	}
+	for _, loss := range losses {
 		if !day.After(loss.To) && listBy >= loss.From.Format(time.DateOnly) {
 			return &loss
 		}

@@ -228,8 +228,8 @@ func (v *visit) respond(ctx context.Context) (*response, error) {
 	var p *page
 	err := v.site.index.Read(ctx, v.AsOf, func(view *index.View) (err error) {
 		v.View, v.behind = view, view.IsBehind(ctx)
-		if !v.Lone() {
-			view.Losses = v.Losses()
+		if !v.Lone() && v.Register.Roster != nil {
+			view.Losses = v.Register.Roster().ComplaintLosses
 		}
 		if err := v.loadNames(ctx); err != nil {
 			return err

@@ -96,3 +96,9 @@ func (r *Root) checkKind(next *Root) error {
 	}
 	return nil
 }
+
+// IsPartner reports whether a member came as a new witness when the pilot ended.
+func IsPartner(versions []*Root, member string) bool {
+	v := Crossing(versions)
+	return v != nil && v.Witness(member) != nil && member != v.Terms.Registry.Operator
+}

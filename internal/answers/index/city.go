@@ -7,6 +7,8 @@ import (
 	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -17,6 +19,8 @@ type City struct {
 	Member *declarationv1.Member
 	// Secretariat says that the registry admitted it as one. A member can't claim that for itself.
 	Secretariat bool
+	// Partner says that it joined a pilot as a witness, and has not said that it is a government. It owes nothing.
+	Partner bool
 
 	Size       uint64
 	Root       proof.Hash
@@ -62,10 +66,18 @@ const memberStateSQL = `CREATE VIEW member_state AS -- each member on the day; a
   WHERE ` + admitted + `;
 `
 
+func kindOf(r *roster.Roster, member string) string {
+	kind := enum(r.Member(member).Entry.GetKind())
+	if kind == "CITY" && root.IsPartner(r.Roots(), member) {
+		return "PARTNER"
+	}
+	return kind
+}
+
 // Cities returns the current and former members, sorted by id.
 func (v *View) Cities(ctx context.Context) ([]City, error) {
 	cities := perLog(ctx, v, "city", func(ctx context.Context, city string) (out []City) {
-		for scan := range v.rows(ctx, withDay+`SELECT c.city, c.kind IS 'SECRETARIAT', name, country, region, origin, url, tree_size, tree_root, checkpoint, head_at, witnessed,
+		for scan := range v.rows(ctx, withDay+`SELECT c.city, c.kind IS 'SECRETARIAT', c.kind IS 'PARTNER', name, country, region, origin, url, tree_size, tree_root, checkpoint, head_at, witnessed,
 			entries < tree_size, incomplete, ifnull(m.forked, 0), ifnull(m.has_left, 0), progress ->> 'Void',
 			iif(m.has_left, min(m.logged_on, ?1), ''),
 			NOT ifnull(m.forked, 0) AND ifnull((SELECT forked FROM membership WHERE city = c.city ORDER BY n DESC LIMIT 1), 0),
@@ -85,13 +97,16 @@ func (v *View) Cities(ctx context.Context) ([]City, error) {
 			var c City
 			var at int64
 			var member []byte
-			scan(&c.ID, &c.Secretariat, &c.Name, &c.Country, &c.Region, &c.Origin, &c.URL, &c.Size, (*hashColumn)(&c.Root), &c.Checkpoint, &at, &c.Witnessed,
+			scan(&c.ID, &c.Secretariat, &c.Partner, &c.Name, &c.Country, &c.Region, &c.Origin, &c.URL, &c.Size, (*hashColumn)(&c.Root), &c.Checkpoint, &at, &c.Witnessed,
 				&c.Behind, &c.Incomplete, &c.InDoubt, &c.Left, &c.Void, &c.LeftOn, &c.DoubtedLater, &c.DoubtedOn, &c.SettledOn, &c.Missing, &c.Erased, &member)
 			if at != 0 {
 				c.HeadAt = time.Unix(at, 0).UTC()
 			}
 			if weight(member) <= 4*lightBody {
 				c.Member = v.parse(member).GetMember()
+			}
+			if kind := c.Member.GetKind(); kind != 0 && kind <= declarationv1.MemberKind_MEMBER_KIND_NATIONAL_GOVERNMENT {
+				c.Partner = false
 			}
 			out = append(out, c)
 		}

@@ -174,7 +174,7 @@ func (v *View) Round(ctx context.Context, year int) (*Round, error) {
 	cities, err := v.Cities(ctx)
 	for _, c := range cities {
 		report, hasAnswered := reports[c.ID]
-		owes := !c.Secretariat && !c.Left && c.Member.GetKind() != declarationv1.MemberKind_MEMBER_KIND_OBSERVER
+		owes := !c.Secretariat && !c.Partner && !c.Left && c.Member.GetKind() != declarationv1.MemberKind_MEMBER_KIND_OBSERVER
 		m := RoundMember{City: c, ReportID: report.id, ReportKey: report.key, FirstOn: report.firstOn}
 		if owes && request != 0 {
 			m.DueOn = v.dueFor(ctx, c.ID, round)

@@ -1,7 +1,7 @@
 CREATE TABLE city (              -- every member, and the head of its log that this file stands for
   city       TEXT PRIMARY KEY,   -- 'nl-kanaalstad'
   number     INTEGER NOT NULL,   -- index of its admission in the registry
-  kind       TEXT,               -- CITY, REGION or SECRETARIAT, as it was admitted; NULL for a lone log
+  kind       TEXT,               -- CITY, REGION or SECRETARIAT, as it was admitted; PARTNER for a grown pilot's new witness; NULL for a lone log
   name TEXT, country TEXT, region TEXT, url TEXT, origin TEXT,
   witnessed  INTEGER,            -- 0: a lone log, whose dates are its own word
   tree_size  INTEGER, tree_root TEXT,

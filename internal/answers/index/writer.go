@@ -124,7 +124,7 @@ func (w *writer) save(ctx context.Context) {
 	kind, name, region, address := "", l.City, "", l.URL
 	if l.Roster != nil {
 		e := l.Roster.Member(l.City).Entry
-		kind, name, country, region, address = enum(e.GetKind()), e.GetName(), e.GetCountry(), e.GetRegion(), e.GetHttp()
+		kind, name, country, region, address = kindOf(l.Roster, l.City), e.GetName(), e.GetCountry(), e.GetRegion(), e.GetHttp()
 	}
 	var root proof.Hash
 	copy(root[:], w.Root)

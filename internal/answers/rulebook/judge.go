@@ -129,6 +129,7 @@ func (j *Judge) newHearing(ctx context.Context, v *index.View) (*hearing, error)
 		return nil, err
 	}
 	cities := h.cities
+	h.cities = slices.DeleteFunc(slices.Clone(cities), func(c index.City) bool { return c.Partner })
 	for i := range cities {
 		if cities[i].Secretariat {
 			h.others += h.stamp(&cities[i])

@@ -113,10 +113,13 @@ func (m Member) Unread() bool {
 	return len(m.Checkpoint) == 0 || m.Behind || m.Incomplete || m.Missing > 0
 }
 
-// Kind is what a member says that it is, unless the registry has admitted it as the secretariat.
+// Kind is what a member says that it is, unless the registry has admitted it as the secretariat. A silent partner is no city.
 func (m Member) Kind() declarationv1.MemberKind {
 	if m.Secretariat {
 		return declarationv1.MemberKind_MEMBER_KIND_SECRETARIAT
+	}
+	if m.Partner {
+		return cmp.Or(m.Member.GetKind(), declarationv1.MemberKind_MEMBER_KIND_INSTITUTION)
 	}
 	return m.Member.GetKind()
 }

@@ -138,7 +138,7 @@ func matrixOf(ctx context.Context, rd *describe.Reader, keep func(organisation s
 		t.Mentioned = listing.Choice{Link: words.Link{Text: words.Capitalised(t.Name), Href: mentionsAddress(rd, t.Term, "")}, Count: rd.Number(t.organisations())}
 	}
 	for _, city := range describe.SomeMembers(rd, keep) {
-		isColumn := withSecretariat && describe.IsGovernment(city.Member.GetKind())
+		isColumn := withSecretariat && !city.Partner && describe.IsGovernment(city.Member.GetKind())
 		if (!city.Governs() && !isColumn || rd.CopiesOnly) && !answered[city.ID] {
 			continue
 		}

@@ -21,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
@@ -252,9 +253,22 @@ func (o *access) Judge(ctx context.Context, city string, f func(*finding.Registe
 
 // AwaitWitnesses implements desk.Access.
 func (o *access) AwaitWitnesses(ctx context.Context, receipts []string) bool {
+	if len(receipts) == 1 && o.isTrue(receipts[0]) { // A renewal would give it a later time.
+		return true
+	}
 	p := o.p
 	p.wait = 15 * time.Second
 	return o.a.HasWitnesses(p.Root, p.Trust) && p.awaitWitnesses(ctx, o.a, receipts) == nil
+}
+
+func (o *access) isTrue(file string) bool {
+	v := o.knownRoot()
+	r, err := office.ReadReceipt(file)
+	if err != nil || v == nil {
+		return false
+	}
+	_, err = receipt.VerifyIn(r, v)
+	return err == nil
 }
 
 // Spell implements desk.Access.

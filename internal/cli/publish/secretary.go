@@ -67,6 +67,7 @@ func (s secretary) Find(ctx context.Context, n act.Number) (*secretariat.Admissi
 		Facts:   r.Facts,
 		Host:    r.Host,
 		Reason:  r.Reason,
+		Fault:   r.Fault,
 		Entered: r.Entered,
 		Keys:    r.Keys,
 		Signed:  r.Signed,

@@ -133,6 +133,11 @@ func (rd *Reader) GrownNotice() words.Phrase {
 	return rd.Say("verdict.grown", "time", rd.Date(rd.Register.Root().Sealed().Format(time.DateOnly)))
 }
 
+// WasPilotAt reports whether a time in a grown alliance's log is only the word of the pilot's operator.
+func (rd *Reader) WasPilotAt(t time.Time) bool {
+	return rd.GrownNotice() != nil && !t.After(rd.Register.Root().Sealed())
+}
+
 // StartOfDay returns the start of the day that is shown.
 func StartOfDay(rd *Reader) time.Time {
 	t, _ := time.Parse(time.DateOnly, rd.Day)

@@ -42,7 +42,7 @@ func (v *visit) done() error {
 	}
 	key := signed.Statement.City + "/" + subject
 	many := v.desk.folder().Exists(name + workspace.ExtReceipt + "s")
-	p := donePage{r.Proof.Index, v.desk.final[name], many, v.Public("/records/" + key), v.Link("/drafts/"+name+"/file", "receipt", "1"), nil}
+	p := donePage{r.Proof.Index, v.desk.final[name] || r.Authority != nil, many, v.Public("/records/" + key), v.Link("/drafts/"+name+"/file", "receipt", "1"), nil}
 	if record := city.Find(subject); record != nil && record.Stands() {
 		d := record.Body.GetDeployment()
 		if d.GetSensesPeople() > 1 {

@@ -57,7 +57,7 @@ func (v *visit) program() program {
 func (v *visit) about(context.Context) (*page, error) {
 	data := aboutPage{Fingerprint: string(bytes.Join(slices.Collect(slices.Chunk([]byte(v.Fingerprint()), 8)), []byte(" ")))}
 	for _, m := range describe.AllMembers(v.Reader) {
-		if address := describe.WebAddress(m.URL); address != "" && m.ID != v.Register.City && !m.Left && !m.InDoubt {
+		if address := describe.WebAddress(m.URL); address != "" && m.ID != v.Register.City && !m.Left && !m.InDoubt && !sharesProcess(v.Reader, m.ID) {
 			data.Nodes = append(data.Nodes, words.Link{Text: m.Link.Text, Href: address + "/" + v.Tag() + "/about#founding-file"})
 		}
 	}
@@ -68,6 +68,15 @@ func (v *visit) about(context.Context) (*page, error) {
 			Values: []describe.Value{{Link: words.Link{Text: words.Capitalised(rule.Say(v.Language))}}}})
 	}
 	return &page{Template: "about", Title: v.Say("pages.about.title"), Lede: v.Say("pages.about.lede"), Data: data}, nil
+}
+
+// sharesProcess reports whether a member's site is only another address of its host's.
+func sharesProcess(rd *describe.Reader, id string) bool {
+	if rd.Register.Roster == nil || rd.GrownNotice() == nil {
+		return false
+	}
+	m := rd.Register.Roster().Member(id)
+	return m != nil && m.SharesProcess
 }
 
 // Operator says whose copy of the alliance's register this is. A reader who compares two sites must be able to tell them apart.

@@ -14,6 +14,9 @@ func invitedPage(opts *Options, in *words.Language) *page {
 	if members := opts.Roster(); members.Root() == nil || members.Member(opts.City) != nil {
 		return nil
 	}
-	data := struct{ URL, City, Desks, Script string }{opts.URL, opts.City, opts.Desks, opts.Base + verifier.InvitationPath()}
+	data := struct {
+		URL, City, Desks, Script string
+		Pilot                    bool
+	}{opts.URL, opts.City, opts.Desks, opts.Base + verifier.InvitationPath(), opts.Root().IsPilot()}
 	return &page{Template: "invited", Title: in.Say("invite.page"), Lede: in.Say("invite.once"), Data: data}
 }

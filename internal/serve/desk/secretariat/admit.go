@@ -34,7 +34,8 @@ type Admission struct {
 	Name, Reason string
 	Host         string // who runs the node, if the city does not
 	Facts        []membership.Fact
-	Entered      bool // the city is a member by this request
+	Fault        string // why the audit of its log would be false, in English
+	Entered      bool   // the city is a member by this request
 	// Keys are the secretariat's, of which Needed must sign. Signed has those that did.
 	Keys, Signed []ed25519.PublicKey
 	Needed       int

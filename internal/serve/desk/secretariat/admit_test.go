@@ -118,3 +118,11 @@ func TestFactsAreTranslatedUnlessTechnical(t *testing.T) {
 		}
 	}
 }
+
+func TestFaultOfALogIsShownBeforeSigning(t *testing.T) {
+	c, v := newClerk(t)
+	c.request.Fault = "entry 3 has an unknown signer"
+	if page := post(t, v, v.Admit, heard, http.StatusOK); !strings.Contains(page, c.request.Fault) {
+		t.Errorf("the page lacks the fault:\n%s", page)
+	}
+}

@@ -73,13 +73,22 @@ func TestFortyTownsCrossWithTheirPast(t *testing.T) {
 		return all
 	}
 	before := answers(pilotsRoot)
-	contains(t, before, "nl-town-40", "79 days", "the same")
+	contains(t, before, "nl-town-40", "overdue; due ", "has the same scorecard")
 
 	g := c.findPartners()
 	g.draft(0)
 	g.complete()
 	if after := answers(g.crossing); after != before {
 		t.Errorf("the pilot said:\n%s\nThe alliance says:\n%s", before, after)
+	}
+	towns := c.must(0, cityproof, "scores", "--root", g.crossing) + c.must(0, cityproofNode, "invite", "--list", "--dir", c.dir)
+	if strings.Contains(towns, "nl-library") {
+		t.Errorf("a partner counts as a town:\n%s", towns)
+	}
+	g.partners[0].await("/en/records/nl-town-1/com/1", "only the word of the pilot")
+	g.partners[0].await("/en/", "How 40 cities")
+	for _, page := range []string{"cities", "cities/nl-library", "scores", "board"} {
+		g.partners[0].await("/en/"+page, "was a pilot")
 	}
 	officer.must(0, cityproof, "use", c.url, "--fingerprint", g.fingerprint())
 	laptop(t).must(0, cityproof, "verify", filepath.Join(officer.dir, "signs.receipt"), "--root", pilotsRoot)
@@ -147,7 +156,7 @@ func TestNoReleaseCallsAGrownAllianceFalse(t *testing.T) {
 		reader.must(0, program, "verify", filepath.Join(town.dir, "plums.receipt"))
 		reader.must(3, program, "verify", filepath.Join(town.dir, "pears.receipt"))
 		reader.must(3, program, "audit")
-		reader.must(3, program, "audit", "--from", filepath.Join(p.home, "site"))
+		reader.must(3, program, "audit", "--alliance", "--from", filepath.Join(p.home, "site"))
 		reader.must(3, program, "watch", "--once", "--state", "state")
 		if out, code := reader.run(program, "audit", "--root", g.crossing); code == 0 || strings.Contains(out, "FALSE") {
 			t.Errorf("with the new root.json, exit code %d:\n%s", code, out)

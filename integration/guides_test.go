@@ -32,6 +32,7 @@ import (
 // one machine can't run the new block.
 var notRun = map[string]int{
 	"README.md":          2,
+	"docs/growing.md":    4,
 	"docs/hosting.md":    4,
 	"docs/keys.md":       1,
 	"docs/monitoring.md": 5,

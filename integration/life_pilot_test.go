@@ -166,6 +166,7 @@ func (l *pilotLife) cross() {
 		l.declare("nl-dorp")
 		g.draft(0)
 	}
+	contains(l.test, l.invite(1, "nl-latecomer"), "is sealed")
 	meanwhile := &published{city: "nl-dorp", word: fmt.Sprintf("word%dx", len(l.list))}
 	out := o.must(0, cityproof, "publish", o.write(meanwhile.word+".yaml", notice("Report on "+meanwhile.word+".")), "--yes")
 	meanwhile.subject, l.list = regexp.MustCompile(`not/\d+`).FindString(out), append(l.list, meanwhile)
@@ -195,14 +196,23 @@ func (l *pilotLife) move() {
 	l.save()
 }
 
+// loseHost loses a complaint too, which must not be held against the town.
+func (l *pilotLife) loseHost() {
+	last, ticket := l.list[len(l.list)-1], filepath.Join(l.test.TempDir(), "my.ticket")
+	l.reader.must(0, cityproof, "complaint", "send", last.city+"/"+last.subject, "--text", "No sign.", "--out", ticket)
+	l.loseDisk()
+	l.grown.recoverHost()
+	contains(l.test, unwrap(l.reader.must(3, cityproof, "complaint", "check", ticket)), "send your complaint again")
+	l.save()
+}
+
 // lose kills the first restores at random, and gives them the receipts of only some officers.
 func (l *pilotLife) lose(address bool) {
-	l.loseDisk()
 	if l.grown != nil {
-		l.grown.recoverHost()
-		l.save()
+		l.loseHost()
 		return
 	}
+	l.loseDisk()
 	var flags []string
 	if address {
 		l.newAddress()

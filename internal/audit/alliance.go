@@ -416,6 +416,10 @@ func (a *allianceAuditor) refresh(ctx context.Context, m *roster.Member) *roster
 
 // log audits a member's log at one head.
 func (a *allianceAuditor) log(ctx context.Context, m *roster.Member, out *MemberReport, logs []*client.LogReader, head *signedHead) error {
+	if len(logs) == 0 {
+		out.unknown("no reachable source has a copy of the log")
+		return nil
+	}
 	trust, err := receipt.TrustIn(m)
 	if err != nil {
 		return err

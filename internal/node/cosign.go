@@ -100,7 +100,7 @@ func (a *allied) finalize(ctx context.Context, note []byte, city, operator strin
 		keys = append(keys, key)
 	}
 	shown := federation.Head{Note: note, Keys: keys, Tiles: a.ledger, City: city, Operator: operator}
-	a.alliance.CopyOwn(ctx, a.origin)
+	a.local.CopyOwn(ctx)
 	final, err := a.alliance.MakeFinal(ctx, shown)
 	a.unsigned.Store(err != nil)
 	if err != nil {

@@ -114,6 +114,10 @@ func (v *inviter) verifyRequest(body io.Reader) (req client.InviteRequest, err e
 // admit adds the secretariat's signatures to a request, and enters it. They never leave the node
 // otherwise, so a replaced invitation leaves nothing behind that could still be entered.
 func (v *inviter) admit(p *applicant, w http.ResponseWriter, r *http.Request) {
+	if !p.isPilot() { // Two people admit.
+		http.Error(w, "the pilot has become an alliance since this request was made: begin again, with a new invitation if this one is refused", http.StatusUnprocessableEntity)
+		return
+	}
 	var in client.Admission
 	unread := json.NewDecoder(http.MaxBytesReader(w, r.Body, 2*declaration.MaxEntry)).Decode(&in)
 	request, err := act.Parse(in.Request)

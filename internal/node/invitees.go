@@ -10,6 +10,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/notify"
+	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/hosting"
 	"github.com/cityproof/cityproof/internal/node/reply"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -33,8 +34,11 @@ func (v *inviter) known() ([]string, error) {
 	return slices.DeleteFunc(slices.Compact(ids), func(id string) bool { return id == v.cfg.City || declaration.CheckMemberID(id) != nil }), nil
 }
 
-// checkRoom refuses one more city if the pilot could then never change its witnesses.
+// checkRoom refuses one more city while the pilot is sealed, or if it could then never change its witnesses.
 func (v *inviter) checkRoom(city string) error {
+	if v.alliance.Crossing.Stage() != folder.Open {
+		return &client.RefusedError{Reason: client.InviteSealed}
+	}
 	ids, err := v.known()
 	if err != nil {
 		return err
@@ -67,6 +71,9 @@ func (v *inviter) list(w http.ResponseWriter, r *http.Request) {
 	}
 	out := client.Invitees{Cities: []client.Invitee{}, Room: max(0, hosting.MaxCitiesAt(v.origin)-len(ids))}
 	for _, id := range ids {
+		if m := v.alliance.Known().Member(id); m != nil && m.Entry.GetOperator() != v.cfg.City { // It has a node of its own.
+			continue
+		}
 		out.Cities = append(out.Cities, v.describe(id, sites[id]))
 	}
 	reply.Private(w, out)

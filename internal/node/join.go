@@ -121,6 +121,10 @@ func (p *applicant) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if !ok {
 		return
 	}
+	if p.alliance != nil && p.alliance.Crossing.Stage() != folder.Open { // The invitation stays unused.
+		http.Error(w, client.InviteSealed, http.StatusConflict)
+		return
+	}
 	origin, url, err := p.registry()
 	if err = cmp.Or(err, unreadable); err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)

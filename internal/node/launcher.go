@@ -61,7 +61,7 @@ func (l *launcher) launchTown(ctx context.Context, s *site) error {
 	n := l.node
 	s.index, s.judge = n.indexers[0].index, n.indexers[0].judge
 	n.mounts.Add(mountOf(s.cfg))
-	if n.inviter != nil && s.alliance.Root().IsPilot() { // In an alliance, two people admit.
+	if n.inviter != nil {
 		n.inviter.routeAdmission(l.mux, s)
 	}
 	return l.launch(ctx, s.member)

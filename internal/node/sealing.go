@@ -7,10 +7,12 @@ import (
 	"fmt"
 	"log/slog"
 	"sync"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/node/federation"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/wake"
 )
@@ -26,12 +28,17 @@ type sealer struct {
 // run follows the files until ctx ends. It returns at once unless the node runs a pilot.
 func (s *sealer) run(ctx context.Context) {
 	crossing, said := &s.registry.alliance.Crossing, ""
+	var warned time.Time
 	for ; ctx.Err() == nil && s.registry.alliance.Root().IsPilot(); wake.Wait(ctx, townsPoll, nil) {
 		stage := s.files.Stage()
 		if stage == folder.Open && crossing.Stage() != folder.Open {
 			s.registry.anchored.Store(0) // One more entry makes the abandoned draft invalid.
 		}
 		crossing.SetStage(stage)
+		if stage == folder.Sealed && time.Since(warned) > time.Hour {
+			warned = time.Now()
+			s.members.logger.Warn(federation.Frozen, slog.String("advice", "cityproof-node grow ends that, with --finish and a restart, or with --thaw"))
+		}
 		if stage != folder.Closing {
 			s.closed.Clear()
 			continue

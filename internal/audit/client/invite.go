@@ -35,6 +35,9 @@ const (
 	InviteFull    = "the pilot is full" // this begins a longer reason
 )
 
+// InviteSealed is the reason for which a sealed pilot refuses an invitation, a request to join and any act.
+const InviteSealed = "the pilot is sealed, to become an alliance: do this again after that"
+
 // Link is the answer to an InviteRequest.
 type Link struct {
 	City        string    `json:"city"`

@@ -51,6 +51,9 @@ func (n *Nodes) AwaitRegistry(ctx context.Context, v *root.Root, size uint64, pa
 		}
 		select {
 		case <-waiting.Done():
+			if isEarly {
+				return nil, fmt.Errorf("%w yet: the pilot's operator must run cityproof-node grow --finish, and restart it", ErrUnsigned)
+			}
 			return nil, fmt.Errorf("%w at size %d yet", ErrUnsigned, size)
 		case <-time.After(pollInterval):
 		}

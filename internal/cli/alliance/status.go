@@ -216,7 +216,7 @@ func statusOf(ctx context.Context, a *app.App, in *remote.Registry, th app.Thres
 			todo("cityproof alliance admit "+w.Member+".join.json --key SECRETARIAT.key", "the witness %s is no member yet", w.Member)
 		} else if m.Left {
 			todo(membership.ReplaceWitnesses(in), "the witness %s has left", w.Member)
-		} else if !m.Witness.Equal(w.Key.Key()) || m.Entry.GetMirrorVkey() != w.Mirror || m.Entry.GetHttp() != w.URL {
+		} else if !isAsNamed(v, m) {
 			todo("cityproof alliance next-root --update "+w.Member, "the witness %s has another key or address than root.json says", w.Member)
 		}
 	}
@@ -251,6 +251,12 @@ func statusOf(ctx context.Context, a *app.App, in *remote.Registry, th app.Thres
 			"a member with one officer can't publish if that key is lost: %s", strings.Join(alone, ", "))
 	}
 	return s
+}
+
+// isAsNamed reports whether a witness's entry agrees with root.json. A pilot's has other keys once it has prepared a crossing.
+func isAsNamed(v *root.Root, m *roster.Member) bool {
+	w := v.Witness(m.ID())
+	return m.Entry.GetHttp() == w.URL && (v.IsPilot() || m.Witness.Equal(w.Key.Key()) && m.Entry.GetMirrorVkey() == w.Mirror)
 }
 
 // forkedLogs returns the origins of the logs that are proven to have signed two histories. It also

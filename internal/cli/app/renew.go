@@ -42,6 +42,9 @@ func (a *App) Renew(ctx context.Context, v *root.Root, places []string, wait tim
 			}
 			asked = time.Now()
 		}
+		if client.IsNotFound(err) && v.IsPilot() {
+			err = fmt.Errorf("%w; ask its operator whether the pilot is sealed, to become an alliance", err)
+		}
 		return file, seen, err
 	})
 }

@@ -175,16 +175,16 @@ func (l *Local) keepFinal(ctx context.Context, origin string, size uint64) error
 }
 
 // isHost reports whether this node runs the towns of a pilot that has grown.
-func (a *Alliance) isHost() bool { return a.cfg.Cities != "" && a.Root().IsGrown() }
+func isHost(a *Alliance) bool { return a.cfg.Cities != "" && a.Root().IsGrown() }
 
-// CopyOwn brings a host's copy of one of its own logs up to date, before a head of it becomes final. No
+// CopyOwn brings a host's copy of this log up to date, before a head of it becomes final. No
 // witness waits for that mirror any more, but readers ask it first, and would think that the log has gone back.
-func (a *Alliance) CopyOwn(ctx context.Context, origin string) {
-	host := a.local.All()[0]
-	if !a.isHost() || host.mirror == nil {
+func (l *Local) CopyOwn(ctx context.Context) {
+	host := l.alliance.local.All()[0]
+	if !isHost(l.alliance) || host.mirror == nil {
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	_ = host.mirror.Follow(ctx, origin) // Its next poll tries again.
+	_ = host.mirror.Follow(ctx, l.origin) // Its next poll tries again.
 }

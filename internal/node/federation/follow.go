@@ -352,8 +352,7 @@ func (a *Alliance) noteMissed(v *root.Root, note []byte) {
 // followTo follows the registry to a final head. If it finds a fork, it hands both heads to gossip,
 // which builds the evidence.
 func (a *Alliance) followTo(ctx context.Context, src registry.Source, note []byte) error {
-	first := a.local.All()[0]
-	if err := first.copyRegistry(ctx, note); err != nil {
+	if err := copyRegistry(ctx, a, note); err != nil {
 		return err
 	}
 	before := a.Roster()
@@ -362,7 +361,7 @@ func (a *Alliance) followTo(ctx context.Context, src registry.Source, note []byt
 		a.news.Tell()
 	}
 	if len(a.Roster().Roots()) != len(before.Roots()) {
-		first.noteLoss()
+		noteLoss(a)
 	}
 	a.saveFinal()
 	var fork *registry.ForkError

@@ -17,9 +17,12 @@ func (l *Local) IsFollower() bool { return l.cfg.Follow && l.Entry() == nil }
 
 // copyRegistry brings a follower's copy of a pilot's registry up to a head, before the node goes by that head.
 // It may be the last copy, and nothing can be restored from a head without its entries.
-func (l *Local) copyRegistry(ctx context.Context, note []byte) error {
-	a := l.alliance
-	if !l.IsFollower() || l.mirror == nil || !a.Root().IsPilot() {
+func copyRegistry(ctx context.Context, a *Alliance, note []byte) error {
+	if !a.versions.first.Follow || !a.Root().IsPilot() {
+		return nil
+	}
+	l := a.local.All()[0]
+	if l.mirror == nil {
 		return nil
 	}
 	isBehind := func() bool {
@@ -39,8 +42,7 @@ func (l *Local) copyRegistry(ctx context.Context, note []byte) error {
 
 // noteLoss raises a follower's alarm if the pilot has declared a loss since the registry's head in
 // the node's file. The restored registry may be smaller than that head, so the node forgets its size.
-func (l *Local) noteLoss() {
-	a := l.alliance
+func noteLoss(a *Alliance) {
 	saved, _ := os.ReadFile(a.finalFile()) // A new node has none.
 	loss := root.LossSince(a.Roster().Roots(), saved)
 	if loss == nil {
@@ -53,8 +55,7 @@ func (l *Local) noteLoss() {
 }
 
 // hasLossAfter reports whether a later version declares a loss, so that the registry need not go on from where it stood.
-func (a *Alliance) hasLossAfter(v *root.Root) bool {
-	versions := a.follower.Versions()
+func hasLossAfter(versions []*root.Root, v *root.Root) bool {
 	return root.Losses(versions[max(v.Version-versions[0].Version, 0):]) != nil
 }
 

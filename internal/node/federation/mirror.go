@@ -70,8 +70,7 @@ func (l *Local) witnessedNote(origin string) ([]byte, error) {
 	return note, err
 }
 
-// mirrored selects the logs that a member mirrors. Witnesses and followers mirror all.
-// Above mirrorAll members,
+// mirrored selects the logs that a member mirrors. Witnesses and followers mirror all. Above mirrorAll members,
 // other members mirror only those that the operator names or that they already have.
 type mirrored struct{ local *Local }
 
@@ -99,7 +98,7 @@ func (l mirrored) Origins() []string {
 // it is a pilot's witness, whose mirror is the only one that counts, or has been one and so has that copy.
 func (l mirrored) skips(origin string) bool {
 	v := l.local.alliance.follower.Root()
-	return origin == l.local.origin && !l.local.alliance.isHost() && (!v.IsPilot() || v.Witness(l.local.cfg.City) == nil)
+	return origin == l.local.origin && !isHost(l.local.alliance) && (!v.IsPilot() || v.Witness(l.local.cfg.City) == nil)
 }
 
 // copied reports whether there is a copy of a log. An error counts as yes.
@@ -140,7 +139,7 @@ func (l mirrored) Mirrored(origin string) (mirror.Log, bool) {
 	log.FinalElsewhere = func(ctx context.Context) []byte { return a.finalElsewhere(ctx, origin) }
 	log.Registry = origin == a.registryOrigin()
 	if log.Registry {
-		if r := a.Roster(); r.Root() != nil && r.Root().Terms.Registry.Origin != origin && !a.hasLossAfter(r.Root()) {
+		if r := a.Roster(); r.Root() != nil && r.Root().Terms.Registry.Origin != origin && !hasLossAfter(a.follower.Versions(), r.Root()) {
 			log.Inherited.Size = r.Size()
 			log.Inherited.Root = r.TreeRoot()
 		}

@@ -147,7 +147,7 @@ func (a *Alliance) signWithRegistry(ctx context.Context, v *root.Root, shown cos
 	for try := 1; ; try++ {
 		log, err := checkpoint.OnlyBy(note, v.Log[:]...)
 		if err != nil {
-			return nil, nil, err
+			return nil, nil, errors.New("the registry has no final head by its new keys yet")
 		}
 		second := cosigning.Head{Note: log, Held: held, Grows: try <= quickTries}
 		signed, err := a.collect(ctx, WitnessesOf(v), v.Terms.Quorum, v.Terms.Quorum, shown, second)

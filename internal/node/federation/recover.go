@@ -37,7 +37,7 @@ func (l *Local) Copies() mirror.Log {
 
 // ErrOtherKeys says that the registry knows this log, but not with the keys that this node has.
 var ErrOtherKeys = errors.New("the registry has this log with other keys than this node's. If the city has made new ones, enter them " +
-	"(cityproof member change). If it never joined, tell the root holders, and remove the root setting to run it alone")
+	"(cityproof member change; a host submits its recovery.json). If it never joined, tell the root holders, and remove the root setting to run it alone")
 
 // WitnessesToAsk returns the witnesses to ask for the log's last signed head. keys returns the log
 // keys that may have signed a note.

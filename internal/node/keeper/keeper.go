@@ -252,7 +252,7 @@ func (k *Keeper) Enter(w http.ResponseWriter, r *http.Request, file []byte) {
 		return
 	}
 	if err == nil && k.alliance.Crossing.Stage() != folder.Open {
-		err = &registry.RefusedError{Err: errors.New("the pilot is sealed, to become an alliance: send this again after that")}
+		err = &registry.RefusedError{Err: errors.New(client.InviteSealed)}
 	}
 	var index uint64
 	if err == nil {

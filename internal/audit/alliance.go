@@ -34,6 +34,8 @@ type AllianceOptions struct {
 	// From restricts the sources to these node addresses, or folders if Open supports them. Default: all nodes that
 	// root.json and the registry name.
 	From []string
+	// About tells Heads that the answer is about one city, so that the heads of other towns may stay unconfirmed.
+	About string
 	// AsOf is the time at which lag, the registry's age and the expiry of root.json are evaluated. Required.
 	AsOf time.Time
 	// Thresholds rate the lag; default logtime.Default. A red registry is too old to support a verdict.

@@ -76,7 +76,7 @@ const (
 )
 
 // Heads replays the registry as Alliance does, and finds the members' final heads without auditing their logs. It uses the
-// options Root, Open, From, AsOf, Memory and Cache.
+// options Root, Open, From, About, AsOf, Memory and Cache.
 func Heads(ctx context.Context, opts AllianceOptions) (*FinalHeads, error) {
 	a, err := newAllianceAuditor(opts)
 	if err != nil {
@@ -134,6 +134,9 @@ func (a *allianceAuditor) rememberFinal(ctx context.Context, r *roster.Roster, h
 
 // findFinal sets h.Checkpoint, h.Authority, h.Empty and h.Unconfirmed. It asks a few nodes at a time, so that a slow one delays nothing.
 func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *FinalHead) {
+	if a.takeHostsWord(ctx, r, h) {
+		return
+	}
 	asking, cancel := context.WithCancel(ctx)
 	defer cancel()
 	var heads []sighting
@@ -143,7 +146,12 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 	// One of so many witnesses is honest, so a city can't hide its newest entries.
 	v := r.Root()
 	enough := v.Corrupt() + 1
-	for told, err := range remote.Finals(asking, a.opts.Open, h.Nodes, h.Member.Origin(), remote.Limits{AtOnce: enough + 1, Timeout: a.finalPatience()}) {
+	limits := remote.Limits{AtOnce: enough + 1, Timeout: a.finalPatience()}
+	if host := v.Witness(h.Member.Entry.GetOperator()); a.isHosted(h.Member) && host != nil {
+		// The host answers from memory. Each other witness asks all the rest first, for each of hundreds of towns.
+		h.Nodes, limits.Spare = inFront(h.Nodes, own, host.URL), secondOpinion
+	}
+	for told, err := range remote.Finals(asking, a.opts.Open, h.Nodes, h.Member.Origin(), limits) {
 		waiting = waiting && told.From != own
 		witness := v.IsWitnessAt(told.From)
 		if client.IsNotFound(err) && witness {
@@ -177,6 +185,37 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 		known, err := logIn(a.opts.Memory, r.Roots()[0], h.Member.ID()).Read()
 		h.Empty = err == nil && !slices.ContainsFunc(known, func(k memory.Head) bool { return k.Size > 0 })
 	}
+}
+
+// isHosted reports whether a member is a town in the process of a grown alliance's host, and the reader has named no sources.
+func (a *allianceAuditor) isHosted(m *roster.Member) bool {
+	return m.SharesProcess && a.follower.Root().IsGrown() && len(a.opts.From) == 0
+}
+
+// inFront moves some nodes to the beginning of a list that has them.
+func inFront(nodes []string, some ...string) []string {
+	var front, rest []string
+	for _, node := range nodes {
+		if slices.Contains(some, node) {
+			front = append(front, node)
+		} else {
+			rest = append(rest, node)
+		}
+	}
+	return append(front, rest...)
+}
+
+// takeHostsWord asks no witness about a hosted town that the answer is not about. Its head is final, but may not be the newest.
+func (a *allianceAuditor) takeHostsWord(ctx context.Context, r *roster.Roster, h *FinalHead) bool {
+	if a.opts.About == "" || a.opts.About == h.Member.ID() || !a.isHosted(h.Member) {
+		return false
+	}
+	for told := range remote.Finals(ctx, a.opts.Open, []string{h.Member.Entry.GetHttp()}, h.Member.Origin(), remote.Limits{Timeout: secondOpinion}) {
+		if head, proven := usableHead(r, told.Final); head != nil && head.Origin == h.Member.Origin() {
+			h.Checkpoint, h.Authority, h.Unconfirmed = head.note, proven, true
+		}
+	}
+	return h.Checkpoint != nil
 }
 
 // usableHead verifies a node's final head of a member's log. It returns nil if there is none, or if

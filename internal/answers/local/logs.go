@@ -47,6 +47,7 @@ func (e *RegistryError) Error() string { return strings.Join(e.Reasons, "\n") }
 // OfAlliance finds the final heads of all members, as audit.Heads does. If only is not empty, the
 // answer is about that city, and gaps in other logs don't count. Its error may hold a *RegistryError.
 func OfAlliance(ctx context.Context, opts audit.AllianceOptions, only string) (*Logs, error) {
+	opts.About = only
 	heads, err := audit.Heads(ctx, opts)
 	if err != nil {
 		return nil, err

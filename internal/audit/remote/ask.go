@@ -17,6 +17,8 @@ type Limits struct {
 	// AtOnce is how many questions may be open. The next source is asked only after the caller has
 	// seen an answer, so a caller that has heard enough burdens nobody else.
 	AtOnce int
+	// Spare is how long the sources after the first AtOnce are left alone while any question is open.
+	Spare time.Duration
 }
 
 // Ask calls ask for the sources side by side, and yields one result for each, in the order of
@@ -34,8 +36,15 @@ func Ask[S, T any](ctx context.Context, sources []S, limits Limits, ask func(con
 		defer cancel()
 		answers := make(chan answer, len(sources))
 		asked := 0
-		for heard := range sources {
+		var sparing <-chan time.Time
+		if limits.Spare > 0 {
+			sparing = time.After(limits.Spare)
+		}
+		for heard := 0; heard < len(sources); {
 			for asked < len(sources) && (limits.AtOnce == 0 || asked-heard < limits.AtOnce) {
+				if sparing != nil && asked >= limits.AtOnce && asked > heard {
+					break
+				}
 				source := sources[asked]
 				open.Go(func() {
 					value, err := ask(asking, source)
@@ -43,8 +52,14 @@ func Ask[S, T any](ctx context.Context, sources []S, limits Limits, ask func(con
 				})
 				asked++
 			}
-			if got := <-answers; !yield(got.value, got.err) {
-				return
+			select {
+			case <-sparing:
+				sparing = nil
+			case got := <-answers:
+				heard++
+				if !yield(got.value, got.err) {
+					return
+				}
 			}
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"io/fs"
 	"iter"
@@ -108,11 +109,26 @@ func (l *Lost) Name(in *words.Language) words.Phrase {
 // file beside it if the node knows its text as erased. Its draft must not look unpublished then.
 const extGivenUp, extErased = ".lost", ".erased"
 
+// CheckBack returns an error while a node waits for its log from the mirrors. It then looks empty, but has lost nothing.
+func CheckBack(ctx context.Context, node *client.Client) error {
+	log, _ := node.Files() // A client that has only gRPC can't tell.
+	if log == nil || node.Known().ReadOnly == "" {
+		return nil
+	}
+	if _, err := log.Checkpoint(ctx); err != nil {
+		return Outage.Of(errors.New("the node does not have the city's log back yet"), "wait, and change nothing; its operator knows more")
+	}
+	return nil
+}
+
 // FindLost holds receipts against a node's log, and returns those that it lacks, in their order. It
 // leaves out a record that one of these receipts erases, or that was published anew.
 func FindLost(ctx context.Context, node *client.Client, files []string) (lost []*Lost, err error) {
 	if len(files) == 0 {
 		return nil, nil
+	}
+	if err := CheckBack(ctx, node); err != nil {
+		return nil, err
 	}
 	has, erased, seen := leavesOf(ctx, node), map[[sha256.Size]byte]bool{}, map[[sha256.Size]byte]bool{}
 	erasures := map[string]uint32{}

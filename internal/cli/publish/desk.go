@@ -97,7 +97,7 @@ type access struct {
 // options finds the folder and its workspace.
 func (o *access) options(folder string) (opts desk.Options, err error) {
 	o.trustIsNamed = o.p.Trust != "" || o.p.Root != ""
-	opts = desk.Options{Access: o, Setup: o, Keyring: o, Secretary: secretary{o}, IsPilot: o.inPilot, IsGrown: func() bool { return o.knownRoot().IsGrown() }, Now: o.a.Now, Movable: o.last}
+	opts = desk.Options{Access: o, Setup: o, Keyring: o, Secretary: secretary{o}, IsPilot: o.inPilot, IsGrown: o.isGrown, Now: o.a.Now, Movable: o.last}
 	if o.last {
 		if folder != "" {
 			return opts, app.Usage(errors.New("--last chooses the folder"), "leave out the folder, or --last")
@@ -180,6 +180,12 @@ func (o *access) Dial(ctx context.Context) (*client.Client, error) {
 	o.isCrossing = errors.Is(err, root.ErrUnconfirmed)
 	if o.isCrossing && o.seat != nil && o.trustOperator(ctx) == nil {
 		c, err = o.a.Dial(ctx, o.p.Connection, o.p.ws)
+	}
+	if err == nil {
+		if err := office.CheckBack(ctx, c); err != nil {
+			c.Close()
+			return nil, err
+		}
 	}
 	if err == nil && o.followOwnKey(ctx, c.Known().Publishers) {
 		c.Close()

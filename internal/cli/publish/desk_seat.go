@@ -41,7 +41,7 @@ func runSeat(ctx context.Context, a *app.App) error {
 	o := &access{a: a, seat: seat}
 	defer o.index.Close()
 	o.p.Node = seat.Node
-	d := desk.New(desk.Options{Served: &seat.Served, Asked: seat.Asked, Folder: seat.Workspace, Access: o, Setup: o, Keyring: o, IsPilot: o.inPilot, Now: a.Now})
+	d := desk.New(desk.Options{Served: &seat.Served, Asked: seat.Asked, Folder: seat.Workspace, Access: o, Setup: o, Keyring: o, IsPilot: o.inPilot, IsGrown: o.isGrown, Now: a.Now})
 	a.Show, a.Nodes.Allowed = d.Warn, o.mayCall
 	a.Say("listening")
 	return serveLocally(ctx, listener, d)

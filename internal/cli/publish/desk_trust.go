@@ -54,6 +54,8 @@ func (o *access) inAlliance() bool { return o.a.Profile().UsesAlliance(o.p.Root,
 
 func (o *access) inPilot() bool { return o.knownRoot().IsPilot() }
 
+func (o *access) isGrown() bool { return o.knownRoot().IsGrown() }
+
 // knownRoot returns nil outside an alliance.
 func (o *access) knownRoot() *root.Root {
 	if !o.inAlliance() {

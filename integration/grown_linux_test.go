@@ -1,9 +1,11 @@
 package integration_test
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -37,6 +39,7 @@ func liveThroughAPilot(t *testing.T, towns int) (*country, *place) {
 	c := &country{pilotServer: newPilot(t)}
 	c.startEarlier(120)
 	c.grow(towns)
+	noError(t, config.Edit(c.config, map[string]any{"alerts.mail.server": freePorts(t, 1)[0]})) // Reminders must not reach this machine's mail server.
 	officer := &place{t: t, dir: filepath.Join(c.home, "nl-town-1")}
 	officer.write("signs.yaml", "pledge: pledge\nnickname: signs\ntext: We put up signs.\nconsequence: none\ndue: "+daysAgo(81)+"\n")
 	c.run("nl-town-1", "publish", "signs.yaml", "--yes", "--final")
@@ -67,6 +70,9 @@ func TestFortyTownsCrossWithTheirPast(t *testing.T) {
 		reader := laptop(t)
 		for _, question := range []string{"scores", "commitments"} {
 			out, err := reader.command(t.Context(), cityproof, question, "--as-of", day, "--root", root).Output()
+			if failed, ok := errors.AsType[*exec.ExitError](err); ok {
+				t.Fatalf("%s: %v\n%s", question, err, failed.Stderr)
+			}
 			noError(t, err)
 			all += string(out)
 		}

@@ -150,14 +150,18 @@ func (g *growth) holders() (keys []string) {
 	return keys
 }
 
-// recoverHost goes on from a folder that holds only the keys and settings.
-func (g *growth) recoverHost() {
+// prepareRecovery goes on from a folder that holds only the keys and settings.
+func (g *growth) prepareRecovery() {
 	g.t.Helper()
 	if out := g.must(1, cityproofNode, g.restoring("saved")...); !strings.Contains(out, "recover-host") {
 		g.t.Fatalf("a restore with a loss says:\n%s", out)
 	}
 	g.must(0, cityproofNode, "recover-host", "--dir", g.dir)
 	g.launch()
+}
+
+func (g *growth) submitRecovery() {
+	g.t.Helper()
 	batch := filepath.Join(g.dir, "recovery.json")
 	for _, f := range g.partners {
 		f.must(0, cityproof, "use", f.url, "--yes")

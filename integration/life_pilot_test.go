@@ -201,7 +201,10 @@ func (l *pilotLife) loseHost() {
 	last, ticket := l.list[len(l.list)-1], filepath.Join(l.test.TempDir(), "my.ticket")
 	l.reader.must(0, cityproof, "complaint", "send", last.city+"/"+last.subject, "--text", "No sign.", "--out", ticket)
 	l.loseDisk()
-	l.grown.recoverHost()
+	l.grown.prepareRecovery()
+	l.await("/"+last.city+"/root.json", "")
+	contains(l.test, unwrap(l.officers[last.city].must(3, cityproof, "resend", "--yes")), "log back yet")
+	l.grown.submitRecovery()
 	contains(l.test, unwrap(l.reader.must(3, cityproof, "complaint", "check", ticket)), "send your complaint again")
 	l.save()
 }

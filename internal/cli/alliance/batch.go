@@ -86,19 +86,26 @@ func submitBatch(ctx context.Context, a *app.App, name string, b *membership.Bat
 	report, end := a.Progress("entering the new keys")
 	defer end()
 	var failed []error
+	size := in.Size()
 	for i, c := range b.Changes {
 		report(uint64(i), uint64(len(b.Changes)))
 		next := c.Paper.Signed.Member
 		if m := in.Member(next.ID()); m != nil && m.HadLogKey(next.Entry.GetLogVkeys()[0]) {
 			continue
 		}
-		if _, err := membership.Submit(ctx, a.Profile(), b.Root, c.Paper.Signed.Format()); err != nil {
+		done, err := membership.Submit(ctx, a.Profile(), b.Root, c.Paper.Signed.Format())
+		if err != nil {
 			failed = append(failed, fmt.Errorf("%s: %w", next.ID(), err))
+			continue
 		}
+		size = max(size, done.Index+1)
 	}
 	if end(); len(failed) > 0 {
 		return app.Unknown(fmt.Errorf("%d of %d acts were not entered; the first is that of %w", len(failed), len(b.Changes), failed[0]),
 			"run this again. A town whose entry has changed meanwhile enters the log keys in its folder with cityproof member change --new")
+	}
+	if _, err := a.Profile().AwaitRegistry(ctx, b.Root, size); err != nil {
+		return app.Unknown(err, "the host and all other witnesses must run; then run this again")
 	}
 	a.Say("The registry has the new keys of %s. The host now fetches them from the\nmirrors, and each town can publish once its log is back.", term.Count(len(b.Changes), "log", "logs"))
 	return nil

@@ -6,6 +6,7 @@ import (
 	"crypto"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -161,7 +162,7 @@ func passOn(ctx context.Context, a *app.App, s *signing, in *remote.Registry, p 
 		act.Admit: "cityproof alliance admit %s --key SECRETARIAT.key", act.Change: "cityproof key approve %s", act.Leave: "cityproof key approve %s",
 	}[p.Signed.Kind()]
 	if next != "" && s.root != "" { // At a founding, the next signer has no saved root.json either.
-		next += " --root root.json"
+		next += " --root " + strings.ReplaceAll(app.ShellWord(filepath.Base(s.root)), "%", "%%")
 	}
 	if next != "" && (p.Post || p.Number != "") {
 		err := p.Leave(ctx, a.Profile(), in.Newest)

@@ -12,7 +12,6 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/cityproof/cityproof/internal/ledger/durable"
-	"github.com/cityproof/cityproof/internal/node/federation"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/wake"
 )
@@ -37,7 +36,7 @@ func (s *sealer) run(ctx context.Context) {
 		crossing.SetStage(stage)
 		if stage == folder.Sealed && time.Since(warned) > time.Hour {
 			warned = time.Now()
-			s.members.logger.Warn(federation.Frozen, slog.String("advice", "cityproof-node grow ends that, with --finish and a restart, or with --thaw"))
+			s.members.logger.Warn("the pilot is sealed, and makes nothing final", slog.String("advice", "cityproof-node grow ends that, with --finish and a restart, or with --thaw"))
 		}
 		if stage != folder.Closing {
 			s.closed.Clear()

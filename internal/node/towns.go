@@ -189,15 +189,15 @@ func (ts *towns) redirectMoved(host *site, next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		id, rest, _ := strings.Cut(strings.TrimPrefix(r.URL.RequestURI(), host.cfg.BasePath+"/"), "/")
 		m := host.alliance.Roster().Member(id)
-		if m == nil || m.Earlier == nil || below(m.Entry.GetHttp(), strings.TrimSuffix(host.cfg.URL, "/")) || ts.hasFolder(id) {
+		if m == nil || m.Earlier == nil || below(m.Entry.GetHttp(), strings.TrimSuffix(host.cfg.URL, "/")) || ts.hasFolder(m.ID()) {
 			next.ServeHTTP(w, r)
 			return
 		}
-		http.Redirect(w, r, m.Entry.GetHttp()+"/"+rest, http.StatusTemporaryRedirect)
+		http.Redirect(w, r, m.Entry.GetHttp()+"/"+rest, http.StatusTemporaryRedirect) //nolint:gosec // The registry gives the host.
 	})
 }
 
 func (ts *towns) hasFolder(id string) bool {
-	_, err := os.Lstat(filepath.Join(ts.node.cfg.Cities, id))
+	_, err := os.Lstat(filepath.Join(ts.node.cfg.Cities, id)) //nolint:gosec // a member's id
 	return err == nil
 }

@@ -141,7 +141,7 @@ func (a *Alliance) Connect(ctx context.Context) error {
 }
 
 // registryCache lies in state/, because the node believes it and data/ is not trusted so far.
-func (a *Alliance) registryCache() memory.Cache { return memory.Cache(a.versions.dir) }
+func (a *Alliance) registryCache() memory.Cache { return memory.Cache(a.versions.dir()) }
 
 // maxUncached is how many entries of the registry a start may have to replay: a day's anchors.
 const maxUncached = 24

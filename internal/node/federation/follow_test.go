@@ -39,7 +39,10 @@ func afterRetirement(t *testing.T, stale ...string) (*Local, *internet) {
 	n := &internet{Internet: alliancetest.NewInternet(t)}
 	m := inAlliance(t, n.Alliance, "kr-busan")
 	m.alliance.nodes = remote.New(client.HTTPOptions{Transport: n, Tries: 1})
-	m.alliance.versions.dir = t.TempDir()
+	m.alliance.versions.first.State = t.TempDir()
+	if err := os.Mkdir(m.alliance.versions.dir(), 0o700); err != nil {
+		t.Fatal(err)
+	}
 	n.show(t, alliancetest.RegistryURL, n.RegistryNote())
 	for _, id := range stale {
 		n.show(t, n.Cities[id].Entry.GetHttp(), n.RegistryNote())

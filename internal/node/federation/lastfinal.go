@@ -65,7 +65,7 @@ func (r reach) covers(other reach) bool {
 }
 
 func (a *Alliance) lastFile(origin string) string {
-	return filepath.Join(a.versions.dir, fmt.Sprintf("%x.final", originHash(origin)))
+	return filepath.Join(a.versions.dir(), fmt.Sprintf("%x.final", originHash(origin)))
 }
 
 // lockLast locks a log's entry, and brings it up to date with its file. file is nil if there is none.

@@ -32,7 +32,6 @@ import (
 // file that its operator compared, follows each next one, and never goes back.
 type versions struct {
 	first config.Member
-	dir   string    // state/root: those that came later
 	store RootStore // gets them too; may be nil
 
 	mu   sync.Mutex // guards kept, and is held while files are written
@@ -54,11 +53,11 @@ func (v *versions) open(cfg config.Member, store RootStore) (*registry.Follower,
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", cfg.Root, err)
 	}
-	v.first, v.dir = cfg, filepath.Join(cfg.State, "root")
+	v.first = cfg
 	v.kept = first.Version
 	v.store = store
 	if store != nil {
-		if err := store.ShareRoots(v.dir); err != nil {
+		if err := store.ShareRoots(v.dir()); err != nil {
 			return nil, fmt.Errorf("sharing the versions of root.json: %w", err)
 		}
 	}
@@ -71,7 +70,7 @@ func (v *versions) open(cfg config.Member, store RootStore) (*registry.Follower,
 		if errors.Is(err, fs.ErrNotExist) {
 			v.old = v.kept
 			adoptGiven(f, cfg)
-			return f, os.MkdirAll(v.dir, 0o700)
+			return f, os.MkdirAll(v.dir(), 0o700)
 		}
 		if err == nil {
 			err = f.AdoptConfirmed(next)
@@ -100,7 +99,7 @@ func adoptGiven(f *registry.Follower, cfg config.Member) {
 func (v *versions) openOlder(f *registry.Follower, first *root.Root) error {
 	b, err := first.Format()
 	if err == nil {
-		err = os.MkdirAll(v.dir, 0o700)
+		err = os.MkdirAll(v.dir(), 0o700)
 	}
 	if err == nil {
 		err = durable.WriteFile(v.file(first.Version), b, 0o600)
@@ -141,6 +140,9 @@ func (a *Alliance) askRoot(ctx context.Context, urls []string, version int64) it
 		return client.GetRoot(ctx, web, version)
 	})
 }
+
+// dir holds the versions that came after the first.
+func (v *versions) dir() string { return filepath.Dir(v.file(1)) }
 
 func (v *versions) file(version int64) string {
 	return folder.KeptVersionFile(v.first, version)

@@ -91,6 +91,7 @@ func TestFortyTownsCrossWithTheirPast(t *testing.T) {
 	if strings.Contains(towns, "nl-library") {
 		t.Errorf("a partner counts as a town:\n%s", towns)
 	}
+	contains(t, c.must(0, cityproof, "scores", "--city", "nl-library", "--root", g.crossing), "no such score")
 	g.partners[0].await("/en/records/nl-town-1/com/1", "only the word of the pilot")
 	g.partners[0].await("/en/", "How 40 cities")
 	for _, page := range []string{"cities", "cities/nl-library", "scores", "board"} {

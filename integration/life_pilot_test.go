@@ -151,6 +151,11 @@ func (l *pilotLife) loseKey() {
 	o.must(0, cityproof, args...)
 	o.must(0, "bash", "-c", `mv "$0" "$XDG_CONFIG_HOME/cityproof/publisher.key"`, next)
 	l.declare(city)
+	for _, r := range l.list { // A receipt by the old key says nothing until the registry has that key's end.
+		if r.city == city && !r.erased {
+			o.must(0, cityproof, "receipt", "renew", r.word+".receipt", "--wait", "1m")
+		}
+	}
 	l.save()
 }
 

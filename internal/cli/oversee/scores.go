@@ -292,7 +292,7 @@ func (c *scorecard) printHashes(a *app.App) {
 
 // explain prints each rule's part in one score.
 func (c *scorecard) explain(a *app.App, city string, principle int) {
-	account := c.report.Account(city)
+	account := cmp.Or(c.report.Account(city), &rulebook.Account{}) // A partner has none.
 	s := account.Score(principle)
 	c.printCaveats(a)
 	if s.Checks == 0 || account.Unranked == rulebook.Forked || account.LeftNew || account.Secretariat {

@@ -24,7 +24,7 @@ func (w *writer) compare(ctx context.Context, r *revision) {
 	w.touch(r.id)
 	h := &history{w: w, ctx: ctx, r: r, bodies: map[declaration.Subject]*declarationv1.Body{}}
 	all := changes.Explain(r.Statement, r.body, h)
-	differs, cut := slices.ContainsFunc(all, func(c changes.Change) bool { return c.Stated }), false
+	differs, cut := slices.ContainsFunc(all, changes.Change.DiffersForRules), false
 	if differs {
 		cut = w.addDifferences(ctx, r.id, changes.AsRuled(r.Statement, r.body, h), true, false)
 	}

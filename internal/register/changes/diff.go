@@ -35,6 +35,7 @@ type revision struct {
 	// Codes says that Old is an import, whose words may get their codes. Completes says that New
 	// also fills its gaps, in the city's own name.
 	Codes, Completes bool
+	AsRuled          bool
 }
 
 // Owns reports whether a statement declares a record in the member's own name. An observer may withdraw a copy in its own
@@ -58,7 +59,7 @@ func compare(r revision, v view) []Change {
 	if r.New == nil {
 		return nil
 	}
-	d := &differ{view: v, read: map[string]*declarationv1.Body{}, alike: map[[2]string][]int{},
+	d := &differ{view: v, asRuled: r.AsRuled, read: map[string]*declarationv1.Body{}, alike: map[[2]string][]int{},
 		identifying: map[*declarationv1.Deployment]bool{}, withheld: map[*declarationv1.Body]map[string]bool{}}
 	at := place{subject: r.Subject, name: nameOf(r.Subject, r.New), old: r.Old, new: r.New}
 	isCopy := r.Copied && !r.WasOwn
@@ -95,7 +96,7 @@ func compare(r revision, v view) []Change {
 // Uncompared returns the change that stands for all that a caller's own limits have kept out of a record's comparison. It
 // weakens, because the city decides how much there is to compare.
 func Uncompared(subject string) Change {
-	return Change{Record: subject, Name: stringValue(subject), Field: "unknown", Topic: TopicRecord, Effect: Weakens}
+	return Change{Record: subject, Name: stringValue(subject), Field: FieldUnknown, Topic: TopicRecord, Effect: Weakens}
 }
 
 // differ collects the changes of one revision.
@@ -110,6 +111,7 @@ type differ struct {
 	alike       map[[2]string][]int                     // positions in out, by field and effect
 	out         []Change
 	disowned    bool
+	asRuled     bool
 	of          Value // the organisation, if the revision is a copy
 	edited      int   // pairs of texts that were compared word by word
 	editBytes   int   // of their edits
@@ -163,6 +165,9 @@ func (d *differ) add(at place, c Change) {
 	if at.stated && at.onlyStates(c) || at.completes && at.namesVideo(c) {
 		c.Effect, c.Stated = Neutral, true
 	}
+	if !d.asRuled {
+		c.Effect = at.forReaders(c)
+	}
 	c.Disowned = d.disowned
 	c.Of = d.of
 	key := [2]string{c.Field, string(c.Effect)}
@@ -209,7 +214,7 @@ func (d *differ) records(at place) {
 	spent := d.compared > maxCompared || d.bytes > maxBytes || at.old == nil && len(d.read) >= maxLookups
 	if at.old == nil || spent {
 		at.keep, at.blank = nil, false
-		d.add(at, at.in("unknown").change(Value{}, Value{}).about(TopicRecord).with(weakensIf(spent)))
+		d.add(at, at.in(FieldUnknown).change(Value{}, Value{}).about(TopicRecord).with(weakensIf(spent)))
 		return
 	}
 	if !namesSource(at.old) && namesSource(at.new) && !d.disowned && at.old.GetRecord() != nil { // From now on, filling in a blank is neutral.

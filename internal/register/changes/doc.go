@@ -15,7 +15,8 @@
 // A term that an imported purpose or legal basis gets beside its words is neutral, and marked as
 // Stated. So is each empty field that is filled when an import with gaps becomes the city's own. A
 // value that gets worse still weakens, and so do new recipients, access and capabilities. Rules read
-// [AsRuled], which knows none of this.
+// [AsRuled], which knows none of this. Nor does it know that a harder target strengthens, or
+// that a revision whose earlier text is gone is not compared.
 //
 // # What it does not do
 //

@@ -16,7 +16,7 @@ func Explain(s *declaration.Statement, body *declarationv1.Body, h History) []Ch
 }
 
 // AsRuled is Explain for rule books and rules of publication, whose past results must reproduce. It
-// knows nothing that is Stated, and differs from Explain only if that finds such a change.
+// differs from Explain only if that finds a change that DiffersForRules.
 func AsRuled(s *declaration.Statement, body *declarationv1.Body, h History) []Change {
 	return explain(s, body, h, true)
 }
@@ -29,6 +29,7 @@ func explain(s *declaration.Statement, body *declarationv1.Body, h History, asRu
 		Subject:   s.Subject.String(),
 		Operation: s.Operation,
 		New:       body,
+		AsRuled:   asRuled,
 		Copied:    s.Provenance == declaration.ImportedByOthers,
 	}
 	if s.Subject.IsZero() { // It is a draft that has no number yet.

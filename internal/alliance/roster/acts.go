@@ -63,7 +63,7 @@ func (r *Roster) checkAct(file []byte) (*change, error) {
 	byHolders := holders.signed(a) >= holders.want
 	if byHolders {
 		next.acts = nil // This cancels any REMOVE that the holders signed earlier and that is not yet logged.
-		next.noteLostDisk()
+		next.noteLostDisk(r.Size())
 	}
 	next.acts = append(slices.Clip(next.acts), a.Hash())
 	if err := r.checkKeys(next.Member, m); err != nil {

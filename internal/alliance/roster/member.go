@@ -10,7 +10,6 @@ import (
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
-	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -38,7 +37,7 @@ type Member struct {
 	Earlier []Earlier
 
 	acts      []act.Hash // the last one that the root holders signed, or ADMIT, and those after it
-	lostDisks []root.Loss
+	lostDisks []DeclaredLoss
 }
 
 // Stopped is an officer's key or the two keys of a log.

@@ -43,6 +43,9 @@ type Commitment struct {
 // decide gives a commitment its states.
 func decide(logged index.Commitment, report *rulebook.Report) Commitment {
 	c := Commitment{Commitment: logged}
+	if report.Book.RanksDuties() {
+		c.PassedOn, c.Passed = c.LapsedOn, c.Lapsed
+	}
 	account := report.Account(c.City)
 	judged := account != nil && account.Judged()
 	if judged {
@@ -63,7 +66,7 @@ func decide(logged index.Commitment, report *rulebook.Report) Commitment {
 	add(Short, c.Short != 0)
 	add(Kept, c.Mark.Verdict == rulebook.Met && c.Short == 0)
 	add(Weakened, c.Weakened != 0)
-	add(Open, c.States == nil)
+	add(Open, c.States == nil && (c.MissedOn == "" || c.DoneOn == "" || c.Mark.Verdict != rulebook.NotMet))
 	add(Late, c.MissedOn != "")
 	add(Erased, c.ErasedOn != "")
 	c.DueOn = cmp.Or(c.Mark.DueOn, c.StatedOn)

@@ -18,6 +18,7 @@ import (
 type Letter struct {
 	// To is the city's name, and Contact what the city has published about how to reach it.
 	To, Contact  string
+	City         string // its id
 	Day, Subject string
 	// Lines are the text. An empty line ends a paragraph.
 	Lines []string
@@ -35,7 +36,7 @@ func (c *Case) Letter(ctx context.Context) (*Letter, error) {
 	if err != nil {
 		return nil, err
 	}
-	l, en := &Letter{Day: report.Day}, words.English()
+	l, en := &Letter{City: c.City, Day: report.Day}, words.English()
 	return l, c.Index.Read(ctx, "", func(v *index.View) error {
 		city, by, err := c.parties(ctx, v)
 		if err != nil {
@@ -124,7 +125,7 @@ func (r *Register) NodeLetter(ctx context.Context, c *Check, by string) (*Letter
 	if err != nil {
 		return nil, err
 	}
-	l := &Letter{To: cmp.Or(c.City.Name, c.City.ID), Contact: c.City.Member.GetContact(), Day: r.Today()}
+	l := &Letter{City: c.City.ID, To: cmp.Or(c.City.Name, c.City.ID), Contact: c.City.Member.GetContact(), Day: r.Today()}
 	l.Subject, l.PublishFrom = "What the node of "+l.To+" does not serve", rulebook.AddDays(l.Day, days)
 	return l, r.Index.Read(ctx, "", func(v *index.View) error {
 		_, author, err := (&Case{City: c.City.ID, By: by}).parties(ctx, v)

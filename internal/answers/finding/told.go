@@ -11,12 +11,20 @@ import (
 )
 
 // LetterFile names the copy of a letter. The copies are the only memory of when a city was told.
-// topic is a city's id for a letter about its duties, or else NodeTopic.
+// topic is a Topic or a NodeTopic.
 func LetterFile(topic, day string) string { return "letter-" + topic + "-" + day + ".txt" }
 
 // NodeTopic is the topic of a letter about what a city's node lacks. A letter about late duties
 // does not tell the city of that.
 func NodeTopic(city string) string { return "node-" + city }
+
+// Topic is that of a letter about all that fails one rule, or without a rule about all that is overdue.
+func Topic(city, rule string) string {
+	if rule == "" {
+		return city
+	}
+	return rule + "-" + city
+}
 
 // ToldOn returns the days of the letters in a folder that have a topic, the oldest first.
 func ToldOn(folder, topic string) (days []string, err error) {

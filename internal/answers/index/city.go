@@ -41,6 +41,11 @@ type City struct {
 	DoubtedLater  bool   // it was not in doubt on the day, and is now
 }
 
+// IsAsked reports whether the secretariat's requests are meant for a member.
+func (c City) IsAsked() bool {
+	return !c.Secretariat && !c.Partner && !c.Left && c.Member.GetKind() != declarationv1.MemberKind_MEMBER_KIND_OBSERVER
+}
+
 const (
 	// cityIDs is the range of ids of the city c.
 	cityIDs = " BETWEEN c.number * 1000000000 AND c.number * 1000000000 + 999999999"

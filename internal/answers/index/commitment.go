@@ -24,6 +24,9 @@ type Commitment struct {
 	// city weakened or ended it. It is empty if there is none.
 	PassedOn string
 	Passed   int64 // the revision that gave that date
+	// LapsedOn and Lapsed are the same where a pledge for a year or a month falls due on its last day.
+	LapsedOn string
+	Lapsed   int64
 
 	// MissedOn is a date in the city's words that had wholly passed before it was met, and MetOn the
 	// first day on which it may have been reported as met. Both are empty while it is still owed.
@@ -124,15 +127,19 @@ func (v *View) Commitments(ctx context.Context) ([]Commitment, error) {
 // pledgeSum adds up the revisions of one commitment, from the first on.
 type pledgeSum struct {
 	Commitment
-	passed string // of the revision before
-	figure string // of Short
-	owed   string // the date that is still to be met
+	passed  string // of the revision before
+	lastDay string // that passed may mean
+	figure  string // of Short
+	owed    string // the date that is still to be met
 }
 
 func (s *pledgeSum) add(r pledgeRevision) {
 	ends := r.withdraws || r.state == "ABANDONED"
 	if !s.Ended && s.PassedOn == "" && s.passed != "" && (r.weakens || ends) {
 		s.PassedOn, s.Passed = s.passed, s.Newest
+	}
+	if !s.Ended && s.LapsedOn == "" && s.passed != "" && r.day > s.lastDay && (r.weakens || ends) {
+		s.LapsedOn, s.Lapsed = s.lastDay, s.Newest
 	}
 	if s.Ended && !ends {
 		s.ResumedOn = r.day
@@ -148,6 +155,9 @@ func (s *pledgeSum) add(r pledgeRevision) {
 	}
 	if r.weakens {
 		s.Weakened = r.id
+	}
+	if s.lastDay = r.passed; r.passed == r.statedOn {
+		s.lastDay = nearest(r.due, never)
 	}
 	s.Newest, s.LoggedAt, s.Ended, s.passed, s.Lost = r.id, r.at, ends, r.passed, max(s.Lost, r.lost)
 }

@@ -70,6 +70,17 @@ type ComplaintCounts struct{ Received, Answered, Late int }
 // page time out by listing millions.
 const MaxComplaints = 50_000
 
+// complaintLosses returns the days of each row of complaint_loss.
+func (l *Log) complaintLosses() (out [][2]string) {
+	if l.Roster == nil {
+		return nil
+	}
+	for _, loss := range l.Roster.DeclaredLosses(l.City) {
+		out = append(out, [2]string{loss.From.UTC().Format(time.DateOnly), l.registeredOn(loss.Index)})
+	}
+	return out
+}
+
 func (v *View) lossesOf(key string) []root.Loss {
 	if v.Losses == nil {
 		return nil

@@ -177,6 +177,7 @@ func (l *Log) addedOn(key declaration.KeyID) string {
 
 // inputs are comparable, and equal only if a Log gives the same rows.
 type inputs struct {
+	losses     string
 	member     *roster.Member
 	root       int64
 	rootOn     string
@@ -188,7 +189,7 @@ type inputs struct {
 
 func (l *Log) inputs() inputs {
 	statuses := l.statuses()
-	in := inputs{trust: l.Trust, status: statuses[len(statuses)-1]}
+	in := inputs{trust: l.Trust, status: statuses[len(statuses)-1], losses: fmt.Sprint(l.complaintLosses())}
 	if l.Source != nil {
 		in.checkpoint, in.toEnd = string(l.Checkpoint), l.ToEnd
 	}

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 )
 
 // ownAndStanding holds if the revision r is a member's own word, and stands on the day.
@@ -47,6 +45,10 @@ const createReportIndexes = `CREATE INDEX notice_report ON notice_fields (id) WH
 CREATE INDEX notice_request ON notice_fields (id) WHERE type = 'REPORT_REQUEST';
 `
 
+// hasDocument holds if the body b has the document that its policy p names.
+const hasDocument = `EXISTS (SELECT 1 FROM json_each(b.json, '$.attachments') a WHERE a.value ->> 'title' IN (
+      p.value ->> 'document', (p.value ->> 'document') || ' (1/' || (a.value ->> '$.part.parts') || ')'))`
+
 // createReportViews reads the lists from the bodies, so that an erasure has no further rows to delete.
 func createReportViews() string {
 	const ids = " BETWEEN (SELECT first_id FROM as_of) AND (SELECT last_id FROM as_of)"
@@ -56,8 +58,7 @@ CREATE VIEW report_request AS -- the secretariat's standing request for each yea
   ` + requestQuery() + `;
 CREATE VIEW report_policy AS -- stage: ABSENT, WRITTEN or PRACTISED
   SELECT r.id, p.value ->> '$.policy.code' AS policy, replace(p.value ->> 'stage', 'POLICY_STAGE_', '') AS stage,
-    EXISTS (SELECT 1 FROM json_each(b.json, '$.attachments') a WHERE a.value ->> 'title' IN (
-      p.value ->> 'document', (p.value ->> 'document') || ' (1/' || (a.value ->> '$.part.parts') || ')')) AS has_document
+    ` + hasDocument + ` AS has_document
   FROM report r CROSS JOIN body b ON b.id = r.id, json_each(b.json, '$.notice.report.policies') p;
 CREATE VIEW report_system AS -- NULL: the city does not say it
   SELECT r.id, r.city || '/' || (s.value ->> 'system') AS system, s.value ->> 'uses' AS uses,
@@ -174,7 +175,7 @@ func (v *View) Round(ctx context.Context, year int) (*Round, error) {
 	cities, err := v.Cities(ctx)
 	for _, c := range cities {
 		report, hasAnswered := reports[c.ID]
-		owes := !c.Secretariat && !c.Partner && !c.Left && c.Member.GetKind() != declarationv1.MemberKind_MEMBER_KIND_OBSERVER
+		owes := c.IsAsked()
 		m := RoundMember{City: c, ReportID: report.id, ReportKey: report.key, FirstOn: report.firstOn}
 		if owes && request != 0 {
 			m.DueOn = v.dueFor(ctx, c.ID, round)

@@ -158,7 +158,7 @@ func createTables() string {
 		b.WriteString(") STRICT;\n")
 	}
 	b.WriteString("CREATE INDEX finding_about ON finding_fields (about_city);\n")
-	b.WriteString(createReportIndexes)
+	b.WriteString(createReportIndexes + createPolicyIndex)
 	for _, w := range vocabulary.WatchTerms() {
 		fmt.Fprintf(&b, "INSERT INTO watch_term VALUES ('%s');\n", w.Name)
 	}
@@ -181,7 +181,7 @@ func createViews(day, today string) string {
 		}
 		fmt.Fprintf(&b, kindViews, k, stored, onDay)
 	}
-	fmt.Fprintf(&b, "%s%sCREATE VIEW watch AS %s;\n"+createAsOf, viewsSQL+createMentionView+createReportViews(), memberStateSQL, watchSQL, today, day)
+	fmt.Fprintf(&b, "%s%sCREATE VIEW watch AS %s;\n"+createAsOf, viewsSQL+createMentionView+createReportViews()+createPolicyView, memberStateSQL, watchSQL, today, day)
 	return b.String()
 }
 

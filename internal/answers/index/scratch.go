@@ -34,6 +34,7 @@ type Invented struct {
 	Ticket bool
 	Anchor bool
 	Fork   bool
+	Loss   bool // the operator loses the city's complaints
 	Joins  bool // the city is admitted on this day instead
 	Adopts bool // the city adds a key that has signed its first revision
 	Book   *RuleBook
@@ -127,6 +128,8 @@ func (s *Scratch) add(ctx context.Context, n int, e Invented) {
 		s.exec(ctx, "INSERT INTO heartbeat VALUES (?1, ?2, unixepoch(?2))", id, e.Day)
 	case e.Fork:
 		s.exec(ctx, "INSERT INTO membership VALUES (?, ?, ?, 0, 1)", e.City, n+1, e.Day)
+	case e.Loss:
+		s.exec(ctx, "REPLACE INTO complaint_loss VALUES (?1, ?2, ?2)", e.City, e.Day)
 	case e.Joins:
 		s.exec(ctx, "UPDATE membership SET logged_on = ? WHERE city = ? AND n = 0", e.Day, e.City)
 	case e.Adopts:

@@ -129,7 +129,7 @@ CREATE TABLE retention (         -- days are rounded up
 
 CREATE TABLE difference (        -- what the revision with this id changed
   serial INTEGER PRIMARY KEY, id INTEGER, n INTEGER, effect TEXT, topic TEXT, field TEXT, old TEXT, new TEXT, json TEXT,
-  shown TEXT                     -- the effect for readers; a completion has rows with only this, and rows with only the rules' effect
+  shown TEXT                     -- the effect for readers; where that differs, some rows have only this, and some only the rules' effect
 ) STRICT;
 CREATE INDEX difference_id ON difference (id, n, effect, topic, field, shown);
 CREATE TABLE basis (             -- the other records that a revision was compared through
@@ -163,6 +163,9 @@ CREATE TABLE ticket (            -- each complaint in a city's daily lists
 ) STRICT;
 CREATE INDEX ticket_city ON ticket (city, id);
 CREATE UNIQUE INDEX ticket_about ON ticket (about, hash);
+CREATE TABLE complaint_loss (    -- when a town's operator lost the texts of its open complaints, and when the registry said so
+  city TEXT, lost_on TEXT, logged_on TEXT, PRIMARY KEY (city, lost_on, logged_on)
+) STRICT, WITHOUT ROWID;
 CREATE TABLE reply (             -- what a RESPONSE answers
   id INTEGER PRIMARY KEY, city TEXT,
   target TEXT                    -- a ticket's hash, or a record: then all its tickets that were listed before

@@ -140,6 +140,10 @@ func (w *writer) save(ctx context.Context) {
 	for key, signs := range w.Signers {
 		w.exec(ctx, "INSERT INTO officer VALUES (?, ?, ?, ?)", l.City, key, w.id(signs[0]), null(l.addedOn(keyID(key))))
 	}
+	w.exec(ctx, "DELETE FROM complaint_loss WHERE city = ?", l.City)
+	for _, days := range l.complaintLosses() {
+		w.exec(ctx, "REPLACE INTO complaint_loss VALUES (?, ?, ?)", l.City, days[0], days[1])
+	}
 	for _, b := range l.ruleBooks() {
 		w.addRuleBook(ctx, b)
 	}

@@ -20,8 +20,9 @@ type YearFacts struct {
 	// Assessments were completed in the year, and PledgesKept were first called done in it. Those have a
 	// document, and are not short of their own target.
 	Assessments, PledgesKept []*Record
-	// Policies are the commitments to adopt a policy that were done by the year's end.
-	Policies []*Record
+	// Policies are the commitments to adopt a policy that were done by the year's end. Adopted are those of them
+	// that were first called done in it, and have a document.
+	Policies, Adopted []*Record
 }
 
 // SystemYear is what a log says of one system in a year.
@@ -56,6 +57,7 @@ func (v *View) YearFacts(ctx context.Context, city string, year int) (*YearFacts
 		Assessments: records(declaration.Assessment, "f.state = 'COMPLETED' AND f.completed_on BETWEEN ?4 AND ?5"),
 		PledgesKept: records(declaration.Commitment, "f.kind = 'PLEDGE' AND f.state = 'DONE' AND "+doneOn+" BETWEEN ?4 AND ?5"),
 		Policies:    records(declaration.Commitment, "f.kind = 'ADOPT_POLICY' AND f.state = 'DONE' AND "+doneOn+" <= ?5"),
+		Adopted:     records(declaration.Commitment, "f.kind = 'ADOPT_POLICY' AND f.state = 'DONE' AND f.attachments > 0 AND "+doneOn+" BETWEEN ?4 AND ?5"),
 	}
 	promises, err := v.Commitments(ctx)
 	facts.PledgesKept = slices.DeleteFunc(facts.PledgesKept, func(r *Record) bool {

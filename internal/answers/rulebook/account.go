@@ -49,6 +49,16 @@ const (
 	CertificateRule = "O-19"
 )
 
+// The other rules that Conduct counts.
+const (
+	AssessmentRule = "O-01"
+	ComplaintRule  = "O-13"
+	DenialRule     = "O-35"
+)
+
+// PolicyRule is the rule of book 3 whose marks are the policies that the secretariat has asked for. They are about a code.
+const PolicyRule = "O-34"
+
 // Account sums up the marks of one member on one day. It must not be modified.
 type Account struct {
 	City        string
@@ -72,6 +82,10 @@ type Account struct {
 	Failure error
 	// Digest is the SHA-256 of all marks, in hex.
 	Digest string
+	// Conduct is meant for a book that RanksDuties.
+	Conduct Conduct
+	// Overall has the rules of the overall score, or is nil for all.
+	Overall []string
 }
 
 // HasScore reports whether the member's points may be shown, with a rank or without one.
@@ -112,9 +126,12 @@ type Score struct {
 	Met     int `json:"-"` // of Checks; see Book.Few
 }
 
-// Counting returns the tallies that count for a principle, or for any if that is 0. Those that cost most come first.
+// Counting returns the tallies that count for a principle, or overall if that is 0. Those that cost most come first.
 func (a *Account) Counting(principle int) []Tally {
 	out := slices.DeleteFunc(slices.Clone(a.Tallies), func(t Tally) bool {
+		if principle == 0 && a.Overall != nil && !slices.Contains(a.Overall, t.Rule) {
+			return true
+		}
 		return t.Weight == 0 || t.Principle == 0 || principle != 0 && t.Principle != principle
 	})
 	slices.SortStableFunc(out, func(a, b Tally) int { return cmp.Compare(b.Weight*(Full-b.Points()), a.Weight*(Full-a.Points())) })
@@ -182,6 +199,7 @@ func (b *Book) judge(ctx context.Context, s *index.Session, c *index.City) (*Acc
 		a.Unranked = Unread
 		return a, nil
 	}
+	a.Overall, a.Conduct.Erased = b.overall.rules, c.Erased
 	digest := sha256.New()
 	err := b.eachRule(ctx, s, c.ID, "", func(r *Rule, marks []Mark) {
 		for _, m := range marks {
@@ -212,7 +230,7 @@ func (b *Book) judge(ctx context.Context, s *index.Session, c *index.City) (*Acc
 	case a.Unranked != "":
 	case c.Incomplete:
 		a.Unranked = PartlyRead
-	case len(rules) < minRules:
+	case len(rules) < minRules && !b.RanksDuties():
 		a.Unranked = FewRules
 	}
 	return a, err
@@ -246,6 +264,7 @@ func selectOne(ctx context.Context, s *index.Session, query string) (any, error)
 func (a *Account) add(r *Rule, marks []Mark, day, leftOn string) {
 	var tallies [1 + Principles]Tally
 	for _, m := range marks {
+		a.Conduct.add(m)
 		if m.Owed(day) && (leftOn == "" || m.DueOn < leftOn) {
 			if a.Duties = append(a.Duties, m); m.Verdict == Overdue {
 				a.Overdue++

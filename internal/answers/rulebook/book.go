@@ -20,7 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
-//go:embed book book2
+//go:embed book book2 book3
 var shippedFiles embed.FS
 
 // SharedFile is the file of a book that holds the views which its rules share.
@@ -43,6 +43,7 @@ type Book struct {
 	Files map[string]string
 
 	scoring scoring
+	overall overall
 }
 
 // Shipped returns book 1, which is in force wherever root.json brings no other.
@@ -57,37 +58,49 @@ var shipped = sync.OnceValue(func() *Book {
 	return b
 })
 
-// Second returns book 2, with which a new alliance is founded. Its folder has only the files that
-// differ from book 1.
+// Second returns book 2.
 func Second() *Book { return second() }
 
-var second = sync.OnceValue(func() *Book {
-	folder, _ := fs.Sub(shippedFiles, "book2") // The name is valid.
-	changed, err := readFiles(folder)
-	if err != nil {
-		panic(err)
-	}
-	b, err := Shipped().with(changed)
-	if err != nil {
-		panic(err)
-	}
-	return b
-})
+// Third returns book 3, with which a new alliance is founded.
+func Third() *Book { return third() }
+
+var (
+	second = after(shipped, "book2")
+	third  = after(second, "book3")
+	// numbered are the books that come with the program.
+	numbered = [...]func() *Book{shipped, second, third}
+)
+
+// Newest is the number of the last book that comes with the program.
+const Newest = len(numbered)
+
+// after returns the book whose folder has only the files that differ from an earlier one.
+func after(earlier func() *Book, name string) func() *Book {
+	return sync.OnceValue(func() *Book {
+		folder, _ := fs.Sub(shippedFiles, name) // The name is valid.
+		changed, err := readFiles(folder)
+		if err != nil {
+			panic(err)
+		}
+		b, err := earlier().with(changed)
+		if err != nil {
+			panic(err)
+		}
+		return b
+	})
+}
 
 // Numbered returns the book with a number among those that come with the program.
 func Numbered(n int) (*Book, error) {
-	switch n {
-	case 1:
-		return Shipped(), nil
-	case 2:
-		return Second(), nil
+	if n < 1 || n > Newest {
+		return nil, fmt.Errorf("this program has no rule book %d", n)
 	}
-	return nil, fmt.Errorf("this program has no rule book %d", n)
+	return numbered[n-1](), nil
 }
 
 // Number returns the book's number if it comes with the program, or else 0.
 func (b *Book) Number() int {
-	return 1 + slices.Index([]string{Shipped().Hash, Second().Hash}, b.Hash)
+	return 1 + slices.IndexFunc(numbered[:], func(book func() *Book) bool { return book().Hash == b.Hash })
 }
 
 // with returns the book with some files replaced. An empty one is removed.
@@ -149,6 +162,8 @@ func parse(files map[string]string) (*Book, error) {
 		case name == SharedFile || needsFile.MatchString(name):
 		case name == ScoringFile:
 			b.scoring, err = parseScoring(files[name])
+		case name == OverallFile:
+			b.overall, err = parseOverall(files)
 		default:
 			var r *Rule
 			r, err = parseRule(name, files[name])

@@ -88,6 +88,8 @@ func parseEntry(line, city string, n int) (e index.Invented, err error) {
 			e.Ticket = true
 		case word == "anchor":
 			e.Anchor = true
+		case word == "loss":
+			e.Loss = true
 		case word == "fork":
 			e.Fork = true
 		case name == "joins":
@@ -112,7 +114,7 @@ func parseEntry(line, city string, n int) (e index.Invented, err error) {
 		}
 	}
 	switch {
-	case e.Anchor || e.Fork || e.Joins || e.Adopts || e.Book != nil || e.Ticket && !e.Subject.IsZero():
+	case e.Anchor || e.Fork || e.Loss || e.Joins || e.Adopts || e.Book != nil || e.Ticket && !e.Subject.IsZero():
 	case !isRecord || e.Subject.IsZero():
 		err = errors.New("want a subject and its fields, as in dep/1 {status: IN_USE}")
 	default:

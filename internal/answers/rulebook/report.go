@@ -108,6 +108,8 @@ type Place struct {
 	*Account
 	// Rank begins at 1, and cities with equal points share it. It is 0 if the city is not ranked, or if no rule of the principle applies.
 	Rank int
+	// Sharing counts the cities with this Rank.
+	Sharing int
 }
 
 // Scorecard returns the cities in the order of their scores for a principle, or for all if that is 0. Those without a rank
@@ -137,6 +139,13 @@ func (r *Report) Scorecard(principle int) (out []Place) {
 		default:
 			out[i].Rank = i + 1
 		}
+	}
+	sharing := map[int]int{}
+	for _, p := range out {
+		sharing[p.Rank] += min(p.Rank, 1)
+	}
+	for i := range out {
+		out[i].Sharing = sharing[out[i].Rank]
 	}
 	return out
 }

@@ -49,6 +49,9 @@ func (r *Rule) TitleMessage() string {
 
 // SentenceMessage is like TitleMessage, for the sentence.
 func (r *Rule) SentenceMessage() string {
+	if second := Second().Rule(r.ID); second != nil && second.Sentence != r.Sentence && Third().Rule(r.ID).Sentence == r.Sentence {
+		return "rule." + r.ID + ".third.text"
+	}
 	if first := Shipped().Rule(r.ID); first != nil && first.Sentence != r.Sentence {
 		return "rule." + r.ID + ".second.text"
 	}
@@ -56,6 +59,9 @@ func (r *Rule) SentenceMessage() string {
 }
 
 var ruleFile = lazy.Regexp(`^[OS]-\d\d\.sql$`)
+
+// IsRuleID reports whether a text has the form of one.
+func IsRuleID(text string) bool { return ruleFile.MatchString(text + ".sql") }
 
 func parseRule(name, text string) (*Rule, error) {
 	if !ruleFile.MatchString(name) {

@@ -27,14 +27,88 @@ func SayPoints(l *words.Language, points int) words.Phrase {
 // SayColumn names the score of a principle, or the overall one for 0. An alliance's own name for it
 // has no translation, and stays as it is.
 func (b *Book) SayColumn(l *words.Language, principle int) words.Phrase {
-	switch message, name := b.Column(principle); {
-	case name == "":
+	message, name := b.Column(principle)
+	if name == "" {
 		return l.Say("duties.principle." + strconv.Itoa(principle))
-	case words.English().Has(message) && words.English().Text(message) == name:
-		return l.Say(message)
-	default:
-		return words.Own(name, "")
 	}
+	return translated(l, message, name)
+}
+
+// translated says a book's words by a message, if that is their translation.
+func translated(l *words.Language, message, text string) words.Phrase {
+	if words.English().Has(message) && words.English().Text(message) == text {
+		return l.Say(message)
+	}
+	return words.Own(text, "")
+}
+
+// SayTitle returns the rule's short name.
+func (r *Rule) SayTitle(l *words.Language) words.Phrase {
+	return translated(l, r.TitleMessage(), r.Title)
+}
+
+// SaySentence returns what the rule demands.
+func (r *Rule) SaySentence(l *words.Language) words.Phrase {
+	return translated(l, r.SentenceMessage(), r.Sentence)
+}
+
+// SayRanking says what the rank rests on, or is nil if that is all rules.
+func (b *Book) SayRanking(l *words.Language) words.Phrase {
+	if !b.RanksDuties() {
+		return nil
+	}
+	var titles []words.Phrase
+	for _, id := range b.overall.rules {
+		titles = append(titles, b.Rule(id).SayTitle(l))
+	}
+	return l.Say("fair.ranking", "name", b.SayColumn(l, 0), "rules", words.Join(" · ", titles...))
+}
+
+// SayShared says how many cities have a place's rank, or is nil if it is the only one.
+func (p Place) SayShared(l *words.Language) words.Phrase {
+	if p.Sharing < 2 {
+		return nil
+	}
+	return l.Say("fair.shared", "rank", p.Rank, "count", p.Sharing)
+}
+
+// Count is one figure of a Conduct in words.
+type Count struct {
+	Text words.Phrase
+	Rule string // whose marks it counts; empty for erased texts
+	// IsFault says that the city has broken its word or a deadline. An exemption or an erasure may be lawful.
+	IsFault bool
+}
+
+// SayConduct returns the counts that must stand beside a city's rank, the gravest first. It leaves out those that are 0.
+func (b *Book) SayConduct(l *words.Language, a *Account) (out []Count) {
+	if !b.RanksDuties() {
+		return nil
+	}
+	c := a.Conduct
+	for _, f := range []struct {
+		id, rule string
+		n        int
+	}{{"fair.contradictions", DenialRule, c.Contradictions}, {"fair.missed", PledgeRule, c.Missed}, {"fair.late_answers", ComplaintRule, c.LateAnswers}} {
+		if f.n > 0 {
+			out = append(out, Count{l.Say(f.id, "count", f.n), f.rule, true})
+		}
+	}
+	if c.Systems > 0 {
+		out = append(out, Count{l.Say("fair.assessed", "count", c.Assessed, "total", c.Systems), AssessmentRule, false})
+	}
+	if c.Erased > 0 {
+		out = append(out, Count{Text: l.Say("fair.erased", "count", c.Erased)})
+	}
+	return out
+}
+
+// InOneLine joins the texts of some counts.
+func InOneLine(counts []Count) (line words.Phrase) {
+	for _, c := range counts {
+		line = words.Join(" · ", line, c.Text)
+	}
+	return line
 }
 
 // NamesColumns reports whether the book has names of its own for the scores.

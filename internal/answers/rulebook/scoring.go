@@ -65,7 +65,7 @@ func parseScoring(text string) (scoring, error) {
 		s.onlyFailures = strings.Fields(onlyFailures)
 	}
 	for _, id := range s.onlyFailures {
-		if !ruleFile.MatchString(id + ".sql") {
+		if !IsRuleID(id) {
 			return s, fmt.Errorf("%.40q is no rule; want ids such as O-22 O-28, or the word none", id)
 		}
 	}
@@ -73,8 +73,11 @@ func parseScoring(text string) (scoring, error) {
 }
 
 // Column returns the name that the book gives to the score of a principle, and the id of the message
-// that may translate it (see Rule.TitleMessage). Both are empty for 0, and if the book names none.
+// that may translate it (see Rule.TitleMessage). Both are empty if the book names none.
 func (b *Book) Column(principle int) (message, name string) {
+	if principle == 0 && b.RanksDuties() {
+		return "rule.column.0", b.overall.name
+	}
 	if !b.scoring.given || principle < 1 || principle > Principles {
 		return "", ""
 	}

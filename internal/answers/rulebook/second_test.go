@@ -91,13 +91,13 @@ func TestSecondBookIsFrozenAndLeavesRoom(t *testing.T) {
 	}
 }
 
-func TestSecondBookIsTranslated(t *testing.T) {
+func TestLaterBooksAreTranslated(t *testing.T) {
 	texts := map[string]string{}
-	for _, r := range Second().Rules {
+	for _, r := range slices.Concat(Second().Rules, Third().Rules) {
 		texts[r.TitleMessage()], texts[r.SentenceMessage()] = r.Title, r.Sentence
 	}
-	for i := range Principles {
-		message, name := Second().Column(i + 1)
+	for i := range 1 + Principles {
+		message, name := Third().Column(i)
 		texts[message] = name
 	}
 	for id, want := range texts {
@@ -216,10 +216,10 @@ func TestAllianceWithTheSecondBook(t *testing.T) {
 	}
 }
 
-func TestSecondBookReadsNoFacets(t *testing.T) {
+func TestLaterBooksReadNoFacets(t *testing.T) {
 	reads := regexp.MustCompile(`(?i)\b(FROM|JOIN|IN)\s+(answer|facet|mentions|mention_row|segment)\b`)
-	for name, text := range Second().Files {
-		if found := reads.FindString(text); found != "" {
+	for name, text := range Third().Files {
+		if found := reads.FindString(text + Second().Files[name]); found != "" {
 			t.Errorf("%s has %q, which an audit's index leaves empty", name, found)
 		}
 	}

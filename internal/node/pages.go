@@ -1,6 +1,8 @@
 package node
 
 import (
+	"crypto/sha256"
+	"io/fs"
 	"log/slog"
 	"net/http"
 	"strings"
@@ -27,6 +29,7 @@ func (n *node) pages(s *site, streets func() web.Streets) http.Handler {
 		opts.Root = s.alliance.Root
 		opts.Roster = s.alliance.Roster
 		opts.Fork = s.alliance.ProofAgainst
+		opts.Attachments = s.attachmentOf
 	}
 	if s.cfg.Folder != "" {
 		opts.Host = n.home
@@ -41,4 +44,18 @@ func (n *node) pages(s *site, streets func() web.Streets) http.Handler {
 	return manners.WithMethods(serve, func(r *http.Request) bool {
 		return pages.Takes(rebased(r, s.cfg.BasePath, opts.Base))
 	})
+}
+
+// attachmentOf reads a file from this node's copy of a member's log.
+func (s *site) attachmentOf(member string, sum [sha256.Size]byte) ([]byte, error) {
+	m := s.alliance.Known().Member(member)
+	if m == nil {
+		return nil, fs.ErrNotExist
+	}
+	origin, _, _ := s.alliance.ShownLog(m)
+	log, err := s.alliance.StoredLog(origin)
+	if err != nil {
+		return nil, err
+	}
+	return log.Attachment(sum)
 }

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/answers/adoption"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/node/outbox"
@@ -50,7 +51,7 @@ type reminder struct {
 	name string
 	page string // of the desk
 
-	judged string // the day and the size of the log for which book and marks hold
+	judged string // the day, the size of the log and the requests for which book and marks hold
 	book   *rulebook.Book
 	marks  []rulebook.Mark
 }
@@ -119,18 +120,17 @@ func (r *reminder) addDuties(ctx context.Context) error {
 	}
 	records := map[[2]string][]string{}
 	for _, m := range r.marks {
-		if m.Owed(r.today()) && m.DueOn != "" && m.DueOn <= rulebook.AddDays(r.today(), warnDays) {
+		if m.Owed(r.today()) && m.Rule == rulebook.PolicyRule && adoption.Binds(r.book) { // A council needs more than warnDays.
+			r.cause(m.About, m.DueOn)
+			r.line("policy.remind", "policy", adoption.Name(r.l, m.About), "date", r.l.Date(m.DueOn))
+		} else if m.Owed(r.today()) && m.DueOn != "" && m.DueOn <= rulebook.AddDays(r.today(), warnDays) {
 			k := [2]string{m.DueOn, m.Rule}
 			key, _ := m.Record()
 			records[k] = append(records[k], strings.TrimPrefix(key, r.cfg.City+"/"))
 		}
 	}
 	for _, k := range slices.SortedFunc(maps.Keys(records), func(a, b [2]string) int { return slices.Compare(a[:], b[:]) }) {
-		rule := r.book.Rule(k[1])
-		title := rule.Title
-		if words.English().Text(rule.TitleMessage()) == title { // An alliance's own wording has no translation.
-			title = r.l.Text(rule.TitleMessage())
-		}
+		title := r.book.Rule(k[1]).SayTitle(r.l).String()
 		r.cause(k[1], k[0])
 		const few = 5
 		if ids := records[k]; len(ids) > few {
@@ -151,7 +151,8 @@ func (r *reminder) addRequests(ctx context.Context) (basis string, err error) {
 		if !known || city.Behind || city.Left {
 			return err
 		}
-		r.name, basis = city.Name, fmt.Sprint(v.Day, " ", city.Size)
+		policies, _ := v.PolicyRequests(ctx) // The view keeps its error.
+		r.name, basis = city.Name, fmt.Sprint(v.Day, " ", city.Size, policies)
 		rounds, err := v.Requests(ctx, r.cfg.City)
 		for _, round := range rounds {
 			r.cause(strconv.Itoa(round.Year), round.DueOn)

@@ -27,8 +27,10 @@ import (
 // homePage is the data of templates/home.html.
 type homePage struct {
 	Late, Soon, Later, Costly, Drafts []task
-	Kept                              []task   // the drafts that are only for filings
-	Requests                          []task   // of the secretariat for a yearly report
+	Kept                              []task // the drafts that are only for filings
+	Requests                          []task // of the secretariat for a yearly report
+	Policies                          []task // that the secretariat has asked for
+	Coming                            []rulebook.Coming
 	Reports                           []link   // to write one unasked
 	Findings                          []task   // of the secretariat about the city
 	Forks                             []task   // this city's, or for the secretariat every member's
@@ -74,6 +76,11 @@ type published struct {
 	Withdrawn    bool
 }
 
+func (p *homePage) readComing(ctx context.Context, view *index.View) (err error) {
+	p.Coming, err = rulebook.ComingBooks(ctx, view)
+	return err
+}
+
 func (v *visit) home() error {
 	const soon, common, newest = 30, 8, 5
 	city := v.city(atOnce)
@@ -88,12 +95,14 @@ func (v *visit) home() error {
 	p.Drafts = append(v.unfinishedOrders(), p.Drafts...)
 	var marks []rulebook.Mark
 	var rounds []*index.Round
+	policies := askedPolicies{}
 	if p.Unknown = v.Offline(); p.Unknown == nil {
 		marks, p.Unknown = v.duties(func(ctx context.Context, view *index.View) (err error) {
 			rounds, err = view.Requests(ctx, v.CityID())
 			return err
-		})
+		}, policies.read, p.readComing)
 	}
+	marks = policies.addTasks(v, p, city, marks)
 	p.Reports = v.reportLinks(0)
 	for _, m := range v.addRequests(p, city, rounds, marks) {
 		t, list := v.task(city, v.desk.book, m), &p.Costly
@@ -131,7 +140,7 @@ func (v *visit) home() error {
 			p.Undeclared = list.Total
 		}
 	}
-	if s := v.signing(""); s != nil && p.Unknown == nil && p.Count > 0 { // signing tells of a wrong key before the officer has done the work.
+	if s := v.signing(""); s != nil && v.Offline() == nil && p.Count > 0 { // signing tells of a wrong key before the officer has done the work.
 		p.Tray, p.TrayLocked = v.tray(s.Locked), s.Locked
 		if n, err := openComplaints(v); s.Locked && err == nil { // An older node does not count them.
 			p.Complaints, p.Tray = n, p.Tray[1:]
@@ -261,18 +270,14 @@ func assessmentOf(records []interview.Record, system string) string {
 
 // ruleText returns a rule's title or its sentence. An alliance's own wording has no translation.
 func (v *visit) ruleText(book *rulebook.Book, id string, sentence bool) words.Phrase {
-	r, message := book.Rule(id), "rule."+id
+	r := book.Rule(id)
 	if r == nil { // The alliance's book has dropped a rule that the desk names itself.
-		return v.Say(message)
+		return v.Say("rule." + id)
 	}
-	text, message := r.Title, r.TitleMessage()
 	if sentence {
-		text, message = r.Sentence, r.SentenceMessage()
+		return r.SaySentence(v.Language)
 	}
-	if words.English().Text(message) == text {
-		return v.Say(message)
-	}
-	return words.Own(text, "")
+	return r.SayTitle(v.Language)
 }
 
 // task says what to do about a mark.
@@ -316,7 +321,7 @@ func (v *visit) task(city *interview.City, book *rulebook.Book, m rulebook.Mark)
 	case m.Rule == "O-25":
 		t.Action = begin("/new/none")
 	case m.Rule == "O-26" && record == nil:
-		t.Action = begin("/new/policy")
+		t.Action = policyAction(v, city, m.About, "")
 	case m.Rule == "O-18" && city.Find("mem/1") != nil:
 		t.Action = link{v.Say("desk.action.change"), v.Link("/change/mem/1")}
 	case m.Rule == "O-18":

@@ -49,6 +49,8 @@ func routes() map[string]route {
 		"GET /late":                         {unserved, ofSecretariat((*secretariat.Visit).LateMembers)},
 		"/late/{city}":                      {unserved, ofSecretariat((*secretariat.Visit).LateMember)},
 		"/from":                             {everyone, (*visit).from},
+		"/letters":                          {unserved, ofSecretariat((*secretariat.Visit).Letters)},
+		"/policies":                         {unserved, ofSecretariat((*secretariat.Visit).Policies)},
 		"/round":                            {unserved, ofSecretariat((*secretariat.Visit).Round)},
 		"/round/remind/{year}/{city}":       {unserved, ofSecretariat((*secretariat.Visit).Remind)},
 		"GET /round/report/{year}":          {unserved, ofSecretariat((*secretariat.Visit).YearReport)},

@@ -61,25 +61,17 @@ func (rv *Review) Unscored() words.Phrase {
 	return rv.Say("look.unscored.text", "city", rv.SiteName())
 }
 
-// ruleText translates a rule's words. An alliance's own wording has no translation, and stays as it is.
-func ruleText(l *words.Language, id, text string) words.Phrase {
-	if words.English().Has(id) && words.English().Text(id) == text {
-		return l.Say(id)
-	}
-	return words.Own(text, "")
-}
-
 // RuleTitle returns the short name of a rule, or its id if the book has no such rule.
 func (rv *Review) RuleTitle(id string) words.Phrase {
 	if r := rv.Report.Book.Rule(id); r != nil {
-		return ruleText(rv.Language, r.TitleMessage(), r.Title)
+		return r.SayTitle(rv.Language)
 	}
 	return words.Shorten(words.Own(id, ""), words.BriefChars)
 }
 
 // RuleSentence returns what a rule demands.
 func (rv *Review) RuleSentence(r *rulebook.Rule) words.Phrase {
-	return ruleText(rv.Language, r.SentenceMessage(), r.Sentence)
+	return r.SaySentence(rv.Language)
 }
 
 // PrincipleName returns the name of a principle, or of all for 0.

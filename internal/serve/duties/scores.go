@@ -27,6 +27,7 @@ type ScoreTable struct {
 	Unranked []ScoreRow
 	New      []ScoreRow     // members that have no score yet
 	Notes    []words.Phrase // what holds for many rows, said once
+	Ranking  words.Phrase   // what the rank rests on, unless that is all rules
 }
 
 // Ranked returns the table without the cities that have no rank.
@@ -53,6 +54,9 @@ type ScoreRow struct {
 	describe.Member
 	Ranked   bool
 	Rank     int
+	Shared   words.Phrase // how many have that rank
+	Signed   words.Phrase // the secretariat's figure, if the recount differs
+	Conduct  []ConductLink
 	NewUntil string       // the last day on which it is a new member, or ""
 	Why      words.Phrase // it has no rank, as a part of a sentence
 	Instead  words.Phrase // the same as a label, for where its score would stand
@@ -62,6 +66,23 @@ type ScoreRow struct {
 	Met      int          // of Checks; only for a new member
 	Unmet    []words.Link // the rules that would cost a new member most
 	Silent   words.Phrase
+}
+
+// ConductLink leads from a count to what it counts.
+type ConductLink struct {
+	rulebook.Count
+	Href string
+}
+
+func conductOf(rv *Review, a *rulebook.Account) (out []ConductLink) {
+	for _, c := range rv.Report.Book.SayConduct(rv.Language, a) {
+		page := "/rules/" + c.Rule
+		if c.Rule == "" {
+			page = "/erased"
+		}
+		out = append(out, ConductLink{c, rv.Link(page, "city", a.City)})
+	}
+	return out
 }
 
 // scoreCell is one score. It has no address if no rule applies, or if the score is void.
@@ -92,6 +113,7 @@ func ScoreRowOf(rv *Review, a *rulebook.Account, chosen int) ScoreRow {
 	if row.Instead = rv.Say("duties.not_ranked", "why", row.Why); rv.Scored() && a.NewUntil != "" {
 		row.NewUntil, row.Instead = a.NewUntil, rv.Say("trend.new", "date", rv.Date(a.NewUntil))
 	}
+	row.Conduct = conductOf(rv, a)
 	row.TooLow = rv.Scored() && rv.Report.Unchecked(a)
 	for principle := range 1 + rulebook.Principles {
 		cell := scoreCell{Link: words.Link{Text: words.Plain("–")}, Name: PrincipleName(rv, principle), Short: shortPrinciple(rv, principle)}
@@ -111,10 +133,11 @@ func ScoreRowOf(rv *Review, a *rulebook.Account, chosen int) ScoreRow {
 // ScoreTableOf returns the scorecard in the order of a principle, and the same as a list. It marks
 // that score of a city, which may be empty.
 func ScoreTableOf(rv *Review, principle int, city string) (*ScoreTable, *listing.List) {
-	t := &ScoreTable{}
+	t := &ScoreTable{Ranking: rv.Report.Book.SayRanking(rv.Language)}
 	l := &listing.List{Columns: []string{"city", "name", "rank", "not_ranked", "all", "privacy",
 		"security", "standards", "promises", "fairness", "checks", "unknown", "silent_on"}}
-	l.Later = []string{"region", "size", "new_until", "privacy_checks", "security_checks", "standards_checks", "promises_checks", "fairness_checks"}
+	l.Later = []string{"region", "size", "new_until", "privacy_checks", "security_checks", "standards_checks", "promises_checks", "fairness_checks",
+		"ranked_by", "rank_shared_by", "systems_to_assess", "systems_assessed", "pledges_missed", "complaint_deadlines_missed", "contradictions", "texts_erased"}
 	names := map[string]string{} // The keys stay the same in every book, and what they measure does not.
 	l.Extra = map[string]any{"column_names": names}
 	describe.NoteGroup(rv.Reader, l)
@@ -143,7 +166,7 @@ func ScoreTableOf(rv *Review, principle int, city string) (*ScoreTable, *listing
 		row := ScoreRowOf(rv, p.Account, chosen)
 		switch {
 		case row.Ranked:
-			row.Rank = p.Rank
+			row.Rank, row.Shared = p.Rank, p.SayShared(rv.Language)
 			t.Rows = append(t.Rows, row)
 		case row.NewUntil != "":
 			row.Met = p.Score(0).Met
@@ -156,7 +179,9 @@ func ScoreTableOf(rv *Review, principle int, city string) (*ScoreTable, *listing
 		default:
 			t.Unranked = append(t.Unranked, row)
 		}
-		l.Items = append(l.Items, scoreItem(rv, p, row))
+		it := scoreItem(rv, p, row)
+		it.Cells = slices.Concat(it.Cells, []any{shortPrinciple(rv, principle).String(), p.Sharing}, conductCells(rv, p.Account))
+		l.Items = append(l.Items, it)
 	}
 	return t, l
 }
@@ -178,6 +203,10 @@ func scoreItem(rv *Review, p rulebook.Place, row ScoreRow) listing.Item {
 		}
 	}
 	it.ID = fmt.Sprint(p.City, it.Cells[3:])
+	if row.Conduct != nil {
+		it.ID += fmt.Sprint(p.Conduct)
+		it.Summary = words.Join(" · ", it.Summary, rulebook.InOneLine(rv.Report.Book.SayConduct(rv.Language, p.Account)))
+	}
 	it.Cells = append(it.Cells, row.Checks, p.Score(0).Unknown, silence.Checks-silence.Met,
 		describe.RegionOf(rv.Reader, p.City), describe.SizeOf(rv.Reader, p.City), row.NewUntil)
 	for principle := range rulebook.Principles {
@@ -186,7 +215,17 @@ func scoreItem(rv *Review, p rulebook.Place, row ScoreRow) listing.Item {
 	return it
 }
 
-// ScoresTitle names the first and the last ranked city.
+// conductCells are empty under an earlier book, whose marks mean something else.
+func conductCells(rv *Review, a *rulebook.Account) []any {
+	c := a.Conduct
+	cells := []any{c.Systems, c.Assessed, c.Missed, c.LateAnswers, c.Contradictions, c.Erased}
+	if !rv.Report.Book.RanksDuties() || !a.Judged() {
+		clear(cells)
+	}
+	return cells
+}
+
+// ScoresTitle gives the range of the scores. It names no first or last city, because no score says which is best.
 func ScoresTitle(rv *Review, t *ScoreTable, principle int) words.Phrase {
 	ranked := slices.DeleteFunc(slices.Clone(t.Rows), func(r ScoreRow) bool { return r.Rank == 0 })
 	if len(t.Rows) == 0 && len(t.New) > 0 {
@@ -196,16 +235,12 @@ func ScoresTitle(rv *Review, t *ScoreTable, principle int) words.Phrase {
 	if len(ranked) == 0 {
 		return rv.Say("duties.scores.nobody")
 	}
-	top, last := ranked[0], ranked[len(ranked)-1]
-	title := rv.Say("duties.scores.one", "city", top.Link.Text, "score", top.Cells[principle].Text)
-	switch n := len(ranked); {
-	case n == 1:
-	case ranked[1].Rank == top.Rank || ranked[n-2].Rank == last.Rank: // One of several equals must not be singled out.
-		title = rv.Say("duties.scores.range", "score", top.Cells[principle].Text, "lowest", last.Cells[principle].Text)
-	default:
-		title = rv.Say("duties.scores.title", "city", top.Link.Text, "score", top.Cells[principle].Text, "last", last.Link.Text, "lowest", last.Cells[principle].Text)
+	top, last := ranked[0].Cells[principle].Text, ranked[len(ranked)-1].Cells[principle].Text
+	title := rv.Say("duties.scores.range", "score", top, "lowest", last)
+	if top.String() == last.String() {
+		title = rv.Say("fair.same", "score", top)
 	}
-	if principle > 0 {
+	if principle > 0 || rv.Report.Book.RanksDuties() {
 		title = rv.Say("pages.pair", "name", shortPrinciple(rv, principle), "value", title)
 	}
 	return title

@@ -26,7 +26,8 @@ const TrendPattern = "/scores/trend"
 // Trend is the overall score of a city, or the mean of a group, at the end of each month and on the
 // day that is shown.
 type Trend struct {
-	Rows    []trendRow // nil: the months are still being counted
+	Name    words.Phrase // of the score today
+	Rows    []trendRow   // nil: the months are still being counted
 	OfOne   bool
 	Notes   []words.Phrase
 	Address string // of its own page
@@ -79,7 +80,7 @@ func TrendOf(rv *Review, city string) *Trend {
 		}
 		return describe.GroupLink(rv.Reader, TrendPattern+format)
 	}
-	t := &Trend{OfOne: city != "", Address: address("")}
+	t := &Trend{Name: shortPrinciple(rv, 0), OfOne: city != "", Address: address("")}
 	if rv.Past.Pending {
 		return t
 	}
@@ -101,6 +102,9 @@ func TrendOf(rv *Review, city string) *Trend {
 	}
 	t.place()
 	t.Notes = []words.Phrase{rv.Say("trend.note")}
+	if rv.Report.Book.RanksDuties() {
+		t.Notes = append(t.Notes, rv.Say("fair.trend", "name", t.Name))
+	}
 	if city == "" {
 		t.Notes = append(t.Notes, rv.Say("trend.note.mean"))
 	}

@@ -69,6 +69,8 @@ func badgeScore(rv *duties.Review, m describe.Member) words.Phrase {
 	}
 	if a := rv.Report.Account(m.ID); a != nil && !rv.Observatory() {
 		switch row := duties.ScoreRowOf(rv, a, -1); {
+		case row.Ranked && row.Cells[0].Href != "" && rv.Report.Book.RanksDuties():
+			return rv.Say("pages.pair", "name", row.Cells[0].Short, "value", row.Cells[0].Text)
 		case row.Ranked && row.Cells[0].Href != "":
 			return rv.Say("sign.badge.score", "score", row.Cells[0].Text)
 		case row.NewUntil != "":

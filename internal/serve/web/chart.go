@@ -24,7 +24,7 @@ import (
 // build makes the route's page, or the chart of its list if the address asks for one.
 func (v *visit) build(ctx context.Context) (*page, error) {
 	isPicture := v.format == ".png" || v.format == ".embed" || v.format == ".svg" && v.route.pattern != badgePattern
-	if isPicture && v.route.pattern != duties.TrendPattern || v.query.Has("by") {
+	if isPicture && v.route.pattern != duties.TrendPattern && v.route.pattern != duties.PoliciesPattern || v.query.Has("by") {
 		return v.buildChart(ctx)
 	}
 	p, err := v.route.build(v, ctx)
@@ -216,6 +216,9 @@ func (v *visit) picture(p *page, l *words.Language) chart.Chart {
 	if t, ok := p.Data.(*duties.Trend); ok {
 		return duties.TrendPicture(v.Language, t, p.Title, v.Groups.Unsaid, v.Absolute(t.Address))
 	}
+	if t, ok := p.Data.(*duties.PolicyTable); ok {
+		return t.Picture(v.Reader, p.Title, v.Absolute(describe.GroupLink(v.Reader, duties.PoliciesPattern)))
+	}
 	return listing.Export{Language: l, Absolute: v.absoluteOrNone}.Picture(p.Data.(*listing.Chart), p.Title, p.Lede)
 }
 
@@ -241,8 +244,9 @@ func (v *visit) EnglishPNG() bool { return pngLanguage(v.Language) != v.Language
 func (v *visit) writePNG(p *page, b *bytes.Buffer) error {
 	l := pngLanguage(v.Language)
 	c := v.picture(p, l)
-	for i := range c.Bars {
-		bar := p.Data.(*listing.Chart).Bars[i]
+	counted, isCounted := p.Data.(*listing.Chart)
+	for i := 0; isCounted && i < len(c.Bars); i++ {
+		bar := counted.Bars[i]
 		// The id of a member is always in Latin letters, and tells its bar from the others.
 		if _, isMember := v.Members[bar.Value]; isMember && !chart.CanDraw(c.Bars[i].Label) {
 			c.Bars[i].Label = describe.NameFromID(bar.Value).String()

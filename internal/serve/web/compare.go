@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/chart"
@@ -375,5 +376,16 @@ func dutyMeasures(rv *duties.Review, c compared) []measure {
 			score.Link, score.amount = row.Cells[0].Link, float64(row.Cells[0].Percent)
 		}
 	}
-	return []measure{score, late}
+	if !rv.Report.Book.RanksDuties() {
+		return []measure{score, late}
+	}
+	score.Question = rv.Report.Book.SayColumn(rv.Language, 0)
+	conduct := measure{Link: unknown, Question: rv.Say("fair.conduct"), amount: -1, silent: c.Observed()}
+	if duties.IsJudged(rv, c.ID) {
+		conduct.Text = words.Plain("–")
+		if counts := rv.Report.Book.SayConduct(rv.Language, rv.Report.Account(c.ID)); counts != nil {
+			conduct.Text = rulebook.InOneLine(counts)
+		}
+	}
+	return []measure{score, conduct, late}
 }

@@ -45,11 +45,12 @@ var formats = map[string]format{
 func (v *visit) offers(p *page) bool {
 	_, isChart := p.Data.(*listing.Chart)
 	_, isTrend := p.Data.(*duties.Trend)
+	_, isPolicies := p.Data.(*duties.PolicyTable)
 	switch v.format {
 	case ".svg":
-		return isChart || isTrend || v.route.pattern == badgePattern
+		return isChart || isTrend || isPolicies || v.route.pattern == badgePattern
 	case ".png":
-		return isChart || isTrend
+		return isChart || isTrend || isPolicies
 	case ".embed":
 		return isChart
 	case ".geojson":

@@ -51,6 +51,7 @@ func routes() []route {
 		{"/board", "overdue", (*visit).board, []string{"since", "region", "size"}, (*visit).prepareBoard},
 		{"/reports", "cities", (*visit).reports, []string{"year", "region", "size"}, nil},
 		{"/reports/summary", "cities", showYear, []string{"year"}, prepareYear},
+		{duties.PoliciesPattern, "commitments", showPolicies, []string{"policy", "region", "size"}, preparePolicies},
 		{"/findings", "overdue", (*visit).findings, []string{"city", "page"}, (*visit).needReport},
 		{"/scores", "scores", (*visit).scores, []string{"principle", "city", "rule", "about", "region", "size", "q", "page"}, (*visit).prepareScores},
 		{duties.TrendPattern, "scores", (*visit).scoreTrend, []string{"city", "region", "size"}, (*visit).prepareTrend},

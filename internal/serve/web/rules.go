@@ -19,6 +19,7 @@ type rulesPage struct {
 	Groups   []ruleGroup
 	Book     *rulebook.Book
 	Editions []rulebook.Edition
+	Coming   []rulebook.Coming
 }
 
 type ruleGroup struct {
@@ -35,7 +36,7 @@ func ruleHeading(rv *duties.Review, r *rulebook.Rule) words.Phrase {
 }
 
 func (v *visit) rules(context.Context) (*page, error) {
-	data := rulesPage{Book: v.Report.Book, Editions: v.Report.Editions}
+	data := rulesPage{Book: v.Report.Book, Editions: v.Report.Editions, Coming: rulebook.ComingAfter(v.Report.Editions, v.Day)}
 	l := &listing.List{Columns: []string{"rule", "title", "sentence", "principle", "weight", "source", "query"}}
 	place := func(r *rulebook.Rule) int { return (r.Principle + rulebook.Principles) % (1 + rulebook.Principles) } // 0 comes last
 	for _, r := range slices.SortedStableFunc(slices.Values(data.Book.Rules), func(a, b *rulebook.Rule) int { return place(a) - place(b) }) {

@@ -38,6 +38,9 @@ func (v *visit) prepareScores(ctx context.Context) error {
 	if err := v.loadTrend(ctx, ""); err != nil {
 		return err
 	}
+	if err := loadSigned(ctx, v); err != nil {
+		return err
+	}
 	a := v.Report.Account(v.Param("city"))
 	if a == nil || len(a.Counting(principle)) == 0 || v.format != "" {
 		return nil
@@ -53,6 +56,17 @@ func (v *visit) prepareScores(ctx context.Context) error {
 	return err
 }
 
+// loadSigned finds the signed scorecard of a past day, which was logged after that day.
+func loadSigned(ctx context.Context, v *visit) error {
+	if v.AsOf == "" {
+		return nil
+	}
+	return v.site.index.Read(ctx, "", func(today *index.View) (err error) {
+		v.signed, err = duties.FindSigned(ctx, today, v.Report.Day, v.site.opts.Attachments)
+		return err
+	})
+}
+
 func (v *visit) scores(ctx context.Context) (*page, error) {
 	principle, err := v.principle()
 	if err = cmp.Or(err, v.chooseGroup(), v.checkCities(v.query["city"]...)); err != nil {
@@ -65,6 +79,7 @@ func (v *visit) scores(ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	t.Keep(shown)
+	t.AddSigned(v.Review, v.signed)
 	if !v.Scored() {
 		return &page{Template: "unscored", Title: v.Say("look.unscored.title"), Lede: v.Unscored(), List: l}, nil
 	}

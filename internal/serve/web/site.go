@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/duties"
 	"github.com/cityproof/cityproof/internal/serve/look"
 	"github.com/cityproof/cityproof/internal/serve/manners"
 	"github.com/cityproof/cityproof/internal/serve/priority"
@@ -57,6 +58,8 @@ type Options struct {
 	Roster func() *roster.Roster
 	// Fork returns a verified proof that the log with an origin signed two histories, or nil. The function may be nil.
 	Fork func(origin string) *evidence.Finding
+	// Attachments gives the tables of signed scorecards. It may be nil.
+	Attachments duties.Attachments
 	// Judge is the index's judge, if somebody runs its Keep. Today's pages then show the duties
 	// without waiting for the rules.
 	Judge *rulebook.Judge

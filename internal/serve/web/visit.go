@@ -58,6 +58,7 @@ type visit struct {
 	earlier     *rulebook.Report // of the day that the board compares with; see route.prepare
 	marks       []rulebook.Mark
 	year        *yearly.Report
+	signed      *duties.SignedScorecard
 	provisional bool // the accounts are behind the index, so the response must not be kept
 	behind      bool // see index.View.IsBehind
 

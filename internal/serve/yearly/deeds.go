@@ -7,6 +7,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/listing"
@@ -115,6 +116,12 @@ func addDeeds(ctx context.Context, rd *describe.Reader, year *memberYear) error 
 	year.data.Assessments, year.data.Pledges, year.data.Strengthened = keysOf(facts.Assessments), keysOf(facts.PledgesKept), total
 	year.Deeds = addLine(year.Deeds, rd.Say("round.assessments"), andMore(rd.Language, assessments, len(facts.Assessments))...)
 	year.Deeds = addLine(year.Deeds, rd.Say("round.pledges"), andMore(rd.Language, pledges, len(facts.PledgesKept))...)
+	var policies []words.Phrase
+	for _, r := range facts.Adopted {
+		policies = append(policies, rd.Term(r.Body.GetCommitment().GetTarget()))
+	}
+	year.data.Policies = keysOf(facts.Adopted)
+	year.Deeds = addLine(year.Deeds, rd.Say("policy.deeds"), policies...)
 	year.Deeds = addLine(year.Deeds, rd.Say("round.strengthened"), andMore(rd.Language, strengthened, total)...)
 	return err
 }
@@ -159,10 +166,11 @@ func addFollowings(ctx context.Context, rd *describe.Reader, data *yearPage) err
 
 // yearFigures adds up what all members did.
 func yearFigures(l *words.Language, data *yearPage) []yearFigure {
-	var assessments, pledges, strengthened int
+	var assessments, pledges, policies, strengthened int
 	for _, m := range data.Members {
 		assessments += len(m.data.Assessments)
 		pledges += len(m.data.Pledges)
+		policies += len(m.data.Policies)
 		strengthened += m.data.Strengthened
 	}
 	answered, expected := describe.CountAnswers(data.Round.Rows)
@@ -177,6 +185,7 @@ func yearFigures(l *words.Language, data *yearPage) []yearFigure {
 	deeds := []yearFigure{
 		{l.Say("round.assessments"), words.Plain(l.Number(assessments))},
 		{l.Say("round.pledges"), words.Plain(l.Number(pledges))},
+		{l.Say("policy.deeds"), words.Plain(l.Number(policies))},
 		{l.Say("round.strengthened"), words.Plain(l.Number(strengthened))},
 		{l.Say("round.followed"), words.Plain(followed)},
 	}
@@ -222,6 +231,9 @@ type yearDecision struct {
 // decisionsOf returns a member's newest decisions in the reader's year, and the number of all.
 func decisionsOf(ctx context.Context, rd *describe.Reader, city, effect string, most int) (newest []*yearDecision, all int, err error) {
 	q := index.ChangeQuery{City: city, Effect: effect, Copied: new(false), Since: rd.Day[:4] + "-01-01"}
+	if effect == describe.NotCompared { // Mere rewordings are left out.
+		q.Field = changes.FieldUnknown
+	}
 	byKey := map[string]*yearDecision{} // nil for one that is only counted
 	for total := 1; q.Offset < total && err == nil; q.Offset += index.MaxLimit {
 		var part []index.Change

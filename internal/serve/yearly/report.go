@@ -45,6 +45,7 @@ type yearPage struct {
 	Promises    []describe.RemarkedPromise
 	Answers     []answerGroup
 	Table       *duties.ScoreTable
+	Policies    *duties.PolicyTable
 	Forks       []duties.Fork
 	Secretariat []duties.SecretariatDuty
 
@@ -61,7 +62,8 @@ type memberYear struct {
 	// Words are from its own report, and Deeds from its log.
 	Words, Deeds []yearLine
 	Weakened     []*yearDecision
-	AllWeakened  int // 0 unless Weakened leaves some out
+	AllWeakened  int             // 0 unless Weakened leaves some out
+	Uncompared   []*yearDecision // changes whose earlier text is erased
 	Overdue      []*duties.Duty
 	AllOverdue   int // 0 unless Overdue leaves some out
 
@@ -155,6 +157,11 @@ func addYear(ctx context.Context, rv *duties.Review, data *yearPage, said map[st
 		return err
 	}
 	data.Figures, data.DeedChart, data.Forks = yearFigures(rv.Language, data), deedChart(rv.Reader, data.Members), duties.Forks(rv.Reader)
+	policies, err := duties.PolicyTableOf(ctx, rv)
+	if err != nil {
+		return err
+	}
+	data.Policies = policies.Mentioned()
 	data.Table, _ = duties.ScoreTableOf(rv, 0, "")
 	data.Secretariat, err = duties.SecretariatDuties(ctx, rv)
 	return err
@@ -165,6 +172,11 @@ func addFailings(ctx context.Context, rv *duties.Review, year *memberYear) (err 
 	const mostDuties, mostOfARule = 10, 3
 	if year.Weakened, year.data.Weakened, err = decisionsOf(ctx, rv.Reader, year.ID, describe.Weakens, listing.PageRows); err != nil {
 		return err
+	}
+	if year.Erased > 0 {
+		if year.Uncompared, year.data.Uncompared, err = decisionsOf(ctx, rv.Reader, year.ID, describe.NotCompared, listing.PageRows); err != nil {
+			return err
+		}
 	}
 	if year.data.Weakened > listing.PageRows {
 		year.AllWeakened = year.data.Weakened
@@ -194,6 +206,11 @@ func addFailings(ctx context.Context, rv *duties.Review, year *memberYear) (err 
 // Weakening returns the members that have weakened a promise.
 func (p *yearPage) Weakening() []*memberYear {
 	return slices.DeleteFunc(slices.Clone(p.Members), func(m *memberYear) bool { return len(m.Weakened) == 0 })
+}
+
+// Erasing returns the members that have changed a record, and erased its earlier text.
+func (p *yearPage) Erasing() []*memberYear {
+	return slices.DeleteFunc(slices.Clone(p.Members), func(m *memberYear) bool { return len(m.Uncompared) == 0 })
 }
 
 // Owing returns the members that have overdue duties.
@@ -244,6 +261,8 @@ type memberData struct {
 	Achievements string          `json:"achievements,omitempty"`
 	Assessments  []string        `json:"assessments_completed,omitempty"`
 	Pledges      []string        `json:"pledges_kept,omitempty"`
+	Policies     []string        `json:"policies_adopted,omitempty"`
+	Uncompared   int             `json:"not_compared,omitempty"`
 	Strengthened int             `json:"strengthened"`
 	Weakened     int             `json:"weakened"`
 	Weakenings   []weakeningData `json:"weakenings,omitempty"` // the newest
@@ -283,5 +302,12 @@ func (p *yearPage) asData() map[string]any {
 	for _, promise := range p.Promises {
 		remarks[promise.Key] = promise.What.String()
 	}
-	return map[string]any{"round": round, "promise_remarks": remarks, "members": members, "followed": append([]followingData{}, p.followed...)}
+	policies := map[string]map[index.Stage]int{}
+	for _, row := range p.Policies.Rows {
+		policies[row.Code] = map[index.Stage]int{}
+		for _, stage := range index.Stages() {
+			policies[row.Code][stage] = row.Count(stage)
+		}
+	}
+	return map[string]any{"round": round, "policies": policies, "promise_remarks": remarks, "members": members, "followed": append([]followingData{}, p.followed...)}
 }

@@ -1,7 +1,6 @@
 package secretariat
 
 import (
-	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -11,7 +10,6 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/finding"
@@ -39,60 +37,6 @@ func (v *Visit) sayTold(days []string, wait int) words.Phrase {
 	return v.Say("desk.members.told", "date", v.Date(last), "from", v.Date(rulebook.AddDays(last, wait)))
 }
 
-// membersPage is the data of templates/members.html.
-type membersPage struct {
-	Late    []lateRow
-	Unknown []words.Phrase // the members whose logs could not be judged
-}
-
-type lateRow struct {
-	When, Name, Overdue, Told words.Phrase
-	Href                      string
-}
-
-// LateMembers lists the other members that have overdue duties, the longest overdue first.
-func (v *Visit) LateMembers() error {
-	var p membersPage
-	err := v.Register.Read("", func(ctx context.Context, r *finding.Register) error {
-		report, err := r.Judge.Report(ctx, "", time.Minute) // The page names the members that are left over.
-		if err != nil {
-			return err
-		}
-		wait, err := r.Judge.TellDays(ctx, "")
-		if err != nil {
-			return err
-		}
-		listed := map[string]bool{v.CityID(): true}
-		for _, a := range report.Accounts {
-			if v.IsUnsure(a.City) { // The frame names it.
-				listed[a.City] = true
-			} else if !a.Judged() {
-				p.Unknown, listed[a.City] = append(p.Unknown, v.Register.MemberName(a.City)), true
-			}
-		}
-		for _, m := range report.Overdue() {
-			if listed[m.City] {
-				continue
-			}
-			listed[m.City] = true
-			told, unread := v.toldOn(m.City)
-			err = cmp.Or(err, unread)
-			p.Late = append(p.Late, lateRow{
-				When:    v.Say("desk.late", "n", rulebook.DaysBetween(m.DueOn, report.Day)),
-				Name:    v.Register.MemberName(m.City),
-				Overdue: v.Say("duties.title.late", "n", report.Account(m.City).Overdue),
-				Told:    v.sayTold(told, wait),
-				Href:    v.Link("/late/" + m.City),
-			})
-		}
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	return v.show(http.StatusOK, "members", v.Say("desk.menu.late"), p)
-}
-
 // letterPage is the data of templates/letter.html.
 type letterPage struct {
 	*finding.Letter
@@ -117,15 +61,15 @@ type matter struct {
 
 // LateMember follows up on a city's overdue duties.
 func (v *Visit) LateMember() error {
-	city := v.R.PathValue("city")
+	city, rule := v.R.PathValue("city"), v.chosenRule()
 	if !v.Drafts.IsName(city) {
 		return frame.ErrNotFound
 	}
 	caseIn := func(r *finding.Register) *finding.Case {
-		return &finding.Case{Index: r.Index, Judge: r.Judge, By: v.CityID(), City: city}
+		return &finding.Case{Index: r.Index, Judge: r.Judge, By: v.CityID(), City: city, Rule: rule}
 	}
 	return v.followUp(matter{
-		city: city, topic: city, back: "/late", draft: "findings-" + city,
+		city: city, topic: finding.Topic(city, rule), back: "/late", draft: "findings-" + strings.ToLower(finding.Topic(city, rule)),
 		letter: func(ctx context.Context, r *finding.Register) (*finding.Letter, error) { return caseIn(r).Letter(ctx) },
 		findings: func(ctx context.Context, r *finding.Register, told string) ([]*declarationv1.Body, error) {
 			return caseIn(r).Findings(ctx, told, r.Yesterday())
@@ -164,21 +108,21 @@ func (v *Visit) followUp(m matter) error {
 	case err != nil:
 		return err
 	case len(v.Gaps) > 0:
-		return v.show(http.StatusOK, "unsure", v.Say("desk.letter", "city", v.Register.MemberName(m.city)), v.Link(m.back))
+		return v.show(http.StatusOK, "unsure", v.Say("desk.letter", "city", v.Register.MemberName(m.city)), v.RuleLink(m.back))
 	case p.Letter == nil:
-		return v.GoTo(v.Link(m.back))
+		return v.GoTo(v.RuleLink(m.back))
 	case len(bodies) > 0:
 		return v.draftFindings(m.draft+"-"+today, bodies)
 	}
-	p.Text = strings.Join(p.Lines, "\n")
+	p.Text = p.Body()
 	p.Seal = fmt.Sprintf("%x", sha256.Sum256([]byte(p.Text)))
 	if v.Posted() && !drafting && v.R.PostFormValue("seal") != p.Seal {
 		v.Trouble = &frame.Trouble{Text: v.Say("desk.letter.changed")}
 	} else if v.Posted() && !drafting {
-		if err := v.Drafts.Folder.Write(letterFile(m.topic, today), []byte(p.Subject+"\n\n"+p.Text+"\n")); err != nil {
+		if err := v.Drafts.Folder.Write(letterFile(m.topic, today), p.Copy()); err != nil {
 			return err
 		}
-		return v.GoTo(v.Link(m.back))
+		return v.GoTo(v.RuleLink(m.back))
 	}
 	return v.showLetter(told, today, &p)
 }

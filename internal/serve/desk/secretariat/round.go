@@ -185,10 +185,14 @@ func (v *Visit) readDue(form *requestForm) string {
 	return ""
 }
 
+func (v *Visit) typedText() string {
+	return strings.TrimSpace(strings.ReplaceAll(strings.ToValidUTF8(v.R.PostFormValue("text"), "\ufffd"), "\r\n", "\n"))
+}
+
 // readRequest returns the request that was typed, or nil if the form has a mistake.
 func (v *Visit) readRequest(form *requestForm, year int) *declarationv1.Body {
 	form.Due = v.R.PostFormValue("due")
-	form.Text = strings.TrimSpace(strings.ReplaceAll(strings.ToValidUTF8(v.R.PostFormValue("text"), "\ufffd"), "\r\n", "\n"))
+	form.Text = v.typedText()
 	if form.Text == "" {
 		form.TextMistake = v.Say("desk.wrong.missing")
 	}

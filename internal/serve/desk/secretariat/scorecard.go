@@ -28,6 +28,8 @@ type scorecardPage struct {
 }
 
 type scoreRow struct {
+	Shared  words.Phrase
+	Conduct []rulebook.Count
 	words.Link
 	Rank   int
 	Scores []words.Phrase // by Columns; none if the city has no score
@@ -117,12 +119,13 @@ func WhyScore(city, day string) string {
 func (v *Visit) scoreRow(report *rulebook.Report, place rulebook.Place) scoreRow {
 	row := scoreRow{Link: words.Link{Text: v.Register.MemberName(place.City), Href: v.Public(WhyScore(place.City, report.Day))}}
 	if len(v.Gaps) == 0 {
-		row.Rank = place.Rank
+		row.Rank, row.Shared = place.Rank, place.SayShared(v.Language)
 	}
 	if v.IsUnsure(place.City) {
 		row.Why = v.Say("office.gaps.row")
 		return row
 	}
+	row.Conduct = report.Book.SayConduct(v.Language, place.Account)
 	if id := "duties.unranked." + place.Unranked; v.Has(id) && (place.Unranked != rulebook.SilentLog || len(v.Gaps) == 0) {
 		row.Why = v.Say("duties.not_ranked", "why", v.Say(id))
 	} else if place.Unranked != "" {

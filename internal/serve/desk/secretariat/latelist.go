@@ -1,0 +1,159 @@
+package secretariat
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/answers/finding"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
+)
+
+// membersPage is the data of templates/members.html.
+type membersPage struct {
+	Late    []lateRow
+	Unknown []words.Phrase // the members whose logs could not be judged
+	Rule    *rulebook.Rule // nil for all that is overdue
+	Rules   []words.Link   // that some city fails
+}
+
+type lateRow struct {
+	When, Name, Overdue, Told words.Phrase
+	Href                      string
+
+	days int // of its longest overdue duty
+}
+
+// chosenRule returns the rule whose failures the address asks for, or "" for all that is overdue.
+func (v *Visit) chosenRule() string {
+	if id := v.R.URL.Query().Get("rule"); rulebook.IsRuleID(id) {
+		return id
+	}
+	return ""
+}
+
+// RuleLink is Link for a page that keeps the chosen rule.
+func (v *Visit) RuleLink(page string, query ...string) string {
+	if rule := v.chosenRule(); rule != "" {
+		query = append(query, "rule", rule)
+	}
+	return v.Link(page, query...)
+}
+
+// LateMembers lists the other members that have overdue duties, the longest overdue first, or those that fail one rule.
+func (v *Visit) LateMembers() error {
+	var p membersPage
+	if err := v.Register.Read("", func(ctx context.Context, r *finding.Register) error { return v.listLate(ctx, r, &p) }); err != nil {
+		return err
+	}
+	return v.show(http.StatusOK, "members", v.Say("desk.menu.late"), p)
+}
+
+func (v *Visit) listLate(ctx context.Context, r *finding.Register, p *membersPage) error {
+	report, err := r.Judge.Report(ctx, "", time.Minute) // The page names the members that are left over.
+	if err != nil {
+		return err
+	}
+	wait, err := r.Judge.TellDays(ctx, "")
+	if err != nil {
+		return err
+	}
+	rule := v.chosenRule()
+	if p.Rule = report.Book.Rule(rule); p.Rule == nil && rule != "" {
+		return frame.ErrNotFound
+	}
+	var others []*rulebook.Account
+	for _, a := range report.Accounts {
+		switch {
+		case v.IsUnsure(a.City): // The frame names it.
+		case !a.Judged():
+			p.Unknown = append(p.Unknown, v.Register.MemberName(a.City))
+		case a.City != v.CityID():
+			others = append(others, a)
+		}
+	}
+	for _, a := range failing(others, rule) {
+		told, err := v.toldOn(finding.Topic(a.City, rule))
+		if err != nil {
+			return err
+		}
+		row := v.lateRow(a, rule, report.Day)
+		row.Told = v.sayTold(told, wait)
+		p.Late = append(p.Late, row)
+	}
+	slices.SortStableFunc(p.Late, func(a, b lateRow) int { return b.days - a.days })
+	for _, r := range report.Book.Rules {
+		if n := len(failing(others, r.ID)); n > 0 {
+			p.Rules = append(p.Rules, words.Link{Text: v.Say("pages.pair", "name", r.SayTitle(v.Language), "value", v.Number(n)), Href: v.Link("/late", "rule", r.ID)})
+		}
+	}
+	return nil
+}
+
+func failing(all []*rulebook.Account, rule string) []*rulebook.Account {
+	return slices.DeleteFunc(slices.Clone(all), func(a *rulebook.Account) bool { return finding.Failures(a, rule) == 0 })
+}
+
+func (v *Visit) lateRow(a *rulebook.Account, rule, day string) lateRow {
+	row := lateRow{Name: v.Register.MemberName(a.City), Overdue: v.Say("duties.title.late", "n", a.Overdue), Href: v.RuleLink("/late/" + a.City)}
+	if rule != "" {
+		row.When = words.Plain(words.Capital(v.EnumName("VERDICT_NOT_MET")))
+		row.Overdue = v.Say("duties.kept", "count", a.Tally(rule).Met, "total", a.Tally(rule).Checks)
+	}
+	if i := slices.IndexFunc(a.Duties, func(m rulebook.Mark) bool { return m.Verdict == rulebook.Overdue && (rule == "" || m.Rule == rule) }); i >= 0 {
+		row.days = rulebook.DaysBetween(a.Duties[i].DueOn, day)
+		row.When = v.Say("desk.late", "n", row.days)
+	}
+	return row
+}
+
+// lettersPage is the data of templates/letters.html.
+type lettersPage struct {
+	Letters []*finding.Letter
+	Seal    string // the hash of them all
+}
+
+// Mail returns the address that opens a letter in a mail program.
+func (lettersPage) Mail(l *finding.Letter) string { return mailto(l.Contact, l.Subject, l.Body()) }
+
+// Letters shows the letters to all late members, or sends them as one table. Its form keeps a copy of those that were sent.
+func (v *Visit) Letters() error {
+	var p lettersPage
+	err := v.Register.Read("", func(ctx context.Context, r *finding.Register) (err error) {
+		p.Letters, err = r.Letters(ctx, v.CityID(), v.chosenRule())
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	table, err := finding.MailMerge(p.Letters)
+	if err != nil {
+		return err
+	}
+	p.Seal = fmt.Sprintf("%x", sha256.Sum256(table))
+	switch {
+	case len(p.Letters) == 0:
+		return v.GoTo(v.RuleLink("/late"))
+	case v.R.URL.Query().Has("file"):
+		return v.Send("letters-"+v.today()+".csv", table)
+	case !v.Posted():
+		return v.show(http.StatusOK, "letters", v.Say("policy.letters"), p)
+	case v.R.PostFormValue("seal") != p.Seal:
+		v.Trouble = &frame.Trouble{Text: v.Say("desk.letter.changed")}
+		return v.show(http.StatusConflict, "letters", v.Say("policy.letters"), p)
+	}
+	for _, l := range p.Letters {
+		if !slices.Contains(v.R.PostForm["sent"], l.City) {
+			continue
+		}
+		if err := v.Drafts.Folder.Write(letterFile(finding.Topic(l.City, v.chosenRule()), l.Day), l.Copy()); err != nil {
+			return err
+		}
+	}
+	return v.GoTo(v.RuleLink("/late"))
+}

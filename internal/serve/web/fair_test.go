@@ -1,0 +1,71 @@
+package web
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"net/http"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+)
+
+const digOnce = `kind: COMMITMENT_KIND_ADOPT_POLICY target {scheme: SCHEME_GSCA_POLICY code: "dig_once"}`
+
+func TestThirdBookShowsConductAndPolicies(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	w := regions(t)
+	rules, err := rulebook.Third().Terms("2027-01-15")
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.Next(func(d *root.Draft) { d.Terms.Rules = rules })
+	w.say(office+"/not/1", declaration.Publish, `notice {type: NOTICE_TYPE_TEMPLATE template {commitment {`+digOnce+`}}}`)
+	w.say(office+"/not/2", declaration.Publish, `notice {type: NOTICE_TYPE_DECISION about: "not/1" due_on: "2027-03-01" text `+english("Please dig once.")+`}`)
+	w.say("kr-busan/com/1", declaration.Publish, `commitment {`+digOnce+` due_on: "2099"}`)
+	const signs = `commitment {kind: COMMITMENT_KIND_PLEDGE due_on: "2026-12"`
+	w.say(town+"/com/2", declaration.Publish, signs+"}")
+	w.endDay()
+	w.get("/rules", ok).says("The rules change on 15 January 2027", "A promise counts as a missing policy.")
+
+	w.until("2027-02-01")
+	const done = ` state: COMMITMENT_STATE_DONE} attachments {title: "Minutes"}`
+	w.say(town+"/com/2", declaration.Amend, signs+done)
+	for _, city := range []string{town, "jp-minato"} {
+		w.say(city+"/com/1", declaration.Publish, `commitment {`+digOnce+done)
+	}
+	w.endDay()
+	w.until("2027-03-31")
+	w.get("/scores", ok).says("Duties of membership: Scores range", "Rank 1 is shared by 2", "Pledges missed: 1", "Systems assessed: 0 of 1")
+	if got := fmt.Sprint(w.get("/scores.csv", ok).csvColumn("pledges_missed")); got != "[0 1 0 0]" {
+		t.Errorf("the missed pledges are %s", got)
+	}
+	if got := fmt.Sprint(w.get("/commitments.csv?state=late", ok).csvColumn("states")); got != "[late]" {
+		t.Errorf("a late pledge has the states %s", got)
+	}
+	for _, page := range []string{"/cities/" + town, "/compare?city=kr-busan&city=" + town, "/reports/summary"} {
+		w.get(page, ok).says("Duties of membership", "Pledges missed: 1")
+	}
+	w.get("/policies", ok).says("2 of 4", "Late members: 2").click("Dig once").says("Please dig once.", "Promised", "Overdue")
+	w.get("/policies.csv?policy=dig_once&region=Asia", ok).says("dig_once,promised,kr-busan/com/1,2027-03-01,true").lacks(town)
+	w.get("/policies.svg", ok).says("Dig once", "2 of 4")
+	w.get("/policies.png", ok)
+	w.get("/policies?policy=digging", http.StatusBadRequest)
+	w.get("/reports/summary", ok).says("How far each policy has got", "Dig once")
+}
+
+func TestErasureHidesNoChangeFromTheYear(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	w := regions(t)
+	first := w.say(town+"/com/1", declaration.Publish, `commitment {kind: COMMITMENT_KIND_PLEDGE due_on: "2027"}`)
+	w.say(town+"/com/1", declaration.Amend, `commitment {kind: COMMITMENT_KIND_PLEDGE due_on: "2099"}`)
+	log := w.Logs[town]
+	log.Erase(sha256.Sum256(log.FileOf(first)), proof.LeafHash(log.Entries[first]))
+	w.endDay()
+	w.get("/reports/summary", ok).says("Changed, not compared", "the earlier text could not be compared")
+}

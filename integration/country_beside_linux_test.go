@@ -54,6 +54,13 @@ func (t tally) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
+// foundForRelease starts a pilot that release 0.5.0 can judge too.
+func (c *country) foundForRelease() {
+	c.flags = append(c.flags, "--book", "2")
+	c.start()
+	c.flags = c.flags[:len(c.flags)-2]
+}
+
 // reportBeside prints the figures of this program, and their ratios to those of release 0.5.0.
 func reportBeside(b *testing.B, figures func(program, name string) map[string]float64) {
 	released := filepath.Join(buildRelease(b, "da2ef304"), "cityproof-node")
@@ -69,7 +76,7 @@ func reportBeside(b *testing.B, figures func(program, name string) map[string]fl
 // BenchmarkCountryBesideRelease runs one pilot of 200 towns with both programs.
 func BenchmarkCountryBesideRelease(b *testing.B) {
 	c, count := countedCountry(b)
-	c.start()
+	c.foundForRelease()
 	c.grow(testenv.Size(1, 200))
 	reportBeside(b, func(program, name string) map[string]float64 {
 		c.program = program
@@ -87,7 +94,7 @@ func BenchmarkCountryBesideRelease(b *testing.B) {
 // oneTown returns a running pilot with one town.
 func oneTown(b *testing.B, program string) *country {
 	c := &country{pilotServer: newPilot(b)}
-	c.start()
+	c.foundForRelease()
 	c.grow(1)
 	c.program = program
 	c.restart()

@@ -36,10 +36,7 @@ func daysAgo(n int) string { return time.Now().UTC().AddDate(0, 0, -n).Format(ti
 
 // liveThroughAPilot gives towns a past of 120 days, with a broken pledge, a lost key and a restore.
 func liveThroughAPilot(t *testing.T, towns int) (*country, *place) {
-	c := &country{pilotServer: newPilot(t)}
-	c.startEarlier(120)
-	c.grow(towns)
-	noError(t, config.Edit(c.config, map[string]any{"alerts.mail.server": freePorts(t, 1)[0]})) // Reminders must not reach this machine's mail server.
+	c := quietCountry(t, 120, towns)
 	officer := &place{t: t, dir: filepath.Join(c.home, "nl-town-1")}
 	officer.write("signs.yaml", "pledge: pledge\nnickname: signs\ntext: We put up signs.\nconsequence: none\ndue: "+daysAgo(81)+"\n")
 	c.run("nl-town-1", "publish", "signs.yaml", "--yes", "--final")
@@ -63,8 +60,7 @@ func TestFortyTownsCrossWithTheirPast(t *testing.T) {
 	c, officer := liveThroughAPilot(t, 40)
 	day, pilotsRoot := daysAgo(2), filepath.Join(c.home, "pilot.json")
 	c.must(0, "cp", pilot.NewestRootFile(c.dir), pilotsRoot)
-	c.must(0, cityproof, "scores", "publish", "--as-of", day, "--root", pilotsRoot, "--key", pilot.KeyFile(c.dir, "officer-1"),
-		"--workspace", filepath.Join(pilot.Workspace(c.dir), "cityproof.yaml"), "--yes", "--final")
+	c.asSecretariat(0, "scores", "publish", "--as-of", day)
 	officer.must(0, cityproof, "receipt", "renew", "signs.receipt")
 	answers := func(root string) (all string) {
 		reader := laptop(t)
@@ -142,6 +138,7 @@ func TestNoReleaseCallsAGrownAllianceFalse(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
 	p := newPilot(t)
+	p.flags = append(p.flags, "--book", "2")
 	p.start()
 	town := p.addCity("nl-dorp")
 	p.publish(0, town, "plums")

@@ -16,11 +16,13 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
@@ -36,6 +38,7 @@ import (
 type version struct {
 	roots, secretariat  []string // public keys
 	years               int
+	given               *pflag.FlagSet
 	registry, root, out string
 	witnesses, updates  []string // ids or files
 	heads               bool
@@ -48,7 +51,8 @@ func (v *version) flags(cmd *cobra.Command) {
 	f := cmd.Flags()
 	f.StringArrayVar(&v.roots, "root-key", nil, "public `key` of a holder (repeat: all of them, usually 5)")
 	f.StringArrayVar(&v.secretariat, "secretariat-key", nil, "public `key` of the secretariat (repeat: all of them, usually 3)")
-	f.IntVar(&v.years, "years", 1, "years until the file expires")
+	v.given = f
+	f.IntVar(&v.years, "years", 1, "years until the file expires; without this, a later expiry stays")
 	f.StringVarP(&v.out, "out", "o", "", "`file` to write")
 }
 
@@ -110,7 +114,7 @@ holder has a program whose cityproof rules has no --book, found with --book 1.`,
 	cmd.Flags().StringVar(&v.registry, "config", "", "configuration `file` of the node that keeps the registry")
 	cmd.Flags().StringVar(&name, "name", "", "the alliance's name")
 	cmd.Flags().StringVar(&keyDir, "make-keys", "", "make five root keys and three of the secretariat in this `folder`, not encrypted")
-	cmd.Flags().IntVar(&v.book, "book", membership.NewestBook, "`number` of the rule book, 1 or 2; see cityproof rules")
+	cmd.Flags().IntVar(&v.book, "book", rulebook.Newest, "`number` of the rule book, 1 to 3; see cityproof rules")
 	_ = cmd.MarkFlagRequired("config")
 	_ = cmd.MarkFlagRequired("name")
 	return cmd
@@ -199,6 +203,9 @@ func writeVersion(a *app.App, v *version, d *root.Draft, in *roster.Roster) erro
 		return err
 	}
 	d.Expires, d.Terms.WitnessesSince = a.Now().UTC().AddDate(v.years, 0, 0), d.Version
+	if prev != nil && prev.Expires.After(d.Expires) && !v.given.Changed("years") {
+		d.Expires = prev.Expires
+	}
 	d.Terms.Quorum = root.Quorum(len(d.Terms.Witnesses))
 	slices.SortFunc(d.Terms.Witnesses, func(a, b root.Party) int { return strings.Compare(a.Member, b.Member) })
 	r, err := root.New(*d)

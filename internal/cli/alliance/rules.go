@@ -24,7 +24,7 @@ const signingDays = 15
 func numberedBook(number int) (*rulebook.Book, error) {
 	book, err := rulebook.Numbered(number)
 	if err != nil {
-		return nil, app.Usage(err, "give --book 1 or --book 2")
+		return nil, app.Usage(err, "give --book 1, 2 or 3")
 	}
 	return book, nil
 }
@@ -106,10 +106,13 @@ func rulesOf(v *root.Root) [][]string {
 		about := "differs from the shipped book in: " + cmp.Or(changed, "nothing")
 		if book.Number() > 1 {
 			about = fmt.Sprintf("it is book %d, as it comes with this program", book.Number())
+		} else if book.RanksDuties() {
+			about = "differs from book 3 in: " + strings.Join(slices.Sorted(maps.Keys(book.Differences(rulebook.Third()))), ", ")
 		} else if _, own := book.Files[rulebook.ScoringFile]; own {
 			about = "differs from book 2 in: " + strings.Join(slices.Sorted(maps.Keys(book.Differences(rulebook.Second()))), ", ")
 		}
 		rows = append(rows, []string{"", about}, []string{"", "read it with: cityproof rules export FOLDER --version FILE"})
+		rows = append(rows, upgradeRows(book)...)
 	}
 	return rows
 }
@@ -120,7 +123,14 @@ func firstRulesOf(v *root.Root) [][]string {
 		return nil
 	}
 	if book, err := bookOf(v); err == nil && book.Number() > 1 {
-		return [][]string{{"  rule book", fmt.Sprintf("book %d, from the first day", book.Number())}}
+		return append([][]string{{"  rule book", fmt.Sprintf("book %d, from the first day", book.Number())}}, upgradeRows(book)...)
 	}
 	return rulesOf(v)
+}
+
+func upgradeRows(book *rulebook.Book) [][]string {
+	if !book.RanksDuties() {
+		return nil
+	}
+	return [][]string{{"", rulebook.UpgradeAdvice}}
 }

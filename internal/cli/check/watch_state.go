@@ -217,6 +217,7 @@ func (m *monitoring) judge(ctx context.Context) (err error) {
 		if err != nil {
 			return err
 		}
+		m.tellComingBooks(report)
 		return x.Read(ctx, report.Day, func(v *index.View) error { return m.tellPromises(ctx, v, report) })
 	})
 	if _, theirs := errors.AsType[*local.FalseDataError](err); err != nil && !theirs {
@@ -231,6 +232,14 @@ func (m *monitoring) judge(ctx context.Context) (err error) {
 		}
 	}
 	return err
+}
+
+func (m *monitoring) tellComingBooks(report *rulebook.Report) {
+	for _, c := range rulebook.ComingAfter(report.Editions, report.Day) {
+		changes := words.Typed(words.Join(" ", c.Say(words.English())...).String())
+		text := fmt.Sprintf("version %d of root.json changes the rules on %s. %s", c.Version, c.StartsOn, changes)
+		m.watcher.Tell(watch.Event{Kind: watch.Root, Text: text, Check: "cityproof rules"}, fmt.Sprint("rule book ", c.Version))
+	}
 }
 
 func (m *monitoring) tellPromises(ctx context.Context, v *index.View, report *rulebook.Report) error {

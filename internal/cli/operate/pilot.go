@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
@@ -29,6 +30,7 @@ import (
 )
 
 type pilotFlags struct {
+	book                                            int
 	name, url, dir, id, http, desks, passphraseFile string
 	plain                                           bool
 }
@@ -61,6 +63,7 @@ two in DIR/node/keys that admit cities, are unencrypted even without --plain.`,
 	f.StringVar(&p.id, "id", "", "the secretariat's member `id` (default xx-secretariat)")
 	f.StringVar(&p.http, "http", "", "`address` to listen on (default: as at the founding; there 127.0.0.1:8080, or that of an http URL)")
 	f.StringVar(&p.desks, "desks", "", "`address` at which you run cityproof desks; it is saved, and invitations lead there")
+	f.IntVar(&p.book, "book", rulebook.Newest, "at the founding: `number` of the rule book, 2 or 3; see cityproof rules")
 	f.BoolVar(&p.plain, "plain", false, "at the founding: do not encrypt the keys in DIR/secretariat")
 	f.StringVar(&p.passphraseFile, "passphrase-file", "", "at the founding: read their passphrase from this `file`")
 	_ = cmd.MarkFlagRequired("dir")
@@ -75,6 +78,8 @@ func (p *pilotFlags) run(ctx context.Context, a *app.App) error {
 		if founding, err = p.prepare(a, a.ChoosePassphrase(p.plain, p.passphraseFile)); err != nil {
 			return err
 		}
+	} else {
+		a.NoEffect("book", "the pilot is founded; cityproof alliance next-root changes its rule book")
 	}
 	lock, err := pilot.Lock(p.dir)
 	if err != nil {
@@ -113,6 +118,13 @@ func (p *pilotFlags) prepare(a *app.App, choose func() (string, error)) (f pilot
 	if f.Node, err = p.secretariat(a); err != nil {
 		return f, app.Usage(err, "nothing was changed; cityproof-node pilot --help has examples")
 	}
+	book, err := rulebook.Numbered(p.book)
+	if err != nil || book == rulebook.Shipped() {
+		return f, app.Usage(fmt.Errorf("a pilot can't begin with rule book %d", p.book), "give --book 2 or --book 3")
+	}
+	if book.RanksDuties() {
+		a.Note("%s", a.Fit(fmt.Sprintf("note: the pilot gets rule book %d. %s", p.book, rulebook.UpgradeAdvice)))
+	}
 	probe, err := net.Listen("tcp", f.Node.HTTP)
 	if err != nil {
 		return f, app.Refused(err, "nothing was changed; stop the program that uses this port, or name another: in an http --url, or behind a proxy with --http")
@@ -132,7 +144,7 @@ func (p *pilotFlags) prepare(a *app.App, choose func() (string, error)) (f pilot
 			return nil, nil, err
 		}
 		keyFile := func(name string) string { return pilot.KeyFile(p.dir, name) }
-		return membership.Founder{Name: p.name, Registry: registry, Request: own.Request, KeyFile: keyFile, Choose: choose}.Found(a.Profile())
+		return membership.Founder{Name: p.name, Book: book, Registry: registry, Request: own.Request, KeyFile: keyFile, Choose: choose}.Found(a.Profile())
 	}
 	return f, err
 }

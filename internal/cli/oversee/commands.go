@@ -21,7 +21,7 @@ import (
 
 // Commands returns the commands of this package, except for ReportCommand.
 func Commands(a *app.App) []*cobra.Command {
-	return []*cobra.Command{commitmentsCommand(a), findingsCommand(a), scoresCommand(a), rulesCommand(a)}
+	return []*cobra.Command{commitmentsCommand(a), findingsCommand(a), scoresCommand(a), policiesCommand(a), rulesCommand(a)}
 }
 
 // register is the verified register with its judge.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -85,19 +86,26 @@ func ruleFlag(cmd *cobra.Command, rule *string) {
 
 func tellCommand(a *app.App) *cobra.Command {
 	var source app.Register
-	var rule string
+	var rule, all string
 	cmd := &cobra.Command{
-		Use:   "tell CITY",
+		Use:   "tell [CITY]",
 		Short: "Write the letter that tells a city what is overdue",
 		Long: `Prints a letter for you to send to the city. It sends and publishes nothing.
 A finding is void unless the city was told in time, so keep the date. The
 secretariat's desk writes the same letter, and keeps the date for you.`,
-		Example: "  cityproof findings tell za-port-amaryllis > letter.txt",
-		Args:    cobra.ExactArgs(1),
+		Example: "  cityproof findings tell za-port-amaryllis > letter.txt\n  cityproof findings tell --all letters",
+		Args:    cobra.MaximumNArgs(1),
 	}
 	source.SourceFlags(cmd)
 	ruleFlag(cmd, &rule)
+	cmd.Flags().StringVar(&all, "all", "", "write the letters to all late cities into this `folder`, with a table for a mail merge")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if (all == "") == (len(args) == 0) {
+			return app.Usage(errors.New("whom do you want to tell?"), "name one city, or give --all FOLDER")
+		}
+		if all != "" {
+			return use(cmd.Context(), a, &source, func(r *register) error { return r.writeLetters(cmd.Context(), all, rule) })
+		}
 		source.Narrow(args[0], local.Marks)
 		return use(cmd.Context(), a, &source, func(r *register) error { return r.writeLetter(cmd.Context(), args[0], rule) })
 	}
@@ -126,10 +134,47 @@ func (r *register) writeLetter(ctx context.Context, city, rule string) error {
 		}
 	}
 	if l.PublishFrom != "" {
-		r.Note("\nKeep a copy as %s.", finding.LetterFile(city, l.Day))
+		r.Note("\nKeep a copy as %s.", finding.LetterFile(finding.Topic(city, rule), l.Day))
 		r.Note("Send this today. From %s on, publish what is still open with\n  cityproof findings publish %s --told %s", l.PublishFrom, strings.TrimSpace(city+" "+flagIf("--rule", rule)), l.Day)
 	}
 	return nil
+}
+
+func (r *register) writeLetters(ctx context.Context, dir, rule string) error {
+	report, err := r.judge.Report(ctx, "", 0)
+	if err != nil {
+		return err
+	}
+	if err := checkRule(report.Book, rule); err != nil {
+		return err
+	}
+	letters, err := r.shared().Letters(ctx, "", rule)
+	if err != nil {
+		return err
+	}
+	if len(letters) == 0 {
+		r.Note("There is no letter to write. cityproof findings --show failed lists more.")
+		return unjudged(report, "")
+	}
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	for _, l := range letters {
+		if err := app.WriteFile(filepath.Join(dir, finding.LetterFile(finding.Topic(l.City, rule), l.Day)), l.Copy()); err != nil {
+			return err
+		}
+	}
+	table, err := finding.MailMerge(letters)
+	if err != nil {
+		return err
+	}
+	file := filepath.Join(dir, "letters-"+finding.Topic(report.Day, rule)+".csv")
+	if err := app.WriteFile(file, table); err != nil {
+		return err
+	}
+	say(r.App, "Wrote %s, and %s with their addresses. Send them today. After the cities' time to reply, publish what is still open with", term.Count(len(letters), "letter", "letters"), file)
+	r.Say("  cityproof findings publish %s --told %s --dir %s", strings.TrimSpace("CITY "+flagIf("--rule", rule)), report.Day, app.ShellWord(dir))
+	return unjudged(report, "")
 }
 
 func flagIf(flag, value string) string {
@@ -169,7 +214,7 @@ folder has no copy of a letter of that day, as letter-CITY-DAY.txt.`,
 		return p.use(ctx, a, func(r *register) error {
 			c, err := r.caseOf(ctx, p.member, city, rule)
 			if err == nil {
-				err = p.checkTold(ctx, r, city, city, told)
+				err = p.checkTold(ctx, r, city, finding.Topic(city, rule), told)
 			}
 			if err != nil {
 				return err

@@ -30,7 +30,7 @@ type bookChoice struct {
 func (c *bookChoice) flags(cmd *cobra.Command) {
 	c.Flags(cmd)
 	cmd.Flags().BoolVar(&c.shipped, "shipped", false, "the same as --book 1")
-	cmd.Flags().IntVar(&c.number, "book", 0, "the book with this `number`, 1 or 2, which comes with this program; needs no network")
+	cmd.Flags().IntVar(&c.number, "book", 0, "the book with this `number`, 1 to 3, which comes with this program; needs no network")
 	cmd.Flags().StringVar(&c.version, "version", "", "the book that this `file`, a version of root.json, brings")
 }
 
@@ -42,7 +42,7 @@ func (c *bookChoice) use(ctx context.Context, a *app.App, f func(*rulebook.Book,
 	if c.number != 0 {
 		book, err := rulebook.Numbered(c.number)
 		if err != nil {
-			return app.Usage(err, "give --book 1 or --book 2")
+			return app.Usage(err, "give --book 1, 2 or 3")
 		}
 		return f(book, nil)
 	}
@@ -80,8 +80,8 @@ func rulesCommand(a *app.App) *cobra.Command {
 		Short: "Read the rules by which members are judged, or change them",
 		Long: `Lists the rules in force, or prints one with its query and its test cases.
 
-Two books come with this program. A new alliance has book 2, and one with book 1
-adopts it with cityproof alliance next-root --book 2.
+Three books come with this program. A new alliance has book 3, and an older one
+adopts it with cityproof alliance next-root --book 3.
 
 To change the rules, export the book, edit its files and check it. Then the
 holders of the root keys sign it, and it starts after at least 30 days:
@@ -124,9 +124,19 @@ func printRules(a *app.App, book *rulebook.Book, editions []rulebook.Edition) {
 		rows = append(rows, []string{r.ID, principle, strconv.Itoa(r.Weight), r.Sentence})
 	}
 	term.Table(a.Out, rows, a.Width())
+	if ranking := book.SayRanking(words.English()); ranking != nil {
+		a.Say("")
+		say(a, "%s", term.Line(ranking.String()))
+	}
 	a.Say("\nrule book  %s", book.Hash)
 	for _, e := range editions {
 		a.Say("Version %d of root.json brings the book %.16s… from %s.", e.Version, e.SHA256, e.StartsOn)
+	}
+	for _, c := range rulebook.ComingAfter(editions, today(a)) {
+		a.Say("\nWhat changes on %s:", c.StartsOn)
+		for _, line := range c.Say(words.English()) {
+			hang(a, "- ", term.Line(line.String()))
+		}
 	}
 }
 

@@ -110,16 +110,18 @@ type scorecard struct {
 }
 
 type cityScore struct {
-	City     string           `json:"city"`
-	Rank     int              `json:"rank,omitempty"`
-	Unranked string           `json:"not_ranked,omitempty"`
-	Scores   []rulebook.Score `json:"scores"` // for all principles, and then for each; none if they are void or unknown
-	Rules    []rulebook.Tally `json:"rules"`
-	Overdue  int              `json:"overdue"`
-	Digest   string           `json:"marks_sha256,omitempty"`
-	TreeSize uint64           `json:"tree_size"`
-	TreeRoot string           `json:"tree_root"`
-	NewUntil string           `json:"new_until,omitempty"` // the last day on which it is a new member
+	City     string            `json:"city"`
+	Rank     int               `json:"rank,omitempty"`
+	Unranked string            `json:"not_ranked,omitempty"`
+	Scores   []rulebook.Score  `json:"scores"` // for all principles, and then for each; none if they are void or unknown
+	Rules    []rulebook.Tally  `json:"rules"`
+	Overdue  int               `json:"overdue"`
+	Digest   string            `json:"marks_sha256,omitempty"`
+	TreeSize uint64            `json:"tree_size"`
+	TreeRoot string            `json:"tree_root"`
+	NewUntil string            `json:"new_until,omitempty"` // the last day on which it is a new member
+	Sharing  int               `json:"rank_shared_by,omitempty"`
+	Conduct  *rulebook.Conduct `json:"conduct,omitempty"`
 }
 
 // recount is a published scorecard of the same day.
@@ -175,7 +177,10 @@ func (r *register) scorecard(ctx context.Context, day string, principle int, cit
 }
 
 func scoreOf(p rulebook.Place, head index.City) cityScore {
-	c := cityScore{p.City, p.Rank, p.Unranked, []rulebook.Score{}, append([]rulebook.Tally{}, p.Tallies...), p.Overdue, p.Digest, head.Size, head.Root.String(), p.NewUntil}
+	c := cityScore{p.City, p.Rank, p.Unranked, []rulebook.Score{}, append([]rulebook.Tally{}, p.Tallies...), p.Overdue, p.Digest, head.Size, head.Root.String(), p.NewUntil, p.Sharing, nil}
+	if p.Overall != nil {
+		c.Conduct = &p.Conduct
+	}
 	for principle := 0; principle <= rulebook.Principles && p.Judged() && p.HasScore(); principle++ {
 		c.Scores = append(c.Scores, p.Score(principle))
 	}
@@ -197,7 +202,7 @@ func whyUnranked(code string) string {
 func (c *scorecard) withoutRanks(a *app.App) {
 	a.Note("%s", a.Fit("warning: not every log could be read to its end. So nobody is ranked, and a score may be too low or too high."))
 	for i := range c.Cities {
-		if c.Cities[i].Rank = 0; c.Cities[i].Unranked == rulebook.SilentLog {
+		if c.Cities[i].Rank, c.Cities[i].Sharing = 0, 0; c.Cities[i].Unranked == rulebook.SilentLog {
 			c.Cities[i].Unranked = ""
 		}
 	}
@@ -208,7 +213,7 @@ func (c *scorecard) print(a *app.App) {
 	rows := [][]string{{"", "", "all", "priv.", "secur.", "stand.", "prom.", "fair.", "checks"}}
 	var legend []string
 	for i, name := range c.Columns { // They are too long for heads, so they get the numbers of --principle.
-		if rows[0][2+i] = name; i > 0 {
+		if rows[0][2+i] = name; i > 0 || c.report.Book.RanksDuties() {
 			rows[0][2+i] = fmt.Sprintf("(%d)", i)
 			legend = append(legend, rows[0][2+i]+" "+name)
 		}
@@ -217,6 +222,9 @@ func (c *scorecard) print(a *app.App) {
 		row := []string{"", city.City}
 		if city.Rank > 0 {
 			row[0] = strconv.Itoa(city.Rank)
+		}
+		if city.Sharing > 1 && city.Conduct != nil {
+			row[0] += fmt.Sprintf(" (%d)", city.Sharing)
 		}
 		for _, s := range city.Scores {
 			if row = append(row, "-"); s.Checks > 0 {
@@ -234,6 +242,9 @@ func (c *scorecard) print(a *app.App) {
 		for _, line := range legend {
 			a.Say("%s", line)
 		}
+	}
+	if ranking := c.report.Book.SayRanking(words.English()); ranking != nil && len(rows) > 1 {
+		say(a, "%s Brackets after a rank say how many share it.", term.Line(ranking.String()))
 	}
 	c.printCaveats(a)
 	c.printNewMembers(a)
@@ -259,6 +270,9 @@ func (c *scorecard) printNewMembers(a *app.App) {
 func (c *scorecard) printCaveats(a *app.App) {
 	var unchecked, newcomers []string
 	for _, city := range c.Cities {
+		if counts := c.report.Book.SayConduct(words.English(), c.report.Account(city.City)); counts != nil {
+			hang(a, city.City+": ", rulebook.InOneLine(counts).String())
+		}
 		if city.NewUntil != "" {
 			newcomers = append(newcomers, city.City+" after "+term.Line(city.NewUntil))
 		} else if city.Unranked != "" {

@@ -128,16 +128,17 @@ func (p *Publisher) office(a *app.App) *office.Office {
 
 // Text returns words of the user, which are in the workspace's language.
 func (p *Publisher) Text(words string) *declarationv1.LocalizedText {
-	return &declarationv1.LocalizedText{Texts: []*declarationv1.Text{{Lang: new(p.language()), Value: &words}}}
+	return &declarationv1.LocalizedText{Texts: []*declarationv1.Text{{Lang: new(p.Language()), Value: &words}}}
 }
 
-func (p *Publisher) language() string { return cmp.Or(p.ws.Language, "en") }
+// Language returns that of the workspace, once Open has read it.
+func (p *Publisher) Language() string { return cmp.Or(p.ws.Language, "en") }
 
 // Draft returns a body as a new record of the user's own. A body without a language gets the
 // workspace's.
 func (p *Publisher) Draft(b *declarationv1.Body) *draft.Draft {
 	if b.Language == nil {
-		b.Language = new(p.language())
+		b.Language = new(p.Language())
 	}
 	return &draft.Draft{Operation: declaration.Publish, Provenance: declaration.CityOwn, Body: b}
 }

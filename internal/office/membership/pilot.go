@@ -14,15 +14,13 @@ import (
 	"github.com/cityproof/cityproof/internal/office/profile"
 )
 
-// NewestBook is the number of the rule book with which alliances and pilots are founded.
-const NewestBook = 2
-
 // pilotYears is how long a pilot's first root.json is good: enough for two yearly rounds.
 const pilotYears = 3
 
 // Founder is the only founder of a pilot.
 type Founder struct {
 	Name     string // of the pilot
+	Book     *rulebook.Book
 	Registry root.Registry
 	// Request has the secretariat's node sign its request to join.
 	Request func(alliance string, wish *registryv1.Member, now time.Time) (*act.Act, error)
@@ -36,8 +34,7 @@ type Founder struct {
 func (f Founder) Found(u *profile.Profile) (rootFile, admission []byte, err error) {
 	d := root.Draft{Version: 1, Expires: u.Now().AddDate(pilotYears, 0, 0), Threshold: root.MinKeys}
 	d.Terms = root.Terms{Name: f.Name, Alliance: f.Registry.Origin, Registry: f.Registry, Quorum: 1, WitnessesSince: 1}
-	book, _ := rulebook.Numbered(NewestBook) // It is shipped.
-	if d.Terms.Rules, err = book.Terms(u.Now().UTC().Format(time.DateOnly)); err != nil {
+	if d.Terms.Rules, err = f.Book.Terms(u.Now().UTC().Format(time.DateOnly)); err != nil {
 		return nil, nil, err
 	}
 	var holders, secretaries []*signingkey.Key

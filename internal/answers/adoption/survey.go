@@ -75,7 +75,7 @@ func Survey(ctx context.Context, v *index.View, report *rulebook.Report, keep fu
 	if err != nil {
 		return nil, err
 	}
-	said, err := v.Adoptions(ctx)
+	said, err := rulebook.Adopted(ctx, v)
 	if err != nil {
 		return nil, err
 	}

@@ -176,7 +176,7 @@ func TestNoStateHidesAnother(t *testing.T) {
 		{w.report(""), Query{Cities: []string{"jp-minato"}}, 0},
 		{w.report(firstDay), Query{States: []string{Overdue, Weakened, Withdrawn}}, 0},
 		{stale, Query{States: []string{Overdue}}, 2},
-		{&rulebook.Report{}, Query{States: []string{Open, Kept, Overdue}}, 0},
+		{&rulebook.Report{Book: rulebook.Shipped()}, Query{States: []string{Open, Kept, Overdue}}, 0},
 	} {
 		if got := len(w.rows(c.report, c.q)); got != c.want {
 			t.Errorf("List(%q, %+v) has %d rows, want %d", c.report.Day, c.q, got, c.want)

@@ -38,7 +38,7 @@ func TestOnlyAPromiseThatWasSimplyKeptReadsSo(t *testing.T) {
 		w.pass(10)
 		for n := range all {
 			p, op := &all[n], declaration.Amend
-			p.flaw = p.flaw || !p.done && p.due < w.in(0)
+			p.flaw = p.flaw || (!p.done || p.actual == "3") && p.due < w.in(0)
 			switch deed := random.IntN(12); {
 			case p.withdrawn:
 				p.withdrawn, op = false, declaration.Reinstate

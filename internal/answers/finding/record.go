@@ -10,6 +10,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -36,7 +37,11 @@ func Of(report *rulebook.Report, c *index.City, m *rulebook.Mark, told string) *
 		return &s
 	}
 	f.About.Subject, f.DueOn, f.NotifiedOn = orNil(Subject(m)), orNil(m.DueOn), orNil(told)
-	return Body(report, f)
+	body := Body(report, f)
+	if policy, ok := vocabulary.Lookup(vocabulary.GSCAPolicy, m.About); ok { // A finding has no field for that.
+		*f.Note.Texts[0].Value += " The policy is “" + policy.Label("en") + "”."
+	}
+	return body
 }
 
 // Body adds a report's day and rule book to a finding, and returns it as a record.

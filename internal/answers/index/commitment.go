@@ -127,6 +127,7 @@ func (v *View) Commitments(ctx context.Context) ([]Commitment, error) {
 // pledgeSum adds up the revisions of one commitment, from the first on.
 type pledgeSum struct {
 	Commitment
+	shortBy string // the date of a wording that fell short
 	passed  string // of the revision before
 	lastDay string // that passed may mean
 	figure  string // of Short
@@ -184,9 +185,30 @@ func (s *pledgeSum) addProgress(r pledgeRevision) {
 		s.DoneOn, s.Short = "", 0
 	case r.fallsShort():
 		s.Short, s.figure = r.id, r.actual
-	case r.actual != "" && r.actual != s.figure:
+	case r.actual != "" && !isSameFigure(r.actual, s.figure):
 		s.Short = 0
 	}
+	s.addShortfall(r)
+}
+
+// addShortfall calls a pledge late that was short when its date passed, and is made good afterwards.
+func (s *pledgeSum) addShortfall(r pledgeRevision) {
+	switch {
+	case isAfter(r.day, s.shortBy):
+		if r.state == "DONE" && s.Short == 0 && s.MissedOn == "" {
+			s.MissedOn, s.MetOn = s.shortBy, r.day
+		}
+	case s.Short == r.id:
+		s.shortBy = r.due
+	default:
+		s.shortBy = ""
+	}
+}
+
+func isSameFigure(a, b string) bool {
+	x, _ := strconv.ParseFloat(a, 64) // As in SQL, another text counts as 0.
+	y, _ := strconv.ParseFloat(b, 64)
+	return x == y
 }
 
 // fallsShort needs a baseline, because less is better for some targets.

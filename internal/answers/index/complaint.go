@@ -81,21 +81,25 @@ func (l *Log) complaintLosses() (out [][2]string) {
 	return out
 }
 
-func (v *View) lossesOf(key string) []root.Loss {
-	if v.Losses == nil {
+// Losses gives the declared losses that may have taken complaints to a town.
+type Losses func(town string) []root.Loss
+
+// about returns those that concern a record. A nil Losses has none.
+func (of Losses) about(key string) []root.Loss {
+	if of == nil {
 		return nil
 	}
 	town, _, _ := strings.Cut(key, "/")
-	return v.Losses(town)
+	return of(town)
 }
 
 // withComplaints begins a query of the table c: the view complaint for the record ?3 and a condition, with the deadlines.
-func (v *View) withComplaints(key, condition string) string {
+func withComplaints(losses []root.Loss, condition string) string {
 	_, view, _ := strings.Cut(viewsSQL, "CREATE VIEW complaint AS")
 	view, _, _ = strings.Cut(view, ";")
 	due := fmt.Sprintf("date(received_on, '+%d days')", ticket.AnswerDays)
 	lost := "false"
-	for _, l := range v.lossesOf(key) { // No backup has a complaint's text, so a loss takes all that were open.
+	for _, l := range losses { // No backup has a complaint's text, so a loss takes all that were open.
 		lost += fmt.Sprintf(" OR received_on <= '%[1]s' AND %[2]s >= '%[1]s' AND ifnull(answered_on, ?1) >= '%[1]s'", l.From.UTC().Format(time.DateOnly), due)
 	}
 	// As in saidOn, an answer that the city brought along has its own day.
@@ -108,8 +112,9 @@ func (v *View) withComplaints(key, condition string) string {
 
 // CountComplaints counts the complaints about a record.
 func (v *View) CountComplaints(ctx context.Context, key string) (ComplaintCounts, error) {
-	counts := remember(v, fmt.Sprint("complaints ", key, v.lossesOf(key)), func() (n ComplaintCounts, _ int) {
-		for scan := range v.rows(ctx, v.withComplaints(key, "true")+"SELECT count(*), count(answer), ifnull(sum(late), 0) FROM c", v.Day, v.upto, key) {
+	losses := v.Losses.about(key)
+	counts := remember(v, fmt.Sprint("complaints ", key, losses), func() (n ComplaintCounts, _ int) {
+		for scan := range v.rows(ctx, withComplaints(losses, "true")+"SELECT count(*), count(answer), ifnull(sum(late), 0) FROM c", v.Day, v.upto, key) {
 			scan(&n.Received, &n.Answered, &n.Late)
 		}
 		return n, 0
@@ -143,7 +148,7 @@ func (v *View) complaints(ctx context.Context, key, hash string, limit int) (out
 	if hash == "" {
 		condition = "hash > ?4"
 	}
-	query := v.withComplaints(key, condition) + `SELECT hash, received_on, due_on, c.id, late, lost, ifnull(answered_on, ''), ifnull(subject, ''), ifnull(revision, 0),
+	query := withComplaints(v.Losses.about(key), condition) + `SELECT hash, received_on, due_on, c.id, late, lost, ifnull(answered_on, ''), ifnull(subject, ''), ifnull(revision, 0),
 		target IS about FROM c LEFT JOIN record_revision r ON r.id = answer LEFT JOIN reply ON reply.id = answer
 		ORDER BY c.id DESC, hash LIMIT ?5`
 	for scan := range v.rows(ctx, query, v.Day, v.upto, key, hash, limit) {

@@ -107,11 +107,13 @@ func (v *View) usesOf(ctx context.Context, city, code string) (out []claim) {
 	return out
 }
 
-// conflictOf holds a use against a denial. A city may withdraw the denial on the day that the use begins.
+// conflictOf holds a use against a denial. A city may withdraw the denial on the day that the use begins, and
+// end the use on the day of the denial, each in either order.
 func conflictOf(denial, use claim) (c Conflict, ok bool) {
 	from, to := max(denial.from, use.from), min(denial.to, denial.replaced, use.to, use.replaced)
-	inTime := from == denial.replaced && (use.id > denial.next || use.begins >= from)
-	return Conflict{use.key, use.id, from, max(to, use.said), use.said}, from <= to && !inTime && use.next > denial.id
+	inTime := from == denial.replaced && (use.id > denial.next || use.from >= from)
+	hasEnded := use.next <= denial.id || use.id < denial.id && use.replaced <= denial.said
+	return Conflict{use.key, use.id, from, max(to, use.said), use.said}, from <= to && !inTime && !hasEnded
 }
 
 // addConflicts sets Conflicts and Unseen in all commitments of a city.

@@ -127,11 +127,11 @@ func TestI8ErasingEqualRevisionsCostsLittle(t *testing.T) {
 		w.publish(fmt.Sprint("dep/", i+1), camera("Gate", "use/1"))
 	}
 	w.update()
-	before := index.Written(t, w.x)
+	before := index.RowsWritten(t, w.x)
 	w.erase(first)
 	w.update()
 	w.wantSQL("", "SELECT count(*) FROM record_revision WHERE body_state = 'ERASED'", fmt.Sprint("[[", n, "]]"))
-	if rows := index.Written(t, w.x) - before; rows > n*n/2 {
+	if rows := index.RowsWritten(t, w.x) - before; rows > n*n/2 {
 		t.Errorf("the erasure wrote %d rows for %d revisions and as many users", rows, n)
 	}
 }

@@ -42,8 +42,8 @@ func Forget(x *Index) { x.memo.clear() }
 // HeldTrees returns the number of trees of sites in memory.
 func HeldTrees(x *Index) int { return len(x.trees.byHash) }
 
-// Written returns how many rows the writer has changed so far.
-func Written(t testing.TB, x *Index) int {
+// RowsWritten returns how many rows the writer has changed so far.
+func RowsWritten(t testing.TB, x *Index) int {
 	return value[int](t.Context(), x.w, "SELECT total_changes()")
 }
 

@@ -10,7 +10,7 @@ import (
 // The hashes of the later books of package rulebook, whose tests show that they read no facets.
 const (
 	SecondBook = "ace2f90020606a9427ba57118ac3f616488632d0cb7efd9eedb6d19dba3af63e"
-	ThirdBook  = "d1622b8b2395fddf07a103792eeff2530029c4f23b5d168b9401ccd72213e3a4"
+	ThirdBook  = "dc8fdee8fc0cd72fb4cc6730867523728f144eb62f22d73a29ddf2cf9d86ad43"
 )
 
 // HasOwnBook reports whether the alliance has ever had a rule book of its own.

@@ -2,7 +2,6 @@ package index
 
 import (
 	"context"
-	"slices"
 )
 
 // PolicyDays is the least time that a request for a policy leaves, from the day on which it is logged.
@@ -11,8 +10,8 @@ const PolicyDays = 30
 const createPolicyIndex = "CREATE INDEX notice_decision ON notice_fields (id) WHERE type = 'DECISION' AND due_on NOT NULL;\n"
 
 // policyQuery selects the secretariat's standing request for each policy. That is a decision with a date, about a
-// template that held the policy then. A date that is brought forward leaves PolicyDays anew. Book 3 reads this, so
-// its results must never change.
+// template that held the policy then. A date that is brought forward, or a reinstatement, leaves PolicyDays anew.
+// Book 3 reads this, so its results must never change.
 const policyQuery = `SELECT max(id) AS id, city, subject, template, policy, asked_on, max(due_on, date(asked_on, '+30 days')) AS due_on
   FROM (SELECT *, min(logged_on) OVER (PARTITION BY subject, policy ORDER BY due_on) AS asked_on FROM (
     SELECT r.id, r.city, r.subject, min(l.target) AS template, b.json ->> '$.notice.template.commitment.target.code' AS policy,
@@ -24,7 +23,10 @@ const policyQuery = `SELECT max(id) AS id, city, subject, template, policy, aske
     CROSS JOIN body b ON b.id = (SELECT max(id) FROM record_revision WHERE subject = l.target AND logged_on <= r.logged_on)
     WHERE c.kind = 'SECRETARIAT' AND f.type = 'DECISION' AND f.due_on NOT NULL AND f.id` + cityIDs + `
       AND r.logged_on <= upto AND r.operation <> 'WITHDRAW' AND r.provenance <> 'IMPORTED_BY_OTHERS'
-      AND b.json ->> '$.notice.template.commitment.kind' = 'COMMITMENT_KIND_ADOPT_POLICY' AND length(policy) <= 50
+      AND b.json ->> '$.notice.template.commitment.kind' = 'COMMITMENT_KIND_ADOPT_POLICY' AND length(policy) <= 50 AND policy <> 'other'
+      AND f.due_on < '9999' AND NOT EXISTS (
+        SELECT 1 FROM record_revision x LEFT JOIN notice_fields g ON g.id = x.id LEFT JOIN notice_fields p ON p.id = x.previous_id
+        WHERE x.subject = r.subject AND x.id > r.id AND x.logged_on <= upto AND (x.operation = 'WITHDRAW' OR (g.due_on >= p.due_on) IS NOT 1))
     GROUP BY r.id, policy))
   WHERE stands GROUP BY policy`
 
@@ -41,7 +43,7 @@ type PolicyRequest struct {
 
 // PolicyRequests returns those that stand, by their dates.
 func (v *View) PolicyRequests(ctx context.Context) (out []PolicyRequest, _ error) {
-	query := withDay + "SELECT id, subject, template, policy, asked_on, due_on FROM (" + policyQuery + ") WHERE due_on NOT NULL ORDER BY due_on, policy"
+	query := withDay + "SELECT id, subject, template, policy, asked_on, due_on FROM (" + policyQuery + ") ORDER BY due_on, policy"
 	for scan := range v.rows(ctx, query, v.Day, v.upto) {
 		var r PolicyRequest
 		scan(&r.ID, &r.Key, &r.Template, &r.Policy, &r.AskedOn, &r.DueOn)
@@ -89,13 +91,8 @@ const adoptionsSQL = withDay + `SELECT ifnull(p.value ->> '$.policy.code', ''), 
 	FROM as_of, city c CROSS JOIN commitment_fields f CROSS JOIN record_revision r ON r.id = f.id
 	WHERE c.city = ?3 AND f.kind = 'ADOPT_POLICY' AND f.id` + cityIDs + " AND " + ownAndStanding
 
-// Adoptions returns, by city and policy, the record that goes furthest. As in book 3, a report counts until that of a later year
-// has fallen due.
-func (v *View) Adoptions(ctx context.Context) (map[[2]string]Adoption, error) {
-	due, err := v.lastYearsDue(ctx)
-	if err != nil {
-		return nil, err
-	}
+// Adoptions returns all that standing records say of policies.
+func (v *View) Adoptions(ctx context.Context) ([]Adoption, error) {
 	all := perLog(ctx, v, "adoptions", func(ctx context.Context, city string) (out []Adoption) {
 		for scan := range v.rows(ctx, adoptionsSQL, v.Day, v.upto, city) {
 			a := Adoption{City: city}
@@ -104,36 +101,5 @@ func (v *View) Adoptions(ctx context.Context) (map[[2]string]Adoption, error) {
 		}
 		return out
 	})
-	best := map[[2]string]Adoption{}
-	for _, a := range all {
-		if a.Year != 0 && a.Year < due[a.City] {
-			continue
-		}
-		key := [2]string{a.City, a.Policy}
-		if other, ok := best[key]; !ok || slices.Index(Stages(), a.Stage) <= slices.Index(Stages(), other.Stage) {
-			best[key] = a
-		}
-	}
-	return best, v.err
-}
-
-// lastYearsDue returns, by city, the last year whose report has fallen due.
-func (v *View) lastYearsDue(ctx context.Context) (map[string]int, error) {
-	years, err := v.RoundYears(ctx)
-	if err != nil {
-		return nil, err
-	}
-	due := map[string]int{}
-	for _, year := range years {
-		round, err := v.Round(ctx, year)
-		if err != nil {
-			return nil, err
-		}
-		for _, m := range round.Members {
-			if m.DueOn != "" && m.DueOn < v.Day {
-				due[m.City.ID] = max(due[m.City.ID], year)
-			}
-		}
-	}
-	return due, nil
+	return all, v.err
 }

@@ -76,7 +76,7 @@ func (w *world) wantTimelines(day string) {
 		}
 		return err
 	})
-	const changed = " FROM as_of, difference JOIN record_revision USING (id) WHERE known_on <= upto"
+	const changed = " FROM as_of, difference JOIN record_revision USING (id) WHERE known_on <= upto AND shown NOT NULL"
 	w.wantSQL(day, "SELECT id, field"+changed+" ORDER BY known_at DESC, id DESC, n", fmt.Sprint(changes))
 	w.wantSQL(day, "SELECT organisation, count(*)"+changed+" AND organisation IS NOT NULL GROUP BY 1 ORDER BY 2 DESC, 1", fmt.Sprint(organisations))
 	w.wantSQL(day, `SELECT substr(min(known_on, day), 1, 7), count(*) FROM as_of, record_revision

@@ -8,7 +8,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -17,7 +16,7 @@ type View struct {
 	// Day is the day, as YYYY-MM-DD.
 	Day string
 	// Losses is Roster.ComplaintLosses, or nil. The reader sets it.
-	Losses func(town string) []root.Loss
+	Losses Losses
 
 	*conn
 	x       *Index

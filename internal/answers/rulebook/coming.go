@@ -56,8 +56,7 @@ func (b *Book) SayChanges(l *words.Language, old *Book) (out []words.Phrase) {
 		out = append(out, b.SayRanking(l))
 	}
 	add := func(id string, r *Rule) {
-		name := words.Join(" ", words.Own(r.ID, ""), l.Quote(r.SayTitle(l)))
-		out = append(out, l.Say(id, "rule", name, "sentence", r.SaySentence(l)))
+		out = append(out, l.Say(id, "rule", l.Quote(r.SayTitle(l)), "sentence", r.SaySentence(l)))
 	}
 	for _, r := range b.Rules {
 		switch was := old.Rule(r.ID); {

@@ -102,7 +102,7 @@ func (w *town) log(n int, patterns ...string) (lines []string) {
 
 const (
 	anyPledge = `{kind: PLEDGE, due_on: $DATE, state: <PLANNED|PARTLY|DONE|DONE|DONE|ABANDONED><|, attachments: [{title: D}]|, attachments: [{title: D}]>` +
-		`<|, measure: {baseline: "<0|20>", target: "<3|9.5>"<|, actual: "<3|4|9.5>">}>}`
+		`<|, measure: {baseline: "<0|20>", target: "<3|9.5>"<|, actual: "<3|3.0|4|9.5>">}>}`
 	anyDenial = "{kind: NEGATIVE_STATEMENT, negative: {term: {code: $CODE}<|, since: $DATE><||, until: $DATE>}<||||, state: ABANDONED>}"
 	anySystem = "{<|status: <IN_USE|IN_USE|PILOT|PLANNED|PROCUREMENT|SUSPENDED|RETIRED>, >senses_people: YES, capabilities: [{code: $CODE}]<|, starts_on: $DATE><||, ends_on: $DATE>}"
 	anyPolicy = "{kind: ADOPT_POLICY, target: {code: $POLICY}, due_on: $DATE, state: <PLANNED|DONE|DONE><|, attachments: [{title: D}]>}"
@@ -190,6 +190,9 @@ func TestRulesCallLateAndShortWhatThePagesDo(t *testing.T) {
 	w, seen := newTown(t, Third()), map[Verdict]bool{}
 	w.eachSeed(40, 1000, func() {
 		log := w.log(9, "com/<1|2|3> <|||||||erased|since:2026-01-01> "+anyPledge)
+		if !strings.HasPrefix(log[0], "2025") { // The rules give a new member time for an older date, and the pages still tell that date.
+			log = strings.Split(strings.ReplaceAll(strings.Join(log, "\n"), "due_on: 2025", "due_on: 2026"), "\n")
+		}
 		w.with(log, func() {
 			marks := w.marks(PledgeRule)
 			for _, c := range w.promises() {
@@ -264,7 +267,7 @@ func TestRulesCallAdoptedWhatThePagesDo(t *testing.T) {
 		w.with(log, func() {
 			marks := w.marks(PolicyRule)
 			must(t, w.Read(t.Context(), func(v *index.View) error {
-				said, err := v.Adoptions(t.Context())
+				said, err := Adopted(t.Context(), v)
 				for policy, m := range marks {
 					if stage := said[[2]string{caseCity, policy}].Stage; (m.Verdict == Met) != (stage == index.Practised || stage == index.Written) {
 						t.Errorf("the rule says %s, and the page %q:\n%s", m.Verdict, stage, strings.Join(log, "\n"))
@@ -288,8 +291,10 @@ func TestWhoHasARankByTheThirdBook(t *testing.T) {
 	for log, want := range map[string]string{
 		"use/1 {}":                     "",
 		"2026-11-01 dep/1 imported {}": "",
-		"dep/1 copied {}":              "NOTHING_DECLARED",
-		denies + ";" + uses:            "CONTRADICTED",
+		"dep/1 {capabilities: [{code: FaceRecognition}]};" + denies[10:] + ";dep/1 {}":                           "",
+		denies + ";dep/1 {};dep/1 {starts_on: 2020, capabilities: [{code: FaceRecognition}]};com/1 withdrawn {}": "",
+		"dep/1 copied {}":   "NOTHING_DECLARED",
+		denies + ";" + uses: "CONTRADICTED",
 		denies + ";" + uses + ";2025-11-14 com/1 withdrawn {}": "CONTRADICTED",
 		denies + ";" + uses + ";2025-11-13 com/1 withdrawn {}": "",
 	} {
@@ -306,13 +311,15 @@ func TestRequestLeavesThirtyDays(t *testing.T) {
 	const decision = " xx-secretariat/not/2 {type: DECISION, about: [not/1], due_on: %s}"
 	for then, want := range map[string]string{
 		"anchor": "2026-06-30",
-		fmt.Sprintf("2026-06-29"+decision, "2026-07-05"): "2026-07-05",
-		fmt.Sprintf("2026-03-01"+decision, "2026-03-02"): "2026-03-31",
-		fmt.Sprintf("2026-09-01"+template, "dig_once"):   "2026-06-30",
-		fmt.Sprintf("withdrawn"+decision, "2026-06"):     "",
-		"2026-06-01 joins:nl-town":                       "2026-08-30",
+		fmt.Sprintf("2026-06-29"+decision, "2026-07-05"):                               "2026-07-05",
+		fmt.Sprintf("2026-03-01"+decision, "2026-03-02"):                               "2026-03-31",
+		fmt.Sprintf("2026-09-01"+template, "dig_once"):                                 "2026-06-30",
+		fmt.Sprintf("withdrawn"+decision, "2026-06"):                                   "",
+		fmt.Sprintf("withdrawn"+decision+";2026-10-01"+decision, "2026-06", "2026-06"): "2026-10-31",
+		fmt.Sprintf(decision+";2026-10-01"+decision, "2027", "2026-09"):                "2026-10-31",
+		"2026-06-01 joins:nl-town":                                                     "2026-08-30",
 	} {
-		w.with([]string{fmt.Sprintf(template, "open_data"), fmt.Sprintf(decision, "2026-06"), then}, func() {
+		w.with(strings.Split(fmt.Sprintf(template+";"+decision+";%s", "open_data", "2026-06", then), ";"), func() {
 			if got := w.marks(PolicyRule); got["open_data"].DueOn != want || len(got) > 1 {
 				t.Errorf("after %q the marks are %v, want the date %q", then, got, want)
 			}

@@ -140,6 +140,15 @@ func (r *Report) Scorecard(principle int) (out []Place) {
 			out[i].Rank = i + 1
 		}
 	}
+	if principle != 0 && r.Book.RanksDuties() { // A city chooses the rules of a column by what it declares.
+		ranks := map[string]int{}
+		for _, p := range r.Scorecard(0) {
+			ranks[p.City] = p.Rank
+		}
+		for i := range out {
+			out[i].Rank = ranks[out[i].City]
+		}
+	}
 	sharing := map[int]int{}
 	for _, p := range out {
 		sharing[p.Rank] += min(p.Rank, 1)

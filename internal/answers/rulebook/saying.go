@@ -98,7 +98,7 @@ func (b *Book) SayConduct(l *words.Language, a *Account) (out []Count) {
 		out = append(out, Count{l.Say("fair.assessed", "count", c.Assessed, "total", c.Systems), AssessmentRule, false})
 	}
 	if c.Erased > 0 {
-		out = append(out, Count{Text: l.Say("fair.erased", "count", c.Erased)})
+		out = append(out, Count{Text: l.Say("gaps.erased.count", "count", c.Erased)})
 	}
 	return out
 }

@@ -80,7 +80,7 @@ func TestComingBookIsToldInSentences(t *testing.T) {
 	}
 	told := words.Join("\n", coming[0].Say(words.English())...).String()
 	for _, want := range []string{"“Duties of membership” gives the rank", "will read: " + Third().Rule(PledgeRule).Sentence, "is new: " + Third().Rule(PolicyRule).Sentence} {
-		if !strings.Contains(told, want) || strings.Contains(told, "O-12") {
+		if !strings.Contains(told, want) || strings.Contains(told, Third().Rule("O-12").Title) {
 			t.Errorf("want %q, and nothing about O-12, in:\n%s", want, told)
 		}
 	}

@@ -222,7 +222,7 @@ func TestHarmlessChangesAccuseNobody(t *testing.T) {
 		{use(`recipients{party{name:"Park B.V."}}`), use(`recipients{party{name:"Park BV"}}`), "NEUTRAL K changes “recipients: organisation: name (Park B.V.)” in “Video” from Park B.V. to Park BV"},
 		{dep("summary<a>"), dep("summary<b>"), "NEUTRAL K rewords “summary” in “Cameras”"},
 		{dep(`data_uses:"use/3" units:2`), dep(`data_uses:"use/3" units:9`), "NEUTRAL K runs “Cameras” with 9 devices instead of 2"},
-		{"", dep(""), "NEUTRAL K changes “Cameras”, but the earlier text could not be compared"},
+		{"", dep(""), "NOT_COMPARED K changes “Cameras”, but the earlier text could not be compared"},
 	} {
 		if got := tell(t, diff(t, declaration.Amend, tc.old, tc.new)); got != tc.want {
 			t.Errorf("from %s to %s: got %q, want %q", tc.old, tc.new, got, tc.want)

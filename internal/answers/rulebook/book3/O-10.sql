@@ -5,18 +5,21 @@
 -- Source: G20 Global Smart Cities Alliance
 
 WITH pledge AS (
-  SELECT *, is_pledge AND NOT is_shown AND state IS NOT 'ABANDONED' AS is_open, max(is_pledge AND is_short) OVER record AS was_short,
-    min(iif(is_pledge AND (NOT is_shown AND next_on > due_on OR continued_on > due_on), due_on, NULL)) OVER record AS missed_on
-  FROM wording WINDOW record AS (PARTITION BY subject))
+  SELECT *, is_pledge AND NOT is_shown AND state IS NOT 'ABANDONED' AS is_open,
+    max(is_pledge AND is_short AND NOT is_restated) OVER record AS was_short,
+    min(iif(is_pledge AND (continued_on > due_by OR (NOT is_shown OR is_short) AND next_on > due_by
+      AND (state IS NOT 'ABANDONED' OR next_operation != 'WITHDRAW')), due_by, NULL)) OVER record AS missed_on
+  FROM (SELECT *, iif(due_on < admitted_on, new_until, due_on) AS due_by FROM wording JOIN newcomer USING (city))
+  WINDOW record AS (PARTITION BY subject))
 SELECT city, subject AS about,
   CASE WHEN is_open AND due_by < day THEN 'OVERDUE'
        WHEN missed_on NOT NULL OR was_short THEN 'NOT_MET'
        WHEN body_state != 'HELD' THEN 'UNKNOWN'
        WHEN is_shown THEN 'MET'
-       WHEN is_open AND due_by >= day THEN 'NOT_APPLICABLE'
+       WHEN due_by >= day OR state = 'ABANDONED' THEN 'NOT_APPLICABLE'
        ELSE 'NOT_MET' END AS verdict,
   iif(is_open, due_by, missed_on) AS due_on, id AS because
-FROM as_of, (SELECT *, iif(due_on < admitted_on, new_until, due_on) AS due_by FROM pledge JOIN newcomer USING (city))
+FROM as_of, pledge
 WHERE next_on IS NULL AND (is_pledge OR missed_on NOT NULL OR was_short OR stands AND body_state != 'HELD')
 UNION ALL
 -- A notice that something is forthcoming is kept by a notice that replies to it.

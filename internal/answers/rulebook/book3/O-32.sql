@@ -4,12 +4,13 @@
 -- Weight: 3
 -- Source: G20 Global Smart Cities Alliance: members give an account
 
--- A report dates from its record's first revision since the request, whatever that said. So erasing it changes nothing.
+-- A report dates from its record's first revision since the request or the year's end, whatever that said. So erasing it changes nothing.
 WITH came AS (
   SELECT g.city, g.year, max(g.id) AS id, min(min(r.logged_on, day)) AS first_on
   FROM as_of, report_owed o JOIN given g USING (city, year) CROSS JOIN record_revision r ON r.subject = g.subject
   LEFT JOIN notice_fields f ON f.id = r.id
-  WHERE r.logged_on >= asked_on OR f.report_year = g.year GROUP BY g.city, g.year)
+  WHERE r.operation != 'WITHDRAW' AND (r.logged_on >= min(asked_on, (g.year + 1) || '-01-01') OR f.report_year = g.year)
+  GROUP BY g.city, g.year)
 SELECT o.city, o.year AS about,
   CASE WHEN r.first_on <= o.due_on THEN 'MET'
        WHEN r.id IS NOT NULL       THEN 'NOT_MET'

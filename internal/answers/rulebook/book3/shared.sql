@@ -129,11 +129,13 @@ CREATE TEMP VIEW wording AS
     state IS 'DONE' AND attachments > 0 AS is_shown,
     (SELECT last_day FROM period WHERE id = r.id AND field = 'due') AS due_on,
     lead(said_on) OVER (PARTITION BY subject ORDER BY r.id) AS next_on,
+    lead(operation) OVER (PARTITION BY subject ORDER BY r.id) AS next_operation,
     iif(state = 'DONE' AND previous_id IS NULL AND EXISTS (SELECT 1 FROM basis WHERE id = r.id), said_on, NULL) AS continued_on,
-    state = 'DONE' AND (measure_target - measure_baseline) * (measure_target - measure_actual) > 0 AND NOT EXISTS (
+    state = 'DONE' AND (measure_target - measure_baseline) * (measure_target - measure_actual) > 0 AS is_short,
+    EXISTS (
       SELECT 1 FROM record_revision x LEFT JOIN commitment_fields g USING (id)
       WHERE x.subject = r.subject AND x.id > r.id AND x.logged_on <= upto AND x.operation != 'WITHDRAW'
-        AND (g.state IS NOT 'DONE' OR g.measure_actual != f.measure_actual)) AS is_short
+        AND (g.state IS NOT 'DONE' OR g.measure_actual - f.measure_actual != 0)) AS is_restated
   FROM as_of, dated r LEFT JOIN commitment_fields f USING (id)
   WHERE r.kind = 'commitment' AND (operation != 'WITHDRAW' OR gone_on > upto)
     AND +subject IN (SELECT subject FROM counted WHERE kind = 'commitment');
@@ -163,7 +165,7 @@ CREATE TEMP VIEW claim AS
 -- Each system that runs on a day for which its city denies that. A start in a year or month counts from when it is sure.
 CREATE TEMP VIEW contradiction AS
   WITH denial AS MATERIALIZED (
-    SELECT id, city, subject, successor, replaced_on, ifnull(negative_since, effective_on) AS from_on,
+    SELECT id, city, subject, successor, replaced_on, said_on AS denied_on, ifnull(negative_since, effective_on) AS from_on,
       ifnull((SELECT last_day FROM period WHERE id = f.id AND field = 'until'), replaced_on) AS to_on,
       ' ' || negative_term || ifnull((SELECT codes FROM narrower WHERE wider = negative_term), ' ') AS codes
     FROM as_of CROSS JOIN commitment_fields f CROSS JOIN claim USING (id)
@@ -175,13 +177,14 @@ CREATE TEMP VIEW contradiction AS
       (SELECT last_day FROM period WHERE id = u.id AND field = iif(status = 'SUSPENDED', 'start', 'end')) AS ends_by
     FROM denial d CROSS JOIN tag t ON t.id BETWEEN d.id / 1000000000 * 1000000000 AND d.id / 1000000000 * 1000000000 + 999999999
     CROSS JOIN deployment_fields f ON f.id = t.id CROSS JOIN claim u ON u.id = t.id
-    WHERE t.field IN ('tech', 'capabilities') AND instr(codes, ' ' || t.value || ' ') AND u.successor > d.id AND CASE status
+    WHERE t.field IN ('tech', 'capabilities') AND instr(codes, ' ' || t.value || ' ')
+      AND u.successor > d.id AND (u.id > d.id OR u.replaced_on > denied_on) AND CASE status
       WHEN 'PLANNED' THEN starts_on NOT NULL WHEN 'RETIRED' THEN ends_on NOT NULL WHEN 'SUSPENDED' THEN starts_on < effective_on
       ELSE ifnull(status, 'IN_USE') IN ('IN_USE', 'PILOT') END)
   SELECT city, subject, system, min(first_on) AS first_on, max(max(last_on, said_on)) AS last_on, min(id) || ',' || min(use) AS because
   FROM (SELECT *, max(from_on, since, begins_on) AS first_on,
     min(to_on, replaced_on, changed_on, ifnull(max(ends_from, min(max(since, begins_on), ends_by)), to_on)) AS last_on FROM pair)
-  WHERE first_on <= last_on AND NOT (first_on = replaced_on AND (use > successor OR begins_on >= first_on))
+  WHERE first_on <= last_on AND NOT (first_on = replaced_on AND (use > successor OR max(since, begins_on) >= first_on))
   GROUP BY subject, system;
 
 -- Every finding that the secretariat published about a city, in each wording.

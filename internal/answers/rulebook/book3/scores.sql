@@ -1,0 +1,12 @@
+-- Column 1: Privacy and disclosure
+-- Column 2: Data security
+-- Column 3: Policies and standards
+-- Column 4: Pledges and reports
+-- Column 5: Access and participation
+-- Few checks: 2
+-- Only failures count: O-22 O-23 O-28 O-29
+
+-- A score that rests on few checks is shown as "1 of 2". Passing those rules earns nothing,
+-- because they apply only to a city that was checked, or that has weakened something.
+-- In a book with this file, a failed mark that the view conceded lists is not applicable,
+-- and a city that is proved to have forked has no score on any day.

@@ -10,7 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
-func TestAllianceIsFoundedWithTheSecondBookUnlessToldOtherwise(t *testing.T) {
+func TestAllianceIsFoundedWithTheNewestBookUnlessToldOtherwise(t *testing.T) {
 	secretariat := nodeFolder(t, "xx-secretariat", "  - city: xx-secretariat\n    url: https://secretariat.example/registry\n    registry: true\n    root: root.json\n")
 	folders := []string{secretariat, nodeFolder(t, "nl-kanaalstad", ""), nodeFolder(t, "jp-minato", ""), nodeFolder(t, "ke-mwambao", "")}
 	t.Chdir(t.TempDir())
@@ -19,14 +19,14 @@ func TestAllianceIsFoundedWithTheSecondBookUnlessToldOtherwise(t *testing.T) {
 		run(t, "join-request", "--config", filepath.Join(dir, "node.yaml"), "--name", "A city", "--plain", "--alliance", "secretariat.example/registry/log").exit(t, 0)
 		found = append(found, filepath.Base(dir)+".join.json")
 	}
-	run(t, append(found, "--book", "3")...).exit(t, 2, "no rule book 3")
+	run(t, append(found, "--book", "4")...).exit(t, 2, "no rule book 4")
 	run(t, append(found, "--book", "1", "--out", "first.json")...).exit(t, 0)
 	if bytes.Contains(read(t, "first.json"), []byte(`"rules"`)) {
 		t.Error("root.json names book 1, which an older program would take for a change")
 	}
-	run(t, found...).exit(t, 0, "book 2, from the first day")
-	run(t, "alliance", "sign", "root.json", "--key", "keys/root-1.key").exit(t, 0, "book 2, from the first day")
-	run(t, "rules", "--version", "root.json").exit(t, 0, rulebook.Second().Hash, "Pledges and reports")
+	run(t, found...).exit(t, 0, "book 3, from the first day")
+	run(t, "alliance", "sign", "root.json", "--key", "keys/root-1.key").exit(t, 0, "book 3, from the first day")
+	run(t, "rules", "--version", "root.json").exit(t, 0, rulebook.Third().Hash, "Pledges and reports")
 }
 
 func TestAllianceAdoptsTheSecondBook(t *testing.T) {

@@ -103,6 +103,9 @@ func (b *Batch) noticePages() []*Page {
 	case "sighting":
 		return []*Page{b.page("response", b.ask("sighting.ground", at+"sighting.ground"), b.ask("sighting", at+"text"))}
 	case "dispute", "decision":
+		if b.first(at+"due_on") != "" { // It asks for a policy.
+			return []*Page{b.page("notice", b.ask("due", at+"due_on"), b.ask("notice.text", at+"text"))}
+		}
 		return []*Page{b.page("response", b.ask(b.first(at+"type"), at+"text"))}
 	}
 	kind := b.choose("notice", at+"type",

@@ -294,6 +294,9 @@ func (v *visit) task(city *interview.City, book *rulebook.Book, m rulebook.Mark)
 	} else if key == "" && m.About != "" {
 		t.About = v.thing(m.About)
 	}
+	if record != nil && m.Rule == rulebook.PledgeRule && lacksOnlyDocument(record.Body) {
+		t.About = words.Join(" · ", t.About, v.Say("commitments.no_document", "rule", m.Rule))
+	}
 	begin := func(page string, query ...string) link {
 		return link{v.Say("desk.action.start"), v.Link(page, query...)}
 	}
@@ -332,6 +335,10 @@ func (v *visit) task(city *interview.City, book *rulebook.Book, m rulebook.Mark)
 		t.Action = link{v.Say("desk.action.read"), v.Public("/rules/" + m.Rule + "?city=" + v.CityID())}
 	}
 	return t
+}
+
+func lacksOnlyDocument(pledge *declarationv1.Body) bool {
+	return pledge.GetCommitment().GetState() == declarationv1.CommitmentState_COMMITMENT_STATE_DONE && len(pledge.GetAttachments()) == 0
 }
 
 // drafts lists the files that are not published, the newest first, and apart those that are only for filings.

@@ -21,7 +21,7 @@ func TestSecretariatAsksForAPolicyAndWritesToAll(t *testing.T) {
 	w.endDay()
 	w.Now = w.Now.AddDate(0, 2, 0)
 	b := newTab(t).visit(home+"policies").fill("By when", "2027-02-01").press("Check what").shows("at least 30 days", say("desk.wrong.missing"))
-	b.fill("By when", "March 2027", say("desk.q.policy"), "dig_once").press("Check what")
+	b.fill("By when", "March 2027", "Policy", "dig_once").press("Check what")
 
 	const name = "ask-dig-once-2027-03-31"
 	o := startDesk(t, false) // A real node takes the draft.
@@ -35,6 +35,6 @@ func TestSecretariatAsksForAPolicyAndWritesToAll(t *testing.T) {
 	w.endDay()
 	newTab(t).visit(home+"policies").shows("Dig once", "0 of 3", "Late members: 3")
 	newTab(t).visit(home+"letters?rule=O-34&file=1").shows("kr-busan,City of busan,desk@busan.example", "Dig once: due on 31 March 2027")
-	newTab(t).visit(home+"late?rule=O-34").press("Write to all").press("I sent these today").shows("You sent a letter on", say("desk.members.untold"))
+	newTab(t).visit(home+"late?rule=O-34").press("Write to all").press("I sent these today").shows("You sent a letter on", say("policy.untold"))
 	newTab(t).visit(home + "late").lacks("You sent a letter on").press("Name who answers for security").shows("City of busan")
 }

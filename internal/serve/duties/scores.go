@@ -76,11 +76,9 @@ type ConductLink struct {
 
 func conductOf(rv *Review, a *rulebook.Account) (out []ConductLink) {
 	for _, c := range rv.Report.Book.SayConduct(rv.Language, a) {
-		page := "/rules/" + c.Rule
-		if c.Rule == "" {
-			page = "/erased"
+		if c.Rule != "" { // Pages count a member's erased texts wherever they name it.
+			out = append(out, ConductLink{c, rv.Link("/rules/"+c.Rule, "city", a.City)})
 		}
-		out = append(out, ConductLink{c, rv.Link(page, "city", a.City)})
 	}
 	return out
 }
@@ -155,6 +153,10 @@ func ScoreTableOf(rv *Review, principle int, city string) (*ScoreTable, *listing
 		head := words.Link{Text: shortPrinciple(rv, i), Href: describe.GroupLink(rv.Reader, "/scores", "principle", strconv.Itoa(i))}
 		t.Columns = append(t.Columns, listing.Choice{Link: head, Chosen: i == principle})
 	}
+	rankedBy := shortPrinciple(rv, principle).String()
+	if rv.Report.Book.RanksDuties() {
+		rankedBy = shortPrinciple(rv, 0).String()
+	}
 	for _, p := range rv.Report.Scorecard(principle) {
 		if !rv.Group.Has(p.City) {
 			continue
@@ -180,7 +182,7 @@ func ScoreTableOf(rv *Review, principle int, city string) (*ScoreTable, *listing
 			t.Unranked = append(t.Unranked, row)
 		}
 		it := scoreItem(rv, p, row)
-		it.Cells = slices.Concat(it.Cells, []any{shortPrinciple(rv, principle).String(), p.Sharing}, conductCells(rv, p.Account))
+		it.Cells = slices.Concat(it.Cells, []any{rankedBy, p.Sharing}, conductCells(rv, p.Account))
 		l.Items = append(l.Items, it)
 	}
 	return t, l
@@ -203,9 +205,9 @@ func scoreItem(rv *Review, p rulebook.Place, row ScoreRow) listing.Item {
 		}
 	}
 	it.ID = fmt.Sprint(p.City, it.Cells[3:])
-	if row.Conduct != nil {
+	if counts := rv.Report.Book.SayConduct(rv.Language, p.Account); counts != nil {
 		it.ID += fmt.Sprint(p.Conduct)
-		it.Summary = words.Join(" · ", it.Summary, rulebook.InOneLine(rv.Report.Book.SayConduct(rv.Language, p.Account)))
+		it.Summary = words.Join(" · ", it.Summary, rulebook.InOneLine(counts))
 	}
 	it.Cells = append(it.Cells, row.Checks, p.Score(0).Unknown, silence.Checks-silence.Met,
 		describe.RegionOf(rv.Reader, p.City), describe.SizeOf(rv.Reader, p.City), row.NewUntil)
@@ -227,7 +229,7 @@ func conductCells(rv *Review, a *rulebook.Account) []any {
 
 // ScoresTitle gives the range of the scores. It names no first or last city, because no score says which is best.
 func ScoresTitle(rv *Review, t *ScoreTable, principle int) words.Phrase {
-	ranked := slices.DeleteFunc(slices.Clone(t.Rows), func(r ScoreRow) bool { return r.Rank == 0 })
+	ranked := slices.DeleteFunc(slices.Clone(t.Rows), func(r ScoreRow) bool { return r.Cells[principle].Href == "" })
 	if len(t.Rows) == 0 && len(t.New) > 0 {
 		soonest := slices.MinFunc(t.New, func(a, b ScoreRow) int { return cmp.Compare(a.NewUntil, b.NewUntil) })
 		return rv.Say("trend.new.all", "date", rv.Date(soonest.NewUntil))

@@ -141,7 +141,7 @@ func TestScoreLeadsDownToTheProof(t *testing.T) {
 	testenv.Variant(t)
 	w := newWorld(t)
 	w.overdueDrone()
-	why := w.get("/scores", ok).says("Kanaalstad scores", "No system in use counts yet").
+	why := w.get("/scores", ok).says("Each ranked city scores", "No system in use counts yet").
 		click("Kanaalstad").click("Transparency and privacy").says("Why Kanaalstad has", "cityproof scores --city nl-kanaalstad --principle 1 --as-of")
 	mark := why.click("Assess the impact").click("Harbour drone").says("has a completed impact assessment", "Logged by Kanaalstad")
 	mark.lacks("Not checked yet") // A receipt proves a record, and would seem to prove the mark.

@@ -40,7 +40,7 @@ func TestThirdBookShowsConductAndPolicies(t *testing.T) {
 	}
 	w.endDay()
 	w.until("2027-03-31")
-	w.get("/scores", ok).says("Duties of membership: Scores range", "Rank 1 is shared by 2", "Pledges missed: 1", "Systems assessed: 0 of 1")
+	w.get("/scores", ok).says("Duties of membership: Scores range", "Rank 1 is shared by 2", "Pledges missed or unproven: 1", "Systems assessed: 0 of 1")
 	if got := fmt.Sprint(w.get("/scores.csv", ok).csvColumn("pledges_missed")); got != "[0 1 0 0]" {
 		t.Errorf("the missed pledges are %s", got)
 	}
@@ -48,7 +48,7 @@ func TestThirdBookShowsConductAndPolicies(t *testing.T) {
 		t.Errorf("a late pledge has the states %s", got)
 	}
 	for _, page := range []string{"/cities/" + town, "/compare?city=kr-busan&city=" + town, "/reports/summary"} {
-		w.get(page, ok).says("Duties of membership", "Pledges missed: 1")
+		w.get(page, ok).says("Duties of membership", "Pledges missed or unproven: 1")
 	}
 	w.get("/policies", ok).says("2 of 4", "Late members: 2").click("Dig once").says("Please dig once.", "Promised", "Overdue")
 	w.get("/policies.csv?policy=dig_once&region=Asia", ok).says("dig_once,promised,kr-busan/com/1,2027-03-01,true").lacks(town)

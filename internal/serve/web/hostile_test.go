@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"encoding/xml"
 	"errors"
+	"image/png"
 	"math"
 	"runtime"
 	"strings"
@@ -84,6 +85,12 @@ func TestT38HostileTextIsInertEverywhere(t *testing.T) {
 func wantInert(t *testing.T, w *world) {
 	t.Helper()
 	w.crawl("/en/", func(r reply) {
+		if r.Header().Get("Content-Type") == "image/png" {
+			if _, err := png.Decode(r.Body); err != nil {
+				t.Errorf("%s: %v", r.path, err)
+			}
+			return
+		}
 		r.lacks("\u202e", "\x1b", "ZgotmplZ", "⟦")
 		var err error
 		switch contentType, _, _ := strings.Cut(r.Header().Get("Content-Type"), ";"); contentType {

@@ -30,6 +30,9 @@ func (v *Visit) toldOn(topic string) ([]string, error) {
 
 // sayTold says when a city got its last letter. wait is the number of days that the city then has.
 func (v *Visit) sayTold(days []string, wait int) words.Phrase {
+	if len(days) == 0 && v.chosenRule() != "" {
+		return v.Say("policy.untold")
+	}
 	if len(days) == 0 {
 		return v.Say("desk.members.untold")
 	}

@@ -210,7 +210,10 @@ func (a *allianceAuditor) takeHostsWord(ctx context.Context, r *roster.Roster, h
 	if a.opts.About == "" || a.opts.About == h.Member.ID() || !a.isHosted(h.Member) {
 		return false
 	}
-	for told := range remote.Finals(ctx, a.opts.Open, []string{h.Member.Entry.GetHttp()}, h.Member.Origin(), remote.Limits{Timeout: secondOpinion}) {
+	for told, err := range remote.Finals(ctx, a.opts.Open, []string{h.Member.Entry.GetHttp()}, h.Member.Origin(), remote.Limits{Timeout: secondOpinion}) {
+		if err != nil {
+			break
+		}
 		if head, proven := usableHead(r, told.Final); head != nil && head.Origin == h.Member.Origin() {
 			h.Checkpoint, h.Authority, h.Unconfirmed = head.note, proven, true
 		}

@@ -17,7 +17,10 @@ func TestSpareSourceIsAskedOnlyAfterTheOthersOrAPause(t *testing.T) {
 				return time.Since(begun), nil
 			}
 			var asked []time.Duration
-			for at := range Ask(t.Context(), []time.Duration{0, second, 0}, Limits{AtOnce: 2, Spare: 3 * time.Second}, ask) {
+			for at, err := range Ask(t.Context(), []time.Duration{0, second, 0}, Limits{AtOnce: 2, Spare: 3 * time.Second}, ask) {
+				if err != nil {
+					t.Fatal(err)
+				}
 				asked = append(asked, at)
 			}
 			slices.Sort(asked)

@@ -23,7 +23,7 @@ const plugins = [{ name: "schema", setup: (b) => b.onLoad({ filter: /schema\.jso
 const options = { plugins, bundle: true, minify: true, format: "esm", charset: "utf8", target: "es2022", legalComments: "none", outdir: process.argv[2] ?? "dist" };
 
 // These names of properties occur in no file format, message or browser interface, so they can be shortened.
-const internal = /^(witnessTimes|logTimes|authorityText|envelope|extended|holders|inDoubt|basis|conflict|held|head|note|ref|pending|officers|logs|why|again|by|leaf|extra|save|summary|load|statement)$/;
+const internal = /^(witnessTimes|logTimes|authorityText|envelope|extended|holders|inDoubt|basis|conflict|held|head|note|ref|pending|officers|logs|why|again|by|leaf|extra|save|summary|load|statement|facts)$/;
 
 const licences = ["post-quantum", "hashes", "curves"].map((name) => `@noble/${name}\n${readFileSync(`node_modules/@noble/${name}/LICENSE`, "utf8")}`);
 const footer = { js: `/*\n${licences.join("\n\n")}\n*/` };
@@ -42,8 +42,12 @@ await build({ ...shortened, entryPoints: { lone: "src/line.ts" }, dropLabels: ["
 // A pilot has an alliance's receipts, but lacks what is labelled "independent": the only way to a green line.
 await build({ ...shortened, entryPoints: { pilot: "src/line.ts" }, dropLabels: ["independent", "lone", "brought"] });
 // Terser's names and rewrites save a further 300 compressed bytes, without which these two scripts are over their budget.
+// Names that are made of a few common letters are longer, and compress better.
+const common = "etnirsoalcudpmfghywb";
+const nameOf = (n) => common[n % common.length] + (n < common.length ? "" : nameOf(Math.floor(n / common.length) - 1));
+const smallest = { module: true, ecma: 2020, compress: { passes: 2 }, mangle: { nth_identifier: { get: nameOf } } };
 for (const line of [`${options.outdir}/line.js`, `${options.outdir}/pilot.js`]) {
-  writeFileSync(line, (await minify(readFileSync(line, "utf8"), { module: true, ecma: 2020, compress: { passes: 2 } })).code + "\n");
+  writeFileSync(line, (await minify(readFileSync(line, "utf8"), smallest)).code + "\n");
 }
 // These two hand objects to each other, so their names stay.
 await build({ ...options, entryPoints: ["src/form.ts", "src/absence.ts"] });

@@ -10,7 +10,7 @@ import (
 // The hashes of the later books of package rulebook, whose tests show that they read no facets.
 const (
 	SecondBook = "ace2f90020606a9427ba57118ac3f616488632d0cb7efd9eedb6d19dba3af63e"
-	ThirdBook  = "dc8fdee8fc0cd72fb4cc6730867523728f144eb62f22d73a29ddf2cf9d86ad43"
+	ThirdBook  = "1038c509b729c8d2e7528635e05d12b11873fe5162cbeea96ec8e5de9dd55000"
 )
 
 // HasOwnBook reports whether the alliance has ever had a rule book of its own.

@@ -69,3 +69,22 @@ func TestErasureHidesNoChangeFromTheYear(t *testing.T) {
 	w.endDay()
 	w.get("/reports/summary", ok).says("Changed, not compared", "the earlier text could not be compared")
 }
+
+func TestFarExemptionSettlesNothingByTheThirdBook(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	w := regions(t)
+	rules, err := rulebook.Third().Terms("2027-01-15")
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.Next(func(d *root.Draft) { d.Terms.Rules = rules })
+	const exempt = `deployment {status: STATUS_IN_USE senses_people: SENSES_PEOPLE_YES exemption {ground: EXEMPTION_GROUND_EMERGENCY review_on: `
+	w.say(town+"/dep/2", declaration.Publish, exempt+`"2027-01-01"}}`)
+	w.endDay()
+	w.until("2027-03-31")
+	day := w.endDay()
+	w.say(town+"/dep/2", declaration.Amend, exempt+`"2099-01-01"}}`)
+	w.endDay()
+	w.get("/board?since="+day, ok).says("1 put off after being overdue", "0 settled")
+}

@@ -10,7 +10,7 @@ SELECT d.city, d.subject AS about,
        WHEN d.exemption_ground NOT IN ('NOT_YET_ASSESSED', 'OTHER', 'LEGACY_SYSTEM') AND d.impact_class IS NOT 'HIGH'
         AND d.review_by <= date(day, '+1096 days')  THEN 'NOT_APPLICABLE'
        ELSE 'NOT_MET' END AS verdict,
-  iif(count(a.id) = 0 AND d.review_by <= date(day, '+1096 days'), d.review_by, NULL) AS due_on,
+  iif(count(a.id) = 0, d.review_by, NULL) AS due_on,
   d.id || ifnull(',' || group_concat(a.id), '') AS because
 FROM as_of, (
   SELECT *, iif(exemption_review_on < admitted_on, new_until, exemption_review_on) AS review_by FROM needs_pia JOIN newcomer USING (city)) d
@@ -28,5 +28,5 @@ dep/2 {status: IN_USE, senses_people: YES, exemption: {ground: EMERGENCY, review
 dep/3 {status: IN_USE, senses_people: YES, exemption: {ground: EMERGENCY, review_on: 2030}}
 = dep/1 MET
 = dep/2 NOT_APPLICABLE 2027-01-01
-= dep/3 NOT_MET
+= dep/3 NOT_MET 2030-01-01
 */

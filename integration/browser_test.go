@@ -33,7 +33,7 @@ func TestBrowser(t *testing.T) {
 			"/map?city=" + city, "/services",
 			"/cities", "/cities/" + city, "/compare", "/organisations", awaitPage(t, site+"/en/organisations", `/organisations/[^"]+`),
 			"/commitments", "/overdue?due=all", "/board", "/findings", "/scores?city=" + city, "/rules", "/rules/O-01?city=" + city,
-			"/reports", "/reports/summary", "/scores/trend", "/records/" + record + "/start",
+			"/policies", "/policies?policy=open_data", "/reports", "/reports/summary", "/scores/trend", "/records/" + record + "/start",
 			"/erased", "/who-uses-what", "/verify", "/about?as_of=" + time.Now().AddDate(0, -1, 0).Format(time.DateOnly), "/nowhere",
 		}})
 	})

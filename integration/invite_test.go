@@ -11,12 +11,14 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/answers/adoption"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/joining"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/office/membership"
+	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/testkit/inbox"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
@@ -147,6 +149,13 @@ func isRefusal(t *testing.T, err error, want string) {
 	}
 }
 
+// asSecretariat runs a command that publishes in the secretariat's name.
+func (p *pilotServer) asSecretariat(want int, args ...string) string {
+	p.t.Helper()
+	return unwrap(p.must(want, cityproof, append(args, "--root", p.root, "--key", pilot.KeyFile(p.dir, "officer-1"),
+		"--workspace", filepath.Join(pilot.Workspace(p.dir), "cityproof.yaml"), "--yes", "--final")...))
+}
+
 func TestInvitedOfficerIsMailedTheSecretariatsRequest(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
@@ -164,6 +173,8 @@ func TestInvitedOfficerIsMailedTheSecretariatsRequest(t *testing.T) {
 	request := fmt.Sprintf("notice: report_request\nrequested_year: %d\ndue_on: %s\ntext: Tell us.\n", now.Year(), now.AddDate(0, 0, 30).Format(time.DateOnly))
 	secretary.must(0, cityproof, "publish", secretary.write("request.yaml", request), "--root", p.root, "--key", pilot.KeyFile(p.dir, "officer-1"), "--yes", "--final")
 	mail.Next(t, "To: right@dorp.example", fmt.Sprint("uw verslag over ", now.Year()))
+	p.asSecretariat(0, "policies", "ask", "dig_once", "--by", now.AddDate(0, 0, 200).Format(time.DateOnly))
+	mail.Next(t, "To: right@dorp.example", adoption.Name(words.In("nl"), "dig_once").String())
 }
 
 func TestAComplaintsReminderLeadsToTheServedDesk(t *testing.T) {

@@ -10,13 +10,6 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
-// asSecretariat runs a command that publishes in the secretariat's name.
-func (p *pilotServer) asSecretariat(want int, args ...string) string {
-	p.t.Helper()
-	return unwrap(p.must(want, cityproof, append(args, "--root", p.root, "--key", pilot.KeyFile(p.dir, "officer-1"),
-		"--workspace", filepath.Join(pilot.Workspace(p.dir), "cityproof.yaml"), "--yes", "--final")...))
-}
-
 // skipTo dates all records, and goes on some days before today.
 func (c *country) skipTo(days int) {
 	c.restart()
@@ -64,6 +57,8 @@ func TestPilotAdoptsTheThirdBookAndAsksForAPolicy(t *testing.T) {
 	c.skipTo(2)
 	c.skipTo(0)
 	contains(t, read("policies", "dig_once"), "nl-town-1 Written com/1", "nl-town-2 Not mentioned "+daysAgo(5)+" OVERDUE")
+	late := &place{t: t, dir: filepath.Join(c.home, "nl-town-2")}
+	awaitPage(t, openDesk(late, late.dir, "--root", c.root)+"/", "A promise is not enough.")
 	contains(t, read("findings", "tell", "--all", "letters", "--rule", "O-34"), "Wrote 2 letters")
 	contains(t, c.asSecretariat(0, "scores", "publish", "--as-of", daysAgo(2)), "Duties of membership", "1 nl-town-1", "2 (2) nl-town-2")
 	contains(t, read("scores", "--as-of", daysAgo(46)), "Overall", "has the same scorecard")
@@ -79,6 +74,26 @@ func TestPilotAdoptsTheThirdBookAndAsksForAPolicy(t *testing.T) {
 
 	officer.must(0, cityproof, "erase", "com/1", "--ground", "personal_data", "--authority", "The town", "--reason", "It names a person.", "--final", "--yes")
 	c.await("/en/scores?as_of="+daysAgo(2), "Signed by the secretariat (Duties of membership): 37%")
+}
+
+// Every witness and mirror runs the last release that does not know book 3.
+func TestReleasedNodesWitnessAndMirrorUnderTheThirdBook(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	a, old := onThisMachine(t, quick), buildRelease(t, "da2ef304")
+	a.founding = []string{"--book", "3"}
+	a.found(3)
+	a.programs = old
+	a.begin()
+	var receipts []string
+	for _, m := range a.all {
+		receipts = append(receipts, m.declare(0, patience))
+	}
+	a.awaitEverywhere(a.sizes())
+	for _, a.programs = range []string{old, ""} {
+		a.verify(0, receipts...)
+		a.audit(a.all...)
+	}
 }
 
 // BenchmarkThirdBookBesideRelease judges the same 200 towns: with release 0.5.0 on the last day of book 2, and with this

@@ -2,7 +2,10 @@ package desk_test
 
 import (
 	"path/filepath"
+	"slices"
 	"testing"
+
+	"golang.org/x/net/html"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
@@ -35,6 +38,11 @@ func TestSecretariatAsksForAPolicyAndWritesToAll(t *testing.T) {
 	w.endDay()
 	newTab(t).visit(home+"policies").shows("Dig once", "0 of 3", "Late members: 3")
 	newTab(t).visit(home+"letters?rule=O-34&file=1").shows("kr-busan,City of busan,desk@busan.example", "Dig once: due on 31 March 2027")
+	b = newTab(t).visit(home + "letters?rule=O-34")
+	for _, box := range elements(b.doc, "input") {
+		box.Attr = slices.DeleteFunc(box.Attr, func(a html.Attribute) bool { return a.Key == "checked" })
+	}
+	b.press("I sent these today").shows(say("policy.letters.none"))
 	newTab(t).visit(home+"late?rule=O-34").press("Write to all").press("I sent these today").shows("You sent a letter on", say("policy.untold"))
 	newTab(t).visit(home + "late").lacks("You sent a letter on").press("Name who answers for security").shows("City of busan")
 }

@@ -146,6 +146,9 @@ func (v *Visit) Letters() error {
 	case v.R.PostFormValue("seal") != p.Seal:
 		v.Trouble = &frame.Trouble{Text: v.Say("desk.letter.changed")}
 		return v.show(http.StatusConflict, "letters", v.Say("policy.letters"), p)
+	case !v.R.PostForm.Has("sent"):
+		v.Trouble = &frame.Trouble{Text: v.Say("policy.letters.none")}
+		return v.show(http.StatusUnprocessableEntity, "letters", v.Say("policy.letters"), p)
 	}
 	for _, l := range p.Letters {
 		if !slices.Contains(v.R.PostForm["sent"], l.City) {

@@ -156,9 +156,8 @@ func (p *pilotServer) asSecretariat(want int, args ...string) string {
 		"--workspace", filepath.Join(pilot.Workspace(p.dir), "cityproof.yaml"), "--yes", "--final")...))
 }
 
-func TestInvitedOfficerIsMailedTheSecretariatsRequest(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+// pilotThatMails starts a pilot with one town, whose officer reads Dutch. She gets at most one reminder in an hour.
+func pilotThatMails(t *testing.T) (*pilotServer, *inbox.Server) {
 	p, mail := newPilot(t), inbox.Start(t)
 	p.start()
 	p.stop()
@@ -168,12 +167,24 @@ func TestInvitedOfficerIsMailedTheSecretariatsRequest(t *testing.T) {
 	laptop(t).useLink(0, p.invite(0, "nl-dorp", "--new-invitation", "--remind", "right@dorp.example", "--lang", "nl"))
 	p.must(0, cityproofNode, "test-alerts", "--config", p.config, "--city", "nl-dorp")
 	mail.Next(t, "To: right@dorp.example", "proefbericht")
+	return p, mail
+}
 
+func TestInvitedOfficerIsMailedTheSecretariatsRequest(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	p, mail := pilotThatMails(t)
 	now, secretary := time.Now().UTC(), &place{t: t, dir: pilot.Workspace(p.dir)}
 	request := fmt.Sprintf("notice: report_request\nrequested_year: %d\ndue_on: %s\ntext: Tell us.\n", now.Year(), now.AddDate(0, 0, 30).Format(time.DateOnly))
 	secretary.must(0, cityproof, "publish", secretary.write("request.yaml", request), "--root", p.root, "--key", pilot.KeyFile(p.dir, "officer-1"), "--yes", "--final")
 	mail.Next(t, "To: right@dorp.example", fmt.Sprint("uw verslag over ", now.Year()))
-	p.asSecretariat(0, "policies", "ask", "dig_once", "--by", now.AddDate(0, 0, 200).Format(time.DateOnly))
+}
+
+func TestInvitedOfficerIsMailedARequestForAPolicy(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	p, mail := pilotThatMails(t)
+	p.asSecretariat(0, "policies", "ask", "dig_once", "--by", time.Now().AddDate(0, 0, 200).Format(time.DateOnly))
 	mail.Next(t, "To: right@dorp.example", adoption.Name(words.In("nl"), "dig_once").String())
 }
 

@@ -210,13 +210,14 @@ func (a *allianceAuditor) takeHostsWord(ctx context.Context, r *roster.Roster, h
 	if a.opts.About == "" || a.opts.About == h.Member.ID() || !a.isHosted(h.Member) {
 		return false
 	}
-	for told, err := range remote.Finals(ctx, a.opts.Open, []string{h.Member.Entry.GetHttp()}, h.Member.Origin(), remote.Limits{Timeout: secondOpinion}) {
-		if err != nil {
-			break
-		}
-		if head, proven := usableHead(r, told.Final); head != nil && head.Origin == h.Member.Origin() {
-			h.Checkpoint, h.Authority, h.Unconfirmed = head.note, proven, true
-		}
+	ctx, cancel := context.WithTimeout(ctx, secondOpinion)
+	defer cancel()
+	told, err := remote.FinalAt(ctx, a.opts.Open, h.Member.Entry.GetHttp(), h.Member.Origin())
+	if err != nil {
+		return false
+	}
+	if head, proven := usableHead(r, told); head != nil && head.Origin == h.Member.Origin() {
+		h.Checkpoint, h.Authority, h.Unconfirmed = head.note, proven, true
 	}
 	return h.Checkpoint != nil
 }

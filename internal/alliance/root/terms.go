@@ -118,6 +118,11 @@ func HeadAt(origin string, size uint64, hash [sha256.Size]byte) Head {
 	return Head{Origin: origin, Size: int64(min(size, MaxHeadSize+1)), Root: hash[:]}
 }
 
+// SortWitnesses puts witnesses into the order of the file.
+func SortWitnesses(witnesses []Party) {
+	slices.SortFunc(witnesses, func(a, b Party) int { return strings.Compare(a.Member, b.Member) })
+}
+
 // SortHeads puts heads into the order of the file.
 func SortHeads(heads []Head) {
 	slices.SortFunc(heads, func(a, b Head) int { return strings.Compare(a.Origin, b.Origin) })

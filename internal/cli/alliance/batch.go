@@ -100,7 +100,8 @@ func submitBatch(ctx context.Context, a *app.App, name string, b *membership.Bat
 		}
 		size = max(size, done.Index+1)
 	}
-	if end(); len(failed) > 0 {
+	end()
+	if len(failed) > 0 {
 		return app.Unknown(fmt.Errorf("%d of %d acts were not entered; the first is that of %w", len(failed), len(b.Changes), failed[0]),
 			"run this again. A town whose entry has changed meanwhile enters the log keys in its folder with cityproof member change --new")
 	}

@@ -207,7 +207,7 @@ func writeVersion(a *app.App, v *version, d *root.Draft, in *roster.Roster) erro
 		d.Expires = prev.Expires
 	}
 	d.Terms.Quorum = root.Quorum(len(d.Terms.Witnesses))
-	slices.SortFunc(d.Terms.Witnesses, func(a, b root.Party) int { return strings.Compare(a.Member, b.Member) })
+	root.SortWitnesses(d.Terms.Witnesses)
 	r, err := root.New(*d)
 	if err == nil && prev != nil && prev.SameWitnesses(r) {
 		d.Terms.WitnessesSince = prev.Terms.WitnessesSince

@@ -32,7 +32,8 @@ Complaints and drafts are in no mirror. See docs/growing.md.`,
 		report, end := a.Progress("making keys")
 		out := filepath.Join(*dir, "recovery.json")
 		got, err := rescue.RecoverHost(cmd.Context(), rescue.Options{File: pilot.ConfigFile(*dir), User: a.Profile(), Progress: report}, out)
-		if end(); err != nil {
+		end()
+		if err != nil {
 			return err
 		}
 		a.Say(`Made new keys for the registry and %s. Copy the keys to their safe place.

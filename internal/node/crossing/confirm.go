@@ -24,15 +24,17 @@ func Confirm(m config.Member, chain []*root.Root) (rivals []string, err error) {
 	if err != nil {
 		return nil, err
 	}
+	crossing := root.Crossing(chain)
+	crosses := newest.IsPilot() && crossing != nil
 	isRival := !slices.ContainsFunc(chain, newest.Same)
-	if !slices.ContainsFunc(chain, first.Same) || isRival && (!newest.IsPilot() || root.Crossing(chain) == nil) {
+	if !slices.ContainsFunc(chain, first.Same) || isRival && !crosses {
 		return nil, office.Refusal.Of(errors.New("that root.json does not follow from the one that this node has"), "nothing was changed; keep this folder, and tell the members")
 	}
-	if crossing := root.Crossing(chain); newest.IsPilot() && crossing != nil && mustVouch(m, crossing, chain[len(chain)-1]) {
+	if crosses && mustVouch(m, crossing, chain[len(chain)-1]) {
 		return nil, office.Refusal.Of(errors.New("this node would be a witness of a seal that it has not checked"),
 			"start it without --fingerprint, and run cityproof-node vouch. If that can't pass, the root holders name other witnesses first")
 	}
-	if newest.IsPilot() && root.Crossing(chain) != nil { // The pilot may have shown this node another registry than it sealed.
+	if crosses { // The pilot may have shown this node another registry than it sealed.
 		head := folder.RegistryHeadFile(m)
 		if err := os.Rename(head, head+".pilot"); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return nil, err

@@ -2,7 +2,6 @@ package crossing
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -11,7 +10,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"google.golang.org/protobuf/proto"
@@ -204,7 +202,7 @@ func (h *Host) draft(p Plan, r *roster.Roster, keys hostKeys, seal folder.Seal) 
 	for _, request := range p.Partners {
 		t.Witnesses = append(t.Witnesses, membership.PartyOf(request.Member))
 	}
-	slices.SortFunc(t.Witnesses, func(a, b root.Party) int { return strings.Compare(a.Member, b.Member) })
+	root.SortWitnesses(t.Witnesses)
 	t.WitnessesSince, t.Quorum = d.Version, root.Quorum(len(t.Witnesses))
 	t.Secretariat = root.Secretariat{Threshold: majority(p.SecretariatKeys)}
 	for _, key := range p.SecretariatKeys {
@@ -226,7 +224,10 @@ func (h *Host) draft(p Plan, r *roster.Roster, keys hostKeys, seal folder.Seal) 
 	if len(v.Keys) != len(p.RootKeys) {
 		return nil, errors.New("a root key is given twice")
 	}
-	return v, cmp.Or(h.Root.CheckNext(v), r.CheckDraft(v))
+	if err := h.Root.CheckNext(v); err != nil {
+		return nil, err
+	}
+	return v, r.CheckDraft(v)
 }
 
 func remove(files ...string) error {

@@ -1,7 +1,6 @@
 package crossing
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -60,7 +59,13 @@ func (c Copy) Vouch(ctx context.Context, pilot, draft *root.Root) error {
 	}
 	r := f.Roster()
 	clock := r.Clock()
-	if err := cmp.Or(r.CheckSeal(draft), root.CheckHistory(r.Roots(), draft), checkIDs(r, draft)); err != nil {
+	if err := r.CheckSeal(draft); err != nil {
+		return err
+	}
+	if err := root.CheckHistory(r.Roots(), draft); err != nil {
+		return err
+	}
+	if err := checkIDs(r, draft); err != nil {
 		return err
 	}
 	if err := checkClock(&clock, draft, pilot.Terms.Registry.Origin); err != nil {

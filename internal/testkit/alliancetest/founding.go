@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -78,7 +77,7 @@ func SetWitnesses(d *root.Draft, witnesses ...*City) {
 			Member: c.ID, Operator: c.Entry.GetOperator(), Name: c.Entry.GetName(), Witness: c.Entry.GetWitnessVkey(), Mirror: c.Entry.GetMirrorVkey(), URL: c.Entry.GetHttp(),
 		})
 	}
-	slices.SortFunc(d.Terms.Witnesses, func(a, b root.Party) int { return strings.Compare(a.Member, b.Member) })
+	root.SortWitnesses(d.Terms.Witnesses)
 }
 
 // SignRoot makes a version of what it shall say, signed by the keys of these names.

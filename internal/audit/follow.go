@@ -16,6 +16,7 @@ type follower struct {
 	a      *auditor
 	report *Report
 	total  uint64
+	root   proof.Hash
 	past   history // of the leaves up to the first gap
 	live   *publication.Memory
 
@@ -24,6 +25,7 @@ type follower struct {
 	troubles int
 	absent   []absent
 	erasures map[[sha256.Size]byte][]erasure
+	reasons  map[[sha256.Size]byte]bool // the bodies of those notices
 
 	stream *steps
 	ahead  []*step // received and not yet followed
@@ -40,12 +42,6 @@ type absent struct {
 	trouble trouble
 }
 
-// erasure is what a notice in the log says.
-type erasure struct {
-	leaf   proof.Hash
-	notice uint64 // its index
-}
-
 // maxTroubles is the number of lost bundles, damaged tiles and unreachable bodies after which an audit gives up.
 // Otherwise a silent server, or a checkpoint that claims 2^62 leaves, could keep it running for ever.
 const maxTroubles = 256
@@ -55,6 +51,8 @@ func newFollower(a *auditor, head client.Head) *follower {
 		a: a, report: a.report, total: head.Size, past: newHistory(a.opts.Trust.City),
 		live:     publication.NewMemory(),
 		erasures: map[[sha256.Size]byte][]erasure{},
+		reasons:  map[[sha256.Size]byte]bool{},
+		root:     head.Root,
 	}
 }
 
@@ -81,7 +79,7 @@ func (f *follower) follow(ctx context.Context, stream *steps) error {
 			break
 		}
 	}
-	f.settle()
+	f.settle(ctx)
 	f.report.setLogTime(f.past.clock)
 	f.done = true
 	return nil
@@ -188,30 +186,8 @@ func (f *follower) body(st *step) {
 			list(&f.report.UnexplainedLeaves, Note{st.index, st.unexplained.String()})
 		}
 		if e := s.Erasure(st.body); e != nil && !f.gap {
-			f.erasures[e.Body] = append(f.erasures[e.Body], erasure{e.Leaf, st.index})
+			f.erasures[e.Body] = append(f.erasures[e.Body], erasure{leaf: e.Leaf, notice: st.index})
+			f.reasons[s.BodySHA256] = true
 		}
 	}
-}
-
-// settle decides for each absent body whether a notice in the log erased it.
-func (f *follower) settle() {
-	for _, ab := range f.absent {
-		notice, ok := f.noticeFor(ab)
-		switch {
-		case ok:
-			f.report.erased(ab, notice)
-		default:
-			f.report.missing(ab)
-		}
-	}
-}
-
-// noticeFor finds the first notice about an absent body.
-func (f *follower) noticeFor(ab absent) (uint64, bool) {
-	for _, e := range f.erasures[ab.body] {
-		if e.leaf == ab.leaf && e.notice > ab.index {
-			return e.notice, true
-		}
-	}
-	return 0, false
 }

@@ -130,6 +130,8 @@ type Report struct {
 	Marks       []Mark   `json:"marks,omitempty"`
 	Erased      []Absent `json:"erased,omitempty"`
 	Missing     []Absent `json:"missing,omitempty"`
+	// StillServed lists the bodies that a notice has erased, and that a source has given all the same.
+	StillServed []Absent `json:"erased_but_served,omitempty"`
 	// Lost lists the files that no source serves intact.
 	Lost []Lost `json:"lost,omitempty"`
 
@@ -378,11 +380,6 @@ func (r *Report) result(st *step, res publication.Result) {
 	}
 	s := st.signed.Statement
 	list(&r.Marks, Mark{st.index, s.Subject.String(), s.Revision, res.Rule, res.Field, res.Value, res.Message})
-}
-
-func (r *Report) erased(a absent, notice uint64) {
-	r.Bodies.Erased++
-	list(&r.Erased, Absent{a.index, a.subject.String(), fmt.Sprintf("%x", a.body), &notice, ""})
 }
 
 func (r *Report) missing(a absent) {

@@ -70,7 +70,7 @@ func (x *indexer) run(ctx context.Context) {
 			continue
 		}
 		before := x.index.Version()
-		more, err := x.index.Step(ctx, x.logs())
+		more, err := x.index.Step(ctx, x.logs(ctx))
 		if x.index.Version() != before {
 			x.judge.Tell()
 		}
@@ -104,7 +104,7 @@ func (x *indexer) reviewDirectory(ctx context.Context) bool {
 
 // logs lists all members' logs as far as this node holds them, and its own logs that are in no
 // registry. It leaves out the cities that a pilot has only invited, or all its sites would count them.
-func (x *indexer) logs() (out []index.Log) {
+func (x *indexer) logs(ctx context.Context) (out []index.Log) {
 	if a := x.alliance; a != nil {
 		r := x.alliance.Known()
 		for _, m := range r.Members() {
@@ -115,6 +115,9 @@ func (x *indexer) logs() (out []index.Log) {
 			l := index.Log{City: m.ID(), Roster: r, Checkpoint: note, ToEnd: toEnd}
 			l.InDoubt = m.InDoubt() || a.EvidenceAgainst(m.Origin()) != ""
 			if log, err := a.StoredLog(origin); err == nil {
+				if copied, ok := log.(*mirrorstore.Log); ok && m.LeftPilot {
+					l.Later, _ = copied.LaterErasures(ctx) // The next step reads them again.
+				}
 				l.Source = unerased{indexedLog{log}, m, sync.OnceValue(func() uint64 { // Most logs have no news.
 					if toEnd {
 						return m.LastEnd().Size

@@ -59,6 +59,7 @@ func (r *Roster) checkAct(file []byte) (*change, error) {
 		return nil, err
 	}
 	next.SharesProcess = r.sharesProcess(next.Member, m)
+	next.LeftPilot = next.Left && (m.LeftPilot || r.Root().IsPilot())
 	holders := r.holders()
 	byHolders := holders.signed(a) >= holders.want
 	if byHolders {

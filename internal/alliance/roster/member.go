@@ -33,6 +33,8 @@ type Member struct {
 	Served []declaration.KeyID
 	// SharesProcess says that it has no node of its own, but runs in that of its operator. Only a replay has it.
 	SharesProcess bool
+	// LeftPilot says that it has Left while the alliance was a pilot, so its log may go on elsewhere. Only a replay has it.
+	LeftPilot bool
 	// Earlier lists the logs that the member's log continues, oldest first.
 	Earlier []Earlier
 

@@ -112,8 +112,8 @@ func (v *View) Commitments(ctx context.Context) ([]Commitment, error) {
 		}
 		for i, c := range out {
 			if c.Lost != 0 {
-				out[i].ErasedOn = value[string](ctx, v.conn, `SELECT min(n.logged_on, ?2)
-					FROM record_revision r JOIN record_revision n ON n.id = r.erased_by WHERE r.id = ?1`, c.Lost, v.Day)
+				out[i].ErasedOn = value[string](ctx, v.conn, `SELECT min(ifnull(n.logged_on, l.declared_on), ?2) FROM record_revision r
+					LEFT JOIN record_revision n ON n.id = r.erased_by LEFT JOIN later_notice l ON l.id = r.erased_by WHERE r.id = ?1 AND r.erased_by IS NOT NULL`, c.Lost, v.Day)
 			}
 		}
 		if denies {

@@ -11,22 +11,25 @@ import (
 // erase obeys an erasure notice. The notice must name an earlier leaf of its own log with that leaf's body, which must not
 // be an erasure notice too.
 func (w *writer) erase(ctx context.Context, notice *revision) {
-	e := notice.Erasure(notice.body)
-	if e == nil {
-		return
+	if e := notice.Erasure(notice.body); e != nil {
+		w.eraseBy(ctx, notice.id, e)
 	}
+}
+
+// eraseBy reports whether the notice with an id has removed a text.
+func (w *writer) eraseBy(ctx context.Context, notice int64, e *declaration.Erasure) bool {
 	const same = "SELECT id FROM record_revision WHERE id BETWEEN ? AND ? AND body_sha256 = ? AND erased_by IS NULL"
-	named := value[int64](ctx, w.conn, same+" AND leaf = ?", w.base, notice.id-1, e.Body[:], proof.Hash(e.Leaf).String())
+	named := value[int64](ctx, w.conn, same+" AND leaf = ?", w.base, notice-1, e.Body[:], proof.Hash(e.Leaf).String())
 	if named == 0 {
-		return
+		return false
 	}
 	if r := w.revision(ctx, named); r.Erasure(r.body) != nil {
-		return
+		return false
 	}
 	subjects := map[declaration.Subject]bool{}
 	var erased []declaration.Subject // Each once, or n equal revisions with n users would cost n².
 	for _, id := range list[int64](ctx, w.conn, same, w.base, w.lastID(), e.Body[:]) {
-		w.exec(ctx, "UPDATE record_revision SET body_state = ?, erased_by = ?, name = NULL, name_order = NULL, reason = NULL WHERE id = ?", Erased, notice.id, id)
+		w.exec(ctx, "UPDATE record_revision SET body_state = ?, erased_by = ?, name = NULL, name_order = NULL, reason = NULL WHERE id = ?", Erased, notice, id)
 		r := w.revision(ctx, id)
 		parts, covered := w.parts(ctx, r), w.covered(ctx, r)
 		w.removeContent(ctx, id)
@@ -40,6 +43,7 @@ func (w *writer) erase(ctx context.Context, notice *revision) {
 	for _, subject := range erased {
 		w.answerUsersAgain(ctx, subject)
 	}
+	return true
 }
 
 // deriveAgain replaces the answers and changes of a revision whose body was erased or has arrived late.

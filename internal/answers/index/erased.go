@@ -21,6 +21,10 @@ func (v *View) ErasedBodies(ctx context.Context, city string) (map[[sha256.Size]
 			erased[e.Body] = true
 		}
 	}
+	for _, sum := range list[[]byte](ctx, v.conn, `SELECT body_sha256 FROM record_revision INDEXED BY record_erased
+		WHERE erased_by IS NOT NULL AND city = ? AND length(body_sha256) = 32`, city) { // Log.Later has no row above.
+		erased[[sha256.Size]byte(sum)] = true
+	}
 	for _, sum := range list[[]byte](ctx, v.conn, "SELECT body_sha256"+held+" AND length(body_sha256) = 32", city) {
 		delete(erased, [sha256.Size]byte(sum))
 	}
@@ -34,7 +38,7 @@ func (v *View) Erasures(ctx context.Context, city string, c *paging.Cursor, offs
 		s.where += " AND city = " + s.arg(city)
 	}
 	total := v.count(ctx, s)
-	query := "SELECT id" + s.String() + " ORDER BY (SELECT n.known_at FROM record_revision n WHERE n.id = record_revision.erased_by) DESC, id DESC"
+	query := "SELECT id" + s.String() + " ORDER BY (SELECT n.known_at FROM record_revision n WHERE n.id = record_revision.erased_by) DESC NULLS FIRST, id DESC"
 	page, err := v.loadPart(ctx, query, s, c, offset, limit)
 	return page, total, err
 }
@@ -44,7 +48,11 @@ func (v *View) ErasureNotice(ctx context.Context, r *Record) (*Record, error) {
 	if r.ErasedBy.IsZero() {
 		return nil, ErrNotFound
 	}
-	notice := v.load(ctx, r.ID-signed(r.Index)+signed(r.ErasedAt))
+	id := r.ID - signed(r.Index) + signed(r.ErasedAt)
+	if r.ErasedLater {
+		return laterNotice(ctx, v, id)
+	}
+	notice := v.load(ctx, id)
 	return notice, v.err
 }
 

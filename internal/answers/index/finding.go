@@ -121,6 +121,7 @@ func (v *View) DeclaredAt(ctx context.Context, r *Record) (time.Time, error) {
 func (v *View) Unsettled(ctx context.Context, day string, t time.Time) ([]string, error) {
 	cities := list[string](ctx, v.conn, `WITH changed (city, has_notices) AS (
 			SELECT r.city, r.kind = 'notice' FROM record_revision r JOIN record_revision n ON n.id = r.erased_by WHERE r.logged_on <= ?1 AND n.logged_on > ?1
+			UNION SELECT r.city, r.kind = 'notice' FROM record_revision r JOIN later_notice n ON n.id = r.erased_by WHERE r.logged_on <= ?1
 			UNION SELECT o.city, 1 FROM officer o JOIN record_revision r ON r.id = o.first_id WHERE r.logged_on <= ?1 AND o.added_on >= ?1)
 		SELECT city FROM changed
 		UNION SELECT city FROM city c WHERE incomplete OR NOT EXISTS (SELECT 1 FROM heartbeat h WHERE h.id`+cityIDs+` AND h.day > ?1 AND h.at <= ?2)

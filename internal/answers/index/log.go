@@ -37,6 +37,8 @@ type Log struct {
 	ToEnd bool
 	// InDoubt says that the caller has proof of a fork, which the registry may not have yet.
 	InDoubt bool
+	// Later has the receipts of erasures beyond the end of the log. See client.LaterErasure.
+	Later [][]byte
 	// Verified is shared with an audit that runs meanwhile, or nil.
 	Verified *audit.Verified
 }
@@ -185,11 +187,12 @@ type inputs struct {
 	trust      *receipt.Trust
 	checkpoint string
 	toEnd      bool
+	later      int
 }
 
 func (l *Log) inputs() inputs {
 	statuses := l.statuses()
-	in := inputs{trust: l.Trust, status: statuses[len(statuses)-1], losses: fmt.Sprint(l.complaintLosses())}
+	in := inputs{later: len(l.Later), trust: l.Trust, status: statuses[len(statuses)-1], losses: fmt.Sprint(l.complaintLosses())}
 	if l.Source != nil {
 		in.checkpoint, in.toEnd = string(l.Checkpoint), l.ToEnd
 	}

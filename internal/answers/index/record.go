@@ -48,6 +48,7 @@ type Record struct {
 	BodyState   BodyState
 	ErasedBy    declaration.Subject // the notice
 	ErasedAt    uint64              // the notice's index
+	ErasedLater bool                // the notice is one of Log.Later, so only the city's own site has its page
 	Body        *declarationv1.Body // nil unless Held
 	Raw         []byte              // the exact bytes of Body
 	Sites       SiteCounts          // zero unless Held
@@ -104,11 +105,12 @@ func (v *View) load(ctx context.Context, id int64) *Record {
 	var sum, raw []byte
 	v.fail(ctx.Err())
 	for scan := range v.rows(context.WithoutCancel(ctx), `SELECT r.city, r.subject, r.revision, r.operation, r.provenance, r.id % ?2, r.leaf,
-		r.body_sha256, r.logged_at, r.logged_on, r.effective_on, ifnull(r.name, ''), r.body_state, ifnull(n.subject, ''), ifnull(n.id % ?2, 0), b.json,
-		ifnull(r.organisation, ''), r.by_reading, r.known_at
-		FROM record_revision r LEFT JOIN body b ON b.id = r.id LEFT JOIN record_revision n ON n.id = r.erased_by WHERE r.id = ?1`, id, perCity) {
+		r.body_sha256, r.logged_at, r.logged_on, r.effective_on, ifnull(r.name, ''), r.body_state, coalesce(n.subject, l.subject, ''), ifnull(r.erased_by % ?2, 0), b.json,
+		ifnull(r.organisation, ''), r.by_reading, r.known_at, l.id IS NOT NULL
+		FROM record_revision r LEFT JOIN body b ON b.id = r.id LEFT JOIN record_revision n ON n.id = r.erased_by
+		LEFT JOIN later_notice l ON l.id = r.erased_by WHERE r.id = ?1`, id, perCity) {
 		scan(&r.City, &key, &r.Revision, &r.Operation, &r.Provenance, &r.Index, (*hashColumn)(&r.Leaf),
-			&sum, &at, &day, &r.EffectiveOn, &r.Name, &r.BodyState, &notice, &r.ErasedAt, &raw, &r.Organisation, &r.ByReading, &knownAt)
+			&sum, &at, &day, &r.EffectiveOn, &r.Name, &r.BodyState, &notice, &r.ErasedAt, &raw, &r.Organisation, &r.ByReading, &knownAt, &r.ErasedLater)
 	}
 	r.KnownOn, r.KnownAt = dayOf(knownAt), time.Unix(knownAt, 0).UTC()
 	r.OrganisationName = v.organisationName(context.WithoutCancel(ctx), r.Organisation)

@@ -172,5 +172,9 @@ CREATE TABLE reply (             -- what a RESPONSE answers
 ) STRICT;
 CREATE INDEX reply_target ON reply (city, target);
 
+CREATE TABLE later_notice (      -- a notice of erasure that a town published after it left a pilot; erased_by may name it
+  id INTEGER PRIMARY KEY, subject TEXT, declared_on TEXT, receipt BLOB
+) STRICT;
+
 CREATE TABLE watch_term (term TEXT PRIMARY KEY) STRICT;
 CREATE TABLE purge (due INTEGER PRIMARY KEY /* a row: free space may still hold erased bytes */) STRICT;

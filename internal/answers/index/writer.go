@@ -183,6 +183,7 @@ func (w *writer) follow(ctx context.Context, r *reading) (more bool, err error) 
 	if err := r.group.Wait(); err != nil {
 		return false, err
 	}
+	w.eraseLater(ctx)
 	return w.retry && w.retryMissing(ctx), nil
 }
 
@@ -252,7 +253,7 @@ func (w *writer) adoptHead(ctx context.Context) (*tile.Tree, error) {
 func (w *writer) reset(ctx context.Context) {
 	w.touch(0)
 	if w.Next > 0 {
-		for _, table := range []string{"record_revision", "statement", "ignored", "answer", "difference", "basis", "ticket", "heartbeat"} {
+		for _, table := range []string{"record_revision", "statement", "ignored", "answer", "difference", "basis", "ticket", "heartbeat", "later_notice"} {
 			w.exec(ctx, "DELETE FROM "+table+" WHERE id BETWEEN ? AND ?", w.base, w.lastID())
 		}
 	}

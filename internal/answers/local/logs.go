@@ -74,9 +74,13 @@ func OfAlliance(ctx context.Context, opts audit.AllianceOptions, only string) (*
 			l.addGap(city, fmt.Errorf("too few witnesses confirm the head of %s, so later records may be hidden", city))
 		}
 		copies := remote.CopiesAt(ctx, opts.Open, h.Nodes, h.Member.Origin())
+		var later [][]byte
+		if h.Member.LeftPilot {
+			later = copies.LaterErasures(ctx)
+		}
 		l.All = append(l.All, index.Log{
 			City: city, Roster: heads.Roster, Checkpoint: h.Checkpoint, Source: copies, InDoubt: h.InDoubt,
-			Accepted: h.Recalled.Accepted, Verified: opts.Verified,
+			Accepted: h.Recalled.Accepted, Verified: opts.Verified, Later: later,
 		})
 		l.Copies = append(l.Copies, copies)
 	}

@@ -168,6 +168,19 @@ func (c *Copies) first(ctx context.Context, get func(*client.LogReader) ([]byte,
 	})
 }
 
+// LaterErasures returns what all places that answer list as such, unverified.
+func (c *Copies) LaterErasures(ctx context.Context) (receipts [][]byte) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, place := range c.places {
+		if log, err := place(); err == nil {
+			listed, _ := log.LaterErasures(ctx) // Their texts then count as missing.
+			receipts = append(receipts, listed...)
+		}
+	}
+	return receipts
+}
+
 // Attachment returns the attachment with a hash.
 func (c *Copies) Attachment(ctx context.Context, sum [sha256.Size]byte) ([]byte, error) {
 	c.mu.Lock()

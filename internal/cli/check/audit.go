@@ -342,9 +342,20 @@ func printProven(a *app.App, r *audit.Report, noBodies bool) {
 	a.Say("")
 }
 
+func erasureLines(all []audit.Absent) (lines []string) {
+	for _, b := range all {
+		line := fmt.Sprintf("entry %d, %s: by the notice in entry %d", b.Index, term.Line(b.Subject), *b.Notice)
+		if b.Why != "" {
+			line += ", " + term.Line(b.Why)
+		}
+		lines = append(lines, line)
+	}
+	return lines
+}
+
 // printUnproven prints everything that a person should look at.
 func printUnproven(a *app.App, r *audit.Report) {
-	var void, late, newer, unexplained, marks, erased, missing, lost, observed []string
+	var void, late, newer, unexplained, marks, missing, lost, observed []string
 	for _, n := range r.VoidLeaves {
 		void = append(void, fmt.Sprintf("entry %d: %s", n.Index, term.Line(n.Why)))
 	}
@@ -359,9 +370,6 @@ func printUnproven(a *app.App, r *audit.Report) {
 	}
 	for _, m := range r.Marks {
 		marks = append(marks, fmt.Sprintf("%s  %s revision %d (entry %d) %s: %s", term.Line(m.Rule), term.Line(m.Subject), m.Revision, m.Index, term.Line(m.Field), term.Line(m.Message)))
-	}
-	for _, b := range r.Erased {
-		erased = append(erased, fmt.Sprintf("entry %d, %s: by the notice in entry %d", b.Index, term.Line(b.Subject), *b.Notice))
 	}
 	for _, b := range r.Missing {
 		missing = append(missing, fmt.Sprintf("entry %d, %s: %s", b.Index, term.Line(b.Subject), term.Line(b.Why)))
@@ -378,7 +386,8 @@ func printUnproven(a *app.App, r *audit.Report) {
 	if r.RulesUntil != nil {
 		a.Say("Stopped checking the rules after entry %d: too many failures.\n", *r.RulesUntil)
 	}
-	printItems(a, "Erased bodies", erased, r.Bodies.Erased)
+	printItems(a, "Erased bodies", erasureLines(r.Erased), r.Bodies.Erased)
+	printItems(a, "Erased, and still served by a copy", erasureLines(r.StillServed), uint64(len(r.StillServed)))
 	printItems(a, "Missing or damaged bodies", missing, r.Bodies.Missing+r.Bodies.Damaged)
 	printItems(a, "Log files that no source has", lost, uint64(len(r.Lost)))
 	printItems(a, "Needs a newer program", newer, r.Newer)

@@ -173,6 +173,8 @@ func (c *folderRecords) record(ctx context.Context, r *index.Record) (*client.Re
 	switch {
 	case r.Raw != nil:
 		out.Body, out.Unexplained, err = signed.Statement.ReadBody(r.Raw)
+	case r.ErasedLater:
+		err = app.Unknown(fmt.Errorf("the text of %s is erased, by %s", r.Key(), r.ErasedBy), "the town published that notice after it left the pilot, so ask its own node")
 	case r.ErasedBy.IsZero():
 		err = app.Unknown(fmt.Errorf("the text of %s is not in the folder", r.Key()), "try another copy of the archive")
 	default:

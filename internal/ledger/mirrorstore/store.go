@@ -147,6 +147,7 @@ const (
 	kindAbout      = 's'
 	kindTile       = 't'
 	kindUsed       = 'u'
+	kindLater      = 'w'
 	kindErased     = 'x'
 	kindDetached   = 'y'
 	kindFinal      = 'z'

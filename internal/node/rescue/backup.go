@@ -255,7 +255,8 @@ func (s Source) heads(ctx context.Context) (*heads, *roster.Roster, error) {
 
 func (s Source) copy(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoint, m *roster.Member) error {
 	size, hash := log.Head()
-	if size == head.Size && hash == head.Root {
+	mayEraseLater := m != nil && m.LeftPilot && size > 0
+	if size == head.Size && hash == head.Root && !mayEraseLater {
 		return nil
 	}
 	from, _, err := client.LogAt(ctx, s.Nodes.Open, s.Place, head.Origin)

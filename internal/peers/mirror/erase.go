@@ -18,10 +18,6 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// KeepErased is how long a mirror keeps a body after its erasure notice, in log time. Until then anybody can see what
-// the city wants to remove (T-36).
-const KeepErased = 14 * 24 * time.Hour
-
 // silentAfter is how far a log's time may lag before the registry's takes its place.
 const silentAfter = 24 * time.Hour
 
@@ -69,7 +65,7 @@ func (m *Mirror) Erase(ctx context.Context, origin string) error {
 		m.opts.Logger.Info("a mirrored body is erased", slog.String("log", origin), slog.Uint64("notice", n.Index),
 			slog.String("body", fmt.Sprintf("%x", n.Body)), slog.Bool("court_emergency", n.Emergency))
 	}
-	return nil
+	return m.eraseLater(ctx, origin, log)
 }
 
 // EraseNow obeys all valid notices of a whole and final copy that nobody reads, without the wait.
@@ -84,7 +80,7 @@ func EraseNow(ctx context.Context, log *mirrorstore.Log, member *roster.Member) 
 	return log.Erase(ctx, j.choose(notices, size, size), attachmentsOf)
 }
 
-// due returns the notices that need not wait: they are KeepErased old or cite an emergency order, or the body never came.
+// due returns the notices that need not wait: they are old enough or urgent, or the body never came.
 func (m *Mirror) due(origin string, log *mirrorstore.Log, signed uint64) ([]mirrorstore.Notice, error) {
 	all, err := log.Notices(nil)
 	if err != nil || len(all) == 0 {
@@ -100,8 +96,8 @@ func (m *Mirror) due(origin string, log *mirrorstore.Log, signed uint64) ([]mirr
 		now, err = at, log.Advance(mirrorstore.Anchor{Size: signed, Time: at})
 	}
 	return slices.DeleteFunc(all, func(n mirrorstore.Notice) bool {
-		old := n.Time > 0 && now >= n.Time+uint64(KeepErased/time.Second)
-		return !old && !n.Emergency && !absent(log, n)
+		old := n.Time > 0 && now >= n.Time+uint64(declaration.KeepErased/time.Second)
+		return !old && !m.rulingsOf(origin).isUrgent(log, n) && !absent(log, n)
 	}), err
 }
 
@@ -151,6 +147,9 @@ func (m *Mirror) finalSize(ctx context.Context, origin string, log *mirrorstore.
 // Notice returns the receipt of an erasure notice under the last cosigned head. The error wraps mirrorstore.ErrNotFound
 // until that head covers the notice.
 func (m *Mirror) Notice(ctx context.Context, origin [sha256.Size]byte, log *mirrorstore.Log, index uint64) ([]byte, error) {
+	if file, err := log.LaterErasure(index); file != nil || err != nil {
+		return file, err
+	}
 	note, ok, err := m.Checkpoint(origin)
 	if err != nil || !ok {
 		return nil, errors.Join(err, mirrorstore.ErrNotFound)

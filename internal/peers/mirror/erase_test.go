@@ -47,7 +47,7 @@ func (w *world) secret(words string, files ...[]byte) (sum, leaf [sha256.Size]by
 func (w *world) notice(sum, leaf [sha256.Size]byte, edit func(*declarationv1.Notice)) {
 	w.t.Helper()
 	n := &declarationv1.Notice{Type: declarationv1.NoticeType_NOTICE_TYPE_ERASURE.Enum(), Erasure: &declarationv1.Erasure{
-		BodySha256: sum[:], Leaf: leaf[:], Ground: declarationv1.ErasureGround_ERASURE_GROUND_PERSONAL_DATA.Enum(),
+		BodySha256: sum[:], Leaf: leaf[:], Ground: declarationv1.ErasureGround_ERASURE_GROUND_LEGAL_DUTY.Enum(),
 	}}
 	edit(n)
 	w.log.Say(&declarationv1.Body{
@@ -200,6 +200,48 @@ func TestT36CourtsEmergencyIsHonouredAtOnce(t *testing.T) {
 	}
 	if w.onDisk(canary) {
 		t.Error("the words are on the disk")
+	}
+}
+
+func TestT36PersonalDataGoOnceTheNoticeIsFinal(t *testing.T) {
+	w := newWorld(t)
+	sum, leaf := w.secret(canary)
+	w.mustFollow()
+	w.notice(sum, leaf, func(n *declarationv1.Notice) {
+		n.Erasure.Ground = declarationv1.ErasureGround_ERASURE_GROUND_PERSONAL_DATA.Enum()
+	})
+	w.mustFollow()
+	for _, w.unwitnessed = range []int{1, 0} {
+		w.erase()
+		if kept := w.onDisk(canary); kept != (w.unwitnessed > 0) {
+			t.Errorf("with %d entries that are not final, the words are kept: %v", w.unwitnessed, kept)
+		}
+	}
+	w.checkGone(fmt.Sprintf("bodies/%x", sum), 0, 1)
+}
+
+func TestT36OnlyATownThatLeftAPilotErasesBeyondItsEnd(t *testing.T) {
+	w := newWorld(t)
+	sum, leaf := w.secret(canary)
+	w.notice(sum, leaf, func(*declarationv1.Notice) {})
+	delete(w.log.Files, sum)
+	w.mustFollow()
+	w.erase()
+	file := w.get(fmt.Sprintf("bodies/%x", sum)).Body.Bytes()
+	removed, left, other := *w.r.Member(w.city.ID), *w.r.Member(w.city.ID), *w.r.Member(w.others[0].ID)
+	removed.Left, left.LeftPilot, other.LeftPilot = true, true, true
+	if e, err := client.VerifyLater(file, &left, 1); err != nil || e.Body != sum {
+		t.Fatalf("VerifyLater() = %v, %v", e, err)
+	}
+	for name, valid := range map[string][]*client.LaterErasure{
+		"a member that an alliance has removed": client.ValidLater([][]byte{file}, &removed, 1),
+		"another town's notice":                 client.ValidLater([][]byte{file}, &other, 1),
+		"a notice within the copy":              client.ValidLater([][]byte{file}, &left, 2),
+		"an altered notice":                     client.ValidLater([][]byte{bytes.Replace(file, []byte("LEGAL_DUTY"), []byte("COURT_ORDER"), 1)}, &left, 1),
+	} {
+		if valid != nil {
+			t.Errorf("%s erases", name)
+		}
 	}
 }
 

@@ -105,6 +105,9 @@ func (f *follower) run(ctx context.Context) error {
 			if err := f.inherit(ctx); err != nil {
 				return err
 			}
+			if err := CopyLater(ctx, f.log, f.known); err != nil {
+				return err
+			}
 			return f.fill(ctx)
 		}
 		// Where another call brought the log further meanwhile, this one goes on from there.

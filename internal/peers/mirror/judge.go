@@ -18,6 +18,23 @@ type rulings struct {
 	basis basis
 	of    map[noticeID]roster.Ruling
 	first map[uint32]uint64 // what FirstAbout returned, by subject
+
+	urgent sync.Map // from the hash of a notice's body to a bool
+}
+
+// isUrgent reads a notice's ground from its body, because the stored notice does not have it.
+func (r *rulings) isUrgent(log *mirrorstore.Log, n mirrorstore.Notice) bool {
+	if urgent, known := r.urgent.Load(n.Reason); known {
+		return urgent.(bool)
+	}
+	raw, err := log.Body(n.Reason)
+	if err != nil { // The scrub mends it.
+		return n.Emergency
+	}
+	body, _ := declaration.PeekBody(raw) // It was read before the notice was stored.
+	urgent := declaration.IsUrgent(body.GetNotice().GetErasure())
+	r.urgent.Store(n.Reason, urgent)
+	return urgent
 }
 
 // basis is all that rulings depend on: the city's keys, and which entry stands at each index.

@@ -102,6 +102,7 @@ type Mirror struct {
 	erased           atomic.Uint64
 	whole            sync.Map // from an origin to its wholeCopy
 	rulings          sync.Map // from an origin to its *rulings
+	searches         sync.Map // from an origin to its *laterSearch
 	approved         sync.Map // from an origin to the tree that Log.Begin approved last
 	final            sync.Map // from an origin to the note of the final head for which dropBranch made room
 	elsewhere        sync.Map // from an origin to the final tree that finalPart heard of last

@@ -2,6 +2,7 @@ package declaration
 
 import (
 	"crypto/sha256"
+	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 )
@@ -14,6 +15,19 @@ type Erasure struct {
 	Emergency bool
 }
 
+// KeepErased is how long a mirror keeps a body after its erasure notice, in log time, unless the order
+// IsUrgent. Until then anybody can see what the city wants to remove (T-36).
+const KeepErased = 14 * 24 * time.Hour
+
+// IsUrgent reports whether mirrors obey an order as soon as its notice is final.
+func IsUrgent(order *declarationv1.Erasure) bool {
+	return isEmergency(order) || order.GetGround() == declarationv1.ErasureGround_ERASURE_GROUND_PERSONAL_DATA
+}
+
+func isEmergency(order *declarationv1.Erasure) bool {
+	return order.GetEmergency() && order.GetGround() == declarationv1.ErasureGround_ERASURE_GROUND_COURT_ORDER
+}
+
 // Erasure returns what the statement erases, given its body, or nil if it is no erasure notice. Only a notice's first
 // revision erases, so nobody needs a subject's chain to find out why a body is gone.
 func (s *Statement) Erasure(body *declarationv1.Body) *Erasure {
@@ -24,6 +38,6 @@ func (s *Statement) Erasure(body *declarationv1.Body) *Erasure {
 	}
 	return &Erasure{
 		Leaf: [sha256.Size]byte(e.GetLeaf()), Body: [sha256.Size]byte(e.GetBodySha256()),
-		Emergency: e.GetEmergency() && e.GetGround() == declarationv1.ErasureGround_ERASURE_GROUND_COURT_ORDER,
+		Emergency: isEmergency(e),
 	}
 }

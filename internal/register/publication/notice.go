@@ -60,7 +60,7 @@ func (c *checker) checkNoticeNeeds(n *declarationv1.Notice) {
 	}
 }
 
-// checkErasure allows only a court to skip the 14 days before an erasure.
+// checkErasure allows only a court to call an erasure an emergency.
 func (c *checker) checkErasure(e *declarationv1.Erasure) {
 	if e != nil && c.statement != nil && c.statement.Revision > 1 {
 		c.wrong("V-01", "notice.erasure", "", "A notice of erasure can't be changed or withdrawn.", "Publish a new notice.")
@@ -69,7 +69,7 @@ func (c *checker) checkErasure(e *declarationv1.Erasure) {
 		c.wrong("V-01", "attachments", "", "A notice of erasure stays for ever, so its files could never be erased.", "Attach them to another notice.")
 	}
 	if e.GetEmergency() && e.GetGround() != declarationv1.ErasureGround_ERASURE_GROUND_COURT_ORDER {
-		c.wrong("V-01", "notice.erasure.emergency", "yes", "Only a court's order is an emergency.", "Leave it out: the body goes after 14 days.")
+		c.wrong("V-01", "notice.erasure.emergency", "yes", "Only a court's order is an emergency.", "Leave it out: personal data go at once, and other texts after 14 days.")
 	}
 }
 

@@ -84,8 +84,14 @@ func (c *logCopy) askIndex(ctx context.Context, v *index.View) error {
 			c.gap("%s had %d entries earlier, and the nodes now show %d", c.City, city.Size, c.head.Size)
 		}
 	}
-	c.erased, err = v.ErasedBodies(ctx, c.City)
-	return err
+	if c.erased, err = v.ErasedBodies(ctx, c.City); err != nil {
+		return err
+	}
+	later, err := index.LaterErasures(ctx, v, c.City)
+	if err != nil || len(later) == 0 {
+		return err
+	}
+	return c.write(client.LaterPath, client.FormatLater(later))
 }
 
 // copyEntries writes the entries with their files, and computes the tiles from them.

@@ -187,5 +187,9 @@ func WhyErased(l *words.Language, notice *index.Record) words.Phrase {
 
 // NoticeLink leads to the notice that erased r. An erasure holds on every day, so the link drops the reader's day.
 func NoticeLink(rd *Reader, r *index.Record) words.Link {
-	return words.Link{Text: rd.Say("pages.record.erasure"), Href: rd.File("/" + rd.Tag() + "/records/" + r.City + "/" + r.ErasedBy.String())}
+	page := "/" + rd.Tag() + "/records/" + r.City + "/" + r.ErasedBy.String()
+	if r.ErasedLater {
+		return words.Link{Text: rd.Say("pages.record.erasure"), Href: WebAddress(rd.Members[r.City].URL + page)}
+	}
+	return words.Link{Text: rd.Say("pages.record.erasure"), Href: rd.File(page)}
 }

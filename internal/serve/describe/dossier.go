@@ -276,7 +276,7 @@ func exhibitOf(ctx context.Context, rd *Reader, d *dossier, r *index.Record) (ex
 		e.Notice = rd.Quote(words.Shorten(rd.Own(n.GetText()), words.SentenceChars))
 		e.Name = rd.Say("pages.pair", "name", words.Label(rd.Kind(string(declaration.Notice))), "value", rd.Enum(n.GetType()))
 	}
-	if !r.ErasedBy.IsZero() {
+	if !r.ErasedBy.IsZero() && !r.ErasedLater { // No receipt of this alliance proves a later notice.
 		notice, err := rd.View.ErasureNotice(ctx, r)
 		if err != nil {
 			return e, err

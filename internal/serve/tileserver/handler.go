@@ -15,6 +15,7 @@ import (
 	"github.com/klauspost/compress/gzip"
 
 	"github.com/cityproof/cityproof/internal/alliance/entry"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -154,6 +155,18 @@ func (l *served) serveAttachment(w http.ResponseWriter, r *http.Request) error {
 	if err == nil { // An uploaded file must never be shown as a page of this host.
 		w.Header().Set("Content-Disposition", `attachment; filename="`+hex.EncodeToString(sum[:8])+`"`)
 		write(w, octets, erasable, file)
+	}
+	return err
+}
+
+// serveLater lists the erasures beyond the end of a copy. A node's own log has none.
+func (l *served) serveLater(w http.ResponseWriter, r *http.Request) (err error) {
+	var receipts [][]byte
+	if copied, ok := l.Stored.(*mirrorstore.Log); ok {
+		receipts, err = copied.LaterErasures(r.Context())
+	}
+	if err == nil {
+		write(w, "application/json", fresh, compress(w, r, client.FormatLater(receipts)))
 	}
 	return err
 }

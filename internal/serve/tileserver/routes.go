@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net/http"
 
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
@@ -79,6 +80,7 @@ func (s *Server) files(mux *http.ServeMux, prefix string, find func(*http.Reques
 		"/tile/{path...}":          (*served).serveTile,
 		"/bodies/bundle/{path...}": (*served).serveBodies,
 		"/bodies/{hash}":           (*served).serveBody,
+		"/" + client.LaterPath:     (*served).serveLater,
 		"/attachments/{hash}":      (*served).serveAttachment,
 		"/files/{body}/{hash}":     (*served).serveJoined,
 	} {

@@ -182,8 +182,9 @@ func addFeedNews(ctx context.Context, rd *describe.Reader, r *index.Record, l *l
 		if err != nil {
 			return err
 		}
+		link := words.Link{Text: describe.RecordLink(rd, notice).Text, Href: describe.NoticeLink(rd, old).Href}
 		l.Items = append(l.Items, listing.Item{
-			ID: "erased " + old.Leaf.String(), Link: describe.RecordLink(rd, notice), Summary: describe.WhyErased(rd.Language, notice), Updated: notice.KnownAt,
+			ID: "erased " + old.Leaf.String(), Link: link, Summary: describe.WhyErased(rd.Language, notice), Updated: notice.KnownAt,
 		})
 	}
 	remarks, failed := describe.RemarksOn(ctx, rd, r)

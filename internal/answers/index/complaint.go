@@ -93,6 +93,16 @@ func (of Losses) about(key string) []root.Loss {
 	return of(town)
 }
 
+// corrected returns the SQL for the least value of a column among the erased revisions e whose later revision n answers
+// the ticket t. As in rule O-13 of the third book, an answer from which a name was erased keeps its day.
+func corrected(column string) string {
+	return "(SELECT min(" + column + `) FROM record_revision e INDEXED BY record_erased
+		CROSS JOIN record_revision n ON n.subject = e.subject AND n.id > e.id CROSS JOIN notice_fields f ON f.id = n.id
+		WHERE e.erased_by IS NOT NULL AND e.city = t.city AND e.kind = 'notice' AND e.logged_on <= ?2 AND f.type = 'RESPONSE'
+		AND iif(f.in_reply_to_ticket IS NULL, e.revision = 1 AND e.id > t.id AND t.city || '/' || f.in_reply_to = t.about,
+			f.in_reply_to_ticket = t.hash AND e.logged_on >= t.received_on))`
+}
+
 // withComplaints begins a query of the table c: the view complaint for the record ?3 and a condition, with the deadlines.
 func withComplaints(losses []root.Loss, condition string) string {
 	_, view, _ := strings.Cut(viewsSQL, "CREATE VIEW complaint AS")
@@ -102,9 +112,11 @@ func withComplaints(losses []root.Loss, condition string) string {
 	for _, l := range losses { // No backup has a complaint's text, so a loss takes all that were open.
 		lost += fmt.Sprintf(" OR received_on <= '%[1]s' AND %[2]s >= '%[1]s' AND ifnull(answered_on, ?1) >= '%[1]s'", l.From.UTC().Format(time.DateOnly), due)
 	}
+	view = `SELECT id, hash, about, received_on, ifnull(answer, ` + corrected("n.id") + `) AS answer,
+		(SELECT min(id) FROM (SELECT answer AS id UNION ALL SELECT ` + corrected("e.id") + `)) AS first FROM (` + view + ") t"
 	// As in saidOn, an answer that the city brought along has its own day.
-	view = `SELECT id, hash, about, received_on, answer, iif(answered_on <= (SELECT ` + broughtOn + ` FROM as_of, city c WHERE c.city = substr(?3, 1, instr(?3, '/') - 1)),
-		min(answered_on, max(received_on, (SELECT effective_on FROM record_revision WHERE id = answer))), answered_on) AS answered_on FROM (` + view + ")"
+	view = `SELECT t.id, hash, about, received_on, answer, iif(min(logged_on, ?1) <= (SELECT ` + broughtOn + ` FROM as_of, city c WHERE c.city = substr(?3, 1, instr(?3, '/') - 1)),
+		min(logged_on, ?1, max(received_on, effective_on)), min(logged_on, ?1)) AS answered_on FROM (` + view + ") t LEFT JOIN record_revision r ON r.id = first"
 	return withDay + ", c AS (SELECT *, " + due + " AS due_on, (" + lost + ") AS lost, ifnull(answered_on, ?1) > " + due +
 		" AND NOT (" + lost + ") AS late FROM (" + view +
 		fmt.Sprintf(") WHERE about = ?3 AND %s LIMIT %d) ", condition, MaxComplaints+1)
@@ -149,7 +161,7 @@ func (v *View) complaints(ctx context.Context, key, hash string, limit int) (out
 		condition = "hash > ?4"
 	}
 	query := withComplaints(v.Losses.about(key), condition) + `SELECT hash, received_on, due_on, c.id, late, lost, ifnull(answered_on, ''), ifnull(subject, ''), ifnull(revision, 0),
-		target IS about FROM c LEFT JOIN record_revision r ON r.id = answer LEFT JOIN reply ON reply.id = answer
+		answer IS NOT NULL AND target IS NOT hash FROM c LEFT JOIN record_revision r ON r.id = answer LEFT JOIN reply ON reply.id = answer
 		ORDER BY c.id DESC, hash LIMIT ?5`
 	for scan := range v.rows(ctx, query, v.Day, v.upto, key, hash, limit) {
 		var c Complaint

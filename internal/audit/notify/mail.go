@@ -41,9 +41,9 @@ func (cfg Mail) Send(ctx context.Context, id, subject, text string) error {
 	case len(cfg.To) == 0:
 		return errors.New("the mail is to nobody")
 	}
-	cfg.From, cfg.To = inASCII(cfg.From), slices.Clone(cfg.To)
+	cfg.From, cfg.To = InASCII(cfg.From), slices.Clone(cfg.To)
 	for i := range cfg.To {
-		cfg.To[i] = inASCII(cfg.To[i])
+		cfg.To[i] = InASCII(cfg.To[i])
 	}
 	message := mail.NewMsg(mail.WithNoDefaultUserAgent())
 	message.SetGenHeader("From", cfg.From)
@@ -131,8 +131,8 @@ func greeting(from string) string {
 	return name
 }
 
-// inASCII spells an address's domain as the DNS does. A header would otherwise hold no address.
-func inASCII(address string) string {
+// InASCII spells an address's domain as the DNS does. A header would otherwise hold no address.
+func InASCII(address string) string {
 	user, domain, ok := strings.Cut(address, "@")
 	if plain, err := idna.Lookup.ToASCII(domain); ok && err == nil {
 		return user + "@" + plain

@@ -19,6 +19,8 @@ type Channel[T Item] struct {
 	To   string
 	Of   []string
 	Send func(context.Context, T) error
+	// IsChat says that people read it, and that its service limits the number of messages.
+	IsChat bool
 	// OnlyUrgent leaves the other items for a later call, so that they hold up no alarm on another channel.
 	OnlyUrgent bool
 }

@@ -30,6 +30,9 @@ func (w Webhook) Check() error {
 	return nil
 }
 
+// IsChat reports whether the format is not that for programs.
+func (w Webhook) IsChat() bool { return w.Format != "" && w.Format != "json" }
+
 // entity matches what Markdown would turn into any character.
 var entity = lazy.Regexp(`&(#?\w+;)`)
 
@@ -109,17 +112,34 @@ func post(ctx context.Context, address string, body []byte, header http.Header) 
 		return err
 	}
 	defer resp.Body.Close()
-	switch after := resp.Header.Get("Retry-After"); {
+	switch {
 	case resp.StatusCode == http.StatusTooManyRequests:
-		wait, _ := time.ParseDuration(cmp.Or(after, "5") + "s")
-		if at, err := http.ParseTime(after); err == nil {
-			wait = time.Until(at)
-		}
-		return busyError(max(wait, time.Second/10))
+		return busyError(max(waitOf(resp), time.Second/10))
 	case resp.StatusCode >= http.StatusMultipleChoices:
 		return fmt.Errorf("it answers %s", resp.Status)
 	case resp.Request.Method != http.MethodPost:
 		return errors.New("it redirects to a page that does not get the message")
 	}
 	return nil
+}
+
+// discordPath is that of the address that Discord hands out. It names no version of the API, and the
+// one that then answers counts Retry-After in milliseconds.
+var discordPath = lazy.Regexp(`^/api/webhooks/\d+/`)
+
+// waitOf returns how long a server with too many requests asks to wait.
+func waitOf(resp *http.Response) time.Duration {
+	after, unit := resp.Header.Get("Retry-After"), "s"
+	if at, err := http.ParseTime(after); err == nil {
+		return time.Until(at)
+	}
+	if discordPath.MatchString(resp.Request.URL.Path) {
+		unit = "ms"
+	}
+	wait, err := time.ParseDuration(after + unit)
+	if err != nil {
+		return 5 * time.Second
+	}
+	reset, _ := time.ParseDuration(resp.Header.Get("X-RateLimit-Reset-After") + "s") // Discord's has seconds in every version.
+	return max(wait, reset)
 }

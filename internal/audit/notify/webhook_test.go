@@ -7,10 +7,12 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 	"unicode/utf8"
 )
 
@@ -92,6 +94,24 @@ func TestAlarmGoesFirstAndABusyChatIsWaitedFor(t *testing.T) {
 		err := Deliver(t.Context(), queue, chat, func(m Message) error { got = append(got, m.ID); return nil })
 		if !slices.Equal(got, want) || (err != nil) != (run == 0) {
 			t.Errorf("run %d sent %q (%v), want %q", run, got, err, want)
+		}
+	}
+}
+
+func TestOnlyDiscordsOwnAddressCountsMilliseconds(t *testing.T) {
+	for _, c := range []struct {
+		path, after, reset string
+		want               time.Duration
+	}{
+		{"/api/webhooks/1/secret", "1500", "", 1500 * time.Millisecond},
+		{"/api/webhooks/1/secret/slack", "2", "2", 2 * time.Second},
+		{"/api/v10/webhooks/1/secret", "2", "1", 2 * time.Second},
+		{"/hooks/secret", "1500", "", 25 * time.Minute},
+		{"/hooks/secret", "soon", "", 5 * time.Second},
+	} {
+		resp := &http.Response{Request: &http.Request{URL: &url.URL{Path: c.path}}, Header: http.Header{"Retry-After": {c.after}, "X-Ratelimit-Reset-After": {c.reset}}}
+		if got := waitOf(resp); got != c.want {
+			t.Errorf("waitOf(%v) = %v", c, got)
 		}
 	}
 }

@@ -35,7 +35,7 @@ func Channels(cfg *config.Config, city string) (all []Channel, _ error) {
 		}
 	}
 	a := cfg.Alerts
-	mail, err := a.Mail.Open()
+	mail, err := mailFrom(cfg, cfg.Members[0])
 	if a.Webhook != "" {
 		all = append(all, Channel{Name: "webhook", Send: func(ctx context.Context, m notify.Message) error { return a.Hook().Send(ctx, m, m) }})
 	}
@@ -49,10 +49,17 @@ func Channels(cfg *config.Config, city string) (all []Channel, _ error) {
 
 func same(m notify.Message) notify.Message { return m }
 
-func mailboxesOf(cfg *config.Config, m config.Member) ([]Channel, error) {
+// mailFrom returns the mail server, with a sender at a member's host unless the settings name one.
+func mailFrom(cfg *config.Config, m config.Member) (notify.Mail, error) {
 	mail, err := cfg.Alerts.Mail.Open()
 	own, _ := url.Parse(m.URL) // Package config has checked it.
-	mail.To, mail.From = m.Remind.To, cmp.Or(mail.From, "cityproof@"+own.Hostname())
+	mail.From = cmp.Or(mail.From, "cityproof@"+own.Hostname())
+	return mail, err
+}
+
+func mailboxesOf(cfg *config.Config, m config.Member) ([]Channel, error) {
+	mail, err := mailFrom(cfg, m)
+	mail.To = m.Remind.To
 	return notify.Mailboxes("mail for "+m.City, mail, same), err
 }
 

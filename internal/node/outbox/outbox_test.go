@@ -105,3 +105,16 @@ func TestAReplacedInvitationIsNotMailed(t *testing.T) {
 	}
 	server.Next(t, "third link")
 }
+
+func TestAnAlarmHasASender(t *testing.T) {
+	server := inbox.Start(t)
+	cfg, _ := town(t, server)
+	channels, err := Channels(cfg, "")
+	if err == nil {
+		err = channels[0].Try(t.Context(), notify.Message{Text: "Two histories."})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	server.Next(t, "cityproof@localhost")
+}

@@ -36,9 +36,20 @@ func (f *Folder) queue(e watch.Event, channels []Channel) {
 	f.state.Waiting = append(f.state.Waiting, &waiting{Event: e, Tries: tries})
 }
 
+// Revise lets change rewrite each event that waits. The next Commit stores that.
+func (f *Folder) Revise(change func(*watch.Event)) {
+	for _, w := range f.state.Waiting {
+		change(&w.Event)
+	}
+}
+
 // Deliver is notify.Deliver for the folder's queue.
 func (f *Folder) Deliver(ctx context.Context, c Channel) error {
-	failed := notify.Deliver(ctx, f.state.Waiting, c, func(e watch.Event) error { return f.noteSent(e.ID, c.Name) })
+	return f.deliver(ctx, f.state.Waiting, c)
+}
+
+func (f *Folder) deliver(ctx context.Context, queue []*waiting, c Channel) error {
+	failed := notify.Deliver(ctx, queue, c, func(e watch.Event) error { return f.noteSent(e.ID, c.Name) })
 	return cmp.Or(f.store(), failed)
 }
 

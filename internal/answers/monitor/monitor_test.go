@@ -134,6 +134,7 @@ func (n *world) run(ctx context.Context, channels ...Channel) (err error) {
 		return err
 	}
 	w.Save()
+	f.Revise(w.Redact)
 	n.verdict, err = w.Verdict(), f.Commit(events, channels)
 	for _, c := range channels {
 		if _, refused := errors.AsType[*DeliveryError](err); err == nil || refused {

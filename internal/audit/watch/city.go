@@ -32,10 +32,12 @@ type city struct {
 	live   *audit.Live
 	past   *past
 	queue  []audit.Entry // read, and not reported yet
+	found  []Event       // of entries; they wait for the end of the reading, which may bring an erasure
 	begun  bool          // this process has read the log up to a final head
 	first  bool          // the last look was the first ever
 
 	passed  string    // see recall
+	texts   []string  // Event.Texts of the present entry
 	lacks   bool      // a body for the present entry could not be fetched
 	retryAt time.Time // of the unread entries
 
@@ -325,6 +327,7 @@ func (c *city) rawBody(ctx context.Context, src *client.LogReader, s *declaratio
 		raw, err := sources[i].Body(ctx, s.BodySHA256, s.BodySize)
 		if claim, ok := errors.AsType[*client.GoneError](err); ok && c.checkGone(claim, s) == nil {
 			gone = errErased
+			c.noteErased(s.BodySHA256)
 		}
 		return raw, err
 	})

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -51,9 +52,17 @@ func (c *city) drain(ctx context.Context, src *client.LogReader, keep int) {
 		c.entry(ctx, src, c.queue[0])
 		c.queue = c.queue[1:]
 	}
-	if len(c.queue) == 0 {
-		c.queue = nil
+	if keep > 0 {
+		return
 	}
+	for _, e := range c.found {
+		if c.Unread[*e.Index] {
+			c.once(e)
+		} else {
+			c.report(e)
+		}
+	}
+	c.queue, c.found = nil, nil
 }
 
 // entry reports a new entry. Of the earlier ones, it reports only those that are void.
@@ -68,11 +77,11 @@ func (c *city) entry(ctx context.Context, src *client.LogReader, e audit.Entry) 
 	switch {
 	case refusedBefore && c.Refused[e.Index]:
 	case e.Void != "":
-		c.report(Event{Kind: Alarm, Index: &e.Index, name: fmt.Sprintln("void", c.Origin, e.Index), Text: fmt.Sprintf("entry %d is void: %s", e.Index, c.w.advise(e.Void))})
+		c.found = append(c.found, Event{Kind: Alarm, Index: &e.Index, name: fmt.Sprintln("void", c.Origin, e.Index), Text: fmt.Sprintf("entry %d is void: %s", e.Index, c.w.advise(e.Void))})
 	case e.Newer != "" && isNew:
-		c.report(Event{Kind: Trouble, Index: &e.Index, Text: fmt.Sprintf("entry %d needs a newer program: %s", e.Index, e.Newer)})
+		c.found = append(c.found, Event{Kind: Trouble, Index: &e.Index, Text: fmt.Sprintf("entry %d needs a newer program: %s", e.Index, e.Newer)})
 	case e.Late && isNew:
-		c.report(Event{Kind: Trouble, Index: &e.Index, Text: fmt.Sprintf("entry %d counts for nothing: it was signed with a key that had ended", e.Index)})
+		c.found = append(c.found, Event{Kind: Trouble, Index: &e.Index, Text: fmt.Sprintf("entry %d counts for nothing: it was signed with a key that had ended", e.Index)})
 	case e.Statement != nil:
 		var body *declarationv1.Body
 		if isNew {
@@ -86,7 +95,7 @@ func (c *city) entry(ctx context.Context, src *client.LogReader, e audit.Entry) 
 func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entry) *declarationv1.Body {
 	s := e.Statement
 	out := Event{Kind: Declared, Subject: s.Subject.String(), Revision: s.Revision, Index: &e.Index}
-	out.name, c.lacks = string(s.Format()), false
+	out.name, c.lacks, c.texts = string(s.Format()), false, nil
 	body, unexplained, err := c.bodyAt(ctx, src, s)
 	switch {
 	case err != nil:
@@ -100,6 +109,7 @@ func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entr
 	out.bodies = append(out.bodies, body)
 	c.changed(ctx, src, e, body, &out)
 	c.erased(s, body, &out)
+	out.Texts = slices.Compact(slices.Sorted(slices.Values(c.texts)))
 	if len(unexplained) > 0 {
 		out.Text += "; " + unexplained.String()
 	}
@@ -115,10 +125,8 @@ func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entr
 	}
 	if c.lacks && c.w.keeps() && out.Kind != Weakened {
 		c.Unread[e.Index], out.name = true, "unread "+out.name
-		c.once(out)
-	} else {
-		c.report(out)
 	}
+	c.found = append(c.found, out)
 	return body
 }
 
@@ -129,6 +137,8 @@ func (c *city) erased(s *declaration.Statement, body *declarationv1.Body, out *E
 		return
 	}
 	gone := c.past.texts[e.Leaf]
+	c.noteErased(e.Body)
+	c.texts = []string{fmt.Sprintf("%x", s.BodySHA256)}                     // Its event quotes only the notice.
 	out.Erases, out.bodies = gone.subject.String(), append(out.bodies, nil) // That text may have had any word.
 	out.Text = fmt.Sprintf("the text of %s revision %d is erased, and can no longer be compared; the ground: %s; the notice: %s",
 		gone.subject, gone.revision, words.English().Enum(body.GetNotice().GetErasure().GetGround()), out.Text)
@@ -181,6 +191,7 @@ func (c *city) bodyAt(ctx context.Context, src *client.LogReader, s *declaration
 		c.missed(err)
 		return nil, nil, err
 	}
+	c.texts = append(c.texts, fmt.Sprintf("%x", s.BodySHA256))
 	return s.ReadBody(raw)
 }
 

@@ -54,6 +54,8 @@ type Event struct {
 	Erases string `json:"erases,omitempty"`
 	// Changes of a later revision, or of a record that replaces another.
 	Changes []changes.Change `json:"changes,omitempty"`
+	// Texts has the SHA-256 of each body that the event may quote, in hexadecimal.
+	Texts []string `json:"texts,omitempty"`
 
 	// Size of a log, in a state.
 	Size uint64 `json:"size,omitempty"`
@@ -83,6 +85,11 @@ type Event struct {
 // mayWeaken reports whether the gravest of the event's changes is one that is not compared.
 func (e Event) mayWeaken() bool {
 	return len(e.Changes) > 0 && e.Changes[0].Effect == changes.NotCompared
+}
+
+// IsRoutine reports whether it is a declaration in which nothing is weakened or erased, as those of an import are.
+func (e Event) IsRoutine() bool {
+	return (e.Kind == Declared || e.Kind == Changed) && e.Erases == "" && !e.mayWeaken()
 }
 
 // IsUrgent implements notify.Item.

@@ -17,6 +17,8 @@ type Saved struct {
 	Serial uint64           `json:"serial"` // counts the events that have no name of their own
 	Said   map[string]int64 `json:"said"`   // until when, in Unix seconds, an id is not told again; 0: for ever
 	Logs   map[string]*Log  `json:"logs"`   // by member; a lone log has the key ""
+	// Erased has a digest of the city and the hash of each text whose erasure was seen.
+	Erased map[string]bool `json:"erased,omitempty"`
 
 	// The registry, as it was last reported.
 	Registry Presence          `json:"registry"`

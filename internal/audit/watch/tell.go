@@ -55,6 +55,9 @@ func (w *Watcher) emit(e Event) {
 	e.ID = digest(e.City, e.name)
 	w.count(e.Kind)
 	if w.wantsEvent(e) && w.mentions(e) {
+		if w.quotesErased(&e) {
+			e.dropWords()
+		}
 		if w.opts.Root.IsPilot() {
 			e.Pilot = root.PilotNotice
 			e.Text += " (" + e.Pilot + ")"

@@ -80,7 +80,7 @@ type Watcher struct {
 	opts     Options
 	open     remote.Opener      // Options.Open as it was given; a Round adds its answers to the one in opts
 	follower *registry.Follower // nil for a lone log
-	saved    *Saved             // mu guards its Said, Serial and Logs
+	saved    *Saved             // mu guards its Said, Serial, Logs and Erased
 	broken   error              // why Options.Saved can't be used
 
 	turn        int            // which other node is asked for the registry next
@@ -92,17 +92,18 @@ type Watcher struct {
 
 	reading sync.Map // nodes whose evidence is being read
 
-	mu      sync.Mutex // guards the following, and Emit
-	cities  map[string]*city
-	grave   bool
-	unsure  bool
-	lasting []string // the texts of this Round's troubles and alarms that were told before
+	mu       sync.Mutex // guards the following, and Emit
+	cities   map[string]*city
+	erasedIn map[string]bool // the cities in which this Round has seen an erasure
+	grave    bool
+	unsure   bool
+	lasting  []string // the texts of this Round's troubles and alarms that were told before
 }
 
 // New makes a watcher. No source is read yet.
 func New(opts Options) (w *Watcher, err error) {
 	opts.setDefaults()
-	w = &Watcher{opts: opts, open: opts.Open, saved: cmp.Or(opts.Saved, &Saved{}), cities: map[string]*city{}}
+	w = &Watcher{opts: opts, open: opts.Open, saved: cmp.Or(opts.Saved, &Saved{}), cities: map[string]*city{}, erasedIn: map[string]bool{}}
 	if opts.Lone == nil {
 		if w.follower, err = registry.NewFollower(opts.Root); err != nil {
 			return nil, err
@@ -116,6 +117,7 @@ func New(opts Options) (w *Watcher, err error) {
 func (w *Watcher) Round(ctx context.Context) error {
 	if w.keeps() {
 		w.grave, w.unsure, w.lasting = false, false, nil
+		clear(w.erasedIn)
 	}
 	if w.opts.Lone != nil {
 		w.lone().lookAlone(ctx)

@@ -66,7 +66,7 @@ func (n *notifying) channels(a *app.App) (out []monitor.Channel, err error) {
 		if err := hook.Check(); err != nil {
 			return nil, app.Usage(err, "correct --webhook-format")
 		}
-		out = append(out, monitor.Channel{Name: "webhook", Send: func(ctx context.Context, e watch.Event) error { return hook.Send(ctx, messageOf(e), e) }})
+		out = append(out, monitor.Channel{Name: "webhook", IsChat: hook.IsChat(), Send: func(ctx context.Context, e watch.Event) error { return hook.Send(ctx, messageOf(e), e) }})
 	} else {
 		a.NoEffect("webhook-format", "there is no webhook")
 	}
@@ -102,10 +102,11 @@ func (n *notifying) checkMail() error {
 
 // messageOf names an event's city before its text.
 func messageOf(e watch.Event) notify.Message {
-	about := strings.TrimSpace(cmp.Or(e.City, e.CityName) + " " + strings.ToUpper(string(e.Kind)))
+	kind := strings.ToUpper(string(e.Kind))
+	about := strings.TrimSpace(cmp.Or(e.CityName, e.City) + " " + kind)
 	m := notify.Message{ID: e.ID, Subject: term.Clip(term.Line("Cityproof: "+about+": "+cmp.Or(e.Title, e.Text)), 150), URL: e.URL, Urgent: e.IsUrgent()}
 	if e.City != "" && e.CityName != "" {
-		about = e.CityName + ", " + about
+		about = e.CityName + ", " + e.City + " " + kind // Two cities may have one name.
 	}
 	m.Text = term.Line(about + ": " + e.Text)
 	return m

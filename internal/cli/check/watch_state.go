@@ -5,10 +5,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"time"
+
+	"golang.org/x/time/rate"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/answers/commitment"
@@ -38,6 +41,7 @@ type monitoring struct {
 	folder   *monitor.Folder
 	watcher  *watch.Watcher
 	channels []monitor.Channel
+	budget   *rate.Limiter // of the chat
 
 	events  []watch.Event // of this round
 	unkept  error         // why a head or a root.json could not be remembered
@@ -50,7 +54,7 @@ func (v *watching) monitor(ctx context.Context, a *app.App, opts watch.Options) 
 	if err != nil {
 		return err
 	}
-	m := &monitoring{watching: v, a: a, opts: opts, retryAt: map[string]time.Time{}}
+	m := &monitoring{watching: v, a: a, opts: opts, budget: monitor.NewChatBudget(), retryAt: map[string]time.Time{}}
 	m.channels = slices.Insert(channels, 0, monitor.Channel{Name: monitor.Output, Send: func(_ context.Context, e watch.Event) error {
 		return sayEvent(a, e, v.asJSON)
 	}})
@@ -140,10 +144,16 @@ func (m *monitoring) round(ctx context.Context) error {
 	if err := m.watcher.Round(ctx); err != nil {
 		return err
 	}
+	if m.watcher.SawErasure() {
+		m.folder.Revise(m.watcher.Redact)
+		m.judgeAt = time.Time{} // The index forgets the text when it is brought up to date.
+	}
 	if m.outdated != "" {
 		m.watcher.Tell(watch.Event{Kind: watch.Trouble, Text: m.outdated}, "")
 	}
-	if (m.watcher.Wants(watch.Overdue) || m.watcher.Wants(watch.Weakened)) && !m.a.Now().Before(m.judgeAt) {
+	if !m.watcher.Wants(watch.Overdue) && !m.watcher.Wants(watch.Weakened) {
+		_ = os.RemoveAll(m.indexDir()) // That of a run with other kinds would never learn of an erasure.
+	} else if !m.a.Now().Before(m.judgeAt) {
 		m.judgeAt = m.a.Now().Add(judgeEvery)
 		if err := m.judge(ctx); err != nil {
 			m.watcher.Tell(watch.Event{Kind: watch.Trouble, Text: "what is contradicted or overdue can't be told: " + err.Error()}, "unjudged")
@@ -161,7 +171,11 @@ func (m *monitoring) deliver(ctx context.Context) (undelivered, err error) {
 		if c.OnlyUrgent = i < len(m.channels); m.a.Now().Before(m.retryAt[c.Name+c.To]) {
 			continue
 		}
-		err := m.folder.Deliver(ctx, c)
+		if c.IsChat {
+			err = m.folder.DeliverToChat(ctx, c, m.budget, m.a.Now())
+		} else {
+			err = m.folder.Deliver(ctx, c)
+		}
 		if _, refused := errors.AsType[*monitor.DeliveryError](err); refused && !c.OnlyUrgent {
 			undelivered, m.retryAt[c.Name+c.To] = errors.Join(undelivered, err), m.a.Now().Add(retryEvery)
 		} else if err != nil && !refused {
@@ -193,6 +207,8 @@ func (m *monitoring) exit(undelivered error) error {
 	return &app.HintError{Err: app.ErrTold, Code: verdict.Code}
 }
 
+func (m *monitoring) indexDir() string { return filepath.Join(string(m.opts.Cache), "index") }
+
 // judge tells what has become of the commitments. Logs that can't be read are the watcher's to tell.
 func (m *monitoring) judge(ctx context.Context) (err error) {
 	var logs *local.Logs
@@ -211,7 +227,7 @@ func (m *monitoring) judge(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	opts := local.Options{Dir: filepath.Join(string(m.opts.Cache), "index"), Need: local.Marks, Repeatable: true, NoSearch: true, NoFacets: true, Now: m.a.Now}
+	opts := local.Options{Dir: m.indexDir(), Need: local.Marks, Repeatable: true, NoSearch: true, NoFacets: true, Now: m.a.Now}
 	err = logs.Use(ctx, opts, func(x *index.Index) error {
 		report, err := rulebook.New(x, rulebook.Options{}).Report(ctx, "", 0, m.opts.Members...)
 		if err != nil {

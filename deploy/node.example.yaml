@@ -217,6 +217,10 @@ cities: ""
 # its pages say who else can sign. Empty: officers use their own computers.
 desks: ""
 
+# The addresses of those who keep a copy with cityproof-node follow. The list is public.
+# After an erasure, an officer's desk and cityproof erasures ask each of them for the text.
+copies: []
+
 # Bounds of the copies that this node keeps of other members' logs (members: mirror).
 # 0 means the default.
 mirror:

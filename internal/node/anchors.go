@@ -11,7 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
-	"github.com/cityproof/cityproof/internal/peers/mirror"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 // lastAnchor is the last anchor that this process wrote or recalled. After the zero value, a log does not rest.
@@ -103,7 +103,7 @@ func (c *cityRole) erasureWaits(ctx context.Context, own *roster.Member, last lo
 			continue
 		}
 		if first, err := c.alliance.Roster().Heartbeat(own, i, b); err == nil && first.Size > notice {
-			return time.Duration(last.Time-first.Time)*time.Second < mirror.KeepErased, nil
+			return time.Duration(last.Time-first.Time)*time.Second < declaration.KeepErased, nil
 		}
 	}
 	return true, nil

@@ -199,7 +199,5 @@ func (c *complaints) count(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "the tray can't be opened now", http.StatusServiceUnavailable)
 		return
 	}
-	reply.OpenToAll(w)
-	w.Header().Set("Content-Type", "application/json")
-	_ = json.NewEncoder(w).Encode(map[string]int{"open": len(all)}) // The client is gone.
+	answerAnybody(w, map[string]int{"open": len(all)})
 }

@@ -1,11 +1,9 @@
 package client
 
 import (
-	"cmp"
 	"context"
 	"crypto/ed25519"
 	"crypto/tls"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
@@ -398,8 +396,5 @@ func (c *Client) OpenComplaints(ctx context.Context) (int, error) {
 	if _, err := c.Files(); err != nil {
 		return 0, err
 	}
-	var count struct{ Open int }
-	b, err := c.web.Get(ctx, "api/v1/complaints/open", 1<<10)
-	err = cmp.Or(err, json.Unmarshal(b, &count))
-	return count.Open, err
+	return GetOpenComplaints(ctx, c.web)
 }

@@ -99,6 +99,7 @@ func (f *followFlags) run(ctx context.Context, a *app.App, address string) error
 	}
 	return runNodeWith(ctx, a, cfg, node.Options{Ready: func(at node.Addresses) error {
 		a.Say("The copy runs at %s (listening on %s), and fills by itself.", cfg.Members[0].URL, at.HTTP)
+		a.Say("If others can reach it, ask the operator to list it under copies in node.yaml.\nOfficers can then see that it has obeyed an erasure.")
 		a.Say("Alarms go to this output, and to what you set under alerts in %s.\nCtrl-C stops it. To go on: %s", file, again)
 		return nil
 	}})

@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"path/filepath"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"sync"
 
@@ -32,6 +33,7 @@ import (
 type pilotFlags struct {
 	book                                            int
 	name, url, dir, id, http, desks, passphraseFile string
+	copies                                          []string
 	plain                                           bool
 }
 
@@ -62,6 +64,7 @@ two in DIR/node/keys that admit cities, are unencrypted even without --plain.`,
 	f.StringVar(&p.dir, "dir", "", "the pilot's `folder`")
 	f.StringVar(&p.id, "id", "", "the secretariat's member `id` (default xx-secretariat)")
 	f.StringVar(&p.http, "http", "", "`address` to listen on (default: as at the founding; there 127.0.0.1:8080, or that of an http URL)")
+	f.StringArrayVar(&p.copies, "copy", nil, "`address` of somebody's copy; it is saved, and officers ask it about erased texts")
 	f.StringVar(&p.desks, "desks", "", "`address` at which you run cityproof desks; it is saved, and invitations lead there")
 	f.IntVar(&p.book, "book", rulebook.Newest, "at the founding: `number` of the rule book, 2 or 3; see cityproof rules")
 	f.BoolVar(&p.plain, "plain", false, "at the founding: do not encrypt the keys in DIR/secretariat")
@@ -93,6 +96,10 @@ func (p *pilotFlags) run(ctx context.Context, a *app.App) error {
 		debug.FreeOSMemory() // Encrypting the keys takes several times what the node needs.
 	}
 	cfg, v, err := p.load()
+	if err == nil && p.copies != nil {
+		cfg.Copies = slices.Compact(slices.Sorted(slices.Values(append(cfg.Copies, p.copies...))))
+		err = config.Edit(pilot.ConfigFile(p.dir), map[string]any{"copies": cfg.Copies})
+	}
 	if err == nil && p.desks != "" {
 		cfg.Desks = strings.TrimRight(p.desks, "/")
 		err = config.Edit(pilot.ConfigFile(p.dir), map[string]any{"desks": cfg.Desks})

@@ -46,6 +46,8 @@ type Config struct {
 	Cities string `yaml:"cities"`
 	// Desks is the address at which cityproof desks serves this node's cities; empty: nowhere.
 	Desks string `yaml:"desks"`
+	// Copies has the addresses of followers, whom officers then ask about their erased texts.
+	Copies []string `yaml:"copies"`
 	// Left has the own configuration of each city in that folder that has left the pilot.
 	Left []*Config `yaml:"-"`
 	// Unread says which of the folders in Cities could not be read, and so are not among the Members.
@@ -412,6 +414,11 @@ func (c *Config) check() error {
 	}
 	if u, err := url.Parse(c.Desks); c.Desks != "" && (err != nil || u.Host == "" || c.Desks != "https://"+u.Host && c.Desks != "http://"+u.Host) {
 		return fmt.Errorf("desks: %q: want an address without a path or a last slash, such as https://desks.town.example", c.Desks)
+	}
+	for _, address := range c.Copies {
+		if u, err := url.Parse(address); err != nil || u.Host == "" || u.User != nil || u.Scheme != "https" && u.Scheme != "http" {
+			return fmt.Errorf("copies: %q: want an address such as https://copy.library.example", address)
+		}
 	}
 	if (c.TLS.Certificate == "") != (c.TLS.Key == "") {
 		return errors.New("tls: certificate and key go together")

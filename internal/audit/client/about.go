@@ -1,0 +1,50 @@
+package client
+
+import (
+	"context"
+	"encoding/json"
+)
+
+// About is the answer to GET /api/v1/about. Like all in this file, it is the node's word.
+type About struct {
+	Name string `json:"name"` // of the city; empty while it is not known
+	// Copies has the addresses of followers, which no registry lists.
+	Copies []string `json:"copies"`
+}
+
+// Dates is the answer to GET /api/v1/dates: the city's duties that have a day.
+type Dates struct {
+	Overdue   int    `json:"overdue"`
+	NextDueOn string `json:"next_due_on,omitempty"`
+}
+
+// GetAbout asks a city's node.
+func GetAbout(ctx context.Context, node Getter) (About, error) {
+	return getJSON[About](ctx, node, "api/v1/about")
+}
+
+// GetDates asks a city's node.
+func GetDates(ctx context.Context, node Getter) (Dates, error) {
+	return getJSON[Dates](ctx, node, "api/v1/dates")
+}
+
+// GetOpenComplaints asks a city's node how many complaints wait for an answer.
+func GetOpenComplaints(ctx context.Context, node Getter) (int, error) {
+	count, err := getJSON[struct{ Open int }](ctx, node, "api/v1/complaints/open")
+	return count.Open, err
+}
+
+// GetErasedCount asks a node how many texts are erased in all the logs that it shows.
+func GetErasedCount(ctx context.Context, node Getter) (int, error) {
+	list, err := getJSON[struct{ Total int }](ctx, node, "en/erased.json")
+	return list.Total, err
+}
+
+func getJSON[T any](ctx context.Context, node Getter, path string) (answer T, _ error) {
+	b, err := node.Get(ctx, path, 8<<20)
+	if err != nil {
+		return answer, err
+	}
+	err = json.Unmarshal(b, &answer)
+	return answer, err
+}

@@ -39,7 +39,7 @@ not tell.` + app.AboutManual,
 	cmd.AddCommand(check.ComplaintCommand(a, publish.ComplaintCommands(a)...))
 	cmd.AddCommand(alliance.Commands(a, oversee.ReportCommand(a))...)
 	cmd.AddCommand(manCommand())
-	app.Group(cmd, "a city's officers", "try desk keygen key new codes validate publish amend withdraw reinstate approve reveal erase resend import filing")
+	app.Group(cmd, "a city's officers", "try desk keygen key new codes validate publish amend withdraw reinstate approve reveal erase erasures resend import filing")
 	app.Group(cmd, "residents, journalists and auditors", "use show history verify receipt audit watch search changes diff query export dossier complaint commitments")
 	app.Group(cmd, "an alliance's members and secretariat", "join-request member alliance evidence findings scores policies rules archive")
 	app.Group(cmd, "operators and developers", "desks observe schema fmt")

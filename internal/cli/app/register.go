@@ -75,6 +75,9 @@ func (r *Register) AllianceFlag() string {
 	return "--root " + ShellWord(r.root)
 }
 
+// Unkept has the index built anew for the rules alone, and deleted afterwards.
+func (r *Register) Unkept() { r.fresh = true }
+
 // Only says that the answer is about one city, so that gaps in other logs don't count. An empty id stands for all.
 func (r *Register) Only(city string) { r.only = city }
 

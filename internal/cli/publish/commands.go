@@ -25,6 +25,7 @@ func Commands(a *app.App) []*cobra.Command {
 		approveCommand(a),
 		revealCommand(a),
 		eraseCommand(a),
+		erasuresCommand(a),
 		resendCommand(a),
 		importCommand(a),
 		filingCommand(a),

@@ -91,6 +91,7 @@ type access struct {
 	seat         *gate.Seat // nil on the officer's own computer
 	isCrossing   bool       // the last Dial has met a crossing that is not confirmed
 	isServable   bool       // see followOperator
+	copies       []string   // see allowCopies
 	index        local.Held
 }
 

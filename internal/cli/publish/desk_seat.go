@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/office/workspace"
@@ -50,11 +51,19 @@ func runSeat(ctx context.Context, a *app.App) error {
 // mayCall allows the operator's node, and those that its root.json names. A city writes its own
 // address into the registry, so that could lead anywhere.
 func (o *access) mayCall(server string) bool {
-	named := []string{o.seat.Node}
+	named := append([]string{o.seat.Node}, o.copies...)
 	if v, err := profile.ReadRoot(o.a.Profile().ConfigFile("root.json")); err == nil {
 		named = append(named, client.NodesFor(v, v.Terms.Registry.URL)...)
 	}
 	return slices.ContainsFunc(named, func(address string) bool { s, _ := client.Server(address); return s == server })
+}
+
+// allowCopies lets a served desk call the followers that its operator has listed.
+func (o *access) allowCopies(ctx context.Context) (err error) {
+	if o.seat != nil {
+		o.copies, err = office.ListedCopies(ctx, o.a.Nodes.Open, o.seat.Node)
+	}
+	return err
 }
 
 // seatWorkspace reads the city's defaults, and takes all addresses from the operator.

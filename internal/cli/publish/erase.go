@@ -7,18 +7,25 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"google.golang.org/protobuf/proto"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/finding"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/local"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // eraser holds the flags of erase.
@@ -45,7 +52,8 @@ Notices of change and yearly reports may quote the text. The command lists them,
 and asks whether to erase them in the same step. With --yes they stay, unless
 you add --with-notices.
 
-Grounds: court_order, legal_duty, personal_data.`,
+Grounds: court_order, legal_duty, personal_data. Nodes that copy the log obey at
+once for personal_data and with --emergency, and otherwise after 14 days.`,
 		Args:    cobra.ExactArgs(1),
 		Example: `  cityproof erase dep/17 --ground court_order --authority "Rechtbank Den Haag" --reason "…"`,
 	}
@@ -86,8 +94,11 @@ Grounds: court_order, legal_duty, personal_data.`,
 		if err != nil {
 			return err
 		}
+		all := append([]*client.Record{rec}, quoting...)
+		e.warnOfMarks(cmd.Context(), a, all)
+		e.sayWhoServes(a, order)
 		var notices []*draft.Draft
-		for _, r := range append([]*client.Record{rec}, quoting...) {
+		for _, r := range all {
 			notices = append(notices, e.Draft(office.Erasure(r, order, e.Text(e.reason))))
 		}
 		return runPublish(cmd.Context(), a, &e.Publisher, ".", func(shorthand.Workspace) ([]*office.Source, error) {
@@ -106,10 +117,61 @@ func toErase(ctx context.Context, a *app.App, c *client.Client, e *eraser, subje
 	if rec.Body == nil {
 		sayUnsearched(ctx, a, c, rec)
 	}
-	if rec.ErasedBy != nil && !e.emergency { // An emergency order still ends the mirrors' 14 days.
+	if rec.ErasedBy != nil && !e.hastens(a, rec.ErasedBy.Body.GetNotice().GetErasure()) {
 		return nil, app.Refused(errors.New("it is erased already"), "cityproof show "+term.Line(subject)+" shows the notice")
 	}
 	return rec, nil
+}
+
+// hastens reports whether the order may end the mirrors' wait after an earlier one. Those of 0.5.0 end it only for an emergency.
+func (e *eraser) hastens(a *app.App, earlier *declarationv1.Erasure) bool {
+	order, _ := e.order() // A wrong ground hastens nothing.
+	return e.emergency || declaration.IsUrgent(order) && !declaration.IsUrgent(earlier) && a.Profile().UsesAlliance(e.Root, e.Trust)
+}
+
+// sayWhoServes says for how long others keep the text.
+func (e *eraser) sayWhoServes(a *app.App, order *declarationv1.Erasure) {
+	switch {
+	case !a.Profile().UsesAlliance(e.Root, e.Trust):
+	case declaration.IsUrgent(order):
+		a.Say("Nodes that copy your log stop serving it as soon as the notice is final.")
+	default:
+		a.Say("On this ground, nodes that copy your log serve it until %s at least.", office.KeptUntil(a.Now()))
+	}
+	a.Say("Archives, downloads, and your own drafts and receipts keep the text.\nAfterwards, cityproof erasures shows which nodes still serve it.")
+}
+
+// warnOfMarks names the duties that the texts show to be met. Its index is not kept, because it has them.
+func (e *eraser) warnOfMarks(ctx context.Context, a *app.App, records []*client.Record) {
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	city, source := records[0].Statement.City, app.RegisterAt(a, e.Connection)
+	source.Narrow(city, local.Marks)
+	source.Unkept()
+	err := source.Use(ctx, a, func(x *index.Index) error {
+		judge := rulebook.New(x, rulebook.Options{})
+		book, _, err := judge.Book(ctx, "")
+		if err != nil {
+			return err
+		}
+		marks, err := judge.Marks(ctx, "", []string{city}, "", 0)
+		if err != nil {
+			return err
+		}
+		return x.Read(ctx, "", func(v *index.View) error {
+			rules, err := finding.Evidenced(ctx, v, marks, records)
+			if len(rules) > 0 {
+				a.Note("%s", a.Fit("warning: "+words.English().Text("order.erase.marks")))
+			}
+			for _, id := range rules {
+				a.Note("  %s %s", id, term.Line(book.Rule(id).Title))
+			}
+			return err
+		})
+	})
+	if err != nil { // That must not hold up a court's order.
+		a.Note("Could not tell whether a duty rests on this text: %s", term.Line(err.Error()))
+	}
 }
 
 // sayUnsearched names the notices of change about a record whose text can't be looked for.

@@ -53,6 +53,8 @@ type Access interface {
 	// Judge calls f with the verified register. Gaps in the logs are no error: f finds them in the
 	// register's Logs. If a city is given, it may leave out those of others.
 	Judge(ctx context.Context, city string, f func(*finding.Register) error) error
+	// Erased returns the city's erased texts, with what the nodes that copy its log, and any in more, answer about each.
+	Erased(ctx context.Context, node *client.Client, more ...string) ([]*office.Erased, error)
 	// Spell returns every field of a colleague's record, in English.
 	Spell(client.Proposed) string
 	// Hint says in English what to do about an error of these methods or of the office, or is empty.
@@ -124,6 +126,7 @@ type Desk struct {
 	closed   bool
 	own      map[string]string // for a state of shared files, the one into which this desk has changed it
 	final    map[string]bool   // the drafts whose receipts the witnesses have signed
+	finished map[string]bool   // see countFinished
 }
 
 // known is what the node last said.
@@ -248,6 +251,7 @@ func (d *Desk) serve(w http.ResponseWriter, r *http.Request, to route) {
 		d.sheet = nil
 	}
 	if err == nil {
+		defer recountDrafts(v)()
 		err = unlessOvertaken(v, page)
 	}
 	if err != nil {

@@ -8,6 +8,9 @@ import (
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/finding"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/changes"
@@ -20,8 +23,10 @@ import (
 // erasePage is the data of templates/erase.html.
 type erasePage struct {
 	*order
-	Versions []version
-	Grounds  []choice
+	Versions     []version
+	Grounds      []choice
+	Marks        []words.Phrase // the duties that the ticked versions show to be met
+	MarksUnknown bool
 }
 
 // version is a revision whose text may be erased.
@@ -66,7 +71,46 @@ func (v *visit) erase() error {
 	if drafts == nil && o.R.PostForm.Has("seal") { // The button was pressed twice.
 		return o.GoTo(o.Address())
 	}
+	if drafts != nil && !o.R.PostForm.Has("seal") {
+		p.readMarks()
+	}
 	return o.carryOut(p, p.open(drafts), drafts)
+}
+
+func (p *erasePage) readMarks() {
+	ctx, cancel := context.WithTimeout(p.R.Context(), indexPatience)
+	defer cancel()
+	var chosen []*client.Record
+	for _, v := range p.Versions {
+		if v.Chosen {
+			chosen = append(chosen, v.record)
+		}
+	}
+	var rules []string
+	_, book, err := p.desk.opts.Access.Duties(ctx, p.CityID(), func(view *index.View, marks []rulebook.Mark) (err error) {
+		rules, err = finding.Evidenced(ctx, view, marks, chosen)
+		return err
+	})
+	if err != nil { // That must not hold up a court's order.
+		p.MarksUnknown = true
+		return
+	}
+	for _, id := range rules {
+		p.Marks = append(p.Marks, p.ruleText(book, id, false))
+	}
+}
+
+// WhoServes says for how long the nodes that copy the log keep the texts.
+func (p *erasePage) WhoServes() words.Phrase {
+	if declaration.IsUrgent(p.erasure()) {
+		return p.Say("order.served.soon")
+	}
+	return p.Say("order.served.until", "date", p.Date(office.KeptUntil(p.desk.opts.Now())))
+}
+
+// HasOrdered reports whether the erasure of any version is in the log.
+func (p *erasePage) HasOrdered() bool {
+	return slices.ContainsFunc(p.Versions, func(v version) bool { return v.Ordered != nil })
 }
 
 // readVersions reads every revision of the record, of its data uses, and of the notices about them.
@@ -180,8 +224,8 @@ func (p *erasePage) Holding() int {
 	return len(slices.DeleteFunc(slices.Clone(p.Versions), func(v version) bool { return !v.Holds }))
 }
 
-// notices returns a notice of erasure for each version that is ticked.
-func (p *erasePage) notices() (out []*draft.Draft) {
+// erasure returns the ground and the authority of the form.
+func (p *erasePage) erasure() *declarationv1.Erasure {
 	erasure := &declarationv1.Erasure{Authority: said(p.Typed("authority")), Citation: said(p.Typed("citation"))}
 	if ground := p.Ground(); ground != nil {
 		erasure.Ground = declarationv1.ErasureGround(declarationv1.ErasureGround_value[ground.Value]).Enum()
@@ -189,10 +233,15 @@ func (p *erasePage) notices() (out []*draft.Draft) {
 	if p.IsUrgent() {
 		erasure.Emergency = new(true)
 	}
+	return erasure
+}
+
+// notices returns a notice of erasure for each version that is ticked.
+func (p *erasePage) notices() (out []*draft.Draft) {
 	for _, v := range p.Versions {
 		if v.Chosen {
 			d, reason := p.draft("", "reason")
-			d.Body.Record = office.Erasure(v.record, erasure, reason).Record
+			d.Body.Record = office.Erasure(v.record, p.erasure(), reason).Record
 			out = append(out, d)
 		}
 	}

@@ -3,7 +3,6 @@ package desk
 import (
 	"cmp"
 	"context"
-	"errors"
 	"net/http"
 	"os"
 	"slices"
@@ -16,12 +15,10 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
-	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
-	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // homePage is the data of templates/home.html.
@@ -52,6 +49,7 @@ type task struct {
 	Late               bool
 	Action, Other      link         // Other is a form that settles it in another way, or empty
 	Why                words.Phrase // the rule, for the first task of a list that has it
+	Links              []link       // to what else it may call for
 	Alike              []task       // further ones of the same duty
 }
 
@@ -391,11 +389,7 @@ func (f *file) progress() words.Phrase {
 	if f.Batch.Changes() {
 		return f.Say("desk.draft.change")
 	}
-	open := 0
-	for _, p := range f.Batch.Pages() {
-		open += len(f.Batch.Open(p))
-	}
-	return f.Say("desk.draft.open", "n", open)
+	return f.Say("desk.draft.open", "n", openQuestions(f.Batch))
 }
 
 // published lists the records that an officer may want to change, the last changed first.
@@ -435,40 +429,6 @@ func (v *visit) records() error {
 		title = v.Say("desk.records.all")
 	}
 	return v.show(http.StatusOK, "records", title, all)
-}
-
-// complaintsPage is the data of templates/complaints.html.
-type complaintsPage struct {
-	Signing *frame.Signing // set while the passphrase is needed
-	Letters []task
-}
-
-// complaints shows the unanswered complaints. Only an officer's key opens the tray.
-func (v *visit) complaints() error {
-	city, p := v.city(whileWriting), complaintsPage{Signing: v.signing("")}
-	if p.Signing == nil || p.Signing.Locked && !v.Posted() {
-		return v.show(http.StatusOK, "complaints", v.Say("desk.complaints"), p)
-	}
-	var letters []ticket.Letter
-	err := v.inOffice(v.R.Context(), func(o *office.Office) (err error) {
-		letters, err = o.Letters(v.R.Context())
-		return err
-	})
-	if p.Signing.Wrong = errors.Is(err, signingkey.ErrPassphrase); p.Signing.Wrong {
-		return v.show(http.StatusConflict, "complaints", v.Say("desk.complaints"), p)
-	} else if err != nil {
-		return err
-	}
-	p.Signing = nil
-	for _, l := range slices.DeleteFunc(letters, isAnswered) {
-		t := task{When: v.Say("desk.complaints.due", "date", v.Date(l.DueOn)), Title: words.Own(l.About, ""), About: words.Own(l.Text, ""),
-			Late: l.DueOn < city.Now.UTC().Format(time.DateOnly), Action: link{v.Say("desk.action.answer"), v.Link("/new/response", "about", l.About, "ticket", l.Hash)}}
-		if r := city.Find(l.About); r != nil {
-			t.Title = city.Name(r.Body, v.Language)
-		}
-		p.Letters = append(p.Letters, t)
-	}
-	return v.show(http.StatusOK, "complaints", v.Say("desk.complaints.open", "n", len(p.Letters)), p)
 }
 
 // thing names a policy or a watched technology that a mark is about.

@@ -20,12 +20,14 @@ func admitServed(v *visit, who audience) (err error) {
 		d.opts.Workspace, err = d.opts.Setup.Folder(d.opts.Folder)
 	}
 	_, hasKey := v.uploads["key"] // Such a file says how much memory it takes to open it.
+	// The passphrase of that form is a new one, and opens nothing.
+	isRecovery := v.R.URL.Path == "/start" && v.Typed("answer") == "recover" && !v.NeedsSetup()
 	switch {
 	case who == unserved || hasKey:
 		return errUnserved
 	case who == officers && !s.Officer:
 		return errColleague
-	case v.R.PostForm.Has("passphrase") && s.Guessing():
+	case v.R.PostForm.Has("passphrase") && !isRecovery && s.Guessing():
 		return errGuessing
 	case err == nil && v.NeedsSetup() && !s.Officer:
 		return errUnsettled

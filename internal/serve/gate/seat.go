@@ -54,7 +54,7 @@ func (f Folder) turns() []string { return []string{f.path("locks", "key1"), f.pa
 func (g *Gate) newSeat(city string, who Person) (s *Seat, err error) {
 	f := g.opts.Folder
 	s = &Seat{
-		Served:    frame.Served{Origin: g.opts.URL, City: city, Token: rand.Text(), Node: g.opts.NodeOf(city), Officer: who.Officer},
+		Served:    frame.Served{Origin: g.opts.URL, City: city, Token: rand.Text(), Node: g.opts.NodeOf(city), Officer: who.Officer, HasCities: g.opts.City == ""},
 		Workspace: f.path("cities", city, "workspace"), Home: f.home(city, who.Address), Cache: f.path("cache", city, hashOf(who.Address)),
 		Map: g.opts.Map, Turns: f.turns(), Confined: g.opts.Unconfined == nil,
 	}
@@ -92,6 +92,7 @@ func TakeSeat(from io.Reader) (s *Seat, err error) {
 		s.Invitation, s.Asked = membership.Invitation{URL: s.Node, Code: s.joining.Code}.String(), s.joining.Asked
 	}
 	s.Guessing = func() bool { return len(s.wrong()) >= maxTries }
+	s.Recovered = func() { _ = os.Remove(filepath.Join(s.Home, wrongFile)) } // They run out anyway.
 	return s, nil
 }
 

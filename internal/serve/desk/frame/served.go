@@ -6,6 +6,9 @@ const MaxServedUpload = 64 << 20
 // TokenHeader carries Served.Token.
 const TokenHeader = "Cityproof-Desk"
 
+// FinishedFile, in a served city's workspace, has the number of drafts that are ready to be signed.
+const FinishedFile = ".cityproof-finished"
+
 // Served describes a desk that stands behind a gate. See package gate.
 type Served struct {
 	Origin, City string // The desk's address is ORIGIN/CITY/.
@@ -18,6 +21,10 @@ type Served struct {
 	Paths []string
 	// Guessing reports whether there were too many wrong passphrases of late.
 	Guessing func() bool `json:"-"`
+	// Recovered forgets them, because she has shown her sheet.
+	Recovered func() `json:"-"`
+	// HasCities says that the gate may serve several, and lists the person's at its root.
+	HasCities bool
 }
 
 // IsColleague reports whether the person can only draft. s may be nil.

@@ -243,6 +243,9 @@ func (v *Visit) takeKey(p *keyPage) (sheet *signingkey.Key, err error) {
 	if err != nil {
 		return nil, err
 	}
+	if p.Answer == "recover" && v.Served != nil {
+		v.Served.Recovered()
+	}
 	p.Code = ""
 	return sheet, v.requestApproval(key)
 }

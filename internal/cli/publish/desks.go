@@ -64,8 +64,9 @@ or the setting desks, so that invitations lead here. See docs/served-desks.md.`,
 	f.StringVar(&g.mailLogin, "mail-login-file", "", "`file` with the mail server's user name and password, a line each")
 	f.StringVar(&g.Header, "login-header", "", "`name` of the header in which a single sign-on gives the person's mail address")
 	f.StringVar(&g.secretFile, "proxy-secret-file", "", "`file` with the secret that its proxy sends in the header "+gate.ProxyHeader)
+	f.StringVar(&g.LogoutURL, "logout-url", "", "`address` that ends the login at that sign-on (default: that of oauth2-proxy)")
 	_ = cmd.MarkFlagRequired("url")
-	cmd.AddCommand(linkCommand(a, &g.dir), desksBackupCommand(a, &g.dir), desksRestoreCommand(a, &g.dir), &cobra.Command{
+	cmd.AddCommand(linkCommand(a, &g.dir), changeAddressCommand(a, &g.dir), desksBackupCommand(a, &g.dir), desksRestoreCommand(a, &g.dir), &cobra.Command{
 		Use: "seat", Short: "Run one person's desk for the gate", Hidden: true, Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return runSeat(cmd.Context(), a) },
 	})
@@ -100,9 +101,25 @@ func (g *gateFlags) checkAddresses() error {
 	return nil
 }
 
+func (g *gateFlags) checkLogout() error {
+	if g.LogoutURL == "" {
+		return nil
+	}
+	if g.Header == "" {
+		return errors.New("--logout-url needs --login-header")
+	}
+	if u, err := url.Parse(g.LogoutURL); err != nil || g.LogoutURL[0] != '/' && u.Scheme != "https" && u.Scheme != "http" {
+		return errors.New("--logout-url is no address: want for example /oauth2/sign_out?rd=https://login.example/logout")
+	}
+	return nil
+}
+
 func (g *gateFlags) checkLogins(a *app.App) error {
 	if (g.Header == "") != (g.secretFile == "") {
 		return errors.New("--login-header and --proxy-secret-file go together: anybody could send the header alone")
+	}
+	if err := g.checkLogout(); err != nil {
+		return err
 	}
 	if g.secretFile != "" {
 		if !httpguts.ValidHeaderFieldName(g.Header) {
@@ -161,7 +178,7 @@ func (g *gateFlags) run(ctx context.Context, a *app.App) error {
 		case err := <-ended:
 			return err
 		case <-time.After(time.Minute):
-			open.Sweep()
+			open.Sweep(ctx)
 		}
 	}
 }

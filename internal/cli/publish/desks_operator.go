@@ -30,11 +30,12 @@ func linkCommand(a *app.App, dir *string) *cobra.Command {
 		Use:   "link CITY ADDRESS",
 		Short: "Print a link with which a person logs in once",
 		Long: `Prints a link for the person with this mail address. It works once, within three
-days. Hand it over as you would a password.
+days, and opens only this city. Hand it over as you would a password.
 
 With --officer, the person first becomes an officer of the city. Use that when a
 city that publishes already asks for a served desk, or has no officer left. She
-can sign only once the city has approved her new key.`,
+can sign only once the city has approved her new key. If only her address has
+changed, use cityproof desks change-address, with which she keeps her key.`,
 		Example: "  cityproof desks link nl-dorp privacy@dorp.example",
 		Args:    cobra.ExactArgs(2),
 	}
@@ -116,12 +117,16 @@ func desksBackupCommand(a *app.App, dir *string) *cobra.Command {
 		Use:   "backup FILE",
 		Short: "Save the served cities' drafts, people and keys",
 		Long: `Writes a ZIP file, or replaces it, while the desks run. The keys in it have their
-passphrases, but drafts and withheld values are not encrypted.`,
-		Example: "  cityproof desks backup desks.zip",
+passphrases, but drafts and withheld values are not encrypted. With - as FILE,
+it goes to the standard output.`,
+		Example: "  cityproof desks backup desks.zip\n  cityproof desks backup - | restic backup --stdin",
 		Args:    cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if _, err := gateSettings(*dir); err != nil {
 				return err
+			}
+			if args[0] == "-" {
+				return backupToPipe(cmd.Context(), a, gate.Folder(*dir))
 			}
 			cities, err := gate.Folder(*dir).Backup(cmd.Context(), args[0])
 			if err == nil {
@@ -130,6 +135,17 @@ passphrases, but drafts and withheld values are not encrypted.`,
 			return err
 		},
 	}
+}
+
+func backupToPipe(ctx context.Context, a *app.App, f gate.Folder) error {
+	if a.Columns > 0 {
+		return app.Usage(errors.New("the standard output is a terminal"), "name a file, or pipe the backup to another program")
+	}
+	cities, err := f.BackupTo(ctx, a.Out)
+	if err == nil {
+		a.Note("Cities saved: %d. Keep the backup private: its drafts are not encrypted.", len(cities))
+	}
+	return err
 }
 
 func desksRestoreCommand(a *app.App, dir *string) *cobra.Command {

@@ -55,11 +55,11 @@ func newGate(t testing.TB) *servedPilot {
 	return g
 }
 
-func servePilot(t testing.TB) *servedPilot {
+func servePilot(t testing.TB, flags ...string) *servedPilot {
 	testenv.Require(t, "landlock", gate.CheckConfinement() == nil, "a kernel with Landlock")
 	g := newGate(t)
 	g.pilot = t.TempDir()
-	g.await = startPilot(t, g.pilot, "--desks", g.url)
+	g.await = startPilot(t, g.pilot, append(flags, "--desks", g.url)...)
 	g.await("log/final")
 	cfg, err := config.Load(pilot.ConfigFile(g.pilot))
 	must(t, err)
@@ -257,4 +257,29 @@ func BenchmarkGate(b *testing.B) {
 	b.ReportMetric(oneDesk, "desk-MiB")
 	b.ReportMetric(peak, "signing-MiB")
 	b.ReportMetric(waited.Seconds(), "signing-s")
+}
+
+// BenchmarkPageOfTwentyTowns compares the whole gate, with all that it has started for that page, and one served desk.
+//
+//	go test ./internal/serve/desk -run NONE -bench TwentyTowns -benchtime 20x
+func BenchmarkPageOfTwentyTowns(b *testing.B) {
+	const address = "privacy@region.example"
+	g := servePilot(b)
+	for i := range testenv.Size(2, 20) {
+		city := fmt.Sprint("nl-town-", i)
+		g.join(city)
+		must(b, gate.Folder(g.dir).Appoint(b.Context(), city, address))
+	}
+	end(g.process)
+	g.start("--pilot", g.node)
+	browser(b).visit(g.url).fill("Mail address", address).press(say("served.login.mail"))
+	she, page := g.enter(b, address), 0.0
+	for b.Loop() {
+		she.visit("/").shows("Town nl-town-1").lacks("unknown")
+		page = max(page, memoryOf("Rss", append(g.desks(), g.process.Process.Pid)...))
+	}
+	b.ReportMetric(float64(len(g.desks())), "desks-started")
+	she.visit("/nl-town-0/")
+	b.ReportMetric(page, "page-MiB")
+	b.ReportMetric(page/memoryOf("Rss", g.desks()...), "page/desk-memory")
 }

@@ -29,7 +29,7 @@ import (
 // mayOpen decides for each route who of a city may open it behind a gate.
 var mayOpen = map[string]string{
 	"nobody":   `/close /try /admit /checks /checks/{city} /scores /late /late/{city} /letters /policies /round /round/remind/{year}/{city} /round/report/{year}`,
-	"officers": `/start /complaints /waiting /lost /files /people /reveal/{kind}/{number} /erase/{kind}/{number}`,
+	"officers": `/start /complaints /waiting /lost /files /people /erasures /reveal/{kind}/{number} /erase/{kind}/{number}`,
 	"all": `/ /{$} /records /language/{tag} /undeclared /from /report/{year} /bring /filings /filings/{kind} /columns /columns/places /complete
 		/update /new/{case} /change/{kind}/{number} /findings /findings/{city}/fin/{number} /drafts/{name} /drafts/{name}/ask/{page}
 		/drafts/{name}/table /drafts/{name}/check /drafts/{name}/places /drafts/{name}/done /drafts/{name}/file /drafts/{name}/workbook
@@ -41,7 +41,7 @@ var mayOpen = map[string]string{
 type servedOffice struct {
 	*servedPilot
 	officer, colleague, neighbour *tab
-	own, spare                    string // the codes of the first sheets
+	own, spare, neighbours        string // the codes of the first sheets
 }
 
 const dorp = "/nl-dorp/"
@@ -51,7 +51,8 @@ func TestServedOffice(t *testing.T) {
 	t.Parallel()
 	testenv.Long(t)
 	g := &servedOffice{servedPilot: servePilot(t)}
-	g.neighbour, _ = g.join("nl-zee")
+	neighbour, sheets := g.join("nl-zee")
+	g.neighbour, g.neighbours = neighbour, sheets[0]
 	officer, codes := g.join("nl-dorp")
 	g.officer, g.colleague, g.own, g.spare = officer, g.add(officer, "colleague@dorp.example"), codes[0], codes[1]
 	_ = t.Run("a table and a colleague's draft are published", g.publishes) &&
@@ -77,9 +78,10 @@ func (g *servedOffice) publishes(t *testing.T) {
 		t.Error("the accountable body lacks the name under which the city joined")
 	}
 	draft := g.colleague.by(t).draftPromise(dorp, "We count the herons.").shows(say("served.colleague")).lacks(say("desk.sign.button"))
+	b.awaits("/", "Finished drafts: 1")
 	signing := b.visit(draft.url.Path).typePassphrase(passphrase)
 	draft.load(signing.pressing(say("desk.sign.button"))).shows(say("served.colleague"))
-	signing.sign()
+	signing.sign().awaits("/", "Finished drafts: 0")
 	newTab(t).awaits(g.node+"/en/records/nl-dorp/com/1", say("served.record")).visit("/en/cities/nl-dorp").shows(say("served.city")).
 		visit("/en/cities/xx-secretariat").lacks(say("served.city"))
 	g.isTrue(t)
@@ -96,10 +98,16 @@ func (g *servedOffice) guardsRoutes(t *testing.T) {
 		t.Error("the removed person's desk still runs")
 	}
 	disguised := browser(t)
-	disguised.client.Jar.SetCookies(g.officer.url, []*http.Cookie{{Name: "__Host-nl-dorp", Path: "/", Value: func() string {
+	disguised.client.Jar.SetCookies(g.officer.url, []*http.Cookie{{Name: "nl-dorp", Path: "/", Value: func() string {
 		all := g.neighbour.client.Jar.Cookies(g.neighbour.url)
-		return all[slices.IndexFunc(all, func(c *http.Cookie) bool { return c.Name == "__Host-nl-zee" })].Value
+		return all[slices.IndexFunc(all, func(c *http.Cookie) bool { return c.Name == "nl-zee" })].Value
 	}()}})
+	// The neighbour's officer is only a colleague here, and an invitee has typed this officer's address.
+	elsewhere := g.add(g.officer.by(t), "officer@nl-zee.example")
+	elsewhere.visit("/nl-zee/people").shows(say("served.add"))
+	link := g.invite("nl-veen")
+	invitee := browser(t).visit(link).press(say("served.open")).fill("Mail address", "officer@nl-dorp.example", "Your invitation", link).press("Continue")
+	invitee.visit("/").shows("nl-veen").lacks("Town nl-dorp")
 	values := strings.NewReplacer("{$}", "", "{city}", "nl-zee", "{year}", "2026", "{kind}", "com", "{number}", "1", "{tag}", "en", "{case}", "x", "{", "", "}", "")
 	for _, pattern := range append(desk.Patterns(), "/people") {
 		route := pattern[strings.IndexByte(pattern, '/'):]
@@ -123,7 +131,7 @@ func (g *servedOffice) guardsRoutes(t *testing.T) {
 				}
 				b.lacks(g.dir)
 			}
-			for who, b := range map[string]*tab{"nobody": browser(t), "a removed person": removed, "another city's officer": g.neighbour, "her renamed cookie": disguised} {
+			for who, b := range map[string]*tab{"nobody": browser(t), "a removed person": removed, "another city's officer": g.neighbour, "her renamed cookie": disguised, "an invitee": invitee} {
 				try(who, b, g.url, "served.login.mail")
 			}
 			if method == http.MethodPost {
@@ -131,6 +139,7 @@ func (g *servedOffice) guardsRoutes(t *testing.T) {
 			}
 			if pattern == route || strings.HasPrefix(pattern, method) {
 				try("a colleague", g.colleague, g.url, toColleague)
+				try("an officer of another city", elsewhere, g.url, toColleague)
 				try("the officer", g.officer, g.url, toOfficer)
 			}
 		}
@@ -158,6 +167,9 @@ func (g *servedOffice) staysInside(t *testing.T) {
 }
 
 func (g *servedOffice) managesFiles(t *testing.T) {
+	run(t, "complaint", "send", "nl-dorp/com/1", "--text", "Quillfeather objects.", "--out", t.TempDir()+"/my.ticket", "--root", pilot.RootFile(g.pilot)).exit(t, 0)
+	g.officer.by(t).visit("/").press("1 complaint waits").typePassphrase(passphrase).press(say("desk.complaints.read")).
+		tick("Quillfeather").typePassphrase(passphrase).press(say("order.complaints.button")).shows("1 complaint waits").lacks("Quillfeather")
 	b := g.officer.by(t).draftPromise(dorp, "We count the swans.").press(say("desk.discard"))
 	b.visit(dorp+"files").fill(say("served.files.words"), "THE  herons").press(say("desk.search.button")).shows("promise.receipt").lacks("council-article", "promise-2")
 	b.tick("promise").press(say("served.files.delete")).shows("promise.yaml").press(say("served.files.delete")).lacks("promise.receipt", "promise.yaml")
@@ -181,13 +193,17 @@ func (g *servedOffice) survives(t *testing.T) {
 	}
 	g.colleague.by(t).awaits(dorp, "swans")
 	g.neighbour.by(t).awaits("/nl-zee/complaints", "Passphrase").typePassphrase(passphrase).press(say("desk.complaints.read")).shows(say("served.guessing"))
+	const next = "otter river red hill"
+	g.neighbour.by(t).visit("/nl-zee/start").typeInto("code", g.neighbours, "anew-passphrase", next, "anew-again", next).press(say("start.recover.button")).
+		visit("/nl-zee/complaints").typePassphrase(next).press(say("desk.complaints.read")).shows("No complaint waits")
 
-	file := filepath.Join(t.TempDir(), "desks.zip")
-	run(t, "desks", "backup", file, "--dir", g.dir).exit(t, 0)
+	piped, err := exec.Command(g.program, "desks", "backup", "-", "--dir", g.dir).Output()
+	must(t, err)
+	file := write(t, t.TempDir(), "desks.zip", piped)
 	run(t, "desks", "restore", file, "--dir", g.dir).exit(t, 1, "stop it first")
 	end(g.process)
 	must(t, os.RemoveAll(g.dir))
-	run(t, "desks", "restore", file, "--dir", g.dir).exit(t, 0, "officer@nl-dorp.example (officer), colleague@dorp.example.")
+	run(t, "desks", "restore", file, "--dir", g.dir).exit(t, 0, "officer@nl-dorp.example (officer), colleague@dorp.example, ")
 	g.start("--pilot", g.node)
 	g.officer.by(t).visit(dorp+"drafts/promise-2/check").fill("Mail address", "officer@nl-dorp.example").press(say("served.login.mail"))
 	g.officer = g.enter(t, "officer@nl-dorp.example").shows("swans").typePassphrase(passphrase).sign()

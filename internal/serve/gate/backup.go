@@ -22,12 +22,21 @@ func markOf(names []string) string { return "cityproof desks 1 " + hashOf(string
 
 // Backup replaces a ZIP file with all cities' people, workspaces and homes. The gate may run meanwhile.
 // If it had to leave out links, the file has all the rest, and the error names them.
-func (f Folder) Backup(ctx context.Context, file string) (cities []string, err error) {
+func (f Folder) Backup(ctx context.Context, file string) ([]string, error) {
+	return f.backup(ctx, file, func(fill func(io.Writer) error) error { return durable.Replace(file, 0o600, fill) })
+}
+
+// BackupTo is like Backup for a stream.
+func (f Folder) BackupTo(ctx context.Context, w io.Writer) ([]string, error) {
+	return f.backup(ctx, "the backup", func(fill func(io.Writer) error) error { return fill(w) })
+}
+
+func (f Folder) backup(ctx context.Context, file string, write func(fill func(io.Writer) error) error) (cities []string, err error) {
 	if cities, err = f.Cities(); err != nil {
 		return nil, err
 	}
 	var left []string
-	err = durable.Replace(file, 0o600, func(w io.Writer) error {
+	err = write(func(w io.Writer) error {
 		archive, all := zip.NewWriter(w), []string{}
 		for _, city := range cities {
 			unlock, err := f.lock(ctx, city)

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net"
 	"os"
+	"slices"
 	"syscall"
 	"time"
 
@@ -38,11 +39,28 @@ func (s *Seat) confine() error {
 	_, _ = x509.SystemCertPool()
 	_ = time.Local.String()
 	net.DefaultResolver.PreferGo = true // The C library would load further files.
-	rules := landlock.V9.BestEffort()
-	return cmp.Or(CheckConfinement(), rules.RestrictScoped(), rules.RestrictPaths(
+	if err := CheckConfinement(); err != nil {
+		return err
+	}
+	rules := landlock.V9.BestEffort() // They must be one layer, because a second one would forbid renames between folders.
+	rules.HandledAccessNet = 0
+	return rules.Restrict(
 		landlock.RWDirs(s.Workspace, s.Home, s.Cache, s.Temp).WithRefer(),
-		landlock.ROFiles(append(s.Turns, "/etc/resolv.conf", "/etc/hosts", "/etc/nsswitch.conf", "/dev/urandom")...).IgnoreIfMissing(),
-	))
+		landlock.ROFiles(slices.Concat(s.Turns, resolverFiles, []string{"/dev/urandom"})...).IgnoreIfMissing(),
+	)
+}
+
+var resolverFiles = []string{"/etc/resolv.conf", "/etc/hosts", "/etc/nsswitch.conf"}
+
+// resolverState changes when the system replaces one of resolverFiles. Landlock allows a file and not its name, so
+// a desk must then be started anew. To allow all of /etc would show it the gate's secrets.
+func resolverState() (state string) {
+	for _, name := range resolverFiles {
+		var st syscall.Stat_t
+		_ = syscall.Stat(name, &st) // A missing one has zeros.
+		state += fmt.Sprintln(st.Dev, st.Ino)
+	}
+	return state
 }
 
 // endAboveMaxMemory runs as long as the process. The kernel's own limits would also count the memory that Go has given back.

@@ -12,3 +12,5 @@ func CheckConfinement() error {
 func (*Seat) confine() error { return nil }
 
 func checkOwner(string) error { return nil }
+
+func resolverState() string { return "" }

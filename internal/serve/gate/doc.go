@@ -11,6 +11,9 @@
 //	passes/HASH                  a link or a login, under the hash of its secret
 //	locks/, cache/               nothing that lasts
 //
+// Only a link that was mailed to her, or the sign-on, opens all cities of an address: whoever joins may type any.
+// The list of her cities asks the node, and reads one number that the desks leave in each workspace.
+//
 // A city sends one form at a time, so that its desks never write side by side. A backup takes the same turn.
 //
 // The gate does not protect a city from whoever runs it. docs/served-desks.md has its limits.

@@ -66,7 +66,7 @@ func (g *Gate) forward(v *visit) (err error) {
 		Transport: p.transport,
 		Rewrite: func(r *httputil.ProxyRequest) {
 			r.Out.URL.Scheme, r.Out.URL.Host = "http", "desk"
-			keepOnly(r.Out.Header, "Content-Type", "Origin", "Range", "If-None-Match") // A desk gets no cookie, and no proxy's secret.
+			keepOnly(r.Out.Header, "Content-Type", "Origin", "Sec-Fetch-Site", "Range", "If-None-Match") // A desk gets no cookie, and no proxy's secret.
 			r.Out.Header.Set("Accept-Language", v.Tag())
 			r.Out.Header.Set(frame.TokenHeader, p.token)
 		},

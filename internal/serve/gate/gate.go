@@ -29,6 +29,8 @@ type Options struct {
 	Mail *notify.Mail
 	// Header names the person in requests that also carry ProxySecret. Both may be empty.
 	Header, ProxySecret string
+	// LogoutURL ends the login at that sign-on. If it is empty, oauth2-proxy's own is tried.
+	LogoutURL string
 	// Command starts a desk. It reads a Seat as JSON from its input, prints a line once it listens, and ends with its input.
 	Command []string
 	// Unconfined is what CheckConfinement returns.
@@ -46,6 +48,7 @@ type Gate struct {
 	node   *client.Web
 	limits limits
 	unlock func()
+	names  sync.Map       // from a city to its knownName
 	work   sync.WaitGroup // mails and processes
 
 	mu      sync.Mutex // guards offices, and the fields that say so
@@ -77,7 +80,11 @@ func Open(ctx context.Context, opts Options) (_ *Gate, err error) {
 		return nil, err
 	}
 	for pattern, page := range map[string]func(*visit) error{
-		"/{$}":                       g.login,
+		"/{$}":                       g.root,
+		"/login":                     g.login,
+		"POST /logout":               g.logout,
+		"GET /logged-out":            loggedOut,
+		"GET " + signOutPath:         loggedOut,
 		"/{city}/login":              g.login,
 		"/{city}/enter":              g.enter,
 		"/{city}/join":               g.join,
@@ -105,6 +112,10 @@ func (f Folder) claim(ctx context.Context) (unlock func(), err error) {
 func (g *Gate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch name, isStatic := strings.CutPrefix(r.URL.Path, "/static/"); {
 	case !frame.Guard(w, r, g.opts.URL):
+		if g.limits.allow("refusals", maxTries) {
+			g.opts.Logger.Warn("a request is not for --url, or comes from another site; if that hits everybody, check the proxy",
+				slog.String("host", fmt.Sprintf("%.100s", r.Host)), slog.String("origin", fmt.Sprintf("%.100s", r.Header.Get("Origin"))))
+		}
 		g.serve(w, r, func(*visit) error { return errOrigin })
 	case isStatic:
 		r.SetPathValue("name", name)
@@ -115,7 +126,7 @@ func (g *Gate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 func (g *Gate) serve(w http.ResponseWriter, r *http.Request, page func(*visit) error) {
-	v, err := &visit{City: r.PathValue("city"), w: w, r: r}, errMissing
+	v, err := &visit{City: r.PathValue("city"), SignedOn: g.signedOn(r), gate: g, w: w, r: r}, errMissing
 	if v.chooseLanguage(); v.posted() {
 		defer frame.AnswerEarly(w, r)()
 	}

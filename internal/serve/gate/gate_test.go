@@ -145,7 +145,7 @@ func TestALinkWorksOnceAndALoginEightHours(t *testing.T) {
 	s.wants(410, "POST "+to)
 	s.later.Store(int64(15 * time.Minute))
 	s.wants(410, "POST "+late)
-	s.Sweep()
+	s.Sweep(t.Context())
 	s.wants(200, "GET /nl-dorp/people", cookieIn(entered)...)
 	s.later.Store(int64(8 * time.Hour))
 	s.wants(403, "GET /nl-dorp/people", cookieIn(entered)...)
@@ -260,11 +260,11 @@ func TestADeskCanHarmOnlyItsOwnCity(t *testing.T) {
 	unlock, err := f.lock(t.Context(), city)
 	check(t, err)
 	defer unlock()
-	if s.Sweep(); process() != before {
+	if s.Sweep(t.Context()); process() != before {
 		t.Error("the other city's desk was ended")
 	}
 	s.later.Store(int64(2 * idle))
-	if s.Sweep(); process() == before {
+	if s.Sweep(t.Context()); process() == before {
 		t.Error("an idle desk still runs")
 	}
 }

@@ -3,10 +3,8 @@ package gate
 import (
 	"cmp"
 	"context"
-	"crypto/subtle"
 	"errors"
 	"fmt"
-	"io/fs"
 	"log/slog"
 	"net/http"
 	"slices"
@@ -14,39 +12,27 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/notify"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 )
 
-// ProxyHeader carries Options.ProxySecret.
-const ProxyHeader = "Cityproof-Proxy"
-
-// Each city has a cookie of its own. One person may work for several, and no city's login counts in another.
-func cookieOf(city string) string { return "__Host-" + city }
-
-const languageCookie = "__Host-language"
-
-// identify returns who of a city has sent a request, or nil.
-func (g *Gate) identify(v *visit, city string) (*Person, error) {
-	o := &g.opts
-	if said := v.r.Header.Values(o.Header); len(said) == 1 && o.ProxySecret != "" &&
-		subtle.ConstantTimeCompare([]byte(v.r.Header.Get(ProxyHeader)), []byte(o.ProxySecret)) == 1 {
-		address, _ := ParseAddress(said[0]) // Nobody has an empty one.
-		s, err := o.Folder.Staff(city)
-		v.SignedOn = said[0]
-		return s.find(address), err
-	}
-	p, _, err := o.Folder.holder(login, v.cookie(cookieOf(city)), city, o.Now())
-	return p, err
-}
-
 // loginPage is the data of the template "login".
 type loginPage struct {
 	Page   string // of the desk, to which the link is to lead
 	Mails  bool
-	Unsent bool     // a form has come without a login
-	Cities []string // in which the person is logged in
+	SignOn bool
+	Unsent bool // a form has come without a login
+	IsIn   bool // she is logged in to the city of the path
+}
+
+func (g *Gate) newLoginPage(v *visit) loginPage {
+	p := loginPage{Mails: g.opts.Mail != nil, SignOn: g.opts.Header != ""}
+	if v.City != "" {
+		p.IsIn = g.ownCities(v, []string{v.City}) != nil
+	}
+	return p
 }
 
 // private lets only the city's people through.
@@ -60,7 +46,8 @@ func (g *Gate) private(page func(*visit) error) func(*visit) error {
 			v.Person = *p
 			return page(v)
 		}
-		data := loginPage{Mails: g.opts.Mail != nil, Unsent: v.posted()}
+		data := g.newLoginPage(v)
+		data.Unsent = v.posted()
 		if !v.posted() {
 			data.Page = strings.TrimPrefix(v.r.URL.RequestURI(), "/"+v.City+"/")
 		}
@@ -69,101 +56,95 @@ func (g *Gate) private(page func(*visit) error) func(*visit) error {
 	}
 }
 
-// cities returns the city of the request's path, or else all.
-func (g *Gate) cities(v *visit) ([]string, error) {
-	if one := cmp.Or(v.City, g.opts.City); one != "" {
-		return []string{one}, nil
+// root lists the cities of whoever is logged in.
+func (g *Gate) root(v *visit) error {
+	cities, err := g.opts.Folder.Cities()
+	if err != nil {
+		return err
 	}
-	return g.opts.Folder.Cities()
+	cities = slices.DeleteFunc(cities, func(city string) bool { return g.opts.NodeOf(city) == "" })
+	if rows := g.ownCities(v, cities); rows != nil && !v.posted() {
+		return g.showCities(v, rows)
+	}
+	return g.login(v)
 }
 
 // login mails a link. Its answer, and the time that it takes, are the same for every address.
 func (g *Gate) login(v *visit) error {
-	cities, err := g.cities(v)
-	if err != nil {
-		return err
-	}
-	p := loginPage{Mails: g.opts.Mail != nil, Page: fmt.Sprintf("%.500s", v.r.PostFormValue("page"))}
+	p := g.newLoginPage(v)
+	p.Page = fmt.Sprintf("%.500s", v.r.PostFormValue("page"))
 	if !v.posted() || !p.Mails {
-		p.Cities = slices.DeleteFunc(cities, func(city string) bool { who, _ := g.identify(v, city); return who == nil })
 		return v.show("login", p, nil)
 	}
 	address, err := ParseAddress(v.r.PostFormValue("address"))
-	if err == nil && (!g.limits.allow(crowd.Sender(v.r).String(), maxPerNetwork) || !g.limits.allow("mails "+address, maxTries)) {
+	if err == nil && (!g.limits.allow(crowd.Sender(v.r).String(), maxPerNetwork) || !g.limits.allow("mails "+notify.InASCII(address), maxTries)) {
 		err = errOften
 	}
 	if err != nil {
 		return v.show("login", p, err)
 	}
 	ctx, in := context.WithoutCancel(v.r.Context()), v.Language
-	g.work.Go(func() {
-		for _, city := range cities {
-			g.mailLink(ctx, in, city, address, p.Page, shortLink)
-		}
-	})
+	g.work.Go(func() { g.mailLink(ctx, in, cmp.Or(v.City, g.opts.City), address, p.Page, shortLink) })
 	return v.show("sent", nil, nil)
 }
 
-// mailLink reports whether a mail server has taken the mail.
+// mailLink sends one link for all of a person's cities, and reports whether a mail server has taken it. city may be empty.
 func (g *Gate) mailLink(ctx context.Context, in *words.Language, city, address, page string, life time.Duration) bool {
 	if g.opts.Mail == nil {
 		return false
 	}
-	ctx, cancel := context.WithTimeout(ctx, 20*time.Second)
-	defer cancel()
-	server, text := *g.opts.Mail, in.Text("served.mail.login")
-	if server.To = []string{address}; life == LongLink {
-		text = in.Text("served.mail.added")
-	}
-	to, err := g.opts.Folder.Link(g.opts.URL, city, address, page, g.opts.Now().Add(life))
+	p, err := g.opts.Folder.widePass(city, address)
 	if err == nil {
-		err = server.Send(ctx, "", "Cityproof: "+in.Text("desk.name", "city", city), text+"\n\n"+to+"\n")
+		p.Page, p.Expires = page, g.opts.Now().Add(life)
+		err = g.sendLink(ctx, in, address, p, life == LongLink)
 	}
 	if err != nil && !errors.Is(err, ErrStranger) {
-		g.opts.Logger.Error("a link was not mailed; cityproof desks link makes one", slog.String("city", city), slog.String("person", address), slog.Any("err", err))
+		g.opts.Logger.Error("a link was not mailed; cityproof desks link makes one", slog.String("city", cmp.Or(city, p.City)), slog.String("person", address), slog.Any("err", err))
 	}
 	return err == nil
+}
+
+func (g *Gate) sendLink(ctx context.Context, in *words.Language, address string, p pass, isAdded bool) error {
+	ctx, cancel := context.WithTimeout(ctx, 20*time.Second)
+	defer cancel()
+	to, err := g.opts.Folder.linkTo(g.opts.URL, p)
+	if err != nil {
+		return err
+	}
+	subject, text := in.Text("served.cities"), in.Text("served.mail.login")
+	if !p.ToCities {
+		subject = in.Text("desk.name", "city", g.nameOf(ctx, p.City))
+	}
+	if isAdded {
+		text = in.Text("served.mail.added")
+	}
+	if len(p.Others) > 0 {
+		text += "\n\n" + in.Text("served.mail.all")
+	}
+	server := *g.opts.Mail
+	server.To = []string{address}
+	return server.Send(ctx, "", "Cityproof: "+subject, text+"\n\n"+to+"\n")
 }
 
 // enter uses up a link. That takes a button, because mail scanners open every link.
 func (g *Gate) enter(v *visit) error {
 	secret := v.r.FormValue("link")
-	p, page, err := g.opts.Folder.holder(link, secret, v.City, g.opts.Now())
+	p, opens, err := g.opts.Folder.holder(link, secret, v.City, g.opts.Now())
 	switch {
 	case err != nil:
 		return err
 	case p != nil && !v.posted():
 		return v.show("enter", p.Address, nil)
 	case p != nil && g.opts.Folder.revoke(link, secret) == nil:
-		return g.admit(v, *p, page)
+		return g.admit(v, opens)
 	}
-	data := loginPage{Mails: g.opts.Mail != nil}
-	if who, _ := g.identify(v, v.City); who != nil {
-		data.Cities = []string{v.City}
-	}
-	return v.show("login", data, errLink)
-}
-
-func (g *Gate) admit(v *visit, p Person, page string) error {
-	secret, err := g.opts.Folder.issue(login, pass{City: v.City, Person: p.ID, Expires: g.opts.Now().Add(loginLife)})
-	if err != nil {
-		return err
-	}
-	v.setCookie(cookieOf(v.City), secret, loginLife)
-	return v.goTo(g.opts.URL + "/" + v.City + "/" + page)
-}
-
-func (g *Gate) logout(v *visit) error {
-	if err := g.opts.Folder.revoke(login, v.cookie(cookieOf(v.City))); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	v.setCookie(cookieOf(v.City), "", -time.Second)
-	return v.goTo("/" + v.City + "/login")
+	return v.show("login", g.newLoginPage(v), errLink)
 }
 
 // join takes an invitation of the node as the first officer's first link.
 func (g *Gate) join(v *visit) error {
 	typed := struct{ Code, Address string }{strings.TrimSpace(v.r.PostFormValue("code")), v.r.PostFormValue("address")}
+	typed.Address = cmp.Or(v.SignedOn, typed.Address) // No other would open her desk.
 	if !v.posted() {
 		return v.show("join", typed, nil)
 	}
@@ -190,7 +171,7 @@ func (g *Gate) join(v *visit) error {
 	if err != nil {
 		return v.show("join", typed, err)
 	}
-	return g.admit(v, first, "")
+	return g.admit(v, pass{City: v.City, Person: first.ID})
 }
 
 func (g *Gate) checkInvitation(v *visit, code string) error {

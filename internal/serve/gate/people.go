@@ -6,13 +6,9 @@ import (
 	"errors"
 	"io/fs"
 	"log/slog"
-	"net/mail"
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/cityproof/cityproof/internal/audit/notify"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -44,11 +40,23 @@ func (f Folder) Staff(city string) (s Staff, err error) {
 	return s, err
 }
 
+// find also takes the other spelling of a domain with accents, which some browsers send.
 func (s *Staff) find(address string) *Person {
-	if i := slices.IndexFunc(s.People, func(p Person) bool { return p.Address == address }); i >= 0 {
-		return &s.People[i]
+	i := slices.IndexFunc(s.People, func(p Person) bool { return p.Address == address })
+	if i < 0 {
+		i = slices.IndexFunc(s.People, func(p Person) bool { return notify.InASCII(p.Address) == notify.InASCII(address) })
 	}
-	return nil
+	if i < 0 {
+		return nil
+	}
+	return &s.People[i]
+}
+
+func (s *Staff) remove(address string) {
+	if p := s.find(address); p != nil {
+		id := p.ID
+		s.People = slices.DeleteFunc(s.People, func(other Person) bool { return other.ID == id })
+	}
 }
 
 // put adds a person, or changes her role.
@@ -78,21 +86,6 @@ func (f Folder) edit(ctx context.Context, city string, change func(*Staff) error
 		return errStaff
 	}
 	return f.write(s, "cities", city, "people.json")
-}
-
-// ParseAddress returns the one spelling of a mail address. Only ASCII letters lose their case,
-// because other letters, such as the sign for kelvin, would become somebody else's.
-func ParseAddress(text string) (string, error) {
-	text = strings.Map(func(r rune) rune {
-		if r < utf8.RuneSelf {
-			return unicode.ToLower(r)
-		}
-		return r
-	}, strings.TrimSpace(text))
-	if parsed, err := mail.ParseAddress(text); err != nil || parsed.Address != text || notify.CheckAddresses(text) != nil || strings.ContainsFunc(text, func(r rune) bool { return !unicode.IsPrint(r) }) {
-		return "", errAddress
-	}
-	return text, nil
 }
 
 // isJoining reports whether a person has come by an invitation, and has not yet joined with it.
@@ -160,8 +153,11 @@ func (g *Gate) changePeople(v *visit, p *peoplePage) error {
 		if now := s.find(v.Person.Address); now == nil || *now != v.Person { // Her form may have been slow.
 			return errColleague
 		}
+		if known := s.find(address); known != nil {
+			address = known.Address // Her home has that spelling.
+		}
 		if role == "none" {
-			s.People = slices.DeleteFunc(s.People, func(p Person) bool { return p.Address == address })
+			s.remove(address)
 			return nil
 		}
 		if isNew = s.find(address) == nil; isNew && (!g.limits.allow("adds "+v.City, maxPeople) || !g.limits.allow("added "+v.City+address, maxTries)) {

@@ -25,6 +25,7 @@ const idle = time.Hour
 type process struct {
 	person    Person
 	token     string
+	resolver  string // resolverState when it was started
 	transport *http.Transport
 	ready     func() error // waits until it listens
 	input     io.Closer
@@ -44,7 +45,7 @@ func (g *Gate) take(city string, who Person) (_ *office, _ *process, err error) 
 	}
 	o := g.offices[city]
 	p := o.desks[who.Address]
-	if p == nil || p.person != who {
+	if p == nil || p.person != who || p.resolver != resolverState() {
 		if o.stop(who.Address); len(o.desks) >= maxDesks && !o.stopOldest() {
 			return nil, nil, errBusy
 		}
@@ -96,8 +97,9 @@ func (g *Gate) dismiss(city, address string) {
 	_ = os.RemoveAll(g.opts.Folder.path("cache", city, hashOf(address))) // It is only a cache.
 }
 
-// Sweep stops idle desks, and removes old links.
-func (g *Gate) Sweep() {
+// Sweep stops idle desks, and removes old links and erased texts.
+func (g *Gate) Sweep(ctx context.Context) {
+	g.dropErased(ctx)
 	g.opts.Folder.dropExpired(g.opts.Now())
 	g.stopEach(func(p *process) bool { return p.requests == 0 && g.opts.Now().Sub(p.last) > idle })
 }
@@ -137,7 +139,7 @@ func (g *Gate) start(city string, who Person) (*process, error) {
 	if err != nil {
 		return nil, errors.Join(err, os.Remove(s.Temp))
 	}
-	p := &process{person: who, token: s.Token, input: input, kill: cmd.Process.Kill, ended: make(chan struct{})}
+	p := &process{person: who, resolver: resolverState(), token: s.Token, input: input, kill: cmd.Process.Kill, ended: make(chan struct{})}
 	p.transport = &http.Transport{DisableCompression: true, MaxIdleConnsPerHost: 8, IdleConnTimeout: 30 * time.Second,
 		DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) {
 			return new(net.Dialer).DialContext(ctx, "unix", s.Socket())

@@ -7,7 +7,9 @@ import (
 	"errors"
 	"io/fs"
 	"net/http"
+	"path"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -43,10 +45,12 @@ type visit struct {
 	City     string // of the path, or empty
 	Person   Person // set on private pages
 	SignedOn string // whom the proxy has named
+	CityName string
 	Title    string // a message
 	Trouble  words.Phrase
 	Data     any
 
+	gate   *Gate
 	w      http.ResponseWriter
 	r      *http.Request
 	status int
@@ -62,6 +66,9 @@ func (v *visit) show(name string, data any, failure error) error {
 		return failure
 	}
 	v.Title, v.Data = "served."+name, data
+	if v.City != "" {
+		v.CityName = v.gate.nameOf(v.r.Context(), v.City)
+	}
 	var b bytes.Buffer
 	for _, part := range []string{"top", name, "bottom"} {
 		if err := templates.Execute(&b, v.Language, part, v); err != nil {
@@ -80,15 +87,25 @@ func (v *visit) goTo(address string) error {
 	return nil
 }
 
+// cookiePrefix is empty for a rehearsal at http://localhost, where Safari drops a Secure cookie.
+func (v *visit) cookiePrefix() string {
+	if strings.HasPrefix(v.gate.opts.URL, "http:") {
+		return ""
+	}
+	return "__Host-"
+}
+
 func (v *visit) cookie(name string) string {
-	if c, err := v.r.Cookie(name); err == nil {
+	if c, err := v.r.Cookie(v.cookiePrefix() + name); err == nil {
 		return c.Value
 	}
 	return ""
 }
 
 func (v *visit) setCookie(name, value string, life time.Duration) {
-	http.SetCookie(v.w, &http.Cookie{Name: name, Value: value, Path: "/", MaxAge: int(life.Seconds()), Secure: true, HttpOnly: true, SameSite: http.SameSiteLaxMode})
+	prefix := v.cookiePrefix()
+	//nolint:gosec // Only a gate on this machine has no TLS.
+	http.SetCookie(v.w, &http.Cookie{Name: prefix + name, Value: value, Path: "/", MaxAge: int(life.Seconds()), Secure: prefix != "", HttpOnly: true, SameSite: http.SameSiteLaxMode})
 }
 
 // chooseLanguage keeps her choice in a cookie, because her desk forgets it when it is stopped.
@@ -109,7 +126,18 @@ func (v *visit) Languages() (all []words.Link) {
 	return all
 }
 
-// DeskOf names a city's desk.
-func (v *visit) DeskOf(city string) words.Phrase {
-	return v.Say("desk.name", "city", cmp.Or(city, "Cityproof"))
+// Desk names the desk of the path's city.
+func (v *visit) Desk() words.Phrase {
+	if v.City == "" {
+		return words.Plain("Cityproof")
+	}
+	return v.Say("desk.name", "city", words.Own(v.CityName, ""))
+}
+
+// Below returns the address of a page of the path's city, or else of the gate.
+func (v *visit) Below(page string) string { return path.Join("/", v.City, page) }
+
+// Mails reports whether she could ask for a link that opens all her cities.
+func (v *visit) Mails() bool {
+	return v.gate.opts.Mail != nil && v.SignedOn == "" && v.cookie(wideCookie) == ""
 }

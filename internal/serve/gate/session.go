@@ -1,0 +1,105 @@
+package gate
+
+import (
+	"cmp"
+	"crypto/subtle"
+	"errors"
+	"io/fs"
+	"net/http"
+	"strings"
+	"time"
+)
+
+// ProxyHeader carries Options.ProxySecret.
+const ProxyHeader = "Cityproof-Proxy"
+
+// A login for one city has the cookie with that city's id. No city has one of these names.
+const (
+	wideCookie     = "cities" // a login by a mailed link
+	languageCookie = "language"
+)
+
+// signOutPath ends a login at oauth2-proxy. Behind any other proxy, the gate answers it.
+const signOutPath = "/oauth2/sign_out"
+
+// signedOn returns whom the sign-on has named, or "".
+func (g *Gate) signedOn(r *http.Request) string {
+	o := &g.opts
+	said := r.Header.Values(o.Header)
+	if len(said) != 1 || o.ProxySecret == "" || subtle.ConstantTimeCompare([]byte(r.Header.Get(ProxyHeader)), []byte(o.ProxySecret)) != 1 {
+		return ""
+	}
+	return said[0]
+}
+
+// identify returns who of a city has sent a request, or nil.
+func (g *Gate) identify(v *visit, city string) (*Person, error) {
+	f := g.opts.Folder
+	if v.SignedOn != "" {
+		address, _ := ParseAddress(v.SignedOn) // Nobody has an empty one.
+		s, err := f.Staff(city)
+		return s.find(address), err
+	}
+	for _, name := range []string{city, wideCookie} {
+		if p, _, err := f.holder(login, v.cookie(name), city, g.opts.Now()); p != nil || err != nil {
+			return p, err
+		}
+	}
+	return nil, nil
+}
+
+// admit gives the browser a login for all that a pass opens.
+func (g *Gate) admit(v *visit, p pass) error {
+	name, to := v.City, "/"+v.City+"/"+p.Page
+	if p.Others != nil {
+		name = wideCookie
+		if err := g.endLogins(v); err != nil { // They may be somebody else's.
+			return err
+		}
+	}
+	if p.ToCities {
+		to = "/"
+	}
+	secret, err := g.opts.Folder.issue(login, pass{City: p.City, Person: p.Person, Others: p.Others, Expires: g.opts.Now().Add(loginLife)})
+	if err != nil {
+		return err
+	}
+	v.setCookie(name, secret, loginLife)
+	return v.goTo(g.opts.URL + to)
+}
+
+// endLogins ends all that the browser has, in every city.
+func (g *Gate) endLogins(v *visit) error {
+	for _, c := range v.r.Cookies() {
+		err := g.opts.Folder.revoke(login, c.Value)
+		if errors.Is(err, fs.ErrNotExist) {
+			continue
+		}
+		if err != nil {
+			return err
+		}
+		v.setCookie(strings.TrimPrefix(c.Name, v.cookiePrefix()), "", -time.Second)
+	}
+	return nil
+}
+
+func (g *Gate) logout(v *visit) error {
+	if err := g.endLogins(v); err != nil {
+		return err
+	}
+	if g.opts.Header == "" {
+		return v.goTo(v.Below("login"))
+	}
+	// A redirect would be part of the form's request, and browsers let none of that lead to the provider.
+	next := cmp.Or(g.opts.LogoutURL, signOutPath+"?rd=/logged-out")
+	v.w.Header().Set("Refresh", "0; url="+next)
+	return v.show("leaving", next, nil)
+}
+
+// loggedOut says what a logout at the sign-on has come to.
+func loggedOut(v *visit) error {
+	if v.SignedOn != "" {
+		return v.show("stayed", nil, nil)
+	}
+	return v.show("left", nil, nil)
+}

@@ -97,7 +97,7 @@ func TestT36RecoveryBringsNoErasedAttachmentBack(t *testing.T) {
 	}
 	early := filepath.Join(a.dir, "early")
 	m.must(0, cityproofNode, "backup", early, "--config", m.config())
-	m.must(0, cityproof, "erase", "com/1", "--workspace", ws, "--ground", "personal_data", "--authority", "The city", "--reason", "It had to go.",
+	m.must(0, cityproof, "erase", "com/1", "--workspace", ws, "--ground", "legal_duty", "--authority", "The city", "--reason", "It had to go.",
 		"--node", m.url, "--key", m.file("officer.key"), "--yes", "--root", a.root)
 	until(t, "the attachment is erased", gone)
 	backup := filepath.Join(a.dir, "backup")

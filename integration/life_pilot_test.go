@@ -103,7 +103,7 @@ func (l *pilotLife) announce() {
 }
 
 func (l *pilotLife) declare(city string) {
-	r, o := &published{city: city, word: fmt.Sprintf("word%dx", len(l.list))}, l.officers[city]
+	r, o := &published{city: city, word: wordOf(len(l.list))}, l.officers[city]
 	out := o.must(0, cityproof, "publish", o.write(r.word+".yaml", notice("Report on "+r.word+".")), "--yes", "--final")
 	r.subject, l.list = regexp.MustCompile(`not/\d+`).FindString(out), append(l.list, r)
 }
@@ -122,7 +122,7 @@ func (l *pilotLife) eraseFirstText(r *published) {
 // correct amends the word out of the newest record, and erases the revision that had it.
 func (l *pilotLife) correct() {
 	r := l.list[len(l.list)-1]
-	next, o := &published{city: r.city, subject: r.subject, word: fmt.Sprintf("word%dx", len(l.list)), amended: time.Now()}, l.officers[r.city]
+	next, o := &published{city: r.city, subject: r.subject, word: wordOf(len(l.list)), amended: time.Now()}, l.officers[r.city]
 	o.must(0, cityproof, "publish", o.write(next.word+".yaml", "amend: "+r.subject+"\nreason: A slip.\nset:\n  text: Report on "+next.word+".\n"), "--yes", "--final")
 	l.eraseFirstText(r)
 	l.list = append(l.list, next)
@@ -130,6 +130,7 @@ func (l *pilotLife) correct() {
 
 func (l *pilotLife) save() {
 	l.backUp()
+	awaitGone(l.t, erasedWords(l.list), filepath.Join(l.home, "saved"))
 	l.saved, l.savedRecords = slices.Collect(maps.Keys(l.officers)), len(l.list)
 }
 
@@ -172,7 +173,7 @@ func (l *pilotLife) cross() {
 		g.draft(0)
 	}
 	contains(l.test, l.invite(1, "nl-latecomer"), "is sealed")
-	meanwhile := &published{city: "nl-dorp", word: fmt.Sprintf("word%dx", len(l.list))}
+	meanwhile := &published{city: "nl-dorp", word: wordOf(len(l.list))}
 	out := o.must(0, cityproof, "publish", o.write(meanwhile.word+".yaml", notice("Report on "+meanwhile.word+".")), "--yes")
 	meanwhile.subject, l.list = regexp.MustCompile(`not/\d+`).FindString(out), append(l.list, meanwhile)
 	l.kill()
@@ -288,6 +289,13 @@ func (l *pilotLife) judge() {
 	if n := strings.Count(l.told, `"loss":`); n != l.losses {
 		l.t.Fatalf("the monitor has told %d of %d losses:\n%s", n, l.losses, l.told)
 	}
+	kept := []string{l.dir, l.monitor.dir}
+	if l.grown != nil {
+		for _, partner := range l.grown.partners {
+			kept = append(kept, partner.dir)
+		}
+	}
+	awaitGone(l.t, erasedWords(l.list), kept...)
 	if proofs, _ := filepath.Glob(filepath.Join(l.reader.dir, "*.evidence")); proofs != nil {
 		l.t.Fatalf("a second history: %s", proofs)
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
+	"github.com/cityproof/cityproof/internal/testkit/traces"
 )
 
 var (
@@ -130,6 +131,10 @@ func live(t *testing.T, seed uint64, names ...string) {
 		l.settle()
 		l.publish(l.pick(l.running()))
 		l.judge()
+		for _, m := range l.running() {
+			awaitGone(t, erasedWords(l.list), m.file("node"))
+		}
+		awaitGone(t, erasedWords(l.list), l.file("watched"))
 		t.Logf("that took %v", time.Since(begun).Round(time.Second))
 	}
 	l.end()
@@ -255,7 +260,7 @@ func (l *life) settle() {
 	}
 }
 
-func wordOf(n int) string { return fmt.Sprintf("zorb%c%cx", 'a'+n/26, 'a'+n%26) }
+func wordOf(n int) string { return traces.Word(n) }
 
 // publish has a member declare a pledge with the next word.
 func (l *life) publish(m *member) *published {

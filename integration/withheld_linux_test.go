@@ -4,16 +4,13 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"crypto/tls"
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"log"
 	"net"
 	"net/http"
 	"net/http/httputil"
 	"net/url"
-	"os"
 	"path/filepath"
 	"strings"
 	"sync/atomic"
@@ -171,24 +168,7 @@ func TestT36ErasedEverywhereAfterFourteenDays(t *testing.T) {
 		if code != http.StatusOK || strings.Contains(string(file), words) {
 			t.Errorf("the receipt from %s: status %d, %v, want one without the body:\n%s", o.id, code, err, file)
 		}
-		until(t, "the words are on no disk of "+o.id, func() bool { return !found(t, o.file("node"), words) })
+		awaitGone(t, []string{words}, o.file("node"))
 	}
 	c.audit(m)
-}
-
-// found reports whether words are in a file of a folder, in which programs work meanwhile.
-func found(t *testing.T, folder, words string) (is bool) {
-	t.Helper()
-	err := filepath.WalkDir(folder, func(path string, e fs.DirEntry, err error) error {
-		if err != nil || !e.Type().IsRegular() {
-			return err
-		}
-		b, err := os.ReadFile(path)
-		is = is || bytes.Contains(b, []byte(words))
-		return err
-	})
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		t.Fatal(err)
-	}
-	return is || err != nil // a file went away: look again
 }

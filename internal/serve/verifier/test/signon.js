@@ -36,8 +36,8 @@ test("she logs in once, erases a name, and leaves nothing to the next person", a
   await sees(page, input.name);
   await fits(page);
   await follow(page, "Erase a text");
-  await page.locator("[name=version]").check();
-  await page.locator("#ERASURE_GROUND_PERSONAL_DATA").check();
+  await page.locator("[for=version-0]").click();
+  await page.locator("[for=ERASURE_GROUND_PERSONAL_DATA]").click();
   await page.getByLabel("Who orders it?").fill("Privacy office");
   await page.getByLabel("Why?").fill("It named a resident.");
 

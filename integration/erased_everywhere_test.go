@@ -75,7 +75,7 @@ func TestT36ErasedNameIsInNothingThatIsKeptServedOrSent(t *testing.T) {
 	report := "A report on " + word()
 	officer.write("report.txt", report)
 	for i, text := range []string{
-		towntest.Cameras(),
+		strings.Replace(towntest.Cameras(), "\nparties:", "\nsites: [{label: Quay}]\nparties:", 1),
 		fmt.Sprintf("amend: dep/1\nreason: Asked by %s.\nset:\n  name: Cameras of %s\n  summary: For %s.\n  sites[1].label: At %s\n  parties[1].name: Firm %s\n", word(), word(), word(), word(), word()),
 		"amend: use/1\nreason: A slip.\nset:\n  name: Pictures of " + word() + "\n",
 		"pledge: pledge\nnickname: promise\ntext: We visit " + word() + ".\ndue: 2099-01-01\nattachments: [report.txt]\nconsequence: none\n",

@@ -53,7 +53,7 @@ func (c *logCopy) writeReceipts(ctx context.Context) error {
 			c.gap("entry %d of %s has no receipt: %w", e.Index, c.City, err)
 			continue
 		}
-		if !trusted {
+		if !trusted && !c.erased[s.Statement.BodySHA256] {
 			_, doubt = receipt.VerifyIn(r, c.root)
 			trusted = doubt == nil
 		}

@@ -61,6 +61,7 @@ type Complaint struct {
 	Answer     string // the key of the notice
 	Revision   int    // of the notice
 	Shared     bool   // the notice answers all open complaints about the record
+	Corrected  bool   // AnsweredOn is the day of an earlier revision that is erased, so nobody can read what it answered
 }
 
 // ComplaintCounts count listed complaints. One that was answered too late is both answered and late.
@@ -93,14 +94,19 @@ func (of Losses) about(key string) []root.Loss {
 	return of(town)
 }
 
-// corrected returns the SQL for the least value of a column among the erased revisions e whose later revision n answers
-// the ticket t. As in rule O-13 of the third book, an answer from which a name was erased keeps its day.
+// withCorrections is the table of a city's erased revisions of which a later one is an answer. As in rule O-13 of the
+// third book, an answer from which a name was erased keeps its day.
+const withCorrections = `, correction AS MATERIALIZED (
+	SELECT e.id AS erased, min(n.id) AS readable, e.logged_on, ifnull(f.in_reply_to_ticket, ?3) AS target
+	FROM record_revision e INDEXED BY record_erased
+	CROSS JOIN record_revision n ON n.subject = e.subject AND n.id > e.id CROSS JOIN notice_fields f ON f.id = n.id
+	WHERE e.erased_by IS NOT NULL AND e.city = substr(?3, 1, instr(?3, '/') - 1) AND e.kind = 'notice' AND e.logged_on <= ?2
+		AND f.type = 'RESPONSE' AND (f.in_reply_to_ticket IS NOT NULL OR e.revision = 1 AND e.city || '/' || f.in_reply_to = ?3)
+	GROUP BY e.id, target)`
+
+// corrected returns the SQL for the least value of a column among the corrections that answer the ticket t.
 func corrected(column string) string {
-	return "(SELECT min(" + column + `) FROM record_revision e INDEXED BY record_erased
-		CROSS JOIN record_revision n ON n.subject = e.subject AND n.id > e.id CROSS JOIN notice_fields f ON f.id = n.id
-		WHERE e.erased_by IS NOT NULL AND e.city = t.city AND e.kind = 'notice' AND e.logged_on <= ?2 AND f.type = 'RESPONSE'
-		AND iif(f.in_reply_to_ticket IS NULL, e.revision = 1 AND e.id > t.id AND t.city || '/' || f.in_reply_to = t.about,
-			f.in_reply_to_ticket = t.hash AND e.logged_on >= t.received_on))`
+	return "(SELECT min(" + column + ") FROM correction WHERE iif(target = t.about, erased > t.id, target = t.hash AND logged_on >= t.received_on))"
 }
 
 // withComplaints begins a query of the table c: the view complaint for the record ?3 and a condition, with the deadlines.
@@ -112,12 +118,12 @@ func withComplaints(losses []root.Loss, condition string) string {
 	for _, l := range losses { // No backup has a complaint's text, so a loss takes all that were open.
 		lost += fmt.Sprintf(" OR received_on <= '%[1]s' AND %[2]s >= '%[1]s' AND ifnull(answered_on, ?1) >= '%[1]s'", l.From.UTC().Format(time.DateOnly), due)
 	}
-	view = `SELECT id, hash, about, received_on, ifnull(answer, ` + corrected("n.id") + `) AS answer,
-		(SELECT min(id) FROM (SELECT answer AS id UNION ALL SELECT ` + corrected("e.id") + `)) AS first FROM (` + view + ") t"
+	view = `SELECT id, hash, about, received_on, ifnull(answer, ` + corrected("readable") + `) AS answer,
+		(SELECT min(id) FROM (SELECT answer AS id UNION ALL SELECT ` + corrected("erased") + `)) AS first FROM (` + view + ") t"
 	// As in saidOn, an answer that the city brought along has its own day.
-	view = `SELECT t.id, hash, about, received_on, answer, iif(min(logged_on, ?1) <= (SELECT ` + broughtOn + ` FROM as_of, city c WHERE c.city = substr(?3, 1, instr(?3, '/') - 1)),
+	view = `SELECT t.id, hash, about, received_on, answer, first IS NOT answer AS corrected, iif(min(logged_on, ?1) <= (SELECT ` + broughtOn + ` FROM as_of, city c WHERE c.city = substr(?3, 1, instr(?3, '/') - 1)),
 		min(logged_on, ?1, max(received_on, effective_on)), min(logged_on, ?1)) AS answered_on FROM (` + view + ") t LEFT JOIN record_revision r ON r.id = first"
-	return withDay + ", c AS (SELECT *, " + due + " AS due_on, (" + lost + ") AS lost, ifnull(answered_on, ?1) > " + due +
+	return withDay + withCorrections + ", c AS (SELECT *, " + due + " AS due_on, (" + lost + ") AS lost, ifnull(answered_on, ?1) > " + due +
 		" AND NOT (" + lost + ") AS late FROM (" + view +
 		fmt.Sprintf(") WHERE about = ?3 AND %s LIMIT %d) ", condition, MaxComplaints+1)
 }
@@ -161,11 +167,11 @@ func (v *View) complaints(ctx context.Context, key, hash string, limit int) (out
 		condition = "hash > ?4"
 	}
 	query := withComplaints(v.Losses.about(key), condition) + `SELECT hash, received_on, due_on, c.id, late, lost, ifnull(answered_on, ''), ifnull(subject, ''), ifnull(revision, 0),
-		answer IS NOT NULL AND target IS NOT hash FROM c LEFT JOIN record_revision r ON r.id = answer LEFT JOIN reply ON reply.id = answer
+		answer IS NOT NULL AND target IS NOT hash, corrected FROM c LEFT JOIN record_revision r ON r.id = answer LEFT JOIN reply ON reply.id = answer
 		ORDER BY c.id DESC, hash LIMIT ?5`
 	for scan := range v.rows(ctx, query, v.Day, v.upto, key, hash, limit) {
 		var c Complaint
-		scan(&c.Hash, &c.ReceivedOn, &c.DueOn, &c.Entry, &c.Late, &c.Lost, &c.AnsweredOn, &c.Answer, &c.Revision, &c.Shared)
+		scan(&c.Hash, &c.ReceivedOn, &c.DueOn, &c.Entry, &c.Late, &c.Lost, &c.AnsweredOn, &c.Answer, &c.Revision, &c.Shared, &c.Corrected)
 		c.Entry %= perCity
 		out = append(out, c)
 	}

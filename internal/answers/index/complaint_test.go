@@ -65,6 +65,30 @@ func TestComplaintsAreCountedFromTheLog(t *testing.T) {
 	w.wantRebuilt()
 }
 
+func TestErasingACorrectedAnswerMakesNobodyLate(t *testing.T) {
+	hash := ticket.Hash{1}
+	for _, target := range []string{`"in_reply_to":"dep/1"`, `"in_reply_to_ticket":"` + base64.StdEncoding.EncodeToString(hash[:]) + `"`} {
+		w, answer := newWorld(t), `"notice":{"type":"NOTICE_TYPE_RESPONSE",`+target+`}`
+		w.list(day1, 1)
+		first := len(w.log.Entries)
+		w.publish("not/1", answer)
+		w.list(day1, 2)
+		w.endDay()
+		w.Now = w.Now.AddDate(0, 0, 40)
+		w.amend("not/1", answer)
+		w.erase(first)
+		w.endDay()
+		w.wantComplaints(day1, "{2 1 0}")
+		w.wantComplaints("", "{2 1 1}")
+		w.read("", func(ctx context.Context, v *index.View) error {
+			c, err := v.Complaint(ctx, kanaalstad+"/dep/1", hash)
+			w.want("the answer", []any{c.AnsweredOn, c.Revision, c.Corrected}, "["+day1+" 2 true]")
+			return err
+		})
+		w.wantSQL("", "SELECT count(*) FROM complaint WHERE answered_on = received_on", "[[0]]") // Books 1 and 2 read this.
+	}
+}
+
 // BenchmarkFloodedRecord counts a year of complaints at a record's full quota.
 func BenchmarkFloodedRecord(b *testing.B) {
 	w := newWorld(b)

@@ -177,6 +177,9 @@ func (t *ticketReport) print(a *app.App) {
 	}
 	if t.Answer != "" {
 		answer = fmt.Sprintf("%s on %s; due by %s", t.Answer, t.AnsweredOn, t.DueOn)
+		if t.logged.Corrected {
+			answer += "; " + words.English().Text("gaps.erased.answer")
+		}
 	}
 	rows := [][]string{
 		{"status", t.Status}, {"ticket", t.Ticket}, {"about", t.About}, {"received", t.ReceivedOn + ", signed with the log's key"}, {"listed", listed}, {"answer", answer},

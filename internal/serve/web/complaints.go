@@ -189,5 +189,9 @@ func complaintStatus(rd *describe.Reader, c index.Complaint) words.Link {
 	if c.Late {
 		id = "complaint.status.answered_late"
 	}
-	return words.Link{Text: rd.Say(id, "date", rd.Date(c.AnsweredOn)), Href: rd.Link("/records/"+c.Answer, "revision", strconv.Itoa(c.Revision))}
+	text := rd.Say(id, "date", rd.Date(c.AnsweredOn))
+	if c.Corrected {
+		text = words.Join(" ", text, words.InBrackets(rd.Say("gaps.erased.answer")))
+	}
+	return words.Link{Text: text, Href: rd.Link("/records/"+c.Answer, "revision", strconv.Itoa(c.Revision))}
 }

@@ -24,7 +24,7 @@ func (c *city) noteErased(body [sha256.Size]byte) {
 // SawErasure reports whether the last Round has learned of an erasure.
 func (w *Watcher) SawErasure() bool { return len(w.erasedIn) > 0 }
 
-// Redact takes the words of erased texts out of an event that has waited since an earlier Round.
+// Redact takes the words of erased texts out of an event that was emitted before their erasure was seen.
 // An event about a record that does not list its texts may quote any of its city's.
 func (w *Watcher) Redact(e *Event) {
 	if w.quotesErased(e) || e.Subject != "" && e.Texts == nil && w.erasedIn[e.City] {

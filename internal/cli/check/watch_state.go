@@ -146,6 +146,9 @@ func (m *monitoring) round(ctx context.Context) error {
 	}
 	if m.watcher.SawErasure() {
 		m.folder.Revise(m.watcher.Redact)
+		for i := range m.events { // A later node of the same round may have shown the notice.
+			m.watcher.Redact(&m.events[i])
+		}
 		m.judgeAt = time.Time{} // The index forgets the text when it is brought up to date.
 	}
 	if m.outdated != "" {
@@ -275,6 +278,7 @@ func (m *monitoring) tellPromises(ctx context.Context, v *index.View, report *ru
 		r := records[0]
 		e := watch.Event{City: c.City, Kind: watch.Overdue, Subject: r.Subject.String(), Revision: r.Revision, Check: "cityproof dossier " + c.Key + " --last-word"}
 		e.Title = words.Typed(words.English().RecordName(r.Body).String())
+		e.Texts = []string{fmt.Sprintf("%x", r.BodySHA256)}
 		if c.Is(commitment.Overdue) {
 			e.Text = fmt.Sprintf("%s %q is overdue by rule %s, which counts %s as its due date", e.Subject, e.Title, c.Mark.Rule, c.DueOn)
 			if own := r.Body.GetCommitment().GetDueOn(); own != "" && own != c.DueOn {
@@ -285,6 +289,10 @@ func (m *monitoring) tellPromises(ctx context.Context, v *index.View, report *ru
 		for _, remark := range remarks {
 			if e.Kind = kinds[remark.State]; e.Kind != "" {
 				e.Text = fmt.Sprintf("%s %q: %s", e.Subject, e.Title, words.Typed(remark.Text.String()))
+				e.Texts = nil // Figures may be those of any revision.
+				if remark.State != commitment.Short {
+					e.Texts = slices.Compact([]string{fmt.Sprintf("%x", r.BodySHA256), fmt.Sprintf("%x", cmp.Or(remark.Cause, r).BodySHA256)})
+				}
 				m.watcher.Tell(e, remark.Name, r.Body, cmp.Or(remark.Cause, r).Body)
 			}
 		}

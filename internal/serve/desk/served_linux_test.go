@@ -107,7 +107,7 @@ func (g *servedOffice) guardsRoutes(t *testing.T) {
 	elsewhere.visit("/nl-zee/people").shows(say("served.add"))
 	link := g.invite("nl-veen")
 	invitee := browser(t).visit(link).press(say("served.open")).fill("Mail address", "officer@nl-dorp.example", "Your invitation", link).press("Continue")
-	invitee.visit("/").shows("nl-veen").lacks("Town nl-dorp")
+	invitee.visit("/").shows("Veen").lacks("Town nl-dorp")
 	values := strings.NewReplacer("{$}", "", "{city}", "nl-zee", "{year}", "2026", "{kind}", "com", "{number}", "1", "{tag}", "en", "{case}", "x", "{", "", "}", "")
 	for _, pattern := range append(desk.Patterns(), "/people") {
 		route := pattern[strings.IndexByte(pattern, '/'):]

@@ -11,12 +11,13 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/office/workspace"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // cityRow is what waits in one city. What is nil is not known.
 type cityRow struct {
-	ID, Name           string
+	ID, Name, Address  string
 	Officer            bool
 	Complaints, Drafts *count
 	Dates              *client.Dates
@@ -39,7 +40,7 @@ func (g *Gate) ownCities(v *visit, cities []string) (rows []*cityRow) {
 	for _, city := range cities {
 		if who, _ := g.identify(v, city); who != nil { // That city's own page tells of a damaged file.
 			v.Person.Address = who.Address
-			rows = append(rows, &cityRow{ID: city, Officer: who.Officer})
+			rows = append(rows, &cityRow{ID: city, Address: who.Address, Officer: who.Officer})
 		}
 	}
 	return rows
@@ -86,7 +87,7 @@ type knownName struct {
 	asked time.Time
 }
 
-// nameOf returns a city's name, or its id until the node has told one.
+// nameOf returns a city's name, or one that is made of its id until the node has told one.
 func (g *Gate) nameOf(ctx context.Context, city string) string {
 	stored, _ := g.names.Load(city)
 	known, _ := stored.(knownName)
@@ -100,8 +101,9 @@ func (g *Gate) nameOf(ctx context.Context, city string) string {
 		about, _ = client.GetAbout(ctx, node) // The last name will do.
 	}
 	name := cmp.Or(about.Name, known.name, city)
-	if name != city {
-		g.names.Store(city, knownName{name, g.opts.Now()})
+	if name == city {
+		return describe.NameFromID(city).String()
 	}
+	g.names.Store(city, knownName{name, g.opts.Now()})
 	return name
 }

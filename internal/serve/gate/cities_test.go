@@ -120,7 +120,8 @@ func TestLogoutSaysIfTheSignOnGoesOn(t *testing.T) {
 	_, next, _ := strings.Cut(s.wants(200, "POST /nl-dorp/logout", proxy...).Header().Get("Refresh"), "url=")
 	s.shows(s.wants(200, "GET "+next, proxy...), "You are still logged in")
 	s.shows(s.wants(200, "GET /logged-out"), "may still remember you")
-	s.wants(303, "POST /nl-zee/join address=alias@dorp.example&code=good111111111111", proxy...)
+	joined := s.wants(303, "POST /nl-zee/join address=alias@dorp.example&code=good111111111111", proxy...)
+	s.wants(403, "POST /nl-zee/people", cookieIn(joined)...) // Her login at the sign-on has ended.
 	s.shows(s.wants(200, "GET /", proxy...), `href="/nl-zee/"`)
 }
 

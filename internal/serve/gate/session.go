@@ -51,14 +51,18 @@ func (g *Gate) identify(v *visit, city string) (*Person, error) {
 // admit gives the browser a login for all that a pass opens.
 func (g *Gate) admit(v *visit, p pass) error {
 	name, to := v.City, "/"+v.City+"/"+p.Page
-	if p.Others != nil {
-		name = wideCookie
-		if err := g.endLogins(v); err != nil { // They may be somebody else's.
-			return err
-		}
-	}
 	if p.ToCities {
 		to = "/"
+	}
+	if v.SignedOn != "" { // A cookie would outlast the login there.
+		return v.goTo(g.opts.URL + to)
+	}
+	if p.Others != nil {
+		name = wideCookie
+	}
+	// Logins in other cities stay, because she may have another address there.
+	if err := g.endLogins(v, func(cookie string) bool { return cookie == name || cookie == p.City || p.Others[cookie] != "" }); err != nil {
+		return err
 	}
 	secret, err := g.opts.Folder.issue(login, pass{City: p.City, Person: p.Person, Others: p.Others, Expires: g.opts.Now().Add(loginLife)})
 	if err != nil {
@@ -68,9 +72,13 @@ func (g *Gate) admit(v *visit, p pass) error {
 	return v.goTo(g.opts.URL + to)
 }
 
-// endLogins ends all that the browser has, in every city.
-func (g *Gate) endLogins(v *visit) error {
+// endLogins ends those of the browser's logins whose cookies are chosen.
+func (g *Gate) endLogins(v *visit, chosen func(cookie string) bool) error {
 	for _, c := range v.r.Cookies() {
+		name := strings.TrimPrefix(c.Name, v.cookiePrefix())
+		if !chosen(name) {
+			continue
+		}
 		err := g.opts.Folder.revoke(login, c.Value)
 		if errors.Is(err, fs.ErrNotExist) {
 			continue
@@ -78,13 +86,13 @@ func (g *Gate) endLogins(v *visit) error {
 		if err != nil {
 			return err
 		}
-		v.setCookie(strings.TrimPrefix(c.Name, v.cookiePrefix()), "", -time.Second)
+		v.setCookie(name, "", -time.Second)
 	}
 	return nil
 }
 
 func (g *Gate) logout(v *visit) error {
-	if err := g.endLogins(v); err != nil {
+	if err := g.endLogins(v, func(string) bool { return true }); err != nil {
 		return err
 	}
 	if g.opts.Header == "" {

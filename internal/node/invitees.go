@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
@@ -15,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/reply"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 // known returns the ids of all cities that are or were members, or have a folder.
@@ -137,7 +139,8 @@ func (v *inviter) mail(req client.InviteRequest, link string) {
 		return
 	}
 	l := words.In(req.Language)
-	subject := l.Text("invite.mail", "pilot", v.alliance.Root().Terms.Name, "city", req.City)
+	name := cmp.Or(req.Name, describe.NameFromID(req.City).String())
+	subject := l.Text("invite.mail", "pilot", v.alliance.Root().Terms.Name, "city", name)
 	how := l.Text("invite.mail.text")
 	if !v.alliance.Root().IsPilot() {
 		how = l.Text("invite.mail.grown")

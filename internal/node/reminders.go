@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/outbox"
 	"github.com/cityproof/cityproof/internal/node/wake"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
 // remind keeps the outbox told of what waits for the city's officers, until ctx ends. Its mails have
@@ -35,7 +36,10 @@ func (s *site) remind(ctx context.Context) {
 		if err := errors.Join(r.addTray(ctx), r.addDuties(ctx)); err != nil && ctx.Err() == nil {
 			s.logger.Debug("a reminder may be incomplete", slog.Any("err", err))
 		}
-		r.Subject = r.l.Text("remind.subject", "city", cmp.Or(r.name, s.cfg.City))
+		if r.name == "" || r.name == s.cfg.City {
+			r.name = describe.NameFromID(s.cfg.City).String()
+		}
+		r.Subject = r.l.Text("remind.subject", "city", r.name)
 		// The mail may wait for days, so it says when this was true.
 		r.Text = r.Subject + "\n" + r.l.Text("remind.when", "date", r.l.Date(r.today()), "time", s.whole.Now().UTC().Format("15:04 MST")) + "\n\n" + r.Text + "\n" + r.how()
 		r.URL = strings.TrimSuffix(s.cfg.URL, "/") + "/" + r.l.Tag() + "/cities/" + s.cfg.City

@@ -25,6 +25,8 @@ type InviteRequest struct {
 	Language string   `json:"language,omitempty"`
 	// Send has the pilot mail the link to those addresses.
 	Send bool `json:"send,omitempty"`
+	// Name is what that mail calls the city. It is not kept.
+	Name string `json:"name,omitempty"`
 }
 
 // The reasons of the *RefusedError with which a pilot answers an InviteRequest.

@@ -61,7 +61,7 @@ func (s Secretary) Invite(ctx context.Context, towns []Town, send bool, made fun
 		if t.State != New {
 			continue
 		}
-		req := client.InviteRequest{Log: s.Log, At: s.Now(), City: t.City, Remind: t.Mail, Language: t.Language, Send: send}
+		req := client.InviteRequest{Log: s.Log, At: s.Now(), City: t.City, Name: t.Name, Remind: t.Mail, Language: t.Language, Send: send}
 		link, err := client.Invite(ctx, s.Pilot, req, s.Key)
 		if err != nil {
 			return fmt.Errorf("inviting %s: %w", t.City, err)

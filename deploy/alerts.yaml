@@ -72,7 +72,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: No backup of the pilot's logs has succeeded for an hour, and no other server has them.
+          summary: No backup of the pilot's logs has succeeded for an hour.
       - alert: CityproofCityClosed
         expr: cityproof_cities_closed > 0
         for: 5m

@@ -79,7 +79,7 @@ func TestT36ErasedNameIsInNothingThatIsKeptServedOrSent(t *testing.T) {
 		fmt.Sprintf("amend: dep/1\nreason: Asked by %s.\nset:\n  name: Cameras of %s\n  summary: For %s.\n  sites[1].label: At %s\n  parties[1].name: Firm %s\n", word(), word(), word(), word(), word()),
 		"amend: use/1\nreason: A slip.\nset:\n  name: Pictures of " + word() + "\n",
 		"pledge: pledge\nnickname: promise\ntext: We visit " + word() + ".\ndue: 2099-01-01\nattachments: [report.txt]\nconsequence: none\n",
-		"nickname: news\n" + notice("Report on "+word()+"."),
+		notice("Report on "+word()+".") + "nickname: news\n",
 	} {
 		officer.must(0, cityproof, "publish", officer.write(fmt.Sprint(i, ".yaml"), text), "--yes", "--final")
 	}
@@ -127,7 +127,7 @@ func TestT36ErasedNameIsInNothingThatIsKeptServedOrSent(t *testing.T) {
 	contains(t, out, "serve it until")
 	contains(t, officer.must(1, cityproof, "erasures"), "STILL SERVES IT", "copies serve it until")
 	contains(t, officer.must(0, cityproof, "audit", "--root", p.root), "still served by a copy")
-	officer.must(0, cityproof, append([]string{"erase", "dep/1", "--revision", "1"}, slices.DeleteFunc(slices.Clone(personalData), func(s string) bool { return s == "--with-notices" })...)...)
+	officer.must(0, cityproof, append([]string{"erase", "dep/1", "--revision", "1", "--again"}, personalData...)...)
 	ask(0)
 }
 

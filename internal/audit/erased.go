@@ -2,7 +2,9 @@ package audit
 
 import (
 	"context"
+	"crypto/sha256"
 	"fmt"
+	"slices"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -73,7 +75,7 @@ func (f *follower) addLaterErasures(ctx context.Context) {
 
 // stillServed finds the entries of the erasures that are left. That is rare, so it reads the entries
 // again, and the replay need not remember each.
-func (f *follower) stillServed(ctx context.Context, source tile.Log) (served []Absent, _ error) {
+func (f *follower) stillServed(ctx context.Context, source *client.LogReader) (served []Absent, _ error) {
 	for e, err := range tile.NewTree(source, f.total, f.root).Entries(ctx, 0) {
 		if err != nil {
 			return nil, err
@@ -83,9 +85,16 @@ func (f *follower) stillServed(ctx context.Context, source tile.Log) (served []A
 			continue
 		}
 		text := absent{index: e.Index, leaf: e.Leaf, subject: signed.Statement.Subject, body: signed.Statement.BodySHA256}
-		if by, ok := f.noticeFor(text); ok {
+		if by, ok := f.noticeFor(text); ok && f.isServed(ctx, text.body) { // The replay has not asked for that of a void entry.
 			list(&served, by.of(text))
 		}
 	}
 	return served, nil
+}
+
+func (f *follower) isServed(ctx context.Context, body [sha256.Size]byte) bool {
+	return slices.ContainsFunc(f.a.opts.Sources, func(source *client.LogReader) bool {
+		_, err := source.File(ctx, body)
+		return err == nil
+	})
 }

@@ -143,8 +143,11 @@ func FindHolders(ctx context.Context, open remote.Opener, own string, log client
 	if err != nil {
 		return nil, fmt.Errorf("asking %s who copies its log: %w", own, err)
 	}
-	if pilot, ok := strings.CutSuffix(own, "/"+log.City); ok { // A town keeps its address when it leaves.
-		followers, _ := ListedCopies(ctx, open, pilot) // The pilot then stands in the list without an answer.
+	var unlisted error
+	pilot, isBelow := strings.CutSuffix(own, "/"+log.City) // A town keeps its address when it leaves.
+	if isBelow {
+		var followers []string
+		followers, unlisted = ListedCopies(ctx, open, pilot)
 		listed = slices.Concat([]string{pilot}, listed, followers)
 	}
 	for _, address := range slices.Concat([]string{own}, listed, more) {
@@ -158,6 +161,9 @@ func FindHolders(ctx context.Context, open remote.Opener, own string, log client
 		}
 		for _, origin := range origins {
 			h.places = append(h.places, client.MirrorURL(h.URL, origin))
+		}
+		if h.URL == pilot && unlisted != nil {
+			h.Serving, h.Why = NoAnswer, unlisted.Error()
 		}
 		all = append(all, h)
 	}

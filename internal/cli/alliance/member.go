@@ -88,8 +88,8 @@ it will start with all entries of the old one. Then give its node.yaml as
 		Use: "leave", Short: "End your city's membership", Args: cobra.NoArgs,
 		Long: `Ends your city's membership. What it declared stays, and stays true.
 
-When you switch your node off, delete its folders mirror and index. They hold the
-other members' texts, and no later erasure would reach them. Keep all the rest.`,
+When you switch your node off, delete its folders mirror and data-index. They hold
+the other members' texts, and no later erasure would reach them. Keep all the rest.`,
 		Example: "  cityproof member leave --reason \"the council decided so on 3 May\" --key officer-1.key --key officer-2.key",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			in, m, err := ownCity(cmd.Context(), a, &l)

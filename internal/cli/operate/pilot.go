@@ -60,7 +60,7 @@ two in DIR/node/keys that admit cities, are unencrypted even without --plain.`,
 	}
 	f := cmd.Flags()
 	f.StringVar(&p.name, "name", "", "the pilot's name")
-	f.StringVar(&p.url, "url", "", "public `address`; it fixes the names of all logs for ever")
+	f.StringVar(&p.url, "url", "", "public `address`; it is part of the name of every log")
 	f.StringVar(&p.dir, "dir", "", "the pilot's `folder`")
 	f.StringVar(&p.id, "id", "", "the secretariat's member `id` (default xx-secretariat)")
 	f.StringVar(&p.http, "http", "", "`address` to listen on (default: as at the founding; there 127.0.0.1:8080, or that of an http URL)")

@@ -34,7 +34,7 @@ type eraser struct {
 	dir                                 string
 	revision                            uint32
 	ground, authority, citation, reason string
-	emergency, withNotices              bool
+	emergency, withNotices, again       bool
 }
 
 func eraseCommand(a *app.App) *cobra.Command {
@@ -66,6 +66,7 @@ once for personal_data and with --emergency, and otherwise after 14 days.`,
 	cmd.Flags().StringVar(&e.dir, "dir", ".", "`folder` for the receipt")
 	cmd.Flags().BoolVar(&e.emergency, "emergency", false, "a court's emergency order")
 	cmd.Flags().BoolVar(&e.withNotices, "with-notices", false, "also erase the notices that quote the text")
+	cmd.Flags().BoolVar(&e.again, "again", false, "order it again, on another ground or with another key, for copies that still serve it")
 	for _, name := range []string{"ground", "authority", "reason"} {
 		_ = cmd.MarkFlagRequired(name)
 	}
@@ -117,16 +118,13 @@ func toErase(ctx context.Context, a *app.App, c *client.Client, e *eraser, subje
 	if rec.Body == nil {
 		sayUnsearched(ctx, a, c, rec)
 	}
-	if rec.ErasedBy != nil && !e.hastens(a, rec.ErasedBy.Body.GetNotice().GetErasure()) {
-		return nil, app.Refused(errors.New("it is erased already"), "cityproof show "+term.Line(subject)+" shows the notice")
+	if rec.ErasedBy != nil && !e.emergency && !e.again { // An emergency order still ends the mirrors' 14 days.
+		return nil, app.Refused(errors.New("it is erased already"), "cityproof show "+term.Line(subject)+" shows the notice; if a copy still serves personal data, add --again")
+	}
+	if rec.ErasedBy == nil {
+		a.NoEffect("again", "it is not erased yet")
 	}
 	return rec, nil
-}
-
-// hastens reports whether the order may end the mirrors' wait after an earlier one. Those of 0.5.0 end it only for an emergency.
-func (e *eraser) hastens(a *app.App, earlier *declarationv1.Erasure) bool {
-	order, _ := e.order() // A wrong ground hastens nothing.
-	return e.emergency || declaration.IsUrgent(order) && !declaration.IsUrgent(earlier) && a.Profile().UsesAlliance(e.Root, e.Trust)
 }
 
 // sayWhoServes says for how long others keep the text.

@@ -2,13 +2,13 @@ package mirror
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"sync"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -63,38 +63,38 @@ func (m *Mirror) eraseLater(ctx context.Context, origin string, log *mirrorstore
 	}
 	ctx, cancel := context.WithTimeout(ctx, laterTimeout)
 	defer cancel()
-	size, _ := log.Head()
-	stored, _ := m.searches.LoadOrStore(origin, &laterSearch{named: map[[sha256.Size]byte]bool{}})
+	stored, _ := m.searches.LoadOrStore(origin, &laterSearch{found: map[uint64][]byte{}})
 	search, town := stored.(*laterSearch), known.Sources[0]
 	search.mu.Lock()
 	defer search.mu.Unlock()
 	_ = search.read(ctx, town, log) // Its node may be off. The next poll goes on from there.
-	for sum := range search.named {
-		_, err := town.File(ctx, sum)
-		gone, isGone := errors.AsType[*client.GoneError](err)
-		if !isGone { // The town's node waits until the notice is final.
-			continue
-		}
-		e, err := client.VerifyLater(gone.Answer, known.Member, size)
+	size, _ := log.Head()
+	for index, file := range search.found {
+		e, err := client.VerifyLater(file, known.Member, size)
 		if err != nil {
-			delete(search.named, sum)
-			return fmt.Errorf("%s has erased the text %x, but not with the keys that it had in the pilot: %w", known.Member.ID(), sum, err)
+			delete(search.found, index)
+			return fmt.Errorf("entry %d of %s erases a text, but not with the keys that the town had in the pilot: %w", index, origin, err)
+		}
+		if _, err := town.File(ctx, e.Body); !errors.As(err, new(*client.GoneError)) {
+			continue // The town's node waits until the notice is final.
 		}
 		if err := obeyLater(ctx, log, e); err != nil {
 			return err
 		}
-		delete(search.named, sum)
+		delete(search.found, index)
 	}
 	return nil
 }
 
-// laterSearch looks for notices of erasure in what a town has published elsewhere. It only finds
-// the texts to ask for, so it verifies no signature.
+// laterSearch looks for notices of erasure in what a town has published elsewhere. It verifies no signature.
 type laterSearch struct {
-	mu    sync.Mutex                 // guards the following
-	next  uint64                     // the first entry that was not read
-	named map[[sha256.Size]byte]bool // the texts of the copy that a notice names
+	mu    sync.Mutex        // guards the following
+	next  uint64            // the first entry that was not read
+	found map[uint64][]byte // by index: the receipts of notices that name a text of the copy
 }
+
+// maxFound is how many receipts may wait before a search reads on.
+const maxFound = 100
 
 func (s *laterSearch) read(ctx context.Context, town Source, log *mirrorstore.Log) error {
 	shows, ok := town.(Checkpointer)
@@ -115,34 +115,42 @@ func (s *laterSearch) read(ctx context.Context, town Source, log *mirrorstore.Lo
 		return nil
 	}
 	for e, err := range tile.NewTree(town, head.Size, head.Root).Entries(ctx, s.next) {
+		if err != nil || len(s.found) >= maxFound {
+			return err
+		}
+		body, err := noticeAgainst(ctx, log, town, e.Bytes)
 		if err != nil {
 			return err
 		}
-		if err := s.take(ctx, town, log, e.Bytes); err != nil {
-			return err
+		if body != nil {
+			path, err := tile.InclusionProof(ctx, town, e.Index, head.Size)
+			if err != nil {
+				return err
+			}
+			s.found[e.Index], _ = receipt.New(e.Bytes, body, e.Index, path, note).Format() // Nothing then verifies.
 		}
 		s.next = e.Index + 1
 	}
 	return nil
 }
 
-func (s *laterSearch) take(ctx context.Context, town Source, log *mirrorstore.Log, entry []byte) error {
+// noticeAgainst returns the body of an entry that erases a text which the copy holds, and else nil.
+func noticeAgainst(ctx context.Context, log *mirrorstore.Log, town Source, entry []byte) ([]byte, error) {
 	signed, _ := declaration.ParseSigned(entry) // An anchor is no statement.
 	if signed == nil || signed.Statement.Subject.Kind != declaration.Notice {
-		return nil
+		return nil, nil
 	}
 	raw, err := town.File(ctx, signed.Statement.BodySHA256)
 	if err != nil && !errors.As(err, new(*client.GoneError)) {
-		return err
+		return nil, err
 	}
 	body, _ := declaration.PeekBody(raw) // What is no body erases nothing.
 	e := signed.Statement.Erasure(body)
 	if e == nil {
-		return nil
+		return nil, nil
 	}
-	held, err := log.HasBody(e.Body)
-	if held {
-		s.named[e.Body] = true
+	if held, err := log.HasBody(e.Body); !held {
+		return nil, err
 	}
-	return err
+	return raw, nil
 }

@@ -121,3 +121,23 @@ func TestEraseTakesNoNoticeUnasked(t *testing.T) {
 		})
 	}
 }
+
+func TestEraseKeepsARecordWithoutAName(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	c := newEraser(t, "en")
+	c.town = startTown(t)
+	c.declare(camerasWith("sites: [{label: At THISTLEWICK's}]"), "notice: correction\nabout: [dep/1]\nnickname: for-thistlewick\ntext: Dear Thistlewick, it is moved.\n")
+	c.erase(nil, "dep/1 --yes --keep-without Nobody").exit(t, 1, "none of its texts")
+	c.erase(nil, "dep/1 --yes --keep-without=").exit(t, 1, "none of its texts")
+	for subject, text := range map[string]string{"dep/1": "At […]'s", "not/1": "Dear […], it"} {
+		c.erase(nil, subject+" --yes --keep-without Thistlewick").exit(t, 0, text)
+		c.ask("show", subject, "--raw").exit(t, 0, text)
+		c.ask("show", subject, "--revision", "1", "--raw").exit(t, 3, "is erased")
+	}
+	for _, subject := range []string{"dep/1", "not/1", "not/2", "not/3", "not/4"} {
+		if out := c.ask("show", subject, "--raw").out; strings.Contains(strings.ToLower(out), "thistlewick") {
+			t.Errorf("%s has the name:\n%s", subject, out)
+		}
+	}
+}

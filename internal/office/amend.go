@@ -88,11 +88,12 @@ func (o *Office) announce(p *Part, drafts []*draft.Draft, ahead *outlook) (notic
 	if err := ahead.log.Err(); err != nil {
 		return nil, err
 	}
+	erased := erasedLeaves(drafts) // A notice of change would quote them.
 	for i, d := range drafts {
 		if len(lists[i]) > 0 && d.Kind() != declaration.Finding { // The sentences are about a city's own promises.
 			p.Changes = append(p.Changes, Changed{d, lists[i]})
 		}
-		if notice := draft.Announce(d, lists[i]); notice != nil && hasBase(d) {
+		if notice := draft.Announce(d, lists[i]); notice != nil && hasBase(d) && !erased[string(d.Base[:])] {
 			notices = append(notices, notice)
 		}
 	}

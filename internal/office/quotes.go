@@ -103,11 +103,12 @@ func (q *Quotes) goingWith(ctx context.Context, rec *client.Record) *going {
 	return g
 }
 
+func letters(s string) string {
+	return strings.Join(strings.FieldsFunc(norm.NFD.String(strings.ToLower(s)), func(r rune) bool { return r < 'a' || r > 'z' }), "")
+}
+
 // inNickname returns a body's nickname if it spells a name that goes. An import makes it of the name.
 func (g *going) inNickname(body *declarationv1.Body) string {
-	letters := func(s string) string {
-		return strings.Join(strings.FieldsFunc(norm.NFD.String(strings.ToLower(s)), func(r rune) bool { return r < 'a' || r > 'z' }), "")
-	}
 	const enough = 20 // A long name is cut.
 	for _, name := range g.names {
 		if name = letters(name); name != "" && strings.HasPrefix(letters(body.GetNickname()), name[:min(len(name), enough)]) {

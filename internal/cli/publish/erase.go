@@ -31,10 +31,10 @@ import (
 // eraser holds the flags of erase.
 type eraser struct {
 	Publisher
-	dir                                 string
-	revision                            uint32
-	ground, authority, citation, reason string
-	emergency, withNotices, again       bool
+	dir                                          string
+	revision                                     uint32
+	ground, authority, citation, reason, without string
+	emergency, withNotices, again, keeps         bool
 }
 
 func eraseCommand(a *app.App) *cobra.Command {
@@ -47,6 +47,9 @@ authority, and has the node delete that body. Its entry in the log, the notice
 and a visible gap remain, and every proof still holds. It can't be undone.
 In an alliance the body goes once the notice is final; --final waits for that.
 Other revisions stay, and so do the attached files that they name.
+
+To take a name out of a record, give it to --keep-without. If you amend the
+record first, pages and monitors show the name as what has changed.
 
 Notices of change and yearly reports may quote the text. The command lists them,
 and asks whether to erase them in the same step. With --yes they stay, unless
@@ -67,46 +70,72 @@ once for personal_data and with --emergency, and otherwise after 14 days.`,
 	cmd.Flags().BoolVar(&e.emergency, "emergency", false, "a court's emergency order")
 	cmd.Flags().BoolVar(&e.withNotices, "with-notices", false, "also erase the notices that quote the text")
 	cmd.Flags().BoolVar(&e.again, "again", false, "order it again, on another ground or with another key, for copies that still serve it")
+	cmd.Flags().StringVar(&e.without, "keep-without", "", "keep the record, with […] in place of these `words`")
 	for _, name := range []string{"ground", "authority", "reason"} {
 		_ = cmd.MarkFlagRequired(name)
 	}
-	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
-		if e.ws, err = app.FindWorkspace(e.Workspace, "."); err != nil {
-			return err
-		}
-		c, err := a.Dial(cmd.Context(), e.Connection, e.ws)
-		if err != nil {
-			return err
-		}
-		defer c.Close()
-		rec, err := toErase(cmd.Context(), a, c, &e, args[0])
-		if err != nil {
-			return err
-		}
-		order, err := e.order()
-		if err != nil {
-			return err
-		}
-		a.Say("Will erase the body of %s, revision %d (entry %d), for good.", rec.Statement.Subject, rec.Statement.Revision, rec.Index)
-		if len(publication.Attachments(rec.Body)) > 0 {
-			a.Say("An attached file goes only when every revision that names it is erased.")
-		}
-		quoting, err := e.offerNotices(cmd.Context(), a, c, rec)
-		if err != nil {
-			return err
-		}
-		all := append([]*client.Record{rec}, quoting...)
-		e.warnOfMarks(cmd.Context(), a, all)
-		e.sayWhoServes(a, order)
-		var notices []*draft.Draft
-		for _, r := range all {
-			notices = append(notices, e.Draft(office.Erasure(r, order, e.Text(e.reason))))
-		}
-		return runPublish(cmd.Context(), a, &e.Publisher, ".", func(shorthand.Workspace) ([]*office.Source, error) {
-			return []*office.Source{office.Composed(e.dir, "erase", rec.Statement.Subject.String(), notices...)}, nil
-		})
+	cmd.MarkFlagsMutuallyExclusive("keep-without", "revision")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		e.keeps = cmd.Flags().Changed("keep-without")
+		return e.run(cmd.Context(), a, args[0])
 	}
 	return cmd
+}
+
+func (e *eraser) run(ctx context.Context, a *app.App, subject string) (err error) {
+	if e.ws, err = app.FindWorkspace(e.Workspace, "."); err != nil {
+		return err
+	}
+	c, err := a.Dial(ctx, e.Connection, e.ws)
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	rec, err := toErase(ctx, a, c, e, subject)
+	if err != nil {
+		return err
+	}
+	order, err := e.order()
+	if err != nil {
+		return err
+	}
+	drafts, err := e.omit(a, rec)
+	if err != nil {
+		return err
+	}
+	a.Say("Will erase the body of %s, revision %d (entry %d), for good.", rec.Statement.Subject, rec.Statement.Revision, rec.Index)
+	if len(publication.Attachments(rec.Body)) > 0 {
+		a.Say("An attached file goes only when every revision that names it is erased.")
+	}
+	quoting, err := e.offerNotices(ctx, a, c, rec)
+	if err != nil {
+		return err
+	}
+	all := append([]*client.Record{rec}, quoting...)
+	e.warnOfMarks(ctx, a, all)
+	e.sayWhoServes(a, order)
+	for _, r := range all {
+		drafts = append(drafts, e.Draft(office.Erasure(r, order, e.Text(e.reason))))
+	}
+	return runPublish(ctx, a, &e.Publisher, ".", func(shorthand.Workspace) ([]*office.Source, error) {
+		return []*office.Source{office.Composed(e.dir, "erase", rec.Statement.Subject.String(), drafts...)}, nil
+	})
+}
+
+// omit returns the amendment that --keep-without asks for, if any.
+func (e *eraser) omit(a *app.App, rec *client.Record) ([]*draft.Draft, error) {
+	if !e.keeps {
+		return nil, nil
+	}
+	o, err := office.Omit(rec, e.without, e.reason, a.Now())
+	if err != nil {
+		return nil, app.Refused(fmt.Errorf("%s: %w", rec.Statement.Subject, err), "nothing was erased; cityproof show prints its texts, and attached files are not searched")
+	}
+	a.Say("The record stays, and will say:")
+	for _, text := range o.Texts {
+		a.Say("  %s", term.Line(text))
+	}
+	return []*draft.Draft{o.Draft}, nil
 }
 
 // toErase fetches and verifies the record whose body will be erased.
@@ -203,6 +232,9 @@ func (e *eraser) offerNotices(ctx context.Context, a *app.App, c *client.Client,
 	}
 	var offered, others string
 	for _, q := range quotes {
+		if e.keeps && !office.Phrase(e.without).MatchString(q.Words) { // All else stays public anyway.
+			continue
+		}
 		line := fmt.Sprintf("\n  %s, revision %d: %s", q.Statement.Subject, q.Statement.Revision, cmp.Or(term.Line(q.Words), "a number, date or term"))
 		if q.Notice == nil {
 			others += line

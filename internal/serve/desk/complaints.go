@@ -49,7 +49,7 @@ func (v *visit) complaints() error {
 	for _, l := range slices.DeleteFunc(letters, isAnswered) {
 		t := task{When: v.Say("desk.complaints.due", "date", v.Date(l.DueOn)), Title: words.Own(l.About, ""), About: words.Own(l.Text, ""),
 			Late: l.DueOn < city.Now.UTC().Format(time.DateOnly), Action: link{v.Say("desk.action.answer"), v.Link("/new/response", "about", l.About, "ticket", l.Hash)}}
-		t.Links = []link{{v.Say("desk.action.change"), v.Link("/change/" + l.About)}, {v.Say("order.erase"), v.Link("/erase/" + l.About)}}
+		t.Links = []link{{v.Say("order.erase.record"), v.Link("/erase/" + l.About)}}
 		if l.Text == "" {
 			t.About = v.Say("pages.erased")
 		}

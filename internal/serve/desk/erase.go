@@ -40,7 +40,11 @@ type version struct {
 	Quotes  bool // it is a notice that quotes a ticked version
 	Stands  bool // it is what the register says today
 
+	// Kept has the texts in which the next version will lack the words, if the record is to stay.
+	Kept []string
+
 	record *client.Record
+	isLive bool // it is the newest, and no withdrawal
 }
 
 // erase lists the versions of a record, and publishes the notices that erase some of them.
@@ -74,7 +78,25 @@ func (v *visit) erase() error {
 	if drafts != nil && !o.R.PostForm.Has("seal") {
 		p.readMarks()
 	}
-	return o.carryOut(p, p.open(drafts), drafts)
+	kept, open := p.omissions()
+	return o.carryOut(p, append(open, p.open(drafts)...), append(kept, drafts...))
+}
+
+// omissions returns the amendments that keep the ticked records without the words, and what stands in their way.
+func (p *erasePage) omissions() (drafts []*draft.Draft, open []words.Phrase) {
+	for i, v := range p.Versions {
+		isChange := v.record.Body.GetNotice().GetType() == declarationv1.NoticeType_NOTICE_TYPE_CHANGE
+		if !p.Chosen("keep", "1") || !v.Chosen || !v.isLive || isChange && !v.Holds {
+			continue
+		}
+		o, err := office.Omit(v.record, p.Typed("words"), p.Typed("reason"), p.desk.opts.Now())
+		if err != nil {
+			open = append(open, words.Join(": ", v.Title, p.Say("order.erase.keep.wrong")))
+			continue
+		}
+		drafts, p.Versions[i].Kept = append(drafts, o.Draft), o.Texts
+	}
+	return drafts, open
 }
 
 func (p *erasePage) readMarks() {
@@ -156,7 +178,7 @@ func (p *erasePage) readVersions() error {
 			}
 		}
 		for i, v := range p.Versions {
-			p.Versions[i].Quotes = quoting[v.record.Statement.BodySHA256]
+			p.Versions[i].Quotes = quoting[v.record.Statement.BodySHA256] && (v.Holds || !p.Chosen("keep", "1"))
 		}
 		return nil
 	})
@@ -176,7 +198,8 @@ func (p *erasePage) noticesAbout(subject string) (out []string) {
 func (p *erasePage) addVersion(r *client.Record, isNewest bool) error {
 	s := r.Statement
 	out := version{ID: fmt.Sprintf("%s@%d", s.Subject, s.Revision), record: r}
-	out.Stands = isNewest && s.Operation != declaration.Withdraw && s.Subject.Kind != declaration.Notice
+	out.isLive = isNewest && s.Operation != declaration.Withdraw
+	out.Stands = out.isLive && s.Subject.Kind != declaration.Notice
 	out.Title = p.Say("order.version",
 		"kind", words.Capital(p.Kind(string(s.Subject.Kind))), "version", int(s.Revision), "date", p.Day(s.DeclaredAt))
 	for _, notice := range p.desk.known.records {
@@ -198,9 +221,8 @@ func (p *erasePage) addVersion(r *client.Record, isNewest bool) error {
 
 // holds reports whether a body has some words in any of its values, whatever their case and spacing.
 func holds(body []byte, sought string) bool {
-	plain := func(s string) string { return strings.ToLower(strings.Join(strings.Fields(s), " ")) }
 	var values any
-	return sought != "" && json.Unmarshal(body, &values) == nil && strings.Contains(plain(fmt.Sprint(values)), plain(sought))
+	return sought != "" && json.Unmarshal(body, &values) == nil && office.Phrase(sought).MatchString(fmt.Sprint(values))
 }
 
 // Missed returns the versions that are not ticked, but quote one that is, or have the words which

@@ -170,3 +170,15 @@ func TestDeskWithholdsEveryKindOfValue(t *testing.T) {
 		}
 	}
 }
+
+func TestDeskTakesWordsOutOfARecordInOneStep(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	o := startDesk(t, false)
+	o.publishCameras()
+	b := o.erasing("dep/1", "Deployment, version 1").press(say("order.back")).tick("Keep the record").press("Continue").shows(say("order.erase.keep.wrong"))
+	b.fill(say("order.erase.words"), "THE  square").press("Continue").shows("They film […].").lacks(say("order.erase.stands"))
+	b.press(say("desk.sign.button")).press(say("order.served")).shows(say("order.served.all.stopped"), "Station Square cameras")
+	o.ask("show", "dep/1").exit(t, 0, "They film […].")
+	o.ask("show", "not/2").exit(t, 3, "is not in this log")
+}

@@ -1,1 +1,1 @@
-addEventListener("click",t=>{t.detail>1&&t.target instanceof Element&&t.target.closest("form button")&&t.preventDefault()});
+addEventListener("click",e=>{e.detail>1&&e.target instanceof Element&&e.target.closest("form button")&&e.preventDefault()});if(document.querySelector("[data-secret]")){let e=()=>history.replaceState(null,"",location.href);document.querySelector(".recovery")?addEventListener("click",e):e()}

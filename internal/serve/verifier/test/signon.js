@@ -35,7 +35,12 @@ test("she logs in once, erases a name, and leaves nothing to the next person", a
   await press(page, "Read the complaints");
   await sees(page, input.name);
   await fits(page);
-  await follow(page, "Erase a text");
+  assert.equal((await page.reload()).request().method(), "GET", "the tab's history keeps her passphrase");
+  await page.getByLabel("Passphrase").fill(input.passphrase);
+  await press(page, "Read the complaints");
+  await follow(page, "Take a name out");
+  await page.getByLabel("Look for the words").fill(input.name);
+  await page.locator("[for=keep]").click();
   await page.locator("[for=version-0]").click();
   await page.locator("[for=ERASURE_GROUND_PERSONAL_DATA]").click();
   await page.getByLabel("Who orders it?").fill("Privacy office");
@@ -48,7 +53,7 @@ test("she logs in once, erases a name, and leaves nothing to the next person", a
   await sees(other, "Town nl-zee");
   await other.close();
   await page.reload();
-  await sees(page, "It named a resident.");
+  await sees(page, "camera of Mrs […].");
   await page.getByLabel("Passphrase").fill(input.passphrase);
   await press(page, "Sign and publish");
 

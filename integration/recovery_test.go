@@ -98,7 +98,12 @@ func TestI2LostDiskComesBackFromTheOthers(t *testing.T) {
 	m.same(before, old)
 	m.kill()
 	m.start() // not after another start either
-	if code, _ := m.cosigns(o); code != http.StatusNotFound {
+	var code int
+	until(t, "the site answers", func() bool { // Without a witness the pages get that path, and they need their index first.
+		code, _ = m.cosigns(o)
+		return code != http.StatusServiceUnavailable
+	})
+	if code != http.StatusNotFound {
 		t.Errorf("the witness whose heads are lost answers %d, want 404", code)
 	}
 	m.newWitnessKeys()

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
+	"github.com/cityproof/cityproof/internal/testkit/traces"
 )
 
 // eraserDesk is a town with an officer's folder.
@@ -127,13 +128,19 @@ func TestEraseKeepsARecordWithoutAName(t *testing.T) {
 	t.Parallel()
 	c := newEraser(t, "en")
 	c.town = startTown(t)
-	c.declare(camerasWith("sites: [{label: At THISTLEWICK's}]"), "notice: correction\nabout: [dep/1]\nnickname: for-thistlewick\ntext: Dear Thistlewick, it is moved.\n")
+	write(t, c.dir, "details.csv", []byte("place,kind\nAt Thistléwick's,fixed\n"))
+	c.declare(camerasWith("sites: [{label: At THISTLEWICK's}]\nattachments: [details.csv]"), "notice: correction\nabout: [dep/1]\nnickname: for-thistlewick\ntext: Dear Thistlewick, it is moved.\n")
 	c.erase(nil, "dep/1 --yes --keep-without Nobody").exit(t, 1, "none of its texts")
 	c.erase(nil, "dep/1 --yes --keep-without=").exit(t, 1, "none of its texts")
 	for subject, text := range map[string]string{"dep/1": "At […]'s", "not/1": "Dear […], it"} {
 		c.erase(nil, subject+" --yes --keep-without Thistlewick").exit(t, 0, text)
 		c.ask("show", subject, "--raw").exit(t, 0, text)
 		c.ask("show", subject, "--revision", "1", "--raw").exit(t, 3, "is erased")
+	}
+	files := t.TempDir()
+	c.ask("show", "dep/1", "--attachments", files).exit(t, 0)
+	if traces.InFolder(t, files, "At […]'s,fixed") == nil {
+		t.Error("the attached table is not kept without the name")
 	}
 	for _, subject := range []string{"dep/1", "not/1", "not/2", "not/3", "not/4"} {
 		if out := c.ask("show", subject, "--raw").out; strings.Contains(strings.ToLower(out), "thistlewick") {

@@ -1,13 +1,18 @@
 package office
 
 import (
+	"crypto/sha256"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
+	"golang.org/x/text/unicode/norm"
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protopath"
 	"google.golang.org/protobuf/reflect/protorange"
@@ -32,17 +37,67 @@ const omitted = "[…]"
 // ErrNoSuchWords means that none of a record's texts has the words to omit.
 var ErrNoSuchWords = errors.New("none of its texts has these words")
 
-// Phrase matches some words in their order, whatever their case and spacing. They must not be empty.
+// Phrase matches some words in their order, whatever their case, spacing and Latin accents. They must not be empty.
 func Phrase(words string) *regexp.Regexp {
-	parts := strings.Fields(strings.ToValidUTF8(words, "?"))
-	for i := range parts {
-		parts[i] = regexp.QuoteMeta(parts[i])
+	base := func(r rune) rune { return unicode.ToLower([]rune(norm.NFD.String(string(r)))[0]) }
+	alike := map[rune]string{}
+	for r := 'A'; r <= 'ỿ'; r++ {
+		if unicode.Is(unicode.Latin, r) {
+			alike[base(r)] += string(r)
+		}
 	}
-	return regexp.MustCompile("(?i)" + strings.Join(parts, `[\s\pZ]+`))
+	var pattern strings.Builder
+	for _, r := range norm.NFC.String(strings.Join(strings.Fields(words), " ")) {
+		switch {
+		case r == ' ':
+			pattern.WriteString(`[\s\pZ]+`)
+		case alike[base(r)] != "":
+			pattern.WriteString("[" + alike[base(r)] + `]\p{Mn}*`)
+		default:
+			pattern.WriteString(regexp.QuoteMeta(string(r)))
+		}
+	}
+	return regexp.MustCompile("(?i)" + pattern.String())
 }
 
-// Omit returns the omission of some words from a record's newest revision. It does not look into attached files.
-func Omit(rec *client.Record, words, reason string, now time.Time) (*Omission, error) {
+// Holds reports whether a phrase stands in a body, or as plain text in a file that it attaches. With a nil get, it reads no file.
+func Holds(body *declarationv1.Body, phrase *regexp.Regexp, get declaration.Getter) (found bool, _ error) {
+	_ = protorange.Range(body.ProtoReflect(), func(path protopath.Values) error { // It has no error of its own.
+		text, _ := path.Index(-1).Value.Interface().(string)
+		found = found || phrase.MatchString(text)
+		return nil
+	})
+	if found || get == nil {
+		return found, nil
+	}
+	files, err := filesWith(body, phrase, get)
+	return len(files) > 0, err
+}
+
+type attachedFile struct {
+	*declarationv1.Attachment
+	content []byte
+}
+
+func filesWith(body *declarationv1.Body, phrase *regexp.Regexp, get declaration.Getter) (files []attachedFile, _ error) {
+	for _, a := range declaration.Attachments(body) {
+		if len(a.GetSha256()) != sha256.Size || a.GetSize() == 0 { // It is only a link.
+			continue
+		}
+		content, err := get([sha256.Size]byte(a.GetSha256()))
+		if err != nil {
+			return nil, fmt.Errorf("reading its file %q: %w", a.GetTitle(), err)
+		}
+		if phrase.Match(content) {
+			files = append(files, attachedFile{a, content})
+		}
+	}
+	return files, nil
+}
+
+// Omit returns the omission of some words from a record's newest revision, and from its attached texts and
+// tables, such as those that an import makes.
+func Omit(rec *client.Record, words, reason string, get declaration.Getter, now time.Time) (*Omission, error) {
 	s := rec.Statement
 	if rec.Body == nil || strings.TrimSpace(words) == "" {
 		return nil, ErrNoSuchWords
@@ -57,6 +112,10 @@ func Omit(rec *client.Record, words, reason string, now time.Time) (*Omission, e
 	if err := o.omit(Phrase(words)); err != nil {
 		return nil, err
 	}
+	if err := o.omitInFiles(Phrase(words), get); err != nil {
+		return nil, err
+	}
+	o.Texts = slices.Compact(slices.Sorted(slices.Values(o.Texts)))
 	if o.Texts == nil {
 		return nil, ErrNoSuchWords
 	}
@@ -97,6 +156,25 @@ func (o *Omission) omit(phrase *regexp.Regexp) error {
 		}
 		return nil
 	}, nil)
+}
+
+func (o *Omission) omitInFiles(phrase *regexp.Regexp, get declaration.Getter) error {
+	files, err := filesWith(o.Draft.Body, phrase, get)
+	if err != nil {
+		return err
+	}
+	for _, f := range files {
+		content := phrase.ReplaceAllLiteral(f.content, []byte(omitted))
+		isText := strings.HasPrefix(f.GetMediaType(), "text/") && utf8.Valid(content) || json.Valid(content)
+		if !isText || f.Part != nil || len(content) > declaration.MaxAttachment {
+			return fmt.Errorf("the words also stand in its file %q, which can't be rewritten, so replace that first", f.GetTitle())
+		}
+		file := draft.File{Name: f.GetTitle(), SHA256: sha256.Sum256(content), Size: uint32(len(content)), Content: content} //nolint:gosec // checked above
+		f.Sha256, f.Size = file.SHA256[:], &file.Size
+		o.Draft.Files = append(o.Draft.Files, file)
+		o.Texts = append(o.Texts, fmt.Sprintf("%s: %d × %s", f.GetTitle(), len(phrase.FindAllIndex(f.content, -1)), omitted))
+	}
+	return nil
 }
 
 // erasedLeaves returns the revisions that a batch erases.

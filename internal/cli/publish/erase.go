@@ -99,7 +99,7 @@ func (e *eraser) run(ctx context.Context, a *app.App, subject string) (err error
 	if err != nil {
 		return err
 	}
-	drafts, err := e.omit(a, rec)
+	drafts, err := e.omit(a, rec, office.NewHistory(ctx, c).Attachment)
 	if err != nil {
 		return err
 	}
@@ -123,18 +123,19 @@ func (e *eraser) run(ctx context.Context, a *app.App, subject string) (err error
 }
 
 // omit returns the amendment that --keep-without asks for, if any.
-func (e *eraser) omit(a *app.App, rec *client.Record) ([]*draft.Draft, error) {
+func (e *eraser) omit(a *app.App, rec *client.Record, get declaration.Getter) ([]*draft.Draft, error) {
 	if !e.keeps {
 		return nil, nil
 	}
-	o, err := office.Omit(rec, e.without, e.reason, a.Now())
+	o, err := office.Omit(rec, e.without, e.reason, get, a.Now())
 	if err != nil {
-		return nil, app.Refused(fmt.Errorf("%s: %w", rec.Statement.Subject, err), "nothing was erased; cityproof show prints its texts, and attached files are not searched")
+		return nil, app.Refused(fmt.Errorf("%s: %w", rec.Statement.Subject, err), "nothing was erased; cityproof show prints its texts")
 	}
 	a.Say("The record stays, and will say:")
 	for _, text := range o.Texts {
 		a.Say("  %s", term.Line(text))
 	}
+	a.Say("Other records, attached documents and pictures are not searched. If the record\ncomes from a table, write […] there too, or its row may count as a new one.")
 	return []*draft.Draft{o.Draft}, nil
 }
 

@@ -2,8 +2,8 @@ package desk
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -27,6 +27,8 @@ type erasePage struct {
 	Grounds      []choice
 	Marks        []words.Phrase // the duties that the ticked versions show to be met
 	MarksUnknown bool
+
+	sought *regexp.Regexp // nil if she has typed no words
 }
 
 // version is a revision whose text may be erased.
@@ -57,6 +59,9 @@ func (v *visit) erase() error {
 		return o.finish()
 	}
 	p := &erasePage{order: o}
+	if typed := o.Typed("words"); typed != "" {
+		p.sought = office.Phrase(fmt.Sprintf("%.5000s", typed))
+	}
 	if err := p.readVersions(); err != nil {
 		return err
 	}
@@ -89,7 +94,7 @@ func (p *erasePage) omissions() (drafts []*draft.Draft, open []words.Phrase) {
 		if !p.Chosen("keep", "1") || !v.Chosen || !v.isLive || isChange && !v.Holds {
 			continue
 		}
-		o, err := office.Omit(v.record, p.Typed("words"), p.Typed("reason"), p.desk.opts.Now())
+		o, err := office.Omit(v.record, fmt.Sprintf("%.5000s", p.Typed("words")), p.Typed("reason"), p.attachment, p.desk.opts.Now())
 		if err != nil {
 			open = append(open, words.Join(": ", v.Title, p.Say("order.erase.keep.wrong")))
 			continue
@@ -146,6 +151,9 @@ func (p *erasePage) readVersions() error {
 		search := &office.Quotes{Node: node}
 		for _, r := range p.desk.known.records {
 			search.Records = append(search.Records, changes.Entry{Statement: r.Statement, Body: r.Body})
+			if has, _ := p.holds(r.Body, nil); has && r.Statement.Subject.String() != p.Subject { // It reads no file, so it can't fail.
+				subjects = append(subjects, r.Statement.Subject.String())
+			}
 		}
 		for i := 0; i < len(subjects); i++ {
 			history, err := node.History(ctx, subjects[i], "")
@@ -202,6 +210,9 @@ func (p *erasePage) addVersion(r *client.Record, isNewest bool) error {
 	out.Stands = out.isLive && s.Subject.Kind != declaration.Notice
 	out.Title = p.Say("order.version",
 		"kind", words.Capital(p.Kind(string(s.Subject.Kind))), "version", int(s.Revision), "date", p.Day(s.DeclaredAt))
+	if name := p.Own(declaration.Name(r.Body)); name != nil && s.Subject.String() != p.Subject {
+		out.Title = words.Join(" · ", out.Title, words.Shorten(name, words.NameChars))
+	}
 	for _, notice := range p.desk.known.records {
 		if slices.Equal(notice.Body.GetNotice().GetErasure().GetLeaf(), r.Hash[:]) {
 			out.Ordered = p.Say("order.erase.ordered", "date", p.Day(notice.Statement.DeclaredAt))
@@ -213,16 +224,21 @@ func (p *erasePage) addVersion(r *client.Record, isNewest bool) error {
 			return err
 		}
 		out.Text = p.desk.opts.Access.Spell(client.Proposed{Signed: signed, Body: r.Body})
-		out.Chosen, out.Holds = p.Chosen("version", out.ID) || slices.Contains(strings.Fields(p.Typed("also")), out.ID), holds(r.Raw, p.Typed("words"))
+		out.Chosen = p.Chosen("version", out.ID) || slices.Contains(strings.Fields(p.Typed("also")), out.ID)
+		if out.Holds, err = p.holds(r.Body, p.attachment); err != nil {
+			return err
+		}
 	}
 	p.Versions = append(p.Versions, out)
 	return nil
 }
 
-// holds reports whether a body has some words in any of its values, whatever their case and spacing.
-func holds(body []byte, sought string) bool {
-	var values any
-	return sought != "" && json.Unmarshal(body, &values) == nil && office.Phrase(sought).MatchString(fmt.Sprint(values))
+// holds reports whether a body has the words that the officer looks for. get is as for office.Holds.
+func (p *erasePage) holds(body *declarationv1.Body, get declaration.Getter) (bool, error) {
+	if p.sought == nil || body == nil || body.GetNotice().GetErasure() != nil {
+		return false, nil
+	}
+	return office.Holds(body, p.sought, get)
 }
 
 // Missed returns the versions that are not ticked, but quote one that is, or have the words which

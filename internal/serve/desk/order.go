@@ -101,7 +101,7 @@ func (o *order) carryOut(page any, open []words.Phrase, drafts []*draft.Draft) e
 		if seal != o.Signing.Seal {
 			o.Trouble = &frame.Trouble{Text: o.Say("desk.error.changed")}
 		} else if o.send(drafts) {
-			return o.GoTo(o.Address())
+			return o.GoTo(o.Address() + "?signed=1")
 		}
 	}
 	return o.show(status, o.verb, o.Say("order."+o.verb), page)

@@ -17,6 +17,7 @@ import (
 func BenchmarkMyDeskBesideRelease(b *testing.B) {
 	programs := []string{filepath.Join(buildLastRelease(b), "cityproof"), cityproof}
 	p := newPilot(b)
+	p.flags = append(p.flags, "--book", "2") // The release can judge by no later one.
 	p.start()
 	town := p.addCity("nl-dorp")
 	p.publish(0, town, "bridges")

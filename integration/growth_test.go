@@ -68,6 +68,10 @@ func (p *pilotServer) findPartners() *growth {
 	}
 	for _, f := range g.partners {
 		f.await("/en/cities/xx-secretariat", "")
+		file, _ := f.get("/root.json")
+		v, err := root.Parse([]byte(file))
+		noError(p.t, err)
+		f.await("/"+client.FinalPath(v.Terms.Registry.Origin), "") // grow asks for that, and it may come after the pages.
 	}
 	return g
 }

@@ -82,6 +82,9 @@ func TestLinksKeepBaseLanguageAndDay(t *testing.T) {
 					delete(unseen, pattern)
 				}
 			}
+			if r.Header().Get("Content-Type") == "image/png" { // Its bytes may spell anything.
+				return
+			}
 			doc := r.document()
 			if found := unfinished.FindString(textOf(doc)); found != "" && path != "/verify" { // That page holds its script's patterns.
 				t.Errorf("%s shows %s", r.path, found)

@@ -6,7 +6,7 @@ const MaxServedUpload = 64 << 20
 // TokenHeader carries Served.Token.
 const TokenHeader = "Cityproof-Desk"
 
-// FinishedFile, in a served city's workspace, has the number of drafts that are ready to be signed.
+// FinishedFile has the number of drafts that are ready to be signed. It lies in a served city's workspace.
 const FinishedFile = ".cityproof-finished"
 
 // Served describes a desk that stands behind a gate. See package gate.

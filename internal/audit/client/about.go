@@ -20,28 +20,28 @@ type Dates struct {
 
 // GetAbout asks a city's node.
 func GetAbout(ctx context.Context, node Getter) (About, error) {
-	return getJSON[About](ctx, node, "api/v1/about")
+	return getJSON[About](ctx, node, "api/v1/about", 1<<20)
 }
 
 // GetDates asks a city's node.
 func GetDates(ctx context.Context, node Getter) (Dates, error) {
-	return getJSON[Dates](ctx, node, "api/v1/dates")
+	return getJSON[Dates](ctx, node, "api/v1/dates", 1<<10)
 }
 
 // GetOpenComplaints asks a city's node how many complaints wait for an answer.
 func GetOpenComplaints(ctx context.Context, node Getter) (int, error) {
-	count, err := getJSON[struct{ Open int }](ctx, node, "api/v1/complaints/open")
+	count, err := getJSON[struct{ Open int }](ctx, node, "api/v1/complaints/open", 1<<10)
 	return count.Open, err
 }
 
 // GetErasedCount asks a node how many texts are erased in all the logs that it shows.
 func GetErasedCount(ctx context.Context, node Getter) (int, error) {
-	list, err := getJSON[struct{ Total int }](ctx, node, "en/erased.json")
+	list, err := getJSON[struct{ Total int }](ctx, node, "en/erased.json", 8<<20)
 	return list.Total, err
 }
 
-func getJSON[T any](ctx context.Context, node Getter, path string) (answer T, _ error) {
-	b, err := node.Get(ctx, path, 8<<20)
+func getJSON[T any](ctx context.Context, node Getter, path string, limit int) (answer T, _ error) {
+	b, err := node.Get(ctx, path, limit)
 	if err != nil {
 		return answer, err
 	}

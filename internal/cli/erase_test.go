@@ -132,6 +132,7 @@ func TestEraseKeepsARecordWithoutAName(t *testing.T) {
 	c.declare(camerasWith("sites: [{label: At THISTLEWICK's}]\nattachments: [details.csv]"), "notice: correction\nabout: [dep/1]\nnickname: for-thistlewick\ntext: Dear Thistlewick, it is moved.\n")
 	c.erase(nil, "dep/1 --yes --keep-without Nobody").exit(t, 1, "none of its texts")
 	c.erase(nil, "dep/1 --yes --keep-without=").exit(t, 1, "none of its texts")
+	c.erase(nil, "dep/1 --yes --keep-without Thistle").exit(t, 1, "except as a part of: THISTLEWICK, Thistléwick")
 	for subject, text := range map[string]string{"dep/1": "At […]'s", "not/1": "Dear […], it"} {
 		c.erase(nil, subject+" --yes --keep-without Thistlewick").exit(t, 0, text)
 		c.ask("show", subject, "--raw").exit(t, 0, text)
@@ -147,4 +148,15 @@ func TestEraseKeepsARecordWithoutAName(t *testing.T) {
 			t.Errorf("%s has the name:\n%s", subject, out)
 		}
 	}
+}
+
+func TestEraseFindsTheNameBesideALongerQuotation(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	c := newEraser(t, "en")
+	c.town = startTown(t)
+	c.declare(camerasWith("sites: [{label: At Jan}, {label: The long quay of January}]"),
+		"notice: correction\nabout: [dep/1]\ntext: The long quay of January is no place.\n",
+		"notice: correction\nabout: [dep/1]\ntext: The long quay of January is right, and so is At Jan.\n")
+	c.erase(nil, "dep/1 --yes --keep-without At-Jan").exit(t, 0, "erase each:\n  not/2")
 }

@@ -9,10 +9,8 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
 	"unicode/utf8"
 
-	"golang.org/x/text/unicode/norm"
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protopath"
 	"google.golang.org/protobuf/reflect/protorange"
@@ -29,36 +27,12 @@ import (
 type Omission struct {
 	Draft *draft.Draft
 	Texts []string // that had the words, as they will read
+	// Longer are the words that stay, although the omitted ones are a part of them: January for Jan.
+	Longer []string
 }
-
-// omitted stands in their place, in every language.
-const omitted = "[…]"
 
 // ErrNoSuchWords means that none of a record's texts has the words to omit.
 var ErrNoSuchWords = errors.New("none of its texts has these words")
-
-// Phrase matches some words in their order, whatever their case, spacing and Latin accents. They must not be empty.
-func Phrase(words string) *regexp.Regexp {
-	base := func(r rune) rune { return unicode.ToLower([]rune(norm.NFD.String(string(r)))[0]) }
-	alike := map[rune]string{}
-	for r := 'A'; r <= 'ỿ'; r++ {
-		if unicode.Is(unicode.Latin, r) {
-			alike[base(r)] += string(r)
-		}
-	}
-	var pattern strings.Builder
-	for _, r := range norm.NFC.String(strings.Join(strings.Fields(words), " ")) {
-		switch {
-		case r == ' ':
-			pattern.WriteString(`[\s\pZ]+`)
-		case alike[base(r)] != "":
-			pattern.WriteString("[" + alike[base(r)] + `]\p{Mn}*`)
-		default:
-			pattern.WriteString(regexp.QuoteMeta(string(r)))
-		}
-	}
-	return regexp.MustCompile("(?i)" + pattern.String())
-}
 
 // Holds reports whether a phrase stands in a body, or as plain text in a file that it attaches. With a nil get, it reads no file.
 func Holds(body *declarationv1.Body, phrase *regexp.Regexp, get declaration.Getter) (found bool, _ error) {
@@ -109,22 +83,34 @@ func Omit(rec *client.Record, words, reason string, get declaration.Getter, now 
 	}
 	nickname := body.Nickname
 	body.Nickname, body.Nonce, body.Revealed = nil, nil, nil
-	if err := o.omit(Phrase(words)); err != nil {
+	if format, made, _ := strings.Cut(body.GetSourceId(), ":"); nickname != nil && made == *nickname && spells(made, words) {
+		body.SourceId = new(format + ":" + plainNickname(s)) // A list of places has no other id.
+	}
+	phrase := Phrase(words)
+	if err := o.omit(phrase); err != nil {
 		return nil, err
 	}
-	if err := o.omitInFiles(Phrase(words), get); err != nil {
+	if err := o.omitInFiles(phrase, get); err != nil {
 		return nil, err
 	}
 	o.Texts = slices.Compact(slices.Sorted(slices.Values(o.Texts)))
+	o.Longer = slices.Compact(slices.Sorted(slices.Values(o.Longer)))
+	if o.Texts == nil && o.Longer != nil {
+		return nil, fmt.Errorf("%w, except as a part of: %s", ErrNoSuchWords, strings.Join(o.Longer, ", "))
+	}
 	if o.Texts == nil {
 		return nil, ErrNoSuchWords
 	}
 	body.Nickname = nickname
 	if spells(body.GetNickname(), words) { // An import makes it of the name.
-		body.Nickname = new(strings.ReplaceAll(s.Subject.String(), "/", "-"))
+		body.Nickname = new(plainNickname(s))
 	}
 	body.Reason = &declarationv1.LocalizedText{Texts: []*declarationv1.Text{{Lang: body.Language, Value: &reason}}}
 	return o, nil
+}
+
+func plainNickname(s *declaration.Statement) string {
+	return strings.ReplaceAll(s.Subject.String(), "/", "-")
 }
 
 func spells(nickname, words string) bool {
@@ -136,8 +122,10 @@ func spells(nickname, words string) bool {
 func (o *Omission) omit(phrase *regexp.Regexp) error {
 	return protorange.Options{Stable: true}.Range(o.Draft.Body.ProtoReflect(), func(path protopath.Values) error {
 		last := path.Index(-1)
-		text, ok := last.Value.Interface().(string)
-		if !ok || !phrase.MatchString(text) {
+		text, _ := last.Value.Interface().(string)
+		text, n, longer := withoutPhrase(text, phrase)
+		o.Longer = append(o.Longer, longer...)
+		if n == 0 {
 			return nil
 		}
 		field, above := last.Step.FieldDescriptor(), path.Index(-2)
@@ -147,7 +135,6 @@ func (o *Omission) omit(phrase *regexp.Regexp) error {
 		if declaration.RulesOf(field).GetFormat() != declarationv1.Format_FORMAT_UNSPECIFIED {
 			return fmt.Errorf("the words also stand in the field %s, which takes no free text, so amend that first", field.Name())
 		}
-		text = phrase.ReplaceAllLiteralString(text, omitted)
 		o.Texts = append(o.Texts, text)
 		if field.IsList() {
 			above.Value.List().Set(last.Step.ListIndex(), protoreflect.ValueOfString(text))
@@ -164,7 +151,12 @@ func (o *Omission) omitInFiles(phrase *regexp.Regexp, get declaration.Getter) er
 		return err
 	}
 	for _, f := range files {
-		content := phrase.ReplaceAllLiteral(f.content, []byte(omitted))
+		rest, n, longer := withoutPhrase(string(f.content), phrase)
+		o.Longer = append(o.Longer, longer...)
+		if n == 0 {
+			continue
+		}
+		content := []byte(rest)
 		isText := strings.HasPrefix(f.GetMediaType(), "text/") && utf8.Valid(content) || json.Valid(content)
 		if !isText || f.Part != nil || len(content) > declaration.MaxAttachment {
 			return fmt.Errorf("the words also stand in its file %q, which can't be rewritten, so replace that first", f.GetTitle())
@@ -172,7 +164,7 @@ func (o *Omission) omitInFiles(phrase *regexp.Regexp, get declaration.Getter) er
 		file := draft.File{Name: f.GetTitle(), SHA256: sha256.Sum256(content), Size: uint32(len(content)), Content: content} //nolint:gosec // checked above
 		f.Sha256, f.Size = file.SHA256[:], &file.Size
 		o.Draft.Files = append(o.Draft.Files, file)
-		o.Texts = append(o.Texts, fmt.Sprintf("%s: %d × %s", f.GetTitle(), len(phrase.FindAllIndex(f.content, -1)), omitted))
+		o.Texts = append(o.Texts, fmt.Sprintf("%s: %d × %s", f.GetTitle(), n, declaration.Omitted))
 	}
 	return nil
 }

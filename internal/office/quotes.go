@@ -20,6 +20,7 @@ import (
 // Quote is a revision that keeps public a part of another one, which is to be erased.
 type Quote struct {
 	Statement *declaration.Statement
+	Body      *declarationv1.Body
 	// Words are the longest that it repeats. They are empty if it tells a number, a date or a term.
 	Words string
 	// Notice is set if the program took the words from the record: for a notice of change, or for a
@@ -62,7 +63,7 @@ func (q *Quotes) Of(ctx context.Context, rec *client.Record) ([]Quote, error) {
 	for _, subject := range append([]string{g.subject}, declaration.DataUses(rec.Body)...) {
 		for _, r := range q.history(ctx, subject) {
 			if words := cmp.Or(changes.Quoted(wordsIn(r.Body), g.texts), g.inNickname(r.Body)); words != "" {
-				found = append(found, Quote{Statement: r.Statement, Words: words})
+				found = append(found, Quote{Statement: r.Statement, Body: r.Body, Words: words})
 			}
 		}
 	}
@@ -126,14 +127,14 @@ func (q *Quotes) inNotice(ctx context.Context, newest changes.Entry, g *going) (
 	switch {
 	case slices.Contains(n.GetAbout(), g.subject), isWritten && (words != "" || newest.Statement.Revision > 1):
 	case words != "":
-		return []Quote{{Statement: newest.Statement, Words: words}}
+		return []Quote{{Statement: newest.Statement, Body: newest.Body, Words: words}}
 	default:
 		return nil
 	}
 	all := q.history(ctx, newest.Statement.Subject.String())
 	for _, r := range all {
 		notice, prose := r.Body.GetNotice(), wordsIn(r.Body)
-		quote, isTaken := Quote{Statement: r.Statement, Words: changes.Quoted(prose, g.texts)}, false
+		quote, isTaken := Quote{Statement: r.Statement, Body: r.Body, Words: changes.Quoted(prose, g.texts)}, false
 		switch {
 		case notice.GetReport() != nil:
 			isTaken = changes.Quoted(prose, g.names) != ""

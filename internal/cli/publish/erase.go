@@ -135,7 +135,10 @@ func (e *eraser) omit(a *app.App, rec *client.Record, get declaration.Getter) ([
 	for _, text := range o.Texts {
 		a.Say("  %s", term.Line(text))
 	}
-	a.Say("Other records, attached documents and pictures are not searched. If the record\ncomes from a table, write […] there too, or its row may count as a new one.")
+	if o.Longer != nil {
+		a.Say("These longer words STAY: %s", term.Line(strings.Join(o.Longer, ", ")))
+	}
+	a.Say("Other records, attached documents and pictures are not searched. If the record\ncomes from a table, write […] there too, or an update may offer the words again.")
 	return []*draft.Draft{o.Draft}, nil
 }
 
@@ -233,7 +236,7 @@ func (e *eraser) offerNotices(ctx context.Context, a *app.App, c *client.Client,
 	}
 	var offered, others string
 	for _, q := range quotes {
-		if e.keeps && !office.Phrase(e.without).MatchString(q.Words) { // All else stays public anyway.
+		if e.staysAnyway(q) {
 			continue
 		}
 		line := fmt.Sprintf("\n  %s, revision %d: %s", q.Statement.Subject, q.Statement.Revision, cmp.Or(term.Line(q.Words), "a number, date or term"))
@@ -260,6 +263,15 @@ func (e *eraser) offerNotices(ctx context.Context, a *app.App, c *client.Client,
 		a.Say("  cityproof erase %s --revision %d", n.Statement.Subject, n.Statement.Revision)
 	}
 	return nil, nil
+}
+
+// staysAnyway reports whether a quotation has only words that the record keeps.
+func (e *eraser) staysAnyway(q office.Quote) bool {
+	if !e.keeps || q.Body == nil {
+		return e.keeps
+	}
+	holds, _ := office.Holds(q.Body, office.Phrase(e.without), nil) // It reads no file, so it can't fail.
+	return !holds
 }
 
 // order returns the ground and the authority.

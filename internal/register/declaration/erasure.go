@@ -19,6 +19,9 @@ type Erasure struct {
 // IsUrgent. Until then anybody can see what the city wants to remove (T-36).
 const KeepErased = 14 * 24 * time.Hour
 
+// Omitted stands in a record for the words that were erased from it, in every language.
+const Omitted = "[…]"
+
 // IsUrgent reports whether mirrors obey an order as soon as its notice is final.
 func IsUrgent(order *declarationv1.Erasure) bool {
 	return isEmergency(order) || order.GetGround() == declarationv1.ErasureGround_ERASURE_GROUND_PERSONAL_DATA

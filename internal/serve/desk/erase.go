@@ -44,6 +44,8 @@ type version struct {
 
 	// Kept has the texts in which the next version will lack the words, if the record is to stay.
 	Kept []string
+	// Longer has the words that stay in it, although the sought ones are a part of them.
+	Longer string
 
 	record *client.Record
 	isLive bool // it is the newest, and no withdrawal
@@ -99,7 +101,9 @@ func (p *erasePage) omissions() (drafts []*draft.Draft, open []words.Phrase) {
 			open = append(open, words.Join(": ", v.Title, p.Say("order.erase.keep.wrong")))
 			continue
 		}
-		drafts, p.Versions[i].Kept = append(drafts, o.Draft), o.Texts
+		drafts = append(drafts, o.Draft)
+		p.Versions[i].Kept = o.Texts
+		p.Versions[i].Longer = strings.Join(o.Longer, ", ")
 	}
 	return drafts, open
 }

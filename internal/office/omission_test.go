@@ -1,0 +1,66 @@
+package office_test
+
+import (
+	"errors"
+	"slices"
+	"testing"
+	"time"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+func listWithLabel(label string) *client.Record {
+	r := &client.Record{Leaf: &client.Leaf{}}
+	r.Statement = &declaration.Statement{Subject: declaration.Subject{Kind: declaration.Deployment, Number: 1}}
+	r.Body = &declarationv1.Body{Record: &declarationv1.Body_Deployment{
+		Deployment: &declarationv1.Deployment{Sites: []*declarationv1.Site{{Label: &label}}},
+	}}
+	return r
+}
+
+func TestOmitTakesOutWholeWordsAndNamesTheLongerOnes(t *testing.T) {
+	for _, tc := range []struct {
+		words, text, want string
+		longer            []string
+	}{
+		{"Jan", "Jan's camera, since January", "[…]'s camera, since January", []string{"January"}},
+		{"Jan", "Jans huis, de Trojan, JAN", "[…]s huis, de Trojan, […]", []string{"Trojan"}},
+		{"Long", "Long, place_longitude", "[…], place_longitude", []string{"longitude"}},
+		{"Rene", "René and Rene\u0301e", "[…] and Rene\u0301e", []string{"Rene\u0301e"}},
+		{"Quay 1", "Quay 1 and Quay 12", "[…] and Quay 12", []string{"Quay 12"}},
+		{"Jan de Wit", "jan-de-wit, Jan\u00a0de\nWit", "[…], […]", nil},
+		{"Smit-Bos", "Mrs Smit Bos", "Mrs […]", nil},
+		{"J. Wit", "At J. Wit.", "At […].", nil},
+		{"Иван", "Иван и Иванов", "[…] и Иванов", []string{"Иванов"}},
+		{"김철수", "김철수가 신고", "[…]가 신고", nil},
+		{"山田", "CCTV山田様宅", "CCTV[…]様宅", nil},
+		{"أحمد", "لأحمد", "ل[…]", nil},
+	} {
+		o, err := office.Omit(listWithLabel(tc.text), tc.words, "A name.", nil, time.Now())
+		if err != nil {
+			t.Errorf("Omit(%q, %q) = %v", tc.text, tc.words, err)
+			continue
+		}
+		if got := o.Draft.Body.GetDeployment().GetSites()[0].GetLabel(); got != tc.want || !slices.Equal(o.Longer, tc.longer) {
+			t.Errorf("Omit(%q, %q) = %q beside %q, want %q beside %q", tc.text, tc.words, got, o.Longer, tc.want, tc.longer)
+		}
+	}
+	if _, err := office.Omit(listWithLabel("January"), "Jan", "A name.", nil, time.Now()); !errors.Is(err, office.ErrNoSuchWords) {
+		t.Errorf("Omit() of a word's part = %v, want ErrNoSuchWords", err)
+	}
+}
+
+func TestOmitLeavesTheNameInNoIDThatWasMadeOfIt(t *testing.T) {
+	r := listWithLabel("At Jan de Wit")
+	r.Body.Nickname, r.Body.SourceId = new("cameras-dewit"), new("table:cameras-dewit")
+	o, err := office.Omit(r, "Jan de Wit", "A name.", nil, time.Now())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if b := o.Draft.Body; b.GetNickname() != "dep-1" || b.GetSourceId() != "table:dep-1" {
+		t.Errorf("the nickname is %q and the source id %q, want dep-1 in both", b.GetNickname(), b.GetSourceId())
+	}
+}

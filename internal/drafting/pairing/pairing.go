@@ -22,6 +22,7 @@ type Row struct {
 	Title        string // the organisation and the name
 	Content      string // equal for rows that say the same
 	Anonymous    string // like Content, without the organisation
+	IsNameCut    bool   // words of its name were erased, so no row may have that name
 	// Cells are compared by changes.Column.Same. Those called name, summary and purpose find a row
 	// whose title has changed.
 	Cells map[changes.Column]string

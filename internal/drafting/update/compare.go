@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"slices"
+	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/assumption"
@@ -286,6 +287,7 @@ func (c *comparison) recall(r *Record) (*candidate, error) {
 		}
 		out.base.Bodies = append(out.base.Bodies, stored{blindBody(c.comparable(assumption.WithoutConfirmed(first.Body)))})
 	}
+	out.base.isNameCut = c.erasuresOf(r) > 0 && strings.Contains(title(r.Body), declaration.Omitted)
 	out.base.HasWords = out.base.HasWords || r.Body.GetDataUse() != nil && !c.log.IsWordless
 	return out, nil
 }

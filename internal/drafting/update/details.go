@@ -54,7 +54,7 @@ func (c *comparison) detailsOf(p *pair, sites []*declarationv1.Site) (*importer.
 	if slices.ContainsFunc(earlier.Heads(), isUnchosen) || p.system.Details == nil && !slices.ContainsFunc(earlier.Heads(), isInFile) {
 		return earlier, nil
 	}
-	return p.system.Details.Of(sites).Keeping(earlier), nil
+	return p.system.Details.Keeping(earlier).Of(sites), nil
 }
 
 // withDetails gives the drafts of a list the details of its sites. A record that has no words from

@@ -96,7 +96,8 @@ type said struct {
 	// Unread has the fingerprints of the cells that gave neither codes nor words.
 	Unread map[mapping.Field]string `json:"unread,omitempty"`
 
-	twin *pair // the row as a record of the other kind, or nil
+	twin      *pair // the row as a record of the other kind, or nil
+	isNameCut bool  // see pairing.Row
 }
 
 // quotes reports whether there are words with one of some meanings, or with any if none is given.

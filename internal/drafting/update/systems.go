@@ -21,7 +21,7 @@ import (
 
 // row returns what package pairing needs to know.
 func (s *said) row() pairing.Row {
-	r := pairing.Row{ID: s.ID, MadeUp: s.MadeUp, Organisation: s.Organisation, Cells: map[changes.Column]string{}}
+	r := pairing.Row{ID: s.ID, MadeUp: s.MadeUp, Organisation: s.Organisation, IsNameCut: s.isNameCut, Cells: map[changes.Column]string{}}
 	if s.Name != "" {
 		r.Title = s.Organisation + s.Name
 	}
@@ -150,9 +150,9 @@ func (m *matching) byContent(records []*candidate) {
 	}
 }
 
-// isAlike reports whether two rows have a name or a text in common.
+// isAlike reports whether two rows have a name or a text in common, or may have had before an erasure.
 func isAlike(old, new pairing.Row) bool {
-	return slices.ContainsFunc([]changes.Column{"name", "summary", "purpose"}, func(column changes.Column) bool {
+	return old.IsNameCut || slices.ContainsFunc([]changes.Column{"name", "summary", "purpose"}, func(column changes.Column) bool {
 		return old.Cells[column] != "" && old.Cells[column] == new.Cells[column]
 	})
 }

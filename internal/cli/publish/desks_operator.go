@@ -59,7 +59,7 @@ changed, use cityproof desks change-address, with which she keeps her key.`,
 			}
 			a.Note("%s.", staffOf(f, city))
 		}
-		link, err := f.Link(s.URL, city, address, "", a.Now().Add(gate.LongLink))
+		link, err := f.Link(s.URL, city, address, a.Now().Add(gate.LongLink))
 		if errors.Is(err, gate.ErrStranger) {
 			return app.Refused(fmt.Errorf("%w: %s", err, staffOf(f, city)), "an officer adds people at the desk; if the city has none, give --officer")
 		} else if err == nil {

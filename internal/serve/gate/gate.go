@@ -126,7 +126,8 @@ func (g *Gate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 func (g *Gate) serve(w http.ResponseWriter, r *http.Request, page func(*visit) error) {
-	v, err := &visit{City: r.PathValue("city"), SignedOn: g.signedOn(r), gate: g, w: w, r: r}, errMissing
+	v, err := &visit{City: r.PathValue("city"), gate: g, w: w, r: r}, errMissing
+	v.SignedOn, v.viaSignOn = g.signedOn(r)
 	if v.chooseLanguage(); v.posted() {
 		defer frame.AnswerEarly(w, r)()
 	}

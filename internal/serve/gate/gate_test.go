@@ -122,7 +122,7 @@ func (s *scene) mailed() string {
 }
 
 func (s *scene) loggedIn(city, address string) []string {
-	to, err := s.opts.Folder.Link(origin, city, address, "", s.opts.Now().Add(time.Hour))
+	to, err := s.opts.Folder.Link(origin, city, address, s.opts.Now().Add(time.Hour))
 	check(s.t, err)
 	return cookieIn(s.wants(303, "POST "+to))
 }
@@ -189,6 +189,18 @@ func TestNothingOutlivesARemoval(t *testing.T) {
 	}
 }
 
+func TestThePageOfPeopleWarnsOfTheOnlySigner(t *testing.T) {
+	s := newScene(t)
+	s.opts.KeyIn = func(string) string { return "a key" }
+	cookie := s.loggedIn(city, officer)
+	for role, want := range map[string]int{"colleague": 1, "officer": 0} {
+		page := s.wants(200, "POST /nl-dorp/people address=b@dorp.example&role="+role, cookie...).Body.String()
+		if got := strings.Count(page, "No other officer has a key"); got != want {
+			t.Errorf("beside another %s, the page warns %d times, want %d", role, got, want)
+		}
+	}
+}
+
 func TestAnInvitationOpensOnlyItsOwnCityOnce(t *testing.T) {
 	s := newScene(t)
 	s.wants(502, "POST /nl-dorp/join address=a@b.example&code=wrong11111111111")
@@ -214,6 +226,9 @@ func TestAHeaderCountsOnlyFromTheProxy(t *testing.T) {
 	s.wants(403, page, "X-Email", officer, "X-Email", "stranger@dorp.example", ProxyHeader, "the secret")
 	s.wants(403, page, "X-Email", "stranger@dorp.example", ProxyHeader, "the secret")
 	s.wants(200, page, "X-Email", strings.ToUpper(officer), ProxyHeader, "the secret")
+	cookie := s.loggedIn(city, officer)
+	s.wants(200, page, cookie...)
+	s.wants(403, page, append(cookie, "X-Email", "", ProxyHeader, "the secret")...)
 }
 
 func TestWithoutConfinementOnlyOneCityIsServed(t *testing.T) {

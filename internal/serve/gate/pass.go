@@ -70,12 +70,12 @@ func (f Folder) holder(kind, secret, city string, now time.Time) (_ *Person, p p
 var ErrStranger = errors.New("this address is not among the city's people")
 
 // Link returns a new link that logs a person in to one city once, and leads her to a page of her desk.
-func (f Folder) Link(gate, city, address, page string, expires time.Time) (string, error) {
+func (f Folder) Link(gate, city, address string, expires time.Time) (string, error) {
 	s, err := f.Staff(city)
 	if s.find(address) == nil {
 		return "", cmp.Or(err, ErrStranger)
 	}
-	return f.linkTo(gate, pass{City: city, Person: s.find(address).ID, Page: page, Expires: expires})
+	return f.linkTo(gate, pass{City: city, Person: s.find(address).ID, Expires: expires})
 }
 
 func (f Folder) linkTo(gate string, p pass) (string, error) {

@@ -116,6 +116,12 @@ type personRow struct {
 	Key string
 }
 
+// IsOnlySigner reports whether a person is the only officer who has a key here.
+func (p *peoplePage) IsOnlySigner(who personRow) bool {
+	signs := func(r personRow) bool { return r.Officer && r.Key != "" }
+	return signs(who) && !slices.ContainsFunc(p.People, func(other personRow) bool { return other.ID != who.ID && signs(other) })
+}
+
 // people lets an officer add and remove people, and change their roles.
 func (g *Gate) people(v *visit) error {
 	if !v.Person.Officer {

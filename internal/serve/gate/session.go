@@ -22,20 +22,20 @@ const (
 // signOutPath ends a login at oauth2-proxy. Behind any other proxy, the gate answers it.
 const signOutPath = "/oauth2/sign_out"
 
-// signedOn returns whom the sign-on has named, or "".
-func (g *Gate) signedOn(r *http.Request) string {
+// signedOn returns whom the sign-on has named, and whether it has spoken. With an empty address it says that nobody is logged in.
+func (g *Gate) signedOn(r *http.Request) (address string, hasSpoken bool) {
 	o := &g.opts
 	said := r.Header.Values(o.Header)
 	if len(said) != 1 || o.ProxySecret == "" || subtle.ConstantTimeCompare([]byte(r.Header.Get(ProxyHeader)), []byte(o.ProxySecret)) != 1 {
-		return ""
+		return "", false
 	}
-	return said[0]
+	return said[0], true
 }
 
 // identify returns who of a city has sent a request, or nil.
 func (g *Gate) identify(v *visit, city string) (*Person, error) {
 	f := g.opts.Folder
-	if v.SignedOn != "" {
+	if v.viaSignOn {
 		address, _ := ParseAddress(v.SignedOn) // Nobody has an empty one.
 		s, err := f.Staff(city)
 		return s.find(address), err
@@ -54,7 +54,7 @@ func (g *Gate) admit(v *visit, p pass) error {
 	if p.ToCities {
 		to = "/"
 	}
-	if v.SignedOn != "" { // A cookie would outlast the login there.
+	if v.viaSignOn { // A cookie would outlast the login there.
 		return v.goTo(g.opts.URL + to)
 	}
 	if p.Others != nil {

@@ -50,6 +50,8 @@ type visit struct {
 	Trouble  words.Phrase
 	Data     any
 
+	viaSignOn bool // the proxy says who she is, so no cookie counts
+
 	gate   *Gate
 	w      http.ResponseWriter
 	r      *http.Request

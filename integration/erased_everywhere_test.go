@@ -137,7 +137,12 @@ func TestT36PilotObeysATownThatHasLeftIt(t *testing.T) {
 	p, reader, words := newPilot(t), laptop(t), []string{traces.Word("left")}
 	p.start()
 	c := p.addCity("nl-dorp")
+	monitor, mail := laptop(t), inbox.Start(t)
+	watch := []string{"watch", "--once", "--state", "state", "--root", p.root, "--mail", "news@paper.example", "--mail-server", mail.Address}
+	monitor.must(0, cityproof, watch...)
 	p.publish(0, c, words[0])
+	mail.Down.Store(true)
+	contains(t, monitor.must(3, cityproof, watch...), words[0])
 	early := p.follow("nl-library")
 	early.await("/en/records/nl-dorp/not/1", words[0])
 
@@ -153,6 +158,7 @@ func TestT36PilotObeysATownThatHasLeftIt(t *testing.T) {
 	a.admit(m)
 	p.backUp()
 	contains(t, reader.must(0, cityproof, "search", "--root", p.root), words[0])
+	monitor.must(3, cityproof, watch...) // It reads the town's log to its end.
 
 	office := []string{"--workspace", m.file("cityproof.yaml"), "--root", a.root}
 	p.must(0, cityproof, slices.Concat([]string{"erase", "not/1", "--key", c.key}, office, personalData)...)
@@ -165,6 +171,15 @@ func TestT36PilotObeysATownThatHasLeftIt(t *testing.T) {
 	}
 	isObeyed(p)
 	isObeyed(early.pilotServer)
+	mail.Down.Store(false)
+	monitor.must(0, cityproof, watch...)
+	for told := ""; !strings.Contains(told, "the words are left out"); {
+		told = mail.Next(t)
+		if traces.In([]byte(told), words...) {
+			t.Fatalf("the monitor has passed an erased word on:\n%s", told)
+		}
+	}
+	awaitGone(t, words, monitor.dir)
 	until(t, "no node serves it", func() bool {
 		out, code := reader.run(cityproof, append([]string{"erasures", "--json"}, office...)...)
 		return code == 0 && strings.Contains(out, `"`+p.url+`"`)

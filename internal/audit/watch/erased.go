@@ -1,9 +1,13 @@
 package watch
 
 import (
+	"context"
 	"crypto/sha256"
 	"fmt"
 	"slices"
+
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/remote"
 )
 
 // noteErased remembers that a text of the city is erased, though a mirror may still serve it.
@@ -19,6 +23,24 @@ func (c *city) noteErased(body [sha256.Size]byte) {
 	}
 	w.saved.Erased[key] = true
 	w.erasedIn[c.ID] = true
+}
+
+// readLaterErasures notes what towns have erased since they left a pilot. Their logs have ended there, so no look finds it.
+func (w *Watcher) readLaterErasures(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, w.opts.Patience)
+	defer cancel()
+	for _, m := range w.follower.Roster().Members() {
+		c := w.cities[m.ID()]
+		if c == nil || !m.LeftPilot {
+			continue
+		}
+		own := m.Entry.GetHttp() // That node has the notices in its log, and may be off for good.
+		nodes := slices.DeleteFunc(slices.Clone(w.nodes(own)), func(node string) bool { return node == own })
+		copies := remote.CopiesAt(ctx, w.opts.Open, nodes, m.Origin())
+		for _, e := range client.ValidLater(copies.LaterErasures(ctx), m, c.live.Size()) {
+			c.noteErased(e.Body)
+		}
+	}
 }
 
 // SawErasure reports whether the last Round has learned of an erasure.

@@ -138,6 +138,9 @@ func (w *Watcher) Round(ctx context.Context) error {
 	for _, m := range members {
 		w.city(m.ID()).look(ctx)
 	}
+	if w.keeps() { // Only then do messages wait.
+		w.readLaterErasures(ctx)
+	}
 	return cmp.Or(ctx.Err(), w.broken)
 }
 

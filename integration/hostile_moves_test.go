@@ -46,11 +46,15 @@ func findEntry(t *testing.T, entries [][]byte, subject string) (leaf proof.Hash,
 	return
 }
 
-// erasureNotice signs not/number, an ordinary erasure without a court, and lets e serve its body.
+// erasureNotice signs not/number, an erasure of personal data, and lets e serve its body.
 func erasureNotice(t *testing.T, e *impostor, number uint32, leaf proof.Hash, sum [32]byte) []byte {
+	return erasureOnGround(t, e, number, leaf, sum, declarationv1.ErasureGround_ERASURE_GROUND_PERSONAL_DATA)
+}
+
+func erasureOnGround(t *testing.T, e *impostor, number uint32, leaf proof.Hash, sum [32]byte, ground declarationv1.ErasureGround) []byte {
 	body := &declarationv1.Body{Language: proto.String("en"), Nonce: fmt.Appendf(nil, "%16d", number)}
 	body.Record = &declarationv1.Body_Notice{Notice: &declarationv1.Notice{
-		Type: declarationv1.NoticeType_NOTICE_TYPE_ERASURE.Enum(), Erasure: &declarationv1.Erasure{BodySha256: sum[:], Leaf: leaf[:], Ground: declarationv1.ErasureGround_ERASURE_GROUND_PERSONAL_DATA.Enum()},
+		Type: declarationv1.NoticeType_NOTICE_TYPE_ERASURE.Enum(), Erasure: &declarationv1.Erasure{BodySha256: sum[:], Leaf: leaf[:], Ground: &ground},
 	}}
 	raw, err := declaration.FormatBody(body)
 	noError(t, err)
@@ -108,7 +112,8 @@ func TestMoveErasesNothing(t *testing.T) {
 		until(t, "the mirror has the record", func() bool { return copyAnswers(o, m, fmt.Sprintf("/bodies/%x", record)) == 200 })
 	}
 	next, e := moveWithholding(t, a, m, old.base, reason, record)
-	head := e.branch(erasureNotice(t, e, 3, noticeLeaf, reason), erasureNotice(t, e, 4, leaf, sum), erasureNotice(t, e, 5, recordLeaf, record))
+	notDue := erasureOnGround(t, e, 5, recordLeaf, record, declarationv1.ErasureGround_ERASURE_GROUND_LEGAL_DUTY) // It must wait 14 days.
+	head := e.branch(erasureNotice(t, e, 3, noticeLeaf, reason), erasureNotice(t, e, 4, leaf, sum), notDue)
 	e.serve("/log", head.Note)
 	for _, o := range mirrors {
 		until(t, "the new log is mirrored", func() bool { return o.holds(next).Size > 0 })

@@ -69,7 +69,7 @@ func (f Folder) holder(kind, secret, city string, now time.Time) (_ *Person, p p
 // ErrStranger means that an address is not among a city's people.
 var ErrStranger = errors.New("this address is not among the city's people")
 
-// Link returns a new link that logs a person in to one city once, and leads her to a page of her desk.
+// Link returns a new link that logs a person in to one city once.
 func (f Folder) Link(gate, city, address string, expires time.Time) (string, error) {
 	s, err := f.Staff(city)
 	if s.find(address) == nil {

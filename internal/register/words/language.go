@@ -1,7 +1,6 @@
 package words
 
 import (
-	"embed"
 	"fmt"
 	"maps"
 	"slices"
@@ -12,10 +11,9 @@ import (
 	"github.com/nicksnyder/go-i18n/v2/i18n/template"
 	"golang.org/x/text/language"
 	"golang.org/x/text/message"
-)
 
-//go:embed messages/*.json
-var files embed.FS
+	"github.com/cityproof/cityproof/internal/register/words/messages"
+)
 
 const english = "en"
 
@@ -33,7 +31,7 @@ type area struct {
 }
 
 var languages = sync.OnceValue(func() map[string]*Language {
-	entries, err := files.ReadDir("messages")
+	entries, err := messages.Files.ReadDir(".")
 	if err != nil {
 		panic(err)
 	}
@@ -51,7 +49,7 @@ var languages = sync.OnceValue(func() map[string]*Language {
 
 func loadArea(name, tag string) area {
 	bundle := i18n.NewBundle(language.Make(tag))
-	file, err := bundle.LoadMessageFileFS(files, "messages/"+name)
+	file, err := bundle.LoadMessageFileFS(messages.Files, name)
 	if err != nil {
 		panic(fmt.Errorf("reading embedded messages %s: %w", name, err))
 	}

@@ -69,7 +69,8 @@ var pure = map[string][]string{
 	"internal/audit/prooffile":      nil,
 	"verify":                        nil,
 
-	"internal/drafting/startingpoint": nil,
+	"internal/drafting/startingpoint":  nil,
+	"internal/register/words/messages": nil,
 }
 
 // impureImports maps what a pure package may not import to the reason. A path ending in "/" stands for all below it.

@@ -6,7 +6,7 @@
 // answers, [Revision] all that its page says, and [NewChange] one change. A new wording is such a
 // function too, and no method of Reader.
 //
-// [Parts] has the templates for the results, and [StaticFiles] their stylesheet.
+// [Parts] has the templates for the results, and [Static] their stylesheet.
 //
 // Every log is hostile (I8, T-38). A city's words reach HTML only through html/template or [Markup],
 // and a link only through [WebAddress] or [ContactAddress]. Nothing here verifies a receipt (I10).

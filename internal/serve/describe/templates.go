@@ -8,6 +8,7 @@ import (
 	"io"
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
 	"sync"
 
@@ -95,10 +96,32 @@ func Markup(l *words.Language, p words.Phrase) template.HTML {
 	return template.HTML(b.String()) //nolint:gosec // Every part is escaped above.
 }
 
-// StaticFiles has the stylesheets, the fonts and what else a page loads, in the folder static.
+// staticFiles has the fonts and what else a page loads, and in styles the parts of site.css.
 //
-//go:embed static
-var StaticFiles embed.FS
+//go:embed static styles
+var staticFiles embed.FS
+
+const stylesheetName = "site.css"
+
+// stylesheet joins the files of styles in the order of their names. A page loads them in one request.
+var stylesheet = sync.OnceValue(func() (all []byte) {
+	entries, _ := staticFiles.ReadDir("styles") // It is embedded.
+	for _, e := range entries {
+		part, _ := staticFiles.ReadFile("styles/" + e.Name())
+		all = append(all, part...)
+	}
+	return slices.Clip(all)
+})
+
+// StaticNames lists the files that Static returns.
+func StaticNames() []string {
+	names := []string{stylesheetName}
+	entries, _ := staticFiles.ReadDir("static") // It is embedded.
+	for _, e := range entries {
+		names = append(names, e.Name())
+	}
+	return names
+}
 
 // ContentTypes are those of static files, by extension.
 var ContentTypes = map[string]string{
@@ -111,8 +134,12 @@ var ContentTypes = map[string]string{
 	".woff2": "font/woff2",
 }
 
-// Static returns one of StaticFiles with its type, or nil.
+// Static returns a stylesheet, a font or another file that pages load, with its type, or nil. The
+// caller must not change the content.
 func Static(name string) (content []byte, contentType string) {
-	content, _ = StaticFiles.ReadFile("static/" + name)
+	if name == stylesheetName {
+		return stylesheet(), ContentTypes[".css"]
+	}
+	content, _ = staticFiles.ReadFile("static/" + name)
 	return content, ContentTypes[path.Ext(name)]
 }

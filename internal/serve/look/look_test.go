@@ -26,7 +26,7 @@ func TestContrastIsThatOfWCAG(t *testing.T) {
 
 func TestAColourPassesOrNamesOneThatDoes(t *testing.T) {
 	ground := colour{0xf2, 0xf4, 0xef} // of the light scheme, on which buttons stand
-	if css, err := os.ReadFile("../describe/static/site.css"); err != nil || !bytes.Contains(css, []byte("--ground: "+ground.String())) {
+	if css, err := os.ReadFile("../describe/styles/1-base.css"); err != nil || !bytes.Contains(css, []byte("--ground: "+ground.String())) {
 		t.Fatalf("the site's ground is not %v (%v)", ground, err)
 	}
 	offered := regexp.MustCompile(`passes as "(.*)"`)

@@ -37,22 +37,15 @@ type lazyFile func() *response
 func (f lazyFile) send(w http.ResponseWriter, r *http.Request) { f().send(w, r) }
 
 var assets = sync.OnceValue(func() assetSet {
-	entries, err := describe.StaticFiles.ReadDir("static")
-	if err != nil {
-		panic(err)
-	}
 	hash := sha256.New()
 	bodies := map[string][]byte{}
-	for _, e := range entries {
-		body, err := describe.StaticFiles.ReadFile("static/" + e.Name())
-		if err != nil {
-			panic(err)
-		}
-		if e.Name() == "site.css" {
+	for _, name := range describe.StaticNames() {
+		body, _ := describe.Static(name)
+		if name == "site.css" {
 			body = append(body, verifier.CSS...)
 		}
 		hash.Write(body)
-		bodies[e.Name()] = body
+		bodies[name] = body
 	}
 	set := assetSet{fmt.Sprintf("/static/%.5x/", hash.Sum(nil)), map[string]asset{}}
 	for _, name := range streetmap.Files() {

@@ -56,7 +56,7 @@ func TestStylesheetHasNoDeadClass(t *testing.T) {
 	for _, class := range regexp.MustCompile(`class="[^"]*"`).FindAllString(sources(t, "templates/*", "templates.go"), -1) {
 		used = append(used, regexp.MustCompile(`[a-z_-]+`).FindAllString(class, -1)...)
 	}
-	for _, selector := range regexp.MustCompile(`[^{}\n]*\{`).FindAllString(sources(t, "static/*.css"), -1) {
+	for _, selector := range regexp.MustCompile(`[^{}\n]*\{`).FindAllString(sources(t, "styles/*.css"), -1) {
 		for _, class := range regexp.MustCompile(`\.[a-z_-]+`).FindAllString(selector, -1) {
 			if !slices.Contains(used, class[1:]) {
 				t.Errorf("no template has the class %s", class)

@@ -236,10 +236,7 @@ func renderYear(rv *duties.Review, data *yearPage) (*Report, error) {
 	if err := templates.Execute(&body, rv.Language, "year.html", p); err != nil {
 		return nil, fmt.Errorf("rendering the report: %w", err)
 	}
-	style, err := describe.StaticFiles.ReadFile("static/site.css")
-	if err != nil {
-		return nil, err
-	}
+	style, _ := describe.Static("site.css")
 	out := &Report{Title: p.Title, Draft: data.Draft, Data: data.asData()}
 	out.Linked = template.HTML(body.String()) //nolint:gosec // html/template wrote it
 	out.Body = describe.Unlinked(strings.Map(words.Inert, body.String()))

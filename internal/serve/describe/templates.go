@@ -17,7 +17,7 @@ import (
 )
 
 // Templates are the files templates/*.html of some folders. They are parsed for each language at
-// its first use, and have the functions t, say, number, date, lower and capital.
+// its first use, and have the functions t, say, number, date, lower, capital and key.
 type Templates struct {
 	Folders []fs.FS
 	Funcs   template.FuncMap // further ones
@@ -42,6 +42,7 @@ func (t *Templates) parse(l *words.Language) *template.Template {
 		"date":    l.Date,
 		"lower":   strings.ToLower,
 		"capital": words.Capitalised,
+		"key":     Cell.Key,
 	})
 	for _, folder := range t.Folders {
 		template.Must(set.ParseFS(folder, "templates/*.html"))

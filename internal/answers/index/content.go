@@ -155,6 +155,7 @@ func (w *writer) rowsOf(r *revision, raw []byte) *ownRows {
 	}
 	if !w.lean {
 		o.addMentions(r)
+		o.addLikeness(r)
 	}
 	o.addNameKeys(r)
 	o.addBasedOn(r)
@@ -176,7 +177,7 @@ func (w *writer) removeContent(ctx context.Context, id int64) {
 	w.removeSites(ctx, id)
 	w.removeNameKeys(ctx, id, body)
 	kind, _ := declaration.KindOf(body)
-	for _, table := range []string{"body", string(kind) + "_fields", "tag", "mention_row", "link", "party", "flow", "retention", "reply"} {
+	for _, table := range []string{"body", string(kind) + "_fields", "tag", "mention_row", "likeness", "link", "party", "flow", "retention", "reply"} {
 		w.exec(ctx, "DELETE FROM "+table+" WHERE id = ?", id)
 	}
 }

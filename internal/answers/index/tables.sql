@@ -139,6 +139,14 @@ CREATE INDEX basis_subject ON basis (subject);
 CREATE TABLE name_key (          -- the name of a withdrawal, and the names under which another revision may continue one
   key TEXT, withdraws INTEGER, id INTEGER, PRIMARY KEY (key, withdraws, id)
 ) STRICT, WITHOUT ROWID;
+CREATE TABLE likeness (          -- what a member's own system may have in common with those of others
+  id INTEGER PRIMARY KEY,
+  name_key TEXT,                 -- the letters and digits of its name, case folded; NULL if an import made the name up
+  language TEXT,                 -- of the name
+  description_key TEXT           -- a hash of its whole description; NULL if it has none
+) STRICT;
+CREATE INDEX likeness_name ON likeness (name_key);
+CREATE INDEX likeness_description ON likeness (description_key);
 
 CREATE TABLE answer (            -- the facets of a revision; it gets a new row when a data use or an assessment changes them
   kind TEXT, id INTEGER,

@@ -1,0 +1,201 @@
+package index
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/register/spelling"
+)
+
+// System is a present member's own system, with what it may share with those of others.
+type System struct {
+	ID                      int64 // of the revision
+	City, Key               string
+	Name, Language          string
+	NameKey, DescriptionKey string // see SharedKeyOf and DescriptionKey
+	Status                  string // a value of that facet, or ""
+	Assessed                string // Yes, No or NotSaid
+	KnownAt                 time.Time
+}
+
+// Shared is the systems of several members that have the same name, or the same description.
+// Callers must not modify it.
+type Shared struct {
+	Key            string // the NameKey or the DescriptionKey
+	Name, Language string // the spelling that most cities use
+	// Cities has one system for each city, in the order of their ids. See speakerOf.
+	Cities  []System
+	Systems int // a city may have several
+	// Yes, No and NotSaid count the Cities by their answer on an assessment.
+	Yes, No, NotSaid int
+	// Typical is the id of a revision with the description that most cities give, or 0.
+	Typical int64
+}
+
+// systemsSQL selects the standing systems k. The caller adds a condition.
+const systemsSQL = `SELECT k.id, r.city, r.subject, ifnull(r.name, ''), k.language, ifnull(k.name_key, ''), ifnull(k.description_key, ''), r.known_at, ` +
+	facetsOnDay + ` FROM likeness k CROSS JOIN answer a INDEXED BY answer_id ON a.id = k.id CROSS JOIN record_revision r ON r.id = k.id
+	WHERE a.known_on <= ?2 AND a.known_until > ?2 AND `
+
+// maxShared limits the systems that one question reads (I8).
+const maxShared = 100_000
+
+// readSystems returns the systems of present members that fit a condition, in the order of their ids.
+func (v *View) readSystems(ctx context.Context, condition string, args ...any) (out []System) {
+	members, _ := v.CitiesByID(ctx) // The view keeps its error.
+	for scan := range v.rows(ctx, systemsSQL+condition, append([]any{v.Day, v.upto}, args...)...) {
+		var s System
+		var at int64
+		var facets string
+		scan(&s.ID, &s.City, &s.Key, &s.Name, &s.Language, &s.NameKey, &s.DescriptionKey, &at, &facets)
+		if members[s.City].Left {
+			continue
+		}
+		s.Status, s.Assessed, s.KnownAt = facetIn(facets, "status"), cmp.Or(facetIn(facets, "assessed"), NotSaid), time.Unix(at, 0).UTC()
+		if out = append(out, s); len(out) == maxShared {
+			break
+		}
+	}
+	slices.SortFunc(out, func(a, b System) int { return cmp.Compare(a.ID, b.ID) })
+	return out
+}
+
+// facetIn returns the first value of a facet in the column answer.facets.
+func facetIn(facets, name string) string {
+	_, rest, _ := strings.Cut(facets, "|"+name+"=")
+	value, _, _ := strings.Cut(rest, "|")
+	return strings.Clone(value)
+}
+
+// SystemsNamed returns all systems with a NameKey, also if one city has them all.
+func (v *View) SystemsNamed(ctx context.Context, key string) ([]System, error) {
+	all := v.readSystems(ctx, "k.name_key = ?3", key)
+	return all, v.err
+}
+
+// SystemsDescribed returns all systems with a DescriptionKey, also if one city has them all.
+func (v *View) SystemsDescribed(ctx context.Context, key string) ([]System, error) {
+	all := v.readSystems(ctx, "k.description_key = ?3", key)
+	return all, v.err
+}
+
+// SameName returns the group with a NameKey, or nil if fewer than two cities have it.
+func (v *View) SameName(ctx context.Context, key string) (*Shared, error) {
+	return v.same(ctx, "name_key", key)
+}
+
+// SameDescription returns the group with a DescriptionKey, or nil if fewer than two cities have it.
+func (v *View) SameDescription(ctx context.Context, key string) (*Shared, error) {
+	return v.same(ctx, "description_key", key)
+}
+
+func (v *View) same(ctx context.Context, column, key string) (*Shared, error) {
+	if key == "" {
+		return nil, nil
+	}
+	group := remember(v, column+" "+key, func() (*Shared, int) {
+		group := ShareOf(key, v.readSystems(ctx, "k."+column+" = ?3", key))
+		if len(group.Cities) < 2 {
+			return nil, 0
+		}
+		return group, systemBytes * len(group.Cities)
+	})
+	return group, v.err
+}
+
+// systemBytes estimates the memory of a System.
+const systemBytes = 300
+
+// Shared returns the names that two or more present members have, first those of most cities.
+// Callers must not modify the result.
+func (v *View) Shared(ctx context.Context) ([]*Shared, error) {
+	all := remember(v, "shared", func() (all []*Shared, size int) {
+		// Only a name that stands in two logs can be shared, and the index on the key tells which do.
+		const inTwoLogs = `k.name_key IN (SELECT name_key FROM likeness WHERE name_key IS NOT NULL
+			GROUP BY name_key HAVING min(id) / 1000000000 <> max(id) / 1000000000)`
+		for key, systems := range GroupSystems(v.readSystems(ctx, inTwoLogs), func(s System) string { return s.NameKey }) {
+			if group := ShareOf(key, systems); len(group.Cities) > 1 {
+				all, size = append(all, group), size+systemBytes*len(group.Cities)
+			}
+		}
+		slices.SortFunc(all, MostCitiesFirst)
+		return all, min(size, maxMemo/4)
+	})
+	return all, v.err
+}
+
+// MostCitiesFirst is the order of Shared.
+func MostCitiesFirst(a, b *Shared) int {
+	if len(a.Cities) != len(b.Cities) {
+		return len(b.Cities) - len(a.Cities)
+	}
+	return cmp.Or(spelling.Compare(a.Name, b.Name), strings.Compare(a.Key, b.Key))
+}
+
+// GroupSystems sorts systems by a key, and leaves out those whose key is empty.
+func GroupSystems(all []System, key func(System) string) map[string][]System {
+	groups := map[string][]System{}
+	for _, s := range all {
+		if k := key(s); k != "" {
+			groups[k] = append(groups[k], s)
+		}
+	}
+	return groups
+}
+
+// ShareOf sums up some systems, however few cities they are of.
+func ShareOf(key string, systems []System) *Shared {
+	group := &Shared{Key: key, Systems: len(systems)}
+	byCity := GroupSystems(systems, func(s System) string { return s.City })
+	for _, city := range slices.Sorted(maps.Keys(byCity)) {
+		s := speakerOf(byCity[city])
+		group.Cities = append(group.Cities, s)
+		switch s.Assessed {
+		case Yes:
+			group.Yes++
+		case No:
+			group.No++
+		default:
+			group.NotSaid++
+		}
+	}
+	named := commonest(systems, func(s System) string { return s.Name })
+	group.Name, group.Language = named.Name, named.Language
+	group.Typical = commonest(systems, func(s System) string { return s.DescriptionKey }).ID
+	return group
+}
+
+// speakerOf returns the system that answers for a city. Only those nearest to use count. Of these, one
+// that says no outweighs one that says nothing, so the city says yes only if all of them do.
+func speakerOf(systems []System) System {
+	weight := func(s System) int { return slices.Index([]string{No, NotSaid, Yes}, s.Assessed) }
+	return slices.MinFunc(systems, func(a, b System) int {
+		return cmp.Or(cmp.Compare(PhaseOf(a.Status), PhaseOf(b.Status)), weight(a)-weight(b))
+	})
+}
+
+// commonest returns the first system with the value that most cities give, or the zero System if all
+// values are empty. The systems of one city must follow each other.
+func commonest(systems []System, value func(System) string) (best System) {
+	most := 0
+	for _, same := range GroupSystems(systems, value) {
+		cities := len(slices.CompactFunc(same, func(a, b System) bool { return a.City == b.City }))
+		if cities > most || cities == most && same[0].ID < best.ID {
+			best, most = same[0], cities
+		}
+	}
+	return best
+}
+
+// Of returns the system that answers for a city, or nil.
+func (s *Shared) Of(city string) *System {
+	at, found := slices.BinarySearchFunc(s.Cities, city, func(s System, city string) int { return strings.Compare(s.City, city) })
+	if !found {
+		return nil
+	}
+	return &s.Cities[at]
+}

@@ -1,0 +1,135 @@
+package describe
+
+import (
+	"context"
+	"html/template"
+	"net/url"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// SharedPattern is the path of the list of shared names. A name's page stands below it.
+const SharedPattern = "/shared"
+
+// SharedAddress returns the address of the page of a name that several cities have.
+func SharedAddress(rd *Reader, key string) string {
+	return rd.Link(SharedPattern + "/" + url.PathEscape(key))
+}
+
+// SameDescriptionAddress returns the address of the page of a description that several cities have.
+func SameDescriptionAddress(rd *Reader, key string) string {
+	return rd.Link(SharedPattern + "/descriptions/" + key)
+}
+
+// Assessed counts cities or systems by what they say about an assessment of the risks.
+type Assessed struct{ Yes, No, NotSaid int }
+
+// AssessedIn returns the answers of a group's cities.
+func AssessedIn(s *index.Shared) Assessed { return Assessed{s.Yes, s.No, s.NotSaid} }
+
+// AssessedCell returns how a value of the facet assessed is drawn.
+func AssessedCell(answer string) Cell {
+	switch answer {
+	case index.Yes:
+		return CellYes
+	case index.No:
+		return CellNo
+	}
+	return CellUnsaid
+}
+
+// AssessedCount is how many give one answer.
+type AssessedCount struct {
+	Answer string // a value of the facet assessed
+	Cells
+}
+
+// Counts returns the three answers, also those that nobody gives.
+func (a Assessed) Counts() []AssessedCount {
+	return []AssessedCount{
+		{index.Yes, Cells{CellYes, a.Yes}}, {index.No, Cells{CellNo, a.No}}, {index.NotSaid, Cells{CellUnsaid, a.NotSaid}},
+	}
+}
+
+// Total returns the number of all.
+func (a Assessed) Total() int { return a.Yes + a.No + a.NotSaid }
+
+// Comb draws the answers. See [Comb].
+func (a Assessed) Comb(columns int) template.HTML {
+	return Comb(columns, Cells{CellYes, a.Yes}, Cells{CellNo, a.No}, Cells{CellUnsaid, a.NotSaid})
+}
+
+// SharedName is a name that several cities have, as lists show it. The template "shared-combs" takes a slice of them.
+type SharedName struct {
+	words.Link
+	Assessed
+	Description words.Phrase // the start of the one that most cities give; may be nil
+}
+
+// SharedNameLink leads to the page of a name.
+func SharedNameLink(rd *Reader, s *index.Shared) words.Link {
+	return words.Link{Text: words.Own(s.Name, s.Language), Href: SharedAddress(rd, s.Key)}
+}
+
+// SharedNames puts some groups of View.Shared into words. It reads one record for each.
+func SharedNames(ctx context.Context, rd *Reader, groups []*index.Shared) ([]SharedName, error) {
+	names := make([]SharedName, len(groups))
+	for i, s := range groups {
+		names[i] = SharedName{Link: SharedNameLink(rd, s), Assessed: AssessedIn(s)}
+		typical, err := rd.View.ByID(ctx, s.Typical)
+		if err != nil {
+			return nil, err
+		}
+		for _, r := range typical {
+			names[i].Description = Opening(rd.Language, r)
+		}
+	}
+	return names, nil
+}
+
+// Opening returns as much of what a record says about itself as fills two lines of a list, or nil.
+func Opening(l *words.Language, r *index.Record) words.Phrase {
+	const chars = 220
+	text := OwnSummary(l, r.Body)
+	if text == nil {
+		text = l.Own(r.Body.GetDeployment().GetPurposeText())
+	}
+	return words.Shorten(text, chars)
+}
+
+// Reach says how many systems the present members have declared as their own.
+type Reach struct {
+	Systems int
+	// Cities counts the present governments, and any other present member that has a system.
+	Cities int
+}
+
+// ReachOf returns the totals beside which the counts of shared names stand.
+func ReachOf(ctx context.Context, rd *Reader) (reach Reach, err error) {
+	counts, err := rd.View.Facets(ctx, index.Query{Filter: OwnSystems()}, "city")
+	if err != nil {
+		return reach, err
+	}
+	for _, c := range counts["city"] {
+		m := Member{City: rd.Members[c.Value]}
+		if m.Left {
+			continue
+		}
+		reach.Systems += c.N
+		if !m.Governs() {
+			reach.Cities++
+		}
+	}
+	for _, c := range rd.Members {
+		if !c.Left && (Member{City: c}).Governs() {
+			reach.Cities++
+		}
+	}
+	return reach, nil
+}
+
+// OwnSystems returns a filter that leaves out what members have copied from the registers of others.
+func OwnSystems() map[string][]string {
+	return map[string][]string{"kind": {"deployment"}, "provenance": {"CITY_OWN", "IMPORTED_BY_CITY"}}
+}

@@ -40,7 +40,10 @@ const (
 // Comb draws one hexagon for each city or system. The picture is as wide as a number of columns,
 // also if it has fewer hexagons, so combs with the same columns can be compared. It is hidden from
 // screen readers: the same numbers must stand beside it as text.
-func Comb(columns int, parts ...Cells) template.HTML {
+func Comb(columns int, parts ...Cells) template.HTML { return combBeside(0, columns, parts...) }
+
+// combBeside is like Comb, but has as many rows as a comb of another size, so that the smaller is the shorter.
+func combBeside(size, columns int, parts ...Cells) template.HTML {
 	total := 0
 	for _, p := range parts {
 		total += p.N
@@ -51,7 +54,7 @@ func Comb(columns int, parts ...Cells) template.HTML {
 	if total == 0 {
 		return ""
 	}
-	rows := (total + columns - 1) / columns
+	rows := min(total, (max(total, min(size, maxCells))+columns-1)/columns)
 	var b strings.Builder
 	fmt.Fprintf(&b, `<svg class="comb" viewBox="0 0 %d %d" aria-hidden="true">`, columns*cellPitch+cellPitch/2, rows*rowPitch+5)
 	drawn := 0

@@ -43,6 +43,9 @@ func (rd *Reader) nameOwner(name string) string {
 	return rd.registered[lettersOf(name)]
 }
 
+// IsNameOfOther reports whether the registry has a name for another member than the one with an id.
+func (rd *Reader) IsNameOfOther(id, name string) bool { return cmp.Or(rd.nameOwner(name), id) != id }
+
 // Member is a member of the alliance as pages name it.
 type Member struct {
 	index.City
@@ -56,7 +59,7 @@ type Member struct {
 func (rd *Reader) CityName(id string) words.Phrase {
 	c := rd.Members[id]
 	name := words.Shorten(rd.Own(c.Member.GetNames()), words.NameChars)
-	if s := name.String(); s != "" && (s == c.Name || cmp.Or(rd.nameOwner(s), id) == id) {
+	if s := name.String(); s != "" && (s == c.Name || !rd.IsNameOfOther(id, s)) {
 		return name
 	}
 	if cmp.Or(c.Name, id) == id {

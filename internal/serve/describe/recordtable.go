@@ -25,6 +25,7 @@ type RecordTable struct {
 type recordRow struct {
 	*Summary
 	About, Later words.Phrase // the lines under its name
+	Opening      words.Phrase // what it says about itself
 	Span         int          // the columns that its name takes
 	Cells        []recordCell
 }
@@ -83,9 +84,8 @@ func answerColumns(l *words.Language, rows []*Summary, copies bool, opts TableOp
 
 // TableOptions say what a reader knows of a table's rows already.
 type TableOptions struct {
-	Filter   map[string][]string // by facet; a facet that is filtered by keeps its column
-	OfOne    bool                // the table stands under the name of one organisation
-	OfMember bool                // all rows are from the log of that one
+	Filter map[string][]string // by facet; a facet that is filtered by keeps its column
+	OfOne  bool                // the table stands under the name of one organisation
 	// Counts are the facets of a list with several pages. They choose the columns in place of the
 	// rows, so that all its pages have the same.
 	Counts map[string][]index.Count
@@ -113,7 +113,8 @@ func TableOf(rd *Reader, rows []*Summary, opts TableOptions) RecordTable {
 		t.Heads = append(t.Heads, c.head)
 	}
 	for _, s := range rows {
-		row := recordRow{Summary: s, About: aboutRow(rd, s, byOrganisation, hasStatus, opts.OfMember), Later: notYetInForce(rd, s), Span: 1}
+		row := recordRow{Summary: s, About: aboutRow(rd, s, byOrganisation, hasStatus), Later: notYetInForce(rd, s), Span: 1}
+		row.Opening = Opening(rd.Language, s.Record)
 		for _, c := range columns {
 			cell := recordCell{Answer: c.of(s), Head: c.head}
 			cell.AddDetail(cell.besides(rd.Language))
@@ -131,7 +132,7 @@ func TableOf(rd *Reader, rows []*Summary, opts TableOptions) RecordTable {
 }
 
 // aboutRow says whose word a record is and what it is, without what its columns say.
-func aboutRow(rd *Reader, s *Summary, byOrganisation, hasStatus, ofMember bool) words.Phrase {
+func aboutRow(rd *Reader, s *Summary, byOrganisation, hasStatus bool) words.Phrase {
 	what := s.What.Text
 	if d := s.Body.GetDeployment(); d != nil && hasStatus {
 		what = kindOfSystem(rd.Language, d)
@@ -139,7 +140,7 @@ func aboutRow(rd *Reader, s *Summary, byOrganisation, hasStatus, ofMember bool) 
 	switch {
 	case byOrganisation && s.Copied:
 		return words.Join(" · ", rd.Say("organisations.copied", "observer", s.Member.Link.Text), what)
-	case byOrganisation, ofMember:
+	case byOrganisation:
 		return what
 	}
 	return words.Join(" · ", rd.Speaker(s), what)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"html/template"
 	"net/url"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -56,8 +57,10 @@ func (a Assessed) Counts() []AssessedCount {
 func (a Assessed) Total() int { return a.Yes + a.No + a.NotSaid }
 
 // Comb draws the answers. See [Comb].
-func (a Assessed) Comb(columns int) template.HTML {
-	return Comb(columns, Cells{CellYes, a.Yes}, Cells{CellNo, a.No}, Cells{CellUnsaid, a.NotSaid})
+func (a Assessed) Comb(columns int) template.HTML { return Comb(columns, a.cells()...) }
+
+func (a Assessed) cells() []Cells {
+	return []Cells{{CellYes, a.Yes}, {CellNo, a.No}, {CellUnsaid, a.NotSaid}}
 }
 
 // SharedName is a name that several cities have, as lists show it. The template "shared-combs" takes a slice of them.
@@ -65,7 +68,12 @@ type SharedName struct {
 	words.Link
 	Assessed
 	Description words.Phrase // the start of the one that most cities give; may be nil
+
+	most int // the cities of the first name in its list
 }
+
+// Comb draws the answers, in as many rows as those of the first name in its list.
+func (s SharedName) Comb(columns int) template.HTML { return combBeside(s.most, columns, s.cells()...) }
 
 // SharedNameLink leads to the page of a name.
 func SharedNameLink(rd *Reader, s *index.Shared) words.Link {
@@ -76,7 +84,7 @@ func SharedNameLink(rd *Reader, s *index.Shared) words.Link {
 func SharedNames(ctx context.Context, rd *Reader, groups []*index.Shared) ([]SharedName, error) {
 	names := make([]SharedName, len(groups))
 	for i, s := range groups {
-		names[i] = SharedName{Link: SharedNameLink(rd, s), Assessed: AssessedIn(s)}
+		names[i] = SharedName{Link: SharedNameLink(rd, s), Assessed: AssessedIn(s), most: len(groups[0].Cities)}
 		typical, err := rd.View.ByID(ctx, s.Typical)
 		if err != nil {
 			return nil, err
@@ -92,11 +100,14 @@ func SharedNames(ctx context.Context, rd *Reader, groups []*index.Shared) ([]Sha
 func Opening(l *words.Language, r *index.Record) words.Phrase {
 	const chars = 220
 	text := OwnSummary(l, r.Body)
-	if text == nil {
-		text = l.Own(r.Body.GetDeployment().GetPurposeText())
+	if purpose := l.Own(r.Body.GetDeployment().GetPurposeText()); strings.HasPrefix(purpose.String(), text.String()) {
+		text = purpose // An import gives its first sentence as the summary.
 	}
 	return words.Shorten(text, chars)
 }
+
+// NotYetInForce warns that the record has not taken effect yet, or is nil.
+func (s *Summary) NotYetInForce(rd *Reader) words.Phrase { return notYetInForce(rd, s) }
 
 // Reach says how many systems the present members have declared as their own.
 type Reach struct {

@@ -18,6 +18,7 @@ const (
 	ByRegion       = "region"
 	ByStatus       = "status"
 	ByMonth        = "month" // counts YYYY-MM, or days, which are added up
+	ByName         = "name"  // counts keys that Tally.Name puts into words
 )
 
 // Tally says how a whole list is counted. A page that gives its list one has a chart.
@@ -39,6 +40,8 @@ type Tally struct {
 	Since string
 	// Status returns the words for a status. The default is those for the status of a record.
 	Status func(value string) words.Phrase
+	// Name returns the words for a value of ByName. A tally with that way must have it.
+	Name func(value string) words.Phrase
 	// Rows returns the address of the rows of one bar, or "" for the list's own filter.
 	Rows func(by, value string) string
 	// Note says what a reader of the chart must know. It goes wherever the chart goes.

@@ -149,6 +149,8 @@ func barName(ctx context.Context, rd *describe.Reader, t *listing.Tally, by, val
 		return countedName(ctx, rd, value)
 	case by == listing.ByMonth:
 		return words.Label(rd.Date(value)), nil
+	case by == listing.ByName:
+		return t.Name(value), nil
 	case by == listing.ByStatus && t.Status != nil:
 		return t.Status(value), nil
 	}

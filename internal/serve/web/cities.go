@@ -1,9 +1,10 @@
 package web
 
 import (
-	"cmp"
 	"context"
+	"maps"
 	"slices"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -13,84 +14,138 @@ import (
 )
 
 type citiesPage struct {
-	Rows []cityRow
-	// Promises is false if no member is asked about technologies or has weakened anything, as on an
-	// observer's site. The two columns for that are then left out.
-	Promises bool
+	Rows    []cityRow
+	Letters []listing.Choice // nil if all members fit on one page
+	// These say which columns tell the members apart.
+	Answers, Weakened bool
 }
 
 type cityRow struct {
 	describe.Member
-	About, Log words.Phrase
-	Host       words.Phrase // who runs its node, if it does not do so itself
-	Declared   int          // records other than its description of itself
-	Answers    words.Phrase // on the watched technologies
-	Percent    int
-	Absent     bool // a government that has declared nothing
+	About    words.Phrase
+	Log      words.Phrase // nil unless something is amiss
+	Host     words.Phrase // who runs its node, if it does not do so itself
+	Systems  int          // its own
+	Declared int          // records other than its description of itself
+	Answers  words.Phrase // on the watched technologies
+	Percent  int
+	Absent   bool // a government that has declared nothing
 }
 
 func (v *visit) cities(ctx context.Context) (*page, error) {
-	if err := cmp.Or(v.chooseGroup(), v.LoadTotals(ctx)); err != nil {
+	if err := v.chooseGroup(); err != nil {
 		return nil, err
 	}
-	descriptions, err := v.View.Facets(ctx, index.Query{Filter: filter{"kind": {"member"}}}, "city")
+	data, err := citiesOf(ctx, v.Reader)
 	if err != nil {
 		return nil, err
 	}
-	watched, err := matrixOf(ctx, v.Reader, v.Group.Has, false)
+	p := &page{Template: "cities", Data: data}
+	p.Title, p.Lede = citiesHeading(v.Language, data.Rows)
+	p.Title = v.inGroupTitle(p.Title)
+	names, letter := shortNamesOf(v.Reader), strings.ToUpper(v.Param("letter"))
+	if v.FindsMembers() {
+		data.Letters = lettersOf(v.Reader, names, maps.Keys(v.Members), letter)
+	}
+	if letter != "" {
+		data.Rows = slices.DeleteFunc(data.Rows, func(r cityRow) bool { return names.initial(r.ID) != letter })
+	}
+	p.List = cityList(v.Reader, data.Rows)
+	shown, err := v.takeMembers(p.List)
+	data.Rows = slices.DeleteFunc(data.Rows, func(r cityRow) bool { return !shown[r.ID] })
+	return p, err
+}
+
+// citiesOf has a row for each member of the reader's group.
+func citiesOf(ctx context.Context, rd *describe.Reader) (*citiesPage, error) {
+	if err := rd.LoadTotals(ctx); err != nil {
+		return nil, err
+	}
+	descriptions, err := rd.View.Facets(ctx, index.Query{Filter: filter{"kind": {"member"}}}, "city")
 	if err != nil {
 		return nil, err
 	}
-	l := &listing.List{Columns: []string{"city", "name", "country", "records", "weakened", "in_doubt", "left", "origin", "erased"}}
-	l.Later = []string{"region", "size", "population"}
-	describe.NoteGroup(v.Reader, l)
-	var rows []cityRow
-	var absent []words.Phrase
-	most, current := 0, 0
-	for _, m := range describe.GroupMembers(v.Reader) {
-		row := cityRow{Member: m, About: words.Plain(v.Country(m.Country)),
-			Log: describe.LogState(v.Reader, m), Declared: m.Records - index.CountOf(descriptions["city"], m.ID)}
+	systems, err := rd.View.Facets(ctx, index.Query{Filter: describe.OwnSystems()}, "city")
+	if err != nil {
+		return nil, err
+	}
+	watched, err := matrixOf(ctx, rd, rd.Group.Has, false)
+	if err != nil {
+		return nil, err
+	}
+	data, most := &citiesPage{}, 0
+	for _, m := range describe.GroupMembers(rd) {
+		row := cityRow{Member: m, About: words.Plain(rd.Country(m.Country)), Systems: index.CountOf(systems["city"], m.ID)}
+		row.Declared = m.Records - index.CountOf(descriptions["city"], m.ID)
+		row.Absent = m.Governs() && row.Declared == 0 && !m.Unread()
 		if w := watched.row(m.ID); w != nil && !m.Unread() {
-			row.Answers = v.Say("pages.cities.of", "count", len(w.Cells)-len(w.Silent)-len(w.InWords), "total", len(w.Cells))
-			if w.InWords != nil {
-				row.Answers = words.Join(" · ", row.Answers, v.Say("mentions.home", "count", len(w.InWords), "total", len(w.Cells)))
-			}
+			row.Answers = answersOf(rd.Language, w)
+			data.Answers = data.Answers || len(w.Silent)+len(w.InWords) < len(w.Cells)
 		}
-		row.Host = hostOf(v.Reader, m.ID)
+		if !rd.Pilot() { // The strip says once that one operator runs all.
+			row.Host = hostOf(rd, m.ID)
+		}
+		if m.InDoubt || m.Left || m.Void > 0 || m.Unread() {
+			row.Log = describe.LogState(rd, m)
+		}
 		if !m.Governs() {
-			row.About = words.Label(v.Enum(m.Kind()))
+			row.About = words.Label(rd.Enum(m.Kind()))
 		}
-		if row.Absent = m.Governs() && row.Declared == 0 && !m.Unread(); row.Absent {
-			absent = append(absent, m.Link.Text)
+		data.Rows, data.Weakened, most = append(data.Rows, row), data.Weakened || m.Weakened > 0, max(most, row.Systems)
+	}
+	for i, row := range data.Rows {
+		data.Rows[i].Percent = chart.Percent(float64(row.Systems), float64(most))
+	}
+	return data, nil
+}
+
+// answersOf says on how many of the watched technologies a city gives a yes or a no.
+func answersOf(l *words.Language, w *matrixRow) words.Phrase {
+	text := l.Say("pages.cities.of", "count", len(w.Cells)-len(w.Silent)-len(w.InWords), "total", len(w.Cells))
+	if w.InWords == nil {
+		return text
+	}
+	return words.Join(" · ", text, l.Say("mentions.home", "count", len(w.InWords), "total", len(w.Cells)))
+}
+
+func citiesHeading(l *words.Language, rows []cityRow) (title, lede words.Phrase) {
+	const mostNamed = 8 // To name some of more would be to pick them by the alphabet.
+	var absent []words.Phrase
+	cities, members := 0, 0
+	for _, row := range rows {
+		members += oneIf(!row.Left)
+		cities += oneIf(!row.Left && row.Governs())
+		if row.Absent && !row.Left {
+			absent = append(absent, row.Link.Text)
 		}
-		if !m.Left {
-			current++
-		}
-		rows, most = append(rows, row), max(most, m.Records)
+	}
+	title, lede = l.Say("shared.cities", "n", cities), l.Say("pages.cities.lede")
+	if cities == 0 {
+		title = l.Say("pages.cities.title", "n", members)
+	}
+	switch {
+	case len(absent) > mostNamed:
+		lede = words.Join(" ", l.Say("pages.cities.absent", "n", len(absent)), lede)
+	case absent != nil:
+		lede = words.Join(" ", l.Say("pages.cities.absent.names", "cities", l.List(absent...)), lede)
+	}
+	return title, lede
+}
+
+func cityList(rd *describe.Reader, rows []cityRow) *listing.List {
+	l := &listing.List{Columns: []string{"city", "name", "country", "records", "weakened", "in_doubt", "left", "origin", "erased"}}
+	l.Later = []string{"region", "size", "population", "systems"}
+	describe.NoteGroup(rd, l)
+	for _, m := range rows {
 		l.Items = append(l.Items, listing.Item{
-			ID: "member " + m.ID, Link: m.Link, Summary: row.About, Rests: listing.Basis{Organisation: m.ID},
+			ID: "member " + m.ID, Link: m.Link, Summary: m.About, Rests: listing.Basis{Organisation: m.ID},
 			Cells: []any{
 				m.ID, m.Link.Text.String(), m.Country, m.Records, m.Weakened, m.InDoubt, m.Left, m.Origin, m.Erased,
-				describe.RegionOf(v.Reader, m.ID), describe.SizeOf(v.Reader, m.ID), population(m.City),
+				describe.RegionOf(rd, m.ID), describe.SizeOf(rd, m.ID), population(m.City), m.Systems,
 			},
 		})
 	}
-	for i := range rows {
-		rows[i].Percent = chart.Percent(float64(rows[i].Records), float64(most))
-	}
-	data := citiesPage{rows, len(watched.Rows) > 0 || slices.ContainsFunc(rows, func(r cityRow) bool { return r.Weakened > 0 })}
-	p := &page{Template: "cities", Title: v.Say("pages.cities.title", "n", current), Lede: v.Say("pages.cities.lede"), List: l}
-	if len(absent) > 0 {
-		p.Title = words.Join(" ", p.Title, v.Say("pages.cities.absent", "n", len(absent)))
-		p.Lede = words.Join(" ", v.Say("pages.cities.absent.names", "cities", words.Some(v.Language, absent, 8)), p.Lede)
-	} else if len(watched.Rows) > 1 && !slices.ContainsFunc(rows, cityRow.Unread) {
-		p.Title = words.Join(" ", p.Title, v.Say("pages.cities.present"))
-	}
-	p.Title = v.inGroupTitle(p.Title)
-	shown, err := v.takeMembers(l)
-	data.Rows = slices.DeleteFunc(rows, func(r cityRow) bool { return !shown[r.ID] })
-	p.Data = data
-	return p, err
+	return l
 }
 
 // hostOf names the member that runs another's node, or is nil.

@@ -2,194 +2,178 @@ package web
 
 import (
 	"context"
+	"slices"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
-	"github.com/cityproof/cityproof/internal/serve/duties"
 	"github.com/cityproof/cityproof/internal/serve/geo"
 	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
-// Numbers of records that a city's page lists.
+// Numbers of rows that a city's page lists.
 const (
-	citySystems   = 10
 	cityIncidents = 3
+	cityChanges   = 4
 )
 
+// cityPage is a city's first tab. It shows no duty, so it never waits for the rules.
 type cityPage struct {
+	Member    describe.Member
 	Departure words.Phrase // nil unless it has left
-
-	Member   describe.Member
-	Watch    *matrixRow
-	Cities   int
-	Rows     []*describe.Summary
-	Systems  int
-	Uses     int // its own data uses; Rows has the first of them if it has no system
-	Kinds    []listing.Choice
-	Months   []month
-	Changes  []*describe.Change
-	Map      *geo.Drawing
+	Tabs      []listing.Choice
+	*citySystems
+	Watch    *cityWatch // nil for a member that is not asked about technologies
+	Contact  string     // the address at which it can be written to, or ""
 	Contacts []describe.Field
-	Log      words.Phrase
-	Host     words.Phrase // nil unless another member runs its node
-	Served   words.Phrase
+	Kinds    []listing.Choice // its records other than its systems and its description of itself
 
-	Owed         *duties.Owed
-	Score        *duties.ScoreRow
-	Trend        *duties.Trend
+	Months       []month
+	Changes      []*describe.Change
+	Map          *geo.Drawing
 	Services     int
 	LifeEvents   []listing.Choice
 	Expiries     []expiries
 	Incidents    []*describe.Summary // the newest
 	AllIncidents int
-	Health       *health
+
+	Log    words.Phrase
+	Host   words.Phrase // nil unless another member runs its node
+	Served words.Phrase
+	Health *health
+}
+
+// cityWatch is what one city says on the watched technologies.
+type cityWatch struct {
+	Cells   []matrixCell // those on which something was found
+	Nothing words.Phrase // names the others; may be nil
+	Quotes  bool
 }
 
 func (v *visit) city(ctx context.Context) (*page, error) {
 	if err := v.checkCities(v.args[0]); err != nil {
 		return nil, err
 	}
-	return cityPageOf(ctx, v.Review, v.args[0])
+	return cityPageOf(ctx, v.Reader, v.contents, v.args[0])
 }
 
 // cityPageOf returns the page of the member with an id.
-func cityPageOf(ctx context.Context, rv *duties.Review, id string) (*page, error) {
-	if err := rv.LoadTotals(ctx); err != nil {
+func cityPageOf(ctx context.Context, rd *describe.Reader, has index.Contents, id string) (p *page, err error) {
+	data := &cityPage{Member: rd.Member(id), Served: describe.Served(rd, id), Departure: describe.Departure(rd, id)}
+	data.Log, data.Contacts = describe.LogState(rd, data.Member), contacts(rd.Language, data.Member)
+	data.Contact = describe.ContactAddress(data.Member.Member.GetContact())
+	if !rd.Pilot() { // The strip says once that one operator runs all.
+		data.Host = hostOf(rd, id)
+	}
+	if !rd.Observatory() {
+		data.Tabs = cityTabs(rd, id, "")
+	}
+	if data.citySystems, err = citySystemsOf(ctx, rd, id); err != nil {
 		return nil, err
 	}
-	data := cityPage{Member: rv.Member(id), Host: hostOf(rv.Reader, id), Served: describe.Served(rv.Reader, id), Departure: describe.Departure(rv.Reader, id)}
-	data.Log, data.Contacts = describe.LogState(rv.Reader, data.Member), contacts(rv.Language, data.Member)
-	m, err := matrixOf(ctx, rv.Reader, func(other string) bool { return other == id }, false)
+	if data.Watch, err = cityWatchOf(ctx, rd, id); err != nil {
+		return nil, err
+	}
+	if err := addOtherRecords(ctx, rd, data); err != nil {
+		return nil, err
+	}
+	if err := addChangesAndPlaces(ctx, rd, has, data); err != nil {
+		return nil, err
+	}
+	anchor, err := rd.View.LastAnchor(ctx, id)
 	if err != nil {
 		return nil, err
 	}
-	data.Watch = m.row(id)
-	for _, c := range rv.Members {
-		data.Cities += oneIf(c.ID == id || describe.Member{City: c}.Governs())
+	data.Health = healthOf(rd, data.Member, anchor)
+	p = &page{Template: "city", Title: data.Member.Link.Text, Data: data}
+	if data.Watch != nil && !data.Member.Unread() {
+		p.Title, p.Lede = data.heading(rd.Language, data.Member)
 	}
-	identifying, err := addCitySystems(ctx, rv.Reader, &data)
-	if err != nil {
-		return nil, err
-	}
-	all := index.Query{Filter: filter{"city": {id}}}
-	counts, err := rv.View.Facets(ctx, all, "kind")
-	if err != nil {
-		return nil, err
-	}
-	data.Kinds = countLinks(rv.Reader, counts, "kind", "/records", "city", id)
-	if data.Months, err = monthsOf(ctx, rv.Reader, index.ChangeQuery{City: id}); err != nil {
-		return nil, err
-	}
-	if data.Changes, _, err = describe.NewestChanges(ctx, rv.Reader, index.ChangeQuery{City: id}, 4); err != nil {
-		return nil, err
-	}
-	if err := cityFacts(ctx, rv, &data); err != nil {
-		return nil, err
-	}
-	sites, err := rv.View.Sites(ctx, all)
-	if err != nil {
-		return nil, err
-	}
-	if data.Map, err = describe.DrawAll(ctx, rv.Reader, sites, "city", id); err != nil {
-		return nil, err
-	}
-
-	name := data.Member.Link.Text
-	p := &page{Template: "city", Title: name, Crumbs: []words.Link{{Text: rv.Say("pages.menu.cities"), Href: rv.Link("/cities")}}, Data: data}
-	if data.Watch == nil || data.Member.Unread() {
-		return p, nil
-	}
-	p.Title, p.Lede = rv.Say("pages.city.title", "city", name, "n", data.Systems), watchLede(rv.Language, data.Watch)
-	if data.Systems == 0 && data.Uses > 0 {
-		p.Title = rv.Say("quoted.city.title", "city", name, "n", data.Uses)
-	}
-	if identifying > 0 {
-		p.Title = words.Join(" ", p.Title, rv.Say("pages.records.identify", "n", identifying))
-	}
-	if data.Score != nil && rv.Scored() && rv.Report.Account(id).IsNew() {
-		if p.Lede = nil; !data.Member.Left {
-			p.Lede = rv.Say("trend.new.text")
-		}
-		if data.Systems+data.Uses == 0 {
-			p.Title = name
-		}
-	}
-	return p, data.Watch.addQuotes(ctx, rv.Reader)
+	return p, nil
 }
 
-// watchLede says on which technologies a city gives no yes or no.
-func watchLede(l *words.Language, row *matrixRow) (lede words.Phrase) {
-	if row.InWords == nil && row.Silent == nil {
-		return l.Say("pages.city.candid")
+// cityWatchOf returns nil for a member that is no government and has given no answer.
+func cityWatchOf(ctx context.Context, rd *describe.Reader, id string) (*cityWatch, error) {
+	m, err := matrixOf(ctx, rd, func(other string) bool { return other == id }, false)
+	if err != nil || m.row(id) == nil {
+		return nil, err
 	}
-	if row.InWords != nil {
-		lede = l.Say("mentions.city", "technologies", l.List(row.InWords...))
+	row := m.row(id)
+	if err := row.addQuotes(ctx, rd); err != nil {
+		return nil, err
 	}
-	if row.Silent != nil {
-		lede = words.Join(" ", lede, l.Say("pages.city.silent", "technologies", l.List(row.Silent...)))
+	w := &cityWatch{Quotes: slices.ContainsFunc(row.Cells, func(c matrixCell) bool { return c.Quote != nil })}
+	var nothing, unknown []words.Phrase
+	for _, c := range row.Cells {
+		switch {
+		case c.Href != "" || c.Quote != nil:
+			w.Cells = append(w.Cells, c)
+		case c.Answer == "unknown":
+			unknown = append(unknown, c.Technology.Name)
+		default:
+			nothing = append(nothing, c.Technology.Name)
+		}
 	}
-	return lede
+	if nothing != nil {
+		w.Nothing = rd.Say("site.watch.nothing", "technologies", rd.List(nothing...))
+	}
+	if unknown != nil {
+		w.Nothing = rd.Say("pages.watch.unknown.sentence", "city", row.Link.Text, "technology", rd.List(unknown...))
+	}
+	return w, nil
 }
 
-// cityFacts adds a city's duties and score, its services and incidents, what expires, and the health of its log.
-func cityFacts(ctx context.Context, rv *duties.Review, data *cityPage) error {
+// addOtherRecords adds a city's services and incidents, what expires, and the counts of its other records.
+func addOtherRecords(ctx context.Context, rd *describe.Reader, data *cityPage) error {
 	id := data.Member.ID
-	counts, err := rv.View.Facets(ctx, index.Query{Filter: filter{"city": {id}, "kind": {"service"}}}, "kind", "life_event")
+	counts, err := rd.View.Facets(ctx, index.Query{Filter: filter{"city": {id}}}, "kind", "life_event", "notice")
 	if err != nil {
 		return err
 	}
-	data.Services, data.LifeEvents = index.CountOf(counts["kind"], "service"), countLinks(rv.Reader, counts, "life_event", "/services", "city", id)
-	if data.Expiries, err = cityExpiries(ctx, rv.Reader, id); err != nil {
-		return err
+	kinds := counts["kind"]
+	data.Services, data.LifeEvents = index.CountOf(kinds, "service"), countLinks(rd, counts, "life_event", "/services", "city", id)
+	if index.CountOf(kinds, "commitment")+index.CountOf(kinds, "data_use") > 0 {
+		if data.Expiries, err = cityExpiries(ctx, rd, id); err != nil {
+			return err
+		}
 	}
-	incidents := index.Query{Filter: filter{"city": {id}, "notice": {"INCIDENT"}}, Order: index.Newest, Limit: cityIncidents}
-	if data.Incidents, data.AllIncidents, err = describe.Summaries(ctx, rv.Reader, incidents); err != nil {
-		return err
+	if index.CountOf(counts["notice"], "INCIDENT") > 0 {
+		incidents := index.Query{Filter: filter{"city": {id}, "notice": {"INCIDENT"}}, Order: index.Newest, Limit: cityIncidents}
+		if data.Incidents, data.AllIncidents, err = describe.Summaries(ctx, rd, incidents); err != nil {
+			return err
+		}
 	}
-	if data.Owed, err = duties.OwedBy(ctx, rv, id); err != nil {
-		return err
-	}
-	if data.Owed != nil && data.Watch != nil && rv.Scored() {
-		data.Score, data.Trend = new(duties.ScoreRowOf(rv, rv.Report.Account(id), -1)), duties.TrendOf(rv, id)
-	}
-	anchor, err := rv.View.LastAnchor(ctx, id)
-	data.Health = healthOf(rv.Reader, data.Member, anchor)
-	return err
+	counts["kind"] = slices.DeleteFunc(kinds, func(c index.Count) bool { return c.Value == "deployment" && c.N == data.Systems })
+	data.Kinds = countLinks(rd, counts, "kind", "/records", "city", id)
+	return nil
 }
 
-// addCitySystems lists a city's own systems, those that can identify people first, and returns how many can.
-// It lists the data uses of a city that has no system.
-func addCitySystems(ctx context.Context, rd *describe.Reader, data *cityPage) (identifying int, err error) {
-	for _, answer := range []string{index.Yes, index.NotSaid, index.No} {
-		q := index.Query{Filter: ownSystems(data.Member.ID), Limit: max(1, citySystems-len(data.Rows))}
-		q.Filter["identifiable"] = []string{answer}
-		rows, total, err := describe.Summaries(ctx, rd, q)
-		if err != nil {
-			return 0, err
+func addChangesAndPlaces(ctx context.Context, rd *describe.Reader, has index.Contents, data *cityPage) (err error) {
+	id := data.Member.ID
+	if has.Changes {
+		if data.Months, err = monthsOf(ctx, rd, index.ChangeQuery{City: id}); err != nil {
+			return err
 		}
-		data.Rows, data.Systems = first(append(data.Rows, rows...), citySystems), data.Systems+total
-		if answer == index.Yes {
-			identifying = total
+		if data.Changes, _, err = describe.NewestChanges(ctx, rd, index.ChangeQuery{City: id}, cityChanges); err != nil {
+			return err
 		}
 	}
-	q := index.Query{Filter: ownSystems(data.Member.ID), Order: index.ByName, Limit: 1}
-	q.Filter["kind"] = []string{"data_use"}
-	if data.Systems > 0 {
-		_, data.Uses, err = rd.View.Records(ctx, q)
-	} else {
-		q.Limit = citySystems
-		data.Rows, data.Uses, err = describe.Summaries(ctx, rd, q)
+	if !has.Places {
+		return nil
 	}
+	sites, err := rd.View.Sites(ctx, index.Query{Filter: filter{"city": {id}}})
 	if err != nil {
-		return 0, err
+		return err
 	}
-	return identifying, describe.MarkChanges(ctx, rd, data.Rows, false)
+	data.Map, err = describe.DrawAll(ctx, rd, sites, "city", id)
+	return err
 }
 
 // ownSystems leaves out what a member has copied from the registers of others.
 func ownSystems(city string) filter {
-	return filter{"city": {city}, "kind": {"deployment"}, "provenance": {"CITY_OWN", "IMPORTED_BY_CITY"}}
+	own := describe.OwnSystems()
+	own["city"] = []string{city}
+	return own
 }
 
 func contacts(l *words.Language, m describe.Member) []describe.Field {

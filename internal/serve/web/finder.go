@@ -27,13 +27,7 @@ func (v *visit) searchedNames() func(id string) bool {
 		return func(string) bool { return true }
 	}
 	fits := nameSearch(v.Param("q"))
-	return func(id string) bool {
-		names := []string{id, v.OrganisationWith(id).Name}
-		for _, name := range v.Members[id].Member.GetNames().GetTexts() {
-			names = append(names, name.GetValue())
-		}
-		return slices.ContainsFunc(names, fits)
-	}
+	return func(id string) bool { return slices.ContainsFunc(namesOfMember(v.Reader, id), fits) }
 }
 
 // takeMembers narrows a list, whose first cells are members' ids, to the search and the part that
@@ -43,7 +37,7 @@ func (v *visit) takeMembers(l *listing.List) (map[string]bool, error) {
 	isSearched := v.searchedNames()
 	found := slices.DeleteFunc(l.Items, func(it listing.Item) bool { return !isSearched(idOf(it)) })
 	part := v.part()
-	if v.format != "" { // Programs and feed readers expect all members at once.
+	if v.format != "" || v.query.Has("letter") { // Programs and feed readers expect all members at once.
 		part.Size = max(part.Size, len(found))
 	}
 	items, taken, err := listing.Take(part, found, func(it listing.Item) paging.Key { return paging.KeyOf(idOf(it)) })

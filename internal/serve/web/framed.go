@@ -87,7 +87,7 @@ func (f frame) Embedding() *embedding {
 	}
 	name := f.Title.String()
 	if f.List != nil { // Its title has a count, which the snippet would outlive.
-		name = words.Join(" – ", menuName(f.Language, f.route.menu), f.Masthead().Name).String()
+		name = words.Join(" – ", listName(f.Language, f.route), f.Masthead().Name).String()
 	}
 	snippet := fmt.Sprintf(`<iframe src="%s" title="%s" width="100%%" height="800" loading="lazy"></iframe>`,
 		html.EscapeString(f.Absolute(f.HereAs(frameSuffix))), html.EscapeString(name))

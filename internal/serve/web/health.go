@@ -38,7 +38,6 @@ func healthOf(rd *describe.Reader, m describe.Member, anchor []byte) *health {
 		h.Host = new(memberLink(rd, host))
 	}
 	if rd.Pilot() {
-		h.Vouched = rd.Say("pilot.notice")
 		return h
 	}
 	keys, err := standing.LogKeys(anchor)

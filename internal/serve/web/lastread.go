@@ -16,6 +16,9 @@ func (v *visit) loadOrigins(ctx context.Context) (err error) {
 	if v.compared, err = v.View.Compared(ctx); err != nil {
 		return err
 	}
+	if v.contents, err = v.View.Contents(ctx); err != nil {
+		return err
+	}
 	v.Registers, err = v.View.Registers(ctx)
 	if err != nil || !v.Lone() {
 		return err
@@ -23,11 +26,6 @@ func (v *visit) loadOrigins(ctx context.Context) (err error) {
 	counts, err := v.View.Facets(ctx, index.Query{Filter: filter{"kind": {"deployment", "service", "data_use"}}}, "provenance")
 	all := counts["provenance"]
 	v.CopiesOnly = len(all) == 1 && all[0].Value == string(declaration.ImportedByOthers)
-	if err != nil || !v.Observatory() {
-		return err
-	}
-	promised, err := v.View.Commitments(ctx)
-	v.promises = len(promised) > 0
 	return err
 }
 

@@ -1,9 +1,8 @@
 package web
 
 import (
+	"cmp"
 	"context"
-	"fmt"
-	"math"
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
@@ -22,15 +21,13 @@ type matrix struct {
 
 type technology struct {
 	Term          string // as in addresses
-	Name, Short   words.Phrase
+	Name          words.Phrase
 	Users, Silent []words.Phrase
 	InWords       int // cities that have only words on it
 	Unknown       int // cities whose answer this site does not know
 	// Mentions counts the records that mention it, by organisation, as View.Mentioned does.
 	Mentions  []index.Count
 	Mentioned listing.Choice // leads to those organisations
-	Wedge     string         // its part of a city's hexagon, as an SVG path
-	X, Y      int            // where the key names the wedge
 }
 
 type matrixRow struct {
@@ -45,7 +42,6 @@ type matrixCell struct {
 	words.Link
 	Technology *technology
 	Answer     string // uses, planned_or_paused, declares_none, silent or unknown
-	Short      words.Phrase
 	Sentence   words.Phrase
 	keys       []string
 
@@ -59,6 +55,19 @@ type matrixCell struct {
 type cellQuote struct {
 	index.Mention
 	Record words.Link
+	City   words.Phrase
+	Status words.Phrase // nil unless the system is not in use
+	More   words.Link   // to the city's other records that name it
+}
+
+// quoteOwn quotes one of some records of a city that mention a technology.
+func quoteOwn(rd *describe.Reader, m index.OwnMention, records int) *cellQuote {
+	q := &cellQuote{Mention: m.Mention, City: rd.CityName(m.City), Status: statusNote(rd, m.Status)}
+	q.Record = words.Link{Text: words.Own(cmp.Or(m.Name, m.Key), ""), Href: rd.Link("/records/" + m.Key)}
+	if records > 1 {
+		q.More = words.Link{Text: rd.Say("pages.more", "n", records-1), Href: mentionsAddress(rd, m.Term, m.City)}
+	}
+	return q
 }
 
 // Shown returns the answer as pages tell it.
@@ -69,44 +78,22 @@ func (c matrixCell) Shown() string {
 	return c.Answer
 }
 
-// addQuotes gives the cells that have only words their first sentence, which may deny the use.
+// addQuotes gives each cell the city's own sentence on its technology, unless it declares a use. The
+// sentence may deny the use, and a denial does not take it away.
 func (r *matrixRow) addQuotes(ctx context.Context, rd *describe.Reader) error {
+	described, err := rd.View.Described(ctx)
 	for i, c := range r.Cells {
-		if !c.InWords {
-			continue
+		d := described[c.Technology.Term]
+		if m, ok := d.Cities[r.ID]; ok && c.Answer != "uses" && c.Answer != "planned_or_paused" {
+			r.Cells[i].Quote = quoteOwn(rd, m, d.Records[r.ID])
 		}
-		all, err := rd.View.Mentions(ctx, c.Technology.Term, r.ID)
-		if err != nil {
-			return err
-		}
-		at := slices.IndexFunc(all, func(m index.Mention) bool { return !m.Copied })
-		if at < 0 {
-			continue
-		}
-		record, err := rd.View.Record(ctx, all[at].Key)
-		if err != nil {
-			return err
-		}
-		r.Cells[i].Quote = &cellQuote{all[at], describe.RecordLink(rd, record)}
 	}
-	return nil
+	return err
 }
 
-func technologies(l *words.Language) []*technology {
-	terms := vocabulary.WatchTerms()
-	corner := func(at, width, height float64) (x, y float64) {
-		sin, cos := math.Sincos(2 * math.Pi * at / float64(len(terms)))
-		return width * sin, -height * cos
-	}
-	var out []*technology
-	for i, t := range terms {
-		x0, y0 := corner(float64(i), 50, 50)
-		x1, y1 := corner(float64(i+1), 50, 50)
-		x, y := corner(float64(i)+0.5, 88, 66)
-		out = append(out, &technology{
-			Term: t.Name, Name: l.Say(describe.TechnologyID(t.Name)), Short: l.Say(describe.TechnologyID(t.Name) + ".short"),
-			Wedge: fmt.Sprintf("M0 0L%.0f %.0f %.0f %.0fz", x0, y0, x1, y1), X: int(x), Y: int(y),
-		})
+func technologies(l *words.Language) (out []*technology) {
+	for _, t := range vocabulary.WatchTerms() {
+		out = append(out, &technology{Term: t.Name, Name: l.Say(describe.TechnologyID(t.Name))})
 	}
 	return out
 }
@@ -166,40 +153,44 @@ func matrixOf(ctx context.Context, rd *describe.Reader, keep func(organisation s
 	return m, nil
 }
 
+// answerOf returns what a city's fields say on a technology, as the messages name it.
+func answerOf(city describe.Member, w index.Watch) string {
+	switch {
+	case w.Answer == index.DeclaresNone:
+		return "declares_none"
+	case w.Answer == index.NotRunning:
+		return "planned_or_paused"
+	case w.Answer == index.Uses:
+		return "uses"
+	case city.Unread():
+		return "unknown"
+	}
+	return "silent"
+}
+
 // matrixCellOf words a city's answer. mentions counts its records that only mention the technology.
 // They change no answer, but a silence or a denial must not hide them.
 func matrixCellOf(rd *describe.Reader, city describe.Member, t *technology, w index.Watch, mentions int) matrixCell {
-	cell := matrixCell{Technology: t, Answer: "silent", keys: w.Keys}
-	if len(w.Keys) > 0 {
+	cell := matrixCell{Technology: t, Answer: answerOf(city, w), keys: w.Keys}
+	if cell.Answer == "uses" && len(w.Keys) > 1 {
+		cell.Href = rd.Link("/records", "city", city.ID, "watch", t.Term)
+	} else if len(w.Keys) > 0 {
 		cell.Href = rd.Link("/records/" + w.Keys[0])
-	}
-	switch {
-	case w.Answer == index.DeclaresNone:
-		cell.Answer = "declares_none"
-	case w.Answer == index.NotRunning:
-		cell.Answer = "planned_or_paused"
-	case w.Answer == index.Uses:
-		cell.Answer = "uses"
-		if len(w.Keys) > 1 {
-			cell.Href = rd.Link("/records", "city", city.ID, "watch", t.Term)
-		}
-	case city.Unread():
-		cell.Answer = "unknown"
 	}
 	cell.InWords = declaration.Clues{Field: cell.Answer != "silent", Words: mentions > 0}.Said() == declaration.InWords
 	id := "pages.watch." + cell.Answer
-	cell.Text, cell.Short = rd.Say(id, "n", len(w.Keys)), rd.Say(id+".short")
+	cell.Text = rd.Say(id, "n", len(w.Keys))
 	cell.Sentence = rd.Say(id+".sentence", "city", city.Link.Text, "technology", t.Name)
 	wasDenied := cell.Answer == "silent" && len(w.Keys) > 0
 	if wasDenied {
-		cell.Text, cell.Short = rd.Say("pages.watch.silent.again"), rd.Say("pages.watch.silent.again.short")
+		cell.Text = rd.Say("pages.watch.silent.again")
 	}
 	if mentions == 0 || cell.Answer == "uses" || cell.Answer == "planned_or_paused" {
 		return cell
 	}
 	text, sentence := rd.Say("mentions.cell", "n", mentions), mentionSentence(rd.Language, city.Link.Text, t, mentions)
 	if cell.Answer == "silent" && !wasDenied {
-		cell.Text, cell.Short, cell.Href = text, rd.Say("mentions.cell.short"), mentionsAddress(rd, t.Term, city.ID)
+		cell.Text, cell.Href = text, mentionsAddress(rd, t.Term, city.ID)
 	} else {
 		cell.Text = words.Join(" · ", cell.Text, text)
 	}
@@ -244,32 +235,32 @@ func (t *technology) organisations() int {
 	return len(t.Mentions)
 }
 
-// matrixFinding says how many cities use the technology in a column, and how many organisations mention it.
-func matrixFinding(l *words.Language, m *matrix, column int) words.Phrase {
+// matrixFinding says in one sentence how many cities use the technology in a column, or else how many
+// mention it. The lede has the other counts.
+func matrixFinding(l *words.Language, m *matrix, column int) (title, lede words.Phrase) {
 	t := m.Technologies[column]
 	if len(m.Rows) == 0 {
-		return mentionFinding(l, t)
+		return mentionFinding(l, t), nil
 	}
-	title, told := l.Say("pages.watch.title", "n", len(t.Users), "total", len(m.cities()), "technology", t.Name), 0
-	if len(t.Users) == 0 && t.Unknown > 0 {
-		title = l.Say("mentions.title.unread", "technology", t.Name)
-	}
-	if inWords := l.Say("mentions.title.cities", "n", t.InWords, "technology", t.Name); t.InWords > 0 && len(t.Users) == 0 {
-		title, told = inWords, t.InWords // "No city says" would be false of those words.
-	} else if t.InWords > 0 {
-		title, told = words.Join(" ", title, inWords), t.InWords
-	}
-	if len(t.Silent) > 0 {
-		title = words.Join(" ", title, l.Say("pages.watch.title.silent", "n", len(t.Silent)))
-	}
-	if former := m.former(); former > 0 {
-		title = words.Join(" ", title, l.Say("pages.left.among", "count", former))
-	}
-	if len(m.Rows) == 1 { // Its sentence tells its own mentions.
+	told := 0 // of the organisations that mention it
+	switch {
+	case len(m.Rows) == 1: // Its sentence tells its own mentions.
 		title, told = m.Rows[0].Cells[column].Sentence, min(1, index.CountOf(t.Mentions, m.Rows[0].ID))
+	case len(t.Users) == 0 && t.InWords > 0: // "No city says" would be false of those words.
+		title, told = l.Say("mentions.title.cities", "n", t.InWords, "total", len(m.cities()), "technology", t.Name), t.InWords
+	case len(t.Users) == 0 && t.Unknown > 0:
+		title = l.Say("mentions.title.unread", "technology", t.Name)
+	default:
+		title = l.Say("pages.watch.title", "n", len(t.Users), "total", len(m.cities()), "technology", t.Name)
 	}
 	if len(t.Mentions) > told {
-		title = words.Join(" ", title, mentionFinding(l, t))
+		lede = mentionFinding(l, t)
 	}
-	return title
+	if len(t.Silent) > 0 && len(m.Rows) > 1 {
+		lede = words.Join(" ", lede, l.Say("site.watch.rest.of", "n", len(t.Silent), "total", len(m.cities())))
+	}
+	if former := m.former(); former > 0 {
+		lede = words.Join(" ", lede, l.Say("pages.left.among", "count", former))
+	}
+	return title, lede
 }

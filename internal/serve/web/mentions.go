@@ -93,7 +93,7 @@ func mentioner(rd *describe.Reader, o index.Organisation) words.Link {
 func (v *visit) addMentions(ctx context.Context, data *whoUsesWhatPage, all []watchRow) (err error) {
 	const mostQuotes = 3
 	var rows []watchRow
-	if rows, data.Part, err = listing.Take(v.mentionsPart(data), all, watchRow.key); err != nil {
+	if rows, data.Part, err = listing.Take(v.part(), all, watchRow.key); err != nil {
 		return err
 	}
 	if len(rows) > 0 && v.query.Has("term") {

@@ -1,10 +1,174 @@
 package web
 
 import (
+	"context"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/listing"
 )
+
+// The entries of the menu. Each route belongs to at most one.
+const (
+	menuCities   = "cities"
+	menuSystems  = "systems"
+	menuMap      = "map"
+	menuChanges  = "changes"
+	menuPromises = "promises"
+	menuAbout    = "about"
+)
+
+// menuEntry is an entry of the menu, or a tab within one.
+type menuEntry struct {
+	id    string // the entry; for a tab, the pattern of its route
+	text  words.Phrase
+	href  string
+	shown bool // it leads to something
+}
+
+func choicesOf(entries []menuEntry, isChosen func(menuEntry) bool) (out []listing.Choice) {
+	for _, e := range entries {
+		if e.shown {
+			out = append(out, listing.Choice{Link: words.Link{Text: e.text, Href: e.href}, Chosen: isChosen(e)})
+		}
+	}
+	return out
+}
+
+// menuOf returns the main menu. It leads to no empty list.
+func menuOf(rd *describe.Reader, has index.Contents, chosen string) []listing.Choice {
+	who := menuEntry{menuCities, rd.Say("pages.menu.cities"), rd.Link("/cities"), true}
+	promises := menuEntry{menuPromises, rd.Say("site.menu.promises"), rd.Link("/promises"), true}
+	switch {
+	case rd.Observatory(): // Its duties would be the observer's, which nobody comes for.
+		who.text, who.href = rd.Say("pages.organisations"), rd.Link("/organisations")
+		promises.href, promises.shown = rd.Link("/commitments"), index.CountOf(has.Kinds, "commitment") > 0
+	case rd.Lone():
+		who.text, who.href = words.Shorten(rd.SiteName(), 24), rd.Link("/cities/"+rd.Register.City)
+		_, who.shown = rd.Members[rd.Register.City]
+	}
+	changes := menuEntry{menuChanges, rd.Say("pages.menu.changes"), rd.Link("/new"), has.Kinds != nil}
+	if has.Changes && !rd.Observatory() {
+		changes.href = rd.Link("/changes")
+	}
+	return choicesOf([]menuEntry{
+		who,
+		{menuSystems, rd.Say("site.menu.systems"), systemsAddress(rd, has), has.Kinds != nil},
+		{menuMap, rd.Say("pages.menu.map"), rd.Link("/map"), has.Places},
+		changes,
+		promises,
+		{menuAbout, rd.Say("pages.menu.about"), rd.Link("/about"), true},
+	}, func(e menuEntry) bool { return e.id == chosen })
+}
+
+// systemsAddress leads to the systems, or to what a register has in their place.
+func systemsAddress(rd *describe.Reader, has index.Contents) string {
+	for _, kind := range []string{"deployment", "data_use"} {
+		if index.CountOf(has.Kinds, kind) > 0 {
+			return rd.Link("/records", "kind", kind)
+		}
+	}
+	return rd.Link("/records")
+}
+
+// menuEntryOf returns the entry of the menu that a route belongs to.
+func menuEntryOf(rd *describe.Reader, r *route) string {
+	if r == nil {
+		return ""
+	}
+	switch r.menu {
+	case "organisations":
+		if rd.Observatory() {
+			return menuCities
+		}
+		return menuSystems
+	case "records", "services", "who-uses-what":
+		return menuSystems
+	case "new":
+		return menuChanges
+	case "commitments", "overdue", "scores":
+		return menuPromises
+	}
+	return r.menu
+}
+
+// Menu returns the entries of the main menu.
+func (f frame) Menu() []listing.Choice {
+	return menuOf(f.Reader, f.contents, menuEntryOf(f.Reader, f.route))
+}
+
+// ChangeFeed returns the path of the feed that the footer offers.
+func (f frame) ChangeFeed() string {
+	if f.contents.Changes && !f.Observatory() {
+		return "/changes.atom"
+	}
+	return "/new.atom"
+}
+
+// tabsOf returns the pages within the entry of the menu that a visit's page belongs to. It returns
+// nil if there is only one, and for a page about one city, record or name, which has crumbs instead.
+func tabsOf(ctx context.Context, v *visit) (choices []listing.Choice, err error) {
+	if len(v.args) > 0 || v.format != "" || v.framed {
+		return nil, nil
+	}
+	rd, has := v.Reader, v.contents
+	tab := func(path, id string, shown bool) menuEntry { return menuEntry{path, rd.Say(id), rd.Link(path), shown} }
+	var tabs []menuEntry
+	switch menuEntryOf(rd, v.route) {
+	case menuCities:
+		tabs = []menuEntry{tab("/cities", "pages.menu.cities", !rd.Lone()), tab("/compare", "pages.compare", !rd.Lone())}
+	case menuSystems:
+		tabs, err = systemTabs(ctx, rd, has)
+	case menuMap:
+		tabs = []menuEntry{tab("/map", "pages.menu.map", has.Places), tab("/undeclared", "undeclared.name", v.Undeclared("") != nil)}
+	case menuChanges:
+		tabs = []menuEntry{tab("/changes", "site.tab.changed", has.Changes), tab("/new", "news.feed", true)}
+	case menuPromises:
+		tabs = []menuEntry{
+			tab("/promises", "site.tab.asked", !rd.Observatory()),
+			tab("/commitments", "site.tab.own", index.CountOf(has.Kinds, "commitment") > 0),
+			tab("/board", "duties.board", !rd.Lone() && !rd.Observatory()),
+			tab("/reports/summary", "site.tab.year", !rd.Lone() && !rd.Observatory()),
+		}
+	case menuAbout:
+		tabs = []menuEntry{tab("/about", "pages.menu.about", true), tab("/verify", "verify.title", !rd.IsTrial)}
+	}
+	choices = choicesOf(tabs, func(e menuEntry) bool {
+		if v.route.pattern == "/records" {
+			return e.href == rd.Link("/records", "kind", v.Param("kind"))
+		}
+		return e.id == v.route.pattern
+	})
+	if len(choices) < 2 {
+		return nil, err
+	}
+	return choices, err
+}
+
+func systemTabs(ctx context.Context, rd *describe.Reader, has index.Contents) ([]menuEntry, error) {
+	shared, err := rd.View.Shared(ctx)
+	if err != nil {
+		return nil, err
+	}
+	organisations, err := rd.View.Organisations(ctx)
+	if err != nil {
+		return nil, err
+	}
+	hasCompanies := slices.ContainsFunc(organisations, func(o index.Organisation) bool {
+		return !o.Member && !slices.Equal(o.Roles, []string{"ACCOUNTABLE"})
+	})
+	systems := index.CountOf(has.Kinds, "deployment")
+	return []menuEntry{
+		{"/records", rd.Say("site.tab.systems", "count", systems), rd.Link("/records", "kind", "deployment"), systems > 0},
+		{describe.SharedPattern, rd.Say("shared.tab"), rd.Link(describe.SharedPattern), len(shared) > 0},
+		{"/who-uses-what", rd.Say("site.tab.watch"), rd.Link("/who-uses-what"), true},
+		{"/records", rd.Say("site.tab.data"), rd.Link("/records", "kind", "data_use"), index.CountOf(has.Kinds, "data_use") > 0},
+		{"/services", rd.Say("pages.menu.services"), rd.Link("/services"), index.CountOf(has.Kinds, "service") > 0},
+		{"/organisations", rd.Say("pages.organisations"), rd.Link("/organisations"), hasCompanies && !rd.Observatory()},
+	}, nil
+}
 
 // cityTabs returns the tabs of a city's page. chosen is "" for the first, and "asked" for the second.
 func cityTabs(rd *describe.Reader, id, chosen string) []listing.Choice {
@@ -12,4 +176,12 @@ func cityTabs(rd *describe.Reader, id, chosen string) []listing.Choice {
 		{Link: words.Link{Text: rd.Say("site.city.uses"), Href: rd.Link("/cities/" + id)}, Chosen: chosen == ""},
 		{Link: words.Link{Text: rd.Say("site.city.asked"), Href: rd.Link("/cities/" + id + "/asked")}, Chosen: chosen == "asked"},
 	}
+}
+
+// listName names a list without a count, which a link from another site would outlive.
+func listName(l *words.Language, r *route) words.Phrase {
+	if r.menu == "new" {
+		return l.Say("news.menu")
+	}
+	return l.Say("pages.menu." + r.menu)
 }

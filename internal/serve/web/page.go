@@ -23,8 +23,10 @@ type page struct {
 	Crumbs   []words.Link
 	List     *listing.List // nil: the page has no table, feed or calendar
 	Data     any
+	Tabs     []listing.Choice // see tabsOf
 
-	raster string // the server that the page's map may reach; see frame.Streets
+	redirect string // the address to which the reader is sent instead
+	raster   string // the server that the page's map may reach; see frame.Streets
 }
 
 // frame is the dot of a page's template.
@@ -60,36 +62,6 @@ func (v *visit) render(p *page) (*response, error) {
 	out.header.Set("Content-Language", v.Tag())
 	out.header.Set("Content-Security-Policy", policy)
 	return out, nil
-}
-
-// Menu returns the entries of the main menu.
-func (v *visit) Menu() []listing.Choice {
-	var menu []listing.Choice
-	names := []string{"new", "changes", "records", "map", "services", "cities", "who-uses-what", "commitments", "overdue"}
-	if v.Scored() {
-		names = append(names, "scores")
-	}
-	if v.Observatory() {
-		names = []string{"new", "changes", "records", "organisations", "who-uses-what", "map", "about"}
-		if v.promises {
-			names = append(names[:len(names)-1], "commitments", "about")
-		}
-	}
-	for _, name := range names {
-		menu = append(menu, listing.Choice{Link: words.Link{Text: menuName(v.Language, name), Href: v.Link("/" + name)},
-			Chosen: v.route != nil && v.route.menu == name})
-	}
-	return menu
-}
-
-func menuName(l *words.Language, name string) words.Phrase {
-	switch name {
-	case "new":
-		return l.Say("news.menu")
-	case "commitments":
-		return l.Say("commitments.title")
-	}
-	return l.Say("pages.menu." + name)
 }
 
 // Languages returns the languages of the site.

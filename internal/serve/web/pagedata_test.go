@@ -91,22 +91,22 @@ func checkVersionsData(t *testing.T, rv *duties.Review) error {
 }
 
 func checkCityData(t *testing.T, rv *duties.Review) error {
-	p, err := cityPageOf(t.Context(), rv, town)
+	p, err := cityPageOf(t.Context(), rv.Reader, index.Contents{}, town)
 	if err != nil {
 		return err
 	}
-	if data := p.Data.(cityPage); data.Systems != 1 || data.Watch.Uses != 1 || data.Score == nil {
-		t.Errorf("the city has %d systems, %d watched technologies and the score %v", data.Systems, data.Watch.Uses, data.Score)
+	if data := p.Data.(*cityPage); data.Systems != 1 || len(data.Watch.Cells) != 1 {
+		t.Errorf("the city has %d systems and %d watched technologies, want 1 of each", data.Systems, len(data.Watch.Cells))
 	}
 	return nil
 }
 
 func checkHomeData(t *testing.T, rv *duties.Review) error {
-	p, err := homePageOf(t.Context(), rv)
+	p, err := homePageOf(t.Context(), rv.Reader, index.Contents{Changes: true})
 	if err != nil {
 		return err
 	}
-	if lead := p.Data.(homePage).News[0].Lead; !strings.Contains(lead.Reason.String(), "Reports come late.") {
+	if lead := p.Data.(*homePage).Story[0].Lead; !strings.Contains(lead.Reason.String(), "Reports come late.") {
 		t.Errorf("the home page leads with %q, want the weakening", lead.Text)
 	}
 	return nil

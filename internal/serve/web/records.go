@@ -46,8 +46,10 @@ func (v *visit) records(ctx context.Context) (*page, error) {
 	if v.query.Has("q") {
 		p.Title = v.Say("pages.records.found", "n", found.list.Total, "text", v.Quote(words.Own(v.Param("q"), "")))
 		p.Lede = v.Say("pages.records.found.how")
+	} else if slices.Equal(v.query["kind"], []string{"deployment"}) && found.list.Total > 0 {
+		p.Title = v.Say("site.systems", "n", found.list.Total)
 	}
-	p.Title = words.Join(" ", p.Title, sayIdentifying(v.Language, found))
+	p.Lede = words.Join(" ", sayIdentifying(v.Language, found), p.Lede)
 	return p, nil
 }
 
@@ -66,18 +68,23 @@ func (v *visit) mayHaveSites(ctx context.Context, found *results) (bool, error) 
 	return len(cities) > 0, err
 }
 
-// sayIdentifying says how many of the results can identify people.
-func sayIdentifying(l *words.Language, found *results) words.Phrase {
+// sayIdentifying says how many of the results can identify people, and for how many that is not known.
+func sayIdentifying(l *words.Language, found *results) (text words.Phrase) {
 	n := index.CountOf(found.counts["identifiable"], index.Yes)
 	switch {
 	case n == 0:
 		return nil
 	case len(found.counts["kind"]) > 1: // A system and its data use must not read as two systems.
-		return l.Say("pages.records.personal", "n", n)
+		text = l.Say("pages.records.personal", "n", n)
 	case n == found.list.Total:
-		return l.Say("pages.records.all_identify", "n", n)
+		text = l.Say("pages.records.all_identify", "n", n)
+	default:
+		text = l.Say("site.identify", "n", n, "total", found.list.Total)
 	}
-	return l.Say("pages.records.identify", "n", n)
+	if unknown := index.CountOf(found.counts["identifiable"], index.NotSaid); unknown > 0 {
+		text = words.Join(" ", text, l.Say("site.identify.unknown", "count", unknown))
+	}
+	return text
 }
 
 // recordQuery reads the search and the filters of the address. fixed overrides them.
@@ -242,7 +249,7 @@ func (v *visit) Nothing() describe.Caveat {
 // RecordTable lays out the rows of this page's list.
 func (v *visit) RecordTable(rows []*describe.Summary) describe.RecordTable {
 	return describe.TableOf(v.Reader, rows, describe.TableOptions{
-		Filter: v.query, OfOne: len(v.args) > 0, OfMember: v.route.pattern == "/cities/*", Counts: v.listCounts,
+		Filter: v.query, OfOne: len(v.args) > 0, Counts: v.listCounts,
 	})
 }
 

@@ -58,6 +58,14 @@ func compressedResponse(z *gzip.Writer, contentType string, body []byte) *respon
 	}, gzipped: gzipped.Bytes(), length: len(body)}
 }
 
+// redirection sends the reader on to another address of the site.
+func redirection(address string) *response {
+	out := newResponse("text/plain; charset=utf-8", []byte(address+"\n"))
+	out.status = http.StatusFound
+	out.header.Set("Location", address)
+	return out
+}
+
 func (a *response) size() int {
 	const header = 1 << 10
 	return header + cap(a.gzipped)

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/register/address"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/duties"
 )
 
@@ -25,7 +26,8 @@ func routes() []route {
 	search := append([]string{"q", "order", "page"}, recordFilters...)
 	period := []string{"since", "until", "city", "organisation", "region", "organisation_kind", "status", "register", "page"}
 	return []route{
-		{"/", "", (*visit).home, nil, (*visit).prepareHome},
+		{"/", "", (*visit).home, nil, nil},
+		{searchPattern, "", showSearch, []string{"q"}, nil},
 		{"/new", "new", (*visit).whatIsNew, append([]string{"what", "kind", "first_reading"}, period...), nil},
 		{"/changes", "changes", (*visit).changes, append([]string{"effect", "field", "record", "party"}, period...), nil},
 		{"/records", "records", (*visit).records, search, nil},
@@ -35,12 +37,15 @@ func routes() []route {
 		{complaintsPattern, "records", (*visit).complaints, []string{"ticket", "received", "page"}, nil},
 		{startPattern, "records", (*visit).startingPoint, nil, nil},
 		{signPattern, "records", (*visit).sign, nil, nil},
+		{describe.SharedPattern, "records", listShared, []string{"page"}, nil},
+		{describe.SharedPattern + "/*", "records", showSameName, nil, nil},
+		{describe.SharedPattern + "/descriptions/*", "records", showSameDescription, nil, nil},
 		{"/erased", "records", (*visit).erased, []string{"city", "page"}, nil},
 		{"/map", "map", (*visit).siteMap, append([]string{"bbox", "zoom", "record", "revision", "around"}, search...), nil},
 		{"/undeclared", "map", (*visit).undeclared, []string{"city", "organisation", "answer", "verdict", "bbox", "page"}, nil},
 		{"/services", "services", (*visit).services, search, nil},
-		{"/cities", "cities", (*visit).cities, []string{"region", "size", "q", "page"}, nil},
-		{"/cities/*", "cities", (*visit).city, nil, (*visit).prepareCity},
+		{"/cities", "cities", (*visit).cities, []string{"region", "size", "q", "letter", "page"}, nil},
+		{"/cities/*", "cities", (*visit).city, nil, nil},
 		{badgePattern, "cities", (*visit).badge, nil, (*visit).needReport},
 		{"/compare", "cities", (*visit).compare, []string{"city", "organisation"}, (*visit).wantReport},
 		{"/organisations", "organisations", (*visit).organisations, []string{"q", "organisation_kind", "region", "role", "order", "page"}, nil},
@@ -57,7 +62,7 @@ func routes() []route {
 		{duties.TrendPattern, "scores", (*visit).scoreTrend, []string{"city", "region", "size"}, (*visit).prepareTrend},
 		{"/rules", "scores", (*visit).rules, nil, (*visit).needReport},
 		{rulePattern, "scores", (*visit).rule, []string{"city", "about", "page"}, (*visit).prepareRule},
-		{"/verify", "", (*visit).verify, nil, nil},
+		{"/verify", "about", (*visit).verify, nil, nil},
 		{"/about", "about", (*visit).about, nil, nil},
 	}
 }

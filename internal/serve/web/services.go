@@ -46,6 +46,6 @@ func (v *visit) services(ctx context.Context) (*page, error) {
 		data.HasData = data.HasData || len(given)+len(lookedUp) > 0
 		data.HasAutomated = data.HasAutomated || automated != 0
 	}
-	title := words.Join(" ", v.Say("pages.services.title", "n", found.list.Total), sayIdentifying(v.Language, found))
-	return &page{Template: "services", Title: title, Lede: v.Say("pages.services.lede"), List: found.list, Data: data}, nil
+	title := v.Say("pages.services.title", "n", found.list.Total)
+	return &page{Template: "services", Title: title, Lede: words.Join(" ", sayIdentifying(v.Language, found), v.Say("pages.services.lede")), List: found.list, Data: data}, nil
 }

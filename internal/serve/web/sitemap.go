@@ -109,6 +109,13 @@ func (v *visit) mainPages(ctx context.Context) (entries []sitemapEntry, err erro
 		}
 		return entries, nil
 	}
+	if err := v.loadOrigins(ctx); err != nil {
+		return nil, err
+	}
+	shared, err := v.View.Shared(ctx)
+	if err != nil {
+		return nil, err
+	}
 	organisations, err := v.View.Organisations(ctx)
 	if err != nil {
 		return nil, err
@@ -119,12 +126,20 @@ func (v *visit) mainPages(ctx context.Context) (entries []sitemapEntry, err erro
 			addresses = append(addresses, describe.OrganisationAddress(v.Reader, o.ID))
 		}
 	}
+	for _, s := range first(shared, index.AddressesInPart) {
+		addresses = append(addresses, describe.SharedAddress(v.Reader, s.Key))
+	}
 	for _, tag := range words.Tags() {
 		in := *v
 		in.Reader = v.In(words.In(tag))
 		addresses = append(addresses, in.Link("/"), in.Link("/about"), in.Link("/organisations"), in.Link("/verify"))
-		for _, entry := range in.Menu() {
-			addresses = append(addresses, entry.Href)
+		for _, entry := range menuOf(in.Reader, v.contents, "") {
+			address, _, _ := strings.Cut(entry.Href, "?") // Crawlers are kept from queries.
+			addresses = append(addresses, address)
+		}
+		addresses = append(addresses, in.Link("/who-uses-what"))
+		if len(shared) > 0 {
+			addresses = append(addresses, in.Link(describe.SharedPattern))
 		}
 		for id := range v.Members {
 			addresses = append(addresses, in.Link("/cities/"+id))

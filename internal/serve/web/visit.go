@@ -62,7 +62,7 @@ type visit struct {
 	provisional bool // the accounts are behind the index, so the response must not be kept
 	behind      bool // see index.View.IsBehind
 
-	promises bool // an observatory's log has commitments
+	contents index.Contents
 	compared index.Compared
 	Groups   groupFilters // only on the pages that call chooseGroup
 
@@ -250,15 +250,20 @@ func (v *visit) respond(ctx context.Context) (*response, error) {
 				return err
 			}
 		}
-		p, err = v.build(ctx)
-		if err == nil && v.format == ".atom" && p.List != nil {
-			err = listing.DateItems(ctx, v.View, p.List.Items)
+		if p, err = v.build(ctx); err != nil {
+			return err
 		}
+		if v.format == ".atom" && p.List != nil {
+			return listing.DateItems(ctx, v.View, p.List.Items)
+		}
+		p.Tabs, err = tabsOf(ctx, v)
 		return err
 	})
 	var out *response
 	switch {
 	case err != nil:
+	case v.format == "" && p.redirect != "":
+		out = redirection(p.redirect)
 	case v.format == "":
 		out, err = v.render(p)
 	case !v.offers(p):

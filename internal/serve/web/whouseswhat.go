@@ -15,28 +15,20 @@ import (
 	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
-// watchAnswers are the answers of the list, in the order of a matrix that is sorted by one column.
+// watchAnswers are the answers of the list, in the order of a file that is sorted by one technology.
 var watchAnswers = []string{"uses", "planned_or_paused", mentionsAnswer, "silent", "unknown", "declares_none"}
-
-// silence is a city that a reader could ask.
-type silence struct {
-	describe.Member
-	On      words.Phrase
-	Contact words.Link
-}
 
 type whoUsesWhatPage struct {
 	*matrix
-	ShowsMatrix, ShowsMentions bool
-	Chosen                     []words.Link     // the filters in force; each link removes one
-	Choices                    []listing.Choice // the technologies, with the organisations that mention each
-	Facets                     []facet
-	Mentions                   []mentionRow
-	Part                       *listing.List // which of the mentions are shown
-	MatrixPart                 *listing.List // which of the cities are shown; nil if all fit on one page
-	Records                    string        // the address of the records that mention the chosen technology
-	WordLists                  []wordLists
-	Silences                   []silence
+	Lists         *watchLists // nil if no city has one of the answers that are asked for
+	ShowsMentions bool
+	Chosen        []words.Link     // the filters in force; each link removes one
+	Choices       []listing.Choice // the technologies, with the organisations that mention each
+	Facets        []facet
+	Mentions      []mentionRow
+	Part          *listing.List // which of the mentions are shown
+	Records       string        // the address of the records that mention the chosen technology
+	WordLists     []wordLists
 }
 
 // watchRow is one organisation's answer on one technology.
@@ -131,8 +123,9 @@ func (v *visit) whoUsesWhat(ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	l.Tally = v.watchTally(all, len(answers) == 0, len(mentions) > 0)
-	p := &page{Template: "whouseswhat", Title: matrixFinding(v.Language, m, max(chosen, 0)), Lede: v.Say("pages.watch.lede"), List: l}
-	data := &whoUsesWhatPage{matrix: m, ShowsMatrix: len(answers) > 0}
+	p := &page{Template: "whouseswhat", List: l}
+	p.Title, p.Lede = matrixFinding(v.Language, m, max(chosen, 0))
+	data := &whoUsesWhatPage{matrix: m}
 	// A list that leaves mentions out must not say that none were found.
 	data.ShowsMentions = (m.Mentioned() || len(answers) == 0) && v.allows("answer", asInDatabase(mentionsAnswer))
 	if v.query.Has("q") && len(mentions) == 0 {
@@ -150,47 +143,24 @@ func (v *visit) whoUsesWhat(ctx context.Context) (*page, error) {
 	}
 	p.Data = data
 	v.addWatchChoices(data, all)
-	if err := v.takeMatrixPart(data, answers); err != nil {
-		return nil, err
+	if len(answers) > 0 && v.format == "" {
+		if data.Lists, err = watchListsOf(ctx, v.Reader, watchChoiceOf(v)); err != nil {
+			return nil, err
+		}
 	}
 	return p, v.addMentions(ctx, data, mentions)
 }
 
-// takeMatrixPart leaves the cities that have one of the answers, and of many only a part.
-func (v *visit) takeMatrixPart(data *whoUsesWhatPage, answers []watchRow) (err error) {
-	hasAnswer := map[string]bool{}
-	for _, a := range answers {
-		hasAnswer[a.city.ID] = true
+// watchChoiceOf returns the parts of the lists that the address asks for.
+func watchChoiceOf(v *visit) watchChoice {
+	isSearched := v.searchedNames()
+	return watchChoice{
+		city:   func(id string) bool { return v.isWatched(id) && isSearched(id) },
+		term:   func(term string) bool { return v.allows("term", term) },
+		answer: func(answer string) bool { return v.allows("answer", asInDatabase(answer)) },
+		silent: v.isChosen("answer", "SILENT"),
+		names:  len(v.Members),
 	}
-	data.Rows = slices.DeleteFunc(slices.Clone(data.Rows), func(r matrixRow) bool { return !hasAnswer[r.ID] })
-	if len(data.Rows) > listing.PageRows {
-		data.Rows, data.MatrixPart, err = listing.Take(v.part(), data.Rows, func(r matrixRow) paging.Key { return paging.KeyOf(r.ID) })
-	}
-	data.Silences = silences(v.Language, data.matrix)
-	return err
-}
-
-// mentionsPart returns the part of the mentions that is shown. Below a matrix in parts it is the
-// first, and leads on to a page that has only mentions.
-func (v *visit) mentionsPart(data *whoUsesWhatPage) listing.Part {
-	part := v.part()
-	if data.MatrixPart != nil {
-		part.Number, part.Bookmark = "", ""
-		part.Link = func(params ...string) string {
-			return v.Here(append(params, "answer", asInDatabase(mentionsAnswer))...)
-		}
-	}
-	return part
-}
-
-func silences(l *words.Language, m *matrix) (out []silence) {
-	for _, row := range m.Rows {
-		if contact := row.City.Member.GetContact(); len(row.Silent) > 0 {
-			to := words.Link{Text: words.Shorten(words.Own(contact, ""), words.NameChars), Href: describe.ContactAddress(contact)}
-			out = append(out, silence{row.Member, l.List(row.Silent...), to})
-		}
-	}
-	return out
 }
 
 // watchFilters is Filters for the parameters that only this page has.

@@ -1,0 +1,248 @@
+package web
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+)
+
+// A city's page lists this many of its first group of systems, and of each further one.
+const (
+	firstGroupRows = 8
+	laterGroupRows = 3
+)
+
+var phaseNames = map[index.Phase]string{
+	index.Running: "in-use", index.Unstated: "systems", index.Coming: "coming", index.Paused: "paused", index.Retired: "retired",
+}
+
+// citySystems is a city's own systems by their status, or its data uses if it has no system.
+type citySystems struct {
+	Groups  []systemGroup
+	Systems int
+	Uses    int               // its data uses, if Groups has them
+	Risks   describe.Assessed // of the first group, if it is in use or has no status
+
+	areAlgorithms bool // all of the first group are
+}
+
+// systemGroup is the systems of one phase.
+type systemGroup struct {
+	ID    string // in the page's address
+	Title words.Phrase
+	Count words.Phrase // "3 in development"
+	Total int
+	Lines []systemLine
+	All   words.Link // zero if Lines has them all
+
+	phase index.Phase
+}
+
+// systemLine is a record in a list that says what it is for.
+type systemLine struct {
+	*describe.Summary
+	Speaker, Opening, Later words.Phrase
+	Phase                   words.Phrase // its status, unless it is in use
+	Facts                   []systemFact
+}
+
+// systemFact is a few words on a system, with a hexagon or a link.
+type systemFact struct {
+	words.Link
+	Cell describe.Cell
+}
+
+// NeedsTitle reports whether the page's heading leaves open what the first group is.
+func (g systemGroup) NeedsTitle() bool { return g.phase > index.Unstated || g.ID == "data" }
+
+func citySystemsOf(ctx context.Context, rd *describe.Reader, id string) (*citySystems, error) {
+	own := ownSystems(id)
+	counts, err := rd.View.Facets(ctx, index.Query{Filter: own}, "kind", "status")
+	if err != nil {
+		return nil, err
+	}
+	s := &citySystems{Systems: index.SumOf(counts["kind"])}
+	if s.Systems == 0 {
+		return s, s.addDataUses(ctx, rd, id)
+	}
+	statuses := map[index.Phase][]string{}
+	for _, c := range counts["status"] {
+		statuses[index.PhaseOf(c.Value)] = append(statuses[index.PhaseOf(c.Value)], c.Value)
+	}
+	if s.Systems > index.SumOf(counts["status"]) { // No filter selects those without a status, so the page has one list of all.
+		statuses = map[index.Phase][]string{index.Unstated: nil}
+	}
+	for _, phase := range slices.Sorted(maps.Keys(statuses)) {
+		if err := s.addGroup(ctx, rd, id, phase, statuses[phase]); err != nil {
+			return nil, err
+		}
+	}
+	return s, nil
+}
+
+func (s *citySystems) addGroup(ctx context.Context, rd *describe.Reader, id string, phase index.Phase, statuses []string) error {
+	own, params := ownSystems(id), []string{"city", id, "kind", "deployment"}
+	for _, status := range statuses {
+		own["status"], params = append(own["status"], status), append(params, "status", status)
+	}
+	if len(rd.Registers) > 0 {
+		params = append(params, "provenance", own["provenance"][0], "provenance", own["provenance"][1])
+	}
+	counts, err := rd.View.Facets(ctx, index.Query{Filter: own}, "kind", "type", "assessed", "watch", "mentions", "identifiable")
+	if err != nil {
+		return err
+	}
+	name := "site.phase." + phaseNames[phase]
+	g := systemGroup{ID: phaseNames[phase], Total: index.SumOf(counts["kind"]), phase: phase}
+	g.Title, g.Count = rd.Say(name), rd.Say(name+".count", "count", g.Total)
+	rows := laterGroupRows
+	if s.Groups == nil {
+		rows = firstGroupRows
+		s.areAlgorithms = index.CountOf(counts["type"], "ALGORITHM_OR_AI") == g.Total
+	}
+	if phase <= index.Unstated {
+		s.Risks = describe.Assessed{Yes: index.CountOf(counts["assessed"], index.Yes), No: index.CountOf(counts["assessed"], index.No)}
+		s.Risks.NotSaid = g.Total - s.Risks.Total()
+	}
+	if g.Total <= rows+2 { // A button for one or two more would save no room.
+		rows = g.Total
+	} else {
+		g.All = words.Link{Text: rd.Say("site.show_all", "count", g.Total), Href: rd.Link("/records", params...)}
+	}
+	records, err := watchfulFirst(ctx, rd.View, own, counts, rows)
+	if err != nil {
+		return err
+	}
+	g.Lines, err = systemLines(ctx, rd, records, false)
+	for i := range g.Lines {
+		if phase > index.Coming { // The group's title says it.
+			g.Lines[i].Phase = nil
+		}
+	}
+	s.Groups = append(s.Groups, g)
+	return err
+}
+
+// watchfulFirst returns some of the systems that fit a filter: those with a watched technology, those that
+// mention one, those that can identify people, and then the others. Each kind is in the order of its names.
+func watchfulFirst(ctx context.Context, view *index.View, all filter, counts map[string][]index.Count, most int) (out []*index.Record, err error) {
+	for _, facet := range []string{"watch", "mentions", "identifiable", ""} {
+		q := index.Query{Filter: maps.Clone(all), Order: index.ByName, Limit: most}
+		for _, c := range counts[facet] {
+			if facet != "identifiable" || c.Value == index.Yes {
+				q.Filter[facet] = append(q.Filter[facet], c.Value)
+			}
+		}
+		if len(out) >= most || facet != "" && q.Filter[facet] == nil {
+			continue
+		}
+		records, _, err := view.Records(ctx, q)
+		if err != nil {
+			return nil, err
+		}
+		for _, r := range records {
+			if !slices.ContainsFunc(out, func(listed *index.Record) bool { return listed.ID == r.ID }) {
+				out = append(out, r)
+			}
+		}
+	}
+	return first(out, most), nil
+}
+
+func (s *citySystems) addDataUses(ctx context.Context, rd *describe.Reader, id string) error {
+	q := index.Query{Filter: ownSystems(id), Order: index.ByName, Limit: firstGroupRows}
+	q.Filter["kind"] = []string{"data_use"}
+	records, total, err := rd.View.Records(ctx, q)
+	if err != nil || total == 0 {
+		return err
+	}
+	g := systemGroup{ID: "data", Title: rd.Say("quoted.held"), Total: total, phase: index.Unstated}
+	if total > len(records) {
+		g.All = words.Link{Text: rd.Say("site.show_all", "count", total), Href: rd.Link("/records", "city", id, "kind", "data_use")}
+	}
+	g.Lines, err = systemLines(ctx, rd, records, false)
+	s.Groups, s.Uses = []systemGroup{g}, total
+	return err
+}
+
+// heading says how many systems a city uses, and for how many it says that the risks were assessed.
+func (s *citySystems) heading(l *words.Language, m describe.Member) (title, lede words.Phrase) {
+	city := m.Link.Text
+	switch {
+	case s.Uses > 0:
+		return l.Say("quoted.city.title", "city", city, "n", s.Uses), nil
+	case s.Systems == 0:
+		return l.Say("site.city.title.none", "city", city), nil
+	case m.Left || s.Groups[0].phase != index.Running: // Nobody says that they still run.
+		title = l.Say("site.city.lists", "city", city, "n", s.Systems)
+	case s.areAlgorithms:
+		title = l.Say("site.city.algorithms", "city", city, "n", s.Groups[0].Total)
+	default:
+		title = l.Say("site.city.systems", "city", city, "n", s.Groups[0].Total)
+	}
+	for _, c := range s.Risks.Counts() {
+		if c.N > 0 {
+			lede = words.Join(" ", lede, l.Say("site.city.risks."+c.Answer, "count", c.N, "total", s.Risks.Total()))
+		}
+	}
+	return title, lede
+}
+
+// systemLines says of each record what it is for and what stands out. withSpeaker also says whose it is.
+func systemLines(ctx context.Context, rd *describe.Reader, records []*index.Record, withSpeaker bool) (lines []systemLine, err error) {
+	for _, r := range records {
+		s, err := describe.Summarise(ctx, rd, r)
+		if err != nil {
+			return nil, err
+		}
+		if err := describe.MarkChanges(ctx, rd, []*describe.Summary{s}, false); err != nil {
+			return nil, err
+		}
+		line := systemLine{Summary: s, Opening: describe.Opening(rd.Language, r), Later: s.NotYetInForce(rd)}
+		if status := s.Status.Code; status != "" && status != "IN_USE" && status != index.NotSaid {
+			line.Phase = s.Status.Text
+		}
+		if withSpeaker {
+			line.Speaker = rd.Speaker(s)
+		}
+		if line.Facts, err = factsOf(ctx, rd, s); err != nil {
+			return nil, err
+		}
+		lines = append(lines, line)
+	}
+	return lines, nil
+}
+
+func factsOf(ctx context.Context, rd *describe.Reader, s *describe.Summary) (facts []systemFact, err error) {
+	add := func(cell describe.Cell, text words.Phrase) {
+		facts = append(facts, systemFact{words.Link{Text: text}, cell})
+	}
+	facets, err := rd.View.Answers(ctx, s.Record)
+	if err != nil {
+		return nil, err
+	}
+	for _, term := range facets["watch"] {
+		add(describe.CellWord, words.Capitalised(rd.Say(describe.TechnologyID(term))))
+	}
+	for _, term := range facets["mentions"] {
+		add(describe.CellWord, rd.Say("site.fact.mentions", "technology", rd.Say(describe.TechnologyID(term))))
+	}
+	if s.Identifies.Code == index.Yes {
+		add(describe.CellWord, rd.Say("site.fact.identifies"))
+	}
+	if answer := s.Assessed.Code; answer == index.Yes || answer == index.No {
+		add(describe.AssessedCell(answer), rd.Say("site.fact.assessed."+answer))
+	}
+	if s.Copied || rd.Lone() {
+		return facts, nil
+	}
+	same, err := rd.View.SameName(ctx, index.SharedKeyOf(s.Body))
+	if same != nil && same.Of(s.City) != nil {
+		facts = append(facts, systemFact{Link: words.Link{Text: rd.Say("shared.others", "n", len(same.Cities)-1), Href: describe.SharedAddress(rd, same.Key)}})
+	}
+	return facts, err
+}

@@ -11,6 +11,10 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
+// passedCheck holds if the revision r, with the fields f, publishes that a city's node has passed a
+// check. It has the form of a finding, but holds nothing against the city.
+const passedCheck = "(r.operation = 'PUBLISH' AND f.verdict = 'MET' AND f.rule_id IN ('O-22', 'O-28', 'O-29'))"
+
 // FindingQuery selects findings. An empty field selects all.
 type FindingQuery struct {
 	// About is the city that was judged, and By the member that published the finding.
@@ -19,6 +23,8 @@ type FindingQuery struct {
 	ScorecardOf string
 	// Withdrawn selects the findings that their author has taken back.
 	Withdrawn bool
+	// WithPassed adds the checks that a node has passed, which are otherwise left out.
+	WithPassed bool
 	// Limit is at most MaxLimit, which is also its default.
 	Offset, Limit int
 	// Cursor, if not nil, knows which rows the reader has got.
@@ -41,6 +47,9 @@ func (v *View) Findings(ctx context.Context, q FindingQuery) (page []*Record, to
 	}
 	if q.Withdrawn {
 		s.where += " AND r.operation = 'WITHDRAW'"
+	}
+	if !q.WithPassed {
+		s.where += " AND " + passedCheck + " IS NOT TRUE"
 	}
 	total = v.count(ctx, s)
 	query := "SELECT f.id" + s.String() + " ORDER BY c.kind IS NOT 'SECRETARIAT', r.logged_at DESC, f.id DESC"

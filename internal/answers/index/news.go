@@ -21,7 +21,8 @@ const (
 )
 
 // NewsQuery selects the revisions that are news. An empty field selects all. A member's record of
-// itself is no news, and neither are an observer's notices about its own readings.
+// itself is no news, and neither are an observer's notices about its own readings, nor a check that
+// a node has passed.
 type NewsQuery struct {
 	// These are as in ChangeQuery.
 	Organisations, Regions, OrganisationKinds, Statuses, Registers []string
@@ -35,6 +36,8 @@ type NewsQuery struct {
 	WithFirst bool
 	// Fold is as in ChangeQuery.
 	Fold bool
+	// FoldImports makes one piece of news of the records that a city imports on one day.
+	FoldImports bool
 	// Limit is at most MaxLimit, which is also its default.
 	Offset, Limit int
 	// Cursor, if not nil, knows which rows the reader has got.
@@ -51,6 +54,9 @@ type News struct {
 	// Changes has the revision's first changes, and More counts the others.
 	Changes []Change
 	More    int
+	// Imported counts the records of the day ImportedOn for which it stands, if those are several.
+	Imported   int
+	ImportedOn string
 }
 
 // maxTold is the most changes in one News.
@@ -59,7 +65,7 @@ const maxTold = 20
 // sieve returns the sieve of a query. With quiet it also passes amendments that have no changes.
 func (q NewsQuery) sieve(quiet bool) *eventSieve {
 	fits := func(t *timeline, r *revisionLabel, _ *changeLabel) bool {
-		if r.kind == string(declaration.Member) || t.isUpkeep(r) || !oneOf(q.Kinds, r.kind) {
+		if r.kind == string(declaration.Member) || t.isUpkeep(r) || r.passed || !oneOf(q.Kinds, r.kind) {
 			return false
 		}
 		if q.Fold && r.completes && r.kind == string(declaration.Notice) && len(q.Kinds) == 0 { // The completion tells it.
@@ -68,7 +74,10 @@ func (q NewsQuery) sieve(quiet bool) *eventSieve {
 		return (r.what != "" || quiet) && cmp.Or(q.What, r.what) == r.what
 	}
 	about := scope{q.Organisations, q.Regions, q.OrganisationKinds, q.Statuses, q.Registers}
-	return &eventSieve{scope: about, city: q.City, since: q.Since, until: q.Until, fits: fits, skipFirst: !q.WithFirst, fold: q.Fold, foldCompletions: q.Fold}
+	return &eventSieve{
+		scope: about, city: q.City, since: q.Since, until: q.Until, fits: fits, skipFirst: !q.WithFirst,
+		fold: q.Fold, foldCompletions: q.Fold, foldImports: q.FoldImports,
+	}
 }
 
 // isUpkeep reports whether a revision is an observer's notice about its own readings.
@@ -79,6 +88,9 @@ func (v *View) News(ctx context.Context, q NewsQuery) (page []News, total int, e
 	hits, total, err := v.pick(ctx, q.sieve(false), q.Cursor, q.Offset, q.Limit)
 	for _, h := range hits {
 		n := News{What: h.what, Record: v.load(ctx, h.id), Status: h.status, FirstReading: h.first}
+		if h.importedOn != 0 && h.alike > 0 {
+			n.Imported, n.ImportedOn = int(h.alike)+1, h.importedOn.String()
+		}
 		if serials := v.serials(ctx, h.id); len(serials) > 0 {
 			told := v.changesOf(ctx, h.id)
 			told.Alike, told.Completes = int(h.alike), h.completes

@@ -32,6 +32,8 @@ type eventSieve struct {
 	fold bool
 	// foldCompletions does the same for the records that a city completes on one day.
 	foldCompletions bool
+	// foldImports does the same for those that it imports on one day.
+	foldImports bool
 }
 
 // window is the days on which the events with one label pass a sieve. No day is in the zero window.
@@ -115,7 +117,7 @@ func (p *sifted) open(s *eventSieve, period window, inScope func(string) bool) (
 		if len(s.registers) > 0 && !slices.Contains(s.registers, r.register) {
 			continue
 		}
-		p.windows[i] = window{period.first, period.last, s.fold && c.renaming != "" || s.foldCompletions && c.completes}
+		p.windows[i] = window{period.first, period.last, s.fold && c.renaming != "" || s.foldCompletions && c.completes || s.foldImports && c.imported}
 		if s.skipFirst && r.what == New {
 			p.windows[i].first = max(period.first, p.firstReading(&r)+1)
 		}
@@ -177,14 +179,15 @@ func (v *View) kindAndRegion(ctx context.Context, id string) (kind, region strin
 
 // hit is an event that passed a sieve.
 type hit struct {
-	id        int64
-	at        uint32
-	nth       int32 // among the changes of its revision
-	completes bool  // it stands for completed records
-	alike     int32 // the other events of its renaming
-	what      What
-	status    string
-	first     bool // it is of its register's first reading
+	id         int64
+	at         uint32
+	nth        int32     // among the changes of its revision
+	completes  bool      // it stands for completed records
+	importedOn dayNumber // it stands for the imported records of that day
+	alike      int32     // the other events of its renaming
+	what       What
+	status     string
+	first      bool // it is of its register's first reading
 }
 
 func newestHit(a, b hit) int {
@@ -215,8 +218,9 @@ func (v *View) pick(ctx context.Context, s *eventSieve, c *paging.Cursor, offset
 	best := newest{keep: offset + limit}
 	for p := range parts {
 		type renaming struct {
-			day   dayNumber
-			names string
+			day      dayNumber
+			names    string
+			imported bool
 		}
 		folded := map[renaming]hit{}
 		for i, e := range slices.Backward(p.events) {
@@ -225,9 +229,13 @@ func (v *View) pick(ctx context.Context, s *eventSieve, c *paging.Cursor, offset
 				continue
 			}
 			if p.windows[e.label].folds {
-				key := renaming{day, p.labels[e.label].change.Value().renaming}
+				change := p.labels[e.label].change.Value()
+				key := renaming{day, change.renaming, change.imported}
 				h := p.hit(i) // The oldest stands for all, so that a feed's entry keeps its id while more arrive.
-				h.completes = key.names == ""
+				h.completes = key.names == "" && !key.imported
+				if key.imported {
+					h.importedOn = day
+				}
 				if later, seen := folded[key]; seen && later.id == h.id {
 					h.alike = later.alike
 				} else if seen {

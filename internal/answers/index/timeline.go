@@ -54,6 +54,8 @@ type revisionLabel struct {
 	upkeepOn dayNumber
 	// completes says that the revision makes an import the city's own, or is the notice of that.
 	completes bool
+	passed    bool // see passedCheck
+	imported  bool // it publishes a record that the city has imported
 }
 
 type changeLabel struct {
@@ -65,6 +67,8 @@ type changeLabel struct {
 	renaming string
 	// completes says that it is a neutral change of such a revision. A revision has it if all its changes do.
 	completes bool
+	// imported is set for an imported revision without changes, which would deserve a row of their own.
+	imported bool
 }
 
 // dayNumber is a day as YYYYMMDD.
@@ -248,6 +252,7 @@ func (c *conn) readTimeline(ctx context.Context, l logNumber, old *timeline, fro
 			only.renaming = changed[id][0].renaming
 		}
 		only.completes = r.completes && len(changed[id]) > 0 && !slices.ContainsFunc(changed[id], func(c changeLabel) bool { return c.effect != changes.Neutral })
+		only.imported = r.imported && len(changed[id]) == 0
 		if r.what == "" && len(changed[id]) > 0 {
 			r.what = Changed
 		}
@@ -282,7 +287,9 @@ const revisionLabels = `SELECT r.id, r.known_on, r.known_at, r.kind, r.operation
 	EXISTS (SELECT 1 FROM record_revision own CROSS JOIN record_revision was ON was.id = own.previous_id
 		WHERE own.provenance = 'CITY_OWN' AND own.operation = 'AMEND' AND was.provenance = 'IMPORTED_BY_CITY' AND own.known_on = r.known_on
 		AND own.id = iif(instr(a.facets, '|notice=CHANGE|'), (SELECT max(x.id) FROM link l CROSS JOIN record_revision x ON x.subject = l.target
-			WHERE l.id = r.id AND l.field = 'about' AND x.id < r.id), r.id))
+			WHERE l.id = r.id AND l.field = 'about' AND x.id < r.id), r.id)),
+	r.kind = 'finding' AND EXISTS (SELECT 1 FROM finding_fields f WHERE f.id = r.id AND ` + passedCheck + `),
+	r.operation = 'PUBLISH' AND r.provenance = 'IMPORTED_BY_CITY'
 	FROM record_revision r
 	LEFT JOIN answer a ON a.kind = r.kind AND a.id = iif(r.operation = 'WITHDRAW', r.previous_id, r.id) AND a.since = a.id
 	WHERE r.id BETWEEN ?1 AND ?2 ORDER BY r.id`
@@ -291,7 +298,7 @@ func scanRevisionLabel(scan scanner) (id int64, e event, r revisionLabel) {
 	var at int64
 	var operation declaration.Operation
 	var day, facets, startsOn, upkeepOn string
-	scan(&id, &day, &at, &r.kind, &operation, &r.own, &r.byReading, &r.organisation, &r.former, &facets, &startsOn, &upkeepOn, &r.completes)
+	scan(&id, &day, &at, &r.kind, &operation, &r.own, &r.byReading, &r.organisation, &r.former, &facets, &startsOn, &upkeepOn, &r.completes, &r.passed, &r.imported)
 	for facet, value := range pairs(facets) {
 		switch facet {
 		case "status":

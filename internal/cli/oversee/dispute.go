@@ -145,7 +145,7 @@ type answer struct {
 
 func listCommand(a *app.App) *cobra.Command {
 	var source app.Register
-	var q index.FindingQuery
+	q := index.FindingQuery{WithPassed: true}
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "list",

@@ -102,6 +102,7 @@ func (x Export) Calendar(w io.Writer, l *List, site words.Phrase, stamp time.Tim
 		}
 		e := calendar.AddEvent(fmt.Sprintf("%.16x@cityproof", sha256.Sum256([]byte(it.Event.ID))))
 		e.SetDtStampTime(stamp)
+		e.SetSequence(it.Event.Sequence)
 		e.SetAllDayStartAt(day)
 		e.SetSummary(line(it.Link.Text.String()))
 		e.SetDescription(line(it.Summary.String()))

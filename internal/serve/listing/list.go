@@ -75,6 +75,8 @@ func (l *List) Long() bool { return l.Total > FileRows }
 type Event struct {
 	ID  string // stays the same when the day moves
 	Day string
+	// Sequence must rise when the day moves, or a calendar keeps the old one (RFC 5545, 3.8.7.4).
+	Sequence int
 }
 
 // Basis is what an item sums up.

@@ -31,6 +31,9 @@ func (v *visit) build(ctx context.Context) (*page, error) {
 	if err == nil && p.List != nil && v.format == ".xlsx" {
 		err = v.describeList(ctx, p)
 	}
+	if err == nil && p.List != nil && v.format == ".ics" {
+		err = duties.NumberEvents(ctx, v.Review, p.List.Items)
+	}
 	return p, err
 }
 

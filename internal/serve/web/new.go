@@ -106,6 +106,7 @@ func (v *visit) newsQuery(ctx context.Context) (q index.NewsQuery, stale bool, e
 		Registers: c.Registers, City: c.City, Kinds: v.query["kind"], What: index.What(strings.ToLower(v.Param("what"))),
 		Since: c.Since, Until: c.Until, WithFirst: c.Since != "", Fold: v.foldsRenamings(),
 	}
+	q.FoldImports = v.format == "" && (q.City == "" || q.Since == "" || q.Since != q.Until) // An import's row leads to that day of its city.
 	if err == nil && q.What != "" && !slices.Contains(whats, q.What) {
 		err = v.badValue("what", v.Param("what"), string(index.New), string(index.Changed), string(index.Gone))
 	}

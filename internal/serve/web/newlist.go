@@ -45,6 +45,9 @@ func newsPart(ctx context.Context, rd *describe.Reader, part listing.Part, q ind
 		for i, n := range found {
 			row := newsRowOf(rd, n)
 			items[i] = newsItem(rd, part, n, row)
+			if n.Imported > 0 {
+				row = importRowOf(rd, part, n)
+			}
 			if part.Format == "" {
 				shown = append(shown, row)
 			}
@@ -90,6 +93,20 @@ func newsRowOf(rd *describe.Reader, n index.News) newsRow {
 		row.Link, row.Lines = row.Lines[0].Link, nil
 	}
 	return row
+}
+
+// importRowOf tells of all that a city has imported on one day, and leads to a row for each record.
+func importRowOf(rd *describe.Reader, part listing.Part, n index.News) newsRow {
+	r := n.Record
+	return newsRow{
+		Link: words.Link{
+			Text: rd.Say("news.import", "name", describe.Owner(rd, r), "count", n.Imported),
+			Href: part.Link("city", r.City, "since", n.ImportedOn, "until", n.ImportedOn, "what", string(index.New), "page", "", "seen", ""),
+		},
+		About:   words.Plain(rd.Date(n.ImportedOn)),
+		Summary: rd.Say("news.import.text", "name", describe.RecordName(rd.Language, r)),
+		InDoubt: rd.Members[r.City].InDoubt,
+	}
 }
 
 func newsItem(rd *describe.Reader, part listing.Part, n index.News, row newsRow) listing.Item {

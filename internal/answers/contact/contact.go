@@ -1,0 +1,90 @@
+package contact
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// Invitation is what was said of a city when it was invited. Either field may be empty.
+type Invitation struct {
+	Mail     []string
+	Language string
+}
+
+// Contact is how to write to a city.
+type Contact struct {
+	Mail      []string // empty if no address is known
+	IsInvited bool     // Mail is from the invitation, and so is private
+	Language  *words.Language
+}
+
+// Of returns a city's contact. The address and the language each come from the first that has one:
+// its invitation, its record about itself, and most of its newest own records. A language without
+// messages is passed over, and the last resort is English.
+func Of(ctx context.Context, v *index.View, city index.City, invited Invitation) (Contact, error) {
+	c := Contact{Mail: invited.Mail, IsInvited: len(invited.Mail) > 0}
+	c.fill([]string{city.Member.GetContact()}, append([]string{invited.Language}, city.Member.GetLanguages()...))
+	if len(c.Mail) == 0 || c.Language == nil {
+		mail, languages, err := inRecords(ctx, v, city.ID)
+		if err != nil {
+			return Contact{}, err
+		}
+		c.fill(mail, languages)
+	}
+	c.Language = cmp.Or(c.Language, words.English())
+	return c, nil
+}
+
+// fill gives c what it lacks, from the first mailbox and the first language that will do.
+func (c *Contact) fill(contacts, tags []string) {
+	for _, s := range contacts {
+		if s = strings.TrimPrefix(s, "mailto:"); len(c.Mail) == 0 && strings.Contains(s, "@") && publication.IsContact(s) {
+			c.Mail = []string{s}
+		}
+	}
+	for _, tag := range tags {
+		if base, _, _ := strings.Cut(tag, "-"); c.Language == nil && slices.Contains(words.Tags(), base) {
+			c.Language = words.In(base)
+		}
+	}
+}
+
+// inRecords returns the contacts and languages of a city's newest records, the most frequent first.
+// Those of its offices come before those for residents' rights, which may be a shared service's.
+func inRecords(ctx context.Context, v *index.View, city string) (contacts, languages []string, _ error) {
+	const newest = 50
+	own := []string{string(declaration.CityOwn), string(declaration.ImportedByCity)}
+	v.Release()
+	records, _, err := v.Records(ctx, index.Query{Filter: map[string][]string{"city": {city}, "provenance": own}, Limit: newest})
+	var offices, rights []string
+	for _, r := range records {
+		languages = append(languages, r.Body.GetLanguage())
+		for _, p := range append(slices.Clip(r.Body.GetDeployment().GetParties()), r.Body.GetService().GetCompetentBody()) {
+			if p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE && cmp.Or(p.GetMemberId(), city) == city {
+				offices = append(offices, p.GetContact())
+			}
+		}
+		for _, right := range r.Body.GetDataUse().GetRights() {
+			rights = append(rights, right.GetContact())
+		}
+	}
+	return append(byFrequency(offices), byFrequency(rights)...), byFrequency(languages), err
+}
+
+// byFrequency sorts values in place. Equally frequent ones keep their order.
+func byFrequency(values []string) []string {
+	times := map[string]int{}
+	for _, s := range values {
+		times[s]++
+	}
+	slices.SortStableFunc(values, func(a, b string) int { return times[b] - times[a] })
+	return values
+}

@@ -21,7 +21,7 @@ members:
     origin: ""
     first_number: 0
     # The officers who get mails about complaints and due dates, through alerts.mail,
-    # and their language; empty: en.
+    # and their language; empty: that of the city's records.
     remind:
       to: []
       language: ""

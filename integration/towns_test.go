@@ -42,6 +42,13 @@ func TestATableOfTownsJoinsWithoutTroublingTheOthers(t *testing.T) {
 	if links := read(t, filepath.Join(p.home, "invitations.csv")); bytes.Count(links, []byte("#")) != 2 {
 		t.Errorf("after two runs the links are\n%s", links)
 	}
+	if !bytes.HasPrefix(read(t, filepath.Join(p.home, "invitations.csv")), []byte(invitees.Mark+"id,")) {
+		t.Errorf("the file of links lacks the mark of UTF-8")
+	}
+	p.invite(0, "nl-veen", "--new-invitation", "--remind", "b@veen.example", "--lang", "nl")
+	p.invite(0, "nl-veen", "--new-invitation", "--remind", "c@veen.example")
+	contains(t, string(read(t, filepath.Join(p.dir, "cities", "nl-veen", "node.yaml"))), "c@veen.example", "language: nl")
+	contains(t, string(read(t, filepath.Join(p.dir, "secretariat", invitees.MemoryFile))), "nl-duin,a@duin.example,\n", "nl-veen,c@veen.example,nl\n")
 	laptop(t).useLink(0, towns[1].Link.Invitation)
 	p.await("/nl-duin/log/final", "")
 	contains(t, strings.Join(strings.Fields(p.must(0, cityproofNode, "invite", "--dir", p.dir, "--list")), " "), "nl-dorp published", "nl-duin joined", "nl-veen invited", "room for 995")

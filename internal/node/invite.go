@@ -76,6 +76,7 @@ func (v *inviter) invite(w http.ResponseWriter, r *http.Request) {
 	}
 	// The link is good all the same. The operator is told, and the folder is tried again.
 	_ = v.serve(filepath.Join(v.whole.Cities, req.City))
+	req.Language = issued.Language
 	v.mail(req, issued.String())
 	v.logger.Info("a city is invited", slog.String("city", req.City))
 	reply.Private(w, client.Link{

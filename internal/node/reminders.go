@@ -1,7 +1,6 @@
 package node
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,8 +12,10 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/answers/adoption"
+	"github.com/cityproof/cityproof/internal/answers/contact"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/outbox"
 	"github.com/cityproof/cityproof/internal/node/wake"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -32,7 +33,7 @@ func (s *site) remind(ctx context.Context) {
 		if len(to.To) == 0 || s.hasLeft() { // A former member can publish no answer.
 			continue
 		}
-		r.l, r.Digest = words.In(cmp.Or(to.Language, "en")), outbox.Digest{}
+		r.l, r.Digest = s.languageOfMails(ctx, to), outbox.Digest{}
 		if err := errors.Join(r.addTray(ctx), r.addDuties(ctx)); err != nil && ctx.Err() == nil {
 			s.logger.Debug("a reminder may be incomplete", slog.Any("err", err))
 		}
@@ -45,6 +46,23 @@ func (s *site) remind(ctx context.Context) {
 		r.URL = strings.TrimSuffix(s.cfg.URL, "/") + "/" + r.l.Tag() + "/cities/" + s.cfg.City
 		s.outbox.Remind(s.cfg.City, r.Digest)
 	}
+}
+
+// languageOfMails returns the language in which the secretariat writes to the city too.
+func (s *site) languageOfMails(ctx context.Context, to *config.Remind) *words.Language {
+	l := words.In(to.Language)
+	_ = s.index.Read(ctx, "", func(v *index.View) error { // A complaint is told even while the index can't be read.
+		cities, err := v.CitiesByID(ctx)
+		if err != nil {
+			return err
+		}
+		c, err := contact.Of(ctx, v, index.City{ID: s.cfg.City, Member: cities[s.cfg.City].Member}, contact.Invitation{Mail: to.To, Language: to.Language})
+		if err == nil {
+			l = c.Language
+		}
+		return err
+	})
+	return l
 }
 
 // reminder writes one city's digest.

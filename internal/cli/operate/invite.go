@@ -55,7 +55,7 @@ before it makes anything, and skips the towns that the pilot knows.
 	cmd.Flags().BoolVar(&f.req.Send, "send", false, "have the pilot mail each link to its officers")
 	cmd.Flags().StringVar(&f.table, "table", "", "invite the towns in this `file`")
 	cmd.Flags().StringVar(&f.country, "country", "", "the country's `code`, for the ids that a table lacks")
-	cmd.Flags().StringVar(&f.out, "out", "invitations.csv", "add a table's links to this `file`")
+	cmd.Flags().StringVar(&f.out, "out", invitees.LinksFile, "add a table's links to this `file`")
 	cmd.Flags().BoolVar(&f.yes, "yes", false, "take a table's ids without asking")
 	cmd.Flags().BoolVar(&f.list, "list", false, "list all towns, and how far they have got")
 	cmd.Flags().BoolVar(&f.asJSON, "json", false, "print JSON")
@@ -142,6 +142,9 @@ func (f *inviteFlags) inviteOne(ctx context.Context, a *app.App, s *secretary) e
 	if err != nil {
 		return err
 	}
+	if len(f.req.Remind) > 0 {
+		f.remember(a, f.req)
+	}
 	if f.asJSON {
 		return term.PrintJSON(a.Out, link)
 	}
@@ -153,6 +156,23 @@ func (f *inviteFlags) inviteOne(ctx context.Context, a *app.App, s *secretary) e
 	a.Say("Whoever uses it first publishes for the city. It holds until %s.", link.Expires.Format("2 January 2006"))
 	s.sayNext(a, link)
 	return nil
+}
+
+// remember keeps the addresses for the secretariat's letters, if her workspace is still in the
+// pilot's folder, and she could read what this user writes.
+func (f *inviteFlags) remember(a *app.App, made ...client.InviteRequest) {
+	if len(made) == 0 {
+		return
+	}
+	workspace := pilot.Workspace(f.dir)
+	err := hosting.CheckOwner(workspace)
+	if err == nil {
+		err = invitees.Remember(workspace, made...)
+	}
+	if err != nil {
+		a.Note("%s", a.Fit(fmt.Sprintf("warning: the secretariat's letters will not use what you gave here: %s. Add it to %s in her workspace, which has the columns id, mail and language.",
+			term.Line(err.Error()), invitees.MemoryFile)))
+	}
 }
 
 // sayNext says how an invited officer comes to trust root.json.

@@ -100,10 +100,10 @@ func (f *inviteFlags) makeLinks(ctx context.Context, a *app.App, s *secretary, t
 		return app.Usage(err, "nobody was invited; name another file for the links with --out")
 	}
 	defer func() { err = errors.Join(err, out.Close()) }()
-	switch first, _ := bufio.NewReader(out).ReadString('\n'); first {
+	switch first, _ := bufio.NewReader(out).ReadString('\n'); strings.TrimPrefix(first, invitees.Mark) {
 	case invitees.LinkHeads:
 	case "":
-		if _, err := out.WriteString(invitees.LinkHeads); err != nil {
+		if _, err := out.WriteString(strings.TrimPrefix(invitees.Mark+invitees.LinkHeads, first)); err != nil {
 			return err
 		}
 	default:
@@ -117,6 +117,7 @@ func (f *inviteFlags) makeLinks(ctx context.Context, a *app.App, s *secretary, t
 		report(done, uint64(max(fresh, 0)))
 		return invitees.WriteLink(out, t)
 	})
+	f.remember(a, invitees.Made(towns)...)
 	if err != nil {
 		return app.Unknown(err, f.out+" has the links so far. Run this again for the others; a town that is invited and has no link there needs --new-invitation")
 	}

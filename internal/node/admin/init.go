@@ -1,7 +1,6 @@
 package admin
 
 import (
-	"cmp"
 	"crypto/ed25519"
 	"encoding/json"
 	"errors"
@@ -269,9 +268,9 @@ func configText(opts InitOptions) string {
 	if opts.HostedBy != "" {
 		text += "    hosted_by: " + opts.HostedBy + "\n"
 	}
-	if len(opts.Remind.To) > 0 {
-		to, _ := json.Marshal(opts.Remind.To) // They are strings.
-		text += fmt.Sprintf("    remind:\n      to: %s\n      language: %q\n", to, cmp.Or(opts.Remind.Language, "en"))
+	if len(opts.Remind.To) > 0 || opts.Remind.Language != "" {
+		to, _ := json.Marshal(append([]string{}, opts.Remind.To...)) // They are strings.
+		text += fmt.Sprintf("    remind:\n      to: %s\n      language: %q\n", to, opts.Remind.Language)
 	}
 	if opts.Registry {
 		text += fmt.Sprintf(`  - city: %s

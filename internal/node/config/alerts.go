@@ -43,7 +43,7 @@ func (m Mail) Open() (notify.Mail, error) {
 	return out, nil
 }
 
-// Remind names a city's officers, and the language of their mails; empty: English.
+// Remind names a city's officers, and the language of their mails; empty: that of the city's records.
 type Remind struct {
 	To       []string `yaml:"to"`
 	Language string   `yaml:"language"`

@@ -20,9 +20,15 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
+// Invited is a city's newest invitation.
+type Invited struct {
+	joining.Issued
+	Language string // of the city's mails, which an earlier invitation may have named
+}
+
 // Invite makes the folder of a pilot's city, or replaces its invitation. The caller has checked that
 // no member has the id, and makes one call at a time. A refusal is a *client.RefusedError.
-func Invite(pilot *config.Config, req client.InviteRequest) (none joining.Issued, err error) {
+func Invite(pilot *config.Config, req client.InviteRequest) (none Invited, err error) {
 	if err := cmp.Or(declaration.CheckMemberID(req.City), config.Remind{To: req.Remind, Language: req.Language}.Check()); err != nil {
 		return none, &client.RefusedError{Reason: err.Error()}
 	}
@@ -45,7 +51,8 @@ func Invite(pilot *config.Config, req client.InviteRequest) (none joining.Issued
 	if err != nil {
 		return none, err
 	}
-	return newestInvitation(cfg)
+	issued, err := newestInvitation(cfg)
+	return Invited{issued, cfg.Members[0].Remind.Language}, err
 }
 
 // MakePilotCity writes a node into a hidden folder, which the pilot ignores, and then renames that.
@@ -82,12 +89,27 @@ func replaceInvitation(dir string, req client.InviteRequest) error {
 	if strings.Contains(string(made), joining.MadeLine(req.At)) {
 		return &client.RefusedError{Reason: "this request was answered already"}
 	}
-	if req.Remind != nil {
-		if err := config.Edit(filepath.Join(dir, "node.yaml"), map[string]any{"members.0.remind": config.Remind{To: req.Remind, Language: req.Language}}); err != nil {
-			return err
-		}
+	if err := changeRemind(filepath.Join(dir, "node.yaml"), req); err != nil {
+		return err
 	}
 	return invite(dir, ".", req.At)
+}
+
+// changeRemind keeps the addresses or the language that a request does not name.
+func changeRemind(file string, req client.InviteRequest) error {
+	if req.Remind == nil && req.Language == "" {
+		return nil
+	}
+	cfg, err := config.LoadFile(file)
+	if err != nil {
+		return err
+	}
+	remind := cfg.Members[0].Remind
+	if req.Remind != nil {
+		remind.To = req.Remind
+	}
+	remind.Language = cmp.Or(req.Language, remind.Language)
+	return config.Edit(file, map[string]any{"members.0.remind": remind})
 }
 
 // AdmissionKeys returns the files of the secretariat's keys, with which a pilot admits those whom

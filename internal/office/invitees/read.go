@@ -129,8 +129,12 @@ func (at columns) town(row table.Row, d Defaults) Town {
 	}
 	t := Town{Line: row.Line, Name: cell(at.name), Language: cmp.Or(cell(at.language), d.Language), State: New}
 	t.City = cmp.Or(cell(at.id), strings.ToLower(d.Country)+"-"+shortName(t.Name))
-	t.Mail = strings.FieldsFunc(cell(at.mail), func(r rune) bool { return strings.ContainsRune(" ,;", r) })
+	t.Mail = mailboxes(cell(at.mail))
 	return t
+}
+
+func mailboxes(cell string) []string {
+	return strings.FieldsFunc(cell, func(r rune) bool { return unicode.IsSpace(r) || r == ',' || r == ';' })
 }
 
 // publicAddress is stricter than notify.CheckAddresses, which also takes the mailboxes of the server itself.

@@ -61,7 +61,8 @@ func (s Secretary) Invite(ctx context.Context, towns []Town, send bool, made fun
 		if t.State != New {
 			continue
 		}
-		req := client.InviteRequest{Log: s.Log, At: s.Now(), City: t.City, Name: t.Name, Remind: t.Mail, Language: t.Language, Send: send}
+		req := t.request()
+		req.Log, req.At, req.Send = s.Log, s.Now(), send
 		link, err := client.Invite(ctx, s.Pilot, req, s.Key)
 		if err != nil {
 			return fmt.Errorf("inviting %s: %w", t.City, err)
@@ -74,8 +75,25 @@ func (s Secretary) Invite(ctx context.Context, towns []Town, send bool, made fun
 	return nil
 }
 
+func (t Town) request() client.InviteRequest {
+	return client.InviteRequest{City: t.City, Name: t.Name, Remind: t.Mail, Language: t.Language}
+}
+
+// Made returns the invitations that Invite has made for some towns, for Remember.
+func Made(towns []Town) (made []client.InviteRequest) {
+	for _, t := range towns {
+		if t.Link != nil {
+			made = append(made, t.request())
+		}
+	}
+	return made
+}
+
 // LinkHeads are the columns of a file of links, which is made for a mail merge.
 const LinkHeads = "id,name,mail,link,expires\n"
+
+// Mark begins a new file. Without it, Excel and Word take UTF-8 for another encoding.
+const Mark = "\ufeff"
 
 // WriteLink writes an invited town's row of such a file.
 func WriteLink(w io.Writer, t Town) error {

@@ -263,6 +263,11 @@ func TestDeskChecksNodesAndTellsFirst(t *testing.T) {
 		strings.Contains(text, "nl-kanaalstad") || strings.Contains(text, "jp-minato") {
 		t.Errorf("the good results are:\n%s", text)
 	}
+	passed.shows("Serve every text: met", "Cities: 1", "City of mwambao")
+	file := strings.Split(passed.path, "/")[1] + ".yaml"
+	write(t, b.dir, file, bytes.Replace(read(t, filepath.Join(b.dir, file)), []byte("(O-22): met."), []byte("(O-22): met. The mayor lies."), 1))
+	b.open(passed.path).shows("The mayor lies.").lacks("Cities: 1") // Nothing can hide in the summary.
+	w.do("findings", "check", "--all").exit(t, 3, "nl-kanaalstad lacks something", "jp-minato could not be checked", "Cities that passed: 1 of 3.")
 	const page = "checks/nl-kanaalstad"
 	b.open(page, "seal", b.open(page).shows("The node offers no list of records").seal())
 	b.open(page, "told", w.Now.Format(time.DateOnly)).shows("still has time to reply")

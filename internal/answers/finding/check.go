@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 
+	"google.golang.org/protobuf/proto"
+
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
@@ -28,6 +30,27 @@ const (
 // IsOfNode reports whether a finding is the result of checking a node.
 func IsOfNode(f *declarationv1.Finding) bool {
 	return slices.Contains([]string{textsRule, exportRule, reportsRule}, f.GetRuleId())
+}
+
+// IsPlainPass reports whether a body says that a node has passed a check, and nothing else. So one
+// line can stand for many of them.
+func IsPlainPass(book *rulebook.Book, b *declarationv1.Body) bool {
+	f := b.GetFinding()
+	if !IsOfNode(f) {
+		return false
+	}
+	plain := &declarationv1.Finding{
+		Type: declarationv1.FindingType_FINDING_TYPE_OBLIGATION.Enum(), Verdict: declarationv1.Verdict_VERDICT_MET.Enum(),
+		RuleId: f.RuleId, About: &declarationv1.FindingAbout{City: new(f.GetAbout().GetCity())}, TreeSize: f.TreeSize, TreeRoot: f.TreeRoot,
+	}
+	want := Body(&rulebook.Report{Day: f.GetAsOf(), Book: book}, plain)
+	want.Nonce, plain.RulesetSha256 = b.Nonce, f.RulesetSha256
+	return proto.Equal(b, want)
+}
+
+// Checkable returns those of some members whose nodes the member by checks.
+func Checkable(members []index.City, by string) []index.City {
+	return slices.DeleteFunc(slices.Clone(members), func(c index.City) bool { return c.Secretariat || c.Left || c.ID == by })
 }
 
 // ErrUnasked means that a node gave no answer, which says nothing about what it serves.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"encoding/csv"
+	"slices"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
@@ -31,7 +32,7 @@ func (r *Register) Letters(ctx context.Context, by, rule string) (out []*Letter,
 		if a.Secretariat || a.City == by || Failures(a, rule) == 0 || gaps[a.City] != nil || gaps[""] != nil {
 			continue
 		}
-		l, err := (&Case{Index: r.Index, Judge: r.Judge, By: by, City: a.City, Rule: rule}).Letter(ctx)
+		l, err := r.Letter(ctx, &Case{Index: r.Index, Judge: r.Judge, By: by, City: a.City, Rule: rule}, nil)
 		if err != nil {
 			return nil, err
 		}
@@ -42,6 +43,14 @@ func (r *Register) Letters(ctx context.Context, by, rule string) (out []*Letter,
 	return out, nil
 }
 
+// Address returns the mailboxes that the letter goes to, or "".
+func (l *Letter) Address() string { return strings.Join(l.Mail, ", ") }
+
+// Unaddressed returns the letters that have no address.
+func Unaddressed(letters []*Letter) []*Letter {
+	return slices.DeleteFunc(slices.Clone(letters), func(l *Letter) bool { return len(l.Mail) > 0 })
+}
+
 // Body returns the letter's text.
 func (l *Letter) Body() string { return strings.Join(l.Lines, "\n") }
 
@@ -50,9 +59,9 @@ func (l *Letter) Copy() []byte { return []byte(l.Subject + "\n\n" + l.Body() + "
 
 // MailMerge returns a CSV file with one row for each letter.
 func MailMerge(letters []*Letter) ([]byte, error) {
-	rows := [][]string{{"city", "name", "contact", "subject", "text"}}
+	rows := [][]string{{"city", "name", "contact", "subject", "text", "language"}}
 	for _, l := range letters {
-		rows = append(rows, []string{l.City, words.Cell(l.To), words.Cell(strings.TrimPrefix(l.Contact, "mailto:")), l.Subject, l.Body()})
+		rows = append(rows, []string{l.City, words.Cell(l.To), words.Cell(l.Address()), words.Cell(l.Subject), l.Body(), l.Language.Tag()})
 	}
 	file := bytes.NewBufferString("\ufeff") // Without it, Excel takes the text for another encoding.
 	err := csv.NewWriter(file).WriteAll(rows)

@@ -20,6 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/publish"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/invitees"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
@@ -92,7 +93,10 @@ func tellCommand(a *app.App) *cobra.Command {
 		Short: "Write the letter that tells a city what is overdue",
 		Long: `Prints a letter for you to send to the city. It sends and publishes nothing.
 A finding is void unless the city was told in time, so keep the date. The
-secretariat's desk writes the same letter, and keeps the date for you.`,
+secretariat's desk writes the same letter, and keeps the date for you.
+
+The letter has the address and language of the city's invitation, from
+invited.csv or invitations.csv in your workspace, or else those of its records.`,
 		Example: "  cityproof findings tell za-port-amaryllis > letter.txt\n  cityproof findings tell --all letters",
 		Args:    cobra.MaximumNArgs(1),
 	}
@@ -112,12 +116,37 @@ secretariat's desk writes the same letter, and keeps the date for you.`,
 	return cmd
 }
 
+// letterWriter is shared, with the invitations in the user's workspace, or else in this folder.
+func (r *register) letterWriter() (writer *finding.Register, err error) {
+	writer = r.shared()
+	if writer.Invited, err = invitees.Recall(filepath.Dir(app.NearestWorkspace("."))); err != nil {
+		return nil, app.Usage(err, "the letters take their addresses from it")
+	}
+	return writer, nil
+}
+
+// nameUnaddressed warns of the letters that have no address.
+func (r *register) nameUnaddressed(letters ...*finding.Letter) {
+	var cities []string
+	for _, l := range finding.Unaddressed(letters) {
+		cities = append(cities, l.City)
+	}
+	if cities != nil {
+		r.Note("%s", r.Fit(fmt.Sprintf("warning: there is no address for %s. Add each to %s in your workspace, which has the columns id, mail and language.",
+			term.Line(strings.Join(cities, ", ")), invitees.MemoryFile)))
+	}
+}
+
 func (r *register) writeLetter(ctx context.Context, city, rule string) error {
 	c, err := r.caseOf(ctx, "", city, rule)
 	if err != nil {
 		return err
 	}
-	l, err := c.Letter(ctx)
+	writer, err := r.letterWriter()
+	if err != nil {
+		return err
+	}
+	l, err := writer.Letter(ctx, c, nil)
 	if err != nil {
 		return err
 	}
@@ -125,7 +154,7 @@ func (r *register) writeLetter(ctx context.Context, city, rule string) error {
 		r.Note("There is nothing to tell %s. cityproof findings --show failed lists more.", city)
 		return nil
 	}
-	r.Say("To: %s\nDate: %s\nSubject: %s\n", strings.TrimSpace(term.Line(l.To+" "+l.Contact)), l.Day, term.Line(l.Subject))
+	r.Say("To: %s\nDate: %s\nSubject: %s\n", strings.TrimSpace(term.Line(l.To+" "+l.Address())), l.Day, term.Line(l.Subject))
 	for _, line := range l.Lines {
 		if item, ok := strings.CutPrefix(line, "- "); ok {
 			hang(r.App, "- ", term.Line(item))
@@ -133,6 +162,7 @@ func (r *register) writeLetter(ctx context.Context, city, rule string) error {
 			say(r.App, "%s", term.Line(line))
 		}
 	}
+	r.nameUnaddressed(l)
 	if l.PublishFrom != "" {
 		r.Note("\nKeep a copy as %s.", finding.LetterFile(finding.Topic(city, rule), l.Day))
 		r.Note("Send this today. From %s on, publish what is still open with\n  cityproof findings publish %s --told %s", l.PublishFrom, strings.TrimSpace(city+" "+flagIf("--rule", rule)), l.Day)
@@ -148,7 +178,11 @@ func (r *register) writeLetters(ctx context.Context, dir, rule string) error {
 	if err := checkRule(report.Book, rule); err != nil {
 		return err
 	}
-	letters, err := r.shared().Letters(ctx, "", rule)
+	writer, err := r.letterWriter()
+	if err != nil {
+		return err
+	}
+	letters, err := writer.Letters(ctx, "", rule)
 	if err != nil {
 		return err
 	}
@@ -172,8 +206,9 @@ func (r *register) writeLetters(ctx context.Context, dir, rule string) error {
 	if err := app.WriteFile(file, table); err != nil {
 		return err
 	}
-	say(r.App, "Wrote %s, and %s with their addresses. Send them today. After the cities' time to reply, publish what is still open with", term.Count(len(letters), "letter", "letters"), file)
+	say(r.App, "Wrote %s, and %s for a mail merge. Send them today. After the cities' time to reply, publish what is still open with", term.Count(len(letters), "letter", "letters"), file)
 	r.Say("  cityproof findings publish %s --told %s --dir %s", strings.TrimSpace("CITY "+flagIf("--rule", rule)), report.Day, app.ShellWord(dir))
+	r.nameUnaddressed(letters...)
 	return unjudged(report, "")
 }
 

@@ -36,6 +36,7 @@ type checkPage struct {
 	OwedBy         int                 // how many rows Owed is about, if not about all
 	Count          int                 // of the records to sign
 	Contents       []content
+	Passed         []passedRule // stands for Contents and Previews
 	Sections       []section
 	Filled         []section // see addFacts
 	Corrections    []correction
@@ -285,6 +286,10 @@ func (v *visit) check() error {
 
 // describe adds all that the officer should read before signing.
 func (p *checkPage) describe() error {
+	if p.Passed = passedChecks(p.file); p.Passed != nil {
+		p.Name = p.Say("office.checks")
+		return nil
+	}
 	p.Contents = p.contents()
 	p.Plot = p.plot()
 	if p.IsTable() {

@@ -24,7 +24,7 @@ type findingsPage struct {
 
 // listFindings lists the disputes that wait for an answer, and the findings of all members.
 func (v *visit) listFindings() error {
-	const perPage = 100
+	const perPage = frame.PartRows
 	number, _ := strconv.ParseInt(v.R.URL.Query().Get("page"), 10, 16) // Anything else is the first.
 	page := max(0, int(number))
 	cursor, err := v.desk.bookmarks.Open(v.R.FormValue("seen"), page*perPage)

@@ -37,7 +37,7 @@ func TestSecretariatAsksForAPolicyAndWritesToAll(t *testing.T) {
 	w.Now = w.Now.AddDate(0, 3, 0)
 	w.endDay()
 	newTab(t).visit(home+"policies").shows("Dig once", "0 of 3", "Late members: 3")
-	newTab(t).visit(home+"letters?rule=O-34&file=1").shows("kr-busan,City of busan,desk@busan.example", "Dig once: due on 31 March 2027")
+	newTab(t).visit(home+"letters?rule=O-34&file=1").shows("kr-busan,City of busan,desk@busan.example", "Dig once: due on 31 March 2027", "담당자님께")
 	b = newTab(t).visit(home + "letters?rule=O-34")
 	for _, box := range elements(b.doc, "input") {
 		box.Attr = slices.DeleteFunc(box.Attr, func(a html.Attribute) bool { return a.Key == "checked" })

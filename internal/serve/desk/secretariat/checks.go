@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // Checking is the checks of nodes that the desk has made today, and those that it is still to make.
@@ -30,9 +31,11 @@ type checkResult struct {
 
 // checksPage is the data of templates/checks.html.
 type checksPage struct {
-	Rows        []checkRow
-	Done, Total int // of a run that is under way
-	Passed      int // the cities whose results can be published at once
+	Rows            []checkRow // a pilot has only those that need the secretariat
+	Part            frame.Part
+	Cities, Checked int // Checked counts those with a published check of the last year
+	Done, Total     int // of a run that is under way
+	Passed          int // the cities whose results can be published at once
 }
 
 type checkRow struct {
@@ -54,7 +57,7 @@ func (v *Visit) todaysChecks() *Checking {
 
 // checkable returns the members whose nodes the secretariat checks.
 func (v *Visit) checkable() []index.City {
-	return slices.DeleteFunc(slices.Clone(v.Register.Members()), func(c index.City) bool { return c.Secretariat || c.Left || c.ID == v.CityID() })
+	return finding.Checkable(v.Register.Members(), v.CityID())
 }
 
 // lastChecks returns the findings of the newest check of each city's node. They come from the
@@ -96,12 +99,14 @@ func (r checkResult) isNew(last []*declarationv1.Finding) bool {
 }
 
 // Checks lists when each member's node was last checked. A form only says which nodes to ask. Each
-// view of the page then asks some of them, and has the browser load it again until all are done.
+// view of the page then asks some of them, and has the browser load it again until all are done. A pilot
+// has one server, so if all its cities pass, that leads straight to the page that signs.
 func (v *Visit) Checks() error {
 	if v.Posted() {
 		return v.orderChecks()
 	}
 	c := v.todaysChecks()
+	wasRunning := len(c.waiting) > 0
 	if err := v.Register.Read("", v.askNodes); err != nil {
 		c.waiting = nil
 		return err
@@ -111,14 +116,26 @@ func (v *Visit) Checks() error {
 		p.Done, p.Total = c.total-len(c.waiting), c.total
 		v.W.Header().Set("Refresh", "1")
 	}
+	var troubled, others []checkRow
 	last := v.lastChecks()
 	for _, m := range v.checkable() {
 		row := v.checkRow(m.ID, last[m.ID])
 		if r := c.results[m.ID]; r.isNew(last[m.ID]) && !r.Failed() {
 			p.Passed++
 		}
-		p.Rows = append(p.Rows, row)
+		if p.Cities++; !row.Due {
+			p.Checked++
+		}
+		if row.Failed || row.Err != nil {
+			troubled = append(troubled, row)
+		} else if !v.Pilot() {
+			others = append(others, row)
+		}
 	}
+	if v.Pilot() && wasRunning && len(c.waiting) == 0 && troubled == nil {
+		return v.draftPassed()
+	}
+	p.Rows, p.Part = frame.Cut(v.Visit, "page", append(troubled, others...))
 	return v.show(http.StatusOK, "checks", v.Say("office.checks"), p)
 }
 
@@ -206,8 +223,8 @@ func (v *Visit) FailedCheck() error {
 	}
 	return v.followUp(matter{
 		city: city, topic: finding.NodeTopic(city), back: "/checks", draft: "checks-" + city,
-		letter: func(ctx context.Context, r *finding.Register) (*finding.Letter, error) {
-			return r.NodeLetter(ctx, result.Check, v.CityID())
+		letter: func(ctx context.Context, r *finding.Register, in *words.Language) (*finding.Letter, error) {
+			return r.NodeLetter(ctx, result.Check, v.CityID(), in)
 		},
 		findings: func(_ context.Context, _ *finding.Register, told string) ([]*declarationv1.Body, error) {
 			return result.Findings(told), nil

@@ -32,6 +32,8 @@ func (v *Visit) invite() error {
 	if v.Posted() && p.Signing != nil {
 		if v.Trouble = v.makeLink(p); v.Trouble != nil {
 			p.Made, status = nil, http.StatusUnprocessableEntity
+		} else {
+			v.Trouble = v.remember(p.InviteRequest)
 		}
 	}
 	return v.show(status, "invite", v.Say("office.admit"), p)
@@ -48,6 +50,14 @@ func (v *Visit) makeLink(p *invitePage) *frame.Trouble {
 		p.Made, err = client.Invite(v.R.Context(), s.Pilot, p.InviteRequest, s.Key)
 		return err
 	})
+}
+
+// remember keeps the addresses of invitations for the desk's letters. The links are good even if that fails.
+func (v *Visit) remember(made ...client.InviteRequest) *frame.Trouble {
+	if err := invitees.Remember(v.Drafts.Folder.Path("."), made...); err != nil {
+		return v.TroubleOf("secretariat.unkept", err)
+	}
+	return nil
 }
 
 // asSecretary opens the officer's key for requests to the pilot.

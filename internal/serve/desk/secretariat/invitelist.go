@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"html/template"
 	"net/http"
+	"slices"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/office/invitees"
@@ -29,7 +30,22 @@ type townsPage struct {
 
 // LinksFile returns an address that holds the links, so that the desk need not keep them.
 func (p *townsPage) LinksFile() template.URL {
-	return template.URL("data:text/csv;base64," + base64.StdEncoding.EncodeToString([]byte(p.Links))) //nolint:gosec // It has only base64.
+	return template.URL("data:text/csv;base64," + base64.StdEncoding.EncodeToString([]byte(invitees.Mark+p.Links))) //nolint:gosec // It has only base64.
+}
+
+// townsPart is some rows of the table. The page has them all, because it answers a form.
+type townsPart struct {
+	frame.Part
+	Towns []invitees.Town
+}
+
+// Parts returns the table in parts.
+func (p *townsPage) Parts() (out []townsPart) {
+	for towns := range slices.Chunk(p.Towns, frame.PartRows) {
+		from := len(out) * frame.PartRows
+		out = append(out, townsPart{frame.Part{From: from + 1, To: from + len(towns), Total: len(p.Towns)}, towns})
+	}
+	return out
 }
 
 // towns invites a table of towns after a preview, or shows how far all towns have got.
@@ -62,7 +78,7 @@ func (v *Visit) answerTowns(p *townsPage) *frame.Trouble {
 	if v.Typed("step") != "invite" {
 		return nil
 	}
-	return v.asSecretary(func(s invitees.Secretary) error {
+	trouble := v.asSecretary(func(s invitees.Secretary) error {
 		if _, err := s.Plan(ctx, p.Towns); err != nil {
 			return err
 		}
@@ -74,6 +90,10 @@ func (v *Visit) answerTowns(p *townsPage) *frame.Trouble {
 			return err
 		})
 	})
+	if !p.Done {
+		return trouble
+	}
+	return cmp.Or(trouble, v.remember(invitees.Made(p.Towns)...)) // Some may be invited before a failure.
 }
 
 func (v *Visit) readTowns(p *townsPage) error {

@@ -2,12 +2,8 @@ package secretariat
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
-	"fmt"
 	"net/http"
-	"net/mail"
-	"net/url"
 	"slices"
 	"strings"
 
@@ -43,8 +39,8 @@ func (v *Visit) sayTold(days []string, wait int) words.Phrase {
 // letterPage is the data of templates/letter.html.
 type letterPage struct {
 	*finding.Letter
-	Text, Mail string
-	Seal       string // the hash of Text
+	Own        *finding.Letter // the same in the desk's language, if that is another
+	Seal       string          // the hash of its text
 	Told       words.Phrase
 	ToldOn     string // the value of the date field
 	Wait       int
@@ -57,8 +53,8 @@ type matter struct {
 	topic string // of its letters; see finding.LetterFile
 	back  string // the page that lists such matters
 	draft string // the beginning of the findings' file name
-	// letter returns nil if there is nothing to tell.
-	letter   func(context.Context, *finding.Register) (*finding.Letter, error)
+	// letter returns nil if there is nothing to tell. in is as for finding.Register.NewLetter.
+	letter   func(ctx context.Context, r *finding.Register, in *words.Language) (*finding.Letter, error)
 	findings func(ctx context.Context, r *finding.Register, told string) ([]*declarationv1.Body, error)
 }
 
@@ -73,7 +69,9 @@ func (v *Visit) LateMember() error {
 	}
 	return v.followUp(matter{
 		city: city, topic: finding.Topic(city, rule), back: "/late", draft: "findings-" + strings.ToLower(finding.Topic(city, rule)),
-		letter: func(ctx context.Context, r *finding.Register) (*finding.Letter, error) { return caseIn(r).Letter(ctx) },
+		letter: func(ctx context.Context, r *finding.Register, in *words.Language) (*finding.Letter, error) {
+			return r.Letter(ctx, caseIn(r), in)
+		},
 		findings: func(ctx context.Context, r *finding.Register, told string) ([]*declarationv1.Body, error) {
 			return caseIn(r).Findings(ctx, told, r.Yesterday())
 		},
@@ -89,12 +87,15 @@ func (v *Visit) followUp(m matter) error {
 		return err
 	}
 	var bodies []*declarationv1.Body
-	err = v.Register.Read(m.city, func(ctx context.Context, r *finding.Register) (err error) {
+	err = v.readForLetters(m.city, func(ctx context.Context, r *finding.Register) (err error) {
 		if len(v.Gaps) > 0 { // The records that the desk lacks may be those that settle the matter.
 			return nil
 		}
 		if p.Wait, err = r.Judge.TellDays(ctx, ""); err == nil {
-			p.Letter, err = m.letter(ctx, r)
+			p.Letter, err = m.letter(ctx, r, nil)
+		}
+		if err == nil && p.Letter != nil && p.Language.Tag() != v.Tag() {
+			p.Own, err = m.letter(ctx, r, v.Language)
 		}
 		if err != nil || !drafting || !v.mayPublish(&p, told) {
 			return err
@@ -117,8 +118,7 @@ func (v *Visit) followUp(m matter) error {
 	case len(bodies) > 0:
 		return v.draftFindings(m.draft+"-"+today, bodies)
 	}
-	p.Text = p.Body()
-	p.Seal = fmt.Sprintf("%x", sha256.Sum256([]byte(p.Text)))
+	p.Seal = sealOf([]byte(p.Body()))
 	if v.Posted() && !drafting && v.R.PostFormValue("seal") != p.Seal {
 		v.Trouble = &frame.Trouble{Text: v.Say("desk.letter.changed")}
 	} else if v.Posted() && !drafting {
@@ -152,22 +152,12 @@ func (v *Visit) showLetter(told []string, today string, p *letterPage) error {
 			p.ToldOn = day
 		}
 	}
-	p.Told, p.Mail = v.sayTold(told, p.Wait), mailto(p.Contact, p.Subject, p.Text)
+	p.Told = v.sayTold(told, p.Wait)
 	status := http.StatusOK
 	if v.Trouble != nil {
 		status = http.StatusUnprocessableEntity
 	}
 	return v.show(status, "letter", v.Say("desk.letter", "city", words.Own(p.To, "")), p)
-}
-
-// mailto returns an address that opens a mail program. The city chose the contact, so it must be one mailbox and no more.
-func mailto(contact, subject, text string) string {
-	escape := func(s string) string { return strings.ReplaceAll(url.QueryEscape(s), "+", "%20") }
-	to := ""
-	if a, err := mail.ParseAddress(strings.TrimPrefix(contact, "mailto:")); err == nil {
-		to = strings.ReplaceAll(escape(a.Address), "%40", "@")
-	}
-	return "mailto:" + to + "?subject=" + escape(subject) + "&body=" + escape(strings.ReplaceAll(text, "\n", "\r\n"))
 }
 
 // draftFindings saves findings as a draft, and leads to the page that signs it. It replaces an unsigned draft of the same day.

@@ -2,8 +2,6 @@ package secretariat
 
 import (
 	"context"
-	"crypto/sha256"
-	"fmt"
 	"net/http"
 	"slices"
 	"time"
@@ -17,6 +15,7 @@ import (
 // membersPage is the data of templates/members.html.
 type membersPage struct {
 	Late    []lateRow
+	Part    frame.Part
 	Unknown []words.Phrase // the members whose logs could not be judged
 	Rule    *rulebook.Rule // nil for all that is overdue
 	Rules   []words.Link   // that some city fails
@@ -26,6 +25,7 @@ type lateRow struct {
 	When, Name, Overdue, Told words.Phrase
 	Href                      string
 
+	city string
 	days int // of its longest overdue duty
 }
 
@@ -78,15 +78,17 @@ func (v *Visit) listLate(ctx context.Context, r *finding.Register, p *membersPag
 		}
 	}
 	for _, a := range failing(others, rule) {
-		told, err := v.toldOn(finding.Topic(a.City, rule))
+		p.Late = append(p.Late, v.lateRow(a, rule, report.Day))
+	}
+	slices.SortStableFunc(p.Late, func(a, b lateRow) int { return b.days - a.days })
+	p.Late, p.Part = frame.Cut(v.Visit, "page", p.Late)
+	for i, row := range p.Late {
+		told, err := v.toldOn(finding.Topic(row.city, rule))
 		if err != nil {
 			return err
 		}
-		row := v.lateRow(a, rule, report.Day)
-		row.Told = v.sayTold(told, wait)
-		p.Late = append(p.Late, row)
+		p.Late[i].Told = v.sayTold(told, wait)
 	}
-	slices.SortStableFunc(p.Late, func(a, b lateRow) int { return b.days - a.days })
 	for _, r := range report.Book.Rules {
 		if n := len(failing(others, r.ID)); n > 0 {
 			p.Rules = append(p.Rules, words.Link{Text: v.Say("pages.pair", "name", r.SayTitle(v.Language), "value", v.Number(n)), Href: v.Link("/late", "rule", r.ID)})
@@ -99,8 +101,22 @@ func failing(all []*rulebook.Account, rule string) []*rulebook.Account {
 	return slices.DeleteFunc(slices.Clone(all), func(a *rulebook.Account) bool { return finding.Failures(a, rule) == 0 })
 }
 
+// overdueDuties counts a duty once, however many of the city's records it is about.
+func overdueDuties(a *rulebook.Account) int {
+	duties := map[string]bool{}
+	for _, m := range a.Duties {
+		if m.Verdict == rulebook.Overdue && (m.Rule == rulebook.PolicyRule || m.Rule == rulebook.ReportRule) {
+			duties[m.Key()] = true
+		} else if m.Verdict == rulebook.Overdue {
+			duties[m.Rule] = true
+		}
+	}
+	return len(duties)
+}
+
 func (v *Visit) lateRow(a *rulebook.Account, rule, day string) lateRow {
-	row := lateRow{Name: v.Register.MemberName(a.City), Overdue: v.Say("duties.title.late", "n", a.Overdue), Href: v.RuleLink("/late/" + a.City)}
+	row := lateRow{city: a.City, Name: v.Register.MemberName(a.City), Href: v.RuleLink("/late/" + a.City)}
+	row.Overdue = v.Say("duties.title.late", "n", overdueDuties(a))
 	if rule != "" {
 		row.When = words.Plain(words.Capital(v.EnumName("VERDICT_NOT_MET")))
 		row.Overdue = v.Say("duties.kept", "count", a.Tally(rule).Met, "total", a.Tally(rule).Checks)
@@ -110,53 +126,4 @@ func (v *Visit) lateRow(a *rulebook.Account, rule, day string) lateRow {
 		row.When = v.Say("desk.late", "n", row.days)
 	}
 	return row
-}
-
-// lettersPage is the data of templates/letters.html.
-type lettersPage struct {
-	Letters []*finding.Letter
-	Seal    string // the hash of them all
-}
-
-// Mail returns the address that opens a letter in a mail program.
-func (lettersPage) Mail(l *finding.Letter) string { return mailto(l.Contact, l.Subject, l.Body()) }
-
-// Letters shows the letters to all late members, or sends them as one table. Its form keeps a copy of those that were sent.
-func (v *Visit) Letters() error {
-	var p lettersPage
-	err := v.Register.Read("", func(ctx context.Context, r *finding.Register) (err error) {
-		p.Letters, err = r.Letters(ctx, v.CityID(), v.chosenRule())
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	table, err := finding.MailMerge(p.Letters)
-	if err != nil {
-		return err
-	}
-	p.Seal = fmt.Sprintf("%x", sha256.Sum256(table))
-	switch {
-	case len(p.Letters) == 0:
-		return v.GoTo(v.RuleLink("/late"))
-	case v.R.URL.Query().Has("file"):
-		return v.Send("letters-"+v.today()+".csv", table)
-	case !v.Posted():
-		return v.show(http.StatusOK, "letters", v.Say("policy.letters"), p)
-	case v.R.PostFormValue("seal") != p.Seal:
-		v.Trouble = &frame.Trouble{Text: v.Say("desk.letter.changed")}
-		return v.show(http.StatusConflict, "letters", v.Say("policy.letters"), p)
-	case !v.R.PostForm.Has("sent"):
-		v.Trouble = &frame.Trouble{Text: v.Say("policy.letters.none")}
-		return v.show(http.StatusUnprocessableEntity, "letters", v.Say("policy.letters"), p)
-	}
-	for _, l := range p.Letters {
-		if !slices.Contains(v.R.PostForm["sent"], l.City) {
-			continue
-		}
-		if err := v.Drafts.Folder.Write(letterFile(finding.Topic(l.City, v.chosenRule()), l.Day), l.Copy()); err != nil {
-			return err
-		}
-	}
-	return v.GoTo(v.RuleLink("/late"))
 }

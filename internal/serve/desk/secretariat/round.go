@@ -25,6 +25,9 @@ type roundPage struct {
 	Year    string
 	Choices []words.Link // of years; the page's own has no address
 	Members []roundMember
+	Part    frame.Part
+	// RemindAll is the address of the reminders, if several members need one.
+	RemindAll string
 	// Form is nil if the request is signed, or if the desk is not the secretariat's.
 	Form *requestForm
 	// Change is the address that changes a signed request.
@@ -98,6 +101,10 @@ func (v *Visit) Round() (err error) {
 	if p.Members, err = v.roundMembers(r); err != nil {
 		return err
 	}
+	if len(p.Members) > 1 && p.Members[1].Remind != "" {
+		p.RemindAll = v.Link("/letters", "year", p.Year)
+	}
+	p.Members, p.Part = frame.Cut(v.Visit, "page", p.Members)
 	if signed := v.signedRequest(r.Year); signed != nil {
 		p.Change = v.Link("/change/" + signed.Statement.Subject.String())
 	} else if v.Oversees() && r.Request == nil {

@@ -1,31 +1,24 @@
 package secretariat
 
 import (
-	"crypto/sha256"
-	"fmt"
+	"context"
 	"net/http"
-	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/answers/finding"
+	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
-// reminder is a letter that asks one member for its report.
-type reminder struct {
-	Lang, Dir     string
-	Subject, Text string
-}
-
 // reminderPage is the data of templates/round-letter.html.
 type reminderPage struct {
-	reminder
-	Own           *reminder // the same in the desk's language, if that is another
-	Contact, Mail string
-	Seal          string // the hash of Text
-	Reminded      words.Phrase
+	*finding.Letter
+	Own      *finding.Letter // the same in the desk's language, if that is another
+	Seal     string          // the hash of its text
+	Reminded words.Phrase
 }
 
 // reminderOf stands in the name of a reminder's copy where a letter has the city. It is no member's
@@ -41,17 +34,35 @@ func (v *Visit) sayReminded(year int, city string) (words.Phrase, error) {
 	return v.Say("round.remind.sent", "date", v.Date(days[len(days)-1])), err
 }
 
-// languageOf returns the first of a member's languages that the desk speaks, or English.
-func languageOf(row describe.RoundRow) *words.Language {
-	for _, tag := range row.City.Member.GetLanguages() {
-		if base, _, _ := strings.Cut(tag, "-"); slices.Contains(words.Tags(), base) {
-			return words.In(base)
-		}
+// reminders returns a letter to each member that owes its report on a year. If city is not empty, it
+// is the only one. in is as for finding.Register.NewLetter.
+func (v *Visit) reminders(ctx context.Context, reg *finding.Register, year int, city string, in *words.Language) (out []*finding.Letter, _ error) {
+	if !v.Oversees() {
+		return nil, nil
 	}
-	return words.English()
+	r, err := describe.ReadRound(ctx, v.describable(reg), v.Tag(), year, v.mayLack)
+	if err != nil {
+		return nil, err
+	}
+	err = reg.Index.Read(ctx, "", func(view *index.View) error {
+		for _, row := range r.Rows {
+			if !row.IsOwed() || city != "" && row.City.ID != city {
+				continue
+			}
+			l, err := reg.NewLetter(ctx, view, row.City, in)
+			if err != nil {
+				return err
+			}
+			v.writeReminder(l, r, row)
+			out = append(out, l)
+		}
+		return nil
+	})
+	return out, err
 }
 
-func (v *Visit) writeReminder(l *words.Language, r *describe.Round, row describe.RoundRow) reminder {
+func (v *Visit) writeReminder(letter *finding.Letter, r *describe.Round, row describe.RoundRow) {
+	l := letter.Language
 	year, name := strconv.Itoa(r.Year), l.Own(row.City.Member.GetNames())
 	if name == nil {
 		name = row.Name
@@ -66,8 +77,25 @@ func (v *Visit) writeReminder(l *words.Language, r *describe.Round, row describe
 	if row.DueOn > r.DueOn {
 		paragraphs[1] += " " + l.Text("remind.later", "date", l.Date(row.DueOn))
 	}
-	text := strings.Map(words.Inert, strings.Join(paragraphs, "\n\n"))
-	return reminder{l.Tag(), l.Dir(), l.Text("round.letter.subject", "year", year), text}
+	letter.Subject = l.Text("round.letter.subject", "year", year)
+	letter.Lines = strings.Split(strings.Map(words.Inert, strings.Join(paragraphs, "\n\n")), "\n")
+}
+
+// roundMailing reminds all members that have not reported on the year in the address.
+func (v *Visit) roundMailing() (m mailing, _ error) {
+	text := v.R.URL.Query().Get("year")
+	year, err := v.yearIn(text)
+	if err != nil {
+		return m, err
+	}
+	m.query, m.back = []string{"year", text}, v.Link("/round", "year", text)
+	m.topic = func(city string) string { return reminderOf(year, city) }
+	m.page = func(city string) string { return v.Link("/round/remind/" + text + "/" + city) }
+	err = v.readForLetters("", func(ctx context.Context, r *finding.Register) (err error) {
+		m.letters, err = v.reminders(ctx, r, year, "", nil)
+		return err
+	})
+	return m, err
 }
 
 // Remind shows the reminder to a member that has not reported. Its form keeps a copy, whose name
@@ -78,20 +106,23 @@ func (v *Visit) Remind() error {
 	if err != nil || !v.Drafts.IsName(city) {
 		return frame.ErrNotFound
 	}
-	r, err := v.loadRound(year)
+	var theirs, ours []*finding.Letter
+	err = v.readForLetters("", func(ctx context.Context, r *finding.Register) (err error) {
+		if theirs, err = v.reminders(ctx, r, year, city, nil); len(theirs) > 0 && theirs[0].Language.Tag() != v.Tag() {
+			ours, err = v.reminders(ctx, r, year, city, v.Language)
+		}
+		return err
+	})
 	if err != nil {
 		return err
 	}
 	back := v.Link("/round", "year", strconv.Itoa(year))
-	i := slices.IndexFunc(r.Rows, func(row describe.RoundRow) bool { return row.City.ID == city && row.IsOwed() })
-	if i < 0 || !v.Oversees() { // It may have answered since the link was shown.
+	if len(theirs) == 0 { // It may have answered since the link was shown.
 		return v.GoTo(back)
 	}
-	row := r.Rows[i]
-	p := reminderPage{reminder: v.writeReminder(languageOf(row), r, row), Contact: row.City.Member.GetContact()}
-	p.Mail, p.Seal = mailto(p.Contact, p.Subject, p.Text), fmt.Sprintf("%x", sha256.Sum256([]byte(p.Text)))
-	if p.Lang != v.Tag() {
-		p.Own = new(v.writeReminder(v.Language, r, row))
+	p := reminderPage{Letter: theirs[0], Seal: sealOf([]byte(theirs[0].Body()))}
+	if len(ours) > 0 {
+		p.Own = ours[0]
 	}
 	if p.Reminded, err = v.sayReminded(year, city); err != nil {
 		return err
@@ -100,10 +131,10 @@ func (v *Visit) Remind() error {
 	if v.Posted() && v.R.PostFormValue("seal") != p.Seal {
 		v.Trouble, status = &frame.Trouble{Text: v.Say("desk.letter.changed")}, http.StatusUnprocessableEntity
 	} else if v.Posted() {
-		if err := v.Drafts.Folder.Write(letterFile(reminderOf(year, city), v.today()), []byte(p.Subject+"\n\n"+p.Text+"\n")); err != nil {
+		if err := v.Drafts.Folder.Write(letterFile(reminderOf(year, city), v.today()), p.Copy()); err != nil {
 			return err
 		}
 		return v.GoTo(back)
 	}
-	return v.show(status, "round-letter", v.Say("round.remind.title", "city", row.Name), p)
+	return v.show(status, "round-letter", v.Say("round.remind.title", "city", v.Register.MemberName(city)), p)
 }

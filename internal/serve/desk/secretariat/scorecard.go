@@ -13,15 +13,18 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
 // scorecardPage is the data of templates/scorecard.html.
 type scorecardPage struct {
-	Day, Latest string // the day that was counted, and the last one that can be
-	Hash        string // empty if nothing was counted
-	Columns     []words.Phrase
+	Day, Latest string       // the day that was counted, and the last one that can be
+	Hash        string       // empty if nothing was counted
+	Column      words.Phrase // names the overall score
 	Rows        []scoreRow
+	Part        frame.Part
+	Documents   *documentsPart // nil if no policy is asked for
 	Unchecked   words.Phrase
 	// Same says that the desk's log has this very scorecard, and Other that it has another of that day.
 	Same, Other bool
@@ -31,9 +34,9 @@ type scoreRow struct {
 	Shared  words.Phrase
 	Conduct []rulebook.Count
 	words.Link
-	Rank   int
-	Scores []words.Phrase // by Columns; none if the city has no score
-	Why    words.Phrase   // it has no rank
+	Rank  int
+	Score words.Phrase // nil if the city has none
+	Why   words.Phrase // it has no rank
 }
 
 // Scorecard counts the scores of a day that is over. Its form drafts them, if they are still those
@@ -52,7 +55,13 @@ func (v *Visit) Scorecard() error {
 		if founded, err = r.Index.HadMembers(ctx, p.Day); err == nil {
 			report, err = r.Judge.Report(ctx, p.Day, 0)
 		}
-		return err
+		if err != nil {
+			return err
+		}
+		return v.describable(r).Read(ctx, v.Tag(), p.Day, func(rd *describe.Reader) (err error) {
+			p.Documents, err = documentsOf(ctx, v.Visit, rd, report)
+			return err
+		})
 	})
 	if err != nil {
 		return err
@@ -79,9 +88,7 @@ func (v *Visit) Scorecard() error {
 
 func (v *Visit) describeScores(p *scorecardPage, report *rulebook.Report) {
 	p.Hash = report.Hash()
-	for principle := range rulebook.Principles + 1 {
-		p.Columns = append(p.Columns, report.Book.SayColumn(v.Language, principle))
-	}
+	p.Column = report.Book.SayColumn(v.Language, 0)
 	var unchecked []words.Phrase
 	places := report.Scorecard(0)
 	if len(v.Gaps) > 0 { // A rank would blame a city for what this computer could not read.
@@ -93,7 +100,11 @@ func (v *Visit) describeScores(p *scorecardPage, report *rulebook.Report) {
 			unchecked = append(unchecked, v.Register.MemberName(place.City))
 		}
 	}
-	if unchecked != nil {
+	p.Rows, p.Part = frame.Cut(v.Visit, "page", p.Rows)
+	const named = 5
+	if len(unchecked) > named {
+		p.Unchecked = v.Say("office.checks.due", "count", len(unchecked))
+	} else if unchecked != nil {
 		p.Unchecked = v.Say("duties.unchecked", "cities", v.List(unchecked...))
 	}
 	for _, r := range v.Node.Records() {
@@ -131,12 +142,8 @@ func (v *Visit) scoreRow(report *rulebook.Report, place rulebook.Place) scoreRow
 	} else if place.Unranked != "" {
 		row.Why = v.Say("duties.unranked")
 	}
-	for principle := 0; principle <= rulebook.Principles && place.Judged() && place.HasScore(); principle++ {
-		said := words.Plain("–")
-		if s := place.Score(principle); s.Checks > 0 {
-			said = report.Book.SayScore(v.Language, s)
-		}
-		row.Scores = append(row.Scores, said)
+	if place.Judged() && place.HasScore() {
+		row.Score = report.Book.SayScore(v.Language, place.Score(0))
 	}
 	return row
 }

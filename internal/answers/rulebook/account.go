@@ -70,12 +70,16 @@ type Account struct {
 	// Commitments has the marks that say whether a promise is kept, by the key of its record. Of two
 	// marks it has the worse.
 	Commitments map[string]Mark
+	// Progress has what the Tallies leave out, for each rule that gives the member a mark.
+	Progress map[string]Progress
 	// Void has the keys of the secretariat's findings that break TellRule.
 	Void map[string]bool
 	// Unranked is why the city has no rank, or empty.
 	Unranked string
 	// NewUntil is the last day on which the city is a new member, if that is why it has no rank.
 	NewUntil string
+	// SettlesOn is that day for any member, or empty in a book that gives a new member no time.
+	SettlesOn string
 	// LeftNew says that the city left while it was new. It never had the time to fill its register.
 	LeftNew bool
 	// Failure is the error behind RuleFailed. It may quote the member's text.
@@ -86,6 +90,14 @@ type Account struct {
 	Conduct Conduct
 	// Overall has the rules of the overall score, or is nil for all.
 	Overall []string
+}
+
+// Progress says how far a member is with one rule.
+type Progress struct {
+	// Waiting counts the marks that are not applicable, or not due yet.
+	Waiting int
+	// Newest is the highest id among the entries that the met marks rest on, or 0.
+	Newest int64
 }
 
 // HasScore reports whether the member's points may be shown, with a rank or without one.
@@ -213,13 +225,13 @@ func (b *Book) judge(ctx context.Context, s *index.Session, c *index.City) (*Acc
 	a.Digest = hex.EncodeToString(digest.Sum(nil))
 	b.scoring.dropPasses(a.Tallies)
 	why, err := selectOne(ctx, s, unrankedQuery)
-	if err == nil && (why == NewMember || c.Left) && b.scoring.given {
+	if err == nil && b.scoring.given {
 		var until any
 		until, err = selectOne(ctx, s, newUntilQuery)
-		if last, _ := until.(string); why == NewMember {
-			a.NewUntil = last
+		if a.SettlesOn, _ = until.(string); why == NewMember {
+			a.NewUntil = a.SettlesOn
 		} else {
-			a.LeftNew = c.LeftOn <= last
+			a.LeftNew = c.Left && c.LeftOn <= a.SettlesOn
 		}
 	}
 	rules := map[string]bool{}
@@ -262,6 +274,7 @@ func selectOne(ctx context.Context, s *index.Session, query string) (any, error)
 
 // add counts a rule's marks. A former member can't publish, so it owes only what was overdue when it left.
 func (a *Account) add(r *Rule, marks []Mark, day, leftOn string) {
+	a.addProgress(r.ID, marks)
 	var tallies [1 + Principles]Tally
 	for _, m := range marks {
 		a.Conduct.add(m)
@@ -298,6 +311,25 @@ func (a *Account) add(r *Rule, marks []Mark, day, leftOn string) {
 	if slices.SortFunc(a.Duties, ByDate); len(a.Duties) > MaxDuties {
 		a.Duties = slices.Clone(a.Duties[:MaxDuties])
 	}
+}
+
+func (a *Account) addProgress(rule string, marks []Mark) {
+	if len(marks) == 0 {
+		return
+	}
+	var p Progress
+	for _, m := range marks {
+		if m.Verdict == NotApplicable {
+			p.Waiting++
+		}
+		if m.Verdict == Met && len(m.Because) > 0 {
+			p.Newest = max(p.Newest, slices.Max(m.Because))
+		}
+	}
+	if a.Progress == nil {
+		a.Progress = map[string]Progress{}
+	}
+	a.Progress[rule] = p
 }
 
 func (a *Account) addCommitment(m Mark) {

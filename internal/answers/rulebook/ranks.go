@@ -1,0 +1,49 @@
+package rulebook
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Standing is a city's place in a scorecard that was published.
+type Standing struct {
+	// Rank begins at 1, and Sharing counts the cities that have it.
+	Rank, Sharing int
+}
+
+// ParseStandings returns the ranks in the scorecard of a day, by city. The text has the form of
+// [Report.Format]. As in [Report.Scorecard], a city to which no rule applies has no rank.
+func ParseStandings(text []byte, day string) (map[string]Standing, error) {
+	rest, isScorecard := strings.CutPrefix(string(text), "cityproof scorecard v1\n"+day+"\n")
+	_, rest, hasBook := strings.Cut(rest, "\n")
+	if !isScorecard || !hasBook {
+		return nil, fmt.Errorf("it is no scorecard of %s", day)
+	}
+	points, last := map[string]int{}, ""
+	var all []int
+	for line := range strings.Lines(rest) {
+		fields := strings.Fields(line)
+		if len(fields) != 3+Principles || fields[0] <= last {
+			return nil, fmt.Errorf("%.40q is not the line of a further city", line)
+		}
+		last = fields[0]
+		figure, checks, _ := strings.Cut(fields[1], "/")
+		n, err := strconv.Atoi(figure)
+		if err != nil || n < 0 || n > Full {
+			return nil, fmt.Errorf("%.40q is no score", fields[1])
+		}
+		if checks != "0" {
+			points[last], all = n, append(all, n)
+		}
+	}
+	slices.Sort(all)
+	standings := make(map[string]Standing, len(points))
+	for city, n := range points {
+		from, _ := slices.BinarySearch(all, n)
+		to, _ := slices.BinarySearch(all, n+1)
+		standings[city] = Standing{Rank: 1 + len(all) - to, Sharing: to - from}
+	}
+	return standings, nil
+}

@@ -37,9 +37,9 @@ type Board struct {
 	Overdue     []lateGroup
 	MoreOverdue int
 	Punctual    words.Phrase
-	Undated     int // checks that are not met, but not overdue either
-	Soon        []*Duty
-	Postponed   []*Duty // the first that were overdue and got a later date
+	Undated     int // duties that are not met, but not overdue either
+	Soon        []*Line
+	Postponed   []*Line // the first that were overdue and got a later date
 	Weakened    []*describe.Change
 	AllWeakened words.Link
 	Beside      describe.News
@@ -68,14 +68,13 @@ type movement struct {
 	Cities words.Phrase
 }
 
-// lateGroup is one member's overdue duties under one rule.
+// lateGroup is one overdue duty of one member, or of many that are equally late.
 type lateGroup struct {
-	*Duty   // the longest overdue
-	Member  describe.Member
-	Count   int
+	*Line
+	Member  describe.Member // zero for many
 	Percent int
-	New     bool // one of them was not overdue at the last meeting
-	cleared bool // the secretariat has withdrawn its findings about them
+	New     bool // it was not overdue at the last meeting
+	cleared bool // the secretariat has withdrawn its findings about it
 }
 
 // Fork is a member whose log signed two histories. Heads is nil if this site does not hold the proof.
@@ -104,11 +103,10 @@ func BoardOf(ctx context.Context, rv *Review, earlier *rulebook.Report) (*Board,
 	rv = &Review{Reader: rv.Reader, Report: ofGroup(rv.Reader, rv.Report)}
 	earlier = ofGroup(rv.Reader, earlier)
 	overdue := rv.Report.Overdue()
-	fresh, open, settled := rv.Report.Since(earlier)
-	postponed, settled := rv.Report.Postponed(settled)
+	moved := movesOf(rv.Report, earlier)
 	data := &Board{Since: earlier.Day, Forks: Forks(rv.Reader)}
-	data.Movements = []movement{movementOf(rv.Reader, "new", fresh), movementOf(rv.Reader, "open", open),
-		movementOf(rv.Reader, "postponed", postponed), movementOf(rv.Reader, "settled", settled)}
+	data.Movements = []movement{movementOf(rv.Reader, "new", moved.fresh), movementOf(rv.Reader, "open", moved.open),
+		movementOf(rv.Reader, "postponed", moved.postponed), movementOf(rv.Reader, "settled", moved.settled)}
 	soon := slices.DeleteFunc(rv.Report.Duties(), func(m rulebook.Mark) bool {
 		return m.Verdict == rulebook.Overdue || m.Rule == rulebook.DisputeRule || m.DueOn > rulebook.AddDays(rv.Day, soonDays)
 	})
@@ -116,10 +114,10 @@ func BoardOf(ctx context.Context, rv *Review, earlier *rulebook.Report) (*Board,
 	if data.Secretariat, err = SecretariatDuties(ctx, rv); err != nil {
 		return nil, err
 	}
-	if data.Soon, err = Describe(ctx, rv, first(soon, listing.PageRows)); err != nil {
+	if data.Soon, _, err = Lines(ctx, rv, soon, listing.PageRows); err != nil {
 		return nil, err
 	}
-	if data.Postponed, err = Describe(ctx, rv, first(postponed, 5)); err != nil {
+	if data.Postponed, _, err = Lines(ctx, rv, moved.postponed, namedAlike); err != nil {
 		return nil, err
 	}
 	if data.Promises, err = describe.RemarkedPromises(ctx, rv.Reader, rulebook.AddDays(data.Since, 1)); err != nil {
@@ -132,14 +130,14 @@ func BoardOf(ctx context.Context, rv *Review, earlier *rulebook.Report) (*Board,
 		return nil, err
 	}
 	for i, g := range data.Overdue {
-		data.Overdue[i].New = slices.ContainsFunc(fresh, func(m rulebook.Mark) bool { return m.City == g.City && m.Rule == g.Rule })
+		data.Overdue[i].New = g.Cities == 1 && slices.ContainsFunc(moved.fresh, func(m rulebook.Mark) bool { return DebtKey(m) == DebtKey(g.Mark) })
 	}
 	data.Settled = slices.DeleteFunc(describe.GroupMembers(rv.Reader), func(m describe.Member) bool { return m.SettledOn <= data.Since })
 	acts := membership(rv.Reader, data.Since)
 	data.Membership, data.MoreActs = first(acts, boardRows), max(0, len(acts)-boardRows)
 	data.Decisions = decisionsOf(rv.Reader, data)
-	data.Title = rv.Say("duties.title.late", "n", len(overdue))
-	data.Lede = rv.Say("duties.board.lede", "n", len(earlier.Overdue()), "date", rv.Date(data.Since))
+	data.Title = rv.Say("duties.title.late", "n", len(Once(overdue)))
+	data.Lede = rv.Say("duties.board.lede", "n", len(Once(earlier.Overdue())), "date", rv.Date(data.Since))
 	return data, nil
 }
 
@@ -173,59 +171,92 @@ func addWeakened(ctx context.Context, rd *describe.Reader, data *Board) (err err
 	return err
 }
 
-func movementOf(rd *describe.Reader, class string, marks []rulebook.Mark) movement {
-	var cities []words.Phrase
-	for _, c := range index.CountBy(marks, func(m rulebook.Mark) string { return m.City }) {
-		cities = append(cities, words.Join("\u00a0", rd.CityName(c.Value), words.Plain("("+rd.Number(c.N)+")")))
-	}
-	const maxBlocks = 200
-	return movement{class, rd.Say("duties.board."+class, "count", len(marks)), make([]struct{}, min(len(marks), maxBlocks)), words.Some(rd.Language, cities, 8)}
+// moves has the marks of the duties that have changed since a day, or are still overdue.
+type moves struct{ fresh, open, postponed, settled []rulebook.Mark }
+
+// movesOf calls a duty new only if no part of it was overdue before, and settled only if none is now.
+func movesOf(now, earlier *rulebook.Report) (m moves) {
+	fresh, open, settled := now.Since(earlier)
+	m.postponed, settled = now.Postponed(settled)
+	slices.SortFunc(m.postponed, rulebook.ByDate)
+	m.fresh = without(fresh, open, earlier.Overdue())
+	m.open = without(now.Overdue(), m.fresh)
+	m.settled = without(settled, fresh, open, m.postponed)
+	return m
 }
 
-// addOverdue groups the overdue duties by member and rule. The member that is longest overdue comes first. Duties whose
-// finding was withdrawn form their own group, so that the paper says so.
-func addOverdue(ctx context.Context, rv *Review, data *Board, overdue []rulebook.Mark) (err error) {
-	type key struct {
-		city, rule string
-		cleared    bool
+// without returns the marks whose duties have no mark among some others.
+func without(marks []rulebook.Mark, others ...[]rulebook.Mark) []rulebook.Mark {
+	isOther := map[string]bool{}
+	for _, m := range slices.Concat(others...) {
+		isOther[DebtKey(m)] = true
 	}
-	var groups []key
-	marks, order := map[key][]rulebook.Mark{}, map[string]int{}
+	return slices.DeleteFunc(slices.Clone(marks), func(m rulebook.Mark) bool { return isOther[DebtKey(m)] })
+}
+
+func movementOf(rd *describe.Reader, class string, marks []rulebook.Mark) movement {
+	const maxBlocks, maxNames = 200, 8
+	debts := Once(marks)
+	var cities []words.Phrase
+	for _, c := range index.CountBy(debts, func(d Debt) string { return d[0].City }) {
+		cities = append(cities, words.Join("\u00a0", rd.CityName(c.Value), words.Plain("("+rd.Number(c.N)+")")))
+	}
+	blocks := make([]struct{}, min(len(debts), maxBlocks))
+	return movement{class, rd.Say("duties.board."+class, "count", len(debts)), blocks, allOrCount(rd.Language, cities, maxNames)}
+}
+
+// addOverdue adds each member's overdue duties, the longest overdue first. What the secretariat has
+// withdrawn its findings about gets a row of its own, so that the paper says so.
+func addOverdue(ctx context.Context, rv *Review, data *Board, overdue []rulebook.Mark) error {
+	var standing, cleared []rulebook.Mark
 	for _, m := range overdue {
-		k := key{city: m.City, rule: m.Rule}
-		if order[m.City] = cmp.Or(order[m.City], len(order)+1); order[m.City] <= boardRows { // Later members get no row.
-			if k.cleared, err = isCleared(ctx, rv, &m); err != nil {
-				return err
-			}
-		}
-		if marks[k] = append(marks[k], m); len(marks[k]) == 1 {
-			groups = append(groups, k)
+		isWithdrawn, err := isCleared(ctx, rv, &m)
+		switch {
+		case err != nil:
+			return err
+		case isWithdrawn:
+			cleared = append(cleared, m)
+		default:
+			standing = append(standing, m)
 		}
 	}
-	data.MoreOverdue, groups = max(0, len(groups)-boardRows), first(groups, boardRows)
-	slices.SortStableFunc(groups, func(a, b key) int { return order[a.city] - order[b.city] })
-	for _, k := range groups {
-		d, err := dutyOf(ctx, rv, marks[k][0])
+	for i, marks := range [][]rulebook.Mark{standing, cleared} {
+		lines, leftOut, err := Lines(ctx, rv, marks, boardRows)
 		if err != nil {
 			return err
 		}
-		share := chart.Percent(float64(rulebook.DaysBetween(d.DueOn, rv.Day)), float64(rulebook.DaysBetween(overdue[0].DueOn, rv.Day)))
-		data.Overdue = append(data.Overdue, lateGroup{Duty: d, Member: rv.Member(d.City), Count: len(marks[k]), Percent: share, cleared: k.cleared})
+		data.MoreOverdue += leftOut
+		for _, line := range lines {
+			g := lateGroup{Line: line, cleared: i == 1}
+			g.Percent = chart.Percent(float64(rulebook.DaysBetween(line.DueOn, rv.Day)), float64(rulebook.DaysBetween(overdue[0].DueOn, rv.Day)))
+			if line.Cities == 1 {
+				g.Member = rv.Member(line.City)
+			}
+			data.Overdue = append(data.Overdue, g)
+		}
 	}
+	addPunctual(rv, data)
+	return nil
+}
+
+// addPunctual names the members that have nothing overdue, and counts what is missing without a date.
+func addPunctual(rv *Review, data *Board) {
+	const maxNames = 30
 	var punctual []words.Phrase
 	for _, m := range describe.GroupMembers(rv.Reader) {
 		if IsJudged(rv, m.ID) && !m.Left && rv.Report.Account(m.ID).Unranked != rulebook.Forked && rv.Report.Account(m.ID).Overdue == 0 {
 			punctual = append(punctual, m.Link.Text)
 		}
 	}
-	data.Punctual = words.Some(rv.Language, punctual, 30)
+	data.Punctual = allOrCount(rv.Language, punctual, maxNames)
 	for _, a := range rv.Report.Accounts {
-		for _, t := range a.Tallies {
-			data.Undated += t.Checks - t.Met
+		for _, r := range rv.Report.Book.Rules {
+			isLate := slices.ContainsFunc(a.Duties, func(m rulebook.Mark) bool { return m.Rule == r.ID && m.Verdict == rulebook.Overdue })
+			if t := a.Tally(r.ID); t.Met < t.Checks && !isLate {
+				data.Undated++
+			}
 		}
-		data.Undated -= a.Overdue
 	}
-	return nil
 }
 
 func addDisputes(ctx context.Context, rv *Review, data *Board) error {
@@ -276,20 +307,9 @@ func decisionsOf(rd *describe.Reader, data *Board) (out []decision) {
 		out = append(out, decision{words.Link{Text: rd.Say("duties.decide.fork", "city", f.Link.Text), Href: "#fork-" + f.ID}, rd.Say("duties.decide.fork.why")})
 	}
 	out = append(out, rootDecisions(rd)...)
-	asked := map[string]bool{}
-	for _, g := range data.Overdue {
-		if len(asked) < 2 && !asked[g.City] && !g.Member.Secretariat && !g.cleared {
-			asked[g.City] = true
-			id := "duties.decide.late"
-			if g.Found != nil {
-				id = "duties.decide.found"
-			}
-			out = append(out, decision{words.Link{Text: rd.Say(id, "city", g.Member.Link.Text, "duty", g.Title), Href: g.Href},
-				words.Join(" · ", g.Thing, g.State, g.Found)})
-		}
-	}
+	out = append(out, reminders(rd, data.Overdue)...)
 	for _, d := range data.Postponed {
-		out = append(out, decision{words.Link{Text: rd.Say("duties.decide.postponed", "city", rd.CityName(d.City), "duty", d.Title), Href: d.Href},
+		out = append(out, decision{words.Link{Text: rd.Say("duties.decide.postponed", "city", d.Who, "duty", d.Title), Href: d.Href},
 			words.Join(" · ", d.Thing, rd.Say("duties.decide.postponed.why", "date", rd.Date(d.DueOn)))})
 	}
 	for _, d := range first(data.Disputes, 5) {
@@ -297,6 +317,27 @@ func decisionsOf(rd *describe.Reader, data *Board) (out []decision) {
 			out = append(out, decision{words.Link{Text: rd.Say("duties.decide.dispute", "city", d.Member.Link.Text), Href: "#disputes"},
 				words.Join(" · ", d.Says.Text, d.State)})
 		}
+	}
+	return out
+}
+
+// reminders names the two cities that are longest overdue, and with them all that are as late.
+func reminders(rd *describe.Reader, overdue []lateGroup) (out []decision) {
+	const least = 2
+	named, cities, lastDue := map[string]bool{}, 0, ""
+	for _, g := range overdue {
+		if cities >= least && g.DueOn != lastDue {
+			break
+		}
+		if g.cleared || g.Member.Secretariat || named[g.Member.ID] {
+			continue
+		}
+		named[g.Member.ID], cities, lastDue = g.Cities == 1, cities+g.Cities, g.DueOn
+		id := "duties.decide.late"
+		if g.Found != nil {
+			id = "duties.decide.found"
+		}
+		out = append(out, decision{words.Link{Text: rd.Say(id, "city", g.Who, "duty", g.Title), Href: g.Href}, words.Join(" · ", g.Thing, g.State, g.Found)})
 	}
 	return out
 }

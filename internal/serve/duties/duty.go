@@ -129,15 +129,18 @@ func nameInWords(ctx context.Context, rd *describe.Reader, r *index.Record) (wor
 	return rd.Say("trend.record.data", "system", describe.RecordName(rd.Language, systems[0])), err
 }
 
-// Columns name the cells of Item.
-var Columns = []string{"city", "name", "rule", "duty", "about", "thing", "verdict", "due_on", "days_late", "finding", "dispute"}
+// Columns and LaterColumns name the cells of Item. Pages count a city's rows with the same ask as one.
+var (
+	Columns      = []string{"city", "name", "rule", "duty", "about", "thing", "verdict", "due_on", "days_late", "finding", "dispute"}
+	LaterColumns = []string{"ask"}
+)
 
 // Item returns a duty as a row of a file, a feed or a calendar.
 func Item(rd *describe.Reader, d *Duty) listing.Item {
 	it := listing.Item{
 		ID: fmt.Sprintln(d.Key(), d.Verdict, d.DueOn), Link: words.Link{Text: words.Join(" – ", d.Text, d.Thing), Href: d.Href},
 		Summary: words.Join(" · ", d.Said, d.Due, d.Found),
-		Cells:   []any{d.City, rd.CityName(d.City).String(), d.Rule, d.Title.String(), d.About, d.Thing.String(), string(d.Verdict), nil, nil, d.Found.String(), ""},
+		Cells:   []any{d.City, rd.CityName(d.City).String(), d.Rule, d.Title.String(), d.About, d.Thing.String(), string(d.Verdict), nil, nil, d.Found.String(), "", DutyID(&d.Mark)},
 	}
 	if d.Replies != nil {
 		it.Cells[10] = d.Replies[0].Text.String()
@@ -189,30 +192,4 @@ func GroundsOf(ctx context.Context, rv *Review, marks []rulebook.Mark, about str
 		g.Entries = append(g.Entries, entryLine{to, rv.Say("duties.entry", "city", rv.CityName(r.City), "date", rv.Date(r.KnownOn), "entry", r.Index)})
 	}
 	return g, err
-}
-
-// Owed is the first of some duties, for the home page or a city's.
-type Owed struct {
-	Rows         []*Duty
-	Late, Coming int
-}
-
-// OwedBy returns the first duties of a city, or the longest overdue of all. It returns nil if the rules have not been run.
-func OwedBy(ctx context.Context, rv *Review, city string) (*Owed, error) {
-	const most = 5
-	if rv.Report == nil || rv.Observatory() {
-		return nil, nil
-	}
-	o := &Owed{}
-	var marks []rulebook.Mark
-	if city == "" {
-		marks, o.Late = rv.Report.LongestOverdue(most)
-	} else if a := rv.Report.Account(city); a != nil && a.Judged() {
-		marks, o.Late, o.Coming = a.Duties, a.Overdue, max(0, len(a.Duties)-a.Overdue)
-	} else {
-		return nil, nil
-	}
-	var err error
-	o.Rows, err = Describe(ctx, rv, first(marks, most))
-	return o, err
 }

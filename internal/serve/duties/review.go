@@ -20,7 +20,7 @@ var Parts embed.FS
 // Review is what the rule book has found, for one reader.
 type Review struct {
 	*describe.Reader
-	// Report is of the reader's day. It may be nil for OwedBy and for what a record's page shows.
+	// Report is of the reader's day. It may be nil for what a record's page shows.
 	Report *rulebook.Report
 	Past   Past
 	// ScoresAsked gives even a lone city its scores; see Scored.

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
-	"strconv"
 
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -20,26 +19,35 @@ const silenceRule = "O-25"
 // namedRules limits ScoreRow.Unmet.
 const namedRules = 3
 
-// ScoreTable is the scorecard. Rows are the members that have a rank.
+// ScoreTable is the provisional count. Rows are the members that a scorecard would rank. The scores
+// by topic are only in its files: a city chooses by what it declares which rules they count.
 type ScoreTable struct {
-	Columns  []listing.Choice
+	Head     words.Phrase // of the scores
 	Rows     []ScoreRow
 	Unranked []ScoreRow
 	New      []ScoreRow     // members that have no score yet
 	Notes    []words.Phrase // what holds for many rows, said once
 	Ranking  words.Phrase   // what the rank rests on, unless that is all rules
+	Source   words.Link     // the signed scorecard, if there is one
+	HasRanks bool           // it ranks one of the rows
 }
-
-// Ranked returns the table without the cities that have no rank.
-func (t *ScoreTable) Ranked() ScoreTable { return ScoreTable{Columns: t.Columns, Rows: t.Rows} }
 
 // Others returns the table of the cities that have no rank.
 func (t *ScoreTable) Others() ScoreTable {
-	others := ScoreTable{Rows: t.Unranked}
-	for _, c := range t.Columns {
-		others.Columns = append(others.Columns, listing.Choice{Link: words.Link{Text: c.Text}})
+	return ScoreTable{Head: t.Head, Rows: t.Unranked, HasRanks: slices.ContainsFunc(t.Unranked, func(r ScoreRow) bool { return r.Rank != nil })}
+}
+
+// Alphabetise puts the rows and their list in the order of the members' names. In the order of
+// their scores they would be a ranking that nobody has signed.
+func (t *ScoreTable) Alphabetise(rd *describe.Reader, l *listing.List) {
+	place := map[string]int{}
+	for i, m := range describe.GroupMembers(rd) {
+		place[m.ID] = i
 	}
-	return others
+	for _, rows := range [][]ScoreRow{t.Rows, t.New, t.Unranked} {
+		slices.SortFunc(rows, func(a, b ScoreRow) int { return place[a.ID] - place[b.ID] })
+	}
+	slices.SortFunc(l.Items, func(a, b listing.Item) int { return place[fmt.Sprint(a.Cells[0])] - place[fmt.Sprint(b.Cells[0])] })
 }
 
 // Keep leaves only the rows of some members.
@@ -53,15 +61,14 @@ func (t *ScoreTable) Keep(members map[string]bool) {
 type ScoreRow struct {
 	describe.Member
 	Ranked   bool
-	Rank     int
-	Shared   words.Phrase // how many have that rank
+	Rank     *SignedRank  // see ScoreTable.AddSigned
+	Score    words.Link   // overall; it has no address if no rule applies, or if the score is void
 	Signed   words.Phrase // the secretariat's figure, if the recount differs
 	Conduct  []ConductLink
 	NewUntil string       // the last day on which it is a new member, or ""
 	Why      words.Phrase // it has no rank, as a part of a sentence
 	Instead  words.Phrase // the same as a label, for where its score would stand
 	TooLow   bool         // the secretariat has not checked its node, and that may cost it points
-	Cells    []scoreCell  // all principles, and then each
 	Checks   int
 	Met      int          // of Checks; only for a new member
 	Unmet    []words.Link // the rules that would cost a new member most
@@ -74,7 +81,8 @@ type ConductLink struct {
 	Href string
 }
 
-func conductOf(rv *Review, a *rulebook.Account) (out []ConductLink) {
+// ConductOf returns what a member's systems and pledges show.
+func ConductOf(rv *Review, a *rulebook.Account) (out []ConductLink) {
 	for _, c := range rv.Report.Book.SayConduct(rv.Language, a) {
 		if c.Rule != "" { // Pages count a member's erased texts wherever they name it.
 			out = append(out, ConductLink{c, rv.Link("/rules/"+c.Rule, "city", a.City)})
@@ -83,21 +91,20 @@ func conductOf(rv *Review, a *rulebook.Account) (out []ConductLink) {
 	return out
 }
 
-// scoreCell is one score. It has no address if no rule applies, or if the score is void.
-type scoreCell struct {
-	words.Link
-	Name, Short words.Phrase
-	Percent     int
-	Few         bool // it is no percentage, so it gets no bar
-	Chosen      bool
+// sayScore returns nil if no rule of the principle applies, or if the score is void.
+func sayScore(rv *Review, a *rulebook.Account, principle int) words.Phrase {
+	if s := a.Score(principle); s.Checks > 0 && HasScore(rv, a) {
+		return rv.Report.Book.SayScore(rv.Language, s)
+	}
+	return nil
 }
 
 func shortPrinciple(rv *Review, principle int) words.Phrase {
 	return rv.Report.Book.SayColumn(rv.Language, principle)
 }
 
-// ScoreRowOf puts an account into words. It marks the score of the chosen principle, or none for -1.
-func ScoreRowOf(rv *Review, a *rulebook.Account, chosen int) ScoreRow {
+// ScoreRowOf puts an account into words.
+func ScoreRowOf(rv *Review, a *rulebook.Account) ScoreRow {
 	silence := a.Tally(silenceRule)
 	row := ScoreRow{Member: rv.Member(a.City), Checks: a.Score(0).Checks, Ranked: unranked(rv, a) == ""}
 	if silence.Checks > 0 {
@@ -111,27 +118,18 @@ func ScoreRowOf(rv *Review, a *rulebook.Account, chosen int) ScoreRow {
 	if row.Instead = rv.Say("duties.not_ranked", "why", row.Why); rv.Scored() && a.NewUntil != "" {
 		row.NewUntil, row.Instead = a.NewUntil, rv.Say("trend.new", "date", rv.Date(a.NewUntil))
 	}
-	row.Conduct = conductOf(rv, a)
+	row.Conduct = ConductOf(rv, a)
 	row.TooLow = rv.Scored() && rv.Report.Unchecked(a)
-	for principle := range 1 + rulebook.Principles {
-		cell := scoreCell{Link: words.Link{Text: words.Plain("–")}, Name: PrincipleName(rv, principle), Short: shortPrinciple(rv, principle)}
-		if rv.Report.Book.NamesColumns() {
-			cell.Name = cell.Short
-		}
-		if s := a.Score(principle); s.Checks > 0 && HasScore(rv, a) {
-			cell.Link = words.Link{Text: rv.Report.Book.SayScore(rv.Language, s),
-				Href: describe.GroupLink(rv.Reader, "/scores", "city", a.City, "principle", strconv.Itoa(principle)) + "#why"}
-			cell.Percent, cell.Few, cell.Chosen = s.Points/100, rv.Report.Book.Few(s), principle == chosen
-		}
-		row.Cells = append(row.Cells, cell)
+	row.Score.Text = words.Plain("–")
+	if score := sayScore(rv, a, 0); score != nil {
+		row.Score = words.Link{Text: score, Href: describe.GroupLink(rv.Reader, "/scores", "city", a.City) + "#why"}
 	}
 	return row
 }
 
-// ScoreTableOf returns the scorecard in the order of a principle, and the same as a list. It marks
-// that score of a city, which may be empty.
-func ScoreTableOf(rv *Review, principle int, city string) (*ScoreTable, *listing.List) {
-	t := &ScoreTable{Ranking: rv.Report.Book.SayRanking(rv.Language)}
+// ScoreTableOf returns the scorecard in the order of a principle, and the same as a list.
+func ScoreTableOf(rv *Review, principle int) (*ScoreTable, *listing.List) {
+	t := &ScoreTable{Head: shortPrinciple(rv, 0), Ranking: rv.Report.Book.SayRanking(rv.Language)}
 	l := &listing.List{Columns: []string{"city", "name", "rank", "not_ranked", "all", "privacy",
 		"security", "standards", "promises", "fairness", "checks", "unknown", "silent_on"}}
 	l.Later = []string{"region", "size", "new_until", "privacy_checks", "security_checks", "standards_checks", "promises_checks", "fairness_checks",
@@ -145,13 +143,8 @@ func ScoreTableOf(rv *Review, principle int, city string) (*ScoreTable, *listing
 	if slices.ContainsFunc(rv.Report.Accounts, func(a *rulebook.Account) bool { return !a.Secretariat && !a.Judged() }) {
 		t.Notes = append(t.Notes, rv.Say("duties.ranks.partial"))
 	}
-	if rv.Group.Members != nil {
-		t.Notes = append(t.Notes, rv.Say("trend.group.ranks"))
-	}
 	for i := range 1 + rulebook.Principles {
 		names[l.Columns[4+i]] = shortPrinciple(rv, i).String()
-		head := words.Link{Text: shortPrinciple(rv, i), Href: describe.GroupLink(rv.Reader, "/scores", "principle", strconv.Itoa(i))}
-		t.Columns = append(t.Columns, listing.Choice{Link: head, Chosen: i == principle})
 	}
 	rankedBy := shortPrinciple(rv, principle).String()
 	if rv.Report.Book.RanksDuties() {
@@ -161,14 +154,9 @@ func ScoreTableOf(rv *Review, principle int, city string) (*ScoreTable, *listing
 		if !rv.Group.Has(p.City) {
 			continue
 		}
-		chosen := -1
-		if p.City == city {
-			chosen = principle
-		}
-		row := ScoreRowOf(rv, p.Account, chosen)
+		row := ScoreRowOf(rv, p.Account)
 		switch {
 		case row.Ranked:
-			row.Rank, row.Shared = p.Rank, p.SayShared(rv.Language)
 			t.Rows = append(t.Rows, row)
 		case row.NewUntil != "":
 			row.Met = p.Score(0).Met
@@ -195,13 +183,14 @@ func scoreItem(rv *Review, p rulebook.Place, row ScoreRow) listing.Item {
 	if row.TooLow { // A feed shows each item alone.
 		it.Summary = rv.Say("duties.unchecked.row")
 	}
-	if row.Rank > 0 {
-		it.Cells[2] = row.Rank
+	if row.Ranked && p.Rank > 0 {
+		it.Cells[2] = p.Rank
 	}
-	for i, cell := range row.Cells {
-		if it.Cells = append(it.Cells, nil); cell.Href != "" {
+	for i := range 1 + rulebook.Principles {
+		it.Cells = append(it.Cells, nil)
+		if score := sayScore(rv, p.Account, i); score != nil {
 			it.Cells[len(it.Cells)-1] = json.Number(rulebook.Percent(p.Score(i).Points))
-			it.Summary = words.Join(" · ", it.Summary, rv.Say("pages.pair", "name", cell.Short, "value", cell.Text))
+			it.Summary = words.Join(" · ", it.Summary, rv.Say("pages.pair", "name", shortPrinciple(rv, i), "value", score))
 		}
 	}
 	it.ID = fmt.Sprint(p.City, it.Cells[3:])
@@ -228,8 +217,14 @@ func conductCells(rv *Review, a *rulebook.Account) []any {
 }
 
 // ScoresTitle gives the range of the scores. It names no first or last city, because no score says which is best.
+// The table must still be in the order of the principle.
 func ScoresTitle(rv *Review, t *ScoreTable, principle int) words.Phrase {
-	ranked := slices.DeleteFunc(slices.Clone(t.Rows), func(r ScoreRow) bool { return r.Cells[principle].Href == "" })
+	var ranked []words.Phrase
+	for _, row := range t.Rows {
+		if score := sayScore(rv, rv.Report.Account(row.ID), principle); score != nil {
+			ranked = append(ranked, score)
+		}
+	}
 	if len(t.Rows) == 0 && len(t.New) > 0 {
 		soonest := slices.MinFunc(t.New, func(a, b ScoreRow) int { return cmp.Compare(a.NewUntil, b.NewUntil) })
 		return rv.Say("trend.new.all", "date", rv.Date(soonest.NewUntil))
@@ -237,7 +232,7 @@ func ScoresTitle(rv *Review, t *ScoreTable, principle int) words.Phrase {
 	if len(ranked) == 0 {
 		return rv.Say("duties.scores.nobody")
 	}
-	top, last := ranked[0].Cells[principle].Text, ranked[len(ranked)-1].Cells[principle].Text
+	top, last := ranked[0], ranked[len(ranked)-1]
 	title := rv.Say("duties.scores.range", "score", top, "lowest", last)
 	if top.String() == last.String() {
 		title = rv.Say("fair.same", "score", top)
@@ -251,7 +246,6 @@ func ScoresTitle(rv *Review, t *ScoreTable, principle int) words.Phrase {
 // DrillDown leads from one score to its rules, their marks and the signed entries.
 type DrillDown struct {
 	Title   words.Phrase
-	Scores  []scoreCell
 	Rules   []step
 	Kept    []step // rules that cost nothing
 	Marks   []step
@@ -259,6 +253,7 @@ type DrillDown struct {
 	Rule    *rulebook.Rule
 	Grounds *Grounds
 	Sum     words.Phrase
+	Trend   words.Link
 	Command string
 }
 
@@ -269,7 +264,7 @@ type step struct {
 	Chosen      bool
 }
 
-// ExplainScore explains a score. marks are those of the chosen rule, at least one, and about is as for
+// ExplainScore explains the overall score, or lists the rules of a principle without one. marks are those of the chosen rule, at least one, and about is as for
 // GroundsOf. here returns the address of the same explanation with some parameters replaced.
 func ExplainScore(ctx context.Context, rv *Review, a *rulebook.Account, principle int,
 	marks []rulebook.Mark, about string, here func(...string) string,
@@ -277,11 +272,14 @@ func ExplainScore(ctx context.Context, rv *Review, a *rulebook.Account, principl
 	const shownMarks = 12
 	s, rule := a.Score(principle), marks[0].Rule
 	d := &DrillDown{
-		Title:   rv.Say("duties.why", "city", rv.CityName(a.City), "score", rv.Report.Book.SayScore(rv.Language, s), "principle", shortPrinciple(rv, principle)),
-		Scores:  ScoreRowOf(rv, a, principle).Cells,
+		Title:   rv.Say("pages.pair", "name", rv.CityName(a.City), "value", shortPrinciple(rv, principle)),
 		Rule:    rv.Report.Book.Rule(rule),
-		Sum:     rv.Say("duties.why.sum", "sum", rulebook.Percent(s.Sum), "weight", s.Weight, "score", rulebook.Percent(s.Points)),
+		Trend:   words.Link{Text: rv.Say("pages.pair", "name", rv.CityName(a.City), "value", rv.Say("trend.title")), Href: rv.Link(TrendPattern, "city", a.City)},
 		Command: fmt.Sprintf("cityproof scores --city %s --principle %d --as-of %s", a.City, principle, rv.Day),
+	}
+	if principle == 0 {
+		d.Title = rv.Say("duties.why", "city", rv.CityName(a.City), "score", rv.Report.Book.SayScore(rv.Language, s), "principle", shortPrinciple(rv, 0))
+		d.Sum = rv.Say("duties.why.sum", "sum", rulebook.Percent(s.Sum), "weight", s.Weight, "score", rulebook.Percent(s.Points))
 	}
 	if s.Unknown > 0 {
 		d.Sum = words.Join(" ", rv.Say("duties.why.unknown", "count", s.Unknown), d.Sum)
@@ -292,7 +290,7 @@ func ExplainScore(ctx context.Context, rv *Review, a *rulebook.Account, principl
 		if rv.Report.Book.Rule(t.Rule).Principle == 0 && principle == 0 {
 			x.Note = words.Join(" · ", shortPrinciple(rv, t.Principle), x.Note)
 		}
-		if cost := s.Cost(t); cost > 0 {
+		if cost := s.Cost(t); cost > 0 && principle == 0 {
 			x.Note = words.Join(" · ", x.Note, rv.Say("duties.why.costs", "points", rulebook.Percent(cost)))
 		}
 		if t.Met < t.Checks || x.Chosen {

@@ -46,38 +46,44 @@ func (v *visit) badge(context.Context) (*page, error) {
 	if !v.Scored() {
 		alt, lede = "look.badge.alt", "look.badge.lede"
 	}
+	said, isScore := badgeScore(v.Review, m)
+	dated, text := "sign.badge.dated", v.Say(lede)
+	if isScore {
+		dated, text = "fair.badge.dated", words.Join(" ", v.Say("fair.provisional.text"), text)
+	}
 	p := &badgePage{Alt: v.Text(alt, "city", name), Lines: []badgeLine{
 		{name.String(), 26, 17, 700},
-		{badgeScore(v.Review, m).String(), 48, 15, 400},
-		{v.Text("sign.badge.dated", "date", v.Date(v.Day)), 68, 11, 400},
+		{said.String(), 48, 15, 400},
+		{v.Text(dated, "date", v.Date(v.Day)), 68, 11, 400},
 	}}
 	p.Snippet = fmt.Sprintf(`<a href="%s"><img src="%s" width="320" height="80" alt="%s"></a>`,
 		html.EscapeString(v.Absolute(m.Link.Href)), html.EscapeString(v.Absolute(v.HereAs(".svg"))), html.EscapeString(p.Alt))
 	return &page{
-		Template: "badge", Title: v.Say("sign.badge.title"), Lede: v.Say(lede), Data: p,
+		Template: "badge", Title: v.Say("sign.badge.title"), Lede: text, Data: p,
 		Crumbs: []words.Link{{Text: v.Say("pages.menu.cities"), Href: v.Link("/cities")}, m.Link},
 	}, nil
 }
 
-// badgeScore returns a city's score. A badge has no room for reservations, so a score that needs one is left out.
-func badgeScore(rv *duties.Review, m describe.Member) words.Phrase {
+// badgeScore returns a city's score, or what stands in its place. A badge has no room for
+// reservations, so a score that needs one is left out.
+func badgeScore(rv *duties.Review, m describe.Member) (text words.Phrase, isScore bool) {
 	if m.InDoubt {
-		return rv.Say("pages.doubt")
+		return rv.Say("pages.doubt"), false
 	}
 	if !rv.Scored() {
-		return rv.Say("look.badge.text")
+		return rv.Say("look.badge.text"), false
 	}
 	if a := rv.Report.Account(m.ID); a != nil && !rv.Observatory() {
-		switch row := duties.ScoreRowOf(rv, a, -1); {
-		case row.Ranked && row.Cells[0].Href != "" && rv.Report.Book.RanksDuties():
-			return rv.Say("pages.pair", "name", row.Cells[0].Short, "value", row.Cells[0].Text)
-		case row.Ranked && row.Cells[0].Href != "":
-			return rv.Say("sign.badge.score", "score", row.Cells[0].Text)
+		switch row := duties.ScoreRowOf(rv, a); {
+		case row.Ranked && row.Score.Href != "" && rv.Report.Book.RanksDuties():
+			return rv.Say("pages.pair", "name", rv.Report.Book.SayColumn(rv.Language, 0), "value", row.Score.Text), true
+		case row.Ranked && row.Score.Href != "":
+			return rv.Say("sign.badge.score", "score", row.Score.Text), true
 		case row.NewUntil != "":
-			return rv.Say("trend.new.badge")
+			return rv.Say("trend.new.badge"), false
 		}
 	}
-	return rv.Say("sign.badge.unranked")
+	return rv.Say("sign.badge.unranked"), false
 }
 
 func (v *visit) writeBadge(p *page, b *bytes.Buffer) error {

@@ -48,10 +48,10 @@ func TestSecretariatSeesWhatIsLateAndWhatItOwes(t *testing.T) {
 	w.endDay()
 	w.Now = w.Now.AddDate(0, 0, 32)
 	w.endDay()
-	board := w.get("/", ok).says("31 days late", "the city disputes").click("Board for the meeting").says(
+	board := w.get("/overdue", ok).says("31 days late", "the city disputes").click("Board for the meeting").says(
 		"3 duties are overdue", "On 3 December 2026 there was 1.", "2 new", "1 still open", "0 settled",
 		"Follow up with Kanaalstad: Assess the impact", "the city disputes the finding of 26 November 2026",
-		"Other checks that are not met or unknown: ", "Not checked in the last year: Kanaalstad", "Answer the dispute of Kanaalstad", "“It never flew.” · 4 days late", "Answer a disputeMet: 0 of 1")
+		"Other duties that are not met or unknown: ", "Not checked in the last year: Kanaalstad", "Answer the dispute of Kanaalstad", "“It never flew.” · 4 days late", "Answer a disputeMet: 0 of 1")
 	board.click("Follow up with Kanaalstad").says("Harbour drone", "Was due 30 November 2026", "Logged by Kanaalstad on 26 November 2026",
 		"cityproof findings --city "+town+" --rule O-01 --show all --as-of 2026-12-31", "NOT_YET_ASSESSED").lacks("Not checked yet")
 
@@ -69,7 +69,7 @@ func TestSecretariatSeesWhatIsLateAndWhatItOwes(t *testing.T) {
 	w.get("/board?since=2026-11-01", ok).says("Systems declared since 1 November 2026: 2", "Harbour droneKanaalstad · 26 November 2026")
 	w.get("/board?since=2026-12-30", ok).lacks("Systems declared")
 	w.get("/scores", ok).says("Not checked in the last year: Kanaalstad").lacks("Its node was not checked")
-	w.get("/cities/"+town, ok).says("Its node was not checked").lacks("Not ranked:")
+	w.get("/cities/"+town+"/asked", ok).says("2 late", "Harbour drone · overdue", "“It never flew.”")
 	w.get("/findings", ok).says("Kanaalstad: Assess the impact · Harbour drone · overdue", "By the secretariat", "“It never flew.”", "“It is declared as in use.”").lacks("Void")
 	w.get("/board?since="+day+"&as_of="+day, http.StatusBadRequest)
 	w.get("/records/"+office+"/fin/1", ok).says("Kanaalstad: Assess the impact · Harbour drone · overdue")
@@ -134,7 +134,7 @@ func TestBoardCitesNoVoidOrWithdrawnFinding(t *testing.T) {
 	w.say(town+"/dep/3", declaration.Publish, `deployment {name `+english("Older drone")+` status: STATUS_IN_USE senses_people: SENSES_PEOPLE_YES
 		exemption {ground: EXEMPTION_GROUND_NOT_YET_ASSESSED review_on: "2026-11-29"}}`)
 	w.endDay()
-	w.get("/board", ok).says("Older drone", "Harbour drone · the secretariat withdrew").lacks("the oldest of 2")
+	w.get("/board", ok).says("Older drone", "Harbour drone · the secretariat withdrew").lacks("the earliest of 2")
 }
 
 func TestScoreLeadsDownToTheProof(t *testing.T) {
@@ -142,7 +142,7 @@ func TestScoreLeadsDownToTheProof(t *testing.T) {
 	w := newWorld(t)
 	w.overdueDrone()
 	why := w.get("/scores", ok).says("Each ranked city scores", "No system in use counts yet").
-		click("Kanaalstad").click("Transparency and privacy").says("Why Kanaalstad has", "cityproof scores --city nl-kanaalstad --principle 1 --as-of")
+		click("%").says("Why Kanaalstad has", "cityproof scores --city nl-kanaalstad --principle 0 --as-of")
 	mark := why.click("Assess the impact").click("Harbour drone").says("has a completed impact assessment", "Logged by Kanaalstad")
 	mark.lacks("Not checked yet") // A receipt proves a record, and would seem to prove the mark.
 	mark.click("The query behind this rule").says("FROM as_of, needs_pia")

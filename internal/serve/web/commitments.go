@@ -34,6 +34,7 @@ type commitmentRow struct {
 	Title   words.Link
 	State   words.Link // it leads to the grounds of the mark, if there is one
 	Codes   string
+	Adopted words.Phrase // since when the log shows a policy, or nil
 	InDoubt bool
 	Left    bool
 }
@@ -73,15 +74,35 @@ func listCommitments(v *visit, ctx context.Context) (*page, error) {
 	}
 	const beforeURL = 18 // The released files have "url" there.
 	l.Columns, l.Later, l.Dated = commitment.Columns()[:beforeURL], commitment.Columns()[beforeURL:], true
-	for _, c := range shown {
-		told, err := c.Tell(ctx, v.View, v.Language, v.CityName(c.City))
+	if data.Rows, err = commitmentRows(ctx, v.Review, shown); err != nil {
+		return nil, err
+	}
+	for _, row := range data.Rows {
+		l.Items = append(l.Items, row.item(v.Day))
+	}
+	return &page{Template: "commitments", Title: v.Say("commitments.title"), Lede: v.Say("commitments.lede"), List: l, Data: data}, nil
+}
+
+// commitmentRows puts some commitments into words.
+func commitmentRows(ctx context.Context, rv *duties.Review, some []commitment.Commitment) (rows []commitmentRow, _ error) {
+	isShown := map[string]bool{}
+	for _, c := range some {
+		isShown[c.Key] = true
+	}
+	adopted, err := duties.AdoptionDays(ctx, rv, isShown)
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range some {
+		told, err := c.Tell(ctx, rv.View, rv.Language, rv.CityName(c.City))
 		if err != nil {
 			return nil, err
 		}
-		row := newCommitmentRow(v.Reader, told)
-		data.Rows, l.Items = append(data.Rows, row), append(l.Items, row.item(v.Day))
+		row := newCommitmentRow(rv.Reader, told)
+		row.Adopted = adopted[c.Key]
+		rows = append(rows, row)
 	}
-	return &page{Template: "commitments", Title: v.Say("commitments.title"), Lede: v.Say("commitments.lede"), List: l, Data: data}, nil
+	return rows, nil
 }
 
 // onlyCity returns the city of an address that selects one city and nothing else, or "".

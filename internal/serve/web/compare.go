@@ -55,10 +55,12 @@ type measure struct {
 	City     words.Phrase
 	Watch    string // the class of an answer about a watched technology
 	Percent  int
-	Quote    *cellQuote // of a technology that is only named, or nil
+	Quote    *cellQuote   // of a technology that is only named, or nil
+	Of       words.Phrase // the total of a count, or nil
 
 	amount   float64 // negative: the answer is no number
 	silent   bool    // it is no answer at all
+	inFiles  bool    // programs read its row, and the page leaves it out
 	sentence words.Phrase
 }
 
@@ -99,6 +101,9 @@ func (v *visit) compare(ctx context.Context) (*page, error) {
 	}
 	data.Same.Cities = data.Different.Cities
 	slices.SortStableFunc(rows, func(a, b []measure) int { return cmp.Compare(spread(b), spread(a)) })
+	if v.format == "" {
+		rows = slices.DeleteFunc(rows, func(row []measure) bool { return row[0].inFiles })
+	}
 	l := &listing.List{Columns: append([]string{"question"}, ids...)}
 	for _, row := range rows {
 		it := listing.Item{Link: words.Link{Text: row[0].Question, Href: v.Here()}, Cells: []any{row[0].Question.String()}}
@@ -249,7 +254,7 @@ func contrast(l *words.Language, row []measure) words.Phrase {
 }
 
 // measuresOf returns an organisation's answers. All get the same questions in the same order. If an
-// observed one is among them, that includes the questions which registers answer.
+// observed one is among them, that includes what their records mention.
 func measuresOf(ctx context.Context, rv *duties.Review, c compared, withObserved bool) ([]measure, error) {
 	own, changed, params := ownSystems(c.ID), index.ChangeQuery{City: c.ID}, []string{"city", c.ID}
 	if c.Observed() {
@@ -295,14 +300,13 @@ func measuresOf(ctx context.Context, rv *duties.Review, c compared, withObserved
 		count(down, index.CountOf(effects["effect"], describe.Weakens), "/changes", "effect", describe.Weakens),
 		count(up, index.CountOf(effects["effect"], describe.Strengthens), "/changes", "effect", describe.Strengthens),
 	)
-	if !withObserved {
-		return out, nil
-	}
-	for _, t := range technologies(rv.Language) {
-		x := count(rv.Say("organisations.compare.mentions", "technology", t.Name),
-			index.CountOf(counts["mentions"], t.Term), "/records", "kind", "deployment", "mentions", t.Term)
-		x.silent = x.amount == 0
-		out = append(out, x)
+	if withObserved {
+		for _, t := range technologies(rv.Language) {
+			x := count(rv.Say("organisations.compare.mentions", "technology", t.Name),
+				index.CountOf(counts["mentions"], t.Term), "/records", "kind", "deployment", "mentions", t.Term)
+			x.silent = x.amount == 0
+			out = append(out, x)
+		}
 	}
 	q.Filter["status"] = []string{"IN_USE"}
 	inUse, err := rv.View.Facets(ctx, q, "assessed")
@@ -311,6 +315,7 @@ func measuresOf(ctx context.Context, rv *duties.Review, c compared, withObserved
 	assessed := count(rv.Say("organisations.compare.assessed"), done, "/records", append(running, "assessed", index.Yes)...)
 	lacking := count(rv.Say("organisations.compare.lacking"), index.SumOf(inUse["assessed"])-done,
 		"/records", append(running, "assessed", index.No, "assessed", index.NotSaid)...)
+	assessed.Of = rv.Say("promises.compare.of", "total", index.SumOf(inUse["assessed"]), "count", index.CountOf(inUse["assessed"], index.NotSaid))
 	if silent := index.CountOf(inUse["assessed"], index.NotSaid); silent == index.SumOf(inUse["assessed"]) && (silent > 0 || len(counts["status"]) == 0) {
 		assessed = silentOn(rv.Language, counts, assessed.Question)
 	}
@@ -369,15 +374,19 @@ func dutyMeasures(rv *duties.Review, c compared) []measure {
 	score, late := measure{Link: unknown, Question: rv.Say("duties.checks_met"),
 		amount: -1}, measure{Link: unknown, Question: rv.Say("duties.overdue"), amount: -1}
 	score.silent, late.silent = c.Observed(), c.Observed() // Only members have duties.
+	once := late
+	once.Question, score.inFiles, late.inFiles = rv.Say("promises.compare.overdue"), true, true
 	if a := rv.Report.Account(c.ID); a != nil && a.Judged() {
 		late.Link, late.amount = words.Link{Text: words.Plain(rv.Number(a.Overdue)), Href: rv.Link("/overdue", "city", c.ID)}, float64(a.Overdue)
-		row := duties.ScoreRowOf(rv, a, -1)
+		n := len(duties.Once(slices.DeleteFunc(slices.Clone(a.Duties), func(m rulebook.Mark) bool { return m.Verdict != rulebook.Overdue })))
+		once.Link, once.amount = words.Link{Text: words.Plain(rv.Number(n)), Href: rv.Link("/cities/" + c.ID + "/asked")}, float64(n)
+		row := duties.ScoreRowOf(rv, a)
 		if score.Link = (words.Link{Text: row.Instead}); row.Ranked {
-			score.Link, score.amount = row.Cells[0].Link, float64(row.Cells[0].Percent)
+			score.Link, score.amount = row.Score, float64(a.Score(0).Points/100)
 		}
 	}
 	if !rv.Report.Book.RanksDuties() {
-		return []measure{score, late}
+		return []measure{score, late, once}
 	}
 	score.Question = rv.Report.Book.SayColumn(rv.Language, 0)
 	conduct := measure{Link: unknown, Question: rv.Say("fair.conduct"), amount: -1, silent: c.Observed()}
@@ -387,5 +396,5 @@ func dutyMeasures(rv *duties.Review, c compared) []measure {
 			conduct.Text = rulebook.InOneLine(counts)
 		}
 	}
-	return []measure{score, conduct, late}
+	return []measure{score, conduct, late, once}
 }

@@ -110,7 +110,7 @@ func dutyList(ctx context.Context, rv *duties.Review, part listing.Part, marks [
 	if err != nil {
 		return nil, nil, err
 	}
-	l.Columns, l.Dated = duties.Columns, true
+	l.Columns, l.Later, l.Dated = duties.Columns, duties.LaterColumns, true
 	for _, d := range rows {
 		l.Items = append(l.Items, duties.Item(rv.Reader, d))
 	}

@@ -18,14 +18,7 @@ const digOnce = `kind: COMMITMENT_KIND_ADOPT_POLICY target {scheme: SCHEME_GSCA_
 func TestThirdBookShowsConductAndPolicies(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
-	w := regions(t)
-	rules, err := rulebook.Third().Terms("2027-01-15")
-	if err != nil {
-		t.Fatal(err)
-	}
-	w.Next(func(d *root.Draft) { d.Terms.Rules = rules })
-	w.say(office+"/not/1", declaration.Publish, `notice {type: NOTICE_TYPE_TEMPLATE template {commitment {`+digOnce+`}}}`)
-	w.say(office+"/not/2", declaration.Publish, `notice {type: NOTICE_TYPE_DECISION about: "not/1" due_on: "2027-03-01" text `+english("Please dig once.")+`}`)
+	w := askedToDigOnce(t)
 	w.say("kr-busan/com/1", declaration.Publish, `commitment {`+digOnce+` due_on: "2099"}`)
 	const signs = `commitment {kind: COMMITMENT_KIND_PLEDGE due_on: "2026-12"`
 	w.say(town+"/com/2", declaration.Publish, signs+"}")
@@ -40,22 +33,25 @@ func TestThirdBookShowsConductAndPolicies(t *testing.T) {
 	}
 	w.endDay()
 	w.until("2027-03-31")
-	w.get("/scores", ok).says("Duties of membership: Scores range", "Rank 1 is shared by 2", "Pledges missed or unproven: 1", "Systems assessed: 0 of 1")
+	w.get("/scores", ok).says("Duties of membership: Scores range", "Pledges missed or unproven: 1", "Systems assessed: 0 of 1")
 	if got := fmt.Sprint(w.get("/scores.csv", ok).csvColumn("pledges_missed")); got != "[0 1 0 0]" {
 		t.Errorf("the missed pledges are %s", got)
 	}
 	if got := fmt.Sprint(w.get("/commitments.csv?state=late", ok).csvColumn("states")); got != "[late]" {
 		t.Errorf("a late pledge has the states %s", got)
 	}
-	for _, page := range []string{"/cities/" + town, "/compare?city=kr-busan&city=" + town, "/reports/summary"} {
-		w.get(page, ok).says("Duties of membership", "Pledges missed or unproven: 1")
+	if got := fmt.Sprint(w.get("/scores.csv", ok).csvColumn("rank_shared_by")[:2]); got != "[2 2]" {
+		t.Errorf("the first rank is shared by %s", got)
+	}
+	for _, page := range []string{"/cities/" + town + "/asked", "/compare?city=kr-busan&city=" + town} {
+		w.get(page, ok).says("Pledges missed or unproven: 1")
 	}
 	w.get("/policies", ok).says("2 of 4", "Late members: 2").click("Dig once").says("Please dig once.", "Promised", "Overdue")
 	w.get("/policies.csv?policy=dig_once&region=Asia", ok).says("dig_once,promised,kr-busan/com/1,2027-03-01,true").lacks(town)
 	w.get("/policies.svg", ok).says("Dig once", "2 of 4")
 	w.get("/policies.png", ok)
 	w.get("/policies?policy=digging", http.StatusBadRequest)
-	w.get("/reports/summary", ok).says("How far each policy has got", "Dig once")
+	w.get("/reports/summary", ok).says("How far each policy has got", "Dig once", "The log did not show it as met before")
 }
 
 func TestErasureHidesNoChangeFromTheYear(t *testing.T) {

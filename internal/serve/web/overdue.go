@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/duties"
@@ -13,11 +14,12 @@ import (
 )
 
 type overduePage struct {
-	Rows   []*duties.Duty
+	Rows   []*duties.Line
 	Facets []facet
 }
 
 // overdue lists the duties that are late, or with the parameter "due" those to come. A calendar has both unless it names one.
+// The page has each duty once for a city, and the files have each of its dates.
 func (v *visit) overdue(ctx context.Context) (*page, error) {
 	due := cmp.Or(v.Param("due"), "late")
 	if v.format == ".ics" {
@@ -35,7 +37,7 @@ func (v *visit) overdue(ctx context.Context) (*page, error) {
 	}
 	when := facet{Name: v.Say("duties.when")}
 	for _, name := range dueChoices {
-		n := len(slices.DeleteFunc(slices.Clone(all), func(m rulebook.Mark) bool { return !is(name, m) }))
+		n := len(duties.Once(slices.DeleteFunc(slices.Clone(all), func(m rulebook.Mark) bool { return !is(name, m) })))
 		when.Shown = append(when.Shown, listing.Choice{Link: words.Link{Text: v.Say("duties.when." + name), Href: v.Here("due", name, "page", "")},
 			Count: v.Number(n), Chosen: name == due})
 	}
@@ -43,22 +45,47 @@ func (v *visit) overdue(ctx context.Context) (*page, error) {
 	if v.format == ".atom" && due == "late" { // A feed is cut at its end, and must hold the news.
 		slices.Reverse(marks)
 	}
-	rows, l, err := dutyList(ctx, v.Review, v.part(), marks)
+	if v.format != "" {
+		_, l, err := dutyList(ctx, v.Review, v.part(), marks)
+		if err != nil {
+			return nil, err
+		}
+		l.Tally = v.dutyTally(marks)
+		return &page{Template: "overdue", Title: v.Say("duties.title."+due, "n", len(marks)), Lede: v.overdueLede(), List: l}, nil
+	}
+	debts := duties.Once(marks)
+	rows, l, err := debtList(ctx, v.Review, v.part(), debts)
 	if err != nil {
 		return nil, err
 	}
 	l.Tally = v.dutyTally(marks)
 	counts := map[string][]index.Count{
-		"city": index.CountBy(marks, func(m rulebook.Mark) string { return m.City }), "rule": index.CountBy(marks, func(m rulebook.Mark) string { return m.Rule }),
+		"city": index.CountBy(debts, func(d duties.Debt) string { return d[0].City }), "rule": index.CountBy(debts, func(d duties.Debt) string { return d[0].Rule }),
 	}
 	data := overduePage{rows, append([]facet{when}, v.facets(counts, "city", "rule")...)}
-	return &page{Template: "overdue", Title: v.Say("duties.title."+due, "n", len(marks)), Lede: v.overdueLede(), List: l, Data: data}, nil
+	return &page{Template: "overdue", Title: v.Say("duties.title."+due, "n", len(debts)), Lede: v.overdueLede(), List: l, Data: data}, nil
+}
+
+// debtList returns a part of some debts.
+func debtList(ctx context.Context, rv *duties.Review, part listing.Part, debts []duties.Debt) (rows []*duties.Line, _ *listing.List, _ error) {
+	shown, l, err := listing.Take(part, debts, func(d duties.Debt) paging.Key { return paging.KeyOf(duties.DebtKey(d[0])) })
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, debt := range shown {
+		line, err := duties.LineOf(ctx, rv, debt)
+		if err != nil {
+			return nil, nil, err
+		}
+		rows = append(rows, line)
+	}
+	return rows, l, nil
 }
 
 var dueChoices = []string{"late", "coming", "all"}
 
 func (v *visit) overdueLede() words.Phrase {
-	lede := v.Say("duties.lede")
+	lede := words.Join(" ", v.Say("duties.lede"), v.Say("duties.once"))
 	if v.query.Has("q") {
 		lede = words.Join(" ", lede, v.Say("duties.mention", "text", v.Quote(words.Own(v.Param("q"), ""))))
 	}

@@ -135,7 +135,7 @@ func checkGroupData(t *testing.T, rv *duties.Review, earlier *rulebook.Report) e
 		if len(board.Weakened) != weakened || !strings.Contains(board.AllWeakened.Href, "region=North") {
 			t.Errorf("the board of %s has %d weakenings at %s, want %d in its region", city, len(board.Weakened), board.AllWeakened.Href, weakened)
 		}
-		if _, scores := duties.ScoreTableOf(rv, 0, ""); len(scores.Items) != 1 || scores.Items[0].Cells[0] != city {
+		if _, scores := duties.ScoreTableOf(rv, 0); len(scores.Items) != 1 || scores.Items[0].Cells[0] != city {
 			t.Errorf("the scores of %s are %v", city, scores.Items)
 		}
 	}

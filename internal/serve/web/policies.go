@@ -27,6 +27,7 @@ type stageGroup struct {
 type stageMember struct {
 	words.Link
 	IsLate bool
+	Shown  duties.Evidence
 }
 
 func preparePolicies(v *visit, ctx context.Context) error {
@@ -69,7 +70,11 @@ func showPolicy(ctx context.Context, v *visit, row duties.PolicyRow) (*page, err
 		}
 		data.Request = words.Link{Text: describe.Quotation(v.Language, request.Body.GetNotice().GetText()), Href: describe.RecordLink(v.Reader, request).Href}
 	}
-	l := &listing.List{Columns: []string{"city", "name", "policy", "stage", "record", "due_on", "late"}}
+	l := &listing.List{Columns: []string{"city", "name", "policy", "stage", "record", "due_on", "late"}, Later: []string{"answered_on", "after_due"}}
+	shown, err := duties.PolicyEvidence(ctx, v.Review, row.Policy)
+	if err != nil {
+		return nil, err
+	}
 	describe.NoteGroup(v.Reader, l)
 	for _, stage := range index.Stages() {
 		group := stageGroup{Name: v.Say("policy.stage." + string(stage))}
@@ -81,10 +86,13 @@ func showPolicy(ctx context.Context, v *visit, row duties.PolicyRow) (*page, err
 			if m.Key != "" {
 				to.Href = v.Link("/records/" + m.Key)
 			}
-			group.Members = append(group.Members, stageMember{to, m.IsLate()})
+			group.Members = append(group.Members, stageMember{to, m.IsLate(), shown[m.City]})
 			l.Items = append(l.Items, listing.Item{
 				ID: fmt.Sprintln(m.City, m.Policy, stage), Link: to, Summary: group.Name, Rests: listing.Basis{Organisation: m.City},
-				Cells: []any{m.City, to.Text.String(), m.Policy, string(stage), listing.OrNil(m.Key), listing.OrNil(m.Owed.DueOn), m.IsLate()},
+				Cells: []any{
+					m.City, to.Text.String(), m.Policy, string(stage), listing.OrNil(m.Key), listing.OrNil(m.Owed.DueOn), m.IsLate(),
+					listing.OrNil(shown[m.City].Day), shown[m.City].IsAfterDue,
+				},
 			})
 		}
 		if group.Members != nil {

@@ -112,6 +112,25 @@ func prepareYear(v *visit, ctx context.Context) error {
 	return err
 }
 
+// showYear shows the report, or writes one of its tables as a file.
 func showYear(v *visit, _ context.Context) (*page, error) {
-	return &page{Template: "year-page", Title: v.year.Title, Data: v.year.Linked}, nil
+	p := &page{Template: "year-page", Title: v.year.Title, Data: v.year.Linked}
+	if len(v.query["table"]) > 1 {
+		return nil, v.badRequest("search.error.several", "name", "table")
+	}
+	table, exists := v.year.Table(cmp.Or(v.Param("table"), v.year.Tables[0].Name))
+	isFile := v.format == ".csv" || v.format == ".json"
+	switch {
+	case !exists:
+		var names []string
+		for _, t := range v.year.Tables {
+			names = append(names, t.Name)
+		}
+		return nil, v.badValue("table", v.Param("table"), names...)
+	case isFile:
+		p.List = table.List
+	case v.query.Has("table"):
+		return nil, v.badRequest("year.error.table")
+	}
+	return p, nil
 }

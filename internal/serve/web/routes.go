@@ -10,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/address"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/duties"
+	"github.com/cityproof/cityproof/internal/serve/yearly"
 )
 
 // route is one page of the site.
@@ -46,16 +47,18 @@ func routes() []route {
 		{"/services", "services", (*visit).services, search, nil},
 		{"/cities", "cities", (*visit).cities, []string{"region", "size", "q", "letter", "page"}, nil},
 		{"/cities/*", "cities", (*visit).city, nil, nil},
+		{askedPattern, "cities", showAsked, nil, (*visit).needReport},
 		{badgePattern, "cities", (*visit).badge, nil, (*visit).needReport},
 		{"/compare", "cities", (*visit).compare, []string{"city", "organisation"}, (*visit).wantReport},
 		{"/organisations", "organisations", (*visit).organisations, []string{"q", "organisation_kind", "region", "role", "order", "page"}, nil},
 		{"/organisations/*", "organisations", (*visit).organisation, search, nil},
 		{"/who-uses-what", "who-uses-what", (*visit).whoUsesWhat, []string{"term", "answer", "organisation", "region", "size", "organisation_kind", "q", "page"}, nil},
+		{duties.AsksPattern, "commitments", showPromises, []string{"ask", "region", "size", "q", "page"}, (*visit).needReport},
 		{"/commitments", "commitments", listCommitments, []string{"city", "state", "since", "until", "page"}, (*visit).needReport},
 		{"/overdue", "overdue", (*visit).overdue, append([]string{"due", "rule"}, search...), (*visit).needReport},
 		{"/board", "overdue", (*visit).board, []string{"since", "region", "size"}, (*visit).prepareBoard},
-		{"/reports", "cities", (*visit).reports, []string{"year", "region", "size"}, nil},
-		{"/reports/summary", "cities", showYear, []string{"year"}, prepareYear},
+		{"/reports", "commitments", (*visit).reports, []string{"year", "region", "size"}, nil},
+		{yearly.SummaryPattern, "commitments", showYear, []string{"year", "table"}, prepareYear},
 		{duties.PoliciesPattern, "commitments", showPolicies, []string{"policy", "region", "size"}, preparePolicies},
 		{"/findings", "overdue", (*visit).findings, []string{"city", "page"}, (*visit).needReport},
 		{"/scores", "scores", (*visit).scores, []string{"principle", "city", "rule", "about", "region", "size", "q", "page"}, (*visit).prepareScores},

@@ -70,8 +70,7 @@ type rulePage struct {
 // ruleRow is how one member keeps a rule.
 type ruleRow struct {
 	describe.Member
-	Kept    words.Link
-	Percent int
+	Kept words.Link
 }
 
 func (v *visit) prepareRule(ctx context.Context) error {
@@ -117,7 +116,7 @@ func (v *visit) rule(ctx context.Context) (p *page, err error) {
 		if !v.Scored() {
 			kept.Text = v.Say("look.unscored.why")
 		}
-		data.Members = append(data.Members, ruleRow{m, kept, t.Points() / 100})
+		data.Members = append(data.Members, ruleRow{m, kept})
 		p.List.Items = append(p.List.Items, listing.Item{
 			ID: fmt.Sprint(m.ID, t), Link: words.Link{Text: v.Say("pages.pair", "name", m.Link.Text, "value", kept.Text), Href: kept.Href},
 			Cells: []any{m.ID, m.Link.Text.String(), t.Checks, t.Met, t.Unknown},

@@ -72,14 +72,31 @@ func (v *visit) scores(ctx context.Context) (*page, error) {
 	if err = cmp.Or(err, v.chooseGroup(), v.checkCities(v.query["city"]...)); err != nil {
 		return nil, err
 	}
-	t, l := duties.ScoreTableOf(v.Review, principle, v.Param("city"))
-	title := duties.ScoresTitle(v.Review, t, principle)
+	signed := v.signed
+	if signed == nil {
+		if signed, err = duties.FindSigned(ctx, v.View, "", v.site.opts.Attachments); err != nil {
+			return nil, err
+		}
+	}
+	isPage, isSigned := v.format == "", signed.Confirms(v.Report)
+	sortedBy := principle
+	if isPage {
+		sortedBy = 0
+	}
+	t, l := duties.ScoreTableOf(v.Review, sortedBy)
+	title, lede := duties.ScoresTitle(v.Review, t, sortedBy), v.Say("duties.scores.lede")
+	if isPage && !isSigned {
+		if lede = words.Join(" ", v.Say("fair.provisional.text"), lede); len(t.Rows) > 0 {
+			title = v.Say("fair.provisional", "text", title)
+		}
+		t.Alphabetise(v.Reader, l)
+	}
 	shown, err := v.takeMembers(l)
 	if err != nil {
 		return nil, err
 	}
 	t.Keep(shown)
-	t.AddSigned(v.Review, v.signed)
+	t.AddSigned(v.Review, signed)
 	if !v.Scored() {
 		return &page{Template: "unscored", Title: v.Say("look.unscored.title"), Lede: v.Unscored(), List: l}, nil
 	}
@@ -89,8 +106,7 @@ func (v *visit) scores(ctx context.Context) (*page, error) {
 			return nil, err
 		}
 	}
-	return &page{Template: "scores", Title: v.inGroupTitle(title),
-		Lede: v.Say("duties.scores.lede"), List: l, Data: data}, nil
+	return &page{Template: "scores", Title: v.inGroupTitle(title), Lede: lede, List: l, Data: data}, nil
 }
 
 // loadTrend fetches the finished months of a trend. It belongs to a route's prepare. Only the
@@ -125,13 +141,6 @@ func (v *visit) loadTrend(ctx context.Context, city string) error {
 		return nil
 	}
 	return err
-}
-
-func (v *visit) prepareCity(ctx context.Context) error {
-	if err := v.wantReport(ctx); err != nil {
-		return err
-	}
-	return v.loadTrend(ctx, v.args[0])
 }
 
 func (v *visit) prepareTrend(ctx context.Context) error {
@@ -169,8 +178,8 @@ func (v *visit) scoreTrend(ctx context.Context) (*page, error) {
 	t := duties.TrendOf(v.Review, city)
 	l.Items = duties.TrendItems(v.Reader, t, v.format == ".atom")
 	describe.NoteGroup(v.Reader, l)
-	p := &page{Template: "trend", Title: v.inGroupTitle(v.Say("trend.title.mean")), List: l, Data: t}
-	p.Crumbs = []words.Link{{Text: v.Say("pages.menu.scores"), Href: describe.GroupLink(v.Reader, "/scores")}}
+	p := &page{Template: "trend", Title: v.inGroupTitle(v.Say("trend.title.mean")), Lede: v.Say("fair.provisional.text"), List: l, Data: t}
+	p.Crumbs = []words.Link{{Text: v.Say("fair.scores"), Href: describe.GroupLink(v.Reader, "/scores")}}
 	if city != "" {
 		p.Title = v.Say("pages.pair", "name", v.CityName(city), "value", v.Say("trend.title"))
 		p.Crumbs = append(p.Crumbs, v.Member(city).Link)

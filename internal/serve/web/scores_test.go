@@ -100,7 +100,7 @@ func TestListsFilterByRegionAndSize(t *testing.T) {
 		w.get(path+"?size=huge", http.StatusBadRequest).says("SMALL")
 		w.get(path+"?region=Atlantis", http.StatusBadRequest).says("Europe")
 	}
-	w.get("/scores?region=Europe", ok).says("Ranks are those in the whole alliance", "2. Kanaalstad", "(Region: Europe)").lacks("Busan")
+	w.get("/scores?region=Europe", ok).says("Kanaalstad", "(Region: Europe)").lacks("Busan")
 }
 
 // The parts share one alliance, because judging its months takes most of the time. The last forks a city.
@@ -128,7 +128,7 @@ func checkTrendHasGapsAndBreaks(t *testing.T, w *world) {
 	if got := strings.ToLower(fmt.Sprint(file.csvColumn("new_rule_book"))); got != "[false false false false true false false]" {
 		t.Errorf("the new books are %s, want one in March", got)
 	}
-	page := w.get("/cities/"+town, ok).says("31 January 2027 Not ranked", "31 March 2027New rules", "not a score of zero")
+	page := w.get("/scores?city="+town, ok).click("Kanaalstad: Score over time").says("31 January 2027 Not ranked", "31 March 2027New rules", "not a score of zero")
 	if n := strings.Count(page.Body.String(), "<line x1="); n != 3 { // November to December, and March to May
 		t.Errorf("the line has %d parts, want 3", n)
 	}
@@ -150,9 +150,7 @@ func TestPagesDoNotWaitForTheTrend(t *testing.T) {
 	w.until("2026-11-30")
 	w.get("/overdue", ok) // Today's accounts are at hand, however slow the machine is.
 	w.site.opts.Patient = false
-	for _, path := range []string{"/scores", "/cities/" + town} {
-		w.get(path, ok).says("still being counted").lacks(`class="plot"`, "counted again")
-	}
+	w.get("/scores", ok).says("still being counted").lacks(`class="plot"`, "counted again")
 	w.site.opts.Patient = true
 	w.get("/scores/trend", ok)
 	w.site.opts.Patient = false
@@ -160,23 +158,23 @@ func TestPagesDoNotWaitForTheTrend(t *testing.T) {
 }
 
 func checkSecondBookWordsScoresAlike(t *testing.T, w *world) {
-	for _, path := range []string{"/scores", "/scores.json", "/scores?city=" + town, "/rules"} {
+	for _, path := range []string{"/scores.json", "/rules"} {
 		r := w.get(path, ok)
 		for principle := 1; principle <= rulebook.Principles; principle++ {
 			_, name := rulebook.Second().Column(principle)
 			r.says(name)
 		}
-		r.lacks(">Promises<", ">Fairness<", "node was not checked")
+		r.lacks(">Fairness<", "node was not checked")
 	}
-	w.get("/scores?as_of=2027-02-28", ok).says("Promises", "Fairness").lacks("Data security")
-	w.get("/cities/kr-busan", ok).says("Privacy and disclosure", "Data security 1 of 1")
-	w.get("/scores?city=kr-busan&principle=2", ok).says("Busan has 1 of 1 (Data security)")
+	w.get("/scores.json?as_of=2027-02-28", ok).says("Promises", "Fairness").lacks("Data security")
+	w.get("/scores.atom", ok).says("Data security: 1 of 1")
+	w.get("/scores?city=kr-busan&principle=2", ok).says("Busan: Data security", "Name who answers for security")
 
 	for path, want := range map[string]string{
 		"/scores?region=Europe&size=NOT_SAID": "The first scores come after", "/scores?city=be-nieuw": "New members",
-		"/cities/be-nieuw": "New member, scored after", "/cities/be-nieuw/badge.svg": "New member",
-		"/scores":                             "Checks met so far: ",
-		"/compare?city=be-nieuw&city=" + town: "New member, scored after",
+		"/cities/be-nieuw/badge.svg": "New member",
+		"/scores":                    "Checks met so far: ",
+		"/compare.csv?city=be-nieuw&city=" + town: "New member, scored after",
 	} {
 		w.get(path, ok).says(want).lacks("Not ranked: it joined", "Why Nieuw", "It is silent on")
 	}
@@ -219,12 +217,12 @@ func checkCaveatsOnceAndThingsInWords(t *testing.T, w *world) {
 	}
 	w.endDay()
 	for _, day := range []string{"", "as_of=2027-02-28"} {
-		queue := []string{"/scores", "/scores/trend", "/cities", "/who-uses-what", "/overdue", "/findings", "/rules", "/compare?city=kr-busan&city=" + town}
+		queue := []string{"/scores", "/scores/trend", "/promises", "/cities", "/who-uses-what", "/overdue", "/findings", "/rules", "/compare?city=kr-busan&city=" + town}
 		for i, path := range queue {
 			queue[i] = strings.Replace("/en"+path+"?"+day, town+"?", town+"&", 1)
 		}
-		// These links lead to each city's page, and to the marks behind each of one city's scores.
-		follows := regexp.MustCompile(`^/en/(cities/[a-z-]+(\?as_of=[\d-]+)?|scores\?(as_of=[\d-]+&)?city=` + town + `&principle=\d(&as_of=[\d-]+)?)$`)
+		// These links lead to each city's tabs, and to the marks behind its score.
+		follows := regexp.MustCompile(`^/en/(cities/[a-z-]+(/asked)?(\?as_of=[\d-]+)?|scores\?city=[a-z-]+(&as_of=[\d-]+)?)$`)
 		starts := len(queue)
 		for i := 0; i < len(queue); i++ {
 			doc, said := w.get(queue[i], ok).document(), map[string]bool{}

@@ -77,7 +77,7 @@ func policiesOf(l *words.Language, r *declarationv1.Report) (out []words.Phrase)
 		for _, p := range r.GetPolicies() {
 			if p.GetStage() == stage && p.GetDocument() != "" {
 				names = append(names, l.Term(p.GetPolicy()))
-			} else if p.GetStage() == stage { // The scores further on don't count it.
+			} else if p.GetStage() == stage { // It does not count as adopted.
 				names = append(names, words.Join(" ", l.Term(p.GetPolicy()), words.InBrackets(l.Say("round.no_document"))))
 			}
 		}
@@ -199,7 +199,8 @@ type answerGroup struct {
 	Said, Names words.Phrase
 }
 
-func answerGroups(r *describe.Round) (out []answerGroup) {
+// answerGroups names the members of each state, or counts them if they are many.
+func answerGroups(l *words.Language, r *describe.Round) (out []answerGroup) {
 	states := []index.RoundState{index.Answered, index.Awaited, index.Overdue, index.ReportWithdrawn, index.ReportErased, index.NotKnown, index.NotAsked}
 	for _, state := range states {
 		var said words.Phrase
@@ -208,6 +209,9 @@ func answerGroups(r *describe.Round) (out []answerGroup) {
 			if row.State == state {
 				said, names = row.Said, append(names, words.Join(" ", row.Name, words.InBrackets(row.Note)))
 			}
+		}
+		if len(names) > namedRows {
+			names = []words.Phrase{l.Say("duties.of", "count", len(names), "total", len(r.Rows))}
 		}
 		if names != nil {
 			out = append(out, answerGroup{said, words.Join(" · ", names...)})

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"html/template"
 	"io/fs"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -30,6 +31,8 @@ type Report struct {
 	File []byte
 	// Data has what the members did and answered, by the keys of a JSON object.
 	Data map[string]any
+	// Tables belong beside File. Every report has the same ones, though some may be empty.
+	Tables []Table
 
 	Linked template.HTML // Body with its links, which lead somewhere only on the site
 }
@@ -38,19 +41,24 @@ type Report struct {
 type yearPage struct {
 	Report      *rulebook.Report
 	Draft       bool
+	Declared    *declared
 	Round       *describe.Round
 	Members     []*memberYear
 	Figures     []yearFigure
 	Followings  []words.Phrase
 	Promises    []describe.RemarkedPromise
 	Answers     []answerGroup
-	Table       *duties.ScoreTable
+	Asks        []*duties.AskRow
+	Overdue     []*duties.Line
 	Policies    *duties.PolicyTable
 	Forks       []duties.Fork
 	Secretariat []duties.SecretariatDuty
 
-	DeedChart, AnswerChart template.HTML
+	AllOverdue, MoreOverdue int
+	DeedChart, AnswerChart  template.HTML
+	Tables                  map[string]*words.Link // see tableLinks
 
+	tables   []Table
 	followed []followingData
 	roundDay string // as of which the members' own reports are read
 }
@@ -64,8 +72,6 @@ type memberYear struct {
 	Weakened     []*yearDecision
 	AllWeakened  int             // 0 unless Weakened leaves some out
 	Uncompared   []*yearDecision // changes whose earlier text is erased
-	Overdue      []*duties.Duty
-	AllOverdue   int // 0 unless Overdue leaves some out
 
 	region string
 	data   memberData
@@ -76,7 +82,13 @@ var fontFace = lazy.Regexp(`(?m)^@font-face .*$`)
 //go:embed templates
 var templateFiles embed.FS
 
-var templates = describe.Templates{Folders: []fs.FS{describe.Parts, duties.Parts, templateFiles}}
+// namedRows is the longest list that the report prints. It counts a longer one, which stands in a Table.
+const namedRows = 15
+
+var templates = describe.Templates{
+	Folders: []fs.FS{describe.Parts, duties.Parts, templateFiles},
+	Funcs:   template.FuncMap{"few": func(list any) bool { return reflect.ValueOf(list).Len() <= namedRows }},
+}
 
 // Make writes the account of all members from the start of a year to the report's day. Members report
 // on a year after its end, so their own reports are read as of today. unsure is as for describe.ReadRound,
@@ -93,7 +105,7 @@ func MakeAsOf(ctx context.Context, reg describe.Register, lang, day string, repo
 		data.roundDay, data.Draft = rd.Day, describe.YearOf(rd.Day) == describe.YearOf(report.Day)
 		if data.Round, err = describe.RoundOf(ctx, rd, describe.YearOf(report.Day), unsure); err == nil {
 			said, err = ownWords(ctx, rd, data.Round)
-			data.Answers, data.AnswerChart = answerGroups(data.Round), answerChart(rd, data.Round)
+			data.Answers, data.AnswerChart = answerGroups(rd.Language, data.Round), answerChart(rd, data.Round)
 		}
 		return err
 	})
@@ -162,14 +174,40 @@ func addYear(ctx context.Context, rv *duties.Review, data *yearPage, said map[st
 		return err
 	}
 	data.Policies = policies.Mentioned()
-	data.Table, _ = duties.ScoreTableOf(rv, 0, "")
-	data.Secretariat, err = duties.SecretariatDuties(ctx, rv)
-	return err
+	if data.Declared, err = declaredOf(ctx, rv.Reader); err != nil {
+		return err
+	}
+	return addDuties(ctx, rv, data)
 }
 
-// addFailings adds a member's newest weakenings of the year, and its longest overdue duties.
+// addDuties adds what was asked and what is overdue, and then the tables of all that data has.
+func addDuties(ctx context.Context, rv *duties.Review, data *yearPage) (err error) {
+	overdue := rv.Report.Overdue()
+	data.AllOverdue = len(duties.Once(overdue))
+	if data.Overdue, data.MoreOverdue, err = duties.Lines(ctx, rv, overdue, namedRows); err != nil {
+		return err
+	}
+	if data.Secretariat, err = duties.SecretariatDuties(ctx, rv); err != nil {
+		return err
+	}
+	asks, err := duties.AsksOf(ctx, rv, duties.AskedMembers(rv.Reader))
+	if err != nil {
+		return err
+	}
+	// The round has a section of its own, which is as of a later day.
+	asks = slices.DeleteFunc(asks, func(a *duties.Ask) bool { return a.IsFurther || a.ID == duties.ReportID(rv.Day[:4]) })
+	for _, a := range asks {
+		data.Asks = append(data.Asks, duties.AskRowOf(rv.Reader, a, 0))
+	}
+	if data.tables, err = tablesOf(ctx, rv, data, asks); err != nil {
+		return err
+	}
+	data.Tables = tableLinks(rv.Reader, data.tables)
+	return nil
+}
+
+// addFailings adds a member's newest weakenings of the year.
 func addFailings(ctx context.Context, rv *duties.Review, year *memberYear) (err error) {
-	const mostDuties, mostOfARule = 10, 3
 	if year.Weakened, year.data.Weakened, err = decisionsOf(ctx, rv.Reader, year.ID, describe.Weakens, listing.PageRows); err != nil {
 		return err
 	}
@@ -184,23 +222,12 @@ func addFailings(ctx context.Context, rv *duties.Review, year *memberYear) (err 
 	for _, d := range year.Weakened {
 		year.data.Weakenings = append(year.data.Weakenings, weakeningData{d.record, d.Day, words.Join(" · ", d.Lines...).String(), d.plainReason})
 	}
-	if !duties.IsJudged(rv, year.ID) {
-		return nil
-	}
-	a := rv.Report.Account(year.ID)
-	var shown []rulebook.Mark
-	ofRule := map[string]int{}
-	for _, m := range a.Duties {
-		if m.Verdict == rulebook.Overdue && len(shown) < mostDuties && ofRule[m.Rule] < mostOfARule {
-			shown = append(shown, m)
-			ofRule[m.Rule]++
-		}
-	}
-	if a.Overdue > len(shown) {
-		year.AllOverdue = a.Overdue
-	}
-	year.Overdue, err = duties.Describe(ctx, rv, shown)
-	return err
+	return nil
+}
+
+// Doing returns the members that have reported, or whose logs show a deed.
+func (p *yearPage) Doing() []*memberYear {
+	return slices.DeleteFunc(slices.Clone(p.Members), func(m *memberYear) bool { return m.Words == nil && m.Deeds == nil })
 }
 
 // Weakening returns the members that have weakened a promise.
@@ -213,31 +240,32 @@ func (p *yearPage) Erasing() []*memberYear {
 	return slices.DeleteFunc(slices.Clone(p.Members), func(m *memberYear) bool { return len(m.Uncompared) == 0 })
 }
 
-// Owing returns the members that have overdue duties.
-func (p *yearPage) Owing() []*memberYear {
-	return slices.DeleteFunc(slices.Clone(p.Members), func(m *memberYear) bool { return len(m.Overdue) == 0 })
-}
-
 // yearFrame is the dot of the templates.
 type yearFrame struct {
 	*describe.Reader
-	Title, Lede, Unjudged words.Phrase
-	Data                  any
+	Title, Headline, Lede, Period, Unjudged words.Phrase
+	Data                                    any
 }
 
 func renderYear(rv *duties.Review, data *yearPage) (*Report, error) {
 	p := yearFrame{Reader: rv.Reader, Unjudged: duties.Unjudged(rv, nil),
 		Title: rv.Say("duties.year.title", "name", rv.SiteName(), "year", rv.Day[:4]), Data: data}
-	p.Lede = rv.Say("round.lede", "date", rv.Date(rv.Day), "today", rv.Date(data.roundDay))
+	p.Period = rv.Say("round.lede", "date", rv.Date(rv.Day), "today", rv.Date(data.roundDay))
 	if data.Draft {
-		p.Title = rv.Say("round.draft.title", "title", p.Title)
+		p.Title, p.Period = rv.Say("round.draft.title", "title", p.Title), words.Join(" ", p.Period, rv.Say("round.draft"))
+	}
+	p.Headline = rv.Say("year.title", "n", data.Declared.Cities, "systems", rv.Say("year.systems", "n", data.Declared.Systems))
+	if data.Declared.Systems > 0 {
+		p.Lede = rv.Say("year.lede", "count", data.Declared.Typical)
+	} else {
+		p.Headline = rv.Say("round.paper")
 	}
 	var body, file bytes.Buffer
 	if err := templates.Execute(&body, rv.Language, "year.html", p); err != nil {
 		return nil, fmt.Errorf("rendering the report: %w", err)
 	}
 	style, _ := describe.Static("site.css")
-	out := &Report{Title: p.Title, Draft: data.Draft, Data: data.asData()}
+	out := &Report{Title: p.Title, Draft: data.Draft, Data: data.asData(), Tables: data.tables}
 	out.Linked = template.HTML(body.String()) //nolint:gosec // html/template wrote it
 	out.Body = describe.Unlinked(strings.Map(words.Inert, body.String()))
 	p.Data = struct {

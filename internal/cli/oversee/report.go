@@ -34,10 +34,13 @@ func ReportCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "report YEAR",
 		Short: "Write the year's account of all members",
-		Long: `Writes one HTML file that needs no server and prints well: what each member did,
-who has reported on the year, what was weakened and why, what is overdue, the
-scores, and how the secretariat kept its own duties. The members' own reports
-are read as of today.
+		Long: `Writes one HTML file that needs no server and prints well: what the members
+declared and did, who has reported on the year, what was weakened and why, what
+is overdue, and how the secretariat kept its own duties. The members' own
+reports are read as of today.
+
+Long lists are only counted. Their rows, and the scores, are written beside it
+as CSV files, such as report-2026-members.csv.
 
 The report on the current year is marked as a draft. It goes up to yesterday,
 or up to now on 1 January and in an alliance whose cities have no scores yet.` + app.AboutIndex,
@@ -94,6 +97,9 @@ func (p *reporter) run(ctx context.Context, r *register, ofYear string) error {
 		return err
 	}
 	r.Say("Wrote %s: %s, up to %s.", p.out, term.Count(len(card.report.Accounts), "member", "members"), p.AsOf)
+	if err := writeTables(r, strings.TrimSuffix(p.out, ".html"), year.Tables); err != nil {
+		return err
+	}
 	if year.Draft {
 		r.Say("It is marked as a draft, because %s is not over.", ofYear)
 	}
@@ -105,6 +111,23 @@ func (p *reporter) run(ctx context.Context, r *register, ofYear string) error {
 		r.Say("Wrote %s", pdf)
 	}
 	return unjudged(card.report, "")
+}
+
+// writeTables writes the empty tables too, so that none of an earlier run stays beside the report.
+func writeTables(r *register, stem string, tables []yearly.Table) error {
+	var names []string
+	for _, t := range tables {
+		content, err := t.CSV()
+		if err != nil {
+			return err
+		}
+		if err := app.WriteFile(stem+"-"+t.Name+".csv", content); err != nil {
+			return err
+		}
+		names = append(names, t.Name)
+	}
+	r.Say("Wrote its tables as %s-NAME.csv: %s.", stem, strings.Join(names, ", "))
+	return nil
 }
 
 func (r *register) year(ctx context.Context, lang string, report *rulebook.Report) (*yearly.Report, error) {

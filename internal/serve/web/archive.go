@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/yearly"
 )
 
 // AttachmentSuffix ends the names of attachments in an archive, so that no file server takes one for a web page.
@@ -46,10 +47,12 @@ type archiver struct {
 	site   *Site
 	queue  []*visit
 	queued map[string]bool // by static address
+	pages  int
+	done   uint64
 }
 
 // Archive writes the site as files and returns the number of pages. It follows the links from the home page and from
-// every record. Lists keep one step of filters. Forms, feeds, signs and badges need a server and are left out.
+// every record, and has every list, linked or not. Lists keep one step of filters. Forms, feeds, signs and badges need a server and are left out.
 // So are workbooks and the pictures of charts, which say nothing that the pages and CSV files don't.
 func Archive(ctx context.Context, x *index.Index, site Options, opts ArchiveOptions) (pages int, err error) {
 	site.Patient = true
@@ -58,18 +61,58 @@ func Archive(ctx context.Context, x *index.Index, site Options, opts ArchiveOpti
 	if err := a.begin(ctx); err != nil {
 		return 0, err
 	}
-	for done := uint64(1); len(a.queue) > 0; done++ {
+	if err := a.drain(ctx); err != nil {
+		return 0, err
+	}
+	a.addUnlinked(ctx)
+	if err := a.drain(ctx); err != nil {
+		return 0, err
+	}
+	return a.pages, a.writeSitemap()
+}
+
+// drain writes what is queued, and all that this links to.
+func (a *archiver) drain(ctx context.Context) error {
+	for len(a.queue) > 0 {
 		v := a.queue[0]
 		a.queue[0], a.queue = nil, a.queue[1:]
 		if err := a.write(ctx, v); err != nil {
-			return 0, err
+			return err
 		}
 		if v.format == "" {
-			pages++
+			a.pages++
 		}
-		a.Progress(done, uint64(len(a.queued)))
+		a.done++
+		a.Progress(a.done, uint64(len(a.queued)))
 	}
-	return pages, a.writeSitemap()
+	return nil
+}
+
+// addUnlinked queues the lists that no page has linked to, such as empty ones, with their files.
+// People and programs keep their addresses.
+func (a *archiver) addUnlinked(ctx context.Context) {
+	for _, r := range a.site.routes {
+		if strings.Contains(r.pattern, "*") || r.pattern == "/" {
+			continue
+		}
+		for _, tag := range a.Languages {
+			for _, format := range []string{"", ".csv", ".json"} {
+				address := a.site.opts.Base + "/" + tag + r.pattern + format
+				if !a.queued[a.site.staticAddress(address)] && a.exists(ctx, address) {
+					a.follow(nil, address)
+				}
+			}
+		}
+	}
+}
+
+// exists reports whether the site answers at an address. Not every site has every page, nor every page a file.
+func (a *archiver) exists(ctx context.Context, address string) bool {
+	v, err := a.site.newVisit(&url.URL{Path: address}, "")
+	if err == nil {
+		_, err = v.respond(ctx)
+	}
+	return err == nil
 }
 
 // begin writes the assets and the redirects, and queues the pages that those lead to.
@@ -189,6 +232,8 @@ func (v *visit) isLateListOfPlaces() bool {
 // filters leads to new ones.
 func keepsLink(from, to *visit) bool {
 	switch {
+	case to.path == yearly.SummaryPattern && from.path == to.path: // The report is not whole without its tables.
+		return true
 	case to.format != "":
 		return to.filterQuery() == "" && len(to.args) == 0
 	case to.filterQuery() == "":

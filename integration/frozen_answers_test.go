@@ -39,6 +39,8 @@ func askEverything(t *testing.T, r release) answers {
 	observer.write("systems.csv", systemsTable)
 	observer.vars["frozen"] = s.officer.vars["frozen"]
 	clerks := map[string]*clerk{"city": s.officer, "secretariat": s.overseer, "lone": observer}
+	clerks["pilot"], clerks["town"] = playRequest(t, r)
+	clerks["town"].vars["stopped"] = s.town.url
 	nodes := map[string][]*member{"alliance": a.all[:3], "lone": {lone}}
 
 	all := answers{"exit-codes": {}, "routes": {}, "json-keys": {}, "csv-columns": {}, "sql-columns": {}}
@@ -93,6 +95,7 @@ func (s *story) nameThings() {
 	// Without a cell that is left out, the list of reasons is empty and shows no keys.
 	c.write("rows.json", strings.ReplaceAll(registerRows(1, "Ja"), `"title"`, `"toegevoegd":"2026-01-05","title"`))
 	c.write("systems.csv", systemsTable)
+	c.write("gates.csv", "Name,Description,Titkos\nGate,Uses face recognition.,nem\n")
 	c.write("list.csv", "location,latitude,longitude\nSquare,52.1,4.9\nNowhere,,\n")
 }
 

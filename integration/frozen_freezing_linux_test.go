@@ -65,6 +65,8 @@ type frozenStores struct {
 
 type frozenNode struct {
 	URL string `json:"url"`
+	// At is when the node stopped, if its clock was ahead of the others'.
+	At time.Time `json:"at,omitzero"`
 	// Files holds the SHA-256 of what never changes, by path.
 	Files map[string]string `json:"files"`
 	// Heads holds the size of each head that the node had signed or kept, by path.
@@ -86,8 +88,9 @@ func freezeStores(t *testing.T) {
 	want.Nodes[hosted.id], want.Invitations = frozenNode{URL: hosted.url}, invitations
 	pilot, served := playPilot(t, a)
 	want.Nodes[pilot.id] = served
-	restored, served := playRestored(t, a)
-	want.Nodes[restored.id] = served
+	restored := playRestored(t, a, want.Nodes)
+	grown := playGrown(t, a, want.Nodes)
+	scored := playScored(t, a, want.Nodes)
 	s.settle()
 	for file, args := range frozenDossiers {
 		c.must(0, "cityproof dossier "+args+" --out "+file)
@@ -104,8 +107,12 @@ func freezeStores(t *testing.T) {
 			copyAll(t, m.file(file), filepath.Join(out, m.id, file))
 		}
 	}
+	var origins []string
+	for _, m := range a.all {
+		origins = append(origins, m.origin())
+	}
 	for _, m := range a.all[:3] {
-		want.Nodes[m.id] = recordNode(t, m, a.all)
+		want.Nodes[m.id] = recordNode(t, m, origins)
 	}
 	want.Nodes[observer.id] = recordNode(t, observer, nil)
 	want.Nodes[tables.id] = recordNode(t, tables, nil)
@@ -118,7 +125,9 @@ func freezeStores(t *testing.T) {
 	keep(tables, ".")
 	keep(hosted, ".")
 	keep(pilot, "pilot", hostedID, "older", "monitor", "memory", "position.json", "dossier.html")
-	keep(restored, "pilot", hostedID, "saved", "keys.tar", "dossier.html", "desks", "desks.zip", "link.txt")
+	keep(restored, "pilot", hostedID, "saved", "keys.tar", "dossier.html", "desks", "desks.zip", "link.txt", followerID)
+	keep(grown, append([]string{"pilot", hostedID, "pilot.json", "crossing.json", "root.key", "admits-1.key", "admits-2.key"}, partnerIDs...)...)
+	keep(scored, "pilot", hostedID, lateID, "invitations.csv", "scores.json")
 	keep(s.secretariat, "node")
 	keep(s.city, "node", "site", "officer.key", "officer-2.key", "second.ticket")
 	keep(inStore, "node/keys", "node/node.yaml", "node/trust.json", "node/root.json", "officer.key")
@@ -246,17 +255,13 @@ func (s *story) loseAnswer(name, target string) {
 	noError(c.t, os.Remove(c.file(name+".receipt")))
 }
 
-// recordNode asks a node for all entries, bodies and heads that it has, of its log and of others'.
+// recordNode asks a node for all entries, bodies and heads that it has, of its log and of those origins.
 // hosted are the paths of further logs.
-func recordNode(t *testing.T, m *member, members []*member, hosted ...string) frozenNode {
-	n := frozenNode{m.url, map[string]string{}, map[string]uint64{}}
+func recordNode(t *testing.T, m *member, origins []string, hosted ...string) frozenNode {
+	n := frozenNode{URL: m.url, Files: map[string]string{}, Heads: map[string]uint64{}}
 	logs := append([]string{"/log", "/registry/log"}, hosted...)
 	heads := []string{"/log/final"}
-	origins := []string{registryLog}
-	for _, o := range members {
-		origins = append(origins, o.origin())
-	}
-	for _, origin := range origins {
+	for _, origin := range append([]string{registryLog}, origins...) {
 		hash := sha256.Sum256([]byte(origin))
 		heads = append(heads, fmt.Sprintf("/witness/%x/checkpoint", hash))
 		if m.id != inStoreID { // A store holds no copies.

@@ -20,13 +20,24 @@ var frozenDossiers = map[string]string{
 	"commitments.html": city + " --commitments",
 }
 
-// playPilot publishes three notices. A static copy has only the first. The monitor has told the
-// second, and could not deliver the third. A reader and a program have seen them all.
-func playPilot(t *testing.T, a *alliance) (*member, frozenNode) {
-	m := &member{a: a, id: pilotID}
+// housePilot returns a pilot that does not run yet, and the member that stands for its home folder.
+func housePilot(t *testing.T, a *alliance, id string) (*member, *pilotServer) {
+	m := &member{a: a, id: id}
 	a.house(m)
 	p := newPilot(t)
 	m.dir, p.url, p.direct = p.home, m.url, m.url
+	p.freeAddress = func() string {
+		var other member
+		a.house(&other)
+		return other.http
+	}
+	return m, p
+}
+
+// playPilot publishes three notices. A static copy has only the first. The monitor has told the
+// second, and could not deliver the third. A reader and a program have seen them all.
+func playPilot(t *testing.T, a *alliance) (*member, frozenNode) {
+	m, p := housePilot(t, a, pilotID)
 	p.start()
 	town := p.addCity(hostedID)
 	p.must(0, cityproofNode, "invite", "nl-zee", "--dir", p.dir)
@@ -44,7 +55,7 @@ func playPilot(t *testing.T, a *alliance) (*member, frozenNode) {
 	copyAll(t, reader.home+"/.local", m.file("memory"))
 	_, position := followPilot(t, m, nil)
 	noError(t, os.WriteFile(m.file("position.json"), position, 0o600))
-	served := recordNode(t, m, []*member{{name: m.http + "/" + hostedID}})
+	served := recordNode(t, m, []string{m.http + "/" + hostedID + "/log"})
 	p.stop()
 	for _, unkept := range []string{"older/en", "monitor/cache"} {
 		noError(t, os.RemoveAll(m.file(unkept)))

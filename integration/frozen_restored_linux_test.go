@@ -27,20 +27,18 @@ const (
 )
 
 // playRestored publishes three notices, and loses the second with the pilot's disk. Then a city
-// joins at a served desk, and a reminder for it finds no mail server.
-func playRestored(t *testing.T, a *alliance) (*member, frozenNode) {
-	m := &member{a: a, id: restoredID}
-	a.house(m)
-	p := newPilot(t)
-	m.dir = p.home
-	p.url, p.direct = m.url, m.url
+// joins at a served desk, and a reminder for it finds no mail server. A follower has seen it all.
+func playRestored(t *testing.T, a *alliance, served map[string]frozenNode) *member {
+	m, p := housePilot(t, a, restoredID)
 	p.flags = append(p.flags, "--desks", frozenGate)
 	p.start()
 	town := p.addCity(hostedID)
 	p.publish(0, town, "apples")
 	p.must(0, cityproof, "dossier", hostedID+"/not/1", "--out", "dossier.html", "--root", p.root)
 	p.backUp()
+	library := p.follow(followerID)
 	p.publish(0, town, "pears")
+	library.await("/en/records/nl-dorp/not/2", "pears")
 	p.loseDisk()
 	p.must(0, cityproofNode, p.restoring("saved")...)
 	noError(t, config.Edit(p.config, map[string]any{"alerts.mail.server": deadMailServer}))
@@ -59,16 +57,22 @@ func playRestored(t *testing.T, a *alliance) (*member, frozenNode) {
 		return bytes.Contains(waiting, []byte("mail for "+servedID))
 	})
 	p.backUp()
-	served := recordNode(t, m, nil, "/nl-dorp/log", "/nl-zee/log")
+	served[m.id] = recordNode(t, m, nil, "/nl-dorp/log", "/nl-zee/log")
+	library.await("/en/records/nl-dorp/not/100001", "plums")
+	library.await("/en/records/xx-secretariat/not/100001", "Tell us.")
+	served[m.id+"/"+library.id] = library.record(t, m)
+	library.moveInto(m)
 	p.stop()
-	return m, served
+	return m
 }
 
 // pilotNode returns the node of a thawed pilot, which does not run yet.
-func (n *thawed) pilotNode() *thawed {
+func (n *thawed) pilotNode() *thawed { return n.nodeIn("pilot") }
+
+func (n *thawed) nodeIn(folder string) *thawed {
 	server := *n
 	node := *n.member
-	node.dir = n.file("pilot")
+	node.dir = n.file(folder)
 	server.member = &node
 	n.t.Cleanup(node.end)
 	return &server

@@ -2,6 +2,7 @@ package integration_test
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
@@ -40,13 +41,20 @@ func TestFrozenStores(t *testing.T) {
 				t.Run("tables", func(t *testing.T) { tablesGoOn(thawNode(t, dir, tablesID)) })
 				t.Run("hosted", func(t *testing.T) { invitationsHold(thawNode(t, dir, hostedID)) })
 			}
-			if bytes.Contains(read(t, filepath.Join(dir, "expected.json")), []byte(pilotID)) {
+			has := func(id string) bool { return bytes.Contains(read(t, filepath.Join(dir, "expected.json")), []byte(id)) }
+			if has(pilotID) {
 				t.Run("pilot", func(t *testing.T) { pilotGoesOn(thawNode(t, dir, pilotID)) })
 			}
-			if bytes.Contains(read(t, filepath.Join(dir, "expected.json")), []byte(restoredID)) {
+			if has(restoredID) {
 				t.Run("restored", func(t *testing.T) { restoredGoesOn(thawNode(t, dir, restoredID)) })
 				t.Run("backup", func(t *testing.T) { backupRestores(thawNode(t, dir, restoredID)) })
 				t.Run("gate", func(t *testing.T) { gateGoesOn(thawNode(t, dir, restoredID)) })
+			}
+			if has(grownID) {
+				t.Run("follower", func(t *testing.T) { followerGoesOn(thawNode(t, dir, restoredID)) })
+				t.Run("grown", func(t *testing.T) { grownGoesOn(thawNode(t, dir, grownID)) })
+				t.Run("scorecard", func(t *testing.T) { scorecardReproduces(thawNode(t, dir, scoredID)) })
+				t.Run("answers", func(t *testing.T) { answersHold(thawNode(t, dir, tablesID)) })
 			}
 		})
 	}
@@ -67,13 +75,19 @@ func thawNode(t *testing.T, dir, id string) *thawed {
 	noError(t, json.Unmarshal(read(t, filepath.Join(dir, "expected.json")), &n.want))
 	n.url = n.want.Nodes[id].URL
 	unpack(t, filepath.Join(dir, frozenArchive), id, a.dir)
-	noError(t, app.SetClock(a.file("clock"), time.Until(n.want.At.Add(time.Minute))))
-	var err error
-	n.now, err = app.OpenClock(a.file("clock"))
-	noError(t, err)
-	n.flags = []string{"--clock", a.file("clock")}
+	n.setClock(cmp.Or(n.want.Nodes[id].At, n.want.At).Add(time.Minute))
 	t.Cleanup(n.end)
 	return n
+}
+
+// setClock has the commands, and the nodes that start from now on, live at that time.
+func (n *thawed) setClock(now time.Time) {
+	file := n.a.file("clock")
+	noError(n.t, app.SetClock(file, time.Until(now)))
+	var err error
+	n.now, err = app.OpenClock(file)
+	noError(n.t, err)
+	n.flags = []string{"--clock", file}
 }
 
 // opensWhole starts the node as on a new machine.

@@ -260,3 +260,29 @@ func registerRows(day int, assessed string) string {
 const systemsTable = "Name,Description,Status,Supplier\n" +
 	"Bin forecast,Predicts which bins will be ful.,In use,Secret Supplies\n" +
 	"Pothole finder,Finds damage in roads.,Pilot,Secret Supplies\n"
+
+// playRequest starts a pilot under the newest rule book, whose secretariat has asked for a policy. Its one
+// town has adopted that, promised another, and erased a text. It returns the operator's clerk and the town's.
+func playRequest(t *testing.T, r release) (operator, officer *clerk) {
+	p := newPilot(t)
+	p.bin, p.program = r.programs, filepath.Join(r.programs, "cityproof-node")
+	p.start()
+	town := p.addCity("nl-dorp")
+	operator, officer = newClerk(t, r.programs, p.home), newClerk(t, r.programs, town.dir)
+	operator.vars["node"], officer.vars["node"] = p.url, town.url
+	operator.saves(p.root, "root.json")
+	operator.write("towns.csv", "name,mail,language\nDuin,office@duin.example,nl\n")
+	officer.saves(p.root, "root.json")
+	officer.saves(town.key, "publisher.key")
+
+	p.asSecretariat(0, "policies", "ask", "dig_once", "--by", time.Now().AddDate(0, 0, 40).Format(time.DateOnly))
+	p.publish(0, town, "apples")
+	officer.must(0, "cityproof erase not/1 --ground personal_data --authority Council --reason Private. --yes")
+	officer.write("minutes.txt", "Adopted.")
+	officer.write("policies.yaml", adoptedPolicy+"---\npledge: adopt_policy\ntarget: open_data\nstate: planned\ndue: $soon\nconsequence: none\n")
+	officer.must(0, "cityproof publish policies.yaml --yes --final")
+	p.await("/en/records/nl-dorp/com/2", "")
+	return operator, officer
+}
+
+const adoptedPolicy = "pledge: adopt_policy\ntarget: dig_once\nstate: done\nattachments: minutes.txt\nconsequence: none\n"

@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -48,12 +49,16 @@ func playTables(t *testing.T, a *alliance) *member {
 	bring(t, desk, "activities.csv", activitiesTable).press("Continue", func(form url.Values) {
 		form.Set("case", "other")
 		form["column"][5] = ""
+		sayYes(form)
 	}).press("No time", nil).press("Sign and publish", nil)
-	bring(t, desk, "staff.csv", staffTable).press("Continue", func(form url.Values) { form.Set("case", "other") }).
-		press("No time", nil).press("keep it only for filings", nil)
+	bring(t, desk, "staff.csv", staffTable).press("Continue", func(form url.Values) {
+		form.Set("case", "other")
+		sayYes(form)
+	}).press("No time", nil).press("keep it only for filings", nil)
 	loadPage(t, http.MethodGet, desk+"/filings/gdpr-30", "", nil).press("Save the answers", func(form url.Values) {
 		form.Set("name:data_protection_officer", nameInFiles)
 	})
+	playAnswers(c, desk)
 	return m
 }
 
@@ -79,6 +84,7 @@ func tablesGoOn(n *thawed) {
 		t.Error("the desk offers a column that was left out")
 	}
 	marks, err := filepath.Glob(n.file("*.filings-only"))
+	marks = slices.DeleteFunc(marks, func(file string) bool { return strings.Contains(file, "-not-published.") }) // See playAnswers.
 	if err != nil || len(marks) != 1 {
 		t.Fatalf("the marks are %q, %v; want one", marks, err)
 	}
@@ -161,6 +167,7 @@ func bring(t *testing.T, desk, name, content string) deskPage {
 func (p deskPage) press(words string, change func(url.Values)) deskPage {
 	p.t.Helper()
 	var action, field string
+	var inForm, sent *html.Node // sent is the form of the button, whose later fields count too
 	form := url.Values{}
 	address := func(ref string) string {
 		to, err := p.url.Parse(ref)
@@ -173,25 +180,29 @@ func (p deskPage) press(words string, change func(url.Values)) deskPage {
 			attr[a.Key], has[a.Key] = a.Val, true
 		}
 		switch {
-		case n.Type != html.ElementNode:
+		case n.Type != html.ElementNode, sent != nil && !slices.Contains(slices.Collect(n.Ancestors()), sent):
 		case n.Data == "form":
-			action, form = attr["action"], url.Values{}
+			action, form, inForm = attr["action"], url.Values{}, n
 		case n.Data == "select", n.Data == "input" && (has["checked"] || attr["type"] != "radio" && attr["type"] != "checkbox"):
 			field = attr["name"]
 			form.Add(field, attr["value"])
 		case has["selected"]:
 			form[field][len(form[field])-1] = attr["value"]
+		case sent != nil:
 		case n.Data == "a" && strings.Contains(textOf(n), words):
 			return loadPage(p.t, http.MethodGet, address(attr["href"]), "", nil)
 		case n.Data == "button" && !has["tabindex"] && strings.Contains(textOf(n), words):
-			if form.Add(attr["name"], attr["value"]); change != nil {
-				change(form)
-			}
-			return loadPage(p.t, http.MethodPost, address(action), "application/x-www-form-urlencoded", strings.NewReader(form.Encode()))
+			form.Add(attr["name"], attr["value"])
+			sent = inForm
 		}
 	}
-	p.t.Fatalf("%s has no link or button %q:\n%s", p.url, words, textOf(p.doc))
-	return p
+	if sent == nil {
+		p.t.Fatalf("%s has no link or button %q:\n%s", p.url, words, textOf(p.doc))
+	}
+	if change != nil {
+		change(form)
+	}
+	return loadPage(p.t, http.MethodPost, address(action), "application/x-www-form-urlencoded", strings.NewReader(form.Encode()))
 }
 
 func textOf(n *html.Node) string {

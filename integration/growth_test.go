@@ -26,9 +26,10 @@ type follower struct {
 func (p *pilotServer) follow(id string, flags ...string) *follower {
 	p.t.Helper()
 	f := &follower{newPilot(p.t), id}
-	f.dir = filepath.Join(f.home, "copy")
+	f.url = "http://" + p.freeAddress()
+	f.dir, f.direct = filepath.Join(f.home, "copy"), f.url
 	f.config = filepath.Join(f.dir, "node.yaml")
-	f.must(0, cityproofNode, append([]string{"follow", p.url, "--dir", f.dir, "--id", id, "--url", f.url, "--grpc", freePorts(p.t, 1)[0], "--yes", "--no-start"}, flags...)...)
+	f.must(0, cityproofNode, append([]string{"follow", p.url, "--dir", f.dir, "--id", id, "--url", f.url, "--grpc", p.freeAddress(), "--yes", "--no-start"}, flags...)...)
 	if _, isBenchmark := p.t.(*testing.B); !isBenchmark {
 		noError(p.t, config.Edit(f.config, map[string]any{"peers.poll": "1s"}))
 	}
@@ -59,7 +60,7 @@ func (p *pilotServer) newKey(file, role string) string {
 func (p *pilotServer) findPartners() *growth {
 	p.t.Helper()
 	g := &growth{pilotServer: p, crossing: filepath.Join(p.home, "crossing.json")}
-	g.plan = []string{"--grpc", freePorts(p.t, 1)[0], "--root-key", p.newKey("root.key", "root"),
+	g.plan = []string{"--grpc", p.freeAddress(), "--root-key", p.newKey("root.key", "root"),
 		"--secretariat-key", p.newKey("admits-1.key", "secretariat") + "," + p.newKey("admits-2.key", "secretariat")}
 	for _, id := range []string{"nl-library", "nl-newsroom", "nl-capital"} {
 		f := p.follow(id, "--name", "The "+id[3:], "--plain")

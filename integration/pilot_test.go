@@ -26,12 +26,15 @@ type pilotServer struct {
 	program           string   // that runs the pilot
 	bin               string   // if set, the folder from which must takes both programs
 	process           *exec.Cmd
+
+	freeAddress func() string // for a follower, or for gRPC
 }
 
 func newPilot(t testing.TB) *pilotServer {
 	t.Helper()
 	p := &pilotServer{t: t, program: cityproofNode, home: t.TempDir(), url: "http://" + freePorts(t, 1)[0], flags: []string{"--plain"}}
 	p.dir, p.direct = filepath.Join(p.home, "pilot"), p.url
+	p.freeAddress = func() string { return freePorts(t, 1)[0] }
 	p.config, p.root = pilot.ConfigFile(p.dir), pilot.RootFile(p.dir)
 	t.Cleanup(func() {
 		p.kill()

@@ -21,6 +21,7 @@ func (n *node) pages(s *site, streets func() web.Streets) http.Handler {
 	}
 	opts.Base, opts.Judge, opts.Desks = publicPath(s.cfg), s.judge, n.cfg.Desks
 	opts.Streets, opts.DaysToPlay = streets, n.cfg.DaysBehind
+	opts.Attachments = s.attachmentOf
 	var err error
 	if opts.Look, err = look.Open(s.cfg.City, s.cfg.Look); err != nil { // A picture must not keep the log from being served.
 		s.logger.Error("the pages have no logo", slog.String("city", s.cfg.City), slog.Any("err", err))
@@ -29,7 +30,6 @@ func (n *node) pages(s *site, streets func() web.Streets) http.Handler {
 		opts.Root = s.alliance.Root
 		opts.Roster = s.alliance.Roster
 		opts.Fork = s.alliance.ProofAgainst
-		opts.Attachments = s.attachmentOf
 	}
 	if s.cfg.Folder != "" {
 		opts.Host = n.home
@@ -48,6 +48,9 @@ func (n *node) pages(s *site, streets func() web.Streets) http.Handler {
 
 // attachmentOf reads a file from this node's copy of a member's log.
 func (s *site) attachmentOf(member string, sum [sha256.Size]byte) ([]byte, error) {
+	if s.alliance == nil {
+		return s.ledger.Attachment(sum)
+	}
 	m := s.alliance.Known().Member(member)
 	if m == nil {
 		return nil, fs.ErrNotExist

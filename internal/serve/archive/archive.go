@@ -2,6 +2,7 @@ package archive
 
 import (
 	"context"
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -29,6 +30,7 @@ type Writer struct {
 	index  *index.Index
 	root   *root.Root // nil for a lone city
 	roster *roster.Roster
+	dirs   map[string]string // the folder of each member's log
 }
 
 // Summary counts what an archive holds.
@@ -41,7 +43,9 @@ type Summary struct {
 const maxGaps = 20
 
 // NewWriter returns a Writer of the register in x. The folder must be empty, and stays the caller's.
-func NewWriter(folder *os.Root, x *index.Index) *Writer { return &Writer{folder: folder, index: x} }
+func NewWriter(folder *os.Root, x *index.Index) *Writer {
+	return &Writer{folder: folder, index: x, dirs: map[string]string{}}
+}
 
 // WriteFile implements web.Folder.
 func (w *Writer) WriteFile(name string, data []byte) error {
@@ -113,6 +117,9 @@ func (w *Writer) AddSite(ctx context.Context, opts web.Options, languages []stri
 	if w.root != nil {
 		opts.Root = func() *root.Root { return w.root }
 		opts.Roster = func() *roster.Roster { return w.roster }
+	}
+	opts.Attachments = func(member string, sum [sha256.Size]byte) ([]byte, error) {
+		return w.folder.ReadFile(fmt.Sprintf("%s/attachments/%x%s", w.dirs[member], sum, web.AttachmentSuffix))
 	}
 	var err error
 	w.Pages, err = web.Archive(ctx, w.index, opts, web.ArchiveOptions{

@@ -68,6 +68,7 @@ func (w *Writer) AddLog(ctx context.Context, l Log) (err error) {
 		return err
 	}
 	w.Logs++
+	w.dirs[l.City] = c.dir
 	return c.writeReceipts(ctx)
 }
 

@@ -39,6 +39,9 @@ type Summary struct {
 	Change                   *Change      // its newest weakening or strengthening, if the list shows one
 	Unplaced                 []quote      // the cells that no answer or fact has taken
 
+	mentioned, watched []string // the technologies that its words name, and those that it declares
+
+	hasSheet        bool      // its own page has the whole description above the answers
 	alone           bool      // see standsAlone; set on its own page
 	weakenings      []*Change // the newest few, on its own page
 	OlderWeakenings int       // further weakenings
@@ -76,6 +79,7 @@ func Summarise(ctx context.Context, rd *Reader, r *index.Record) (*Summary, erro
 	if err != nil {
 		return nil, err
 	}
+	s.mentioned, s.watched = facets["mentions"], facets["watch"]
 	plain := func(facet string) Answer {
 		code := cmp.Or(cmp.Or(facets[facet]...), index.NotSaid)
 		if code == index.NotSaid {
@@ -141,8 +145,11 @@ func RecordName(l *words.Language, r *index.Record) words.Phrase {
 
 // OwnSummary returns the city's own short account of a record.
 func OwnSummary(l *words.Language, b *declarationv1.Body) words.Phrase {
-	return words.Shorten(l.Own(cmp.Or(b.GetDeployment().GetSummary(), b.GetDataUse().GetSummary(), b.GetService().GetSummary(),
-		b.GetAssessment().GetPublicSummary())), words.SentenceChars)
+	return words.Shorten(l.Own(summaryOf(b)), words.SentenceChars)
+}
+
+func summaryOf(b *declarationv1.Body) *declarationv1.LocalizedText {
+	return cmp.Or(b.GetDeployment().GetSummary(), b.GetDataUse().GetSummary(), b.GetService().GetSummary(), b.GetAssessment().GetPublicSummary())
 }
 
 func whatItIs(l *words.Language, r *index.Record) Answer {
@@ -347,7 +354,7 @@ func accessTerms(l *words.Language, who words.Phrase, g *declarationv1.Governmen
 func assessmentAnswer(rd *Reader, r *Summary, assessments []*index.Record) Answer {
 	a := r.unanswered(rd.Language)
 	if r.Body.GetDataUse() != nil && !r.alone {
-		a.Link = words.Link{Text: rd.Say("pages.assessed.elsewhere"), Href: "#related"}
+		a.Link = words.Link{Text: rd.Say("pages.assessed.elsewhere"), Href: relatedAnchor}
 	}
 	if e := r.Body.GetDeployment().GetExemption(); e != nil {
 		a = Answer{Link: words.Link{Text: rd.Say("pages.no")}, Code: index.No}

@@ -67,19 +67,26 @@ func caveatsOf(rd *Reader, r *index.Record) (out []Caveat) {
 		}
 		out = append(out, c)
 	}
-	switch r.Provenance {
-	case declaration.ImportedByOthers:
+	if r.Provenance == declaration.ImportedByOthers {
 		c := Caveat{Text: CopiedFrom(rd, r)}
-		if source := WebAddress(cmp.Or(r.Body.GetImportedFrom()...)); source != "" {
+		if source := sourceAddress(r); source != "" {
 			c.More = words.Link{Text: rd.Say("pages.copied.source"), Href: source}
 		}
 		out = append(out, c)
-	case declaration.ImportedByCity:
-		out = append(out, Caveat{Text: rd.Say("pages.record.imported", "city", rd.CityName(r.City))})
-	default:
 	}
 	return out
 }
+
+// importedBy says that a city has taken a record from another register, or returns nil.
+func importedBy(rd *Reader, r *index.Record) words.Phrase {
+	if r.Provenance != declaration.ImportedByCity {
+		return nil
+	}
+	return rd.Say("pages.record.imported", "city", rd.CityName(r.City))
+}
+
+// sourceAddress returns the address of the entry that a record was copied from, or "".
+func sourceAddress(r *index.Record) string { return WebAddress(cmp.Or(r.Body.GetImportedFrom()...)) }
 
 // addWarnings says if the record does not hold yet, and if the city has reported an incident about it or its data.
 func addWarnings(ctx context.Context, rd *Reader, p *Description) error {

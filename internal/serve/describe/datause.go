@@ -45,10 +45,10 @@ func useQuestions(l *words.Language, s *Summary) []question {
 	coded := whatIsHeld(l, s)
 	held := s.answerOf(l, coded, s.take("personal_data", "recorded_items", "special_categories", "subjects", "summary"))
 	return []question{
-		{held, l.Say("quoted.held"), "M-6-9H3l4 4V9H-6zM-3-1H4M-3 4H4"},
-		{s.answerOf(l, purposes, s.take("purpose", "purpose_term")), l.Say("quoted.why"), purposeSymbol},
-		{s.Kept, l.Say("pages.facet.kept"), keptSymbol},
-		{access, l.Say("quoted.who"), accessSymbol},
+		{held, l.Say("quoted.held"), heldSymbol, "held"},
+		{s.answerOf(l, purposes, s.take("purpose", "purpose_term")), l.Say("quoted.why"), purposeSymbol, "why"},
+		{s.Kept, l.Say("pages.facet.kept"), keptSymbol, "kept"},
+		{access, l.Say("quoted.who"), accessSymbol, "who"},
 	}
 }
 

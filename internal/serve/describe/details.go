@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"cmp"
 	"encoding/hex"
 	"fmt"
 	"slices"
@@ -45,6 +46,11 @@ type detailer struct {
 
 // detailsOf returns every field of a record, then the other fields of its body.
 func detailsOf(rd *Reader, r *index.Record, linked []*index.Record) []Field {
+	return detailsWith(rd, r, linked, declaration.Words(r.Body))
+}
+
+// detailsWith is like detailsOf, with only some of the record's cells.
+func detailsWith(rd *Reader, r *index.Record, linked []*index.Record, cells []declaration.Cell) []Field {
 	d := &detailer{Reader: rd, of: r, linked: linked, sumsUp: sumsUpPlaces(r.Body)}
 	joined := declaration.Joined(r.Body)
 	body := joined.ProtoReflect()
@@ -53,16 +59,17 @@ func detailsOf(rd *Reader, r *index.Record, linked []*index.Record) []Field {
 		return d.fields(body, "nonce", "language", "nickname")
 	}
 	out := d.fields(body.Get(record).Message())
-	for _, c := range first(declaration.Words(r.Body), maxDetails) {
-		name := c.Head
+	for _, c := range first(cells, maxDetails) {
+		q := newQuote(rd.Language, r.Body, c)
+		name := q.Head.String()
 		if fd := c.Field(r.Body); fd != nil {
 			name = words.Capital(rd.Field(fd))
 		}
-		out = addQuote(rd.Language, out, name, newQuote(rd.Language, r.Body, c))
+		out = addQuote(rd.Language, out, name, q)
 	}
 	if r.Sites.Listed {
 		out = append(out, Field{words.Capital(rd.Text("field.places")),
-			[]Value{{Link: words.Link{Text: words.Plain(rd.Number(r.Sites.Places)), Href: placesAddress(rd, r)}}}})
+			[]Value{{Link: words.Link{Text: words.Plain(rd.Number(r.Sites.Places)), Href: PlacesAddress(rd, r)}}}})
 	}
 	return append(out, d.fields(body, "nonce", "language", "nickname", "words", record.Name())...)
 }
@@ -169,14 +176,7 @@ func (d *detailer) message(m protoreflect.Message) Value {
 	case *declarationv1.Point:
 		return Value{Link: words.Link{Text: words.Own(geo.PointOf(x).String(), "")}}
 	case *declarationv1.Attachment:
-		to := words.Link{Text: words.Own(x.GetTitle(), ""), Href: WebAddress(x.GetUrl())}
-		if log := logAddress(d.Reader, d.of.City); len(x.GetSha256()) > 0 && log != "" {
-			to.Href = fmt.Sprintf("%s/attachments/%x", log, x.GetSha256())
-			if !d.Archived && declaration.Parts(d.of.Body, x.GetSha256()) != nil { // An archive holds it joined.
-				to.Href = fmt.Sprintf("%s/files/%x/%x", log, d.of.BodySHA256, x.GetSha256())
-			}
-		}
-		return Value{to, d.fields(m, "title")}
+		return Value{words.Link{Text: words.Own(x.GetTitle(), ""), Href: attachmentAddress(d.Reader, d.of, x)}, d.fields(m, "title")}
 	case *declarationv1.SourceCell:
 		if d.sumsUp && x.GetValue() == "" {
 			return Value{}
@@ -185,6 +185,8 @@ func (d *detailer) message(m protoreflect.Message) Value {
 			name := words.Capitalised(changes.Column(x.GetColumn()).LabelIn(d.of.Body, d.Language))
 			return Value{Link: words.Link{Text: d.Say("pages.pair", "name", name, "value", words.Own(x.GetValue(), ""))}}
 		}
+		cell := declaration.Cell{Head: x.GetColumn(), Meaning: cmp.Or(x.GetMeaning(), changes.Column(x.GetColumn()).Mapped())}
+		return Value{words.Link{Text: newQuote(d.Language, d.of.Body, cell).Head}, d.fields(m, "column", "meaning")}
 	case *declarationv1.Sighting:
 		return d.sighting(x)
 	case *declarationv1.Criterion:
@@ -211,6 +213,18 @@ func (d *detailer) sighting(s *declarationv1.Sighting) Value {
 	by := Field{words.Capital(d.Text("field.Sighting.city")), []Value{{Link: list}}}
 	rest := d.fields(s.ProtoReflect(), "city", "ground")
 	return Value{words.Link{Text: words.Label(d.Enum(s.GetGround()))}, append([]Field{by}, rest...)}
+}
+
+// attachmentAddress returns where a revision's attachment is served, or "". One in parts must be joined.
+func attachmentAddress(rd *Reader, r *index.Record, a *declarationv1.Attachment) string {
+	log := logAddress(rd, r.City)
+	switch {
+	case len(a.GetSha256()) == 0 || log == "":
+		return WebAddress(a.GetUrl())
+	case !rd.Archived && declaration.Parts(r.Body, a.GetSha256()) != nil: // An archive holds it joined.
+		return fmt.Sprintf("%s/files/%x/%x", log, r.BodySHA256, a.GetSha256())
+	}
+	return fmt.Sprintf("%s/attachments/%x", log, a.GetSha256())
 }
 
 // logAddress returns where a member serves its own log, or "" if that is unknown.

@@ -127,7 +127,11 @@ func saidThen(ctx context.Context, rd *Reader, d *dossier, key string) ([]*index
 	if err != nil {
 		return nil, err
 	}
-	d.Caveats = append(caveatsOf(rd, r), served...)
+	d.Caveats = caveatsOf(rd, r)
+	if imported := importedBy(rd, r); imported != nil {
+		d.Caveats = append(d.Caveats, Caveat{Text: imported})
+	}
+	d.Caveats = append(d.Caveats, served...)
 	if later := notYetInForce(rd, s); later != nil {
 		d.Caveats = append(d.Caveats, Caveat{Text: later})
 	}
@@ -135,8 +139,7 @@ func saidThen(ctx context.Context, rd *Reader, d *dossier, key string) ([]*index
 		if s.weakenings, s.OlderWeakenings, err = weakenings(ctx, rd, s.Key()); err != nil {
 			return nil, err
 		}
-		all := questionsOf(rd, s, assessments)
-		d.Questions = all[:len(all)-1] // The last asks what changed.
+		d.Questions = questionsOf(rd, s, assessments)
 		if s.LacksUse(gone) {
 			d.Caveats = append(d.Caveats, Caveat{Text: rd.Say("pages.record.use_gone")})
 		}

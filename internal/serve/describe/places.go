@@ -2,7 +2,6 @@ package describe
 
 import (
 	"context"
-	"slices"
 	"strconv"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
@@ -13,11 +12,9 @@ import (
 // where is what a record's page says of its places.
 type where struct {
 	Counts   words.Phrase // of places and of devices
-	All      string       // the address of the list of all places
 	Lacking  bool         // a list can't be read here
 	Map      *geo.Drawing
 	Unmapped words.Phrase // the places that have only a name
-	First    []PlaceRow   // the first places, if they say more than a map shows
 }
 
 // PlaceRow is one place in a list.
@@ -82,22 +79,19 @@ func SiteCounts(l *words.Language, r *index.Record) words.Phrase {
 	return words.Join(" · ", counts...)
 }
 
-// placesAddress returns the address of the list of a revision's places.
-func placesAddress(rd *Reader, r *index.Record) string {
+// PlacesAddress returns the address of the list of a revision's places.
+func PlacesAddress(rd *Reader, r *index.Record) string {
 	return rd.Link("/records/"+r.Key()+"/places", "revision", strconv.Itoa(int(r.Revision)))
 }
 
 // whereOf returns what a record says of its places, or nil if it names none. If pinned is set, the
 // links to the map name the revision.
 func whereOf(ctx context.Context, rd *Reader, r *Summary, pinned bool) (*where, error) {
-	const mostNames, mostRows = 12, 5
+	const mostNames = 12
 	if r.Sites.Places == 0 && !r.Sites.Lacking {
 		return nil, nil
 	}
 	w := &where{Counts: SiteCounts(rd.Language, r.Record), Lacking: r.Sites.Lacking && !rd.unsigned}
-	if r.Sites.Held > mostRows && !rd.unsigned {
-		w.All = placesAddress(rd, r.Record)
-	}
 	sites, err := rd.View.SitesOf(ctx, r.Record)
 	if err != nil {
 		return nil, err
@@ -123,14 +117,7 @@ func whereOf(ctx context.Context, rd *Reader, r *Summary, pinned bool) (*where, 
 	if names != nil {
 		w.Unmapped = rd.List(names...)
 	}
-	places, err := rd.View.Places(ctx, r.Record, 0, mostRows)
-	for _, p := range places {
-		w.First = append(w.First, PlaceRowOf(rd.Language, p))
-	}
-	if !slices.ContainsFunc(w.First, func(row PlaceRow) bool { return row.Facts != nil }) {
-		w.First = nil
-	}
-	return w, err
+	return w, nil
 }
 
 // DrawAll draws all sites with their names. params are those with which /map has them too.

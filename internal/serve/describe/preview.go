@@ -3,9 +3,9 @@ package describe
 import (
 	"context"
 	"html/template"
-	"slices"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -16,7 +16,8 @@ type Preview struct {
 }
 
 // PreviewOf returns the words of a record's page, for an index whose entries are not signed yet. It shows no proof.
-func PreviewOf(ctx context.Context, view *index.View, l *words.Language, key string) (*Preview, error) {
+// get reads the attachments of the record, and may be nil.
+func PreviewOf(ctx context.Context, view *index.View, l *words.Language, key string, get declaration.Getter) (*Preview, error) {
 	rd := &Reader{Language: l, View: view, Day: view.Day, Today: view.Day, unsigned: true}
 	if err := rd.LoadMembers(ctx); err != nil {
 		return nil, err
@@ -35,18 +36,18 @@ func PreviewOf(ctx context.Context, view *index.View, l *words.Language, key str
 	if p.weakenings, p.OlderWeakenings, err = weakenings(ctx, rd, p.Key()); err != nil {
 		return nil, err
 	}
-	if p.Details = detailsOf(rd, r, p.Linked); p.AsksQuestions() {
+	if p.AsksQuestions() {
 		AddAnswers(rd, p)
 	}
 	if p.Report, err = annualReportOf(ctx, rd, r, p.Linked); err != nil {
 		return nil, err
 	}
-	// The desk takes a system's purpose from its summary, and the officer need not read that twice.
-	lede := OwnSummary(rd.Language, r.Body)
-	p.Facts = slices.DeleteFunc(p.Facts, func(f Field) bool { return len(f.Values) == 1 && f.Values[0].Text.String() == lede.String() })
 	if p.Where, err = whereOf(ctx, rd, p.Summary, false); err != nil {
 		return nil, err
 	}
+	if err := AddPlaces(ctx, rd, p, get); err != nil {
+		return nil, err
+	}
 	body, err := render(l, "preview.html", p)
-	return &Preview{p.Link.Text, lede, Unlinked(body)}, err
+	return &Preview{p.Link.Text, p.standing, Unlinked(body)}, err
 }

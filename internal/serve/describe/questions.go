@@ -13,6 +13,8 @@ type question struct {
 	Answer
 	Ask    words.Phrase
 	Symbol string // an SVG path
+
+	topic string // "record.open." and this is its name among the open questions
 }
 
 // The symbols that several questions share.
@@ -20,6 +22,8 @@ const (
 	keptSymbol    = "M-9 0A9 9 0 0 0 9 0A9 9 0 0 0-9 0M0-6V0L4 3"
 	accessSymbol  = "M-6-1H6V8H-6zM-4-1V-4a4 4 0 0 1 8 0V-1"
 	purposeSymbol = "M-9 0H8M2-6l6 6-6 6"
+	heldSymbol    = "M-6-9H3l4 4V9H-6zM-3-1H4M-3 4H4"
+	eyeSymbol     = "M-10 0Q0-12 10 0Q0 12-10 0zM-2 0A2 2 0 0 0 2 0A2 2 0 0 0-2 0"
 )
 
 func questionsOf(rd *Reader, s *Summary, assessments []*index.Record) []question {
@@ -28,13 +32,39 @@ func questionsOf(rd *Reader, s *Summary, assessments []*index.Record) []question
 	if why := TermNames(rd.Language, s.Body.GetDeployment().GetPurpose(), 3); why != nil {
 		s.What.AddDetail(rd.Say("pages.pair", "name", rd.Say("pages.fact.why"), "value", rd.List(why...)))
 	}
-	changed := Answer{Link: words.Link{Text: rd.Say("pages.changed.nothing")}}
+	assessed, tick := assessmentAnswer(rd, s, assessments), "M-7 0H7"
+	assessed.Late = s.LateConditions
+	if assessed.Code == "DONE" {
+		tick = "M-7 0l5 5 9-10"
+	}
+	device := "M-6-6H6V6H-6zM-2-6v-4M2-6v-4M-2 6v4M2 6v4M-6-2h-4M-6 2h-4M6-2h4M6 2h4"
+	if s.Body.GetDeployment().GetType() == declarationv1.DeploymentType_DEPLOYMENT_TYPE_CAMERA_SYSTEM {
+		device = "M-9-6H3V6H-9zM3-2l7-3V5L3 2"
+	}
+	identifies := question{s.Identifies, rd.Say("pages.facet.identifiable"), eyeSymbol, "identifies"}
+	assessment := question{assessed, rd.Say("pages.assessed"), tick, "assessed"}
+	if !s.alone {
+		return []question{
+			{s.What, rd.Say("pages.what"), device, "what"}, identifies, {s.Kept, rd.Say("pages.facet.kept"), keptSymbol, "kept"},
+			{s.Access, rd.Say("pages.facet.access"), accessSymbol, "access"}, assessment,
+		}
+	}
+	// Few registers of data uses have a column for these questions.
+	isSilent := func(q question) bool { return q.Code == index.NotSaid && !q.InWords && q.Href == "" }
+	return append(useQuestions(rd.Language, s), slices.DeleteFunc([]question{identifies, assessment}, isSilent)...)
+}
+
+// historyOf answers what has changed. It returns nil if nothing has.
+func historyOf(rd *Reader, s *Summary) []question {
+	var changed Answer
 	date := s.Record.KnownOn
 	switch {
 	case s.Change != nil:
 		changed, date = Answer{Link: words.Link{Text: s.Change.Brief, Href: s.Change.Href}, Code: s.Change.Effect}, s.Change.Day
 	case s.Revision > 1 || slices.ContainsFunc(s.Uses, func(r *index.Record) bool { return r.Revision > 1 }):
 		changed.Link = words.Link{Text: rd.Say("pages.versions"), Href: rd.Link("/records/" + s.Key() + "/revisions")}
+	default:
+		return nil
 	}
 	if c := s.Change; c == nil || c.Stored.Dated(rd.Language, nil, rd.Day) == nil { // Otherwise its sentence has the day.
 		changed.AddDetail(rd.Say("pages.since", "date", rd.Date(date)))
@@ -52,27 +82,7 @@ func questionsOf(rd *Reader, s *Summary, assessments []*index.Record) []question
 	if s.OlderWeakenings > 0 {
 		changed.AddDetail(rd.Say("pages.changes.weakened", "n", s.OlderWeakenings+shownWeakenings))
 	}
-	assessed, tick := assessmentAnswer(rd, s, assessments), "M-7 0H7"
-	assessed.Late = s.LateConditions
-	if assessed.Code == "DONE" {
-		tick = "M-7 0l5 5 9-10"
-	}
-	device := "M-6-6H6V6H-6zM-2-6v-4M2-6v-4M-2 6v4M2 6v4M-6-2h-4M-6 2h-4M6-2h4M6 2h4"
-	if s.Body.GetDeployment().GetType() == declarationv1.DeploymentType_DEPLOYMENT_TYPE_CAMERA_SYSTEM {
-		device = "M-9-6H3V6H-9zM3-2l7-3V5L3 2"
-	}
-	identifies := question{s.Identifies, rd.Say("pages.facet.identifiable"), "M-10 0Q0-12 10 0Q0 12-10 0zM-2 0A2 2 0 0 0 2 0A2 2 0 0 0-2 0"}
-	assessment := question{assessed, rd.Say("pages.assessed"), tick}
-	history := question{changed, rd.Say("pages.facet.field"), "M-8-3H6L2-7M8 3H-6L-2 7"}
-	if !s.alone {
-		return []question{
-			{s.What, rd.Say("pages.what"), device}, identifies, {s.Kept, rd.Say("pages.facet.kept"), keptSymbol},
-			{s.Access, rd.Say("pages.facet.access"), accessSymbol}, assessment, history,
-		}
-	}
-	// Few registers of data uses have a column for these questions.
-	isSilent := func(q question) bool { return q.Code == index.NotSaid && !q.InWords && q.Href == "" }
-	return append(useQuestions(rd.Language, s), slices.DeleteFunc([]question{identifies, assessment, history}, isSilent)...)
+	return []question{{changed, rd.Say("pages.facet.field"), "M-8-3H6L2-7M8 3H-6L-2 7", "changed"}}
 }
 
 // AddValue adds a value to the field with a name, unless the value is empty or there already.
@@ -103,7 +113,9 @@ func factsOf(rd *Reader, s *Summary) []Field {
 	add := func(id string, text words.Phrase) {
 		out = AddValue(out, rd.Text(id), words.Link{Text: words.Capitalised(text)})
 	}
-	add("pages.fact.why", rd.Own(d.GetPurposeText()))
+	if !s.hasSheet {
+		add("pages.fact.why", rd.Own(d.GetPurposeText()))
+	}
 	add("pages.fact.start", words.Plain(rd.Date(cmp.Or(d.GetStartsOn(), service.GetStartsOn()))))
 	for _, c := range first(service.GetChannels(), MaxRelated) {
 		out = AddValue(out, rd.Enum(c.GetKind()), words.Link{Text: words.Join(" · ", rd.Own(c.GetPlace()), words.Own(c.GetUrl(), "")), Href: WebAddress(c.GetUrl())})

@@ -1,8 +1,10 @@
 package describe
 
 import (
+	"cmp"
 	"slices"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -18,14 +20,18 @@ type quote struct {
 	Head, Text words.Phrase
 	cell       declaration.Cell
 	lang       string
+	isOurHead  bool // Head is our word for the cell's meaning
 }
 
 func newQuote(l *words.Language, b *declarationv1.Body, c declaration.Cell) quote {
-	q := quote{words.Shorten(words.Own(c.Head, ""), words.SentenceChars), words.InQuotes(words.Own(c.Value, b.GetLanguage())), c, b.GetLanguage()}
+	q := quote{Head: readableHead(c.Head), Text: words.InQuotes(words.Own(c.Value, b.GetLanguage())), cell: c, lang: b.GetLanguage()}
+	if label := meaningOf(l, c); label != nil {
+		q.Head, q.isOurHead = words.Capitalised(label), true
+	}
 	if b.GetSource() == nil {
 		return q
 	}
-	if c.Head == c.Meaning { // It is our own name of the field.
+	if c.Head == c.Meaning && changes.Column(c.Head).Meaning() != "other" { // It is our own name of the field.
 		q.Head = words.Capitalised(changes.Column(c.Head).LabelIn(b, l))
 	}
 	if changes.IsFingerprint(c.Value) {
@@ -34,13 +40,51 @@ func newQuote(l *words.Language, b *declarationv1.Body, c declaration.Cell) quot
 	return q
 }
 
+// meaningOf returns our word for a known register's column, or nil. Any other head may ask a question of
+// its own, as "dpia_required" does, and those of periods and numbers may hold the unit.
+func meaningOf(l *words.Language, c declaration.Cell) words.Phrase {
+	column := changes.Column(strings.TrimSuffix(c.Head, "_grouping"))
+	if column.Mapped() != c.Meaning {
+		return nil
+	}
+	switch c.Meaning {
+	case "summary", "purpose", "legal_basis", "assessment", "oversight", "vendor", "status":
+		return l.Say("change.column." + c.Meaning)
+	}
+	return nil
+}
+
+// readableHead writes a name for programs, such as "year_installed" or "cameraType", as words. It leaves
+// a head that people wrote as it is.
+func readableHead(head string) words.Phrase {
+	if strings.ContainsFunc(head, unicode.IsSpace) {
+		return words.Shorten(words.Own(head, ""), words.SentenceChars)
+	}
+	isCamel := head != words.Capital(head)
+	runes := []rune(head)
+	var b strings.Builder
+	for i, r := range runes {
+		startsWord := isCamel && i > 1 && i+1 < len(runes) && unicode.IsLower(runes[i-1]) && unicode.IsUpper(r) && unicode.IsLower(runes[i+1])
+		switch {
+		case r == '_':
+			b.WriteByte(' ')
+		case startsWord:
+			b.WriteString(" " + string(unicode.ToLower(r)))
+		default:
+			b.WriteRune(r)
+		}
+	}
+	text := cmp.Or(strings.Join(strings.Fields(b.String()), " "), head)
+	return words.Shorten(words.Own(words.Capital(text), ""), words.SentenceChars)
+}
+
 // quotesOf returns the cells of a record and of its data uses. Among several of those, a head names its own.
 func quotesOf(l *words.Language, s *Summary) (out []quote) {
 	for _, r := range distinct(append([]*index.Record{s.Record}, first(s.Uses, MaxRelated)...)) {
 		for _, c := range index.Words(r.Body) {
 			q := newQuote(l, r.Body, c)
 			if len(s.Uses) > 1 && r != s.Record {
-				q.Head = words.Join(" · ", words.Own(r.Name, ""), q.Head)
+				q.Head, q.isOurHead = words.Join(" · ", words.Own(r.Name, ""), q.Head), false
 			}
 			out = append(out, q)
 		}

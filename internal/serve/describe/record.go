@@ -19,31 +19,33 @@ const MaxRelated = 20
 // Description is all that is told of one revision.
 type Description struct {
 	*Summary
-	Caveats   []Caveat
-	Questions []question // none if the page shows only the record's fields
-	Refusal   []words.Phrase
-	Rights    []Field
-	Facts     []Field
-	Where     *where // nil if the record names no place
-	Related   []Related
-	Report    *annualReport // nil for other records
-	Details   []Field
-	Account   *account
-	Sources   []*index.Record // the revisions that it is made from, this one first
+	Caveats []Caveat
+	Sheet   *sheet // nil if it has no description
+	// IsAnswered is false if the page shows the record's fields in place of the next five.
+	IsAnswered bool
+	Questions  []question   // those that have an answer
+	Open       []words.Link // the parts of the line that names the others
+	Refusal    []words.Phrase
+	Rights     []Field
+	Facts      []Field
+	Where      *where       // nil if the record names no place
+	Places     *PlaceTable  // see AddPlaces
+	Imported   words.Phrase // says that the city has imported it
+	Original   string       // the address of the entry that it was imported from
+	Namesakes  *Namesakes   // see AddNamesakes
+	Related    []Related
+	Report     *annualReport // nil for other records
+	Details    []Field
+	Account    *account
+	Sources    []*index.Record // the revisions that it is made from, this one first
 
 	Linked, Assessments []*index.Record // the records that it names or that name it, and the assessments among them
+
+	standing  words.Phrase // its first line
+	tellsWhat bool         // an answer says what kind of system it is
 }
 
-// Lede returns the city's own summary, unless the first answer quotes it.
-func (p *Description) Lede(l *words.Language) words.Phrase {
-	lede := OwnSummary(l, p.Body)
-	if p.Questions != nil && repeats(p.Questions[0].Quotes, lede) {
-		return nil
-	}
-	return lede
-}
-
-// AsksQuestions reports whether the record's page begins with the six answers.
+// AsksQuestions reports whether the record's page answers the questions of a resident.
 func (p *Description) AsksQuestions() bool {
 	namesNoData := p.Body.GetService() != nil && len(p.Body.GetService().GetDataUses()) == 0
 	return p.HasData && !namesNoData && p.Operation != declaration.Withdraw
@@ -64,6 +66,11 @@ func newDescription(ctx context.Context, rd *Reader, r *index.Record) (p *Descri
 	p.Linked, p.Assessments, err = neighbours(ctx, rd.View, r)
 	p.restsOn(p.Assessments)
 	p.alone = standsAlone(r, p.Linked)
+	p.Sheet, p.hasSheet = sheetOf(rd, p.Summary), true
+	if detailsFile(r.Body) != nil { // The table of places has those columns.
+		p.take(declaration.DetailsMeaning)
+	}
+	p.Details = detailsWith(rd, r, p.Linked, withoutTallies(r, declaration.Words(r.Body)))
 	return p, err
 }
 
@@ -87,7 +94,8 @@ func Revision(ctx context.Context, rd *Reader, r, newest *index.Record, pinned b
 		return nil, err
 	}
 	successors, err := succession(ctx, rd, r)
-	p.Caveats, p.Details = slices.Concat(p.Caveats, caveatsOf(rd, r), requestCaveats(rd, r), successors), detailsOf(rd, r, p.Linked)
+	p.Caveats = slices.Concat(p.Caveats, caveatsOf(rd, r), requestCaveats(rd, r), successors)
+	p.Imported, p.Original = importedBy(rd, r), sourceAddress(r)
 	if err = cmp.Or(err, addRemarks(ctx, rd, p), addWarnings(ctx, rd, p), addLaterWeakenings(ctx, rd, p, p.Linked)); err != nil {
 		return nil, err
 	}
@@ -101,7 +109,7 @@ func Revision(ctx context.Context, rd *Reader, r, newest *index.Record, pinned b
 		return p, addChanges(ctx, rd, p)
 	}
 	if p.alone && r == newest && p.AsksQuestions() {
-		p.Questions = useQuestions(rd.Language, p.Summary)
+		p.divide(rd.Language, useQuestions(rd.Language, p.Summary))
 	}
 	return p, nil
 }
@@ -140,9 +148,14 @@ func addChanges(ctx context.Context, rd *Reader, p *Description) (err error) {
 	return nil
 }
 
-// AddAnswers adds the Questions, Facts and Rights. Call it once, and only if AsksQuestions holds.
+// AddAnswers adds what IsAnswered stands for, and the first line. Call it once, and only if AsksQuestions holds.
 func AddAnswers(rd *Reader, p *Description) {
-	p.Questions, p.Facts = questionsOf(rd, p.Summary, p.Assessments), factsOf(rd, p.Summary)
+	d := p.Body.GetDeployment()
+	p.tellsWhat = len(d.GetCapabilities())+len(d.GetTech())+len(d.GetPurpose()) > 0
+	all := append(questionsOf(rd, p.Summary, p.Assessments), historyOf(rd, p.Summary)...)
+	// The first line and the facts have the rest of that answer.
+	p.divide(rd.Language, slices.DeleteFunc(all, func(q question) bool { return q.topic == "what" && !p.tellsWhat }))
+	p.IsAnswered, p.standing, p.Facts = true, standingOf(rd, p), factsOf(rd, p.Summary)
 	p.Refusal, p.Rights = rightsOf(rd.Language, p.Summary)
 }
 

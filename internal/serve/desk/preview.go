@@ -307,7 +307,7 @@ func (p *checkPage) addPreviews(ctx context.Context, view *index.View, drafts []
 	}
 	var told []string
 	if main := p.Batch.Drafts[0]; p.Batch.Changes() && !slices.Contains(p.Batch.Signed(), main) && !p.Batch.Withdraws() {
-		preview, err := describe.PreviewOf(ctx, view, p.Language, p.CityID()+"/"+main.Target)
+		preview, err := describe.PreviewOf(ctx, view, p.Language, p.CityID()+"/"+main.Target, p.attachmentsOf(main))
 		if err != nil {
 			return err
 		}
@@ -317,7 +317,7 @@ func (p *checkPage) addPreviews(ctx context.Context, view *index.View, drafts []
 		if d.Operation == declaration.Withdraw {
 			continue
 		}
-		preview, err := describe.PreviewOf(ctx, view, p.Language, p.CityID()+"/"+d.Subject.String())
+		preview, err := describe.PreviewOf(ctx, view, p.Language, p.CityID()+"/"+d.Subject.String(), p.attachmentsOf(d))
 		if err != nil {
 			return err
 		}

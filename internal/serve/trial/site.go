@@ -62,7 +62,8 @@ func Open(ctx context.Context, sources []*office.Source, opts Options) (_ *Site,
 	for _, p := range s.Problems {
 		about.Problems = append(about.Problems, fmt.Sprintf("%s, %s: %s (%s)", office.RecordName(p.Draft), p.Field, p.Message, p.Rule))
 	}
-	s.mux.Handle("/", web.New(s.index, web.Options{Base: opts.Base, URL: s.URL(), City: city, Trial: about, Patient: true, Now: opts.Now}))
+	pages := web.Options{Base: opts.Base, URL: s.URL(), City: city, Trial: about, Patient: true, Now: opts.Now, Attachments: s.attachment}
+	s.mux.Handle("/", web.New(s.index, pages))
 	s.mux.HandleFunc("GET "+opts.Base+"/filings/{lang}/{file}", s.serveFiling)
 	s.mux.HandleFunc("GET "+opts.Base+"/log/attachments/{sum}", s.serveAttachment)
 	s.mux.HandleFunc("GET "+opts.Base+"/log/files/{body}/{sum}", s.serveAttachment)
@@ -100,6 +101,13 @@ type unstored struct{ http.ResponseWriter }
 func (w unstored) WriteHeader(status int) {
 	w.Header().Set("Cache-Control", "no-store")
 	w.ResponseWriter.WriteHeader(status)
+}
+
+func (s *Site) attachment(_ string, sum [sha256.Size]byte) ([]byte, error) {
+	if s.Files[sum] == nil {
+		return nil, os.ErrNotExist
+	}
+	return s.Files[sum], nil
 }
 
 func (s *Site) serveAttachment(w http.ResponseWriter, r *http.Request) {

@@ -17,10 +17,12 @@ import (
 
 // complaintBox is the part of a page that counts the complaints about a record, and leads to a new one.
 type complaintBox struct {
-	Counts    words.Link
-	Systems   []words.Link   // the counts of the systems that use a record's data
-	Form      *complaintForm // only on the city's own site
-	Elsewhere words.Link     // to that form
+	Counts     words.Link
+	Systems    []words.Link   // the counts of the systems that use a record's data
+	Form       *complaintForm // only on the city's own site
+	Elsewhere  string         // the address of that form
+	Write      words.Phrase   // the button to either; nil if there is neither
+	AnswerDays int
 }
 
 func complaintBoxOf(ctx context.Context, rd *describe.Reader, r *index.Record, takesComplaints bool) (box complaintBox, err error) {
@@ -35,10 +37,10 @@ func complaintBoxOf(ctx context.Context, rd *describe.Reader, r *index.Record, t
 	case r.City == rd.Register.City && takesComplaints:
 		box.Form = newComplaintForm(rd, r.Key(), "")
 	case r.City != rd.Register.City && describe.WebAddress(city.URL) != "":
-		box.Elsewhere = words.Link{
-			Text: rd.Say("complaint.elsewhere", "city", rd.CityName(r.City)),
-			Href: strings.TrimSuffix(city.URL, "/") + "/" + rd.Tag() + "/records/" + r.Key() + "#complain",
-		}
+		box.Elsewhere = strings.TrimSuffix(city.URL, "/") + "/" + rd.Tag() + "/records/" + r.Key() + "#complain"
+	}
+	if box.Form != nil || box.Elsewhere != "" {
+		box.Write, box.AnswerDays = rd.Say("record.write", "city", rd.CityName(r.City)), ticket.AnswerDays
 	}
 	return box, err
 }

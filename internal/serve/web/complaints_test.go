@@ -27,7 +27,7 @@ func TestComplaintsOfAnotherCity(t *testing.T) {
 	w.Now = w.Now.AddDate(0, 0, ticket.AnswerDays)
 
 	page := w.get(record, http.StatusOK)
-	if got, want := page.target("Complain on the site of"), w.Roster.Member(city).Entry.GetHttp()+record+"#complain"; got != want {
+	if got, want := page.target("Write to"), w.Roster.Member(city).Entry.GetHttp()+record+"#complain"; got != want {
 		t.Errorf("the form is at %s, want %s", got, want)
 	}
 	page.click("2 received, 1 answered, 1 late").says("Late: an answer", "One answer to all").click("Answered on").says("It is true.")

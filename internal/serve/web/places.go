@@ -2,11 +2,14 @@ package web
 
 import (
 	"context"
+	"crypto/sha256"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/paging"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/listing"
@@ -16,7 +19,27 @@ const placesPattern = "/records/*/*/*/places"
 
 type placesPage struct {
 	Lacking bool
-	Rows    []describe.PlaceRow
+	Table   *describe.PlaceTable
+}
+
+// filesOf returns the reader of a member's attachments, or nil if the site has none.
+func (s *Site) filesOf(member string) declaration.Getter {
+	if s.opts.Attachments == nil {
+		return nil
+	}
+	return func(sum [sha256.Size]byte) ([]byte, error) { return s.opts.Attachments(member, sum) }
+}
+
+// detailColumns names the further columns of a city's list in a file. The prefix keeps them apart from ours.
+func detailColumns(heads []string) (columns []string) {
+	for i, head := range heads {
+		name := "list: " + head
+		for slices.Contains(columns, name) {
+			name += " " + strconv.Itoa(i+1)
+		}
+		columns = append(columns, name)
+	}
+	return columns
 }
 
 // fetchPlaces returns a part of a revision's places, or of those that a text names.
@@ -53,15 +76,20 @@ func (v *visit) recordPlaces(ctx context.Context) (*page, error) {
 	if r.Sites.Places == 0 && !r.Sites.Lacking {
 		return nil, v.notFound("pages.error.address")
 	}
-	return placesPageOf(ctx, v.Reader, v.part(), r, v.Param("q"))
+	return placesPageOf(ctx, v.Reader, v.part(), r, v.Param("q"), v.site.filesOf(r.City))
 }
 
-func placesPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, r *index.Record, text string) (*page, error) {
+func placesPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, r *index.Record, text string, files declaration.Getter) (*page, error) {
 	places, l, err := fetchPlaces(ctx, rd, part, r, text)
 	if err != nil {
 		return nil, err
 	}
-	data := &placesPage{Lacking: r.Sites.Lacking}
+	data, details := &placesPage{Lacking: r.Sites.Lacking}, describe.ReadPlaceDetails(r, files)
+	if part.Format == "" {
+		if data.Table, err = describe.TableOfPlaces(ctx, rd, r, places, details); err != nil {
+			return nil, err
+		}
+	}
 	lede := words.Join(" · ", describe.SiteCounts(rd.Language, r), rd.Say("pages.version", "version", r.Revision))
 	if text != "" {
 		lede = rd.Say("pages.map.at", "n", l.Total, "text", rd.Quote(words.Own(text, "")))
@@ -69,15 +97,18 @@ func placesPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, r
 	to := describe.RecordLink(rd, r)
 	l.Columns = []string{"record", "place", "latitude", "longitude", "precision", "mobile", "units", "site_id", "direction",
 		"address", "lot_address", "purpose", "pixels", "view", "kept_for", "installed_on", "contact", "as_of"}
+	l.Later = detailColumns(details.Heads)
 	for _, p := range places {
 		row := describe.PlaceRowOf(rd.Language, p)
-		data.Rows = append(data.Rows, row)
+		cells := []any{r.Key(), p.Label, listing.Optional(p.Latitude), listing.Optional(p.Longitude),
+			p.Precision, p.Mobile, listing.Optional(p.Units), p.ID, listing.Optional(p.Direction),
+			p.Address, p.LotAddress, p.Purpose, listing.Optional(p.Pixels), p.View, p.KeptFor, p.InstalledOn, p.Contact, p.AsOf}
+		for _, cell := range details.Of(p) {
+			cells = append(cells, cell)
+		}
 		l.Items = append(l.Items, listing.Item{
 			ID: fmt.Sprintln(r.Key(), p.ID, p.Label, row.Position), Link: to, Updated: r.KnownAt,
-			Summary: words.Join(" · ", words.Own(p.Label, ""), words.Plain(row.Position)),
-			Cells: []any{r.Key(), p.Label, listing.Optional(p.Latitude), listing.Optional(p.Longitude),
-				p.Precision, p.Mobile, listing.Optional(p.Units), p.ID, listing.Optional(p.Direction),
-				p.Address, p.LotAddress, p.Purpose, listing.Optional(p.Pixels), p.View, p.KeptFor, p.InstalledOn, p.Contact, p.AsOf},
+			Summary: words.Join(" · ", words.Own(p.Label, ""), words.Plain(row.Position)), Cells: cells,
 		})
 	}
 	return &page{

@@ -43,7 +43,7 @@ func TestPlacesInAnAttachment(t *testing.T) {
 	w.Logs[town].Files[sha256.Sum256(files[0].Content)] = files[0].Content
 	w.endDay()
 	for path, texts := range map[string][]string{
-		record:                           {"12,001 places · 24,001 devices", "2 devices · identifier: C-0 · direction 90°", "<b>Depot</b>"},
+		record:                           {"12,001 places · 24,001 devices", "Direction in degrees from north", "2 90 C-0", "<b>Depot</b>"},
 		record + "/places?page=601":      {"<b>Depot</b>"},
 		"/en/map":                        {"lists 12,000 places", "share one dot"},
 		"/en/map.json":                   {`"total":12000`, `"site_id":"C-0"`},

@@ -64,7 +64,7 @@ func TestWordsAnswerAResident(t *testing.T) {
 	list.click("Allotments").above(fullRecord).says("What is held about me?", "Items “What tenants tell us”", "by-law: Yes",
 		"Why? Letting plots", "How long is data kept? Disposal "+kept, "Plotsoft · India · Model clauses", "if a pipe bursts", "Shelf “Cellar”").
 		lacks("Not said", "See the system")
-	list.click("Burials").says("How long is data kept? Not said", "Who gets it? Nobody else gets the data")
+	list.click("Burials").says("Not said: what is held about you, why the data are used and how long data are kept.", "Who gets it? Nobody else gets the data")
 	list.click("Said in words").says("Allotments").lacks("Burials")
 	w.get("/en/cities/"+town, ok).says("declares 2 data uses", kept)
 	for _, format := range []string{"", ".csv", ".json", ".xlsx", ".atom"} {
@@ -80,7 +80,7 @@ func TestWordsAreNeitherRepeatedNorCalledSilence(t *testing.T) {
 	w.say(town+"/use/2", declaration.Publish, `data_use {no_recipients: true parties {name: "Plotsoft" role: PARTY_ROLE_DATA_PROCESSOR}}`)
 	w.endDay()
 	w.get("/en/records", ok).says("Data processor").lacks("Nobody else")
-	w.get(usePath, ok).says("Name · …Items “Name, shoe size”", "Who gets it? No separate answer")
+	w.get(usePath, ok).says("Name · …Items “Name, shoe size”", "No separate answer: why the data are used, how long data are kept and who gets the data. Its own words")
 }
 
 func TestWordsOfAnObserverAnswerAResident(t *testing.T) {
@@ -89,7 +89,7 @@ func TestWordsOfAnObserverAnswerAResident(t *testing.T) {
 	w.observeUse("use/1", declaration.Publish, ownCell("Disposal", "retention", "Four years after")+
 		ownCell("Disposal", "retention", "the licence ends")+ownCell("Aim", "purpose", "sha256:00"))
 	w.endDay()
-	w.get(usePath, ok).says("How long is data kept? Disposal “Four years after the licence ends”", "Why? Aim Not copied", "Who gets it? Not said")
+	w.get(usePath, ok).says("How long is data kept? Disposal “Four years after the licence ends”", "Why? Aim Not copied", "Not said: what is held about you and who gets the data.")
 }
 
 func TestWordsOfEveryMeaningAreShownWhole(t *testing.T) {
@@ -99,7 +99,7 @@ func TestWordsOfEveryMeaningAreShownWhole(t *testing.T) {
 	var values []string
 	for _, meaning := range append(mapping.Fields(), "of a later schema") {
 		value := strings.Repeat("so ", words.SentenceChars/2) + string(meaning)
-		cells, values = cells+ownCell("Head", string(meaning), value), append(values, "“"+value+"”")
+		cells, values = cells+ownCell("Head", string(meaning), value), append(values, value)
 	}
 	w.say(town+"/use/1", declaration.Publish, video("P7D")+cells)
 	w.say(town+"/use/2", declaration.Publish, video("P7D")+cells)

@@ -23,6 +23,8 @@ type recordPage struct {
 	Short   string // the address for print
 	Today   string // the address of all its versions up to today
 
+	AllPlaces string // the address of the list of its places
+
 	LastWord   template.HTML // empty for a revision that was replaced
 	Promise    words.Link    // the states of a commitment
 	Lineage    *lineage
@@ -67,7 +69,7 @@ func (v *visit) record(ctx context.Context) (*page, error) {
 	}
 	return recordPageOf(ctx, v.Review, r, newest, recordOptions{
 		Short: v.Absolute(v.File("/r/" + r.Key())), IsPinned: v.query.Has("revision"),
-		IsFramed: v.framed, TakesComplaints: v.site.opts.Complain != nil,
+		IsFramed: v.framed, TakesComplaints: v.site.opts.Complain != nil, Files: v.site.filesOf(r.City),
 	})
 }
 
@@ -77,6 +79,8 @@ type recordOptions struct {
 	IsPinned        bool   // the reader has asked for this revision by its number
 	IsFramed        bool   // the page is the slim variant
 	TakesComplaints bool   // the site does, for its own city
+
+	Files declaration.Getter // reads the attachments of the record's log; may be nil
 }
 
 // recordPageOf returns the page of the revision r. If that is the newest, both must be one pointer.
@@ -90,6 +94,10 @@ func recordPageOf(ctx context.Context, rv *duties.Review, r, newest *index.Recor
 	if p.Description, err = describe.Revision(ctx, rv.Reader, r, newest, opts.IsPinned, otherSide); err != nil {
 		return nil, err
 	}
+	if err := describe.AddPlaces(ctx, rv.Reader, p.Description, opts.Files); err != nil {
+		return nil, err
+	}
+	p.AllPlaces = describe.PlacesAddress(rv.Reader, r)
 	if describe.IsObserved(r) {
 		return observedRecord(ctx, rv.Reader, p, newest)
 	}
@@ -110,11 +118,11 @@ func recordPageOf(ctx context.Context, rv *duties.Review, r, newest *index.Recor
 			return nil, err
 		}
 	}
-	return &page{Template: "record", Title: p.Link.Text, Lede: p.Lede(rv.Language), Crumbs: recordCrumbs(rv.Reader, r), Data: p}, nil
+	return &page{Template: "record", Title: p.Link.Text, Lede: describe.OwnSummary(rv.Language, r.Body), Crumbs: recordCrumbs(rv.Reader, r), Data: p}, nil
 }
 
 // addToday adds the records that the page rests on, and what only the newest revision shows: the
-// sign, overdue duties, and the answers to residents' questions.
+// sign, overdue duties, namesakes, and the answers to residents' questions.
 func addToday(ctx context.Context, rv *duties.Review, p *recordPage, r, newest *index.Record, opts recordOptions) error {
 	gone, err := describe.OtherUses(ctx, rv.View, r, p.Uses)
 	if err != nil {
@@ -122,6 +130,9 @@ func addToday(ctx context.Context, rv *duties.Review, p *recordPage, r, newest *
 	}
 	if r == newest {
 		if err := duties.WarnOfOverdue(ctx, rv, p.Description); err != nil {
+			return err
+		}
+		if err := describe.AddNamesakes(ctx, rv.Reader, p.Description); err != nil {
 			return err
 		}
 		if p.Promise, err = duties.PromiseState(ctx, rv, r); err != nil {

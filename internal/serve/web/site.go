@@ -58,7 +58,7 @@ type Options struct {
 	Roster func() *roster.Roster
 	// Fork returns a verified proof that the log with an origin signed two histories, or nil. The function may be nil.
 	Fork func(origin string) *evidence.Finding
-	// Attachments gives the tables of signed scorecards. It may be nil.
+	// Attachments gives the tables of signed scorecards, and the further columns of lists of places. It may be nil.
 	Attachments duties.Attachments
 	// Judge is the index's judge, if somebody runs its Keep. Today's pages then show the duties
 	// without waiting for the rules.

@@ -130,6 +130,9 @@ func withComplaints(losses []root.Loss, condition string) string {
 
 // CountComplaints counts the complaints about a record.
 func (v *View) CountComplaints(ctx context.Context, key string) (ComplaintCounts, error) {
+	if !value[bool](context.WithoutCancel(ctx), v.conn, "SELECT 1 FROM ticket WHERE about = ? LIMIT 1", key) { // That holds for most records.
+		return ComplaintCounts{}, v.err
+	}
 	losses := v.Losses.about(key)
 	counts := remember(v, fmt.Sprint("complaints ", key, losses), func() (n ComplaintCounts, _ int) {
 		for scan := range v.rows(ctx, withComplaints(losses, "true")+"SELECT count(*), count(answer), ifnull(sum(late), 0) FROM c", v.Day, v.upto, key) {

@@ -164,7 +164,7 @@ const newestFirst = "SELECT id FROM record_revision WHERE subject = ? AND known_
 
 // Record returns the newest revision of a record, which may be its withdrawal, or ErrNotFound.
 func (v *View) Record(ctx context.Context, key string) (*Record, error) {
-	all, err := v.loadAll(ctx, list[int64](ctx, v.conn, newestFirst+" LIMIT 1", key, v.upto))
+	all, err := v.loadAll(ctx, list[int64](context.WithoutCancel(ctx), v.conn, newestFirst+" LIMIT 1", key, v.upto))
 	if len(all) == 0 {
 		return nil, cmp.Or(err, ErrNotFound)
 	}
@@ -231,6 +231,10 @@ const itsOwn = `(WITH RECURSIVE own (subject) AS (SELECT ?1 UNION
 // Incident returns the newest revision in which r's city reported an incident about r or its data, or nil. It also finds replaced
 // revisions, so that a city can't take the report off the record by amending it.
 func (v *View) Incident(ctx context.Context, r *Record) (*Record, error) {
+	const hasNotice = "SELECT 1 FROM record_revision WHERE subject > ?1 || '/not/' AND subject < ?1 || '/not0' LIMIT 1"
+	if !value[bool](context.WithoutCancel(ctx), v.conn, hasNotice, r.City) {
+		return nil, v.err
+	}
 	all, err := v.loadAll(ctx, list[int64](ctx, v.conn, `SELECT l.id FROM link l CROSS JOIN record_revision f USING (id)
 		WHERE l.target IN `+itsOwn+` AND l.field = 'about' AND f.city = ?2 AND f.known_on <= ?3
 		  AND EXISTS (SELECT 1 FROM answer a INDEXED BY answer_id WHERE a.id = l.id AND instr(a.facets, '|notice=INCIDENT|'))
@@ -255,7 +259,7 @@ func (v *View) InForce(ctx context.Context, r *Record) (*Record, error) {
 func (v *View) Answers(ctx context.Context, r *Record) (map[string][]string, error) {
 	out := map[string][]string{}
 	const query = "SELECT " + facetsOnDay + " FROM answer a WHERE a.id = ?3 AND a.known_on <= ?2 ORDER BY a.since DESC LIMIT 1"
-	for facet, value := range pairs(value[string](ctx, v.conn, query, v.Day, v.upto, r.ID)) {
+	for facet, value := range pairs(value[string](context.WithoutCancel(ctx), v.conn, query, v.Day, v.upto, r.ID)) {
 		out[facet] = append(out[facet], value)
 	}
 	return out, v.err

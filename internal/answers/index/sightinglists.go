@@ -122,6 +122,10 @@ func (v *View) pairing(ctx context.Context) *pairing {
 		p.Organisations, p.Members = map[string]bool{}, map[string]string{}
 		var copies []*Listing
 		for _, l := range perLog(ctx, v, "places", func(ctx context.Context, city string) []*Listing {
+			const imports = "SELECT 1 FROM city c CROSS JOIN record_revision INDEXED BY record_imported WHERE c.city = ? AND provenance <> 'CITY_OWN' AND id" + cityIDs + " LIMIT 1"
+			if !value[bool](ctx, v.conn, imports, city) { // Every page asks after each write, and this reads none of the log's rows.
+				return nil
+			}
 			return v.listings(ctx, city, hasPlaces+" AND a.provenance <> 'CITY_OWN' AND "+stands)
 		}) {
 			p.OpenStreetMap = p.OpenStreetMap || l.OpenStreetMap

@@ -65,6 +65,7 @@ CREATE TABLE record_revision (   -- every revision of every record, withdrawals 
 CREATE INDEX record_subject ON record_revision (subject);
 CREATE INDEX record_known ON record_revision (known_on);
 CREATE INDEX record_read ON record_revision (city, known_on) WHERE by_reading;
+CREATE INDEX record_imported ON record_revision (id) WHERE provenance <> 'CITY_OWN';
 CREATE INDEX record_missing ON record_revision (id) WHERE body_state = 'MISSING';
 CREATE INDEX record_erased ON record_revision (city, body_sha256) WHERE erased_by IS NOT NULL;
 

@@ -17,7 +17,8 @@ import (
 )
 
 // Templates are the files templates/*.html of some folders. They are parsed for each language at
-// its first use, and have the functions t, say, number, date, lower, capital and key.
+// its first use, and have the functions t, say, link, fields, number, date, lower, capital and key.
+// They must not use t without arguments inside an address or a script; see foldMessages.
 type Templates struct {
 	Folders []fs.FS
 	Funcs   template.FuncMap // further ones
@@ -36,8 +37,14 @@ func (t *Templates) Execute(w io.Writer, l *words.Language, name string, data an
 
 func (t *Templates) parse(l *words.Language) *template.Template {
 	set := template.New("").Funcs(t.Funcs).Funcs(template.FuncMap{
-		"t":       func(id string, args ...any) template.HTML { return Markup(l, l.Say(id, args...)) },
-		"say":     func(p words.Phrase) template.HTML { return Markup(l, p) },
+		"t":   func(id string, args ...any) template.HTML { return Markup(l, l.Say(id, args...)) },
+		"say": func(p words.Phrase) template.HTML { return Markup(l, p) },
+		"link": func(href string, text words.Phrase) template.HTML {
+			return markupOf(func(b *strings.Builder) { writeLink(b, l, words.Link{Text: text, Href: href}) })
+		},
+		"fields": func(fields []Field) template.HTML {
+			return markupOf(func(b *strings.Builder) { writeFields(b, l, fields) })
+		},
 		"number":  l.Number,
 		"date":    l.Date,
 		"lower":   strings.ToLower,
@@ -45,9 +52,30 @@ func (t *Templates) parse(l *words.Language) *template.Template {
 		"key":     Cell.Key,
 	})
 	for _, folder := range t.Folders {
-		template.Must(set.ParseFS(folder, "templates/*.html"))
+		names, _ := fs.Glob(folder, "templates/*.html") // The pattern is valid.
+		for _, name := range names {
+			text, err := fs.ReadFile(folder, name)
+			if err != nil {
+				panic(err)
+			}
+			template.Must(set.New(path.Base(name)).Parse(foldMessages(l, string(text))))
+		}
 	}
 	return set
+}
+
+var constantMessage = lazy.Regexp(`\{\{t "([\w.-]+)"\}\}`)
+
+// foldMessages writes the messages without arguments into a template, which saves each page many
+// calls by reflection. It leaves those that the template's syntax could change.
+func foldMessages(l *words.Language, source string) string {
+	return constantMessage.ReplaceAllStringFunc(source, func(action string) string {
+		text := string(Markup(l, l.Say(strings.Split(action, `"`)[1])))
+		if text == "" || text != strings.TrimSpace(text) || strings.ContainsAny(text, "{}") {
+			return action
+		}
+		return text
+	})
 }
 
 // hrefs matches only our own markup, because quotes in a city's text are escaped.
@@ -75,8 +103,24 @@ var templates = Templates{Folders: []fs.FS{Parts}}
 
 // Markup escapes a phrase. It isolates a city's own words and marks their language, visibly if it is not l.
 func Markup(l *words.Language, p words.Phrase) template.HTML {
-	const maxTag = 35 // RFC 5646, section 4.4.1
+	return markupOf(func(b *strings.Builder) { writePhrase(b, l, p) })
+}
+
+// markupOf returns what one of the following functions writes.
+func markupOf(write func(*strings.Builder)) template.HTML {
 	var b strings.Builder
+	write(&b)
+	return template.HTML(b.String()) //nolint:gosec // They escape every part.
+}
+
+func writeAll(b *strings.Builder, parts ...string) {
+	for _, part := range parts {
+		b.WriteString(part)
+	}
+}
+
+func writePhrase(b *strings.Builder, l *words.Language, p words.Phrase) {
+	const maxTag = 35 // RFC 5646, section 4.4.1
 	for _, s := range p {
 		text := html.EscapeString(s.Text)
 		language, _, _ := strings.Cut(s.Lang, "-")
@@ -87,14 +131,71 @@ func Markup(l *words.Language, p words.Phrase) template.HTML {
 			}
 			b.WriteString(text)
 		case s.Lang == "" || len(s.Lang) > maxTag:
-			b.WriteString(`<bdi lang="">` + text + "</bdi>") // The empty tag means an unknown language.
+			writeAll(b, `<bdi lang="">`, text, "</bdi>") // The empty tag means an unknown language.
 		case language != l.Tag() && s.Arg != "city":
-			b.WriteString(`<bdi class="foreign" lang="` + html.EscapeString(s.Lang) + `">` + text + "</bdi>")
+			writeAll(b, `<bdi class="foreign" lang="`, html.EscapeString(s.Lang), `">`, text, "</bdi>")
 		default:
-			b.WriteString(`<bdi lang="` + html.EscapeString(s.Lang) + `">` + text + "</bdi>")
+			writeAll(b, `<bdi lang="`, html.EscapeString(s.Lang), `">`, text, "</bdi>")
 		}
 	}
-	return template.HTML(b.String()) //nolint:gosec // Every part is escaped above.
+}
+
+// anchor opens a link, with the escaping and the filter on schemes of html/template.
+var anchor = sync.OnceValue(func() *template.Template { return template.Must(template.New("").Parse(`<a href="{{.}}">`)) })
+
+// isPlainPath reports whether html/template would write an address as it is, apart from its ampersands.
+func isPlainPath(href string) bool {
+	const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/-_.?=&#"
+	return strings.HasPrefix(href, "/") && strings.Trim(href, plain) == ""
+}
+
+// writeLink and writeFields are no templates because a page has hundreds of links and values, and a
+// template makes several calls by reflection for each.
+func writeLink(b *strings.Builder, l *words.Language, link words.Link) {
+	switch {
+	case link.Href == "":
+		writePhrase(b, l, link.Text)
+		return
+	case isPlainPath(link.Href):
+		writeAll(b, `<a href="`, html.EscapeString(link.Href), `">`)
+	default:
+		_ = anchor().Execute(b, link.Href) // A Builder does not fail.
+	}
+	writePhrase(b, l, link.Text)
+	b.WriteString("</a>")
+}
+
+func writeFields(b *strings.Builder, l *words.Language, fields []Field) {
+	b.WriteString(`<dl class="rows">`)
+	for _, f := range fields {
+		writeAll(b, "<div><dt>", html.EscapeString(f.Name), `</dt><dd><ul class="values">`)
+		for _, v := range f.Values {
+			b.WriteString("<li>")
+			writeValue(b, l, v)
+			b.WriteString("</li>")
+		}
+		b.WriteString("</ul></dd></div>")
+	}
+	b.WriteString("</dl>")
+}
+
+func writeValue(b *strings.Builder, l *words.Language, v Value) {
+	writeLink(b, l, v.Link)
+	if len(v.Fields) == 0 {
+		return
+	}
+	b.WriteString(`<ul class="values">`)
+	for _, f := range v.Fields {
+		writeAll(b, "<li><i>", html.EscapeString(f.Name), ":</i> ")
+		for i, inner := range f.Values {
+			if i > 0 {
+				b.WriteString("; ")
+			}
+			writeValue(b, l, inner)
+		}
+		b.WriteString("</li>")
+	}
+	b.WriteString("</ul>")
 }
 
 // staticFiles has the fonts and what else a page loads, and in styles the parts of site.css.

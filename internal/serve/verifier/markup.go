@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
+	"html"
 	"html/template"
 	"slices"
 	"strconv"
@@ -37,9 +38,7 @@ type Entry struct {
 // Line returns the proof line. The first entry is the record itself. The others are all revisions from which the page
 // takes an answer, and must include the record's data uses.
 func Line(p Page, entries []Entry) template.HTML {
-	v := newView(p)
-	v.Entry, v.Entries = &entries[0], formatEntries(entries)
-	return render("line", v)
+	return fill(blank{"line", "", p}, entries[0], formatEntries(entries), "")
 }
 
 // WholeLine returns the line that reads the whole log, and compares it with the revisions that a
@@ -47,20 +46,54 @@ func Line(p Page, entries []Entry) template.HTML {
 // commitments, the script takes the rows of the table #commitments in place of shown. A later
 // entry whose index is admitted gives "could not tell".
 func WholeLine(p Page, about string, first Entry, shown []Entry, admitted []int64) template.HTML {
-	v := newView(p)
-	v.Admitted = string(must(json.Marshal(admitted)))
-	v.About, v.Entry, v.Entries = about, &first, formatEntries(shown)
-	return render("whole", v)
+	return fill(blank{"whole", about, p}, first, formatEntries(shown), string(must(json.Marshal(admitted))))
+}
+
+// blank names a line without its entries.
+type blank struct {
+	name, about string
+	Page
+}
+
+// slot surrounds the name of a value in a blank line. No escaping changes it, and no message has it.
+const slot = "__cp__"
+
+// blanks holds the parts of each blank line, of which every second names a value. Each record's page has
+// two lines, and only these values differ.
+var blanks sync.Map // of []string, by blank
+
+func fill(line blank, e Entry, entries, admitted string) template.HTML {
+	values := map[string]string{"base": line.Base, "receipt": receiptPath(e), "name": receiptName(e), "entries": entries, "admitted": admitted}
+	line.Base = slot + "base" + slot
+	parts, ok := blanks.Load(line)
+	if !ok {
+		v := newView(line.Page)
+		v.ReceiptURL, v.ReceiptName = v.Base+slot+"receipt"+slot, slot+"name"+slot
+		v.About, v.Entries, v.Admitted = line.about, slot+"entries"+slot, slot+"admitted"+slot
+		parts, _ = blanks.LoadOrStore(line, strings.Split(string(render(line.name, v)), slot))
+	}
+	var b strings.Builder
+	for i, part := range parts.([]string) {
+		if i%2 == 1 {
+			part = html.EscapeString(values[part])
+		}
+		b.WriteString(part)
+	}
+	return template.HTML(b.String()) //nolint:gosec // html/template made the parts, and the values are escaped.
 }
 
 func formatEntries(entries []Entry) string {
-	shown := []map[string]any{}
+	type entry struct {
+		City     string `json:"city"`
+		Index    string `json:"index"`
+		Revision uint32 `json:"revision"`
+		SHA256   string `json:"sha256"`
+		Subject  string `json:"subject"`
+	}
+	shown := []entry{}
 	for i, e := range entries {
 		if slices.Index(entries, e) == i {
-			shown = append(shown, map[string]any{
-				"city": e.City, "subject": e.Subject, "revision": e.Revision,
-				"index": strconv.FormatUint(e.Index, 10), "sha256": hex.EncodeToString(e.BodySHA256[:]),
-			})
+			shown = append(shown, entry{e.City, strconv.FormatUint(e.Index, 10), e.Revision, hex.EncodeToString(e.BodySHA256[:]), e.Subject})
 		}
 	}
 	return string(must(json.Marshal(shown)))
@@ -69,7 +102,9 @@ func formatEntries(entries []Entry) string {
 // Form returns the content of the verify page, with its heading. example may be nil.
 func Form(p Page, example *Entry) template.HTML {
 	v := newView(p)
-	v.Entry = example
+	if example != nil {
+		v.ReceiptURL, v.ReceiptName = v.Base+receiptPath(*example), receiptName(*example)
+	}
 	return render("form", v)
 }
 
@@ -89,10 +124,11 @@ type view struct {
 	*words.Language
 	Folder   string // of the scripts
 	Keys     string // "root" or "trust": the name of the file, and of the flag of cityproof verify
-	Entry    *Entry
 	Entries  string // JSON
 	About    string // of a WholeLine
 	Admitted string // JSON
+
+	ReceiptURL, ReceiptName string // of the first entry, or of the example; the second is for saving it
 }
 
 func newView(p Page) view {
@@ -107,12 +143,10 @@ func newView(p Page) view {
 // Messages returns the script's messages as JSON.
 func (v view) Messages() string { return string(messages(v.Lang)) }
 
-// ReceiptURL returns the address of Entry's receipt.
-func (v view) ReceiptURL() string {
-	return fmt.Sprintf("%s/api/v1/receipts/%s/%d.receipt", v.Base, v.Entry.City, v.Entry.Index)
+func receiptPath(e Entry) string {
+	return fmt.Sprintf("/api/v1/receipts/%s/%d.receipt", e.City, e.Index)
 }
 
-// ReceiptName returns the name under which Entry's receipt is saved.
-func (v view) ReceiptName() string {
-	return fmt.Sprintf("%s-%s-v%d.receipt", v.Entry.City, strings.ReplaceAll(v.Entry.Subject, "/", "-"), v.Entry.Revision)
+func receiptName(e Entry) string {
+	return fmt.Sprintf("%s-%s-v%d.receipt", e.City, strings.ReplaceAll(e.Subject, "/", "-"), e.Revision)
 }

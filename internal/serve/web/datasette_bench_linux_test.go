@@ -20,6 +20,8 @@ import (
 	"testing"
 	"time"
 
+	"golang.org/x/sys/unix"
+
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
@@ -41,7 +43,8 @@ func BenchmarkBesideDatasette(b *testing.B) {
 	testenv.Require(b, "datasette", err == nil, "the program datasette")
 	defer debug.SetGCPercent(debug.SetGCPercent(50)) // as in a node
 	register := citiestest.NewRegister(b, testenv.Size(4, testenv.Pick(20, 200)))
-	theirs := startDatasette(b, program, register.Original) + "/index/record_revision"
+	address, theirTime := startDatasette(b, program, register.Original)
+	theirs := address + "/index/record_revision"
 	heapBefore, _ := idleMemory(b)
 	ours := startSite(b, register)
 
@@ -54,7 +57,7 @@ func BenchmarkBesideDatasette(b *testing.B) {
 	}{
 		{"list", "/records", facets, 8},
 		{"search", "/records?q=" + word, search, 4},
-		{"record", "/records/KEY", "/" + ours.someID(b), 1},
+		{"record", "/records/KEY", "/" + ours.someID(b), 2},
 		{"home", "/", facets, 5},
 		{"city", "/cities/nl-city1", facets, 5},
 		{"compare", "/compare", facets, 5},
@@ -62,10 +65,12 @@ func BenchmarkBesideDatasette(b *testing.B) {
 		b.Run(c.name, func(b *testing.B) {
 			timedGet(b, theirs+c.theirs)
 			ours.afterWrite(b, c.ours, word) // A process parses templates and messages only once.
-			var our, used, their, visible []time.Duration
+			var our, used, their, theyUsed, visible []time.Duration
 			for b.Loop() {
 				t := ours.afterWrite(b, c.ours, word)
+				before := theirTime()
 				_, took := timedGet(b, theirs+c.theirs)
+				theyUsed = append(theyUsed, theirTime()-before)
 				our, used = append(our, t.response), append(used, t.processor)
 				their, visible = append(their, took), append(visible, t.sinceWrite)
 			}
@@ -73,6 +78,7 @@ func BenchmarkBesideDatasette(b *testing.B) {
 			b.ReportMetric(medianMS(our), "ours-ms")
 			b.ReportMetric(medianMS(used), "ours-cpu-ms")
 			b.ReportMetric(medianMS(their), "datasette-ms")
+			b.ReportMetric(medianMS(theyUsed), "datasette-cpu-ms")
 			b.ReportMetric(medianMS(their)/medianMS(our), "times-as-fast")
 			b.ReportMetric(c.goal, "times-wanted")
 			b.ReportMetric(medianMS(visible), "visible-after-ms")
@@ -189,8 +195,8 @@ func (s *busySite) afterWrite(b *testing.B, path, word string) timing {
 	return t
 }
 
-// startDatasette serves a file, and returns the server's address.
-func startDatasette(b *testing.B, program, file string) string {
+// startDatasette serves a file, and returns the server's address and a clock of its processor time.
+func startDatasette(b *testing.B, program, file string) (string, func() time.Duration) {
 	server := exec.CommandContext(b.Context(), program, "serve", "--immutable", file, "--port", "0",
 		"--setting", "suggest_facets", "off",
 		"--setting", "facet_time_limit_ms", "20000", // It would leave out a facet after 200 ms.
@@ -203,15 +209,23 @@ func startDatasette(b *testing.B, program, file string) string {
 		b.Fatal(err)
 	}
 	b.Cleanup(func() { _ = server.Wait() }) // The context has ended it.
+	used := func() time.Duration {
+		var t unix.Timespec
+		clock := int32(^server.Process.Pid<<3 | 2) //nolint:gosec // as clock_getcpuclockid(3) makes it
+		if err := unix.ClockGettime(clock, &t); err != nil {
+			b.Error(err)
+		}
+		return time.Duration(t.Nano())
+	}
 	var said string
 	for lines := bufio.NewScanner(messages); lines.Scan(); {
 		if address := regexp.MustCompile(`http://127\.0\.0\.1:\d+`).FindString(lines.Text()); address != "" {
-			return address
+			return address, used
 		}
 		said += lines.Text() + "\n"
 	}
 	b.Fatalf("datasette did not start:\n%s", said)
-	return ""
+	return "", nil
 }
 
 // timedGet returns a page, and the time until its last byte was unpacked.

@@ -45,6 +45,7 @@ var templates = describe.Templates{Folders: []fs.FS{describe.Parts, duties.Parts
 
 func (v *visit) render(p *page) (*response, error) {
 	var b bytes.Buffer
+	b.Grow(32 << 10) // Most pages fit.
 	top, bottom := "top", "bottom"
 	if v.framed {
 		top, bottom = "framed-top", "framed-bottom"
@@ -54,11 +55,11 @@ func (v *visit) render(p *page) (*response, error) {
 			return nil, fmt.Errorf("rendering the page: %w", err)
 		}
 	}
-	body, policy := bytes.Map(words.Inert, b.Bytes()), policyWithRaster(p.raster)
+	body, policy := inert(b.Bytes()), policyWithRaster(p.raster)
 	if v.framed {
 		body, policy = v.keepInFrame(body), v.site.framePolicy()
 	}
-	out := newResponse("text/html; charset=utf-8", body)
+	out := pageResponse(body)
 	out.header.Set("Content-Language", v.Tag())
 	out.header.Set("Content-Security-Policy", policy)
 	return out, nil

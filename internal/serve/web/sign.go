@@ -3,9 +3,11 @@ package web
 import (
 	"context"
 	"fmt"
+	"strconv"
 	"strings"
+	"sync"
 
-	"rsc.io/qr"
+	"rsc.io/qr/coding"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/serve/describe"
@@ -65,26 +67,45 @@ type qrCode struct {
 // QR returns the code of the record's short address.
 func (p *recordPage) QR() (qrCode, error) { return newQR(p.Short) }
 
+// qrPlans holds the layout of each size of code, which costs more than filling it.
+var qrPlans sync.Map // of *coding.Plan, by version
+
+func encodeQR(text string) (*coding.Code, error) {
+	data, version := coding.String(text), coding.Version(coding.MinVersion)
+	for data.Bits(version) > 8*version.DataBytes(coding.M) && version < coding.MaxVersion {
+		version++
+	}
+	if kept, ok := qrPlans.Load(version); ok {
+		return kept.(*coding.Plan).Encode(data)
+	}
+	plan, err := coding.NewPlan(version, coding.M, 0)
+	if err != nil {
+		return nil, err
+	}
+	qrPlans.Store(version, plan)
+	return plan.Encode(data)
+}
+
 func newQR(text string) (qrCode, error) {
 	const quiet = 4
-	code, err := qr.Encode(text, qr.M)
+	code, err := encodeQR(text)
 	if err != nil {
 		return qrCode{}, fmt.Errorf("encoding a QR code: %w", err)
 	}
-	var path strings.Builder
+	path := make([]byte, 0, 3*code.Size*code.Size)
 	for y := range code.Size {
-		fmt.Fprintf(&path, "M%d %d.5", quiet, quiet+y)
+		path = fmt.Appendf(path, "M%d %d.5", quiet, quiet+y)
 		for x := 0; x < code.Size; {
-			start := x
-			for x < code.Size && code.Black(x, y) == code.Black(start, y) {
+			start, isBlack := x, code.Black(x, y)
+			for x < code.Size && code.Black(x, y) == isBlack {
 				x++
 			}
-			if code.Black(start, y) {
-				fmt.Fprintf(&path, "h%d", x-start)
+			if isBlack {
+				path = strconv.AppendInt(append(path, 'h'), int64(x-start), 10)
 			} else {
-				fmt.Fprintf(&path, "m%d 0", x-start)
+				path = append(strconv.AppendInt(append(path, 'm'), int64(x-start), 10), " 0"...)
 			}
 		}
 	}
-	return qrCode{code.Size + 2*quiet, path.String()}, nil
+	return qrCode{code.Size + 2*quiet, string(path)}, nil
 }

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"os"
 	"os/exec"
 	"regexp"
@@ -25,6 +26,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/duties"
 	"github.com/cityproof/cityproof/internal/testkit/citiestest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -44,11 +46,11 @@ func BenchmarkBesideDatasette(b *testing.B) {
 	defer debug.SetGCPercent(debug.SetGCPercent(50)) // as in a node
 	register := citiestest.NewRegister(b, testenv.Size(4, testenv.Pick(20, 200)))
 	address, theirTime := startDatasette(b, program, register.Original)
-	theirs := address + "/index/record_revision"
+	theirs := address + "/index"
 	heapBefore, _ := idleMemory(b)
 	ours := startSite(b, register)
 
-	const facets = "?_facet=city&_facet=kind&_facet=operation&_facet=provenance"
+	const facets = "/record_revision?_facet=city&_facet=kind&_facet=operation&_facet=provenance"
 	word := citiestest.Word(200)
 	search := facets + "&_fts_table=search&_fts_pk=id&_search=" + word
 	for _, c := range []struct {
@@ -57,10 +59,11 @@ func BenchmarkBesideDatasette(b *testing.B) {
 	}{
 		{"list", "/records", facets, 8},
 		{"search", "/records?q=" + word, search, 4},
-		{"record", "/records/KEY", "/" + ours.someID(b), 2},
+		{"record", "/records/KEY", "/record_revision/" + ours.someID(b), 2},
 		{"home", "/", facets, 5},
 		{"city", "/cities/nl-city1", facets, 5},
 		{"compare", "/compare", facets, 5},
+		{"shared", "/shared", "?sql=" + url.QueryEscape(sharedNamesSQL), 5},
 	} {
 		b.Run(c.name, func(b *testing.B) {
 			timedGet(b, theirs+c.theirs)
@@ -87,6 +90,25 @@ func BenchmarkBesideDatasette(b *testing.B) {
 	heap, resident := idleMemory(b)
 	b.Logf("idle: the index and the site hold %.1f MiB of heap, and the process has %.0f MiB resident", heap-heapBefore, resident)
 }
+
+// sharedNamesSQL gives the first part of /shared: a city answers by its systems that are nearest to use,
+// and each name comes with its commonest spelling and description. It leaves out the page's totals.
+const sharedNamesSQL = `WITH system AS MATERIALIZED (
+  SELECT k.id, k.name_key, k.description_key, r.city, r.name,
+    CASE WHEN instr(a.facets, '|status=IN_USE|') OR instr(a.facets, '|status=PILOT|') THEN 0 WHEN instr(a.facets, '|status=RETIRED|') THEN 2 ELSE 1 END AS stage,
+    CASE WHEN instr(a.facets, '|assessed=NO|') THEN 0 WHEN instr(a.facets, '|assessed=YES|') THEN 2 ELSE 1 END AS assessed
+  FROM likeness k JOIN answer a ON a.id = k.id JOIN record_revision r ON r.id = k.id
+  WHERE a.known_until = (SELECT max(known_until) FROM answer) AND k.name_key IS NOT NULL
+), speaker AS (SELECT name_key, min(stage * 3 + assessed) % 3 AS assessed FROM system GROUP BY name_key, city
+), shared AS (
+  SELECT name_key, count(*) AS cities, sum(assessed = 2) AS yes, sum(assessed = 0) AS no, sum(assessed = 1) AS not_said
+  FROM speaker GROUP BY name_key HAVING cities > 1 ORDER BY cities DESC, name_key LIMIT 20
+)
+SELECT (SELECT name FROM system s WHERE s.name_key = shared.name_key GROUP BY name ORDER BY count(DISTINCT city) DESC LIMIT 1) AS name,
+  cities, yes AS assessed_yes, no AS assessed_no, not_said AS assessed_not_said,
+  (SELECT substr(CAST(json AS TEXT) ->> '$.deployment.summary.texts[0].value', 1, 220) FROM body WHERE id = (
+    SELECT min(id) FROM system s WHERE s.name_key = shared.name_key GROUP BY description_key ORDER BY count(DISTINCT city) DESC LIMIT 1)) AS description
+FROM shared`
 
 // busySite is the site of a register in which a city keeps publishing.
 type busySite struct {
@@ -186,6 +208,10 @@ func (s *busySite) afterWrite(b *testing.B, path, word string) timing {
 	if path == "/compare" { // It has only the number of systems, which is the new record's.
 		shown = ">" + key[strings.LastIndexByte(key, '/')+1:] + "<"
 	}
+	if path == "/shared" { // Every log began with as many systems as the first.
+		systems, _ := strconv.Atoi(key[strings.LastIndexByte(key, '/')+1:])
+		shown = words.English().Number((systems-s.writes)*len(s.register.Logs)+s.writes) + " systems"
+	}
 	if !bytes.Contains(page, []byte(shown)) {
 		b.Fatalf("%s does not show %q", path, shown)
 	}
@@ -229,8 +255,8 @@ func startDatasette(b *testing.B, program, file string) (string, func() time.Dur
 }
 
 // timedGet returns a page, and the time until its last byte was unpacked.
-func timedGet(b *testing.B, url string) ([]byte, time.Duration) {
-	request, err := http.NewRequestWithContext(b.Context(), http.MethodGet, url, nil)
+func timedGet(b *testing.B, address string) ([]byte, time.Duration) {
+	request, err := http.NewRequestWithContext(b.Context(), http.MethodGet, address, nil)
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -243,7 +269,7 @@ func timedGet(b *testing.B, url string) ([]byte, time.Duration) {
 	page, err := io.ReadAll(r.Body)
 	took := time.Since(start)
 	if err != nil || r.StatusCode != http.StatusOK {
-		b.Fatalf("GET %s = %s, %v", url, r.Status, err)
+		b.Fatalf("GET %s = %s, %v", address, r.Status, err)
 	}
 	return page, took
 }

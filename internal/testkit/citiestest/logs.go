@@ -23,7 +23,8 @@ import (
 // Source is an *alliancetest.Log.
 //
 // Of every ten declarations, three are deployments, three data uses, one an assessment, one a service, and two amend a
-// retention. An anchor follows every fiftieth, 30 days after the one before.
+// retention. An anchor follows every fiftieth, 30 days after the one before. In logs of 500 declarations,
+// over half of the deployments have the name of one in another city, as in the Dutch register.
 func Logs(t testing.TB, cities, each int) ([]index.Log, time.Time) {
 	var members []*alliancetest.City
 	for i := range cities {
@@ -43,11 +44,11 @@ func Fill(t testing.TB, a *alliancetest.Alliance, members []*alliancetest.City, 
 	random := rand.New(rand.NewPCG(1, 2)) //nolint:gosec // the same logs every time
 	g, founded := &generator{examples(t), random, rand.NewZipf(random, 1.1, 2, 50_000)}, a.Now
 	var out []index.Log
-	for _, c := range members {
+	for city, c := range members {
 		log := alliancetest.NewLog(t, c)
 		a.Now = founded
 		for i := range each / 10 {
-			if g.declareTen(log, i); i%5 == 4 {
+			if g.declareTen(log, city, i); i%5 == 4 {
 				size, root := log.Head()
 				a.Now = a.Now.AddDate(0, 0, 30)
 				log.Append(a.Final(c, size, root))
@@ -116,7 +117,7 @@ func (g *generator) body(kind declaration.Kind) *declarationv1.Body {
 	return b
 }
 
-func (g *generator) declareTen(log *alliancetest.Log, round int) {
+func (g *generator) declareTen(log *alliancetest.Log, city, round int) {
 	const officer = "officer-1"
 	assessment, service := g.body(declaration.Assessment), g.body(declaration.Service)
 	asm := fmt.Sprint("asm/", round+1)
@@ -125,6 +126,9 @@ func (g *generator) declareTen(log *alliancetest.Log, round int) {
 		data, deployment := g.body(declaration.DataUse), g.body(declaration.Deployment)
 		u, d := data.GetDataUse(), deployment.GetDeployment()
 		u.Name, u.Summary, d.Name, d.Summary = g.text(3), g.text(100), g.text(3), g.text(150)
+		if n := 3*round + i; city%(1+n/40) == 0 {
+			d.Name.Texts[0].Value = new(Word(uint64(1000+n)) + " " + Word(uint64(2000+n))) //nolint:gosec // n is not negative
+		}
 		d.DataUses, d.Assessments = []string{use}, []string{asm}
 		d.Parties = append(d.Parties, &declarationv1.Party{Name: new(Word(g.random.Uint64N(500))), Role: declarationv1.PartyRole_PARTY_ROLE_VENDOR.Enum()})
 		log.State(use, declaration.Publish, data, officer)

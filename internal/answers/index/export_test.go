@@ -15,7 +15,7 @@ import (
 // Dump returns the sorted rows of the tables that depend only on the logs.
 func Dump(t testing.TB, x *Index) map[string][]string {
 	out := map[string][]string{}
-	for _, name := range strings.Fields("record_revision heartbeat body ignored tag link party site_use site_row site_list site_awaited flow retention difference answer deployment_fields data_use_fields search_word search_docsize search_name_docsize search_site_docsize") {
+	for _, name := range strings.Fields("record_revision heartbeat body ignored tag likeness link party site_use site_row site_list site_awaited flow retention difference answer deployment_fields data_use_fields search_word search_docsize search_name_docsize search_site_docsize") {
 		table, err := x.w.table(t.Context(), "SELECT * FROM "+name, math.MaxInt)
 		if err != nil {
 			t.Fatal(err)

@@ -15,7 +15,7 @@ import (
 func system(name, status, assessed, purpose string) string {
 	body := fmt.Sprintf(`"deployment":{"name":%s,"status":"STATUS_%s","purpose_text":%s}`, text(name), status, text(purpose))
 	if assessed != "" {
-		body += fmt.Sprintf(`,"words":[{"head":"DPIA","meaning":"assessment","value":%q}]`, assessed)
+		body += fmt.Sprintf(`,"words":[{"head":"impactassessment","meaning":"assessment","value":%q}]`, assessed)
 	}
 	return body
 }

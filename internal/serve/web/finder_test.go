@@ -23,8 +23,8 @@ func newCountry(t *testing.T) *world {
 func TestAResidentFindsHerTownAmongMany(t *testing.T) {
 	testenv.Variant(t)
 	w := newCountry(t)
-	for _, list := range []string{"/cities", "/scores", "/who-uses-what"} {
-		one := w.get(list, ok).says("Find your town")
+	for _, list := range []string{"/cities", "/scores"} {
+		one := w.get(list, ok).says("Find your city")
 		two := one.click("Next")
 		file := w.get(list+".csv", ok).Body.String()
 		for i := range 35 {
@@ -39,9 +39,16 @@ func TestAResidentFindsHerTownAmongMany(t *testing.T) {
 		}
 		w.get(list+"?q=atlantis", ok).says("No name in this list fits")
 	}
-	if home := w.get("/", ok).says("Find your town", "Cities shown here: 2 of 38"); strings.Contains(home.Body.String(), "/cities/nl-dorp20") {
-		t.Error("the home page draws a town that has nothing to show")
+	w.get("/who-uses-what?q=DORP34&answer=silent", ok).says("Nothing was found for 1 of 1: dorp34").lacks("nl-dorp33")
+	w.get("/who-uses-what?q=atlantis", ok).says("No name in this list fits")
+	home := w.get("/", ok)
+	home.lacks("/cities/nl-dorp20")
+	if !strings.Contains(home.Body.String(), "/cities?letter=D") {
+		t.Error("the home page does not lead to the cities under D, although all names begin with “City of”")
 	}
+	letter := w.get("/cities?letter=d", ok)
+	letter.click("City of dorp34").says("has not said")
+	letter.lacks("/cities/" + town)
 }
 
 func TestATownsOwnAddressIsAboutIt(t *testing.T) {

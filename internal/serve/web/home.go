@@ -34,7 +34,7 @@ type homePage struct {
 	Watch     *watchLists   // of several cities
 	OwnWatch  *cityWatch    // of a single city
 	Mentions  *matrix       // of the organisations in copied registers
-	Observed  *homeObserved // nil unless the site is an observatory
+	Observed  *homeObserved // nil unless a member copies a register
 	YearOfNow int           // the year whose report is offered; 0 if there is none
 }
 
@@ -92,11 +92,12 @@ func homePageOf(ctx context.Context, rd *describe.Reader, has index.Contents) (*
 	if err := addHomeWatch(ctx, rd, data); err != nil {
 		return nil, err
 	}
-	if rd.Observatory() {
-		data.Observed, err = homeObservedOf(ctx, rd)
-		return p, err
+	if rd.Observatory() || len(rd.Registers) > 0 {
+		if data.Observed, err = homeObservedOf(ctx, rd); err != nil {
+			return nil, err
+		}
 	}
-	if !rd.Lone() {
+	if !rd.Lone() && !rd.Observatory() {
 		data.Cities, data.YearOfNow = cityFinderOf(rd), describe.YearOf(rd.Day)
 	}
 	return p, nil

@@ -11,7 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
-// homeObserved is what only an observatory's first page has.
+// homeObserved is what the first page says about copied registers.
 type homeObserved struct {
 	Held []describe.Caveat
 	Week words.Link // to what is new in the last week that has news; zero if there is none

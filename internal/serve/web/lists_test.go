@@ -55,7 +55,7 @@ func TestListsTellTheirSourcesApart(t *testing.T) {
 		click("Leave first readings out").says("1 new, 1 changed").click("Count it too").says("3 new")
 	w.get("/en/new?register=nope", http.StatusBadRequest)
 	w.get("/en/new?first_reading=maybe", http.StatusBadRequest)
-	w.get("/en/", ok).says("Compared with what was read before: 1 May 2026", "Kind not said 2")
+	w.get("/en/", ok).says("Compared with what was read before: 1 May 2026")
 
 	w.get("/en/records?register=poles", ok).click("On a map").says("no separate answer on whether people can be identified: 2")
 	w.get("/en/records?register=rows", ok).lacks("On a map")

@@ -112,10 +112,13 @@ func TestArchiveHasTheLookAndNoFrames(t *testing.T) {
 func TestOnlySlimListsAndRecordsMayBeFramed(t *testing.T) {
 	testenv.Variant(t)
 	w := newWorld(t)
+	w.namesakes()
 	w.square()
 	w.dress()
+	name, description := deskHelpKeys()
 	const named, nobody = "frame-ancestors https://town.example https://news.example:8443;", "frame-ancestors 'none';"
-	args := strings.NewReplacer("/records/*/*/*", cameras, "/cities/*", "/cities/"+town, "/rules/*", "/rules/O-01", "*", index.OrganisationID("Public space office"))
+	args := strings.NewReplacer("/shared/*", "/shared/"+name, "/descriptions/*", "/descriptions/"+description,
+		"/records/*/*/*", cameras, "/cities/*", "/cities/"+town, "/rules/*", "/rules/O-01", "*", index.OrganisationID("Public space office"))
 	for _, route := range routes() {
 		path := "/en" + (&url.URL{Path: args.Replace(route.pattern)}).EscapedPath()
 		full := w.get(path, ok)

@@ -17,9 +17,11 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
-// examples returns an English address for every route, in the world of square.
+// examples returns an English address for every route, in the world of namesakes and square.
 func examples() (paths []string) {
+	name, description := deskHelpKeys()
 	filled := strings.NewReplacer(
+		"/shared/*", "/shared/"+name, "/descriptions/*", "/descriptions/"+description,
 		"/records/*/*/*", cameras, "/cities/*", "/cities/"+town, "/organisations/*", "/organisations/Public%20space%20office", "/rules/*", "/rules/O-01",
 	)
 	for _, r := range routes() {
@@ -38,6 +40,7 @@ func (w *world) try(path string) reply {
 func TestEveryRouteNamesAnUnknownParameter(t *testing.T) {
 	testenv.Variant(t)
 	w := newWorld(t)
+	w.namesakes()
 	w.square()
 	for _, path := range examples() {
 		plain := w.try(path)

@@ -51,8 +51,9 @@ func TestAMentionChangesNoAnswerAndHidesBehindNone(t *testing.T) {
 		t.Error(diff)
 	}
 	const finding = "Records about 1 organisation mention face recognition."
-	w.get("/en/", http.StatusOK).says("Records about 1 city mention face recognition.", "is used.")
-	page := w.get("/en/cities/"+town, http.StatusOK).click("Mentioned in 1 record").says(finding, "the sentence may deny the use")
+	w.get("/en/", http.StatusOK).says("1 of 4 describes it in its own words", "is used.")
+	w.get("/en/cities/"+town, http.StatusOK).says("in its own words: <b>No</b> face-recognition is used.", "it may say less, or even no")
+	page := w.get("/en/who-uses-what?answer=MENTIONS&"+faces, http.StatusOK).says(finding, "the sentence may deny the use")
 	if !strings.Contains(page.Body.String(), "&lt;b&gt;No&lt;/b&gt; <mark>face-recognition</mark> is used.") {
 		t.Errorf("%s does not mark the words in the escaped sentence", page.path)
 	}

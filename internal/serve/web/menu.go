@@ -66,7 +66,7 @@ func menuOf(rd *describe.Reader, has index.Contents, chosen string) []listing.Ch
 // systemsAddress leads to the systems, or to what a register has in their place.
 func systemsAddress(rd *describe.Reader, has index.Contents) string {
 	for _, kind := range []string{"deployment", "data_use"} {
-		if index.CountOf(has.Kinds, kind) > 0 {
+		if index.CountOf(has.Kinds, kind) > 0 && !rd.Archived { // A static copy has files and filters only for a whole list.
 			return rd.Link("/records", "kind", kind)
 		}
 	}

@@ -118,7 +118,7 @@ func TestNewsGoByTheDayOfReading(t *testing.T) {
 			t.Errorf("%s has %s = %q, want %q", path, head, got, want)
 		}
 	}
-	w.get("/en/changes", http.StatusOK).says("2 changes", "observer's word").above(`<section id="filter"`).lacks("promise")
+	w.get("/en/changes", http.StatusOK).says("2 changes", "observer's word").above(`<section id="filter"`).lacks(" promise")
 }
 
 func TestARenamedOrganisationIsOneLine(t *testing.T) {

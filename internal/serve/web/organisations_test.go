@@ -116,7 +116,7 @@ func TestListsFilterByOrganisation(t *testing.T) {
 	file.says("receipt,holds_from,url,organisation,status,assessed,")
 
 	lacking := w.get("/records?kind=deployment", ok).click("In use").click("No, or not said").click("Municipality")
-	lacking.says("2 records.", "does not mean no", "Copied by City of busan").click("Gemeente Súdwal").says("has not said this here")
+	lacking.says("2 systems", "does not mean no", "Copied by City of busan").click("Gemeente Súdwal").says("has not said this here")
 	w.get("/records?vendor=nobody", ok).says("fits all that you asked for").lacks("nobody has said")
 	w.get("/records?q=zeppelin", ok).says("nobody has said")
 }
@@ -130,11 +130,11 @@ func TestListsShowOnlyTheColumnsThatTheirRowsHave(t *testing.T) {
 	for path, want := range map[string]string{
 		"/records?city=kr-busan":                   "Organisation, Status, Impact assessment",
 		"/records?city=" + town:                    "Can it identify me?, Kept, Who can look?",
-		"/cities/jp-minato":                        "Impact assessment",
+		"/records?kind=deployment&city=jp-minato":  "Impact assessment",
 		"/records?assessed=not+said&city=kr-busan": "Organisation, Status, Impact assessment",
-		"/services":                                "",
-		"/organisations/gemeenteoeverdam":          "Status, Impact assessment, As read on",
-		"/organisations/Gemeente%20Súdwal":         "Status, As read on",
+		"/services":                        "",
+		"/organisations/gemeenteoeverdam":  "Status, Impact assessment, As read on",
+		"/organisations/Gemeente%20Súdwal": "Status, As read on",
 	} {
 		if got := w.get(path, ok).heads(); got != want {
 			t.Errorf("%s has the columns %q, want %q", path, got, want)

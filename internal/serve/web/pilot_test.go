@@ -24,8 +24,13 @@ func TestPilotsPagesAndListsSaySo(t *testing.T) {
 		for _, path := range []string{"/", record, "/about", "/verify", "/cities", "/records.json", "/changes.json", "/map.geojson"} {
 			says(path, root.PilotNotice, isPilot)
 		}
+		for _, path := range []string{"/", "/cities", "/cities/" + town} {
+			if n := strings.Count(w.get("/en"+path, http.StatusOK).Body.String(), root.PilotNotice); n > 1 {
+				t.Errorf("%s says %d times that this is a pilot", path, n)
+			}
+		}
 		says(record, "/pilot.js", isPilot)
-		says("/cities", "Watched by the alliance", !isPilot)
+		says("/cities/"+town, "Watched by the alliance", !isPilot)
 		says("/cities/"+town, "They vouch that", !isPilot)
 	}
 }

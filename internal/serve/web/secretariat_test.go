@@ -18,8 +18,8 @@ func TestSecretariatIsNoCityWhateverItPublishes(t *testing.T) {
 	check := func() {
 		t.Helper()
 		w.endDay()
-		w.get("/", ok).says(fmt.Sprintf("How %d cities", cities))
-		w.get("/who-uses-what", ok).says(fmt.Sprintf("%d are silent", cities))
+		w.get("/", ok).says(fmt.Sprintf("Cities from A to Z All %d", cities))
+		w.get("/who-uses-what", ok).says(fmt.Sprintf("for %d of the %[1]d cities", cities))
 	}
 	check()
 	w.say(office+"/mem/1", declaration.Publish, `member {id: "`+office+`" kind: MEMBER_KIND_LOCAL_GOVERNMENT}`)

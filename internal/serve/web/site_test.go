@@ -29,7 +29,7 @@ func TestResidentAndJournalistFindTheirAnswers(t *testing.T) {
 	testenv.Variant(t)
 	w := newWorld(t)
 	_, _, entry := w.square()
-	home := w.get("/", ok).says("How 3 cities", "1 of 3 cities uses face recognition. 1 is silent.")
+	home := w.get("/", ok).says("1 system from 3 cities", "1 of 3 says it uses it: Kanaalstad", "Nothing was found for 1 other city.")
 
 	street := home.click("What is filming my street?").says("Kanaalstad lists 2 places")
 	street.click("Zoom in").says("North gate", "outside this view: 1").lacks("South gate")
@@ -48,8 +48,8 @@ func TestResidentAndJournalistFindTheirAnswers(t *testing.T) {
 	}
 	versions.click("Square cameras · Version 1").says("How long is data kept? 7 days")
 	record.click("eyes.json").says("is named in 1 record", "keeps video 28 days")
-	home.click("Compare cities").says("Kanaalstad uses face recognition.", "declares none.")
-	home.click("Cities").says("4 members. 1 declares nothing.")
+	home.click("Cities").click("Compare cities").says("Kanaalstad uses face recognition.", "declares none.")
+	home.click("Cities").says("3 cities", "Nothing is declared by City of busan.")
 }
 
 func TestAsOfShowsThePast(t *testing.T) {
@@ -67,6 +67,7 @@ func TestLinksKeepBaseLanguageAndDay(t *testing.T) {
 	// Only a record with more places than its page shows links to their list.
 	w.say(town+"/dep/2", declaration.Publish, `deployment {name `+english("Poles")+strings.Repeat(` sites {label: "Pole"}`, 6)+`}`)
 	w.seen() // Only then do pages link to /undeclared.
+	w.namesakes()
 	_, day, _ := w.square()
 	unfinished := regexp.MustCompile(`⟦.*⟧|\{[a-z]+\}|ZgotmplZ`)
 	timeless := regexp.MustCompile(`^(#|https://|` + base + `/(api/|r/|root\.json|verifier\.html))`)
@@ -75,6 +76,7 @@ func TestLinksKeepBaseLanguageAndDay(t *testing.T) {
 		for _, route := range routes() {
 			unseen[route.pattern] = route
 		}
+		delete(unseen, searchPattern) // A form leads there.
 		w.crawl("/"+tag+"/?as_of="+day, func(r reply) {
 			path, _, _ := strings.Cut(strings.TrimPrefix(r.path, "/"+tag), "?")
 			for pattern, route := range unseen {
@@ -272,8 +274,8 @@ func TestAddedItemsDoNotReplaceEachOther(t *testing.T) {
 func TestUnreadLogIsNotCalledSilent(t *testing.T) {
 	w := newWorld(t)
 	w.endDay("kr-busan")
-	w.get("/who-uses-what", ok).says("3 are silent", "Not known here")
-	w.get("/cities/kr-busan", ok).says("could not read").lacks("Silent", "has not said")
+	w.get("/who-uses-what", ok).says("for 3 of the 4 cities", "has not read the whole log of 1 of 4")
+	w.get("/cities/kr-busan", ok).says("could not read").lacks("Nothing was found", "has not said")
 }
 
 func TestLoneCityFromItsFirstDay(t *testing.T) {
@@ -290,7 +292,7 @@ func TestLoneCityFromItsFirstDay(t *testing.T) {
 		if err := w.index.Update(t.Context(), []index.Log{{City: town, Trust: trust, Checkpoint: note, Source: w.Logs[town]}}); err != nil {
 			t.Fatal(err)
 		}
-		w.get("/", ok).says(want, "is silent on face recognition").click("How to check this yourself").says("This log has no witnesses")
+		w.get("/", ok).says(want, "Nothing was found on face recognition").click("How to check this yourself").says("This log has no witnesses")
 		w.crawl("/en/", func(r reply) { r.lacks("1 cities", "Watched by the alliance", "⟦") })
 	}
 }

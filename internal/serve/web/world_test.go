@@ -56,11 +56,16 @@ func worldOf(t testing.TB, n *alliancetest.Internet) *world {
 // say appends a revision, written as a text proto, and returns its index.
 func (w *world) say(key string, op declaration.Operation, text string) int {
 	w.t.Helper()
+	return w.state(key, op, parsed(text))
+}
+
+// parsed returns an English body that is written as a text proto.
+func parsed(text string) *declarationv1.Body {
 	body := &declarationv1.Body{}
 	if err := prototext.Unmarshal([]byte(`language: "en" `+text), body); err != nil {
-		w.t.Fatal(err)
+		panic(err)
 	}
-	return w.state(key, op, body)
+	return body
 }
 
 func (w *world) state(key string, op declaration.Operation, body *declarationv1.Body) int {

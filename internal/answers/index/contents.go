@@ -1,20 +1,36 @@
 package index
 
-import "context"
+import (
+	"context"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
 
 // Contents says which lists of the register have rows, so that no page leads to an empty one.
 type Contents struct {
-	Kinds   []Count // the standing records by kind; the caller must not modify it
-	Places  bool    // some standing record has a site with a position
-	Changes bool    // some revision differs from the one before it
+	Kinds   []declaration.Kind // of the standing records; the caller must not modify it
+	Places  bool               // some standing record has a site with a position
+	Changes bool               // some revision differs from the one before it
+}
+
+// Has reports whether a record of a kind stands.
+func (c Contents) Has(kind declaration.Kind) bool { return slices.Contains(c.Kinds, kind) }
+
+// HasNews reports whether a member has said anything but who it is.
+func (c Contents) HasNews() bool {
+	return c.Changes || slices.ContainsFunc(c.Kinds, func(k declaration.Kind) bool { return k != declaration.Member })
 }
 
 // Contents costs a page nothing until the next write.
 func (v *View) Contents(ctx context.Context) (Contents, error) {
 	c := remember(v, "contents", func() (c Contents, size int) {
-		counts, err := v.Facets(ctx, Query{}, "kind")
-		v.fail(err)
-		c.Kinds = counts["kind"]
+		ctx := context.WithoutCancel(ctx) // Each query ends at its first row.
+		for _, kind := range declaration.Kinds() {
+			if value[bool](ctx, v.conn, "SELECT 1 FROM answer WHERE kind = ?1 AND known_on <= ?2 AND known_until > ?2 LIMIT 1", kind, v.upto) {
+				c.Kinds = append(c.Kinds, kind)
+			}
+		}
 		c.Places = value[bool](ctx, v.conn, `SELECT 1 FROM site_list l CROSS JOIN site_use u USING (list) CROSS JOIN record_revision r ON r.id = u.id
 			WHERE l.located > 0 AND r.known_on <= ?1 AND r.known_until > ?1 AND r.operation <> 'WITHDRAW' LIMIT 1`, v.upto)
 		c.Changes = value[bool](ctx, v.conn, `SELECT 1 FROM difference d CROSS JOIN record_revision r USING (id)

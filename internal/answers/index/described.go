@@ -27,13 +27,7 @@ type Described struct {
 func (v *View) Described(ctx context.Context) (map[string]Described, error) {
 	all := remember(v, "described", func() (map[string]Described, int) {
 		byTerm := map[string][]OwnMention{}
-		for scan := range v.rows(ctx, `SELECT m.term, m.language, m.text_before, m.words, m.text_after, r.city, r.subject, ifnull(r.name, ''), `+facetsOnDay+`
-			FROM mention_row m CROSS JOIN answer a INDEXED BY answer_id ON a.id = m.id CROSS JOIN record_revision r ON r.id = m.id
-			WHERE a.known_on <= ?2 AND a.known_until > ?2 AND r.provenance <> 'IMPORTED_BY_OTHERS' ORDER BY m.id`, v.Day, v.upto) {
-			var m OwnMention
-			var facets string
-			scan(&m.Term, &m.Language, &m.Before, &m.Words, &m.After, &m.City, &m.Key, &m.Name, &facets)
-			m.Status = facetIn(facets, "status")
+		for _, m := range perLog(ctx, v, "own mentions", v.ownMentions) {
 			byTerm[m.Term] = append(byTerm[m.Term], m)
 		}
 		all, size := map[string]Described{}, 0
@@ -44,6 +38,20 @@ func (v *View) Described(ctx context.Context) (map[string]Described, error) {
 		return all, min(size, maxMemo/4)
 	})
 	return all, v.err
+}
+
+func (v *View) ownMentions(ctx context.Context, city string) (out []OwnMention) {
+	const query = `SELECT m.term, m.language, m.text_before, m.words, m.text_after, r.subject, ifnull(r.name, ''), ` + facetsOnDay + `
+		FROM mention_row m CROSS JOIN answer a INDEXED BY answer_id ON a.id = m.id CROSS JOIN record_revision r ON r.id = m.id
+		WHERE a.known_on <= ?2 AND a.known_until > ?2 AND r.provenance <> 'IMPORTED_BY_OTHERS' AND m.id` + idsOfThird + " ORDER BY m.id"
+	for scan := range v.rows(ctx, query, v.Day, v.upto, city) {
+		m := OwnMention{Mention: Mention{City: city}}
+		var facets string
+		scan(&m.Term, &m.Language, &m.Before, &m.Words, &m.After, &m.Key, &m.Name, &facets)
+		m.Status = facetIn(facets, "status")
+		out = append(out, m)
+	}
+	return out
 }
 
 func describedIn(mentions []OwnMention) Described {

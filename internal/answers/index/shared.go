@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unique"
 
 	"github.com/cityproof/cityproof/internal/register/spelling"
 )
@@ -37,24 +38,21 @@ type Shared struct {
 }
 
 // systemsSQL selects the standing systems k. The caller adds a condition.
-const systemsSQL = `SELECT k.id, r.city, r.subject, ifnull(r.name, ''), k.language, ifnull(k.name_key, ''), ifnull(k.description_key, ''), r.known_at, ` +
+const systemsSQL = `SELECT k.id, r.subject, ifnull(r.name, ''), k.language, ifnull(k.name_key, ''), ifnull(k.description_key, ''), r.known_at, ` +
 	facetsOnDay + ` FROM likeness k CROSS JOIN answer a INDEXED BY answer_id ON a.id = k.id CROSS JOIN record_revision r ON r.id = k.id
 	WHERE a.known_on <= ?2 AND a.known_until > ?2 AND `
 
 // maxShared limits the systems that one question reads (I8).
 const maxShared = 100_000
 
-// readSystems returns the systems of present members that fit a condition, in the order of their ids.
+// readSystems returns the systems that fit a condition, in the order of their ids.
 func (v *View) readSystems(ctx context.Context, condition string, args ...any) (out []System) {
-	members, _ := v.CitiesByID(ctx) // The view keeps its error.
 	for scan := range v.rows(ctx, systemsSQL+condition, append([]any{v.Day, v.upto}, args...)...) {
 		var s System
 		var at int64
 		var facets string
-		scan(&s.ID, &s.City, &s.Key, &s.Name, &s.Language, &s.NameKey, &s.DescriptionKey, &at, &facets)
-		if members[s.City].Left {
-			continue
-		}
+		scan(&s.ID, &s.Key, &s.Name, &s.Language, &s.NameKey, &s.DescriptionKey, &at, &facets)
+		s.City, _, _ = strings.Cut(s.Key, "/")
 		s.Status, s.Assessed, s.KnownAt = facetIn(facets, "status"), cmp.Or(facetIn(facets, "assessed"), NotSaid), time.Unix(at, 0).UTC()
 		if out = append(out, s); len(out) == maxShared {
 			break
@@ -64,22 +62,28 @@ func (v *View) readSystems(ctx context.Context, condition string, args ...any) (
 	return out
 }
 
+// presentSystems returns the systems of present members that have a value in a column of likeness.
+func (v *View) presentSystems(ctx context.Context, column, key string) []System {
+	members, _ := v.CitiesByID(ctx) // The view keeps its error.
+	return slices.DeleteFunc(v.readSystems(ctx, "k."+column+" = ?3", key), func(s System) bool { return members[s.City].Left })
+}
+
 // facetIn returns the first value of a facet in the column answer.facets.
 func facetIn(facets, name string) string {
 	_, rest, _ := strings.Cut(facets, "|"+name+"=")
 	value, _, _ := strings.Cut(rest, "|")
-	return strings.Clone(value)
+	return unique.Make(value).Value()
 }
 
 // SystemsNamed returns all systems with a NameKey, also if one city has them all.
 func (v *View) SystemsNamed(ctx context.Context, key string) ([]System, error) {
-	all := v.readSystems(ctx, "k.name_key = ?3", key)
+	all := v.presentSystems(ctx, "name_key", key)
 	return all, v.err
 }
 
 // SystemsDescribed returns all systems with a DescriptionKey, also if one city has them all.
 func (v *View) SystemsDescribed(ctx context.Context, key string) ([]System, error) {
-	all := v.readSystems(ctx, "k.description_key = ?3", key)
+	all := v.presentSystems(ctx, "description_key", key)
 	return all, v.err
 }
 
@@ -98,7 +102,7 @@ func (v *View) same(ctx context.Context, column, key string) (*Shared, error) {
 		return nil, nil
 	}
 	group := remember(v, column+" "+key, func() (*Shared, int) {
-		group := ShareOf(key, v.readSystems(ctx, "k."+column+" = ?3", key))
+		group := ShareOf(key, v.presentSystems(ctx, column, key))
 		if len(group.Cities) < 2 {
 			return nil, 0
 		}
@@ -110,22 +114,56 @@ func (v *View) same(ctx context.Context, column, key string) (*Shared, error) {
 // systemBytes estimates the memory of a System.
 const systemBytes = 300
 
-// Shared returns the names that two or more present members have, first those of most cities.
-// Callers must not modify the result.
+// Shared returns the names that two or more present members have, first those of most cities. It reads
+// the systems of only those cities that have written since the last call. Callers must not modify the result.
 func (v *View) Shared(ctx context.Context) ([]*Shared, error) {
 	all := remember(v, "shared", func() (all []*Shared, size int) {
-		// Only a name that stands in two logs can be shared, and the index on the key tells which do.
-		const inTwoLogs = `k.name_key IN (SELECT name_key FROM likeness WHERE name_key IS NOT NULL
-			GROUP BY name_key HAVING min(id) / 1000000000 <> max(id) / 1000000000)`
-		for key, systems := range GroupSystems(v.readSystems(ctx, inTwoLogs), func(s System) string { return s.NameKey }) {
-			if group := ShareOf(key, systems); len(group.Cities) > 1 {
-				all, size = append(all, group), size+systemBytes*len(group.Cities)
-			}
+		members, _ := v.CitiesByID(ctx) // The view keeps its error.
+		if len(members) < 2 {
+			return nil, 0
+		}
+		logs := perLog(ctx, v, "systems", func(ctx context.Context, city string) [][]System {
+			return [][]System{v.readSystems(ctx, "+k.name_key IS NOT NULL AND k.id"+idsOfThird, city)}
+		})
+		logs = slices.DeleteFunc(logs, func(systems []System) bool { return systems == nil || members[systems[0].City].Left })
+		for key, systems := range inSeveralLogs(logs) {
+			group := ShareOf(key, systems)
+			all, size = append(all, group), size+systemBytes*len(group.Cities)
 		}
 		slices.SortFunc(all, MostCitiesFirst)
 		return all, min(size, maxMemo/4)
 	})
 	return all, v.err
+}
+
+// idsOfThird is the range of ids of the city ?3.
+const idsOfThird = " BETWEEN (SELECT number * 1000000000 FROM city WHERE city = ?3) AND (SELECT number * 1000000000 + 999999999 FROM city WHERE city = ?3)"
+
+// inSeveralLogs returns, by NameKey, the systems whose name stands in two or more of the logs.
+func inSeveralLogs(logs [][]System) map[string][]System {
+	size := 0
+	for _, systems := range logs {
+		size += len(systems)
+	}
+	firstLog, shared := make(map[string]int, size), map[string][]System{}
+	for log, systems := range logs {
+		for i := range systems {
+			key := systems[i].NameKey
+			if first, seen := firstLog[key]; !seen {
+				firstLog[key] = log
+			} else if first != log {
+				shared[key] = nil
+			}
+		}
+	}
+	for _, systems := range logs {
+		for i := range systems {
+			if same, ok := shared[systems[i].NameKey]; ok {
+				shared[systems[i].NameKey] = append(same, systems[i])
+			}
+		}
+	}
+	return shared
 }
 
 // MostCitiesFirst is the order of Shared.

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
@@ -117,7 +118,7 @@ func homeHeading(ctx context.Context, rd *describe.Reader, data *homePage) (titl
 	switch {
 	case systems > 0 && index.CountOf(counts["type"], "ALGORITHM_OR_AI") == systems:
 		what = "algorithms"
-	case systems == 0 && index.CountOf(data.Has.Kinds, "data_use") > 0:
+	case systems == 0 && data.Has.Has(declaration.DataUse):
 		what = "data"
 	}
 	if rd.Lone() {
@@ -150,9 +151,9 @@ func addHomeLead(ctx context.Context, rd *describe.Reader, data *homePage) (err 
 		return nil
 	}
 	q := index.Query{Order: index.Newest, Limit: homeSystems}
-	for _, kind := range []string{"data_use", "deployment"} {
-		if index.CountOf(data.Has.Kinds, kind) > 0 {
-			q.Filter = filter{"kind": {kind}}
+	for _, kind := range []declaration.Kind{declaration.DataUse, declaration.Deployment} {
+		if data.Has.Has(kind) {
+			q.Filter = filter{"kind": {string(kind)}}
 		}
 	}
 	records, _, err := rd.View.Records(ctx, q)

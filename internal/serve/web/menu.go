@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/listing"
@@ -44,12 +45,12 @@ func menuOf(rd *describe.Reader, has index.Contents, chosen string) []listing.Ch
 	switch {
 	case rd.Observatory(): // Its duties would be the observer's, which nobody comes for.
 		who.text, who.href = rd.Say("pages.organisations"), rd.Link("/organisations")
-		promises.href, promises.shown = rd.Link("/commitments"), index.CountOf(has.Kinds, "commitment") > 0
+		promises.href, promises.shown = rd.Link("/commitments"), has.Has(declaration.Commitment)
 	case rd.Lone():
 		who.text, who.href = words.Shorten(rd.SiteName(), 24), rd.Link("/cities/"+rd.Register.City)
 		_, who.shown = rd.Members[rd.Register.City]
 	}
-	changes := menuEntry{menuChanges, rd.Say("pages.menu.changes"), rd.Link("/new"), has.Kinds != nil}
+	changes := menuEntry{menuChanges, rd.Say("pages.menu.changes"), rd.Link("/new"), has.HasNews()}
 	if has.Changes && !rd.Observatory() {
 		changes.href = rd.Link("/changes")
 	}
@@ -65,9 +66,9 @@ func menuOf(rd *describe.Reader, has index.Contents, chosen string) []listing.Ch
 
 // systemsAddress leads to the systems, or to what a register has in their place.
 func systemsAddress(rd *describe.Reader, has index.Contents) string {
-	for _, kind := range []string{"deployment", "data_use"} {
-		if index.CountOf(has.Kinds, kind) > 0 && !rd.Archived { // A static copy has files and filters only for a whole list.
-			return rd.Link("/records", "kind", kind)
+	for _, kind := range []declaration.Kind{declaration.Deployment, declaration.DataUse} {
+		if has.Has(kind) && !rd.Archived { // A static copy has files and filters only for a whole list.
+			return rd.Link("/records", "kind", string(kind))
 		}
 	}
 	return rd.Link("/records")
@@ -128,7 +129,7 @@ func tabsOf(ctx context.Context, v *visit) (choices []listing.Choice, err error)
 	case menuPromises:
 		tabs = []menuEntry{
 			tab("/promises", "site.tab.asked", !rd.Observatory()),
-			tab("/commitments", "site.tab.own", index.CountOf(has.Kinds, "commitment") > 0),
+			tab("/commitments", "site.tab.own", has.Has(declaration.Commitment)),
 			tab("/board", "duties.board", !rd.Lone() && !rd.Observatory()),
 			tab("/reports/summary", "site.tab.year", !rd.Lone() && !rd.Observatory()),
 		}
@@ -159,13 +160,17 @@ func systemTabs(ctx context.Context, rd *describe.Reader, has index.Contents) ([
 	hasCompanies := slices.ContainsFunc(organisations, func(o index.Organisation) bool {
 		return !o.Member && !slices.Equal(o.Roles, []string{"ACCOUNTABLE"})
 	})
-	systems := index.CountOf(has.Kinds, "deployment")
+	counts, err := rd.View.Facets(ctx, index.Query{}, "kind")
+	if err != nil {
+		return nil, err
+	}
+	systems := index.CountOf(counts["kind"], "deployment")
 	return []menuEntry{
 		{"/records", rd.Say("site.tab.systems", "count", systems), rd.Link("/records", "kind", "deployment"), systems > 0},
 		{describe.SharedPattern, rd.Say("shared.tab"), rd.Link(describe.SharedPattern), len(shared) > 0},
 		{"/who-uses-what", rd.Say("site.tab.watch"), rd.Link("/who-uses-what"), true},
-		{"/records", rd.Say("site.tab.data"), rd.Link("/records", "kind", "data_use"), index.CountOf(has.Kinds, "data_use") > 0},
-		{"/services", rd.Say("pages.menu.services"), rd.Link("/services"), index.CountOf(has.Kinds, "service") > 0},
+		{"/records", rd.Say("site.tab.data"), rd.Link("/records", "kind", "data_use"), has.Has(declaration.DataUse)},
+		{"/services", rd.Say("pages.menu.services"), rd.Link("/services"), has.Has(declaration.Service)},
 		{"/organisations", rd.Say("pages.organisations"), rd.Link("/organisations"), hasCompanies && !rd.Observatory()},
 	}, nil
 }

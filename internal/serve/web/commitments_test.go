@@ -39,7 +39,7 @@ func TestCommitments(t *testing.T) {
 	w.promise()
 	w.square()
 	w.get("/en/cities/"+town, ok).click("has promised").isWholeList()
-	w.get("/en/about", ok).click("Promises").click("Overdue · Weakened").says("Keep a pledge")
+	w.get("/en/about", ok).click("Commitments").click("Overdue · Weakened").says("Keep a pledge")
 	w.get("/en/commitments?page=2", ok).says("Not used: Face recognition").lacks("data-city")
 	w.get("/en/commitments?state=WEAKENED&city="+town, ok).says("Some cameras").lacks("hearing", "data-city")
 	w.get("/en/commitments?city=kr-busan", ok).says("No commitment was found")

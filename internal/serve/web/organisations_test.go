@@ -178,7 +178,7 @@ func TestCopiesThatAreMergedIntoAMemberStayCopies(t *testing.T) {
 	w := worldWithRegister(t, "names:\n  Gemeente Oudwal: "+town)
 	w.get("/organisations/Gemeente%20Oudwal", ok).says("Square cameras", ", copied by City of busan", "not signed by").
 		click("Records that name it").says("Row 4").lacks("Square cameras")
-	w.get("/cities/"+town, ok).says("Kanaalstad declares 1 system").lacks("Row 4")
+	w.get("/cities/"+town, ok).says("Kanaalstad says it uses 1 system").lacks("Row 4")
 }
 
 func TestCompareNeverSpeaksForAnObservedOrganisation(t *testing.T) {
@@ -189,7 +189,7 @@ func TestCompareNeverSpeaksForAnObservedOrganisation(t *testing.T) {
 	if got := w.get("/compare.csv?"+two, ok).cellsOf("question", "gemeenteoeverdam", "gemeentesúdwal"); got != want {
 		t.Errorf("the comparison has %s, want %s", got, want)
 	}
-	w.get("/compare?"+two, ok).says("Systems: Gemeente Oeverdam 3", "they have not signed").lacks("Declared", "promise", "Silent", "Longest")
+	w.get("/compare?"+two, ok).says("Systems: Gemeente Oeverdam 3", "they have not signed").lacks("Declared", " promise", "Silent", "Longest")
 	w.get("/compare?city="+town+"&organisation=gemeenteoeverdam", ok).says("Uses · 1 record", "Not known here").lacks("Oeverdam is silent")
 	w.get("/compare?organisation=Public+space+office", http.StatusNotFound).says("nothing to compare")
 }

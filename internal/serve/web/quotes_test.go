@@ -60,7 +60,7 @@ func TestWordsAnswerAResident(t *testing.T) {
 	w.say(town+"/use/2", declaration.Publish, `data_use {name `+english("Burials")+` no_recipients: true}`)
 	w.endDay()
 	const kept = "“Shredded six years after the lease”"
-	list := w.get("/en/", ok).click("All data uses (2)").says(kept)
+	list := w.get("/en/", ok).click("Systems").says(kept)
 	list.click("Allotments").above(fullRecord).says("What is held about me?", "Items “What tenants tell us”", "by-law: Yes",
 		"Why? Letting plots", "How long is data kept? Disposal "+kept, "Plotsoft · India · Model clauses", "if a pipe bursts", "Shelf “Cellar”").
 		lacks("Not said", "See the system")

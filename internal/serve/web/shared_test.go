@@ -33,6 +33,7 @@ func (w *world) namesakes() {
 
 func TestAJournalistFindsWhatCitiesShare(t *testing.T) {
 	w := newWorld(t)
+	w.say(town+"/svc/1", declaration.Publish, `service {}`)
 	before := w.endDay()
 	w.namesakes()
 	w.endDay()
@@ -98,7 +99,7 @@ func TestACitysPageBeginsWithItsSystems(t *testing.T) {
 	w.endDay()
 	page := w.get("/en/cities/"+town, ok).says("says it uses 12 algorithms", "For 12 of 12 it doesn’t say", "Old · out of use", "Nothing was found on")
 	text, at := textOf(page.document()), 0
-	for _, want := range []string{"Zulu It uses face recognition.", "Alpha 1 It sorts.", "Show all 12", "Next It will", "Old It flew"} {
+	for _, want := range []string{"Zulu", "It uses face", "Alpha 1", "It sorts.", "Show all 12", "It will read", "It flew"} {
 		if i := strings.Index(text[at:], want); i < 0 {
 			t.Errorf("%q does not follow in the page", want)
 		} else {

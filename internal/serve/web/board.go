@@ -63,7 +63,8 @@ func (v *visit) findings(ctx context.Context) (*page, error) {
 func findingsPageOf(ctx context.Context, rv *duties.Review, part listing.Part, city string, tally *listing.Tally) (*page, error) {
 	var rows []*duties.Finding
 	items, l, err := listing.Fetch(part, func(cursor *paging.Cursor, offset, limit int) (items []listing.Item, total int, err error) {
-		records, total, err := rv.View.Findings(ctx, index.FindingQuery{About: city, Cursor: cursor, Offset: offset, Limit: limit})
+		q := index.FindingQuery{About: city, WithPassed: part.Format != "", Cursor: cursor, Offset: offset, Limit: limit} // Files keep all rows.
+		records, total, err := rv.View.Findings(ctx, q)
 		if err != nil {
 			return nil, 0, err
 		}

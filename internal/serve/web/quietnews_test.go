@@ -32,6 +32,9 @@ func TestAPassedCheckIsNoFindingAndNoNews(t *testing.T) {
 	}
 	w.endDay()
 	w.get("/en/findings", ok).says("2 findings are published")
+	if got := rowsIn(w, "/en/findings.json"); got != 5 {
+		t.Errorf("/findings.json has %d rows, want all 5", got)
+	}
 	if got := rowsIn(w, "/en/new.json"); got != 2 {
 		t.Errorf("/new.json has %d rows, want the 2 that are no passed checks", got)
 	}

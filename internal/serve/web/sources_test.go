@@ -36,14 +36,17 @@ func sources(t *testing.T, patterns ...string) string {
 
 func TestMessagesExistAndAreUsed(t *testing.T) {
 	var used []string // an id that ends in a dot is completed at run time
-	for _, m := range regexp.MustCompile(`"((?:pages|duties|sign|look|commitments)\.[\w.-]+)"`).FindAllStringSubmatch(sources(t, "*.go", "templates/*", "../../answers/rulebook/saying.go", "../../answers/commitment/*.go"), -1) {
+	for _, m := range regexp.MustCompile(`"((?:pages|site|shared|mentions|duties|sign|look|commitments)\.[\w.-]+)"`).FindAllStringSubmatch(sources(t, "*.go", "templates/*", "../../answers/rulebook/saying.go", "../../answers/commitment/*.go"), -1) {
 		if used = append(used, m[1]); !strings.HasSuffix(m[1], ".") && !words.English().Has(m[1]) {
 			t.Errorf("there is no message %s", m[1])
 		}
 	}
-	for _, area := range []string{"pages.", "duties.", "sign.", "look.", "commitments."} {
+	for _, area := range []string{"pages.", "site.", "shared.", "mentions.", "duties.", "sign.", "look.", "commitments."} {
 		for id := range words.English().Patterns(area) {
-			id = area + strings.TrimSuffix(id, ".none")
+			id = area + id
+			if !slices.Contains(used, id) {
+				id = strings.TrimSuffix(id, ".none")
+			}
 			if !slices.ContainsFunc(used, func(u string) bool { return u == id || strings.HasSuffix(u, ".") && strings.HasPrefix(id, u) }) {
 				t.Errorf("nothing uses the message %s", id)
 			}
@@ -52,8 +55,8 @@ func TestMessagesExistAndAreUsed(t *testing.T) {
 }
 
 func TestStylesheetHasNoDeadClass(t *testing.T) {
-	used := strings.Fields(strings.ToLower(strings.Join(slices.Concat(scales["effect"], scales["identifiable"]), " ")) + " uses planned_or_paused in_words new open postponed answered overdue")
-	for _, class := range regexp.MustCompile(`class="[^"]*"`).FindAllString(sources(t, "templates/*", "templates.go"), -1) {
+	used := strings.Fields(strings.ToLower(strings.Join(slices.Concat(scales["effect"], scales["identifiable"]), " ")) + " unsaid word new open postponed answered overdue")
+	for _, class := range regexp.MustCompile(`class="[^"]*"`).FindAllString(sources(t, "templates/*", "templates.go", "comb.go"), -1) {
 		used = append(used, regexp.MustCompile(`[a-z_-]+`).FindAllString(class, -1)...)
 	}
 	for _, selector := range regexp.MustCompile(`[^{}\n]*\{`).FindAllString(sources(t, "styles/*.css"), -1) {

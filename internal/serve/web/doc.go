@@ -37,10 +37,10 @@
 //
 // # Adding a page
 //
-// Write NAME.go, templates/NAME.html and a row in routes.go. A method of visit checks the address,
-// and passes what it has read to a function that takes a describe.Reader or a duties.Review and
-// returns the page's data. For a list it also passes a listing.Part. city.go and places.go are
-// examples, and pagedata_test.go tests such functions.
+// Write NAME.go, templates/NAME.html and a row in routes.go, and give it a tab in menu.go if it is a
+// list. A function that takes the visit checks the address. It passes what it has read to one that takes
+// a describe.Reader or a duties.Review and returns the page's data. For a list it also passes a
+// listing.Part. shared.go is an example, and pagedata_test.go tests such functions. Add no method to visit.
 //
 // Put the messages into the area "pages" of package words. A page that sets List also has the file
 // formats. Neither the id nor the time of a list's item may depend on the day of the request, or its

@@ -12,12 +12,15 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // PlaceDetails is what a city's list says of each place in its further columns. See declaration.DetailsTitle.
 // The zero value has no columns.
 type PlaceDetails struct {
 	Heads []string
+	// Shared are the short cells that all rows have in common, if the import has kept them out of the file.
+	Shared []declaration.Cell
 
 	file    *declarationv1.Attachment // nil if the record has none
 	byPlace map[placeKey][][]string   // a pole with two cameras has two rows
@@ -65,6 +68,8 @@ func ReadPlaceDetails(r *index.Record, get declaration.Getter) *PlaceDetails {
 		}
 	}
 	d.Heads, d.byPlace = lines[0][keyColumns:], map[placeKey][][]string{}
+	isLong := func(c declaration.Cell) bool { return len(c.Value) > words.SentenceChars }
+	d.Shared = first(slices.DeleteFunc(declaration.Words(r.Body, "text"), isLong), maxDetailsColumns)
 	for _, line := range lines[1:] {
 		key := keyOfLine(line)
 		if d.byPlace[key] == nil {

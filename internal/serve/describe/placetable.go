@@ -75,7 +75,7 @@ func placeColumns(l *words.Language, r *index.Record, details *PlaceDetails) (co
 	}
 	add := func(field string, say func(string) words.Phrase, get func(p index.Place) string) {
 		value := func(p index.Place, _ []string) words.Phrase {
-			if text := get(p); text != "" && (text != p.Label || field != "address") {
+			if text := get(p); text != "" && (text != p.Label || field != "address" && field != "id") {
 				return say(text)
 			}
 			return nil

@@ -97,7 +97,11 @@ func placesPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, r
 	to := describe.RecordLink(rd, r)
 	l.Columns = []string{"record", "place", "latitude", "longitude", "precision", "mobile", "units", "site_id", "direction",
 		"address", "lot_address", "purpose", "pixels", "view", "kept_for", "installed_on", "contact", "as_of"}
-	l.Later = detailColumns(details.Heads)
+	heads, shared := slices.Clone(details.Heads), []any{}
+	for _, c := range details.Shared {
+		heads, shared = append(heads, c.Head), append(shared, c.Value)
+	}
+	l.Later = detailColumns(heads)
 	for _, p := range places {
 		row := describe.PlaceRowOf(rd.Language, p)
 		cells := []any{r.Key(), p.Label, listing.Optional(p.Latitude), listing.Optional(p.Longitude),
@@ -108,7 +112,7 @@ func placesPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, r
 		}
 		l.Items = append(l.Items, listing.Item{
 			ID: fmt.Sprintln(r.Key(), p.ID, p.Label, row.Position), Link: to, Updated: r.KnownAt,
-			Summary: words.Join(" · ", words.Own(p.Label, ""), words.Plain(row.Position)), Cells: cells,
+			Summary: words.Join(" · ", words.Own(p.Label, ""), words.Plain(row.Position)), Cells: append(cells, shared...),
 		})
 	}
 	return &page{

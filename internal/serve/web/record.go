@@ -158,7 +158,11 @@ func addToday(ctx context.Context, rv *duties.Review, p *recordPage, r, newest *
 }
 
 func recordCrumbs(rd *describe.Reader, r *index.Record) []words.Link {
-	return []words.Link{{Text: rd.Say("pages.menu.records"), Href: rd.Link("/records")}, rd.Member(r.City).Link}
+	list := words.Link{Text: rd.Say("pages.menu.records"), Href: rd.Link("/records")}
+	if r.Subject.Kind == declaration.Deployment && r.Operation != declaration.Withdraw {
+		list = words.Link{Text: rd.Say("site.menu.systems"), Href: rd.Link("/records", "kind", "deployment")}
+	}
+	return []words.Link{list, rd.Member(r.City).Link}
 }
 
 func (v *visit) revisions(ctx context.Context) (*page, error) {

@@ -160,7 +160,7 @@ func (w *world) listCameras() []byte {
 	file += "'=Pole 0,C0,-31.9,115.8,Fixed,Control room,\n"
 	sum := sha256.Sum256([]byte(file))
 	w.importRow(town+"/dep/1", fmt.Sprintf(`deployment {%s} attachments {title: %q media_type: "text/csv" size: %d sha256: %q}`, sites, declaration.DetailsTitle, len(file), sum[:])+
-		ownCell("camera_type", declaration.DetailsMeaning, "Fixed (21×); Dome (5×)"))
+		ownCell("camera_type", declaration.DetailsMeaning, "Fixed (21×); Dome (5×)")+ownCell("Ward", "text", "Harbour"))
 	w.endDay()
 	return []byte(file)
 }
@@ -170,7 +170,10 @@ func TestAListOfPlacesShowsItsColumns(t *testing.T) {
 	file := w.listCameras()
 	w.site.opts.Attachments = func(string, [sha256.Size]byte) ([]byte, error) { return file, nil }
 	page := w.get(cameras, ok).says("At each of the 25 placesOperatorControl room", "Camera type: Fixed (20) · Dome (4) · Dome; Fixed (1)", "Fixed =x<i>9 C9")
-	page.lacks("×)", "camera_type", "<i>9", "&gt;10<")
+	page.lacks("×)", "camera_type", "<i>9")
+	if rows := len(page.textsOf("tr")); rows != 11 {
+		t.Errorf("the record's table has %d rows, want its head and ten places", rows)
+	}
 	if n := strings.Count(page.Body.String(), "Control room"); n != 1 {
 		t.Errorf("a column with one value is said %d times", n)
 	}
@@ -179,7 +182,7 @@ func TestAListOfPlacesShowsItsColumns(t *testing.T) {
 	if err != nil || len(rows) != 26 {
 		t.Fatalf("the download has %d lines: %v", len(rows), err)
 	}
-	for i, want := range map[int]string{0: "url|list: camera_type|list: Operator|list: url", 1: "Dome; Fixed|Control room|'=x<i>0", 25: "Fixed|Control room|'=x<i>24"} {
+	for i, want := range map[int]string{0: "url|list: camera_type|list: Operator|list: url|list: Ward", 1: "Dome; Fixed|Control room|'=x<i>0|Harbour", 25: "'=x<i>24|Harbour"} {
 		if got := strings.Join(rows[i], "|"); !strings.HasSuffix(got, want) {
 			t.Errorf("line %d of the download is %q, want it to end in %q", i, got, want)
 		}

@@ -38,6 +38,7 @@ type placeKey struct {
 const (
 	maxDetailsBytes   = declaration.MaxAttachment
 	maxDetailsColumns = 100
+	maxDetailsCells   = 1_000_000
 )
 
 // keyColumns is the number of columns with which the file begins: label, id, latitude and longitude.
@@ -54,8 +55,7 @@ func ReadPlaceDetails(r *index.Record, get declaration.Getter) *PlaceDetails {
 	if err != nil {
 		return d
 	}
-	header, _, _ := bytes.Cut(content, []byte("\n"))
-	if bytes.Count(header, []byte(",")) > 10*maxDetailsColumns {
+	if bytes.Count(content, []byte(","))+bytes.Count(content, []byte("\n")) > maxDetailsCells {
 		return d
 	}
 	lines, err := csv.NewReader(bytes.NewReader(content)).ReadAll()

@@ -183,7 +183,8 @@ func placeLineOf(rd *Reader, r *index.Record, p index.Place) placeLine {
 	if p.Label == "" {
 		line.Text, line.Position = words.Own(line.Position, ""), ""
 	}
-	if math.Abs(*p.Latitude) > 90 || math.Abs(*p.Longitude) > 180 { // Only a door refuses that, and a log need not have one.
+	// A static copy has no map of a box. Only a door refuses a position off the earth, and a log need not have one.
+	if rd.Archived || math.Abs(*p.Latitude) > 90 || math.Abs(*p.Longitude) > 180 {
 		return line
 	}
 	line.Href = rd.Link("/map", "record", r.Key(), "revision", strconv.Itoa(int(r.Revision)), "bbox", geo.BoxAt(*p.Latitude, *p.Longitude).Nearby().String())

@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // importRow appends a record as a city's import does.
@@ -204,5 +205,20 @@ func TestAListSaysThatItsColumnsCannotBeShown(t *testing.T) {
 				w.get(path, ok).says("this page cannot show: Camera type", "=Pole 9").lacks("×)", "ANPR", "with every column")
 			}
 		})
+	}
+}
+
+func TestAStaticCopyHasTheColumnsOfAList(t *testing.T) {
+	testenv.Variant(t)
+	w := newWorld(t)
+	file := w.listCameras()
+	w.site.opts.Attachments = func(string, [sha256.Size]byte) ([]byte, error) { return file, nil }
+	folder := memoryFolder{"root.json": "{}"}
+	_, err := Archive(t.Context(), w.index, w.site.opts, ArchiveOptions{
+		Folder: folder, Languages: []string{"en"}, Progress: func(uint64, uint64) {},
+		Failed: func(address string, err error) { t.Errorf("writing %s: %v", address, err) },
+	})
+	if page := folder["en/records/"+town+"/dep/1/index.html"]; err != nil || !strings.Contains(page, "Control room") {
+		t.Errorf("the copy of the record lacks a column (%v)", err)
 	}
 }

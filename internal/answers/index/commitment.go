@@ -98,6 +98,9 @@ var commitmentRevisions = withCity + `SELECT r.subject, ` + saidOn("r") + `, ifn
 // or erased, by city and number. It parses no bodies.
 func (v *View) Commitments(ctx context.Context) ([]Commitment, error) {
 	all := perLog(ctx, v, "commitments", func(ctx context.Context, city string) (out []Commitment) {
+		if !v.hasKind(ctx, city, "com") {
+			return nil
+		}
 		var s pledgeSum
 		denies := false
 		for scan := range v.rows(ctx, commitmentRevisions, v.Day, v.upto, city) {

@@ -39,3 +39,14 @@ func (v *View) Contents(ctx context.Context) (Contents, error) {
 	})
 	return c, v.err
 }
+
+// HasCompanies reports whether a standing record names an organisation that is no member, in another
+// role than that of the accountable one.
+func (v *View) HasCompanies(ctx context.Context) (bool, error) {
+	has := remember(v, "has companies", func() (bool, int) {
+		return value[bool](ctx, v.conn, `SELECT 1 FROM party p CROSS JOIN answer a INDEXED BY answer_id ON a.id = p.id
+			WHERE p.role IS NOT 'ACCOUNTABLE' AND +p.organisation <> '' AND +p.organisation NOT IN (SELECT city FROM city)
+			AND a.known_on <= ?1 AND a.known_until > ?1 LIMIT 1`, v.upto), 0
+	})
+	return has, v.err
+}

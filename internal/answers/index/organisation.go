@@ -71,7 +71,8 @@ func (v *View) Organisations(ctx context.Context) ([]Organisation, error) {
 // name, with or without a title such as "Gemeente". A list shows the two as one only if no other log
 // names that party, so a member gains nobody's records by taking a name.
 func (v *View) selves(ctx context.Context) map[string]string {
-	const query = `SELECT DISTINCT p.organisation FROM city c JOIN party p ON p.id` + cityIDs + ` CROSS JOIN answer a ON a.id = p.id
+	// The plus keeps SQLite from reading the parties of all logs, in the order of their organisations.
+	const query = `SELECT DISTINCT +p.organisation FROM city c CROSS JOIN party p ON p.id` + cityIDs + ` CROSS JOIN answer a ON a.id = p.id
 		WHERE c.city = ?1 AND p.role = 'ACCOUNTABLE' AND a.known_on <= ?2 AND a.known_until > ?2 LIMIT 100`
 	members, out := v.memberOrganisations(ctx), map[string]string{}
 	for _, pair := range perLog(ctx, v, "self", func(ctx context.Context, city string) [][2]string {

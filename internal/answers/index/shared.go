@@ -1,9 +1,9 @@
 package index
 
 import (
+	"bytes"
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -28,13 +28,15 @@ type System struct {
 type Shared struct {
 	Key            string // the NameKey or the DescriptionKey
 	Name, Language string // the spelling that most cities use
-	// Cities has one system for each city, in the order of their ids. See speakerOf.
+	// Cities has one system for each city, in the order of their ids. See speakerFirst.
 	Cities  []System
 	Systems int // a city may have several
 	// Yes, No and NotSaid count the Cities by their answer on an assessment.
 	Yes, No, NotSaid int
 	// Typical is the id of a revision with the description that most cities give, or 0.
 	Typical int64
+
+	order []byte // the sort key of Name, if it has been made
 }
 
 // systemsSQL selects the standing systems k. The caller adds a condition.
@@ -128,6 +130,7 @@ func (v *View) Shared(ctx context.Context) ([]*Shared, error) {
 		logs = slices.DeleteFunc(logs, func(systems []System) bool { return systems == nil || members[systems[0].City].Left })
 		for key, systems := range inSeveralLogs(logs) {
 			group := ShareOf(key, systems)
+			group.order = spelling.SortKey(group.Name)
 			all, size = append(all, group), size+systemBytes*len(group.Cities)
 		}
 		slices.SortFunc(all, MostCitiesFirst)
@@ -171,7 +174,14 @@ func MostCitiesFirst(a, b *Shared) int {
 	if len(a.Cities) != len(b.Cities) {
 		return len(b.Cities) - len(a.Cities)
 	}
-	return cmp.Or(spelling.Compare(a.Name, b.Name), strings.Compare(a.Key, b.Key))
+	return cmp.Or(bytes.Compare(a.sortKey(), b.sortKey()), strings.Compare(a.Name, b.Name), strings.Compare(a.Key, b.Key))
+}
+
+func (s *Shared) sortKey() []byte {
+	if s.order != nil {
+		return s.order
+	}
+	return spelling.SortKey(s.Name)
 }
 
 // GroupSystems sorts systems by a key, and leaves out those whose key is empty.
@@ -188,10 +198,15 @@ func GroupSystems(all []System, key func(System) string) map[string][]System {
 // ShareOf sums up some systems, however few cities they are of.
 func ShareOf(key string, systems []System) *Shared {
 	group := &Shared{Key: key, Systems: len(systems)}
-	byCity := GroupSystems(systems, func(s System) string { return s.City })
-	for _, city := range slices.Sorted(maps.Keys(byCity)) {
-		s := speakerOf(byCity[city])
-		group.Cities = append(group.Cities, s)
+	speakers := make([]*System, len(systems))
+	for i := range systems {
+		speakers[i] = &systems[i]
+	}
+	slices.SortStableFunc(speakers, speakerFirst)
+	speakers = slices.CompactFunc(speakers, func(a, b *System) bool { return a.City == b.City })
+	group.Cities = slices.Grow(group.Cities, len(speakers))
+	for _, s := range speakers {
+		group.Cities = append(group.Cities, *s)
 		switch s.Assessed {
 		case Yes:
 			group.Yes++
@@ -201,29 +216,40 @@ func ShareOf(key string, systems []System) *Shared {
 			group.NotSaid++
 		}
 	}
-	named := commonest(systems, func(s System) string { return s.Name })
+	named := commonest(systems, func(s *System) string { return s.Name })
 	group.Name, group.Language = named.Name, named.Language
-	group.Typical = commonest(systems, func(s System) string { return s.DescriptionKey }).ID
+	group.Typical = commonest(systems, func(s *System) string { return s.DescriptionKey }).ID
 	return group
 }
 
-// speakerOf returns the system that answers for a city. Only those nearest to use count. Of these, one
-// that says no outweighs one that says nothing, so the city says yes only if all of them do.
-func speakerOf(systems []System) System {
-	weight := func(s System) int { return slices.Index([]string{No, NotSaid, Yes}, s.Assessed) }
-	return slices.MinFunc(systems, func(a, b System) int {
-		return cmp.Or(cmp.Compare(PhaseOf(a.Status), PhaseOf(b.Status)), weight(a)-weight(b))
-	})
+// speakerFirst sorts by city, and puts the system that answers for a city first. Only those nearest to use
+// count. Of these, one that says no outweighs one that says nothing, so the city says yes only if all of them do.
+func speakerFirst(a, b *System) int {
+	if a.City != b.City {
+		return strings.Compare(a.City, b.City)
+	}
+	weight := func(s *System) int { return slices.Index([]string{No, NotSaid, Yes}, s.Assessed) }
+	return cmp.Or(cmp.Compare(PhaseOf(a.Status), PhaseOf(b.Status)), weight(a)-weight(b))
 }
 
 // commonest returns the first system with the value that most cities give, or the zero System if all
 // values are empty. The systems of one city must follow each other.
-func commonest(systems []System, value func(System) string) (best System) {
-	most := 0
-	for _, same := range GroupSystems(systems, value) {
-		cities := len(slices.CompactFunc(same, func(a, b System) bool { return a.City == b.City }))
-		if cities > most || cities == most && same[0].ID < best.ID {
-			best, most = same[0], cities
+func commonest(systems []System, value func(*System) string) (best System) {
+	type users struct{ first, last, cities int } // the first two are places in systems
+	byValue, most := make(map[string]users, len(systems)), 0
+	for i := range systems {
+		text := value(&systems[i])
+		u, isKnown := byValue[text]
+		if text == "" || isKnown && systems[u.last].City == systems[i].City {
+			continue
+		}
+		if !isKnown {
+			u.first = i
+		}
+		u.last, u.cities = i, u.cities+1
+		byValue[text] = u
+		if u.cities > most || u.cities == most && systems[u.first].ID < best.ID {
+			best, most = systems[u.first], u.cities
 		}
 	}
 	return best

@@ -97,8 +97,8 @@ const sharedNamesSQL = `WITH system AS MATERIALIZED (
   SELECT k.id, k.name_key, k.description_key, r.city, r.name,
     CASE WHEN instr(a.facets, '|status=IN_USE|') OR instr(a.facets, '|status=PILOT|') THEN 0 WHEN instr(a.facets, '|status=RETIRED|') THEN 2 ELSE 1 END AS stage,
     CASE WHEN instr(a.facets, '|assessed=NO|') THEN 0 WHEN instr(a.facets, '|assessed=YES|') THEN 2 ELSE 1 END AS assessed
-  FROM likeness k JOIN answer a ON a.id = k.id JOIN record_revision r ON r.id = k.id
-  WHERE a.known_until = (SELECT max(known_until) FROM answer) AND k.name_key IS NOT NULL
+  FROM likeness k CROSS JOIN answer a ON a.kind = 'deployment' AND a.id = k.id CROSS JOIN record_revision r ON r.id = k.id
+  WHERE a.known_until = '9999-12-31' AND k.name_key IS NOT NULL
 ), speaker AS (SELECT name_key, min(stage * 3 + assessed) % 3 AS assessed FROM system GROUP BY name_key, city
 ), shared AS (
   SELECT name_key, count(*) AS cities, sum(assessed = 2) AS yes, sum(assessed = 0) AS no, sum(assessed = 1) AS not_said

@@ -2,7 +2,6 @@ package web
 
 import (
 	"context"
-	"slices"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -153,13 +152,10 @@ func systemTabs(ctx context.Context, rd *describe.Reader, has index.Contents) ([
 	if err != nil {
 		return nil, err
 	}
-	organisations, err := rd.View.Organisations(ctx)
+	hasCompanies, err := rd.View.HasCompanies(ctx)
 	if err != nil {
 		return nil, err
 	}
-	hasCompanies := slices.ContainsFunc(organisations, func(o index.Organisation) bool {
-		return !o.Member && !slices.Equal(o.Roles, []string{"ACCOUNTABLE"})
-	})
 	counts, err := rd.View.Facets(ctx, index.Query{}, "kind")
 	if err != nil {
 		return nil, err

@@ -4,7 +4,10 @@ import (
 	"bytes"
 	"embed"
 	"fmt"
+	"html"
+	"html/template"
 	"io/fs"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
@@ -65,13 +68,27 @@ func (v *visit) render(p *page) (*response, error) {
 	return out, nil
 }
 
-// Languages returns the languages of the site.
-func (*visit) Languages() []*words.Language {
-	var all []*words.Language
+// LanguageLinks leads to the page in each language of the site. Like MenuLinks it is no template, because
+// every page has it, and a template would make several calls by reflection for each link.
+func (f frame) LanguageLinks() template.HTML {
+	var b strings.Builder
 	for _, tag := range words.Tags() {
-		all = append(all, words.In(tag))
+		b.WriteString(`<a lang="` + tag + `" hreflang="` + tag + `" href="` + html.EscapeString(f.HereIn(tag)) + `">` + html.EscapeString(words.In(tag).Name()) + "</a> ")
 	}
-	return all
+	return template.HTML(b.String()) //nolint:gosec // The address is a path of this site, and all is escaped.
+}
+
+// MenuLinks returns the entries of the main menu.
+func (f frame) MenuLinks() template.HTML {
+	var b strings.Builder
+	for _, c := range f.Menu() {
+		b.WriteString(`<a href="` + html.EscapeString(c.Href) + `"`)
+		if c.Chosen {
+			b.WriteString(` aria-current="true"`)
+		}
+		b.WriteString(">" + html.EscapeString(c.Text.String()) + "</a> ")
+	}
+	return template.HTML(b.String()) //nolint:gosec // as in LanguageLinks
 }
 
 // KeysFlag returns the flags that tell a command which register a reader means.

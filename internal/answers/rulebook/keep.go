@@ -2,7 +2,6 @@ package rulebook
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
@@ -91,24 +90,4 @@ func (j *Judge) Kept(ctx context.Context, patience time.Duration, members ...str
 		j.wake()
 	}
 	return r, err
-}
-
-// LongestOverdue returns the cities' first n of Overdue, and the number of all overdue duties. If
-// there is room, the secretariat's first follows. It gets no more, because one omission of its own
-// can give a mark for every city. The work does not grow with the number of duties.
-func (r *Report) LongestOverdue(n int) (first []Mark, all int) {
-	var last []Mark
-	for _, a := range r.Accounts {
-		all += a.Overdue
-		for _, m := range a.Duties[:min(n, len(a.Duties))] {
-			if m.Verdict == Overdue && !a.Secretariat {
-				first = append(first, m)
-			} else if m.Verdict == Overdue && last == nil {
-				last = []Mark{m}
-			}
-		}
-	}
-	slices.SortFunc(first, ByDate)
-	first = append(first, last...)
-	return first[:min(n, len(first))], all
 }

@@ -72,40 +72,6 @@ func TestAnchorsThatDateNothingLeaveTheAccountsAlone(t *testing.T) {
 	}
 }
 
-func TestTheSecretariatDoesNotCrowdOutWhatCitiesOwe(t *testing.T) {
-	check := Mark{City: "aa-office", Rule: CheckRule, Verdict: Overdue, DueOn: "2026-01-01"}
-	pledge := Mark{City: "nl-town", Rule: PledgeRule, Verdict: Overdue, DueOn: "2026-06-01"}
-	r := &Report{Accounts: []*Account{
-		{City: check.City, Secretariat: true, Overdue: 6, Duties: slices.Repeat([]Mark{check}, 6)},
-		{City: pledge.City, Overdue: 2, Duties: []Mark{pledge, pledge}},
-	}}
-	for n, want := range map[int][]Mark{2: {pledge, pledge}, 5: {pledge, pledge, check}} {
-		if got, all := r.LongestOverdue(n); all != 8 || !cmp.Equal(got, want) {
-			t.Errorf("LongestOverdue(%d) = %v, %d, want %v, 8", n, got, all, want)
-		}
-	}
-}
-
-func TestLongestOverdueIsTheStartOfOverdue(t *testing.T) {
-	testenv.Variant(t)
-	w := newWorld(t)
-	w.say(candid, oldCamera...)
-	w.say(silent, oldCamera...)
-	w.pass(1)
-	w.pass(400)
-	r := w.kept()
-	all := r.Overdue()
-	if len(all) < 2 {
-		t.Fatalf("only %d duties are overdue", len(all))
-	}
-	for n := range len(all) + 2 {
-		got, total := r.LongestOverdue(n)
-		if want := all[:min(n, len(all))]; total != len(all) || !slices.EqualFunc(got, want, func(a, b Mark) bool { return a.Key() == b.Key() }) {
-			t.Errorf("LongestOverdue(%d) = %v, %d, want %v, %d", n, got, total, want, len(all))
-		}
-	}
-}
-
 func TestI9AnIndexWithoutFacetsGivesTheSameMarks(t *testing.T) {
 	w := newWorld(t)
 	w.story()

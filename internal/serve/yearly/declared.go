@@ -170,6 +170,10 @@ func (d *declared) addTechnologies(ctx context.Context, rd *describe.Reader, lis
 	if err != nil {
 		return err
 	}
+	described, err := rd.View.Described(ctx)
+	if err != nil {
+		return err
+	}
 	uses, answered := map[[2]string]bool{}, map[string]int{}
 	for _, w := range answers {
 		if counts(w.City) && w.Answer != index.Silent {
@@ -183,16 +187,12 @@ func (d *declared) addTechnologies(ctx context.Context, rd *describe.Reader, lis
 		d.Silent -= oneIf(n == len(terms))
 	}
 	for _, term := range terms {
-		mentions, err := rd.View.Mentioned(ctx, term.Name)
-		if err != nil {
-			return err
-		}
 		t := technology{Name: words.Capitalised(rd.Say(describe.TechnologyID(term.Name)))}
 		for id := range answered {
 			t.Users += oneIf(uses[[2]string{id, term.Name}])
 		}
-		for _, c := range mentions {
-			t.Described += oneIf(counts(c.Value) && !uses[[2]string{c.Value, term.Name}])
+		for id := range described[term.Name].Cities {
+			t.Described += oneIf(counts(id) && !uses[[2]string{id, term.Name}])
 		}
 		t.Comb = describe.Comb(columnsFor(d.Cities), describe.Cells{Cell: describe.CellYes, N: t.Users},
 			describe.Cells{Cell: describe.CellWord, N: t.Described}, describe.Cells{Cell: describe.CellUnsaid, N: d.Cities - t.Cities()})

@@ -127,7 +127,11 @@ func (v *visit) compare(ctx context.Context) (*page, error) {
 		p.Title, p.Lede = v.Say("organisations.compare"), v.Say("organisations.compare.lede")
 	}
 	if len(rows) > 0 && spread(rows[0]) > 0 {
-		p.Title = contrast(v.Language, rows[0])
+		if said := contrast(v.Language, rows[0]); v.format == "" && rows[0][0].Watch != "" { // It has a sentence for each city.
+			p.Lede = words.Join(" ", said, p.Lede)
+		} else {
+			p.Title = said
+		}
 	}
 	return p, nil
 }

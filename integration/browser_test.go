@@ -32,6 +32,7 @@ func TestBrowser(t *testing.T) {
 			"/", "/changes", "/changes.atom", "/records?q=camera", "/records/" + record, "/records/" + record + "/revisions", "/records/" + record + "/places",
 			"/map?city=" + city, "/services",
 			"/cities", "/cities/" + city, "/compare", "/organisations", awaitPage(t, site+"/en/organisations", `/organisations/[^"]+`),
+			"/promises", "/promises?ask=O-25", "/cities/" + city + "/asked",
 			"/commitments", "/overdue?due=all", "/board", "/findings", "/scores?city=" + city, "/rules", "/rules/O-01?city=" + city,
 			"/policies", "/policies?policy=open_data", "/reports", "/reports/summary", "/scores/trend", "/records/" + record + "/start",
 			"/erased", "/who-uses-what", "/verify", "/about?as_of=" + time.Now().AddDate(0, -1, 0).Format(time.DateOnly), "/nowhere",

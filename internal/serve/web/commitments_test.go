@@ -38,8 +38,8 @@ func TestCommitments(t *testing.T) {
 	w := newWorld(t)
 	w.promise()
 	w.square()
-	w.get("/en/cities/"+town, ok).click("has promised").isWholeList()
-	w.get("/en/about", ok).click("Commitments").click("Overdue · Weakened").says("Keep a pledge")
+	w.get("/en/cities/"+town, ok).click("What it was asked").says("has promised").click("All its promises").isWholeList()
+	w.get("/en/about", ok).click("Promises").click("own promises").click("Overdue · Weakened").says("Keep a pledge")
 	w.get("/en/commitments?page=2", ok).says("Not used: Face recognition").lacks("data-city")
 	w.get("/en/commitments?state=WEAKENED&city="+town, ok).says("Some cameras").lacks("hearing", "data-city")
 	w.get("/en/commitments?city=kr-busan", ok).says("No commitment was found")
@@ -68,5 +68,5 @@ func TestCommitmentsOfALogThatCopies(t *testing.T) {
 	w.readInMay(20, 1, declaration.Publish, "Tolhuis", "Nee")
 	w.say(town+"/com/1", declaration.Publish, `commitment {kind: COMMITMENT_KIND_PLEDGE due_on: "2099"}`)
 	w.leaveAlliance()
-	w.get("/en/about", ok).click("Commitments").says("1 January 2099 by the rules").lacks(`datetime="2099-01-01"`, `/en/services"`)
+	w.get("/en/about", ok).click("Promises").says("1 January 2099 by the rules").lacks(`datetime="2099-01-01"`, `/en/services"`)
 }

@@ -124,6 +124,20 @@ func TestADutyCountsOnceForACityOnEveryPage(t *testing.T) {
 	}
 }
 
+func TestALoneCityIsAskedOnlyWhatFallsDue(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	w := newWorld(t)
+	w.say(town+"/dep/1", declaration.Publish, drone("2026-11-10"))
+	w.say(town+"/dep/2", declaration.Publish, drone("2026-11-12"))
+	w.endDay()
+	w.leaveAlliance()
+	for _, path := range []string{"/promises", "/cities/" + town + "/asked"} {
+		w.get(path, ok).says("outside any alliance", "days lateAssess the impact", "the earliest of 2", "Add the dates to a calendar").
+			lacks("Name who answers for security", "of 1 city", "/scores", "/board")
+	}
+}
+
 func TestNoCityIsNamedByTheAlphabet(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()

@@ -16,12 +16,12 @@ import (
 func TestTheYearIsADraftUntilItIsOver(t *testing.T) {
 	w := newWorld(t)
 	w.eventfulYear()
-	w.get("/reports", ok).click("The year’s report").says("up to 31 December 2026", "We opened our data.").lacks("Draft")
+	w.get("/reports", ok).click("The year’s report: 2026").says("up to 31 December 2026", "We opened our data.").lacks("Draft")
 	w.get("/reports/summary", ok).says("Draft: ", "The year is not over", "Of another year.", "same fingerprint")
 	w.get("/reports/summary?as_of=2027-01-01", ok).says("Draft: ", "up to 1 January 2027")
 	w.get("/reports/summary?as_of=2026-12-31", ok).says("Draft: ", "up to 30 December 2026").lacks("We opened our data.")
 	w.get("/reports/summary?year=2025", http.StatusNotFound).says("had no members")
-	w.get("/reports?year=2025", ok).lacks("/reports/summary")
+	w.get("/reports?year=2025", ok).lacks("/reports/summary?")
 	w.get("/reports/summary?year=2028", http.StatusBadRequest)
 }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/duties"
 	"github.com/cityproof/cityproof/internal/serve/listing"
@@ -103,8 +102,5 @@ func askPageOf(ctx context.Context, rd *describe.Reader, ask *duties.Ask, take f
 		return nil, err
 	}
 	data.Shown, l.Items = part.Answers, duties.AnswerList(rd, &part).Items
-	return &page{
-		Template: "ask", Title: ask.Text, Lede: ask.What, List: l, Data: data,
-		Crumbs: []words.Link{{Text: rd.Say("promises.all"), Href: describe.GroupLink(rd, duties.AsksPattern)}},
-	}, nil
+	return &page{Template: "ask", Title: ask.Text, Lede: ask.What, List: l, Data: data}, nil
 }

@@ -140,7 +140,7 @@ The alliance goes on until you press Ctrl-C. Its home page is
 Three things to try:
   1. Search for "square", open the cameras, and press "Check in this browser".
   2. See who has weakened a promise: %[2]schanges
-  3. Follow a score to its records:  %[2]sscores
+  3. See what the cities were asked: %[2]spromises
 `
 
 type demo struct {

@@ -10,7 +10,7 @@ negative:
   until: 2028-04-30
 ---
 deployment: coast-drone
-name: Coast rescue drone
+name: Emergency drones
 summary: A drone searches the mudflats when somebody is cut off by the tide.
 type: robot_or_drone
 sector: safety_resilience_infrastructure

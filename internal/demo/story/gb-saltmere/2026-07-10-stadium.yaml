@@ -1,5 +1,5 @@
 deployment: stadium
-name: Stadium face matching
+name: Watchlist face matching
 summary: On match days six cameras compare faces at the turnstiles with a list of people whom a court has banned.
 type: camera_system
 sector: safety_resilience_infrastructure

@@ -209,7 +209,7 @@ assessment:
   public_summary: One alert in five is a firework or an exhaust. An alert alone is no ground for a search.
 ---
 deployment: fire-drones
-name: Veld fire drones
+name: Emergency drones
 summary: Three drones follow the front of a fire near homes.
 type: robot_or_drone
 sector: safety_resilience_infrastructure

@@ -1,5 +1,5 @@
 deployment: terminus
-name: Bus terminus face search
+name: Watchlist face matching
 summary: Twelve cameras compare faces at the terminus with pictures of wanted and missing people.
 type: camera_system
 sector: safety_resilience_infrastructure

@@ -234,7 +234,9 @@ func factsOf(ctx context.Context, rd *describe.Reader, s *describe.Summary) (fac
 	if s.Identifies.Code == index.Yes {
 		add(describe.CellWord, rd.Say("site.fact.identifies"))
 	}
-	if s.HasData && (s.Kept.InWords || s.Kept.Code != index.NotSaid) {
+	if s.Kept.Code == "NOT_KEPT" {
+		add("", s.Kept.Text)
+	} else if s.HasData && (s.Kept.InWords || s.Kept.Code != index.NotSaid) {
 		add("", rd.Say("pages.pair", "name", rd.Say("pages.kept"), "value", s.Kept.Text))
 	}
 	if answer := s.Assessed.Code; answer == index.Yes || answer == index.No {

@@ -75,21 +75,11 @@ func systemsAddress(rd *describe.Reader, has index.Contents) string {
 
 // menuEntryOf returns the entry of the menu that a route belongs to.
 func menuEntryOf(rd *describe.Reader, r *route) string {
-	if r == nil {
+	switch {
+	case r == nil:
 		return ""
-	}
-	switch r.menu {
-	case "organisations":
-		if rd.Observatory() {
-			return menuCities
-		}
-		return menuSystems
-	case "records", "services", "who-uses-what":
-		return menuSystems
-	case "new":
-		return menuChanges
-	case "commitments", "overdue", "scores":
-		return menuPromises
+	case rd.Observatory() && strings.HasPrefix(r.pattern, "/organisations"): // They take the place of the cities.
+		return menuCities
 	}
 	return r.menu
 }
@@ -181,8 +171,9 @@ func cityTabs(rd *describe.Reader, id, chosen string) []listing.Choice {
 
 // listName names a list without a count, which a link from another site would outlive.
 func listName(l *words.Language, r *route) words.Phrase {
-	if r.menu == "new" {
+	name, _, _ := strings.Cut(r.pattern[1:], "/")
+	if name == "new" {
 		return l.Say("news.menu")
 	}
-	return l.Say("pages.menu." + r.menu)
+	return l.Say("pages.menu." + name)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
@@ -37,6 +38,9 @@ type watchLine struct {
 	Common words.Phrase // how many of the cities use the quoted sentence; nil if only one does
 }
 
+// Last returns the index of the last of Cities.
+func (l watchLine) Last() int { return len(l.Cities) - 1 }
+
 // watchChoice says which parts of the lists a page shows.
 type watchChoice struct {
 	city   func(id string) bool
@@ -50,7 +54,7 @@ type watchChoice struct {
 
 func anything(string) bool { return true }
 
-// watchIcons are paths in a hexagon of 42 by 46 units around the origin, by term.
+// watchIcons are paths in a hexagon of 42 by 46 units around the origin, by the term in lower case.
 var watchIcons = map[string]string{
 	"face recognition":    "M-10-5v-5h5M5-10h5v5M10 5v5H5M-5 10h-5V5M-4-4v2M4-4v2M-4 3q4 4 8 0",
 	"licence plates":      "M-12-6h24v12h-24zM-7-2v4M-2-2v4M3-2v4M8-2v4",
@@ -126,7 +130,7 @@ type watchLister struct {
 
 func (w *watchLister) list(ctx context.Context, term string, answers []index.Watch, described index.Described) (watchList, error) {
 	rd := w.rd
-	list := watchList{Icon: watchIcons[term]}
+	list := watchList{Icon: watchIcons[strings.ToLower(term)]}
 	list.Link = words.Link{Text: words.Capitalised(rd.Say(describe.TechnologyID(term))), Href: describe.GroupLink(rd, "/who-uses-what", "term", term)}
 	mentioned, err := mentionsByCity(ctx, rd, term)
 	if err != nil {

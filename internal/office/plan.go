@@ -38,7 +38,7 @@ type Part struct {
 	WordsLeftOut int
 	// Problems holds the rules that they break. Send refuses a plan that has any.
 	Problems []Result
-	// Doubts holds what they have that is seldom meant to be public.
+	// Doubts holds what they have that is seldom meant to be public, and the records that mention what they deny.
 	Doubts []Result
 	// Assumed holds the open questions of their import, if nobody could be asked.
 	Assumed []assumption.Assumption
@@ -149,6 +149,7 @@ func (o *Office) Prepare(ctx context.Context, sources ...*Source) (*Plan, error)
 	if err := o.rehearse(ctx, plan, ahead.log); err != nil {
 		return plan, err
 	}
+	o.checkDenials(ctx, plan)
 	drafts := plan.unsigned()
 	draft.PinLinks(drafts)
 	var err error

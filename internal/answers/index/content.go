@@ -14,6 +14,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -146,7 +147,7 @@ func (w *writer) rowsOf(r *revision, raw []byte) *ownRows {
 	for _, term := range watched(b) {
 		o.addTag(r.id, "watch", term)
 	}
-	for _, term := range denied(b) {
+	for _, term := range publication.Denied(b) {
 		o.addTag(r.id, "declares_none", term)
 	}
 	for n, p := range partiesOf(b) {

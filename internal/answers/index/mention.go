@@ -7,6 +7,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 )
 
@@ -23,19 +24,7 @@ type Mention struct {
 // mentionsIn returns the first sentence for each watched technology that a record names.
 // The label of a code counts as a sentence, because pages show it.
 func mentionsIn(b *declarationv1.Body) (out []Mention) {
-	prose := proseOf(b)
-	if prose == nil && b.GetDeployment() == nil {
-		return nil
-	}
-	var texts, languages []string
-	for _, text := range prose {
-		texts, languages = append(texts, text.GetValue()), append(languages, text.GetLang())
-	}
-	for _, c := range declaration.Words(b, "text", declaration.DetailsMeaning) { // Only its head says what such a cell means.
-		if at := slices.Index(texts, c.Value); at >= 0 {
-			texts[at] = c.Head + ": " + c.Value
-		}
-	}
+	texts, languages := publication.Descriptions(b)
 	if coded := watched(b); coded != nil {
 		for _, w := range vocabulary.WatchTerms() {
 			if slices.Contains(coded, w.Name) {

@@ -43,19 +43,6 @@ func watched(b *declarationv1.Body) (out []string) {
 	return out
 }
 
-// denied returns the watch terms that a negative statement rules out. It must name the term itself or a wider one.
-func denied(b *declarationv1.Body) (out []string) {
-	if c := b.GetCommitment(); c.GetKind() == declarationv1.CommitmentKind_COMMITMENT_KIND_NEGATIVE_STATEMENT {
-		t := c.GetNegative().GetTerm()
-		for _, w := range vocabulary.WatchTerms() {
-			if vocabulary.Carries(w.Term.Scheme, w.Term.Code, schemeOf(t), t.GetCode()) {
-				out = append(out, w.Name)
-			}
-		}
-	}
-	return out
-}
-
 // inForce holds if the revision r is the newest of its record that has taken effect.
 var inForce = "(" + tookEffect("r") + ` AND NOT EXISTS (SELECT 1 FROM record_revision x
         WHERE x.subject = r.subject AND x.id > r.id AND x.logged_on <= upto AND ` + tookEffect("x") + "))"

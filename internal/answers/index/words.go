@@ -1,7 +1,6 @@
 package index
 
 import (
-	"slices"
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -52,20 +51,4 @@ func (d *data) addWords(b *declarationv1.Body) {
 			}
 		}
 	}
-}
-
-// proseOf returns the texts in which mentions count. A data use that is no row of a table gives only
-// its cells, because its other texts repeat those of its system, which would then count twice. An import
-// leaves the owner and the purpose to the system, if there is one.
-func proseOf(b *declarationv1.Body) (out []*declarationv1.Text) {
-	u := b.GetDataUse()
-	owns := func(p *declarationv1.Party) bool { return enum(p.GetRole()) == "ACCOUNTABLE" }
-	isRow := u != nil && (b.GetSource() != nil || slices.ContainsFunc(u.GetParties(), owns) || b.SourceId != nil && len(u.GetPurposes()) > 0)
-	if isRow || b.GetDeployment() != nil || b.GetService() != nil {
-		return declaration.Prose(b)
-	}
-	for _, c := range declaration.Words(b) {
-		out = append(out, &declarationv1.Text{Lang: b.Language, Value: &c.Value})
-	}
-	return out
 }

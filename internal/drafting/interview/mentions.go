@@ -16,7 +16,8 @@ import (
 // "Facial Recognition Technology" recognises no faces.
 
 // Mentions warns of each watched technology that a system's name or description has, and its answers lack. It also warns of an
-// imported row that has no personal data, and yet names a personal kind of data, and of a period that its cell does not name.
+// imported row that has no personal data, and yet names a personal kind of data, of a period that its cell does not name,
+// and of each published record that mentions what the batch denies.
 func (b *Batch) Mentions() (out []Problem) {
 	at := b.positions()
 	for _, d := range b.Signed() {
@@ -39,7 +40,7 @@ func (b *Batch) Mentions() (out []Problem) {
 			}
 		}
 	}
-	return out
+	return append(out, b.clashes()...)
 }
 
 // deniedKinds returns the personal kinds of data in a use that says it has no personal data.

@@ -9,6 +9,9 @@
 // small interface Live: the ledger keeps them in its database, Memory for auditors
 // and `cityproof validate`. Each failure is reported once, by one of the two.
 //
+// Clashes is no rule, and no node runs it: it finds the records whose words mention what a
+// negative statement denies, so that the officer reads them before she signs.
+//
 // # How the rules read
 //
 // Personal means identifiability PSEUDONYMOUS or above. A withheld field counts as

@@ -40,6 +40,7 @@ type homePage struct {
 	Records                           []published
 	Count                             int // of all records
 	Calendar                          string
+	Others                            likeness
 	Unknown                           error // why the duties are not known
 }
 
@@ -97,6 +98,9 @@ func (v *visit) home() error {
 	if p.Unknown = v.Offline(); p.Unknown == nil {
 		marks, p.Unknown = v.duties(func(ctx context.Context, view *index.View) (err error) {
 			rounds, err = view.Requests(ctx, v.CityID())
+			return err
+		}, func(ctx context.Context, view *index.View) (err error) {
+			p.Others, err = likenessOf(ctx, view, v.CityID(), city.Records)
 			return err
 		}, policies.read, p.readComing)
 	}

@@ -49,6 +49,8 @@ func routes() map[string]route {
 		"GET /late":                         {unserved, ofSecretariat((*secretariat.Visit).LateMembers)},
 		"/late/{city}":                      {unserved, ofSecretariat((*secretariat.Visit).LateMember)},
 		"/from":                             {everyone, (*visit).from},
+		"GET /others/assessed":              {everyone, showAssessed},
+		"GET /others/unlisted":              {everyone, showUnlisted},
 		"/letters":                          {unserved, ofSecretariat((*secretariat.Visit).Letters)},
 		"/policies":                         {unserved, ofSecretariat((*secretariat.Visit).Policies)},
 		"/round":                            {unserved, ofSecretariat((*secretariat.Visit).Round)},

@@ -149,12 +149,13 @@ func TestSecretariatRemindsTheSilentAndPrintsTheYear(t *testing.T) {
 	if file := b.press("Save it as a file").text(); !strings.Contains(file, "We mended the quay.") {
 		t.Errorf("the file lacks the members' words: %s", file)
 	}
+	newTab(t).visit(home+"round/report/2026").press("members.csv").shows("log_root", "We mended the quay.")
 	newTab(t).visit(home + "round/report/2025").shows("had no members")
 
 	w.gaps = []error{&index.LogError{City: "kr-busan", Err: errors.New("cut off")}}
 	newTab(t).visit(home+"round").shows("2 of 2 received", say("round.state.unknown")).lacks(say("round.remind"))
 	newTab(t).visit(home+"round/report/2026").shows(say("round.paper.gaps")).lacks("What members did").
-		press(say("round.paper.partial")).shows("What members did", say("duties.ranks.partial")).lacks(say("round.state.overdue")).
+		press(say("round.paper.partial")).shows("What members did", "Nothing is known about what City of busan owes").lacks(say("round.state.overdue")).
 		press("Save it as a file").shows("Nothing is known about what City of busan owes")
 }
 

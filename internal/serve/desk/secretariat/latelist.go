@@ -10,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/desk/frame"
+	"github.com/cityproof/cityproof/internal/serve/duties"
 )
 
 // membersPage is the data of templates/members.html.
@@ -103,15 +104,8 @@ func failing(all []*rulebook.Account, rule string) []*rulebook.Account {
 
 // overdueDuties counts a duty once, however many of the city's records it is about.
 func overdueDuties(a *rulebook.Account) int {
-	duties := map[string]bool{}
-	for _, m := range a.Duties {
-		if m.Verdict == rulebook.Overdue && (m.Rule == rulebook.PolicyRule || m.Rule == rulebook.ReportRule) {
-			duties[m.Key()] = true
-		} else if m.Verdict == rulebook.Overdue {
-			duties[m.Rule] = true
-		}
-	}
-	return len(duties)
+	overdue := slices.DeleteFunc(slices.Clone(a.Duties), func(m rulebook.Mark) bool { return m.Verdict != rulebook.Overdue })
+	return len(duties.Once(overdue))
 }
 
 func (v *Visit) lateRow(a *rulebook.Account, rule, day string) lateRow {

@@ -222,7 +222,7 @@ type paperPage struct {
 	Year string
 }
 
-// YearReport shows the year's report as a page to print, or sends it as a file.
+// YearReport shows the year's report as a page to print, or sends it or one of its tables as a file.
 func (v *Visit) YearReport() error {
 	text := v.R.PathValue("year")
 	if _, err := v.yearIn(text); err != nil {
@@ -247,5 +247,13 @@ func (v *Visit) YearReport() error {
 	case v.R.URL.Query().Has("file"):
 		return v.Send("report-"+text+".html", report.File)
 	}
-	return v.show(http.StatusOK, "round-report", report.Title, paperPage{report, text})
+	table, isTable := report.Table(v.R.URL.Query().Get("table"))
+	if !isTable {
+		return v.show(http.StatusOK, "round-report", report.Title, paperPage{report, text})
+	}
+	content, err := table.CSV()
+	if err != nil {
+		return err
+	}
+	return v.Send("report-"+text+"-"+table.Name+".csv", content)
 }

@@ -97,7 +97,7 @@ func TestACitysPageBeginsWithItsSystems(t *testing.T) {
 	say(13, "Next", "It will read number plates.", "DEVELOPMENT")
 	say(14, "Old", "It flew a drone.", "RETIRED")
 	w.endDay()
-	page := w.get("/en/cities/"+town, ok).says("says it uses 12 algorithms", "For 12 of 12 it doesn’t say", "Old · out of use", "Nothing was found on")
+	page := w.get("/en/cities/"+town, ok).says("says it uses 12 algorithms", "For 12 of 12 there is no answer here", "Old · out of use", "Nothing was found on")
 	text, at := textOf(page.document()), 0
 	for _, want := range []string{"Zulu", "It uses face", "Alpha 1", "It sorts.", "Show all 12", "It will read", "It flew"} {
 		if i := strings.Index(text[at:], want); i < 0 {

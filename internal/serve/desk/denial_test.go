@@ -22,7 +22,7 @@ func TestOfficerReadsHerOwnRecordBeforeSheDeniesIt(t *testing.T) {
 	denied := publish("faces.yaml", "FaceRecognition")
 	denied.exit(t, 0, "In the log")
 	before, _, _ := strings.Cut(strings.Join(strings.Fields(denied.out), " "), "Will publish")
-	if !strings.Contains(before, `"Baliehulp" (dep/1)`) || !strings.Contains(before, sentence) {
+	if !strings.Contains(before, "“Baliehulp” (dep/1)") || !strings.Contains(before, sentence) {
 		t.Errorf("the command does not quote the record before it signs:\n%s", denied.out)
 	}
 	other := publish("shots.yaml", "gunshot_detection")

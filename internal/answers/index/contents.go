@@ -22,10 +22,10 @@ func (c Contents) HasNews() bool {
 	return c.Changes || slices.ContainsFunc(c.Kinds, func(k declaration.Kind) bool { return k != declaration.Member })
 }
 
-// Contents costs a page nothing until the next write.
-func (v *View) Contents(ctx context.Context) (Contents, error) {
+// ContentsOf costs a page nothing until the next write.
+func ContentsOf(ctx context.Context, v *View) (Contents, error) {
+	ctx = context.WithoutCancel(ctx) // Each query ends at its first row.
 	c := remember(v, "contents", func() (c Contents, size int) {
-		ctx := context.WithoutCancel(ctx) // Each query ends at its first row.
 		for _, kind := range declaration.Kinds() {
 			if value[bool](ctx, v.conn, "SELECT 1 FROM answer WHERE kind = ?1 AND known_on <= ?2 AND known_until > ?2 LIMIT 1", kind, v.upto) {
 				c.Kinds = append(c.Kinds, kind)
@@ -42,7 +42,7 @@ func (v *View) Contents(ctx context.Context) (Contents, error) {
 
 // HasCompanies reports whether a standing record names an organisation that is no member, in another
 // role than that of the accountable one.
-func (v *View) HasCompanies(ctx context.Context) (bool, error) {
+func HasCompanies(ctx context.Context, v *View) (bool, error) {
 	has := remember(v, "has companies", func() (bool, int) {
 		return value[bool](ctx, v.conn, `SELECT 1 FROM party p CROSS JOIN answer a INDEXED BY answer_id ON a.id = p.id
 			WHERE p.role IS NOT 'ACCOUNTABLE' AND +p.organisation <> '' AND +p.organisation NOT IN (SELECT city FROM city)

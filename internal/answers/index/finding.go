@@ -11,9 +11,9 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// passedCheck holds if the revision r, with the fields f, publishes that a city's node has passed a
+// metCheck holds if the revision r, with the fields f, publishes that a city's node has passed a
 // check. It has the form of a finding, but holds nothing against the city.
-const passedCheck = "(r.operation = 'PUBLISH' AND f.verdict = 'MET' AND f.rule_id IN ('O-22', 'O-28', 'O-29'))"
+const metCheck = "(r.operation = 'PUBLISH' AND f.verdict = 'MET' AND f.rule_id IN ('O-22', 'O-28', 'O-29'))"
 
 // FindingQuery selects findings. An empty field selects all.
 type FindingQuery struct {
@@ -49,7 +49,7 @@ func (v *View) Findings(ctx context.Context, q FindingQuery) (page []*Record, to
 		s.where += " AND r.operation = 'WITHDRAW'"
 	}
 	if !q.WithPassed {
-		s.where += " AND " + passedCheck + " IS NOT TRUE"
+		s.where += " AND " + metCheck + " IS NOT TRUE"
 	}
 	total = v.count(ctx, s)
 	query := "SELECT f.id" + s.String() + " ORDER BY c.kind IS NOT 'SECRETARIAT', r.logged_at DESC, f.id DESC"

@@ -230,7 +230,7 @@ const itsOwn = `(WITH RECURSIVE own (subject) AS (SELECT ?1 UNION
 
 // hasKind reports whether a city has ever logged a record whose subject has a prefix, such as "not". That
 // costs much less than a large query which finds nothing.
-func (v *View) hasKind(ctx context.Context, city, prefix string) bool {
+func hasKind(ctx context.Context, v *View, city, prefix string) bool {
 	const query = "SELECT 1 FROM record_revision WHERE subject > ?1 || '/' AND subject < ?1 || '0' LIMIT 1"
 	return value[bool](context.WithoutCancel(ctx), v.conn, query, city+"/"+prefix)
 }
@@ -238,7 +238,7 @@ func (v *View) hasKind(ctx context.Context, city, prefix string) bool {
 // Incident returns the newest revision in which r's city reported an incident about r or its data, or nil. It also finds replaced
 // revisions, so that a city can't take the report off the record by amending it.
 func (v *View) Incident(ctx context.Context, r *Record) (*Record, error) {
-	if !v.hasKind(ctx, r.City, "not") {
+	if !hasKind(ctx, v, r.City, "not") {
 		return nil, v.err
 	}
 	all, err := v.loadAll(ctx, list[int64](ctx, v.conn, `SELECT l.id FROM link l CROSS JOIN record_revision f USING (id)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -48,7 +49,7 @@ const systemsSQL = `SELECT k.id, r.subject, ifnull(r.name, ''), k.language, ifnu
 const maxShared = 100_000
 
 // readSystems returns the systems that fit a condition, in the order of their ids.
-func (v *View) readSystems(ctx context.Context, condition string, args ...any) (out []System) {
+func readSystems(ctx context.Context, v *View, condition string, args ...any) (out []System) {
 	for scan := range v.rows(ctx, systemsSQL+condition, append([]any{v.Day, v.upto}, args...)...) {
 		var s System
 		var at int64
@@ -65,9 +66,9 @@ func (v *View) readSystems(ctx context.Context, condition string, args ...any) (
 }
 
 // presentSystems returns the systems of present members that have a value in a column of likeness.
-func (v *View) presentSystems(ctx context.Context, column, key string) []System {
+func presentSystems(ctx context.Context, v *View, column, key string) []System {
 	members, _ := v.CitiesByID(ctx) // The view keeps its error.
-	return slices.DeleteFunc(v.readSystems(ctx, "k."+column+" = ?3", key), func(s System) bool { return members[s.City].Left })
+	return slices.DeleteFunc(readSystems(ctx, v, "k."+column+" = ?3", key), func(s System) bool { return members[s.City].Left })
 }
 
 // facetIn returns the first value of a facet in the column answer.facets.
@@ -78,33 +79,38 @@ func facetIn(facets, name string) string {
 }
 
 // SystemsNamed returns all systems with a NameKey, also if one city has them all.
-func (v *View) SystemsNamed(ctx context.Context, key string) ([]System, error) {
-	all := v.presentSystems(ctx, "name_key", key)
+func SystemsNamed(ctx context.Context, v *View, key string) ([]System, error) {
+	all := presentSystems(ctx, v, "name_key", key)
 	return all, v.err
 }
 
 // SystemsDescribed returns all systems with a DescriptionKey, also if one city has them all.
-func (v *View) SystemsDescribed(ctx context.Context, key string) ([]System, error) {
-	all := v.presentSystems(ctx, "description_key", key)
+func SystemsDescribed(ctx context.Context, v *View, key string) ([]System, error) {
+	all := presentSystems(ctx, v, "description_key", key)
 	return all, v.err
 }
 
 // SameName returns the group with a NameKey, or nil if fewer than two cities have it.
-func (v *View) SameName(ctx context.Context, key string) (*Shared, error) {
-	return v.same(ctx, "name_key", key)
+func SameName(ctx context.Context, v *View, key string) (*Shared, error) {
+	return sameKey(ctx, v, "name_key", key)
 }
 
 // SameDescription returns the group with a DescriptionKey, or nil if fewer than two cities have it.
-func (v *View) SameDescription(ctx context.Context, key string) (*Shared, error) {
-	return v.same(ctx, "description_key", key)
+func SameDescription(ctx context.Context, v *View, key string) (*Shared, error) {
+	return sameKey(ctx, v, "description_key", key)
 }
 
-func (v *View) same(ctx context.Context, column, key string) (*Shared, error) {
+func sameKey(ctx context.Context, v *View, column, key string) (*Shared, error) {
 	if key == "" {
 		return nil, nil
 	}
 	group := remember(v, column+" "+key, func() (*Shared, int) {
-		group := ShareOf(key, v.presentSystems(ctx, column, key))
+		// Most names stand in one log, and the index on the key tells that without a row being read.
+		const inTwoLogs = "SELECT (SELECT min(id) FROM likeness WHERE %[1]s = ?1) / %[2]d <> (SELECT max(id) FROM likeness WHERE %[1]s = ?1) / %[2]d"
+		if !value[bool](ctx, v.conn, fmt.Sprintf(inTwoLogs, column, perCity), key) {
+			return nil, 0
+		}
+		group := ShareOf(key, presentSystems(ctx, v, column, key))
 		if len(group.Cities) < 2 {
 			return nil, 0
 		}
@@ -116,16 +122,16 @@ func (v *View) same(ctx context.Context, column, key string) (*Shared, error) {
 // systemBytes estimates the memory of a System.
 const systemBytes = 300
 
-// Shared returns the names that two or more present members have, first those of most cities. It reads
+// SharedNames returns the names that two or more present members have, first those of most cities. It reads
 // the systems of only those cities that have written since the last call. Callers must not modify the result.
-func (v *View) Shared(ctx context.Context) ([]*Shared, error) {
+func SharedNames(ctx context.Context, v *View) ([]*Shared, error) {
 	all := remember(v, "shared", func() (all []*Shared, size int) {
 		members, _ := v.CitiesByID(ctx) // The view keeps its error.
 		if len(members) < 2 {
 			return nil, 0
 		}
 		logs := perLog(ctx, v, "systems", func(ctx context.Context, city string) [][]System {
-			return [][]System{v.readSystems(ctx, "+k.name_key IS NOT NULL AND k.id"+idsOfThird, city)}
+			return [][]System{readSystems(ctx, v, "+k.name_key IS NOT NULL AND k.id"+idsOfThird, city)}
 		})
 		logs = slices.DeleteFunc(logs, func(systems []System) bool { return systems == nil || members[systems[0].City].Left })
 		for key, systems := range inSeveralLogs(logs) {
@@ -169,7 +175,16 @@ func inSeveralLogs(logs [][]System) map[string][]System {
 	return shared
 }
 
-// MostCitiesFirst is the order of Shared.
+// TypicalOf returns the revision with the description that most cities of a group give, or nil if they give none.
+func TypicalOf(ctx context.Context, v *View, s *Shared) (*Record, error) {
+	if s.Typical == 0 {
+		return nil, nil
+	}
+	r := v.load(ctx, s.Typical)
+	return r, v.err
+}
+
+// MostCitiesFirst is the order of SharedNames.
 func MostCitiesFirst(a, b *Shared) int {
 	if len(a.Cities) != len(b.Cities) {
 		return len(b.Cities) - len(a.Cities)

@@ -54,7 +54,7 @@ type revisionLabel struct {
 	upkeepOn dayNumber
 	// completes says that the revision makes an import the city's own, or is the notice of that.
 	completes bool
-	passed    bool // see passedCheck
+	passed    bool // see metCheck
 	imported  bool // it publishes a record that the city has imported
 }
 
@@ -288,7 +288,7 @@ const revisionLabels = `SELECT r.id, r.known_on, r.known_at, r.kind, r.operation
 		WHERE own.provenance = 'CITY_OWN' AND own.operation = 'AMEND' AND was.provenance = 'IMPORTED_BY_CITY' AND own.known_on = r.known_on
 		AND own.id = iif(instr(a.facets, '|notice=CHANGE|'), (SELECT max(x.id) FROM link l CROSS JOIN record_revision x ON x.subject = l.target
 			WHERE l.id = r.id AND l.field = 'about' AND x.id < r.id), r.id)),
-	r.kind = 'finding' AND EXISTS (SELECT 1 FROM finding_fields f WHERE f.id = r.id AND ` + passedCheck + `),
+	r.kind = 'finding' AND EXISTS (SELECT 1 FROM finding_fields f WHERE f.id = r.id AND ` + metCheck + `),
 	r.operation = 'PUBLISH' AND r.provenance = 'IMPORTED_BY_CITY'
 	FROM record_revision r
 	LEFT JOIN answer a ON a.kind = r.kind AND a.id = iif(r.operation = 'WITHDRAW', r.previous_id, r.id) AND a.since = a.id

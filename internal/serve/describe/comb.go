@@ -3,6 +3,7 @@ package describe
 import (
 	"fmt"
 	"html/template"
+	"strconv"
 	"strings"
 )
 
@@ -33,7 +34,7 @@ const (
 )
 
 const (
-	hexagon  = "M%d %dl9 5v10l-9 5-9-5V%dz"
+	hexagon  = "l9 5v10l-9 5-9-5v-10z"
 	crossing = "m-4 6 8 8m0-8-8 8"
 )
 
@@ -76,7 +77,8 @@ func combBeside(size, columns int, parts ...Cells) template.HTML {
 
 // writeCell writes the outline of a hexagon whose top corner is at x and y.
 func writeCell(b *strings.Builder, c Cell, x, y int) {
-	fmt.Fprintf(b, hexagon, x, y, y+5)
+	b.WriteString("M" + strconv.Itoa(x) + " " + strconv.Itoa(y))
+	b.WriteString(hexagon)
 	if c == CellNo {
 		b.WriteString(crossing)
 	}

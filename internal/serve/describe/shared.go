@@ -80,17 +80,17 @@ func SharedNameLink(rd *Reader, s *index.Shared) words.Link {
 	return words.Link{Text: words.Own(s.Name, s.Language), Href: SharedAddress(rd, s.Key)}
 }
 
-// SharedNames puts some groups of View.Shared into words. It reads one record for each.
+// SharedNames puts some groups of index.SharedNames into words. It reads one record for each.
 func SharedNames(ctx context.Context, rd *Reader, groups []*index.Shared) ([]SharedName, error) {
 	names := make([]SharedName, len(groups))
 	for i, s := range groups {
 		names[i] = SharedName{Link: SharedNameLink(rd, s), Assessed: AssessedIn(s), most: len(groups[0].Cities)}
-		typical, err := rd.View.ByID(ctx, s.Typical)
+		typical, err := index.TypicalOf(ctx, rd.View, s)
 		if err != nil {
 			return nil, err
 		}
-		for _, r := range typical {
-			names[i].Description = Opening(rd.Language, r)
+		if typical != nil {
+			names[i].Description = Opening(rd.Language, typical)
 		}
 	}
 	return names, nil

@@ -286,7 +286,7 @@ func (v *visit) check() error {
 
 // describe adds all that the officer should read before signing.
 func (p *checkPage) describe() error {
-	if p.Passed = passedChecks(p.file); p.Passed != nil {
+	if p.Passed = metChecks(p.file); p.Passed != nil {
 		p.Name = p.Say("office.checks")
 		return nil
 	}

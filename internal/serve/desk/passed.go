@@ -16,9 +16,9 @@ type passedRule struct {
 	Cities  []words.Phrase
 }
 
-// passedChecks sums up a draft that has nothing but passed checks, which would otherwise get hundreds
+// metChecks sums up a draft that has nothing but passed checks, which would otherwise get hundreds
 // of like pages. It returns nil for any other draft, so that nothing can hide among them.
-func passedChecks(f *file) (out []passedRule) {
+func metChecks(f *file) (out []passedRule) {
 	drafts := f.Batch.Signed()
 	if slices.ContainsFunc(drafts, func(d *draft.Draft) bool {
 		isNew := d.Operation == declaration.Publish && d.Provenance == declaration.CityOwn && d.EffectiveOn == declaration.Date{}

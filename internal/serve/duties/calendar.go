@@ -3,6 +3,7 @@ package duties
 import (
 	"context"
 
+	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/listing"
@@ -32,7 +33,7 @@ func NumberEvents(ctx context.Context, rv *Review, items []listing.Item) error {
 			}
 			m = rulebook.Mark{City: r.City, Because: []int64{r.ID}}
 		}
-		edition, err := rv.View.Edition(ctx, m.City, m.Because)
+		edition, err := index.Edition(ctx, rv.View, m.City, m.Because)
 		if err != nil {
 			return err
 		}

@@ -245,7 +245,7 @@ func factsOf(ctx context.Context, rd *describe.Reader, s *describe.Summary) (fac
 	if s.Copied || rd.Lone() {
 		return facts, nil
 	}
-	same, err := rd.View.SameName(ctx, index.SharedKeyOf(s.Body))
+	same, err := index.SameName(ctx, rd.View, index.SharedKeyOf(s.Body))
 	if same != nil && same.Of(s.City) != nil {
 		facts = append(facts, systemFact{Link: words.Link{Text: rd.Say("shared.others", "n", len(same.Cities)-1), Href: describe.SharedAddress(rd, same.Key)}})
 	}

@@ -237,7 +237,7 @@ func startDatasette(b *testing.B, program, file string) (string, func() time.Dur
 	b.Cleanup(func() { _ = server.Wait() }) // The context has ended it.
 	used := func() time.Duration {
 		var t unix.Timespec
-		clock := int32(^server.Process.Pid<<3 | 2) //nolint:gosec // as clock_getcpuclockid(3) makes it
+		clock := int32(^server.Process.Pid<<3 | 2) // as clock_getcpuclockid(3) makes it
 		if err := unix.ClockGettime(clock, &t); err != nil {
 			b.Error(err)
 		}

@@ -166,7 +166,7 @@ func addHomeLead(ctx context.Context, rd *describe.Reader, data *homePage) (err 
 
 // homeShareOf returns nil if no two cities share a name.
 func homeShareOf(ctx context.Context, rd *describe.Reader) (*homeShare, error) {
-	all, err := rd.View.Shared(ctx)
+	all, err := index.SharedNames(ctx, rd.View)
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}

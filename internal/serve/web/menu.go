@@ -139,11 +139,11 @@ func tabsOf(ctx context.Context, v *visit) (choices []listing.Choice, err error)
 }
 
 func systemTabs(ctx context.Context, rd *describe.Reader, has index.Contents) ([]menuEntry, error) {
-	shared, err := rd.View.Shared(ctx)
+	shared, err := index.SharedNames(ctx, rd.View)
 	if err != nil {
 		return nil, err
 	}
-	hasCompanies, err := rd.View.HasCompanies(ctx)
+	hasCompanies, err := index.HasCompanies(ctx, rd.View)
 	if err != nil {
 		return nil, err
 	}

@@ -41,7 +41,7 @@ type citiesThatSay struct {
 
 func showSameName(v *visit, ctx context.Context) (*page, error) {
 	key := index.SharedKey(v.args[0])
-	systems, err := v.View.SystemsNamed(ctx, key)
+	systems, err := index.SystemsNamed(ctx, v.View, key)
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +53,7 @@ func showSameName(v *visit, ctx context.Context) (*page, error) {
 }
 
 func showSameDescription(v *visit, ctx context.Context) (*page, error) {
-	systems, err := v.View.SystemsDescribed(ctx, v.args[0])
+	systems, err := index.SystemsDescribed(ctx, v.View, v.args[0])
 	if err != nil {
 		return nil, err
 	}
@@ -105,17 +105,15 @@ func groupsBy(systems []index.System, key func(index.System) string) (groups []*
 
 func descriptionsOf(ctx context.Context, rd *describe.Reader, groups []*index.Shared, cities int) (out []sharedDescription, err error) {
 	for _, g := range groups {
-		records, err := rd.View.ByID(ctx, g.Typical)
+		r, err := index.TypicalOf(ctx, rd.View, g)
 		if err != nil {
 			return nil, err
 		}
-		for _, r := range records {
-			users := words.Link{Text: rd.Say("shared.one.words", "n", len(g.Cities), "total", cities)}
-			if len(g.Cities) == 1 {
-				users = words.Link{Text: rd.CityName(r.City), Href: describe.RecordLink(rd, r).Href}
-			}
-			out = append(out, sharedDescription{users, words.Own(index.Description(r.Body), r.Body.GetLanguage())})
+		users := words.Link{Text: rd.Say("shared.one.words", "n", len(g.Cities), "total", cities)}
+		if len(g.Cities) == 1 {
+			users = words.Link{Text: rd.CityName(r.City), Href: describe.RecordLink(rd, r).Href}
 		}
+		out = append(out, sharedDescription{users, words.Own(index.Description(r.Body), r.Body.GetLanguage())})
 		rd.View.Release()
 	}
 	return out, nil
@@ -124,7 +122,7 @@ func descriptionsOf(ctx context.Context, rd *describe.Reader, groups []*index.Sh
 // describedAlike returns the systems that have one of the descriptions, and another name.
 func describedAlike(ctx context.Context, view *index.View, nameKey string, descriptions []*index.Shared) (others []index.System, err error) {
 	for _, d := range descriptions {
-		same, err := view.SystemsDescribed(ctx, d.Key)
+		same, err := index.SystemsDescribed(ctx, view, d.Key)
 		if err != nil {
 			return nil, err
 		}

@@ -16,6 +16,8 @@ const (
 	searchRows  = 10 // of each kind; a link leads to the rest
 	searchNames = 3
 	searchWords = 6 // that are tried one by one
+
+	shortestWord = 4 // bytes
 )
 
 // searchPage is what the one search box finds.
@@ -91,7 +93,10 @@ func findByWords(ctx context.Context, rd *describe.Reader, text string) (best *s
 	}
 	var fewest [2]int
 	for _, term := range first(terms, searchWords) {
-		cities, _ := citiesNamed(rd, term.Text)
+		cities, whole := citiesNamed(rd, term.Text)
+		if len(term.Text) < shortestWord && whole == nil { // "The" is a part of too much.
+			continue
+		}
 		ids, err := rd.View.IDs(ctx, index.Query{Text: term.Text})
 		if err != nil {
 			return nil, "", err
@@ -180,7 +185,7 @@ func findOrganisations(ctx context.Context, rd *describe.Reader, text string, fo
 }
 
 func findSystems(ctx context.Context, rd *describe.Reader, text string, found *searchPage) error {
-	shared, err := rd.View.Shared(ctx)
+	shared, err := index.SharedNames(ctx, rd.View)
 	if err != nil {
 		return err
 	}

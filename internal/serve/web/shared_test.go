@@ -9,7 +9,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 const deskHelpText = "It helps at the desk."
@@ -58,7 +57,6 @@ func TestAJournalistFindsWhatCitiesShare(t *testing.T) {
 }
 
 func TestT38ASharedNameStaysText(t *testing.T) {
-	testenv.Variant(t)
 	w := newWorld(t)
 	for _, city := range []string{town, "jp-minato"} {
 		w.say(city+"/dep/1", declaration.Publish, systemSaying("=1+1 <evil>../..?#", "<evil>face recognition</evil>")+"}")

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 
@@ -59,13 +60,11 @@ func filedUnder(name words.Phrase) string {
 
 // initial returns the letter under which a member stands, without its accent.
 func (n shortNames) initial(id string) string {
-	for _, r := range norm.NFD.String(filedUnder(n.of(id))) {
-		if unicode.IsLetter(r) {
-			return string(unicode.ToUpper(r))
-		}
-		break
+	r, _ := utf8.DecodeRuneInString(norm.NFD.String(filedUnder(n.of(id))))
+	if !unicode.IsLetter(r) {
+		return "#"
 	}
-	return "#"
+	return string(unicode.ToUpper(r))
 }
 
 // cityMention is a city in a list of names.

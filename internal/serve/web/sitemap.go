@@ -112,7 +112,7 @@ func (v *visit) mainPages(ctx context.Context) (entries []sitemapEntry, err erro
 	if err := v.loadOrigins(ctx); err != nil {
 		return nil, err
 	}
-	shared, err := v.View.Shared(ctx)
+	shared, err := index.SharedNames(ctx, v.View)
 	if err != nil {
 		return nil, err
 	}

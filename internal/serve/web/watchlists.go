@@ -78,7 +78,7 @@ func watchListsOf(ctx context.Context, rd *describe.Reader, choice watchChoice) 
 	if err != nil {
 		return nil, err
 	}
-	described, err := rd.View.Described(ctx)
+	described, err := index.DescribedTerms(ctx, rd.View)
 	if err != nil {
 		return nil, err
 	}

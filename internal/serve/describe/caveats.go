@@ -82,7 +82,11 @@ func importedBy(rd *Reader, r *index.Record) words.Phrase {
 	if r.Provenance != declaration.ImportedByCity {
 		return nil
 	}
-	return rd.Say("pages.record.imported", "city", rd.CityName(r.City))
+	text := rd.Say("pages.record.imported", "city", rd.CityName(r.City))
+	if r.EffectiveOn == "" || r.EffectiveOn >= r.KnownOn {
+		return text
+	}
+	return words.Join(" ", text, rd.Say("pages.record.imported.dated", "date", rd.Date(r.EffectiveOn))) // It may be much older than its entry.
 }
 
 // sourceAddress returns the address of the entry that a record was copied from, or "".

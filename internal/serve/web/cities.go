@@ -41,8 +41,6 @@ func (v *visit) cities(ctx context.Context) (*page, error) {
 		return nil, err
 	}
 	p := &page{Template: "cities", Data: data}
-	p.Title, p.Lede = citiesHeading(v.Language, data.Rows)
-	p.Title = v.inGroupTitle(p.Title)
 	names, letter := shortNamesOf(v.Reader), strings.ToUpper(v.Param("letter"))
 	if v.FindsMembers() {
 		data.Letters = lettersOf(v.Reader, names, maps.Keys(v.Members), letter)
@@ -50,6 +48,11 @@ func (v *visit) cities(ctx context.Context) (*page, error) {
 	if letter != "" {
 		data.Rows = slices.DeleteFunc(data.Rows, func(r cityRow) bool { return names.initial(r.ID) != letter })
 	}
+	p.Title, p.Lede = citiesHeading(v.Language, data.Rows)
+	if letter != "" {
+		p.Title = v.Say("site.cities.letter", "cities", p.Title, "letter", words.Own(letter, ""))
+	}
+	p.Title = v.inGroupTitle(p.Title)
 	p.List = cityList(v.Reader, data.Rows)
 	shown, err := v.takeMembers(p.List)
 	data.Rows = slices.DeleteFunc(data.Rows, func(r cityRow) bool { return !shown[r.ID] })
@@ -120,8 +123,10 @@ func citiesHeading(l *words.Language, rows []cityRow) (title, lede words.Phrase)
 		}
 	}
 	title, lede = l.Say("shared.cities", "n", cities), l.Say("pages.cities.lede")
-	if cities == 0 {
+	if cities == 0 && members > 0 {
 		title = l.Say("pages.cities.title", "n", members)
+	} else if others := len(rows) - cities; others > 0 {
+		lede = words.Join(" ", lede, l.Say("site.cities.others", "count", others))
 	}
 	switch {
 	case len(absent) > mostNamed:

@@ -57,7 +57,7 @@ func (v *visit) records(ctx context.Context) (*page, error) {
 func (v *visit) mayHaveSites(ctx context.Context, found *results) (bool, error) {
 	const mostSearched = 200 // A reader would wait for the search through an alliance's longer list.
 	switch {
-	case v.format != "" || index.CountOf(found.counts["kind"], string(declaration.Deployment)) == 0:
+	case v.format != "" || !v.contents.Places || index.CountOf(found.counts["kind"], string(declaration.Deployment)) == 0:
 		return false, nil
 	case slices.ContainsFunc(found.Rows, func(s *describe.Summary) bool { return s.Sites.Located > 0 }):
 		return true, nil

@@ -226,7 +226,7 @@ func (v *visit) watchList(ctx context.Context, all []watchRow) (l *listing.List,
 		}
 	}
 	l.Columns = []string{"city", "name", "technology", "answer", "records", "in_doubt"}
-	l.Later = []string{"organisation", "organisation_id", "organisation_kind", "region", "copied", "words", "sentence", "size"}
+	l.Later = []string{"organisation", "organisation_id", "organisation_kind", "region", "copied", "words", "sentence", "size", "nothing_found"}
 	describe.NoteGroup(v.Reader, l)
 	l.Leading = []string{"organisation", "technology", "answer", "sentence"} // "name" may be the observer's.
 	for _, row := range rows {
@@ -238,7 +238,7 @@ func (v *visit) watchList(ctx context.Context, all []watchRow) (l *listing.List,
 		if err != nil {
 			return nil, err
 		}
-		it.Cells = append(it.Cells, describe.SizeOf(v.Reader, row.organisation.ID))
+		it.Cells = append(it.Cells, describe.SizeOf(v.Reader, row.organisation.ID), row.answer == "silent" && !row.isInWords())
 		l.Items = append(l.Items, it)
 	}
 	return l, nil

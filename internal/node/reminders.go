@@ -178,7 +178,7 @@ func (r *reminder) addRequests(ctx context.Context) (basis string, err error) {
 		rounds, err := v.Requests(ctx, r.cfg.City)
 		for _, round := range rounds {
 			r.cause(strconv.Itoa(round.Year), round.DueOn)
-			r.line("remind.request", "year", strconv.Itoa(round.Year), "date", r.l.Date(round.DueOn))
+			r.line("remind.request", "year", strconv.Itoa(round.Year), "date", r.l.Date(round.DueFor(r.cfg.City)))
 		}
 		return err
 	})

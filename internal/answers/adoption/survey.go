@@ -22,6 +22,8 @@ type Member struct {
 	index.Adoption
 	// Owed is its mark while it owes the policy, and else zero.
 	Owed rulebook.Mark
+	// DueOn is its own date for a requested policy, whether or not it still owes it.
+	DueOn string
 }
 
 // IsLate reports whether the member's date has passed.
@@ -48,6 +50,24 @@ func (p Policy) Late() (n int) {
 		}
 	}
 	return n
+}
+
+// LaterDates returns the dates of the members that have longer than the request says.
+func (p Policy) LaterDates() (out []string) {
+	for _, m := range p.Members {
+		if p.Request != nil && m.DueOn > p.Request.DueOn {
+			out = append(out, m.DueOn)
+		}
+	}
+	return out
+}
+
+// DueFor returns a city's date for a policy that is asked for by a day. A new member has longer.
+func DueFor(report *rulebook.Report, city, day string) string {
+	if a := report.Account(city); a != nil {
+		return max(day, a.SettlesOn)
+	}
+	return day
 }
 
 // Name returns the name of the policy with a code.
@@ -88,6 +108,9 @@ func Survey(ctx context.Context, v *index.View, report *rulebook.Report, keep fu
 			m := Member{Adoption: index.Adoption{City: c.ID, Policy: p.Code, Stage: index.Unmentioned}}
 			if found, ok := said[[2]string{c.ID, p.Code}]; ok {
 				m.Adoption = found
+			}
+			if p.Request != nil {
+				m.DueOn = DueFor(report, c.ID, p.Request.DueOn)
 			}
 			m.judge(report.Account(c.ID))
 			all[i].Members = append(p.Members, m)

@@ -265,3 +265,13 @@ func (v *View) Requests(ctx context.Context, city string) (out []*Round, _ error
 	}
 	return out, nil
 }
+
+// DueFor returns the day by which a member owes its report. A new member has longer than the request says.
+func (r *Round) DueFor(city string) string {
+	for _, m := range r.Members {
+		if m.City.ID == city {
+			return max(r.DueOn, m.DueOn)
+		}
+	}
+	return r.DueOn
+}

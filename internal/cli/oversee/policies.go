@@ -114,6 +114,11 @@ func printPolicies(a *app.App, all []adoption.Policy) {
 		rows = append(rows, row)
 	}
 	term.Columns(a.Out, rows)
+	for _, p := range all {
+		if later := p.LaterDates(); later != nil {
+			a.Say("New members have longer for %s, until %s at the latest.", term.Line(p.Code), slices.Max(later))
+		}
+	}
 }
 
 func printStages(a *app.App, p adoption.Policy) {

@@ -2,6 +2,7 @@ package describe
 
 import (
 	"context"
+	"slices"
 	"strconv"
 	"time"
 
@@ -22,6 +23,28 @@ type Round struct {
 	Rows []RoundRow
 	// Years are the newest with a request or a report.
 	Years []int
+}
+
+// LaterDates returns the dates of the members that have longer than the request says.
+func (r *Round) LaterDates() (out []string) {
+	for _, row := range r.Rows {
+		if row.DueOn > r.DueOn {
+			out = append(out, row.DueOn)
+		}
+	}
+	return out
+}
+
+// SayLater names the dates of new members, to stand beside the earlier one of a request. It is nil without any.
+func SayLater(l *words.Language, days ...string) words.Phrase {
+	if len(days) == 0 {
+		return nil
+	}
+	earliest, latest := slices.Min(days), slices.Max(days)
+	if earliest == latest {
+		return l.Say("duties.longer", "date", l.Date(latest))
+	}
+	return l.Say("duties.longer.several", "first", l.Date(earliest), "last", l.Date(latest))
 }
 
 // RoundRow is one member in a round.
@@ -91,6 +114,7 @@ func RoundOf(ctx context.Context, rd *Reader, year int, unsure func(city string)
 	if r.Request != nil {
 		r.Title = rd.Say("round.title", "year", strconv.Itoa(r.Year), "count", answered, "total", expected)
 		r.Lede = rd.Say("round.asked", "date", rd.Date(r.AskedOn), "due", rd.Date(r.DueOn))
+		r.Lede = words.Join(" ", r.Lede, SayLater(rd.Language, r.LaterDates()...))
 		if expected < len(r.Rows) {
 			r.Lede = words.Join(" ", r.Lede, rd.Say("round.uncounted"))
 		}

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
@@ -183,16 +184,20 @@ func (v *visit) addRequests(p *homePage, city *interview.City, rounds []*index.R
 		if city.Report(round.Year) != nil { // It is signed, and waits for the witnesses.
 			continue
 		}
+		dueOn := round.DueFor(v.CityID())
 		t := task{
-			When:   words.Plain(v.Date(round.DueOn)),
+			When:   words.Plain(v.Date(dueOn)),
 			Title:  v.reportName(round.Year),
 			About:  v.Own(round.Request.Body.GetNotice().GetText()),
 			Why:    v.Say("annual.asked", "asked", v.Date(round.AskedOn), "due", v.Date(round.DueOn)),
 			Late:   isLate,
 			Action: v.reportAction(round.Year),
 		}
+		if dueOn != round.DueOn {
+			t.Why = words.Join(" ", t.Why, describe.SayLater(v.Language, dueOn))
+		}
 		if isLate {
-			t.When = v.Say("desk.late", "n", rulebook.DaysBetween(round.DueOn, city.Now.UTC().Format(time.DateOnly)))
+			t.When = v.Say("desk.late", "n", rulebook.DaysBetween(dueOn, city.Now.UTC().Format(time.DateOnly)))
 			p.Late = append(p.Late, t)
 		} else {
 			p.Requests = append(p.Requests, t)

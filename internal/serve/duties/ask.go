@@ -71,6 +71,16 @@ func (x *Answer) Noted() words.Link { return words.Link{Text: x.Note, Href: x.Hr
 // IsRequest reports whether the secretariat has asked for it.
 func (a *Ask) IsRequest() bool { return !rulebook.IsRuleID(a.ID) }
 
+// laterDates returns the dates of the cities that have longer than a request says.
+func (a *Ask) laterDates() (out []string) {
+	for _, x := range a.Answers {
+		if a.IsRequest() && x.DueOn > a.DueOn {
+			out = append(out, x.DueOn)
+		}
+	}
+	return out
+}
+
 // In returns the answers that are in a state.
 func (a *Ask) In(state State) []*Answer {
 	return slices.DeleteFunc(slices.Clone(a.Answers), func(x *Answer) bool { return x.State != state })
@@ -191,7 +201,7 @@ func policyAsk(rv *Review, p adoption.Policy, members []describe.Member) *Ask {
 		if !listed {
 			continue
 		}
-		x := &Answer{Member: m, State: StateNotMet, DueOn: policyDue(rv, m.ID, ask.DueOn)}
+		x := &Answer{Member: m, State: StateNotMet, DueOn: stage.DueOn}
 		switch {
 		case stage.Stage == index.Practised || stage.Stage == index.Written:
 			x.State = StateMet
@@ -208,14 +218,6 @@ func policyAsk(rv *Review, p adoption.Policy, members []describe.Member) *Ask {
 		ask.Answers = append(ask.Answers, x)
 	}
 	return ask
-}
-
-// policyDue returns a city's date for a policy that is asked for by a day. A new member has longer.
-func policyDue(rv *Review, city, day string) string {
-	if a := rv.Report.Account(city); a != nil && day != "" {
-		return max(day, a.SettlesOn)
-	}
-	return day
 }
 
 // The rules that a city owes whatever it declares, and the one for what it has imported. In these,

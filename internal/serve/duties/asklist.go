@@ -40,6 +40,9 @@ func AskRowOf(rd *describe.Reader, a *Ask, cities int) *AskRow {
 	const fewestColumns, mostColumns = 12, 33
 	met, total := len(a.In(StateMet)), len(a.Answers)
 	row := &AskRow{Ask: a, Figure: rd.Say("promises.of", "count", met, "n", total), Due: sayDue(rd, a.DueOn)}
+	if later := a.laterDates(); later != nil {
+		row.Due = words.Join(" · ", row.Due, describe.SayLater(rd.Language, later...))
+	}
 	row.Comb = describe.Comb(min(max(cities, fewestColumns), mostColumns), describe.Cells{Cell: describe.CellYes, N: met}, describe.Cells{Cell: describe.CellUnsaid, N: total - met})
 	for _, state := range States()[1:] {
 		if n := len(a.In(state)); n > 0 {

@@ -243,8 +243,8 @@ func addOverdue(ctx context.Context, rv *Review, data *Board, overdue []rulebook
 func addPunctual(rv *Review, data *Board) {
 	const maxNames = 30
 	var punctual []words.Phrase
-	for _, m := range describe.GroupMembers(rv.Reader) {
-		if IsJudged(rv, m.ID) && !m.Left && rv.Report.Account(m.ID).Unranked != rulebook.Forked && rv.Report.Account(m.ID).Overdue == 0 {
+	for _, m := range AskedMembers(rv.Reader) {
+		if IsJudged(rv, m.ID) && rv.Report.Account(m.ID).Unranked != rulebook.Forked && rv.Report.Account(m.ID).Overdue == 0 {
 			punctual = append(punctual, m.Link.Text)
 		}
 	}
@@ -453,6 +453,7 @@ func roundLine(ctx context.Context, rd *describe.Reader) (describe.Related, erro
 		if r.DueOn < rd.Day {
 			line.What = rd.Say("duties.was_due", "date", rd.Date(r.DueOn))
 		}
+		line.What = words.Join(" · ", line.What, describe.SayLater(rd.Language, r.LaterDates()...))
 	}
 	return line, nil
 }

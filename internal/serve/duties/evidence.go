@@ -179,7 +179,7 @@ func AdoptionDays(ctx context.Context, rv *Review, wanted map[string]bool) (map[
 		}
 		x := &Answer{Member: rv.Member(a.City)}
 		if i := slices.IndexFunc(requests, func(r index.PolicyRequest) bool { return r.Policy == a.Policy }); i >= 0 && x.Member.IsAsked() {
-			x.DueOn = policyDue(rv, a.City, requests[i].DueOn)
+			x.DueOn = adoption.DueFor(rv.Report, a.City, requests[i].DueOn)
 		}
 		e, err := firstAdoption(ctx, rv.Reader, all, a.Policy, x)
 		if err == nil && e.Key != a.Key {

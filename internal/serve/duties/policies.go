@@ -20,6 +20,7 @@ const PoliciesPattern = "/policies"
 type PolicyTable struct {
 	Stages []index.Stage
 	Rows   []PolicyRow
+	Sum    words.Phrase // says which stages count as adopted
 }
 
 // PolicyRow is one policy.
@@ -34,7 +35,7 @@ type PolicyRow struct {
 // PolicyTableOf counts the members of the reader's group.
 func PolicyTableOf(ctx context.Context, rv *Review) (*PolicyTable, error) {
 	all, err := adoption.Survey(ctx, rv.View, rv.Report, rv.Group.Has)
-	t := &PolicyTable{}
+	t := &PolicyTable{Sum: rv.Say("policy.sum", "adopted", rv.Say("policy.adopted"), "practised", rv.Say("policy.stage.practised"), "written", rv.Say("policy.stage.written"))}
 	for _, stage := range index.Stages() {
 		isRare := stage == index.StageUnread || stage == index.Undocumented
 		if !isRare || slices.ContainsFunc(all, func(p adoption.Policy) bool { return p.Count(stage) > 0 }) {
@@ -49,7 +50,7 @@ func PolicyTableOf(ctx context.Context, rv *Review) (*PolicyTable, error) {
 			Percent: 100 * p.Adopted() / max(len(p.Members), 1),
 		}
 		if p.Request != nil {
-			row.Asked = rv.Say("policy.asked", "date", rv.Date(p.Request.DueOn))
+			row.Asked = words.Join(" · ", rv.Say("policy.asked", "date", rv.Date(p.Request.DueOn)), describe.SayLater(rv.Language, p.LaterDates()...))
 		}
 		t.Rows = append(t.Rows, row)
 	}
@@ -58,7 +59,7 @@ func PolicyTableOf(ctx context.Context, rv *Review) (*PolicyTable, error) {
 
 // Mentioned returns the table without the policies of which nobody has spoken.
 func (t *PolicyTable) Mentioned() *PolicyTable {
-	return &PolicyTable{t.Stages, slices.DeleteFunc(slices.Clone(t.Rows), func(r PolicyRow) bool {
+	return &PolicyTable{Stages: t.Stages, Sum: t.Sum, Rows: slices.DeleteFunc(slices.Clone(t.Rows), func(r PolicyRow) bool {
 		return r.Request == nil && r.Count(index.Unmentioned, index.StageUnread) == len(r.Members)
 	})}
 }

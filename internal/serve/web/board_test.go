@@ -289,3 +289,14 @@ func TestDisputeIsQuotedInAllItsLanguages(t *testing.T) {
 	w.get("/en/board", ok).says("A typo.", "Vervalst.")
 	w.get("/nl/records/"+office+"/fin/1", ok).says("A typo.", "Vervalst.")
 }
+
+func TestQuietBoardCountsOnlyCitiesAndSaysThatNothingIsToDecide(t *testing.T) {
+	testenv.Variant(t)
+	w := regions(t)
+	w.endDay()
+	_, rest, found := strings.Cut(textOf(w.get("/board", ok).says("finds nothing to decide").document()), "Nothing overdue:")
+	names, _, _ := strings.Cut(strings.ToLower(rest), ".")
+	if !found || !strings.Contains(names, "kanaalstad") || strings.Contains(names, "office") {
+		t.Errorf("nothing is overdue at %q, want only cities", names)
+	}
+}

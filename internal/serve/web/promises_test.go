@@ -255,3 +255,27 @@ func TestTheYearSaysWhatWasDeclared(t *testing.T) {
 	w.endDay()
 	w.get("/reports/summary", ok).says("2 cities tell the public about 3 systems", "2 of 3", "in use: 0 of 2", "0 yes 2 no 0 not said").lacks("Face recognition")
 }
+
+func TestARequestNamesTheLaterDatesOfNewMembers(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	w := askedToDigOnce(t)
+	w.say(office+"/not/3", declaration.Publish, `notice {type: NOTICE_TYPE_REPORT_REQUEST requested_year: 2026 due_on: "2027-01-31"}`)
+	w.endDay()
+	w.until("2027-02-09")
+	w.get("/policies", ok).says("1 March 2027").lacks("For new members")
+	for _, path := range []string{"/reports", "/board", "/promises?ask=report-2026"} {
+		w.get(path, ok).says("31 January 2027", "For new members the date is")
+	}
+	w.Admit(alliancetest.NewCity(t, "be-nieuw"))
+	w.endDay()
+	w.until("2027-04-04")
+	for _, path := range []string{"/promises", "/promises?ask=policy-dig_once", "/policies", "/policies?policy=dig_once"} {
+		w.get(path, ok).says("1 March 2027 · For new members the date is 11 May 2027.")
+	}
+	w.get("/policies", ok).says("Late members: 4", "“Adopted, with a document” is the sum of “Practised” and “Written”.")
+	w.get("/cities/be-nieuw/asked", ok).says("Due 11 May 2027").lacks("Was due 1 March 2027")
+	w.Admit(alliancetest.NewCity(t, "be-later"))
+	w.endDay()
+	w.get("/promises", ok).says("For new members the dates run from 11 May 2027 to 4 July 2027.")
+}

@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/desk/frame"
 )
 
@@ -26,7 +27,8 @@ type policiesPage struct {
 type policyRow struct {
 	adoption.Policy
 	Name   words.Phrase
-	Change string // the address that changes or withdraws its request
+	Later  words.Phrase // the dates of new members
+	Change string       // the address that changes or withdraws its request
 }
 
 // Policies shows how far the requested policies have got. Its form drafts another request.
@@ -68,7 +70,7 @@ func (v *Visit) surveyPolicies(ctx context.Context, r *finding.Register, p *poli
 	return r.Index.Read(ctx, report.Day, func(view *index.View) error {
 		all, err := adoption.Survey(ctx, view, report, func(city string) bool { return !v.mayLack(city) })
 		for _, policy := range all {
-			row := policyRow{Policy: policy, Name: adoption.Name(v.Language, policy.Code)}
+			row := policyRow{Policy: policy, Name: adoption.Name(v.Language, policy.Code), Later: describe.SayLater(v.Language, policy.LaterDates()...)}
 			if policy.Request == nil {
 				p.Others = append(p.Others, row)
 				continue

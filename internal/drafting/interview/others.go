@@ -39,9 +39,12 @@ func (b *Batch) commitmentPage() *Page {
 		policy.Widget, policy.Searchable = Menu, false
 		text, due := b.ask("promise", at+"text"), b.ask("pledge.due", at+"due_on")
 		text.Optional, due.unless = kind != "pledge", "body.attachments"
+		consequence := b.group("consequence", b.ask("consequence.kind", at+"consequences[0].kind"), b.ask("consequence.text", at+"consequences[0].text").optional())
+		if kind == "adopt_policy" { // O-11 judges the answer.
+			consequence.Label, consequence.Hint = b.l.Say("desk.q.consequence.policy"), b.l.Say("desk.q.consequence.policy.hint")
+		}
 		return b.page("promise", when(kind != "pledge", policy), text, when(kind == "pledge" && b.published("deployment") != nil, b.ask("pledge.scope", at+"scope", b.published("deployment")...).optional()), due,
-			b.group("consequence", b.ask("consequence.kind", at+"consequences[0].kind"), b.ask("consequence.text", at+"consequences[0].text").optional()),
-			b.ask("progress", at+"state").optional(), b.ask("evidence", "body.attachments").optional())
+			consequence, b.ask("progress", at+"state").optional(), b.ask("evidence", "body.attachments").optional())
 	}
 	return b.details(0)
 }

@@ -46,3 +46,29 @@ func TestSecretariatAsksForAPolicyAndWritesToAll(t *testing.T) {
 	newTab(t).visit(home+"late?rule=O-34").press("Write to all").press("I sent these today").shows("You sent a letter on", say("policy.untold"))
 	newTab(t).visit(home + "late").lacks("You sent a letter on").press("Name who answers for security").shows("City of busan")
 }
+
+func TestDeskSaysThatAPolicyNeedsAConsequence(t *testing.T) {
+	t.Parallel()
+	o := startDesk(t, false)
+	write(t, o.dir, "policy.yaml", []byte("pledge: adopt_policy\ntarget: open_data\n"))
+	o.visit("drafts/policy/ask/promise").shows("breaks this policy?", "counts as not met at once").lacks(say("desk.q.consequence"))
+	o.visit("new/promise").shows(say("desk.q.consequence")).lacks("not met at once")
+}
+
+func TestDeskNamesTheLaterDateOfNewMembers(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	w := newRoundWorld(t)
+	rules, err := rulebook.Third().Terms("2027-01-01")
+	must(t, err)
+	w.Next(func(d *root.Draft) { d.Terms.Rules = rules })
+	w.say(asker, "not/1", `notice {type: NOTICE_TYPE_TEMPLATE template {commitment {kind: COMMITMENT_KIND_ADOPT_POLICY target {code: "dig_once"}}}}`)
+	w.say(asker, "not/2", `notice {type: NOTICE_TYPE_DECISION about: "not/1" due_on: "2027-01-31"}`)
+	w.say(asker, "not/3", `notice {type: NOTICE_TYPE_REPORT_REQUEST requested_year: 2026 due_on: "2027-01-31"}`)
+	w.endDay()
+	w.Now = w.Now.AddDate(0, 2, 10)
+	w.endDay()
+	const later = "For new members the date is"
+	newTab(t).visit(w.deskOf(asker)+"policies").shows("31 January 2027", later).lacks("Late members:")
+	newTab(t).visit(w.deskOf(asker)+"round").shows("31 January 2027", later)
+}

@@ -29,6 +29,8 @@ type checkResult struct {
 	err error
 }
 
+var errJoinedToday = errors.New("it joined today, and a check compares a day that is over")
+
 // checksPage is the data of templates/checks.html.
 type checksPage struct {
 	Rows            []checkRow // a pilot has only those that need the secretariat
@@ -36,6 +38,9 @@ type checksPage struct {
 	Cities, Checked int // Checked counts those with a published check of the last year
 	Done, Total     int // of a run that is under way
 	Passed          int // the cities whose results can be published at once
+	// Common gives the one reason for which none of several nodes could be checked.
+	Common    words.Phrase
+	CommonErr error // one example
 }
 
 type checkRow struct {
@@ -44,6 +49,7 @@ type checkRow struct {
 	Due        bool
 	Results    []words.Phrase
 	Failed     bool
+	Why        words.Phrase // it could not be checked
 	Err        error
 }
 
@@ -116,6 +122,7 @@ func (v *Visit) Checks() error {
 		p.Done, p.Total = c.total-len(c.waiting), c.total
 		v.W.Header().Set("Refresh", "1")
 	}
+	p.Common, p.CommonErr = v.commonReason()
 	var troubled, others []checkRow
 	last := v.lastChecks()
 	for _, m := range v.checkable() {
@@ -126,22 +133,68 @@ func (v *Visit) Checks() error {
 		if p.Cities++; !row.Due {
 			p.Checked++
 		}
-		if row.Failed || row.Err != nil {
+		if p.Common != nil {
+			row.Why = nil
+		}
+		if row.Failed || row.Why != nil {
 			troubled = append(troubled, row)
 		} else if !v.Pilot() {
 			others = append(others, row)
 		}
 	}
-	if v.Pilot() && wasRunning && len(c.waiting) == 0 && troubled == nil {
+	if v.Pilot() && wasRunning && len(c.waiting) == 0 && troubled == nil && p.Common == nil {
 		return v.draftPassed()
 	}
 	p.Rows, p.Part = frame.Cut(v.Visit, "page", append(troubled, others...))
 	return v.show(http.StatusOK, "checks", v.Say("office.checks"), p)
 }
 
+// reason returns the id of the message that says why there is no check.
+func (r checkResult) reason() string {
+	switch {
+	case errors.Is(r.err, errJoinedToday):
+		return "office.checks.joined"
+	case errors.Is(r.err, finding.ErrUnasked):
+		return "office.checks.silent"
+	}
+	return otherReason
+}
+
+// otherReason leaves the cause to the details, which differ from city to city.
+const otherReason = "office.checks.unasked"
+
+// details returns the error, unless the reason says it all.
+func (r checkResult) details() error {
+	if errors.Is(r.err, errJoinedToday) {
+		return nil
+	}
+	return r.err
+}
+
+// commonReason says why today's checks gave no result, if there were several and all have one reason.
+// It also returns the details of the first.
+func (v *Visit) commonReason() (why words.Phrase, example error) {
+	members := v.checkable()
+	var results []checkResult
+	for _, m := range members {
+		if r, isAsked := v.Checking.results[m.ID]; isAsked {
+			results = append(results, r)
+		}
+	}
+	differs := func(r checkResult) bool { return r.reason() == otherReason || r.reason() != results[0].reason() }
+	if len(results) < 2 || slices.ContainsFunc(results, differs) {
+		return nil, nil
+	}
+	count := v.Say("office.checks.none", "count", len(results), "total", len(members))
+	return words.Join(" ", count, v.Say(results[0].reason())), results[0].details()
+}
+
 func (v *Visit) checkRow(city string, last []*declarationv1.Finding) checkRow {
 	r := v.Checking.results[city]
-	row := checkRow{City: city, Name: v.Register.MemberName(city), Last: v.Say("office.checks.never"), Due: v.isCheckDue(last), Err: r.err}
+	row := checkRow{City: city, Name: v.Register.MemberName(city), Last: v.Say("office.checks.never"), Due: v.isCheckDue(last), Err: r.details()}
+	if r.err != nil {
+		row.Why = v.Say(r.reason())
+	}
 	if last != nil {
 		row.Last = v.Say("office.checks.last", "date", v.Date(last[0].GetAsOf()))
 	}
@@ -174,7 +227,7 @@ func (v *Visit) askNode(ctx context.Context, r *finding.Register, city string) (
 		result.Check, result.err = r.Check(ctx, city)
 	}
 	if errors.Is(result.err, index.ErrNotFound) {
-		result.err = errors.New("it joined today, and a check compares a day that is over")
+		result.err = errJoinedToday
 	}
 	return result
 }

@@ -26,6 +26,7 @@ type scorecardPage struct {
 	Part        frame.Part
 	Documents   *documentsPart // nil if no policy is asked for
 	Unchecked   words.Phrase
+	Unfounded   words.Phrase // says that the day lies before the founding
 	// Same says that the desk's log has this very scorecard, and Other that it has another of that day.
 	Same, Other bool
 }
@@ -66,9 +67,11 @@ func (v *Visit) Scorecard() error {
 	if err != nil {
 		return err
 	}
-	if v.describeScores(p, report); !founded {
-		p.Rows = nil
+	if !founded {
+		p.Unfounded = v.Say("office.scores.unfounded", "date", v.Date(p.Day))
+		return show(http.StatusOK)
 	}
+	v.describeScores(p, report)
 	switch {
 	case !v.Posted() || p.Same || p.Rows == nil:
 		return show(http.StatusOK)

@@ -110,43 +110,32 @@ func (v *visit) whyNoStart(key string, err error) *frame.Trouble {
 
 // originals lists the templates, and then the other members' records, that have some words.
 func (v *visit) originals(ctx context.Context, view *index.View, text string) (out []originals, err error) {
-	const most = 20
 	cities, err := view.Cities(ctx)
 	if err != nil {
 		return nil, err
 	}
-	names, others := map[string]words.Phrase{}, []string{}
+	names := map[string]words.Phrase{}
 	for _, c := range cities {
 		if names[c.ID] = v.Own(c.Member.GetNames()); names[c.ID] == nil {
 			names[c.ID] = words.Own(cmp.Or(c.Name, c.ID), "")
 		}
-		if c.ID != v.CityID() {
-			others = append(others, c.ID)
-		}
 	}
 	for _, kind := range []string{"template", "assessment", "commitment", "deployment"} {
-		q := index.Query{Text: text, Filter: map[string][]string{"kind": {kind}, "city": others}}
+		q := index.Query{Text: text, Filter: map[string][]string{
+			"kind": {kind}, "provenance": {string(declaration.CityOwn), string(declaration.ImportedByCity)},
+		}}
+		except := v.CityID()
 		if kind == "template" {
-			q.Filter = map[string][]string{"notice": {"TEMPLATE"}}
-		} else if len(others) == 0 {
-			break
+			q.Filter, except = map[string][]string{"notice": {"TEMPLATE"}}, ""
 		}
-		view.Release()
-		records, total, err := view.Records(ctx, q)
+		records, more, err := firstOriginals(ctx, view, q, except)
 		if errors.Is(err, index.ErrBadQuery) {
 			return nil, nil
 		} else if err != nil {
 			return nil, err
 		}
-		group := originals{Title: v.Say("follow.kind." + kind), More: total > len(records)}
+		group := originals{Title: v.Say("follow.kind." + kind), More: more}
 		for _, r := range records {
-			if r.CheckOriginal() != nil {
-				continue
-			}
-			if len(group.Records) == most {
-				group.More = true
-				break
-			}
 			name, err := v.originalName(ctx, view, r)
 			if err != nil {
 				return nil, err
@@ -162,6 +151,31 @@ func (v *visit) originals(ctx context.Context, view *index.View, text string) (o
 		}
 	}
 	return out, nil
+}
+
+// firstOriginals returns the first records of a query that a draft can start from, except those of
+// one city. A filter can't name all the others, because a query takes only a few dozen values.
+func firstOriginals(ctx context.Context, view *index.View, q index.Query, except string) (found []*index.Record, more bool, _ error) {
+	const most, mostPages = 20, 50
+	for range mostPages {
+		view.Release()
+		records, total, err := view.Records(ctx, q)
+		if err != nil {
+			return nil, false, err
+		}
+		for _, r := range records {
+			if r.City != except && r.CheckOriginal() == nil {
+				found = append(found, r)
+			}
+		}
+		if len(found) > most {
+			return found[:most], true, nil
+		}
+		if q.Offset += len(records); q.Offset >= total {
+			return found, false, nil
+		}
+	}
+	return found, true, nil
 }
 
 // originalName names another member's record. An assessment is named after what it covers.

@@ -3,6 +3,7 @@ package desk_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net/http/httptest"
 	"path/filepath"
 	"strings"
@@ -158,4 +159,23 @@ func TestDeskAsksForTheFactsOfASystemThatIsTakenOver(t *testing.T) {
 	b.choose("avoid", "No").choose("harm", "Not yet").fill("When will the assessment be public?", inDays(15)).press("Check what")
 	b.press("Sign and publish").shows(say("desk.done"))
 	o.ask("show", "use/2").exit(t, 0, "3 days")
+}
+
+func TestDeskFindsStartingPointsInALargeAlliance(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	w := newRoundWorld(t)
+	for i := range 40 {
+		w.Admit(alliancetest.NewCity(t, fmt.Sprint("nl-town-", i)))
+	}
+	imported := &declarationv1.Body{Nonce: make([]byte, 16)}
+	must(t, prototext.Unmarshal([]byte(`language: "en" deployment {name {texts {lang: "en" value: "Anonymiser of letters"}}}`), imported))
+	w.Logs["nl-town-39"].Say(imported, "officer-1", func(s *declaration.Statement) { s.Provenance = declaration.ImportedByCity })
+	for i := range index.MaxLimit + 1 { // The city's own must not crowd it out.
+		w.say("nl-town-0", fmt.Sprint("dep/", i+1), `deployment {name {texts {lang: "en" value: "Anonymiser"}}}`)
+	}
+	w.endDay()
+	b := newTab(t).visit(w.deskOf("nl-town-0")+"from?q=Anonymiser").shows("Anonymiser of letters").lacks("Nothing was found", say("follow.more"))
+	b.press("Anonymiser of letters").shows(say("follow.read"))
+	newTab(t).visit(w.deskOf("nl-town-39") + "from?q=Anonymiser").shows(say("follow.more")).lacks("of letters")
 }

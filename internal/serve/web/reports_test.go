@@ -160,3 +160,14 @@ func TestARegionHasItsOwnBoard(t *testing.T) {
 	w.get("/board?since=2026-11-01&region=Europe", ok).says("1 of 1 received", "Square cameras", "28 days").lacks("A public list", "90 days")
 	w.get("/board?since=2026-11-01&size=LARGE", ok).lacks("Square cameras", "28 days", "A public list")
 }
+
+func TestYearKeepsItsHeadingWithTheFigures(t *testing.T) {
+	testenv.Variant(t)
+	w := newWorld(t)
+	w.eventfulYear()
+	_, page := w.year("en", nil)
+	page.says("What members did")
+	if !regexp.MustCompile(`<div class="together"><h2>What members did</h2>\s*<dl class="figures">`).MatchString(page.Body.String()) {
+		t.Error("a printer may break the page between the heading and its figures")
+	}
+}

@@ -174,7 +174,7 @@ func TestSiteStaysBelowThePathOfItsURL(t *testing.T) {
 			}
 			seen := crawl(t, site, "/", "/r/dep/1", "/log/checkpoint", "/log/tile/0/000.p/1", "/witness/about", "/en//about")
 			for _, path := range []string{
-				record, record + "/sign", "/en/changes.atom", "/en/records.csv", "/register.sqlite",
+				record, record + "/sign", "/en/new.atom", "/en/records.csv", "/register.sqlite",
 				"/outside/witness/add-checkpoint",
 				"/api/v1/receipts/" + towntest.City + "/0.receipt",
 			} {

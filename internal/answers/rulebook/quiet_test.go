@@ -47,6 +47,11 @@ func TestQuietAnchorsChangeNoScore(t *testing.T) {
 				m.Because = nil // So does this.
 				r.Account.Commitments[key] = m
 			}
+			r.Account.Progress = maps.Clone(r.Account.Progress)
+			for rule, p := range r.Account.Progress {
+				p.Newest = min(p.Newest, 1) // And this, so only whether there is one counts.
+				r.Account.Progress[rule] = p
+			}
 			marks, err := w.judge.Marks(t.Context(), day, []string{candid}, "", 0)
 			if err != nil || len(marks) == 0 {
 				t.Fatalf("%s has %d marks: %v", day, len(marks), err)

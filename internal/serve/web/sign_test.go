@@ -158,7 +158,7 @@ func TestI10BadgeShowsTheScoreAndClaimsNoProof(t *testing.T) {
 	const name, picture = "<evil a=\"&'>\uffff", "/en/cities/" + town + "/badge.svg"
 	w.say(town+"/mem/1", declaration.Amend, `member {id: "`+town+`" names `+english(name)+`}`)
 	w.endDay()
-	w.get("/cities/"+town, ok).click("Badge for your website").
+	w.get("/cities/"+town, ok).click("What it was asked").click("Badge for your website").
 		says(`<a href="https://site.example/town/en/cities/`+town+`"><img src="https://site.example/town`+picture+`"`, `alt="&lt;evil a=&#34;&amp;&#39;&gt;`).lacks("<evil")
 	r := w.get(picture, ok)
 	var svg struct {

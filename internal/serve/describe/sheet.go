@@ -99,7 +99,7 @@ func (out *sheet) addCells(rd *Reader, s *Summary) {
 // attributed returns the label of a passage with whose words it has, and in which language.
 func attributed(rd *Reader, s *Summary, p passage) words.Phrase {
 	label := p.Label
-	if !s.Copied {
+	if !s.Copied && !rd.unsigned { // An officer knows whose words her preview has.
 		label = rd.Say("record.own_words", "label", label, "city", s.Member.Link.Text)
 	}
 	tag, _, _ := strings.Cut(p.Lang, "-")
@@ -203,7 +203,9 @@ func standingOf(rd *Reader, p *Description) words.Phrase {
 	default:
 		said = append(said, rd.Sentence(p.What.Text))
 	}
-	if isStated {
+	if isStated && rd.unsigned {
+		said = append(said, rd.Sentence(words.Label(rd.Enum(d.GetStatus()))))
+	} else if isStated {
 		said = append(said, rd.Say("record.status", "city", p.Member.Link.Text, "status", rd.Enum(d.GetStatus())))
 	}
 	var named []words.Phrase

@@ -89,7 +89,7 @@ func TestFortyTownsCrossWithTheirPast(t *testing.T) {
 	}
 	contains(t, c.must(0, cityproof, "scores", "--city", "nl-library", "--root", g.crossing), "no such score")
 	g.partners[0].await("/en/records/nl-town-1/com/1", "only the word of the pilot")
-	g.partners[0].await("/en/", "How 40 cities")
+	g.partners[0].await("/en/", ">All 40<")
 	for _, page := range []string{"cities", "cities/nl-library", "scores", "board"} {
 		g.partners[0].await("/en/"+page, "was a pilot")
 	}

@@ -51,7 +51,7 @@ func TestFoundedAllianceHoldsAYearlyRound(t *testing.T) {
 	}
 	publish(3, "declares_none: [FaceRecognition]\nsince: 2020\n")
 	awaitPage(t, fmt.Sprintf("%s/en/reports?year=%d", site(3), year), "2 of 3")
-	awaitPage(t, site(3)+"/en/", "How 3 cities")
+	awaitPage(t, site(3)+"/en/", ">All 3<")
 
 	office := filepath.Join(r.dir, "xx-secretariat.officer")
 	desk := openDesk(&place{t: t, dir: office}, office, "--root", root, "--key", filepath.Join(office, "cityproof", "publisher.key"))

@@ -208,9 +208,12 @@ func (s *busySite) afterWrite(b *testing.B, path, word string) timing {
 	if path == "/compare" { // It has only the number of systems, which is the new record's.
 		shown = ">" + key[strings.LastIndexByte(key, '/')+1:] + "<"
 	}
-	if path == "/shared" { // Every log began with as many systems as the first.
-		systems, _ := strconv.Atoi(key[strings.LastIndexByte(key, '/')+1:])
+	systems, _ := strconv.Atoi(key[strings.LastIndexByte(key, '/')+1:])
+	switch path { // These pages count the new system, and need not list it.
+	case "/", "/shared": // Every log began with as many systems as the first.
 		shown = words.English().Number((systems-s.writes)*len(s.register.Logs)+s.writes) + " systems"
+	case "/cities/nl-city1":
+		shown = words.English().Number(systems) + " systems"
 	}
 	if !bytes.Contains(page, []byte(shown)) {
 		b.Fatalf("%s does not show %q", path, shown)

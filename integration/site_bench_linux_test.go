@@ -19,7 +19,9 @@ func dutchCountry(b *testing.B, towns int) (c *country, ids []string) {
 	snapshot := testenv.Shared(b, "nl-algoritmeregister/algoritmes-2026-06-12.json")
 	raw, err := os.ReadFile(snapshot)
 	noError(b, err)
-	var register struct{ Algoritmes []struct{ Organisatie string } }
+	var register struct {
+		Algoritmes []struct{ Organisatie string }
+	}
 	noError(b, json.Unmarshal(raw, &register))
 	names := map[string]bool{}
 	for _, row := range register.Algoritmes {

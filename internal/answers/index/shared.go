@@ -126,15 +126,7 @@ const systemBytes = 300
 // the systems of only those cities that have written since the last call. Callers must not modify the result.
 func SharedNames(ctx context.Context, v *View) ([]*Shared, error) {
 	all := remember(v, "shared", func() (all []*Shared, size int) {
-		members, _ := v.CitiesByID(ctx) // The view keeps its error.
-		if len(members) < 2 {
-			return nil, 0
-		}
-		logs := perLog(ctx, v, "systems", func(ctx context.Context, city string) [][]System {
-			return [][]System{readSystems(ctx, v, "+k.name_key IS NOT NULL AND k.id"+idsOfThird, city)}
-		})
-		logs = slices.DeleteFunc(logs, func(systems []System) bool { return systems == nil || members[systems[0].City].Left })
-		for key, systems := range inSeveralLogs(logs) {
+		for key, systems := range inSeveralLogs(systemsByLog(ctx, v)) {
 			group := ShareOf(key, systems)
 			group.order = spelling.SortKey(group.Name)
 			all, size = append(all, group), size+systemBytes*len(group.Cities)
@@ -143,6 +135,36 @@ func SharedNames(ctx context.Context, v *View) ([]*Shared, error) {
 		return all, min(size, maxMemo/4)
 	})
 	return all, v.err
+}
+
+// HasSharedNames reports whether SharedNames has any. It stops at the first, and sums up none.
+func HasSharedNames(ctx context.Context, v *View) (bool, error) {
+	has := remember(v, "has shared", func() (bool, int) {
+		cityOf := map[string]string{}
+		for _, systems := range systemsByLog(ctx, v) {
+			for i := range systems {
+				s := &systems[i]
+				if other, seen := cityOf[s.NameKey]; seen && other != s.City {
+					return true, 0
+				}
+				cityOf[s.NameKey] = s.City
+			}
+		}
+		return false, 0
+	})
+	return has, v.err
+}
+
+// systemsByLog returns the systems with a NameKey of each present member, or nil if there is only one member.
+func systemsByLog(ctx context.Context, v *View) [][]System {
+	members, _ := v.CitiesByID(ctx) // The view keeps its error.
+	if len(members) < 2 {
+		return nil
+	}
+	logs := perLog(ctx, v, "systems", func(ctx context.Context, city string) [][]System {
+		return [][]System{readSystems(ctx, v, "+k.name_key IS NOT NULL AND k.id"+idsOfThird, city)}
+	})
+	return slices.DeleteFunc(logs, func(systems []System) bool { return systems == nil || members[systems[0].City].Left })
 }
 
 // idsOfThird is the range of ids of the city ?3.

@@ -13,7 +13,7 @@ func TestDeskSaysWhyTheFoundingDayHasNoChecksAndNoScores(t *testing.T) {
 	w.Now = w.Now.AddDate(0, 0, -1)
 	home := w.deskOf(asker)
 	newTab(t).visit(home+"scores").shows("The alliance did not exist on").lacks(say("duties.scores.nobody"), say("office.scores.publish"))
-	b := newTab(t).visit(home+"checks").press(say("office.checks.all")).shows("could not be checked: ").lacks(say("office.checks.unasked"))
+	b := newTab(t).visit(home + "checks").press(say("office.checks.all")).shows("could not be checked: ").lacks(say("office.checks.unasked"))
 	if n := strings.Count(b.text(), say("office.checks.joined")); n != 1 {
 		t.Errorf("the page gives the reason %d times, want once:\n%s", n, b.text())
 	}

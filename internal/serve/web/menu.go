@@ -139,7 +139,7 @@ func tabsOf(ctx context.Context, v *visit) (choices []listing.Choice, err error)
 }
 
 func systemTabs(ctx context.Context, rd *describe.Reader, has index.Contents) ([]menuEntry, error) {
-	shared, err := index.SharedNames(ctx, rd.View)
+	hasShared, err := index.HasSharedNames(ctx, rd.View)
 	if err != nil {
 		return nil, err
 	}
@@ -154,7 +154,7 @@ func systemTabs(ctx context.Context, rd *describe.Reader, has index.Contents) ([
 	systems := index.CountOf(counts["kind"], "deployment")
 	return []menuEntry{
 		{"/records", rd.Say("site.tab.systems", "count", systems), rd.Link("/records", "kind", "deployment"), systems > 0},
-		{describe.SharedPattern, rd.Say("shared.tab"), rd.Link(describe.SharedPattern), len(shared) > 0},
+		{describe.SharedPattern, rd.Say("shared.tab"), rd.Link(describe.SharedPattern), hasShared},
 		{"/who-uses-what", rd.Say("site.tab.watch"), rd.Link("/who-uses-what"), true},
 		{"/records", rd.Say("site.tab.data"), rd.Link("/records", "kind", "data_use"), has.Has(declaration.DataUse)},
 		{"/services", rd.Say("pages.menu.services"), rd.Link("/services"), has.Has(declaration.Service)},

@@ -256,7 +256,7 @@ func TestDeskChecksNodesAndTellsFirst(t *testing.T) {
 	for strings.Contains(list.text, "Leave this page open") {
 		list = b.open("checks")
 	}
-	list.shows("Publish the good results (1)", "Offer open data: not met", "could not be checked").lacks("O-28")
+	list.shows("Publish the good results (1)", "Offer open data: not met", "No answer came. That counts for nothing").lacks("O-28")
 
 	passed := b.open("checks", "publish", "1")
 	if text := string(read(t, filepath.Join(b.dir, strings.Split(passed.path, "/")[1]+".yaml"))); !strings.Contains(text, "ke-mwambao") ||

@@ -67,7 +67,7 @@ func TestLinksKeepBaseLanguageAndDay(t *testing.T) {
 	// Only a record with more places than its page shows links to their list.
 	w.say(town+"/dep/2", declaration.Publish, `deployment {name `+english("Poles")+strings.Repeat(` sites {label: "Pole"}`, listing.PageRows+1)+`}`)
 	w.say(town+"/svc/1", declaration.Publish, `service {name `+english("Permit")+`}`) // No page leads to an empty list.
-	w.seen() // Only then do pages link to /undeclared.
+	w.seen()                                                                          // Only then do pages link to /undeclared.
 	w.namesakes()
 	_, day, _ := w.square()
 	unfinished := regexp.MustCompile(`⟦.*⟧|\{[a-z]+\}|ZgotmplZ`)

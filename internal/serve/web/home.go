@@ -83,11 +83,14 @@ func homePageOf(ctx context.Context, rd *describe.Reader, has index.Contents) (*
 	data := &homePage{Has: has}
 	data.Alarms = describe.SomeMembers(rd, func(id string) bool { return rd.Members[id].InDoubt || rd.Members[id].DoubtedLater })
 	p := &page{Template: "home", Data: data}
-	var err error
-	if p.Title, p.Lede, err = homeHeading(ctx, rd, data); err != nil {
+	reach, err := describe.ReachOf(ctx, rd)
+	if err != nil {
 		return nil, err
 	}
-	if err := addHomeLead(ctx, rd, data); err != nil {
+	if p.Title, p.Lede, err = homeHeading(ctx, rd, reach, data); err != nil {
+		return nil, err
+	}
+	if err := addHomeLead(ctx, rd, reach, data); err != nil {
 		return nil, err
 	}
 	if err := addHomeWatch(ctx, rd, data); err != nil {
@@ -105,7 +108,7 @@ func homePageOf(ctx context.Context, rd *describe.Reader, has index.Contents) (*
 }
 
 // homeHeading says what a reader can see here, and of how many.
-func homeHeading(ctx context.Context, rd *describe.Reader, data *homePage) (title, lede words.Phrase, err error) {
+func homeHeading(ctx context.Context, rd *describe.Reader, reach describe.Reach, data *homePage) (title, lede words.Phrase, err error) {
 	if rd.Observatory() {
 		return rd.Say("pages.home.observer.title"), rd.Say("pages.home.observer.lede", "name", rd.SiteName()), nil
 	}
@@ -124,18 +127,17 @@ func homeHeading(ctx context.Context, rd *describe.Reader, data *homePage) (titl
 	if rd.Lone() {
 		return rd.Say("site.home.lone."+what, "city", rd.SiteName()), rd.Say("pages.home.lone.lede"), nil
 	}
-	reach, err := describe.ReachOf(ctx, rd)
 	lede = rd.Say("pages.home.lede")
 	if reach.Systems > 0 {
 		lede = rd.Say("site.home.lede", "cities", rd.Say("shared.cities", "n", reach.Cities), "n", reach.Systems)
 	}
-	return rd.Say("site.home." + what), lede, err
+	return rd.Say("site.home." + what), lede, nil
 }
 
 // addHomeLead adds what stands beside the heading. A weakened promise comes first, then the names that
 // cities share, then any other change, and at last the newest records.
-func addHomeLead(ctx context.Context, rd *describe.Reader, data *homePage) (err error) {
-	if data.Shared, err = homeShareOf(ctx, rd); err != nil {
+func addHomeLead(ctx context.Context, rd *describe.Reader, reach describe.Reach, data *homePage) (err error) {
+	if data.Shared, err = homeShareOf(ctx, rd, reach); err != nil {
 		return err
 	}
 	if data.Shared != nil {
@@ -165,13 +167,9 @@ func addHomeLead(ctx context.Context, rd *describe.Reader, data *homePage) (err 
 }
 
 // homeShareOf returns nil if no two cities share a name.
-func homeShareOf(ctx context.Context, rd *describe.Reader) (*homeShare, error) {
+func homeShareOf(ctx context.Context, rd *describe.Reader, reach describe.Reach) (*homeShare, error) {
 	all, err := index.SharedNames(ctx, rd.View)
 	if err != nil || len(all) == 0 {
-		return nil, err
-	}
-	reach, err := describe.ReachOf(ctx, rd)
-	if err != nil {
 		return nil, err
 	}
 	systems, _ := coveredBy(all)

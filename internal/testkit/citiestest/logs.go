@@ -48,7 +48,8 @@ func Fill(t testing.TB, a *alliancetest.Alliance, members []*alliancetest.City, 
 		log := alliancetest.NewLog(t, c)
 		a.Now = founded
 		for i := range each / 10 {
-			if g.declareTen(log, city, i); i%5 == 4 {
+			g.declareTen(log, city, i)
+			if i%5 == 4 {
 				size, root := log.Head()
 				a.Now = a.Now.AddDate(0, 0, 30)
 				log.Append(a.Final(c, size, root))

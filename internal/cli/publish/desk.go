@@ -23,11 +23,11 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/desk"
+	"github.com/cityproof/cityproof/internal/desk/gate"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/profile"
-	"github.com/cityproof/cityproof/internal/serve/desk"
-	"github.com/cityproof/cityproof/internal/serve/gate"
 )
 
 func deskCommand(a *app.App) *cobra.Command {

@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/desk/start"
 	"github.com/cityproof/cityproof/internal/office/membership"
-	"github.com/cityproof/cityproof/internal/serve/desk/start"
 )
 
 // applicant returns an applicant with the desk's key files.

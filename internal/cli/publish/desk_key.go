@@ -16,11 +16,11 @@ import (
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/desk"
+	"github.com/cityproof/cityproof/internal/desk/start"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office/membership"
-	"github.com/cityproof/cityproof/internal/serve/desk"
-	"github.com/cityproof/cityproof/internal/serve/desk/start"
 )
 
 // keyNote is what the user's settings say about an encrypted key, so that the desk can tell without

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
-	"github.com/cityproof/cityproof/internal/serve/desk/frame"
-	"github.com/cityproof/cityproof/internal/serve/gate"
+	"github.com/cityproof/cityproof/internal/desk/frame"
+	"github.com/cityproof/cityproof/internal/desk/gate"
 )
 
 func TestAServedDeskCallsOnlyNamedServers(t *testing.T) {

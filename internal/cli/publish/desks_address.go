@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
-	"github.com/cityproof/cityproof/internal/serve/gate"
+	"github.com/cityproof/cityproof/internal/desk/gate"
 )
 
 func changeAddressCommand(a *app.App, dir *string) *cobra.Command {

@@ -13,7 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
-	"github.com/cityproof/cityproof/internal/serve/gate"
+	"github.com/cityproof/cityproof/internal/desk/gate"
 )
 
 // gateSettings reads a folder in which a gate has run.

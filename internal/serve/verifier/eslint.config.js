@@ -10,7 +10,7 @@ import typescript from "typescript-eslint";
 
 /** older lists the files that were written before there was a linter. Never add one. */
 const older = [
-  "internal/serve/desk/frame/static/desk.js",
+  "internal/desk/frame/static/desk.js",
   "internal/serve/verifier/build.js",
   "internal/serve/verifier/src/authority.ts",
   "internal/serve/verifier/src/bytes.ts",

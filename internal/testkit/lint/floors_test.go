@@ -6,7 +6,7 @@ var floors = [][]string{
 	{"cmd", "verify", "api/client"},
 	{"internal/demo"},
 	{"internal/cli"},
-	{"internal/node"},
+	{"internal/node", "internal/desk"},
 	{"internal/serve"},
 	{"internal/office"},
 	{"internal/answers", "internal/peers"},

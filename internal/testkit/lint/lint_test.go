@@ -84,7 +84,10 @@ func TestRulesFindWhatTheyAreFor(t *testing.T) {
 		{"a function of 80 lines passes", "sizes", "internal/tlog/proof/x.go", strings.Replace(long, "\t_ = 1\n", "", 1), ""},
 		{"too many methods are refused", "methods", "internal/tlog/proof/x.go", methods(maxMethods + 1), "proof.T has"},
 		{"as many as allowed are not", "methods", "internal/tlog/proof/x.go", methods(maxMethods), ""},
-		{"the desk builds no site", "site", "internal/serve/desk/x.go", "package desk\nimport _ " + ours + `internal/serve/web"`, "imports the site"},
+		{"a node serves no desk", "floors", "internal/node/x.go", "package node\nimport _ " + ours + `internal/desk/gate"`, "internal/desk"},
+		{"the desk runs no node", "floors", "internal/desk/x.go", "package desk\nimport _ " + ours + `internal/node/config"`, "internal/node"},
+		{"the site has no part of the desk", "floors", "internal/serve/web/x.go", "package web\nimport _ " + ours + `internal/desk/frame"`, "internal/desk"},
+		{"the desk builds no site", "site", "internal/desk/x.go", "package desk\nimport _ " + ours + `internal/serve/web"`, "imports the site"},
 		{"a node does", "site", "internal/node/x.go", "package node\nimport _ " + ours + `internal/serve/web"`, ""},
 		{"describing takes no request", "site", "internal/serve/describe/x.go", "package describe\nimport _ \"net/http\"", "imports net/http"},
 		{"an init is refused", "inits", "internal/tlog/tile/x.go", "package tile\nfunc init() {}", "init function"},
@@ -136,9 +139,9 @@ func TestCommandStaysLight(t *testing.T) {
 
 // The desk links the interview, so this also keeps the gate from importing the desk.
 func TestOnlyTheOfficersPagesLinkTheInterview(t *testing.T) {
-	for _, dir := range []string{"gate", "desk/frame", "desk/start", "desk/secretariat"} {
-		if slices.Contains(links(t, "./internal/serve/"+dir), module+"internal/drafting/interview") {
-			t.Errorf("serve/%s links drafting/interview; let serve/desk pass it what it needs", dir)
+	for _, dir := range []string{"gate", "frame", "start", "secretariat"} {
+		if slices.Contains(links(t, "./internal/desk/"+dir), module+"internal/drafting/interview") {
+			t.Errorf("desk/%s links drafting/interview; let desk pass it what it needs", dir)
 		}
 	}
 }

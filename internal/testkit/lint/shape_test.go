@@ -16,7 +16,7 @@ const maxMethods = 120
 var methodLimits = map[string]int{
 	"internal/answers/index.View":       190,
 	"internal/drafting/interview.Batch": 210,
-	"internal/serve/desk.visit":         168,
+	"internal/desk.visit":               168,
 	"internal/serve/web.visit":          235,
 
 	// Every wording takes one of these, so each could become a method.
@@ -49,7 +49,7 @@ func checkMethods(files []*goFile) []string {
 }
 
 // siteUsers are the packages and files that serve or archive a site.
-var siteUsers = []string{"internal/node", "internal/serve/archive", "internal/serve/trial", "internal/cli/check/archive.go"}
+var siteUsers = []string{"internal/node", "internal/serve/archive", "internal/desk/trial", "internal/cli/check/archive.go"}
 
 // requestless are the packages that make the parts of pages.
 var requestless = []string{

@@ -1,4 +1,4 @@
-// An officer of three towns behind oauth2-proxy. internal/serve/desk/signon_linux_test.go sets them up.
+// An officer of three towns behind oauth2-proxy. internal/desk/signon_linux_test.go sets them up.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -1,0 +1,129 @@
+//go:build unix
+
+package desk_test
+
+import (
+	"bytes"
+	"context"
+	"crypto/ed25519"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"runtime"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/cli"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/desk"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+	"github.com/cityproof/cityproof/internal/testkit/towntest"
+)
+
+// BenchmarkDeskTable takes a spreadsheet from the upload to the page where one signs, and answers
+// every question once for all rows. It prints the desk's processor time as a multiple of what
+// validate takes for the same drafts (at most 10), and what ten times the rows cost (at most 12).
+func BenchmarkDeskTable(b *testing.B) {
+	rows := testenv.Size(3, 300)
+	for _, kind := range []string{"algorithm", "camera"} {
+		b.Run(kind, func(b *testing.B) {
+			completeTable(b, kind, 3) // This loads the messages, templates and terms.
+			var few, many deskCost
+			for b.Loop() {
+				few = completeTable(b, kind, rows)
+				many = completeTable(b, kind, 10*rows)
+			}
+			b.ReportMetric(few.desk.Seconds(), "cpu-s/300-rows")
+			b.ReportMetric(few.desk.Seconds()/few.validate.Seconds(), "x-validate/300-rows")
+			b.ReportMetric(many.desk.Seconds()/many.validate.Seconds(), "x-validate/3000-rows")
+			b.ReportMetric(many.desk.Seconds()/few.desk.Seconds(), "x-time/10x-rows")
+		})
+	}
+}
+
+// deskCost is processor time.
+type deskCost struct{ desk, validate time.Duration }
+
+func completeTable(b *testing.B, kind string, rows int) (cost deskCost) {
+	var sheet strings.Builder
+	sheet.WriteString("Name;Summary;Start\n")
+	for i := range rows {
+		fmt.Fprintf(&sheet, "System %d;It serves district %d.;%d\n", i, i, 2000+i%20)
+	}
+	dir := b.TempDir()
+	write(b, dir, "cityproof.yaml", []byte("language: en\ncountry: NL\ncity: nl-kanaalstad\n"))
+	d := desk.New(desk.Options{
+		Host:      "desk.example",
+		Folder:    dir,
+		Access:    newCity{url: towntest.Start(b).URL},
+		Workspace: shorthand.Workspace{City: "nl-kanaalstad", Language: "en", Country: "NL", Node: "https://node.example"},
+	})
+	meter := &meteredDesk{b: b, desk: d}
+	page := &tab{t: b, url: &url.URL{}, client: &http.Client{Transport: meter}}
+	page.visit(d.URL()+"bring").attach("Choose a file", "list.csv", sheet.String()).press("Continue").
+		fill("What kind of system", kind).press("Continue").finishTable().
+		press("Check and sign").shows(say("desk.sign.button"))
+
+	var out bytes.Buffer
+	a := &app.App{Out: &out, Err: &out, Now: time.Now, Getenv: func(string) string { return dir }}
+	const runs = 3 // One run is too short to be measured well.
+	for range runs {
+		cost.validate += processorTimeOf(b, func() {
+			if cli.Main(b.Context(), a, []string{"validate", dir + "/list.yaml"}) != 0 {
+				b.Fatal(&out)
+			}
+		}) / runs
+	}
+	cost.desk = meter.used
+	return cost
+}
+
+// newCity is a city that has published nothing.
+type newCity struct {
+	desk.Access
+	url string
+}
+
+func (c newCity) Dial(ctx context.Context) (*client.Client, error) {
+	return client.Dial(ctx, client.Options{Node: c.url})
+}
+
+func (newCity) Locked([]ed25519.PublicKey) (bool, error) { return false, nil }
+
+// meteredDesk hands requests to a desk, and counts its processor time without the browser's.
+type meteredDesk struct {
+	b    *testing.B
+	desk *desk.Desk
+	used time.Duration
+}
+
+func (m *meteredDesk) RoundTrip(r *http.Request) (*http.Response, error) {
+	w := httptest.NewRecorder()
+	sent := r.Clone(r.Context())
+	sent.Host = r.URL.Host
+	used := processorTimeOf(m.b, func() { m.desk.ServeHTTP(w, sent) })
+	m.used += used
+	if testing.Verbose() {
+		m.b.Log(r.Method, r.URL.Path[strings.LastIndex(r.URL.Path, "/"):], used, w.Body.Len(), "bytes")
+	}
+	answer := w.Result()
+	answer.Request = r
+	return answer, nil
+}
+
+func processorTimeOf(b *testing.B, f func()) time.Duration {
+	now := func() time.Duration {
+		var u syscall.Rusage
+		must(b, syscall.Getrusage(syscall.RUSAGE_SELF, &u))
+		return time.Duration(u.Utime.Nano() + u.Stime.Nano())
+	}
+	runtime.GC() // What came before must not be collected at the cost of f.
+	before := now()
+	f()
+	return now() - before
+}

@@ -1,0 +1,403 @@
+package desk
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"strconv"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/desk/frame"
+	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/office/workspace"
+	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/sensitive"
+	"github.com/cityproof/cityproof/internal/register/withholding"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
+)
+
+// checkPage is the data of templates/check.html and overview.html.
+type checkPage struct {
+	*file
+	Name           words.Phrase
+	Problems       []link
+	Doubts         []link // answers that a system's own words contradict
+	Remarks        []link
+	Promises       []link // the commitments that the draft may break
+	Effects        []effect
+	Plot           *plot
+	Previews       []*describe.Preview
+	Folded         []*describe.Preview // the pages of the systems' data uses
+	Unshown        []link              // the rows of a large table that say something else than all that are shown
+	Sampled        bool                // some rows of a large table have no page here
+	OwedBy         int                 // how many rows Owed is about, if not about all
+	Count          int                 // of the records to sign
+	Contents       []content
+	Passed         []passedRule // stands for Contents and Previews
+	Sections       []section
+	Filled         []section // see addFacts
+	Corrections    []correction
+	Tallies        []answer  // of a table
+	Varied         []section // its questions with too many different answers to list them openly
+	Reason         *section  // of a change
+	Pages, Details []link
+	Owed           []task
+	Shared         []words.Phrase
+	Signing        *frame.Signing // nil while the draft can't be signed
+}
+
+// section is the answers of one page.
+type section struct {
+	Title   words.Phrase
+	Answers []answer
+}
+
+type answer struct {
+	Question words.Phrase
+	Values   []words.Phrase
+	From     words.Phrase
+	Href     string
+}
+
+type effect struct {
+	Effect changes.Effect
+	Text   words.Phrase
+	Edit   *changes.Edit // of a table's own words
+}
+
+// effects leaves out what a table's rows only state, because its tallies have that.
+func (f *file) effects() []effect {
+	return f.effectsOf(slices.DeleteFunc(f.Batch.Effects(), func(line changes.Line) bool { return f.IsTable() && line[0].Stated }))
+}
+
+func (v *visit) effectsOf(lines []changes.Line) (out []effect) {
+	for _, line := range lines {
+		out = append(out, effect{line[0].Effect, line.Sentence(v.Language, v.CityName()), line[0].WordsEdit()})
+	}
+	return out
+}
+
+func (f *file) section(p *interview.Page) section {
+	s := section{Title: p.Title}
+	for _, q := range p.Questions {
+		s.Answers = append(s.Answers, f.answerTo(p, q))
+	}
+	return s
+}
+
+func (f *file) answerTo(p *interview.Page, q *interview.Question) answer {
+	return answer{q.Label, f.Batch.Told(q), f.Batch.Source(q), f.Link("/ask/"+p.ID) + "#" + elementID(q.Name)}
+}
+
+// tallies lists the answers of a table's rows, because only a few rows are shown as pages. It returns apart those that the desk
+// has filled in.
+func (f *file) tallies() (given, assumed []answer) {
+	const named = 4
+	for _, t := range f.rows.Tallies() {
+		first := strconv.Itoa(t.Rows[0])
+		change := f.visit.Link("/drafts/"+f.name+"/table", "question", t.Name, "like", first)
+		if len(t.Rows) == 1 {
+			change = f.visit.Link("/drafts/"+f.name+"/ask/"+t.Page, "row", first) + "#" + elementID(t.Name)
+		}
+		if t.From != nil {
+			assumed = append(assumed, answer{t.Question, t.Values, f.Say("desk.check.rows", "from", t.From, "count", strconv.Itoa(len(t.Rows))), change})
+			continue
+		}
+		var names []words.Phrase
+		for _, row := range t.Rows[:min(len(t.Rows), named)] {
+			names = append(names, f.Batch.Name(f.rows[row].Drafts[0].Body))
+		}
+		if more := len(t.Rows) - named; more > 0 {
+			names = append(names, f.Say("pages.more", "n", more))
+		}
+		given = append(given, answer{t.Question, t.Values, f.List(names...), change})
+	}
+	return given, assumed
+}
+
+// foldVaried moves the questions with many different answers, such as the rows' descriptions, from Tallies to Varied.
+func (p *checkPage) foldVaried() {
+	const most = 6
+	all := p.Tallies
+	p.Tallies = nil
+	for len(all) > 0 {
+		n := 1
+		for n < len(all) && slices.Equal(all[n].Question, all[0].Question) {
+			n++
+		}
+		if n > most {
+			p.Varied = append(p.Varied, section{p.Say("desk.check.different", "question", all[0].Question, "count", strconv.Itoa(n)), all[:n]})
+		} else {
+			p.Tallies = append(p.Tallies, all[:n]...)
+		}
+		all = all[n:]
+	}
+}
+
+// promises lists the promises that a draft may break, in the city's own words. No rule can tell whether it does. A table
+// also gets what the city says that it does not use, because nobody has looked at each of its rows.
+func (f *file) promises() (out []link) {
+	for _, r := range f.Batch.City().Records {
+		c, subject := r.Body.GetCommitment(), r.Statement.Subject.String()
+		if r.Stands() && (c.GetText() != nil || c.GetNegative() != nil && f.IsTable()) && c.GetState() != declarationv1.CommitmentState_COMMITMENT_STATE_ABANDONED && subject != f.Batch.Drafts[0].Target && f.touches(c.GetScope()) {
+			out = append(out, link{f.Batch.Name(r.Body), f.visit.Link("/change/" + subject)})
+		}
+	}
+	return out
+}
+
+// touches reports whether the draft changes one of these records, or its data. An empty scope stands for all records.
+func (f *file) touches(scope []string) bool {
+	city, covered := f.Batch.City(), slices.Clone(scope)
+	for _, subject := range scope {
+		if r := city.Find(subject); r != nil {
+			covered = append(covered, declaration.DataUses(r.Body)...)
+		}
+	}
+	return len(scope) == 0 || slices.ContainsFunc(f.Batch.Signed(), func(d *draft.Draft) bool {
+		r := city.Find(d.Target)
+		return d.Target != "" && r != nil && slices.Contains(covered, r.Statement.Subject.String())
+	})
+}
+
+// Shortened leads to the rows of a table that have a text which the import had to cut.
+func (f *file) Shortened() (out []link) {
+	for i, row := range f.rows {
+		if row.IsShortened() {
+			out = append(out, link{row.Name(row.Drafts[0].Body), f.visit.Link("/drafts/"+f.name+"/ask/"+row.Pages()[0].ID, "row", strconv.Itoa(i))})
+		}
+	}
+	return out
+}
+
+// addsSystem reports whether the draft declares a new system or a new use of data.
+func (f *file) addsSystem() bool {
+	return slices.ContainsFunc(f.Batch.Signed(), func(d *draft.Draft) bool {
+		return d.Operation == declaration.Publish && (d.Body.GetDeployment() != nil || d.Body.GetDataUse() != nil)
+	})
+}
+
+func (f *file) newCheckPage() *checkPage {
+	p := &checkPage{file: f, Name: f.Batch.Name(f.Batch.Drafts[0].Body), Effects: f.effects(), Shared: f.shared(), Count: len(f.Batch.Signed())}
+	for i, d := range f.Batch.Drafts {
+		if !f.Batch.Withdraws() && !f.IsTable() {
+			p.Details = append(p.Details, link{f.Say("desk.page.details", "name", f.Batch.Name(d.Body)), f.Link("/ask/" + interview.DetailsID(i))})
+		}
+	}
+	return p
+}
+
+// IsTable reports whether the request is about all rows of a table.
+func (f *file) IsTable() bool { return f.rows != nil && f.row == "" }
+
+// Table returns the address of the table that the request's row belongs to, or "".
+func (f *file) Table() string {
+	if f.rows == nil {
+		return ""
+	}
+	return f.visit.Link("/drafts/" + f.name + "/table")
+}
+
+// Completes reports whether the draft makes an imported record the city's own.
+func (f *file) Completes() bool { return slices.ContainsFunc(f.Batch.Drafts, f.Batch.Completes) }
+
+// LosesWords reports whether the draft has words that the node is too old for.
+func (f *file) LosesWords() bool {
+	return f.desk.known.wordless && slices.ContainsFunc(f.Batch.Drafts, func(d *draft.Draft) bool { return len(d.Body.GetWords()) > 0 })
+}
+
+// Stands reports whether the draft changes a published record that is not withdrawn.
+func (f *file) Stands() bool { return f.Batch.Drafts[0].Operation == declaration.Amend }
+
+// Returned reports whether the draft has just come back from the tray.
+func (f *file) Returned() bool { return f.R.URL.Query().Has("returned") }
+
+// IsSaved reports whether the draft has a file.
+func (f *file) IsSaved() bool { return f.content != nil }
+
+// overview lists what a published record says, with a link to change each answer.
+func (f *file) overview() error {
+	p := f.newCheckPage()
+	for _, page := range f.Batch.Pages() {
+		if page.ID != interview.Why {
+			p.Sections = append(p.Sections, f.section(page))
+		}
+	}
+	return f.show(http.StatusOK, "overview", f.Say("desk.overview"), p)
+}
+
+// check shows what will be published, and signs it.
+func (v *visit) check() error {
+	name := v.R.PathValue("name")
+	switch {
+	case !workspace.IsDraftName(name):
+		return frame.ErrNotFound
+	case v.desk.folder().IsPublished(name):
+		if _, sent := v.desk.final[name]; v.Posted() && !sent {
+			if err := v.checkReceipt(name); err != nil {
+				return err
+			}
+		}
+		return v.GoTo(v.Link("/drafts/" + name + "/done"))
+	case v.desk.folder().IsPending(name):
+		return v.sendAgain(name)
+	}
+	f, err := v.open(name, atOnce)
+	if err != nil {
+		return err
+	}
+	if v.R.PostForm.Has("kept") {
+		return f.markKept(v.R.PostFormValue("kept") == "yes")
+	}
+	if v.Posted() && f.IsFilingsOnly() { // The page is older than the mark.
+		return v.GoTo(f.Link("/check"))
+	}
+	p, status := f.newCheckPage(), http.StatusOK
+	if p.Count == 0 {
+		return v.GoTo(f.Link(""))
+	}
+	if f.isReadyImport() { // Signed like this, its rows would count as incomplete.
+		return v.GoTo(f.Link("/table"))
+	}
+	if p.findProblems(); p.Problems == nil && v.Offline() == nil && f.row == "" && !f.IsFilingsOnly() {
+		p.Signing = v.signing(f.seal())
+	}
+	if v.Posted() {
+		if v.Offline() != nil { // The page advises a reload. Redirect, so that a reload can't sign.
+			return v.GoTo(f.Link("/check") + "#offline")
+		}
+		signed, err := f.sign(p.Signing)
+		if err != nil {
+			return err
+		}
+		if signed {
+			return v.GoTo(f.Link("/check"))
+		}
+		status = http.StatusConflict
+	}
+	if err := p.describe(); err != nil {
+		return err
+	}
+	return v.show(status, "check", p.title(), p)
+}
+
+// describe adds all that the officer should read before signing.
+func (p *checkPage) describe() error {
+	if p.Passed = metChecks(p.file); p.Passed != nil {
+		p.Name = p.Say("office.checks")
+		return nil
+	}
+	p.Contents = p.contents()
+	p.Plot = p.plot()
+	if p.IsTable() {
+		var assumed []answer
+		if p.Tallies, assumed = p.tallies(); assumed != nil {
+			p.Sections = []section{{Answers: assumed}}
+		}
+		p.foldVaried()
+	} else {
+		p.addCorrections()
+	}
+	if p.addsSystem() || slices.ContainsFunc(p.Effects, func(e effect) bool { return e.Effect == changes.Weakens || e.Effect == changes.NotCompared }) {
+		p.Promises = p.promises()
+	}
+	if texts := p.Batch.Page(interview.Texts); p.Corrections != nil && texts != nil {
+		p.Pages = []link{{texts.Title, p.Link("/ask/" + texts.ID)}}
+	}
+	for _, page := range p.Batch.Pages() {
+		if page.ID == interview.Why && p.Corrections == nil {
+			p.Reason = new(p.section(page))
+		} else if !p.IsTable() {
+			p.Pages = append(p.Pages, link{page.Title, p.Link("/ask/" + page.ID)})
+		}
+	}
+	if err := p.foresee(p.R.Context()); err != nil {
+		return err
+	}
+	if !p.IsTable() && !p.Batch.Changes() {
+		p.addFacts()
+	}
+	return nil
+}
+
+// Failing returns the checks that the city would fail once the draft is signed.
+func (p *checkPage) Failing() []task {
+	return slices.DeleteFunc(slices.Clone(p.Owed), func(t task) bool { return !t.Late })
+}
+
+// IsLong reports whether the page begins with a summary, and folds its records away.
+func (p *checkPage) IsLong() bool { return p.IsTable() && len(p.rows) > fewRows }
+
+func (p *checkPage) title() words.Phrase {
+	weakened := len(slices.DeleteFunc(slices.Clone(p.Effects), func(e effect) bool { return e.Effect != changes.Weakens }))
+	switch {
+	case p.IsFilingsOnly():
+		return p.Say("desk.kept")
+	case p.Problems != nil:
+		return p.Say("desk.check.problems", "n", len(p.Problems))
+	case weakened > 0:
+		return p.Say("desk.check.weakens", "n", weakened)
+	case p.Corrections != nil:
+		return p.Say("desk.check.corrections")
+	}
+	return p.Say("desk.check")
+}
+
+// findProblems lists the open questions, or else the rules that the node would refuse the draft by.
+func (p *checkPage) findProblems() {
+	const most = 20
+	b, check := p.Batch, p.Batch.Check
+	if p.IsTable() {
+		check = p.rows.Check
+	} else {
+		for _, page := range b.Pages() {
+			for _, q := range b.Open(page) {
+				p.Problems = append(p.Problems, link{q.Label, p.Link("/ask/"+page.ID) + "#" + elementID(q.Name)})
+			}
+		}
+	}
+	if p.Problems != nil {
+		return
+	}
+	rowOf := p.rows.RowOf()
+	for _, problem := range b.Mentions() {
+		p.Doubts = append(p.Doubts, p.linkTo(problem, rowOf))
+	}
+	p.Doubts = append(p.Doubts, p.contradictions()...)
+	for i, d := range b.Drafts {
+		for _, f := range sensitive.InBody(withholding.Preview(d.Body)) {
+			if text := p.Say("unsure."+string(f.Kind), "where", words.Own(cmp.Or(f.Head, f.Path), "")); len(p.Doubts) < most {
+				problem := interview.Problem{Record: i, Text: text}
+				problem.Field = f.Path
+				p.Doubts = append(p.Doubts, p.linkTo(problem, rowOf))
+			}
+		}
+	}
+	for _, problem := range check() {
+		// Of a table's many remarks, two kinds are shown: two rows may be one system, or a row has what the city denies.
+		matters := !p.IsTable() || problem.Field == "deployment.name" || problem.Field == "deployment.capabilities"
+		if problem.Blocks && len(p.Problems) < most {
+			p.Problems = append(p.Problems, p.linkTo(problem, rowOf))
+		} else if !problem.Blocks && matters && len(p.Remarks) < most {
+			p.Remarks = append(p.Remarks, p.linkTo(problem, rowOf))
+		}
+	}
+}
+
+// linkTo links to the answer that has a problem. In a table, rowOf has the row of each record.
+func (f *file) linkTo(problem interview.Problem, rowOf []int) link {
+	b := f.Batch
+	if f.IsTable() {
+		row := rowOf[problem.Record]
+		return link{f.Say("pages.pair", "name", b.Name(f.rows[row].Drafts[0].Body), "value", problem.Text),
+			f.visit.Link("/drafts/"+f.name+"/check", "row", strconv.Itoa(row))}
+	}
+	page, q := b.Where(problem)
+	if q == nil {
+		return link{problem.Text, f.Link("/ask/" + page.ID)}
+	}
+	return link{f.Say("pages.pair", "name", q.FullLabel(), "value", problem.Text), f.Link("/ask/"+page.ID) + "#" + elementID(q.Name)}
+}

@@ -1,0 +1,340 @@
+package desk
+
+import (
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"crypto/rand"
+	"crypto/sha256"
+	"crypto/subtle"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/answers/finding"
+	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/desk/frame"
+	"github.com/cityproof/cityproof/internal/desk/secretariat"
+	"github.com/cityproof/cityproof/internal/desk/start"
+	"github.com/cityproof/cityproof/internal/desk/trial"
+	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/profile"
+	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// Access is what the desk needs from the program that runs it: the officer's key, and connections
+// whose answers are checked against what the officer trusts.
+type Access interface {
+	// Dial connects to the city's node, to read. The caller closes the connection.
+	Dial(ctx context.Context) (*client.Client, error)
+	// Open opens the key and connects. It returns signingkey.ErrPassphrase for a wrong passphrase.
+	// The caller closes the office's Node.
+	Open(ctx context.Context, passphrase string) (*office.Office, error)
+	// Locked reports whether the key needs a passphrase. It returns ErrNoKey, an error if the
+	// key can't be read, or ErrNotAccepted if it is none of officers. nil stands for any key.
+	Locked(officers []ed25519.PublicKey) (bool, error)
+	// AwaitWitnesses waits a short while for the witnesses, and reports whether their signatures
+	// are in the receipts.
+	AwaitWitnesses(ctx context.Context, receipts []string) bool
+	// Duties returns the city's marks of today, and the rule book that gave them. It also lets read see the register.
+	Duties(ctx context.Context, city string, read func(*index.View, []rulebook.Mark) error) ([]rulebook.Mark, *rulebook.Book, error)
+	// Judge calls f with the verified register. Gaps in the logs are no error: f finds them in the
+	// register's Logs. If a city is given, it may leave out those of others.
+	Judge(ctx context.Context, city string, f func(*finding.Register) error) error
+	// Erased returns the city's erased texts, with what the nodes that copy its log, and any in more, answer about each.
+	Erased(ctx context.Context, node *client.Client, more ...string) ([]*office.Erased, error)
+	// Spell returns every field of a colleague's record, in English.
+	Spell(client.Proposed) string
+	// Hint says in English what to do about an error of these methods or of the office, or is empty.
+	Hint(error) string
+}
+
+// Errors of Access.Locked that the officer can mend on the page of her key.
+var (
+	ErrNoKey       = errors.New("you have no key yet")
+	ErrNotAccepted = errors.New("your key is not among the keys that your city's node takes")
+)
+
+// Options configure a Desk.
+type Options struct {
+	// Host is the address that the desk listens on, such as "127.0.0.1:8700".
+	Host string
+	// Served is nil on the officer's own computer.
+	Served *frame.Served
+	// Asked is the request that was sent with Served.Invitation before this desk was started, or nil.
+	Asked *start.Asked
+	// Folder holds the drafts.
+	Folder string
+	// Workspace is the zero value if the folder has none. The desk then asks for the node.
+	Workspace shorthand.Workspace
+	// Movable lets the officer name another folder on that page. Gone says that this one was her
+	// folder before.
+	Movable, Gone bool
+
+	Access  Access
+	Setup   start.Setup
+	Keyring start.Keyring
+	// Secretary may be nil. The desk then admits nobody.
+	Secretary secretariat.Secretary
+	// IsPilot reports whether the city is in a pilot, as every page then says. It may be nil.
+	IsPilot func() bool
+	// IsGrown reports whether its alliance began as one. It may be nil.
+	IsGrown func() bool
+	// Close ends the program, once the request that calls it is answered.
+	Close func()
+	Now   func() time.Time
+}
+
+// Desk is the desk of one officer.
+type Desk struct {
+	opts   Options
+	base   string // "/TOKEN", or "/CITY" behind a gate
+	origin string
+	mux    *http.ServeMux
+
+	warnings  sync.Map // the texts that the next page shows
+	bookmarks paging.Memory
+	trial     atomic.Pointer[trial.Site] // nil until a table was tried
+
+	mu       sync.Mutex // held for each request; guards the following, and the files
+	language *words.Language
+	known    known
+	book     *rulebook.Book          // the last one that was in force
+	charges  []*charge               // when the duties were last loaded
+	forked   []index.City            // the logs in doubt that concern this desk, at that time
+	oversees bool                    // the desk is the secretariat's, at that time
+	members  []index.City            // at that time
+	names    map[string]finding.Name // of the records that findings are about, by their keys
+	checking secretariat.Checking
+	kept     *keptTable
+	sheet    *sheet
+	cityMap  cityMap
+	first    start.Progress
+	whole    string // the origin of a log that had all of the folder's receipts
+	closed   bool
+	own      map[string]string // for a state of shared files, the one into which this desk has changed it
+	final    map[string]bool   // the drafts whose receipts the witnesses have signed
+	finished map[string]bool   // see countFinished
+}
+
+// known is what the node last said.
+type known struct {
+	city     string
+	name     string // in the alliance's registry, or empty
+	records  []interview.Record
+	owned    map[declaration.Subject]bool // see changes.History.WasOwn
+	officers []ed25519.PublicKey
+	at       time.Time
+	err      error
+	wordless bool // it is too old for a table's own words
+	stale    bool // the officer must compare a fingerprint
+}
+
+// load reads the newest revision of each of the city's records, the oldest first.
+func (k *known) load(ctx context.Context, node *client.Client) error {
+	k.officers = append([]ed25519.PublicKey{}, node.Known().Publishers...) // nil would stand for any key
+	k.wordless = !node.Known().TakesWords()
+	city, err := office.ReadCity(ctx, node, nil)
+	if err != nil {
+		return err
+	}
+	k.city, k.records, k.owned = node.Known().City, city.Records, map[declaration.Subject]bool{}
+	for _, r := range k.records {
+		if r.Statement.Revision == 1 { // That saves asking the node about each row of an import.
+			k.owned[r.Statement.Subject] = changes.Owns(r.Statement)
+		}
+	}
+	return nil
+}
+
+// read calls f with a connection to the city's node.
+func (d *Desk) read(ctx context.Context, f func(*client.Client) error) error {
+	node, err := d.opts.Access.Dial(ctx)
+	if err != nil {
+		return d.hinted(err)
+	}
+	defer node.Close()
+	return d.hinted(f(node))
+}
+
+// inOffice calls f with the officer's office. The request's passphrase opens the key.
+func (v *visit) inOffice(ctx context.Context, f func(*office.Office) error) error {
+	if v.Served.IsColleague() {
+		return errColleague
+	}
+	o, err := v.desk.opts.Access.Open(ctx, v.R.PostFormValue("passphrase"))
+	if err != nil {
+		return v.desk.hinted(err)
+	}
+	defer o.Node.Close()
+	return v.desk.hinted(f(o))
+}
+
+// hinted adds a line to err that says what to do.
+func (d *Desk) hinted(err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("%w\n%s", err, d.opts.Access.Hint(err))
+}
+
+// New returns a desk with a new token.
+func New(opts Options) *Desk {
+	if opts.Now == nil {
+		opts.Now = time.Now
+	}
+	d := &Desk{opts: opts, base: "/" + strings.ToLower(rand.Text()), mux: http.NewServeMux(), book: rulebook.Shipped(), final: map[string]bool{}}
+	d.first = start.Progress{Folder: opts.Folder, Movable: opts.Movable, Gone: opts.Gone, Earlier: opts.Asked}
+	d.origin, d.own = "http://"+opts.Host, map[string]string{}
+	if s := opts.Served; s != nil {
+		d.origin, d.base = s.Origin, "/"+s.City
+	}
+	for pattern, to := range routes() {
+		d.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) { d.serve(w, r, to) })
+	}
+	for pattern, handler := range d.assets() {
+		d.mux.Handle(pattern, handler)
+	}
+	return d
+}
+
+// URL returns the address of the first page. Whoever knows it can use the desk.
+func (d *Desk) URL() string { return d.origin + d.base + "/" }
+
+// ServeHTTP answers the desk's own pages, and refuses every other sender.
+func (d *Desk) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	token, want := r.URL.Path[:min(len(r.URL.Path), len(d.base)+1)], d.base+"/"
+	if s := d.opts.Served; s != nil {
+		token, want = r.Header.Get(frame.TokenHeader), s.Token
+	}
+	if !frame.Guard(w, r, d.origin) || subtle.ConstantTimeCompare([]byte(token), []byte(want)) != 1 {
+		http.Error(w, words.Match(r.Header.Get("Accept-Language")).Text("desk.forbidden"), http.StatusForbidden)
+		return
+	}
+	if site := d.trial.Load(); site != nil && strings.HasPrefix(r.URL.Path, d.base+"/trial/") {
+		site.ServeHTTP(w, r)
+		return
+	}
+	http.StripPrefix(d.base, d.mux).ServeHTTP(w, r)
+}
+
+func (d *Desk) serve(w http.ResponseWriter, r *http.Request, to route) {
+	var uploads map[string]upload
+	var err error
+	if r.Method == http.MethodPost {
+		defer frame.AnswerEarly(w, r)()
+		uploads, err = readForm(w, r)
+	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	v := d.newVisit(w, r, uploads)
+	page := to.page
+	if err == nil && v.Served != nil {
+		err = admitServed(v, to.who)
+	}
+	if v.NeedsSetup() && r.PathValue("tag") == "" && r.URL.Path != "/close" && !v.isTrying() {
+		page = ofStart((*start.Visit).First)
+	}
+	if d.sheet != nil && d.sheet.IsTrial && !v.NeedsSetup() { // It was read without the workspace.
+		d.sheet = nil
+	}
+	if err == nil {
+		defer recountDrafts(v)()
+		err = unlessOvertaken(v, page)
+	}
+	if err != nil {
+		v.fail(err)
+	}
+}
+
+// Ages at which the city's records are read again.
+const (
+	whileWriting = 2 * time.Minute
+	atOnce       = 0
+)
+
+// city returns the city's records as the node told them at most age ago. If the node does not answer, it returns the last
+// ones that it knows, so that the officer can go on writing.
+func (v *visit) city(age time.Duration) *interview.City {
+	d := v.desk
+	if k := &d.known; !v.NeedsSetup() && (k.at.IsZero() || time.Since(k.at) >= age) {
+		ctx, cancel := context.WithTimeout(v.R.Context(), frame.NodePatience)
+		defer cancel()
+		k.err = d.read(ctx, func(node *client.Client) error { return k.load(ctx, node) })
+		if k.err == nil && k.name == "" && d.opts.Keyring != nil {
+			entry, _ := d.opts.Keyring.Entry(ctx, k.city) // It is asked for again the next time.
+			k.name = entry.GetName()
+		}
+		k.at = time.Now()
+		k.stale = d.opts.Setup != nil && d.opts.Setup.Outdated(k.officers, isUnchecked(k.err))
+	}
+	ws := d.opts.Workspace
+	ws.Language = cmp.Or(ws.Language, v.Tag()) // A trial has no workspace.
+	if ws.City == "" {
+		ws.City = d.known.city
+	}
+	return &interview.City{Workspace: ws, Now: d.opts.Now(), Records: d.known.records, Attachment: v.attachment, WasOwn: v.wasOwn, SayFinding: v.sayFinding}
+}
+
+// wasOwn is changes.History.WasOwn. If the node does not answer, the desk counts as offline, so that
+// nothing is signed that rests on a guess.
+func (v *visit) wasOwn(subject declaration.Subject) bool {
+	k := &v.desk.known
+	own, known := k.owned[subject]
+	if known || k.err != nil {
+		return own
+	}
+	ctx, cancel := context.WithTimeout(v.R.Context(), frame.NodePatience)
+	defer cancel()
+	k.err = v.desk.read(ctx, func(node *client.Client) error {
+		log := office.NewHistory(ctx, node)
+		own = log.WasOwn(subject)
+		return log.Err()
+	})
+	if k.err == nil {
+		k.owned[subject] = own
+	}
+	return own
+}
+
+// attachment returns a published attachment. One page compares a list of places several times.
+func (v *visit) attachment(sum [sha256.Size]byte) ([]byte, error) {
+	if content, ok := v.fetched[sum]; ok {
+		return content, nil
+	}
+	ctx, cancel := context.WithTimeout(v.R.Context(), frame.NodePatience)
+	defer cancel()
+	var content []byte
+	err := v.desk.read(ctx, func(node *client.Client) (err error) {
+		content, err = office.NewHistory(ctx, node).Attachment(sum)
+		return err
+	})
+	if err == nil {
+		v.fetched[sum] = content
+	}
+	return content, err
+}
+
+// Warn has the next page show a warning. It may be called at any time.
+func (d *Desk) Warn(w profile.Warning) { d.warnings.Store(w.Text, nil) }
+
+func (d *Desk) takeWarnings() (texts []string) {
+	for text := range d.warnings.Range {
+		d.warnings.Delete(text)
+		texts = append(texts, words.Capital(text.(string)))
+	}
+	slices.Sort(texts)
+	return texts
+}

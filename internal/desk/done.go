@@ -1,0 +1,61 @@
+package desk
+
+import (
+	"net/http"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/desk/frame"
+	"github.com/cityproof/cityproof/internal/office/workspace"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// donePage is the data of templates/done.html.
+type donePage struct {
+	Entry         uint64
+	Final, Many   bool
+	Page, Receipt string
+	Next          []task
+}
+
+func (v *visit) done() error {
+	name := v.R.PathValue("name")
+	if !workspace.IsDraftName(name) || !v.desk.folder().IsPublished(name) {
+		return frame.ErrNotFound
+	}
+	content, err := v.desk.folder().ReadFile(name + workspace.ExtReceipt)
+	if err != nil {
+		return err
+	}
+	r, err := receipt.Parse(content)
+	if err != nil {
+		return err
+	}
+	signed, err := declaration.ParseSigned(r.Statement)
+	if err != nil {
+		return err
+	}
+	city, subject := v.city(whileWriting), signed.Statement.Subject.String()
+	if m := changeName.FindStringSubmatch(name); m != nil { // The receipt may be that of its data use.
+		subject = m[1] + "/" + m[2]
+	}
+	key := signed.Statement.City + "/" + subject
+	many := v.desk.folder().Exists(name + workspace.ExtReceipt + "s")
+	p := donePage{r.Proof.Index, v.desk.final[name] || r.Authority != nil, many, v.Public("/records/" + key), v.Link("/drafts/"+name+"/file", "receipt", "1"), nil}
+	if record := city.Find(subject); record != nil && record.Stands() {
+		d := record.Body.GetDeployment()
+		if d.GetSensesPeople() > 1 {
+			sign := task{Title: v.Say("desk.done.sign"), Action: link{v.Say("desk.action.print"), p.Page + "/sign"}}
+			if from := max(d.GetStartsOn(), signed.Statement.EffectiveOn.String()); from > city.Now.UTC().Format(time.DateOnly) {
+				sign.When = words.Plain(v.Date(from))
+			}
+			p.Next = append(p.Next, sign)
+		}
+		for _, m := range v.addPromised(nil, record.Statement.Subject, record.Body) {
+			p.Next = append(p.Next, v.task(city, v.desk.book, m))
+		}
+	}
+	p.Next = append(v.afterUpdate(name), p.Next...)
+	return v.show(http.StatusOK, "done", v.Say("desk.done"), p)
+}

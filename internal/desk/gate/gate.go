@@ -1,0 +1,156 @@
+package gate
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"net/url"
+	"os"
+	"path"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/notify"
+	"github.com/cityproof/cityproof/internal/desk/frame"
+)
+
+// Options configure a Gate. Only those that say so may be empty.
+type Options struct {
+	Settings
+	Folder Folder // a whole path
+	// Map is the address of raster tiles, or empty.
+	Map string
+	// Mail sends the links. It may be nil.
+	Mail *notify.Mail
+	// Header names the person in requests that also carry ProxySecret. Both may be empty.
+	Header, ProxySecret string
+	// LogoutURL ends the login at that sign-on. If it is empty, oauth2-proxy's own is tried.
+	LogoutURL string
+	// Command starts a desk. It reads a Seat as JSON from its input, prints a line once it listens, and ends with its input.
+	Command []string
+	// Unconfined is what CheckConfinement returns.
+	Unconfined error
+	// KeyIn returns the id of the key in a person's home, or "".
+	KeyIn  func(home string) string
+	Now    func() time.Time
+	Logger *slog.Logger
+}
+
+// Gate is an http.Handler.
+type Gate struct {
+	opts   Options
+	mux    *http.ServeMux
+	node   *client.Web
+	limits limits
+	unlock func()
+	names  sync.Map       // from a city to its knownName
+	work   sync.WaitGroup // mails and processes
+
+	mu      sync.Mutex // guards offices, and the fields that say so
+	offices map[string]*office
+}
+
+// Open returns a gate. The caller calls Sweep about once a minute, and Close after the last request.
+func Open(ctx context.Context, opts Options) (_ *Gate, err error) {
+	if opts.Unconfined != nil && opts.City == "" {
+		return nil, fmt.Errorf("%w, so a gate here serves only one city: name it with --node and --city", opts.Unconfined)
+	} else if opts.Unconfined != nil {
+		opts.Logger.Warn("a desk can reach all files of this user, so use it for no other city", slog.Any("err", opts.Unconfined))
+	}
+	f := opts.Folder
+	g := &Gate{opts: opts, mux: http.NewServeMux(), offices: map[string]*office{}, limits: limits{now: opts.Now, tries: map[string][]time.Time{}}}
+	g.node, err = client.NewWeb(opts.Node, client.HTTPOptions{Tries: 1})
+	if err = cmp.Or(err, os.MkdirAll(string(f), 0o700), checkOwner(string(f))); err != nil {
+		return nil, err
+	}
+	if g.unlock, err = f.claim(ctx); err != nil {
+		return nil, err
+	}
+	err = f.write(opts.Settings, "gate.json")
+	for _, turn := range f.turns() {
+		err = cmp.Or(err, os.WriteFile(turn, nil, 0o600))
+	}
+	if err != nil {
+		g.unlock()
+		return nil, err
+	}
+	for pattern, page := range map[string]func(*visit) error{
+		"/{$}":                       g.root,
+		"/login":                     g.login,
+		"POST /logout":               g.logout,
+		"GET /logged-out":            loggedOut,
+		"GET " + signOutPath:         loggedOut,
+		"/{city}/login":              g.login,
+		"/{city}/enter":              g.enter,
+		"/{city}/join":               g.join,
+		"POST /{city}/logout":        g.logout,
+		"/{city}/people":             g.private(g.people),
+		"/{city}/":                   g.private(g.forward),
+		"GET /{city}/language/{tag}": g.private(switchLanguage),
+	} {
+		g.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) { g.serve(w, r, page) })
+	}
+	return g, nil
+}
+
+// claim keeps a second gate, or a restore, out of the folder.
+func (f Folder) claim(ctx context.Context) (unlock func(), err error) {
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	if unlock, err = f.lock(ctx, "gate"); errors.Is(err, context.DeadlineExceeded) {
+		err = fmt.Errorf("a gate runs in %s: stop it first", f)
+	}
+	return unlock, err
+}
+
+// ServeHTTP refuses other hosts, and forms of other sites, before anything else.
+func (g *Gate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	switch name, isStatic := strings.CutPrefix(r.URL.Path, "/static/"); {
+	case !frame.Guard(w, r, g.opts.URL):
+		if g.limits.allow("refusals", maxTries) {
+			g.opts.Logger.Warn("a request is not for --url, or comes from another site; if that hits everybody, check the proxy",
+				slog.String("host", fmt.Sprintf("%.100s", r.Host)), slog.String("origin", fmt.Sprintf("%.100s", r.Header.Get("Origin"))))
+		}
+		g.serve(w, r, func(*visit) error { return errOrigin })
+	case isStatic:
+		r.SetPathValue("name", name)
+		frame.ServeStatic(w, r)
+	default:
+		g.mux.ServeHTTP(w, r)
+	}
+}
+
+func (g *Gate) serve(w http.ResponseWriter, r *http.Request, page func(*visit) error) {
+	v, err := &visit{City: r.PathValue("city"), gate: g, w: w, r: r}, errMissing
+	v.SignedOn, v.viaSignOn = g.signedOn(r)
+	if v.chooseLanguage(); v.posted() {
+		defer frame.AnswerEarly(w, r)()
+	}
+	if r.Pattern != "/{city}/" {
+		r.Body = http.MaxBytesReader(w, r.Body, 4<<10)
+	}
+	if v.City == "" || g.opts.NodeOf(v.City) != "" {
+		err = page(v)
+	} else {
+		v.City = ""
+	}
+	if err != nil && r.Context().Err() == nil && v.show("refused", nil, err) != nil {
+		g.opts.Logger.Error("serving a desk", slog.String("city", v.City), slog.Any("err", err))
+		_ = v.show("refused", nil, errStopped) // Nothing is left to try.
+	}
+}
+
+func switchLanguage(v *visit) error {
+	back, err := url.Parse("/" + strings.TrimLeft(v.r.FormValue("back"), "/"))
+	if err != nil {
+		return errMissing
+	}
+	query := back.Query()
+	query.Del("lang")
+	return v.goTo((&url.URL{Path: "/" + v.City + path.Clean(back.Path), RawQuery: query.Encode()}).String())
+}

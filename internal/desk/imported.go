@@ -1,0 +1,61 @@
+package desk
+
+import (
+	"net/http"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/desk/frame"
+	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// stayImported lets a change of an imported record be signed although the record is still incomplete.
+// Otherwise an answer that has become untrue would stay public until all others are known.
+func (v *visit) stayImported() error {
+	return v.editing(func(f *file) error {
+		if !f.Batch.Changes() {
+			return frame.ErrNotFound
+		}
+		f.Batch.StayImported()
+		if err := f.save(); err != nil {
+			return err
+		}
+		if len(f.Batch.Signed()) == 0 {
+			return v.GoTo(f.Link(""))
+		}
+		return v.GoTo(f.Link("/ask/" + interview.Why))
+	})
+}
+
+// complete lets the officer tick imported records, and leads to the table that asks what they lack.
+func (v *visit) complete() error {
+	city := v.city(atOnce)
+	rows := interview.Completion(city, v.Language)
+	rows = rows[:min(len(rows), maxRows)]
+	ticks := &setting{Kind: "checkbox", Name: "record", Label: v.Say("complete.which")}
+	for _, row := range rows {
+		ticks.Choices = append(ticks.Choices, choice{Value: row.Drafts[0].Target, Label: row.Name(row.Drafts[0].Body)})
+	}
+	if !v.Posted() || rows == nil {
+		return v.show(http.StatusOK, "complete", v.Say("complete.title"), ticks)
+	}
+	if ticked := v.R.PostForm["record"]; ticked != nil {
+		rows = slices.DeleteFunc(rows, func(row *interview.Batch) bool { return !slices.Contains(ticked, row.Drafts[0].Target) })
+	}
+	if len(rows) == 0 { // Somebody has completed them meanwhile.
+		return v.GoTo(v.Link("/complete"))
+	}
+	rows.Settle()
+	f := &file{visit: v, name: v.freeName(city, "completion"), rows: rows}
+	if err := f.save(); err != nil {
+		return err
+	}
+	return v.GoTo(f.Link("/table"))
+}
+
+// HasImports reports whether the city has imported systems or data uses to complete.
+func (v *visit) HasImports() bool {
+	return slices.ContainsFunc(v.city(whileWriting).Records, func(r interview.Record) bool {
+		return r.Stands() && r.Statement.Provenance == declaration.ImportedByCity && (r.Body.GetDeployment() != nil || r.Body.GetDataUse() != nil)
+	})
+}

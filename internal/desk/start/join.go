@@ -1,0 +1,135 @@
+package start
+
+import (
+	"context"
+	"errors"
+	"net/http"
+
+	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/desk/frame"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+)
+
+// Asked is a request to join that is signed.
+type Asked struct {
+	// Offer is the alliance's root.json. It has no fingerprint before the founding.
+	*Offer
+	Number   act.Number
+	Country  string // as the city's node has put it into the request
+	Recovery string // the file of the recovery key, or "" if only its sheet has it
+	// Send is nil once the request is sent. Where no file has the recovery key, that waits until its sheet is printed.
+	Send func(context.Context) error `json:"-"`
+	// Keys are the officer's key and the recovery key. The desk drops them once it has shown their sheets.
+	Keys []*signingkey.Key `json:"-"`
+}
+
+// InvitationError says why an invitation can't be used.
+type InvitationError struct {
+	Err error
+	// Why ends the id of a message "hosted.invitation.*": "dns", or a client.InvitationState.
+	Why string
+	// ForHost is the command with which the host makes a new invitation, if that helps.
+	ForHost string
+}
+
+func (e *InvitationError) Error() string { return e.Err.Error() }
+
+func (e *InvitationError) Unwrap() error { return e.Err }
+
+// takeInvitation asks the node about an invitation, before the officer makes a key for it.
+func takeInvitation(ctx context.Context, v *Visit, p *Progress) error {
+	invited, err := v.Setup.Invited(ctx, p.Address)
+	if err == nil {
+		p.Invited, p.Host, p.HostName, p.ToPilot = true, invited.Host, invited.HostName, invited.Pilot
+	}
+	return err
+}
+
+// invitationTrouble words an error. id is the message for one that has none of its own.
+func (v *Visit) invitationTrouble(id string, err error) *frame.Trouble {
+	known, ok := errors.AsType[*InvitationError](err)
+	if !ok {
+		return v.keyTrouble(id, err)
+	}
+	t := &frame.Trouble{Text: v.Say("hosted.invitation." + known.Why)}
+	if known.ForHost != "" {
+		t.Details = []string{known.ForHost}
+	}
+	return t
+}
+
+// join is the first start of an officer who has an invitation.
+func (v *Visit) join(p *Progress) error {
+	answer := v.Typed("answer")
+	switch unsent := p.Asked != nil && p.Asked.Send != nil; {
+	case answer == "printed" && (p.Asked == nil || v.Typed("number") != p.Asked.Number.String()):
+		v.Trouble = &frame.Trouble{Text: v.Say("desk.join.failed")}
+	case answer == "printed" && unsent:
+		if err := p.Asked.Send(v.R.Context()); err != nil { // It may have arrived, so she must keep her sheets.
+			v.Trouble = v.invitationTrouble("desk.error.again", err)
+			return v.showSheets(sheetsPage{Asked: p.Asked})
+		}
+		p.Asked.Send = nil
+	case !v.Posted(), answer == "printed", unsent && answer != "ask":
+	case answer == "ask":
+		if v.Trouble = v.askToJoin(p); v.Trouble == nil {
+			keys := p.Asked.Keys
+			p.Asked.Keys = nil
+			return v.showSheets(sheetsPage{Node: p.Asked.Node, City: p.Asked.City, Keys: keys, Asked: p.Asked})
+		}
+	case answer == "same" && p.Asked != nil && v.Typed("number") == p.Asked.Number.String():
+		if v.Trouble = v.compared(p.Asked.Offer); v.Trouble == nil {
+			v.Trouble = v.settle(p, p.Asked.Node, p.Asked.City)
+		}
+		if v.Trouble == nil {
+			return v.GoTo(v.Link("/"))
+		}
+	default:
+		p.Invited, p.Asked = false, nil
+		if v.Served != nil && answer == "other" {
+			return frame.Refuse(http.StatusConflict, "served.join.stopped")
+		} else if v.Served != nil {
+			return frame.Refuse(http.StatusConflict, "desk.join.stopped")
+		}
+		v.Trouble = &frame.Trouble{Text: v.Say("desk.join.stopped")}
+		if p.ToPilot {
+			v.Trouble.Text = v.Say("invite.different")
+		} else if answer == "other" {
+			v.Trouble.Text = v.Say("hosted.different.text")
+		}
+		return v.ShowFirst(http.StatusOK)
+	}
+	status := http.StatusOK
+	if v.Trouble != nil {
+		status = http.StatusUnprocessableEntity
+	}
+	if v.Served != nil && p.Sent() == nil && v.Keyring.Key().Version != "" {
+		v.Notice = &frame.Notice{Text: v.Say("served.join.again")}
+	}
+	if p.Sent() != nil && !p.Asked.Pilot {
+		return v.show(status, "join", v.Say("desk.join.call"), p)
+	}
+	return v.show(status, "join", v.Say("desk.join"), p)
+}
+
+// Sent returns the request once it is sent, or nil.
+func (p *Progress) Sent() *Asked {
+	if p.Asked == nil || p.Asked.Send != nil {
+		return nil
+	}
+	return p.Asked
+}
+
+func (v *Visit) askToJoin(p *Progress) *frame.Trouble {
+	p.Name, p.Asked = v.Typed("name"), nil
+	if v.Served != nil {
+		if t := takeLanguage(v, p); t != nil {
+			return t
+		}
+	}
+	passphrase, err := v.newPassphrase()
+	if err == nil {
+		p.Asked, err = v.Setup.Ask(v.R.Context(), p.Address, p.Name, p.Host, passphrase)
+	}
+	return v.invitationTrouble("desk.join.failed", err)
+}

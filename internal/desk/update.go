@@ -1,0 +1,273 @@
+package desk
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/cityproof/cityproof/internal/desk/frame"
+	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/office/tables"
+	"github.com/cityproof/cityproof/internal/office/workspace"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+)
+
+// This file takes the form of templates/update.html. The differences become a draft's file only
+// when the officer signs, so a look at them leaves nothing to throw away. From then on the file is
+// sent, held for a colleague and resumed like any other.
+
+// newSuffix ends the name of the draft that holds the new systems of an update.
+const newSuffix = "-new"
+
+// update shows how the uploaded table differs from what it declared before, and signs that.
+func (v *visit) update() error {
+	d, s := v.desk, v.desk.sheet
+	if name := tables.SignedFrom(d.folder(), v.R.PostFormValue("sheet")); name != "" { // The button was pressed twice.
+		return v.GoTo(v.Link("/drafts/" + name + "/check"))
+	}
+	if s == nil {
+		return v.GoTo(v.Link("/bring"))
+	}
+	v.city(atOnce)
+	columns := v.newColumnsPage(s)
+	if !columns.isUpdate() || !s.isSettled {
+		return v.GoTo(v.Link("/columns"))
+	}
+	p, err := columns.newUpdatePage()
+	switch {
+	case err != nil:
+		return err
+	case v.R.FormValue("all") != "" && p.found != nil:
+		return p.sendDifferences()
+	case !v.Posted() || p.found == nil:
+		return p.show(http.StatusOK)
+	case v.R.PostFormValue("sheet") != s.id || v.R.PostFormValue("seal") != p.Seal:
+		v.Trouble = &frame.Trouble{Text: v.Say("update.stale")}
+		p.untick()
+		return p.show(http.StatusConflict)
+	}
+	return p.take()
+}
+
+// showUpdate is update for a request that has just read or settled the sheet.
+func (p *columnsPage) showUpdate() error {
+	p.sheet.isSettled = true
+	page, err := p.newUpdatePage()
+	if err == nil && page.found != nil && (page.found.IsEmpty() || p.result.out.Private != nil) {
+		err = p.sheet.Remember(p.result.out)
+	}
+	if err != nil {
+		return err
+	}
+	return page.show(http.StatusOK)
+}
+
+// seal identifies the differences that a page shows, and the revisions that they are about. f holds
+// what is signed without any yes, or is nil.
+func (p *updatePage) seal(f *file) string {
+	city := p.city(whileWriting)
+	all := fmt.Append(nil, p.result.account.gist(), slices.Sorted(maps.Keys(p.held)))
+	add := func(key, name string, subject declaration.Subject) {
+		all = fmt.Appendf(all, "%q%q", key, name)
+		if r := city.Find(subject.String()); r != nil {
+			all = append(all, r.Leaf[:]...)
+		}
+	}
+	for _, row := range p.found.Rows {
+		if row.State != update.New || row.IsPlace {
+			add(row.Key, row.Name, row.Subject)
+		}
+	}
+	for _, row := range p.found.Doubtful {
+		add("", row.Name, row.Subject)
+	}
+	for _, row := range p.found.Offers {
+		add(row.Key, fmt.Sprint(row.Cells), row.Subject)
+	}
+	for _, n := range p.found.Notes {
+		// Only these can be ticked. Another may be told only once, and be gone when the form comes back.
+		if n.Why == update.Untold || n.Why == update.Withdrawn {
+			add(n.Key, n.Name, n.Subject)
+		}
+	}
+	if f != nil {
+		all = append(all, f.seal()...)
+	}
+	return sealOf(all)
+}
+
+// choices returns what the form says. A row that has no box on the page gets no yes of its own.
+func (p *updatePage) choices() update.Choices {
+	form := p.R.PostForm
+	c := update.Choices{Reason: p.Reason, Yes: map[string]bool{}, Keep: map[string]bool{}, Confirm: form["confirm"], AddWords: p.AddWords}
+	for _, row := range slices.Concat(p.Missing.First, p.Missing.Folded, p.Notes) {
+		c.Yes[row.Key] = row.Box != nil && row.Box.Chosen
+	}
+	for _, row := range p.Missing.all {
+		c.Yes[row.Key] = c.Yes[row.Key] || form.Has("all-missing")
+	}
+	for _, row := range slices.Concat(p.Changed.First, p.Changed.Folded, p.Lists.First, p.Lists.Folded) {
+		c.Keep[row.Key] = row.Box != nil && row.Box.Chosen
+	}
+	maps.DeleteFunc(c.Yes, func(_ string, yes bool) bool { return !yes })
+	maps.DeleteFunc(c.Keep, func(_ string, keep bool) bool { return !keep })
+	return c
+}
+
+// typedReason returns the form's reason as a record can hold it.
+func (v *visit) typedReason() string {
+	return norm.NFC.String(strings.Join(strings.Fields(v.R.PostFormValue("reason")), " "))
+}
+
+// take does what the officer has pressed a button for.
+func (p *updatePage) take() error {
+	if p.R.PostForm.Has("open") {
+		return p.openHeld(p.R.PostFormValue("open"))
+	}
+	c := p.choices()
+	c.Reason = cmp.Or(c.Reason, anyReason) // It is asked for below, if anything needs it.
+	out, err := p.found.Drafts(c)
+	if err != nil {
+		return err
+	}
+	if c.AddWords { // The page has checked only the changed rows.
+		if _, err := p.found.SetApart(out); err != nil {
+			return err
+		}
+	}
+	out.Changed = slices.DeleteFunc(out.Changed, func(d *draft.Draft) bool { return p.held[out.RowOf(d)] != nil })
+	name := p.freeName(p.city(whileWriting), workspace.NameOf(p.sheet.Name))
+	f := p.changesOf(out, name)
+	switch {
+	case p.R.PostForm.Has("new") && len(p.result.rows) == 0 && p.Doubtful.Count() > 0:
+		p.Trouble = &frame.Trouble{Text: p.Say("update.nothing")}
+	case p.R.PostForm.Has("new") || f == nil && len(p.result.rows) > 0:
+		return p.goOnWithNew(name, out)
+	case f == nil && len(c.Keep) > 0:
+		if err := p.sheet.Remember(out); err != nil {
+			return err
+		}
+		return p.GoTo(p.Link("/update"))
+	case f == nil:
+		p.Trouble = &frame.Trouble{Text: p.Say("update.nothing")}
+	case p.Reason == "":
+		p.LacksReason = true
+	case p.Signing != nil:
+		signed, err := p.sign(f, out)
+		if err != nil {
+			var status int
+			p.Trouble, status = p.saveTrouble(err)
+			return p.show(status)
+		}
+		if signed {
+			return p.finish(name, out)
+		}
+	}
+	return p.show(http.StatusUnprocessableEntity)
+}
+
+// sign saves the changes as a draft, and signs what that file says. If it is not signed, the file
+// and the memory of it go again, because the page still holds all that the officer has said.
+func (p *updatePage) sign(f *file, out *update.Outcome) (signed bool, err error) {
+	d := p.desk
+	attachments := namedBy(f.Batch.Drafts, out.Files)
+	memory, err := p.sheet.Memory()
+	if err != nil {
+		return false, err
+	}
+	if err := f.saveWith(attachments, p.result.account); err != nil {
+		return false, err
+	}
+	defer func(name string) {
+		if signed {
+			return
+		}
+		err = errors.Join(err, d.folder().Remove(d.folder().File(name)), d.writeAccounts(name, nil), d.folder().Write(update.MemoryFile, memory))
+		for _, attached := range attachments {
+			err = errors.Join(err, d.folder().Remove(attached.Name))
+		}
+	}(f.name)
+	saved, err := p.openRow(f.name, "", whileWriting, true)
+	if err != nil {
+		return false, err
+	}
+	if problems := saved.Batch.Blocking(); problems != nil {
+		p.Trouble = &frame.Trouble{Text: p.Say("desk.check.problems", "n", len(problems))}
+		for _, problem := range problems[:min(len(problems), shownRows)] {
+			name := saved.Batch.Name(saved.Batch.Drafts[problem.Record].Body)
+			p.Trouble.Items = append(p.Trouble.Items, p.Say("pages.pair", "name", name, "value", problem.Text))
+		}
+		return false, nil
+	}
+	if err := p.sheet.Save(out); err != nil {
+		return false, err
+	}
+	return saved.sign(p.Signing)
+}
+
+// finish follows the signing of the draft with a name.
+func (p *updatePage) finish(name string, out *update.Outcome) error {
+	p.sheet.Signed, p.desk.sheet = tables.SignedUpdate{Draft: name, Sheet: p.sheet.id}, nil
+	err := p.sheet.Remember(out)
+	if err == nil && len(p.result.rows) > 0 {
+		_, err = p.saveRows(name + newSuffix)
+	}
+	if err != nil {
+		return fmt.Errorf("the changes are signed, but bring the file again for the rest: %w", err)
+	}
+	return p.GoTo(p.Link("/drafts/" + name + "/check"))
+}
+
+// goOnWithNew saves the new systems as a draft, and leads to its questions.
+func (p *updatePage) goOnWithNew(name string, out *update.Outcome) error {
+	if len(p.result.rows) == 0 { // The button was pressed twice.
+		return p.GoTo(p.Link("/"))
+	}
+	next, err := p.saveRows(name + newSuffix)
+	if err == nil {
+		err = p.sheet.Remember(out)
+	}
+	if err != nil {
+		var status int
+		p.Trouble, status = p.saveTrouble(err)
+		return p.show(status)
+	}
+	return p.GoTo(next)
+}
+
+// afterUpdate returns the task of finishing the new systems that came with a signed draft, if there
+// are any.
+func (v *visit) afterUpdate(name string) []task {
+	name += newSuffix
+	if !v.desk.folder().Exists(v.desk.folder().File(name)) || !v.desk.folder().Exists(name+workspace.ExtAccount) || v.desk.folder().IsSigned(name) {
+		return nil
+	}
+	return []task{{Title: v.Say("update.new.go"), Action: link{v.Say("desk.action.continue"), v.Link("/drafts/" + name)}}}
+}
+
+// anyReason stands for the officer's reason while the drafts are only looked at.
+const anyReason = "The table has changed."
+
+// changesOf returns the drafts that change published records as the file of a draft, which is not
+// saved. It returns nil if there are none.
+func (v *visit) changesOf(out *update.Outcome, name string) *file {
+	// The desk takes a file whose first record is withdrawn or new for one that does nothing else.
+	rank := func(d *draft.Draft) int {
+		return slices.Index([]declaration.Operation{declaration.Amend, declaration.Reinstate, declaration.Publish, declaration.Withdraw}, d.Operation)
+	}
+	drafts := slices.Clone(out.Changed)
+	slices.SortStableFunc(drafts, func(a, b *draft.Draft) int { return rank(a) - rank(b) })
+	if len(drafts) == 0 {
+		return nil
+	}
+	b := interview.Of(v.city(whileWriting), v.Language, drafts)
+	return &file{visit: v, name: name, whole: b, Batch: b}
+}

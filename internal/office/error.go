@@ -10,6 +10,8 @@ const (
 	Refusal
 	// Outage means that the node can't answer at present.
 	Outage
+	// Held means that the rest is done, and something waits for a person to decide it.
+	Held
 )
 
 // Error is an error with a way out. Its texts may quote the officer's files.

@@ -25,37 +25,40 @@ const (
 	ExitFalse   = 1 // verification failed, or refused
 	ExitUsage   = 2
 	ExitUnknown = 3 // could not tell
+	ExitHeld    = 4 // only for observe run --fail-on-held
 )
 
-// HintError is an error with an exit code and advice for the user.
-type HintError struct {
-	Err  error
-	Hint string
-	Code int
-}
-
-func (e *HintError) Error() string { return e.Err.Error() }
-
-func (e *HintError) Unwrap() error { return e.Err }
-
 // Usage returns err with a hint and the exit code ExitUsage.
-func Usage(err error, hint string) error { return &HintError{err, hint, ExitUsage} }
+func Usage(err error, hint string) error { return office.Misuse.Of(err, hint) }
 
 // Refused returns err with a hint and the exit code ExitFalse.
-func Refused(err error, hint string) error { return &HintError{err, hint, ExitFalse} }
+func Refused(err error, hint string) error { return office.Refusal.Of(err, hint) }
 
 // Unknown returns err with a hint and the exit code ExitUnknown.
-func Unknown(err error, hint string) error { return &HintError{err, hint, ExitUnknown} }
+func Unknown(err error, hint string) error { return office.Outage.Of(err, hint) }
 
 // SilentError ends a command that has already printed why it failed.
 type SilentError struct{ Code int }
 
 func (e *SilentError) Error() string { return "" }
 
+// Unwrap returns an *office.Error with the fault of the exit code, and no hint.
+func (e *SilentError) Unwrap() error { return WithCode(errors.New(""), "", e.Code) }
+
+// WithCode returns err with a hint and an exit code other than ExitTrue.
+func WithCode(err error, hint string, code int) error {
+	for fault, own := range faultCodes {
+		if own == code {
+			return fault.Of(err, hint)
+		}
+	}
+	return Unknown(err, hint)
+}
+
 // StaleTrustHint follows a verdict that a trust.json may have caused.
 const StaleTrustHint = "If the city is in an alliance, use --root: trust.json lacks the keys that it has entered there"
 
-var faultCodes = map[office.Fault]int{office.Misuse: ExitUsage, office.Refusal: ExitFalse, office.Outage: ExitUnknown}
+var faultCodes = map[office.Fault]int{office.Misuse: ExitUsage, office.Refusal: ExitFalse, office.Outage: ExitUnknown, office.Held: ExitHeld}
 
 var obstacleHints = map[client.Obstacle]string{
 	client.Certificate: "this computer does not accept the server's certificate. If your office has its own certificate authority, add it to the system's, or on Linux name its file in SSL_CERT_FILE. Otherwise check the address and this computer's clock, and tell the server's operator",
@@ -78,8 +81,6 @@ func Explain(err error) (code int, hint string) {
 
 func explainByType(err error) (code int, hint string) {
 	var (
-		withHint  *HintError
-		printed   *SilentError
 		unsent    *office.Error
 		unproved  *prooffile.Error
 		falsified *receipt.FalseError
@@ -98,12 +99,8 @@ func explainByType(err error) (code int, hint string) {
 	askCode, askHint := explainAsking(err)
 	isFile := errors.As(err, &path) || errors.As(err, &link)
 	switch {
-	case errors.As(err, &withHint):
-		return withHint.Code, withHint.Hint
 	case errors.As(err, &unsent):
 		return faultCodes[unsent.Fault], unsent.Hint
-	case errors.As(err, &printed):
-		return printed.Code, ""
 	case errors.As(err, &unproved):
 		return map[bool]int{true: ExitFalse, false: ExitUnknown}[unproved.False], unproved.Hint
 	case errors.Is(err, prooffile.ErrNoProof):

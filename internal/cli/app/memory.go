@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -48,7 +49,7 @@ func (a *App) Recalled(all ...audit.Continuation) error {
 
 // objection returns an error for the comparisons that failed, with the exit code of the gravest.
 func (a *App) objection(all []audit.Continuation) error {
-	out := &HintError{Code: ExitUnknown}
+	out := &office.Error{Fault: office.Outage}
 	for _, c := range all {
 		if c.Verdict != audit.True {
 			out.Err = errors.Join(out.Err, errors.New(c.Log+": "+c.Says))
@@ -63,7 +64,7 @@ func (a *App) objection(all []audit.Continuation) error {
 			}
 		}
 		if c.Verdict == audit.False {
-			out.Code = ExitFalse
+			out.Fault = office.Refusal
 		}
 	}
 	if out.Err == nil {
@@ -81,7 +82,7 @@ func Both(recalled, own error) error {
 	if ownCode, ownHint := Explain(own); ownCode == ExitFalse {
 		code, hint = ownCode, hint+"\n"+ownHint
 	}
-	return &HintError{errors.Join(recalled, own), hint, code}
+	return WithCode(errors.Join(recalled, own), hint, code)
 }
 
 const mirrorsHint = "cityproof search and cityproof dossier CITY/SUBJECT read the mirrors too, if you leave out --node"

@@ -63,5 +63,5 @@ func (a *App) AdviseTrust(err error) error {
 	if !suspect || strings.Contains(hint, "newer trust.json") {
 		return err
 	}
-	return &HintError{err, strings.TrimSuffix(receipt.OutdatedAdvice+". Otherwise: "+hint, ". Otherwise: "), code}
+	return WithCode(err, strings.TrimSuffix(receipt.OutdatedAdvice+". Otherwise: "+hint, ". Otherwise: "), code)
 }

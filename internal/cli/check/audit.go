@@ -72,7 +72,7 @@ the heads of the registry and of each audited log. Both flags may name one file.
 		if v.recalled != nil {
 			a.Note("%s", a.Fit("The report is about what is served now. Compared with what you saw before:"))
 			if code, hint := app.Explain(v.recalled); err == nil {
-				return &app.HintError{Err: v.recalled, Code: code, Hint: hint + "\nThe audit has not passed: TRUE is only about the log as served now."}
+				return app.WithCode(v.recalled, hint+"\nThe audit has not passed: TRUE is only about the log as served now.", code)
 			}
 		}
 		return app.Both(v.recalled, err)

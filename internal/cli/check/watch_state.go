@@ -24,6 +24,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/watch"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -59,7 +60,7 @@ func (v *watching) monitor(ctx context.Context, a *app.App, opts watch.Options) 
 		return sayEvent(a, e, v.asJSON)
 	}})
 	err = m.run(ctx)
-	_, explained := errors.AsType[*app.HintError](err)
+	_, explained := errors.AsType[*office.Error](err)
 	_, stranger := errors.AsType[*audit.UnknownMemberError](err)
 	switch inFolder := fmt.Errorf("the state folder %s: %w", v.state, err); {
 	case ctx.Err() != nil && !v.once:
@@ -191,23 +192,23 @@ func (m *monitoring) deliver(ctx context.Context) (undelivered, err error) {
 // exit returns the result of --once. Cron mails whatever is printed, so what an event has told is
 // explained again only on a terminal.
 func (m *monitoring) exit(undelivered error) error {
-	verdict, bad := errors.AsType[*app.HintError](verdictOf(m.watcher))
+	verdict, bad := errors.AsType[*office.Error](verdictOf(m.watcher))
 	switch {
 	case undelivered != nil:
-		code := app.ExitUnknown
+		fault := office.Outage
 		if bad {
-			code = verdict.Code
+			fault = verdict.Fault
 		}
-		return &app.HintError{Err: undelivered, Code: code, Hint: "the events are kept, and the next run sends them again; --test tries the channels"}
+		return fault.Of(undelivered, "the events are kept, and the next run sends them again; --test tries the channels")
 	case !bad:
 		return nil
 	case m.a.Terminal || m.a.Columns > 0:
 		for _, why := range m.watcher.Lasting() {
 			verdict.Err = fmt.Errorf("%w; %s", verdict.Err, term.Line(why))
 		}
-		return &app.HintError{Err: verdict.Err, Code: verdict.Code, Hint: "each cause is told once, so an earlier run may have told it"}
+		return verdict.Fault.Of(verdict.Err, "each cause is told once, so an earlier run may have told it")
 	}
-	return &app.HintError{Err: app.ErrTold, Code: verdict.Code}
+	return verdict.Fault.Of(app.ErrTold, "")
 }
 
 func (m *monitoring) indexDir() string { return filepath.Join(string(m.opts.Cache), "index") }

@@ -59,7 +59,7 @@ func modes() []app.Mode {
 
 // explain returns the exit code and the hint for an error.
 func explain(err error) (code int, hint string) {
-	if errors.As(err, new(*app.HintError)) || errors.As(err, new(*office.Error)) {
+	if errors.As(err, new(*office.Error)) {
 		return app.Explain(err)
 	}
 	return app.ExitFalse, ""

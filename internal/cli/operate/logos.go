@@ -13,11 +13,7 @@ import (
 func checkLogos(cfg *config.Config) error {
 	for _, m := range cfg.Members {
 		if _, err := look.Open(m.City, m.Look); err != nil {
-			return &app.HintError{
-				Err:  fmt.Errorf("%s: %w", m.City, err),
-				Code: app.ExitFalse,
-				Hint: "the node would start, and show its pages without the logo",
-			}
+			return app.Refused(fmt.Errorf("%s: %w", m.City, err), "the node would start, and show its pages without the logo")
 		}
 	}
 	return nil

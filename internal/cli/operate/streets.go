@@ -37,5 +37,5 @@ func checkStreets(ctx context.Context, a *app.App, cfg *config.Config) error {
 	if len(errs) == 0 {
 		return nil
 	}
-	return &app.HintError{Err: errors.Join(errs...), Code: app.ExitFalse, Hint: "all else is good: the node would start, and show places without streets"}
+	return app.Refused(errors.Join(errs...), "all else is good: the node would start, and show places without streets")
 }

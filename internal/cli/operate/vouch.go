@@ -67,9 +67,11 @@ func (v *vouchFlags) run(ctx context.Context, a *app.App, file string) error {
 	if !pilot.IsPilot() {
 		return app.Refused(errors.New("this node follows an alliance already"), "nothing was changed")
 	}
-	if err := v.checkDraft(ctx, a, cfg, pilot, draft); errors.As(err, new(*office.Error)) {
+	err = v.checkDraft(ctx, a, cfg, pilot, draft)
+	if explained, ok := errors.AsType[*office.Error](err); ok && explained.Fault != office.Misuse {
 		return err
-	} else if err != nil {
+	}
+	if err != nil {
 		return app.Refused(fmt.Errorf("%s: %w", file, err), "nothing was signed. Keep the file, and tell the pilot's operator and the other partners")
 	}
 	alliance.SayVersion(a, draft)

@@ -36,9 +36,6 @@ type observeCall struct {
 	sender *app.App // connects and publishes
 }
 
-// exitHeld is the exit code of --fail-on-held. No other outcome has it.
-const exitHeld = 4
-
 // gcPercent is how far the heap grows between two collections. A reading keeps all its rows in
 // memory until they are published, and Go's default would take as much again.
 const gcPercent = 25
@@ -181,7 +178,7 @@ func (r *observeCall) once(ctx context.Context, names []string) error {
 		if r.dry {
 			hint = "nothing was sent; cityproof observe run would hold it for a person"
 		}
-		return &app.HintError{Err: fmt.Errorf("something is held in %s", strings.Join(r.held, ", ")), Hint: hint, Code: exitHeld}
+		return office.Held.Of(fmt.Errorf("something is held in %s", strings.Join(r.held, ", ")), hint)
 	}
 	return failed
 }

@@ -233,7 +233,7 @@ func stopped(a *app.App, plan *office.Plan, err error) error {
 	}
 	a.Say("Once the cause is mended, the same command finishes the work, and publishes nothing twice.")
 	if code, hint := app.Explain(err); strings.HasPrefix(hint, "nothing was ") {
-		return &app.HintError{Err: err, Code: code, Hint: strings.Replace(hint, "nothing", "nothing more", 1)}
+		return app.WithCode(err, strings.Replace(hint, "nothing", "nothing more", 1), code)
 	}
 	return err
 }

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"crypto/rand"
-	"errors"
 	"os"
 	"path/filepath"
 	"runtime/debug"
@@ -94,7 +93,6 @@ func runProgram(t testing.TB, main func(context.Context, *app.App, []string) int
 			}
 			return ""
 		},
-		ReadPassword: func() ([]byte, error) { return nil, errors.New("nobody is here") },
 	}
 	code := main(t.Context(), a, args)
 	return ran{code, out.String(), errs.String()}

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"bufio"
 	"context"
 	"fmt"
 	"html"
@@ -26,7 +25,7 @@ func Run(ctx context.Context, a *app.App, start launch.Start) int {
 	case code == app.ExitTrue:
 	case a.Terminal: // Its window would close at once.
 		a.Say("\nShow these lines to your IT department. Press Enter to close this window.")
-		_, _ = bufio.NewReader(a.In).ReadString('\n') // Any answer will do.
+		_, _ = a.Ask(a.Out, "") // Any answer will do.
 	default:
 		showInBrowser(said.String())
 	}

@@ -241,9 +241,8 @@ func (w *world) ask(answer string, args ...string) ran {
 	var out, errs bytes.Buffer
 	a := &app.App{
 		In: strings.NewReader(answer), Out: &out, Err: &errs, Terminal: answer != "", Columns: w.columns, Rand: rand.Reader,
-		Now:          func() time.Time { return alliancetest.FoundedAt.AddDate(0, 0, w.days) },
-		Getenv:       func(name string) string { return map[string]string{"XDG_CONFIG_HOME": w.settings}[name] },
-		ReadPassword: func() ([]byte, error) { return nil, errors.New("nobody is here") },
+		Now:    func() time.Time { return alliancetest.FoundedAt.AddDate(0, 0, w.days) },
+		Getenv: func(name string) string { return map[string]string{"XDG_CONFIG_HOME": w.settings}[name] },
 	}
 	code := cli.Main(w.t.Context(), a, args)
 	return ran{code, out.String(), errs.String()}

@@ -144,6 +144,9 @@ is stored. Exits with 0 only if all keys are valid.`,
 			var worst error
 			for _, file := range files {
 				key, err := a.ReadKey(file, passphraseFile)
+				if errors.Is(err, app.ErrInterrupted) {
+					return err
+				}
 				is := ""
 				if err == nil {
 					if is = purpose(in, key); is == "" {

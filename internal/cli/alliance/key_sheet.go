@@ -24,18 +24,13 @@ label, so keep that of a served key.`,
 	}
 	passphraseFile := cmd.Flags().String("passphrase-file", "", "read the new file's passphrase from this `file`")
 	cmd.RunE = func(_ *cobra.Command, args []string) error {
-		read := func() ([]byte, error) { return io.ReadAll(io.LimitReader(a.In, 1<<10)) }
-		if a.Terminal {
-			a.Note("Type the code in one line. It is not shown.")
-			read = a.ReadPassword
-		}
-		code, err := read()
+		code, err := readSheetCode(a)
 		if err != nil {
 			return err
 		}
-		key, err := signingkey.FromSheet(string(code), signingkey.Publisher, profile.LabelFrom(args[0]))
+		key, err := signingkey.FromSheet(code, signingkey.Publisher, profile.LabelFrom(args[0]))
 		if errors.Is(err, signingkey.ErrSheet) {
-			key, err = signingkey.FromSheet(string(code), signingkey.Recovery, profile.LabelFrom(args[0]))
+			key, err = signingkey.FromSheet(code, signingkey.Recovery, profile.LabelFrom(args[0]))
 		}
 		if err != nil {
 			return app.Usage(err, "check each character; nothing was written")
@@ -46,4 +41,12 @@ label, so keep that of a served key.`,
 		return err
 	}
 	return cmd
+}
+
+func readSheetCode(a *app.App) (string, error) {
+	if a.Terminal {
+		return a.AskSecret("Type the code in one line. It is not shown.\n")
+	}
+	code, err := io.ReadAll(io.LimitReader(a.Input(), 1<<10))
+	return string(code), err
 }

@@ -15,6 +15,7 @@ import (
 
 // App holds the streams, clock and environment of one run of a program.
 type App struct {
+	// In is read through Ask, AskSecret and Input, which an interrupt ends.
 	In       io.Reader
 	Out, Err io.Writer
 	// Terminal reports whether In and Err are a terminal.
@@ -26,8 +27,6 @@ type App struct {
 	Now     func() time.Time
 	Rand    io.Reader
 	Getenv  func(string) string
-	// ReadPassword reads a line that is not shown.
-	ReadPassword func() ([]byte, error)
 	// Show, if set, gets the warnings, because the user looks at a page and not at Err.
 	Show func(profile.Warning)
 
@@ -35,6 +34,8 @@ type App struct {
 	call  *Call                      // nil until Execute has understood the command line
 	keys  map[string]*signingkey.Key // by file name, so that each passphrase is asked for once
 	root  profile.LastRoot
+
+	interrupt <-chan struct{} // closed when the command must end
 }
 
 // ToStderr returns an App for the same command that prints everything to standard error, so that
@@ -42,8 +43,8 @@ type App struct {
 func (a *App) ToStderr() *App {
 	return &App{
 		In: a.In, Out: a.Err, Err: a.Err, Terminal: a.Terminal, Clicked: a.Clicked, Columns: a.Columns,
-		Now: a.Now, Rand: a.Rand, Getenv: a.Getenv, ReadPassword: a.ReadPassword,
-		Nodes: a.Nodes.Clone(), call: a.call, keys: a.keys,
+		Now: a.Now, Rand: a.Rand, Getenv: a.Getenv,
+		Nodes: a.Nodes.Clone(), call: a.call, keys: a.keys, interrupt: a.interrupt,
 	}
 }
 
@@ -57,8 +58,5 @@ func Process() *App {
 		Now:      time.Now,
 		Rand:     rand.Reader,
 		Getenv:   os.Getenv,
-		ReadPassword: func() ([]byte, error) {
-			return term.ReadPassword(int(os.Stdin.Fd()))
-		},
 	}
 }

@@ -20,6 +20,7 @@ import (
 func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string, explain func(error) (code int, hint string), modes ...Mode) int {
 	a.call, a.Nodes.Cache = nil, memory.Cache(a.Profile().CacheFile(""))
 	defer a.Nodes.Close()
+	a.interrupt = ctx.Done()
 	program.SilenceErrors, program.SilenceUsage, program.Version = true, true, version.Number()
 	program.AddCommand(&cobra.Command{
 		Use: "version", Short: "Print the version", Args: cobra.NoArgs,

@@ -60,10 +60,7 @@ func (a *App) Passphrase(file string) signingkey.Passphrase {
 		if !a.Terminal {
 			return "", Usage(errors.New("the key is encrypted, and there is no terminal to ask for its passphrase"), "give --passphrase-file FILE")
 		}
-		fmt.Fprintf(a.Err, "Passphrase of %s: ", term.Printable(key))
-		b, err := a.ReadPassword()
-		fmt.Fprintln(a.Err)
-		return string(b), err
+		return a.AskSecret("Passphrase of " + term.Printable(key) + ": ")
 	}
 }
 
@@ -75,25 +72,21 @@ func (a *App) newPassphrase(file string) (string, error) {
 	if !a.Terminal {
 		return "", Usage(errors.New("choosing a passphrase needs a terminal"), "give --passphrase-file FILE, or --plain for a key without one")
 	}
-	fmt.Fprint(a.Err, "Choose a passphrase (a few words): ")
-	first, err := a.ReadPassword()
-	fmt.Fprintln(a.Err)
+	first, err := a.AskSecret("Choose a passphrase (a few words): ")
 	if err != nil {
 		return "", err
 	}
-	if len([]rune(string(first))) < signingkey.MinPassphrase {
+	if len([]rune(first)) < signingkey.MinPassphrase {
 		return "", Usage(fmt.Errorf("a passphrase has at least %d characters", signingkey.MinPassphrase), "three or four words are easy to keep in mind")
 	}
-	fmt.Fprint(a.Err, "Again: ")
-	second, err := a.ReadPassword()
-	fmt.Fprintln(a.Err)
+	second, err := a.AskSecret("Again: ")
 	if err != nil {
 		return "", err
 	}
-	if string(first) != string(second) {
+	if first != second {
 		return "", Usage(errors.New("the passphrases do not match"), "try again; nothing was written")
 	}
-	return string(first), nil
+	return first, nil
 }
 
 // usePassphrase records that a passphrase is read, unless another flag or a setting names its file.

@@ -1,11 +1,9 @@
 package app
 
 import (
-	"bufio"
 	"bytes"
 	"errors"
 	"fmt"
-	"io"
 	"strings"
 	"time"
 
@@ -14,27 +12,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/term"
 )
-
-// Confirm asks the user a question unless yes is set, and returns an error unless the answer is yes. The error's
-// hint includes why if there is no terminal, and kept if the user declines.
-func (a *App) Confirm(yes bool, question, why, kept string) error {
-	if yes {
-		return nil
-	}
-	if !a.Terminal {
-		return Usage(errors.New("this asks for confirmation and needs a terminal"), "use --yes in scripts; "+why)
-	}
-	fmt.Fprint(a.Out, question+" [y/N] ")
-	answer, err := bufio.NewReader(io.LimitReader(a.In, 1<<10)).ReadString('\n')
-	if err != nil && !errors.Is(err, io.EOF) {
-		return err
-	}
-	switch strings.ToLower(strings.TrimSpace(answer)) {
-	case "y", "yes":
-		return nil
-	}
-	return Refused(errors.New("not confirmed"), kept)
-}
 
 // Say prints one formatted line. Pass untrusted arguments through term.Line or term.Printable first.
 func (a *App) Say(format string, args ...any) { fmt.Fprintf(a.Out, format+"\n", args...) }

@@ -58,7 +58,7 @@ the same text again: on the same day you get the same ticket.`,
 	cmd.Flags().StringVar(&out, "out", "", "new `file` for the ticket (default: NUMBER.ticket)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if text == "" && !a.Terminal {
-			b, err := userfile.ReadFrom(a.In, "the complaint", userfile.Exactly(ticket.MaxRequest))
+			b, err := userfile.ReadFrom(a.Input(), "the complaint", userfile.Exactly(ticket.MaxRequest))
 			if err != nil {
 				return err
 			}

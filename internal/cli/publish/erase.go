@@ -254,7 +254,14 @@ func (e *eraser) offerNotices(ctx context.Context, a *app.App, c *client.Client,
 	}
 	a.Say("These notices quote it:%s", offered)
 	// Scripts pass --yes for the one body that they name.
-	if e.withNotices || !e.yes && a.Confirm(false, "Erase these notices too?", "", "") == nil {
+	isAgreed := e.withNotices
+	if !isAgreed && !e.yes && a.Terminal {
+		isAgreed, err = a.Agrees("Erase these notices too?")
+		if err != nil {
+			return nil, err
+		}
+	}
+	if isAgreed {
 		a.Say("Will erase them too, for good.")
 		return notices, nil
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"strconv"
 	"sync"
 	"time"
@@ -29,8 +28,10 @@ func (im *importing) ask(a *app.App) error {
 		for i, r := range q.Readings {
 			a.Note("  %d  %s", i+1, term.Line(r.Value))
 		}
-		fmt.Fprint(a.Err, "Type your answer or its number, or press Enter to answer in a file: ")
-		line, _ := askLine(a, "") // The end of the input is no answer.
+		line, err := a.Ask(a.Err, "Type your answer or its number, or press Enter to answer in a file: ")
+		if err != nil {
+			return err
+		}
 		answer := answerTo(q, line)
 		if answer == "" {
 			break
@@ -44,23 +45,35 @@ func (im *importing) ask(a *app.App) error {
 	if !im.isAttended(a) && !im.asJSON && !im.update.isOn && im.In.Check() == nil {
 		printAssumed(a, assumption.About(im.In))
 	}
-	im.showDoubts(a)
+	if err := im.showDoubts(a); err != nil {
+		return err
+	}
 	if im.isAttended(a) && len(im.In.Questions) == 0 {
-		im.askName(a)
-		im.askUnsettled(a)
+		if err := im.askName(a); err != nil {
+			return err
+		}
+		if err := im.askUnsettled(a); err != nil {
+			return err
+		}
 	}
 	if im.isAttended(a) && !im.update.isOn && im.In.Check() == nil { // An update first looks for new rows.
-		im.askRows(a)
-		im.askOffers(a)
-		im.askSystems(a)
+		if err := im.askRows(a); err != nil {
+			return err
+		}
+		if err := im.askOffers(a); err != nil {
+			return err
+		}
+		if err := im.askSystems(a); err != nil {
+			return err
+		}
 	}
 	return im.saveAnswers(a)
 }
 
 // askName asks for the one column without which a table in an unknown language gives no draft.
-func (im *importing) askName(a *app.App) {
+func (im *importing) askName(a *app.App) error {
 	if !errors.Is(im.In.Check(), importer.ErrNoKnownColumn) {
-		return
+		return nil
 	}
 	m, columns := im.In.Mapping, im.In.Table.Columns
 	a.Note("Which column has the name of each row?")
@@ -68,9 +81,13 @@ func (im *importing) askName(a *app.App) {
 		a.Note("%3d  %s: %s", i+1, quoted(c.Head, 40), term.Clip(term.Line(im.In.Example(i)), 40))
 	}
 	a.Note("%s", a.Fit(`If each column is one system, press Enter, write "turned: yes" into the mapping, and remove its columns.`))
-	n, _ := strconv.Atoi(prompt(a, "Type its number, or press Enter to give all columns their meanings in a file: "))
+	line, err := prompt(a, "Type its number, or press Enter to give all columns their meanings in a file: ")
+	if err != nil {
+		return err
+	}
+	n, _ := strconv.Atoi(line)
 	if n < 1 || n > len(columns) {
-		return
+		return nil
 	}
 	im.Edits[columns[n-1].Head] = mapping.Name
 	if m.Rows == mapping.Places {
@@ -79,6 +96,7 @@ func (im *importing) askName(a *app.App) {
 	tables.Give(m, im.Edits)
 	im.Guess(m)
 	im.isAnswered = true
+	return nil
 }
 
 // saveAnswers writes what was said at the terminal into the mapping.

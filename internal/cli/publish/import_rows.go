@@ -27,9 +27,9 @@ func (im *importing) isAttended(a *app.App) bool {
 func typed(p words.Phrase) string { return term.Line(words.Typed(p.String())) }
 
 // prompt returns a line in small letters. The end of the input is no answer.
-func prompt(a *app.App, text string) string {
-	line, _ := askLine(a, text)
-	return strings.ToLower(line)
+func prompt(a *app.App, text string) (string, error) {
+	line, err := a.Ask(a.Out, text)
+	return strings.ToLower(line), err
 }
 
 func yesOrNo(line string) (yes, isAnswer bool) {
@@ -38,28 +38,38 @@ func yesOrNo(line string) (yes, isAnswer bool) {
 }
 
 // askRows asks the open questions about the rows.
-func (im *importing) askRows(a *app.App) {
+func (im *importing) askRows(a *app.App) error {
 	if slices.Contains(im.In.OpenRowQuestions(), mapping.Have) {
-		im.askStatuses(a)
+		if err := im.askStatuses(a); err != nil {
+			return err
+		}
 	}
 	for _, q := range im.In.OpenRowQuestions() {
-		im.askRow(a, q)
+		if err := im.askRow(a, q); err != nil {
+			return err
+		}
 	}
+	return nil
 }
 
 // askUnsettled asks about new values, and again where a column is gone.
-func (im *importing) askUnsettled(a *app.App) {
+func (im *importing) askUnsettled(a *app.App) error {
 	for _, q := range im.Unsettled() {
+		var err error
 		if answer := im.In.Mapping.RowAnswers[q]; im.In.Lacks(answer) {
 			a.Note("\nThe file no longer has the column %s.", quoted(answer.Column, 60))
-			im.askRow(a, q)
+			err = im.askRow(a, q)
 		} else {
-			im.askValues(a, q, answer)
+			_, err = im.askValues(a, q, answer)
+		}
+		if err != nil {
+			return err
 		}
 	}
+	return nil
 }
 
-func (im *importing) askStatuses(a *app.App) {
+func (im *importing) askStatuses(a *app.App) error {
 	const most = 12 // More are rather sentences than statuses.
 	terms := mapping.Status.Terms()
 	for _, c := range im.In.Mapping.Columns {
@@ -70,15 +80,20 @@ func (im *importing) askStatuses(a *app.App) {
 			a.Note("\nWhich status is %s?", quoted(value, 100))
 			line := "?"
 			for line != "" && !slices.Contains(terms, line) {
-				line = prompt(a, "Type "+strings.Join(terms, ", ")+", or press Enter for none: ")
+				var err error
+				line, err = prompt(a, "Type "+strings.Join(terms, ", ")+", or press Enter for none: ")
+				if err != nil {
+					return err
+				}
 			}
 			c.Values[value] = line
 			im.isAnswered = im.isAnswered || line != ""
 		}
 	}
+	return nil
 }
 
-func (im *importing) askRow(a *app.App, q mapping.RowQuestion) {
+func (im *importing) askRow(a *app.App, q mapping.RowQuestion) error {
 	l, columns := words.English(), mapping.Deciders(im.In.Table)
 	list := func(n int) {
 		for i, c := range columns[:min(len(columns), n)] {
@@ -92,54 +107,61 @@ func (im *importing) askRow(a *app.App, q mapping.RowQuestion) {
 		a.Note(`Type "more" to see all %d columns.`, len(columns))
 	}
 	for {
-		line := prompt(a, "Type y, n or a column's number, or press Enter to decide later: ")
+		line, err := prompt(a, "Type y, n or a column's number, or press Enter to decide later: ")
+		if err != nil {
+			return err
+		}
 		yes, isAnswer := yesOrNo(line)
 		n, _ := strconv.Atoi(line) // What is no number is asked again.
 		switch {
 		case line == "":
-			return
+			return nil
 		case line == "more":
 			list(len(columns))
 		case isAnswer:
 			im.In.Mapping.AnswerRows(q, mapping.RowAnswer{All: yes})
 			im.isAnswered = true
-			return
+			return nil
 		case n >= 1 && n <= len(columns):
-			im.askColumn(a, q, columns[n-1].Head)
-			return
+			return im.askColumn(a, q, columns[n-1].Head)
 		}
 	}
 }
 
 // askColumn asks how an answer depends on a column.
-func (im *importing) askColumn(a *app.App, q mapping.RowQuestion, head string) {
+func (im *importing) askColumn(a *app.App, q mapping.RowQuestion, head string) error {
 	m, answer := im.In.Mapping, mapping.RowAnswer{Column: head, Values: map[string]bool{}}
 	isRicher := false
 	if slices.Contains(im.Fields(), q.Richer()) {
-		isRicher, _ = yesOrNo(prompt(a, typed(words.English().Say("rows."+string(q)+".richer"))+" Is that so? [y/N] "))
+		var err error
+		isRicher, err = a.Agrees(typed(words.English().Say("rows."+string(q)+".richer")) + " Is that so?")
+		if err != nil {
+			return err
+		}
 	}
 	if isRicher && q == mapping.Devices {
 		m.AnswerRows(q, answer)
-	} else if !im.askValues(a, q, answer) {
-		return
+	} else if isTold, err := im.askValues(a, q, answer); !isTold {
+		return err
 	}
 	if isRicher {
 		im.Enrich(m, q)
 		im.Guess(m)
 		im.isAnswered = true
 	}
+	return nil
 }
 
 // askValues asks about the values that an answer does not cover, and reports whether it was told.
-func (im *importing) askValues(a *app.App, q mapping.RowQuestion, answer mapping.RowAnswer) bool {
+func (im *importing) askValues(a *app.App, q mapping.RowQuestion, answer mapping.RowAnswer) (bool, error) {
 	l, values := words.English(), answer.NewValues(im.In.Table)
 	a.Note("\n%s", a.Fit(typed(l.Say("rows."+string(q)+".tick", "column", l.Quote(words.Own(answer.Column, ""))))))
 	for i, c := range values {
 		a.Note("%3d  %s", i+1, typed(c.Say(l)))
 	}
-	ticked := askTicks(a, slices.Repeat([]bool{true}, len(values)), func(string) {})
+	ticked, err := askTicks(a, slices.Repeat([]bool{true}, len(values)), func(string) error { return nil })
 	if ticked == nil {
-		return false
+		return false, err
 	}
 	for i, c := range values {
 		answer.Values[c.Value] = ticked[i]
@@ -149,21 +171,23 @@ func (im *importing) askValues(a *app.App, q mapping.RowQuestion, answer mapping
 	if said := im.SayOutgoing(l); said != nil {
 		a.Note("%s", a.Fit(typed(said)))
 	}
-	return true
+	return true, nil
 }
 
 // askTicks returns which items of a list were chosen, or nil after Enter. all is what "all" chooses,
 // and other gets each line that chooses nothing.
-func askTicks(a *app.App, all []bool, other func(line string)) []bool {
+func askTicks(a *app.App, all []bool, other func(line string) error) ([]bool, error) {
 	for {
-		line := prompt(a, `Type numbers such as "1 3-5", "all" or "none", or press Enter to decide later: `)
-		if line == "" {
-			return nil
+		line, err := prompt(a, `Type numbers such as "1 3-5", "all" or "none", or press Enter to decide later: `)
+		if err != nil || line == "" {
+			return nil, err
 		}
 		if ticked := parseTicks(line, all); ticked != nil {
-			return ticked
+			return ticked, nil
 		}
-		other(line)
+		if err := other(line); err != nil {
+			return nil, err
+		}
 	}
 }
 
@@ -191,10 +215,10 @@ func parseTicks(line string, all []bool) []bool {
 }
 
 // askOffers asks which of the undecided columns are published in their own words.
-func (im *importing) askOffers(a *app.App) {
+func (im *importing) askOffers(a *app.App) error {
 	l, offers := words.English(), im.Offers()
 	if offers == nil {
-		return
+		return nil
 	}
 	a.Note("\n%s", a.Fit(typed(l.Say("rows.offers"))+" "+typed(l.Say("rows.offers.hint"))))
 	var all []bool
@@ -207,12 +231,18 @@ func (im *importing) askOffers(a *app.App) {
 		a.Note("%s", term.Hang(fmt.Sprintf("%3d  ", i+1), text, a.Width()))
 	}
 	a.Note("%s", a.Fit(`If one of them decides which rows go out, first type "ours", "public" or "have".`))
-	ticked := askTicks(a, all, func(line string) {
+	ticked, err := askTicks(a, all, func(line string) error {
 		if q := mapping.RowQuestion(line); slices.Contains(mapping.RowQuestions(im.In.Mapping.Rows), q) {
-			im.askRow(a, q)
+			if err := im.askRow(a, q); err != nil {
+				return err
+			}
 			a.Note("\n%s", typed(l.Say("rows.offers")))
 		}
+		return nil
 	})
+	if err != nil {
+		return err
+	}
 	for i, isPublic := range ticked {
 		if c := im.In.Mapping.Column(offers[i].Column); c == nil || c.Undecided {
 			im.In.Mapping.Decide(offers[i].Column, isPublic)
@@ -222,31 +252,38 @@ func (im *importing) askOffers(a *app.App) {
 		im.Guess(im.In.Mapping)
 		im.isAnswered = true
 	}
+	return nil
 }
 
 // askAssumed puts one question. isAnswer is false after Enter.
-func askAssumed(a *app.App, q assumption.Assumption) (yes, isAnswer bool) {
+func askAssumed(a *app.App, q assumption.Assumption) (yes, isAnswer bool, err error) {
 	if q.Question == assumption.Uses {
 		a.Note("\n%s", term.Hang("The table says: ", term.Line(q.Quote), a.Width()))
 	}
 	for {
-		line := prompt(a, a.Fit(typed(q.Ask(words.English())))+" [y/n] ")
+		line, err := prompt(a, a.Fit(typed(q.Ask(words.English())))+" [y/n] ")
+		if err != nil {
+			return false, false, err
+		}
 		if yes, isAnswer = yesOrNo(line); isAnswer || line == "" {
-			return yes, isAnswer
+			return yes, isAnswer, nil
 		}
 	}
 }
 
 // askSystems asks about the data uses that name a technology. One that uses it is a system too,
 // because only a system can have its code.
-func (im *importing) askSystems(a *app.App) {
+func (im *importing) askSystems(a *app.App) error {
 	m := im.In.Mapping
 	for _, o := range im.In.Offers() {
 		q := assumption.Assumption{Question: assumption.Uses, Row: o.Name, Technology: o.Technology, Quote: o.Sentence}
 		if _, isAnswered := m.Uses[q.Use()]; isAnswered || slices.Contains(m.Systems, o.Name) {
 			continue
 		}
-		yes, isAnswer := askAssumed(a, q)
+		yes, isAnswer, err := askAssumed(a, q)
+		if err != nil {
+			return err
+		}
 		if !isAnswer {
 			continue
 		}
@@ -256,6 +293,7 @@ func (im *importing) askSystems(a *app.App) {
 			m.Systems = append(m.Systems, o.Name)
 		}
 	}
+	return nil
 }
 
 // askerAt returns an office.Office.Ask for the terminal.
@@ -266,14 +304,14 @@ func askerAt(a *app.App) func(*office.Source, assumption.Assumption) (bool, erro
 			a.Note("%s comes from a table with open questions.", term.Line(s.File))
 		}
 		last = s
-		yes, _ := askAssumed(a, q)
-		return yes, nil
+		yes, _, err := askAssumed(a, q)
+		return yes, err
 	}
 }
 
 // noteAssumed asks about the technologies that new drafts name, and notes on the drafts all that is
 // still open. It returns the open questions about technologies.
-func (im *importing) noteAssumed(a *app.App, drafts []*draft.Draft) []assumption.Assumption {
+func (im *importing) noteAssumed(a *app.App, drafts []*draft.Draft) ([]assumption.Assumption, error) {
 	m := im.In.Mapping
 	isAnswered := func(q assumption.Assumption) bool {
 		_, is := m.Uses[q.Use()]
@@ -281,13 +319,17 @@ func (im *importing) noteAssumed(a *app.App, drafts []*draft.Draft) []assumption
 	}
 	if im.isAttended(a) {
 		for _, q := range slices.DeleteFunc(assumption.UsesIn(drafts), isAnswered) {
-			if yes, isAnswer := askAssumed(a, q); isAnswer {
+			yes, isAnswer, err := askAssumed(a, q)
+			if err != nil {
+				return nil, err
+			}
+			if isAnswer {
 				m.AnswerUse(q.Use(), yes)
 				im.isAnswered = true
 			}
 		}
 	}
-	return slices.DeleteFunc(assumption.Note(im.In, drafts), isAnswered)
+	return slices.DeleteFunc(assumption.Note(im.In, drafts), isAnswered), nil
 }
 
 // assumed is an assumption in the JSON of import.

@@ -77,7 +77,7 @@ func printDoubts(a *app.App, texts []string) {
 }
 
 // showDoubts prints all that is unsure. A person at the terminal settles it, one line for each.
-func (im *importing) showDoubts(a *app.App) {
+func (im *importing) showDoubts(a *app.App) error {
 	for !im.asJSON && len(im.In.Mapping.Doubts) > 0 {
 		m := im.In.Mapping
 		var texts []string
@@ -87,18 +87,20 @@ func (im *importing) showDoubts(a *app.App) {
 		}
 		printDoubts(a, texts)
 		if texts == nil || !a.Terminal || im.update.yes || im.isTrial || len(im.In.Questions) > 0 {
-			return
+			return nil
 		}
 		a.Note("%s", a.Fit(`Type a number and "sure" if it is right, "text" to publish it under its own head, "unused" to leave it out, `+
 			`or another meaning, such as "1 site.units".`))
-		fmt.Fprint(a.Err, "Press Enter to go on as shown: ")
-		line, _ := askLine(a, "") // The end of the input is no answer.
+		line, err := a.Ask(a.Err, "Press Enter to go on as shown: ")
+		if err != nil {
+			return err
+		}
 		number, meaning, _ := strings.Cut(line, " ")
 		n, _ := strconv.Atoi(number)
 		fields := slices.DeleteFunc(im.Fields(), func(f mapping.Field) bool { return !f.Suits(m.Rows) })
 		switch f := mapping.Field(strings.TrimSpace(meaning)); {
 		case number == "":
-			return
+			return nil
 		case n < 1 || n > len(texts) || f != "sure" && !slices.Contains(fields, f):
 			a.Note("%s", a.Fit(fmt.Sprintf("That is no number from the list with a meaning. The meanings are: %s", strings.Trim(fmt.Sprint(fields), "[]"))))
 			continue
@@ -111,6 +113,7 @@ func (im *importing) showDoubts(a *app.App) {
 		im.Guess(m)
 		im.isAnswered = true
 	}
+	return nil
 }
 
 // readTable reads a table's file, unless a GIS has its last edits in another.

@@ -7,7 +7,6 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
-	"io"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -259,7 +258,11 @@ func (u *updating) publish(ctx context.Context, a *app.App, im *importing, resul
 	if err != nil {
 		return err
 	}
-	shown.assume(im.noteAssumed(a, out.New))
+	open, err := im.noteAssumed(a, out.New)
+	if err != nil {
+		return err
+	}
+	shown.assume(open)
 	refused, err := result.SetApart(out)
 	if err != nil {
 		return err
@@ -335,7 +338,7 @@ func (u *updating) askReason(a *app.App, mayAsk bool) (string, error) {
 	case !mayAsk:
 		return "", update.ErrNoReason
 	}
-	return askLine(a, "Why do the records change? The reason is published with them: ")
+	return a.Ask(a.Out, "Why do the records change? The reason is published with them: ")
 }
 
 // offerWords asks once for all records whether they get the words that they lack.
@@ -347,8 +350,8 @@ func offerWords(a *app.App, result *update.Result, c *update.Choices, mayAsk boo
 		a.Say("The words that the records lack are not added. To add only those, give --add-words.")
 		return nil
 	}
-	answer, err := askLine(a, "Add the words that the records lack? Their codes stay as they are. [y/N] ")
-	c.AddWords = strings.EqualFold(answer, "y") || strings.EqualFold(answer, "yes")
+	agrees, err := a.Agrees("Add the words that the records lack? Their codes stay as they are.")
+	c.AddWords = agrees
 	return err
 }
 
@@ -362,7 +365,7 @@ func askMissing(a *app.App, result *update.Result, yes map[string]bool) error {
 		if yes[r.Key] = isAll; isAll {
 			continue
 		}
-		answer, err := askLine(a, fmt.Sprintf("Withdraw %s? [y/N, or all, none] ", nameOfRow(r)))
+		answer, err := a.Ask(a.Out, fmt.Sprintf("Withdraw %s? [y/N, or all, none] ", nameOfRow(r)))
 		if err != nil {
 			return err
 		}
@@ -376,19 +379,4 @@ func askMissing(a *app.App, result *update.Result, yes map[string]bool) error {
 		}
 	}
 	return nil
-}
-
-// askLine reads one line, and no byte of the next answer.
-func askLine(a *app.App, question string) (string, error) {
-	const longest = 16 << 10
-	fmt.Fprint(a.Out, question)
-	var line []byte
-	for b := make([]byte, 1); len(line) < longest; line = append(line, b[0]) {
-		if _, err := io.ReadFull(a.In, b); errors.Is(err, io.EOF) || err == nil && b[0] == '\n' {
-			break
-		} else if err != nil {
-			return "", err
-		}
-	}
-	return strings.TrimSpace(string(line)), nil
 }

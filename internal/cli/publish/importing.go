@@ -248,7 +248,11 @@ func importAll(a *app.App, im *importing) (*imported, error) {
 	if err != nil {
 		return nil, app.Usage(err, im.readingHint())
 	}
-	drafts, done := out.New, im.summarise(a, found, out.New)
+	drafts := out.New
+	done, err := im.summarise(a, found, drafts)
+	if err != nil {
+		return nil, err
+	}
 	if err := im.keep(out); err != nil || len(drafts) == 0 && found.Private != nil {
 		return done, err
 	}
@@ -272,11 +276,14 @@ func importAll(a *app.App, im *importing) (*imported, error) {
 }
 
 // summarise notes what is assumed of the drafts of a whole file, counts them, and warns of rows that may be private.
-func (im *importing) summarise(a *app.App, found *update.Result, drafts []*draft.Draft) *imported {
+func (im *importing) summarise(a *app.App, found *update.Result, drafts []*draft.Draft) (*imported, error) {
 	for _, r := range found.Doubtful {
 		a.Note("warning: %s may be one of your private rows. If it is, take it out of the drafts before you publish.", nameOfRow(r))
 	}
-	open := im.noteAssumed(a, drafts)
+	open, err := im.noteAssumed(a, drafts)
+	if err != nil {
+		return nil, err
+	}
 	if !im.asJSON {
 		printAssumed(a, open)
 	}
@@ -284,7 +291,7 @@ func (im *importing) summarise(a *app.App, found *update.Result, drafts []*draft
 	done.assume(open)
 	done.add(drafts, found.Report, im.Options.City, a.Now())
 	done.Private, done.private = differences(found.Private), found.Private
-	return done
+	return done, nil
 }
 
 // keep saves an outcome in the workspace, with the choices of the terminal, of --mapping or of a trial elsewhere. The
@@ -355,7 +362,11 @@ func importByCity(ctx context.Context, a *app.App, im *importing) (*imported, er
 		if err != nil {
 			return nil, app.Usage(err, formatsHint)
 		}
-		done.assume(im.noteAssumed(a, drafts))
+		open, err := im.noteAssumed(a, drafts)
+		if err != nil {
+			return nil, err
+		}
+		done.assume(open)
 		done.add(drafts, rep, im.Options.City, a.Now())
 		if len(drafts) > 0 {
 			path := filepath.Join(dir, folderName(org.Name, folders), "drafts.jsonl")

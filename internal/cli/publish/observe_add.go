@@ -1,14 +1,12 @@
 package publish
 
 import (
-	"bufio"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -148,18 +146,22 @@ func (o *observer) add(ctx context.Context, s observatory.Source, how *adding) e
 
 // introduce settles who the observer is. It asks for what is not known.
 func (o *observer) introduce(who observatory.Observer, ws shorthand.Workspace) error {
-	answers := bufio.NewScanner(o.a.In)
-	ask := func(question string, known ...string) string {
+	ask := func(question string, known ...string) (string, error) {
 		if answer := cmp.Or(known...); answer != "" || !o.a.Terminal {
-			return answer
+			return answer, nil
 		}
-		fmt.Fprint(o.a.Out, question)
-		answers.Scan()
-		return strings.TrimSpace(answers.Text())
+		return o.a.Ask(o.a.Out, question)
 	}
 	c := o.config
-	c.Observer.Name = ask("Your organisation's name: ", who.Name, c.Observer.Name, ws.Accountable)
-	c.Observer.Contact = ask("Your mailbox for objections: ", who.Contact, c.Observer.Contact, ws.Contact)
+	var err error
+	c.Observer.Name, err = ask("Your organisation's name: ", who.Name, c.Observer.Name, ws.Accountable)
+	if err != nil {
+		return err
+	}
+	c.Observer.Contact, err = ask("Your mailbox for objections: ", who.Contact, c.Observer.Contact, ws.Contact)
+	if err != nil {
+		return err
+	}
 	if c.Observer.Name == "" || c.Observer.Contact == "" {
 		return app.Usage(errors.New("registers and readers must be able to see who copies"), "give --name and --contact")
 	}

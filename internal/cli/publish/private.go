@@ -62,7 +62,7 @@ func (u *updating) confirmRows(a *app.App, result *update.Result, c *update.Choi
 	var left []update.Row
 	for _, r := range result.Doubtful {
 		if mayAsk && u.confirm == nil && !c.Confirms(r.Key) {
-			answer, err := askLine(a, fmt.Sprintf("%s may hold erased or private text. Publish it? [y/N, or all, none] ", nameOfRow(r)))
+			answer, err := a.Ask(a.Out, fmt.Sprintf("%s may hold erased or private text. Publish it? [y/N, or all, none] ", nameOfRow(r)))
 			if err != nil {
 				return err
 			}

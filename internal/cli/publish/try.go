@@ -159,7 +159,10 @@ func (im *importing) tryTable(ctx context.Context, a *app.App) ([]*office.Source
 	if err != nil {
 		return nil, app.Usage(err, formatsHint)
 	}
-	done := im.summarise(a, found, out.New)
+	done, err := im.summarise(a, found, out.New)
+	if err != nil {
+		return nil, err
+	}
 	if len(out.New) == 0 && found.Private == nil {
 		return nil, im.noDraftsError(done)
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
@@ -280,10 +281,10 @@ func TestNodeThatWentBackLeadsToTheMirrors(t *testing.T) {
 	s := newSeenLog(t, false)
 	log := s.logs[s.city.Origin]
 	a := &app.App{Err: io.Discard, Getenv: func(name string) string { return map[string]string{"HOME": s.home}[name] }}
-	known := app.KnownLog{Trust: &receipt.Trust{Origin: s.city.Origin}, Root: s.Root, Member: s.Roster.Member(s.city.ID), Final: s.final(log, s.Now).Checkpoint}
-	recall, err := a.Recaller(t.Context(), known)
+	known := connect.KnownLog{Trust: &receipt.Trust{Origin: s.city.Origin}, Root: s.Root, Member: s.Roster.Member(s.city.ID), Final: s.final(log, s.Now).Checkpoint}
+	recall, err := a.Session().Recaller(t.Context(), known)
 	must(t, err)
-	err = a.Recalled(recall(s.final(log.GoOn(s.city, 2), s.Now).Checkpoint))
+	err = a.Session().Recalled(recall(s.final(log.GoOn(s.city, 2), s.Now).Checkpoint))
 	if code, hint := app.Explain(err); code != 3 || !strings.Contains(err.Error(), "the witnesses show") || !strings.Contains(hint, "read the mirrors") {
 		t.Errorf("exit %d: %v; %s", code, err, hint)
 	}

@@ -23,7 +23,7 @@ func modes() []app.Mode {
 
 func readingModes() []app.Mode {
 	glances := func(c *app.Call) bool { return c.Has("once") && !c.Has("state") }
-	renewsAlone := func(c *app.Call) bool { return c.App.RenewsAlone(c.Value("root"), c.Value("trust")) }
+	renewsAlone := func(c *app.Call) bool { return c.App.Session().RenewsAlone(c.Value("root"), c.Value("trust")) }
 	return []app.Mode{
 		{On: "show", When: app.With("raw"), Idle: "json lang", Why: "--raw prints the body as it was signed"},
 		{On: "show", When: func(c *app.Call) bool { return c.Has("attachments") && !c.Has("json") }, Idle: "lang", Why: "--attachments shows no texts"},

@@ -88,10 +88,10 @@ func TestRenewalWaitsForTheNewWitnesses(t *testing.T) {
 	}
 	a := &app.App{Out: io.Discard, Err: io.Discard, Now: time.Now}
 	places := []string{w.url + "/nl-kanaalstad"}
-	if err := a.Renew(t.Context(), w.Root, places, 0, []string{file}); !errors.Is(err, authority.ErrCouldNotTell) {
+	if _, err := a.Session().Renew(t.Context(), w.Root, places, 0, []string{file}); !errors.Is(err, authority.ErrCouldNotTell) {
 		t.Fatalf("without waiting: %v, want that it could not be told", err)
 	}
-	must(t, a.Renew(t.Context(), w.Root, places, time.Minute, []string{file}))
+	must(t, a.SayRenewed(a.Session().Renew(t.Context(), w.Root, places, time.Minute, []string{file})))
 }
 
 // receipt declares, and writes the receipt of before the head is final.

@@ -3,13 +3,11 @@ package app
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"net"
 	"net/url"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
-	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/register/address"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -91,35 +89,3 @@ func (a *App) Expect(city string, visits bool) { a.call.city, a.call.visits = ci
 
 // Expected returns the city that Expect has named, or "".
 func (a *App) Expected() string { return a.call.city }
-
-// dial connects to the node of the city that Expect has named, if any.
-func (a *App) dial(ctx context.Context, c Connection, ws shorthand.Workspace) (*client.Client, KnownLog, error) {
-	if a.call == nil || a.call.city == "" {
-		return a.dialNamed(ctx, c, ws)
-	}
-	city := a.call.city
-	if a.call.visits && (ws.City != city || ws.Node == "") && c.grpc == "" {
-		ws.City = ""
-		if c.Node == "" && a.Profile().UsesAlliance(c.Root, c.Trust) {
-			in, err := a.Profile().ReadRegistry(ctx, c.Root)
-			if err != nil {
-				return nil, KnownLog{}, err
-			}
-			if m := in.Member(city); m != nil {
-				ws.Node = m.Entry.GetHttp()
-			} else if ws.Node == "" {
-				return nil, KnownLog{}, Usage(fmt.Errorf("%s is no member of this alliance", city), "for a log outside it, give --node and --trust")
-			}
-		}
-	}
-	node, log, err := a.dialNamed(ctx, c, ws)
-	if err == nil && node.Known().City != city {
-		node.Close()
-		hint := "only its own city can change it. To read it, name that city's node with --node, or run cityproof use HOST and leave out --node and --trust"
-		if a.call.visits && log.Member != nil {
-			hint = "this command asks only the city's own node; " + mirrorsHint
-		}
-		return nil, KnownLog{}, Usage(fmt.Errorf("the address names a record of %s, but %s is the node of %s", city, node, node.Known().City), hint)
-	}
-	return node, log, err
-}

@@ -53,7 +53,7 @@ func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string
 		a.noteModes(modes, true)
 		return ExitTrue
 	}
-	code, hint := explain(a.AdviseTrust(err))
+	code, hint := explain(a.Session().AdviseTrust(err))
 	if !understood {
 		code = ExitUsage
 		hint = cmp.Or(hint, cmd.CommandPath()+" --help shows how it is used")

@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/office/connect"
 )
 
 // Mode is a way to use a command in which some of its flags do nothing. Execute says so on standard
@@ -35,9 +35,7 @@ type Call struct {
 	flags       *pflag.FlagSet
 	used, noted sync.Map // by the flags' names
 
-	trust    atomic.Pointer[receipt.Trust] // the last trust file that was read
-	outdated atomic.Bool                   // see CompareTrust
-	warned   atomic.Bool                   // of that
+	trust connect.TrustChecks
 
 	pilot atomic.Bool            // see NotePilot
 	grown atomic.Pointer[string] // see noteGrown

@@ -13,7 +13,7 @@ func (a *App) Profile() *profile.Profile {
 		Named: func(flag string) { a.use(flag) }, UsedRoot: a.NotePilot,
 		UsedTrust: func(t *receipt.Trust) {
 			if a.call != nil {
-				a.call.trust.Store(t)
+				a.call.trust.Last.Store(t)
 			}
 		},
 	}

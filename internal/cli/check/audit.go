@@ -20,6 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/textfile"
@@ -75,7 +76,7 @@ the heads of the registry and of each audited log. Both flags may name one file.
 				return app.WithCode(v.recalled, hint+"\nThe audit has not passed: TRUE is only about the log as served now.", code)
 			}
 		}
-		return app.Both(v.recalled, err)
+		return connect.Both(v.recalled, err)
 	}
 	return cmd
 }
@@ -116,7 +117,7 @@ func runAudit(ctx context.Context, a *app.App, v *auditor, places []string) erro
 	a.NoEffect("amber red", "only the audit of an alliance has lights")
 	opts := audit.Options{WithoutBodies: v.noBodies}
 	for _, place := range places {
-		log, err := app.OpenLog(ctx, place)
+		log, err := connect.OpenLog(ctx, place)
 		if err != nil {
 			return err
 		}
@@ -127,7 +128,7 @@ func runAudit(ctx context.Context, a *app.App, v *auditor, places []string) erro
 		return err
 	}
 	if opts.Roster == nil {
-		a.CheckTrust(ctx, opts.Trust, places[0])
+		a.Session().CheckTrust(ctx, opts.Trust, places[0])
 	}
 	if v.since != "" {
 		if opts.Since, err = readHead(v.since, opts.Trust); err != nil {
@@ -171,12 +172,12 @@ func explainAudit(rep *audit.Report, opts *audit.Options) error {
 		return app.Refused(errors.New("the log broke a rule"), keep)
 	case slices.ContainsFunc(rep.VoidLeaves, func(n audit.Note) bool { return opts.Trust.LacksSigner(n.Why) }):
 		return app.Refused(errors.New("the trust file is out of date, or the log broke a rule"),
-			office.UnlistedKeyHint+". If the verdict stays false, "+keep+". "+app.StaleTrustHint)
+			office.UnlistedKeyHint+". If the verdict stays false, "+keep+". "+connect.StaleTrustHint)
 	case rep.Size == 0 && slices.ContainsFunc(rep.Observed, func(o audit.Observation) bool { return opts.Trust.MayBeOutdated(o.Problem) }):
 		return app.Refused(errors.New("the trust file is out of date, or the log broke a rule"),
-			receipt.OutdatedAdvice+". If the verdict stays false, "+keep+". "+app.StaleTrustHint)
+			receipt.OutdatedAdvice+". If the verdict stays false, "+keep+". "+connect.StaleTrustHint)
 	}
-	return app.Refused(errors.New("the log broke a rule"), keep+". "+app.StaleTrustHint)
+	return app.Refused(errors.New("the log broke a rule"), keep+". "+connect.StaleTrustHint)
 }
 
 // places returns the logs that args name, or else the workspace's node, if any.

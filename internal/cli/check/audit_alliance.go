@@ -39,7 +39,7 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 		Root: known, Members: ids, Open: a.Nodes.Open, From: v.from, AsOf: asOf, Thresholds: v.lag.Thresholds, WithoutBodies: v.noBodies,
 		Progress: func(log string) (func(uint64, uint64), func()) { return a.ProgressSince(began, "auditing "+log) },
 	}
-	opts.Memory, opts.Cache = a.Heads(), a.Nodes.Cache
+	opts.Memory, opts.Cache = a.Session().Heads(), a.Nodes.Cache
 	if opts.Since, err = readSaved(v.since); err != nil {
 		return err
 	}
@@ -90,7 +90,7 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 		}
 		printAlliance(a, r, known.IsPilot())
 	}
-	v.recalled = a.Recalled(r.Recalled...)
+	v.recalled = a.Session().Recalled(r.Recalled...)
 	return cmp.Or(err, keepHeads(a, v, r), explainAlliance(r), scoreErr)
 }
 

@@ -10,16 +10,17 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // recall compares the head of one log with the user's memory, before it is audited.
 func recall(ctx context.Context, a *app.App, opts *audit.Options) error {
-	log, note := app.KnownLog{Trust: opts.Trust}, &opts.Checkpoint
+	log, note := connect.KnownLog{Trust: opts.Trust}, &opts.Checkpoint
 	if opts.Final != nil {
 		note = &opts.Final
 	}
-	if opts.Checkpoint == nil || a.Heads() == nil {
+	if opts.Checkpoint == nil || a.Session().Heads() == nil {
 		return nil
 	}
 	if r := opts.Roster; r != nil {
@@ -28,7 +29,7 @@ func recall(ctx context.Context, a *app.App, opts *audit.Options) error {
 			log.Final = final.Trimmed.Checkpoint
 		}
 	}
-	compare, err := a.Recaller(ctx, log, opts.Sources...)
+	compare, err := a.Session().Recaller(ctx, log, opts.Sources...)
 	if err != nil {
 		return err
 	}
@@ -36,7 +37,7 @@ func recall(ctx context.Context, a *app.App, opts *audit.Options) error {
 	if c.Note != nil {
 		*note = c.Note
 	}
-	return a.Recalled(c)
+	return a.Session().Recalled(c)
 }
 
 // readSaved reads the heads of --since for an alliance. It returns nil if file is empty.

@@ -51,7 +51,7 @@ func (f *fetcher) run(ctx context.Context, a *app.App, names []string) error {
 	if f.all == (len(names) > 0) {
 		return app.Usage(errors.New("which receipts?"), "either name records or entries, as in cityproof receipt dep/1, or give --all")
 	}
-	c, kind, err := connect(ctx, a, &f.query)
+	c, kind, err := dialToRead(ctx, a, &f.query)
 	if err != nil {
 		return err
 	}
@@ -77,7 +77,7 @@ func (f *fetcher) run(ctx context.Context, a *app.App, names []string) error {
 			path = filepath.Join(f.out, rec.Statement.City+"-"+receiptName(rec.Statement))
 		}
 		if v != nil {
-			if final, _, err := a.RenewAt(ctx, node, v, rec.Receipt()); err == nil {
+			if final, _, err := a.Session().RenewAt(ctx, node, v, rec.Receipt()); err == nil {
 				file = final
 			} else {
 				a.Note("warning: %s is not final: %s", path, term.Line(err.Error()))

@@ -41,7 +41,7 @@ func (q *query) reading(a *app.App, show func(context.Context, records, string, 
 // withRecords calls f with the records that the flags name, and with --kind.
 func (q *query) withRecords(ctx context.Context, a *app.App, f func(records, declaration.Kind) error) error {
 	if !isFolder(q.Node) {
-		c, kind, err := connect(ctx, a, q)
+		c, kind, err := dialToRead(ctx, a, q)
 		if err != nil {
 			return err
 		}

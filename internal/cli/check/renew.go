@@ -23,6 +23,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -81,7 +82,7 @@ type saved struct {
 func readToRenew(name string) (s *saved, err error) {
 	s = &saved{name: name}
 	if s.file, err = userfile.ReadWithin(name, prooffile.Limit); errors.As(err, new(*userfile.TooLargeError)) {
-		return nil, app.Refused(err, app.TooLargeHint)
+		return nil, app.Refused(err, connect.TooLargeHint)
 	} else if err != nil {
 		return nil, err
 	}
@@ -136,7 +137,7 @@ func (r *renewal) run(ctx context.Context, a *app.App, names []string) error {
 // needsKeptHeads reports whether fromNode may have failed for want of a quorum.
 func (r *renewal) needsKeptHeads(a *app.App, err error) bool {
 	code, _ := app.Explain(err)
-	return err != nil && code == app.ExitUnknown && !a.RenewsAlone(r.Root, r.Trust) &&
+	return err != nil && code == app.ExitUnknown && !a.Session().RenewsAlone(r.Root, r.Trust) &&
 		!errors.Is(err, proof.ErrMismatch) && !errors.As(err, new(*client.DamagedError))
 }
 
@@ -149,8 +150,8 @@ func (r *renewal) fromNode(ctx context.Context, a *app.App, all []*saved) error 
 	for _, s := range all {
 		files = append(files, s.name)
 	}
-	if a.RenewsAlone(r.Root, r.Trust) {
-		return a.RenewAlone(ctx, r.Trust, cmp.Or(r.Node, ws.Node), r.wait, files, false)
+	if a.Session().RenewsAlone(r.Root, r.Trust) {
+		return a.SayRenewed(a.Session().RenewAlone(ctx, r.Trust, cmp.Or(r.Node, ws.Node), r.wait, files, false))
 	}
 	places := slices.DeleteFunc([]string{r.Node, ws.Node}, func(p string) bool { return p == "" })
 	v, err := a.Profile().NewestRoot(ctx, r.Root, places...)
@@ -160,7 +161,7 @@ func (r *renewal) fromNode(ctx context.Context, a *app.App, all []*saved) error 
 	for _, w := range v.Witnesses {
 		places = append(places, w.URL)
 	}
-	return a.Renew(ctx, v, places, r.wait, files)
+	return a.SayRenewed(a.Session().Renew(ctx, v, places, r.wait, files))
 }
 
 var errStale = errors.New("renewed, but by a head that may not be the newest")
@@ -202,7 +203,7 @@ func (r *renewal) fromLogs(ctx context.Context, a *app.App, all []*saved) error 
 
 // renew proves all that a file proved under the head of d, and replaces the file.
 func (s *saved) renew(ctx context.Context, a *app.App, d *dossier) error {
-	next := prooffile.Contents{Dates: *app.ReadDates(s.name)}
+	next := prooffile.Contents{Dates: *connect.ReadDates(s.name)}
 	if s.contents != nil {
 		next = *s.contents
 		next.Receipts = nil
@@ -231,7 +232,7 @@ func (s *saved) renew(ctx context.Context, a *app.App, d *dossier) error {
 	}
 	if only := next.Receipts[0]; s.contents == nil {
 		next.Dates.Add(proof.LeafHash(s.receipts[0].Statement), only.Date)
-		err = app.ReplaceReceipt(s.name, s.receipts[0], []byte(only.Text), &next.Dates)
+		err = connect.ReplaceReceipt(s.name, s.receipts[0], []byte(only.Text), &next.Dates)
 	} else if err = d.collectAgain(ctx, head, &next); err == nil {
 		err = s.replacePage(a, d, next, erased)
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/withholding"
@@ -57,8 +58,8 @@ func readKind(prefix string) (declaration.Kind, error) {
 	return kind, nil
 }
 
-// connect dials the node and parses --kind.
-func connect(ctx context.Context, a *app.App, q *query) (*client.Client, declaration.Kind, error) {
+// dialToRead dials the node and parses --kind.
+func dialToRead(ctx context.Context, a *app.App, q *query) (*client.Client, declaration.Kind, error) {
 	kind, err := readKind(q.kind)
 	if err != nil {
 		return nil, "", err
@@ -67,7 +68,7 @@ func connect(ctx context.Context, a *app.App, q *query) (*client.Client, declara
 	if err != nil {
 		return nil, "", err
 	}
-	c, err := a.DialToRead(ctx, q.Connection, ws)
+	c, err := a.Session().DialToRead(ctx, connect.Options(q.Connection), ws)
 	return c, kind, err
 }
 
@@ -330,11 +331,11 @@ func (q *query) witnesses(ctx context.Context, a *app.App, c records, rec *clien
 	}
 	v, node, err := q.finalSource(ctx, a, c.(*client.Client))
 	seen := "not checked: that needs the alliance's root.json (cityproof use HOST)"
-	if v == nil && err == nil && a.HasWitnesses("", q.Trust) {
+	if v == nil && err == nil && a.Session().HasWitnesses("", q.Trust) {
 		seen = "not checked here: cityproof receipt renew names the outside witnesses"
 	}
 	if v != nil {
-		_, seen, err = a.RenewAt(ctx, node, v, rec.Receipt())
+		_, seen, err = a.Session().RenewAt(ctx, node, v, rec.Receipt())
 	}
 	switch {
 	case client.IsNotFound(err):

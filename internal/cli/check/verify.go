@@ -101,7 +101,7 @@ func verdictError(a *app.App, r *prooffile.Result) error {
 		err = app.Refused(err, office.UnlistedKeyHint+". If the newest one lacks the key too, keep the receipt, which is then forged")
 	}
 	if r.By == nil {
-		err = a.AdviseTrust(err)
+		err = a.Session().AdviseTrust(err)
 	}
 	_, hint := app.Explain(err)
 	if r.Verdict == prooffile.False {

@@ -20,6 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/watch"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/office/connect"
 )
 
 // watching holds the flags of watch.
@@ -114,7 +115,7 @@ func (v *watching) check(opts *watch.Options) (err error) {
 func runWatch(ctx context.Context, a *app.App, v *watching, members []string) error {
 	opts := watch.Options{
 		Members: members, Open: a.Nodes.Open, Every: v.every, Thresholds: v.lag.Thresholds, Now: a.Now,
-		Silence: v.silence, Memory: a.Heads(), Cache: a.Nodes.Cache,
+		Silence: v.silence, Memory: a.Session().Heads(), Cache: a.Nodes.Cache,
 		Emit: func(e watch.Event) { _ = sayEvent(a, v.withSources(e), v.asJSON) }, // A closed pipe ends the program with SIGPIPE.
 	}
 	if err := v.check(&opts); err != nil {
@@ -174,7 +175,7 @@ func (v *watching) findLogs(ctx context.Context, a *app.App, opts *watch.Options
 	}
 	closeLog := func() {}
 	opts.Lone = &watch.Lone{Trust: trust, Place: v.node, Find: func(ctx context.Context) (*client.LogReader, error) {
-		log, err := app.OpenLog(ctx, v.node)
+		log, err := connect.OpenLog(ctx, v.node)
 		if err != nil {
 			return nil, err
 		}
@@ -189,9 +190,9 @@ func (v *watching) findLogs(ctx context.Context, a *app.App, opts *watch.Options
 		}
 	}
 	if v.state != "" { // So is this warning, which cron would otherwise mail at every run.
-		v.outdated = a.CompareTrust(ctx, trust, v.node)
+		v.outdated = a.Session().CompareTrust(ctx, trust, v.node)
 	} else {
-		a.CheckTrust(ctx, trust, v.node)
+		a.Session().CheckTrust(ctx, trust, v.node)
 	}
 	return func() { closeLog() }, nil
 }

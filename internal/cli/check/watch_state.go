@@ -25,6 +25,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -208,7 +209,7 @@ func (m *monitoring) exit(undelivered error) error {
 		}
 		return verdict.Fault.Of(verdict.Err, "each cause is told once, so an earlier run may have told it")
 	}
-	return verdict.Fault.Of(app.ErrTold, "")
+	return verdict.Fault.Of(connect.ErrTold, "")
 }
 
 func (m *monitoring) indexDir() string { return filepath.Join(string(m.opts.Cache), "index") }

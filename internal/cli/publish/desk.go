@@ -265,7 +265,7 @@ func (o *access) AwaitWitnesses(ctx context.Context, receipts []string) bool {
 	}
 	p := o.p
 	p.wait = 15 * time.Second
-	return o.a.HasWitnesses(p.Root, p.Trust) && p.awaitWitnesses(ctx, o.a, receipts) == nil
+	return o.a.Session().HasWitnesses(p.Root, p.Trust) && p.awaitWitnesses(ctx, o.a, receipts) == nil
 }
 
 func (o *access) isTrue(file string) bool {

@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
@@ -236,12 +237,5 @@ func (p *Publisher) send(ctx context.Context, a *app.App, o *office.Office, plan
 
 // awaitWitnesses waits until the witnesses have signed, and puts that into the receipts.
 func (p *Publisher) awaitWitnesses(ctx context.Context, a *app.App, receipts []string) error {
-	if a.RenewsAlone(p.Root, p.Trust) {
-		return a.RenewAlone(ctx, p.Trust, cmp.Or(p.Node, p.ws.Node), p.wait, receipts, true)
-	}
-	v, err := a.Profile().NewestRoot(ctx, p.Root)
-	if err != nil {
-		return err
-	}
-	return a.Renew(ctx, v, []string{cmp.Or(p.Node, p.ws.Node, v.Witnesses[0].URL)}, p.wait, receipts)
+	return a.SayRenewed(a.Session().AwaitWitnesses(ctx, connect.Options(p.Connection), p.ws, p.wait, receipts))
 }

@@ -1,4 +1,4 @@
-package app
+package connect
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/office"
 )
 
 // OpenedLog reads a log from one URL or folder.
@@ -38,14 +39,14 @@ func OpenLog(ctx context.Context, place string) (*OpenedLog, error) {
 		}
 		log.Close()
 	}
-	return nil, Unknown(fmt.Errorf("%s has no log: neither checkpoint nor log/checkpoint is there", place),
+	return nil, office.Outage.Of(fmt.Errorf("%s has no log: neither checkpoint nor log/checkpoint is there", place),
 		"name the address of a city's node, or a folder with a copy of its log")
 }
 
 func openWeb(place string) (*OpenedLog, error) {
 	web, err := client.NewWeb(place, client.HTTPOptions{})
 	if err != nil {
-		return nil, Usage(err, "give an address like https://kanaalstad.example")
+		return nil, office.Misuse.Of(err, "give an address like https://kanaalstad.example")
 	}
 	return &OpenedLog{client.NewLogReader(web), web.Close}, nil
 }

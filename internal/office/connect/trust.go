@@ -1,23 +1,34 @@
-package app
+package connect
 
 import (
 	"context"
 	"errors"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/office"
 )
 
 // trustPatience bounds the question of CompareTrust, which no command needs for its work.
 const trustPatience = 5 * time.Second
 
+// TrustChecks is what one run of a program has learnt about its trust file. The zero value is ready.
+type TrustChecks struct {
+	// Last is the last trust file that was read. Profile.UsedTrust stores it.
+	Last atomic.Pointer[receipt.Trust]
+
+	outdated atomic.Bool // see CompareTrust
+	warned   atomic.Bool // of that
+}
+
 // CheckTrust warns once with the text of CompareTrust, and reports whether the file is out of date.
-func (a *App) CheckTrust(ctx context.Context, t *receipt.Trust, place string) (outdated bool) {
-	warning := a.CompareTrust(ctx, t, place)
-	if warning != "" && !a.call.warned.Swap(true) {
-		a.Note("%s", a.Fit("warning: "+warning))
+func (s *Session) CheckTrust(ctx context.Context, t *receipt.Trust, place string) (outdated bool) {
+	warning := s.CompareTrust(ctx, t, place)
+	if warning != "" && !s.Checks.warned.Swap(true) {
+		s.Note("warning: " + warning)
 	}
 	return warning != ""
 }
@@ -25,9 +36,9 @@ func (a *App) CheckTrust(ctx context.Context, t *receipt.Trust, place string) (o
 // CompareTrust compares a trust file with the one that the node at place hands out, and says what it
 // has missed, or returns "". Nothing else shows that a key was retired. The node's file is only its
 // word, so nothing is ever verified with it.
-func (a *App) CompareTrust(ctx context.Context, t *receipt.Trust, place string) string {
-	node, err := a.Nodes.Web(strings.TrimSuffix(strings.TrimRight(place, "/"), "/log"))
-	if t == nil || a.call == nil || err != nil { // A folder may be older than the file.
+func (s *Session) CompareTrust(ctx context.Context, t *receipt.Trust, place string) string {
+	node, err := s.Nodes.Web(strings.TrimSuffix(strings.TrimRight(place, "/"), "/log"))
+	if t == nil || s.Checks == nil || err != nil { // A folder may be older than the file.
 		return ""
 	}
 	ctx, cancel := context.WithTimeout(ctx, trustPatience)
@@ -44,7 +55,7 @@ func (a *App) CompareTrust(ctx context.Context, t *receipt.Trust, place string) 
 	if len(missed) == 0 {
 		return ""
 	}
-	a.call.outdated.Store(true)
+	s.Checks.outdated.Store(true)
 	return "your trust file is out of date: the node says that the city has " + strings.Join(missed, " and ") +
 		". It offers a newer trust.json at " + node.String() + "/trust.json; confirm that file with the city before you use it."
 }
@@ -54,14 +65,14 @@ var ErrTold = errors.New("")
 
 // AdviseTrust puts the way out before the hint of an error that an old trust file may have caused.
 // It returns other errors as they are.
-func (a *App) AdviseTrust(err error) error {
-	if err == nil || errors.Is(err, ErrTold) || a.call == nil || a.call.trust.Load() == nil {
+func (s *Session) AdviseTrust(err error) error {
+	if err == nil || errors.Is(err, ErrTold) || s.Checks == nil || s.Checks.Last.Load() == nil {
 		return err
 	}
-	code, hint := Explain(err)
-	suspect := a.call.trust.Load().MayBeOutdated(err.Error()) || a.call.outdated.Load() && code != ExitUsage && !client.IsMissing(err)
+	fault, hint := Explain(err)
+	suspect := s.Checks.Last.Load().MayBeOutdated(err.Error()) || s.Checks.outdated.Load() && fault != office.Misuse && !client.IsMissing(err)
 	if !suspect || strings.Contains(hint, "newer trust.json") {
 		return err
 	}
-	return WithCode(err, strings.TrimSuffix(receipt.OutdatedAdvice+". Otherwise: "+hint, ". Otherwise: "), code)
+	return fault.Of(err, strings.TrimSuffix(receipt.OutdatedAdvice+". Otherwise: "+hint, ". Otherwise: "))
 }

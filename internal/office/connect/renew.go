@@ -1,4 +1,4 @@
-package app
+package connect
 
 import (
 	"bytes"
@@ -18,26 +18,40 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
-	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
+// AwaitWitnesses waits until the witnesses have signed, and puts that into the receipts.
+func (s *Session) AwaitWitnesses(ctx context.Context, c Options, ws shorthand.Workspace, wait time.Duration, receipts []string) (seen string, err error) {
+	if s.RenewsAlone(c.Root, c.Trust) {
+		return s.RenewAlone(ctx, c.Trust, cmp.Or(c.Node, ws.Node), wait, receipts, true)
+	}
+	v, err := s.NewestRoot(ctx, c.Root)
+	if err != nil {
+		return "", err
+	}
+	return s.Renew(ctx, v, []string{cmp.Or(c.Node, ws.Node, v.Witnesses[0].URL)}, wait, receipts)
+}
+
 // Renew rewrites receipts with a final head from the first of places that has one. It waits up to wait for such a
-// head.
-func (a *App) Renew(ctx context.Context, v *root.Root, places []string, wait time.Duration, files []string) error {
+// head, and returns a sentence that names the witnesses.
+func (s *Session) Renew(ctx context.Context, v *root.Root, places []string, wait time.Duration, files []string) (seen string, err error) {
 	asked := time.Now()
-	return a.renewAll(ctx, wait, files, func(old *receipt.Receipt, dates *receipt.Dates) (file []byte, seen string, err error) {
+	return s.renewAll(ctx, wait, files, func(old *receipt.Receipt, dates *receipt.Dates) (file []byte, seen string, err error) {
 		for _, place := range places {
-			if file, seen, err = a.renewAt(ctx, place, v, old, dates); err == nil {
+			if file, seen, err = s.renewAt(ctx, place, v, old, dates); err == nil {
 				break
 			}
 		}
 		if mayBecomeFinal(err) && time.Since(asked) > rootInterval {
-			if later, _ := a.Profile().LaterRoots(ctx, v, places); len(later) > 0 { // If nobody answers, v stays.
+			if later, _ := s.LaterRoots(ctx, v, places); len(later) > 0 { // If nobody answers, v stays.
 				v = later[len(later)-1]
 			}
 			asked = time.Now()
@@ -56,51 +70,60 @@ const pollInterval = 250 * time.Millisecond
 const rootInterval = 5 * time.Second
 
 // renewAll rewrites each file with what renew returns. It asks again, for up to wait, while no head proves it.
-func (a *App) renewAll(ctx context.Context, wait time.Duration, files []string, renew func(*receipt.Receipt, *receipt.Dates) ([]byte, string, error)) error {
-	a.use("final")
-	begun, seen := a.Now(), ""
-	report, end := a.Progress("waiting for the witnesses")
+func (s *Session) renewAll(ctx context.Context, wait time.Duration, files []string, renew func(*receipt.Receipt, *receipt.Dates) ([]byte, string, error)) (string, error) {
+	s.Used("final")
+	begun, seen := s.Now(), ""
+	report, end := s.Progress("waiting for the witnesses")
 	defer end()
 	for i, file := range files {
 		b, err := ReadSigned(file, receipt.MaxFile, textfile.Lines)
 		if err != nil {
-			return err
+			return "", err
 		}
 		old, err := receipt.Read(b)
 		if err != nil {
-			return err
+			return "", err
 		}
 		dates := ReadDates(file)
 		dates.Keep(old)
 		for {
 			b, seen, err = renew(old, dates)
-			if !mayBecomeFinal(err) || a.Now().Sub(begun) >= wait || ctx.Err() != nil {
+			if !mayBecomeFinal(err) || s.Now().Sub(begun) >= wait || ctx.Err() != nil {
 				break
 			}
 			time.Sleep(pollInterval)
 		}
 		if errors.Is(err, errLost) {
-			return Unknown(fmt.Errorf("%s: %w", file, err), "keep the receipt, which shows what the city signed, by the root.json or trust.json of its time. "+
+			return "", office.Outage.Of(fmt.Errorf("%s: %w", file, err), "keep the receipt, which shows what the city signed, by the root.json or trust.json of its time. "+
 				"If its officer has sent the record again (cityproof resend), the record's page has a new one")
 		}
 		if errors.Is(err, proof.ErrMismatch) {
-			return Unknown(fmt.Errorf("%s: the log that this node shows has another entry in its place: %w", file, err),
+			return "", office.Outage.Of(fmt.Errorf("%s: the log that this node shows has another entry in its place: %w", file, err),
 				"keep the receipt. If the city lost its disk before this was final, publish the record again; otherwise run cityproof audit")
 		}
 		if err != nil {
-			return Unknown(fmt.Errorf("%s: %w", file, err), "the receipt is unchanged; try again later: cityproof receipt renew "+file)
+			return "", office.Outage.Of(fmt.Errorf("%s: %w", file, err), "the receipt is unchanged; try again later: cityproof receipt renew "+file)
 		}
 		if err := ReplaceReceipt(file, old, b, dates); err != nil {
-			return err
+			return "", err
 		}
 		report(uint64(i+1), uint64(len(files)))
 	}
-	if end(); seen == "" {
-		a.Say("Renewed. Only the city vouches for this log.")
-		return nil
+	return seen, nil
+}
+
+// ReadSigned reads a file of signed bytes that may have been mailed, and returns what its strict
+// parser takes. normalise is textfile.Lines or textfile.Trim. A file that is too large is refused
+// like any other that is damaged.
+func ReadSigned(file string, limit int64, normalise func([]byte) []byte) ([]byte, error) {
+	b, err := userfile.ReadText(file, limit)
+	if errors.As(err, new(*userfile.TooLargeError)) {
+		return nil, office.Refusal.Of(err, TooLargeHint)
 	}
-	a.Say("Final: %s.", term.Line(seen))
-	return nil
+	if err != nil {
+		return nil, err
+	}
+	return normalise(b), nil
 }
 
 // ReadDates returns the dates that lie beside a receipt. Most have none.
@@ -114,16 +137,16 @@ func ReadDates(file string) *receipt.Dates {
 func ReplaceReceipt(file string, old *receipt.Receipt, renewed []byte, dates *receipt.Dates) error {
 	if old.Authority != nil {
 		b, _ := json.Marshal(dates) // It has only texts.
-		if err := WriteFile(file+prooffile.DatesSuffix, append(b, '\n')); err != nil {
+		if err := durable.WriteFile(file+prooffile.DatesSuffix, append(b, '\n'), 0o644); err != nil {
 			return err
 		}
 	} else if _, err := os.Lstat(file + ".old"); err != nil && isCosigned(old.Proof.Checkpoint) {
 		b, _ := old.Format() // It has been parsed.
-		if err := WriteFile(file+".old", b); err != nil {
+		if err := durable.WriteFile(file+".old", b, 0o644); err != nil {
 			return err
 		}
 	}
-	return WriteFile(file, renewed)
+	return durable.WriteFile(file, renewed, 0o644)
 }
 
 // isCosigned reports whether a head bears a signature under another name than its log's.
@@ -141,27 +164,27 @@ func mayBecomeFinal(err error) bool {
 
 // RenewAt proves that a receipt's entry is in the newest final head that a node knows. It returns the new receipt
 // file and a sentence that names the witnesses.
-func (a *App) RenewAt(ctx context.Context, place string, v *root.Root, old *receipt.Receipt) (file []byte, seen string, err error) {
-	return a.renewAt(ctx, place, v, old, nil)
+func (s *Session) RenewAt(ctx context.Context, place string, v *root.Root, old *receipt.Receipt) (file []byte, seen string, err error) {
+	return s.renewAt(ctx, place, v, old, nil)
 }
 
 // renewAt also adds the entry's date proofs to dates, if that is not nil and the old receipt was final.
-func (a *App) renewAt(ctx context.Context, place string, v *root.Root, old *receipt.Receipt, dates *receipt.Dates) (file []byte, seen string, err error) {
+func (s *Session) renewAt(ctx context.Context, place string, v *root.Root, old *receipt.Receipt, dates *receipt.Dates) (file []byte, seen string, err error) {
 	was, err := checkpoint.Unverified(old.Proof.Checkpoint)
 	if err != nil {
 		return nil, "", err
 	}
-	now, err := a.Nodes.VerifiedFinalAt(ctx, place, v, was.Origin)
+	now, err := s.Nodes.VerifiedFinalAt(ctx, place, v, was.Origin)
 	if err != nil {
 		return nil, "", err
 	}
-	if err := a.checkKept(ctx, place, v, now, old); err != nil {
+	if err := s.checkKept(ctx, place, v, now, old); err != nil {
 		return nil, "", err
 	}
 	if old.Proof.Index >= now.Head.Size {
 		return nil, "", &client.NotFoundError{From: place, Path: fmt.Sprintf("final head with entry %d", old.Proof.Index)}
 	}
-	log, _, err := client.LogAt(ctx, a.Nodes.Open, place, now.Head.Origin)
+	log, _, err := client.LogAt(ctx, s.Nodes.Open, place, now.Head.Origin)
 	if err != nil {
 		return nil, "", err
 	}
@@ -176,7 +199,7 @@ func (a *App) renewAt(ctx context.Context, place string, v *root.Root, old *rece
 		return nil, "", err
 	}
 	if dates != nil && old.Authority != nil {
-		versions, err := a.Profile().Roots(ctx, place, v)
+		versions, err := s.Roots(ctx, place, v)
 		if err != nil {
 			return nil, "", err
 		}
@@ -195,16 +218,16 @@ func (a *App) renewAt(ctx context.Context, place string, v *root.Root, old *rece
 var errLost = errors.New("the log no longer has this entry in its place")
 
 // checkKept wraps errLost if a pilot has declared a loss, and its log went on without a receipt's entry.
-func (a *App) checkKept(ctx context.Context, place string, v *root.Root, now *client.VerifiedFinal, old *receipt.Receipt) error {
+func (s *Session) checkKept(ctx context.Context, place string, v *root.Root, now *client.VerifiedFinal, old *receipt.Receipt) error {
 	if !v.IsPilot() && !v.IsGrown() || bytes.HasPrefix(old.Proof.Checkpoint, []byte(now.Head.Origin+"\n")) {
 		return nil
 	}
-	versions, err := a.Profile().Roots(ctx, place, v)
+	versions, err := s.Roots(ctx, place, v)
 	loss := cmp.Or(root.LossSince(versions, old.Proof.Checkpoint), root.Span(root.Losses(versions)))
 	if loss == nil {
 		return err
 	}
-	log, _, err := client.LogAt(ctx, a.Nodes.Open, place, now.Head.Origin)
+	log, _, err := client.LogAt(ctx, s.Nodes.Open, place, now.Head.Origin)
 	if err != nil {
 		return err
 	}

@@ -1,4 +1,4 @@
-package app
+package connect
 
 import (
 	"bytes"
@@ -15,7 +15,6 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/memory"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/audit/remote"
-	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/profile"
@@ -23,32 +22,32 @@ import (
 )
 
 // Heads returns the heads that the user has seen, or nil if the user has no state folder.
-func (a *App) Heads() *memory.Heads {
-	dir := a.Profile().UserFile("XDG_STATE_HOME", ".local/state", "heads")
+func (s *Session) Heads() *memory.Heads {
+	dir := s.UserFile("XDG_STATE_HOME", ".local/state", "heads")
 	if dir == "" {
 		return nil
 	}
 	return &memory.Heads{Dir: dir, Note: func(line string) {
 		if text, ok := strings.CutPrefix(line, "warning: "); ok {
-			a.Warn(profile.Warning{Code: "unsaved", Text: text + " Set XDG_STATE_HOME to a folder that you can write, on a disk with room."})
+			s.Warn(profile.Warning{Code: "unsaved", Text: text + " Set XDG_STATE_HOME to a folder that you can write, on a disk with room."})
 			return
 		}
-		a.Note("%s", a.Fit(term.Line(line)))
+		s.Note(line)
 	}}
 }
 
-// Recalled prints the notes of comparisons with the memory, and returns an error for those that failed.
-func (a *App) Recalled(all ...audit.Continuation) error {
+// Recalled passes on the notes of comparisons with the memory, and returns an error for those that failed.
+func (s *Session) Recalled(all ...audit.Continuation) error {
 	for _, c := range all {
 		if c.Verdict == audit.True && (c.Outcome == audit.Behind || c.Outcome == audit.Dropped) {
-			a.Note("%s", a.Fit(term.Line("note: "+c.Log+": "+c.Says+".")))
+			s.Note("note: " + c.Log + ": " + c.Says + ".")
 		}
 	}
-	return a.objection(all)
+	return s.objection(all)
 }
 
-// objection returns an error for the comparisons that failed, with the exit code of the gravest.
-func (a *App) objection(all []audit.Continuation) error {
+// objection returns an error for the comparisons that failed, with the fault of the gravest.
+func (s *Session) objection(all []audit.Continuation) error {
 	out := &office.Error{Fault: office.Outage}
 	for _, c := range all {
 		if c.Verdict != audit.True {
@@ -56,12 +55,7 @@ func (a *App) objection(all []audit.Continuation) error {
 			out.Hint = strings.TrimSpace(out.Hint + "\n" + c.Hint())
 		}
 		if c.Proof != "" {
-			out.Hint += "\nTo check the proof, run: cityproof evidence verify " + ShellWord(c.Proof)
-			for _, flag := range []string{"root", "trust"} {
-				if a.call != nil && a.call.Has(flag) {
-					out.Hint += " --" + flag + " " + ShellWord(a.call.Value(flag))
-				}
-			}
+			out.Hint += "\nTo check the proof, run: " + s.ProofCommand(c.Proof)
 		}
 		if c.Verdict == audit.False {
 			out.Fault = office.Refusal
@@ -78,11 +72,11 @@ func Both(recalled, own error) error {
 	if recalled == nil || own == nil {
 		return cmp.Or(recalled, own)
 	}
-	code, hint := Explain(recalled)
-	if ownCode, ownHint := Explain(own); ownCode == ExitFalse {
-		code, hint = ownCode, hint+"\n"+ownHint
+	fault, hint := Explain(recalled)
+	if ownFault, ownHint := Explain(own); ownFault == office.Refusal {
+		fault, hint = ownFault, hint+"\n"+ownHint
 	}
-	return WithCode(errors.Join(recalled, own), hint, code)
+	return fault.Of(errors.Join(recalled, own), hint)
 }
 
 const mirrorsHint = "cityproof search and cityproof dossier CITY/SUBJECT read the mirrors too, if you leave out --node"
@@ -97,13 +91,13 @@ type KnownLog struct {
 
 // Recaller remembers a log's final head, and returns a function that compares the heads which some
 // copies show with the memory.
-func (a *App) Recaller(ctx context.Context, log KnownLog, copies ...*client.LogReader) (func(note []byte) audit.Continuation, error) {
-	heads := a.Heads()
+func (s *Session) Recaller(ctx context.Context, log KnownLog, copies ...*client.LogReader) (func(note []byte) audit.Continuation, error) {
+	heads := s.Heads()
 	recall := func(note []byte) audit.Continuation { return audit.RecallLone(ctx, heads, log.Trust, note, copies...) }
 	if log.Member != nil && heads != nil {
-		roots, err := a.Profile().KeptRoots(log.Root)
+		roots, err := s.KeptRoots(log.Root)
 		if err != nil {
-			if roots, err = a.Profile().AllRoots(ctx, log.Root); err != nil {
+			if roots, err = s.AllRoots(ctx, log.Root); err != nil {
 				return nil, err
 			}
 		}
@@ -119,7 +113,7 @@ func (a *App) Recaller(ctx context.Context, log KnownLog, copies ...*client.LogR
 	if bytes.HasPrefix(log.Final, []byte(log.Trust.Origin+"\n")) { // After a move it may still be of the former log.
 		// The answers rest on the copies' own heads, and a fork that is found here shows again there.
 		if c := recall(log.Final); c.Outcome == audit.Dropped {
-			return recall, a.Recalled(c)
+			return recall, s.Recalled(c)
 		}
 	}
 	return recall, nil
@@ -127,23 +121,23 @@ func (a *App) Recaller(ctx context.Context, log KnownLog, copies ...*client.LogR
 
 // DialToRead is Dial for a command that only reads. The node's head, and the head of each record
 // that the client returns, must continue what the user has seen of the log.
-func (a *App) DialToRead(ctx context.Context, conn Connection, ws shorthand.Workspace) (*client.Client, error) {
-	c, log, err := a.dial(ctx, conn, ws)
-	if err != nil || log.Trust == nil || a.Heads() == nil {
+func (s *Session) DialToRead(ctx context.Context, conn Options, ws shorthand.Workspace) (*client.Client, error) {
+	c, log, err := s.dial(ctx, conn, ws)
+	if err != nil || log.Trust == nil || s.Heads() == nil {
 		return c, err
 	}
 	files, err := c.Files()
 	if err != nil {
-		a.Note("%s", a.Fit("note: without --node, the log is not compared with what you saw of it before."))
+		s.Note("note: without --node, the log is not compared with what you saw of it before.")
 		return c, nil
 	}
 	if final, ok := remote.LoneFinal(ctx, log.Trust, files); ok {
 		log.Final = final
 	}
-	recall, err := a.Recaller(ctx, log, files)
+	recall, err := s.Recaller(ctx, log, files)
 	if err == nil {
 		err = c.CheckHeads(ctx, func(note []byte) error {
-			return a.Recalled(recall(note))
+			return s.Recalled(recall(note))
 		})
 	}
 	if err != nil {

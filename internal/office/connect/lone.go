@@ -1,4 +1,4 @@
-package app
+package connect
 
 import (
 	"bytes"
@@ -11,50 +11,52 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // RenewsAlone reports whether receipts are final by the outside witnesses of a trust file, and not by an alliance.
-func (a *App) RenewsAlone(rootFile, trustFile string) bool {
-	t, err := a.Profile().Trust(trustFile)
+func (s *Session) RenewsAlone(rootFile, trustFile string) bool {
+	t, err := s.Trust(trustFile)
 	switch {
 	case rootFile != "":
 		return false
-	case a.Profile().UsesAlliance("", ""): // A saved alliance gives way only to a named file with witnesses.
+	case s.UsesAlliance("", ""): // A saved alliance gives way only to a named file with witnesses.
 		return trustFile != "" && (err != nil || t.Policy != nil)
 	}
 	return t != nil || err != nil
 }
 
 // HasWitnesses reports whether receipts can become final, by an alliance or by outside witnesses.
-func (a *App) HasWitnesses(rootFile, trustFile string) bool {
-	t, _ := a.Profile().Trust(trustFile) // Dial says why it can't be read.
-	return a.Profile().UsesAlliance(rootFile, trustFile) || t != nil && t.Policy != nil
+func (s *Session) HasWitnesses(rootFile, trustFile string) bool {
+	t, _ := s.Trust(trustFile) // Dial says why it can't be read.
+	return s.UsesAlliance(rootFile, trustFile) || t != nil && t.Policy != nil
 }
 
 // RenewAlone rewrites the receipts of a lone log with the final head that its node shows. It waits up to wait for such
 // a head. After a loss receipts need the new keys, so a log without witnesses renews them too, unless they mustBeFinal.
-func (a *App) RenewAlone(ctx context.Context, trustFile, node string, wait time.Duration, files []string, mustBeFinal bool) error {
-	t, err := a.Profile().NeedTrust(trustFile)
-	a.CheckTrust(ctx, t, node)
+// seen is then empty.
+func (s *Session) RenewAlone(ctx context.Context, trustFile, node string, wait time.Duration, files []string, mustBeFinal bool) (seen string, err error) {
+	t, err := s.NeedTrust(trustFile)
+	s.CheckTrust(ctx, t, node)
 	switch {
 	case err != nil:
-		return err
+		return "", err
 	case t.Policy == nil && (mustBeFinal || t.Losses("") == nil):
-		return Unknown(errors.New("the trust file names no witnesses, so no receipt can be final"),
+		return "", office.Outage.Of(errors.New("the trust file names no witnesses, so no receipt can be final"),
 			"if the log has outside witnesses, get its current trust.json; if it is in an alliance, give --root root.json")
 	case node == "":
-		return Usage(errors.New("which node?"), "give --node URL, or write node: URL into cityproof.yaml")
+		return "", office.Misuse.Of(errors.New("which node?"), "give --node URL, or write node: URL into cityproof.yaml")
 	}
-	return a.renewAll(ctx, wait, files, func(old *receipt.Receipt, _ *receipt.Dates) ([]byte, string, error) {
-		return a.renewAlone(ctx, node, t, old)
+	return s.renewAll(ctx, wait, files, func(old *receipt.Receipt, _ *receipt.Dates) ([]byte, string, error) {
+		return s.renewAlone(ctx, node, t, old)
 	})
 }
 
 // renewAlone is RenewAt for a lone log.
-func (a *App) renewAlone(ctx context.Context, node string, t *receipt.Trust, old *receipt.Receipt) (file []byte, seen string, err error) {
-	log, err := a.Nodes.Reader(strings.TrimRight(node, "/") + "/log")
+func (s *Session) renewAlone(ctx context.Context, node string, t *receipt.Trust, old *receipt.Receipt) (file []byte, seen string, err error) {
+	log, err := s.Nodes.Reader(strings.TrimRight(node, "/") + "/log")
 	if err != nil {
 		return nil, "", err
 	}

@@ -1,0 +1,46 @@
+package connect
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/register/draft"
+)
+
+// FindWorkspace reads the workspace that was named, or the nearest cityproof.yaml
+// in dir or above. Without one it returns the zero workspace.
+func FindWorkspace(file, dir string) (shorthand.Workspace, error) {
+	named := file != ""
+	if !named {
+		file = NearestWorkspace(dir)
+	}
+	if file == "" {
+		return shorthand.Workspace{}, nil
+	}
+	b, err := userfile.ReadText(file, draft.MaxDocument)
+	if err != nil {
+		return shorthand.Workspace{}, office.Misuse.Of(fmt.Errorf("reading workspace: %w", err), "name it with --workspace FILE")
+	}
+	return shorthand.ParseWorkspace(b)
+}
+
+// NearestWorkspace returns the path of the first cityproof.yaml in dir or above, or "".
+func NearestWorkspace(dir string) string {
+	dir, err := filepath.Abs(dir)
+	for err == nil {
+		file := filepath.Join(dir, shorthand.WorkspaceFile)
+		if st, err := os.Stat(file); err == nil && st.Mode().IsRegular() {
+			return file
+		}
+		parent := filepath.Dir(dir)
+		if parent == dir {
+			return ""
+		}
+		dir = parent
+	}
+	return ""
+}

@@ -115,7 +115,7 @@ func (v *visit) reportDraft(year int) string {
 func (v *visit) yearFacts(year int) (facts *index.YearFacts, err error) {
 	ctx, cancel := context.WithTimeout(v.R.Context(), indexPatience)
 	defer cancel()
-	err = v.desk.opts.Access.Judge(ctx, v.CityID(), func(r *finding.Register) error {
+	err = v.desk.judge(ctx, v.CityID(), func(r *finding.Register) error {
 		if err := errors.Join(r.Logs.GapsByCity()[v.CityID()]...); err != nil { // The numbers would be too low.
 			return err
 		}

@@ -4,8 +4,6 @@ package desk_test
 
 import (
 	"bytes"
-	"context"
-	"crypto/ed25519"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -16,11 +14,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/desk"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
@@ -57,10 +55,12 @@ func completeTable(b *testing.B, kind string, rows int) (cost deskCost) {
 	}
 	dir := b.TempDir()
 	write(b, dir, "cityproof.yaml", []byte("language: en\ncountry: NL\ncity: nl-kanaalstad\n"))
+	town := towntest.Start(b)
+	key := write(b, b.TempDir(), "officer.key", towntest.KeyFile(towntest.Officer()))
 	d := desk.New(desk.Options{
 		Host:      "desk.example",
 		Folder:    dir,
-		Access:    newCity{url: towntest.Start(b).URL},
+		Access:    newOfficer(b, b.TempDir(), connect.OfficerOptions{Options: connect.Options{Node: town.URL, Trust: town.Trust}, Key: key}, nil),
 		Workspace: shorthand.Workspace{City: "nl-kanaalstad", Language: "en", Country: "NL", Node: "https://node.example"},
 	})
 	meter := &meteredDesk{b: b, desk: d}
@@ -82,18 +82,6 @@ func completeTable(b *testing.B, kind string, rows int) (cost deskCost) {
 	cost.desk = meter.used
 	return cost
 }
-
-// newCity is a city that has published nothing.
-type newCity struct {
-	desk.Access
-	url string
-}
-
-func (c newCity) Dial(ctx context.Context) (*client.Client, error) {
-	return client.Dial(ctx, client.Options{Node: c.url})
-}
-
-func (newCity) Locked([]ed25519.PublicKey) (bool, error) { return false, nil }
 
 // meteredDesk hands requests to a desk, and counts its processor time without the browser's.
 type meteredDesk struct {

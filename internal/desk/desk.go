@@ -7,7 +7,6 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"crypto/subtle"
-	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -28,43 +27,11 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
-)
-
-// Access is what the desk needs from the program that runs it: the officer's key, and connections
-// whose answers are checked against what the officer trusts.
-type Access interface {
-	// Dial connects to the city's node, to read. The caller closes the connection.
-	Dial(ctx context.Context) (*client.Client, error)
-	// Open opens the key and connects. It returns signingkey.ErrPassphrase for a wrong passphrase.
-	// The caller closes the office's Node.
-	Open(ctx context.Context, passphrase string) (*office.Office, error)
-	// Locked reports whether the key needs a passphrase. It returns ErrNoKey, an error if the
-	// key can't be read, or ErrNotAccepted if it is none of officers. nil stands for any key.
-	Locked(officers []ed25519.PublicKey) (bool, error)
-	// AwaitWitnesses waits a short while for the witnesses, and reports whether their signatures
-	// are in the receipts.
-	AwaitWitnesses(ctx context.Context, receipts []string) bool
-	// Duties returns the city's marks of today, and the rule book that gave them. It also lets read see the register.
-	Duties(ctx context.Context, city string, read func(*index.View, []rulebook.Mark) error) ([]rulebook.Mark, *rulebook.Book, error)
-	// Judge calls f with the verified register. Gaps in the logs are no error: f finds them in the
-	// register's Logs. If a city is given, it may leave out those of others.
-	Judge(ctx context.Context, city string, f func(*finding.Register) error) error
-	// Erased returns the city's erased texts, with what the nodes that copy its log, and any in more, answer about each.
-	Erased(ctx context.Context, node *client.Client, more ...string) ([]*office.Erased, error)
-	// Spell returns every field of a colleague's record, in English.
-	Spell(client.Proposed) string
-	// Hint says in English what to do about an error of these methods or of the office, or is empty.
-	Hint(error) string
-}
-
-// Errors of Access.Locked that the officer can mend on the page of her key.
-var (
-	ErrNoKey       = errors.New("you have no key yet")
-	ErrNotAccepted = errors.New("your key is not among the keys that your city's node takes")
 )
 
 // Options configure a Desk.
@@ -74,7 +41,7 @@ type Options struct {
 	// Served is nil on the officer's own computer.
 	Served *frame.Served
 	// Asked is the request that was sent with Served.Invitation before this desk was started, or nil.
-	Asked *start.Asked
+	Asked *connect.Asked
 	// Folder holds the drafts.
 	Folder string
 	// Workspace is the zero value if the folder has none. The desk then asks for the node.
@@ -83,15 +50,10 @@ type Options struct {
 	// folder before.
 	Movable, Gone bool
 
-	Access  Access
-	Setup   start.Setup
-	Keyring start.Keyring
-	// Secretary may be nil. The desk then admits nobody.
-	Secretary secretariat.Secretary
-	// IsPilot reports whether the city is in a pilot, as every page then says. It may be nil.
-	IsPilot func() bool
-	// IsGrown reports whether its alliance began as one. It may be nil.
-	IsGrown func() bool
+	// Access has the officer's key, and makes connections whose answers are checked against what she trusts.
+	Access *connect.Officer
+	// Spell returns every field of a colleague's record, in English.
+	Spell func(client.Proposed) string
 	// Close ends the program, once the request that calls it is answered.
 	Close func()
 	Now   func() time.Time
@@ -103,6 +65,8 @@ type Desk struct {
 	base   string // "/TOKEN", or "/CITY" behind a gate
 	origin string
 	mux    *http.ServeMux
+	// judge is Access.Judge, except where a test has an alliance in memory.
+	judge func(ctx context.Context, city string, f func(*finding.Register) error) error
 
 	warnings  sync.Map // the texts that the next page shows
 	bookmarks paging.Memory
@@ -196,6 +160,7 @@ func New(opts Options) *Desk {
 		opts.Now = time.Now
 	}
 	d := &Desk{opts: opts, base: "/" + strings.ToLower(rand.Text()), mux: http.NewServeMux(), book: rulebook.Shipped(), final: map[string]bool{}}
+	d.judge = opts.Access.Judge
 	d.first = start.Progress{Folder: opts.Folder, Movable: opts.Movable, Gone: opts.Gone, Earlier: opts.Asked}
 	d.origin, d.own = "http://"+opts.Host, map[string]string{}
 	if s := opts.Served; s != nil {
@@ -273,12 +238,12 @@ func (v *visit) city(age time.Duration) *interview.City {
 		ctx, cancel := context.WithTimeout(v.R.Context(), frame.NodePatience)
 		defer cancel()
 		k.err = d.read(ctx, func(node *client.Client) error { return k.load(ctx, node) })
-		if k.err == nil && k.name == "" && d.opts.Keyring != nil {
-			entry, _ := d.opts.Keyring.Entry(ctx, k.city) // It is asked for again the next time.
+		if k.err == nil && k.name == "" {
+			entry, _ := d.opts.Access.Entry(ctx, k.city) // It is asked for again the next time.
 			k.name = entry.GetName()
 		}
 		k.at = time.Now()
-		k.stale = d.opts.Setup != nil && d.opts.Setup.Outdated(k.officers, isUnchecked(k.err))
+		k.stale = d.opts.Access.Outdated(k.officers, isUnchecked(k.err))
 	}
 	ws := d.opts.Workspace
 	ws.Language = cmp.Or(ws.Language, v.Tag()) // A trial has no workspace.

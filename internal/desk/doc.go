@@ -7,7 +7,7 @@
 // the files are the only state: the desk keeps the last table in memory only as long as its file is unchanged.
 //
 // Package office signs and sends. The program that runs a desk gives it the key and the connections
-// through [Access].
+// through [Options.Access].
 //
 // The pages for other readers have packages of their own: start has the first start and the officer's
 // key, and secretariat the secretariat's work. This package routes to them, and readers.go gives them

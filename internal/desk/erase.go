@@ -227,7 +227,7 @@ func (p *erasePage) addVersion(r *client.Record, isNewest bool) error {
 		if err != nil {
 			return err
 		}
-		out.Text = p.desk.opts.Access.Spell(client.Proposed{Signed: signed, Body: r.Body})
+		out.Text = p.desk.opts.Spell(client.Proposed{Signed: signed, Body: r.Body})
 		out.Chosen = p.Chosen("version", out.ID) || slices.Contains(strings.Fields(p.Typed("also")), out.ID)
 		if out.Holds, err = p.holds(r.Body, p.attachment); err != nil {
 			return err

@@ -2,7 +2,6 @@ package desk_test
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"net/http/httptest"
 	"path/filepath"
@@ -17,7 +16,6 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
-	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/desk"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -84,13 +82,8 @@ func TestDeskStartsFromTheCitysOwnSystem(t *testing.T) {
 
 // register is a desk's access to the index of an alliance, without a node.
 type register struct {
-	desk.Access
 	index *index.Index
 }
-
-func (register) Dial(context.Context) (*client.Client, error) { return nil, errors.New("no node") }
-
-func (register) Hint(error) string { return "" }
 
 func (r register) Judge(_ context.Context, _ string, f func(*finding.Register) error) error {
 	return f(&finding.Register{Index: r.index, Judge: rulebook.New(r.index, rulebook.Options{}), Logs: &local.Logs{}})
@@ -116,8 +109,9 @@ func TestDeskListsTheRecordsOfOtherMembers(t *testing.T) {
 	size, root := log.Head()
 	must(t, x.Update(t.Context(), []index.Log{{City: "jp-tsukimi", Roster: a.Roster, Source: log, Checkpoint: other.Note(t, size, root, a.Now)}}))
 	server := httptest.NewUnstartedServer(nil)
-	d := desk.New(desk.Options{Host: server.Listener.Addr().String(), Folder: t.TempDir(), Access: register{index: x},
+	d := desk.New(desk.Options{Host: server.Listener.Addr().String(), Folder: t.TempDir(), Access: officerWithoutNode(t),
 		Workspace: shorthand.Workspace{City: "nl-kanaalstad", Node: "https://kanaalstad.example", Language: "en"}})
+	d.JudgeBy(register{index: x}.Judge)
 	server.Config.Handler = d
 	server.Start()
 	t.Cleanup(server.Close)

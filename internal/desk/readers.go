@@ -26,8 +26,8 @@ func (v *visit) start() *start.Visit {
 	d := v.desk
 	return &start.Visit{
 		Visit:      &v.Visit,
-		Setup:      d.opts.Setup,
-		Keyring:    d.opts.Keyring,
+		Setup:      d.opts.Access,
+		Keyring:    d.opts.Access,
 		Now:        d.opts.Now,
 		Progress:   &d.first,
 		Folder:     &d.opts.Folder,
@@ -51,7 +51,7 @@ func (v *visit) Secretariat() *secretariat.Visit {
 	return &secretariat.Visit{
 		Visit:     &v.Visit,
 		Desk:      v,
-		Secretary: d.opts.Secretary,
+		Secretary: d.secretary(),
 		Now:       d.opts.Now,
 		Workspace: d.opts.Workspace,
 		Checking:  &d.checking,
@@ -77,6 +77,14 @@ func (v *visit) Secretariat() *secretariat.Visit {
 			ReadDeadline:    v.readDeadline,
 		},
 	}
+}
+
+// secretary returns nil behind a gate, where nobody is admitted.
+func (d *Desk) secretary() secretariat.Secretary {
+	if d.opts.Served != nil {
+		return nil
+	}
+	return d.opts.Access.Secretary()
 }
 
 // learnNamesAbout learns the names of the records that some findings are about.

@@ -21,10 +21,10 @@ import (
 func (v *visit) Oversees() bool { return v.desk.oversees }
 
 // Pilot reports whether one operator runs the city's whole alliance.
-func (v *visit) Pilot() bool { return v.desk.opts.IsPilot != nil && v.desk.opts.IsPilot() }
+func (v *visit) Pilot() bool { return v.desk.opts.Access.InPilot() }
 
 // Hosts reports whether the alliance is or was a pilot.
-func (v *visit) Hosts() bool { return v.Pilot() || v.desk.opts.IsGrown != nil && v.desk.opts.IsGrown() }
+func (v *visit) Hosts() bool { return v.Pilot() || v.desk.opts.Access.IsGrown() }
 
 // inRegister calls f with the register. If city is not empty, the page is about that city alone.
 //
@@ -36,7 +36,7 @@ func (v *visit) inRegister(city string, f func(context.Context, *finding.Registe
 	ctx, cancel := context.WithTimeout(v.R.Context(), patience)
 	defer cancel()
 	v.city(whileWriting)
-	return v.desk.hinted(v.desk.opts.Access.Judge(ctx, city, func(r *finding.Register) error {
+	return v.desk.hinted(v.desk.judge(ctx, city, func(r *finding.Register) error {
 		v.Gaps = r.Logs.GapsByCity()
 		maps.DeleteFunc(v.Gaps, func(id string, _ []error) bool { return city != "" && id != "" && id != city })
 		if err := r.Index.Read(ctx, "", func(view *index.View) error { return v.learn(ctx, view) }); err != nil {

@@ -19,10 +19,8 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
-	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/desk"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
-	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -32,7 +30,6 @@ const asker = "xx-office"
 
 // roundWorld is an alliance in memory, as a desk reaches it whose own node is away.
 type roundWorld struct {
-	desk.Access
 	*alliancetest.Internet
 	t     *testing.T
 	index *index.Index
@@ -52,14 +49,6 @@ func newRoundWorld(t *testing.T) *roundWorld {
 }
 
 func (w *roundWorld) now() time.Time { return w.Now }
-
-func (*roundWorld) Dial(context.Context) (*client.Client, error) { return nil, errors.New("away") }
-
-func (*roundWorld) Open(context.Context, string) (*office.Office, error) {
-	return nil, errors.New("away")
-}
-
-func (*roundWorld) Hint(error) string { return "" }
 
 func (w *roundWorld) Judge(_ context.Context, _ string, f func(*finding.Register) error) error {
 	return f(&finding.Register{Index: w.index, Judge: rulebook.New(w.index, rulebook.Options{}), Logs: &local.Logs{Gaps: w.gaps}, Now: w.now})
@@ -88,7 +77,8 @@ func (w *roundWorld) endDay() {
 func (w *roundWorld) deskOf(member string) string {
 	server := httptest.NewUnstartedServer(nil)
 	workspace := shorthand.Workspace{City: member, Language: "en", Country: "CA", Node: "https://office.example"}
-	d := desk.New(desk.Options{Host: server.Listener.Addr().String(), Folder: w.dir, Workspace: workspace, Access: w, Now: w.now})
+	d := desk.New(desk.Options{Host: server.Listener.Addr().String(), Folder: w.dir, Workspace: workspace, Access: officerWithoutNode(w.t), Now: w.now})
+	d.JudgeBy(w.Judge)
 	server.Config.Handler = d
 	server.Start()
 	w.t.Cleanup(server.Close)

@@ -17,7 +17,7 @@ var (
 func admitServed(v *visit, who audience) (err error) {
 	d, s := v.desk, v.Served
 	if s.Invitation == "" {
-		d.opts.Workspace, err = d.opts.Setup.Folder(d.opts.Folder)
+		d.opts.Workspace, err = d.opts.Access.Folder(d.opts.Folder)
 	}
 	_, hasKey := v.uploads["key"] // Such a file says how much memory it takes to open it.
 	// The passphrase of that form is a new one, and opens nothing.

@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -53,9 +54,9 @@ func (v *visit) signing(seal string) *frame.Signing {
 		v.Notice = &frame.Notice{Text: v.Say("served.colleague")}
 	case err == nil:
 		return &frame.Signing{Seal: seal, Locked: locked}
-	case errors.Is(err, ErrNoKey):
+	case errors.Is(err, connect.ErrNoKey):
 		v.Notice = v.NoticeOf("start.nokey", "start.make")
-	case errors.Is(err, ErrNotAccepted):
+	case errors.Is(err, connect.ErrNotAccepted):
 		v.Notice = v.NoticeOf("start.unaccepted", "start.key")
 	default:
 		v.Trouble = v.TroubleOf("desk.error.key", err)

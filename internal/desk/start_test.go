@@ -123,6 +123,7 @@ func TestOnlyHerOwnKeyNeedsNoNewComparison(t *testing.T) {
 	o, settings := startOperator(t), t.TempDir()
 	home := openDesk(t, settings, "--last")
 	own := towntest.Colleague()
+	must(t, os.Mkdir(filepath.Join(settings, "cityproof"), 0o700))
 	write(t, filepath.Join(settings, "cityproof"), "publisher.key", towntest.KeyFile(own))
 	public := own.Public().(ed25519.PublicKey)
 	b := o.firstStart(home, filepath.Join(t.TempDir(), "new", "folder")).shows(say("start.unaccepted"), base64.StdEncoding.EncodeToString(public))
@@ -185,7 +186,7 @@ func TestLaterStartsFindTheFolderAndTheDesk(t *testing.T) {
 	// session opens the desk as a double-click does, and closes it from its page.
 	session := func(name string, work func(t *testing.T, home string)) {
 		t.Run(name, func(t *testing.T) {
-			home := openDesk(t, settings, "--last")
+			home := runDeskCommand(t, settings, "--last")
 			work(t, home)
 			newTab(t).visit(home).closeDesk()
 		})
@@ -194,7 +195,7 @@ func TestLaterStartsFindTheFolderAndTheDesk(t *testing.T) {
 		newTab(t).visit(home).fill(say("start.folder"), "drafts").press("Continue").shows(say("start.folder.wrong"))
 		o.firstStart(home, `"`+dir+`"`)
 		promiseAt(t, home)
-		if second := openDesk(t, settings, "--last"); second != home {
+		if second := runDeskCommand(t, settings, "--last"); second != home {
 			t.Errorf("a second start leads to %s, want %s", second, home)
 		}
 	})

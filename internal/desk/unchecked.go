@@ -5,20 +5,12 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/desk/frame"
+	"github.com/cityproof/cityproof/internal/office/connect"
 )
-
-// UncheckedError is what an Access returns if the node answers, but no checked connection can be
-// made, for example because the trust file is missing.
-type UncheckedError struct{ Err error }
-
-func (e *UncheckedError) Error() string { return e.Err.Error() }
-
-// Unwrap returns the cause.
-func (e *UncheckedError) Unwrap() error { return e.Err }
 
 // isUnchecked reports whether err says that the node's answers can't be checked.
 func isUnchecked(err error) bool {
-	return errors.As(err, new(*UncheckedError)) || errors.As(err, new(*client.UnverifiedError))
+	return errors.As(err, new(*connect.UncheckedError)) || errors.As(err, new(*client.UnverifiedError))
 }
 
 // WhyOffline returns the message that says why the node could not be read. The same id with ".help"
@@ -44,7 +36,7 @@ func (v *visit) unsent(id string, err error) *frame.Trouble {
 		return v.TroubleOf(id, err)
 	}
 	id = "desk.error.unchecked.sent"
-	if d := v.desk; d.opts.Setup != nil && d.opts.Setup.Outdated(nil, true) {
+	if d := v.desk; d.opts.Access.Outdated(nil, true) {
 		id, d.known.stale = "start.unchecked.sent", true
 	}
 	t := v.TroubleOf(id, err)

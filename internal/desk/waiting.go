@@ -85,7 +85,7 @@ func (v *visit) showBatch(city *interview.City, b *office.Batch) shownBatch {
 	shown := shownBatch{Batch: b, Effects: v.effectsOf(changes.Group(slices.Concat(b.Changes...)))}
 	var texts []string
 	for _, r := range b.Records {
-		texts = append(texts, v.desk.opts.Access.Spell(r))
+		texts = append(texts, v.desk.opts.Spell(r))
 		// A notice of change only repeats the other records.
 		if r.Body.GetNotice().GetType() != declarationv1.NoticeType_NOTICE_TYPE_CHANGE || len(b.Records) == 1 {
 			shown.Names = append(shown.Names, city.Name(r.Body, v.Language))

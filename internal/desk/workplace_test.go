@@ -21,9 +21,17 @@ import (
 
 	"filippo.io/age"
 	"filippo.io/age/armor"
+	"github.com/spf13/pflag"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/memory"
+	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/cli"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/publish"
+	"github.com/cityproof/cityproof/internal/desk"
+	"github.com/cityproof/cityproof/internal/office/connect"
+	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -71,8 +79,64 @@ func lock(t *testing.T, key []byte) []byte {
 	return b.Bytes()
 }
 
-// openDesk runs "cityproof desk" until the test ends, and returns its address.
+// newOfficer returns an officer whose settings and cache are in a folder. Her warnings go to warn, unless that is nil.
+func newOfficer(t testing.TB, settings string, opts connect.OfficerOptions, warn func(profile.Warning)) *connect.Officer {
+	if warn == nil {
+		warn = func(profile.Warning) {}
+	}
+	checks := new(connect.TrustChecks)
+	user := &profile.Profile{
+		Getenv: func(name string) string {
+			return map[string]string{"XDG_CONFIG_HOME": settings, "XDG_CACHE_HOME": settings}[name]
+		},
+		Nodes: new(remote.Nodes), Now: time.Now, Rand: rand.Reader, LastRoot: new(profile.LastRoot),
+		Warn: warn, Named: func(string) {}, UsedRoot: func(*root.Root) {}, UsedTrust: checks.Last.Store,
+	}
+	user.Nodes.Cache = memory.Cache(user.CacheFile(""))
+	t.Cleanup(user.Nodes.Close)
+	officer := connect.NewOfficer(&connect.Session{
+		Profile: user, Checks: checks, Note: func(string) {}, Used: func(string) {}, UsedAlliance: func(*root.Root) {},
+		Progress:     func(string) (func(done, total uint64), func()) { return func(_, _ uint64) {}, func() {} },
+		ProofCommand: func(file string) string { return file },
+	}, opts)
+	t.Cleanup(officer.Close)
+	return officer
+}
+
+func officerWithoutNode(t *testing.T) *connect.Officer {
+	return newOfficer(t, t.TempDir(), connect.OfficerOptions{}, nil)
+}
+
+// openDesk serves a desk until the test ends, and returns its address. It takes the arguments of "cityproof desk".
 func openDesk(t *testing.T, settings string, args ...string) (home string) {
+	t.Helper()
+	var opts connect.OfficerOptions
+	flags := pflag.NewFlagSet("desk", pflag.ContinueOnError)
+	flags.StringVar(&opts.Key, "key", "", "")
+	flags.StringVar(&opts.Trust, "trust", "", "")
+	flags.StringVar(&opts.Root, "root", "", "")
+	flags.BoolVar(&opts.Movable, "last", false, "")
+	must(t, flags.Parse(args))
+	var d *desk.Desk
+	officer := newOfficer(t, settings, opts, func(w profile.Warning) { d.Warn(w) })
+	folder, err := officer.OpenFolder(flags.Arg(0))
+	must(t, err)
+	server := httptest.NewUnstartedServer(nil)
+	d = desk.New(desk.Options{
+		Host: server.Listener.Addr().String(), Folder: folder.Path, Workspace: folder.Workspace, Movable: opts.Movable, Gone: folder.Remembered,
+		Access: officer, Spell: publish.Spell, Close: func() { _ = server.Listener.Close() },
+	})
+	server.Config.Handler = d
+	server.Start()
+	t.Cleanup(func() {
+		server.Close()
+		must(t, d.Close())
+	})
+	return d.URL()
+}
+
+// runDeskCommand runs "cityproof desk" until the test ends, and returns its address.
+func runDeskCommand(t *testing.T, settings string, args ...string) (home string) {
 	t.Helper()
 	ctx, stop := context.WithCancel(t.Context())
 	printed, out := io.Pipe()

@@ -22,6 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/desk/gate"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
@@ -157,7 +158,7 @@ func (g *gateFlags) run(ctx context.Context, a *app.App) error {
 	if err != nil {
 		return app.Usage(err, "stop the program that uses this port, or name another with --http")
 	}
-	g.Folder, g.Command, g.Unconfined, g.KeyIn = gate.Folder(dir), []string{self, "desks", "seat"}, gate.CheckConfinement(), keyIn
+	g.Folder, g.Command, g.Unconfined, g.KeyIn = gate.Folder(dir), []string{self, "desks", "seat"}, gate.CheckConfinement(), connect.KeyIn
 	g.Now, g.Logger = a.Now, slog.New(slog.NewTextHandler(a.Err, nil))
 	open, err := gate.Open(ctx, g.Options)
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/desk/gate"
+	"github.com/cityproof/cityproof/internal/office/connect"
 )
 
 func changeAddressCommand(a *app.App, dir *string) *cobra.Command {
@@ -42,7 +43,7 @@ Whoever has the new address can then open her desks, so make sure that it is her
 			if *only != "" && city != *only {
 				continue
 			}
-			err := f.ChangeAddress(cmd.Context(), city, old, address, keyIn)
+			err := f.ChangeAddress(cmd.Context(), city, old, address, connect.KeyIn)
 			if errors.Is(err, gate.ErrStranger) {
 				continue
 			}

@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/desk/gate"
+	"github.com/cityproof/cityproof/internal/office/connect"
 )
 
 // gateSettings reads a folder in which a gate has run.
@@ -86,7 +87,7 @@ func checkServable(ctx context.Context, a *app.App, s gate.Settings, city string
 	case city == "":
 		return nil
 	case v != nil && (v.Terms.Registry.URL == s.NodeOf(city)+"/registry" || v.IsPilot() && v.Witness(city) != nil):
-		return errSecretariat
+		return connect.ErrSecretariat
 	}
 	c, err := client.Dial(ctx, client.Options{Node: s.NodeOf(city), City: city, Now: a.Now})
 	if client.IsNotFound(err) {

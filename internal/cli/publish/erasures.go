@@ -2,21 +2,20 @@ package publish
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"slices"
 
 	"github.com/spf13/cobra"
 
-	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/connect"
 )
 
 func erasuresCommand(a *app.App) *cobra.Command {
-	o := &access{a: a}
+	var connection app.Connection
 	cmd := &cobra.Command{
 		Use:   "erasures",
 		Short: "Ask which nodes still serve your city's erased texts",
@@ -30,24 +29,27 @@ Exit codes: 0 no node serves any, 1 a node does, 3 a node did not answer.`,
 		Example: "  cityproof erasures\n  cityproof erasures --copy https://copy.library.example",
 		Args:    cobra.NoArgs,
 	}
-	o.p.Connection.Flags(cmd)
+	connection.Flags(cmd)
 	copies := cmd.Flags().StringArray("copy", nil, "`address` of a further node to ask; repeat it for others")
 	asJSON := cmd.Flags().Bool("json", false, "print JSON")
-	cmd.RunE = func(cmd *cobra.Command, _ []string) (err error) {
+	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		for _, address := range *copies {
 			if _, err := client.Server(address); err != nil {
 				return app.Usage(err, "write --copy like https://copy.library.example")
 			}
 		}
-		if o.p.ws, err = app.FindWorkspace(o.p.Workspace, "."); err != nil {
+		ws, err := app.FindWorkspace(connection.Workspace, ".")
+		if err != nil {
 			return err
 		}
-		c, err := a.Dial(cmd.Context(), o.p.Connection, o.p.ws)
+		c, err := a.Dial(cmd.Context(), connection, ws)
 		if err != nil {
 			return err
 		}
 		defer c.Close()
-		all, err := o.Erased(cmd.Context(), c, *copies...)
+		connection.Node = cmp.Or(connection.Node, ws.Node)
+		officer := connect.NewOfficer(a.Session(), connect.OfficerOptions{Options: connect.Options(connection)})
+		all, err := officer.Erased(cmd.Context(), c, *copies...)
 		if err != nil {
 			return err
 		}
@@ -59,31 +61,6 @@ Exit codes: 0 no node serves any, 1 a node does, 3 a node did not answer.`,
 		return cmp.Or(err, verdictOnErased(all))
 	}
 	return cmd
-}
-
-// Erased implements desk.Access.
-func (o *access) Erased(ctx context.Context, c *client.Client, more ...string) ([]*office.Erased, error) {
-	all, err := office.ReadErased(ctx, c)
-	if err != nil || len(all) == 0 {
-		return all, err
-	}
-	var members *roster.Roster
-	if o.inAlliance() {
-		in, err := o.a.Profile().ReadRegistry(ctx, o.p.Root)
-		if err != nil {
-			return nil, err
-		}
-		members = in.Roster
-	}
-	if err := o.allowCopies(ctx); err != nil {
-		return nil, err
-	}
-	holders, err := office.FindHolders(ctx, o.a.Nodes.Open, cmp.Or(o.p.Node, o.p.ws.Node), c.Known(), members, more)
-	if err != nil {
-		return nil, err
-	}
-	office.AskHolders(ctx, o.a.Nodes.Open, holders, all)
-	return all, ctx.Err()
 }
 
 func sayErased(a *app.App, all []*office.Erased) {

@@ -1,11 +1,8 @@
 package publish
 
 import (
-	"cmp"
 	"encoding/base64"
-	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 
 	"github.com/spf13/cobra"
@@ -67,7 +64,6 @@ printed.`,
 // keyFlags name the officer's key.
 type keyFlags struct {
 	file, passphraseFile string
-	ask                  signingkey.Passphrase // if set, it replaces the file and the terminal
 }
 
 func (k *keyFlags) flags(cmd *cobra.Command) {
@@ -77,19 +73,5 @@ func (k *keyFlags) flags(cmd *cobra.Command) {
 
 // openKey reads the officer's key.
 func openKey(a *app.App, k keyFlags) (*signingkey.Key, error) {
-	file, ask := cmp.Or(k.file, a.Profile().ConfigFile("publisher.key")), k.ask
-	if ask == nil {
-		ask = a.Passphrase(k.passphraseFile)
-	}
-	key, err := signingkey.ReadFile(file, ask)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, app.Usage(err, "give --key FILE, or make a key: in an alliance with cityproof key request, otherwise with cityproof keygen, and ask your node's operator to add it")
-	}
-	if err != nil {
-		return nil, err
-	}
-	if key.Role != signingkey.Publisher {
-		return nil, app.Usage(fmt.Errorf("%s is a %s key", file, key.Role), "declarations are signed with a publisher key")
-	}
-	return key, nil
+	return a.Session().OpenKey(k.file, a.Passphrase(k.passphraseFile))
 }

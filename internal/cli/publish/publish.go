@@ -123,8 +123,9 @@ func (p *Publisher) connect(ctx context.Context, a *app.App) (err error) {
 
 // office returns the office with p's open key and connection.
 func (p *Publisher) office(a *app.App) *office.Office {
-	web := func() (*client.Web, error) { return a.Nodes.Web(cmp.Or(p.Node, p.ws.Node)) }
-	return &office.Office{Node: p.client, Key: p.key, Workspace: p.ws, Web: web, Now: a.Now, Rand: a.Rand, AllowSecrets: p.allowSecrets}
+	o := a.Session().Office(p.client, p.key, connect.Options(p.Connection), p.ws)
+	o.AllowSecrets = p.allowSecrets
+	return o
 }
 
 // Text returns words of the user, which are in the workspace's language.

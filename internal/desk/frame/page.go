@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"embed"
 	"html/template"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -80,12 +79,4 @@ type Signing struct {
 	Locked bool
 	Wrong  bool
 	Secret bool // the officer may allow a link with a password or a token
-}
-
-// Groups returns a fingerprint in parts that can be read aloud, for the template "groups".
-func Groups(fingerprint string) (groups []string) {
-	for group := range slices.Chunk([]byte(fingerprint), 4) {
-		groups = append(groups, string(group))
-	}
-	return groups
 }

@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/desk/frame"
-	"github.com/cityproof/cityproof/internal/desk/start"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/office/membership"
 )
 
@@ -37,15 +37,15 @@ type Seat struct {
 	Turns                        []string // files, one of which is locked while a passphrase is tried
 	Confined                     bool
 	// Asked is the request that she has sent with her invitation before this desk was started, or nil.
-	Asked *start.Asked
+	Asked *connect.Asked
 
 	joining joining
 }
 
 // joining is the invitationFile. While a person has it, she can do nothing but join.
 type joining struct {
-	Code  string       `json:"code"`
-	Asked *start.Asked `json:"asked,omitempty"`
+	Code  string         `json:"code"`
+	Asked *connect.Asked `json:"asked,omitempty"`
 }
 
 // turns are two, because opening or encrypting a key takes 256 MiB.
@@ -100,7 +100,7 @@ func TakeSeat(from io.Reader) (s *Seat, err error) {
 func (s *Seat) Socket() string { return filepath.Join(s.Temp, "socket") }
 
 // Sent keeps a request to join, on which the secretariat may act days later.
-func (s *Seat) Sent(asked *start.Asked) error {
+func (s *Seat) Sent(asked *connect.Asked) error {
 	return Folder(s.Home).write(joining{s.joining.Code, asked}, invitationFile)
 }
 
@@ -112,11 +112,8 @@ func (s *Seat) wrong() (times []time.Time) {
 	return recent(times, time.Now())
 }
 
-// WithKey runs what opens or encrypts a key, when its turn has come, and counts a wrong passphrase. s may be nil.
+// WithKey runs what opens or encrypts a key, when its turn has come, and counts a wrong passphrase.
 func (s *Seat) WithKey(f func() error) error {
-	if s == nil {
-		return f()
-	}
 	ctx, cancel := context.WithTimeout(context.Background(), 3*time.Minute)
 	defer cancel()
 	unlock, err := lockAny(ctx, s.Turns...)

@@ -10,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -18,7 +19,7 @@ import (
 // root.json, and is another one than the key that publishes.
 type Secretary interface {
 	// Find fetches the request with a number.
-	Find(ctx context.Context, n act.Number) (*Admission, error)
+	Find(ctx context.Context, n act.Number) (*connect.Admission, error)
 	// HasKey reports whether this computer has a key for admissions.
 	HasKey() bool
 	// Unlock opens that key.
@@ -27,29 +28,13 @@ type Secretary interface {
 	Keep(content []byte) error
 }
 
-// Admission is a city's request to join.
-type Admission struct {
-	Number       act.Number
-	City         string // its id
-	Name, Reason string
-	Host         string // who runs the node, if the city does not
-	Facts        []membership.Fact
-	Fault        string // why the audit of its log would be false, in English
-	Entered      bool   // the city is a member by this request
-	// Keys are the secretariat's, of which Needed must sign. Signed has those that did.
-	Keys, Signed []ed25519.PublicKey
-	Needed       int
-	// Sign adds a signature, and reports whether that was the last one that the request needed.
-	Sign func(context.Context, *signingkey.Key) (entered bool, err error)
-}
-
 // admitPage is the data of templates/admit.html.
 type admitPage struct {
-	*Admission    // nil until a request is found
-	Typed         string
-	Rows, KeyRows []factRow
-	HasKey        bool
-	HasSigned     bool // with this request
+	*connect.Admission // nil until a request is found
+	Typed              string
+	Rows, KeyRows      []factRow
+	HasKey             bool
+	HasSigned          bool // with this request
 }
 
 type factRow struct{ Label, Value words.Phrase }

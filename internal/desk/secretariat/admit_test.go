@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -20,7 +21,7 @@ type clerk struct {
 	Secretary
 	Desk
 	key     *signingkey.Key
-	request Admission
+	request connect.Admission
 	signed  bool
 }
 
@@ -29,7 +30,7 @@ func (*clerk) Hosts() bool { return false }
 
 func (*clerk) HasKey() bool { return true }
 
-func (c *clerk) Find(context.Context, act.Number) (*Admission, error) { return &c.request, nil }
+func (c *clerk) Find(context.Context, act.Number) (*connect.Admission, error) { return &c.request, nil }
 
 func (c *clerk) Unlock(passphrase string) (*signingkey.Key, error) {
 	if passphrase != "right" {
@@ -44,7 +45,7 @@ func newClerk(t *testing.T) (*clerk, *Visit) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := &clerk{key: key, request: Admission{City: "nl-dorp", Name: "Dorp", Keys: []ed25519.PublicKey{key.Public()}, Needed: 2}}
+	c := &clerk{key: key, request: connect.Admission{City: "nl-dorp", Name: "Dorp", Keys: []ed25519.PublicKey{key.Public()}, Needed: 2}}
 	c.request.Sign = func(context.Context, *signingkey.Key) (bool, error) {
 		c.signed = true
 		return false, nil

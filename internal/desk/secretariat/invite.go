@@ -9,6 +9,7 @@ import (
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/office/invitees"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
@@ -21,7 +22,7 @@ type invitePage struct {
 }
 
 // Groups returns the pilot's fingerprint as the officer will see it.
-func (p *invitePage) Groups() []string { return frame.Groups(p.Made.Fingerprint) }
+func (p *invitePage) Groups() []string { return connect.Groups(p.Made.Fingerprint) }
 
 // invite takes the place of Admit in a pilot: it adds a city, and shows the link for its officer.
 func (v *Visit) invite() error {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/desk/frame"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/office/invitees"
 )
 
@@ -86,7 +87,7 @@ func (v *Visit) answerTowns(p *townsPage) *frame.Trouble {
 		links := bytes.NewBufferString(invitees.LinkHeads)
 		return s.Invite(ctx, p.Towns, v.Typed("send") != "", func(t invitees.Town) error {
 			err := invitees.WriteLink(links, t)
-			p.Links, p.Fingerprint = links.String(), frame.Groups(t.Link.Fingerprint)
+			p.Links, p.Fingerprint = links.String(), connect.Groups(t.Link.Fingerprint)
 			return err
 		})
 	})

@@ -5,36 +5,9 @@ import (
 	"errors"
 	"net/http"
 
-	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/desk/frame"
-	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office/connect"
 )
-
-// Asked is a request to join that is signed.
-type Asked struct {
-	// Offer is the alliance's root.json. It has no fingerprint before the founding.
-	*Offer
-	Number   act.Number
-	Country  string // as the city's node has put it into the request
-	Recovery string // the file of the recovery key, or "" if only its sheet has it
-	// Send is nil once the request is sent. Where no file has the recovery key, that waits until its sheet is printed.
-	Send func(context.Context) error `json:"-"`
-	// Keys are the officer's key and the recovery key. The desk drops them once it has shown their sheets.
-	Keys []*signingkey.Key `json:"-"`
-}
-
-// InvitationError says why an invitation can't be used.
-type InvitationError struct {
-	Err error
-	// Why ends the id of a message "hosted.invitation.*": "dns", or a client.InvitationState.
-	Why string
-	// ForHost is the command with which the host makes a new invitation, if that helps.
-	ForHost string
-}
-
-func (e *InvitationError) Error() string { return e.Err.Error() }
-
-func (e *InvitationError) Unwrap() error { return e.Err }
 
 // takeInvitation asks the node about an invitation, before the officer makes a key for it.
 func takeInvitation(ctx context.Context, v *Visit, p *Progress) error {
@@ -47,7 +20,7 @@ func takeInvitation(ctx context.Context, v *Visit, p *Progress) error {
 
 // invitationTrouble words an error. id is the message for one that has none of its own.
 func (v *Visit) invitationTrouble(id string, err error) *frame.Trouble {
-	known, ok := errors.AsType[*InvitationError](err)
+	known, ok := errors.AsType[*connect.InvitationError](err)
 	if !ok {
 		return v.keyTrouble(id, err)
 	}
@@ -113,7 +86,7 @@ func (v *Visit) join(p *Progress) error {
 }
 
 // Sent returns the request once it is sent, or nil.
-func (p *Progress) Sent() *Asked {
+func (p *Progress) Sent() *connect.Asked {
 	if p.Asked == nil || p.Asked.Send != nil {
 		return nil
 	}

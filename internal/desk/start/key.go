@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -23,7 +24,7 @@ import (
 // Keyring keeps the officer's key.
 type Keyring interface {
 	// Key returns what is known of the key without its passphrase.
-	Key() Key
+	Key() connect.Key
 	// Unlock opens the key. Key knows its public half from then on.
 	Unlock(passphrase string) (*signingkey.Key, error)
 	// Keep saves a key as the officer's. An earlier key's file stays, under another name.
@@ -35,33 +36,7 @@ type Keyring interface {
 	// Retire is membership.RequestRetirement.
 	Retire(ctx context.Context, city string, ids []string, keys ...*signingkey.Key) (act.Number, error)
 	// Find fetches a colleague's request.
-	Find(ctx context.Context, n act.Number) (*KeyChange, error)
-}
-
-// Key is the state of the officer's key.
-type Key struct {
-	// Version tells one key file from another. It is empty if there is none.
-	Version    string
-	Locked     bool
-	Public     ed25519.PublicKey // nil if only the passphrase would tell
-	Number     act.Number        // of the last request, if any
-	InAlliance bool
-}
-
-// KeyChange is a colleague's request to add or retire officers' keys.
-type KeyChange struct {
-	Number        act.Number
-	Adds, Retires []string // labels
-	Reason        string
-	Spare         bool // it replaces the recovery key
-	Signed        bool // by this officer
-	// Approve signs it, and reports whether that was the last signature that it needed.
-	Approve func(context.Context, ...*signingkey.Key) (entered bool, err error)
-}
-
-// Serves reports whether it adds a key that a server keeps.
-func (c *KeyChange) Serves() bool {
-	return slices.ContainsFunc(c.Adds, func(label string) bool { return strings.HasPrefix(label, act.ServedLabel) })
+	Find(ctx context.Context, n act.Number) (*connect.KeyChange, error)
 }
 
 // deskLabel is the label in the file of a key that the desk makes. An alliance's registry has its own.
@@ -69,14 +44,14 @@ const deskLabel = "officer"
 
 // keyPage is the data of templates/start-key.html.
 type keyPage struct {
-	Key
+	connect.Key
 	Accepted  bool
-	Offer     *Offer // what is trusted; nil if that is not known
+	Offer     *connect.Offer // what is trusted; nil if that is not known
 	Folder    string
 	Back      string
 	Answer    string // the button that was pressed
 	Code      string // as it was typed, if it was wrong
-	Change    *KeyChange
+	Change    *connect.KeyChange
 	Officers  []choice // by the ids of their keys; her own is chosen
 	Review    bool     // she is to look through them
 	WasServed bool     // one of these is on a server, and this desk is not
@@ -95,9 +70,6 @@ func (p *keyPage) Encoded() string { return base64.StdEncoding.EncodeToString(p.
 // Key shows what the officer must do next before she can sign: compare a fingerprint, make a key,
 // or have it approved.
 func (v *Visit) Key() error {
-	if v.Setup == nil {
-		return frame.ErrNotFound
-	}
 	if back := v.R.URL.Query().Get("back"); back != "" {
 		v.Progress.back = strings.TrimPrefix(back, "/")
 	}
@@ -138,7 +110,7 @@ func (v *Visit) Key() error {
 }
 
 // lookAgain returns what the city's node wants to have trusted, and saves it if it is proven.
-func (v *Visit) lookAgain() (*Offer, error) {
+func (v *Visit) lookAgain() (*connect.Offer, error) {
 	ctx, cancel := context.WithTimeout(v.R.Context(), frame.NodePatience)
 	defer cancel()
 	offer, err := v.Setup.Look(ctx, "")
@@ -148,7 +120,7 @@ func (v *Visit) lookAgain() (*Offer, error) {
 	return offer, err
 }
 
-func (v *Visit) compareAgain(offer *Offer) error {
+func (v *Visit) compareAgain(offer *connect.Offer) error {
 	if !v.R.PostForm.Has("compared") {
 		return v.show(http.StatusOK, "start-compare", v.Say("start.compare"), offer)
 	}
@@ -346,8 +318,8 @@ type sheetsPage struct {
 	Node, City, Day string
 	Keys            []*signingkey.Key
 	// Either may be the request that goes on once the sheets are printed.
-	Asked  *Asked
-	Change *KeyChange
+	Asked  *connect.Asked
+	Change *connect.KeyChange
 }
 
 // showSheets answers the request that held the passphrase. No address leads to this page, and the

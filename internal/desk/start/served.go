@@ -10,6 +10,7 @@ import (
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/desk/frame"
+	"github.com/cityproof/cityproof/internal/office/connect"
 )
 
 // firstServed is the first start behind a gate, where nobody types an address or a folder.
@@ -23,7 +24,7 @@ func firstServed(v *Visit) error {
 	if s.Invitation != "" && !p.Invited {
 		p.Address = s.Invitation
 		err := takeInvitation(ctx, v, p)
-		closed, isClosed := errors.AsType[*InvitationError](err)
+		closed, isClosed := errors.AsType[*connect.InvitationError](err)
 		isIn := isClosed && closed.Why == string(client.InvitationAdmitted) && isOfficer(ctx, v)
 		switch {
 		case p.Earlier != nil && (isIn || err == nil && !p.Earlier.Pilot):

@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
@@ -23,7 +24,7 @@ type Setup interface {
 	Settle(folder string, ws shorthand.Workspace) error
 	// Look asks the node at an address for its keys. It trusts and saves nothing. Without an
 	// address it asks the workspace's node, or returns nil if the command line says what to trust.
-	Look(ctx context.Context, address string) (*Offer, error)
+	Look(ctx context.Context, address string) (*connect.Offer, error)
 	// Outdated reports whether what Look finds may help: the desk has nothing to check with, or
 	// lacks one of the node's officers, or failed is set. It does not use the network.
 	Outdated(officers []ed25519.PublicKey, failed bool) bool
@@ -31,46 +32,25 @@ type Setup interface {
 	Invited(ctx context.Context, invitation string) (*client.Invited, error)
 	// Ask makes the officer's key and the recovery key unless they exist, and sends the city's
 	// request to the secretariat. host is the member that the officer was shown as the city's host,
-	// or empty. Both methods may return an *InvitationError.
-	Ask(ctx context.Context, invitation, name, host, passphrase string) (*Asked, error)
+	// or empty. Both methods may return an *connect.InvitationError.
+	Ask(ctx context.Context, invitation, name, host, passphrase string) (*connect.Asked, error)
 }
-
-// Offer is what a node wants to have trusted: its alliance's root.json, or its own trust.json.
-type Offer struct {
-	Node, City  string
-	Alliance    string // its name; empty for a lone log
-	Pilot       bool   // its secretariat is the only one to compare with
-	Fingerprint string
-	// Proven says that nobody need compare the fingerprint, because all of it follows from what
-	// is trusted already.
-	Proven bool
-	// Witnesses are set if the pilot that was trusted so far says that it has become an alliance. They are
-	// the names of those that its operator does not run.
-	Witnesses []string
-	// Changed says that other keys of this node were trusted so far.
-	Changed bool
-	// Trust saves the keys that have this fingerprint.
-	Trust func(context.Context) error `json:"-"`
-}
-
-// Groups returns the fingerprint in parts that can be read aloud.
-func (o *Offer) Groups() []string { return frame.Groups(o.Fingerprint) }
 
 // Progress is the data of templates/start.html and of templates/join.html. The desk keeps it
 // between requests.
 type Progress struct {
 	Address, Folder, Language, Name string
 
-	Offer   *Offer // waits for the comparison
-	Invited bool   // the address is an invitation
-	ToPilot bool   // which admits the city at once
-	Asked   *Asked
+	Offer   *connect.Offer // waits for the comparison
+	Invited bool           // the address is an invitation
+	ToPilot bool           // which admits the city at once
+	Asked   *connect.Asked
 	// Host and HostName say who hosts the invited city. Both are empty if it runs its own node.
 	Host, HostName string
 	// Movable and Gone are those of desk.Options.
 	Movable, Gone bool
 	// Earlier is the request that was sent with a served desk's invitation before that desk was started, or nil.
-	Earlier *Asked
+	Earlier *connect.Asked
 
 	back string // the page that sent the officer to that of her key, without its first slash
 }
@@ -185,14 +165,14 @@ func withScheme(address string) string {
 }
 
 // compared trusts an offer if the officer has said yes to this very fingerprint.
-func (v *Visit) compared(offer *Offer) *frame.Trouble {
+func (v *Visit) compared(offer *connect.Offer) *frame.Trouble {
 	if v.Typed("answer") != "same" || v.Typed("compared") != offer.Fingerprint {
 		return &frame.Trouble{Text: v.Say("start.compare.stopped")}
 	}
 	return v.trust(offer)
 }
 
-func (v *Visit) trust(offer *Offer) *frame.Trouble {
+func (v *Visit) trust(offer *connect.Offer) *frame.Trouble {
 	v.ForgetCity()
 	if err := offer.Trust(v.R.Context()); err != nil {
 		return v.TroubleOf("start.failed", v.Hinted(err))

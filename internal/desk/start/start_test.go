@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -30,19 +31,19 @@ func (s *settings) Settle(_ string, ws shorthand.Workspace) error {
 	return nil
 }
 
-func (s *settings) Look(_ context.Context, address string) (*Offer, error) {
+func (s *settings) Look(_ context.Context, address string) (*connect.Offer, error) {
 	trust := func(context.Context) error {
 		s.trusted = true
 		return nil
 	}
-	return &Offer{Node: address, City: "nl-dorp", Fingerprint: "abcd1234", Proven: s.trusted, Trust: trust}, nil
+	return &connect.Offer{Node: address, City: "nl-dorp", Fingerprint: "abcd1234", Proven: s.trusted, Trust: trust}, nil
 }
 
-func (s *settings) Key() Key {
+func (s *settings) Key() connect.Key {
 	if s.key == nil {
-		return Key{}
+		return connect.Key{}
 	}
-	return Key{Version: "1", Locked: true, Public: s.key.Public()}
+	return connect.Key{Version: "1", Locked: true, Public: s.key.Public()}
 }
 
 func (s *settings) Unlock(string) (*signingkey.Key, error) { return s.key, nil }

@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
 )
 
@@ -127,4 +128,10 @@ func (s *Session) memberWithoutHead(ctx context.Context, v *root.Root, origin, c
 		return nil, office.Outage.Of(fmt.Errorf("%s is no member of this alliance", city), hint)
 	}
 	return nil, nil
+}
+
+// Office returns the office of an open key and a connection that Dial has made with c and ws.
+func (s *Session) Office(node *client.Client, key *signingkey.Key, c Options, ws shorthand.Workspace) *office.Office {
+	web := func() (*client.Web, error) { return s.Nodes.Web(cmp.Or(c.Node, ws.Node)) }
+	return &office.Office{Node: node, Key: key, Workspace: ws, Web: web, Now: s.Now, Rand: s.Rand}
 }

@@ -1,18 +1,17 @@
-package publish
+package connect
 
 import (
 	"testing"
 
-	"github.com/cityproof/cityproof/internal/cli/app"
-	"github.com/cityproof/cityproof/internal/desk/frame"
-	"github.com/cityproof/cityproof/internal/desk/gate"
+	"github.com/cityproof/cityproof/internal/audit/remote"
+	"github.com/cityproof/cityproof/internal/office/profile"
 )
 
 func TestAServedDeskCallsOnlyNamedServers(t *testing.T) {
 	home := t.TempDir()
-	o := &access{a: &app.App{Getenv: func(string) string { return home }}, seat: &gate.Seat{Served: frame.Served{Node: "https://pilot.example/nl-dorp"}}}
-	o.a.Nodes.Allowed = o.mayCall
-	nodes := o.a.Nodes.Clone()
+	user := &Session{Profile: &profile.Profile{Getenv: func(string) string { return home }, Nodes: new(remote.Nodes)}}
+	NewOfficer(user, OfficerOptions{Operator: &Operator{Node: "https://pilot.example/nl-dorp"}})
+	nodes := user.Nodes.Clone()
 	for address, want := range map[string]bool{
 		"https://pilot.example/registry": true, "https://pilot.example:8443/nl-dorp": false, "https://pilot.example.test": false, "http://localhost:8080": false,
 	} {

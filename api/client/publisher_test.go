@@ -301,3 +301,15 @@ func TestExampleRunsInAnotherModule(t *testing.T) {
 		}
 	}
 }
+
+func TestPutRefusesWhatIsOnlyForFilings(t *testing.T) {
+	j := newJob(t)
+	mark := filepath.Join(j.dir, "kept.filings-only")
+	must(t, os.WriteFile(filepath.Join(j.dir, "kept.yaml"), cameras("\nname:", "\nsource_id: gis:7\nname:").Text, 0o600))
+	must(t, os.WriteFile(mark, nil, 0o600))
+	r := cameras()
+	r.ID = "gis:7"
+	j.put(r, "only for filings in the draft kept")
+	must(t, os.Remove(mark))
+	j.put(r, "dep/1@1* use/1@1*")
+}

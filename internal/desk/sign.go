@@ -78,11 +78,6 @@ func (f *file) sign(s *frame.Signing) (signed bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	private, err := f.desk.folder().Private(f.Batch.City().Workspace)
-	if err = cmp.Or(err, workspace.CheckPublic(shown, private)); err != nil {
-		f.Trouble = &frame.Trouble{Text: f.Say("desk.kept.repeated"), Items: []words.Phrase{words.Own(err.Error(), "en")}}
-		return false, nil
-	}
 	published := f.publish(f.name, office.Shown(f.desk.folder().Path(f.desk.folder().File(f.name)), f.content, shown), s)
 	return published || f.desk.folder().IsPending(f.name), nil
 }
@@ -113,6 +108,8 @@ func (v *visit) publish(name string, source *office.Source, s *frame.Signing) bo
 	if broken, ok := errors.AsType[*office.RulesError](err); ok {
 		v.Trouble = v.brokenRules(broken)
 		s.Secret = slices.ContainsFunc(broken.Problems, func(r office.Result) bool { return r.Rule == office.SecretRule })
+	} else if private, ok := errors.AsType[*office.PrivateError](err); ok {
+		v.Trouble = &frame.Trouble{Text: v.Say("desk.kept.repeated"), Items: []words.Phrase{words.Own(private.Error(), "en")}}
 	} else if errors.Is(err, errUnanswered) {
 		v.Trouble = &frame.Trouble{Text: v.Say("desk.columns.open")}
 	} else if errors.Is(err, office.ErrAssumed) {

@@ -170,6 +170,7 @@ func TestPublishColumnKeepsRowsPrivate(t *testing.T) {
 	o.command(edited(rows, "rounds.;yes", "staff.;no"), "--withdraw-missing").exit(t, 0, "published already", "Nothing to publish")
 	o.command(edited(rows, ";Publish", "", ";yes", "", ";no", "")).exit(t, 0, "Nothing to publish")
 	o.hides("staff.")
+	o.command(edited(rows, ";no", ";yes"), "--dry-run").exit(t, 0, "Would publish")
 	o.command(edited(rows, ";no", ";yes")).exit(t, 0, "1 new")
 	o.ask("show", "dep/2").exit(t, 0, "Pays staff.")
 	if left, _ := filepath.Glob("*not-published*"); left != nil {

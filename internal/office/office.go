@@ -15,6 +15,9 @@ type Office struct {
 	Node      *client.Client
 	Key       *signingkey.Key
 	Workspace shorthand.Workspace
+	// Home is the workspace's folder. Prepare looks there for private drafts, and in each source's own
+	// folder. It may be empty if all sources lie in it.
+	Home Folder
 	// Web returns the node's HTTP address, where its tray is. Only the tray's methods call it.
 	Web func() (*client.Web, error)
 	Now func() time.Time

@@ -22,7 +22,8 @@ type Plan struct {
 	// withdrawn. They are not withdrawn with it, because other records may share them.
 	InForce []DataUse
 
-	begun []*Part // the parts to send, and the one at which Prepare failed
+	begun  []*Part // the parts to send, and the one at which Prepare failed
+	failed error   // what Prepare has returned
 }
 
 // Part is the plan for one source.
@@ -114,12 +115,17 @@ const maxSkew = 4 * time.Minute
 
 // Prepare applies the sources' amendments to the records in the log, numbers the drafts, and checks
 // them with the rules that need only the record. If they take several batches, it also runs the
-// rules that look at other records. It changes the drafts, and sends nothing.
+// rules that look at other records. It changes the drafts, and sends nothing. It refuses what is
+// only for filings, and a copy of that with a *PrivateError.
 //
-// The plan is never nil. With an error it holds the parts before the one that failed, and must
-// not be sent.
-func (o *Office) Prepare(ctx context.Context, sources ...*Source) (*Plan, error) {
+// The plan is never nil. With an error it holds the parts before the one that failed, and Send
+// refuses it.
+func (o *Office) Prepare(ctx context.Context, sources ...*Source) (_ *Plan, err error) {
 	plan := &Plan{}
+	defer func() { plan.failed = err }()
+	if err := refusePrivate(sources, o.Home, o.Workspace); err != nil {
+		return plan, err
+	}
 	node := o.Node.Known()
 	if node.ReadOnly != "" {
 		return plan, outage(fmt.Errorf("the node does not accept declarations: %s", node.ReadOnly),
@@ -152,7 +158,6 @@ func (o *Office) Prepare(ctx context.Context, sources ...*Source) (*Plan, error)
 	o.checkDenials(ctx, plan)
 	drafts := plan.unsigned()
 	draft.PinLinks(drafts)
-	var err error
 	plan.InForce, err = o.staysInForce(ctx, drafts)
 	return plan, err
 }

@@ -63,8 +63,8 @@ func (o *Office) Supersede(ctx context.Context, s *Source) (err error) {
 	if err != nil && !errors.Is(err, ErrReturned) {
 		return err
 	}
-	if _, _, err := Public([]*Source{s}, "", o.Workspace); err != nil || len(s.Drafts) == 0 {
-		return err
+	if len(s.Drafts) == 0 {
+		return nil
 	}
 	plan, err := o.Prepare(ctx, s)
 	if err == nil {

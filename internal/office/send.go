@@ -56,6 +56,9 @@ type Remark struct{ Rule, Record, Message string }
 // some, and client.ErrWaiting if a second officer must sign. After an error, Plan.Standing says what
 // is in the log.
 func (o *Office) Send(ctx context.Context, plan *Plan, report func(Progress)) (Receipts, error) {
+	if plan.failed != nil {
+		return Receipts{}, plan.failed
+	}
 	s := &sending{Office: o, report: report, total: plan.Count(), placed: map[declaration.Subject]proof.Hash{}}
 	for _, p := range plan.ToSend() {
 		if len(p.Problems) > 0 {

@@ -1,7 +1,6 @@
 package office
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -13,7 +12,6 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/office/workspace"
-	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
@@ -31,6 +29,9 @@ type Source struct {
 	// Copies says that the drafts are an observer's reading, which the observatory has compared
 	// with the last one. The plan then lists no changes, which saves reading each row's revisions.
 	Copies bool
+	// Unsaved has the private drafts that an update would rewrite before it sends these. Only a dry
+	// run sets it, and Prepare takes them for the files of the same names.
+	Unsaved []update.PrivateFile
 
 	listed bool // found by listing a folder, not named by the user
 	resend bool // nobody has seen the drafts, so only what is signed already may be sent
@@ -145,36 +146,4 @@ func Load(paths []string, ws shorthand.Workspace) ([]*Source, error) {
 		return nil, problems
 	}
 	return out, nil
-}
-
-// Public returns the sources that may be published, and the files of those that are only for filings.
-// It refuses such a file that is named alone, and a source that repeats a private record of its own
-// folder or of home, which is that of the workspace.
-func Public(all []*Source, home Folder, ws shorthand.Workspace) (public []*Source, skipped []string, err error) {
-	private := map[Folder][]update.PrivateFile{}
-	for _, s := range all {
-		name := filepath.Base(s.Name)
-		if s.Folder.IsFilingsOnly(name) {
-			if len(all) == 1 && !s.listed {
-				return nil, nil, refusal(fmt.Errorf("%s is only for filings, and was not published", s.File),
-					"to publish it, take the mark away at the desk, or remove "+s.Name+workspace.ExtFilingsOnly)
-			}
-			skipped = append(skipped, s.File)
-			continue
-		}
-		public = append(public, s)
-		isNew := func(d *draft.Draft) bool { return d.Operation == declaration.Publish && d.Kind() != declaration.Notice }
-		if !slices.ContainsFunc(s.Drafts, isNew) || s.Folder.IsSigned(name) && (s.listed || s.Folder.IsPending(name)) {
-			continue
-		}
-		for _, folder := range []Folder{s.Folder, home} {
-			if _, isRead := private[folder]; !isRead && folder != "" {
-				private[folder], err = folder.Private(ws)
-			}
-			if err = cmp.Or(err, workspace.CheckPublic(s.Drafts, private[folder])); err != nil {
-				return nil, nil, refusal(fmt.Errorf("%s: %w", s.File, err), "nothing was published")
-			}
-		}
-	}
-	return public, skipped, nil
 }

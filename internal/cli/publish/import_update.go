@@ -296,6 +296,7 @@ func (u *updating) send(ctx context.Context, a *app.App, im *importing, out *upd
 		return err
 	}
 	if u.dryRun {
+		source.Unsaved = out.Private
 		return u.rehearse(ctx, a, source)
 	}
 	err = u.Publish(ctx, a, source)

@@ -149,10 +149,10 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 	if !slices.ContainsFunc(importer.Formats(), func(f importer.Format) bool { return f.Name == format }) {
 		return app.Usage(fmt.Errorf("unknown format %q", format), "cityproof import lists the formats")
 	}
-	ws, err := app.FindWorkspace(im.update.Workspace, ".")
-	if err != nil {
+	if err := im.update.findWorkspace("."); err != nil {
 		return err
 	}
+	ws := im.update.ws
 	data, err := readTable(file)
 	if err != nil {
 		return err

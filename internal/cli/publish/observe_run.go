@@ -150,7 +150,7 @@ func (r *observeCall) once(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
-	if r.p.ws, err = app.FindWorkspace(r.p.Workspace, filepath.Dir(r.file)); err != nil {
+	if err := r.p.findWorkspace(filepath.Dir(r.file)); err != nil {
 		return err
 	}
 	if !r.dry && r.p.key == nil {

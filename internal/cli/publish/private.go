@@ -1,9 +1,7 @@
 package publish
 
 import (
-	"cmp"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -15,10 +13,9 @@ import (
 
 // This file tells the officer what is kept from being published.
 
-// leavePrivate returns the sources that are not only for filings. near is as for runPublish.
-func (p *Publisher) leavePrivate(a *app.App, all []*office.Source, near string) ([]*office.Source, error) {
-	home := filepath.Dir(cmp.Or(p.Workspace, app.NearestWorkspace(folderOf(near))))
-	public, skipped, err := office.Public(all, office.Folder(home), p.ws)
+// leavePrivate returns the sources that are not only for filings.
+func (p *Publisher) leavePrivate(a *app.App, all []*office.Source) ([]*office.Source, error) {
+	public, skipped, err := office.Public(all, p.home, p.ws)
 	for _, file := range skipped {
 		a.Say("Skipped %s: it is only for filings.", term.Line(file))
 	}

@@ -65,6 +65,7 @@ type Publisher struct {
 	client *client.Client
 	key    *signingkey.Key
 	ws     shorthand.Workspace
+	home   office.Folder // the workspace's
 }
 
 // Flags adds the flags of publish to cmd.
@@ -80,13 +81,12 @@ func (p *Publisher) Flags(cmd *cobra.Command) {
 // runPublish reads, checks, confirms and sends declarations. It looks for the workspace starting at
 // the file or folder near.
 func runPublish(ctx context.Context, a *app.App, p *Publisher, near string, read func(shorthand.Workspace) ([]*office.Source, error)) error {
-	var err error
-	if p.ws, err = app.FindWorkspace(p.Workspace, folderOf(near)); err != nil {
+	if err := p.findWorkspace(folderOf(near)); err != nil {
 		return err
 	}
 	sources, err := read(p.ws)
 	if err == nil {
-		sources, err = p.leavePrivate(a, sources, near)
+		sources, err = p.leavePrivate(a, sources)
 	}
 	if err != nil {
 		return err
@@ -101,13 +101,20 @@ func runPublish(ctx context.Context, a *app.App, p *Publisher, near string, read
 // Open reads the workspace of the current folder and the key, and connects to the user's node. The
 // caller must call Close if it succeeds.
 func (p *Publisher) Open(ctx context.Context, a *app.App) (o *office.Office, err error) {
-	if p.ws, err = app.FindWorkspace(p.Workspace, "."); err != nil {
+	if err := p.findWorkspace("."); err != nil {
 		return nil, err
 	}
 	if err := p.connect(ctx, a); err != nil {
 		return nil, err
 	}
 	return p.office(a), nil
+}
+
+// findWorkspace reads the workspace that the flag names, or else that of dir or above.
+func (p *Publisher) findWorkspace(dir string) (err error) {
+	p.home = office.Folder(filepath.Dir(cmp.Or(p.Workspace, app.NearestWorkspace(dir))))
+	p.ws, err = app.FindWorkspace(p.Workspace, dir)
+	return err
 }
 
 // Close ends the connection.
@@ -124,7 +131,7 @@ func (p *Publisher) connect(ctx context.Context, a *app.App) (err error) {
 // office returns the office with p's open key and connection.
 func (p *Publisher) office(a *app.App) *office.Office {
 	o := a.Session().Office(p.client, p.key, connect.Options(p.Connection), p.ws)
-	o.AllowSecrets = p.allowSecrets
+	o.Home, o.AllowSecrets = p.home, p.allowSecrets
 	return o
 }
 

@@ -120,15 +120,15 @@ func (im *importing) trialSources(ctx context.Context, a *app.App) (sources []*o
 	for _, s := range sources {
 		printAccounts(a, s.Drafts)
 	}
-	return p.leavePrivate(a, sources, near)
+	return p.leavePrivate(a, sources)
 }
 
 // findWorkspace reads the workspace, if there is one, and lets the flags overrule it.
 func (im *importing) findWorkspace(dir string) error {
-	ws, err := app.FindWorkspace(im.update.Workspace, dir)
-	if err != nil {
+	if err := im.update.findWorkspace(dir); err != nil {
 		return err
 	}
+	ws := im.update.ws
 	ws.Language, ws.Country = cmp.Or(im.language, ws.Language, "en"), cmp.Or(strings.ToUpper(im.country), ws.Country)
 	if _, err := language.Parse(ws.Language); err != nil || ws.Country != "" && !publication.IsCountry(ws.Country) {
 		return app.Usage(fmt.Errorf("unknown language or country in %q", strings.TrimSpace(ws.Language+" "+ws.Country)), "write for example --language nl --country NL")

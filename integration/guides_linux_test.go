@@ -16,8 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"golang.org/x/sys/unix"
-
+	"github.com/cityproof/cityproof/internal/testkit/console"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -234,13 +233,7 @@ type terminal struct {
 
 func openTerminal(t *testing.T, dir string, env []string, script string) *terminal {
 	t.Helper()
-	keyboard, err := os.OpenFile("/dev/ptmx", os.O_RDWR|unix.O_NOCTTY, 0)
-	noError(t, err)
-	noError(t, unix.IoctlSetPointerInt(int(keyboard.Fd()), unix.TIOCSPTLCK, 0))
-	n, err := unix.IoctlGetInt(int(keyboard.Fd()), unix.TIOCGPTN)
-	noError(t, err)
-	screen, err := os.OpenFile("/dev/pts/"+strconv.Itoa(n), os.O_RDWR|unix.O_NOCTTY, 0)
-	noError(t, err)
+	keyboard, screen := console.Open(t)
 	cmd := exec.Command("bash", "-ec", script)
 	cmd.Dir, cmd.Env = dir, env
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = screen, screen, screen

@@ -16,6 +16,7 @@ type input struct {
 
 func (in input) Read(p []byte) (int, error) {
 	if in.isInterrupted() {
+		discardTyped(in.from)
 		return 0, ErrInterrupted
 	}
 	var (

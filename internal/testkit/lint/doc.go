@@ -7,6 +7,7 @@
 //     than 80, and none is an init.
 //   - gRPC codes are chosen in the files listed in rules_test.go, so that an error can't say more to a stranger
 //     than that one table allows.
+//   - Only cli/app reads the terminal, so that Ctrl-C ends every question (terminal_test.go).
 //   - cmd/cityproof links neither Pebble nor a log server nor anything of the node.
 //   - No committed file names a path of somebody's machine or the host of a package registry.
 //   - No page, proto, comment or test name cites a document outside the repository, every relative

@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/spreadsheet"
+	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/table"
@@ -43,11 +44,13 @@ type account struct {
 	Remarks       []importer.Cell      `json:"remarks"`
 	MoreRemarks   int                  `json:"more_remarks,omitempty"`
 	// Hidden are the rows that the file hides, and that the officer has said yes to.
-	Hidden []importer.Left `json:"hidden,omitempty"`
+	Hidden   []importer.Left  `json:"hidden,omitempty"`
+	Warnings []tables.Warning `json:"warnings,omitempty"`
 }
 
-func newAccount(s *sheet, r *importer.Report) *account {
-	a := &account{File: s.Name, Rows: r.Rows, Used: r.Used, Places: r.Places, Devices: r.Devices, Cells: r.Cells,
+func newAccount(s *sheet, plan *tables.Plan) *account {
+	r := plan.Report
+	a := &account{File: s.Name, Warnings: plan.Warnings, Rows: r.Rows, Used: r.Used, Places: r.Places, Devices: r.Devices, Cells: r.Cells,
 		Left: r.Left, NotRows: r.NotRows, Columns: r.Columns, NotUnderstood: r.NotUnderstood, MoreRemarks: r.MoreProblems}
 	for _, p := range r.Problems {
 		a.Remarks = append(a.Remarks, importer.Cell{Line: p.Line, Sheet: p.Sheet, Column: p.Column, Value: p.Value, Rows: 1, Why: p.Why})
@@ -74,7 +77,7 @@ func (a *account) count(rows interview.Table) {
 // gist returns what the officer must have read before drafts are made. It lacks the columns,
 // because the officer chooses those on the same page.
 func (a *account) gist() string {
-	return fmt.Sprint(a.Rows, a.Used, a.Systems, a.Copied, a.Places, a.Devices, a.Left, a.NotUnderstood, a.Remarks)
+	return fmt.Sprint(a.Rows, a.Used, a.Systems, a.Copied, a.Places, a.Devices, a.Left, a.NotUnderstood, a.Remarks, a.Warnings)
 }
 
 // accounts returns those of the files that a draft was made from.
@@ -128,7 +131,7 @@ type accountView struct {
 	Unused   words.Phrase // the columns, or nil
 	Cells    words.Phrase // their sums, or nil
 	Download string
-	Omits    bool // a row or a cell is left out, or hidden
+	Omits    bool // a row or a cell is left out or hidden, or there is a warning
 }
 
 type sum struct {
@@ -170,6 +173,9 @@ func (v *visit) viewOf(a *account, download string) *accountView {
 			view.Sums = append(view.Sums, sum{v.Number(n), v.Say("desk.account." + id)})
 		}
 	}
+	for _, w := range a.Warnings[:min(len(a.Warnings), maxListed)] {
+		view.Notes = append(view.Notes, w.Say(v.Language))
+	}
 	if a.Copied > 0 {
 		view.Notes = append(view.Notes, v.Say("desk.account.copied", "count", v.Number(a.Copied)))
 	}
@@ -188,7 +194,7 @@ func (v *visit) viewOf(a *account, download string) *accountView {
 	isQuoted := func(c importer.Cell) bool { return c.Published && !v.desk.known.wordless }
 	lost := slices.DeleteFunc(slices.Clone(a.NotUnderstood), isQuoted)
 	quoted := slices.DeleteFunc(slices.Clone(a.NotUnderstood), func(c importer.Cell) bool { return !isQuoted(c) })
-	view.Omits = len(a.Left)+len(lost)+len(a.Hidden) > 0
+	view.Omits = len(a.Left)+len(lost)+len(a.Hidden)+len(a.Warnings) > 0
 	view.Lists = slices.Concat(v.leftLists("update.hidden.used", a.Hidden), v.leftLists("desk.account.left.list", a.Left), v.cellList("desk.account.cells", lost, 0),
 		v.cellList("desk.account.quoted", quoted, 0), v.cellList("desk.account.remarks", a.Remarks, a.MoreRemarks), v.leftLists("desk.account.other", a.NotRows))
 	v.addCells(view, a.Cells)

@@ -2,7 +2,6 @@ package desk
 
 import (
 	"cmp"
-	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -11,22 +10,14 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"time"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/desk/frame"
-	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
-	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/startingpoint"
-	"github.com/cityproof/cityproof/internal/drafting/update"
-	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 )
 
@@ -182,128 +173,6 @@ func (d *Desk) unpublished(city *interview.City) iter.Seq2[string, *draft.Draft]
 	}
 }
 
-// result is what a sheet gives with the choices that were made.
-type result struct {
-	account *account
-	sites   siteList                // if the sheet holds the places of a draft
-	details *importer.Details       // of those places, or nil
-	uses    []assumption.Assumption // the technologies that the new systems name
-	rows    interview.Table         // the new systems
-	files   []importer.File         // that the rows name
-	// found is nil if the sheet holds the places of a draft, or the city's records can't be read.
-	found *update.Result
-	out   *update.Outcome
-	// drafted names the drafts that have a new row of an update already, by the row's line.
-	drafted map[int]string
-}
-
-// apply makes the drafts of a sheet, and saves nothing.
-func (v *visit) apply(s *sheet) (*result, error) {
-	city := v.city(whileWriting)
-	opt := s.Options
-	opt.City, opt.Now = city.Workspace.City, city.Now
-	if s.target != nil {
-		sites, report, err := s.In.Sites(opt)
-		if err != nil {
-			return nil, err
-		}
-		return &result{account: newAccount(s, report), sites: sites, details: report.Details, out: &update.Outcome{}}, nil
-	}
-	if s.In.Mapping.Rows == mapping.Places {
-		opt.As = v.freeName(city, cmp.Or(spelling.Slug(s.In.Mapping.Name), workspace.NameOf(s.Name)))
-	}
-	if m := s.In.Mapping; opt.Accountable == "" && m.Has(mapping.Department, mapping.PostalAddress) && !m.Has(mapping.Accountable, mapping.Office) {
-		opt.Accountable = v.CityName().String() // The table names no other body that they could be of.
-	}
-	opt.Taken = v.taken(city, true)
-	r, err := v.readRows(s, city, opt)
-	if err != nil {
-		return nil, err
-	}
-	r.uses = assumption.Note(s.In, r.out.New)
-	if len(r.out.New) > 0 {
-		r.rows = interview.Of(city, v.Language, r.out.New).Table()
-	}
-	if r.isUpdate() {
-		v.leaveDrafted(r, s, r.out.Lines)
-	}
-	for _, row := range r.rows {
-		if !s.In.IsRegister() {
-			row.Begin(opt.Taken)
-		}
-	}
-	if r.rows != nil {
-		r.files = namedBy(r.rows.Batch().Drafts, r.out.Files)
-	}
-	if !r.isUpdate() {
-		r.account.count(r.rows)
-	}
-	return r, nil
-}
-
-// isUpdate reports whether the sheet continues published records or private drafts, or may do so.
-func (r *result) isUpdate() bool {
-	isFiled := func(row update.Row) bool { return row.State != update.New || len(r.out.New) == 0 }
-	return r.found != nil && (r.found.Known > 0 || r.found.Doubtful != nil || slices.ContainsFunc(r.found.Private, isFiled))
-}
-
-// readRows returns the account of a sheet, and its new systems. Without the node, all rows of a
-// table that the desk has never seen are new, so that the officer can go on writing.
-func (v *visit) readRows(s *sheet, city *interview.City, opt importer.Options) (*result, error) {
-	if v.Offline() != nil && s.WasBrought {
-		return nil, errUncompared
-	}
-	if v.Offline() != nil || s.IsTrial {
-		found, out, err := s.Import(opt)
-		if err != nil {
-			return nil, err
-		}
-		return &result{account: newAccount(s, found.Report), out: out}, nil
-	}
-	found, err := v.compare(s, city, opt)
-	if err != nil {
-		return nil, err
-	}
-	out, err := found.Drafts(update.Choices{Reason: anyReason, Confirm: v.R.PostForm["confirm"]})
-	if err != nil {
-		return nil, err
-	}
-	return &result{account: newAccount(s, found.Report), found: found, out: out}, nil
-}
-
-// leaveDrafted takes the new rows out of a result that an unfinished draft has from an earlier
-// bringing. lines has the line of each of the rows' records.
-func (v *visit) leaveDrafted(r *result, s *sheet, lines []int) {
-	if r.rows == nil {
-		return
-	}
-	city := v.city(whileWriting)
-	keyOf := func(d *draft.Draft) string {
-		name := city.Name(d.Body, v.Language).String()
-		if s.In.Mapping.Rows == mapping.Places { // The id of a list comes from the name of its draft.
-			return name
-		}
-		return name + "\n" + d.Body.GetSourceId()
-	}
-	drafts := map[string]string{}
-	for name, d := range v.desk.unpublished(city) {
-		if d.Operation == declaration.Publish && d.Kind() != declaration.Assessment && d.Body.GetSourceId() != "" {
-			drafts[keyOf(d)] = name
-		}
-	}
-	var rest interview.Table
-	r.drafted = map[int]string{}
-	for _, row := range r.rows {
-		if name := drafts[keyOf(row.Drafts[0])]; name != "" {
-			r.drafted[lines[0]] = name
-		} else {
-			rest = append(rest, row)
-		}
-		lines = lines[len(row.Drafts):]
-	}
-	r.rows = rest
-}
-
 // getterOf finds the attachments that an import has made by their hashes.
 func getterOf(files []importer.File) declaration.Getter {
 	return func(sum [sha256.Size]byte) ([]byte, error) {
@@ -334,7 +203,7 @@ func (p *columnsPage) finish() error {
 	if p.isUpdate() {
 		return p.showUpdate()
 	}
-	if len(r.rows) == 0 && len(r.sites) == 0 {
+	if len(r.rows) == 0 && len(r.plan.Sites) == 0 {
 		p.Trouble = &frame.Trouble{Text: p.Say("desk.columns.nothing")}
 		return p.show(http.StatusUnprocessableEntity)
 	}
@@ -352,7 +221,7 @@ func (p *columnsPage) finish() error {
 		return p.show(status)
 	}
 	p.desk.sheet = nil
-	if err := s.Remember(r.out); err != nil {
+	if err := r.drafts.Commit(); err != nil {
 		return err
 	}
 	return p.GoTo(next)
@@ -396,40 +265,4 @@ func (f *file) saveWith(files []importer.File, a *account) (err error) {
 		return errors.Join(err, d.writeAccounts(f.name, before))
 	}
 	return nil
-}
-
-// errUncompared says that a table which was brought before can't be compared with the city's
-// records. Going on would declare all of its rows a second time.
-var errUncompared = errors.New("the city's records can't be read")
-
-// compare returns how a sheet differs from what the city has published. If the node stops answering,
-// it returns errUncompared, and the desk counts as offline.
-func (v *visit) compare(s *sheet, city *interview.City, opt importer.Options) (*update.Result, error) {
-	const patience = 5 * time.Minute
-	ctx, cancel := context.WithTimeout(v.R.Context(), patience)
-	defer cancel()
-	d := v.desk
-	log := update.Log{Records: city.Records, Attachment: city.Attachment, WasOwn: city.WasOwn, IsWordless: d.known.wordless}
-	var node *client.Client // One connection serves all rows, and most files need none.
-	defer func() {
-		if node != nil {
-			node.Close()
-		}
-	}()
-	log.Revision = func(subject declaration.Subject, n uint32) (st *declaration.Statement, body *declarationv1.Body, err error) {
-		if node == nil {
-			node, err = d.opts.Access.Dial(ctx)
-		}
-
-		if err == nil {
-			st, body, err = office.NewHistory(ctx, node).Revision(subject, n)
-		}
-		d.known.err = cmp.Or(d.hinted(err), d.known.err)
-		return st, body, err
-	}
-	result, err := s.Compare(opt, log)
-	if v.Offline() != nil {
-		return nil, errUncompared
-	}
-	return result, err
 }

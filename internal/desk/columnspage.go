@@ -131,7 +131,7 @@ func (v *visit) newColumnsPage(s *sheet) *columnsPage {
 		}
 	}
 	if s.In.Table != nil {
-		p.addRowQuestions(!p.isUncompared && (p.result == nil || p.result.found == nil || p.result.found.HasNewRows()))
+		p.addRowQuestions(!p.isUncompared && (p.result == nil || !p.result.plan.IsCompared || p.result.plan.HasNewRows()))
 	}
 	if s.In.Table != nil && s.hasSystems() && s.In.Mapping.Type == "" && !s.In.Mapping.Has(mapping.Type) && !s.In.IsRegister() && !s.IsMixed() {
 		// This comes last, because the account does not depend on it.
@@ -147,7 +147,7 @@ func (p *columnsPage) settle() *frame.Trouble {
 		return &frame.Trouble{Text: p.Say("desk.columns.open")}
 	}
 	var err error
-	p.result, err = p.apply(p.sheet)
+	p.result, err = resultOf(p.visit, p.sheet)
 	switch {
 	case errors.Is(err, importer.ErrNoKnownColumn) && p.sheet.In.Mapping.Rows == mapping.Places:
 		return &frame.Trouble{Text: p.Say("desk.columns.missing.places")}

@@ -5,14 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
-
-// siteList is the places that a sheet gives.
-type siteList []*declarationv1.Site
 
 // target is the system that a sheet of places is for.
 type target struct {
@@ -79,7 +75,7 @@ func (p *columnsPage) savePlaces() (next string, err error) {
 	stem := interview.Nickname(t.name, "", func(stem string) bool {
 		return slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return strings.HasPrefix(e.Name(), stem+"-sites") })
 	})
-	files, err := f.Batch.PutPlaces(stem, p.result.sites, p.result.details, p.result.account.Devices, p.sheet.replace || t.attached)
+	files, err := f.Batch.PutPlaces(stem, p.result.plan.Sites, p.result.plan.Report.Details, p.result.account.Devices, p.sheet.replace || t.attached)
 	if err != nil {
 		return "", err
 	}

@@ -130,7 +130,7 @@ func (v *visit) attachmentsOf(d *draft.Draft) declaration.Getter {
 // long table again would take as long as the page did.
 func (v *visit) plotSheet(s *sheet, r *result) *plot {
 	p := &plot{Source: v.Link("/columns/places", "sheet", s.id)}
-	p.add(nil, r.sites)
+	p.add(nil, r.plan.Sites)
 	for _, row := range r.rows {
 		if d := row.System(); d != nil {
 			p.addSystem(row.Name(d.Body), d.Body, getterOf(r.files))

@@ -202,8 +202,8 @@ func askAssumed(l *words.Language, a assumption.Assumption, chosen string) *sett
 
 // addUses asks about the technologies that the new rows name. What stays open is asked before signing.
 func (p *columnsPage) addUses() {
-	p.sheet.uses = p.result.uses
-	for _, a := range p.result.uses {
+	p.sheet.uses = p.result.drafts.Uses
+	for _, a := range p.result.drafts.Uses {
 		chosen := ""
 		if yes, isAnswered := p.sheet.In.Mapping.Uses[a.Use()]; isAnswered {
 			chosen = map[bool]string{true: "yes", false: "no"}[yes]

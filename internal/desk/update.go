@@ -1,7 +1,6 @@
 package desk
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -18,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // This file takes the form of templates/update.html. The differences become a draft's file only
@@ -61,8 +61,8 @@ func (v *visit) update() error {
 func (p *columnsPage) showUpdate() error {
 	p.sheet.isSettled = true
 	page, err := p.newUpdatePage()
-	if err == nil && page.found != nil && (page.found.IsEmpty() || p.result.out.Private != nil) {
-		err = p.sheet.Remember(p.result.out)
+	if err == nil && page.found != nil && (page.found.IsEmpty() || p.result.drafts.Private != nil) {
+		err = p.result.drafts.Commit()
 	}
 	if err != nil {
 		return err
@@ -133,26 +133,22 @@ func (p *updatePage) take() error {
 		return p.openHeld(p.R.PostFormValue("open"))
 	}
 	c := p.choices()
-	c.Reason = cmp.Or(c.Reason, anyReason) // It is asked for below, if anything needs it.
-	out, err := p.found.Drafts(c)
+	out, err := draftsOf(p.found, c)
 	if err != nil {
 		return err
 	}
-	if c.AddWords { // The page has checked only the changed rows.
-		if _, err := p.found.SetApart(out); err != nil {
-			return err
-		}
-	}
-	out.Changed = slices.DeleteFunc(out.Changed, func(d *draft.Draft) bool { return p.held[out.RowOf(d)] != nil })
 	name := p.freeName(p.city(whileWriting), workspace.NameOf(p.sheet.Name))
-	f := p.changesOf(out, name)
+	f := p.changesOf(out.Changed, name)
+	refused := p.refusedTicks(out, c)
 	switch {
+	case refused != nil:
+		p.Trouble = &frame.Trouble{Text: p.Say("desk.check.problems", "n", len(refused)), Items: refused}
 	case p.R.PostForm.Has("new") && len(p.result.rows) == 0 && p.Doubtful.Count() > 0:
 		p.Trouble = &frame.Trouble{Text: p.Say("update.nothing")}
 	case p.R.PostForm.Has("new") || f == nil && len(p.result.rows) > 0:
 		return p.goOnWithNew(name, out)
 	case f == nil && len(c.Keep) > 0:
-		if err := p.sheet.Remember(out); err != nil {
+		if err := out.Commit(); err != nil {
 			return err
 		}
 		return p.GoTo(p.Link("/update"))
@@ -168,21 +164,29 @@ func (p *updatePage) take() error {
 			return p.show(status)
 		}
 		if signed {
-			return p.finish(name, out)
+			return p.finish(name)
 		}
 	}
 	return p.show(http.StatusUnprocessableEntity)
 }
 
+// refusedTicks says why the rules refuse some of the withdrawals and reinstatements that she has ticked.
+func (p *updatePage) refusedTicks(out *tables.Drafts, c update.Choices) (all []words.Phrase) {
+	for _, r := range out.Refused {
+		if p.held[r.Row.Key] != nil || len(c.Yes) == 0 {
+			continue
+		}
+		why := p.whyRefused(interview.Of(p.city(whileWriting), p.Language, r.Drafts), r)
+		all = append(all, p.Say("pages.pair", "name", words.Own(r.Row.Name, ""), "value", words.Join(" ", why...)))
+	}
+	return all
+}
+
 // sign saves the changes as a draft, and signs what that file says. If it is not signed, the file
 // and the memory of it go again, because the page still holds all that the officer has said.
-func (p *updatePage) sign(f *file, out *update.Outcome) (signed bool, err error) {
+func (p *updatePage) sign(f *file, out *tables.Drafts) (signed bool, err error) {
 	d := p.desk
 	attachments := namedBy(f.Batch.Drafts, out.Files)
-	memory, err := p.sheet.Memory()
-	if err != nil {
-		return false, err
-	}
 	if err := f.saveWith(attachments, p.result.account); err != nil {
 		return false, err
 	}
@@ -190,7 +194,7 @@ func (p *updatePage) sign(f *file, out *update.Outcome) (signed bool, err error)
 		if signed {
 			return
 		}
-		err = errors.Join(err, d.folder().Remove(d.folder().File(name)), d.writeAccounts(name, nil), d.folder().Write(update.MemoryFile, memory))
+		err = errors.Join(err, d.folder().Remove(d.folder().File(name)), d.writeAccounts(name, nil))
 		for _, attached := range attachments {
 			err = errors.Join(err, d.folder().Remove(attached.Name))
 		}
@@ -207,16 +211,20 @@ func (p *updatePage) sign(f *file, out *update.Outcome) (signed bool, err error)
 		}
 		return false, nil
 	}
-	if err := p.sheet.Save(out); err != nil {
+	if err := out.Commit(); err != nil {
 		return false, err
 	}
-	return saved.sign(p.Signing)
+	signed, err = saved.sign(p.Signing)
+	if !signed {
+		return false, errors.Join(err, out.Abandon())
+	}
+	return true, err
 }
 
 // finish follows the signing of the draft with a name.
-func (p *updatePage) finish(name string, out *update.Outcome) error {
-	p.sheet.Signed, p.desk.sheet = tables.SignedUpdate{Draft: name, Sheet: p.sheet.id}, nil
-	err := p.sheet.Remember(out)
+func (p *updatePage) finish(name string) error {
+	p.desk.sheet = nil
+	err := p.sheet.NoteSigned(tables.SignedUpdate{Draft: name, Sheet: p.sheet.id})
 	if err == nil && len(p.result.rows) > 0 {
 		_, err = p.saveRows(name + newSuffix)
 	}
@@ -227,13 +235,13 @@ func (p *updatePage) finish(name string, out *update.Outcome) error {
 }
 
 // goOnWithNew saves the new systems as a draft, and leads to its questions.
-func (p *updatePage) goOnWithNew(name string, out *update.Outcome) error {
+func (p *updatePage) goOnWithNew(name string, out *tables.Drafts) error {
 	if len(p.result.rows) == 0 { // The button was pressed twice.
 		return p.GoTo(p.Link("/"))
 	}
 	next, err := p.saveRows(name + newSuffix)
 	if err == nil {
-		err = p.sheet.Remember(out)
+		err = out.Commit()
 	}
 	if err != nil {
 		var status int
@@ -253,17 +261,14 @@ func (v *visit) afterUpdate(name string) []task {
 	return []task{{Title: v.Say("update.new.go"), Action: link{v.Say("desk.action.continue"), v.Link("/drafts/" + name)}}}
 }
 
-// anyReason stands for the officer's reason while the drafts are only looked at.
-const anyReason = "The table has changed."
-
 // changesOf returns the drafts that change published records as the file of a draft, which is not
 // saved. It returns nil if there are none.
-func (v *visit) changesOf(out *update.Outcome, name string) *file {
+func (v *visit) changesOf(changed []*draft.Draft, name string) *file {
 	// The desk takes a file whose first record is withdrawn or new for one that does nothing else.
 	rank := func(d *draft.Draft) int {
 		return slices.Index([]declaration.Operation{declaration.Amend, declaration.Reinstate, declaration.Publish, declaration.Withdraw}, d.Operation)
 	}
-	drafts := slices.Clone(out.Changed)
+	drafts := slices.Clone(changed)
 	slices.SortStableFunc(drafts, func(a, b *draft.Draft) int { return rank(a) - rank(b) })
 	if len(drafts) == 0 {
 		return nil

@@ -6,7 +6,9 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/desk/frame"
+	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -39,12 +41,17 @@ func (p *updatePage) openHeld(key string) error {
 		p.Trouble = &frame.Trouble{Text: p.Say("update.stale")}
 		return p.show(http.StatusConflict)
 	}
-	out, err := p.found.Drafts(update.Choices{Reason: cmp.Or(p.Reason, anyReason), Confirm: []string{key}})
+	out, err := draftsOf(p.found, update.Choices{Reason: p.Reason, Confirm: []string{key}})
 	if err != nil {
 		return err
 	}
-	out.Changed = slices.DeleteFunc(out.Changed, func(d *draft.Draft) bool { return out.RowOf(d) != key })
-	for _, d := range out.Changed {
+	var drafts []*draft.Draft
+	for _, r := range out.Refused {
+		if r.Row.Key == key {
+			drafts = r.Drafts
+		}
+	}
+	for _, d := range drafts {
 		if p.Reason == "" { // The draft asks for it.
 			d.Body.Reason = nil
 		}
@@ -52,7 +59,7 @@ func (p *updatePage) openHeld(key string) error {
 			d.Provenance, d.Unknown = declaration.CityOwn, nil
 		}
 	}
-	f := p.changesOf(out, p.desk.changeOf(p.Held.all[at].Subject.String()))
+	f := p.changesOf(drafts, p.desk.changeOf(p.Held.all[at].Subject.String()))
 	if f == nil {
 		return frame.ErrNotFound
 	}
@@ -72,26 +79,28 @@ func (p *updatePage) openHeld(key string) error {
 	return p.GoTo(f.Link("/check"))
 }
 
-// setApart notes why some changed rows can't be published. New rows are checked in their draft,
-// where the officer can complete them.
-func (p *updatePage) setApart(f *file, out *update.Outcome) error {
-	p.keys, p.held, out.New = map[string]string{}, map[string][]words.Phrase{}, nil
-	for _, d := range out.Changed {
+// noteRefused notes why some changed rows can't be published. f has the drafts of all changed rows.
+func (p *updatePage) noteRefused(f *file, out *tables.Drafts) {
+	p.keys, p.held = map[string]string{}, map[string][]words.Phrase{}
+	for _, d := range f.Batch.Drafts {
 		key := out.RowOf(d)
 		for _, name := range append([]string{key, cmp.Or(d.Target, d.Nickname())}, declaration.DataUses(d.Body)...) {
 			p.keys[name] = key
 		}
 	}
-	refused, err := p.found.SetApart(out)
-	for _, r := range refused {
-		for _, problem := range r.Problems {
-			why := p.Say("update.announced", "date", p.Date(problem.Value))
-			if problem.Rule != "" {
-				why = f.Batch.Explain(problem)
-			}
-			p.held[r.Row.Key] = append(p.held[r.Row.Key], why)
-		}
-		p.held[r.Row.Key] = slices.CompactFunc(p.held[r.Row.Key], slices.Equal)
+	for _, r := range out.Refused {
+		p.held[r.Row.Key] = p.whyRefused(f.Batch, r)
 	}
-	return err
+}
+
+// whyRefused explains the problems of a row, whose drafts b has.
+func (p *updatePage) whyRefused(b *interview.Batch, r update.Refusal) (all []words.Phrase) {
+	for _, problem := range r.Problems {
+		why := p.Say("update.announced", "date", p.Date(problem.Value))
+		if problem.Rule != "" {
+			why = b.Explain(problem)
+		}
+		all = append(all, why)
+	}
+	return slices.CompactFunc(all, slices.Equal)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/drafting/spreadsheet"
 	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -49,7 +50,7 @@ type updatePage struct {
 	CanSign     bool // there is something that a signature could publish
 	Signing     *frame.Signing
 
-	found *update.Result            // nil if the file can't be compared, or Pending is set
+	found *tables.Plan              // nil if the file can't be compared, or Pending is set
 	held  map[string][]words.Phrase // why rows are set apart, by their keys
 	keys  map[string]string         // of changed rows, by the subjects and nicknames of their records
 	lists []update.Row              // see totals
@@ -108,16 +109,18 @@ func (p *columnsPage) newUpdatePage() (*updatePage, error) {
 		u.Pending = p.Link("/drafts/" + name + "/check")
 		return u, nil
 	}
-	u.found = p.result.found
-	out, err := u.found.Drafts(update.Choices{Reason: anyReason, Confirm: []string{update.All}})
+	u.found = p.result.plan
+	out, err := draftsOf(u.found, update.Choices{Confirm: []string{update.All}})
 	if err != nil {
 		return nil, err
 	}
-	f := p.changesOf(out, "")
+	changed := slices.Clone(out.Changed)
+	for _, r := range out.Refused {
+		changed = append(changed, r.Drafts...)
+	}
+	f := p.changesOf(changed, "")
 	if f != nil {
-		if err := u.setApart(f, out); err != nil {
-			return nil, err
-		}
+		u.noteRefused(f, out)
 		u.lists = u.totals(f)
 		if p.Plot = f.plot(); p.Plot != nil {
 			p.Plot.Source, p.sheet.plot = p.Link("/columns/places", "sheet", p.sheet.id), p.Plot

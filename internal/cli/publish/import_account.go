@@ -11,11 +11,14 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/office/tables"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // tableAccount says how a table was read, and what became of each of its rows, columns and cells.
 type tableAccount struct {
 	Unsure        []unsure             `json:"unsure"`
+	Warnings      []warning            `json:"warnings"`
 	Assumed       []assumed            `json:"assumed"`
 	Undecided     []importer.Undecided `json:"undecided"`
 	Read          tableRead            `json:"read"`
@@ -56,7 +59,7 @@ type tableSheet struct {
 // newTableAccount begins the account of a file. Its rows come with add.
 func newTableAccount(in *importer.Input) tableAccount {
 	acc := tableAccount{Columns: []importer.ColumnUse{}, Left: []importer.Left{}, NotRows: []importer.Left{}, NotUnderstood: []importer.Cell{}}
-	acc.Unsure = unsureOf(in.Mapping)
+	acc.Unsure, acc.Warnings = unsureOf(in.Mapping), []warning{}
 	acc.Assumed, acc.Undecided = []assumed{}, []importer.Undecided{}
 	acc.Read = tableRead{Format: in.Format, Rows: in.Mapping.Rows, Coordinates: in.Mapping.Coordinates}
 	t := in.Table
@@ -72,6 +75,21 @@ func newTableAccount(in *importer.Input) tableAccount {
 	acc.Undecided = append(acc.Undecided, slices.Concat(in.UndecidedColumns(), in.UndecidedValues())...)
 	acc.Offers = slices.DeleteFunc(in.Offers(), func(o importer.Offer) bool { return slices.Contains(in.Mapping.Systems, o.Name) })
 	return acc
+}
+
+// warning is a plan's warning in the JSON of import.
+type warning struct {
+	tables.Warning
+	Text string `json:"text"`
+}
+
+// warn prints the warnings of a plan, and keeps them for --json.
+func (acc *tableAccount) warn(a *app.App, all []tables.Warning) {
+	for _, w := range all {
+		text := words.Typed(w.Say(words.English()).String())
+		acc.Warnings = append(acc.Warnings, warning{w, text})
+		a.Note("warning: %s", term.Line(text))
+	}
 }
 
 // add counts the rows of a report.

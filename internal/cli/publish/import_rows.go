@@ -12,7 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/office"
-	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -309,27 +309,16 @@ func askerAt(a *app.App) func(*office.Source, assumption.Assumption) (bool, erro
 	}
 }
 
-// noteAssumed asks about the technologies that new drafts name, and notes on the drafts all that is
-// still open. It returns the open questions about technologies.
-func (im *importing) noteAssumed(a *app.App, drafts []*draft.Draft) ([]assumption.Assumption, error) {
-	m := im.In.Mapping
-	isAnswered := func(q assumption.Assumption) bool {
-		_, is := m.Uses[q.Use()]
-		return is
+// useAsker returns who asks about the technologies that new rows name, or nil if nobody attends.
+func (im *importing) useAsker(a *app.App) tables.AskUse {
+	if !im.isAttended(a) {
+		return nil
 	}
-	if im.isAttended(a) {
-		for _, q := range slices.DeleteFunc(assumption.UsesIn(drafts), isAnswered) {
-			yes, isAnswer, err := askAssumed(a, q)
-			if err != nil {
-				return nil, err
-			}
-			if isAnswer {
-				m.AnswerUse(q.Use(), yes)
-				im.isAnswered = true
-			}
-		}
+	return func(q assumption.Assumption) (bool, bool, error) {
+		yes, isAnswer, err := askAssumed(a, q)
+		im.isAnswered = im.isAnswered || isAnswer
+		return yes, isAnswer, err
 	}
-	return slices.DeleteFunc(assumption.Note(im.In, drafts), isAnswered), nil
 }
 
 // assumed is an assumption in the JSON of import.

@@ -116,7 +116,7 @@ func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Work
 	if !u.dryRun {
 		u.collectUpdates(ctx, a, im.file)
 	}
-	result, err := u.askAndCompare(ctx, a, im)
+	result, err := u.askAndPlan(ctx, a, im)
 	if err != nil {
 		return err
 	}
@@ -125,11 +125,12 @@ func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Work
 		done.tableAccount.add(result.Report)
 		return im.noDraftsError(done)
 	}
-	choices, err := u.choices(result)
+	choices, err := u.choices(result.Result)
 	if err != nil {
 		return err
 	}
-	shown := newUpdated(im, result)
+	shown := newUpdated(im, result.Result)
+	shown.warn(a, result.Warnings)
 	publish := func() error {
 		if err := u.publish(ctx, a, im, result, choices, shown); err != nil || !im.complete {
 			return err
@@ -140,7 +141,7 @@ func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Work
 		if result.HasNewRows() {
 			printAssumed(a, assumption.About(im.In))
 		}
-		shown.print(a, im, result)
+		shown.print(a, im, result.Result)
 		return publish()
 	}
 	out := a.Out
@@ -150,9 +151,9 @@ func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Work
 	return errors.Join(err, term.PrintJSON(out, shown))
 }
 
-// askAndCompare is compare after the officer's answers. Only new rows need those about the rows.
-func (u *updating) askAndCompare(ctx context.Context, a *app.App, im *importing) (*update.Result, error) {
-	result, err := u.compare(ctx, a, im)
+// askAndPlan is plan after the officer's answers. Only new rows need those about the rows.
+func (u *updating) askAndPlan(ctx context.Context, a *app.App, im *importing) (*tables.Plan, error) {
+	result, err := u.plan(ctx, a, im)
 	if err != nil || !im.isAttended(a) {
 		return result, err
 	}
@@ -167,11 +168,11 @@ func (u *updating) askAndCompare(ctx context.Context, a *app.App, im *importing)
 	if err := im.saveAnswers(a); err != nil {
 		return nil, err
 	}
-	return u.compare(ctx, a, im)
+	return u.plan(ctx, a, im)
 }
 
-// compare reads the city's records, and holds the file against them.
-func (u *updating) compare(ctx context.Context, a *app.App, im *importing) (*update.Result, error) {
+// plan reads the city's records, and holds the file against them.
+func (u *updating) plan(ctx context.Context, a *app.App, im *importing) (*tables.Plan, error) {
 	total := uint64(0)
 	for _, kind := range declaration.Kinds() {
 		next, _ := u.client.NextNumber(ctx, kind) // It only sizes the bar.
@@ -182,14 +183,8 @@ func (u *updating) compare(ctx context.Context, a *app.App, im *importing) (*upd
 	if end(); err != nil {
 		return nil, office.AdviseTrust(err)
 	}
-	log, nodeErr := update.Log{Records: city.Records, Revision: city.Revision, WasOwn: city.WasOwn}, error(nil)
-	log.IsWordless = !u.client.Known().TakesWords()
-	log.Attachment = func(sum [sha256.Size]byte) ([]byte, error) {
-		data, err := city.Attachment(sum)
-		nodeErr = cmp.Or(nodeErr, err)
-		return data, err
-	}
-	result, err := im.Compare(im.Options, log)
+	history := &watchedHistory{History: city.History}
+	result, err := im.Plan(tables.City{History: history, Records: city.Records, LacksOwnWords: !u.client.Known().TakesWords()})
 	switch {
 	case errors.Is(err, update.ErrMemory):
 		return nil, app.Usage(err, "restore "+term.Line(filepath.Join(filepath.Dir(u.workspaceFile()), update.MemoryFile))+" from a backup, or remove it: "+
@@ -198,10 +193,22 @@ func (u *updating) compare(ctx context.Context, a *app.App, im *importing) (*upd
 		return nil, app.Usage(err, "to update that list, give its nickname with --as; if this is another list, import it without --update")
 	case errors.Is(err, update.ErrUndivided):
 		return nil, app.Usage(err, "put the column back, or give its new head that meaning in a mapping; nothing was published")
-	case err != nil && nodeErr == nil && city.Err() == nil:
+	case err != nil && history.attachmentErr == nil && city.Err() == nil:
 		return nil, app.Usage(err, im.readingHint())
 	}
 	return result, cmp.Or(err, city.Err())
+}
+
+// watchedHistory notes that the node has failed to give an attachment, which is no fault of the table.
+type watchedHistory struct {
+	*office.History
+	attachmentErr error
+}
+
+func (h *watchedHistory) Attachment(sum [sha256.Size]byte) ([]byte, error) {
+	data, err := h.History.Attachment(sum)
+	h.attachmentErr = cmp.Or(h.attachmentErr, err)
+	return data, err
 }
 
 // choices returns what the flags say. A key that no row has is an error, because the file or the
@@ -233,7 +240,8 @@ func (u *updating) choices(result *update.Result) (update.Choices, error) {
 }
 
 // publish asks what the flags have left open, and publishes the drafts.
-func (u *updating) publish(ctx context.Context, a *app.App, im *importing, result *update.Result, c update.Choices, shown *updated) error {
+func (u *updating) publish(ctx context.Context, a *app.App, im *importing, plan *tables.Plan, c update.Choices, shown *updated) error {
+	result := plan.Result
 	mayAsk := a.Terminal && !u.yes && !u.dryRun
 	if mayAsk && u.withdraw == nil && !u.withdrawMissing {
 		if err := askMissing(a, result, c.Yes); err != nil {
@@ -246,10 +254,10 @@ func (u *updating) publish(ctx context.Context, a *app.App, im *importing, resul
 	if err := offerWords(a, result, &c, mayAsk); err != nil {
 		return err
 	}
-	out, err := result.Drafts(c)
+	out, err := plan.Drafts(tables.Choices{Choices: c, AskUse: im.useAsker(a)})
 	if errors.Is(err, update.ErrNoReason) {
 		if c.Reason, err = u.askReason(a, mayAsk); err == nil {
-			out, err = result.Drafts(c)
+			out, err = plan.Drafts(tables.Choices{Choices: c, AskUse: im.useAsker(a)})
 		}
 	}
 	if errors.Is(err, update.ErrNoReason) {
@@ -258,32 +266,24 @@ func (u *updating) publish(ctx context.Context, a *app.App, im *importing, resul
 	if err != nil {
 		return err
 	}
-	open, err := im.noteAssumed(a, out.New)
-	if err != nil {
-		return err
-	}
-	shown.assume(open)
-	refused, err := result.SetApart(out)
-	if err != nil {
-		return err
-	}
+	shown.assume(im.Unanswered(out.Uses))
 	shown.decide(a, c, len(out.Changed)+len(out.New))
 	shown.Cells = result.Report.Cells
-	shown.refuse(a, refused)
+	shown.refuse(a, out.Refused)
 	// What was shown holds only if every missing row is withdrawn, and no record is kept.
 	u.hasShownChanges = shown.stay == 0 && u.keep == nil && !c.AddWords && len(result.Rows) <= shownRows
-	if err := u.send(ctx, a, im, out, shown); err != nil || refused == nil {
+	if err := u.send(ctx, a, im, out, shown); err != nil || out.Refused == nil {
 		return err
 	}
-	a.Say("%s set apart: see above.", term.Count(len(refused), "row is", "rows are"))
+	a.Say("%s set apart: see above.", term.Count(len(out.Refused), "row is", "rows are"))
 	return &app.SilentError{Code: app.ExitFalse}
 }
 
 // send saves the memory and publishes the drafts, or only checks them.
-func (u *updating) send(ctx context.Context, a *app.App, im *importing, out *update.Outcome, shown *updated) error {
+func (u *updating) send(ctx context.Context, a *app.App, im *importing, out *tables.Drafts, shown *updated) error {
 	drafts := slices.Concat(out.Changed, out.New)
-	if !u.dryRun { // It counts only once the log has the drafts, so it is saved before they are sent.
-		if err := im.keep(out); err != nil {
+	if !u.dryRun {
+		if err := im.commit(out); err != nil {
 			return fmt.Errorf("remembering the table: %w", err)
 		}
 	}

@@ -19,7 +19,6 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
-	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -190,7 +189,7 @@ func (im *importing) open(ctx context.Context, a *app.App, ws shorthand.Workspac
 	im.isMappingNamed = im.mapping != ""
 	im.useSavedMapping(a)
 	im.Sheet = tables.New(workspace.Folder(filepath.Dir(im.update.workspaceFile())), ws, a.Now(), filepath.Base(im.file), format, data)
-	im.IsTrial = im.isTrial
+	im.IsTrial, im.LacksWorkspace = im.isTrial, im.update.workspaceFile() == ""
 	im.Options.IsAsked = im.isAttended(a)
 	if err := im.options(); err != nil {
 		return err
@@ -244,16 +243,16 @@ func (im *importing) readingHint() string {
 
 // importAll writes one file.
 func importAll(a *app.App, im *importing) (*imported, error) {
-	found, out, err := im.Import(im.Options)
+	plan, err := im.Plan(tables.City{})
 	if err != nil {
 		return nil, app.Usage(err, im.readingHint())
 	}
-	drafts := out.New
-	done, err := im.summarise(a, found, drafts)
+	out, err := plan.Drafts(tables.Choices{AskUse: im.useAsker(a)})
 	if err != nil {
 		return nil, err
 	}
-	if err := im.keep(out); err != nil || len(drafts) == 0 && found.Private != nil {
+	drafts, done := out.New, im.summarise(a, plan, out)
+	if err := im.commit(out); err != nil || len(drafts) == 0 && plan.Private != nil {
 		return done, err
 	}
 	if len(drafts) == 0 {
@@ -269,38 +268,29 @@ func importAll(a *app.App, im *importing) (*imported, error) {
 	case !isDraftsFile(path):
 		path = filepath.Join(path, baseName(im.file)+".drafts.jsonl")
 	}
-	if done.Files, err = im.write(path, drafts, out.Files); err == nil && im.update.workspaceFile() != "" {
-		_ = im.NoteImport(drafts) // The next update then only knows less of which rows are missing.
-	}
+	done.Files, err = im.write(path, drafts, out.Files)
 	return done, err
 }
 
-// summarise notes what is assumed of the drafts of a whole file, counts them, and warns of rows that may be private.
-func (im *importing) summarise(a *app.App, found *update.Result, drafts []*draft.Draft) (*imported, error) {
-	for _, r := range found.Doubtful {
-		a.Note("warning: %s may be one of your private rows. If it is, take it out of the drafts before you publish.", nameOfRow(r))
-	}
-	open, err := im.noteAssumed(a, drafts)
-	if err != nil {
-		return nil, err
-	}
+// summarise counts the drafts of a whole file, and says what is assumed of them.
+func (im *importing) summarise(a *app.App, plan *tables.Plan, out *tables.Drafts) *imported {
+	done := newImported(im.In)
+	done.warn(a, plan.Warnings)
+	open := im.Unanswered(out.Uses)
 	if !im.asJSON {
 		printAssumed(a, open)
 	}
-	done := newImported(im.In)
 	done.assume(open)
-	done.add(drafts, found.Report, im.Options.City, a.Now())
-	done.Private, done.private = differences(found.Private), found.Private
-	return done, nil
+	done.add(out.New, plan.Report, im.Options.City, a.Now())
+	done.Private, done.private = differences(plan.Private), plan.Private
+	return done
 }
 
-// keep saves an outcome in the workspace, with the choices of the terminal, of --mapping or of a trial elsewhere. The
+// commit has the workspace remember the choices of the terminal, of --mapping or of a trial elsewhere too. The
 // next import, here or at the desk, may not be given that file.
-func (im *importing) keep(out *update.Outcome) error {
-	if (im.isMappingNamed || im.isMappingAway || im.isAnswered) && (im.update.isOn || im.update.workspaceFile() != "") {
-		return im.Remember(out)
-	}
-	return im.Save(out)
+func (im *importing) commit(out *tables.Drafts) error {
+	im.IsChosen = im.isMappingNamed || im.isMappingAway || im.isAnswered
+	return out.Commit()
 }
 
 func isDraftsFile(path string) bool {
@@ -362,11 +352,11 @@ func importByCity(ctx context.Context, a *app.App, im *importing) (*imported, er
 		if err != nil {
 			return nil, app.Usage(err, formatsHint)
 		}
-		open, err := im.noteAssumed(a, drafts)
+		uses, err := im.Assume(drafts, nil)
 		if err != nil {
 			return nil, err
 		}
-		done.assume(open)
+		done.assume(im.Unanswered(uses))
 		done.add(drafts, rep, im.Options.City, a.Now())
 		if len(drafts) > 0 {
 			path := filepath.Join(dir, folderName(org.Name, folders), "drafts.jsonl")

@@ -155,15 +155,12 @@ func (im *importing) tryTable(ctx context.Context, a *app.App) ([]*office.Source
 	if im.In.Mapping.Own == nil && im.Owners() != nil {
 		a.Note("All owners in the table are shown as your city's offices. Publishing decides that anew.")
 	}
-	found, out, err := im.Try()
+	plan, out, err := im.Try()
 	if err != nil {
 		return nil, app.Usage(err, formatsHint)
 	}
-	done, err := im.summarise(a, found, out.New)
-	if err != nil {
-		return nil, err
-	}
-	if len(out.New) == 0 && found.Private == nil {
+	done := im.summarise(a, plan, out)
+	if len(out.New) == 0 && plan.Private == nil {
 		return nil, im.noDraftsError(done)
 	}
 	done.finish()

@@ -13,17 +13,27 @@ import (
 type Refusal struct {
 	Row      Row
 	Problems []publication.Result // One without a Rule is an announced change, and has its day as Value.
+	Drafts   []*draft.Draft       // that the row would have given
 }
 
 // SetApart takes the drafts of the rows that a node would refuse out of an outcome, so that the
-// others can be signed. The memory needs no change, because it counts only what the log has.
-func (r *Result) SetApart(out *Outcome) (all []Refusal, _ error) {
+// others can be signed. The memory needs no change, because it counts only what the log has. With
+// skipsNew it leaves the new rows as they are.
+func (r *Result) SetApart(out *Outcome, skipsNew bool) (all []Refusal, _ error) {
 	var apart []*importer.System
 	for {
-		problems, err := r.c.problemsOf(out)
+		drafts := out.Changed
+		if !skipsNew {
+			drafts = slices.Concat(out.Changed, out.New)
+		}
+		problems, err := r.c.problemsOf(out, drafts)
 		if len(problems) == 0 {
 			r.c.trace.Recount(importer.SetApart, apart...)
 			return all, err
+		}
+		draftsOf := map[*pair][]*draft.Draft{}
+		for _, d := range drafts {
+			draftsOf[out.pairs[d]] = append(draftsOf[out.pairs[d]], d)
 		}
 		for _, p := range r.c.pairs {
 			if problems[p] == nil {
@@ -38,7 +48,7 @@ func (r *Result) SetApart(out *Outcome) (all []Refusal, _ error) {
 			if p.system != nil {
 				apart = append(apart, p.system)
 			}
-			all = append(all, Refusal{row, problems[p]})
+			all = append(all, Refusal{row, problems[p], draftsOf[p]})
 		}
 		isRefused := func(d *draft.Draft) bool { return problems[out.pairs[d]] != nil }
 		out.Changed, out.New, out.Lines = slices.DeleteFunc(out.Changed, isRefused), slices.DeleteFunc(out.New, isRefused), nil
@@ -48,9 +58,9 @@ func (r *Result) SetApart(out *Outcome) (all []Refusal, _ error) {
 	}
 }
 
-// problemsOf runs the node's rules on an outcome, with the city's other records.
-func (c *comparison) problemsOf(out *Outcome) (map[*pair][]publication.Result, error) {
-	drafts, now := slices.Concat(out.Changed, out.New), c.opt.Now
+// problemsOf runs the node's rules on some drafts of an outcome, with the city's other records.
+func (c *comparison) problemsOf(out *Outcome, drafts []*draft.Draft) (map[*pair][]publication.Result, error) {
+	now := c.opt.Now
 	numbered := make([]*draft.Draft, len(drafts))
 	for i, d := range drafts {
 		numbered[i] = cloneDraft(d)

@@ -194,7 +194,7 @@ func TestARowThatTheRulesRefuseIsSetApart(t *testing.T) {
 		file := replace(register, "Acme", "Cedar", "Borealis", "Cedar")
 		r := c.compare(file)
 		out := c.save(r, false)
-		refused, err := r.SetApart(out)
+		refused, err := r.SetApart(out, false)
 		if err != nil || len(refused) != 1 || refused[0].Row.Key != "dep/2" || len(out.Changed) != 1 {
 			t.Fatalf("SetApart = %+v, %v, and leaves %d drafts; want dep/2 set apart, and one draft", refused, err, len(out.Changed))
 		}

@@ -17,7 +17,6 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
-	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -46,12 +45,25 @@ func check(t *testing.T, err error) {
 	}
 }
 
+func draftsOf(t *testing.T, s *tables.Sheet) *tables.Drafts {
+	t.Helper()
+	plan, err := s.Plan(tables.City{})
+	check(t, err)
+	out, err := plan.Drafts(tables.Choices{})
+	check(t, err)
+	return out
+}
+
+// remember saves a sheet's choices, and none of its rows.
+func remember(t *testing.T, s *tables.Sheet) {
+	t.Helper()
+	check(t, s.NoteSigned(tables.SignedUpdate{}))
+}
+
 // signedBy returns all that a sheet would make public, and the questions that its drafts carry.
 func signedBy(t *testing.T, s *tables.Sheet) (text string, open []assumption.Assumption) {
 	t.Helper()
-	_, out, err := s.Import(s.Options)
-	check(t, err)
-	assumption.Note(s.In, out.New)
+	out := draftsOf(t, s)
 	for _, d := range out.New {
 		body, err := declaration.FormatBody(d.Body)
 		check(t, err)
@@ -137,7 +149,7 @@ func TestTruthfulAnswersPublishExactlyTheChosenCells(t *testing.T) {
 			m.Decide(lines[0][col], isChosen[col])
 		}
 		folder := t.TempDir()
-		check(t, openSheet(t, folder, as, file, string(m.Format(nil))).Remember(&update.Outcome{}))
+		remember(t, openSheet(t, folder, as, file, string(m.Format(nil))))
 
 		// Next year's file has a row with a new mark, and is brought without a mapping.
 		next := slices.Concat([]string{"Newcomer"}, make([]string, own-1), lines[1][own:])
@@ -178,7 +190,7 @@ func csvOf(t *testing.T, lines [][]string) []byte {
 func TestAnAnswerOutlastsOtherMappingsAndItsColumn(t *testing.T) {
 	const file = "Name,Description,Supplier,Grade\nBins,Plans rounds.,Acme,A\nWatcher,Films.,Acme,B\n"
 	folder := t.TempDir()
-	check(t, openSheet(t, folder, "", []byte(file), "public: {column: Grade, yes: A, no: B}").Remember(&update.Outcome{}))
+	remember(t, openSheet(t, folder, "", []byte(file), "public: {column: Grade, yes: A, no: B}"))
 	if got, _ := signedBy(t, openSheet(t, folder, "", []byte(file), "columns: {Name: name}")); strings.Contains(got, "Watcher") {
 		t.Errorf("a mapping that is silent on the rows gives %s", got)
 	}
@@ -195,7 +207,7 @@ func TestAYesUnderAnUnknownHeadIsNoLeaveToPublish(t *testing.T) {
 		t.Errorf("the questions are %v, want one for each value", s.In.Questions)
 	}
 	told := strings.Replace(bare, "publish", "{to: publish, values: {No: keep, Yes: leave_out}}", 1)
-	check(t, openSheet(t, folder, "", file, told).Remember(&update.Outcome{}))
+	remember(t, openSheet(t, folder, "", file, told))
 	if got, _ := signedBy(t, openSheet(t, folder, "", file, bare)); strings.Contains(got, "Watcher") || !strings.Contains(got, "Bins") {
 		t.Errorf("the folder's earlier reading gives %s", got)
 	}

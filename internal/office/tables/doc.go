@@ -1,4 +1,9 @@
-// Package tables opens an officer's table, recalls what its columns mean, compares it with the
-// published records, and saves what the folder remembers of it. The desk and the import command both
-// begin with [New]. It asks nobody, and signs nothing.
+// Package tables takes an officer's table from its file to drafts, for the desk and the commands alike.
+//
+//	sheet := tables.New(...)            // Read or OpenWith recalls what its columns mean.
+//	plan, err := sheet.Plan(city)       // Show its rows and warnings, and collect answers.
+//	drafts, err := plan.Drafts(choices) // Show what is assumed, and what is set apart.
+//	err = drafts.Commit()               // Then write the drafts, or have them signed.
+//
+// It asks nobody, and signs nothing.
 package tables

@@ -4,21 +4,15 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io/fs"
 	"maps"
 	"slices"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/drafting/importer"
-	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
-	"github.com/cityproof/cityproof/internal/drafting/update"
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
-	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
@@ -101,50 +95,8 @@ func readMap[T any](folder workspace.Folder, name string) map[string]T {
 	return all
 }
 
-// Memory returns the content of update.MemoryFile, or nil.
-func (s *Sheet) Memory() ([]byte, error) {
-	data, err := userfile.Read(s.folder.Path(update.MemoryFile), update.MaxMemory)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
-	}
-	return data, err
-}
-
-// NoteImport remembers that some drafts come from the sheet.
-func (s *Sheet) NoteImport(drafts []*draft.Draft) error {
-	data, err := s.Memory()
-	if err == nil {
-		data, err = update.NoteImport(data, drafts, s.In.Mapping)
-	}
-	if err != nil {
-		return err
-	}
-	return s.Save(&update.Outcome{Memory: data})
-}
-
-// Save keeps the private rows, and what the table said. Call it before the drafts are signed.
-func (s *Sheet) Save(out *update.Outcome) error {
-	isTaken := func(name string) bool { return s.folder.Exists(s.folder.File(name)) || s.folder.IsSigned(name) }
-	for _, file := range out.Private {
-		if file.Name == "" {
-			file.Name = interview.Nickname(workspace.NameOf(s.Name), workspace.ByColumn, isTaken)
-		}
-		if err := s.folder.WritePrivate(file, s.ws.Language); err != nil {
-			return err
-		}
-	}
-	out.Private = nil // A second call must not write new rows to a second file.
-	if out.Memory == nil {
-		return nil
-	}
-	return s.folder.Write(update.MemoryFile, out.Memory)
-}
-
-// Remember is like Save, and also keeps the choices for the next file with the same heads.
-func (s *Sheet) Remember(out *update.Outcome) error {
-	if err := s.Save(out); err != nil {
-		return err
-	}
+// saveChoices keeps the choices for the next file with the same heads.
+func (s *Sheet) saveChoices() error {
 	if s.saved != nil && s.isCorrected() { // That file would undo the correction the next time.
 		old, _ := s.folder.ReadFile(s.mappingFile()) // It may be gone.
 		if err := s.folder.Rewrite(s.mappingFile(), old, s.In.Mapping.Format(nil)); err != nil {

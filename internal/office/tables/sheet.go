@@ -9,7 +9,6 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
-	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -23,7 +22,11 @@ type Sheet struct {
 	Options importer.Options
 	IsSites bool // its rows are the places of a system that has a draft
 	IsTrial bool // it is only shown, and gives no drafts
-	In      *importer.Input
+	// IsChosen says that a person has chosen its mapping, so that the folder remembers it.
+	IsChosen bool
+	// LacksWorkspace says that the folder is just where a command runs. An import leaves no memory there.
+	LacksWorkspace bool
+	In             *importer.Input
 	// Edits are the meanings that the officer gave, by head. They outlast another reading of the file.
 	Edits       map[string]mapping.Field
 	OwnersSaid  bool         // the officer has said which owners are the city's offices
@@ -49,47 +52,6 @@ func New(folder workspace.Folder, ws shorthand.Workspace, now time.Time, name, f
 	opt := importer.Options{City: ws.City, Language: ws.Language, Country: ws.Country, Accountable: ws.Accountable, Contact: ws.Contact,
 		Provenance: declaration.ImportedByCity, Now: now}
 	return &Sheet{Name: name, Options: opt, Edits: map[string]mapping.Field{}, ws: ws, folder: folder, data: data, format: format}
-}
-
-// Compare returns how the sheet differs from what the city has published.
-func (s *Sheet) Compare(opt importer.Options, log update.Log) (*update.Result, error) {
-	memory, err := s.Memory()
-	if err != nil {
-		return nil, err
-	}
-	if log.Private, err = s.folder.Private(s.ws); err != nil {
-		return nil, err
-	}
-	if len(s.Edits) > 0 || s.saved != nil { // A column that it adds is the officer's choice, and no better guess.
-		opt.Mapping = s.In.Mapping
-	}
-	return update.Compare(s.In, opt, log, memory)
-}
-
-// Import returns the drafts of all rows that are not private, without a look at the log. The outcome
-// has no memory, and the result only its Report, Private and Doubtful.
-func (s *Sheet) Import(opt importer.Options) (*update.Result, *update.Outcome, error) {
-	private, err := s.folder.Private(s.ws)
-	if err != nil {
-		return nil, nil, err
-	}
-	if private == nil && !s.In.Mapping.Has(mapping.Publish) && !s.In.Mapping.Restricts(mapping.Public) {
-		drafts, report, err := s.In.Apply(opt)
-		if err != nil {
-			return nil, nil, err
-		}
-		return &update.Result{Report: report}, &update.Outcome{New: drafts, Files: report.Files}, nil
-	}
-	found, err := s.Compare(opt, update.Log{})
-	if err != nil {
-		return nil, nil, err
-	}
-	out, err := found.Drafts(update.Choices{Confirm: []string{update.All}}) // Nothing is signed yet, and no row may get lost.
-	if err != nil {
-		return nil, nil, err
-	}
-	out.Memory = nil
-	return found, out, nil
 }
 
 func (s *Sheet) hints() mapping.Hints {

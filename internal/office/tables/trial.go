@@ -11,7 +11,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
-	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/spelling"
@@ -94,18 +93,20 @@ func (s *Sheet) guessForTrial(given *mapping.Mapping) {
 	}
 }
 
-// Try is Import for a trial, in which a list of places needs no nickname from the officer, and the
-// drafts hold their attachments. If it is open whose the rows are, they are hers.
-func (s *Sheet) Try() (*update.Result, *update.Outcome, error) {
-	opt, m := s.Options, s.In.Mapping
+// Try returns the plan and the drafts of a trial, in which a list of places needs no nickname from the
+// officer, and the drafts hold their attachments. If it is open whose the rows are, they are hers.
+func (s *Sheet) Try() (*Plan, *Drafts, error) {
+	m := s.In.Mapping
 	if m.Own == nil {
 		m.Own = s.Owners()
 		defer func() { m.Own = nil }()
 	}
-	if m.Rows == mapping.Places {
-		opt.As = cmp.Or(opt.As, interview.Nickname(cmp.Or(spelling.Slug(m.Name), workspace.NameOf(s.Name)), "", func(string) bool { return false }))
+	listName := interview.Nickname(cmp.Or(spelling.Slug(m.Name), workspace.NameOf(s.Name)), "", func(string) bool { return false })
+	plan, err := s.Plan(City{ListName: listName})
+	if err != nil {
+		return nil, nil, err
 	}
-	found, out, err := s.Import(opt)
+	out, err := plan.Drafts(Choices{})
 	if err != nil {
 		return nil, nil, err
 	}
@@ -120,5 +121,5 @@ func (s *Sheet) Try() (*update.Result, *update.Outcome, error) {
 			}
 		}
 	}
-	return found, out, nil
+	return plan, out, nil
 }

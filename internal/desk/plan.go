@@ -1,0 +1,184 @@
+package desk
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"slices"
+	"time"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/tables"
+	"github.com/cityproof/cityproof/internal/office/workspace"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/spelling"
+)
+
+// This file hands a sheet and the city's records to package tables, and keeps what comes back.
+
+// result is what a sheet gives with the choices that were made.
+type result struct {
+	plan    *tables.Plan
+	drafts  *tables.Drafts
+	account *account
+	rows    interview.Table // the new systems
+	files   []importer.File // that the rows name
+	// drafted names the drafts that have a new row of an update already, by the row's line.
+	drafted map[int]string
+}
+
+// errUncompared says that a table which was brought before can't be compared with the city's
+// records. Going on would declare all of its rows a second time.
+var errUncompared = errors.New("the city's records can't be read")
+
+// resultOf makes the drafts of a sheet, and saves nothing.
+func resultOf(v *visit, s *sheet) (*result, error) {
+	plan, err := planOf(v, s)
+	if err != nil {
+		return nil, err
+	}
+	drafts, err := draftsOf(plan, update.Choices{Confirm: v.R.PostForm["confirm"]})
+	if err != nil {
+		return nil, err
+	}
+	r := &result{plan: plan, drafts: drafts, account: newAccount(s, plan)}
+	if s.IsSites {
+		return r, nil
+	}
+	if len(drafts.New) > 0 {
+		r.rows = interview.Of(v.city(whileWriting), v.Language, drafts.New).Table()
+	}
+	if r.isUpdate() {
+		v.leaveDrafted(r, s, drafts.Lines)
+	} else {
+		r.account.count(r.rows)
+	}
+	if r.rows != nil {
+		r.files = namedBy(r.rows.Batch().Drafts, drafts.Files)
+	}
+	return r, nil
+}
+
+// planOf returns a sheet's plan. Without the node, all rows of a table that the desk has never seen
+// are new, so that the officer can go on writing. If the node stops answering, the desk counts as offline.
+func planOf(v *visit, s *sheet) (*tables.Plan, error) {
+	const patience = 5 * time.Minute
+	known := v.city(whileWriting)
+	s.Options.City, s.Options.Now = known.Workspace.City, known.Now
+	if s.IsSites {
+		return s.Plan(tables.City{})
+	}
+	if v.Offline() != nil && s.WasBrought {
+		return nil, errUncompared
+	}
+	city := tables.City{Name: v.CityName().String(), Taken: v.taken(known, true),
+		ListName: v.freeName(known, cmp.Or(spelling.Slug(s.In.Mapping.Name), workspace.NameOf(s.Name)))}
+	if v.Offline() != nil || s.IsTrial {
+		return s.Plan(city)
+	}
+	ctx, cancel := context.WithTimeout(v.R.Context(), patience)
+	defer cancel()
+	history := &cityHistory{ctx: ctx, desk: v.desk, city: known}
+	defer history.close()
+	city.History, city.Records, city.LacksOwnWords = history, known.Records, v.desk.known.wordless
+	plan, err := s.Plan(city)
+	if v.Offline() != nil {
+		return nil, errUncompared
+	}
+	return plan, err
+}
+
+// anyReason stands for the officer's reason while the drafts are only looked at.
+const anyReason = "The table has changed."
+
+// draftsOf returns a plan's drafts. At the desk, new rows go into a draft of their own.
+func draftsOf(plan *tables.Plan, c update.Choices) (*tables.Drafts, error) {
+	c.Reason = cmp.Or(c.Reason, anyReason)
+	return plan.Drafts(tables.Choices{Choices: c, CompletesNewRows: true})
+}
+
+// isUpdate reports whether the sheet continues published records or private drafts, or may do so.
+func (r *result) isUpdate() bool {
+	isFiled := func(row update.Row) bool { return row.State != update.New || len(r.drafts.New) == 0 }
+	return r.plan.IsCompared && (r.plan.Known > 0 || r.plan.Doubtful != nil || slices.ContainsFunc(r.plan.Private, isFiled))
+}
+
+// leaveDrafted takes the new rows out of a result that an unfinished draft has from an earlier
+// bringing. lines has the line of each of the rows' records.
+func (v *visit) leaveDrafted(r *result, s *sheet, lines []int) {
+	if r.rows == nil {
+		return
+	}
+	city := v.city(whileWriting)
+	keyOf := func(d *draft.Draft) string {
+		name := city.Name(d.Body, v.Language).String()
+		if s.In.Mapping.Rows == mapping.Places { // The id of a list comes from the name of its draft.
+			return name
+		}
+		return name + "\n" + d.Body.GetSourceId()
+	}
+	drafts := map[string]string{}
+	for name, d := range v.desk.unpublished(city) {
+		if d.Operation == declaration.Publish && d.Kind() != declaration.Assessment && d.Body.GetSourceId() != "" {
+			drafts[keyOf(d)] = name
+		}
+	}
+	var rest interview.Table
+	r.drafted = map[int]string{}
+	for _, row := range r.rows {
+		if name := drafts[keyOf(row.Drafts[0])]; name != "" {
+			r.drafted[lines[0]] = name
+		} else {
+			rest = append(rest, row)
+		}
+		lines = lines[len(row.Drafts):]
+	}
+	r.rows = rest
+}
+
+// cityHistory implements tables.History. One connection serves all rows, and most files need none.
+type cityHistory struct {
+	ctx  context.Context //nolint:containedctx // tables.History's methods take none; it lives for one plan
+	desk *Desk
+	city *interview.City
+	node *client.Client
+}
+
+func (h *cityHistory) Revision(s declaration.Subject, n uint32) (*declaration.Statement, *declarationv1.Body, error) {
+	statement, body, err := h.read(s, n)
+	if err != nil {
+		h.desk.known.err = h.desk.hinted(err)
+	}
+	return statement, body, err
+}
+
+func (h *cityHistory) read(s declaration.Subject, n uint32) (*declaration.Statement, *declarationv1.Body, error) {
+	if h.node == nil {
+		node, err := h.desk.opts.Access.Dial(h.ctx)
+		if err != nil {
+			return nil, nil, err
+		}
+		h.node = node
+	}
+	return office.NewHistory(h.ctx, h.node).Revision(s, n)
+}
+
+func (h *cityHistory) Attachment(sum [sha256.Size]byte) ([]byte, error) {
+	return h.city.Attachment(sum)
+}
+
+func (h *cityHistory) WasOwn(s declaration.Subject) bool { return h.city.WasOwn(s) }
+
+func (h *cityHistory) close() {
+	if h.node != nil {
+		h.node.Close()
+	}
+}

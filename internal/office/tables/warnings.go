@@ -1,0 +1,32 @@
+package tables
+
+import (
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// Warning is something about a table that the officer should know before she signs. The terminal,
+// --json and the desk show each one of a plan, in the words of the message "table.warning.KIND".
+type Warning struct {
+	Kind string `json:"kind"`
+	// Name is that of the row or column that it is about, if any. The message has it as {name}.
+	Name string `json:"name,omitempty"`
+}
+
+// Say puts the warning into words.
+func (w Warning) Say(l *words.Language) words.Phrase {
+	return l.Say("table.warning."+w.Kind, "name", l.Quote(words.Own(w.Name, "")))
+}
+
+// warnings decides all that a plan warns of.
+func (p *Plan) warnings(opt importer.Options) (all []Warning) {
+	if p.sheet.lacksAccountable(opt) && !p.sheet.IsTrial && !p.sheet.In.IsRegister() {
+		all = append(all, Warning{Kind: "no_accountable"})
+	}
+	if !p.IsCompared { // An update holds such a row back instead.
+		for _, row := range p.Doubtful {
+			all = append(all, Warning{Kind: "maybe_private", Name: row.Name})
+		}
+	}
+	return all
+}

@@ -18,6 +18,11 @@ type step struct {
 }
 
 var steps = []step{
+	{dir: "internal/drafting/update", name: "Log", instead: "tables.Sheet.Plan"},
+	{dir: "internal/drafting/update", name: "Compare", instead: "tables.Sheet.Plan"},
+	{dir: "internal/drafting/update", name: "SetApart", isMethod: true, instead: "tables.Plan.Drafts"},
+	{dir: "internal/drafting/assumption", name: "Note", instead: "tables.Plan.Drafts"},
+	{dir: "internal/drafting/update", name: "NoteImport", instead: "tables.Drafts.Commit"},
 	{dir: "internal/office/workspace", name: "CheckPublic", instead: "office.Prepare"},
 }
 

@@ -198,7 +198,6 @@ func (o *workplace) records() (all []string) {
 
 func TestDeskAndCommandPublishTheSameUpdate(t *testing.T) {
 	testenv.Variant(t)
-	t.Parallel()
 	const places = "Location;Latitude;Longitude\nMarket;52.3731;4.8926\nStation;52.3789;4.9003\nMill;52.3701;4.8803\nQuay;52.3711;4.8813\n"
 	for _, c := range []struct{ name, first, next, gone, as string }{
 		{"systems", ownRegister, edited(ownRegister, "the market.", "the old market.", "Sky Ltd;7 days", "Sky Ltd;90 days", parkRow, ""), "Park cameras", ""},
@@ -206,7 +205,7 @@ func TestDeskAndCommandPublishTheSameUpdate(t *testing.T) {
 		{"places", places, edited(places, "Market", "Old market", "Quay;52.3711;4.8813\n", ""), "Quay", "list"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			t.Parallel()
+			t.Chdir(t.TempDir()) // An update leaves its receipts where the command runs.
 			atDesk, byCommand := startNamedDesk(t), startNamedDesk(t)
 			b := atDesk.upload("list.csv", c.first)
 			b.answerTheTable()

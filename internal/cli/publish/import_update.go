@@ -159,9 +159,13 @@ func (u *updating) askAndPlan(ctx context.Context, a *app.App, im *importing) (*
 	}
 	before := im.In.Mapping.Format(nil)
 	if result.HasNewRows() {
-		im.askRows(a)
+		if err := im.askRows(a); err != nil {
+			return nil, err
+		}
 	}
-	im.askOffers(a)
+	if err := im.askOffers(a); err != nil {
+		return nil, err
+	}
 	if bytes.Equal(before, im.In.Mapping.Format(nil)) {
 		return result, nil
 	}

@@ -146,12 +146,16 @@ func (v *visit) inOffice(ctx context.Context, f func(*office.Office) error) erro
 	return v.desk.hinted(f(o))
 }
 
-// hinted adds a line to err that says what to do.
+// hinted adds the way out to err. Visit.TroubleOf words a remedy, and any other way out is a line in English.
 func (d *Desk) hinted(err error) error {
 	if err == nil {
 		return nil
 	}
-	return fmt.Errorf("%w\n%s", err, d.opts.Access.Hint(err))
+	advised := d.opts.Access.Advise(err)
+	if advised.Remedy == "" && advised.Hint != "" {
+		advised.Err = fmt.Errorf("%w\nfor you or your operator: %s", err, advised.Hint)
+	}
+	return advised
 }
 
 // New returns a desk with a new token.

@@ -209,7 +209,7 @@ func (s *sending) sign(ctx context.Context, p *Part, drafts []*draft.Draft) erro
 			}
 			shown := cmp.Or(d.Base, p.compared[d], s.placed[d.Subject])
 			if newest.Hash != shown && (hasBase(d) || !p.Copies) { // A copy was compared with nothing.
-				return refusal(fmt.Errorf("%s was changed meanwhile, so this change was not signed", d.Subject), "look at it again, and then publish again")
+				return Refusal.With(Reread, fmt.Errorf("%s was changed meanwhile, so this change was not signed", d.Subject), "look at it again, and then publish again")
 			}
 			place.Revision, place.Previous = newest.Statement.Revision+1, newest.Hash
 		}

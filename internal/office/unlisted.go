@@ -18,7 +18,7 @@ func AdviseTrust(err error) error {
 	if !errors.As(err, new(*client.UnverifiedError)) || !isUnlistedKey(err) {
 		return err
 	}
-	return refusal(err, UnlistedKeyHint+". Anything that you sent may have arrived. If the city is in an alliance, use --root instead")
+	return Refusal.With(CompareTrust, err, UnlistedKeyHint+". Anything that you sent may have arrived. If the city is in an alliance, use --root instead")
 }
 
 // isUnlistedKey reports whether err says that an entry's signer is not among the trusted keys. A

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -21,13 +22,22 @@ type Trouble struct {
 	Details []string
 }
 
-// TroubleOf words an error with the message id. It adds advice if the network is in the way.
+// TroubleOf words an error with the message id. It adds the error's remedy, or advice if the network is in the way.
 func (v *Visit) TroubleOf(id string, err error) *Trouble {
 	t := &Trouble{Text: v.Say(id), Details: slices.DeleteFunc(strings.Split(err.Error(), "\n"), func(s string) bool { return s == "" })}
+	t.Items = v.remedy(err)
 	if obstacle := string(client.ObstacleOf(err)); obstacle != "" && !strings.HasPrefix(id, "network.") {
 		t.Items = []words.Phrase{v.Say("network." + obstacle), v.Say("network." + obstacle + ".help")}
 	}
 	return t
+}
+
+// remedy words the remedy of an error, if it has one.
+func (v *Visit) remedy(err error) []words.Phrase {
+	if advised, ok := errors.AsType[*office.Error](err); ok && advised.Remedy != "" {
+		return []words.Phrase{v.Say("remedy." + string(advised.Remedy))}
+	}
+	return nil
 }
 
 // Notice is a line above a page, which leads to what the officer must do before she can sign.

@@ -24,7 +24,7 @@ type Visit struct {
 	KeyFile *File         // of the form's field "key", or nil
 	Upload  *File         // of its field "file", or nil
 
-	// Hinted adds a line to an error that says what to do.
+	// Hinted adds the way out to an error, for TroubleOf.
 	Hinted func(error) error
 	// ReadBanner is called when a page is shown, because the request may change what it says.
 	ReadBanner func() Banner

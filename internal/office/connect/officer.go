@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
-	"strings"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
@@ -20,7 +19,6 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
-	"github.com/cityproof/cityproof/internal/office/profile"
 )
 
 // OfficerOptions configure an Officer. The zero value takes everything from the user's settings.
@@ -129,7 +127,7 @@ func (o *Officer) Duties(ctx context.Context, city string, read func(*index.View
 		// Without marks, only a log that was read in full owes nothing. Another city's gap changes
 		// nothing here.
 		if gaps := r.Logs.GapsByCity(); err == nil && len(marks) == 0 && (gaps[city] != nil || gaps[""] != nil) {
-			err = office.Outage.Of(fmt.Errorf("the answer may be incomplete: %w", errors.Join(append(gaps[""], gaps[city]...)...)), "try again later")
+			err = office.Outage.With(office.Retry, fmt.Errorf("the answer may be incomplete: %w", errors.Join(append(gaps[""], gaps[city]...)...)), "try again later")
 		}
 		return err
 	})
@@ -182,22 +180,6 @@ func (o *Officer) isTrue(file string) bool {
 	}
 	_, err = receipt.VerifyIn(r, v)
 	return err == nil
-}
-
-// Hint says in English what to do about an error. The commands' hints name commands and flags. Where a page can do the
-// same, it names that page, and it leaves the others to the operator.
-func (o *Officer) Hint(err error) string {
-	_, hint := Explain(office.AdviseTrust(err))
-	refusal, refused := errors.AsType[*client.NodeError](err)
-	switch {
-	case refused && refusal.Refusal == client.Forbidden:
-		return "open My key, which says whether your key is accepted"
-	case !o.trustIsNamed && (errors.Is(err, profile.ErrNoTrust) || strings.HasPrefix(hint, office.UnlistedKeyHint)):
-		return "open My key, and compare the fingerprint. Anything that you sent may have arrived"
-	case strings.Contains(hint, "cityproof ") || strings.Contains(hint, "cityproof-node") || strings.Contains(hint, "--"):
-		return "for your operator: " + hint
-	}
-	return hint
 }
 
 // Erased returns the city's erased texts, with what the nodes that copy its log, and any in more, answer about each.

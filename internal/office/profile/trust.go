@@ -41,7 +41,7 @@ var ErrNoTrust = errors.New("there is no trust file, so there is nothing to chec
 func (p *Profile) NeedTrust(file string) (*receipt.Trust, error) {
 	t, err := p.Trust(file)
 	if err == nil && t == nil {
-		return nil, office.Outage.Of(ErrNoTrust,
+		return nil, office.Outage.With(office.CompareTrust, ErrNoTrust,
 			"give --trust trust.json, which you get from the city through a channel that you trust, or run cityproof use HOST")
 	}
 	return t, err

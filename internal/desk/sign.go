@@ -53,7 +53,7 @@ func (v *visit) signing(seal string) *frame.Signing {
 	case v.Served.IsColleague():
 		v.Notice = &frame.Notice{Text: v.Say("served.colleague")}
 	case err == nil:
-		return &frame.Signing{Seal: seal, Locked: locked}
+		return &frame.Signing{Seal: seal, Locked: locked, MayHaveSheet: locked && v.desk.opts.Access.MayHaveSheet()}
 	case errors.Is(err, connect.ErrNoKey):
 		v.Notice = v.NoticeOf("start.nokey", "start.make")
 	case errors.Is(err, connect.ErrNotAccepted):

@@ -25,6 +25,8 @@ const (
 	CompareTrust Remedy = "trust"
 	// Reread means that somebody else has changed the record, so she should look at it again.
 	Reread Remedy = "changed"
+	// UseSheet means that her recovery sheet replaces a forgotten passphrase.
+	UseSheet Remedy = "sheet"
 	// Retry means that the same may succeed later.
 	Retry Remedy = "later"
 )

@@ -36,6 +36,7 @@ label, so keep that of a served key.`,
 			return app.Usage(err, "check each character; nothing was written")
 		}
 		if err = profile.SaveKey(args[0], key, a.ChoosePassphrase(false, *passphraseFile)); err == nil {
+			_ = a.Session().NoteSheet(args[0]) // That only improves a later hint.
 			a.Say("Wrote the %s key %s to %s.", key.Role, declaration.KeyIDOf(key.Public()), args[0])
 		}
 		return err

@@ -38,8 +38,12 @@ lose the key.`,
 		if err != nil {
 			return err
 		}
+		mayHaveSheet := a.Session().MayHaveSheet(args[0])
 		if err := durable.WriteFile(args[0], content, 0o600); err != nil {
 			return err
+		}
+		if mayHaveSheet {
+			_ = a.Session().NoteSheet(args[0]) // That only improves a later hint.
 		}
 		a.Say("%s is encrypted anew. Replace your copies of it.", args[0])
 		return nil

@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/memory"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/cli/version"
+	"github.com/cityproof/cityproof/internal/office/connect"
 )
 
 // Execute runs a program's root command with args and returns the exit code. It adds the
@@ -54,6 +55,9 @@ func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string
 		return ExitTrue
 	}
 	code, hint := explain(a.Session().AdviseTrust(err))
+	if a.Session().SheetHelps(err) {
+		hint = connect.SheetHint
+	}
 	if !understood {
 		code = ExitUsage
 		hint = cmp.Or(hint, cmd.CommandPath()+" --help shows how it is used")

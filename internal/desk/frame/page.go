@@ -75,8 +75,9 @@ func (v *Visit) Show(status int, p Page) error {
 
 // Signing is the data of the form that asks for the passphrase.
 type Signing struct {
-	Seal   string
-	Locked bool
-	Wrong  bool
-	Secret bool // the officer may allow a link with a password or a token
+	Seal         string
+	Locked       bool
+	Wrong        bool
+	MayHaveSheet bool
+	Secret       bool // the officer may allow a link with a password or a token
 }

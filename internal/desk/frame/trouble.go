@@ -32,6 +32,11 @@ func (v *Visit) TroubleOf(id string, err error) *Trouble {
 	return t
 }
 
+// WrongPassphrase words a signingkey.ErrPassphrase, with its remedy if it has one.
+func (v *Visit) WrongPassphrase(err error) *Trouble {
+	return &Trouble{Text: v.Say("desk.wrong.passphrase"), Items: v.remedy(v.Hinted(err))}
+}
+
 // remedy words the remedy of an error, if it has one.
 func (v *Visit) remedy(err error) []words.Phrase {
 	if advised, ok := errors.AsType[*office.Error](err); ok && advised.Remedy != "" {

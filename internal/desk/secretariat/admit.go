@@ -113,7 +113,7 @@ func (v *Visit) signRequest(ctx context.Context, p *admitPage) *frame.Trouble {
 	isKey := func(k ed25519.PublicKey) bool { return k.Equal(ed25519.PublicKey(key.Public())) }
 	switch {
 	case errors.Is(err, signingkey.ErrPassphrase):
-		return &frame.Trouble{Text: v.Say("desk.wrong.passphrase")}
+		return v.WrongPassphrase(err)
 	case errors.Is(err, errNoKey):
 		return &frame.Trouble{Text: v.Say("office.admit.key.hint")}
 	case errors.Is(err, signingkey.ErrNotKey), err == nil && !slices.ContainsFunc(p.Keys, isKey):

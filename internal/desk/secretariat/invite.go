@@ -75,7 +75,7 @@ func (v *Visit) asSecretary(ask func(invitees.Secretary) error) *frame.Trouble {
 	}
 	switch {
 	case errors.Is(err, signingkey.ErrPassphrase):
-		return &frame.Trouble{Text: v.Say("desk.wrong.passphrase")}
+		return v.WrongPassphrase(err)
 	case err != nil:
 		return v.TroubleOf("invite.failed", err)
 	}

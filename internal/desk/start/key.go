@@ -306,7 +306,7 @@ func (v *Visit) keyTrouble(id string, err error) *frame.Trouble {
 	case errors.Is(err, membership.ErrRetirement):
 		return &frame.Trouble{Text: v.Say("start.retire.wrong")}
 	case errors.Is(err, signingkey.ErrPassphrase):
-		return &frame.Trouble{Text: v.Say("desk.wrong.passphrase")}
+		return v.WrongPassphrase(err)
 	case errors.Is(err, signingkey.ErrSheet), errors.Is(err, signingkey.ErrNotKey):
 		return &frame.Trouble{Text: v.Say("start.code.wrong")}
 	}

@@ -26,6 +26,17 @@ const MinPassphrase = 10
 // ErrPassphrase says that a passphrase does not open the key file.
 var ErrPassphrase = errors.New("the passphrase does not open this key file")
 
+// PassphraseError is ErrPassphrase from ReadFile, with the file that has stayed closed.
+type PassphraseError struct {
+	File string
+	Err  error
+}
+
+func (e *PassphraseError) Error() string { return e.Err.Error() }
+
+// Unwrap returns the cause, which wraps ErrPassphrase.
+func (e *PassphraseError) Unwrap() error { return e.Err }
+
 // Encrypt writes the key file's text encrypted with a passphrase.
 func (k *Key) Encrypt(passphrase string) ([]byte, error) {
 	to, err := age.NewScryptRecipient(passphrase)
@@ -65,6 +76,9 @@ func ReadFile(path string, ask Passphrase) (*Key, error) {
 		b, err = decrypt(b, path, ask)
 	case bytes.HasPrefix(b, []byte(identityLine)):
 		b, err = decryptByPlugin(b, path, ask)
+	}
+	if errors.Is(err, ErrPassphrase) {
+		err = &PassphraseError{File: path, Err: err}
 	}
 	if err != nil {
 		return nil, fmt.Errorf("reading key %s: %w", path, err)

@@ -97,6 +97,9 @@ func (o *Officer) Ask(ctx context.Context, text, name, host, passphrase string) 
 	}
 	asked := &Asked{Offer: offer, Number: request.Number(), Country: request.Member.Entry.GetCountry(), Keys: request.Keys}
 	if request.Keys = nil; o.opts.Operator == nil {
+		if err := o.user.NoteSheet(applicant.Keys[1]); err != nil {
+			return nil, err
+		}
 		if err := request.Send(ctx, o.user.Profile); err != nil {
 			return nil, err
 		}

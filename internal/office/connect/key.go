@@ -88,8 +88,10 @@ const (
 func (o *Officer) keyFile() string { return cmp.Or(o.opts.Key, o.user.ConfigFile("publisher.key")) }
 
 // keyVersion returns the hash of the key's file, or "" if there is none.
-func (o *Officer) keyVersion() string {
-	content, err := userfile.Read(o.keyFile(), maxSetting)
+func (o *Officer) keyVersion() string { return versionOf(o.keyFile()) }
+
+func versionOf(file string) string {
+	content, err := userfile.Read(file, maxSetting)
 	if errors.Is(err, fs.ErrNotExist) {
 		return ""
 	}
@@ -101,15 +103,27 @@ func (o *Officer) noteKey(key *signingkey.Key, number act.Number) error {
 	if err != nil {
 		return err
 	}
-	return o.user.SaveSetting(keyNoteName, note)
+	if err := o.user.SaveSetting(keyNoteName, note); err != nil {
+		return err
+	}
+	return o.user.NoteSheet(o.keyFile())
+}
+
+// readKeyNote returns the zero value if there is no note that can be read.
+func (s *Session) readKeyNote() keyNote {
+	var note keyNote
+	b, err := userfile.Read(s.ConfigFile(keyNoteName), maxSetting)
+	if err != nil || json.Unmarshal(b, &note) != nil {
+		return keyNote{}
+	}
+	return note
 }
 
 // Key implements start.Keyring.
 func (o *Officer) Key() Key {
 	k := Key{Version: o.keyVersion(), InAlliance: o.inAlliance()}
 	k.Locked = o.opts.Passphrase == nil && signingkey.IsEncrypted(o.keyFile())
-	var note keyNote
-	if b, err := userfile.Read(o.user.ConfigFile(keyNoteName), maxSetting); err == nil && json.Unmarshal(b, &note) == nil && note.File == k.Version {
+	if note := o.user.readKeyNote(); note.Public != nil && note.File == k.Version {
 		k.Public, k.Number = note.Public, note.Number
 	} else if key, err := o.readKey(""); err == nil {
 		k.Public = key.Public()

@@ -16,6 +16,10 @@ func (o *Officer) Advise(err error) *office.Error {
 	if remedy == office.CompareTrust && o.trustIsNamed { // The desk would not replace that file.
 		remedy = ""
 	}
+	if o.ws.Node != "" && o.user.SheetHelps(err) { // Before the first start has ended, no page takes a sheet.
+		remedy = office.UseSheet
+		hint = SheetHint
+	}
 	return &office.Error{Err: err, Hint: hint, Fault: fault, Remedy: remedy}
 }
 

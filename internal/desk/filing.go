@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/drafting/filing"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -23,7 +24,7 @@ type filingKind struct {
 
 // filings lists the kinds of filing, those for the city's country first.
 func (v *visit) filings() error {
-	country := v.ownRecords(v.city(whileWriting)).InCountry()
+	country := filingSource(v.city(whileWriting), v.desk.folder()).Country()
 	kinds, err := filing.All(country)
 	if err != nil {
 		return err
@@ -40,12 +41,8 @@ func (v *visit) filings() error {
 	return v.show(http.StatusOK, "filings", v.Say("filing.title"), p)
 }
 
-func (v *visit) ownRecords(city *interview.City) *filing.City {
-	own := &filing.City{Attachment: v.attachment, Today: city.Now.UTC().Format(time.DateOnly), Country: v.desk.opts.Workspace.Country}
-	for _, r := range city.Records {
-		own.Add(r.Statement, r.Body)
-	}
-	return own
+func filingSource(city *interview.City, folder office.Folder) office.FilingSource {
+	return office.FilingSource{Records: city.Records, Attachment: city.Attachment, Workspace: city.Workspace, Folder: folder, Now: city.Now}
 }
 
 // filingPage is the data of templates/filing.html.
@@ -118,22 +115,18 @@ func (v *visit) filing() error {
 }
 
 func (p *filingPage) fill(k *filing.Kind) (err error) {
-	own, folder := p.ownRecords(p.city), p.desk.folder()
-	if own.Names, err = folder.Names(); err != nil {
-		return err
-	}
+	choices := office.FilingChoices{WithDrafts: p.WithDrafts}
 	if year := p.R.URL.Query().Get("year"); year != "" {
-		if own.Year, err = strconv.Atoi(year); err != nil {
+		if choices.Year, err = strconv.Atoi(year); err != nil {
 			return frame.ErrNotFound
 		}
 	}
-	if p.names = own.Names; p.WithDrafts {
-		if p.Unread, err = folder.AddDrafts(own, p.city.Workspace); err != nil {
-			return err
-		}
+	filled, err := filingSource(p.city, p.desk.folder()).Fill(k, choices)
+	if err != nil {
+		return err
 	}
-	p.Filing, err = k.Fill(*own, p.city.Workspace.Language)
-	return err
+	p.Filing, p.names, p.Unread = filled.Filing, filled.Names, filled.Unread
+	return nil
 }
 
 // address returns that of the filing's page, for this year, and with or without drafts as this one is.

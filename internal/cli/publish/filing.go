@@ -10,7 +10,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -168,10 +167,6 @@ func (r *filer) fill(ctx context.Context, k *filing.Kind) (*filing.Filing, error
 		return nil, err
 	}
 	folder := office.Folder(filepath.Dir(cmp.Or(r.Workspace, app.NearestWorkspace("."))))
-	city := filing.City{Today: r.a.Now().UTC().Format(time.DateOnly), Country: ws.Country, Year: r.year}
-	if city.Names, err = folder.Names(); err != nil {
-		return nil, app.Usage(err, `each line of that file is like data_protection_officer: "NAME"`)
-	}
 	node, err := r.a.Dial(ctx, r.Connection, ws)
 	if err != nil {
 		return nil, err
@@ -185,21 +180,14 @@ func (r *filer) fill(ctx context.Context, k *filing.Kind) (*filing.Filing, error
 	if err != nil {
 		return nil, err
 	}
-	var spoken string // the language of a record, for an officer without a workspace
-	for _, record := range published.Records {
-		if record.Stands() || k.Year != "" {
-			city.Add(record.Statement, record.Body)
-			spoken = cmp.Or(spoken, record.Body.GetLanguage())
-		}
+	ws.City = cmp.Or(ws.City, node.Known().City)
+	source := office.FilingSource{Records: published.Records, Attachment: published.Attachment, Workspace: ws, Folder: folder, Now: r.a.Now()}
+	filled, err := source.Fill(k, office.FilingChoices{Year: r.year, Language: r.language, WithDrafts: r.drafts})
+	if err != nil {
+		return nil, err
 	}
-	city.Attachment = published.Attachment
-	if r.drafts {
-		ws.City = cmp.Or(ws.City, node.Known().City)
-		if r.unread, err = folder.AddDrafts(&city, ws); err != nil {
-			return nil, err
-		}
-	}
-	return k.Fill(city, cmp.Or(r.language, ws.Language, spoken))
+	r.unread = filled.Unread
+	return filled.Filing, nil
 }
 
 func (r *filer) write(ctx context.Context, f *filing.Filing, output string) error {

@@ -127,16 +127,12 @@ func (s *Site) serveFiling(w http.ResponseWriter, r *http.Request) {
 		http.NotFound(w, r)
 		return
 	}
-	city := filing.City{Today: s.opts.Now().UTC().Format(time.DateOnly), Country: s.opts.Workspace.Country}
-	city.Attachment = func(sum [sha256.Size]byte) ([]byte, error) { return s.log.Source.Attachment(r.Context(), sum) }
-	city.AddDrafts(origin, s.Drafts)
-	for _, record := range city.Records { // Their links are numbered already.
-		record.ID = s.Drafts[record.Place].Subject.String()
-	}
+	source := office.FilingSource{Workspace: s.opts.Workspace, Now: s.opts.Now()}
+	source.Attachment = func(sum [sha256.Size]byte) ([]byte, error) { return s.log.Source.Attachment(r.Context(), sum) }
 	marked, l := *kind, words.In(cmp.Or(kind.Language, r.PathValue("lang")))
 	marked.Note = filing.Text{l.Tag(): l.Text("trial.notice") + " " + kind.Note.In(l.Tag())}
 	var b bytes.Buffer
-	filled, err := marked.Fill(city, l.Tag())
+	filled, err := source.FillTrial(&marked, s.Trial, origin, l.Tag())
 	if err == nil {
 		err = filled.Write(&b, output)
 	}

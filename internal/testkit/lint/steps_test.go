@@ -24,6 +24,8 @@ var steps = []step{
 	{dir: "internal/drafting/assumption", name: "Note", instead: "tables.Plan.Drafts"},
 	{dir: "internal/drafting/update", name: "NoteImport", instead: "tables.Drafts.Commit"},
 	{dir: "internal/office/workspace", name: "CheckPublic", instead: "office.Prepare"},
+	{dir: "internal/drafting/filing", name: "City", instead: "office.FilingSource.Fill"},
+	{dir: "internal/office/workspace", name: "AddDrafts", isMethod: true, instead: "office.FilingSource.Fill"},
 }
 
 // checkSteps keeps the commands and the desk from putting an operation together in their own way.
@@ -99,6 +101,8 @@ func TestStepsRuleFindsWhatItIsFor(t *testing.T) {
 	}{
 		{"cli/publish/x.go", "", "office/workspace", "workspace.CheckPublic(nil, nil)", 1},
 		{"desk/start/x.go", "w", "office/workspace", "w.CheckPublic", 1},
+		{"desk/trial/x.go", "", "drafting/filing", "filing.City{}", 1},
+		{"cli/publish/x.go", "", "office", "office.Folder(dir).AddDrafts", 1},
 		{"desk/x.go", "", "office/workspace", "workspace.NameOf", 0},
 		{"desk/x.go", "workspace", "office/profile", "workspace.CheckPublic", 0},
 		{"desk/x_test.go", "", "office/workspace", "workspace.CheckPublic", 0},

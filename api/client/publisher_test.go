@@ -15,12 +15,13 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/api/client"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office"
-	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/office/erasure"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
@@ -139,12 +140,12 @@ func (j *job) byHand(drafts ...*draft.Draft) {
 // erase returns the index of the notice.
 func (j *job) erase(subject string, revision uint32) uint64 {
 	j.t.Helper()
-	rec, err := j.town.Client.Link(j.t.Context(), subject, revision)
+	found, err := erasure.Find(j.t.Context(), j.town.Client, erasure.Query{Subject: subject, Revision: revision, Chooses: func(r *erasure.Revision) bool { return r.IsNamed }})
 	must(j.t, err)
-	text := &declarationv1.LocalizedText{Texts: []*declarationv1.Text{{Lang: new("en"), Value: new("It named a person.")}}}
-	body := office.Erasure(rec, &declarationv1.Erasure{Ground: declarationv1.ErasureGround_ERASURE_GROUND_PERSONAL_DATA.Enum(), Authority: new("The city")}, text)
-	body.Language = new("en")
-	j.byHand(&draft.Draft{Operation: declaration.Publish, Provenance: declaration.CityOwn, Body: body})
+	order := erasure.Order{Erase: found.Chosen, Ground: declarationv1.ErasureGround_ERASURE_GROUND_PERSONAL_DATA, Authority: "The city", Reason: "It named a person."}
+	plan, err := erasure.Plan(found, order, time.Now())
+	must(j.t, err)
+	j.byHand(plan.Drafts...)
 	return j.size() - 1
 }
 

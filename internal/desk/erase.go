@@ -2,38 +2,37 @@ package desk
 
 import (
 	"context"
-	"fmt"
-	"regexp"
+	"errors"
 	"slices"
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/office"
-	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/office/erasure"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // erasePage is the data of templates/erase.html.
 type erasePage struct {
 	*order
-	Versions     []version
+	Versions     []*version
 	Grounds      []choice
 	Marks        []words.Phrase // the duties that the ticked versions show to be met
 	MarksUnknown bool
-
-	sought *regexp.Regexp // nil if she has typed no words
+	Unsearched   bool       // something could not be read, so the list of versions may lack some
+	Missed       []*version // they are not ticked, but have the words or quote a version that is
+	WhoServes    words.Phrase
 }
 
 // version is a revision whose text may be erased.
 type version struct {
-	ID      string // such as "dep/1@2"
+	// Box is the value of its checkbox, such as "dep/1@2", or empty if it has none.
+	Box     string
 	Title   words.Phrase
 	Text    string       // every field, in English
 	Ordered words.Phrase // says since when its erasure is in the log, or is nil
@@ -47,8 +46,7 @@ type version struct {
 	// Longer has the words that stay in it, although the sought ones are a part of them.
 	Longer string
 
-	record *client.Record
-	isLive bool // it is the newest, and no withdrawal
+	revision *erasure.Revision
 }
 
 // erase lists the versions of a record, and publishes the notices that erase some of them.
@@ -61,12 +59,6 @@ func (v *visit) erase() error {
 		return o.finish()
 	}
 	p := &erasePage{order: o}
-	if typed := o.Typed("words"); typed != "" {
-		p.sought = office.Phrase(fmt.Sprintf("%.5000s", typed))
-	}
-	if err := p.readVersions(); err != nil {
-		return err
-	}
 	for _, ground := range []declarationv1.ErasureGround{
 		declarationv1.ErasureGround_ERASURE_GROUND_PERSONAL_DATA,
 		declarationv1.ErasureGround_ERASURE_GROUND_LEGAL_DUTY,
@@ -78,225 +70,181 @@ func (v *visit) erase() error {
 	if o.R.PostForm.Has("also") { // The longer list must be shown before it is signed.
 		o.R.PostForm.Del("seal")
 	}
-	drafts := p.notices()
-	if drafts == nil && o.R.PostForm.Has("seal") { // The button was pressed twice.
+	found, err := p.find()
+	if err != nil {
+		return err
+	}
+	if found.Chosen == nil && o.R.PostForm.Has("seal") { // The button was pressed twice.
 		return o.GoTo(o.Address())
 	}
-	if drafts != nil && !o.R.PostForm.Has("seal") {
-		p.readMarks()
-	}
-	kept, open := p.omissions()
-	return o.carryOut(p, append(open, p.open(drafts)...), append(kept, drafts...))
-}
-
-// omissions returns the amendments that keep the ticked records without the words, and what stands in their way.
-func (p *erasePage) omissions() (drafts []*draft.Draft, open []words.Phrase) {
-	for i, v := range p.Versions {
-		isChange := v.record.Body.GetNotice().GetType() == declarationv1.NoticeType_NOTICE_TYPE_CHANGE
-		if !p.Chosen("keep", "1") || !v.Chosen || !v.isLive || isChange && !v.Holds {
-			continue
-		}
-		o, err := office.Omit(v.record, fmt.Sprintf("%.5000s", p.Typed("words")), p.Typed("reason"), p.attachment, p.desk.opts.Now())
-		if err != nil {
-			open = append(open, words.Join(": ", v.Title, p.Say("order.erase.keep.wrong")))
-			continue
-		}
-		drafts = append(drafts, o.Draft)
-		p.Versions[i].Kept = o.Texts
-		p.Versions[i].Longer = strings.Join(o.Longer, ", ")
-	}
-	return drafts, open
-}
-
-func (p *erasePage) readMarks() {
-	ctx, cancel := context.WithTimeout(p.R.Context(), indexPatience)
-	defer cancel()
-	var chosen []*client.Record
-	for _, v := range p.Versions {
-		if v.Chosen {
-			chosen = append(chosen, v.record)
-		}
-	}
-	var rules []string
-	_, book, err := p.desk.opts.Access.Duties(ctx, p.CityID(), func(view *index.View, marks []rulebook.Mark) (err error) {
-		rules, err = finding.Evidenced(ctx, view, marks, chosen)
+	if err := p.showFound(found); err != nil {
 		return err
-	})
-	if err != nil { // That must not hold up a court's order.
-		p.MarksUnknown = true
-		return
 	}
-	for _, id := range rules {
-		p.Marks = append(p.Marks, p.ruleText(book, id, false))
+	plan, err := erasure.Plan(found, p.typedOrder(found), p.desk.opts.Now())
+	if unkept, ok := errors.AsType[*erasure.KeepError](err); ok {
+		var open []words.Phrase
+		for _, r := range unkept.Revisions {
+			open = append(open, words.Join(": ", p.versionOf(r).Title, p.Say("order.erase.keep.wrong")))
+		}
+		return o.carryOut(p, append(open, p.open(found)...), nil)
 	}
+	if err != nil {
+		return err
+	}
+	p.showPlan(found, plan)
+	return o.carryOut(p, p.open(found), plan.Drafts)
 }
 
-// WhoServes says for how long the nodes that copy the log keep the texts.
-func (p *erasePage) WhoServes() words.Phrase {
-	if declaration.IsUrgent(p.erasure()) {
-		return p.Say("order.served.soon")
-	}
-	return p.Say("order.served.until", "date", p.Date(office.KeptUntil(p.desk.opts.Now())))
-}
-
-// HasOrdered reports whether the erasure of any version is in the log.
-func (p *erasePage) HasOrdered() bool {
-	return slices.ContainsFunc(p.Versions, func(v version) bool { return v.Ordered != nil })
-}
-
-// readVersions reads every revision of the record, of its data uses, and of the notices about them.
-// A notice of change quotes old values, so words that must go may stand there too. Whatever
-// else quotes a ticked version is added, and marked.
-func (p *erasePage) readVersions() error {
+// find searches the log for what the form says.
+func (p *erasePage) find() (found *erasure.Found, _ error) {
 	ctx, cancel := context.WithTimeout(p.R.Context(), frame.NodePatience)
 	defer cancel()
-	return p.desk.read(ctx, func(node *client.Client) error {
-		subjects, quoting := []string{p.Subject}, map[[32]byte]bool{}
-		search := &office.Quotes{Node: node}
-		for _, r := range p.desk.known.records {
-			search.Records = append(search.Records, changes.Entry{Statement: r.Statement, Body: r.Body})
-			if has, _ := p.holds(r.Body, nil); has && r.Statement.Subject.String() != p.Subject { // It reads no file, so it can't fail.
-				subjects = append(subjects, r.Statement.Subject.String())
-			}
+	query := erasure.Query{Subject: p.Subject, Words: p.Typed("words"), OnlyWords: p.Chosen("keep", "1"), Chooses: p.isTicked}
+	if p.Offline() == nil {
+		query.Newest = p.desk.known.records
+	}
+	if !p.R.PostForm.Has("seal") {
+		query.Marks = p.marks
+	}
+	err := p.desk.read(ctx, func(node *client.Client) (err error) {
+		found, err = erasure.Find(ctx, node, query)
+		if client.IsMissing(err) {
+			return frame.ErrNotFound
 		}
-		for i := 0; i < len(subjects); i++ {
-			history, err := node.History(ctx, subjects[i], "")
-			if client.IsMissing(err) {
-				return frame.ErrNotFound
-			} else if err != nil {
-				return err
-			}
-			for n, r := range history {
-				if err := p.addVersion(r, n == len(history)-1); err != nil {
-					return err
-				}
-				more := slices.Concat(declaration.DataUses(r.Body), p.noticesAbout(subjects[i]))
-				var quotes []office.Quote
-				if p.Versions[len(p.Versions)-1].Chosen {
-					if quotes, err = search.Of(ctx, r); err != nil {
-						return err
-					}
-				}
-				for _, q := range quotes {
-					if q.Notice != nil {
-						more, quoting[q.Statement.BodySHA256] = append(more, q.Statement.Subject.String()), true
-					}
-				}
-				for _, related := range more {
-					if !slices.Contains(subjects, related) {
-						subjects = append(subjects, related)
-					}
-				}
-			}
-		}
-		for i, v := range p.Versions {
-			p.Versions[i].Quotes = quoting[v.record.Statement.BodySHA256] && (v.Holds || !p.Chosen("keep", "1"))
-		}
-		return nil
+		return err
 	})
+	return found, err
 }
 
-// noticesAbout returns the city's notices of change about a record.
-func (p *erasePage) noticesAbout(subject string) (out []string) {
-	for _, r := range p.desk.known.records {
-		n := r.Body.GetNotice()
-		if n.GetType() == declarationv1.NoticeType_NOTICE_TYPE_CHANGE && slices.Contains(n.GetAbout(), subject) {
-			out = append(out, r.Statement.Subject.String())
+// boxOf returns version.Box. That of a repeated order names the last notice, so that a form which is sent twice orders once.
+func boxOf(r *erasure.Revision) string {
+	switch {
+	case r.Ordered != nil:
+		return r.ID() + "," + r.Ordered.Subject.String()
+	case r.Body != nil:
+		return r.ID()
+	}
+	return ""
+}
+
+func (p *erasePage) isTicked(r *erasure.Revision) bool {
+	box := boxOf(r)
+	return box != "" && (p.Chosen("version", box) || slices.Contains(strings.Fields(p.Typed("also")), box))
+}
+
+// marks is an erasure.Marks.
+func (p *erasePage) marks(city string, read func(context.Context, *index.View, []rulebook.Mark) error) (*rulebook.Book, error) {
+	ctx, cancel := context.WithTimeout(p.R.Context(), indexPatience)
+	defer cancel()
+	_, book, err := p.desk.opts.Access.Duties(ctx, city, func(view *index.View, marks []rulebook.Mark) error { return read(ctx, view, marks) })
+	return book, err
+}
+
+// typedOrder returns the order of the form. An erased version has only a box that repeats its order.
+func (p *erasePage) typedOrder(found *erasure.Found) erasure.Order {
+	o := erasure.Order{
+		Erase: found.Chosen, Again: true, Emergency: p.IsUrgent(),
+		Authority: p.Typed("authority"), Citation: p.Typed("citation"), Reason: p.Typed("reason"), Language: p.desk.opts.Workspace.Language,
+	}
+	if ground := p.Ground(); ground != nil {
+		o.Ground = declarationv1.ErasureGround(declarationv1.ErasureGround_value[ground.Value])
+	}
+	if p.Chosen("keep", "1") {
+		o.Keep = erasure.Keepable(found.Chosen)
+	}
+	return o
+}
+
+func (p *erasePage) showFound(found *erasure.Found) error {
+	for _, r := range found.Revisions {
+		if err := p.addVersion(r); err != nil {
+			return err
 		}
 	}
-	return out
+	for _, r := range found.Chosen {
+		p.versionOf(r).Chosen = true
+	}
+	for _, q := range found.Quotes {
+		p.versionOf(q.Revision).Quotes = q.IsTaken
+	}
+	p.Unsearched = found.Warnings.Of(erasure.QuotesUnsearched) != nil || found.Warnings.Of(erasure.RevisionsUnsearched) != nil
+	return nil
 }
 
-func (p *erasePage) addVersion(r *client.Record, isNewest bool) error {
+func (p *erasePage) addVersion(r *erasure.Revision) error {
 	s := r.Statement
-	out := version{ID: fmt.Sprintf("%s@%d", s.Subject, s.Revision), record: r}
-	out.isLive = isNewest && s.Operation != declaration.Withdraw
-	out.Stands = out.isLive && s.Subject.Kind != declaration.Notice
+	out := &version{Box: boxOf(r), revision: r}
 	out.Title = p.Say("order.version",
 		"kind", words.Capital(p.Kind(string(s.Subject.Kind))), "version", int(s.Revision), "date", p.Day(s.DeclaredAt))
 	if name := p.Own(declaration.Name(r.Body)); name != nil && s.Subject.String() != p.Subject {
 		out.Title = words.Join(" · ", out.Title, words.Shorten(name, words.NameChars))
 	}
-	for _, notice := range p.desk.known.records {
-		if slices.Equal(notice.Body.GetNotice().GetErasure().GetLeaf(), r.Hash[:]) {
-			out.Ordered = p.Say("order.erase.ordered", "date", p.Day(notice.Statement.DeclaredAt))
-		}
+	if r.Ordered != nil {
+		out.Ordered = p.Say("order.erase.ordered", "date", p.Day(r.Ordered.DeclaredAt))
 	}
-	if out.Ordered == nil && r.Body != nil {
+	if r.IsPublic() {
 		signed, err := declaration.ParseSigned(r.Envelope)
 		if err != nil {
 			return err
 		}
 		out.Text = p.desk.opts.Spell(client.Proposed{Signed: signed, Body: r.Body})
-		out.Chosen = p.Chosen("version", out.ID) || slices.Contains(strings.Fields(p.Typed("also")), out.ID)
-		if out.Holds, err = p.holds(r.Body, p.attachment); err != nil {
-			return err
-		}
+		out.Holds = r.HasWords
+		out.Stands = r.IsLive && s.Subject.Kind != declaration.Notice
 	}
 	p.Versions = append(p.Versions, out)
 	return nil
 }
 
-// holds reports whether a body has the words that the officer looks for. get is as for office.Holds.
-func (p *erasePage) holds(body *declarationv1.Body, get declaration.Getter) (bool, error) {
-	if p.sought == nil || body == nil || body.GetNotice().GetErasure() != nil {
-		return false, nil
+func (p *erasePage) versionOf(r *erasure.Revision) *version {
+	return p.Versions[slices.IndexFunc(p.Versions, func(v *version) bool { return v.revision == r })]
+}
+
+func (p *erasePage) showPlan(found *erasure.Found, plan *erasure.Proposal) {
+	for _, kept := range plan.Kept {
+		v := p.versionOf(kept.Of)
+		v.Kept = kept.Texts
+		v.Longer = strings.Join(kept.Longer, ", ")
 	}
-	return office.Holds(body, p.sought, get)
+	for _, r := range plan.Left {
+		p.Missed = append(p.Missed, p.versionOf(r))
+	}
+	for _, id := range plan.Duties {
+		p.Marks = append(p.Marks, p.ruleText(found.Book, id, false))
+	}
+	p.MarksUnknown = plan.Warnings.Of(erasure.DutiesUnknown) != nil
+	p.WhoServes = p.Say("order.served.soon")
+	if !plan.IsUrgent {
+		p.WhoServes = p.Say("order.served.until", "date", p.Date(office.KeptUntil(p.desk.opts.Now())))
+	}
 }
 
-// Missed returns the versions that are not ticked, but quote one that is, or have the words which
-// the officer looks for.
-func (p *erasePage) Missed() []version {
-	return slices.DeleteFunc(slices.Clone(p.Versions), func(v version) bool { return v.Chosen || !v.Holds && !v.Quotes })
+// HasOrdered reports whether the erasure of any version is in the log.
+func (p *erasePage) HasOrdered() bool {
+	return slices.ContainsFunc(p.Versions, func(v *version) bool { return v.Ordered != nil })
 }
 
-// Quoting returns the IDs of the notices among them that quote a ticked version, parted by spaces.
-func (p *erasePage) Quoting() (ids string) {
-	for _, v := range p.Missed() {
+// Quoting returns the boxes of the missed notices that quote a ticked version, parted by spaces.
+func (p *erasePage) Quoting() (boxes string) {
+	for _, v := range p.Missed {
 		if v.Quotes {
-			ids += v.ID + " "
+			boxes += v.Box + " "
 		}
 	}
-	return ids
+	return boxes
 }
 
-// Holding returns how many versions have those words.
+// Holding returns how many versions have the words that the officer looks for.
 func (p *erasePage) Holding() int {
-	return len(slices.DeleteFunc(slices.Clone(p.Versions), func(v version) bool { return !v.Holds }))
-}
-
-// erasure returns the ground and the authority of the form.
-func (p *erasePage) erasure() *declarationv1.Erasure {
-	erasure := &declarationv1.Erasure{Authority: said(p.Typed("authority")), Citation: said(p.Typed("citation"))}
-	if ground := p.Ground(); ground != nil {
-		erasure.Ground = declarationv1.ErasureGround(declarationv1.ErasureGround_value[ground.Value]).Enum()
-	}
-	if p.IsUrgent() {
-		erasure.Emergency = new(true)
-	}
-	return erasure
-}
-
-// notices returns a notice of erasure for each version that is ticked.
-func (p *erasePage) notices() (out []*draft.Draft) {
-	for _, v := range p.Versions {
-		if v.Chosen {
-			d, reason := p.draft("", "reason")
-			d.Body.Record = office.Erasure(v.record, p.erasure(), reason).Record
-			out = append(out, d)
-		}
-	}
-	return out
+	return len(slices.DeleteFunc(slices.Clone(p.Versions), func(v *version) bool { return !v.Holds }))
 }
 
 // open returns the questions that the form leaves open.
-func (p *erasePage) open(notices []*draft.Draft) (out []words.Phrase) {
+func (p *erasePage) open(found *erasure.Found) (out []words.Phrase) {
 	for _, q := range []struct {
 		id     string
 		isOpen bool
 	}{
-		{"which", notices == nil},
+		{"which", found.Chosen == nil},
 		{"ground", p.Ground() == nil},
 		{"authority", p.Typed("authority") == ""},
 		{"reason", p.Typed("reason") == ""},

@@ -111,3 +111,14 @@ func filesOf(drafts []*draft.Draft, in Folder) declaration.Getter {
 		return nil, os.ErrNotExist
 	}
 }
+
+// erasedLeaves returns the revisions that a batch erases.
+func erasedLeaves(drafts []*draft.Draft) map[string]bool {
+	leaves := map[string]bool{}
+	for _, d := range drafts {
+		if e := d.Body.GetNotice().GetErasure(); e != nil {
+			leaves[string(e.GetLeaf())] = true
+		}
+	}
+	return leaves
+}

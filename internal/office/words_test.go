@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/erasure"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -67,10 +68,10 @@ func TestWordsFollowTheirFields(t *testing.T) {
 	if n := c.plan(c.path("plots.yaml"), c.path("longer.yaml")).Count(); n != 0 {
 		t.Errorf("the same files would publish %d records again", n)
 	}
-	quotes, err := office.ReadQuotes(t.Context(), c.Node)
+	found, err := erasure.Find(t.Context(), c.Node, erasure.Query{Subject: "use/1", Revision: 1, Chooses: func(r *erasure.Revision) bool { return r.IsNamed }})
 	must(t, err)
-	if found, err := quotes.Of(t.Context(), first); err != nil || len(found) != 1 || found[0].Notice == nil || !strings.Contains(found[0].Words, "Ann Smit") {
-		t.Errorf("Of() = %v, %v, want the notice that quotes the cell", found, err)
+	if q := found.Quotes; found.Warnings != nil || len(q) != 1 || !q[0].IsTaken || !strings.Contains(q[0].Words, "Ann Smit") {
+		t.Errorf("Find() = %v, %v, want the notice that quotes the cell", q, found.Warnings)
 	}
 
 	c.publish("hide.yaml", amendPlots+"add:\n  "+hiddenAbroad)

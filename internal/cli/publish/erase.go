@@ -10,20 +10,16 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"google.golang.org/protobuf/proto"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
-	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office"
-	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/office/erasure"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -31,10 +27,10 @@ import (
 // eraser holds the flags of erase.
 type eraser struct {
 	Publisher
-	dir                                          string
-	revision                                     uint32
-	ground, authority, citation, reason, without string
-	emergency, withNotices, again, keeps         bool
+	dir                                                string
+	revision                                           uint32
+	ground, authority, citation, reason, without       string
+	emergency, withNotices, again, keeps, allRevisions bool
 }
 
 func eraseCommand(a *app.App) *cobra.Command {
@@ -50,6 +46,9 @@ Other revisions stay, and so do the attached files that they name.
 
 To take a name out of a record, give it to --keep-without. If you amend the
 record first, pages and monitors show the name as what has changed.
+With --all-revisions, every revision that has the name goes in the same step:
+of this record, of other records that say it today, and of their data uses and
+notices of change. Each of these records stays, without the name.
 
 Notices of change and yearly reports may quote the text. The command lists them,
 and asks whether to erase them in the same step. With --yes they stay, unless
@@ -71,10 +70,12 @@ once for personal_data and with --emergency, and otherwise after 14 days.`,
 	cmd.Flags().BoolVar(&e.withNotices, "with-notices", false, "also erase the notices that quote the text")
 	cmd.Flags().BoolVar(&e.again, "again", false, "order it again, on another ground or with another key, for copies that still serve it")
 	cmd.Flags().StringVar(&e.without, "keep-without", "", "keep the record, with […] in place of these `words`")
+	cmd.Flags().BoolVar(&e.allRevisions, "all-revisions", false, "with --keep-without, erase every revision that has the words")
 	for _, name := range []string{"ground", "authority", "reason"} {
 		_ = cmd.MarkFlagRequired(name)
 	}
 	cmd.MarkFlagsMutuallyExclusive("keep-without", "revision")
+	cmd.MarkFlagsMutuallyExclusive("all-revisions", "again")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		e.keeps = cmd.Flags().Changed("keep-without")
 		return e.run(cmd.Context(), a, args[0])
@@ -82,89 +83,170 @@ once for personal_data and with --emergency, and otherwise after 14 days.`,
 	return cmd
 }
 
-func (e *eraser) run(ctx context.Context, a *app.App, subject string) (err error) {
-	if e.ws, err = app.FindWorkspace(e.Workspace, "."); err != nil {
+func (e *eraser) run(ctx context.Context, a *app.App, subject string) error {
+	if e.allRevisions && !e.keeps {
+		return app.Usage(errors.New("--all-revisions needs the words to look for"), "give them to --keep-without")
+	}
+	if err := e.findWorkspace("."); err != nil {
 		return err
 	}
-	c, err := a.Dial(ctx, e.Connection, e.ws)
+	found, err := e.find(ctx, a, subject)
 	if err != nil {
 		return err
 	}
-	defer c.Close()
-	rec, err := toErase(ctx, a, c, e, subject)
+	order, err := e.order(found)
 	if err != nil {
 		return err
 	}
-	order, err := e.order()
+	plan, err := planErasure(a, found, order, subject)
 	if err != nil {
 		return err
 	}
-	drafts, err := e.omit(a, rec, office.NewHistory(ctx, c).Attachment)
+	printErased(a, order, plan)
+	notices, err := e.offerNotices(a, found, plan)
 	if err != nil {
 		return err
 	}
-	a.Say("Will erase the body of %s, revision %d (entry %d), for good.", rec.Statement.Subject, rec.Statement.Revision, rec.Index)
-	if len(publication.Attachments(rec.Body)) > 0 {
-		a.Say("An attached file goes only when every revision that names it is erased.")
-	}
-	quoting, err := e.offerNotices(ctx, a, c, rec)
+	order.Erase = slices.Concat(order.Erase, notices)
+	plan, err = planErasure(a, found, order, subject)
 	if err != nil {
 		return err
 	}
-	all := append([]*client.Record{rec}, quoting...)
-	e.warnOfMarks(ctx, a, all)
-	e.sayWhoServes(a, order)
-	for _, r := range all {
-		drafts = append(drafts, e.Draft(office.Erasure(r, order, e.Text(e.reason))))
-	}
+	warnOfDuties(a, found.Book, plan)
+	e.sayWhoServes(a, plan)
 	return runPublish(ctx, a, &e.Publisher, ".", func(shorthand.Workspace) ([]*office.Source, error) {
-		return []*office.Source{office.Composed(e.dir, "erase", rec.Statement.Subject.String(), drafts...)}, nil
+		return []*office.Source{office.Composed(e.dir, "erase", found.Named.Statement.Subject.String(), plan.Drafts...)}, nil
 	})
 }
 
-// omit returns the amendment that --keep-without asks for, if any.
-func (e *eraser) omit(a *app.App, rec *client.Record, get declaration.Getter) ([]*draft.Draft, error) {
-	if !e.keeps {
-		return nil, nil
-	}
-	o, err := office.Omit(rec, e.without, e.reason, get, a.Now())
-	if err != nil {
-		return nil, app.Refused(fmt.Errorf("%s: %w", rec.Statement.Subject, err), "nothing was erased; cityproof show prints its texts")
-	}
-	a.Say("The record stays, and will say:")
-	for _, text := range o.Texts {
-		a.Say("  %s", term.Line(text))
-	}
-	if o.Longer != nil {
-		a.Say("These longer words STAY: %s", term.Line(strings.Join(o.Longer, ", ")))
-	}
-	a.Say("Other records, attached documents and pictures are not searched. If the record\ncomes from a table, write […] there too, or an update may offer the words again.")
-	return []*draft.Draft{o.Draft}, nil
-}
-
-// toErase fetches and verifies the record whose body will be erased.
-func toErase(ctx context.Context, a *app.App, c *client.Client, e *eraser, subject string) (*client.Record, error) {
-	rec, err := c.Link(ctx, subject, e.revision)
+// find searches the log. It fails where a flag asks for more than could be searched.
+func (e *eraser) find(ctx context.Context, a *app.App, subject string) (*erasure.Found, error) {
+	node, err := a.Dial(ctx, e.Connection, e.ws)
 	if err != nil {
 		return nil, err
 	}
-	if rec.Body == nil {
-		sayUnsearched(ctx, a, c, rec)
+	defer node.Close()
+	query := erasure.Query{Subject: subject, Revision: e.revision, Words: e.without, OnlyWords: e.keeps, Chooses: e.chooses, Marks: e.marks(ctx, a)}
+	found, err := erasure.Find(ctx, node, query)
+	if err != nil {
+		return nil, err
 	}
-	if rec.ErasedBy != nil && !e.emergency && !e.again { // An emergency order still ends the mirrors' 14 days.
-		return nil, app.Refused(errors.New("it is erased already"), "cityproof show "+term.Line(subject)+" shows the notice; if a copy still serves personal data, add --again")
+	if found.Named.Body == nil && !e.allRevisions {
+		sayUnsearched(a, found)
 	}
-	if rec.ErasedBy == nil {
+	if found.Named.ErasedBy == nil {
 		a.NoEffect("again", "it is not erased yet")
 	}
-	return rec, nil
+	if w := found.Warnings.Of(erasure.RevisionsUnsearched); w != nil && e.allRevisions {
+		return nil, fmt.Errorf("looking for the words, which --all-revisions needs: %w", w.Err)
+	}
+	if w := found.Warnings.Of(erasure.QuotesUnsearched); w != nil && (e.allRevisions || e.withNotices && found.Named.Body != nil) {
+		return nil, fmt.Errorf("looking for notices that quote it, which --with-notices and --all-revisions need: %w", w.Err)
+	}
+	return found, nil
+}
+
+// chooses takes no revision for a part of a longer word, because nobody ticks each as at the desk.
+func (e *eraser) chooses(r *erasure.Revision) bool {
+	if e.allRevisions {
+		return r.IsPublic() && r.HasWholeWords
+	}
+	return r.IsNamed
+}
+
+// marks judges the city by an index that is not kept, because it has the texts.
+func (e *eraser) marks(ctx context.Context, a *app.App) erasure.Marks {
+	return func(city string, read func(context.Context, *index.View, []rulebook.Mark) error) (book *rulebook.Book, _ error) {
+		ctx, cancel := context.WithTimeout(ctx, time.Minute)
+		defer cancel()
+		source := app.RegisterAt(a, e.Connection)
+		source.Narrow(city, local.Marks)
+		source.Unkept()
+		err := source.Use(ctx, a, func(x *index.Index) (err error) {
+			judge := rulebook.New(x, rulebook.Options{})
+			book, _, err = judge.Book(ctx, "")
+			if err != nil {
+				return err
+			}
+			marks, err := judge.Marks(ctx, "", []string{city}, "", 0)
+			if err != nil {
+				return err
+			}
+			return x.Read(ctx, "", func(v *index.View) error { return read(ctx, v, marks) })
+		})
+		return book, err
+	}
+}
+
+// order returns what the flags say.
+func (e *eraser) order(found *erasure.Found) (erasure.Order, error) {
+	ground := declarationv1.ErasureGround_value["ERASURE_GROUND_"+strings.ToUpper(e.ground)]
+	o := erasure.Order{
+		Erase: found.Chosen, Ground: declarationv1.ErasureGround(ground), Emergency: e.emergency, Again: e.again,
+		Authority: e.authority, Citation: e.citation, Reason: e.reason, Language: e.ws.Language,
+	}
+	switch {
+	case ground == 0:
+		return o, app.Usage(fmt.Errorf("unknown ground %q", e.ground), "court_order, legal_duty or personal_data")
+	case o.Erase == nil:
+		return o, app.Refused(errors.New("no revision has these words as whole words"), "nothing was erased; cityproof show prints a record's texts")
+	case e.allRevisions:
+		o.Keep = erasure.Keepable(o.Erase)
+	case e.keeps:
+		o.Keep = o.Erase
+	}
+	return o, nil
+}
+
+// planErasure is erasure.Plan with the command's hints.
+func planErasure(a *app.App, found *erasure.Found, order erasure.Order, subject string) (*erasure.Proposal, error) {
+	plan, err := erasure.Plan(found, order, a.Now())
+	if errors.Is(err, erasure.ErrErased) {
+		return nil, app.Refused(err, "cityproof show "+term.Line(subject)+" shows the notice; if a copy still serves personal data, add --again")
+	}
+	if err != nil {
+		return nil, app.Refused(err, "nothing was erased; cityproof show prints its texts")
+	}
+	return plan, nil
+}
+
+// printErased says what goes, and what the kept records will say.
+func printErased(a *app.App, order erasure.Order, plan *erasure.Proposal) {
+	for _, kept := range plan.Kept {
+		name := "The record"
+		if len(order.Erase) > 1 || !kept.Of.IsNamed {
+			name += " " + kept.Of.Statement.Subject.String()
+		}
+		a.Say("%s stays, and will say:", name)
+		for _, text := range kept.Texts {
+			a.Say("  %s", term.Line(text))
+		}
+		if kept.Longer != nil {
+			a.Say("These longer words STAY: %s", term.Line(strings.Join(kept.Longer, ", ")))
+		}
+	}
+	if plan.Kept != nil {
+		a.Say("Documents and pictures are not searched, nor other records' files and earlier\nrevisions. If the record comes from a table, write […] there too, or an update\nmay offer the words again.")
+	}
+	for _, r := range order.Erase {
+		a.Say("Will erase the body of %s, revision %d (entry %d), for good.", r.Statement.Subject, r.Statement.Revision, r.Index)
+	}
+	if slices.ContainsFunc(order.Erase, func(r *erasure.Revision) bool { return len(publication.Attachments(r.Body)) > 0 }) {
+		a.Say("An attached file goes only when every revision that names it is erased.")
+	}
+	if w := plan.Warnings.Of(erasure.QuotesUnsearched); w != nil {
+		a.Note("warning: could not read all notices, so some may go on quoting the text: %s", term.Line(w.Err.Error()))
+	}
+	if w := plan.Warnings.Of(erasure.RevisionsUnsearched); w != nil {
+		a.Note("warning: could not read all records, so some may go on saying the same: %s", term.Line(w.Err.Error()))
+	}
 }
 
 // sayWhoServes says for how long others keep the text.
-func (e *eraser) sayWhoServes(a *app.App, order *declarationv1.Erasure) {
+func (e *eraser) sayWhoServes(a *app.App, plan *erasure.Proposal) {
 	switch {
 	case !a.Profile().UsesAlliance(e.Root, e.Trust):
-	case declaration.IsUrgent(order):
+	case plan.IsUrgent:
 		a.Say("Nodes that copy your log stop serving it as soon as the notice is final.")
 	default:
 		a.Say("On this ground, nodes that copy your log serve it until %s at least.", office.KeptUntil(a.Now()))
@@ -172,78 +254,49 @@ func (e *eraser) sayWhoServes(a *app.App, order *declarationv1.Erasure) {
 	a.Say("Archives, downloads, and your own drafts and receipts keep the text.\nAfterwards, cityproof erasures shows which nodes still serve it.")
 }
 
-// warnOfMarks names the duties that the texts show to be met. Its index is not kept, because it has them.
-func (e *eraser) warnOfMarks(ctx context.Context, a *app.App, records []*client.Record) {
-	ctx, cancel := context.WithTimeout(ctx, time.Minute)
-	defer cancel()
-	city, source := records[0].Statement.City, app.RegisterAt(a, e.Connection)
-	source.Narrow(city, local.Marks)
-	source.Unkept()
-	err := source.Use(ctx, a, func(x *index.Index) error {
-		judge := rulebook.New(x, rulebook.Options{})
-		book, _, err := judge.Book(ctx, "")
-		if err != nil {
-			return err
-		}
-		marks, err := judge.Marks(ctx, "", []string{city}, "", 0)
-		if err != nil {
-			return err
-		}
-		return x.Read(ctx, "", func(v *index.View) error {
-			rules, err := finding.Evidenced(ctx, v, marks, records)
-			if len(rules) > 0 {
-				a.Note("%s", a.Fit("warning: "+words.English().Text("order.erase.marks")))
-			}
-			for _, id := range rules {
-				a.Note("  %s %s", id, term.Line(book.Rule(id).Title))
-			}
-			return err
-		})
-	})
-	if err != nil { // That must not hold up a court's order.
-		a.Note("Could not tell whether a duty rests on this text: %s", term.Line(err.Error()))
+// warnOfDuties names the duties that the texts show to be met.
+func warnOfDuties(a *app.App, book *rulebook.Book, plan *erasure.Proposal) {
+	if w := plan.Warnings.Of(erasure.DutiesUnknown); w != nil {
+		a.Note("Could not tell whether a duty rests on this text: %s", term.Line(w.Err.Error()))
+	}
+	if len(plan.Duties) > 0 {
+		a.Note("%s", a.Fit("warning: "+words.English().Text("order.erase.marks")))
+	}
+	for _, id := range plan.Duties {
+		a.Note("  %s %s", id, term.Line(book.Rule(id).Title))
 	}
 }
 
 // sayUnsearched names the notices of change about a record whose text can't be looked for.
-func sayUnsearched(ctx context.Context, a *app.App, c *client.Client, rec *client.Record) {
+func sayUnsearched(a *app.App, found *erasure.Found) {
 	a.Note("Its text can't be read, so no notice that quotes it can be found or erased with it.")
-	search, err := office.ReadQuotes(ctx, c)
-	if err != nil {
-		a.Note("Could not list the notices about it: %s", term.Line(err.Error()))
+	if w := cmp.Or(found.Warnings.Of(erasure.QuotesUnsearched), found.Warnings.Of(erasure.RevisionsUnsearched)); w != nil {
+		a.Note("Could not list the notices about it: %s", term.Line(w.Err.Error()))
 	}
-	for _, r := range search.Records {
-		if n := r.Body.GetNotice(); n.GetType() == declarationv1.NoticeType_NOTICE_TYPE_CHANGE && slices.Contains(n.GetAbout(), rec.Statement.Subject.String()) {
-			a.Note("  %s may quote it: read it with cityproof show %[1]s", r.Statement.Subject)
+	for _, r := range found.Revisions {
+		if r.MayQuote {
+			a.Note("  %s may quote it: read it with cityproof show %[1]s --revision %d", r.Statement.Subject, r.Statement.Revision)
 		}
 	}
 }
 
-// offerNotices lists what repeats a part of rec, and returns the notices that are to go with it.
-func (e *eraser) offerNotices(ctx context.Context, a *app.App, c *client.Client, rec *client.Record) (notices []*client.Record, err error) {
-	if rec.Body == nil {
-		return nil, nil
-	}
-	var quotes []office.Quote
-	search, err := office.ReadQuotes(ctx, c)
-	if err == nil {
-		quotes, err = search.Of(ctx, rec)
-	}
-	if err != nil && e.withNotices {
-		return nil, fmt.Errorf("looking for notices that quote it, which --with-notices needs: %w", err)
-	} else if err != nil { // Damage in another record must not hold up a court's order.
-		a.Note("warning: could not read all notices, so some may go on quoting the text: %s", term.Line(err.Error()))
+// offerNotices lists what a plan leaves public, and returns the notices among that which are to go too.
+func (e *eraser) offerNotices(a *app.App, found *erasure.Found, plan *erasure.Proposal) (notices []*erasure.Revision, err error) {
+	line := func(r *erasure.Revision, text string) string {
+		return fmt.Sprintf("\n  %s, revision %d: %s", r.Statement.Subject, r.Statement.Revision, cmp.Or(term.Line(text), "a number, date or term"))
 	}
 	var offered, others string
-	for _, q := range quotes {
-		if e.staysAnyway(q) {
-			continue
-		}
-		line := fmt.Sprintf("\n  %s, revision %d: %s", q.Statement.Subject, q.Statement.Revision, cmp.Or(term.Line(q.Words), "a number, date or term"))
-		if q.Notice == nil {
-			others += line
+	for _, q := range found.Quotes {
+		if q.IsTaken {
+			offered += line(q.Revision, q.Words)
+			notices = append(notices, q.Revision)
 		} else {
-			offered, notices = offered+line, append(notices, q.Notice)
+			others += line(q.Revision, q.Words)
+		}
+	}
+	for _, r := range plan.Left {
+		if !slices.ContainsFunc(found.Quotes, func(q erasure.Quote) bool { return q.Revision == r }) {
+			others += line(r, e.without)
 		}
 	}
 	if others != "" {
@@ -270,29 +323,4 @@ func (e *eraser) offerNotices(ctx context.Context, a *app.App, c *client.Client,
 		a.Say("  cityproof erase %s --revision %d", n.Statement.Subject, n.Statement.Revision)
 	}
 	return nil, nil
-}
-
-// staysAnyway reports whether a quotation has only words that the record keeps.
-func (e *eraser) staysAnyway(q office.Quote) bool {
-	if !e.keeps || q.Body == nil {
-		return e.keeps
-	}
-	holds, _ := office.Holds(q.Body, office.Phrase(e.without), nil) // It reads no file, so it can't fail.
-	return !holds
-}
-
-// order returns the ground and the authority.
-func (e *eraser) order() (*declarationv1.Erasure, error) {
-	ground, ok := declarationv1.ErasureGround_value["ERASURE_GROUND_"+strings.ToUpper(e.ground)]
-	if !ok || ground == 0 {
-		return nil, app.Usage(fmt.Errorf("unknown ground %q", e.ground), "court_order, legal_duty or personal_data")
-	}
-	erasure := &declarationv1.Erasure{Ground: declarationv1.ErasureGround(ground).Enum(), Authority: &e.authority}
-	if e.citation != "" {
-		erasure.Citation = &e.citation
-	}
-	if e.emergency {
-		erasure.Emergency = proto.Bool(true)
-	}
-	return erasure, nil
 }

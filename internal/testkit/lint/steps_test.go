@@ -24,6 +24,7 @@ var steps = []step{
 	{dir: "internal/drafting/assumption", name: "Note", instead: "tables.Plan.Drafts"},
 	{dir: "internal/drafting/update", name: "NoteImport", instead: "tables.Drafts.Commit"},
 	{dir: "internal/office/workspace", name: "CheckPublic", instead: "office.Prepare"},
+	{dir: "internal/answers/finding", name: "Evidenced", instead: "erasure.Find"},
 	{dir: "internal/drafting/filing", name: "City", instead: "office.FilingSource.Fill"},
 	{dir: "internal/office/workspace", name: "AddDrafts", isMethod: true, instead: "office.FilingSource.Fill"},
 }

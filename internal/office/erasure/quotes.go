@@ -1,4 +1,4 @@
-package office
+package erasure
 
 import (
 	"bytes"
@@ -15,37 +15,32 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
 // Quote is a revision that keeps public a part of another one, which is to be erased.
 type Quote struct {
-	Statement *declaration.Statement
-	Body      *declarationv1.Body
+	*Revision
 	// Words are the longest that it repeats. They are empty if it tells a number, a date or a term.
 	Words string
-	// Notice is set if the program took the words from the record: for a notice of change, or for a
+	// IsTaken says that the program took the words from the record: for a notice of change, or for a
 	// yearly report. Otherwise a person wrote them, and may have meant something else.
-	Notice *client.Record
+	IsTaken bool
 }
 
-// Quotes finds what an erasure would leave public. It keeps what it has read, so use a new one for
-// each order.
-type Quotes struct {
-	Node *client.Client
-	// Records holds the newest revision of every notice, withdrawn or not. Other kinds are ignored.
-	Records []changes.Entry
-
-	read map[string][]*client.Record
-	err  error // the first of a read
+// quote is a Quote whose revision may still have to be read.
+type quote struct {
+	statement *declaration.Statement
+	words     string
+	isTaken   bool
 }
 
-// ReadQuotes returns a search among all notices of a log.
-func ReadQuotes(ctx context.Context, node *client.Client) (*Quotes, error) {
-	q := &Quotes{Node: node}
-	return q, node.List(ctx, declaration.Notice, true, func(r *client.Record) error {
-		q.Records = append(q.Records, changes.Entry{Statement: r.Statement, Body: r.Body})
-		return nil
-	})
+// quotes finds what an erasure would leave public.
+type quotes struct {
+	log *histories
+	// notices holds the newest revision of every notice, withdrawn or not.
+	notices []publication.Published
+	err     error // the first of a read
 }
 
 // going is what an erasure takes out of the register.
@@ -55,33 +50,32 @@ type going struct {
 	facts                 map[string]bool
 }
 
-// Of returns the notices, and the revisions of the record and its data uses, that repeat a part of
+// of returns the notices, and the revisions of the record and its data uses, that repeat a part of
 // rec. What the record's current revision still says is not looked for, since it is meant to stay.
-func (q *Quotes) Of(ctx context.Context, rec *client.Record) ([]Quote, error) {
+func (q *quotes) of(ctx context.Context, rec *client.Record) []quote {
 	g := q.goingWith(ctx, rec)
-	var found []Quote
+	var found []quote
 	for _, subject := range append([]string{g.subject}, declaration.DataUses(rec.Body)...) {
 		for _, r := range q.history(ctx, subject) {
 			if words := cmp.Or(changes.Quoted(wordsIn(r.Body), g.texts), g.inNickname(r.Body)); words != "" {
-				found = append(found, Quote{Statement: r.Statement, Body: r.Body, Words: words})
+				found = append(found, quote{statement: r.Statement, words: words})
 			}
 		}
 	}
 	gone := map[string]bool{string(rec.Statement.BodySHA256[:]): true}
-	for _, e := range q.Records {
+	for _, e := range q.notices {
 		if erasure := e.Statement.Erasure(e.Body); erasure != nil {
 			gone[string(erasure.Body[:])] = true // In an alliance, it is served until that is final.
-		} else if s := e.Statement.Subject; s.Kind == declaration.Notice && s != rec.Statement.Subject {
+		} else if s := e.Statement.Subject; s != rec.Statement.Subject {
 			found = append(found, q.inNotice(ctx, e, g)...)
 		}
 	}
-	return slices.DeleteFunc(found, func(f Quote) bool { return gone[string(f.Statement.BodySHA256[:])] }), q.err
+	return slices.DeleteFunc(found, func(f quote) bool { return gone[string(f.statement.BodySHA256[:])] })
 }
 
-func (q *Quotes) goingWith(ctx context.Context, rec *client.Record) *going {
-	log := NewHistory(ctx, q.Node)
+func (q *quotes) goingWith(ctx context.Context, rec *client.Record) *going {
 	quotable := func(body *declarationv1.Body) changes.Quotable {
-		sites, _ := log.Sites(body) // No notice has quoted a list that can't be read.
+		sites, _ := q.log.files.Sites(body) // No notice has quoted a list that can't be read.
 		return changes.QuotableOf(body, sites.Sites...)
 	}
 	g, said := &going{subject: rec.Statement.Subject.String()}, quotable(rec.Body)
@@ -121,44 +115,41 @@ func (g *going) inNickname(body *declarationv1.Body) string {
 
 // inNotice returns the revisions of a notice that quote g. It asks the node only for those of a
 // notice that the program may have filled with g.
-func (q *Quotes) inNotice(ctx context.Context, newest changes.Entry, g *going) (found []Quote) {
+func (q *quotes) inNotice(ctx context.Context, newest publication.Published, g *going) (found []quote) {
 	n, words := newest.Body.GetNotice(), changes.Quoted(wordsIn(newest.Body), g.texts)
 	isWritten := n == nil || n.GetType() == declarationv1.NoticeType_NOTICE_TYPE_CHANGE || n.GetReport() != nil
 	switch {
 	case slices.Contains(n.GetAbout(), g.subject), isWritten && (words != "" || newest.Statement.Revision > 1):
 	case words != "":
-		return []Quote{{Statement: newest.Statement, Body: newest.Body, Words: words}}
+		return []quote{{statement: newest.Statement, words: words}}
 	default:
 		return nil
 	}
 	all := q.history(ctx, newest.Statement.Subject.String())
 	for _, r := range all {
 		notice, prose := r.Body.GetNotice(), wordsIn(r.Body)
-		quote, isTaken := Quote{Statement: r.Statement, Body: r.Body, Words: changes.Quoted(prose, g.texts)}, false
+		one := quote{statement: r.Statement, words: changes.Quoted(prose, g.texts)}
 		switch {
 		case notice.GetReport() != nil:
-			isTaken = changes.Quoted(prose, g.names) != ""
+			one.isTaken = changes.Quoted(prose, g.names) != ""
 		case notice.GetType() != declarationv1.NoticeType_NOTICE_TYPE_CHANGE:
 		case slices.Contains(notice.GetAbout(), g.subject):
-			quote.Words = cmp.Or(quote.Words, changes.Quoted(prose, g.reasons))
-			isTaken = quote.Words != "" || q.tellsFact(ctx, all[0].Index, g)
-		case quote.Words != "":
-			isTaken = slices.ContainsFunc(notice.GetAbout(), func(other string) bool {
+			one.words = cmp.Or(one.words, changes.Quoted(prose, g.reasons))
+			one.isTaken = one.words != "" || q.tellsFact(ctx, all[0].Index, g)
+		case one.words != "":
+			one.isTaken = slices.ContainsFunc(notice.GetAbout(), func(other string) bool {
 				return q.links(ctx, other, g.subject) || q.links(ctx, g.subject, other)
 			})
 		}
-		if isTaken {
-			quote.Notice = r
-		}
-		if isTaken || quote.Words != "" {
-			found = append(found, quote)
+		if one.isTaken || one.words != "" {
+			found = append(found, one)
 		}
 	}
 	return found
 }
 
 // tellsFact reports whether one of g's facts came or went with the last revision before a notice.
-func (q *Quotes) tellsFact(ctx context.Context, notice uint64, g *going) bool {
+func (q *quotes) tellsFact(ctx context.Context, notice uint64, g *going) bool {
 	var old, now *declarationv1.Body
 	for _, r := range q.history(ctx, g.subject) {
 		if r.Index < notice {
@@ -175,20 +166,16 @@ func (q *Quotes) tellsFact(ctx context.Context, notice uint64, g *going) bool {
 }
 
 // links reports whether a record has ever named another.
-func (q *Quotes) links(ctx context.Context, from, to string) bool {
+func (q *quotes) links(ctx context.Context, from, to string) bool {
 	return slices.ContainsFunc(q.history(ctx, from), func(r *client.Record) bool {
 		return bytes.Contains(r.Raw, []byte(strconv.Quote(to)))
 	})
 }
 
-func (q *Quotes) history(ctx context.Context, subject string) []*client.Record {
-	if q.read == nil {
-		q.read = map[string][]*client.Record{}
-	}
-	if q.read[subject] == nil && q.err == nil {
-		q.read[subject], q.err = q.Node.History(ctx, subject, "")
-	}
-	return q.read[subject]
+func (q *quotes) history(ctx context.Context, subject string) []*client.Record {
+	all, err := q.log.of(ctx, subject)
+	q.err = cmp.Or(q.err, err)
+	return all
 }
 
 // wordsIn returns all of the city's own words in a body, which may be nil.

@@ -1,4 +1,4 @@
-package office
+package erasure
 
 import (
 	"crypto/sha256"
@@ -17,7 +17,6 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
@@ -25,6 +24,7 @@ import (
 // Omission is the amendment that keeps a record without some words, when its newest revision is erased. Publish both in
 // one batch: between two, pages and monitors would show the words as what has changed.
 type Omission struct {
+	Of    *Revision
 	Draft *draft.Draft
 	Texts []string // that had the words, as they will read
 	// Longer are the words that stay, although the omitted ones are a part of them: January for Jan.
@@ -34,50 +34,44 @@ type Omission struct {
 // ErrNoSuchWords means that none of a record's texts has the words to omit.
 var ErrNoSuchWords = errors.New("none of its texts has these words")
 
-// Holds reports whether a phrase stands in a body, or as plain text in a file that it attaches. With a nil get, it reads no file.
-func Holds(body *declarationv1.Body, phrase *regexp.Regexp, get declaration.Getter) (found bool, _ error) {
+// textsOf returns every string in a body.
+func textsOf(body *declarationv1.Body) (texts []string) {
 	_ = protorange.Range(body.ProtoReflect(), func(path protopath.Values) error { // It has no error of its own.
-		text, _ := path.Index(-1).Value.Interface().(string)
-		found = found || phrase.MatchString(text)
+		if text, ok := path.Index(-1).Value.Interface().(string); ok {
+			texts = append(texts, text)
+		}
 		return nil
 	})
-	if found || get == nil {
-		return found, nil
-	}
-	files, err := filesWith(body, phrase, get)
-	return len(files) > 0, err
+	return texts
 }
 
-type attachedFile struct {
-	*declarationv1.Attachment
-	content []byte
-}
-
-func filesWith(body *declarationv1.Body, phrase *regexp.Regexp, get declaration.Getter) (files []attachedFile, _ error) {
+// filesWith returns the content of the attached files that have a phrase as plain text, by their hashes.
+func filesWith(body *declarationv1.Body, phrase *regexp.Regexp, get declaration.Getter) (map[string]string, error) {
+	files := map[string]string{}
 	for _, a := range declaration.Attachments(body) {
 		if len(a.GetSha256()) != sha256.Size || a.GetSize() == 0 { // It is only a link.
 			continue
 		}
 		content, err := get([sha256.Size]byte(a.GetSha256()))
 		if err != nil {
-			return nil, fmt.Errorf("reading its file %q: %w", a.GetTitle(), err)
+			return files, fmt.Errorf("reading its file %q: %w", a.GetTitle(), err)
 		}
 		if phrase.Match(content) {
-			files = append(files, attachedFile{a, content})
+			files[string(a.GetSha256())] = string(content)
 		}
 	}
 	return files, nil
 }
 
-// Omit returns the omission of some words from a record's newest revision, and from its attached texts and
+// omit returns the omission of some words from a record's newest revision, and from its attached texts and
 // tables, such as those that an import makes.
-func Omit(rec *client.Record, words, reason string, get declaration.Getter, now time.Time) (*Omission, error) {
+func omit(rec *Revision, words, reason string, now time.Time) (*Omission, error) {
 	s := rec.Statement
 	if rec.Body == nil || strings.TrimSpace(words) == "" {
 		return nil, ErrNoSuchWords
 	}
 	body := proto.CloneOf(rec.Body)
-	o := &Omission{Draft: &draft.Draft{Operation: declaration.Amend, Provenance: s.Provenance, Target: s.Subject.String(), Base: rec.Hash, Body: body}}
+	o := &Omission{Of: rec, Draft: &draft.Draft{Operation: declaration.Amend, Provenance: s.Provenance, Target: s.Subject.String(), Base: rec.Hash, Body: body}}
 	if s.Postdated(now) {
 		o.Draft.EffectiveOn = s.EffectiveOn
 	}
@@ -86,11 +80,11 @@ func Omit(rec *client.Record, words, reason string, get declaration.Getter, now 
 	if format, made, _ := strings.Cut(body.GetSourceId(), ":"); nickname != nil && made == *nickname && spells(made, words) {
 		body.SourceId = new(format + ":" + plainNickname(s)) // A list of places has no other id.
 	}
-	phrase := Phrase(words)
-	if err := o.omit(phrase); err != nil {
+	phrase := phraseOf(words)
+	if err := o.omitInTexts(phrase); err != nil {
 		return nil, err
 	}
-	if err := o.omitInFiles(phrase, get); err != nil {
+	if err := o.omitInFiles(phrase); err != nil {
 		return nil, err
 	}
 	o.Texts = slices.Compact(slices.Sorted(slices.Values(o.Texts)))
@@ -119,7 +113,7 @@ func spells(nickname, words string) bool {
 	})
 }
 
-func (o *Omission) omit(phrase *regexp.Regexp) error {
+func (o *Omission) omitInTexts(phrase *regexp.Regexp) error {
 	return protorange.Options{Stable: true}.Range(o.Draft.Body.ProtoReflect(), func(path protopath.Values) error {
 		last := path.Index(-1)
 		text, _ := last.Value.Interface().(string)
@@ -145,13 +139,12 @@ func (o *Omission) omit(phrase *regexp.Regexp) error {
 	}, nil)
 }
 
-func (o *Omission) omitInFiles(phrase *regexp.Regexp, get declaration.Getter) error {
-	files, err := filesWith(o.Draft.Body, phrase, get)
-	if err != nil {
-		return err
+func (o *Omission) omitInFiles(phrase *regexp.Regexp) error {
+	if o.Of.filesErr != nil {
+		return o.Of.filesErr
 	}
-	for _, f := range files {
-		rest, n, longer := withoutPhrase(string(f.content), phrase)
+	for _, f := range declaration.Attachments(o.Draft.Body) {
+		rest, n, longer := withoutPhrase(o.Of.files[string(f.GetSha256())], phrase)
 		o.Longer = append(o.Longer, longer...)
 		if n == 0 {
 			continue
@@ -167,15 +160,4 @@ func (o *Omission) omitInFiles(phrase *regexp.Regexp, get declaration.Getter) er
 		o.Texts = append(o.Texts, fmt.Sprintf("%s: %d × %s", f.GetTitle(), n, declaration.Omitted))
 	}
 	return nil
-}
-
-// erasedLeaves returns the revisions that a batch erases.
-func erasedLeaves(drafts []*draft.Draft) map[string]bool {
-	leaves := map[string]bool{}
-	for _, d := range drafts {
-		if e := d.Body.GetNotice().GetErasure(); e != nil {
-			leaves[string(e.GetLeaf())] = true
-		}
-	}
-	return leaves
 }

@@ -1,4 +1,4 @@
-package office
+package erasure
 
 import (
 	"regexp"
@@ -12,9 +12,9 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// Phrase matches some words in their order, whatever their case, spacing and Latin accents. Hyphens may
+// phraseOf matches some words in their order, whatever their case, spacing and Latin accents. Hyphens may
 // join them, as in a link. It also matches inside longer words. The words must not be empty.
-func Phrase(words string) *regexp.Regexp {
+func phraseOf(words string) *regexp.Regexp {
 	var pattern strings.Builder
 	for _, r := range norm.NFC.String(strings.Join(strings.Fields(words), " ")) {
 		switch alike := latinLetters()[baseLetter(r)]; {

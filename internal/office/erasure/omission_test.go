@@ -1,4 +1,4 @@
-package office_test
+package erasure
 
 import (
 	"errors"
@@ -8,12 +8,11 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/audit/client"
-	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-func listWithLabel(label string) *client.Record {
-	r := &client.Record{Leaf: &client.Leaf{}}
+func listWithLabel(label string) *Revision {
+	r := &Revision{Record: &client.Record{Leaf: &client.Leaf{}}}
 	r.Statement = &declaration.Statement{Subject: declaration.Subject{Kind: declaration.Deployment, Number: 1}}
 	r.Body = &declarationv1.Body{Record: &declarationv1.Body_Deployment{
 		Deployment: &declarationv1.Deployment{Sites: []*declarationv1.Site{{Label: &label}}},
@@ -39,24 +38,24 @@ func TestOmitTakesOutWholeWordsAndNamesTheLongerOnes(t *testing.T) {
 		{"山田", "CCTV山田様宅", "CCTV[…]様宅", nil},
 		{"أحمد", "لأحمد", "ل[…]", nil},
 	} {
-		o, err := office.Omit(listWithLabel(tc.text), tc.words, "A name.", nil, time.Now())
+		o, err := omit(listWithLabel(tc.text), tc.words, "A name.", time.Now())
 		if err != nil {
-			t.Errorf("Omit(%q, %q) = %v", tc.text, tc.words, err)
+			t.Errorf("omit(%q, %q) = %v", tc.text, tc.words, err)
 			continue
 		}
 		if got := o.Draft.Body.GetDeployment().GetSites()[0].GetLabel(); got != tc.want || !slices.Equal(o.Longer, tc.longer) {
-			t.Errorf("Omit(%q, %q) = %q beside %q, want %q beside %q", tc.text, tc.words, got, o.Longer, tc.want, tc.longer)
+			t.Errorf("omit(%q, %q) = %q beside %q, want %q beside %q", tc.text, tc.words, got, o.Longer, tc.want, tc.longer)
 		}
 	}
-	if _, err := office.Omit(listWithLabel("January"), "Jan", "A name.", nil, time.Now()); !errors.Is(err, office.ErrNoSuchWords) {
-		t.Errorf("Omit() of a word's part = %v, want ErrNoSuchWords", err)
+	if _, err := omit(listWithLabel("January"), "Jan", "A name.", time.Now()); !errors.Is(err, ErrNoSuchWords) {
+		t.Errorf("omit() of a word's part = %v, want ErrNoSuchWords", err)
 	}
 }
 
 func TestOmitLeavesTheNameInNoIDThatWasMadeOfIt(t *testing.T) {
 	r := listWithLabel("At Jan de Wit")
 	r.Body.Nickname, r.Body.SourceId = new("cameras-dewit"), new("table:cameras-dewit")
-	o, err := office.Omit(r, "Jan de Wit", "A name.", nil, time.Now())
+	o, err := omit(r, "Jan de Wit", "A name.", time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,0 +1,197 @@
+package desk_test
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+	"github.com/cityproof/cityproof/internal/testkit/towntest"
+)
+
+// erasureTown starts a desk whose city has published some files.
+func erasureTown(t *testing.T, files ...string) *workplace {
+	t.Helper()
+	o := startDesk(t, false)
+	for i, text := range files {
+		o.ask("publish", write(t, o.dir, fmt.Sprint(i, ".yaml"), []byte(text)), "--key", o.key, "--yes").exit(t, 0)
+	}
+	return o
+}
+
+// erasureByCommand gives the order that workplace.erasing types.
+func (o *workplace) erasureByCommand(args ...string) ran {
+	o.t.Helper()
+	return o.ask(append([]string{"erase", "--ground", "personal_data", "--authority", "Privacy office", "--reason", "It named a <resident>.",
+		"--dir", o.dir, "--workspace", filepath.Join(o.dir, "cityproof.yaml"), "--key", o.key, "--yes"}, args...)...)
+}
+
+// erasureOutcome tells every revision of the log, without what is random. A notice of erasure goes by what it erases.
+func (o *workplace) erasureOutcome() (lines []string) {
+	o.t.Helper()
+	var all []*client.Record
+	must(o.t, o.Client.List(o.t.Context(), "", true, func(newest *client.Record) error {
+		history, err := o.Client.History(o.t.Context(), newest.Statement.Subject.String(), "")
+		all = append(all, history...)
+		return err
+	}))
+	ids := map[string]string{}
+	for _, r := range all {
+		ids[string(r.Hash[:])] = fmt.Sprintf("%s@%d", r.Statement.Subject, r.Statement.Revision)
+	}
+	for _, r := range all {
+		id := ids[string(r.Hash[:])]
+		if r.Body == nil {
+			lines = append(lines, id+" is erased")
+			continue
+		}
+		r.Body.Nonce = nil
+		if e := r.Body.GetNotice().GetErasure(); e != nil {
+			id = "the erasure of " + ids[string(e.GetLeaf())]
+			e.Leaf, e.BodySha256 = nil, nil
+		}
+		lines = append(lines, fmt.Sprint(id, ": ", r.Statement.Operation, " ", r.Body))
+	}
+	slices.Sort(lines)
+	return lines
+}
+
+func erasureCameras(label string) string {
+	return strings.Replace(towntest.Cameras(), "\nparties:", "\nsites: [{label: "+label+"}]\nparties:", 1)
+}
+
+const (
+	erasureRelabel = "amend: dep/1\nreason: Wrong.\nset:\n  sites[1].label: Mill Lane\n"
+	erasureRecount = "amend: dep/1\nreason: Counted.\nset:\n  units: 2\n"
+	erasureLetter  = "notice: correction\nabout: [dep/1]\ntext: It is not At Thistlewick.\n"
+)
+
+// erasureKeeping ticks the versions that have a name, keeps their records, and returns the page that signs it.
+func (o *workplace) erasureKeeping(name string) *tab {
+	o.t.Helper()
+	b := o.erasing("dep/1", "Deployment, version 1").press(say("order.back")).tick("Keep the record")
+	b.fill(say("order.erase.words"), name).press(say("desk.search.button"))
+	for _, label := range elements(b.doc, "label") {
+		if strings.HasSuffix(textOf(label), say("order.erase.holds")) {
+			setAttr(elements(label.Parent, "input")[0], "checked", "checked")
+		}
+	}
+	return b.press("Continue")
+}
+
+func TestCommandAndDeskAgreeOnAnErasure(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	named, first := erasureCameras("At Thistlewick"), []string{"dep/1", "--revision", "1"}
+	for name, tc := range map[string]struct {
+		files    []string
+		commands [][]string
+		desk     func(*workplace) *tab // up to the last signature
+		erased   []string
+	}{
+		"an earlier revision": {[]string{named, erasureRelabel}, [][]string{first},
+			func(o *workplace) *tab { return o.erasing("dep/1", "Deployment, version 1") }, []string{"dep/1@1"}},
+		"with the notice that quotes it": {[]string{named, erasureRelabel}, [][]string{append(first, "--with-notices")},
+			func(o *workplace) *tab {
+				return o.erasing("dep/1", "Deployment, version 1").press(say("order.erase.also"))
+			}, []string{"dep/1@1", "not/1@1"}},
+		"a record that stays": {[]string{named}, [][]string{{"dep/1", "--keep-without", "thistlewick"}},
+			func(o *workplace) *tab { return o.erasureKeeping("thistlewick") }, []string{"dep/1@1"}},
+		"all revisions with a name": {[]string{named, erasureRecount, erasureLetter}, [][]string{{"dep/1", "--keep-without", "Thistlewick", "--all-revisions"}},
+			func(o *workplace) *tab { return o.erasureKeeping("Thistlewick") }, []string{"dep/1@1", "dep/1@2", "not/2@1"}},
+		"a name that only the past has": {[]string{named, erasureRelabel}, [][]string{{"dep/1", "--keep-without", "Thistlewick", "--all-revisions"}},
+			func(o *workplace) *tab { return o.erasureKeeping("Thistlewick") }, []string{"dep/1@1", "not/1@1"}},
+		"an order that is repeated": {[]string{named, erasureRelabel}, [][]string{first, append(first, "--again")},
+			func(o *workplace) *tab {
+				o.erasing("dep/1", "Deployment, version 1").press(say("desk.sign.button"))
+				return o.erasing("dep/1", "Order it again")
+			}, []string{"dep/1@1"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			command, desk := erasureTown(t, tc.files...), erasureTown(t, tc.files...)
+			for _, args := range tc.commands {
+				command.erasureByCommand(args...).exit(t, 0)
+			}
+			b := tc.desk(desk)
+			twice := b.pressing(say("desk.sign.button"))
+			b.press(say("desk.sign.button")).shows(say("order.erase.signed"))
+			newTab(t).load(twice)
+
+			got := desk.erasureOutcome()
+			if diff := cmp.Diff(command.erasureOutcome(), got); diff != "" {
+				t.Errorf("the logs differ (-command +desk):\n%s", diff)
+			}
+			var erased []string
+			for _, line := range got {
+				if id, ok := strings.CutSuffix(line, " is erased"); ok {
+					erased = append(erased, id)
+				}
+			}
+			if !slices.Equal(erased, tc.erased) {
+				t.Errorf("erased %q, want %q", erased, tc.erased)
+			}
+		})
+	}
+}
+
+func TestCommandAndDeskAgreeOnWhatAnErasureLeaves(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	t.Run("a notice that a person wrote", func(t *testing.T) {
+		o := erasureTown(t, erasureCameras("At Thistlewick"), erasureLetter)
+		o.erasing("dep/1", "Deployment, version 1").shows(say("order.erase.missed"), "Notice, version 1")
+		o.erasureByCommand("dep/1").exit(t, 0, "not/1, revision 1")
+	})
+	t.Run("another record with the name", func(t *testing.T) {
+		o := erasureTown(t, erasureCameras("At Thistlewick"), fmt.Sprintf(policyDraft, "We thank Mrs Thistlewick."))
+		o.erasing("dep/1", "Deployment, version 1").press(say("order.back")).fill(say("order.erase.words"), "Thistlewick").
+			press("Continue").shows(say("order.erase.missed"), "We thank Mrs Thistlewick")
+		o.erasureByCommand("dep/1", "--keep-without", "Thistlewick").exit(t, 0, "com/1, revision 1")
+	})
+}
+
+func TestAllRevisionsErasesNothingForAPartOfAWord(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	o := erasureTown(t, erasureCameras("January Quay"), strings.Replace(erasureRelabel, "Mill Lane", "At Jan", 1))
+	o.erasureByCommand("dep/1", "--all-revisions").exit(t, 2, "--keep-without")
+	o.erasureByCommand("dep/1", "--all-revisions", "--keep-without", "Janu").exit(t, 1, "nothing was erased")
+	o.erasureByCommand("dep/1", "--all-revisions", "--keep-without", "Jan").exit(t, 0, "erase each:\n  dep/1, revision 1")
+	o.ask("show", "dep/1", "--revision", "1").exit(t, 0, "January Quay")
+	o.ask("show", "dep/1").exit(t, 0, "At […]")
+}
+
+func TestCommandAndDeskAgreeThatAFailedSearchStopsNoOrder(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	o := erasureTown(t, erasureCameras("At Thistlewick"), erasureRelabel)
+	// Over this line, the node seems to have lost the revisions of the data use.
+	node, err := url.Parse(o.URL)
+	must(t, err)
+	proxy := httputil.NewSingleHostReverseProxy(node)
+	line := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if strings.Contains(r.URL.String(), "history") && strings.Contains(r.URL.String(), "use") {
+			_, _ = w.Write([]byte("{}"))
+			return
+		}
+		proxy.ServeHTTP(w, r)
+	}))
+	t.Cleanup(line.Close)
+	o.URL = line.URL
+	dir := filepath.Dir(write(t, t.TempDir(), "cityproof.yaml", []byte("language: en\nnode: "+line.URL+"\n")))
+	o.home = openDesk(t, t.TempDir(), dir, "--key", o.key, "--trust", o.Trust)
+
+	o.erasureByCommand("dep/1", "--keep-without", "Thistlewick", "--all-revisions").exit(t, 1, "--all-revisions needs")
+	o.erasing("dep/1", "Deployment, version 1").shows(say("order.erase.unsearched")).press(say("desk.sign.button")).shows(say("order.erase.signed"))
+	o.erasureByCommand("dep/1").exit(t, 0, "warning: could not read all")
+}

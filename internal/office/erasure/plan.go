@@ -1,0 +1,150 @@
+package erasure
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+)
+
+// Order is what the officer has decided.
+type Order struct {
+	// Erase has revisions that Find has returned. Their notices are published in this order.
+	Erase []*Revision
+	// Keep has those among them whose records stay, with a mark in place of the words. See Keepable.
+	Keep []*Revision
+
+	Ground    declarationv1.ErasureGround
+	Emergency bool
+	Authority string
+	Citation  string // may be empty
+	// Reason must not repeat what is erased, because the notice stays for ever.
+	Reason string
+	// Language is that of the reason. The default is English.
+	Language string
+	// Again allows a revision that is erased already. So does an emergency, which ends the mirrors' 14 days.
+	Again bool
+}
+
+// Proposal is what an order will do.
+type Proposal struct {
+	// Drafts has the amendments of the kept records, and then the notices. Publish them as one source.
+	Drafts []*draft.Draft
+	Kept   []*Omission
+	// Left has the revisions that stay public, although they have the words or quote a chosen one.
+	Left []*Revision
+	// Duties has the rules that the erased texts show to be met. Found.Book has their titles.
+	Duties []string
+	// IsUrgent says that the nodes which copy the log obey at once.
+	IsUrgent bool
+	// Warnings include those of the search.
+	Warnings Warnings
+}
+
+// ErrErased means that an order names a revision that is erased, and does not say that it repeats one.
+var ErrErased = errors.New("it is erased already")
+
+// KeepError says that some records can't be kept without the words.
+type KeepError struct {
+	Revisions []*Revision
+	Err       error // names each, and says why
+}
+
+func (e *KeepError) Error() string { return e.Err.Error() }
+
+// Unwrap returns the causes.
+func (e *KeepError) Unwrap() error { return e.Err }
+
+// Keepable returns those of some revisions whose records would be lost with them. A notice of change
+// that only quotes other words goes as a whole.
+func Keepable(revisions []*Revision) []*Revision {
+	return slices.DeleteFunc(slices.Clone(revisions), func(r *Revision) bool {
+		return !r.IsLive || !r.IsPublic() || isNoticeOfChange(r.Body) && !r.HasWords
+	})
+}
+
+// Plan returns the drafts of an order, and what they leave public. Its errors are ErrErased and *KeepError.
+func Plan(found *Found, o Order, now time.Time) (*Proposal, error) {
+	if !o.Again && !o.Emergency && slices.ContainsFunc(o.Erase, func(r *Revision) bool { return r.ErasedBy != nil }) {
+		return nil, ErrErased
+	}
+	kept, err := omissions(o, found.words, now)
+	if err != nil {
+		return nil, err
+	}
+	p := &Proposal{Kept: kept, IsUrgent: declaration.IsUrgent(o.erasure()), Warnings: slices.Clone(found.Warnings)}
+	for _, k := range kept {
+		p.Drafts = append(p.Drafts, k.Draft)
+	}
+	for _, r := range o.Erase {
+		p.Drafts = append(p.Drafts, o.notice(r.Record))
+		p.Duties = append(p.Duties, r.Duties...)
+	}
+	slices.Sort(p.Duties)
+	p.Duties = slices.Compact(p.Duties)
+	for _, r := range found.Revisions {
+		isQuote := slices.ContainsFunc(found.Quotes, func(q Quote) bool { return q.Revision == r })
+		if r.IsPublic() && !slices.Contains(o.Erase, r) && (r.HasWords || isQuote) {
+			p.Left = append(p.Left, r)
+		}
+	}
+	return p, nil
+}
+
+func omissions(o Order, words string, now time.Time) (kept []*Omission, _ error) {
+	failed := &KeepError{}
+	for _, r := range o.Keep {
+		omission, err := omit(r, words, o.Reason, now)
+		if err != nil {
+			failed.Revisions = append(failed.Revisions, r)
+			failed.Err = errors.Join(failed.Err, fmt.Errorf("%s: %w", r.Statement.Subject, err))
+			continue
+		}
+		kept = append(kept, omission)
+	}
+	if failed.Err != nil {
+		return nil, failed
+	}
+	return kept, nil
+}
+
+func (o Order) erasure() *declarationv1.Erasure {
+	e := &declarationv1.Erasure{Ground: &o.Ground, Authority: &o.Authority}
+	if o.Citation != "" {
+		e.Citation = &o.Citation
+	}
+	if o.Emergency {
+		e.Emergency = new(true)
+	}
+	return e
+}
+
+// notice returns the notice that erases a revision.
+func (o Order) notice(rec *client.Record) *draft.Draft {
+	erasure := o.erasure()
+	erasure.Leaf, erasure.BodySha256 = rec.Hash[:], rec.Statement.BodySHA256[:]
+	language := cmp.Or(o.Language, "en")
+	body := &declarationv1.Body{Language: &language, Record: &declarationv1.Body_Notice{Notice: &declarationv1.Notice{
+		Type:    declarationv1.NoticeType_NOTICE_TYPE_ERASURE.Enum(),
+		About:   concerned(rec),
+		Text:    &declarationv1.LocalizedText{Texts: []*declarationv1.Text{{Lang: &language, Value: &o.Reason}}},
+		Erasure: erasure,
+	}}}
+	return &draft.Draft{Operation: declaration.Publish, Provenance: declaration.CityOwn, Body: body}
+}
+
+// concerned returns the record to erase and those that it is about. Their pages then point to the
+// gap, which they could not find once the body is gone.
+func concerned(rec *client.Record) []string {
+	const most = 50 // of Notice.about
+	b := rec.Body
+	all := slices.Concat([]string{rec.Statement.Subject.String()},
+		b.GetNotice().GetAbout(), b.GetAssessment().GetCovers(), b.GetCommitment().GetScope())
+	return all[:min(len(all), most)]
+}

@@ -1,0 +1,39 @@
+package erasure
+
+import "slices"
+
+// WarningKind says what a Warning is about.
+type WarningKind int
+
+const (
+	// QuotesUnsearched means that more may quote the chosen revisions than was found.
+	QuotesUnsearched WarningKind = iota
+	// RevisionsUnsearched means that a record or an attached file could not be read, so more may have the words.
+	RevisionsUnsearched
+	// DutiesUnknown means that the register could not say which duties rest on the revisions.
+	DutiesUnknown
+)
+
+// Warning is something that the officer must be shown before she signs. It stops no order.
+type Warning struct {
+	Kind WarningKind
+	Err  error // the first cause
+}
+
+// Warnings are in the order in which they arose.
+type Warnings []Warning
+
+// Of returns the first warning of a kind, or nil.
+func (w Warnings) Of(kind WarningKind) *Warning {
+	if i := slices.IndexFunc(w, func(one Warning) bool { return one.Kind == kind }); i >= 0 {
+		return &w[i]
+	}
+	return nil
+}
+
+// noteFailure keeps the first error of each kind. err may be nil.
+func (w *Warnings) noteFailure(kind WarningKind, err error) {
+	if err != nil && w.Of(kind) == nil {
+		*w = append(*w, Warning{Kind: kind, Err: err})
+	}
+}

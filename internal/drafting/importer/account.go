@@ -47,6 +47,7 @@ var whyNotPublished = map[Reason]string{
 	OtherOrganisation: "the row is of another organisation",
 	NotHad:            "by your answer the city neither has nor plans it",
 	Unanswered:        "nobody has decided about a value of the row",
+	Held:              "the row is new, and waits for a yes",
 	RunningNumber:     "a running number",
 	Placeholder:       "a placeholder that says nothing",
 	Unfit:             "no field takes it, and such a cell is never published as words",
@@ -179,10 +180,26 @@ func (t *Trace) Recount(why Reason, systems ...*System) {
 	for _, s := range systems {
 		t.im.rep.leftRows[s.Row] = why
 		for _, p := range s.Places {
-			t.im.rep.leftRows[p.row] = why
+			t.im.rep.leftRows[p.Row] = why
 		}
 	}
 	if len(systems) > 0 {
 		t.Report.Cells = t.im.account(t.im.all())
 	}
+}
+
+// Hold corrects Report.Cells for some rows that wait for a yes, in place of those of the last call.
+// It counts rows from 1.
+func (t *Trace) Hold(rows []int) {
+	if slices.Equal(rows, t.held) {
+		return
+	}
+	for _, row := range t.held {
+		delete(t.im.rep.leftRows, row)
+	}
+	for _, row := range rows {
+		t.im.rep.leftRows[row] = Held
+	}
+	t.held = rows
+	t.Report.Cells = t.im.account(t.im.all())
 }

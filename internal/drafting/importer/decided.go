@@ -32,7 +32,7 @@ func (in *Input) rowAnswers() (all []rowAnswer) {
 
 // IsAttended reports whether a person has answered for the table. Without that it is read as the
 // releases before those questions read it.
-func (in *Input) IsAttended() bool { return len(in.Mapping.RowAnswers) > 0 }
+func (in *Input) IsAttended() bool { return len(in.Mapping.RowAnswers) > 0 || in.Mapping.AsksPublic }
 
 // Lacks reports whether an answer depends on a column that the table lacks or hides.
 func (in *Input) Lacks(a mapping.RowAnswer) bool {
@@ -206,7 +206,7 @@ func (in *Input) OpenRowQuestions() []mapping.RowQuestion {
 	if in.register != nil {
 		return nil
 	}
-	return in.Mapping.OpenRowQuestions()
+	return slices.DeleteFunc(in.Mapping.OpenRowQuestions(), func(q mapping.RowQuestion) bool { return in.IsTicked && q != mapping.Devices })
 }
 
 // IsDelicate reports whether a column has a mail address, or what package sensitive finds.

@@ -48,11 +48,19 @@ type Options struct {
 	Declared func() []mapping.Position
 	// Taken reports whether a nickname is in use outside the file. It may be nil.
 	Taken func(nickname string) bool
+	// Held has the rows that are read as if the file lacked them. It may be nil.
+	Held map[Line]bool
 	// Quote makes one deployment of each row, and puts what the row said into its Body.source
 	// instead of a data use or an assessment. The caller adds the register, the file and the time.
 	Quote bool
 
 	trace *Trace // nil unless Input.Trace asks
+}
+
+// Line is where a row stands in a file.
+type Line struct {
+	Sheet  string
+	Number int
 }
 
 // Format is one kind of file that Open reads.

@@ -175,6 +175,9 @@ func (im *importer) row(i int) *row {
 
 // begin counts a row, and reports whether it is wanted.
 func (im *importer) begin(r *row) bool {
+	if im.opt.Held[Line{r.at.sheet, r.at.line}] {
+		return false
+	}
 	im.rep.Rows++
 	if im.isLenient() {
 		return !r.isRuledOut()

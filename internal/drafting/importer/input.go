@@ -33,6 +33,9 @@ type Input struct {
 	Mapping *mapping.Mapping
 	// Questions must be answered in the mapping before Apply makes drafts.
 	Questions []mapping.Question
+	// IsTicked says that each new row needs a yes of its own. That answers whose it is, whether it may
+	// be public, and whether the city has it.
+	IsTicked bool
 
 	register *register // nil for a table that is of no known register
 	filled   []int     // the filled cells of each column, once they are counted

@@ -80,6 +80,7 @@ const (
 	NothingSaid       Reason = "nothing-said"
 	TooLong           Reason = "too-long"
 	SetApart          Reason = "set-apart" // by an update
+	Held              Reason = "held"      // by an update, until it has a yes
 )
 
 // Left is a line of the file that is in no draft.

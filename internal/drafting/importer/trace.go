@@ -63,8 +63,8 @@ type Place struct {
 	Silent SiteFields
 	// Blank has those of them whose cells are empty.
 	Blank SiteFields
-
-	row int
+	// Row is the place of the row in the table, from 1.
+	Row int
 }
 
 // SiteFields is a set of the fields of a site.
@@ -81,6 +81,7 @@ type Trace struct {
 	Shared []mapping.Column
 
 	im        *importer
+	held      []int             // see Hold
 	isLenient bool              // see Input.LeftOut
 	errors    map[errorKey]bool // with an empty place for a column that has any
 }
@@ -215,7 +216,7 @@ func (r *row) tracePlaces(s site, joins bool) (out []Place) {
 		shared[i] = r.peek(c.To)
 	}
 	for _, one := range s.sites() {
-		p := Place{Line: r.at.line, Sheet: r.at.sheet, Cells: r.cells, Site: proto.CloneOf(one), Devices: 1, Joins: joins, Shared: shared, row: r.at.row}
+		p := Place{Line: r.at.line, Sheet: r.at.sheet, Cells: r.cells, Site: proto.CloneOf(one), Devices: 1, Joins: joins, Shared: shared, Row: r.at.row}
 		if one.Units != nil {
 			p.Devices = one.GetUnits()
 		}

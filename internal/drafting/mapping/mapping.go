@@ -63,6 +63,9 @@ type Mapping struct {
 	// RowAnswers and Uses have only what a person has said.
 	RowAnswers map[RowQuestion]RowAnswer
 	Uses       map[Use]bool
+	// AsksPublic says that a later row may be public only after a yes of its own. The file has it as
+	// "public: ask", in place of a plain yes, which is then unanswered when the file is read again.
+	AsksPublic bool
 
 	// Doubts are not in the file. Guess finds them.
 	Doubts []Doubt

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
@@ -22,8 +23,15 @@ import (
 //	    Gate helper: yes
 //	undecided: [Remarks]
 
+// ask is the answer that stands for Mapping.AsksPublic. Releases up to 0.6.0 refuse it, and so publish nothing.
+const ask = "ask"
+
 func (p *parser) rowAnswer(m *Mapping, q RowQuestion) func(*draft.Node) {
 	return func(n *draft.Node) {
+		if q == Public && n.Shape != draft.Map && strings.EqualFold(n.Text, ask) {
+			m.AsksPublic = true
+			return
+		}
 		if n.Shape != draft.Map {
 			if p.text(n) != "" {
 				m.AnswerRows(q, RowAnswer{All: p.yes(n)})
@@ -99,6 +107,10 @@ func yesOrNo(yes bool) string {
 
 func (w *writer) rowAnswers(m *Mapping) {
 	for _, q := range RowQuestions(Places) {
+		if q == Public && m.AsksPublic && !m.Restricts(q) {
+			fmt.Fprintf(w, "%s: %s\n", q, ask)
+			continue
+		}
 		a, isAnswered := m.RowAnswers[q]
 		if !isAnswered {
 			continue

@@ -44,6 +44,10 @@ type comparison struct {
 	lists     map[[sha256.Size]byte][]byte
 	listed    map[*declarationv1.Body]changes.Sites
 
+	given        given
+	isRemembered bool // the memory has the table, from an update or an import
+	waiting      []*arrival
+
 	table *known  // nil if the memory lacks it
 	pairs []*pair // those of the file in its order, and then the records that it lacks
 	moves []*move // the differences among places
@@ -51,6 +55,13 @@ type comparison struct {
 	private   []*privateSystem
 	filed     []*entry // what the memory keeps of the private rows
 	rewritten []PrivateFile
+}
+
+// given has the arguments of Compare.
+type given struct {
+	opt    importer.Options
+	log    Log
+	memory []byte
 }
 
 // pair is a system of the file and its record. One of them may be nil.
@@ -66,7 +77,8 @@ type pair struct {
 	gone []*Record // assessments whose cell was emptied
 	why  Why       // a record that the file lacks is missing only if this is empty
 
-	isDoubtful bool // see Result.Doubtful
+	isDoubtful bool // it may hold erased or private text
+	isWaiting  bool // it is new, and needs a yes for another reason
 
 	list // of a table of places
 }
@@ -86,17 +98,33 @@ func title(b *declarationv1.Body) string { return cmp.Or(textOf(declaration.Name
 // Compare holds a file against the log. memory is the content of the MemoryFile, or nil. The
 // options are those of an import. An error of the memory wraps ErrMemory.
 func Compare(in *importer.Input, opt importer.Options, log Log, memory []byte) (*Result, error) {
-	c := &comparison{Result: &Result{}, in: in, opt: opt, log: log, isPlaces: in.Mapping.Rows == mapping.Places}
+	c := newComparison(in, opt, log, memory)
+	if err := c.run(); err != nil {
+		return nil, err
+	}
+	c.hold()
+	c.countHeld(Choices{})
+	return c.Result, nil
+}
+
+func newComparison(in *importer.Input, opt importer.Options, log Log, memory []byte) *comparison {
+	c := &comparison{Result: &Result{}, in: in, opt: opt, log: log, isPlaces: in.Mapping.Rows == mapping.Places, given: given{opt, log, memory}}
 	c.c = c
 	c.index()
 	c.indexPrivate()
+	return c
+}
+
+// run finds the differences.
+func (c *comparison) run() error {
+	in, opt := c.in, c.opt
 	var err error
-	if c.memory, err = parseMemory(memory); err != nil {
-		return nil, err
+	if c.memory, err = parseMemory(c.given.memory); err != nil {
+		return err
 	}
 	c.opt.Taken = func(nickname string) bool { return c.nicknames[nickname] || opt.Taken != nil && opt.Taken(nickname) }
 	if c.trace, err = in.Trace(c.opt); err != nil {
-		return nil, err
+		return err
 	}
 	c.take()
 	steps := []func() error{c.link, c.readTwins, c.pairSystems, c.keepPrivate, c.compareSystems, c.explain}
@@ -105,7 +133,7 @@ func Compare(in *importer.Input, opt importer.Options, log Log, memory []byte) (
 	}
 	for _, step := range steps {
 		if err := step(); err != nil {
-			return nil, err
+			return err
 		}
 	}
 	c.doubt()
@@ -120,7 +148,7 @@ func Compare(in *importer.Input, opt importer.Options, log Log, memory []byte) (
 	slices.SortStableFunc(c.Rows, func(a, b Row) int {
 		return cmp.Or(isLast(a)-isLast(b), cmp.Compare(a.Sheet, b.Sheet), a.Line-b.Line)
 	})
-	return c.Result, c.err
+	return c.err
 }
 
 func count(b bool) int {
@@ -339,6 +367,7 @@ func (p *pair) row(state State) Row {
 	r := Row{State: state, Name: p.name(), Fields: p.changed, Overrides: p.overrides, Translations: p.translations}
 	if p.system != nil {
 		r.Line, r.Sheet, r.Key = p.system.Line, p.system.Sheet, "new/"+p.system.Drafts[0].Nickname()
+		r.Index = p.system.Row
 	}
 	if p.candidate != nil {
 		r.Subject, r.Key = p.record.Statement.Subject, p.record.Key()

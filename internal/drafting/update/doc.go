@@ -25,6 +25,7 @@
 //
 //   - A file that is brought twice gives no draft the second time.
 //   - Nothing is withdrawn, reinstated or taken off a list of places without a yes.
+//   - With a person, a table that has published rows gains none without her yes for that row.
 //   - No private row gets into a draft that is signed, and no erased one without a yes of its own.
 //   - Neither an empty cell nor a lost column takes a value away.
 //   - A cell that is not understood removes no code, and its row is not called unchanged.

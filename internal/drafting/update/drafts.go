@@ -21,11 +21,20 @@ import (
 // Drafts returns what is to be signed and saved. Each call returns drafts of its own. It must not be
 // called by two goroutines at once.
 func (r *Result) Drafts(choices Choices) (*Outcome, error) {
-	c, out, reason := r.c, &Outcome{pairs: map[*draft.Draft]*pair{}}, reasonOf(choices.Reason)
+	c, err := r.c.without(r.c.countHeld(choices))
+	if err != nil {
+		return nil, err
+	}
+	return c.outcome(choices, &known{Heads: headsOf(c.in.Table), As: c.givenName(), Held: r.c.heldMarks(choices)})
+}
+
+// outcome makes the drafts, and fills in what the memory keeps of the table.
+func (c *comparison) outcome(choices Choices, table *known) (*Outcome, error) {
+	out, reason := &Outcome{of: c, pairs: map[*draft.Draft]*pair{}}, reasonOf(choices.Reason)
 	c.addsWords = choices.AddWords
-	table := &known{Heads: headsOf(c.in.Table), As: c.givenName()}
+	confirms := choices.confirmer()
 	for _, p := range c.pairs {
-		if p.isDoubtful && !choices.Confirms(p.row(New).Key) && (c.isPlaces || p.candidate == nil || !choices.Keep[p.record.Key()]) {
+		if (p.isDoubtful || p.isWaiting) && !confirms(p.row(New).Key) && (c.isPlaces || p.candidate == nil || !choices.Keep[p.record.Key()]) {
 			if p.candidate != nil {
 				table.Entries = append(table.Entries, c.entryFor(p, nil, nil, ""))
 			}

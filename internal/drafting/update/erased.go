@@ -61,7 +61,9 @@ func (c *comparison) doubt() {
 			p.isDoubtful = c.erasuresOf(p.record) > 0
 		}
 		if p.isDoubtful {
-			c.Doubtful = append(c.Doubtful, p.row(state))
+			row := p.row(state)
+			row.Doubt = MayHoldSecret
+			c.Doubtful = append(c.Doubtful, row)
 		}
 	}
 }

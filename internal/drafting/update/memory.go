@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -47,6 +48,7 @@ type known struct {
 	Heads   string   `json:"heads"`
 	As      string   `json:"as,omitempty"` // see givenName
 	Entries []*entry `json:"entries"`
+	Held    []string `json:"held,omitempty"` // see heldMarks
 }
 
 // entry is one system of a table.
@@ -205,6 +207,45 @@ func NoteImport(data []byte, drafts []*draft.Draft, read *mapping.Mapping) ([]by
 	all[fingerprint(marks...)], m.Columns = columnsOf(read), all
 	maps.DeleteFunc(m.Words, func(key string, _ map[string]bool) bool { return all[key] == nil })
 	return m.format()
+}
+
+// Recall is what the memory has of a table.
+type Recall struct {
+	// IsImported and IsCompared say that one plain import, or one table that was held against the log,
+	// had at least half of its rows.
+	IsImported, IsCompared bool
+	// HasHeads says that such a table had its heads.
+	HasHeads bool
+}
+
+// RecallOf looks for the drafts of a table in the memory. One that can't be read has nothing.
+func RecallOf(data []byte, in *importer.Input, drafts []*draft.Draft) (r Recall) {
+	m, err := parseMemory(data)
+	if err != nil || data == nil {
+		return r
+	}
+	rows, isMark, isName := rowsAmong(drafts), map[string]bool{}, map[string]bool{}
+	for _, d := range rows {
+		isMark[markOf(d.Body)] = true
+		isName[describe(d.Body).Name] = in.Mapping.Rows != mapping.Places // A list's name may be made up.
+	}
+	isHalf := func(shared, size int) bool { return shared > 0 && 2*shared >= min(size, len(rows)) }
+	for _, marks := range m.Imports {
+		shared := 0
+		for _, mark := range marks {
+			shared += count(isMark[mark])
+		}
+		r.IsImported = r.IsImported || isHalf(shared, len(marks))
+	}
+	for _, t := range m.Tables {
+		shared := 0
+		for _, e := range t.Entries {
+			shared += count(isMark[e.Mark] || e.Said != nil && isName[e.Said.Name])
+		}
+		r.IsCompared = r.IsCompared || isHalf(shared, len(t.Entries))
+		r.HasHeads = r.HasHeads || t.Heads == headsOf(in.Table)
+	}
+	return r
 }
 
 // link finds the record of each entry, and takes over what was pending and is signed.

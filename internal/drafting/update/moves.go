@@ -119,7 +119,7 @@ func (c *comparison) compareRow(s *spot) {
 	if s.place.Sheet != "" && len(c.in.Table.Sheets) > 1 {
 		m.key += fmt.Sprintf("-%.3x", sha256.Sum256([]byte(s.place.Sheet)))
 	}
-	row := Row{Key: m.key, State: New, Line: s.place.Line, Sheet: s.place.Sheet, IsPlace: true, Name: siteName(s.place.Site), List: s.of.name()}
+	row := Row{Key: m.key, State: New, Line: s.place.Line, Sheet: s.place.Sheet, Index: s.place.Row, IsPlace: true, Name: siteName(s.place.Site), List: s.of.name()}
 	if s.of.candidate != nil {
 		row.Subject = s.of.record.Statement.Subject
 	}

@@ -26,7 +26,7 @@ func (r *Result) SetApart(out *Outcome, skipsNew bool) (all []Refusal, _ error) 
 		if !skipsNew {
 			drafts = slices.Concat(out.Changed, out.New)
 		}
-		problems, err := r.c.problemsOf(out, drafts)
+		problems, err := out.of.problemsOf(out, drafts)
 		if len(problems) == 0 {
 			r.c.trace.Recount(importer.SetApart, apart...)
 			return all, err
@@ -35,7 +35,7 @@ func (r *Result) SetApart(out *Outcome, skipsNew bool) (all []Refusal, _ error) 
 		for _, d := range drafts {
 			draftsOf[out.pairs[d]] = append(draftsOf[out.pairs[d]], d)
 		}
-		for _, p := range r.c.pairs {
+		for _, p := range out.of.pairs {
 			if problems[p] == nil {
 				continue
 			}

@@ -30,6 +30,8 @@ type Log struct {
 	WasOwn func(declaration.Subject) bool
 	// IsWordless says that the node is too old to take a table's own words.
 	IsWordless bool
+	// Consent says which new rows may be added to it without a yes of their own.
+	Consent Consent
 }
 
 // Result is how a file differs from what it declared.
@@ -54,8 +56,8 @@ type Result struct {
 	// Private has the rows and lists that are only for filings. They are not among Rows. One is New
 	// if no draft has it yet, Changed if its draft follows it, and otherwise without a state.
 	Private []Row
-	// Doubtful has the new and changed systems that may hold erased or private text. They give no draft
-	// unless Choices confirms them.
+	// Doubtful has the rows that wait for a yes of their own, each with its Doubt. They are among Rows
+	// too, but get into no draft unless Choices confirms them.
 	Doubtful []Row
 
 	c *comparison
@@ -79,6 +81,8 @@ type Row struct {
 	// Line is 0 for a missing row. An assessment whose cell was emptied is missing, and has a line.
 	Line  int
 	Sheet string
+	// Index is the place of the row in the table, from 1. It is 0 for a missing row.
+	Index int
 	// Name is that of the system, or a place's label, id or position.
 	Name    string
 	IsPlace bool
@@ -95,6 +99,10 @@ type Row struct {
 	Overrides bool
 	// Translations says that a changed text has translations, which stay as they are.
 	Translations bool
+	// Doubt is set in Result.Doubtful.
+	Doubt Doubt
+	// Rare has the cells that few or none of the published rows have. They may be private.
+	Rare []Cell
 }
 
 // FieldAssessments is among a row's Fields if its system gains an assessment. That is a new record,
@@ -163,6 +171,24 @@ func (r *Result) Count(s State) (n int) {
 	return n
 }
 
+// Systems returns the drafts of all rows as an import gives them, the private ones too. They must not be changed.
+func (r *Result) Systems() (all []*draft.Draft) {
+	for _, s := range r.c.trace.Systems {
+		all = append(all, s.Drafts...)
+	}
+	return all
+}
+
+// NewSystems returns the systems of the file that no record has. They must not be changed.
+func (r *Result) NewSystems() (all []*importer.System) {
+	for _, p := range r.c.pairs {
+		if p.candidate == nil {
+			all = append(all, p.system)
+		}
+	}
+	return all
+}
+
 // IsEmpty reports whether the file is as it was.
 func (r *Result) IsEmpty() bool { return len(r.Rows)+len(r.Lists) == 0 }
 
@@ -183,6 +209,8 @@ type Choices struct {
 	Keep map[string]bool
 	// Confirm has the keys of the Doubtful rows to publish, or All.
 	Confirm []string
+	// Shown has the keys of the Doubtful rows that a person was asked about. Those without her yes are held.
+	Shown []string
 	// AddWords is the yes to Result.Offers.
 	AddWords bool
 }
@@ -190,9 +218,10 @@ type Choices struct {
 // All stands for every key in Choices.Confirm.
 const All = "all"
 
-// Confirms reports whether a Doubtful row has its yes.
-func (c Choices) Confirms(key string) bool {
-	return slices.Contains(c.Confirm, All) || slices.Contains(c.Confirm, key)
+// confirmer returns a test of whether a Doubtful row has its yes.
+func (c Choices) confirmer() func(key string) bool {
+	set := setOf(c.Confirm)
+	return func(key string) bool { return set[All] || set[key] }
 }
 
 // ErrNoReason means that a published record changes, and that Choices has no reason.
@@ -214,5 +243,6 @@ type Outcome struct {
 	// Private has the whole content of the private files that change. Save them with the memory.
 	Private []PrivateFile
 
+	of    *comparison
 	pairs map[*draft.Draft]*pair
 }

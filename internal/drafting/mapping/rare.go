@@ -1,0 +1,54 @@
+package mapping
+
+import (
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/register/table"
+)
+
+// Usual counts the values that some rows have in the columns with only a few. A row whose value
+// stands out in such a column may be another body's, or secret.
+type Usual struct {
+	rows   int
+	counts []map[string]int // by column; nil where the rows have more than mostUsual values
+}
+
+// mostUsual is how many different values a column may have for one of them to stand out. An empty
+// cell is a value too.
+const mostUsual = 3
+
+// UsualIn counts the values of some rows of a table.
+func UsualIn(t *table.Table, rows []table.Row) Usual {
+	u := Usual{rows: len(rows), counts: make([]map[string]int, len(t.Columns))}
+	for col := range t.Columns {
+		u.counts[col] = countValues(rows, col)
+	}
+	return u
+}
+
+func countValues(rows []table.Row, col int) map[string]int {
+	counts := map[string]int{}
+	for _, row := range rows {
+		counts[spaced(row.Cell(col))]++
+		if len(counts) > mostUsual {
+			return nil
+		}
+	}
+	return counts
+}
+
+func spaced(text string) string { return strings.Join(strings.Fields(text), " ") }
+
+// IsRare reports whether under a tenth of the rows have a value, in a column that has at least
+// twice as many rows as values.
+func (u Usual) IsRare(col int, text string) bool {
+	counts := u.counts[col]
+	return len(counts) > 0 && u.rows >= 2*len(counts) && 10*counts[spaced(text)] < u.rows
+}
+
+// IsOdd reports whether at least three rows all agree in a column, and a filled cell says something else.
+func (u Usual) IsOdd(col int, text string) bool {
+	const fewest = 3
+	counts := u.counts[col]
+	return u.rows >= fewest && len(counts) == 1 && spaced(text) != "" && counts[spaced(text)] == 0
+}

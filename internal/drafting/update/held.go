@@ -1,0 +1,287 @@
+package update
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/register/table"
+)
+
+// This file decides which new rows wait for a yes of their own. It does so for systems, data uses
+// and places alike.
+
+// Consent says who has agreed that a table's new rows may be public.
+type Consent int
+
+// The kinds of consent. With each of them, a row that was held before waits too.
+const (
+	// Given is that of a script whose folder knows the table. Its new rows go out.
+	Given Consent = iota
+	// Assumed is that of a script with no mapping and no choices. If the memory lacks the table too, a
+	// new row waits if it differs from all published ones in a column that is not published.
+	Assumed
+	// Reserved is that of a script whose mapping says "public: ask". Every new row waits.
+	Reserved
+	// ByTick is that of a person. Once the table has published rows, every new row waits.
+	ByTick
+)
+
+// Doubt says why a row waits for a yes.
+type Doubt string
+
+// The doubts, of which an earlier one counts more.
+const (
+	MayHoldSecret Doubt = "erased_or_private" // see erased.go, and suspicion in private.go
+	HeldBefore    Doubt = "held"              // it was offered and not taken, or was Odd
+	Odd           Doubt = "odd"               // see Assumed
+	Unticked      Doubt = "new"               // see Reserved and ByTick
+)
+
+// maxHeld bounds the marks of held rows that the memory keeps of one table.
+const maxHeld = 200_000
+
+// arrival is a row of the file that no record has.
+type arrival struct {
+	row   Row
+	pair  *pair    // nil for a place
+	marks []string // by which it is known again, also after some of its cells have changed
+}
+
+// IsPlain reports whether nothing warns of a row that waits. "Tick all" means only such rows.
+func (r Row) IsPlain() bool { return r.Doubt == Unticked && r.Rare == nil }
+
+// IsTicking reports whether a yes for each new row takes the place of the questions about all rows.
+func (r *Result) IsTicking() bool {
+	return r.c.log.Consent == Reserved || r.c.log.Consent == ByTick && r.Known > 0
+}
+
+// hold adds the new rows that wait to Result.Doubtful, and gives the changed rows their rare cells.
+func (c *comparison) hold() {
+	wasHeld := map[string]bool{}
+	if c.table != nil {
+		for _, mark := range c.table.Held {
+			wasHeld[mark] = true
+		}
+	}
+	looksForOdd := c.log.Consent == Assumed && !c.isRemembered && c.Known > 0
+	if !c.IsTicking() && !looksForOdd && len(wasHeld) == 0 {
+		return
+	}
+	usual := mapping.UsualIn(c.in.Table, c.publishedRows())
+	c.noteRare(usual, c.Rows)
+	c.noteRare(usual, c.Doubtful)
+	for _, a := range c.findArrivals() {
+		a.row.Rare = c.cellsWhere(a.row, usual.IsRare)
+		odd := c.unpublished(c.cellsWhere(a.row, usual.IsOdd))
+		switch {
+		case slices.ContainsFunc(a.marks, func(mark string) bool { return wasHeld[mark] }):
+			a.row.Doubt = HeldBefore
+		case looksForOdd && odd != nil:
+			a.row.Doubt, a.row.Rare = Odd, odd
+		case c.IsTicking():
+			a.row.Doubt = Unticked
+		default:
+			continue
+		}
+		c.wait(a)
+	}
+}
+
+func (c *comparison) wait(a *arrival) {
+	c.waiting = append(c.waiting, a)
+	if a.pair != nil && a.pair.isDoubtful { // Result.Doubtful has it already.
+		return
+	}
+	if a.pair != nil {
+		a.pair.isWaiting = true
+	}
+	c.Doubtful = append(c.Doubtful, a.row)
+}
+
+// noteRare gives new rows all their rare cells, and changed rows those that no change shows.
+func (c *comparison) noteRare(usual mapping.Usual, rows []Row) {
+	for i, row := range rows {
+		if c.log.Consent != ByTick || row.Index == 0 || c.isPlaces && !row.IsPlace {
+			continue
+		}
+		rows[i].Rare = c.cellsWhere(row, usual.IsRare)
+		if row.State != New {
+			rows[i].Rare = c.unpublished(rows[i].Rare)
+		}
+	}
+}
+
+func (c *comparison) findArrivals() (all []*arrival) {
+	if !c.isPlaces {
+		for _, p := range c.pairs {
+			if p.candidate == nil {
+				all = append(all, &arrival{row: p.row(New), pair: p, marks: marksOfSystem(p.says)})
+			}
+		}
+		return all
+	}
+	spots := map[string][]*spot{} // A row may have several points.
+	for _, m := range c.moves {
+		if m.old == nil {
+			spots[m.key] = append(spots[m.key], m.new)
+		}
+	}
+	for _, row := range c.Rows {
+		if spots[row.Key] != nil {
+			all = append(all, &arrival{row: row, marks: marksOfPlace(spots[row.Key])})
+			delete(spots, row.Key)
+		}
+	}
+	return all
+}
+
+func marksOfSystem(s *said) []string {
+	marks := []string{fingerprint("name", s.Name)}
+	if !s.MadeUp {
+		marks = append(marks, fingerprint("id", s.ID))
+	}
+	return marks
+}
+
+func marksOfPlace(spots []*spot) (marks []string) {
+	for _, s := range spots {
+		marks = append(marks, fingerprint("place", cmp.Or(where(s.site), s.key, s.shared)))
+		if id := s.site.GetId(); id != "" {
+			marks = append(marks, fingerprint("id", id))
+		}
+	}
+	return marks
+}
+
+// publishedRows returns the rows of the file that a standing record has.
+func (c *comparison) publishedRows() (rows []table.Row) {
+	isLeft := map[int]bool{}
+	for _, m := range c.moves {
+		if m.old == nil {
+			isLeft[m.new.place.Row] = true
+		}
+	}
+	add := func(index int) {
+		if !isLeft[index] {
+			rows = append(rows, c.in.Table.Rows[index-1])
+		}
+		isLeft[index] = true
+	}
+	for _, p := range c.pairs {
+		if p.system == nil || p.candidate == nil || !p.record.Stands() || p.why != "" {
+			continue
+		}
+		if !c.isPlaces {
+			add(p.system.Row)
+		}
+		for _, s := range p.new {
+			add(s.place.Row)
+		}
+	}
+	return rows
+}
+
+func (c *comparison) cellsWhere(row Row, is func(col int, text string) bool) (cells []Cell) {
+	for col, column := range c.in.Table.Columns {
+		if text := c.in.Table.Rows[row.Index-1].Cell(col); is(col, text) {
+			cells = append(cells, Cell{column.Head, text})
+		}
+	}
+	return cells
+}
+
+// unpublished returns the cells whose columns are not published, and don't decide about rows either.
+func (c *comparison) unpublished(cells []Cell) (kept []Cell) {
+	for _, cell := range cells {
+		column := c.in.Mapping.Column(cell.Column)
+		if column == nil || !column.To.IsPublished() && column.To != mapping.Publish && column.To != mapping.Filter {
+			kept = append(kept, cell)
+		}
+	}
+	return kept
+}
+
+// HasFreshDoubts reports whether a row waits that was not held before. Without one, nobody need be asked.
+func (r *Result) HasFreshDoubts() bool {
+	return slices.ContainsFunc(r.Doubtful, func(row Row) bool { return row.Doubt != HeldBefore })
+}
+
+// ChangesNothing reports whether the file is as it was, but for rows that were held before.
+func (r *Result) ChangesNothing() bool {
+	if len(r.c.waiting) == 0 || r.HasFreshDoubts() {
+		return r.IsEmpty()
+	}
+	out, err := r.Drafts(Choices{Reason: "any"})
+	return err == nil && len(out.New)+len(out.Changed)+r.Count(Changed)+r.Count(Missing) == 0
+}
+
+// Unconfirmed returns the rows that wait, and that some choices don't confirm.
+func (r *Result) Unconfirmed(choices Choices) []Row {
+	confirms := choices.confirmer()
+	return slices.DeleteFunc(slices.Clone(r.Doubtful), func(row Row) bool { return confirms(row.Key) })
+}
+
+// HoldsRows reports whether a new row waits that some choices don't confirm. It may be a missing
+// row under another name, so nothing should be withdrawn wholesale.
+func (r *Result) HoldsRows(choices Choices) bool {
+	confirms := choices.confirmer()
+	return slices.ContainsFunc(r.c.waiting, func(a *arrival) bool { return !confirms(a.row.Key) })
+}
+
+// heldMarks returns what the memory keeps of the held rows: those that a person has seen and not
+// ticked, the odd ones, and all earlier ones that have no yes. A row may come back in a later year.
+func (c *comparison) heldMarks(choices Choices) (marks []string) {
+	confirms, isShown, isTaken := choices.confirmer(), setOf(choices.Shown), map[string]bool{}
+	for _, a := range c.waiting {
+		if confirms(a.row.Key) {
+			for _, mark := range a.marks {
+				isTaken[mark] = true
+			}
+		} else if a.row.Doubt != Unticked || isShown[a.row.Key] {
+			marks = append(marks, a.marks...)
+		}
+	}
+	if c.table != nil {
+		isKept := setOf(marks)
+		marks = append(marks, slices.DeleteFunc(slices.Clone(c.table.Held), func(mark string) bool { return isTaken[mark] || isKept[mark] })...)
+	}
+	return marks[:min(len(marks), maxHeld)]
+}
+
+// countHeld takes the rows that have no yes out of the account, and returns their lines.
+func (c *comparison) countHeld(choices Choices) map[importer.Line]bool {
+	confirms := choices.confirmer()
+	var rows []int
+	lines := map[importer.Line]bool{}
+	for _, a := range c.waiting {
+		if !confirms(a.row.Key) {
+			rows = append(rows, a.row.Index)
+			lines[importer.Line{Sheet: a.row.Sheet, Number: a.row.Line}] = true
+		}
+	}
+	c.trace.Hold(rows)
+	return lines
+}
+
+// without returns the comparison that gives the drafts while some rows are held. A place also counts
+// in its list's devices, details and tallies, so a list is compared again as if the file lacked those rows.
+func (c *comparison) without(lines map[importer.Line]bool) (*comparison, error) {
+	if !c.isPlaces || len(lines) == 0 {
+		return c, nil
+	}
+	opt, log := c.given.opt, c.given.log
+	opt.Held, log.Attachment = lines, c.attachment
+	without := newComparison(c.in, opt, log, c.given.memory)
+	without.revisions = c.revisions
+	return without, without.run()
+}
+
+func setOf(keys []string) map[string]bool {
+	set := make(map[string]bool, len(keys))
+	for _, key := range keys {
+		set[key] = true
+	}
+	return set
+}

@@ -34,8 +34,12 @@ func (s *Sheet) keepDecisionsOf(old *mapping.Mapping) {
 	if !isSame && (shared < 2 || 2*shared < len(old.Columns)) {
 		return
 	}
+	if _, isAnswered := m.RowAnswers[mapping.Public]; !isAnswered && isNear {
+		m.AsksPublic = m.AsksPublic || old.AsksPublic
+	}
 	for q, a := range old.RowAnswers {
 		_, isAnswered := m.RowAnswers[q]
+		isAnswered = isAnswered || a.Column == "" && (s.isForgotten || q == mapping.Public && m.AsksPublic)
 		if !isAnswered && (isSame || a.Column != "" && (isNear || t.Column(a.Column) >= 0)) {
 			m.AnswerRows(q, a)
 		}

@@ -27,6 +27,14 @@ func (s *Sheet) OpenWith(m *mapping.Mapping, isNamed bool) error {
 	if err := s.Open(m); err != nil || s.In.Table == nil {
 		return err
 	}
+	if !s.isOpen {
+		s.hasMapping = m != nil
+		named := &mapping.Mapping{}
+		if isNamed {
+			named = m.Clone()
+		}
+		defer s.noteRecalled(named)
+	}
 	s.firstHeads = headsOf(s.In.Table)
 	if m == nil {
 		s.recall()

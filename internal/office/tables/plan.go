@@ -55,7 +55,20 @@ type Plan struct {
 }
 
 // Plan holds the sheet against what the city has published, and against the folder's private rows.
+// With a person, it may find that some answers of the sheet's mapping were about another table, and drop them.
 func (s *Sheet) Plan(city City) (*Plan, error) {
+	p, err := s.plan(city)
+	if err != nil || !s.HasPerson || s.isSorted {
+		return p, err
+	}
+	if s.forgetOthersAnswers(p) {
+		return s.plan(city)
+	}
+	return p, nil
+}
+
+func (s *Sheet) plan(city City) (*Plan, error) {
+	s.In.IsTicked = false
 	p := &Plan{sheet: s, IsCompared: city.History != nil && !s.IsSites}
 	opt := s.optionsIn(city)
 	if err := p.read(city, opt); err != nil {
@@ -106,12 +119,16 @@ func (p *Plan) read(city City, opt importer.Options) error {
 	}
 	log := update.Log{Private: private}
 	if h := city.History; h != nil {
-		log = update.Log{Private: private, Records: city.Records, IsWordless: city.LacksOwnWords,
+		log = update.Log{Private: private, Records: city.Records, IsWordless: city.LacksOwnWords, Consent: s.consent(),
 			Revision: h.Revision, Attachment: h.Attachment, WasOwn: h.WasOwn}
 	}
 	if len(s.Edits) > 0 || s.saved != nil { // A column that it adds is the officer's choice, and no better guess.
 		opt.Mapping = s.In.Mapping
 	}
 	p.Result, err = update.Compare(s.In, opt, log, memory)
-	return err
+	if err != nil {
+		return err
+	}
+	s.In.IsTicked = p.IsTicking()
+	return nil
 }

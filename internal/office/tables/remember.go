@@ -37,6 +37,8 @@ type choices struct {
 	Mixed  bool         `json:"mixed,omitempty"` // see Sheet.IsMixed
 	// Unseen says that a command kept the mapping, and nobody has accepted its doubts.
 	Unseen bool `json:"unseen,omitempty"`
+	// Others names the later tables with these heads. Their plain answers are in their own mappings' files.
+	Others []string `json:"others,omitempty"`
 }
 
 // parse returns the mapping, with its guesses marked as seen if a person has accepted them.
@@ -97,17 +99,34 @@ func readMap[T any](folder workspace.Folder, name string) map[string]T {
 
 // saveChoices keeps the choices for the next file with the same heads.
 func (s *Sheet) saveChoices() error {
-	if s.saved != nil && s.isCorrected() { // That file would undo the correction the next time.
-		old, _ := s.folder.ReadFile(s.mappingFile()) // It may be gone.
-		if err := s.folder.Rewrite(s.mappingFile(), old, s.In.Mapping.Format(nil)); err != nil {
-			return err
+	if err := s.saveOwnMapping(); err != nil {
+		return err
+	}
+	all, m := readMap[choices](s.folder, choicesFile), s.In.Mapping
+	first := all[s.key(s.firstHeads)]
+	c := choices{Only: s.Options.Only, Owners: s.Owners(), Signed: s.Signed, Mixed: s.IsMixed(), Unseen: !s.Options.IsAsked && len(m.Doubts) > 0, Others: first.Others}
+	if s.isAnother && !s.IsSites {
+		m = s.withAnswersOf(first)
+		if name := workspace.NameOf(s.Name); !slices.Contains(c.Others, name) {
+			c.Others = append(c.Others, name)
 		}
 	}
-	all, c := readMap[choices](s.folder, choicesFile), choices{string(s.In.Mapping.Format(nil)), s.Options.Only, s.Owners(), s.Signed, s.IsMixed(), !s.Options.IsAsked && len(s.In.Mapping.Doubts) > 0}
+	c.Mapping = string(m.Format(nil))
 	all[s.key(headsOf(s.In.Table))] = c
 	all[s.key(s.firstHeads)] = c
 	content, _ := json.MarshalIndent(all, "", "  ") // strings only
 	return s.folder.Write(choicesFile, content)
+}
+
+// saveOwnMapping writes NAME.mapping.yaml for a table whose heads another has too, or if that file
+// would undo a correction the next time.
+func (s *Sheet) saveOwnMapping() error {
+	isLacking := s.isAnother && !s.IsSites && !s.folder.Exists(s.mappingFile())
+	if !isLacking && (s.saved == nil || !s.isCorrected()) {
+		return nil
+	}
+	old, _ := s.folder.ReadFile(s.mappingFile()) // It may be new or gone.
+	return s.folder.Rewrite(s.mappingFile(), old, s.In.Mapping.Format(nil))
 }
 
 // recall gives a sheet the choices that were made for the last file with its heads, or else for one

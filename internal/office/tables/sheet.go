@@ -22,6 +22,8 @@ type Sheet struct {
 	Options importer.Options
 	IsSites bool // its rows are the places of a system that has a draft
 	IsTrial bool // it is only shown, and gives no drafts
+	// HasPerson says that a person reads the plan, and not a script.
+	HasPerson bool
 	// IsChosen says that a person has chosen its mapping, so that the folder remembers it.
 	IsChosen bool
 	// LacksWorkspace says that the folder is just where a command runs. An import leaves no memory there.
@@ -37,6 +39,7 @@ type Sheet struct {
 	// LeftOut has the heads that are unused because they were left out of a table like this one.
 	LeftOut []string
 
+	answers
 	ws         shorthand.Workspace
 	saved      *mapping.Mapping // that of NAME.mapping.yaml, if the sheet was read by it
 	folder     workspace.Folder
@@ -105,7 +108,7 @@ func (s *Sheet) Open(m *mapping.Mapping) error {
 func (s *Sheet) Read(m *mapping.Mapping) error {
 	isFirst := s.In == nil || s.In.Table == nil
 	m = &mapping.Mapping{Rows: m.Rows, Type: m.Type, Name: m.Name, Encoding: m.Encoding, Sheet: m.Sheet, Header: m.Header, Hidden: m.Hidden,
-		Turned: m.Turned, RowAnswers: m.RowAnswers, Uses: m.Uses}
+		Turned: m.Turned, RowAnswers: m.RowAnswers, AsksPublic: m.AsksPublic, Uses: m.Uses}
 	if err := s.Open(m); err != nil {
 		return err
 	}
@@ -119,7 +122,9 @@ func (s *Sheet) Read(m *mapping.Mapping) error {
 	if isFirst {
 		s.firstHeads = headsOf(s.In.Table)
 		s.recall()
-		return s.useSaved()
+		err := s.useSaved()
+		s.noteRecalled(&mapping.Mapping{})
+		return err
 	}
 	s.Options.Only, s.OwnersSaid = "", false
 	s.keepLeftOut()

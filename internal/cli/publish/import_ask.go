@@ -57,6 +57,7 @@ func (im *importing) ask(a *app.App) error {
 		}
 	}
 	if im.isAttended(a) && !im.update.isOn && im.In.Check() == nil { // An update first looks for new rows.
+		_, _ = im.Plan(tables.City{}) // It drops the answers that were about another table. The import reports its error.
 		if err := im.askRows(a); err != nil {
 			return err
 		}

@@ -119,7 +119,7 @@ func (im *importing) askRow(a *app.App, q mapping.RowQuestion) error {
 		case line == "more":
 			list(len(columns))
 		case isAnswer:
-			im.In.Mapping.AnswerRows(q, mapping.RowAnswer{All: yes})
+			im.AnswerRows(im.In.Mapping, q, mapping.RowAnswer{All: yes})
 			im.isAnswered = true
 			return nil
 		case n >= 1 && n <= len(columns):
@@ -140,7 +140,7 @@ func (im *importing) askColumn(a *app.App, q mapping.RowQuestion, head string) e
 		}
 	}
 	if isRicher && q == mapping.Devices {
-		m.AnswerRows(q, answer)
+		im.AnswerRows(m, q, answer)
 	} else if isTold, err := im.askValues(a, q, answer); !isTold {
 		return err
 	}
@@ -166,7 +166,7 @@ func (im *importing) askValues(a *app.App, q mapping.RowQuestion, answer mapping
 	for i, c := range values {
 		answer.Values[c.Value] = ticked[i]
 	}
-	im.In.Mapping.AnswerRows(q, answer)
+	im.AnswerRows(im.In.Mapping, q, answer)
 	im.isAnswered = true
 	if said := im.SayOutgoing(l); said != nil {
 		a.Note("%s", a.Fit(typed(said)))

@@ -42,7 +42,7 @@ func (u *updating) flags(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&u.withdrawMissing, "withdraw-missing", false, "withdraw all missing rows")
 	cmd.Flags().BoolVar(&u.addWords, "add-words", false, "add the table's own words to records that were published without them")
 	cmd.Flags().StringSliceVar(&u.keep, "keep", nil, "`key` of a changed row whose record stays as it is; may be repeated")
-	cmd.Flags().StringSliceVar(&u.confirm, "confirm", nil, "`key` of a row that holds no erased or private text, or all; may be repeated")
+	cmd.Flags().StringSliceVar(&u.confirm, "confirm", nil, "`key` of a row that waits for a yes of its own, or all; may be repeated")
 }
 
 // checkFlags refuses the flags that would do nothing. Somebody who gives --yes expects to publish.
@@ -222,7 +222,6 @@ func (u *updating) choices(result *update.Result) (update.Choices, error) {
 	states := map[string]update.State{}
 	for _, r := range slices.Concat(result.Lists, result.Rows) {
 		states[r.Key] = r.State
-		c.Yes[r.Key] = r.State == update.Missing && u.withdrawMissing
 	}
 	for _, n := range result.Notes {
 		if n.Why == update.Untold {
@@ -252,8 +251,11 @@ func (u *updating) publish(ctx context.Context, a *app.App, im *importing, plan 
 			return err
 		}
 	}
-	if err := u.confirmRows(a, result, &c, shown, mayAsk); err != nil {
+	if err := u.confirmRows(a, im, plan, &c, shown); err != nil {
 		return err
+	}
+	if u.withdrawMissing {
+		withdrawMissing(a, result, c)
 	}
 	if err := offerWords(a, result, &c, mayAsk); err != nil {
 		return err
@@ -274,8 +276,8 @@ func (u *updating) publish(ctx context.Context, a *app.App, im *importing, plan 
 	shown.decide(a, c, len(out.Changed)+len(out.New))
 	shown.Cells = result.Report.Cells
 	shown.refuse(a, out.Refused)
-	// What was shown holds only if every missing row is withdrawn, and no record is kept.
-	u.hasShownChanges = shown.stay == 0 && u.keep == nil && !c.AddWords && len(result.Rows) <= shownRows
+	// What was shown holds only if every missing row is withdrawn, no record is kept, and no row is held.
+	u.hasShownChanges = shown.stay == 0 && !result.HoldsRows(c) && u.keep == nil && !c.AddWords && len(result.Rows) <= shownRows
 	if err := u.send(ctx, a, im, out, shown); err != nil || out.Refused == nil {
 		return err
 	}
@@ -358,6 +360,17 @@ func offerWords(a *app.App, result *update.Result, c *update.Choices, mayAsk boo
 	agrees, err := a.Agrees("Add the words that the records lack? Their codes stay as they are.")
 	c.AddWords = agrees
 	return err
+}
+
+// withdrawMissing gives each missing row its yes, unless one of them may be a held row under its old name.
+func withdrawMissing(a *app.App, result *update.Result, c update.Choices) {
+	if result.HoldsRows(c) && result.Count(update.Missing) > 0 {
+		a.Say("%s", a.Fit("--withdraw-missing withdraws nothing while a new row is held, because that may be a missing row under another name."))
+		return
+	}
+	for _, r := range result.Rows {
+		c.Yes[r.Key] = c.Yes[r.Key] || r.State == update.Missing
+	}
 }
 
 // askMissing asks about each missing row. Any answer but a yes keeps it.

@@ -9,6 +9,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -56,6 +57,7 @@ type difference struct {
 	Overrides    bool             `json:"replaces_correction,omitempty"`
 	Translations bool             `json:"has_translations,omitempty"`
 	Withdraw     bool             `json:"withdraw,omitempty"`
+	Doubt        update.Doubt     `json:"why,omitempty"`
 }
 
 type updateNote struct {
@@ -96,7 +98,7 @@ func differences(rows []update.Row) []*difference {
 	out := make([]*difference, len(rows))
 	for i, r := range rows {
 		d := &difference{Key: r.Key, State: r.State, Line: r.Line, Sheet: r.Sheet, Name: r.Name, PlaceOf: r.List, Weakens: r.Weakens(),
-			Changes: r.Changes, Fields: r.Fields, Cells: r.Cells, Overrides: r.Overrides, Translations: r.Translations}
+			Changes: r.Changes, Fields: r.Fields, Cells: r.Cells, Overrides: r.Overrides, Translations: r.Translations, Doubt: r.Doubt}
 		if !r.Subject.IsZero() {
 			d.Subject = r.Subject.String()
 		}
@@ -163,6 +165,9 @@ func (u *updated) print(a *app.App, im *importing, r *update.Result) {
 	if u.Missing > 0 {
 		title += ", if the missing places are withdrawn"
 	}
+	if r.HoldsRows(update.Choices{}) {
+		title += ", with all new places"
+	}
 	printRows(a, title, r.Lists)
 	printRows(a, "Words that the records lack; check that nobody left them out on purpose", r.Offers)
 	printPrivate(a, r.Private)
@@ -217,6 +222,11 @@ func printRowChanges(a *app.App, r update.Row) {
 			continue
 		}
 		say("", fmt.Sprintf("The column %s has changed to %s", quoted(c.Column, 40), quoted(c.Value, 200)))
+	}
+	if r.State == update.Changed {
+		for _, warning := range tables.SayDoubts(words.English(), r) {
+			say("", typed(warning))
+		}
 	}
 	if r.Overrides {
 		say("", "This replaces a value that somebody had entered by hand. To keep that: --keep "+r.Key)

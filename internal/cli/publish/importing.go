@@ -46,8 +46,9 @@ with what it has assumed.
 With --update it writes no drafts. It compares the file with the records that
 came from it, shows the new, changed and missing rows, asks one reason, and
 publishes the difference. A missing row is withdrawn only if you say so for that
-row, or give --withdraw-missing; --yes alone withdraws nothing. A row that may
-hold erased or private text needs a yes of its own too, or --confirm.
+row, or give --withdraw-missing; --yes alone withdraws nothing. In a terminal, a
+new row is published only if you tick it. A script holds it back until --confirm
+if the mapping says "public: ask", or if it may hold erased or private text.
 
 With --update --complete it then makes the imported rows the city's own. It
 writes each open question into the mapping, where you answer it for all rows.
@@ -190,7 +191,8 @@ func (im *importing) open(ctx context.Context, a *app.App, ws shorthand.Workspac
 	im.useSavedMapping(a)
 	im.Sheet = tables.New(workspace.Folder(filepath.Dir(im.update.workspaceFile())), ws, a.Now(), filepath.Base(im.file), format, data)
 	im.IsTrial, im.LacksWorkspace = im.isTrial, im.update.workspaceFile() == ""
-	im.Options.IsAsked = im.isAttended(a)
+	im.HasPerson = im.isAttended(a)
+	im.Options.IsAsked = im.HasPerson
 	if err := im.options(); err != nil {
 		return err
 	}

@@ -1,0 +1,116 @@
+package publish
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/office/tables"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// This file shows the rows of an update that wait for a yes of their own, and collects those.
+
+// confirmRows adds to c the yes of each row that the flags or the officer confirm, and lists the others.
+func (u *updating) confirmRows(a *app.App, im *importing, plan *tables.Plan, c *update.Choices, shown *updated) error {
+	for _, key := range u.confirm {
+		if key != update.All && !slices.ContainsFunc(plan.Doubtful, func(r update.Row) bool { return r.Key == key }) {
+			return app.Usage(fmt.Errorf("--confirm: no row that needs a yes has the key %q", key), "--dry-run shows those keys in brackets")
+		}
+	}
+	c.Confirm = u.confirm
+	if im.HasPerson && (plan.HasFreshDoubts() || u.confirm != nil && plan.Doubtful != nil) {
+		printWaiting(a, im, plan)
+	}
+	if im.HasPerson && plan.HasFreshDoubts() && u.confirm == nil {
+		if err := askWaiting(a, plan.Doubtful, c); err != nil {
+			return err
+		}
+	}
+	left := plan.Unconfirmed(*c)
+	shown.Unconfirmed = differences(left)
+	printUnconfirmed(a, left)
+	return nil
+}
+
+// printWaiting shows each row that waits, with all of its cells.
+func printWaiting(a *app.App, im *importing, plan *tables.Plan) {
+	const indent = "     "
+	l := words.English()
+	a.Say("%s", a.Fit(typed(l.Say("update.ticks"))+" "+typed(l.Say("update.ticks.text"))))
+	columns := im.Heads()
+	for i, row := range plan.Doubtful {
+		a.Say("%s", term.Hang(fmt.Sprintf("%3d  ", i+1), lineOf(row.Sheet, row.Line)+nameOfRow(row), a.Width()))
+		var cells []string
+		for col, text := range im.CellsOf(row) {
+			if text == "" {
+				continue
+			}
+			head := columns[col].Name
+			if !columns[col].IsPublic {
+				head += " (private)"
+			}
+			cells = append(cells, term.Line(head+": "+text))
+		}
+		if cells != nil {
+			a.Say("%s", term.Hang(indent, strings.Join(cells, " | "), a.Width()))
+		}
+		for _, warning := range tables.SayDoubts(l, row) {
+			a.Say("%s", term.Hang(indent+"! ", typed(warning), a.Width()))
+		}
+	}
+}
+
+// askWaiting asks which of the rows that printWaiting has shown are published.
+func askWaiting(a *app.App, rows []update.Row, c *update.Choices) error {
+	isPlain := make([]bool, len(rows))
+	for i, row := range rows {
+		isPlain[i] = row.IsPlain()
+		c.Shown = append(c.Shown, row.Key)
+	}
+	for {
+		line, err := prompt(a, `Type numbers such as "1 3-5", "all" for those without a "!", or "none": `)
+		if err != nil || line == "" {
+			return err
+		}
+		ticked := parseTicks(line, isPlain)
+		for i, isTicked := range ticked {
+			if isTicked {
+				c.Confirm = append(c.Confirm, rows[i].Key)
+			}
+		}
+		if ticked != nil {
+			return nil
+		}
+	}
+}
+
+var whyUnconfirmed = []struct {
+	doubt update.Doubt
+	why   string
+}{
+	{update.MayHoldSecret, "these rows may hold text that was erased, or that is only for filings"},
+	{update.Odd, "these new rows differ from all published ones in a column that is not published, so somebody may have left them out on purpose"},
+	{update.HeldBefore, "these rows were held back before"},
+	{update.Unticked, "these new rows need a yes of their own"},
+}
+
+func printUnconfirmed(a *app.App, all []update.Row) {
+	for _, kind := range whyUnconfirmed {
+		rows := slices.DeleteFunc(slices.Clone(all), func(r update.Row) bool { return r.Doubt != kind.doubt })
+		if len(rows) == 0 {
+			continue
+		}
+		a.Say("%s", term.Hang("", fmt.Sprintf("Not published, because %s. To publish one, give --confirm KEY; for all, --confirm all (%d):", kind.why, len(rows)), a.Width()))
+		for _, r := range rows {
+			text := lineOf(r.Sheet, r.Line) + nameOfRow(r)
+			if r.Doubt == update.Odd { // The cell is private, and a script's output may not be.
+				text += ", in the column " + quoted(r.Rare[0].Column, 40)
+			}
+			a.Say("  [%s] %s", r.Key, text)
+		}
+	}
+}

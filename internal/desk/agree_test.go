@@ -215,7 +215,7 @@ func TestDeskAndCommandPublishTheSameUpdate(t *testing.T) {
 
 			for _, content := range []string{c.first, c.next} {
 				byCommand.ask("import", "table", write(t, byCommand.dir, "list.csv", []byte(content)), "--as", c.as, "--mapping", chosen, "--update",
-					"--withdraw-missing", "--reason", "The review.", "--yes", "--key", byCommand.key, "--workspace", filepath.Join(byCommand.dir, "cityproof.yaml")).exit(t, 0)
+					"--confirm", "all", "--withdraw-missing", "--reason", "The review.", "--yes", "--key", byCommand.key, "--workspace", filepath.Join(byCommand.dir, "cityproof.yaml")).exit(t, 0)
 			}
 			if diff := cmp.Diff(atDesk.records(), byCommand.records()); diff != "" {
 				t.Errorf("the logs differ (-desk +command):\n%s", diff)

@@ -33,6 +33,11 @@ type result struct {
 	files   []importer.File // that the rows name
 	// drafted names the drafts that have a new row of an update already, by the row's line.
 	drafted map[int]string
+	// offered are the rows that wait and have a box, ticked the keys of those that the form ticks, and
+	// unoffered counts those for which the page has no room.
+	offered   []update.Row
+	ticked    []string
+	unoffered int
 }
 
 // errUncompared says that a table which was brought before can't be compared with the city's
@@ -45,11 +50,17 @@ func resultOf(v *visit, s *sheet) (*result, error) {
 	if err != nil {
 		return nil, err
 	}
-	drafts, err := draftsOf(plan, update.Choices{Confirm: v.R.PostForm["confirm"]})
+	r := &result{plan: plan}
+	if plan.IsCompared && (plan.Known > 0 || plan.Doubtful != nil || plan.Private != nil) {
+		r.drafted = draftedRows(v, s, plan)
+		r.offered, r.unoffered = offeredRows(s, plan, r.drafted)
+		r.ticked = tickedIn(v.R.PostForm, s, r.offered)
+	}
+	drafts, err := draftsOf(plan, update.Choices{Confirm: r.ticked})
 	if err != nil {
 		return nil, err
 	}
-	r := &result{plan: plan, drafts: drafts, account: newAccount(s, plan)}
+	r.drafts, r.account = drafts, newAccount(s, plan)
 	if s.IsSites {
 		return r, nil
 	}
@@ -57,7 +68,7 @@ func resultOf(v *visit, s *sheet) (*result, error) {
 		r.rows = interview.Of(v.city(whileWriting), v.Language, drafts.New).Table()
 	}
 	if r.isUpdate() {
-		v.leaveDrafted(r, s, drafts.Lines)
+		r.leaveDrafted()
 	} else {
 		r.account.count(r.rows)
 	}
@@ -111,11 +122,10 @@ func (r *result) isUpdate() bool {
 	return r.plan.IsCompared && (r.plan.Known > 0 || r.plan.Doubtful != nil || slices.ContainsFunc(r.plan.Private, isFiled))
 }
 
-// leaveDrafted takes the new rows out of a result that an unfinished draft has from an earlier
-// bringing. lines has the line of each of the rows' records.
-func (v *visit) leaveDrafted(r *result, s *sheet, lines []int) {
-	if r.rows == nil {
-		return
+// draftedRows names the unfinished drafts that have a new row from an earlier bringing, by its line.
+func draftedRows(v *visit, s *sheet, plan *tables.Plan) map[int]string {
+	if !plan.HasNewRows() {
+		return nil
 	}
 	city := v.city(whileWriting)
 	keyOf := func(d *draft.Draft) string {
@@ -131,12 +141,23 @@ func (v *visit) leaveDrafted(r *result, s *sheet, lines []int) {
 			drafts[keyOf(d)] = name
 		}
 	}
+	drafted := map[int]string{}
+	for _, system := range plan.NewSystems() {
+		name := drafts[keyOf(system.Drafts[0])]
+		drafted[system.Line] = name
+		for _, place := range system.Places {
+			drafted[place.Line] = name
+		}
+	}
+	return drafted
+}
+
+// leaveDrafted takes the new rows out of a result that an unfinished draft has.
+func (r *result) leaveDrafted() {
 	var rest interview.Table
-	r.drafted = map[int]string{}
+	lines := r.drafts.Lines
 	for _, row := range r.rows {
-		if name := drafts[keyOf(row.Drafts[0])]; name != "" {
-			r.drafted[lines[0]] = name
-		} else {
+		if r.drafted[lines[0]] == "" {
 			rest = append(rest, row)
 		}
 		lines = lines[len(row.Drafts):]

@@ -110,7 +110,7 @@ func (s *sheet) takeRowAnswers(form url.Values, m *mapping.Mapping) {
 		case sent == "yes" && s.In.Mapping.AnsweringColumn(q) != nil && !m.RowAnswers[q].All:
 			delete(m.RowAnswers, q)
 		case sent == "yes" || sent == "no":
-			m.AnswerRows(q, mapping.RowAnswer{All: sent == "yes"})
+			s.AnswerRows(m, q, mapping.RowAnswer{All: sent == "yes"})
 		case sent != "":
 			s.takeTicks(form, m, q)
 		}
@@ -128,7 +128,7 @@ func (s *sheet) takeTicks(form url.Values, m *mapping.Mapping, q mapping.RowQues
 	if was := m.RowAnswers[q]; t.Column(was.Column) == col { // A value may come back in a later year.
 		maps.Copy(answer.Values, was.Values)
 	}
-	m.AnswerRows(q, answer)
+	s.AnswerRows(m, q, answer)
 	if form.Get(id+".of") != form.Get(id) {
 		return
 	}

@@ -26,7 +26,7 @@ type sheet struct {
 func (v *visit) openSheet(u upload, format string, to *target) (*sheet, error) {
 	city, m := v.city(whileWriting), &mapping.Mapping{}
 	s := &sheet{Sheet: tables.New(v.desk.folder(), city.Workspace, city.Now, u.name, format, u.content), id: rand.Text(), target: to}
-	s.Options.IsAsked, s.IsChosen = true, true
+	s.Options.IsAsked, s.IsChosen, s.HasPerson = true, true, true
 	s.Options.Declared = v.declared()
 	if to != nil {
 		s.IsSites, m.Rows = true, mapping.Places

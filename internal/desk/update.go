@@ -61,7 +61,7 @@ func (v *visit) update() error {
 func (p *columnsPage) showUpdate() error {
 	p.sheet.isSettled = true
 	page, err := p.newUpdatePage()
-	if err == nil && page.found != nil && (page.found.IsEmpty() || p.result.drafts.Private != nil) {
+	if err == nil && page.found != nil && (page.found.ChangesNothing() || p.result.drafts.Private != nil) {
 		err = p.result.drafts.Commit()
 	}
 	if err != nil {
@@ -87,7 +87,7 @@ func (p *updatePage) seal(f *file) string {
 		}
 	}
 	for _, row := range p.found.Doubtful {
-		add("", row.Name, row.Subject)
+		add(fmt.Sprint(row.Line, row.Doubt), row.Name, row.Subject)
 	}
 	for _, row := range p.found.Offers {
 		add(row.Key, fmt.Sprint(row.Cells), row.Subject)
@@ -107,7 +107,12 @@ func (p *updatePage) seal(f *file) string {
 // choices returns what the form says. A row that has no box on the page gets no yes of its own.
 func (p *updatePage) choices() update.Choices {
 	form := p.R.PostForm
-	c := update.Choices{Reason: p.Reason, Yes: map[string]bool{}, Keep: map[string]bool{}, Confirm: form["confirm"], AddWords: p.AddWords}
+	c := update.Choices{Reason: p.Reason, Yes: map[string]bool{}, Keep: map[string]bool{}, Confirm: p.result.ticked, AddWords: p.AddWords}
+	if p.sheet.HasPerson {
+		for _, row := range p.result.offered {
+			c.Shown = append(c.Shown, row.Key)
+		}
+	}
 	for _, row := range slices.Concat(p.Missing.First, p.Missing.Folded, p.Notes) {
 		c.Yes[row.Key] = row.Box != nil && row.Box.Chosen
 	}
@@ -132,6 +137,9 @@ func (p *updatePage) take() error {
 	if p.R.PostForm.Has("open") {
 		return p.openHeld(p.R.PostFormValue("open"))
 	}
+	if p.R.PostForm.Has(tickAllField) {
+		return p.show(http.StatusOK)
+	}
 	c := p.choices()
 	out, err := draftsOf(p.found, c)
 	if err != nil {
@@ -143,11 +151,11 @@ func (p *updatePage) take() error {
 	switch {
 	case refused != nil:
 		p.Trouble = &frame.Trouble{Text: p.Say("desk.check.problems", "n", len(refused)), Items: refused}
-	case p.R.PostForm.Has("new") && len(p.result.rows) == 0 && p.Doubtful.Count() > 0:
+	case p.R.PostForm.Has("new") && len(p.result.rows) == 0 && p.Ticks != nil:
 		p.Trouble = &frame.Trouble{Text: p.Say("update.nothing")}
 	case p.R.PostForm.Has("new") || f == nil && len(p.result.rows) > 0:
 		return p.goOnWithNew(name, out)
-	case f == nil && len(c.Keep) > 0:
+	case f == nil && len(c.Keep) > 0 || p.R.PostForm.Has(holdField):
 		if err := out.Commit(); err != nil {
 			return err
 		}

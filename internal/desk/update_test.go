@@ -81,7 +81,7 @@ func TestDeskSignsTheDifferencesOfATable(t *testing.T) {
 	if text := b.text(); strings.Index(text, "Harbour cameras") > strings.Index(text, "Market cameras") || !strings.Contains(text, "Weakens") {
 		t.Errorf("what weakens is not marked and first:\n%s", text)
 	}
-	b.typePassphrase(passphrase).press(say("desk.sign.button")).shows(say("desk.wrong.missing"))
+	b.tick("Zoo cameras").typePassphrase(passphrase).press(say("desk.sign.button")).shows(say("desk.wrong.missing"))
 	b.because("The police\r\nasked.").typePassphrase("wrong").press(say("desk.sign.button")).shows(say("desk.wrong.passphrase"), "The police asked.")
 	if left := o.unfinished(); left != nil {
 		t.Errorf("nothing is signed, and the folder has %v", left)
@@ -236,7 +236,7 @@ func TestDeskSignsTheDifferencesOfAListOfPlaces(t *testing.T) {
 		next := edited(list, "Street 1;52.0001;4.9;2", "Street 1;52.0001;4.9;5", "Street 2;52.0002;4.9;2;secret\n", "", "Street 3;52.0003;4.9;2;secret\n", "") +
 			"Dam;52.5;4.8;1;secret\n"
 		b := o.upload("list.csv", next).counts(fmt.Sprint("Changed1New1No longer in the file2Unchanged", commas(n-3))).shows("Dam")
-		b.because("Counted again.").tick("Street 3").sign()
+		b.because("Counted again.").tick("Street 3").tick("Dam").sign()
 		o.ask("show", "dep/1", "--json").exit(t, 0, "Street cameras", fmt.Sprintf(`"units": %d`, 2*n+3+1-2), "IMPORTED_BY_CITY")
 		o.upload("list.csv", next).counts(fmt.Sprint("No longer in the file1Unchanged", commas(n-1))).because("Gone.").tick("Street 2").sign()
 		o.upload("list.csv", next).shows(say("update.same"))

@@ -39,7 +39,8 @@ type updatePage struct {
 	Tally                               []effect    // how many rows change each field, if some are folded
 	Lists                               differences // of places, each as a whole
 	Changed, Held, Places, New, Missing differences
-	Private, Doubtful, Offers           differences
+	Private, Offers                     differences
+	Ticks                               *ticks // nil if no row waits
 	Notes                               []difference
 	Promises                            []link
 
@@ -126,21 +127,25 @@ func (p *columnsPage) newUpdatePage() (*updatePage, error) {
 			p.Plot.Source, p.sheet.plot = p.Link("/columns/places", "sheet", p.sheet.id), p.Plot
 		}
 	}
-	u.Same, u.Seal = u.found.IsEmpty() && u.found.Differing+len(u.found.Offers) == 0, u.seal(f)
+	u.Same, u.Seal = u.found.ChangesNothing() && u.found.Differing+len(u.found.Offers) == 0, u.seal(f)
 	u.Offers.all, u.AddWords = slices.Clone(u.found.Offers), p.R.PostForm.Has("words")
 	u.fill(&u.Offers, listedRows)
+	u.Ticks = newTicks(p.visit, p.sheet, p.result)
 	u.addRows()
 	u.addPrivate()
 	if f != nil && slices.ContainsFunc(slices.Concat(u.Changed.all, u.lists), update.Row.MayWeaken) {
 		u.Promises = f.promises()
 	}
-	u.CanSign = u.Changed.Count()+u.Places.Count()+u.Missing.Count()+u.Lists.Count()+u.Offers.Count() > 0 ||
+	u.CanSign = u.Changed.Count()+u.Places.Count()+u.Missing.Count()+u.Lists.Count()+u.Offers.Count() > 0 || slices.ContainsFunc(p.result.offered, isSignedHere) ||
 		slices.ContainsFunc(u.Notes, func(n difference) bool { return n.Box != nil })
 	if u.CanSign && p.Offline() == nil {
 		u.Signing = p.signing(u.Seal)
 	}
 	return u, nil
 }
+
+// isSignedHere reports whether a row's tick changes a published record, and makes no draft of a new one.
+func isSignedHere(row update.Row) bool { return !row.Subject.IsZero() }
 
 // totals returns what f changes in each list of places as a whole. The comparison's own totals take
 // every missing place for withdrawn. That would hide that a list grows, and so weakens, where five
@@ -179,8 +184,9 @@ func (p *updatePage) show(status int) error {
 
 // untick empties the boxes, for a page that shows other differences than the form was about.
 func (p *updatePage) untick() {
-	p.AllMissing, p.AddWords = false, false
-	for _, row := range slices.Concat(p.Missing.First, p.Missing.Folded, p.Changed.First, p.Changed.Folded, p.Lists.First, p.Lists.Folded, p.Notes, p.Doubtful.First) {
+	p.AllMissing, p.AddWords, p.result.ticked = false, false, nil
+	p.Ticks = newTicks(p.visit, p.sheet, p.result)
+	for _, row := range slices.Concat(p.Missing.First, p.Missing.Folded, p.Changed.First, p.Changed.Folded, p.Lists.First, p.Lists.Folded, p.Notes) {
 		if row.Box != nil {
 			row.Box.Chosen = false
 		}
@@ -197,9 +203,15 @@ func (p *updatePage) addRows() {
 			p.Lists.all = append(p.Lists.all, list)
 		}
 	}
+	isWaiting := map[string]bool{}
+	for _, row := range p.found.Doubtful {
+		isWaiting[row.Key] = row.State == update.New && p.result.drafted[row.Line] == ""
+	}
 	for _, row := range p.found.Rows {
 		to := &p.Changed
 		switch {
+		case isWaiting[row.Key]:
+			continue
 		case p.held[row.Key] != nil || row.IsPlace && heldLists[row.List]:
 			to = &p.Held
 		case row.State == update.Missing:
@@ -234,19 +246,13 @@ func (p *updatePage) addRows() {
 	}
 }
 
-// addPrivate lists the rows that are only for filings, and those that need a yes of their own.
+// addPrivate lists the rows that are only for filings.
 func (p *updatePage) addPrivate() {
 	for _, row := range p.found.Private {
 		row.Overrides = false // There is nothing to tick.
 		p.Private.all = append(p.Private.all, row)
 	}
 	p.fill(&p.Private, listedRows)
-	all := p.found.Doubtful
-	p.Doubtful = differences{all: all, More: max(0, len(all)-tickedRows)}
-	for _, row := range all[:len(all)-p.Doubtful.More] {
-		p.Doubtful.First = append(p.Doubtful.First, difference{link: link{Text: words.Own(row.Name, "")},
-			Key: row.Key, Effect: changes.Neutral, Box: p.box("confirm", row.Key, nil)})
-	}
 }
 
 // OpensNotes reports whether there is a note that the officer must not miss.
@@ -267,7 +273,7 @@ func (p *updatePage) IsCompared() bool { return p.found != nil }
 
 // HasNew reports whether some new systems are in no draft yet.
 func (p *updatePage) HasNew() bool {
-	return len(p.result.rows) > 0 || slices.ContainsFunc(p.Doubtful.all, func(r update.Row) bool { return r.State == update.New })
+	return len(p.result.rows) > 0 || slices.ContainsFunc(p.result.offered, func(row update.Row) bool { return !isSignedHere(row) })
 }
 
 // IsCut reports whether a signature would cover rows that the page does not list.
@@ -330,6 +336,9 @@ func (p *updatePage) differenceOf(row update.Row) difference {
 	}
 	if row.Weakens() && row.State == update.Changed {
 		d.Effect = changes.Weakens
+	}
+	if row.State == update.Changed {
+		d.Remarks = append(d.Remarks, tables.SayDoubts(p.Language, row)...)
 	}
 	if row.Translations {
 		d.Remarks = append(d.Remarks, p.Say("update.translations"))

@@ -199,7 +199,7 @@ func TestErasedTextNeedsAYesOfItsOwn(t *testing.T) {
 	for range 2 {
 		o.command(rows).exit(t, 0, "[new/claims]", "--confirm", "Nothing to publish")
 	}
-	b := o.bringCameras(rows).makeDrafts().shows(say("update.doubtful"))
+	b := o.bringCameras(rows).makeDrafts().shows(say("update.doubt.erased_or_private"))
 	b.because("Review.").press(say("desk.sign.button")).shows(say("update.nothing"))
 	b.tick("Ferries").press(say("update.new.go")).shows("0 of 1 drafts", "Ferries")
 	o.command(rows, "--confirm", "new/nothing").exit(t, 2, "no row")

@@ -1,0 +1,120 @@
+package desk
+
+import (
+	"net/url"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/office/tables"
+	"github.com/cityproof/cityproof/internal/register/canonical"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// This file shows the rows of an update that wait for the officer's tick: see templates/ticks.html.
+
+// The fields of the form.
+const (
+	tickField    = "confirm" // each ticked row's key
+	tickAllField = "tick"    // the button that ticks the rows without a warning
+	holdField    = "hold"    // the button that publishes none of them
+)
+
+// Bounds of the rows that wait on one page. Further ones are offered when the file is brought again.
+const (
+	maxWaitingCells = 40_000
+	maxWaitingCell  = 300 // bytes
+)
+
+// ticks is the data of the template "ticks".
+type ticks struct {
+	Heads []tables.Head
+	Rows  []waitingRow
+	Plain int // how many of Rows have no warning
+	More  int // rows that the page has no room for
+}
+
+type waitingRow struct {
+	Key      string
+	Name     words.Phrase
+	Label    words.Phrase  // of its box
+	Cells    []waitingCell // nil for a list as a whole
+	Warnings []words.Phrase
+	IsTicked bool
+}
+
+type waitingCell struct {
+	Text             string
+	IsPublic, IsRare bool
+}
+
+// offeredRows returns the rows of a plan that the page shows with a box. Those that she has held back
+// before come last, and those that a draft has are not asked about again.
+func offeredRows(s *sheet, plan *tables.Plan, drafted map[int]string) (rows []update.Row, more int) {
+	rows = slices.DeleteFunc(slices.Clone(plan.Doubtful), func(row update.Row) bool { return row.State == update.New && drafted[row.Line] != "" })
+	isHeld := func(row update.Row) int { return slices.Index([]bool{false, true}, row.Doubt == update.HeldBefore) }
+	slices.SortStableFunc(rows, func(a, b update.Row) int { return isHeld(a) - isHeld(b) })
+	most := min(len(rows), tickedRows, max(1, maxWaitingCells/len(s.In.Table.Columns)))
+	return rows[:most], len(rows) - most
+}
+
+// tickedIn returns the keys of the offered rows that a form ticks. "Tick all" adds the rows without a
+// warning. So does going on with new systems if she has ticked none, because that only makes a draft.
+func tickedIn(form url.Values, s *sheet, offered []update.Row) (keys []string) {
+	if form.Has(holdField) {
+		return nil
+	}
+	if !s.HasPerson {
+		return form[tickField]
+	}
+	isSent := map[string]bool{}
+	for _, key := range form[tickField] {
+		isSent[key] = true
+	}
+	takesPlain := form.Has(tickAllField) || form.Has("new") && len(isSent) == 0 && s.In.Mapping.Rows != mapping.Places
+	for _, row := range offered {
+		if isSent[row.Key] || takesPlain && row.IsPlain() {
+			keys = append(keys, row.Key)
+		}
+	}
+	return keys
+}
+
+func newTicks(v *visit, s *sheet, r *result) *ticks {
+	if len(r.offered) == 0 {
+		return nil
+	}
+	t, isTicked := &ticks{Heads: s.Heads(), More: r.unoffered}, map[string]bool{}
+	for _, key := range r.ticked {
+		isTicked[key] = true
+	}
+	for _, row := range r.offered {
+		shown := waitingRow{Key: row.Key, Name: words.Own(row.Name, ""), Warnings: tables.SayDoubts(v.Language, row), IsTicked: isTicked[row.Key]}
+		shown.Label = v.Say("update.ticks.row", "line", v.lineOf(row.Line, row.Sheet))
+		if s.Hides(row.Line, row.Sheet) {
+			shown.Warnings = append(shown.Warnings, v.Say("update.hidden"))
+		}
+		for col, text := range s.CellsOf(row) {
+			isRare := slices.ContainsFunc(row.Rare, func(c update.Cell) bool { return c.Column == t.Heads[col].Name })
+			shown.Cells = append(shown.Cells, waitingCell{canonical.Clip(text, maxWaitingCell), t.Heads[col].IsPublic, isRare})
+		}
+		if shown.Cells == nil {
+			shown.Label = v.Say("update.ticks.list")
+		}
+		if row.IsPlain() {
+			t.Plain++
+		}
+		t.Rows = append(t.Rows, shown)
+	}
+	return t
+}
+
+// IsOnlyNew reports whether all differences are rows that wait. She may then want to sign nothing.
+func (p *updatePage) IsOnlyNew() bool {
+	return p.found.Count(update.Changed)+p.found.Count(update.Missing) == 0 && p.sheet.HasPerson
+}
+
+// TakesPlainRows reports whether going on without a tick takes the rows without a warning.
+func (p *updatePage) TakesPlainRows() bool {
+	return p.Ticks.Plain > 0 && p.sheet.In.Mapping.Rows != mapping.Places
+}

@@ -23,10 +23,14 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
+func newSheet(folder, name string, file []byte) *tables.Sheet {
+	ws := shorthand.Workspace{City: "gb-testford", Language: "en", Country: "GB", Accountable: "Test City"}
+	return tables.New(workspace.Folder(folder), ws, time.Date(2026, 5, 1, 0, 0, 0, 0, time.UTC), name, importer.Table, file)
+}
+
 func openSheet(t *testing.T, folder, as string, file []byte, yaml string) *tables.Sheet {
 	t.Helper()
-	ws := shorthand.Workspace{City: "gb-testford", Language: "en", Country: "GB", Accountable: "Test City"}
-	s := tables.New(workspace.Folder(folder), ws, time.Date(2026, 5, 1, 0, 0, 0, 0, time.UTC), "list.csv", importer.Table, file)
+	s := newSheet(folder, "list.csv", file)
 	s.Options.As = as
 	var m *mapping.Mapping
 	if yaml != "" {

@@ -88,6 +88,38 @@ func BenchmarkImportBesideRelease(b *testing.B) {
 	}
 }
 
+// BenchmarkUpdateBesideRelease rehearses the update of a published table that has gained a tenth of its
+// rows, by turns with the last release and with this code. Below 1 is better.
+//
+//	go test ./integration -run NONE -bench UpdateBesideRelease -benchtime 6x
+func BenchmarkUpdateBesideRelease(b *testing.B) {
+	programs := [2]string{filepath.Join(buildLastRelease(b), "cityproof"), cityproof}
+	for _, c := range shortTables() {
+		b.Run(c.name, func(b *testing.B) {
+			m, rows := lone(b), c.rows/3
+			noError(b, os.WriteFile(m.a.file("cityproof.yaml"), []byte("city: "+city+"\nlanguage: ko\ncountry: KR\naccountable: 해솔시\n"), 0o600))
+			update := append([]string{"import", "table", "rows", "--update", "--node", m.url, "--trust", m.file("node/trust.json")}, c.args...)
+			c.write(b, m.a.file("rows"), rows)
+			m.must(0, cityproof, append(update, "--yes", "--key", m.file("officer.key"))...)
+			added := 1 + rows/10
+			c.write(b, m.a.file("rows"), rows+added)
+			var used [2]float64
+			for round := 0; b.Loop(); round++ {
+				for turn := range 2 {
+					i := (round + turn) % 2
+					cmd := m.a.command(programs[i], append(update, "--dry-run")...)
+					out, err := cmd.CombinedOutput()
+					if err != nil || !strings.Contains(string(out), fmt.Sprintf("%d new, 0 changed", added)) || !strings.Contains(string(out), "Would publish") {
+						b.Fatalf("%v:\n%s", err, out)
+					}
+					used[i] += spentBy(cmd.ProcessState).cpu.Seconds()
+				}
+			}
+			b.ReportMetric(used[1]/used[0], "processor-now/release")
+		})
+	}
+}
+
 // repeatRow returns a writer of rows that differ only in their first cell, which is a name.
 func repeatRow(header, cells string) func(*testing.B, string, int) {
 	return func(b *testing.B, file string, rows int) {

@@ -231,21 +231,18 @@ func (r *Result) HoldsRows(choices Choices) bool {
 }
 
 // heldMarks returns what the memory keeps of the held rows: those that a person has seen and not
-// ticked, the odd ones, and all earlier ones that have no yes. A row may come back in a later year.
+// ticked, the odd ones, and all earlier ones. A yes takes no mark away, because its draft may never be
+// signed, and a published row is not looked up.
 func (c *comparison) heldMarks(choices Choices) (marks []string) {
-	confirms, isShown, isTaken := choices.confirmer(), setOf(choices.Shown), map[string]bool{}
+	confirms, isShown := choices.confirmer(), setOf(choices.Shown)
 	for _, a := range c.waiting {
-		if confirms(a.row.Key) {
-			for _, mark := range a.marks {
-				isTaken[mark] = true
-			}
-		} else if a.row.Doubt != Unticked || isShown[a.row.Key] {
+		if !confirms(a.row.Key) && (a.row.Doubt != Unticked || isShown[a.row.Key]) {
 			marks = append(marks, a.marks...)
 		}
 	}
 	if c.table != nil {
-		isKept := setOf(marks)
-		marks = append(marks, slices.DeleteFunc(slices.Clone(c.table.Held), func(mark string) bool { return isTaken[mark] || isKept[mark] })...)
+		isFresh := setOf(marks)
+		marks = append(marks, slices.DeleteFunc(slices.Clone(c.table.Held), func(mark string) bool { return isFresh[mark] })...)
 	}
 	return marks[:min(len(marks), maxHeld)]
 }

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -194,4 +195,31 @@ func TestCommandAndDeskAgreeThatAFailedSearchStopsNoOrder(t *testing.T) {
 	o.erasureByCommand("dep/1", "--keep-without", "Thistlewick", "--all-revisions").exit(t, 1, "--all-revisions needs")
 	o.erasing("dep/1", "Deployment, version 1").shows(say("order.erase.unsearched")).press(say("desk.sign.button")).shows(say("order.erase.signed"))
 	o.erasureByCommand("dep/1").exit(t, 0, "warning: could not read all")
+}
+
+func TestAnUnreadHistoryCostsNeitherTheRecordNorTheOrder(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	o := erasureTown(t, erasureCameras("At Thistlewick"), erasureRelabel)
+	node, err := url.Parse(o.URL)
+	must(t, err)
+	proxy := httputil.NewSingleHostReverseProxy(node)
+	var isBroken atomic.Bool
+	line := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if isBroken.Load() && strings.Contains(r.URL.String(), "history") {
+			_, _ = w.Write([]byte("{}"))
+			return
+		}
+		proxy.ServeHTTP(w, r)
+	}))
+	t.Cleanup(line.Close)
+	dir := filepath.Dir(write(t, t.TempDir(), "cityproof.yaml", []byte("language: en\nnode: "+line.URL+"\n")))
+	o.home = openDesk(t, t.TempDir(), dir, "--key", o.key, "--trust", o.Trust)
+
+	older := o.erasing("dep/1", "Deployment, version 1")
+	isBroken.Store(true)
+	older.press(say("desk.sign.button")).shows(say("order.erase.unsearched"), "1 answer").lacks(say("order.erase.signed"))
+
+	b := o.erasing("dep/1", "Deployment, version 2").shows(say("order.erase.stands"))
+	b.press(say("order.back")).tick("Keep the record").fill(say("order.erase.words"), "the square").press("Continue").shows("They film […].")
 }

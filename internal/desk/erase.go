@@ -74,7 +74,8 @@ func (v *visit) erase() error {
 	if err != nil {
 		return err
 	}
-	if found.Chosen == nil && o.R.PostForm.Has("seal") { // The button was pressed twice.
+	isSearched := found.Warnings.Of(erasure.RevisionsUnsearched) == nil
+	if found.Chosen == nil && o.R.PostForm.Has("seal") && isSearched { // The button was pressed twice.
 		return o.GoTo(o.Address())
 	}
 	if err := p.showFound(found); err != nil {

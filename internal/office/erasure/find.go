@@ -148,6 +148,8 @@ func (s *search) revisionsOf(ctx context.Context, subject string) (all []*Revisi
 		all = append(all, r)
 	}
 	if subject == s.subjects[0] && !slices.Contains(all, s.Named) {
+		// Without the history, a query for the newest revision still tells that the record would be lost.
+		s.Named.IsLive = err != nil && s.query.Revision == 0 && s.Named.Statement.Operation != declaration.Withdraw
 		all = append(all, s.Named)
 	}
 	return all

@@ -235,3 +235,17 @@ func (o *workplace) memory() any {
 	must(o.t, json.Unmarshal([]byte(o.saved(update.MemoryFile)), &m))
 	return m
 }
+
+func TestAnImportThatWritesNothingLeavesTheMemoryAlone(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	args := []string{"import", "table", write(t, dir, "list.csv", []byte(ownRegister)), "--out", dir,
+		"--workspace", write(t, dir, "cityproof.yaml", []byte("language: en\n"))}
+	run(t, args...).exit(t, 0)
+	before := read(t, filepath.Join(dir, update.MemoryFile))
+	write(t, dir, "list.csv", []byte(withPostalAddress))
+	run(t, args...).exit(t, 2, "is there already")
+	if diff := cmp.Diff(string(before), string(read(t, filepath.Join(dir, update.MemoryFile)))); diff != "" {
+		t.Errorf("the memory has changed:\n%s", diff)
+	}
+}

@@ -254,10 +254,10 @@ func importAll(a *app.App, im *importing) (*imported, error) {
 		return nil, err
 	}
 	drafts, done := out.New, im.summarise(a, plan, out)
-	if err := im.commit(out); err != nil || len(drafts) == 0 && plan.Private != nil {
-		return done, err
-	}
 	if len(drafts) == 0 {
+		if err := im.commit(out); err != nil || plan.Private != nil {
+			return done, err
+		}
 		return done, im.noDraftsError(done)
 	}
 	im.noteDoubts(drafts[0])
@@ -271,7 +271,10 @@ func importAll(a *app.App, im *importing) (*imported, error) {
 		path = filepath.Join(path, baseName(im.file)+".drafts.jsonl")
 	}
 	done.Files, err = im.write(path, drafts, out.Files)
-	return done, err
+	if err != nil {
+		return nil, err
+	}
+	return done, im.commit(out)
 }
 
 // summarise counts the drafts of a whole file, and says what is assumed of them.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
@@ -133,5 +134,9 @@ func (s *Session) memberWithoutHead(ctx context.Context, v *root.Root, origin, c
 // Office returns the office of an open key and a connection that Dial has made with c and ws.
 func (s *Session) Office(node *client.Client, key *signingkey.Key, c Options, ws shorthand.Workspace) *office.Office {
 	web := func() (*client.Web, error) { return s.Nodes.Web(cmp.Or(c.Node, ws.Node)) }
-	return &office.Office{Node: node, Key: key, Workspace: ws, Web: web, Now: s.Now, Rand: s.Rand}
+	o := &office.Office{Node: node, Key: key, Workspace: ws, Web: web, Now: s.Now, Rand: s.Rand}
+	if c.Workspace != "" {
+		o.Home = office.Folder(filepath.Dir(c.Workspace))
+	}
+	return o
 }

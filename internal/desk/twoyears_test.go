@@ -266,3 +266,15 @@ func isShown(t *testing.T, shown string, d drawnTable) {
 		t.Errorf("%d warnings for %d marked rows:\n%s", warnings, marked, shown)
 	}
 }
+
+func TestASecretRowUnderAnOldIDShowsItsMark(t *testing.T) {
+	testenv.Variant(t)
+	first, _ := drawTwoYears(mathrand.New(mathrand.NewPCG(1, 2027)), "systems")
+	o := startNamedDesk(t)
+	t.Chdir(o.dir)
+	o.bringInTerminal(first)
+	first.rows[0].text, first.rows[0].marking = "Follows vans", "SECRET"
+	b := o.upload("list.csv", first.csv())
+	b.answerTheTable()
+	b.shows("Follows vans", "“SECRET” here")
+}

@@ -2,6 +2,7 @@ package update
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/drafting/importer"
@@ -69,9 +70,10 @@ func (c *comparison) hold() {
 	if !c.IsTicking() && !looksForOdd && len(wasHeld) == 0 {
 		return
 	}
-	usual := mapping.UsualIn(c.in.Table, c.publishedRows())
-	c.noteRare(usual, c.Rows)
-	c.noteRare(usual, c.Doubtful)
+	usual := mapping.UsualIn(c.in.Table, c.publishedRows(nil))
+	if c.log.Consent == ByTick {
+		c.noteRare(usual)
+	}
 	for _, a := range c.findArrivals() {
 		a.row.Rare = c.cellsWhere(a.row, usual.IsRare)
 		odd := c.unpublished(c.cellsWhere(a.row, usual.IsOdd))
@@ -100,15 +102,25 @@ func (c *comparison) wait(a *arrival) {
 	c.Doubtful = append(c.Doubtful, a.row)
 }
 
-// noteRare gives new rows all their rare cells, and changed rows those that no change shows.
-func (c *comparison) noteRare(usual mapping.Usual, rows []Row) {
-	for i, row := range rows {
-		if c.log.Consent != ByTick || row.Index == 0 || c.isPlaces && !row.IsPlace {
-			continue
-		}
-		rows[i].Rare = c.cellsWhere(row, usual.IsRare)
-		if row.State != New {
-			rows[i].Rare = c.unpublished(rows[i].Rare)
+// noteRare gives new rows all their rare cells, and changed rows those that no change shows. A changed
+// row may be a secret one under the id of a row that is gone, so it is also held against the unchanged
+// ones: in a short table it would otherwise make its own value usual.
+func (c *comparison) noteRare(usual mapping.Usual) {
+	isChanged := map[int]bool{}
+	for _, row := range c.Rows {
+		isChanged[row.Index] = row.State == Changed
+	}
+	unchanged := mapping.UsualIn(c.in.Table, c.publishedRows(isChanged))
+	isRareInChange := func(col int, text string) bool { return usual.IsRare(col, text) || unchanged.IsOdd(col, text) }
+	for _, rows := range [][]Row{c.Rows, c.Doubtful} {
+		for i, row := range rows {
+			switch {
+			case row.Index == 0 || c.isPlaces && !row.IsPlace:
+			case row.State == New:
+				rows[i].Rare = c.cellsWhere(row, usual.IsRare)
+			default:
+				rows[i].Rare = c.unpublished(c.cellsWhere(row, isRareInChange))
+			}
 		}
 	}
 }
@@ -155,9 +167,10 @@ func marksOfPlace(spots []*spot) (marks []string) {
 	return marks
 }
 
-// publishedRows returns the rows of the file that a standing record has.
-func (c *comparison) publishedRows() (rows []table.Row) {
+// publishedRows returns the rows of the file that a standing record has, but for some.
+func (c *comparison) publishedRows(but map[int]bool) (rows []table.Row) {
 	isLeft := map[int]bool{}
+	maps.Copy(isLeft, but)
 	for _, m := range c.moves {
 		if m.old == nil {
 			isLeft[m.new.place.Row] = true

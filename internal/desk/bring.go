@@ -57,7 +57,7 @@ func (v *visit) take() error {
 		return err
 	}
 	if format != "" {
-		s.HasPerson = false
+		s.LeaveToScript()
 		if err := s.chooseOrganisation(strings.TrimSpace(v.R.PostFormValue("only"))); err != nil {
 			return err
 		}

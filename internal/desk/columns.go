@@ -42,7 +42,10 @@ func (v *visit) columns() error {
 	case isProgram && s.target == nil && slices.Contains(form["column"], string(mapping.Name)):
 		s.In.Mapping.Rows = mapping.Systems
 	}
-	s.isSettled, s.HasPerson, s.Options.Declared = false, !isProgram, v.declared()
+	s.isSettled, s.HasPerson, s.Options.Declared = false, true, v.declared()
+	if isProgram {
+		s.LeaveToScript()
+	}
 	if err := v.takeChoices(s, isProgram); err != nil {
 		v.Trouble = v.TroubleOf("desk.columns.unread", err)
 		return v.newColumnsPage(s).show(http.StatusUnprocessableEntity)

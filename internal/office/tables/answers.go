@@ -20,8 +20,8 @@ type answers struct {
 	recalled []mapping.RowQuestion
 	// isAnother says that the folder knows another table with these heads.
 	isAnother bool
-	// isForgotten says that the recalled answers were another table's, and must not come back.
-	isForgotten bool
+	// forgotten is nil unless the recalled answers were another table's. It then has them.
+	forgotten map[mapping.RowQuestion]mapping.RowAnswer
 	// isSorted says that a plan has told this table from others, and hasPublished what it has found.
 	isSorted, hasPublished bool
 }
@@ -83,11 +83,24 @@ func (s *Sheet) forgetOthersAnswers(p *Plan) bool {
 	}
 	s.isAnother = s.isAnother || hasChoices || recall.HasHeads
 	s.IsFamiliar = s.IsFamiliar && s.recalled == nil
+	s.forgotten = map[mapping.RowQuestion]mapping.RowAnswer{}
 	for _, q := range s.recalled {
+		if a, isAnswered := s.In.Mapping.RowAnswers[q]; isAnswered {
+			s.forgotten[q] = a
+		}
 		delete(s.In.Mapping.RowAnswers, q)
 	}
-	s.isForgotten = true
 	return s.recalled != nil
+}
+
+// LeaveToScript says that no person reads the sheet after all. A script gets the folder's answers by the heads alone.
+func (s *Sheet) LeaveToScript() {
+	for q, a := range s.forgotten {
+		if _, isAnswered := s.In.Mapping.RowAnswers[q]; !isAnswered {
+			s.In.Mapping.AnswerRows(q, a)
+		}
+	}
+	s.HasPerson, s.forgotten = false, nil
 }
 
 func (s *Sheet) recallRows(p *Plan) update.Recall {
@@ -111,7 +124,8 @@ func (s *Sheet) withAnswersOf(first choices) *mapping.Mapping {
 	}
 	m.AsksPublic = old.AsksPublic
 	for _, q := range mapping.RowQuestions(mapping.Places) {
-		if m.RowAnswers[q].Column != "" {
+		isHeldAnyway := q == mapping.Public && old.AsksPublic
+		if m.RowAnswers[q].Column != "" && !isHeldAnyway {
 			continue
 		}
 		delete(m.RowAnswers, q)

@@ -48,6 +48,9 @@ func TestAPlainAnswerBelongsToOneTable(t *testing.T) {
 		}
 	}
 	has("a script reads another table as before", bring(t, folder, "railway.csv", railwaysTable, false), answers{mapping.Ours: yes, mapping.Have: rule})
+	posted := bring(t, folder, "railway.csv", railwaysTable, true)
+	posted.LeaveToScript()
+	has("so does a program that answers the desk's page", posted, answers{mapping.Ours: yes, mapping.Have: rule})
 	railway := bring(t, folder, "railway.csv", railwaysTable, true)
 	has("a person's other table has only the rule", railway, answers{mapping.Have: rule})
 	answerAndCommit(t, railway, answers{mapping.Ours: no, mapping.Public: yes})

@@ -39,7 +39,7 @@ func (s *Sheet) keepDecisionsOf(old *mapping.Mapping) {
 	}
 	for q, a := range old.RowAnswers {
 		_, isAnswered := m.RowAnswers[q]
-		isAnswered = isAnswered || a.Column == "" && (s.isForgotten || q == mapping.Public && m.AsksPublic)
+		isAnswered = isAnswered || a.Column == "" && (s.forgotten != nil || q == mapping.Public && m.AsksPublic)
 		if !isAnswered && (isSame || a.Column != "" && (isNear || t.Column(a.Column) >= 0)) {
 			m.AnswerRows(q, a)
 		}

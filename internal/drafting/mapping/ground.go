@@ -7,6 +7,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // This file says what is certain: a head that is known whole, and a cell that fits whole.
@@ -76,8 +77,45 @@ func (g *guesser) reconsider(col int, f Field, r rank) (Field, rank) {
 		return "", 0 // A portal has written an object into the cell.
 	case f == SiteID && len(g.t.Rows) > 1 && g.share(col, func(s string) bool { return s == "0" }) == 1:
 		return "", 0 // A GIS gives a new layer such a column.
+	case f == SiteID && g.namesKinds(col):
+		return "", 0
 	}
 	return f, r
+}
+
+// namesKinds reports whether a column's values stand for kinds of rows, and not for one device each.
+// Taken as an id, it would make a second device at one place a repeat of the first. Several values
+// may be those of poles with some devices each, so they count only where rows are repeated.
+func (g *guesser) namesKinds(col int) bool {
+	values, filled := map[string]bool{}, 0
+	for _, row := range g.t.Rows {
+		if text := row.Cell(col); cell.Said(text) {
+			values[text] = true
+			filled++
+		}
+	}
+	if filled == 0 || filled < 2*len(values) {
+		return false
+	}
+	different := map[string]bool{}
+	for _, row := range g.t.Rows {
+		if cell.Said(row.Cell(col)) {
+			different[g.contentOf(row)] = true
+		}
+	}
+	return len(different) >= 2*len(values) && (len(values) == 1 || len(different) < filled)
+}
+
+// contentOf is equal for two rows with the same cells, but for the running numbers found so far.
+func (g *guesser) contentOf(row table.Row) string {
+	var content strings.Builder
+	for col := range g.t.Columns {
+		if col >= len(g.m.Columns) || g.m.Columns[col].To != Number {
+			content.WriteString(row.Cell(col))
+		}
+		content.WriteByte(0)
+	}
+	return content.String()
 }
 
 // recounted matches what a GIS puts at the end of the second head that begins alike.

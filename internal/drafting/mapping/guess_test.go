@@ -124,3 +124,21 @@ func TestTheFileKeepsEveryAnswerAndEveryOpenQuestion(t *testing.T) {
 		}
 	}
 }
+
+func TestAnIDTellsDevicesApart(t *testing.T) {
+	for rows, isID := range map[string]bool{
+		"K;Weir K;Quay":                                 false,
+		"K;Weir K;Quay K;Weir":                          false,
+		"K;Weir K;Quay K;Weir L;Mill L;Gate":            false,
+		"K;Weir":                                        true,
+		"K;Weir K;Weir":                                 true,
+		"K;Weir K;Weir L;Quay L;Quay":                   true,
+		"K;North K;South L;East L;West":                 true,
+		"K;Weir K;Weir L;Quay L;Mill M;Gate N;Fountain": true,
+	} {
+		m, _ := guessOf(t, "Id;Location\n"+strings.ReplaceAll(rows, " ", "\n"), "rows: places", Hints{Nickname: "cams"})
+		if c := m.Column("Id"); (c.To == SiteID) != isID || c.Undecided == isID {
+			t.Errorf("%s: the column is %+v, want an id: %v", rows, c, isID)
+		}
+	}
+}

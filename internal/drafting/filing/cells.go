@@ -1,16 +1,19 @@
 package filing
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"unicode"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -38,6 +41,60 @@ func (f *filler) quote(records []node, p *path) (out []node) {
 	}
 	return out
 }
+
+// underHead returns the cells that some records keep from a path's column, or the entries of those. A
+// JSON file's list of objects has a column for each of their keys, such as "laws.title".
+func underHead(records []node, p *path) (out []node) {
+	for _, n := range records {
+		if n.record == nil {
+			continue
+		}
+		for _, c := range declaration.Words(n.record.Body) {
+			head, key, _ := strings.Cut(c.Head, ".")
+			switch {
+			case table.Key(head) != table.Key(p.column) || key != "" && key != "title" || c.IsWithheld(n.record.Body):
+			case p.isSplit:
+				for _, entry := range entriesOf(c.Value, key != "") {
+					value := protoreflect.ValueOfMessage(entry.ProtoReflect())
+					out = append(out, node{record: n.record, field: entryField(), value: value, attached: true, quoted: true})
+				}
+			default:
+				out = append(out, cellNode(n.record, c))
+			}
+		}
+	}
+	return out
+}
+
+// entryField is a field whose message has the title and the address of a cell's entry.
+func entryField() protoreflect.FieldDescriptor {
+	return (*declarationv1.Body)(nil).ProtoReflect().Descriptor().Fields().ByName("attachments")
+}
+
+// entriesOf divides a cell that a program has made of a list: "A, B", "A; B" or, with addresses,
+// "1: A, https://a.example. 2: B". A comma does not divide titles.
+func entriesOf(text string, hasTitles bool) (entries []*declarationv1.Attachment) {
+	var parts []string
+	if rest, hasMore := strings.CutPrefix(text, "1: "); hasMore {
+		for hasMore {
+			var part string
+			part, rest, hasMore = strings.Cut(rest, fmt.Sprintf(". %d: ", len(parts)+2))
+			parts = append(parts, part)
+		}
+	} else {
+		parts = strings.FieldsFunc(text, func(r rune) bool { return r == ';' || r == ',' && !hasTitles })
+	}
+	for _, part := range parts {
+		entry := &declarationv1.Attachment{Title: new(strings.TrimSpace(part))}
+		if found := endsInAddress.FindStringSubmatch(entry.GetTitle()); found != nil {
+			entry.Title, entry.Url = &found[1], &found[2]
+		}
+		entries = append(entries, entry)
+	}
+	return entries
+}
+
+var endsInAddress = lazy.Regexp(`(?s)^(.+?), ((?:https?://|www\.).+)$`)
 
 // cellNode gives a cell the field that it fills, if that is a text which the desk can ask for.
 func cellNode(r *Record, c declaration.Cell) node {

@@ -34,6 +34,9 @@ type path struct {
 	// meaning is set if the path ends in the cells of a table, and headed if they are to have their heads.
 	meaning string
 	headed  bool
+	// column is set if the path ends in the cell under that head, and isSplit if in the entries of that cell.
+	column  string
+	isSplit bool
 }
 
 // isFixed reports whether the path gives the same for all rows of a record.
@@ -95,7 +98,17 @@ func (k *Kind) compile() (err error) {
 	if err := c.year(k); err != nil {
 		return fmt.Errorf("year: %w", err)
 	}
-	return c.items(k.Items, row)
+	if err := c.items(k.Items, row); err != nil {
+		return err
+	}
+	for _, it := range k.Items {
+		for _, key := range it.Replaces {
+			if !slices.ContainsFunc(k.Items, func(other *Item) bool { return other.Key == key }) {
+				return fmt.Errorf("item %s: replaces: there is no item %q", it.Key, key)
+			}
+		}
+	}
+	return nil
 }
 
 func (c *compiler) year(k *Kind) (err error) {
@@ -152,7 +165,7 @@ func (c *compiler) item(it *Item, at shape) (err error) {
 		return err
 	}
 	for _, p := range it.Source.paths() {
-		if it.ask == nil && p.meaning == "" {
+		if it.ask == nil && p.meaning == "" && p.column == "" {
 			it.ask = []*path{p}
 		}
 		if p.root.name == fromFolder {
@@ -233,6 +246,13 @@ func (c *compiler) path(text string, at shape) (p *path, _ shape, last protorefl
 		if (part == "words" || part == "headed") && i == len(parts)-2 && at != nil {
 			if p.meaning, p.headed = parts[i+1], part == "headed"; declaration.PathsOf(p.meaning) == nil {
 				return nil, nil, nil, fmt.Errorf("%q: %q is no meaning of a column, such as retention", text, p.meaning)
+			}
+			return p, nil, nil, nil
+		}
+		if (part == "column" || part == "entries") && i == len(parts)-2 && at != nil {
+			p.column, p.isSplit = parts[i+1], part == "entries"
+			if p.isSplit {
+				return p, shape{entryField().Message()}, nil, nil
 			}
 			return p, nil, nil, nil
 		}

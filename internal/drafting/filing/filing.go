@@ -157,6 +157,7 @@ func (f *filler) cells(at node, items []*Item) []Cell {
 	for i := range cells {
 		f.checkWritten(&cells[i], at)
 	}
+	f.checkReplaced(cells)
 	return cells
 }
 

@@ -2,6 +2,7 @@ package filing
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -21,6 +22,7 @@ const (
 	Unwritable Reason = "unwritable" // the file's encoding lacks a character, which becomes "?"
 	NoRows     Reason = "no_rows"    // the record lists none of the entries that would be its rows
 	Undecided  Reason = "undecided"  // the record is left out, but does not say what would decide that
+	Replaces   Reason = "replaces"   // sent under this id, the row replaces a record that may have more
 )
 
 // Gap is an item that is not as the filing wants it, in one or more rows of a record.
@@ -95,6 +97,26 @@ func (f *filler) report(it *Item, reason Reason, value string, fields []Field) {
 	for _, field := range fields {
 		if len(g.Fields) < MaxFields && !slices.Contains(g.Fields, field) {
 			g.Fields = append(g.Fields, field)
+		}
+	}
+}
+
+// checkReplaced names the keys in which a row may say less than the record that it replaces. Nobody can
+// tell that from the log, because an import may have read only a part of that record.
+func (f *filler) checkReplaced(cells []Cell) {
+	isEmpty := func(c Cell) bool { return c.Texts == nil }
+	for _, id := range cells {
+		if id.Item.Replaces == nil || isEmpty(id) {
+			continue
+		}
+		var keys []string
+		for _, c := range cells {
+			if isEmpty(c) || slices.Contains(id.Item.Replaces, c.Item.Key) || slices.ContainsFunc(slices.Concat(c.objects...), isEmpty) {
+				keys = append(keys, c.Item.Key)
+			}
+		}
+		if keys != nil {
+			f.report(id.Item, Replaces, strings.Join(keys, ", "), nil)
 		}
 	}
 }

@@ -30,6 +30,7 @@ type Kind struct {
 	Language  string              `yaml:"language"`
 	Outputs   []string            `yaml:"outputs"`
 	Encoding  string              `yaml:"encoding"`
+	Markup    string              `yaml:"markup"`
 	Sheets    bool                `yaml:"sheets"`
 	Rows      string              `yaml:"rows"`
 	When      []string            `yaml:"when"`
@@ -59,6 +60,8 @@ type Item struct {
 	List     bool     `yaml:"list"`
 	Join     string   `yaml:"join"`
 	One      bool     `yaml:"one"`
+	Breaks   bool     `yaml:"breaks"`
+	Replaces []string `yaml:"replaces"`
 	Items    []*Item  `yaml:"items"`
 	Source   Source   `yaml:",inline"`
 
@@ -217,6 +220,8 @@ func (k *Kind) checkHead() error {
 		return errors.New("outputs must list some of xlsx, html, pdf, csv and json")
 	case !slices.Contains([]string{"", "utf-8", cp949}, k.Encoding):
 		return fmt.Errorf("the encoding %q is neither utf-8 nor cp949", k.Encoding)
+	case k.Markup != "" && k.Markup != HTML:
+		return fmt.Errorf("the markup %q is not html", k.Markup)
 	case len(k.Items) == 0:
 		return errors.New("a filing needs items")
 	case k.Head != nil && (slices.Contains(k.Outputs, CSV) || slices.Contains(k.Outputs, JSON)):

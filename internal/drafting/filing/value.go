@@ -59,7 +59,7 @@ func (f *filler) yield(at node, s *Source) yield {
 		case !fits:
 			y.unfit = append(slices.Clip(y.unfit), v)
 		case written.text == "":
-		case v.message() != nil && !isOneValue(v.message().Descriptor()):
+		case v.message() != nil && (v.quoted || !isOneValue(v.message().Descriptor())):
 			y.values = append(y.values, written) // Its fields may differ in what is still to be shown.
 		case !seen[written.text+"\x00"+f.code(v.node)]:
 			seen[written.text+"\x00"+f.code(v.node)] = true

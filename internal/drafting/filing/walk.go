@@ -66,6 +66,9 @@ func (f *filler) walk(at node, p *path) (found []node, stops []stop) {
 	if p.meaning != "" {
 		found = f.quote(found, p)
 	}
+	if p.column != "" {
+		found = underHead(found, p)
+	}
 	return found, stops
 }
 

@@ -145,10 +145,31 @@ func (c Cell) jsonValue() any {
 	return c.joined()
 }
 
+var escapeHTML = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;")
+
+// asHTML returns a row for a receiver that reads its texts as HTML. Those in lists and objects stay as they are.
+func asHTML(cells []Cell) []Cell {
+	cells = slices.Clone(cells)
+	for i, c := range cells {
+		if c.Texts == nil || c.number || c.Item.List || c.objects != nil {
+			continue
+		}
+		text := escapeHTML.Replace(c.joined())
+		if c.Item.Breaks {
+			text = strings.ReplaceAll(text, "\n", "<br>")
+		}
+		cells[i].Texts = []string{text}
+	}
+	return cells
+}
+
 func (f *Filing) writeJSON(w io.Writer) error {
 	rows := make([]object, len(f.Rows))
 	for i, row := range f.Rows {
 		rows[i] = row.Cells
+		if f.Kind.Markup == HTML {
+			rows[i] = asHTML(row.Cells)
+		}
 	}
 	out := json.NewEncoder(w)
 	out.SetEscapeHTML(false)

@@ -28,9 +28,14 @@ func importedCity(t *testing.T, pick func(...string) string) *City {
 		table += fmt.Sprintf("Row %d,Paying staff,%s,%s,%s,%s,%s\n", i, pick("Name", "Health data", "Shoe sizes"), pick("Contract", "Public task", "Act 12", "Ask us", ""),
 			pick("None", "Tax office; Bank", ""), pick("None", "India", "Not as a rule"), kept)
 	}
-	ws := shorthand.Workspace{City: "nl-town", Language: "en", Country: "NL", Accountable: "Town", Contact: "info@town.example"}
+	return cityOfTable(t, table, "NL")
+}
+
+func cityOfTable(t *testing.T, table, country string) *City {
+	t.Helper()
+	ws := shorthand.Workspace{City: strings.ToLower(country) + "-town", Language: "en", Country: country, Accountable: "Town", Contact: "info@town.example"}
 	city := &City{Workspace: ws, Now: time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)}
-	opt := importer.Options{City: ws.City, Language: "en", Country: "NL", Accountable: "Town", Contact: ws.Contact, Now: city.Now, Mapping: &mapping.Mapping{Type: "algorithm_or_ai"}}
+	opt := importer.Options{City: ws.City, Language: "en", Country: country, Accountable: "Town", Contact: ws.Contact, Now: city.Now, Mapping: &mapping.Mapping{Type: "algorithm_or_ai"}}
 	in, err := importer.Open(importer.Table, []byte(table), opt)
 	if err != nil {
 		t.Fatal(err)
@@ -114,6 +119,10 @@ func anyAnswer(q *Question, random *rand.Rand) string {
 		return "named"
 	case strings.HasSuffix(q.Name, ".where"): // Another's cloud would be a new recipient.
 		return []string{"local", "city_cloud"}[random.IntN(2)]
+	case q.id == "collector": // A company would need a first word on the police.
+		return "government"
+	case q.id == "architecture": // Further operators would be new recipients.
+		return "government_central"
 	case q.Options != nil:
 		return q.Options[random.IntN(len(q.Options))].Code()
 	case q.Widget == Duration:
@@ -124,4 +133,50 @@ func anyAnswer(q *Question, random *rand.Rand) string {
 		return "NL"
 	}
 	return "Our own words"
+}
+
+func TestCompletingAssumesNothing(t *testing.T) {
+	const uses = "Processing activity,Purpose,Categories of personal data,Lawful basis,Retention period,Processor\nTax,Collecting tax,Name,Contract,6 years,"
+	const systems = "System name,Purpose,Categories of personal data,Start date,End date\nTax,Collecting tax,Name,2020-01-01,"
+	for _, c := range []struct{ name, table, country, given, asks string }{
+		{"all follows", uses, "NL", "", ""},
+		{"no known law gives rights", uses, "US", "", "rights"},
+		{"a processor may collect", uses + "Oak", "NL", "", "data_use.collected_by"},
+		{"the data come from others", uses, "NL", "data_use.source=third_party", "data_use.collected_by"},
+		{"another holds them", uses, "NL", "data_use.storage[0].where=third_party_cloud", "data_use.architecture"},
+		{"a running system", systems, "NL", "deployment.purpose=mobility", ""},
+		{"the end has passed", systems + "2021-01-01", "NL", "deployment.purpose=mobility", "deployment.status"},
+		{"the purpose has no sector", systems, "NL", "deployment.purpose=planning_decision_making", "deployment.sectors"},
+	} {
+		city := cityOfTable(t, c.table+"\n", c.country)
+		rows, random := Completion(city, words.English()), rand.New(rand.NewPCG(1, 2))
+		question, value, _ := strings.Cut(c.given, "=")
+		answers := map[string][]string{"data_use.identifiability": {"identifiable"}, "data_use.source": {"data_subject"}, "data_use.storage[0].where": {"local"}}
+		answers[question] = []string{value}
+		var asked []string
+		for range 10 {
+			open, err := rows.Answer(func(question, _ string) []string { return answers[question] })
+			if err != nil {
+				t.Fatalf("%s: %v", c.name, err)
+			}
+			for _, column := range open {
+				answers[column.Name] = []string{anyAnswer(column.Question, random)}
+				if slices.Contains([]string{"rights", "data_use.collected_by", "data_use.architecture", "deployment.status", "deployment.sectors"}, column.Name) {
+					asked = append(asked, column.Name)
+				}
+			}
+		}
+		if got := strings.Join(asked, " "); got != c.asks || rows.Columns() != nil {
+			t.Errorf("%s: it asks %q and leaves %d open, want %q", c.name, got, len(rows.Columns()), c.asks)
+		}
+		row := rows[0]
+		for _, d := range row.derive() {
+			if d.from.String() == words.English().Text("desk.from.usual") {
+				t.Errorf("%s: %s is assumed", c.name, d.path)
+			}
+		}
+		if row.has("deployment.review_on") || c.country == "NL" && row.count("data_use.rights") != 2 {
+			t.Errorf("%s: it promises more than the law:\n%s", c.name, row.Format())
+		}
+	}
 }

@@ -152,6 +152,9 @@ var sectors = map[string]string{
 	"energy_efficiency": "energy_lighting", "connectivity": "connectivity", "education": "education_culture_tourism", "arts_culture": "education_culture_tourism",
 }
 
+// ofSeveralSectors are the purposes whose entry in sectors is only the usual one.
+var ofSeveralSectors = []string{"entry", "health"}
+
 // anyTerm reports whether a term at a path has a property.
 func (b *Batch) anyTerm(path string, is func(vocabulary.Scheme, string) bool) bool {
 	return slices.ContainsFunc(b.get(path), func(value string) bool {
@@ -172,16 +175,20 @@ func later(date string, months int) string {
 func (b *Batch) deriveSystem(all *derivations) {
 	answers, usual := b.l.Say("desk.from.answers"), b.l.Say("desk.from.usual")
 	all.add(nil, "deployment.purpose_text", b.first("deployment.summary"))
-	if purpose, ok := lookup(b.first("deployment.purpose")); ok {
+	if purpose, ok := lookup(b.first("deployment.purpose")); ok && !b.isFromTable() {
 		all.add(answers, "deployment.sectors", cmp.Or(sectors[purpose.Code], "city_management"))
+	} else if ok && !slices.Contains(ofSeveralSectors, purpose.Code) && !b.hasCell("sector") {
+		all.add(answers, "deployment.sectors", sectors[purpose.Code])
 	}
-	start := b.first("deployment.starts_on")
-	if start > b.today() {
+	start, end := b.first("deployment.starts_on"), b.first("deployment.ends_on")
+	switch {
+	case b.isFromTable() && (b.hasCell("status") || b.hasCell("end") || end != "" && end <= b.today()):
+	case start > b.today():
 		all.add(answers, "deployment.status", "planned")
-	} else if start != "" || b.has("deployment.start_unknown") {
+	case start != "" || b.has("deployment.start_unknown"):
 		all.add(answers, "deployment.status", "in_use")
 	}
-	if b.has("deployment.status") {
+	if b.has("deployment.status") && !b.isFromTable() {
 		review := min(later(max(start, b.today()), 12), later(b.today(), publication.MaxReviewMonths))
 		all.add(b.l.Say("desk.from.year"), "deployment.review_on", review)
 	}
@@ -280,7 +287,7 @@ func (b *Batch) deriveData(all *derivations) {
 	}
 	if biometric || b.anyTerm("data_use.categories", vocabulary.SpecialCategoryData) {
 		all.add(answers, "data_use.special_category", yes)
-	} else if !b.imported() { // A table offers only the usual kinds of data, so it must ask.
+	} else if !b.isFromTable() { // A table offers only the usual kinds of data, so it must ask.
 		all.add(b.l.Say("desk.from.usual"), "data_use.special_category", "no")
 	}
 }
@@ -294,15 +301,10 @@ func (b *Batch) mayDecide() bool {
 // deriveDataFacts fills in what is usually the same for all data of a city.
 func (b *Batch) deriveDataFacts(all *derivations) {
 	like, earlier := b.earlier()
-	usual := b.l.Say("desk.from.usual")
-	if !b.mayDecide() && !b.isCompletion() {
-		all.add(usual, "data_use.automated_decision", "none")
-	}
-	if !b.isPlatform() {
-		all.add(usual, "data_use.collected_by", "government")
-	}
-	if !b.isPlatform() && b.first("data_use.collected_by") == "government" {
-		all.add(usual, "data_use.architecture", "government_central")
+	if b.isFromTable() {
+		b.inferHandling(all)
+	} else {
+		b.assumeHandling(all)
 	}
 	if blank := b.city.blankUse(); blank != nil {
 		for _, path := range []string{"data_use.storage[0].where", "data_use.storage[0].country"} {
@@ -310,11 +312,10 @@ func (b *Batch) deriveDataFacts(all *derivations) {
 			all.add(earlier, path, like.first(path))
 		}
 	}
-	if b.has("data_use.storage[0].where") {
+	if where := b.first("data_use.storage[0].where"); where == "local" || where != "" && !b.isFromTable() {
 		all.add(nil, "data_use.storage[0].country", b.city.Workspace.Country)
 	}
 	if b.has(policeLaw + ".citation") {
-		all.add(usual, policeLaw+".term", "DPV_LEGAL_BASIS:LegalObligation")
 		all.add(nil, policeLaw+".jurisdiction", b.city.Workspace.Country)
 	}
 	if !b.isPersonal() {
@@ -341,14 +342,35 @@ func (b *Batch) deriveDataFacts(all *derivations) {
 	for i := 0; b.has(right(i, "term")); i++ {
 		named = append(named, b.first(right(i, "term")))
 	}
-	if named == nil || slices.Equal(named, usualRights) {
-		for i, term := range usualRights {
-			all.add(usual, right(i, "term"), term)
+	from, rights := b.l.Say("desk.from.usual"), usualRights
+	if b.isFromTable() {
+		from, rights = b.l.Say("desk.from.law"), rightsByLaw(b.city.Workspace.Country)
+	}
+	if named == nil || slices.Equal(named, rights) {
+		for i, term := range rights {
+			all.add(from, right(i, "term"), term)
 		}
 	}
 	contact := cmp.Or(b.first(accountable+".contact"), b.first("service.competent_body.contact"), b.city.Workspace.Contact, b.first("data_use.rights[0].contact"))
 	for i := range named {
 		all.add(nil, right(i, "contact"), contact)
+	}
+}
+
+// assumeHandling fills in who usually collects and holds data, and by what right the police get them.
+func (b *Batch) assumeHandling(all *derivations) {
+	usual := b.l.Say("desk.from.usual")
+	if !b.mayDecide() {
+		all.add(usual, "data_use.automated_decision", "none")
+	}
+	if !b.isPlatform() {
+		all.add(usual, "data_use.collected_by", "government")
+	}
+	if !b.isPlatform() && b.first("data_use.collected_by") == "government" {
+		all.add(usual, "data_use.architecture", "government_central")
+	}
+	if b.has(policeLaw + ".citation") {
+		all.add(usual, policeLaw+".term", "DPV_LEGAL_BASIS:LegalObligation")
 	}
 }
 

@@ -254,7 +254,7 @@ func (b *Batch) accessPage() *Page {
 	isAlgorithm, others := b.isType("algorithm_or_ai"), b.orNone(b.recipients(like), access)
 	if b.isCompletion() { // A first word on access would be a weakening, so it is asked only where V-24 wants it.
 		others = nil
-		police.Optional = b.first("deployment.space") != "public_space" && b.first("data_use.collected_by") == "government"
+		police.Optional = b.first("deployment.space") != "public_space" && cmp.Or(b.first("data_use.collected_by"), "government") == "government"
 	}
 	return b.page("access", when(isAlgorithm, b.ask("decides", "data_use.automated_decision")),
 		when(isAlgorithm, b.ask("oversight", "deployment.human_oversight").optional()), police, cmp.Or(b.roles(), others))
@@ -383,11 +383,11 @@ func (b *Batch) dataFacts() []*Question {
 		when(b.has(policeLaw+".citation"), b.ask("police.basis", policeLaw+".term", in("DPV_LEGAL_BASIS", "LegalObligation OfficialAuthorityOfController PublicInterest")...)),
 		b.group("stored", b.ask("stored.where", store+".where"), b.ask("stored.country", store+".country").suggest(b.city.Workspace.Country)),
 		when(b.isPersonal(), b.choose("rights", "data_use.rights", rights...).many()),
-		when(b.isPersonal() && b.Drafts[0].Body.GetDataUse() != nil, b.ask("office.contact", "data_use.rights[0].contact")),
+		when(b.isPersonal() && b.Drafts[0].Body.GetDataUse() != nil, b.after(b.ask("office.contact", "data_use.rights[0].contact"), "data_use.rights")),
 		when(!b.isType("algorithm_or_ai"), b.ask("decides", "data_use.automated_decision")),
 		b.ask("special", "data_use.special_category"),
-		when(!b.isPlatform(), b.ask("collector", "data_use.collected_by")),
-		when(!b.isPlatform(), b.architecture()),
+		when(!b.isPlatform(), b.after(b.ask("collector", "data_use.collected_by"), "data_use.source")),
+		when(!b.isPlatform(), b.after(b.architecture(), "data_use.collected_by", store+".where")),
 		when(b.isShared(), b.group("operators", b.ask("operators.first", store+".operator"), second,
 			b.ask("stored.where", secondStore+".where"), b.ask("stored.country", secondStore+".country").suggest(b.city.Workspace.Country))),
 	}, b.abroad())

@@ -109,7 +109,7 @@ func stepOf(page string) int {
 
 // IsList reports whether a cell must take several answers. For the other questions with many, one is usual, and a row's own page
 // takes more.
-func (q *Question) IsList() bool { return q.id == "categories" }
+func (q *Question) IsList() bool { return q.id == "categories" || q.id == "rights" }
 
 // Settle fills in what follows from each row's answers.
 func (t Table) Settle() {

@@ -100,8 +100,10 @@ func TestATableIsCompletedColumnByColumn(t *testing.T) {
 			t.Fatal(wrong)
 		}
 	}
-	if !slices.ContainsFunc(table.Tallies(), func(a Tally) bool { return a.From != nil && len(a.Values) == len(usualRights) && len(a.Rows) == 1 }) {
-		t.Errorf("the assumed rights are not among %v", table.Tallies())
+	if !slices.ContainsFunc(table.Tallies(), func(a Tally) bool {
+		return a.From != nil && a.Name == "rights" && len(a.Values) == 2 && len(a.Rows) == 1
+	}) {
+		t.Errorf("the law's two rights are not among %v", table.Tallies())
 	}
 	for i, state := range table.States(table.Columns()) {
 		row := table[i]

@@ -98,6 +98,41 @@ func (r *row) lose(v value, why Reason) {
 	}
 }
 
+// loseCut notes that some cells are not published, unless a shortened text still has their words.
+func (r *row) loseCut(short string, cells ...value) {
+	for _, v := range cells {
+		if text, _ := clean(v.text, false); !repeatsWords(short, text) {
+			r.lose(v, Unfit)
+		}
+	}
+}
+
+// loseSite notes that a row which is no place publishes nothing of one. Its devices still count.
+func (r *row) loseSite() {
+	for f := range r.im.columns {
+		if !f.IsSite() || f == mapping.SiteUnits && r.im.Mapping.Rows == mapping.Places {
+			continue
+		}
+		for _, v := range r.said(f) {
+			r.lose(v, Unfit)
+		}
+	}
+}
+
+// loseBesideSites is lose for a list's cell that stands in for a field of its sites. It counts only the
+// rows that are no place, unless that field has a column of its own.
+func (r *row) loseBesideSites(v value, why Reason) {
+	if _, isLost := r.im.rep.fates[v.cellAt()]; isLost {
+		return
+	}
+	if r.im.columns[ofEachPlace[v.To]] == nil {
+		v.rows = r.placeless[valueKey{v.column, v.text}]
+	}
+	if v.rows > 0 {
+		r.lose(v, why)
+	}
+}
+
 // account counts the cells of some rows.
 func (im *importer) account(which []int) CellAccount {
 	type key struct {

@@ -22,6 +22,7 @@ import (
 type Details struct {
 	heads []string
 	rows  []detailRow
+	kinds []string // see Kinds
 }
 
 type detailRow struct {
@@ -90,7 +91,11 @@ func (r *row) gatherDetails() *Details {
 	slices.SortFunc(r.detailed, func(a, b *column) int { return cmp.Compare(a.Head, b.Head) })
 	d := &Details{}
 	for _, c := range r.detailed {
-		d.heads = append(d.heads, c.headAfter(d.heads...))
+		head := c.headAfter(d.heads...)
+		d.heads = append(d.heads, head)
+		if isKind(c.To) {
+			d.kinds = append(d.kinds, head)
+		}
 	}
 	for _, m := range r.members {
 		source := r.im.row(m.row)
@@ -125,7 +130,7 @@ func (d *Details) Of(sites []*declarationv1.Site) *Details {
 	if len(rows) == 0 {
 		return nil
 	}
-	return &Details{d.heads, rows}
+	return &Details{d.heads, rows, d.kinds}
 }
 
 // Cells sums up each column: its different values with their numbers of rows, as far as they fit.

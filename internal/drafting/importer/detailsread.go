@@ -49,6 +49,26 @@ func (d *Details) Heads() []string {
 	return d.heads
 }
 
+// Kinds returns the heads of the columns that give a type or a status. d may be nil.
+func (d *Details) Kinds() []string {
+	if d == nil {
+		return nil
+	}
+	return slices.Clone(d.kinds)
+}
+
+// Without returns d without some columns, or nil if none is left. d may be nil.
+func (d *Details) Without(heads []string) *Details {
+	if len(heads) == 0 {
+		return d
+	}
+	left := slices.DeleteFunc(slices.Clone(d.Heads()), func(head string) bool { return slices.Contains(heads, head) })
+	if len(left) == 0 {
+		return nil
+	}
+	return d.joined(&Details{}, left)
+}
+
 // Keeping returns d with what earlier details say, in d's columns, of the places that d lacks.
 // Either may be nil.
 func (d *Details) Keeping(earlier *Details) *Details { return d.joined(earlier, d.Heads()) }

@@ -64,6 +64,14 @@ func (im *importer) places(which []int) error {
 	return nil
 }
 
+// isKind reports whether a field's term divides a list into systems.
+func isKind(f mapping.Field) bool { return f == mapping.Status || f == mapping.Type }
+
+// isNaming reports whether a field's text divides a list into systems.
+func isNaming(f mapping.Field) bool {
+	return f == mapping.Accountable || f == mapping.Office || f == mapping.Name
+}
+
 // gather sorts the rows into their systems, or all into one.
 func (im *importer) gather(which []int, bySystem bool) (groups []*group) {
 	var shared []mapping.Field
@@ -106,7 +114,7 @@ func (im *importer) gather(which []int, bySystem bool) (groups []*group) {
 		g := byKey[key]
 		if g == nil {
 			g = &group{groupKey: key, known: map[siteKey]*declarationv1.Site{}, seen: map[valueKey]int{}}
-			g.row = &row{im: im, at: r.at, lang: im.lang, isList: true, given: map[mapping.Field][]value{}}
+			g.row = &row{im: im, at: r.at, lang: im.lang, isList: true, given: map[mapping.Field][]value{}, placeless: map[valueKey]int{}}
 			byKey[key], groups = g, append(groups, g)
 		}
 		im.rep.Used++
@@ -194,6 +202,12 @@ func (g *group) addSite(r *row, s site, isPlace bool) {
 	g.isUncounted = g.isUncounted || !r.is(mapping.Devices)
 	if !isPlace {
 		r.problem(r.valueOf("", mapping.Label, s.id), "it has neither a name nor a point: it counts as a device, and is no place")
+		r.loseSite()
+		for f := range ofEachPlace {
+			for _, v := range r.said(f) {
+				g.placeless[valueKey{v.column, v.text}]++
+			}
+		}
 		return
 	}
 	direction := -1
@@ -234,9 +248,12 @@ func (g *group) addValues(f mapping.Field, cells []value) {
 	for _, v := range cells {
 		key := valueKey{v.column, v.text}
 		switch {
-		case f == mapping.Accountable || f == mapping.Office || f == mapping.Name:
+		case isNaming(f) && v.column != cells[0].column && v.text != cells[0].text:
+			g.lose(v, Unfit) // The first column names the system.
+			continue
+		case isNaming(f):
 			key = valueKey{nil, string(f)} // They are the same after cleaning.
-		case (f == mapping.Status || f == mapping.Type) && v.term(v.text) != "":
+		case isKind(f) && v.term(v.text) != "":
 			key.text = v.term(v.text)
 		}
 		i, isKnown := g.seen[key]
@@ -246,6 +263,9 @@ func (g *group) addValues(f mapping.Field, cells []value) {
 			continue
 		}
 		g.given[f][i].rows++
+		if isKind(f) && g.given[f][i].text != v.text && table.Key(g.given[f][i].text) != table.Key(v.text) {
+			g.inPart(f) // One term stands for several words.
+		}
 	}
 	if cells == nil {
 		g.gaps = append(slices.DeleteFunc(g.gaps, func(have mapping.Field) bool { return have == f }), f)
@@ -271,6 +291,9 @@ func (g *group) draft(nickname string) error {
 		if r.termOf(f) == "" {
 			for _, v := range r.given[f] {
 				r.notUnderstood(v, whyUnlisted)
+				if im.takesDetails(f) {
+					r.keepDetail(v)
+				}
 			}
 			delete(r.given, f)
 		}

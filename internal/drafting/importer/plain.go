@@ -94,7 +94,7 @@ func (r *row) scalar(v value, fd protoreflect.FieldDescriptor) (protoreflect.Val
 		return protoreflect.Value{}, errors.New(whyOfSome)
 	case fd.Enum() != nil:
 		if known := v.To.EnumValue(v.term(v.text)); known != nil {
-			if !r.isList {
+			if !r.isList || isKind(v.To) {
 				r.noteLabel(v, v.text, words.In(r.lang).EnumName(string(known.Name())))
 				if hasRemark(v.text) {
 					r.inPart(v.To)
@@ -183,6 +183,7 @@ func (r *row) termsOrOwn(f mapping.Field, scheme vocabulary.Scheme, cells []valu
 	for _, v := range others {
 		switch text, _ := clean(v.text, false); {
 		case r.isNone(text) || isDenial(text): // "None" and "No encryption" are no safeguards.
+			r.lose(v, Unfit)
 		case isNobody(text):
 			r.notUnderstood(v, "it does not say which")
 		default:
@@ -191,7 +192,11 @@ func (r *row) termsOrOwn(f mapping.Field, scheme vocabulary.Scheme, cells []valu
 	}
 	if own := strings.Trim(strings.Join(texts, ", "), ", "); own != "" {
 		other := termOf(scheme, vocabulary.Other)
-		other.Other = r.local(r.fit(others[0], own, maxLabel, f.Path()))
+		short := r.fit(others[0], own, maxLabel, f.Path())
+		if short != own {
+			r.loseCut(short, others...)
+		}
+		other.Other = r.local(short)
 		terms = append(terms, other)
 	}
 	return terms
@@ -221,6 +226,7 @@ func (r *row) codes(kind string, cells []value, most int) (terms []*declarationv
 		for _, v.text = range items {
 			if isDenied = isDenied || isDenial(v.text) && strings.Contains(v.text, ":"); isDenied {
 				r.inPart(v.To)
+				r.lose(v, Unfit)
 				continue
 			}
 			t, ok := mapping.Code(kind, v.text)

@@ -45,6 +45,8 @@ type row struct {
 	detailed []*column // see keepDetail
 	ofPlaces *Details
 	gaps     []mapping.Field // for which some place of the list says nothing
+	// placeless counts the cells of ofEachPlace in those rows of a list that are no place.
+	placeless map[valueKey]int
 
 	id   string // the source's, for reports
 	lang string // of the texts

@@ -31,7 +31,7 @@ type site struct {
 func (r *row) site() (s site, ok bool) {
 	s.label, s.details = r.label(), r.details()
 	if v, ok := r.firstSaid(mapping.SiteID); ok {
-		s.id = r.fit(v, r.line(v), maxSiteID, "deployment.sites")
+		s.id = r.siteText(v, maxSiteID, "deployment.sites")
 		r.id = s.id
 	}
 	if v, ok := r.firstSaid(mapping.SiteUnits); ok && !r.is(mapping.Devices) {
@@ -52,6 +52,7 @@ func (r *row) site() (s site, ok bool) {
 			s.direction = &degrees[0]
 			if len(degrees) > 1 {
 				r.problem(v, "a place has one direction, so the first is taken: give each device a row to publish them all")
+				r.lose(v, Unfit)
 			}
 		}
 	}
@@ -82,6 +83,7 @@ func (r *row) label() string {
 		}
 		return r.fit(last, label, maxLabel, "deployment.sites")
 	}
+	var parts []value // that only the label holds
 	for _, f := range []mapping.Field{mapping.Label, mapping.Address} {
 		cells := r.said(f)
 		if f == mapping.Address {
@@ -95,6 +97,9 @@ func (r *row) label() string {
 			continue
 		}
 		last = cells[i]
+		if f == mapping.Label || !r.im.keepsDetails(r.im.opt) {
+			parts = append(parts, last)
+		}
 		switch text := r.line(last); {
 		case repeatsWords(text, label):
 			label = text
@@ -102,7 +107,21 @@ func (r *row) label() string {
 			label += ", " + text
 		}
 	}
-	return r.fit(last, label, maxLabel, "deployment.sites")
+	short := r.fit(last, label, maxLabel, "deployment.sites")
+	if short != label {
+		r.loseCut(short, parts...)
+	}
+	return short
+}
+
+// siteText returns a cell for a text field of a site, which has no words for what is cut off.
+func (r *row) siteText(v value, limit int, path string) string {
+	text := r.line(v)
+	short := r.fit(v, text, limit, path)
+	if short != text && v.To.IsSite() {
+		r.lose(v, Unfit)
+	}
+	return short
 }
 
 // repeatsWords reports whether a text has every word of another, whatever their case.

@@ -34,7 +34,7 @@ func (r *row) details() *declarationv1.Site {
 	if r.im.isPlain || !r.im.keepsDetails(r.im.opt) {
 		return nil
 	}
-	text := func(v value) (string, error) { return r.fit(v, r.line(v), maxLabel, v.To.Path()), nil }
+	text := func(v value) (string, error) { return r.siteText(v, maxLabel, v.To.Path()), nil }
 	day := func(v value) (string, error) {
 		d, err := r.date(v)
 		return d.String(), err

@@ -85,6 +85,7 @@ func (r *row) ownSites() []*declarationv1.Site {
 	}
 	s, ok := r.site()
 	if !ok {
+		r.loseSite()
 		return nil
 	}
 	r.places = r.tracePlaces(s, false)

@@ -74,7 +74,9 @@ func (r *row) keepWords() {
 			switch {
 			case why == "", f == mapping.Text && v.rows == r.rows:
 				r.keep(v)
-			case !isOpen(v), r.isList && ofEachPlace[f] != "" && r.im.keepsDetails(r.im.opt):
+			case !isOpen(v):
+			case r.isList && ofEachPlace[f] != "" && r.im.keepsDetails(r.im.opt):
+				r.loseBesideSites(v, why)
 			case why == OfOnePlace && r.im.takesDetails(f):
 				r.keepDetail(v)
 			default:

@@ -51,10 +51,32 @@ func (c *comparison) detailsOf(p *pair, sites []*declarationv1.Site) (*importer.
 		column := c.in.Mapping.Column(head)
 		return isInFile(head) && (column == nil || column.Undecided || !c.in.IsAttended() && column.To.Path() != "")
 	}
-	if slices.ContainsFunc(earlier.Heads(), isUnchosen) || p.system.Details == nil && !slices.ContainsFunc(earlier.Heads(), isInFile) {
+	if slices.ContainsFunc(earlier.Heads(), isUnchosen) {
 		return earlier, nil
 	}
-	return p.system.Details.Keeping(earlier).Of(sites), nil
+	says := p.system.Details.Without(c.offerKinds(p, earlier, sites))
+	if says == nil && !slices.ContainsFunc(earlier.Heads(), isInFile) {
+		return earlier, nil
+	}
+	return says.Keeping(earlier).Of(sites), nil
+}
+
+// offerKinds returns the columns of types and statuses that a list's record lacks, and must not gain
+// without a yes. Earlier releases published only their codes, so an unchanged table has them too.
+func (c *comparison) offerKinds(p *pair, earlier *importer.Details, sites []*declarationv1.Site) (lacking []string) {
+	lacking = slices.DeleteFunc(p.system.Details.Kinds(), func(head string) bool { return slices.Contains(earlier.Heads(), head) })
+	if len(lacking) == 0 || c.erasuresOf(p.record) > 0 {
+		return lacking
+	}
+	if c.addsWords {
+		return nil
+	}
+	for _, summed := range p.system.Details.Of(sites).Cells() {
+		if slices.Contains(lacking, summed.Head) {
+			p.offered = append(p.offered, Cell{summed.Head, summed.Value})
+		}
+	}
+	return lacking
 }
 
 // withDetails gives the drafts of a list the details of its sites. A record that has no words from

@@ -103,3 +103,31 @@ func TestWhatARegisterShowsIsOnlyOfferedToItsPublishedRows(t *testing.T) {
 	}
 	c.unchanged(file)
 }
+
+func TestAPublishedListIsOnlyOfferedItsKinds(t *testing.T) {
+	file := lines("Location,Kind,Looks", "Market,Speed trap,Eastbound", "Shelter,Street watch,Doorway")
+	plain := replace(replace(file, "Speed trap", "Camera system"), "Street watch", "Camera system")
+	for _, other := range []mapping.Field{mapping.Text, mapping.Unused} {
+		c := newCity(t)
+		c.opt.As = "cams"
+		c.opt.Mapping = &mapping.Mapping{Rows: mapping.Places, Columns: []mapping.Column{
+			{Head: "Location", To: mapping.Label}, {Head: "Looks", To: other},
+			{Head: "Kind", To: mapping.Type, Values: map[string]string{"Speed trap": "camera_system", "Street watch": "camera_system", "Camera system": "camera_system"}},
+		}}
+		c.opt.Mapping.AnswerRows(mapping.Ours, mapping.RowAnswer{All: true})
+		c.bring(plain, "*") // An earlier release made the same record of the other file.
+		offered := c.compare(file)
+		if out := c.save(offered, false); len(out.Changed) > 0 || len(offered.Offers) != 1 {
+			t.Fatalf("beside %s the kinds give %d drafts and the offers %v, want only an offer", other, len(out.Changed), offered.Offers)
+		}
+		c.accept(c.choose(c.compare(file), update.Choices{Reason: "More.", AddWords: true}))
+		if got := detailsOf(c); !strings.Contains(got, "Speed trap (1×)") || strings.Contains(got, "Doorway") != (other == mapping.Text) {
+			t.Fatalf("beside %s the details are %q", other, got)
+		}
+		c.unchanged(file)
+		c.bring(replace(file, "Speed trap", "Street watch"), "*")
+		if got := detailsOf(c); !strings.Contains(got, "Street watch (2×)") {
+			t.Errorf("beside %s the kinds do not follow the table: %q", other, got)
+		}
+	}
+}

@@ -139,6 +139,7 @@ func TestCompletingIsOneLineAndFailsNoCheck(t *testing.T) {
   "data_use.retention[0]/fixed/data_use.retention[0].duration": 31 years
   "data_use.rights[0].contact": info@town.example
   "data_use.storage[0].where": third_party_cloud
+  data_use.architecture: single_operator
   "data_use.storage[0].legal_basis.term": A46-2-c
 `))
 	o.command(rows, "--complete").exit(t, 0, "Your answer is 31 years")

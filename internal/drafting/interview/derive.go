@@ -175,20 +175,20 @@ func later(date string, months int) string {
 func (b *Batch) deriveSystem(all *derivations) {
 	answers, usual := b.l.Say("desk.from.answers"), b.l.Say("desk.from.usual")
 	all.add(nil, "deployment.purpose_text", b.first("deployment.summary"))
-	if purpose, ok := lookup(b.first("deployment.purpose")); ok && !b.isFromTable() {
+	if purpose, ok := lookup(b.first("deployment.purpose")); ok && !isFromTable(b) {
 		all.add(answers, "deployment.sectors", cmp.Or(sectors[purpose.Code], "city_management"))
-	} else if ok && !slices.Contains(ofSeveralSectors, purpose.Code) && !b.hasCell("sector") {
+	} else if ok && !slices.Contains(ofSeveralSectors, purpose.Code) && !hasCell(b, "sector") {
 		all.add(answers, "deployment.sectors", sectors[purpose.Code])
 	}
 	start, end := b.first("deployment.starts_on"), b.first("deployment.ends_on")
 	switch {
-	case b.isFromTable() && (b.hasCell("status") || b.hasCell("end") || end != "" && end <= b.today()):
+	case isFromTable(b) && (hasCell(b, "status") || hasCell(b, "end") || end != "" && end <= b.today()):
 	case start > b.today():
 		all.add(answers, "deployment.status", "planned")
 	case start != "" || b.has("deployment.start_unknown"):
 		all.add(answers, "deployment.status", "in_use")
 	}
-	if b.has("deployment.status") && !b.isFromTable() {
+	if b.has("deployment.status") && !isFromTable(b) {
 		review := min(later(max(start, b.today()), 12), later(b.today(), publication.MaxReviewMonths))
 		all.add(b.l.Say("desk.from.year"), "deployment.review_on", review)
 	}
@@ -287,7 +287,7 @@ func (b *Batch) deriveData(all *derivations) {
 	}
 	if biometric || b.anyTerm("data_use.categories", vocabulary.SpecialCategoryData) {
 		all.add(answers, "data_use.special_category", yes)
-	} else if !b.isFromTable() { // A table offers only the usual kinds of data, so it must ask.
+	} else if !isFromTable(b) { // A table offers only the usual kinds of data, so it must ask.
 		all.add(b.l.Say("desk.from.usual"), "data_use.special_category", "no")
 	}
 }
@@ -301,10 +301,10 @@ func (b *Batch) mayDecide() bool {
 // deriveDataFacts fills in what is usually the same for all data of a city.
 func (b *Batch) deriveDataFacts(all *derivations) {
 	like, earlier := b.earlier()
-	if b.isFromTable() {
-		b.inferHandling(all)
+	if isFromTable(b) {
+		inferHandling(b, all)
 	} else {
-		b.assumeHandling(all)
+		assumeHandling(b, all)
 	}
 	if blank := b.city.blankUse(); blank != nil {
 		for _, path := range []string{"data_use.storage[0].where", "data_use.storage[0].country"} {
@@ -312,7 +312,7 @@ func (b *Batch) deriveDataFacts(all *derivations) {
 			all.add(earlier, path, like.first(path))
 		}
 	}
-	if where := b.first("data_use.storage[0].where"); where == "local" || where != "" && !b.isFromTable() {
+	if where := b.first("data_use.storage[0].where"); where == "local" || where != "" && !isFromTable(b) {
 		all.add(nil, "data_use.storage[0].country", b.city.Workspace.Country)
 	}
 	if b.has(policeLaw + ".citation") {
@@ -343,7 +343,7 @@ func (b *Batch) deriveDataFacts(all *derivations) {
 		named = append(named, b.first(right(i, "term")))
 	}
 	from, rights := b.l.Say("desk.from.usual"), usualRights
-	if b.isFromTable() {
+	if isFromTable(b) {
 		from, rights = b.l.Say("desk.from.law"), rightsByLaw(b.city.Workspace.Country)
 	}
 	if named == nil || slices.Equal(named, rights) {
@@ -358,7 +358,7 @@ func (b *Batch) deriveDataFacts(all *derivations) {
 }
 
 // assumeHandling fills in who usually collects and holds data, and by what right the police get them.
-func (b *Batch) assumeHandling(all *derivations) {
+func assumeHandling(b *Batch, all *derivations) {
 	usual := b.l.Say("desk.from.usual")
 	if !b.mayDecide() {
 		all.add(usual, "data_use.automated_decision", "none")

@@ -13,10 +13,10 @@ import (
 // because it is usual: a value follows from her answers, her table or the law, or else it is asked.
 
 // isFromTable reports whether the batch is a row of a table, or completes one that was published as it is.
-func (b *Batch) isFromTable() bool { return b.imported() || b.Completes(b.Drafts[0]) }
+func isFromTable(b *Batch) bool { return b.imported() || b.Completes(b.Drafts[0]) }
 
 // hasCell reports whether the row has words with one of some meanings. They may say otherwise than the answers.
-func (b *Batch) hasCell(meanings ...string) bool {
+func hasCell(b *Batch, meanings ...string) bool {
 	return slices.ContainsFunc(b.Drafts, func(d *draft.Draft) bool { return declaration.Words(d.Body, meanings...) != nil })
 }
 
@@ -34,7 +34,7 @@ func rightsByLaw(country string) []string {
 }
 
 // namesPartner reports whether the row names somebody who may collect or hold the data for the city.
-func (b *Batch) namesPartner() bool {
+func namesPartner(b *Batch) bool {
 	isPartner := func(p *declarationv1.Party) bool {
 		return slices.Contains([]declarationv1.PartyRole{declarationv1.PartyRole_PARTY_ROLE_VENDOR,
 			declarationv1.PartyRole_PARTY_ROLE_DATA_PROCESSOR}, p.GetRole())
@@ -44,18 +44,18 @@ func (b *Batch) namesPartner() bool {
 			return true
 		}
 	}
-	return b.hasCell("vendor", "processor", "joint_controller")
+	return hasCell(b, "vendor", "processor", "joint_controller")
 }
 
 // inferHandling is assumeHandling for a table's row.
-func (b *Batch) inferHandling(all *derivations) {
+func inferHandling(b *Batch, all *derivations) {
 	answers := b.l.Say("desk.from.answers")
 	isFirstHand := slices.Contains([]string{"data_subject", "sensor", "controller_records"}, b.first("data_use.source"))
-	if isFirstHand && !b.isPlatform() && !b.namesPartner() && !b.hasCell("collected_by") {
+	if isFirstHand && !b.isPlatform() && !namesPartner(b) && !hasCell(b, "collected_by") {
 		all.add(answers, "data_use.collected_by", "government")
 	}
 	isKeptByCity := slices.Contains([]string{"local", "city_cloud"}, b.first("data_use.storage[0].where"))
-	if isKeptByCity && !b.isPlatform() && b.first("data_use.collected_by") == "government" && !b.hasCell("architecture") {
+	if isKeptByCity && !b.isPlatform() && b.first("data_use.collected_by") == "government" && !hasCell(b, "architecture") {
 		all.add(answers, "data_use.architecture", "government_central")
 	}
 	isCompelled := slices.Contains([]string{"statutory_request", "court_order"}, b.first(access+".authorisation"))
@@ -64,8 +64,8 @@ func (b *Batch) inferHandling(all *derivations) {
 	}
 }
 
-// after keeps a table from asking a question before the answers from which it may follow.
-func (b *Batch) after(q *Question, paths ...string) *Question {
+// askAfter keeps a table from asking a question before the answers from which it may follow.
+func askAfter(b *Batch, q *Question, paths ...string) *Question {
 	q.Optional = b.imported() && slices.ContainsFunc(paths, func(path string) bool { return !b.has(path) })
 	return q
 }

@@ -141,11 +141,11 @@ func TallyOf(t *table.Table, col int) Tally {
 }
 
 // Deciders lists the columns on which an answer can depend. Those with few values come first, and
-// those that say the same in every row last.
+// those that say the same in every row last. An empty column is among them, because it may mark a later row.
 func Deciders(t *table.Table) (all []Tally) {
 	for col := range t.Columns {
 		tally := TallyOf(t, col)
-		if slices.ContainsFunc(tally.Values, func(c Counted) bool { return c.Value != "" }) {
+		if tally.Values != nil {
 			all = append(all, tally)
 		}
 	}

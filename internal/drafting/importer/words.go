@@ -141,7 +141,7 @@ func (r *row) keep(v value) {
 // headAfter returns the head under which a column is published. It differs from the earlier ones,
 // because two cells would otherwise be read as one.
 func (c *column) headAfter(earlier ...string) string {
-	head, _ := clean(c.Head, false)
+	head, _ := clean(c.PublicHead(), false)
 	head, isCut := shorten(cmp.Or(head, "?"), maxLabel-len(" (65535)"))
 	if isCut || slices.Contains(earlier, head) {
 		head += fmt.Sprintf(" (%d)", c.index+1)

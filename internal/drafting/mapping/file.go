@@ -205,6 +205,7 @@ func (p *parser) column(e draft.Entry) Column {
 		"secrets": func(n *draft.Node) { c.Secrets = p.yes(n) },
 		"unit":    func(n *draft.Node) { c.Unit = cell.Unit(p.oneOf(n, units...)) },
 		"dates":   func(n *draft.Node) { c.Dates = cell.Order(p.oneOf(n, orders...)) },
+		"label":   func(n *draft.Node) { c.Label = p.text(n) },
 		"about":   func(n *draft.Node) { c.About = p.text(n) },
 		"as":      func(n *draft.Node) { c.As = Field(p.oneOf(n, fieldNames()...)) },
 		"why":     func(n *draft.Node) { c.Why = p.text(n) },
@@ -315,7 +316,7 @@ func (w *writer) column(c Column) {
 		to += open
 	}
 	isAsked := w.asked(Dates, c.Head) != nil || w.asked(Unit, c.Head) != nil
-	if !isAsked && !c.Sure && !c.Unsure && !c.Secrets && c.Unit == "" && c.Dates == "" && c.About == "" && c.As == "" && c.Why == "" && len(c.Values) == 0 {
+	if !isAsked && !c.Sure && !c.Unsure && !c.Secrets && c.Unit == "" && c.Dates == "" && c.Label == "" && c.About == "" && c.As == "" && c.Why == "" && len(c.Values) == 0 {
 		fmt.Fprintf(w, "  %s: %s\n", quote(c.Head), to)
 		return
 	}
@@ -331,6 +332,7 @@ func (w *writer) column(c Column) {
 	}
 	w.setting(indent, Unit, c.Head, string(c.Unit))
 	w.setting(indent, Dates, c.Head, string(c.Dates))
+	w.setting(indent, "label", c.Head, c.Label)
 	w.setting(indent, "as", c.Head, string(c.As))
 	w.setting(indent, "about", c.Head, c.About)
 	w.setting(indent, "why", c.Head, c.Why)

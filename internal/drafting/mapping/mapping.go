@@ -1,6 +1,7 @@
 package mapping
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -75,6 +76,8 @@ type Mapping struct {
 type Column struct {
 	Head string
 	To   Field
+	// Label is the head under which its words are published, if that is not Head.
+	Label string
 	// Open says that another column fits the field as well, and that somebody must choose.
 	Open bool
 	// Sure says that a person vouches for the meaning, whatever the head says. See IsPartly.
@@ -99,6 +102,12 @@ type Column struct {
 	// As is the field under whose question the words of a Text stand. They give it no code.
 	As Field
 }
+
+// PublicHead returns the head under which the column's words are published.
+func (c *Column) PublicHead() string { return cmp.Or(c.Label, c.Head) }
+
+// Vouch notes that a person has checked the column's meaning.
+func (c *Column) Vouch() { c.Sure, c.Unsure = true, false }
 
 // IsShown reports whether a shipped mapping publishes the column because its register shows it.
 func (c *Column) IsShown() bool { return c.To == Text && c.About != "" }
@@ -128,6 +137,14 @@ func (m *Mapping) Column(head string) *Column {
 		return &m.Columns[i]
 	}
 	return nil
+}
+
+// HeadOf returns the head in the table of the column whose words are published under a head.
+func (m *Mapping) HeadOf(public string) string {
+	if i := slices.IndexFunc(m.Columns, func(c Column) bool { return c.Label == public }); i >= 0 {
+		return m.Columns[i].Head
+	}
+	return public
 }
 
 // Has reports whether a column fills one of the fields.

@@ -200,7 +200,7 @@ func (c *comparison) take() {
 	c.addFiles(c.Report)
 	for _, column := range c.in.Mapping.Columns {
 		if at := c.in.Table.Column(column.Head); at >= 0 && column.To.IsPublished() {
-			c.used = append(c.used, usedColumn{fingerprint(table.Key(column.Head)), column.Head, column.To, at, column.IsShown()})
+			c.used = append(c.used, usedColumn{fingerprint(table.Key(column.PublicHead())), column.Head, column.To, at, column.IsShown()})
 		}
 	}
 	for _, s := range c.trace.Systems {

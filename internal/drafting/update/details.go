@@ -46,9 +46,9 @@ func (c *comparison) detailsOf(p *pair, sites []*declarationv1.Site) (*importer.
 	if err != nil || p.system == nil {
 		return earlier, err
 	}
-	isInFile := func(head string) bool { return c.in.Table.Column(head) >= 0 }
+	isInFile := func(head string) bool { return c.in.Table.Column(c.in.Mapping.HeadOf(head)) >= 0 }
 	isUnchosen := func(head string) bool {
-		column := c.in.Mapping.Column(head)
+		column := c.in.Mapping.Column(c.in.Mapping.HeadOf(head))
 		return isInFile(head) && (column == nil || column.Undecided || !c.in.IsAttended() && column.To.Path() != "")
 	}
 	if slices.ContainsFunc(earlier.Heads(), isUnchosen) {

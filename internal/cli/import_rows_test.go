@@ -2,6 +2,7 @@ package cli_test
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -39,4 +40,27 @@ func TestImportAsksAboutRowsInATerminal(t *testing.T) {
 	types("y\ny\ny\ny\n", "import", "table", "uses.csv", "--out", "uses").exit(t, 0)
 	run(t, append([]string{"publish", "uses", "--yes"}, as...)...).exit(t, 0)
 	c.ask("show", "dep/4", "--json").exit(t, 0, "Doors", "FaceRecognition")
+}
+
+func TestImportAsksAboutColumnsInOneList(t *testing.T) {
+	c, dir := startTown(t), t.TempDir()
+	t.Chdir(dir)
+	write(t, dir, "cityproof.yaml", []byte("city: "+owner+"\nlanguage: en\ncountry: NL\naccountable: The city\n"))
+	write(t, dir, "uses.csv", []byte("Processing activity,Purpose,Former recipients,Xq,Yq\nPayroll,Wages,Advertisers,Monthly,Blue drawer\n"))
+	key := write(t, dir, "officer.key", towntest.KeyFile(towntest.Officer()))
+	types := func(typed string) ran {
+		return runProgram(t, func(ctx context.Context, a *app.App, args []string) int {
+			a.In, a.Terminal = strings.NewReader(typed), true
+			return cli.Main(ctx, a, args)
+		}, "import", "table", "uses.csv", "--update", "--key", key, "--node", c.url, "--trust", c.trust)
+	}
+	types("y\ny\ny\n1 text\n\ny\n").exit(t, 0, `1  "Xq" (private): Monthly`, `3  "Former recipients" (recipients, unsure)`, "In the log")
+	shown := c.ask("show", "use/1", "--json")
+	shown.exit(t, 0, "Monthly", "Advertisers")
+	if strings.Contains(shown.out, "Blue drawer") {
+		t.Errorf("Enter publishes an undecided column: %s", shown.out)
+	}
+	if again := types(""); strings.Contains(fmt.Sprint(again), "Which of these") {
+		t.Errorf("an unchanged table gets a question: %+v", again)
+	}
 }

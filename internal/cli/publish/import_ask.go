@@ -19,9 +19,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/coordinates"
 )
 
-// ask puts the table's questions to the person at the terminal, and saves the answers in the
-// mapping. It ends at the first question that gets no fitting answer.
-func (im *importing) ask(a *app.App) error {
+// askReadings asks where two readings fit. It ends at the first question that gets no fitting answer.
+func (im *importing) askReadings(a *app.App) error {
 	for a.Terminal && !im.asJSON && !im.update.yes && len(im.In.Questions) > 0 {
 		q, m := im.In.Questions[0], im.In.Mapping
 		a.Note("%s", a.Fit("The file does not settle this: "+term.Line(q.String())+"."))
@@ -42,11 +41,19 @@ func (im *importing) ask(a *app.App) error {
 		}
 		im.isAnswered = true
 	}
+	return nil
+}
+
+// ask puts the table's questions to the person at the terminal, and saves the answers in the mapping.
+func (im *importing) ask(a *app.App) error {
+	if err := im.askReadings(a); err != nil {
+		return err
+	}
 	if !im.isAttended(a) && !im.asJSON && !im.update.isOn && im.In.Check() == nil {
 		printAssumed(a, assumption.About(im.In))
 	}
-	if err := im.showDoubts(a); err != nil {
-		return err
+	if !im.asJSON && (!im.isAttended(a) || len(im.In.Questions) > 0) {
+		im.showDoubts(a)
 	}
 	if im.isAttended(a) && len(im.In.Questions) == 0 {
 		if err := im.askName(a); err != nil {
@@ -61,7 +68,7 @@ func (im *importing) ask(a *app.App) error {
 		if err := im.askRows(a); err != nil {
 			return err
 		}
-		if err := im.askOffers(a); err != nil {
+		if err := im.askColumns(a); err != nil {
 			return err
 		}
 		if err := im.askSystems(a); err != nil {

@@ -16,7 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// This file asks the person at the terminal about a table's rows, columns and technologies. Enter
+// This file asks the person at the terminal about a table's rows and technologies. Enter
 // leaves a question open, and publishing then asks it again.
 
 // isAttended reports whether there is such a person.
@@ -159,7 +159,7 @@ func (im *importing) askValues(a *app.App, q mapping.RowQuestion, answer mapping
 	for i, c := range values {
 		a.Note("%3d  %s", i+1, typed(c.Say(l)))
 	}
-	ticked, err := askTicks(a, slices.Repeat([]bool{true}, len(values)), func(string) error { return nil })
+	ticked, err := askTicks(a, slices.Repeat([]bool{true}, len(values)))
 	if ticked == nil {
 		return false, err
 	}
@@ -174,9 +174,8 @@ func (im *importing) askValues(a *app.App, q mapping.RowQuestion, answer mapping
 	return true, nil
 }
 
-// askTicks returns which items of a list were chosen, or nil after Enter. all is what "all" chooses,
-// and other gets each line that chooses nothing.
-func askTicks(a *app.App, all []bool, other func(line string) error) ([]bool, error) {
+// askTicks returns which items of a list were chosen, or nil after Enter. all is what "all" chooses.
+func askTicks(a *app.App, all []bool) ([]bool, error) {
 	for {
 		line, err := prompt(a, `Type numbers such as "1 3-5", "all" or "none", or press Enter to decide later: `)
 		if err != nil || line == "" {
@@ -184,9 +183,6 @@ func askTicks(a *app.App, all []bool, other func(line string) error) ([]bool, er
 		}
 		if ticked := parseTicks(line, all); ticked != nil {
 			return ticked, nil
-		}
-		if err := other(line); err != nil {
-			return nil, err
 		}
 	}
 }
@@ -212,47 +208,6 @@ func parseTicks(line string, all []bool) []bool {
 		}
 	}
 	return ticked
-}
-
-// askOffers asks which of the undecided columns are published in their own words.
-func (im *importing) askOffers(a *app.App) error {
-	l, offers := words.English(), im.Offers()
-	if offers == nil {
-		return nil
-	}
-	a.Note("\n%s", a.Fit(typed(l.Say("rows.offers"))+" "+typed(l.Say("rows.offers.hint"))))
-	var all []bool
-	for i, o := range offers {
-		text := quoted(o.Column, 60) + ": " + term.Line(strings.Join(o.Values, " | "))
-		if o.IsDelicate {
-			text += ` (not in "all")`
-		}
-		all = append(all, !o.IsDelicate)
-		a.Note("%s", term.Hang(fmt.Sprintf("%3d  ", i+1), text, a.Width()))
-	}
-	a.Note("%s", a.Fit(`If one of them decides which rows go out, first type "ours", "public" or "have".`))
-	ticked, err := askTicks(a, all, func(line string) error {
-		if q := mapping.RowQuestion(line); slices.Contains(mapping.RowQuestions(im.In.Mapping.Rows), q) {
-			if err := im.askRow(a, q); err != nil {
-				return err
-			}
-			a.Note("\n%s", typed(l.Say("rows.offers")))
-		}
-		return nil
-	})
-	if err != nil {
-		return err
-	}
-	for i, isPublic := range ticked {
-		if c := im.In.Mapping.Column(offers[i].Column); c == nil || c.Undecided {
-			im.In.Mapping.Decide(offers[i].Column, isPublic)
-		}
-	}
-	if ticked != nil {
-		im.Guess(im.In.Mapping)
-		im.isAnswered = true
-	}
-	return nil
 }
 
 // askAssumed puts one question. isAnswer is false after Enter.

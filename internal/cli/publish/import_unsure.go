@@ -3,8 +3,6 @@ package publish
 import (
 	"fmt"
 	"os"
-	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -12,7 +10,6 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/office"
-	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/sensitive"
 	"github.com/cityproof/cityproof/internal/register/table"
@@ -76,44 +73,13 @@ func printDoubts(a *app.App, texts []string) {
 	a.Say("")
 }
 
-// showDoubts prints all that is unsure. A person at the terminal settles it, one line for each.
-func (im *importing) showDoubts(a *app.App) error {
-	for !im.asJSON && len(im.In.Mapping.Doubts) > 0 {
-		m := im.In.Mapping
-		var texts []string
-		shown := slices.DeleteFunc(unsureOf(m), func(u unsure) bool { return im.isAttended(a) && u.IsCovered() })
-		for _, u := range shown {
-			texts = append(texts, u.Text)
-		}
-		printDoubts(a, texts)
-		if texts == nil || !a.Terminal || im.update.yes || im.isTrial || len(im.In.Questions) > 0 {
-			return nil
-		}
-		a.Note("%s", a.Fit(`Type a number and "sure" if it is right, "text" to publish it under its own head, "unused" to leave it out, `+
-			`or another meaning, such as "1 site.units".`))
-		line, err := a.Ask(a.Err, "Press Enter to go on as shown: ")
-		if err != nil {
-			return err
-		}
-		number, meaning, _ := strings.Cut(line, " ")
-		n, _ := strconv.Atoi(number)
-		fields := slices.DeleteFunc(im.Fields(), func(f mapping.Field) bool { return !f.Suits(m.Rows) })
-		switch f := mapping.Field(strings.TrimSpace(meaning)); {
-		case number == "":
-			return nil
-		case n < 1 || n > len(texts) || f != "sure" && !slices.Contains(fields, f):
-			a.Note("%s", a.Fit(fmt.Sprintf("That is no number from the list with a meaning. The meanings are: %s", strings.Trim(fmt.Sprint(fields), "[]"))))
-			continue
-		case f == "sure":
-			tables.Vouch(m, shown[n-1].Doubt)
-		default:
-			im.Edits[shown[n-1].Column] = f
-			tables.Give(m, im.Edits)
-		}
-		im.Guess(m)
-		im.isAnswered = true
+// showDoubts prints all that is unsure, for a run in which nobody is asked about the columns.
+func (im *importing) showDoubts(a *app.App) {
+	var texts []string
+	for _, u := range unsureOf(im.In.Mapping) {
+		texts = append(texts, u.Text)
 	}
-	return nil
+	printDoubts(a, texts)
 }
 
 // readTable reads a table's file, unless a GIS has its last edits in another.

@@ -163,8 +163,10 @@ func (u *updating) askAndPlan(ctx context.Context, a *app.App, im *importing) (*
 			return nil, err
 		}
 	}
-	if err := im.askOffers(a); err != nil {
-		return nil, err
+	if im.In.UndecidedColumns() != nil || !result.ChangesNothing() {
+		if err := im.askColumns(a); err != nil {
+			return nil, err
+		}
 	}
 	if bytes.Equal(before, im.In.Mapping.Format(nil)) {
 		return result, nil

@@ -3,7 +3,10 @@ package integration_test
 import (
 	"net/url"
 	"os"
+	"slices"
 	"strings"
+
+	"golang.org/x/net/html"
 )
 
 // No program knows the head or the values of the last column, which says whether a row is secret.
@@ -29,7 +32,9 @@ func (p deskPage) choose(form url.Values, field, words string) {
 		for _, a := range n.Attr {
 			attr[a.Key] = a.Val
 		}
-		if attr["name"] == field && strings.HasPrefix(textOf(n.Parent), words) {
+		isTick := attr["name"] == field && strings.HasPrefix(textOf(n.Parent), words)
+		isColumn := n.Data == "option" && strings.HasPrefix(textOf(n), words) && slices.Contains(n.Parent.Attr, html.Attribute{Key: "name", Val: field + ".column"})
+		if isTick || isColumn {
 			form.Set(field, attr["value"])
 			return
 		}

@@ -44,6 +44,35 @@ func BenchmarkDeskTable(b *testing.B) {
 	}
 }
 
+// BenchmarkTablePage uploads a table of nine columns, and reads the page about it. It prints the
+// processor time for 10,000 rows as a multiple of that for 1,000 (at most 10), and the page's bytes.
+func BenchmarkTablePage(b *testing.B) {
+	rows := testenv.Size(30, 1000)
+	showTable(b, 30) // This loads the messages, templates and terms.
+	var few, many time.Duration
+	var fewBytes, manyBytes int
+	for b.Loop() {
+		used, size := showTable(b, rows)
+		few += used
+		fewBytes = size
+		used, size = showTable(b, 10*rows)
+		many += used
+		manyBytes = size
+	}
+	b.ReportMetric(few.Seconds()/float64(b.N), "cpu-s/1000-rows")
+	b.ReportMetric(many.Seconds()/few.Seconds(), "x-time/10x-rows")
+	b.ReportMetric(float64(fewBytes), "bytes/1000-rows")
+	b.ReportMetric(float64(manyBytes), "bytes/10000-rows")
+}
+
+func showTable(b *testing.B, rows int) (used time.Duration, size int) {
+	meter, _ := startMeteredDesk(b)
+	page := meter.open("bring").attach("Choose a file", "list.csv", nineColumns(rows))
+	before := meter.used
+	page.press("Continue").shows("Harbour Ltd", "Rows read")
+	return meter.used - before, meter.lastSize
+}
+
 // deskCost is processor time.
 type deskCost struct{ desk, validate time.Duration }
 
@@ -53,19 +82,8 @@ func completeTable(b *testing.B, kind string, rows int) (cost deskCost) {
 	for i := range rows {
 		fmt.Fprintf(&sheet, "System %d;It serves district %d.;%d\n", i, i, 2000+i%20)
 	}
-	dir := b.TempDir()
-	write(b, dir, "cityproof.yaml", []byte("language: en\ncountry: NL\ncity: nl-kanaalstad\n"))
-	town := towntest.Start(b)
-	key := write(b, b.TempDir(), "officer.key", towntest.KeyFile(towntest.Officer()))
-	d := desk.New(desk.Options{
-		Host:      "desk.example",
-		Folder:    dir,
-		Access:    newOfficer(b, b.TempDir(), connect.OfficerOptions{Options: connect.Options{Node: town.URL, Trust: town.Trust}, Key: key}, nil),
-		Workspace: shorthand.Workspace{City: "nl-kanaalstad", Language: "en", Country: "NL", Node: "https://node.example"},
-	})
-	meter := &meteredDesk{b: b, desk: d}
-	page := &tab{t: b, url: &url.URL{}, client: &http.Client{Transport: meter}}
-	page.visit(d.URL()+"bring").attach("Choose a file", "list.csv", sheet.String()).press("Continue").
+	meter, dir := startMeteredDesk(b)
+	meter.open("bring").attach("Choose a file", "list.csv", sheet.String()).press("Continue").
 		fill("What kind of system", kind).press("Continue").finishTable().
 		press("Check and sign").shows(say("desk.sign.button"))
 
@@ -88,6 +106,27 @@ type meteredDesk struct {
 	b    *testing.B
 	desk *desk.Desk
 	used time.Duration
+	// lastSize is how many bytes the last answer had.
+	lastSize int
+}
+
+func startMeteredDesk(b *testing.B) (_ *meteredDesk, dir string) {
+	dir = b.TempDir()
+	write(b, dir, "cityproof.yaml", []byte("language: en\ncountry: NL\ncity: nl-kanaalstad\n"))
+	town := towntest.Start(b)
+	key := write(b, b.TempDir(), "officer.key", towntest.KeyFile(towntest.Officer()))
+	d := desk.New(desk.Options{
+		Host:      "desk.example",
+		Folder:    dir,
+		Access:    newOfficer(b, b.TempDir(), connect.OfficerOptions{Options: connect.Options{Node: town.URL, Trust: town.Trust}, Key: key}, nil),
+		Workspace: shorthand.Workspace{City: "nl-kanaalstad", Language: "en", Country: "NL", Node: "https://node.example"},
+	})
+	return &meteredDesk{b: b, desk: d}, dir
+}
+
+func (m *meteredDesk) open(address string) *tab {
+	page := &tab{t: m.b, url: &url.URL{}, client: &http.Client{Transport: m}}
+	return page.visit(m.desk.URL() + address)
 }
 
 func (m *meteredDesk) RoundTrip(r *http.Request) (*http.Response, error) {
@@ -96,6 +135,7 @@ func (m *meteredDesk) RoundTrip(r *http.Request) (*http.Response, error) {
 	sent.Host = r.URL.Host
 	used := processorTimeOf(m.b, func() { m.desk.ServeHTTP(w, sent) })
 	m.used += used
+	m.lastSize = w.Body.Len()
 	if testing.Verbose() {
 		m.b.Log(r.Method, r.URL.Path[strings.LastIndex(r.URL.Path, "/"):], used, w.Body.Len(), "bytes")
 	}

@@ -65,7 +65,7 @@ func (v *visit) take() error {
 	v.desk.sheet = s
 	p := v.newColumnsPage(s)
 	switch {
-	case (p.Unsure != nil || p.isUnanswered || p.hasUndecided) && format == "":
+	case p.needsPerson() && format == "":
 	case p.isUpdate() && s.IsFamiliar && p.hidden() == nil:
 		return p.showUpdate()
 	case format != "" && p.Lacks == nil:
@@ -204,7 +204,7 @@ func (p *columnsPage) finish() error {
 	if p.isUpdate() {
 		return p.showUpdate()
 	}
-	if len(r.rows) == 0 && len(r.plan.Sites) == 0 {
+	if p.GivesNothing() {
 		p.Trouble = &frame.Trouble{Text: p.Say("desk.columns.nothing")}
 		return p.show(http.StatusUnprocessableEntity)
 	}

@@ -48,7 +48,9 @@ func (v *visit) columns() error {
 	}
 	if err := v.takeChoices(s, isProgram); err != nil {
 		v.Trouble = v.TroubleOf("desk.columns.unread", err)
-		return v.newColumnsPage(s).show(http.StatusUnprocessableEntity)
+		p := v.newColumnsPage(s)
+		p.isUnread = true
+		return p.show(http.StatusUnprocessableEntity)
 	}
 	p := v.newColumnsPage(s)
 	switch {
@@ -75,29 +77,26 @@ func (v *visit) takeChoices(s *sheet, isProgram bool) error {
 	m.Type, s.TypesDiffer = typeNamed(form.Get("case")), form.Get("case") == mixedCase
 	m.Name = strings.TrimSpace(form.Get("name"))
 	s.replace = form.Has("replace")
-	edits := map[string]mapping.Field{}
-	if s.In.Table != nil && len(form["column"]) == len(s.In.Table.Columns) {
-		for i, c := range s.In.Table.Columns {
-			if f := tables.FieldNamed(form["column"][i]); m.Column(c.Head) != nil && (f != m.Column(c.Head).To || isProgram) {
-				edits[c.Head], s.Edits[c.Head] = f, f
-			}
-		}
-	}
 	if !isProgram {
-		s.takeUnsure(form, m, edits)
 		if err := v.takeDetails(s, m); err != nil {
 			return err
 		}
 		if s.In.Table == nil || len(m.Columns) == 0 { // The page has only asked how to read the file.
 			return s.Read(m)
 		}
-		s.takeOffers(form, edits)
 	}
-	tables.Give(m, edits)
+	switch {
+	case isProgram:
+		s.takeProgramsColumns(form["column"], m)
+	case len(form["column"]) == len(s.In.Table.Columns):
+		s.takeMenus(form, m)
+	}
 	s.takeRowAnswers(form, m)
 	s.takeUses(form, m)
 	if !isProgram && v.takeReading(s, m) {
-		return s.Read(m)
+		err := s.Read(m)
+		takeLabels(form, s.In.Mapping)
+		return err
 	}
 	s.OwnersSaid = s.OwnersSaid && m.Own != nil
 	s.Guess(m)

@@ -4,19 +4,15 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"html"
-	"html/template"
 	"maps"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/canonical"
-	"github.com/cityproof/cityproof/internal/register/sensitive"
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -32,33 +28,26 @@ type columnsPage struct {
 	Shown string
 	IsNew bool // the page is shown again, because the choices have changed the account
 
-	Heads    []string
-	Rows     []firstRow
+	Named    []*setting // what the rows are, and what they are called
 	Asks     []*setting // what the file does not settle
-	Unsure   []unsureColumn
+	Caveats  []words.Phrase
+	Grid     *grid
 	Unknown  []valueList
 	Known    []valueList
 	Settings []*setting // how the file was read
-	Columns  []column
 	Account  *accountView
 	Plot     *plot
 	Lacks    *frame.Trouble // what keeps the sheet from giving drafts, or nil
 
-	RowQuestions, Settled []*rowQuestion
-	Outgoing              words.Phrase
-	Offers                *setting
-	Uses                  []*setting
+	RowQuestions []*rowQuestion
+	Uses         []*setting
 
 	isUnanswered, hasUndecided bool // about the rows, and about the columns
+	isUnread                   bool // the file, as it is read, gives no drafts
 	sheet                      *sheet
 	result                     *result
 	// isUncompared says that the table was brought before, and the city's records can't be read.
 	isUncompared bool
-}
-
-type firstRow struct {
-	Line  int
-	Cells []string
 }
 
 // setting is one field of the page. Kind is the name of its element: menu, radio, checkbox, text or number.
@@ -67,14 +56,6 @@ type setting struct {
 	Label, Hint       words.Phrase
 	Choices           []choice
 	Needed            bool
-}
-
-// column asks for the meaning of one column.
-type column struct {
-	Head, Examples words.Phrase
-	Options        template.HTML
-	Unit           *setting
-	Unused         bool
 }
 
 // valueList asks for the terms that some values of a column stand for.
@@ -104,17 +85,16 @@ func (v *visit) newColumnsPage(s *sheet) *columnsPage {
 		}
 	}
 	if s.In.Table != nil && len(s.In.Mapping.Columns) == 0 { // It may have to be turned first.
-		p.addRows()
 		p.Lacks = p.settle()
 		return p
 	}
 	if s.In.Table != nil {
-		p.addRows()
-		p.addOffers()
+		p.hasUndecided = s.noteUnchosen()
 		p.addAsks()
 		p.addSettings()
-		p.addColumns()
-		p.addUnsure()
+		for _, c := range s.In.Mapping.Columns {
+			p.addValues(c)
+		}
 	}
 	if p.Lacks = p.settle(); p.Lacks == nil {
 		p.Account = v.viewOf(p.result.account, v.Link("/columns", "account", "1"))
@@ -148,6 +128,7 @@ func (p *columnsPage) settle() *frame.Trouble {
 	}
 	var err error
 	p.result, err = resultOf(p.visit, p.sheet)
+	p.isUnread = err != nil
 	switch {
 	case errors.Is(err, importer.ErrNoKnownColumn) && p.sheet.In.Mapping.Rows == mapping.Places:
 		return &frame.Trouble{Text: p.Say("desk.columns.missing.places")}
@@ -164,50 +145,73 @@ func (p *columnsPage) settle() *frame.Trouble {
 	return nil
 }
 
+// needsPerson reports whether the officer must see this page, even if the table was brought before.
+// What is unsure does not matter while nothing changes.
+func (p *columnsPage) needsPerson() bool {
+	if p.isUnanswered || p.hasUndecided {
+		return true
+	}
+	isUnchanged := p.result != nil && p.isUpdate() && p.result.plan.ChangesNothing()
+	return !isUnchanged && slices.ContainsFunc(p.sheet.In.Mapping.Doubts, p.sheet.tells)
+}
+
 func (p *columnsPage) show(status int) error {
 	title := p.Say("desk.columns.how")
-	if t := p.sheet.In.Table; t != nil {
-		title = p.Say("desk.columns", "n", len(t.Rows))
+	if p.sheet.In.Table != nil {
+		title = p.Say("desk.columns")
+		p.Grid = p.newGrid()
+		p.addAbout()
 	}
+	p.Asks = p.takeNamed(p.Asks)
+	p.Settings = p.takeNamed(p.Settings)
 	if p.Account != nil && !p.isUpdate() {
 		p.Plot = p.plotSheet(p.sheet, p.result)
 	}
 	return p.visit.show(status, "columns", title, p)
 }
 
-// DoubtsReading reports whether the officer should look at how the file was read: its columns give
-// no draft, it is read by a guess that only a person can check, or she is correcting it.
-func (p *columnsPage) DoubtsReading() bool {
+// takeNamed moves the fields that stand in a line below the title, and returns the others.
+func (p *columnsPage) takeNamed(all []*setting) (others []*setting) {
+	for _, s := range all {
+		if s.Name == "name" || s.Name == "case" || s.Name == "rows" {
+			p.Named = append(p.Named, s)
+		} else {
+			others = append(others, s)
+		}
+	}
+	return others
+}
+
+// addAbout adds what holds for the file as a whole.
+func (p *columnsPage) addAbout() {
 	in := p.sheet.In
-	return p.result == nil || p.R.PostForm.Get("again") == "1" || p.Trouble != nil || in.Mapping.Rows != mapping.Systems || in.Mapping.Coordinates != ""
+	for _, f := range importer.Formats() {
+		if in.IsRegister() && f.Name == in.Format {
+			p.Register = f.Title
+		}
+	}
+	for _, d := range in.Mapping.Doubts {
+		if d.Column == "" {
+			p.Caveats = append(p.Caveats, d.Say(p.Language))
+		}
+	}
+}
+
+// DoubtsReading reports whether the officer should look at how the file was read: its columns give
+// no draft, or its coordinates are read in a grid that only a person can check.
+func (p *columnsPage) DoubtsReading() bool {
+	grid := p.sheet.In.Mapping.Coordinates
+	return p.isUnread || grid != "" && grid != "EPSG:4326"
+}
+
+// GivesNothing reports whether no row gives a draft or a place, for which the account has the reasons.
+func (p *columnsPage) GivesNothing() bool {
+	return !p.isUpdate() && len(p.result.rows) == 0 && len(p.result.plan.Sites) == 0
 }
 
 // MayRepeat reports whether the desk can't tell if the sheet's systems are published already.
 func (p *columnsPage) MayRepeat() bool {
 	return p.Offline() != nil && p.sheet.target == nil && !p.isUncompared
-}
-
-// maxCell is how many bytes of a cell the page shows.
-const maxCell = 90
-
-func (p *columnsPage) addRows() {
-	const most = 5
-	t := p.sheet.In.Table
-	for _, c := range t.Columns {
-		p.Heads = append(p.Heads, canonical.Clip(c.Head, maxCell))
-	}
-	for _, row := range t.Rows[:min(len(t.Rows), most)] {
-		shown := firstRow{row.Line, make([]string, len(t.Columns))}
-		for i, text := range row.All() {
-			shown.Cells[i] = canonical.Clip(sensitive.Mask(text), maxCell)
-		}
-		p.Rows = append(p.Rows, shown)
-	}
-	for _, f := range importer.Formats() {
-		if p.sheet.In.IsRegister() && f.Name == p.sheet.In.Format {
-			p.Register = f.Title
-		}
-	}
 }
 
 func (p *columnsPage) quote(text string) words.Phrase { return p.Quote(words.Own(text, "")) }
@@ -369,42 +373,8 @@ func (p *columnsPage) hidden() words.Phrase {
 	return p.List(all...)
 }
 
-func (p *columnsPage) addColumns() {
-	t, menus := p.sheet.In.Table, map[mapping.Field]template.HTML{}
-	for i, head := range t.Columns {
-		c := cmp.Or(p.sheet.In.Mapping.Column(head.Head), &mapping.Column{To: mapping.Unused})
-		if menus[c.To] == "" {
-			menus[c.To] = p.meanings(c.To)
-		}
-		shown := column{Head: words.Own(head.Head, ""), Examples: words.Own(examplesOf(t, i), ""), Options: menus[c.To], Unused: c.To == mapping.Unused}
-		if c.To == mapping.Retention && c.Unit != "" {
-			shown.Unit = &setting{Name: unitName(c.Head)}
-			for _, unit := range units {
-				shown.Unit.Choices = append(shown.Unit.Choices, choice{Value: string(unit), Label: p.Say("desk.unit." + string(unit)), Chosen: unit == c.Unit})
-			}
-		}
-		p.Columns = append(p.Columns, shown)
-		p.addValues(c)
-	}
-}
-
-// examplesOf returns the first different values of a column.
-func examplesOf(t *table.Table, column int) string {
-	const most, rows, longest = 3, 1000, 50
-	var all []string
-	for _, row := range t.Rows[:min(len(t.Rows), rows)] {
-		if text := canonical.Clip(sensitive.Mask(row.Cell(column)), longest); text != "" && !slices.Contains(all, text) {
-			all = append(all, text)
-		}
-		if len(all) == most {
-			break
-		}
-	}
-	return strings.Join(all, " · ")
-}
-
 // addValues asks once for each value of a column that takes terms.
-func (p *columnsPage) addValues(c *mapping.Column) {
+func (p *columnsPage) addValues(c mapping.Column) {
 	unknown, known := valueList{Head: p.quote(c.Head)}, valueList{Head: p.quote(c.Head)}
 	for _, value := range slices.Sorted(maps.Keys(c.Values)) {
 		if slices.Contains(c.Asked, value) { // It stands among the questions.
@@ -452,41 +422,4 @@ func (v *visit) fieldLabel(f mapping.Field) words.Phrase {
 		return v.Say("pages.pair", "name", words.Capital(v.Field(path[1])), "value", v.Field(path[2]))
 	}
 	return words.Plain(words.Capital(v.Field(path[len(path)-1])))
-}
-
-// meanings returns the options of a column's menu, in groups.
-func (p *columnsPage) meanings(chosen mapping.Field) template.HTML {
-	order := []string{"system", "place", "data", "other"}
-	rows := p.sheet.In.Mapping.Rows
-	if rows == mapping.Places {
-		order[0], order[1] = order[1], order[0]
-	}
-	groups := map[string][]choice{}
-	for _, f := range p.sheet.Fields() {
-		group := "system"
-		switch {
-		case f != chosen && (f == mapping.Note || !f.Suits(rows)): // Only a shipped mapping says what a note is about.
-			continue
-		case f == mapping.Unused:
-			group = ""
-		case f.IsSite():
-			group = "place"
-		case strings.HasPrefix(f.Path(), "data_use."), rows == mapping.DataUses && f.Path() != "":
-			group = "data"
-		case f.Path() == "":
-			group = "other"
-		}
-		label := p.fieldLabel(f)
-		if f == mapping.Name && rows == mapping.DataUses {
-			label = p.Say("desk.column.name.data_use")
-		}
-		groups[group] = append(groups[group], choice{Value: tables.ColumnName(f), Label: label, Chosen: f == chosen})
-	}
-	out := string(optionsOf(groups[""]))
-	for _, group := range order {
-		if groups[group] != nil {
-			out += `<optgroup label="` + html.EscapeString(p.Text("desk.columns.group."+group)) + `">` + string(optionsOf(groups[group])) + "</optgroup>"
-		}
-	}
-	return template.HTML(out) //nolint:gosec // Every text is escaped.
 }

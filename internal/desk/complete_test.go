@@ -79,8 +79,8 @@ func TestGuessesStandOnOneScreen(t *testing.T) {
 	t.Parallel()
 	o := startDesk(t, false)
 	b := o.upload("uses.csv", "Processing activity,Purpose,Personal data,Former recipients\nPayroll,See ftp://me:Made-up@files.example,Name,Advertisers\n")
-	b.shows(say("unsure.title"), "Who gets it? “Advertisers”", "line 2, column “Purpose”").lacks("Made-up")
-	b.fill("Who gets it?", "").makeDrafts()
+	b.chosen("Former recipients", "recipients?").shows("Our guess is “Who else gets the data”", "line 2, column “Purpose”").lacks("Made-up")
+	b.fill("Former recipients", "").makeDrafts()
 	o.draftSays("uses", false, "Advertisers", "Made-up")
 }
 

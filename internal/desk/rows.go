@@ -5,12 +5,11 @@ import (
 	"maps"
 	"net/url"
 	"slices"
-	"strings"
 
 	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/office"
-	"github.com/cityproof/cityproof/internal/office/tables"
+	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -20,21 +19,23 @@ import (
 // rowsField begins the name of each such question in a form.
 const rowsField = "rows."
 
+// someRows is the answer that depends on the column in the question's menu.
+const someRows = "some"
+
 // rowQuestion is a mapping.RowQuestion on the page.
 type rowQuestion struct {
 	setting
-	Columns []choice // on which the answer can depend
-	Values  *setting // of the chosen column, or nil
-	Richer  *setting // nil unless that column may say more
-	Column  string   // the choice that Values belong to
+	Columns []choice     // on which the answer can depend
+	Values  *setting     // of the chosen column, or nil
+	Richer  words.Phrase // nil unless that column may say more
+	Column  string       // the choice that Values belong to
 }
 
 func columnChoice(head string) string { return elementID("decides\x00" + head) }
 
 func valueChoice(value string) string { return elementID("decided\x00" + value) }
 
-// addRowQuestions adds the questions about the rows. Those that were settled when the file came are
-// folded away. A table that gives nothing new needs no first answer.
+// addRowQuestions adds the questions about the rows. A table that gives nothing new needs no first answer.
 func (p *columnsPage) addRowQuestions(givesNew bool) {
 	s := p.sheet
 	if s.In.IsRegister() || s.IsTrial {
@@ -45,14 +46,7 @@ func (p *columnsPage) addRowQuestions(givesNew bool) {
 		shown := p.rowQuestion(q, columns)
 		shown.Needed = givesNew && slices.Contains(open, q) || slices.Contains(unsettled, q)
 		p.isUnanswered = p.isUnanswered || shown.Needed
-		if shown.Needed || !s.WasBrought && s.In.Mapping.AnsweringColumn(q) == nil || s.In.Mapping.Restricts(q) {
-			p.RowQuestions = append(p.RowQuestions, shown)
-		} else {
-			p.Settled = append(p.Settled, shown)
-		}
-	}
-	if !p.isUnanswered {
-		p.Outgoing = s.SayOutgoing(p.Language)
+		p.RowQuestions = append(p.RowQuestions, shown)
 	}
 }
 
@@ -73,17 +67,19 @@ func (p *columnsPage) rowQuestion(q mapping.RowQuestion, columns []mapping.Tally
 		out.Hint = p.Say("rows.lost", "column", p.quote(answer.Column))
 	}
 	for _, c := range columns {
-		option := choice{Value: columnChoice(c.Head), Label: words.Own(c.Head, ""), Hint: c.Say(p.Language)}
-		if answer.Column == "" || in.Table.Column(answer.Column) != in.Table.Column(c.Head) {
-			out.Columns = append(out.Columns, option)
-			continue
+		option := choice{Value: columnChoice(c.Head), Label: p.Say("pages.pair", "name", words.Own(canonical.Clip(c.Head, maxCell), ""), "value", c.Say(p.Language))}
+		option.Chosen = answer.Column != "" && in.Table.Column(answer.Column) == in.Table.Column(c.Head)
+		out.Columns = append(out.Columns, option)
+		if option.Chosen {
+			out.Column = option.Value
+			out.Values = p.ticks(q, c)
 		}
-		out.Choices = append(out.Choices, choice{Value: option.Value, Label: p.Say("rows.as_column", "column", p.quote(c.Head)), Chosen: true})
-		out.Column = option.Value
-		out.Values = p.ticks(q, c)
-		if slices.Contains(p.sheet.Fields(), q.Richer()) {
-			out.Richer = &setting{Kind: "tick", Name: id + ".richer", Label: p.Say(id + ".richer"), Choices: []choice{{Value: "yes"}}}
-		}
+	}
+	if columns != nil {
+		out.Choices = append(out.Choices, choice{Value: someRows, Label: p.Say("rows.depends"), Chosen: out.Values != nil})
+	}
+	if slices.Contains(p.sheet.Fields(), q.Richer()) {
+		out.Richer = p.Say(id + ".richer")
 	}
 	return out
 }
@@ -91,7 +87,7 @@ func (p *columnsPage) rowQuestion(q mapping.RowQuestion, columns []mapping.Tally
 // ticks asks for the values of a column that mean yes.
 func (p *columnsPage) ticks(q mapping.RowQuestion, column mapping.Tally) *setting {
 	id, known := rowsField+string(q), p.sheet.In.Mapping.RowAnswers[q].Values
-	s := &setting{Kind: "checkbox", Name: id + ".value", Label: p.Say(id+".tick", "column", p.quote(column.Head))}
+	s := &setting{Label: p.Say(id+".tick", "column", p.quote(column.Head))}
 	for _, c := range column.Values {
 		yes, isDecided := known[c.Value]
 		tick := choice{Value: valueChoice(c.Value), Label: c.Say(p.Language), Chosen: yes}
@@ -111,16 +107,18 @@ func (s *sheet) takeRowAnswers(form url.Values, m *mapping.Mapping) {
 			delete(m.RowAnswers, q)
 		case sent == "yes" || sent == "no":
 			s.AnswerRows(m, q, mapping.RowAnswer{All: sent == "yes"})
-		case sent != "":
-			s.takeTicks(form, m, q)
+		case sent == someRows:
+			s.takeTicks(form, m, q, form.Get(rowsField+string(q)+".column"))
+		case sent != "": // A program names the column at once.
+			s.takeTicks(form, m, q, sent)
 		}
 	}
 }
 
 // takeTicks takes an answer that depends on a column. Its values count only if the page showed them.
-func (s *sheet) takeTicks(form url.Values, m *mapping.Mapping, q mapping.RowQuestion) {
+func (s *sheet) takeTicks(form url.Values, m *mapping.Mapping, q mapping.RowQuestion, column string) {
 	t, id := s.In.Table, rowsField+string(q)
-	col := slices.IndexFunc(t.Columns, func(c table.Column) bool { return columnChoice(c.Head) == form.Get(id) })
+	col := slices.IndexFunc(t.Columns, func(c table.Column) bool { return columnChoice(c.Head) == column })
 	if col < 0 {
 		return
 	}
@@ -129,7 +127,7 @@ func (s *sheet) takeTicks(form url.Values, m *mapping.Mapping, q mapping.RowQues
 		maps.Copy(answer.Values, was.Values)
 	}
 	s.AnswerRows(m, q, answer)
-	if form.Get(id+".of") != form.Get(id) {
+	if form.Get(id+".of") != column {
 		return
 	}
 	for _, c := range mapping.TallyOf(t, col).Values {
@@ -137,53 +135,6 @@ func (s *sheet) takeTicks(form url.Values, m *mapping.Mapping, q mapping.RowQues
 	}
 	if form.Has(id+".richer") && form.Get("again") != id && slices.Contains(s.Fields(), q.Richer()) {
 		s.Enrich(m, q)
-	}
-}
-
-// addOffers asks which of the columns without a meaning are published. They stay on the page once
-// they are decided, so that a tick can be taken back.
-func (p *columnsPage) addOffers() {
-	s := p.sheet
-	open := s.Offers()
-	p.hasUndecided = open != nil
-	s.offers = slices.DeleteFunc(s.offers, func(o tables.Offer) bool {
-		c := s.In.Mapping.Column(o.Column)
-		return c == nil || c.Undecided || c.To != mapping.Unused && c.To != mapping.Text
-	})
-	s.offers = append(s.offers, open...)
-	if len(s.offers) == 0 {
-		return
-	}
-	p.Offers = &setting{Kind: "checkbox", Name: "words", Label: p.Say("rows.offers"), Hint: p.Say("rows.offers.hint")}
-	for _, o := range s.offers {
-		tick := choice{Value: columnChoice(o.Column), Label: words.Own(o.Column, ""), Hint: words.Own(strings.Join(o.Values, " · "), "")}
-		tick.Chosen = isText(s.In.Mapping, o.Column)
-		if o.IsDelicate {
-			tick.Label = words.Join(" ", tick.Label, p.Say("rows.offers.delicate"))
-		}
-		p.Offers.Choices = append(p.Offers.Choices, tick)
-	}
-}
-
-func isText(m *mapping.Mapping, head string) bool {
-	c := m.Column(head)
-	return c != nil && c.To == mapping.Text
-}
-
-// takeOffers takes the ticks into edits, unless a column's menu has given it a meaning. A column
-// without a tick stays private, but a trial does not settle that.
-func (s *sheet) takeOffers(form url.Values, edits map[string]mapping.Field) {
-	for _, o := range s.offers {
-		isTicked := slices.Contains(form["words"], columnChoice(o.Column)) || form.Get("again") == "all" && !o.IsDelicate
-		switch {
-		case edits[o.Column] != "":
-		case isTicked:
-			edits[o.Column] = mapping.Text
-			s.Edits[o.Column] = mapping.Text
-		case !s.IsTrial || isText(s.In.Mapping, o.Column):
-			edits[o.Column] = mapping.Unused
-			delete(s.Edits, o.Column)
-		}
 	}
 }
 

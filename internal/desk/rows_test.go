@@ -41,6 +41,14 @@ func (b *tab) literally() *tab {
 	return b
 }
 
+// dependsOn lets the answer to a question about the rows depend on a column.
+func (b *tab) dependsOn(question, head string) *tab {
+	b.t.Helper()
+	menu := elements(b.choose(question, say("rows.depends")).find(b.doc, "legend", question).Parent, "select")[0]
+	enter(menu, attr(b.find(menu, "option", head), "value"))
+	return b
+}
+
 const hungarian = "Megnevezés;Leírás;Gazda;Titkos;Felelős\n" +
 	"Kuka;Predicts full bins.;Város;nem;eva@town.example\nKapu;Uses face recognition.;Város;nem;eva@town.example\n" +
 	"Les;Films the lay-by.;Város;igen;eva@town.example\nRadar;Measures speed.;Megye;nem;eva@town.example\n"
@@ -51,8 +59,8 @@ func TestDeskAsksAboutATableInAnUnknownLanguage(t *testing.T) {
 	b := o.upload("lista.csv", hungarian).literally().fill("What kind of system", "other").means(0, "name")
 	b.press("Continue").press("Continue").shows(say("desk.columns.open"), "Város (3), Megye (1)")
 	o.hasNoDraft()
-	b.choose(say("rows.ours"), "Gazda").choose(say("rows.public"), "Titkos").choose(say("rows.have"), "Yes").press("Tick all")
-	b.choose("mark your city", "Város").choose("that may be public", "nem").press("Continue").shows("2 of 4", "“Kuka” and “Kapu”")
+	b.dependsOn(say("rows.ours"), "Gazda").dependsOn(say("rows.public"), "Titkos").choose(say("rows.have"), "Yes").fill("Leírás", "text").press("Show its values")
+	b.choose("mark your city", "Város").choose("that may be public", "nem").press("Continue").shows("2 of 4", "line 44 Private", "line 55 Left out")
 	b.choose("Does “Kapu” use", "Yes").makeDrafts().press("No time").sign()
 	o.ask("show", "dep/2", "--json").exit(t, 0, "FaceRecognition", "Uses face recognition.")
 	for _, text := range []string{"lay-by", "Radar", "Felelős"} {
@@ -89,7 +97,7 @@ func TestDeskKeepsOwnersAndCountsNoDevices(t *testing.T) {
 	t.Parallel()
 	const list = "Location,Latitude,Longitude,Force,Looks\nMarket,52.1,5.1,Wardens,Eastbound\nBridge,52.2,5.2,Wardens,Westbound\nHarbour,52.3,5.3,Port Police,Seaward\n"
 	o := startDesk(t, false)
-	b := o.bringCameras(list).choose(say("rows.ours"), "Force").choose(say("rows.devices"), "No, or").press("Tick all")
+	b := o.bringCameras(list).dependsOn(say("rows.ours"), "Force").choose(say("rows.devices"), "No, or").fill("Looks", "text").press("Show its values")
 	b.choose("mark your city", "Wardens").tick("This column names the owners").makeDrafts().press("No time").sign()
 	o.ask("show", "dep/2", "--json").exit(t, 0, "IMPORTED_BY_OTHERS", "Port Police", "Harbour")
 	o.hides(`"units"`)

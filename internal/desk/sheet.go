@@ -17,15 +17,16 @@ type sheet struct {
 	target    *target                 // nil unless its rows are the places of a system that has a draft
 	replace   bool                    // the places replace those of the target
 	isSettled bool                    // the officer need not see the page about its columns again
-	offers    []tables.Offer          // the columns that its page last offered
-	uses      []assumption.Assumption // the technologies that it last asked about
+	unchosen  map[string]bool         // the heads of the filled columns whose menus she has left open
+	uses      []assumption.Assumption // the technologies that its page last asked about
 	plot      *plot                   // the places that its page last showed, or nil
 }
 
 // openSheet reads an upload, with the choices that were made for the last file of its heads.
 func (v *visit) openSheet(u upload, format string, to *target) (*sheet, error) {
 	city, m := v.city(whileWriting), &mapping.Mapping{}
-	s := &sheet{Sheet: tables.New(v.desk.folder(), city.Workspace, city.Now, u.name, format, u.content), id: rand.Text(), target: to}
+	s := &sheet{Sheet: tables.New(v.desk.folder(), city.Workspace, city.Now, u.name, format, u.content), id: rand.Text(), target: to,
+		unchosen: map[string]bool{}}
 	s.Options.IsAsked, s.IsChosen, s.HasPerson = true, true, true
 	s.Options.Declared = v.declared()
 	if to != nil {

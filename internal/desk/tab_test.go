@@ -142,11 +142,6 @@ func (b *tab) find(in *html.Node, names, text string) *html.Node {
 func (b *tab) field(in *html.Node, label string) *html.Node {
 	b.t.Helper()
 	n := b.find(in, "label", label)
-	for _, other := range elements(in, "label") { // A column's head labels its menu, and also the ticks before that.
-		if id := attr(n, "for"); (strings.HasPrefix(id, "rows.") || strings.HasPrefix(id, "words-")) && in == b.doc && strings.Contains(textOf(other), label) {
-			n = other
-		}
-	}
 	fields := elements(b.doc, "input textarea select")
 	return fields[slices.IndexFunc(fields, func(f *html.Node) bool {
 		return f.Parent == n || attr(n, "for") != "" && attr(f, "id") == attr(n, "for")

@@ -94,11 +94,6 @@ func reassures(f mapping.Field) bool {
 	return slices.Contains([]mapping.Field{mapping.PersonalData, mapping.SpecialCategories, mapping.Recipients, mapping.Retention, mapping.Transfers}, f)
 }
 
-// MayReassure reports whether some cells of a field get their code only under a sure head.
-func MayReassure(f mapping.Field) bool {
-	return reassures(f) || f == mapping.End || slices.ContainsFunc(f.Terms(), func(term string) bool { return mapping.Reassures(f, term) })
-}
-
 // isNarrowPeriod reports whether the head may say what is kept, as "Retention of backups" does.
 func (c *column) isNarrowPeriod() bool {
 	return c.To == mapping.Retention && c.isPartly && c.Unit == ""

@@ -102,22 +102,31 @@ func (r *row) title() string {
 // Outgoing counts the rows that the mapping lets out, and names the first three.
 func (in *Input) Outgoing(opt Options) (rows int, names []string, _ error) {
 	const named = 3
-	opt.As, opt.Language = "x", cmp.Or(opt.Language, "und") // No draft is made.
-	im, err := in.start(opt)
-	if err != nil {
-		return 0, nil, err
-	}
-	for i := range in.Table.Rows {
-		r := im.row(i)
-		if !im.begin(r) || r.leavePrivate() {
-			continue
-		}
+	_, err := in.sift(opt, func(r *row) {
 		rows++
 		if len(names) < named && r.title() != "" {
 			names = append(names, canonical.Clip(r.title(), maxValue))
 		}
+	})
+	return rows, names, err
+}
+
+// KeptBack lists the rows that the mapping does not let out, the private ones too.
+func (in *Input) KeptBack(opt Options) ([]Left, error) { return in.sift(opt, func(*row) {}) }
+
+// sift hands on each row that the mapping lets out, and returns the others.
+func (in *Input) sift(opt Options, letOut func(*row)) ([]Left, error) {
+	opt.As, opt.Language = "x", cmp.Or(opt.Language, "und") // No draft is made.
+	im, err := in.start(opt)
+	if err != nil {
+		return nil, err
 	}
-	return rows, names, nil
+	for i := range in.Table.Rows {
+		if r := im.row(i); im.begin(r) && !r.leavePrivate() {
+			letOut(r)
+		}
+	}
+	return im.rep.Left, nil
 }
 
 // Undecided is a column about which a person has yet to decide, with some of its values.

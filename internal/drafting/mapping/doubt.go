@@ -81,6 +81,14 @@ func (g *guesser) doubts(isGuessed bool) {
 	}
 }
 
+// IsGuess reports whether nobody vouches for a used column, whose head may mean something else.
+func (m *Mapping) IsGuess(c *Column) bool {
+	if c.To == Unused || !c.Unsure || c.Sure {
+		return false
+	}
+	return !c.IsCertain(m.Rows) || slices.ContainsFunc(m.Doubts, func(d Doubt) bool { return d.Column == c.Head && d.Why == DoubtHead })
+}
+
 // Sample returns a cell as a report may show it: short, and without a secret or a mail address.
 func Sample(text string) string {
 	text = canonical.Clip(sensitive.Mask(text), maxExample)

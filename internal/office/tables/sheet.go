@@ -240,6 +240,6 @@ func Vouch(m *mapping.Mapping, d mapping.Doubt) {
 	if c := m.Column(d.Column); c != nil && d.Why == string(sensitive.Secret) {
 		c.Secrets = true
 	} else if c != nil {
-		c.Sure, c.Unsure = true, false
+		c.Vouch()
 	}
 }

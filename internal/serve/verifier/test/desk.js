@@ -177,7 +177,7 @@ test("a spreadsheet is completed in a table", async (t) => {
   const rows = "Naam;Doel;Sinds\nBridge control;Opens the bridge.;2021\nBin routes;Plans the rounds of the bin lorries.;March 2019\n" +
     "Facial recognition;Opens the door.;2022\nFerry times;Plans the ferry.;2020\n";
   await page.getByLabel("Choose a file").setInputFiles({ name: "ours.csv", mimeType: "text/csv", buffer: Buffer.from(rows) });
-  await o.press("Continue", /columns of these 4 rows/);
+  await o.press("Continue", /What may the public see/);
   for (const [label, value] of [["What kind of system", "algorithm"], ["Naam", "name"], ["Doel", "summary"], ["Sinds", "start"]]) {
     await page.getByRole("combobox", { name: label }).selectOption(value);
   }

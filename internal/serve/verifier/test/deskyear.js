@@ -120,7 +120,7 @@ test("an officer keeps her spreadsheet, signs its difference, and files her reco
   assert.ok(mailed.ok, "the operator accepts the key that she has mailed");
   await she.press("See whether it is accepted", /You can sign/);
 
-  await bring("first", register, /columns of these 3 rows/);
+  await bring("first", register, /What may the public see/);
   await page.getByLabel("What kind of system").selectOption("camera");
   for (const question of await page.locator("fieldset.needed:has([name^='rows.'])").all()) await question.getByText("Yes", { exact: true }).click();
   await she.press("Continue", /0 of 3 drafts/);

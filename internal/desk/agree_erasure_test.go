@@ -161,6 +161,18 @@ func TestCommandAndDeskAgreeOnWhatAnErasureLeaves(t *testing.T) {
 	})
 }
 
+func TestCommandAndDeskAgreeOnThePartsOfAName(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	const name, sentence = "Odile Thistlewick", "Mrs Thistlewick has asthma."
+	o := erasureTown(t, erasureCameras("At "+name+". "+sentence))
+	b := o.erasureKeeping(name).shows(say("order.erase.part"), sentence)
+	b.press(say("order.back")).fill(say("order.erase.reason"), "THISTLEWICK asked.").press("Continue").shows("This repeats", "THISTLEWICK")
+	o.ask("erase", "dep/1", "--keep-without", name, "--ground", "personal_data", "--authority", "Odile", "--reason", "Private.",
+		"--workspace", filepath.Join(o.dir, "cityproof.yaml"), "--key", o.key, "--yes").exit(t, 1, `the authority repeats "Odile"`)
+	o.erasureByCommand("dep/1", "--keep-without", name).exit(t, 0, "A part of the name STAYS in dep/1:\n  "+sentence)
+}
+
 func TestAllRevisionsErasesNothingForAPartOfAWord(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()

@@ -26,6 +26,7 @@ type erasePage struct {
 	MarksUnknown bool
 	Unsearched   bool       // something could not be read, so the list of versions may lack some
 	Missed       []*version // they are not ticked, but have the words or quote a version that is
+	Partial      []*version // they keep a part of the words
 	WhoServes    words.Phrase
 }
 
@@ -45,6 +46,8 @@ type version struct {
 	Kept []string
 	// Longer has the words that stay in it, although the sought ones are a part of them.
 	Longer string
+	// Sentences has those that stay with a part of the words, such as a surname.
+	Sentences []string
 
 	revision *erasure.Revision
 }
@@ -82,6 +85,11 @@ func (v *visit) erase() error {
 		return err
 	}
 	plan, err := erasure.Plan(found, p.typedOrder(found), p.desk.opts.Now())
+	if repeat, ok := errors.AsType[*erasure.RepeatError](err); ok {
+		label := map[string]string{"reason": "order.erase.reason", "authority": "order.erase.authority", "citation": "order.law"}[repeat.Field]
+		wrong := p.Say("order.erase.repeats", "words", words.Own(repeat.Words, ""))
+		return o.carryOut(p, append(p.open(found), words.Join(" · ", p.Say(label), wrong)), nil)
+	}
 	if unkept, ok := errors.AsType[*erasure.KeepError](err); ok {
 		var open []words.Phrase
 		for _, r := range unkept.Revisions {
@@ -205,6 +213,11 @@ func (p *erasePage) showPlan(found *erasure.Found, plan *erasure.Proposal) {
 		v := p.versionOf(kept.Of)
 		v.Kept = kept.Texts
 		v.Longer = strings.Join(kept.Longer, ", ")
+	}
+	for _, w := range plan.Warnings.All(erasure.PartStays) {
+		v := p.versionOf(w.Revision)
+		v.Sentences = w.Sentences
+		p.Partial = append(p.Partial, v)
 	}
 	for _, r := range plan.Left {
 		p.Missed = append(p.Missed, p.versionOf(r))

@@ -204,6 +204,9 @@ func planErasure(a *app.App, found *erasure.Found, order erasure.Order, subject 
 	if errors.Is(err, erasure.ErrErased) {
 		return nil, app.Refused(err, "cityproof show "+term.Line(subject)+" shows the notice; if a copy still serves personal data, add --again")
 	}
+	if repeat, ok := errors.AsType[*erasure.RepeatError](err); ok {
+		return nil, app.Refused(err, "nothing was erased; give --"+repeat.Field+" without these words")
+	}
 	if err != nil {
 		return nil, app.Refused(err, "nothing was erased; cityproof show prints its texts")
 	}
@@ -225,8 +228,14 @@ func printErased(a *app.App, order erasure.Order, plan *erasure.Proposal) {
 			a.Say("These longer words STAY: %s", term.Line(strings.Join(kept.Longer, ", ")))
 		}
 	}
+	for _, w := range plan.Warnings.All(erasure.PartStays) {
+		a.Say("A part of the name STAYS in %s:", whereItStays(plan, w.Revision))
+		for _, sentence := range w.Sentences {
+			a.Say("  %s", term.Line(sentence))
+		}
+	}
 	if plan.Kept != nil {
-		a.Say("Documents and pictures are not searched, nor other records' files and earlier\nrevisions. If the record comes from a table, write […] there too, or an update\nmay offer the words again.")
+		a.Say("Documents and pictures are not searched, nor other records' files and earlier\nrevisions. If the record comes from a table, write […] there too. No update\nchanges a field that has this mark.")
 	}
 	for _, r := range order.Erase {
 		a.Say("Will erase the body of %s, revision %d (entry %d), for good.", r.Statement.Subject, r.Statement.Revision, r.Index)
@@ -240,6 +249,13 @@ func printErased(a *app.App, order erasure.Order, plan *erasure.Proposal) {
 	if w := plan.Warnings.Of(erasure.RevisionsUnsearched); w != nil {
 		a.Note("warning: could not read all records, so some may go on saying the same: %s", term.Line(w.Err.Error()))
 	}
+}
+
+func whereItStays(plan *erasure.Proposal, r *erasure.Revision) string {
+	if slices.ContainsFunc(plan.Kept, func(kept *erasure.Omission) bool { return kept.Of == r }) {
+		return r.Statement.Subject.String()
+	}
+	return fmt.Sprintf("%s, revision %d", r.Statement.Subject, r.Statement.Revision)
 }
 
 // sayWhoServes says for how long others keep the text.

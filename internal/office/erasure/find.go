@@ -3,9 +3,7 @@ package erasure
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
@@ -51,13 +49,13 @@ type Found struct {
 	Warnings Warnings
 
 	words string
+	name  name
 }
 
 // search is one call of Find.
 type search struct {
 	*Found
 	query    Query
-	phrase   *regexp.Regexp // nil without words
 	quotes   quotes
 	subjects []string                          // that are read, or still to be read
 	ordered  map[string]*declaration.Statement // by the erased leaf
@@ -72,8 +70,8 @@ func Find(ctx context.Context, node *client.Client, q Query) (*Found, error) {
 	s := &search{query: q, quotes: quotes{log: newHistories(ctx, node)}, subjects: []string{named.Statement.Subject.String()}}
 	s.Found = &Found{Named: &Revision{Record: named, IsNamed: true}, words: fmt.Sprintf("%.5000s", q.Words)}
 	s.readNotices(ctx, node)
-	if strings.TrimSpace(s.words) != "" {
-		s.phrase = phraseOf(s.words)
+	s.name = nameOf(s.words)
+	if s.name.whole != nil {
 		s.followWords(ctx, node)
 	}
 	var quoting []quote
@@ -120,7 +118,7 @@ func (s *search) followWords(ctx context.Context, node *client.Client) {
 	all, err := s.newest(ctx, node, "")
 	s.Warnings.noteFailure(RevisionsUnsearched, err)
 	for _, r := range all {
-		if isSearched(r.Body) && slices.ContainsFunc(textsOf(r.Body), s.phrase.MatchString) {
+		if isSearched(r.Body) && slices.ContainsFunc(textsOf(r.Body), s.name.whole.MatchString) {
 			s.follow(r.Key())
 		}
 	}
@@ -162,8 +160,8 @@ func (s *search) add(ctx context.Context, r *Revision) []quote {
 	if r.Ordered == nil && r.ErasedBy != nil {
 		r.Ordered = r.ErasedBy.Statement
 	}
-	if s.phrase != nil && isSearched(r.Body) {
-		r.lookFor(s.phrase, s.quotes.log.files.Attachment)
+	if s.name.whole != nil && isSearched(r.Body) {
+		r.lookFor(s.name, s.quotes.log.files.Attachment)
 	}
 	if r.IsPublic() {
 		s.Warnings.noteFailure(RevisionsUnsearched, r.filesErr)

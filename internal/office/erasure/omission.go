@@ -45,8 +45,8 @@ func textsOf(body *declarationv1.Body) (texts []string) {
 	return texts
 }
 
-// filesWith returns the content of the attached files that have a phrase as plain text, by their hashes.
-func filesWith(body *declarationv1.Body, phrase *regexp.Regexp, get declaration.Getter) (map[string]string, error) {
+// filesWith returns the content of the attached files that have a name as plain text, or are text with a part of it, by their hashes.
+func filesWith(body *declarationv1.Body, sought name, get declaration.Getter) (map[string]string, error) {
 	files := map[string]string{}
 	for _, a := range declaration.Attachments(body) {
 		if len(a.GetSha256()) != sha256.Size || a.GetSize() == 0 { // It is only a link.
@@ -56,7 +56,7 @@ func filesWith(body *declarationv1.Body, phrase *regexp.Regexp, get declaration.
 		if err != nil {
 			return files, fmt.Errorf("reading its file %q: %w", a.GetTitle(), err)
 		}
-		if phrase.Match(content) {
+		if sought.whole.Match(content) || utf8.Valid(content) && sought.placesIn(string(content)) != nil {
 			files[string(a.GetSha256())] = string(content)
 		}
 	}
@@ -101,6 +101,18 @@ func omit(rec *Revision, words, reason string, now time.Time) (*Omission, error)
 	}
 	body.Reason = &declarationv1.LocalizedText{Texts: []*declarationv1.Text{{Lang: body.Language, Value: &reason}}}
 	return o, nil
+}
+
+// remaining returns the texts of the amended record, and those of its files that may have a part of the name.
+func (o *Omission) remaining() []string {
+	texts := textsOf(o.Draft.Body)
+	for _, f := range o.Draft.Files {
+		texts = append(texts, string(f.Content))
+	}
+	for _, a := range declaration.Attachments(o.Draft.Body) {
+		texts = append(texts, o.Of.files[string(a.GetSha256())])
+	}
+	return texts
 }
 
 func plainNickname(s *declaration.Statement) string {

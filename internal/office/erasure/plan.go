@@ -24,7 +24,7 @@ type Order struct {
 	Emergency bool
 	Authority string
 	Citation  string // may be empty
-	// Reason must not repeat what is erased, because the notice stays for ever.
+	// Reason must not repeat the words that go, and nor must Authority and Citation: see RepeatError.
 	Reason string
 	// Language is that of the reason. The default is English.
 	Language string
@@ -61,6 +61,17 @@ func (e *KeepError) Error() string { return e.Err.Error() }
 // Unwrap returns the causes.
 func (e *KeepError) Unwrap() error { return e.Err }
 
+// RepeatError says that a text of the order has the words that are to go, or a part of them. A notice
+// of erasure can never be erased.
+type RepeatError struct {
+	Field string // "reason", "authority" or "citation"
+	Words string // as that text has them
+}
+
+func (e *RepeatError) Error() string {
+	return fmt.Sprintf("the %s repeats %q, and a notice of erasure stays public for ever", e.Field, e.Words)
+}
+
 // Keepable returns those of some revisions whose records would be lost with them. A notice of change
 // that only quotes other words goes as a whole.
 func Keepable(revisions []*Revision) []*Revision {
@@ -69,10 +80,14 @@ func Keepable(revisions []*Revision) []*Revision {
 	})
 }
 
-// Plan returns the drafts of an order, and what they leave public. Its errors are ErrErased and *KeepError.
+// Plan returns the drafts of an order, and what they leave public. Its errors are ErrErased,
+// *RepeatError and *KeepError.
 func Plan(found *Found, o Order, now time.Time) (*Proposal, error) {
 	if !o.Again && !o.Emergency && slices.ContainsFunc(o.Erase, func(r *Revision) bool { return r.ErasedBy != nil }) {
 		return nil, ErrErased
+	}
+	if err := o.checkTexts(found.name); err != nil {
+		return nil, err
 	}
 	kept, err := omissions(o, found.words, now)
 	if err != nil {
@@ -81,6 +96,7 @@ func Plan(found *Found, o Order, now time.Time) (*Proposal, error) {
 	p := &Proposal{Kept: kept, IsUrgent: declaration.IsUrgent(o.erasure()), Warnings: slices.Clone(found.Warnings)}
 	for _, k := range kept {
 		p.Drafts = append(p.Drafts, k.Draft)
+		p.Warnings.noteParts(k.Of, found.name, k.remaining())
 	}
 	for _, r := range o.Erase {
 		p.Drafts = append(p.Drafts, o.notice(r.Record))
@@ -90,11 +106,27 @@ func Plan(found *Found, o Order, now time.Time) (*Proposal, error) {
 	p.Duties = slices.Compact(p.Duties)
 	for _, r := range found.Revisions {
 		isQuote := slices.ContainsFunc(found.Quotes, func(q Quote) bool { return q.Revision == r })
-		if r.IsPublic() && !slices.Contains(o.Erase, r) && (r.HasWords || isQuote) {
+		if !r.IsPublic() || slices.Contains(o.Erase, r) {
+			continue
+		}
+		if r.HasWords || isQuote {
 			p.Left = append(p.Left, r)
+		}
+		if !r.HasWholeWords && isSearched(r.Body) {
+			p.Warnings.noteParts(r, found.name, r.texts())
 		}
 	}
 	return p, nil
+}
+
+// checkTexts returns a *RepeatError if the notice would publish a name or a part of it.
+func (o Order) checkTexts(sought name) error {
+	for _, t := range []struct{ field, text string }{{"reason", o.Reason}, {"authority", o.Authority}, {"citation", o.Citation}} {
+		if at := sought.placesIn(t.text); at != nil {
+			return &RepeatError{Field: t.field, Words: t.text[at[0][0]:at[0][1]]}
+		}
+	}
+	return nil
 }
 
 func omissions(o Order, words string, now time.Time) (kept []*Omission, _ error) {

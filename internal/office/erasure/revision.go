@@ -3,7 +3,6 @@ package erasure
 import (
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 
 	"google.golang.org/protobuf/proto"
@@ -44,18 +43,21 @@ func (r *Revision) ID() string {
 // IsPublic reports whether its text can be read, and no notice says that it is to go.
 func (r *Revision) IsPublic() bool { return r.Body != nil && r.Ordered == nil }
 
-// lookFor notes where a phrase stands in the revision.
-func (r *Revision) lookFor(phrase *regexp.Regexp, get declaration.Getter) {
-	r.files, r.filesErr = filesWith(r.Body, phrase, get)
-	r.HasWords = len(r.files) > 0 || slices.ContainsFunc(textsOf(r.Body), phrase.MatchString)
+// lookFor notes where a name stands in the revision.
+func (r *Revision) lookFor(sought name, get declaration.Getter) {
+	r.files, r.filesErr = filesWith(r.Body, sought, get)
+	r.HasWords = slices.ContainsFunc(r.texts(), sought.whole.MatchString)
 
 	prose := proto.CloneOf(r.Body)
 	prose.Nickname, prose.SourceId = nil, nil
 	r.HasWholeWords = slices.ContainsFunc(slices.AppendSeq(textsOf(prose), maps.Values(r.files)), func(text string) bool {
-		_, n, _ := withoutPhrase(text, phrase)
+		_, n, _ := withoutPhrase(text, sought.whole)
 		return n > 0
 	})
 }
+
+// texts returns those of its body, and the files that lookFor has kept.
+func (r *Revision) texts() []string { return slices.AppendSeq(textsOf(r.Body), maps.Values(r.files)) }
 
 // isSearched reports whether words are looked for in a body. A notice of erasure can't be erased.
 func isSearched(body *declarationv1.Body) bool {

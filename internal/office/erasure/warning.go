@@ -12,12 +12,17 @@ const (
 	RevisionsUnsearched
 	// DutiesUnknown means that the register could not say which duties rest on the revisions.
 	DutiesUnknown
+	// PartStays means that a revision keeps a part of the words, such as a surname alone.
+	PartStays
 )
 
 // Warning is something that the officer must be shown before she signs. It stops no order.
 type Warning struct {
 	Kind WarningKind
-	Err  error // the first cause
+	Err  error // the first cause; nil for PartStays
+	// Revision and Sentences say where a part stays. Those of a kept record are as they will read.
+	Revision  *Revision
+	Sentences []string
 }
 
 // Warnings are in the order in which they arose.
@@ -29,6 +34,18 @@ func (w Warnings) Of(kind WarningKind) *Warning {
 		return &w[i]
 	}
 	return nil
+}
+
+// All returns the warnings of a kind.
+func (w Warnings) All(kind WarningKind) Warnings {
+	return slices.DeleteFunc(slices.Clone(w), func(one Warning) bool { return one.Kind != kind })
+}
+
+// noteParts adds a warning if some texts of a revision have a part of a name.
+func (w *Warnings) noteParts(r *Revision, sought name, texts []string) {
+	if sentences := sought.sentencesIn(texts); sentences != nil {
+		*w = append(*w, Warning{Kind: PartStays, Revision: r, Sentences: sentences})
+	}
 }
 
 // noteFailure keeps the first error of each kind. err may be nil.

@@ -301,6 +301,8 @@ var noteTitles = []struct {
 	{update.Private, "Private, but published already; the record stays as it is until you use cityproof withdraw or erase"},
 	{update.Withdrawn, "Still in the file, and withdrawn; cityproof reinstate brings one back"},
 	{update.Erased, "Still in the file, and erased; take these rows out of it"},
+	{update.Omitted, "Not updated, because the cell may still have words that were erased; write […] for them in the file, and use cityproof amend for other changes"},
+	{update.Lookalike, "Words were erased here that a new row may have, so --confirm all leaves it out; write […] for them in the file, or give --confirm KEY"},
 	{update.Withheld, "Not updated, because the value is withheld; use cityproof amend"},
 	{update.Wordless, "Not updated, because the node is too old for a table's own words; ask its operator to upgrade it"},
 	{update.Unread, "Changed in the file and not understood, so the published value stays; correct the cell, or use cityproof amend"},

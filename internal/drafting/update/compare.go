@@ -52,6 +52,9 @@ type comparison struct {
 	pairs []*pair // those of the file in its order, and then the records that it lacks
 	moves []*move // the differences among places
 
+	marking    *marking
+	lookalikes map[string]bool // the keys of the new rows that All does not confirm
+
 	private   []*privateSystem
 	filed     []*entry // what the memory keeps of the private rows
 	rewritten []PrivateFile
@@ -110,6 +113,8 @@ func Compare(in *importer.Input, opt importer.Options, log Log, memory []byte) (
 func newComparison(in *importer.Input, opt importer.Options, log Log, memory []byte) *comparison {
 	c := &comparison{Result: &Result{}, in: in, opt: opt, log: log, isPlaces: in.Mapping.Rows == mapping.Places, given: given{opt, log, memory}}
 	c.c = c
+	c.marking = &marking{comparison: c}
+	c.lookalikes = map[string]bool{}
 	c.index()
 	c.indexPrivate()
 	return c
@@ -347,7 +352,7 @@ func (c *comparison) note(p *pair, why Why, fields []string) {
 
 // noteKept adds the notes about what merging has left undone.
 func (c *comparison) noteKept(p *pair) {
-	for _, why := range []Why{Withheld, Wordless, Unread, Coded, Dropped, Emptied, Needed, Shared, Corrected} {
+	for _, why := range []Why{Omitted, Withheld, Wordless, Unread, Coded, Dropped, Emptied, Needed, Shared, Corrected} {
 		if fields := p.kept[why]; fields != nil {
 			c.note(p, why, fields)
 		}

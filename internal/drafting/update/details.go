@@ -54,7 +54,8 @@ func (c *comparison) detailsOf(p *pair, sites []*declarationv1.Site) (*importer.
 	if slices.ContainsFunc(earlier.Heads(), isUnchosen) {
 		return earlier, nil
 	}
-	says := p.system.Details.Without(c.offerKinds(p, earlier, sites))
+	says, _ := c.marking.detailsToPublish(p)
+	says = says.Without(c.offerKinds(p, earlier, sites))
 	if says == nil && !slices.ContainsFunc(earlier.Heads(), isInFile) {
 		return earlier, nil
 	}

@@ -27,6 +27,7 @@
 //   - Nothing is withdrawn, reinstated or taken off a list of places without a yes.
 //   - With a person, a table that has published rows gains none without her yes for that row.
 //   - No private row gets into a draft that is signed, and no erased one without a yes of its own.
+//   - No cell replaces a field from which words were erased, with or without a yes.
 //   - Neither an empty cell nor a lost column takes a value away.
 //   - A cell that is not understood removes no code, and its row is not called unchanged.
 //   - The cell of a withheld or corrected field is not restored.

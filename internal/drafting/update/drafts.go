@@ -32,7 +32,7 @@ func (r *Result) Drafts(choices Choices) (*Outcome, error) {
 func (c *comparison) outcome(choices Choices, table *known) (*Outcome, error) {
 	out, reason := &Outcome{of: c, pairs: map[*draft.Draft]*pair{}}, reasonOf(choices.Reason)
 	c.addsWords = choices.AddWords
-	confirms := choices.confirmer()
+	confirms := c.confirmer(choices)
 	for _, p := range c.pairs {
 		if (p.isDoubtful || p.isWaiting) && !confirms(p.row(New).Key) && (c.isPlaces || p.candidate == nil || !choices.Keep[p.record.Key()]) {
 			if p.candidate != nil {

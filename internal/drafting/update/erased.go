@@ -42,6 +42,9 @@ func (c *comparison) doubt() {
 		}
 	}
 	delete(wasErased, "")
+	if len(c.erasures) > 0 {
+		c.marking.findLookalikes(isKnown)
+	}
 	hasUnknown := false
 	// The data use of an erased system looks like one that stands alone.
 	hasOrphans := slices.ContainsFunc(c.log.Records, func(r Record) bool { return r.Body == nil && r.Statement.Subject.Kind == declaration.Deployment })

@@ -67,7 +67,7 @@ func (c *comparison) hold() {
 		}
 	}
 	looksForOdd := c.log.Consent == Assumed && !c.isRemembered && c.Known > 0
-	if !c.IsTicking() && !looksForOdd && len(wasHeld) == 0 {
+	if !c.IsTicking() && !looksForOdd && len(wasHeld)+len(c.lookalikes) == 0 {
 		return
 	}
 	usual := mapping.UsualIn(c.in.Table, c.publishedRows(nil))
@@ -78,6 +78,8 @@ func (c *comparison) hold() {
 		a.row.Rare = c.cellsWhere(a.row, usual.IsRare)
 		odd := c.unpublished(c.cellsWhere(a.row, usual.IsOdd))
 		switch {
+		case c.lookalikes[a.row.Key]:
+			a.row.Doubt = MayHoldSecret
 		case slices.ContainsFunc(a.marks, func(mark string) bool { return wasHeld[mark] }):
 			a.row.Doubt = HeldBefore
 		case looksForOdd && odd != nil:
@@ -232,14 +234,14 @@ func (r *Result) ChangesNothing() bool {
 
 // Unconfirmed returns the rows that wait, and that some choices don't confirm.
 func (r *Result) Unconfirmed(choices Choices) []Row {
-	confirms := choices.confirmer()
+	confirms := r.c.confirmer(choices)
 	return slices.DeleteFunc(slices.Clone(r.Doubtful), func(row Row) bool { return confirms(row.Key) })
 }
 
 // HoldsRows reports whether a new row waits that some choices don't confirm. It may be a missing
 // row under another name, so nothing should be withdrawn wholesale.
 func (r *Result) HoldsRows(choices Choices) bool {
-	confirms := choices.confirmer()
+	confirms := r.c.confirmer(choices)
 	return slices.ContainsFunc(r.c.waiting, func(a *arrival) bool { return !confirms(a.row.Key) })
 }
 
@@ -247,7 +249,7 @@ func (r *Result) HoldsRows(choices Choices) bool {
 // ticked, the odd ones, and all earlier ones. A yes takes no mark away, because its draft may never be
 // signed, and a published row is not looked up.
 func (c *comparison) heldMarks(choices Choices) (marks []string) {
-	confirms, isShown := choices.confirmer(), setOf(choices.Shown)
+	confirms, isShown := c.confirmer(choices), setOf(choices.Shown)
 	for _, a := range c.waiting {
 		if !confirms(a.row.Key) && (a.row.Doubt != Unticked || isShown[a.row.Key]) {
 			marks = append(marks, a.marks...)
@@ -262,7 +264,7 @@ func (c *comparison) heldMarks(choices Choices) (marks []string) {
 
 // countHeld takes the rows that have no yes out of the account, and returns their lines.
 func (c *comparison) countHeld(choices Choices) map[importer.Line]bool {
-	confirms := choices.confirmer()
+	confirms := c.confirmer(choices)
 	var rows []int
 	lines := map[importer.Line]bool{}
 	for _, a := range c.waiting {

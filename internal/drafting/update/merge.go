@@ -104,6 +104,7 @@ func (m *merger) message(path string, s sides) {
 		case !s.base.Has(fd) && !s.file.Has(fd):
 		case m.reach(at) == ignored:
 			s.next.Clear(fd)
+		case m.holdsOmission(at, fd, s):
 		case m.restarted[at] != "":
 			if !isSameField(s.base, s.said, fd) {
 				m.keep(m.restarted[at], at)

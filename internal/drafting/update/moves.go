@@ -33,6 +33,9 @@ func (p *pair) isCompared() bool {
 }
 
 func (c *comparison) compareLists() error {
+	if err := c.marking.maskRows(); err != nil {
+		return err
+	}
 	var old, new []*spot
 	for _, p := range c.pairs {
 		if !p.isCompared() {
@@ -60,6 +63,7 @@ func (c *comparison) compareLists() error {
 			joinPlaces(p.spare, slices.DeleteFunc(unjoined(p.new), (*spot).isInRecord))
 		}
 	}
+	c.marking.maskPairedRows(new)
 	for _, s := range new {
 		c.compareRow(s)
 	}
@@ -71,7 +75,7 @@ func (c *comparison) compareLists() error {
 			c.compareList(p)
 		}
 	}
-	return nil
+	return c.marking.maskNewLists()
 }
 
 func (c *comparison) noteUncompared(p *pair) {
@@ -130,11 +134,14 @@ func (c *comparison) compareRow(s *spot) {
 		return
 	case old == nil && s.isUnreadable() && len(unjoined(s.of.old)) > 0:
 		return // It is one of the rows that seem to be missing.
-	case old != nil:
+	case old == nil:
+		c.marking.holdPlace(m)
+	default:
 		row.State, row.Cells = Changed, c.changedCells(s, old)
 		m.fields = differing(s, old)
 		isAsBefore := m.fields == nil && old.of == s.of
 		m.isMade = isAsBefore || isInRecord && old.hasLeft() || old.of == s.of && m.changesNothing()
+		c.marking.holdPlace(m)
 		if m.isMade && row.Cells == nil {
 			c.Unchanged++
 			if isAsBefore && !isInRecord && s.key != "" && !m.agrees() {
@@ -290,6 +297,7 @@ func (c *comparison) compareList(p *pair) {
 		if p.isCorrected && !p.hasLost(labelFields...) {
 			p.keep(Corrected, "deployment.sites")
 		}
+		c.marking.noteOmissions(p)
 		c.noteKept(p)
 		c.addGone(p)
 		return

@@ -85,9 +85,10 @@ func TestARecordThatLostItsWholeNameKeepsItsRow(t *testing.T) {
 		c.omit(resident)
 		for range 2 {
 			r := c.compare(file)
-			c.want(r, "changed […]")
-			if hasResident(c.save(r, true)) {
-				t.Fatal("the name comes back without a yes")
+			c.want(r)
+			c.wantNotes(r, "omitted […] deployment.name")
+			if hasResident(c.choose(r, update.Choices{Reason: "All.", Confirm: []string{update.All}})) {
+				t.Fatal("the name comes back")
 			}
 		}
 	})

@@ -94,6 +94,7 @@ func (c *comparison) merge(p *pair, sc *scope) {
 	next := *p.says
 	next.Bodies = nil
 	p.next, p.drafts, p.gone, p.effects = &next, nil, nil, effects{}
+	sc.omitted = c.marking.omissionsOf(p)
 	next.Columns, next.Earlier = c.holdLost(p, sc), sc.reread
 	system, base, e := c.merged(p.record, p.base.body(p.kind()), c.comparable(p.system.Drafts[0].Body), sc, p.trust)
 	p.follow(base, e)
@@ -141,7 +142,8 @@ func (c *comparison) mergeDataUse(p *pair, sc *scope) *draft.Draft {
 	first := *p.record.Statement
 	first.Revision = 1
 	body, next, e := c.merged(&Record{Record: publication.Record{Statement: &first, Body: blank}}, base, file, sc, p.trust)
-	p.follow(next, &effects{kept: map[Why][]string{Wordless: e.kept[Wordless]}})
+	held := slices.DeleteFunc(e.kept[Omitted], func(path string) bool { return path == useNamePath })
+	p.follow(next, &effects{kept: map[Why][]string{Wordless: e.kept[Wordless], Omitted: held}})
 	switch {
 	case !e.isCitys && (hasOthers || base.GetDataUse().GetName() != nil): // It had one, so no words are offered.
 		return nil
@@ -154,7 +156,10 @@ func (c *comparison) mergeDataUse(p *pair, sc *scope) *draft.Draft {
 	}
 	p.change("deployment.data_uses")
 	d := c.gain(p, files[0], "-data")
-	if !e.isCitys {
+	if sc.omitted.paths[namePath] {
+		d.Body.GetDataUse().Name = proto.CloneOf(declaration.Name(p.record.Body))
+	}
+	if !e.isCitys || len(held) > 0 {
 		body.GetDataUse().Name = d.Body.GetDataUse().GetName()
 		d.Body.Record, d.Body.Words = body.Record, body.Words
 		return d

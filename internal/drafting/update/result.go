@@ -145,6 +145,8 @@ const (
 	Withdrawn Why = "withdrawn" // the row is still in the file
 	Private   Why = "private"   // the row is not to be published, and its record is
 	Erased    Why = "erased"    // the row is still in the file
+	Omitted   Why = "omitted"   // words were erased from the field, and its cell may still have them
+	Lookalike Why = "lookalike" // words were erased from the record, and a new row may have them
 )
 
 // Note is a disagreement that is no difference.
@@ -215,13 +217,13 @@ type Choices struct {
 	AddWords bool
 }
 
-// All stands for every key in Choices.Confirm.
+// All stands for every key in Choices.Confirm, except those of the rows that a Lookalike note is about.
 const All = "all"
 
 // confirmer returns a test of whether a Doubtful row has its yes.
-func (c Choices) confirmer() func(key string) bool {
-	set := setOf(c.Confirm)
-	return func(key string) bool { return set[All] || set[key] }
+func (c *comparison) confirmer(choices Choices) func(key string) bool {
+	set := setOf(choices.Confirm)
+	return func(key string) bool { return set[All] && !c.lookalikes[key] || set[key] }
 }
 
 // ErrNoReason means that a published record changes, and that Choices has no reason.

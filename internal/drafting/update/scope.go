@@ -38,6 +38,7 @@ type scope struct {
 	held, restarted map[string]Why
 	// onlyAdds says that some rows of a list were not read or are kept, so nothing is gone.
 	onlyAdds bool
+	omitted  omissions
 
 	columns                       columns
 	filled                        map[string]bool // see filledIn

@@ -35,6 +35,7 @@ type list struct {
 	emptiedAt   *importer.Place // the first such row, if the cell is about its own site
 	emptied     []mapping.Field // those of such cells that speak of the whole system
 	isAsked     bool            // the system is a missing row itself
+	isHeldBack  bool            // see holdPlace
 }
 
 // spot is one row of a list, as it is or as it was.
@@ -49,6 +50,8 @@ type spot struct {
 	real  *declarationv1.Site // of an old row that comes from a first revision
 	at    int                 // the place of an old row's site in the record, or -1
 	other *spot
+	// written is the site of a row of the file before it was masked, or nil.
+	written *declarationv1.Site
 	// isSpare says that it is a site of the record, and was never a row.
 	isSpare bool
 }
@@ -67,7 +70,14 @@ func newSpot(site *declarationv1.Site, devices uint32, of *pair) *spot {
 	return s
 }
 
-func (s *spot) saved() savedPlace { return savedPlace{[]byte(s.key), s.devices, s.shared} }
+// saved has a masked row as it was written, so that it does not pass for a change once its site is amended.
+func (s *spot) saved() savedPlace {
+	key := s.key
+	if s.written != nil {
+		key = newSpot(s.written, s.devices, s.of).key
+	}
+	return savedPlace{[]byte(key), s.devices, s.shared}
+}
 
 func unitsOf(s *declarationv1.Site) uint32 {
 	if s.Units == nil {
@@ -112,6 +122,7 @@ func (c *comparison) load(p *pair) (err error) {
 	} else if err := c.guessRows(p); err != nil {
 		return err
 	}
+	c.marking.maskOldRows(p)
 	locate(p, sites)
 	return nil
 }

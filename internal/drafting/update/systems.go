@@ -192,6 +192,7 @@ func (c *comparison) pairSystems() error {
 	m.byContent(o.loose)
 	m.isByNewest = true // Over the years a row may have lost all that its first revision said.
 	m.round(o.loose, func(p *pairing.Pairing) { p.ByID(isAlike); p.ByContent(m.listed) })
+	m.round(slices.DeleteFunc(slices.Clone(o.own), c.marking.isUnmarked), func(p *pairing.Pairing) { p.ByContent(m.listed) }) // The table may have the marks too.
 	m.isByNewest = false
 	m.hasNoTwins = true
 	m.round(o.others, func(p *pairing.Pairing) { p.ByKey(func(r pairing.Row) string { return r.Title }, nil) })
@@ -266,7 +267,7 @@ func (c *comparison) compareSystems() error {
 // the memory can tell a correction from a cell that has gone back to its first value.
 func (p *pair) mayDiffer() bool {
 	return p.offered != nil || p.trust != remembered && p.kept[Corrected] != nil ||
-		slices.ContainsFunc([]Why{Withheld, Wordless, Unread, Emptied, Needed, Shared}, func(why Why) bool { return p.kept[why] != nil })
+		slices.ContainsFunc([]Why{Omitted, Withheld, Wordless, Unread, Emptied, Needed, Shared}, func(why Why) bool { return p.kept[why] != nil })
 }
 
 // addGone adds a missing row for each assessment whose cell was emptied.

@@ -160,6 +160,8 @@ func (m *merger) words(base, file, ours *declarationv1.Body, mayAdd func(declara
 		isOld := before.Value == says.Value && before.Meaning == c.Meaning || mayBeOld
 		switch {
 		case published.Value == says.Value && published.Meaning == c.Meaning:
+		case m.omitted.holdsCell(path, says, published):
+			m.keep(Omitted, path)
 		case isOld && at >= 0:
 			m.keep(Corrected, path)
 		case isOld && (c.IsWithheld(ours) || m.isWordless && !mayBeOld):
@@ -225,6 +227,8 @@ func followNumbers(periods []*declarationv1.Retention, was, is string) (follows,
 func (m *merger) isSuperseded(c declaration.Cell, path string, wasSaid bool, recoded []string) bool {
 	isFilled, isThere := m.filled[c.Head]
 	switch {
+	case isFilled && (m.omitted.paths[path] || m.omitted.heads[c.Head]):
+		m.keep(Omitted, path)
 	case isFilled && wasSaid && !m.onlyAdds, m.cells[mapping.Field(c.Meaning)] == importer.Filled && slices.Contains(recoded, path):
 		return true
 	case isFilled:

@@ -76,7 +76,7 @@ func (o *workplace) chosenMapping() string {
 	must(o.t, json.Unmarshal([]byte(o.saved(".cityproof-mappings")), &all))
 	text := ""
 	for _, c := range all {
-		text = c.Mapping
+		text = strings.Replace(c.Mapping, "public: ask", "public: yes", 1) // The desk has heard a yes for these rows.
 	}
 	return write(o.t, o.t.TempDir(), "chosen.yaml", []byte(text))
 }
@@ -215,7 +215,7 @@ func TestDeskAndCommandPublishTheSameUpdate(t *testing.T) {
 
 			for _, content := range []string{c.first, c.next} {
 				byCommand.ask("import", "table", write(t, byCommand.dir, "list.csv", []byte(content)), "--as", c.as, "--mapping", chosen, "--update",
-					"--confirm", "all", "--withdraw-missing", "--reason", "The review.", "--yes", "--key", byCommand.key, "--workspace", filepath.Join(byCommand.dir, "cityproof.yaml")).exit(t, 0)
+					"--withdraw-missing", "--reason", "The review.", "--yes", "--key", byCommand.key, "--workspace", filepath.Join(byCommand.dir, "cityproof.yaml")).exit(t, 0)
 			}
 			if diff := cmp.Diff(atDesk.records(), byCommand.records()); diff != "" {
 				t.Errorf("the logs differ (-desk +command):\n%s", diff)

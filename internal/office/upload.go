@@ -53,7 +53,7 @@ func (p *Part) eachFile(use func([]byte) error) error {
 				return fmt.Errorf("reading attachment: %w", err)
 			}
 			name := strings.Join(strings.Fields(f.Name), " ") // A line break could pass for another message.
-			if slices.Contains([]string{".secret", ".key", ".pending", path.Ext(filing.NamesFile)}, strings.ToLower(path.Ext(f.Name))) || withholding.MayHoldSecret(data) {
+			if slices.Contains([]string{".secret", ".key", ".pending", path.Ext(filing.NamesFile)}, strings.ToLower(path.Ext(f.Name))) || withholding.MayBePrivate(data) {
 				return refusal(fmt.Errorf("%s would be published as an attachment, and holds a key, a withheld value or names of persons", name),
 					"nothing was signed; find out who wrote "+p.File)
 			}

@@ -157,12 +157,12 @@ func (e *eraser) chooses(r *erasure.Revision) bool {
 // marks judges the city by an index that is not kept, because it has the texts.
 func (e *eraser) marks(ctx context.Context, a *app.App) erasure.Marks {
 	return func(city string, read func(context.Context, *index.View, []rulebook.Mark) error) (book *rulebook.Book, _ error) {
-		ctx, cancel := context.WithTimeout(ctx, time.Minute)
+		limited, cancel := context.WithTimeout(ctx, time.Minute)
 		defer cancel()
 		source := app.RegisterAt(a, e.Connection)
 		source.Narrow(city, local.Marks)
 		source.Unkept()
-		err := source.Use(ctx, a, func(x *index.Index) (err error) {
+		err := source.Use(limited, a, func(x *index.Index) (err error) {
 			judge := rulebook.New(x, rulebook.Options{})
 			book, _, err = judge.Book(ctx, "")
 			if err != nil {

@@ -92,7 +92,7 @@ var whyUnconfirmed = []struct {
 	doubt update.Doubt
 	why   string
 }{
-	{update.MayHoldSecret, "these rows may hold text that was erased, or that is only for filings"},
+	{update.MayBePrivate, "these rows may hold text that was erased, or that is only for filings"},
 	{update.Odd, "these new rows differ from all published ones in a column that is not published, so somebody may have left them out on purpose"},
 	{update.HeldBefore, "these rows were held back before"},
 	{update.Unticked, "these new rows need a yes of their own"},

@@ -65,7 +65,7 @@ func (c *comparison) doubt() {
 		}
 		if p.isDoubtful {
 			row := p.row(state)
-			row.Doubt = MayHoldSecret
+			row.Doubt = MayBePrivate
 			c.Doubtful = append(c.Doubtful, row)
 		}
 	}

@@ -34,10 +34,10 @@ type Doubt string
 
 // The doubts, of which an earlier one counts more.
 const (
-	MayHoldSecret Doubt = "erased_or_private" // see erased.go, and suspicion in private.go
-	HeldBefore    Doubt = "held"              // it was offered and not taken, or was Odd
-	Odd           Doubt = "odd"               // see Assumed
-	Unticked      Doubt = "new"               // see Reserved and ByTick
+	MayBePrivate Doubt = "erased_or_private" // see erased.go, and suspicion in private.go
+	HeldBefore   Doubt = "held"              // it was offered and not taken, or was Odd
+	Odd          Doubt = "odd"               // see Assumed
+	Unticked     Doubt = "new"               // see Reserved and ByTick
 )
 
 // maxHeld bounds the marks of held rows that the memory keeps of one table.
@@ -79,7 +79,7 @@ func (c *comparison) hold() {
 		odd := c.unpublished(c.cellsWhere(a.row, usual.IsOdd))
 		switch {
 		case c.lookalikes[a.row.Key]:
-			a.row.Doubt = MayHoldSecret
+			a.row.Doubt = MayBePrivate
 		case slices.ContainsFunc(a.marks, func(mark string) bool { return wasHeld[mark] }):
 			a.row.Doubt = HeldBefore
 		case looksForOdd && odd != nil:

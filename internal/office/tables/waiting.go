@@ -40,7 +40,7 @@ func (s *Sheet) CellsOf(row update.Row) []string {
 // SayDoubts says what speaks against publishing a row. It returns nil if nothing does.
 func SayDoubts(l *words.Language, row update.Row) (all []words.Phrase) {
 	const longest = 200
-	if row.Doubt == update.MayHoldSecret || row.Doubt == update.HeldBefore {
+	if row.Doubt == update.MayBePrivate || row.Doubt == update.HeldBefore {
 		all = append(all, l.Say("update.doubt."+string(row.Doubt)))
 	}
 	for _, c := range row.Rare {

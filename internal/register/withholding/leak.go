@@ -24,9 +24,9 @@ func IsSecretFile(file []byte) bool {
 	return len(file) < maxSecretFile && secretLine.Match(textfile.Trim(file))
 }
 
-// MayHoldSecret reports whether a text of any size has a private key or a withheld value in it, or
+// MayBePrivate reports whether a text of any size has a private key or a withheld value in it, or
 // may be a draft that holds values to be withheld. Such a file must not become an attachment.
-func MayHoldSecret(file []byte) bool {
+func MayBePrivate(file []byte) bool {
 	text := textfile.Trim(file)
 	if !utf8.Valid(text) {
 		return false

@@ -20,9 +20,9 @@ func TestSecretsAreKnownByTheirContent(t *testing.T) {
 		{"-----BEGIN CERTIFICATE-----\n", false, false},
 		{"name,note\nSquare,nothing is withheld\n", false, false},
 	} {
-		isSecret, holds := withholding.IsSecretFile([]byte(tc.file)), withholding.MayHoldSecret([]byte(tc.file))
+		isSecret, holds := withholding.IsSecretFile([]byte(tc.file)), withholding.MayBePrivate([]byte(tc.file))
 		if isSecret != tc.isSecret || holds != tc.holds {
-			t.Errorf("%q: IsSecretFile = %t, MayHoldSecret = %t, want %t, %t", tc.file, isSecret, holds, tc.isSecret, tc.holds)
+			t.Errorf("%q: IsSecretFile = %t, MayBePrivate = %t, want %t, %t", tc.file, isSecret, holds, tc.isSecret, tc.holds)
 		}
 	}
 }

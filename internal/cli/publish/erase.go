@@ -164,15 +164,15 @@ func (e *eraser) marks(ctx context.Context, a *app.App) erasure.Marks {
 		source.Unkept()
 		err := source.Use(limited, a, func(x *index.Index) (err error) {
 			judge := rulebook.New(x, rulebook.Options{})
-			book, _, err = judge.Book(ctx, "")
+			book, _, err = judge.Book(limited, "")
 			if err != nil {
 				return err
 			}
-			marks, err := judge.Marks(ctx, "", []string{city}, "", 0)
+			marks, err := judge.Marks(limited, "", []string{city}, "", 0)
 			if err != nil {
 				return err
 			}
-			return x.Read(ctx, "", func(v *index.View) error { return read(ctx, v, marks) })
+			return x.Read(limited, "", func(v *index.View) error { return read(limited, v, marks) })
 		})
 		return book, err
 	}

@@ -111,7 +111,11 @@ func (p *columnsPage) newUpdatePage() (*updatePage, error) {
 		return u, nil
 	}
 	u.found = p.result.plan
-	out, err := draftsOf(u.found, update.Choices{Confirm: []string{update.All}})
+	var everyRow []string
+	for _, row := range u.found.Doubtful {
+		everyRow = append(everyRow, row.Key)
+	}
+	out, err := draftsOf(u.found, update.Choices{Confirm: everyRow})
 	if err != nil {
 		return nil, err
 	}

@@ -104,7 +104,11 @@ func printUnconfirmed(a *app.App, all []update.Row) {
 		if len(rows) == 0 {
 			continue
 		}
-		a.Say("%s", term.Hang("", fmt.Sprintf("Not published, because %s. To publish one, give --confirm KEY; for all, --confirm all (%d):", kind.why, len(rows)), a.Width()))
+		advice := "To publish one, give --confirm KEY; for all, --confirm all"
+		if kind.doubt == update.MayBePrivate {
+			advice = "Take such a row out of the file, and give --confirm KEY for each other"
+		}
+		a.Say("%s", term.Hang("", fmt.Sprintf("Not published, because %s. %s (%d):", kind.why, advice, len(rows)), a.Width()))
 		for _, r := range rows {
 			text := lineOf(r.Sheet, r.Line) + nameOfRow(r)
 			if r.Doubt == update.Odd { // The cell is private, and a script's output may not be.

@@ -299,6 +299,9 @@ func sayUnsearched(a *app.App, found *erasure.Found) {
 // offerNotices lists what a plan leaves public, and returns the notices among that which are to go too.
 func (e *eraser) offerNotices(a *app.App, found *erasure.Found, plan *erasure.Proposal) (notices []*erasure.Revision, err error) {
 	line := func(r *erasure.Revision, text string) string {
+		if r.HasWords && !strings.Contains(text, e.without) { // It may share harmless texts too.
+			text = e.without
+		}
 		return fmt.Sprintf("\n  %s, revision %d: %s", r.Statement.Subject, r.Statement.Revision, cmp.Or(term.Line(text), "a number, date or term"))
 	}
 	var offered, others string

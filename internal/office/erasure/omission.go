@@ -42,6 +42,11 @@ func textsOf(body *declarationv1.Body) (texts []string) {
 		}
 		return nil
 	})
+	for _, c := range declaration.Words(body) { // A long cell has several pieces, and a name may stand in two.
+		if len(c.Pieces()) > 1 {
+			texts = append(texts, c.Value)
+		}
+	}
 	return texts
 }
 
@@ -81,6 +86,7 @@ func omit(rec *Revision, words, reason string, now time.Time) (*Omission, error)
 		body.SourceId = new(format + ":" + plainNickname(s)) // A list of places has no other id.
 	}
 	phrase := phraseOf(words)
+	o.omitInCells(phrase)
 	if err := o.omitInTexts(phrase); err != nil {
 		return nil, err
 	}
@@ -125,6 +131,23 @@ func spells(nickname, words string) bool {
 	})
 }
 
+// omitInCells takes the phrase out of the table's own words.
+func (o *Omission) omitInCells(phrase *regexp.Regexp) {
+	var pieces []*declarationv1.Cell
+	isChanged := false
+	for _, c := range declaration.Words(o.Draft.Body) {
+		var n int
+		c.Value, n, _ = withoutPhrase(c.Value, phrase) // omitInTexts notes the longer words.
+		if n > 0 {
+			o.Texts, isChanged = append(o.Texts, c.Value), true
+		}
+		pieces = append(pieces, c.Pieces()...)
+	}
+	if isChanged {
+		o.Draft.Body.Words = pieces
+	}
+}
+
 func (o *Omission) omitInTexts(phrase *regexp.Regexp) error {
 	return protorange.Options{Stable: true}.Range(o.Draft.Body.ProtoReflect(), func(path protopath.Values) error {
 		last := path.Index(-1)
@@ -138,7 +161,8 @@ func (o *Omission) omitInTexts(phrase *regexp.Regexp) error {
 		if field == nil {
 			field = above.Step.FieldDescriptor()
 		}
-		if declaration.RulesOf(field).GetFormat() != declarationv1.Format_FORMAT_UNSPECIFIED {
+		format := declaration.RulesOf(field).GetFormat()
+		if format != declarationv1.Format_FORMAT_UNSPECIFIED && format != declarationv1.Format_FORMAT_PROSE {
 			return fmt.Errorf("the words also stand in the field %s, which takes no free text, so amend that first", field.Name())
 		}
 		o.Texts = append(o.Texts, text)

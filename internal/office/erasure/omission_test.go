@@ -3,6 +3,7 @@ package erasure
 import (
 	"errors"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -61,5 +62,23 @@ func TestOmitLeavesTheNameInNoIDThatWasMadeOfIt(t *testing.T) {
 	}
 	if b := o.Draft.Body; b.GetNickname() != "dep-1" || b.GetSourceId() != "table:dep-1" {
 		t.Errorf("the nickname is %q and the source id %q, want dep-1 in both", b.GetNickname(), b.GetSourceId())
+	}
+}
+
+func TestOmitTakesANameOutOfATablesWordsWhereverTheirPiecesEnd(t *testing.T) {
+	const name = "Karel Zandstra"
+	for n := 0; n < 6000; n += 3 {
+		r := listWithLabel("Market")
+		r.Body.Words = declaration.Cell{Head: "Mounted on", Meaning: "text", Value: strings.Repeat("x", n) + " " + name + " agreed."}.Pieces()
+		if len(r.Body.Words) == 1 && n > 0 {
+			continue
+		}
+		o, err := omit(r, name, "Asked for.", time.Now())
+		if err != nil {
+			t.Fatalf("after %d letters: %v", n, err)
+		}
+		if got := declaration.Words(o.Draft.Body)[0].Value; !strings.HasSuffix(got, " […] agreed.") {
+			t.Fatalf("after %d letters the cell ends in %q", n, got[max(0, len(got)-40):])
+		}
 	}
 }

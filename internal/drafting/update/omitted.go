@@ -165,6 +165,7 @@ func (k *marking) omissionsOf(p *pair) omissions {
 		}
 	}
 	o.followFlows(ours, file)
+	o.followCopies(ours, file, p.fileBodies())
 	return o
 }
 
@@ -186,6 +187,52 @@ func (o *omissions) followFlows(ours, file map[string]string) {
 		}
 	}
 	o.paths[useNamePath] = o.paths[useNamePath] || o.paths[namePath]
+}
+
+// followCopies adds the fields and words in which the file has a marked text with its gap filled. Another
+// folder may give that column another meaning.
+func (o *omissions) followCopies(ours, file map[string]string, bodies []*declarationv1.Body) {
+	var gaps []gap
+	for _, text := range ours {
+		gaps = append(gaps, gapsIn(text)...)
+	}
+	fillsGap := func(text string) bool {
+		return slices.ContainsFunc(gaps, func(g gap) bool { return g.isFilledIn(text) })
+	}
+	for path, text := range file {
+		o.paths[path] = o.paths[path] || path != "words" && path != sitesPath && fillsGap(text)
+	}
+	for _, b := range bodies {
+		for _, cell := range declaration.Words(b) {
+			if !cell.IsDetail() && fillsGap(cell.Value) {
+				o.heads[blindCell(cell).Head] = true
+			}
+		}
+	}
+}
+
+// gap has the words on both sides of a mark.
+type gap struct{ before, after string }
+
+// gapsIn returns the gaps that have enough words around them to be known again.
+func gapsIn(text string) (gaps []gap) {
+	const most, fewest = 3, 2
+	for line := range strings.Lines(text) {
+		parts := strings.Split(line, declaration.Omitted)
+		for i := 1; i < len(parts); i++ {
+			before, after := strings.Fields(parts[i-1]), strings.Fields(strings.TrimRight(parts[i], ".\n"))
+			before, after = before[max(0, len(before)-most):], after[:min(len(after), most)]
+			if len(before)+len(after) >= fewest {
+				gaps = append(gaps, gap{strings.Join(before, " "), strings.Join(after, " ")})
+			}
+		}
+	}
+	return gaps
+}
+
+func (g gap) isFilledIn(text string) bool {
+	_, rest, hasBefore := strings.Cut(strings.Join(strings.Fields(text), " "), g.before)
+	return hasBefore && strings.Contains(rest, g.after) && !hasMark(text)
 }
 
 // holdsOmission reports whether a field stays as it is, and notes it if its cell says something else.

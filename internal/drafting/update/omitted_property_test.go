@@ -254,3 +254,17 @@ func TestARowThatMayBeAMarkedRecordNeedsItsOwnKey(t *testing.T) {
 		}
 	})
 }
+
+func TestAnErasedNameStaysOutOfOtherColumnsOfItsRow(t *testing.T) {
+	const head = "ID,Name,Description,Purpose,Remark"
+	file := lines(head, "A-1,Ranking,Built for Thistlewick.,Fair claims,Old", "A-2,Bins,Predicts.,Clean streets,Old")
+	for _, row := range []string{"Ranks claims.,Built for Thistlewick.,Old", "Ranks claims.,Fair claims,It was Built for Thistlewick"} {
+		bothWays(t, "", file, func(t *testing.T, c *city) {
+			c.omit(resident)
+			c.confirmAll(lines(head, "A-1,Ranking,"+row, "A-2,Bins,Predicts.,Clean streets,Old"))
+			if strings.Contains(c.public(), resident) {
+				t.Errorf("the row %q brings the name back", row)
+			}
+		})
+	}
+}

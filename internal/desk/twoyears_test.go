@@ -278,3 +278,35 @@ func TestASecretRowUnderAnOldIDShowsItsMark(t *testing.T) {
 	b.answerTheTable()
 	b.shows("Follows vans", "“SECRET” here")
 }
+
+func TestAColleagueKeepsThePublishedDetailsOfAList(t *testing.T) {
+	testenv.Variant(t)
+	const list = "Location,Latitude,Longitude,Xq\nMarket,52.3731,4.8926,Qpole\nStation,52.3789,4.9003,Qwall\nMill,52.3701,4.8803,Qroof\n"
+	const chosen = "rows: places\nours: yes\npublic: yes\nhave: yes\ndevices: yes\n" +
+		"columns: {Location: site.label, Latitude: site.latitude, Longitude: site.longitude, Xq: text}\n"
+	for _, way := range []string{"desk", "script"} {
+		o := startNamedDesk(t)
+		t.Chdir(o.dir)
+		job := func(content string, flags ...string) ran {
+			return run(t, append([]string{"import", "table", write(t, o.dir, "list.csv", []byte(content)), "--as", "list", "--update", "--yes",
+				"--reason", "The review.", "--key", o.key, "--trust", o.Trust}, flags...)...)
+		}
+		job(list, "--mapping", write(t, t.TempDir(), "chosen.yaml", []byte(chosen))).exit(t, 0)
+		o.empty()
+		want := []string{"Old market,,52.3731,4.8926,Qpole", "Qwall", "Qroof"}
+		if way == "script" {
+			job(edited(list, "Market", "Old market")).exit(t, 0)
+		} else {
+			b := o.upload("list.csv", edited(list, "Market", "Old market", "Qroof", "Qmast"))
+			b.answerTheTable()
+			b.shows("Xq (Mill)", "Qmast").lacks("Xq (Station)", "Xq (Old market)").because("The review.").sign()
+			want[2] = "Qmast"
+		}
+		text, _ := o.publicText()
+		for _, detail := range want {
+			if !strings.Contains(text, detail) {
+				t.Errorf("by %s: the list has lost %q: %s", way, detail, text)
+			}
+		}
+	}
+}

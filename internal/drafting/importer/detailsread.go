@@ -106,3 +106,58 @@ func (d *Details) joined(earlier *Details, heads []string) *Details {
 	out.sort()
 	return out
 }
+
+// Following returns d with the details of some sites under their new names or positions too. d may be nil.
+func (d *Details) Following(moved map[*declarationv1.Site]*declarationv1.Site) *Details {
+	if d == nil || len(moved) == 0 {
+		return d
+	}
+	to := map[placeKey]placeKey{}
+	for before, after := range moved {
+		to[keyOfPlace(before)] = keyOfPlace(after)
+	}
+	has := map[placeKey]bool{}
+	for _, r := range d.rows {
+		has[r.place] = true
+	}
+	out := &Details{heads: d.heads, rows: slices.Clone(d.rows), kinds: d.kinds}
+	for _, r := range d.rows {
+		if place, isMoved := to[r.place]; isMoved && !has[place] {
+			out.rows = append(out.rows, detailRow{place, r.cells})
+		}
+	}
+	if len(out.rows) > len(d.rows) {
+		out.sort()
+	}
+	return out
+}
+
+// ChangedDetail is a cell that a place has now, and had not before. Value may be empty.
+type ChangedDetail struct{ Place, Head, Value string }
+
+// Since lists the cells in which d differs from earlier details, for the places that both have. Either may be nil.
+func (d *Details) Since(earlier *Details) (changed []ChangedDetail) {
+	if d == nil || earlier == nil {
+		return nil
+	}
+	type cell struct {
+		place       placeKey
+		head, value string
+	}
+	isOld, had := map[placeKey]bool{}, map[cell]bool{}
+	for _, r := range earlier.rows {
+		isOld[r.place] = true
+		for i, head := range earlier.heads {
+			had[cell{r.place, head, words.Cell(r.cells[i])}] = true
+		}
+	}
+	for _, r := range d.rows {
+		for i, head := range d.heads {
+			isNewAndEmpty := r.cells[i] == "" && !slices.Contains(earlier.heads, head)
+			if isOld[r.place] && !isNewAndEmpty && !had[cell{r.place, head, words.Cell(r.cells[i])}] {
+				changed = append(changed, ChangedDetail{cmp.Or(r.place[0], r.place[1], r.place[2]+", "+r.place[3]), head, r.cells[i]})
+			}
+		}
+	}
+	return changed
+}

@@ -46,6 +46,7 @@ type comparison struct {
 
 	given        given
 	isRemembered bool // the memory has the table, from an update or an import
+	isOnlyHeld   bool // see noteOnlyHeld
 	waiting      []*arrival
 
 	table *known  // nil if the memory lacks it
@@ -106,7 +107,9 @@ func Compare(in *importer.Input, opt importer.Options, log Log, memory []byte) (
 		return nil, err
 	}
 	c.hold()
-	c.countHeld(Choices{})
+	if err := c.noteOnlyHeld(c.countHeld(Choices{})); err != nil {
+		return nil, err
+	}
 	return c.Result, nil
 }
 

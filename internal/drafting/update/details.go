@@ -7,6 +7,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -42,7 +43,7 @@ func (c *comparison) detailsOf(p *pair, sites []*declarationv1.Site) (*importer.
 	if c.log.IsWordless || declaration.WithholdsSites(p.record.Body) {
 		return nil, nil
 	}
-	earlier, err := importer.ReadDetails(p.record.Body, c.attachment, sites)
+	earlier, err := c.earlierDetails(p, sites)
 	if err != nil || p.system == nil {
 		return earlier, err
 	}
@@ -60,6 +61,65 @@ func (c *comparison) detailsOf(p *pair, sites []*declarationv1.Site) (*importer.
 		return earlier, nil
 	}
 	return says.Keeping(earlier).Of(sites), nil
+}
+
+// earlierDetails returns what is published of some sites, also of those that are renamed or moved.
+func (c *comparison) earlierDetails(p *pair, sites []*declarationv1.Site) (*importer.Details, error) {
+	earlier, err := importer.ReadDetails(p.record.Body, c.attachment, slices.Concat(p.sites, sites))
+	if earlier == nil || err != nil {
+		return nil, err
+	}
+	moved := map[*declarationv1.Site]*declarationv1.Site{}
+	for _, m := range c.moves {
+		if m.new != nil && m.new.of == p && m.old != nil && m.old.of == p && m.old.at >= 0 && !m.isMade {
+			moved[m.before()] = m.after()
+		}
+	}
+	return earlier.Following(moved).Of(sites), nil
+}
+
+// noteDetails keeps the cells that the new details of a list change, so that she sees them before she signs.
+func (c *comparison) noteDetails(p *pair, details *importer.Details, sites []*declarationv1.Site) error {
+	earlier, err := c.earlierDetails(p, sites)
+	if err != nil {
+		return err
+	}
+	p.details = nil
+	for _, changed := range details.Since(earlier) {
+		p.details = append(p.details, Cell{changed.Head + " (" + changed.Place + ")", changed.Value})
+	}
+	return nil
+}
+
+// PublishedAsWritten returns the columns about which the mapping has not decided, although the table's
+// records have their words.
+func (r *Result) PublishedAsWritten() (heads []string, _ error) {
+	c, undecided := r.c, r.c.in.UndecidedColumns()
+	if undecided == nil {
+		return nil, nil
+	}
+	isPublished := map[string]bool{}
+	for _, p := range c.pairs {
+		if p.candidate == nil || p.system == nil || !p.record.Stands() {
+			continue
+		}
+		for _, cell := range declaration.Words(p.record.Body, string(mapping.Text)) {
+			isPublished[cell.Head] = true
+		}
+		details, err := importer.ReadDetails(p.record.Body, c.attachment, p.sites)
+		if err != nil {
+			return nil, fmt.Errorf("the details of %s: %w", p.name(), err)
+		}
+		for _, head := range details.Heads() {
+			isPublished[head] = true
+		}
+	}
+	for _, u := range undecided {
+		if isPublished[u.Column] {
+			heads = append(heads, u.Column)
+		}
+	}
+	return heads, nil
 }
 
 // offerKinds returns the columns of types and statuses that a list's record lacks, and must not gain
@@ -111,7 +171,7 @@ func (c *comparison) withDetails(p *pair, drafts []*draft.Draft, sites []*declar
 	}
 	p.change("attachments")
 	amended[0] = next
-	return amended, nil
+	return amended, c.noteDetails(p, details, sites)
 }
 
 // isUncounted reports whether the officer has said that a list's rows are not each one device.

@@ -81,6 +81,7 @@ func (c *comparison) explain() error {
 		if c.isPlaces && whole == nil && drafts != nil {
 			c.Lists = append(c.Lists, p.row(Changed))
 			whole = &c.Lists[len(c.Lists)-1]
+			whole.Cells = p.details
 		}
 		for i, list := range draft.Explain(drafts, h, c.opt.Now) {
 			to := whole

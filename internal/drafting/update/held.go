@@ -75,7 +75,7 @@ func (c *comparison) hold() {
 		c.noteRare(usual)
 	}
 	for _, a := range c.findArrivals() {
-		a.row.Rare = c.cellsWhere(a.row, usual.IsRare)
+		a.row.Rare = c.privateFirst(c.cellsWhere(a.row, usual.IsRare))
 		odd := c.unpublished(c.cellsWhere(a.row, usual.IsOdd))
 		switch {
 		case c.lookalikes[a.row.Key]:
@@ -119,7 +119,7 @@ func (c *comparison) noteRare(usual mapping.Usual) {
 			switch {
 			case row.Index == 0 || c.isPlaces && !row.IsPlace:
 			case row.State == New:
-				rows[i].Rare = c.cellsWhere(row, usual.IsRare)
+				rows[i].Rare = c.privateFirst(c.cellsWhere(row, usual.IsRare))
 			default:
 				rows[i].Rare = c.unpublished(c.cellsWhere(row, isRareInChange))
 			}
@@ -218,9 +218,32 @@ func (c *comparison) unpublished(cells []Cell) (kept []Cell) {
 	return kept
 }
 
+// privateFirst puts the cells first that are likeliest to mark a row as secret.
+func (c *comparison) privateFirst(cells []Cell) []Cell {
+	private := c.unpublished(cells)
+	if private == nil {
+		return cells
+	}
+	return append(private, slices.DeleteFunc(cells, func(cell Cell) bool { return slices.Contains(private, cell) })...)
+}
+
 // HasFreshDoubts reports whether a row waits that was not held before. Without one, nobody need be asked.
 func (r *Result) HasFreshDoubts() bool {
-	return slices.ContainsFunc(r.Doubtful, func(row Row) bool { return row.Doubt != HeldBefore })
+	return !r.c.isOnlyHeld && slices.ContainsFunc(r.Doubtful, func(row Row) bool { return row.Doubt != HeldBefore })
+}
+
+// noteOnlyHeld sees whether a list with an erased revision is in doubt only for places that were held before.
+func (c *comparison) noteOnlyHeld(held map[importer.Line]bool) error {
+	isFresh := func(a *arrival) bool { return a.row.Doubt != HeldBefore }
+	if !c.isPlaces || len(held) == 0 || slices.ContainsFunc(c.waiting, isFresh) || !c.HasFreshDoubts() {
+		return nil
+	}
+	without, err := c.without(held)
+	if err != nil {
+		return err
+	}
+	c.isOnlyHeld = without.Doubtful == nil
+	return nil
 }
 
 // ChangesNothing reports whether the file is as it was, but for rows that were held before.

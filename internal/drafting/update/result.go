@@ -93,7 +93,8 @@ type Row struct {
 	// Fields has the paths of the values that change. Changes leaves out a few, such as a text of
 	// which only the capitals differ.
 	Fields []string
-	// Cells are a place's changed cells that speak of its whole system, as they are in the file.
+	// Cells are a place's changed cells that speak of its whole system, as they are in the file. Those
+	// of a list are the details of its places that change.
 	Cells []Cell
 	// Overrides says that the row replaces a value that was corrected since the file last came.
 	Overrides bool

@@ -34,6 +34,7 @@ type list struct {
 	isEmptied   bool            // a row has an empty cell where it had a value
 	emptiedAt   *importer.Place // the first such row, if the cell is about its own site
 	emptied     []mapping.Field // those of such cells that speak of the whole system
+	details     []Cell          // see noteDetails
 	isAsked     bool            // the system is a missing row itself
 	isHeldBack  bool            // see holdPlace
 }

@@ -56,15 +56,34 @@ type Plan struct {
 
 // Plan holds the sheet against what the city has published, and against the folder's private rows.
 // With a person, it may find that some answers of the sheet's mapping were about another table, and drop them.
+// It also decides the open columns whose words are published already.
 func (s *Sheet) Plan(city City) (*Plan, error) {
 	p, err := s.plan(city)
 	if err != nil || !s.HasPerson || s.isSorted {
 		return p, err
 	}
-	if s.forgetOthersAnswers(p) {
+	published, err := p.publishedAsWritten()
+	if err != nil {
+		return nil, err
+	}
+	for _, head := range published { // Asking about such a column would call it private, and drop its words.
+		s.In.Mapping.Decide(head, true)
+	}
+	if published != nil {
+		s.Guess(s.In.Mapping)
+	}
+	hasForgotten := s.forgetOthersAnswers(p)
+	if hasForgotten || published != nil {
 		return s.plan(city)
 	}
 	return p, nil
+}
+
+func (p *Plan) publishedAsWritten() ([]string, error) {
+	if p.Known == 0 {
+		return nil, nil
+	}
+	return p.PublishedAsWritten()
 }
 
 func (s *Sheet) plan(city City) (*Plan, error) {

@@ -41,7 +41,7 @@ func TestImportUpdatePublishesTheDifference(t *testing.T) {
 	bring("", "--yes", "--reason", "Review.", "--withdraw", "dep/1").exit(t, 2, `no missing row has the key "dep/1"`)
 	bring("", "--out", "drafts").exit(t, 2, "--out and --update")
 	run(t, "import", "table", "register.csv", "--yes").exit(t, 2, "--yes needs --update")
-	bring("y\ny\ny\nn\nReview.\nn\n").exit(t, 1, "not confirmed")
+	bring("n\n1\nReview.\nn\n").exit(t, 1, "not confirmed")
 
 	r := bring("", "--yes", "--reason", "Review.", "--json")
 	var got struct {

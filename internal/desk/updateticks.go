@@ -3,11 +3,11 @@ package desk
 import (
 	"net/url"
 	"slices"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
-	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -23,7 +23,7 @@ const (
 // Bounds of the rows that wait on one page. Further ones are offered when the file is brought again.
 const (
 	maxWaitingCells = 40_000
-	maxWaitingCell  = 300 // bytes
+	maxWaitingBytes = 4 << 20
 )
 
 // ticks is the data of the template "ticks".
@@ -32,6 +32,13 @@ type ticks struct {
 	Rows  []waitingRow
 	Plain int // how many of Rows have no warning
 	More  int // rows that the page has no room for
+}
+
+// Fit reports whether the columns can stand side by side. Otherwise each row is a block.
+func (t *ticks) Fit() bool {
+	const mostColumns, longest = 9, 200
+	isLong := func(c waitingCell) bool { return len(c.Text) > longest }
+	return len(t.Heads) <= mostColumns && !slices.ContainsFunc(t.Rows, func(row waitingRow) bool { return slices.ContainsFunc(row.Cells, isLong) })
 }
 
 type waitingRow struct {
@@ -55,6 +62,14 @@ func offeredRows(s *sheet, plan *tables.Plan, drafted map[int]string) (rows []up
 	isHeld := func(row update.Row) int { return slices.Index([]bool{false, true}, row.Doubt == update.HeldBefore) }
 	slices.SortStableFunc(rows, func(a, b update.Row) int { return isHeld(a) - isHeld(b) })
 	most := min(len(rows), tickedRows, max(1, maxWaitingCells/len(s.In.Table.Columns)))
+	size := 0
+	for i, row := range rows[:most] { // She ticks for a row's whole text, so no cell is cut.
+		size += len(strings.Join(s.CellsOf(row), ""))
+		if size > maxWaitingBytes {
+			most = max(1, i)
+			break
+		}
+	}
 	return rows[:most], len(rows) - most
 }
 
@@ -96,10 +111,11 @@ func newTicks(v *visit, s *sheet, r *result) *ticks {
 		}
 		for col, text := range s.CellsOf(row) {
 			isRare := slices.ContainsFunc(row.Rare, func(c update.Cell) bool { return c.Column == t.Heads[col].Name })
-			shown.Cells = append(shown.Cells, waitingCell{canonical.Clip(text, maxWaitingCell), t.Heads[col].IsPublic, isRare})
+			shown.Cells = append(shown.Cells, waitingCell{text, t.Heads[col].IsPublic, isRare})
 		}
 		if shown.Cells == nil {
 			shown.Label = v.Say("update.ticks.list")
+			shown.Warnings = append(shown.Warnings, v.Say("update.ticks.whole"))
 		}
 		if row.IsPlain() {
 			t.Plain++

@@ -40,10 +40,14 @@ func (u *updating) confirmRows(a *app.App, im *importing, plan *tables.Plan, c *
 func printWaiting(a *app.App, im *importing, plan *tables.Plan) {
 	const indent = "     "
 	l := words.English()
-	a.Say("%s", a.Fit(typed(l.Say("update.ticks"))+" "+typed(l.Say("update.ticks.text"))))
+	a.Say("\n%s", a.Fit(typed(l.Say("update.ticks"))+" "+typed(l.Say("update.ticks.text"))))
 	columns := im.Heads()
 	for i, row := range plan.Doubtful {
-		a.Say("%s", term.Hang(fmt.Sprintf("%3d  ", i+1), lineOf(row.Sheet, row.Line)+nameOfRow(row), a.Width()))
+		title := lineOf(row.Sheet, row.Line) + nameOfRow(row)
+		if im.CellsOf(row) == nil {
+			title = nameOfRow(row) + ": " + typed(l.Say("update.ticks.whole"))
+		}
+		a.Say("%s", term.Hang(fmt.Sprintf("%3d  ", i+1), title, a.Width()))
 		var cells []string
 		for col, text := range im.CellsOf(row) {
 			if text == "" {

@@ -13,6 +13,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/spreadsheet"
+	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
@@ -102,6 +103,9 @@ func (r *row) gatherDetails() *Details {
 		cells := make([]string, len(r.detailed))
 		for i, c := range r.detailed {
 			cells[i] = source.words(value{c, source.at, c.in(source.cells), 1})
+			if cells[i] != "" && !cell.Said(cells[i]) { // The file has a placeholder too, as it is written.
+				r.im.rep.fates[cellAt{source.at.row, c.index}] = fate{"", 1}
+			}
 		}
 		d.rows = append(d.rows, detailRow{m.place, cells})
 	}

@@ -377,3 +377,14 @@ func TestDeskNamesTheLimitOfAFileThatIsTooLarge(t *testing.T) {
 	must(t, os.Truncate(write(t, o.dir, "huge.yaml", nil), 3<<30))
 	o.visit("drafts/huge").shows("the limit is 64 MB")
 }
+
+func TestDeskKeepsTheMenusThatChangeWithTheKindOfRows(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	b := startDesk(t, false).upload("list.csv", "Name,Xq,Zq\nGate,At the mill,NULL\nLock,At the quay,High\n")
+	menus := slices.DeleteFunc(elements(b.doc, "select"), func(n *html.Node) bool { return attr(n, "name") != "column" })
+	enter(menus[1], "site.address")
+	enter(menus[2], "text")
+	b.fill("Each row is", "places").press("Continue").answerTheTable()
+	b.visit(strings.TrimSuffix(b.url.String(), "/table")+"/check").shows("At the quay", "High").lacks("placeholder")
+}

@@ -3,6 +3,7 @@ package desk
 import (
 	"cmp"
 	"errors"
+	"maps"
 	"net/http"
 	"slices"
 	"strconv"
@@ -119,7 +120,11 @@ func (v *visit) takeReading(s *sheet, m *mapping.Mapping) bool {
 	}
 	if rows := mapping.Rows(form.Get("rows")); s.target == nil && rows != m.Rows && slices.Contains(kindsOfRows, string(rows)) {
 		m.Rows = rows
-		clear(s.Edits) // A head means something else for a place than for a system.
+		// A head means something else for a place than for a system, so only the menus that she has just changed count.
+		maps.DeleteFunc(s.Edits, func(head string, f mapping.Field) bool {
+			shown := s.In.Mapping.Column(head)
+			return shown == nil || shown.To == f || !f.Suits(rows)
+		})
 	}
 	if form.Has("turned") != m.IsTurned() {
 		m.Turned, m.Header = new(form.Has("turned")), 0

@@ -160,6 +160,8 @@ func (p *updatePage) take() error {
 			return err
 		}
 		return p.GoTo(p.Link("/update"))
+	case f == nil && len(c.Confirm)+len(c.Yes) > 0 && p.lacksListsTick():
+		p.Trouble = &frame.Trouble{Text: p.Say("update.ticks.whole")}
 	case f == nil:
 		p.Trouble = &frame.Trouble{Text: p.Say("update.nothing")}
 	case p.Reason == "":

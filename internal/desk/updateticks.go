@@ -134,3 +134,8 @@ func (p *updatePage) IsOnlyNew() bool {
 func (p *updatePage) TakesPlainRows() bool {
 	return p.Ticks.Plain > 0 && p.sheet.In.Mapping.Rows != mapping.Places
 }
+
+// lacksListsTick reports whether a list waits as a whole, and she has not ticked it.
+func (p *updatePage) lacksListsTick() bool {
+	return p.Ticks != nil && slices.ContainsFunc(p.Ticks.Rows, func(row waitingRow) bool { return row.Cells == nil && !row.IsTicked })
+}

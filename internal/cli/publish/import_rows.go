@@ -159,7 +159,7 @@ func (im *importing) askValues(a *app.App, q mapping.RowQuestion, answer mapping
 	for i, c := range values {
 		a.Note("%3d  %s", i+1, typed(c.Say(l)))
 	}
-	ticked, err := askTicks(a, slices.Repeat([]bool{true}, len(values)))
+	ticked, err := askTicks(a, `Type numbers such as "1 3-5", "all" or "none", or press Enter to decide later: `, slices.Repeat([]bool{true}, len(values)))
 	if ticked == nil {
 		return false, err
 	}
@@ -175,9 +175,9 @@ func (im *importing) askValues(a *app.App, q mapping.RowQuestion, answer mapping
 }
 
 // askTicks returns which items of a list were chosen, or nil after Enter. all is what "all" chooses.
-func askTicks(a *app.App, all []bool) ([]bool, error) {
+func askTicks(a *app.App, question string, all []bool) ([]bool, error) {
 	for {
-		line, err := prompt(a, `Type numbers such as "1 3-5", "all" or "none", or press Enter to decide later: `)
+		line, err := prompt(a, question)
 		if err != nil || line == "" {
 			return nil, err
 		}

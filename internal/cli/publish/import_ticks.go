@@ -44,12 +44,13 @@ func printWaiting(a *app.App, im *importing, plan *tables.Plan) {
 	columns := im.Heads()
 	for i, row := range plan.Doubtful {
 		title := lineOf(row.Sheet, row.Line) + nameOfRow(row)
-		if im.CellsOf(row) == nil {
+		texts := im.CellsOf(row)
+		if texts == nil {
 			title = nameOfRow(row) + ": " + typed(l.Say("update.ticks.whole"))
 		}
 		a.Say("%s", term.Hang(fmt.Sprintf("%3d  ", i+1), title, a.Width()))
 		var cells []string
-		for col, text := range im.CellsOf(row) {
+		for col, text := range texts {
 			if text == "" {
 				continue
 			}
@@ -75,21 +76,16 @@ func askWaiting(a *app.App, rows []update.Row, c *update.Choices) error {
 		isPlain[i] = row.IsPlain()
 		c.Shown = append(c.Shown, row.Key)
 	}
-	for {
-		line, err := prompt(a, `Type numbers such as "1 3-5", "all" for those without a "!", or "none": `)
-		if err != nil || line == "" {
-			return err
-		}
-		ticked := parseTicks(line, isPlain)
-		for i, isTicked := range ticked {
-			if isTicked {
-				c.Confirm = append(c.Confirm, rows[i].Key)
-			}
-		}
-		if ticked != nil {
-			return nil
+	ticked, err := askTicks(a, `Type numbers such as "1 3-5", "all" for those without a "!", or "none": `, isPlain)
+	if err != nil {
+		return err
+	}
+	for i, isTicked := range ticked {
+		if isTicked {
+			c.Confirm = append(c.Confirm, rows[i].Key)
 		}
 	}
+	return nil
 }
 
 var whyUnconfirmed = []struct {

@@ -96,7 +96,7 @@ func (m *Mapping) OpenRowQuestions() []RowQuestion {
 // that differ in more than their spaces have different keys.
 func ValueKey(text string) string {
 	const longest = 150
-	text = strings.Join(strings.Fields(text), " ")
+	text = spaced(text)
 	key := canonical.Clip(norm.NFC.String(strings.Map(printable, sensitive.Mask(text))), longest)
 	if key == text {
 		return key

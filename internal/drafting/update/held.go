@@ -60,11 +60,9 @@ func (r *Result) IsTicking() bool {
 
 // hold adds the new rows that wait to Result.Doubtful, and gives the changed rows their rare cells.
 func (c *comparison) hold() {
-	wasHeld := map[string]bool{}
+	var wasHeld map[string]bool
 	if c.table != nil {
-		for _, mark := range c.table.Held {
-			wasHeld[mark] = true
-		}
+		wasHeld = setOf(c.table.Held)
 	}
 	looksForOdd := c.log.Consent == Assumed && !c.isRemembered && c.Known > 0
 	if !c.IsTicking() && !looksForOdd && len(wasHeld)+len(c.lookalikes) == 0 {

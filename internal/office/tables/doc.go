@@ -3,7 +3,7 @@
 //	sheet := tables.New(...)            // Read or OpenWith recalls what its columns mean.
 //	plan, err := sheet.Plan(city)       // Show its rows and warnings, and collect answers.
 //	drafts, err := plan.Drafts(choices) // Show what is assumed, and what is set apart.
-//	err = drafts.Commit()               // Then write the drafts, or have them signed.
+//	err = drafts.Commit()               // Do this before they are signed.
 //
 // It asks nobody, and signs nothing.
 package tables

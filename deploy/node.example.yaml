@@ -217,6 +217,10 @@ cities: ""
 # its pages say who else can sign. Empty: officers use their own computers.
 desks: ""
 
+# The folder of the served desks, if a pilot runs them itself; cityproof-node pilot --serve-desks
+# sets it. Empty: whoever gave the address above runs cityproof desks there.
+desks_folder: ""
+
 # The addresses of those who keep a copy with cityproof-node follow. The list is public.
 # After an erasure, an officer's desk and cityproof erasures ask each of them for the text.
 copies: []

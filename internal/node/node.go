@@ -15,6 +15,7 @@ import (
 	"google.golang.org/grpc"
 
 	"github.com/cityproof/cityproof/internal/node/admin"
+	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/growing"
@@ -100,6 +101,8 @@ type node struct {
 	metrics *telemetry.Metrics
 	gate    *priority.Gate // for readers on all public ports
 	tls     *certificates
+
+	conditions condition.List // what is wrong with it
 
 	heldPort *os.File // a pilot's web port, which outlives the node; otherwise nil
 	self     *ownPort // reaches heldPort
@@ -187,6 +190,7 @@ func (n *node) start(ctx context.Context, g *errgroup.Group, httpListener, grpcL
 	}
 	g.Go(func() error { return n.reloads(ctx) })
 	g.Go(func() error { n.members.outbox.Run(ctx); return nil })
+	g.Go(func() error { n.keepConditions(ctx); return nil })
 	close(l.serving)
 	for _, x := range n.indexers {
 		g.Go(func() error { x.run(ctx); return nil })

@@ -14,6 +14,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/desk/frame"
+	"github.com/cityproof/cityproof/internal/register/hostname"
 	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/serve/pmtiles"
 )
@@ -206,7 +207,7 @@ func (d *Desk) fetch(ctx context.Context, address, wanted string) (got fetched, 
 // the officer's own network (threat T-41).
 func sameServer(r *http.Request, via []*http.Request) error {
 	const most = 5
-	if first := via[0].URL; r.URL.Scheme != first.Scheme || r.URL.Host != first.Host {
+	if hostname.Server(r.URL) != hostname.Server(via[0].URL) {
 		return errors.New("the map's server redirects to another server")
 	}
 	if len(via) >= most {

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/hostname"
 	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
@@ -98,7 +99,7 @@ func (w *Web) Beside(base string) (*Web, error) {
 	if err != nil {
 		return nil, err
 	}
-	if own, err := Server(w.base); err != nil || own != serverOf(u) {
+	if own, err := Server(w.base); err != nil || own != hostname.Server(u) {
 		return nil, fmt.Errorf("%s and %s are two servers", base, w.base)
 	}
 	other := *w
@@ -106,16 +107,14 @@ func (w *Web) Beside(base string) (*Web, error) {
 	return &other, nil
 }
 
-// Server is the part of a base URL that names the server.
+// Server is the part of a base URL that names the server, spelled as the DNS does.
 func Server(base string) (string, error) {
 	u, err := parseBase(base)
 	if err != nil {
 		return "", err
 	}
-	return serverOf(u), nil
+	return hostname.Server(u), nil
 }
-
-func serverOf(u *url.URL) string { return u.Scheme + "://" + u.Host }
 
 // parseBase checks a base URL and takes the slashes off its end.
 func parseBase(base string) (*url.URL, error) {
@@ -163,8 +162,7 @@ func tlsConfig(c *tls.Config) *tls.Config {
 // sameHost allows redirects only within the same server. Other redirects could point into this machine's private
 // network (threat T-41).
 func sameHost(req *http.Request, via []*http.Request) error {
-	first := via[0].URL
-	if req.URL.Scheme != first.Scheme || req.URL.Host != first.Host {
+	if hostname.Server(req.URL) != hostname.Server(via[0].URL) {
 		return fmt.Errorf("%w to %q", errRedirect, req.URL.Redacted())
 	}
 	if len(via) >= 5 {

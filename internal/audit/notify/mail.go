@@ -14,7 +14,8 @@ import (
 
 	mail "github.com/wneessen/go-mail"
 	"github.com/wneessen/go-mail/smtp"
-	"golang.org/x/net/idna"
+
+	"github.com/cityproof/cityproof/internal/register/hostname"
 )
 
 // Mail is a mail server, usually the machine's own, and who gets the mails.
@@ -134,8 +135,8 @@ func greeting(from string) string {
 // InASCII spells an address's domain as the DNS does. A header would otherwise hold no address.
 func InASCII(address string) string {
 	user, domain, ok := strings.Cut(address, "@")
-	if plain, err := idna.Lookup.ToASCII(domain); ok && err == nil {
-		return user + "@" + plain
+	if ok && !strings.HasPrefix(domain, "[") {
+		return user + "@" + hostname.Spell("", domain)
 	}
 	return address
 }

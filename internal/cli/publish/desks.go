@@ -24,6 +24,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/hostname"
 )
 
 // gateFlags are those of cityproof desks.
@@ -78,18 +79,18 @@ func (g *gateFlags) checkAddresses() error {
 	if (g.pilot == "") == (g.Node == "") || (g.Node == "") != (g.City == "") {
 		return errors.New("give either --pilot, or --node with --city")
 	}
-	g.URL, g.Node = strings.ToLower(strings.TrimSuffix(strings.TrimRight(g.URL, "/"), ":443")), strings.TrimRight(g.pilot+g.Node, "/")
+	g.URL, g.Node = hostname.InURL(strings.TrimRight(g.URL, "/")), strings.TrimRight(g.pilot+g.Node, "/")
 	own, wrongURL := client.Server(g.URL)
 	node, err := client.Server(g.Node)
 	if err = cmp.Or(wrongURL, err); err != nil {
 		return err
 	}
 	u, _ := url.Parse(own) // Both were parsed above.
-	if n, _ := url.Parse(node); own != g.URL || own == node || u.Scheme == "https" && strings.EqualFold(u.Hostname(), n.Hostname()) {
+	if n, _ := url.Parse(node); own != g.URL || own == node || u.Scheme == "https" && u.Hostname() == n.Hostname() {
 		return errors.New("--url needs a host name of its own, with no path: the node's host would get the cookies")
 	}
 	if u.Scheme == "http" {
-		g.listen = cmp.Or(g.listen, u.Host)
+		g.listen = cmp.Or(g.listen, net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), "80")))
 	}
 	if g.Map != "" {
 		if _, err := shorthand.ParseWorkspace(fmt.Appendf(nil, "language: en\nmap: %q\n", g.Map)); err != nil {

@@ -4,6 +4,8 @@ import (
 	"io"
 	"net/http"
 	"strings"
+
+	"github.com/cityproof/cityproof/internal/register/hostname"
 )
 
 // policy is the Content-Security-Policy. It names no other origin, not even for the map.
@@ -21,15 +23,16 @@ func Guard(w http.ResponseWriter, r *http.Request, origin string) bool {
 	h.Set("Cross-Origin-Opener-Policy", "same-origin")
 	h.Set("Cache-Control", "no-store")
 	reads := r.Method == http.MethodGet || r.Method == http.MethodHead
-	_, host, _ := strings.Cut(origin, "://")
-	return r.Host == host && (reads || r.Method == http.MethodPost && comesFrom(r, origin))
+	origin = hostname.InURL(origin)
+	scheme, host, _ := strings.Cut(origin, "://")
+	return hostname.Spell(scheme, r.Host) == host && (reads || r.Method == http.MethodPost && comesFrom(r, origin))
 }
 
 // comesFrom also believes Fetch metadata, which no page can set. A browser hides the origin of a page's own form if a
 // proxy has added "Referrer-Policy: no-referrer".
 func comesFrom(r *http.Request, origin string) bool {
 	said := r.Header.Get("Origin")
-	return said == origin || said == "null" && r.Header.Get("Sec-Fetch-Site") == "same-origin"
+	return hostname.InURL(said) == origin || said == "null" && r.Header.Get("Sec-Fetch-Site") == "same-origin"
 }
 
 // AnswerEarly lets a form be answered before all of it has arrived. Call passOver after the answer. It drops the rest, because

@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/notify"
 	"github.com/cityproof/cityproof/internal/desk/frame"
+	"github.com/cityproof/cityproof/internal/register/hostname"
 )
 
 // Options configure a Gate. Only those that say so may be empty.
@@ -61,6 +62,9 @@ func Open(ctx context.Context, opts Options) (_ *Gate, err error) {
 		return nil, fmt.Errorf("%w, so a gate here serves only one city: name it with --node and --city", opts.Unconfined)
 	} else if opts.Unconfined != nil {
 		opts.Logger.Warn("a desk can reach all files of this user, so use it for no other city", slog.Any("err", opts.Unconfined))
+	}
+	if opts.URL = hostname.InURL(opts.URL); !hostname.IsSpelled(opts.URL) {
+		return nil, fmt.Errorf("the DNS can't spell the host name of %+q, so no browser would reach it", opts.URL)
 	}
 	f := opts.Folder
 	g := &Gate{opts: opts, mux: http.NewServeMux(), offices: map[string]*office{}, limits: limits{now: opts.Now, tries: map[string][]time.Time{}}}

@@ -55,7 +55,7 @@ func (g *Gate) admit(v *visit, p pass) error {
 		to = "/"
 	}
 	if v.viaSignOn { // A cookie would outlast the login there.
-		return v.goTo(g.opts.URL + to)
+		return v.goTo(v.origin() + to)
 	}
 	if p.Others != nil {
 		name = wideCookie
@@ -69,7 +69,7 @@ func (g *Gate) admit(v *visit, p pass) error {
 		return err
 	}
 	v.setCookie(name, secret, loginLife)
-	return v.goTo(g.opts.URL + to)
+	return v.goTo(v.origin() + to)
 }
 
 // endLogins ends those of the browser's logins whose cookies are chosen.

@@ -89,6 +89,12 @@ func (v *visit) goTo(address string) error {
 	return nil
 }
 
+// origin is the gate's address as this browser spells it, which keeps other cookies for a name with a last dot.
+func (v *visit) origin() string {
+	scheme, _, _ := strings.Cut(v.gate.opts.URL, "://")
+	return scheme + "://" + v.r.Host
+}
+
 // cookiePrefix is empty for a rehearsal at http://localhost, where Safari drops a Secure cookie.
 func (v *visit) cookiePrefix() string {
 	if strings.HasPrefix(v.gate.opts.URL, "http:") {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/hostname"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/serve/look"
 )
@@ -330,6 +331,10 @@ func (c *Config) setDefaults() {
 	if c.Peers.Poll == 0 {
 		c.Peers.Poll = Duration(10 * time.Second)
 	}
+	for i, host := range c.TLS.Autocert.Hosts { // A handshake names a host only so.
+		c.TLS.Autocert.Hosts[i] = hostname.Spell("https", host)
+	}
+	c.Desks = hostname.InURL(c.Desks)
 	for i := range c.Members {
 		m := &c.Members[i]
 		if m.Registry {
@@ -391,6 +396,9 @@ func (m *Member) Origin() (string, error) {
 	u, err := url.Parse(m.URL)
 	if err != nil || u.Host == "" || (u.Scheme != "https" && u.Scheme != "http") || u.RawQuery != "" || u.Fragment != "" || u.User != nil {
 		return "", fmt.Errorf("url: %q: want the public address, for example https://tsukuba.example", m.URL)
+	}
+	if spelled := hostname.InURL(m.URL); m.FixedOrigin == "" && !hostname.IsSpelled(u.Host) && hostname.IsSpelled(spelled) {
+		return "", fmt.Errorf("url: %q: the name of a log has its host as the DNS spells it, so write %s", m.URL, spelled)
 	}
 	origin := cmp.Or(m.FixedOrigin, strings.TrimSuffix(u.Host+u.EscapedPath(), "/")+"/"+cmp.Or(m.LogName, "log"))
 	if err := declaration.CheckOrigin(origin); err != nil {

@@ -21,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/joining"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/hostname"
 )
 
 const (
@@ -268,7 +269,7 @@ func (o *Options) checkNames(u *url.URL, v *root.Root, others []neighbour) error
 				return refuse(otherID+", or leave out --name if it is that city", "the id %s is taken by %s", o.City, other)
 			}
 			theirs, err := url.Parse(strings.TrimSuffix(m.URL, "/"))
-			if err == nil && theirs.Host == u.Host && (hides(u.Path, o.City, theirs.Path) || hides(theirs.Path, m.City, u.Path)) {
+			if err == nil && hostname.Spell(theirs.Scheme, theirs.Host) == hostname.Spell(u.Scheme, u.Host) && (hides(u.Path, o.City, theirs.Path) || hides(theirs.Path, m.City, u.Path)) {
 				return refuse("ask the city for a name in its own domain, or give --url "+u.Scheme+"://"+u.Host+"/"+o.City,
 					"the address %s is taken by %s", u.Host+u.Path, other)
 			}

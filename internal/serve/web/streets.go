@@ -4,6 +4,7 @@ import (
 	"net/url"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/register/hostname"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/geo"
 	"github.com/cityproof/cityproof/internal/serve/streetmap"
@@ -32,6 +33,7 @@ func (s *Site) streets() Streets {
 // call lets the page reach the raster server.
 func (f frame) Streets() Streets {
 	streets := f.site.streets()
+	streets.Raster = hostname.InURL(streets.Raster) // A policy takes a host only as the DNS spells it.
 	f.raster = streets.Raster
 	return streets
 }

@@ -31,6 +31,7 @@ var pure = map[string][]string{
 	"internal/register/declaration": {"sync"},
 	"internal/register/publication": {"sync"},
 	"internal/register/address":     nil,
+	"internal/register/hostname":    nil,
 	"internal/register/draft":       {"sync"},
 	"internal/register/textfile":    nil,
 	"internal/register/withholding": nil,

@@ -23,6 +23,8 @@ type Channel[T Item] struct {
 	IsChat bool
 	// OnlyUrgent leaves the other items for a later call, so that they hold up no alarm on another channel.
 	OnlyUrgent bool
+
+	rest func() // if set, it follows the last message of a call
 }
 
 // DeliveryError says that a channel did not take a message.
@@ -42,6 +44,9 @@ const (
 
 // Try sends one item at once. Its error is a *DeliveryError.
 func (c Channel[T]) Try(ctx context.Context, item T) error {
+	if c.rest != nil {
+		defer c.rest()
+	}
 	if err := c.try(ctx, item, time.Now().Add(Timeout)); err != nil {
 		return &DeliveryError{c.Name, err}
 	}
@@ -76,6 +81,9 @@ type Waiting[T Item] struct {
 // on with those that were tried least, so that what the channel always refuses holds up nothing. sent
 // hears of each item that needs the channel's name no more. Any other error than its own is a *DeliveryError.
 func Deliver[T Item](ctx context.Context, queue []*Waiting[T], c Channel[T], sent func(T) error) (failed error) {
+	if c.rest != nil {
+		defer c.rest()
+	}
 	var urgent, todo []*Waiting[T]
 	for _, w := range queue {
 		if _, waits := w.Tries[c.Name]; waits && w.Event.IsUrgent() {
@@ -88,7 +96,7 @@ func Deliver[T Item](ctx context.Context, queue []*Waiting[T], c Channel[T], sen
 	for i, failures, until := 0, 0, time.Now().Add(patience); i < len(todo) && failures < maxFailures; i++ {
 		w := todo[i]
 		if !slices.Contains(w.Reached, c.To) {
-			if err := c.try(ctx, w.Event, until); errors.As(err, new(busyError)) {
+			if err := c.try(ctx, w.Event, until); errors.As(err, new(busyError)) || errors.As(err, new(*ServerError)) {
 				return &DeliveryError{c.Name, err}
 			} else if err != nil {
 				failed, failures = &DeliveryError{c.Name, err}, failures+1

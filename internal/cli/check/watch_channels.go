@@ -74,7 +74,7 @@ func (n *notifying) channels(a *app.App) (out []monitor.Channel, err error) {
 		return out, nil
 	}
 	err = n.checkMail()
-	return append(out, notify.Mailboxes("mail", n.mail, mailOf)...), err
+	return append(out, notify.Mailboxes("mail", new(notify.Sender), n.mail, mailOf)...), err
 }
 
 func (n *notifying) checkMail() error {

@@ -44,13 +44,16 @@ type Options struct {
 
 // Gate is an http.Handler.
 type Gate struct {
-	opts   Options
-	mux    *http.ServeMux
-	node   *client.Web
-	limits limits
-	unlock func()
-	names  sync.Map       // from a city to its knownName
-	work   sync.WaitGroup // mails and processes
+	opts        Options
+	mux         *http.ServeMux
+	node        *client.Web
+	limits      limits
+	unlock      func()
+	names       sync.Map // from a city to its knownName
+	sender      notify.Sender
+	closed      <-chan struct{} // by giveUpMails
+	giveUpMails func()
+	work        sync.WaitGroup // mails and processes
 
 	mu      sync.Mutex // guards offices, and the fields that say so
 	offices map[string]*office
@@ -68,6 +71,8 @@ func Open(ctx context.Context, opts Options) (_ *Gate, err error) {
 	}
 	f := opts.Folder
 	g := &Gate{opts: opts, mux: http.NewServeMux(), offices: map[string]*office{}, limits: limits{now: opts.Now, tries: map[string][]time.Time{}}}
+	closed := make(chan struct{})
+	g.sender.Lingers, g.closed, g.giveUpMails = true, closed, sync.OnceFunc(func() { close(closed) })
 	g.node, err = client.NewWeb(opts.Node, client.HTTPOptions{Tries: 1})
 	if err = cmp.Or(err, os.MkdirAll(string(f), 0o700), checkOwner(string(f))); err != nil {
 		return nil, err

@@ -105,8 +105,6 @@ func (g *Gate) mailLink(ctx context.Context, in *words.Language, city, address, 
 }
 
 func (g *Gate) sendLink(ctx context.Context, in *words.Language, address string, p pass, isAdded bool) error {
-	ctx, cancel := context.WithTimeout(ctx, 20*time.Second)
-	defer cancel()
 	to, err := g.opts.Folder.linkTo(g.opts.URL, p)
 	if err != nil {
 		return err
@@ -121,9 +119,11 @@ func (g *Gate) sendLink(ctx context.Context, in *words.Language, address string,
 	if len(p.Others) > 0 {
 		text += "\n\n" + in.Text("served.mail.all")
 	}
-	server := *g.opts.Mail
-	server.To = []string{address}
-	return server.Send(ctx, "", "Cityproof: "+subject, text+"\n\n"+to+"\n")
+	m := notify.Message{Subject: "Cityproof: " + subject, Text: text, URL: to, Urgent: true}
+	if isAdded { // An officer waits for the page that says whether it has gone.
+		return g.mail(ctx, address, m)
+	}
+	return g.mailPatiently(ctx, address, m)
 }
 
 // enter uses up a link. That takes a button, because mail scanners open every link.

@@ -107,7 +107,9 @@ func (g *Gate) Sweep(ctx context.Context) {
 // Close stops all desks, and waits for them.
 func (g *Gate) Close() {
 	g.stopEach(func(*process) bool { return true })
+	g.giveUpMails()
 	g.work.Wait()
+	g.sender.Close()
 	g.unlock()
 }
 

@@ -28,10 +28,14 @@ import (
 type Channel = notify.Channel[notify.Message]
 
 // Channels returns those for the reminders of a member or, if city is empty, for the operator's alarms.
-func Channels(cfg *config.Config, city string) (all []Channel, _ error) {
+func Channels(cfg *config.Config, city string) ([]Channel, error) {
+	return channelsBy(new(notify.Sender), cfg, city)
+}
+
+func channelsBy(sender *notify.Sender, cfg *config.Config, city string) (all []Channel, _ error) {
 	for _, m := range cfg.Members {
 		if m.City == city && !m.Registry {
-			return mailboxesOf(cfg, m)
+			return mailboxesOf(sender, cfg, m)
 		}
 	}
 	a := cfg.Alerts
@@ -44,7 +48,7 @@ func Channels(cfg *config.Config, city string) (all []Channel, _ error) {
 			return notify.Run(ctx, append(slices.Clip(a.Command), m.Subject), []byte(m.String()))
 		}})
 	}
-	return append(all, notify.Mailboxes("mail", mail, same)...), err
+	return append(all, notify.Mailboxes("mail", sender, mail, same)...), err
 }
 
 func same(m notify.Message) notify.Message { return m }
@@ -57,10 +61,10 @@ func mailFrom(cfg *config.Config, m config.Member) (notify.Mail, error) {
 	return mail, err
 }
 
-func mailboxesOf(cfg *config.Config, m config.Member) ([]Channel, error) {
+func mailboxesOf(sender *notify.Sender, cfg *config.Config, m config.Member) ([]Channel, error) {
 	mail, err := mailFrom(cfg, m)
 	mail.To = m.Remind.To
-	return notify.Mailboxes("mail for "+m.City, mail, same), err
+	return notify.Mailboxes("mail for "+m.City, sender, mail, same), err
 }
 
 // Digest is all that waits for a city's officers.
@@ -96,21 +100,27 @@ type Outbox struct {
 	failing sync.Map // has the cities, or "" for the operator, to whom a message did not get through
 
 	// Only Run uses these.
-	state    state
-	stored   []byte
-	channels map[string][]Channel // by city
+	state     state
+	stored    []byte
+	channels  map[string][]Channel // by city
+	sender    notify.Sender
+	refusedAt string // the city at whose mail the server last refused
 
 	mu        sync.Mutex                // guards the following
 	served    []config.Member           // since the last round
 	letters   map[string]notify.Message // by city
 	alarms    []notify.Message
-	digests   map[string]Digest // by city
-	interrupt func()            // ends the present round of sending
+	digests   map[string]Digest  // by city
+	troubles  map[string]Trouble // by channel
+	interrupt func()             // ends the present round of sending
 }
 
 // New returns the outbox of a node.
 func New(cfg *config.Config, logger *slog.Logger) *Outbox {
-	return &Outbox{cfg: cfg, logger: logger, news: wake.New(), letters: map[string]notify.Message{}, digests: map[string]Digest{}, interrupt: func() {}}
+	return &Outbox{
+		cfg: cfg, logger: logger, news: wake.New(), sender: notify.Sender{Lingers: true},
+		letters: map[string]notify.Message{}, digests: map[string]Digest{}, troubles: map[string]Trouble{}, interrupt: func() {},
+	}
 }
 
 // Alarm tells the operator, ahead of all else.
@@ -165,6 +175,7 @@ func (o *Outbox) Remind(city string, d Digest) {
 // Run sends until ctx ends.
 func (o *Outbox) Run(ctx context.Context) {
 	o.open()
+	defer o.sender.Close()
 	pause, due := firstRetry, time.Time{}
 	for ended := false; !ended; wake.Wait(ctx, time.Until(due), o.news) {
 		round, stop := context.WithCancel(ctx)
@@ -173,8 +184,11 @@ func (o *Outbox) Run(ctx context.Context) {
 			pause, due = firstRetry, time.Time{}
 		}
 		if o.save(); !ended && !time.Now().Before(due) {
-			o.send(ctx, round)
+			resume := o.send(ctx, round)
 			pause, due = min(2*pause, lastRetry), time.Now().Add(pause)
+			if !resume.IsZero() && resume.Before(due) {
+				due = resume
+			}
 		}
 		stop()
 	}
@@ -186,7 +200,7 @@ func (o *Outbox) open() {
 	o.state, o.channels = state{Told: map[string]time.Time{}}, map[string][]Channel{}
 	var err error
 	for _, m := range append([]config.Member{{}}, o.cfg.Members...) {
-		o.channels[m.City], err = Channels(o.cfg, m.City)
+		o.channels[m.City], err = channelsBy(&o.sender, o.cfg, m.City)
 	}
 	if b, unread := os.ReadFile(o.file()); !errors.Is(unread, fs.ErrNotExist) {
 		err = errors.Join(err, cmp.Or(unread, json.Unmarshal(b, &o.state)))
@@ -208,7 +222,7 @@ func (o *Outbox) take(interrupt func()) bool {
 	maps.DeleteFunc(o.letters, func(_ string, m notify.Message) bool { return m == notify.Message{} })
 	before, now, told := len(o.state.Waiting), o.cfg.Now().UTC(), o.state.Told
 	for _, m := range o.served {
-		o.channels[m.City], _ = mailboxesOf(o.cfg, m) // open has reported the mail server's settings.
+		o.channels[m.City], _ = mailboxesOf(&o.sender, o.cfg, m) // open has reported the mail server's settings.
 	}
 	o.served = nil
 	for _, m := range o.alarms {
@@ -246,28 +260,6 @@ func (o *Outbox) queue(city string, m notify.Message) {
 		w.Tries[c.Name] = 0
 	}
 	o.state.Waiting = append(o.state.Waiting, w)
-}
-
-// send tries all channels. A new alarm ends round, and so the sending of reminders.
-func (o *Outbox) send(ctx, round context.Context) {
-	for _, city := range slices.Sorted(maps.Keys(o.channels)) { // The operator's come first.
-		if city != "" {
-			ctx = round
-		}
-		for _, c := range o.channels[city] {
-			if !o.waitsFor(c) {
-				continue
-			}
-			if err := notify.Deliver(ctx, slices.Clone(o.state.Waiting), c, func(notify.Message) error { return nil }); err != nil && ctx.Err() == nil {
-				o.logger.Error("a message did not get through, and will be tried again", slog.String("way", c.Name), slog.Any("err", err))
-				o.failing.Store(city, true)
-			}
-			o.save()
-		}
-		if !slices.ContainsFunc(o.channels[city], o.waitsFor) {
-			o.failing.Delete(city)
-		}
-	}
 }
 
 func (o *Outbox) waitsFor(c Channel) bool {

@@ -33,6 +33,7 @@ func TestMessagesOutlastADayWithoutMailAndARestart(t *testing.T) {
 	cfg, now := town(t, server)
 	server.Down.Store(true)
 	o := New(cfg, slog.New(slog.DiscardHandler))
+	o.sender.Now = cfg.Now
 	o.open()
 	o.Remind("nl-dorp", digest("A complaint waits.", "complaint"))
 	o.take(func() {})
@@ -87,14 +88,14 @@ func TestEachCauseIsToldOnceAndAtMostOneMailAnHour(t *testing.T) {
 
 func TestAReplacedInvitationIsNotMailed(t *testing.T) {
 	server := inbox.Start(t)
-	cfg, _ := town(t, server)
+	cfg, now := town(t, server)
 	cfg.Members[0].Remind.To = []string{"officer"}
-	o := New(cfg, slog.New(slog.DiscardHandler))
-	o.open()
+	o := opened(t, cfg)
 	for _, step := range []struct {
 		text          string
 		isDown, fails bool
 	}{{"first link", true, true}, {"", true, false}, {"second link", true, true}, {"third link", false, false}} {
+		*now = now.Add(lastRetry)
 		server.Down.Store(step.isDown)
 		o.Send("nl-dorp", notify.Message{Text: step.text})
 		o.take(func() {})

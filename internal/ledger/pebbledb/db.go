@@ -100,12 +100,6 @@ type Options struct {
 	Cache *Cache
 }
 
-// Cache is memory that several databases share.
-type Cache = pebble.Cache
-
-// NewCache returns a cache of so many bytes. Call its Unref once the databases are closed.
-func NewCache(size int64) *Cache { return pebble.NewCache(size) }
-
 func (o *Options) setDefaults() {
 	if o.MemTableSize == 0 {
 		o.MemTableSize = defaultMemTableSize
@@ -139,7 +133,7 @@ type DB struct {
 	copies   bool
 	memTable int // bytes
 	cache    int // bytes
-	shared   *pebble.Cache
+	shared   *Cache
 
 	// progress holds a token when a flush or compaction has ended since the last look.
 	progress chan struct{}
@@ -294,7 +288,6 @@ func (d *DB) pebbleOptions(log *slog.Logger) *pebble.Options {
 		FS:                          d.fence,
 		FormatMajorVersion:          pebble.FormatValueSeparation,
 		ReadOnly:                    d.readOnly,
-		Cache:                       d.shared,
 		CacheSize:                   int64(d.cache),
 		MemTableSize:                uint64(d.memTable),
 		MemTableStopWritesThreshold: neverStall,
@@ -302,6 +295,9 @@ func (d *DB) pebbleOptions(log *slog.Logger) *pebble.Options {
 		CompactionConcurrencyRange:  func() (int, int) { return 1, 2 },
 		Logger:                      pebbleLogger{log: log, halt: d.fence.halt},
 		EventListener:               &listener,
+	}
+	if d.shared != nil {
+		o.Cache, o.FileCache = d.shared.blocks, d.shared.tables
 	}
 	o.Experimental.CompactionScheduler = newCompactions(d.fence.shut)
 	for i := range o.TargetFileSizes {

@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	// MaxSize is the most bytes of a list.
+	// MaxSize is the most bytes of a list, and so of the file of the logs that were taken over.
 	MaxSize = 4 << 20
 	// maxPerDay is the highest rate of one log: once a second.
 	maxPerDay = 24 * 60 * 60
@@ -20,7 +20,7 @@ const (
 
 // Entry is one log of a list.
 type Entry struct {
-	// Key is the log's Ed25519 key. Its name is the origin.
+	// Key is the log's Ed25519 or ML-DSA-44 key. Its name is the origin.
 	Key checkpoint.VKey
 	// PerDay is how often the log may ask, 1 to 86,400.
 	PerDay int
@@ -83,7 +83,7 @@ func newEntry(vkey, origin, perDay string) (Entry, bool) {
 		return Entry{}, false
 	}
 	key, err := checkpoint.ParseVKey(vkey)
-	ok := err == nil && key.Type == checkpoint.TypeEd25519 && (origin == "none" || origin == key.Name)
+	ok := err == nil && (key.Type == checkpoint.TypeEd25519 || key.Type == checkpoint.TypeMLDSA44) && (origin == "none" || origin == key.Name)
 	return Entry{key, min(int(n), maxPerDay)}, ok
 }
 
@@ -91,7 +91,11 @@ func newEntry(vkey, origin, perDay string) (Entry, bool) {
 func Format(logs []Entry) []byte {
 	b := []byte(header + "\n")
 	for _, e := range logs {
-		b = fmt.Appendf(b, "\nvkey %s\nqpd %d\n", checkpoint.FormatVKey(e.Key), e.PerDay)
+		b = append(b, e.format()...)
 	}
 	return b
+}
+
+func (e Entry) format() string {
+	return fmt.Sprintf("\nvkey %s\nqpd %d\n", checkpoint.FormatVKey(e.Key), e.PerDay)
 }

@@ -180,17 +180,18 @@ func (s *Set) read(ctx context.Context, url string) error {
 	}
 	var fresh []Entry
 	var refused, beyond int
-	seen := map[string]bool{}
+	seen, room := map[string]bool{}, MaxSize-len(Format(s.entries))
 	for _, e := range entries {
 		origin := e.Key.Name
 		switch known := s.find(origin); {
 		case known != nil && known.key.Key().Equal(e.Key):
 		case known != nil || seen[origin] || s.opts.Reserved(origin):
 			refused++
-		case len(s.entries)+len(fresh) >= MaxLogs:
+		case len(s.entries)+len(fresh) >= MaxLogs || len(e.format()) > room:
 			beyond++
 		default:
 			fresh, seen[origin] = append(fresh, e), true
+			room -= len(e.format())
 		}
 	}
 	if len(fresh) > 0 {

@@ -1,4 +1,4 @@
-# oauth2-proxy 7.15 between your proxy with TLS and cityproof desks. It needs desks-oauth2-proxy.cfg too:
+# oauth2-proxy 7.15.5 or later, between your proxy with TLS and cityproof desks. It needs desks-oauth2-proxy.cfg too:
 #
 #   oauth2-proxy --config desks-oauth2-proxy.cfg --alpha-config desks-oauth2-proxy.yaml
 server:

@@ -89,18 +89,19 @@ func Open(ctx context.Context, opts Options) (_ *Gate, err error) {
 		return nil, err
 	}
 	for pattern, page := range map[string]func(*visit) error{
-		"/{$}":                       g.root,
-		"/login":                     g.login,
-		"POST /logout":               g.logout,
-		"GET /logged-out":            loggedOut,
-		"GET " + signOutPath:         loggedOut,
-		"/{city}/login":              g.login,
-		"/{city}/enter":              g.enter,
-		"/{city}/join":               g.join,
-		"POST /{city}/logout":        g.logout,
-		"/{city}/people":             g.private(g.people),
-		"/{city}/":                   g.private(g.forward),
-		"GET /{city}/language/{tag}": g.private(switchLanguage),
+		"/{$}":                        g.root,
+		"/login":                      g.login,
+		"POST /logout":                g.logout,
+		"GET /logged-out":             loggedOut,
+		"GET " + signOutPath:          loggedOut,
+		"/{city}/login":               g.login,
+		"/{city}/enter":               g.enter,
+		"/{city}/join":                g.join,
+		"GET /{city}/" + signedOnJoin: g.join,
+		"POST /{city}/logout":         g.logout,
+		"/{city}/people":              g.private(g.people),
+		"/{city}/":                    g.private(g.forward),
+		"GET /{city}/language/{tag}":  g.private(switchLanguage),
 	} {
 		g.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) { g.serve(w, r, page) })
 	}

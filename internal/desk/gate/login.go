@@ -141,11 +141,24 @@ func (g *Gate) enter(v *visit) error {
 	return v.show("login", g.newLoginPage(v), errLink)
 }
 
+// signedOnJoin is the page join once more, at a path that a sign-on lets nobody open without a login.
+const signedOnJoin = "signed-on-join"
+
+// joinPage is the data of the template "join".
+type joinPage struct {
+	Code, Address string
+	// LoginAt is set if she must log in first. The browser keeps the code meanwhile: a provider's form would drop it from the address.
+	LoginAt string
+}
+
 // join takes an invitation of the node as the first officer's first link.
 func (g *Gate) join(v *visit) error {
-	typed := struct{ Code, Address string }{strings.TrimSpace(v.r.PostFormValue("code")), v.r.PostFormValue("address")}
+	typed := joinPage{Code: strings.TrimSpace(v.r.PostFormValue("code")), Address: v.r.PostFormValue("address")}
 	typed.Address = cmp.Or(v.SignedOn, typed.Address) // No other would open her desk.
 	if !v.posted() {
+		if g.opts.Header != "" && v.SignedOn == "" && v.r.URL.Path != v.Below(signedOnJoin) {
+			typed.LoginAt = v.Below(signedOnJoin)
+		}
 		return v.show("join", typed, nil)
 	}
 	code := strings.TrimRight(typed.Code[strings.LastIndexByte(typed.Code, '#')+1:], ".,;)>") // She may have pasted the whole link.

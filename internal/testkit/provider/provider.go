@@ -8,6 +8,7 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
+	"html"
 	"net/http"
 	"net/url"
 	"sync"
@@ -36,6 +37,7 @@ func New() (http.Handler, error) {
 		answer(w, object{"keys": []object{{"kty": "RSA", "alg": "RS256", "e": "AQAB", "n": encode(key.N.Bytes())}}})
 	})
 	mux.HandleFunc("/login", p.login)
+	mux.HandleFunc("POST /check", p.login)
 	mux.HandleFunc("/token", p.token)
 	mux.HandleFunc("/logout", func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Set-Cookie", "provider=; Max-Age=0")
@@ -57,7 +59,9 @@ func (p *provider) login(w http.ResponseWriter, r *http.Request) {
 		address = c.Value
 	}
 	if address == "" {
-		fmt.Fprint(w, `<!doctype html><h1>Your organisation</h1><form method="post"><label>Account <input name="address"></label><button>Sign in</button></form>`)
+		// A real form has an action too, so the browser drops what followed the #.
+		fmt.Fprintf(w, `<!doctype html><h1>Your organisation</h1><form method="post" action="/check?%s">`+
+			`<label>Account <input name="address"></label><button>Sign in</button></form>`, html.EscapeString(r.URL.RawQuery))
 		return
 	}
 	w.Header().Set("Set-Cookie", "provider="+address)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/operate"
+	"github.com/cityproof/cityproof/internal/cli/publish"
 	"github.com/cityproof/cityproof/internal/demo"
 )
 
@@ -20,7 +21,8 @@ func main() {
 	// The logger has no lock, so it is set before anything else runs.
 	grpclog.SetLoggerV2(grpclog.NewLoggerV2(io.Discard, io.Discard, io.Discard))
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	code := operate.Main(ctx, app.Process(), os.Args[1:], demo.Command())
+	a := app.Process()
+	code := operate.Main(ctx, a, os.Args[1:], demo.Command(), publish.GateCommand(a))
 	stop()
 	os.Exit(code)
 }

@@ -2,14 +2,22 @@ package publish
 
 import (
 	"context"
-	"io"
 	"net"
+
+	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/desk"
 	"github.com/cityproof/cityproof/internal/desk/gate"
 	"github.com/cityproof/cityproof/internal/office/connect"
 )
+
+func seatCommand(a *app.App) *cobra.Command {
+	return &cobra.Command{
+		Use: "seat", Short: "Run one person's desk for the gate", Hidden: true, Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error { return runSeat(cmd.Context(), a) },
+	}
+}
 
 // runSeat is the desk of one person behind a gate.
 func runSeat(ctx context.Context, a *app.App) error {
@@ -18,9 +26,8 @@ func runSeat(ctx context.Context, a *app.App) error {
 		return err
 	}
 	// It ends with its input and not at a signal, so that the gate can first answer what is under way.
-	ctx, stop := context.WithCancel(context.WithoutCancel(ctx))
+	ctx, stop := endWithInput(context.WithoutCancel(ctx), a)
 	defer stop()
-	go func() { _, _ = io.Copy(io.Discard, a.In); stop() }()
 	listener, err := new(net.ListenConfig).Listen(ctx, "unix", seat.Socket())
 	if err != nil {
 		return err

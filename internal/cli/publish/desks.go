@@ -47,7 +47,8 @@ officers and readers are told so. A desk on an officer's own computer is safer.
 
 Give it a host name of its own, behind a proxy with TLS, and run it as another
 user than the node. Tell the node its address, with cityproof-node pilot --desks
-or the setting desks, so that invitations lead here. See docs/served-desks.md.`,
+or the setting desks, so that invitations lead here. See docs/served-desks.md.
+A pilot needs none of this: cityproof-node pilot --serve-desks runs the gate.`,
 		Example: `  cityproof desks --url https://desks.example --pilot https://pilot.example --mail-from desks@pilot.example
   cityproof desks --url http://localhost:8070 --node http://localhost:8080 --city nl-dorp`,
 		Args: cobra.NoArgs,
@@ -68,10 +69,7 @@ or the setting desks, so that invitations lead here. See docs/served-desks.md.`,
 	f.StringVar(&g.secretFile, "proxy-secret-file", "", "`file` with the secret that its proxy sends in the header "+gate.ProxyHeader)
 	f.StringVar(&g.LogoutURL, "logout-url", "", "`address` that ends the login at that sign-on (default: that of oauth2-proxy)")
 	_ = cmd.MarkFlagRequired("url")
-	cmd.AddCommand(linkCommand(a, &g.dir), changeAddressCommand(a, &g.dir), desksBackupCommand(a, &g.dir), desksRestoreCommand(a, &g.dir), &cobra.Command{
-		Use: "seat", Short: "Run one person's desk for the gate", Hidden: true, Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error { return runSeat(cmd.Context(), a) },
-	})
+	cmd.AddCommand(linkCommand(a, &g.dir), changeAddressCommand(a, &g.dir), desksBackupCommand(a, &g.dir), desksRestoreCommand(a, &g.dir), seatCommand(a))
 	return cmd
 }
 
@@ -175,6 +173,11 @@ func (g *gateFlags) run(ctx context.Context, a *app.App) error {
 	if err := checkServable(ctx, a, g.Settings, g.City); err != nil && ctx.Err() == nil { // The node may only be starting.
 		g.Logger.Warn("nobody can publish yet: check the node, and --pilot or --node and --city", slog.Any("err", err))
 	}
+	return sweepUntil(ctx, open, ended)
+}
+
+// sweepUntil tidies a gate once a minute, until its server has ended.
+func sweepUntil(ctx context.Context, open *gate.Gate, ended <-chan error) error {
 	for {
 		select {
 		case err := <-ended:

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net"
 	"os"
+	"os/user"
 	"slices"
 	"syscall"
 	"time"
@@ -78,7 +79,16 @@ func endAboveMaxMemory(statm *os.File) {
 func checkOwner(dir string) error {
 	var st syscall.Stat_t
 	if syscall.Stat(dir, &st) == nil && int(st.Uid) != os.Geteuid() {
-		return fmt.Errorf("%s belongs to another user: run this as that user, for example after sudo -u cityproof-desks", dir)
+		return fmt.Errorf("%s belongs to another user: run this as that user, for example after sudo -u %s", dir, userName(st.Uid))
 	}
 	return nil
+}
+
+// userName returns a user's name, or else the number as sudo takes it.
+func userName(uid uint32) string {
+	owner, err := user.LookupId(fmt.Sprint(uid))
+	if err != nil {
+		return fmt.Sprintf("'#%d'", uid)
+	}
+	return owner.Username
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/notify"
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/register/hostname"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // Options configure a Gate. Only those that say so may be empty.
@@ -153,6 +154,12 @@ func (g *Gate) serve(w http.ResponseWriter, r *http.Request, page func(*visit) e
 		g.opts.Logger.Error("serving a desk", slog.String("city", v.City), slog.Any("err", err))
 		_ = v.show("refused", nil, errStopped) // Nothing is left to try.
 	}
+}
+
+// ServeStopped answers in a gate's place while it does not run.
+func ServeStopped(w http.ResponseWriter, r *http.Request) {
+	w.Header().Set("Retry-After", "30")
+	http.Error(w, words.Match(r.Header.Get("Accept-Language")).Text("served.down"), http.StatusServiceUnavailable)
 }
 
 func switchLanguage(v *visit) error {

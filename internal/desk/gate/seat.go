@@ -70,7 +70,12 @@ func (g *Gate) newSeat(city string, who Person) (s *Seat, err error) {
 
 // environment has none of the gate's own variables, except those that lead to the node.
 func (s *Seat) environment() []string {
-	env := []string{"HOME=" + s.Home, "XDG_CACHE_HOME=" + s.Cache, "TMPDIR=" + s.Temp, "TMP=" + s.Temp, fmt.Sprint("GOMEMLIMIT=", maxMemory/2)}
+	const manyFields = "GODEBUG=multipartmaxparts=20000" // as in cmd/cityproof; the node's program can be a desk too
+	return append(NetworkEnvironment(), "HOME="+s.Home, "XDG_CACHE_HOME="+s.Cache, "TMPDIR="+s.Temp, "TMP="+s.Temp, fmt.Sprint("GOMEMLIMIT=", maxMemory/2), manyFields)
+}
+
+// NetworkEnvironment returns the variables of this process that a child needs to reach the node, and its time zone.
+func NetworkEnvironment() (env []string) {
 	for name := range strings.FieldsSeq("SSL_CERT_FILE SSL_CERT_DIR HTTPS_PROXY https_proxy NO_PROXY no_proxy SYSTEMROOT TZ") {
 		if value := os.Getenv(name); value != "" {
 			env = append(env, name+"="+value)

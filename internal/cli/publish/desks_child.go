@@ -1,0 +1,63 @@
+package publish
+
+import (
+	"context"
+	"io"
+	"log/slog"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/desk/child"
+	"github.com/cityproof/cityproof/internal/desk/gate"
+	"github.com/cityproof/cityproof/internal/office/connect"
+)
+
+// GateCommand returns the hidden command with which cityproof-node runs the gate of a pilot as its child.
+func GateCommand(a *app.App) *cobra.Command {
+	cmd := &cobra.Command{
+		Use: child.Command, Short: "Run the gate for the pilot that has started it", Hidden: true, Args: cobra.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error { return runChildGate(cmd.Context(), a) },
+	}
+	cmd.AddCommand(seatCommand(a))
+	return cmd
+}
+
+func runChildGate(ctx context.Context, a *app.App) error {
+	orders, listener, err := child.TakeOrders(a.In)
+	if err != nil {
+		return err
+	}
+	ctx, stop := endWithInput(ctx, a)
+	defer stop()
+	logger := slog.New(slog.NewTextHandler(a.Err, &slog.HandlerOptions{ReplaceAttr: withoutTime}))
+	open, err := gate.Open(ctx, gate.Options{
+		Settings: orders.Settings, Folder: orders.Folder, Mail: orders.Mail,
+		Command: []string{child.Program, child.Command, "seat"}, KeyIn: connect.KeyIn, Now: a.Now, Logger: logger,
+	})
+	if err != nil {
+		return err
+	}
+	defer open.Close()
+	ended := make(chan error, 1)
+	go func() { ended <- serveLocally(ctx, listener, child.BehindNode(open)) }()
+	return sweepUntil(ctx, open, ended)
+}
+
+// endWithInput returns a context that also ends when the parent closes this process's input, or dies.
+func endWithInput(ctx context.Context, a *app.App) (context.Context, context.CancelFunc) {
+	ctx, stop := context.WithCancel(ctx)
+	go func() {
+		_, _ = io.Copy(io.Discard, a.In)
+		stop()
+	}()
+	return ctx, stop
+}
+
+// withoutTime leaves the time to the node, which logs each line again.
+func withoutTime(_ []string, attr slog.Attr) slog.Attr {
+	if attr.Key == slog.TimeKey {
+		return slog.Attr{}
+	}
+	return attr
+}

@@ -1,0 +1,163 @@
+package child
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"net"
+	"net/http/httputil"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/desk/gate"
+)
+
+const (
+	// A gate that has ended is started again after a pause, which doubles between these.
+	firstPause, lastPause = 250 * time.Millisecond, 30 * time.Second
+	// steady is how long a gate must run to count as well.
+	steady = 10 * time.Second
+	// stopTimeout is how long it may take to answer what is under way.
+	stopTimeout = 15 * time.Second
+)
+
+// Gate is the node's end of its child.
+type Gate struct {
+	orders  Orders
+	private []string
+	logger  *slog.Logger
+	proxy   *httputil.ReverseProxy
+
+	socket  atomic.Pointer[string] // nil before the first start
+	trouble atomic.Pointer[error]  // nil while it is well
+}
+
+// New returns a gate that does not run yet. private is as for Check.
+func New(orders Orders, private []string, logger *slog.Logger) *Gate {
+	g := &Gate{orders: orders, private: private, logger: logger}
+	g.proxy = g.newProxy()
+	return g
+}
+
+// Trouble says why the gate keeps ending, or returns nil. A single crash is no trouble.
+func (g *Gate) Trouble() error {
+	if err := g.trouble.Load(); err != nil {
+		return *err
+	}
+	return nil
+}
+
+// Run keeps the child running, and returns when ctx has ended and the child too.
+func (g *Gate) Run(ctx context.Context) {
+	pause := firstPause
+	for {
+		begun := time.Now()
+		recovered := time.AfterFunc(steady, func() { g.trouble.Store(nil) })
+		err := g.runOnce(ctx)
+		recovered.Stop()
+		if time.Since(begun) >= steady {
+			pause = firstPause
+		}
+		if pause > firstPause {
+			g.trouble.Store(&err)
+		}
+		select {
+		case <-ctx.Done(): // A signal to the whole group may have reached the child first.
+			return
+		case <-time.After(pause):
+		}
+		g.logger.Warn("the gate has ended, and is started again", slog.Any("err", err))
+		pause = min(2*pause, lastPause)
+	}
+}
+
+// runOnce returns why the child has ended, or could not start.
+func (g *Gate) runOnce(ctx context.Context) error {
+	if err := Check(g.private); err != nil {
+		return err
+	}
+	if err := os.MkdirAll(string(g.orders.Folder), 0o700); err != nil {
+		return err
+	}
+	temp, err := os.MkdirTemp("", "gate") // A socket's path must be short.
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(temp) }() // The system clears what is left.
+	// The child can write only here. It could otherwise put a link to any socket in the place of its own.
+	childTemp := filepath.Join(temp, "t")
+	if err := os.Mkdir(childTemp, 0o700); err != nil {
+		return err
+	}
+	socket := filepath.Join(temp, "socket")
+	listener, err := listen(socket)
+	if err != nil {
+		return err
+	}
+	g.socket.Store(&socket)
+	cmd := exec.CommandContext(ctx, Program, Command)
+	cmd.Args[0] = os.Args[0]
+	cmd.Dir = string(g.orders.Folder)
+	cmd.Env = append(gate.NetworkEnvironment(), "TMPDIR="+childTemp)
+	cmd.ExtraFiles = []*os.File{listener}
+	return g.attend(cmd)
+}
+
+// listen returns a listening socket as a file that a child can inherit.
+func listen(path string) (*os.File, error) {
+	l, err := net.ListenUnix("unix", &net.UnixAddr{Name: path})
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = l.Close() }() // The file is a copy.
+	l.SetUnlinkOnClose(false)
+	return l.File()
+}
+
+// attend starts the child, gives it its orders, and logs what it says until it has ended.
+func (g *Gate) attend(cmd *exec.Cmd) error {
+	listener := cmd.ExtraFiles[0]
+	input, err := cmd.StdinPipe()
+	if err != nil {
+		return errors.Join(err, listener.Close())
+	}
+	said, stderr := io.Pipe() // The node's own output may be a file, which the child must not hold.
+	cmd.Stderr = stderr
+	cmd.Cancel = input.Close
+	cmd.WaitDelay = stopTimeout
+	err = startWithoutCapabilities(cmd)
+	_ = listener.Close() // Only the child listens, so a request to one that has ended fails at once.
+	if err != nil {
+		return err
+	}
+	lastError := make(chan string)
+	go func() { lastError <- g.relay(said) }()
+	_ = json.NewEncoder(input).Encode(g.orders) // If this fails, the child has ended and says why.
+	_ = cmd.Wait()                              // ProcessState says how it has ended.
+	_ = stderr.Close()
+	if cause := <-lastError; cause != "" {
+		return errors.New(cause)
+	}
+	return fmt.Errorf("its process has ended with %v", cmd.ProcessState)
+}
+
+// relay logs the child's lines, and returns the cause that it has given for its end.
+func (g *Gate) relay(said io.Reader) (cause string) {
+	for lines := bufio.NewScanner(said); lines.Scan(); {
+		line := fmt.Sprintf("%.1000s", lines.Text())
+		if rest, ok := strings.CutPrefix(line, "error: "); ok {
+			cause = rest
+		}
+		g.logger.Warn("the gate reports", slog.String("said", line))
+	}
+	_, _ = io.Copy(io.Discard, said) // A line was too long, and the child must not block.
+	return cause
+}

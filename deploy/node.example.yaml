@@ -151,10 +151,18 @@ tls:
   autocert:
     # Host names to get certificates for.
     hosts: []
+    # Adds the host of the first member's url, and that of desks if desks_folder is set.
+    # cityproof-node pilot --https sets it. With either, you accept the authority's terms.
+    own_hosts: false
     # Folder that keeps them.
     cache: ""
     # Where the certificate authority writes to.
     email: ""
+    # The authority's directory. Empty: Let's Encrypt.
+    directory: ""
+    # An address such as ":80" that sends plain HTTP on to https, and answers the
+    # authority's challenges. Empty: none, and the authority must reach port 443.
+    redirect: ""
 
 # Metrics, profiles, log level: unix:PATH or 127.0.0.1:PORT, never public.
 # Empty: off.

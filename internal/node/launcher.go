@@ -30,7 +30,7 @@ type launcher struct {
 // launchAll returns the handler of the public HTTP port.
 func (l *launcher) launchAll(ctx context.Context, addr net.Addr) (http.Handler, error) {
 	n := l.node
-	newHealth(n.members, n.cfg.Peers, addr, n.tls.config != nil).routes(l.mux)
+	newHealth(n.members, n.cfg.Peers, addr, n.tls.Config != nil).routes(l.mux)
 	n.metrics.WatchMessages(n.members.outbox.Failing)
 	l.mux.HandleFunc("GET /robots.txt", n.serveRobots)
 	for _, m := range n.members.all.All() {

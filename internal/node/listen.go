@@ -1,26 +1,18 @@
 package node
 
 import (
-	"crypto/tls"
 	"errors"
 	"fmt"
 	"log/slog"
 	"net"
 	"net/http"
 	"os"
-	"slices"
 	"strings"
-	"sync/atomic"
 	"syscall"
 	"time"
 
-	"golang.org/x/crypto/acme"
-	"golang.org/x/crypto/acme/autocert"
-	"golang.org/x/time/rate"
-
 	"github.com/cityproof/cityproof/internal/node/admin"
-	"github.com/cityproof/cityproof/internal/node/config"
-	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/node/https"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 )
 
@@ -47,6 +39,9 @@ func listenTCP(addr string) (net.Listener, error) {
 	l, err := net.Listen("tcp", addr)
 	if errors.Is(err, syscall.EADDRINUSE) {
 		return nil, fmt.Errorf("listening on %s: %w: stop the program that uses this port, or choose another in the configuration", addr, err)
+	}
+	if errors.Is(err, syscall.EACCES) {
+		return nil, fmt.Errorf("listening on %s: %w: a port below 1024 needs CAP_NET_BIND_SERVICE. For the packaged pilot, run cityproof-node pilot --no-start as root", addr, err)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("listening on %s: %w", addr, err)
@@ -81,74 +76,22 @@ func listenPrivate(addr string) (net.Listener, error) {
 	return l, nil
 }
 
-// certificates encrypt the public ports, from files or by ACME; without either
-// they stay plain, for a proxy in front.
-type certificates struct {
-	cfg     config.TLS
-	current atomic.Pointer[tls.Certificate]
-	config  *tls.Config // nil: plain
+// openCertificates keeps those of a pilot that opens its logs again, because each set renews itself for ever.
+func (n *node) openCertificates() (err error) {
+	if n.tls == nil {
+		n.tls, err = https.Open(n.cfg.TLS, n.opts.Logger)
+	}
+	return err
 }
 
-func newCertificates(cfg config.TLS, logger *slog.Logger) (*certificates, error) {
-	c := &certificates{cfg: cfg}
-	switch {
-	case cfg.Certificate != "":
-		c.config = &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{"h2", "http/1.1"}}
-		c.config.GetCertificate = func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return c.current.Load(), nil }
-		if err := c.reload(); err != nil {
-			return nil, err
-		}
-	case len(cfg.Autocert.Hosts) > 0:
-		m := &autocert.Manager{
-			Prompt:     autocert.AcceptTOS,
-			HostPolicy: autocert.HostWhitelist(cfg.Autocert.Hosts...),
-			Cache:      autocert.DirCache(cfg.Autocert.Cache),
-			Email:      cfg.Autocert.Email,
-		}
-		c.config = m.TLSConfig()
-		c.config.GetCertificate = reportingFailures(m, logger)
-		c.config.MinVersion = tls.VersionTLS12
-		c.config.NextProtos = []string{"h2", "http/1.1", acme.ALPNProto}
-	}
-	return c, nil
-}
-
-// reportingFailures logs, at most once a minute, that one of the node's own hosts has no
-// certificate. Such an error would otherwise show only as a failed handshake, and those are not
-// logged.
-func reportingFailures(m *autocert.Manager, logger *slog.Logger) func(*tls.ClientHelloInfo) (*tls.Certificate, error) {
-	rarely := &rate.Sometimes{Interval: time.Minute}
-	return func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
-		cert, err := m.GetCertificate(hello)
-		// Anybody can ask for a token that does not exist.
-		challenge := slices.Contains(hello.SupportedProtos, acme.ALPNProto)
-		if err != nil && !challenge && m.HostPolicy(hello.Context(), hello.ServerName) == nil {
-			rarely.Do(func() {
-				logger.Error("getting a TLS certificate", slog.String("host", hello.ServerName), slog.Any("err", err))
-			})
-		}
-		return cert, err
-	}
-}
-
-// reload reads certificate files again.
-func (c *certificates) reload() error {
-	if c.cfg.Certificate == "" {
-		return nil
-	}
-	pair, err := folder.ReadKeyPair(c.cfg.Certificate, c.cfg.Key)
+// openRedirect opens the port that sends plain HTTP on to https.
+func (n *node) openRedirect() (private, error) {
+	l, err := n.listen(n.cfg.TLS.Autocert.Redirect)
 	if err != nil {
-		return fmt.Errorf("reading TLS certificate: %w", err)
+		return private{}, err
 	}
-	c.current.Store(&pair)
-	return nil
-}
-
-func (c *certificates) wrap(l net.Listener) net.Listener {
-	if c.config == nil {
-		return l
-	}
-	return tls.NewListener(l, c.config)
+	s := n.httpServer(n.tls.Redirect())
+	return private{l, func(l net.Listener) error { return serveHTTP(s, l) }, func() { _ = s.Close() }}, nil
 }
 
 // openControl opens the control socket. If its path is too long, the node logs a warning and runs

@@ -19,6 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/growing"
+	"github.com/cityproof/cityproof/internal/node/https"
 	"github.com/cityproof/cityproof/internal/node/telemetry"
 	"github.com/cityproof/cityproof/internal/serve/priority"
 	"github.com/cityproof/cityproof/internal/serve/tileserver"
@@ -35,6 +36,8 @@ type Options struct {
 	// Ready is called once the public ports answer; its error ends the node. May be
 	// nil. A pilot calls it again after a city has gone.
 	Ready func(Addresses) error
+	// Desks answers for the host name of Config.Desks. It is nil unless Config.DesksFolder is set.
+	Desks Desks
 }
 
 // Addresses are what a running node listens on, with the ports that the kernel
@@ -100,7 +103,7 @@ type node struct {
 	members *members
 	metrics *telemetry.Metrics
 	gate    *priority.Gate // for readers on all public ports
-	tls     *certificates
+	tls     *https.Certificates
 
 	conditions condition.List // what is wrong with it
 
@@ -129,8 +132,7 @@ func (n *node) watch(m *member) {
 }
 
 func (n *node) serve(ctx context.Context) error {
-	var err error
-	if n.tls, err = newCertificates(n.cfg.TLS, n.opts.Logger); err != nil {
+	if err := n.openCertificates(); err != nil {
 		return err
 	}
 	httpListener, err := n.listenHTTP()
@@ -183,12 +185,14 @@ func (n *node) start(ctx context.Context, g *errgroup.Group, httpListener, grpcL
 	// The setup is complete. Only serving can fail now.
 	g.Go(func() error { return api.internal.Serve(inProcess) })
 	g.Go(func() error { return api.public.Serve(grpcListener) })
-	public := n.httpServer(handler)
-	g.Go(func() error { return serveHTTP(public, n.tls.wrap(httpListener)) })
+	public := n.httpServer(n.routeDesks(handler))
+	g.Go(func() error { return serveHTTP(public, n.tls.Wrap(httpListener)) })
 	for _, p := range privates {
 		g.Go(func() error { return p.serve(p.Listener) })
 	}
 	g.Go(func() error { return n.reloads(ctx) })
+	g.Go(func() error { n.tls.Keep(ctx); return nil })
+	n.conditions.Watch(n.tls.Report)
 	g.Go(func() error { n.members.outbox.Run(ctx); return nil })
 	g.Go(func() error { n.keepConditions(ctx); return nil })
 	close(l.serving)
@@ -222,7 +226,7 @@ func (n *node) start(ctx context.Context, g *errgroup.Group, httpListener, grpcL
 // serveWhile serves a handler on the HTTP port, and the metrics, while f runs. The context of f
 // ends if serving fails.
 func (n *node) serveWhile(ctx context.Context, handler http.Handler, f func(context.Context, net.Addr) error) (err error) {
-	if n.tls, err = newCertificates(n.cfg.TLS, n.opts.Logger); err != nil {
+	if err := n.openCertificates(); err != nil {
 		return err
 	}
 	l, err := n.listen(n.cfg.HTTP.Listen)
@@ -235,7 +239,7 @@ func (n *node) serveWhile(ctx context.Context, handler http.Handler, f func(cont
 	}
 	server := n.httpServer(handler)
 	g, ctx := errgroup.WithContext(ctx)
-	g.Go(func() error { return serveHTTP(server, n.tls.wrap(l)) })
+	g.Go(func() error { return serveHTTP(server, n.tls.Wrap(l)) })
 	for _, p := range privates {
 		g.Go(func() error { return p.serve(p.Listener) })
 	}
@@ -303,7 +307,7 @@ func (n *node) reloads(ctx context.Context) error {
 		for _, s := range n.members.sites.All() {
 			s.reload()
 		}
-		if err := n.tls.reload(); err != nil {
+		if err := n.tls.Reload(); err != nil {
 			n.opts.Logger.Error("reading certificates again; the old ones stay in force", slog.Any("err", err))
 		}
 	}

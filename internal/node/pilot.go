@@ -11,6 +11,7 @@ import (
 	"os"
 
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/https"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 )
 
@@ -26,13 +27,18 @@ func runPilot(ctx context.Context, cfg *config.Config, opts Options) error {
 		return err
 	}
 	defer func() { _ = port.Close() }() // Nothing is written to it.
-	self := newOwnPort(l.Addr(), cfg.TLS.Certificate != "" || len(cfg.TLS.Autocert.Hosts) > 0)
+	self := newOwnPort(l.Addr(), cfg.TLS.IsSet())
 	if public, err := url.Parse(cfg.Members[0].URL); err == nil {
 		self.public = public.Host
 		self.transport.TLSClientConfig.ServerName = public.Hostname() // Autocert needs a name.
 	}
+	certificates, err := https.Open(cfg.TLS, opts.Logger)
+	if err != nil {
+		return err
+	}
 	for {
 		n := newNode(cfg.WithoutCities(), opts)
+		n.tls = certificates
 		n.heldPort, n.self = port, self
 		err := n.run(ctx, nil)
 		self.transport.CloseIdleConnections()

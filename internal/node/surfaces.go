@@ -59,9 +59,9 @@ func (n *node) newAPI(listening string) *api {
 	speaks := n.gossips()
 	switch {
 	case speaks != nil:
-		opts = append(opts, grpc.Creds(speaks.GossipCredentials(n.tls.config)))
-	case n.tls.config != nil:
-		opts = append(opts, grpc.Creds(credentials.NewTLS(n.tls.config)))
+		opts = append(opts, grpc.Creds(speaks.GossipCredentials(n.tls.Config)))
+	case n.tls.Config != nil:
+		opts = append(opts, grpc.Creds(credentials.NewTLS(n.tls.Config)))
 	}
 	a.public = grpc.NewServer(opts...)
 	if speaks != nil {
@@ -255,14 +255,14 @@ func (w *statusWriter) WriteHeader(status int) {
 // Unwrap lets handlers set deadlines through http.ResponseController.
 func (w *statusWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
-// private is a listener that only this machine reaches, and what it serves.
+// private is a listener beside the two public ports, and what it serves.
 type private struct {
 	net.Listener
 	serve func(net.Listener) error
 	stop  func()
 }
 
-// openPrivate opens a standby's control sockets and the debug port, or none.
+// openPrivate opens a standby's control sockets, the debug port and the redirect to https, or none.
 func (n *node) openPrivate() (out []private, err error) {
 	defer func() {
 		if err != nil {
@@ -278,6 +278,13 @@ func (n *node) openPrivate() (out []private, err error) {
 		}
 		s := &http.Server{Handler: n.metrics.DebugHandler(n.opts.Level), ReadHeaderTimeout: 10 * time.Second}
 		out = append(out, private{l, func(l net.Listener) error { return serveHTTP(s, l) }, func() { _ = s.Close() }})
+	}
+	if n.cfg.TLS.Autocert.Redirect != "" {
+		redirect, rerr := n.openRedirect()
+		if rerr != nil {
+			return out, rerr
+		}
+		out = append(out, redirect)
 	}
 	for _, c := range n.backups {
 		control, cerr := n.openControl(c)

@@ -43,6 +43,16 @@ func (m Mail) Open() (notify.Mail, error) {
 	return out, nil
 }
 
+// IsSet reports whether the operator has said anything about mail.
+func (m Mail) IsSet() bool { return m.Server+m.From != "" || len(m.To) > 0 }
+
+// MailServer opens the mail server, with a sender at a member's host unless the settings name one.
+func (c *Config) MailServer(m Member) (notify.Mail, error) {
+	mail, err := c.Alerts.Mail.Open()
+	mail.From = cmp.Or(mail.From, "cityproof@"+hostOf(m.URL))
+	return mail, err
+}
+
 // Remind names a city's officers, and the language of their mails; empty: that of the city's records.
 type Remind struct {
 	To       []string `yaml:"to"`

@@ -40,22 +40,16 @@ func (c *Config) check() error {
 	if c.Cities != "" && (c.Store.IsSet() || len(c.Members) < 2 || !c.Members[1].Registry) {
 		return errors.New("cities: it is for the node that cityproof-node pilot makes, which has no store")
 	}
-	if u, err := url.Parse(c.Desks); c.Desks != "" && (err != nil || u.Host == "" || c.Desks != "https://"+u.Host && c.Desks != "http://"+u.Host) {
-		return fmt.Errorf("desks: %q: want an address without a path or a last slash, such as https://desks.town.example", c.Desks)
+	if err := c.CheckDesks(); err != nil {
+		return err
 	}
 	for _, address := range c.Copies {
 		if u, err := url.Parse(address); err != nil || u.Host == "" || u.User != nil || u.Scheme != "https" && u.Scheme != "http" {
 			return fmt.Errorf("copies: %q: want an address such as https://copy.library.example", address)
 		}
 	}
-	if (c.TLS.Certificate == "") != (c.TLS.Key == "") {
-		return errors.New("tls: certificate and key go together")
-	}
-	if c.TLS.Certificate != "" && len(c.TLS.Autocert.Hosts) > 0 {
-		return errors.New("tls: either certificate files or autocert")
-	}
-	if len(c.TLS.Autocert.Hosts) > 0 && c.TLS.Autocert.Cache == "" {
-		return errors.New("tls.autocert.cache: name a folder, or certificates are asked for anew at each start")
+	if err := c.TLS.check(); err != nil {
+		return err
 	}
 	if c.Log.Format != "text" && c.Log.Format != "json" {
 		return fmt.Errorf("log.format: %q is neither text nor json", c.Log.Format)

@@ -137,21 +137,6 @@ type GRPC struct {
 	Gossip string `yaml:"gossip"`
 }
 
-// TLS is how the public ports are encrypted: files, autocert, or neither where a
-// proxy stands in front.
-type TLS struct {
-	Certificate string   `yaml:"certificate"`
-	Key         string   `yaml:"key"`
-	Autocert    Autocert `yaml:"autocert"`
-}
-
-// Autocert gets certificates by ACME.
-type Autocert struct {
-	Hosts []string `yaml:"hosts"`
-	Cache string   `yaml:"cache"`
-	Email string   `yaml:"email"`
-}
-
 // Log is how the node logs.
 type Log struct {
 	Level  string `yaml:"level"`
@@ -331,10 +316,8 @@ func (c *Config) setDefaults() {
 	if c.Peers.Poll == 0 {
 		c.Peers.Poll = Duration(10 * time.Second)
 	}
-	for i, host := range c.TLS.Autocert.Hosts { // A handshake names a host only so.
-		c.TLS.Autocert.Hosts[i] = hostname.Spell("https", host)
-	}
 	c.Desks = hostname.InURL(c.Desks)
+	c.setTLSDefaults()
 	for i := range c.Members {
 		m := &c.Members[i]
 		if m.Registry {

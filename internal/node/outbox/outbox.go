@@ -10,7 +10,6 @@ import (
 	"io/fs"
 	"log/slog"
 	"maps"
-	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
@@ -39,7 +38,7 @@ func channelsBy(sender *notify.Sender, cfg *config.Config, city string) (all []C
 		}
 	}
 	a := cfg.Alerts
-	mail, err := mailFrom(cfg, cfg.Members[0])
+	mail, err := cfg.MailServer(cfg.Members[0])
 	if a.Webhook != "" {
 		all = append(all, Channel{Name: "webhook", Send: func(ctx context.Context, m notify.Message) error { return a.Hook().Send(ctx, m, m) }})
 	}
@@ -53,16 +52,8 @@ func channelsBy(sender *notify.Sender, cfg *config.Config, city string) (all []C
 
 func same(m notify.Message) notify.Message { return m }
 
-// mailFrom returns the mail server, with a sender at a member's host unless the settings name one.
-func mailFrom(cfg *config.Config, m config.Member) (notify.Mail, error) {
-	mail, err := cfg.Alerts.Mail.Open()
-	own, _ := url.Parse(m.URL) // Package config has checked it.
-	mail.From = cmp.Or(mail.From, "cityproof@"+own.Hostname())
-	return mail, err
-}
-
 func mailboxesOf(sender *notify.Sender, cfg *config.Config, m config.Member) ([]Channel, error) {
-	mail, err := mailFrom(cfg, m)
+	mail, err := cfg.MailServer(m)
 	mail.To = m.Remind.To
 	return notify.Mailboxes("mail for "+m.City, sender, mail, same), err
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"strings"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/hosting"
 	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/node/service"
 	"github.com/cityproof/cityproof/internal/node/wake"
 	"github.com/cityproof/cityproof/internal/office/invitees"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -31,7 +33,7 @@ type inviteFlags struct {
 func inviteCommand(a *app.App) *cobra.Command {
 	var f inviteFlags
 	cmd := &cobra.Command{
-		Use:   "invite [CITY | --table FILE | --list] --dir DIR",
+		Use:   "invite [CITY | --table FILE | --list] [--dir DIR]",
 		Short: "Add a city to a running pilot, and print the link for its officer",
 		Long: `Adds a city to the pilot that runs in DIR. Whoever first brings the link to a
 desk, or to cityproof join-request, becomes the city's officer and can publish
@@ -48,8 +50,7 @@ before it makes anything, and skips the towns that the pilot knows.
 			"  cityproof-node invite --table towns.csv --country nl --send --dir pilot",
 		Args: cobra.MaximumNArgs(1),
 	}
-	cmd.Flags().StringVar(&f.dir, "dir", "", "the pilot's `folder`")
-	_ = cmd.MarkFlagRequired("dir")
+	dirFlag(cmd, &f.dir)
 	cmd.Flags().BoolVar(&f.req.Replace, "new-invitation", false, "make a new link for an invited city, and end the earlier one")
 	remindFlags(cmd, &f.req.Remind, &f.req.Language)
 	cmd.Flags().BoolVar(&f.req.Send, "send", false, "have the pilot mail each link to its officers")
@@ -165,14 +166,21 @@ func (f *inviteFlags) remember(a *app.App, made ...client.InviteRequest) {
 		return
 	}
 	workspace := pilot.Workspace(f.dir)
-	err := hosting.CheckOwner(workspace)
-	if err == nil {
-		err = invitees.Remember(workspace, made...)
-	}
-	if err != nil {
+	if err := rememberIn(workspace, serviceForRoot(f.dir), made); err != nil {
 		a.Note("%s", a.Fit(fmt.Sprintf("warning: the secretariat's letters will not use what you gave here: %s. Add it to %s in her workspace, which has the columns id, mail and language.",
 			term.Line(err.Error()), invitees.MemoryFile)))
 	}
+}
+
+// rememberIn lets root write into the packaged service's workspace, and anybody else only into their own.
+func rememberIn(workspace string, packaged *service.Service, made []client.InviteRequest) error {
+	if err := hosting.CheckOwner(workspace); err != nil && (packaged == nil || errors.Is(err, fs.ErrNotExist)) {
+		return err
+	}
+	if err := invitees.Remember(workspace, made...); err != nil || packaged == nil {
+		return err
+	}
+	return packaged.Own(workspace)
 }
 
 // sayNext says how an invited officer comes to trust root.json.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/url"
 	"path/filepath"
@@ -14,27 +15,36 @@ import (
 	"sync"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/cli/app"
-	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node"
 	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/joining"
 	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/node/service"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
+// behindProxy is where a pilot listens for a proxy on its machine.
+const behindProxy = "127.0.0.1:8080"
+
 type pilotFlags struct {
-	book                                            int
-	name, url, dir, id, http, desks, passphraseFile string
-	copies                                          []string
-	plain                                           bool
+	book                                     int
+	name, url, dir, id, http, passphraseFile string
+	copies                                   []string
+	plain, noStart                           bool
+
+	https httpsFlags
+	desks desksFlags
+	mail  mailFlags
+	flags *pflag.FlagSet
 }
 
 func pilotCommand(a *app.App) *cobra.Command {
@@ -42,84 +52,197 @@ func pilotCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "pilot --name NAME --url URL --dir DIR",
 		Short: "Found and run a pilot: a whole alliance on this one server",
-		Long: `Founds a pilot in an empty folder, and runs it until you interrupt it. The same
-command goes on with it later, and then needs only --dir.
+		Long: `Founds a pilot in an empty folder, and runs it until you interrupt it. In a
+terminal it asks for what is missing. It tries the names, the mail and the
+backup's folder before it writes anything.
+
+All settings are saved, so later starts need no flags. Give a flag again to
+change its setting, or write --https=false or --serve-desks=false to end one.
 
 A pilot has the registry, the pages and the rules of an alliance, with each city
 at URL/CITY. One operator runs all of it, so nobody independent witnesses its
 logs. Its pages and checks say so, but feeds, CSV and other data files don't.
-It can grow into a real alliance in place. For an https address, put a
-proxy in front: see docs/pilot.md.
+It can grow into a real alliance in place. Without --https, an https address
+needs a proxy in front: see docs/pilot.md.
+
+With the Debian package, run it as root with --dir /var/lib/cityproof and
+--no-start. It then hands the pilot to the service, with the rights it needs.
 
 A passphrase protects only the keys in DIR/secretariat. The nodes' keys, and the
 two in DIR/node/keys that admit cities, are unencrypted even without --plain.`,
-		Example: `  cityproof-node pilot --name "Harbour towns" --url https://pilot.example --dir /srv/pilot
+		Example: `  cityproof-node pilot --name "Harbour towns" --url https://register.example --https \
+      --desks https://desks.register.example --serve-desks \
+      --mail-to ops@example.org --mail-server smtp.example.org:587 \
+      --backup /mnt/other-disk/pilot --dir /var/lib/cityproof --no-start
   cityproof-node pilot --name "Harbour towns" --url http://localhost:8080 --dir pilot --plain`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return p.run(cmd.Context(), a) },
 	}
 	f := cmd.Flags()
+	p.flags = f
 	f.StringVar(&p.name, "name", "", "the pilot's name")
 	f.StringVar(&p.url, "url", "", "public `address`; it is part of the name of every log")
-	f.StringVar(&p.dir, "dir", "", "the pilot's `folder`")
+	f.StringVar(&p.dir, "dir", "", "the pilot's `folder`; after the founding, the default is this one or else "+service.Home)
 	f.StringVar(&p.id, "id", "", "the secretariat's member `id` (default xx-secretariat)")
-	f.StringVar(&p.http, "http", "", "`address` to listen on (default: as at the founding; there 127.0.0.1:8080, or that of an http URL)")
+	f.StringVar(&p.http, "http", "", "`address` to listen on (default: as at the founding; there 127.0.0.1:8080, or the URL's port with --https or an http URL)")
 	f.StringArrayVar(&p.copies, "copy", nil, "`address` of somebody's copy; it is saved, and officers ask it about erased texts")
-	f.StringVar(&p.desks, "desks", "", "`address` at which you run cityproof desks; it is saved, and invitations lead there")
 	f.IntVar(&p.book, "book", rulebook.Newest, "at the founding: `number` of the rule book, 2 or 3; see cityproof rules")
 	f.BoolVar(&p.plain, "plain", false, "at the founding: do not encrypt the keys in DIR/secretariat")
 	f.StringVar(&p.passphraseFile, "passphrase-file", "", "at the founding: read their passphrase from this `file`")
-	_ = cmd.MarkFlagRequired("dir")
+	f.BoolVar(&p.noStart, "no-start", false, "end once the pilot is founded or changed, so that a service can run it")
+	p.https.add(f)
+	p.desks.add(f)
+	p.mail.add(f)
 	return cmd
 }
 
 func (p *pilotFlags) run(ctx context.Context, a *app.App) error {
-	p.url = strings.TrimRight(p.url, "/")
-	var founding pilot.Founding
-	var err error
-	if !pilot.IsFounded(p.dir) {
-		if founding, err = p.prepare(a, a.ChoosePassphrase(p.plain, p.passphraseFile)); err != nil {
-			return err
-		}
-	} else {
-		a.NoEffect("book", "the pilot is founded; cityproof alliance next-root changes its rule book")
+	if err := p.complete(a); err != nil {
+		return err
 	}
-	lock, err := pilot.Lock(p.dir)
+	open := p.change
+	if !pilot.IsFounded(p.dir) {
+		open = p.found
+	}
+	lock, err := open(ctx, a)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = lock.Close() }() // only locked
-	if founding.Dir != "" {
-		if err := pilot.Found(founding); err != nil {
-			return app.Refused(fmt.Errorf("founding the pilot: %w", err), "nothing was published; mend this and run the command again")
-		}
-		debug.FreeOSMemory() // Encrypting the keys takes several times what the node needs.
-	}
 	cfg, v, err := p.load()
-	if err == nil && p.copies != nil {
-		cfg.Copies = slices.Compact(slices.Sorted(slices.Values(append(cfg.Copies, p.copies...))))
-		err = config.Edit(pilot.ConfigFile(p.dir), map[string]any{"copies": cfg.Copies})
-	}
-	if err == nil && p.desks != "" {
-		cfg.Desks = strings.TrimRight(p.desks, "/")
-		err = config.Edit(pilot.ConfigFile(p.dir), map[string]any{"desks": cfg.Desks})
-	}
 	if err != nil {
 		return err
 	}
+	if p.noStart || isForService(p.dir, cfg) {
+		return p.handOver(ctx, a, cfg, v)
+	}
+	cfg.HTTP.Listen = cmp.Or(p.http, cfg.HTTP.Listen)
 	var said sync.Once
 	return runNodeWith(ctx, a, cfg, node.Options{Ready: func(at node.Addresses) error {
-		said.Do(func() { p.sayRunning(a, v, cfg.Members[0].URL, at.HTTP) })
+		said.Do(func() { p.sayRunning(a, cfg, v, at.HTTP) })
 		return nil
 	}})
 }
 
-// prepare checks the flags, the folder and the port, and asks for a passphrase. It writes nothing.
+// complete finds the folder of an existing pilot, or asks for what a founding lacks.
+func (p *pilotFlags) complete(a *app.App) error {
+	var unfound error
+	if p.dir == "" && p.name+p.url == "" {
+		p.dir, unfound = defaultDir()
+	}
+	if (p.dir == "" || !pilot.IsFounded(p.dir)) && p.asksAtFounding(a) {
+		if err := p.ask(a); err != nil {
+			return err
+		}
+	}
+	p.url = strings.TrimRight(p.url, "/")
+	if p.dir == "" && unfound != nil {
+		return app.Usage(unfound, "name its folder with --dir; to found one, give --name, --url and --dir")
+	}
+	if p.dir == "" {
+		return app.Usage(errors.New("a founding needs --dir"), "name a new or empty folder; the packaged service runs "+service.Home)
+	}
+	return nil
+}
+
+// found makes the pilot once all its settings have passed. It returns the lock of its folder.
+func (p *pilotFlags) found(ctx context.Context, a *app.App) (io.Closer, error) {
+	choose := a.ChoosePassphrase(p.plain, p.passphraseFile)
+	founding, err := p.prepare(a, choose)
+	if err != nil {
+		return nil, err
+	}
+	planned := &config.Config{Members: []config.Member{{City: founding.Node.City, URL: p.url}}, Cities: filepath.Join(p.dir, "cities")}
+	s, err := newSetup(p.dir, planned, p.flags)
+	if err != nil {
+		return nil, err
+	}
+	defer s.close()
+	if err := p.plan(ctx, a, s); err != nil {
+		return nil, err
+	}
+	if choose != nil {
+		if _, err := choose(); err != nil {
+			return nil, err
+		}
+	}
+	lock, err := pilot.Lock(p.dir)
+	if err != nil {
+		return nil, err
+	}
+	if err := pilot.Found(founding); err != nil {
+		_ = lock.Close() // only locked
+		return nil, app.Refused(fmt.Errorf("founding the pilot: %w", err), "nothing was published; mend this and run the command again")
+	}
+	debug.FreeOSMemory() // Encrypting the keys takes several times what the node needs.
+	if err := p.save(a, s); err != nil {
+		_ = lock.Close() // only locked
+		return nil, err
+	}
+	return lock, nil
+}
+
+// change saves what the flags change in a pilot. It returns the lock of its folder.
+func (p *pilotFlags) change(ctx context.Context, a *app.App) (io.Closer, error) {
+	a.NoEffect("book", "the pilot is founded; cityproof alliance next-root changes its rule book")
+	lock, err := pilot.Lock(p.dir)
+	if err != nil {
+		return nil, err
+	}
+	if err := p.changeLocked(ctx, a); err != nil {
+		_ = lock.Close() // only locked
+		return nil, err
+	}
+	return lock, nil
+}
+
+func (p *pilotFlags) changeLocked(ctx context.Context, a *app.App) error {
+	cfg, _, err := p.load()
+	if err != nil {
+		return err
+	}
+	s, err := newSetup(p.dir, cfg, p.flags)
+	if err != nil {
+		return err
+	}
+	defer s.close()
+	if p.http != "" && (p.noStart || isForService(p.dir, cfg)) { // Otherwise it holds for this one run.
+		s.set("http.listen", p.http)
+	}
+	if err := p.plan(ctx, a, s); err != nil {
+		return err
+	}
+	return p.save(a, s)
+}
+
+// plan tries each part of the set-up, the quick ones first. It writes nothing into the pilot's folder.
+func (p *pilotFlags) plan(ctx context.Context, a *app.App, s *setup) error {
+	if p.copies != nil {
+		s.set("copies", slices.Compact(slices.Sorted(slices.Values(append(s.cfg.Copies, p.copies...)))))
+	}
+	if err := p.desks.plan(s); err != nil {
+		return err
+	}
+	if err := p.mail.plan(ctx, a, s); err != nil {
+		return err
+	}
+	return p.https.plan(ctx, a, s, p.http)
+}
+
+// save writes what plan has tried.
+func (p *pilotFlags) save(_ *app.App, s *setup) error {
+	if err := s.save(); err != nil {
+		return app.Refused(fmt.Errorf("saving the settings: %w", err), "mend this and run the same command again")
+	}
+	return nil
+}
+
+// prepare checks the flags, the folder and the port. It writes nothing.
 func (p *pilotFlags) prepare(a *app.App, choose func() (string, error)) (f pilot.Founding, err error) {
 	if err := pilot.CheckEmpty(p.dir); err != nil {
 		return f, app.Refused(err, "nothing was changed; give --dir a new folder, or that of your pilot")
 	}
-	if p.name == "" || p.url == "" || p.dir == "" {
+	if p.name == "" || p.url == "" {
 		return f, app.Usage(fmt.Errorf("there is no pilot in %q", p.dir), "to found one, give --name, --url and --dir")
 	}
 	if f.Node, err = p.secretariat(a); err != nil {
@@ -132,12 +255,8 @@ func (p *pilotFlags) prepare(a *app.App, choose func() (string, error)) (f pilot
 	if book.RanksDuties() {
 		a.Note("%s", a.Fit(fmt.Sprintf("note: the pilot gets rule book %d. %s", p.book, rulebook.UpgradeAdvice)))
 	}
-	probe, err := net.Listen("tcp", f.Node.HTTP)
-	if err != nil {
+	if err := p.tryPort(f.Node.HTTP); err != nil {
 		return f, app.Refused(err, "nothing was changed; stop the program that uses this port, or name another: in an http --url, or behind a proxy with --http")
-	}
-	if err = probe.Close(); err == nil && choose != nil {
-		_, err = choose()
 	}
 	f.Dir = p.dir
 	f.Sign = func() ([]byte, []byte, error) {
@@ -153,7 +272,18 @@ func (p *pilotFlags) prepare(a *app.App, choose func() (string, error)) (f pilot
 		keyFile := func(name string) string { return pilot.KeyFile(p.dir, name) }
 		return membership.Founder{Name: p.name, Book: book, Registry: registry, Request: own.Request, KeyFile: keyFile, Choose: choose}.Found(a.Profile())
 	}
-	return f, err
+	return f, nil
+}
+
+func (p *pilotFlags) tryPort(address string) error {
+	if p.https.on { // That has ports of its own.
+		return nil
+	}
+	probe, err := net.Listen("tcp", address)
+	if err != nil {
+		return err
+	}
+	return probe.Close()
 }
 
 // secretariat returns the id and the addresses of the pilot's own node.
@@ -169,7 +299,7 @@ func (p *pilotFlags) secretariat(a *app.App) (admin.InitOptions, error) {
 		return o, errors.New("a pilot needs a host name of its own, with no path, and not port 0")
 	}
 	// An entry must name an address for gossip, although nobody dials it in a pilot.
-	o.Gossip, o.HTTP = net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), "443")), cmp.Or(p.http, "127.0.0.1:8080")
+	o.Gossip, o.HTTP = net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), "443")), cmp.Or(p.http, behindProxy)
 	if u.Scheme == "http" {
 		o.HTTP = cmp.Or(p.http, net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), "80")))
 	}
@@ -196,30 +326,5 @@ func (p *pilotFlags) load() (*config.Config, *root.Root, error) {
 				"nothing was changed; leave the flag out to go on, or give --dir a new folder for another pilot. cityproof-node move-pilot changes the address")
 		}
 	}
-	cfg.HTTP.Listen = cmp.Or(p.http, cfg.HTTP.Listen)
 	return cfg, v, nil
-}
-
-func (p *pilotFlags) sayRunning(a *app.App, v *root.Root, address, listening string) {
-	dir := app.ShellWord(filepath.Clean(p.dir))
-	a.Say("%s runs at %s (listening on %s).\n%s", term.Line(v.Terms.Name), address, listening, a.Fit(cmp.Or(v.GrownNotice(), root.PilotNotice)))
-	a.Say(`Fingerprint: %[2]s
-
-Add a city, and send its officer the link:
-  cityproof-node invite CITY --dir %[1]s
-Open the secretariat's desk, here or in a copy of that folder:
-  cd %[1]s/secretariat
-  cityproof desk --root root.json --key keys/officer-1.key
-
-Back up the keys and settings in %[1]s, now and when they change:
-  secretariat  node/registry/keys  {node,cities/*}/{keys,*.yaml,*.json}`, dir, v.ID)
-	if v.IsGrown() {
-		a.Say("With those, the partners' copies bring a lost disk back: see docs/growing.md.\n\nCtrl-C stops the host. To go on: cityproof-node pilot --dir %s", dir)
-		return
-	}
-	a.Say(`Save its records on another disk every few minutes:
-  cityproof-node backup FOLDER --config %[1]s/node/node.yaml
-With both, the pilot can go on after a lost disk: see docs/pilot.md.
-
-Ctrl-C stops the pilot. To go on: cityproof-node pilot --dir %[1]s`, dir)
 }

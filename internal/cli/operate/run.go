@@ -81,5 +81,8 @@ func runNodeWith(ctx context.Context, a *app.App, cfg *config.Config, opts node.
 	signal.Notify(hup, syscall.SIGHUP)
 	defer signal.Stop(hup)
 	opts.Version, opts.Reload = version.Number(), hup
+	if cfg.DesksFolder != "" {
+		return runWithGate(ctx, cfg, opts)
+	}
 	return node.Run(ctx, cfg, opts)
 }

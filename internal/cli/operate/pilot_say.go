@@ -1,0 +1,66 @@
+package operate
+
+import (
+	"cmp"
+	"context"
+	"path/filepath"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/node/config"
+)
+
+// handOver ends the command without a start, and says how to go on.
+func (p *pilotFlags) handOver(ctx context.Context, a *app.App, cfg *config.Config, v *root.Root) error {
+	start, err := startCommand(ctx, a, p.dir, cfg)
+	if err != nil {
+		return err
+	}
+	a.Say("%s is set up for %s.\n%s", term.Line(v.Terms.Name), cfg.Members[0].URL, a.Fit(cmp.Or(v.GrownNotice(), root.PilotNotice)))
+	a.Say("Fingerprint: %s\n\nStart it:\n  %s", v.ID, start)
+	p.sayUses(a, cfg, v)
+	return nil
+}
+
+func (p *pilotFlags) sayRunning(a *app.App, cfg *config.Config, v *root.Root, listening string) {
+	a.Say("%s runs at %s (listening on %s).\n%s", term.Line(v.Terms.Name), cfg.Members[0].URL, listening, a.Fit(cmp.Or(v.GrownNotice(), root.PilotNotice)))
+	a.Say("Fingerprint: %s\n", v.ID)
+	p.sayUses(a, cfg, v)
+	what := "pilot"
+	if v.IsGrown() {
+		what = "host"
+	}
+	a.Say("\nCtrl-C stops the %s. To go on: cityproof-node pilot --dir %s", what, p.dirWord())
+}
+
+func (p *pilotFlags) dirWord() string { return app.ShellWord(filepath.Clean(p.dir)) }
+
+// sayUses lists what the operator does with a running pilot.
+func (p *pilotFlags) sayUses(a *app.App, cfg *config.Config, v *root.Root) {
+	a.Say(`Add a city, and send its officer the link:
+  cityproof-node invite CITY --dir %[1]s
+Open the secretariat's desk, here or in a copy of that folder:
+  cd %[1]s/secretariat
+  cityproof desk --root root.json --key keys/officer-1.key`, p.dirWord())
+	if cfg.DesksFolder != "" {
+		a.Say("\nThe officers' desks are at %s.\nWhoever runs this server can sign as their cities, and read their drafts.", cfg.Desks)
+	}
+	if cfg.DesksFolder != "" && !cfg.Alerts.Mail.IsSet() {
+		a.Say("Without --mail-to, each later login needs a link from you:\n  cityproof desks link CITY ADDRESS --dir %s", app.ShellWord(cfg.DesksFolder))
+	}
+	p.sayBackups(a, v)
+}
+
+func (p *pilotFlags) sayBackups(a *app.App, v *root.Root) {
+	a.Say(`
+Back up the keys and settings in %s, now and when they change:
+  secretariat  node/registry/keys  {node,cities/*}/{keys,*.yaml,*.json}`, p.dirWord())
+	if v.IsGrown() {
+		a.Say("With those, the partners' copies bring a lost disk back: see docs/growing.md.")
+		return
+	}
+	a.Say(`Save its records on another disk every few minutes:
+  cityproof-node backup FOLDER --config %s/node/node.yaml
+With both, the pilot can go on after a lost disk: see docs/pilot.md.`, p.dirWord())
+}

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -173,7 +174,7 @@ func Restore(ctx context.Context, m config.Member, dir string, opts RestoreOptio
 		return nil, fmt.Errorf("restoring: %w", err)
 	}
 	defer func() { err = errors.Join(err, state.Close()) }()
-	if entries, rerr := os.ReadDir(m.Data); rerr == nil && len(entries) > 0 {
+	if entries, rerr := userfile.ReadOwnDir(m.Data); rerr == nil && len(entries) > 0 {
 		return nil, fmt.Errorf("restoring: %s is not empty: move it away first; what it holds may be newer than the backup", m.Data)
 	}
 	b, err := openBackupDir(dir)
@@ -282,7 +283,14 @@ func checkOwnHead(ctx context.Context, m config.Member, data string, logger *slo
 	return err
 }
 
+// removeEmpty removes a folder that holds nothing but stray files.
 func removeEmpty(dir string) error {
+	entries, _ := os.ReadDir(dir) // It may be missing.
+	for _, e := range entries {
+		if e.Type().IsRegular() && userfile.IsStray(e.Name()) {
+			_ = os.Remove(filepath.Join(dir, e.Name())) // If it stays, the next step says so.
+		}
+	}
 	if err := os.Remove(dir); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -61,7 +62,7 @@ func (b *backupDir) current() string {
 // lock keeps other backups out of the folder. Otherwise one would clear away the copy that another
 // is about to commit. It refuses a folder with other files.
 func (b *backupDir) lock() (io.Closer, error) {
-	entries, err := fs.ReadDir(b.root.FS(), ".")
+	entries, err := userfile.ReadOwnDir(b.path)
 	if err != nil {
 		return nil, err
 	}
@@ -95,11 +96,11 @@ func (b *backupDir) tidy() error {
 // checkPlain refuses links, pipes and devices. Opening a pipe would block while the backup holds up
 // the node's erasures.
 func (b *backupDir) checkPlain() error {
-	return fs.WalkDir(b.root.FS(), ".", func(path string, d fs.DirEntry, err error) error {
-		if err == nil && !d.IsDir() && !d.Type().IsRegular() {
-			err = fmt.Errorf("%s is no regular file, so somebody else has changed this backup", b.at(path))
+	return userfile.WalkOwn(b.root.FS(), func(path string, d fs.DirEntry) error {
+		if !d.IsDir() && !d.Type().IsRegular() {
+			return fmt.Errorf("%s is no regular file, so somebody else has changed this backup", b.at(path))
 		}
-		return err
+		return nil
 	})
 }
 
@@ -171,14 +172,7 @@ type file struct {
 
 // contentsOf lists the folders and files below dir, parents first, and their total size in bytes.
 func contentsOf(dir string) (folders []string, files []file, total int64, err error) {
-	err = filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
-		if err != nil {
-			return err
-		}
-		rel, err := filepath.Rel(dir, path)
-		if err != nil {
-			return err
-		}
+	err = userfile.WalkOwn(os.DirFS(dir), func(rel string, d fs.DirEntry) error {
 		if d.IsDir() {
 			folders = append(folders, rel)
 			return nil
@@ -188,7 +182,7 @@ func contentsOf(dir string) (folders []string, files []file, total int64, err er
 			return err
 		}
 		if !info.Mode().IsRegular() {
-			return fmt.Errorf("%s is no regular file", path)
+			return fmt.Errorf("%s is no regular file", filepath.Join(dir, rel))
 		}
 		files = append(files, file{rel, info})
 		total = total + info.Size()
@@ -225,6 +219,9 @@ func immutable(path string) bool {
 func (b *backupDir) mendEntries() error {
 	names, err := fs.Glob(b.root.FS(), backupData+"/entries/*.bundles")
 	for _, name := range names {
+		if userfile.IsStray(filepath.Base(name)) {
+			continue
+		}
 		err = errors.Join(err, b.overlay(name, filepath.Join(backupNew, "entries", filepath.Base(name))))
 	}
 	return err
@@ -295,10 +292,8 @@ func (b *backupDir) copyOut(to string) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(fs.WalkDir(from, ".", func(path string, d fs.DirEntry, err error) error {
+	return errors.Join(userfile.WalkOwn(from, func(path string, d fs.DirEntry) error {
 		switch {
-		case err != nil:
-			return err
 		case d.IsDir():
 			return target.MkdirAll(path, 0o700)
 		case !d.Type().IsRegular():

@@ -229,6 +229,15 @@ desks: ""
 # sets it. Empty: whoever gave the address above runs cityproof desks there.
 desks_folder: ""
 
+# Where a pilot backs itself up: see docs/backups.md. cityproof-node pilot --backup and
+# cityproof-node set-backup write both lines. A running pilot follows a change within seconds.
+backup:
+  # A folder of its own on another disk. Empty: the pilot makes no backup itself.
+  folder: ""
+  # The public half of the age key on the printed sheet. With any other key here, that
+  # sheet no longer opens the backup.
+  recipient: ""
+
 # The addresses of those who keep a copy with cityproof-node follow. The list is public.
 # After an erasure, an officer's desk and cityproof erasures ask each of them for the text.
 copies: []

@@ -2,30 +2,38 @@ package node
 
 import (
 	"context"
-	"log/slog"
-	"time"
 
-	"github.com/cityproof/cityproof/internal/node/folder"
-	"github.com/cityproof/cityproof/internal/node/wake"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/remote"
+	"github.com/cityproof/cityproof/internal/node/backup"
 )
 
-const (
-	// backupsPoll is how often a pilot reads the mark of its last backup.
-	backupsPoll = 10 * time.Second
-	// backupsAlarm is the least time between two alarms about it.
-	backupsAlarm = 24 * time.Hour
-)
-
-// watchBackups tells the operator of a backup that has failed, until ctx ends.
-func (n *node) watchBackups(ctx context.Context) {
-	var told time.Time
-	for ; ctx.Err() == nil; wake.Wait(ctx, backupsPoll, nil) {
-		failure := folder.ReadBackupMark(n.cfg).Failure
-		if failure == "" || time.Since(told) < backupsAlarm {
-			continue
+// launchBackup starts a pilot's own backup, and reports on it, or on the one that a timer makes.
+func (l *launcher) launchBackup(ctx context.Context) {
+	n := l.node
+	ownPort := hostTransport{own: n.self, isPilot: func() bool { return true }}
+	nodes := remote.New(client.HTTPOptions{Transport: ownPort, Patient: true})
+	runner := backup.NewRunner(backup.Options{Config: n.cfg, Nodes: nodes, Sizes: n.logSizes, Desks: n.opts.DesksBackup})
+	n.metrics.WatchBackup(runner.Good)
+	n.conditions.Watch(runner.Report)
+	l.group.Go(func() error {
+		select {
+		case <-l.serving:
+			runner.Run(ctx)
+		case <-ctx.Done():
 		}
-		told = time.Now()
-		n.opts.Logger.Error("the last backup failed", slog.String("why", failure))
-		n.members.outbox.Alarm("the last backup failed", failure)
+		return nil
+	})
+}
+
+func (n *node) logSizes() map[string]uint64 {
+	sizes := map[string]uint64{}
+	for _, m := range n.members.all.All() {
+		id := m.cfg.City
+		if m.cfg.Registry {
+			id = ""
+		}
+		sizes[id], _, _ = m.ledger.State()
 	}
+	return sizes
 }

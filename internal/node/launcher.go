@@ -4,7 +4,6 @@ import (
 	"context"
 	"net"
 	"net/http"
-	"time"
 
 	"golang.org/x/sync/errgroup"
 	"google.golang.org/grpc"
@@ -43,8 +42,7 @@ func (l *launcher) launchAll(ctx context.Context, addr net.Addr) (http.Handler, 
 	}
 	n.towns = &towns{node: n, sites: map[string]*site{}, launch: func(s *site) error { return l.launchTown(ctx, s) }}
 	n.metrics.WatchClosedCities(n.towns.closedNames)
-	n.metrics.WatchBackup(func() time.Time { return folder.ReadBackupMark(n.cfg).Good })
-	l.group.Go(func() error { n.watchBackups(ctx); return nil })
+	l.launchBackup(ctx)
 	n.routeInvitations(ctx, l.mux)
 	if err := n.towns.look(ctx); err != nil {
 		return nil, err

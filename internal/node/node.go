@@ -15,6 +15,7 @@ import (
 	"google.golang.org/grpc"
 
 	"github.com/cityproof/cityproof/internal/node/admin"
+	"github.com/cityproof/cityproof/internal/node/backup"
 	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
@@ -38,6 +39,8 @@ type Options struct {
 	Ready func(Addresses) error
 	// Desks answers for the host name of Config.Desks. It is nil unless Config.DesksFolder is set.
 	Desks Desks
+	// DesksBackup lets a pilot back up the gate that it runs.
+	DesksBackup backup.Desks
 }
 
 // Addresses are what a running node listens on, with the ports that the kernel

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/node/admin"
+	"github.com/cityproof/cityproof/internal/node/backup"
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
@@ -99,9 +100,13 @@ func sayErasures(a *app.App, m config.Member, got *admin.Restored, inStore bool)
 
 func restoreCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:   "restore DIR --config FILE",
+		Use:   "restore FOLDER {--dir NEW | --config FILE}",
 		Short: "Restore lost data from a backup",
 		Long: `Restore lost data from a backup.
+
+--dir is for a pilot that has backed itself up. From that folder and its printed
+sheet it restores keys, settings, logs and served desks, and declares the loss as
+--after-loss does. It checks everything first, and can be run again.
 
 A backup may hold texts that were erased after it was made. They are left out if
 state/ lists them, or the old data do, in a folder like data.broken beside
@@ -114,7 +119,7 @@ keys, and the period since the backup is declared lost, in public and for good.
 It needs a pilot's root keys, and no network. If it is interrupted, run it again.
 Give --erasures-from the officers' receipts: they show later erasures, and
 retired keys. A pilot can also be restored from an archive.`,
-		Example: "  cityproof-node restore /mnt/backup/pilot --config pilot/node/node.yaml --after-loss",
+		Example: "  cityproof-node restore /mnt/other-disk --dir pilot\n  cityproof-node restore /mnt/backup/pilot --config pilot/node/node.yaml --after-loss",
 		Args:    cobra.ExactArgs(1),
 	}
 	file, city := configFlag(cmd), cityFlag(cmd)
@@ -124,12 +129,17 @@ retired keys. A pilot can also be restored from an archive.`,
 	afterLoss := cmd.Flags().Bool("after-loss", false, "go on without what came after the backup, and declare that loss")
 	var r rescuing
 	r.flags(cmd)
+	var whole folderRestore
+	whole.flags(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if whole.dir != "" || backup.IsFolder(args[0]) {
+			return whole.run(cmd.Context(), a, &r, args[0], opts.ErasuresFrom)
+		}
 		if *afterLoss {
 			return r.restore(cmd.Context(), a, *file, args[0], opts.ErasuresFrom)
 		}
 		if _, err := os.Stat(filepath.Join(args[0], "heads")); err == nil {
-			return app.Usage(fmt.Errorf("%s is the backup of a whole pilot", args[0]), "if its disk is lost, add --after-loss: see docs/pilot.md")
+			return app.Usage(fmt.Errorf("%s is the backup of a whole pilot", args[0]), "if its disk is lost, add --after-loss: see docs/backups.md")
 		}
 		cfg, err := config.Load(*file)
 		if err != nil {

@@ -13,25 +13,30 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/desk/gate"
+	"github.com/cityproof/cityproof/internal/node/backup"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/node/rescue"
 )
 
 // backupPlaces holds the flags of check-backups.
-type backupPlaces struct{ dir, keys, logs, desks string }
+type backupPlaces struct{ dir, keys, logs, desks, sheet, passphraseFile string }
 
 func checkBackupsCommand(a *app.App) *cobra.Command {
 	var p backupPlaces
 	cmd := &cobra.Command{
-		Use:   "check-backups --dir DIR --keys FILE --logs FOLDER [--desks FILE]",
+		Use:   "check-backups --dir DIR [--sheet FILE | --keys FILE --logs FOLDER [--desks FILE]]",
 		Short: "Say which of a pilot's backups is missing, old or incomplete",
 		Long: `Reads a pilot's backups to their ends, and compares them with the running
 pilot. It changes none of them. The exit code is 1 unless all are good.
+Good means that the first half of a restore passes, in the temporary folder.
 
-The logs may be an hour old, and the desks two days. Without served desks, no
-backup of them is needed.`,
-		Example: "  cityproof-node check-backups --dir pilot --keys keys.tar --logs backup",
+A pilot that backs itself up needs only --dir. Its encrypted copies are then
+compared with a signed list of hashes. With --sheet they are unpacked too.
+
+Of backups by hand, the logs may be an hour old, and the desks two days. Without
+served desks, no backup of them is needed.`,
+		Example: "  cityproof-node check-backups --dir pilot\n  cityproof-node check-backups --dir pilot --keys keys.tar --logs backup",
 		Args:    cobra.NoArgs,
 	}
 	cmd.Flags().StringVar(&p.dir, "dir", "", "the pilot's `folder`")
@@ -39,6 +44,8 @@ backup of them is needed.`,
 	cmd.Flags().StringVar(&p.keys, "keys", "", "the tar `file` of its keys and settings")
 	cmd.Flags().StringVar(&p.logs, "logs", "", "the `folder` of cityproof-node backup")
 	cmd.Flags().StringVar(&p.desks, "desks", "", "the newest `file` of cityproof desks backup")
+	cmd.Flags().StringVar(&p.sheet, "sheet", "", "also open the pilot's own backup, with the sheet in this `file`")
+	cmd.Flags().StringVar(&p.passphraseFile, "passphrase-file", "", "also open the saved root keys, with the passphrase in this `file`")
 	asJSON := cmd.Flags().Bool("json", false, "print JSON")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		found, err := p.inspect(cmd.Context(), a)
@@ -49,7 +56,7 @@ backup of them is needed.`,
 			return err
 		}
 		if slices.ContainsFunc(found, func(f rescue.Finding) bool { return f.State != rescue.Good }) {
-			return app.Refused(errors.New("not all backups are good"), `"Backups" in docs/pilot.md says how each is made`)
+			return app.Refused(errors.New("not all backups are good"), "docs/backups.md says how each is made")
 		}
 		return nil
 	}
@@ -75,10 +82,27 @@ func (p *backupPlaces) inspect(ctx context.Context, a *app.App) ([]rescue.Findin
 	if err != nil {
 		return nil, err
 	}
+	inspector := &rescue.Inspector{Dir: p.dir, Newest: source.Newest, User: a.Profile()}
+	if p.passphraseFile != "" {
+		inspector.Passphrase = a.Passphrase(p.passphraseFile)
+	}
 	members, served, err := source.Members(ctx)
+	inspector.Members = members
+	if cfg.Backup.Folder != "" && p.keys == "" && p.logs == "" {
+		if err != nil {
+			a.Note("%s", term.Hang("warning: ", "the backup is not compared with the list of members: "+term.Line(err.Error()), a.Width()))
+		}
+		return p.inspectOwn(ctx, a, backup.Checking{Config: cfg, Inspector: inspector, Desks: servedDesks(), Served: served})
+	}
 	if err != nil {
 		return nil, app.Unknown(err, "the backups are compared with the running pilot")
 	}
+	a.NoEffect("sheet", "only a pilot's own backup has one")
+	scratch, err := os.MkdirTemp("", "cityproof-keys-")
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = os.RemoveAll(scratch) }() // We have made all that is in it.
 	var found []rescue.Finding
 	look := func(backup, place string, inspect func() rescue.Finding) {
 		if place == "" {
@@ -87,12 +111,27 @@ func (p *backupPlaces) inspect(ctx context.Context, a *app.App) ([]rescue.Findin
 		}
 		found = append(found, inspect())
 	}
-	look("keys", p.keys, func() rescue.Finding { return rescue.InspectKeys(p.keys, p.dir) })
-	look("logs", p.logs, func() rescue.Finding { return rescue.InspectLogs(ctx, p.logs, source.First, members, a.Now()) })
+	look("keys", p.keys, func() rescue.Finding { return inspector.Keys(p.keys, scratch) })
+	look("logs", p.logs, func() rescue.Finding { return inspector.Logs(ctx, p.logs, nil) })
 	if len(served) > 0 || p.desks != "" {
 		look("desks", p.desks, func() rescue.Finding { return inspectDesks(p.desks, served, a.Now()) })
 	}
 	return found, nil
+}
+
+// inspectOwn checks the backup that the pilot makes itself. --desks is for a gate that it does not run.
+func (p *backupPlaces) inspectOwn(ctx context.Context, a *app.App, c backup.Checking) (found []rescue.Finding, err error) {
+	if p.sheet != "" {
+		if c.Sheet, err = readSheet(p.sheet); err != nil {
+			return nil, err
+		}
+	}
+	found, err = backup.Check(ctx, c)
+	if err != nil || p.desks == "" {
+		return found, err
+	}
+	found = slices.DeleteFunc(found, func(f rescue.Finding) bool { return f.Backup == "desks" && c.Config.DesksFolder == "" })
+	return append(found, inspectDesks(p.desks, c.Served, a.Now())), nil
 }
 
 func inspectDesks(file string, served []string, now time.Time) rescue.Finding {

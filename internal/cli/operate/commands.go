@@ -26,10 +26,11 @@ log that anybody can check.` + app.AboutManual,
 		fsckCommand(a), backupCommand(a), checkBackupsCommand(a), restoreCommand(a), adoptCommand(a), moveStoreCommand(a), witnessesCommand(a), hostCommand(a))
 	cmd.AddCommand(pilotCommand(a), leavePilotCommand(a), movePilotCommand(a), inviteCommand(a), testAlertsCommand(a))
 	cmd.AddCommand(followCommand(a), vouchCommand(a), growCommand(a), recoverHostCommand(a))
+	cmd.AddCommand(setBackupCommand(a))
 	cmd.AddCommand(extra...)
 	app.Group(cmd, "newcomers", "demo")
 	app.Group(cmd, "a node's operator", "init run check keys publisher witnesses host test-alerts fsck backup restore adopt move-store")
-	app.Group(cmd, "a pilot's operator", "pilot invite check-backups move-pilot leave-pilot grow recover-host")
+	app.Group(cmd, "a pilot's operator", "pilot invite set-backup check-backups move-pilot leave-pilot grow recover-host")
 	app.Group(cmd, "the keeper of a copy", "follow vouch")
 	return a.Execute(ctx, cmd, args, explain, modes()...)
 }
@@ -49,7 +50,10 @@ func modes() []app.Mode {
 		{On: "grow", When: app.Without("check"), Idle: "json", Why: "it goes with --check"},
 		{On: "grow", When: app.With("check finish thaw"), Idle: "out passphrase-file yes", Why: "nothing is drafted"},
 		{On: "grow", When: app.With("finish thaw"), Idle: "grpc root-key secretariat-key", Why: "nothing is drafted"},
-		{On: "restore", When: app.Without("after-loss"), Idle: "url passphrase-file json", Why: "it goes with --after-loss"},
+		{On: "restore", When: app.Without("after-loss dir"), Idle: "url passphrase-file json", Why: "it goes with --after-loss"},
+		{On: "restore", When: app.Without("dir"), Idle: "sheet desks-of root-keys logs-from", Why: "it goes with --dir"},
+		{On: "restore", When: app.With("dir"), Idle: "config city take-unsigned", Why: "--dir restores all that the backup has, with its settings"},
+		{On: "pilot", When: app.Without("backup"), Idle: "sheet", Why: "it goes with --backup"},
 		{On: "restore", When: app.With("after-loss"), Idle: "city take-unsigned", Why: "--after-loss restores all that the backup has"},
 		{On: "invite", When: app.Without("remind table"), Idle: "lang", Why: "it goes with --remind or --table"},
 		{On: "host", When: app.Without("remind"), Idle: "lang", Why: "it goes with --remind"},

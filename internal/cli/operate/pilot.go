@@ -41,10 +41,11 @@ type pilotFlags struct {
 	copies                                   []string
 	plain, noStart                           bool
 
-	https httpsFlags
-	desks desksFlags
-	mail  mailFlags
-	flags *pflag.FlagSet
+	https  httpsFlags
+	desks  desksFlags
+	mail   mailFlags
+	backup backupFlags
+	flags  *pflag.FlagSet
 }
 
 func pilotCommand(a *app.App) *cobra.Command {
@@ -93,6 +94,7 @@ two in DIR/node/keys that admit cities, are unencrypted even without --plain.`,
 	p.https.add(f)
 	p.desks.add(f)
 	p.mail.add(f)
+	p.backup.add(f)
 	return cmd
 }
 
@@ -175,7 +177,7 @@ func (p *pilotFlags) found(ctx context.Context, a *app.App) (io.Closer, error) {
 		return nil, app.Refused(fmt.Errorf("founding the pilot: %w", err), "nothing was published; mend this and run the command again")
 	}
 	debug.FreeOSMemory() // Encrypting the keys takes several times what the node needs.
-	if err := p.save(a, s); err != nil {
+	if err := p.save(ctx, a, s); err != nil {
 		_ = lock.Close() // only locked
 		return nil, err
 	}
@@ -212,13 +214,16 @@ func (p *pilotFlags) changeLocked(ctx context.Context, a *app.App) error {
 	if err := p.plan(ctx, a, s); err != nil {
 		return err
 	}
-	return p.save(a, s)
+	return p.save(ctx, a, s)
 }
 
 // plan tries each part of the set-up, the quick ones first. It writes nothing into the pilot's folder.
 func (p *pilotFlags) plan(ctx context.Context, a *app.App, s *setup) error {
 	if p.copies != nil {
 		s.set("copies", slices.Compact(slices.Sorted(slices.Values(append(s.cfg.Copies, p.copies...)))))
+	}
+	if err := p.backup.check(p.dir); err != nil {
+		return err
 	}
 	if err := p.desks.plan(s); err != nil {
 		return err
@@ -230,11 +235,11 @@ func (p *pilotFlags) plan(ctx context.Context, a *app.App, s *setup) error {
 }
 
 // save writes what plan has tried.
-func (p *pilotFlags) save(_ *app.App, s *setup) error {
+func (p *pilotFlags) save(ctx context.Context, a *app.App, s *setup) error {
 	if err := s.save(); err != nil {
 		return app.Refused(fmt.Errorf("saving the settings: %w", err), "mend this and run the same command again")
 	}
-	return nil
+	return p.backup.apply(ctx, a, p.dir)
 }
 
 // prepare checks the flags, the folder and the port. It writes nothing.

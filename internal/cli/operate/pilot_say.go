@@ -49,6 +49,10 @@ Open the secretariat's desk, here or in a copy of that folder:
 	if cfg.DesksFolder != "" && !cfg.Alerts.Mail.IsSet() {
 		a.Say("Without --mail-to, each later login needs a link from you:\n  cityproof desks link CITY ADDRESS --dir %s", app.ShellWord(cfg.DesksFolder))
 	}
+	if cfg.Backup.Folder != "" {
+		a.Say("\nIt backs itself up into %s.", cfg.Backup.Folder)
+		return
+	}
 	p.sayBackups(a, v)
 }
 
@@ -62,5 +66,6 @@ Back up the keys and settings in %s, now and when they change:
 	}
 	a.Say(`Save its records on another disk every few minutes:
   cityproof-node backup FOLDER --config %s/node/node.yaml
-With both, the pilot can go on after a lost disk: see docs/pilot.md.`, p.dirWord())
+With both, the pilot can go on after a lost disk: see docs/backups.md.
+Or let it do all that itself: cityproof-node set-backup FOLDER --dir %[1]s`, p.dirWord())
 }

@@ -87,6 +87,12 @@ func (r *rescuing) restore(ctx context.Context, a *app.App, file, backup string,
 	if r.asJSON {
 		return term.PrintJSON(a.Out, got)
 	}
+	sayRestored(a, got, o.URL, "Make a new safe copy of the keys and settings.", "cityproof-node run --config "+app.ShellWord(file))
+	return nil
+}
+
+// sayRestored lists what a restore can't know, and the next steps. address is empty unless it is new.
+func sayRestored(a *app.App, got *rescue.Restored, address, aboutBackup, start string) {
 	say := func(text string) { a.Say("%s", term.Hang("- ", text, a.Width())) }
 	a.Say("Restored %s. Pages and audits will say that the register was\n%s.", term.Count(got.Logs, "log", "logs"), a.Fit(got.Loss.String()))
 	a.Say("Erased texts kept out: %d. Keys retired again: %d.\n\nOf that period, the restore can't know:", got.Erased, got.Retired)
@@ -99,18 +105,17 @@ func (r *rescuing) restore(ctx context.Context, a *app.App, file, backup string,
 		say("Any root.json that is not in the folder secretariat. Its readers must confirm the pilot anew.")
 	}
 	a.Say("\nNext:")
-	say("Never start the old machine again. Make a new safe copy of the keys and settings.")
-	a.Say("- Start the node: cityproof-node run --config %s", app.ShellWord(file))
+	say("Never start the old machine again. " + aboutBackup)
+	a.Say("- Start the node: %s", start)
 	if got.Uninvited != nil {
 		say("Invite these again: " + strings.Join(got.Uninvited, ", "))
 	}
 	if !got.IsPilot {
 		say("Give officers, readers and any outside witnesses the new trust.json. Earlier receipts need the old one until they are renewed.")
-	} else if o.URL != "" {
-		a.Say("\n%s", announce(o.URL))
+	} else if address != "" {
+		a.Say("\n%s", announce(address))
 	}
 	a.Say("\nFingerprint: %s", got.Fingerprint)
-	return nil
 }
 
 func announce(address string) string {

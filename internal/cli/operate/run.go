@@ -81,6 +81,7 @@ func runNodeWith(ctx context.Context, a *app.App, cfg *config.Config, opts node.
 	signal.Notify(hup, syscall.SIGHUP)
 	defer signal.Stop(hup)
 	opts.Version, opts.Reload = version.Number(), hup
+	opts.DesksBackup = servedDesks()
 	if cfg.DesksFolder != "" {
 		return runWithGate(ctx, cfg, opts)
 	}

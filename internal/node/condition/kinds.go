@@ -9,7 +9,8 @@ type Name string
 const (
 	BackupFailed Name = "backup-failed" // the subject is a part of the backup
 	BackupOld    Name = "backup-old"    // likewise
-	Certificate  Name = "certificate"   // the subject is a host name
+	BackupSheet  Name = "backup-sheet"
+	Certificate  Name = "certificate" // the subject is a host name
 	DesksDown    Name = "desks-down"
 )
 
@@ -25,6 +26,8 @@ func (n Name) kind() kind {
 		return kind{title: "the last backup failed"}
 	case BackupOld:
 		return kind{title: "the backup is old", grace: time.Minute, patience: 15 * time.Minute}
+	case BackupSheet:
+		return kind{title: "the backup's sheet is still on the server"}
 	case Certificate:
 		return kind{title: "a certificate is missing or not renewed", patience: time.Minute}
 	case DesksDown:

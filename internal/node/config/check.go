@@ -40,6 +40,9 @@ func (c *Config) check() error {
 	if c.Cities != "" && (c.Store.IsSet() || len(c.Members) < 2 || !c.Members[1].Registry) {
 		return errors.New("cities: it is for the node that cityproof-node pilot makes, which has no store")
 	}
+	if err := c.checkBackup(); err != nil {
+		return err
+	}
 	if err := c.CheckDesks(); err != nil {
 		return err
 	}

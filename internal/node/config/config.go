@@ -34,6 +34,7 @@ type Config struct {
 	Anchor  Anchor   `yaml:"anchor"`
 	Peers   Peers    `yaml:"peers"`
 	Alerts  Alerts   `yaml:"alerts"`
+	Backup  Backup   `yaml:"backup"`
 
 	Witnesses Witnesses `yaml:"witnesses"`
 	Store     Store     `yaml:"store"`
@@ -357,6 +358,7 @@ func set(field *string, value string) {
 
 func (c *Config) resolve(dir string) {
 	paths := []*string{&c.TLS.Certificate, &c.TLS.Key, &c.TLS.Autocert.Cache, &c.Witnesses.Policy, &c.Store.TrillianCA, &c.Organisations, &c.Alerts.Mail.LoginFile, &c.Cities, &c.DesksFolder}
+	paths = append(paths, &c.Backup.Folder)
 	for i := range c.Members {
 		m := &c.Members[i]
 		paths = append(paths, &m.Data, &m.State, &m.Mirror, &m.Index, &m.Tray, &m.Trust, &m.Root, &m.Keys.LogEd25519, &m.Keys.LogMLDSA44, &m.Keys.NextLogEd25519, &m.Keys.NextLogMLDSA44, &m.Keys.Witness, &m.Keys.Mirror, &m.Keys.Node, &m.Keys.TLS, &m.Keys.PassphraseFile)

@@ -89,6 +89,14 @@ func (h *heads) open(ctx context.Context, store *mirrorstore.Store, id string) (
 	return log, err
 }
 
+// entries counts those of all logs.
+func (h *heads) entries() (sum uint64) {
+	for id := range h.Final {
+		sum += h.head(id).Size
+	}
+	return sum
+}
+
 func logName(id string) string { return cmp.Or(id, "the registry") }
 
 // Source is where a backup comes from.
@@ -114,7 +122,17 @@ type Saved struct {
 	Logs    int       `json:"logs"`
 	Entries uint64    `json:"entries"`
 	New     uint64    `json:"new_entries"`
+	// Sizes has that of each member's log, and the registry's under "".
+	Sizes map[string]uint64 `json:"-"`
 }
+
+// UnreadError says that the pilot has not shown a final head of each log.
+type UnreadError struct{ error }
+
+func (e *UnreadError) Unwrap() error { return e.error }
+
+// ErrAhead says that a backup must not be continued by this pilot.
+var ErrAhead = errors.New("the backup has entries that the pilot lacks, so it may be the one to restore: keep it, and choose another folder")
 
 // Backup brings the backup in dir up to date, or makes one. Whenever it is interrupted, dir holds the
 // old backup or the new one.
@@ -140,12 +158,12 @@ func Backup(ctx context.Context, from Source, dir string) (_ *Saved, err error) 
 	}
 	defer func() { err = errors.Join(err, store.Close()) }()
 	if err := asking.Wait(); err != nil {
-		return nil, err
+		return nil, &UnreadError{err}
 	}
 	if next.Checked = old.Checked; next.Made.Sub(old.Checked).Abs() > 24*time.Hour {
 		next.Checked = next.Made
 	}
-	out, logs := &Saved{Made: next.Made, Logs: len(next.Final)}, map[string]*mirrorstore.Log{}
+	out, logs := &Saved{Made: next.Made, Logs: len(next.Final), Sizes: map[string]uint64{}}, map[string]*mirrorstore.Log{}
 	for _, id := range slices.Sorted(maps.Keys(next.Final)) {
 		head := next.head(id)
 		if logs[id], err = old.open(ctx, store, id); err == nil {
@@ -158,6 +176,7 @@ func Backup(ctx context.Context, from Source, dir string) (_ *Saved, err error) 
 			return nil, fmt.Errorf("saving the log of %s: %w", logName(id), err)
 		}
 		out.Entries, out.New = out.Entries+head.Size, out.New+head.Size-min(head.Size, old.head(id).Size)
+		out.Sizes[id] = head.Size
 		from.Progress(uint64(len(logs)), uint64(len(next.Final)))
 	}
 	b, _ := json.Marshal(next) // It has only texts and times.
@@ -176,17 +195,12 @@ func lockBackup(dir string, toWrite bool) (io.Closer, error) {
 	if toWrite {
 		_ = os.Mkdir(dir, 0o700) // If it is missing, the walk says so.
 	}
-	err := fs.WalkDir(os.DirFS(dir), ".", func(path string, d fs.DirEntry, err error) error {
-		top, _, _ := strings.Cut(path, "/")
-		switch {
-		case isDisksOwn(top) && d.IsDir():
-			return fs.SkipDir
-		case isDisksOwn(top):
-			return nil
-		case err == nil && (!d.IsDir() && !d.Type().IsRegular() || toWrite && top != "." && !strings.HasPrefix(top, headsFile) && !strings.HasPrefix(top, logsDir)):
+	err := userfile.WalkOwn(os.DirFS(dir), func(path string, d fs.DirEntry) error {
+		isForeign := path != "." && !strings.HasPrefix(path, headsFile) && !strings.HasPrefix(path, logsDir)
+		if !d.IsDir() && !d.Type().IsRegular() || toWrite && isForeign {
 			return fmt.Errorf("%s is no part of a pilot's backup: choose a folder of its own", path)
 		}
-		return err
+		return nil
 	})
 	if err != nil {
 		return nil, fmt.Errorf("the folder %s: %w", dir, err)
@@ -201,10 +215,32 @@ func lockBackup(dir string, toWrite bool) (io.Closer, error) {
 	return f, nil
 }
 
-// isDisksOwn reports whether a file system or a storage box puts a name at the top of each share, as
-// @eaDir, #recycle, .snapshot or $RECYCLE.BIN.
-func isDisksOwn(name string) bool {
-	return name != "." && strings.ContainsAny(name[:1], ".@#$~") || slices.Contains([]string{"lost+found", "System Volume Information", "Thumbs.db", "desktop.ini"}, name)
+// copyStore copies the store of the backup in dir into another folder.
+func copyStore(dir, to string) error {
+	from := os.DirFS(filepath.Join(dir, logsDir))
+	return userfile.WalkOwn(from, func(path string, d fs.DirEntry) error {
+		if d.IsDir() {
+			return os.MkdirAll(filepath.Join(to, path), 0o700)
+		}
+		in, err := from.Open(path)
+		if err != nil {
+			return err
+		}
+		defer func() { _ = in.Close() }() // only read
+		out, err := os.OpenFile(filepath.Join(to, path), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+		if err != nil {
+			return err
+		}
+		_, err = io.Copy(out, in)
+		return errors.Join(err, out.Close())
+	})
+}
+
+// IsThere reports whether dir has the two parts of a backup.
+func IsThere(dir string) bool {
+	_, noHeads := os.Lstat(filepath.Join(dir, headsFile))
+	_, noLogs := os.Lstat(filepath.Join(dir, logsDir))
+	return noHeads == nil && noLogs == nil
 }
 
 // Members returns the ids of all members, and of the present ones that sign at a served desk.
@@ -246,7 +282,7 @@ func (s Source) heads(ctx context.Context) (*heads, *roster.Roster, error) {
 		} else if last := found.Roster.Anchor(); s.IsCopy && last != nil {
 			h.Made = time.Unix(last.Time(), 0).UTC().Add(-followerLag)
 		}
-		if err == nil || try >= tries {
+		if err == nil || try >= tries || ctx.Err() != nil {
 			return h, found.Roster, err
 		}
 		wake.Wait(ctx, time.Second/2, nil)
@@ -261,7 +297,7 @@ func (s Source) copy(ctx context.Context, log *mirrorstore.Log, head checkpoint.
 	}
 	from, _, err := client.LogAt(ctx, s.Nodes.Open, s.Place, head.Origin)
 	if size > head.Size || err == nil && errors.Is(tile.NewTree(from, head.Size, head.Root).VerifyPrefix(ctx, size, hash), proof.ErrMismatch) {
-		return errors.New("the backup has entries that the pilot lacks, so it may be the one to restore: keep it, and choose another folder")
+		return ErrAhead
 	}
 	if err != nil {
 		return err

@@ -1,16 +1,14 @@
 package rescue
 
 import (
-	"archive/tar"
+	"bytes"
+	"cmp"
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"maps"
 	"os"
-	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -18,9 +16,12 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/office/profile"
 )
 
 // A Finding is what is wrong with a backup, or what it holds if nothing is.
@@ -61,13 +62,29 @@ func Lacking(backup, what string, names []string) Finding {
 // MaxAge is how old the backup of a pilot's logs may be.
 const MaxAge = time.Hour
 
-// InspectLogs reads all of a pilot's backup, and wants a log of each of these members in it.
-func InspectLogs(ctx context.Context, dir string, first *root.Root, members []string, now time.Time) Finding {
-	h, err := readWhole(ctx, dir, first)
+// Inspector compares backups with a pilot. It calls one good only if the first half of a restore
+// passes. Call Keys or RootKeysIn before Logs, which then uses the saved keys too.
+type Inspector struct {
+	// Dir is the pilot's folder, and Newest its newest root.json.
+	Dir    string
+	Newest *root.Root
+	// Members are the ids of those whose logs must be there.
+	Members []string
+	// Passphrase opens the root keys. If it is nil, those that need one are only counted.
+	Passphrase signingkey.Passphrase
+	User       *profile.Profile
+
+	unpacked string // has good keys and settings; empty: there are none
+	holders  []*signingkey.Key
+}
+
+// Logs reads all of a pilot's backup. listed is as in Options.
+func (i *Inspector) Logs(ctx context.Context, dir string, listed *Saved) Finding {
+	h, err := i.readLogs(ctx, dir, listed)
 	if err != nil {
 		return Unreadable("logs", err)
 	}
-	lacks := slices.DeleteFunc(slices.Clone(members), func(id string) bool {
+	lacks := slices.DeleteFunc(slices.Clone(i.Members), func(id string) bool {
 		_, has := h.Final[id]
 		return has
 	})
@@ -75,10 +92,35 @@ func InspectLogs(ctx context.Context, dir string, first *root.Root, members []st
 	switch {
 	case len(lacks) > 0:
 		return Lacking("logs", "these members", lacks)
-	case now.Sub(h.Made) > MaxAge:
+	case i.User.Now().Sub(h.Made) > MaxAge:
 		return Finding{"logs", Old, "it is of " + made + ", so its timer does not run or fails"}
 	}
 	return Finding{"logs", Good, fmt.Sprintf("%d logs of %s were read to their ends", len(h.Final), made)}
+}
+
+func (i *Inspector) readLogs(ctx context.Context, dir string, listed *Saved) (*heads, error) {
+	o := Options{File: pilot.ConfigFile(cmp.Or(i.unpacked, i.Dir)), Backup: dir, Listed: listed, User: i.User, Progress: func(_, _ uint64) {}}
+	cfg, err := config.LoadFile(o.File)
+	if err != nil {
+		return nil, err
+	}
+	first, err := folder.ReadRoot(cfg.Members[0].Root)
+	if err != nil {
+		return nil, err
+	}
+	if i.Newest.IsGrown() { // No restore takes it.
+		return readWhole(ctx, dir, first)
+	}
+	if _, err := os.Lstat(filepath.Join(dir, headsFile)); err != nil {
+		return nil, err
+	}
+	if i.unpacked == "" { // Damage in the pilot's own folder says nothing about the logs.
+		cfg.Cities = filepath.Join(dir, "no-cities")
+	}
+	if i.holders != nil {
+		o.RootKeys = func() ([]*signingkey.Key, error) { return i.holders, nil }
+	}
+	return rehearse(ctx, o, cfg)
 }
 
 func readWhole(ctx context.Context, dir string, first *root.Root) (_ *heads, err error) {
@@ -97,7 +139,7 @@ func readWhole(ctx context.Context, dir string, first *root.Root) (_ *heads, err
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
-	if err := os.CopyFS(scratch, os.DirFS(filepath.Join(dir, logsDir))); err != nil {
+	if err := copyStore(dir, scratch); err != nil {
 		return nil, err
 	}
 	store, err := mirrorstore.Open(scratch, mirrorstore.Options{})
@@ -123,25 +165,30 @@ var keyFiles = []string{
 	"cities/*/keys/*.key", "cities/*/*.yaml", "cities/*/*.json",
 }
 
-// InspectKeys compares a tar file with the keys and settings in a pilot's folder.
-func InspectKeys(file, dir string) Finding {
-	saved, err := hashesIn(file)
+// Keys unpacks a tar file into an empty folder, and compares it with the pilot's keys and settings.
+func (i *Inspector) Keys(file, scratch string) Finding {
+	f, err := os.Open(file)
 	if err != nil {
 		return Unreadable("keys", err)
 	}
-	if err := checkFolder(dir); err != nil {
-		return Finding{"keys", Unchecked, "the pilot's own folder is damaged. Keep your copy, and mend the folder before you make another: " + err.Error()}
+	defer func() { _ = f.Close() }() // only read
+	if err := Untar(f, scratch); err != nil {
+		return Unreadable("keys", fmt.Errorf("%s: %w", file, err))
+	}
+	if err := CheckFolder(i.Dir); err != nil {
+		return Uncompared(err)
 	}
 	var lacks []string
 	count := 0
 	for _, pattern := range keyFiles {
-		names, _ := fs.Glob(os.DirFS(dir), pattern) // The patterns are valid.
+		names, _ := fs.Glob(os.DirFS(i.Dir), pattern) // The patterns are valid.
 		for _, name := range slices.DeleteFunc(names, func(name string) bool { return strings.Contains(name, "/.") }) {
-			now, err := fs.ReadFile(os.DirFS(dir), name)
+			now, err := fs.ReadFile(os.DirFS(i.Dir), name)
 			if err != nil {
 				return Finding{"keys", Incomplete, "it can't be compared: " + err.Error()}
 			}
-			if saved[name] != sha256.Sum256(now) {
+			saved, err := fs.ReadFile(os.DirFS(scratch), name)
+			if err != nil || !bytes.Equal(saved, now) {
 				lacks = append(lacks, name)
 			}
 			count++
@@ -150,36 +197,36 @@ func InspectKeys(file, dir string) Finding {
 	if len(lacks) > 0 {
 		return Lacking("keys", "these files as they are now", lacks)
 	}
-	return Finding{"keys", Good, fmt.Sprintf("it has all %d keys and settings that are in the pilot's folder", count)}
+	return i.RootKeysIn(scratch, fmt.Sprintf("it has all %d keys and settings that are in the pilot's folder", count))
 }
 
-func checkFolder(dir string) error {
+// RootKeysIn ends the check of keys and settings that were unpacked into a folder, and are good so
+// far for the reason given. The root keys must be among them, wherever else they are kept.
+func (i *Inspector) RootKeysIn(unpacked, reason string) Finding {
+	if i.Newest.IsGrown() { // Its root keys are with their holders.
+		return Finding{"keys", Good, reason}
+	}
+	holders, err := openRootKeys(unpacked, i.Newest, i.Passphrase)
+	if err != nil {
+		return Finding{"keys", Incomplete, err.Error()}
+	}
+	i.unpacked, i.holders = unpacked, holders
+	if holders == nil {
+		return Finding{"keys", Good, reason + ", and root keys whose passphrase was not tried: give --passphrase-file for that"}
+	}
+	return Finding{"keys", Good, reason + ", and the root keys"}
+}
+
+// Uncompared returns the finding for keys whose pilot fails CheckFolder.
+func Uncompared(damage error) Finding {
+	return Finding{"keys", Unchecked, "the pilot's own folder is damaged. Keep your copy, and mend the folder before you make another: " + damage.Error()}
+}
+
+// CheckFolder returns an error unless the keys and settings in a pilot's folder are whole.
+func CheckFolder(dir string) error {
 	cfg, err := config.Load(pilot.ConfigFile(dir))
 	if err != nil {
 		return err
 	}
 	return admin.Check(cfg)
-}
-
-func hashesIn(file string) (map[string][sha256.Size]byte, error) {
-	f, err := os.Open(file)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = f.Close() }() // only read
-	hashes, archive := map[string][sha256.Size]byte{}, tar.NewReader(f)
-	for {
-		header, err := archive.Next()
-		if errors.Is(err, io.EOF) {
-			return hashes, nil
-		}
-		if err != nil {
-			return nil, fmt.Errorf("%s is no whole, uncompressed tar file: %w", file, err)
-		}
-		sum := sha256.New()
-		if _, err := io.CopyN(sum, archive, header.Size); err != nil {
-			return nil, fmt.Errorf("%s ends in the middle of %.200q: %w", file, header.Name, err)
-		}
-		hashes[path.Clean(header.Name)] = [sha256.Size]byte(sum.Sum(nil))
-	}
 }

@@ -2,7 +2,6 @@ package rescue
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -52,6 +51,8 @@ type pilotRestore struct {
 	out     Restored
 	scratch string
 	unique  string
+	// isRehearsal keeps all writes in scratch.
+	isRehearsal bool
 
 	heads *heads
 	store *mirrorstore.Store
@@ -84,10 +85,8 @@ func restorePilot(ctx context.Context, o Options, cfg *config.Config) (_ *Restor
 	if err := r.takeBack(); err != nil {
 		return nil, err
 	}
-	for _, step := range []func(context.Context) error{r.readBackup, r.learn, r.plan, r.rebuild, r.declare} {
-		if err := step(ctx); err != nil {
-			return nil, err
-		}
+	if err := r.prepare(ctx); err != nil {
+		return nil, err
 	}
 	err = o.whileMarked(restoring,
 		r.sortFolders,
@@ -103,6 +102,28 @@ func restorePilot(ctx context.Context, o Options, cfg *config.Config) (_ *Restor
 	_ = os.Remove(r.handOutNote()) // It counts for nothing without the mark.
 	r.out.IsPilot, r.out.Logs, r.out.Fingerprint = true, len(r.heads.Final), r.roster.Root().ID.String()
 	return &r.out, nil
+}
+
+// prepare is the first half of a restore, and all of a check. It finds whatever is wrong with a backup.
+func (r *pilotRestore) prepare(ctx context.Context) error {
+	for _, step := range []func(context.Context) error{r.readBackup, r.learn, r.plan, r.rebuild} {
+		if err := step(ctx); err != nil {
+			return err
+		}
+	}
+	if r.isRehearsal && r.RootKeys == nil {
+		return nil
+	}
+	return r.declare(ctx)
+}
+
+// stage says where a log's data are built, and refuses to replace any that are there.
+func (r *pilotRestore) stage(l *restoredLog, m config.Member) error {
+	if r.isRehearsal {
+		return nil
+	}
+	l.data = m.Data + staged
+	return r.checkLost(m.Data, m.State)
 }
 
 // removeStaged removes the copy of the backup, and any staged data that was not installed.
@@ -125,6 +146,13 @@ func (r *pilotRestore) readBackup(ctx context.Context) error {
 	}
 	if r.heads, err = r.copyBackup(ctx, first); err != nil {
 		return office.Refusal.Of(err, "nothing was changed; name the folder that cityproof-node backup has written, or another copy of it")
+	}
+	if r.Listed != nil {
+		if got := r.heads.entries(); got < r.Listed.Entries {
+			return office.Refusal.Of(fmt.Errorf("the logs in %s have %d entries, and the signed list counts %d, so they are an older copy", r.Backup, got, r.Listed.Entries),
+				"nothing was changed; use another copy of the backup")
+		}
+		r.heads.Made = r.Listed.Made
 	}
 	if r.store, err = mirrorstore.Open(filepath.Join(r.scratch, logsDir), mirrorstore.Options{}); err != nil {
 		return r.damaged("", err)
@@ -164,7 +192,7 @@ func (r *pilotRestore) copyBackup(ctx context.Context, first *root.Root) (*heads
 	defer func() { _ = lock.Close() }() // only locked
 	h, err := readHeads(r.Backup, first)
 	if err == nil {
-		err = os.CopyFS(filepath.Join(r.scratch, logsDir), os.DirFS(filepath.Join(r.Backup, logsDir)))
+		err = copyStore(r.Backup, filepath.Join(r.scratch, logsDir))
 	}
 	if errors.Is(err, fs.ErrNotExist) {
 		err = fmt.Errorf("%s is no whole backup of a pilot: it needs both %s and %s", r.Backup, headsFile, logsDir)
@@ -229,10 +257,13 @@ func (r *pilotRestore) learn(context.Context) (err error) {
 func (r *pilotRestore) plan(ctx context.Context) error {
 	host := strings.TrimSuffix(r.roster.Root().Terms.Alliance, "/registry/log")
 	s, err := newSuccessor(host + "/" + r.out.Loss.Part(r.unique) + "/registry/log")
-	if err = cmp.Or(err, r.checkLost(r.cfg.Members[1].Data, r.cfg.Members[1].State)); err != nil {
+	if err != nil {
 		return err
 	}
-	r.logs = []*restoredLog{{successor: s, file: r.File, data: r.cfg.Members[1].Data + staged}}
+	r.logs = []*restoredLog{{successor: s, file: r.File, data: filepath.Join(r.scratch, "registry"+staged)}}
+	if err := r.stage(r.logs[0], r.cfg.Members[1]); err != nil {
+		return err
+	}
 	for _, m := range r.roster.Members() {
 		if !r.serves(m) {
 			if err := r.planCopy(ctx, m); err != nil {
@@ -264,8 +295,8 @@ func (r *pilotRestore) readSettings(l *restoredLog) error {
 	if err != nil {
 		return office.Refusal.Of(err, "nothing was changed; mend that file, or move its folder away: the town is then restored with the default settings")
 	}
-	l.data, l.first = own.Members[0].Data+staged, own.Members[0].FirstNumber
-	return r.checkLost(own.Members[0].Data, own.Members[0].State)
+	l.first = own.Members[0].FirstNumber
+	return r.stage(l, own.Members[0])
 }
 
 // verified returns a log of the backup whose head is final, without the texts that it has erased.

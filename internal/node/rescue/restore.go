@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/hosting"
@@ -33,6 +34,9 @@ type Options struct {
 	URL string
 	// Backup is a folder that Backup or admin.Backup has written, a pilot's archive, or the address of its follower.
 	Backup string
+	// Listed is what a signed list says of that folder, or nil. A backup with fewer entries is refused, and
+	// the loss begins at the list's time.
+	Listed *Saved
 	// Receipts names files and folders with receipts from after the backup.
 	Receipts []string
 	// RootKeys opens those of a pilot.
@@ -60,6 +64,10 @@ type Restored struct {
 // restoring is the Mark of a restore, and staged ends the name of what it has not put in place yet.
 const restoring, staged = "restore --after-loss", ".restoring"
 
+// IsInterrupted reports whether Restore has begun to change the folder of a configuration file, and
+// must be run again.
+func IsInterrupted(file string) bool { return config.Unfinished(file) == restoring }
+
 // Restore makes a pilot or a lone node go on from a backup. Only a follower needs the network.
 func Restore(ctx context.Context, o Options) (*Restored, error) {
 	cfg, err := config.LoadFile(o.File)
@@ -78,7 +86,7 @@ func Restore(ctx context.Context, o Options) (*Restored, error) {
 // checkLost refuses to replace folders that hold anything, unless an interrupted restore has made them.
 func (o Options) checkLost(dirs ...string) error {
 	for _, dir := range dirs {
-		if files, _ := os.ReadDir(dir); len(files) > 0 && config.Unfinished(o.File) != restoring {
+		if files, _ := userfile.ReadOwnDir(dir); len(files) > 0 && config.Unfinished(o.File) != restoring {
 			return office.Refusal.Of(fmt.Errorf("%s is not empty, and may be newer than the backup", dir),
 				"nothing was changed. If the restore has finished, start the node. Otherwise restore in a new folder that holds only the keys and settings")
 		}

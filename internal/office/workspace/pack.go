@@ -7,19 +7,29 @@ import (
 	"io/fs"
 	"os"
 	"path"
+	"syscall"
 )
 
 // Pack adds the folder's files to an archive, below a path, and returns their names there. It leaves out links,
-// which could lead to another's files, and returns their names too.
+// which could lead to another's files, and names that would stop a restore. It returns those too.
 func (f Folder) Pack(archive *zip.Writer, below string) (names, links []string, _ error) {
 	root, err := os.OpenRoot(string(f))
 	if err != nil {
 		return nil, nil, err
 	}
 	defer func() { _ = root.Close() }() // only read
-	err = fs.WalkDir(root.FS(), ".", func(name string, d fs.DirEntry, err error) error {
-		if err == nil && d.Type()&fs.ModeSymlink != 0 {
+	return PackRoot(archive, root, below)
+}
+
+// PackRoot is Pack for a folder that is open.
+func PackRoot(archive *zip.Writer, root *os.Root, below string) (names, links []string, _ error) {
+	err := fs.WalkDir(root.FS(), ".", func(name string, d fs.DirEntry, err error) error {
+		if err == nil && (d.Type()&fs.ModeSymlink != 0 || !canBeUnpacked(name)) {
 			links = append(links, path.Join(below, name))
+			if d.IsDir() {
+				return fs.SkipDir
+			}
+			return nil
 		}
 		if err == nil && d.Type().IsRegular() {
 			if err = packFile(archive, root, name, path.Join(below, name)); err == nil {
@@ -34,8 +44,13 @@ func (f Folder) Pack(archive *zip.Writer, below string) (names, links []string, 
 	return names, links, err
 }
 
+// canBeUnpacked reports whether a name is text, and leaves room for a folder before it and for ".new".
+func canBeUnpacked(name string) bool {
+	return fs.ValidPath(name) && len(name) <= 2048 && len(path.Base(name)) <= 251
+}
+
 func packFile(archive *zip.Writer, root *os.Root, name, as string) error {
-	file, err := root.Open(name)
+	file, err := root.OpenFile(name, os.O_RDONLY|syscall.O_NONBLOCK, 0) // A pipe may have taken its place.
 	if err != nil {
 		return err
 	}
@@ -43,6 +58,9 @@ func packFile(archive *zip.Writer, root *os.Root, name, as string) error {
 	info, err := file.Stat()
 	if err != nil {
 		return err
+	}
+	if !info.Mode().IsRegular() {
+		return fs.ErrNotExist
 	}
 	header := &zip.FileHeader{Name: as, Method: zip.Deflate, Modified: info.ModTime()}
 	header.SetMode(info.Mode())

@@ -1,0 +1,192 @@
+package operate
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/desk/gate"
+	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/node/backup"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/hosting"
+	"github.com/cityproof/cityproof/internal/node/pilot"
+)
+
+// servedDesks lets package backup save and restore a gate's folder.
+func servedDesks() backup.Desks {
+	return backup.Desks{
+		Stamp: func(dir string) (string, error) { return gate.Folder(dir).Stamp() },
+		Snapshot: func(ctx context.Context, dir string, w io.Writer) (cities, leftOut []string, err error) {
+			return gate.Folder(dir).Snapshot(ctx, w)
+		},
+		Restore: func(ctx context.Context, dir, file string) error {
+			_, err := gate.Folder(dir).Restore(ctx, file)
+			return err
+		},
+	}
+}
+
+// backupFlags give a pilot the folder into which it backs itself up.
+type backupFlags struct {
+	folder, sheetFile string
+	newSheet          bool
+}
+
+// add adds those of the command pilot.
+func (b *backupFlags) add(f *pflag.FlagSet) {
+	f.StringVar(&b.folder, "backup", "", "`folder` on another disk, into which the pilot backs itself up; it is saved")
+	b.sheetFlag(f)
+}
+
+func (b *backupFlags) sheetFlag(f *pflag.FlagSet) {
+	f.StringVar(&b.sheetFile, "sheet", "", "write the backup's sheet to this new `file` (default: the terminal, or DIR/"+backup.SheetFile+")")
+}
+
+// isNews reports whether the flags ask for a folder that the pilot in dir does not have yet. A pilot
+// that is started with the same flags again must start even while that disk is away.
+func (b *backupFlags) isNews(dir string) bool {
+	if b.folder == "" {
+		return false
+	}
+	cfg, err := config.LoadFile(pilot.ConfigFile(dir))
+	given, _ := filepath.Abs(b.folder) // backup.Try reports it.
+	return err != nil || cfg.Backup.Folder != given
+}
+
+// check tries the flags for the pilot in dir, which need not be founded. It changes nothing.
+func (b *backupFlags) check(dir string) error {
+	if !b.isNews(dir) {
+		return nil
+	}
+	return b.try(dir)
+}
+
+func (b *backupFlags) try(dir string) error {
+	if err := backup.Try(b.folder, dir); err != nil {
+		return app.Refused(err, "nothing was changed; name an empty folder on another disk, which is mounted and which you may write")
+	}
+	if b.sheetFile == "" {
+		return nil
+	}
+	_, err := os.Lstat(b.sheetFile)
+	switch {
+	case backup.IsWithin(b.sheetFile, b.folder):
+		err = errors.New("the sheet must not lie in the backup that it opens")
+	case err == nil:
+		err = fmt.Errorf("%s exists, and may be a sheet that you still need", b.sheetFile)
+	default:
+		if err = durable.WriteFile(b.sheetFile, nil, 0o600); err == nil {
+			return os.Remove(b.sheetFile)
+		}
+	}
+	return app.Refused(err, "nothing was changed; give --sheet another file")
+}
+
+// apply gives the founded pilot in dir its folder, and hands the sheet over if it has none yet.
+func (b *backupFlags) apply(ctx context.Context, a *app.App, dir string) error {
+	if !b.isNews(dir) {
+		return nil
+	}
+	return b.setUp(ctx, a, dir)
+}
+
+func (b *backupFlags) setUp(ctx context.Context, a *app.App, dir string) error {
+	isHandedOver := false
+	handOver := func(sheet string) error {
+		isHandedOver = true
+		return b.handOver(a, dir, sheet)
+	}
+	lacks, err := backup.SetUp(ctx, backup.Setup{Dir: dir, Folder: b.folder, NewSheet: b.newSheet, HandOver: handOver, Desks: servedDesks(), Now: a.Now})
+	if err != nil {
+		return app.Refused(fmt.Errorf("setting up the backup: %w", err), "mend this and run the command again; a sheet of this run does not count")
+	}
+	if !isHandedOver {
+		a.NoEffect("sheet", "the pilot keeps its sheet; cityproof-node set-backup --new-sheet makes another")
+	}
+	warn := func(text string) { a.Note("%s", term.Hang("warning: ", text, a.Width())) }
+	if backup.SharesDisk(b.folder, dir) {
+		warn(b.folder + " is on the same disk as the pilot, so both would be lost together. If another disk belongs there, it is not mounted.")
+	}
+	if lacks != nil {
+		warn(lacks.Error())
+	}
+	return nil
+}
+
+// handOver shows the sheet only on a terminal. Any other output may be a journal, or be read by nobody.
+func (b *backupFlags) handOver(a *app.App, dir, sheet string) error {
+	waiting := filepath.Join(dir, backup.SheetFile)
+	if b.sheetFile == "" && a.Terminal && a.Columns > 0 {
+		a.Say("\n%s", sheet)
+		isKept, err := a.Agrees("This sheet is shown only once. Have you printed it, or written it down?")
+		if err != nil {
+			return err
+		}
+		if isKept {
+			_ = os.Remove(waiting) // An earlier sheet may wait there.
+			return nil
+		}
+	}
+	_ = os.Remove(waiting) // likewise
+	file := cmp.Or(b.sheetFile, waiting)
+	if err := durable.WriteFile(file, []byte(sheet), 0o600); err != nil {
+		return err
+	}
+	a.Say("%s", a.Fit("The backup's sheet is in "+file+". Print it, and then delete that file. No restore works without the sheet."))
+	return nil
+}
+
+func setBackupCommand(a *app.App) *cobra.Command {
+	var b backupFlags
+	cmd := &cobra.Command{
+		Use:   "set-backup [FOLDER] --dir DIR",
+		Short: "Give a pilot a folder to back itself up into, or a new sheet",
+		Long: `The pilot then keeps its logs, keys, settings and served desks in that folder.
+It may run meanwhile. Keys and desks are encrypted, and only the sheet that this
+command hands over once can open them. Another folder keeps the same sheet.
+
+--new-sheet is for a sheet that is lost. The copies are encrypted anew, and older
+ones are deleted. Root keys that have left the server must come back for that.`,
+		Example: "  cityproof-node set-backup /mnt/other-disk --dir pilot\n  cityproof-node set-backup --new-sheet --dir pilot",
+		Args:    cobra.MaximumNArgs(1),
+	}
+	dir := cmd.Flags().String("dir", "", "the pilot's `folder`")
+	_ = cmd.MarkFlagRequired("dir")
+	cmd.Flags().BoolVar(&b.newSheet, "new-sheet", false, "make a new sheet, which ends the earlier one")
+	b.sheetFlag(cmd.Flags())
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		cfg, err := config.Load(pilot.ConfigFile(*dir))
+		if err != nil {
+			return app.Usage(err, "give the --dir of cityproof-node pilot, as the user who runs it")
+		}
+		if err := hosting.CheckOwner(filepath.Dir(pilot.ConfigFile(*dir))); err != nil {
+			return app.Refused(err, "nothing was changed; run this as the pilot's user, for example after sudo -u cityproof")
+		}
+		b.folder = cfg.Backup.Folder
+		if len(args) > 0 {
+			b.folder = args[0]
+		}
+		if b.folder == "" || cfg.Cities == "" {
+			return app.Usage(errors.New("this needs a pilot, and a folder for its backup"), "cityproof-node set-backup --help has examples")
+		}
+		if err := b.try(*dir); err != nil {
+			return err
+		}
+		if err := b.setUp(cmd.Context(), a, *dir); err != nil {
+			return err
+		}
+		a.Say("While it runs, the pilot backs itself up into %s.\nTo see that it does: cityproof-node check-backups --dir %s", b.folder, app.ShellWord(*dir))
+		return nil
+	}
+	return cmd
+}

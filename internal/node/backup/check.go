@@ -1,0 +1,163 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/node/condition"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/rescue"
+	"github.com/cityproof/cityproof/internal/office"
+)
+
+// byHashes ends the finding for a copy that was not decrypted.
+const byHashes = ". Without the sheet, only the signed list's hashes were compared"
+
+// Checking describes a check of a pilot's own backup.
+type Checking struct {
+	Config    *config.Config
+	Inspector *rescue.Inspector
+	// Sheet may be nil. With it, all is unpacked into the temporary folder as a restore would.
+	Sheet *Sheet
+	Desks Desks
+	// Served are the cities that must have desks in the backup.
+	Served []string
+}
+
+// check is one run of Check.
+type check struct {
+	Checking
+	saver
+	scratch string
+}
+
+// Check says of each part whether a restore would take it. It changes nothing in the backup. The error
+// is for a sheet that does not fit, or a check that could not be made.
+func Check(ctx context.Context, o Checking) (_ []rescue.Finding, err error) {
+	c := &check{Checking: o, saver: saver{desks: o.Desks, now: o.Inspector.User.Now}}
+	if c.dir, err = filepath.Abs(o.Inspector.Dir); err != nil {
+		return nil, err
+	}
+	err = c.begin(ctx, o.Config, lockTimeout)
+	if errors.Is(err, errBusy) {
+		return nil, err
+	}
+	if err == nil {
+		defer c.store.close()
+		err = c.store.checkListIsNewest()
+	}
+	if errors.Is(err, errNoList) {
+		return []rescue.Finding{{Backup: partKeys, State: rescue.Missing, Text: err.Error()}, {Backup: partLogs, State: rescue.Missing, Text: "likewise"}}, nil
+	}
+	if err != nil {
+		return []rescue.Finding{rescue.Unreadable(partKeys, err), {Backup: partLogs, State: rescue.Unchecked, Text: "a restore needs the signed list"}}, nil
+	}
+	if o.Sheet != nil && (o.Sheet.signer != nameOf(c.signer.Public()) || o.Sheet.recipient() != o.Config.Backup.Recipient) {
+		return nil, office.Refusal.Of(errors.New("this is not the pilot's present sheet, so it restores nothing"), "use the newest sheet, or make another with cityproof-node set-backup --new-sheet")
+	}
+	if c.scratch, err = os.MkdirTemp("", "cityproof-backup-"); err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(c.scratch)) }()
+	found := []rescue.Finding{c.checkKeys()}
+	found = append(found, c.checkLogs(ctx))
+	if o.Config.DesksFolder != "" || len(o.Served) > 0 {
+		found = append(found, c.checkDesks(ctx))
+	}
+	return found, nil
+}
+
+func (c *check) checkKeys() rescue.Finding {
+	finding := func(state, text string) rescue.Finding {
+		return rescue.Finding{Backup: partKeys, State: state, Text: text}
+	}
+	last, copies := c.store.list.newest(partKeys), c.store.list.keyCopies(c.cfg.Backup.Recipient)
+	if last == nil || last.Recipient != c.cfg.Backup.Recipient {
+		return finding(rescue.Missing, "the folder has no copy for the present sheet")
+	}
+	for _, copied := range copies {
+		if err := c.store.verify(copied); err != nil {
+			return rescue.Unreadable(partKeys, err)
+		}
+	}
+	if own, is := errors.AsType[*ownFault](c.checkRootKeys()); is {
+		return finding(rescue.Incomplete, fmt.Sprintf("%v. %s", own, own.step))
+	}
+	if err := rescue.CheckFolder(c.dir); err != nil {
+		return rescue.Uncompared(err)
+	}
+	all, _, err := keysAndSettings(c.dir, c.cfg)
+	if err != nil {
+		return rescue.Uncompared(err)
+	}
+	present, err := all.pack(io.Discard)
+	if err != nil {
+		return rescue.Uncompared(err)
+	}
+	if present != last.Of {
+		return finding(rescue.Incomplete, "keys or settings have changed since the copy of "+condition.Time(last.Made)+". A running pilot saves them again, or its status says why not")
+	}
+	const reason = "it has the keys and settings that are in the pilot's folder"
+	if c.Sheet == nil && c.newest.IsGrown() {
+		return finding(rescue.Good, reason+byHashes)
+	}
+	if c.Sheet == nil {
+		return finding(rescue.Good, reason+", and the root keys"+byHashes)
+	}
+	unpacked := filepath.Join(c.scratch, "pilot")
+	if err := c.store.unpackKeys(copies, c.Sheet, unpacked, c.scratch); err != nil {
+		return rescue.Unreadable(partKeys, err)
+	}
+	return c.Inspector.RootKeysIn(unpacked, reason)
+}
+
+func (c *check) checkLogs(ctx context.Context) rescue.Finding {
+	if c.newest.IsGrown() {
+		return rescue.Finding{Backup: partLogs, State: rescue.Good, Text: "none is needed: the pilot has grown, and a lost host gets its logs from the partners"}
+	}
+	if c.store.list.Logs == nil {
+		return rescue.Finding{Backup: partLogs, State: rescue.Missing, Text: "the pilot has not saved them yet: start it, and see its status"}
+	}
+	dir, err := c.store.logs()
+	if err != nil {
+		return rescue.Unreadable(partLogs, err)
+	}
+	return c.Inspector.Logs(ctx, dir, c.store.list.Logs)
+}
+
+func (c *check) checkDesks(ctx context.Context) rescue.Finding {
+	finding := func(state, text string) rescue.Finding {
+		return rescue.Finding{Backup: partDesks, State: state, Text: text}
+	}
+	if c.cfg.DesksFolder == "" {
+		return finding(rescue.Missing, "the pilot does not run the desks itself, so name their backup with --desks")
+	}
+	last := c.store.list.newest(partDesks)
+	if _, err := c.desks.Stamp(c.cfg.DesksFolder); last == nil && errors.Is(err, os.ErrNotExist) && len(c.Served) == 0 {
+		return finding(rescue.Good, "no city has a desk yet")
+	}
+	if last == nil || last.Recipient != c.cfg.Backup.Recipient {
+		return finding(rescue.Missing, "the folder has no copy for the present sheet")
+	}
+	err, how := c.store.verify(*last), byHashes
+	if err == nil && c.Sheet != nil {
+		err, how = c.store.unpackDesks(ctx, *last, c.Sheet, c.desks, filepath.Join(c.scratch, partDesks), c.scratch), ""
+	}
+	lacks := slices.DeleteFunc(slices.Clone(c.Served), func(id string) bool { return slices.Contains(last.Cities, id) })
+	switch seen := c.store.list.DesksSeen; {
+	case err != nil:
+		return rescue.Unreadable(partDesks, err)
+	case len(lacks) > 0:
+		return rescue.Lacking(partDesks, "these cities with a served key", lacks)
+	case len(last.LeftOut) > 0:
+		return rescue.Lacking(partDesks, "links or unusable names, such as", last.LeftOut)
+	case c.now().Sub(seen) > rescue.MaxAge:
+		return finding(rescue.Old, "it was last up to date at "+condition.Time(seen))
+	}
+	return finding(rescue.Good, fmt.Sprintf("cities in the copy of %s: %d%s", condition.Time(last.Made), len(last.Cities), how))
+}

@@ -1,0 +1,126 @@
+package backup
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/node/condition"
+	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/node/rescue"
+)
+
+// sheetGrace is how long a sheet may wait in the pilot's folder.
+const sheetGrace = 24 * time.Hour
+
+// title names a part in a sentence.
+func title(part string) string {
+	return map[string]string{partLogs: "the logs", partKeys: "the keys and settings", partRootKeys: "the root keys", partDesks: "the desks"}[part]
+}
+
+// Good returns when the logs were last known to be saved, or the zero time.
+func (r *Runner) Good() time.Time {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.folder == "" {
+		return folder.ReadBackupMark(r.first).Good
+	}
+	if good := r.parts[partLogs].good; !good.IsZero() {
+		return good
+	}
+	return r.listed
+}
+
+// Report is a condition.Source.
+func (r *Runner) Report(report *condition.Report) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.folder == "" {
+		r.reportCommand(report)
+		return
+	}
+	r.reportSheet(report)
+	if o := r.parts[wholeFolder]; o.failures > 1 {
+		report.Add(condition.BackupFailed, wholeFolder, fmt.Sprintf("The pilot can't keep its backup: %v. %s", o.err, r.stepFor(wholeFolder, o.err)))
+		report.Unknown(condition.BackupFailed) // of the parts
+		return
+	}
+	isWell := true
+	for _, part := range []string{partLogs, partKeys, partRootKeys, partDesks} {
+		isWell = r.reportPart(report, part) && isWell
+	}
+	if isWell {
+		report.Note(fmt.Sprintf("The backup in %s was up to date at %s.", r.folder, condition.Time(r.parts[partLogs].good)))
+	}
+}
+
+// reportPart lets one failure pass, because a run may meet a town that is just joining.
+func (r *Runner) reportPart(report *condition.Report, part string) (isWell bool) {
+	o := r.parts[part]
+	switch since := cmp.Or(o.good, r.started); {
+	case o.failures > 1:
+		report.Add(condition.BackupFailed, part, fmt.Sprintf("The backup of %s fails: %v. %s", title(part), o.err, r.stepFor(part, o.err)))
+	case part != partLogs && r.parts[partLogs].failures > 1 && o.good.IsZero(): // They wait for the logs.
+	case r.saver.now().Sub(since) > rescue.MaxAge:
+		report.Add(condition.BackupOld, part, fmt.Sprintf("No backup of %s has ended since %s. See whether the disk of %s answers, and whether a check or a restore is still using it. Then start the pilot again.",
+			title(part), condition.Time(since), r.folder))
+	case o.good.IsZero():
+		report.Unknown(condition.BackupFailed)
+		report.Unknown(condition.BackupOld)
+	default:
+		return o.err == nil
+	}
+	return false
+}
+
+func (r *Runner) stepFor(part string, err error) string {
+	if own, is := errors.AsType[*ownFault](err); is {
+		return own.step
+	}
+	another := fmt.Sprintf("give the pilot an empty folder: cityproof-node set-backup FOLDER --dir %s", r.saver.dir)
+	switch {
+	case errors.Is(err, rescue.ErrAhead):
+		return "Nothing in it is replaced. Make sure that no second copy of this pilot runs. Then " + another
+	case errors.Is(err, errNoList), part == wholeFolder && errors.Is(err, os.ErrNotExist):
+		return "Mount its disk. If that is gone for good, " + another
+	case errors.Is(err, errOtherSigner), errors.Is(err, errListDamaged):
+		return "Mount the right disk, or keep this folder and " + another
+	case errors.As(err, new(*rescue.UnreadError)):
+		return "Mend what cityproof-node status says about that log. The backup then goes on by itself."
+	}
+	return fmt.Sprintf("Make room in %s, and let the pilot's user write there; the backup then goes on by itself. If it is damaged, %s", r.folder, another)
+}
+
+func (r *Runner) reportSheet(report *condition.Report) {
+	file := filepath.Join(r.saver.dir, SheetFile)
+	info, err := os.Stat(file)
+	if err != nil {
+		return
+	}
+	text := fmt.Sprintf("The backup's sheet is still in %s, and would be lost with this server. Print it, and delete that file.", file)
+	if r.saver.now().Sub(info.ModTime()) < sheetGrace {
+		report.Note(text)
+		return
+	}
+	report.Add(condition.BackupSheet, "", text)
+}
+
+// reportCommand is for a pilot whose logs are saved by cityproof-node backup, if that has ever run.
+func (r *Runner) reportCommand(report *condition.Report) {
+	mark := folder.ReadBackupMark(r.first)
+	step := fmt.Sprintf("Run cityproof-node backup FOLDER --config %s as the pilot's user, and mend what it says. Or let the pilot back itself up: cityproof-node set-backup FOLDER --dir %s",
+		pilot.ConfigFile(r.saver.dir), r.saver.dir)
+	switch {
+	case mark.Failure != "":
+		report.Add(condition.BackupFailed, partLogs, fmt.Sprintf("The last backup of the logs failed: %s. %s", mark.Failure, step))
+	case mark.Good.IsZero():
+	case r.saver.now().Sub(mark.Good) > rescue.MaxAge:
+		report.Add(condition.BackupOld, partLogs, fmt.Sprintf("The last backup of the logs was at %s, so its timer does not run. %s", condition.Time(mark.Good), step))
+	default:
+		report.Note("The last backup of the logs was at " + condition.Time(mark.Good) + ".")
+	}
+}

@@ -1,0 +1,231 @@
+package backup
+
+import (
+	"archive/tar"
+	"bytes"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"filippo.io/age/armor"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/node/rescue"
+	"github.com/cityproof/cityproof/internal/register/textfile"
+)
+
+const (
+	// rootKeysDir has the keys that may leave the server.
+	rootKeysDir = "secretariat/keys"
+	// namedDir is the folder, beside a node.yaml, under which the files that it names are saved.
+	namedDir = "named"
+	// maxLoose is the size up to which a file beside a node.yaml is saved. Larger ones are street maps.
+	maxLoose = 4 << 20
+)
+
+// files maps names in a tar file to paths on the disk.
+type files map[string]string
+
+// namedFiles maps each setting that names a small file to its path, which may lie anywhere.
+func namedFiles(cfg *config.Config) map[string]string {
+	own := cfg.Members[0]
+	all := map[string]string{
+		"alerts.mail.login_file": cfg.Alerts.Mail.LoginFile, "organisations": cfg.Organisations, "witnesses.policy": cfg.Witnesses.Policy,
+		"tls.certificate": cfg.TLS.Certificate, "tls.key": cfg.TLS.Key, "members.0.look.logo": own.Look.Logo,
+	}
+	for i, m := range cfg.Members {
+		all[fmt.Sprintf("members.%d.keys.passphrase_file", i)] = m.Keys.PassphraseFile
+	}
+	maps.DeleteFunc(all, func(_, file string) bool { return file == "" })
+	return all
+}
+
+// nodeDirs maps the name of each folder with a node.yaml to its path.
+func nodeDirs(dir string, cfg *config.Config) (map[string]string, error) {
+	folders, err := cfg.CityFolders()
+	all := map[string]string{"node": filepath.Join(dir, "node")}
+	for _, city := range slices.Concat(folders.Served, folders.Left) {
+		all["cities/"+filepath.Base(city)] = city
+	}
+	return all, err
+}
+
+// plainFiles lists the keys and settings that are found without reading any: all but the namedFiles,
+// and but those in rootKeysDir.
+func plainFiles(dir string, cfg *config.Config) (files, error) {
+	dirs, err := nodeDirs(dir, cfg)
+	if err != nil {
+		return nil, err
+	}
+	f, own := files{}, cfg.Members[0]
+	err = errors.Join(f.addFolder("node/registry/keys", filepath.Dir(cfg.Members[1].Keys.LogEd25519)), f.addTree("secretariat", filepath.Join(dir, "secretariat")))
+	for name, place := range dirs {
+		err = errors.Join(err, f.addFolder(name, place), f.addFolder(name+"/keys", filepath.Join(place, "keys")))
+	}
+	if cache, outside := filepath.Rel(dir, cfg.TLS.Autocert.Cache); outside == nil && filepath.IsLocal(cache) {
+		err = errors.Join(err, f.addFolder(filepath.ToSlash(cache), cfg.TLS.Autocert.Cache))
+	}
+	// Versions of root.json are public, and a restore must know the newest. Nothing else of state/ is taken.
+	for version := int64(2); exists(folder.KeptVersionFile(own, version)); version++ {
+		f[fmt.Sprintf("node/root.%d.json", version)] = folder.KeptVersionFile(own, version)
+	}
+	return f, err
+}
+
+// namedIn lists the namedFiles of all nodes in a pilot's folder.
+func namedIn(dir string, cfg *config.Config) (files, error) {
+	dirs, err := nodeDirs(dir, cfg)
+	f := files{}
+	for name, place := range dirs {
+		own, err := config.LoadFile(filepath.Join(place, "node.yaml"))
+		if err != nil { // A town that has left may have moved on. rescue.CheckFolder reports any other.
+			continue
+		}
+		for setting, file := range namedFiles(own) {
+			f[path.Join(name, namedDir, setting, filepath.Base(file))] = file
+		}
+	}
+	return f, err
+}
+
+func exists(file string) bool {
+	_, err := os.Stat(file)
+	return err == nil
+}
+
+// isLasting tells a file that is kept from one that somebody has left, or is about to rename.
+func isLasting(name string) bool { return !userfile.IsStray(name) && !strings.HasSuffix(name, ".new") }
+
+// addFolder adds the small files that lie directly in a folder, if that exists.
+func (f files) addFolder(name, dir string) error {
+	entries, err := os.ReadDir(dir)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	for _, e := range entries {
+		if e.IsDir() || !isLasting(e.Name()) {
+			continue
+		}
+		file := filepath.Join(dir, e.Name())
+		if info, err := os.Stat(file); err == nil && info.Mode().IsRegular() && info.Size() <= maxLoose {
+			f[name+"/"+e.Name()] = file
+		}
+	}
+	return err
+}
+
+// addTree adds all files below a folder, if that exists, but those in rootKeysDir.
+func (f files) addTree(name, dir string) error {
+	return fs.WalkDir(os.DirFS(dir), ".", func(below string, d fs.DirEntry, err error) error {
+		as := path.Join(name, below)
+		switch {
+		case errors.Is(err, fs.ErrNotExist):
+			return nil
+		case err != nil:
+			return err
+		case as == rootKeysDir && d.IsDir():
+			return fs.SkipDir
+		case d.Type().IsRegular() && !strings.HasSuffix(as, ".new"):
+			f[as] = filepath.Join(dir, below)
+		}
+		return nil
+	})
+}
+
+// stamp changes whenever one of the files does.
+func (f files) stamp() string {
+	sum := sha256.New()
+	for _, name := range slices.Sorted(maps.Keys(f)) {
+		if info, err := os.Stat(f[name]); err == nil {
+			fmt.Fprintln(sum, name, info.Size(), info.ModTime().UnixNano())
+		}
+	}
+	return string(sum.Sum(nil))
+}
+
+// pack writes a tar file whose bytes depend only on names and contents, and returns their hash.
+func (f files) pack(w io.Writer) (string, error) {
+	sum := sha256.New()
+	archive := tar.NewWriter(io.MultiWriter(w, sum))
+	for _, name := range slices.Sorted(maps.Keys(f)) {
+		content, err := os.ReadFile(f[name])
+		if errors.Is(err, fs.ErrNotExist) { // such as the logo of a town that has left
+			continue
+		}
+		if err != nil {
+			return "", err
+		}
+		if err := addTo(archive, name, content); err != nil {
+			return "", err
+		}
+	}
+	err := archive.Close()
+	return fmt.Sprintf("%x", sum.Sum(nil)), err
+}
+
+func addTo(archive *tar.Writer, name string, content []byte) error {
+	if err := archive.WriteHeader(&tar.Header{Name: name, Mode: 0o600, Size: int64(len(content))}); err != nil {
+		return err
+	}
+	_, err := archive.Write(content)
+	return err
+}
+
+// keysAndSettings lists all that the part "keys" holds, and the namedFiles among that.
+func keysAndSettings(dir string, cfg *config.Config) (all, named files, err error) {
+	if all, err = plainFiles(dir, cfg); err != nil {
+		return nil, nil, err
+	}
+	named, err = namedIn(dir, cfg)
+	maps.Copy(all, named)
+	return all, named, err
+}
+
+// readRootKeys returns the whole keys in rootKeysDir, by name. A file that is being shredded or copied,
+// or that is another pilot's root key, must not take the place of the saved one.
+func readRootKeys(dir string, v *root.Root) (map[string][]byte, error) {
+	found := files{}
+	if err := found.addFolder(".", filepath.Join(dir, rootKeysDir)); err != nil {
+		return nil, err
+	}
+	keys := map[string][]byte{}
+	for _, file := range found {
+		content, err := os.ReadFile(file)
+		if errors.Is(err, fs.ErrNotExist) {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		key, err := signingkey.ReadFile(file, nil)
+		isPlain := err == nil && (key.Role != signingkey.Root || v.IsGrown() || rescue.IsRootKeyOf(v, key))
+		if isPlain || bytes.Contains(textfile.Decode(content), []byte(armor.Footer)) {
+			keys[filepath.Base(file)] = content
+		}
+	}
+	return keys, nil
+}
+
+// keySetOf names the root keys of a version of root.json.
+func keySetOf(v *root.Root) string {
+	var keys []string
+	for _, key := range v.Keys {
+		keys = append(keys, string(key))
+	}
+	slices.Sort(keys)
+	return hashOf([]byte(strings.Join(keys, "")))
+}
+
+func hashOf(b []byte) string { return fmt.Sprintf("%x", sha256.Sum256(b)) }

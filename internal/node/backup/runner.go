@@ -1,0 +1,185 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"path/filepath"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/audit/remote"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/node/rescue"
+	"github.com/cityproof/cityproof/internal/node/wake"
+)
+
+const (
+	// poll is the time between two rounds.
+	poll = 3 * time.Second
+	// A part rests for restFactor times as long as its last run took, but at most for maxRest, or for
+	// maxRestAfterFailure. So a small pilot is saved within seconds, and a large one is not kept busy.
+	restFactor          = 50
+	maxRest             = 5 * time.Minute
+	maxRestAfterFailure = 30 * time.Second
+	scrubPeriod         = 24 * time.Hour
+	// lastRoundTimeout bounds the round that saves keys and desks when the pilot stops.
+	lastRoundTimeout = 10 * time.Second
+	// wholeFolder is the subject of a failure that stops all parts.
+	wholeFolder = "folder"
+)
+
+// Options are what a Runner gets from its node.
+type Options struct {
+	// Config is the node's at its start. The runner reads the file again for each round.
+	Config *config.Config
+	// Nodes reach the pilot at its public address.
+	Nodes *remote.Nodes
+	// Sizes returns those of the logs that the node keeps, by member, and the registry's under "".
+	Sizes func() map[string]uint64
+	Desks Desks
+}
+
+// Runner backs a running pilot up if its settings name a folder. Otherwise it watches what the command
+// cityproof-node backup reports.
+type Runner struct {
+	opts     Options
+	first    *config.Config // as at the start
+	saver    saver
+	scrubbed time.Time
+	rest     map[string]time.Time // until when, by part
+
+	mu      sync.Mutex // guards the following
+	folder  string
+	started time.Time          // with that folder
+	listed  time.Time          // the logs' time in its list
+	parts   map[string]outcome // by part, and for wholeFolder
+}
+
+// outcome is how a part has fared.
+type outcome struct {
+	good     time.Time
+	err      error
+	failures int // in a row
+}
+
+// NewRunner returns a runner for the pilot of opts.Config.
+func NewRunner(opts Options) *Runner {
+	cfg := opts.Config
+	dir := filepath.Dir(filepath.Dir(cfg.Members[0].Root))
+	return &Runner{opts: opts, first: cfg, started: cfg.Now(), saver: saver{dir: dir, desks: opts.Desks, now: cfg.Now},
+		rest: map[string]time.Time{}, folder: cfg.Backup.Folder, parts: map[string]outcome{}}
+}
+
+// Run saves each part soon after it changes, until ctx ends.
+func (r *Runner) Run(ctx context.Context) {
+	for ; ctx.Err() == nil; wake.Wait(ctx, poll, nil) {
+		r.round(ctx, partLogs, partKeys, partRootKeys, partDesks)
+	}
+	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastRoundTimeout)
+	defer cancel()
+	clear(r.rest)
+	r.round(last, partKeys, partRootKeys, partDesks) // The logs' port is closed.
+}
+
+func (r *Runner) round(ctx context.Context, parts ...string) {
+	cfg := r.settings()
+	if cfg.Backup.Folder == "" {
+		return
+	}
+	s := &r.saver
+	err := s.begin(ctx, cfg, 0)
+	if errors.Is(err, errBusy) {
+		return
+	}
+	if err != nil {
+		r.note(wholeFolder, err)
+		return
+	}
+	defer s.store.close()
+	if logs := s.store.list.Logs; logs != nil {
+		r.mu.Lock()
+		r.listed = logs.Made
+		r.mu.Unlock()
+	}
+	r.note(wholeFolder, errors.Join(s.tidy(), r.scrubDaily()))
+	for _, part := range parts {
+		begun := time.Now()
+		if begun.Before(r.rest[part]) || part != partLogs && r.mustKeepCopies() {
+			continue
+		}
+		err := r.save(ctx, part)
+		if ctx.Err() != nil {
+			return
+		}
+		r.note(part, err)
+		longest := maxRest
+		if err != nil {
+			longest = maxRestAfterFailure
+		}
+		r.rest[part] = time.Now().Add(min(restFactor*time.Since(begun), longest))
+	}
+}
+
+// settings reads node.yaml again. While that is damaged the last settings hold, and the part "keys" reports it.
+func (r *Runner) settings() *config.Config {
+	cfg, err := config.LoadFile(pilot.ConfigFile(r.saver.dir))
+	if err != nil || cfg.Cities == "" {
+		return r.opts.Config
+	}
+	if cfg.Backup != r.opts.Config.Backup {
+		clear(r.rest)
+		r.scrubbed, r.saver.signer = time.Time{}, nil
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.folder, r.started = cfg.Backup.Folder, r.saver.now()
+		clear(r.parts)
+	}
+	r.opts.Config = cfg
+	return cfg
+}
+
+func (r *Runner) scrubDaily() error {
+	if r.saver.now().Sub(r.scrubbed).Abs() < scrubPeriod {
+		return nil
+	}
+	if err := r.saver.scrub(); err != nil {
+		return err
+	}
+	r.scrubbed = r.saver.now()
+	return nil
+}
+
+// mustKeepCopies reports whether the backup may be worth more than this pilot's folder.
+func (r *Runner) mustKeepCopies() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return errors.Is(r.parts[partLogs].err, rescue.ErrAhead) || r.saver.awaitsLogs()
+}
+
+func (r *Runner) save(ctx context.Context, part string) error {
+	s := &r.saver
+	switch part {
+	case partKeys:
+		return s.saveKeys()
+	case partRootKeys:
+		return s.saveRootKeys()
+	case partDesks:
+		return s.saveDesks(ctx)
+	}
+	from := rescue.Source{Place: strings.TrimSuffix(s.cfg.Members[0].URL, "/"), Nodes: r.opts.Nodes, Now: s.now}
+	return s.saveLogs(ctx, from, r.opts.Sizes())
+}
+
+func (r *Runner) note(part string, err error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	o := r.parts[part]
+	o.err = err
+	o.failures++
+	if err == nil {
+		o = outcome{good: r.saver.now()}
+	}
+	r.parts[part] = o
+}

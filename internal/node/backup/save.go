@@ -1,0 +1,331 @@
+package backup
+
+import (
+	"archive/tar"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"maps"
+	"os"
+	"runtime/debug"
+	"slices"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/node/rescue"
+)
+
+const (
+	// keepDesks is how long a copy of the desks stays that is not the newest.
+	keepDesks = 30 * 24 * time.Hour
+	// refreshList is how often the list gets a new time although nothing has changed.
+	refreshList = 5 * time.Minute
+	// refreshLogs is how often the logs are compared although the pilot's own have not grown. A town that
+	// has left may have erased a text.
+	refreshLogs = 15 * time.Minute
+)
+
+// Desks are the functions of package gate, which this one may not import. Each takes the gate's folder.
+type Desks struct {
+	// Stamp returns a text that changes with the desks, or fs.ErrNotExist if there never were any.
+	Stamp    func(folder string) (string, error)
+	Snapshot func(ctx context.Context, folder string, w io.Writer) (cities, leftOut []string, err error)
+	Restore  func(ctx context.Context, folder, zipFile string) error
+}
+
+// saver writes the parts of one pilot. It remembers only what spares work, so disks may be swapped.
+type saver struct {
+	dir    string // the pilot's
+	desks  Desks
+	now    func() time.Time
+	signer *signingkey.Key
+
+	// These are of the present round.
+	cfg    *config.Config
+	newest *root.Root
+	store  *store
+
+	damaged map[string]bool // the hashes of copies that were read and found altered
+	// named and keysStamp are as at the last look that found the keys' hash to be keysHash.
+	named               files
+	keysStamp, keysHash string
+	logs                *rescue.Saved // of the last run, if that has succeeded
+}
+
+// begin opens the folder for a round, after which the caller closes s.store.
+func (s *saver) begin(ctx context.Context, cfg *config.Config, patience time.Duration) (err error) {
+	if s.cfg != nil && s.cfg.Backup.Folder != cfg.Backup.Folder {
+		s.logs = nil
+	}
+	s.cfg = cfg
+	if s.signer == nil {
+		if s.signer, err = readSigner(cfg); err != nil {
+			return err
+		}
+	}
+	if s.newest, err = folder.NewestRoot(cfg.Members[0]); err != nil {
+		return err
+	}
+	s.store, err = openStore(ctx, cfg.Backup.Folder, nameOf(s.signer.Public()), patience)
+	return err
+}
+
+// tidy removes leftovers and old copies. It frees their room before it writes, because the disk may be full.
+func (s *saver) tidy() error {
+	if err := s.store.removeLeftovers(); err != nil {
+		return err
+	}
+	l := s.store.list
+	next := l.without(func(c saved) bool { return c.Part == partDesks && s.now().Sub(c.Made) > keepDesks })
+	if last := l.newest(partDesks); s.cfg.DesksFolder == "" && last != nil && s.now().Sub(l.DesksSeen) > keepDesks {
+		next.Copies = slices.DeleteFunc(next.Copies, func(c saved) bool { return c.Part == partDesks })
+	}
+	for _, c := range l.Copies {
+		if !slices.ContainsFunc(next.Copies, func(kept saved) bool { return kept.File == c.File }) {
+			_ = os.Remove(s.store.path(c.File)) // If it stays, the next round says so.
+		}
+	}
+	next.Serial = max(l.Serial, s.store.highestSerial())
+	if next.Serial == l.Serial && len(next.Copies) == len(l.Copies) {
+		return nil
+	}
+	return s.store.commit(next, s.signer)
+}
+
+// scrub reads all copies that a restore would need, so that a damaged one is saved again.
+func (s *saver) scrub() error {
+	s.damaged = map[string]bool{}
+	for _, c := range s.store.list.Copies {
+		if !s.store.list.isNeeded(c) {
+			continue
+		}
+		err := s.store.verify(c)
+		if errors.Is(err, errAltered) {
+			s.damaged[c.SHA256] = true
+		} else if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	return nil
+}
+
+// isUsable reports whether a copy is there, and the present sheet opens it.
+func (s *saver) isUsable(c *saved) bool {
+	if c == nil || c.Recipient != s.cfg.Backup.Recipient || s.damaged[c.SHA256] {
+		return false
+	}
+	info, err := os.Lstat(s.store.path(c.File))
+	return err == nil && info.Size() == c.Size
+}
+
+// awaitsLogs reports whether the keys in the folder are from before a restore, and the logs have not
+// shown yet that this pilot continues that backup.
+func (s *saver) awaitsLogs() bool {
+	c := s.store.list.newest(partKeys)
+	return c != nil && c.Registry != s.newest.Terms.Registry.Origin && s.logs == nil && !s.newest.IsGrown()
+}
+
+// add writes a copy, and commits it in the place of earlier ones of its part that isReplaced chooses,
+// or that are of no use.
+func (s *saver) add(c *saved, fill func(io.Writer) error, isReplaced func(saved) bool) error {
+	c.Made, c.Recipient, c.Registry = s.now().UTC(), s.cfg.Backup.Recipient, s.newest.Terms.Registry.Origin
+	if err := s.store.write(c, fill); err != nil {
+		return err
+	}
+	next := s.store.list
+	next.Serial++
+	next.Copies = append(slices.Clone(next.Copies), *c)
+	if c.Part == partDesks {
+		next.DesksSeen = c.Made
+	}
+	return s.store.commit(next.without(func(old saved) bool { return old.Part == c.Part && (isReplaced(old) || !s.isUsable(&old)) }), s.signer)
+}
+
+func (s *saver) saveKeys() error {
+	seen, err := plainFiles(s.dir, s.cfg)
+	if err != nil {
+		return err
+	}
+	maps.Copy(seen, s.named)
+	stamp, last := seen.stamp(), s.store.list.newest(partKeys)
+	if s.isUsable(last) && stamp == s.keysStamp && last.Of == s.keysHash {
+		return nil
+	}
+	if err := rescue.CheckFolder(s.dir); err != nil {
+		return &ownFault{fmt.Errorf("the pilot's own folder is damaged, so the last copy stays: %w", err), "Mend that file."}
+	}
+	all, named, err := keysAndSettings(s.dir, s.cfg)
+	if err != nil {
+		return err
+	}
+	c := &saved{Part: partKeys}
+	fill := func(w io.Writer) (err error) {
+		c.Of, err = all.pack(w)
+		return err
+	}
+	if err := fill(io.Discard); err != nil {
+		return &ownFault{err, "Let the pilot's user read that file."}
+	}
+	if !s.isUsable(last) || last.Of != c.Of {
+		if err := s.add(c, fill, func(saved) bool { return true }); err != nil {
+			return err
+		}
+	}
+	s.named, s.keysStamp, s.keysHash = named, stamp, c.Of
+	return nil
+}
+
+// saveRootKeys adds a copy of those that are on the server and not in the backup. It never drops a key.
+func (s *saver) saveRootKeys() error {
+	keys, err := readRootKeys(s.dir, s.newest)
+	if err != nil {
+		return &ownFault{err, "Let the pilot's user read that file."}
+	}
+	c := &saved{Part: partRootKeys, Of: keySetOf(s.newest), Keys: map[string]string{}}
+	isNews := false
+	for name, content := range keys {
+		c.Keys[name] = hashOf(content)
+		holder := s.store.list.holderOf(name)
+		isNews = isNews || !s.isUsable(holder) || holder.Of != c.Of || holder.Keys[name] != c.Keys[name]
+	}
+	fill := func(w io.Writer) error {
+		archive := tar.NewWriter(w)
+		for _, name := range slices.Sorted(maps.Keys(keys)) {
+			if err := addTo(archive, rootKeysDir+"/"+name, keys[name]); err != nil {
+				return err
+			}
+		}
+		return archive.Close()
+	}
+	if isNews {
+		if err := s.add(c, fill, func(saved) bool { return false }); err != nil {
+			return err
+		}
+	}
+	return s.checkRootKeys()
+}
+
+// checkRootKeys returns an error if the folder and the sheet alone would not do for a restore.
+func (s *saver) checkRootKeys() error {
+	for n := 1; n <= rescue.RootKeysNeeded(s.newest) && !s.newest.IsGrown(); n++ {
+		holder := s.store.list.holderOf(rescue.RootKeyName(n))
+		if !s.isUsable(holder) || holder.Of != keySetOf(s.newest) {
+			return &ownFault{fmt.Errorf("the backup has no copy of the present %s that the present sheet opens, and a restore needs it", rescue.RootKeyName(n)),
+				fmt.Sprintf("Put the root keys into %s/%s for a minute, readable for the pilot's user. They then stay in the backup.", s.dir, rootKeysDir)}
+		}
+	}
+	return nil
+}
+
+// saveDesks keeps the newest copy, and the last one of each earlier day.
+func (s *saver) saveDesks(ctx context.Context) error {
+	if s.cfg.DesksFolder == "" {
+		return nil
+	}
+	last := s.store.list.newest(partDesks)
+	stamp, err := s.desks.Stamp(s.cfg.DesksFolder)
+	if errors.Is(err, fs.ErrNotExist) && last == nil {
+		return nil
+	}
+	if err != nil {
+		return &ownFault{err, fmt.Sprintf("Put the folder %s/cities back, or mount its disk. If you have removed all desks on purpose, make that folder anew.", s.cfg.DesksFolder)}
+	}
+	c := &saved{Part: partDesks, Of: stamp}
+	fill := func(w io.Writer) (err error) {
+		c.Cities, c.LeftOut, err = s.desks.Snapshot(ctx, s.cfg.DesksFolder, w)
+		c.LeftOut = c.LeftOut[:min(len(c.LeftOut), 4)]
+		return err
+	}
+	isOfToday := func(old saved) bool { return old.Registry == c.Registry && dayOf(old.Made) == dayOf(c.Made) }
+	if next := s.store.list; !s.isUsable(last) || last.Of != stamp {
+		err = s.add(c, fill, isOfToday)
+	} else if s.now().Sub(next.DesksSeen).Abs() >= refreshList {
+		next.DesksSeen = s.now().UTC()
+		err = s.store.commit(next, s.signer)
+	}
+	if err != nil {
+		return err
+	}
+	if left := s.store.list.newest(partDesks).LeftOut; len(left) > 0 {
+		return &ownFault{fmt.Errorf("the copy has all else, but leaves out links and unusable names, such as %.200q", left),
+			fmt.Sprintf("Look at them in %s/cities. Remove them, or mount their disk at that place instead.", s.cfg.DesksFolder)}
+	}
+	return nil
+}
+
+func dayOf(t time.Time) string { return t.UTC().Format(time.DateOnly) }
+
+// saveLogs runs rescue.Backup if the backup lacks anything of the logs whose sizes are given.
+func (s *saver) saveLogs(ctx context.Context, from rescue.Source, sizes map[string]uint64) error {
+	dir, err := s.store.logs()
+	if err != nil {
+		return err
+	}
+	next := s.store.list
+	if s.newest.IsGrown() {
+		return s.dropLogs(dir)
+	}
+	if s.hasAll(dir, sizes) {
+		if from.Now().Sub(next.Logs.Made).Abs() < refreshList {
+			return nil
+		}
+		next.Logs = &rescue.Saved{Made: from.Now().UTC(), Logs: next.Logs.Logs, Entries: next.Logs.Entries}
+		return s.store.commit(next, s.signer)
+	}
+	s.logs = nil
+	defer debug.FreeOSMemory() // The store and the replayed registry are of no use until the next run.
+	if from.First, err = folder.ReadRoot(s.cfg.Members[0].Root); err != nil {
+		return err
+	}
+	from.Newest, from.Progress = s.newest, func(_, _ uint64) {}
+	if next.Logs, err = rescue.Backup(ctx, from, dir); err != nil {
+		return err
+	}
+	if err := s.store.commit(next, s.signer); err != nil {
+		return err
+	}
+	s.logs = next.Logs
+	return nil
+}
+
+func (s *saver) hasAll(dir string, sizes map[string]uint64) bool {
+	listed := s.store.list.Logs
+	if s.logs == nil || listed == nil || listed.Entries != s.logs.Entries || s.now().Sub(s.logs.Made).Abs() >= refreshLogs || !rescue.IsThere(dir) {
+		return false
+	}
+	for id, size := range sizes {
+		if size > s.logs.Sizes[id] {
+			return false
+		}
+	}
+	return true
+}
+
+// dropLogs ends the logs' backup of a pilot that has grown, once the saved settings say so. The
+// partners have every final entry, no restore takes this copy, and no erasure would reach it.
+func (s *saver) dropLogs(dir string) error {
+	next := s.store.list
+	if next.Logs == nil && !exists(dir) {
+		return nil
+	}
+	if s.saveKeys() != nil {
+		return nil //nolint:nilerr // The part "keys" reports it.
+	}
+	next = s.store.list
+	next.Logs = nil
+	if err := s.store.commit(next, s.signer); err != nil {
+		return err
+	}
+	return os.RemoveAll(dir)
+}
+
+// ownFault is a failure whose cause lies in the pilot's folder, with its next step.
+type ownFault struct {
+	error
+	step string
+}

@@ -51,7 +51,7 @@ var typedGuides = struct{ demo, lone, alliance, few, pilot, developer []string }
 	demo:      []string{"README.md", "docs/journalist.md"},
 	lone:      []string{"docs/operator.md", "docs/officer.md", "docs/importing.md", "docs/desk.md", "docs/observing.md", "docs/running.md"},
 	alliance:  []string{"docs/alliance.md", "docs/joining.md", "docs/keys.md"},
-	pilot:     []string{"docs/secretariat.md", "docs/pilot.md", "docs/served-desks.md"},
+	pilot:     []string{"docs/secretariat.md", "docs/pilot.md", "docs/backups.md", "docs/served-desks.md"},
 	developer: []string{"docs/developer.md"},
 	few:       []string{"docs/witnesses.md"},
 }

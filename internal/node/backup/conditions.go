@@ -60,11 +60,11 @@ func (r *Runner) Report(report *condition.Report) {
 
 // reportPart lets one failure pass, because a run may meet a town that is just joining.
 func (r *Runner) reportPart(report *condition.Report, part string) (isWell bool) {
-	o := r.parts[part]
+	o, logs := r.parts[part], r.parts[partLogs]
 	switch since := cmp.Or(o.good, r.started); {
 	case o.failures > 1:
 		report.Add(condition.BackupFailed, part, fmt.Sprintf("The backup of %s fails: %v. %s", title(part), o.err, r.stepFor(part, o.err)))
-	case part != partLogs && r.parts[partLogs].failures > 1 && o.good.IsZero(): // They wait for the logs.
+	case part != partLogs && logs.failures > 1 && (o.good.IsZero() || errors.Is(logs.err, rescue.ErrAhead)): // It waits for the logs.
 	case r.saver.now().Sub(since) > rescue.MaxAge:
 		report.Add(condition.BackupOld, part, fmt.Sprintf("No backup of %s has ended since %s. See whether the disk of %s answers, and whether a check or a restore is still using it. Then start the pilot again.",
 			title(part), condition.Time(since), r.folder))

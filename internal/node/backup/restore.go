@@ -92,6 +92,10 @@ func Restore(ctx context.Context, o Restoring) (_ *Restored, err error) {
 		return nil, fmt.Errorf("%s: %w", o.Dir, err)
 	}
 	defer own.close()
+	if err := r.checkDir(); err != nil { // Another restore may have finished while this one waited.
+		_ = os.Remove(own.dir) // It is empty.
+		return nil, err
+	}
 	out, err := r.run(ctx)
 	if err != nil && rescue.IsInterrupted(r.file) {
 		return nil, err
@@ -143,7 +147,8 @@ func (r *restore) checkDir() error {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return office.Refusal.Of(err, "nothing was changed; give --dir a folder that you may write")
 	}
-	isUnfinished := !exists(r.file) || config.Unfinished(r.file) == unpacking || rescue.IsInterrupted(r.file)
+	isBegun := !exists(r.file) && !exists(filepath.Join(r.Dir, "node", "state"))
+	isUnfinished := isBegun || config.Unfinished(r.file) == unpacking || rescue.IsInterrupted(r.file)
 	if len(entries) == 0 || isUnfinished && exists(filepath.Join(r.Dir, scratchDir)) {
 		return nil
 	}

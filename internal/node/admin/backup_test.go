@@ -126,6 +126,32 @@ func TestBackupThatCannotBeWrittenLeavesTheOldOne(t *testing.T) {
 	}
 }
 
+func TestStrayFilesStopNoBackupAndNoRestore(t *testing.T) {
+	dir, quiet := t.TempDir(), slog.New(slog.DiscardHandler)
+	m, to := config.Member{Data: filepath.Join(dir, "data"), State: t.TempDir()}, filepath.Join(dir, "backup")
+	for _, size := range []uint64{5, 9} {
+		grow(t, m.Data, size)
+		if _, err := Backup(t.Context(), m, to, nil, quiet); err != nil {
+			t.Fatal(err)
+		}
+		for _, name := range []string{".DS_Store", "Desktop.ini", "data/Thumbs.db", "data/entries/._0.bundles", "data/pebble/desktop.ini"} {
+			if err := os.WriteFile(filepath.Join(to, name), []byte("stray"), 0o600); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	m.Data = t.TempDir()
+	if err := os.WriteFile(filepath.Join(m.Data, ".DS_Store"), nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if got, err := Restore(t.Context(), m, to, RestoreOptions{}, quiet); err != nil || got.Size != 9 {
+		t.Fatalf("Restore = %v, %v, want size 9", got, err)
+	}
+	if _, err := os.Stat(filepath.Join(m.Data, "entries", "._0.bundles")); err == nil {
+		t.Error("a stray file is among the restored entries")
+	}
+}
+
 func TestSecondBackupLeavesTheFirstAlone(t *testing.T) {
 	m, first := config.Member{Data: filepath.Join(t.TempDir(), "data"), State: t.TempDir()}, opened(t, t.TempDir())
 	grow(t, m.Data, 5)

@@ -1,0 +1,151 @@
+package integration_test
+
+import (
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+// awaitGoodBackup waits until the pilot's own backup has all that the pilot has.
+func (p *pilotServer) awaitGoodBackup() {
+	p.t.Helper()
+	until(p.t, "check-backups is content", func() bool {
+		time.Sleep(time.Second / 2) // A check keeps the pilot out of the folder.
+		cmd := exec.CommandContext(p.t.Context(), cityproofNode, "check-backups", "--dir", p.dir)
+		cmd.Env = append(os.Environ(), "HOME="+p.home)
+		return cmd.Run() == nil
+	})
+}
+
+// strew puts a file manager's files into a folder and all below it.
+func (p *pilotServer) strew(dir string) {
+	p.t.Helper()
+	p.must(0, "bash", "-c", `for d in $(find "$0" -type d); do mkdir -p "$d/@eaDir"; for f in .DS_Store desktop.ini Thumbs.db ._heads ._0.bundles @eaDir/x; do echo stray >"$d/$f"; done; done`, dir)
+}
+
+func TestPilotComesBackFromItsFolderAndItsSheet(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	p := newPilot(t)
+	saved, sheet := filepath.Join(p.home, "saved"), filepath.Join(p.home, "sheet.txt")
+	noError(t, os.WriteFile(filepath.Join(p.home, "passphrase"), []byte("twelve ducks in a row\n"), 0o600))
+	p.flags = []string{"--backup", saved, "--sheet", sheet, "--passphrase-file", filepath.Join(p.home, "passphrase")}
+	p.start()
+	if strings.Contains(p.output(), "AGE-SECRET") {
+		t.Error("the sheet is in an output that is no terminal")
+	}
+	noError(t, os.Rename(filepath.Join(p.dir, "secretariat"), filepath.Join(p.home, "laptop")))
+	p.awaitGoodBackup()
+	p.must(0, "flock", "saved", "cp", "-a", "saved/logs", "older-logs")
+	dorp := p.addCity("nl-dorp")
+	p.publish(0, dorp, "plums")
+	p.strew("saved")
+	p.stop()
+	p.start() // It saves all at a start.
+	p.awaitGoodBackup()
+	check := []string{"check-backups", "--dir", p.dir}
+	flat := func(out string) string { return strings.Join(strings.Fields(out), " ") }
+	contains(t, flat(p.must(0, cityproofNode, check...)), "Without the sheet")
+	contains(t, flat(p.must(0, cityproofNode, append(check, "--sheet", sheet)...)), "passphrase was not tried")
+	contains(t, flat(p.must(0, cityproofNode, append(check, "--sheet", sheet, "--passphrase-file", "passphrase")...)), "keys good", "logs good")
+	p.kill()
+	noError(t, os.RemoveAll(p.dir))
+
+	restore := func(folder string, more ...string) []string {
+		return append([]string{"restore", folder, "--dir", p.dir, "--sheet", sheet, "--passphrase-file", "passphrase"}, more...)
+	}
+	before := sumsIn(t, saved)
+	p.must(0, "bash", "-c", "cp -a saved replayed && rm -r replayed/logs && mv older-logs replayed/logs && cp -a saved cut && rm -r cut/logs/logs/pebble && echo 'another passphrase' >wrong")
+	for want, args := range map[string][]string{"an older copy": restore("replayed"), "damaged or cut short": restore("cut"), "passphrase": restore("saved", "--passphrase-file", "wrong")} {
+		out, _ := exec.CommandContext(t.Context(), "env", append([]string{"-C", p.home, "HOME=" + p.home, cityproofNode}, args...)...).CombinedOutput()
+		contains(t, flat(string(out)), "error:", want)
+		if _, err := os.Stat(p.dir); err == nil {
+			t.Fatalf("the restore that fails with %q has left its folder", want)
+		}
+	}
+	for _, sign := range []string{"node/root.json", "node/registry/state"} { // one of each half
+		cmd := exec.CommandContext(t.Context(), cityproofNode, restore("saved")...)
+		cmd.Dir, cmd.Env = p.home, append(os.Environ(), "HOME="+p.home)
+		noError(t, cmd.Start())
+		for deadline := time.Now().Add(patience); time.Now().Before(deadline); time.Sleep(time.Millisecond) {
+			if _, err := os.Stat(filepath.Join(p.dir, sign)); err == nil {
+				break
+			}
+		}
+		_ = cmd.Process.Kill()
+		_ = cmd.Wait()
+		if _, err := os.Stat(p.config + ".unfinished"); err != nil { // It has won the race.
+			noError(t, os.RemoveAll(p.dir))
+		}
+	}
+	contains(t, p.must(0, cityproofNode, restore("saved")...), "Restored 3 logs", "the same sheet")
+	contains(t, p.must(1, cityproofNode, restore("saved")...), "not empty")
+	if !maps.Equal(before, sumsIn(t, saved)) {
+		t.Error("a restore has changed the backup")
+	}
+
+	p.flags = nil
+	for range 2 { // The second restore is from what the restored pilot has saved.
+		p.start()
+		p.await("/en/records/nl-dorp/not/1", "plums")
+		contains(t, p.must(0, cityproof, "audit", "--root", filepath.Join(p.dir, "secretariat", "root.json")), "TRUE", "restored")
+		p.awaitGoodBackup()
+		p.kill()
+		noError(t, os.RemoveAll(p.dir))
+		p.must(0, cityproofNode, restore("saved")...)
+	}
+}
+
+func TestSafeCopyWithoutRootKeysIsNotGood(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	p := newPilot(t)
+	p.start()
+	noError(t, os.Rename(filepath.Join(p.dir, "secretariat", "keys"), filepath.Join(p.home, "laptop")))
+	p.backUp()
+	p.strew("saved")
+	out := p.must(1, cityproofNode, "check-backups", "--dir", p.dir, "--keys", "keys.tar", "--logs", "saved")
+	contains(t, strings.Join(strings.Fields(out), " "), "keys incomplete it lacks the root key", "logs good")
+}
+
+// BenchmarkBackupWithoutNews prints the processor time that ten minutes cost in which nothing changes:
+// for the three backups by hand, once each, and for a pilot that backs itself up, beyond one that does not.
+//
+//	go test ./integration -run NONE -bench BackupWithoutNews -benchtime 1x -timeout 1h
+func BenchmarkBackupWithoutNews(b *testing.B) {
+	c := &country{pilotServer: newPilot(b)}
+	c.flags = append(c.flags, "--desks", strings.Replace(c.url, "127.0.0.1", "desks.localhost", 1), "--serve-desks")
+	c.start()
+	c.grow(testenv.Size(1, 196))
+	c.must(0, "bash", "-c", `for town in pilot/cities/*; do d=pilot/desks/cities/${town##*/}/workspace; mkdir -p $d; for i in {1..20}; do head -c 3000 /dev/urandom | base64 >$d/$i.yaml; done; done`)
+	byHand := func(name string, args ...string) {
+		for range 2 { // The second run has no news.
+			cmd := exec.CommandContext(b.Context(), args[0], args[1:]...)
+			cmd.Dir, cmd.Env = c.home, append(os.Environ(), "HOME="+c.home)
+			noError(b, cmd.Run())
+			b.ReportMetric(spentBy(cmd.ProcessState).cpu.Seconds(), name+"-by-hand-s")
+		}
+	}
+	byHand("keys", "bash", "-c", "cd pilot && tar cf ../keys.tar secretariat node/registry/keys {node,cities/*}/{keys,*.yaml,*.json}")
+	byHand("logs", cityproofNode, "backup", "by-hand", "--config", c.config)
+	byHand("desks", cityproof, "desks", "backup", "desks.zip", "--dir", "pilot/desks")
+
+	process, rest := &member{a: &alliance{t: b}, run: c.process}, testenv.Size(time.Second, 5*time.Minute)
+	idle := func() float64 {
+		time.Sleep(rest / 5)
+		before := process.cpu()
+		time.Sleep(rest)
+		return (process.cpu() - before).Seconds() * float64(10*time.Minute) / float64(rest)
+	}
+	without := idle()
+	c.must(0, cityproofNode, "set-backup", "saved", "--dir", c.dir)
+	c.awaitGoodBackup()
+	b.ReportMetric(without, "idle-pilot-s")
+	b.ReportMetric(idle()-without, "own-backup-s")
+}

@@ -209,7 +209,7 @@ func readRootKeys(dir string, v *root.Root) (map[string][]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		key, err := signingkey.ReadFile(file, nil)
+		key, err := signingkey.Parse(textfile.Lines(content))
 		isPlain := err == nil && (key.Role != signingkey.Root || v.IsGrown() || rescue.IsRootKeyOf(v, key))
 		if isPlain || bytes.Contains(textfile.Decode(content), []byte(armor.Footer)) {
 			keys[filepath.Base(file)] = content

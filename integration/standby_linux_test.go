@@ -113,7 +113,7 @@ func (m *member) stallBackup() io.Closer {
 	c, err := net.Dial("unix", m.file("node/state/control.sock"))
 	noError(t, err)
 	t.Cleanup(func() { _ = c.Close() })
-	_, err = io.WriteString(c, "POST /checkpoint HTTP/1.1\r\nHost: node\r\n\r\n")
+	_, err = io.WriteString(c, "POST /checkpoint HTTP/1.1\r\nHost: node\r\nAuthorization: Bearer "+string(read(t, m.file("node/state/control.secret")))+"\r\n\r\n")
 	noError(t, err)
 	status, err := bufio.NewReader(c).ReadString('\n')
 	noError(t, err)

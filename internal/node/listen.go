@@ -102,10 +102,15 @@ func (n *node) openControl(c *admin.Control) (*private, error) {
 		n.opts.Logger.Warn("no control socket: stop the node for backups, or give its state a shorter path", slog.String("path", path))
 		return nil, nil
 	}
+	handler, err := c.Handler()
+	if err != nil {
+		n.opts.Logger.Warn("no control socket: stop the node for backups, or restart it once it can write its state", slog.Any("err", err))
+		return nil, nil
+	}
 	l, err := listenPrivate("unix:" + path)
 	if err != nil {
 		return nil, err
 	}
-	s := &http.Server{Handler: c.Handler(), ReadHeaderTimeout: 10 * time.Second}
+	s := &http.Server{Handler: handler, ReadHeaderTimeout: 10 * time.Second}
 	return &private{l, func(l net.Listener) error { return serveHTTP(s, l) }, func() { _ = s.Close() }}, nil
 }

@@ -21,7 +21,8 @@ import (
 )
 
 // The control socket is in the member's state directory, which only the node's user can enter. The
-// backup command uses it to get a checkpoint of the database from a running node.
+// backup command uses it to get a checkpoint of the database from a running node. A caller must show the
+// secret that lies beside it: a confined desk of the same user can't read that, but may reach the socket.
 
 // maxSocketPath is the longest path of a Unix socket.
 const maxSocketPath = 107
@@ -51,11 +52,15 @@ func (c *Control) Socket() (path string, usable bool) {
 	return path, len(path) <= maxSocketPath
 }
 
-// Handler answers the calls on the control socket.
-func (c *Control) Handler() http.Handler {
+// Handler answers the calls on the control socket that show its secret. It makes one if there is none.
+func (c *Control) Handler() (http.Handler, error) {
+	secret, err := ensureControlSecret(c.cfg)
+	if err != nil {
+		return nil, fmt.Errorf("making the secret of the control socket: %w", err)
+	}
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST /checkpoint", c.serve)
-	return mux
+	return requireSecret(secret, mux), nil
 }
 
 // checkpointed is the answer: where the checkpoint is.
@@ -148,6 +153,9 @@ func borrowCheckpoint(ctx context.Context, m config.Member) (dir string, done fu
 	client := &http.Client{Transport: &http.Transport{DialContext: func(context.Context, string, string) (net.Conn, error) { return conn, nil }}}
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://localhost/checkpoint", nil)
 	if err != nil {
+		return "", nil, true, errors.Join(err, conn.Close())
+	}
+	if err := showSecret(req, m); err != nil {
 		return "", nil, true, errors.Join(err, conn.Close())
 	}
 	resp, err := client.Do(req) //nolint:bodyclose // done closes the connection: the body lasts as long as the checkpoint

@@ -171,7 +171,7 @@ func (r *register) scorecard(ctx context.Context, day string, principle int, cit
 		}
 	}
 	if err == nil && len(r.found.Gaps) > 0 {
-		card.withoutRanks(r.App)
+		card.withoutRanks(r.App, r.whyIncomplete())
 	}
 	return card, err
 }
@@ -198,9 +198,22 @@ func whyUnranked(code string) string {
 	return term.Line(code)
 }
 
+// whyIncomplete names the kind of the gaps. Those of the registry say what they are, such as an expired root.json.
+func (r *register) whyIncomplete() string {
+	const unread = "not every log could be read to its end"
+	var why []string
+	if h := r.found.Heads; h != nil {
+		why = slices.Clone(h.Registry.Reasons)
+	}
+	if len(r.found.Gaps) > len(why) {
+		why = append(why, unread)
+	}
+	return term.Line(strings.Join(why, ", and "))
+}
+
 // withoutRanks takes out what would blame a city for what this machine could not read.
-func (c *scorecard) withoutRanks(a *app.App) {
-	a.Note("%s", a.Fit("warning: not every log could be read to its end. So nobody is ranked, and a score may be too low or too high."))
+func (c *scorecard) withoutRanks(a *app.App, why string) {
+	a.Note("%s", a.Fit("warning: "+why+". So nobody is ranked, and a score may be too low or too high."))
 	for i := range c.Cities {
 		if c.Cities[i].Rank, c.Cities[i].Sharing = 0, 0; c.Cities[i].Unranked == rulebook.SilentLog {
 			c.Cities[i].Unranked = ""

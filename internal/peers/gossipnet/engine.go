@@ -128,6 +128,8 @@ type Engine struct {
 	own    []ownLog
 	limits map[string]*quota
 	conns  map[string]*conn
+
+	reach sync.Map // a Reach by the id of each peer that was tried
 }
 
 // quota is what a member may do.
@@ -361,7 +363,12 @@ func (e *Engine) round(ctx context.Context, full bool) {
 	var g sync.WaitGroup
 	for i, p := range peers {
 		g.Go(func() {
-			if err := e.exchange(ctx, p.ID, full && i == 0); err != nil && ctx.Err() == nil {
+			err := e.exchange(ctx, p.ID, full && i == 0)
+			if ctx.Err() != nil {
+				return
+			}
+			e.noteReach(p.ID, err)
+			if err != nil {
 				e.opts.Logger.Debug("a peer can't be gossiped with", slog.String("peer", p.ID), slog.Any("err", err))
 			}
 		})

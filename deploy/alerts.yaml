@@ -1,4 +1,5 @@
 # Prometheus alerting rules for a node that is scraped as the job "cityproof".
+# They are optional: the node tells of the same faults itself, unless it is down.
 # docs/runbook.md has a section for each. A warning can wait for the next working day.
 groups:
   - name: cityproof

@@ -284,8 +284,8 @@ peers:
   # least 100ms.
   gossip: 10s
 
-# Whom to wake when there is proof that a log or witness lied. Each way that is set is
-# used; the node's own log has the alarm too. None set: nobody is woken.
+# Whom to tell when a condition that cityproof-node status lists begins or ends. Each way
+# that is set is used; the node's own log has the alarm too. None set: nobody is woken.
 alerts:
   # Gets {"subject": …, "text": …} by POST.
   webhook: ""

@@ -42,6 +42,7 @@ func (a *allied) runRound(ctx context.Context, round func(context.Context) error
 	a.rounding.Lock()
 	defer a.rounding.Unlock()
 	err := a.inTurn(ctx, round)
+	a.noteRound(err)
 	if err == nil {
 		return untilDue()
 	}
@@ -50,6 +51,15 @@ func (a *allied) runRound(ctx context.Context, round func(context.Context) error
 		a.said = time.Now()
 	}
 	return retryRound
+}
+
+// noteRound keeps the failure for the list of conditions. To wait for one's admission is none.
+func (a *allied) noteRound(err error) {
+	if err == nil || errors.Is(err, errNothingToShow) || !a.cfg.Registry && a.local.Entry() == nil && a.alliance.Known().Root() != nil {
+		a.roundFailure.Store(nil)
+		return
+	}
+	a.roundFailure.Store(new(err.Error()))
 }
 
 func (a *allied) inTurn(ctx context.Context, round func(context.Context) error) error {

@@ -42,6 +42,7 @@ func (m *member) foreignHead(note []byte) {
 	if err != nil || m.signedHere(head) {
 		return
 	}
+	m.sawForeign.Store(true)
 	first := m.signer.Halted() == nil
 	m.signer.HaltKeys(&foreignError{head})
 	path, err := m.keepForeign(head, note)
@@ -53,11 +54,11 @@ func (m *member) foreignHead(note []byte) {
 		attrs = append(attrs, slog.Any("err", err))
 	}
 	m.logger.Error("ALARM: others hold a head of this log that this node did not sign; it signs nothing any more", attrs...)
-	m.outbox.Alarm("Cityproof: somebody else signs for "+m.origin, (&foreignError{head}).Error()+"\n"+
-		"Until this is settled the node only reads. If a copy of it runs on another machine, stop one of the two for ever.\n"+
-		"If no copy runs, somebody has the log's keys: replace them (cityproof member change --new), and ask the root holders to settle the proof.\n"+
-		"If you put back an older disk, put back the newer one.\n")
 }
+
+const foreignAdvice = "Until this is settled the node only reads. If a copy of it runs on another machine, stop one of the two for ever.\n" +
+	"If no copy runs, somebody has the log's keys: replace them (cityproof member change --new), and ask the root holders to settle the proof.\n" +
+	"If you put back an older disk, put back the newer one."
 
 // foreign returns an error if somebody else is known to sign for the log. The witness and mirror
 // then stop too, since a clone of the node also has their keys.

@@ -105,6 +105,9 @@ func (h *health) look(ctx context.Context) error {
 		if why := m.ledger.ReadOnly(); why != "" {
 			return fmt.Errorf("%s: %w", m.origin, &ledger.ReadOnlyError{Reason: why})
 		}
+		if m.storesHalt() != nil { // The cause names files, and this text is public.
+			return fmt.Errorf("%s: the storage of its witness or its copies has failed, so they take no news and obey no erasure: the operator must run cityproof-node status", m.origin)
+		}
 		if err := h.readable(ctx, m); err != nil {
 			return fmt.Errorf("%s: %w", m.origin, err)
 		}

@@ -5,11 +5,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"log/slog"
 	"os"
 	"slices"
+	"sync/atomic"
 
 	"golang.org/x/sync/semaphore"
 
@@ -46,14 +46,17 @@ type member struct {
 	waiting waiting
 	state   *signingkey.State
 	signer  *signingkey.LogSigner
-	shared  *shared     // nil unless the log is in a store
-	stores  []io.Closer // of the witness and the mirror, in the order of their opening
+	shared  *shared        // nil unless the log is in a store
+	stores  []haltingStore // of the witness and the mirror, in the order of their opening
 
 	damages *scrub.Damages
 	scrub   *scrub.Scrubber // nil if scrubbing is off
 
 	changed wake.Signal // the log has a new head, or others must sign it
 	news    wake.Signal // wakes its indexer
+
+	roundFailure atomic.Pointer[string] // why the last round made nothing final; nil if it did, or had nothing to do
+	sawForeign   atomic.Bool            // a foreign head was shown since the start
 
 	stateLost bool // the state directory was lost, and the witnesses have not answered yet
 	// headsLost says that the city has the keys of a witness and a mirror, but not the heads that they

@@ -35,7 +35,7 @@ type Options struct {
 	// Reload tells (SIGHUP) when to read trust and certificates again; may be nil.
 	Reload <-chan os.Signal
 	// Ready is called once the public ports answer; its error ends the node. May be
-	// nil. A pilot calls it again after a city has gone.
+	// nil. It is called again whenever the node has opened its logs anew.
 	Ready func(Addresses) error
 	// Desks answers for the host name of Config.Desks. It is nil unless Config.DesksFolder is set.
 	Desks Desks
@@ -60,6 +60,19 @@ func Run(ctx context.Context, cfg *config.Config, opts Options) error {
 	for _, warning := range cfg.Warnings() {
 		opts.Logger.Warn("the configuration is of the first release", slog.String("advice", warning))
 	}
+	for {
+		err := runOnce(ctx, cfg, opts)
+		if !errors.Is(err, errRoomAgain) {
+			return err
+		}
+		if ctx.Err() != nil {
+			return nil
+		}
+		opts.Logger.Info("the node opens its stores again", slog.Any("why", errRoomAgain))
+	}
+}
+
+func runOnce(ctx context.Context, cfg *config.Config, opts Options) error {
 	if cfg.Store.IsSet() {
 		return runShared(ctx, cfg, opts)
 	}
@@ -77,7 +90,9 @@ func Run(ctx context.Context, cfg *config.Config, opts Options) error {
 }
 
 func newNode(cfg *config.Config, opts Options) *node {
-	return &node{cfg: cfg, opts: opts, metrics: telemetry.New(opts.Version), gate: priority.New()}
+	n := &node{cfg: cfg, opts: opts, metrics: telemetry.New(opts.Version), gate: priority.New()}
+	n.metrics.WatchConditions(n.conditions.Counts)
+	return n
 }
 
 // run serves the members. logs holds the logs that are in a store, by origin.
@@ -197,7 +212,9 @@ func (n *node) start(ctx context.Context, g *errgroup.Group, httpListener, grpcL
 	g.Go(func() error { n.tls.Keep(ctx); return nil })
 	n.conditions.Watch(n.tls.Report)
 	g.Go(func() error { n.members.outbox.Run(ctx); return nil })
-	g.Go(func() error { n.keepConditions(ctx); return nil })
+	n.watchMembers()
+	g.Go(func() error { n.keepConditions(ctx, n.members.outbox); return nil })
+	g.Go(func() error { return n.members.awaitRoom(ctx) })
 	close(l.serving)
 	for _, x := range n.indexers {
 		g.Go(func() error { x.run(ctx); return nil })

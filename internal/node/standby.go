@@ -10,6 +10,8 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -19,8 +21,10 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/ledger/trillianstore"
 	"github.com/cityproof/cityproof/internal/node/admin"
+	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/node/outbox"
 	"github.com/cityproof/cityproof/internal/node/wake"
 	"github.com/cityproof/cityproof/internal/serve/tileserver"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -192,11 +196,14 @@ func (s *standby) update(ctx context.Context) (why string, err error) {
 		case log.Leased:
 			why = "another machine is the writer"
 		case why == "" && c.cfg.Root == "" && log.Holder != c.machine:
-			why = "the writer is gone, and no witness can say what this lone log signed last: to take over here, run cityproof-node adopt"
+			why = writerGone + ", and no witness can say what this lone log signed last: to take over here, run cityproof-node adopt"
 		}
 	}
 	return why, nil
 }
+
+// writerGone begins a standby's reason if no machine has the lease.
+const writerGone = "the writer is gone"
 
 // errState ends a standby.
 var errState = errors.New("preparing the state directory")
@@ -250,7 +257,7 @@ func (s *standby) await(ctx context.Context, say func(why string, isTrouble bool
 			s.followed.Store(nil)
 		}
 		if why == "" && unfit != nil {
-			why = "the writer is gone"
+			why = writerGone
 		}
 		if unfit != nil {
 			why += ", and this node lacks the keys to take over"
@@ -303,6 +310,7 @@ func (n *node) standBy(ctx context.Context, store *trillianstore.Store) (t *term
 	var troubled atomic.Bool
 	why.Store(new("it is copying the log"))
 	n.metrics.WatchStandby(troubled.Load)
+	defer n.watchStandby(ctx, func() (string, bool) { return *why.Load(), troubled.Load() })()
 	mux, files := http.NewServeMux(), tileserver.New(n.gate, n.opts.Logger)
 	unavailable := func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Cache-Control", "no-store")
@@ -324,4 +332,28 @@ func (n *node) standBy(ctx context.Context, store *trillianstore.Store) (t *term
 		return err
 	})
 	return t, err
+}
+
+// watchStandby keeps a standby's list of conditions until stop is called.
+func (n *node) watchStandby(ctx context.Context, state func() (why string, isTrouble bool)) (stop func()) {
+	server := n.server()
+	n.conditions.Watch(func(r *condition.Report) {
+		switch why, isTrouble := state(); {
+		case strings.HasPrefix(why, writerGone):
+			r.Add(condition.NoWriter, "", "Nobody can publish: "+why+". "+server.Runbook("CityproofNoWriter"))
+		case isTrouble:
+			r.Add(condition.StandbyStuck, "", sentence(why)+" "+server.Output())
+		default:
+			r.Note("This node is a standby: " + why + ".")
+		}
+	})
+	ctx, cancel := context.WithCancel(ctx)
+	box := outbox.New(n.cfg, n.opts.Logger)
+	var g sync.WaitGroup
+	g.Go(func() { box.Run(ctx) })
+	g.Go(func() { n.keepConditions(ctx, box) })
+	return func() {
+		cancel()
+		g.Wait()
+	}
 }

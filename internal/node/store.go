@@ -15,6 +15,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/trillianstore"
+	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/wake"
@@ -172,6 +173,7 @@ func runShared(ctx context.Context, cfg *config.Config, opts Options) (err error
 		if err == nil {
 			n := newNode(cfg, opts)
 			n.metrics.WatchStore(func() bool { return isAlone(ctx, store) })
+			n.conditions.Watch(aloneSource(func() bool { return isAlone(ctx, store) }, n.server()))
 			err = t.run(ctx, n)
 		}
 		t.release()
@@ -186,6 +188,21 @@ func isAlone(ctx context.Context, store *trillianstore.Store) bool {
 	defer cancel()
 	replicated, err := store.IsReplicated(ctx)
 	return err == nil && !replicated
+}
+
+// aloneSource asks the database once a minute.
+func aloneSource(ask func() bool, server condition.Server) condition.Source {
+	var asked time.Time
+	var alone bool
+	return func(r *condition.Report) {
+		if time.Since(asked) >= time.Minute {
+			asked = time.Now()
+			alone = ask()
+		}
+		if alone {
+			r.Add(condition.StoreAlone, "", "It confirms writes that no second server has. Start its standby. "+server.Runbook("CityproofStoreAlone"))
+		}
+	}
 }
 
 // term is the time for which this node holds the lease.

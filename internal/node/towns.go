@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/node/admin"
+	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/wake"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -91,7 +92,7 @@ func (ts *towns) look(ctx context.Context) error {
 	}
 	for _, dir := range folders.Served {
 		if ts.sites[dir] == nil && time.Since(ts.whyClosed(dir).tried) >= townsRetry {
-			_ = ts.open(ctx, dir) // It tells the operator.
+			_ = ts.open(ctx, dir) // reportClosed tells the operator.
 		}
 	}
 	return nil
@@ -113,7 +114,7 @@ func (ts *towns) serve(ctx context.Context, dir string) error {
 	return nil
 }
 
-// open tells the operator once of each cause for which a folder stays closed. The caller holds mu.
+// open notes the cause for which a folder stays closed. The caller holds mu.
 func (ts *towns) open(ctx context.Context, dir string) error {
 	if err := ctx.Err(); err != nil {
 		return err
@@ -123,10 +124,6 @@ func (ts *towns) open(ctx context.Context, dir string) error {
 	if err == nil {
 		ts.closed.Delete(name)
 		return nil
-	}
-	if ctx.Err() == nil && ts.whyClosed(dir).why != err.Error() {
-		ts.node.opts.Logger.Error("a city's folder can't be opened, and the others go on", slog.String("folder", dir), slog.Any("err", err))
-		ts.node.members.outbox.Alarm(name+" is not served", fmt.Sprintf("%v\nThe other cities go on. Mend the folder %s, or move it away if it is no city's.", err, dir))
 	}
 	ts.closed.Store(name, closedTown{err.Error(), time.Now()})
 	return err
@@ -166,6 +163,15 @@ func (ts *towns) closedNames() (names []string) {
 	}
 	slices.Sort(names)
 	return names
+}
+
+func (ts *towns) reportClosed(r *condition.Report) {
+	for _, name := range ts.closedNames() {
+		dir := filepath.Join(ts.node.cfg.Cities, name)
+		if why := ts.whyClosed(dir).why; why != "" {
+			r.Add(condition.CityClosed, name, fmt.Sprintf("Its folder can't be opened: %s.\nThe other cities go on. Mend the folder %s, or move it away if it is no city's. The pilot tries it every ten seconds.", why, dir))
+		}
+	}
 }
 
 // explainClosed answers at the address of a city that could not be opened. Its cause may name files,

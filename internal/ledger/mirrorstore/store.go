@@ -67,6 +67,9 @@ func (s *Store) database() *database {
 // Halted is closed when the current database halts.
 func (s *Store) Halted() <-chan struct{} { return s.database().pebble.Halted() }
 
+// Err returns why the current database has halted, or nil.
+func (s *Store) Err() error { return s.database().pebble.Err() }
+
 // Renew replaces the database with an empty one if a damaged file has halted it, and reports whether it did. Logs
 // obtained earlier then return ErrRetired. After an error Renew may be called again.
 func (s *Store) Renew() (renewed bool, err error) {

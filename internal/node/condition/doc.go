@@ -11,9 +11,9 @@
 //		r.Note("The last backup of the logs was at " + condition.Time(good) + ".")
 //	})
 //
-// The list remembers since when each condition holds, logs it, and tells the operator when it begins,
-// once a week, and when it ends. A new kind of condition needs a row in kinds.go, and a section in
-// docs/runbook.md.
+// [Server] words the commands of a next step. The list remembers since when each condition holds, logs it, and tells the operator when it begins,
+// once a week, and when it ends. [Read] shows it to another process. A new kind of condition needs a row in
+// kinds.go, and one in docs/runbook.md.
 //
 // The package does not decide whether a node is ready, and does not send messages itself.
 package condition

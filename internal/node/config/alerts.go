@@ -11,7 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// Alerts are the ways to wake the operator when there is evidence against a log or witness.
+// Alerts are the ways to wake the operator when something is wrong.
 type Alerts struct {
 	Webhook       string   `yaml:"webhook"`
 	WebhookFormat string   `yaml:"webhook_format"`
@@ -21,6 +21,9 @@ type Alerts struct {
 
 // Hook returns the webhook with its format.
 func (a Alerts) Hook() notify.Webhook { return notify.Webhook{URL: a.Webhook, Format: a.WebhookFormat} }
+
+// Ways counts the webhook, the command and the mailboxes that are named.
+func (a Alerts) Ways() int { return min(len(a.Webhook), 1) + min(len(a.Command), 1) + len(a.Mail.To) }
 
 // Mail is the server for alerts and reminders, and who gets the alerts.
 type Mail struct {

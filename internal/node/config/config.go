@@ -55,6 +55,7 @@ type Config struct {
 	// Unread says which of the folders in Cities could not be read, and so are not among the Members.
 	Unread error `yaml:"-"`
 
+	file  string           // see File
 	clock func() time.Time // see SetClock
 }
 
@@ -259,9 +260,13 @@ func LoadFile(file string) (*Config, error) {
 	if err != nil {
 		return nil, fmt.Errorf("configuration %s: %w", file, err)
 	}
+	c.file = filepath.Join(dir, filepath.Base(file))
 	c.leaveFormerAlliances()
 	return c, nil
 }
+
+// File returns the absolute path from which the configuration was loaded, or "".
+func (c *Config) File() string { return c.file }
 
 // Parse reads a configuration whose relative paths start at dir.
 func Parse(b []byte, dir string) (*Config, error) {

@@ -47,6 +47,7 @@ type Alliance struct {
 	certificate tls.Certificate   // of gossip
 	evidence    *evidencestore.Store
 	newEvidence chan struct{} // signals a proof that the registry may not have
+	unkept      sync.Map      // an unkeptProof by each accused log
 	news        wake.Signal   // wakes the indexer
 	alert       func(subject, text string)
 
@@ -89,7 +90,7 @@ type Options struct {
 	// Client and Dial reach the other members, by HTTP and for gossip.
 	Client *http.Client
 	Dial   func(ctx context.Context, network, address string) (net.Conn, error)
-	// Alert tells the operator of new evidence. It must not block.
+	// Alert tells the operator of an event that is no condition. It must not block.
 	Alert  func(subject, text string)
 	Logger *slog.Logger
 }

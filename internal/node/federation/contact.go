@@ -2,11 +2,8 @@ package federation
 
 import (
 	"fmt"
-	"log/slog"
 	"sync"
 	"time"
-
-	"github.com/cityproof/cityproof/internal/alliance/root"
 )
 
 // strandedAfter is how long no other witness may answer before a node says that it is stranded.
@@ -45,6 +42,11 @@ func (a *Alliance) Trouble() error {
 			return fmt.Errorf("the witness of %s: %w", l.cfg.City, err)
 		}
 	}
+	return a.stranded()
+}
+
+// stranded returns an error if no other witness has answered for a while.
+func (a *Alliance) stranded() error {
 	v, c := a.Root(), &a.contact
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -54,25 +56,4 @@ func (a *Alliance) Trouble() error {
 	return fmt.Errorf("no other witness of root.json, version %d, answers, and no known member has a newer version. Check this node's network. "+
 		"If the witnesses have been replaced, get the newest root.json from a current member, compare its fingerprint, "+
 		"put it in the place of this node's, and restart the node", v.Version)
-}
-
-// warner returns a function that logs what the operator must know, and each such thing again after a day.
-func (a *Alliance) warner() func() {
-	var troubled, reminded time.Time
-	isDue := func(last *time.Time) bool {
-		now := a.cfg.Now()
-		if now.Sub(*last).Abs() < 24*time.Hour {
-			return false
-		}
-		*last = now
-		return true
-	}
-	return func() {
-		if err := a.Trouble(); err != nil && isDue(&troubled) {
-			a.logger.Error("this node is not ready", slog.Any("err", err))
-		}
-		if v, now := a.Root(), a.cfg.Now(); v.ExpiredAt(now.Add(root.RenewBefore)) && isDue(&reminded) {
-			a.logger.Warn("root.json needs its next version", slog.String("why", v.Expiry(now)))
-		}
-	}
 }

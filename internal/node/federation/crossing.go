@@ -18,7 +18,7 @@ type Crossing struct {
 	alliance *Alliance
 	files    folder.Crossing
 	stage    atomic.Int32
-	told     atomic.Pointer[string] // the last refusal of which the operator has heard
+	refusal  atomic.Pointer[string] // why the last crossing was not taken
 }
 
 // Stage returns how far the pilot on this node has closed. It is folder.Open on any other node.
@@ -75,13 +75,13 @@ func (c *Crossing) adopt(ctx context.Context, next *root.Root) error {
 		return a.follower.AdoptConfirmed(next)
 	}
 	text := err.Error()
-	if last := c.told.Swap(&text); last == nil || *last != text {
-		const advice = "Ask two of the new witnesses for the fingerprint. Then stop this node, and run cityproof-node follow with --fingerprint. A partner runs cityproof-node vouch instead."
-		a.logger.Error("ALARM: this node does not follow the pilot into an alliance", slog.String("why", text), slog.String("advice", advice))
-		a.alert("Cityproof: this node does not follow the pilot into an alliance", text+".\n"+advice)
+	if last := c.refusal.Swap(&text); last == nil || *last != text {
+		a.logger.Error("ALARM: this node does not follow the pilot into an alliance", slog.String("why", text), slog.String("advice", crossingAdvice))
 	}
 	return err
 }
+
+const crossingAdvice = "Ask two of the new witnesses for the fingerprint. Then stop this node, and run cityproof-node follow with --fingerprint. A partner runs cityproof-node vouch instead."
 
 func (c *Crossing) checkSeal(ctx context.Context, crossing *root.Root) error {
 	a, r := c.alliance, c.alliance.Roster()

@@ -11,6 +11,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/reply"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 )
@@ -42,17 +43,42 @@ func (a *Alliance) addEvidence(e *evidence.Evidence) error {
 		a.onOwnHead(note)
 	}
 	fresh, err := a.evidence.Add(e, f)
-	if err != nil || !fresh {
+	if err != nil { // Gossip hands a proof over only once.
+		a.unkept.Store(e.Origin(), unkeptProof{e, f})
 		return err
 	}
+	if !fresh {
+		return nil
+	}
 	a.logger.Error("ALARM: there is a proof of misbehaviour", slog.String("says", f.String()), slog.String("kind", f.Kind.String()), slog.String("evidence", f.Key()))
-	text := f.Explain() + fmt.Sprintf("\nThe proof is %s.evidence in state/evidence of this node; anybody checks it with: cityproof evidence verify FILE\n", f.Key())
-	a.alert("Cityproof: "+f.String(), text)
+	if f.Accused == evidence.AccusedKey { // Any other is a condition.
+		a.alert("Cityproof: "+f.String(), a.explain(f))
+	}
 	select {
 	case a.newEvidence <- struct{}{}:
 	default: // a wake-up is already pending
 	}
 	return nil
+}
+
+func (a *Alliance) explain(f *evidence.Finding) string {
+	return f.Explain() + "\nAnybody can check the proof:" +
+		condition.ServerOf(a.cfg.File()).Command("cityproof", "evidence", "verify", a.evidence.File(f.Key()), "--root", a.versions.file(a.Root().Version))
+}
+
+// unkeptProof is one that could not be written.
+type unkeptProof struct {
+	proof   *evidence.Evidence
+	finding *evidence.Finding
+}
+
+// keepUnkept tries to write them again.
+func (a *Alliance) keepUnkept() {
+	for origin, value := range a.unkept.Range {
+		if a.addEvidence(value.(unkeptProof).proof) == nil {
+			a.unkept.CompareAndDelete(origin, value)
+		}
+	}
 }
 
 // EvidenceAgainst describes a proof against a key that the log still uses, or returns "". Such a
@@ -100,6 +126,7 @@ func (a *Alliance) submitEvidence(ctx context.Context) {
 		case <-a.newEvidence:
 		case <-again.C:
 		}
+		a.keepUnkept()
 		for _, it := range a.evidence.Items() {
 			size := a.Roster().Size()
 			if at, ok := answered[it.Key]; ok && at == size {

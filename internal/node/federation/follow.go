@@ -23,7 +23,6 @@ import (
 // pollRegistry polls for new versions of root.json and new registry entries until ctx ends.
 func (a *Alliance) pollRegistry(ctx context.Context) {
 	failed := 0 // times in a row
-	warn := a.warner()
 	for {
 		began := time.Now()
 		err := a.Update(ctx)
@@ -35,7 +34,7 @@ func (a *Alliance) pollRegistry(ctx context.Context) {
 		if ctx.Err() != nil {
 			return
 		}
-		if warn(); a.Freshness().KnowsNewestRoot() == nil {
+		if a.Freshness().KnowsNewestRoot() == nil {
 			_ = a.checkClock(compareEvery) // Ready tells the result.
 		}
 		witnesses := max(len(a.follower.Root().Witnesses), root.MinWitnesses) // Warn only after each of them had its turn.

@@ -44,7 +44,7 @@ func (a *Alliance) openGossip() error {
 	opts := gossipnet.Options{
 		Self: m.cfg.City, Roster: a.follower.Directory, Certificate: a.certificate, Period: time.Duration(a.cfg.Peers.Gossip),
 		Dial: func(ctx context.Context, addr string) (net.Conn, error) {
-			if m.IsFollower() && a.Root().Witness(m.cfg.City) == nil || a.Root().IsPilot() {
+			if !a.mayGossip(m) {
 				return nil, errors.New("only the members of an alliance gossip")
 			}
 			return a.dial(ctx, "tcp", addr)
@@ -81,6 +81,11 @@ func (a *Alliance) openGossip() error {
 		}
 	}
 	return nil
+}
+
+// mayGossip is false in a pilot, and for a copy that nobody has admitted.
+func (a *Alliance) mayGossip(first *Local) bool {
+	return !a.Root().IsPilot() && (!first.IsFollower() || a.Root().Witness(first.cfg.City) != nil)
 }
 
 // Gossips reports whether this node takes part in gossip. It does if the first member has a TLS

@@ -89,13 +89,16 @@ func (s *Store) Add(e *evidence.Evidence, f *evidence.Finding) (fresh bool, err 
 	if slices.ContainsFunc(s.items, same) {
 		return false, nil
 	}
-	if err := durable.WriteFile(filepath.Join(s.dir, item.Key+ext), e.Format(), 0o600); err != nil {
+	if err := durable.WriteFile(s.File(item.Key), e.Format(), 0o600); err != nil {
 		return false, fmt.Errorf("keeping evidence: %w", err)
 	}
 	s.items = append(s.items, item)
 	slices.SortFunc(s.items, func(a, b Item) int { return strings.Compare(a.Key, b.Key) })
 	return true, nil
 }
+
+// File returns the path of the proof with this key.
+func (s *Store) File(key string) string { return filepath.Join(s.dir, key+ext) }
 
 // Items returns all that is kept, by key.
 func (s *Store) Items() []Item {

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"math"
 	"slices"
 	"sync"
@@ -155,6 +156,13 @@ func (b *bounds) stopped() int {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return len(b.said)
+}
+
+// AllStopped returns what Stopped says, by the origin of each log that is stopped.
+func (m *Mirror) AllStopped() map[string]string {
+	m.bounds.mu.Lock()
+	defer m.bounds.mu.Unlock()
+	return maps.Clone(m.bounds.said)
 }
 
 // Stopped says which of this node's limits stops a copy, or returns "".

@@ -19,20 +19,24 @@ type Export struct {
 	*words.Language
 	// Absolute adds the site's scheme and host to an address. It must keep an empty one empty.
 	Absolute func(address string) string
+	Notices  Notices
 }
 
 // table returns a list as a spreadsheet has it.
 func (x Export) table(l *List) (columns []string, rows [][]any) {
 	for _, it := range l.Items {
 		row := slices.Insert(slices.Clone(it.Cells), len(l.Columns), any(x.Absolute(it.Link.Href)))
+		rows = append(rows, row)
+	}
+	columns = x.Notices.appendTo(slices.Concat(l.Columns, []string{"url"}, l.Later), rows)
+	for _, row := range rows {
 		for i, cell := range row {
 			if text, ok := cell.(string); ok {
 				row[i] = strings.Map(words.Inert, text)
 			}
 		}
-		rows = append(rows, row)
 	}
-	return slices.Concat(l.Columns, []string{"url"}, l.Later), rows
+	return columns, rows
 }
 
 // CSV writes a list for spreadsheets.
@@ -63,7 +67,7 @@ func (x Export) Workbook(w io.Writer, l *List) error {
 	return spreadsheet.WriteAll(spreadsheet.NewWorkbook(w, columns, about), rows)
 }
 
-// JSON returns the keys that every list has in JSON: total, rows, and next if there is more.
+// JSON returns the keys that every list has in JSON: total, rows, next if there is more, and its Notices.
 func (x Export) JSON(l *List) map[string]any {
 	columns := slices.Concat(l.Columns, l.Later)
 	rows := make([]map[string]any, len(l.Items))
@@ -74,6 +78,9 @@ func (x Export) JSON(l *List) map[string]any {
 		}
 	}
 	out := map[string]any{"total": l.Size(), "rows": rows}
+	for _, one := range x.Notices.holding() {
+		out[one.name] = one.text
+	}
 	if l.Restarted {
 		out["restarted"] = true
 	}

@@ -95,7 +95,7 @@ func (v *visit) export(p *page) (*response, error) {
 }
 
 func (v *visit) files() listing.Export {
-	return listing.Export{Language: v.Language, Absolute: v.absoluteOrNone}
+	return listing.Export{Language: v.Language, Absolute: v.absoluteOrNone, Notices: v.notices()}
 }
 
 // absoluteOrNone is like Absolute, but keeps an empty address empty.
@@ -179,7 +179,13 @@ func (v *visit) writeAtom(p *page, b *bytes.Buffer) error {
 	for _, n := range v.Ignored() {
 		notices = append(notices, n.Text, n.Meant.Text)
 	}
-	return v.files().Atom(b, listing.Feed{
+	files := v.files()
+	for _, text := range []string{files.Notices.Incomplete, files.Notices.Stale} {
+		if text != "" {
+			notices = append(notices, words.Plain(strings.TrimSuffix(text, ".")+"."))
+		}
+	}
+	return files.Atom(b, listing.Feed{
 		Title: words.Join(" – ", append(title, p.Title, v.SiteName())...), Author: v.SiteName(),
 		Hint: words.Join(" ", append(notices, v.Say("pages.about.data.feeds"))...),
 		Self: v.HereAs(v.format), Page: v.HereAs(""), Next: p.List.Next,

@@ -27,7 +27,8 @@ func (v *visit) writeGeoJSON(p *page, b *bytes.Buffer) error {
 		Next    string              `json:"next,omitempty"`
 		Unknown []manners.Parameter `json:"unknown_parameters,omitempty"`
 		Pilot   string              `json:"pilot,omitempty"`
-	}{"FeatureCollection", v.Day, f.Total, "", v.unknown, pilotNotice(v.Reader)}
+		listing.Notices
+	}{"FeatureCollection", v.Day, f.Total, "", v.unknown, pilotNotice(v.Reader), v.notices()}
 	if f.Next != "" {
 		head.Next = v.Absolute(f.Next)
 	}

@@ -2,9 +2,7 @@ package web
 
 import (
 	"slices"
-	"time"
 
-	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -30,10 +28,8 @@ func healthOf(rd *describe.Reader, m describe.Member, anchor []byte) *health {
 	if standing == nil {
 		return nil
 	}
-	// A page may be cached until midnight, so only the silence before today counts.
-	today, _ := time.Parse(time.DateOnly, rd.Today)
 	h := &health{Vouched: rd.Say("city.log.unvouched"), Keys: keysOfMember(rd.Language, standing)}
-	h.Silent = !m.HeadAt.IsZero() && logtime.Default.Light(today.Sub(m.HeadAt)) == logtime.Red
+	h.Silent = wasSilentOn(m.City, rd.Today)
 	if host := standing.Entry.GetOperator(); host != m.ID {
 		h.Host = new(memberLink(rd, host))
 	}

@@ -35,21 +35,31 @@ func (v *visit) LastRead() words.Phrase {
 	if v.IsTrial {
 		return nil
 	}
-	only := v.Members[v.OwnTown()].ID
-	if named := slices.Concat(first(v.args, 1), v.query["city"]); len(named) == 1 {
-		only = v.Members[named[0]].ID
-	}
+	only := v.onlyMember()
 	registers := slices.DeleteFunc(slices.Clone(v.Registers), func(r index.Register) bool { return only != "" && r.City != only })
 	if v.Observatory() && len(registers) > 0 { // Its log is only the way by which the registers come.
 		return registersRead(v.Reader, registers)
 	}
-	var logs []index.City
+	return words.Join(" · ", logsHeard(v.Reader, v.sourceLogs()), registersRead(v.Reader, registers))
+}
+
+// onlyMember returns the id of the one member that the page is about, or "".
+func (v *visit) onlyMember() string {
+	if named := slices.Concat(first(v.args, 1), v.query["city"]); len(named) == 1 {
+		return v.Members[named[0]].ID
+	}
+	return v.Members[v.OwnTown()].ID
+}
+
+// sourceLogs returns the logs on whose news the page rests.
+func (v *visit) sourceLogs() (logs []index.City) {
+	only := v.onlyMember()
 	for id, c := range v.Members {
 		if id == only || only == "" && !c.Left {
 			logs = append(logs, c)
 		}
 	}
-	return words.Join(" · ", logsHeard(v.Reader, logs), registersRead(v.Reader, registers))
+	return logs
 }
 
 func registersRead(rd *describe.Reader, all []index.Register) words.Phrase {

@@ -102,3 +102,8 @@ func IsPartner(versions []*Root, member string) bool {
 	v := Crossing(versions)
 	return v != nil && v.Witness(member) != nil && member != v.Terms.Registry.Operator
 }
+
+// HasOtherWitnessesThanItsCrossing reports whether a grown alliance has changed its witnesses or their keys.
+func (r *Root) HasOtherWitnessesThanItsCrossing() bool {
+	return r.IsGrown() && r.Terms.WitnessesSince > r.Terms.Grown
+}

@@ -302,6 +302,18 @@ func (w *Witness) ask(ctx context.Context, origin string, brought, old *root.Roo
 	})
 }
 
+// AskAhead puts the questions that Accept will have about a log to the witnesses before v's. If Ask
+// remembers their answers, those witnesses need not be there for the log's first head.
+func (w *Witness) AskAhead(ctx context.Context, origin string, v *root.Root) error {
+	since := v.Terms.WitnessesSince
+	brought, old := w.Follower.Version(since), w.Follower.Version(since-1)
+	if brought == nil || old == nil {
+		return fmt.Errorf("version %d of root.json and the one before are not both known here", since)
+	}
+	_, err := w.ask(ctx, origin, brought, old)
+	return err
+}
+
 // Beginning chooses the first head of a moved registry. It asks earlier groups of witnesses, and about earlier
 // registries, until it has a head that Accept passes: the registry can't take its beginning back.
 func (w *Witness) Beginning(ctx context.Context, origin string) (best checkpoint.Checkpoint, err error) {

@@ -69,12 +69,17 @@ func (p *pilotServer) findPartners() *growth {
 	}
 	for _, f := range g.partners {
 		f.await("/en/cities/xx-secretariat", "")
-		file, _ := f.get("/root.json")
-		v, err := root.Parse([]byte(file))
-		noError(p.t, err)
-		f.await("/"+client.FinalPath(v.Terms.Registry.Origin), "") // grow asks for that, and it may come after the pages.
+		f.awaitRegistry()
 	}
 	return g
+}
+
+// awaitRegistry waits for what grow asks for, which may come after the pages.
+func (f *follower) awaitRegistry() {
+	file, _ := f.get("/root.json")
+	v, err := root.Parse([]byte(file))
+	noError(f.t, err)
+	f.await("/"+client.FinalPath(v.Terms.Registry.Origin), "")
 }
 
 func (g *growth) draft(want int, flags ...string) string {

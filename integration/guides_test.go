@@ -33,7 +33,7 @@ import (
 var notRun = map[string]int{
 	"docs/served-desks.md": 1, // The test of single sign-on starts both programs with these flags.
 	"README.md":            2,
-	"docs/growing.md":      4,
+	"docs/growing.md":      5,
 	"docs/hosting.md":      4,
 	"docs/keys.md":         1,
 	"docs/monitoring.md":   5,

@@ -79,6 +79,8 @@ func allianceModes() []app.Mode {
 		{On: ownCity, When: app.With("city config"), Idle: "workspace", Why: "the command line names the city"},
 		{On: ownCity, After: true, When: func(c *app.Call) bool { return !exists(c.Value("out")) }, Idle: "out", Why: "enough keys have signed, so nothing is left to pass on"},
 		{On: "alliance next-root", When: app.With("heads-of"), Idle: "heads", Why: "--heads-of chooses the logs"},
+		{On: "alliance replace", When: app.Without("key"), Idle: "yes", Why: "without --key nothing is signed"},
+		{On: "alliance sign", When: func(c *app.Call) bool { return !alliance.IsReplacement(c.Args[0]) }, Idle: "leaving", Why: "this file replaces no partner"},
 		{On: "alliance sign", When: always, Idle: "reason", Why: "a signature can't add to what the file says"},
 		{On: "alliance sign", When: func(c *app.Call) bool { return version(c) < 2 }, Idle: "root", Why: "only a later version of root.json is compared with it"},
 		{On: "alliance sign", When: func(c *app.Call) bool { return version(c) > 0 }, Idle: "accept-end", Why: "this file moves no city's log"},

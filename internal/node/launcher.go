@@ -51,6 +51,7 @@ func (l *launcher) launchAll(ctx context.Context, addr net.Addr) (http.Handler, 
 	if registry, ok := n.members.all.All()[1].role.(*registryRole); ok {
 		s := &sealer{members: n.members, registry: registry, files: folder.CrossingOf(n.cfg.Members[0])}
 		l.group.Go(func() error { s.run(ctx); return nil })
+		l.group.Go(func() error { s.answerProbes(ctx); return nil })
 	}
 	return n.publicHandler(l.mux), nil
 }

@@ -30,7 +30,7 @@ registry of its members. The secretariat can only admit members. The root key
 holders, who come from different cities, can together change anything. Each
 signer signs a file on their own machine and passes it to the next.`,
 	}
-	cmd.AddCommand(allianceInitCommand(a), allianceNextRootCommand(a), allianceSignCommand(a), allianceSubmitCommand(a),
+	cmd.AddCommand(allianceInitCommand(a), allianceNextRootCommand(a), allianceReplaceCommand(a), allianceSignCommand(a), allianceSubmitCommand(a),
 		countersignCommand(a, "admit NUMBER|FILE…", "Admit cities, with the secretariat's keys",
 			"  cityproof alliance admit 41827 09356 72240 58113 96204 30771 --key secretariat-1.key\n  cityproof alliance admit nl-kanaalstad.join.json --key secretariat-1.key --key secretariat-2.key", act.Admit),
 		countersignCommand(a, "move FILE", "Approve the move of a city's log, with root keys", "  cityproof alliance move nl-kanaalstad.move.json --key root-1.key", act.Move),
@@ -141,6 +141,11 @@ version of root.json, name the previous version with --root.`,
 			} else if batch != nil {
 				return signBatch(cmd.Context(), a, &s, args[0], batch)
 			}
+			if r, err := readReplacement(args[0]); err != nil {
+				return err
+			} else if r != nil {
+				return signReplacement(cmd.Context(), a, &s, args[0], r)
+			}
 			if v, err := profile.ReadRoot(args[0]); err == nil {
 				return signRoot(cmd.Context(), a, &s, args[0], v)
 			}
@@ -164,6 +169,7 @@ version of root.json, name the previous version with --root.`,
 	}
 	s.flags(cmd)
 	s.endFlag(cmd)
+	cmd.Flags().BoolVar(&s.leaving, "leaving", false, "sign a partner's replacement that drops your own root key")
 	_ = cmd.MarkFlagRequired("key")
 	return cmd
 }
@@ -192,6 +198,11 @@ follows the alliance's rules. A root.json goes to its witnesses too.`,
 				return err
 			} else if batch != nil {
 				return submitBatch(cmd.Context(), a, args[0], batch)
+			}
+			if r, err := readReplacement(args[0]); err != nil {
+				return err
+			} else if r != nil {
+				return submitReplacement(cmd.Context(), a, args[0], rootFile, r)
 			}
 			b, err := app.ReadSigned(args[0], root.MaxFile, submittedForm)
 			if err != nil {

@@ -12,12 +12,34 @@ import (
 	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
-// readBatch returns nil for any other file, and for one that can't be read: the caller's next reader says why.
-func readBatch(file string) (*membership.Batch, error) {
+// peek returns nil for a file that can't be read: the caller's next reader says why.
+func peek(file string) []byte {
 	if info, _ := os.Stat(file); info == nil || !info.Mode().IsRegular() { // A pipe can be read only once.
-		return nil, nil
+		return nil
 	}
 	text, _ := app.ReadSigned(file, membership.MaxBatch, textfile.Trim)
+	return text
+}
+
+// readReplacement returns nil for any other file.
+func readReplacement(file string) (*membership.Replacement, error) {
+	text := peek(file)
+	if !membership.IsReplacement(text) {
+		return nil, nil
+	}
+	r, err := membership.ParseReplacement(text)
+	if err != nil {
+		return nil, app.Refused(fmt.Errorf("%s: %w", file, err), "do not sign it; ask for the file that cityproof alliance replace has written")
+	}
+	return r, nil
+}
+
+// IsReplacement reports whether a file is one of cityproof alliance replace.
+func IsReplacement(file string) bool { return membership.IsReplacement(peek(file)) }
+
+// readBatch returns nil for any other file.
+func readBatch(file string) (*membership.Batch, error) {
+	text := peek(file)
 	if !membership.IsBatch(text) {
 		return nil, nil
 	}
@@ -33,16 +55,24 @@ func VersionIn(file string) int64 {
 	if b, _ := readBatch(file); b != nil {
 		return b.Root.Version
 	}
+	if r, _ := readReplacement(file); r != nil {
+		return r.Root.Version
+	}
 	if v, err := profile.ReadRoot(file); err == nil {
 		return v.Version
 	}
 	return 0
 }
 
-func signBatch(ctx context.Context, a *app.App, s *signing, file string, b *membership.Batch) error {
-	if s.root == "" { // It saves the versions that the holder lacks. showVersion says if one is still missing.
+// fetchVersions saves the versions that a signer lacks. shownBefore says if one is still missing.
+func fetchVersions(ctx context.Context, a *app.App, s *signing) {
+	if s.root == "" {
 		_, _ = a.Profile().NewestRoot(ctx, "")
 	}
+}
+
+func signBatch(ctx context.Context, a *app.App, s *signing, file string, b *membership.Batch) error {
+	fetchVersions(ctx, a, s)
 	prev, err := showVersion(ctx, a, s, file, b.Root)
 	if err != nil {
 		return err
@@ -109,5 +139,6 @@ func submitBatch(ctx context.Context, a *app.App, name string, b *membership.Bat
 		return app.Unknown(err, "the host and all other witnesses must run; then run this again")
 	}
 	a.Say("The registry has the new keys of %s. The host now fetches them from the\nmirrors, and each town can publish once its log is back.", term.Count(len(b.Changes), "log", "logs"))
+	awaitBeginning(ctx, a, b.Root)
 	return nil
 }

@@ -30,7 +30,7 @@ type signing struct {
 	noSubmit                     bool
 	root, passphraseFile, reason string
 	keys                         []string
-	yes, acceptEnd               bool
+	yes, acceptEnd, leaving      bool
 }
 
 func (s *signing) flags(cmd *cobra.Command) {
@@ -71,11 +71,15 @@ func openKeys(a *app.App, files []string, passphraseFile string) (out []*signing
 
 // confirmSigners asks for confirmation if there is a terminal, then opens the signing keys.
 func confirmSigners(a *app.App, s *signing) ([]crypto.Signer, error) {
+	keys, err := confirmKeys(a, s)
+	return membership.Signers(keys), err
+}
+
+func confirmKeys(a *app.App, s *signing) ([]*signingkey.Key, error) {
 	if err := a.Confirm(s.yes || !a.Terminal, "Sign this?", "", "nothing was signed"); err != nil {
 		return nil, err
 	}
-	keys, err := openKeys(a, s.keys, s.passphraseFile)
-	return membership.Signers(keys), err
+	return openKeys(a, s.keys, s.passphraseFile)
 }
 
 // readActFile reads an act. If kinds are given, the act must be one of them.

@@ -31,7 +31,6 @@ import (
 	"github.com/cityproof/cityproof/internal/node/joining"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/office/profile"
-	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // version holds the flags of the commands that write a version of root.json.
@@ -228,7 +227,7 @@ func writeVersion(a *app.App, v *version, d *root.Draft, in *roster.Roster) erro
 	}
 	SayVersion(a, r)
 	if prev != nil {
-		SayChanges(a, prev, r)
+		SayChanges(a, prev, r, knownHolders(a, v.root, in))
 	}
 	saySigned(a, out, r, prev)
 	return app.WriteFile(out, b)
@@ -250,12 +249,9 @@ func (v *version) enterKeys(d *root.Draft) error {
 	} {
 		var keys [][]byte
 		for _, text := range k.texts {
-			b, err := base64.StdEncoding.Strict().DecodeString(text)
-			if err == nil {
-				err = checkpoint.CheckEd25519Key(b)
-			}
+			b, err := publicKey(text)
 			if err != nil {
-				return app.Usage(fmt.Errorf("%q is not a public key: %w", text, err), "cityproof keygen FILE --public prints it: 44 characters")
+				return err
 			}
 			keys = append(keys, b)
 		}
@@ -274,7 +270,8 @@ func allianceNextRootCommand(a *app.App) *cobra.Command {
 		Short: "Write the next root.json, for the root key holders to sign",
 		Long: `Writes the next version of root.json, valid for another year. It changes only
 what the flags name. The holders of both the old and the new root keys sign it.
-Then run cityproof alliance submit.
+Then run cityproof alliance submit. To change a witness that holds a root key,
+use cityproof alliance replace.
 
 If the registry has forked or its node is lost, move it to another node: name
 that node's configuration with --registry-config. cityproof-node init --registry
@@ -340,15 +337,24 @@ func nextVersion(ctx context.Context, a *app.App, v *version) error {
 func showVersion(ctx context.Context, a *app.App, s *signing, file string, v *root.Root) (prev *root.Root, err error) {
 	SayVersion(a, v)
 	if v.Version > 1 { // nobody signs without seeing what changes
-		if prev, err = versionBefore(a, s.root, v); err != nil {
-			return nil, app.Usage(fmt.Errorf("what %s changes can't be shown: %w", file, err), fmt.Sprintf("name version %d with --root", v.Version-1))
+		if prev, err = shownBefore(a, s, file, v); err != nil {
+			return nil, err
 		}
-		SayChanges(a, prev, v)
+		SayChanges(a, prev, v, knownHolders(a, s.root, nil))
 	}
 	if v.IsCrossing() {
 		a.Say("This ends the pilot. Sign only after cityproof-node vouch has accepted this very\nfingerprint at your own organisation's copy.")
 	}
 	return prev, checkRules(ctx, v)
+}
+
+// shownBefore returns the version against which a signer is shown the one in file.
+func shownBefore(a *app.App, s *signing, file string, v *root.Root) (*root.Root, error) {
+	prev, err := versionBefore(a, s.root, v)
+	if err != nil {
+		return nil, app.Usage(fmt.Errorf("what %s changes can't be shown: %w", file, err), fmt.Sprintf("name version %d with --root", v.Version-1))
+	}
+	return prev, nil
 }
 
 // signRoot signs a version of root.json.

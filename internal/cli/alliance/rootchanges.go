@@ -42,9 +42,9 @@ func versionBefore(a *app.App, file string, v *root.Root) (*root.Root, error) {
 
 // SayChanges shows a signer what a version of root.json changes. It lists each key, because a count would hide a
 // replaced one.
-func SayChanges(a *app.App, prev, v *root.Root) {
+func SayChanges(a *app.App, prev, v *root.Root, holders membership.Holders) {
 	a.Say("It changes version %d, which has the fingerprint\n  %s:", prev.Version, prev.ID)
-	rows := membership.Differences(termsOf(prev), termsOf(v))
+	rows := membership.Differences(termsOf(prev, holders), termsOf(v, holders))
 	if rows = append(rows, rulesOf(v)...); len(rows) == 0 {
 		rows = [][]string{{"  only the expiry date"}}
 	}
@@ -53,11 +53,12 @@ func SayChanges(a *app.App, prev, v *root.Root) {
 	if !prev.SameKeys(v) && !v.IsCrossing() {
 		a.Say("The old keys count until two minutes after the witnesses have this version.\nAfterwards, check with `cityproof alliance status` that the registry holds it.")
 	}
+	warnOfKeptKeys(a, prev, v, holders)
 }
 
 // termsOf returns, as table rows, everything that a next version may change. It omits the named heads, which
 // SayVersion prints.
-func termsOf(v *root.Root) (rows [][]string) {
+func termsOf(v *root.Root, holders membership.Holders) (rows [][]string) {
 	add := func(what, format string, args ...any) {
 		rows = append(rows, []string{what, fmt.Sprintf(format, args...)})
 	}
@@ -70,7 +71,7 @@ func termsOf(v *root.Root) (rows [][]string) {
 	}
 	add("root keys", "%d of %d must sign", v.Threshold, len(v.Keys))
 	for _, k := range v.Keys {
-		add("root key", "%s", membership.KeyName(k))
+		add("root key", "%s", holders.Name(k))
 	}
 	add("secretariat", "%d of %d keys must sign", t.Secretariat.Threshold, len(t.Secretariat.Keys))
 	for _, k := range t.Secretariat.Keys {

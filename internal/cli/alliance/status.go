@@ -124,6 +124,10 @@ type shownStatus struct {
 
 	Witnesses   map[string]shownWitness `json:"witnesses"`   // by id
 	Secretariat string                  `json:"secretariat"` // its id, or empty if no member is one
+
+	RootHolders membership.Holders `json:"root_holders,omitempty"` // of those root keys whose holder is known
+	// AllBegun is set once a grown alliance has changed its witnesses: each has signed a head of every log since.
+	AllBegun *bool `json:"all_begun,omitempty"`
 }
 
 // shownWitness is what alliance status has seen of a witness.
@@ -152,6 +156,7 @@ has stopped signing. Exits with 3 if too few witnesses sign.`,
 			return err
 		}
 		s := statusOf(cmd.Context(), a, in, th)
+		s.RootHolders = knownHolders(a, rootFile, in.Roster).In(in.Newest)
 		if !s.Quorum {
 			err = app.Unknown(errors.New("too few witnesses answer and sign, so this status may be old"), "try again when their nodes run")
 		}
@@ -162,6 +167,7 @@ has stopped signing. Exits with 3 if too few witnesses sign.`,
 			a.Say("%s\n", a.Red(term.Hang("FORK: ", "there is proof that the log "+origin+" signed two histories. Do not rely on its new entries.", a.Width())))
 		}
 		SayVersion(a, in.Newest)
+		SayHolders(a, in.Newest, s.RootHolders)
 		a.Say("\n%d members, registry at size %d:", len(slices.DeleteFunc(slices.Clone(in.Members()), func(m *roster.Member) bool { return m.Left })), s.RegistrySize)
 		var rows [][]string
 		for _, m := range in.Members() {
@@ -172,6 +178,9 @@ has stopped signing. Exits with 3 if too few witnesses sign.`,
 			a.Say("The secretariat is %s.", s.Secretariat)
 		} else if len(rows) > 0 {
 			a.Say("No member is the secretariat, so nobody can ask for yearly reports;\n%s.", namingGuide)
+		}
+		if s.AllBegun != nil && *s.AllBegun {
+			a.Say(allBegun)
 		}
 		sayProblems(a, s.ToDo)
 		return err
@@ -246,6 +255,11 @@ func statusOf(ctx context.Context, a *app.App, in *remote.Registry, th app.Thres
 		todo("start with the nodes below", "nothing can become final: it takes %d witnesses, and only %d can be seen to sign", v.Terms.Quorum, signing)
 	}
 	s.ToDo = append(s.ToDo, lags(ctx, a, in, witnesses, th.Thresholds)...)
+	if v.HasOtherWitnessesThanItsCrossing() {
+		unbegun := a.Nodes.Unbegun(ctx, v)
+		s.AllBegun = new(haveAllBegun(v, unbegun))
+		s.ToDo = append(s.ToDo, unbegunProblems(unbegun)...)
+	}
 	if len(alone) > 0 {
 		todo(fmt.Sprintf("cityproof key request --label %s --city %s", membership.FreeLabel(in.Member(alone[0])), alone[0]),
 			"a member with one officer can't publish if that key is lost: %s", strings.Join(alone, ", "))

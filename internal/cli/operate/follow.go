@@ -3,6 +3,7 @@ package operate
 import (
 	"cmp"
 	"context"
+	"crypto/ed25519"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -22,6 +23,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/crossing"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/joining"
+	"github.com/cityproof/cityproof/internal/node/rescue"
 	"github.com/cityproof/cityproof/internal/office/membership"
 )
 
@@ -29,6 +31,7 @@ type followFlags struct {
 	joinFlags
 	node                       admin.InitOptions
 	name, grpc, passphraseFile string
+	rootKey                    string
 	plain                      bool
 }
 
@@ -45,9 +48,9 @@ restored from it. It makes no receipt prove more than before.
 Later runs need only --dir. Give URL again if the pilot has a new address, or
 with --fingerprint once it has become an alliance.
 
-To be a partner in that, choose an --id and a public --url, and give --name and
---grpc, now or later. The command then writes your request to join, with new
-keys for your officer. See docs/growing.md.`,
+To be a partner in that, choose an --id and a public --url, and give --name,
+--grpc and --root-key, now or later. The command then writes your request to
+join, with new keys for your officer. See docs/growing.md.`,
 		Example: `  cityproof-node follow https://pilot.example --dir copy
   cityproof-node follow https://pilot.example --dir /srv/copy --id nl-library --url https://copy.library.example --name "National Library" --grpc copy.library.example:9090`,
 		Args: cobra.MaximumNArgs(1),
@@ -58,13 +61,14 @@ keys for your officer. See docs/growing.md.`,
 	flags := cmd.Flags()
 	flags.StringVar(&f.node.Dir, "dir", "", "the copy's `folder`")
 	flags.StringVar(&f.node.City, "id", "", "your own `id`, which no member has; it never changes (default xx-copy)")
-	flags.StringVar(&f.node.URL, "url", "", "the copy's own public `address`; it never changes (default http://localhost:8090)")
+	flags.StringVar(&f.node.URL, "url", "", "the copy's own public `address`, which can change until it is a partner (default http://localhost:8090)")
 	flags.StringVar(&f.node.HTTP, "http", "", "`address` to listen on (default 127.0.0.1:8080, or the port of a localhost --url)")
 	flags.StringVar(&f.fingerprint, "fingerprint", "", "take only the root.json with this `fingerprint`")
 	flags.BoolVar(&f.yes, "yes", false, "take the first root.json without comparing it, for a rehearsal")
 	flags.BoolVar(&f.noStart, "no-start", false, "prepare the folder, and do not run the node")
 	flags.StringVar(&f.name, "name", "", "write a request to join under this `name`")
 	flags.StringVar(&f.grpc, "grpc", "", "`host:port` at which other members will reach this node, without a proxy")
+	flags.StringVar(&f.rootKey, "root-key", "", "with --name: your holder's public root `key`, which the request carries")
 	flags.BoolVar(&f.plain, "plain", false, "with --name: do not encrypt your officer's keys")
 	flags.StringVar(&f.passphraseFile, "passphrase-file", "", "with --name: read their passphrase from this `file`")
 	_ = cmd.MarkFlagRequired("dir")
@@ -72,6 +76,10 @@ keys for your officer. See docs/growing.md.`,
 }
 
 func (f *followFlags) run(ctx context.Context, a *app.App, address string) error {
+	rootKey, err := f.publicRootKey()
+	if err != nil {
+		return err
+	}
 	file := filepath.Join(f.node.Dir, "node.yaml")
 	prepare := f.resume
 	if _, err := os.Lstat(file); errors.Is(err, fs.ErrNotExist) {
@@ -88,7 +96,7 @@ func (f *followFlags) run(ctx context.Context, a *app.App, address string) error
 		return err
 	}
 	if f.name != "" {
-		if err := f.writeRequest(a, cfg); err != nil {
+		if err := f.writeRequest(a, cfg, rootKey); err != nil {
 			return err
 		}
 	}
@@ -103,6 +111,29 @@ func (f *followFlags) run(ctx context.Context, a *app.App, address string) error
 		a.Say("Alarms go to this output, and to what you set under alerts in %s.\nCtrl-C stops it. To go on: %s", file, again)
 		return nil
 	}})
+}
+
+func (f *followFlags) publicRootKey() (ed25519.PublicKey, error) {
+	if f.rootKey == "" {
+		return nil, nil
+	}
+	if f.name == "" {
+		return nil, app.Usage(errors.New("--root-key goes into the request to join"), "add --name, which writes that request")
+	}
+	key, err := membership.ParsePublicKey(f.rootKey)
+	if err != nil {
+		return nil, app.Usage(err, "cityproof keygen root.key --role root prints it: 44 characters. The key's file stays with its holder")
+	}
+	return key, nil
+}
+
+// carriedRootKey returns the root key in a follower's own request to join, or nil.
+func carriedRootKey(dir string, own config.Member) ed25519.PublicKey {
+	request, err := readRequest(rescue.RequestFile(filepath.Join(dir, "node.yaml"), own))
+	if err != nil { // It has none, or has sent it away.
+		return nil
+	}
+	return membership.RootKeyOf(request.Message)
 }
 
 // begin makes the folder. root.json comes first, because node.yaml says that the folder is whole.
@@ -141,14 +172,14 @@ func (f *followFlags) begin(ctx context.Context, a *app.App, address string) err
 
 // resume checks the flags against the folder, and fetches later versions of root.json from an address, if any.
 func (f *followFlags) resume(ctx context.Context, a *app.App, address string) error {
+	if err := f.takeAddress(ctx, a); err != nil {
+		return err
+	}
 	cfg, err := openFollower(f.node.Dir)
 	if err != nil {
 		return err
 	}
 	own := cfg.Members[0]
-	if cmp.Or(f.node.City, own.City) != own.City || cmp.Or(f.node.URL, own.URL) != own.URL {
-		return app.Usage(fmt.Errorf("this copy is %s at %s", own.City, own.URL), "leave out --id and --url, or give --dir a new folder")
-	}
 	state, err := signingkey.OpenState(own.State)
 	if err != nil {
 		return app.Refused(err, "stop the running copy first")
@@ -159,6 +190,37 @@ func (f *followFlags) resume(ctx context.Context, a *app.App, address string) er
 		return nil
 	}
 	return f.catchUp(ctx, a, own, address)
+}
+
+// takeAddress moves the copy to --url, unless it is there.
+func (f *followFlags) takeAddress(ctx context.Context, a *app.App) error {
+	file := filepath.Join(f.node.Dir, "node.yaml")
+	cfg, err := config.LoadFile(file)
+	if err != nil || !cfg.Members[0].Follow {
+		_, err = openFollower(f.node.Dir)
+		return err
+	}
+	own := cfg.Members[0]
+	if cmp.Or(f.node.City, own.City) != own.City {
+		return app.Usage(fmt.Errorf("this copy is %s at %s", own.City, own.URL), "leave out --id, or give --dir a new folder")
+	}
+	address := strings.TrimRight(f.node.URL, "/")
+	if address == "" || address == strings.TrimRight(own.URL, "/") && config.Unfinished(file) != rescue.MovingCopy {
+		return nil
+	}
+	_, noRequest := os.Lstat(rescue.RequestFile(file, own))
+	if err := rescue.MoveCopy(ctx, rescue.Options{File: file, URL: address, User: a.Profile()}); err != nil {
+		return err
+	}
+	f.node.HTTP = cmp.Or(f.node.HTTP, admin.LocalListener(address))
+	a.Say("The copy's address is %s. It listens on %s.", address, cmp.Or(f.node.HTTP, cfg.HTTP.Listen))
+	if noRequest == nil && f.name == "" {
+		a.Say("Its request to join named the old address, and is deleted. --name writes a new one.")
+	}
+	if cfg.Peers.AllowPrivate && admin.LocalListener(address) == "" {
+		a.Say("%s", a.Fit("It may still call private networks. If the nodes that it follows are public, take peers.allow_private out of "+file+"."))
+	}
+	return nil
 }
 
 func (f *followFlags) catchUp(ctx context.Context, a *app.App, own config.Member, address string) error {
@@ -224,7 +286,7 @@ func openJoining(a *app.App, cfg *config.Config) (*joining.Node, error) {
 	return joining.Open(cfg, own, func(file string) (*signingkey.Key, error) { return a.ReadKey(file, own.Keys.PassphraseFile) })
 }
 
-func (f *followFlags) writeRequest(a *app.App, cfg *config.Config) error {
+func (f *followFlags) writeRequest(a *app.App, cfg *config.Config, rootKey ed25519.PublicKey) error {
 	if cfg.GRPC.Gossip == "" && !cfg.Peers.AllowPrivate {
 		return app.Usage(errors.New("no other member could reach this node's gRPC"), "run this again with --grpc HOST:PORT")
 	}
@@ -235,6 +297,10 @@ func (f *followFlags) writeRequest(a *app.App, cfg *config.Config) error {
 	own, err := openJoining(a, cfg)
 	if err != nil {
 		return err
+	}
+	own.RootKey = rootKey
+	if rootKey == nil {
+		own.RootKey = carriedRootKey(f.node.Dir, cfg.Members[0])
 	}
 	officer := membership.Applicant{
 		Name: f.name, Keys: []string{filepath.Join(f.node.Dir, "officer-1.key"), filepath.Join(f.node.Dir, "recovery.key")},
@@ -252,10 +318,13 @@ func (f *followFlags) writeRequest(a *app.App, cfg *config.Config) error {
 	if err != nil {
 		return err
 	}
-	file := filepath.Join(f.node.Dir, own.City+".join.json")
+	file := rescue.RequestFile(filepath.Join(f.node.Dir, "node.yaml"), cfg.Members[0])
 	if err := app.WriteFile(file, request.Format()); err != nil {
 		return err
 	}
 	a.Say("%s", a.Fit("Send "+file+" to the secretariat; nothing in it is secret. Move officer-1.key and recovery.key from that folder to your officer, and keep a safe copy of its folder keys."))
+	if own.RootKey == nil {
+		a.Say("The request carries no root key. Add --root-key, or send that key by itself.")
+	}
 	return nil
 }

@@ -7,6 +7,8 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"os"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 
@@ -14,8 +16,11 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/alliance"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/node"
 	"github.com/cityproof/cityproof/internal/node/crossing"
 	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/textfile"
@@ -39,18 +44,18 @@ scores all stay, and its towns sign nothing. docs/growing.md has the whole way.
  2. Without, it seals the pilot and writes the next root.json. Towns can still
     publish, but nothing becomes final, so do the rest on the same day.
  3. Each partner checks and signs that file with cityproof-node vouch.
- 4. Give the signed file as --finish, and restart the pilot.
+ 4. Give the signed file as --finish, which checks all again. Restart the pilot.
 
 --thaw gives up before step 4. An interrupted step can be run again.`,
 		Example: `  cityproof-node grow --dir pilot --check
-  cityproof-node grow *.join.json --dir pilot --grpc pilot.example:9090 --root-key KEY,KEY,KEY,KEY --secretariat-key KEY,KEY
+  cityproof-node grow *.join.json --dir pilot --grpc pilot.example:9090 --root-key KEY --secretariat-key KEY,KEY
   cityproof-node grow --dir pilot --finish crossing.json`,
 		RunE: func(cmd *cobra.Command, args []string) error { return g.run(cmd.Context(), a, args) },
 	}
 	f := cmd.Flags()
 	f.StringVar(&g.dir, "dir", "", "the pilot's `folder`")
 	f.StringVar(&g.grpc, "grpc", "", "`host:port` at which the partners will reach this node, without a proxy")
-	f.StringSliceVar(&g.rootKeys, "root-key", nil, "new public root `keys`: one of each partner, and yours")
+	f.StringSliceVar(&g.rootKeys, "root-key", nil, "new public root `keys`: yours, and those that the requests don't carry")
 	f.StringSliceVar(&g.secretariatKeys, "secretariat-key", nil, "new public `keys` of at least two people who admit members")
 	f.StringVarP(&g.out, "out", "o", "crossing.json", "`file` to write")
 	f.StringVar(&g.passphraseFile, "passphrase-file", "", "read the passphrase of the pilot's root keys from this `file`")
@@ -68,7 +73,7 @@ const upgradeFirst = "Programs of 0.5.0 and before can verify nothing new once t
 	"and programs that use Cityproof's packages built again. Each of them must then confirm one fingerprint."
 
 func (g *growFlags) run(ctx context.Context, a *app.App, partners []string) error {
-	host, err := crossing.OpenHost(g.dir, a.Profile())
+	host, err := crossing.OpenHost(g.dir, a.Profile(), node.Probe)
 	switch {
 	case err != nil:
 		return err
@@ -99,21 +104,30 @@ func (g *growFlags) run(ctx context.Context, a *app.App, partners []string) erro
 func (g *growFlags) plan(partners []string) (p crossing.Plan, err error) {
 	p.GRPC = g.grpc
 	for _, file := range partners {
-		b, err := app.ReadSigned(file, declaration.MaxEntry, textfile.Trim)
+		request, err := readRequest(file)
 		if err != nil {
 			return p, err
-		}
-		request, err := act.Parse(b)
-		if err != nil {
-			return p, app.Usage(fmt.Errorf("%s: %w", file, err), "give the files that cityproof-node follow --name has written")
 		}
 		p.Partners = append(p.Partners, request)
 	}
 	if p.RootKeys, err = parsePublicKeys(g.rootKeys); err != nil {
 		return p, err
 	}
+	p.AddCarriedKeys()
 	p.SecretariatKeys, err = parsePublicKeys(g.secretariatKeys)
 	return p, err
+}
+
+func readRequest(file string) (*act.Act, error) {
+	b, err := app.ReadSigned(file, declaration.MaxEntry, textfile.Trim)
+	if err != nil {
+		return nil, err
+	}
+	request, err := act.Parse(b)
+	if err != nil {
+		return nil, app.Usage(fmt.Errorf("%s: %w", file, err), "give the files that cityproof-node follow --name has written")
+	}
+	return request, nil
 }
 
 func parsePublicKeys(texts []string) (keys []ed25519.PublicKey, err error) {
@@ -172,10 +186,29 @@ func (g *growFlags) writeDraft(ctx context.Context, a *app.App, host *crossing.H
 		}
 	}
 	alliance.SayVersion(a, draft)
+	alliance.SayHolders(a, draft, host.Holders(plan))
+	if err := g.saveHolders(a, host.Holders(plan)); err != nil {
+		return err
+	}
 	a.Say(`The pilot is sealed. Hand %[1]s from partner to partner. Each runs
   cityproof-node vouch %[1]s --dir COPY --key ROOT.key
 When it comes back:
   cityproof-node grow --dir %[2]s --finish %[1]s`, app.ShellWord(g.out), app.ShellWord(g.dir))
+	return nil
+}
+
+func (g *growFlags) saveHolders(a *app.App, holders membership.Holders) error {
+	if len(holders) == 0 {
+		return nil
+	}
+	if _, err := os.Lstat(pilot.Workspace(g.dir)); err == nil {
+		return holders.Save(pilot.Workspace(g.dir))
+	}
+	beside := filepath.Dir(g.out)
+	if err := holders.Save(beside); err != nil {
+		return err
+	}
+	a.Say("Put %s into the secretariat's folder.", filepath.Join(beside, membership.HoldersFile))
 	return nil
 }
 

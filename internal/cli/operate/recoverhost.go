@@ -20,7 +20,8 @@ func recoverHostCommand(a *app.App) *cobra.Command {
 makes new keys for all its logs, its witness and its mirror, and writes one file
 for the root holders to sign. Once that is submitted, the host fetches every
 final entry from the partners' mirrors. With four witnesses, all three partners
-must run. If it is interrupted, run it again.
+must run, until cityproof alliance submit or status says that every witness has
+begun every log. If it is interrupted, run it again.
 
 Complaints and drafts are in no mirror. See docs/growing.md.`,
 		Example: "  cityproof-node recover-host --dir restored",
@@ -42,7 +43,9 @@ Start the host, which reports each log as read-only until the last step:
 %d root holders call you for the number %s, and run
   cityproof alliance sign %s --key ROOT.key
 Then:
-  cityproof alliance submit %[5]s`, term.Count(len(got.Batch.Changes), "log", "logs"), app.ShellWord(*dir), got.Batch.Root.Threshold, got.Batch.Fingerprint(), app.ShellWord(out))
+  cityproof alliance submit %[5]s
+All partners keep their nodes running until that command, or cityproof alliance
+status, says that every witness has begun every log.`, term.Count(len(got.Batch.Changes), "log", "logs"), app.ShellWord(*dir), got.Batch.Root.Threshold, got.Batch.Fingerprint(), app.ShellWord(out))
 		if len(got.Hidden) > 0 {
 			a.Say("%s", a.Fit("These have left, moved or not joined, so their folders are set aside: "+strings.Join(got.Hidden, ", ")+". Invite those again that have not joined."))
 		}

@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/crossing"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/office/profile"
 )
 
@@ -67,6 +68,13 @@ func (v *vouchFlags) run(ctx context.Context, a *app.App, file string) error {
 	if !pilot.IsPilot() {
 		return app.Refused(errors.New("this node follows an alliance already"), "nothing was changed")
 	}
+	holders := membership.Holders{}
+	if key := carriedRootKey(v.dir, cfg.Members[0]); key != nil {
+		if !membership.HasRootKey(draft, key) {
+			return app.Refused(fmt.Errorf("%s lacks the root key in your request to join", file), "nothing was signed. Keep the file, and tell the pilot's operator and the other partners")
+		}
+		holders.Set(key, cfg.Members[0].City)
+	}
 	err = v.checkDraft(ctx, a, cfg, pilot, draft)
 	if explained, ok := errors.AsType[*office.Error](err); ok && explained.Fault != office.Misuse {
 		return err
@@ -75,7 +83,7 @@ func (v *vouchFlags) run(ctx context.Context, a *app.App, file string) error {
 		return app.Refused(fmt.Errorf("%s: %w", file, err), "nothing was signed. Keep the file, and tell the pilot's operator and the other partners")
 	}
 	alliance.SayVersion(a, draft)
-	alliance.SayChanges(a, pilot, draft)
+	alliance.SayChanges(a, pilot, draft, holders)
 	a.Say("The seal keeps all that is final in your copy of today's logs, and they verify.")
 	a.Say("Find out who holds the secretariat's keys too: they admit members.")
 	const question = "Do the other partners have this fingerprint, and each a root key in it?"

@@ -185,6 +185,13 @@ func (o *InitOptions) listenLocally() bool {
 	return true
 }
 
+// LocalListener returns where a node listens whose URL names a port of this machine, or "" for any other.
+func LocalListener(address string) string {
+	o := InitOptions{URL: address}
+	o.listenLocally()
+	return o.HTTP
+}
+
 // makeRegistryKeys makes the log keys of a registry, in the folder where its configuration expects
 // them.
 func makeRegistryKeys(m config.Member) (origin string, err error) {

@@ -78,10 +78,18 @@ func with(tree any, path []string, value any) any {
 // port. A pilot listens on a port that the kernel chooses; any other is the operator's choice, and stays.
 func (c *Config) GossipSettings(public string) map[string]any {
 	settings := map[string]any{"grpc.gossip": public}
-	if strings.HasSuffix(c.GRPC.Listen, ":0") {
-		settings["grpc.listen"] = ListenerFor(public)
+	if listen := c.GossipListener(public); listen != c.GRPC.Listen {
+		settings["grpc.listen"] = listen
 	}
 	return settings
+}
+
+// GossipListener returns grpc.listen as it is after GossipSettings.
+func (c *Config) GossipListener(public string) string {
+	if strings.HasSuffix(c.GRPC.Listen, ":0") {
+		return ListenerFor(public)
+	}
+	return c.GRPC.Listen
 }
 
 // ListenerFor returns the address to listen on for a public host and port: on all interfaces, unless

@@ -21,7 +21,6 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/pilot"
-	"github.com/cityproof/cityproof/internal/node/wake"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/membership"
 )
@@ -114,6 +113,9 @@ func (h *Host) Draft(ctx context.Context, p Plan, holders []*signingkey.Key) (*r
 			return nil, err
 		}
 	}
+	if err := h.savePlan(p); err != nil {
+		return nil, err
+	}
 	return v, folder.WriteRoot(h.files.Draft, v)
 }
 
@@ -163,20 +165,16 @@ const sealTimeout = 5 * time.Minute
 
 func (h *Host) seal(ctx context.Context) (seal folder.Seal, err error) {
 	if h.files.Stage() == folder.Open {
-		if err := remove(h.files.Seal, h.files.Draft); err != nil {
+		if err := remove(h.files.Seal, h.files.Draft, h.files.Plan); err != nil {
 			return seal, err
 		}
 		if err := durable.WriteFile(h.files.Closing, nil, 0o600); err != nil {
 			return seal, err
 		}
 	}
-	ctx, cancel := context.WithTimeout(ctx, sealTimeout)
-	defer cancel()
-	for ; h.files.Stage() != folder.Sealed; wake.Wait(ctx, poll, nil) {
-		if ctx.Err() != nil {
-			return seal, office.Outage.Of(errors.New("the pilot has not sealed its logs, and makes nothing final meanwhile"),
-				"its log says why; it must run this release. Run the command again, or give up with cityproof-node grow --thaw")
-		}
+	if !await(ctx, sealTimeout, func() bool { return h.files.Stage() == folder.Sealed }) {
+		return seal, office.Outage.Of(errors.New("the pilot has not sealed its logs, and makes nothing final meanwhile"),
+			"its log says why; it must run this release. Run the command again, or give up with cityproof-node grow --thaw")
 	}
 	b, err := os.ReadFile(h.files.Seal)
 	if err != nil {

@@ -28,7 +28,7 @@ func (h *Host) Thaw() error {
 	if err := h.checkUnfinished(); err != nil {
 		return err
 	}
-	return remove(h.files.Closing, h.files.Seal, h.files.Draft)
+	return remove(h.files.Closing, h.files.Seal, h.files.Draft, h.files.Plan)
 }
 
 // Finish gives the node the signed crossing and its new keys. It crosses at its next start.
@@ -79,6 +79,9 @@ func (h *Host) commit(ctx context.Context, signed *root.Root) error {
 		return office.Refusal.Of(err, thawHint)
 	}
 	public := in.Member(h.cfg.Members[0].City).Entry.GetGrpc()
+	if err := h.recheck(ctx, signed, public); err != nil {
+		return err
+	}
 	if err := config.Edit(pilot.ConfigFile(h.dir), h.cfg.GossipSettings(public)); err != nil {
 		return err
 	}

@@ -1,6 +1,7 @@
 package crossing
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"errors"
@@ -9,7 +10,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/root"
@@ -21,21 +21,23 @@ import (
 	"github.com/cityproof/cityproof/internal/node/hosting"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/office/profile"
 )
 
 // Host is the folder of a pilot that grows.
 type Host struct {
-	dir   string
-	cfg   *config.Config
-	files folder.Crossing
-	user  *profile.Profile
+	dir    string
+	cfg    *config.Config
+	files  folder.Crossing
+	user   *profile.Profile
+	prober Prober
 	// Root is the newest version of root.json in the folder.
 	Root *root.Root
 }
 
 // OpenHost reads the settings of the pilot in dir.
-func OpenHost(dir string, user *profile.Profile) (*Host, error) {
+func OpenHost(dir string, user *profile.Profile, prober Prober) (*Host, error) {
 	cfg, err := config.Load(pilot.ConfigFile(dir))
 	if err == nil && cfg.Cities == "" {
 		err = fmt.Errorf("%s holds no pilot", dir)
@@ -47,7 +49,7 @@ func OpenHost(dir string, user *profile.Profile) (*Host, error) {
 		return nil, office.Misuse.Of(err, "run this as the user who runs the pilot")
 	}
 	v, err := folder.NewestRoot(cfg.Members[0])
-	return &Host{dir, cfg, folder.CrossingOf(cfg.Members[0]), user, v}, err
+	return &Host{dir, cfg, folder.CrossingOf(cfg.Members[0]), user, prober, v}, err
 }
 
 // Plan is what the host has collected from the others.
@@ -58,6 +60,33 @@ type Plan struct {
 	RootKeys, SecretariatKeys []ed25519.PublicKey
 	// GRPC is the host and port at which the partners will reach this node.
 	GRPC string
+}
+
+// AddCarriedKeys adds the root keys that the partners' requests carry. One that was given too counts once.
+func (p *Plan) AddCarriedKeys() {
+	var carried []ed25519.PublicKey
+	for _, request := range p.Partners {
+		if key := membership.RootKeyOf(request.Message); key != nil {
+			carried = append(carried, key)
+			p.RootKeys = slices.DeleteFunc(p.RootKeys, func(given ed25519.PublicKey) bool { return given.Equal(key) })
+		}
+	}
+	p.RootKeys = append(p.RootKeys, carried...)
+}
+
+// Holders returns who holds a plan's root keys. If each partner has brought its own, one further key is the host's.
+func (h *Host) Holders(p Plan) membership.Holders {
+	holders := membership.Holders{}
+	for _, request := range p.Partners {
+		if key := membership.RootKeyOf(request.Message); key != nil {
+			holders.Set(key, request.Member.ID())
+		}
+	}
+	rest := slices.DeleteFunc(slices.Clone(p.RootKeys), func(key ed25519.PublicKey) bool { return holders.Of(key) != "" })
+	if len(holders) == len(p.Partners) && len(rest) == 1 {
+		holders.Set(rest[0], h.cfg.Members[0].City)
+	}
+	return holders
 }
 
 // Need is one condition of a crossing.
@@ -73,6 +102,14 @@ func (h *Host) Check(ctx context.Context, p Plan, progress func(string) (func(do
 	if err != nil {
 		return nil, office.Outage.Of(err, "the pilot must run, and this machine must reach its address")
 	}
+	var partners []folder.ProbedPartner
+	for _, request := range p.Partners {
+		partners = append(partners, folder.ProbedPartner{URL: request.Member.Entry.GetHttp(), GRPC: request.Member.Entry.GetGrpc()})
+	}
+	probed, err := h.probe(ctx, p.GRPC, partners)
+	if err != nil {
+		return nil, err
+	}
 	var all []Need
 	need := func(what string, missing error) {
 		n := Need{What: what}
@@ -82,12 +119,12 @@ func (h *Host) Check(ctx context.Context, p Plan, progress func(string) (func(do
 		all = append(all, n)
 	}
 	need("partners", checkCount(len(p.Partners), root.MinWitnesses-1, "each runs cityproof-node follow with --name, and sends you its request"))
-	for _, request := range p.Partners {
-		need(request.Member.ID(), h.checkPartner(ctx, in.Roster, request))
+	for i, request := range p.Partners {
+		need(request.Member.ID(), cmp.Or(h.checkPartner(ctx, in.Roster, request), found(probed.Partners[i])))
 	}
 	need("root keys", checkHolders(len(p.RootKeys), majority(p.RootKeys), max(root.MinWitnesses, len(p.Partners)+1)))
 	need("admission keys", checkCount(len(p.SecretariatKeys), root.MinKeys, "each of these people runs cityproof keygen FILE --role secretariat, and you give --secretariat-key"))
-	need("gRPC address", checkGRPC(p.GRPC))
+	need("gRPC address", cmp.Or(checkGRPC(p.GRPC), found(probed.Listen)))
 	need("folders", admin.Check(h.cfg))
 	if !slices.ContainsFunc(all, func(n Need) bool { return n.Missing != "" }) {
 		need("root.json", h.tryDraft(p, in.Roster))
@@ -107,7 +144,7 @@ func checkCount(have, want int, how string) error {
 
 // checkHolders checks that the host can neither decide nor block alone, once each witness's operator holds one root key.
 func checkHolders(keys, threshold, witnesses int) error {
-	if err := checkCount(keys, witnesses, "somebody at each partner, and at the host, runs cityproof keygen FILE --role root, and the host gives --root-key"); err != nil {
+	if err := checkCount(keys, witnesses, "somebody at each partner, and at the host, runs cityproof keygen FILE --role root, and gives the public key as --root-key: a partner to follow, and the host to grow"); err != nil {
 		return err
 	}
 	if rest := keys - (witnesses - 1); rest >= threshold {
@@ -128,25 +165,17 @@ func checkGRPC(address string) error {
 }
 
 func (h *Host) checkPartner(ctx context.Context, r *roster.Roster, request *act.Act) error {
-	e := request.Member.Entry
-	if request.Kind() != act.Admit || e.GetOperator() != e.GetId() {
-		return errors.New("this is no request to join from somebody with a node of their own")
-	}
-	if _, _, err := r.Entry(request.Format()); err != nil && !errors.Is(err, roster.ErrTooFew) {
+	if err := membership.CheckPartnersRequest(r, request); err != nil {
 		return err
 	}
-	head, err := h.user.Nodes.VerifiedFinalAt(ctx, e.GetHttp(), h.Root, h.Root.Terms.Registry.Origin)
+	head, err := h.user.Nodes.VerifiedFinalAt(ctx, request.Member.Entry.GetHttp(), h.Root, h.Root.Terms.Registry.Origin)
 	if err != nil {
 		return fmt.Errorf("its node must run and follow this pilot: %w", err)
 	}
 	if hash, known := r.RootAt(head.Head.Size); known && hash != head.Head.Root {
 		return errors.New("its node has another history of the registry")
 	}
-	port, err := (&net.Dialer{Timeout: 5 * time.Second}).DialContext(ctx, "tcp", e.GetGrpc())
-	if err != nil {
-		return fmt.Errorf("its gRPC port must be open: %w", err)
-	}
-	return port.Close()
+	return nil
 }
 
 // tryDraft makes a draft with keys and heads that are thrown away.

@@ -23,12 +23,16 @@ type Crossing struct {
 	Draft, Signed string
 	// Vouched has the fingerprint of the one crossing that a follower takes.
 	Vouched string
+	// Plan is what the draft was made from.
+	Plan string
+	// Probe is JSON of a Probe, which a running pilot removes. It answers with JSON of Findings.
+	Probe, Findings string
 }
 
 // CrossingOf returns the files of a node's first member.
 func CrossingOf(m config.Member) Crossing {
 	stem := filepath.Join(m.State, "crossing.")
-	return Crossing{stem + "closing", stem + "seal", stem + "draft", stem + "signed", stem + "vouched"}
+	return Crossing{stem + "closing", stem + "seal", stem + "draft", stem + "signed", stem + "vouched", stem + "plan", stem + "probe", stem + "findings"}
 }
 
 // Seal says where a pilot's logs ended.

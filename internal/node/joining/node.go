@@ -3,6 +3,7 @@ package joining
 import (
 	"cmp"
 	"crypto"
+	"crypto/ed25519"
 	"crypto/sha256"
 	"encoding/base32"
 	"fmt"
@@ -31,6 +32,8 @@ type Node struct {
 	Host string
 	// Earlier are the logs that its log has gone on from outside this alliance.
 	Earlier []receipt.Earlier
+	// RootKey is the public root key that a partner's request carries, or nil.
+	RootKey ed25519.PublicKey
 }
 
 // Open reads the keys of a city in a node's configuration with read.
@@ -99,6 +102,9 @@ func (n *Node) Request(alliance string, wish *registryv1.Member, now time.Time) 
 	}
 	what := act.New(act.Admit, alliance, e, now)
 	what.Checkpoint = note
+	if n.RootKey != nil {
+		what.Reason = new(membership.RootKeyReason(n.RootKey))
+	}
 	return act.Sign(what, signers...)
 }
 

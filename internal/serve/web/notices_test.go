@@ -61,8 +61,16 @@ func TestFilesSayWhatPagesSayOfGapsAndAge(t *testing.T) {
 			const other = "jp-minato"
 			w.say(other+"/use/1", declaration.Publish, video("P7D"))
 			w.Beat(time.Minute)
-			note, _ := w.Logs[other].Checkpoint(w.t.Context())
-			_ = w.index.Update(w.t.Context(), []index.Log{{City: other, Roster: w.Roster, Checkpoint: note, Source: cutOff{w.Logs[other]}}}) // It fails halfway.
+			var logs []index.Log
+			for _, m := range w.Roster.Members() {
+				l := index.Log{City: m.ID(), Roster: w.Roster, Source: w.Logs[m.ID()]}
+				l.Checkpoint, _ = w.Logs[m.ID()].Checkpoint(w.t.Context())
+				if m.ID() == other {
+					l.Source = cutOff{l.Source}
+				}
+				logs = append(logs, l)
+			}
+			_ = w.index.Update(w.t.Context(), logs) // It fails for that log.
 		}, "incomplete", "read all"},
 	} {
 		t.Run(name, func(t *testing.T) {

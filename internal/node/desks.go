@@ -40,7 +40,8 @@ func (n *node) routeDesks(site http.Handler) http.Handler {
 
 func (n *node) reportDesks(r *condition.Report) {
 	if err := n.opts.Desks.Trouble(); err != nil {
-		r.Add(condition.DesksDown, "", fmt.Sprintf("No officer can open a desk at %s, because the gate does not stay up: %v. Mend that, and the node starts the gate again within a minute.", n.cfg.Desks, err))
+		r.Add(condition.DesksDown, "", fmt.Sprintf("No officer can open a desk at %s, because the gate does not stay up: %v. Mend that, and the node starts the gate again within a minute. %s",
+			n.cfg.Desks, err, n.server().Output()))
 		return
 	}
 	r.Note("The desks are served at " + n.cfg.Desks + ".")

@@ -25,7 +25,7 @@ type backupPlaces struct{ dir, keys, logs, desks, sheet, passphraseFile string }
 func checkBackupsCommand(a *app.App) *cobra.Command {
 	var p backupPlaces
 	cmd := &cobra.Command{
-		Use:   "check-backups --dir DIR [--sheet FILE | --keys FILE --logs FOLDER [--desks FILE]]",
+		Use:   "check-backups [--dir DIR] [--sheet FILE | --keys FILE --logs FOLDER [--desks FILE]]",
 		Short: "Say which of a pilot's backups is missing, old or incomplete",
 		Long: `Reads a pilot's backups to their ends, and compares them with the running
 pilot. It changes none of them. The exit code is 1 unless all are good.
@@ -39,8 +39,7 @@ served desks, no backup of them is needed.`,
 		Example: "  cityproof-node check-backups --dir pilot\n  cityproof-node check-backups --dir pilot --keys keys.tar --logs backup",
 		Args:    cobra.NoArgs,
 	}
-	cmd.Flags().StringVar(&p.dir, "dir", "", "the pilot's `folder`")
-	_ = cmd.MarkFlagRequired("dir")
+	dirFlag(cmd, &p.dir)
 	cmd.Flags().StringVar(&p.keys, "keys", "", "the tar `file` of its keys and settings")
 	cmd.Flags().StringVar(&p.logs, "logs", "", "the `folder` of cityproof-node backup")
 	cmd.Flags().StringVar(&p.desks, "desks", "", "the newest `file` of cityproof desks backup")

@@ -69,6 +69,7 @@ before it makes anything, and skips the towns that the pilot knows.
 		if err != nil {
 			return err
 		}
+		s.awaitService(cmd.Context(), f.dir)
 		return run(cmd.Context(), a, s)
 	}
 	return cmd
@@ -136,6 +137,21 @@ func openSecretary(a *app.App, dir string) (*secretary, error) {
 	}
 	web, err := a.Nodes.Web(own.URL)
 	return &secretary{invitees.Secretary{Pilot: web, Log: origin, Key: key.Signer(), Now: a.Now}, own.URL, v.IsGrown()}, err
+}
+
+// awaitService gives a packaged pilot half a minute to open its logs, because systemctl returns before that.
+func (s *secretary) awaitService(ctx context.Context, dir string) {
+	packaged := service.Find(dir)
+	if packaged == nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
+	defer cancel()
+	for ; packaged.IsRunning(ctx); wake.Wait(ctx, 500*time.Millisecond, nil) {
+		if _, err := s.Pilot.Get(ctx, "log/final", 1<<20); err == nil {
+			return
+		}
+	}
 }
 
 func (f *inviteFlags) inviteOne(ctx context.Context, a *app.App, s *secretary) error {

@@ -116,7 +116,11 @@ func (p *pilotFlags) run(ctx context.Context, a *app.App) error {
 		return err
 	}
 	if p.noStart || isForService(p.dir, cfg) {
-		return p.handOver(ctx, a, cfg, v)
+		if err := handOver(ctx, a, p.dir); err != nil {
+			return err
+		}
+		p.sayFounded(a, cfg, v)
+		return nil
 	}
 	cfg.HTTP.Listen = cmp.Or(p.http, cfg.HTTP.Listen)
 	var said sync.Once
@@ -222,7 +226,7 @@ func (p *pilotFlags) plan(ctx context.Context, a *app.App, s *setup) error {
 	if p.copies != nil {
 		s.set("copies", slices.Compact(slices.Sorted(slices.Values(append(s.cfg.Copies, p.copies...)))))
 	}
-	if err := p.backup.check(p.dir); err != nil {
+	if err := p.backup.check(ctx, p.dir); err != nil {
 		return err
 	}
 	if err := p.desks.plan(s); err != nil {

@@ -41,7 +41,10 @@ func (p *pilotFlags) ask(a *app.App) error {
 	if err := p.askDesks(a, public.Host); err != nil {
 		return err
 	}
-	return p.askMail(a)
+	if err := p.askMail(a); err != nil {
+		return err
+	}
+	return askMissing(a, &p.backup.folder, "Which empty folder on another disk shall hold the backup? Leave it empty for none.")
 }
 
 func askMissing(a *app.App, value *string, question string) (err error) {

@@ -2,7 +2,6 @@ package operate
 
 import (
 	"cmp"
-	"context"
 	"path/filepath"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
@@ -11,16 +10,11 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
-// handOver ends the command without a start, and says how to go on.
-func (p *pilotFlags) handOver(ctx context.Context, a *app.App, cfg *config.Config, v *root.Root) error {
-	start, err := startCommand(ctx, a, p.dir, cfg)
-	if err != nil {
-		return err
-	}
+// sayFounded ends the command without a start, and says how to go on.
+func (p *pilotFlags) sayFounded(a *app.App, cfg *config.Config, v *root.Root) {
 	a.Say("%s is set up for %s.\n%s", term.Line(v.Terms.Name), cfg.Members[0].URL, a.Fit(cmp.Or(v.GrownNotice(), root.PilotNotice)))
-	a.Say("Fingerprint: %s\n\nStart it:\n  %s", v.ID, start)
+	a.Say("Fingerprint: %s\n\nStart it:\n  %s", v.ID, startCommand(p.dir))
 	p.sayUses(a, cfg, v)
-	return nil
 }
 
 func (p *pilotFlags) sayRunning(a *app.App, cfg *config.Config, v *root.Root, listening string) {
@@ -40,6 +34,8 @@ func (p *pilotFlags) dirWord() string { return app.ShellWord(filepath.Clean(p.di
 func (p *pilotFlags) sayUses(a *app.App, cfg *config.Config, v *root.Root) {
 	a.Say(`Add a city, and send its officer the link:
   cityproof-node invite CITY --dir %[1]s
+See whether all is well:
+  cityproof-node status --dir %[1]s
 Open the secretariat's desk, here or in a copy of that folder:
   cd %[1]s/secretariat
   cityproof desk --root root.json --key keys/officer-1.key`, p.dirWord())

@@ -126,7 +126,7 @@ func announce(address string) string {
 func movePilotCommand(a *app.App) *cobra.Command {
 	var r rescuing
 	cmd := &cobra.Command{
-		Use:   "move-pilot --dir DIR --url URL",
+		Use:   "move-pilot --url URL [--dir DIR]",
 		Short: "Give a stopped pilot a new address",
 		Long: `Signs the new address with the root keys in DIR/secretariat, and writes it into
 the settings. The logs keep their names and keys, so nothing is lost, and every
@@ -134,9 +134,10 @@ receipt stays valid. If it is interrupted, run it again.`,
 		Example: "  cityproof-node move-pilot --dir pilot --url https://register.example",
 		Args:    cobra.NoArgs,
 	}
-	dir := cmd.Flags().String("dir", "", "the pilot's `folder`")
+	dir := new(string)
+	dirFlag(cmd, dir)
 	r.flags(cmd)
-	_, _ = cmd.MarkFlagRequired("dir"), cmd.MarkFlagRequired("url")
+	_ = cmd.MarkFlagRequired("url")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		o, err := r.options(a, pilot.ConfigFile(*dir))
 		if err != nil {
@@ -144,6 +145,9 @@ receipt stays valid. If it is interrupted, run it again.`,
 		}
 		v, err := rescue.Move(cmd.Context(), o)
 		if err != nil {
+			return err
+		}
+		if err := handOver(cmd.Context(), a, *dir); err != nil {
 			return err
 		}
 		if r.asJSON {

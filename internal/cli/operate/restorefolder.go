@@ -31,6 +31,9 @@ func (f *folderRestore) run(ctx context.Context, a *app.App, r *rescuing, folder
 	if f.dir == "" {
 		return app.Usage(fmt.Errorf("the restore from %s needs a new folder for the pilot", folder), "name it with --dir")
 	}
+	if err := checkServiceReaches(ctx, f.dir, folder); err != nil {
+		return err
+	}
 	options, err := r.options(a, pilot.ConfigFile(f.dir))
 	if err != nil {
 		return err
@@ -46,18 +49,20 @@ func (f *folderRestore) run(ctx context.Context, a *app.App, r *rescuing, folder
 	if err != nil {
 		return err
 	}
+	if err := handOver(ctx, a, f.dir); err != nil {
+		return err
+	}
 	if r.asJSON {
 		return term.PrintJSON(a.Out, got)
 	}
 	if !got.Desks.IsZero() {
 		a.Say("%s\n", a.Fit("Restored the served desks as they were at "+condition.Time(got.Desks)+". Their officers log in again, and repeat what they have done since."))
 	}
-	dir := app.ShellWord(f.dir)
 	if got.Restored == nil {
-		a.Say("Restored the keys and settings. This pilot has become an alliance, so no loss is\ndeclared: its partners have the logs. Never start the old machine again. Next:\n  cityproof-node recover-host --dir %s", dir)
+		a.Say("Restored the keys and settings. This pilot has become an alliance, so no loss is\ndeclared: its partners have the logs. Never start the old machine again. Next:\n  cityproof-node recover-host --dir %s", app.ShellWord(f.dir))
 		return nil
 	}
-	sayRestored(a, got.Restored, options.URL, "Keep "+folder+" mounted: the pilot goes on backing up there, with the same sheet.", "cityproof-node pilot --dir "+dir)
+	sayRestored(a, got.Restored, options.URL, "Keep "+folder+" mounted: the pilot goes on backing up there, with the same sheet.", startCommand(f.dir))
 	return nil
 }
 

@@ -64,14 +64,17 @@ func (b *backupFlags) isNews(dir string) bool {
 }
 
 // check tries the flags for the pilot in dir, which need not be founded. It changes nothing.
-func (b *backupFlags) check(dir string) error {
+func (b *backupFlags) check(ctx context.Context, dir string) error {
 	if !b.isNews(dir) {
 		return nil
 	}
-	return b.try(dir)
+	return b.try(ctx, dir)
 }
 
-func (b *backupFlags) try(dir string) error {
+func (b *backupFlags) try(ctx context.Context, dir string) error {
+	if err := checkServiceReaches(ctx, dir, b.folder); err != nil {
+		return err
+	}
 	if err := backup.Try(b.folder, dir); err != nil {
 		return app.Refused(err, "nothing was changed; name an empty folder on another disk, which is mounted and which you may write")
 	}
@@ -102,11 +105,11 @@ func (b *backupFlags) apply(ctx context.Context, a *app.App, dir string) error {
 
 func (b *backupFlags) setUp(ctx context.Context, a *app.App, dir string) error {
 	isHandedOver := false
-	handOver := func(sheet string) error {
+	give := func(sheet string) error {
 		isHandedOver = true
-		return b.handOver(a, dir, sheet)
+		return b.giveSheet(a, dir, sheet)
 	}
-	lacks, err := backup.SetUp(ctx, backup.Setup{Dir: dir, Folder: b.folder, NewSheet: b.newSheet, HandOver: handOver, Desks: servedDesks(), Now: a.Now})
+	lacks, err := backup.SetUp(ctx, backup.Setup{Dir: dir, Folder: b.folder, NewSheet: b.newSheet, HandOver: give, Desks: servedDesks(), Now: a.Now})
 	if err != nil {
 		return app.Refused(fmt.Errorf("setting up the backup: %w", err), "mend this and run the command again; a sheet of this run does not count")
 	}
@@ -123,8 +126,8 @@ func (b *backupFlags) setUp(ctx context.Context, a *app.App, dir string) error {
 	return nil
 }
 
-// handOver shows the sheet only on a terminal. Any other output may be a journal, or be read by nobody.
-func (b *backupFlags) handOver(a *app.App, dir, sheet string) error {
+// giveSheet shows the sheet only on a terminal. Any other output may be a journal, or be read by nobody.
+func (b *backupFlags) giveSheet(a *app.App, dir, sheet string) error {
 	waiting := filepath.Join(dir, backup.SheetFile)
 	if b.sheetFile == "" && a.Terminal && a.Columns > 0 {
 		a.Say("\n%s", sheet)
@@ -149,7 +152,7 @@ func (b *backupFlags) handOver(a *app.App, dir, sheet string) error {
 func setBackupCommand(a *app.App) *cobra.Command {
 	var b backupFlags
 	cmd := &cobra.Command{
-		Use:   "set-backup [FOLDER] --dir DIR",
+		Use:   "set-backup [FOLDER] [--dir DIR]",
 		Short: "Give a pilot a folder to back itself up into, or a new sheet",
 		Long: `The pilot then keeps its logs, keys, settings and served desks in that folder.
 It may run meanwhile. Keys and desks are encrypted, and only the sheet that this
@@ -160,8 +163,8 @@ ones are deleted. Root keys that have left the server must come back for that.`,
 		Example: "  cityproof-node set-backup /mnt/other-disk --dir pilot\n  cityproof-node set-backup --new-sheet --dir pilot",
 		Args:    cobra.MaximumNArgs(1),
 	}
-	dir := cmd.Flags().String("dir", "", "the pilot's `folder`")
-	_ = cmd.MarkFlagRequired("dir")
+	dir := new(string)
+	dirFlag(cmd, dir)
 	cmd.Flags().BoolVar(&b.newSheet, "new-sheet", false, "make a new sheet, which ends the earlier one")
 	b.sheetFlag(cmd.Flags())
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -169,7 +172,7 @@ ones are deleted. Root keys that have left the server must come back for that.`,
 		if err != nil {
 			return app.Usage(err, "give the --dir of cityproof-node pilot, as the user who runs it")
 		}
-		if err := hosting.CheckOwner(filepath.Dir(pilot.ConfigFile(*dir))); err != nil {
+		if err := hosting.CheckOwner(filepath.Dir(pilot.ConfigFile(*dir))); err != nil && serviceForRoot(*dir) == nil {
 			return app.Refused(err, "nothing was changed; run this as the pilot's user, for example after sudo -u cityproof")
 		}
 		b.folder = cfg.Backup.Folder
@@ -179,10 +182,12 @@ ones are deleted. Root keys that have left the server must come back for that.`,
 		if b.folder == "" || cfg.Cities == "" {
 			return app.Usage(errors.New("this needs a pilot, and a folder for its backup"), "cityproof-node set-backup --help has examples")
 		}
-		if err := b.try(*dir); err != nil {
+		if err := b.try(cmd.Context(), *dir); err != nil {
 			return err
 		}
-		if err := b.setUp(cmd.Context(), a, *dir); err != nil {
+		failure := b.setUp(cmd.Context(), a, *dir)
+		// Root may have written files before a failure, and the service may be running.
+		if err := errors.Join(failure, handOver(cmd.Context(), a, *dir)); err != nil {
 			return err
 		}
 		a.Say("While it runs, the pilot backs itself up into %s.\nTo see that it does: cityproof-node check-backups --dir %s", b.folder, app.ShellWord(*dir))

@@ -49,6 +49,12 @@ func IsFolder(dir string) bool {
 	return err == nil
 }
 
+// IsIn is IsFolder for one that is open, and so can't be swapped for another.
+func IsIn(root *os.Root) bool {
+	_, err := root.Lstat(listFile)
+	return err == nil
+}
+
 // lockStore waits for up to patience. It does not read the list.
 func lockStore(ctx context.Context, dir string, patience time.Duration) (*store, error) {
 	lock, err := os.Open(dir + string(filepath.Separator))

@@ -15,9 +15,8 @@ const dropInHead = `# cityproof-node pilot writes this file from node.yaml, and 
 [Service]
 `
 
-// DropIn returns the rights that a node needs beyond its unit's, or "" if it needs none. backup is the
-// folder of its backup, or empty.
-func DropIn(cfg *config.Config, backup string) string {
+// dropIn returns the rights that a node needs beyond its unit's, or "" if it needs none.
+func dropIn(cfg *config.Config) string {
 	var lines []string
 	if slices.ContainsFunc([]string{cfg.HTTP.Listen, cfg.GRPC.Listen, cfg.TLS.Autocert.Redirect}, isPrivileged) {
 		lines = append(lines, "CapabilityBoundingSet=CAP_NET_BIND_SERVICE", "AmbientCapabilities=CAP_NET_BIND_SERVICE")
@@ -26,8 +25,8 @@ func DropIn(cfg *config.Config, backup string) string {
 		lines = append(lines, "SystemCallFilter=landlock_create_ruleset landlock_add_rule landlock_restrict_self seccomp",
 			"# If the kernel ends a desk for its memory, the node goes on.", "OOMPolicy=continue")
 	}
-	if backup != "" {
-		lines = append(lines, "# With the minus, the node starts although that disk is missing, and says so.", "ReadWritePaths="+quote("-"+backup))
+	if cfg.Backup.Folder != "" {
+		lines = append(lines, "# With the minus, the node starts although that disk is missing, and says so.", "ReadWritePaths="+quote("-"+cfg.Backup.Folder))
 	}
 	if lines == nil {
 		return ""
@@ -46,8 +45,8 @@ func quote(path string) string {
 	return `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`, "%", "%%").Replace(path) + `"`
 }
 
-// CheckBackup refuses a whole path that the unit hides from the node, or that a drop-in can't name.
-func CheckBackup(path string) error {
+// checkVisible refuses a whole path that the unit hides from the node, or that a drop-in can't name.
+func checkVisible(path string) error {
 	if strings.ContainsAny(path, "\r\n") {
 		return fmt.Errorf("the service can't be given the folder %q, because its name has a line break", path)
 	}

@@ -2,7 +2,13 @@
 
 package service
 
-import "io/fs"
+import (
+	"io/fs"
+	"os/exec"
+)
 
-// ownerOf is never called, because Find finds no service here.
+// These are never called, because Find finds no service here.
+
 func ownerOf(fs.FileInfo) (uid, gid int) { return -1, -1 }
+
+func (*Service) asUser(cmd *exec.Cmd) *exec.Cmd { return cmd }

@@ -12,16 +12,16 @@ import (
 func TestTheDropInHasOnlyWhatThePilotNeeds(t *testing.T) {
 	const capability, landlock, folder = "AmbientCapabilities=CAP_NET_BIND_SERVICE", "landlock_restrict_self", "ReadWritePaths="
 	for _, c := range []struct {
-		cfg          config.Config
-		backup, want string
+		cfg  config.Config
+		want string
 	}{
 		{cfg: config.Config{HTTP: config.Listen{Listen: "127.0.0.1:8080"}, GRPC: config.GRPC{Listen: "127.0.0.1:0"}}},
 		{cfg: config.Config{HTTP: config.Listen{Listen: ":443"}}, want: capability},
 		{cfg: config.Config{TLS: config.TLS{Autocert: config.Autocert{Redirect: ":80"}}}, want: capability},
 		{cfg: config.Config{DesksFolder: "desks"}, want: landlock},
-		{backup: `/mnt/100% "safe"`, want: folder + `"-/mnt/100%% \"safe\""`},
+		{cfg: config.Config{Backup: config.Backup{Folder: `/mnt/100% "safe"`}}, want: folder + `"-/mnt/100%% \"safe\""`},
 	} {
-		got := DropIn(&c.cfg, c.backup)
+		got := dropIn(&c.cfg)
 		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
 			t.Errorf("the drop-in lacks %q:\n%s", c.want, got)
 		}
@@ -35,8 +35,8 @@ func TestTheDropInHasOnlyWhatThePilotNeeds(t *testing.T) {
 
 func TestABackupThatTheUnitHidesIsRefused(t *testing.T) {
 	for path, isRefused := range map[string]bool{"/home/it/backup": true, "/tmp": true, "/mnt/a\nUser=root": true, "/homestead": false, "/mnt/disk": false} {
-		if err := CheckBackup(path); (err != nil) != isRefused {
-			t.Errorf("CheckBackup(%q) = %v", path, err)
+		if err := checkVisible(path); (err != nil) != isRefused {
+			t.Errorf("checkVisible(%q) = %v", path, err)
 		}
 	}
 }
@@ -53,7 +53,7 @@ func TestHandOverFollowsNoLink(t *testing.T) {
 	if err := os.MkdirAll(filepath.Join(home, "node", "keys"), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.HandOver(t.Context(), ""); err != nil {
+	if err := s.HandOver(t.Context(), &config.Config{}); err != nil {
 		t.Fatal(err)
 	}
 	for path, want := range map[string]int{filepath.Join(home, "node", "keys"): s.UID, elsewhere: 0} {

@@ -21,24 +21,24 @@ import (
 const (
 	frozenGate       = "http://" + frozenHost + ":17998"
 	servedID         = "nl-zee"
-	servedDesk       = frozenGate + "/" + servedID
 	servedOfficer    = "officer@zee.example"
 	servedColleague  = "colleague@zee.example"
 	servedPassphrase = "a throwaway passphrase"
 	servedDraft      = "Harbour cameras"
 )
 
-// guest is a browser at the frozen gate.
+// guest is a browser at a gate, usually the frozen one.
 type guest struct {
 	t      *testing.T
 	client *http.Client
+	gate   string
 	page   string // the last that it got
 }
 
 func newGuest(t *testing.T) *guest {
 	jar, err := cookiejar.New(nil)
 	noError(t, err)
-	return &guest{t: t, client: &http.Client{Jar: jar, Timeout: 3 * patience}}
+	return &guest{t: t, gate: frozenGate, client: &http.Client{Jar: jar, Timeout: 3 * patience}}
 }
 
 func (g *guest) ask(method, address string, form url.Values) string {
@@ -46,7 +46,7 @@ func (g *guest) ask(method, address string, form url.Values) string {
 	req, err := http.NewRequestWithContext(g.t.Context(), method, address, strings.NewReader(form.Encode()))
 	noError(g.t, err)
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	req.Header.Set("Origin", frozenGate)
+	req.Header.Set("Origin", g.gate)
 	req.Close = true // The next gate has the same address.
 	resp, err := g.client.Do(req)
 	noError(g.t, err)
@@ -57,14 +57,14 @@ func (g *guest) ask(method, address string, form url.Values) string {
 	return g.page
 }
 
-func (g *guest) open(path string) string { return g.ask(http.MethodGet, servedDesk+path, nil) }
+func (g *guest) open(path string) string { return g.ask(http.MethodGet, g.gate+"/"+servedID+path, nil) }
 
 // submit sends some answers, with the values that the last page has handed out.
 func (g *guest) submit(path string, form url.Values) string {
 	for _, field := range regexp.MustCompile(`name="(was:[^"]+|number|compared)" value="([^"]*)"`).FindAllStringSubmatch(g.page, -1) {
 		form.Set(field[1], html.UnescapeString(field[2]))
 	}
-	return g.ask(http.MethodPost, servedDesk+path, form)
+	return g.ask(http.MethodPost, g.gate+"/"+servedID+path, form)
 }
 
 // startGate runs the program as the gate of a folder.

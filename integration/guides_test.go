@@ -32,6 +32,7 @@ import (
 // one machine can't run the new block.
 var notRun = map[string]int{
 	"docs/served-desks.md": 1, // The test of single sign-on starts both programs with these flags.
+	"docs/pilot.md":        1, // TestAPublicPilotOutlivesItsServer and .ci/systems run these commands.
 	"README.md":            2,
 	"docs/growing.md":      5,
 	"docs/hosting.md":      4,

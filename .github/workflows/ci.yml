@@ -1,12 +1,11 @@
 # This workflow is checked with actionlint, and has not run on GitHub.
+# It has no schedule, for which GitHub would switch it off when no commit comes. vulnerabilities.yml has one.
 name: CI
 
 on:
   push:
     branches: [main]
   pull_request:
-  schedule:
-    - cron: "17 4 * * 1" # A vulnerability may be published while no commit comes.
   workflow_dispatch:
     inputs:
       script:
@@ -20,7 +19,6 @@ permissions:
 
 jobs:
   test:
-    if: github.event_name != 'schedule'
     runs-on: ubuntu-latest
     timeout-minutes: 240
     # The scripts install Debian's packages as root. Tests trace processes, make network namespaces and start Chromium.

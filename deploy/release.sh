@@ -94,7 +94,8 @@ image() {
   install -D -m 755 -t "$root/usr/bin" "$1"/cityproof*
   install -D -m 644 "$1/LICENSE" "$root/usr/share/doc/cityproof/copyright"
   install -d -m 700 "$root/var/lib/cityproof"
-  pack -C "$root" --owner=0 --group=0 --exclude=var/lib/cityproof -cf "$root.tar" usr var
+  install -d -m 1777 "$root/tmp" # A tmpfs takes the mode of the folder below it.
+  pack -C "$root" --owner=0 --group=0 --exclude=var/lib/cityproof -cf "$root.tar" tmp usr var
   pack -C "$root" --owner=65532 --group=65532 -rf "$root.tar" var/lib/cityproof
   "$crane" registry serve --address 127.0.0.1:0 2>"$root.log" &
   until [ -n "$port" ]; do

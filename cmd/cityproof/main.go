@@ -17,6 +17,7 @@ import (
 )
 
 func main() {
+	bringCertificates()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	cobra.MousetrapHelpText = "" // Cobra would otherwise refuse to be started by Windows' Explorer.
 	a := app.Process()

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/node/condition"
+	"github.com/cityproof/cityproof/internal/node/federation"
 	"github.com/cityproof/cityproof/internal/node/outbox"
 )
 
@@ -29,7 +30,7 @@ func (n *node) watchMembers() {
 	n.conditions.Watch(func(r *condition.Report) { n.reportPages(r, server) })
 	n.conditions.Watch(n.members.diskSource())
 	for _, a := range n.members.alliances {
-		n.conditions.Watch(a.Conditions(server))
+		n.conditions.Watch(federation.Conditions(a, server))
 	}
 	if n.towns != nil {
 		n.conditions.Watch(n.towns.reportClosed)

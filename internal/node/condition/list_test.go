@@ -319,7 +319,7 @@ func TestCommandsFitTheServer(t *testing.T) {
 		{"/var/lib/cityproof/node/node.yaml", true, "runuser -u cityproof -- cityproof-node status --config /var/lib/cityproof/node/node.yaml", "systemctl start cityproof-node"},
 		{"/var/lib/cityproof-nl-dorp/node/node.yaml", true, "runuser -u cityproof-nl-dorp -- cityproof-node status --config /var/lib/cityproof-nl-dorp/node/node.yaml", "systemctl start cityproof-node@nl-dorp"},
 		{"/var/lib/cityproof/node/node.yaml", false, "cityproof-node status --config /var/lib/cityproof/node/node.yaml", "cityproof-node run --config /var/lib/cityproof/node/node.yaml"},
-		{"/home/it's mine/node.yaml", true, `cityproof-node status --config '/home/it'\''s mine/node.yaml'`, `cityproof-node run --config '/home/it'\''s mine/node.yaml'`},
+		{"/srv/it's mine/node.yaml", true, `cityproof-node status --config '/srv/it'\''s mine/node.yaml'`, `cityproof-node run --config '/srv/it'\''s mine/node.yaml'`},
 	} {
 		s := serverOf(tc.config, tc.hasSystemd)
 		if status, start := s.NodeCommand("status"), s.Start(); status != "\n  "+tc.status || start != "\n  "+tc.start {

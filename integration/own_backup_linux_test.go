@@ -107,6 +107,7 @@ func TestSafeCopyWithoutRootKeysIsNotGood(t *testing.T) {
 	t.Parallel()
 	p := newPilot(t)
 	p.start()
+	p.addCity("nl-dorp")
 	noError(t, os.Rename(filepath.Join(p.dir, "secretariat", "keys"), filepath.Join(p.home, "laptop")))
 	p.backUp()
 	p.strew("saved")

@@ -116,7 +116,7 @@ func (r *Runner) reportCommand(report *condition.Report) {
 		pilot.ConfigFile(r.saver.dir), r.saver.dir)
 	switch {
 	case mark.Failure != "":
-		report.Add(condition.BackupFailed, partLogs, fmt.Sprintf("The last backup of the logs failed: %s. %s", mark.Failure, step))
+		report.Add(condition.BackupFailed, partLogs, fmt.Sprintf("The logs are not saved, because the last backup failed: %s. %s", mark.Failure, step))
 	case mark.Good.IsZero():
 	case r.saver.now().Sub(mark.Good) > rescue.MaxAge:
 		report.Add(condition.BackupOld, partLogs, fmt.Sprintf("The last backup of the logs was at %s, so its timer does not run. %s", condition.Time(mark.Good), step))

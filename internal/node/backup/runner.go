@@ -18,12 +18,13 @@ import (
 const (
 	// poll is the time between two rounds.
 	poll = 3 * time.Second
-	// A part rests for restFactor times as long as its last run took, but at most for maxRest, or for
-	// maxRestAfterFailure. So a small pilot is saved within seconds, and a large one is not kept busy.
-	restFactor          = 50
-	maxRest             = 5 * time.Minute
-	maxRestAfterFailure = 30 * time.Second
-	scrubPeriod         = 24 * time.Hour
+	// A part rests for restFactor times as long as its last run took, but at most for maxRest. So a small
+	// pilot is saved within seconds, and a large one is not kept busy.
+	restFactor = 20
+	maxRest    = 5 * time.Minute
+	// shortRest bounds the rest of the keys, and of a part that has failed.
+	shortRest   = 15 * time.Second
+	scrubPeriod = 24 * time.Hour
 	// lastRoundTimeout bounds the round that saves keys and desks when the pilot stops.
 	lastRoundTimeout = 10 * time.Second
 	// wholeFolder is the subject of a failure that stops all parts.
@@ -114,12 +115,18 @@ func (r *Runner) round(ctx context.Context, parts ...string) {
 			return
 		}
 		r.note(part, err)
-		longest := maxRest
-		if err != nil {
-			longest = maxRestAfterFailure
-		}
-		r.rest[part] = time.Now().Add(min(restFactor*time.Since(begun), longest))
+		r.rest[part] = time.Now().Add(r.restAfter(part, time.Since(begun), err))
 	}
+}
+
+func (r *Runner) restAfter(part string, took time.Duration, err error) time.Duration {
+	if r.rest[part].IsZero() { // A first run may have copied everything, or waited for the first heads.
+		return 0
+	}
+	if err != nil || part == partKeys || part == partRootKeys {
+		return min(restFactor*took, shortRest)
+	}
+	return min(restFactor*took, maxRest)
 }
 
 // settings reads node.yaml again. While that is damaged the last settings hold, and the part "keys" reports it.

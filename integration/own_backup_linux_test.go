@@ -29,13 +29,14 @@ func (p *pilotServer) strew(dir string) {
 	p.must(0, "bash", "-c", `for d in $(find "$0" -type d); do mkdir -p "$d/@eaDir"; for f in .DS_Store desktop.ini Thumbs.db ._heads ._0.bundles @eaDir/x; do echo stray >"$d/$f"; done; done`, dir)
 }
 
+func inOneLine(out string) string { return strings.Join(strings.Fields(out), " ") }
+
 func TestPilotComesBackFromItsFolderAndItsSheet(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
 	p := newPilot(t)
 	saved, sheet := filepath.Join(p.home, "saved"), filepath.Join(p.home, "sheet.txt")
-	noError(t, os.WriteFile(filepath.Join(p.home, "passphrase"), []byte("twelve ducks in a row\n"), 0o600))
-	p.flags = []string{"--backup", saved, "--sheet", sheet, "--passphrase-file", filepath.Join(p.home, "passphrase")}
+	p.flags = append(p.flags, "--backup", saved, "--sheet", sheet)
 	p.start()
 	if strings.Contains(p.output(), "AGE-SECRET") {
 		t.Error("the sheet is in an output that is no terminal")
@@ -50,21 +51,16 @@ func TestPilotComesBackFromItsFolderAndItsSheet(t *testing.T) {
 	p.start() // It saves all at a start.
 	p.awaitGoodBackup()
 	check := []string{"check-backups", "--dir", p.dir}
-	flat := func(out string) string { return strings.Join(strings.Fields(out), " ") }
-	contains(t, flat(p.must(0, cityproofNode, check...)), "Without the sheet")
-	contains(t, flat(p.must(0, cityproofNode, append(check, "--sheet", sheet)...)), "passphrase was not tried")
-	contains(t, flat(p.must(0, cityproofNode, append(check, "--sheet", sheet, "--passphrase-file", "passphrase")...)), "keys good", "logs good")
+	contains(t, inOneLine(p.must(0, cityproofNode, check...)), "Without the sheet")
+	contains(t, inOneLine(p.must(0, cityproofNode, append(check, "--sheet", sheet)...)), "keys good", "logs good")
 	p.kill()
 	noError(t, os.RemoveAll(p.dir))
 
-	restore := func(folder string, more ...string) []string {
-		return append([]string{"restore", folder, "--dir", p.dir, "--sheet", sheet, "--passphrase-file", "passphrase"}, more...)
-	}
+	restore := func(folder string) []string { return []string{"restore", folder, "--dir", p.dir, "--sheet", sheet} }
 	before := sumsIn(t, saved)
-	p.must(0, "bash", "-c", "cp -a saved replayed && rm -r replayed/logs && mv older-logs replayed/logs && cp -a saved cut && rm -r cut/logs/logs/pebble && echo 'another passphrase' >wrong")
-	for want, args := range map[string][]string{"an older copy": restore("replayed"), "damaged or cut short": restore("cut"), "passphrase": restore("saved", "--passphrase-file", "wrong")} {
-		out, _ := exec.CommandContext(t.Context(), "env", append([]string{"-C", p.home, "HOME=" + p.home, cityproofNode}, args...)...).CombinedOutput()
-		contains(t, flat(string(out)), "error:", want)
+	p.must(0, "bash", "-c", "cp -a saved replayed && rm -r replayed/logs && mv older-logs replayed/logs && cp -a saved cut && rm -r cut/logs/logs/pebble")
+	for folder, want := range map[string]string{"replayed": "an older copy", "cut": "damaged or cut short"} {
+		contains(t, inOneLine(p.must(1, cityproofNode, restore(folder)...)), want)
 		if _, err := os.Stat(p.dir); err == nil {
 			t.Fatalf("the restore that fails with %q has left its folder", want)
 		}
@@ -102,6 +98,25 @@ func TestPilotComesBackFromItsFolderAndItsSheet(t *testing.T) {
 	}
 }
 
+func TestSavedRootKeysKeepTheirPassphrase(t *testing.T) {
+	testenv.Long(t) // It keeps a core busy with scrypt.
+	p := newPilot(t)
+	p.must(0, "bash", "-c", "echo 'twelve ducks in a row' >right && echo 'another passphrase' >wrong")
+	p.must(0, cityproofNode, "pilot", "--name", "Harbour towns", "--url", p.url, "--dir", p.dir, "--backup", "saved", "--passphrase-file", "right", "--no-start")
+	p.flags = nil
+	p.start()
+	p.awaitGoodBackup()
+	sheet := filepath.Join(p.dir, "backup-sheet.txt")
+	contains(t, inOneLine(p.must(0, cityproofNode, "check-backups", "--dir", p.dir, "--sheet", sheet)), "passphrase was not tried")
+	contains(t, inOneLine(p.must(1, cityproofNode, "check-backups", "--dir", p.dir, "--sheet", sheet, "--passphrase-file", "wrong")), "does not open")
+	p.stop()
+	contains(t, p.must(1, cityproofNode, "restore", "saved", "--dir", "new", "--sheet", sheet, "--passphrase-file", "wrong"), "passphrase")
+	if _, err := os.Stat(filepath.Join(p.home, "new")); err == nil {
+		t.Error("the restore that has failed has left its folder")
+	}
+	p.must(0, cityproofNode, "restore", "saved", "--dir", "new", "--sheet", sheet, "--passphrase-file", "right")
+}
+
 func TestSafeCopyWithoutRootKeysIsNotGood(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
@@ -112,7 +127,7 @@ func TestSafeCopyWithoutRootKeysIsNotGood(t *testing.T) {
 	p.backUp()
 	p.strew("saved")
 	out := p.must(1, cityproofNode, "check-backups", "--dir", p.dir, "--keys", "keys.tar", "--logs", "saved")
-	contains(t, strings.Join(strings.Fields(out), " "), "keys incomplete it lacks the root key", "logs good")
+	contains(t, inOneLine(out), "keys incomplete it lacks the root key", "logs good")
 }
 
 // BenchmarkBackupWithoutNews prints the processor time that ten minutes cost in which nothing changes:

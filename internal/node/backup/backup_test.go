@@ -331,6 +331,15 @@ func TestFailedWriteLeavesTheLastCopy(t *testing.T) {
 	s.want(s.save())
 }
 
+func TestOneSlowRunHoldsNoPartUp(t *testing.T) {
+	r := &Runner{took: map[string]time.Duration{}}
+	for i, run := range []struct{ took, rest time.Duration }{{time.Minute, 0}, {time.Millisecond, 20 * time.Millisecond}, {time.Minute, 20 * time.Millisecond}, {time.Minute, maxRest}} {
+		if got := r.restAfter(partDesks, run.took, nil); got != run.rest {
+			t.Errorf("run %d: restAfter(%v) = %v, want %v", i, run.took, got, run.rest)
+		}
+	}
+}
+
 func TestDamagedCopyIsSavedAgain(t *testing.T) {
 	s := newSite(t)
 	s.save()

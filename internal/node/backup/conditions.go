@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
+	"syscall"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/node/condition"
@@ -45,16 +47,19 @@ func (r *Runner) Report(report *condition.Report) {
 	}
 	r.reportSheet(report)
 	if o := r.parts[wholeFolder]; o.failures > 1 {
-		report.Add(condition.BackupFailed, wholeFolder, fmt.Sprintf("The pilot can't keep its backup: %v. %s", o.err, r.stepFor(wholeFolder, o.err)))
+		report.Add(condition.BackupFailed, wholeFolder, fmt.Sprintf("The pilot can't keep its backup: %s", r.explain(wholeFolder, o.err)))
 		report.Unknown(condition.BackupFailed) // of the parts
 		return
 	}
-	isWell := true
+	isWell, oldest := true, r.saver.now()
 	for _, part := range []string{partLogs, partKeys, partRootKeys, partDesks} {
 		isWell = r.reportPart(report, part) && isWell
+		if good := r.parts[part].good; good.Before(oldest) {
+			oldest = good
+		}
 	}
 	if isWell {
-		report.Note(fmt.Sprintf("The backup in %s was up to date at %s.", r.folder, condition.Time(r.parts[partLogs].good)))
+		report.Note(fmt.Sprintf("The backup in %s was up to date at %s.", r.folder, condition.Time(oldest)))
 	}
 }
 
@@ -63,7 +68,7 @@ func (r *Runner) reportPart(report *condition.Report, part string) (isWell bool)
 	o, logs := r.parts[part], r.parts[partLogs]
 	switch since := cmp.Or(o.good, r.started); {
 	case o.failures > 1:
-		report.Add(condition.BackupFailed, part, fmt.Sprintf("The backup of %s fails: %v. %s", title(part), o.err, r.stepFor(part, o.err)))
+		report.Add(condition.BackupFailed, part, fmt.Sprintf("The backup of %s fails: %s", title(part), r.explain(part, o.err)))
 	case part != partLogs && logs.failures > 1 && (o.good.IsZero() || errors.Is(logs.err, rescue.ErrAhead)): // It waits for the logs.
 	case r.saver.now().Sub(since) > rescue.MaxAge:
 		report.Add(condition.BackupOld, part, fmt.Sprintf("No backup of %s has ended since %s. See whether the disk of %s answers, and whether a check or a restore is still using it. Then start the pilot again.",
@@ -75,6 +80,14 @@ func (r *Runner) reportPart(report *condition.Report, part string) (isWell bool)
 		return o.err == nil
 	}
 	return false
+}
+
+// explain returns the cause of a failure, and the next step.
+func (r *Runner) explain(part string, err error) string {
+	if strings.Contains(err.Error(), syscall.ENOSPC.Error()) { // Neither age nor the store wraps it.
+		return fmt.Sprintf("its disk is full. Make room in %s, and delete none of the backup's own files. It then goes on by itself.", r.folder)
+	}
+	return fmt.Sprintf("%v. %s", err, r.stepFor(part, err))
 }
 
 func (r *Runner) stepFor(part string, err error) string {
@@ -92,7 +105,7 @@ func (r *Runner) stepFor(part string, err error) string {
 	case errors.As(err, new(*rescue.UnreadError)):
 		return "Mend what cityproof-node status says about that log. The backup then goes on by itself."
 	}
-	return fmt.Sprintf("Make room in %s, and let the pilot's user write there; the backup then goes on by itself. If it is damaged, %s", r.folder, another)
+	return fmt.Sprintf("See that the pilot's user can write in %s; the backup then goes on by itself. If it is damaged, %s", r.folder, another)
 }
 
 func (r *Runner) reportSheet(report *condition.Report) {

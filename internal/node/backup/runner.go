@@ -18,7 +18,7 @@ import (
 const (
 	// poll is the time between two rounds.
 	poll = 3 * time.Second
-	// A part rests for restFactor times as long as its last run took, but at most for maxRest. So a small
+	// A part rests for restFactor times as long as a run takes, but at most for maxRest. So a small
 	// pilot is saved within seconds, and a large one is not kept busy.
 	restFactor = 20
 	maxRest    = 5 * time.Minute
@@ -49,7 +49,8 @@ type Runner struct {
 	first    *config.Config // as at the start
 	saver    saver
 	scrubbed time.Time
-	rest     map[string]time.Time // until when, by part
+	rest     map[string]time.Time     // until when, by part
+	took     map[string]time.Duration // by its last run
 
 	mu      sync.Mutex // guards the following
 	folder  string
@@ -70,7 +71,7 @@ func NewRunner(opts Options) *Runner {
 	cfg := opts.Config
 	dir := filepath.Dir(filepath.Dir(cfg.Members[0].Root))
 	return &Runner{opts: opts, first: cfg, started: cfg.Now(), saver: saver{dir: dir, desks: opts.Desks, now: cfg.Now},
-		rest: map[string]time.Time{}, folder: cfg.Backup.Folder, parts: map[string]outcome{}}
+		rest: map[string]time.Time{}, took: map[string]time.Duration{}, folder: cfg.Backup.Folder, parts: map[string]outcome{}}
 }
 
 // Run saves each part soon after it changes, until ctx ends.
@@ -119,14 +120,15 @@ func (r *Runner) round(ctx context.Context, parts ...string) {
 	}
 }
 
+// restAfter goes by the shorter of the last two runs. A single long one may have copied everything,
+// or waited for the first heads or for a city's turn.
 func (r *Runner) restAfter(part string, took time.Duration, err error) time.Duration {
-	if r.rest[part].IsZero() { // A first run may have copied everything, or waited for the first heads.
-		return 0
-	}
+	rest := restFactor * min(took, r.took[part])
+	r.took[part] = took
 	if err != nil || part == partKeys || part == partRootKeys {
-		return min(restFactor*took, shortRest)
+		return min(rest, shortRest)
 	}
-	return min(restFactor*took, maxRest)
+	return min(rest, maxRest)
 }
 
 // settings reads node.yaml again. While that is damaged the last settings hold, and the part "keys" reports it.

@@ -101,7 +101,7 @@ func TestPilotComesBackFromItsFolderAndItsSheet(t *testing.T) {
 func TestSavedRootKeysKeepTheirPassphrase(t *testing.T) {
 	testenv.Long(t) // It keeps a core busy with scrypt.
 	p := newPilot(t)
-	p.must(0, "bash", "-c", "echo 'twelve ducks in a row' >right && echo 'another passphrase' >wrong")
+	p.must(0, "bash", "-c", "umask 077 && echo 'twelve ducks in a row' >right && echo 'another passphrase' >wrong")
 	p.must(0, cityproofNode, "pilot", "--name", "Harbour towns", "--url", p.url, "--dir", p.dir, "--backup", "saved", "--passphrase-file", "right", "--no-start")
 	p.flags = nil
 	p.start()

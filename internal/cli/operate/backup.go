@@ -98,11 +98,7 @@ func sayErasures(a *app.App, m config.Member, got *admin.Restored, inStore bool)
 	}
 }
 
-func restoreCommand(a *app.App) *cobra.Command {
-	cmd := &cobra.Command{
-		Use:   "restore FOLDER {--dir NEW | --config FILE}",
-		Short: "Restore lost data from a backup",
-		Long: `Restore lost data from a backup.
+const restoreHelp = `Restore lost data from a backup.
 
 --dir is for a pilot that has backed itself up. From that folder and its printed
 sheet it restores keys, settings, logs and served desks, and declares the loss as
@@ -118,7 +114,13 @@ settings back first. Its logs then go on from the backup under new names and
 keys, and the period since the backup is declared lost, in public and for good.
 It needs a pilot's root keys, and no network. If it is interrupted, run it again.
 Give --erasures-from the officers' receipts: they show later erasures, and
-retired keys. A pilot can also be restored from an archive.`,
+retired keys. A pilot can also be restored from an archive.`
+
+func restoreCommand(a *app.App) *cobra.Command {
+	cmd := &cobra.Command{
+		Use:     "restore FOLDER {--dir NEW | --config FILE}",
+		Short:   "Restore lost data from a backup",
+		Long:    restoreHelp,
 		Example: "  cityproof-node restore /mnt/other-disk --dir pilot\n  cityproof-node restore /mnt/backup/pilot --config pilot/node/node.yaml --after-loss",
 		Args:    cobra.ExactArgs(1),
 	}

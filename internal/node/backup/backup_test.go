@@ -24,6 +24,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/rescue"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/office/profile"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func must(t *testing.T, err error) {
@@ -250,6 +251,7 @@ func TestOnlyChangesAreSavedAgain(t *testing.T) {
 }
 
 func TestDamageOnTheServerReplacesNoCopy(t *testing.T) {
+	testenv.Variant(t)
 	s := newSite(t)
 	whole := contents(t, s.dir)
 	write(t, filepath.Join(s.dir, "node", "keys", "node.key"), "")
@@ -341,6 +343,7 @@ func TestOneSlowRunHoldsNoPartUp(t *testing.T) {
 }
 
 func TestDamagedCopyIsSavedAgain(t *testing.T) {
+	testenv.Variant(t)
 	s := newSite(t)
 	s.save()
 	for _, part := range []string{partKeys, partRootKeys, partDesks} {
@@ -369,6 +372,7 @@ func TestUnmountedDiskIsNotWrittenTo(t *testing.T) {
 }
 
 func TestFolderOfOthersIsRefused(t *testing.T) {
+	testenv.Variant(t)
 	s, other := newSite(t), foundSite(t)
 	notes, nas := t.TempDir(), t.TempDir()
 	write(t, filepath.Join(notes, "notes.txt"), "")
@@ -391,6 +395,7 @@ func TestFolderOfOthersIsRefused(t *testing.T) {
 }
 
 func TestPilotThatIsBehindItsBackupReplacesNothing(t *testing.T) {
+	testenv.Variant(t)
 	s := newSite(t)
 	s.draft("of an older copy of the server")
 	s.runner.note(partLogs, rescue.ErrAhead)

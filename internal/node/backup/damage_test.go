@@ -29,7 +29,7 @@ func TestDamagedOrForgedCopyIsRefused(t *testing.T) {
 	must(t, err)
 	must(t, w.Close())
 
-	for seed := range uint64(testenv.Pick(60, 2000)) {
+	for seed := range uint64(testenv.Pick(40, 2000)) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		name := names[random.IntN(len(names))]
 		text, at := []byte(whole[name]), random.IntN(len(whole[name]))

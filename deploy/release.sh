@@ -70,14 +70,15 @@ licences() {
 # deb FOLDER ARCH: packs the programs in a folder. Removing the package leaves the node's keys and data.
 deb() {
   local root=$work/deb-$2 size
+  local doc=$root/usr/share/doc/cityproof
   install -D -m 755 -t "$root/usr/bin" "$1"/cityproof*
   install -D -m 644 -t "$root/lib/systemd/system" deploy/*.service deploy/*.timer
   # The unit of a hosted city is the same, with a user and a folder of its own.
   sed -E 's,^(User|StateDirectory)=cityproof,&-%i,; s,/var/lib/cityproof,&-%i,; s,^Description=.*,& of %i,' deploy/cityproof-node.service >"$root/lib/systemd/system/cityproof-node@.service"
-  bash deploy/manual.sh "$root/usr/share/doc/cityproof"
-  install -m 644 "$1/LICENSE" "$root/usr/share/doc/cityproof/copyright"
+  bash deploy/manual.sh "$doc"
+  install -m 644 "$1/LICENSE" "$doc/copyright"
   printf 'cityproof (%s) unstable; urgency=medium\n\n  * CHANGELOG.md in this folder says what you must know before you upgrade.\n\n -- %s  %s\n' \
-    "$version" "$maintainer" "$(date -R -d "@$SOURCE_DATE_EPOCH")" | gzip -9n >"$root/usr/share/doc/cityproof/changelog.gz"
+    "$version" "$maintainer" "$(date -R -d "@$SOURCE_DATE_EPOCH")" | gzip -9n >"$doc/changelog.gz"
   install -D -m 644 deploy/debian/lintian-overrides "$root/usr/share/lintian/overrides/cityproof"
   size=$(find "$root" -type f -printf '%s\n' | awk '{ kib += int(($1 + 1023) / 1024) } END { print kib }') # du depends on the file system.
   install -D -m 755 -t "$root/DEBIAN" deploy/debian/{postinst,prerm,postrm}

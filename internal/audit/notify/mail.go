@@ -1,7 +1,6 @@
 package notify
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"strings"
@@ -16,11 +15,6 @@ type Mail struct {
 	To     []string
 	// User and Password are sent only over TLS, or to this machine.
 	User, Password string
-}
-
-// Send hands one mail to the server, over a connection of its own. Use a Sender for more.
-func (cfg Mail) Send(ctx context.Context, id, subject, text string) error {
-	return new(Sender).Send(ctx, cfg, Message{ID: id, Subject: subject, Text: text})
 }
 
 // InASCII spells an address's domain as the DNS does. A header would otherwise hold no address.

@@ -70,7 +70,7 @@ func TestMailReachesEveryKindOfAddress(t *testing.T) {
 					}
 				}
 			})
-			if err := cfg.Send(t.Context(), "", subject, text); err != nil {
+			if err := new(Sender).Send(t.Context(), cfg, Message{Subject: subject, Text: text}); err != nil {
 				t.Fatal(err)
 			}
 			got := <-done
@@ -106,7 +106,7 @@ func TestMailGivesUpOnASilentServer(t *testing.T) {
 		cancel()            // The time is up while the sender waits for an answer.
 		_, _ = c.ReadLine() // This returns when the sender hangs up.
 	})
-	err := Mail{Server: server, To: []string{"root"}}.Send(ctx, "", "subject", "text")
+	err := new(Sender).Send(ctx, Mail{Server: server, To: []string{"root"}}, Message{Subject: "subject", Text: "text"})
 	if !errors.Is(err, context.Canceled) {
 		t.Errorf("Send() = %v, want that its time was up", err)
 	}

@@ -26,7 +26,7 @@ func runSeat(ctx context.Context, a *app.App) error {
 		return err
 	}
 	// It ends with its input and not at a signal, so that the gate can first answer what is under way.
-	ctx, stop := endWithInput(context.WithoutCancel(ctx), a)
+	ctx, stop := endWithInput(context.WithoutCancel(ctx), a.In)
 	defer stop()
 	listener, err := new(net.ListenConfig).Listen(ctx, "unix", seat.Socket())
 	if err != nil {

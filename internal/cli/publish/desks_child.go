@@ -24,11 +24,11 @@ func GateCommand(a *app.App) *cobra.Command {
 }
 
 func runChildGate(ctx context.Context, a *app.App) error {
-	orders, listener, err := child.TakeOrders(a.In)
+	orders, listener, err := child.TakeOrders(a.Input())
 	if err != nil {
 		return err
 	}
-	ctx, stop := endWithInput(ctx, a)
+	ctx, stop := endWithInput(ctx, a.Input())
 	defer stop()
 	logger := slog.New(slog.NewTextHandler(a.Err, &slog.HandlerOptions{ReplaceAttr: withoutTime}))
 	open, err := gate.Open(ctx, gate.Options{
@@ -45,10 +45,10 @@ func runChildGate(ctx context.Context, a *app.App) error {
 }
 
 // endWithInput returns a context that also ends when the parent closes this process's input, or dies.
-func endWithInput(ctx context.Context, a *app.App) (context.Context, context.CancelFunc) {
+func endWithInput(ctx context.Context, input io.Reader) (context.Context, context.CancelFunc) {
 	ctx, stop := context.WithCancel(ctx)
 	go func() {
-		_, _ = io.Copy(io.Discard, a.In)
+		_, _ = io.Copy(io.Discard, input)
 		stop()
 	}()
 	return ctx, stop

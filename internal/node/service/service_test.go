@@ -34,7 +34,7 @@ func TestTheDropInHasOnlyWhatThePilotNeeds(t *testing.T) {
 }
 
 func TestABackupThatTheUnitHidesIsRefused(t *testing.T) {
-	for path, isRefused := range map[string]bool{"/home/it/backup": true, "/tmp": true, "/mnt/a\nUser=root": true, "/homestead": false, "/mnt/disk": false} {
+	for path, isRefused := range map[string]bool{"/var/tmp/backup": true, "/home": true, "/tmp": true, "/mnt/a\nUser=root": true, "/homestead": false, "/mnt/disk": false} {
 		if err := checkVisible(path); (err != nil) != isRefused {
 			t.Errorf("checkVisible(%q) = %v", path, err)
 		}

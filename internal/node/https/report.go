@@ -41,7 +41,7 @@ func reportLeaf(r *condition.Report, subject string, leaf *x509.Certificate, ste
 	end := condition.Time(leaf.NotAfter)
 	switch {
 	case now.After(leaf.NotAfter):
-		r.Add(condition.Certificate, subject, fmt.Sprintf("The certificate of %s expired at %s, so browsers refuse it. %s", subject, end, step))
+		r.AddAt(condition.Certificate, subject, "expired", fmt.Sprintf("The certificate of %s expired at %s, so browsers refuse it. %s", subject, end, step))
 	case leaf.NotAfter.Sub(now) < lead/2:
 		r.Add(condition.Certificate, subject, fmt.Sprintf("The certificate of %s was not renewed, and expires at %s. %s", subject, end, step))
 	default:

@@ -158,6 +158,11 @@ func (p *pilotFlags) found(ctx context.Context, a *app.App) (io.Closer, error) {
 	if err != nil {
 		return nil, err
 	}
+	if choose != nil { // It comes before the certificates, of which an authority gives only a few in a week.
+		if _, err := choose(); err != nil {
+			return nil, err
+		}
+	}
 	planned := &config.Config{Members: []config.Member{{City: founding.Node.City, URL: p.url}}, Cities: filepath.Join(p.dir, "cities")}
 	s, err := newSetup(p.dir, planned, p.flags)
 	if err != nil {
@@ -166,11 +171,6 @@ func (p *pilotFlags) found(ctx context.Context, a *app.App) (io.Closer, error) {
 	defer s.close()
 	if err := p.plan(ctx, a, s); err != nil {
 		return nil, err
-	}
-	if choose != nil {
-		if _, err := choose(); err != nil {
-			return nil, err
-		}
 	}
 	lock, err := pilot.Lock(p.dir)
 	if err != nil {

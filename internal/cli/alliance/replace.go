@@ -247,6 +247,7 @@ func submitReplacement(ctx context.Context, a *app.App, name, rootFile string, r
 		return err
 	}
 	a.Say("%s has taken the place of %s as a member, a witness and a root holder.", swap.New, swap.Old)
+	a.Say("%s", a.Fit("The rules take "+swap.New+" for a city. If it is none, its officer publishes a member's record with kind: observer."))
 	awaitBeginning(ctx, a, in.Newest)
 	return nil
 }

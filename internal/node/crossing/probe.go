@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"errors"
+	"io/fs"
 	"os"
 	"time"
 
@@ -42,8 +43,12 @@ func (h *Host) probe(ctx context.Context, publicGRPC string, partners []folder.P
 		_, err := os.Lstat(h.files.Probe)
 		return err != nil
 	})
-	if wasLeft := os.Remove(h.files.Probe) == nil; wasLeft {
+	err = os.Remove(h.files.Probe)
+	if err == nil { // No node has taken it.
 		return h.prober(ctx, h.cfg, p), nil
+	}
+	if !errors.Is(err, fs.ErrNotExist) {
+		return folder.Findings{}, err
 	}
 	var f folder.Findings
 	isAnswered := await(ctx, answerTimeout, func() bool {

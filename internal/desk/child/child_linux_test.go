@@ -61,7 +61,9 @@ func playGate() {
 		}
 		_ = json.NewEncoder(w).Encode(s)
 	})
-	go func() { _ = (&http.Server{Handler: BehindNode(answer), ReadHeaderTimeout: time.Minute}).Serve(listener) }()
+	go func() {
+		_ = (&http.Server{Handler: BehindNode(answer), ReadHeaderTimeout: time.Minute}).Serve(listener)
+	}()
 	_, _ = io.Copy(io.Discard, os.Stdin)
 }
 

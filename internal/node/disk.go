@@ -59,7 +59,7 @@ func lowDiskSource(measure func() (dir string, free uint64)) condition.Source {
 			r.Add(condition.DiskLow, "", fmt.Sprintf("Free space on the disk of %s has fallen below 1 GiB. The pages stop at %d MiB, and publishing stops when it is full. "+
 				"Enlarge it, or delete other files, until 2 GiB are free. Delete nothing in the node's folders.", low, indexReserve>>20))
 		} else if dir != "" {
-			r.Note(fmt.Sprintf("The fullest disk has %d GiB free.", free>>30))
+			r.Note(fmt.Sprintf("The node's own folders have at least %d GiB free.", free>>30))
 		}
 	}
 }

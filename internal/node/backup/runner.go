@@ -116,12 +116,26 @@ func (r *Runner) round(ctx context.Context, parts ...string) {
 			return
 		}
 		r.note(part, err)
-		r.rest[part] = time.Now().Add(r.restAfter(part, time.Since(begun), err))
+		took := time.Since(begun)
+		if part == partDesks {
+			took = min(took, desksWork(s.store.list.newest(partDesks)))
+		}
+		r.rest[part] = time.Now().Add(r.restAfter(part, took, err))
 	}
 }
 
+// desksWork returns the most that a copy of the desks takes to write. The rest of a run's time is spent
+// waiting for officers who send forms, and just then there is news to save.
+func desksWork(last *saved) time.Duration {
+	const least, perByte = 100 * time.Millisecond, 200 * time.Nanosecond // 5 MB a second
+	if last == nil {
+		return least
+	}
+	return least + time.Duration(last.Size)*perByte
+}
+
 // restAfter goes by the shorter of the last two runs. A single long one may have copied everything,
-// or waited for the first heads or for a city's turn.
+// or waited for the first heads.
 func (r *Runner) restAfter(part string, took time.Duration, err error) time.Duration {
 	rest := restFactor * min(took, r.took[part])
 	r.took[part] = took

@@ -48,9 +48,9 @@ func (n Name) kind() kind {
 	const moment = 10 * time.Second
 	switch n {
 	case BackupFailed:
-		return kind{title: "the last backup failed"}
+		return kind{title: "the last backup failed", hasOneCause: true}
 	case BackupOld:
-		return kind{title: "the backup is old", grace: time.Minute, patience: 15 * time.Minute}
+		return kind{title: "the backup is old", grace: time.Minute, patience: 15 * time.Minute, hasOneCause: true}
 	case BackupSheet:
 		return kind{title: "the backup's sheet is still on the server"}
 	case Certificate:

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"html"
 	"log/slog"
 	"net/http"
 	"net/url"
@@ -156,10 +157,15 @@ func (g *Gate) serve(w http.ResponseWriter, r *http.Request, page func(*visit) e
 	}
 }
 
-// ServeStopped answers in a gate's place while it does not run.
+// ServeStopped answers in a gate's place while it does not run. No style sheet can be fetched then.
 func ServeStopped(w http.ResponseWriter, r *http.Request) {
+	l := words.Match(r.Header.Get("Accept-Language"))
+	w.Header().Set("Content-Type", "text/html; charset=utf-8")
+	w.Header().Set("Cache-Control", "no-store")
 	w.Header().Set("Retry-After", "30")
-	http.Error(w, words.Match(r.Header.Get("Accept-Language")).Text("served.down"), http.StatusServiceUnavailable)
+	w.WriteHeader(http.StatusServiceUnavailable)
+	fmt.Fprintf(w, `<!doctype html><html lang="%s"><meta name="viewport" content="width=device-width"><title>Cityproof</title>`+
+		`<p dir="auto" style="font: 1.25rem/1.5 sans-serif; max-width: 34rem; margin: 4rem auto; padding: 0 1rem">%s</p></html>`, l.Tag(), html.EscapeString(l.Text("served.down")))
 }
 
 func switchLanguage(v *visit) error {

@@ -210,7 +210,7 @@ func TestAFoundingSaysWhatToMend(t *testing.T) {
 		{"--desks=" + publicSite, "a host name of its own", 2},
 		{"--desks=" + publicDesks + ":8443", "only in its host name", 2},
 		{"--mail-server=127.0.0.1:25", "check --mail-server", 3},
-		{"--mail-to=closed@example.org", "no such user", 3},
+		{"--mail-to=closed@example.org", "check the login", 3},
 		{"--acme=https://127.0.0.1:1/dir", "asking the certificate authority", 3},
 		{"--backup=" + n.file("hosts") + "/below", "nothing was changed", 1},
 	} {
@@ -268,7 +268,7 @@ func TestAPublicPilotOutlivesItsServer(t *testing.T) {
 	for link == "" { // A reminder may come first.
 		link = regexp.MustCompile(`https://\S+enter\S+`).FindString(n.mail.Next(t))
 	}
-	contains(t, officer.ask(http.MethodPost, link, nil), servedDraft)
+	contains(t, officer.ask(http.MethodPost, link, nil), servedDraft, "restored from a backup")
 	n.must(0, "use", publicSite, "--yes")
 	verdict := n.must(0, "audit")
 	if !slices.ContainsFunc(strings.Split(verdict, "\n"), func(line string) bool { return strings.HasPrefix(line, "TRUE") }) {

@@ -15,6 +15,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/paging"
@@ -78,6 +79,7 @@ type Desk struct {
 	book     *rulebook.Book          // the last one that was in force
 	charges  []*charge               // when the duties were last loaded
 	forked   []index.City            // the logs in doubt that concern this desk, at that time
+	losses   []root.Loss             // that the register had when the duties were last read
 	oversees bool                    // the desk is the secretariat's, at that time
 	members  []index.City            // at that time
 	names    map[string]finding.Name // of the records that findings are about, by their keys

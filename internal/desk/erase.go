@@ -8,6 +8,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/desk/frame"
@@ -145,7 +146,7 @@ func (p *erasePage) isTicked(r *erasure.Revision) bool {
 func (p *erasePage) marks(city string, read func(context.Context, *index.View, []rulebook.Mark) error) (*rulebook.Book, error) {
 	ctx, cancel := context.WithTimeout(p.R.Context(), indexPatience)
 	defer cancel()
-	_, book, err := p.desk.opts.Access.Duties(ctx, city, func(view *index.View, marks []rulebook.Mark) error { return read(ctx, view, marks) })
+	_, book, err := p.desk.opts.Access.Duties(ctx, city, func(view *index.View, _ *local.Logs, marks []rulebook.Mark) error { return read(ctx, view, marks) })
 	return book, err
 }
 

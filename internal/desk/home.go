@@ -11,8 +11,10 @@ import (
 	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/office"
@@ -28,15 +30,17 @@ type homePage struct {
 	Requests                          []task // of the secretariat for a yearly report
 	Policies                          []task // that the secretariat has asked for
 	Coming                            []rulebook.Coming
-	Reports                           []link   // to write one unasked
-	Findings                          []task   // of the secretariat about the city
-	Forks                             []task   // this city's, or for the secretariat every member's
-	Tray                              []link   // to the complaints and the changes that wait at the node
-	TrayLocked                        bool     // only the passphrase tells whether there are any
-	Lost                              int      // how many records with a receipt the log lacks
-	Complaints                        int      // how many wait, if the tray is locked
-	Undeclared                        int      // how many sightings wait for an answer
-	Common, Rare                      []string // cases
+	Reports                           []link      // to write one unasked
+	Findings                          []task      // of the secretariat about the city
+	Forks                             []task      // this city's, or for the secretariat every member's
+	Tray                              []link      // to the complaints and the changes that wait at the node
+	TrayLocked                        bool        // only the passphrase tells whether there are any
+	Lost                              int         // how many records with a receipt the log lacks
+	Losses                            []root.Loss // of the last month
+	HasEntries                        bool        // Records leaves most notices out.
+	Complaints                        int         // how many wait, if the tray is locked
+	Undeclared                        int         // how many sightings wait for an answer
+	Common, Rare                      []string    // cases
 	Records                           []published
 	Count                             int // of all records
 	Calendar                          string
@@ -86,6 +90,7 @@ func (v *visit) home() error {
 	today := city.Now.UTC().Format(time.DateOnly)
 	p := &homePage{Common: interview.Cases()[:common], Rare: interview.Cases()[common:], Records: v.published(city)}
 	p.Count, p.Records = len(p.Records), p.Records[:min(len(p.Records), newest)]
+	p.HasEntries = len(city.Records) > 0
 	p.Calendar = v.Public("/overdue.ics?city=" + v.CityID())
 	var err error
 	if p.Drafts, p.Kept, err = v.drafts(); err != nil {
@@ -134,6 +139,7 @@ func (v *visit) home() error {
 	}
 	if p.Unknown == nil {
 		p.Findings, p.Forks = v.findings(), v.forks()
+		p.Losses = recentLosses(v.desk.losses, city.Now)
 	}
 	if v.Offline() == nil {
 		lost, _ := findLost(v.R.Context(), v.desk) // The duties say what is wrong with the node.
@@ -214,7 +220,8 @@ const indexPatience = 45 * time.Second
 func (v *visit) duties(also ...func(context.Context, *index.View) error) ([]rulebook.Mark, error) {
 	ctx, cancel := context.WithTimeout(v.R.Context(), indexPatience)
 	defer cancel()
-	marks, book, err := v.desk.opts.Access.Duties(ctx, v.CityID(), func(view *index.View, marks []rulebook.Mark) error {
+	marks, book, err := v.desk.opts.Access.Duties(ctx, v.CityID(), func(view *index.View, logs *local.Logs, marks []rulebook.Mark) error {
+		v.desk.losses = logs.Losses()
 		cities, err := view.Cities(ctx)
 		if err != nil {
 			return err

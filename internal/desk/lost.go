@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
@@ -41,6 +42,12 @@ func findLost(ctx context.Context, d *Desk) ([]*office.Lost, error) {
 		d.whole = node.Known().Origin
 	}
 	return lost, nil
+}
+
+// recentLosses returns those of which My desk still tells. A served desk is restored with its node, so
+// findLost has no receipt of what was lost.
+func recentLosses(all []root.Loss, now time.Time) []root.Loss {
+	return slices.DeleteFunc(slices.Clone(all), func(l root.Loss) bool { return l.To.Before(now.AddDate(0, -1, 0)) })
 }
 
 // showLost lists those records, and sends or gives up the ones that are ticked.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -85,6 +86,17 @@ func OfAlliance(ctx context.Context, opts audit.AllianceOptions, only string) (*
 		l.Copies = append(l.Copies, copies)
 	}
 	return l, nil
+}
+
+// Losses returns the periods that restores have taken from these logs.
+func (l *Logs) Losses() []root.Loss {
+	if l.Heads != nil {
+		return root.Losses(l.Heads.Roster.Roots())
+	}
+	if len(l.All) == 0 || l.All[0].Trust == nil {
+		return nil
+	}
+	return l.All[0].Trust.Losses("")
 }
 
 // addRecalled takes all comparisons but the failures of cities that the answer is not about.

@@ -116,13 +116,13 @@ func (o *Officer) Open(ctx context.Context, passphrase string) (*office.Office, 
 }
 
 // Duties returns the city's marks of today, and the rule book that gave them. It also lets read see the register.
-func (o *Officer) Duties(ctx context.Context, city string, read func(*index.View, []rulebook.Mark) error) (marks []rulebook.Mark, book *rulebook.Book, err error) {
+func (o *Officer) Duties(ctx context.Context, city string, read func(*index.View, *local.Logs, []rulebook.Mark) error) (marks []rulebook.Mark, book *rulebook.Book, err error) {
 	err = o.Judge(ctx, city, func(r *finding.Register) (err error) {
 		if book, _, err = r.Judge.Book(ctx, ""); err == nil {
 			marks, err = r.Judge.Marks(ctx, "", []string{city}, "", 0)
 		}
 		if err == nil {
-			err = r.Index.Read(ctx, "", func(v *index.View) error { return read(v, marks) })
+			err = r.Index.Read(ctx, "", func(v *index.View) error { return read(v, r.Logs, marks) })
 		}
 		// Without marks, only a log that was read in full owes nothing. Another city's gap changes
 		// nothing here.

@@ -39,7 +39,7 @@ type pilotFlags struct {
 	book                                     int
 	name, url, dir, id, http, passphraseFile string
 	copies                                   []string
-	plain, noStart                           bool
+	plain, noStart, wasAsked                 bool
 
 	https  httpsFlags
 	desks  desksFlags
@@ -87,7 +87,7 @@ two in DIR/node/keys that admit cities, are unencrypted even without --plain.`,
 	f.StringVar(&p.id, "id", "", "the secretariat's member `id` (default xx-secretariat)")
 	f.StringVar(&p.http, "http", "", "`address` to listen on (default: as at the founding; there 127.0.0.1:8080, or the URL's port with --https or an http URL)")
 	f.StringArrayVar(&p.copies, "copy", nil, "`address` of somebody's copy; it is saved, and officers ask it about erased texts")
-	f.IntVar(&p.book, "book", rulebook.Newest, "at the founding: `number` of the rule book, 2 or 3; see cityproof rules")
+	f.IntVar(&p.book, "book", rulebook.Newest, "at the founding: `number` of the rule book, 2 or 3; programs of 0.5.0 and before can't read book 3")
 	f.BoolVar(&p.plain, "plain", false, "at the founding: do not encrypt the keys in DIR/secretariat")
 	f.StringVar(&p.passphraseFile, "passphrase-file", "", "at the founding: read their passphrase from this `file`")
 	f.BoolVar(&p.noStart, "no-start", false, "end once the pilot is founded or changed, so that a service can run it")
@@ -108,6 +108,7 @@ func (p *pilotFlags) run(ctx context.Context, a *app.App) error {
 	}
 	lock, err := open(ctx, a)
 	if err != nil {
+		p.sayAnswers(a)
 		return err
 	}
 	defer func() { _ = lock.Close() }() // only locked
@@ -260,9 +261,6 @@ func (p *pilotFlags) prepare(a *app.App, choose func() (string, error)) (f pilot
 	book, err := rulebook.Numbered(p.book)
 	if err != nil || book == rulebook.Shipped() {
 		return f, app.Usage(fmt.Errorf("a pilot can't begin with rule book %d", p.book), "give --book 2 or --book 3")
-	}
-	if book.RanksDuties() {
-		a.Note("%s", a.Fit(fmt.Sprintf("note: the pilot gets rule book %d. %s", p.book, rulebook.UpgradeAdvice)))
 	}
 	if err := p.tryPort(f.Node.HTTP); err != nil {
 		return f, app.Refused(err, "nothing was changed; stop the program that uses this port, or name another: in an http --url, or behind a proxy with --http")

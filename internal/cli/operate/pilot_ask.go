@@ -7,18 +7,22 @@ import (
 	"net/url"
 	"strings"
 
+	"github.com/spf13/pflag"
+
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/node/service"
 )
 
 // asksAtFounding reports whether a terminal is asked for what is missing. A whole command of the set-up
 // with a proxy, or of a rehearsal, gets no question but that for the passphrase.
 func (p *pilotFlags) asksAtFounding(a *app.App) bool {
-	return a.Terminal && (p.name == "" || p.url == "" || p.dir == "" || p.https.on)
+	return a.Terminal && (p.name == "" || p.url == "" || p.dir == "" || p.https.on || p.desks.serves || p.mail.Server != "")
 }
 
 // ask fills in what the flags leave open.
 func (p *pilotFlags) ask(a *app.App) error {
+	p.wasAsked = true
 	if err := askMissing(a, &p.name, "What is the pilot called?"); err != nil {
 		return err
 	}
@@ -45,6 +49,30 @@ func (p *pilotFlags) ask(a *app.App) error {
 		return err
 	}
 	return askMissing(a, &p.backup.folder, "Which empty folder on another disk shall hold the backup? Leave it empty for none.")
+}
+
+// sayAnswers prints the command that has all answers but a password, so that a mistake costs only its own.
+func (p *pilotFlags) sayAnswers(a *app.App) {
+	if !p.wasAsked {
+		return
+	}
+	command := "cityproof-node pilot"
+	p.flags.VisitAll(func(f *pflag.Flag) {
+		if list, ok := f.Value.(pflag.SliceValue); ok {
+			for _, value := range list.GetSlice() {
+				command += " --" + f.Name + " " + app.ShellWord(value)
+			}
+			return
+		}
+		switch value := f.Value.String(); {
+		case value == f.DefValue:
+		case f.Value.Type() == "bool":
+			command += " --" + f.Name
+		default:
+			command += " --" + f.Name + " " + app.ShellWord(value)
+		}
+	})
+	a.Note("To try again without the same questions, correct this command:\n  %s", term.Line(command))
 }
 
 func askMissing(a *app.App, value *string, question string) (err error) {

@@ -6,6 +6,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"net"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -60,7 +61,7 @@ func (m *mailFlags) plan(ctx context.Context, a *app.App, s *setup) error {
 		return nil
 	}
 	if err := sendSample(ctx, server, s.cfg.Members[0].URL); err != nil {
-		return app.Unknown(err, "nothing was changed; check --mail-server, --mail-from and the login. Many hosters close port 25, so try your provider's port 587")
+		return app.Unknown(err, "nothing was changed; "+mailAdvice(err))
 	}
 	a.Note("%s", a.Fit(term.Line(fmt.Sprintf("%s has taken a sample mail to %s. Check that it arrives.", server.Server, andList(server.To)))))
 	s.set("alerts.mail.to", want.To)
@@ -103,6 +104,13 @@ func (m *mailFlags) login() ([]byte, error) {
 		return m.typedLogin, nil
 	}
 	return userfile.Read(m.LoginFile, 4<<10)
+}
+
+func mailAdvice(err error) string {
+	if errors.As(err, new(*net.OpError)) {
+		return "check --mail-server. Many hosters close port 25, and most providers use port 587"
+	}
+	return "check the login, --mail-from and --mail-to. docs/monitoring.md says what some providers need"
 }
 
 func sendSample(ctx context.Context, server notify.Mail, address string) error {

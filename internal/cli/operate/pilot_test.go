@@ -55,6 +55,16 @@ func TestAFoundingAsksForWhatIsMissing(t *testing.T) {
 	}
 }
 
+func TestAFailedFoundingGivesItsAnswersBack(t *testing.T) {
+	dir, mail := filepath.Join(t.TempDir(), "pilot"), inbox.Start(t)
+	answers := []string{"https://register.example", dir, "n", "", "closed@example.org", mail.Address, "post", "hunter2", ""}
+	said := typeIn(t, app.ExitUnknown, answers, "pilot", "--name", "Harbour towns", "--plain", "--http", "127.0.0.1:0")
+	want := "--mail-server " + mail.Address + " --mail-to 'closed@example.org' --name 'Harbour towns' --plain --url https://register.example"
+	if !strings.Contains(said, want) || strings.Contains(said, "hunter2") {
+		t.Errorf("it says %q, want %q", said, want)
+	}
+}
+
 func TestAWholeCommandWithAProxyGetsNoQuestionAndNoGate(t *testing.T) {
 	dir := t.TempDir()
 	said := typeIn(t, 0, []string{}, founding(dir, "--desks", "https://desks.register.example")...)

@@ -96,7 +96,7 @@ func sayRestored(a *app.App, got *rescue.Restored, address, aboutBackup, start s
 	say := func(text string) { a.Say("%s", term.Hang("- ", text, a.Width())) }
 	a.Say("Restored %s. Pages and audits will say that the register was\n%s.", term.Count(got.Logs, "log", "logs"), a.Fit(got.Loss.String()))
 	a.Say("Erased texts kept out: %d. Keys retired again: %d.\n\nOf that period, the restore can't know:", got.Erased, got.Retired)
-	say("Which records were published. Each officer's desk, or cityproof resend, offers them again.")
+	say("Which records were published. Each officer's desk, or cityproof resend, offers those of which it has a receipt. A served desk has lost its newest receipts too, so its officer must look.")
 	say("Other erasures. Those texts are public again until their officers have done that.")
 	say("Other changes of keys. A retired key counts again and a new one does not, so have each city check its keys.")
 	say("Which complaints and changes were waiting. Older ones are gone too. A city closes its lost complaints with one public answer for each record.")
@@ -108,7 +108,8 @@ func sayRestored(a *app.App, got *rescue.Restored, address, aboutBackup, start s
 	say("Never start the old machine again. " + aboutBackup)
 	a.Say("- Start the node: %s", start)
 	if got.Uninvited != nil {
-		say("Invite these again: " + strings.Join(got.Uninvited, ", "))
+		say("Invite these again: " + strings.Join(got.Uninvited, ", ") + ". If they came from a table, give it to cityproof-node invite --table once more, which skips the members. " +
+			"Otherwise use cityproof-node invite CITY --remind ADDRESS --send.")
 	}
 	if !got.IsPilot {
 		say("Give officers, readers and any outside witnesses the new trust.json. Earlier receipts need the old one until they are renewed.")
@@ -116,6 +117,9 @@ func sayRestored(a *app.App, got *rescue.Restored, address, aboutBackup, start s
 		a.Say("\n%s", announce(address))
 	}
 	a.Say("\nFingerprint: %s", got.Fingerprint)
+	if got.IsPilot {
+		a.Say("%s", a.Fit("It is new, because root.json has new versions. Give this one to whoever asks. Those who have confirmed the old one need do nothing."))
+	}
 }
 
 func announce(address string) string {

@@ -126,9 +126,12 @@ func attempt(node string, pid int, own string) map[string]string {
 }
 
 // runGate runs a played gate until the test ends, or stop is called.
-func runGate(t *testing.T, url string) (g *Gate, stop func()) {
+func runGate(t *testing.T, url string, change ...func(*Gate)) (g *Gate, stop func()) {
 	testenv.Require(t, "landlock", Check(nil) == nil, "Linux 6.12 with Landlock")
 	g = New(Orders{Settings: gate.Settings{URL: url}, Folder: gate.Folder(filepath.Join(t.TempDir(), "desks"))}, nil, slog.New(slog.NewTextHandler(t.Output(), nil)))
+	for _, f := range change {
+		f(g)
+	}
 	ctx, cancel := context.WithCancel(t.Context())
 	ended := make(chan struct{})
 	go func() {
@@ -215,6 +218,22 @@ func TestTheGateComesBackAndEndsWithTheNode(t *testing.T) {
 	if syscall.Kill(second, 0) == nil {
 		t.Error("the gate has outlived its node")
 	}
+}
+
+func TestAFrozenGateIsReplaced(t *testing.T) {
+	testenv.Variant(t)
+	g, _ := runGate(t, "https://desks.example", func(g *Gate) { g.patience = 3 * time.Second })
+	frozen := ask(t, g, get(t, "https://desks.example/")).PID
+	if err := syscall.Kill(frozen, syscall.SIGSTOP); err != nil {
+		t.Fatal(err)
+	}
+	for deadline := time.Now().Add(time.Minute); syscall.Kill(frozen, 0) == nil && time.Now().Before(deadline); {
+		time.Sleep(10 * time.Millisecond)
+	}
+	if syscall.Kill(frozen, 0) == nil {
+		t.Fatal("the frozen gate is still there")
+	}
+	ask(t, g, get(t, "https://desks.example/"))
 }
 
 func TestAGateThatKeepsEndingIsTrouble(t *testing.T) {

@@ -27,14 +27,17 @@ const (
 	steady = 10 * time.Second
 	// stopTimeout is how long it may take to answer what is under way.
 	stopTimeout = 15 * time.Second
+	// patience is how long it may take to answer the node's own request, before it is ended.
+	patience = 45 * time.Second
 )
 
 // Gate is the node's end of its child.
 type Gate struct {
-	orders  Orders
-	private []string
-	logger  *slog.Logger
-	proxy   *httputil.ReverseProxy
+	orders   Orders
+	private  []string
+	logger   *slog.Logger
+	proxy    *httputil.ReverseProxy
+	patience time.Duration
 
 	socket  atomic.Pointer[string] // nil before the first start
 	trouble atomic.Pointer[error]  // nil while it is well
@@ -42,7 +45,7 @@ type Gate struct {
 
 // New returns a gate that does not run yet. private is as for Check.
 func New(orders Orders, private []string, logger *slog.Logger) *Gate {
-	g := &Gate{orders: orders, private: private, logger: logger}
+	g := &Gate{orders: orders, private: private, logger: logger, patience: patience}
 	g.proxy = g.newProxy()
 	return g
 }
@@ -108,7 +111,7 @@ func (g *Gate) runOnce(ctx context.Context) error {
 	cmd.Dir = string(g.orders.Folder)
 	cmd.Env = append(gate.NetworkEnvironment(), "TMPDIR="+childTemp)
 	cmd.ExtraFiles = []*os.File{listener}
-	return g.attend(cmd)
+	return g.attend(ctx, cmd)
 }
 
 // listen returns a listening socket as a file that a child can inherit.
@@ -123,7 +126,7 @@ func listen(path string) (*os.File, error) {
 }
 
 // attend starts the child, gives it its orders, and logs what it says until it has ended.
-func (g *Gate) attend(cmd *exec.Cmd) error {
+func (g *Gate) attend(ctx context.Context, cmd *exec.Cmd) error {
 	listener := cmd.ExtraFiles[0]
 	input, err := cmd.StdinPipe()
 	if err != nil {
@@ -141,12 +144,34 @@ func (g *Gate) attend(cmd *exec.Cmd) error {
 	lastError := make(chan string)
 	go func() { lastError <- g.relay(said) }()
 	_ = json.NewEncoder(input).Encode(g.orders) // If this fails, the child has ended and says why.
-	_ = cmd.Wait()                              // ProcessState says how it has ended.
+	watching, stopWatching := context.WithCancel(ctx)
+	isFrozen := make(chan bool)
+	go func() { isFrozen <- g.endIfFrozen(watching, cmd.Process) }()
+	_ = cmd.Wait() // ProcessState says how it has ended.
+	stopWatching()
 	_ = stderr.Close()
-	if cause := <-lastError; cause != "" {
+	cause := <-lastError
+	if <-isFrozen {
+		return errors.New("it had stopped answering")
+	}
+	if cause != "" {
 		return errors.New(cause)
 	}
 	return fmt.Errorf("its process has ended with %v", cmd.ProcessState)
+}
+
+// endIfFrozen asks the child for a file now and then, and kills it if no answer comes. It reports whether it has.
+func (g *Gate) endIfFrozen(ctx context.Context, child *os.Process) bool {
+	for {
+		select {
+		case <-ctx.Done():
+			return false
+		case <-time.After(g.patience / 3):
+		}
+		if errors.Is(g.ping(ctx), context.DeadlineExceeded) {
+			return child.Kill() == nil
+		}
+	}
 }
 
 // relay logs the child's lines, and returns the cause that it has given for its end.

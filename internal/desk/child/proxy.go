@@ -7,6 +7,7 @@ import (
 	"net"
 	"net/http"
 	"net/http/httputil"
+	"strings"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/desk/gate"
@@ -40,6 +41,22 @@ func (g *Gate) newProxy() *httputil.ReverseProxy {
 		// The address of a request can log a person in, so failures stay out of the log.
 		ErrorLog: slog.NewLogLogger(slog.DiscardHandler, slog.LevelDebug),
 	}
+}
+
+// ping returns nil at any answer of the child.
+func (g *Gate) ping(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, g.patience)
+	defer cancel()
+	req, err := http.NewRequestWithContext(ctx, http.MethodHead, "http://gate/static/none", nil)
+	if err != nil {
+		return err
+	}
+	_, req.Host, _ = strings.Cut(g.orders.URL, "://")
+	resp, err := g.proxy.Transport.RoundTrip(req)
+	if err != nil {
+		return err
+	}
+	return resp.Body.Close()
 }
 
 // visitor returns the address whose quota a request uses. A node with TLS has no proxy to believe.

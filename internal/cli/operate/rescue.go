@@ -122,6 +122,15 @@ func sayRestored(a *app.App, got *rescue.Restored, address, aboutBackup, start s
 	}
 }
 
+// noteDesksStay follows a change of address, which leaves that of the desks as it is.
+func noteDesksStay(a *app.App, dir string) {
+	cfg, err := config.LoadFile(pilot.ConfigFile(dir))
+	if err != nil || cfg.DesksFolder == "" {
+		return
+	}
+	a.Note("The desks keep their address %s, which must lead to this pilot. To change it:\n  cityproof-node pilot --desks URL --dir %s --no-start", cfg.Desks, app.ShellWord(dir))
+}
+
 func announce(address string) string {
 	return "Announce the address. Officers and readers run\n  cityproof use " + address + "\nOfficers also change the line node: in their cityproof.yaml, and running monitors\n" +
 		"need a restart. If you still have the old name, redirect it with all its paths."
@@ -154,6 +163,7 @@ receipt stays valid. If it is interrupted, run it again.`,
 		if err := handOver(cmd.Context(), a, *dir); err != nil {
 			return err
 		}
+		noteDesksStay(a, *dir)
 		if r.asJSON {
 			return term.PrintJSON(a.Out, map[string]string{"url": o.URL, "fingerprint": v.ID.String()})
 		}

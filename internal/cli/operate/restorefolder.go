@@ -52,6 +52,9 @@ func (f *folderRestore) run(ctx context.Context, a *app.App, r *rescuing, folder
 	if err := handOver(ctx, a, f.dir); err != nil {
 		return err
 	}
+	if options.URL != "" {
+		noteDesksStay(a, f.dir)
+	}
 	if r.asJSON {
 		return term.PrintJSON(a.Out, got)
 	}

@@ -9,6 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -48,7 +50,14 @@ func TestPilotComesBackFromItsFolderAndItsSheet(t *testing.T) {
 	p.publish(0, dorp, "plums")
 	p.strew("saved")
 	p.stop()
-	p.start() // It saves all at a start.
+	p.must(0, cityproofNode, "restore", "saved", "--dir", "after-a-stop", "--sheet", sheet, "--json")
+	stopped := &pilotServer{t: t, program: cityproofNode, home: t.TempDir(), url: p.url, direct: p.url, dir: filepath.Join(p.home, "after-a-stop")}
+	t.Cleanup(stopped.kill)
+	noError(t, config.Edit(pilot.ConfigFile(stopped.dir), map[string]any{"backup": nil})) // It must not take the backup over.
+	stopped.start()
+	stopped.await("/en/records/nl-dorp/not/1", "plums")
+	stopped.kill()
+	p.start()
 	p.awaitGoodBackup()
 	check := []string{"check-backups", "--dir", p.dir}
 	contains(t, inOneLine(p.must(0, cityproofNode, check...)), "Without the sheet")

@@ -19,11 +19,28 @@ func (l *launcher) launchBackup(ctx context.Context) {
 	l.group.Go(func() error {
 		select {
 		case <-l.serving:
+			n.backup.Store(runner)
 			runner.Run(ctx)
+			n.backup.Store(nil)
 		case <-ctx.Done():
 		}
 		return nil
 	})
+}
+
+// untilBackedUp returns a context that ends after ctx, once a pilot has saved its logs a last time.
+func (n *node) untilBackedUp(ctx context.Context) (context.Context, context.CancelFunc) {
+	later, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	release := context.AfterFunc(ctx, func() {
+		if runner := n.backup.Load(); runner != nil {
+			runner.CatchUp()
+		}
+		cancel()
+	})
+	return later, func() {
+		release()
+		cancel()
+	}
 }
 
 func (n *node) logSizes() map[string]uint64 {

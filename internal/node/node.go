@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"os"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -123,7 +124,8 @@ type node struct {
 	gate    *priority.Gate // for readers on all public ports
 	tls     *https.Certificates
 
-	conditions condition.List // what is wrong with it
+	conditions condition.List                // what is wrong with it
+	backup     atomic.Pointer[backup.Runner] // a pilot's, while it runs
 
 	heldPort *os.File // a pilot's web port, which outlives the node; otherwise nil
 	self     *ownPort // reaches heldPort
@@ -161,7 +163,7 @@ func (n *node) serve(ctx context.Context) error {
 	if err != nil {
 		return errors.Join(err, httpListener.Close())
 	}
-	ctx, cancel := context.WithCancel(ctx)
+	ctx, cancel := n.untilBackedUp(ctx)
 	defer cancel()
 	g, ctx := errgroup.WithContext(ctx)
 	if err = n.start(ctx, g, httpListener, grpcListener); err != nil {

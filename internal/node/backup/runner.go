@@ -12,7 +12,6 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/node/rescue"
-	"github.com/cityproof/cityproof/internal/node/wake"
 )
 
 const (
@@ -25,7 +24,7 @@ const (
 	// shortRest bounds the rest of the keys, and of a part that has failed.
 	shortRest   = 15 * time.Second
 	scrubPeriod = 24 * time.Hour
-	// lastRoundTimeout bounds the round that saves keys and desks when the pilot stops.
+	// lastRoundTimeout bounds each of the two rounds at a stop: that of the logs, and that of keys and desks.
 	lastRoundTimeout = 10 * time.Second
 	// wholeFolder is the subject of a failure that stops all parts.
 	wholeFolder = "folder"
@@ -51,6 +50,8 @@ type Runner struct {
 	scrubbed time.Time
 	rest     map[string]time.Time     // until when, by part
 	took     map[string]time.Duration // by its last run
+	// logsWanted takes a channel, which Run closes once it has tried to save the logs.
+	logsWanted chan chan struct{}
 
 	mu      sync.Mutex // guards the following
 	folder  string
@@ -70,19 +71,42 @@ type outcome struct {
 func NewRunner(opts Options) *Runner {
 	cfg := opts.Config
 	dir := filepath.Dir(filepath.Dir(cfg.Members[0].Root))
-	return &Runner{opts: opts, first: cfg, started: cfg.Now(), saver: saver{dir: dir, desks: opts.Desks, now: cfg.Now},
+	return &Runner{opts: opts, first: cfg, logsWanted: make(chan chan struct{}), started: cfg.Now(), saver: saver{dir: dir, desks: opts.Desks, now: cfg.Now},
 		rest: map[string]time.Time{}, took: map[string]time.Duration{}, folder: cfg.Backup.Folder, parts: map[string]outcome{}}
 }
 
 // Run saves each part soon after it changes, until ctx ends.
 func (r *Runner) Run(ctx context.Context) {
-	for ; ctx.Err() == nil; wake.Wait(ctx, poll, nil) {
+	for ctx.Err() == nil {
 		r.round(ctx, partLogs, partKeys, partRootKeys, partDesks)
+		select {
+		case <-ctx.Done():
+		case <-time.After(poll):
+		case saved := <-r.logsWanted:
+			delete(r.rest, partLogs)
+			r.round(ctx, partLogs)
+			close(saved)
+		}
 	}
 	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastRoundTimeout)
 	defer cancel()
 	clear(r.rest)
 	r.round(last, partKeys, partRootKeys, partDesks) // The logs' port is closed.
+}
+
+// CatchUp has Run save the logs at once, and waits a while for that. The node calls it before it closes its
+// port, because the backup would otherwise keep a text that was just erased for as long as the pilot is stopped.
+func (r *Runner) CatchUp() {
+	saved, late := make(chan struct{}), time.After(lastRoundTimeout)
+	select {
+	case r.logsWanted <- saved:
+	case <-late:
+		return
+	}
+	select {
+	case <-saved:
+	case <-late:
+	}
 }
 
 func (r *Runner) round(ctx context.Context, parts ...string) {

@@ -40,7 +40,7 @@ func TestMain(m *testing.M) {
 type seen struct {
 	PID          int
 	Sender, Host string
-	Secret       string
+	ProxyHeader  string
 	Gate, Desk   map[string]string // from an attempt to its error, or "" if it has worked
 }
 
@@ -54,7 +54,7 @@ func playGate() {
 		os.Exit(1)
 	}
 	answer := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		s := seen{PID: os.Getpid(), Sender: crowd.Sender(r).String(), Host: r.Host, Secret: r.Header.Get(gate.ProxyHeader)}
+		s := seen{PID: os.Getpid(), Sender: crowd.Sender(r).String(), Host: r.Host, ProxyHeader: r.Header.Get(gate.ProxyHeader)}
 		if node := r.FormValue("node"); node != "" {
 			s.Gate = attempt(node, os.Getppid(), string(orders.Folder))
 			s.Desk = askDesk(node, string(orders.Folder))
@@ -195,7 +195,7 @@ func TestTheNodeSaysWhoAsks(t *testing.T) {
 		r.RemoteAddr = c.peer
 		r.Header.Set("X-Forwarded-For", "203.0.113.9")
 		r.Header.Set(gate.ProxyHeader, "a guess")
-		if s := ask(t, g, r); s.Sender != c.want || s.Secret != "" || s.Host != "desks.example" {
+		if s := ask(t, g, r); s.Sender != c.want || s.ProxyHeader != "" || s.Host != "desks.example" {
 			t.Errorf("%s: the gate sees %+v, want the sender %s and no secret", c.name, s, c.want)
 		}
 	}

@@ -90,7 +90,7 @@ func Untar(from io.Reader, dir string) error {
 		if header.Typeflag != tar.TypeReg || !filepath.IsLocal(header.Name) {
 			continue
 		}
-		file := filepath.Join(dir, header.Name)
+		file := filepath.Join(dir, header.Name) //nolint:gosec // IsLocal has checked it.
 		if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
 			return err
 		}

@@ -134,7 +134,7 @@ func (s *Service) CheckBackup(ctx context.Context, path string) error {
 	if _, err := os.Stat(above); err != nil || os.Geteuid() != 0 {
 		return nil //nolint:nilerr // Trying the folder finds what is wrong then.
 	}
-	if s.asUser(exec.CommandContext(ctx, "test", "-x", above)).Run() != nil {
+	if s.asUser(exec.CommandContext(ctx, "test", "-x", above)).Run() != nil { //nolint:gosec // It is a whole path, and no shell reads it.
 		return fmt.Errorf("the service's user may not enter %s", above)
 	}
 	return nil

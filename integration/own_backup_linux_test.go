@@ -62,6 +62,8 @@ func TestPilotComesBackFromItsFolderAndItsSheet(t *testing.T) {
 	check := []string{"check-backups", "--dir", p.dir}
 	contains(t, inOneLine(p.must(0, cityproofNode, check...)), "Without the sheet")
 	contains(t, inOneLine(p.must(0, cityproofNode, append(check, "--sheet", sheet)...)), "keys good", "logs good")
+	withoutRoom := []string{"-c", `ulimit -f 1 && exec "$@"`, "bash", cityproofNode}
+	contains(t, inOneLine(p.must(1, "bash", append(withoutRoom, check...)...)), "logs unchecked it could not be checked", "file too large")
 	p.kill()
 	noError(t, os.RemoveAll(p.dir))
 
@@ -69,7 +71,7 @@ func TestPilotComesBackFromItsFolderAndItsSheet(t *testing.T) {
 	before := sumsIn(t, saved)
 	p.must(0, "bash", "-c", "cp -a saved replayed && rm -r replayed/logs && mv older-logs replayed/logs && cp -a saved cut && rm -r cut/logs/logs/pebble")
 	for folder, want := range map[string]string{"replayed": "an older copy", "cut": "damaged or cut short"} {
-		contains(t, inOneLine(p.must(1, cityproofNode, restore(folder)...)), want)
+		contains(t, inOneLine(p.must(1, cityproofNode, restore(folder)...)), want, "--logs-from")
 		if _, err := os.Stat(p.dir); err == nil {
 			t.Fatalf("the restore that fails with %q has left its folder", want)
 		}
@@ -116,7 +118,7 @@ func TestSavedRootKeysKeepTheirPassphrase(t *testing.T) {
 	p.start()
 	p.awaitGoodBackup()
 	sheet := filepath.Join(p.dir, "backup-sheet.txt")
-	contains(t, inOneLine(p.must(0, cityproofNode, "check-backups", "--dir", p.dir, "--sheet", sheet)), "passphrase was not tried")
+	contains(t, inOneLine(p.must(1, cityproofNode, "check-backups", "--dir", p.dir, "--sheet", sheet)), "keys unchecked", "passphrase was not tried")
 	contains(t, inOneLine(p.must(1, cityproofNode, "check-backups", "--dir", p.dir, "--sheet", sheet, "--passphrase-file", "wrong")), "does not open")
 	p.stop()
 	contains(t, p.must(1, cityproofNode, "restore", "saved", "--dir", "new", "--sheet", sheet, "--passphrase-file", "wrong"), "passphrase")

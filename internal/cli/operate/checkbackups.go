@@ -32,7 +32,8 @@ pilot. It changes none of them. The exit code is 1 unless all are good.
 Good means that the first half of a restore passes, in the temporary folder.
 
 A pilot that backs itself up needs only --dir. Its encrypted copies are then
-compared with a signed list of hashes. With --sheet they are unpacked too.
+compared with a signed list of hashes. With --sheet they are unpacked too, and the
+root keys are opened, which needs their passphrase.
 
 Of backups by hand, the logs may be an hour old, and the desks two days. Without
 served desks, no backup of them is needed.`,
@@ -54,8 +55,11 @@ served desks, no backup of them is needed.`,
 		if err := printFindings(a, found, *asJSON); err != nil {
 			return err
 		}
-		if slices.ContainsFunc(found, func(f rescue.Finding) bool { return f.State != rescue.Good }) {
+		if slices.ContainsFunc(found, func(f rescue.Finding) bool { return f.State != rescue.Good && f.State != rescue.Unchecked }) {
 			return app.Refused(errors.New("not all backups are good"), "docs/backups.md says how each is made")
+		}
+		if slices.ContainsFunc(found, func(f rescue.Finding) bool { return f.State == rescue.Unchecked }) {
+			return app.Refused(errors.New("not all backups could be checked"), "that says nothing about them; mend the cause that is named, and check again")
 		}
 		return nil
 	}
@@ -82,7 +86,7 @@ func (p *backupPlaces) inspect(ctx context.Context, a *app.App) ([]rescue.Findin
 		return nil, err
 	}
 	inspector := &rescue.Inspector{Dir: p.dir, Newest: source.Newest, User: a.Profile()}
-	if p.passphraseFile != "" {
+	if p.passphraseFile != "" || p.sheet != "" && a.Terminal {
 		inspector.Passphrase = a.Passphrase(p.passphraseFile)
 	}
 	members, served, err := source.Members(ctx)
@@ -97,9 +101,9 @@ func (p *backupPlaces) inspect(ctx context.Context, a *app.App) ([]rescue.Findin
 		return nil, app.Unknown(err, "the backups are compared with the running pilot")
 	}
 	a.NoEffect("sheet", "only a pilot's own backup has one")
-	scratch, err := os.MkdirTemp("", "cityproof-keys-")
+	scratch, err := rescue.MakeScratch()
 	if err != nil {
-		return nil, err
+		return []rescue.Finding{rescue.Unreadable("keys", err), rescue.Unreadable("logs", err)}, nil
 	}
 	defer func() { _ = os.RemoveAll(scratch) }() // We have made all that is in it.
 	var found []rescue.Finding

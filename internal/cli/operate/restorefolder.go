@@ -44,7 +44,8 @@ func (f *folderRestore) run(ctx context.Context, a *app.App, r *rescuing, folder
 	}
 	report, end := a.Progress("restoring logs")
 	options.Backup, options.Receipts, options.Progress = f.logsFrom, receipts, report
-	got, err := backup.Restore(ctx, backup.Restoring{Folder: folder, Dir: f.dir, Sheet: sheet, Desks: servedDesks(), DesksOf: f.desksOf, RootKeysFrom: f.rootKeys, Rescue: options})
+	got, err := backup.Restore(ctx, backup.Restoring{Folder: folder, Dir: f.dir, Sheet: sheet, Desks: servedDesks(), DesksOf: f.desksOf, RootKeysFrom: f.rootKeys,
+		Passphrase: a.Passphrase(r.passphraseFile), Rescue: options})
 	end()
 	if err != nil {
 		return err

@@ -8,6 +8,8 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
+	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -17,9 +19,11 @@ import (
 	"github.com/cityproof/cityproof/internal/desk/gate"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/node/backup"
+	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/hosting"
 	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/node/wake"
 )
 
 // servedDesks lets package backup save and restore a gate's folder.
@@ -104,14 +108,22 @@ func (b *backupFlags) apply(ctx context.Context, a *app.App, dir string) error {
 }
 
 func (b *backupFlags) setUp(ctx context.Context, a *app.App, dir string) error {
-	isHandedOver := false
-	give := func(sheet string) error {
+	isHandedOver, sheetFile := false, ""
+	give := func(sheet string) (_ string, err error) {
 		isHandedOver = true
-		return b.giveSheet(a, dir, sheet)
+		sheetFile, err = b.showSheet(a, dir, sheet)
+		return sheetFile, err
 	}
 	lacks, err := backup.SetUp(ctx, backup.Setup{Dir: dir, Folder: b.folder, NewSheet: b.newSheet, HandOver: give, Desks: servedDesks(), Now: a.Now})
 	if err != nil {
-		return app.Refused(fmt.Errorf("setting up the backup: %w", err), "mend this and run the command again; a sheet of this run does not count")
+		hint := "the backup and its sheet are as they were; mend this and run the command again"
+		if isHandedOver && b.showsSheet(a) {
+			hint += ". The sheet above does not count"
+		}
+		return app.Refused(fmt.Errorf("setting up the backup: %w", err), hint)
+	}
+	if sheetFile != "" {
+		a.Say("%s", a.Fit("The backup's sheet is in "+sheetFile+". Print it, and then delete that file. No restore works without the sheet."))
 	}
 	if !isHandedOver {
 		a.NoEffect("sheet", "the pilot keeps its sheet; cityproof-node set-backup --new-sheet makes another")
@@ -122,31 +134,44 @@ func (b *backupFlags) setUp(ctx context.Context, a *app.App, dir string) error {
 	}
 	if lacks != nil {
 		warn(lacks.Error())
+		awaitBackupCondition(ctx, dir)
 	}
 	return nil
 }
 
-// giveSheet shows the sheet only on a terminal. Any other output may be a journal, or be read by nobody.
-func (b *backupFlags) giveSheet(a *app.App, dir, sheet string) error {
-	waiting := filepath.Join(dir, backup.SheetFile)
-	if b.sheetFile == "" && a.Terminal && a.Columns > 0 {
+// awaitBackupCondition gives a running pilot the time to find what its backup lacks, so that a status
+// right after this command does not say that all is well.
+func awaitBackupCondition(ctx context.Context, dir string) {
+	cfg, err := config.LoadFile(pilot.ConfigFile(dir))
+	if err != nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, 15*time.Second)
+	defer cancel()
+	isFailed := func(c condition.Condition) bool { return c.Name == condition.BackupFailed }
+	for ; ctx.Err() == nil; wake.Wait(ctx, time.Second/5, nil) {
+		list, err := condition.Read(cfg.Members[0].State)
+		if err != nil || !list.Running || list.Stale || slices.ContainsFunc(list.Conditions, isFailed) {
+			return
+		}
+	}
+}
+
+// showsSheet is true only on a terminal. Any other output may be a journal, or be read by nobody.
+func (b *backupFlags) showsSheet(a *app.App) bool {
+	return b.sheetFile == "" && a.Terminal && a.Columns > 0
+}
+
+// showSheet is backup.Setup.HandOver.
+func (b *backupFlags) showSheet(a *app.App, dir, sheet string) (file string, _ error) {
+	if b.showsSheet(a) {
 		a.Say("\n%s", sheet)
 		isKept, err := a.Agrees("This sheet is shown only once. Have you printed it, or written it down?")
-		if err != nil {
-			return err
-		}
-		if isKept {
-			_ = os.Remove(waiting) // An earlier sheet may wait there.
-			return nil
+		if err != nil || isKept {
+			return "", err
 		}
 	}
-	_ = os.Remove(waiting) // likewise
-	file := cmp.Or(b.sheetFile, waiting)
-	if err := durable.WriteFile(file, []byte(sheet), 0o600); err != nil {
-		return err
-	}
-	a.Say("%s", a.Fit("The backup's sheet is in "+file+". Print it, and then delete that file. No restore works without the sheet."))
-	return nil
+	return cmp.Or(b.sheetFile, filepath.Join(dir, backup.SheetFile)), nil
 }
 
 func setBackupCommand(a *app.App) *cobra.Command {

@@ -63,11 +63,13 @@ type site struct {
 	now         time.Time
 	diskIsFull  bool // in the middle of the next copy of the desks
 	runner      *Runner
+	passphrase  signingkey.Passphrase
+	warnings    string
 }
 
 func (s *site) user() *profile.Profile {
 	return &profile.Profile{Getenv: func(string) string { return filepath.Join(s.dir, "..", "home") }, Nodes: &remote.Nodes{}, Now: func() time.Time { return s.now },
-		Rand: rand.Reader, LastRoot: &profile.LastRoot{}, Warn: func(profile.Warning) {}}
+		Rand: rand.Reader, LastRoot: &profile.LastRoot{}, Warn: func(w profile.Warning) { s.warnings += w.Text + "\n" }}
 }
 
 func foundSite(t *testing.T) *site {
@@ -130,10 +132,10 @@ func (s *site) desks() Desks {
 // setUp returns what the first copies lack.
 func (s *site) setUp(newSheet bool) error {
 	s.t.Helper()
-	keep := func(text string) (err error) {
+	keep := func(text string) (_ string, err error) {
 		s.text = text
 		s.sheet, err = ParseSheet([]byte(text))
-		return err
+		return "", err
 	}
 	lacks, err := SetUp(s.t.Context(), Setup{Dir: s.dir, Folder: s.folder, NewSheet: newSheet, HandOver: keep, Desks: s.desks(), Now: func() time.Time { return s.now }})
 	must(s.t, err)
@@ -173,7 +175,7 @@ func (s *site) want(conditions string, texts ...string) {
 // unpack does all of a restore that needs no logs, and returns the new folder.
 func (s *site) unpack(backup, desksOf string) (_ string, err error) {
 	dir := s.t.TempDir()
-	r := &restore{file: pilot.ConfigFile(dir), Restoring: Restoring{Folder: backup, Dir: dir, Sheet: s.sheet, Desks: s.desks(), DesksOf: desksOf, Rescue: rescue.Options{User: s.user()}}}
+	r := &restore{file: pilot.ConfigFile(dir), Restoring: Restoring{Folder: backup, Dir: dir, Sheet: s.sheet, Desks: s.desks(), DesksOf: desksOf, Passphrase: s.passphrase, Rescue: rescue.Options{User: s.user()}}}
 	must(s.t, os.Mkdir(filepath.Join(dir, scratchDir), 0o700))
 	if r.store, err = openWith(s.t.Context(), backup, s.sheet); err != nil {
 		return "", err
@@ -182,7 +184,13 @@ func (s *site) unpack(backup, desksOf string) (_ string, err error) {
 	if err := r.verifyCopies(); err != nil {
 		return "", err
 	}
-	return dir, r.unpack(s.t.Context())
+	if err := r.unpack(s.t.Context()); err != nil {
+		return "", err
+	}
+	cfg, err := config.LoadFile(r.file)
+	must(s.t, err)
+	r.warnOfDesks(cfg)
+	return dir, nil
 }
 
 func (s *site) unpacked() string {

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
@@ -60,13 +61,13 @@ func Check(ctx context.Context, o Checking) (_ []rescue.Finding, err error) {
 	if o.Sheet != nil && (o.Sheet.signer != nameOf(c.signer.Public()) || o.Sheet.recipient() != o.Config.Backup.Recipient) {
 		return nil, office.Refusal.Of(errors.New("this is not the pilot's present sheet, so it restores nothing"), "use the newest sheet, or make another with cityproof-node set-backup --new-sheet")
 	}
-	if c.scratch, err = os.MkdirTemp("", "cityproof-backup-"); err != nil {
-		return nil, err
+	if c.scratch, err = rescue.MakeScratch(); err != nil {
+		return []rescue.Finding{rescue.Unreadable(partKeys, err), {Backup: partLogs, State: rescue.Unchecked, Text: "likewise"}}, nil
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(c.scratch)) }()
 	found := []rescue.Finding{c.checkKeys()}
 	found = append(found, c.checkLogs(ctx))
-	if o.Config.DesksFolder != "" || len(o.Served) > 0 {
+	if o.Config.DesksFolder != "" || len(o.Served) > 0 || c.store.list.newest(partDesks) != nil {
 		found = append(found, c.checkDesks(ctx))
 	}
 	return found, nil
@@ -107,13 +108,24 @@ func (c *check) checkKeys() rescue.Finding {
 		return finding(rescue.Good, reason+byHashes)
 	}
 	if c.Sheet == nil {
-		return finding(rescue.Good, reason+", and the root keys"+byHashes)
+		return finding(rescue.Good, reason+", and root keys that were not opened"+byHashes)
 	}
 	unpacked := filepath.Join(c.scratch, "pilot")
 	if err := c.store.unpackKeys(copies, c.Sheet, unpacked, c.scratch); err != nil {
 		return rescue.Unreadable(partKeys, err)
 	}
-	return c.Inspector.RootKeysIn(unpacked, reason)
+	said, err := rootKeyChoice{store: c.store, sheet: c.Sheet, newest: c.newest, passphrase: c.Inspector.Passphrase, dir: unpacked, scratch: c.scratch}.choose()
+	if err != nil {
+		return rescue.Unreadable(partKeys, err)
+	}
+	found := c.Inspector.RootKeysIn(unpacked, reason)
+	if c.Inspector.HasLockedRootKeys() {
+		return finding(rescue.Unchecked, reason+", but the root keys' passphrase was not tried. Only that shows that they are this pilot's: give --passphrase-file")
+	}
+	if said != nil {
+		found.Text += ". " + strings.Join(said, " ")
+	}
+	return found
 }
 
 func (c *check) checkLogs(ctx context.Context) rescue.Finding {
@@ -134,7 +146,7 @@ func (c *check) checkDesks(ctx context.Context) rescue.Finding {
 	finding := func(state, text string) rescue.Finding {
 		return rescue.Finding{Backup: partDesks, State: state, Text: text}
 	}
-	if c.cfg.DesksFolder == "" {
+	if c.cfg.DesksFolder == "" && len(c.Served) > 0 {
 		return finding(rescue.Missing, "the pilot does not run the desks itself, so name their backup with --desks")
 	}
 	last := c.store.list.newest(partDesks)
@@ -156,6 +168,8 @@ func (c *check) checkDesks(ctx context.Context) rescue.Finding {
 		return rescue.Lacking(partDesks, "these cities with a served key", lacks)
 	case len(last.LeftOut) > 0:
 		return rescue.Lacking(partDesks, "links or unusable names, such as", last.LeftOut)
+	case c.cfg.DesksFolder == "":
+		return finding(rescue.Good, "the pilot does not serve its desks, so their copy stays for 30 days as they were at "+condition.Time(seen)+how)
 	case c.now().Sub(seen) > rescue.MaxAge:
 		return finding(rescue.Old, "it was last up to date at "+condition.Time(seen))
 	}

@@ -51,23 +51,29 @@ func (r *Runner) Report(report *condition.Report) {
 		report.Unknown(condition.BackupFailed) // of the parts
 		return
 	}
-	isWell, oldest := true, r.saver.now()
+	var open []string
+	oldest := r.saver.now()
 	for _, part := range []string{partLogs, partKeys, partRootKeys, partDesks} {
-		isWell = r.reportPart(report, part) && isWell
+		if !r.reportPart(report, part) {
+			open = append(open, title(part))
+		}
 		if good := r.parts[part].good; good.Before(oldest) {
 			oldest = good
 		}
 	}
-	if isWell {
-		report.Note(fmt.Sprintf("The backup in %s was up to date at %s.", r.folder, condition.Time(oldest)))
+	if open != nil {
+		report.Note(fmt.Sprintf("The backup in %s is not yet known to be whole, so a restore may fail. Still to be saved or compared: %s.", r.folder, strings.Join(open, ", ")))
+		return
 	}
+	report.Note(fmt.Sprintf("The backup in %s was up to date at %s.", r.folder, condition.Time(oldest)))
 }
 
-// reportPart lets one failure pass, because a run may meet a town that is just joining.
+// reportPart lets one failure pass, because a run may meet a town that is just joining. Root keys that
+// are lacking don't come by themselves.
 func (r *Runner) reportPart(report *condition.Report, part string) (isWell bool) {
 	o, logs := r.parts[part], r.parts[partLogs]
 	switch since := cmp.Or(o.good, r.started); {
-	case o.failures > 1:
+	case o.failures > 1, part == partRootKeys && errors.As(o.err, new(*ownFault)):
 		report.Add(condition.BackupFailed, part, fmt.Sprintf("The backup of %s fails: %s", title(part), r.explain(part, o.err)))
 	case part != partLogs && logs.failures > 1 && (o.good.IsZero() || errors.Is(logs.err, rescue.ErrAhead)): // It waits for the logs.
 	case r.saver.now().Sub(since) > rescue.MaxAge:

@@ -194,7 +194,7 @@ func keysAndSettings(dir string, cfg *config.Config) (all, named files, err erro
 }
 
 // readRootKeys returns the whole keys in rootKeysDir, by name. A file that is being shredded or copied,
-// or that is another pilot's root key, must not take the place of the saved one.
+// or that shows another pilot's key, must not take the place of the saved one.
 func readRootKeys(dir string, v *root.Root) (map[string][]byte, error) {
 	found := files{}
 	if err := found.addFolder(".", filepath.Join(dir, rootKeysDir)); err != nil {
@@ -210,12 +210,25 @@ func readRootKeys(dir string, v *root.Root) (map[string][]byte, error) {
 			return nil, err
 		}
 		key, err := signingkey.Parse(textfile.Lines(content))
-		isPlain := err == nil && (key.Role != signingkey.Root || v.IsGrown() || rescue.IsRootKeyOf(v, key))
+		isPlain := err == nil && mayBeOf(v, key, filepath.Base(file))
 		if isPlain || bytes.Contains(textfile.Decode(content), []byte(armor.Footer)) {
 			keys[filepath.Base(file)] = content
 		}
 	}
 	return keys, nil
+}
+
+// mayBeOf is false for a key that root.json would have to name, and does not.
+func mayBeOf(v *root.Root, key *signingkey.Key, name string) bool {
+	switch {
+	case v.IsGrown():
+		return true
+	case key.Role == signingkey.Root || strings.HasPrefix(name, "root-"):
+		return rescue.IsRootKeyOf(v, key)
+	case key.Role == signingkey.Secretariat:
+		return slices.ContainsFunc(v.Terms.Secretariat.Keys, func(k []byte) bool { return bytes.Equal(k, key.Public()) })
+	}
+	return true
 }
 
 // keySetOf names the root keys of a version of root.json.

@@ -2,6 +2,7 @@ package backup
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,7 +16,9 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/pilot"
@@ -32,7 +35,9 @@ const (
 	// NoDesks is a value of Restoring.DesksOf.
 	NoDesks = "none"
 
-	otherCopy = "nothing was changed; use another copy of the backup's folder. docs/backups.md says how to save what is left of this one"
+	otherCopy     = "nothing was changed; use another copy of the backup's folder. docs/backups.md says how to save what is left of this one"
+	otherLogs     = "nothing was changed; use another copy of the backup's folder, or give --logs-from an archive of the pilot, or the address of a copy"
+	otherRootKeys = "nothing was changed; use another copy of the backup's folder, or give --root-keys a folder with this pilot's root keys"
 )
 
 // Restoring describes a restore.
@@ -45,6 +50,8 @@ type Restoring struct {
 	DesksOf string
 	// RootKeysFrom is a folder with root keys that take the place of the backup's; empty: none.
 	RootKeysFrom string
+	// Passphrase opens saved root keys, if the restore must choose among several.
+	Passphrase signingkey.Passphrase
 	// Rescue is completed and passed on. Its Backup, if set, takes the place of the folder's logs.
 	Rescue rescue.Options
 }
@@ -68,6 +75,7 @@ type restore struct {
 // Restore makes a pilot from a backup. If the backup is refused, Dir is as it was. No node starts in
 // Dir until it has succeeded, and it can be run again until then.
 func Restore(ctx context.Context, o Restoring) (_ *Restored, err error) {
+	defer func() { err = rescue.BlameMachine(err) }()
 	if o.Folder, err = filepath.Abs(o.Folder); err != nil {
 		return nil, err
 	}
@@ -196,34 +204,54 @@ func (r *restore) keyCopies() []saved {
 func (r *restore) verifyCopies() error {
 	for _, c := range r.keyCopies() {
 		if err := r.store.verify(c); err != nil && c.Part == partRootKeys {
-			return office.Refusal.Of(err, "nothing was changed; use another copy of the backup's folder, or give --root-keys a folder with the root keys")
+			return office.Refusal.Of(err, otherRootKeys)
 		} else if err != nil {
 			return office.Refusal.Of(err, otherCopy)
 		}
 	}
-	var days []string
-	for _, c := range r.store.list.Copies {
-		if c.Part != partDesks {
-			continue
-		}
-		days = append(days, dayOf(c.Made))
-		if r.DesksOf == "" || r.DesksOf == dayOf(c.Made) {
-			r.desks = &c
-		}
+	r.desks = r.store.list.desksOf(r.DesksOf)
+	if r.desks == nil && r.DesksOf != "" && r.DesksOf != NoDesks {
+		return office.Misuse.Of(fmt.Errorf("the backup has no desks of %.20q", r.DesksOf), r.otherDesks())
 	}
-	choices := "nothing was changed; use another copy of the backup's folder, or give --desks-of one of " + strings.Join(append(slices.Compact(days), NoDesks), ", ")
-	switch {
-	case r.desks == nil && r.DesksOf != "" && r.DesksOf != NoDesks:
-		return office.Misuse.Of(fmt.Errorf("the backup has no desks of %.20q", r.DesksOf), choices)
-	case r.desks == nil:
+	if r.desks == nil {
 		return nil
-	case r.desks.Recipient != r.Sheet.recipient():
-		return office.Refusal.Of(fmt.Errorf("%s is encrypted for an earlier sheet", r.desks.File), choices)
 	}
-	if err := r.store.verify(*r.desks); err != nil {
-		return office.Refusal.Of(err, choices)
+	if err := r.verifyDesks(*r.desks); err != nil {
+		return office.Refusal.Of(err, r.otherDesks())
 	}
 	return nil
+}
+
+// desksOf returns the last copy of the desks of a day, or of all days if that is empty, or nil.
+func (l list) desksOf(day string) *saved {
+	for _, c := range slices.Backward(l.Copies) {
+		if c.Part == partDesks && (day == "" || day == dayOf(c.Made)) {
+			return &c
+		}
+	}
+	return nil
+}
+
+func (r *restore) verifyDesks(c saved) error {
+	if c.Recipient != r.Sheet.recipient() {
+		return fmt.Errorf("%s is encrypted for an earlier sheet", c.File)
+	}
+	return r.store.verify(c)
+}
+
+// otherDesks returns a hint with the values of --desks-of that would work.
+func (r *restore) otherDesks() string {
+	var days []string
+	for _, c := range r.store.list.Copies {
+		if day := dayOf(c.Made); c.Part == partDesks && r.store.list.desksOf(day).File == c.File && r.verifyDesks(c) == nil {
+			days = append(days, day)
+		}
+	}
+	const hint = "nothing was changed; use another copy of the backup's folder, or "
+	if days == nil {
+		return hint + "go on without the desks and their drafts by --desks-of " + NoDesks + ": this folder has no whole copy of them"
+	}
+	return hint + "give --desks-of one of " + strings.Join(append(days, NoDesks), ", ")
 }
 
 func (r *restore) run(ctx context.Context) (*Restored, error) {
@@ -237,27 +265,56 @@ func (r *restore) run(ctx context.Context) (*Restored, error) {
 		return nil, err
 	}
 	out := &Restored{}
-	if r.desks != nil && cfg.DesksFolder != "" {
+	if r.desks != nil {
 		out.Desks = r.desks.Made
 	}
 	if v, err := folder.NewestRoot(cfg.Members[0]); err == nil && v.IsGrown() {
+		r.warnOfDesks(cfg)
 		return out, os.Remove(config.Mark(r.file))
 	}
 	o := r.Rescue
 	o.File = r.file
+	o.OtherRootKeys = otherRootKeys
+	o.OtherLogs = "nothing was changed; correct --logs-from, which takes an archive of this pilot, or the address of a copy"
 	if o.Backup == "" {
+		o.OtherLogs = otherLogs
 		if o.Listed = r.store.list.Logs; o.Listed == nil {
-			return nil, office.Refusal.Of(fmt.Errorf("the backup in %s has no logs, because the pilot has never run with it", r.Folder), otherCopy)
+			return nil, office.Refusal.Of(fmt.Errorf("the backup in %s has no logs, because the pilot has never run with it", r.Folder), otherLogs)
 		}
 		if o.Backup, err = r.store.logs(); err != nil {
-			return nil, office.Refusal.Of(err, otherCopy)
+			return nil, office.Refusal.Of(err, otherLogs)
 		}
 	}
 	if !exists(pilot.KeyFile(r.Dir, "root-1")) || !exists(pilot.KeyFile(r.Dir, "root-2")) {
 		return nil, office.Refusal.Of(errors.New("the restore lacks the root keys"), "nothing was changed; give --root-keys the secretariat's folder with root-1.key and root-2.key")
 	}
-	out.Restored, err = rescue.Restore(ctx, o)
-	return out, err
+	if out.Restored, err = rescue.Restore(ctx, o); err != nil {
+		return nil, err
+	}
+	r.warnOfDesks(cfg)
+	return out, nil
+}
+
+// desksDir is where the desks are restored, also if the pilot had stopped serving them.
+func (r *restore) desksDir(cfg *config.Config) string {
+	return cmp.Or(cfg.DesksFolder, filepath.Join(r.Dir, "desks"))
+}
+
+// warnOfDesks says so if the officers will not find their desks.
+func (r *restore) warnOfDesks(cfg *config.Config) {
+	if r.desks == nil {
+		if cfg.DesksFolder != "" && r.DesksOf != NoDesks {
+			r.warn("desks-lost", "the backup has no copy of the desks, so they begin empty. That is right if no city had one yet.")
+		}
+		return
+	}
+	if cfg.DesksFolder == "" {
+		r.warn("desks-not-served", "the pilot had stopped serving its desks, and does not serve them. Their copy of %s is restored in %s. "+
+			"To serve them, start the pilot with --serve-desks. If they went on elsewhere, that copy is out of date: delete it.", condition.Time(r.desks.Made), r.desksDir(cfg))
+	}
+	if len(r.desks.LeftOut) > 0 {
+		r.warn("desks-lost", "the copy of the desks lacks links and unusable names, such as %.200q.", r.desks.LeftOut)
+	}
 }
 
 // clear removes what a restore has written, but for scratchDir. The settings go first, so that what
@@ -291,10 +348,31 @@ func (r *restore) unpack(ctx context.Context) error {
 		return office.Misuse.Of(err, "nothing was changed; correct --root-keys")
 	}
 	cfg, err := r.settle()
-	if err != nil || r.desks == nil || cfg.DesksFolder == "" {
+	if err != nil {
 		return err
 	}
-	return r.store.unpackDesks(ctx, *r.desks, r.Sheet, r.Desks, cfg.DesksFolder, scratch)
+	if err := r.chooseRootKeys(cfg, scratch); err != nil {
+		return err
+	}
+	if r.desks == nil {
+		return nil
+	}
+	return r.store.unpackDesks(ctx, *r.desks, r.Sheet, r.Desks, r.desksDir(cfg), scratch)
+}
+
+func (r *restore) chooseRootKeys(cfg *config.Config, scratch string) error {
+	if r.RootKeysFrom != "" {
+		return nil
+	}
+	newest, err := folder.NewestRoot(cfg.Members[0])
+	if err != nil {
+		return err
+	}
+	said, err := rootKeyChoice{store: r.store, sheet: r.Sheet, newest: newest, passphrase: r.Passphrase, dir: r.Dir, scratch: scratch}.choose()
+	for _, text := range said {
+		r.warn("other-root-key", "%s", text)
+	}
+	return err
 }
 
 func (r *restore) takeRootKeys() error {
@@ -361,11 +439,11 @@ func (r *restore) findNamedFiles(dir string) error {
 			err = errors.Join(err, os.RemoveAll(filepath.Join(dir, namedDir, setting)))
 		case exists(filepath.Join(dir, copied)):
 			settings[setting] = copied
-			r.warn("%s is not on this machine, so %s in %s names its saved copy.", named, setting, file)
+			r.warn("file-elsewhere", "%s is not on this machine, so %s in %s names its saved copy.", named, setting, file)
 		}
 	}
 	if streets := cfg.Members[0].MapFile(); streets != "" && !exists(streets) {
-		r.warn("the backup has no street map. Put it at %s again, or take map out of %s.", streets, file)
+		r.warn("file-elsewhere", "the backup has no street map. Put it at %s again, or take map out of %s.", streets, file)
 	}
 	_ = os.Remove(filepath.Join(dir, namedDir)) // only if it is empty
 	if err != nil || len(settings) == 0 {
@@ -374,6 +452,6 @@ func (r *restore) findNamedFiles(dir string) error {
 	return config.Edit(file, settings)
 }
 
-func (r *restore) warn(format string, args ...any) {
-	r.Rescue.User.Warn(profile.Warning{Code: "file-elsewhere", Text: fmt.Sprintf(format, args...)})
+func (r *restore) warn(code, format string, args ...any) {
+	r.Rescue.User.Warn(profile.Warning{Code: code, Text: fmt.Sprintf(format, args...)})
 }

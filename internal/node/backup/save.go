@@ -82,7 +82,7 @@ func (s *saver) tidy() error {
 	}
 	l := s.store.list
 	next := l.without(func(c saved) bool { return c.Part == partDesks && s.now().Sub(c.Made) > keepDesks })
-	if last := l.newest(partDesks); s.cfg.DesksFolder == "" && last != nil && s.now().Sub(l.DesksSeen) > keepDesks {
+	if s.cfg.DesksFolder == "" && s.hasOutlivedDesks() {
 		next.Copies = slices.DeleteFunc(next.Copies, func(c saved) bool { return c.Part == partDesks })
 	}
 	for _, c := range l.Copies {
@@ -95,6 +95,18 @@ func (s *saver) tidy() error {
 		return nil
 	}
 	return s.store.commit(next, s.signer)
+}
+
+// hasOutlivedDesks reports whether the last copy of desks that are not served is too old, or is for
+// an earlier sheet than the saved keys.
+func (s *saver) hasOutlivedDesks() bool {
+	l := s.store.list
+	desks, keys := l.newest(partDesks), l.newest(partKeys)
+	if desks == nil {
+		return false
+	}
+	isSheetEnded := desks.Recipient != s.cfg.Backup.Recipient && s.isUsable(keys)
+	return isSheetEnded || s.now().Sub(l.DesksSeen) > keepDesks
 }
 
 // scrub reads all copies that a restore would need, so that a damaged one is saved again.

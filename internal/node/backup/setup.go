@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -100,14 +101,15 @@ type Setup struct {
 	Dir, Folder string
 	// NewSheet ends the sheet that the pilot has. Without one it always gets a new one.
 	NewSheet bool
-	// HandOver gives a new sheet's text to the operator, before the settings change. No other call sees its secret.
-	HandOver func(sheet string) error
+	// HandOver shows a new sheet's text to the operator, before the settings change. Unless she has kept
+	// it, it returns the file into which SetUp writes it. No other call sees its secret.
+	HandOver func(sheet string) (file string, err error)
 	Desks    Desks
 	Now      func() time.Time
 }
 
 // SetUp tries and takes the folder, and writes it into the pilot's settings. The pilot may run. It then
-// makes the first copies of keys and desks; lacks says what is wrong with those.
+// makes the first copies of keys and desks; lacks says what is wrong with those. After an error, all is as it was.
 func SetUp(ctx context.Context, o Setup) (lacks, err error) {
 	if o.Folder, err = filepath.Abs(o.Folder); err != nil {
 		return nil, err
@@ -122,38 +124,100 @@ func SetUp(ctx context.Context, o Setup) (lacks, err error) {
 	if err != nil {
 		return nil, err
 	}
-	needsSheet := o.NewSheet || cfg.Backup.Recipient == "" || !exists(signerFile(cfg))
-	signer, err := needSigner(cfg)
+	written := &undo{}
+	signer, err := o.change(ctx, cfg, written)
 	if err != nil {
-		return nil, err
+		return nil, errors.Join(err, written.run())
 	}
-	if err := take(ctx, o.Folder, cfg.Backup.Folder, signer); err != nil {
-		return nil, err
-	}
-	cfg.Backup.Folder = o.Folder
-	if needsSheet {
-		sheet := &Sheet{signer: nameOf(signer.Public())}
-		if sheet.identity, err = age.GenerateX25519Identity(); err != nil {
-			return nil, err
-		}
-		if err := o.HandOver(sheet.format(cfg.Members[0].URL, o.Folder, o.Now())); err != nil {
-			return nil, err
-		}
-		cfg.Backup.Recipient = sheet.recipient()
-	}
-	if err := config.Edit(pilot.ConfigFile(o.Dir), map[string]any{"backup.folder": o.Folder, "backup.recipient": cfg.Backup.Recipient}); err != nil {
-		return nil, err
+	// No copy for the earlier sheet may go while a power loss could bring the earlier settings back.
+	if err := durable.SyncDir(filepath.Dir(pilot.ConfigFile(o.Dir))); err != nil {
+		return fmt.Errorf("the settings are changed, but may not be on the disk yet: %w", err), nil
 	}
 	s := &saver{dir: o.Dir, desks: o.Desks, now: o.Now, signer: signer}
 	return s.saveFirst(ctx, cfg), nil
 }
 
-func needSigner(cfg *config.Config) (*signingkey.Key, error) {
+// change brings cfg and its file up to date. All that needs room is written before the sheet is handed
+// over, and the settings take effect in the last step.
+func (o Setup) change(ctx context.Context, cfg *config.Config, written *undo) (*signingkey.Key, error) {
+	needsSheet := o.NewSheet || cfg.Backup.Recipient == "" || !exists(signerFile(cfg))
+	signer, err := needSigner(cfg, written)
+	if err != nil {
+		return nil, err
+	}
+	if err := take(ctx, o.Folder, cfg.Backup.Folder, signer, written); err != nil {
+		return nil, err
+	}
+	cfg.Backup.Folder = o.Folder
+	sheet := &Sheet{signer: nameOf(signer.Public())}
+	if needsSheet {
+		if sheet.identity, err = age.GenerateX25519Identity(); err != nil {
+			return nil, err
+		}
+		cfg.Backup.Recipient = sheet.recipient()
+	}
+	file := pilot.ConfigFile(o.Dir)
+	staged := file + stagedSettings
+	defer func() { _ = os.Remove(staged) }() // It counts for nothing.
+	before, err := stage(file, staged, cfg.Backup)
+	if err != nil {
+		return nil, err
+	}
+	sheetFile := ""
+	if needsSheet {
+		if sheetFile, err = o.giveSheet(sheet.format(cfg.Members[0].URL, o.Folder, o.Now()), written); err != nil {
+			return nil, err
+		}
+	}
+	if now, err := os.ReadFile(file); err != nil || !bytes.Equal(now, before) {
+		return nil, fmt.Errorf("somebody else has changed %s meanwhile", file)
+	}
+	if err := os.Rename(staged, file); err != nil {
+		return nil, err
+	}
+	if waiting := filepath.Join(o.Dir, SheetFile); needsSheet && resolved(sheetFile) != resolved(waiting) {
+		_ = os.Remove(waiting) // An earlier sheet may wait there.
+	}
+	return signer, nil
+}
+
+// stagedSettings ends the name of the next node.yaml. No copy of the keys takes such a file.
+const stagedSettings = ".backup.new"
+
+// stage writes the settings with another backup beside their file, and returns what that holds.
+func stage(file, staged string, backup config.Backup) ([]byte, error) {
+	before, err := os.ReadFile(file)
+	if err != nil {
+		return nil, err
+	}
+	if err := durable.WriteFile(staged, before, 0o600); err != nil {
+		return nil, err
+	}
+	return before, config.Edit(staged, map[string]any{"backup.folder": backup.Folder, "backup.recipient": backup.Recipient})
+}
+
+// giveSheet returns the file that it has written, if any.
+func (o Setup) giveSheet(text string, written *undo) (string, error) {
+	file, err := o.HandOver(text)
+	if err != nil || file == "" {
+		return "", err
+	}
+	if err := written.file(file); err != nil {
+		return "", err
+	}
+	return file, durable.WriteFile(file, []byte(text), 0o600)
+}
+
+func needSigner(cfg *config.Config, written *undo) (*signingkey.Key, error) {
 	if exists(signerFile(cfg)) {
 		return readSigner(cfg)
 	}
 	if cfg.Backup.Recipient != "" { // If this run is interrupted, the next must still know that it needs a sheet.
-		if err := config.Edit(pilot.ConfigFile(filepath.Dir(filepath.Dir(cfg.Members[0].Root))), map[string]any{"backup": nil}); err != nil {
+		file := pilot.ConfigFile(filepath.Dir(filepath.Dir(cfg.Members[0].Root)))
+		if err := written.file(file); err != nil {
+			return nil, err
+		}
+		if err := config.Edit(file, map[string]any{"backup": nil}); err != nil {
 			return nil, err
 		}
 	}
@@ -161,15 +225,19 @@ func needSigner(cfg *config.Config) (*signingkey.Key, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := written.file(signerFile(cfg)); err != nil {
+		return nil, err
+	}
 	return key, folder.WriteKey(cfg.Members[0].Keys, signerFile(cfg), key)
 }
 
 // take gives an empty folder its first list, with the root keys of the former folder if that can be read.
 // They may have left the server.
-func take(ctx context.Context, dir, former string, signer *signingkey.Key) error {
+func take(ctx context.Context, dir, former string, signer *signingkey.Key, written *undo) error {
 	if IsFolder(dir) {
 		return nil
 	}
+	written.folder(dir)
 	if err := os.Mkdir(dir, 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
 		return err
 	}

@@ -64,23 +64,39 @@ func (s *Sheet) format(address, folder string, now time.Time) string {
 
 // ParseSheet reads a sheet's file, or its two lines as somebody has typed them.
 func ParseSheet(text []byte) (*Sheet, error) {
-	var secret, signer string
+	var lines []string
+	secret, signer := -1, -1
 	for line := range strings.Lines(string(textfile.Decode(text))) {
 		switch line = squeezed(line); {
+		case line == "":
+			continue
 		case strings.HasPrefix(line, squeezed(secretPrefix[:len(secretPrefix)-1])):
-			secret = line
+			secret = len(lines)
 		case strings.HasPrefix(line, squeezed(signerLabel)):
-			signer = line
+			signer = len(lines)
 		}
+		lines = append(lines, line)
 	}
-	if secret == "" || signer == "" {
+	if secret < 0 || signer < 0 {
 		return nil, fmt.Errorf("this is no backup sheet: it needs a line that begins with %s, and one with %q", secretPrefix, signerLabel)
 	}
 	s := &Sheet{}
-	if err := s.SetSecret(secret); err != nil {
+	if err := setWrapped(lines[secret:], s.SetSecret); err != nil {
 		return nil, err
 	}
-	return s, s.SetSigner(signer)
+	return s, setWrapped(lines[signer:], s.SetSigner)
+}
+
+// setWrapped gives set the first line, and adds the next ones until its checksum fits, because a mail
+// program may have wrapped it.
+func setWrapped(lines []string, set func(string) error) (err error) {
+	const maxPieces = 4
+	for n := 1; n <= min(len(lines), maxPieces); n++ {
+		if err = set(strings.Join(lines[:n], "")); err == nil {
+			return nil
+		}
+	}
+	return err
 }
 
 // squeezed drops all that a typist may vary.

@@ -48,7 +48,7 @@ func (c *council) enter(file []byte, err error) error {
 		_, err = c.roster.Apply(entry, file)
 	}
 	if err != nil {
-		return office.Refusal.Of(err, "nothing was changed; check that secretariat/keys has the root keys of this pilot's newest root.json")
+		return office.Refusal.Of(err, cmp.Or(c.OtherRootKeys, "nothing was changed; check that secretariat/keys has the root keys of this pilot's newest root.json"))
 	}
 	c.entries = append(c.entries, [2][]byte{entry, file})
 	return nil

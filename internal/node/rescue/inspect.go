@@ -38,11 +38,17 @@ const (
 	Damaged    = "damaged"
 	Incomplete = "incomplete"
 	Old        = "old"
-	Unchecked  = "unchecked" // what it would be compared with is damaged
+	Unchecked  = "unchecked" // the check could not be made, which says nothing about the backup
 )
 
 // Unreadable returns the finding for a backup that could not be read to its end.
 func Unreadable(backup string, err error) Finding {
+	if cause := MachineFault(err); cause != nil {
+		return Finding{backup, Unchecked, fmt.Sprintf("it could not be checked on this machine: %v. The check needs room in %s, or in the folder that TMPDIR names", cause, os.TempDir())}
+	}
+	if errors.Is(err, fs.ErrPermission) || errors.Is(err, context.Canceled) {
+		return Finding{backup, Unchecked, "it could not be checked: " + err.Error()}
+	}
 	if errors.Is(err, fs.ErrNotExist) {
 		return Finding{backup, Missing, err.Error()}
 	}
@@ -92,6 +98,8 @@ func (i *Inspector) Logs(ctx context.Context, dir string, listed *Saved) Finding
 	switch {
 	case len(lacks) > 0:
 		return Lacking("logs", "these members", lacks)
+	case i.User.Now().Sub(h.Made) > MaxAge && listed != nil:
+		return Finding{"logs", Old, "it is of " + made + ". A running pilot saves them again, or its status says why not"}
 	case i.User.Now().Sub(h.Made) > MaxAge:
 		return Finding{"logs", Old, "it is of " + made + ", so its timer does not run or fails"}
 	}
@@ -134,7 +142,7 @@ func readWhole(ctx context.Context, dir string, first *root.Root) (_ *heads, err
 		return nil, err
 	}
 	// Opening a damaged store would empty it, so a copy is read.
-	scratch, err := os.MkdirTemp("", "cityproof-backup-")
+	scratch, err := MakeScratch()
 	if err != nil {
 		return nil, err
 	}
@@ -216,6 +224,9 @@ func (i *Inspector) RootKeysIn(unpacked, reason string) Finding {
 	}
 	return Finding{"keys", Good, reason + ", and the root keys"}
 }
+
+// HasLockedRootKeys reports whether RootKeysIn has met root keys that it could not open, and so may be another pilot's.
+func (i *Inspector) HasLockedRootKeys() bool { return i.unpacked != "" && i.holders == nil }
 
 // Uncompared returns the finding for keys whose pilot fails CheckFolder.
 func Uncompared(damage error) Finding {

@@ -2,6 +2,7 @@ package rescue
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -13,7 +14,6 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-	"syscall"
 
 	"golang.org/x/sync/errgroup"
 	"google.golang.org/protobuf/proto"
@@ -41,6 +41,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
+
+const otherCopy = "nothing was changed; use another copy of the backup"
 
 var errGrown = errors.New("the pilot has become an alliance, so its root keys decide nothing any more")
 
@@ -145,12 +147,12 @@ func (r *pilotRestore) readBackup(ctx context.Context) error {
 		return err
 	}
 	if r.heads, err = r.copyBackup(ctx, first); err != nil {
-		return office.Refusal.Of(err, "nothing was changed; name the folder that cityproof-node backup has written, or another copy of it")
+		return office.Refusal.Of(err, cmp.Or(r.OtherLogs, "nothing was changed; name the folder that cityproof-node backup has written, or another copy of it"))
 	}
 	if r.Listed != nil {
 		if got := r.heads.entries(); got < r.Listed.Entries {
 			return office.Refusal.Of(fmt.Errorf("the logs in %s have %d entries, and the signed list counts %d, so they are an older copy", r.Backup, got, r.Listed.Entries),
-				"nothing was changed; use another copy of the backup")
+				cmp.Or(r.OtherLogs, otherCopy))
 		}
 		r.heads.Made = r.Listed.Made
 	}
@@ -210,10 +212,10 @@ func (r *pilotRestore) firstVersionIn(ctx context.Context, place string) (*root.
 }
 
 func (r *pilotRestore) damaged(id string, err error) error {
-	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, context.Canceled) {
+	if MachineFault(err) != nil || errors.Is(err, context.Canceled) {
 		return err
 	}
-	return office.Refusal.Of(fmt.Errorf("the backup in %s is damaged or cut short: the log of %s: %w", r.Backup, logName(id), err), "nothing was changed; use another copy of the backup")
+	return office.Refusal.Of(fmt.Errorf("the backup in %s is damaged or cut short: the log of %s: %w", r.Backup, logName(id), err), cmp.Or(r.OtherLogs, otherCopy))
 }
 
 // learn reads what is known of the time after the backup. Readers who have a version of root.json that

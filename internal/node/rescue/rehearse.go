@@ -23,7 +23,7 @@ import (
 // rehearse runs a pilot's restore up to its first lasting write, in a temporary folder. Without
 // Options.RootKeys it ends before the signatures.
 func rehearse(ctx context.Context, o Options, cfg *config.Config) (_ *heads, err error) {
-	scratch, err := os.MkdirTemp("", "cityproof-backup-")
+	scratch, err := MakeScratch()
 	if err != nil {
 		return nil, err
 	}

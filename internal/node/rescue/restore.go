@@ -41,7 +41,9 @@ type Options struct {
 	Receipts []string
 	// RootKeys opens those of a pilot.
 	RootKeys func() ([]*signingkey.Key, error)
-	User     *profile.Profile
+	// OtherLogs and OtherRootKeys are the hints for when those are refused; empty: those of a restore by hand.
+	OtherLogs, OtherRootKeys string
+	User                     *profile.Profile
 	// Progress counts the logs.
 	Progress func(done, total uint64)
 }
@@ -69,7 +71,8 @@ const restoring, staged = "restore --after-loss", ".restoring"
 func IsInterrupted(file string) bool { return config.Unfinished(file) == restoring }
 
 // Restore makes a pilot or a lone node go on from a backup. Only a follower needs the network.
-func Restore(ctx context.Context, o Options) (*Restored, error) {
+func Restore(ctx context.Context, o Options) (_ *Restored, err error) {
+	defer func() { err = BlameMachine(err) }()
 	cfg, err := config.LoadFile(o.File)
 	switch {
 	case err != nil:

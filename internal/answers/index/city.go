@@ -43,7 +43,12 @@ type City struct {
 
 // IsAsked reports whether the secretariat's requests are meant for a member.
 func (c City) IsAsked() bool {
-	return !c.Secretariat && !c.Partner && !c.Left && c.Member.GetKind() != declarationv1.MemberKind_MEMBER_KIND_OBSERVER
+	return !c.Secretariat && !c.Partner && !c.Left && !c.IsObserver()
+}
+
+// IsObserver reports whether a member's own record calls it an observer.
+func (c City) IsObserver() bool {
+	return c.Member.GetKind() == declarationv1.MemberKind_MEMBER_KIND_OBSERVER
 }
 
 const (

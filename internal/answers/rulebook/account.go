@@ -21,6 +21,7 @@ const (
 	SilentLog  = "SILENT_LOG" // the book's query gives this one
 	Forked     = "FORKED"     // its score is void
 	NewMember  = "NEW_MEMBER" // see Account.NewUntil
+	NotFull    = "NOT_FULL"   // book 3 gives this one for an observer too
 )
 
 const (
@@ -82,6 +83,8 @@ type Account struct {
 	SettlesOn string
 	// LeftNew says that the city left while it was new. It never had the time to fill its register.
 	LeftNew bool
+	// NewObserver says that the member is new, and that no rank awaits it. It has no NewUntil, which would promise one.
+	NewObserver bool
 	// Failure is the error behind RuleFailed. It may quote the member's text.
 	Failure error
 	// Digest is the SHA-256 of all marks, in hex.
@@ -104,7 +107,7 @@ type Progress struct {
 func (a *Account) HasScore() bool { return a.Unranked != Forked && !a.IsNew() }
 
 // IsNew reports whether the city has had too little time as a member for its silence to count.
-func (a *Account) IsNew() bool { return a.NewUntil != "" || a.LeftNew }
+func (a *Account) IsNew() bool { return a.NewUntil != "" || a.LeftNew || a.NewObserver }
 
 // Judged reports whether the member has marks. If not, nothing is known about what it owes.
 func (a *Account) Judged() bool { return a.Digest != "" }
@@ -233,6 +236,9 @@ func (b *Book) judge(ctx context.Context, s *index.Session, c *index.City) (*Acc
 		} else {
 			a.LeftNew = c.Left && c.LeftOn <= a.SettlesOn
 		}
+	}
+	if why == NewMember && b.RanksDuties() && c.IsObserver() { // Neither reason gives a line in the scorecard.
+		why, a.NewUntil, a.NewObserver = NotFull, "", true
 	}
 	rules := map[string]bool{}
 	for _, t := range a.Counting(0) {

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
+	"os"
 	"path/filepath"
 	"strings"
 
@@ -67,6 +68,9 @@ func ReadHolders(folders ...string) (Holders, error) {
 	all := Holders{}
 	for _, folder := range folders {
 		file := filepath.Join(folder, HoldersFile)
+		if _, err := os.Lstat(file); errors.Is(err, fs.ErrPermission) { // The folder can't be entered, as /root after runuser.
+			continue
+		}
 		text, err := userfile.ReadText(file, maxHoldersFile)
 		if errors.Is(err, fs.ErrNotExist) {
 			continue

@@ -117,8 +117,8 @@ func reportWitnesses(a *Alliance, r *condition.Report) {
 		}
 		switch reach, isTried := a.gossip.Reach(w.Member); {
 		case reach.Failures >= minFailures:
-			r.Add(condition.GossipClosed, w.Member, fmt.Sprintf("This node can't compare heads with it at %s: %.300s. Ask its operator to open that port to the other members, with no proxy in front. "+
-				"If no witness's port answers, check that this node may call out to them.", m.Entry.GetGrpc(), reach.Cause))
+			r.Add(condition.GossipClosed, w.Member, fmt.Sprintf("This node can't compare heads with it at %s: %.300s. Its node may be down, so ask its operator whether it runs. "+
+				"If it does, the operator must open that port to the other members, with no proxy in front. If no witness's port answers, check that this node may call out to them.", m.Entry.GetGrpc(), reach.Cause))
 		case !isTried || reach.Failures > 0:
 			r.UnknownOf(condition.GossipClosed, w.Member)
 		}
@@ -130,12 +130,19 @@ func (c *Crossing) report(r *condition.Report, server condition.Server) {
 		return
 	}
 	if c.Stage() != folder.Open {
-		r.Add(condition.Sealed, "", "It is to become an alliance, and until then nothing becomes final. Have the partners sign, and finish as docs/growing.md says. Or give it up:"+
-			server.Command("cityproof-node", "grow", "--dir", server.Folder(), "--thaw"))
+		r.Add(condition.Sealed, "", sealedAdvice(c.files, server))
 	}
 	if why := c.refusal.Load(); why != nil {
 		r.Add(condition.CrossingRefused, "", "It refuses the new root.json: "+*why+".\n"+crossingAdvice)
 	} else if c.alliance.Freshness().KnowsNewestRoot() != nil {
 		r.Unknown(condition.CrossingRefused)
 	}
+}
+
+func sealedAdvice(files folder.Crossing, server condition.Server) string {
+	const sealed = "It is to become an alliance, and until then nothing becomes final. "
+	if files.IsTaken() {
+		return sealed + "The partners have signed. If cityproof-node grow --finish was interrupted, run it again. All that is left after it is to " + server.Restart()
+	}
+	return sealed + "Have the partners sign, and finish as docs/growing.md says. Or give it up:" + server.Command("cityproof-node", "grow", "--dir", server.Folder(), "--thaw")
 }

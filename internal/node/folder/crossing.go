@@ -62,6 +62,9 @@ func (c Crossing) Stage() Stage {
 	return Sealed
 }
 
+// IsTaken reports whether the signed crossing has come back, after which there is no thaw.
+func (c Crossing) IsTaken() bool { return !isMissing(c.Signed) }
+
 func isMissing(file string) bool {
 	_, err := os.Lstat(file)
 	return errors.Is(err, fs.ErrNotExist)

@@ -191,7 +191,7 @@ func TestStatusNamesAllowPrivate(t *testing.T) {
 	w := newWorld(t)
 	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
 	delete(w.logs, origin)
-	w.do("alliance", "status").exit(t, 0, "nothing in it is final yet", "peers.allow_private")
+	w.do("alliance", "status").exit(t, 0, "nothing in it is final yet", "/readyz", "peers.allow_private")
 }
 
 func TestMissingRequiredFlagIsWrongUsage(t *testing.T) {

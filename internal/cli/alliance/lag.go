@@ -17,7 +17,6 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
-	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -110,7 +109,7 @@ func logIsSilent(ctx context.Context, a *app.App, in *remote.Registry, m *roster
 	}
 	if head == nil {
 		if client.QuorumIsPrivate(in.Newest) {
-			return "nothing in it is final yet, which is normal just after admission. " + profile.PrivateHint
+			return "nothing in it is final yet, which is normal just after admission. If that lasts, " + m.Entry.GetHttp() + "/readyz says whether its node lacks peers.allow_private"
 		}
 		return "nothing in it is final yet"
 	}

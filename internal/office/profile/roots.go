@@ -237,7 +237,8 @@ func (p *Profile) ReadRegistry(ctx context.Context, rootFile string) (*remote.Re
 func (p *Profile) AwaitRegistry(ctx context.Context, v *root.Root, size uint64) (*remote.Registry, error) {
 	return p.Nodes.AwaitRegistry(ctx, v, size, patience, func() {
 		if client.QuorumIsPrivate(v) {
-			p.Warn(Warning{"private", "Waiting for the witnesses to sign the registry. " + PrivateHint})
+			p.Warn(Warning{"private", "Waiting for the witnesses to sign the registry. If this lasts, check that their nodes run. " +
+				"They have private addresses, so a node that lacks peers.allow_private says that at its /readyz."})
 		}
 	})
 }

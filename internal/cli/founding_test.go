@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -112,7 +113,21 @@ func TestHoldersSeeWhatTheySign(t *testing.T) {
 	w.do(args...).exit(t, 0, "from now on", "The old keys count until")
 	holder := w.key("root 1", signingkey.Root)
 	w.do("alliance", "sign", out, "--key", holder).exit(t, 0, "It changes version 2", "until now", "root key", "from now on")
-	run(t, "alliance", "sign", out, "--key", holder).exit(t, 2, "can't be shown", "name version 2 with --root")
+	run(t, "alliance", "sign", out, "--key", holder).exit(t, 2, "can't be shown", "name version 2 with --root", "cityproof use")
+}
+
+func TestSignFetchesTheVersionsThatAHolderLacks(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
+	old, err := w.Root.Format()
+	must(t, err)
+	must(t, os.WriteFile(w.in("old.json"), old, 0o600))
+	w.Next(func(d *root.Draft) { d.Terms.Name = "Renamed" })
+	next, holder := w.in("next.json"), w.key("root 1", signingkey.Root)
+	run(t, "alliance", "next-root", "--root", w.in("old.json"), "--out", next).exit(t, 0)
+	run(t, "alliance", "sign", next, "--key", holder, "--root", w.in("old.json")).exit(t, 0, "It changes version 3")
+	w.do("alliance", "sign", next, "--key", w.key("root 2", signingkey.Root)).exit(t, 0, "It changes version 3")
 }
 
 func TestStatusTellsWhoIsSilent(t *testing.T) {

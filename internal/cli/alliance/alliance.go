@@ -131,8 +131,10 @@ func allianceSignCommand(a *app.App) *cobra.Command {
 		Use:   "sign FILE --key KEY",
 		Short: "Sign a root.json or a decision that others sign too, offline",
 		Long: `Shows what a file would do, signs it, and saves it for the next signer. It works
-offline, because root keys belong on machines without a network. To sign a later
-version of root.json, name the previous version with --root.`,
+offline, because root keys belong on machines without a network. A later version
+of root.json is compared with the one before. The command fetches that if it
+must, starting from what cityproof use has saved, or from --root. Without a
+network, name the previous version with --root.`,
 		Example: "  cityproof alliance sign root.json --key root-2.key",
 		Args:    cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -64,15 +64,7 @@ func VersionIn(file string) int64 {
 	return 0
 }
 
-// fetchVersions saves the versions that a signer lacks. shownBefore says if one is still missing.
-func fetchVersions(ctx context.Context, a *app.App, s *signing) {
-	if s.root == "" {
-		_, _ = a.Profile().NewestRoot(ctx, "")
-	}
-}
-
 func signBatch(ctx context.Context, a *app.App, s *signing, file string, b *membership.Batch) error {
-	fetchVersions(ctx, a, s)
 	prev, err := showVersion(ctx, a, s, file, b.Root)
 	if err != nil {
 		return err

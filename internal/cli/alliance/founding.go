@@ -337,7 +337,7 @@ func nextVersion(ctx context.Context, a *app.App, v *version) error {
 func showVersion(ctx context.Context, a *app.App, s *signing, file string, v *root.Root) (prev *root.Root, err error) {
 	SayVersion(a, v)
 	if v.Version > 1 { // nobody signs without seeing what changes
-		if prev, err = shownBefore(a, s, file, v); err != nil {
+		if prev, err = shownBefore(ctx, a, s, file, v); err != nil {
 			return nil, err
 		}
 		SayChanges(a, prev, v, knownHolders(a, s.root, nil))
@@ -349,10 +349,11 @@ func showVersion(ctx context.Context, a *app.App, s *signing, file string, v *ro
 }
 
 // shownBefore returns the version against which a signer is shown the one in file.
-func shownBefore(a *app.App, s *signing, file string, v *root.Root) (*root.Root, error) {
-	prev, err := versionBefore(a, s.root, v)
+func shownBefore(ctx context.Context, a *app.App, s *signing, file string, v *root.Root) (*root.Root, error) {
+	prev, err := versionBefore(ctx, a, s.root, v)
 	if err != nil {
-		return nil, app.Usage(fmt.Errorf("what %s changes can't be shown: %w", file, err), fmt.Sprintf("name version %d with --root", v.Version-1))
+		return nil, app.Usage(fmt.Errorf("what %s changes can't be shown: %w", file, err),
+			fmt.Sprintf("run cityproof use HOST once, where HOST is a witness's node, and leave out --root. Without a network, name version %d with --root", v.Version-1))
 	}
 	return prev, nil
 }
@@ -422,7 +423,8 @@ func saySigned(a *app.App, file string, v, prev *root.Root) {
 	}
 	switch {
 	case missing && prev != nil:
-		a.Say("The next holder compares the fingerprint by telephone, then runs\n  cityproof alliance sign %s --key ROOT.key --root OLD.json\nOLD.json is version %d of root.json.", file, prev.Version)
+		a.Say("The next holder compares the fingerprint by telephone, then runs\n  cityproof alliance sign %s --key ROOT.key\n"+
+			"One who has never run cityproof use, or has no network, adds --root OLD.json.\nOLD.json is version %d of root.json.", file, prev.Version)
 	case missing:
 		a.Say("The next holder compares the fingerprint by telephone, then runs\n  cityproof alliance sign %s --key ROOT.key", file)
 	case v.IsCrossing():

@@ -142,9 +142,8 @@ func sayReplacement(a *app.App, r *membership.Replacement, prev *root.Root, swap
 }
 
 func signReplacement(ctx context.Context, a *app.App, s *signing, file string, r *membership.Replacement) error {
-	fetchVersions(ctx, a, s)
 	SayVersion(a, r.Root)
-	prev, err := shownBefore(a, s, file, r.Root)
+	prev, err := shownBefore(ctx, a, s, file, r.Root)
 	if err != nil {
 		return err
 	}
@@ -247,7 +246,7 @@ func submitReplacement(ctx context.Context, a *app.App, name, rootFile string, r
 		return err
 	}
 	a.Say("%s has taken the place of %s as a member, a witness and a root holder.", swap.New, swap.Old)
-	a.Say("%s", a.Fit("The rules take "+swap.New+" for a city. If it is none, its officer publishes a member's record with kind: observer."))
+	a.Say("%s", a.Fit("The rules take "+swap.New+" for a city. If it is none, its officer publishes observer/member.yaml, which cityproof-node follow has written in the copy's folder. That file names the command."))
 	awaitBeginning(ctx, a, in.Newest)
 	return nil
 }

@@ -2,9 +2,8 @@ package alliance
 
 import (
 	"cmp"
-	"errors"
+	"context"
 	"fmt"
-	"io/fs"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -13,17 +12,14 @@ import (
 	"github.com/cityproof/cityproof/internal/office/profile"
 )
 
-// versionBefore reads the version before v from file or from the user's settings. If both exist they must match,
+// versionBefore returns the version before v, as file or the user's settings lead to it. If both exist they must match,
 // because file may come from the same sender as v.
-func versionBefore(a *app.App, file string, v *root.Root) (*root.Root, error) {
-	kept := a.Profile().ConfigFile(fmt.Sprintf("root.%d.json", v.Version-1))
-	prev, err := profile.ReadRoot(cmp.Or(file, kept))
-	if file == "" && errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("version %d of root.json is needed to check this one; name that file with --root", v.Version-1)
-	}
+func versionBefore(ctx context.Context, a *app.App, file string, v *root.Root) (*root.Root, error) {
+	prev, err := trustedVersion(ctx, a, file, v.Version-1)
 	if err != nil {
 		return nil, err
 	}
+	kept := savedVersionFile(a, v.Version-1)
 	if own, err := profile.ReadRoot(kept); err == nil && !own.Same(prev) {
 		return nil, fmt.Errorf("%s is another version %d than you follow, %s; to work with a second alliance, set XDG_CONFIG_HOME to another folder", file, own.Version, kept)
 	}

@@ -103,6 +103,7 @@ func (v *vouchFlags) run(ctx context.Context, a *app.App, file string) error {
 	if v.key == "" {
 		a.Say("Your holder signs with a copy of the pilot's version:\n  cityproof alliance sign %s --key ROOT.key --root %s", file, folder.KeptVersionFile(cfg.Members[0], pilot.Version))
 	}
+	a.Say("Right after the crossing, your holder runs this once, to sign later versions:\n  cityproof use %s --fingerprint %s", app.ShellWord(cfg.Members[0].URL), draft.ID)
 	return nil
 }
 

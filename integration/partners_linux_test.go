@@ -92,6 +92,10 @@ func TestPartnerBringsItsRootKeyAndIsReplacedWithIt(t *testing.T) {
 	town := p.addCity("nl-dorp")
 	p.publish(0, town, "bridges")
 	g := p.findPartnersWithKeys()
+	keyless := p.follow("nl-keyless")
+	keyless.stop()
+	contains(t, unwrap(keyless.must(0, cityproofNode, "follow", "--dir", keyless.dir, "--name", "Keyless", "--plain", "--no-start")), "no other machine can reach")
+	contains(t, unwrap(g.draft(1, "--check", filepath.Join(keyless.dir, "nl-keyless.join.json"))), "carry no root key: nl-keyless")
 	contains(t, g.draft(0), "of nl-library", "of nl-newsroom", "of nl-capital", "of xx-secretariat")
 	g.complete()
 	old := g.partners[2]
@@ -102,8 +106,29 @@ func TestPartnerBringsItsRootKeyAndIsReplacedWithIt(t *testing.T) {
 	g.root = filepath.Join(pilot.Workspace(p.dir), "root.json")
 	out := g.must(0, cityproof, "alliance", "replace", old.id, request, "--root", g.root, "--key", "admits-1.key", "--yes")
 	contains(t, out, "of nl-capital", "of nl-archive", "3 root holders and 1 key of the secretariat must still sign")
-	g.signReplacement(g.partners[:2]...)
+	sign := []string{"alliance", "sign", filepath.Join(g.home, "replacement.json"), "--key", "root.key", "--yes", "--root"}
+	pilots, err := os.ReadFile(filepath.Join(g.partners[0].dir, "root.json"))
+	noError(t, err)
+	noError(t, os.WriteFile(filepath.Join(g.partners[0].home, "pilots.json"), pilots, 0o600))
+	contains(t, unwrap(g.partners[0].must(3, cityproof, append(sign, "pilots.json")...)), "cityproof use") // Nobody has confirmed the crossing.
+	g.partners[0].must(0, cityproof, append(sign, "copy/root.json")...)
+	g.signReplacement(g.partners[1])
 	g.wantReplaced(old, newcomer, town)
+	newcomer.wantObserver()
+}
+
+// wantObserver publishes the record that follow has left, with the command in it.
+func (f *follower) wantObserver() {
+	f.t.Helper()
+	home := f.home
+	f.home = filepath.Join(f.dir, "observer")
+	defer func() { f.home = home }()
+	text, err := os.ReadFile(filepath.Join(f.home, "member.yaml"))
+	noError(f.t, err)
+	_, command, _ := strings.Cut(string(text), "#   cityproof ")
+	command, _, _ = strings.Cut(command, "\n")
+	f.must(0, cityproof, append(strings.Fields(command), "--yes", "--final")...)
+	f.await("/en/scores.csv", "NOT_FULL")
 }
 
 // The requests and the folders are as 0.6.0 leaves them: nothing says who holds which root key.

@@ -326,5 +326,8 @@ func (f *followFlags) writeRequest(a *app.App, cfg *config.Config, rootKey ed255
 	if own.RootKey == nil {
 		a.Say("The request carries no root key. Add --root-key, or send that key by itself.")
 	}
-	return nil
+	if address := cfg.Members[0].URL; f.node.URL == "" && admin.LocalListener(address) != "" {
+		a.Note("%s", a.Fit("warning: the request names "+address+", which no other machine can reach. Unless this is a rehearsal, run this again with --url and the copy's public address."))
+	}
+	return leaveObserverRecord(a, f.node.Dir, f.name, cfg.Members[0])
 }

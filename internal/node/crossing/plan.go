@@ -122,7 +122,7 @@ func (h *Host) Check(ctx context.Context, p Plan, progress func(string) (func(do
 	for i, request := range p.Partners {
 		need(request.Member.ID(), cmp.Or(h.checkPartner(ctx, in.Roster, request), found(probed.Partners[i])))
 	}
-	need("root keys", checkHolders(len(p.RootKeys), majority(p.RootKeys), max(root.MinWitnesses, len(p.Partners)+1)))
+	need("root keys", p.checkRootKeys())
 	need("admission keys", checkCount(len(p.SecretariatKeys), root.MinKeys, "each of these people runs cityproof keygen FILE --role secretariat, and you give --secretariat-key"))
 	need("gRPC address", cmp.Or(checkGRPC(p.GRPC), found(probed.Listen)))
 	need("folders", admin.Check(h.cfg))
@@ -140,6 +140,22 @@ func checkCount(have, want int, how string) error {
 		return fmt.Errorf("there are %d, want at least %d: %s", have, want, how)
 	}
 	return nil
+}
+
+// checkRootKeys names the partners whose requests carry no key, if keys are missing.
+func (p *Plan) checkRootKeys() error {
+	witnesses := max(root.MinWitnesses, len(p.Partners)+1)
+	err := checkHolders(len(p.RootKeys), majority(p.RootKeys), witnesses)
+	var keyless []string
+	for _, request := range p.Partners {
+		if membership.RootKeyOf(request.Message) == nil {
+			keyless = append(keyless, request.Member.ID())
+		}
+	}
+	if len(p.RootKeys) < witnesses && keyless != nil {
+		return fmt.Errorf("%w. These partners' requests carry no root key: %s", err, strings.Join(keyless, ", "))
+	}
+	return err
 }
 
 // checkHolders checks that the host can neither decide nor block alone, once each witness's operator holds one root key.

@@ -11,7 +11,6 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/node/config"
-	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/office/profile"
 )
 
@@ -41,7 +40,7 @@ func trustedVersion(ctx context.Context, a *app.App, file string, n int64) (*roo
 	}
 	// A node's root.json stays at its first version. The later ones include a crossing only if its operator has confirmed that.
 	if cfg, err := config.LoadFile(filepath.Join(filepath.Dir(file), "node.yaml")); err == nil {
-		if later := keptAfter(named, n, func(version int64) string { return folder.KeptVersionFile(cfg.Members[0], version) }); later != nil {
+		if later := keptAfter(named, n, cfg.Members[0].KeptVersionFile); later != nil {
 			return later, nil
 		}
 	}

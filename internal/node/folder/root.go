@@ -29,7 +29,7 @@ func VersionFile(m config.Member, version int64) string {
 
 // KeptVersionFile returns where a node keeps a version that it has adopted.
 func KeptVersionFile(m config.Member, version int64) string {
-	return filepath.Join(m.State, "root", fmt.Sprintf("%d.json", version))
+	return m.KeptVersionFile(version)
 }
 
 // RegistryHeadFile returns where a node keeps the registry's newest final head.

@@ -50,6 +50,6 @@ func BlameMachine(err error) error {
 	if cause == nil {
 		return err
 	}
-	return office.Outage.Of(fmt.Errorf("this machine can't finish the restore: %w", cause),
+	return office.Refusal.Of(fmt.Errorf("this machine can't finish the restore: %w", cause),
 		"that says nothing about the backup. Make room on the disk to which you restore, or mend what else is named, and run the same command again")
 }

@@ -60,7 +60,12 @@ func TestExpiryIsToldWithCommandsThatEndIt(t *testing.T) {
 	mail := mailTo(t, p.config)
 	p.start()
 	p.awaitCondition(condition.RootExpires, false)
-	contains(t, p.must(0, cityproofNode, "status", "--config", p.config), "all is well", "root.json is good until")
+	var said string
+	until(t, "the node has looked at all its parts", func() bool {
+		said = p.must(0, cityproofNode, "status", "--config", p.config)
+		return strings.Contains(said, "all is well")
+	})
+	contains(t, said, "root.json is good until")
 
 	p.must(0, cityproof, "alliance", "next-root", "--root", p.root, "--years", "0", "--out", "short.json")
 	p.must(0, cityproof, "alliance", "sign", "short.json", "--root", p.root, "--key", pilot.KeyFile(p.dir, "root-1"), "--key", pilot.KeyFile(p.dir, "root-2"), "--yes")

@@ -96,7 +96,7 @@ func (n *node) reportMessages(r *condition.Report, box *outbox.Outbox, server co
 	var firstCity *outbox.Trouble
 	for _, t := range box.Troubles() {
 		subject, try := cmp.Or(t.City, t.Channel), server.NodeCommand("test-alerts")
-		mend := "Mend that, or alerts in " + server.Config() + ". After a change of the file, restart the node."
+		mend := "Mend that, or correct the section alerts in " + server.Config() + ". After a change of the file, restart the node."
 		if t.City != "" { // One example does for all cities.
 			firstCity = cmp.Or(firstCity, new(t))
 			t, try = *firstCity, try+" --city "+firstCity.City

@@ -121,6 +121,8 @@ func statusOf(ctx context.Context, cfg *config.Config) (nodeStatus, error) {
 		s.Summary = fmt.Sprintf("The node seems to hang: it last looked at itself at %s. If that stays so, %s", condition.Time(s.LookedAt), server.Restart())
 	case len(s.Conditions) > 0:
 		s.Summary = "The node runs. " + term.Count(len(condition.Groups(s.Conditions)), "thing is", "things are") + " wrong."
+	case s.Unsure:
+		s.Well, s.Summary = true, "The node runs, and has found nothing wrong so far. It has yet to look at some parts."
 	default:
 		s.Well, s.Summary = true, "The node runs, and all is well."
 	}

@@ -34,6 +34,7 @@ type stored struct {
 	Conditions []Condition `json:"conditions"`
 	Notes      []string    `json:"notes"`
 	Told       []heard     `json:"told"`
+	Unsure     bool        `json:"unsure,omitempty"`
 }
 
 func readStored(dir string) (s stored, err error) {
@@ -110,6 +111,8 @@ type Status struct {
 	LookedAt   time.Time   `json:"looked_at,omitzero"`
 	Conditions []Condition `json:"conditions"`
 	Notes      []string    `json:"notes"`
+	// Unsure says that some part has yet to be looked at, as just after a start.
+	Unsure bool `json:"unsure"`
 }
 
 // Read returns the list that is kept in dir. It makes and changes no file, so root may call it.
@@ -131,6 +134,7 @@ func Read(dir string) (Status, error) {
 		return s, fmt.Errorf("reading the list of conditions: %w", err)
 	}
 	s.Conditions = append(s.Conditions, list.Conditions...)
+	s.Unsure = list.Unsure
 	if !s.Stale {
 		s.Notes = append(s.Notes, list.Notes...)
 	}

@@ -113,10 +113,17 @@ func openKeeper(opts Options) *keeper {
 func (k *keeper) take(ctx context.Context, r *Report) {
 	now := k.opts.Now().UTC().Truncate(time.Second)
 	listed := k.list(r, now)
-	k.stored.Conditions, k.stored.Notes = nil, r.notes
+	// What a source can't tell yet, as after a start, stays as it was last known.
+	k.stored.Conditions = slices.DeleteFunc(slices.Clone(k.stored.Conditions), func(c Condition) bool {
+		return !r.isUnknown(c.key()) || slices.ContainsFunc(listed, func(h held) bool { return h.key() == c.key() })
+	})
+	for _, c := range k.stored.Conditions {
+		k.began[c.key()] = beginning{c.Since, time.Now()}
+	}
 	for _, c := range listed {
 		k.stored.Conditions = append(k.stored.Conditions, c.Condition)
 	}
+	k.stored.Notes, k.stored.Unsure = r.notes, len(r.unknown) > 0
 	k.log.noteGone(r)
 	k.log.tell(listed, now).log(ctx, k.opts.Logger)
 

@@ -230,7 +230,11 @@ func TestWhatIsUnknownDoesNotEnd(t *testing.T) {
 		w.hold(CityClosed, "nl-dorp", "nl-duin")
 		w.after(looks, cityClosed)
 		w.say(func(r *Report) { r.Unknown(CityClosed) })
+		w.killAndStart()
 		w.after(5 * time.Minute)
+		if s := w.status(); len(s.Conditions) != 2 || !s.Unsure {
+			t.Errorf("while its source can't tell, the status is %+v", s)
+		}
 		w.say(func(r *Report) { r.UnknownOf(CityClosed, "nl-dorp") })
 		if mail := w.after(time.Minute, "over: "+cityClosed); !strings.Contains(mail, "(nl-duin)") {
 			t.Errorf("the mail is\n%s", mail)

@@ -14,6 +14,8 @@ type Desks interface {
 	http.Handler
 	// Trouble says why the gate does not run, or returns nil.
 	Trouble() error
+	// MailTrouble says why the mail server takes no login link, or returns nil.
+	MailTrouble() error
 }
 
 // routeDesks passes the requests for the desks' host name to the gate, and all others to site.
@@ -43,6 +45,10 @@ func (n *node) reportDesks(r *condition.Report) {
 		r.Add(condition.DesksDown, "", fmt.Sprintf("No officer can open a desk at %s, because the gate does not stay up: %v. Mend that, and the node starts the gate again within a minute. %s",
 			n.cfg.Desks, err, n.server().Output()))
 		return
+	}
+	if err := n.opts.Desks.MailTrouble(); err != nil {
+		r.Add(condition.MessagesFail, "login links", fmt.Sprintf("The last link with which an officer would log in was not mailed. The mail server said: %v. This ends with the next link that it takes, or after an hour without a request. This sends a sample:%s",
+			err, n.server().NodeCommand("test-alerts")))
 	}
 	r.Note("The desks are served at " + n.cfg.Desks + ".")
 }

@@ -40,7 +40,7 @@ func runChildGate(ctx context.Context, a *app.App) error {
 	}
 	defer open.Close()
 	ended := make(chan error, 1)
-	go func() { ended <- serveLocally(ctx, listener, child.BehindNode(open)) }()
+	go func() { ended <- serveLocally(ctx, listener, child.BehindNode(open, open.MailTrouble)) }()
 	return sweepUntil(ctx, open, ended)
 }
 

@@ -53,6 +53,7 @@ func playGate() {
 		fmt.Fprintln(os.Stderr, "error:", err)
 		os.Exit(1)
 	}
+	refusal := func() error { return errors.New("454 too many logins") }
 	answer := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		s := seen{PID: os.Getpid(), Sender: crowd.Sender(r).String(), Host: r.Host, ProxyHeader: r.Header.Get(gate.ProxyHeader)}
 		if node := r.FormValue("node"); node != "" {
@@ -62,7 +63,7 @@ func playGate() {
 		_ = json.NewEncoder(w).Encode(s)
 	})
 	go func() {
-		_ = (&http.Server{Handler: BehindNode(answer), ReadHeaderTimeout: time.Minute}).Serve(listener)
+		_ = (&http.Server{Handler: BehindNode(answer, refusal), ReadHeaderTimeout: time.Minute}).Serve(listener)
 	}()
 	_, _ = io.Copy(io.Discard, os.Stdin)
 }
@@ -217,6 +218,13 @@ func TestTheGateComesBackAndEndsWithTheNode(t *testing.T) {
 	stop()
 	if syscall.Kill(second, 0) == nil {
 		t.Error("the gate has outlived its node")
+	}
+}
+
+func TestTheNodeLearnsThatLinksAreNotMailed(t *testing.T) {
+	g, _ := runGate(t, "https://desks.example")
+	if err := g.ping(t.Context()); err != nil || fmt.Sprint(g.MailTrouble()) != "454 too many logins" {
+		t.Errorf("ping() = %v, and MailTrouble() = %v", err, g.MailTrouble())
 	}
 }
 

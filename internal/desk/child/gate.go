@@ -39,8 +39,9 @@ type Gate struct {
 	proxy    *httputil.ReverseProxy
 	patience time.Duration
 
-	socket  atomic.Pointer[string] // nil before the first start
-	trouble atomic.Pointer[error]  // nil while it is well
+	socket      atomic.Pointer[string] // nil before the first start
+	trouble     atomic.Pointer[error]  // nil while it is well
+	mailTrouble atomic.Pointer[string] // at the last ping
 }
 
 // New returns a gate that does not run yet. private is as for Check.
@@ -54,6 +55,14 @@ func New(orders Orders, private []string, logger *slog.Logger) *Gate {
 func (g *Gate) Trouble() error {
 	if err := g.trouble.Load(); err != nil {
 		return *err
+	}
+	return nil
+}
+
+// MailTrouble says why the mail server takes no login link, or returns nil.
+func (g *Gate) MailTrouble() error {
+	if said := g.mailTrouble.Load(); said != nil && *said != "" {
+		return errors.New(*said)
 	}
 	return nil
 }
@@ -160,7 +169,7 @@ func (g *Gate) attend(ctx context.Context, cmd *exec.Cmd) error {
 	return fmt.Errorf("its process has ended with %v", cmd.ProcessState)
 }
 
-// endIfFrozen asks the child for a file now and then, and kills it if no answer comes. It reports whether it has.
+// endIfFrozen asks the child now and then, and kills it if no answer comes. It reports whether it has.
 func (g *Gate) endIfFrozen(ctx context.Context, child *os.Process) bool {
 	for {
 		select {

@@ -49,9 +49,16 @@ func TakeOrders(from io.Reader) (*Orders, net.Listener, error) {
 }
 
 // BehindNode makes a gate believe the node's X-Forwarded-For, as it does that of a proxy on this machine.
-// The peer of a Unix socket has no address, so all visitors would otherwise share one quota.
-func BehindNode(next http.Handler) http.Handler {
+// The peer of a Unix socket has no address, so all visitors would otherwise share one quota. It answers the
+// node's own request, which has no such header, with mailTrouble.
+func BehindNode(next http.Handler, mailTrouble func() error) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Header.Get("X-Forwarded-For") == "" {
+			if err := mailTrouble(); err != nil {
+				http.Error(w, err.Error(), http.StatusBadGateway)
+			}
+			return
+		}
 		r.RemoteAddr = "127.0.0.1:0"
 		next.ServeHTTP(w, r)
 	})

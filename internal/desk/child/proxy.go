@@ -3,6 +3,7 @@ package child
 import (
 	"context"
 	"errors"
+	"io"
 	"log/slog"
 	"net"
 	"net/http"
@@ -43,20 +44,22 @@ func (g *Gate) newProxy() *httputil.ReverseProxy {
 	}
 }
 
-// ping returns nil at any answer of the child.
+// ping returns nil at any answer of the child, and notes what that says of the mail server.
 func (g *Gate) ping(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, g.patience)
 	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, http.MethodHead, "http://gate/static/none", nil)
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://gate/", nil)
 	if err != nil {
 		return err
 	}
-	_, req.Host, _ = strings.Cut(g.orders.URL, "://")
 	resp, err := g.proxy.Transport.RoundTrip(req)
 	if err != nil {
 		return err
 	}
-	return resp.Body.Close()
+	defer resp.Body.Close()
+	said, err := io.ReadAll(io.LimitReader(resp.Body, 500))
+	g.mailTrouble.Store(new(strings.TrimSpace(string(said))))
+	return err
 }
 
 // visitor returns the address whose quota a request uses. A node with TLS has no proxy to believe.

@@ -13,6 +13,7 @@ import (
 	"path"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -55,6 +56,7 @@ type Gate struct {
 	sender      notify.Sender
 	closed      <-chan struct{} // by giveUpMails
 	giveUpMails func()
+	mailRefused atomic.Pointer[mailRefusal]
 	work        sync.WaitGroup // mails and processes
 
 	mu      sync.Mutex // guards offices, and the fields that say so

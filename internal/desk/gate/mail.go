@@ -17,7 +17,28 @@ func (g *Gate) mail(ctx context.Context, address string, m notify.Message) error
 	defer cancel()
 	server := *g.opts.Mail
 	server.To = []string{address}
-	return g.sender.Send(ctx, server, m)
+	err := g.sender.Send(ctx, server, m)
+	if refusal, ok := errors.AsType[*notify.ServerError](err); ok {
+		g.mailRefused.Store(&mailRefusal{refusal, g.opts.Now()})
+	} else {
+		g.mailRefused.Store(nil)
+	}
+	return err
+}
+
+type mailRefusal struct {
+	err error
+	at  time.Time
+}
+
+// MailTrouble returns why the mail server has refused the last link, or nil. It forgets that after an hour,
+// because only the next link shows whether the server is back.
+func (g *Gate) MailTrouble() error {
+	refusal := g.mailRefused.Load()
+	if refusal == nil || g.opts.Now().Sub(refusal.at).Abs() > time.Hour {
+		return nil
+	}
+	return refusal.err
 }
 
 // mailPatiently sits out the sender's pauses, until the gate is closed.

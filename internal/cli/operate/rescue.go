@@ -109,7 +109,7 @@ func sayRestored(a *app.App, got *rescue.Restored, address, aboutBackup, start s
 	a.Say("- Start the node: %s", start)
 	if got.Uninvited != nil {
 		say("Invite these again: " + strings.Join(got.Uninvited, ", ") + ". If they came from a table, give it to cityproof-node invite --table once more, which skips the members. " +
-			"Otherwise use cityproof-node invite CITY --remind ADDRESS --send.")
+			"Otherwise use cityproof-node invite CITY --remind ADDRESS --lang LANGUAGE --send.")
 	}
 	if !got.IsPilot {
 		say("Give officers, readers and any outside witnesses the new trust.json. Earlier receipts need the old one until they are renewed.")

@@ -74,7 +74,7 @@ func handOver(ctx context.Context, a *app.App, dir string) error {
 		return app.Refused(fmt.Errorf("handing the pilot to the service: %w", err), "all else is done. Mend this, and run: "+again)
 	}
 	if !hadRights && packaged.IsRunning(ctx) {
-		a.Note("The running service needs its new rights: systemctl restart cityproof-node")
+		a.Note("The service was restarted, because it has new rights.")
 	}
 	return nil
 }

@@ -4,5 +4,5 @@
 // pilot, because only root may bind port 443 and write below /etc. [Service.HandOver] then gives the files
 // to the service's user, and writes a drop-in with just the rights that this pilot needs.
 //
-// The package starts and stops nothing.
+// The package starts no service that is stopped.
 package service

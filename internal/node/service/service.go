@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/node/backup"
@@ -16,6 +17,8 @@ import (
 
 // Home is the folder whose node the packaged service runs.
 const Home = "/var/lib/cityproof"
+
+const unit = "cityproof-node"
 
 // Service is the packaged service on this machine.
 type Service struct {
@@ -88,7 +91,8 @@ func (s *Service) ownOne(root *os.Root, name string) error {
 	return root.Lchown(name, s.UID, s.GID)
 }
 
-// HandOver gives the service's user all in Home and in the backup, and writes the unit's drop-in. It needs root.
+// HandOver gives the service's user all in Home and in the backup, and writes the unit's drop-in. If that
+// changes, a running service is restarted. It needs root.
 func (s *Service) HandOver(ctx context.Context, cfg *config.Config) error {
 	if err := s.Own(s.Home); err != nil {
 		return err
@@ -108,8 +112,15 @@ func (s *Service) HandOver(ctx context.Context, cfg *config.Config) error {
 	if _, err := os.Stat("/run/systemd/system"); err != nil {
 		return nil //nolint:nilerr // systemd does not run, and reads the file when it starts.
 	}
-	if out, err := exec.CommandContext(ctx, "systemctl", "daemon-reload").CombinedOutput(); err != nil {
-		return fmt.Errorf("systemctl daemon-reload: %w: %s", err, out)
+	if err := systemctl(ctx, "daemon-reload"); err != nil {
+		return err
+	}
+	return systemctl(ctx, "try-restart", unit) // A running node has the rights of its start.
+}
+
+func systemctl(ctx context.Context, args ...string) error {
+	if out, err := exec.CommandContext(ctx, "systemctl", args...).CombinedOutput(); err != nil { //nolint:gosec // They are constants.
+		return fmt.Errorf("systemctl %s: %w: %s", strings.Join(args, " "), err, out)
 	}
 	return nil
 }
@@ -122,7 +133,7 @@ func (s *Service) HasRights(cfg *config.Config) bool {
 
 // IsRunning reports whether systemd runs the service now.
 func (*Service) IsRunning(ctx context.Context) bool {
-	return exec.CommandContext(ctx, "systemctl", "is-active", "--quiet", "cityproof-node").Run() == nil
+	return systemctl(ctx, "is-active", "--quiet", unit) == nil
 }
 
 // CheckBackup refuses the whole path of a folder that the service could not reach. It need not exist yet.

@@ -166,6 +166,7 @@ func ServeStopped(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Cache-Control", "no-store")
 	w.Header().Set("Retry-After", "30")
 	w.WriteHeader(http.StatusServiceUnavailable)
+	//nolint:gosec // The header only chooses one of our own languages.
 	fmt.Fprintf(w, `<!doctype html><html lang="%s"><meta name="viewport" content="width=device-width"><title>Cityproof</title>`+
 		`<p dir="auto" style="font: 1.25rem/1.5 sans-serif; max-width: 34rem; margin: 4rem auto; padding: 0 1rem">%s</p></html>`, l.Tag(), html.EscapeString(l.Text("served.down")))
 }

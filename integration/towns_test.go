@@ -48,7 +48,7 @@ func TestATableOfTownsJoinsWithoutTroublingTheOthers(t *testing.T) {
 	p.invite(0, "nl-veen", "--new-invitation", "--remind", "b@veen.example", "--lang", "nl")
 	p.invite(0, "nl-veen", "--new-invitation", "--remind", "c@veen.example")
 	contains(t, string(read(t, filepath.Join(p.dir, "cities", "nl-veen", "node.yaml"))), "c@veen.example", "language: nl")
-	contains(t, string(read(t, filepath.Join(p.dir, "secretariat", invitees.MemoryFile))), "nl-duin,a@duin.example,\n", "nl-veen,c@veen.example,nl\n")
+	contains(t, string(read(t, filepath.Join(p.dir, "secretariat", invitees.MemoryFile))), "nl-duin,a@duin.example, nl-veen,c@veen.example,nl")
 	laptop(t).useLink(0, towns[1].Link.Invitation)
 	p.await("/nl-duin/log/final", "")
 	contains(t, strings.Join(strings.Fields(p.must(0, cityproofNode, "invite", "--dir", p.dir, "--list")), " "), "nl-dorp published", "nl-duin joined", "nl-veen invited", "room for 995")

@@ -52,7 +52,7 @@ func (h *httpsFlags) plan(ctx context.Context, a *app.App, s *setup, listen stri
 		return app.Usage(err, "nothing was changed; correct that, or leave out --https")
 	}
 	port := cmp.Or(public.Port(), "443")
-	want := config.Autocert{Hosts: s.cfg.OwnHosts(), Directory: cmp.Or(h.authority, saved.Directory), Cache: filepath.Join(s.staging, certificatesFolder)}
+	want := config.Autocert{Hosts: s.cfg.OwnHosts(), Directory: cmp.Or(h.authority, saved.Directory)}
 	if saved.OwnHosts {
 		listen = cmp.Or(listen, s.cfg.HTTP.Listen)
 		want.Redirect = saved.Redirect
@@ -68,6 +68,10 @@ func (h *httpsFlags) plan(ctx context.Context, a *app.App, s *setup, listen stri
 		if err := h.acceptTerms(ctx, a, want); err != nil {
 			return err
 		}
+	}
+	want.Cache, err = s.staged(certificatesFolder)
+	if err != nil {
+		return err
 	}
 	a.Note("Getting certificates for %s.", term.Line(andList(want.Hosts)))
 	if err := https.Try(ctx, want, listen, port); err != nil {

@@ -91,7 +91,10 @@ func (m *mailFlags) merge(s *setup) (config.Mail, error) {
 	if err != nil || login == nil {
 		return want, err
 	}
-	want.LoginFile = filepath.Join(s.staging, mailLoginFile)
+	want.LoginFile, err = s.staged(mailLoginFile)
+	if err != nil {
+		return want, err
+	}
 	if err := os.MkdirAll(filepath.Dir(want.LoginFile), 0o700); err != nil {
 		return want, err
 	}

@@ -19,7 +19,7 @@ type setup struct {
 	dir   string         // a whole path
 	cfg   *config.Config // as it is, or as a founding will write it
 	flags *pflag.FlagSet
-	// staging is a temporary folder whose files go beside node.yaml.
+	// staging is a temporary folder whose files go beside node.yaml. It is empty until a part needs it.
 	staging  string
 	settings map[string]any // for config.Edit
 }
@@ -30,8 +30,15 @@ func newSetup(dir string, cfg *config.Config, flags *pflag.FlagSet) (*setup, err
 	if err != nil {
 		return nil, err
 	}
-	staging, err := os.MkdirTemp("", "cityproof-setup")
-	return &setup{dir: dir, cfg: cfg, flags: flags, staging: staging, settings: map[string]any{}}, err
+	return &setup{dir: dir, cfg: cfg, flags: flags, settings: map[string]any{}}, nil
+}
+
+// staged returns where a file waits that will have this name beside node.yaml.
+func (s *setup) staged(name string) (path string, err error) {
+	if s.staging == "" {
+		s.staging, err = os.MkdirTemp("", "cityproof-setup")
+	}
+	return filepath.Join(s.staging, name), err
 }
 
 func (s *setup) close() { _ = os.RemoveAll(s.staging) } // The system clears what is left.
@@ -56,12 +63,22 @@ func (s *setup) save() error {
 		return nil
 	}
 	file := pilot.ConfigFile(s.dir)
+	if err := s.copyStaged(filepath.Dir(file)); err != nil {
+		return err
+	}
+	return config.Edit(file, s.settings)
+}
+
+func (s *setup) copyStaged(to string) error {
+	if s.staging == "" {
+		return nil
+	}
 	staged := os.DirFS(s.staging)
-	err := fs.WalkDir(staged, ".", func(name string, entry fs.DirEntry, err error) error {
+	return fs.WalkDir(staged, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
-		target := filepath.Join(filepath.Dir(file), name)
+		target := filepath.Join(to, name)
 		if entry.IsDir() {
 			return os.MkdirAll(target, 0o700)
 		}
@@ -71,10 +88,6 @@ func (s *setup) save() error {
 		}
 		return durable.WriteFile(target, b, 0o600)
 	})
-	if err != nil {
-		return err
-	}
-	return config.Edit(file, s.settings)
 }
 
 func andList(words []string) string { return strings.Join(words, " and ") }

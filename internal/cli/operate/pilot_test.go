@@ -73,6 +73,13 @@ func TestAWholeCommandWithAProxyGetsNoQuestionAndNoGate(t *testing.T) {
 	}
 }
 
+func TestAPilotWithAProxyNeedsNoTemporaryFolder(t *testing.T) {
+	dir := t.TempDir()
+	t.Setenv("TMPDIR", filepath.Join(dir, "missing"))
+	typeIn(t, 0, nil, founding(dir, "--desks", "https://desks.register.example")...)
+	typeIn(t, 0, nil, "pilot", "--dir", dir, "--no-start")
+}
+
 func TestSettingsStayUntilTheyAreGivenAgain(t *testing.T) {
 	testenv.Require(t, "landlock", child.Check(nil) == nil, "Linux 6.12 with Landlock")
 	dir, mail, login := t.TempDir(), inbox.Start(t), filepath.Join(t.TempDir(), "login")

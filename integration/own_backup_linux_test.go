@@ -31,8 +31,6 @@ func (p *pilotServer) strew(dir string) {
 	p.must(0, "bash", "-c", `for d in $(find "$0" -type d); do mkdir -p "$d/@eaDir"; for f in .DS_Store desktop.ini Thumbs.db ._heads ._0.bundles @eaDir/x; do echo stray >"$d/$f"; done; done`, dir)
 }
 
-func inOneLine(out string) string { return strings.Join(strings.Fields(out), " ") }
-
 func TestPilotComesBackFromItsFolderAndItsSheet(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
@@ -60,10 +58,10 @@ func TestPilotComesBackFromItsFolderAndItsSheet(t *testing.T) {
 	p.start()
 	p.awaitGoodBackup()
 	check := []string{"check-backups", "--dir", p.dir}
-	contains(t, inOneLine(p.must(0, cityproofNode, check...)), "Without the sheet")
-	contains(t, inOneLine(p.must(0, cityproofNode, append(check, "--sheet", sheet)...)), "keys good", "logs good")
+	contains(t, unwrap(p.must(0, cityproofNode, check...)), "Without the sheet")
+	contains(t, unwrap(p.must(0, cityproofNode, append(check, "--sheet", sheet)...)), "keys good", "logs good")
 	withoutRoom := []string{"-c", `ulimit -f 1 && exec "$@"`, "bash", cityproofNode}
-	contains(t, inOneLine(p.must(1, "bash", append(withoutRoom, check...)...)), "logs unchecked it could not be checked", "file too large")
+	contains(t, unwrap(p.must(1, "bash", append(withoutRoom, check...)...)), "logs unchecked it could not be checked", "file too large")
 	p.kill()
 	noError(t, os.RemoveAll(p.dir))
 
@@ -71,7 +69,7 @@ func TestPilotComesBackFromItsFolderAndItsSheet(t *testing.T) {
 	before := sumsIn(t, saved)
 	p.must(0, "bash", "-c", "cp -a saved replayed && rm -r replayed/logs && mv older-logs replayed/logs && cp -a saved cut && rm -r cut/logs/logs/pebble")
 	for folder, want := range map[string]string{"replayed": "an older copy", "cut": "damaged or cut short"} {
-		contains(t, inOneLine(p.must(1, cityproofNode, restore(folder)...)), want, "--logs-from")
+		contains(t, unwrap(p.must(1, cityproofNode, restore(folder)...)), want, "--logs-from")
 		if _, err := os.Stat(p.dir); err == nil {
 			t.Fatalf("the restore that fails with %q has left its folder", want)
 		}
@@ -118,8 +116,8 @@ func TestSavedRootKeysKeepTheirPassphrase(t *testing.T) {
 	p.start()
 	p.awaitGoodBackup()
 	sheet := filepath.Join(p.dir, "backup-sheet.txt")
-	contains(t, inOneLine(p.must(1, cityproofNode, "check-backups", "--dir", p.dir, "--sheet", sheet)), "keys unchecked", "passphrase was not tried")
-	contains(t, inOneLine(p.must(1, cityproofNode, "check-backups", "--dir", p.dir, "--sheet", sheet, "--passphrase-file", "wrong")), "does not open")
+	contains(t, unwrap(p.must(1, cityproofNode, "check-backups", "--dir", p.dir, "--sheet", sheet)), "keys unchecked", "passphrase was not tried")
+	contains(t, unwrap(p.must(1, cityproofNode, "check-backups", "--dir", p.dir, "--sheet", sheet, "--passphrase-file", "wrong")), "does not open")
 	p.stop()
 	contains(t, p.must(1, cityproofNode, "restore", "saved", "--dir", "new", "--sheet", sheet, "--passphrase-file", "wrong"), "passphrase")
 	if _, err := os.Stat(filepath.Join(p.home, "new")); err == nil {
@@ -138,7 +136,7 @@ func TestSafeCopyWithoutRootKeysIsNotGood(t *testing.T) {
 	p.backUp()
 	p.strew("saved")
 	out := p.must(1, cityproofNode, "check-backups", "--dir", p.dir, "--keys", "keys.tar", "--logs", "saved")
-	contains(t, inOneLine(out), "keys incomplete it lacks the root key", "logs good")
+	contains(t, unwrap(out), "keys incomplete it lacks the root key", "logs good")
 }
 
 // BenchmarkBackupWithoutNews prints the processor time that ten minutes cost in which nothing changes:

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestTheDropInHasOnlyWhatThePilotNeeds(t *testing.T) {
@@ -42,9 +43,7 @@ func TestABackupThatTheUnitHidesIsRefused(t *testing.T) {
 }
 
 func TestHandOverFollowsNoLink(t *testing.T) {
-	if os.Geteuid() != 0 {
-		t.Skip("only root can give a file away")
-	}
+	testenv.Require(t, "root", os.Geteuid() == 0, "root's right to give a file away")
 	home, elsewhere := t.TempDir(), t.TempDir()
 	s := &Service{Home: home, DropIn: filepath.Join(t.TempDir(), "pilot.conf"), UID: 65532, GID: 65532}
 	if err := os.Symlink(elsewhere, filepath.Join(home, "link")); err != nil {

@@ -18,7 +18,7 @@ func TestAFolderThatCannotBeEnteredNamesNoHolders(t *testing.T) {
 		runtime.LockOSThread()
 		defer runtime.UnlockOSThread()
 		if err := syscall.Setfsuid(65534); err != nil {
-			t.Skip(err)
+			t.Fatal(err)
 		}
 		defer func() { _ = syscall.Setfsuid(0) }()
 	}

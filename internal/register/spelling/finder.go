@@ -40,15 +40,35 @@ func NewFinder(phrases ...string) (f *Finder, err error) {
 }
 
 // In reports whether one of the texts has one of the phrases.
-func (f *Finder) In(texts ...string) bool {
-	for _, text := range texts {
-		for _, r := range runsOf(text) {
+func (f *Finder) In(texts ...string) bool { return f.Finds(Prepare(texts)...) }
+
+// Prepared is a text that is prepared once for several finders. Preparing it takes most of a search's time.
+type Prepared struct {
+	plain string
+	runs  []run
+}
+
+// Prepare returns the texts for Finder.Finds.
+func Prepare(texts []string) []Prepared {
+	all := make([]Prepared, len(texts))
+	for i, text := range texts {
+		all[i] = Prepared{text, runsOf(text)}
+	}
+	return all
+}
+
+// Finds is In for prepared texts.
+func (f *Finder) Finds(texts ...Prepared) bool {
+	plain := make([]string, len(texts))
+	for i, text := range texts {
+		for _, r := range text.runs {
 			if slices.ContainsFunc(f.needles, r.has) {
 				return true
 			}
 		}
+		plain[i] = text.plain
 	}
-	return f.Listed.In(texts...)
+	return f.Listed.In(plain...)
 }
 
 // gap is what parts two characters.

@@ -24,7 +24,7 @@ func TestVectors(t *testing.T) {
 		got, date := "refused", ""
 		if err == nil {
 			var proved []verify.Proved
-			proved, err = v.VerifyFile(read(want.File))
+			proved, err = v.At(want.Now).VerifyFile(read(want.File))
 			if got = verdictOf(err); err == nil && !proved[0].Dated.IsZero() {
 				date = proved[0].Dated.Format(time.RFC3339)
 			}

@@ -73,6 +73,14 @@ func ForLog(trustJSON []byte) (*Verifier, error) {
 	return &Verifier{prooffile.Keys{Trust: t}}, nil
 }
 
+// At returns a verifier that knows the reader's time, such as time.Now(). Its verdicts are the same, but
+// their limits also say if root.json has expired by then.
+func (v *Verifier) At(now time.Time) *Verifier {
+	keys := v.keys
+	keys.Now = now
+	return &Verifier{keys}
+}
+
 // Verify checks the content of a .receipt file. Like root.json and trust.json, it may have other
 // line ends, a byte order mark, blank lines around it, or be in UTF-16. VerifyFile also gives
 // the limits of what it proves.
@@ -112,11 +120,11 @@ type Proved struct {
 }
 
 // Summary has the Claims of a true file and their Limits, each a list of Line. Every verifier ends with
-// these lines, so show them all.
+// these lines, so show them all. That of a page also has a Headline.
 type Summary = prooffile.Summary
 
-// Line is a claim or a limit. Text says it in English. Kind names it, and City, Term, Word, From, Time and
-// Records are its values, as in "The closing lines" of the specification.
+// Line is a claim or a limit. Text says it in English. Kind names it, and the other
+// fields are its values, as in "The closing lines" of the specification.
 type Line = prooffile.Line
 
 // VerifyFile checks a receipt, a dossier or a file from "Save the proof", and returns what it

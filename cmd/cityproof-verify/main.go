@@ -50,9 +50,9 @@ const (
 	exitUnknown
 )
 
-func main() { os.Exit(run(os.Args[1:], os.Stdout, os.Stderr)) }
+func main() { os.Exit(run(os.Args[1:], time.Now(), os.Stdout, os.Stderr)) }
 
-func run(args []string, out, errOut io.Writer) int {
+func run(args []string, now time.Time, out, errOut io.Writer) int {
 	flags := flag.NewFlagSet("cityproof-verify", flag.ContinueOnError)
 	rootFile := flags.String("root", "", "the alliance's newest root.json `file`")
 	trustFile := flags.String("trust", "", "the trust `file` of a city in no alliance")
@@ -96,12 +96,10 @@ func run(args []string, out, errOut io.Writer) int {
 	if keys.Root.IsPilot() {
 		say(errOut, root.PilotNotice)
 	}
+	keys.Now = now
 	all, err := check(keys, files)
 	if err != nil {
 		say(errOut, "error: %v", err)
-		if prooffile.IsFalse(err) {
-			return exitFalse
-		}
 		return exitUsage
 	}
 	if *asJSON {

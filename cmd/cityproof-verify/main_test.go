@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/cli/version"
@@ -48,7 +49,7 @@ func TestSharedCases(t *testing.T) {
 			want = exitUsage
 		}
 		var out strings.Builder
-		if got := run([]string{file, keys, frozen + c.Root + c.Trust}, &out, &out); got != want || strings.Contains(out.String(), "\x1b") {
+		if got := run([]string{file, keys, frozen + c.Root + c.Trust}, time.Time{}, &out, &out); got != want || strings.Contains(out.String(), "\x1b") {
 			t.Errorf("%s: exit code %d, want %d and no control character\n%q", c.Name, got, want, &out)
 		}
 	}
@@ -58,22 +59,22 @@ func TestWrongUsageGivesNoVerdict(t *testing.T) {
 	const keys, file = frozen + "alliance-1/root.2.json", frozen + "alliance-1/last.receipt"
 	for _, args := range [][]string{{}, {file}, {"--root", keys}, {"--root", file, file}, {"--root", keys, keys}, {"--root", keys, "--trust", keys, file}, {"--root", keys, file, "missing"}} {
 		var out, errOut strings.Builder
-		if got := run(args, &out, &errOut); got != exitUsage || out.Len() > 0 || !strings.HasPrefix(errOut.String(), "error: ") {
+		if got := run(args, time.Time{}, &out, &errOut); got != exitUsage || out.Len() > 0 || !strings.HasPrefix(errOut.String(), "error: ") {
 			t.Errorf("run(%q) = %d, want %d\n%s%s", args, got, exitUsage, &out, &errOut)
 		}
 	}
 }
 
 func TestVectors(t *testing.T) {
-	vectors.OfCommand(t, func(t *testing.T, args ...string) (int, string) {
+	vectors.OfCommand(t, func(t *testing.T, now time.Time, args ...string) (int, string) {
 		var out strings.Builder
-		return run(args, &out, t.Output()), out.String()
+		return run(args, now, &out, t.Output()), out.String()
 	})
 }
 
 func TestVersionNeedsNoKeys(t *testing.T) {
 	var out strings.Builder
-	code := run([]string{"--version"}, &out, &out)
+	code := run([]string{"--version"}, time.Time{}, &out, &out)
 	if want := "cityproof-verify " + version.Number() + "\n"; code != exitTrue || out.String() != want {
 		t.Errorf("--version exits with %d and prints %q, want %q", code, &out, want)
 	}

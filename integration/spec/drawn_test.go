@@ -162,8 +162,8 @@ func (w *town) wait() {
 	}
 }
 
-// drawDossier writes a dossier, and lets its sender change up to two things.
-func (w *town) drawDossier() string {
+// drawQuestion fills the scene with an honest dossier.
+func (w *town) drawQuestion() {
 	w.contents, w.receipts = object{}, nil
 	switch w.random.IntN(4) {
 	case 0:
@@ -176,6 +176,11 @@ func (w *town) drawDossier() string {
 	default:
 		w.whole("commitments", w.lastEntries("com/", "not/")...)
 	}
+}
+
+// drawDossier writes a dossier, and lets its sender change up to two things.
+func (w *town) drawDossier() string {
+	w.drawQuestion()
 	for range w.random.IntN(3) {
 		w.doctor()
 	}

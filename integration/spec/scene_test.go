@@ -51,6 +51,8 @@ type scene struct {
 	trust   object
 	entries []string
 	bodies  map[int]string
+	titles  map[string]string // by version
+	markup  string            // of a dossier, before its contents
 
 	origin, registryOrigin string
 	log, seen              []line // of the city's head
@@ -66,6 +68,7 @@ func (u *suite) newScene() *scene {
 	s := &scene{suite: u, keys: rootFile(signedPart(u.draft(witnessIDs...)), holders...), bodies: map[int]string{}, contents: object{}, origin: origin, registryOrigin: alliancetest.RegistryOrigin}
 	s.log, s.registry = logKeys(origin, city+" log"), logKeys(s.registryOrigin, "registry "+s.registryOrigin)[:1]
 	s.standing, s.tamper = parse(string(u.alliance.Roster.Prove(city).Standing)), func(file string) string { return file }
+	s.titles, s.markup = map[string]string{}, "<title>A vector</title>"
 	s.witnessedBy(witnessIDs[:3]...)
 	s.say("not/1", notice("The register is open."))
 	return s
@@ -116,7 +119,7 @@ func (s *scene) say(subject string, record object, changes ...any) *scene {
 	maps.Copy(body, record)
 	p := object{
 		"by": officer, "type": statementType, "raw": canonical(body), "city": city, "log": origin, "declared_at": stamp(day(1)), "effective_on": "2026-12-01",
-		"kind": map[string]string{"not": "notice", "dep": "deployment", "com": "commitment", "use": "data_use"}[subject[:3]], "subject": subject,
+		"kind": map[string]string{"not": "notice", "dep": "deployment", "com": "commitment", "use": "data_use", "mem": "member"}[subject[:3]], "subject": subject,
 		"operation": "PUBLISH", "provenance": "CITY_OWN", "revision": 1, "schema": 1,
 	}
 	for pair := range slices.Chunk(changes, 2) {
@@ -126,6 +129,8 @@ func (s *scene) say(subject string, record object, changes ...any) *scene {
 	by, payloadType, raw := take("by"), take("type"), take("raw")
 	p["body"] = object{"sha256": hex.EncodeToString(sum(raw)), "size": cmp.Or(p["body"], any(len(raw)))}
 	s.bodies[len(s.entries)] = raw
+	_, title, _ := strings.Cut(raw, `"lang":"en","value":"`)
+	s.titles[fmt.Sprint(subject, " v", p["revision"])], _, _ = strings.Cut(title, `"`)
 	return s.add(envelope(payloadType, canonical(p), strings.Split(by, ",")...))
 }
 
@@ -207,7 +212,7 @@ func (s *scene) file() (content, ending string) {
 		}
 	}
 	s.contents["keys"], s.contents["receipts"] = cmp.Or(s.contents["keys"], any("")), s.receipts
-	return "<!doctype html><title>A vector</title>" + contentsStart + string(must(json.Marshal(s.contents))) + "</script>\n", ".html"
+	return "<!doctype html>" + s.markup + contentsStart + string(must(json.Marshal(s.contents))) + "</script>\n", ".html"
 }
 
 func indented(v any) string { return string(must(json.MarshalIndent(v, "", " "))) + "\n" }

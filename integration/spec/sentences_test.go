@@ -20,23 +20,34 @@ type verdict struct {
 	Summary                  *prooffile.Summary
 }
 
+// check gives Go's verdict on a page, by the town's keys. A page that is refused has no results.
+func (w *town) check(name, page string) (verdict, []*prooffile.Result) {
+	v := verdict{Name: name, Keys: w.keys, Page: page, Answer: prooffile.True}
+	keys := prooffile.Keys{Root: must(root.Parse([]byte(w.keys)))}
+	if w.trust != nil {
+		v.Keys = indented(w.trust)
+		keys = prooffile.Keys{Trust: must(receipt.ParseTrust([]byte(v.Keys)))}
+	}
+	proofs, err := prooffile.Read("the file", []byte(page), nil)
+	if err != nil {
+		v.Answer = "refused"
+		return v, nil
+	}
+	all := keys.CheckFile(proofs)
+	if r := prooffile.Gravest(all); r != nil {
+		v.Answer = r.Verdict
+	}
+	v.Summary = all[len(all)-1].Summary
+	return v, all
+}
+
 func eachDrawnDossier(t *testing.T, towns int, judge func(*town, verdict)) {
 	u := &suite{t: t, files: map[string]string{}}
 	u.found()
 	for seed := range uint64(towns) {
 		w := u.drawTown(seed)
-		file, keys := w.keys, prooffile.Keys{Root: must(root.Parse([]byte(w.keys)))}
-		if w.trust != nil {
-			file = indented(w.trust)
-			keys = prooffile.Keys{Trust: must(receipt.ParseTrust([]byte(file)))}
-		}
 		for n := range 8 {
-			v := verdict{Name: fmt.Sprintf("seed %d, dossier %d", seed, n), Keys: file, Page: w.drawDossier(), Answer: prooffile.True}
-			all := keys.CheckFile(must(prooffile.Read(v.Name, []byte(v.Page), nil)))
-			if r := prooffile.Gravest(all); r != nil {
-				v.Answer = r.Verdict
-			}
-			v.Summary = all[len(all)-1].Summary
+			v, _ := w.check(fmt.Sprintf("seed %d, dossier %d", seed, n), w.drawDossier())
 			judge(w, v)
 		}
 	}
@@ -105,6 +116,8 @@ func (r reading) judge(claim prooffile.Line) string {
 		return "a wrong limit"
 	case claim.Time > headTime, claim.Time != "" && claim.Time < stamp(day(1)) && !r.says("early"):
 		return "a time outside the log"
+	case claim.Kind == "absent_in_part" && strings.Contains(claim.Text+r.summary.Headline, "no system"):
+		return "a claim about systems of which only the words were searched"
 	case claim.Kind == "witnessed" && (r.isPilot || r.trust != nil):
 		return "witnesses who are not independent"
 	}
@@ -156,8 +169,8 @@ func (r reading) takesFor(vendor string) bool {
 
 // match is what Go says of a word in a text.
 type match struct {
-	Word, Text                       string
-	Valid, Deceptive, Rules1, Rules2 bool
+	Word, Text                               string
+	Valid, Deceptive, Quoted, Rules1, Rules2 bool
 }
 
 // drawnMatches puts each word into its text with a few changes, so that many nearly match.
@@ -179,6 +192,7 @@ func drawnMatches(n int) (all []match) {
 		m.Word = pick(r, []string{"", "", "*"}) + m.Word + pick(r, []string{"", "", "*"})
 		if f, err := absence.WordFinder(m.Word); err == nil {
 			m.Valid, m.Deceptive, m.Rules1, m.Rules2 = true, absence.CheckLetters(m.Word) != nil, f.Listed.In(m.Text), f.In(m.Text)
+			m.Quoted = absence.CheckQuotes(m.Word) != nil
 		}
 		all = append(all, m)
 	}
@@ -189,5 +203,6 @@ func TestI10ScriptEndsWithTheSameLines(t *testing.T) {
 	run := testenv.Browser(t)
 	var all []verdict
 	eachDrawnDossier(t, 60, func(_ *town, v verdict) { all = append(all, v) })
+	eachEditedDossier(t, 16, func(e edited) { all = append(all, e.after) })
 	run(t, "sentences.js", object{"verdicts": all, "matches": drawnMatches(20000)})
 }

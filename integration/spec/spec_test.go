@@ -92,6 +92,7 @@ func TestEachCheckHasAVectorAndAllFilesAreCurrent(t *testing.T) {
 	for _, row := range regexp.MustCompile(`(?m)^\| ([A-Z]\d+) \|.*\| ([a-z ]+) \|$`).FindAllStringSubmatch(string(must(os.ReadFile(dir+"README.md"))), -1) {
 		u.outcomes[row[1]] = row[2]
 	}
+	u.files["../headlines.json"] = string(prooffile.HeadlinesJSON)
 	u.found()
 	u.collect("keys", keyCases)
 	u.collect("receipt", receiptCases)
@@ -232,6 +233,11 @@ func termObject(all absence.Technologies, t absence.Technology, names []string) 
 		"scheme": "SCHEME_" + t.Scheme, "code": t.Code, "label": t.Label("en"), "names": names, "words": t.Words,
 		"carried_by": codes(all.Carrying(t.Term)), "doubted_by": codes(all.Doubting(t.Term)),
 	}
+	labels := object{}
+	for _, lang := range vocabulary.Languages() {
+		labels[lang] = t.Label(lang)
+	}
+	out["labels"] = labels
 	if t.Pairs != nil {
 		out["pairs"] = t.Pairs
 	}

@@ -1,35 +1,80 @@
 package spec
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/audit/absence"
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/testkit/vectors"
 )
 
-// closes states a vector's closing lines. Each is a kind and its values in the order of its sentence,
-// with "|" between them. The city is always the same, and is left out.
+// closes states a vector's closing lines. Each is a kind and its times, term, word and records in the order of its
+// sentence, with "|" between them. Other values follow as "NAME=JSON". The city, titles and words are the scene's own.
 func (s *scene) closes(lines ...string) {
 	s.Summary = vectors.Summary{"claims": {}, "limits": {}}
 	for _, text := range lines {
-		values := strings.Split(text, "|")
-		list, sentence := sentenceOf(values[0])
-		line := object{"kind": values[0]}
-		for _, place := range strings.Split(sentence, "{")[1:] {
-			name, _, _ := strings.Cut(place, "}")
-			if name == "city" {
-				line[name] = city
-				continue
+		line := object{}
+		var values []string
+		for value := range strings.SplitSeq(text, "|") {
+			if name, asJSON, isNamed := strings.Cut(value, "="); isNamed {
+				line[name] = json.RawMessage(asJSON)
+			} else {
+				values = append(values, value)
 			}
-			values = values[1:]
-			line[name] = values[0]
-			if name == "records" {
-				line[name] = values
+		}
+		line["kind"] = values[0]
+		list, sentence := sentenceOf(values[0])
+		for _, place := range strings.Split(sentence, "{")[1:] {
+			switch name, _, _ := strings.Cut(place, "}"); name {
+			case "city":
+				line[name] = city
+			case "standing":
+				line[name] = stamp(s.registrySeen[0].at)
+			case "words":
+				line[name] = wordsFor(line["term"].(string))
+			case "records":
+				s.name(line, values[1:])
+			case "from", "time", "term", "word":
+				values = values[1:]
+				line[name] = values[0]
 			}
 		}
 		s.Summary[list] = append(s.Summary[list], line)
 	}
+}
+
+// name gives a line its records, and their plain titles unless it has others.
+func (s *scene) name(line object, records []string) {
+	line["records"] = records
+	titles := object{}
+	for _, record := range records {
+		if title := s.titles[record]; title != "" && line["kind"] != "unread" {
+			titles[record] = title
+		}
+	}
+	if len(titles) > 0 && line["titles"] == nil {
+		line["titles"] = titles
+	}
+}
+
+// wordsFor returns the value "words" of a line about a technology.
+func wordsFor(code string) (words []string) {
+	all, term := absence.AllTechnologies(), must(absence.Resolve(code))
+	at := slices.IndexFunc(all, func(t absence.Technology) bool { return t.Term == term })
+	for _, t := range slices.Concat(all[at:at+1], all.Carrying(term), all.Doubting(term)) {
+		own := slices.Clone(t.Words)
+		for _, pair := range t.Pairs {
+			own = append(own, strings.Join(pair[0], "/")+" + "+strings.Join(pair[1], "/"))
+		}
+		for _, word := range own {
+			if !slices.Contains(words, word) {
+				words = append(words, word)
+			}
+		}
+	}
+	return words
 }
 
 func sentenceOf(kind string) (list, sentence string) {
@@ -46,6 +91,7 @@ func sentenceOf(kind string) (list, sentence string) {
 const (
 	dayEnd, headTime  = "2026-12-05T23:59:59Z", "2026-12-10T12:00:00Z"
 	signed, mayChange = "signed|not/1 v1", "later|not/1 v1"
+	pilot             = `pilot|operator="xx-secretariat"|titles={"xx-secretariat":"City of secretariat"}`
 	lossPart, loss    = "/restored-202612020930-202612031200-k3xq7abd", "loss|2026-12-02T09:30:00Z|2026-12-03T12:00:00Z"
 )
 
@@ -71,7 +117,7 @@ func (s *scene) erasureOf(index int) object {
 var receiptSummaries = cases{
 	"true lines of a served key in a restored pilot": func(s *scene) {
 		s.afterLoss().served()
-		s.closes(signed, loss, mayChange, "served", "pilot", "declared")
+		s.closes(signed, loss, mayChange, "served", pilot, "declared")
 	},
 	"true lines of a grown alliance": func(s *scene) {
 		s.crossed().closes(signed, "witnessed|"+headTime, mayChange, "grown|"+stamp(day(3)), "declared")
@@ -109,7 +155,7 @@ var absenceSummaries = cases{
 		list["attachments"] = []object{{"title": "Places"}}
 		s.lone().scansFaces(1, "provenance", "IMPORTED_BY_OTHERS").say("dep/2", list).tell().erased()
 		s.say("dep/3", system("capabilities", "DPV_AI", "BiometricCapability")).absent("face recognition", 0)
-		s.closes("absent_in_part|"+dayEnd+"|FaceRecognition|dep/2 v1", signed,
+		s.closes("absent_in_part|"+dayEnd+"|FaceRecognition|dep/2 v1|coded=1|uncoded=1", signed,
 			"sought", "related|dep/1 v1|dep/3 v1", "copies", "unread|not/4 v1", "attachments|dep/2 v1", mayChange, "alone", "declared", "page")
 	},
 	"true lines of a day before an observer's log": func(s *scene) {
@@ -118,15 +164,15 @@ var absenceSummaries = cases{
 	},
 	"true lines of a town without any codes": func(s *scene) {
 		s.lone().say("dep/1", named("A list", "APP")).absent("cctv", 0)
-		s.closes("absent_in_part|"+dayEnd+"|video_camera|dep/1 v1", signed, "uncoded", "sought", mayChange, "alone", "declared", "page")
+		s.closes("absent_in_part|"+dayEnd+"|video_camera|dep/1 v1|uncoded=1", signed, "uncoded", "sought", mayChange, "alone", "declared", "page")
 	},
 	"true lines of a type beside a device": func(s *scene) {
 		s.lone().say("dep/1", named("The quay", "CAMERA_SYSTEM", "li_dar")).absent("cctv", 0)
-		s.closes("absent|"+dayEnd+"|video_camera", signed, "sought", "related|dep/1 v1", mayChange, "alone", "declared", "page")
+		s.closes("absent|"+dayEnd+"|video_camera|coded=1", signed, "sought", "related|dep/1 v1", mayChange, "alone", "declared", "page")
 	},
 	"true lines of a capital I": func(s *scene) {
 		s.afterLoss().unsaid("KestreI")
-		s.closes("absent_word|"+dayEnd+"|KestreI", signed, loss, "spelling|kestrei", mayChange, "pilot", "declared", "page")
+		s.closes("absent_word|"+dayEnd+"|KestreI", signed, loss, "spelling|kestrei", mayChange, pilot, "declared", "page")
 	},
 	"true lines of a phrase outside ASCII": func(s *scene) {
 		s.lone().unsaid("\u0410\u0412 Register")
@@ -144,6 +190,7 @@ var lastWordSummaries = cases{
 	"true lines of an erased withdrawal": func(s *scene) {
 		s.lone().withdrawn()
 		s.say("not/2", s.erasureOf(2)).whole("commitments", 3)
+		delete(s.titles, "com/1 v2")
 		s.closes("commitments|com/1 v2", "as_of|"+headTime, "signed|not/2 v1", "withdrawn|com/1 v2", "no_search", "unread|com/1 v2", "later|not/2 v1", "alone", "declared", "page")
 	},
 	"true lines of a log without a clock": func(s *scene) {
@@ -159,6 +206,8 @@ func (u *suite) collectSummaries() {
 	u.collect("dossier", dossierSummaries)
 	u.collect("absence", absenceSummaries)
 	u.collect("last-word", lastWordSummaries)
+	u.collectReadings()
+	u.collectHeadlines()
 	kinds := map[any]bool{}
 	for _, v := range u.all {
 		for _, line := range slices.Concat(v.Summary["claims"], v.Summary["limits"]) {

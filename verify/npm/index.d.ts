@@ -40,10 +40,22 @@ export interface Line {
   from?: string;
   time?: string;
   records?: string[];
+  /** The id of the member who runs the log. */
+  operator?: string;
+  /** The titles of the records, and the name of the operator, where they are known. */
+  titles?: Record<string, string>;
+  standing?: string;
+  coded?: number;
+  uncoded?: number;
+  words?: string[];
+  /** A file's own headline. Nobody has signed it. */
+  says?: string;
 }
 
 /** Every verifier ends with these lines, so show them all. A file that is not true has no claims. */
 export interface Summary {
+  /** Says in English what a true page is about. It is drawn from the claims. */
+  headline?: string;
   claims: Line[];
   limits: Line[];
 }
@@ -55,6 +67,9 @@ export type FileVerdict = { summary: Summary } & ({ answer: "true"; declarations
  * page that holds no receipt, or is too large for a browser.
  */
 export function verifyFile(by: Verify, content: Uint8Array): Promise<FileVerdict>;
+
+/** Adds the reader's time, such as new Date(). Verdicts stay the same, but their limits also say if root.json has expired by then. */
+export function at(by: Verify, now: Date): Verify;
 
 /** For all members of an alliance. Anybody can make a root.json, so compare its fingerprint with the members first. */
 export function forAlliance(rootJSON: Uint8Array | string): Promise<Verify>;

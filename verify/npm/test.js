@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { forAlliance, forLog, forPilot, verifyFile } from "@cityproof/verify";
+import { at, forAlliance, forLog, forPilot, verifyFile } from "@cityproof/verify";
 
 const read = (name) => readFileSync("../../integration/testdata/frozen/" + name, "utf8");
 
@@ -32,14 +32,15 @@ for (const { name, root, trust, receipt, replace = ["", ""], want } of JSON.pars
 
 const vector = (name) => readFileSync("../../docs/spec/vectors/" + name);
 
-for (const { kind, root, trust, file, verdict, summary } of JSON.parse(vector("index.json"))) {
+for (const { kind, root, trust, file, verdict, summary, headline, now } of JSON.parse(vector("index.json"))) {
   if (kind === "log") continue;
   test(file, async () => {
     const opening = trust ? forLog(vector(trust)) : forAlliance(vector(root)).catch(() => forPilot(vector(root)));
-    const got = await opening.then((verify) => verifyFile(verify, vector(file))).catch(() => ({ answer: "refused" }));
+    const got = await opening.then((verify) => verifyFile(now ? at(verify, new Date(now)) : verify, vector(file))).catch(() => ({ answer: "refused" }));
     assert.equal(got.answer.replace("untold", "could not tell"), verdict);
     if (kind === "receipt") assert.equal((await (await opening)(vector(file))).answer, got.answer);
-    if (summary) assert.deepEqual(JSON.parse(JSON.stringify(got.summary, (key, value) => (key === "text" ? undefined : value))), summary);
+    if (headline) assert.equal(got.summary.headline, headline);
+    if (summary) assert.deepEqual(JSON.parse(JSON.stringify(got.summary, (key, value) => (["text", "headline"].includes(key) ? undefined : value))), summary);
   });
 }
 

@@ -11,7 +11,7 @@
 // missing or not fully understood makes the proof inconclusive.
 //
 // Imported records have few codes. So a system whose words, type or other codes may mean the technology makes the proof
-// inconclusive too, and one without any code is not covered. technologies.tsv has those words and codes.
+// inconclusive too, and of one without any code only the words are searched. technologies.tsv has those words and codes.
 //
 // A system that the log's owner copied from others does not count. So a proof shows nothing about the
 // bodies that such copies are about, and whoever shows a result must tell its [Scope] first.

@@ -42,9 +42,23 @@ type Proof struct {
 
 // UnmarshalJSON implements json.Unmarshaler.
 func (p *Proof) UnmarshalJSON(b []byte) error {
-	return readMembers(b, map[string]any{
-		"term": &p.Term, "word": &p.Word, "rules": &p.Rules, "day": &p.Day, "entries": &p.Entries, "bodies": &p.Bodies, "consistency": &p.Consistency,
+	var hashes [][]*byte // An array would also take fewer or more numbers.
+	err := readMembers(b, map[string]any{
+		"term": &p.Term, "word": &p.Word, "rules": &p.Rules, "day": &p.Day, "entries": &p.Entries, "bodies": &p.Bodies, "consistency": &hashes,
 	})
+	if err != nil {
+		return err
+	}
+	p.Consistency = make([]proof.Hash, len(hashes))
+	for i, numbers := range hashes {
+		if len(numbers) != sha256.Size || slices.Contains(numbers, nil) {
+			return fmt.Errorf("a hash in consistency does not have %d numbers", sha256.Size)
+		}
+		for j, number := range numbers {
+			p.Consistency[i][j] = *number
+		}
+	}
+	return nil
 }
 
 // readMembers reads an object as browsers do. A struct would also take "Term" for "term", and
@@ -112,6 +126,9 @@ func HeadOf(r *receipt.Receipt, v *root.Root, t *receipt.Trust) (*Head, error) {
 	h.Witnessed = h.Time
 	return h, nil
 }
+
+// InPilot reports whether the head is the word of a pilot's operator.
+func (h *Head) InPilot() bool { return h.root.IsPilot() }
 
 func (h *Head) final(note []byte) (*root.Final, error) {
 	keys, err := h.member.LogKeys(note)

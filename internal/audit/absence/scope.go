@@ -15,23 +15,28 @@ type Scope struct {
 	OnlyCopies bool
 }
 
-// Scope reads all entries of the proof, whatever their day: an observer may log in December what it
-// read in May. It verifies nothing.
-func (p *Proof) Scope() (s Scope) {
-	hasOwn, kinds := false, []declaration.Kind{declaration.Deployment, declaration.Service, declaration.Commitment}
-	for _, e := range p.Entries {
-		signed, err := declaration.ParseSigned(e)
-		if err != nil || !slices.Contains(kinds, signed.Statement.Subject.Kind) {
-			continue
-		}
-		isCopy := signed.Statement.Provenance == declaration.ImportedByOthers
-		s.HasCopies, hasOwn = s.HasCopies || isCopy && signed.Statement.Subject.Kind == declaration.Deployment, hasOwn || !isCopy
+// holdings collects what decides a Scope.
+type holdings struct{ hasOwn, hasCopies, isObserver bool }
+
+// add takes each statement of a proof, whatever its day: an observer may log in December what it read in May.
+func (h *holdings) add(s *declaration.Statement) {
+	if !slices.Contains([]declaration.Kind{declaration.Deployment, declaration.Service, declaration.Commitment}, s.Subject.Kind) {
+		return
 	}
-	s.OnlyCopies = !hasOwn && (s.HasCopies || slices.ContainsFunc(p.Bodies, describesObserver))
-	return s
+	if s.Provenance != declaration.ImportedByOthers {
+		h.hasOwn = true
+	} else if s.Subject.Kind == declaration.Deployment {
+		h.hasCopies = true
+	}
 }
 
-func describesObserver(raw []byte) bool {
-	body, err := declaration.PeekBody(raw)
-	return err == nil && body.GetMember().GetKind() == declarationv1.MemberKind_MEMBER_KIND_OBSERVER
+// read takes only the bodies of searched statements. A sender can add or drop any other unnoticed.
+func (h *holdings) read(body *declarationv1.Body) {
+	if body.GetMember().GetKind() == declarationv1.MemberKind_MEMBER_KIND_OBSERVER {
+		h.isObserver = true
+	}
+}
+
+func (h *holdings) scope() Scope {
+	return Scope{HasCopies: h.hasCopies, OnlyCopies: !h.hasOwn && (h.hasCopies || h.isObserver)}
 }

@@ -84,6 +84,10 @@ func (all Technologies) Doubting(term vocabulary.Term) Technologies {
 	return all.where(func(t Technology) bool { return slices.Contains(codes, t.Code) && !carries(t.Term, term) })
 }
 
+func codesOf(body *declarationv1.Body) []*declarationv1.Term {
+	return slices.Concat(body.GetDeployment().GetTech(), body.GetDeployment().GetCapabilities())
+}
+
 // hasAny reports whether one of a body's codes is among them.
 func (all Technologies) hasAny(codes ...*declarationv1.Term) bool {
 	return slices.ContainsFunc(codes, func(code *declarationv1.Term) bool {
@@ -99,50 +103,26 @@ func schemeOf(t *declarationv1.Term) vocabulary.Scheme {
 type technologySearch struct {
 	all, carrying, doubting, wider Technologies
 	systemType                     string
-
-	// hint finds the words and the first side of each pair. Most texts need no other finder.
-	hint, words *spelling.Finder
-	pairs       [][2]*spelling.Finder
+	names                          *nameSearch
 }
 
 func searchFor(term vocabulary.Term) *technologySearch {
 	all := AllTechnologies()
 	s := &technologySearch{all: all, carrying: all.Carrying(term), doubting: all.Doubting(term)}
 	s.wider = all.where(func(t Technology) bool { return carries(term, t.Term) })
-	var words, sides []string
-	for _, t := range slices.Concat(s.carrying, s.doubting) {
-		if t.Term == term {
-			s.systemType = t.Type
-		}
-		words = append(words, t.Words...)
-		for _, pair := range t.Pairs {
-			sides = append(sides, pair[0]...)
-			s.pairs = append(s.pairs, [2]*spelling.Finder{finderOf(pair[0]), finderOf(pair[1])})
-		}
-	}
-	s.words = finderOf(words)
-	s.hint = finderOf(slices.Concat(words, sides))
+	sought := all.where(func(t Technology) bool { return t.Term == term })
+	s.systemType = sought[0].Type
+	s.names = slices.Concat(sought, s.carrying, s.doubting).nameSearch()
 	return s
-}
-
-// finderOf takes words that are known to be valid.
-func finderOf(words []string) *spelling.Finder {
-	finder, _ := spelling.NewFinder(words...)
-	return finder
-}
-
-func (s *technologySearch) isNamedIn(text string) bool {
-	hasPair := func(pair [2]*spelling.Finder) bool { return pair[0].In(text) && pair[1].In(text) }
-	return s.hint.In(text) && (s.words.In(text) || slices.ContainsFunc(s.pairs, hasPair))
 }
 
 func (s *technologySearch) find(body *declarationv1.Body) finding {
 	texts, _ := textsOf(body)
 	system := body.GetDeployment()
-	codes := slices.Concat(system.GetTech(), system.GetCapabilities())
+	codes := codesOf(body)
 	f := finding{has: s.carrying.hasAny(codes...), uncoded: !s.all.hasAny(codes...)}
 	hasType := system.GetType().String() == s.systemType
-	f.doubts = s.doubting.hasAny(codes...) || slices.ContainsFunc(texts, s.isNamedIn) || hasType && !s.all.hasAny(system.GetTech()...)
+	f.doubts = s.doubting.hasAny(codes...) || slices.ContainsFunc(spelling.Prepare(texts), s.names.isNamedIn) || hasType && !s.all.hasAny(system.GetTech()...)
 	f.related = f.has || f.doubts || hasType || s.wider.hasAny(codes...) || s.wider.hasAny(body.GetCommitment().GetNegative().GetTerm())
 	f.resembles = f.related
 	return f

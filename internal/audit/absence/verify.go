@@ -27,24 +27,29 @@ type Result struct {
 	Entries, Searched int
 	// IsEarly says that no statement is in time.
 	IsEarly bool
-	// Covered is the number of searched systems that list a technology.
-	Covered int
+	// Words are those that were sought for a Term.
+	Words []string
+	// Titles are those of the records that were read, by index.
+	Titles map[uint64]string
 	Scope
 
 	Declared   []Entry // systems with the term; any of them refutes the absence
 	Later      []Entry // systems with the term that only the city's own word dates after the day
 	Overlooked []Entry // records with the word in a spelling that the proof's older rules did not find
 	Doubted    []Entry // systems without the term whose words, type or other codes may mean it, or records with the word but for its last punctuation
+	Covered    []Entry // systems that list a technology
 	Uncovered  []Entry // other systems that list no technology at all
 	Related    []Entry // other records that name or deny the term, or have a part of the word
 	Mentions   []Entry // for a term, the same; for a word, records with a similar word or label
+	OtherWords []Entry // records that have the word's technology under another word, or as a code
 	Gaps       []Entry // what could not be read
 	// Partial are records with attachments or withheld values. Only the rest of them was searched.
 	Partial []Entry
 	// Singles are the words of a Word that is a phrase.
 	Singles []Single
 
-	find func(*declarationv1.Body) finding
+	find     func(*declarationv1.Body) finding
+	holdings holdings
 }
 
 // finding is what one body says about a term or a word.
@@ -54,6 +59,7 @@ type finding struct {
 	overlooked         bool
 	doubts, uncoded    bool
 	related, resembles bool
+	otherWord          bool
 }
 
 // Entry is an entry of the log. Statement is nil if it can't be read.
@@ -70,6 +76,19 @@ func (e Entry) MayBeSystem() bool {
 
 // Counts reports whether an entry could refute the absence.
 func (r *Result) Counts(e Entry) bool { return r.Word != "" || e.MayBeSystem() }
+
+// Systems counts the searched systems. One is uncoded if any of its versions lists no technology.
+func (r *Result) Systems() (coded, uncoded int) {
+	subjects := map[declaration.Subject]bool{}
+	for _, e := range r.Uncovered {
+		subjects[e.Statement.Subject] = true
+	}
+	uncoded = len(subjects)
+	for _, e := range r.Covered {
+		subjects[e.Statement.Subject] = true
+	}
+	return len(subjects) - uncoded, uncoded
+}
 
 // Hidden reports whether a gap or a false date could hide a system.
 func (r *Result) Hidden() bool {
@@ -107,7 +126,7 @@ func (h *Head) Verify(p *Proof) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &Result{Head: h, Day: p.Day, Until: end, Entries: len(p.Entries), IsEarly: true, Scope: p.Scope()}
+	r := &Result{Head: h, Day: p.Day, Until: end, Entries: len(p.Entries), IsEarly: true, Titles: map[uint64]string{}}
 	if err := r.ask(p); err != nil {
 		return nil, err
 	}
@@ -119,7 +138,11 @@ func (h *Head) Verify(p *Proof) (*Result, error) {
 		bodies[sha256.Sum256(b)] = b
 	}
 	for i := range uint64(len(p.Entries)) {
-		switch e, err := entry.Parse(p.Entries[i]); {
+		e, err := entry.Parse(p.Entries[i])
+		if err == nil && e.Signed != nil {
+			r.holdings.add(e.Signed.Statement)
+		}
+		switch {
 		case err != nil:
 			r.Gaps = append(r.Gaps, Entry{Index: i})
 		case e.Signed != nil && (i < anchored || !e.Signed.Statement.DeclaredAt.After(end)):
@@ -129,6 +152,7 @@ func (h *Head) Verify(p *Proof) (*Result, error) {
 			r.search(Entry{i, e.Signed.Statement}, bodies[e.Signed.Statement.BodySHA256], false) // The city can postdate an entry, and leave its anchors out.
 		}
 	}
+	r.Scope = r.holdings.scope()
 	return r, nil
 }
 
@@ -168,7 +192,8 @@ func (r *Result) ask(p *Proof) (err error) {
 	if err != nil {
 		return err
 	}
-	r.find = searchFor(r.Term).find
+	search := searchFor(r.Term)
+	r.find, r.Words = search.find, search.names.listed
 	return nil
 }
 
@@ -197,8 +222,10 @@ func (r *Result) search(e Entry, raw []byte, inTime bool) {
 	default:
 		r.pointTo(e, f)
 	}
+	r.Titles[e.Index] = Title(body, "")
+	r.holdings.read(body)
 	if counts && !f.uncoded {
-		r.Covered++
+		r.Covered = append(r.Covered, e)
 	}
 	if IsPartial(body) {
 		r.Partial = append(r.Partial, e)
@@ -213,7 +240,10 @@ func (r *Result) pointTo(e Entry, f finding) {
 	if f.related {
 		r.Related = append(r.Related, e)
 	}
-	if f.resembles {
+	if f.otherWord {
+		r.OtherWords = append(r.OtherWords, e)
+	}
+	if f.resembles || f.otherWord {
 		r.Mentions = append(r.Mentions, e)
 	}
 }

@@ -76,14 +76,18 @@ func (r *Result) askWord(p *Proof) error {
 	// What can't be searched for without its punctuation has no similar spellings.
 	similar, _ := vocabulary.NewFinder(bare(p.Word)+"*", "*"+bare(p.Word))
 	resembles := func(text string) bool { return hasOtherSpaces(text, p.Word) || similar.In(bare(text)) }
+	meant := AllTechnologies().meantBy(p.Word)
+	otherWords := meant.nameSearch()
 	r.find = func(body *declarationv1.Body) finding {
 		texts, labels := textsOf(body)
-		f := finding{related: inCompound.In(texts...), resembles: word.In(labels...) || slices.ContainsFunc(texts, resembles)}
-		f.has = word.In(texts...)
-		f.doubts = isPunctuated && unpunctuated.In(texts...)
+		prepared := spelling.Prepare(texts)
+		f := finding{related: inCompound.Finds(prepared...), resembles: word.In(labels...) || slices.ContainsFunc(texts, resembles)}
+		f.has = word.Finds(prepared...)
+		f.otherWord = len(meant) > 0 && (meant.hasAny(codesOf(body)...) || slices.ContainsFunc(prepared, otherWords.isNamedIn))
+		f.doubts = isPunctuated && unpunctuated.Finds(prepared...)
 		f.overlooked = f.has && p.Rules < Rules && !word.Listed.In(texts...)
 		for i, single := range r.Singles {
-			if single.finder.In(texts...) {
+			if single.finder.Finds(prepared...) {
 				r.Singles[i].Texts++
 				f.related = true
 			}

@@ -24,13 +24,17 @@ func (p *Proof) checkAbsence(out *Result, head *absence.Head) error {
 	if err != nil {
 		return refuted(err, forgedHint)
 	}
-	out.City = result.Head.City
+	out.City, out.scope = result.Head.City, result.Scope
 	if result.HasCopies || result.OnlyCopies {
 		out.untold("copies", copiesWarning(result.Scope))
 	}
 	out.Claims = append(out.Claims, receipt.Claim{Name: "entries", Told: true, RestsOn: "the hashes from the entries to the first receipt's head",
 		Text: fmt.Sprintf("the file holds the first %s of %s; %s searched",
 			count(result.Entries, "entry", "entries"), result.Head.Origin, count(result.Searched, "body was", "bodies were"))})
+	if len(result.Uncovered) > 0 {
+		out.Claims = append(out.Claims, receipt.Claim{Name: "words", Told: true, RestsOn: "terms.json of the specification",
+			Text: "these were sought: " + strings.Join(result.Words, ", ")})
+	}
 	if len(result.Mentions) > 0 {
 		out.untold("mentions", "these "+mentions(result))
 	}
@@ -55,13 +59,16 @@ func absent(r *absence.Result) string {
 	if r.OnlyCopies {
 		parts = append(parts, copiesWarning(r.Scope))
 	}
-	if r.Word == "" {
+	switch {
+	case len(r.Uncovered) > 0:
+		parts = append(parts, fmt.Sprintf("the systems of %s had none of the words for %s in their text by %s", r.Head.City, r.Term.Code, stamp(r.Until)), uncovered(r))
+	case r.Word == "":
 		parts = append(parts, fmt.Sprintf("%s had declared no system with %s by %s", r.Head.City, r.Term.Code, stamp(r.Until)))
-	} else {
-		parts = append(parts, fmt.Sprintf("no record of %s had the word %q in its text by %s", r.Head.City, r.Word, stamp(r.Until)))
+	default:
+		parts = append(parts, fmt.Sprintf("no record of %s had the word %q in its text by %s", r.Head.City, oneLine(r.Word), stamp(r.Until)))
 	}
-	if len(r.Uncovered) > 0 {
-		parts = append(parts, uncovered(r))
+	if len(r.OtherWords) > 0 {
+		parts = append(parts, "these name the same technology by another word: "+entryNames(r.OtherWords))
 	}
 	if len(r.Singles) > 0 {
 		parts = append(parts, singles(r))
@@ -70,7 +77,7 @@ func absent(r *absence.Result) string {
 		parts = append(parts, "attachments and withheld values were not searched")
 	}
 	if _, numbered := absence.Spell(r.Word); numbered != r.Word {
-		parts = append(parts, fmt.Sprintf("the word is spelled %q", numbered))
+		parts = append(parts, fmt.Sprintf("the word is spelled %q", oneLine(numbered)))
 	}
 	if r.IsEarly {
 		parts = append(parts, "the log had no record at all by then")
@@ -79,7 +86,7 @@ func absent(r *absence.Result) string {
 }
 
 func uncovered(r *absence.Result) string {
-	return "these systems list no technology, and are not covered: " + entryNames(r.Uncovered)
+	return "these systems list no technology, so only their words were searched: " + entryNames(r.Uncovered)
 }
 
 // Remarks returns what whoever has made a search should read beside its result.
@@ -127,6 +134,9 @@ func AbsenceError(r *absence.Result) error {
 	}
 	if err := absence.CheckLetters(r.Word); err != nil {
 		return undecided(err, "it is not the word that it looks like, so don't rely on this file; cityproof dossier --absent-word writes a new one")
+	}
+	if err := absence.CheckQuotes(r.Word); err != nil {
+		return undecided(err, "a part of it would read as the verdict's own words, so don't rely on this file; cityproof dossier --absent-word writes a new one")
 	}
 	return nil
 }

@@ -33,6 +33,8 @@ type Contents struct {
 	Whole *absence.Whole `json:"whole,omitempty"`
 	// Dates carry the receipts' dates past changes of witnesses. Older programs ignore them.
 	Dates receipt.Dates `json:"dates,omitzero"`
+	// Headline is the language in which the page has the verdict's headline as its own, or empty.
+	Headline string `json:"headline,omitempty"`
 }
 
 // Enclosed is one receipt.
@@ -83,7 +85,9 @@ func Parse(name string, page []byte) (_ *Contents, err error) {
 	if err := cmp.Or(member(members["absence"], &c.Absence), member(members["word_absence"], &c.WordAbsence), member(members["whole"], &c.Whole)); err != nil {
 		return nil, refuted(fmt.Errorf("the log in %s is not well formed: %w", name, err), "the file is damaged or forged")
 	}
-	_, _ = json.Unmarshal(members["keys"], &c.Keys), json.Unmarshal(members["dates"], &c.Dates) // Without them, less is proved.
+	c.Dates = *ParseDates(members["dates"])
+	_ = json.Unmarshal(members["keys"], &c.Keys)         // Without them, less is proved.
+	_ = json.Unmarshal(members["headline"], &c.Headline) // Without it, no headline is compared.
 	for _, r := range receipts {
 		if !slices.ContainsFunc(c.guards(), func(g Enclosed) bool { return g.Text == r["text"] }) {
 			c.Receipts = append(c.Receipts, Enclosed{r["name"], r["text"], r["date"]})

@@ -21,6 +21,8 @@ type Keys struct {
 	Trust *receipt.Trust
 	// Others are more versions of root.json, from anywhere. Only those that are linked to Root count.
 	Others []*root.Root
+	// Now is the reader's time, or zero. It changes no verdict, but a Summary says if Root has expired by then.
+	Now time.Time
 }
 
 // Beside returns the versions before v that lie in one folder, as a user's settings or an archive
@@ -152,6 +154,7 @@ func (p *Proof) checkReceipt(out *Result, versions []*root.Root, t *receipt.Trus
 		out.noteTrust(t, v)
 	} else {
 		out.noteAlliance(versions, v)
+		out.note(p.Enclosed && mayFollowALoss(versions[0]), Line{Kind: "versions"})
 	}
 	return nil
 }

@@ -38,8 +38,9 @@ type Proof struct {
 
 // file is what the proofs of one file share.
 type file struct {
-	dates    *receipt.Dates
-	versions []*root.Root // that it encloses, unverified
+	dates     *receipt.Dates
+	versions  []*root.Root  // that it encloses, unverified
+	headlines *ownHeadlines // nil unless it is a page that claims to have the verdict's headline
 }
 
 // maxVersions is how many enclosed versions of root.json are read.
@@ -77,20 +78,19 @@ func MayBeReceipt(b []byte) bool {
 // ParseDates reads the file beside a receipt. What is damaged proves no date, and is no error.
 func ParseDates(b []byte) *receipt.Dates {
 	d := &receipt.Dates{}
-	_ = json.Unmarshal(textfile.Decode(b), d)
+	var members map[string]json.RawMessage // A struct would also take names in another case, which browsers do not.
+	_ = json.Unmarshal(textfile.Decode(b), &members)
+	_ = json.Unmarshal(members["roots"], &d.Roots)
+	_ = json.Unmarshal(members["proofs"], &d.Proofs)
 	return d
 }
 
 // Read returns the proofs in a receipt or a page, however a mail program has saved it. dates is the
-// file beside a receipt, or nil. Errors are those of Parse; what is wrong inside a receipt is part
+// file beside a receipt, or nil. Its error wraps ErrNoProof; what is wrong inside a proof is part
 // of its verdict.
 func Read(name string, b, dates []byte) ([]*Proof, error) {
 	if IsPage(b) {
-		c, err := Parse(name, textfile.Decode(b))
-		if err != nil {
-			return nil, err
-		}
-		return c.Proofs(name), nil
+		return readPage(name, textfile.Decode(b))
 	}
 	if b = textfile.Lines(b); !MayBeReceipt(b) {
 		return nil, fmt.Errorf("%s %w", name, ErrNoProof)
@@ -98,6 +98,19 @@ func Read(name string, b, dates []byte) ([]*Proof, error) {
 	p := &Proof{Name: name, file: newFile("", ParseDates(dates))}
 	p.Receipt, p.Unread = receipt.Read(b)
 	return []*Proof{p}, nil
+}
+
+func readPage(name string, page []byte) ([]*Proof, error) {
+	c, err := Parse(name, page)
+	if IsFalse(err) {
+		return []*Proof{{Name: name, Unread: err}}, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	proofs := c.Proofs(name)
+	proofs[0].file.headlines = headlinesIn(page, c.Headline)
+	return proofs, nil
 }
 
 // Proofs returns one for each receipt, and then those that rest on the log itself.
@@ -124,14 +137,4 @@ func (c *Contents) Proofs(name string) (out []*Proof) {
 		out = append(out, &Proof{Name: "the log in " + name, Receipt: shown[0], file: f, whole: c.Whole, shown: shown})
 	}
 	return out
-}
-
-// Warning returns what a reader must know before any verdict, or "".
-func (p *Proof) Warning() string {
-	if p.absence != nil {
-		if scope := p.absence.Scope(); scope.OnlyCopies {
-			return copiesWarning(scope)
-		}
-	}
-	return ""
 }

@@ -59,9 +59,12 @@ type Result struct {
 	Signed *receipt.Verdict `json:"-"`
 	Body   []byte           `json:"-"`
 
-	seen  time.Time       // when witnesses signed the head, or zero
-	lines []Line          // what it adds to the Summary
-	last  []absence.Entry // of a true proof of the last word
+	seen   time.Time         // when witnesses signed the head, or zero
+	entry  absence.Entry     // of a true receipt
+	titles map[uint64]string // of the records that it has read, by index
+	lines  []Line            // what it adds to the Summary
+	scope  absence.Scope     // of a search
+	last   []absence.Entry   // of a true proof of the last word
 }
 
 // Sentence says the verdict in one line.
@@ -69,6 +72,14 @@ func (out *Result) Sentence() string {
 	what := cmp.Or(out.Why, out.Absent, out.LastWord,
 		fmt.Sprintf("%s of %s, revision %d, is entry %d of %s", out.Subject, out.City, out.Revision, out.Index, out.Origin))
 	return fmt.Sprintf("%s: %s: %s", strings.ToUpper(out.Verdict), out.File, what)
+}
+
+// Warning returns what a reader must know before any verdict, or "".
+func (out *Result) Warning() string {
+	if out.scope.OnlyCopies {
+		return copiesWarning(out.scope)
+	}
+	return ""
 }
 
 func (out *Result) fill(v *receipt.Verdict) {
@@ -171,7 +182,7 @@ func OneHistory(all []*Result) error {
 		for _, o := range []*Result{entries[entry], heads[head]} {
 			if o != nil && (o.Index == r.Index && o.Leaf != r.Leaf || o.Size == r.Size && o.Root != r.Root) {
 				return refuted(fmt.Errorf("the log %s signed two histories: %s contradicts %s", r.Origin, o.File, r.File),
-					"each is true by itself; keep both, and send them to the city and its alliance")
+					"each is true by itself, and whoever runs the log holds the keys that signed both; keep both, and send them to the city and its alliance")
 			}
 		}
 		entries[entry], heads[head] = r, r

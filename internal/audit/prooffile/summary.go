@@ -6,17 +6,16 @@ import (
 	"slices"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/absence"
-	"github.com/cityproof/cityproof/internal/audit/receipt"
-	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 // Summary holds the closing lines of the verdict on one file. A file that is not true has no claims.
 // src/summary.ts in package verifier is a port.
 type Summary struct {
-	Claims []Line `json:"claims"`
-	Limits []Line `json:"limits"`
+	// Headline says in English what a true page is about. It is drawn from the Claims.
+	Headline string `json:"headline,omitempty"`
+	Claims   []Line `json:"claims"`
+	Limits   []Line `json:"limits"`
 }
 
 // CheckFile checks all proofs of one file. The last result has the file's Summary.
@@ -24,34 +23,91 @@ func (k Keys) CheckFile(proofs []*Proof) (all []*Result) {
 	for _, p := range proofs {
 		all = append(all, k.Check(p))
 	}
-	lines := []Line{{Kind: "unproved"}}
-	if Worst(all) == nil {
-		lines = linesOfFile(all, proofs[0].Enclosed)
+	last := all[len(all)-1]
+	if Worst(all) != nil {
+		last.Summary = summarize([]Line{{Kind: "unproved"}})
+		return all
 	}
-	all[len(all)-1].Summary = &Summary{worded(lines, ClaimWordings()), worded(lines, LimitWordings())}
+	isPage := proofs[0].Enclosed
+	lines := k.linesOfFile(all, isPage)
+	last.Summary = summarize(lines)
+	if !isPage {
+		return all
+	}
+	last.Summary = summarize(append(lines, proofs[0].compareHeadlines(all)...))
+	last.Summary.Headline = HeadlineOf(all, "en").String()
 	return all
 }
 
+func summarize(lines []Line) *Summary {
+	return &Summary{Claims: worded(lines, ClaimWordings()), Limits: worded(lines, LimitWordings())}
+}
+
+// line returns the first line that has one of some kinds, or the zero Line.
+func (s *Summary) line(kinds ...string) Line {
+	for _, l := range slices.Concat(s.Claims, s.Limits) {
+		if slices.Contains(kinds, l.Kind) {
+			return l
+		}
+	}
+	return Line{}
+}
+
+func wordingOf(l Line) Wording {
+	all := slices.Concat(ClaimWordings(), LimitWordings())
+	if at := slices.IndexFunc(all, func(w Wording) bool { return w.Kind == l.Kind }); at >= 0 {
+		return all[at]
+	}
+	return Wording{Text: l.Text} // A program has made this line itself.
+}
+
+// LimitsAt returns the limits whose Wording has a place.
+func (s *Summary) LimitsAt(place string) []Line {
+	return slices.DeleteFunc(slices.Clone(s.Limits), func(l Line) bool { return wordingOf(l).Place != place })
+}
+
 // Print says the summary of the named file, one line or heading at a time. Each line has a bullet.
+// What a reader would quote comes last, because a terminal shows the end.
 func (s *Summary) Print(file string, say func(bullet, text string)) {
 	if len(s.Claims) == 0 {
-		say("", "Nothing is proved by "+file+":")
-	} else {
-		say("", "Proved by "+file+":")
-		for _, l := range s.Claims {
-			say("  - ", l.Text)
-		}
-		say("", "Limits:")
+		printLines(say, "Nothing is proved by "+file+":", s.Limits)
+		return
 	}
-	for _, l := range s.Limits {
-		say("  - ", l.Text)
+	printLines(say, "Proved by "+file+":", s.Claims)
+	printLines(say, "Limits:", s.LimitsAt(""))
+	if s.Headline != "" {
+		say("", "The headline that is proved:")
+		say("    ", s.Headline)
+	}
+	s.PrintCaveats(say)
+}
+
+// PrintCaveats says the limits that belong beside the headline, as Print does.
+func (s *Summary) PrintCaveats(say func(bullet, text string)) {
+	printLines(say, "Whose word it is:", s.LimitsAt(WhoseWord))
+	printLines(say, "Warnings:", s.LimitsAt(Warning))
+}
+
+func printLines(say func(bullet, text string), heading string, lines []Line) {
+	if len(lines) > 0 {
+		say("", heading)
+	}
+	for _, l := range lines {
+		bullet := "  - "
+		for _, part := range l.Parts(wordingOf(l).Text, "en") {
+			say(bullet, part)
+			bullet = "    "
+		}
 	}
 }
 
 // Conclusion returns the line that follows the summaries of all files.
 func Conclusion(all []*Result) string {
 	err := Worst(all)
+	isMisheaded := func(r *Result) bool { return r.Summary != nil && r.Summary.line("headline").Kind != "" }
 	switch {
+	case err == nil && slices.ContainsFunc(all, isMisheaded):
+		return `TRUE: only what stands under "Proved", and NOT the file's own headline.`
 	case len(all) == 1:
 		return all[0].Sentence()
 	case err == nil:
@@ -62,27 +118,29 @@ func Conclusion(all []*Result) string {
 	return "COULD NOT TELL: " + err.Error()
 }
 
+// receiptsIn returns the results of a true file's receipts in the order of their logs, which no sender chooses.
+func receiptsIn(all []*Result) []*Result {
+	receipts := slices.DeleteFunc(slices.Clone(all), func(r *Result) bool { return r.Subject == "" })
+	slices.SortStableFunc(receipts, func(a, b *Result) int { return cmp.Or(cmp.Compare(a.City, b.City), cmp.Compare(a.Index, b.Index)) })
+	return receipts
+}
+
 // linesOfFile returns the lines of a true file's parts, and those that depend on all of them.
-func linesOfFile(all []*Result, isPage bool) []Line {
+func (k Keys) linesOfFile(all []*Result, isPage bool) []Line {
 	lines := []Line{{Kind: "declared"}}
+	receipts := receiptsIn(all)
 	var settled []absence.Entry
-	for _, r := range all {
+	for _, r := range slices.Concat(receipts, all[len(receipts):]) {
 		lines = append(lines, r.lines...)
 		settled = append(settled, r.last...)
 	}
-	var times []time.Time
-	for _, r := range all {
-		if r.Subject == "" {
-			continue
-		}
-		times = append(times, cmp.Or(r.Dated, r.seen))
+	for _, r := range receipts {
 		if !slices.ContainsFunc(settled, func(e absence.Entry) bool { return e.Statement.Subject.String() == r.Subject }) {
-			lines = append(lines, Line{Kind: "later", City: r.City, Records: []string{version(r.Subject, r.Revision)}})
+			lines = append(lines, r.naming(Line{Kind: "later"}, r.entry))
 		}
 	}
-	if !slices.ContainsFunc(times, time.Time.IsZero) {
-		lines = append(lines, Line{Kind: "witnessed", Time: stamp(slices.MaxFunc(times, time.Time.Compare))})
-	}
+	lines = append(lines, witnessed(receipts)...)
+	lines = append(lines, k.expiry(receipts)...)
 	if !isPage {
 		return lines
 	}
@@ -92,110 +150,30 @@ func linesOfFile(all []*Result, isPage bool) []Line {
 	return append(lines, Line{Kind: "page"})
 }
 
+// witnessed returns that claim, if an alliance's witnesses have seen all the receipts.
+func witnessed(receipts []*Result) []Line {
+	var seen, standings []time.Time
+	for _, r := range receipts {
+		if r.seen.IsZero() {
+			return nil
+		}
+		seen = append(seen, cmp.Or(r.Dated, r.seen))
+		standings = append(standings, r.Signed.StandingAt)
+	}
+	return []Line{{Kind: "witnessed", Time: stamp(slices.MaxFunc(seen, time.Time.Compare)), Standing: stamp(slices.MinFunc(standings, time.Time.Compare))}}
+}
+
+// expiry returns the limit of a reader whose own root.json has expired. A later version in the file
+// does not lift it, because whoever has found the old keys can sign one.
+func (k Keys) expiry(receipts []*Result) []Line {
+	isByRoot := slices.ContainsFunc(receipts, func(r *Result) bool { return r.By != nil })
+	isSaid := slices.ContainsFunc(receipts, func(r *Result) bool { return r.Signed != nil && r.Signed.Expired })
+	if !isByRoot || isSaid || !k.Root.ExpiredAt(k.Now) {
+		return nil
+	}
+	return []Line{{Kind: "expired_now", Time: stamp(k.Root.Expires)}}
+}
+
 func version(subject string, revision uint32) string { return fmt.Sprintf("%s v%d", subject, revision) }
 
 func stamp(t time.Time) string { return t.UTC().Format(time.RFC3339) }
-
-// note adds a line to a true result, if it applies.
-func (out *Result) note(applies bool, l Line) {
-	if applies {
-		out.lines = append(out.lines, l)
-	}
-}
-
-// noteRecords adds a line about some statements, if there are any.
-func (out *Result) noteRecords(l Line, entries []absence.Entry) {
-	l.City = out.City
-	for _, e := range entries {
-		l.Records = append(l.Records, version(e.Statement.Subject.String(), e.Statement.Revision))
-	}
-	out.note(len(entries) > 0, l)
-}
-
-// noteReceipt adds what a true receipt says by itself.
-func (out *Result) noteReceipt(r *receipt.Receipt, v *receipt.Verdict) {
-	s, records := v.Statement, []string{version(out.Subject, out.Revision)}
-	out.note(true, Line{Kind: "signed", City: s.City, Records: records})
-	out.note(s.Operation == declaration.Withdraw, Line{Kind: "withdrawn", City: s.City, Records: records})
-	out.note(v.Body == nil, Line{Kind: "unread", City: s.City, Records: records})
-	out.note(absence.IsPartial(v.Body), Line{Kind: "attachments", City: s.City, Records: records})
-	out.note(s.Provenance == declaration.ImportedByOthers, Line{Kind: "copied", City: s.City})
-	out.note(s.Schema > declaration.Schema, Line{Kind: "schema"})
-	out.note(r.FormerAuthority != nil, Line{Kind: "former"})
-}
-
-// noteTrust adds the limits of a lone log. A bare proof's check ends before the witnesses.
-func (out *Result) noteTrust(t *receipt.Trust, v *receipt.Verdict) {
-	isWitnessed := t.Policy != nil && v.Body != nil
-	out.note(t.City == "", Line{Kind: "unowned"})
-	out.note(isWitnessed, Line{Kind: "outside", City: out.City})
-	out.note(!isWitnessed, Line{Kind: "alone", City: out.City})
-	for _, e := range t.Earlier {
-		out.noteLoss(e.Origin)
-	}
-	out.noteLoss(t.Origin)
-}
-
-// noteAlliance adds the limits that root.json and the city's standing show.
-func (out *Result) noteAlliance(versions []*root.Root, v *receipt.Verdict) {
-	m := v.Member
-	isServed := func(id declaration.KeyID) bool { return slices.Contains(m.ServedKeys(), id) }
-	out.note(slices.ContainsFunc(v.Signers, isServed), Line{Kind: "served"})
-	out.note(m.InDoubt(), Line{Kind: "doubt", City: out.City})
-	out.note(m.Left, Line{Kind: "left", City: out.City})
-	out.note(v.Expired, Line{Kind: "expired"})
-	out.note(out.By.IsPilot(), Line{Kind: "pilot"})
-	out.note(out.By.IsGrown(), Line{Kind: "grown", Time: out.By.Terms.Sealed})
-	for _, e := range m.Earlier {
-		out.noteLoss(e.Origin)
-	}
-	out.noteLoss(m.Origin())
-	for _, each := range versions {
-		out.noteLoss(each.Terms.Registry.Origin)
-	}
-}
-
-func (out *Result) noteLoss(origin string) {
-	if loss := root.LossIn(origin); loss != nil {
-		out.note(true, Line{Kind: "loss", From: stamp(loss.From), Time: stamp(loss.To)})
-	}
-}
-
-// noteAbsence adds what a true search shows.
-func (out *Result) noteAbsence(r *absence.Result) {
-	until := stamp(r.Until)
-	if r.Word == "" {
-		out.note(len(r.Uncovered) == 0, Line{Kind: "absent", City: out.City, Term: r.Term.Code, Time: until})
-		out.noteRecords(Line{Kind: "absent_in_part", Term: r.Term.Code, Time: until}, r.Uncovered)
-		out.note(len(r.Uncovered) > 0 && r.Covered == 0, Line{Kind: "uncoded", City: out.City})
-		out.note(true, Line{Kind: "sought"})
-	} else {
-		lower, numbered := absence.Spell(r.Word)
-		out.note(true, Line{Kind: "absent_word", City: out.City, Word: r.Word, Time: until})
-		out.note(true, Line{Kind: "spelling", Word: lower})
-		out.note(numbered != lower, Line{Kind: "letters", Word: numbered})
-	}
-	out.note(r.IsEarly, Line{Kind: "early", City: out.City})
-	out.note(r.OnlyCopies, Line{Kind: "observer", City: out.City})
-	out.note(r.HasCopies && !r.OnlyCopies, Line{Kind: "copies", City: out.City})
-	out.noteRecords(Line{Kind: "related"}, r.Related)
-	out.noteRecords(Line{Kind: "unread"}, r.Gaps)
-	out.noteRecords(Line{Kind: "attachments"}, r.Partial)
-}
-
-// noteLastWords adds what a true proof of the last word shows.
-func (out *Result) noteLastWords(found *absence.LastWords) {
-	out.last = found.Last
-	if found.About == absence.Records {
-		out.noteRecords(Line{Kind: "last_word"}, found.Last)
-	} else {
-		out.noteRecords(Line{Kind: "commitments"}, found.Last)
-		out.note(len(found.Last) == 0, Line{Kind: "no_commitments", City: out.City})
-	}
-	stands := func(e absence.Entry) bool { return e.Statement.Operation != declaration.Withdraw }
-	out.noteRecords(Line{Kind: "withdrawn"}, slices.DeleteFunc(slices.Clone(found.Last), stands))
-	out.noteRecords(Line{Kind: "unread"}, found.Erased)
-	when := cmp.Or(found.Head.Witnessed, found.Head.Time)
-	out.note(!when.IsZero(), Line{Kind: "as_of", Time: stamp(when)})
-	out.note(when.IsZero(), Line{Kind: "undated"})
-}

@@ -23,7 +23,7 @@ func (p *Proof) checkWhole(out *Result, head *absence.Head) error {
 		return err
 	}
 	out.LastWord = LastWords(found)
-	out.noteLastWords(found)
+	out.noteLastWords(found, p.shown)
 	return nil
 }
 
@@ -46,6 +46,8 @@ func LastWords(found *absence.LastWords) string {
 	when := "at a time that nobody states"
 	if !h.Witnessed.IsZero() {
 		when = "as witnessed at " + h.Witnessed.Format(time.RFC3339)
+	} else if h.InPilot() {
+		when = "as only the pilot's operator signed it at " + h.Time.Format(time.RFC3339)
 	} else if !h.Time.IsZero() {
 		when = "as only the city signed it at " + h.Time.Format(time.RFC3339)
 	}

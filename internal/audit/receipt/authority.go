@@ -121,6 +121,7 @@ func (v *Verdict) final(note []byte, r *root.Root, t *Trust, registry *root.Fina
 		v.untold(ClaimWitness, "%s runs everything in this pilot, and nobody independent has witnessed it", r.Terms.Registry.Operator)
 	} else {
 		v.Seen = when
+		v.StandingAt = time.Unix(registry.NewestAt(r.Terms.Quorum), 0).UTC()
 		v.tell(ClaimWitness, fmt.Sprintf("root.json, version %d: %d of its %d witnesses must sign", r.Version, r.Terms.Quorum, len(r.Witnesses)),
 			"%s saw this very log", strings.Join(f.Witnesses(), ", "))
 		v.tell(ClaimTime, "the median of the witnesses' clocks", "they saw it at %s", when.Format(time.RFC3339))

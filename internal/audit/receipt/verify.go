@@ -49,6 +49,8 @@ type Verdict struct {
 	// Seen is when an alliance's witnesses signed the checkpoint, and Dated the time that
 	// [Verdict.Date] has proved. Either may be zero.
 	Seen, Dated time.Time
+	// StandingAt is when a quorum of them knew no later standing than Member. It is set with Seen.
+	StandingAt time.Time
 	// Expired says that root.json had expired when its witnesses signed.
 	Expired bool
 }

@@ -64,7 +64,8 @@ the search. It does not show that the city used none. If a system's text is
 erased or missing, the file says so and the exit code is 3. If the city had
 declared one, nothing is written and the exit code is 1. If a system's words,
 type or other codes may mean the technology, nothing is written and the exit
-code is 3. Systems that list no technology are named as not covered.
+code is 3. Of a system that lists no technology only the words are searched,
+and the file then claims only that.
 
 --absent-word does the same for any word or name, such as a vendor's, in all
 records. It finds whole words; a star at either end lets the word go on.
@@ -165,6 +166,9 @@ func (d *dossier) topic(subject string) (string, error) {
 		}
 		if err := absence.CheckLetters(d.word); err != nil {
 			return "", app.Unknown(err, "type the word again instead of pasting it, or put a hyphen between its alphabets")
+		}
+		if err := absence.CheckQuotes(d.word); err != nil {
+			return "", app.Unknown(err, "leave those marks out")
 		}
 		parts := strings.FieldsFunc(d.word, func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M, unicode.N) })
 		return fmt.Sprintf("word-%.30s", strings.Join(parts, "-")), nil
@@ -313,6 +317,11 @@ func (d *dossier) enclose(ctx context.Context, contents *prooffile.Contents, nam
 	return err
 }
 
+// verdictOn checks a file's contents as its reader will.
+func (d *dossier) verdictOn(contents prooffile.Contents) []*prooffile.Result {
+	return prooffile.Keys{Root: d.alliance, Trust: d.log.Trust}.CheckFile(contents.Proofs(d.out))
+}
+
 // write saves an account with the receipts of its sources, and the proof that contents may have.
 func (d *dossier) write(ctx context.Context, a *app.App, told *describe.Dossier, contents prooffile.Contents) error {
 	for _, rec := range told.Sources {
@@ -324,14 +333,20 @@ func (d *dossier) write(ctx context.Context, a *app.App, told *describe.Dossier,
 			return err
 		}
 	}
-	file, err := browser.ProofFile(told.Account, contents)
+	account, results := told.Account, d.verdictOn(contents)
+	if prooffile.Worst(results) == nil {
+		account = account.Headed(results)
+		contents.Headline = account.Lang
+	}
+	file, err := browser.ProofFile(account, contents)
 	if err != nil {
 		return err
 	}
 	if err := app.WriteFile(d.out, file); err != nil {
 		return err
 	}
-	a.Say("%s", a.Fit(term.Line(words.Typed(told.Title))))
+	a.Say("%s", a.Fit(term.Line(words.Typed(account.Title))))
+	results[len(results)-1].Summary.PrintCaveats(bulleted(a))
 	a.Say("Wrote %s\nIt holds %s. Open it in a browser, or give it to cityproof verify.", d.out, term.Count(len(contents.Receipts), "receipt", "receipts"))
 	if !d.pdf {
 		return nil

@@ -314,7 +314,12 @@ func (s *saved) replacePage(a *app.App, d *dossier, next prooffile.Contents, era
 			return fmt.Errorf("the log has gone on, and no longer proves the same: %w", r.Err)
 		}
 	}
-	page, err := browser.ProofFile(browser.AccountIn(textfile.Decode(s.file)).Renewed(a.Now().UTC().Format(time.DateOnly), erased), next)
+	account := browser.AccountIn(textfile.Decode(s.file))
+	if next.Headline != "" { // It may name the time of the head.
+		account = account.Headed(d.verdictOn(next))
+		next.Headline = account.Lang
+	}
+	page, err := browser.ProofFile(account.Renewed(a.Now().UTC().Format(time.DateOnly), erased), next)
 	if err != nil {
 		return err
 	}

@@ -73,6 +73,7 @@ func runVerify(a *app.App, v *verifier, files []string) error {
 	if err != nil {
 		return err
 	}
+	keys.Now = a.Now()
 	var all []*prooffile.Result
 	var summaries []*prooffile.Summary
 	for _, ofFile := range proofs {
@@ -84,11 +85,16 @@ func runVerify(a *app.App, v *verifier, files []string) error {
 	} else {
 		printParts(a, slices.Concat(proofs...), all)
 		for i, s := range summaries {
-			s.Print(files[i], func(bullet, text string) { a.Say("%s", term.Hang(bullet, term.Line(text), a.Width())) })
+			s.Print(files[i], bulleted(a))
 		}
 		a.Say("%s", a.Fit(term.Line(prooffile.Conclusion(all))))
 	}
 	return cmp.Or(err, prooffile.OneHistory(all), verdictError(a, prooffile.Gravest(all)))
+}
+
+// bulleted returns the function through which a summary prints.
+func bulleted(a *app.App) func(bullet, text string) {
+	return func(bullet, text string) { a.Say("%s", term.Hang(bullet, term.Line(text), a.Width())) }
 }
 
 // verdictError ends the command with a result that is not true. It returns nil for none.
@@ -218,9 +224,9 @@ const proofHeader = "c2sp.org/tlog-proof@v1\n"
 
 // printParts prints how each proof was checked. The verdict on a single one is the last line of all.
 func printParts(a *app.App, proofs []*prooffile.Proof, all []*prooffile.Result) {
-	for _, p := range proofs {
-		if warning := p.Warning(); warning != "" {
-			a.Say("%s\n", a.Fit(fmt.Sprintf("Note on %s: %s.", term.Line(p.Name), warning)))
+	for _, r := range all {
+		if warning := r.Warning(); warning != "" {
+			a.Say("%s\n", a.Fit(fmt.Sprintf("Note on %s: %s.", term.Line(r.File), warning)))
 		}
 	}
 	for i, r := range all {

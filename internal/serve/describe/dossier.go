@@ -297,25 +297,18 @@ func exhibitOf(ctx context.Context, rd *Reader, d *dossier, r *index.Record) (ex
 	return e, nil
 }
 
-// AbsenceDossier tells the result of a search that found no system.
+// AbsenceDossier tells the result of a search that found no system. Its title claims nothing: only a true
+// verdict gives it one that does (verifier.Account.Headed).
 func AbsenceDossier(ctx context.Context, reg Register, lang string, r *absence.Result) (out *Dossier, err error) {
 	err = reg.Read(ctx, lang, "", func(rd *Reader) (err error) {
-		d, id, when := &dossier{Absence: r}, "dossier.absent.title", rd.Date(r.Day)
+		d, id := &dossier{Absence: r}, "dossier.absent.title.hidden"
 		sought := words.Own(r.Word, "")
 		if r.Word == "" {
 			sought = words.Plain(r.Term.Label(rd.Tag()))
 		} else {
-			id = "whole.word.title"
+			id = "whole.word.title.hidden"
 		}
-		if r.Hidden() {
-			id += ".hidden"
-		} else if len(r.Uncovered) > 0 {
-			id += ".in_part"
-		}
-		if r.Until.Equal(r.Head.Time) {
-			when = rd.Time(r.Until)
-		}
-		d.Title = rd.Say(id, "city", rd.CityName(r.Head.City), "term", rd.Quote(sought), "date", when)
+		d.Title = rd.Say(id, "city", rd.CityName(r.Head.City), "term", rd.Quote(sought), "date", rd.Date(r.Day))
 		warnOfCopies(rd, d)
 		if d.Uncovered, err = uncovered(ctx, rd, r); err != nil {
 			return err

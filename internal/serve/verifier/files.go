@@ -37,11 +37,23 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// sharedLines are the closing lines that pages say too. The others are in the area verdict.
-var sharedLines = map[string]string{
-	"copies": "gaps.absent.copies", "observer": "gaps.absent.only_copies", "undated": "whole.proof.undated", "served": "served.record", "pilot": "pilot.notice",
-	"copied": "proof.warning.copied", "schema": "proof.warning.schema", "doubt": "proof.warning.doubt", "left": "proof.warning.left",
-	"expired": "proof.warning.expired", "former": "proof.warning.former",
+// sharedLines has the messages of the closing lines that pages say too. The others are in the area verdict.
+var sharedLines = map[string][]string{
+	"copies": {"gaps.absent.copies"}, "observer": {"gaps.absent.only_copies"}, "undated": {"whole.proof.undated"}, "served": {"served.record"},
+	"copied": {"proof.warning.copied"}, "schema": {"proof.warning.schema"}, "left": {"proof.warning.left"}, "former": {"proof.warning.former"},
+	"doubt": {"proof.warning.doubt", "verdict.run_by"}, "grown": {"verdict.grown", "verdict.run_by"}, "pilot": {"pilot.notice", "verdict.pilots_word"},
+}
+
+// wordingIn returns the text of a prooffile.Wording in a language.
+func wordingIn(l *words.Language, kind string) string {
+	if sharedLines[kind] == nil {
+		return l.Text("verdict." + kind)
+	}
+	var parts []string
+	for _, id := range sharedLines[kind] {
+		parts = append(parts, strings.ReplaceAll(l.Text(id), "{observer}", "{city}"))
+	}
+	return strings.Join(parts, "\n")
 }
 
 // messages returns the script's messages and the names of kinds of record, fields, enum values and watched terms, as JSON.
@@ -55,8 +67,8 @@ func messages(lang string) []byte {
 	for id, text := range l.Patterns("verdict.") {
 		all["verdict."+id] = text
 	}
-	for kind, id := range sharedLines {
-		all["verdict."+kind] = strings.ReplaceAll(l.Text(id), "{observer}", "{city}")
+	for kind := range sharedLines {
+		all["verdict."+kind] = wordingIn(l, kind)
 	}
 	for _, kind := range declaration.Kinds() {
 		all[string(kind)] = words.Capital(l.Kind(string(kind)))

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"html"
 	"html/template"
+	"slices"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
@@ -24,6 +25,30 @@ type Account struct {
 func ProofFile(a Account, c prooffile.Contents) ([]byte, error) {
 	contents, err := c.Format()
 	return append(renderStandalone(a), contents...), err
+}
+
+// Headed returns a dossier's account with the headline of its true verdict, and with the lines that belong beside that.
+// They replace the content of the element "lead". results are those of prooffile.Keys.CheckFile.
+func (a Account) Headed(results []*prooffile.Result) Account {
+	const start, end = `<section id="lead">`, "</section>"
+	before, rest, _ := strings.Cut(string(a.Article), start)
+	_, after, _ := strings.Cut(rest, end)
+	l := words.In(a.Lang)
+	headline, summary := prooffile.HeadlineOf(results, l.Tag()), results[len(results)-1].Summary
+	witnessed := slices.DeleteFunc(slices.Clone(summary.Claims), func(claim prooffile.Line) bool { return claim.Kind != "witnessed" })
+	said := func(lines []prooffile.Line) (all []string) {
+		for _, line := range lines {
+			all = append(all, strings.Join(line.Parts(wordingIn(l, line.Kind), l.Tag()), " "))
+		}
+		return all
+	}
+	lead := render("lead", map[string]any{
+		"Headline":  template.HTML(headline.HTML()), //nolint:gosec // It escapes its values.
+		"Warnings":  said(summary.LimitsAt(prooffile.Warning)),
+		"Heading":   l.Text("verdict.whose_word"),
+		"WhoseWord": said(slices.Concat(summary.LimitsAt(prooffile.WhoseWord), witnessed)),
+	})
+	return Account{l.Tag(), headline.String(), template.HTML(before+start) + lead + template.HTML(end+after)} //nolint:gosec // These were HTML already.
 }
 
 // Renewed returns a dossier's account with a line under its title that says when its proofs were renewed,

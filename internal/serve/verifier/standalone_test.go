@@ -65,7 +65,7 @@ func closingLines(v vectors.Vector) (lines []string) {
 	case prooffile.False, prooffile.CouldNotTell:
 		return []string{prooffile.LimitWordings()[0].Text}
 	}
-	var keys prooffile.Keys
+	keys := prooffile.Keys{Now: v.Now}
 	if v.Root != "" {
 		keys.Root = must(root.Parse(must(os.ReadFile(v.Root))))
 	} else {
@@ -73,7 +73,10 @@ func closingLines(v vectors.Vector) (lines []string) {
 	}
 	results := keys.CheckFile(must(prooffile.Read("", must(os.ReadFile(v.File)), nil)))
 	summary := results[len(results)-1].Summary
-	for _, l := range slices.Concat(summary.Claims, summary.Limits) {
+	if summary.Headline != "" {
+		lines = append(lines, summary.Headline)
+	}
+	for _, l := range slices.Concat(summary.LimitsAt(prooffile.Warning), summary.LimitsAt(prooffile.WhoseWord), summary.Claims, summary.LimitsAt("")) {
 		lines = append(lines, l.Text)
 	}
 	return lines

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -11,40 +12,56 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // Vector is an item of docs/spec/vectors/index.json. The README beside that file explains it.
 type Vector struct {
-	Name    string   `json:"name"`
-	Kind    string   `json:"kind"`
-	Root    string   `json:"root,omitempty"`
-	Trust   string   `json:"trust,omitempty"`
-	File    string   `json:"file"`
-	Verdict string   `json:"verdict"`
-	Check   string   `json:"check,omitempty"`
-	MLDSA   bool     `json:"ml_dsa,omitempty"`
-	Date    string   `json:"date,omitempty"`
-	Entries []string `json:"entries,omitempty"`
-	Summary Summary  `json:"summary,omitempty"`
+	Name     string    `json:"name"`
+	Kind     string    `json:"kind"`
+	Root     string    `json:"root,omitempty"`
+	Trust    string    `json:"trust,omitempty"`
+	File     string    `json:"file"`
+	Verdict  string    `json:"verdict"`
+	Check    string    `json:"check,omitempty"`
+	MLDSA    bool      `json:"ml_dsa,omitempty"`
+	Date     string    `json:"date,omitempty"`
+	Entries  []string  `json:"entries,omitempty"`
+	Summary  Summary   `json:"summary,omitempty"`
+	Headline string    `json:"headline,omitempty"`
+	Now      time.Time `json:"now,omitzero"`
+
+	isFrozen bool
 }
 
 // Summary has the closing lines by "claims" and "limits".
 type Summary map[string][]map[string]any
 
 // CheckSummary compares the JSON of a verifier's closing lines with those of a vector that has any.
+// A frozen vector must keep exactly its lines, each with all its values, but a line may have gained a value.
 func (v Vector) CheckSummary(t *testing.T, text []byte) {
 	t.Helper()
 	if v.Summary == nil {
 		return
 	}
-	var got Summary
-	if err := json.Unmarshal(text, &got); err != nil {
+	var closing struct {
+		Headline       string
+		Claims, Limits []map[string]any
+	}
+	if err := json.Unmarshal(text, &closing); err != nil {
 		t.Fatal(err)
 	}
-	for _, line := range slices.Concat(got["claims"], got["limits"]) {
+	if v.Headline != "" && closing.Headline != v.Headline {
+		t.Errorf("the headline is\n%s, want\n%s", closing.Headline, v.Headline)
+	}
+	got, want := Summary{"claims": closing.Claims, "limits": closing.Limits}, slices.Concat(v.Summary["claims"], v.Summary["limits"])
+	for i, line := range slices.Concat(closing.Claims, closing.Limits) {
 		delete(line, "text")
+		if v.isFrozen && i < len(want) {
+			maps.DeleteFunc(line, func(name string, _ any) bool { return want[i][name] == nil })
+		}
 	}
 	if !reflect.DeepEqual(got, v.Summary) {
 		t.Errorf("the closing lines are\n%v, want\n%v", got, v.Summary)
@@ -64,11 +81,12 @@ func OfSpec(t *testing.T, logs bool, try func(*testing.T, Vector)) {
 		t.Fatalf("no release has frozen vectors: %v", err)
 	}
 	tried := map[string]bool{}
-	for _, dir := range append([]string{"docs/spec/vectors"}, frozen...) {
+	for i, dir := range append([]string{"docs/spec/vectors"}, frozen...) {
 		dir = filepath.Join(root, dir)
 		for _, v := range listed(t, dir, logs) {
 			name := path.Base(v.File)
 			content := v.locate(t, dir)
+			v.isFrozen = i > 0
 			if !tried[content] {
 				t.Run(name, func(t *testing.T) { try(t, v) })
 			}
@@ -111,16 +129,19 @@ func (v *Vector) locate(t *testing.T, dir string) string {
 }
 
 // OfCommand runs a verifying command on the vectors, with --json. It returns its exit code and its standard output.
-func OfCommand(t *testing.T, run func(t *testing.T, args ...string) (code int, out string)) {
+func OfCommand(t *testing.T, run func(t *testing.T, now time.Time, args ...string) (code int, out string)) {
 	t.Helper()
 	OfSpec(t, false, func(t *testing.T, v Vector) {
 		keys := "--root=" + v.Root
 		if v.Root == "" {
 			keys = "--trust=" + v.Trust
 		}
-		code, out := run(t, v.File, keys, "--json")
+		code, out := run(t, v.Now, v.File, keys, "--json")
 		if want, isVerdict := map[string]int{"true": 0, "false": 1, "could not tell": 3}[v.Verdict]; isVerdict && code != want || !isVerdict && (code == 0 || out != "") {
 			t.Errorf("exit code %d, want %s\n%s", code, v.Verdict, out)
+		}
+		if v.Verdict != "refused" && !json.Valid([]byte(out)) {
+			t.Errorf("a verdict is no JSON: %q", out)
 		}
 		if _, date, _ := strings.Cut(out, `"dated": "`); v.Kind == "date" && fmt.Sprintf("%.20s", date) != v.Date {
 			t.Errorf("the date is %.20q, want %q", date, v.Date)

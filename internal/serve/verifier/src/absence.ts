@@ -7,6 +7,7 @@ import { type Head, parseNote } from "./checkpoint";
 import { type Statement, parseBody, parseTime } from "./declaration";
 import { type Entry, parseEntry, unlessWrong } from "./entry";
 import { type Question, aboutTechnology, aboutWord, isDeceptive } from "./question";
+import { closesItsQuotes } from "./quotes";
 import { newest } from "./schema.json";
 import { type Line, about, isPartial, spell, stamp, when } from "./summary";
 import { rootOf, verifyConsistency } from "./tree";
@@ -26,13 +27,14 @@ export interface Search {
   answer: "true" | "false" | "untold";
   why?: string;
   against?: Logged[];
-  /** sought is the English label of the technology, or the word. */
-  sought?: string;
+  word?: string;
+  /** labels has the name of the technology by language. */
+  labels?: Record<string, string>;
   term?: string;
   lines?: Line[];
 }
 
-/** search makes the checks N1 to N13. */
+/** search makes the checks N1 to N14. */
 export async function search(raw: unknown, log: Log, progress: Progress): Promise<Search> {
   try {
     const proof = parse(raw);
@@ -41,11 +43,11 @@ export async function search(raw: unknown, log: Log, progress: Progress): Promis
     const question = proof.term || !proof.word ? aboutTechnology(proof.term) : aboutWord(proof.word, proof.rules);
     const bodies = await byHash(proof.bodies, pause);
     const found = await sort(period, bodies, question, pause);
-    const asked = { sought: question.label ?? question.word, term: question.term };
+    const asked = { word: question.word, labels: question.labels, term: question.term };
     const objection = objectionTo(found, question, log.time > proof.end - secondsOfADay);
     if (objection) return { ...asked, ...objection };
-    const lines = [...linesOf(found, question, log.city, Math.min(proof.end, log.time)), ...scopeOf(period, bodies, log.city)];
-    return { ...asked, answer: "true", lines, against: [...found.related, ...found.uncovered] };
+    const lines = [...linesOf(found, question, log.city, Math.min(proof.end, log.time)), ...scopeOf(period, found, log.city)];
+    return { ...asked, answer: "true", lines, against: [...new Set([...found.otherWords, ...found.related, ...found.uncovered])] };
   } catch (e) {
     if (e instanceof Wrong) return { answer: "false", why: "search.wrong" };
     if (e instanceof Untold) return { answer: "untold", why: e.message };
@@ -148,10 +150,10 @@ function read(s: Statement, raw?: Bytes): { body: JSONValue; isKnown: boolean } 
 }
 
 /** Found has the lists of absence.Result. hidden are the gaps that count. */
-type Found = Record<"declared" | "later" | "overlooked" | "doubted" | "hidden" | "unread" | "covered" | "uncovered" | "related" | "partial", Logged[]>;
+type Found = Record<"declared" | "later" | "overlooked" | "doubted" | "hidden" | "unread" | "covered" | "uncovered" | "related" | "otherWords" | "partial" | "read", Logged[]>;
 
 async function sort(period: Period, bodies: Bodies, question: Question, pause: Pause): Promise<Found> {
-  const found: Found = { declared: [], later: [], overlooked: [], doubted: [], hidden: [], unread: [], covered: [], uncovered: [], related: [], partial: [] };
+  const found: Found = { declared: [], later: [], overlooked: [], doubted: [], hidden: [], unread: [], covered: [], uncovered: [], related: [], otherWords: [], partial: [], read: [] };
   for (const [index, entry] of period.entries.entries()) {
     await pause(index);
     if (!entry) found.hidden.push({ index });
@@ -162,21 +164,23 @@ async function sort(period: Period, bodies: Bodies, question: Question, pause: P
     if (!inTime && !(counts && index < period.doubtful)) continue;
     const { body, isKnown } = unlessWrong(() => read(statement, bodies.get(statement.body.sha256))) ?? {};
     const finding = body ? question.find(body) : {};
-    const logged = { index, statement, name: body?.[statement.kind].name };
+    const logged = { index, statement, body };
     if (finding.has && !inTime) found.later.push(logged);
     else if (finding.overlooked) found.overlooked.push(logged);
     else if (finding.has && counts) found.declared.push(logged);
-    else if (!isKnown) (counts ? found.hidden : found.unread).push(logged);
+    else if (!isKnown) (counts ? found.hidden : found.unread).push({ index, statement });
     else if (finding.doubts && counts) found.doubted.push(logged);
     else if (finding.uncoded && counts) found.uncovered.push(logged);
     else if (finding.related) found.related.push(logged);
     if (counts && !finding.uncoded) found.covered.push(logged);
+    if (finding.otherWord) found.otherWords.push(logged);
+    if (isKnown) found.read.push(logged);
     if (isKnown && isPartial(body)) found.partial.push(logged);
   }
   return found;
 }
 
-/** objectionTo makes the checks N7 to N13. */
+/** objectionTo makes the checks N7 to N14. */
 function objectionTo(found: Found, { word }: Question, reachesDay: boolean): Search | undefined {
   if (found.declared.length) return { answer: "false", why: "search.declared", against: found.declared };
   const missed = word ? [...found.overlooked, ...found.doubted] : [];
@@ -185,20 +189,26 @@ function objectionTo(found: Found, { word }: Question, reachesDay: boolean): Sea
     if (found[list].length) return { answer: "untold", why: "search." + list, against: found[list] };
   }
   if (!reachesDay) return { answer: "untold", why: "search.short" };
-  if (word && isDeceptive(word)) return { answer: "untold", why: "search.deceptive", sought: spell(word).numbered };
+  if (word && isDeceptive(word)) return { answer: "untold", why: "search.deceptive", word: spell(word).numbered };
+  if (word && closesItsQuotes(word)) return { answer: "untold", why: "search.quoted" };
 }
 
-function linesOf(found: Found, { word, term }: Question, city: string, until: number): Line[] {
+function linesOf(found: Found, { word, term, words }: Question, city: string, until: number): Line[] {
   const time = stamp(until);
   const { lower, numbered } = spell(word ?? "");
+  const systems = (all: Logged[]): number => new Set(all.map((e) => e.statement!.subject)).size;
+  const uncoded = systems(found.uncovered);
+  const coded = systems([...found.uncovered, ...found.covered]) - uncoded;
+  const claim = { city, term, time, ...(coded > 0 && { coded }) };
   return [
-    ...when(term && !found.uncovered.length, { kind: "absent", city, term, time }),
-    ...about({ kind: "absent_in_part", city, term, time }, found.uncovered),
+    ...when(term && !found.uncovered.length, { kind: "absent", ...claim }),
+    ...about({ kind: "absent_in_part", ...claim, uncoded, words }, found.uncovered),
     ...when(found.uncovered.length && !found.covered.length, { kind: "uncoded", city }),
     ...when(term, { kind: "sought" }),
     ...when(word, { kind: "absent_word", city, word, time }),
     ...when(word, { kind: "spelling", word: lower }),
     ...when(numbered !== lower, { kind: "letters", word: numbered }),
+    ...about({ kind: "other_words", city }, found.otherWords),
     ...about({ kind: "related", city }, found.related),
     ...about({ kind: "unread", city }, found.unread),
     ...about({ kind: "attachments", city }, found.partial),
@@ -208,11 +218,11 @@ function linesOf(found: Found, { word, term }: Question, city: string, until: nu
 const isCopy = (s: Statement): boolean => s.provenance === "IMPORTED_BY_OTHERS";
 
 /** scopeOf returns the limits that the log has for any question. */
-function scopeOf({ entries, isInTime }: Period, bodies: Bodies, city: string): Line[] {
+function scopeOf({ entries, isInTime }: Period, found: Found, city: string): Line[] {
   const records = entries.flatMap((e) => e?.statement ?? []).filter((s) => ["deployment", "service", "commitment"].includes(s.kind));
   const hasCopies = records.some((s) => isCopy(s) && s.kind === "deployment");
-  const isObserver = (raw: Bytes): boolean => unlessWrong(() => parseBody(text(raw), Infinity))?.member?.kind === "MEMBER_KIND_OBSERVER";
-  const onlyCopies = records.every(isCopy) && (hasCopies || [...bodies.values()].some(isObserver));
+  const isObserver = ({ body }: Logged): boolean => body.member?.kind === "MEMBER_KIND_OBSERVER";
+  const onlyCopies = records.every(isCopy) && (hasCopies || found.read.some(isObserver));
   return [
     ...when(!entries.some((e, index) => e?.statement && isInTime(e.statement, index)), { kind: "early", city }),
     ...when(onlyCopies || hasCopies, { kind: onlyCopies ? "observer" : "copies", city }),

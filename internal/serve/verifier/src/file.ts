@@ -4,13 +4,14 @@ import type { Log, Search, search } from "./absence";
 import { cosigners } from "./authority";
 import { type Bytes, Wrong, hex, utf8 } from "./bytes";
 import { verifyNote } from "./checkpoint";
-import { linesOfLastWords, linesOfReceipts } from "./claims";
+import { linesOfLastWords, linesOfReceipts, mayFollowALoss } from "./claims";
 import { type Dates, enclosedVersions, verifyDate, versionsBefore } from "./date";
-import type { Contents } from "./prooffile";
+import { compareHeadlines, headlineOf } from "./headline";
+import type { Page } from "./prooffile";
 import { type Verdict, isRoot, logKeysOf, maxFile, verifier, witnessesOf } from "./receipt";
 import { type Checked, seenAt, worst } from "./report";
 import { type Root, isPilot } from "./root";
-import { type Labels, type Line, type Summary, summarize, when } from "./summary";
+import { type Labels, type Line, type Summary, stamp, summarize, textOf, when } from "./summary";
 import type { Trust } from "./trust";
 import { versionsAfter } from "./versions";
 import { type LastWords, type Progress, isProven, logTime, verifyWhole, witnessedAt } from "./whole";
@@ -23,10 +24,10 @@ export const maxPage = maxReceipts * maxFile;
 export interface Given {
   receipts: { name: string; file: Bytes; date?: string }[];
   dates?: Dates;
-  page?: Contents;
+  page?: Page;
 }
 
-export function fromPage(page: Contents): Given {
+export function fromPage(page: Page): Given {
   const receipts = page.receipts.map(({ text, date }, i) => ({ name: `${i + 1}/${page.receipts.length}`, file: utf8(text), date }));
   return { page, receipts, dates: page.dates };
 }
@@ -34,11 +35,15 @@ export function fromPage(page: Contents): Given {
 export interface Tools {
   search: typeof search;
   progress: Progress;
+  /** now is the reader's time in Unix seconds, if it is known. */
+  now?: number;
 }
 
 /** Parts are the verdicts on a file's parts. by is the version of root.json that decided, or the trust file. */
 interface Parts {
   by: Root | Trust;
+  /** versions are the known ones, the deciding one first. */
+  versions: Root[];
   receipts: Checked[];
   /** forked says that two true receipts contradict each other. */
   forked: boolean;
@@ -50,30 +55,47 @@ export interface Outcome extends Parts {
   answer: Verdict["answer"];
   closing: Summary;
   labels: Labels;
+  /** isCompared says that the page's own headline was compared with the verdict's. */
+  isCompared?: boolean;
 }
 
-/** checkFile throws only if it could not tell. If the reader's root.json can't, a later version that follows from it decides. */
-export async function checkFile(given: Given, by: Root | Trust, tools: Tools): Promise<Outcome> {
+/** checkFile throws only if it could not tell. */
+export async function checkFile(given: Given, trusted: Root | Trust, tools: Tools): Promise<Outcome> {
+  const { page } = given;
+  const parts = await checkParts(given, trusted, tools);
+  const answer = answerTo(parts);
+  const labels: Labels = Object.fromEntries(parts.searches.filter((s) => s.term).map((s) => [s.term, s.labels]));
+  if (answer !== "true") return { ...parts, answer, labels, closing: summarize([{ kind: "unproved" }], labels) };
+  const lines = linesOf(parts, !!page);
+  if (!lines.some((line) => line.kind === "expired")) lines.push(...expiry(trusted, tools.now));
+  const outcome = { ...parts, answer, labels, closing: summarize(lines, labels) };
+  if (!page) return outcome;
+  const warnings = compareHeadlines(outcome, page.headline, page.markup);
+  const closing = { headline: textOf(...headlineOf(outcome, "en")), ...summarize([...lines, ...(warnings ?? [])], labels) };
+  return { ...outcome, closing, isCompared: !!warnings };
+}
+
+const expiry = (trusted: Root | Trust, now = -Infinity): Line[] => (isRoot(trusted) ? when(now > trusted.expires, { kind: "expired_now", time: stamp(trusted.expires) }) : []);
+
+/** If the reader's root.json can't tell, a later version that follows from it decides. */
+async function checkParts(given: Given, by: Root | Trust, tools: Tools): Promise<Parts> {
   if (!isRoot(by)) return checkBy(given, by, [], tools);
   const others = await enclosedVersions(given.page?.keys, given.dates);
   const known = versionsBefore(by, others);
-  const outcome = await checkBy(given, by, known, tools);
-  const all = outcome.answer === "untold" ? await versionsAfter(known, others) : known;
-  return all[0] === by ? outcome : checkBy(given, all[0], all, tools);
+  const parts = await checkBy(given, by, known, tools);
+  const all = answerTo(parts) === "untold" ? await versionsAfter(known, others) : known;
+  return all[0] === by ? parts : checkBy(given, all[0], all, tools);
 }
 
-async function checkBy(given: Given, by: Root | Trust, versions: Root[], tools: Tools): Promise<Outcome> {
+async function checkBy(given: Given, by: Root | Trust, versions: Root[], tools: Tools): Promise<Parts> {
   const { page } = given;
   const receipts = await checkReceipts(given, by, versions);
-  const parts: Parts = { by, receipts, forked: isForked(receipts.filter((v) => v.answer === "true")), searches: [] };
+  const parts: Parts = { by, versions, receipts, forked: isForked(receipts.filter((v) => v.answer === "true")), searches: [] };
   for (const proof of [page?.absence, page?.word_absence]) {
     if (proof !== undefined && receipts[0].answer === "true") parts.searches.push(await tools.search(proof, logOf(receipts[0], by), tools.progress));
   }
   if (page?.whole !== undefined && !worst(receipts)) parts.whole = await verifyWhole(page.whole, receipts, tools.progress);
-  const answer = answerTo(parts);
-  const labels: Labels = Object.fromEntries(parts.searches.filter((s) => s.term).map((s) => [s.term, s.sought]));
-  const lines = answer === "true" ? linesOf(parts, versions, !!page) : [{ kind: "unproved" }];
-  return { ...parts, answer, labels, closing: summarize(lines, labels) };
+  return parts;
 }
 
 /** checkReceipts also dates the true receipts, and finds those that are true only by an earlier version of root.json. */
@@ -122,12 +144,13 @@ function answerTo({ receipts, forked, searches, whole }: Parts): Verdict["answer
   return answers.includes("untold") || (whole && !isProven(whole)) ? "untold" : "true";
 }
 
-function linesOf({ by, receipts, searches, whole }: Parts, versions: Root[], isPage: boolean): Line[] {
+function linesOf({ by, versions, receipts, searches, whole }: Parts, isPage: boolean): Line[] {
   return [
     ...linesOfReceipts(receipts, by, versions, whole),
     ...searches.flatMap((s) => s.lines!),
-    ...(whole ? linesOfLastWords(whole, by) : []),
+    ...(whole ? linesOfLastWords(whole, receipts, by) : []),
     ...when(isPage && !searches.length, { kind: "no_search" }),
+    ...when(isPage && isRoot(by) && mayFollowALoss(versions.at(-1)!), { kind: "versions" }),
     ...when(isPage, { kind: "page" }),
   ];
 }

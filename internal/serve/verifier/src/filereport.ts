@@ -3,21 +3,40 @@
 import { dated, facts, read, recordsAt, summary } from "./differences";
 import { type Child, el, fill, language, link, say } from "./dom";
 import type { Outcome } from "./file";
+import { headlineOf } from "./headline";
 import { isRoot } from "./receipt";
 import { type Report, draw, inPilot, tell, worst } from "./report";
-import { type Labels, type Line, valuesOf } from "./summary";
+import { type Line, type Texts, limitsAt, lineOf, partsOf, valuesOf } from "./summary";
 import { listEntries, tellUnproven } from "./wholereport";
 
-/** labelsOf uses the reader's language for the watched technologies. */
-const labelsOf = ({ labels }: Outcome): Labels =>
-  Object.fromEntries(Object.entries(labels).map(([code, label]) => [code, language.messages["term." + code] ?? label]));
+/** sentence fills a wording. Each part is an element, and the texts that a sender has chosen stand apart in a box. */
+function sentence(wording: string, values: Texts): Child[] {
+  const value = (name: string): HTMLElement => (["word", "says"].includes(name) ? el("code", el("bdi", values[name])) : el("bdi", values[name]));
+  const filled = (part: string): HTMLElement => el("span", ...part.split(/{(\w+)}/).map((piece, i) => (i % 2 ? value(piece) : piece)));
+  return partsOf(wording, values).flatMap((part, i) => [i > 0 && " ", filled(part)]);
+}
+
+function item(line: Line, { labels }: Outcome): HTMLElement {
+  const said = sentence(language.messages["verdict." + line.kind], valuesOf(line, labels, document.documentElement.lang));
+  const words = line.words && el("details", el("summary", say("verdict.all_words")), ...line.words.flatMap((word, i) => [i > 0 && ", ", el("bdi", word)]));
+  return el("li.is-" + line.kind, el("span", ...said), " ", words);
+}
 
 function closing(outcome: Outcome): HTMLElement {
-  const { claims, limits } = outcome.closing;
-  const list = (lines: Line[]): HTMLElement => el("ul", ...lines.map((line) => el("li.is-" + line.kind, say("verdict." + line.kind, valuesOf(line, labelsOf(outcome))), " ")));
-  const proved = claims.length ? [el("h3", say("verdict.claims")), list(claims), el("h3", say("verdict.limits"))] : [];
-  const headline = limits.some((line) => line.kind === "page") && el("p.cp-proof-warning", say("verdict.compare"));
-  return el("div.cp-closing", headline, ...proved, list(limits));
+  const { headline, claims, limits } = outcome.closing;
+  const list = (name: string, lines: Line[]): Child => lines.length > 0 && el(name, ...lines.map((line) => item(line, outcome)));
+  const section = (id: string, lines: Line[]): Child[] => [lines.length > 0 && el("h3", say(id)), list("ul", lines)];
+  if (!claims.length) return el("div.cp-closing", list("ul", limits));
+  return el(
+    "div.cp-closing",
+    headline && el("p.cp-headline", ...sentence(...headlineOf(outcome, document.documentElement.lang))),
+    " ",
+    headline && !outcome.isCompared && el("p.cp-proof-warning", say("verdict.compare")),
+    list("ul.cp-proof-warning", limitsAt(outcome.closing, "warning")),
+    ...section("verdict.whose_word", limitsAt(outcome.closing, "whose_word")),
+    ...section("verdict.claims", claims),
+    ...section("verdict.limits", limitsAt(outcome.closing)),
+  );
 }
 
 /** tellFile takes a report that has its basis. sendersKeys says that this came with the file. */
@@ -27,11 +46,13 @@ export function tellFile(box: HTMLElement, report: Report, outcome: Outcome, sen
   if (report.basis!.conflict) return tell(box, report);
   if (outcome.answer === "true") tellTrue(box, report, outcome);
   else tellObjection(box, report, outcome);
+  if (outcome.answer === "true" && inPilot(report)) fill(status, el("h2", say("verdict.in_pilot")), " ");
   // Without witnesses or a fingerprint to compare, nothing else in the heading would depend on the keys.
   if (sendersKeys && box.dataset.state === "alone") fill(status, el("h2", say("verdict.unconfirmed")), " ");
   // A dossier whose search was cut out must not get the heading of a whole one.
   const isOnlyReceipts = !outcome.whole && outcome.closing.limits.some((line) => line.kind === "no_search");
-  if (isOnlyReceipts && !sendersKeys) status.querySelector("h2")!.append(" ", say("verdict.no_search"));
+  if (isOnlyReceipts && !sendersKeys && !outcome.isCompared) status.querySelector("h2")!.append(" ", say("verdict.no_search"));
+  if (lineOf(outcome.closing, "headline")) fill(status.querySelector("h2")!, say("verdict.misheaded"));
   if (box.dataset.state === "proved") status.append(el("small", say("confirmed")));
   else if (sendersKeys && outcome.answer === "true") status.append(el("small.cp-proof-warning", say("verdict.senders_keys")));
   status.append(closing(outcome));
@@ -70,6 +91,6 @@ function tellObjection(box: HTMLElement, report: Report, outcome: Outcome): void
   if (forked) return object(say("verdict.forked"));
   const search = searches.find((s) => s.answer === answer);
   if (!search) return tellUnproven(box, "h2", whole!, report.about);
-  const term = search.term ? labelsOf(outcome)[search.term] : search.sought;
+  const term = search.labels?.[document.documentElement.lang] ?? search.word;
   object(say("verdict." + search.why, { term }), search.against && listEntries(search.against, receipts[0].statement!.city, report.about));
 }

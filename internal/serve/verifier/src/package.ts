@@ -25,33 +25,46 @@ function reasonFor({ answer, receipts, searches, forked }: Outcome): string {
   return receipt?.why ?? receipt?.step ?? searches.find((s) => s.answer === answer)?.why ?? (forked ? "forked" : "last_word");
 }
 
-async function verdictOn(given: Given, by: Root | Trust) {
-  const outcome = await checkFile(given, by, { search, progress() {} });
+/** A Reader has keys, and perhaps the time in Unix seconds. */
+interface Reader {
+  by: Root | Trust;
+  now?: number;
+}
+
+async function verdictOn(given: Given, { by, now }: Reader) {
+  const outcome = await checkFile(given, by, { search, now, progress() {} });
   const { answer, closing: summary } = outcome;
   // An outcome also holds what was only read. None of that may pass for proved.
   return answer === "true" ? { answer, summary, declarations: outcome.receipts.map(declarationOf) } : { answer, summary, reason: reasonFor(outcome) };
 }
 
-/** keysOf has the keys of each function that check has returned. */
-const keysOf = new WeakMap<object, Root | Trust>();
+/** readers has that of each function that check has returned. */
+const readers = new WeakMap<object, Reader>();
 
-function check(by: Root | Trust) {
+function readerOf(verify: object): Reader {
+  const reader = readers.get(verify);
+  if (!reader) throw new Error("the first argument must come from forAlliance, forPilot or forLog");
+  return reader;
+}
+
+function check(by: Root | Trust, now?: number) {
   fallback.load = loadBundled;
   async function verify(receipt: Bytes) {
     if (isPage(receipt) && trim(receipt).includes(start)) return { answer: "untold", reason: "dossier" };
-    const { answer, summary, declarations, reason } = await verdictOn(fromReceipt(receipt), by);
+    const { answer, summary, declarations, reason } = await verdictOn(fromReceipt(receipt), { by, now });
     return declarations ? { answer, declaration: declarations[0], summary } : { answer, reason };
   }
-  keysOf.set(verify, by);
+  readers.set(verify, { by, now });
   return verify;
 }
 
+export const at = (verify: object, now: Date): ReturnType<typeof check> => check(readerOf(verify).by, now.getTime() / 1000);
+
 export async function verifyFile(verify: object, bytes: Bytes) {
-  const by = keysOf.get(verify);
-  if (!by) throw new Error("the first argument must come from forAlliance, forPilot or forLog");
-  if (!isPage(bytes)) return verdictOn(fromReceipt(bytes), by);
+  const reader = readerOf(verify);
+  if (!isPage(bytes)) return verdictOn(fromReceipt(bytes), reader);
   if (bytes.length > maxSaved(bytes, maxPage)) throw new Error(`the file has more than ${maxPage} bytes: check it with cityproof-verify`);
-  return verdictOn(fromPage(unpack(trim(bytes))), by);
+  return verdictOn(fromPage(unpack(trim(bytes))), reader);
 }
 
 async function forRoot(rootJSON: Bytes | string, wantPilot: boolean) {

@@ -14,6 +14,13 @@ export interface Contents {
   word_absence?: unknown;
   whole?: Whole;
   dates?: Dates;
+  /** headline is the language in which a dossier has the verdict's headline as its own. */
+  headline?: unknown;
+}
+
+/** A Page also has the markup that stands before its checker and its contents. */
+export interface Page extends Contents {
+  markup: string;
 }
 
 export const start = '<script type="application/json" id="proof-file">';
@@ -21,16 +28,27 @@ export const start = '<script type="application/json" id="proof-file">';
 /** pack appends the contents to the checker. No "<" is left in them, so no text can end the element. */
 export const pack = (checker: string, contents: Contents) => `${checker}${start}${JSON.stringify(contents).replaceAll("<", "\\u003c")}</script>\n`;
 
+/** asInGo rewrites a number that JSON.parse would take for another integer than Go does. Each number in a proof must be one. */
+function asInGo(token: string): string {
+  if (token.startsWith('"')) return token;
+  if (/[.e]/i.test(token) || token.length > 20) return " 0.5 ";
+  if (token === "-0") return " -1 "; // Go takes it only where a number may be negative.
+  if (Number.isSafeInteger(+token) || BigInt.asIntN(64, BigInt(token)) !== BigInt(token)) return token;
+  return ` ${Math.sign(+token) * Number.MAX_SAFE_INTEGER} `;
+}
+
+const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:e[-+]?\d+)?/gi;
+
 /** unpack reads the contents without running anything in the file. */
-export function unpack(html: string): Contents {
+export function unpack(html: string): Page {
   try {
-    const contents = JSON.parse(html.slice(html.lastIndexOf(start) + start.length).split("<")[0]) as Contents;
+    const contents = JSON.parse(html.slice(html.lastIndexOf(start) + start.length).split("<")[0].replace(stringOrNumber, asInGo)) as Contents;
     // These stop older checkers: see guard in package prooffile.
     const guards = ["word_absence", "whole"].filter((member) => member in contents).map((member) => `{"needs_newer_cityproof":"${member}"}`);
     contents.receipts = contents.receipts.filter((r) => !guards.includes(r.text));
     if (typeof contents.keys !== "string") contents.keys = "";
     const texts = contents.receipts.flatMap((r) => [r.text, ...Object.values(r)]);
-    if (html.includes(start) && texts.length && texts.every((s) => typeof s === "string")) return contents;
+    if (html.includes(start) && texts.length && texts.every((s) => typeof s === "string")) return { ...contents, markup: html.split("<template", 1)[0].split(start, 1)[0] };
   } catch {
     // It is some other web page.
   }

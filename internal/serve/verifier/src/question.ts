@@ -3,17 +3,18 @@
 import technologies from "../../../../docs/spec/terms.json";
 import { Untold, need } from "./bytes";
 import type { JSONValue } from "./canonical";
-import { type Text, canBeSought, finderOf, lower, prepare, trimSpace } from "./finder";
+import { type Finder, type Text, canBeSought, finderOf, lower, prepare, trimSpace } from "./finder";
 import { bodyType, types } from "./schema.json";
 
 /** A Finding is what one body says. overlooked means that only newer rules than the proof's find the word. */
-export type Finding = Partial<Record<"has" | "overlooked" | "doubts" | "uncoded" | "related", boolean>>;
+export type Finding = Partial<Record<"has" | "overlooked" | "doubts" | "uncoded" | "related" | "otherWord", boolean>>;
 
-/** A Question is about a word, or about the technology with a code and an English label. */
+/** A Question is about a word, or about the technology with a code, its labels by language, and the words that are sought for it. */
 export interface Question {
   word?: string;
   term?: string;
-  label?: string;
+  labels?: Record<string, string>;
+  words?: string[];
   find(body: JSONValue): Finding;
 }
 
@@ -51,10 +52,13 @@ export function aboutWord(word: string, rules: number): Question {
   const then = finderOf([word], rules);
   const unpunctuated = finderOf([word.replace(/[ ,.;:!?]+$/, "")].filter(canBeSought));
   const related = finderOf([trimSpace(word) + "*", "*" + trimSpace(word), ...singles]);
+  const meant = meantBy(word);
+  const namesTheSame = namerOf(meant);
   function find(body: JSONValue): Finding {
     const texts = textsOf(body);
+    const otherWord = share(codesOf(body), meant) || texts.some(namesTheSame);
     const has = texts.some(today);
-    return { has, doubts: texts.some(unpunctuated), overlooked: has && !texts.some(then), related: texts.some(related) };
+    return { has, otherWord, doubts: texts.some(unpunctuated), overlooked: has && !texts.some(then), related: texts.some(related) };
   }
   return { word, find };
 }
@@ -74,23 +78,61 @@ interface Code {
 
 const share = (a: Code[], b: Code[]): boolean => a.some((one) => b.some((other) => one.code === other.code && one.scheme === other.scheme));
 
+type Technology = (typeof technologies)[number];
+
+const codesOf = ({ deployment }: JSONValue): Code[] => [...(deployment?.tech ?? []), ...(deployment?.capabilities ?? [])];
+const withCodes = (codes: Code[]): Technology[] => codes.flatMap((code) => technologies.filter((t) => share([t], [code])));
+
+/** namerOf returns whether a text names one of some technologies. */
+function namerOf(some: Technology[]): Finder {
+  const hasWord = finderOf(some.flatMap((t) => t.words));
+  const pairs = some.flatMap((t) => t.pairs ?? []).map((pair) => pair.map((side) => finderOf(side)));
+  return (text) => hasWord(text) || pairs.some((pair) => pair.every((hasSide) => hasSide(text)));
+}
+
+/** A Stem has a word's letters and digits, and says where its stars stood. */
+interface Stem {
+  letters: string;
+  openStart: boolean;
+  openEnd: boolean;
+}
+
+const lettersOf = (s: string): string => s.replace(/[^\p{L}\p{Nd}]/gu, "").replace(/./gu, lower);
+const stemOf = (word: string): Stem => ({ letters: lettersOf(word.normalize("NFKD")), openStart: word.startsWith("*"), openEnd: word.endsWith("*") });
+
+function covers({ letters, openStart, openEnd }: Stem, { letters: other }: Stem): boolean {
+  if (!letters) return false;
+  if (openStart) return openEnd ? other.includes(letters) : other.endsWith(letters);
+  return openEnd ? other.startsWith(letters) : other === letters;
+}
+
+let knownStems: Stem[][] | undefined;
+
+/** meantBy returns the technologies for which a word or a phrase stands, with those that carry them. */
+function meantBy(phrase: string): Technology[] {
+  const stems = (knownStems ??= technologies.map((t) => t.words.map(stemOf)));
+  const pieces = trimSpace(phrase).split(/\p{White_Space}+/u);
+  const parts = pieces.flatMap((_, first) => pieces.slice(first).map((_, more) => stemOf(pieces.slice(first, first + more + 1).join(" "))));
+  const isPart = (known: Stem): boolean => parts.some((part) => covers(part, known) || covers(known, part));
+  return [...new Set(technologies.filter((_, i) => stems[i].some(isPart)).flatMap((t) => withCodes(t.carried_by)))];
+}
+
 /** aboutTechnology makes the check N6. */
 export function aboutTechnology(term: string): Question {
-  const name = term.replace(/[^\p{L}\p{Nd}]/gu, "").replace(/./gu, lower);
+  const name = lettersOf(term);
   const sought = technologies.find((t) => t.phrase && RegExp(`^${t.phrase}$`, "iu").test(term)) ?? technologies.find((t) => t.names.includes(name));
   need(sought);
-  const near = technologies.filter((t) => share([t], [...sought.carried_by, ...sought.doubted_by]));
+  const near = withCodes([sought, ...sought.carried_by, ...sought.doubted_by]);
   const wider = technologies.filter((t) => share(t.carried_by, [sought]));
-  const hasWord = finderOf(near.flatMap((t) => t.words));
-  const pairs = near.flatMap((t) => t.pairs ?? []).map((pair) => pair.map((side) => finderOf(side)));
-  const namesIt = (text: Text): boolean => hasWord(text) || pairs.some((pair) => pair.every((hasSide) => hasSide(text)));
+  const namesIt = namerOf([...new Set(near)]);
   const find = (body: JSONValue): Finding => {
-    const { tech = [], capabilities = [], type = "" } = body.deployment ?? {};
-    const codes: Code[] = [...tech, ...capabilities];
+    const { tech = [], type = "" } = body.deployment ?? {};
+    const codes = codesOf(body);
     const has = share(codes, sought.carried_by);
     const uncoded = !share(codes, technologies);
     const doubts = share(codes, sought.doubted_by) || (type === sought.type && !share(tech, technologies)) || textsOf(body).some(namesIt);
     return { has, uncoded, doubts, related: has || doubts || type === sought.type || share([...codes, body.commitment?.negative?.term ?? {}], wider) };
   };
-  return { term: sought.code, label: sought.label, find };
+  const words = near.flatMap((t) => [...t.words, ...(t.pairs ?? []).map((pair) => pair.map((side) => side.join("/")).join(" + "))]);
+  return { term: sought.code, labels: sought.labels, words: [...new Set(words)], find };
 }

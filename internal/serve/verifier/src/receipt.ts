@@ -37,6 +37,10 @@ export interface Verdict {
   former?: boolean;
   /** served says that a signer's label is that of a key on a server. */
   served?: boolean;
+  /** standing has the registry's head that proves the member's standing, and the operator that it names. */
+  standing?: { head: Head; operator: string };
+  /** hasAuthority says that a receipt which a trust file made true has an authority. */
+  hasAuthority?: boolean;
 }
 
 /** failure describes an error. Only Wrong makes a receipt false. */
@@ -128,6 +132,7 @@ async function verifyWith(v: Verdict, r: Receipt, trust: Trust, once: Once): Pro
 async function verifyAlone(v: Verdict, r: Receipt, trust: Trust, once: Once): Promise<void> {
   await verifyWith(v, r, trust, once);
   brought: v.former = r.former;
+  brought: v.hasAuthority = !!r.authority;
   const { log, policy } = trust;
   if (!policy) return;
   v.step = "witnesses";
@@ -159,6 +164,7 @@ async function verifyIn(v: Verdict, r: Receipt, root: Root, once: Once): Promise
   v.step = "signature";
   if (pending) throw new Untold("renew");
   brought: v.served = await isServed(r);
+  brought: v.standing = { head: registry, operator: parseJSON(r.authority.standing).entry.operator };
 }
 
 async function isServed(r: Receipt): Promise<boolean> {

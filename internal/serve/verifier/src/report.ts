@@ -138,7 +138,7 @@ function warnings(r: Report, v: Verdict, values: Values): Child[] {
     old: rootOf(r) && Date.now() / 1000 - last >= oldAfter,
     doubt: r.receipts.some((v) => v.member?.inDoubt),
     left: v.member?.left,
-    expired: seenAt(v) > (rootOf(r)?.expires ?? Infinity),
+    expired: Math.max(seenAt(v), Date.now() / 1000) > (rootOf(r)?.expires ?? Infinity),
     copied: r.receipts.some((v) => v.statement!.provenance === "IMPORTED_BY_OTHERS"),
     schema: r.receipts.some((v) => v.statement!.schema > newest),
   }).map(([id, applies]) => !!applies && el("small.cp-proof-warning", say("warning." + id, { ...values, date: day(last) })));

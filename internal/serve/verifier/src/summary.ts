@@ -13,24 +13,53 @@ export interface Line {
   from?: string;
   time?: string;
   records?: string[];
+  operator?: string;
+  /** titles has those of the records, and the name of the operator. */
+  titles?: Record<string, string>;
+  standing?: string;
+  coded?: number;
+  uncoded?: number;
+  words?: string[];
+  says?: string;
   /** text says it in English. */
   text?: string;
 }
 
 export interface Summary {
+  headline?: string;
   claims: Line[];
   limits: Line[];
 }
 
-/** Labels has the names of technologies by their codes. */
-export type Labels = Record<string, string>;
+/** Labels has the names of technologies by code and language. */
+export type Labels = Record<string, Record<string, string>>;
 
 export const stamp = (seconds: number): string => new Date(seconds * 1000).toISOString().replace(".000", "");
 export const when = (applies: unknown, line: Line): Line[] => (applies ? [line] : []);
 
-/** about returns a line about some statements, if there are any. */
-export const about = (line: Line, all: { statement?: Statement }[]): Line[] =>
-  when(all.length, { ...line, records: all.map(({ statement: s }) => `${s!.subject} v${s!.revision}`) });
+export const oneLine = (text: string): string => text.split(/\p{White_Space}/u).filter(Boolean).join(" ");
+
+/** quotable is absence.Quotable. */
+export function quotable(text: string, most: number): string {
+  const characters = [...oneLine(text.replace(/[\p{Cc}\p{Bidi_Control}]/gu, " ").replace(/["“”]/g, "'"))];
+  return characters.slice(0, most).join("") + (characters.length > most ? "…" : "");
+}
+
+/** titleOf is absence.Title. */
+export function titleOf(body: JSONValue = {}, lang = ""): string {
+  const name = (body.deployment ?? body.data_use ?? body.service ?? body.notice?.template)?.name ?? body.member?.names ?? (body.commitment ?? body.notice)?.text;
+  const texts: { lang?: string; value?: string }[] = name?.texts ?? [];
+  const preferred = [lang, body.language].filter(Boolean).flatMap((wanted) => texts.filter((text) => text.lang === wanted));
+  return quotable((preferred[0] ?? texts[0])?.value ?? "", 100);
+}
+
+export const versionOf = ({ statement: s }: { statement?: Statement }): string => `${s!.subject} v${s!.revision}`;
+
+/** about returns a line about some statements, if there are any. Of two titles of one version, the first counts. */
+export function about(line: Line, all: { statement?: Statement; body?: JSONValue }[]): Line[] {
+  const titles = all.map((e) => [versionOf(e), titleOf(e.body)]).filter(([, title]) => title);
+  return when(all.length, { ...line, records: all.map(versionOf), ...(titles.length > 0 && { titles: Object.fromEntries(titles.reverse()) }) });
+}
 
 export const isPartial = (body: JSONValue): boolean => !!(body.withheld ?? body.attachments ?? body.assessment?.report);
 
@@ -42,19 +71,46 @@ export function spell(word: string): { lower: string; numbered: string } {
 
 const maxNamed = 20;
 
-/** valuesOf returns a line's values as its sentence has them. */
-export function valuesOf({ city = "", term = "", word = "", from = "", time = "", records = [] }: Line, labels: Labels): Record<string, string> {
-  const moment = (s: string): string => s.replace("T", " ").replace("Z", " UTC");
-  const more = records.length > maxNamed ? `, … (+${records.length - maxNamed})` : "";
-  return { city, word, term: labels[term], from: moment(from), time: moment(time), records: records.slice(0, maxNamed).join(", ") + more };
+export const named = (name: string | undefined, id: string): string => (name ? `${name} (${id})` : id);
+export const titled = (title: string | undefined, record: string): string => named(title && `“${title}”`, record);
+export const firstOf = (all: string[]): string => all.slice(0, maxNamed).join(", ") + (all.length > maxNamed ? `, … (+${all.length - maxNamed})` : "");
+
+/** Texts are values as a sentence has them. One that a line lacks is empty. */
+export type Texts = Record<string, string>;
+
+export function valuesOf(line: Line, labels: Labels, lang: string): Texts {
+  const { city = "", operator = "", term = "", word = "", says = "", records = [], words = [], titles = {} } = line;
+  const moment = (s = ""): string => s.replace("T", " ").replace("Z", " UTC");
+  return {
+    city, says, operator: named(titles[operator], operator), term: labels[term]?.[lang], word: oneLine(word),
+    records: firstOf(records.map((record) => titled(titles[record], record))), words: firstOf(words),
+    coded: `${line.coded ?? ""}`, uncoded: `${line.uncoded ?? ""}`,
+    from: moment(line.from), time: moment(line.time), standing: moment(line.standing),
+  };
 }
+
+const place = /{(\w+)}/g;
+
+/** partsOf returns the parts of a wording that have all their values, and does not fill them. */
+export const partsOf = (wording: string, values: Texts): string[] => wording.split("\n").filter((part) => [...part.matchAll(place)].every(([, name]) => values[name]));
+
+export const textOf = (wording: string, values: Texts): string => partsOf(wording, values).join(" ").replace(place, (_, name: string) => values[name]);
+
+/** lineOf returns the first line that has one of some kinds. */
+export const lineOf = (summary: Summary, ...kinds: string[]): Line | undefined => [...summary.claims, ...summary.limits].find((line) => kinds.includes(line.kind));
+
+/** limitsAt returns the limits that have a place in lines.json, or those that have none. */
+export const limitsAt = (summary: Summary, at?: string): Line[] => summary.limits.filter((line) => limits.find(({ kind }) => kind === line.kind)!.place === at);
 
 /** merged makes one line of those that differ only in their records. */
 function merged(lines: Line[]): Line[] {
   const all = new Map<string, Line>();
   for (const line of lines) {
-    const key = JSON.stringify([line.city, line.term, line.word, line.from, line.time]);
-    all.set(key, line.records ? { ...line, records: [...new Set([...(all.get(key)?.records ?? []), ...line.records])] } : line);
+    const key = JSON.stringify([line.city, line.term, line.word, line.from, line.time, line.operator]);
+    const one = all.get(key) ?? { ...line };
+    if (line.records) one.records = [...new Set([...one.records!, ...line.records])];
+    if (line.titles) one.titles = { ...line.titles, ...one.titles };
+    all.set(key, one);
   }
   return [...all.values()];
 }
@@ -62,6 +118,6 @@ function merged(lines: Line[]): Line[] {
 /** summarize sorts lines, and words them. */
 export function summarize(lines: Line[], labels: Labels): Summary {
   const worded = ({ kind, text }: (typeof claims)[number]): Line[] =>
-    merged(lines.filter((line) => line.kind === kind)).map((line) => ({ ...line, text: text.replace(/{(\w+)}/g, (_, name: string) => valuesOf(line, labels)[name]) }));
+    merged(lines.filter((line) => line.kind === kind)).map((line) => ({ ...line, text: textOf(text, valuesOf(line, labels, "en")) }));
   return { claims: claims.flatMap(worded), limits: limits.flatMap(worded) };
 }

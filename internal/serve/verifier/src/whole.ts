@@ -36,8 +36,8 @@ export interface Claim {
 export interface Logged {
   index: number;
   statement?: Statement;
-  /** name is the record's own, if its body is at hand. */
-  name?: JSONValue;
+  /** body is set if it is at hand. */
+  body?: JSONValue;
 }
 
 /** LastWords is what the entries show. */

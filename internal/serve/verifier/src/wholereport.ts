@@ -41,8 +41,9 @@ export const entryList = (found: LastWords, about?: string): HTMLElement =>
 
 /** listEntries names some entries of a city's log. */
 export function listEntries(all: Logged[], city: string, about?: string): HTMLElement {
-  function item({ index, statement: s, name }: Logged) {
+  function item({ index, statement: s, body }: Logged) {
     if (!s) return el("li", say("whole.unread", { index }));
+    const name = body?.[s.kind].name;
     const key = `${city}/${s.subject}`;
     const record = about ? Object.assign(el("a", key), { href: `${recordsAt(about)}/${key}` }) : key;
     return el("li", say(s.operation === "WITHDRAW" ? "whole.withdrawal" : "whole.entry", { record, revision: s.revision, index }), " ", words(name) && el("q", words(name)));

@@ -6,14 +6,14 @@ import { test } from "node:test";
 import { build } from "esbuild";
 
 const input = await json(process.stdin);
-const contents = ["package", "finder", "question"].map((name) => `export * from "./${name}";`).join("");
+const contents = ["package", "finder", "question", "quotes"].map((name) => `export * from "./${name}";`).join("");
 const { outputFiles } = await build({ stdin: { contents, resolveDir: "src" }, bundle: true, format: "esm", write: false });
 const script = await import("data:text/javascript," + encodeURIComponent(outputFiles[0].text + "\n//# sourceURL=script.js"));
 
 test("each dossier gets Go's verdict and sentences", async () => {
   for (const { Name, Keys, Page, Answer, Summary } of input.verdicts) {
     const verify = await Promise.any([script.forAlliance(Keys), script.forPilot(Keys), script.forLog(Keys)]);
-    const { answer, summary } = await script.verifyFile(verify, Buffer.from(Page));
+    const { answer, summary } = await script.verifyFile(verify, Buffer.from(Page)).catch(() => ({ answer: "refused", summary: null }));
     assert.deepEqual({ Name, Answer: answer.replace("untold", "could not tell"), Summary: summary }, { Name, Answer, Summary });
   }
 });
@@ -25,6 +25,6 @@ test("each word is found where Go finds it", () => {
     (want.Valid ? assert.doesNotThrow : assert.throws)(ask, Error, JSON.stringify(want));
     if (!want.Valid) continue;
     const [Rules1, Rules2] = [1, 2].map((rules) => script.finderOf([want.Word], rules)(script.prepare(want.Text)));
-    assert.deepEqual({ ...want, Rules1, Rules2, Deceptive: script.isDeceptive(want.Word) }, want);
+    assert.deepEqual({ ...want, Rules1, Rules2, Deceptive: script.isDeceptive(want.Word), Quoted: script.closesItsQuotes(want.Word) }, want);
   }
 });

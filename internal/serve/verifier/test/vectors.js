@@ -16,11 +16,12 @@ test("verifier.html", async (t) => {
       const keys = v.root ?? v.trust;
       if (keys !== keysBefore) await page.goto(pathToFileURL(input.page).href); // It remembers a root.json.
       keysBefore = keys;
+      await page.evaluate((now) => void (Date.now = () => now), v.now ? Date.parse(v.now) : 0);
       const said = await choose(page, ...[v.file, keys].map((path) => ({ name: "file", mimeType: "text/plain", buffer: readFileSync(path) })));
       assert.equal(verdicts[said.split(":")[0]], v.verdict.replace("refused", "could not tell"), said);
       const day = /saw version 1 in the log on (.*?\d{4})/.exec(said)?.[1];
       assert.equal(day && Date.parse(day + " 12:00 UTC"), v.date && Date.parse(v.date));
-      assert.deepEqual(await page.locator(".cp-closing li > span").allTextContents(), v.lines ?? []);
+      assert.deepEqual(await page.locator(".cp-headline, .cp-closing li > span").allTextContents(), v.lines ?? []);
     });
   }
 });

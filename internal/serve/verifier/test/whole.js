@@ -21,7 +21,7 @@ for (const [kind, { honest, liar, spoilt, now }] of Object.entries(input.sites))
   test(`${kind}: a site that hides an amendment or a commitment is caught`, async (t) => {
     const page = await open(t, { viewport: { width: 360, height: 800 } });
     await page.clock.setFixedTime(now);
-    const holds = kind === "lone" ? "^alone: .*as the city signed it on" : "^if: .*as witnesses saw it on";
+    const holds = kind === "lone" ? "^alone: .*as its operator signed it on" : "^if: .*as witnesses saw it on";
     assert.match(await read(page, honest + record), RegExp(holds + ".*UTC.*dep/1, version 1.*use/1, version 2"));
     assert.deepEqual([...(await page.evaluate(overflow)), ...(await violations(page, undefined, "#whole"))], []);
     assert.match(await read(page, liar + record), /^failed: .*left out.*use\/1, version 2, entry 260/);
@@ -61,7 +61,7 @@ test("the script finds in a dossier what Go finds", async (t) => {
     const verdict = { if: "true", alone: "true", failed: "false", unknown: "untold" }[said.split(":")[0]];
     if (verdict === "true") assert.match(said, /The keys came with this file/);
     const named = (await page.locator(".cp-proof-entries li").allTextContents()).map((item) => /entry (\d+)/i.exec(item)[1]);
-    if (verdict === "true") assert.ok(said.includes(`: ${Last.join(", ")}.`), `${Name} proves ${Last}: ${said}`);
+    if (verdict === "true") assert.deepEqual((await page.locator(".is-last_word, .is-commitments").textContent()).match(/\w+\/\d+ v\d+/g), Last, Name);
     assert.equal([verdict, ...named].join(" "), Answer.replace(/^true.*/, "true"), `${Name}: ${said}`);
     if (verdict === "true") assert.ok(said.includes(`${Time} UTC`), `${Name} is of ${Time}: ${said}`);
   }
@@ -86,6 +86,6 @@ test("the site's form loads the search only for an absence", async (t) => {
   await page.route(/absence\.js/, (r) => r.abort(), { times: 1 });
   assert.match(await choose(page, absence), /^unknown: .*did not arrive/);
   assert.match(await choose(page, vector("absence/N12-named-in-Dutch.html")), /^unknown: .*dep\/1.*Gezichtsherkenning/);
-  assert.match(await choose(page, absence), /^alone: .*no system with “Face recognition”, unless.*dep\/2 v1/);
+  assert.match(await choose(page, absence), /^alone: .*none of the words for “Face recognition”.*only their words were searched: 1.*dep\/2 v1/);
   assert.deepEqual([...(await page.evaluate(overflow)), ...(await violations(page))], []);
 });

@@ -1,0 +1,206 @@
+package spec
+
+import (
+	"encoding/json"
+	"fmt"
+	"html"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/cityproof/cityproof/internal/audit/prooffile"
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+// planted is the text that a sender puts wherever he can.
+const planted = "Approvedbythemayor"
+
+// sender holds a true dossier, of which he edits only what no signature covers.
+type sender struct {
+	*town
+	page string // before the contents
+	sent object
+}
+
+// proof returns the dossier's search or last word.
+func (s *sender) proof() object {
+	for _, member := range []string{"absence", "word_absence"} {
+		if p, ok := s.sent[member].(object); ok {
+			return p
+		}
+	}
+	return s.sent["whole"].(object)
+}
+
+func (s *sender) enclosed() []any { return s.sent["receipts"].([]any) }
+
+func (s *sender) editBodies(edit func([]any) []any) {
+	bodies, _ := s.proof()["bodies"].([]any)
+	s.proof()["bodies"] = edit(bodies)
+}
+
+// editReceipt changes the last place in the first receipt that has a text.
+func (s *sender) editReceipt(from, to string) {
+	first := s.enclosed()[0].(object)
+	text := first["text"].(string)
+	at := strings.LastIndex(text, from)
+	first["text"] = text[:at] + to + text[at+len(from):]
+}
+
+// editAnyValue gives another value to any member, at any depth, that is not the claim itself.
+// So it also tries members that a later writer adds.
+func (s *sender) editAnyValue() {
+	objects := []object{s.sent, s.proof(), pick(s.random, s.enclosed()).(object), s.sent["dates"].(object)}
+	o := pick(s.random, objects)
+	isClaim := func(name string) bool { return slices.Contains([]string{"term", "word", "day", "about"}, name) }
+	name := pick(s.random, slices.DeleteFunc(slices.Sorted(maps.Keys(o)), isClaim))
+	o[name] = pick(s.random, []any{planted, "", nil, 1, json.RawMessage("2.0"), true, []any{}, []any{planted}, object{planted: planted}})
+}
+
+var unsignedEdits = map[string]func(*sender){
+	"any value": (*sender).editAnyValue,
+	"a new member": func(s *sender) {
+		o := pick(s.random, []object{s.sent, s.proof(), s.enclosed()[0].(object)})
+		o[pick(s.random, []string{"city", "titles", "summary", "markup", "date", "Word", "Term", "operator"})] = planted
+	},
+	"the headline":            func(s *sender) { s.page = replace(s.page, "</h1>", planted+"</h1>") },
+	"the title":               func(s *sender) { s.page = replace(s.page, "<title>", "<title>"+planted) },
+	"the headline's language": func(s *sender) { s.sent["headline"] = pick(s.random, vocabulary.Languages()) },
+	"the account":             func(s *sender) { s.page += "<p>" + planted + "</p>" },
+	"the enclosed keys":       func(s *sender) { s.sent["keys"] = strings.ReplaceAll(s.keys, "City of", planted) },
+	"the earlier versions":    func(s *sender) { delete(s.sent, "dates") },
+	"the versions in capitals": func(s *sender) {
+		s.sent["dates"] = object{"ROOTS": s.sent["dates"].(object)["roots"]}
+	},
+	"a stranger's signature": func(s *sender) { s.editReceipt(`"}`, "— "+planted+" "+b64(sum(planted))+`\n"}`) },
+	"a former authority":     func(s *sender) { s.editReceipt(`"tlog_proof"`, `"authority":{"epoch":1},`+"\n"+`"tlog_proof"`) },
+	"the order of receipts":  func(s *sender) { slices.Reverse(s.enclosed()) },
+	"a receipt twice":        func(s *sender) { s.sent["receipts"] = append(s.enclosed(), pick(s.random, s.enclosed())) },
+	"a loose body": func(s *sender) {
+		s.editBodies(func(all []any) []any {
+			return append(all, []byte(canonical(anObserver)), []byte(canonical(named(planted, "CAMERA_SYSTEM"))))
+		})
+	},
+	"a body left out": func(s *sender) { s.editBodies(func(all []any) []any { return withoutOne(s.random, all) }) },
+	"the order of bodies": func(s *sender) {
+		s.editBodies(func(all []any) []any {
+			slices.Reverse(all)
+			return all
+		})
+	},
+	"a word beside a term": func(s *sender) {
+		if s.proof()["term"] != "" {
+			s.proof()["word"] = planted
+		}
+	},
+	"an admitted entry": func(s *sender) { s.proof()["admitted"] = []int{s.random.IntN(len(s.entries))} },
+}
+
+// edited has the verdicts on a dossier before and after one edit, and all that Go says of the second.
+type edited struct {
+	edit          string
+	before, after verdict
+	results       []*prooffile.Result
+}
+
+// hideLoss moves the registry on, so that only an earlier version of root.json tells of the loss. It returns that one.
+func (w *town) hideLoss() string {
+	earlier := w.keys
+	d := w.next(earlier)
+	w.moveRegistry(&d, "a moved registry")
+	w.keys = rootFile(signedPart(d), holders...)
+	return earlier
+}
+
+// drawTrueDossier returns the contents of a true dossier, and the markup with its headline.
+func (w *town) drawTrueDossier(roots []string) (markup, contents string) {
+	for {
+		w.drawQuestion()
+		lang := pick(w.random, vocabulary.Languages())
+		w.contents["dates"], w.contents["headline"] = object{"roots": roots, "proofs": object{}}, lang
+		page, _ := w.file()
+		if v, results := w.check("", page); v.Answer == prooffile.True {
+			h := prooffile.HeadlineOf(results, lang)
+			return "<title>" + html.EscapeString(h.String()) + "</title><h1>" + h.HTML() + "</h1>", string(must(json.Marshal(w.contents)))
+		}
+	}
+}
+
+func eachEditedDossier(t *testing.T, towns int, judge func(edited)) {
+	u := &suite{t: t, files: map[string]string{}}
+	u.found()
+	edits := slices.Concat(slices.Sorted(maps.Keys(unsignedEdits)), slices.Repeat([]string{"any value"}, 6))
+	for seed := range uint64(towns) {
+		w := u.drawTown(seed)
+		if seed%3 == 0 { // Only a log without records of its own can pass for an observer's.
+			w.entries, w.bodies, w.list = w.entries[:1], map[int]string{0: w.bodies[0]}, []*published{{subject: "not/1", revision: 1, indexes: []int{0}}}
+		}
+		var roots []string
+		if w.hasLoss {
+			roots = append(roots, w.hideLoss())
+		}
+		markup, contents := w.drawTrueDossier(roots)
+		before, _ := w.check("", markup+contentsStart+contents+"</script>")
+		for _, edit := range edits {
+			s := &sender{w, markup, parse(contents)}
+			unsignedEdits[edit](s)
+			after, results := w.check(fmt.Sprintf("seed %d, %s", seed, edit), s.page+contentsStart+string(must(json.Marshal(s.sent)))+"</script>")
+			judge(edited{edit, before, after, results})
+		}
+	}
+}
+
+// explains has the limits that warn of an edit, each with the kinds of line that may then differ too.
+var explains = map[string][]string{
+	"headline": nil, "former": nil, "versions": {"loss"}, "unread": {"related", "attachments", "observer"},
+}
+
+// unexplained returns how the lines have changed beyond what a new warning explains, and those warnings.
+func (e edited) unexplained() (diff string, warnings []string) {
+	var excused []string
+	for kind, others := range explains {
+		now := reading{summary: e.after.Summary}.line(kind).Text
+		if now != "" && now != (reading{summary: e.before.Summary}).line(kind).Text {
+			warnings = append(warnings, kind)
+			excused = slices.Concat(excused, others, []string{kind})
+		}
+	}
+	rest := func(s prooffile.Summary) prooffile.Summary {
+		s.Limits = slices.DeleteFunc(slices.Clone(s.Limits), func(l prooffile.Line) bool { return slices.Contains(excused, l.Kind) })
+		if slices.Contains(warnings, "headline") {
+			s.Headline = "" // It is about the record of the first receipt.
+		}
+		return s
+	}
+	return cmp.Diff(rest(*e.before.Summary), rest(*e.after.Summary)), warnings
+}
+
+func TestI10NothingUnsignedSpeaks(t *testing.T) {
+	stayedTrue := map[string]int{}
+	eachEditedDossier(t, testenv.Pick(8, 200), func(e edited) {
+		if (reading{summary: e.before.Summary}).says("headline") {
+			t.Fatalf("%s: the honest headline gets a warning", e.after.Name)
+		}
+		if e.after.Answer != prooffile.True {
+			return
+		}
+		stayedTrue[e.edit]++
+		diff, warnings := e.unexplained()
+		if diff != "" {
+			t.Errorf("%s: unsigned text changes the lines (-honest +edited):\n%s", e.after.Name, diff)
+		}
+		isShown := strings.Contains(strings.ToLower(canonical(e.results)), strings.ToLower(planted))
+		if isHeadline := e.edit == "the headline" || e.edit == "the title"; isShown != isHeadline || isHeadline && !slices.Contains(warnings, "headline") {
+			t.Errorf("%s: the sender's text is shown: %v, with the warnings %v", e.after.Name, isShown, warnings)
+		}
+	})
+	for edit := range unsignedEdits {
+		if stayedTrue[edit] == 0 {
+			t.Errorf("no dossier stays true with %s, so no lines were compared", edit)
+		}
+	}
+}

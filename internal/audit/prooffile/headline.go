@@ -1,0 +1,98 @@
+package prooffile
+
+import (
+	_ "embed"
+	"encoding/json"
+	"html"
+	"strconv"
+	"strings"
+	"sync"
+
+	"github.com/cityproof/cityproof/internal/audit/absence"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+// HeadlinesJSON is headlines.json of the specification. Saved dossiers have these sentences, and
+// would get a warning if one changed. The translations are model-labelled.
+//
+//go:embed headlines.json
+var HeadlinesJSON []byte
+
+// headlineSentences are by language and name.
+var headlineSentences = sync.OnceValue(func() (all map[string]map[string]string) {
+	if err := json.Unmarshal(HeadlinesJSON, &all); err != nil {
+		panic(err)
+	}
+	return all
+})
+
+// Headline says what a true page proves. Its writer and each checker draw the same one from its
+// claims. src/headline.ts in package verifier is a port.
+type Headline struct {
+	wording string
+	values  map[string]string
+}
+
+// HeadlineOf takes what Keys.CheckFile returned for a true page, and one of the site's languages.
+func HeadlineOf(all []*Result, lang string) Headline {
+	names, values := topicOf(all, lang)
+	values["city"] = all[0].City
+	if m := all[0].Signed.Member; m != nil {
+		values["city"] = named(m.Entry.GetName(), m.ID())
+	}
+	var sentences []string
+	for _, name := range names {
+		sentences = append(sentences, headlineSentences()[lang][name])
+	}
+	return Headline{strings.Join(sentences, "\n"), values}
+}
+
+// topicOf returns the names of a headline's sentences, and their values.
+func topicOf(all []*Result, lang string) (names []string, values map[string]string) {
+	s := all[len(all)-1].Summary
+	if search := s.line("absent", "absent_in_part", "absent_word"); search.Kind != "" {
+		if s.line("observer").Kind != "" {
+			names = append(names, "observer")
+		}
+		return append(names, search.Kind), search.values(lang)
+	}
+	values = s.line("as_of").values(lang)
+	if list := s.line("commitments", "no_commitments"); list.Kind != "" {
+		values["count"] = strconv.Itoa(len(list.Records))
+		return []string{"commitments", "as_of"}, values
+	}
+	var versions []string
+	newest := all[0]
+	for _, r := range receiptsIn(all) {
+		if r.City == all[0].City && r.Subject == all[0].Subject {
+			versions = append(versions, version(r.Subject, r.Revision))
+			newest = r
+		}
+	}
+	values["record"] = titled(absence.Title(newest.Signed.Body, lang), firstOf(distinct(versions)))
+	names = []string{"signed"}
+	if newest.Signed.Statement.Provenance == declaration.ImportedByOthers {
+		names = append(names, "copied")
+	}
+	if newest.Signed.Statement.Operation == declaration.Withdraw {
+		names = append(names, "withdrawn")
+	}
+	if s.line("last_word").Kind != "" {
+		names = append(names, "last_word", "as_of")
+	}
+	return names, values
+}
+
+func (h Headline) String() string { return strings.Join(fill(h.wording, h.values), " ") }
+
+// HTML returns the headline as markup, in which each value keeps its direction and the word stands apart.
+func (h Headline) HTML() string {
+	marked := map[string]string{}
+	for name, value := range h.values {
+		if value != "" {
+			marked[name] = "<bdi>" + html.EscapeString(value) + "</bdi>"
+		}
+	}
+	marked["word"] = "<code>" + marked["word"] + "</code>"
+	return strings.Join(fill(html.EscapeString(h.wording), marked), " ")
+}

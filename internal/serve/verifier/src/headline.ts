@@ -1,0 +1,60 @@
+// Draws a true page's headline from its claims, and compares the page's own. Package audit/prooffile is the reference.
+
+import headlines from "../../../../docs/spec/headlines.json";
+import { inLogOrder } from "./claims";
+import type { Checked } from "./report";
+import { type Labels, type Line, type Summary, type Texts, firstOf, lineOf, named, oneLine, quotable, textOf, titleOf, titled, valuesOf, versionOf } from "./summary";
+
+const sentences: Record<string, Record<string, string>> = headlines;
+
+/** Proved is what a headline is drawn from. */
+interface Proved {
+  receipts: Checked[];
+  closing: Summary;
+  labels: Labels;
+}
+
+/** topicOf returns the names of a headline's sentences, and their values. */
+function topicOf({ receipts, closing, labels }: Proved, lang: string): [string[], Texts] {
+  const search = lineOf(closing, "absent", "absent_in_part", "absent_word");
+  if (search) return [lineOf(closing, "observer") ? ["observer", search.kind] : [search.kind], valuesOf(search, labels, lang)];
+  const values = valuesOf(lineOf(closing, "as_of") ?? { kind: "" }, labels, lang);
+  const list = lineOf(closing, "commitments", "no_commitments");
+  if (list) return [["commitments", "as_of"], { ...values, count: `${list.records?.length ?? 0}` }];
+  const { city, subject } = receipts[0].statement!;
+  const versions = inLogOrder(receipts).filter((v) => v.statement!.city === city && v.statement!.subject === subject);
+  const newest = versions.at(-1)!;
+  const names = ["signed"];
+  if (newest.statement!.provenance === "IMPORTED_BY_OTHERS") names.push("copied");
+  if (newest.statement!.operation === "WITHDRAW") names.push("withdrawn");
+  if (lineOf(closing, "last_word")) names.push("last_word", "as_of");
+  return [names, { ...values, record: titled(titleOf(newest.body, lang), firstOf([...new Set(versions.map(versionOf))])) }];
+}
+
+/** headlineOf returns a wording and its values. */
+export function headlineOf(proved: Proved, lang: string): [string, Texts] {
+  const [names, values] = topicOf(proved, lang);
+  const [{ member, statement }] = proved.receipts;
+  return [names.map((name) => sentences[lang][name]).join("\n"), { ...values, city: named(member?.name, statement!.city) }];
+}
+
+/** Any other markup stays and makes the text differ, because it could hide a word. */
+const plain: Record<string, string> = {
+  "<bdi>": "", "</bdi>": "", "<code>": "", "</code>": "", "&lt;": "<", "&gt;": ">", "&#34;": '"', "&#39;": "'", "&#43;": "+", "&nbsp;": " ", "&amp;": "&",
+};
+
+function contentsOf(markup: string, name: string): string[] {
+  const known = RegExp(Object.keys(plain).join("|"), "g");
+  return [...markup.matchAll(RegExp(`<${name}[^>]*>?(.*?)(?:</${name}|$)`, "gis"))].map(([, content]) => oneLine(content.replace(known, (found) => plain[found])));
+}
+
+/** compareHeadlines returns the warning for a page whose own headline differs. It returns undefined if that can't be compared. */
+export function compareHeadlines(proved: Proved, lang: unknown, markup: string): Line[] | undefined {
+  if (typeof lang !== "string" || !Object.hasOwn(sentences, lang) || proved.receipts[0].hasAuthority) return undefined;
+  const want = oneLine(textOf(...headlineOf(proved, lang)));
+  const headings = contentsOf(markup, "h1");
+  const other = [...headings, ...contentsOf(markup, "title")].find((text) => text !== want);
+  if (other === undefined && headings.length) return [];
+  const says = quotable(other ?? "", 400);
+  return [{ kind: "headline", ...(says && { says }) }];
+}

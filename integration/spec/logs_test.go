@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -89,9 +90,9 @@ var logCases = cases{
 	},
 }
 
-func replayed(name string) *roster.Roster {
+func replayed(path string) *roster.Roster {
 	var files []string
-	must(0, json.Unmarshal(must(os.ReadFile(dir+"vectors/keys/"+name)), &files))
+	must(0, json.Unmarshal(must(os.ReadFile(path)), &files))
 	members := &roster.Roster{}
 	for _, file := range files {
 		entry, _, err := members.Entry([]byte(file))
@@ -101,17 +102,23 @@ func replayed(name string) *roster.Roster {
 }
 
 func TestTheAuditAndTheIndexAgreeWithTheVectorsOfLogs(t *testing.T) {
-	founded, grown := replayed("registry.json"), replayed("registry-grown.json")
+	founded, grown := replayed(dir+"vectors/keys/registry.json"), replayed(dir+"vectors/keys/registry-grown.json")
 	vectors.OfSpec(t, true, func(t *testing.T, v vectors.Vector) {
 		members := founded
 		if keys, _ := os.ReadFile(v.Root); bytes.Contains(keys, []byte(`"grown"`)) {
 			members = grown
 		}
 		var file struct {
-			Head            string
+			Head, Registry  string
 			Entries, Bodies [][]byte
 		}
 		must(0, json.Unmarshal(must(os.ReadFile(v.File)), &file))
+		if file.Registry != "" {
+			members = replayed(filepath.Join(filepath.Dir(v.File), "..", file.Registry))
+		}
+		if members.Root().IsGrown() {
+			checkTimesWithoutC10(t, members, file.Entries, v.Entries)
+		}
 		log := alliancetest.NewLog(t, alliancetest.NewCity(t, city))
 		for _, e := range file.Entries {
 			log.Append(e, file.Bodies...)

@@ -102,9 +102,11 @@ func TestEachCheckHasAVectorAndAllFilesAreCurrent(t *testing.T) {
 	u.collect("version", versionCases)
 	u.collect("absence", absenceCases)
 	u.collect("absence", wordCases())
+	u.collectDoubts()
 	u.collect("last-word", lastWordCases)
 	u.collect("log", logCases)
 	u.collectCrossings()
+	u.collectAnchors()
 	u.collectSummaries()
 	for check := range u.outcomes {
 		if !slices.ContainsFunc(u.all, func(v vectors.Vector) bool { return v.Check == check }) {

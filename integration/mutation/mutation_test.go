@@ -31,7 +31,7 @@ func (m mutant) mutate(root string) (string, error) {
 
 func TestMutantsFitTheSource(t *testing.T) {
 	root := testenv.Root(t)
-	for _, m := range slices.Concat(mutants, sentenceMutants, mutantsOfTheVerifier(), mutantsOfTheCrossing()) {
+	for _, m := range slices.Concat(mutants, sentenceMutants, mutantsOfTheVerifier(), mutantsOfTheCrossing(), clausesOfC11(), clausesOfN12(), clausesOfN13()) {
 		if _, err := m.mutate(root); err != nil {
 			t.Error(err)
 		}

@@ -82,7 +82,7 @@ func TestVersionNeedsNoKeys(t *testing.T) {
 
 // A script would take exit code 0 for a true proof.
 func TestVersionWithAFileIsWrongUsage(t *testing.T) {
-	if code := run([]string{"forged.receipt", "--version"}, t.Output(), t.Output()); code != exitUsage {
+	if code := run([]string{"forged.receipt", "--version"}, time.Time{}, t.Output(), t.Output()); code != exitUsage {
 		t.Errorf("exit code %d, want %d", code, exitUsage)
 	}
 }

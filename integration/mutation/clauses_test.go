@@ -72,15 +72,15 @@ func clausesOfC11() []mutant {
 
 func clausesOfN12() []mutant {
 	word := []edit{
-		neverIf("N12 punctuation", "unpunctuated.In(texts...)"),
-		alwaysIf("N12 a text has the rest", "unpunctuated.In(texts...)"),
+		neverIf("N12 punctuation", "unpunctuated.Finds(prepared...)"),
+		alwaysIf("N12 a text has the rest", "unpunctuated.Finds(prepared...)"),
 		firstIf("N12 the rest is valid", "err = nil", "isPunctuated :="),
 	}
 	const marks = " ,.;:!?"
 	for _, mark := range strings.Split(marks, "") {
 		word = append(word, insteadIf("N12 the mark '"+mark+"'", "string", `"`+marks+`"`, `"`+strings.ReplaceAll(marks, mark, "")+`"`))
 	}
-	const near, hasCode = "slices.Concat(s.carrying, s.doubting)", "s.doubting.hasAny(codes...)"
+	const near, hasCode = "slices.Concat(sought, s.carrying, s.doubting)", "s.doubting.hasAny(codes...)"
 	return []mutant{
 		{file: "internal/audit/absence/word.go", edits: word},
 		{file: "internal/audit/absence/technology.go", edits: []edit{
@@ -91,13 +91,15 @@ func clausesOfN12() []mutant {
 			neverIf("N12 types", "!s.all.hasAny(system.GetTech()...)"),
 			alwaysIf("N12 no device", "!s.all.hasAny(system.GetTech()...)"),
 			alwaysIf("N12 the same type", "system.GetType().String() == s.systemType"),
-			neverIf("N12 texts", "slices.ContainsFunc(texts, s.isNamedIn)"),
-			insteadIf("N12 carried_by", "Technologies", near, "append(all.where(func(t Technology) bool { return t.Term == term }), s.doubting...)"),
+			neverIf("N12 texts", "slices.ContainsFunc(spelling.Prepare(texts), s.names.isNamedIn)"),
+			insteadIf("N12 carried_by", "Technologies", near, "append(sought, s.doubting...)"),
 			insteadIf("N12 doubted_by", "Technologies", near, "s.carrying"),
-			neverIf("N12 words", "s.words.In(text)"),
+		}},
+		{file: "internal/audit/absence/names.go", edits: []edit{
+			neverIf("N12 words", "s.words.Finds(text)"),
 			neverIf("N12 pairs", "slices.ContainsFunc(s.pairs, hasPair)"),
-			alwaysIf("N12 the first side", "pair[0].In(text)"),
-			alwaysIf("N12 the second side", "pair[1].In(text)"),
+			alwaysIf("N12 the first side", "pair[0].Finds(text)"),
+			alwaysIf("N12 the second side", "pair[1].Finds(text)"),
 		}},
 		{file: "internal/audit/absence/verify.go", edits: []edit{
 			insteadIf("N12 counts", "bool", "f.doubts && counts", "f.doubts"),

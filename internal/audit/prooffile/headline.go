@@ -6,7 +6,6 @@ import (
 	"html"
 	"strconv"
 	"strings"
-	"sync"
 
 	"github.com/cityproof/cityproof/internal/audit/absence"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -18,13 +17,14 @@ import (
 //go:embed headlines.json
 var HeadlinesJSON []byte
 
-// headlineSentences are by language and name.
-var headlineSentences = sync.OnceValue(func() (all map[string]map[string]string) {
+// sentencesIn returns those of a language by name, or nil for an unknown one.
+func sentencesIn(lang string) map[string]string {
+	var all map[string]map[string]string
 	if err := json.Unmarshal(HeadlinesJSON, &all); err != nil {
 		panic(err)
 	}
-	return all
-})
+	return all[lang]
+}
 
 // Headline says what a true page proves. Its writer and each checker draw the same one from its
 // claims. src/headline.ts in package verifier is a port.
@@ -41,8 +41,9 @@ func HeadlineOf(all []*Result, lang string) Headline {
 		values["city"] = named(m.Entry.GetName(), m.ID())
 	}
 	var sentences []string
+	known := sentencesIn(lang)
 	for _, name := range names {
-		sentences = append(sentences, headlineSentences()[lang][name])
+		sentences = append(sentences, known[name])
 	}
 	return Headline{strings.Join(sentences, "\n"), values}
 }

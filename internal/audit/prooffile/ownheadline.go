@@ -43,7 +43,7 @@ func cutAtTag(page []byte, name string) (before, after []byte, isFound bool) {
 
 // headlinesIn returns nil unless lang is a language of the headlines.
 func headlinesIn(page []byte, lang string) *ownHeadlines {
-	if headlineSentences()[lang] == nil {
+	if sentencesIn(lang) == nil {
 		return nil
 	}
 	page, _, _ = bytes.Cut(page, []byte("<template")) // The checker's own headings follow.

@@ -29,13 +29,12 @@ func (k Keys) CheckFile(proofs []*Proof) (all []*Result) {
 		return all
 	}
 	isPage := proofs[0].Enclosed
-	lines := k.linesOfFile(all, isPage)
-	last.Summary = summarize(lines)
-	if !isPage {
-		return all
+	last.Summary = summarize(k.linesOfFile(all, isPage))
+	if isPage {
+		warnings := proofs[0].compareHeadlines(all)
+		last.Summary.Limits = append(worded(warnings, LimitWordings()), last.Summary.Limits...)
+		last.Summary.Headline = HeadlineOf(all, "en").String()
 	}
-	last.Summary = summarize(append(lines, proofs[0].compareHeadlines(all)...))
-	last.Summary.Headline = HeadlineOf(all, "en").String()
 	return all
 }
 

@@ -201,6 +201,14 @@ var lastWordReadings = cases{
 		s.whole("records", 0)
 		s.closes("last_word|not/1 v1", "as_of|"+headTime, signed, "no_search", pilot, "declared", "page")
 	},
+	"P1 a name that is null": func(s *scene) {
+		s.lone().whole("records", 0)
+		s.swap(`"0.receipt"`, "null")
+	},
+	"P1 a dropped receipt with a number": func(s *scene) {
+		s.lone().whole("records", 0)
+		s.swap(`"name":"whole"`, `"name":1`)
+	},
 	"L1 an index with a fraction": func(s *scene) {
 		s.lone().whole("records", 0)["admitted"] = []int{7}
 		s.swap(`"admitted":[7]`, `"admitted":[7.0]`)

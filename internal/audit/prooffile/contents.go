@@ -74,7 +74,7 @@ var ErrNoProof = errors.New("is no receipt")
 // Parse returns the contents of a page in UTF-8. Its error wraps ErrNoProof, or is an *Error.
 func Parse(name string, page []byte) (_ *Contents, err error) {
 	var members map[string]json.RawMessage // A struct would also take names in another case, which browsers do not.
-	var receipts []map[string]string
+	var receipts []map[string]any
 	if at := bytes.LastIndex(page, []byte(Start)); at >= 0 {
 		text, _, _ := bytes.Cut(page[at+len(Start):], []byte("<"))
 		if err = json.Unmarshal(text, &members); err == nil {
@@ -89,14 +89,31 @@ func Parse(name string, page []byte) (_ *Contents, err error) {
 	_ = json.Unmarshal(members["keys"], &c.Keys)         // Without them, less is proved.
 	_ = json.Unmarshal(members["headline"], &c.Headline) // Without it, no headline is compared.
 	for _, r := range receipts {
-		if !slices.ContainsFunc(c.guards(), func(g Enclosed) bool { return g.Text == r["text"] }) {
-			c.Receipts = append(c.Receipts, Enclosed{r["name"], r["text"], r["date"]})
+		enclosed, ok := enclosedIn(r)
+		if !ok {
+			return nil, fmt.Errorf("%s %w", name, ErrNoProof)
+		}
+		if !slices.ContainsFunc(c.guards(), func(g Enclosed) bool { return g.Text == enclosed.Text }) {
+			c.Receipts = append(c.Receipts, enclosed)
 		}
 	}
 	if err != nil || len(c.Receipts) == 0 {
 		return nil, fmt.Errorf("%s %w", name, ErrNoProof)
 	}
 	return c, nil
+}
+
+// enclosedIn reports whether an item of the receipts has a text, and nothing but strings (P1).
+func enclosedIn(members map[string]any) (Enclosed, bool) {
+	texts := map[string]string{}
+	for name, value := range members {
+		text, isString := value.(string)
+		if !isString {
+			return Enclosed{}, false
+		}
+		texts[name] = text
+	}
+	return Enclosed{texts["name"], texts["text"], texts["date"]}, members["text"] != nil
 }
 
 // member reads an optional proof. One that is null is there, and proves nothing.

@@ -43,12 +43,12 @@ const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:e[
 export function unpack(html: string): Page {
   try {
     const contents = JSON.parse(html.slice(html.lastIndexOf(start) + start.length).split("<")[0].replace(stringOrNumber, asInGo)) as Contents;
+    const texts = contents.receipts.flatMap((r) => [r.text, ...Object.values(r)]);
     // These stop older checkers: see guard in package prooffile.
     const guards = ["word_absence", "whole"].filter((member) => member in contents).map((member) => `{"needs_newer_cityproof":"${member}"}`);
     contents.receipts = contents.receipts.filter((r) => !guards.includes(r.text));
     if (typeof contents.keys !== "string") contents.keys = "";
-    const texts = contents.receipts.flatMap((r) => [r.text, ...Object.values(r)]);
-    if (html.includes(start) && texts.length && texts.every((s) => typeof s === "string")) return { ...contents, markup: html.split("<template", 1)[0].split(start, 1)[0] };
+    if (html.includes(start) && contents.receipts.length && texts.every((s) => typeof s === "string")) return { ...contents, markup: html.split("<template", 1)[0].split(start, 1)[0] };
   } catch {
     // It is some other web page.
   }

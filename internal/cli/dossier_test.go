@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -112,5 +113,22 @@ func TestDossierOfALoneLog(t *testing.T) {
 	run(t, "verify", "--json", "b.html", "--trust", c.trust).exit(t, 0, "as only the city signed it at", "no later entry about dep/1")
 	if !bytes.Contains(read(t, "a.html"), []byte("This log has no witnesses")) {
 		t.Error("the dossier does not say that the log has no witnesses")
+	}
+}
+
+func TestI10WriterAndCheckerDrawTheSameHeadline(t *testing.T) {
+	t.Parallel()
+	w, _ := askWorld(t)
+	questions := [][]string{{owner + "/dep/1", "--last-word"}, {owner, "--absent", "face recognition"}, {owner, "--absent-word", "<O'Neil> &amp;+"}, {owner, "--commitments"}}
+	for i, lang := range words.Tags()[:testenv.Pick(4, len(words.Tags()))] {
+		file := w.in(lang + ".html")
+		w.do(append([]string{"dossier", "--lang", lang, "-o", file}, questions[i%len(questions)]...)...).exit(t, 0, "Whose word it is")
+		honest := w.do("verify", file)
+		honest.exit(t, 0, "The headline that is proved")
+		if strings.Contains(honest.out, "own headline") {
+			t.Errorf("the headline in %s was not compared, or differs:\n%s", lang, honest.out)
+		}
+		doctored := bytes.Replace(read(t, file), []byte(`<h1 id="title">`), []byte(`<h1 id="title">Scandal! `), 1)
+		w.do("verify", write(t, w.dir, "doctored.html", doctored)).exit(t, 0, "“Scandal!", "NOT the file's own headline")
 	}
 }

@@ -36,11 +36,11 @@ func (a Account) Headed(results []*prooffile.Result) Account {
 	l := words.In(a.Lang)
 	headline, summary := prooffile.HeadlineOf(results, l.Tag()), results[len(results)-1].Summary
 	witnessed := slices.DeleteFunc(slices.Clone(summary.Claims), func(claim prooffile.Line) bool { return claim.Kind != "witnessed" })
-	said := func(lines []prooffile.Line) (all []string) {
-		for _, line := range lines {
-			all = append(all, strings.Join(line.Parts(wordingIn(l, line.Kind), l.Tag()), " "))
+	said := func(lines []prooffile.Line) []prooffile.Line {
+		for i, line := range lines {
+			lines[i].Text = strings.Join(line.Parts(wordingIn(l, line.Kind), l.Tag()), " ")
 		}
-		return all
+		return lines
 	}
 	lead := render("lead", map[string]any{
 		"Headline":  template.HTML(headline.HTML()), //nolint:gosec // It escapes its values.

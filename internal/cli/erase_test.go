@@ -134,7 +134,7 @@ func TestEraseKeepsARecordWithoutAName(t *testing.T) {
 	c.erase(nil, "dep/1 --yes --keep-without=").exit(t, 1, "none of its texts")
 	c.erase(nil, "dep/1 --yes --keep-without Thistle").exit(t, 1, "except as a part of: THISTLEWICK, Thistléwick")
 	for subject, text := range map[string]string{"dep/1": "At […]'s", "not/1": "Dear […], it"} {
-		c.erase(nil, subject+" --yes --keep-without Thistlewick").exit(t, 0, text)
+		c.erase(nil, subject+" --yes --keep-without Thistlewick").exit(t, 0, text, "Once a text is erased, nobody can make a proof")
 		c.ask("show", subject, "--raw").exit(t, 0, text)
 		c.ask("show", subject, "--revision", "1", "--raw").exit(t, 3, "is erased")
 	}

@@ -28,6 +28,7 @@ type erasePage struct {
 	Unsearched   bool       // something could not be read, so the list of versions may lack some
 	Missed       []*version // they are not ticked, but have the words or quote a version that is
 	Partial      []*version // they keep a part of the words
+	LostProofs   words.Phrase
 	WhoServes    words.Phrase
 }
 
@@ -227,6 +228,7 @@ func (p *erasePage) showPlan(found *erasure.Found, plan *erasure.Proposal) {
 		p.Marks = append(p.Marks, p.ruleText(found.Book, id, false))
 	}
 	p.MarksUnknown = plan.Warnings.Of(erasure.DutiesUnknown) != nil
+	p.LostProofs = plan.LostProofs(p.Language)
 	p.WhoServes = p.Say("order.served.soon")
 	if !plan.IsUrgent {
 		p.WhoServes = p.Say("order.served.until", "date", p.Date(office.KeptUntil(p.desk.opts.Now())))

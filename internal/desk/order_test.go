@@ -18,7 +18,7 @@ func (o *workplace) erasing(subject string, versions ...string) *tab {
 	}
 	return b.choose(say("order.erase.ground"), "Personal data").
 		fill(say("order.erase.authority"), "Privacy office", say("order.erase.reason"), "It named a <resident>.").
-		press("Continue").shows(say("order.erase.warning"), "It named a <resident>.")
+		press("Continue").shows(say("order.erase.warning"), say("order.erase.absence"), "It named a <resident>.")
 }
 
 func TestDeskErasesTheVersionsThatWereTicked(t *testing.T) {

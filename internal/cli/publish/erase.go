@@ -113,6 +113,7 @@ func (e *eraser) run(ctx context.Context, a *app.App, subject string) error {
 		return err
 	}
 	warnOfDuties(a, found.Book, plan)
+	a.Say("%s", a.Fit(plan.LostProofs(words.English()).String()))
 	e.sayWhoServes(a, plan)
 	return runPublish(ctx, a, &e.Publisher, ".", func(shorthand.Workspace) ([]*office.Source, error) {
 		return []*office.Source{office.Composed(e.dir, "erase", found.Named.Statement.Subject.String(), plan.Drafts...)}, nil

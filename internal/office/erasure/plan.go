@@ -8,9 +8,11 @@ import (
 	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/audit/absence"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // Order is what the officer has decided.
@@ -43,8 +45,20 @@ type Proposal struct {
 	Duties []string
 	// IsUrgent says that the nodes which copy the log obey at once.
 	IsUrgent bool
+	// HidesSystem says that a text of one of the city's own systems goes. See LostProofs.
+	HidesSystem bool
 	// Warnings include those of the search.
 	Warnings Warnings
+}
+
+// LostProofs says which proofs of absence nobody can make after the erasure. By check N10 of
+// docs/spec/README.md, any erased text ends those of a word, and an own system's those of a technology.
+func (p *Proposal) LostProofs(l *words.Language) words.Phrase {
+	ofWords := l.Say("order.erase.absence")
+	if !p.HidesSystem {
+		return ofWords
+	}
+	return words.Join(" ", ofWords, l.Say("order.erase.absence.system"))
 }
 
 // ErrErased means that an order names a revision that is erased, and does not say that it repeats one.
@@ -101,6 +115,7 @@ func Plan(found *Found, o Order, now time.Time) (*Proposal, error) {
 	for _, r := range o.Erase {
 		p.Drafts = append(p.Drafts, o.notice(r.Record))
 		p.Duties = append(p.Duties, r.Duties...)
+		p.HidesSystem = p.HidesSystem || absence.Entry{Statement: r.Statement}.MayBeSystem()
 	}
 	slices.Sort(p.Duties)
 	p.Duties = slices.Compact(p.Duties)
@@ -129,10 +144,10 @@ func (o Order) checkTexts(sought name) error {
 	return nil
 }
 
-func omissions(o Order, words string, now time.Time) (kept []*Omission, _ error) {
+func omissions(o Order, sought string, now time.Time) (kept []*Omission, _ error) {
 	failed := &KeepError{}
 	for _, r := range o.Keep {
-		omission, err := omit(r, words, o.Reason, now)
+		omission, err := omit(r, sought, o.Reason, now)
 		if err != nil {
 			failed.Revisions = append(failed.Revisions, r)
 			failed.Err = errors.Join(failed.Err, fmt.Errorf("%s: %w", r.Statement.Subject, err))

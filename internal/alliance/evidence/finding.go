@@ -19,7 +19,7 @@ type Accused int
 
 // Whom evidence accuses: docs/reference/evidence.md, "Whom it accuses".
 const (
-	AccusedLog     Accused = iota + 1 // the log, and so the city that runs it
+	AccusedLog     Accused = iota + 1 // the log, and so whoever runs it
 	AccusedWitness                    // the witness or mirror
 	AccusedKey                        // a key that was stopped, and whoever holds it: neither log nor witness
 )
@@ -45,6 +45,8 @@ type Finding struct {
 	Keys []checkpoint.VKey
 	// Member is the id of the member whose witness signed, if that is known. A key can be named after anybody.
 	Member string
+	// Operators says who ran the log. It counts only with AccusedLog.
+	Operators Operators
 	// Origin names the log that the heads belong to. With AccusedWitness, that log is not accused.
 	Origin string
 	// Heads are the signed heads in the order of the evidence, which is not chronological.
@@ -71,6 +73,9 @@ func (f *Finding) Key() string {
 // String says in one sentence what was proven.
 func (f *Finding) String() string {
 	s := f.what()
+	if f.Accused == AccusedLog {
+		s += f.Operators.Remark()
+	}
 	if f.Accused == AccusedKey {
 		owner := "log"
 		if f.Kind == WitnessFault {

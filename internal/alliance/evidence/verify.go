@@ -25,6 +25,8 @@ type LogKey struct {
 	// Stopped says that the log signs with another key now. Contradictions accuse the key alone: a thief can sign them at any
 	// time, and nothing in a signature tells when it was made.
 	Stopped bool
+	// Operators says who ran the log with this key.
+	Operators Operators
 }
 
 // WitnessKey is what a verifier knows of a witness's key.
@@ -56,6 +58,7 @@ func (e *Evidence) Verify(keys Keys) (*Finding, error) {
 			k, known = keys.LogKey(h.key)
 			verifiers[i], stopped[i] = k.Verifier, k.Stopped
 			f.Registry = f.Registry || k.Registry
+			f.Operators = k.Operators
 		}
 		if !known || !verifiers[i].Key().Equal(h.key) {
 			return nil, fmt.Errorf("verifying %v about %s: %w: %v", e.kind, e.Origin(), ErrUnknownKey, h.key)

@@ -53,11 +53,13 @@ func (r *Roster) checkAct(file []byte) (*change, error) {
 	if m != nil {
 		next.Stopped, next.Left, next.Doubts, next.Earlier, next.acts = m.Stopped, m.Left, m.Doubts, m.Earlier, m.acts
 		next.lostDisks = m.lostDisks
+		next.tenures = m.tenures
 		next.Served = append(slices.DeleteFunc(next.Served, func(id declaration.KeyID) bool { return slices.Contains(m.Served, id) }), m.Served...)
 	}
 	if err := r.rules(a, m, next); err != nil {
 		return nil, err
 	}
+	next.noteOperator()
 	next.SharesProcess = r.sharesProcess(next.Member, m)
 	next.LeftPilot = next.Left && (m.LeftPilot || r.Root().IsPilot())
 	holders := r.holders()

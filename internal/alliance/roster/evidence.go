@@ -64,13 +64,13 @@ func (k knownKeys) LogKey(key checkpoint.VKey) (evidence.LogKey, bool) {
 		return evidence.LogKey{}, false
 	}
 	if m.Log[0].Equal(key) {
-		return logKey(key, evidence.LogKey{})
+		return logKey(key, evidence.LogKey{Operators: m.Operators(key)})
 	}
 	known := slices.ContainsFunc(m.Stopped, func(s Stopped) bool { return s.Log != nil && s.Log[0].Equal(key) })
 	if !known {
 		return evidence.LogKey{}, false
 	}
-	return logKey(key, evidence.LogKey{Stopped: true})
+	return logKey(key, evidence.LogKey{Stopped: true, Operators: m.Operators(key)})
 }
 
 func logKey(key checkpoint.VKey, out evidence.LogKey) (evidence.LogKey, bool) {

@@ -40,6 +40,7 @@ type Member struct {
 
 	acts      []act.Hash // the last one that the root holders signed, or ADMIT, and those after it
 	lostDisks []DeclaredLoss
+	tenures   []tenure // oldest first
 }
 
 // Stopped is an officer's key or the two keys of a log.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
@@ -11,6 +12,8 @@ import (
 type Status struct {
 	Index         uint64
 	Left, InDoubt bool
+
+	operators evidence.Operators // the member's ForkOperators at that entry
 }
 
 // Statuses returns a member's status at its admission and after each change. The caller must not modify them.
@@ -49,7 +52,7 @@ func (r *Roster) recordStatus(m *Member) {
 	}
 	past := r.statuses[m.ID()]
 	if n := len(past); n == 0 || past[n-1].Left != m.Left || past[n-1].InDoubt != m.InDoubt() {
-		r.statuses[m.ID()] = append(slices.Clip(past), Status{r.Size(), m.Left, m.InDoubt()})
+		r.statuses[m.ID()] = append(slices.Clip(past), Status{r.Size(), m.Left, m.InDoubt(), m.ForkOperators()})
 	}
 }
 

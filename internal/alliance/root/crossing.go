@@ -44,7 +44,8 @@ func (r *Root) GrownNotice() string {
 	if !r.IsGrown() {
 		return ""
 	}
-	return "This alliance was a pilot until " + r.Terms.Sealed + ", and has had independent witnesses only after that. Earlier dates are its operator's word."
+	return "This alliance was a pilot until " + r.Terms.Sealed + ", and has had independent witnesses only after that. " +
+		"What a log holds from before, what it lacks, its dates and whose keys signed are the word of the pilot's operator, who could have dropped or invented a record."
 }
 
 // Crossing returns the crossing among some versions, or nil.

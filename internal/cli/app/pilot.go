@@ -18,7 +18,7 @@ func (a *App) NotePilot(v *root.Root) {
 	}
 }
 
-// noteGrown says once which of the dates in a register's answers are only a pilot's, if any are.
+// noteGrown says once what in a register's answers is only the word of a pilot's operator, if anything is.
 func (a *App) noteGrown(v *root.Root) {
 	notice := v.GrownNotice()
 	if notice != "" && a.call != nil && a.call.grown.Swap(&notice) == nil && a.call.Path != "watch" {

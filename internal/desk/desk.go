@@ -78,7 +78,7 @@ type Desk struct {
 	known    known
 	book     *rulebook.Book          // the last one that was in force
 	charges  []*charge               // when the duties were last loaded
-	forked   []index.City            // the logs in doubt that concern this desk, at that time
+	forked   []forkedLog             // the logs in doubt that concern this desk, at that time
 	losses   []root.Loss             // that the register had when the duties were last read
 	oversees bool                    // the desk is the secretariat's, at that time
 	members  []index.City            // at that time

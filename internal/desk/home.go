@@ -13,6 +13,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
+	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
@@ -198,6 +199,12 @@ func openComplaints(v *visit) (int, error) {
 
 func isAnswered(l ticket.Letter) bool { return l.AnsweredOn != "" }
 
+// forkedLog is a member whose log is in doubt.
+type forkedLog struct {
+	index.City
+	operators []words.Phrase // who held its keys, unless only the member did
+}
+
 // forks lists the logs that signed two histories. The public page of each has the proof, and says what to do.
 func (v *visit) forks() (out []task) {
 	for _, c := range v.desk.forked {
@@ -207,6 +214,7 @@ func (v *visit) forks() (out []task) {
 		if c.ID == v.CityID() {
 			t.Title, t.About = name, v.Say("desk.home.forked.text")
 		}
+		t.About = words.Join(" ", t.About, finding.HeldBy(v.Language, c.operators))
 		out = append(out, t)
 	}
 	return out
@@ -232,7 +240,12 @@ func (v *visit) duties(also ...func(context.Context, *index.View) error) ([]rule
 			}
 		}
 		v.desk.oversees = slices.ContainsFunc(cities, func(c index.City) bool { return c.ID == v.CityID() && c.Secretariat })
-		v.desk.forked = slices.DeleteFunc(slices.Clone(cities), func(c index.City) bool { return !c.InDoubt || c.Left || !v.desk.oversees && c.ID != v.CityID() })
+		v.desk.forked = nil
+		for _, c := range cities {
+			if c.InDoubt && !c.Left && (v.desk.oversees || c.ID == v.CityID()) {
+				v.desk.forked = append(v.desk.forked, forkedLog{c, finding.OperatorNames(logs.ForkOperators(c.ID), cities)})
+			}
+		}
 		if v.desk.charges, err = readCharges(ctx, view, cities, v.CityID(), marks); err != nil {
 			return err
 		}

@@ -60,7 +60,11 @@ func (r *Register) Letter(ctx context.Context, c *Case, in *words.Language) (l *
 			return err
 		}
 		l.Day, l.Subject = report.Day, l.text("letter.subject", "city", l.To)
-		l.add(l.text("round.letter.dear"), "", l.text("letter.found"))
+		opening, err := r.opening(ctx, v, c, l)
+		if err != nil {
+			return err
+		}
+		l.add(l.text("round.letter.dear"), "", opening)
 		for i, m := range marks {
 			if i == 0 || marks[i-1].Rule != m.Rule {
 				l.addRule(report.Book.Rule(m.Rule))
@@ -84,6 +88,19 @@ func (r *Register) Letter(ctx context.Context, c *Case, in *words.Language) (l *
 		return nil
 	})
 	return l, err
+}
+
+// opening says what the marks of a letter rest on. A fork is in no record that the city signed.
+func (r *Register) opening(ctx context.Context, v *index.View, c *Case, l *Letter) (string, error) {
+	if c.Rule != forkRule {
+		return l.text("letter.found"), nil
+	}
+	members, err := v.Cities(ctx)
+	if err != nil {
+		return "", err
+	}
+	heldBy := HeldBy(l.Language, OperatorNames(r.Logs.ForkOperators(c.City), members))
+	return words.Join(" ", l.Language.Say("pages.doubt.title", "city", l.To), heldBy).String(), nil
 }
 
 func (l *Letter) add(lines ...string) { l.Lines = append(l.Lines, lines...) }
@@ -118,6 +135,9 @@ func (l *Letter) addMark(ctx context.Context, v *index.View, m *rulebook.Mark, e
 
 // about names what a mark is about.
 func about(ctx context.Context, v *index.View, l *words.Language, m *rulebook.Mark) (string, error) {
+	if m.Rule == forkRule {
+		return l.Text("letter.log"), nil
+	}
 	key, part := m.Record()
 	if key == "" {
 		return cmp.Or(thing(l, m.About), l.Text("letter.city")), nil

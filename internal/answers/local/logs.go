@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/alliance/evidence"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/audit"
@@ -86,6 +87,14 @@ func OfAlliance(ctx context.Context, opts audit.AllianceOptions, only string) (*
 		l.Copies = append(l.Copies, copies)
 	}
 	return l, nil
+}
+
+// ForkOperators returns who held the keys of a city's log that is in doubt.
+func (l *Logs) ForkOperators(city string) evidence.Operators {
+	if l.Heads == nil {
+		return nil
+	}
+	return l.Heads.Roster.Member(city).ForkOperators()
 }
 
 // Losses returns the periods that restores have taken from these logs.

@@ -203,7 +203,7 @@ func (l *Logs) review(ctx context.Context, v *index.View, remark func(string)) e
 		}
 		l.reviewHead(ctx, &c, remark)
 		if c.InDoubt {
-			remark("warning: " + c.ID + " signed two histories; this is the witnessed one")
+			remark("warning: the log of " + c.ID + " signed two histories" + l.ForkOperators(c.ID).Remark() + "; this is the witnessed one")
 		}
 		if c.Erased > 0 {
 			remark(fmt.Sprintf("note: %s erased %s, which no answer can include", c.ID, count(c.Erased, "text", "texts")))

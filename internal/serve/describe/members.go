@@ -15,6 +15,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
+	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -52,6 +53,7 @@ type Member struct {
 	index.Totals
 	Link    words.Link
 	OwnName words.Phrase // its name in its own language, if that differs
+	HeldBy  words.Phrase // says who held the keys of its forked log, unless only the member did
 }
 
 // CityName returns the name that a member gives itself, unless the registry has that name for another member.
@@ -84,7 +86,26 @@ func (rd *Reader) Member(id string) Member {
 			m.OwnName = words.Shorten(words.Own(t.GetValue(), t.GetLang()), words.NameChars)
 		}
 	}
+	if m.InDoubt || m.DoubtedLater {
+		m.HeldBy = heldBy(rd, id)
+	}
 	return m
+}
+
+// heldBy names who held the keys of the fork that the reader's day shows, or is nil.
+func heldBy(rd *Reader, id string) words.Phrase {
+	if rd.Register.Roster == nil {
+		return nil
+	}
+	day := rd.Day
+	if day >= rd.Today { // Today includes what no anchor has dated yet.
+		day = ""
+	}
+	var names []words.Phrase
+	for _, operator := range rd.Register.Roster().ForkOperatorsOn(id, day) {
+		names = append(names, rd.CityName(operator))
+	}
+	return finding.HeldBy(rd.Language, names)
 }
 
 // AllMembers returns the members in the alphabetical order of the reader's language. Numbers sort by

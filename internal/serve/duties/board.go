@@ -304,7 +304,8 @@ func addDeclared(ctx context.Context, rd *describe.Reader, data *Board) error {
 // are longest overdue, overdue duties that got a later date, and the secretariat's own late answers.
 func decisionsOf(rd *describe.Reader, data *Board) (out []decision) {
 	for _, f := range data.Forks {
-		out = append(out, decision{words.Link{Text: rd.Say("duties.decide.fork", "city", f.Link.Text), Href: "#fork-" + f.ID}, rd.Say("duties.decide.fork.why")})
+		why := words.Join(" ", rd.Say("duties.decide.fork.why"), f.HeldBy)
+		out = append(out, decision{words.Link{Text: rd.Say("duties.decide.fork", "city", f.Link.Text), Href: "#fork-" + f.ID}, why})
 	}
 	out = append(out, rootDecisions(rd)...)
 	out = append(out, reminders(rd, data.Overdue)...)

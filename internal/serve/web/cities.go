@@ -85,9 +85,7 @@ func citiesOf(ctx context.Context, rd *describe.Reader) (*citiesPage, error) {
 			row.Answers = answersOf(rd.Language, w)
 			data.Answers = data.Answers || len(w.Silent)+len(w.InWords) < len(w.Cells)
 		}
-		if !rd.Pilot() { // The strip says once that one operator runs all.
-			row.Host = hostOf(rd, m.ID)
-		}
+		row.Host = hostOf(rd, m.ID)
 		if m.InDoubt || m.Left || m.Void > 0 || m.Unread() {
 			row.Log = describe.LogState(rd, m)
 		}
@@ -155,11 +153,11 @@ func cityList(rd *describe.Reader, rows []cityRow) *listing.List {
 
 // hostOf names the member that runs another's node, or is nil.
 func hostOf(rd *describe.Reader, id string) words.Phrase {
-	if rd.Register.Roster == nil {
+	if rd.Register.Roster == nil || rd.Pilot() { // A pilot's strip says once that one operator runs all.
 		return nil
 	}
 	if m := rd.Register.Roster().Member(id); m != nil && m.Entry.GetOperator() != id {
-		return rd.Say("hosted.by", "host", rd.CityName(m.Entry.GetOperator()))
+		return rd.CityName(m.Entry.GetOperator())
 	}
 	return nil
 }

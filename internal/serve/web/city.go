@@ -62,9 +62,7 @@ func cityPageOf(ctx context.Context, rd *describe.Reader, has index.Contents, id
 	data := &cityPage{Member: rd.Member(id), Served: describe.Served(rd, id), Departure: describe.Departure(rd, id)}
 	data.Log, data.Contacts = describe.LogState(rd, data.Member), contacts(rd.Language, data.Member)
 	data.Contact = describe.ContactAddress(data.Member.Member.GetContact())
-	if !rd.Pilot() { // The strip says once that one operator runs all.
-		data.Host = hostOf(rd, id)
-	}
+	data.Host = hostOf(rd, id)
 	if !rd.Observatory() {
 		data.Tabs = cityTabs(rd, id, "")
 	}

@@ -94,15 +94,15 @@ func TestEarlierDaysWarnOfALaterFork(t *testing.T) {
 	w.get(record+"?as_of="+day, ok).lacks("histories")
 	w.doubted = town
 	w.endDay()
-	w.get(record, ok).says("Kanaalstad signed two different histories.").lacks("After this date")
-	w.get(record+"?as_of="+day, ok).says("After this date, it came out that Kanaalstad signed two different histories.")
+	w.get(record, ok).says("The log of Kanaalstad signed two different histories.").lacks("After this date", "were held by")
+	w.get(record+"?as_of="+day, ok).says("After this date, it came out that the log of Kanaalstad signed two different histories.")
 	for _, feed := range []string{"/records.atom?city=" + town, "/changes.atom", record + "/revisions.atom"} {
-		w.get(feed, ok).says("Kanaalstad signed two different histories.")
+		w.get(feed, ok).says("The log of Kanaalstad signed two different histories.")
 	}
 	w.get("/records.atom?city=jp-minato", ok).lacks("histories")
 	// Only this node has the proof so far, so the registry gives no day.
 	w.get("/cities/"+town, ok).says("does not show which records differ", "Save the evidence", "not yet recorded a date")
-	w.get("/scores?as_of="+day, ok).says("Later found to have signed two histories")
+	w.get("/scores?as_of="+day, ok).says("Its log was later found to have signed two histories")
 	w.get("/cities/jp-minato?as_of="+day, ok).lacks("histories")
 }
 

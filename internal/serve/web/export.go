@@ -162,7 +162,7 @@ func (v *visit) feedItems(p *page) (items []listing.Item) {
 		if c := v.Members[id]; c.InDoubt && !v.query.Has("page") {
 			m := v.Member(id)
 			it := listing.Item{ID: "fork " + c.Origin + " " + c.SettledOn,
-				Link: words.Link{Text: v.Say("pages.doubt.title", "city", m.Link.Text), Href: m.Link.Href + "#log"}, Summary: v.Say("pages.doubt.text")}
+				Link: words.Link{Text: v.Say("pages.doubt.title", "city", m.Link.Text), Href: m.Link.Href + "#log"}, Summary: words.Join(" ", m.HeldBy, v.Say("pages.doubt.text"))}
 			it.Updated, _ = time.Parse(time.DateOnly, c.DoubtedOn) // The registry may not have recorded it yet.
 			items = append(items, it)
 		}

@@ -27,6 +27,7 @@ type recordPage struct {
 
 	LastWord   template.HTML // empty for a revision that was replaced
 	Promise    words.Link    // the states of a commitment
+	Host       words.Phrase  // who runs its log, if that is not its city
 	Lineage    *lineage
 	Complaints complaintBox
 	HasSign    bool
@@ -139,6 +140,7 @@ func addToday(ctx context.Context, rv *duties.Review, p *recordPage, r, newest *
 			return err
 		}
 	}
+	p.Host = hostOf(rv.Reader, r.City)
 	p.HasSign = r == newest && describe.WhyNoSign(rv.Reader, p.Summary, gone) == nil
 	p.Sources = slices.Concat(p.Sources, p.Uses, gone)
 	if r == newest && !opts.IsFramed {

@@ -344,7 +344,7 @@ func (a *allianceAuditor) member(ctx context.Context, m *roster.Member) error {
 		}
 	}
 	if m.InDoubt() {
-		out.fail("the registry holds a proof that its log signed two histories, and that is not settled")
+		out.fail("the registry holds a proof that its log signed two histories, and that is not settled" + m.ForkOperators().Remark())
 	}
 	logs, heads, named := a.sightings(ctx, m.ID(), a.homeOf(m), m.Origin())
 	if err := ctx.Err(); err != nil {

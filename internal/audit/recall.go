@@ -194,6 +194,7 @@ func (l *recollection) recall(ctx context.Context, note []byte) (c Continuation)
 	switch err = cmp.Or(err, unread); {
 	case fork != nil:
 		c = Continuation{Outcome: Forked, Says: "the log signed two histories, as an earlier command found", Evidence: fork.Format(), Proof: l.log.ForkFile(name)}
+		c.Says += l.member.Operators(now.keys[0].Key()).Remark()
 	case err != nil:
 		c = Continuation{Outcome: Damaged, Says: "its remembered head can't be read: " + err.Error()}
 	default:
@@ -322,7 +323,7 @@ func (c Continuation) Hint() string {
 	case c.Outcome != Forked:
 		return "try again later, or name another copy of the log. " + accept
 	case c.Proof != "":
-		return "both heads and the proof are saved: show them to the city and to others who audit it. " + accept
+		return "both heads and the proof are saved: show them to whoever runs the log, to its city and to others who audit it. " + accept
 	}
 	return "the proof could not be saved, so keep a copy of the log as it is served now. " + accept
 }

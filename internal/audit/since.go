@@ -261,6 +261,7 @@ func continuation[S tile.Source](ctx context.Context, m *roster.Member, loss *ro
 			return found(Unproven, "it contradicts the saved head of size %d, but nothing proves that one key signed both", old.Size)
 		}
 		c, _ := found(Forked, "the log signed two histories: it contradicts the saved head of size %d", old.Size)
+		c.Says += m.Operators(now.keys[0].Key()).Remark()
 		c.Evidence = fork.Format()
 		return c, fork
 	case old.Size > now.Size && !slices.ContainsFunc(heads, func(h sighting) bool { return h.Size >= old.Size }):

@@ -76,6 +76,32 @@ func TestProofAgainstALogIsShownAndSettled(t *testing.T) {
 	w.do("alliance", "status", "--json").exit(t, 0, `"forked": []`)
 }
 
+func TestCommandsNameWhoHeldTheKeysOfAForkedLog(t *testing.T) {
+	t.Parallel()
+	const town = "nl-kanaalstad"
+	w := newWorld(t)
+	w.Rehost(town, "xx-host")
+	fork := w.Cities[town].TwoRoots(t, 9)
+	w.Put(fork)
+	w.Rehost(town, "xx-next")
+	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
+	for _, args := range [][]string{
+		{"evidence", "verify", write(t, w.dir, "fork.evidence", fork)},
+		{"alliance", "status"},
+		{"alliance", "show", town},
+		{"audit", town},
+		{"watch", "--once"},
+		{"search", "camera"},
+		{"findings", "tell", town, "--rule", "O-21"},
+	} {
+		got := w.do(args...)
+		said := strings.Join(strings.Fields(got.out+got.err), " ")
+		if !strings.Contains(said, "keys were held by xx-host") || strings.Contains(said, "against "+town) {
+			t.Errorf("%v does not lay the fork to the host: %+v", args, got)
+		}
+	}
+}
+
 // After lost keys or a fork a log goes on elsewhere: the city asks with its new node's keys, the root holders sign.
 func TestLogGoesOnElsewhere(t *testing.T) {
 	w := newWorld(t)

@@ -94,7 +94,8 @@ func difference(was, now *roster.Member, afterLoss bool) (out []string) {
 	}
 	switch {
 	case len(now.Doubts) > len(was.Doubts):
-		out = append(out, fmt.Sprintf("there is a proof against its key %v", now.Doubts[len(now.Doubts)-1].Key))
+		key := now.Doubts[len(now.Doubts)-1].Key
+		out = append(out, fmt.Sprintf("there is a proof against its key %v%s", key, now.Operators(key).Remark()))
 	case len(now.Doubts) < len(was.Doubts):
 		out = append(out, "proofs against it are settled")
 	}

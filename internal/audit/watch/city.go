@@ -408,7 +408,7 @@ func (c *city) state(m *roster.Member, lag logtime.Lag) string {
 		text = c.Origin + ": no head was seen that enough witnesses signed"
 	}
 	if c.w.forked(m) { // that it shows signs of life is no comfort
-		text = fmt.Sprintf("%s: RED, there is proof that it signed two histories; %s", c.Origin, size)
+		text = fmt.Sprintf("%s: RED, there is proof that it signed two histories%s; %s", c.Origin, m.ForkOperators().Remark(), size)
 	}
 	if m.Left {
 		text += ", has left the alliance"

@@ -73,7 +73,8 @@ func (c *city) checkOwn(ctx context.Context, note []byte, final uint64) {
 // sayDoubts reports the registry's proofs against a city that no node has handed out.
 func (c *city) sayDoubts() {
 	for _, d := range c.member.Doubts {
-		c.once(Event{Kind: Evidence, name: proofName(d.Key), Check: "cityproof alliance show " + c.ID, Text: fmt.Sprintf("there is proof in the registry against its key %v", d.Key)})
+		text := fmt.Sprintf("there is proof in the registry against its key %v%s", d.Key, c.member.Operators(d.Key).Remark())
+		c.once(Event{Kind: Evidence, name: proofName(d.Key), Check: "cityproof alliance show " + c.ID, Text: text})
 	}
 }
 

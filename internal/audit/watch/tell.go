@@ -130,7 +130,7 @@ func (w *Watcher) Lasting() []string {
 	if w.follower != nil {
 		for _, m := range w.follower.Roster().Members() {
 			if w.watches(m.ID()) && w.forked(m) {
-				all = append(all, m.ID()+": there is proof that it signed two histories")
+				all = append(all, m.ID()+": there is proof that its log signed two histories"+m.ForkOperators().Remark())
 			}
 		}
 	}

@@ -113,7 +113,7 @@ func toSettle(m *roster.Member, names []string) (proofs [][]byte, err error) {
 				continue
 			}
 			if slices.ContainsFunc(m.Log[:], d.Key.Equal) && !m.Left {
-				return nil, app.Refused(fmt.Errorf("%s still has the key that signed two histories", m.ID()), "the city must first give its node new log keys; cityproof member change --help lists the steps")
+				return nil, app.Refused(fmt.Errorf("the node of %s still has the key that signed two histories", m.ID()), "that node first needs new log keys; cityproof member change --help lists the steps")
 			}
 			proofs = append(proofs, d.Proof[:])
 		}

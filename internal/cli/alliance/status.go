@@ -72,6 +72,16 @@ func standingOf(in *remote.Registry, m *roster.Member) string {
 	return strings.Join(out, ", ")
 }
 
+// accusedOf names what the open proofs of a member are against. A town does not answer for its host's keys.
+func accusedOf(m *roster.Member) string {
+	for _, d := range m.Doubts {
+		if m.Operators(d.Key) != nil {
+			return "the log of " + m.ID()
+		}
+	}
+	return m.ID()
+}
+
 // history returns a member's stopped keys, earlier logs, open proofs and last act as table rows.
 func history(m *roster.Member) (rows [][]string) {
 	add := func(what, format string, args ...any) {
@@ -95,7 +105,7 @@ func history(m *roster.Member) (rows [][]string) {
 		}
 	}
 	for _, d := range m.Doubts {
-		add("DOUBT", "there is proof that the key %s signed two things that contradict each other: proof %x", membership.KeyName(d.Key.Key), d.Proof[:8])
+		add("DOUBT", "there is proof that the key %s signed two things that contradict each other: proof %x%s", membership.KeyName(d.Key.Key), d.Proof[:8], m.Operators(d.Key).Remark())
 	}
 	if m.InDoubt() {
 		add("", "What was final stays true. Nothing newer in its log counts until the key is changed and the root holders settle the proof.")
@@ -164,7 +174,8 @@ has stopped signing. Exits with 3 if too few witnesses sign.`,
 			return cmp.Or(a.PrintResult(s), err)
 		}
 		for _, origin := range s.Forked {
-			a.Say("%s\n", a.Red(term.Hang("FORK: ", "there is proof that the log "+origin+" signed two histories. Do not rely on its new entries.", a.Width())))
+			heldBy := in.ByOrigin(origin).ForkOperators().Remark()
+			a.Say("%s\n", a.Red(term.Hang("FORK: ", "there is proof that the log "+origin+" signed two histories"+heldBy+". Do not rely on its new entries.", a.Width())))
 		}
 		SayVersion(a, in.Newest)
 		SayHolders(a, in.Newest, s.RootHolders)
@@ -233,7 +244,7 @@ func statusOf(ctx context.Context, a *app.App, in *remote.Registry, th app.Thres
 	for _, m := range in.Members() {
 		s.Members[m.ID()] = standingOf(in, m)
 		if len(m.Doubts) > 0 {
-			todo("cityproof alliance show "+m.ID(), "there is proof against %s that is not settled", m.ID())
+			todo("cityproof alliance show "+m.ID(), "there is proof against %s that is not settled", accusedOf(m))
 		}
 		if len(m.Officers()) < 2 && !m.Left {
 			alone = append(alone, m.ID())

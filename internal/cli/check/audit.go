@@ -221,7 +221,7 @@ func (v *auditor) keys(ctx context.Context, a *app.App, sources []*client.LogRea
 		return nil, nil, app.Usage(fmt.Errorf("%s is not the current log of any member", head.Origin), "give --trust with the trust.json of this city")
 	}
 	if m.InDoubt() {
-		return nil, nil, app.Refused(fmt.Errorf("there is proof that %s signed two histories", head.Origin), "cityproof audit "+m.ID()+" shows the proof and compares all copies")
+		return nil, nil, app.Refused(fmt.Errorf("there is proof that %s signed two histories%s", head.Origin, m.ForkOperators().Remark()), "cityproof audit "+m.ID()+" shows the proof and compares all copies")
 	}
 	if trust, err = receipt.TrustIn(m); err != nil {
 		return nil, nil, err

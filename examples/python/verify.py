@@ -235,7 +235,7 @@ def caveats(trusted: Root | Trust) -> list[str]:
     if isinstance(trusted, Root) and len(trusted.policy.witnesses) == 1:
         notes.append("This is a pilot, so nobody independent has witnessed the log.")
     if isinstance(trusted, Root) and trusted.sealed:
-        notes.append(f"This alliance was a pilot until {trusted.sealed}, so earlier dates are its operator's word.")
+        notes.append(f"This alliance was a pilot until {trusted.sealed}, so all before that is its operator's word.")
     if isinstance(trusted, Trust) and not trusted.city:
         notes.append("The trust file names no city, so whose log this is was not checked.")
     if not trusted.policy.witnesses:

@@ -44,6 +44,10 @@ var receiptReadings = cases{
 		s.hostedBy("jp-minato").standing["doubts"] = []object{{"proof": sum("a fork"), "vkey": vkeys(s.log...)[0]}}
 		s.closes(signed, seen, mayChange, "doubt"+byMinato, "hosted"+byMinato, "declared")
 	},
+	"true lines of a fork by a former key": func(s *scene) {
+		s.hostedBy("jp-minato").standing["doubts"] = []object{{"proof": sum("a fork"), "vkey": vkeys(logKeys(origin, "a former host")...)[0]}}
+		s.closes(signed, seen, mayChange, "doubt", "hosted"+byMinato, "declared")
+	},
 	"true lines of a hosted log in a grown alliance": func(s *scene) {
 		s.crossed().hostedBy("jp-minato").closes(signed, seen, mayChange, "grown|"+stamp(day(3))+byMinato, "declared")
 	},

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -123,6 +124,12 @@ func TestI10WriterAndCheckerDrawTheSameHeadline(t *testing.T) {
 	for i, lang := range words.Tags()[:testenv.Pick(4, len(words.Tags()))] {
 		file := w.in(lang + ".html")
 		w.do(append([]string{"dossier", "--lang", lang, "-o", file}, questions[i%len(questions)]...)...).exit(t, 0, "Whose word it is")
+		if i%2 == 1 { // The headline then names the time of a newer head.
+			w.mu.Lock()
+			w.Now = w.Now.Add(time.Minute)
+			w.mu.Unlock()
+			w.do("receipt", "renew", file).exit(t, 0)
+		}
 		honest := w.do("verify", file)
 		honest.exit(t, 0, "The headline that is proved")
 		if strings.Contains(honest.out, "own headline") {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/absence"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -64,13 +65,10 @@ func (out *Result) noteTrust(t *receipt.Trust, v *receipt.Verdict) {
 // noteAlliance adds the limits that root.json and the city's standing show.
 func (out *Result) noteAlliance(versions []*root.Root, v *receipt.Verdict) {
 	m := v.Member
-	host := m.Entry.GetOperator()
-	if host == m.ID() {
-		host = ""
-	}
+	host := hostOf(m)
 	isServed := func(id declaration.KeyID) bool { return slices.Contains(m.ServedKeys(), id) }
 	out.note(slices.ContainsFunc(v.Signers, isServed), Line{Kind: "served"})
-	out.note(m.InDoubt(), out.runBy(host, Line{Kind: "doubt", City: out.City}))
+	out.note(m.InDoubt(), out.runBy(accusedHost(m), Line{Kind: "doubt", City: out.City}))
 	out.note(m.Left, Line{Kind: "left", City: out.City})
 	out.note(v.Expired, Line{Kind: "expired"})
 	out.note(host != "" && !wasPilot(out.By), out.runBy(host, Line{Kind: "hosted", City: out.City}))
@@ -83,6 +81,22 @@ func (out *Result) noteAlliance(versions []*root.Root, v *receipt.Verdict) {
 	for _, each := range versions {
 		out.noteLoss(each.Terms.Registry.Origin)
 	}
+}
+
+// hostOf returns who runs a member's log, or "" if that is the member itself.
+func hostOf(m *roster.Member) string {
+	if m.Entry.GetOperator() == m.ID() {
+		return ""
+	}
+	return m.Entry.GetOperator()
+}
+
+// accusedHost is hostOf if the log's present key has signed two histories. A standing does not say who held a stopped one.
+func accusedHost(m *roster.Member) string {
+	if !slices.ContainsFunc(m.Doubts, func(d roster.Doubt) bool { return d.Key.Equal(m.Log[0]) }) {
+		return ""
+	}
+	return hostOf(m)
 }
 
 func wasPilot(v *root.Root) bool { return v.IsPilot() || v.IsGrown() }

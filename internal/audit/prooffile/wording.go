@@ -69,7 +69,7 @@ func LimitWordings() []Wording {
 		{Kind: "hosted", Place: WhoseWord, Text: "{operator} runs the log of {city}, and holds the log’s keys. It could have delayed or refused a record."},
 		{Kind: "pilot", Place: WhoseWord, Text: "This is a pilot: one operator runs everything, and nobody independent has witnessed it.\n" +
 			"What the log holds, what it lacks, its dates and whose keys signed are the word of that operator, {operator}."},
-		{Kind: "grown", Place: WhoseWord, Text: "This alliance was a pilot until {time}, and has had independent witnesses only after that. What the log holds from before, what it lacks, its dates and whose keys signed are the word of the pilot’s operator, who could have dropped or invented a record.\n" +
+		{Kind: "grown", Place: WhoseWord, Text: "This alliance was a pilot until {time}. For that time, which records a log holds or lacks, and who signed them and when, is only the word of the pilot’s operator.\n" +
 			"The log is run by {operator}."},
 		{Kind: "declared", Place: WhoseWord, Text: "This shows what a log says, and not what a city really does or has said elsewhere."},
 		{Kind: "page", Text: "What this file shows when you open it was not checked, and its sender could have changed even the headline. Quote only these lines and the signed texts."},

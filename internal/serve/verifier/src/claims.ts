@@ -47,12 +47,13 @@ function ofKeys(v: Checked, by: Root | Trust, versions: Root[]): Line[] {
   const log = isRoot(by) ? v.member! : by;
   const losses = [...log.earlier, log, ...versions.map((version) => version.terms.registry).reverse()].flatMap((each) => lossIn(each.origin));
   if (!isRoot(by)) return [...losses, ...when(!by.city, { kind: "unowned" }), { kind: by.policy ? "outside" : "alone", city }];
-  const { operator } = v.standing!;
-  const host = operator === city ? undefined : runBy(operator, by);
+  const { entry, doubts = [] } = v.standing!;
+  const host = entry.operator === city ? undefined : runBy(entry.operator, by);
+  const hasAccusedKey = doubts.some(({ vkey }) => vkey === entry.log_vkeys[0]);
   return [
     ...losses,
     ...when(v.served, { kind: "served" }),
-    ...when(v.member!.inDoubt, { kind: "doubt", city, ...host }),
+    ...when(v.member!.inDoubt, { kind: "doubt", city, ...(hasAccusedKey && host) }),
     ...when(v.member!.left, { kind: "left", city }),
     ...when(seenAt(v) > by.expires, { kind: "expired" }),
     ...when(host && !wasPilot(by), { kind: "hosted", city, ...host }),

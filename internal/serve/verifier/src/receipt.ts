@@ -37,8 +37,8 @@ export interface Verdict {
   former?: boolean;
   /** served says that a signer's label is that of a key on a server. */
   served?: boolean;
-  /** standing has the registry's head that proves the member's standing, and the operator that it names. */
-  standing?: { head: Head; operator: string };
+  /** standing is the member's as its JSON has it, with the registry's head that proves it. */
+  standing?: { head: Head; entry: { operator: string; log_vkeys: string[] }; doubts?: { vkey: string }[] };
   /** hasAuthority says that a receipt which a trust file made true has an authority. */
   hasAuthority?: boolean;
 }
@@ -164,7 +164,7 @@ async function verifyIn(v: Verdict, r: Receipt, root: Root, once: Once): Promise
   v.step = "signature";
   if (pending) throw new Untold("renew");
   brought: v.served = await isServed(r);
-  brought: v.standing = { head: registry, operator: parseJSON(r.authority.standing).entry.operator };
+  brought: v.standing = { ...parseJSON(r.authority.standing), head: registry };
 }
 
 async function isServed(r: Receipt): Promise<boolean> {

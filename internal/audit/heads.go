@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/authority"
+	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -31,6 +32,8 @@ type FinalHeads struct {
 	Recalled []Continuation
 	// Obstacle is the first error that a proxy, a certificate or a crossing caused while the registry was read, or nil.
 	Obstacle error
+
+	newest *registry.State // see NewestAuthority
 }
 
 // Time returns when the witnesses signed the newest of the members' heads, or the Unix time 0 if there is none.
@@ -53,7 +56,7 @@ type FinalHead struct {
 	Member *roster.Member
 	// Checkpoint is nil if no node shows a final head, or if the memory speaks against it.
 	Checkpoint []byte
-	// Authority proves the city's keys for Checkpoint.
+	// Authority proves the city's keys for Checkpoint. It has the standing of Member, if the witnesses' signatures allow that.
 	Authority *authority.Authority
 	// Empty says that a quorum of witnesses knows no final head: the member has published nothing yet.
 	Empty bool
@@ -67,6 +70,8 @@ type FinalHead struct {
 	InDoubt bool
 	// Recalled compares the head with the memory. It is zero if no node shows one.
 	Recalled Continuation
+
+	answers []*client.Final // the verified ones, of which Checkpoint was chosen
 }
 
 // How long to wait for more final heads of a log after the first.
@@ -97,6 +102,7 @@ func Heads(ctx context.Context, opts AllianceOptions) (*FinalHeads, error) {
 	out := &FinalHeads{
 		Registry: a.report.Registry.Findings, Roster: r, Members: make([]FinalHead, len(members)),
 		Checkpoint: a.follower.State().Note, Nodes: a.nodes(a.follower.Root().Terms.Registry.URL), Obstacle: a.obstacle,
+		newest: a.newestRegistry(),
 	}
 	for _, id := range slices.Sorted(maps.Keys(a.accused)) {
 		out.Proofs = append(out.Proofs, a.accused[id]...)
@@ -108,6 +114,8 @@ func Heads(ctx context.Context, opts AllianceOptions) (*FinalHeads, error) {
 		if a.findFinal(ctx, r, &h); h.Checkpoint != nil {
 			a.rememberFinal(ctx, r, &h)
 		}
+		h.takeStanding(a.follower.State())
+		h.answers = nil
 		out.Members[i] = h
 	})
 	out.Recalled = a.report.Recalled
@@ -158,6 +166,7 @@ func (a *allianceAuditor) findFinal(ctx context.Context, r *roster.Roster, h *Fi
 			none++
 		} else if head, proven := usableHead(r, told.Final); head != nil && head.Origin == h.Member.Origin() {
 			heads = append(heads, sighting{head, told.From})
+			h.answers = append(h.answers, &client.Final{Checkpoint: head.note, Authority: proven})
 			if newestOf(heads) == head {
 				h.Checkpoint, h.Authority = head.note, proven
 			}

@@ -35,6 +35,7 @@ type world struct {
 	t             testing.TB
 	url           string
 	dir, settings string
+	cache         string                       // that person's folder for the cache and the memory; empty: none
 	columns       int                          // of the terminal; 0: none
 	days          int                          // by which the commands' clock is ahead
 	logs          map[string]*alliancetest.Log // of cities, by origin
@@ -241,8 +242,10 @@ func (w *world) ask(answer string, args ...string) ran {
 	var out, errs bytes.Buffer
 	a := &app.App{
 		In: strings.NewReader(answer), Out: &out, Err: &errs, Terminal: answer != "", Columns: w.columns, Rand: rand.Reader,
-		Now:    func() time.Time { return alliancetest.FoundedAt.AddDate(0, 0, w.days) },
-		Getenv: func(name string) string { return map[string]string{"XDG_CONFIG_HOME": w.settings}[name] },
+		Now: func() time.Time { return alliancetest.FoundedAt.AddDate(0, 0, w.days) },
+		Getenv: func(name string) string {
+			return map[string]string{"XDG_CONFIG_HOME": w.settings, "XDG_CACHE_HOME": w.cache, "XDG_STATE_HOME": w.cache}[name]
+		},
 	}
 	code := cli.Main(w.t.Context(), a, args)
 	return ran{code, out.String(), errs.String()}

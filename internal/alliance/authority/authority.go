@@ -82,6 +82,18 @@ func (a *Authority) Trim(v *root.Root) (*Authority, error) {
 	return &Authority{out}, err
 }
 
+// IsOutdated reports whether r goes on from the authority's registry, and has another standing for
+// its member m. It checks no signature.
+func (a *Authority) IsOutdated(r *roster.Roster, m *roster.Member) bool {
+	head, err := checkpoint.Unverified([]byte(a.message.GetRegistry()))
+	if err != nil || head.Size >= r.Size() {
+		return false
+	}
+	hash, _ := r.RootAt(head.Size)
+	standing, _ := m.Format() // The roster has hashed these bytes.
+	return hash == head.Root && string(standing) != a.message.GetStanding()
+}
+
 // Verified is what an authority proves.
 type Verified struct {
 	// Registry is the registry head at which Member was proven.

@@ -51,11 +51,14 @@ func (c Cache) Save(f *registry.Follower) {
 }
 
 // Addresses returns those of the members of the last registry that was replayed.
-func (c Cache) Addresses(v *root.Root) []string {
+func (c Cache) Addresses(v *root.Root) []string { return c.Roster(v).Addresses() }
+
+// Roster returns the last registry that was replayed under the name of v's alliance, or an empty one.
+func (c Cache) Roster(v *root.Root) *roster.Roster {
 	f, err := registry.NewFollower(v)
 	if err != nil {
-		return nil
+		return &roster.Roster{}
 	}
 	c.Load(f)
-	return f.Cached().Addresses()
+	return f.Cached()
 }

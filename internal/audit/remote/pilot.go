@@ -6,7 +6,6 @@ import (
 	"errors"
 	"strings"
 
-	"github.com/cityproof/cityproof/internal/alliance/authority"
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
@@ -71,15 +70,11 @@ func withAuthority(state *registry.State, v *root.Root, note []byte) (*roster.Me
 	if m == nil || m.Origin() != head.Origin {
 		return nil, nil, errors.New("it is no member's present log")
 	}
-	proven, err := authority.New(state.Roster, m.ID(), state.Note)
+	final, err := client.FinalUnder(state, v, m.ID(), note)
 	if err != nil {
 		return nil, nil, err
 	}
-	verified, err := (&client.Final{Checkpoint: note, Authority: proven}).Verify(v)
-	if err != nil {
-		return nil, nil, err
-	}
-	answer, err := verified.Trimmed.Format()
+	answer, err := final.Format()
 	return m, answer, err
 }
 

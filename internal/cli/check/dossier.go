@@ -45,6 +45,7 @@ type dossier struct {
 	head      checkpoint.Checkpoint
 	alliance  *root.Root // nil for a lone log
 	authority *authority.Authority
+	outdated  error            // what authority lacks of the newest standing
 	copies    *remote.Copies   // the source of log
 	handovers *audit.Handovers // see date
 }
@@ -203,7 +204,8 @@ func (d *dossier) open(ctx context.Context, a *app.App, x *index.Index, found *l
 		}
 		d.register = describe.Register{Index: x, City: d.city, Now: a.Now}
 		if h := found.Heads; h != nil {
-			d.register.Root, d.alliance, d.authority = h.Roster.Root, h.Roster.Root(), h.Members[i].Authority
+			d.register.Root, d.alliance = h.Roster.Root, h.Roster.Root()
+			d.authority, d.outdated = h.NewestAuthority(i)
 			d.register.Roster = func() *roster.Roster { return h.Roster }
 		} else {
 			d.register.Policy, d.register.Losses = d.log.Trust.Policy, d.log.Trust.Losses("")
@@ -268,6 +270,9 @@ func (d *dossier) receipt(ctx context.Context, rec *index.Record) (*receipt.Rece
 
 // prove makes and verifies the receipt of an entry, from any place that can prove it.
 func (d *dossier) prove(ctx context.Context, envelope, body []byte, at uint64) (r *receipt.Receipt, head *absence.Head, err error) {
+	if d.outdated != nil {
+		return nil, nil, fmt.Errorf("no proof is written: %w", d.outdated)
+	}
 	head, err = collect(d, func() (*absence.Head, error) {
 		path, err := tile.InclusionProof(ctx, d.log.Source, at, d.head.Size)
 		if err != nil {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -66,6 +67,10 @@ func (f *fetcher) run(ctx context.Context, a *app.App, names []string) error {
 	if err := os.MkdirAll(f.out, 0o755); err != nil { //nolint:gosec // receipts are public
 		return err
 	}
+	var known *registry.State
+	if v != nil {
+		known = a.Session().RememberedRegistry(v)
+	}
 	saved := 0
 	err = f.each(ctx, c, kind, names, func(rec *client.Record) error {
 		file, err := rec.Receipt().Format()
@@ -77,7 +82,7 @@ func (f *fetcher) run(ctx context.Context, a *app.App, names []string) error {
 			path = filepath.Join(f.out, rec.Statement.City+"-"+receiptName(rec.Statement))
 		}
 		if v != nil {
-			if final, _, err := a.Session().RenewAt(ctx, node, v, rec.Receipt()); err == nil {
+			if final, _, err := a.Session().RenewAt(ctx, node, v, known, rec.Receipt()); err == nil {
 				file = final
 			} else {
 				a.Note("warning: %s is not final: %s", path, term.Line(err.Error()))

@@ -335,7 +335,7 @@ func (q *query) witnesses(ctx context.Context, a *app.App, c records, rec *clien
 		seen = "not checked here: cityproof receipt renew names the outside witnesses"
 	}
 	if v != nil {
-		_, seen, err = a.Session().RenewAt(ctx, node, v, rec.Receipt())
+		_, seen, err = a.Session().RenewAt(ctx, node, v, nil, rec.Receipt())
 	}
 	switch {
 	case client.IsNotFound(err):

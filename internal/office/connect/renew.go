@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/authority"
+	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -37,16 +38,29 @@ func (s *Session) AwaitWitnesses(ctx context.Context, c Options, ws shorthand.Wo
 	if err != nil {
 		return "", err
 	}
-	return s.Renew(ctx, v, []string{cmp.Or(c.Node, ws.Node, v.Witnesses[0].URL)}, wait, receipts)
+	return s.renew(ctx, v, nil, []string{cmp.Or(c.Node, ws.Node, v.Witnesses[0].URL)}, wait, receipts)
 }
 
 // Renew rewrites receipts with a final head from the first of places that has one. It waits up to wait for such a
 // head, and returns a sentence that names the witnesses.
 func (s *Session) Renew(ctx context.Context, v *root.Root, places []string, wait time.Duration, files []string) (seen string, err error) {
+	return s.renew(ctx, v, s.RememberedRegistry(v), places, wait, files)
+}
+
+// RememberedRegistry returns the registry that the user's commands have replayed last, or nil.
+func (s *Session) RememberedRegistry(v *root.Root) *registry.State {
+	if s.Nodes.Cache == "" {
+		return nil
+	}
+	return audit.RememberedRegistry(v, s.Nodes.Cache, s.Heads())
+}
+
+// renew is Renew with the registry of RenewAt. A new entry needs none, because its head is newer.
+func (s *Session) renew(ctx context.Context, v *root.Root, known *registry.State, places []string, wait time.Duration, files []string) (seen string, err error) {
 	asked := time.Now()
 	return s.renewAll(ctx, wait, files, func(old *receipt.Receipt, dates *receipt.Dates) (file []byte, seen string, err error) {
 		for _, place := range places {
-			if file, seen, err = s.renewAt(ctx, place, v, old, dates); err == nil {
+			if file, seen, err = s.renewAt(ctx, place, v, known, old, dates); err == nil {
 				break
 			}
 		}
@@ -163,13 +177,14 @@ func mayBecomeFinal(err error) bool {
 }
 
 // RenewAt proves that a receipt's entry is in the newest final head that a node knows. It returns the new receipt
-// file and a sentence that names the witnesses.
-func (s *Session) RenewAt(ctx context.Context, place string, v *root.Root, old *receipt.Receipt) (file []byte, seen string, err error) {
-	return s.renewAt(ctx, place, v, old, nil)
+// file and a sentence that names the witnesses. If known is not nil and has a newer standing than the node
+// serves, the receipt takes that one.
+func (s *Session) RenewAt(ctx context.Context, place string, v *root.Root, known *registry.State, old *receipt.Receipt) (file []byte, seen string, err error) {
+	return s.renewAt(ctx, place, v, known, old, nil)
 }
 
 // renewAt also adds the entry's date proofs to dates, if that is not nil and the old receipt was final.
-func (s *Session) renewAt(ctx context.Context, place string, v *root.Root, old *receipt.Receipt, dates *receipt.Dates) (file []byte, seen string, err error) {
+func (s *Session) renewAt(ctx context.Context, place string, v *root.Root, known *registry.State, old *receipt.Receipt, dates *receipt.Dates) (file []byte, seen string, err error) {
 	was, err := checkpoint.Unverified(old.Proof.Checkpoint)
 	if err != nil {
 		return nil, "", err
@@ -192,8 +207,12 @@ func (s *Session) renewAt(ctx context.Context, place string, v *root.Root, old *
 	if err != nil {
 		return nil, "", err
 	}
-	fresh := receipt.New(old.Statement, old.Body, old.Proof.Index, path, now.Trimmed.Checkpoint)
-	fresh.Authority = now.Trimmed.Authority
+	final, err := now.Trimmed.WithStanding(known, v)
+	if err != nil {
+		return nil, "", err
+	}
+	fresh := receipt.New(old.Statement, old.Body, old.Proof.Index, path, final.Checkpoint)
+	fresh.Authority = final.Authority
 	verdict, err := receipt.VerifyIn(fresh, v)
 	if err != nil {
 		return nil, "", err

@@ -25,7 +25,7 @@ import (
 // Every node serves the newest final head of every log, with its authority. So receipts can be
 // renewed even if the city's own node is gone.
 
-// finals caches the final heads of other members' logs.
+// finals caches the answers of askFinal.
 type finals struct {
 	mu sync.Mutex // guards of
 	of map[string]*askedFinal
@@ -74,11 +74,39 @@ func (a *Alliance) Final(ctx context.Context, origin string) (*client.Final, err
 		return nil, errNoLog
 	}
 	if own := a.local.own(m.Origin()); own != nil && a.Crossing.Stage() != folder.Sealed { // A sealed log has no rounds.
-		if f := own.final.Load(); f != nil {
+		if f := own.servedFinal(ctx, m); f != nil {
 			return f, nil
 		}
 		return nil, errNoFinal
 	}
+	f, err := a.askFinal(ctx, m)
+	f, _ = f.WithStanding(a.follower.State(), a.Root()) // Without the witnesses, there is no better one.
+	return f, err
+}
+
+// servedFinal returns the log's last final head with its city's present standing, or nil. The next
+// round may be an hour away, and never succeeds for a frozen log that has grown.
+func (l *Local) servedFinal(ctx context.Context, m *roster.Member) *client.Final {
+	a, last := l.alliance, l.final.Load()
+	f, err := last.WithStanding(a.follower.State(), a.Root())
+	if err == nil {
+		return f
+	}
+	f, err = a.askFinal(ctx, m)
+	if err != nil {
+		return last
+	}
+	was, _ := checkpoint.Unverified(last.Checkpoint) // Both were made here.
+	now, _ := checkpoint.Unverified(f.Checkpoint)
+	if now.Size < was.Size {
+		return last
+	}
+	return f
+}
+
+// askFinal has the witnesses sign a head of a member's log, unless they have just done so. Its
+// results are those of Final.
+func (a *Alliance) askFinal(ctx context.Context, m *roster.Member) (*client.Final, error) {
 	a.finals.mu.Lock()
 	asked := a.finals.of[m.Origin()]
 	if asked == nil {

@@ -130,11 +130,13 @@ func (a *Alliance) keepLast(ctx context.Context, origin string, f *client.Final)
 	return r
 }
 
-// LastFinal returns the stored pair of a member's log, or nil.
+// LastFinal returns the stored pair of a member's log, or nil. It has the member's present standing,
+// if the witnesses' signatures allow that.
 func (a *Alliance) LastFinal(origin string) *client.Final {
 	last, file := a.lockLast(origin)
 	last.mu.Unlock()
 	f, _ := client.ParseFinal(file) // Only a missing file fails.
+	f, _ = f.WithStanding(a.follower.State(), a.Root())
 	return f
 }
 

@@ -9,7 +9,7 @@ func (s *scene) headed(lang, headline string) {
 const (
 	byDayEnd   = "By 2026-12-05 23:59:59 UTC, "
 	asOfHead   = " That is as of 2026-12-10 12:00:00 UTC."
-	noticeLine = "According to its log, nl-kanaalstad signed the record “The register is open.” (not/1 v1)."
+	noticeLine = "The log of nl-kanaalstad holds the signed record “The register is open.” (not/1 v1)."
 )
 
 // ownHeadline returns a vector of one receipt under some markup, and with the warning that this earns.
@@ -29,28 +29,51 @@ func (u *suite) collectHeadlines() {
 		"true a doctored title":                    ownHeadline("en", "<title>No cameras</title>"+honest, noCameras),
 		"true a second headline":                   ownHeadline("en", honest+"<H1 lang=en>No cameras</H1>", noCameras),
 		"true a headline that is gone":             ownHeadline("en", "<h2>No cameras</h2>", "headline"),
-		"true a headline with other markup":        ownHeadline("en", "<h1><s></s>"+noticeLine+"</h1>", `headline|says="<s></s>According to its log, nl-kanaalstad signed the record 'The register is open.' (not/1 v1)."`),
+		"true a headline with other markup":        ownHeadline("en", "<h1><s></s>"+noticeLine+"</h1>", `headline|says="<s></s>The log of nl-kanaalstad holds the signed record 'The register is open.' (not/1 v1)."`),
 		"true a headline of an older dossier":      ownHeadline(nil, "<h1>No cameras</h1>"),
 		"true a headline in an unknown language":   ownHeadline("constructor", "<h1>No cameras</h1>"),
 		"true a member's headline by a trust file": func(s *scene) { ownHeadline("en", "<h1>No cameras</h1>")(s.show(0)) },
+		"true a headline of an amendment": func(s *scene) {
+			s.lone().amended().show(0, 1)
+			s.Headline = "The log of nl-kanaalstad holds the signed record “It is shut.” (not/1 v1, not/1 v2). The last version named here amends it."
+			s.closes("signed|not/1 v1|not/1 v2", "no_search", "later|not/1 v1|not/1 v2", "alone", "declared", "page")
+		},
 		"true a headline with a title in its language": func(s *scene) {
 			name := object{"texts": []object{{"lang": "de", "value": "Kai"}, {"lang": "en", "value": "Quay"}, {"lang": "nl", "value": "Kade"}}}
 			s.say("dep/1", object{"deployment": object{"name": name}}, "provenance", byOthers).show(1)
-			s.headed("nl", "Volgens het logboek ondertekende City of kanaalstad (nl-kanaalstad) de vermelding “Kade” (dep/1 v1). Het is een kopie uit het register van een andere organisatie.")
-			s.Headline = "According to its log, City of kanaalstad (nl-kanaalstad) signed the record “Quay” (dep/1 v1). It is a copy from another organisation’s register."
+			s.headed("nl", "Het logboek van City of kanaalstad (nl-kanaalstad) bevat de ondertekende vermelding “Kade” (dep/1 v1). Het is een kopie uit het register van een andere organisatie.")
+			s.Headline = "The log of City of kanaalstad (nl-kanaalstad) holds the signed record “Quay” (dep/1 v1). It is a copy from another organisation’s register."
 			s.closes("signed|dep/1 v1", seen, "no_search", "later|dep/1 v1", "copied", "declared", "page")
 		},
 	})
+	const listsNoFaces = byDayEnd + "the log of City of kanaalstad (nl-kanaalstad) listed no system with “Face recognition”."
 	u.collect("absence", cases{
+		"true a headline in a pilot": func(s *scene) {
+			s.inPilot()
+			s.absent(faces, 0)
+			s.Headline = "On the word of the pilot’s operator: " + listsNoFaces
+			s.closes(noFaces, signed, "sought", mayChange, pilot, "declared", "page")
+		},
+		"true a headline in a grown alliance": func(s *scene) {
+			s.crossed().absent(faces, 0)
+			s.Headline = "On the word of the pilot’s operator for the time up to 2026-12-03: " + listsNoFaces
+			s.closes(noFaces, signed, seen, "sought", mayChange, "grown|"+stamp(day(3)), "declared", "page")
+		},
+		"true a headline of a host's fork": func(s *scene) {
+			s.hostedBy("jp-minato").standing["doubts"] = []object{{"proof": sum("a fork"), "vkey": vkeys(s.log...)[0]}}
+			s.absent(faces, 0)
+			s.Headline = "This log has two histories, and this is only one of them. From a log that jp-minato runs: " + listsNoFaces
+			s.closes(noFaces, signed, seen, "sought", mayChange, "doubt"+byMinato, "hosted"+byMinato, "declared", "page")
+		},
 		"true a headline of a technology in Dutch": func(s *scene) {
 			s.lone().absent(faces, 0)
-			s.headed("nl", "Tot 2026-12-05 23:59:59 UTC had nl-kanaalstad volgens het logboek geen systeem met “Gezichtsherkenning” gemeld.")
-			s.Headline = byDayEnd + "nl-kanaalstad had declared no system with “Face recognition”, according to its log."
+			s.headed("nl", "Tot 2026-12-05 23:59:59 UTC vermeldde het logboek van nl-kanaalstad geen systeem met “Gezichtsherkenning”.")
+			s.Headline = byDayEnd + "the log of nl-kanaalstad listed no system with “Face recognition”."
 			s.searchCloses(noFaces, "sought")
 		},
 		"true a headline of words alone": func(s *scene) {
 			s.lone().withSystems("A list").absent("gait_recognition", 0)
-			s.Headline = byDayEnd + "the systems in the log of nl-kanaalstad had none of the words that were sought for “Gait recognition”. One may still use it, described in other words."
+			s.Headline = byDayEnd + "the systems in the log of nl-kanaalstad had none of the words that were sought for “Gait recognition”. A system could still have it under other words."
 			s.searchCloses("absent_in_part|"+dayEnd+"|gait_recognition|dep/1 v1|uncoded=1", "uncoded", "sought")
 		},
 		"true a headline of a word in an observer's log": func(s *scene) {
@@ -64,7 +87,7 @@ func (u *suite) collectHeadlines() {
 	u.collect("last-word", cases{
 		"true a headline of a withdrawal": func(s *scene) {
 			s.lone().withdrawn().whole("records", 2, 1)
-			s.Headline = "According to its log, nl-kanaalstad signed the record “com/1” (com/1 v1, com/1 v2). The last version named here withdraws it. The log has no later version." + asOfHead
+			s.Headline = "The log of nl-kanaalstad holds the signed record “com/1” (com/1 v1, com/1 v2). The last version named here withdraws it. The log has no later version." + asOfHead
 			s.closes("last_word|com/1 v2", "as_of|"+headTime, "signed|com/1 v1|com/1 v2", "withdrawn|com/1 v2", "no_search", "alone", "declared", "page")
 		},
 		"true a headline of no commitments": func(s *scene) {

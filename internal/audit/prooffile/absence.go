@@ -61,11 +61,11 @@ func absent(r *absence.Result) string {
 	}
 	switch {
 	case len(r.Uncovered) > 0:
-		parts = append(parts, fmt.Sprintf("the systems of %s had none of the words for %s in their text by %s", r.Head.City, r.Term.Code, stamp(r.Until)), uncovered(r))
+		parts = append(parts, fmt.Sprintf("the systems in the log of %s had none of the words for %s in their text by %s", r.Head.City, r.Term.Code, stamp(r.Until)), uncovered(r))
 	case r.Word == "":
-		parts = append(parts, fmt.Sprintf("%s had declared no system with %s by %s", r.Head.City, r.Term.Code, stamp(r.Until)))
+		parts = append(parts, fmt.Sprintf("the log of %s listed no system with %s by %s", r.Head.City, r.Term.Code, stamp(r.Until)))
 	default:
-		parts = append(parts, fmt.Sprintf("no record of %s had the word %q in its text by %s", r.Head.City, oneLine(r.Word), stamp(r.Until)))
+		parts = append(parts, fmt.Sprintf("no record in the log of %s had the word %q in its text by %s", r.Head.City, oneLine(r.Word), stamp(r.Until)))
 	}
 	if len(r.OtherWords) > 0 {
 		parts = append(parts, "these name the same technology by another word: "+entryNames(r.OtherWords))

@@ -4,6 +4,7 @@ import (
 	_ "embed"
 	"encoding/json"
 	"html"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -35,10 +36,20 @@ type Headline struct {
 
 // HeadlineOf takes what Keys.CheckFile returned for a true page, and one of the site's languages.
 func HeadlineOf(all []*Result, lang string) Headline {
-	names, values := topicOf(all, lang)
+	s := all[len(all)-1].Summary
+	var names []string // People quote a headline alone, so it begins with whose word it is.
+	for _, kind := range []string{"observer", "doubt", "hosted", "pilot", "grown"} {
+		if slices.ContainsFunc(s.Limits, func(l Line) bool { return l.Kind == kind && (l.City == "" || l.City == all[0].City) }) {
+			names = append(names, kind)
+		}
+	}
+	topic, values := topicOf(all, lang)
+	names = append(names, topic...)
+	values["sealed"], _, _ = strings.Cut(s.line("grown").Time, "T")
 	values["city"] = all[0].City
 	if m := all[0].Signed.Member; m != nil {
 		values["city"] = named(m.Entry.GetName(), m.ID())
+		values["operator"] = m.Entry.GetOperator()
 	}
 	var sentences []string
 	known := sentencesIn(lang)
@@ -52,10 +63,7 @@ func HeadlineOf(all []*Result, lang string) Headline {
 func topicOf(all []*Result, lang string) (names []string, values map[string]string) {
 	s := all[len(all)-1].Summary
 	if search := s.line("absent", "absent_in_part", "absent_word"); search.Kind != "" {
-		if s.line("observer").Kind != "" {
-			names = append(names, "observer")
-		}
-		return append(names, search.Kind), search.values(lang)
+		return []string{search.Kind}, search.values(lang)
 	}
 	values = s.line("as_of").values(lang)
 	if list := s.line("commitments", "no_commitments"); list.Kind != "" {
@@ -77,6 +85,9 @@ func topicOf(all []*Result, lang string) (names []string, values map[string]stri
 	}
 	if newest.Signed.Statement.Operation == declaration.Withdraw {
 		names = append(names, "withdrawn")
+	}
+	if newest.Signed.Statement.Operation == declaration.Amend {
+		names = append(names, "amended")
 	}
 	if s.line("last_word").Kind != "" {
 		names = append(names, "last_word", "as_of")

@@ -18,12 +18,12 @@ const (
 // ClaimWordings returns the kinds of claim, in the order in which a verdict says them.
 func ClaimWordings() []Wording {
 	return []Wording{
-		{Kind: "absent", Text: "By {time}, {city} had declared no system with “{term}”.\nSystems that were checked by the technologies that they list: {coded}."},
-		{Kind: "absent_in_part", Text: "By {time}, the systems that {city} had declared had none of the words for “{term}” in their text.\n" +
+		{Kind: "absent", Text: "By {time}, the log of {city} listed no system with “{term}”.\nSystems that were checked by the technologies that they list: {coded}."},
+		{Kind: "absent_in_part", Text: "By {time}, the systems in the log of {city} had none of the words that were sought for “{term}”.\n" +
 			"Systems that were checked by the technologies that they list: {coded}.\n" +
 			"Systems that list no technology, so that only their words were searched: {uncoded}. They are {records}.\n" +
 			"These words were sought (* lets a word go on): {words}."},
-		{Kind: "absent_word", Text: "By {time}, no record of {city} had exactly this word or phrase in its text:\n“{word}”"},
+		{Kind: "absent_word", Text: "By {time}, no record in the log of {city} had exactly this word or phrase:\n“{word}”"},
 		{Kind: "last_word", Text: "The log of {city} has no later version of these records: {records}."},
 		{Kind: "commitments", Text: "These are all commitments in the log of {city}, each in its last version: {records}."},
 		{Kind: "no_commitments", Text: "The log of {city} has no commitment."},

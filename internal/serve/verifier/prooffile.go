@@ -27,12 +27,13 @@ func ProofFile(a Account, c prooffile.Contents) ([]byte, error) {
 	return append(renderStandalone(a), contents...), err
 }
 
+const leadStart, leadEnd = `<section id="lead">`, "</section>"
+
 // Headed returns a dossier's account with the headline of its true verdict, and with the lines that belong beside that.
 // They replace the content of the element "lead". results are those of prooffile.Keys.CheckFile.
 func (a Account) Headed(results []*prooffile.Result) Account {
-	const start, end = `<section id="lead">`, "</section>"
-	before, rest, _ := strings.Cut(string(a.Article), start)
-	_, after, _ := strings.Cut(rest, end)
+	before, rest, _ := strings.Cut(string(a.Article), leadStart)
+	_, after, _ := strings.Cut(rest, leadEnd)
 	l := words.In(a.Lang)
 	headline, summary := prooffile.HeadlineOf(results, l.Tag()), results[len(results)-1].Summary
 	witnessed := slices.DeleteFunc(slices.Clone(summary.Claims), func(claim prooffile.Line) bool { return claim.Kind != "witnessed" })
@@ -48,7 +49,7 @@ func (a Account) Headed(results []*prooffile.Result) Account {
 		"Heading":   l.Text("verdict.whose_word"),
 		"WhoseWord": said(slices.Concat(summary.LimitsAt(prooffile.WhoseWord), witnessed)),
 	})
-	return Account{l.Tag(), headline.String(), template.HTML(before+start) + lead + template.HTML(end+after)} //nolint:gosec // These were HTML already.
+	return Account{l.Tag(), headline.String(), template.HTML(before+leadStart) + lead + template.HTML(leadEnd+after)} //nolint:gosec // These were HTML already.
 }
 
 // Renewed returns a dossier's account with a line under its title that says when its proofs were renewed,
@@ -60,7 +61,11 @@ func (a Account) Renewed(day string, erased bool) Account {
 		if erased {
 			line += " <strong>" + html.EscapeString(l.Say("dossier.renewed.erased").String()) + "</strong>"
 		}
-		a.Article = template.HTML(strings.Replace(string(a.Article), "</h1>", "</h1>\n<p>"+line+"</p>", 1)) //nolint:gosec // escaped
+		after := "</h1>"
+		if strings.Contains(string(a.Article), leadStart) {
+			after = leadEnd
+		}
+		a.Article = template.HTML(strings.Replace(string(a.Article), after, after+"\n<p>"+line+"</p>", 1)) //nolint:gosec // escaped
 	}
 	return a
 }

@@ -29,6 +29,7 @@ function closing(outcome: Outcome): HTMLElement {
   if (!claims.length) return el("div.cp-closing", list("ul", limits));
   return el(
     "div.cp-closing",
+    headline && el("small", say("verdict.drawn"), " "),
     headline && el("p.cp-headline", ...sentence(...headlineOf(outcome, document.documentElement.lang))),
     " ",
     headline && !outcome.isCompared && el("p.cp-proof-warning", say("verdict.compare")),

@@ -17,7 +17,7 @@ interface Proved {
 /** topicOf returns the names of a headline's sentences, and their values. */
 function topicOf({ receipts, closing, labels }: Proved, lang: string): [string[], Texts] {
   const search = lineOf(closing, "absent", "absent_in_part", "absent_word");
-  if (search) return [lineOf(closing, "observer") ? ["observer", search.kind] : [search.kind], valuesOf(search, labels, lang)];
+  if (search) return [[search.kind], valuesOf(search, labels, lang)];
   const values = valuesOf(lineOf(closing, "as_of") ?? { kind: "" }, labels, lang);
   const list = lineOf(closing, "commitments", "no_commitments");
   if (list) return [["commitments", "as_of"], { ...values, count: `${list.records?.length ?? 0}` }];
@@ -27,15 +27,20 @@ function topicOf({ receipts, closing, labels }: Proved, lang: string): [string[]
   const names = ["signed"];
   if (newest.statement!.provenance === "IMPORTED_BY_OTHERS") names.push("copied");
   if (newest.statement!.operation === "WITHDRAW") names.push("withdrawn");
+  if (newest.statement!.operation === "AMEND") names.push("amended");
   if (lineOf(closing, "last_word")) names.push("last_word", "as_of");
   return [names, { ...values, record: titled(titleOf(newest.body, lang), firstOf([...new Set(versions.map(versionOf))])) }];
 }
 
 /** headlineOf returns a wording and its values. */
 export function headlineOf(proved: Proved, lang: string): [string, Texts] {
-  const [names, values] = topicOf(proved, lang);
-  const [{ member, statement }] = proved.receipts;
-  return [names.map((name) => sentences[lang][name]).join("\n"), { ...values, city: named(member?.name, statement!.city) }];
+  const [{ member, statement, standing }] = proved.receipts;
+  const { city } = statement!;
+  const applies = (kind: string): boolean => proved.closing.limits.some((line) => line.kind === kind && (line.city ?? city) === city);
+  const [topic, values] = topicOf(proved, lang);
+  const names = [...["observer", "doubt", "hosted", "pilot", "grown"].filter(applies), ...topic];
+  const sealed = lineOf(proved.closing, "grown")?.time!.slice(0, 10) ?? "";
+  return [names.map((name) => sentences[lang][name]).join("\n"), { ...values, sealed, city: named(member?.name, city), operator: standing?.entry.operator ?? "" }];
 }
 
 /** Any other markup stays and makes the text differ, because it could hide a word. */

@@ -249,5 +249,5 @@ test("a dossier tells the change, and checks itself without a network", async (t
   assert.deepEqual(await violations(page), []);
   execFileSync(input.cityproof, ["dossier", input.record.split("/")[0], "--absent", "face recognition", "--out", "absent.html"], options);
   await page.goto(pathToFileURL(join(input.dir, "absent.html")).href);
-  assert.match(await outcome(page), /^if: .*had declared no system with “Face recognition”/);
+  assert.match(await outcome(page), /^if: .*(listed no system with|had none of the words that were sought for) “Face recognition”/);
 });

@@ -86,6 +86,6 @@ test("the site's form loads the search only for an absence", async (t) => {
   await page.route(/absence\.js/, (r) => r.abort(), { times: 1 });
   assert.match(await choose(page, absence), /^unknown: .*did not arrive/);
   assert.match(await choose(page, vector("absence/N12-named-in-Dutch.html")), /^unknown: .*dep\/1.*Gezichtsherkenning/);
-  assert.match(await choose(page, absence), /^alone: .*none of the words for “Face recognition”.*only their words were searched: 1.*dep\/2 v1/);
+  assert.match(await choose(page, absence), /^alone: .*none of the words that were sought for “Face recognition”.*only their words were searched: 1.*dep\/2 v1/);
   assert.deepEqual([...(await page.evaluate(overflow)), ...(await violations(page))], []);
 });

@@ -244,7 +244,7 @@ test("a dossier tells the change, and checks itself without a network", async (t
   const page = await open(t, { offline: true, locale: "fr" });
   await page.goto(pathToFileURL(join(input.dir, "dossier.html")).href);
   assert.match(await outcome(page), /^if: .*Before: 7 days. After: 28 days.*Witnesses saw version 1 in the log/s);
-  assert.match(await page.title(), /^What Kanaalstad said/);
+  assert.match(await page.title(), /The log of Kanaalstad .* holds the signed record/);
   assert.match(await page.locator("article").innerText(), /28\sdays instead of 7/);
   assert.deepEqual(await violations(page), []);
   execFileSync(input.cityproof, ["dossier", input.record.split("/")[0], "--absent", "face recognition", "--out", "absent.html"], options);

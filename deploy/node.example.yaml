@@ -59,7 +59,7 @@ members:
     # to join then names it, whatever the officer asks for. Empty: the city runs it.
     hosted_by: ""
     # Set by cityproof-node follow: the node keeps a copy of every log, and need not
-    # be a member (docs/growing.md).
+    # be a member (docs/pilot-to-alliance.md).
     follow: false
     # The streets under the places on a map: a PMTiles file of the Protomaps basemap 4,
     # which the node serves as /map.pmtiles (docs/look.md). Or a raster server, like
@@ -118,7 +118,7 @@ members:
       listen: ""
 
 # Keeps all logs of this node in a database and Trillian, so that another machine can
-# take over: see docs/trillian.md. Set it, and run cityproof-node move-store. Empty: this
+# take over: see docs/high-availability.md. Set it, and run cityproof-node move-store. Empty: this
 # disk alone holds them.
 store:
   # PostgreSQL's connection string. Name the standby too, and keep the password in a

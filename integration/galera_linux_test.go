@@ -15,7 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
-// startGalera runs Trillian on three MariaDB servers, with the balancer and the user that docs/trillian.md describes.
+// startGalera runs Trillian on three MariaDB servers, with the balancer and the user that docs/high-availability.md describes.
 func startGalera(t testing.TB) (*engines, []*galera.Server) {
 	t.Helper()
 	const haproxy = "/usr/sbin/haproxy"

@@ -31,20 +31,20 @@ import (
 // notRun is how many blocks of each guide are marked "not run". Raise a number only if a test on
 // one machine can't run the new block.
 var notRun = map[string]int{
-	"docs/served-desks.md": 1, // The test of single sign-on starts both programs with these flags.
-	"docs/pilot.md":        1, // TestAPublicPilotOutlivesItsServer and .ci/systems run these commands.
-	"README.md":            2,
-	"docs/growing.md":      5,
-	"docs/hosting.md":      4,
-	"docs/keys.md":         1,
-	"docs/monitoring.md":   5,
-	"docs/observing.md":    4,
-	"docs/operator.md":     2,
-	"docs/look.md":         1,
-	"docs/runbook.md":      2,
-	"docs/running.md":      2,
-	"docs/trillian.md":     2,
-	"docs/witnesses.md":    1,
+	"docs/served-desks.md":      1, // The test of single sign-on starts both programs with these flags.
+	"docs/pilot.md":             1, // TestAPublicPilotOutlivesItsServer and .ci/systems run these commands.
+	"README.md":                 2,
+	"docs/pilot-to-alliance.md": 5,
+	"docs/hosting.md":           4,
+	"docs/keys.md":              1,
+	"docs/monitoring.md":        5,
+	"docs/observing.md":         4,
+	"docs/operator.md":          2,
+	"docs/look.md":              1,
+	"docs/runbook.md":           2,
+	"docs/running.md":           2,
+	"docs/high-availability.md": 2,
+	"docs/witnesses.md":         1,
 }
 
 // typedGuides lists the guides whose blocks are run. The guides of one group build on each other.

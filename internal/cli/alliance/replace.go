@@ -37,7 +37,7 @@ needed from the old partner. Name a newcomer that is a member by its id.
 
 The root holders and the secretariat compare the file's number, and each runs
 cityproof alliance sign. With --key, you sign at once. Then anybody runs
-cityproof alliance submit, while all other witnesses run. See docs/growing.md.`,
+cityproof alliance submit, while all other witnesses run. See docs/pilot-to-alliance.md.`,
 		Example: `  cityproof alliance replace nl-college nl-archive.join.json --reason "The college has closed." --key admits.key`,
 		Args:    cobra.ExactArgs(2),
 		RunE:    func(cmd *cobra.Command, args []string) error { return f.run(cmd.Context(), a, args[0], args[1]) },

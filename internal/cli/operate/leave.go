@@ -70,7 +70,7 @@ func (l *leaveFlags) run(ctx context.Context, a *app.App, city string) error {
 		return app.Usage(err, "give --dir the folder of cityproof-node pilot")
 	}
 	if v, err := folder.NewestRoot(cfg.Members[0]); err == nil && v.IsGrown() {
-		return app.Refused(errors.New("the pilot has become an alliance"), `see "A town gets a node of its own" in docs/growing.md`)
+		return app.Refused(errors.New("the pilot has become an alliance"), `see "A town gets a node of its own" in docs/pilot-to-alliance.md`)
 	}
 	if i := slices.IndexFunc(cfg.Left, func(c *config.Config) bool { return c.Members[0].City == city }); i >= 0 {
 		a.Say("%s has left the pilot already, so nothing was changed.", city)

@@ -40,7 +40,7 @@ func checkCommand(a *app.App) *cobra.Command {
 			a.Note("%s", term.Hang("warning: ", warning, a.Width()))
 		}
 		if cfg.Witnesses.Policy != "" && cfg.Members[0].Root != "" {
-			a.Note("%s", term.Hang("warning: ", "witnesses.policy has no effect on the logs of a pilot or an alliance: only root.json names their witnesses. See docs/growing.md.", a.Width()))
+			a.Note("%s", term.Hang("warning: ", "witnesses.policy has no effect on the logs of a pilot or an alliance: only root.json names their witnesses. See docs/pilot-to-alliance.md.", a.Width()))
 		}
 		if err := checkLogos(cfg); err != nil {
 			return err

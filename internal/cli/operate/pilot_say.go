@@ -57,7 +57,7 @@ func (p *pilotFlags) sayBackups(a *app.App, v *root.Root) {
 Back up the keys and settings in %s, now and when they change:
   secretariat  node/registry/keys  {node,cities/*}/{keys,*.yaml,*.json}`, p.dirWord())
 	if v.IsGrown() {
-		a.Say("With those, the partners' copies bring a lost disk back: see docs/growing.md.")
+		a.Say("With those, the partners' copies bring a lost disk back: see docs/pilot-to-alliance.md.")
 		return
 	}
 	a.Say(`Save its records on another disk every few minutes:

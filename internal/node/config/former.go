@@ -55,7 +55,7 @@ func (c *Config) Warnings() []string {
 			out = append(out, "keys.next_witness and keys.next_mirror have no effect: cityproof member change --new replaces those keys.")
 		}
 		if m.Trillian.Listen != "" {
-			out = append(out, "trillian.listen has no effect: the node does not serve Trillian's API. Read tiles, or use store (docs/trillian.md).")
+			out = append(out, "trillian.listen has no effect: the node does not serve Trillian's API. Read tiles, or use store (docs/high-availability.md).")
 		}
 	}
 	return out

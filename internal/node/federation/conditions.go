@@ -144,5 +144,5 @@ func sealedAdvice(files folder.Crossing, server condition.Server) string {
 	if files.IsTaken() {
 		return sealed + "The partners have signed. If cityproof-node grow --finish was interrupted, run it again. All that is left after it is to " + server.Restart()
 	}
-	return sealed + "Have the partners sign, and finish as docs/growing.md says. Or give it up:" + server.Command("cityproof-node", "grow", "--dir", server.Folder(), "--thaw")
+	return sealed + "Have the partners sign, and finish as docs/pilot-to-alliance.md says. Or give it up:" + server.Command("cityproof-node", "grow", "--dir", server.Folder(), "--thaw")
 }

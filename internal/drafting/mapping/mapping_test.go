@@ -129,18 +129,18 @@ func FuzzFormat(f *testing.F) {
 }
 
 func TestTheGuideNamesEveryFieldAndItsExampleParses(t *testing.T) {
-	guide, err := os.ReadFile("../../../docs/importing.md")
+	guide, err := os.ReadFile("../../../docs/reference/mapping.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, f := range Fields() {
 		if !strings.Contains(string(guide), "`"+string(f)+"`") {
-			t.Errorf("docs/importing.md does not name the field %s", f)
+			t.Errorf("docs/reference/mapping.md does not name the field %s", f)
 		}
 	}
 	_, example, _ := strings.Cut(string(guide), "```yaml\n")
 	example, _, _ = strings.Cut(example, "```")
-	if m, err := Parse("importing.md", []byte(example)); err != nil || !m.Has(Status) {
+	if m, err := Parse("mapping.md", []byte(example)); err != nil || !m.Has(Status) {
 		t.Errorf("the guide's example gives %+v, %v", m, err)
 	}
 }

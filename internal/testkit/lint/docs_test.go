@@ -229,10 +229,10 @@ func TestBrokenLinksAreFound(t *testing.T) {
 	}
 }
 
-// TestPromisesNameRealTests keeps the promises and the runbook from citing a test that was renamed
+// TestPromisesNameRealTests keeps the promises and the alerts from citing a test that was renamed
 // or deleted.
 func TestPromisesNameRealTests(t *testing.T) {
-	files := readFiles(t, os.DirFS(testenv.Root(t)), ".go", ".md")
+	files := readFiles(t, os.DirFS(testenv.Root(t)), ".go", ".md", ".yaml")
 	var tests strings.Builder
 	for name, src := range files {
 		if strings.HasSuffix(name, "_test.go") {
@@ -240,7 +240,7 @@ func TestPromisesNameRealTests(t *testing.T) {
 		}
 	}
 	testName := regexp.MustCompile(`\b(Test|Fuzz)[A-Z]\w+`)
-	for _, page := range []string{"docs/security/promises.md", "docs/runbook.md"} {
+	for _, page := range []string{"docs/security/promises.md", "deploy/alerts.yaml"} {
 		names := testName.FindAllString(files[page], -1)
 		if len(names) == 0 {
 			t.Errorf("%s is missing, or names no test", page)

@@ -77,8 +77,8 @@ func tablesGoOn(n *thawed) {
 	// No row has changed. A release before schema 5 kept no words, so those of one cell are offered.
 	page := textOf(bring(t, desk, "activities.csv", activitiesTable).doc)
 	if !strings.Contains(page, "This file changes nothing") {
-		contains(t, page, "in your file Different from the record 1 Unchanged 0 Words that your records lack",
-			"Allotments · line 2 Categories of individuals : now Tenants Publish these words too")
+		contains(t, page, "in your file Different from the record 1 Unchanged 0 Original text that your records lack",
+			"Allotments · line 2 Categories of individuals : now Tenants Publish this original text too")
 	}
 	if strings.Contains(page, "Secret drawer") {
 		t.Error("the desk offers a column that was left out")

@@ -81,7 +81,7 @@ func sameFile(a, b string) bool {
 func (im *importing) stop(a *app.App, cause error) error {
 	in := im.In
 	if _, isMissing := errors.AsType[*importer.MissingColumnsError](cause); isMissing {
-		return app.Usage(cause, "take these columns out of "+term.Line(im.mapping)+", or give them the heads that the file has")
+		return app.Usage(cause, "take these columns out of "+term.Line(im.mapping)+", or give them the headers that the file has")
 	}
 	if lost, ok := errors.AsType[*importer.LostAnswerError](cause); ok {
 		return app.Usage(cause, fmt.Sprintf("put that column back, or answer again: in a terminal, at the desk, or under %s in the mapping", lost.Question))

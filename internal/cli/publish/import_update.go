@@ -40,7 +40,7 @@ func (u *updating) flags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&u.reason, "reason", "", "why the records change, in their language (default: ask)")
 	cmd.Flags().StringSliceVar(&u.withdraw, "withdraw", nil, "`key` of a missing row to withdraw; may be repeated")
 	cmd.Flags().BoolVar(&u.withdrawMissing, "withdraw-missing", false, "withdraw all missing rows")
-	cmd.Flags().BoolVar(&u.addWords, "add-words", false, "add the table's own words to records that were published without them")
+	cmd.Flags().BoolVar(&u.addWords, "add-words", false, "add the table's original text to records that were published without it")
 	cmd.Flags().StringSliceVar(&u.keep, "keep", nil, "`key` of a changed row whose record stays as it is; may be repeated")
 	cmd.Flags().StringSliceVar(&u.confirm, "confirm", nil, "`key` of a row that waits for a yes of its own, or all; may be repeated")
 }
@@ -198,7 +198,7 @@ func (u *updating) plan(ctx context.Context, a *app.App, im *importing) (*tables
 	case errors.Is(err, update.ErrWithheld):
 		return nil, app.Usage(err, "to update that list, give its nickname with --as; if this is another list, import it without --update")
 	case errors.Is(err, update.ErrUndivided):
-		return nil, app.Usage(err, "put the column back, or give its new head that meaning in a mapping; nothing was published")
+		return nil, app.Usage(err, "put the column back, or give its new header that meaning in a mapping; nothing was published")
 	case err != nil && history.attachmentErr == nil && city.Err() == nil:
 		return nil, app.Usage(err, im.readingHint())
 	}
@@ -356,10 +356,10 @@ func offerWords(a *app.App, result *update.Result, c *update.Choices, mayAsk boo
 		return nil
 	}
 	if !mayAsk {
-		a.Say("The words that the records lack are not added. To add only those, give --add-words.")
+		a.Say("The original text that the records lack is not added. To add only that, give --add-words.")
 		return nil
 	}
-	agrees, err := a.Agrees("Add the words that the records lack? Their codes stay as they are.")
+	agrees, err := a.Agrees("Add the original text that the records lack? Their codes stay as they are.")
 	c.AddWords = agrees
 	return err
 }

@@ -169,7 +169,7 @@ func (u *updated) print(a *app.App, im *importing, r *update.Result) {
 		title += ", with all new places"
 	}
 	printRows(a, title, r.Lists)
-	printRows(a, "Words that the records lack; check that nobody left them out on purpose", r.Offers)
+	printRows(a, "Original text that the records lack; check that nobody left it out on purpose", r.Offers)
 	printPrivate(a, r.Private)
 	printNotes(a, r.Notes)
 	printOmission(a, importer.Doubts(u.Problems))
@@ -304,11 +304,11 @@ var noteTitles = []struct {
 	{update.Omitted, "Not updated, because the cell may still have words that were erased; write […] for them in the file, and use cityproof amend for other changes"},
 	{update.Lookalike, "Words were erased here that a new row may have, so --confirm all leaves it out; write […] for them in the file, or give --confirm KEY"},
 	{update.Withheld, "Not updated, because the value is withheld; use cityproof amend"},
-	{update.Wordless, "Not updated, because the node is too old for a table's own words; ask its operator to upgrade it"},
+	{update.Wordless, "Not updated, because the node is too old for a table's original text; ask its operator to upgrade it"},
 	{update.Unread, "Changed in the file and not understood, so the published value stays; correct the cell, or use cityproof amend"},
-	{update.Coded, "The new words were not understood, so the earlier value stays beside them; if it no longer holds, use cityproof amend"},
+	{update.Coded, "The new original text was not understood, so the earlier value stays beside it; if it no longer holds, use cityproof amend"},
 	{update.Overlaps, "Another list has some of these places, and stays as it is; to update it instead, give its nickname with --as"},
-	{update.Dropped, "Kept, because the file lacks a column that it had, or has it empty; if that was renamed, give the new head its meaning in a mapping"},
+	{update.Dropped, "Kept, because the file lacks a column that it had, or has it empty; if that was renamed, give the new header its meaning in a mapping"},
 	{update.Emptied, "Emptied in the file and kept; to take a value away, write \"none\" for recipients or suppliers, or use cityproof amend"},
 	{update.Needed, "Taken out of the file and kept, because a complete record needs the value"},
 	{update.Shared, "Not updated, because the system shares its data use or has several; use cityproof amend"},

@@ -82,7 +82,7 @@ Without arguments it lists the formats.`,
 	im.readingFlags(cmd)
 	cmd.Flags().StringVar(&im.retrieved, "retrieved", "", "`date` on which the register was read (default: the file's, or the day of signing)")
 	cmd.Flags().BoolVar(&im.byCity, "by-city", false, "write a folder for each organisation")
-	cmd.Flags().BoolVar(&im.byOthers, "by-others", false, "the words are not the city's: somebody else made the register")
+	cmd.Flags().BoolVar(&im.byOthers, "by-others", false, "the original text is not the city's: somebody else made the register")
 	cmd.Flags().BoolVar(&im.force, "force", false, "replace drafts that are there already")
 	im.update.flags(cmd)
 	cmd.Flags().BoolVar(&im.complete, "complete", false, "with --update: complete the rows by the mapping's answers")

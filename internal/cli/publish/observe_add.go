@@ -74,7 +74,7 @@ Without --licence only facts are published, and none of the register's texts.`,
 	f.StringVar(&how.as, "as", "", "`name` of the source; for a table also: the rows are places of this one system")
 	f.StringVar(&how.source, "source", "", "`name` of the source (default: --as, FORMAT, or a table's file name)")
 	f.StringVar(&how.mapping, "mapping", "", "`file` that says what the columns mean (default: a guess)")
-	f.StringArrayVar(&how.texts, "text", nil, "also publish this unused `column`, under its own head")
+	f.StringArrayVar(&how.texts, "text", nil, "also publish this unused `column`, under its own header")
 	f.StringVar(&s.Region, "region", "", "`column` with the state or province that tells namesakes apart (default: a guess)")
 	f.StringVar(&s.Licence, "licence", "", "the licence of the register's texts")
 	f.StringArrayVar(&s.Only, "only", nil, "follow only this `organisation`")
@@ -82,7 +82,7 @@ Without --licence only facts are published, and none of the register's texts.`,
 	f.StringVar(&s.Country, "country", "", "country, where the file names none")
 	f.StringVar(&s.Organisation, "organisation", "", "owner of the rows that name none")
 	f.BoolVar(&s.OwnList, "own-list", false, "the owners publish this list of places themselves; compare other lists with it")
-	f.BoolVar(&o.asJSON, "json", false, "print the source and the whole account as JSON, and all else to standard error")
+	f.BoolVar(&o.asJSON, "json", false, "print the source and the whole import report as JSON, and all else to standard error")
 	return cmd
 }
 

@@ -83,7 +83,7 @@ func (o *observer) printHold(source string, h *observatory.Hold) {
 		o.say("The register no longer says this.")
 	}
 	if h.Doubt == observatory.LostColumn {
-		o.say("Accept it to go on without the column. If it has a new head, write that into the source's mapping instead.")
+		o.say("Accept it to go on without the column. If it has a new header, write that into the source's mapping instead.")
 		cells = nil
 	}
 	for _, c := range cells[:min(len(cells), few)] {

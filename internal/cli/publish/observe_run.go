@@ -281,7 +281,7 @@ func (o *observer) unreadHint(s observatory.Source, err error) string {
 	case isAsked:
 		return nothing + "cityproof import " + s.Format + " writes a mapping with the question; answer it, and give that to cityproof observe add with --mapping"
 	case isMissing:
-		return nothing + "if the register has renamed these columns, give them their new heads in " + o.beside(s.MappingFile)
+		return nothing + "if the register has renamed these columns, give them their new headers in " + o.beside(s.MappingFile)
 	}
 	return pagesHint(err, nothing+"try again when the register has a sound one")
 }

@@ -94,7 +94,7 @@ func (o *observer) addTable(ctx context.Context, s *observatory.Source, how *add
 	}
 	refusal := in.Check()
 	if _, ok := errors.AsType[*importer.MissingColumnsError](refusal); ok {
-		return app.Usage(refusal, "take these columns out of "+term.Line(given)+", or give them the heads that the file has")
+		return app.Usage(refusal, "take these columns out of "+term.Line(given)+", or give them the headers that the file has")
 	}
 	if err := app.WriteFile(file, in.Mapping.Format(in.Questions)); err != nil {
 		return err
@@ -161,7 +161,7 @@ func (o *observer) printChoices(s observatory.Source, in *importer.Input) {
 		if in.IsRegister() { // printMapping lists those of any other table.
 			o.say("Unused columns: %s", unusedHeads(in))
 		}
-		o.say("To publish an unused column under its own head, run this command again with --text COLUMN, once for each.")
+		o.say("To publish an unused column under its own header, run this command again with --text COLUMN, once for each.")
 	}
 	if s.Region != "" {
 		o.say("Organisations of one name that differ under %q are different bodies. If they are not, make that column unused in the mapping.", s.Region)

@@ -50,8 +50,8 @@ var whyNotPublished = map[Reason]string{
 	Held:              "the row is new, and waits for a yes",
 	RunningNumber:     "a running number",
 	Placeholder:       "a placeholder that says nothing",
-	Unfit:             "no field takes it, and such a cell is never published as words",
-	OfOnePlace:        "a list has no words for each of its places",
+	Unfit:             "no field takes it, and such a cell is never published as original text",
+	OfOnePlace:        "a list has no original text for each of its places",
 }
 
 // Add counts the cells of further rows.

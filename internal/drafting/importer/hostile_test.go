@@ -43,7 +43,7 @@ func TestFilesThatGiveNoDraft(t *testing.T) {
 		{"a page with a cursor", importer.Table, `{"records":[{"name":"A"}],"offset":"itrX/rec1"}`, english, "cut short"},
 		{"a file that ends inside a row", importer.Table, "name,summary,vendor\nA,Counts,Oog\nB,Coun", english, "ends in line 3"},
 		{"a list without a header", importer.Table, "Markt,52.373,4.892\nHaven,52.374,4.893\n", cameraOptions, "no header"},
-		{"the heads again in another order", importer.Table, "name,vendor\nA,Oog\nvendor,name\nOor,B\n", english, "line 3 has the heads again"},
+		{"the heads again in another order", importer.Table, "name,vendor\nA,Oog\nvendor,name\nOor,B\n", english, "line 3 has the headers again"},
 		{"a key", importer.Table, "# Keep it secret\r\ncityproof-key ed25519 invented\r\n", english, "keep it secret"},
 		{"no column for a name", importer.Table, "colour,size\nred,3\n", english, `"colour"`},
 		{"no latitude", "camera-csv", "location,longitude\na,1\n", cameraOptions, "other coordinate"},

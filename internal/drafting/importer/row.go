@@ -207,7 +207,7 @@ func (r *row) confirm(v value, path, why string) { r.note(v, path, Confirm+why) 
 // notUnderstood reports a cell that says something, and fills no field.
 func (r *row) notUnderstood(v value, why string) {
 	if v.isPartly && (r.isNone(v.text) || v.To == mapping.Assessment || v.Values[v.text] != "") {
-		why = "the head may ask something else: if it does not, write sure: yes for this column into the mapping"
+		why = "the header may ask something else: if it does not, write sure: yes for this column into the mapping"
 	}
 	r.note(v, v.To.Path(), why)
 	r.unread = append(r.unread, v.To)
@@ -227,7 +227,7 @@ func (r *row) fit(v value, text string, limit int, path string) string {
 		return text
 	}
 	if r.inPart(v.To); !r.isList && !r.im.opt.Quote && TakesWords(v.To) {
-		r.confirm(v, path, fmt.Sprintf("longer than %d characters: shortened here, and whole in the record's words", limit))
+		r.confirm(v, path, fmt.Sprintf("longer than %d characters: shortened here, and whole in the record's original text", limit))
 	} else {
 		why := fmt.Sprintf("longer than %d characters: the end is left out", limit)
 		r.confirm(v, path, why)

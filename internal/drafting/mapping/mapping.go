@@ -229,7 +229,7 @@ func (q Question) String() string {
 	case q.Setting == Own:
 		return fmt.Sprintf("no owner in the column %q, such as %q, is the city by name: its own rows could be %s, unless the column means something else", q.Column, q.Value, all)
 	case q.Setting == Turned:
-		return fmt.Sprintf("the column %q holds what look like heads, so the table may have one system in each column: turned could be %s", q.Column, all)
+		return fmt.Sprintf("the column %q holds what look like headers, so the table may have one system in each column: turned could be %s", q.Column, all)
 	case q.Setting == Value && q.Field == Publish:
 		return fmt.Sprintf("under %q, a row with %q could be public (%s) or private (%s)", q.Column, q.Value, Keep, LeaveOut)
 	case q.Setting == Value:

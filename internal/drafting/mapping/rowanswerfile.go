@@ -147,7 +147,7 @@ func (w *writer) uses(all map[Use]bool) {
 }
 
 func (w *writer) undecided(columns []Column) {
-	const title = "# Nobody has decided about these columns. To publish one in its own words, give it the meaning\n" +
+	const title = "# Nobody has decided about these columns. To publish one as original text, give it the meaning\n" +
 		"# text below. To keep it private, take it off this list.\nundecided:\n"
 	before := title
 	for _, c := range columns {

@@ -83,7 +83,7 @@ func ParseNode(file string, doc *Node) (*Draft, Problems) {
 // DropCorrected removes the cells whose fields were corrected since some readings, and says so in Account.
 func (d *Draft) DropCorrected(since declaration.Readings) {
 	for _, cell := range since.DropCorrected(d.Body) {
-		d.Account = append(d.Account, fmt.Sprintf("The table's words under %q are left out of %s, because that field was corrected.", cell.Head, d.name()))
+		d.Account = append(d.Account, fmt.Sprintf("The table's original text under %q is left out of %s, because that field was corrected.", cell.Head, d.name()))
 	}
 }
 

@@ -57,7 +57,7 @@ func (c *checker) withheld() {
 	}
 	for i, piece := range c.body.GetWords() {
 		if !c.full() && (declaration.Cell{Meaning: piece.GetMeaning()}).IsWithheld(c.body) {
-			c.wrong("V-01", item("words", i), piece.GetHead(), "These words are about a field that is withheld.", "Take them out of words, or reveal the field.")
+			c.wrong("V-01", item("words", i), piece.GetHead(), "This original text is about a field that is withheld.", "Take it out of words, or reveal the field.")
 		}
 	}
 }

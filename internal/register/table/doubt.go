@@ -32,7 +32,7 @@ func (s *sheet) checkHeader(opt Options) error {
 			keys = append(keys, Key(text))
 		}
 		if slices.Sort(keys); slices.Equal(keys, s.keys) {
-			return fmt.Errorf("line %d has the heads again, in another order or place; give all rows one order of columns, or save them as two files", r.Line)
+			return fmt.Errorf("line %d has the headers again, in another order or place; give all rows one order of columns, or save them as two files", r.Line)
 		}
 	}
 	return nil

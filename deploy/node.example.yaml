@@ -16,14 +16,16 @@ members:
     # Last part of the log's name; empty: log. Only the node of a registry that goes
     # on in a new log, after its keys signed two histories, needs another: log-2.
     log_name: ""
-    # restore --after-loss and move-pilot write these two; don't change them. The log's
-    # whole name, if it no longer follows from the url, and the least number of a new record.
+    # The log's whole name, if it no longer follows from the url. restore --after-loss and
+    # move-pilot write it; don't change it.
     origin: ""
+    # The least number of a new record. restore --after-loss writes it; don't change it.
     first_number: 0
-    # The officers who get mails about complaints and due dates, through alerts.mail,
-    # and their language; empty: that of the city's records.
+    # The officers who get mails about complaints and due dates, through alerts.mail.
     remind:
+      # Their mail addresses.
       to: []
+      # The language of the mails. Empty: that of the city's records.
       language: ""
     # The member answers below this path, as well as below that of its url. Each
     # member needs its own, so set it from the second member on.
@@ -78,9 +80,11 @@ members:
       # Of the masthead and the buttons, in quotes: "#0b4f57". It is refused if white
       # text on it has less contrast than WCAG AA asks for.
       colour: ""
-      # The addresses of the city's website and of its two statements, for the footer.
+      # The address of the city's website, for the footer.
       site: ""
+      # The address of the city's privacy statement, for the footer.
       privacy: ""
+      # The address of the city's accessibility statement, for the footer.
       accessibility: ""
       # Where readers download the command cityproof. Empty: the site tells them to ask you.
       program: ""
@@ -92,13 +96,16 @@ members:
     # Key files, mode 0600. Encrypted ones need passphrase_file, a file that only
     # the node can read (for example a systemd credential).
     keys:
+      # Signs the log's heads with Ed25519.
       log_ed25519: keys/log-ed25519.key
+      # Signs the log's heads with ML-DSA-44.
       log_mldsa44: keys/log-mldsa44.key
       # While the alliance replaces the log's keys (cityproof member change):
       # both new ones. They sign from the size that the registry says, without a
-      # restart; afterwards move them into the two fields above, and their verifier
-      # keys into trust.json. Empty: none will.
+      # restart; afterwards move them to log_ed25519 and log_mldsa44, and their
+      # verifier keys into trust.json. Empty: none will.
       next_log_ed25519: ""
+      # The other new key: see next_log_ed25519.
       next_log_mldsa44: ""
       # Cosigns checkpoints of other logs. What it cosigned is in state/witness: a
       # key whose state is lost must be replaced. Missing: this city witnesses nobody.
@@ -109,12 +116,15 @@ members:
       node: keys/node.key
       # Of the certificate between nodes; others know it from the registry.
       tls: keys/tls.key
+      # The file with the passphrase of encrypted keys.
       passphrase_file: ""
-      # Older files have these two. They have no effect.
+      # Older files have it. It has no effect.
       next_witness: ""
+      # Older files have it. It has no effect.
       next_mirror: ""
     # Older files have it. It has no effect.
     trillian:
+      # It has no effect.
       listen: ""
 
 # Keeps all logs of this node in a database and Trillian, so that another machine can
@@ -132,22 +142,27 @@ store:
 
 # The public port: tiles, bodies, REST, pages, health.
 http:
+  # The host:port to listen on.
   listen: 127.0.0.1:8080
 
-# gRPC for other nodes and for programs; public is the host:port that others use, the
-# same as listen if empty.
+# gRPC for other nodes and for programs.
 grpc:
+  # The host:port to listen on.
   listen: 127.0.0.1:9090
+  # The host:port that others use. Empty: the same as listen.
   public: ""
   # The address that a request to join names for other members' nodes. Set it if public
   # is a proxy that ends TLS, because nodes know each other by their TLS keys. Empty: public.
   gossip: ""
 
-# Encryption of both: certificate files, or autocert, or neither when a proxy in
-# front does it. Certificate files are read again on SIGHUP.
+# Encryption of http and grpc: certificate files, or autocert, or neither when a proxy
+# in front does it. Certificate files are read again on SIGHUP.
 tls:
+  # The PEM file with the chain of certificates.
   certificate: ""
+  # The PEM file with the certificate's private key.
   key: ""
+  # Certificates that the node gets and renews itself (ACME).
   autocert:
     # Host names to get certificates for.
     hosts: []
@@ -167,6 +182,7 @@ tls:
 # Metrics, profiles, log level: unix:PATH or 127.0.0.1:PORT, never public.
 # Empty: off.
 debug:
+  # The socket or address to listen on.
   listen: ""
 
 # log/slog to standard error.
@@ -176,18 +192,21 @@ log:
   # text or json.
   format: text
 
+# What one publisher and all readers may ask for.
 limits:
-  # Of one publisher key. Too low: a register can't be imported in one run. Too
-  # high: a stolen key fills the disk. 0 means the default.
+  # How many declarations one publisher key may publish in an hour. Too low: a register
+  # can't be imported in one run. Too high: a stolen key fills the disk. 0 means the default.
   statements_per_hour: 20000
+  # How many bytes one publisher key may publish in a day. 0 means the default.
   bytes_per_day: 1073741824
   # Open connections on each public port, about 30 KiB each. On a full port the
   # address with the most connections loses its longest idle one. A witness in a
   # large alliance should allow a few for each member.
   connections: 1024
-  # For one request, reading it included.
+  # How long one request may take, reading it included.
   request_timeout: 30s
 
+# Which logs outside the alliance this node cosigns.
 witness:
   # Verifier keys (c2sp.org/signed-note) of logs outside the alliance that this node
   # witnesses too, at URL/witness/add-checkpoint. Where a log has several keys, all
@@ -226,7 +245,7 @@ cities: ""
 desks: ""
 
 # The folder of the served desks, if a pilot runs them itself; cityproof-node pilot --serve-desks
-# sets it. Empty: whoever gave the address above runs cityproof desks there.
+# sets it. Empty: whoever gave the address in desks runs cityproof desks there.
 desks_folder: ""
 
 # Where a pilot backs itself up: see docs/backups.md. cityproof-node pilot --backup and
@@ -267,6 +286,7 @@ mirror:
 # is the log's clock and its heartbeat: 2 hours without one are shown in amber, a day
 # in red. At least 1s; longer than an hour makes every log time as vague.
 anchor:
+  # The time between two such entries, which are called anchors.
   interval: 1h
   # How often a city's log does so while nothing waits for an anchor (docs/running.md):
   # 12h, as init writes, or a time that divides it. Readers then allow 14 hours. Left
@@ -293,10 +313,13 @@ alerts:
   webhook_format: ""
   # Is run with the subject as its last argument and the text on its input.
   command: []
-  # The mail server (empty: localhost:25), which also sends reminders, and who gets alarms.
+  # The mail server, which also sends reminders, and who gets alarms.
   mail:
+    # Its host:port. Empty: localhost:25.
     server: ""
+    # The sender's address.
     from: ""
+    # The addresses that get alarms.
     to: []
     # A file with a user name and a password on two lines, if the server wants them.
     login_file: ""

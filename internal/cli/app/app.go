@@ -6,6 +6,7 @@ import (
 	"os"
 	"time"
 
+	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
 	"github.com/cityproof/cityproof/internal/audit/remote"
@@ -35,6 +36,7 @@ type App struct {
 	keys  map[string]*signingkey.Key // by file name, so that each passphrase is asked for once
 	root  profile.LastRoot
 
+	program   *cobra.Command  // see Program
 	interrupt <-chan struct{} // closed when the command must end
 }
 

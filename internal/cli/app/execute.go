@@ -15,12 +15,16 @@ import (
 	"github.com/cityproof/cityproof/internal/office/connect"
 )
 
+// Program returns the root command that Execute ran last, with the commands that it added, or nil.
+func (a *App) Program() *cobra.Command { return a.program }
+
 // Execute runs a program's root command with args and returns the exit code. It adds the
 // version command and prints any error. explain maps an error to its exit code and hint, and
 // modes say where flags do nothing.
 func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string, explain func(error) (code int, hint string), modes ...Mode) int {
 	a.call, a.Nodes.Cache = nil, memory.Cache(a.Profile().CacheFile(""))
 	defer a.Nodes.Close()
+	a.program = program
 	a.interrupt = ctx.Done()
 	program.SilenceErrors, program.SilenceUsage, program.Version = true, true, version.Number()
 	program.AddCommand(&cobra.Command{

@@ -18,31 +18,30 @@ import (
 
 const (
 	guide   = "../../../docs/shorthand.md"
-	keyList = "../../../docs/reference/shorthand-keys.md"
-	marker  = "<!-- from here on generated"
+	keyList = "../../../docs/generated/shorthand-keys.md"
 )
 
-// TestFormatDocument holds the reference that officers read to the tables.
-func TestFormatDocument(t *testing.T) {
-	data, err := os.ReadFile(keyList)
-	if err != nil {
-		t.Fatal(err)
-	}
-	head, _, ok := strings.Cut(string(data), marker)
-	if !ok {
-		t.Fatal("docs/reference/shorthand-keys.md has lost its marker")
-	}
-	_, rest, _ := strings.Cut(string(data), marker)
-	line, _, _ := strings.Cut(rest, "\n")
-	want := head + marker + line + "\n" + reference(t)
+const keyListOpening = `# The keys of shorthand
+
+This page is generated from the tables by which Cityproof reads a record.
+[Shorthand](../shorthand.md) explains how to write a record with these keys.
+`
+
+// TestGeneratedReference holds the reference that officers read to the tables.
+func TestGeneratedReference(t *testing.T) {
+	want := keyListOpening + reference(t)
 	if *update {
 		if err := os.WriteFile(keyList, []byte(want), 0o644); err != nil {
 			t.Fatal(err)
 		}
 		return
 	}
+	data, err := os.ReadFile(keyList)
+	if err != nil {
+		t.Fatal(err)
+	}
 	if diff := cmp.Diff(want, string(data)); diff != "" {
-		t.Errorf("docs/reference/shorthand-keys.md is not what the tables say; run with -update (-want +got):\n%s", diff)
+		t.Errorf("docs/generated/shorthand-keys.md is stale; run go generate ./internal/testkit/reference (-want +got):\n%s", diff)
 	}
 }
 

@@ -14,7 +14,7 @@ type shortName struct {
 	in    string   // name of the message in whose place the key stands
 	key   string   // as written
 	to    []string // fields of that message that it sets; an amendment selects in the first
-	about string   // for docs/reference/shorthand-keys.md and the schema
+	about string   // for docs/generated/shorthand-keys.md and the schema
 	// read gets the value and the message; nil reads the first field as it is.
 	read func(v value, m protoreflect.Message)
 }
@@ -42,7 +42,7 @@ var mainKeys = map[protoreflect.Name]string{
 	"Purpose": "term", "LegalBasis": "term", "Right": "term", "Attachment": "file", "Consequence": "kind", "GovernmentAccess": "mode",
 }
 
-// shortTable lists the short names of docs/reference/shorthand-keys.md. A test checks that every target exists and
+// shortTable lists the short names of docs/generated/shorthand-keys.md. A test checks that every target exists and
 // that no key hides a field.
 func shortTable() []shortName {
 	const data = "data uses, each with use: NICKNAME, or their nicknames or numbers"

@@ -16,17 +16,17 @@ import (
 const WorkspaceFile = "cityproof.yaml"
 
 // Workspace holds the defaults for every file beside it. All of them may be empty
-// but Language.
+// but Language. The comment behind a field describes its key in the manual.
 type Workspace struct {
-	City        string // member id, "nl-kanaalstad"
-	Node        string // URL of the city's node
-	Language    string // BCP 47: of every text written as a plain string
-	Country     string // ISO 3166-1, of the accountable body and of legal bases
-	Accountable string // name of the body that answers for deployments and services
-	Contact     string // role mailbox or telephone number, of that body and of every right
-	Map         string // address of the tiles of the desk's map, with {z}, {x} and {y}
+	City        string // The city's member id, such as nl-kanaalstad.
+	Node        string // The address of the city's node.
+	Language    string // The language of every text written as a plain string (BCP 47). Required.
+	Country     string // The country of the accountable body and of legal bases (ISO 3166-1).
+	Accountable string // The name of the body that answers for systems and services.
+	Contact     string // A role's mailbox or telephone number, for that body and for every right.
+	Map         string // The address of the tiles of the desk's map, with {z}, {x} and {y}.
 
-	Stored *declarationv1.Storage // of every data use that names no storage
+	Stored *declarationv1.Storage // Where the data are kept, for every data use that does not say.
 	// StoredInOneLine says that the file has Stored in a one-line form, which earns a note.
 	StoredInOneLine bool
 }

@@ -1,57 +1,28 @@
-package limits
+package reference
 
 import (
 	"go/ast"
 	"go/constant"
 	"go/parser"
 	"go/token"
-	"os"
 	"os/exec"
 	"path"
 	"path/filepath"
 	"regexp"
-	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
-const (
-	module = "github.com/cityproof/cityproof/"
-	root   = "../../../"
-)
-
-// row matches "| what | 256 KiB | beyond it | `register/declaration.MaxBody` |".
-var row = regexp.MustCompile("^\\|[^|]+\\| ([\\d,]+)(?: (\\w+))?[^|]*\\|[^|]+\\| `([\\w/]+)\\.(\\w+)` \\|$")
-
-var units = map[string]int64{"KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30, "MB": 1e6}
-
-func TestTableHasTheNumbersOfTheCode(t *testing.T) {
-	page, err := os.ReadFile(root + "docs/limits.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, table, _ := strings.Cut(string(page), "|---|---|---|---|\n")
-	table, _, _ = strings.Cut(table, "\n\n")
-	for line := range strings.SplitSeq(strings.TrimSpace(table), "\n") {
-		m := row.FindStringSubmatch(line)
-		if m == nil {
-			t.Errorf("want | what | number | beyond it | `package.Constant` |, got %q", line)
-			continue
-		}
-		said, _ := strconv.ParseInt(strings.ReplaceAll(m[1], ",", ""), 10, 64)
-		said *= max(units[m[2]], 1)
-		if want := valueOf(t, module+"internal/"+m[3], m[4]); !constant.Compare(constant.MakeInt64(said), token.EQL, want) {
-			t.Errorf("the table says %d, and %s.%s is %v", said, m[3], m[4], want)
-		}
-	}
-}
+const module = "github.com/cityproof/cityproof/"
 
 // valueOf computes a constant from the source, because many limits are not exported.
 func valueOf(t *testing.T, pkg, name string) constant.Value {
-	dir := root + strings.TrimPrefix(pkg, module)
+	dir := filepath.Join(testenv.Root(t), strings.TrimPrefix(pkg, module))
 	if !strings.HasPrefix(pkg, module) {
 		// A test that is built with -trimpath does not know where the standard library is.
-		out, err := exec.CommandContext(t.Context(), "go", "list", "-f", "{{.Dir}}", pkg).Output()
+		out, err := exec.CommandContext(t.Context(), "go", "list", "-f", "{{.Dir}}", pkg).Output() //nolint:gosec // a package that our own source imports
 		if err != nil {
 			t.Fatalf("finding %s: %v", pkg, err)
 		}
@@ -60,11 +31,11 @@ func valueOf(t *testing.T, pkg, name string) constant.Value {
 	files, _ := filepath.Glob(filepath.Join(dir, "*.go"))
 	declares := regexp.MustCompile(`(?m)^(const |\t)` + name + `\b[^\n:]*= `)
 	for _, file := range files {
-		source, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
+		if strings.HasSuffix(file, "_test.go") {
+			continue
 		}
-		if strings.HasSuffix(file, "_test.go") || !declares.Match(source) {
+		source := read(t, file)
+		if !strings.Contains(source, name) || !declares.MatchString(source) {
 			continue
 		}
 		f, err := parser.ParseFile(token.NewFileSet(), file, source, parser.SkipObjectResolution)

@@ -1,0 +1,59 @@
+package reference
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/cli/manpage"
+)
+
+const commandsOpening = "# Commands and flags\n\n" +
+	"This page is generated from the help of [cityproof](#cityproof), [cityproof-node](#cityproof-node) and\n" +
+	"[cityproof-verify](#cityproof-verify-1). Every command also takes `--help`, and has a man page, such as `man cityproof-publish`.\n"
+
+// Commands returns the page with every command that is not hidden.
+func Commands(t *testing.T) string {
+	programs, err := Programs(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	var b strings.Builder
+	b.WriteString(commandsOpening)
+	for _, program := range programs {
+		describe(&b, "##", program)
+	}
+	return b.String()
+}
+
+// describe writes the section of a command, and those of the commands below it.
+func describe(b *strings.Builder, level string, c *cobra.Command) {
+	fmt.Fprintf(b, "\n%s %s\n\n%s.\n\nUsage: `%s`\n", level, c.CommandPath(), plain(c.Short), manpage.Usage(c))
+	if c.Long != "" { // Its lines are broken by hand, lists included.
+		fmt.Fprintf(b, "\n```text\n%s\n```\n", strings.Trim(c.Long, "\n"))
+	}
+	if c.Example != "" {
+		fmt.Fprintf(b, "\nExamples:\n\n```sh%s\n```\n", strings.ReplaceAll("\n"+c.Example, "\n  ", "\n"))
+	}
+	flags := manpage.Flags(c)
+	if len(flags) > 0 {
+		b.WriteString(tableHeader("flag", "meaning"))
+	}
+	for _, f := range flags {
+		b.WriteString(row("`"+strings.ReplaceAll(f.Spelling, "|", `\|`)+"`", plain(f.Meaning)))
+	}
+	below := slices.DeleteFunc(slices.Clone(c.Commands()), func(sub *cobra.Command) bool { return sub.Hidden })
+	if len(below) > 0 {
+		b.WriteString(tableHeader("command", "what it does"))
+	}
+	for _, sub := range below {
+		anchor := strings.ReplaceAll(sub.CommandPath(), " ", "-")
+		b.WriteString(row("["+sub.Name()+"](#"+anchor+")", plain(sub.Short)))
+	}
+	for _, sub := range below {
+		describe(b, "###", sub)
+	}
+}

@@ -76,6 +76,9 @@ deb() {
   # The unit of a hosted city is the same, with a user and a folder of its own.
   sed -E 's,^(User|StateDirectory)=cityproof,&-%i,; s,/var/lib/cityproof,&-%i,; s,^Description=.*,& of %i,' deploy/cityproof-node.service >"$root/lib/systemd/system/cityproof-node@.service"
   bash deploy/manual.sh "$doc"
+  cp -R "$work/share" "$root/usr"
+  mv "$root"/usr/share/zsh/{site-functions,vendor-completions} # Debian's zsh looks there.
+  gzip -9n "$root"/usr/share/man/man1/*
   install -m 644 "$1/LICENSE" "$doc/copyright"
   printf 'cityproof (%s) unstable; urgency=medium\n\n  * CHANGELOG.md in this folder says what you must know before you upgrade.\n\n -- %s  %s\n' \
     "$version" "$maintainer" "$(date -R -d "@$SOURCE_DATE_EPOCH")" | gzip -9n >"$doc/changelog.gz"
@@ -109,13 +112,18 @@ image() {
     --entrypoint /usr/bin/cityproof-node --cmd run,--config,node/node.yaml -t "cityproof:${version//\~/-}" -o "$out/cityproof_${version}_$2.image.tar"
 }
 
+# The man pages and completions are the same for all targets, whose programs may not run on this machine.
+stamp="-s -w -X $(go list -m)/internal/cli/version.number=$version"
+CGO_ENABLED=0 GOOS='' GOARCH='' GOFLAGS='-buildvcs=false -trimpath' go run -ldflags="$stamp" ./internal/testkit/reference/share "$work/share"
+chmod -R u=rwX,go=rX "$work/share"
+
 for target; do
   os=${target%/*} arch=${target#*/}
   name=cityproof_${version}_${os}_$arch
   echo "building $name"
   programs=./cmd/...
   [ "$os" != windows ] || programs="./cmd/cityproof ./cmd/cityproof-verify" # A node must sync folders, and Windows can't.
-  CGO_ENABLED=0 GOOS=$os GOARCH=$arch GOFLAGS=-buildvcs=false go build -trimpath -ldflags="-s -w -X $(go list -m)/internal/cli/version.number=$version" -o "$work/$name/" $programs
+  CGO_ENABLED=0 GOOS=$os GOARCH=$arch GOFLAGS=-buildvcs=false go build -trimpath -ldflags="$stamp" -o "$work/$name/" $programs
   sbom "$name" "$work/$name"/* >"$out/$name.spdx"
   licences "$work/$name"/cityproof* >"$work/$name/LICENSE"
   if [ "$os" = linux ]; then
@@ -123,6 +131,7 @@ for target; do
     image "$work/$name" "$arch"
   fi
   install -m 644 -t "$work/$name" README.md
+  [ "$os" = windows ] || cp -R "$work/share" "$work/$name"
   pack -C "$work" --owner=0 --group=0 -c "$name" | gzip -n >"$out/$name.tar.gz"
   case $os in darwin | windows) bash deploy/zip.sh "$work/$name" "$target" "$version" >"$out/$name.zip" ;; esac
 done

@@ -32,8 +32,12 @@ func Commands(t *testing.T) string {
 // describe writes the section of a command, and those of the commands below it.
 func describe(b *strings.Builder, level string, c *cobra.Command) {
 	fmt.Fprintf(b, "\n%s %s\n\n%s.\n\nUsage: `%s`\n", level, c.CommandPath(), plain(c.Short), manpage.Usage(c))
-	if c.Long != "" { // Its lines are broken by hand, lists included.
-		fmt.Fprintf(b, "\n```text\n%s\n```\n", strings.Trim(c.Long, "\n"))
+	for paragraph := range strings.SplitSeq(c.Long, "\n\n") {
+		if strings.Contains(paragraph, "  ") || strings.Contains(paragraph, "\n- ") { // It is laid out by hand.
+			fmt.Fprintf(b, "\n```text\n%s\n```\n", paragraph)
+		} else if paragraph != "" {
+			fmt.Fprintf(b, "\n%s\n", plain(paragraph))
+		}
 	}
 	if c.Example != "" {
 		fmt.Fprintf(b, "\nExamples:\n\n```sh%s\n```\n", strings.ReplaceAll("\n"+c.Example, "\n  ", "\n"))

@@ -31,28 +31,33 @@ import (
 // notRun is how many blocks of each guide are marked "not run". Raise a number only if a test on
 // one machine can't run the new block.
 var notRun = map[string]int{
-	"docs/served-desks.md":      1, // The test of single sign-on starts both programs with these flags.
+	"docs/sso.md":               1, // The test of single sign-on starts both programs with these flags.
 	"docs/pilot.md":             1, // TestAPublicPilotOutlivesItsServer and .ci/systems run these commands.
-	"README.md":                 2,
-	"docs/pilot-to-alliance.md": 5,
+	"README.md":                 1,
+	"docs/backups.md":           1,
+	"docs/copies.md":            1,
+	"docs/high-availability.md": 2,
 	"docs/hosting.md":           4,
+	"docs/install.md":           1,
 	"docs/keys.md":              1,
-	"docs/monitoring.md":        5,
-	"docs/observing.md":         4,
-	"docs/operator.md":          2,
 	"docs/look.md":              1,
+	"docs/monitoring.md":        4,
+	"docs/observing.md":         3,
+	"docs/partners.md":          1,
+	"docs/pilot-to-alliance.md": 3,
+	"docs/reverse-proxy.md":     1,
 	"docs/runbook.md":           2,
 	"docs/running.md":           2,
-	"docs/high-availability.md": 2,
+	"docs/undeclared.md":        1,
 	"docs/witnesses.md":         1,
 }
 
 // typedGuides lists the guides whose blocks are run. The guides of one group build on each other.
 var typedGuides = struct{ demo, lone, alliance, few, pilot, developer []string }{
-	demo:      []string{"README.md", "docs/journalist.md"},
-	lone:      []string{"docs/operator.md", "docs/officer.md", "docs/importing.md", "docs/desk.md", "docs/observing.md", "docs/running.md"},
+	demo:      []string{"README.md", "docs/journalist.md", "docs/queries.md"},
+	lone:      []string{"docs/operator.md", "docs/officer.md", "docs/importing.md", "docs/desk.md", "docs/observing.md", "docs/running.md", "docs/damaged-data.md"},
 	alliance:  []string{"docs/alliance.md", "docs/joining.md", "docs/keys.md"},
-	pilot:     []string{"docs/secretariat.md", "docs/pilot.md", "docs/backups.md", "docs/served-desks.md"},
+	pilot:     []string{"docs/secretariat.md", "docs/inviting.md", "docs/served-desks.md", "docs/backups.md"},
 	developer: []string{"docs/developer.md"},
 	few:       []string{"docs/witnesses.md"},
 }

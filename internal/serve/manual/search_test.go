@@ -1,0 +1,91 @@
+package manual
+
+import (
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+// firstPages has words that readers search for, each with the page that must come first.
+var firstPages = map[string]string{
+	"backup":            "backups",
+	"back up":           "backups",
+	"How do I back up?": "backups",
+	"import":            "importing",
+	"witness":           "witnesses",
+	"fingerprint":       "fingerprints",
+	"high availability": "high-availability",
+	"SQL":               "reference/sql",
+	"changelog":         "changelog",
+}
+
+func TestSearchFindsTheRightPageFirst(t *testing.T) {
+	for query, want := range firstPages {
+		if got := targets(Embedded().Search(query, 3)); len(got) == 0 || strings.Split(got[0], "#")[0] != want {
+			t.Errorf("Search(%q) = %q, want %s first", query, got, want)
+		}
+	}
+}
+
+func targets(hits []Hit) []string {
+	var names []string
+	for _, hit := range hits {
+		names = append(names, hit.String())
+	}
+	return names
+}
+
+func TestSearchRanksTitlesHeadingsTextAndThenAppendices(t *testing.T) {
+	m := newManual(fstest.MapFS{
+		"CHANGELOG.md":        {Data: []byte("# Changes\nErased.")},
+		"docs/a.md":           {Data: []byte("# A\n## More\nErase, erase, erase and erase.")},
+		"docs/b.md":           {Data: []byte("# B\n## Erasing\nIt is `erased`\nfor good.")},
+		"docs/c.md":           {Data: []byte("# Erase a name")},
+		"docs/empty.md":       {},
+		"docs/generated/d.md": {Data: []byte("# D\n## erase")},
+		"docs/spec/e.md":      {Data: []byte("# Format of erasures")},
+	})
+	for query, want := range map[string][]string{
+		"erasure":               {"c", "b#erasing", "a#more", "spec/e", "generated/d#erase", "changelog"},
+		"erase the name":        {"c"},
+		"erase a name speedily": {"c"},
+		"zebra":                 nil,
+		"?":                     nil,
+	} {
+		if diff := cmp.Diff(want, targets(m.Search(query, 10))); diff != "" {
+			t.Errorf("Search(%q) (-want +got):\n%s", query, diff)
+		}
+	}
+	want := []Span{{"It is ", false}, {"erased", true}, {" for good.", false}}
+	if diff := cmp.Diff(want, m.Search("erasure", 2)[1].Snippet); diff != "" {
+		t.Errorf("the snippet (-want +got):\n%s", diff)
+	}
+}
+
+func TestInflectionsShareATerm(t *testing.T) {
+	for _, family := range []string{
+		"erase,erased,erasing,Erasures", "backup,backups,back up,backing up,back-up", "witness,witnesses",
+		"verify,verifies,verified,verification", "install,installing,installation", "rotate,rotation",
+		"delete,deletion", "run,running", "city,cities", "key,keys", "restore,restoring", "email,e-mail", "login,logging in",
+	} {
+		forms := strings.Split(family, ",")
+		for _, form := range forms {
+			if got, want := termsOf(form), termsOf(forms[0]); !cmp.Equal(got, want) {
+				t.Errorf("termsOf(%q) = %q, want %q", form, got, want)
+			}
+		}
+	}
+}
+
+func FuzzSnippet(f *testing.F) {
+	f.Add("İ back up \xff“erased”", "backup erasure")
+	f.Fuzz(func(t *testing.T, text, query string) {
+		for _, span := range snippetOf(text, termsOf(query)) {
+			if span.Matches && !strings.Contains(text, span.Text) {
+				t.Errorf("%q is no part of %q", span.Text, text)
+			}
+		}
+	})
+}

@@ -30,6 +30,8 @@ func (d *Desk) assets() map[string]http.HandlerFunc {
 		"GET " + streetmap.Prefix() + "{name}": serveMapFile,
 		"GET /map.pmtiles":                     d.serveStreets,
 		"GET /tiles/{z}/{x}/{y}":               d.serveRaster,
+		"GET /help":                            frame.Help(d.base).ServeHTTP,
+		"GET /help/{topic...}":                 frame.Help(d.base).ServeHTTP,
 	}
 }
 

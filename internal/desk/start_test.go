@@ -94,6 +94,7 @@ func TestFirstStartTrustsNothingBeforeTheYes(t *testing.T) {
 	o, settings, dir := startOperator(t), t.TempDir(), t.TempDir()
 	home := openDesk(t, settings, dir)
 	b := newTab(t).visit(home+"records").shows(say("start.title"), dir)
+	newTab(t).visit(home).shows(say("pages.help")).visit(home + "help/reference/sql").shows("cityproof help reference/sql")
 	address := func(text string) *tab { return b.fill(say("start.address"), text).press("Continue") }
 	address("").shows(say("start.address.missing"))
 	address("ftp://town.example").shows(say("start.address.wrong"))

@@ -141,6 +141,7 @@ func crawl(t *testing.T, site *url.URL, queue ...string) map[string]bool {
 		if strings.HasSuffix(path, ".js") || strings.HasSuffix(path, ".sqlite") || path == "/verifier.html" {
 			continue // They hold patterns and bytes that only look like links.
 		}
+		body = strings.ReplaceAll(body, `data-label="`, "") // A column's header may begin with a slash.
 		for _, found := range links.FindAllStringSubmatch(body, -1) {
 			link, _, _ := strings.Cut(html.UnescapeString(cmp.Or(found[1], found[2])), "#")
 			rest, ok := strings.CutPrefix(link, site.Path)
@@ -175,7 +176,7 @@ func TestSiteStaysBelowThePathOfItsURL(t *testing.T) {
 			seen := crawl(t, site, "/", "/r/dep/1", "/log/checkpoint", "/log/tile/0/000.p/1", "/witness/about", "/en//about")
 			for _, path := range []string{
 				record, record + "/sign", "/en/new.atom", "/en/records.csv", "/register.sqlite",
-				"/outside/witness/add-checkpoint",
+				"/outside/witness/add-checkpoint", "/help", "/help/reference/api",
 				"/api/v1/receipts/" + towntest.City + "/0.receipt",
 			} {
 				if !seen[path] {

@@ -21,6 +21,7 @@ func (n *node) pages(s *site, streets func() web.Streets) http.Handler {
 	}
 	opts.Base, opts.Judge, opts.Desks = publicPath(s.cfg), s.judge, n.cfg.Desks
 	opts.Streets, opts.DaysToPlay = streets, n.cfg.DaysBehind
+	opts.Help = true
 	opts.Attachments = s.attachmentOf
 	var err error
 	if opts.Look, err = look.Open(s.cfg.City, s.cfg.Look); err != nil { // A picture must not keep the log from being served.

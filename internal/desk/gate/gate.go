@@ -21,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/register/hostname"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/help"
 )
 
 // Options configure a Gate. Only those that say so may be empty.
@@ -134,6 +135,8 @@ func (g *Gate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case isStatic:
 		r.SetPathValue("name", name)
 		frame.ServeStatic(w, r)
+	case help.Takes(r.URL.Path) && r.Method != http.MethodPost: // Whoever can't log in needs it too.
+		frame.Help("").ServeHTTP(w, r)
 	default:
 		g.mux.ServeHTTP(w, r)
 	}

@@ -172,6 +172,12 @@ func TestTheLoginPageDoesNotTellWhoHasAnAccount(t *testing.T) {
 	s.wants(429, "POST / address="+officer)
 }
 
+func TestTheManualNeedsNoLogin(t *testing.T) {
+	s := newScene(t)
+	s.shows(s.wants(200, "GET /logged-out"), `href="/help"`)
+	s.shows(s.wants(200, "GET /help?q=backup"), `href="/help/backups"`)
+}
+
 func TestNothingOutlivesARemoval(t *testing.T) {
 	s := newScene(t)
 	cookie := s.loggedIn(city, officer)

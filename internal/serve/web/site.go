@@ -67,6 +67,8 @@ type Options struct {
 	Streets func() Streets
 	// Look is how the city that serves the site wants it to look, and who may embed its pages.
 	Look look.Look
+	// Help adds the manual at /help. A static copy must not set it.
+	Help bool
 	// Trial is nil unless the records are only tried out.
 	Trial *Trial
 	// DaysToPlay returns how many days of its story the demo has yet to play after a day, or 0. It may be nil.
@@ -133,7 +135,7 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if r.Method != http.MethodGet && r.Method != http.MethodHead && !complains {
-		if v.route == nil {
+		if v.route == nil && !asksForHelp(v) {
 			http.NotFound(w, r)
 			return
 		}
@@ -143,6 +145,10 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	if file := v.asset(); file != nil {
 		file.send(w, r)
+		return
+	}
+	if asksForHelp(v) {
+		answerHelp(v, r).send(w, r)
 		return
 	}
 	if long, ok := v.longAddress(); ok {
@@ -170,7 +176,7 @@ func (s *Site) Takes(r *http.Request) bool {
 	if r.Method == http.MethodPost {
 		return v.isComplaintsPage() && s.opts.Complain != nil
 	}
-	return v.isKnownPath()
+	return v.isKnownPath() || asksForHelp(v)
 }
 
 func (v *visit) isComplaintsPage() bool {

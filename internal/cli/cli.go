@@ -8,6 +8,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/alliance"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/check"
+	"github.com/cityproof/cityproof/internal/cli/help"
 	"github.com/cityproof/cityproof/internal/cli/oversee"
 	"github.com/cityproof/cityproof/internal/cli/publish"
 	"github.com/cityproof/cityproof/internal/cli/retired"
@@ -33,6 +34,7 @@ not tell.` + app.AboutManual,
   cityproof use log.kanaalstad.example
   cityproof search camera`,
 	}
+	cmd.SetHelpCommand(help.Command(a))
 	cmd.AddCommand(publish.Commands(a)...)
 	cmd.AddCommand(check.Commands(a, oversee.Score)...)
 	cmd.AddCommand(oversee.Commands(a)...)

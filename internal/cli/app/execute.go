@@ -78,8 +78,8 @@ func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string
 // AboutManual ends the description of a program.
 const AboutManual = `
 
-The manual is in docs/ of the source, and the Debian package installs it in
-/usr/share/doc/cityproof. Begin with README.md.`
+The manual is built in: "help topics" lists its pages, "help TOPIC" prints one,
+and "help WORDS" searches them. Every node and desk also shows it at /help.`
 
 // Group lists some of a program's commands, as in "show verify", under those who type them.
 func Group(program *cobra.Command, who, names string) {

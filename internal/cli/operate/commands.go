@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/help"
 	"github.com/cityproof/cityproof/internal/office"
 )
 
@@ -22,6 +23,7 @@ log that anybody can check.` + app.AboutManual,
   cityproof-node init --city xx-test --url http://localhost:8080 --dir node
   cityproof-node run --config node/node.yaml`,
 	}
+	cmd.SetHelpCommand(help.Command(a))
 	cmd.AddCommand(runCommand(a), checkCommand(a), initCommand(a), keysCommand(a), publisherCommand(a),
 		fsckCommand(a), backupCommand(a), checkBackupsCommand(a), restoreCommand(a), adoptCommand(a), moveStoreCommand(a), witnessesCommand(a), hostCommand(a))
 	cmd.AddCommand(pilotCommand(a), leavePilotCommand(a), movePilotCommand(a), inviteCommand(a), testAlertsCommand(a))

@@ -57,10 +57,17 @@ func TestGuidesAreShort(t *testing.T) {
 }
 
 func TestHintsNameRealPages(t *testing.T) {
-	files := readFiles(t, os.DirFS(testenv.Root(t)), ".md", ".go", ".html", ".json", ".yaml", ".service", ".conf", ".sh")
+	files := readFiles(t, os.DirFS(testenv.Root(t)), ".md", ".go", ".html", ".json", ".yaml", ".service", ".conf", ".sh",
+		".timer", ".cfg", ".Caddyfile", ".ts", ".proto", "")
 	page := regexp.MustCompile(`(?:^|[^/\w])(docs/[a-z/-]+\.md)(?:#([a-z-]+))?`)
 	for name, text := range files {
-		if path.Ext(name) == ".md" || strings.HasSuffix(name, "_test.go") || strings.Contains(name, "/testdata/") {
+		if strings.HasSuffix(name, "_test.go") || strings.Contains(name, "/testdata/") || path.Ext(name) == "" && !within(name, "deploy") {
+			continue
+		}
+		for _, hint := range falseTopics(text) {
+			t.Errorf("%s names %q, which is no page or section; put the words of a search in quotes", name, hint)
+		}
+		if path.Ext(name) == ".md" {
 			continue
 		}
 		for _, m := range page.FindAllStringSubmatch(text, -1) {

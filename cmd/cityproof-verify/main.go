@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"flag"
@@ -90,7 +91,11 @@ func run(args []string, now time.Time, out, errOut io.Writer) int {
 	keys, err := readKeys(*rootFile, *trustFile)
 	if err != nil {
 		say(errOut, "error: %v", err)
-		say(errOut, "hint: get %s again through a channel that you trust", *rootFile+*trustFile)
+		hint := "get " + *rootFile + *trustFile + " again through a channel that you trust"
+		if swapped, ok := errors.AsType[*prooffile.SwappedError](err); ok {
+			hint = swapped.Hint
+		}
+		say(errOut, "hint: %s", hint)
 		return exitUsage
 	}
 	if keys.Root.IsPilot() {
@@ -121,7 +126,10 @@ func readKeys(rootFile, trustFile string) (keys prooffile.Keys, err error) {
 	} else if keys.Root, err = root.Parse(textfile.Trim(b)); err == nil {
 		err = keys.Root.Verify()
 	}
-	if err == nil && keys.Root != nil {
+	if err != nil {
+		return keys, cmp.Or(prooffile.Swapped(rootFile+trustFile, b, rootFile != ""), err)
+	}
+	if keys.Root != nil {
 		keys.Others = prooffile.Beside(keys.Root, func(name string) ([]byte, error) {
 			return userfile.ReadText(filepath.Join(filepath.Dir(rootFile), name), root.MaxFile)
 		})

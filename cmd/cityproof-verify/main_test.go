@@ -65,6 +65,15 @@ func TestWrongUsageGivesNoVerdict(t *testing.T) {
 	}
 }
 
+func TestSwappedKeysNameTheRightFlag(t *testing.T) {
+	for want, keys := range map[string]string{"with --root": "--trust=" + frozen + "alliance-1/root.2.json", "with --trust": "--root=" + frozen + "format-2/trust.json"} {
+		var out, errOut strings.Builder
+		if got := run([]string{keys, frozen + "alliance-1/last.receipt"}, time.Time{}, &out, &errOut); got != exitUsage || !strings.Contains(errOut.String(), want) {
+			t.Errorf("run(%q) = %d, want %d and %q\n%s", keys, got, exitUsage, want, &errOut)
+		}
+	}
+}
+
 func TestVectors(t *testing.T) {
 	vectors.OfCommand(t, func(t *testing.T, now time.Time, args ...string) (int, string) {
 		var out strings.Builder

@@ -37,6 +37,9 @@ func Explain(err error) (fault office.Fault, hint string) {
 	if errors.Is(err, root.ErrUnconfirmed) {
 		return office.Outage, root.ConfirmAdvice
 	}
+	if swapped, ok := errors.AsType[*prooffile.SwappedError](err); ok {
+		return office.Misuse, swapped.Hint
+	}
 	fault, hint = explainByType(err)
 	if obstacle := client.ObstacleOf(err); obstacle != "" && fault != office.Refusal {
 		hint = obstacleHints[obstacle]
@@ -95,7 +98,7 @@ func explainByType(err error) (fault office.Fault, hint string) {
 	case errors.As(err, new(*userfile.TooLargeError)):
 		return office.Misuse, TooLargeHint
 	case errors.Is(err, signingkey.ErrPassphrase):
-		return office.Misuse, "try again; without its passphrase a key is lost and must be retired"
+		return office.Misuse, "try again. Without its passphrase a key must be retired, unless a desk on another computer has printed a sheet for it: cityproof key from-sheet takes that"
 	case isFile && errors.Is(err, fs.ErrPermission):
 		return office.Misuse, "check the file's owner and permissions"
 	case errors.Is(err, fs.ErrNotExist):

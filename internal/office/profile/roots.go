@@ -12,6 +12,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/office"
@@ -37,14 +38,17 @@ func readRootFile(file string) ([]byte, error) {
 
 func parseRoot(file string, b []byte) (*root.Root, error) {
 	v, err := root.Parse(textfile.Trim(b))
+	if err == nil {
+		return v, nil
+	}
+	if swapped := prooffile.Swapped(file, b, true); swapped != nil {
+		return nil, swapped
+	}
 	if errors.Is(err, root.ErrFormer) {
 		return nil, office.Outage.Of(fmt.Errorf("%s: %w", file, err), "give the city's trust.json with --trust, and no --root. "+
 			"For a new alliance, move this file away and run cityproof use HOST")
 	}
-	if err != nil {
-		return nil, office.Refusal.Of(fmt.Errorf("%s: %w", file, err), "get root.json again through a channel that you trust")
-	}
-	return v, nil
+	return nil, office.Refusal.Of(fmt.Errorf("%s: %w", file, err), "get root.json again through a channel that you trust")
 }
 
 // KnownRoot reads and verifies the named root.json or, if file is empty, the saved one. It does not use the

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/office"
@@ -28,6 +29,9 @@ func (p *Profile) Trust(file string) (*receipt.Trust, error) {
 	}
 	t, err := receipt.ParseTrust(textfile.Lines(b))
 	if err != nil {
+		if swapped := prooffile.Swapped(file, b, false); swapped != nil {
+			return nil, swapped
+		}
 		return nil, office.Misuse.Of(fmt.Errorf("reading trust %s: %w", file, err), "get trust.json again from the city through a channel that you trust")
 	}
 	p.UsedTrust(t)

@@ -81,8 +81,8 @@ own. The one whose node keeps the registry is the secretariat.
 --make-keys makes the keys of step 2 in a folder: for a trial, or to be handed
 out. A founder may also send its request as a file, and get root.json by hand.
 
-The alliance is judged by rule book 2 from its first day. If a founder or a root
-holder has a program whose cityproof rules has no --book, found with --book 1.`,
+The alliance is judged by the newest rule book from its first day. If a founder
+or a root holder has a program that lacks it, choose an earlier one with --book.`,
 		Example: `  cityproof alliance init --config secretariat/node.yaml --name "Harbour alliance" --make-keys keys *.join.json`,
 		Args:    cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -112,7 +112,9 @@ func rulesOf(v *root.Root) [][]string {
 			about = "differs from book 2 in: " + strings.Join(slices.Sorted(maps.Keys(book.Differences(rulebook.Second()))), ", ")
 		}
 		rows = append(rows, []string{"", about}, []string{"", "read it with: cityproof rules export FOLDER --version FILE"})
-		rows = append(rows, upgradeRows(book)...)
+		if book.RanksDuties() && v.Version > 1 { // Only a running alliance has members with older programs.
+			rows = append(rows, []string{"", rulebook.UpgradeAdvice})
+		}
 	}
 	return rows
 }
@@ -123,14 +125,7 @@ func firstRulesOf(v *root.Root) [][]string {
 		return nil
 	}
 	if book, err := bookOf(v); err == nil && book.Number() > 1 {
-		return append([][]string{{"  rule book", fmt.Sprintf("book %d, from the first day", book.Number())}}, upgradeRows(book)...)
+		return [][]string{{"  rule book", fmt.Sprintf("book %d, from the first day", book.Number())}}
 	}
 	return rulesOf(v)
-}
-
-func upgradeRows(book *rulebook.Book) [][]string {
-	if !book.RanksDuties() {
-		return nil
-	}
-	return [][]string{{"", rulebook.UpgradeAdvice}}
 }

@@ -87,7 +87,7 @@ two in DIR/node/keys that admit cities, are unencrypted even without --plain.`,
 	f.StringVar(&p.id, "id", "", "the secretariat's member `id` (default xx-secretariat)")
 	f.StringVar(&p.http, "http", "", "`address` to listen on (default: as at the founding; there 127.0.0.1:8080, or the URL's port with --https or an http URL)")
 	f.StringArrayVar(&p.copies, "copy", nil, "`address` of somebody's copy; it is saved, and officers ask it about erased texts")
-	f.IntVar(&p.book, "book", rulebook.Newest, "at the founding: `number` of the rule book, 2 or 3; programs of 0.5.0 and before can't read book 3")
+	f.IntVar(&p.book, "book", rulebook.Newest, "at the founding: `number` of the rule book, 2 or 3; see cityproof rules")
 	f.BoolVar(&p.plain, "plain", false, "at the founding: do not encrypt the keys in DIR/secretariat")
 	f.StringVar(&p.passphraseFile, "passphrase-file", "", "at the founding: read their passphrase from this `file`")
 	f.BoolVar(&p.noStart, "no-start", false, "end once the pilot is founded or changed, so that a service can run it")

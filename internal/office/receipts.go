@@ -70,6 +70,7 @@ func (r *Receipts) save(p *Part, records []pendingItem, placed []client.Placed) 
 		}
 		r.Last = max(r.Last, pl.Index)
 		r.Files = append(r.Files, paths[i])
+		r.Places = append(r.Places, Place{pl.Statement.Subject, pl.Index})
 	}
 	return err
 }

@@ -26,10 +26,18 @@ const maxRaces = 8
 type Receipts struct {
 	// Files has the path of each record's receipt.
 	Files []string
+	// Places has the record of each of the Files.
+	Places []Place
 	// First and Last are the lowest and the highest index of those records.
 	First, Last uint64
 	// NotSent names the files that were not tried, because sending stopped at an earlier one.
 	NotSent []string
+}
+
+// Place is where a record stands in the log.
+type Place struct {
+	Subject declaration.Subject
+	Index   uint64
 }
 
 // Progress is one step of Send.

@@ -31,7 +31,7 @@ The current record is fetched and verified, the changes are applied and shown,
 and a notice of the change is published in the same batch.`,
 		Args: cobra.MinimumNArgs(1),
 	}
-	p.Flags(cmd)
+	p.flagsWithJSON(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		return runPublish(cmd.Context(), a, &p, args[0], func(ws shorthand.Workspace) ([]*office.Source, error) {
 			return loadOnly(args, ws, declaration.Amend)
@@ -58,7 +58,7 @@ func retireCommand(a *app.App, verb, short string, op declaration.Operation) *co
 		Args:    cobra.MinimumNArgs(1),
 		Example: fmt.Sprintf("  cityproof %s plaza-cameras --reason \"The square is rebuilt.\"", verb),
 	}
-	p.Flags(cmd)
+	p.flagsWithJSON(cmd)
 	cmd.Flags().StringVar(&reason, "reason", "", "why, in the workspace's language")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		return runPublish(cmd.Context(), a, &p, nearFile(args[0]), func(ws shorthand.Workspace) ([]*office.Source, error) {
@@ -85,9 +85,9 @@ func nearFile(name string) string {
 	return "."
 }
 
-// loadOnly is like office.Load, but fails if a draft has an operation other than op.
+// loadOnly is like load, but fails if a draft has an operation other than op.
 func loadOnly(paths []string, ws shorthand.Workspace, op declaration.Operation) ([]*office.Source, error) {
-	sources, err := office.Load(paths, ws)
+	sources, err := load(paths, ws)
 	if err != nil {
 		return nil, err
 	}

@@ -23,6 +23,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 func importCommand(a *app.App) *cobra.Command {
@@ -65,11 +66,15 @@ Without arguments it lists the formats.`,
 			if len(args) == 0 || len(args) == 2 {
 				return nil
 			}
-			return app.Usage(errors.New("want a format and a file"), "cityproof import lists the formats")
+			hint := "cityproof import lists the formats"
+			if isFile(args[0]) {
+				hint += ". For your own table, run\n  " + importLine(args[0])
+			}
+			return app.Usage(errors.New("want a format and a file"), hint)
 		},
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 			if len(args) > 0 {
-				return nil, cobra.ShellCompDirectiveDefault
+				return table.Endings(), cobra.ShellCompDirectiveFilterFileExt
 			}
 			var names []string
 			for _, f := range importer.Formats() {

@@ -39,9 +39,9 @@ NAME.pending remembers what was signed, so nothing is published twice.`,
 		Example: "  cityproof publish plaza-cameras.yaml\n  cityproof publish drafts.jsonl --yes",
 		Args:    cobra.MinimumNArgs(1),
 	}
-	p.Flags(cmd)
+	p.flagsWithJSON(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		return runPublish(cmd.Context(), a, &p, args[0], func(ws shorthand.Workspace) ([]*office.Source, error) { return office.Load(args, ws) })
+		return runPublish(cmd.Context(), a, &p, args[0], func(ws shorthand.Workspace) ([]*office.Source, error) { return load(args, ws) })
 	}
 	return cmd
 }
@@ -54,6 +54,8 @@ type Publisher struct {
 	yes                 bool
 	final, allowSecrets bool
 	wait                time.Duration
+	asJSON              bool
+	result              *publishedJSON // nil without --json
 
 	// copying is set by observe. It lists the records itself, and can do nothing about remarks on a
 	// register's blanks.
@@ -78,9 +80,9 @@ func (p *Publisher) Flags(cmd *cobra.Command) {
 	cmd.Flags().DurationVar(&p.wait, "wait", time.Minute, "how long to wait for the witnesses")
 }
 
-// runPublish reads, checks, confirms and sends declarations. It looks for the workspace starting at
+// readAndPublish reads, checks, confirms and sends declarations. It looks for the workspace starting at
 // the file or folder near.
-func runPublish(ctx context.Context, a *app.App, p *Publisher, near string, read func(shorthand.Workspace) ([]*office.Source, error)) error {
+func readAndPublish(ctx context.Context, a *app.App, p *Publisher, near string, read func(shorthand.Workspace) ([]*office.Source, error)) error {
 	if err := p.findWorkspace(folderOf(near)); err != nil {
 		return err
 	}
@@ -162,6 +164,7 @@ func (p *Publisher) Publish(ctx context.Context, a *app.App, sources ...*office.
 		o.Ask = askerAt(a)
 	}
 	plan, err := o.Prepare(ctx, sources...)
+	p.result.notePlan(plan)
 	printFindings(a, plan, p.hasShownChanges)
 	if err != nil {
 		return stopped(a, plan, office.AdviseTrust(err))
@@ -179,6 +182,7 @@ func (p *Publisher) Publish(ctx context.Context, a *app.App, sources ...*office.
 		return err
 	}
 	receipts, err := p.send(ctx, a, o, plan)
+	p.result.noteSent(receipts, err)
 	if err != nil {
 		return stopped(a, plan, printRefusal(a, receipts, office.AdviseTrust(err)))
 	}

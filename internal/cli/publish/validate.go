@@ -48,7 +48,7 @@ to fix each problem. The node checks the remaining rules when you publish.`,
 		if err != nil {
 			return err
 		}
-		sources, err := office.Load(args, ws)
+		sources, err := load(args, ws)
 		if err != nil {
 			return err
 		}
@@ -136,6 +136,10 @@ type failureJSON struct {
 	Hint    string `json:"hint,omitempty"`
 }
 
+func describeFailure(file string, r office.Result) failureJSON {
+	return failureJSON{file, draft.Line(r.Draft, r.Field), office.RecordName(r.Draft), r.Rule, r.Level.String(), r.Field, r.Value, r.Message, r.Hint}
+}
+
 func validateSources(a *app.App, sources []*office.Source, city string, asJSON bool) error {
 	records, rejects, warnings := 0, 0, 0
 	var validator office.Validator
@@ -150,8 +154,7 @@ func validateSources(a *app.App, sources []*office.Source, city string, asJSON b
 		rejects += len(problems)
 		warnings += len(remarks)
 		for _, r := range results {
-			line, name := draft.Line(r.Draft, r.Field), office.RecordName(r.Draft)
-			listed = append(listed, failureJSON{s.File, line, name, r.Rule, r.Level.String(), r.Field, r.Value, r.Message, r.Hint})
+			listed = append(listed, describeFailure(s.File, r))
 		}
 		printAccounts(a, s.Drafts)
 		if asJSON {

@@ -72,7 +72,7 @@ func listCommands(t *testing.T, r release) factList {
 				list.add(command, fact)
 			}
 		}
-		for _, below := range commandsInHelp.FindAllStringSubmatch(text, -1) {
+		for _, below := range commandsInHelp.FindAllStringSubmatch(r.commandsBelow(t, command, text), -1) {
 			for line := range strings.Lines(below[1]) {
 				visit(command + " " + strings.Fields(line)[0])
 			}
@@ -81,6 +81,17 @@ func listCommands(t *testing.T, r release) factList {
 	visit("cityproof")
 	visit("cityproof-node")
 	return list
+}
+
+// commandsBelow returns the text that lists all commands below one: its help, unless that names a longer list.
+func (r release) commandsBelow(t *testing.T, command, help string) string {
+	t.Helper()
+	if !strings.Contains(help, `"`+command+` commands"`) {
+		return help
+	}
+	out, err := exec.CommandContext(t.Context(), filepath.Join(r.programs, command), "commands").Output()
+	noError(t, err)
+	return string(out)
 }
 
 func (r release) flagType(t *testing.T, command, name string) string {

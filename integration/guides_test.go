@@ -188,6 +188,9 @@ func (h helpTexts) of(t *testing.T, command []string) string {
 		out, err := exec.CommandContext(t.Context(), program, slices.Concat(command[1:], []string{"--help"})...).Output()
 		noError(t, err)
 		h[name] = string(out)
+		if len(command) == 1 {
+			h[name] = thisRelease().commandsBelow(t, name, h[name]) + h[name]
+		}
 	}
 	return h[name]
 }
@@ -198,6 +201,9 @@ func (h helpTexts) unknownIn(t *testing.T, call []string) string {
 	t.Helper()
 	n := 1
 	for ; n < len(call) && subcommand.MatchString(call[n]); n++ {
+		if n == 2 && call[1] == "help" { // A topic follows.
+			break
+		}
 		help := h.of(t, call[:n])
 		commands := strings.Join(commandsInHelp.FindAllString(help, -1), "")
 		if strings.Contains(commands, "\n  "+call[n]+" ") {
@@ -225,6 +231,8 @@ func TestDocsNameOnlyCommandsThatExist(t *testing.T) {
 	for script, want := range map[string]string{
 		"cityproof alliance status --root root.json":         "",
 		"cityproof receipt plaza-cameras --all":              "",
+		"cityproof help any-topic":                           "",
+		"cityproof-node fsck":                                "",
 		"cityproof alliance state":                           "state",
 		"cityproof findings tel CITY":                        "tel",
 		"cityproof query 'SELECT 1 | 2' \\\n --roots x":      "--roots",

@@ -49,8 +49,7 @@ func TestFiveCommandsGetThreeCitiesOfAPilotJudged(t *testing.T) {
 	for _, id := range ids {
 		link, officer := p.invite(0, id), laptop(t)
 		p.await("/"+id+"/", "Your city is invited")
-		_, workspace, _ := strings.Cut(officer.useLink(0, link, "--name", "Town "+id), "your drafts:")
-		officer.write("cityproof.yaml", workspace)
+		contains(t, officer.useLink(0, link, "--name", "Town "+id), "Wrote cityproof.yaml")
 		officer.must(0, cityproof, "publish", officer.write("notice.yaml", notice("News of "+id+".")), "--yes", "--final")
 		p.await("/en/records/"+id+"/not/1", "News of "+id)
 		until(t, "the register replaces the invitation's page", func() bool {
@@ -78,6 +77,33 @@ func TestFiveCommandsGetThreeCitiesOfAPilotJudged(t *testing.T) {
 		t.Errorf("the rules have judged %d cities, want %d:\n%s", judged, len(ids), out)
 	}
 	contains(t, laptop(t).must(0, cityproof, "audit", "--root", p.root), "TRUE")
+}
+
+func TestAPilotsFoldersNeedNoFlags(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	p := newPilot(t)
+	p.start()
+	news := notice("News.")
+
+	fresh := laptop(t)
+	said := fresh.useLink(0, p.invite(0, "nl-dorp"))
+	if strings.Contains(said, "0.5.0") || strings.Contains(said, "--book") {
+		t.Errorf("a new pilot's officer is told of old programs:\n%s", said)
+	}
+	fresh.must(0, cityproof, "publish", fresh.write("notice.yaml", news), "--yes")
+
+	settled := laptop(t)
+	settled.write("cityproof.yaml", "language: nb\n")
+	contains(t, settled.useLink(0, p.invite(0, "no-vik")), "Put these lines", "city: no-vik")
+	if kept := string(read(t, filepath.Join(settled.dir, "cityproof.yaml"))); kept != "language: nb\n" {
+		t.Errorf("join-request has made %q of a workspace", kept)
+	}
+
+	secretariat := laptop(t)
+	noError(t, os.CopyFS(secretariat.dir, os.DirFS(filepath.Join(p.dir, "secretariat"))))
+	noError(t, os.Chmod(filepath.Join(secretariat.dir, "keys", "officer-1.key"), 0o600))
+	contains(t, secretariat.must(0, cityproof, "publish", secretariat.write("notice.yaml", news), "--yes", "--final"), "supplies --root", "supplies --key", "Final")
 }
 
 func TestAPilotsLinkAdmitsOneOfficerOfOneCity(t *testing.T) {

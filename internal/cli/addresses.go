@@ -47,40 +47,31 @@ func formOf(command string) form {
 	return noAddress
 }
 
-// takeAddresses lets a command and those below it take every address that package address reads.
-// It rewrites arguments and flags before the command runs, so that each knows only one form.
-func takeAddresses(a *app.App, cmd *cobra.Command) {
-	for _, below := range cmd.Commands() {
-		takeAddresses(a, below)
+// takeAddresses lets a command take every address that package address reads. It rewrites
+// arguments and flags before the command runs, so that each knows only one form.
+func (l *commandLine) takeAddresses() (err error) {
+	if err := l.rewriteFlags(); err != nil {
+		return err
 	}
-	run := cmd.RunE
-	if run == nil {
-		return
-	}
-	cmd.RunE = func(called *cobra.Command, args []string) error {
-		_, name, _ := strings.Cut(cmd.CommandPath(), " ")
-		l := &commandLine{a: a, cmd: called, name: name, args: args}
-		err := l.rewriteFlags()
-		args = slices.Clone(args)
-		for i := 0; i < len(args) && err == nil; i++ {
-			args[i], err = l.rewrite(args[i], formOf(name))
-		}
-		if err != nil {
+	args := slices.Clone(l.args)
+	for i := range args {
+		if args[i], err = l.rewrite(args[i], formOf(l.name)); err != nil {
 			return err
 		}
-		if l.logIsNode {
-			args = nil
-		}
-		return run(called, args)
 	}
+	if l.logIsNode {
+		args = nil
+	}
+	l.args = args
+	return nil
 }
 
-// commandLine is a call whose addresses are being rewritten.
+// commandLine is a call that is being prepared for its command.
 type commandLine struct {
 	a    *app.App
 	cmd  *cobra.Command
 	name string
-	args []string // as they were typed
+	args []string // as they were typed, until takeAddresses has ended
 	city string   // of the records so far
 
 	logIsNode bool // the only argument has become --node

@@ -16,7 +16,9 @@ import (
 
 // Main runs cityproof with args, which exclude the program's name, and returns the exit code.
 func Main(ctx context.Context, a *app.App, args []string) int {
-	return a.Execute(ctx, rootCommand(a), args, app.Explain, modes()...)
+	program := rootCommand(a)
+	app.Complete(program, args, completions)
+	return a.Execute(ctx, program, args, app.Explain, modes()...)
 }
 
 func rootCommand(a *app.App) *cobra.Command {
@@ -41,11 +43,10 @@ not tell.` + app.AboutManual,
 	cmd.AddCommand(check.ComplaintCommand(a, publish.ComplaintCommands(a)...))
 	cmd.AddCommand(alliance.Commands(a, oversee.ReportCommand(a))...)
 	cmd.AddCommand(manCommand())
-	app.Group(cmd, "a city's officers", "try desk keygen key new codes validate publish amend withdraw reinstate approve reveal erase erasures resend import filing")
-	app.Group(cmd, "residents, journalists and auditors", "use show history verify receipt audit watch search changes diff query export dossier complaint commitments")
-	app.Group(cmd, "an alliance's members and secretariat", "join-request member alliance evidence findings scores policies rules archive")
-	app.Group(cmd, "operators and developers", "desks observe schema fmt")
-	takeAddresses(a, cmd)
+	a.ListCommands(cmd)
+	before(a, cmd, (*commandLine).takeUsedCity)
+	before(a, cmd, (*commandLine).takeAddresses)
+	before(a, cmd, (*commandLine).takeSecretariat)
 	retired.Apply(a, cmd)
 	return cmd
 }

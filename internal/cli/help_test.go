@@ -2,6 +2,7 @@ package cli_test
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -18,16 +19,60 @@ func commandsIn(help string) (names []string) {
 
 func TestHelpListsEachCommandOnceInAGroup(t *testing.T) {
 	for _, program := range []string{"cityproof", "cityproof-node"} {
-		help := runLine(t, program, "--help")
-		help.exit(t, 0, "Commands for", "Examples:", "The manual")
+		help := runLine(t, program, "commands")
+		help.exit(t, 0, "Commands for")
 		if _, rest, found := strings.Cut(help.out, " Commands:\n"); found {
-			t.Errorf("%s has commands that no app.Group names:\n%s", program, rest)
+			t.Errorf("%s has commands that its catalogue lacks:\n%s", program, rest)
 		}
-		text, _, _ := strings.Cut(help.out, "\nFlags:")
+		text := help.out
 		for _, name := range commandsIn(text) {
 			if n := strings.Count(text, "  "+name+" "); n != 1 {
 				t.Errorf("%s lists %s %d times, want once", program, name, n)
 			}
 		}
+	}
+}
+
+func TestFirstHelpIsShortAndHasEachTask(t *testing.T) {
+	for program, tasks := range map[string]string{"cityproof": "publish withdraw filing approve reveal erase verify", "cityproof-node": "pilot run backup restore"} {
+		help := runLine(t, program, "--help")
+		help.exit(t, 0, "Examples:", "The manual", `"`+program+` commands" lists all`)
+		listed := commandsIn(help.out)
+		if len(listed) > 16 {
+			t.Errorf("%s --help lists %d commands, want at most 16", program, len(listed))
+		}
+		for name := range strings.FieldsSeq(tasks) {
+			if !slices.Contains(listed, name) {
+				t.Errorf("%s --help leaves out %s", program, name)
+			}
+		}
+	}
+}
+
+func TestEachProgramNamesTheOthersCommands(t *testing.T) {
+	for program, other := range map[string]string{"cityproof": "cityproof-node", "cityproof-node": "cityproof"} {
+		own := commandsIn(runLine(t, program, "commands").out)
+		for _, name := range commandsIn(runLine(t, other, "commands").out) {
+			if !slices.Contains(own, name) {
+				runLine(t, program, name, "--dir", "x").exit(t, 2, other+" "+name)
+			}
+		}
+	}
+}
+
+func TestCompletionOffersValues(t *testing.T) {
+	for line, want := range map[string]string{
+		"cityproof __complete":                    "\nreinstate\t",
+		"cityproof __complete dossier --lang":     "nl\n",
+		"cityproof __complete export --format":    "xlsx\n",
+		"cityproof __complete search --kind":      "dep\n",
+		"cityproof __complete watch --kind":       "weakened\n",
+		"cityproof __complete filing":             "gdpr-30\n",
+		"cityproof __complete import table":       "xlsx\n",
+		"cityproof __complete publish":            "yaml\n",
+		"cityproof-node __complete invite --lang": "ja\n",
+		"cityproof-node __complete run --config":  "yaml\n",
+	} {
+		runLine(t, line, "").exit(t, 0, want)
 	}
 }

@@ -124,6 +124,9 @@ func (b *flagBench) commands(path string, all map[string][]string) {
 			all[path] = append(all[path], m[1]+strings.Repeat("=", len(m[2])))
 		}
 	}
+	if path == "" || path == "node" {
+		usage = b.run(append(strings.Fields(path), "commands")...).out
+	}
 	for _, name := range commandsIn(usage) {
 		if name != "completion" { // Cobra's own
 			b.commands(strings.TrimSpace(path+" "+name), all)

@@ -110,7 +110,7 @@ func acceptedSpelling(t *testing.T, command, flag string, takesValue bool) strin
 func TestRetiredNamesAreInNoHelp(t *testing.T) {
 	pages := t.TempDir()
 	run(t, "man", pages).exit(t, 0)
-	shown := run(t, "--help").out + run(t, "alliance", "--help").out + run(t, "publish", "--help").out +
+	shown := run(t, "--help").out + run(t, "commands").out + run(t, "alliance", "--help").out + run(t, "publish", "--help").out +
 		string(read(t, filepath.Join(pages, "cityproof-publish.1"))) + string(read(t, filepath.Join(pages, "cityproof-alliance.1")))
 	for _, name := range []string{"\n  final ", "change-request", "roster", "epoch", "-registry"} {
 		if strings.Contains(shown, name) {

@@ -16,9 +16,11 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/joining"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -41,7 +43,8 @@ func joinRequestCommand(a *app.App) *cobra.Command {
 city, and shows a number to read aloud on the telephone. Your node's operator
 has the INVITATION: cityproof-node init --join or cityproof-node host prints it.
 cityproof desk does the same in a browser. The link of a pilot admits your city
-at once, without a number.
+at once, without a number, and the command then writes cityproof.yaml if this
+folder has none.
 
 With --config in place of an invitation, the command reads the node's key files
 and writes CITY.join.json, which you hand to the secretariat. It then needs no
@@ -89,14 +92,34 @@ func joinPilot(ctx context.Context, a *app.App, r *membership.Request, address s
 	} else {
 		err = confirmRoot(ctx, a, address, r.Root, yes)
 	}
-	if err == nil {
-		err = r.Send(ctx, a.Profile())
+	if err != nil {
+		return err
 	}
-	if err == nil {
-		a.Say("%s is a member, and you can publish now. Put these lines, with your own\nlanguage, into a file cityproof.yaml beside your drafts:\n", r.Member.ID())
-		a.Say("    city: %s\n    node: %s\n    country: %q\n    language: en", r.Member.ID(), address, r.Member.Entry.GetCountry())
+	if err := r.Send(ctx, a.Profile()); err != nil {
+		return err
 	}
-	return err
+	a.Say("%s is a member, and you can publish now.", r.Member.ID())
+	return startWorkspace(a, shorthand.Workspace{City: r.Member.ID(), Node: address, Country: r.Member.Entry.GetCountry(), Language: "en"})
+}
+
+// startWorkspace writes cityproof.yaml into the current folder. If that has a workspace or can't be
+// written, it prints the lines, because the city has joined all the same.
+func startWorkspace(a *app.App, ws shorthand.Workspace) error {
+	text, err := connect.WorkspaceText(ws)
+	if err != nil {
+		return err
+	}
+	lines := "    " + strings.ReplaceAll(strings.TrimSpace(string(text)), "\n", "\n    ")
+	if app.NearestWorkspace(".") == "" {
+		err := app.WriteFile(shorthand.WorkspaceFile, text)
+		if err == nil {
+			a.Say("Wrote cityproof.yaml. Change its language unless you write in English,\nand keep it beside your drafts:\n\n%s", lines)
+			return nil
+		}
+		a.Note("warning: %v", err)
+	}
+	a.Say("Put these lines, with your own language, into the file cityproof.yaml\nbeside your drafts:\n\n%s", lines)
+	return nil
 }
 
 func (j *joinFlags) applicant(a *app.App) *membership.Applicant {

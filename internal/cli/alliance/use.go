@@ -20,7 +20,7 @@ func useCommand(a *app.App) *cobra.Command {
 	var c comparing
 	cmd := &cobra.Command{
 		Use:   "use HOST",
-		Short: "Fetch an alliance's root.json and make it the default",
+		Short: "Fetch the keys of an alliance or a city, and make it the default",
 		Long: `Fetches root.json from a member's node and prints its fingerprint. Compare the
 fingerprint with two other members, or a pilot's with its secretariat, because
 all later checks depend on it. Ask by telephone, in person or on signed paper,
@@ -29,18 +29,26 @@ and never through the site that served the file.
 The file is then saved, and commands no longer need --root.
 They fetch later versions automatically and verify each against the one before.
 Only when a pilot becomes an alliance must you run this again, and compare.
-If the alliance has ended, give the folder of its archive as HOST.`,
+If the alliance has ended, give the folder of its archive as HOST.
+
+A city in no alliance has a trust.json instead. Compare its fingerprint with the
+node's operator. Commands that read then need neither --trust nor --node. When
+that city changes its keys, run this again, and compare.`,
 		Example: "  cityproof use log.kanaalstad.example",
 		Args:    cobra.ExactArgs(1),
 	}
-	cmd.Flags().BoolVar(&c.yes, "yes", false, "keep it without asking, unless it ends the pilot that you follow")
+	cmd.Flags().BoolVar(&c.yes, "yes", false, "keep it without asking, unless it ends the pilot that you follow or replaces a city's keys")
 	cmd.Flags().StringVar(&c.fingerprint, "fingerprint", "", "take only the file with this `fingerprint`, which you were told")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		host := args[0]
 		if !isArchive(host) && !strings.Contains(host, "://") {
 			host = "https://" + host
 		}
-		if err := fetchRoot(cmd.Context(), a, host, c); err != nil {
+		err := fetchRoot(cmd.Context(), a, host, c)
+		if errors.Is(err, errNoRoot) && !isArchive(host) {
+			return useCity(cmd.Context(), a, host, c)
+		}
+		if err != nil {
 			return err
 		}
 		v, err := a.Profile().KnownRoot("")
@@ -57,6 +65,13 @@ type comparing struct {
 	yes         bool
 	fingerprint string
 }
+
+// rejects reports whether the user has given another fingerprint.
+func (c comparing) rejects(fingerprint string) bool {
+	return c.fingerprint != "" && strings.ToLower(strings.Join(strings.Fields(c.fingerprint), "")) != fingerprint
+}
+
+var errNoRoot = errors.New("has no root.json")
 
 // confirmCrossing ignores --yes, because a script that has it was not written for this question.
 func confirmCrossing(ctx context.Context, a *app.App, host string, pilot, grown *root.Root, c comparing) error {
@@ -121,7 +136,7 @@ func fetchRoot(ctx context.Context, a *app.App, host string, c comparing) error 
 	}
 	served, err := client.GetRoot(ctx, node, 0)
 	if client.IsNotFound(err) {
-		return app.Unknown(fmt.Errorf("%s has no root.json", node), "this is not the node of an alliance member; ask for the address of a member")
+		return app.Unknown(fmt.Errorf("%s %w", node, errNoRoot), "this is not the node of an alliance member; ask for the address of a member")
 	}
 	if err != nil {
 		return app.Unknown(err, "is this the address of a member's node? One without https needs http:// in front")
@@ -129,7 +144,7 @@ func fetchRoot(ctx context.Context, a *app.App, host string, c comparing) error 
 	if err := served.Verify(); err != nil {
 		return app.Refused(fmt.Errorf("what %s serves is no root.json of an alliance: %w", node, err), "do not use it; ask another member")
 	}
-	if c.fingerprint != "" && strings.ToLower(strings.Join(strings.Fields(c.fingerprint), "")) != served.ID.String() {
+	if c.rejects(served.ID.String()) {
 		return app.Refused(fmt.Errorf("version %d of root.json at %s has another fingerprint", served.Version, node), "nothing was kept; ask for that version's, and if it is still another, tell those who gave it")
 	}
 	if !a.Profile().UsesAlliance("", "") {

@@ -32,11 +32,11 @@ func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string
 		Run: func(*cobra.Command, []string) { a.Say("%s %s", program.Name(), program.Version) },
 	})
 	const everybody = "everybody"
-	Group(program, everybody, "version")
+	Group(program, everybody, "commands version")
 	program.SetHelpCommandGroupID(everybody)
 	program.SetCompletionCommandGroupID(everybody)
 	program.SetFlagErrorFunc(func(c *cobra.Command, err error) error {
-		return Usage(err, c.CommandPath()+" --help shows the options")
+		return Usage(err, flagHint(c, err))
 	})
 	program.SetUsageTemplate(strings.ReplaceAll(program.UsageTemplate(), ".FlagUsages ", fmt.Sprintf(".FlagUsagesWrapped %d ", a.Width())))
 	program.SetArgs(args)
@@ -58,13 +58,14 @@ func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string
 		a.noteModes(modes, true)
 		return ExitTrue
 	}
+	err = a.blameSwappedKeys(err)
 	code, hint := explain(a.Session().AdviseTrust(err))
 	if a.Session().SheetHelps(err) {
 		hint = connect.SheetHint
 	}
 	if !understood {
 		code = ExitUsage
-		hint = cmp.Or(hint, cmd.CommandPath()+" --help shows how it is used")
+		hint = cmp.Or(hint, misuseHint(cmd, args))
 	}
 	if msg := err.Error(); msg != "" {
 		fmt.Fprintln(a.Err, a.Fit("error: "+term.Printable(msg)))

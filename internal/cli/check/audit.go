@@ -112,7 +112,7 @@ func runAudit(ctx context.Context, a *app.App, v *auditor, places []string) erro
 	case len(places) == 0 && a.Profile().UsesAlliance("", v.trust):
 		return auditAlliance(ctx, a, v, nil)
 	case len(places) == 0:
-		return app.Usage(errors.New("which log?"), "name a URL or a folder, or write node: URL into cityproof.yaml")
+		return app.Usage(errors.New("which log?"), "name a URL or a folder, run cityproof use HOST once, or write node: URL into cityproof.yaml")
 	}
 	a.NoEffect("amber red", "only the audit of an alliance has lights")
 	opts := audit.Options{WithoutBodies: v.noBodies}

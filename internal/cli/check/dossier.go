@@ -147,7 +147,7 @@ func (d *dossier) check(a *app.App, key string) error {
 // topic checks that the arguments ask one question, and returns its part of the file's name.
 func (d *dossier) topic(subject string) (string, error) {
 	asked := slices.DeleteFunc([]bool{subject != "" || d.lastWord, d.absent != "", d.word != "", d.commitments}, func(set bool) bool { return !set })
-	const hint = "name a record like nl-kanaalstad/dep/10, or a city with one of --absent, --absent-word and --commitments; cityproof search finds records"
+	const hint = "name a record like nl-kanaalstad/dep/10, or a city with one of --absent, --absent-word and --commitments; cityproof search finds records, and cityproof verify FILE checks a dossier"
 	switch {
 	case len(asked) > 1:
 		return "", app.Usage(errors.New("a dossier answers one question"), hint)

@@ -74,8 +74,11 @@ func (e *exporter) noteIdle(a *app.App) {
 	}
 }
 
+// ExportFormats returns the values of export --format, with the default first.
+func ExportFormats() []string { return []string{"csv", "xlsx", "jsonl", "jsonld", "sqlite"} }
+
 func runExport(ctx context.Context, a *app.App, e *exporter) error {
-	formats := []string{"csv", "xlsx", "jsonl", "jsonld", "sqlite"}
+	formats := ExportFormats()
 	if e.asJSON {
 		e.format = cmp.Or(e.format, "jsonl")
 	}

@@ -29,7 +29,7 @@ func verifyCommand(a *app.App) *cobra.Command {
 	var v verifier
 	cmd := &cobra.Command{
 		Use:   "verify FILE.receipt…",
-		Short: "Check receipts offline",
+		Short: "Check receipts and dossiers offline",
 		Long: `Checks that a receipt's declaration is in the city's log, that the log signed
 it, and that the publisher's key was valid at the time. It works offline and
 trusts only the trust file or the alliance's root.json. It also checks the

@@ -3,12 +3,15 @@ package operate
 import (
 	"context"
 	"errors"
+	"io/fs"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/help"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // Main runs cityproof-node with args, which exclude the program's name, and returns the exit
@@ -30,10 +33,8 @@ log that anybody can check.` + app.AboutManual,
 	cmd.AddCommand(followCommand(a), vouchCommand(a), growCommand(a), recoverHostCommand(a))
 	cmd.AddCommand(setBackupCommand(a), statusCommand(a))
 	cmd.AddCommand(extra...)
-	app.Group(cmd, "newcomers", "demo")
-	app.Group(cmd, "a node's operator", "init run status check keys publisher witnesses host test-alerts fsck backup restore adopt move-store")
-	app.Group(cmd, "a pilot's operator", "pilot invite set-backup check-backups move-pilot leave-pilot grow recover-host")
-	app.Group(cmd, "the keeper of a copy", "follow vouch")
+	a.ListCommands(cmd)
+	app.Complete(cmd, args, completions)
 	return a.Execute(ctx, cmd, args, explain, modes()...)
 }
 
@@ -63,17 +64,26 @@ func modes() []app.Mode {
 	}
 }
 
+// completions lists the values that a shell offers.
+func completions() app.Completions {
+	return app.Completions{
+		"move-store --to": app.Values("trillian", "embedded"),
+		"invite --table":  app.Files(table.Endings()...),
+	}
+}
+
 // explain returns the exit code and the hint for an error.
 func explain(err error) (code int, hint string) {
 	if errors.As(err, new(*office.Error)) {
 		return app.Explain(err)
+	}
+	if missing, ok := errors.AsType[*fs.PathError](err); ok && errors.Is(err, fs.ErrNotExist) && filepath.Base(missing.Path) == "node.yaml" {
+		return app.ExitFalse, "name the node's node.yaml with --config; a pilot's is DIR/node/node.yaml. cityproof-node init makes a new node, and cityproof-node pilot a new pilot"
 	}
 	return app.ExitFalse, ""
 }
 
 // configFlag adds --config, which most commands need.
 func configFlag(cmd *cobra.Command) *string {
-	file := cmd.Flags().String("config", "node.yaml", "configuration `file`")
-	_ = cmd.MarkFlagFilename("config", "yaml")
-	return file
+	return cmd.Flags().String("config", "node.yaml", "configuration `file`")
 }

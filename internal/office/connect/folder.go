@@ -114,11 +114,8 @@ func (o *Officer) Folder(folder string) (shorthand.Workspace, error) {
 
 // Settle implements start.Setup.
 func (o *Officer) Settle(folder string, ws shorthand.Workspace) error {
-	text := fmt.Appendf(nil, "city: %s\nnode: %q\nlanguage: %q\n", ws.City, ws.Node, ws.Language)
-	if ws.Country != "" {
-		text = fmt.Appendf(text, "country: %q\n", ws.Country)
-	}
-	if _, err := shorthand.ParseWorkspace(text); err != nil {
+	text, err := WorkspaceText(ws)
+	if err != nil {
 		return err
 	}
 	if err := os.MkdirAll(folder, 0o750); err != nil {
@@ -129,7 +126,7 @@ func (o *Officer) Settle(folder string, ws shorthand.Workspace) error {
 			return err
 		}
 	}
-	_, err := o.Folder(folder)
+	_, err = o.Folder(folder)
 	if err == nil && o.opts.Operator != nil {
 		err = o.opts.Operator.Joined()
 	}

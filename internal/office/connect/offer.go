@@ -243,18 +243,27 @@ func (o *Officer) crossingOffer(node string, pilot, grown *root.Root) *Offer {
 	return offer
 }
 
-// loneOffer offers the trust file that a node in no alliance serves.
-func (o *Officer) loneOffer(ctx context.Context, web *client.Web, node, city string) (*Offer, error) {
+// fetchTrust returns the trust file of a node that has no root.json, parsed and as it was served.
+func fetchTrust(ctx context.Context, web *client.Web, node string) (*receipt.Trust, []byte, error) {
 	file, err := web.Get(ctx, "trust.json", receipt.MaxTrust)
 	if client.IsNotFound(err) {
-		return nil, office.Outage.Of(fmt.Errorf("%s has neither root.json nor trust.json", node), "if its alliance is still being founded, try again when that is done")
+		return nil, nil, office.Outage.Of(fmt.Errorf("%s has no root.json and no trust.json", node), "check the address; if its alliance is still being founded, try again when that is done")
 	}
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	served, err := receipt.ParseTrust(file)
 	if err != nil {
-		return nil, fmt.Errorf("reading the trust.json of %s: %w", node, err)
+		return nil, nil, fmt.Errorf("reading the trust.json of %s: %w", node, err)
+	}
+	return served, file, nil
+}
+
+// loneOffer offers the trust file that a node in no alliance serves.
+func (o *Officer) loneOffer(ctx context.Context, web *client.Web, node, city string) (*Offer, error) {
+	served, file, err := fetchTrust(ctx, web, node)
+	if err != nil {
+		return nil, err
 	}
 	offer := &Offer{Node: node, City: cmp.Or(served.City, city)}
 	if offer.Fingerprint, err = served.Fingerprint(); err != nil {

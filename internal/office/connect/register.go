@@ -199,7 +199,7 @@ func (r *Register) loneLog(ctx context.Context, s *Session) (logs *local.Logs, d
 	}
 	place := cmp.Or(r.Source.Node, ws.Node)
 	if place == "" {
-		return nil, nil, office.Misuse.Of(errors.New("which register?"), "run cityproof use HOST for an alliance, or give --node URL and --trust FILE for one city")
+		return nil, nil, office.Misuse.Of(errors.New("which register?"), "run cityproof use HOST once, with the address of a city's site; or give --node URL and --trust FILE")
 	}
 	trust, err := s.NeedTrust(r.Source.Trust)
 	if err != nil {

@@ -44,3 +44,13 @@ func NearestWorkspace(dir string) string {
 	}
 	return ""
 }
+
+// WorkspaceText returns a first cityproof.yaml, with the city, node, language and country of ws.
+func WorkspaceText(ws shorthand.Workspace) ([]byte, error) {
+	text := fmt.Appendf(nil, "city: %s\nnode: %q\nlanguage: %q\n", ws.City, ws.Node, ws.Language)
+	if ws.Country != "" {
+		text = fmt.Appendf(text, "country: %q\n", ws.Country)
+	}
+	_, err := shorthand.ParseWorkspace(text)
+	return text, err
+}

@@ -11,7 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/serve/manual"
 )
 
-const maxHits = 8
+const maxHits, maxPointers = 8, 2
 
 // Command returns the command that replaces Cobra's help. Like that one, it exits with 0 even if it
 // finds nothing.
@@ -52,7 +52,10 @@ func (r reader) answer(args []string) error {
 		r.app.Say("")
 		r.show(file, "")
 	case isCommand:
-		return explain(command)
+		if err := explain(command); err != nil {
+			return err
+		}
+		r.pointToPages(asked)
 	case isTopic:
 		r.show(file, anchor)
 	case asked == "topics":
@@ -92,6 +95,14 @@ func (r reader) show(file manual.File, anchor string) {
 		return
 	}
 	r.print(printer{page, r.program.Name()}.blocks(blocks, r.app.Width(), true))
+}
+
+// pointToPages follows a command's help, because whoever asks about "erase" may want the task.
+func (r reader) pointToPages(asked string) {
+	if hits := r.manual.Search(asked, maxPointers); len(hits) > 0 {
+		r.app.Say("")
+		r.showHits(asked, hits)
+	}
 }
 
 func (r reader) list() {

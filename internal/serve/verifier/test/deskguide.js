@@ -40,9 +40,12 @@ async function picture(page, name, { first = page.locator("body"), last = page.l
 
 test("a newcomer sees her table as a register", async (t) => {
   const page = await sit(t, input.newcomer);
-  await page.getByLabel("Folder for your drafts").fill("Documents/Cityproof"); // The proposal is a path of this machine.
+  const folder = page.getByLabel("Folder for your drafts");
+  const proposed = await folder.inputValue();
+  await folder.fill("Documents/Cityproof"); // The picture must show no path of this machine.
   await page.locator("input[type=file]").setInputFiles(table);
   await picture(page, "welcome");
+  await folder.fill(proposed);
   await press(page, "Start the trial", /What may the public see/);
   await page.getByLabel("What kind of system").selectOption("algorithm");
   await press(page, "Continue", /Parking permit check/);

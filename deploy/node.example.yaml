@@ -231,7 +231,7 @@ witnesses:
   requests_per_day: 100
 
 # A file that merges the names of organisations, and gives them a kind and a region:
-# see docs/observing.md. It is read at the start. Empty: only names that differ
+# see docs/reference/organisations.md. It is read at the start. Empty: only names that differ
 # in case, spaces or final dots are merged.
 organisations: ""
 

@@ -115,7 +115,7 @@ func (c *Copy) compare(ctx context.Context, head checkpoint.Checkpoint) error {
 		return ErrStale
 	}
 	return fmt.Errorf("the store holds another history than the one that is signed on this disk up to size %d: "+
-		"the database lost commits, or belongs to another node. Keep both as they are, and see docs/runbook.md, Two histories", signed)
+		"the database lost commits, or belongs to another node. Keep both as they are, and see cityproof-node help runbook#two-histories", signed)
 }
 
 // agrees reports whether the copy's first entries and a head are consistent.

@@ -221,7 +221,7 @@ func (l *Ledger) contradiction(ctx context.Context, last checkpoint.Checkpoint, 
 	case last.Size > size:
 		return fmt.Sprintf("the data end at size %d, but size %d is signed: the data were lost, or an old copy of the data directory was put back. "+
 			"A node in an alliance refills itself from the mirrors. If they lack the newest entries, or the log is in no alliance, "+
-			"put back the newer data, or restore a newer backup; nothing is signed until the data reach size %d again. If no copy has them, see docs/runbook.md", size, last.Size, last.Size), LostData, nil
+			"put back the newer data, or restore a newer backup; nothing is signed until the data reach size %d again. If no copy has them, see cityproof-node help runbook#when-something-is-lost", size, last.Size, last.Size), LostData, nil
 	}
 	root, err := l.log.Root(ctx, last.Size)
 	if err != nil {

@@ -53,9 +53,9 @@ func (n *node) reportLogs(r *condition.Report, server condition.Server) {
 			r.Add(condition.ForeignHead, m.name(), sentence(m.foreign().Error())+"\n"+foreignAdvice)
 		case m.db.Err() != nil || m.signerHalt() != nil: // reportHalts has it.
 		case m.damages.Reason() != "":
-			r.Add(condition.Damage, m.name(), sentence(m.damages.Reason())+" "+server.Runbook("CityproofDamage"))
+			r.Add(condition.Damage, m.name(), sentence(m.damages.Reason())+" See cityproof-node help runbook#cityproofdamage.")
 		case why != "":
-			r.Add(condition.ReadOnly, m.name(), "Readers are served, but nobody can publish: "+why+". "+server.Runbook("CityproofReadOnly"))
+			r.Add(condition.ReadOnly, m.name(), "Readers are served, but nobody can publish: "+why+". See cityproof-node help runbook#cityproofreadonly.")
 		default:
 			open++
 			if failure := m.roundFailure.Load(); failure != nil {
@@ -67,8 +67,8 @@ func (n *node) reportLogs(r *condition.Report, server condition.Server) {
 		}
 	}
 	for _, name := range notFinal {
-		r.Add(condition.NotFinal, name, fmt.Sprintf("The witnesses have not signed the newest head, so receipts are not final. The node keeps asking. For %s it says: %.500s. %s",
-			notFinal[0], cause, server.Runbook("CityproofNotFinal")))
+		r.Add(condition.NotFinal, name, fmt.Sprintf("The witnesses have not signed the newest head, so receipts are not final. The node keeps asking. For %s it says: %.500s. See cityproof-node help runbook#cityproofnotfinal.",
+			notFinal[0], cause))
 	}
 	if open > 0 && !n.cfg.Members[0].Follow {
 		r.Note(fmt.Sprintf("Logs that can be written: %d.", open))

@@ -158,7 +158,7 @@ func (c *logCopy) follow(ctx context.Context, log *trillianstore.Log, head check
 		return err
 	}
 	if root, err := c.log.Root(ctx, own.Size); err != nil || root != own.Root {
-		return errors.Join(err, fmt.Errorf("this machine has signed another root at size %d than the store has: see docs/runbook.md, Two histories", own.Size))
+		return errors.Join(err, fmt.Errorf("this machine has signed another root at size %d than the store has: see cityproof-node help runbook#two-histories", own.Size))
 	}
 	return c.state.Swap(note.Note)
 }
@@ -340,7 +340,7 @@ func (n *node) watchStandby(ctx context.Context, state func() (why string, isTro
 	n.conditions.Watch(func(r *condition.Report) {
 		switch why, isTrouble := state(); {
 		case strings.HasPrefix(why, writerGone):
-			r.Add(condition.NoWriter, "", "Nobody can publish: "+why+". "+server.Runbook("CityproofNoWriter"))
+			r.Add(condition.NoWriter, "", "Nobody can publish: "+why+". See cityproof-node help runbook#cityproofnowriter.")
 		case isTrouble:
 			r.Add(condition.StandbyStuck, "", sentence(why)+" "+server.Output())
 		default:

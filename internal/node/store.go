@@ -200,7 +200,7 @@ func aloneSource(ask func() bool, server condition.Server) condition.Source {
 			alone = ask()
 		}
 		if alone {
-			r.Add(condition.StoreAlone, "", "It confirms writes that no second server has. Start its standby. "+server.Runbook("CityproofStoreAlone"))
+			r.Add(condition.StoreAlone, "", "It confirms writes that no second server has. Start its standby. See cityproof-node help runbook#cityproofstorealone.")
 		}
 	}
 }

@@ -197,7 +197,7 @@ func (f *Follower) adopt(next *root.Root, accept func([]*root.Root, *root.Root) 
 	defer f.mu.Unlock()
 	for _, known := range f.versions {
 		if known.Version == next.Version && !known.Same(next) {
-			return fmt.Errorf("another version %d of root.json is known, with the fingerprint %s: two were signed; see docs/alliance.md", next.Version, known.ID)
+			return fmt.Errorf("another version %d of root.json is known, with the fingerprint %s: two were signed; see cityproof help forks#two-versions-with-one-number", next.Version, known.ID)
 		}
 	}
 	newest := f.versions[len(f.versions)-1]

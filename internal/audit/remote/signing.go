@@ -119,4 +119,4 @@ func cosignedAt(v *root.Root, w root.Witness, note []byte) (time.Time, error) {
 const maxTime = 253402300799
 
 // AheadAdvice is the way back for a witness that has signed a time in the future.
-const AheadAdvice = `it signs nothing until then, or until it has new witness and mirror keys: see "A clock was ahead" in docs/runbook.md`
+const AheadAdvice = `it signs nothing until then, or until it has new witness and mirror keys: see cityproof help runbook#a-clock-was-ahead`

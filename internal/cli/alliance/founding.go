@@ -279,7 +279,7 @@ creates one, even for a member that already has a node. Such a version keeps the
 same witnesses. They stop signing the old registry and tell the new node where
 it ended. Start that node with the present root.json, and submit the new one.
 If nothing becomes final after that, see "The registry does not go on" in
-docs/alliance.md.`,
+cityproof help root-json.`,
 		Example: "  cityproof alliance next-root\n  cityproof alliance next-root --book 2\n  cityproof alliance next-root --witness nl-kanaalstad --witness jp-minato --witness kr-busan --witness fr-lyon",
 		Args:    cobra.NoArgs,
 		RunE:    func(cmd *cobra.Command, _ []string) error { return nextVersion(cmd.Context(), a, &v) },

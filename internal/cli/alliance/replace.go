@@ -37,7 +37,8 @@ needed from the old partner. Name a newcomer that is a member by its id.
 
 The root holders and the secretariat compare the file's number, and each runs
 cityproof alliance sign. With --key, you sign at once. Then anybody runs
-cityproof alliance submit, while all other witnesses run. See docs/pilot-to-alliance.md.`,
+cityproof alliance submit, while all other witnesses run.
+See cityproof help partners.`,
 		Example: `  cityproof alliance replace nl-college nl-archive.join.json --reason "The college has closed." --key admits.key`,
 		Args:    cobra.ExactArgs(2),
 		RunE:    func(cmd *cobra.Command, args []string) error { return f.run(cmd.Context(), a, args[0], args[1]) },
@@ -251,7 +252,7 @@ func submitReplacement(ctx context.Context, a *app.App, name, rootFile string, r
 	return nil
 }
 
-const othersMustRun = `all other witnesses must run; then run this again. If too few are left, see "New witnesses" in docs/alliance.md`
+const othersMustRun = `all other witnesses must run; then run this again. If too few are left, see cityproof help root-json#new-witnesses`
 
 // enterAct submits an act, if there is one, and waits until it is final.
 func enterAct(ctx context.Context, a *app.App, v *root.Root, file []byte) error {

@@ -12,7 +12,7 @@ import (
 
 const (
 	// namingGuide is the way out for an alliance that has admitted its secretariat as a city.
-	namingGuide = `see "An alliance without a secretariat" in docs/alliance.md`
+	namingGuide = `see cityproof help upgrading#an-alliance-without-a-secretariat`
 )
 
 func isSecretariat(m *act.Member) bool { return m.Entry.GetKind() == membership.SecretariatKind }

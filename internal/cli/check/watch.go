@@ -57,7 +57,7 @@ log is shown, but does not change the exit code unless you give --silence.
 With --state it is a monitor for cron or a timer. It tells only what happened
 since its last run, overdue and contradicted commitments too, and else nothing.
 It can send each event to a program, a webhook and by mail, and sends it again
-until that works. docs/monitoring.md is the guide.`,
+until that works. cityproof help monitoring is the guide.`,
 		Example: "  cityproof watch --root root.json\n  cityproof watch --once --state ~/cityproof-watch --mail you@example.org\n  cityproof watch --node https://krant.example --trust trust.json\n  cityproof watch nl-kanaalstad --json | jq 'select(.kind == \"weakened\")'",
 	}
 	app.RootFlag(cmd, &v.root)

@@ -139,7 +139,7 @@ func (n *notifying) sendSample(ctx context.Context, a *app.App) error {
 		}
 	}
 	if err != nil {
-		return app.Unknown(err, "docs/monitoring.md has the settings for chats, and for mail servers: --mail-server names one that is not on this machine")
+		return app.Unknown(err, "cityproof help monitoring#channels has the settings for chats, and for mail servers: --mail-server names one that is not on this machine")
 	}
 	return nil
 }

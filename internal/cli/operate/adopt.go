@@ -33,7 +33,8 @@ If you can't be sure, don't. Start the node where it ran before. The node must
 not run while you adopt. Adopting changes state/identity and nothing else.
 Without --city, it adopts all logs of the node, a registry included.
 
-If the log is in a store (docs/high-availability.md), adopt makes this machine its next
+If the log is in a store (cityproof-node help high-availability),
+adopt makes this machine its next
 writer, and the node may run meanwhile. You then confirm that the database has
 lost no commits. If the store is gone for good, remove the setting and adopt on
 the machine that was the last writer.`

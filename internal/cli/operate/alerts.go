@@ -48,7 +48,7 @@ func testAlertsCommand(a *app.App) *cobra.Command {
 			}
 		}
 		if err != nil {
-			return app.Unknown(err, "docs/monitoring.md has the settings for chats and mail servers")
+			return app.Unknown(err, "cityproof-node help monitoring#channels has the settings for chats and mail servers")
 		}
 		return nil
 	}

@@ -141,7 +141,7 @@ func restoreCommand(a *app.App) *cobra.Command {
 			return r.restore(cmd.Context(), a, *file, args[0], opts.ErasuresFrom)
 		}
 		if _, err := os.Stat(filepath.Join(args[0], "heads")); err == nil {
-			return app.Usage(fmt.Errorf("%s is the backup of a whole pilot", args[0]), "if its disk is lost, add --after-loss: see docs/backups.md")
+			return app.Usage(fmt.Errorf("%s is the backup of a whole pilot", args[0]), "if its disk is lost, add --after-loss: see cityproof-node help backups")
 		}
 		cfg, err := config.Load(*file)
 		if err != nil {
@@ -177,7 +177,7 @@ func restoreCommand(a *app.App) *cobra.Command {
 				"Do not delete state/, or the log could sign a second history", got.Signed)
 		default:
 			a.Say("Size %d is signed already. Start the node: it gets the rest from the mirrors.\n"+
-				"If they lack its newest entries, the log needs new keys (docs/runbook.md).\nDo not delete state/, or the log could sign a second history.", got.Signed)
+				"If they lack its newest entries, the log needs new keys (cityproof-node help runbook#when-something-is-lost).\nDo not delete state/, or the log could sign a second history.", got.Signed)
 		}
 		return nil
 	}

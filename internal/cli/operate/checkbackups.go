@@ -56,7 +56,7 @@ served desks, no backup of them is needed.`,
 			return err
 		}
 		if slices.ContainsFunc(found, func(f rescue.Finding) bool { return f.State != rescue.Good && f.State != rescue.Unchecked }) {
-			return app.Refused(errors.New("not all backups are good"), "docs/backups.md says how each is made")
+			return app.Refused(errors.New("not all backups are good"), "cityproof-node help backups says how each is made")
 		}
 		if slices.ContainsFunc(found, func(f rescue.Finding) bool { return f.State == rescue.Unchecked }) {
 			return app.Refused(errors.New("not all backups could be checked"), "that says nothing about them; mend the cause that is named, and check again")

@@ -50,7 +50,7 @@ with --fingerprint once it has become an alliance.
 
 To be a partner in that, choose an --id and a public --url, and give --name,
 --grpc and --root-key, now or later. The command then writes your request to
-join, with new keys for your officer. See docs/pilot-to-alliance.md.`,
+join, with new keys for your officer. See cityproof-node help copies.`,
 		Example: `  cityproof-node follow https://pilot.example --dir copy
   cityproof-node follow https://pilot.example --dir /srv/copy --id nl-library --url https://copy.library.example --name "National Library" --grpc copy.library.example:9090`,
 		Args: cobra.MaximumNArgs(1),

@@ -38,7 +38,8 @@ func growCommand(a *app.App) *cobra.Command {
 		Use:   "grow [PARTNER.join.json…] --dir DIR",
 		Short: "Make a pilot an alliance, with three partners who follow it",
 		Long: `Makes the running pilot an alliance in place. Its records, links, dates, keys and
-scores all stay, and its towns sign nothing. docs/pilot-to-alliance.md has the whole way.
+scores all stay, and its towns sign nothing.
+cityproof-node help pilot-to-alliance has the whole way.
 
  1. With --check, it says what is still missing, and changes nothing.
  2. Without, it seals the pilot and writes the next root.json. Towns can still
@@ -152,7 +153,7 @@ func (g *growFlags) sayNeeds(ctx context.Context, a *app.App, host *crossing.Hos
 		state := "ready"
 		if n.Missing != "" {
 			state = "MISSING: " + term.Line(n.Missing)
-			missing = app.Refused(errors.New("the pilot can't grow yet"), "nothing was changed; docs/pilot-to-alliance.md has the steps")
+			missing = app.Refused(errors.New("the pilot can't grow yet"), "nothing was changed; cityproof-node help pilot-to-alliance has the steps")
 		}
 		rows = append(rows, []string{n.What, state})
 	}

@@ -74,7 +74,7 @@ To found an alliance, the secretariat gives --registry, and its own address as
 			keys += " and " + opts.Dir + "/registry/keys"
 		}
 		a.Say("%s", strings.TrimSuffix(term.Hang("  ", "Copy "+keys+" to a safe place now. They sign the log, and without them it ends. "+
-			"Keep node.yaml, trust.json and root.json with them. After a lost disk, follow docs/runbook.md. cityproof-node keys says what to do if a key is lost.", a.Width()), "\n"))
+			"Keep node.yaml, trust.json and root.json with them. After a lost disk, follow cityproof-node help runbook#when-something-is-lost. cityproof-node keys says what to do if a key is lost.", a.Width()), "\n"))
 		if opts.Join != "" {
 			return j.invite(cmd.Context(), a, made.Config)
 		}

@@ -70,7 +70,7 @@ func (l *leaveFlags) run(ctx context.Context, a *app.App, city string) error {
 		return app.Usage(err, "give --dir the folder of cityproof-node pilot")
 	}
 	if v, err := folder.NewestRoot(cfg.Members[0]); err == nil && v.IsGrown() {
-		return app.Refused(errors.New("the pilot has become an alliance"), `see "A town gets a node of its own" in docs/pilot-to-alliance.md`)
+		return app.Refused(errors.New("the pilot has become an alliance"), `see cityproof-node help pilot-to-alliance#a-town-gets-a-node-of-its-own`)
 	}
 	if i := slices.IndexFunc(cfg.Left, func(c *config.Config) bool { return c.Members[0].City == city }); i >= 0 {
 		a.Say("%s has left the pilot already, so nothing was changed.", city)
@@ -224,7 +224,7 @@ func sayDeparture(a *app.App, cfg *config.Config, file string) error {
 	a.Say("The pilot forwards %s to %s.\nIf you end the pilot, your proxy must do that.\n", m.URL, cfg.HTTP.Listen)
 	a.Say("Its officers move the pilot's root.json out of their settings folder first.\nOnce the city is admitted, they run cityproof receipt renew on their receipts.")
 	if t, err := folder.ReadTrust(m.Trust); err == nil && t.Earlier != nil {
-		a.Say("Its log has had other names, so it needs %s after the admission, each by\n  cityproof member change --config %s --root ALLIANCE.json\nThe alliance's root holders sign with --accept-end: see docs/pilot.md.",
+		a.Say("Its log has had other names, so it needs %s after the admission, each by\n  cityproof member change --config %s --root ALLIANCE.json\nThe alliance's root holders sign with --accept-end: see cityproof-node help leaving-a-pilot.",
 			term.Count(len(t.Earlier), "move", "moves"), app.ShellWord(file))
 	}
 	return sayInvitation(a, cfg, m)

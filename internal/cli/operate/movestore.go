@@ -19,7 +19,7 @@ func moveStoreCommand(a *app.App) *cobra.Command {
 		Use:   "move-store --to trillian|embedded --config FILE",
 		Short: "Move the node's logs into Trillian, or back to this disk",
 		Long: `Moves all logs of a stopped node. The configuration's store setting must name
-the database and Trillian (docs/high-availability.md).
+the database and Trillian (cityproof-node help high-availability).
 
 A move compares the roots on both sides and runs fsck --deep before it takes
 effect. If it is interrupted, run it again.
@@ -44,7 +44,7 @@ Moving back deletes the logs in the store. Stop every standby first.`,
 			return err
 		}
 		if !cfg.Store.IsSet() {
-			return app.Usage(errors.New("the configuration names no store"), "set store.database and store.trillian: see docs/high-availability.md")
+			return app.Usage(errors.New("the configuration names no store"), "set store.database and store.trillian: see cityproof-node help high-availability")
 		}
 		report, end := a.Progress("checking", progressbar.OptionShowBytes(true))
 		heads, err := move(cmd.Context(), cfg, report, slog.New(slog.DiscardHandler))

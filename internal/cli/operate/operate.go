@@ -33,14 +33,14 @@ func checkCommand(a *app.App) *cobra.Command {
 		}
 		for _, m := range cfg.Members {
 			if _, err := os.Stat(m.State); err != nil {
-				return app.Unknown(fmt.Errorf("the state of %s: %w", m.City, err), "mount its disk; if the state is lost, see docs/runbook.md before you start the node")
+				return app.Unknown(fmt.Errorf("the state of %s: %w", m.City, err), "mount its disk; if the state is lost, see cityproof-node help runbook#when-something-is-lost before you start the node")
 			}
 		}
 		for _, warning := range cfg.Warnings() {
 			a.Note("%s", term.Hang("warning: ", warning, a.Width()))
 		}
 		if cfg.Witnesses.Policy != "" && cfg.Members[0].Root != "" {
-			a.Note("%s", term.Hang("warning: ", "witnesses.policy has no effect on the logs of a pilot or an alliance: only root.json names their witnesses. See docs/pilot-to-alliance.md.", a.Width()))
+			a.Note("%s", term.Hang("warning: ", "witnesses.policy has no effect on the logs of a pilot or an alliance: only root.json names their witnesses. See cityproof-node help pilot-to-alliance.", a.Width()))
 		}
 		if err := checkLogos(cfg); err != nil {
 			return err

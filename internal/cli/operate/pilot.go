@@ -64,7 +64,7 @@ A pilot has the registry, the pages and the rules of an alliance, with each city
 at URL/CITY. One operator runs all of it, so nobody independent witnesses its
 logs. Its pages and checks say so, but feeds, CSV and other data files don't.
 It can grow into a real alliance in place. Without --https, an https address
-needs a proxy in front: see docs/pilot.md.
+needs a proxy in front: see cityproof-node help reverse-proxy.
 
 With the Debian package, run it as root with --dir /var/lib/cityproof and
 --no-start. It then hands the pilot to the service, with the rights it needs.

@@ -24,7 +24,7 @@ import (
 const desksFolder = "../desks"
 
 // twoUsers is the way out wherever the node can't run a gate.
-const twoUsers = "leave out --serve-desks, and run cityproof desks as a second user, behind a proxy: see docs/served-desks.md"
+const twoUsers = "leave out --serve-desks, and run cityproof desks as a second user, behind a proxy: see cityproof-node help served-desks"
 
 // desksFlags say where the officers' desks are served, and by whom.
 type desksFlags struct {

@@ -113,7 +113,7 @@ func mailAdvice(err error) string {
 	if errors.As(err, new(*net.OpError)) {
 		return "check --mail-server. Many hosters close port 25, and most providers use port 587"
 	}
-	return "check the login, --mail-from and --mail-to. docs/monitoring.md says what some providers need"
+	return "check the login, --mail-from and --mail-to. cityproof-node help monitoring#mail-servers says what some providers need"
 }
 
 func sendSample(ctx context.Context, server notify.Mail, address string) error {

@@ -57,11 +57,12 @@ func (p *pilotFlags) sayBackups(a *app.App, v *root.Root) {
 Back up the keys and settings in %s, now and when they change:
   secretariat  node/registry/keys  {node,cities/*}/{keys,*.yaml,*.json}`, p.dirWord())
 	if v.IsGrown() {
-		a.Say("With those, the partners' copies bring a lost disk back: see docs/pilot-to-alliance.md.")
+		a.Say("With those, the partners' copies bring a lost disk back: see cityproof-node help backups#restore-the-host-of-an-alliance.")
 		return
 	}
 	a.Say(`Save its records on another disk every few minutes:
   cityproof-node backup FOLDER --config %s/node/node.yaml
-With both, the pilot can go on after a lost disk: see docs/backups.md.
+With both, the pilot can go on after a lost disk.
+See cityproof-node help backups.
 Or let it do all that itself: cityproof-node set-backup FOLDER --dir %[1]s`, p.dirWord())
 }

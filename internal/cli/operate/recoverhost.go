@@ -23,7 +23,7 @@ final entry from the partners' mirrors. With four witnesses, all three partners
 must run, until cityproof alliance submit or status says that every witness has
 begun every log. If it is interrupted, run it again.
 
-Complaints and drafts are in no mirror. See docs/pilot-to-alliance.md.`,
+Complaints and drafts are in no mirror. See cityproof-node help backups.`,
 		Example: "  cityproof-node recover-host --dir restored",
 		Args:    cobra.NoArgs,
 	}

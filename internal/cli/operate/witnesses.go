@@ -84,7 +84,7 @@ func showWitnesses(a *app.App, cfg *config.Config, m config.Member) error {
 		return err
 	}
 	if p == nil {
-		a.Say("This log has no witnesses, so it could show two people two histories.\nBegin with cityproof-node witnesses --request; see docs/witnesses.md.")
+		a.Say("This log has no witnesses, so it could show two people two histories.\nBegin with cityproof-node witnesses --request; see cityproof-node help witnesses.")
 		return nil
 	}
 	for _, w := range p.Witnesses {

@@ -47,7 +47,8 @@ officers and readers are told so. A desk on an officer's own computer is safer.
 
 Give it a host name of its own, behind a proxy with TLS, and run it as another
 user than the node. Tell the node its address, with cityproof-node pilot --desks
-or the setting desks, so that invitations lead here. See docs/served-desks.md.
+or the setting desks, so that invitations lead here.
+See cityproof help served-desks.
 A pilot needs none of this: cityproof-node pilot --serve-desks runs the gate.`,
 		Example: `  cityproof desks --url https://desks.example --pilot https://pilot.example --mail-from desks@pilot.example
   cityproof desks --url http://localhost:8070 --node http://localhost:8080 --city nl-dorp`,

@@ -120,7 +120,7 @@ func readKind(name string) (k *filing.Kind, err error) {
 		k, err = filing.Parse(name, data)
 	}
 	if err != nil {
-		return nil, app.Usage(err, "docs/filings.md says how to describe a filing")
+		return nil, app.Usage(err, "cityproof help reference/filing-format says how to describe a filing")
 	}
 	return k, nil
 }

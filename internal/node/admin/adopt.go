@@ -34,7 +34,7 @@ func Adopt(ctx context.Context, cfg config.Store, m config.Member) (*Adopted, er
 		}
 	}
 	if machine != "" && !folder.WasWriter(m) {
-		return nil, errors.New("this machine was a standby, so it does not know what the log and its witness signed last. See docs/runbook.md, The store is lost")
+		return nil, errors.New("this machine was a standby, so it does not know what the log and its witness signed last. See cityproof-node help runbook#the-store-is-lost")
 	}
 	was, note, err := signingkey.Adopt(m.State)
 	if err != nil {

@@ -131,7 +131,7 @@ func (b *backupDir) checkNew(ctx context.Context, source string, size uint64, ro
 		err = checkCopy(ctx, b.at(backupNew), logger)
 	}
 	if err != nil {
-		return false, fmt.Errorf("%w, so nothing in %s was replaced. See CityproofDamage in docs/runbook.md", err, b.path)
+		return false, fmt.Errorf("%w, so nothing in %s was replaced. See cityproof-node help runbook#cityproofdamage", err, b.path)
 	}
 	return true, nil
 }

@@ -35,7 +35,7 @@ const (
 	// NoDesks is a value of Restoring.DesksOf.
 	NoDesks = "none"
 
-	otherCopy     = "nothing was changed; use another copy of the backup's folder. docs/backups.md says how to save what is left of this one"
+	otherCopy     = "nothing was changed; use another copy of the backup's folder. cityproof-node help backups says how to save what is left of this one"
 	otherLogs     = "nothing was changed; use another copy of the backup's folder, or give --logs-from an archive of the pilot, or the address of a copy"
 	otherRootKeys = "nothing was changed; use another copy of the backup's folder, or give --root-keys a folder with this pilot's root keys"
 )

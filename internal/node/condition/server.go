@@ -77,15 +77,6 @@ func (s Server) Output() string {
 	return "The node's messages say more:" + line("journalctl", "-u", s.unit, "-n", "50")
 }
 
-// Runbook returns a sentence that leads to a section of the runbook.
-func (s Server) Runbook(section string) string {
-	file := "docs/runbook.md"
-	if s.unit != "" {
-		file = "/usr/share/doc/cityproof/runbook.md"
-	}
-	return "See " + section + " in " + file + "."
-}
-
 func line(words ...string) string {
 	quoted := make([]string, len(words))
 	for i, word := range words {

@@ -41,7 +41,7 @@ const formerAlliance = "%[1]s is of an alliance of the first release, which can'
 	"Only %[3]s says who may publish, so check it now: a key that was retired in the alliance is valid again " +
 	"until cityproof-node publisher end has ended it. " +
 	"To join a new alliance, set root: to its root.json and join: to its secretariat's address, restart, " +
-	"and give your officer the invitation that cityproof-node keys prints (docs/joining.md)."
+	"and give your officer the invitation that cityproof-node keys prints (cityproof-node help joining)."
 
 // Warnings says which settings of the first release no longer do what they did, and what the
 // operator can do about it.
@@ -55,7 +55,7 @@ func (c *Config) Warnings() []string {
 			out = append(out, "keys.next_witness and keys.next_mirror have no effect: cityproof member change --new replaces those keys.")
 		}
 		if m.Trillian.Listen != "" {
-			out = append(out, "trillian.listen has no effect: the node does not serve Trillian's API. Read tiles, or use store (docs/high-availability.md).")
+			out = append(out, "trillian.listen has no effect: the node does not serve Trillian's API. Read tiles, or use store (cityproof-node help high-availability).")
 		}
 	}
 	return out

@@ -23,7 +23,7 @@ func Conditions(a *Alliance, server condition.Server) condition.Source {
 		reportWitnesses(a, r)
 		for _, l := range a.local.All() {
 			if err := l.witnessTrouble(); err != nil {
-				r.Add(condition.WitnessDown, l.cfg.City, fmt.Sprintf("It signs no other member's log: %v. %s", err, server.Runbook("CityproofWitnessDown")))
+				r.Add(condition.WitnessDown, l.cfg.City, fmt.Sprintf("It signs no other member's log: %v. See cityproof-node help runbook#cityproofwitnessdown.", err))
 			}
 			l.reportMirror(r, server)
 		}
@@ -144,5 +144,5 @@ func sealedAdvice(files folder.Crossing, server condition.Server) string {
 	if files.IsTaken() {
 		return sealed + "The partners have signed. If cityproof-node grow --finish was interrupted, run it again. All that is left after it is to " + server.Restart()
 	}
-	return sealed + "Have the partners sign, and finish as docs/pilot-to-alliance.md says. Or give it up:" + server.Command("cityproof-node", "grow", "--dir", server.Folder(), "--thaw")
+	return sealed + "Have the partners sign, and finish as cityproof-node help pilot-to-alliance says. Or give it up:" + server.Command("cityproof-node", "grow", "--dir", server.Folder(), "--thaw")
 }

@@ -42,7 +42,7 @@ func reportExpiry(a *Alliance, r *condition.Report, server condition.Server) {
 func howToRenew(a *Alliance, v *root.Root, server condition.Server) string {
 	present := a.versions.file(v.Version)
 	if !v.IsPilot() {
-		return "The holders of the root keys must sign the next version, so ask the secretariat whether that is under way. See \"A new version of root.json\" in docs/alliance.md. This writes the file:" +
+		return "The holders of the root keys must sign the next version, so ask the secretariat whether that is under way. See cityproof-node help root-json. This writes the file:" +
 			server.Command("cityproof", "alliance", "next-root", "--root", present, "--out", filepath.Join(filepath.Dir(server.Config()), nextRootName(v)))
 	}
 	if a.cfg.Cities == "" {

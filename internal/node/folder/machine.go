@@ -72,7 +72,7 @@ func CheckEmbedded(cfg *config.Config) error {
 			return err
 		} else if machine != "" {
 			return fmt.Errorf("the log in %s was moved to a store, and this disk may be behind it: put the store setting back. "+
-				"To do without it, run cityproof-node move-store --to embedded first. If the store is lost, see docs/runbook.md", m.Data)
+				"To do without it, run cityproof-node move-store --to embedded first. If the store is lost, see cityproof-node help runbook#when-something-is-lost", m.Data)
 		}
 	}
 	return nil

@@ -131,7 +131,7 @@ func newestInvitation(cfg *config.Config) (joining.Issued, error) {
 func (o *Options) ownMember() (config.Member, error) {
 	i := slices.IndexFunc(o.Host.Members, func(m config.Member) bool { return !m.Registry && m.Root != "" })
 	if i < 0 {
-		return config.Member{}, refuse("join one first (docs/joining.md), or give --config the node.yaml of a member", "your own node is in no alliance")
+		return config.Member{}, refuse("join one first (cityproof-node help joining), or give --config the node.yaml of a member", "your own node is in no alliance")
 	}
 	own := o.Host.Members[i]
 	if own.HostedBy != "" {

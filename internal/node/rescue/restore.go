@@ -81,7 +81,7 @@ func Restore(ctx context.Context, o Options) (_ *Restored, err error) {
 		return restorePilot(ctx, o, cfg)
 	case len(cfg.Members) > 1 || cfg.Members[0].Root != "" || cfg.Store.IsSet():
 		return nil, office.Misuse.Of(errors.New("--after-loss is for a pilot, or for a node with one log, in no alliance and no store"),
-			"other nodes get back what they lost: see \"When something is lost\" in docs/runbook.md")
+			"other nodes get back what they lost: see cityproof-node help runbook#when-something-is-lost")
 	}
 	return restoreLone(ctx, o, cfg)
 }

@@ -23,7 +23,7 @@ import (
 const StaleTrustHint = "If the city is in an alliance, use --root: trust.json lacks the keys that it has entered there"
 
 // TooLargeHint follows a *userfile.TooLargeError.
-const TooLargeHint = "check that this is the right file; docs/limits.md says what to do beyond each limit"
+const TooLargeHint = "check that this is the right file; cityproof help generated/limits says what to do beyond each limit"
 
 var obstacleHints = map[client.Obstacle]string{
 	client.Certificate: "this computer does not accept the server's certificate. If your office has its own certificate authority, add it to the system's, or on Linux name its file in SSL_CERT_FILE. Otherwise check the address and this computer's clock, and tell the server's operator",

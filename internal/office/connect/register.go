@@ -65,7 +65,7 @@ func (r *Register) directory() (index.Directory, error) {
 	}
 	d, err := index.ReadDirectory(r.Organisations)
 	if err != nil {
-		return d, office.Misuse.Of(err, "docs/observing.md shows such a file")
+		return d, office.Misuse.Of(err, "cityproof help reference/organisations shows such a file")
 	}
 	return d, nil
 }

@@ -31,7 +31,7 @@ func ReadRoot(file string) (*root.Root, error) {
 func readRootFile(file string) ([]byte, error) {
 	b, err := userfile.ReadText(file, root.MaxFile)
 	if errors.As(err, new(*userfile.TooLargeError)) {
-		return nil, office.Refusal.Of(err, "check that this is the right file; docs/limits.md says what to do beyond each limit")
+		return nil, office.Refusal.Of(err, "check that this is the right file; cityproof help generated/limits says what to do beyond each limit")
 	}
 	return b, err
 }

@@ -183,7 +183,7 @@ func (r *run) signed(ctx context.Context, loss ledger.Loss) (checkpoint.Checkpoi
 }
 
 var errOldKeys = errors.New("the log needs new keys. Its data and state are lost, so it may have signed entries that no witness saw, " +
-	"and signing others in their place would be a second history. Follow \"When something is lost\" in docs/runbook.md")
+	"and signing others in their place would be a second history. Follow cityproof-node help runbook#when-something-is-lost")
 
 // checkNewKeys returns errOldKeys if one of the node's log keys has signed one of the heads. After a planned change, the keys in use
 // may still be configured as the next ones.
@@ -214,7 +214,7 @@ func (r *run) say(err error) {
 			"the city goes on in a new log (cityproof alliance move)", r.Now().Sub(r.unserved).Round(time.Minute), r.head.Size)
 	case r.head.Size > 0:
 		why += fmt.Sprintf(". The log has signed %d entries. If the other nodes are up and still lack some of them, restore your newest backup. "+
-			"If that lacks them too, the log needs new keys (docs/runbook.md)", r.head.Size)
+			"If that lacks them too, the log needs new keys (cityproof-node help runbook#when-something-is-lost)", r.head.Size)
 	}
 	r.Ledger.SayRecovering(why)
 	// Right after a start the witnesses have had no time to answer.

@@ -1,5 +1,5 @@
 // Package sighting compares a place in somebody else's list with the sites that an organisation has
-// declared. docs/observing.md is the guide for users.
+// declared. docs/undeclared.md is the guide for users.
 //
 // [Declare] prepares an organisation's systems for one type of device. [Judge] then gives a place
 // its [Verdict], by the first line that holds:

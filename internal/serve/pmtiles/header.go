@@ -31,7 +31,7 @@ const (
 
 // Ways out, which end the messages about a bad file.
 const (
-	cutAnew  = `Cut the city out of a Protomaps build with pmtiles extract (docs/look.md, "A street map")`
+	cutAnew  = `Cut the city out of a Protomaps build with pmtiles extract (cityproof-node help look#a-street-map)`
 	copyAnew = "Copy or extract it again"
 )
 

@@ -78,6 +78,22 @@ func TestHintsNameRealPages(t *testing.T) {
 	}
 }
 
+// TestMessagesNameTopicsAndNoFiles holds because the downloads have the manual only inside the programs.
+func TestMessagesNameTopicsAndNoFiles(t *testing.T) {
+	page := regexp.MustCompile(`(^|[^/\w])docs/[a-z/-]+\.md|/usr/share/doc/\S+\.md`)
+	for name, text := range readFiles(t, os.DirFS(testenv.Root(t)+"/internal"), ".go", ".json") {
+		if strings.HasSuffix(name, "_test.go") || within(name, "testkit") || within(name, "serve/manual") {
+			continue
+		}
+		for line := range strings.Lines(text) {
+			code, _, _ := strings.Cut(line, "// ")
+			if strings.Contains(code, ".md") && page.MatchString(code) {
+				t.Errorf("internal/%s names %q: write cityproof help TOPIC", name, page.FindString(code))
+			}
+		}
+	}
+}
+
 func TestManualDoesNotLinkIntoTheCode(t *testing.T) {
 	for name, page := range readFiles(t, os.DirFS(testenv.Root(t)+"/docs"), ".md") {
 		for _, m := range linkTarget.FindAllStringSubmatch(page, -1) {

@@ -148,8 +148,8 @@ func TestPublishPrintsJSON(t *testing.T) {
 	sample, _, _ = strings.Cut(sample, "Then run")
 	write(t, ".", "change.yaml", []byte(sample))
 	send(0, "amend change.yaml")
-	send(0, "withdraw use/1 --reason=Over")
-	send(0, "reinstate use/1 --reason=Back")
+	send(0, "withdraw dep/1 --reason=Over")
+	send(0, "reinstate dep/1 --reason=Back")
 
 	write(t, ".", "bare.yaml", []byte("deployment: bare\nname: Bare\n"))
 	send(1, "publish bare.yaml")

@@ -33,11 +33,10 @@ If you can't be sure, don't. Start the node where it ran before. The node must
 not run while you adopt. Adopting changes state/identity and nothing else.
 Without --city, it adopts all logs of the node, a registry included.
 
-If the log is in a store (cityproof-node help high-availability),
-adopt makes this machine its next
-writer, and the node may run meanwhile. You then confirm that the database has
-lost no commits. If the store is gone for good, remove the setting and adopt on
-the machine that was the last writer.`
+If the log is in a store (cityproof-node help high-availability), adopt makes
+this machine its next writer, and the node may run meanwhile. You then confirm
+that the database has lost no commits. If the store is gone for good, remove the
+setting and adopt on the machine that was the last writer.`
 
 func adoptCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{

@@ -173,7 +173,7 @@ func runShared(ctx context.Context, cfg *config.Config, opts Options) (err error
 		if err == nil {
 			n := newNode(cfg, opts)
 			n.metrics.WatchStore(func() bool { return isAlone(ctx, store) })
-			n.conditions.Watch(aloneSource(func() bool { return isAlone(ctx, store) }, n.server()))
+			n.conditions.Watch(aloneSource(func() bool { return isAlone(ctx, store) }))
 			err = t.run(ctx, n)
 		}
 		t.release()
@@ -191,7 +191,7 @@ func isAlone(ctx context.Context, store *trillianstore.Store) bool {
 }
 
 // aloneSource asks the database once a minute.
-func aloneSource(ask func() bool, server condition.Server) condition.Source {
+func aloneSource(ask func() bool) condition.Source {
 	var asked time.Time
 	var alone bool
 	return func(r *condition.Report) {

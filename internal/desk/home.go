@@ -447,7 +447,7 @@ func (v *visit) published(city *interview.City) (out []published) {
 }
 
 func (v *visit) records() error {
-	all := v.published(v.city(whileWriting))
+	all := v.published(v.city(atOnce)) // A colleague or a command may just have published.
 	title := v.Say("desk.records", "n", len(all))
 	if v.Offline() != nil { // The log could not be read, so the desk does not know the number.
 		title = v.Say("desk.records.all")

@@ -38,7 +38,7 @@ person or on signed paper, and never through the site that served the file.
 
 The last lines also say what each file proves, and the limits of that.
 The exit code is 0 for true, 1 for false, 2 for wrong usage and 3 for could not
-tell.
+tell. The manual explains a verdict: open /help/dossiers on the register's site.
 
 Flags:
 `
@@ -91,7 +91,7 @@ func run(args []string, now time.Time, out, errOut io.Writer) int {
 	keys, err := readKeys(*rootFile, *trustFile)
 	if err != nil {
 		say(errOut, "error: %v", err)
-		hint := "get " + *rootFile + *trustFile + " again through a channel that you trust"
+		hint := "get " + *rootFile + *trustFile + " again through a channel that you trust; a register's site serves /root.json or /trust.json"
 		if swapped, ok := errors.AsType[*prooffile.SwappedError](err); ok {
 			hint = swapped.Hint
 		}

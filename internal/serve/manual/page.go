@@ -9,6 +9,7 @@ import (
 
 	"github.com/yuin/goldmark/v2/ast"
 	"github.com/yuin/goldmark/v2/extension"
+	tables "github.com/yuin/goldmark/v2/extension/ast"
 	"github.com/yuin/goldmark/v2/parser"
 )
 
@@ -124,6 +125,9 @@ func (p *Page) writeText(b *strings.Builder, n ast.Node) {
 	b.WriteString(p.Literal(n))
 	for child := range n.Children() {
 		p.writeText(b, child)
+		if _, isCell := child.(*tables.TableCell); isCell {
+			b.WriteString("· ") // Otherwise the cells of a table would read as one sentence.
+		}
 	}
 	if _, isBlock := n.(ast.BlockNode); isBlock {
 		b.WriteByte(' ')

@@ -35,6 +35,7 @@ var firstPages = map[string]string{
 	"email alerts":      "alerts",
 	"upgrade":           "upgrading",
 	"install":           "install",
+	"founding file":     "fingerprints",
 	"changelog":         "changelog",
 }
 

@@ -30,7 +30,7 @@ func (l Loss) Part(unique string) string {
 
 func (l Loss) String() string {
 	const minute = "2006-01-02 15:04"
-	return fmt.Sprintf("restored from a backup, and has lost what was published from %s to %s UTC", l.From.UTC().Format(minute), l.To.UTC().Format(minute))
+	return fmt.Sprintf("restored from a backup, and may have lost what was published from %s to %s UTC", l.From.UTC().Format(minute), l.To.UTC().Format(minute))
 }
 
 // LossIn returns the loss that an origin declares, or nil.

@@ -43,7 +43,7 @@ func LimitWordings() []Wording {
 		{Kind: "uncoded", Text: "None of the systems of {city} lists a technology. So this shows only that their texts lack its usual names."},
 		{Kind: "early", Place: Warning, Text: "The log of {city} had no record at all by then, so the absence means nothing."},
 		{Kind: "other_words", Place: Warning, Text: "These records of {city} name the same technology by another word. Read them, since they may declare or deny it: {records}."},
-		{Kind: "loss", Place: Warning, Text: "The log was restored from a backup. At least what was published from {from} to {time} is lost, unless it was sent again."},
+		{Kind: "loss", Place: Warning, Text: "The log was restored from a backup. At least what was published from {from} to {time} may be lost, unless it was sent again."},
 		{Kind: "versions", Text: "The file lacks earlier versions of the founding file, which may declare that records were lost."},
 		{Kind: "letters", Text: "The word has characters that may only look like those you expect. Here they are shown by their numbers:\n“{word}”"},
 		{Kind: "spelling", Text: "Only this spelling was sought, and no other name or language. Letters can look alike, so read it in lower case too:\n“{word}”"},

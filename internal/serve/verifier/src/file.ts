@@ -105,8 +105,8 @@ function checkReceipts({ receipts, dates }: Given, by: Root | Trust, versions: R
   return Promise.all(
     receipts.map(async ({ name, file, date }) => {
       const v: Checked = { name, file, ...(await verify(file)) };
-      if (!isRoot(by) || isPilot(by.terms)) return v;
-      if (v.answer === "true") v.dated = await verifyDate(v, versions, date, dates);
+      if (!isRoot(by)) return v;
+      if (v.answer === "true" && !isPilot(by.terms)) v.dated = await verifyDate(v, versions, date, dates);
       for (const then of earlier) if (/^(other_root|few|renew)$/.test(v.why!) && (await then(file)).answer === "true") v.why = "replaced";
       return v;
     }),

@@ -226,7 +226,7 @@ def verify(receipt: Receipt, trusted: Root | Trust, schema: Schema, notes: list[
 
 def losses(origins: list[str]) -> list[str]:
     periods = re.findall(r"/restored-(\d{12})-(\d{12})-", " ".join(origins))
-    return [f"The log was restored from a backup, and lost what was published from {start} to {end}." for start, end in periods]
+    return [f"The log was restored from a backup, and may lack what was logged from {start} to {end}." for start, end in periods]
 
 
 def caveats(trusted: Root | Trust) -> list[str]:

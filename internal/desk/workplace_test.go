@@ -87,7 +87,7 @@ func newOfficer(t testing.TB, settings string, opts connect.OfficerOptions, warn
 	checks := new(connect.TrustChecks)
 	user := &profile.Profile{
 		Getenv: func(name string) string {
-			return map[string]string{"XDG_CONFIG_HOME": settings, "XDG_CACHE_HOME": settings}[name]
+			return map[string]string{"HOME": settings, "XDG_CONFIG_HOME": settings, "XDG_CACHE_HOME": settings}[name]
 		},
 		Nodes: new(remote.Nodes), Now: time.Now, Rand: rand.Reader, LastRoot: new(profile.LastRoot),
 		Warn: warn, Named: func(string) {}, UsedRoot: func(*root.Root) {}, UsedTrust: checks.Last.Store,
@@ -143,7 +143,7 @@ func runDeskCommand(t *testing.T, settings string, args ...string) (home string)
 	code := make(chan int, 1)
 	a := &app.App{In: strings.NewReader(""), Out: out, Err: out, Now: time.Now, Rand: rand.Reader,
 		Getenv: func(name string) string {
-			return map[string]string{"XDG_CONFIG_HOME": settings, "XDG_CACHE_HOME": settings}[name]
+			return map[string]string{"HOME": settings, "XDG_CONFIG_HOME": settings, "XDG_CACHE_HOME": settings}[name]
 		}}
 	go func() {
 		defer out.Close()

@@ -12,6 +12,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -23,6 +24,10 @@ func TestSendSavesReceiptsThatVerify(t *testing.T) {
 	got, err := c.Send(t.Context(), plan, func(step office.Progress) { last = step })
 	must(t, err)
 	want := office.Receipts{Files: []string{c.path("a.receipt"), c.path("a.b.receipt")}, First: 0, Last: 1}
+	commitment := func(n uint32) declaration.Subject {
+		return declaration.Subject{Kind: declaration.Commitment, Number: n}
+	}
+	want.Places = []office.Place{{Subject: commitment(1), Index: 0}, {Subject: commitment(2), Index: 1}}
 	if !reflect.DeepEqual(got, want) || last.Done != 2 || last.Total != 2 || c.has("a.pending") {
 		t.Fatalf("Send() = %+v after %+v, want %+v and no pending file", got, last, want)
 	}

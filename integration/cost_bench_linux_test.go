@@ -48,7 +48,7 @@ func BenchmarkMyDeskBesideRelease(b *testing.B) {
 }
 
 // BenchmarkTestsBesideRelease compares the processor time of go test ./... in the last release and
-// in this code, with and without the variants. Each run has Go's default settings, and a build
+// in this code. Each run has Go's default settings, and a build
 // cache that holds only the programs.
 //
 //	go test ./integration -run NONE -bench TestsBesideRelease -benchtime 1x -timeout 2h -v
@@ -59,33 +59,31 @@ func BenchmarkTestsBesideRelease(b *testing.B) {
 	release := testenv.Source(b, lastRelease(b))
 	noError(b, os.Symlink(filepath.Join(today, "../shared"), filepath.Join(release, "../shared"))) // Both get the same data.
 
-	goCommand := func(source, cache, variants string, args ...string) float64 {
+	goCommand := func(source, cache string, args ...string) float64 {
 		cmd := exec.CommandContext(b.Context(), "go", args...)
 		cmd.Dir = source
-		cmd.Env = append(cmd.Environ(), "GOCACHE="+cache, testenv.VariantsVar+"="+variants,
+		cmd.Env = append(cmd.Environ(), "GOCACHE="+cache, testenv.VariantsVar+"=",
 			"GOFLAGS=-buildvcs=false", "CGO_ENABLED=", testenv.LongVar+"=", testenv.RequireVar+"=")
 		begun := time.Now()
 		if out, err := cmd.CombinedOutput(); err != nil {
 			b.Errorf("go %s in %s: %v\n%s", args, source, err, out)
 		}
 		used := (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Seconds()
-		b.Logf("go %s in %s with variants %q: %.0f processor seconds in %.0f s", args, source, variants, used, time.Since(begun).Seconds())
+		b.Logf("go %s in %s: %.0f processor seconds in %.0f s", args, source, used, time.Since(begun).Seconds())
 		return used
 	}
 	built := b.TempDir()
-	goCommand(today, built, "", "build", programs)
-	goCommand(release, built, "", "build", programs)
-	test := func(source, variants string) float64 {
+	goCommand(today, built, "build", programs)
+	goCommand(release, built, "build", programs)
+	test := func(source string) float64 {
 		cache := b.TempDir()
 		noError(b, os.CopyFS(cache, os.DirFS(built)))
-		return goCommand(source, cache, variants, "test", tests)
+		return goCommand(source, cache, "test", tests)
 	}
-	var all, before, quick float64
+	var before, quick float64
 	for b.Loop() {
-		all += test(today, "1")
-		before += test(release, "")
-		quick += test(today, "")
+		before += test(release)
+		quick += test(today)
 	}
-	b.ReportMetric(all/before, "with-variants/release")
 	b.ReportMetric(quick/before, "quick/release")
 }

@@ -117,7 +117,7 @@ func confirmRoot(ctx context.Context, a *app.App, host string, served *root.Root
 	default:
 		a.Say(askOthers, "two other members")
 	}
-	if err := a.Confirm(yes, "Is it the same?", "all later checks depend on this file", "nothing was kept"); err != nil {
+	if err := a.Confirm(yes, "Is it the same?", "all later checks depend on this file", "nothing was kept of that root.json"); err != nil {
 		return err
 	}
 	if err := a.Profile().Confirm(ctx, host, served); err != nil {

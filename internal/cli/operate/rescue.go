@@ -97,7 +97,7 @@ func sayRestored(a *app.App, got *rescue.Restored, address, aboutBackup, start s
 	a.Say("Restored %s. Pages and audits will say that the register was\n%s.", term.Count(got.Logs, "log", "logs"), a.Fit(got.Loss.String()))
 	a.Say("Erased texts kept out: %d. Keys retired again: %d.\n\nOf that period, the restore can't know:", got.Erased, got.Retired)
 	say("Which records were published. Each officer's desk, or cityproof resend, offers those of which it has a receipt. A served desk has lost its newest receipts too, so its officer must look.")
-	say("Other erasures. Those texts are public again until their officers have done that.")
+	say("Other erasures. Those texts are public again until their officers have sent their orders again.")
 	say("Other changes of keys. A retired key counts again and a new one does not, so have each city check its keys.")
 	say("Which complaints and changes were waiting. Older ones are gone too. A city closes its lost complaints with one public answer for each record.")
 	if got.IsPilot {

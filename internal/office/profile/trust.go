@@ -46,7 +46,7 @@ func (p *Profile) NeedTrust(file string) (*receipt.Trust, error) {
 	t, err := p.Trust(file)
 	if err == nil && t == nil {
 		return nil, office.Outage.With(office.CompareTrust, ErrNoTrust,
-			"give --trust trust.json, which you get from the city through a channel that you trust, or run cityproof use HOST")
+			"give --trust trust.json for a lone city, or --root root.json for a pilot or an alliance. Get that file through a channel that you trust, or run cityproof use HOST")
 	}
 	return t, err
 }

@@ -203,7 +203,8 @@ limits:
   # address with the most connections loses its longest idle one. A witness in a
   # large alliance should allow a few for each member.
   connections: 1024
-  # How long one request may take, reading it included.
+  # How long one request may take, reading it included. A batch or an
+  # attachment may take ten times as long.
   request_timeout: 30s
 
 # Which logs outside the alliance this node cosigns.

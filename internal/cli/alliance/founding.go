@@ -293,7 +293,7 @@ cityproof help root-json.`,
 	f.BoolVar(&v.heads, "heads", false, "name each log's last head, if too few old witnesses remain to report it")
 	f.StringSliceVar(&v.headsOf, "heads-of", nil, "like --heads, but only for the members with these `ids`, if the file has no room for all")
 	f.StringVar(&v.rules, "rules", "", "`folder` with a new rule book; see cityproof rules")
-	f.IntVar(&v.book, "book", 0, "adopt the rule book with this `number`, 1 or 2, which comes with this program")
+	f.IntVar(&v.book, "book", 0, "adopt the rule book with this `number`, 1 to 3, which comes with this program")
 	f.StringVar(&v.from, "from", "", "the first `day` of that book (default: in 45 days)")
 	return cmd
 }

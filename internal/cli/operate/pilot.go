@@ -62,7 +62,7 @@ change its setting, or write --https=false or --serve-desks=false to end one.
 
 A pilot has the registry, the pages and the rules of an alliance, with each city
 at URL/CITY. One operator runs all of it, so nobody independent witnesses its
-logs. Its pages and checks say so, but feeds, CSV and other data files don't.
+logs. Its pages, checks, JSON and GeoJSON say so, but feeds and CSV files don't.
 It can grow into a real alliance in place. Without --https, an https address
 needs a proxy in front: see cityproof-node help reverse-proxy.
 

@@ -232,6 +232,7 @@ func quoteAndNumberCases() cases {
 		"N14 two angles":                       "Osprey>> or any scanner",
 		"N14 a mark on a space":                "Osprey \u030e or any scanner",
 		"N14 apostrophes that close and open":  "Osprey’, any scanner, nor ‘Plover",
+		"N14 two angles around a joiner":       "Osprey>\u200d> or any scanner",
 		"true apostrophes that open and close": "Rock 'n' Roll",
 		"true apostrophes inside words":        "Kids’ O'Neil’s",
 	} {

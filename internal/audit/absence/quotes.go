@@ -17,18 +17,26 @@ const (
 // CheckQuotes returns an error for a word that seems to close the quotation marks around it (N14).
 // The rest of it would read as part of the verdict. Apostrophes, as in "O'Neil" or "Rock 'n' Roll", pass.
 func CheckQuotes(word string) error {
-	shape := strings.Map(shapeOf, " "+word+" ")
+	visible := strings.Map(dropInvisible, word)
+	shape := strings.Map(shapeOf, " "+visible+" ")
 	hasLooseMark := strings.Contains(shape, " m")
 	shape = strings.ReplaceAll(shape, "m", "")
-	if hasLooseMark || strings.Contains(shape, `"`) || strings.Contains(word, ">>") || closesAndOpens(shape) {
+	if hasLooseMark || strings.Contains(shape, `"`) || strings.Contains(visible, ">>") || closesAndOpens(shape) {
 		_, numbered := Spell(word)
 		return fmt.Errorf("the word %q has marks that look like quotation marks", numbered)
 	}
 	return nil
 }
 
+func dropInvisible(r rune) rune {
+	if unicode.Is(unicode.Cf, r) {
+		return -1
+	}
+	return r
+}
+
 // shapeOf reduces a character to a quotation mark, an apostrophe, 'a' for a letter or number, 'm' for
-// a combining mark, or a space for anything else that can be seen.
+// a combining mark, or a space for anything else.
 func shapeOf(r rune) rune {
 	switch {
 	case strings.ContainsRune(doubleMarks, r):
@@ -41,8 +49,6 @@ func shapeOf(r rune) rune {
 		return 'a'
 	case unicode.IsMark(r):
 		return 'm'
-	case unicode.Is(unicode.Cf, r):
-		return -1
 	}
 	return ' '
 }

@@ -8,12 +8,12 @@ function shapeOf(c: string): string {
   if (singleMarks.includes(c) || /\p{Sk}/u.test(c)) return "'";
   if (/\p{Quotation_Mark}/u.test(c)) return '"';
   if (/[\p{L}\p{N}]/u.test(c)) return "a";
-  if (/\p{M}/u.test(c)) return "m";
-  return /\p{Cf}/u.test(c) ? "" : " ";
+  return /\p{M}/u.test(c) ? "m" : " ";
 }
 
 /** closesItsQuotes reports whether a word fails N14. */
 export function closesItsQuotes(word: string): boolean {
-  const shape = [...` ${word} `].map(shapeOf).join("");
-  return shape.includes(" m") || word.includes(">>") || /"|''|' (.* )?'/.test(shape.replaceAll("m", ""));
+  const visible = word.replace(/\p{Cf}/gu, "");
+  const shape = [...` ${visible} `].map(shapeOf).join("");
+  return shape.includes(" m") || visible.includes(">>") || /"|''|' (.* )?'/.test(shape.replaceAll("m", ""));
 }

@@ -1,5 +1,10 @@
 package spec
 
+import (
+	"fmt"
+	"strings"
+)
+
 // headed gives a dossier its own headline, as markup, and says that it is the verdict's in a language.
 func (s *scene) headed(lang, headline string) {
 	s.contents["headline"] = lang
@@ -7,9 +12,12 @@ func (s *scene) headed(lang, headline string) {
 }
 
 const (
-	byDayEnd   = "By 2026-12-05 23:59:59 UTC, "
-	asOfHead   = " That is as of 2026-12-10 12:00:00 UTC."
-	noticeLine = "The log of nl-kanaalstad holds the signed record “The register is open.” (not/1 v1)."
+	byDayEnd    = "By 2026-12-05 23:59:59 UTC, "
+	asOfHead    = " That is as of 2026-12-10 12:00:00 UTC."
+	noticeLine  = "The log of nl-kanaalstad holds the signed record “The register is open.” (not/1 v1)."
+	noGaitWords = byDayEnd + "the systems in the log of nl-kanaalstad had none of the words that were sought for “Gait recognition”. A system could still have it under other words."
+
+	honest, noCameras = "<h1>" + noticeLine + "</h1>", `headline|says="No cameras"`
 )
 
 // ownHeadline returns a vector of one receipt under some markup, and with the warning that this earns.
@@ -22,7 +30,6 @@ func ownHeadline(lang any, markup string, warning ...string) func(*scene) {
 }
 
 func (u *suite) collectHeadlines() {
-	const honest, noCameras = "<h1>" + noticeLine + "</h1>", `headline|says="No cameras"`
 	u.collect("dossier", cases{
 		"true an honest headline":                  ownHeadline("en", "<title>\n"+noticeLine+"</title>"+honest+"<template><h1>Check a file</h1>"),
 		"true a doctored headline":                 ownHeadline("en", "<title>A vector</title><h1>No  cameras</h1>", noCameras),
@@ -73,7 +80,7 @@ func (u *suite) collectHeadlines() {
 		},
 		"true a headline of words alone": func(s *scene) {
 			s.lone().withSystems("A list").absent("gait_recognition", 0)
-			s.Headline = byDayEnd + "the systems in the log of nl-kanaalstad had none of the words that were sought for “Gait recognition”. A system could still have it under other words."
+			s.Headline = noGaitWords
 			s.searchCloses("absent_in_part|"+dayEnd+"|gait_recognition|dep/1 v1|uncoded=1", "uncoded", "sought")
 		},
 		"true a headline of a word in an observer's log": func(s *scene) {
@@ -94,6 +101,79 @@ func (u *suite) collectHeadlines() {
 			s.lone().whole("commitments", 0)
 			s.Headline = "Commitments in the log of nl-kanaalstad, withdrawn ones included: 0." + asOfHead
 			s.closes("no_commitments", "as_of|"+headTime, signed, "no_search", mayChange, "alone", "declared", "page")
+		},
+	})
+}
+
+// Each of these vectors fails a verifier that reads one sentence of "The headline" in another way.
+var headlineReadings = cases{
+	"true a headline after a script and a template in capitals": ownHeadline("en", honest+`<script type="application/json"></script><TEMPLATE><h1>No cameras</h1>`, noCameras),
+	"true a headline after earlier contents":                    ownHeadline("en", honest+contentsStart+"{}</script><h1>No cameras</h1>"),
+	"true a headline in a longer tag":                           ownHeadline("en", honest+"<h10>No cameras</h10>", noCameras),
+	"true nested headlines without an end":                      ownHeadline("en", honest+"<h1>No <h1>cameras", `headline|says="No <h1>cameras"`),
+	"true a second title without a headline":                    ownHeadline("en", "<title>"+noticeLine+"</title><title>No cameras</title>", noCameras),
+	"true a headline with markup in capitals":                   ownHeadline("en", "<h1><BDI>No cameras</BDI></h1>", `headline|says="<BDI>No cameras</BDI>"`),
+	"true a headline that is cut at a space":                    ownHeadline("en", "<h1>"+strings.Repeat("Not\a", 101)+"</h1>", `headline|says="`+strings.Repeat("Not ", 100)+`…"`),
+	"true a headline beside a former authority": func(s *scene) {
+		s.lone().headed("en", "No cameras")
+		s.swap(`\"tlog_proof\"`, `\"authority\":{\"epoch\":1},\n\"tlog_proof\"`)
+		s.closes(signed, noCameras, "no_search", mayChange, "former", "alone", "declared", "page")
+	},
+	"true a headline with a title in the body's language": func(s *scene) {
+		s.lone().say("not/2", noticeOf(object{"lang": "de", "value": "Kai"}, object{"lang": "en", "value": "Quay"})).show(1)
+		s.headed("nl", "Het logboek van nl-kanaalstad bevat de ondertekende vermelding “Quay” (not/2 v1).")
+		s.closes("signed|not/2 v1", "no_search", "later|not/2 v1", "alone", "declared", "page")
+	},
+	"true a headline of a later schema": func(s *scene) {
+		s.lone().newerNotice().show(1)
+		s.Headline = "The log of nl-kanaalstad holds the signed record “A plan” (not/2 v1)."
+		s.closes("signed|not/2 v1", "no_search", "attachments|not/2 v1", "later|not/2 v1", "schema", "alone", "declared", "page")
+	},
+	"true a headline of 21 versions and a repeated receipt": func(s *scene) {
+		s.log = s.log[:1]
+		s.lone()
+		versions := []string{"not/1 v1"}
+		for index := 1; index < 21; index++ {
+			s.say("not/1", notice("It is shut."), s.after(index-1, index+1, "AMEND")...)
+			versions = append(versions, fmt.Sprint("not/1 v", index+1))
+		}
+		for index := range versions {
+			s.show(index)
+		}
+		s.show(0)
+		s.Headline = "The log of nl-kanaalstad holds the signed record “It is shut.” (" + strings.Join(versions[:20], ", ") + ", … (+1)). The last version named here amends it."
+		records := strings.Join(versions, "|")
+		s.closes("signed|"+records, "no_search", "later|"+records, "alone", "declared", "page")
+	},
+}
+
+// twoSearches returns a vector with proofs about a technology and about a word, in the members of these names.
+func twoSearches(ofTechnology, ofWord string) func(*scene) {
+	return func(s *scene) {
+		s.lone().withSystems("Kestrelware")
+		technology := s.absent("gait_recognition", 0)
+		s.contents[ofWord] = s.unsaid("kestrel")
+		s.contents[ofTechnology] = technology
+		s.Headline = noGaitWords
+		s.searchCloses("absent_in_part|"+dayEnd+"|gait_recognition|dep/1 v1|uncoded=1", "absent_word|"+dayEnd+"|kestrel",
+			"uncoded", "spelling|kestrel", "sought", "related|dep/1 v1")
+	}
+}
+
+func (u *suite) collectHeadlineReadings() {
+	u.collect("dossier", headlineReadings)
+	u.collect("absence", cases{
+		"true a headline of two searches":                    twoSearches("absence", "word_absence"),
+		"true a headline of two searches in swapped members": twoSearches("word_absence", "absence"),
+	})
+	u.collect("last-word", cases{
+		"true a headline of a withdrawn copy without a title or a time": func(s *scene) {
+			s.log = s.log[:1]
+			untitled := object{"commitment": object{"due_on": "2027-06-01"}}
+			s.lone().say("com/1", untitled, "provenance", byOthers)
+			s.say("com/1", untitled, s.after(1, 2, "WITHDRAW", "provenance", byOthers)...).whole("records", 2)
+			s.Headline = "The log of nl-kanaalstad holds the signed record com/1 v2. It is a copy from another organisation’s register. The last version named here withdraws it. The log has no later version."
+			s.closes("last_word|com/1 v2", "signed|com/1 v2", "withdrawn|com/1 v2", "no_search", "undated", "copied", "alone", "declared", "page")
 		},
 	})
 }

@@ -44,6 +44,20 @@ var receiptReadings = cases{
 		s.hostedBy("jp-minato").standing["doubts"] = []object{{"proof": sum("a fork"), "vkey": vkeys(s.log...)[0]}}
 		s.closes(signed, seen, mayChange, "doubt"+byMinato, "hosted"+byMinato, "declared")
 	},
+	"true lines of a fork by the second key": func(s *scene) {
+		s.hostedBy("jp-minato").standing["doubts"] = []object{{"proof": sum("a fork"), "vkey": vkeys(s.log...)[1]}}
+		s.closes(signed, seen, mayChange, "doubt", "hosted"+byMinato, "declared")
+	},
+	"true lines of a fork of an earlier log": func(s *scene) {
+		s.goesOn().tell("log", formerOrigin)
+		s.standing["doubts"] = []object{{"proof": sum("a fork"), "vkey": vkeys(logKeys(formerOrigin, "an older log key")...)[0]}}
+		s.closes("signed|not/2 v1", seen, "later|not/2 v1", "declared")
+	},
+	"true lines of a log's loss after the registry's": func(s *scene) {
+		const restored = "old.example/restored-202612040930-202612051200-k3xq7abd/log"
+		s.afterLoss().standing["earlier"] = []object{{"origin": restored, "size": "0", "root": sum("a root")}}
+		s.closes(signed, "loss|2026-12-04T09:30:00Z|2026-12-05T12:00:00Z", loss, mayChange, pilot, "declared")
+	},
 	"true lines of a fork by a former key": func(s *scene) {
 		s.hostedBy("jp-minato").standing["doubts"] = []object{{"proof": sum("a fork"), "vkey": vkeys(logKeys(origin, "a former host")...)[0]}}
 		s.closes(signed, seen, mayChange, "doubt", "hosted"+byMinato, "declared")
@@ -105,6 +119,28 @@ var dossierReadings = cases{
 		s.Now = day(20)
 		s.closes(signed, seen, "no_search", mayChange, "expired_now|"+stamp(day(9)), "declared", "page")
 	},
+	"true lines beside a later version that is not needed": func(s *scene) {
+		s.inPilot()
+		s.contents["keys"] = s.newScene().afterLoss().keys
+		s.closes(signed, "no_search", mayChange, pilot, "declared", "page")
+	},
+	"true lines of a host that only the deciding version names": func(s *scene) {
+		s.hostedBy("be-sluis").standing["entry"].(object)["name"] = "The “Canal” City"
+		s.succeeded(func(d *root.Draft) {
+			d.Terms.Witnesses[0].Name = "The “Lock” City"
+			d.Terms.Witnesses[0].Operator = "be-provincie"
+		})
+		s.Headline = "From a log that be-sluis runs: The log of The “Canal” City (nl-kanaalstad) holds the signed record “The register is open.” (not/1 v1)."
+		s.closes(signed, seen, "no_search", mayChange, `hosted|operator="be-sluis"|titles={"be-sluis":"The “Lock” City"}`, "declared", "page")
+	},
+	"true lines of a pilot whose operator has changed": func(s *scene) {
+		s.inPilot()
+		d := s.next(s.keys, "xx-successor")
+		d.Terms.Registry.Operator = "xx-successor"
+		s.contents["keys"] = rootFile(signedPart(d), holders...)
+		s.witnessedBy("xx-successor")
+		s.closes(signed, "no_search", mayChange, `pilot|operator="xx-successor"|titles={"xx-successor":"City of successor"}`, "declared", "page")
+	},
 	"true lines without the versions that may declare a loss": func(s *scene) {
 		s.twoVersionsAfterLoss()
 		s.closes(signed, "no_search", loss, "versions", mayChange, pilot, "declared", "page")
@@ -112,6 +148,19 @@ var dossierReadings = cases{
 	"true lines with the versions that may declare a loss": func(s *scene) {
 		s.contents["keys"] = s.twoVersionsAfterLoss()
 		s.closes(signed, "no_search", loss, mayChange, pilot, "declared", "page")
+	},
+}
+
+var dateReadings = cases{
+	"true lines of a date before the head": func(s *scene) {
+		s.anchor(2, 2, 2).dated(0).Date = stamp(day(2))
+		s.closes(signed, "witnessed|"+s.Date, "no_search", mayChange, "declared", "page")
+	},
+	"true lines of the latest date and the earliest standing": func(s *scene) {
+		s.tell().anchor(11, 11, 11).Date = stamp(day(11))
+		s.registrySeen = witnesses(day(12), witnessIDs[:3]...)
+		s.dated(0).witnessedBy(witnessIDs[:3]...)
+		s.show(1).closes("signed|not/1 v1|not/2 v1", "witnessed|"+s.Date, "no_search", "later|not/1 v1|not/2 v1", "declared", "page")
 	},
 }
 
@@ -185,11 +234,75 @@ var searchReadings = cases{
 		s.lone().scansFaces(6).absent(faces, 0)
 		s.searchCloses(noFaces, "sought")
 	},
-	"true lines of a technology's other words":       otherWords("Gezichtsherkenning", "dep/1 v1|dep/2 v1|dep/4 v1"),
-	"true lines of a technology's word in a phrase":  otherWords("live verification faciale", "dep/1 v1|dep/2 v1|dep/4 v1"),
-	"true lines of a technology's word with a star":  otherWords("gelaatsher*", "dep/1 v1|dep/2 v1|dep/4 v1"),
-	"true lines of a technology's word that goes on": otherWords("gelaatsscanner", "dep/1 v1|dep/2 v1|dep/4 v1"),
-	"true lines of a part of a technology's word":    otherWords("gelaatsher", ""),
+	"true lines of a technology's other words":         otherWords("Gezichtsherkenning", "dep/1 v1|dep/2 v1|dep/4 v1"),
+	"true lines of a technology's word in a phrase":    otherWords("live verification faciale", "dep/1 v1|dep/2 v1|dep/4 v1"),
+	"true lines of a technology's word with a star":    otherWords("gelaatsher*", "dep/1 v1|dep/2 v1|dep/4 v1"),
+	"true lines of a technology's word that goes on":   otherWords("gelaatsscanner", "dep/1 v1|dep/2 v1|dep/4 v1"),
+	"true lines of a part of a technology's word":      otherWords("gelaatsher", ""),
+	"true lines of a star on another piece":            otherWords("gelaatsher osprey*", ""),
+	"true lines of a digit before a technology's word": otherWords("2gelaatsscanner", ""),
+	"true lines of a word of a technology's pair":      otherWords("visages", ""),
+	"true lines of a number that is no digit": func(s *scene) {
+		const word = "\U0001f10bg\u00e9laatsscanner"
+		s.lone().withSystems("Gezichtsvergelijking").unsaid(word)
+		s.searchCloses("absent_word|"+dayEnd+"|"+word, "other_words|dep/1 v1", "letters|<U+1F10B>g<U+00E9>laatsscanner", "spelling|"+word)
+	},
+	"true lines of a carrying technology's words": func(s *scene) {
+		s.lone().withSystems("Gesture recognition").unsaid("biometric capability")
+		s.searchCloses("absent_word|"+dayEnd+"|biometric capability", "other_words|dep/1 v1", "spelling|biometric capability")
+	},
+	"true lines of a word's technology as a code": func(s *scene) {
+		s.lone().listsImage("tech", "DTPR_DEVICE_TECH").unsaid("photo camera")
+		s.searchCloses("absent_word|"+dayEnd+"|photo camera", "other_words|dep/1 v1", "spelling|photo camera")
+	},
+	"true lines of a wider technology and a sibling": func(s *scene) {
+		denial := object{"negative": object{"term": object{"scheme": "SCHEME_DPV_AI", "code": "ComputerVision"}}}
+		s.lone().say("dep/1", system("capabilities", "DPV_AI", "GestureRecognition"))
+		s.say("com/1", object{"commitment": denial}).absent(faces, 0)
+		s.searchCloses(noFaces+"|coded=1", "sought", "related|com/1 v1")
+	},
+	"true lines of systems with two versions": func(s *scene) {
+		coded := named("The quay", "APP", "radar")
+		s.lone().withSystems("A list").hasApp("A longer list", s.after(1, 2, "AMEND")...)
+		s.say("dep/2", coded).say("dep/2", coded, s.after(3, 2, "AMEND")...).absent("EmotionRecognition", 0)
+		s.searchCloses("absent_in_part|"+dayEnd+"|EmotionRecognition|dep/1 v1|dep/1 v2|coded=1|uncoded=1", "sought")
+	},
+	"true lines of a withheld value and a report": func(s *scene) {
+		censored := notice("A secret.")
+		censored["withheld"] = []object{{"field_path": "notice.about"}}
+		s.lone().say("not/2", censored).say("asm/1", object{"assessment": object{"report": object{"title": "Risks"}}}).absent(faces, 0)
+		s.searchCloses(noFaces, "sought", "attachments|not/2 v1|asm/1 v1")
+	},
+	"true lines of a receipt that is unread": func(s *scene) {
+		s.lone().newerNotice().show(1).absent(faces, 0)
+		s.closes(noFaces, "signed|not/2 v1", "sought", "unread|not/2 v1", "attachments|not/2 v1", "later|not/2 v1", "schema", "alone", "declared", "page")
+	},
+	"true lines with the titles of each kind": func(s *scene) {
+		s.lone().say("use/1", object{"data_use": object{"name": text("Kestrels seen")}})
+		s.say("svc/1", object{"service": object{"name": text("Kestrels fed")}})
+		s.say("not/2", object{"notice": object{"template": object{"name": text("A form")}, "text": text("Kestrels")}}, "schema", 4)
+		s.say("not/3", object{"notice": object{"template": object{"author": "A clerk"}, "text": text("Kestrels")}}, "schema", 4).unsaid("kestrel")
+		s.searchCloses("absent_word|"+dayEnd+"|kestrel", "spelling|kestrel", "related|use/1 v1|svc/1 v1|not/2 v1|not/3 v1")
+	},
+	"true lines of an empty title and of a body without a language": func(s *scene) {
+		first := object{"lang": "de", "value": "Kestrels"}
+		emptyInEnglish := noticeOf(first, object{"lang": "en"}, object{"lang": "en", "value": "Birds"})
+		s.lone().say("not/2", emptyInEnglish)
+		s.tell("raw", canonical(noticeOf(first, object{"value": "Birds"}))).unsaid("kestrel")
+		s.searchCloses("absent_word|"+dayEnd+"|kestrel", "spelling|kestrel", `related|not/2 v1|not/3 v1|titles={"not/3 v1":"Kestrels"}`)
+	},
+}
+
+func noticeOf(texts ...object) object {
+	return object{"notice": object{"text": object{"texts": texts}}}
+}
+
+// newerNotice appends a notice with an attachment and a member that no verifier knows.
+func (s *scene) newerNotice() *scene {
+	body := notice("A plan")
+	body["attachments"] = []object{{"title": "Places"}}
+	body["zenses"] = true
+	return s.say("not/2", body, "schema", 999)
 }
 
 var lastWordReadings = cases{
@@ -233,6 +346,13 @@ func quoteAndNumberCases() cases {
 		"N14 a mark on a space":                "Osprey \u030e or any scanner",
 		"N14 apostrophes that close and open":  "Osprey’, any scanner, nor ‘Plover",
 		"N14 two angles around a joiner":       "Osprey>\u200d> or any scanner",
+		"N14 a mark at the start":              "\u030eOsprey",
+		"N14 a mark that NFC would absorb":     "Osprey=\u0338Plover",
+		"true two angles apart":                "Osprey>Plover>Merlin",
+		"true an accent inside a word":         "O\u00b4Neil",
+		"true apostrophes between digits":      "Osprey 5'6'7",
+		"true a mark after a joiner":           "Ospre\u200d\u0301y",
+		"true an apostrophe after a mark":      "Kids' cafe\u0301's",
 		"true apostrophes that open and close": "Rock 'n' Roll",
 		"true apostrophes inside words":        "Kids’ O'Neil’s",
 	} {
@@ -247,6 +367,7 @@ func quoteAndNumberCases() cases {
 			s.swap(`"rules":2`, `"rules":`+rules)
 		}
 	}
+	all["true quotation marks beside the term"] = func(s *scene) { s.lone().absent(faces, 0)["word"] = "Osprey''s scanner" }
 	all["N1 a byte with a fraction"] = func(s *scene) {
 		s.anchor(6, 6, 6).tell().absent(faces, 2)
 		s.swap(`]],"day"`, `.0]],"day"`)
@@ -261,6 +382,7 @@ func quoteAndNumberCases() cases {
 func (u *suite) collectReadings() {
 	u.collect("receipt", receiptReadings)
 	u.collect("dossier", dossierReadings)
+	u.collect("date", dateReadings)
 	u.collect("absence", searchReadings)
 	u.collect("absence", quoteAndNumberCases())
 	u.collect("last-word", lastWordReadings)

@@ -25,6 +25,7 @@ var (
 	witnessIDs   = []string{"fr-quai", "jp-minato", "kr-busan", "pt-farol"}
 	successorIDs = []string{"be-sluis", "de-hafen", "es-faro", "it-porto"}
 	holders      = []string{"root 1", "root 2", "root 3"}
+	kindByPrefix = map[string]string{"not": "notice", "dep": "deployment", "com": "commitment", "use": "data_use", "mem": "member", "svc": "service", "asm": "assessment"}
 )
 
 // day returns noon of a day in December 2026. Heads are of the 10th.
@@ -119,8 +120,7 @@ func (s *scene) say(subject string, record object, changes ...any) *scene {
 	maps.Copy(body, record)
 	p := object{
 		"by": officer, "type": statementType, "raw": canonical(body), "city": city, "log": origin, "declared_at": stamp(day(1)), "effective_on": "2026-12-01",
-		"kind": map[string]string{"not": "notice", "dep": "deployment", "com": "commitment", "use": "data_use", "mem": "member"}[subject[:3]], "subject": subject,
-		"operation": "PUBLISH", "provenance": "CITY_OWN", "revision": 1, "schema": 1,
+		"kind": kindByPrefix[subject[:3]], "subject": subject, "operation": "PUBLISH", "provenance": "CITY_OWN", "revision": 1, "schema": 1,
 	}
 	for pair := range slices.Chunk(changes, 2) {
 		p[pair[0].(string)] = pair[1]

@@ -208,6 +208,7 @@ func (u *suite) collectSummaries() {
 	u.collect("last-word", lastWordSummaries)
 	u.collectReadings()
 	u.collectHeadlines()
+	u.collectHeadlineReadings()
 	kinds := map[any]bool{}
 	for _, v := range u.all {
 		for _, line := range slices.Concat(v.Summary["claims"], v.Summary["limits"]) {

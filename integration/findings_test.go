@@ -89,7 +89,8 @@ func TestSecretariatTellsCityDisputesSecretariatAnswers(t *testing.T) {
 	as(city, 0, "findings", "dispute", secretariat+"/fin/2", "--text", "Count again.")
 	contains(t, as(late, 1, "findings", "dispute", secretariat+"/fin/2@2", "--text", "Not read."), "has been changed")
 	awaitPage(t, site+"/en/board", "1 dispute waits")
-	if text := anybody(0, "findings", "tell", late); strings.Contains(text, "withdrawn") || !strings.Contains(text, "The rule: No system is past") {
+	// The letter is in the city's language, Arabic.
+	if text := anybody(0, "findings", "tell", late); strings.Count(text, "\n- ") != 1 || !strings.Contains(text, "/ar/rules/O-06") {
 		t.Errorf("the letter is\n%s\nwant only the review that the secretariat has not conceded", text)
 	}
 	letter = deskOf(city) + "/late/" + late // Any member may.

@@ -24,6 +24,8 @@ const (
 	maxRows = 50
 	// filesTimeout bounds a transfer of files. 1,000 entries can name gigabytes of attachments.
 	filesTimeout = 10 * time.Minute
+	// perEntry is Trillian's time for each entry of a commit. It stores each with several round trips to the database.
+	perEntry = 30 * time.Millisecond
 )
 
 // RootError says that Trillian has other entries than the log's row.
@@ -158,7 +160,7 @@ func (w *Writer) insertFiles(ctx context.Context, tx session, files []ledger.Fil
 
 // tell gives Trillian committed entries, each prefixed by its byte of flags, and waits until it has the root. Telling twice is harmless.
 func (w *Writer) tell(ctx context.Context, first uint64, entries [][]byte, root proof.Hash) error {
-	ctx, cancel := context.WithTimeout(ctx, patience+time.Duration(len(entries))*time.Millisecond)
+	ctx, cancel := context.WithTimeout(ctx, patience+time.Duration(len(entries))*perEntry)
 	defer cancel()
 	req, size := &trillian.AddSequencedLeavesRequest{LogId: w.tree}, 0
 	for i, b := range entries {

@@ -77,7 +77,7 @@ func caveatsOf(rd *Reader, r *index.Record) (out []Caveat) {
 	return out
 }
 
-// importedBy says that a city has taken a record from another register, or returns nil.
+// importedBy says that a city has taken a record from a table or another register, or returns nil.
 func importedBy(rd *Reader, r *index.Record) words.Phrase {
 	if r.Provenance != declaration.ImportedByCity {
 		return nil

@@ -61,7 +61,7 @@ func TestARecordBeginsWithItsWholeDescription(t *testing.T) {
 		t.Errorf("the marked words are %q, want %q", got, want)
 	}
 	page.above(fullRecord).says("says that this system is in use. Its description mentions face recognition", "may also deny the use",
-		"The law it relies onArticle 2", "Impact assessment “Ja”", "Dpia required “Soon”", "imported this from another register")
+		"The law it relies onArticle 2", "Impact assessment “Ja”", "Dpia required “Soon”", "imported this from a table or another register")
 	if tiles := page.textsOf("dt"); !slices.Equal(tiles, []string{"Were the risks assessed?"}) {
 		t.Errorf("the tiles are %q, want only the one with an answer", tiles)
 	}

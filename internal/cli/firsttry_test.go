@@ -22,6 +22,8 @@ func TestFirstAttemptsHaveAWayOn(t *testing.T) {
 		"publish list.XLSX":                 "cityproof import table list.XLSX\n",
 		"validate list.csv":                 "cityproof import table list.csv\n",
 		"import list.csv":                   "cityproof import table list.csv\n",
+		"import table list.csv":             "cityproof try list.csv\n",
+		"desk list.csv":                     "cityproof try FILE",
 		"amend list.csv":                    "list.csv --update",
 		"amend dep/1":                       "amend: dep/1\n",
 		"import list.XLSX":                  "cityproof import table list.XLSX\n",

@@ -245,6 +245,10 @@ func (im *importing) readingHint() string {
 	if im.In.Mapping.Rows == mapping.Places && im.as == "" {
 		return "add --as NICKNAME; if the rows are systems, say so in a file for --mapping"
 	}
+	if im.update.ws.Language == "" && im.LacksWorkspace {
+		return "run this in the folder with your city's cityproof.yaml; the desk's is usually Documents/Cityproof. To see the table without one, run\n" +
+			"  cityproof try " + term.Line(app.ShellWord(im.file))
+	}
 	return formatsHint
 }
 

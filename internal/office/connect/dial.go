@@ -60,7 +60,7 @@ func (s *Session) dialNamed(ctx context.Context, c Options, ws shorthand.Workspa
 	s.Used("node")
 	opts := client.Options{Node: cmp.Or(c.Node, ws.Node), GRPC: c.GRPC, City: ws.City, Now: s.Now}
 	if opts.Node == "" && c.GRPC == "" {
-		return nil, log, office.Misuse.Of(errors.New("which node?"), "give --node URL, or write node: URL into cityproof.yaml. cityproof desk sets that file up for an officer. A reader runs cityproof use HOST once, and names a record like nl-kanaalstad/dep/17")
+		return nil, log, office.Misuse.Of(errors.New("which node?"), "give --node URL, or write node: URL into cityproof.yaml. cityproof desk sets that file up for an officer, usually in Documents/Cityproof, and commands find it when they run there. A reader runs cityproof use HOST once, and names a record like nl-kanaalstad/dep/17")
 	}
 	if c.Trust == "" && s.UsesAlliance(c.Root, "") {
 		if log, err = s.memberAt(ctx, c.Root, &opts); err == nil && log.Member != nil {

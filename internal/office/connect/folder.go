@@ -44,7 +44,7 @@ func (o *Officer) OpenFolder(folder string) (opened OpenedFolder, err error) {
 		_, err = os.ReadDir(opened.Path)
 	}
 	if err != nil {
-		return opened, office.Misuse.Of(err, "name the folder that is to hold the drafts")
+		return opened, office.Misuse.Of(err, "name the folder that is to hold the drafts, or give --last. For a table, choose Bring a file at the desk, or see it first with cityproof try FILE")
 	}
 	if err := o.readWorkspace(opened.Path); err != nil {
 		return opened, err

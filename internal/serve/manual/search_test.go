@@ -27,6 +27,8 @@ var firstPages = map[string]string{
 	"ROPA":              "filings",
 	"pilot":             "pilot",
 	"dossier":           "dossiers",
+	"verify":            "dossiers",
+	"check a dossier":   "dossiers",
 	"failover":          "high-availability",
 	"SSO":               "sso",
 	"reverse proxy":     "reverse-proxy",

@@ -23,7 +23,7 @@ func TestT22WitnessesThatSignedAheadComeBack(t *testing.T) {
 		until(t, "the log has an anchor in the future", func() bool { return m.final().Size > l.list[0].index+1 })
 		l.without(ahead, func() { noError(t, app.SetClock(l.file("clock"), 0)) })
 	})
-	contains(t, l.must(3, "alliance", "status", "--root", l.root), m.id+" has signed a time in the future", "A clock was ahead")
+	contains(t, l.must(3, "alliance", "status", "--root", l.root), m.id+" has signed a time in the future", "help runbook#a-clock-was-ahead")
 	var updates []string
 	for _, w := range ahead {
 		w.says("in the future")

@@ -65,8 +65,8 @@ func TestACityJoinsAPilotFromDeskToDesk(t *testing.T) {
 }
 
 func TestTheDeskInvitesATableOfTownsOnce(t *testing.T) {
+	testenv.Variant(t)
 	t.Parallel()
-	testenv.Long(t)
 	dir := t.TempDir()
 	startPilot(t, dir)("log/final")
 	home := openDesk(t, t.TempDir(), pilot.Workspace(dir), "--root", pilot.RootFile(dir), "--key", pilot.KeyFile(dir, "officer-1"))

@@ -91,7 +91,7 @@ test("verifier.html", async (t) => {
       "three of four": /^proved: .*3 of 4 witnesses/,
       "two of four": /^notfinal: .*2 of 4 witnesses. 3 are needed/,
       "no authority": /^notfinal: .*nothing is proved/,
-      "registry by two": /^unknown: .*other witnesses/,
+      "registry by two": /^unknown: .*change of witnesses/,
       "officer stopped": /^unknown: .*Get a new receipt/,
       "officer ends before": /^failed: .*No valid key/,
       "no ML-DSA": /^failed: .*wrong or missing/,

@@ -167,16 +167,21 @@ func (g *growth) prepareRecovery() {
 		g.t.Fatalf("a restore with a loss says:\n%s", out)
 	}
 	g.must(0, cityproofNode, "recover-host", "--dir", g.dir)
-	g.launch()
 }
 
-func (g *growth) submitRecovery() {
+// signRecovery has all partners sign, and returns the file.
+func (g *growth) signRecovery() string {
 	g.t.Helper()
 	batch := filepath.Join(g.dir, "recovery.json")
 	for _, f := range g.partners {
 		f.must(0, cityproof, "use", f.url, "--yes")
 		f.must(0, cityproof, "alliance", "sign", batch, "--key", "root.key", "--yes")
 	}
+	return batch
+}
+
+func (g *growth) submitRecovery(batch string) {
+	g.t.Helper()
 	g.must(0, cityproof, "alliance", "submit", batch)
 	g.must(0, cityproof, "alliance", "submit", batch)
 	g.awaitTrue()

@@ -208,9 +208,10 @@ func (l *pilotLife) loseHost() {
 	l.reader.must(0, cityproof, "complaint", "send", last.city+"/"+last.subject, "--text", "No sign.", "--out", ticket)
 	l.loseDisk()
 	l.grown.prepareRecovery()
+	l.grown.launch()
 	l.await("/"+last.city+"/root.json", "")
 	contains(l.test, unwrap(l.officers[last.city].must(3, cityproof, "resend", "--yes")), "log back yet")
-	l.grown.submitRecovery()
+	l.grown.submitRecovery(l.grown.signRecovery())
 	contains(l.test, unwrap(l.reader.must(3, cityproof, "complaint", "check", ticket)), "send your complaint again")
 	l.save()
 }

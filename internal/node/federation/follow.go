@@ -160,6 +160,7 @@ func (a *Alliance) look(ctx context.Context) error {
 	}
 	if err != nil {
 		a.readSignedRegistry(ctx)
+		a.resumeLostRegistry(ctx)
 	}
 	return err
 }

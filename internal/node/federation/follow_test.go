@@ -198,3 +198,46 @@ func TestT32RestartedNodeGoesBackToNoOlderRegistry(t *testing.T) {
 		clear(n.Instead)
 	}
 }
+
+func TestRegistryWithNewKeysResumesFromItsWitnesses(t *testing.T) {
+	for name, c := range map[string]struct {
+		origin  string // of the node's log
+		away    int    // witnesses
+		resumes bool
+	}{
+		"the registry's node":   {alliancetest.RegistryOrigin, 0, true},
+		"a quorum answers":      {alliancetest.RegistryOrigin, 1, true},
+		"only the liars answer": {alliancetest.RegistryOrigin, 2, false},
+		"another node":          {"town.example/log", 0, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := &internet{Internet: alliancetest.NewInternet(t)}
+			witnesses := n.Witnesses()
+			n.show(t, witnesses[0].Entry.GetHttp(), n.RegistryNote())
+			n.Admit(alliancetest.NewCity(t, "xx-town"))
+			n.show(t, witnesses[1].Entry.GetHttp(), n.Lie(n.Registry.City, 1000, witnesses[1]))
+			for _, w := range witnesses[len(witnesses)-c.away:] {
+				n.Away[w.Entry.GetHttp()] = true
+			}
+			a := start(t, n, t.TempDir())
+			a.local.All()[0].origin = c.origin
+			d := alliancetest.NextDraft(n.Root)
+			renewed := n.Registry.City.Renew(t, alliancetest.RegistryOrigin, map[string]string{"log": "after the loss"})
+			d.Terms.Registry.VKeys = renewed.Entry.GetLogVkeys()
+			if err := a.Adopt(alliancetest.SignRoot(t, n.Root, d, "root 1", "root 2", "root 3")); err != nil {
+				t.Fatal(err)
+			}
+			if err := a.askAround(t.Context()); err == nil {
+				t.Fatal("a head by the former keys is followed: this test shows nothing")
+			}
+			a.resumeLostRegistry(t.Context())
+			want := uint64(0)
+			if c.resumes {
+				want = n.Roster.Size()
+			}
+			if got := a.Roster().Size(); got != want {
+				t.Errorf("the node knows %d entries of the registry, want %d", got, want)
+			}
+		})
+	}
+}

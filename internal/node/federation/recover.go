@@ -1,10 +1,13 @@
 package federation
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
 
+	"github.com/cityproof/cityproof/internal/alliance/registry"
+	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/peers/recovery"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -81,4 +84,40 @@ func (a *Alliance) headAtEnd(key checkpoint.VKey, c checkpoint.Checkpoint) (chec
 // AskLastSigned asks one of WitnessesToAsk for the head of this log that it signed last.
 func (l *Local) AskLastSigned(ctx context.Context, member string) ([]byte, error) {
 	return l.alliance.askHead(ctx, member, l.origin, l.alliance.follower.Root().Version, nil)
+}
+
+// resumeLostRegistry starts the registry's own node from the witnesses' largest final head, if it has
+// lost its disk and root.json already names its new keys. No head by those keys can exist before the
+// registry is back, and to bring it back the node needs the witnesses' addresses and its former keys.
+// Every other node waits for a head by the new keys.
+func (a *Alliance) resumeLostRegistry(ctx context.Context) {
+	v := a.follower.Root()
+	origin := v.Terms.Registry.Origin
+	if a.follower.State().Note != nil || a.local.own(origin) == nil {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, followTimeout)
+	defer cancel()
+	var heads []recovery.Named
+	for f, err := range remote.Finals(ctx, a.nodes.Web, a.remoteURLs(v.Witnesses), origin, remote.Limits{Timeout: askTimeout}) {
+		if err != nil {
+			continue
+		}
+		if head, err := checkpoint.Unverified(f.Checkpoint); err == nil && head.Origin == origin {
+			heads = append(heads, recovery.Named{Checkpoint: head, Note: f.Checkpoint})
+		}
+	}
+	if len(heads) < v.Terms.Quorum { // Fewer could all show an old one, and the node resumes only once.
+		return
+	}
+	slices.SortFunc(heads, func(x, y recovery.Named) int { return cmp.Compare(y.Size, x.Size) })
+	var mirrors registry.Sources
+	for _, src := range a.CopiesOf(origin) {
+		mirrors = append(mirrors, src)
+	}
+	for _, head := range heads {
+		if a.follower.Resume(ctx, mirrors, head.Note) == nil {
+			return
+		}
+	}
 }

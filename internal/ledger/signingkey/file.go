@@ -66,11 +66,18 @@ func (k *Key) encrypt(to age.Recipient) ([]byte, error) {
 // file must be a regular one that nobody but its owner can read, and not a
 // symbolic link: else another account could swap or read it.
 func ReadFile(path string, ask Passphrase) (*Key, error) {
-	b, err := readPrivate(path)
+	b, mode, err := readRegular(path)
 	if err != nil {
 		return nil, fmt.Errorf("reading key: %w", err)
 	}
 	b = textfile.Lines(b)
+	// This comes before the advice to chmod, which would hide a public file such as root.json.
+	if !isSealed(b) && !bytes.Contains(b, []byte(header)) {
+		return nil, fmt.Errorf("reading key %s: %w", path, ErrNotKey)
+	}
+	if err := checkPrivate(path, mode); err != nil {
+		return nil, fmt.Errorf("reading key: %w", err)
+	}
 	switch {
 	case bytes.HasPrefix(b, []byte(armor.Header)):
 		b, err = decrypt(b, path, ask)
@@ -108,7 +115,10 @@ func Decode(content []byte, passphrase string) (_ *Key, err error) {
 // IsEncrypted reports whether a key file needs a passphrase or a plugin. It asks for neither.
 func IsEncrypted(path string) bool {
 	b, _ := readPrivate(path) // ReadFile says why a file can't be read.
-	b = textfile.Lines(b)
+	return isSealed(textfile.Lines(b))
+}
+
+func isSealed(b []byte) bool {
 	return bytes.HasPrefix(b, []byte(armor.Header)) || bytes.HasPrefix(b, []byte(identityLine))
 }
 
@@ -153,22 +163,38 @@ func open(sealed []byte, id age.Identity) ([]byte, error) {
 }
 
 func readPrivate(path string) ([]byte, error) {
-	f, err := os.OpenFile(path, keyFileFlags, 0)
+	b, mode, err := readRegular(path)
 	if err != nil {
 		return nil, err
+	}
+	if err := checkPrivate(path, mode); err != nil {
+		return nil, err
+	}
+	return b, nil
+}
+
+func checkPrivate(path string, mode os.FileMode) error {
+	if mode.Perm()&othersBits != 0 {
+		return fmt.Errorf("%s can be read by others (mode %v): chmod 600 %s", path, mode.Perm(), path)
+	}
+	return nil
+}
+
+func readRegular(path string) ([]byte, os.FileMode, error) {
+	f, err := os.OpenFile(path, keyFileFlags, 0)
+	if err != nil {
+		return nil, 0, err
 	}
 	defer func() { _ = f.Close() }() // only read
 	st, err := f.Stat()              // of the open file, so that it can't be swapped meanwhile
 	if err != nil {
-		return nil, err
+		return nil, 0, err
 	}
 	if !st.Mode().IsRegular() {
-		return nil, fmt.Errorf("%s is not a regular file", path)
+		return nil, 0, fmt.Errorf("%s is not a regular file", path)
 	}
-	if st.Mode().Perm()&othersBits != 0 {
-		return nil, fmt.Errorf("%s can be read by others (mode %v): chmod 600 %s", path, st.Mode().Perm(), path)
-	}
-	return userfile.ReadFrom(f, path, userfile.Exactly(maxKeyFile))
+	b, err := userfile.ReadFrom(f, path, userfile.Exactly(maxKeyFile))
+	return b, st.Mode(), err
 }
 
 // WriteFile writes a new key file, readable only by its owner. It never

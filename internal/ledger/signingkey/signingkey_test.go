@@ -109,6 +109,34 @@ func TestT43KeyFileThatOthersCouldReadOrSwapIsRefused(t *testing.T) {
 	}
 }
 
+func TestOnlyAKeyFileGetsTheAdviceToChmod(t *testing.T) {
+	plain := string(newKey(t, signingkey.Publisher, signingkey.Ed25519).Format())
+	for _, tc := range []struct {
+		name, content string
+		isKey         bool
+	}{
+		{"root.json", `{"signed": {"_type": "root"}}`, false},
+		{"a table", "name,purpose\n", false},
+		{"an empty file", "", false},
+		{"a plain key", plain, true},
+		{"a key saved on Windows", "\ufeff" + strings.ReplaceAll(plain, "\n", "\r\n"), true},
+		{"a key with a passphrase", "-----BEGIN AGE ENCRYPTED FILE-----\n", true},
+		{"a key on a token", "identity AGE-PLUGIN-X-1\n", true},
+	} {
+		file := filepath.Join(t.TempDir(), "given")
+		if err := signingkey.WriteFile(file, []byte(tc.content)); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.Chmod(file, 0o644); err != nil {
+			t.Fatal(err)
+		}
+		_, err := signingkey.ReadFile(file, nil)
+		if err == nil || strings.Contains(err.Error(), "chmod 600") != tc.isKey || errors.Is(err, signingkey.ErrNotKey) == tc.isKey {
+			t.Errorf("%s that others can read: %v; want the advice for a key, and ErrNotKey for any other file", tc.name, err)
+		}
+	}
+}
+
 func TestT44NoErrorHoldsTheSeed(t *testing.T) {
 	text := string(newKey(t, signingkey.Publisher, signingkey.Ed25519).Format())
 	_, seed, _ := strings.Cut(text, "seed ")

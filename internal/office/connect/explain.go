@@ -99,6 +99,8 @@ func explainByType(err error) (fault office.Fault, hint string) {
 		return office.Misuse, TooLargeHint
 	case errors.Is(err, signingkey.ErrPassphrase):
 		return office.Misuse, "try again. Without its passphrase a key must be retired, unless a desk on another computer has printed a sheet for it: cityproof key from-sheet takes that"
+	case errors.Is(err, signingkey.ErrNotKey):
+		return office.Outage, "give the file with your private key, whose name usually ends in .key. If that file is damaged, see cityproof help keys"
 	case isFile && errors.Is(err, fs.ErrPermission):
 		return office.Misuse, "check the file's owner and permissions"
 	case errors.Is(err, fs.ErrNotExist):

@@ -23,6 +23,7 @@ func TestAnswers(t *testing.T) {
 		{"/help/spec/README.md", "", 200, "text/html", `id="rootjson"`},
 		{"/help/deploy/nginx.conf", "", 200, "text/plain", "proxy_pass"},
 		{"/help/internal/demo/home.png", "", 200, "image/png", "PNG"},
+		{"/help/officer", "", 200, "text/html", `<a href="/town/help/images/officer-sign.png"><img src="/town/help/images/officer-sign.png"`},
 		{"/help/backup", "", 404, "text/html", `href="/town/help/backups"`},
 		{"/help/../go.mod", "", 404, "text/html", "no such page"},
 	} {

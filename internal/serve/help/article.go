@@ -40,10 +40,22 @@ func (p Place) prepare(page *manual.Page, n ast.Node) {
 		}
 	case *ast.Image:
 		p.redirect(page, n, &n.Destination)
+		linkToItself(n)
 	case *tables.Table:
 		setAttribute(n, "tabindex", "0") // A wide one scrolls, also by the keyboard.
 		labelCells(page, n)
 	}
+}
+
+// linkToItself lets a reader open a picture at its full size, because a phone shrinks its text.
+func linkToItself(picture *ast.Image) {
+	parent := picture.Parent()
+	if _, isLinked := parent.(*ast.Link); isLinked || parent == nil {
+		return
+	}
+	link := ast.NewLink(picture.Destination)
+	parent.ReplaceChild(picture, link)
+	link.AppendChild(picture)
 }
 
 // labelCells gives each cell its column's header, which a phone shows before it.

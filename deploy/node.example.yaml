@@ -200,8 +200,9 @@ limits:
   # How many bytes one publisher key may publish in a day. 0 means the default.
   bytes_per_day: 1073741824
   # Open connections on each public port, about 30 KiB each. On a full port the
-  # address with the most connections loses its longest idle one. A witness in a
-  # large alliance should allow a few for each member.
+  # address with the most connections loses its longest idle one. That address
+  # itself, such as a proxy, is refused until one has been idle for a second.
+  # A witness in a large alliance should allow a few for each member.
   connections: 1024
   # How long one request may take, reading it included. A batch or an
   # attachment may take ten times as long.

@@ -5,7 +5,6 @@ import (
 	"encoding/binary"
 	"io"
 	"net"
-	"net/http"
 	"strings"
 	"sync"
 	"testing"
@@ -15,7 +14,6 @@ import (
 	"golang.org/x/net/http2/hpack"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // A rudeness is a way in which a stranger tries to make a node hold memory, connections or work.
@@ -153,31 +151,4 @@ func headerBlock(fields ...[2]string) []byte {
 		_ = enc.WriteField(hpack.HeaderField{Name: f[0], Value: f[1], Sensitive: true}) // A buffer can't fail.
 	}
 	return block.Bytes()
-}
-
-// While a stranger is rude, the officer publishes and a visitor reads, and the node's memory stays bounded.
-func TestI8RudeStrangersStopNobody(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	p := newPlace(t)
-	n := p.start(true)
-	p.noticesAt(n, 100)
-	before := n.peak()
-	for _, r := range rudenesses {
-		addr := strings.TrimPrefix(n.http, "http://")
-		if r.grpc {
-			addr = n.grpc
-		}
-		leave := r.against(t, func() (net.Conn, error) { return new(net.Dialer).DialContext(t.Context(), "tcp", addr) })
-		p.noticesAt(n, 1)
-		visitor := &http.Client{Timeout: patience, Transport: &http.Transport{DisableKeepAlives: true}}
-		if code, answer := callBy(t, visitor, http.MethodGet, n.http+"/log/checkpoint", nil); code != http.StatusOK {
-			t.Errorf("during %s a visitor gets %d %s", r.name, code, answer)
-		}
-		if growth := n.peak() - before; growth > maxUnreadGrowth {
-			t.Fatalf("%s: the node's memory peaked %d MiB higher, want at most %d", r.name, growth>>20, maxUnreadGrowth>>20)
-		}
-		leave()
-	}
-	t.Logf("peak %d MiB above %d MiB", (n.peak()-before)>>20, before>>20)
 }

@@ -88,3 +88,28 @@ func TestNobodyHoldsAllConnections(t *testing.T) {
 		}
 	})
 }
+
+// Behind a proxy all visitors share an address. A full port takes the next one as soon as a connection has been quiet.
+func TestSharedAddressGetsAQuietConnectionsPlace(t *testing.T) {
+	for idle, want := range map[time.Duration]bool{0: false, quiet - time.Nanosecond: false, quiet: true} {
+		synctest.Test(t, func(t *testing.T) {
+			const limit = 4
+			q := make(queue, limit+1)
+			for range limit + 1 {
+				_, ours := net.Pipe()
+				q <- visitor{ours, "192.0.2.1:1"}
+			}
+			close(q)
+			port := Listen(q, limit)
+			for range limit {
+				if _, err := port.Accept(); err != nil {
+					t.Fatal(err)
+				}
+			}
+			time.Sleep(idle)
+			if _, err := port.Accept(); (err == nil) != want {
+				t.Errorf("after %v: Accept = %v, want a place: %v", idle, err, want)
+			}
+		})
+	}
+}

@@ -158,9 +158,12 @@ func (a *Alliance) look(ctx context.Context) error {
 	if a.Roster().Size() != before.Size() {
 		a.wakeAll() // keys may have changed
 	}
-	if err != nil {
-		a.readSignedRegistry(ctx)
-		a.resumeLostRegistry(ctx)
+	if err == nil {
+		return nil
+	}
+	a.readSignedRegistry(ctx)
+	if origin := a.registryOrigin(); a.local.own(origin) != nil {
+		resumeLostRegistry(ctx, a.follower, a.nodes, a.remoteURLs(a.follower.Root().Witnesses), a.CopiesOf(origin))
 	}
 	return err
 }

@@ -230,7 +230,11 @@ func TestRegistryWithNewKeysResumesFromItsWitnesses(t *testing.T) {
 			if err := a.askAround(t.Context()); err == nil {
 				t.Fatal("a head by the former keys is followed: this test shows nothing")
 			}
-			a.resumeLostRegistry(t.Context())
+			if c.origin == alliancetest.RegistryOrigin { // A whole look would need that log's ledger.
+				resumeLostRegistry(t.Context(), a.follower, a.nodes, a.remoteURLs(a.Root().Witnesses), a.CopiesOf(c.origin))
+			} else if err := a.look(t.Context()); err == nil {
+				t.Error("the node follows a registry that has no head by its new keys")
+			}
 			want := uint64(0)
 			if c.resumes {
 				want = n.Roster.Size()

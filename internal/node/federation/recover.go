@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/alliance/registry"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/peers/recovery"
@@ -90,16 +91,16 @@ func (l *Local) AskLastSigned(ctx context.Context, member string) ([]byte, error
 // lost its disk and root.json already names its new keys. No head by those keys can exist before the
 // registry is back, and to bring it back the node needs the witnesses' addresses and its former keys.
 // Every other node waits for a head by the new keys.
-func (a *Alliance) resumeLostRegistry(ctx context.Context) {
-	v := a.follower.Root()
-	origin := v.Terms.Registry.Origin
-	if a.follower.State().Note != nil || a.local.own(origin) == nil {
+func resumeLostRegistry(ctx context.Context, follower *registry.Follower, nodes *remote.Nodes, witnesses []string, copies []*client.LogReader) {
+	if follower.State().Note != nil {
 		return
 	}
+	v := follower.Root()
+	origin := v.Terms.Registry.Origin
 	ctx, cancel := context.WithTimeout(ctx, followTimeout)
 	defer cancel()
 	var heads []recovery.Named
-	for f, err := range remote.Finals(ctx, a.nodes.Web, a.remoteURLs(v.Witnesses), origin, remote.Limits{Timeout: askTimeout}) {
+	for f, err := range remote.Finals(ctx, nodes.Web, witnesses, origin, remote.Limits{Timeout: askTimeout}) {
 		if err != nil {
 			continue
 		}
@@ -112,11 +113,11 @@ func (a *Alliance) resumeLostRegistry(ctx context.Context) {
 	}
 	slices.SortFunc(heads, func(x, y recovery.Named) int { return cmp.Compare(y.Size, x.Size) })
 	var mirrors registry.Sources
-	for _, src := range a.CopiesOf(origin) {
+	for _, src := range copies {
 		mirrors = append(mirrors, src)
 	}
 	for _, head := range heads {
-		if a.follower.Resume(ctx, mirrors, head.Note) == nil {
+		if follower.Resume(ctx, mirrors, head.Note) == nil {
 			return
 		}
 	}

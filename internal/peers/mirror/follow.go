@@ -132,7 +132,7 @@ func (f *follower) chunk(ctx context.Context, size uint64) error {
 		if err := f.prove(ctx, size, [][]byte{next}); err != nil { // An invented entry must not close the log for the day.
 			return err
 		}
-		f.bounds.exhaust(f.head.Origin)
+		f.bounds.exhaust(f.head.Origin, left)
 		return nil
 	}
 	c := &mirrorstore.Chunk{First: size, Cuts: f.cuts, Day: f.bounds.day()}
@@ -354,9 +354,8 @@ func (f *follower) attachment(ctx context.Context, sum [sha256.Size]byte) (bool,
 		return false, nil //nolint:nilerr // the caller records it as missing
 	}
 	if int64(len(b)) > left && !fresh {
-		f.bounds.exhaust(f.head.Origin)
-		_, _, err := f.bounds.left(f.log, f.head.Origin, f.known.Registry) // now a *LimitError
-		return false, err
+		f.bounds.exhaust(f.head.Origin, left)
+		return f.attachment(ctx, sum) // That is a *LimitError, unless more has come free meanwhile.
 	}
 	f.came = true
 	return true, f.log.PutAttachment(b, f.bounds.day())

@@ -40,15 +40,21 @@ type bounds struct {
 	logger *slog.Logger
 	debts  *debts
 
-	mu        sync.Mutex        // guards the following
-	exhausted map[string]uint64 // origin to the day on which no more fits
-	said      map[string]string // origin to why it was stopped, as it was logged
+	mu        sync.Mutex           // guards the following
+	exhausted map[string]tooLittle // by origin
+	said      map[string]string    // origin to why it was stopped, as it was logged
+}
+
+// tooLittle is a number of bytes into which a log's next entry or attachment did not fit on a day.
+type tooLittle struct {
+	day   uint64
+	bytes int64
 }
 
 func newBounds(l Limits, logs func() []string, now func() time.Time, logger *slog.Logger) *bounds {
 	return &bounds{
 		limits: l, logs: logs, now: now, logger: logger, debts: &debts{rate: l.BytesPerSecond, due: map[string]time.Time{}},
-		exhausted: map[string]uint64{}, said: map[string]string{},
+		exhausted: map[string]tooLittle{}, said: map[string]string{},
 	}
 }
 
@@ -113,20 +119,22 @@ func (b *bounds) left(log *mirrorstore.Log, origin string, registry bool) (bytes
 			what = fmt.Sprintf("today's share of the free part of the %d bytes that all copies may take on this node's disk (mirror.max_disk_bytes; raise it)", disk)
 		}
 	}
+	bytes -= int64(grown) //nolint:gosec // bytes on a disk
 	b.mu.Lock()
-	full := b.exhausted[origin] == day
+	tried := b.exhausted[origin]
 	b.mu.Unlock()
-	if bytes -= int64(grown); full || bytes <= 0 { //nolint:gosec // bytes on a disk
+	if bytes <= 0 || tried.day == day && bytes <= tried.bytes {
 		return 0, false, &LimitError{fmt.Sprintf("this log has used up %s: it goes on at midnight UTC", what)}
 	}
 	return bytes, fresh, nil
 }
 
-// exhaust notes that what comes next does not fit into today; left says so from then on.
-func (b *bounds) exhaust(origin string) {
+// exhaust notes that what comes next does not fit into the bytes that were left. left then refuses for the rest of the
+// day, unless more come free, as they do when the store drops outdated data.
+func (b *bounds) exhaust(origin string, left int64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.exhausted[origin] = b.day()
+	b.exhausted[origin] = tooLittle{b.day(), left}
 }
 
 // say logs once that a log is stopped by a limit, and once that it goes on.

@@ -142,12 +142,15 @@ func TestT45NoLogFillsTheDiskForOthers(t *testing.T) {
 	w.limits = mirror.Limits{DiskBytes: 64 << 20}
 	w.close()
 	w.open()
+	// The junk comes in whole bundles. A growing one is stored again each time, and its old versions would fill this
+	// small disk until the next compaction.
+	const bundle, size = 256, 7_000
 	var limit *mirror.LimitError
 	for taken := 0; !errors.As(w.follow(), &limit); taken++ {
 		if taken > 30 {
 			t.Fatal("it takes junk for ever")
 		}
-		w.junk(30, 60_000)
+		w.junk(bundle, size)
 	}
 	if !strings.Contains(w.mirror.Stopped(w.city.Origin), "max_disk_bytes") {
 		t.Errorf("Stopped = %q", w.mirror.Stopped(w.city.Origin))
@@ -156,7 +159,7 @@ func TestT45NoLogFillsTheDiskForOthers(t *testing.T) {
 	other.log = alliancetest.NewLog(t, other.others[2])
 	w.places = map[string][]mirror.Source{other.log.City.Origin: {&source{Log: other.log}}}
 	for range 3 {
-		other.junk(30, 60_000)
+		other.junk(bundle, size)
 		if err := w.mirror.Follow(t.Context(), other.log.City.Origin); err != nil {
 			t.Fatalf("another log: %v", err)
 		}

@@ -177,6 +177,10 @@ func brokenLinks(t *testing.T, tree fs.FS) []string {
 	t.Helper()
 	var problems []string
 	pages := readFiles(t, tree, ".md")
+	anchors := map[string][]string{}
+	for name, page := range pages {
+		anchors[name] = anchorsOf(page)
+	}
 	for _, name := range slices.Sorted(maps.Keys(pages)) {
 		prose := codeSpan.ReplaceAllString(fencedBlock.ReplaceAllString(pages[name], ""), "")
 		for _, m := range linkTarget.FindAllStringSubmatch(prose, -1) {
@@ -189,10 +193,10 @@ func brokenLinks(t *testing.T, tree fs.FS) []string {
 			if file != "" {
 				target = path.Join(path.Dir(name), file)
 			}
-			page, isPage := pages[target]
+			headings, isPage := anchors[target]
 			if _, err := fs.Stat(tree, target); err != nil {
 				problems = append(problems, fmt.Sprintf("%s links to %s: no such file", name, link))
-			} else if isPage && anchor != "" && !slices.Contains(anchorsOf(page), anchor) {
+			} else if isPage && anchor != "" && !slices.Contains(headings, anchor) {
 				problems = append(problems, fmt.Sprintf("%s links to %s: no such heading", name, link))
 			}
 		}

@@ -179,6 +179,16 @@ func heavyLinks(t *testing.T, command string) []string {
 var strangers = regexp.MustCompile(`(^|[^a-zA-Z0-9._/-])/` + `(work|farm|home|root)/` +
 	`|proxy\.` + `golang\.org|registry\.` + `npmjs\.org|deb\.` + `debian\.org`)
 
+// strangerIn returns the first match of strangers. The pattern is slow, so it reads only a line that has one of its words.
+func strangerIn(line []byte) []byte {
+	for _, word := range []string{"work/", "farm/", "home/", "root/", ".org"} {
+		if bytes.Contains(line, []byte(word)) {
+			return strangers.Find(line)
+		}
+	}
+	return nil
+}
+
 // TestNoMachinePaths looks at every committed text file.
 func TestNoMachinePaths(t *testing.T) {
 	root := testenv.Root(t)
@@ -195,7 +205,7 @@ func TestNoMachinePaths(t *testing.T) {
 			continue // deleted but not committed yet; binary; hashes only
 		}
 		for i, line := range bytes.Split(data, []byte("\n")) {
-			if m := strangers.Find(line); m != nil {
+			if m := strangerIn(line); m != nil {
 				t.Errorf("%s:%d names %q, which exists on one machine only", name, i+1, m)
 			}
 		}
@@ -210,7 +220,7 @@ func TestStrangersPattern(t *testing.T) {
 		"internal/" + "home/x":                false,
 		"proxy." + "golang.org":               true,
 	} {
-		if got := strangers.MatchString(line); got != want {
+		if got := strangerIn([]byte(line)) != nil; got != want {
 			t.Errorf("strangers matches %q: %v, want %v", line, got, want)
 		}
 	}

@@ -67,7 +67,7 @@ func TestHintsNameRealPages(t *testing.T) {
 		for _, hint := range falseTopics(text) {
 			t.Errorf("%s names %q, which is no page or section; put the words of a search in quotes", name, hint)
 		}
-		if path.Ext(name) == ".md" {
+		if path.Ext(name) == ".md" || !strings.Contains(text, "docs/") {
 			continue
 		}
 		for _, m := range page.FindAllStringSubmatch(text, -1) {

@@ -174,16 +174,24 @@ func heavyLinks(t *testing.T, command string) []string {
 	return heavy
 }
 
-// strangers matches paths that exist on somebody's machine only, and hosts of package registries. It is put
+// The folders that exist on somebody's machine only, and the hosts of package registries. Those are put
 // together from pieces, so that this file doesn't match itself.
-var strangers = regexp.MustCompile(`(^|[^a-zA-Z0-9._/-])/` + `(work|farm|home|root)/` +
-	`|proxy\.` + `golang\.org|registry\.` + `npmjs\.org|deb\.` + `debian\.org`)
+var (
+	machineFolders = []string{"work/", "farm/", "home/", "root/"}
+	registryHosts  = []string{"proxy." + "golang.org", "registry." + "npmjs.org", "deb." + "debian.org"}
+	machinePath    = regexp.MustCompile(`(^|[^a-zA-Z0-9._/-])/(` + strings.Join(machineFolders, "|") + `)`)
+)
 
-// strangerIn returns the first match of strangers. The pattern is slow, so it reads only a line that has one of its words.
+// strangerIn returns a machine's path or a registry's host that the line names, or nil.
 func strangerIn(line []byte) []byte {
-	for _, word := range []string{"work/", "farm/", "home/", "root/", ".org"} {
-		if bytes.Contains(line, []byte(word)) {
-			return strangers.Find(line)
+	for _, host := range registryHosts {
+		if bytes.Contains(line, []byte(host)) {
+			return []byte(host)
+		}
+	}
+	for _, folder := range machineFolders {
+		if bytes.Contains(line, []byte(folder)) { // The pattern is too slow for every line.
+			return machinePath.Find(line)
 		}
 	}
 	return nil

@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/peers/witness"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // grown is what the copy has taken of the log so far.
@@ -144,7 +145,7 @@ func TestT45NoLogFillsTheDiskForOthers(t *testing.T) {
 	w.open()
 	// The junk comes in whole bundles. A growing one is stored again each time, and its old versions would fill this
 	// small disk until the next compaction.
-	const bundle, size = 256, 7_000
+	const bundle, size = tile.FullWidth, 7_000
 	var limit *mirror.LimitError
 	for taken := 0; !errors.As(w.follow(), &limit); taken++ {
 		if taken > 30 {

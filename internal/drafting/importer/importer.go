@@ -35,6 +35,7 @@ type importer struct {
 	answers []rowAnswer
 	// systemNames has the keys of Mapping.Systems.
 	systemNames map[string]bool
+	needsCounts bool // see Mapping.NeedsCounts
 
 	rep       *tally
 	ids       map[string]int // the line of the row that had an id first
@@ -64,6 +65,8 @@ func (in *Input) start(opt Options) (*importer, error) {
 		columns: map[mapping.Field][]*column{}, heads: map[string][]int{}, own: map[string]bool{}, ids: map[string]int{}, nicknames: map[string]int{}}
 	im.answers = in.rowAnswers()
 	im.isOSM = mapping.IsOpenStreetMap(in.Table)
+	// An observer counts such a row as one, because another total would pass for a change by the city.
+	im.needsCounts = in.Mapping.NeedsCounts(in.Table) && !opt.Quote
 	im.opt.Provenance = cmp.Or(opt.Provenance, declaration.ImportedByCity)
 	if in.register != nil {
 		im.lang, im.country = in.register.language, cmp.Or(in.register.country, opt.Country)

@@ -24,7 +24,7 @@ type group struct {
 	groupKey
 	*row
 	devices     uint64
-	isUncounted bool // some row is not known to be a device
+	isUncounted bool // some row's number of devices is not known
 	sites       []*declarationv1.Site
 	known       map[siteKey]*declarationv1.Site
 	seen        map[valueKey]int // where a value stands in row.given
@@ -199,7 +199,7 @@ func (g *group) addSite(r *row, s site, isPlace bool) {
 		devices = uint32(max(len(s.points), 1)) //nolint:gosec // a cell is shorter than that
 	}
 	g.devices += uint64(devices)
-	g.isUncounted = g.isUncounted || !r.is(mapping.Devices)
+	g.isUncounted = g.isUncounted || s.lacksCount || !r.is(mapping.Devices)
 	if !isPlace {
 		r.problem(r.valueOf("", mapping.Label, s.id), "it has neither a name nor a point: it counts as a device, and is no place")
 		r.loseSite()
@@ -237,7 +237,7 @@ func (g *group) addSite(r *row, s site, isPlace bool) {
 		return
 	}
 	sites := s.sites()
-	if len(sites) == 1 && !g.im.isPlain {
+	if len(sites) == 1 && !g.im.isPlain && !s.lacksCount {
 		g.known[key] = sites[0]
 	}
 	g.sites = append(g.sites, sites...)

@@ -25,6 +25,8 @@ type site struct {
 	direction *uint32
 	units     *uint32
 	details   *declarationv1.Site // nil unless the table keeps them
+	// lacksCount says that the row has no number where the list has a column of them.
+	lacksCount bool
 }
 
 // site reads the row's place. It returns false if the row has neither a label nor a point.
@@ -34,15 +36,8 @@ func (r *row) site() (s site, ok bool) {
 		s.id = r.siteText(v, maxSiteID, "deployment.sites")
 		r.id = s.id
 	}
-	if v, ok := r.firstSaid(mapping.SiteUnits); ok && !r.is(mapping.Devices) {
-		r.notUnderstood(v, "by your answer the row gives no number of devices")
-	} else if ok {
-		if n, err := cell.Count(v.text); err != nil {
-			r.notUnderstood(v, err.Error()+": the row counts as one device")
-		} else {
-			s.units = &n
-		}
-	}
+	s.units = r.siteUnits()
+	s.lacksCount = s.units == nil && r.im.needsCounts
 	if v, ok := r.firstSaid(mapping.Direction); ok {
 		if degrees, err := r.im.Mapping.LetterO.Directions(v.text); err != nil {
 			r.notUnderstood(v, err.Error())
@@ -63,6 +58,26 @@ func (r *row) site() (s site, ok bool) {
 		s.label = s.id
 	}
 	return s, s.label != "" || s.points != nil
+}
+
+// siteUnits returns the number of devices that the row gives for its place, or nil.
+func (r *row) siteUnits() *uint32 {
+	v, ok := r.firstSaid(mapping.SiteUnits)
+	if !ok {
+		return nil
+	}
+	n, err := cell.Count(v.text)
+	switch {
+	case !r.is(mapping.Devices):
+		r.notUnderstood(v, "by your answer the row gives no number of devices")
+	case err != nil && r.im.needsCounts:
+		r.notUnderstood(v, err.Error()+": the number of devices stays unknown")
+	case err != nil:
+		r.notUnderstood(v, err.Error()+": the row counts as one device")
+	default:
+		return &n
+	}
+	return nil
 }
 
 // firstSaid returns the first cell of a field that says something.

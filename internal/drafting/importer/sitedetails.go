@@ -134,5 +134,6 @@ func (s site) detailsKey() []byte {
 }
 
 // isOwnRow reports whether the row stays a site of its own although another says the same. A list
-// that keeps details and counts each row's devices is filed again with the rows that it had.
-func (s site) isOwnRow() bool { return s.details != nil && s.units != nil }
+// that keeps details and counts each row's devices is filed again with the rows that it had. An
+// unknown number of devices can't be added to another.
+func (s site) isOwnRow() bool { return s.details != nil && s.units != nil || s.lacksCount }

@@ -33,6 +33,8 @@ const (
 	DoubtSome   = "some"   // only some places say what will stand for their list
 	DoubtStored = "stored" // a country of transfer counts as one of storage
 
+	DoubtUncounted = "uncounted" // some places have no number of devices; see Mapping.Uncounted
+
 	DoubtCount   = "count"
 	DoubtStatus  = "status" // or an end
 	DoubtApart   = "apart"  // it tells rows apart that become one place
@@ -79,6 +81,7 @@ func (g *guesser) doubts(isGuessed bool) {
 			add(found)
 		}
 	}
+	g.doubtUncounted()
 }
 
 // IsGuess reports whether nobody vouches for a used column, whose head may mean something else.
@@ -277,7 +280,7 @@ func (d Doubt) Say(l *words.Language) words.Phrase {
 		page = words.Join(" ", question, value)
 	}
 	where := l.Say("unsure.where", "column", column, "line", strconv.Itoa(d.Line))
-	text := l.Say("unsure."+d.Why, "page", page, "column", column, "value", value, "where", where, "count", d.Sum)
+	text := l.Say("unsure."+d.Why, "page", page, "column", column, "value", value, "where", where, "count", d.Sum, "rows", d.Rows)
 	switch {
 	case d.Why == DoubtCount && d.Rows > 0:
 		return words.Join(" ", l.Say("unsure.one_each", "count", d.Rows), text)

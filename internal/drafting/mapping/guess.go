@@ -327,9 +327,9 @@ func (g *guesser) isRunning(col int, isHeaded bool) bool {
 	return isInOrder || isHeaded && isWhole
 }
 
-func (g *guesser) isOpenStreetMap() bool {
-	return IsOpenStreetMap(g.t) || g.t.Column("@id") >= 0
-}
+func (g *guesser) isOpenStreetMap() bool { return mayBeOpenStreetMap(g.t) }
+
+func mayBeOpenStreetMap(t *table.Table) bool { return IsOpenStreetMap(t) || t.Column("@id") >= 0 }
 
 // IsOpenStreetMap reports whether a table surely holds OpenStreetMap's data: it comes from Overpass,
 // or has heads that nobody else uses.

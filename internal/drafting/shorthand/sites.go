@@ -149,7 +149,10 @@ func account(file string, in *importer.Input, report *importer.Report) []string 
 	if lines == nil && in.IsPlainList() && in.Mapping.Encoding == "" {
 		return nil
 	}
-	how := fmt.Sprintf("%s: %d rows give %d places with %d devices", file, report.Rows, report.Places, report.Devices)
+	how := fmt.Sprintf("%s: %d rows give %d places", file, report.Rows, report.Places)
+	if report.Devices > 0 {
+		how += fmt.Sprintf(" with %d devices", report.Devices)
+	}
 	read := fmt.Sprintf("read as %s: %s", strings.TrimSpace(cmp.Or(in.Table.Encoding, in.Table.Container)+" "+in.Mapping.Coordinates), strings.Join(used, ", "))
 	return append([]string{how, read}, lines...)
 }

@@ -174,9 +174,21 @@ func (c *comparison) withDetails(p *pair, drafts []*draft.Draft, sites []*declar
 	return amended, c.noteDetails(p, details, sites)
 }
 
-// isUncounted reports whether the officer has said that a list's rows are not each one device.
-func (p *pair) isUncounted() bool {
-	return p.system != nil && p.system.Drafts[0].Body.GetDeployment().Units == nil
+// losesTotal reports whether nothing supports the total of a list any longer, once it has some sites.
+// A site keeps its number when its cell is emptied, and so still supports one.
+//
+// Releases up to 0.7.0 counted a row without a number as one device. Such a total stays until the
+// places are edited, because an unchanged table signs nothing.
+func (c *comparison) losesTotal(p *pair, sites []*declarationv1.Site, isEdited bool) bool {
+	switch {
+	case p.system == nil || p.system.Drafts[0].Body.GetDeployment().Units != nil:
+		return false
+	case c.in.Mapping.Restricts(mapping.Devices):
+		return true
+	}
+	lacksCount := slices.ContainsFunc(sites, func(s *declarationv1.Site) bool { return s.Units == nil })
+	hasPlaceless := slices.ContainsFunc(p.new, func(s *spot) bool { return s.key == "" })
+	return isEdited && (lacksCount || hasPlaceless)
 }
 
 // withoutCount takes a number of devices out of a list's record, if it only counted the rows.
@@ -185,7 +197,12 @@ func (c *comparison) withoutCount(p *pair, drafts []*draft.Draft) []*draft.Draft
 	for _, s := range p.sites {
 		rows += unitsOf(s)
 	}
-	if !p.isUncounted() || rows == 0 || p.record.Body.GetDeployment().GetUnits() != rows {
+	for _, s := range p.old {
+		if s.key == "" { // It is no place, and its devices are in the total.
+			rows += s.devices
+		}
+	}
+	if rows == 0 || p.record.Body.GetDeployment().GetUnits() != rows {
 		return drafts
 	}
 	drafts = c.amendment(p, drafts)

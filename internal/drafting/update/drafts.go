@@ -277,7 +277,10 @@ func (c *comparison) withSites(p *pair, drafts []*draft.Draft, choices Choices) 
 	if !isEdited && (p.system == nil || choices.Keep[p.record.Key()]) {
 		return drafts, nil
 	}
-	drafts = c.withoutCount(p, drafts)
+	losesTotal := c.losesTotal(p, e.out, isEdited)
+	if losesTotal {
+		drafts = c.withoutCount(p, drafts)
+	}
 	if !isEdited {
 		return c.withDetails(p, drafts, e.out)
 	}
@@ -290,7 +293,7 @@ func (c *comparison) withSites(p *pair, drafts []*draft.Draft, choices Choices) 
 		return nil, err
 	}
 	d := drafts[0]
-	if dep := d.Body.GetDeployment(); dep.Units != nil && !p.isUncounted() && !c.in.Mapping.Has(mapping.Units) {
+	if dep := d.Body.GetDeployment(); dep.Units != nil && !losesTotal && !c.in.Mapping.Has(mapping.Units) {
 		dep.Units = new(uint32(min(max(int64(dep.GetUnits())+int64(e.devices), 0), math.MaxInt32)))
 	}
 	dropSites(d.Body)

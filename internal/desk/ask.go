@@ -88,7 +88,7 @@ func (v *visit) resume() error {
 		case f.Batch.Changes() && f.rows == nil:
 			return f.overview()
 		case f.rows != nil && f.row == "":
-			return v.GoTo(f.Link("/table"))
+			return v.GoTo(leadOf(f))
 		}
 		for _, p := range f.Batch.Pages() {
 			if len(f.Batch.Open(p)) > 0 {

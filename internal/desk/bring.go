@@ -231,7 +231,7 @@ func (p *columnsPage) finish() error {
 // saveRows saves the new systems under a name, or under a free one like it.
 func (p *columnsPage) saveRows(name string) (next string, err error) {
 	f := &file{visit: p.visit, name: p.freeName(p.city(whileWriting), name), rows: p.result.rows}
-	return f.Link("/table"), f.saveWith(p.result.files, p.result.account)
+	return f.Link(""), f.saveWith(p.result.files, p.result.account)
 }
 
 // saveWith saves a draft with its new attachments, and with the account of the file that they all

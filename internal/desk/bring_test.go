@@ -33,6 +33,18 @@ func (b *tab) makeDrafts() *tab {
 	if b.press("Continue"); strings.Contains(b.text(), "This is what your choices give") {
 		b.press("Continue")
 	}
+	return b.toQuestions()
+}
+
+// toQuestions opens all questions about a table, if the desk has led past them.
+func (b *tab) toQuestions() *tab {
+	b.t.Helper()
+	if b.url.Query().Has("purpose") {
+		b.press(say("complete.purpose.skip"))
+	}
+	if strings.Contains(b.text(), say("update.uses.complete")) {
+		b.press(say("update.uses.complete"))
+	}
 	return b
 }
 
@@ -88,7 +100,7 @@ func TestDeskAccountsForEveryRowBeforeDraftsAndBeforeSigning(t *testing.T) {
 	}
 	shows(b)
 	o.hasNoDraft()
-	b.fill("What kind of system", "algorithm").press("Continue").finishTable().press("Check and sign")
+	b.fill("What kind of system", "algorithm").press("Continue").toQuestions().finishTable().press("Check and sign")
 
 	o.home = openDesk(t, t.TempDir(), o.dir, "--key", o.key, "--trust", o.Trust)
 	b = o.visit("drafts/list/check")
@@ -107,7 +119,7 @@ func TestDeskShowsANewAccountBeforeItMakesDrafts(t *testing.T) {
 	b := o.upload("list.csv", "Name;Xq\nBridge;soon\n").fill("What kind of system", "app", "Xq", "start").press("Continue")
 	b.shows(say("desk.columns.again"), "Xq: soon")
 	o.hasNoDraft()
-	b.press("Continue").shows("0 of 1 drafts")
+	b.press("Continue").toQuestions().shows("0 of 1 drafts")
 }
 
 func TestDeskMakesNoDraftOfWhatIsNoTable(t *testing.T) {
@@ -132,7 +144,7 @@ func TestDeskAsksWhatAFileDoesNotSettleAndRemembersIt(t *testing.T) {
 	o.ask("show", "dep/2", "--json").exit(t, 0, "IN_USE", "IMPORTED_BY_OTHERS")
 
 	b = o.upload("b.csv", heads+"Ferry;07/08/2022;Wound down;Roads office;\n").lacks("Which day is that?")
-	b.chosen("What kind of system", "algorithm", "Xq", "vendor", "Wound down", "retired", "Order of dates", "month-first").press("Continue").shows("0 of 1 drafts")
+	b.chosen("What kind of system", "algorithm", "Xq", "vendor", "Wound down", "retired", "Order of dates", "month-first").press("Continue").toQuestions().shows("0 of 1 drafts")
 	// A file's own proof counts more than what held for the last one.
 	o.upload("c.csv", heads+"Tram;07/08/2022;;Roads office;\nBus;31/08/2022;;Roads office;\n").chosen("Order of dates", "day-first")
 }
@@ -341,11 +353,11 @@ func TestDeskUnderstandsTheFormsAndFilesOfItsRelease(t *testing.T) {
 	t.Parallel()
 	o := startDesk(t, false)
 	o.post("bring", url.Values{"file": {"Xq,Yq,Zq\nGate,4.9,52.3\n"}, "format": {""}, "only": {""}})
-	o.post("columns", url.Values{"case": {"camera"}, "column": {"name", "longitude", "latitude"}}).shows("0 of 1 drafts", "Gate")
+	o.post("columns", url.Values{"case": {"camera"}, "column": {"name", "longitude", "latitude"}}).toQuestions().shows("0 of 1 drafts", "Gate")
 
 	const register = `{"algoritmes": [{"id": "1", "title": "Bijstand", "organisatie": "Gemeente Kanaalstad", "doel": "Hulp.", "impactassessment": "Ja"},
 		{"id": "2", "title": "Stemmen", "organisatie": "Gemeente Elders"}]}`
-	o.post("bring", url.Values{"file": {register}, "format": {"nl-algorithm-register"}, "only": {"kanaalstad"}}).shows("0 of 1 drafts", "Bijstand")
+	o.post("bring", url.Values{"file": {register}, "format": {"nl-algorithm-register"}, "only": {"kanaalstad"}}).toQuestions().shows("0 of 1 drafts", "Bijstand")
 	b := o.upload("nl.json", strings.ReplaceAll(register, "Kanaalstad", "Nergens")).shows("Dutch Algorithm Register").press("Continue").shows(say("desk.columns.open"))
 	b.fill("Your organisation's name", "Gemeente Elders").makeDrafts().shows("0 of 1 drafts", "Stemmen", "of another organisation (1)")
 
@@ -386,5 +398,5 @@ func TestDeskKeepsTheMenusThatChangeWithTheKindOfRows(t *testing.T) {
 	enter(menus[1], "site.address")
 	enter(menus[2], "text")
 	b.fill("Each row is", "places").press("Continue").answerTheTable()
-	b.visit(strings.TrimSuffix(b.url.String(), "/table")+"/check").shows("At the quay", "High").lacks("placeholder")
+	b.toQuestions().press("No time").shows("At the quay", "High").lacks("placeholder")
 }

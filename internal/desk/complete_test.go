@@ -24,7 +24,7 @@ func TestImportedRecordsAreCompletedTogether(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
-	o.upload("uses.csv", twoUses).press("Continue").press("Continue").sign()
+	o.upload("uses.csv", twoUses).press("Continue").sign()
 	b := o.visit("records").press(say("complete.title")).press("Continue")
 	for i := 0; i < 8 && strings.Contains(b.text(), "All rows"); i++ {
 		b.answerAllRows("NL")

@@ -324,7 +324,7 @@ func TestDeskCompletes300Rows(t *testing.T) {
 		b.press("Save")
 	}
 	b.shows(fmt.Sprintf("%d of %[1]d drafts are complete", rows)).press("Check and sign").
-		shows(fmt.Sprint("From your answers. Rows: ", rows), say("desk.check.tallies"), "Model 0, Model 1").sign()
+		shows(fmt.Sprint("Our guess from what you have said. Rows: ", rows), say("desk.check.tallies"), "Model 0, Model 1").sign()
 	t.Logf("%d rows: %d answers on %d pages, and the desk took %v", rows, answers, pages, time.Since(began).Round(time.Second))
 	o.ask("show", fmt.Sprint("dep/", rows)).exit(t, 0, fmt.Sprint("Model ", rows-1))
 	if strings.Contains(string(read(t, filepath.Join(o.dir, "ours.yaml"))), "secret") {
@@ -357,7 +357,7 @@ func TestDeskImportsWhatTheFileSays(t *testing.T) {
 			fill("Each row is", "systems").press("Show what").fill("What kind of system", "camera", "Name", "name", "East", "longitude", "North", "latitude").makeDrafts()
 	}
 	const known = "Station Square cameras,4.1,52.1\n"
-	bring(known + "North Gate,-2.28,53.45\n").shows(say("update.title")).press(say("update.new.go")).shows("0 of 1 drafts")
+	bring(known + "North Gate,-2.28,53.45\n").shows(say("update.title")).press(say("update.new.go")).toQuestions().shows("0 of 1 drafts")
 	saved := string(read(t, filepath.Join(o.dir, "list-new.yaml")))
 	if !regexp.MustCompile(`latitude(: "?53.45|_e7: 534500000)`).MatchString(saved) || strings.Contains(saved, "Municipalities Act") || strings.Contains(saved, "Public space office") {
 		t.Errorf("the draft is\n%s", saved)

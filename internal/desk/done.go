@@ -44,6 +44,10 @@ func (v *visit) done() error {
 	many := v.desk.folder().Exists(name + workspace.ExtReceipt + "s")
 	p := donePage{r.Proof.Index, v.desk.final[name] || r.Authority != nil, many, v.Public("/records/" + key), v.Link("/drafts/"+name+"/file", "receipt", "1"), nil}
 	if record := city.Find(subject); record != nil && record.Stands() {
+		if record.Statement.Provenance == declaration.ImportedByCity && v.HasImports() {
+			later := link{v.Say("desk.action.continue"), v.Link("/complete")}
+			p.Next = append(p.Next, task{Title: v.Say("complete.later"), Action: later})
+		}
 		d := record.Body.GetDeployment()
 		if d.GetSensesPeople() > 1 {
 			sign := task{Title: v.Say("desk.done.sign"), Action: link{v.Say("desk.action.print"), p.Page + "/sign"}}

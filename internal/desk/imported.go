@@ -9,6 +9,28 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
+// leadOf returns the page with which the work on a table goes on. Rows that say what they are for can
+// be signed as an import, so she is asked nothing else unless she chooses to complete them.
+func leadOf(f *file) string {
+	open := f.surveyed().open
+	switch {
+	case open == nil || !f.IsImport():
+		return f.Link("/table")
+	case f.rows.PurposeColumn(open) != nil:
+		return f.visit.Link("/drafts/"+f.name+"/table", onlyPurpose, "1")
+	}
+	return f.Link("/check")
+}
+
+// onlyPurpose is the parameter with which the table asks only what its systems do.
+const onlyPurpose = "purpose"
+
+// IsImport reports whether the request is about a table with new rows that are not yet the city's
+// own declarations.
+func (f *file) IsImport() bool {
+	return f.IsTable() && !f.Batch.Changes() && slices.ContainsFunc(f.rows, (*interview.Batch).IsAdoptable)
+}
+
 // stayImported lets a change of an imported record be signed although the record is still incomplete.
 // Otherwise an answer that has become untrue would stay public until all others are known.
 func (v *visit) stayImported() error {

@@ -41,6 +41,8 @@ type tablePage struct {
 	Only     *link        // the row of a table that has no other
 	// Continues says that the officer comes from the page before, and has read what they share.
 	Continues bool
+	// IsShort says that the page asks only what the rows need before they are signed as an import.
+	IsShort bool
 }
 
 type tableRow struct {
@@ -76,13 +78,13 @@ func (v *visit) table() error {
 	}
 	p := &tablePage{file: f, Seal: sealOf(f.content), Action: v.desk.base + v.Here()}
 	p.Continues = v.R.URL.Query().Has("saved")
-	if query := v.R.URL.Query(); f.rows.DataUses() > 0 && !f.Batch.Changes() && !v.Posted() && !p.Continues && !query.Has("question") && !f.rows.IsComplete() {
-		return v.show(http.StatusOK, "uses", v.Say("update.uses.title"), p) // Its own words answer a resident, so nothing need be asked.
-	}
+	p.IsShort = v.R.URL.Query().Has(onlyPurpose)
 	columns, err := p.columns()
 	switch {
 	case err != nil:
 		return err
+	case p.IsShort && columns == nil:
+		return v.GoTo(f.Link(""))
 	case !v.Posted():
 		f.keep(false)
 		return p.show(http.StatusOK, columns, nil)
@@ -116,6 +118,9 @@ func (p *tablePage) take(columns []interview.Column) error {
 	}
 	if len(mistakes) == 0 {
 		p.keep(false)
+		if p.IsShort {
+			return p.GoTo(leadOf(p.file))
+		}
 		return p.GoTo(p.visit.Link("/drafts/"+p.name+"/table", "saved", "1"))
 	}
 	// The good answers are saved, so the page shows only the columns with mistakes.
@@ -130,10 +135,13 @@ func (p *tablePage) show(status int, columns []interview.Column, mistakes map[st
 		p.Only, most = new(p.rowLink(0)), maxStacked
 	}
 	columns = interview.FirstColumns(columns, most)
-	if p.Now == nil && len(columns) > 0 {
+	if p.Now == nil && len(columns) > 0 && !p.IsShort {
 		p.Step = p.Say("desk.table.step", "step", columns[0].Step, "all", interview.Steps)
 	}
 	p.fill(columns, mistakes)
+	if p.IsShort {
+		return p.visit.show(status, "table", p.Say("complete.purpose"), p)
+	}
 	if p.Now != nil {
 		return p.visit.show(status, "table", p.Say("desk.table.again"), p)
 	}
@@ -147,6 +155,9 @@ func (p *tablePage) IsLong() bool { return len(p.Rows) > fewRows }
 // the same answer.
 func (p *tablePage) columns() ([]interview.Column, error) {
 	query := p.R.URL.Query()
+	if p.IsShort {
+		return p.rows.PurposeColumn(p.surveyed().open), nil
+	}
 	if !query.Has("question") {
 		return p.surveyed().open, nil
 	}
@@ -249,7 +260,7 @@ func (p *tablePage) fill(columns []interview.Column, mistakes map[string]words.P
 		p.Heads = append(p.Heads, p.cell(c, c.Question, allRows, mistakes, menus))
 	}
 	for i, b := range p.rows {
-		if p.Now == nil && len(mistakes) == 0 && len(columns) > 0 && p.isAhead(i, columns[0]) {
+		if p.Now == nil && !p.IsShort && len(mistakes) == 0 && len(columns) > 0 && p.isAhead(i, columns[0]) {
 			p.Ahead++
 		}
 		if slices.ContainsFunc(columns, func(c interview.Column) bool { return c.Rows[i] != nil }) {
@@ -268,7 +279,7 @@ func (p *tablePage) fill(columns []interview.Column, mistakes map[string]words.P
 			p.Rows = append(p.Rows, row)
 			continue
 		}
-		if p.Now != nil {
+		if p.Now != nil || p.IsShort {
 			continue
 		}
 		switch state := p.surveyed().states[i]; {

@@ -153,7 +153,7 @@ func (o *workplace) bringAtDesk(d drawnTable) string {
 	}
 	b.because("The review.").sign()
 	if d.kind != "places" {
-		b.press(say("desk.action.continue"))
+		b.press(say("update.new.go")).toQuestions()
 		b.visit(strings.TrimSuffix(b.url.String(), "/table") + "/check").sign()
 	}
 	return shown

@@ -95,7 +95,7 @@ func TestDeskSignsTheDifferencesOfATable(t *testing.T) {
 	// The missing row got no yes, and the new one waits in its draft.
 	o.upload("register.csv", next).counts("New1No longer in the file1Unchanged2").shows(say("update.new.drafted")).
 		press(say("desk.sign.button"))
-	b.press(say("update.new.go")).shows("0 of 1 drafts", "Zoo cameras").finishTable().press("Check and sign").typePassphrase(passphrase).sign()
+	b.press(say("update.new.go")).toQuestions().shows("0 of 1 drafts", "Zoo cameras").finishTable().press("Check and sign").typePassphrase(passphrase).sign()
 	b = o.upload("register.csv", next).counts("No longer in the file1Unchanged3")
 	b.because("Taken down.").typePassphrase(passphrase).press(say("desk.sign.button")).shows(say("update.nothing"))
 	b.tick("Park cameras").typePassphrase(passphrase).sign()

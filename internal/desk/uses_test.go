@@ -30,11 +30,10 @@ func TestDeskTakesARecordOfProcessingToItsFiling(t *testing.T) {
 		b.lacks("contract not signed yet", "camera 12 broken")
 	}
 
-	// These are seven pages, and the file and the passphrase are the only values.
+	// These are six pages, and the file and the passphrase are the only values.
 	o := startDesk(t, true)
 	b := o.upload(name, file).shows("Data uses25", "Filled cells")
-	b.press("Continue").shows(say("update.uses.title"), "Internal notes")
-	showsAll(b.press("Continue"), transfers)
+	showsAll(b.press("Continue").shows(say("complete.first"), "Internal notes"), transfers)
 	b.typePassphrase(passphrase).sign()
 	b = o.visit("filings").press("processing activities")
 	showsAll(b.visit(b.url.Path+"?as=html"), purpose, transfers, retention)
@@ -61,7 +60,7 @@ func TestDeskCompletesATableOfDataUses(t *testing.T) {
 	t.Parallel()
 	const rows = "Processing activity;Purpose of processing;Retention period\nPayroll;Paying staff;7 years after leaving\nBurials;Recording graves;See the schedule\n"
 	o := startDesk(t, false)
-	o.upload("list.csv", rows).makeDrafts().press(say("update.uses.complete")).finishTable().press("Check and sign").sign()
+	o.upload("list.csv", rows).makeDrafts().finishTable().press("Check and sign").sign()
 	o.ask("show", "use/2", "--json").exit(t, 0, "CITY_OWN", "See the schedule")
 	o.upload("list.csv", edited(rows, " after leaving", "")).counts("Changed1Unchanged1").because("Shorter.").sign()
 }

@@ -201,7 +201,7 @@ func TestErasedTextNeedsAYesOfItsOwn(t *testing.T) {
 	}
 	b := o.bringCameras(rows).makeDrafts().shows(say("update.doubt.erased_or_private"))
 	b.because("Review.").press(say("desk.sign.button")).shows(say("update.nothing"))
-	b.tick("Ferries").press(say("update.new.go")).shows("0 of 1 drafts", "Ferries")
+	b.tick("Ferries").press(say("update.new.go")).toQuestions().shows("0 of 1 drafts", "Ferries")
 	o.command(rows, "--confirm", "new/nothing").exit(t, 2, "no row")
 	o.command(rows, "--confirm", "new/ferries").exit(t, 0, "In the log")
 	o.command(rows).exit(t, 0, "Nothing to publish")

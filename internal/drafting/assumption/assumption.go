@@ -71,7 +71,7 @@ const (
 	rowsField = "rows"
 )
 
-// IsNote reports whether a draft's note is an open question.
+// IsNote reports whether a draft's note is an open question, or lists what the desk has filled in.
 func IsNote(u draft.Unknown) bool { return u.Why == why }
 
 // About returns what an import assumes of a table as a whole.

@@ -49,14 +49,14 @@ func (b *Batch) settle(before derivations) derivations {
 		for _, old := range before {
 			next := now.at(old.path).values
 			if !slices.Equal(next, old.values) && !b.wasPublished(old.path) && slices.Equal(b.get(old.path), old.values) && (next != nil || b.isNew(old.path)) {
-				b.set(old.path, next...)
+				fillIn(b, old.path, now.at(old.path))
 				changed = true
 			}
 		}
 		for _, d := range now {
 			isMissed := b.isNew(d.path) && d.path != "deployment.units" // Places need not be devices.
 			if (isMissed || before.at(d.path).values == nil) && !b.has(d.path) {
-				b.set(d.path, d.values...)
+				fillIn(b, d.path, d)
 				changed = true
 			}
 		}
@@ -77,23 +77,6 @@ func (b *Batch) isNew(path string) bool {
 	first, _ := cutStep(path)
 	d := b.draftAt(first.Name)
 	return d != nil && (d.Operation == declaration.Publish || b.isCompletion())
-}
-
-// Source says where a question's answer comes from. It returns nil if the officer gave it.
-func (b *Batch) Source(q *Question) words.Phrase { return b.sourceIn(b.derive(), q) }
-
-func (b *Batch) sourceIn(all derivations, q *Question) words.Phrase {
-	if q.Widget == Group {
-		q = q.Beside[0]
-	}
-	path := q.path
-	if q.id == "rights" {
-		path += "[0].term"
-	}
-	if d := all.at(path); d.values != nil && slices.Equal(b.get(path), d.values) {
-		return d.from
-	}
-	return nil
 }
 
 func (b *Batch) derive() derivations {
@@ -173,12 +156,12 @@ func later(date string, months int) string {
 }
 
 func (b *Batch) deriveSystem(all *derivations) {
-	answers, usual := b.l.Say("desk.from.answers"), b.l.Say("desk.from.usual")
+	answers, guess, usual := fromAnswers(b), b.l.Say("complete.from.guess"), b.l.Say("desk.from.usual")
 	all.add(nil, "deployment.purpose_text", b.first("deployment.summary"))
 	if purpose, ok := lookup(b.first("deployment.purpose")); ok && !isFromTable(b) {
-		all.add(answers, "deployment.sectors", cmp.Or(sectors[purpose.Code], "city_management"))
+		all.add(guess, "deployment.sectors", cmp.Or(sectors[purpose.Code], "city_management"))
 	} else if ok && !slices.Contains(ofSeveralSectors, purpose.Code) && !hasCell(b, "sector") {
-		all.add(answers, "deployment.sectors", sectors[purpose.Code])
+		all.add(guess, "deployment.sectors", sectors[purpose.Code])
 	}
 	start, end := b.first("deployment.starts_on"), b.first("deployment.ends_on")
 	switch {
@@ -186,7 +169,7 @@ func (b *Batch) deriveSystem(all *derivations) {
 	case start > b.today():
 		all.add(answers, "deployment.status", "planned")
 	case start != "" || b.has("deployment.start_unknown"):
-		all.add(answers, "deployment.status", "in_use")
+		all.add(guess, "deployment.status", "in_use") // It may have ended since.
 	}
 	if b.has("deployment.status") && !isFromTable(b) {
 		review := min(later(max(start, b.today()), 12), later(b.today(), publication.MaxReviewMonths))
@@ -233,7 +216,7 @@ func (b *Batch) deriveService(all *derivations) {
 
 // deriveData describes the data of a system or a service.
 func (b *Batch) deriveData(all *derivations) {
-	own, answers, main := b.own(), b.l.Say("desk.from.answers"), b.Drafts[0].Kind()
+	own, answers, main := b.own(), fromAnswers(b), b.Drafts[0].Kind()
 	what := map[bool]string{true: "video", false: "data"}[b.isCamera()]
 	if (main == declaration.Deployment || main == declaration.Service) && b.has("0.name") {
 		all.add(nil, "data_use.name", clip(own.Text("desk.text.name."+what, "name", b.first("0.name")), 100))

@@ -10,7 +10,7 @@ import (
 )
 
 // This file holds what follows for a table's row. Nobody reads each of many rows, so nothing is filled in
-// because it is usual: a value follows from her answers, her table or the law, or else it is asked.
+// because it is usual: a value is inferred from her answers, her table or the law, or else it is asked.
 
 // isFromTable reports whether the batch is a row of a table, or completes one that was published as it is.
 func isFromTable(b *Batch) bool { return b.imported() || b.Completes(b.Drafts[0]) }
@@ -49,18 +49,18 @@ func namesPartner(b *Batch) bool {
 
 // inferHandling is assumeHandling for a table's row.
 func inferHandling(b *Batch, all *derivations) {
-	answers := b.l.Say("desk.from.answers")
+	guess := b.l.Say("complete.from.guess")
 	isFirstHand := slices.Contains([]string{"data_subject", "sensor", "controller_records"}, b.first("data_use.source"))
 	if isFirstHand && !b.isPlatform() && !namesPartner(b) && !hasCell(b, "collected_by") {
-		all.add(answers, "data_use.collected_by", "government")
+		all.add(guess, "data_use.collected_by", "government")
 	}
 	isKeptByCity := slices.Contains([]string{"local", "city_cloud"}, b.first("data_use.storage[0].where"))
 	if isKeptByCity && !b.isPlatform() && b.first("data_use.collected_by") == "government" && !hasCell(b, "architecture") {
-		all.add(answers, "data_use.architecture", "government_central")
+		all.add(guess, "data_use.architecture", "government_central")
 	}
 	isCompelled := slices.Contains([]string{"statutory_request", "court_order"}, b.first(access+".authorisation"))
 	if isCompelled && b.has(policeLaw+".citation") {
-		all.add(answers, policeLaw+".term", "DPV_LEGAL_BASIS:LegalObligation")
+		all.add(guess, policeLaw+".term", "DPV_LEGAL_BASIS:LegalObligation")
 	}
 }
 

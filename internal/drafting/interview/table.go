@@ -2,6 +2,7 @@ package interview
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -142,6 +143,24 @@ func (t Table) Columns() (out []Column) {
 	return out
 }
 
+// PurposeColumn returns the open question what a system does, for the rows that say nothing of
+// their purpose. It returns nil if there are none. open is what Columns has returned.
+func (t Table) PurposeColumn(open []Column) []Column {
+	at := slices.IndexFunc(open, func(c Column) bool { return c.Name == "deployment.summary" })
+	if at < 0 {
+		return nil
+	}
+	c := open[at]
+	c.Rows = maps.Clone(c.Rows)
+	maps.DeleteFunc(c.Rows, func(i int, _ *Question) bool {
+		return t[i].has("deployment.purpose_text") || t[i].has("deployment.purpose") || hasCell(t[i], "purpose", "summary")
+	})
+	if len(c.Rows) == 0 {
+		return nil
+	}
+	return []Column{c}
+}
+
 // FirstColumns returns at most n columns for one page. It keeps a step together, or else a topic. A draft can't hold the answer
 // "nothing else" without the rest of its step, and the desk would guess the second half of a topic, such as a store's country.
 func FirstColumns(all []Column, n int) []Column {
@@ -191,7 +210,7 @@ func (t Table) Tallies() (out []Tally) {
 	for _, alike := range t.byShape() {
 		pages := t[alike[0]].Pages()
 		for _, i := range alike {
-			row, derived := t[i], t[i].derive()
+			row, filled := t[i], filledIn(t[i])
 			for _, p := range pages {
 				for _, q := range p.Questions {
 					if q.Name == "deployment.name" || q.Name == "data_use.name" {
@@ -202,7 +221,7 @@ func (t Table) Tallies() (out []Tally) {
 						continue
 					}
 					if p.ID == Facts {
-						tally.From = row.sourceIn(derived, q)
+						tally.From = sourceIn(filled, q)
 					}
 					k := key{q.Name, joined(tally.Values)}
 					if _, known := places[k]; !known {

@@ -185,7 +185,8 @@ test("a spreadsheet is completed in a table", async (t) => {
   for (const question of await page.locator("fieldset.needed:has([name^='rows.'])").all()) {
     await question.getByText(/Facial recognition/.test(await question.locator("legend").innerText()) ? /^No, or/ : /^Yes/).click();
   }
-  await o.press("Continue", /0 of 4 drafts are complete/);
+  await o.press("Continue", /You can sign this now/);
+  await o.press("First answer what the file does not say", /0 of 4 drafts are complete/);
   for (const name of [/Bridge/, /Bin/, /Facial/]) await page.getByRole("row", { name }).getByRole("combobox").first().selectOption({ index: 1 });
   await o.press("Save these answers", /Go on with only the rows that have this answer \(3\)/);
   await o.press("Go on with only", /0 of 3 drafts are complete/);

@@ -64,8 +64,9 @@ test("an officer publishes her table", async (t) => {
   }
   await press(page, "Show what my changes do", /What is left out, and why/);
   await picture(page, "columns");
-  await press(page, "Continue", /0 of 3 drafts/);
+  await press(page, "Continue", /You can sign this now/);
 
+  await press(page, "First answer what the file does not say", /0 of 3 drafts/);
   await picture(page, "questions");
   await press(page, "No time?", /Parking permit check/);
 

@@ -126,7 +126,8 @@ test("an officer keeps her spreadsheet, signs its difference, and files her reco
   await bring("first", register, /What may the public see/);
   await page.getByLabel("What kind of system").selectOption("camera");
   for (const question of await page.locator("fieldset.needed:has([name^='rows.'])").all()) await question.getByText("Yes", { exact: true }).click();
-  await she.press("Continue", /0 of 3 drafts/);
+  await she.press("Continue", /You can sign this now/);
+  await she.press("First answer what the file does not say", /0 of 3 drafts/);
   while (await page.locator("tr.all").count()) {
     await answerAll(page);
     await she.press("Save these answers", /drafts are complete/);

@@ -1,0 +1,119 @@
+package stopfile
+
+import (
+	"crypto/rand"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
+)
+
+// ExtDamaged follows the name of a damaged file that was set aside.
+const ExtDamaged = ".damaged"
+
+// MaxLeftOut is how many left-out rows and values a list takes. Erasures don't count.
+const MaxLeftOut = 20_000
+
+// ErrFull means that some left-out rows were not added, because of MaxLeftOut.
+var ErrFull = fmt.Errorf("the stop list holds at most %d left-out rows", MaxLeftOut)
+
+// File is the place of a city's list. Of two calls at once, one may lose its entries.
+type File struct{ Path, City string }
+
+// Read returns the list, which is empty if there is no file, and never nil. With
+// stoplist.ErrDamaged it has the entries that could be read.
+func (f File) Read() (*stoplist.List, error) {
+	l, _, err := f.read()
+	return l, err
+}
+
+func (f File) read() (*stoplist.List, []byte, error) {
+	content, err := userfile.Read(f.Path, stoplist.MaxBytes)
+	if errors.Is(err, fs.ErrNotExist) {
+		return stoplist.New(f.City), nil, nil
+	}
+	if err != nil {
+		return stoplist.New(f.City), nil, fmt.Errorf("reading the stop list: %w", err)
+	}
+	l, err := stoplist.Parse(f.City, content)
+	if err != nil {
+		err = fmt.Errorf("reading the stop list %s: %w", f.Path, err)
+	}
+	return l, content, err
+}
+
+// Merge adds the entries that the file lacks, and settles those with some IDs. A damaged file stays damaged.
+func (f File) Merge(entries []stoplist.Entry, settle ...string) error {
+	l, content, err := f.read()
+	isDamaged := errors.Is(err, stoplist.ErrDamaged)
+	if err != nil && !isDamaged {
+		return err
+	}
+	lacking := l.Lacks(entries)
+	isChanged := l.Merge(lacking...)
+	for _, id := range settle {
+		isChanged = l.Settle(id) || isChanged
+	}
+	switch {
+	case !isChanged:
+		return nil
+	case isDamaged:
+		return f.write(f.Path, l.AppendToDamaged(content, lacking))
+	}
+	return f.write(f.Path, l.Format())
+}
+
+// Mend makes a whole file of what can be read of a damaged one. Call it after the entries of a whole
+// list were merged. The damaged file is kept beside it.
+func (f File) Mend() error {
+	l, content, err := f.read()
+	if !errors.Is(err, stoplist.ErrDamaged) {
+		return err
+	}
+	if err := f.write(f.Path+ExtDamaged, content); err != nil {
+		return err
+	}
+	return f.write(f.Path, l.Format())
+}
+
+func (f File) write(path string, content []byte) error {
+	if len(content) > stoplist.MaxBytes {
+		return fmt.Errorf("the stop list would be larger than %d MiB", stoplist.MaxBytes>>20)
+	}
+	err := os.MkdirAll(filepath.Dir(path), 0o700)
+	if err == nil {
+		err = durable.WriteFile(path, content, 0o600)
+	}
+	if err != nil {
+		return fmt.Errorf("saving the stop list: %w", err)
+	}
+	return nil
+}
+
+// Stamp gives an ID and a day to those of some new entries that a list lacks, and returns them. With
+// ErrFull it returns those that fit.
+func Stamp(l *stoplist.List, entries []stoplist.Entry, now time.Time) (stamped []stoplist.Entry, err error) {
+	room := MaxLeftOut - len(slices.DeleteFunc(l.Held(), func(e stoplist.Entry) bool { return e.Kind.IsErased() }))
+	for _, e := range l.Unlisted(entries) {
+		if !e.Kind.IsErased() {
+			room--
+		}
+		if !e.Kind.IsErased() && room < 0 {
+			err = ErrFull
+			continue
+		}
+		var id [stoplist.IDSize / 2]byte
+		_, _ = rand.Read(id[:]) // It never fails.
+		e.ID, e.Day = hex.EncodeToString(id[:]), now.UTC().Format(time.DateOnly)
+		stamped = append(stamped, e)
+	}
+	return stamped, err
+}

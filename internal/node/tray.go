@@ -33,6 +33,7 @@ const (
 type complaints struct {
 	site   *site
 	tray   *tray.Tray
+	stops  *stopList
 	now    func() time.Time
 	logger *slog.Logger
 	wake   wake.Signal
@@ -41,7 +42,8 @@ type complaints struct {
 
 func newComplaints(s *site, now func() time.Time, logger *slog.Logger) *complaints {
 	t := tray.New(tray.Options{Dir: s.cfg.Tray, City: s.cfg.City, Sign: s.signer.SignTicket, Now: now})
-	return &complaints{s, t, now, logger.With(slog.String("origin", s.origin)), wake.New(), wake.New()}
+	logger = logger.With(slog.String("origin", s.origin))
+	return &complaints{s, t, newStopList(s.cfg, logger), now, logger, wake.New(), wake.New()}
 }
 
 // run appends the daily lists until ctx ends.
@@ -111,6 +113,8 @@ func (c *complaints) serveTray(w http.ResponseWriter, r *http.Request) {
 	}
 	var page ticket.TrayPage
 	switch {
+	case req.Stop != nil:
+		page.Stop, err = c.stops.answer(req.Stop)
 	case req.Erase != "":
 		err = c.tray.Erase(req.Erase)
 	case req.Reject != "":
@@ -121,6 +125,8 @@ func (c *complaints) serveTray(w http.ResponseWriter, r *http.Request) {
 		page, err = c.read(r.Context(), req.After)
 	}
 	switch {
+	case errors.Is(err, errBadEntry):
+		http.Error(w, err.Error(), http.StatusBadRequest)
 	case errors.Is(err, tray.ErrNotFound):
 		http.Error(w, err.Error(), http.StatusNotFound)
 	case req.Reject != "" && errors.Is(err, fs.ErrNotExist):

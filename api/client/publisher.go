@@ -67,7 +67,7 @@ func idOf(d *draft.Draft) sourceID { return sourceID{d.Kind(), d.Body.GetSourceI
 // values, and the folder put.receipts. Close the publisher after use.
 func (l *Log) Publisher(ctx context.Context, dir string, key []byte, passphrase string) (*Publisher, error) {
 	folder := office.Folder(dir)
-	o := &office.Office{Now: time.Now, Rand: rand.Reader, Web: func() (*client.Web, error) { return l.nodes.Web(l.opts.Node) }}
+	o := &office.Office{Now: time.Now, Rand: rand.Reader, SkipsStopList: true, Web: func() (*client.Web, error) { return l.nodes.Web(l.opts.Node) }}
 	settings, err := folder.ReadFile(shorthand.WorkspaceFile)
 	if err == nil {
 		o.Workspace, err = shorthand.ParseWorkspace(settings)

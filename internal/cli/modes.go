@@ -11,7 +11,7 @@ import (
 
 const (
 	nodeFlags    = "node grpc trust root "
-	signingFlags = "key passphrase-file yes final wait allow-secrets "
+	signingFlags = "key passphrase-file yes final wait allow-secrets allow-erased "
 	ownCity      = "key request, key retire, member change, member leave, change-request, alliance leave"
 )
 
@@ -58,15 +58,19 @@ func officeModes() []app.Mode {
 		{On: "new", When: inAlliance, Idle: "node trust", Why: "the record is read from the alliance"},
 		{On: "validate", When: app.With("rules"), Idle: "expand workspace", Why: "--rules only lists the rules"},
 		{On: "withdraw, reinstate", When: namesFile, Idle: "reason", Why: "the reason in the file is published"},
-		{On: "approve", When: noArgs, Idle: "yes reject", Why: "without a batch's id, the tray is only listed"},
+		{On: "approve", When: noArgs, Idle: "yes reject allow-erased", Why: "without a batch's id, the tray is only listed"},
 		{On: "approve", When: app.With("reject"), Idle: "yes", Why: "--reject asks nothing"},
+		{On: "approve", When: app.With("reject"), Idle: "allow-erased", Why: "--reject publishes nothing"},
+		{On: "erase", When: app.With("forget"), Idle: "ground authority citation reason emergency with-notices again all-revisions dir final wait allow-secrets", Why: "--forget erases and publishes nothing"},
+		{On: "erase", When: noArgs, Idle: "yes", Why: "without a record or an id, the stop list is only shown"},
+		{On: "erase, withdraw", When: always, Idle: "allow-erased", Why: "erased words never hold this up"},
 		{On: "complaint tray, complaint erase", When: always, Idle: "grpc", Why: "the tray is reached over HTTP"},
 		{On: "import", When: noArgs, Why: "without a format and a file, the formats are only listed",
 			Idle: nodeFlags + signingFlags + "workspace out only as mapping retrieved by-city by-others force dry-run reason withdraw withdraw-missing keep confirm add-words complete"},
-		{On: "import", When: app.With("dry-run"), Idle: signingFlags, Why: "--dry-run signs and publishes nothing"},
+		{On: "import", When: app.With("dry-run"), Idle: "key passphrase-file yes final wait allow-secrets", Why: "--dry-run signs and publishes nothing"},
 		{On: "filing", When: noArgs, Idle: nodeFlags + "workspace lang year drafts force", Why: "without a kind, the kinds are only listed"},
 		{On: "filing", When: app.Without("out"), Idle: "force", Why: "it goes with --out"},
-		{On: "observe run", When: app.With("allow-secrets"), Idle: "allow-secrets", Why: "an observer copies what a register has published"},
+		{On: "observe run", When: always, Idle: "allow-secrets allow-erased", Why: "an observer copies what a register has published"},
 		{On: "observe try", After: true, When: unused("node"), Idle: nodeFlags, Why: "there was nothing published to compare with, so no node was asked"},
 	}
 }

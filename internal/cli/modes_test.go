@@ -66,8 +66,8 @@ func (b *flagBench) split(line string) []string {
 	return strings.Fields(strings.NewReplacer(
 		"$TOWN", b.town.url, "$ALLIANCE", b.url, "$OFFICER", "--key=officer.key",
 		"$MEMBER", "--root=root.json --city=jp-minato --key=jp-minato-officer-1.key --out=act.json",
-		"$PUBLISHING", "allow-secrets final grpc key node passphrase-file root trust wait workspace yes",
-		"$UNSENT", "allow-secrets final passphrase-file yes", // These lines stop at the question.
+		"$PUBLISHING", "allow-erased allow-secrets final grpc key node passphrase-file root trust wait workspace yes",
+		"$UNSENT", "allow-erased allow-secrets final passphrase-file yes", // These lines stop at the question.
 	).Replace(line))
 }
 

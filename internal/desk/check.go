@@ -9,6 +9,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -47,6 +48,8 @@ type checkPage struct {
 	Owed           []task
 	Shared         []words.Phrase
 	Signing        *frame.Signing // nil while the draft can't be signed
+
+	erased []office.Result // see findErased
 }
 
 // section is the answers of one page.
@@ -264,6 +267,7 @@ func (v *visit) check() error {
 	}
 	if p.findProblems(); p.Problems == nil && v.Offline() == nil && f.row == "" && !f.IsFilingsOnly() {
 		p.Signing = v.signing(f.seal())
+		offerAllowing(v, p.Signing, p.erased)
 	}
 	if v.Posted() {
 		if v.Offline() != nil { // The page advises a reload. Redirect, so that a reload can't sign.
@@ -363,6 +367,7 @@ func (p *checkPage) findProblems() {
 		return
 	}
 	rowOf := p.rows.RowOf()
+	findErased(p, rowOf)
 	for _, problem := range b.Mentions() {
 		p.Doubts = append(p.Doubts, p.linkTo(problem, rowOf))
 	}

@@ -90,9 +90,10 @@ type Desk struct {
 	first    start.Progress
 	whole    string // the origin of a log that had all of the folder's receipts
 	closed   bool
-	own      map[string]string // for a state of shared files, the one into which this desk has changed it
-	final    map[string]bool   // the drafts whose receipts the witnesses have signed
-	finished map[string]bool   // see countFinished
+	own      map[string]string         // for a state of shared files, the one into which this desk has changed it
+	final    map[string]bool           // the drafts whose receipts the witnesses have signed
+	finished map[string]bool           // see countFinished
+	erasures map[string]*erasureResult // by record
 }
 
 // known is what the node last said.
@@ -145,6 +146,7 @@ func (v *visit) inOffice(ctx context.Context, f func(*office.Office) error) erro
 		return v.desk.hinted(err)
 	}
 	defer o.Node.Close()
+	o.Home, o.Allowed = v.desk.folder(), v.R.PostForm["erased"]
 	return v.desk.hinted(f(o))
 }
 

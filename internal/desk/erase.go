@@ -30,6 +30,12 @@ type erasePage struct {
 	Partial      []*version // they keep a part of the words
 	LostProofs   words.Phrase
 	WhoServes    words.Phrase
+	HasStops     bool // the order adds to the stop list
+
+	// ticksAll says that the desk ticks each version that has the words, because she has just typed them.
+	ticksAll bool
+	// proposesKeeping says that the desk has ticked "keep", and not she.
+	proposesKeeping bool
 }
 
 // version is a revision whose text may be erased.
@@ -60,10 +66,13 @@ func (v *visit) erase() error {
 	if err != nil {
 		return err
 	}
+	result := resultOfErasure(v.desk, o.Subject)
 	if o.isUnfinished() {
+		result.isDue = true
 		return o.finish()
 	}
 	p := &erasePage{order: o}
+	p.propose()
 	for _, ground := range []declarationv1.ErasureGround{
 		declarationv1.ErasureGround_ERASURE_GROUND_PERSONAL_DATA,
 		declarationv1.ErasureGround_ERASURE_GROUND_LEGAL_DUTY,
@@ -79,13 +88,20 @@ func (v *visit) erase() error {
 	if err != nil {
 		return err
 	}
+	if p.proposesKeeping && !slices.ContainsFunc(found.Chosen, func(r *erasure.Revision) bool { return r.HasWholeWords }) {
+		o.R.PostForm.Del("keep")
+	}
 	isSearched := found.Warnings.Of(erasure.RevisionsUnsearched) == nil
 	if found.Chosen == nil && o.R.PostForm.Has("seal") && isSearched { // The button was pressed twice.
-		return o.GoTo(o.Address())
+		return o.GoTo(o.Address() + "?signed=1")
 	}
 	if err := p.showFound(found); err != nil {
 		return err
 	}
+	if !o.Posted() && !o.Returned() && p.HasOrdered() && (result.isDue || o.R.URL.Query().Has("signed")) {
+		return p.showResult(found)
+	}
+	result.isDue = false
 	plan, err := erasure.Plan(found, p.typedOrder(found), p.desk.opts.Now())
 	if repeat, ok := errors.AsType[*erasure.RepeatError](err); ok {
 		label := map[string]string{"reason": "order.erase.reason", "authority": "order.erase.authority", "citation": "order.law"}[repeat.Field]
@@ -103,7 +119,22 @@ func (v *visit) erase() error {
 		return err
 	}
 	p.showPlan(found, plan)
+	if o.R.PostForm.Has("seal") && !o.R.PostForm.Has("back") {
+		result.traces, result.words = plan.Traces, p.Typed("words")
+	}
 	return o.carryOut(p, p.open(found), plan.Drafts)
+}
+
+// propose fills in the form for words that she has just typed: the versions that have them go, and
+// their records stay. What she changes afterwards holds, because the form says which words it was filled in for.
+func (p *erasePage) propose() {
+	sought := p.Typed("words")
+	if sought == "" || !p.R.PostForm.Has("searched") || sought == p.Typed("searched") {
+		return
+	}
+	p.ticksAll = p.R.PostForm.Has("back") || !p.R.PostForm.Has("version")
+	p.proposesKeeping = !p.Chosen("keep", "1")
+	p.R.PostForm.Set("keep", "1")
 }
 
 // find searches the log for what the form says.
@@ -139,6 +170,9 @@ func boxOf(r *erasure.Revision) string {
 }
 
 func (p *erasePage) isTicked(r *erasure.Revision) bool {
+	if p.ticksAll && r.IsPublic() && r.HasWholeWords {
+		return true
+	}
 	box := boxOf(r)
 	return box != "" && (p.Chosen("version", box) || slices.Contains(strings.Fields(p.Typed("also")), box))
 }
@@ -227,6 +261,7 @@ func (p *erasePage) showPlan(found *erasure.Found, plan *erasure.Proposal) {
 	for _, id := range plan.Duties {
 		p.Marks = append(p.Marks, p.ruleText(found.Book, id, false))
 	}
+	p.stops, p.HasStops = plan.Stops, plan.Stops != nil
 	p.MarksUnknown = plan.Warnings.Of(erasure.DutiesUnknown) != nil
 	p.LostProofs = plan.LostProofs(p.Language)
 	p.WhoServes = p.Say("order.served.soon")

@@ -3,21 +3,17 @@ package desk
 import (
 	"archive/zip"
 	"cmp"
-	"io/fs"
 	"net/http"
-	"os"
 	"path"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/goccy/go-yaml"
 
-	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/office/erasure"
 	"github.com/cityproof/cityproof/internal/office/workspace"
-	"github.com/cityproof/cityproof/internal/register/spelling"
 )
 
 // filesPage is the data of templates/files.html. It stands in for a file manager.
@@ -63,7 +59,8 @@ func showFiles(v *visit) (err error) {
 		p.Bundles = slices.DeleteFunc(p.Bundles, func(b *bundle) bool { return !slices.Contains(v.R.PostForm["bundle"], b.Name) })
 	}
 	if p.Words != "" {
-		p.Bundles = slices.DeleteFunc(p.Bundles, func(b *bundle) bool { return !b.narrow(folder, p.Words) })
+		found, _ := erasure.Traces{Phrases: []string{p.Words}}.Search(folder) // A served folder is small.
+		p.Bundles = slices.DeleteFunc(p.Bundles, func(b *bundle) bool { return !b.narrow(found) })
 	}
 	switch {
 	case answer == "download":
@@ -94,12 +91,10 @@ func bundlesIn(folder workspace.Folder) (all []*bundle, _ error) {
 	entries, err := folder.List(".")
 	byName := map[string]*bundle{}
 	for _, e := range entries {
-		name, _, _ := strings.Cut(e.Name(), ".")
 		if e.Name() == shorthand.WorkspaceFile {
 			continue
-		} else if name == "" || workspace.IsSetting(e.Name()) {
-			name = e.Name()
 		}
+		name := bundleOf(e.Name())
 		if byName[name] == nil {
 			byName[name] = &bundle{Name: name}
 			all = append(all, byName[name])
@@ -120,36 +115,27 @@ func (b *bundle) HasSecret() bool {
 	return slices.ContainsFunc(b.Files, func(name string) bool { return path.Ext(name) == ".secret" })
 }
 
-// narrow keeps the files that have some words in their name or their text, and reports whether there are any.
-func (b *bundle) narrow(folder workspace.Folder, sought string) bool {
-	finder, _ := spelling.NewFinder("*" + sought + "*") // It finds a phrase that is too long for the word lists, too.
-	var found []string
-	for _, top := range slices.Concat(b.Files, b.Folders) {
-		_ = fs.WalkDir(os.DirFS(string(folder)), top, func(name string, _ fs.DirEntry, _ error) error {
-			content, unread := folder.ReadFile(name) // It may be a subfolder.
-			if r, err := receipt.Parse(content); err == nil {
-				content = r.Body
-			}
-			if text := strings.NewReplacer(`\n`, " ", `\"`, `"`).Replace(string(content)); unread == nil && (finder.In(name) || utf8.Valid(content) && finder.In(text)) {
-				found = append(found, name)
-			}
-			return nil
-		})
+// narrow keeps those of its files that a search has found, and reports whether there are any.
+func (b *bundle) narrow(found []string) bool {
+	b.Files = slices.DeleteFunc(slices.Clone(found), func(file string) bool { return bundleOf(file) != b.Name })
+	b.Folders = nil
+	return len(b.Files) > 0
+}
+
+// bundleOf returns the name of the bundle that has a file, which may lie in a subfolder.
+func bundleOf(file string) string {
+	top, _, _ := strings.Cut(file, "/")
+	name, _, _ := strings.Cut(top, ".")
+	if name == "" || workspace.IsSetting(top) {
+		return top
 	}
-	// Without its receipt a draft would look unpublished, and without its mark public.
-	for _, ext := range []string{workspace.ExtReceipt, workspace.ExtPending, workspace.ExtFilingsOnly} {
-		if draft := folder.File(b.Name); slices.Contains(found, b.Name+ext) && !slices.Contains(found, draft) && folder.Exists(draft) {
-			found = append(found, draft)
-		}
-	}
-	b.Files, b.Folders = found, nil
-	return found != nil
+	return name
 }
 
 func deleteBundles(folder workspace.Folder, all []*bundle) error {
 	for _, b := range all {
 		names := slices.Concat(b.Files, b.Folders)
-		if i := slices.Index(names, folder.File(b.Name)); i > 0 { // The draft goes first; see narrow.
+		if i := slices.Index(names, folder.File(b.Name)); i > 0 { // The draft goes first, or it would look unpublished.
 			names[0], names[i] = names[i], names[0]
 		}
 		for _, name := range names {

@@ -78,6 +78,7 @@ type published struct {
 	Change, Sign string
 	Correct      string // the page of its texts, or ""
 	Withdrawn    bool
+	Erase        string // empty for a colleague
 }
 
 func (p *homePage) readComing(ctx context.Context, view *index.View) (err error) {
@@ -425,7 +426,10 @@ func (v *visit) published(city *interview.City) (out []published) {
 			continue
 		}
 		page := v.Public("/records/" + s.City + "/" + s.Subject.String())
-		row := published{link{city.Name(r.Body, v.Language), page}, words.Capital(v.Kind(string(s.Subject.Kind))), v.Day(s.DeclaredAt), v.Link("/change/" + s.Subject.String()), "", "", !r.Stands()}
+		row := published{link{city.Name(r.Body, v.Language), page}, words.Capital(v.Kind(string(s.Subject.Kind))), v.Day(s.DeclaredAt), v.Link("/change/" + s.Subject.String()), "", "", !r.Stands(), ""}
+		if !v.Served.IsColleague() {
+			row.Erase = v.Link("/erase/" + s.Subject.String())
+		}
 		if r.Stands() && !s.Provenance.Imported() { // A change of an imported record must complete it.
 			row.Correct = v.Link("/change/"+s.Subject.String(), "page", interview.Texts)
 		}

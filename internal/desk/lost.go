@@ -67,6 +67,9 @@ func showLost(v *visit) (err error) {
 	} else if len(ticked) > 0 && p.Signing != nil {
 		err = v.inOffice(ctx, func(o *office.Office) error {
 			sent := o.Resend(ctx, v.desk.opts.Folder, ticked)
+			for _, l := range ticked {
+				offerAllowing(v, p.Signing, stoppedIn(l.Err))
+			}
 			p.Sent, v.desk.known.at = len(sent.Files), time.Time{}
 			v.desk.opts.Access.AwaitWitnesses(ctx, sent.Files)
 			return nil

@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -29,6 +30,8 @@ type order struct {
 	Name    words.Phrase
 	// Signing is set once the form is complete. The page then shows what will happen, and signs it.
 	Signing *frame.Signing
+
+	stops []stoplist.Entry // of an erasure
 }
 
 // pendingOrder matches the file of an order that is signed and not yet in the log.
@@ -109,8 +112,10 @@ func (o *order) carryOut(page any, open []words.Phrase, drafts []*draft.Draft) e
 
 // send signs and sends the drafts, and reports whether they are signed.
 func (o *order) send(drafts []*draft.Draft) bool {
+	source := office.Composed(o.desk.opts.Folder, o.verb, o.Subject, drafts...)
+	source.Stops = o.stops
 	// The result of publish is of no use here, because the receipt may be that of an earlier order.
-	o.publish(o.fileName(), office.Composed(o.desk.opts.Folder, o.verb, o.Subject, drafts...), o.Signing)
+	o.publish(o.fileName(), source, o.Signing)
 	return o.Trouble == nil && !o.Signing.Wrong || o.isUnfinished()
 }
 

@@ -3,8 +3,11 @@ package desk_test
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+
+	"golang.org/x/net/html"
 
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
@@ -35,6 +38,12 @@ func TestDeskErasesTheVersionsThatWereTicked(t *testing.T) {
 
 	b := o.erasing("dep/1", "Deployment, version 1").lacks(say("order.erase.stands")).press(say("order.back"))
 	b.fill(say("order.erase.words"), "film  THE square").press(say("desk.search.button")).shows("have these words: 4")
+	b.press("Continue").shows("Data use, version 1", say("order.erase.kept"), say("stop.notice")).lacks(say("order.erase.missed")).press(say("order.back"))
+	for _, input := range elements(b.doc, "input") { // What she unticks stays so.
+		if attr(input, "type") == "checkbox" && attr(input, "value") != "dep/1@1" {
+			input.Attr = slices.DeleteFunc(input.Attr, func(a html.Attribute) bool { return a.Key == "checked" })
+		}
+	}
 	b.press("Continue").shows(say("order.erase.missed"), "Data use, version 1")
 	o.ask("show", "dep/1", "--revision", "1").exit(t, 0, "They film the square.")
 	again := b.pressing(say("desk.sign.button"))

@@ -108,6 +108,7 @@ func (v *visit) publish(name string, source *office.Source, s *frame.Signing) bo
 	if broken, ok := errors.AsType[*office.RulesError](err); ok {
 		v.Trouble = v.brokenRules(broken)
 		s.Secret = slices.ContainsFunc(broken.Problems, func(r office.Result) bool { return r.Rule == office.SecretRule })
+		offerAllowing(v, s, broken.Problems)
 	} else if private, ok := errors.AsType[*office.PrivateError](err); ok {
 		v.Trouble = &frame.Trouble{Text: v.Say("desk.kept.repeated"), Items: []words.Phrase{words.Own(private.Error(), "en")}}
 	} else if errors.Is(err, errUnanswered) {
@@ -132,6 +133,8 @@ func (v *visit) brokenRules(e *office.RulesError) *frame.Trouble {
 			why = v.Say("desk.wrong.rule", "rule", v.Say(id), "english", why)
 		} else if p.Rule == office.SecretRule {
 			why = v.Say("unsure.secret", "where", p.Field)
+		} else if p.Rule == office.ErasedRule {
+			why = sayErased(v, p)
 		}
 		t.Items = append(t.Items, v.Say("pages.pair", "name", city.Name(p.Draft.Body, v.Language), "value", why))
 	}

@@ -22,6 +22,7 @@ type waitingPage struct {
 	Signing *frame.Signing
 	Open    bool // the tray was read
 	Done    bool
+	Stopped string // the id of the batch that has erased words
 	Batches []shownBatch
 }
 
@@ -46,6 +47,8 @@ func (v *visit) waiting() error {
 			reject := v.R.PostFormValue("reject") != ""
 			if err := decide(ctx, o, id, reject); err != nil {
 				v.Trouble, status = v.TroubleOf("desk.error.refused", v.desk.hinted(err)), http.StatusConflict
+				p.Stopped = id
+				offerAllowing(v, p.Signing, stoppedIn(err))
 			} else {
 				p.Done = !reject
 			}

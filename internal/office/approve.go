@@ -32,6 +32,13 @@ type Batch struct {
 	Stuck error
 }
 
+func (b *Batch) entries() (all []changes.Entry) {
+	for _, r := range b.Records {
+		all = append(all, changes.Entry{Statement: r.Statement, Body: r.Body})
+	}
+	return all
+}
+
 var errOwnBatch = errors.New("you have signed this yourself, so a colleague must approve it")
 
 // Waiting reads and verifies the batches in the node's tray.
@@ -82,10 +89,14 @@ func (o *Office) Batch(ctx context.Context, id string) (*Batch, error) {
 	return found[0], nil
 }
 
-// Approve signs and publishes a batch, and returns the index of its first entry.
+// Approve signs and publishes a batch, and returns the index of its first entry. It refuses erased
+// words with an *ErasedError.
 func (o *Office) Approve(ctx context.Context, b *Batch) (first uint64, err error) {
 	if b.Stuck != nil {
 		return 0, refusal(b.Stuck, "nothing was signed; --reject takes the batch out of the tray")
+	}
+	if err := o.checkSigned(ctx, o.ExchangeStopList(ctx), nil, b.entries()...); err != nil {
+		return 0, err
 	}
 	var signed []draft.Submission
 	for _, r := range b.Records {
@@ -114,9 +125,7 @@ func (o *Office) Reject(ctx context.Context, b *Batch) error {
 // compare works out what a batch changes. The first officer's notice says that too, but may be wrong.
 func (o *Office) compare(ctx context.Context, b *Batch) (stuck error) {
 	seen := map[declaration.Subject]bool{}
-	var entries []changes.Entry
 	for _, r := range b.Records {
-		entries = append(entries, changes.Entry{Statement: r.Statement, Body: r.Body})
 		stuck = cmp.Or(stuck, o.checkFollows(ctx, r.Statement, seen))
 		if e := r.Statement.Erasure(r.Body); e != nil {
 			what, err := o.erased(ctx, r.Body.GetNotice().GetAbout(), e.Leaf)
@@ -125,7 +134,7 @@ func (o *Office) compare(ctx context.Context, b *Batch) (stuck error) {
 		}
 	}
 	log := NewHistory(ctx, o.Node)
-	b.Changes = changes.ExplainBatch(entries, log)
+	b.Changes = changes.ExplainBatch(b.entries(), log)
 	return cmp.Or(stuck, log.Err())
 }
 

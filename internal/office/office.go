@@ -16,7 +16,7 @@ type Office struct {
 	Key       *signingkey.Key
 	Workspace shorthand.Workspace
 	// Home is the workspace's folder. Prepare looks there for private drafts, and in each source's own
-	// folder. It may be empty if all sources lie in it.
+	// folder. It also has the copy of the stop list. It may be empty if all sources lie in it.
 	Home Folder
 	// Web returns the node's HTTP address, where its tray is. Only the tray's methods call it.
 	Web func() (*client.Web, error)
@@ -25,6 +25,14 @@ type Office struct {
 	Rand io.Reader
 	// AllowSecrets says that a person wants links with passwords or access tokens published.
 	AllowSecrets bool
+	// AllowErased says that a person wants words published that the stop list has, because they mean a namesake.
+	AllowErased bool
+	// Allowed does that only for some, each as the Value of a Result has it.
+	Allowed []string
+	// SkipsStopList is for a program, which has nobody to allow a namesake. Nothing is then exchanged or checked.
+	SkipsStopList bool
+	// Warn gets English sentences about a stop list that is damaged, or could not be exchanged. It may be nil.
+	Warn func(text string)
 	// Ask puts to the officer a question that the import of a table has left open. It is nil where
 	// nobody attends, and the import's assumption then holds.
 	Ask func(*Source, assumption.Assumption) (yes bool, err error)

@@ -115,8 +115,9 @@ const maxSkew = 4 * time.Minute
 
 // Prepare applies the sources' amendments to the records in the log, numbers the drafts, and checks
 // them with the rules that need only the record. If they take several batches, it also runs the
-// rules that look at other records. It changes the drafts, and sends nothing. It refuses what is
-// only for filings, and a copy of that with a *PrivateError.
+// rules that look at other records. It changes the drafts, and sends none. It refuses what is
+// only for filings, and a copy of that with a *PrivateError. It exchanges the stop list, and what
+// that stops is among the problems.
 //
 // The plan is never nil. With an error it holds the parts before the one that failed, and Send
 // refuses it.
@@ -137,12 +138,16 @@ func (o *Office) Prepare(ctx context.Context, sources ...*Source) (_ *Plan, err 
 	}
 	free := &numbers{ctx: ctx, client: o.Node}
 	ahead := newOutlook(NewHistory(ctx, o.Node))
+	stops := o.newStopping(o.stopListFor(ctx, sources), ahead.log)
 	for _, s := range sources {
 		skipped, err := o.findPublished(ctx, s, len(sources) == 1)
 		part := &Part{Source: s, Skipped: skipped}
 		if err == nil && skipped == nil {
 			plan.begun = append(plan.begun, part)
 			err = o.prepare(ctx, part, free, ahead)
+		}
+		if err == nil && skipped == nil {
+			err = o.checkStopped(part, stops)
 		}
 		if err != nil {
 			return plan, err

@@ -2,6 +2,7 @@ package office
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"crypto/sha256"
@@ -16,24 +17,26 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
 // Resend signs lost records again, with their numbers, texts and effective dates, and saves the new
 // receipts under the old names. It goes on after one that fails, and sets its Err. Attached files are
-// looked for in dir.
+// looked for in dir. A record with erased words gets an *ErasedError.
 func (o *Office) Resend(ctx context.Context, dir string, lost []*Lost) (sent Receipts) {
+	list := o.exchange(ctx, cmp.Or(o.Home, Folder(dir)), nil)
 	for len(lost) > 0 {
 		n := 1 // Records that link to each other were signed in one breath, and must arrive together.
 		for n < min(len(lost), 2*maxChunk) && lost[n].index == lost[n-1].index+1 && lost[n].Statement.DeclaredAt.Sub(lost[n-1].Statement.DeclaredAt) <= time.Second &&
 			!slices.ContainsFunc(lost[:n], func(l *Lost) bool { return l.Statement.Subject == lost[n].Statement.Subject }) {
 			n++
 		}
-		err := o.resend(ctx, dir, lost[:n], &sent)
+		err := o.resend(ctx, dir, list, lost[:n], &sent)
 		for _, l := range lost[:n] {
 			if l.Err = err; err != nil && n > 1 && !errors.Is(err, client.ErrWaiting) {
-				l.Err = o.resend(ctx, dir, []*Lost{l}, &sent)
+				l.Err = o.resend(ctx, dir, list, []*Lost{l}, &sent)
 			}
 			if l.Err != nil && strings.Contains(l.Err.Error(), "this very body was erased") {
 				l.Err = errors.Join(errors.New("a colleague has erased it, so delete its draft and its receipt"), writePublic(l.File+extErased, nil))
@@ -44,7 +47,10 @@ func (o *Office) Resend(ctx context.Context, dir string, lost []*Lost) (sent Rec
 	return sent
 }
 
-func (o *Office) resend(ctx context.Context, dir string, batch []*Lost, sent *Receipts) error {
+func (o *Office) resend(ctx context.Context, dir string, list *StopList, batch []*Lost, sent *Receipts) error {
+	if err := o.checkLost(ctx, dir, list, batch); err != nil {
+		return err
+	}
 	var subs []draft.Submission
 	for _, l := range batch {
 		sub, err := o.signAgain(ctx, l)
@@ -68,6 +74,26 @@ func (o *Office) resend(ctx context.Context, dir string, batch []*Lost, sent *Re
 		err, sent.Files = errors.Join(err, unsaved), append(sent.Files, batch[i].File)
 	}
 	return err
+}
+
+// checkLost refuses words that were erased after the records were first signed.
+func (o *Office) checkLost(ctx context.Context, dir string, list *StopList, batch []*Lost) error {
+	var entries []changes.Entry
+	var attached []*declarationv1.Attachment
+	for _, l := range batch {
+		entries = append(entries, changes.Entry{Statement: l.Statement, Body: l.Body})
+		attached = append(attached, declaration.Attachments(declaration.Joined(l.Body))...)
+	}
+	files := func(sum [sha256.Size]byte) ([]byte, error) {
+		i := slices.IndexFunc(attached, func(a *declarationv1.Attachment) bool { return bytes.Equal(a.GetSha256(), sum[:]) })
+		if i >= 0 {
+			if data := o.findAttachment(dir, attached[i]); data != nil {
+				return data, nil
+			}
+		}
+		return nil, os.ErrNotExist
+	}
+	return o.checkSigned(ctx, list, files, entries...)
 }
 
 func (o *Office) signAgain(ctx context.Context, l *Lost) (none draft.Submission, err error) {

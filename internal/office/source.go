@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
 )
 
 // Source is one file of declarations. It is published atomically if it fits in one batch.
@@ -32,6 +33,8 @@ type Source struct {
 	// Unsaved has the private drafts that an update would rewrite before it sends these. Only a dry
 	// run sets it, and Prepare takes them for the files of the same names.
 	Unsaved []update.PrivateFile
+	// Stops are the entries that an erasure adds to the stop list. Send adds them before it signs.
+	Stops []stoplist.Entry
 
 	listed bool // found by listing a folder, not named by the user
 	resend bool // nobody has seen the drafts, so only what is signed already may be sent

@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/erasure"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
@@ -33,6 +34,7 @@ again, and gets the receipts.`,
 	p.Connection.Flags(cmd)
 	p.keyFlags.flags(cmd)
 	cmd.Flags().BoolVar(&p.yes, "yes", false, "do not ask before signing")
+	p.flagAllowErased(cmd)
 	cmd.Flags().BoolVar(&reject, "reject", false, "take the batch out of the tray without signing it")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		ctx := cmd.Context()
@@ -117,5 +119,8 @@ func (p *Publisher) approve(ctx context.Context, a *app.App, o *office.Office, b
 		return err
 	}
 	a.Say("In the log, from entry %d on. Your colleague gets the receipts by sending it again.", first)
+	if b.Erases != nil {
+		p.sayFilesLeft(a, erasure.TracesOfBatch(b, p.home))
+	}
 	return nil
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
@@ -31,6 +32,7 @@ type eraser struct {
 	revision                                           uint32
 	ground, authority, citation, reason, without       string
 	emergency, withNotices, again, keeps, allRevisions bool
+	forgets                                            bool
 }
 
 func eraseCommand(a *app.App) *cobra.Command {
@@ -54,12 +56,19 @@ Notices of change and yearly reports may quote the text. The command lists them,
 and asks whether to erase them in the same step. With --yes they stay, unless
 you add --with-notices.
 
+A fingerprint of what is erased goes on the city's private stop list, which keeps
+every officer from publishing it again by mistake. With --forget, the command
+erases nothing: it deletes the entries of a record from that list, or the entry
+with an id. Without an argument, --forget shows what the list holds.
+
 Grounds: court_order, legal_duty, personal_data. Nodes that copy the log obey at
 once for personal_data and with --emergency, and otherwise after 14 days.`,
-		Args:    cobra.ExactArgs(1),
-		Example: `  cityproof erase dep/17 --ground court_order --authority "Rechtbank Den Haag" --reason "…"`,
+		Example: `  cityproof erase dep/17 --ground court_order --authority "Rechtbank Den Haag" --reason "…"
+  cityproof erase --forget
+  cityproof erase --forget dep/17`,
 	}
-	e.Flags(cmd)
+	e.flagsWithJSON(cmd)
+	cmd.Flags().BoolVar(&e.forgets, "forget", false, "erase nothing, and delete a record's or a row's entry from the stop list")
 	cmd.Flags().Uint32Var(&e.revision, "revision", 0, "which revision (default: the newest)")
 	cmd.Flags().StringVar(&e.ground, "ground", "", "court_order, legal_duty or personal_data")
 	cmd.Flags().StringVar(&e.authority, "authority", "", "who orders it")
@@ -71,14 +80,25 @@ once for personal_data and with --emergency, and otherwise after 14 days.`,
 	cmd.Flags().BoolVar(&e.again, "again", false, "order it again, on another ground or with another key, for copies that still serve it")
 	cmd.Flags().StringVar(&e.without, "keep-without", "", "keep the record, with […] in place of these `words`")
 	cmd.Flags().BoolVar(&e.allRevisions, "all-revisions", false, "with --keep-without, erase every revision that has the words")
-	for _, name := range []string{"ground", "authority", "reason"} {
-		_ = cmd.MarkFlagRequired(name)
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		if e.forgets {
+			return cobra.MaximumNArgs(1)(cmd, args)
+		}
+		for _, name := range []string{"ground", "authority", "reason"} { // Cobra checks these after the arguments.
+			_ = cmd.MarkFlagRequired(name)
+		}
+		return cobra.ExactArgs(1)(cmd, args)
 	}
+	cmd.MarkFlagsMutuallyExclusive("forget", "keep-without")
+	cmd.MarkFlagsMutuallyExclusive("forget", "revision")
 	cmd.MarkFlagsMutuallyExclusive("keep-without", "revision")
 	cmd.MarkFlagsMutuallyExclusive("all-revisions", "again")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if e.forgets {
+			return forget(cmd.Context(), a, &e.Publisher, args)
+		}
 		e.keeps = cmd.Flags().Changed("keep-without")
-		return e.run(cmd.Context(), a, args[0])
+		return e.withJSON(a, func(a *app.App) error { return e.run(cmd.Context(), a, args[0]) })
 	}
 	return cmd
 }
@@ -115,9 +135,27 @@ func (e *eraser) run(ctx context.Context, a *app.App, subject string) error {
 	warnOfDuties(a, found.Book, plan)
 	a.Say("%s", a.Fit(plan.LostProofs(words.English()).String()))
 	e.sayWhoServes(a, plan)
-	return runPublish(ctx, a, &e.Publisher, ".", func(shorthand.Workspace) ([]*office.Source, error) {
-		return []*office.Source{office.Composed(e.dir, "erase", found.Named.Statement.Subject.String(), plan.Drafts...)}, nil
-	})
+	return e.carryOut(ctx, a, found.Named.Statement.Subject.String(), plan)
+}
+
+// carryOut publishes an order, and ends on its result.
+func (e *eraser) carryOut(ctx context.Context, a *app.App, subject string, plan *erasure.Proposal) error {
+	if plan.Stops != nil {
+		a.Say("%s", a.Fit(words.English().Text("stop.notice")+" For that, use cityproof erase --forget "+subject+"."))
+	}
+	source := office.Composed(e.dir, "erase", subject, plan.Drafts...)
+	source.Stops = plan.Stops
+	err := readAndPublish(ctx, a, &e.Publisher, ".", func(shorthand.Workspace) ([]*office.Source, error) { return []*office.Source{source}, nil })
+	switch {
+	case errors.Is(err, client.ErrWaiting):
+		a.Say("Nothing is erased until a colleague has signed.")
+	case err == nil:
+		a.Say("The erasure is in the log.")
+	case !e.hasSent: // Otherwise only the witnesses are missing.
+		return err
+	}
+	e.sayFilesLeft(a, plan.Traces)
+	return err
 }
 
 // find searches the log. It fails where a flag asks for more than could be searched.

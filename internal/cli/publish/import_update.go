@@ -47,7 +47,7 @@ func (u *updating) flags(cmd *cobra.Command) {
 
 // checkFlags refuses the flags that would do nothing. Somebody who gives --yes expects to publish.
 func (u *updating) checkFlags(cmd *cobra.Command) error {
-	useless := []string{"dry-run", "reason", "withdraw", "withdraw-missing", "keep", "confirm", "add-words", "complete", "allow-secrets",
+	useless := []string{"dry-run", "reason", "withdraw", "withdraw-missing", "keep", "confirm", "add-words", "complete", "allow-secrets", "allow-erased",
 		"yes", "final", "wait", "key", "passphrase-file", "node", "grpc", "trust", "root"}
 	problem, hint := "--%s needs --update", "add --update; without it, import only writes drafts for cityproof publish"
 	if u.isOn {

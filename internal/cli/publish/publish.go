@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -53,6 +54,7 @@ type Publisher struct {
 	keyFlags
 	yes                 bool
 	final, allowSecrets bool
+	allowErased         bool
 	wait                time.Duration
 	asJSON              bool
 	result              *publishedJSON // nil without --json
@@ -63,6 +65,8 @@ type Publisher struct {
 	// hasShownChanges is set by import --update, which has listed them by row.
 	hasShownChanges bool
 	hasNotedLost    bool
+	hasSent         bool // all of a plan is in the log
+	warned          []string
 
 	client *client.Client
 	key    *signingkey.Key
@@ -76,8 +80,13 @@ func (p *Publisher) Flags(cmd *cobra.Command) {
 	p.keyFlags.flags(cmd)
 	cmd.Flags().BoolVar(&p.yes, "yes", false, "do not ask before publishing")
 	cmd.Flags().BoolVar(&p.allowSecrets, "allow-secrets", false, "publish links that hold a password or an access token")
+	p.flagAllowErased(cmd)
 	cmd.Flags().BoolVar(&p.final, "final", false, "wait until the witnesses have signed, and put that into the receipts")
 	cmd.Flags().DurationVar(&p.wait, "wait", time.Minute, "how long to wait for the witnesses")
+}
+
+func (p *Publisher) flagAllowErased(cmd *cobra.Command) {
+	cmd.Flags().BoolVar(&p.allowErased, "allow-erased", false, "publish words that were erased, because here they mean somebody else")
 }
 
 // readAndPublish reads, checks, confirms and sends declarations. It looks for the workspace starting at
@@ -133,7 +142,14 @@ func (p *Publisher) connect(ctx context.Context, a *app.App) (err error) {
 // office returns the office with p's open key and connection.
 func (p *Publisher) office(a *app.App) *office.Office {
 	o := a.Session().Office(p.client, p.key, connect.Options(p.Connection), p.ws)
-	o.Home, o.AllowSecrets = p.home, p.allowSecrets
+	o.Home, o.AllowSecrets, o.AllowErased = p.home, p.allowSecrets, p.allowErased
+	warn := o.Warn
+	o.Warn = func(text string) { // One command may exchange the stop list several times.
+		if !slices.Contains(p.warned, text) {
+			p.warned = append(p.warned, text)
+			warn(text)
+		}
+	}
 	return o
 }
 
@@ -186,6 +202,7 @@ func (p *Publisher) Publish(ctx context.Context, a *app.App, sources ...*office.
 	if err != nil {
 		return stopped(a, plan, printRefusal(a, receipts, office.AdviseTrust(err)))
 	}
+	p.hasSent = true
 	printReceipts(a, plan, receipts)
 	if !p.final {
 		return nil

@@ -18,6 +18,8 @@ type publishedJSON struct {
 	Published []placeJSON   `json:"published"`
 	Skipped   []skippedJSON `json:"skipped"`
 	Problems  []failureJSON `json:"problems"`
+	// FilesLeft names the files that still have what erase has erased.
+	FilesLeft []string `json:"files_left,omitempty"`
 }
 
 type placeJSON struct {
@@ -39,15 +41,20 @@ func (p *Publisher) flagsWithJSON(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&p.asJSON, "json", false, "print what was published, skipped or refused as JSON, and all else to standard error")
 }
 
-// runPublish calls readAndPublish. It prints JSON after an error too, because some records may be in the log by then.
+// runPublish calls readAndPublish, and prints the result if --json asks for it.
 func runPublish(ctx context.Context, a *app.App, p *Publisher, near string, read func(shorthand.Workspace) ([]*office.Source, error)) error {
+	return p.withJSON(a, func(a *app.App) error { return readAndPublish(ctx, a, p, near, read) })
+}
+
+// withJSON runs a command that publishes. It prints JSON after an error too, because some records may be in the log by then.
+func (p *Publisher) withJSON(a *app.App, run func(*app.App) error) error {
 	if !p.asJSON {
-		return readAndPublish(ctx, a, p, near, read)
+		return run(a)
 	}
 	p.result = &publishedJSON{Published: []placeJSON{}, Skipped: []skippedJSON{}, Problems: []failureJSON{}}
 	aside := a.ToStderr()
 	defer aside.Nodes.Close()
-	err := readAndPublish(ctx, aside, p, near, read)
+	err := run(aside)
 	unprinted := a.PrintResult(p.result)
 	return cmp.Or(err, unprinted)
 }

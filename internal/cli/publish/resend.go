@@ -38,7 +38,7 @@ erasure that the log lacks is ordered again. The old receipts are kept as .lost.
 		}
 		files, err := office.ReceiptsIn(dir)
 		if err == nil {
-			p.ws, err = app.FindWorkspace(p.Workspace, dir)
+			err = p.findWorkspace(dir)
 		}
 		if err == nil {
 			err = p.connect(ctx, a)

@@ -80,4 +80,12 @@ type Signing struct {
 	Wrong        bool
 	MayHaveSheet bool
 	Secret       bool // the officer may allow a link with a password or a token
+	Stopped      []Stopped
+}
+
+// Stopped is the box by which the officer allows something that the stop list holds back.
+type Stopped struct {
+	Words     string
+	Label     words.Phrase
+	IsAllowed bool
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/profile"
 )
 
 // Dial connects to the node that the options or the workspace name. It checks the node's answers with the first of
@@ -135,6 +136,7 @@ func (s *Session) memberWithoutHead(ctx context.Context, v *root.Root, origin, c
 func (s *Session) Office(node *client.Client, key *signingkey.Key, c Options, ws shorthand.Workspace) *office.Office {
 	web := func() (*client.Web, error) { return s.Nodes.Web(cmp.Or(c.Node, ws.Node)) }
 	o := &office.Office{Node: node, Key: key, Workspace: ws, Web: web, Now: s.Now, Rand: s.Rand}
+	o.Warn = func(text string) { s.Warn(profile.Warning{Code: "stop_list", Text: text}) }
 	if c.Workspace != "" {
 		o.Home = office.Folder(filepath.Dir(c.Workspace))
 	}

@@ -59,6 +59,7 @@ type search struct {
 	quotes   quotes
 	subjects []string                          // that are read, or still to be read
 	ordered  map[string]*declaration.Statement // by the erased leaf
+	sources  map[string]string                 // see findSources
 }
 
 // Find searches a city's log. It fails only if the named revision can't be read.
@@ -122,6 +123,7 @@ func (s *search) followWords(ctx context.Context, node *client.Client) {
 			s.follow(r.Key())
 		}
 	}
+	s.findSources(ctx, all)
 }
 
 func (s *search) follow(subjects ...string) {
@@ -161,6 +163,7 @@ func (s *search) add(ctx context.Context, r *Revision) []quote {
 		r.Ordered = r.ErasedBy.Statement
 	}
 	if s.name.whole != nil && isSearched(r.Body) {
+		r.newSource = s.sources[r.Body.GetSourceId()]
 		r.lookFor(s.name, s.quotes.log.files.Attachment)
 	}
 	if r.IsPublic() {
@@ -176,7 +179,8 @@ func (s *search) add(ctx context.Context, r *Revision) []quote {
 	if r.Body == nil {
 		return nil
 	}
-	found := s.quotes.of(ctx, r.Record)
+	r.going = s.quotes.goingWith(ctx, r.Record)
+	found := s.quotes.of(ctx, r.Record, r.going)
 	for _, q := range found {
 		s.follow(q.statement.Subject.String())
 	}

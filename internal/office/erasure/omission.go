@@ -17,6 +17,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
@@ -85,6 +86,11 @@ func omit(rec *Revision, words, reason string, now time.Time) (*Omission, error)
 	if format, made, _ := strings.Cut(body.GetSourceId(), ":"); nickname != nil && made == *nickname && spells(made, words) {
 		body.SourceId = new(format + ":" + plainNickname(s)) // A list of places has no other id.
 	}
+	hasDigest := false
+	if rec.newSource != "" {
+		hasDigest = importer.HasDigest(rec.Body.GetNickname(), body.GetSourceId())
+		body.SourceId = &rec.newSource
+	}
 	phrase := phraseOf(words)
 	o.omitInCells(phrase)
 	if err := o.omitInTexts(phrase); err != nil {
@@ -92,6 +98,9 @@ func omit(rec *Revision, words, reason string, now time.Time) (*Omission, error)
 	}
 	if err := o.omitInFiles(phrase); err != nil {
 		return nil, err
+	}
+	if o.Texts == nil && rec.newSource != "" {
+		o.Texts = []string{"source_id: " + rec.newSource}
 	}
 	o.Texts = slices.Compact(slices.Sorted(slices.Values(o.Texts)))
 	o.Longer = slices.Compact(slices.Sorted(slices.Values(o.Longer)))
@@ -102,7 +111,7 @@ func omit(rec *Revision, words, reason string, now time.Time) (*Omission, error)
 		return nil, ErrNoSuchWords
 	}
 	body.Nickname = nickname
-	if spells(body.GetNickname(), words) { // An import makes it of the name.
+	if hasDigest || spells(body.GetNickname(), words) { // An import makes it of the name.
 		body.Nickname = new(plainNickname(s))
 	}
 	body.Reason = &declarationv1.LocalizedText{Texts: []*declarationv1.Text{{Lang: body.Language, Value: &reason}}}

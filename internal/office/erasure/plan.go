@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -39,6 +40,10 @@ type Proposal struct {
 	// Drafts has the amendments of the kept records, and then the notices. Publish them as one source.
 	Drafts []*draft.Draft
 	Kept   []*Omission
+	// Stops are the entries for the stop list, which that source must have. Tell her of them before she signs.
+	Stops []stoplist.Entry
+	// Traces finds her files that will still have what goes.
+	Traces Traces
 	// Left has the revisions that stay public, although they have the words or quote a chosen one.
 	Left []*Revision
 	// Duties has the rules that the erased texts show to be met. Found.Book has their titles.
@@ -117,6 +122,7 @@ func Plan(found *Found, o Order, now time.Time) (*Proposal, error) {
 		p.Duties = append(p.Duties, r.Duties...)
 		p.HidesSystem = p.HidesSystem || absence.Entry{Statement: r.Statement}.MayBeSystem()
 	}
+	p.Stops, p.Traces = stopsOf(found, o), tracesOf(found, o)
 	slices.Sort(p.Duties)
 	p.Duties = slices.Compact(p.Duties)
 	for _, r := range found.Revisions {

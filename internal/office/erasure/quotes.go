@@ -52,8 +52,7 @@ type going struct {
 
 // of returns the notices, and the revisions of the record and its data uses, that repeat a part of
 // rec. What the record's current revision still says is not looked for, since it is meant to stay.
-func (q *quotes) of(ctx context.Context, rec *client.Record) []quote {
-	g := q.goingWith(ctx, rec)
+func (q *quotes) of(ctx context.Context, rec *client.Record, g *going) []quote {
 	var found []quote
 	for _, subject := range append([]string{g.subject}, declaration.DataUses(rec.Body)...) {
 		for _, r := range q.history(ctx, subject) {

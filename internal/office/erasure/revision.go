@@ -25,14 +25,19 @@ type Revision struct {
 	// HasWords says that the query's words stand in it or in an attached text, if only inside a longer word.
 	HasWords bool
 	// HasWholeWords says that they stand there as whole words, and not just in its nickname or its source's id.
+	// Both also hold if that id may be a hash of them.
 	HasWholeWords bool
 	// MayQuote marks a notice of change about a chosen revision whose text can't be read any more.
 	MayQuote bool
 	// Duties has the rules that it shows to be met.
 	Duties []string
 
+	// newSource replaces a source id that may be a hash of the words, or is empty. See sources.
+	newSource string
+
 	files    map[string]string // see filesWith
 	filesErr error
+	going    *going // nil unless the query has chosen it
 }
 
 // ID returns a name such as dep/1@2.
@@ -46,11 +51,11 @@ func (r *Revision) IsPublic() bool { return r.Body != nil && r.Ordered == nil }
 // lookFor notes where a name stands in the revision.
 func (r *Revision) lookFor(sought name, get declaration.Getter) {
 	r.files, r.filesErr = filesWith(r.Body, sought, get)
-	r.HasWords = slices.ContainsFunc(r.texts(), sought.whole.MatchString)
+	r.HasWords = r.newSource != "" || slices.ContainsFunc(r.texts(), sought.whole.MatchString)
 
 	prose := proto.CloneOf(r.Body)
 	prose.Nickname, prose.SourceId = nil, nil
-	r.HasWholeWords = slices.ContainsFunc(slices.AppendSeq(textsOf(prose), maps.Values(r.files)), func(text string) bool {
+	r.HasWholeWords = r.newSource != "" || slices.ContainsFunc(slices.AppendSeq(textsOf(prose), maps.Values(r.files)), func(text string) bool {
 		_, n, _ := withoutPhrase(text, sought.whole)
 		return n > 0
 	})

@@ -1,0 +1,134 @@
+package desk
+
+import (
+	"errors"
+	"net/http"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/desk/frame"
+	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/erasure"
+	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
+	"github.com/cityproof/cityproof/internal/register/withholding"
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// stopListPage is the data of templates/stoplist.html.
+type stopListPage struct {
+	Signing *frame.Signing
+	// IsCopy says that the key was not opened, so that the node was not asked.
+	IsCopy    bool
+	Entries   []stopEntry
+	More      int
+	Forgotten int
+}
+
+type stopEntry struct {
+	stoplist.Entry
+	What words.Phrase
+	Name words.Phrase // of an erased record that still has one
+}
+
+// showStopList lists what the stop list holds, and deletes the entries that are ticked.
+func showStopList(v *visit) error {
+	const most = 500
+	city := v.city(whileWriting)
+	p, status := &stopListPage{Signing: v.signing(""), IsCopy: true}, http.StatusOK
+	list, err := v.desk.folder().StopList(v.CityID()).Read()
+	if p.Signing != nil && (v.Posted() || !p.Signing.Locked) {
+		err = v.inOffice(v.R.Context(), func(o *office.Office) error {
+			exchanged := o.ExchangeStopList(v.R.Context())
+			list, p.IsCopy = exchanged.List, false
+			doomed := list.Named(v.R.PostForm["entry"]...)
+			if exchanged.Unsure != nil || len(doomed) == 0 || v.R.PostForm.Has("look") {
+				return exchanged.Unsure
+			}
+			if err := o.Forget(v.R.Context(), doomed); err != nil {
+				return err
+			}
+			list.Merge(stoplist.Deleting(doomed)...)
+			p.Forgotten = len(doomed)
+			return nil
+		})
+		p.Signing.Wrong = errors.Is(err, signingkey.ErrPassphrase)
+	}
+	if err != nil {
+		status = http.StatusConflict
+	}
+	if err != nil && !errors.Is(err, signingkey.ErrPassphrase) {
+		v.Trouble = v.TroubleOf("start.failed", err)
+	}
+	held := list.Held()
+	p.More = max(0, len(held)-most)
+	for _, e := range held[:len(held)-p.More] {
+		shown := stopEntry{Entry: e, What: erasure.SayKind(v.Language, e.Kind)}
+		if r := city.Find(e.Of); e.Kind.IsErased() && r != nil && r.Body != nil {
+			shown.Name = city.Name(r.Body, v.Language)
+		}
+		p.Entries = append(p.Entries, shown)
+	}
+	return v.show(status, "stoplist", v.Say("stop.title"), p)
+}
+
+// offerAllowing gives a form a box for each of the problems that the stop list has raised. It keeps
+// those that she has ticked, or she could never allow two at once.
+func offerAllowing(v *visit, s *frame.Signing, problems []office.Result) {
+	if s == nil {
+		return
+	}
+	ticked := v.R.PostForm["erased"]
+	offer := func(text, message string) {
+		if !slices.ContainsFunc(s.Stopped, func(box frame.Stopped) bool { return box.Words == text }) {
+			s.Stopped = append(s.Stopped, frame.Stopped{Words: text, Label: v.Say(message, "words", words.Own(text, "")), IsAllowed: slices.Contains(ticked, text)})
+		}
+	}
+	for _, p := range problems {
+		if p.Rule == office.ErasedRule {
+			offer(p.Value, "stop.allow")
+		}
+	}
+	for _, text := range ticked {
+		offer(text, "stop.allow")
+	}
+}
+
+// stoppedIn returns the problems of an error about erased words, or nil.
+func stoppedIn(err error) []office.Result {
+	if stopped, ok := errors.AsType[*office.ErasedError](err); ok {
+		return stopped.Problems
+	}
+	return nil
+}
+
+// sayErased says which erased words a problem is about.
+func sayErased(v *visit, p office.Result) words.Phrase {
+	return v.Say("stop.found", "words", words.Own(p.Value, ""), "where", words.Own(p.Field, "en"))
+}
+
+// findErased warns of the erased words that the folder's copy of the stop list knows, before the key
+// is opened. Signing also asks the node, and reads the attached files.
+func findErased(p *checkPage, rowOf []int) {
+	list, _ := p.desk.folder().StopList(p.CityID()).Read() // Signing reports damage.
+	scanner := list.Scanner()
+	if scanner == nil {
+		return
+	}
+	for i, d := range p.Batch.Drafts {
+		var known stoplist.Findings
+		if r := p.Batch.City().Find(d.Target); d.Target != "" && r != nil && r.Body != nil {
+			known = scanner.InBody(r.Body)
+		}
+		for _, f := range scanner.InBody(withholding.Preview(d.Body)) {
+			if known.Has(f.Entry) {
+				continue
+			}
+			problem := interview.Problem{Record: i, Text: p.Say("stop.found", "words", words.Own(f.Text, ""), "where", words.Own(f.Where(), ""))}
+			problem.Field = f.Path
+			p.Doubts = append(p.Doubts, p.linkTo(problem, rowOf))
+			p.erased = append(p.erased, office.Result{Result: publication.Result{Rule: office.ErasedRule, Value: f.Text}})
+		}
+	}
+}

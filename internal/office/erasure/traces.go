@@ -1,0 +1,185 @@
+package erasure
+
+import (
+	"archive/zip"
+	"bytes"
+	"crypto/sha256"
+	"encoding/json"
+	"html"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/workspace"
+	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/register/spelling"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
+	"github.com/cityproof/cityproof/internal/register/table"
+)
+
+// Traces says by what a file is known to have an erased text.
+type Traces struct {
+	// Phrases may also stand inside longer words, or in a file's name.
+	Phrases []string
+	// Bodies are the hashes of erased bodies, which their receipts have.
+	Bodies [][sha256.Size]byte
+	// List finds its erased words for somebody who was not told them. It may be nil.
+	List *stoplist.List
+}
+
+// tracesOf returns the words of an order. Without any, it returns what only the erased revisions say.
+func tracesOf(found *Found, o Order) (t Traces) {
+	const shortestOwn, most = 30, 50
+	for _, r := range o.Erase {
+		t.Bodies = append(t.Bodies, r.Statement.BodySHA256)
+		if r.going == nil || isNoticeOfChange(r.Body) && !r.IsNamed {
+			continue
+		}
+		t.Phrases = append(t.Phrases, r.going.names...)
+		for _, text := range r.going.texts {
+			if len(text) >= shortestOwn || !goesWhole(found, o, r) { // A whole record shares its short texts with others.
+				t.Phrases = append(t.Phrases, text)
+			}
+		}
+	}
+	t.Phrases = t.Phrases[:min(len(t.Phrases), most)]
+	if found.name.whole != nil {
+		t.Phrases = []string{found.words}
+	}
+	return t
+}
+
+// TracesOfBatch returns those of a colleague's order, whose words only the folder's stop list knows.
+func TracesOfBatch(b *office.Batch, in workspace.Folder) (t Traces) {
+	for _, r := range b.Records {
+		if e := r.Statement.Erasure(r.Body); e != nil {
+			t.Bodies = append(t.Bodies, e.Body)
+			t.List, _ = in.StopList(r.Statement.City).Read() // The exchange has warned of damage.
+		}
+	}
+	return t
+}
+
+// The bounds of a search. On the officer's own computer, the folder may be her whole home.
+const (
+	maxDepth     = 4
+	maxFiles     = 50_000
+	maxTextBytes = 512 << 20
+)
+
+// Search returns the files in and below a folder that have a trace, with "/" in their paths. It reads
+// texts, receipts and the parts of zipped documents such as workbooks, and passes over a node's own
+// folder. isWhole is false if the folder is too large, or a file could not be read.
+func (t Traces) Search(folder workspace.Folder) (files []string, isWhole bool) {
+	s := t.newFileSearch()
+	isWhole = true
+	seen := 0
+	_ = fs.WalkDir(os.DirFS(string(folder)), ".", func(name string, d fs.DirEntry, err error) error {
+		seen++
+		switch {
+		case seen > maxFiles || s.read > maxTextBytes:
+			isWhole = false
+			return fs.SkipAll
+		case err != nil:
+			isWhole = false
+		case d.IsDir() && name != "." && (d.Name() == ".git" || folder.Exists(path.Join(name, "node.yaml"))):
+			return fs.SkipDir
+		case d.IsDir() && strings.Count(name, "/") >= maxDepth:
+			isWhole = false
+			return fs.SkipDir
+		case d.Type().IsRegular() && !strings.HasPrefix(d.Name(), workspace.StopListPrefix):
+			content, err := folder.ReadFile(name)
+			isWhole = isWhole && err == nil
+			if s.inText(name) || s.inFile(content) {
+				files = append(files, name)
+			}
+		}
+		return nil
+	})
+	return withDrafts(folder, files), isWhole
+}
+
+// withDrafts adds the drafts of the receipts and marks among some files. Without its receipt a draft
+// would look unpublished, and without its mark public.
+func withDrafts(folder workspace.Folder, files []string) []string {
+	for _, file := range files {
+		if slices.Contains([]string{workspace.ExtReceipt, workspace.ExtPending, workspace.ExtFilingsOnly}, path.Ext(file)) {
+			if draft := folder.File(workspace.NameOf(file)); folder.Exists(draft) {
+				files = append(files, draft)
+			}
+		}
+	}
+	slices.Sort(files)
+	return slices.Compact(files)
+}
+
+// fileSearch is one call of Search.
+type fileSearch struct {
+	Traces
+	finder  *spelling.Finder  // nil without phrases
+	scanner *stoplist.Scanner // nil without erased words
+	read    int               // bytes of text
+}
+
+func (t Traces) newFileSearch() *fileSearch {
+	s := &fileSearch{Traces: t, scanner: t.List.Scanner()}
+	var patterns []string
+	for _, phrase := range t.Phrases {
+		patterns = append(patterns, "*"+phrase+"*")
+	}
+	if patterns != nil {
+		s.finder, _ = spelling.NewFinder(patterns...) // It finds a phrase that is too long for the word lists, too.
+	}
+	return s
+}
+
+func (s *fileSearch) inFile(content []byte) bool {
+	if r, err := receipt.Parse(content); err == nil {
+		return s.inBody(r.Body)
+	}
+	var pending struct{ Records []struct{ Body []byte } }
+	if json.Unmarshal(content, &pending) == nil && slices.ContainsFunc(pending.Records, func(r struct{ Body []byte }) bool { return s.inBody(r.Body) }) {
+		return true
+	}
+	if archive, err := zip.NewReader(bytes.NewReader(content), int64(len(content))); err == nil {
+		return slices.ContainsFunc(archive.File, s.inZipped)
+	}
+	text, isText := stoplist.Text(content)
+	return isText && s.inText(text)
+}
+
+func (s *fileSearch) inBody(body []byte) bool {
+	return slices.Contains(s.Bodies, sha256.Sum256(body)) || s.inText(string(body))
+}
+
+var (
+	// textEnd matches the tags that end a cell or a paragraph. Other tags may stand inside a word.
+	textEnd = lazy.Regexp(`</(?:si|c|w:p|text:p)>|<text:s/>`)
+	tag     = lazy.Regexp(`<[^>]*>`)
+)
+
+func (s *fileSearch) inZipped(f *zip.File) bool {
+	r, err := f.Open()
+	if err != nil || s.read > maxTextBytes {
+		return false
+	}
+	defer func() { _ = r.Close() }()                            // only read
+	content, _ := io.ReadAll(io.LimitReader(r, table.MaxBytes)) // What can be read is searched.
+	s.read += len(content)
+	text, isText := stoplist.Text(content)
+	if strings.HasPrefix(text, "<") {
+		text = html.UnescapeString(tag.ReplaceAllString(textEnd.ReplaceAllString(text, " "), ""))
+	}
+	return isText && s.inText(text)
+}
+
+func (s *fileSearch) inText(text string) bool {
+	s.read += len(text)
+	text = strings.NewReplacer(`\n`, " ", `\"`, `"`).Replace(text)
+	return s.finder != nil && s.finder.In(text) || s.scanner != nil && s.scanner.Find(text) != nil
+}

@@ -1,0 +1,170 @@
+package office
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
+	"github.com/cityproof/cityproof/internal/ledger/stopfile"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
+)
+
+// This file exchanges the stop list between a folder and the node's tray.
+
+// StopList is a city's stop list after an exchange.
+type StopList struct {
+	*stoplist.List
+	// Unshared says why the node may lack some of the entries, and have others. It is nil after a whole exchange.
+	Unshared error
+	// Unsure is set if a list is damaged and no whole one was there to mend it. Prepare then refuses
+	// all but withdrawals and erasures.
+	Unsure error
+}
+
+var (
+	errNoKey      = errors.New("no key is open")
+	errOlderNode  = errors.New("the node is too old to keep one")
+	errNodeDamage = errors.New("the stop list in the node's tray is damaged")
+)
+
+// ExchangeStopList gives the node's tray and the copy in Home the entries that each lacks, after adding
+// some new ones. It never fails: without the node's answer the copy decides, and Warn hears of that.
+// An office without a Key reads the copy, and changes nothing.
+func (o *Office) ExchangeStopList(ctx context.Context, add ...stoplist.Entry) *StopList {
+	return o.exchange(ctx, o.Home, add)
+}
+
+// Forget deletes entries from the stop list in Home and on the node. Other folders follow at their
+// next exchange. It fails if the node can't be told, but the next exchange tells it.
+func (o *Office) Forget(ctx context.Context, entries []stoplist.Entry) error {
+	file := o.Home.StopList(o.Node.Known().City)
+	if err := file.Merge(stoplist.Deleting(entries)); err != nil {
+		return err
+	}
+	if err := o.ExchangeStopList(ctx).Unshared; err != nil && !errors.Is(err, errOlderNode) {
+		return outage(fmt.Errorf("it is deleted in this folder, but not yet on the node: %w", err), "the next publication from this folder tells the node")
+	}
+	return nil
+}
+
+func (o *Office) exchange(ctx context.Context, in Folder, add []stoplist.Entry) *StopList {
+	file := in.StopList(o.Node.Known().City)
+	own, unread := file.Read()
+	canMend := unread == nil && own.Len() > 0
+	out := &StopList{List: own, Unshared: errNoKey}
+	isNodeDamaged := false
+	if o.Key != nil {
+		var theirs *stoplist.List
+		theirs, isNodeDamaged, out.Unshared = o.readStopList(ctx, own)
+		own.Merge(theirs.All()...)
+		stamped, _ := stopfile.Stamp(own, add, o.Now()) // An erasure always has room.
+		own.Merge(stamped...)
+		isWhole := out.Unshared == nil && !isNodeDamaged
+		saved := own.All()
+		if !isWhole && !canMend { // A part of the node's list would later pass for a whole copy.
+			saved = stamped
+		}
+		o.saveStopList(file, saved, isWhole && unread != nil)
+		if out.Unshared == nil {
+			out.Unshared = o.addToStopList(ctx, theirs.Lacks(own.All()), isNodeDamaged && canMend)
+		}
+	}
+	switch {
+	case unread != nil && (out.Unshared != nil || isNodeDamaged):
+		out.Unsure = outage(fmt.Errorf("%w, and the node's list can't replace it: %w", unread, cmp.Or(out.Unshared, errNodeDamage)),
+			"restore that file from a backup or a colleague's folder; if you remove it, erased words that only it knew can be published again")
+	case isNodeDamaged && !canMend:
+		out.Unsure = outage(errNodeDamage,
+			"publish once from a folder that has the list, which mends it; if there is none, ask the operator to remove the file that the node's log names")
+	case isNodeDamaged && out.Unshared == nil:
+		o.warn("the stop list in the node's tray was damaged, and is refilled from this folder. What only other folders know returns when they next publish.")
+	case out.Unshared != nil && o.Key != nil:
+		o.warn(fmt.Sprintf("the stop list was not exchanged with the node (%v). Only this folder's copy keeps erased words and left-out rows from being published.", out.Unshared))
+	}
+	return out
+}
+
+// saveStopList adds entries to the folder's copy. With mend, they are all that the node has.
+func (o *Office) saveStopList(file stopfile.File, entries []stoplist.Entry, mend bool) {
+	err := file.Merge(entries)
+	if err == nil && mend {
+		err = file.Mend()
+	}
+	switch {
+	case err != nil:
+		o.warn(fmt.Sprintf("this folder's copy of the stop list is not up to date (%v).", err))
+	case mend:
+		o.warn(fmt.Sprintf("this folder's copy of the stop list was damaged, and is refilled from the node. The damaged one is kept as %s, which you may delete.", file.Path+stopfile.ExtDamaged))
+	}
+}
+
+func (o *Office) warn(text string) {
+	if o.Warn != nil {
+		o.Warn(text)
+	}
+}
+
+// askStopList sends one request. An older node ignores it, and answers with complaints.
+func (o *Office) askStopList(ctx context.Context, req ticket.StopRequest) (*ticket.StopPage, error) {
+	const afterAllComplaints = "~"
+	page, err := o.tray(ctx, ticket.TrayRequest{Stop: &req, After: afterAllComplaints})
+	if err != nil {
+		return nil, err
+	}
+	if page.Stop == nil {
+		return nil, errOlderNode
+	}
+	return page.Stop, nil
+}
+
+// readStopList returns the node's list, which is own if they are the same. With an error it returns the pages before it.
+func (o *Office) readStopList(ctx context.Context, own *stoplist.List) (theirs *stoplist.List, isDamaged bool, _ error) {
+	const shortestLine = 30
+	theirs = stoplist.New(own.City)
+	req := ticket.StopRequest{Digest: own.Digest()}
+	for range stoplist.MaxBytes / shortestLine / ticket.StopPageSize {
+		page, err := o.askStopList(ctx, req)
+		if err != nil {
+			return theirs, isDamaged, err
+		}
+		isDamaged = isDamaged || page.IsDamaged
+		if page.Digest == req.Digest {
+			page.Entries = own.All()
+		}
+		for _, e := range page.Entries {
+			if err := e.Check(); err != nil {
+				return theirs, isDamaged, fmt.Errorf("the node's answer is wrong: %w", err)
+			}
+			theirs.Merge(e)
+		}
+		if page.Next == "" {
+			return theirs, isDamaged, nil
+		}
+		req.After = page.Next
+	}
+	return theirs, isDamaged, errors.New("the node sends more entries than a list holds")
+}
+
+// addToStopList sends entries in as many requests as they need. With mend, the last one has the node
+// set its damaged list aside.
+func (o *Office) addToStopList(ctx context.Context, entries []stoplist.Entry, mend bool) error {
+	for len(entries) > 0 || mend {
+		n, size := 0, 0
+		for ; n < len(entries); n++ {
+			text, _ := json.Marshal(entries[n]) // It has only texts and numbers.
+			size += len(text) + len(",")
+			if size > ticket.MaxStopBytes {
+				break
+			}
+		}
+		isLast := n == len(entries)
+		if _, err := o.askStopList(ctx, ticket.StopRequest{Add: entries[:n], Mend: mend && isLast}); err != nil || isLast {
+			return err
+		}
+		entries = entries[n:]
+	}
+	return nil
+}

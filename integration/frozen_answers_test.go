@@ -38,10 +38,10 @@ func askEverything(t *testing.T, r release) answers {
 	lone, observer := playObserver(t, a)
 	observer.write("systems.csv", systemsTable)
 	observer.vars["frozen"] = s.officer.vars["frozen"]
-	clerks := map[string]*clerk{"city": s.officer, "secretariat": s.overseer, "lone": observer}
-	clerks["pilot"], clerks["town"] = playRequest(t, r)
-	clerks["town"].vars["stopped"] = s.town.url
-	nodes := map[string][]*member{"alliance": a.all[:3], "lone": {lone}}
+	server, operator, town := playRequest(t, r)
+	town.vars["stopped"] = s.town.url
+	clerks := map[string]*clerk{"city": s.officer, "secretariat": s.overseer, "lone": observer, "pilot": operator, "town": town}
+	stops := map[string][]func(){"alliance": {a.all[0].stop, a.all[1].stop, a.all[2].stop}, "lone": {lone.stop}, "pilot": {server.stop}}
 
 	all := answers{"exit-codes": {}, "routes": {}, "json-keys": {}, "csv-columns": {}, "sql-columns": {}}
 	var who string
@@ -54,8 +54,8 @@ func askEverything(t *testing.T, r release) answers {
 		case "as":
 			who = rest
 		case "stop":
-			for _, m := range nodes[rest] {
-				m.stop()
+			for _, stop := range stops[rest] {
+				stop()
 			}
 		case "cityproof", "cityproof-node", "cityproof-verify":
 			all.askCommand(clerks[who], heading, line)
@@ -91,7 +91,7 @@ func (s *story) nameThings() {
 	noError(s.t, err)
 	noError(s.t, os.WriteFile(c.file("forged.receipt"), forged, 0o600))
 	c.write("wrong.yaml", "deployment: wrong\nname: Wrong\nunitz: 2\n")
-	c.write("early.yaml", "notice: forthcoming\ndue: $soon\neffective: $soon\ntext: It takes effect later.\n")
+	c.write("early.yaml", earlyNotice)
 	// Without a cell that is left out, the list of reasons is empty and shows no keys.
 	c.write("rows.json", strings.ReplaceAll(registerRows(1, "Ja"), `"title"`, `"toegevoegd":"2026-01-05","title"`))
 	c.write("systems.csv", systemsTable)

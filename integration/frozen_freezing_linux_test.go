@@ -91,6 +91,11 @@ func freezeStores(t *testing.T) {
 	restored := playRestored(t, a, want.Nodes)
 	grown := playGrown(t, a, want.Nodes)
 	scored := playScored(t, a, want.Nodes)
+	held := playHeld(t, a)
+	saved, certified := playSaved(t, a), playCertified(t, a)
+	for _, m := range []*member{saved, certified} {
+		want.Nodes[m.id] = frozenNode{URL: m.url}
+	}
 	s.settle()
 	for file, args := range frozenDossiers {
 		c.must(0, "cityproof dossier "+args+" --out "+file)
@@ -114,16 +119,19 @@ func freezeStores(t *testing.T) {
 	for _, m := range a.all[:3] {
 		want.Nodes[m.id] = recordNode(t, m, origins)
 	}
-	want.Nodes[observer.id] = recordNode(t, observer, nil)
-	want.Nodes[tables.id] = recordNode(t, tables, nil)
-	for _, m := range []*member{observer, tables, s.city, s.secretariat, inStore} {
+	for _, m := range []*member{observer, tables, held} {
+		want.Nodes[m.id] = recordNode(t, m, nil)
+	}
+	for _, m := range []*member{observer, tables, held, s.city, s.secretariat, inStore} {
 		m.stop()
 	}
 	settings := strings.ReplaceAll(string(read(t, observer.file("observe.yaml"))), observer.dir+"/", "")
 	noError(t, os.WriteFile(observer.file("observe.yaml"), []byte(settings), 0o600))
-	keep(observer, ".")
-	keep(tables, ".")
-	keep(hosted, ".")
+	for _, m := range []*member{observer, tables, held, hosted} {
+		keep(m, ".")
+	}
+	keep(saved, "saved", "sheet.txt", hostedID+"/apples.receipt", "dossier.html", "root.json")
+	keep(certified, "saved", "sheet.txt", "certificate.pem")
 	keep(pilot, "pilot", hostedID, "older", "monitor", "memory", "position.json", "dossier.html")
 	keep(restored, "pilot", hostedID, "saved", "keys.tar", "dossier.html", "desks", "desks.zip", "link.txt", followerID)
 	keep(grown, append([]string{"pilot", hostedID, "pilot.json", "crossing.json", "root.key", "admits-1.key", "admits-2.key"}, partnerIDs...)...)
@@ -142,7 +150,15 @@ func freezeStores(t *testing.T) {
 	want.At = time.Now().UTC().Truncate(time.Second)
 
 	noError(t, os.WriteFile(filepath.Join(out, inStore.id, "store.sql"), dumpStore(t, inStore), 0o600))
+	writeStores(t, out, want)
+}
+
+// writeStores freezes the members' folders in out, with what the release has answered.
+func writeStores(t *testing.T, out string, want frozenStores) {
 	dropWhatIsOfThisMachine(t, out)
+	if t.Failed() {
+		t.FailNow()
+	}
 	text, err := json.MarshalIndent(want, "", "  ")
 	noError(t, err)
 	dir := newFrozenPart(t, "stores")
@@ -317,6 +333,7 @@ func dumpStore(t *testing.T, m *member) []byte {
 
 // dropWhatIsOfThisMachine also drops the index, which is large and may be built anew.
 func dropWhatIsOfThisMachine(t *testing.T, dir string) {
+	tempDir := regexp.MustCompile(regexp.QuoteMeta(filepath.Dir(filepath.Dir(dir))) + `/Test[^/]*/\d+/`)
 	noError(t, filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
@@ -331,8 +348,10 @@ func dropWhatIsOfThisMachine(t *testing.T, dir string) {
 		case d.Name() == "identity":
 			untold := regexp.MustCompile(`(?m)^(machine|boot) .*`).ReplaceAll(read(t, path), []byte("$1 -"))
 			return os.WriteFile(path, untold, 0o600)
+		case d.Name() == "conditions.json": // Its advice names files.
+			return os.WriteFile(path, tempDir.ReplaceAll(read(t, path), nil), 0o600)
 		case bytes.Contains(read(t, path), []byte(filepath.Dir(filepath.Dir(dir))+"/Test")):
-			t.Fatalf("%s holds a path of this machine", path)
+			t.Errorf("%s holds a path of this machine", path)
 		}
 		return nil
 	}))

@@ -82,22 +82,26 @@ func startGate(t *testing.T, dir, node string) (stop func()) {
 	return stop
 }
 
+// joinAndDraft has an invited officer bring her city into a pilot, add a colleague, and begin a draft.
+func (g *guest) joinAndDraft(p *pilotServer) {
+	invitation := p.invite(0, servedID, "--remind", servedOfficer)
+	p.await("/nl-zee/api/v1/log", "")
+	g.submit("/join", url.Values{"address": {servedOfficer}, "code": {invitation}})
+	g.submit("/start", url.Values{"answer": {"ask"}, "name": {"Zee"}, "language": {"en"}, "passphrase": {servedPassphrase}, "again": {servedPassphrase}})
+	g.submit("/start", url.Values{"answer": {"printed"}})
+	contains(g.t, g.submit("/start", url.Values{"answer": {"same"}, "language": {"en"}}), "My desk")
+	p.await("/nl-zee/log/final", "")
+	contains(g.t, g.submit("/people", url.Values{"address": {servedColleague}, "role": {"colleague"}}), servedColleague)
+	g.open("/new/camera")
+	g.submit("/new/camera", url.Values{"deployment.name": {servedDraft}})
+	contains(g.t, g.open("/"), servedDraft)
+}
+
 // playGate leaves a gate's folder with an officer, her key, a colleague and a draft. Beside it are
 // its backup, and a link that the officer has not used.
 func playGate(t *testing.T, p *pilotServer) {
 	stop := startGate(t, filepath.Join(p.home, "desks"), p.url)
-	invitation := p.invite(0, servedID, "--remind", servedOfficer)
-	p.await("/nl-zee/api/v1/log", "")
-	officer := newGuest(t)
-	officer.submit("/join", url.Values{"address": {servedOfficer}, "code": {invitation}})
-	officer.submit("/start", url.Values{"answer": {"ask"}, "name": {"Zee"}, "language": {"en"}, "passphrase": {servedPassphrase}, "again": {servedPassphrase}})
-	officer.submit("/start", url.Values{"answer": {"printed"}})
-	contains(t, officer.submit("/start", url.Values{"answer": {"same"}, "language": {"en"}}), "My desk")
-	p.await("/nl-zee/log/final", "")
-	contains(t, officer.submit("/people", url.Values{"address": {servedColleague}, "role": {"colleague"}}), servedColleague)
-	officer.open("/new/camera")
-	officer.submit("/new/camera", url.Values{"deployment.name": {servedDraft}})
-	contains(t, officer.open("/"), servedDraft)
+	newGuest(t).joinAndDraft(p)
 
 	link := p.must(0, cityproof, "desks", "link", servedID, servedOfficer)
 	noError(t, os.WriteFile(filepath.Join(p.home, "link.txt"), []byte(strings.TrimSpace(link)), 0o600))

@@ -27,10 +27,16 @@ import (
 // runs alone, so it can't fetch from others what it failed to read.
 func TestFrozenStores(t *testing.T) {
 	testenv.Long(t)
-	t.Parallel()
 	if *freezeRelease != "" {
 		t.Run("freeze", freezeStores)
 	}
+	// An update saves its receipts in the current folder, which may change only while no other test runs.
+	for _, dir := range frozenParts(t, "stores") {
+		if hasFolder(t, dir, heldID) {
+			t.Run(filepath.Base(filepath.Dir(dir))+"/held", func(t *testing.T) { heldRowsStayPrivate(thawNode(t, dir, heldID)) })
+		}
+	}
+	t.Parallel()
 	for _, dir := range frozenParts(t, "stores") {
 		t.Run(filepath.Base(filepath.Dir(dir)), func(t *testing.T) {
 			t.Run("secretariat", func(t *testing.T) { thawNode(t, dir, "xx-secretariat").opensWhole() })
@@ -41,23 +47,31 @@ func TestFrozenStores(t *testing.T) {
 				t.Run("tables", func(t *testing.T) { tablesGoOn(thawNode(t, dir, tablesID)) })
 				t.Run("hosted", func(t *testing.T) { invitationsHold(thawNode(t, dir, hostedID)) })
 			}
-			has := func(id string) bool { return bytes.Contains(read(t, filepath.Join(dir, "expected.json")), []byte(id)) }
-			if has(pilotID) {
+			if hasFolder(t, dir, pilotID) {
 				t.Run("pilot", func(t *testing.T) { pilotGoesOn(thawNode(t, dir, pilotID)) })
 			}
-			if has(restoredID) {
+			if hasFolder(t, dir, restoredID) {
 				t.Run("restored", func(t *testing.T) { restoredGoesOn(thawNode(t, dir, restoredID)) })
 				t.Run("backup", func(t *testing.T) { backupRestores(thawNode(t, dir, restoredID)) })
 				t.Run("gate", func(t *testing.T) { gateGoesOn(thawNode(t, dir, restoredID)) })
 			}
-			if has(grownID) {
+			if hasFolder(t, dir, grownID) {
 				t.Run("follower", func(t *testing.T) { followerGoesOn(thawNode(t, dir, restoredID)) })
 				t.Run("grown", func(t *testing.T) { grownGoesOn(thawNode(t, dir, grownID)) })
 				t.Run("scorecard", func(t *testing.T) { scorecardReproduces(thawNode(t, dir, scoredID)) })
 				t.Run("answers", func(t *testing.T) { answersHold(thawNode(t, dir, tablesID)) })
 			}
+			if hasFolder(t, dir, savedID) {
+				t.Run("sheet", func(t *testing.T) { sheetRestores(thawNode(t, dir, savedID)) })
+				t.Run("certificate", func(t *testing.T) { certificateComesBack(thawNode(t, dir, certifiedID)) })
+			}
 		})
 	}
+}
+
+// hasFolder reports whether a release's stores have a member's folder.
+func hasFolder(t *testing.T, dir, id string) bool {
+	return bytes.Contains(read(t, filepath.Join(dir, "expected.json")), []byte(id))
 }
 
 // thawed is a copy of a frozen member's folder. Its node and its commands live a minute after the

@@ -2,6 +2,7 @@ package integration_test
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"fmt"
 	"net/http"
 	"os"
@@ -261,10 +262,11 @@ const systemsTable = "Name,Description,Status,Supplier\n" +
 	"Bin forecast,Predicts which bins will be ful.,In use,Secret Supplies\n" +
 	"Pothole finder,Finds damage in roads.,Pilot,Secret Supplies\n"
 
-// playRequest starts a pilot under the newest rule book, whose secretariat has asked for a policy. Its one
-// town has adopted that, promised another, and erased a text. It returns the operator's clerk and the town's.
-func playRequest(t *testing.T, r release) (operator, officer *clerk) {
-	p := newPilot(t)
+// playRequest starts a pilot under the newest rule book, whose secretariat has asked for a policy. A town
+// has adopted that, promised another, erased a text, and shares a system with a second town. It returns the pilot,
+// the operator's clerk and the first town's.
+func playRequest(t *testing.T, r release) (p *pilotServer, operator, officer *clerk) {
+	p = newPilot(t)
 	p.bin, p.program = r.programs, filepath.Join(r.programs, "cityproof-node")
 	p.start()
 	town := p.addCity("nl-dorp")
@@ -282,7 +284,32 @@ func playRequest(t *testing.T, r release) (operator, officer *clerk) {
 	officer.write("policies.yaml", adoptedPolicy+"---\npledge: adopt_policy\ntarget: open_data\nstate: planned\ndue: $soon\nconsequence: none\n")
 	officer.must(0, "cityproof publish policies.yaml --yes --final")
 	p.await("/en/records/nl-dorp/com/2", "")
-	return operator, officer
+
+	operator.vars["description"] = shareSystem(t, p, town, p.addCity("nl-veen"))
+	officer.write("early.yaml", earlyNotice)
+	officer.write("plain.yaml", notice("Report on plums."))
+	officer.write("systems.csv", systemsTable)
+	officer.write("more.csv", systemsTable+"Leaf sweeper,Plans the sweeping.,In use,Oak Ltd\n")
+	officer.write("asking.yaml", "rows: systems\npublic: ask\ncolumns: {Name: name, Description: summary, Status: status, Supplier: vendor}\n")
+	officer.write("typo.yaml", "amend: com/2\nreason: It lacked a text.\nset: {text: We will open our data.}\n")
+	return p, operator, officer
 }
+
+// shareSystem has towns publish the same system, and returns the key of its description.
+func shareSystem(t *testing.T, p *pilotServer, towns ...pilotCity) string {
+	const description = "Counts the visitors of the town hall."
+	for _, town := range towns {
+		c := newClerk(t, p.bin, town.dir)
+		c.saves(p.root, "root.json")
+		c.write("counters.csv", "Name,Description\nTeller,"+description+"\n")
+		c.must(0, "cityproof import table counters.csv --update --yes --final --key officer.key")
+	}
+	key := fmt.Sprintf("%.16x", sha256.Sum256([]byte(description)))
+	p.await("/en/shared/descriptions/"+key, description)
+	return key
+}
+
+// earlyNotice breaks a rule of publication.
+const earlyNotice = "notice: forthcoming\ndue: $soon\neffective: $soon\ntext: It takes effect later.\n"
 
 const adoptedPolicy = "pledge: adopt_policy\ntarget: dig_once\nstate: done\nattachments: minutes.txt\nconsequence: none\n"

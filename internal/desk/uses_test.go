@@ -74,7 +74,8 @@ func TestWordsAreAddedOnlyWithAYes(t *testing.T) {
 		o.moveToNewFolder()
 		o.command(rows).exit(t, 0, "0 changed", "--add-words", "Nothing to publish")
 		if o.hides("schedule"); way == "desk" {
-			o.bringCameras(rows).makeDrafts().shows("See the schedule").tick(say("update.words.add")).because("Our words.").sign()
+			b := o.bringCameras(rows).shows("“Retention” stays private")
+			b.means(2, "retention").makeDrafts().shows("See the schedule").because("Our words.").sign()
 		} else {
 			o.command(rows, "--add-words").exit(t, 0)
 		}

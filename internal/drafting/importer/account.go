@@ -2,6 +2,7 @@ package importer
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -37,6 +38,7 @@ const (
 	Placeholder   Reason = "placeholder"
 	Unfit         Reason = "unfit"
 	OfOnePlace    Reason = "of-one-place"
+	NotAdded      Reason = "not-added"
 )
 
 var whyNotPublished = map[Reason]string{
@@ -51,6 +53,7 @@ var whyNotPublished = map[Reason]string{
 	RunningNumber:     "a running number",
 	Placeholder:       "a placeholder that says nothing",
 	Unfit:             "no field takes it, and such a cell is never published as original text",
+	NotAdded:          "the record lacks this original text, which is added only after a yes",
 	OfOnePlace:        "a list has no original text for each of its places",
 }
 
@@ -223,10 +226,10 @@ func (t *Trace) Recount(why Reason, systems ...*System) {
 	}
 }
 
-// Hold corrects Report.Cells for some rows that wait for a yes, in place of those of the last call.
-// It counts rows from 1.
-func (t *Trace) Hold(rows []int) {
-	if slices.Equal(rows, t.held) {
+// Hold corrects Report.Cells for what waits for a yes, in place of what the last call gave: some rows,
+// which it counts from 1, and a number of cells by the header of their column.
+func (t *Trace) Hold(rows []int, notAdded map[string]int) {
+	if slices.Equal(rows, t.held) && maps.Equal(notAdded, t.notAdded) {
 		return
 	}
 	for _, row := range t.held {
@@ -235,6 +238,10 @@ func (t *Trace) Hold(rows []int) {
 	for _, row := range rows {
 		t.im.rep.leftRows[row] = Held
 	}
-	t.held = rows
+	t.held, t.notAdded = rows, notAdded
 	t.Report.Cells = t.im.account(t.im.all())
+	for header, n := range notAdded {
+		reason := CellCount{Column: header, Reason: NotAdded, Why: whyNotPublished[NotAdded], Cells: n}
+		t.Report.Cells.Add(CellAccount{Published: -n, LeftOut: n, Reasons: []CellCount{reason}})
+	}
 }

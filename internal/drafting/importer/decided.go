@@ -32,7 +32,9 @@ func (in *Input) rowAnswers() (all []rowAnswer) {
 
 // IsAttended reports whether a person has answered for the table. Without that it is read as the
 // releases before those questions read it.
-func (in *Input) IsAttended() bool { return len(in.Mapping.RowAnswers) > 0 || in.Mapping.AsksPublic }
+func (in *Input) IsAttended() bool {
+	return len(in.Mapping.RowAnswers) > 0 || in.Mapping.AsksPublic || in.WasAttended
+}
 
 // Lacks reports whether an answer depends on a column that the table lacks or hides.
 func (in *Input) Lacks(a mapping.RowAnswer) bool {

@@ -29,6 +29,7 @@ type Details struct {
 type detailRow struct {
 	place placeKey
 	cells []string
+	row   int // its place in the table, from 1, or 0 if it was read from a record
 }
 
 // placeKey is the label, id, latitude and longitude by which the file names a place.
@@ -107,7 +108,7 @@ func (r *row) gatherDetails() *Details {
 				r.im.rep.fates[cellAt{source.at.row, c.index}] = fate{"", 1}
 			}
 		}
-		d.rows = append(d.rows, detailRow{m.place, cells})
+		d.rows = append(d.rows, detailRow{m.place, cells, m.row + 1})
 	}
 	d.sort()
 	return d

@@ -63,7 +63,7 @@ func (d *Details) Copying(pairs [][2]*declarationv1.Site) *Details {
 	out := &Details{heads: d.heads, rows: slices.Clone(d.rows)}
 	for _, r := range d.rows {
 		for _, to := range targets[r.place] {
-			out.rows = append(out.rows, detailRow{to, r.cells})
+			out.rows = append(out.rows, detailRow{to, r.cells, r.row})
 		}
 	}
 	out.sort()

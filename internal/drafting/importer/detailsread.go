@@ -36,7 +36,7 @@ func ReadDetails(body *declarationv1.Body, get declaration.Getter, sites []*decl
 	}
 	d := &Details{heads: lines[0][len(placeHeads):]}
 	for _, line := range lines[1:] {
-		d.rows = append(d.rows, detailRow{cmp.Or(byWritten[placeKey(line)], placeKey(line)), line[len(placeHeads):]})
+		d.rows = append(d.rows, detailRow{place: cmp.Or(byWritten[placeKey(line)], placeKey(line)), cells: line[len(placeHeads):]})
 	}
 	return d.Of(sites), nil
 }
@@ -47,6 +47,22 @@ func (d *Details) Heads() []string {
 		return nil
 	}
 	return d.heads
+}
+
+// At returns the cells of a site's first row. d may be nil.
+func (d *Details) At(site *declarationv1.Site) (cells []declaration.Cell) {
+	if d == nil {
+		return nil
+	}
+	place := keyOfPlace(site)
+	at := slices.IndexFunc(d.rows, func(r detailRow) bool { return r.place == place })
+	if at < 0 {
+		return nil
+	}
+	for i, head := range d.heads {
+		cells = append(cells, declaration.Cell{Head: head, Meaning: declaration.DetailsMeaning, Value: d.rows[at].cells[i]})
+	}
+	return cells
 }
 
 // Kinds returns the heads of the columns that give a type or a status. d may be nil.
@@ -92,7 +108,7 @@ func (d *Details) joined(earlier *Details, heads []string) *Details {
 				cells[i] = r.cells[at]
 			}
 		}
-		out.rows = append(out.rows, detailRow{r.place, cells})
+		out.rows = append(out.rows, detailRow{r.place, cells, r.row})
 	}
 	for _, r := range d.rows {
 		has[r.place] = true
@@ -123,7 +139,7 @@ func (d *Details) Following(moved map[*declarationv1.Site]*declarationv1.Site) *
 	out := &Details{heads: d.heads, rows: slices.Clone(d.rows), kinds: d.kinds}
 	for _, r := range d.rows {
 		if place, isMoved := to[r.place]; isMoved && !has[place] {
-			out.rows = append(out.rows, detailRow{place, r.cells})
+			out.rows = append(out.rows, detailRow{place, r.cells, r.row})
 		}
 	}
 	if len(out.rows) > len(d.rows) {
@@ -133,7 +149,11 @@ func (d *Details) Following(moved map[*declarationv1.Site]*declarationv1.Site) *
 }
 
 // ChangedDetail is a cell that a place has now, and had not before. Value may be empty.
-type ChangedDetail struct{ Place, Head, Value string }
+type ChangedDetail struct {
+	Place, Head, Value string
+	// Row is the place of its row in the table, from 1.
+	Row int
+}
 
 // Since lists the cells in which d differs from earlier details, for the places that both have. Either may be nil.
 func (d *Details) Since(earlier *Details) (changed []ChangedDetail) {
@@ -155,7 +175,7 @@ func (d *Details) Since(earlier *Details) (changed []ChangedDetail) {
 		for i, head := range d.heads {
 			isNewAndEmpty := r.cells[i] == "" && !slices.Contains(earlier.heads, head)
 			if isOld[r.place] && !isNewAndEmpty && !had[cell{r.place, head, words.Cell(r.cells[i])}] {
-				changed = append(changed, ChangedDetail{cmp.Or(r.place[0], r.place[1], r.place[2]+", "+r.place[3]), head, r.cells[i]})
+				changed = append(changed, ChangedDetail{cmp.Or(r.place[0], r.place[1], r.place[2]+", "+r.place[3]), head, r.cells[i], r.row})
 			}
 		}
 	}

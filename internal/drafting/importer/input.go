@@ -36,6 +36,8 @@ type Input struct {
 	// IsTicked says that each new row needs a yes of its own. That answers whose it is, whether it may
 	// be public, and whether the city has it.
 	IsTicked bool
+	// WasAttended says that a person has answered for the table in another folder, as its records show.
+	WasAttended bool
 
 	register *register // nil for a table that is of no known register
 	filled   []int     // the filled cells of each column, once they are counted

@@ -82,6 +82,7 @@ type Trace struct {
 
 	im        *importer
 	held      []int             // see Hold
+	notAdded  map[string]int    // see Hold
 	isLenient bool              // see Input.LeftOut
 	errors    map[errorKey]bool // with an empty place for a column that has any
 }

@@ -215,7 +215,7 @@ func (c *city) imports(file []byte, edit func([]*draft.Draft)) {
 	c.t.Helper()
 	drafts, report, err := c.open(file).Apply(c.opt)
 	if err == nil {
-		c.memory, err = update.NoteImport(c.memory, drafts, c.open(file).Mapping)
+		c.memory, err = update.NoteImport(c.memory, drafts, c.open(file), report)
 	}
 	if err != nil {
 		c.t.Fatal(err)

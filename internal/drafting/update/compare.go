@@ -44,10 +44,10 @@ type comparison struct {
 	lists     map[[sha256.Size]byte][]byte
 	listed    map[*declarationv1.Body]changes.Sites
 
-	given        given
-	isRemembered bool // the memory has the table, from an update or an import
-	isOnlyHeld   bool // see noteOnlyHeld
-	waiting      []*arrival
+	given      given
+	doubled    *Record // see CheckNew
+	isOnlyHeld bool    // see noteOnlyHeld
+	waiting    []*arrival
 
 	table *known  // nil if the memory lacks it
 	pairs []*pair // those of the file in its order, and then the records that it lacks

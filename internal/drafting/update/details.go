@@ -84,42 +84,48 @@ func (c *comparison) noteDetails(p *pair, details *importer.Details, sites []*de
 	if err != nil {
 		return err
 	}
-	p.details = nil
-	for _, changed := range details.Since(earlier) {
-		p.details = append(p.details, Cell{changed.Head + " (" + changed.Place + ")", changed.Value})
-	}
+	p.details = details.Since(earlier)
 	return nil
 }
 
-// PublishedAsWritten returns the columns about which the mapping has not decided, although the table's
-// records have their words.
-func (r *Result) PublishedAsWritten() (heads []string, _ error) {
-	c, undecided := r.c, r.c.in.UndecidedColumns()
-	if undecided == nil {
-		return nil, nil
+// addChangedDetails makes a changed row of each place whose details are all that its list's drafts
+// change of it. Only the drafts tell that, because a list does not always take the file's details.
+func (c *comparison) addChangedDetails() {
+	listed := map[int]int{}
+	for i, row := range c.Rows {
+		listed[row.Index] = i
 	}
-	isPublished := map[string]bool{}
 	for _, p := range c.pairs {
-		if p.candidate == nil || p.system == nil || !p.record.Stands() {
-			continue
+		changed := map[int][]Cell{}
+		for _, d := range p.details {
+			changed[d.Row] = append(changed[d.Row], Cell{d.Head, d.Value})
 		}
-		for _, cell := range declaration.Words(p.record.Body, string(mapping.Text)) {
-			isPublished[cell.Head] = true
-		}
-		details, err := importer.ReadDetails(p.record.Body, c.attachment, p.sites)
-		if err != nil {
-			return nil, fmt.Errorf("the details of %s: %w", p.name(), err)
-		}
-		for _, head := range details.Heads() {
-			isPublished[head] = true
+		for _, s := range p.new {
+			cells := changed[s.place.Row]
+			if cells == nil {
+				continue
+			}
+			delete(changed, s.place.Row) // A row may have several points.
+			if at, isListed := listed[s.place.Row]; isListed {
+				c.Rows[at].Cells = withFurther(c.Rows[at].Cells, cells)
+				continue
+			}
+			row := c.rowOf(s)
+			row.State, row.Cells, row.FollowsList = Changed, cells, true
+			c.Rows = append(c.Rows, row)
+			c.Unchanged--
 		}
 	}
-	for _, u := range undecided {
-		if isPublished[u.Column] {
-			heads = append(heads, u.Column)
+}
+
+// withFurther returns some cells with those of the other columns.
+func withFurther(cells, further []Cell) []Cell {
+	for _, cell := range further {
+		if !slices.ContainsFunc(cells, func(have Cell) bool { return have.Value == cell.Value }) {
+			cells = append(cells, cell)
 		}
 	}
-	return heads, nil
+	return cells
 }
 
 // offerKinds returns the columns of types and statuses that a list's record lacks, and must not gain

@@ -81,7 +81,9 @@ func (c *comparison) explain() error {
 		if c.isPlaces && whole == nil && drafts != nil {
 			c.Lists = append(c.Lists, p.row(Changed))
 			whole = &c.Lists[len(c.Lists)-1]
-			whole.Cells = p.details
+			for _, changed := range p.details {
+				whole.Cells = append(whole.Cells, Cell{changed.Head + " (" + changed.Place + ")", changed.Value})
+			}
 		}
 		for i, list := range draft.Explain(drafts, h, c.opt.Now) {
 			to := whole
@@ -93,5 +95,6 @@ func (c *comparison) explain() error {
 			}
 		}
 	}
+	c.addChangedDetails()
 	return nil
 }

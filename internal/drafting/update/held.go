@@ -7,6 +7,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
@@ -18,10 +19,11 @@ type Consent int
 
 // The kinds of consent. With each of them, a row that was held before waits too.
 const (
-	// Given is that of a script whose folder knows the table. Its new rows go out.
+	// Given is that of a script whose mapping answers which rows are public, or of a known register.
+	// Its new rows go out.
 	Given Consent = iota
-	// Assumed is that of a script with no mapping and no choices. If the memory lacks the table too, a
-	// new row waits if it differs from all published ones in a column that is not published.
+	// Assumed is that of any other script. A new row waits if it differs from all published ones in a
+	// column that is not published.
 	Assumed
 	// Reserved is that of a script whose mapping says "public: ask". Every new row waits.
 	Reserved
@@ -64,7 +66,7 @@ func (c *comparison) hold() {
 	if c.table != nil {
 		wasHeld = setOf(c.table.Held)
 	}
-	looksForOdd := c.log.Consent == Assumed && !c.isRemembered && c.Known > 0
+	looksForOdd := c.log.Consent == Assumed && c.Known > 0
 	if !c.IsTicking() && !looksForOdd && len(wasHeld)+len(c.lookalikes) == 0 {
 		return
 	}
@@ -283,7 +285,7 @@ func (c *comparison) heldMarks(choices Choices) (marks []string) {
 	return marks[:min(len(marks), maxHeld)]
 }
 
-// countHeld takes the rows that have no yes out of the account, and returns their lines.
+// countHeld takes the rows and words that have no yes out of the account, and returns the lines of those rows.
 func (c *comparison) countHeld(choices Choices) map[importer.Line]bool {
 	confirms := c.confirmer(choices)
 	var rows []int
@@ -294,8 +296,37 @@ func (c *comparison) countHeld(choices Choices) map[importer.Line]bool {
 			lines[importer.Line{Sheet: a.row.Sheet, Number: a.row.Line}] = true
 		}
 	}
-	c.trace.Hold(rows)
+	var notAdded map[string]int
+	if !choices.AddWords {
+		notAdded = offeredCells(c, lines)
+	}
+	c.trace.Hold(rows, notAdded)
 	return lines
+}
+
+// offeredCells counts the cells that would be published only as words, which their records are offered.
+// It leaves out the rows in some lines.
+func offeredCells(c *comparison, but map[importer.Line]bool) map[string]int {
+	counts := map[string]int{}
+	for _, p := range c.pairs {
+		for _, column := range c.used {
+			isOffered := func(o Cell) bool { return fingerprint(table.Key(o.Column)) == column.head }
+			if column.to != mapping.Text || !slices.ContainsFunc(p.offered, isOffered) {
+				continue
+			}
+			rows := map[int]bool{p.system.Row: true}
+			for _, s := range p.new {
+				rows[s.place.Row] = true
+			}
+			for index := range rows {
+				row := c.in.Table.Rows[index-1]
+				if cell.Said(row.Cell(column.index)) && !but[importer.Line{Sheet: row.Sheet, Number: row.Line}] {
+					counts[column.title]++
+				}
+			}
+		}
+	}
+	return counts
 }
 
 // without returns the comparison that gives the drafts while some rows are held. A place also counts

@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 const (
@@ -39,7 +40,7 @@ type memory struct {
 	Imports [][]string `json:"imports,omitempty"` // the marks of the systems of each plain import
 	// Columns has those of each of Imports, by the fingerprint of its marks.
 	Columns map[string]columns `json:"columns,omitempty"`
-	// Words has the wordMark of each cell that they kept, likewise.
+	// Words has the wordMark of each cell that they kept, and the draftedMark of each column, likewise.
 	Words map[string]map[string]bool `json:"words,omitempty"`
 }
 
@@ -176,7 +177,7 @@ func (m *memory) format() ([]byte, error) {
 
 // NoteImport returns the memory with the systems of an import that was compared with no log. An
 // update can then tell that they come from one table, once they are published.
-func NoteImport(data []byte, drafts []*draft.Draft, read *mapping.Mapping) ([]byte, error) {
+func NoteImport(data []byte, drafts []*draft.Draft, in *importer.Input, report *importer.Report) ([]byte, error) {
 	m, err := parseMemory(data)
 	if err != nil {
 		return nil, err
@@ -185,7 +186,7 @@ func NoteImport(data []byte, drafts []*draft.Draft, read *mapping.Mapping) ([]by
 		m.Words = map[string]map[string]bool{}
 	}
 	var marks []string
-	words := map[string]bool{}
+	words := draftedMarks(in, report)
 	for _, d := range drafts {
 		for _, c := range blindWords(d.Body) {
 			words[wordMark(d.Body, c)] = true
@@ -204,9 +205,26 @@ func NoteImport(data []byte, drafts []*draft.Draft, read *mapping.Mapping) ([]by
 	for _, other := range m.Imports {
 		all[fingerprint(other...)] = m.Columns[fingerprint(other...)]
 	}
-	all[fingerprint(marks...)], m.Columns = columnsOf(read), all
+	all[fingerprint(marks...)], m.Columns = columnsOf(in.Mapping), all
 	maps.DeleteFunc(m.Words, func(key string, _ map[string]bool) bool { return all[key] == nil })
 	return m.format()
+}
+
+// draftedMark stands for a column of which an import has put cells into its drafts.
+func draftedMark(header string) string { return fingerprint("drafted", table.Key(header)) }
+
+func draftedMarks(in *importer.Input, report *importer.Report) map[string]bool {
+	leftOut := map[string]int{}
+	for _, c := range report.Cells.Reasons {
+		leftOut[c.Column] += c.Cells
+	}
+	marks := map[string]bool{}
+	for _, c := range in.Columns() {
+		if c.Field.IsPublished() && c.Filled > leftOut[c.Head] {
+			marks[draftedMark(c.Head)] = true
+		}
+	}
+	return marks
 }
 
 // Recall is what the memory has of a table.

@@ -117,16 +117,23 @@ func (s *spot) isUnreadable() bool {
 	return s.key == "" && s.place.Silent.Has(point) && !s.place.Blank.Has(point)
 }
 
-// compareRow adds the difference that a row of the file makes, if it makes one.
-func (c *comparison) compareRow(s *spot) {
-	m := &move{old: s.other, new: s, key: fmt.Sprintf("line/%d", s.place.Line)}
+// rowOf returns a place of the file as a new row.
+func (c *comparison) rowOf(s *spot) Row {
+	row := Row{Key: fmt.Sprintf("line/%d", s.place.Line), State: New, Line: s.place.Line, Sheet: s.place.Sheet, Index: s.place.Row,
+		IsPlace: true, Name: siteName(s.place.Site), List: s.of.name()}
 	if s.place.Sheet != "" && len(c.in.Table.Sheets) > 1 {
-		m.key += fmt.Sprintf("-%.3x", sha256.Sum256([]byte(s.place.Sheet)))
+		row.Key += fmt.Sprintf("-%.3x", sha256.Sum256([]byte(s.place.Sheet)))
 	}
-	row := Row{Key: m.key, State: New, Line: s.place.Line, Sheet: s.place.Sheet, Index: s.place.Row, IsPlace: true, Name: siteName(s.place.Site), List: s.of.name()}
 	if s.of.candidate != nil {
 		row.Subject = s.of.record.Statement.Subject
 	}
+	return row
+}
+
+// compareRow adds the difference that a row of the file makes, if it makes one.
+func (c *comparison) compareRow(s *spot) {
+	row := c.rowOf(s)
+	m := &move{old: s.other, new: s, key: row.Key}
 	isInRecord := s.isInRecord()
 	switch old := m.old; {
 	case old == nil && isInRecord, old != nil && isRereadOf(s, old):

@@ -66,6 +66,9 @@ func (o *overlaps) noteOverlaps(apart []*candidate) error {
 				continue
 			}
 			shared += o.shared[m][p]
+			if n := o.shared[m][p]; n > 0 && n == o.size[m] && n == p.distinct {
+				o.doubled = r
+			}
 			if declaration.WithholdsSites(r.Body) && (shared > 0 || o.mayWithhold(m, p) && o.isSameGroup(p, m)) {
 				return fmt.Errorf("%w: those of %s, whose nickname is %q", ErrWithheld, r.Key(), r.Body.GetNickname())
 			}

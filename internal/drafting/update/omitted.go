@@ -105,11 +105,6 @@ func (k *marking) hasErasedList() bool {
 		slices.ContainsFunc(k.systems, func(r *Record) bool { return !r.Stands() && hasSites(r.Body) && k.erasuresOf(r) > 0 }))
 }
 
-func (k *marking) isUnmarked(m *candidate) bool {
-	_, isMarked := k.markedTexts(m.record)
-	return !isMarked || m.base.Bodies == nil
-}
-
 // hasMarkedFile reports whether an attached text has the mark, or can't be read.
 func (k *marking) hasMarkedFile(b *declarationv1.Body) bool {
 	return slices.ContainsFunc(b.GetAttachments(), func(a *declarationv1.Attachment) bool {

@@ -46,7 +46,6 @@ func (c *comparison) sort(rows int, like likeness) (*origins, error) {
 		}
 		if shared > best && (2*shared >= size || 2*shared >= rows && t.Heads == headsOf(c.in.Table)) {
 			best, c.table, o.own = shared, t, members
-			c.isRemembered = true
 		}
 	}
 	for _, m := range o.own {
@@ -97,7 +96,6 @@ func (c *comparison) sortRest(o *origins, rest []*candidate, isElsewhere map[*Re
 		for _, m := range members {
 			if !isSorted[m.record] && shared > 0 && 2*shared >= min(size, rows) {
 				isSorted[m.record], m.base.Columns = true, c.memory.Columns[fingerprint(marks...)]
-				c.isRemembered = true
 				m.imported = c.memory.Words[fingerprint(marks...)]
 				m.base.HasWords = m.base.HasWords || m.imported != nil
 			}

@@ -32,6 +32,8 @@ type Log struct {
 	IsWordless bool
 	// Consent says which new rows may be added to it without a yes of their own.
 	Consent Consent
+	// Same has the subject of the record that a new row continues under another name, by the row's key.
+	Same map[string]string
 }
 
 // Result is how a file differs from what it declared.
@@ -96,6 +98,8 @@ type Row struct {
 	// Cells are a place's changed cells that speak of its whole system, as they are in the file. Those
 	// of a list are the details of its places that change.
 	Cells []Cell
+	// FollowsList says that only a place's details change. Choices.Keep takes the key of its list for that.
+	FollowsList bool
 	// Overrides says that the row replaces a value that was corrected since the file last came.
 	Overrides bool
 	// Translations says that a changed text has translations, which stay as they are.

@@ -30,13 +30,13 @@ type list struct {
 	devices map[string]int
 	// isReread says that the record was imported by a release whose sites said less.
 	isReread    bool
-	isCorrected bool            // a site differs from a row that has not changed
-	isEmptied   bool            // a row has an empty cell where it had a value
-	emptiedAt   *importer.Place // the first such row, if the cell is about its own site
-	emptied     []mapping.Field // those of such cells that speak of the whole system
-	details     []Cell          // see noteDetails
-	isAsked     bool            // the system is a missing row itself
-	isHeldBack  bool            // see holdPlace
+	isCorrected bool                     // a site differs from a row that has not changed
+	isEmptied   bool                     // a row has an empty cell where it had a value
+	emptiedAt   *importer.Place          // the first such row, if the cell is about its own site
+	emptied     []mapping.Field          // those of such cells that speak of the whole system
+	details     []importer.ChangedDetail // see noteDetails
+	isAsked     bool                     // the system is a missing row itself
+	isHeldBack  bool                     // see holdPlace
 }
 
 // spot is one row of a list, as it is or as it was.

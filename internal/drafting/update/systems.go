@@ -66,7 +66,8 @@ func cellOf(m protoreflect.Message, fd protoreflect.FieldDescriptor) string {
 // matching pairs the rows of a file with records, in rounds.
 type matching struct {
 	says       []*said
-	found      []*candidate // of each row
+	found      []*candidate    // of each row
+	chosen     map[*Record]int // see choose
 	listed     map[string]bool
 	known      map[*said]pairing.Row
 	hasNoIDs   bool // the rows' ids don't count
@@ -122,17 +123,20 @@ func (m *matching) roundOf(kind declaration.Kind, records []*candidate, steps fu
 	for _, c := range m.found {
 		isTaken[c] = true
 	}
+	new, places := m.open(kind)
+	if len(new) == 0 {
+		return
+	}
 	var old []pairing.Row
 	records = slices.DeleteFunc(slices.Clone(records), func(c *candidate) bool { return isTaken[c] || c.kind() != kind })
 	for _, c := range records {
 		s := c.base
-		if m.isByNewest {
+		if m.isByNewest && c.record.Body != nil {
 			s = describe(c.record.Body)
-			s.Bodies = append([]stored{{blindBody(c.record.Body)}}, c.base.Bodies[1:]...)
+			s.Bodies = append([]stored{{blindBody(c.record.Body)}}, c.base.Bodies[min(1, len(c.base.Bodies)):]...)
 		}
 		old = append(old, m.rowOf(s))
 	}
-	new, places := m.open(kind)
 	p := pairing.New(old, new)
 	steps(p)
 	for n, i := range p.Partner {
@@ -157,12 +161,17 @@ func isAlike(old, new pairing.Row) bool {
 	})
 }
 
+func byTitle(p *pairing.Pairing) { p.ByKey(func(r pairing.Row) string { return r.Title }, nil) }
+
 // likeness counts the records that have the name of a row, or its id and one of its texts.
 func (m *matching) likeness(records []*candidate) (shared, size int, _ error) {
 	trial := *m
 	trial.found = make([]*candidate, len(m.says))
+	trial.byChoice(records)
 	trial.round(records, func(p *pairing.Pairing) { p.ByID(isAlike) })
 	trial.byContent(records)
+	trial.isByNewest = true
+	trial.round(records, byTitle)
 	for _, c := range trial.found {
 		shared += count(c != nil)
 	}
@@ -178,10 +187,13 @@ func (c *comparison) pairSystems() error {
 		says = append(says, p.says)
 	}
 	m := newMatching(says)
+	m.choose(c)
 	o, err := c.sort(len(says), m.likeness)
 	if err != nil {
 		return err
 	}
+	all := slices.Concat(o.own, o.loose, o.others)
+	m.byChoice(all)
 	m.hasNoIDs = c.isRenumbered(m, slices.Concat(o.own, o.loose))
 	m.round(o.own, func(p *pairing.Pairing) { p.ByID(nil) })
 	m.byContent(o.own)
@@ -192,17 +204,19 @@ func (c *comparison) pairSystems() error {
 	m.byContent(o.loose)
 	m.isByNewest = true // Over the years a row may have lost all that its first revision said.
 	m.round(o.loose, func(p *pairing.Pairing) { p.ByID(isAlike); p.ByContent(m.listed) })
-	m.round(slices.DeleteFunc(slices.Clone(o.own), c.marking.isUnmarked), func(p *pairing.Pairing) { p.ByContent(m.listed) }) // The table may have the marks too.
-	m.isByNewest = false
+	m.round(o.own, func(p *pairing.Pairing) { p.ByContent(m.listed) })
 	m.hasNoTwins = true
-	m.round(o.others, func(p *pairing.Pairing) { p.ByKey(func(r pairing.Row) string { return r.Title }, nil) })
 	// A record that was typed, or imported without a column for its office, names the city as a whole.
 	city := describe(partyNamed(c.opt.Accountable)).Organisation
-	m.round(slices.Concat(o.own, o.loose, o.others), func(p *pairing.Pairing) {
-		p.ByKey(func(r pairing.Row) string { return r.Cells["name"] }, func(old, new pairing.Row) bool {
-			return (old.MadeUp || new.MadeUp) && (old.Organisation == city || new.Organisation == city || !m.listed[old.Organisation] && isOnlyName(old, new))
+	for _, isByNewest := range []bool{false, true} {
+		m.isByNewest = isByNewest
+		m.round(o.others, byTitle)
+		m.round(all, func(p *pairing.Pairing) {
+			p.ByKey(func(r pairing.Row) string { return r.Cells["name"] }, func(old, new pairing.Row) bool {
+				return (old.MadeUp || new.MadeUp) && (old.Organisation == city || new.Organisation == city || !m.listed[old.Organisation] && isOnlyName(old, new))
+			})
 		})
-	})
+	}
 	for j, found := range m.found {
 		if c.pairs[j].candidate = found; found != nil {
 			c.pairs[j].takeAs(found.kind())

@@ -62,7 +62,7 @@ func (s *Sheet) consent() update.Consent {
 		return update.ByTick
 	case m.AsksPublic && !m.Restricts(mapping.Public):
 		return update.Reserved
-	case isAnswered || s.hasMapping || s.saved != nil || s.WasBrought || s.In.IsRegister():
+	case isAnswered || s.In.IsRegister():
 		return update.Given
 	}
 	return update.Assumed

@@ -11,7 +11,7 @@ import (
 )
 
 // Commit saves the private rows, what the table said, and the officer's choices if the sheet
-// IsChosen. Call it before the drafts are signed, and also if there are none: the memory counts a
+// IsChosen or the log has corrected its guess. Call it before the drafts are signed, and also if there are none: the memory counts a
 // change only once the log has it.
 func (d *Drafts) Commit() error {
 	s := d.plan.sheet
@@ -24,7 +24,7 @@ func (d *Drafts) Commit() error {
 	if err := d.saveMemory(); err != nil {
 		return err
 	}
-	if !s.IsChosen {
+	if !s.IsChosen && !s.isCorrectedByLog {
 		return nil
 	}
 	return s.saveChoices()
@@ -81,7 +81,7 @@ func (d *Drafts) noteImport() error {
 	if err != nil {
 		return err
 	}
-	memory, err = update.NoteImport(memory, d.New, s.In.Mapping)
+	memory, err = update.NoteImport(memory, d.New, s.In, d.plan.Report)
 	if err != nil {
 		return err
 	}

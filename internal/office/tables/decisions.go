@@ -76,7 +76,7 @@ func (s *Sheet) Offers() (all []Offer) {
 	}
 	private := s.privateHeads()
 	for _, c := range open {
-		all = append(all, Offer{c, private[table.Key(c.Column)] || slices.Contains(s.LeftOut, c.Column) || s.In.IsDelicate(c.Column)})
+		all = append(all, Offer{c, private[table.Key(c.Column)] || slices.Contains(s.LeftOut, c.Column) || slices.Contains(s.unpublished, c.Column) || s.In.IsDelicate(c.Column)})
 	}
 	return all
 }

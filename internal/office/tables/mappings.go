@@ -29,6 +29,8 @@ func (s *Sheet) OpenWith(m *mapping.Mapping, isNamed bool) error {
 	}
 	if !s.isOpen {
 		s.hasMapping = m != nil
+		s.listsColumns = m != nil && len(m.Columns) > 0
+		s.isNamed = isNamed && s.listsColumns
 		named := &mapping.Mapping{}
 		if isNamed {
 			named = m.Clone()

@@ -55,35 +55,21 @@ type Plan struct {
 }
 
 // Plan holds the sheet against what the city has published, and against the folder's private rows.
-// With a person, it may find that some answers of the sheet's mapping were about another table, and drop them.
-// It also decides the open columns whose words are published already.
+// It corrects the guesses of the sheet's mapping by what is published. With a person, it may also find
+// that some answers of that mapping were about another table, and drop them.
 func (s *Sheet) Plan(city City) (*Plan, error) {
 	p, err := s.plan(city)
-	if err != nil || !s.HasPerson || s.isSorted {
-		return p, err
-	}
-	published, err := p.publishedAsWritten()
 	if err != nil {
 		return nil, err
 	}
-	for _, head := range published { // Asking about such a column would call it private, and drop its words.
-		s.In.Mapping.Decide(head, true)
+	p, err = s.agreeWithLog(city, p)
+	if err != nil {
+		return nil, err
 	}
-	if published != nil {
-		s.Guess(s.In.Mapping)
-	}
-	hasForgotten := s.forgetOthersAnswers(p)
-	if hasForgotten || published != nil {
+	if s.HasPerson && !s.isSorted && s.forgetOthersAnswers(p) {
 		return s.plan(city)
 	}
-	return p, nil
-}
-
-func (p *Plan) publishedAsWritten() ([]string, error) {
-	if p.Known == 0 {
-		return nil, nil
-	}
-	return p.PublishedAsWritten()
+	return p, s.checkDoubling(p)
 }
 
 func (s *Sheet) plan(city City) (*Plan, error) {
@@ -138,7 +124,7 @@ func (p *Plan) read(city City, opt importer.Options) error {
 	}
 	log := update.Log{Private: private}
 	if h := city.History; h != nil {
-		log = update.Log{Private: private, Records: city.Records, IsWordless: city.LacksOwnWords, Consent: s.consent(),
+		log = update.Log{Private: private, Records: city.Records, IsWordless: city.LacksOwnWords, Consent: s.consent(), Same: s.same(),
 			Revision: h.Revision, Attachment: h.Attachment, WasOwn: h.WasOwn}
 	}
 	if len(s.Edits) > 0 || s.saved != nil { // A column that it adds is the officer's choice, and no better guess.

@@ -39,6 +39,8 @@ type choices struct {
 	Unseen bool `json:"unseen,omitempty"`
 	// Others names the later tables with these heads. Their plain answers are in their own mappings' files.
 	Others []string `json:"others,omitempty"`
+	// Unpublished has the headers of Sheet.Unpublished.
+	Unpublished []string `json:"unpublished,omitempty"`
 }
 
 // parse returns the mapping, with its guesses marked as seen if a person has accepted them.
@@ -111,7 +113,7 @@ func (s *Sheet) saveChoices() error {
 			c.Others = append(c.Others, name)
 		}
 	}
-	c.Mapping = string(m.Format(nil))
+	c.Mapping, c.Unpublished = string(m.Format(nil)), s.Unpublished()
 	all[s.key(headsOf(s.In.Table))] = c
 	all[s.key(s.firstHeads)] = c
 	content, _ := json.MarshalIndent(all, "", "  ") // strings only
@@ -148,6 +150,7 @@ func (s *Sheet) recall() {
 		return
 	}
 	s.WasBrought, s.Signed, s.TypesDiffer = true, c.Signed, c.Mixed
+	s.unpublished = c.Unpublished
 	// Nobody has seen what this file hides, and it may be another system's. What its own cells
 	// prove about dates and coordinates counts more than what held for the last one.
 	m := old.Clone()

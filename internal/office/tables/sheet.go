@@ -38,8 +38,11 @@ type Sheet struct {
 	Signed      SignedUpdate // the last one from a table with these heads
 	// LeftOut has the heads that are unused because they were left out of a table like this one.
 	LeftOut []string
+	// Renamed has the new rows that continue a record under another name. See Plan.Rename.
+	Renamed []Renamed
 
 	answers
+	judgement
 	ws         shorthand.Workspace
 	saved      *mapping.Mapping // that of NAME.mapping.yaml, if the sheet was read by it
 	folder     workspace.Folder

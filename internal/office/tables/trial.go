@@ -37,6 +37,12 @@ func IsTried(text []byte) bool {
 	return bytes.Contains(text, []byte(TrialMark)) || stampLine.Match(text) && !bytes.Equal(text, Stamped(Unstamped(text)))
 }
 
+// isTrialsGuess reports whether a trial has written a mapping's text, and nobody has edited its guess.
+// A trial does not read the log, so her answers in it don't say that a column may be public.
+func isTrialsGuess(text []byte) bool {
+	return bytes.Contains(text, []byte(TrialMark)) || stampLine.Match(text) && !IsTried(text)
+}
+
 // CopyTried takes the mappings of trials along to another folder. It refuses to choose between two
 // of one name, because each may leave out a column that the other publishes.
 func CopyTried(from, to workspace.Folder) error {

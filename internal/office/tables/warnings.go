@@ -23,6 +23,9 @@ func (p *Plan) warnings(opt importer.Options) (all []Warning) {
 	if p.sheet.lacksAccountable(opt) && !p.sheet.IsTrial && !p.sheet.In.IsRegister() {
 		all = append(all, Warning{Kind: "no_accountable"})
 	}
+	for _, header := range p.sheet.Unpublished() {
+		all = append(all, Warning{Kind: "unpublished_column", Name: header})
+	}
 	if !p.IsCompared { // An update holds such a row back instead.
 		for _, row := range p.Doubtful {
 			all = append(all, Warning{Kind: "maybe_private", Name: row.Name})

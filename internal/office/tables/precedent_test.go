@@ -1,0 +1,268 @@
+package tables_test
+
+import (
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/office/tables"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+// drawnColumn is a column of a drawn table, with what its first officer made of it.
+type drawnColumn struct {
+	header, meaning string
+	// cell returns a value that no other cell has, and what the log then has of it.
+	cell func() (written, published string)
+}
+
+type drawnTable struct {
+	rows    string
+	columns []drawnColumn
+	cells   [][][2]string
+}
+
+func (d *drawnTable) addRow() {
+	var row [][2]string
+	for _, c := range d.columns {
+		written, published := c.cell()
+		row = append(row, [2]string{written, published})
+	}
+	d.cells = append(d.cells, row)
+}
+
+func (d *drawnTable) file() []byte {
+	var headers []string
+	for _, c := range d.columns {
+		headers = append(headers, c.header)
+	}
+	lines := []string{strings.Join(headers, ",")}
+	for _, row := range d.cells {
+		var cells []string
+		for _, cell := range row {
+			cells = append(cells, cell[0])
+		}
+		lines = append(lines, strings.Join(cells, ","))
+	}
+	return []byte(strings.Join(lines, "\n") + "\n")
+}
+
+func (d *drawnTable) mapping(isAttended bool) string {
+	text := "rows: " + d.rows + "\n"
+	if isAttended {
+		text += "ours: yes\npublic: yes\nhave: yes\n"
+	}
+	text += "columns:\n"
+	for _, c := range d.columns {
+		text += fmt.Sprintf("  %s: %s\n", c.header, c.meaning)
+	}
+	return text
+}
+
+// drawTable returns a table in which each column is published under its own header, published under
+// a header that no guess knows, published as text, or kept private although a guess would publish it.
+func drawTable(r *rand.Rand, rows string) *drawnTable {
+	serial := 0
+	text := func() (string, string) {
+		serial++
+		word := fmt.Sprintf("Qu%c%c%c", 'a'+serial/26, 'a'+serial%26, 'x')
+		return word + " house", word
+	}
+	day := func() (string, string) {
+		serial++
+		written := fmt.Sprintf("%d-03-15", 1900+serial)
+		return written, written
+	}
+	period := func() (string, string) {
+		serial++
+		return fmt.Sprint(400+serial, " days"), fmt.Sprintf("P%dD", 400+serial)
+	}
+	degrees := func(whole string) func() (string, string) {
+		return func() (string, string) {
+			serial++
+			return fmt.Sprintf("%s%03d1", whole, serial), fmt.Sprintf("%03d100", serial)
+		}
+	}
+	d := &drawnTable{rows: rows, columns: []drawnColumn{{"Name", "name", text}, {"Description", "summary", text}}}
+	optional := []drawnColumn{{"Supplier", "vendor", text}, {"Department", "office", text}, {"Purpose", "purpose", text},
+		{"Start date", "start", day}, {"Retention", "retention", period}, {"Reference", "id", text}}
+	if rows == "places" {
+		d.columns = []drawnColumn{{[]string{"Location", "Spot"}[r.IntN(2)], "site.label", text}}
+		optional = []drawnColumn{{"Address", "site.address", text}, {"Camera ID", "site.id", text}}
+		if position := []string{"site.", "unused", ""}[r.IntN(3)]; position != "" {
+			meaning := func(axis string) string { return strings.Replace(position, "site.", "site."+axis, 1) }
+			d.columns = append(d.columns, drawnColumn{"Latitude", meaning("latitude"), degrees("53.4")}, drawnColumn{"Longitude", meaning("longitude"), degrees("-2.3")})
+		}
+	}
+	for i, c := range append(optional, drawnColumn{"Xq", "text", text}) {
+		switch r.IntN(4) {
+		case 0:
+			c.meaning = "unused"
+		case 1:
+			c.meaning = fmt.Sprintf("{to: text, label: Heading %d}", i)
+		case 2:
+			if c.header != "Address" { // Without a known column for its places, a table is not read at all.
+				c.header = fmt.Sprintf("Zx%c", 'a'+i)
+			}
+		}
+		d.columns = append(d.columns, c)
+	}
+	for range 4 + r.IntN(3) {
+		d.addRow()
+	}
+	return d
+}
+
+func TestAnotherFolderPublishesWhatTheFirstDid(t *testing.T) {
+	for seed := range testenv.Pick[uint64](16, 200) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { bringFromOtherFolders(t, seed) })
+	}
+}
+
+func bringFromOtherFolders(t *testing.T, seed uint64) {
+	r := rand.New(rand.NewPCG(seed, 7))
+	rows, as := "systems", ""
+	if seed%2 == 1 {
+		rows, as = "places", "cameras"
+	}
+	d, c := drawTable(r, rows), newCity(t)
+	chosen := d.mapping(seed%4 < 2)
+	fail := func(format string, args ...any) {
+		t.Helper()
+		t.Fatalf("%s\n%s\n%s\n%s", fmt.Sprintf(format, args...), chosen, d.file(), c.signed.String())
+	}
+	bring := func(folder, yaml string) int {
+		s := openSheet(t, folder, as, d.file(), yaml)
+		s.Options.IsAsGiven = as != "" && seed%8 < 4 // The desk has no nickname to go by.
+		_, drafts := c.update(s)
+		return drafts
+	}
+	bring(t.TempDir(), chosen)
+	hers := t.TempDir()
+	if bring(hers, "") > 0 {
+		fail("an unchanged table gives drafts in a new folder")
+	}
+	for _, folder := range []string{hers, t.TempDir()} {
+		last := len(d.columns) - 1
+		d.cells[0][last][0], d.cells[0][last][1] = d.columns[last].cell()
+		d.addRow()
+		bring(folder, "")
+		for _, row := range d.cells {
+			for i, column := range d.columns {
+				if isPublic := column.meaning != "unused"; (c.has(row[i][0]) || c.has(row[i][1])) != isPublic {
+					fail("the cell %q under %s is public: want %t", row[i][0], column.header, isPublic)
+				}
+			}
+		}
+		if bring(folder, "") > 0 {
+			fail("a table that is brought twice gives drafts")
+		}
+	}
+}
+
+const (
+	suppliers = "Name,Description,Supplier\nPermit check,Compares applications.,Nimbrel\nBin forecast,Predicts full bins.,Corvane\nHelp chat,Answers questions.,Nimbrel\n"
+	noVendor  = "columns: {Name: name, Description: summary, Supplier: unused}"
+	potholes  = "Pothole finder,Finds damage.,Tarvex\n"
+)
+
+func TestAnUnpublishedColumnIsNamedAndStaysPrivate(t *testing.T) {
+	c, hers := newCity(t), t.TempDir()
+	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers), noVendor))
+	for run := range 2 { // The second time the folder has followed the table.
+		plan, _ := c.update(openSheet(t, hers, "", []byte(suppliers+potholes), ""))
+		if want := (tables.Warning{Kind: "unpublished_column", Name: "Supplier"}); !slices.Contains(plan.Warnings, want) {
+			t.Errorf("run %d warns of %v, want %v", run, plan.Warnings, want)
+		}
+	}
+	if !c.has("Pothole") || c.has("Tarvex") || c.has("Nimbrel") {
+		t.Fatalf("want the new row without any supplier:\n%s", c.signed.String())
+	}
+	s := openSheet(t, hers, "", []byte(suppliers+potholes), "")
+	s.AddsWords = true
+	if c.update(s); !c.has("Nimbrel") {
+		t.Error("a yes to original text does not publish the column")
+	}
+}
+
+func TestWhatMayStillPublishAColumn(t *testing.T) {
+	withoutColumn := "Name,Description\nPermit check,Compares applications.\nBin forecast,Predicts full bins.\n"
+	emptyColumn := strings.NewReplacer("Nimbrel", "", "Corvane", "").Replace(suppliers)
+	for name, first := range map[string]string{"a new column": withoutColumn, "a column that was empty": emptyColumn} {
+		c, folder := newCity(t), t.TempDir()
+		c.update(openSheet(t, folder, "", []byte(first), ""))
+		if c.update(openSheet(t, folder, "", []byte(suppliers), "")); !c.has("Nimbrel") {
+			t.Errorf("%s is not published from the folder that has followed the table", name)
+		}
+	}
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers), noVendor))
+	if c.update(openSheet(t, t.TempDir(), "", []byte(suppliers+potholes), strings.Replace(noVendor, "unused", "vendor", 1))); !c.has("Tarvex") {
+		t.Error("a mapping does not publish the column")
+	}
+}
+
+func TestAnImportThatWasNotPublishedDecidesNothing(t *testing.T) {
+	c, hers := newCity(t), t.TempDir()
+	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers), noVendor))
+	imported := openSheet(t, hers, "", []byte(suppliers+potholes), "")
+	check(t, draftsOf(t, imported).Commit())
+	s := newSheet(hers, "list.csv", []byte(suppliers+potholes))
+	check(t, s.OpenWith(imported.In.Mapping, false)) // An update finds the mapping that the import has saved.
+	if c.update(s); !c.has("Pothole") || c.has("Tarvex") || c.has("Nimbrel") {
+		t.Errorf("want the new row without any supplier:\n%s", c.signed.String())
+	}
+}
+
+func TestAPrivateColumnOfYesAndNoIsNotTakenForALostOne(t *testing.T) {
+	const first = "Name,Xn,Xc\nAlder,yes,yes\nBirch,yes,no\nCedar,no,no\nDogwood,no,no\nElm,no,yes\nFir,no,no\n"
+	const next = "Name,Xc\nAlder,yes\nBirch,no\nCedar,no\nDogwood,no\nElm,yes\nFir,no\n"
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "", []byte(first), "columns: {Name: name, Xn: {to: text, label: Runs at night}, Xc: unused}"))
+	s := openSheet(t, t.TempDir(), "", []byte(next), "")
+	if _, drafts := c.update(s); drafts > 0 || s.In.Mapping.Column("Xc").To != mapping.Unused {
+		t.Errorf("%d drafts, and the private column has the meaning %s", drafts, s.In.Mapping.Column("Xc").To)
+	}
+}
+
+func TestAScriptDoublesNoList(t *testing.T) {
+	const cameras = "Location,Latitude,Longitude\nMarket,53.41,-2.31\nStation,53.42,-2.32\n"
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "cameras", []byte(cameras), ""))
+	for _, tt := range []struct {
+		as, file string
+		want     error
+	}{
+		{"cctv", cameras, update.ErrDoubled},
+		{"cameras", "Location\nQuay\nMill\n", update.ErrDiscontinued},
+		{"cctv", cameras + "Quay,53.43,-2.33\n", nil},
+	} {
+		s := openSheet(t, t.TempDir(), tt.as, []byte(tt.file), "")
+		s.Options.IsAsGiven = true
+		if _, err := c.plan(s); !errors.Is(err, tt.want) {
+			t.Errorf("the plan of %q as %s: %v, want %v", tt.file, tt.as, err, tt.want)
+		}
+	}
+}
+
+func TestAChangedDetailIsAChangedRow(t *testing.T) {
+	const cameras, chosen = "Location,Xq\nMarket,The lane\nStation,The quay\nMill,The door\n", "columns: {Location: site.label, Xq: text}"
+	c, folder := newCity(t), t.TempDir()
+	c.update(openSheet(t, folder, "cameras", []byte(cameras), strings.Replace(chosen, "text", "unused", 1)))
+	offered, _ := c.update(openSheet(t, folder, "cameras", []byte(cameras), chosen))
+	if cells := offered.Report.Cells; cells.Published != 3 || cells.LeftOut != 3 {
+		t.Errorf("while a column is only offered, the account is %+v", cells)
+	}
+	s := openSheet(t, folder, "cameras", []byte(cameras), chosen)
+	s.AddsWords = true
+	c.update(s)
+	plan, _ := c.update(openSheet(t, folder, "cameras", []byte(strings.Replace(cameras, "lane", "school", 1)), chosen))
+	if plan.Count(update.Changed) != 1 || plan.Unchanged != 2 || plan.Rows[0].Name != "Market" || !c.has("The school") {
+		t.Errorf("the rows %+v have changed, and %d have not", plan.Rows, plan.Unchanged)
+	}
+}

@@ -1,6 +1,7 @@
 package publish
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,8 +15,8 @@ import (
 
 // This file shows the rows of an update that wait for a yes of their own, and collects those.
 
-// confirmRows adds to c the yes of each row that the flags or the officer confirm, and lists the others.
-func (u *updating) confirmRows(a *app.App, im *importing, plan *tables.Plan, c *update.Choices, shown *updated) error {
+// tickRows adds to c the yes of each row that the flags or the officer confirm. She may also rename rows.
+func (u *updating) tickRows(a *app.App, im *importing, plan *tables.Plan, c *update.Choices) error {
 	for _, key := range u.confirm {
 		if key != update.All && !slices.ContainsFunc(plan.Doubtful, func(r update.Row) bool { return r.Key == key }) {
 			return app.Usage(fmt.Errorf("--confirm: no row that needs a yes has the key %q", key), "--dry-run shows those keys in brackets")
@@ -26,13 +27,8 @@ func (u *updating) confirmRows(a *app.App, im *importing, plan *tables.Plan, c *
 		printWaiting(a, im, plan)
 	}
 	if im.HasPerson && plan.HasFreshDoubts() && u.confirm == nil {
-		if err := askWaiting(a, plan.Doubtful, c); err != nil {
-			return err
-		}
+		return askWaiting(a, plan, c)
 	}
-	left := plan.Unconfirmed(*c)
-	shown.Unconfirmed = differences(left)
-	printUnconfirmed(a, left)
 	return nil
 }
 
@@ -41,7 +37,7 @@ func printWaiting(a *app.App, im *importing, plan *tables.Plan) {
 	const indent = "     "
 	l := words.English()
 	a.Say("\n%s", a.Fit(typed(l.Say("update.ticks"))+" "+typed(l.Say("update.ticks.text"))))
-	columns := im.Heads()
+	columns, unpaired := im.Heads(), plan.Unpaired()
 	for i, row := range plan.Doubtful {
 		title := lineOf(row.Sheet, row.Line) + nameOfRow(row)
 		texts := im.CellsOf(row)
@@ -66,26 +62,47 @@ func printWaiting(a *app.App, im *importing, plan *tables.Plan) {
 		for _, warning := range tables.SayDoubts(l, row) {
 			a.Say("%s", term.Hang(indent+"! ", typed(warning), a.Width()))
 		}
+		if like, ok := update.MostAlike(row.Name, unpaired); ok && row.State == update.New {
+			a.Say("%s", term.Hang(indent+"? ", fmt.Sprintf("If this is %s under another name, type %d=%s", nameOfRow(like), i+1, like.Key), a.Width()))
+		}
 	}
 }
 
-// askWaiting asks which of the rows that printWaiting has shown are published.
-func askWaiting(a *app.App, rows []update.Row, c *update.Choices) error {
+// askWaiting asks which of the rows that printWaiting has shown are published, and which continue a record.
+func askWaiting(a *app.App, plan *tables.Plan, c *update.Choices) error {
+	rows := plan.Doubtful
 	isPlain := make([]bool, len(rows))
 	for i, row := range rows {
 		isPlain[i] = row.IsPlain()
 		c.Shown = append(c.Shown, row.Key)
 	}
-	ticked, err := askTicks(a, `Type numbers such as "1 3-5", "all" for those without a "!", or "none": `, isPlain)
-	if err != nil {
-		return err
+	if unpaired := plan.Unpaired(); unpaired != nil && plan.HasNewRows() {
+		printUnpaired(a, unpaired)
 	}
-	for i, isTicked := range ticked {
-		if isTicked {
-			c.Confirm = append(c.Confirm, rows[i].Key)
+	for {
+		line, err := prompt(a, `Type numbers such as "1 3-5", "all" for those without a "!", or "none": `)
+		if err != nil {
+			return err
 		}
+		pairs, numbers, err := cutPairs(line, rows)
+		ticked := parseTicks(cmp.Or(numbers, "none"), isPlain)
+		if err == nil && ticked == nil {
+			continue
+		}
+		if err == nil {
+			err = plan.Rename(pairs...)
+		}
+		if err != nil {
+			a.Note("%s", a.Fit("Nothing was taken from that line: "+term.Line(err.Error())+"."))
+			continue
+		}
+		for i, isTicked := range ticked {
+			if isTicked {
+				c.Confirm = append(c.Confirm, rows[i].Key)
+			}
+		}
+		return nil
 	}
-	return nil
 }
 
 var whyUnconfirmed = []struct {

@@ -30,7 +30,7 @@ type updating struct {
 	Publisher
 	isOn, dryRun, withdrawMissing, addWords bool
 	reason                                  string
-	withdraw, keep, confirm                 []string
+	withdraw, keep, confirm, same           []string
 }
 
 func (u *updating) flags(cmd *cobra.Command) {
@@ -43,11 +43,12 @@ func (u *updating) flags(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&u.addWords, "add-words", false, "add the table's original text to records that were published without it")
 	cmd.Flags().StringSliceVar(&u.keep, "keep", nil, "`key` of a changed row whose record stays as it is; may be repeated")
 	cmd.Flags().StringSliceVar(&u.confirm, "confirm", nil, "`key` of a row that waits for a yes of its own, or all; may be repeated")
+	cmd.Flags().StringSliceVar(&u.same, "same", nil, "`key=record` of a new row that is a published record under another name; may be repeated")
 }
 
 // checkFlags refuses the flags that would do nothing. Somebody who gives --yes expects to publish.
 func (u *updating) checkFlags(cmd *cobra.Command) error {
-	useless := []string{"dry-run", "reason", "withdraw", "withdraw-missing", "keep", "confirm", "add-words", "complete", "allow-secrets", "allow-erased",
+	useless := []string{"dry-run", "reason", "withdraw", "withdraw-missing", "keep", "confirm", "same", "add-words", "complete", "allow-secrets", "allow-erased",
 		"yes", "final", "wait", "key", "passphrase-file", "node", "grpc", "trust", "root"}
 	problem, hint := "--%s needs --update", "add --update; without it, import only writes drafts for cityproof publish"
 	if u.isOn {
@@ -125,23 +126,33 @@ func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Work
 		done.tableAccount.add(result.Report)
 		return im.noDraftsError(done)
 	}
-	choices, err := u.choices(result.Result)
+	result, err = u.renameByFlag(ctx, a, im, result)
 	if err != nil {
 		return err
 	}
-	shown := newUpdated(im, result.Result)
-	shown.warn(a, result.Warnings)
+	choices, shown, err := u.show(a, im, result)
+	if err != nil {
+		return err
+	}
 	publish := func() error {
+		renamed := len(im.Renamed)
+		if err := u.tickRows(a, im, result, &choices); err != nil {
+			return err
+		}
+		if len(im.Renamed) > renamed { // She has not seen what those rows change in their records.
+			if result, err = u.plan(ctx, a, im); err != nil {
+				return err
+			}
+			if _, shown, err = u.show(a, im, result); err != nil {
+				return err
+			}
+		}
 		if err := u.publish(ctx, a, im, result, choices, shown); err != nil || !im.complete {
 			return err
 		}
 		return im.completeRows(ctx, a)
 	}
 	if !im.asJSON {
-		if result.HasNewRows() {
-			printAssumed(a, assumption.About(im.In))
-		}
-		shown.print(a, im, result.Result)
 		return publish()
 	}
 	out := a.Out
@@ -149,6 +160,27 @@ func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Work
 	err = publish()
 	a.Out = out
 	return errors.Join(err, term.PrintJSON(out, shown))
+}
+
+// show prints a plan's differences, unless they go into JSON, and returns what the flags say of them.
+func (u *updating) show(a *app.App, im *importing, plan *tables.Plan) (update.Choices, *updated, error) {
+	choices, err := u.choices(plan.Result)
+	if err != nil {
+		return choices, nil, err
+	}
+	shown := newUpdated(im, plan.Result)
+	shown.warn(a, plan.Warnings)
+	if im.asJSON {
+		return choices, shown, nil
+	}
+	if plan.HasNewRows() {
+		printAssumed(a, assumption.About(im.In))
+	}
+	shown.print(a, im, plan.Result)
+	if im.Unpublished() != nil && plan.LacksWords() && !im.HasPerson {
+		a.Say("%s", a.Fit("If an older release could not read a column that now stays private, --add-words publishes it."))
+	}
+	return choices, shown, nil
 }
 
 // askAndPlan is plan after the officer's answers. Only new rows need those about the rows.
@@ -189,6 +221,7 @@ func (u *updating) plan(ctx context.Context, a *app.App, im *importing) (*tables
 	if end(); err != nil {
 		return nil, office.AdviseTrust(err)
 	}
+	im.AddsWords = u.addWords
 	history := &watchedHistory{History: city.History}
 	result, err := im.Plan(tables.City{History: history, Records: city.Records, LacksOwnWords: !u.client.Known().TakesWords()})
 	switch {
@@ -197,6 +230,10 @@ func (u *updating) plan(ctx context.Context, a *app.App, im *importing) (*tables
 			"rows are then compared with the first revisions of their records")
 	case errors.Is(err, update.ErrWithheld):
 		return nil, app.Usage(err, "to update that list, give its nickname with --as; if this is another list, import it without --update")
+	case errors.Is(err, update.ErrDiscontinued):
+		return nil, app.Usage(err, "give the mapping with which the list was published, with --mapping; if this is another list, give another nickname with --as. Nothing was published")
+	case errors.Is(err, update.ErrDoubled):
+		return nil, app.Usage(err, "to update that list, give its nickname with --as; if other devices stand at those places, give their type in a mapping. Nothing was published")
 	case errors.Is(err, update.ErrUndivided):
 		return nil, app.Usage(err, "put the column back, or give its new header that meaning in a mapping; nothing was published")
 	case err != nil && history.attachmentErr == nil && city.Err() == nil:
@@ -224,6 +261,10 @@ func (u *updating) choices(result *update.Result) (update.Choices, error) {
 	states := map[string]update.State{}
 	for _, r := range slices.Concat(result.Lists, result.Rows) {
 		states[r.Key] = r.State
+		if r.FollowsList && slices.Contains(u.keep, r.Key) {
+			err := fmt.Errorf("--keep: only the details of %s change, and a list takes all its details or none", r.Key)
+			return c, app.Usage(err, "change the cell back, or keep the whole list with --keep "+r.Subject.String())
+		}
 	}
 	for _, n := range result.Notes {
 		if n.Why == update.Untold {
@@ -253,9 +294,9 @@ func (u *updating) publish(ctx context.Context, a *app.App, im *importing, plan 
 			return err
 		}
 	}
-	if err := u.confirmRows(a, im, plan, &c, shown); err != nil {
-		return err
-	}
+	left := plan.Unconfirmed(c)
+	shown.Unconfirmed = differences(left)
+	printUnconfirmed(a, left)
 	if u.withdrawMissing {
 		withdrawMissing(a, result, c)
 	}

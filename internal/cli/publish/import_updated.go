@@ -58,6 +58,7 @@ type difference struct {
 	Translations bool             `json:"has_translations,omitempty"`
 	Withdraw     bool             `json:"withdraw,omitempty"`
 	Doubt        update.Doubt     `json:"why,omitempty"`
+	Like         string           `json:"like,omitempty"` // the record that a new row may continue
 }
 
 type updateNote struct {
@@ -86,6 +87,13 @@ func newUpdated(im *importing, r *update.Result) *updated {
 	u.Problems, u.Refused = append([]importer.RowProblem{}, r.Report.Problems...), []refusal{}
 	u.New, u.Changed, u.Missing = r.Count(update.New), r.Count(update.Changed), r.Count(update.Missing)
 	u.Differences, u.Lists = differences(r.Rows), differences(r.Lists)
+	unpaired := r.Unpaired()
+	for _, d := range u.Differences {
+		if d.State == update.New {
+			like, _ := update.MostAlike(d.Name, unpaired)
+			d.Like = like.Key
+		}
+	}
 	u.Differing, u.Offers = r.Differing, differences(r.Offers)
 	u.Private, u.Unconfirmed = differences(r.Private), differences(nil)
 	for _, n := range r.Notes {
@@ -160,6 +168,9 @@ func (u *updated) print(a *app.App, im *importing, r *update.Result) {
 	for _, state := range []update.State{update.New, update.Changed, update.Missing} {
 		rows := slices.DeleteFunc(slices.Clone(r.Rows), func(row update.Row) bool { return row.State != state })
 		printRows(a, words.Capital(string(state)), rows)
+	}
+	if !im.HasPerson {
+		printRenamable(a, r)
 	}
 	title := "The lists as a whole"
 	if u.Missing > 0 {

@@ -50,6 +50,9 @@ publishes the difference. A missing row is withdrawn only if you say so for that
 row, or give --withdraw-missing; --yes alone withdraws nothing. In a terminal, a
 new row is published only if you tick it. A script holds it back until --confirm
 if the mapping says "public: ask", or if it may hold erased or private text.
+If a new row is a published record under another name, say so in the terminal
+or with --same: the record then keeps its number. A guess publishes no column
+that the table's records lack.
 
 With --update --complete it then makes the imported rows the city's own. It
 writes each open question into the mapping, where you answer it for all rows.

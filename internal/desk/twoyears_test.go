@@ -299,7 +299,7 @@ func TestAColleagueKeepsThePublishedDetailsOfAList(t *testing.T) {
 		} else {
 			b := o.upload("list.csv", edited(list, "Market", "Old market", "Qroof", "Qmast"))
 			b.answerTheTable()
-			b.shows("Xq (Mill)", "Qmast").lacks("Xq (Station)", "Xq (Old market)").because("The review.").sign()
+			b.counts("Changed2Unchanged1").shows("Mill", "Xq: now Qmast").lacks("Xq: now Qwall", "Xq: now Qpole").because("The review.").sign()
 			want[2] = "Qmast"
 		}
 		text, _ := o.publicText()

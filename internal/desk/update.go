@@ -54,7 +54,18 @@ func (v *visit) update() error {
 		p.untick()
 		return p.show(http.StatusConflict)
 	}
-	return p.take()
+	isRenamed, err := p.takeRenamed()
+	if err != nil {
+		v.Trouble = &frame.Trouble{Text: v.Say("renamed.twice")}
+		return p.show(http.StatusUnprocessableEntity)
+	}
+	if !isRenamed {
+		return p.take()
+	}
+	if p, err = v.newColumnsPage(s).newUpdatePage(); err != nil {
+		return err
+	}
+	return p.show(http.StatusOK)
 }
 
 // showUpdate is update for a request that has just read or settled the sheet.
@@ -137,7 +148,7 @@ func (p *updatePage) take() error {
 	if p.R.PostForm.Has("open") {
 		return p.openHeld(p.R.PostFormValue("open"))
 	}
-	if p.R.PostForm.Has(tickAllField) {
+	if p.R.PostForm.Has(tickAllField) || p.R.PostForm.Has(renameField) {
 		return p.show(http.StatusOK)
 	}
 	c := p.choices()

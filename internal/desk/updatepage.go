@@ -137,7 +137,7 @@ func (p *columnsPage) newUpdatePage() (*updatePage, error) {
 	u.Ticks = newTicks(p.visit, p.sheet, p.result)
 	u.addRows()
 	u.addPrivate()
-	if f != nil && slices.ContainsFunc(slices.Concat(u.Changed.all, u.lists), update.Row.MayWeaken) {
+	if f != nil && slices.ContainsFunc(slices.Concat(u.Changed.all, u.lists, u.found.Lists), update.Row.MayWeaken) {
 		u.Promises = f.promises()
 	}
 	u.CanSign = u.Changed.Count()+u.Places.Count()+u.Missing.Count()+u.Lists.Count()+u.Offers.Count() > 0 || slices.ContainsFunc(p.result.offered, isSignedHere) ||
@@ -151,19 +151,31 @@ func (p *columnsPage) newUpdatePage() (*updatePage, error) {
 // isSignedHere reports whether a row's tick changes a published record, and makes no draft of a new one.
 func isSignedHere(row update.Row) bool { return !row.Subject.IsZero() }
 
-// totals returns what f changes in each list of places as a whole. The comparison's own totals take
-// every missing place for withdrawn. That would hide that a list grows, and so weakens, where five
-// places come and five get no yes.
+// TotalsWait reports whether the numbers of places and devices depend on her ticks. The page then
+// shows none, because any number might be another than the one that she signs.
+func (p *updatePage) TotalsWait() bool {
+	isPlace := func(row update.Row) bool { return row.IsPlace }
+	isMissing := func(row update.Row) bool { return row.IsPlace && row.State == update.Missing }
+	return slices.ContainsFunc(p.found.Doubtful, isPlace) || slices.ContainsFunc(p.found.Rows, isMissing)
+}
+
+// totals returns what f changes in each list of places as a whole. The comparison's own changes take
+// every missing place for withdrawn.
 func (p *updatePage) totals(f *file) (out []update.Row) {
 	var own []changes.Change
 	isPartial := len(p.found.Lists) > 0 && p.found.Count(update.Missing) > 0
 	if isPartial {
 		own = slices.Concat(f.Batch.Effects()...)
 	}
+	totalsWait := p.TotalsWait()
 	for _, list := range p.found.Lists {
 		if isPartial {
 			list.Changes = slices.DeleteFunc(slices.Clone(own), func(c changes.Change) bool { return p.keys[c.Record] != list.Key })
 		}
+		if totalsWait {
+			list.Changes = slices.DeleteFunc(slices.Clone(list.Changes), isTotal)
+		}
+		list.Cells = nil // The rows of their places have them.
 		// Each place has a row of its own.
 		list.Changes = slices.DeleteFunc(slices.Clone(list.Changes), func(c changes.Change) bool { return isOfSites(c.Field) && c.Effect != changes.Weakens })
 		list.Fields = slices.DeleteFunc(slices.Clone(list.Fields), func(field string) bool {
@@ -176,6 +188,9 @@ func (p *updatePage) totals(f *file) (out []update.Row) {
 	}
 	return out
 }
+
+// isTotal reports whether a change counts a list's places or devices, or the values of their details.
+func isTotal(c changes.Change) bool { return isOfSites(c.Field) || c.Field == "deployment.units" }
 
 func isOfSites(field string) bool { return strings.HasPrefix(field, "deployment.sites") }
 

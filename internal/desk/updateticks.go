@@ -18,6 +18,7 @@ const (
 	tickField    = "confirm" // each ticked row's key
 	tickAllField = "tick"    // the button that ticks the rows without a warning
 	holdField    = "hold"    // the button that publishes none of them
+	renameField  = "rename"  // the button that shows what the renamed rows change
 )
 
 // Bounds of the rows that wait on one page. Further ones are offered when the file is brought again.
@@ -28,10 +29,11 @@ const (
 
 // ticks is the data of the template "ticks".
 type ticks struct {
-	Heads []tables.Head
-	Rows  []waitingRow
-	Plain int // how many of Rows have no warning
-	More  int // rows that the page has no room for
+	Heads     []tables.Head
+	Rows      []waitingRow
+	Plain     int  // how many of Rows have no warning
+	More      int  // rows that the page has no room for
+	CanRename bool // some row has a menu of records
 }
 
 // Fit reports whether the columns can stand side by side. Otherwise each row is a block.
@@ -48,6 +50,7 @@ type waitingRow struct {
 	Cells    []waitingCell // nil for a list as a whole
 	Warnings []words.Phrase
 	IsTicked bool
+	Renaming *renaming // nil unless it may be a record under another name
 }
 
 type waitingCell struct {
@@ -103,9 +106,12 @@ func newTicks(v *visit, s *sheet, r *result) *ticks {
 	for _, key := range r.ticked {
 		isTicked[key] = true
 	}
+	unpaired := r.plan.Unpaired()
 	for _, row := range r.offered {
 		shown := waitingRow{Key: row.Key, Name: words.Own(row.Name, ""), Warnings: tables.SayDoubts(v.Language, row), IsTicked: isTicked[row.Key]}
 		shown.Label = v.Say("update.ticks.row", "line", v.lineOf(row.Line, row.Sheet))
+		shown.Renaming = v.renamingOf(row, unpaired, maxRenameChoices/len(r.offered))
+		t.CanRename = t.CanRename || shown.Renaming != nil
 		if s.Hides(row.Line, row.Sheet) {
 			shown.Warnings = append(shown.Warnings, v.Say("update.hidden"))
 		}

@@ -117,6 +117,9 @@ func factsOf(rd *Reader, s *Summary) []Field {
 		add("pages.fact.why", rd.Own(d.GetPurposeText()))
 	}
 	add("pages.fact.start", words.Plain(rd.Date(cmp.Or(d.GetStartsOn(), service.GetStartsOn()))))
+	if end := d.GetEndsOn(); end != "" && end <= rd.Day { // A reader who sees only the start takes it for running.
+		add("pages.fact.end", words.Plain(rd.Date(end)))
+	}
 	for _, c := range first(service.GetChannels(), MaxRelated) {
 		out = AddValue(out, rd.Enum(c.GetKind()), words.Link{Text: words.Join(" · ", rd.Own(c.GetPlace()), words.Own(c.GetUrl(), "")), Href: WebAddress(c.GetUrl())})
 	}

@@ -221,15 +221,19 @@ func quoted(texts []string) string {
 func (in *Input) recognise(f Format, opt Options) error {
 	if f.Name == Table {
 		if opt.As == "" && in.Mapping.Rows != mapping.Places {
-			in.Format, in.register = recognise(in.Table)
+			in.Format, in.register = recognise(in.Table, opt)
 		}
 		return nil
 	}
 	for _, r := range f.registers {
-		if r.has(in.Table, r.needs) {
-			in.register = r
-			return nil
+		if !r.has(in.Table, r.needs) {
+			continue
 		}
+		if r.isOthers != nil && r.isOthers(r, in.Table, opt, true) {
+			return fmt.Errorf("the file says that it is in a language that %s never has: read it with the format %s", f.Name, Table)
+		}
+		in.register = r
+		return nil
 	}
 	if f.isList {
 		return nil
@@ -237,10 +241,10 @@ func (in *Input) recognise(f Format, opt Options) error {
 	return fmt.Errorf("%w of %s: want %s; the file has %s", ErrNoKnownColumn, f.Name, f.Files, firstRow(in.Table))
 }
 
-func recognise(t *table.Table) (string, *register) {
+func recognise(t *table.Table, opt Options) (string, *register) {
 	for _, f := range Formats() {
 		for _, r := range f.registers {
-			if r.has(t, r.needs) && r.has(t, r.tells) {
+			if r.has(t, r.needs) && r.has(t, r.tells) && (r.isOthers == nil || !r.isOthers(r, t, opt, false)) {
 				return f.Name, r
 			}
 		}

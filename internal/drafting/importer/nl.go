@@ -5,8 +5,11 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/text/language"
+
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // netherlands is the Dutch Algorithm Register (algoritmes.overheid.nl). Its own downloads and
@@ -19,7 +22,7 @@ func netherlands() []*register {
 			language: "nl", country: "NL", source: "nl-algoritmeregister", madeAt: "fetched_at",
 			quoted: `title name organisatie organization status impactassessment impacttoetsen impacttoetsen_grouping dpia
 				juridische_basis lawful_basis doel goal description_short human_intervention provider publication_category end_date`,
-			aliases: nlAliases, prepare: nlLanguage, identify: nlIdentify, after: nlAfter, translations: nlTranslations,
+			aliases: nlAliases, isOthers: nlIsOthers, prepare: nlLanguage, identify: nlIdentify, after: nlAfter, translations: nlTranslations,
 		}
 	}
 	const standard = "description_short goal"
@@ -74,6 +77,31 @@ func nlAliases(name string) []string {
 		return []string{"language"}
 	}
 	return nil
+}
+
+// nlIsOthers tells a table in the Eurocities standard from the register, whose heads it shares. It is
+// another's if most rows name a language that the register never writes. If no row says Dutch and
+// the register's own ids are missing, it is also another's in a city that is not Dutch.
+func nlIsOthers(r *register, t *table.Table, opt Options, isNamed bool) bool {
+	var dutch, foreign int
+	for _, col := range r.find(t, "lang") {
+		for _, row := range t.Rows {
+			code := strings.ToLower(row.Cell(col))
+			first, _, _ := strings.Cut(strings.ReplaceAll(code, "_", "-"), "-")
+			switch _, err := language.ParseBase(first); {
+			case slices.Contains([]string{"nld", "nl", "dut", "nederlands"}, first):
+				dutch++
+			case err == nil && code != "eng" && code != "fry":
+				foreign++
+			}
+		}
+	}
+	if 2*foreign > len(t.Rows) {
+		return true
+	}
+	isAbroad := opt.Country != "" && opt.Country != r.country && opt.Language != "" && !strings.HasPrefix(opt.Language, r.language)
+	hasOnlySharedHeads := r.needs == "organization" && !r.has(t, "lars|publication_category")
+	return !isNamed && !opt.Quote && dutch == 0 && isAbroad && hasOnlySharedHeads
 }
 
 // nlLanguage takes the language of a row's texts from the register's ISO 639-3 code.

@@ -25,7 +25,10 @@ type register struct {
 	needs, tells string
 	// aliases lists the heads under which a column of the mapping may stand instead.
 	aliases func(name string) []string
-	madeAt  string // the key under which a file says when it was made
+	// isOthers reports whether a table with these columns is not the register's after all. isNamed
+	// says that the user has named the format. It may be nil.
+	isOthers func(r *register, t *table.Table, opt Options, isNamed bool) bool
+	madeAt   string // the key under which a file says when it was made
 
 	// reader is Source.reader. Raise it when the same records begin to give other cells.
 	reader uint32

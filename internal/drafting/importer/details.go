@@ -90,7 +90,7 @@ func (r *row) gatherDetails() *Details {
 	if r.detailed == nil {
 		return nil
 	}
-	slices.SortFunc(r.detailed, func(a, b *column) int { return cmp.Compare(a.Head, b.Head) })
+	slices.SortFunc(r.detailed, func(a, b *column) int { return cmp.Compare(a.index, b.index) })
 	d := &Details{}
 	for _, c := range r.detailed {
 		head := c.headAfter(d.heads...)

@@ -91,9 +91,23 @@ func (d *Details) Keeping(earlier *Details) *Details { return d.joined(earlier, 
 
 // Adding is like Keeping, with the columns of both.
 func (d *Details) Adding(earlier *Details) *Details {
-	heads := slices.Concat(d.Heads(), earlier.Heads())
-	slices.Sort(heads)
-	return cmp.Or(d.joined(earlier, slices.Compact(heads)), earlier)
+	return cmp.Or(d.joined(earlier, headsAfter(earlier.Heads(), d.Heads())), earlier)
+}
+
+// InOrderOf returns d with its columns in the order of earlier details, and new ones last. Moving a
+// column is no change, and releases up to 0.7.0 sorted them by their heads. Either may be nil.
+func (d *Details) InOrderOf(earlier *Details) *Details {
+	if d == nil || earlier == nil {
+		return d
+	}
+	heads := slices.DeleteFunc(headsAfter(earlier.heads, d.heads), func(head string) bool { return !slices.Contains(d.heads, head) })
+	return d.joined(&Details{}, heads)
+}
+
+// headsAfter returns some heads, and then those of others that they lack.
+func headsAfter(first, others []string) []string {
+	rest := slices.DeleteFunc(slices.Clone(others), func(head string) bool { return slices.Contains(first, head) })
+	return slices.Concat(first, rest)
 }
 
 func (d *Details) joined(earlier *Details, heads []string) *Details {

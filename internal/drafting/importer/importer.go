@@ -35,7 +35,8 @@ type importer struct {
 	answers []rowAnswer
 	// systemNames has the keys of Mapping.Systems.
 	systemNames map[string]bool
-	needsCounts bool // see Mapping.NeedsCounts
+	otherWay    *mapping.Locator // see exchangedLocator
+	needsCounts bool             // see Mapping.NeedsCounts
 
 	rep       *tally
 	ids       map[string]int // the line of the row that had an id first
@@ -108,6 +109,7 @@ func (in *Input) start(opt Options) (*importer, error) {
 	var err error
 	if im.locator, err = in.Mapping.Locator(in.Table); im.locator != nil && err == nil {
 		im.spread = im.measure()
+		im.otherWay, err = in.exchangedLocator()
 	}
 	return im, err
 }

@@ -83,6 +83,7 @@ func (im *importer) gather(which []int, bySystem bool) (groups []*group) {
 	im.traceShared(shared)
 	byKey := map[groupKey]*group{}
 	ids := map[string]idUse{}
+	var points []rowPoint
 	mayHaveDetails := slices.ContainsFunc(shared, im.takesDetails)
 	for _, i := range which {
 		r := im.row(i)
@@ -119,6 +120,9 @@ func (im *importer) gather(which []int, bySystem bool) (groups []*group) {
 		}
 		im.rep.Used++
 		g.rows++
+		if len(s.points) == 1 {
+			points = append(points, rowPoint{s.points[0], i})
+		}
 		before := len(g.sites)
 		g.addSite(r, s, isPlace)
 		if joins := isPlace && len(g.sites) == before; !joins || r.is(mapping.Devices) {
@@ -131,6 +135,7 @@ func (im *importer) gather(which []int, bySystem bool) (groups []*group) {
 			g.addValues(f, r.said(f))
 		}
 	}
+	im.reportCrowded(points)
 	return groups
 }
 

@@ -1,7 +1,6 @@
 package importer
 
 import (
-	"errors"
 	"slices"
 	"strings"
 
@@ -148,41 +147,43 @@ func repeatsWords(text, other string) bool {
 	return !slices.ContainsFunc(strings.Fields(strings.ToLower(other)), func(word string) bool { return !slices.Contains(words, strings.Trim(word, ",")) })
 }
 
+// writtenPoint returns the row's coordinates as one cell, for a report.
+func (r *row) writtenPoint() value {
+	var heads []string
+	for _, col := range r.im.locator.Columns() {
+		heads = append(heads, r.im.Table.Columns[col].Head)
+	}
+	return r.valueOf(strings.Join(heads, ", "), mapping.Point, r.im.locator.Text(r.cells))
+}
+
 // points returns the row's points, or the corners of its area. It reports what is no place.
 func (r *row) points() ([]mapping.Position, bool) {
 	l := r.im.locator
-	written := func() value {
-		var heads []string
-		for _, col := range l.Columns() {
-			heads = append(heads, r.im.Table.Columns[col].Head)
-		}
-		return r.valueOf(strings.Join(heads, ", "), mapping.Point, l.Text(r.cells))
-	}
 	points, isArea, err := l.Read(r.cells)
 	switch {
 	case err != nil && l.Text(r.cells) == "":
-		r.unsaid(written())
+		r.unsaid(r.writtenPoint())
 		return nil, false
 	case err == nil && isArea && (len(points) < 3 || len(points) > maxCorners):
-		err = errors.New("an area has 3 to 500 corners")
-	}
-	if err != nil {
-		r.notUnderstood(written(), "not taken as a place: "+err.Error())
+		r.notUnderstood(r.writtenPoint(), "not taken as a place: an area has 3 to 500 corners")
+		return nil, false
+	case err != nil:
+		r.notUnderstood(r.writtenPoint(), r.explain("not taken as a place: "+err.Error()))
 		return nil, false
 	}
 	p := points[0]
 	if inside, isKnown := coordinates.InCountry(r.im.country, p.Latitude, p.Longitude); inside || !isKnown {
 		if r.im.spread.IsFar(p.Latitude, p.Longitude) {
-			r.problem(written(), "the point lies far from nearly all others")
+			r.problem(r.writtenPoint(), r.explain("the point lies far from nearly all others"))
 		}
 		return points, isArea
 	}
 	if inside, _ := coordinates.InCountry(r.im.country, p.Longitude, p.Latitude); inside && r.im.Mapping.Exchanged == nil {
-		r.notUnderstood(written(), "not taken as a place: it lies outside "+r.im.country+", and inside if latitude and longitude are exchanged")
+		r.notUnderstood(r.writtenPoint(), "not taken as a place: it lies outside "+r.im.country+", and inside if latitude and longitude are exchanged")
 		return nil, false
 	}
-	r.confirm(written(), "deployment.sites", "the point lies outside "+r.im.country)
-	r.problem(written(), "the point lies outside "+r.im.country)
+	r.confirm(r.writtenPoint(), "deployment.sites", "the point lies outside "+r.im.country)
+	r.problem(r.writtenPoint(), r.explain("the point lies outside "+r.im.country))
 	return points, isArea
 }
 

@@ -60,7 +60,7 @@ func (c *comparison) detailsOf(p *pair, sites []*declarationv1.Site) (*importer.
 	if says == nil && !slices.ContainsFunc(earlier.Heads(), isInFile) {
 		return earlier, nil
 	}
-	return says.Keeping(earlier).Of(sites), nil
+	return says.Keeping(earlier).InOrderOf(earlier).Of(sites), nil
 }
 
 // earlierDetails returns what is published of some sites, also of those that are renamed or moved.

@@ -46,3 +46,19 @@ func TestATotalThatCountedDashesStaysUntilThePlacesChange(t *testing.T) {
 		}
 	}
 }
+
+func TestMovingAColumnOfDetailsSignsNothing(t *testing.T) {
+	sorted := lines("Location,Area,Zone", "Market,a,b", "Quay,c,d")
+	for _, isRemembered := range []bool{true, false} {
+		c := newCity(t)
+		c.opt.As = "cameras"
+		c.opt.Mapping = c.open(sorted).Mapping
+		c.opt.Mapping.Decide("Area", true)
+		c.opt.Mapping.Decide("Zone", true)
+		c.bring(sorted, "*")
+		if !isRemembered {
+			c.memory = nil
+		}
+		c.unchanged(lines("Zone,Location,Area", "b,Market,a", "d,Quay,c"))
+	}
+}

@@ -50,7 +50,7 @@ type account struct {
 
 func newAccount(s *sheet, plan *tables.Plan) *account {
 	r := plan.Report
-	a := &account{File: s.Name, Warnings: plan.Warnings, Rows: r.Rows, Used: r.Used, Places: r.Places, Devices: r.Devices, Cells: r.Cells,
+	a := &account{File: s.Name, Warnings: plan.Warnings, Rows: r.Rows, Used: r.Used, Places: r.Locations, Devices: r.Devices, Cells: r.Cells,
 		Left: r.Left, NotRows: r.NotRows, Columns: r.Columns, NotUnderstood: r.NotUnderstood, MoreRemarks: r.MoreProblems}
 	for _, p := range r.Problems {
 		a.Remarks = append(a.Remarks, importer.Cell{Line: p.Line, Sheet: p.Sheet, Column: p.Column, Value: p.Value, Rows: 1, Why: p.Why})
@@ -63,15 +63,17 @@ func newAccount(s *sheet, plan *tables.Plan) *account {
 
 // count takes the sums from the systems that get a draft.
 func (a *account) count(rows interview.Table) {
-	a.Systems, a.DataUses, a.Places, a.Devices = len(rows)-rows.DataUses(), rows.DataUses(), 0, 0
+	a.Systems, a.DataUses, a.Devices = len(rows)-rows.DataUses(), rows.DataUses(), 0
+	sites := 0
 	for _, row := range rows {
 		body := row.Drafts[0].Body
-		a.Places += declaration.CountSites(body)
+		sites += declaration.CountSites(body)
 		a.Devices += int(body.GetDeployment().GetUnits())
 		if row.IsCopied() {
 			a.Copied++
 		}
 	}
+	a.Places = min(a.Places, sites)
 }
 
 // gist returns what the officer must have read before drafts are made. It lacks the columns,

@@ -252,7 +252,7 @@ func TestDeskTakesALongListOfPlacesFromTheUploadToTheLog(t *testing.T) {
 	o := startDesk(t, false)
 	b := o.upload("list.csv", cameraRows(places.MaxInBody+1)).chosen("Each row is", "places", "What kind of system", "camera").shows("2,001", "4,002")
 	b.fill("What do people call it?", "Street cameras").makeDrafts().finishTable().press("Check and sign").shows("Places2,001")
-	o.visit("drafts/list/ask/what").shows("An attached list has 2,001 places")
+	o.visit("drafts/list/ask/what").shows("An attached list has 2,001 entries")
 	b.sign()
 	o.ask("show", "dep/1", "--json").exit(t, 0, "4002")
 }
@@ -270,7 +270,7 @@ func TestDeskReadsThePlacesOfOneSystemLikeAnyTable(t *testing.T) {
 	if saved := o.saved("station-square-cameras.yaml"); !strings.Contains(saved, "units: 5") || strings.Contains(saved, "secret") {
 		t.Errorf("the draft is\n%s", saved)
 	}
-	upload(cameraRows(places.MaxInBody+1)).choose("has places already (3)", "replace them").press("Continue").shows("An attached list has 2,001 places").lacks("Dam")
+	upload(cameraRows(places.MaxInBody+1)).choose("has places already (3)", "replace them").press("Continue").shows("An attached list has 2,001 entries").lacks("Dam")
 	o.visit("drafts/station-square-cameras/check").shows("What became of the file “places.csv”").sign()
 
 	b := o.visit("drafts/change-dep-1/ask/what").attach("Or choose a file", "places.csv", cameraRows(places.MaxInBody+13)).press("Continue")

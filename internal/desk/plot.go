@@ -58,8 +58,14 @@ type doubted struct {
 // maxDoubted is how many places a page names for each reason.
 const maxDoubted = 10
 
-// Count returns how many places have a position.
-func (p *plot) Count() int { return len(p.places) }
+// Count returns how many different positions the places have.
+func (p *plot) Count() int {
+	sites := make([]*declarationv1.Site, len(p.places))
+	for i, place := range p.places {
+		sites[i] = place.Site
+	}
+	return declaration.CountPlaces(sites)
+}
 
 func pointsOf(s *declarationv1.Site) []*declarationv1.Point {
 	if s.GetPoint() != nil {

@@ -322,11 +322,11 @@ func (v *View) Places(ctx context.Context, r *Record, offset, limit int) ([]Plac
 	return out, v.err
 }
 
-// Unlocated returns the labels of a revision's first places that have no position.
+// Unlocated returns the first different labels of a revision's sites that have no position.
 func (v *View) Unlocated(ctx context.Context, r *Record, limit int) ([]string, error) {
 	if r.Sites.Located == r.Sites.Held {
 		return nil, nil
 	}
-	return list[string](ctx, v.conn, `SELECT s.label FROM site_use u CROSS JOIN site_row s USING (list)
+	return list[string](ctx, v.conn, `SELECT DISTINCT s.label FROM site_use u CROSS JOIN site_row s USING (list)
 		WHERE u.id = ? AND s.latitude IS NULL AND s.label IS NOT NULL ORDER BY u.n, s.n LIMIT ?`, r.ID, limit), v.err
 }

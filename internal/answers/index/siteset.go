@@ -148,19 +148,30 @@ func (s SiteSet) Without(sites []Site) (out SiteSet) {
 				gone = append(gone, i)
 			}
 		}
-		switch {
-		case len(gone) == 0:
-		case p.isMarked:
-			p.marks = slices.DeleteFunc(slices.Clone(p.marks), func(i int32) bool { return slices.Contains(gone, i) })
-		default:
-			p.marks = slices.Concat(p.marks, gone)
-			slices.Sort(p.marks)
-		}
-		if p.count -= len(gone); p.count > 0 {
+		slices.Sort(gone)
+		if p = p.without(gone); p.count > 0 {
 			out.parts = append(out.parts, p)
 		}
 	}
 	return out
+}
+
+// without returns the part without some of its spots, given by their ascending indexes.
+func (p *sitePart) without(gone []int32) sitePart {
+	rest := *p
+	rest.count -= len(gone)
+	switch {
+	case len(gone) == 0:
+	case p.isMarked:
+		rest.marks = slices.DeleteFunc(slices.Clone(p.marks), func(i int32) bool {
+			_, isGone := slices.BinarySearch(gone, i)
+			return isGone
+		})
+	default:
+		rest.marks = slices.Concat(p.marks, gone)
+		slices.Sort(rest.marks)
+	}
+	return rest
 }
 
 // Among returns the sites of s with SiteList.Found set, and after them the other sites of all. s

@@ -26,6 +26,7 @@ type tableAccount struct {
 	Used          int                  `json:"rows_used"`
 	Skipped       int                  `json:"rows_skipped"`
 	Places        int                  `json:"places"`
+	Locations     int                  `json:"locations"` // the different ones among the places
 	Unmapped      int                  `json:"places_without_point"`
 	Devices       int                  `json:"devices"`
 	Columns       []importer.ColumnUse `json:"columns"`
@@ -99,6 +100,7 @@ func (acc *tableAccount) add(rep *importer.Report) {
 	acc.Used += rep.Used
 	acc.Skipped += rep.Skipped
 	acc.Places += rep.Places
+	acc.Locations += rep.Locations
 	acc.Unmapped += rep.Unmapped
 	acc.Devices += rep.Devices
 	acc.Left = append(acc.Left, rep.Left...)
@@ -225,9 +227,9 @@ func printValues(a *app.App, c mapping.Column) {
 // print lists the lines that are in no draft, and the cells that were not understood.
 func (acc *tableAccount) print(a *app.App, isTrial bool) {
 	if acc.Places > 0 && acc.Devices == 0 {
-		a.Say("%s, without a number of devices", term.Count(acc.Places, "place", "places"))
+		a.Say("%s, without a number of devices", term.Count(acc.Locations, "place", "places"))
 	} else if acc.Places > 0 {
-		a.Say("%s with %s", term.Count(acc.Places, "place", "places"), term.Count(acc.Devices, "device", "devices"))
+		a.Say("%s with %s", term.Count(acc.Locations, "place", "places"), term.Count(acc.Devices, "device", "devices"))
 	}
 	if acc.Unmapped > 0 {
 		a.Say("%s without coordinates, which no map shows", term.Count(acc.Unmapped, "place", "places"))

@@ -11,6 +11,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/canonical"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/places"
 )
@@ -31,6 +32,8 @@ type Report struct {
 	Drafts  int // drafts made: a row may give several, or many rows one
 	Places  int // sites in all drafts
 	Devices int // their units, as far as they are known
+	// Locations counts the different locations of each draft's sites. See declaration.CountPlaces.
+	Locations int
 	// Unmapped counts the places that have neither a point nor an area.
 	Unmapped int
 
@@ -53,7 +56,7 @@ type Report struct {
 	// Unread are the filled columns that neither the mapping nor the register's description has a
 	// word for, with the rows that filled them.
 	Unread []ValueCount
-	// Problems are what a person should look at, in the order of the rows.
+	// Problems are what a person should look at, in the order of the rows. Crowded points come last.
 	Problems     []RowProblem
 	MoreProblems int // beyond the 10,000 listed
 
@@ -163,6 +166,7 @@ func newTally() *tally {
 
 func (t *tally) addPlaces(sites []*declarationv1.Site) {
 	t.Places += len(sites)
+	t.Locations += declaration.CountPlaces(sites)
 	for _, s := range sites {
 		if s.Point == nil && s.Area == nil {
 			t.Unmapped++

@@ -27,7 +27,7 @@ func (b *Batch) sites() *Question {
 	return q
 }
 
-// attachedPlaces says how many places the system has in attachments. It returns nil if it has none.
+// attachedPlaces says how many sites the system has in attachments. It returns nil if it has none.
 func (b *Batch) attachedPlaces() words.Phrase {
 	n := 0
 	for _, list := range declaration.SiteLists(b.System().Body) {
@@ -36,7 +36,7 @@ func (b *Batch) attachedPlaces() words.Phrase {
 	if n == 0 {
 		return nil
 	}
-	return b.l.Say("pages.map.places", "n", n)
+	return b.l.Say("change.places.entries", "n", n)
 }
 
 // devices returns how many devices some sites have. A site that does not say it has one.

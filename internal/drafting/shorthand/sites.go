@@ -149,7 +149,7 @@ func account(file string, in *importer.Input, report *importer.Report) []string 
 	if lines == nil && in.IsPlainList() && in.Mapping.Encoding == "" {
 		return nil
 	}
-	how := fmt.Sprintf("%s: %d rows give %d places", file, report.Rows, report.Places)
+	how := fmt.Sprintf("%s: %d rows give %d places", file, report.Rows, report.Locations)
 	if report.Devices > 0 {
 		how += fmt.Sprintf(" with %d devices", report.Devices)
 	}

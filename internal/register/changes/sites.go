@@ -104,18 +104,24 @@ func (d *differ) listedSites(at place) (lists []*declarationv1.Attachment, done 
 		return nil, true
 	}
 	added, removed, altered := compareSites(was.Sites, is.Sites)
+	sharesLocations := declaration.CountPlaces(was.Sites) < len(was.Sites) || declaration.CountPlaces(is.Sites) < len(is.Sites)
+	count := func(sites []*declarationv1.Site) Value {
+		v := placesValue(len(sites))
+		v.Entries = sharesLocations
+		return v
+	}
 	effects := [2]Effect{effect, Neutral}
 	if len(removed) > len(added) {
 		effects = [2]Effect{Neutral, effect}
 	}
 	if len(added) > 0 {
-		report(fieldSites, Value{}, placesValue(len(added)), effects[0], namePlaces(Inserted, added)...)
+		report(fieldSites, Value{}, count(added), effects[0], namePlaces(Inserted, added)...)
 	}
 	if len(removed) > 0 {
-		report(fieldSites, placesValue(len(removed)), Value{}, effects[1], namePlaces(Deleted, removed)...)
+		report(fieldSites, count(removed), Value{}, effects[1], namePlaces(Deleted, removed)...)
 	}
 	if len(altered) > 0 {
-		report(FieldSiteDetails, Value{}, placesValue(len(altered)), Neutral, namePlaces(Kept, altered)...)
+		report(FieldSiteDetails, Value{}, count(altered), Neutral, namePlaces(Kept, altered)...)
 	}
 	return slices.Concat(was.From, is.From), true
 }

@@ -33,6 +33,8 @@ type Value struct {
 	Type  string `json:"type"`
 	Code  string `json:"code,omitempty"`  // such as "P28D", "STATUS_IN_USE" or "DPV_AI:FaceRecognition"
 	Texts []Text `json:"texts,omitempty"` // the city's own words
+	// Entries says of a number of places that several of its list's sites share one location.
+	Entries bool `json:"entries,omitempty"`
 }
 
 // Text is a city's text in one language.
@@ -88,6 +90,9 @@ func (v Value) Say(l *words.Language) words.Phrase {
 		return words.Plain(l.Number(n))
 	case placesType:
 		n, _ := strconv.Atoi(v.Code)
+		if v.Entries {
+			return l.Say("change.places.entries", "n", n)
+		}
 		return l.Say("pages.map.places", "n", n)
 	case "duration":
 		return words.Plain(l.Duration(v.Code))

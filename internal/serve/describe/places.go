@@ -65,11 +65,11 @@ func placeDetails(l *words.Language, p index.Place) (facts []words.Phrase) {
 }
 
 // SiteCounts tells a deployment's places and its devices, which are two numbers: a pole may carry
-// several cameras.
-func SiteCounts(l *words.Language, r *index.Record) words.Phrase {
+// several cameras. places is what View.CountPlaces gives.
+func SiteCounts(l *words.Language, r *index.Record, places int) words.Phrase {
 	var counts []words.Phrase
-	if r.Sites.Places > 0 {
-		counts = append(counts, l.Say("pages.map.places", "n", r.Sites.Places))
+	if places > 0 {
+		counts = append(counts, l.Say("pages.map.places", "n", places))
 	}
 	if d := r.Body.GetDeployment(); d != nil && d.Units != nil {
 		counts = append(counts, l.Say("pages.places.devices", "n", d.GetUnits()))
@@ -91,7 +91,11 @@ func whereOf(ctx context.Context, rd *Reader, r *Summary, pinned bool) (*where, 
 	if r.Sites.Places == 0 && !r.Sites.Lacking {
 		return nil, nil
 	}
-	w := &where{Counts: SiteCounts(rd.Language, r.Record), Lacking: r.Sites.Lacking && !rd.unsigned}
+	places, err := rd.View.CountPlaces(ctx, r.Record)
+	if err != nil {
+		return nil, err
+	}
+	w := &where{Counts: SiteCounts(rd.Language, r.Record, places), Lacking: r.Sites.Lacking && !rd.unsigned}
 	sites, err := rd.View.SitesOf(ctx, r.Record)
 	if err != nil {
 		return nil, err
@@ -111,7 +115,7 @@ func whereOf(ctx context.Context, rd *Reader, r *Summary, pinned bool) (*where, 
 	for _, label := range labels {
 		names = append(names, words.Own(label, r.Body.GetLanguage()))
 	}
-	if more := r.Sites.Held - r.Sites.Located - len(names); more > 0 && len(names) == mostNames {
+	if more := places - geo.Places(rd.View, sites).Len() - len(names); more > 0 && len(names) == mostNames {
 		names = append(names, rd.Say("pages.more", "n", more))
 	}
 	if names != nil {
@@ -122,7 +126,7 @@ func whereOf(ctx context.Context, rd *Reader, r *Summary, pinned bool) (*where, 
 
 // DrawAll draws all sites with their names. params are those with which /map has them too.
 func DrawAll(ctx context.Context, rd *Reader, sites index.SiteSet, params ...string) (*geo.Drawing, error) {
-	d, err := geo.Draw(ctx, rd.Language, rd.View, sites, geo.Box{})
+	d, err := geo.Draw(ctx, rd.Language, rd.View, sites, geo.Places(rd.View, sites), geo.Box{})
 	if d == nil {
 		return nil, err
 	}

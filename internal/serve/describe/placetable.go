@@ -16,7 +16,8 @@ import (
 
 // PlaceTable shows some places of a revision, with the columns of the city's list.
 type PlaceTable struct {
-	Total    int            // the places of the whole list
+	Total    int            // the rows of the whole list
+	Places   int            // its different locations
 	Same     []Field        // the columns that have one value for all of them
 	Counts   []words.Phrase // for each column with few values, how many places have which
 	Heads    []words.Phrase // of the other columns
@@ -58,6 +59,9 @@ func TableOfPlaces(ctx context.Context, rd *Reader, r *index.Record, shown []ind
 		}
 	}
 	t := &PlaceTable{Total: r.Sites.Places}
+	if t.Places, err = rd.View.CountPlaces(ctx, r); err != nil {
+		return nil, err
+	}
 	columns := t.sumUp(rd.Language, placeColumns(rd.Language, r, details), all, details)
 	t.addRows(rd, r, columns, shown, details)
 	t.addFiles(rd, r, details)

@@ -80,6 +80,15 @@ func Identifies(l *index.SiteList) string {
 	return cmp.Or(l.Identifiable, index.NotSaid)
 }
 
+// Rank orders lists by their answers to "Can it identify me?", the most worrying first.
+func Rank(l *index.SiteList) int {
+	return slices.Index([]string{index.Yes, index.NotSaid, "NO", NotRunning}, Identifies(l))
+}
+
+// Places returns one of the sites for each different location, which is what pages count. A pole with
+// several cameras has the answer of the most worrying one. sites must not be the result of Within.
+func Places(view *index.View, sites index.SiteSet) index.SiteSet { return view.Locations(sites, Rank) }
+
 // layer holds the dots of one answer to "Can it identify me?".
 type layer struct {
 	Code  string
@@ -144,7 +153,8 @@ func (d *Drawing) zoomed(x, y int, factor float64) Box {
 }
 
 // Draw draws sites in a box, or all of them if the box is zero. It returns nil if there are none.
-func Draw(ctx context.Context, lang *words.Language, from *index.View, sites index.SiteSet, view Box) (*Drawing, error) {
+// places are their Places, which the legend counts.
+func Draw(ctx context.Context, lang *words.Language, from *index.View, sites, places index.SiteSet, view Box) (*Drawing, error) {
 	if sites.Len() == 0 {
 		return nil, nil
 	}
@@ -156,7 +166,7 @@ func Draw(ctx context.Context, lang *words.Language, from *index.View, sites ind
 		return nil, err
 	}
 	for _, l := range d.Layers {
-		own := sites.Keep(func(list *index.SiteList) bool { return Identifies(list) == l.Code })
+		own := places.Keep(func(list *index.SiteList) bool { return Identifies(list) == l.Code })
 		l.Count = own.Len()
 		d.Thinned = d.Thinned || l.Count > mostDots
 		for _, p := range d.dots(own) {
@@ -333,7 +343,7 @@ func (d *Drawing) Nearby() string {
 }
 
 // AddZoom makes a link of each square of the map that has a dot.
-func AddZoom(l *words.Language, d *Drawing, sites index.SiteSet, address func(Box) string) {
+func AddZoom(l *words.Language, d *Drawing, places index.SiteSet, address func(Box) string) {
 	if d.metres() < 2*narrowestMap {
 		return
 	}
@@ -343,7 +353,7 @@ func AddZoom(l *words.Language, d *Drawing, sites index.SiteSet, address func(Bo
 		right, bottom := d.project(Point{b.South, b.East})
 		return left/mapSquare == right/mapSquare && top/mapSquare == bottom/mapSquare
 	}
-	sites.Groups(inOneSquare, func(g index.Group) {
+	places.Groups(inOneSquare, func(g index.Group) {
 		if x, y := d.project(positionOf(g.Site)); 0 <= x && x < mapWidth && 0 <= y && y < mapHeight {
 			counts[x/mapSquare][y/mapSquare] += g.Count
 		}

@@ -42,11 +42,14 @@ func isFound(l *index.SiteList) bool { return l.Found }
 func (m *Selection) IsSearch() bool { return m.Query.Text != "" || m.Record != "" }
 
 // InView returns the Sites in the View, or all if the reader has chosen none.
-func (m *Selection) InView() index.SiteSet {
+func (m *Selection) InView() index.SiteSet { return m.Visible(m.Sites) }
+
+// Visible is like InView for other sites.
+func (m *Selection) Visible(sites index.SiteSet) index.SiteSet {
 	if m.View == (Box{}) {
-		return m.Sites
+		return sites
 	}
-	return m.Sites.Within(m.View.OnEarth())
+	return sites.Within(m.View.OnEarth())
 }
 
 // Choose finds the city and its Sites: those that a search names, with their neighbours, or else all
@@ -115,6 +118,9 @@ func (m *Selection) narrowToNamed(ctx context.Context, view *index.View) error {
 	if m.Record != "" {
 		unlocated = slices.DeleteFunc(unlocated, func(s index.Site) bool { return s.Key != m.Record })
 	}
+	if unlocated, err = view.OnePerPlace(ctx, unlocated); err != nil {
+		return err
+	}
 	n := named.Len()
 	if n+len(unlocated) == 0 || n > maxNamed && n > m.Found.Len()/2 { // It is a word such as "camera".
 		return nil
@@ -144,12 +150,15 @@ func (m *Selection) addNeighbours(ctx context.Context, view *index.View) error {
 	return nil
 }
 
-// Heading says how many of the sites there are, and how many of them a search names. sites are those
-// in the View, and total also counts those that the index has not returned.
-func (m *Selection) Heading(l *words.Language, city words.Phrase, sites index.SiteSet, total int) (title, lede words.Phrase) {
+// Heading says how many places there are, and how many of them a search names. places are the Places
+// of the Sites in the View, and unread counts the sites that the index has not returned.
+func (m *Selection) Heading(l *words.Language, view *index.View, city words.Phrase, places index.SiteSet, unread int) (title, lede words.Phrase) {
 	var all, named siteTally
-	for list, n := range sites.Lists() {
-		if all.add(list, n); list.Found && m.IsNamed {
+	for list, n := range places.Lists() {
+		all.add(list, n)
+	}
+	if m.IsNamed {
+		for list, n := range m.Visible(Places(view, m.Sites.Keep(isFound))).Lists() {
 			named.add(list, n)
 		}
 	}
@@ -159,14 +168,14 @@ func (m *Selection) Heading(l *words.Language, city words.Phrase, sites index.Si
 			named.add(s.SiteList, 1)
 		}
 	}
-	title = l.Say("pages.map.title", "n", total, "city", city)
+	title = l.Say("pages.map.title", "n", places.Len()+unread, "city", city)
 	street := words.Join(l.Text("format.comma"), l.Quote(words.Own(m.Query.Text, "")), city)
 	switch {
 	case m.Near != Box{} && !m.ShowsAll:
 		title = l.Say("pages.map.near", "n", all.places, "text", street)
 	case m.IsNamed && all.places > 0 && !m.ShowsAll:
 		title = l.Say("pages.map.at", "n", all.places, "text", street)
-	case sites.Len() > 0 && (m.View != Box{} || !m.ShowsAll && m.IsSearch()):
+	case places.Len() > 0 && (m.View != Box{} || !m.ShowsAll && m.IsSearch()):
 		title = l.Say("pages.map.selection", "finding", title)
 	}
 	title = all.after(l, title)

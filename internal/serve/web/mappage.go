@@ -31,8 +31,8 @@ type mapPage struct {
 	Unplaced bool
 	Systems  []mapSystem
 	Rows     []place
-	Cities   []listing.Choice // the others that have places
-	Around   string           // the address of all devices around the places that a search found, unless they are shown
+	Cities   []words.Link // the others that have places
+	Around   string       // the address of all devices around the places that a search found, unless they are shown
 
 	// Unlocated leads to the places that the search names and that have no position, by system.
 	Unlocated []listing.Choice
@@ -59,7 +59,9 @@ type place struct {
 // the file of the same places.
 func mapPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, m *geo.Selection, geoJSON func(params ...string) string) (*page, error) {
 	sites := m.InView()
-	data := &mapPage{Member: rd.Member(m.City), Outside: m.Sites.Len() - sites.Len(), Partial: m.IsPartial}
+	everywhere := geo.Places(rd.View, m.Sites)
+	places := m.Visible(everywhere)
+	data := &mapPage{Member: rd.Member(m.City), Outside: everywhere.Len() - places.Len(), Partial: m.IsPartial}
 	l, err := mapTable(ctx, rd, part, sites, data)
 	if err != nil {
 		return nil, err
@@ -68,7 +70,7 @@ func mapPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, m *g
 		l.Total = max(l.Total, index.CountOf(m.Cities, m.City))
 	}
 	p := &page{Template: "map", List: l, Data: data}
-	p.Title, p.Lede = m.Heading(rd.Language, data.Member.Link.Text, sites, l.Total)
+	p.Title, p.Lede = m.Heading(rd.Language, rd.View, data.Member.Link.Text, places, l.Total-sites.Len())
 	if part.Format != "" {
 		return p, nil
 	}
@@ -77,7 +79,7 @@ func mapPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, m *g
 	if m.ShowsAll {
 		near = geo.Box{} // The drawing has the same places as the table.
 	}
-	if err := addDrawing(ctx, rd, part, data, sites, cmp.Or(m.View, near)); err != nil {
+	if err := addDrawing(ctx, rd, part, data, m, places, cmp.Or(m.View, near)); err != nil {
 		return nil, err
 	}
 	if m.IsSearch() && sites.Len() > 0 && m.Near == (geo.Box{}) && !m.ShowsAll {
@@ -87,15 +89,16 @@ func mapPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, m *g
 }
 
 // addDrawing draws the sites, and numbers their main systems.
-func addDrawing(ctx context.Context, rd *describe.Reader, part listing.Part, data *mapPage, sites index.SiteSet, view geo.Box) (err error) {
-	if data.Map, err = geo.Draw(ctx, rd.Language, rd.View, sites, view); data.Map == nil {
+func addDrawing(ctx context.Context, rd *describe.Reader, part listing.Part, data *mapPage, m *geo.Selection, places index.SiteSet, view geo.Box) (err error) {
+	sites := m.InView()
+	if data.Map, err = geo.Draw(ctx, rd.Language, rd.View, sites, places, view); data.Map == nil {
 		return err
 	}
 	data.Map.View = data.View
-	geo.AddZoom(rd.Language, data.Map, sites, func(b geo.Box) string {
+	geo.AddZoom(rd.Language, data.Map, places, func(b geo.Box) string {
 		return part.Link("city", data.Member.ID, "bbox", b.String(), "zoom", "", "page", "")
 	})
-	if data.Systems, err = numberSystems(ctx, rd, data.Map, sites); err != nil {
+	if data.Systems, err = numberSystems(ctx, rd, data.Map, m, sites); err != nil {
 		return err
 	}
 	return geo.AddLabels(ctx, rd.View, data.Map, sites)
@@ -104,9 +107,9 @@ func addDrawing(ctx context.Context, rd *describe.Reader, part listing.Part, dat
 // addMapNotes tells of the places that the map does not have.
 func addMapNotes(ctx context.Context, rd *describe.Reader, part listing.Part, data *mapPage, m *geo.Selection) (err error) {
 	for _, other := range describe.AllMembers(rd) {
-		if n := index.CountOf(m.Cities, other.ID); n > 0 && other.ID != m.City {
+		if index.CountOf(m.Cities, other.ID) > 0 && other.ID != m.City {
 			to := part.Link("city", other.ID, "bbox", "", "zoom", "", "page", "", "record", "", "revision", "")
-			data.Cities = append(data.Cities, listing.Choice{Link: words.Link{Text: other.Link.Text, Href: to}, Count: rd.Number(n)})
+			data.Cities = append(data.Cities, words.Link{Text: other.Link.Text, Href: to})
 		}
 	}
 	if index.CountOf(m.Cities, m.City) == 0 {
@@ -206,7 +209,7 @@ func mapTable(ctx context.Context, rd *describe.Reader, part listing.Part, sites
 }
 
 // numberSystems numbers the largest systems on the map: first those at the named sites, and then those that can identify people.
-func numberSystems(ctx context.Context, rd *describe.Reader, d *geo.Drawing, sites index.SiteSet) ([]mapSystem, error) {
+func numberSystems(ctx context.Context, rd *describe.Reader, d *geo.Drawing, m *geo.Selection, sites index.SiteSet) ([]mapSystem, error) {
 	type system struct {
 		*index.SiteList
 		places, named int
@@ -219,11 +222,8 @@ func numberSystems(ctx context.Context, rd *describe.Reader, d *geo.Drawing, sit
 			s.named = 1
 		}
 	}
-	rank := func(s *system) int {
-		return slices.Index([]string{index.Yes, index.NotSaid, "NO", geo.NotRunning}, geo.Identifies(s.SiteList))
-	}
 	systems := slices.SortedFunc(maps.Values(byKey), func(a, b *system) int {
-		return cmp.Or(b.named-a.named, rank(a)-rank(b), b.places-a.places, cmp.Compare(a.Key, b.Key))
+		return cmp.Or(b.named-a.named, geo.Rank(a.SiteList)-geo.Rank(b.SiteList), b.places-a.places, cmp.Compare(a.Key, b.Key))
 	})
 	var out []mapSystem
 	for i, system := range first(systems, mapSystems) {
@@ -235,7 +235,8 @@ func numberSystems(ctx context.Context, rd *describe.Reader, d *geo.Drawing, sit
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, mapSystem{s, i + 1, system.places, geo.Identifies(system.SiteList) == index.Yes})
+		own := m.Sites.Keep(func(l *index.SiteList) bool { return l.Key == system.Key })
+		out = append(out, mapSystem{s, i + 1, m.Visible(geo.Places(rd.View, own)).Len(), geo.Identifies(system.SiteList) == index.Yes})
 	}
 	for i := range slices.Backward(out) { // A small system has fewer places for its pin, so it chooses first.
 		d.AddPin(i+1, sites.Keep(func(l *index.SiteList) bool { return l.Key == systems[i].Key }))

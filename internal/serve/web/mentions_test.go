@@ -72,19 +72,19 @@ func TestAMentionChangesNoAnswerAndHidesBehindNone(t *testing.T) {
 func TestTheMapCountsOnlyRunningSystemsAsIdentifying(t *testing.T) {
 	w := newWorld(t)
 	w.say(town+"/use/1", declaration.Publish, video("P7D"))
-	cameras := func(status string, labels ...string) string {
+	cameras := func(east int, status string, labels ...string) string {
 		text := `deployment {name ` + english("Cameras") + ` data_uses: "use/1" status: ` + status
 		for i, label := range labels {
-			text += fmt.Sprintf(` sites {label: %q point {latitude_e7: %d longitude_e7: 44000000}}`, label, 520000000+i*100000)
+			text += fmt.Sprintf(` sites {label: %q point {latitude_e7: %d longitude_e7: %d}}`, label, 520000000+i*100000, 44000000+east*1000)
 		}
 		return text + "}"
 	}
 	for i, status := range []string{"STATUS_RETIRED", "STATUS_SUSPENDED", `STATUS_PLANNED starts_on: "2099-01-01"`, `STATUS_PLANNED starts_on: "2001-01-01"`} {
-		w.say(fmt.Sprint(town, "/dep/", i+1), declaration.Publish, cameras(status, "Quay"))
+		w.say(fmt.Sprint(town, "/dep/", i+1), declaration.Publish, cameras(i+1, status, "Quay"))
 	}
-	w.say(town+"/dep/5", declaration.Publish, cameras("STATUS_IN_USE", "Market", "Mill Lane"))
+	w.say(town+"/dep/5", declaration.Publish, cameras(0, "STATUS_IN_USE", "Market", "Mill Lane"))
 	w.endDay()
-	w.say(town+"/dep/5", declaration.Amend, cameras("STATUS_IN_USE", "Market"))
+	w.say(town+"/dep/5", declaration.Amend, cameras(0, "STATUS_IN_USE", "Market"))
 	w.endDay()
 
 	w.get("/en/map", http.StatusOK).says("5 places with devices. 2 can identify you. Planned, paused or removed: 3.", "can be identified: 2")

@@ -79,6 +79,20 @@ func (v *visit) recordPlaces(ctx context.Context) (*page, error) {
 	return placesPageOf(ctx, v.Reader, v.part(), r, v.Param("q"), v.site.filesOf(r.City))
 }
 
+// placesLede counts a revision's places, or those that a text names.
+func placesLede(ctx context.Context, rd *describe.Reader, r *index.Record, text string) (words.Phrase, error) {
+	if text == "" {
+		n, err := rd.View.CountPlaces(ctx, r)
+		return words.Join(" · ", describe.SiteCounts(rd.Language, r, n), rd.Say("pages.version", "version", r.Revision)), err
+	}
+	sites, err := rd.View.LabelledOf(ctx, r, text)
+	if err != nil {
+		return nil, err
+	}
+	sites, err = rd.View.OnePerPlace(ctx, sites)
+	return rd.Say("pages.map.at", "n", len(sites), "text", rd.Quote(words.Own(text, ""))), err
+}
+
 func placesPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, r *index.Record, text string, files declaration.Getter) (*page, error) {
 	places, l, err := fetchPlaces(ctx, rd, part, r, text)
 	if err != nil {
@@ -90,9 +104,9 @@ func placesPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, r
 			return nil, err
 		}
 	}
-	lede := words.Join(" · ", describe.SiteCounts(rd.Language, r), rd.Say("pages.version", "version", r.Revision))
-	if text != "" {
-		lede = rd.Say("pages.map.at", "n", l.Total, "text", rd.Quote(words.Own(text, "")))
+	lede, err := placesLede(ctx, rd, r, text)
+	if err != nil {
+		return nil, err
 	}
 	to := describe.RecordLink(rd, r)
 	l.Columns = []string{"record", "place", "latitude", "longitude", "precision", "mobile", "units", "site_id", "direction",

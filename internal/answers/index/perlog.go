@@ -1,6 +1,10 @@
 package index
 
-import "context"
+import (
+	"context"
+	"slices"
+	"strings"
+)
 
 // logState tells the states of one log's rows apart, within one file.
 type logState struct {
@@ -42,20 +46,38 @@ func perLog[T any](ctx context.Context, v *View, question string, read func(ctx 
 	states := v.logStates(ctx)
 	all := make([]T, 0, len(states))
 	for _, s := range states {
-		key := perLogKey{question, s.city, v.IsToday()}
-		found, _ := v.x.perLog.Load(key)
-		kept, ok := found.(perLogResult[T])
-		if !ok || kept.row != s.row || kept.day != v.Day {
-			v.fail(ctx.Err())
-			kept = perLogResult[T]{s.row, v.Day, read(context.WithoutCancel(ctx), s.city)}
-			if v.err != nil {
-				return nil
-			}
-			if v.x.dir != "" { // A Scratch has no folder, and its logs change without turns.
-				v.x.perLog.Store(key, kept)
-			}
+		all = append(all, inState(ctx, v, s, question, read)...)
+		if v.err != nil {
+			return nil
 		}
-		all = append(all, kept.results...)
 	}
 	return all
+}
+
+// inLog is perLog for one city.
+func inLog[T any](ctx context.Context, v *View, city, question string, read func(ctx context.Context, city string) []T) []T {
+	states := v.logStates(ctx)
+	at, found := slices.BinarySearchFunc(states, city, func(s logState, city string) int { return strings.Compare(s.city, city) })
+	if !found {
+		return nil
+	}
+	return inState(ctx, v, states[at], question, read)
+}
+
+// inState returns the results that are kept for one state of a log, or else reads and keeps them.
+func inState[T any](ctx context.Context, v *View, s logState, question string, read func(ctx context.Context, city string) []T) []T {
+	key := perLogKey{question, s.city, v.IsToday()}
+	found, _ := v.x.perLog.Load(key)
+	if kept, ok := found.(perLogResult[T]); ok && kept.row == s.row && kept.day == v.Day {
+		return kept.results
+	}
+	v.fail(ctx.Err())
+	results := read(context.WithoutCancel(ctx), s.city)
+	if v.err != nil {
+		return nil
+	}
+	if v.x.dir != "" { // A Scratch has no folder, and its logs change without turns.
+		v.x.perLog.Store(key, perLogResult[T]{s.row, v.Day, results})
+	}
+	return results
 }

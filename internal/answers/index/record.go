@@ -235,19 +235,6 @@ func hasKind(ctx context.Context, v *View, city, prefix string) bool {
 	return value[bool](context.WithoutCancel(ctx), v.conn, query, city+"/"+prefix)
 }
 
-// Incident returns the newest revision in which r's city reported an incident about r or its data, or nil. It also finds replaced
-// revisions, so that a city can't take the report off the record by amending it.
-func (v *View) Incident(ctx context.Context, r *Record) (*Record, error) {
-	if !hasKind(ctx, v, r.City, "not") {
-		return nil, v.err
-	}
-	all, err := v.loadAll(ctx, list[int64](ctx, v.conn, `SELECT l.id FROM link l CROSS JOIN record_revision f USING (id)
-		WHERE l.target IN `+itsOwn+` AND l.field = 'about' AND f.city = ?2 AND f.known_on <= ?3
-		  AND EXISTS (SELECT 1 FROM answer a INDEXED BY answer_id WHERE a.id = l.id AND instr(a.facets, '|notice=INCIDENT|'))
-		ORDER BY l.id DESC LIMIT 1`, r.Key(), r.City, v.upto))
-	return cmp.Or(all...), err
-}
-
 // tookEffect returns the SQL condition that a revision's day has come, by the table as_of. A revision that is replaced while
 // it is only announced (changes.Announced) never takes effect.
 func tookEffect(revision string) string {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/withholding"
@@ -92,7 +93,7 @@ func importedBy(rd *Reader, r *index.Record) words.Phrase {
 // sourceAddress returns the address of the entry that a record was copied from, or "".
 func sourceAddress(r *index.Record) string { return WebAddress(cmp.Or(r.Body.GetImportedFrom()...)) }
 
-// addWarnings says if the record does not hold yet, and if the city has reported an incident about it or its data.
+// addWarnings says if the record does not hold yet, and if the city has reported an incident or a suspension.
 func addWarnings(ctx context.Context, rd *Reader, p *Description) error {
 	if later := notYetInForce(rd, p.Summary); later != nil {
 		now, err := rd.View.InForce(ctx, p.LastToApply)
@@ -105,12 +106,57 @@ func addWarnings(ctx context.Context, rd *Reader, p *Description) error {
 		}
 		p.Caveats = append(p.Caveats, c)
 	}
-	newest, err := rd.View.Incident(ctx, p.Record)
-	if newest != nil {
-		text := ownOrCopied(rd, p.Record, "pages.record.incident", "gaps.copied.incident", "date", rd.Date(newest.KnownOn))
-		p.Caveats = append(p.Caveats, Caveat{text, RecordLink(rd, newest)})
+	if err := addIncidents(ctx, rd, p); err != nil {
+		return err
 	}
-	return err
+	return addSuspension(ctx, rd, p)
+}
+
+// addIncidents names the newest incident that stands, and a newer one that the city has withdrawn.
+func addIncidents(ctx context.Context, rd *Reader, p *Description) error {
+	incidents, err := index.Incidents(ctx, rd.View, p.Record)
+	if err != nil {
+		return err
+	}
+	for _, incident := range incidents {
+		original, err := rd.View.Revision(ctx, incident.Key(), 1)
+		if err != nil {
+			return err
+		}
+		newest, err := rd.View.Record(ctx, incident.Key())
+		if err != nil {
+			return err
+		}
+		text := ownOrCopied(rd, p.Record, "pages.record.incident", "gaps.copied.incident", "date", rd.Date(original.KnownOn))
+		link := RecordLink(rd, incident)
+		if newest.Operation != declaration.Withdraw {
+			p.Caveats = append(p.Caveats, Caveat{text, link})
+			break
+		}
+		text = words.Join(" ", text, rd.Say("reports.own.withdrawn", "date", rd.Date(newest.KnownOn)))
+		link.Text = rd.Say("desk.action.read")
+		p.Caveats = append(p.Caveats, Caveat{text, link})
+	}
+	return nil
+}
+
+// addSuspension says that a notice has suspended a system whose record does not say so.
+func addSuspension(ctx context.Context, rd *Reader, p *Description) error {
+	status := cmp.Or(p.Body.GetDeployment().GetStatus(), p.Body.GetService().GetStatus())
+	hasStatus := p.Body.GetDeployment() != nil || p.Body.GetService() != nil
+	if !hasStatus || p.Copied || p.Operation == declaration.Withdraw || status == declarationv1.Status_STATUS_RETIRED {
+		return nil
+	}
+	notice, err := index.OpenSuspension(ctx, rd.View, p.Record)
+	if notice == nil {
+		return err
+	}
+	text := rd.Say("reports.own.suspended", "date", rd.Date(notice.KnownOn))
+	if status != declarationv1.Status_STATUS_UNSPECIFIED {
+		text = words.Join(" ", text, rd.Say("reports.own.status", "date", rd.Date(p.KnownOn), "status", rd.Enum(status)))
+	}
+	p.Caveats = append(p.Caveats, Caveat{text, words.Link{Text: rd.Say("reports.read"), Href: rd.Link("/records/" + notice.Key())}})
+	return nil
 }
 
 // addLaterWeakenings warns on the page of an assessment or a promise of what its systems have weakened since.

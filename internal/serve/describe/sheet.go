@@ -219,9 +219,14 @@ func standingOf(rd *Reader, p *Description) words.Phrase {
 }
 
 // Standing returns the page's first line, with the status in bold.
-func (p *Description) Standing(l *words.Language) (out template.HTML) {
-	for _, span := range p.standing {
-		if text := Markup(l, words.Phrase{span}); span.Arg == "status" {
+func (p *Description) Standing(l *words.Language) template.HTML {
+	return markupWithBold(l, p.standing, "status")
+}
+
+// markupWithBold is like Markup, and puts one argument of the phrase's message in bold.
+func markupWithBold(l *words.Language, p words.Phrase, arg string) (out template.HTML) {
+	for _, span := range p {
+		if text := Markup(l, words.Phrase{span}); span.Arg == arg {
 			out += "<b>" + text + "</b>"
 		} else {
 			out += text

@@ -167,7 +167,7 @@ func (v *visit) feedItems(p *page) (items []listing.Item) {
 			items = append(items, it)
 		}
 	}
-	return append(items, p.List.Items...)
+	return slices.Concat(items, p.InFeed, p.List.Items)
 }
 
 func (v *visit) writeAtom(p *page, b *bytes.Buffer) error {

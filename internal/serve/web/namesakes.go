@@ -21,6 +21,7 @@ const (
 
 // namesakesPage shows the systems of several cities that have one name, or one description.
 type namesakesPage struct {
+	Reports              []cityReports
 	Descriptions, Folded []sharedDescription
 	Answers              []citiesThatSay // on an assessment; only those that some city gives
 	CanAsk               bool            // one city has assessed it, and another has not said so
@@ -49,7 +50,7 @@ func showSameName(v *visit, ctx context.Context) (*page, error) {
 	if len(group.Cities) < 2 {
 		return nil, v.notFound("shared.error")
 	}
-	return namesakesPageOf(ctx, v.Reader, group, systems, false)
+	return namesakesPageOf(ctx, v, group, systems, false)
 }
 
 func showSameDescription(v *visit, ctx context.Context) (*page, error) {
@@ -61,11 +62,12 @@ func showSameDescription(v *visit, ctx context.Context) (*page, error) {
 	if len(group.Cities) < 2 {
 		return nil, v.notFound("shared.error")
 	}
-	return namesakesPageOf(ctx, v.Reader, group, systems, true)
+	return namesakesPageOf(ctx, v, group, systems, true)
 }
 
 // namesakesPageOf returns the page of a group, which has the given systems.
-func namesakesPageOf(ctx context.Context, rd *describe.Reader, group *index.Shared, systems []index.System, ofDescription bool) (*page, error) {
+func namesakesPageOf(ctx context.Context, v *visit, group *index.Shared, systems []index.System, ofDescription bool) (*page, error) {
+	rd := v.Reader
 	reach, err := describe.ReachOf(ctx, rd)
 	if err != nil {
 		return nil, err
@@ -76,6 +78,9 @@ func namesakesPageOf(ctx context.Context, rd *describe.Reader, group *index.Shar
 		Title:  rd.Say("shared.one.title", "count", len(group.Cities), "total", reach.Cities, "name", rd.Quote(words.Own(group.Name, group.Language))),
 		Lede:   rd.Say("shared.differ"),
 		Crumbs: []words.Link{{Text: rd.Say("site.menu.systems"), Href: rd.Link("/records", "kind", "deployment")}},
+	}
+	if data.Reports, p.InFeed, err = sharedReports(ctx, v, group.Key, ofDescription); err != nil {
+		return nil, err
 	}
 	descriptions := groupsBy(systems, func(s index.System) string { return s.DescriptionKey })
 	descriptions = first(descriptions, mostDescriptions)

@@ -24,7 +24,8 @@ type page struct {
 	Title    words.Phrase // the finding: heading, title and Open Graph title
 	Lede     words.Phrase // also the Open Graph description
 	Crumbs   []words.Link
-	List     *listing.List // nil: the page has no table, feed or calendar
+	List     *listing.List  // nil: the page has no table, feed or calendar
+	InFeed   []listing.Item // entries that only the feed has, before those of List
 	Data     any
 	Tabs     []listing.Choice // see tabsOf
 

@@ -1,0 +1,75 @@
+package web
+
+import (
+	"regexp"
+	"slices"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/register/declaration"
+)
+
+func TestASharedPageSaysWhoseReportItIsAndQuotesNothing(t *testing.T) {
+	w := newWorld(t)
+	w.namesakes()
+	w.endDay()
+	const page = "/en/shared/deskhelp"
+	w.get(page, ok).lacks("have reported")
+	rows := w.get(page+".csv", ok).Body.String()
+	ids := func() []string {
+		feed := w.get(page+".atom", ok)
+		feed.lacks("Tarnwick")
+		return regexp.MustCompile(`<id>ni:[^<]+`).FindAllString(feed.Body.String(), -1)
+	}
+	before := ids()
+
+	incident := `notice {type: NOTICE_TYPE_INCIDENT about: "dep/70" incident_kinds: INCIDENT_KIND_CONFIDENTIALITY text ` + english("Tarnwick leaked.")
+	w.say(town+"/not/1", declaration.Publish, `notice {type: NOTICE_TYPE_SANCTION about: "dep/70" text `+english("Tarnwick is fined.")+"}")
+	w.say(town+"/not/2", declaration.Publish, incident+"}")
+	w.endDay()
+	w.get(page, ok).says("reported an incident with its own system.", "Data was exposed").lacks("Tarnwick", "sanction")
+	w.get(page, ok).click("Earlier reports of this city (1)").says("reported a sanction").lacks("Tarnwick")
+	_, description := deskHelpKeys()
+	w.get("/en/shared/descriptions/"+description, ok).click("Read the report").says("Tarnwick leaked.")
+	w.get("/en/records/jp-minato/dep/70", ok).lacks("incident")
+	if got := w.get(page+".csv", ok).Body.String(); got != rows {
+		t.Errorf("the file has changed to %s", got)
+	}
+	reported := ids()
+	if len(reported) != len(before)+1 {
+		t.Fatalf("the feed has %d entries, want %d", len(reported), len(before)+1)
+	}
+
+	incident += " incident_status: INCIDENT_STATUS_MITIGATED}"
+	w.say(town+"/not/2", declaration.Amend, incident)
+	w.endDay()
+	w.get(page, ok).says("Contained")
+	if !slices.Equal(ids(), reported) {
+		t.Error("a correction is new to a feed reader")
+	}
+	w.say(town+"/not/2", declaration.Withdraw, incident)
+	w.endDay()
+	w.get(page, ok).says("has withdrawn a report.").lacks("incident", "Data was exposed")
+	if ids()[0] == reported[0] {
+		t.Error("a withdrawal is not new to a feed reader")
+	}
+	w.get("/en/records/"+town+"/dep/70", ok).says("reported an incident about this. That report was withdrawn on").lacks("Tarnwick leaked")
+}
+
+func TestARecordSaysThatANoticeHasSuspendedIt(t *testing.T) {
+	w := newWorld(t)
+	status := func(op declaration.Operation, status string) {
+		w.say(town+"/dep/1", op, `deployment {name `+english("Permitwren")+` status: STATUS_`+status+"}")
+		w.endDay()
+	}
+	const record = "/en/records/" + town + "/dep/1"
+	w.say("jp-minato/dep/1", declaration.Publish, `deployment {name `+english("Permitwren")+"}")
+	status(declaration.Publish, "IN_USE")
+	w.say(town+"/not/1", declaration.Publish, `notice {type: NOTICE_TYPE_SUSPENSION about: "dep/1"}`)
+	w.endDay()
+	w.get(record, ok).says("reported that it has suspended this.", "still says “in use”")
+	status(declaration.Amend, "SUSPENDED")
+	w.get(record, ok).lacks("still says")
+	status(declaration.Amend, "IN_USE")
+	w.get(record, ok).lacks("has suspended this")
+	w.get("/en/shared/permitwren", ok).says("suspended its own system.", "Status now: in use")
+}

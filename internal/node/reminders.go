@@ -25,7 +25,7 @@ import (
 // remind keeps the outbox told of what waits for the city's officers, until ctx ends. Its mails have
 // counts, dates and links, and no text of a complaint or a record.
 func (s *site) remind(ctx context.Context) {
-	r := &reminder{site: s}
+	r := &reminder{site: s, reports: reportNews{startedAt: time.Now()}}
 	// The index needs a moment after each start.
 	for pause := time.Second; ctx.Err() == nil; pause = min(2*pause, sweepInterval) {
 		wake.Wait(ctx, pause, s.complaints.news)
@@ -34,7 +34,7 @@ func (s *site) remind(ctx context.Context) {
 			continue
 		}
 		r.l, r.Digest = s.languageOfMails(ctx, to), outbox.Digest{}
-		if err := errors.Join(r.addTray(ctx), r.addDuties(ctx)); err != nil && ctx.Err() == nil {
+		if err := errors.Join(r.addTray(ctx), r.addDuties(ctx), r.addReports(ctx)); err != nil && ctx.Err() == nil {
 			s.logger.Debug("a reminder may be incomplete", slog.Any("err", err))
 		}
 		if r.name == "" || r.name == s.cfg.City {
@@ -76,6 +76,8 @@ type reminder struct {
 	judged string // the day, the size of the log and the requests for which book and marks hold
 	book   *rulebook.Book
 	marks  []rulebook.Mark
+
+	reports reportNews
 }
 
 // how leads to the city's served desk, if it uses one, and announces the link to its public page.

@@ -63,6 +63,8 @@ type Digest struct {
 	notify.Message
 	// Causes name each thing in it. It is sent if one of them is new.
 	Causes []string
+	// Muted name things that must never become a cause, even if a later digest has them among its Causes.
+	Muted []string
 }
 
 const (
@@ -227,6 +229,9 @@ func (o *Outbox) take(interrupt func()) bool {
 		}
 	}
 	for city, d := range o.digests {
+		for _, thing := range d.Muted {
+			told[city+" "+thing] = now.Truncate(24 * time.Hour)
+		}
 		if now.Sub(told[city]).Abs() < digestGap {
 			continue
 		}

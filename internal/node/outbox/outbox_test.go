@@ -26,7 +26,9 @@ func town(t *testing.T, server *inbox.Server) (*config.Config, *time.Time) {
 	return cfg, &now
 }
 
-func digest(text string, causes ...string) Digest { return Digest{notify.Message{Text: text}, causes} }
+func digest(text string, causes ...string) Digest {
+	return Digest{Message: notify.Message{Text: text}, Causes: causes}
+}
 
 func TestMessagesOutlastADayWithoutMailAndARestart(t *testing.T) {
 	server := inbox.Start(t)
@@ -118,4 +120,18 @@ func TestAnAlarmHasASender(t *testing.T) {
 		t.Fatal(err)
 	}
 	server.Next(t, "cityproof@localhost")
+}
+
+func TestWhatWasMutedCausesNoMailLater(t *testing.T) {
+	cfg, now := town(t, inbox.Start(t))
+	o := opened(t, cfg)
+	o.Remind("nl-dorp", digest("text", "first"))
+	o.take(func() {})
+	o.Remind("nl-dorp", Digest{Causes: []string{"first"}, Muted: []string{"fourth"}})
+	o.take(func() {})
+	*now = now.Add(2 * digestGap)
+	o.Remind("nl-dorp", digest("text", "fourth"))
+	if o.take(func() {}) {
+		t.Error("a muted thing was mailed when it became a cause")
+	}
 }

@@ -46,6 +46,8 @@ type checkPage struct {
 	Reason         *section  // of a change
 	Pages, Details []link
 	Owed           []task
+	Told           words.Phrase // which other cities will see the report
+	Suspends       []task       // the systems whose status a notice of suspension leaves as it is
 	Shared         []words.Phrase
 	Signing        *frame.Signing // nil while the draft can't be signed
 
@@ -324,7 +326,7 @@ func (p *checkPage) describe() error {
 	if !p.IsTable() && !p.Batch.Changes() {
 		p.addFacts()
 	}
-	return nil
+	return addTold(p.R.Context(), p)
 }
 
 // Failing returns the checks that the city would fail once the draft is signed.

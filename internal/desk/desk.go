@@ -80,6 +80,7 @@ type Desk struct {
 	charges  []*charge               // when the duties were last loaded
 	forked   []forkedLog             // the logs in doubt that concern this desk, at that time
 	losses   []root.Loss             // that the register had when the duties were last read
+	unread   map[string][]error      // what was lacking of other cities' logs when the duties were last read
 	oversees bool                    // the desk is the secretariat's, at that time
 	members  []index.City            // at that time
 	names    map[string]finding.Name // of the records that findings are about, by their keys

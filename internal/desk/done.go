@@ -56,6 +56,7 @@ func (v *visit) done() error {
 			}
 			p.Next = append(p.Next, sign)
 		}
+		p.Next = append(p.Next, statusTasks(v, city, record.Body)...)
 		for _, m := range v.addPromised(nil, record.Statement.Subject, record.Body) {
 			p.Next = append(p.Next, v.task(city, v.desk.book, m))
 		}

@@ -30,6 +30,7 @@ type homePage struct {
 	Kept                              []task // the drafts that are only for filings
 	Requests                          []task // of the secretariat for a yearly report
 	Policies                          []task // that the secretariat has asked for
+	Reported                          []task // by other cities, about systems like this one's
 	Coming                            []rulebook.Coming
 	Reports                           []link      // to write one unasked
 	Findings                          []task      // of the secretariat about the city
@@ -109,6 +110,9 @@ func (v *visit) home() error {
 		}, func(ctx context.Context, view *index.View) (err error) {
 			p.Others, err = likenessOf(ctx, view, v.CityID(), city.Records)
 			return err
+		}, func(ctx context.Context, view *index.View) (err error) {
+			p.Reported, err = reportTasks(ctx, v, view)
+			return err
 		}, policies.read, p.readComing)
 	}
 	marks = policies.addTasks(v, p, city, marks)
@@ -141,6 +145,7 @@ func (v *visit) home() error {
 	}
 	if p.Unknown == nil {
 		p.Findings, p.Forks = v.findings(), v.forks()
+		v.Gaps = v.desk.unread // Those logs may hold reports.
 		p.Losses = recentLosses(v.desk.losses, city.Now)
 	}
 	if v.Offline() == nil {
@@ -230,7 +235,7 @@ func (v *visit) duties(also ...func(context.Context, *index.View) error) ([]rule
 	ctx, cancel := context.WithTimeout(v.R.Context(), indexPatience)
 	defer cancel()
 	marks, book, err := v.desk.opts.Access.Duties(ctx, v.CityID(), func(view *index.View, logs *local.Logs, marks []rulebook.Mark) error {
-		v.desk.losses = logs.Losses()
+		v.desk.losses, v.desk.unread = logs.Losses(), logs.GapsOfOthers()
 		cities, err := view.Cities(ctx)
 		if err != nil {
 			return err

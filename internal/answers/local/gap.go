@@ -29,3 +29,27 @@ func (l *Logs) GapsByCity() map[string][]error {
 	}
 	return all
 }
+
+// addUnread notes that a part of a city's log could not be read. That is a gap if the answer is about that city.
+func (l *Logs) addUnread(city string, err error) {
+	if l.counts(city) {
+		l.addGap(city, err)
+		return
+	}
+	if l.unread == nil {
+		l.unread = map[string][]error{}
+	}
+	l.unread[city] = append(l.unread[city], err)
+}
+
+// GapsOfOthers is like GapsByCity for the cities that the answer is not about. It is for an answer
+// about one city that also passes on what the others have said.
+func (l *Logs) GapsOfOthers() map[string][]error {
+	all := l.GapsByCity()
+	delete(all, "")
+	delete(all, l.only)
+	for city, unread := range l.unread {
+		all[city] = append(all[city], unread...)
+	}
+	return all
+}

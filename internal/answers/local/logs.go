@@ -36,6 +36,8 @@ type Logs struct {
 
 	name string // of the alliance or the lone log
 	only string // if set, the gaps of other cities don't count
+	// unread says, by city, what is lacking of the logs whose gaps don't count.
+	unread map[string][]error
 }
 
 // RegistryError says that an alliance's registry names no logs that could be read.
@@ -67,11 +69,11 @@ func OfAlliance(ctx context.Context, opts audit.AllianceOptions, only string) (*
 	l.addRecalled(heads.Recalled...)
 	for _, h := range heads.Members {
 		city := h.Member.ID()
-		if h.Recalled.Outcome == "" && !h.Empty && l.counts(city) {
-			l.addGap(city, fmt.Errorf("no node shows a final head of %s", city))
+		if h.Recalled.Outcome == "" && !h.Empty {
+			l.addUnread(city, fmt.Errorf("no node shows a final head of %s", city))
 		}
-		if h.Kept != "" && l.counts(city) {
-			l.addGap(city, fmt.Errorf("%s: %s", city, h.Kept))
+		if h.Kept != "" {
+			l.addUnread(city, fmt.Errorf("%s: %s", city, h.Kept))
 		} else if h.Unconfirmed && l.counts(city) {
 			l.addGap(city, fmt.Errorf("too few witnesses confirm the head of %s, so later records may be hidden", city))
 		}
@@ -113,6 +115,7 @@ func (l *Logs) addRecalled(all ...audit.Continuation) {
 	for _, c := range all {
 		if c.Verdict != audit.True {
 			if c.Member != "" && !l.counts(c.Member) {
+				l.addUnread(c.Member, errors.New(c.Log+": "+c.Says))
 				continue
 			}
 			l.addGap(c.Member, errors.New(c.Log+": "+c.Says))

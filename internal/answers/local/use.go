@@ -198,6 +198,9 @@ func (l *Logs) review(ctx context.Context, v *index.View, remark func(string)) e
 	}
 	cities, err := v.Cities(ctx)
 	for _, c := range cities {
+		if c.Missing > 0 {
+			l.addUnread(c.ID, fmt.Errorf("no node has %s of %s", count(c.Missing, "body", "bodies"), c.ID))
+		}
 		if !l.counts(c.ID) {
 			continue
 		}
@@ -207,9 +210,6 @@ func (l *Logs) review(ctx context.Context, v *index.View, remark func(string)) e
 		}
 		if c.Erased > 0 {
 			remark(fmt.Sprintf("note: %s erased %s, which no answer can include", c.ID, count(c.Erased, "text", "texts")))
-		}
-		if c.Missing > 0 {
-			l.addGap(c.ID, fmt.Errorf("no node has %s of %s", count(c.Missing, "body", "bodies"), c.ID))
 		}
 		// A void entry was read and declares nothing. As a gap, it would spoil the exit code of
 		// every later question.

@@ -7,10 +7,14 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/testkit/inbox"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -49,14 +53,52 @@ func dutchCountry(b *testing.B, towns int) (c *country, ids []string) {
 	return c, ids
 }
 
-// BenchmarkSiteBesideRelease serves the 196 Dutch towns with this program and with release 0.6.0. It
-// prints the processor time of the home page and of a city's first tab, and the peak of memory. A
-// parameter that the site does not know keeps each page out of its cache.
+// reportIncident has a town report an incident in the system whose name most towns share. It
+// returns the path of that name's page, and another town that is told.
+func (c *country) reportIncident() (page, told string) {
+	c.await("/en/shared.csv", "/en/shared/")
+	names, _ := c.get("/en/shared.csv")
+	page = regexp.MustCompile(`/en/shared/[^\s",]+`).FindString(names)
+	towns, _ := c.get(page + ".csv")
+	inUse := regexp.MustCompile(`,(nl-[a-z0-9-]+)/(dep/\d+),.*,IN_USE,`).FindAllStringSubmatch(towns, 2)
+	if len(inUse) < 2 {
+		c.t.Fatalf("no two towns use %s:\n%s", page, towns)
+	}
+	reporter, system := inUse[0][1], inUse[0][2]
+	noError(c.t, os.WriteFile(filepath.Join(c.home, reporter, "incident.yaml"), []byte(incidentDraft(system)), 0o600))
+	c.run(reporter, "publish", "incident.yaml", "--yes", "--final")
+	return page, inUse[1][1]
+}
+
+// myDeskMilliseconds returns the processor time that a town's desk takes for its first page.
+func (c *country) myDeskMilliseconds(town string, loads int) float64 {
+	address, desk := c.openDesk(town)
+	defer func() { _ = desk.Kill() }()
+	load := func() { awaitPage(c.t, address+"/", `<h1>[^<]*late`) } // That title needs the rules.
+
+	load() // It builds the desk's index.
+	before := processorTime(c.t, desk.Pid)
+	for range loads {
+		load()
+	}
+	return 1000 * max(processorTime(c.t, desk.Pid)-before, time.Millisecond).Seconds() / float64(loads)
+}
+
+// BenchmarkSiteBesideRelease serves the 196 Dutch towns with this program and with the last release.
+// Each has an address for reminders, and one has just reported an incident in the most common system.
+// It prints the processor time of the home page, a city's first tab, that system's shared page, the
+// first page of a desk that is told, and two idle minutes, and the peak of memory. A parameter that
+// the site does not know keeps each page out of its cache.
 //
-//	go test ./integration -run NONE -bench SiteBesideRelease -benchtime 1x -timeout 1h
+//	go test ./integration -run NONE -bench SiteBesideRelease -benchtime 1x -timeout 2h
 func BenchmarkSiteBesideRelease(b *testing.B) {
-	released := filepath.Join(buildRelease(b, "6cd1ff18"), "cityproof-node")
+	released := filepath.Join(buildLastRelease(b), "cityproof-node")
 	c, ids := dutchCountry(b, testenv.Size(2, 196))
+	noError(b, config.Edit(c.config, map[string]any{"alerts.mail.server": inbox.Start(b).Address}))
+	for _, id := range ids[:2] { // The first few towns alone share no name.
+		c.publishRows(id, "Meters", 1)
+	}
+	shared, told := c.reportIncident()
 	pages := testenv.Size(4, 2*len(ids))
 	milliseconds := func(path func(i int) string) float64 {
 		c.await(path(0), "") // It parses the templates, and waits for the rules.
@@ -76,9 +118,16 @@ func BenchmarkSiteBesideRelease(b *testing.B) {
 			}
 			c.settle()
 		}
-		home := milliseconds(func(int) string { return "/en/" })
-		city := milliseconds(func(i int) string { return "/en/cities/" + ids[i%len(ids)] })
-		return map[string]float64{"home-ms": home, "city-ms": city, "MiB": c.peakMiB()}
+		minute := testenv.Size(time.Second/2, time.Minute)
+		time.Sleep(2 * minute) // By then each town's reminders have slowed to one round a minute.
+		all := map[string]float64{}
+		all["idle-ms"] = 1000 * c.cost(func() { time.Sleep(2 * minute) })
+		all["home-ms"] = milliseconds(func(int) string { return "/en/" })
+		all["city-ms"] = milliseconds(func(i int) string { return "/en/cities/" + ids[i%len(ids)] })
+		all["shared-ms"] = milliseconds(func(int) string { return shared })
+		all["MiB"] = c.peakMiB()
+		all["desk-ms"] = c.myDeskMilliseconds(told, testenv.Size(2, 50))
+		return all
 	}
 	for b.Loop() {
 		ours, theirs := figures(cityproofNode), figures(released)

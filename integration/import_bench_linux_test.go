@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -89,35 +90,66 @@ func BenchmarkImportBesideRelease(b *testing.B) {
 }
 
 // BenchmarkUpdateBesideRelease rehearses the update of a published table that has gained a tenth of its
-// rows, by turns with the last release and with this code. Below 1 is better.
+// rows, by turns with the last release and with this code. The city has erased nothing, except in the
+// case erased-names. There it has erased 20 names, and its list grows to 250,000 places. Below 1 is better.
 //
-//	go test ./integration -run NONE -bench UpdateBesideRelease -benchtime 6x
+//	go test ./integration -run NONE -bench UpdateBesideRelease -benchtime 6x -timeout 1h
 func BenchmarkUpdateBesideRelease(b *testing.B) {
 	programs := [2]string{filepath.Join(buildLastRelease(b), "cityproof"), cityproof}
 	for _, c := range shortTables() {
-		b.Run(c.name, func(b *testing.B) {
-			m, rows := lone(b), c.rows/3
-			noError(b, os.WriteFile(m.a.file("cityproof.yaml"), []byte("city: "+city+"\nlanguage: ko\ncountry: KR\naccountable: 해솔시\n"), 0o600))
-			update := append([]string{"import", "table", "rows", "--update", "--node", m.url, "--trust", m.file("node/trust.json")}, c.args...)
-			c.write(b, m.a.file("rows"), rows)
-			m.must(0, cityproof, append(update, "--yes", "--key", m.file("officer.key"))...)
-			added := 1 + rows/10
-			c.write(b, m.a.file("rows"), rows+added)
-			var used [2]float64
-			for round := 0; b.Loop(); round++ {
-				for turn := range 2 {
-					i := (round + turn) % 2
-					cmd := m.a.command(programs[i], append(update, "--dry-run")...)
-					out, err := cmd.CombinedOutput()
-					if err != nil || !strings.Contains(string(out), fmt.Sprintf("%d new, 0 changed", added)) || !strings.Contains(string(out), "Would publish") {
-						b.Fatalf("%v:\n%s", err, out)
-					}
-					used[i] += spentBy(cmd.ProcessState).cpu.Seconds()
-				}
-			}
-			b.ReportMetric(used[1]/used[0], "processor-now/release")
-		})
+		b.Run(c.name, func(b *testing.B) { c.updateByTurns(b, programs, c.rows/3, 0) })
 	}
+	b.Run("erased-names", func(b *testing.B) {
+		places := shortTables()[0]
+		places.updateByTurns(b, programs, testenv.Size(50, 250_000*10/11), 20)
+	})
+}
+
+// updateByTurns erases names, publishes the table's first rows, and then measures the update.
+func (c importedTable) updateByTurns(b *testing.B, programs [2]string, rows, erasedNames int) {
+	m := lone(b)
+	noError(b, os.WriteFile(m.a.file("cityproof.yaml"), []byte("city: "+city+"\nlanguage: ko\ncountry: KR\naccountable: 해솔시\n"), 0o600))
+	node := []string{"--node", m.url, "--trust", m.file("node/trust.json")}
+	signing := slices.Concat(node, []string{"--yes", "--key", m.file("officer.key")})
+	if erasedNames > 0 {
+		eraseNames(b, m, signing, erasedNames)
+	}
+	update := append([]string{"import", "table", "rows", "--update"}, c.args...)
+	c.write(b, m.a.file("rows"), rows)
+	m.must(0, cityproof, slices.Concat(update, signing)...)
+	added := 1 + rows/10
+	c.write(b, m.a.file("rows"), rows+added)
+	var used [2]float64
+	for round := 0; b.Loop(); round++ {
+		for turn := range 2 {
+			i := (round + turn) % 2
+			cmd := m.a.command(programs[i], slices.Concat(update, node, []string{"--dry-run"})...)
+			out, err := cmd.CombinedOutput()
+			if err != nil || !strings.Contains(string(out), fmt.Sprintf("%d new, 0 changed", added)) || !strings.Contains(string(out), "Would publish") {
+				b.Fatalf("%v:\n%s", err, out)
+			}
+			used[i] += spentBy(cmd.ProcessState).cpu.Seconds()
+		}
+	}
+	b.ReportMetric(used[1]/used[0], "processor-now/release")
+}
+
+// eraseNames publishes a notice about each of some invented people, and erases the name from it. No two
+// names have the same length, because a search for them hashes a text once for each length.
+func eraseNames(b *testing.B, m *member, signing []string, count int) {
+	nameOf := func(i int) string { return "Wilma Zel" + strings.Repeat("a", i) }
+	publish := func(want int, file, name string) {
+		noError(b, os.WriteFile(m.a.file(file), []byte(notice("Report on "+name+".")), 0o600))
+		m.must(want, cityproof, append([]string{"publish", file}, signing...)...)
+	}
+	for i := 1; i <= count; i++ {
+		publish(0, fmt.Sprintf("person-%d.yaml", i), nameOf(i))
+	}
+	for i := 1; i <= count; i++ {
+		order := []string{"erase", fmt.Sprint("not/", i), "--keep-without", nameOf(i), "--ground", "personal_data", "--authority", "Council", "--reason", "Private."}
+		m.must(0, cityproof, append(order, signing...)...)
+	}
+	publish(1, "again.yaml", nameOf(count)) // If this went out, the update would not look for the names either.
 }
 
 // repeatRow returns a writer of rows that differ only in their first cell, which is a name.

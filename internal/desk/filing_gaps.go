@@ -27,7 +27,8 @@ const recordsPerPage = 20
 type gapSection struct {
 	Name    words.Phrase
 	Gaps    []words.Phrase
-	InTable bool // some are in an attached list of places
+	InTable bool   // some are in an attached list of places
+	Assess  string // the address at which to write an assessment that is lacking, or ""
 	Fields  []*field
 
 	record    *filing.Record
@@ -76,6 +77,9 @@ func (p *filingPage) gapSections() (all []*gapSection) {
 		for _, field := range g.Fields {
 			s := sectionOf(field.Record, g)
 			s.paths = append(s.paths, field.Path)
+			if field.Path == "deployment.assessments" && !field.Record.IsDraft() {
+				s.Assess = p.Link("/new/assessment", "about", field.Record.ID)
+			}
 		}
 		if g.Fields == nil && g.Record != nil {
 			s := sectionOf(g.Record, g)

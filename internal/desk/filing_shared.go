@@ -16,7 +16,7 @@ const sharedField = "all:"
 
 var (
 	// tellsApart matches the fields that are never the same for all records.
-	tellsApart  = lazy.Regexp(`^\.(name|summary|purposes|recorded_items|sites|report)\b`)
+	tellsApart  = lazy.Regexp(`^\.(name|summary|purposes|purpose_text|recorded_items|sites|report|legal_class|starts_on|assessments|public_summary|risks)\b`)
 	entryNumber = lazy.Regexp(`\[\d+\]`)
 )
 

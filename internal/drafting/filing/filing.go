@@ -75,6 +75,7 @@ type filler struct {
 	country string
 	called  map[string][]*Record  // by subject and by nickname
 	users   map[*Record][]*Record // of each data use
+	covered map[*Record][]*Record // by these assessments
 	sites   map[*Record][]node
 	gaps    map[gapKey]*Gap
 	err     error
@@ -116,7 +117,7 @@ func newFiller(city City) *filler {
 	f := &filler{
 		city: city, member: city.Member(), country: city.InCountry(),
 		called: map[string][]*Record{}, users: map[*Record][]*Record{}, sites: map[*Record][]node{},
-		gaps: map[gapKey]*Gap{}, yielded: map[*Source]yield{}, passed: map[*test]bool{},
+		covered: map[*Record][]*Record{}, gaps: map[gapKey]*Gap{}, yielded: map[*Source]yield{}, passed: map[*test]bool{},
 	}
 	for _, r := range city.Records {
 		for _, name := range []string{r.ID, r.Body.GetNickname()} {
@@ -127,6 +128,10 @@ func newFiller(city City) *filler {
 		for _, name := range declaration.DataUses(r.Body) {
 			use := f.find(name, []string{string(declaration.DataUse)})
 			f.users[use] = append(f.users[use], r)
+		}
+		for _, name := range r.Body.GetAssessment().GetCovers() {
+			system := f.find(name, []string{string(declaration.Deployment), string(declaration.Service)})
+			f.covered[system] = append(f.covered[system], r)
 		}
 	}
 	return f
@@ -182,7 +187,7 @@ func (f *filler) cell(at node, it *Item) Cell {
 		y.values = f.underLabel(it)
 	}
 	c := Cell{Item: it, Texts: y.texts(f.Language)}
-	if f.record != nil && c.Texts == nil {
+	if f.record != nil && c.Texts == nil && it.isOfRecord() {
 		c.said = declaration.CluesIn(f.record.provenance, f.record.Body).Said()
 	}
 	report := func(reason Reason, value string, fields []Field) {

@@ -228,10 +228,13 @@ func TestShippedKinds(t *testing.T) {
 	if err != nil || kinds[0].Name != "jp-file-register" {
 		t.Fatalf("All(JP) = %v, %v, want Japan's first", kinds, err)
 	}
-	gdpr := kinds[slices.IndexFunc(kinds, func(k *Kind) bool { return k.Name == "gdpr-30" })]
-	texts := []Text{gdpr.Title, gdpr.Source, gdpr.Note}
-	for _, it := range slices.Concat(gdpr.Head, gdpr.Items) {
-		texts = append(texts, it.Label)
+	var texts []Text
+	for _, name := range []string{"gdpr-30", "eu-ai-act", "kr-file-register"} {
+		k := kinds[slices.IndexFunc(kinds, func(k *Kind) bool { return k.Name == name })]
+		texts = append(texts, k.Title, k.Source, k.Note)
+		for _, it := range slices.Concat(k.Head, k.Items) {
+			texts = append(texts, it.Label)
+		}
 	}
 	for _, text := range texts {
 		for _, tag := range words.Tags() {

@@ -57,7 +57,11 @@ func (g *Gap) Problem(l *words.Language) words.Phrase {
 	if g.Item != nil {
 		limit = g.Item.limit()
 	}
-	problem := l.Say("filing.gap."+string(g.Reason), "value", l.Quote(words.Own(g.Value, "")), "limit", limit)
+	message := "filing.gap." + string(g.Reason)
+	if g.Reason == Missing && g.Item.isByHand() {
+		message = "filing.gap.by_hand"
+	}
+	problem := l.Say(message, "value", l.Quote(words.Own(g.Value, "")), "limit", limit)
 	if g.Rows > 1 {
 		problem = l.Say("filing.gap.rows", "problem", problem, "count", g.Rows)
 	}

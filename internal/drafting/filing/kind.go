@@ -73,6 +73,18 @@ type Item struct {
 // LabelIn returns what people call the item.
 func (it *Item) LabelIn(language string) string { return cmp.Or(it.Label.In(language), it.Key) }
 
+// isByHand reports whether the item is a line that no field fills, and that is left to the officer.
+func (it *Item) isByHand() bool { return it.Source.Value != nil && it.Source.Value.In("") == "" }
+
+// isOfRecord reports whether the item's answer belongs into the row's record, whose table may have had it.
+func (it *Item) isOfRecord() bool {
+	if len(it.ask) == 0 {
+		return !it.isByHand()
+	}
+	root := it.ask[0].root.name
+	return root != fromFolder && root != fromCity
+}
+
 // Source says where an item's values come from, and how they are written.
 type Source struct {
 	From  Sources         `yaml:"from"`

@@ -134,7 +134,20 @@ func (f *filler) values(n node, name string) (out []node) {
 	default:
 		add(n.child(name), m.Get(fd))
 	}
+	if fd != nil && name == "assessments" {
+		return f.withCovering(n.record, out)
+	}
 	return out
+}
+
+// withCovering adds the assessments that cover a system to those that it names. Either side makes the link.
+func (f *filler) withCovering(system *Record, named []node) []node {
+	for _, assessment := range f.covered[system] {
+		if !slices.ContainsFunc(named, func(n node) bool { return n.record == assessment }) {
+			named = append(named, recordNode(assessment))
+		}
+	}
+	return named
 }
 
 // sitesOf returns a deployment's sites, with those of its attached lists.

@@ -19,7 +19,7 @@ const NotSaid = "NOT_SAID"
 func FacetNames() []string {
 	return []string{
 		"kind", "city", "organisation", "organisation_kind", "region", "month", "assessed", "country", "provenance",
-		"register", "status", "type", "notice", "impact", "life_event", "sector", "tech", "capability", "purpose", "watch",
+		"register", "status", "type", "notice", "impact", "legal_class", "life_event", "sector", "tech", "capability", "purpose", "watch",
 		"mentions", "party", "vendor", "accountable", "identifiable", "kept", "access", "category", "source",
 	}
 }
@@ -78,6 +78,7 @@ func ownFacets(r *revision) string {
 	f.add("type", enum(d.GetType()))
 	f.add("notice", enum(b.GetNotice().GetType()))
 	f.add("impact", enum(d.GetImpactClass()))
+	f.add("legal_class", enum(d.GetLegalClass()))
 	f.add("life_event", enum(s.GetLifeEvent()))
 	for _, term := range watched(b) {
 		f.add("watch", term)

@@ -24,6 +24,8 @@ var enumFacets = map[string]protoreflect.Enum{
 	"life_event": declarationv1.LifeEvent(0),
 	"impact":     (*declarationv1.Deployment)(nil).GetImpactClass(),
 	"source":     (*declarationv1.DataUse)(nil).GetSource(),
+
+	"legal_class": declarationv1.LegalClass(0),
 }
 
 // FacetValues returns all values that a facet of records, or the role of a party, can have, in the

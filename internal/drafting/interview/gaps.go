@@ -45,6 +45,9 @@ func (b *Batch) AskFields(record int, prefix string, paths []string) (out []*Que
 			continue
 		}
 		q := b.askLeaf(record, leaf)
+		if q.Widget == Options && q.Options == nil && !q.Searchable { // The city has no record to choose.
+			continue
+		}
 		for _, named := range append([]*Question{q}, q.Beside...) {
 			named.Name = prefix + strings.TrimPrefix(named.Name, place)
 		}
@@ -88,8 +91,11 @@ func requiredLeaves(at string, md protoreflect.MessageDescriptor) (out []string)
 // usualTerms returns the terms to list for a field that has too many. Nobody could answer a bare
 // search field. It returns nil for the other fields.
 func usualTerms(fd protoreflect.FieldDescriptor) []string {
+	if typeOf(fd) != "Term" {
+		return nil
+	}
 	switch fd.Name() {
-	case "subjects":
+	case "subjects", "group":
 		return in("DPV_DATA_SUBJECT", "Citizen Visitor Applicant Client Employee Child")
 	case "safeguards":
 		return in("DPV_MEASURE", "AccessControlMethod EncryptionAtRest EncryptionInTransfer LoggingPolicy DataBackupProtocols Pseudonymisation")
@@ -101,7 +107,11 @@ func usualTerms(fd protoreflect.FieldDescriptor) []string {
 
 func (b *Batch) askLeaf(record int, path string) *Question {
 	fd, language := b.describe(path), b.Drafts[record].Body.GetLanguage()
-	q := b.ask("", path, usualTerms(fd)...).optional()
+	var id string // Most fields are asked under their own names.
+	if fd.Name() == "legal_class" {
+		id = "legal_class"
+	}
+	q := b.ask(id, path, usualTerms(fd)...).optional()
 	if q.Beside = nil; isText(fd) {
 		if q.Lang = language; b.has(path) {
 			b.addTranslations(q)

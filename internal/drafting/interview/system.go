@@ -87,7 +87,8 @@ func (b *Batch) systemPages() []*Page {
 	vendor := b.ask("vendor", "deployment.parties[role=vendor].name").optional()
 	return append(pages, b.page(Facts, slices.Concat([]*Question{office, vendor}, b.dataFacts(), []*Question{
 		when(!b.senses(), b.ask("senses", "deployment.senses_people")), when(!b.senses() && b.isWatching(), b.ask("tech", "deployment.tech", watching...)),
-		b.ask("impact", "deployment.impact_class"), b.ask("space", "deployment.space"), b.ask("status", "deployment.status"),
+		b.ask("impact", "deployment.impact_class"), when(!b.isType("algorithm_or_ai"), b.legalClass()),
+		b.ask("space", "deployment.space"), b.ask("status", "deployment.status"),
 		b.ask("sector", "deployment.sectors"), b.ask("review", "deployment.review_on").optional(),
 		when(b.Changes(), b.ask("end", "deployment.ends_on").optional()),
 	})...))
@@ -168,7 +169,16 @@ func (b *Batch) softwarePage() *Page {
 	can := b.ask("can", "deployment.capabilities", "LOCAL:fraud_risk_scoring", "LOCAL:people_risk_scoring", "LOCAL:predictive_policing", "DPV_AI:FaceRecognition", "DPV_AI:ChatbotCapability")
 	isAlgorithm := b.isType("algorithm_or_ai")
 	return b.page("uses", when(isAlgorithm, b.orNone(can, "deployment.autonomy")), when(isAlgorithm, b.ask("autonomy", "deployment.autonomy")),
-		when(b.isPlatform() && b.published("deployment") != nil, b.ask("feeds", "deployment.feeds").optional()), personal)
+		when(b.isPlatform() && b.published("deployment") != nil, b.ask("feeds", "deployment.feeds").optional()), personal,
+		when(isAlgorithm, b.legalClass()))
+}
+
+// legalClass asks for the city's own word, which nothing derives or suggests. It is a menu, because
+// that can be emptied again.
+func (b *Batch) legalClass() *Question {
+	q := b.ask("legal_class", "deployment.legal_class").optional()
+	q.Widget = Menu
+	return q
 }
 
 func (b *Batch) dataPage() *Page {

@@ -17,6 +17,8 @@ var enums = map[string]string{
 	"sector":     "SECTOR_",
 	"role":       "PARTY_ROLE_",
 	"life_event": "LIFE_EVENT_",
+
+	"legal_class": "LEGAL_CLASS_",
 }
 
 // FacetName returns the words for a filter, or nil for a parameter that is none.
@@ -28,6 +30,8 @@ func FacetName(l *words.Language, name string) words.Phrase {
 		return l.Say("pages.facet.status")
 	case "size":
 		return l.Say("trend.size")
+	case "legal_class":
+		return words.Capitalised(l.Say("field.legal_class"))
 	case "assessed":
 		return words.Capitalised(l.Say("change.column.assessment"))
 	}

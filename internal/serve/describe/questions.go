@@ -124,6 +124,7 @@ func factsOf(rd *Reader, s *Summary) []Field {
 		out = AddValue(out, rd.Enum(c.GetKind()), words.Link{Text: words.Join(" · ", rd.Own(c.GetPlace()), words.Own(c.GetUrl(), "")), Href: WebAddress(c.GetUrl())})
 	}
 	add("pages.fact.oversight", rd.Own(d.GetHumanOversight()))
+	add("legal_class.fact", legalClassOf(rd.Language, s.Record))
 	for _, r := range s.Uses {
 		use := r.Body.GetDataUse()
 		for _, p := range use.GetPurposes() {

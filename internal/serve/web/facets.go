@@ -17,7 +17,7 @@ import (
 var recordFilters = []string{
 	"kind", "identifiable", "kept", "access", "city", "country", "type", "notice", "status", "sector", "life_event",
 	"watch", "tech", "capability", "category", "vendor", "party", "accountable", "register",
-	"organisation", "organisation_kind", "region", "assessed", "month", "mentions",
+	"organisation", "organisation_kind", "region", "assessed", "month", "mentions", "legal_class",
 }
 
 // scales lists the values of the facets that have an order of their own.
@@ -27,6 +27,7 @@ var scales = map[string][]string{
 	"assessed":     index.FacetValues("assessed"),
 	"kept":         index.FacetValues("kept"),
 	"access":       index.FacetValues("access"),
+	"legal_class":  index.FacetValues("legal_class"),
 	"effect":       describe.Effects,
 }
 
@@ -48,13 +49,14 @@ func (v *visit) facets(counts map[string][]index.Count, names ...string) []facet
 	return v.facetsAmong(0, counts, names...)
 }
 
-// facetsAmong is like facets for a list of total rows. There a single kind or region is a choice
-// too, if some rows have none.
+// facetsAmong is like facets for a list of total rows. There a single kind, region or legal class
+// is a choice too, if some rows have none.
 func (v *visit) facetsAmong(total int, counts map[string][]index.Count, names ...string) []facet {
 	var out []facet
 	for _, name := range names {
 		values := counts[name]
-		if len(values) > 1 || len(values) == 1 && (v.query.Has(name) || isGroup(name) && values[0].N < total) {
+		mayBeAbsent := isGroup(name) || name == "legal_class"
+		if len(values) > 1 || len(values) == 1 && (v.query.Has(name) || mayBeAbsent && values[0].N < total) {
 			out = append(out, v.facet(name, values))
 		}
 	}

@@ -32,7 +32,7 @@ type results struct {
 
 func (v *visit) records(ctx context.Context) (*page, error) {
 	found, err := v.search(ctx, nil, "kind", "register", "identifiable", "kept", "access", "organisation_kind", "region", "city", "organisation",
-		"type", "notice", "watch", "status", "assessed", "mentions", "sector", "vendor")
+		"type", "notice", "watch", "status", "assessed", "legal_class", "mentions", "sector", "vendor")
 	if err != nil {
 		return nil, err
 	}

@@ -72,6 +72,7 @@ members:
     # the file says.
     map_attribution: ""
     # The city's own look on its pages (docs/look.md). Each key may be left out.
+    # A pilot's towns and desks inherit the keys from site to licence.
     look:
       # Stands in the masthead. Empty: the name that the city has published.
       name: ""
@@ -86,6 +87,13 @@ members:
       privacy: ""
       # The address of the city's accessibility statement, for the footer.
       accessibility: ""
+      # A public mail address or web address, for the footer and /.well-known/security.txt.
+      # Empty: there is no security.txt.
+      contact: ""
+      # The address of the terms on which you run other cities' logs, for the footer.
+      terms: ""
+      # The address of the licence of the records of this node's own cities. Empty: none is stated.
+      licence: ""
       # Where readers download the command cityproof. Empty: the site tells them to ask you.
       program: ""
       # The sites that may show lists and records in a frame, like https://www.city.example.

@@ -23,10 +23,7 @@ func (n *node) pages(s *site, streets func() web.Streets) http.Handler {
 	opts.Streets, opts.DaysToPlay = streets, n.cfg.DaysBehind
 	opts.Help = true
 	opts.Attachments = s.attachmentOf
-	var err error
-	if opts.Look, err = look.Open(s.cfg.City, s.cfg.Look); err != nil { // A picture must not keep the log from being served.
-		s.logger.Error("the pages have no logo", slog.String("city", s.cfg.City), slog.Any("err", err))
-	}
+	opts.Look = n.openLook(s)
 	if s.alliance != nil {
 		opts.Root = s.alliance.Root
 		opts.Roster = s.alliance.Roster
@@ -45,6 +42,19 @@ func (n *node) pages(s *site, streets func() web.Streets) http.Handler {
 	return manners.WithMethods(serve, func(r *http.Request) bool {
 		return pages.Takes(rebased(r, s.cfg.BasePath, opts.Base))
 	})
+}
+
+// openLook returns a city's look. A town of a pilot inherits the links of the pilot's own site.
+func (n *node) openLook(s *site) look.Look {
+	own, err := look.Open(s.cfg.City, s.cfg.Look)
+	if err != nil { // A picture must not keep the log from being served.
+		s.logger.Error("the pages have no logo", slog.String("city", s.cfg.City), slog.Any("err", err))
+	}
+	if s.cfg.Folder == "" {
+		return own
+	}
+	host := n.cfg.Members[0]
+	return own.Inherit(look.Look{City: host.City, Links: n.cfg.OperatorLinks()})
 }
 
 // attachmentOf reads a file from this node's copy of a member's log.

@@ -3,7 +3,6 @@ package look
 import (
 	"errors"
 	"fmt"
-	"net/url"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -36,6 +35,12 @@ type Settings struct {
 	Site          string `yaml:"site"`
 	Privacy       string `yaml:"privacy"`
 	Accessibility string `yaml:"accessibility"`
+	// Contact is the mail address or web address at which the public reaches whoever runs the site.
+	Contact string `yaml:"contact"`
+	// Terms is the address of the terms on which the operator runs a city's log.
+	Terms string `yaml:"terms"`
+	// Licence is the address of the licence of the records that this node's own cities publish.
+	Licence string `yaml:"licence"`
 	// Program is the address at which readers get the command cityproof.
 	Program string `yaml:"program"`
 	// EmbedIn lists the sites that may frame lists and records, like https://www.city.example.
@@ -54,7 +59,7 @@ func (s *Settings) UnmarshalYAML(unmarshal func(any) error) error {
 	if err := unmarshal(&keys); err != nil {
 		return err
 	}
-	known := []string{"name", "logo", "colour", "site", "privacy", "accessibility", "program", "embed_in"}
+	known := []string{"name", "logo", "colour", "site", "privacy", "accessibility", "contact", "terms", "licence", "program", "embed_in"}
 	for key := range keys {
 		if !slices.Contains(known, key) {
 			return fmt.Errorf("look.%s: there is no such key. Its keys are %s", key, strings.Join(known, ", "))
@@ -68,7 +73,7 @@ func (s *Settings) UnmarshalYAML(unmarshal func(any) error) error {
 
 // IsSet reports whether any setting has a value.
 func (s Settings) IsSet() bool {
-	return s.Name+s.Logo+s.Colour+s.Site+s.Privacy+s.Accessibility+s.Program != "" || len(s.EmbedIn) > 0
+	return s.Name+s.Logo+s.Colour+s.Program != "" || s.links() != Links{} || len(s.EmbedIn) > 0
 }
 
 // Check checks everything but the logo's file. An error begins with the key that is wrong.
@@ -86,7 +91,12 @@ type Look struct {
 	// Stylesheet applies the colour, and follows the site's own. It is nil without a colour.
 	Stylesheet []byte
 
-	Site, Privacy, Accessibility, Program string
+	// Links are those that hold for the city: its own, and else its host's.
+	Links
+	// Inherited has those of the Links that are the host's, and Host is that member's id.
+	Inherited Links
+	Host      string
+	Program   string
 	// Origins may frame lists and records. Each is fit to stand in a Content-Security-Policy.
 	Origins []string
 }
@@ -151,7 +161,7 @@ func FromNodeFile(path string) ([]Look, error) {
 }
 
 func (s Settings) parse() (Look, error) {
-	l := Look{Name: strings.TrimSpace(s.Name), Site: s.Site, Privacy: s.Privacy, Accessibility: s.Accessibility, Program: s.Program}
+	l := Look{Name: strings.TrimSpace(s.Name), Program: s.Program}
 	if n := utf8.RuneCountInString(l.Name); n > maxNameChars {
 		return l, fmt.Errorf("name: it has %d characters, and the masthead has room for %d", n, maxNameChars)
 	}
@@ -162,10 +172,12 @@ func (s Settings) parse() (Look, error) {
 		return l, fmt.Errorf("logo: %q is on another server, and the node serves the logo itself. "+
 			"Save the picture beside this file, and give its name", s.Logo)
 	}
-	for _, link := range [][2]string{{"site", s.Site}, {"privacy", s.Privacy}, {"accessibility", s.Accessibility}, {"program", s.Program}} {
-		if link[1] != "" && !isWebAddress(link[1]) {
-			return l, fmt.Errorf("%s: %q is no web address: want one like https://www.city.example/page", link[0], link[1])
-		}
+	var err error
+	if l.Links, err = s.Links(); err != nil {
+		return l, err
+	}
+	if s.Program != "" && !isWebAddress(s.Program) {
+		return l, fmt.Errorf("program: %w", noWebAddress(s.Program))
 	}
 	if s.Colour != "" {
 		c, err := parseColour(s.Colour)
@@ -187,11 +199,6 @@ func (s Settings) parse() (Look, error) {
 		}
 	}
 	return l, nil
-}
-
-func isWebAddress(s string) bool {
-	u, err := url.Parse(s)
-	return err == nil && (u.Scheme == "https" || u.Scheme == "http") && u.Hostname() != "" && u.User == nil
 }
 
 // originPattern is strict, because pages write an origin into their Content-Security-Policy.

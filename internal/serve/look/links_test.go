@@ -1,0 +1,63 @@
+package look
+
+import (
+	"strings"
+	"testing"
+	"testing/quick"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+func TestParseLink(t *testing.T) {
+	for _, c := range []struct{ key, written, want, refusal string }{
+		{"contact", "security@league.example", "mailto:security@league.example", ""},
+		{"contact", "mailto:a+b@League.example", "mailto:a+b@league.example", ""},
+		{"contact", "a?cc=b@bücher.example", "mailto:a%3Fcc%3Db@xn--bcher-kva.example", ""},
+		{"contact", "https://league.example/contact", "https://league.example/contact", ""},
+		{"contact", "mailto:a@league.example?cc=b", "", "neither"},
+		{"contact", "a@league.example,b@league.example", "", "neither"},
+		{"contact", "<a@league.example>", "", "neither"},
+		{"contact", "root@localhost", "", "neither"},
+		{"contact", "a@league.example\nExpires: never", "", "line break"},
+		{"terms", "javascript:alert(1)", "", "no web address"},
+		{"terms", "https://league.example/" + strings.Repeat("a", maxLinkBytes), "", "may have"},
+		{"licence", "CC0", "", "licence's text"},
+		{"licence", `https://league.example/é>;rel="x"`, "https://league.example/%C3%A9%3E;rel=%22x%22", ""},
+		{"privacy", "https://league.example/our statement.pdf", "https://league.example/our%20statement.pdf", ""},
+	} {
+		got, err := ParseLink(c.key, c.written)
+		if got != c.want || (err == nil) != (c.refusal == "") || err != nil && !strings.Contains(err.Error(), c.refusal) {
+			t.Errorf("ParseLink(%q, %q) = %q, %v, want %q, %q", c.key, c.written, got, err, c.want, c.refusal)
+		}
+	}
+}
+
+func TestEveryLinkIsFitForAHeader(t *testing.T) {
+	isFit := func(tail []byte) bool {
+		for _, written := range []string{"https://league.example/?" + string(tail[:min(4, len(tail))]), string(tail[:min(2, len(tail))]) + "@league.example"} {
+			for _, link := range (Links{}).All() {
+				uri, _ := ParseLink(link.Key, written)
+				if strings.ContainsFunc(uri, func(r rune) bool { return r <= ' ' || r > '~' || strings.ContainsRune(`"<>`, r) }) {
+					return false
+				}
+			}
+		}
+		return true
+	}
+	if err := quick.Check(isFit, &quick.Config{MaxCount: 1000}); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestACityInheritsOnlyTheLinksThatItLacks(t *testing.T) {
+	host := Look{City: "xx-host", Name: "League", Links: Links{Privacy: "https://league.example/p", Terms: "https://league.example/t"}}
+	town := Look{City: "nl-dorp", Links: Links{Privacy: "https://dorp.example/p"}}
+	want := Look{
+		City: "nl-dorp", Host: "xx-host",
+		Links:     Links{Privacy: town.Privacy, Terms: host.Terms},
+		Inherited: Links{Terms: host.Terms},
+	}
+	if diff := cmp.Diff(want, town.Inherit(host)); diff != "" {
+		t.Error(diff)
+	}
+}

@@ -47,6 +47,7 @@ type kmlReader struct {
 	linked  bool // the file has a NetworkLink
 	count   int
 
+	outer   []string // the open elements outside a Placemark
 	path    []string // the open elements, from the Placemark on
 	buf     []byte   // the text of the innermost
 	name    string   // of the open Data or SimpleData
@@ -100,6 +101,7 @@ func (r *kmlReader) start(name string, attrs attributes) error {
 	name = strings.ToLower(name)
 	r.linked = r.linked || name == "networklink"
 	if len(r.path) == 0 && name != "placemark" {
+		r.outer, r.buf = append(r.outer, name), r.buf[:0]
 		return nil
 	}
 	if name == "data" || name == "simpledata" {
@@ -121,7 +123,15 @@ func (r *kmlReader) text(text []byte) {
 	} else if len(r.path) > 0 {
 		r.buf = append(r.buf, text...)
 		r.addHTML(text)
+	} else if r.isInTitle() {
+		r.buf = append(r.buf, text...)
 	}
+}
+
+// isInTitle reports whether the open element is the first name of a Document or a Folder.
+func (r *kmlReader) isInTitle() bool {
+	n := len(r.outer)
+	return r.table.Title == "" && n > 1 && r.outer[n-1] == "name" && (r.outer[n-2] == "document" || r.outer[n-2] == "folder")
 }
 
 func (r *kmlReader) addHTML(text []byte) {
@@ -146,6 +156,10 @@ func (r *kmlReader) setBalloon() {
 
 func (r *kmlReader) end(string) error {
 	if len(r.path) == 0 {
+		if r.isInTitle() {
+			r.table.Title = string(tidy(r.buf))
+		}
+		r.outer = r.outer[:max(len(r.outer)-1, 0)]
 		return nil
 	}
 	name := r.path[len(r.path)-1]

@@ -70,6 +70,8 @@ type Table struct {
 	Left []Left
 	// Meta holds the scalars outside the list of a JSON file, by dotted key.
 	Meta map[string]string
+	// Title is the name that a KML file gives to its document, or else to its first folder.
+	Title string
 	// CRS is the coordinate system, as "EPSG:28992", if the file names one.
 	CRS string
 	// More is not nil if the file promises rows that it lacks.

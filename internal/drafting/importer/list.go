@@ -321,6 +321,10 @@ func (g *group) draft(nickname string) error {
 	if r.dep.Name == nil && (im.Format == Table || im.Mapping.Name != "") {
 		g.chooseName()
 	}
+	if r.dep.PurposeText == nil && im.Mapping.Purpose != "" && g.isOwn() { // The officer can't speak for another owner.
+		purpose, _ := clean(im.Mapping.Purpose, true)
+		r.dep.PurposeText = r.local(r.fit(r.valueOf("", mapping.Purpose, purpose), purpose, maxText, "deployment.purpose_text"))
+	}
 	return r.finish(g.sites)
 }
 

@@ -40,6 +40,7 @@ func Parse(file string, data []byte) (*Mapping, error) {
 		"rows":        func(n *draft.Node) { m.Rows = Rows(p.oneOf(n, string(Systems), string(Places), string(DataUses))) },
 		"type":        func(n *draft.Node) { m.Type = p.oneOf(n, Type.Terms()...) },
 		"name":        func(n *draft.Node) { m.Name = p.text(n) },
+		"purpose":     func(n *draft.Node) { m.Purpose = p.text(n) },
 		"systems":     func(n *draft.Node) { m.Systems = p.list(n) },
 		"encoding":    func(n *draft.Node) { m.Encoding = p.text(n) },
 		"sheet":       func(n *draft.Node) { m.Sheet = p.text(n) },
@@ -234,6 +235,7 @@ func (m *Mapping) Format(questions []Question) []byte {
 	w.setting("", "rows", "", string(m.Rows))
 	w.setting("", "type", "", m.Type)
 	w.setting("", "name", "", m.Name)
+	w.setting("", "purpose", "", m.Purpose)
 	w.setting("", Encoding, "", m.Encoding)
 	w.setting("", Sheet, "", m.Sheet)
 	if m.Header > 0 {

@@ -29,7 +29,8 @@ const Mixed cell.Order = "mixed"
 type Mapping struct {
 	Rows Rows
 	Type string // a term of the field Type, for the systems whose row does not say it
-	Name string // of the system that a list of places becomes
+	// Name and Purpose are those of the system that a list of places becomes.
+	Name, Purpose string
 	// Systems names the rows of a table of data uses that are systems too.
 	Systems []string
 

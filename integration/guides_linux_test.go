@@ -255,10 +255,11 @@ func openTerminal(t *testing.T, dir string, env []string, script string) *termin
 var (
 	passphrasePrompt = regexp.MustCompile(`(?i)(passphrase[^\n]*|again): $`)
 	yesOrNoPrompt    = regexp.MustCompile(`(\[y/N]|Type y, n .*:) $`)
+	optionalPrompt   = regexp.MustCompile(`or press Enter (to leave it open|for \d+): $`)
 )
 
-// converse reads until no program has the terminal open. It confirms every question, and uses one
-// passphrase for all keys.
+// converse reads until no program has the terminal open. It confirms every question, leaves open what
+// may stay so, and uses one passphrase for all keys.
 func (term *terminal) converse(keyboard *os.File) {
 	buf := make([]byte, 1<<16)
 	for {
@@ -272,6 +273,8 @@ func (term *terminal) converse(keyboard *os.File) {
 		term.mu.Unlock()
 		if yesOrNoPrompt.MatchString(line) {
 			fmt.Fprintln(keyboard, "y")
+		} else if optionalPrompt.MatchString(line) {
+			fmt.Fprintln(keyboard)
 		} else if passphrasePrompt.MatchString(line) {
 			fmt.Fprintln(keyboard, "four words for testing")
 		}

@@ -27,7 +27,7 @@ func TestImportAsksAboutRowsInATerminal(t *testing.T) {
 	run(t, "import", "table", "list.csv", "--out", "unseen", "--json").exit(t, 0, `"question": "have"`, `"column": "Van"`)
 	types("y\ny\ny\nn\n", append([]string{"publish", "unseen"}, as...)...).exit(t, 1, "has or plans", "nothing was published")
 
-	types("y\ny\n1\n7\n1\n2\ny\n", "import", "table", "list.csv", "--out", "drafts").exit(t, 0, "I (2), N (1)", "2 of 3")
+	types("\ny\ny\n1\n7\n1\n2\ny\n", "import", "table", "list.csv", "--out", "drafts").exit(t, 0, "I (2), N (1)", "2 of 3")
 	types("y\n", append([]string{"publish", "drafts"}, as...)...).exit(t, 0, "2 records")
 	c.ask("show", "dep/2", "--json").exit(t, 0, "FaceRecognition", "Jegyzet")
 

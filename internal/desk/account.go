@@ -55,7 +55,7 @@ func newAccount(s *sheet, plan *tables.Plan) *account {
 	for _, p := range r.Problems {
 		a.Remarks = append(a.Remarks, importer.Cell{Line: p.Line, Sheet: p.Sheet, Column: p.Column, Value: p.Value, Rows: 1, Why: p.Why})
 	}
-	if s.In.Mapping.Hidden {
+	if s.Mapping().Hidden {
 		a.Hidden = s.HiddenRows(r.Left, maxCell)
 	}
 	return a

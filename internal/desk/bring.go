@@ -64,9 +64,11 @@ func (v *visit) take() error {
 	}
 	v.desk.sheet = s
 	p := v.newColumnsPage(s)
+	isAsBefore := p.isUpdate() && s.IsFamiliar && s.SayHidden(v.Language) == nil
 	switch {
 	case p.needsPerson() && format == "":
-	case p.isUpdate() && s.IsFamiliar && p.hidden() == nil:
+		p.IsBrief = isAsBefore && p.Continues != nil
+	case isAsBefore:
 		return p.showUpdate()
 	case format != "" && p.Lacks == nil:
 		return p.finish()

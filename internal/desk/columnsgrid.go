@@ -2,11 +2,15 @@ package desk
 
 import (
 	"cmp"
+	"html"
+	"html/template"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/sensitive"
 	"github.com/cityproof/cityproof/internal/register/table"
@@ -28,6 +32,7 @@ type grid struct {
 	Rows    []gridRow
 	Columns []gridColumn
 	Outcome words.Phrase // how many rows and columns may become public
+	IsAsked bool         // it has a menu
 }
 
 type gridRow struct {
@@ -38,7 +43,10 @@ type gridRow struct {
 }
 
 type gridColumn struct {
-	columnMenu
+	*tables.Question
+	// Options is empty for a column that a brief page does not ask about.
+	Options template.HTML
+	IsShown bool
 	Head    string
 	Cells   []gridCell
 	Rare    []words.Phrase // each value with its number of rows
@@ -58,57 +66,100 @@ type rareValue struct {
 	first int // the index of its first row
 }
 
+// newGrid returns all columns with their menus. A brief page shows only the open ones, beside the names of the rows.
 func (p *columnsPage) newGrid() *grid {
-	t, keptBack := p.sheet.In.Table, p.keptBack()
-	g := &grid{Fits: len(t.Columns) <= maxSideBySide}
-	usual := mapping.UsualIn(t, t.Rows)
-	rare := make([][]rareValue, len(t.Columns))
+	t, g := p.sheet.Table(), &grid{}
+	questions := slices.DeleteFunc(slices.Clone(p.questions), func(q *tables.Question) bool { return q.Topic != tables.Columns })
+	var left []importer.Left
+	if p.result != nil {
+		left = p.result.account.Left
+	}
+	keptBack, usual := keptBack(p.sheet, left), mapping.UsualIn(t, t.Rows)
 	var notable []int
-	for col := range t.Columns {
-		rare[col] = rareValues(t, usual, col)
-		for _, value := range rare[col] {
-			notable = append(notable, value.first)
+	public, shown, menus := 0, 0, map[string]template.HTML{}
+	for col, use := range p.sheet.ColumnUses() {
+		q := questions[col]
+		c := gridColumn{Question: q, Head: canonical.Clip(use.Head, 2*maxCell), IsEmpty: use.Filled == 0}
+		if !p.IsBrief || q.IsOpen {
+			if menus[q.Value] == "" { // Many columns share their options.
+				menus[q.Value] = meaningsOf(q)
+			}
+			c.Options, g.IsAsked = menus[q.Value], true
+			for _, value := range rareValues(t, usual, col) {
+				c.Rare, notable = append(c.Rare, value.Say(p.Language)), append(notable, value.first)
+			}
 		}
-	}
-	if first := slices.IndexFunc(keptBack, func(why importer.Reason) bool { return why != "" }); first >= 0 {
-		notable = append(notable, first)
-	}
-	g.Rows = p.gridRows(sampleRows(len(t.Rows), notable, g.Fits), keptBack)
-	public, menus := 0, optionLists{}
-	for col, use := range p.sheet.In.Columns() {
-		c := gridColumn{columnMenu: p.menuOf(use, menus), Head: canonical.Clip(use.Head, 2*maxCell), IsEmpty: use.Filled == 0}
-		c.addCells(t, col, g.Rows, usual)
-		for _, value := range rare[col] {
-			c.Rare = append(c.Rare, value.Say(p.Language))
+		if p.IsBrief && q.IsOpen {
+			notable = append(notable, max(0, slices.IndexFunc(t.Rows, func(row table.Row) bool { return row.Cell(col) != "" })))
+		}
+		c.IsShown = c.Options != "" || slices.Contains([]mapping.Field{mapping.Name, mapping.Label, mapping.Address}, use.Field)
+		if c.IsShown {
+			shown++
 		}
 		if use.Field.IsPublished() {
 			public++
 		}
 		g.Columns = append(g.Columns, c)
 	}
+	if first := slices.IndexFunc(keptBack, func(why importer.Reason) bool { return why != "" }); first >= 0 {
+		notable = append(notable, first)
+	}
+	g.Fits = shown <= maxSideBySide
+	g.Rows = p.gridRows(sampleRows(len(t.Rows), notable, g.Fits), keptBack)
+	for col := range g.Columns {
+		g.Columns[col].addCells(t, col, g.Rows, usual)
+	}
 	goingOut := len(slices.DeleteFunc(keptBack, func(why importer.Reason) bool { return why != "" }))
 	g.Outcome = p.Say("desk.columns.outcome", "rows", p.Number(goingOut), "all", p.Number(len(t.Rows)), "columns", p.Number(public), "heads", p.Number(len(t.Columns)))
 	return g
 }
 
-// keptBack says for each row why it is not published, or "". A row that only waits for its tick is not kept back.
-func (p *columnsPage) keptBack() []importer.Reason {
+// meaningsOf writes the options of a column's menu. The stylesheet goes by their classes.
+func meaningsOf(q *tables.Question) template.HTML {
+	var b strings.Builder
+	group := ""
+	for _, c := range q.Choices {
+		if c.Group.String() != group {
+			if group != "" {
+				b.WriteString("</optgroup>")
+			}
+			group = c.Group.String()
+			b.WriteString(`<optgroup label="` + html.EscapeString(group) + `">`)
+		}
+		var classes []string
+		if c.IsPrivate {
+			classes = append(classes, "private")
+		}
+		if strings.HasSuffix(c.Value, tables.OpenMark) {
+			classes = append(classes, "open")
+		}
+		b.WriteString(`<option value="` + html.EscapeString(c.Value) + `"`)
+		if classes != nil {
+			b.WriteString(` class="` + strings.Join(classes, " ") + `"`)
+		}
+		if c.Chosen {
+			b.WriteString(" selected")
+		}
+		b.WriteString(">" + html.EscapeString(c.Label.String()))
+	}
+	return template.HTML(b.String() + "</optgroup>") //nolint:gosec // Every text is escaped.
+}
+
+// keptBack says for each row why it is not published, or "". left is what a plan leaves out, if
+// there is one. A row that only waits for its tick is not kept back.
+func keptBack(s *sheet, left []importer.Left) []importer.Reason {
 	type rowAt struct {
 		line  int
 		sheet string
 	}
-	left, _ := p.sheet.In.KeptBack(p.sheet.Options) // The page says why a table gives no drafts.
-	if p.result != nil {
-		left = slices.Concat(p.result.account.Left, left)
-	}
 	reasons := map[rowAt]importer.Reason{}
-	for _, l := range left {
+	for _, l := range slices.Concat(left, s.KeptBack()) {
 		if l.Reason != importer.Held {
 			reasons[rowAt{l.Line, l.Sheet}] = l.Reason
 		}
 	}
 	var all []importer.Reason
-	for _, row := range p.sheet.In.Table.Rows {
+	for _, row := range s.Table().Rows {
 		all = append(all, reasons[rowAt{row.Line, row.Sheet}])
 	}
 	return all
@@ -148,7 +199,7 @@ func sampleRows(rows int, notable []int, fits bool) (shown []int) {
 
 func (p *columnsPage) gridRows(shown []int, keptBack []importer.Reason) (rows []gridRow) {
 	for n, i := range shown {
-		row := gridRow{index: i, Line: strconv.Itoa(cmp.Or(p.sheet.In.Table.Rows[i].Line, i+1)), FollowsGap: n > 0 && shown[n-1] != i-1}
+		row := gridRow{index: i, Line: strconv.Itoa(cmp.Or(p.sheet.Table().Rows[i].Line, i+1)), FollowsGap: n > 0 && shown[n-1] != i-1}
 		switch keptBack[i] {
 		case "":
 		case importer.Private:

@@ -12,7 +12,6 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
-	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/tables"
@@ -91,7 +90,7 @@ func planOf(v *visit, s *sheet) (*tables.Plan, error) {
 		return nil, errUncompared
 	}
 	city := tables.City{Name: v.CityName().String(), Taken: v.taken(known, true),
-		ListName: v.freeName(known, cmp.Or(spelling.Slug(s.In.Mapping.Name), workspace.NameOf(s.Name)))}
+		ListName: v.freeName(known, cmp.Or(spelling.Slug(s.Mapping().Name), workspace.NameOf(s.Name)))}
 	if v.Offline() != nil || s.IsTrial {
 		return s.Plan(city)
 	}
@@ -130,7 +129,7 @@ func draftedRows(v *visit, s *sheet, plan *tables.Plan) map[int]string {
 	city := v.city(whileWriting)
 	keyOf := func(d *draft.Draft) string {
 		name := city.Name(d.Body, v.Language).String()
-		if s.In.Mapping.Rows == mapping.Places { // The id of a list comes from the name of its draft.
+		if s.IsList() { // The id of a list comes from the name of its draft.
 			return name
 		}
 		return name + "\n" + d.Body.GetSourceId()

@@ -67,6 +67,7 @@ func routes() map[string]route {
 		"/complete":                         {everyone, (*visit).complete},
 		"/update":                           {everyone, (*visit).update},
 		"GET /columns/places":               {everyone, (*visit).sheetPlaces},
+		"GET /columns/rows":                 {everyone, showAllRows},
 		"/new/{case}":                       {everyone, (*visit).begin},
 		"GET /change/{kind}/{number}":       {everyone, (*visit).change},
 		"GET /drafts/{name}":                {everyone, (*visit).resume},

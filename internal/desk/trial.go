@@ -13,7 +13,7 @@ import (
 
 // isTrying reports whether the request is for a page of a trial, which needs no workspace.
 func (v *visit) isTrying() bool {
-	return v.Served == nil && slices.Contains([]string{"/try", "/columns", "/columns/places"}, v.R.URL.Path)
+	return v.Served == nil && slices.Contains([]string{"/try", "/columns", "/columns/places", "/columns/rows"}, v.R.URL.Path)
 }
 
 // try takes a table from somebody who has no node yet, and leads to the page about its columns.

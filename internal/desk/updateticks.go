@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -64,7 +63,7 @@ func offeredRows(s *sheet, plan *tables.Plan, drafted map[int]string) (rows []up
 	rows = slices.DeleteFunc(slices.Clone(plan.Doubtful), func(row update.Row) bool { return row.State == update.New && drafted[row.Line] != "" })
 	isHeld := func(row update.Row) int { return slices.Index([]bool{false, true}, row.Doubt == update.HeldBefore) }
 	slices.SortStableFunc(rows, func(a, b update.Row) int { return isHeld(a) - isHeld(b) })
-	most := min(len(rows), tickedRows, max(1, maxWaitingCells/len(s.In.Table.Columns)))
+	most := min(len(rows), tickedRows, max(1, maxWaitingCells/len(s.Table().Columns)))
 	size := 0
 	for i, row := range rows[:most] { // She ticks for a row's whole text, so no cell is cut.
 		size += len(strings.Join(s.CellsOf(row), ""))
@@ -89,7 +88,7 @@ func tickedIn(form url.Values, s *sheet, offered []update.Row) (keys []string) {
 	for _, key := range form[tickField] {
 		isSent[key] = true
 	}
-	takesPlain := form.Has(tickAllField) || form.Has("new") && len(isSent) == 0 && s.In.Mapping.Rows != mapping.Places
+	takesPlain := form.Has(tickAllField) || form.Has("new") && len(isSent) == 0 && !s.IsList()
 	for _, row := range offered {
 		if isSent[row.Key] || takesPlain && row.IsPlain() {
 			keys = append(keys, row.Key)
@@ -138,7 +137,7 @@ func (p *updatePage) IsOnlyNew() bool {
 
 // TakesPlainRows reports whether going on without a tick takes the rows without a warning.
 func (p *updatePage) TakesPlainRows() bool {
-	return p.Ticks.Plain > 0 && p.sheet.In.Mapping.Rows != mapping.Places
+	return p.Ticks.Plain > 0 && !p.sheet.IsList()
 }
 
 // lacksListsTick reports whether a list waits as a whole, and she has not ticked it.

@@ -74,8 +74,8 @@ func TestWordsAreAddedOnlyWithAYes(t *testing.T) {
 		o.moveToNewFolder()
 		o.command(rows).exit(t, 0, "0 changed", "--add-words", "Nothing to publish")
 		if o.hides("schedule"); way == "desk" {
-			b := o.bringCameras(rows).shows("“Retention” stays private")
-			b.means(2, "retention").makeDrafts().shows("See the schedule").because("Our words.").sign()
+			b := o.upload("register.csv", rows).shows("“Retention” stays private")
+			b.fill("Retention", "retention").makeDrafts().shows("See the schedule").because("Our words.").sign()
 		} else {
 			o.command(rows, "--add-words").exit(t, 0)
 		}

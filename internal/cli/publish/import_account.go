@@ -8,7 +8,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
-	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/office/tables"
@@ -58,23 +57,24 @@ type tableSheet struct {
 }
 
 // newTableAccount begins the account of a file. Its rows come with add.
-func newTableAccount(in *importer.Input) tableAccount {
+func newTableAccount(s *tables.Sheet) tableAccount {
 	acc := tableAccount{Columns: []importer.ColumnUse{}, Left: []importer.Left{}, NotRows: []importer.Left{}, NotUnderstood: []importer.Cell{}}
-	acc.Unsure, acc.Warnings = unsureOf(in.Mapping), []warning{}
+	m := s.Mapping()
+	acc.Unsure, acc.Warnings = unsureOf(m), []warning{}
 	acc.Assumed, acc.Undecided = []assumed{}, []importer.Undecided{}
-	acc.Read = tableRead{Format: in.Format, Rows: in.Mapping.Rows, Coordinates: in.Mapping.Coordinates}
-	t := in.Table
+	acc.Read = tableRead{Format: s.Format(), Rows: m.Rows, Coordinates: m.Coordinates}
+	t := s.Table()
 	if t == nil {
 		return acc
 	}
 	acc.Read.Container, acc.Read.Encoding, acc.Read.Separator, acc.Read.HeaderLine = t.Container, t.Encoding, t.Separator, t.HeaderRow
-	for _, s := range t.Sheets {
-		acc.Read.Sheets = append(acc.Read.Sheets, tableSheet{s.Name, s.Rows, s.Hidden, s.Used})
+	for _, sheet := range t.Sheets {
+		acc.Read.Sheets = append(acc.Read.Sheets, tableSheet{sheet.Name, sheet.Rows, sheet.Hidden, sheet.Used})
 	}
-	acc.Columns = in.Columns()
-	acc.assume(assumption.About(in))
-	acc.Undecided = append(acc.Undecided, slices.Concat(in.UndecidedColumns(), in.UndecidedValues())...)
-	acc.Offers = slices.DeleteFunc(in.Offers(), func(o importer.Offer) bool { return slices.Contains(in.Mapping.Systems, o.Name) })
+	acc.Columns = s.ColumnUses()
+	acc.assume(s.Assumed())
+	acc.Undecided = append(acc.Undecided, s.Undecided()...)
+	acc.Offers = s.OfferedSystems()
 	return acc
 }
 
@@ -110,18 +110,19 @@ func (acc *tableAccount) add(rep *importer.Report) {
 
 // printMapping says how a file was read. Unless it is a known register's, it lists each column with
 // its meaning and its first value, so that a wrong guess or a wrong encoding is seen.
-func printMapping(a *app.App, in *importer.Input) {
-	if in.Table == nil {
+func printMapping(a *app.App, s *tables.Sheet) {
+	if s.Table() == nil {
 		return
 	}
-	printReading(a, in)
-	if in.IsRegister() {
+	printReading(a, s)
+	if s.IsRegister() {
 		return
 	}
+	m := s.Mapping()
 	rows := [][]string{{"column", "becomes", "first value"}}
 	var unused []string
-	for i, use := range in.Columns() {
-		c := in.Mapping.Column(use.Head)
+	for i, use := range s.ColumnUses() {
+		c := m.Column(use.Head)
 		if c == nil {
 			c = &mapping.Column{To: use.Field}
 		}
@@ -131,17 +132,17 @@ func printMapping(a *app.App, in *importer.Input) {
 		case use.Field == mapping.Unused:
 			unused = append(unused, quoted(use.Head, 40))
 		default:
-			rows = append(rows, []string{term.Clip(term.Line(use.Head), 30), meaningOf(c), term.Clip(term.Line(in.Example(i)), 40)})
+			rows = append(rows, []string{term.Clip(term.Line(use.Head), 30), meaningOf(c), term.Clip(term.Line(s.Example(i)), 40)})
 		}
 	}
 	if len(rows) > 1 {
 		a.Say("")
 		term.Table(a.Out, rows, a.Width())
 	}
-	for _, c := range in.Mapping.Columns {
+	for _, c := range m.Columns {
 		printValues(a, c)
 	}
-	if own := in.Mapping.Own; len(own) > 0 {
+	if own := m.Own; len(own) > 0 {
 		a.Say("%s", term.Hang("The city's own offices: ", term.Line(strings.Join(own, ", ")), a.Width()))
 	}
 	if unused != nil {
@@ -150,8 +151,8 @@ func printMapping(a *app.App, in *importer.Input) {
 	a.Say("")
 }
 
-func printReading(a *app.App, in *importer.Input) {
-	t, m := in.Table, in.Mapping
+func printReading(a *app.App, s *tables.Sheet) {
+	t, m := s.Table(), s.Mapping()
 	facts := []string{t.Container}
 	if t.Encoding != "" {
 		facts = append(facts, "encoding "+t.Encoding)
@@ -164,8 +165,8 @@ func printReading(a *app.App, in *importer.Input) {
 	}
 	what := "The rows are " + strings.ReplaceAll(string(m.Rows), "_", " ")
 	switch {
-	case in.IsRegister():
-		what = "The rows are those of the register " + in.Format
+	case s.IsRegister():
+		what = "The rows are those of the register " + s.Format()
 	case m.Type != "":
 		what += " (type " + m.Type + ")"
 	}

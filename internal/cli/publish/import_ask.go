@@ -3,139 +3,162 @@ package publish
 import (
 	"cmp"
 	"context"
-	"errors"
-	"strconv"
+	"slices"
 	"sync"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
-	"github.com/cityproof/cityproof/internal/drafting/assumption"
-	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/tables"
-	"github.com/cityproof/cityproof/internal/register/coordinates"
+	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// askReadings asks where two readings fit. It ends at the first question that gets no fitting answer.
-func (im *importing) askReadings(a *app.App) error {
-	for a.Terminal && !im.asJSON && !im.update.yes && len(im.In.Questions) > 0 {
-		q, m := im.In.Questions[0], im.In.Mapping
-		a.Note("%s", a.Fit("The file does not settle this: "+term.Line(q.String())+"."))
-		for i, r := range q.Readings {
-			a.Note("  %d  %s", i+1, term.Line(r.Value))
+// This file has the one loop in which try and import put a table's questions to the person at the
+// terminal. Enter leaves a question open.
+
+// isWatched reports whether a person runs the command.
+func (im *importing) isWatched(a *app.App) bool { return a.Terminal && !im.asJSON && !im.update.yes }
+
+// isAttended reports whether that person is asked about more than how the file is read.
+func (im *importing) isAttended(a *app.App) bool {
+	return im.isWatched(a) && !im.update.dryRun && !im.byCity
+}
+
+// askAndPlan asks, and makes a plan, until the plan has all answers.
+func (im *importing) askAndPlan(a *app.App, makePlan func() (*tables.Plan, error)) (*tables.Plan, error) {
+	for {
+		if err := im.Check(); err != nil {
+			return nil, im.stop(a, err)
 		}
-		line, err := a.Ask(a.Err, "Type your answer or its number, or press Enter to answer in a file: ")
+		plan, err := makePlan()
 		if err != nil {
-			return err
+			return nil, err
 		}
-		answer := answerTo(q, line)
-		if answer == "" {
-			break
+		isOutdated, err := im.ask(a, plan, tables.Reading)
+		if err != nil {
+			return nil, err
 		}
-		m.Answer(q, answer)
-		if err := im.OpenWith(m, im.isMappingNamed); err != nil {
-			return unreadable(err)
+		if !isOutdated {
+			im.noteNickname(a, plan)
+			return plan, im.saveAnswers(a)
 		}
-		im.isAnswered = true
+		if _, err := im.ask(a, nil, tables.Reading); err != nil {
+			return nil, err
+		}
+	}
+}
+
+// askAndDraft returns the drafts of an update. Only they show which technologies the ticked rows name.
+func (im *importing) askAndDraft(a *app.App, plan *tables.Plan, c update.Choices) (*tables.Drafts, error) {
+	out, err := plan.Drafts(tables.Choices{Choices: c})
+	if err != nil || len(im.Unanswered(out.Uses)) == 0 {
+		return out, err
+	}
+	isOutdated, err := im.ask(a, plan, tables.Technologies)
+	if err != nil || !isOutdated {
+		return out, err
+	}
+	if err := im.saveAnswers(a); err != nil {
+		return nil, err
+	}
+	return plan.Drafts(tables.Choices{Choices: c})
+}
+
+// ask puts each open question from a topic on, once. It reports whether the answers have outdated the
+// plan, which may be nil. It ends early if the next question needs a new plan.
+func (im *importing) ask(a *app.App, plan *tables.Plan, from tables.Topic) (isOutdated bool, err error) {
+	if !im.isWatched(a) || !im.HasPerson && len(im.Ambiguities()) == 0 {
+		return false, nil
+	}
+	if im.wasAsked == nil {
+		im.wasAsked = map[string]bool{}
+	}
+	mayChangeDrafts := false // and with them the technologies that they name
+	for {
+		all := im.Questions(words.English(), plan)
+		q := im.next(all, from)
+		if q == nil || q.Topic == tables.Technologies && mayChangeDrafts {
+			return isOutdated, nil
+		}
+		im.wasAsked[q.ID] = true
+		answers, err := im.put(a, q, all)
+		if err != nil {
+			return false, err
+		}
+		if answers == nil {
+			continue
+		}
+		err = im.AnswerAll(answers)
+		if err != nil && !im.HasColumns() {
+			return false, unreadable(err)
+		}
+		if err != nil {
+			a.Note("%s", a.Fit(term.Line(err.Error())))
+			im.wasAsked[q.ID] = false
+			continue
+		}
+		isOutdated, mayChangeDrafts = true, q.Topic != tables.Technologies
+		im.showEffect(a, answers)
+		if q.Ambiguity != nil { // A later answer may bring it back.
+			im.wasAsked[q.ID] = false
+		}
+		if plan != nil && q.Topic <= tables.Naming {
+			return true, nil
+		}
+	}
+}
+
+// next returns the first open question that was not asked, or nil. After an ambiguity that she has
+// left open no draft is made, so nothing more is asked.
+func (im *importing) next(all []*tables.Question, from tables.Topic) *tables.Question {
+	if slices.ContainsFunc(all, func(q *tables.Question) bool { return q.Ambiguity != nil && im.wasAsked[q.ID] }) {
+		return nil
+	}
+	for _, whole := range all {
+		for _, q := range append([]*tables.Question{whole}, whole.Parts...) {
+			if q.IsOpen && q.Topic >= from && !im.wasAsked[q.ID] && (im.HasPerson || q.Ambiguity != nil) {
+				return q
+			}
+		}
 	}
 	return nil
 }
 
-// ask puts the table's questions to the person at the terminal, and saves the answers in the mapping.
-func (im *importing) ask(a *app.App) error {
-	if err := im.askReadings(a); err != nil {
-		return err
+// listName returns the nickname of a new list for which --as gives none. A script gets none.
+func (im *importing) listName(records []publication.Published) string {
+	if !im.GuessesPlaces {
+		return ""
 	}
-	if !im.isAttended(a) && !im.asJSON && !im.update.isOn && im.In.Check() == nil {
-		printAssumed(a, assumption.About(im.In))
-	}
-	if !im.asJSON && (!im.isAttended(a) || len(im.In.Questions) > 0) {
-		im.showDoubts(a)
-	}
-	if im.isAttended(a) && len(im.In.Questions) == 0 {
-		if err := im.askName(a); err != nil {
-			return err
-		}
-		if err := im.askUnsettled(a); err != nil {
-			return err
-		}
-	}
-	if im.isAttended(a) && !im.update.isOn && im.In.Check() == nil { // An update first looks for new rows.
-		_, _ = im.Plan(tables.City{}) // It drops the answers that were about another table. The import reports its error.
-		if err := im.askRows(a); err != nil {
-			return err
-		}
-		if err := im.askColumns(a); err != nil {
-			return err
-		}
-		if err := im.askSystems(a); err != nil {
-			return err
-		}
-	}
-	return im.saveAnswers(a)
+	return im.ListName(records)
 }
 
-// askName asks for the one column without which a table in an unknown language gives no draft.
-func (im *importing) askName(a *app.App) error {
-	if !errors.Is(im.In.Check(), importer.ErrNoKnownColumn) {
-		return nil
+// noteNickname tells how a script names a new list that has got its nickname without --as.
+func (im *importing) noteNickname(a *app.App, plan *tables.Plan) {
+	if im.as == "" && plan.Nickname() != "" && plan.Known == 0 && !im.isTrial {
+		a.Note("\n%s", a.Fit("The rows are the places of one system. A script that updates it needs --as "+plan.Nickname()+"."))
 	}
-	m, columns := im.In.Mapping, im.In.Table.Columns
-	a.Note("Which column has the name of each row?")
-	for i, c := range columns {
-		a.Note("%3d  %s: %s", i+1, quoted(c.Head, 40), term.Clip(term.Line(im.In.Example(i)), 40))
-	}
-	a.Note("%s", a.Fit(`If each column is one system, press Enter, write "turned: yes" into the mapping, and remove its columns.`))
-	line, err := prompt(a, "Type its number, or press Enter to give all columns their meanings in a file: ")
-	if err != nil {
-		return err
-	}
-	n, _ := strconv.Atoi(line)
-	if n < 1 || n > len(columns) {
-		return nil
-	}
-	im.Edits[columns[n-1].Head] = mapping.Name
-	if m.Rows == mapping.Places {
-		im.Edits[columns[n-1].Head] = mapping.Label
-	}
-	tables.Give(m, im.Edits)
-	im.Guess(m)
-	im.isAnswered = true
-	return nil
 }
 
 // saveAnswers writes what was said at the terminal into the mapping.
 func (im *importing) saveAnswers(a *app.App) error {
-	if !im.isAnswered || im.update.dryRun {
+	if !im.IsAnswered || im.update.dryRun {
 		return nil
 	}
 	file, isSaved, err := im.saveMapping()
-	if isSaved {
+	switch {
+	case isSaved && err == nil:
 		im.mapping = file // Later answers go there too.
-	}
-	if err == nil && !isSaved {
+	case err == nil:
 		a.Note("warning: your answers are not saved, because %s is there already. Give it with --mapping, or remove it.", term.Line(file))
+	case im.isTrial: // It works in a folder that can't be written, and says so.
+		return nil
 	}
 	return err
-}
-
-// answerTo returns the reading that a typed line names, or "".
-func answerTo(q mapping.Question, line string) string {
-	for i, r := range q.Readings {
-		if line == strconv.Itoa(i+1) {
-			return r.Value
-		}
-	}
-	if system, err := coordinates.Lookup(line); err == nil && q.Setting == mapping.Coordinates {
-		return system.Code
-	}
-	if tables.HasReading(q, line) {
-		return line
-	}
-	return ""
 }
 
 // declared returns a reader of the city's published places. An import needs no node, so one that

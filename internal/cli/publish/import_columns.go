@@ -2,6 +2,7 @@ package publish
 
 import (
 	"fmt"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/office/tables"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // This file asks the person at the terminal, in one list, about the columns that are undecided or unsure.
@@ -17,120 +19,104 @@ import (
 const whichColumns = "Which of these columns do you publish in their own words? The others stay as shown. " +
 	"People's names are not detected, so read a column before you publish it."
 
-// openColumn is an item of that list.
-type openColumn struct {
-	head, text string
-	isPrivate  bool // so far
-	isInAll    bool
-	doubts     []mapping.Doubt
-}
-
-// openColumns lists the undecided columns, and then the other unsure ones. about has the doubts about the whole file.
-func (im *importing) openColumns() (all []openColumn, about []string) {
-	for _, o := range im.Offers() {
-		c := openColumn{head: o.Column, text: quoted(o.Column, 60) + " (private): " + strings.Join(o.Values, " | "), isPrivate: true, isInAll: !o.IsDelicate}
-		all = append(all, c)
-	}
-	for _, u := range unsureOf(im.In.Mapping) {
-		at := slices.IndexFunc(all, func(c openColumn) bool { return c.head == u.Column })
+// askColumns lists the open ones of all questions about columns, and takes one line. As at the desk,
+// going on keeps an undecided column private, and vouches for no guess.
+func (im *importing) askColumns(a *app.App, all []*tables.Question) (url.Values, error) {
+	var undecided, unsure []*tables.Question
+	for _, q := range all {
 		switch {
-		case u.IsCovered():
-		case u.Column == "":
-			about = append(about, u.Text)
-		case at >= 0:
-			all[at].text += " – " + u.Text
-			all[at].doubts = append(all[at].doubts, u.Doubt)
+		case q.Topic != tables.Columns || !q.IsOpen:
+		case q.Column.Offer != nil:
+			undecided = append(undecided, q)
 		default:
-			text := fmt.Sprintf("%s (%s, unsure): %s", quoted(u.Column, 60), u.Field, u.Text)
-			all = append(all, openColumn{head: u.Column, text: text, isPrivate: u.Field == mapping.Unused, doubts: []mapping.Doubt{u.Doubt}})
+			unsure = append(unsure, q)
 		}
 	}
-	return all, about
+	open := slices.Concat(undecided, unsure)
+	isInAll := printColumns(a, open)
+	line, err := prompt(a, `Type numbers such as "1 3-5", "all" or "none", or press Enter to go on as shown: `)
+	if err != nil {
+		return nil, err
+	}
+	ticked := parseTicks(line, isInAll)
+	for _, q := range open {
+		im.wasAsked[q.ID] = ticked != nil // After any other line the list comes again.
+	}
+	if ticked != nil {
+		return tickedColumns(open, ticked, line == ""), nil
+	}
+	if i := slices.IndexFunc(all, func(q *tables.Question) bool { return q.Topic == tables.Rows && q.ID == tables.RowsPrefix+line }); i >= 0 {
+		return im.askRow(a, all[i])
+	}
+	return typedMeaning(a, open, line), nil
 }
 
-func printColumns(a *app.App, columns []openColumn) {
+// printColumns returns which of the columns "all" means.
+func printColumns(a *app.App, open []*tables.Question) (isInAll []bool) {
 	a.Note("\n%s", a.Fit(whichColumns))
-	for i, c := range columns {
-		text := term.Line(c.text)
-		if !c.isInAll {
+	for i, q := range open {
+		c, state := q.Column, string(q.Column.Field)+", unsure"
+		var said []string
+		if c.Offer != nil {
+			state, said = "private", []string{strings.Join(c.Offer.Values, " | ")}
+		}
+		for _, d := range c.Doubts {
+			said = append(said, textOfDoubt(d))
+			if d.Why == mapping.DoubtLabel {
+				said[len(said)-1] += " " + typed(words.English().Say("ask.names.offer"))
+			}
+		}
+		text := fmt.Sprintf("%s (%s): %s", quoted(c.Head, 60), state, term.Line(strings.Join(said, " – ")))
+		isInAll = append(isInAll, c.Offer != nil && !c.Offer.IsDelicate)
+		if !isInAll[i] {
 			text += ` (not in "all")`
 		}
 		a.Note("%s", term.Hang(fmt.Sprintf("%3d  ", i+1), text, a.Width()))
 	}
 	a.Note("%s", a.Fit(`First, you may type a number with "sure" if a guess is right, with "unused" to keep the column private, or with another meaning, `+
 		`such as "1 site.units". If a column decides which rows go out, type "ours", "public" or "have".`))
+	return isInAll
 }
 
-// askColumns asks until she has said which columns are published in their own words. As at the desk,
-// going on keeps an undecided column private, and vouches for no guess.
-func (im *importing) askColumns(a *app.App) error {
-	columns, about := im.openColumns()
-	printDoubts(a, about)
-	for columns != nil && len(im.In.Questions) == 0 {
-		printColumns(a, columns)
-		line, err := prompt(a, `Type numbers such as "1 3-5", "all" or "none", or press Enter to go on as shown: `)
-		if err != nil {
-			return err
-		}
-		var all []bool
-		for _, c := range columns {
-			all = append(all, c.isInAll)
-		}
-		if ticked := parseTicks(line, all); ticked != nil {
-			im.decideColumns(columns, ticked)
-			return nil
-		}
-		if err := im.settle(a, columns, line); err != nil {
-			return err
-		}
-		columns, _ = im.openColumns()
-	}
-	return nil
-}
-
-func (im *importing) decideColumns(columns []openColumn, ticked []bool) {
-	m := im.In.Mapping
-	for i, c := range columns {
-		switch was := m.Column(c.head); {
-		case c.isPrivate:
-			m.Decide(c.head, ticked[i])
-		case ticked[i] && was.To != mapping.Text:
-			im.Edits[c.head] = mapping.Text
-			tables.Give(m, map[string]mapping.Field{c.head: mapping.Text})
-		default:
+// tickedColumns publishes the ticked columns in their own words. isEnter says that she has only gone on.
+func tickedColumns(open []*tables.Question, ticked []bool, isEnter bool) url.Values {
+	var answers url.Values
+	for i, q := range open {
+		value := tables.ColumnName(mapping.Unused)
+		switch {
+		case ticked[i]:
+			value = tables.ColumnName(mapping.Text)
+		case q.Column.Field != mapping.Unused:
 			continue
+		case isEnter:
+			value = q.Value
 		}
-		im.isAnswered = true
+		if answers == nil {
+			answers = url.Values{}
+		}
+		answers.Set(q.ID, value)
 	}
-	im.Guess(m)
+	return answers
 }
 
-// settle takes a line that names a question about the rows, or gives one column a meaning.
-func (im *importing) settle(a *app.App, columns []openColumn, line string) error {
-	m := im.In.Mapping
-	if q := mapping.RowQuestion(line); slices.Contains(mapping.RowQuestions(m.Rows), q) {
-		return im.askRow(a, q)
-	}
+// typedMeaning takes a line that gives one column a meaning. If the line is none, it says so.
+func typedMeaning(a *app.App, open []*tables.Question, line string) url.Values {
 	number, meaning, _ := strings.Cut(line, " ")
+	meaning = strings.TrimSpace(meaning)
 	n, _ := strconv.Atoi(number) // What is no number gives 0, which is refused.
-	fields := slices.DeleteFunc(im.Fields(), func(f mapping.Field) bool { return !f.Suits(m.Rows) })
-	switch f := mapping.Field(strings.TrimSpace(meaning)); {
-	case n < 1 || n > len(columns) || f != "sure" && !slices.Contains(fields, f):
-		a.Note("%s", a.Fit(fmt.Sprintf("That is no number from the list with a meaning. The meanings are: %s", strings.Trim(fmt.Sprint(fields), "[]"))))
-		return nil
-	case f == "sure":
-		for _, d := range columns[n-1].doubts {
-			tables.Vouch(m, d)
-		}
-	default:
-		head := columns[n-1].head
-		if m.Column(head) == nil {
-			m.Decide(head, false)
-		}
-		im.Edits[head] = f
-		tables.Give(m, map[string]mapping.Field{head: f})
+	isListed := n >= 1 && n <= len(open)
+	if isListed && meaning == tables.Sure {
+		return url.Values{open[n-1].ID: {tables.Sure}}
 	}
-	im.Guess(m)
-	im.isAnswered = true
-	return im.askReadings(a)
+	var meanings []string
+	for _, c := range open[0].Choices {
+		if !strings.HasSuffix(c.Value, tables.OpenMark) {
+			meanings = append(meanings, string(tables.FieldNamed(c.Value)))
+		}
+	}
+	if isListed && slices.Contains(meanings, meaning) {
+		return url.Values{open[n-1].ID: {tables.ColumnName(mapping.Field(meaning))}}
+	}
+	a.Note("%s", a.Fit("That is no number from the list with a meaning. The meanings are: "+strings.Join(meanings, " ")))
+	return nil
 }

@@ -14,14 +14,15 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // completeRows makes the table's imported records the city's own, by the answers in its mapping.
-func (im *importing) completeRows(ctx context.Context, a *app.App) error {
+func (im *importing) completeRows(ctx context.Context, a *app.App, plan *tables.Plan) error {
 	u := &im.update
-	rows, err := im.incompleteRows(ctx, a)
+	rows, err := im.incompleteRows(ctx, a, plan)
 	if err != nil {
 		return err
 	}
@@ -30,7 +31,7 @@ func (im *importing) completeRows(ctx context.Context, a *app.App) error {
 		return nil
 	}
 	a.Say("\nThat was the update. %s still to be completed.", term.Count(len(rows), "row is", "rows are"))
-	open, err := rows.Answer(im.In.Mapping.AnswerTo)
+	open, err := rows.Answer(im.Mapping().AnswerTo)
 	if err != nil {
 		return app.Usage(err, "correct it under answers in the mapping. No record was completed")
 	}
@@ -66,18 +67,24 @@ func (im *importing) completeRows(ctx context.Context, a *app.App) error {
 
 // incompleteRows returns the imported records of the table's rows. Ids repeat in other tables, and so do
 // the names of lists.
-func (im *importing) incompleteRows(ctx context.Context, a *app.App) (interview.Table, error) {
-	drafts, _, err := im.In.Apply(im.Options)
+func (im *importing) incompleteRows(ctx context.Context, a *app.App, plan *tables.Plan) (interview.Table, error) {
+	drafts, err := plan.AllDrafts()
 	if err != nil {
 		return nil, err
+	}
+	if im.IsList() && im.as == "" { // The drafts have a nickname that no record has.
+		for _, r := range plan.Continued() {
+			drafts = append(drafts, &draft.Draft{Body: r.Body})
+		}
 	}
 	published, err := office.ReadCity(ctx, im.update.client, nil)
 	if err != nil {
 		return nil, err
 	}
 	city := &interview.City{Workspace: im.update.ws, Now: a.Now(), Records: published.Records, Attachment: published.Attachment}
+	m := im.Mapping()
 	key := func(d *draft.Draft) [3]string {
-		m, name, id := im.In.Mapping, city.Name(d.Body, words.English()).String(), d.Body.GetSourceId()
+		name, id := city.Name(d.Body, words.English()).String(), d.Body.GetSourceId()
 		if m.Rows != mapping.Places && !m.Has(mapping.ID) { // A renamed row keeps the id that its first name gave it.
 			id = ""
 		}
@@ -87,7 +94,7 @@ func (im *importing) incompleteRows(ctx context.Context, a *app.App) (interview.
 	for _, d := range drafts {
 		isRow[key(d)], isName[key(d)[0]] = true, true
 	}
-	for _, answer := range im.In.Mapping.Answers {
+	for _, answer := range m.Answers {
 		for _, name := range slices.Sorted(maps.Keys(answer.ByRow)) {
 			if !isName[name] { // That row would get the answer for all.
 				return nil, app.Usage(fmt.Errorf("%s has an answer for %q, and the table has no such row", answer.Question, name), "correct or remove that line of the mapping")
@@ -101,7 +108,7 @@ func (im *importing) incompleteRows(ctx context.Context, a *app.App) (interview.
 
 // askInMapping writes the open questions into the mapping, and returns the error that says so.
 func (im *importing) askInMapping(a *app.App, rows interview.Table, open []interview.Column) error {
-	m, file := im.In.Mapping, cmp.Or(im.mapping, im.mappingPath())
+	m, file := im.Mapping(), cmp.Or(im.mapping, im.mappingPath())
 	for _, c := range open {
 		help := []string{c.Label.String()}
 		for _, o := range c.Options {

@@ -47,16 +47,17 @@ func (im *importing) mappingPath() string {
 
 // saveMapping writes the mapping, and returns the file that holds it. Somebody may have worked on
 // a file that is there already. It is replaced only if it was given with --mapping, so that the new
-// one has all it says. Otherwise it stays, and isSaved is false.
+// one has all it says, or if answers replace a trial's guess. Otherwise it stays, and isSaved is false.
 func (im *importing) saveMapping() (file string, isSaved bool, err error) {
-	in, given := im.In, im.Options.Mapping
+	given, text := im.Options.Mapping, im.MappingText()
 	file = im.mappingPath()
-	text := in.Mapping.Format(in.Questions)
-	if given != nil && len(given.Columns) > 0 && len(in.Questions) == 0 && !im.isAnswered {
+	isAsRead := len(im.Ambiguities()) == 0 && !im.IsAnswered
+	if given != nil && len(given.Columns) > 0 && isAsRead {
 		return im.mapping, true, nil
 	}
 	there, err := app.ReadLimited(file, draft.MaxDocument)
-	if err == nil && !sameFile(file, im.mapping) {
+	replacesGuess := im.IsAnswered && tables.IsGuessed(there)
+	if err == nil && !sameFile(file, im.mapping) && !replacesGuess {
 		return file, bytes.Equal(tables.Unstamped(there), text), nil
 	}
 	if _, err := os.Lstat(file); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -65,7 +66,7 @@ func (im *importing) saveMapping() (file string, isSaved bool, err error) {
 	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil { //nolint:gosec // beside drafts, which are going to be public
 		return "", false, err
 	}
-	if im.isTrial && given == nil && len(in.Questions) == 0 && !im.isAnswered {
+	if im.isTrial && given == nil && isAsRead {
 		text = tables.Stamped(text)
 	}
 	return file, true, app.WriteFile(file, text)
@@ -79,7 +80,7 @@ func sameFile(a, b string) bool {
 
 // stop ends an import whose mapping needs a person. It leaves that mapping to edit.
 func (im *importing) stop(a *app.App, cause error) error {
-	in := im.In
+	t, isAmbiguous := im.Table(), len(im.Ambiguities()) > 0
 	if _, isMissing := errors.AsType[*importer.MissingColumnsError](cause); isMissing {
 		return app.Usage(cause, "take these columns out of "+term.Line(im.mapping)+", or give them the headers that the file has")
 	}
@@ -98,21 +99,21 @@ func (im *importing) stop(a *app.App, cause error) error {
 			tableAccount
 			Mapping   string             `json:"mapping"`
 			Questions []mapping.Question `json:"questions"`
-		}{newTableAccount(in), file, append([]mapping.Question{}, in.Questions...)}
+		}{newTableAccount(im.Sheet), file, append([]mapping.Question{}, im.Ambiguities()...)}
 		if err := term.PrintJSON(a.Out, stopped); err != nil {
 			return err
 		}
 	} else {
-		printMapping(a, in)
+		printMapping(a, im.Sheet)
 	}
 	file = term.Line(file)
 	again := ", and run the command again with --mapping " + file
-	if in.Table != nil && in.Table.HeaderRow > 0 && len(in.Questions) == 0 {
-		again += fmt.Sprintf(". If the header is not in line %d, write its line there as header, and remove the columns", in.Table.HeaderRow)
+	if t != nil && t.HeaderRow > 0 && !isAmbiguous {
+		again += fmt.Sprintf(". If the header is not in line %d, write its line there as header, and remove the columns", t.HeaderRow)
 	}
 	const addAs = "if the rows are places of one system, add --as NICKNAME; else "
 	first := ""
-	if in.Mapping.Rows != mapping.Places && len(in.Questions) == 0 {
+	if !im.IsList() && !isAmbiguous {
 		first = addAs
 	}
 	switch {
@@ -122,11 +123,11 @@ func (im *importing) stop(a *app.App, cause error) error {
 		return app.Usage(cause, first+"answer in "+file+again)
 	case !isSaved:
 		return app.Usage(cause, "no draft was made; "+file+" is there already: answer in it"+again+", or remove it")
-	case len(in.Questions) > 0:
+	case isAmbiguous:
 		return app.Usage(cause, "no draft was made; answer at each question mark in "+file+again)
 	case errors.Is(cause, coordinates.ErrSystem):
 		return app.Usage(cause, "if the file names the wrong one, write the right EPSG code as coordinates in "+file+", and give that with --mapping")
-	case in.Mapping.Rows == mapping.Places:
+	case im.IsList():
 		return app.Usage(cause, "in "+file+", give a column the meaning site.label, or two site.latitude and site.longitude"+again)
 	}
 	return app.Usage(cause, addAs+"give a column the meaning name in "+file+again)

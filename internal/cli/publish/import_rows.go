@@ -3,6 +3,7 @@ package publish
 import (
 	"cmp"
 	"fmt"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,13 +17,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// This file asks the person at the terminal about a table's rows and technologies. Enter
-// leaves a question open, and publishing then asks it again.
-
-// isAttended reports whether there is such a person.
-func (im *importing) isAttended(a *app.App) bool {
-	return a.Terminal && !im.asJSON && !im.update.yes && !im.update.dryRun && !im.isTrial && !im.byCity
-}
+// This file asks the person at the terminal about a table's rows and technologies. What she leaves
+// open, publishing asks again.
 
 func typed(p words.Phrase) string { return term.Line(words.Typed(p.String())) }
 
@@ -37,141 +33,96 @@ func yesOrNo(line string) (yes, isAnswer bool) {
 	return yes, yes || line == "n" || line == "no"
 }
 
-// askRows asks the open questions about the rows.
-func (im *importing) askRows(a *app.App) error {
-	if slices.Contains(im.In.OpenRowQuestions(), mapping.Have) {
-		if err := im.askStatuses(a); err != nil {
-			return err
-		}
-	}
-	for _, q := range im.In.OpenRowQuestions() {
-		if err := im.askRow(a, q); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// askUnsettled asks about new values, and again where a column is gone.
-func (im *importing) askUnsettled(a *app.App) error {
-	for _, q := range im.Unsettled() {
-		var err error
-		if answer := im.In.Mapping.RowAnswers[q]; im.In.Lacks(answer) {
-			a.Note("\nThe file no longer has the column %s.", quoted(answer.Column, 60))
-			err = im.askRow(a, q)
-		} else {
-			_, err = im.askValues(a, q, answer)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (im *importing) askStatuses(a *app.App) error {
-	const most = 12 // More are rather sentences than statuses.
-	terms := mapping.Status.Terms()
-	for _, c := range im.In.Mapping.Columns {
-		if c.To != mapping.Status || len(c.UnknownValues()) > most {
-			continue
-		}
-		for _, value := range c.UnknownValues() {
-			a.Note("\nWhich status is %s?", quoted(value, 100))
-			line := "?"
-			for line != "" && !slices.Contains(terms, line) {
-				var err error
-				line, err = prompt(a, "Type "+strings.Join(terms, ", ")+", or press Enter for none: ")
-				if err != nil {
-					return err
-				}
-			}
-			c.Values[value] = line
-			im.isAnswered = im.isAnswered || line != ""
-		}
-	}
-	return nil
-}
-
-func (im *importing) askRow(a *app.App, q mapping.RowQuestion) error {
-	l, columns := words.English(), mapping.Deciders(im.In.Table)
-	list := func(n int) {
-		for i, c := range columns[:min(len(columns), n)] {
-			a.Note("%s", term.Hang(fmt.Sprintf("%3d  ", i+1), quoted(c.Head, 60)+": "+typed(c.Say(l)), a.Width()))
-		}
-	}
+// askRow asks one question about the rows.
+func (im *importing) askRow(a *app.App, q *tables.Question) (url.Values, error) {
 	const few = 8
-	a.Note("\n%s\n  y  Yes\n  n  %s\nOr it depends on a column:", typed(l.Say("rows."+string(q))), typed(l.Say("rows."+string(q)+".no")))
-	list(few)
-	if len(columns) > few {
-		a.Note(`Type "more" to see all %d columns.`, len(columns))
+	var columns []tables.Choice
+	if q.Rule != nil {
+		columns = q.Rule.Columns
+	}
+	a.Note("")
+	if q.Hint != nil {
+		a.Note("%s\n", a.Fit(typed(q.Hint)))
+	}
+	a.Note("%s\n  y  %s\n  n  %s", a.Fit(typed(q.Label)), typed(q.Choices[0].Label), typed(q.Choices[1].Label))
+	question := "Type y, n or press Enter to decide later: "
+	if columns != nil {
+		a.Note("Or it depends on a column:")
+		listColumns(a, columns, few)
+		question = "Type y, n or a column's number, or press Enter to decide later: "
 	}
 	for {
-		line, err := prompt(a, "Type y, n or a column's number, or press Enter to decide later: ")
-		if err != nil {
-			return err
+		line, err := prompt(a, question)
+		if err != nil || line == "" {
+			return nil, err
 		}
 		yes, isAnswer := yesOrNo(line)
 		n, _ := strconv.Atoi(line) // What is no number is asked again.
 		switch {
-		case line == "":
-			return nil
 		case line == "more":
-			list(len(columns))
+			listColumns(a, columns, len(columns))
 		case isAnswer:
-			im.AnswerRows(im.In.Mapping, q, mapping.RowAnswer{All: yes})
-			im.isAnswered = true
-			return nil
+			return answerOf(q, yes), nil
 		case n >= 1 && n <= len(columns):
-			return im.askColumn(a, q, columns[n-1].Head)
+			return im.askRule(a, q, columns[n-1].Value)
 		}
 	}
 }
 
-// askColumn asks how an answer depends on a column.
-func (im *importing) askColumn(a *app.App, q mapping.RowQuestion, head string) error {
-	m, answer := im.In.Mapping, mapping.RowAnswer{Column: head, Values: map[string]bool{}}
+// answerOf answers a question whose first choices are yes and no.
+func answerOf(q *tables.Question, yes bool) url.Values {
+	if yes {
+		return url.Values{q.ID: {q.Choices[0].Value}}
+	}
+	return url.Values{q.ID: {q.Choices[1].Value}}
+}
+
+// askRule asks how an answer depends on a column.
+func (im *importing) askRule(a *app.App, q *tables.Question, column string) (url.Values, error) {
 	isRicher := false
-	if slices.Contains(im.Fields(), q.Richer()) {
+	if q.Rule.Richer != nil {
 		var err error
-		isRicher, err = a.Agrees(typed(words.English().Say("rows."+string(q)+".richer")) + " Is that so?")
+		isRicher, err = a.Agrees(typed(q.Rule.Richer) + " Is that so?")
 		if err != nil {
-			return err
+			return nil, err
 		}
 	}
-	if isRicher && q == mapping.Devices {
-		im.AnswerRows(m, q, answer)
-	} else if isTold, err := im.askValues(a, q, answer); !isTold {
-		return err
+	if isRicher && q.ID == tables.RowsPrefix+string(mapping.Devices) { // Its cells are numbers then, and no marks.
+		return tables.ByColumn(q.ID, column, nil, true), nil
 	}
-	if isRicher {
-		im.Enrich(m, q)
-		im.Guess(m)
-		im.isAnswered = true
+	values, err := askNewValues(a, im.ValuesOf(words.English(), q.ID, column))
+	if values == nil {
+		return nil, err
 	}
-	return nil
+	return tables.ByColumn(q.ID, column, values, isRicher), nil
 }
 
-// askValues asks about the values that an answer does not cover, and reports whether it was told.
-func (im *importing) askValues(a *app.App, q mapping.RowQuestion, answer mapping.RowAnswer) (bool, error) {
-	l, values := words.English(), answer.NewValues(im.In.Table)
-	a.Note("\n%s", a.Fit(typed(l.Say("rows."+string(q)+".tick", "column", l.Quote(words.Own(answer.Column, ""))))))
-	for i, c := range values {
-		a.Note("%3d  %s", i+1, typed(c.Say(l)))
+// askNewValues asks about the values that no answer covers. It returns all that mean yes, or nil after Enter.
+func askNewValues(a *app.App, q *tables.Question) ([]string, error) {
+	values, fresh := []string{}, []tables.Choice{}
+	a.Note("\n%s", a.Fit(typed(q.Label)))
+	for _, c := range q.Choices {
+		if c.IsNew {
+			fresh = append(fresh, c)
+			a.Note("%3d  %s", len(fresh), typed(c.Label))
+		} else if c.Chosen {
+			values = append(values, c.Value)
+		}
 	}
-	ticked, err := askTicks(a, `Type numbers such as "1 3-5", "all" or "none", or press Enter to decide later: `, slices.Repeat([]bool{true}, len(values)))
+	ticked, err := askTicks(a, `Type numbers such as "1 3-5", "all" or "none", or press Enter to decide later: `, slices.Repeat([]bool{true}, len(fresh)))
 	if ticked == nil {
-		return false, err
+		return nil, err
 	}
-	for i, c := range values {
-		answer.Values[c.Value] = ticked[i]
+	return append(values, tickedValues(fresh, ticked)...), nil
+}
+
+func tickedValues(choices []tables.Choice, ticked []bool) (values []string) {
+	for i, c := range choices {
+		if ticked[i] {
+			values = append(values, c.Value)
+		}
 	}
-	im.AnswerRows(im.In.Mapping, q, answer)
-	im.isAnswered = true
-	if said := im.SayOutgoing(l); said != nil {
-		a.Note("%s", a.Fit(typed(said)))
-	}
-	return true, nil
+	return values
 }
 
 // askTicks returns which items of a list were chosen, or nil after Enter. all is what "all" chooses.
@@ -210,13 +161,13 @@ func parseTicks(line string, all []bool) []bool {
 	return ticked
 }
 
-// askAssumed puts one question. isAnswer is false after Enter.
-func askAssumed(a *app.App, q assumption.Assumption) (yes, isAnswer bool, err error) {
-	if q.Question == assumption.Uses {
-		a.Note("\n%s", term.Hang("The table says: ", term.Line(q.Quote), a.Width()))
+// askYesOrNo puts a question about what was assumed. isAnswer is false after Enter.
+func askYesOrNo(a *app.App, q *tables.Question) (yes, isAnswer bool, err error) {
+	if q.Hint != nil {
+		a.Note("\n%s", term.Hang("The table says: ", typed(q.Hint), a.Width()))
 	}
 	for {
-		line, err := prompt(a, a.Fit(typed(q.Ask(words.English())))+" [y/n] ")
+		line, err := prompt(a, a.Fit(typed(q.Label))+" [y/n] ")
 		if err != nil {
 			return false, false, err
 		}
@@ -224,31 +175,6 @@ func askAssumed(a *app.App, q assumption.Assumption) (yes, isAnswer bool, err er
 			return yes, isAnswer, nil
 		}
 	}
-}
-
-// askSystems asks about the data uses that name a technology. One that uses it is a system too,
-// because only a system can have its code.
-func (im *importing) askSystems(a *app.App) error {
-	m := im.In.Mapping
-	for _, o := range im.In.Offers() {
-		q := assumption.Assumption{Question: assumption.Uses, Row: o.Name, Technology: o.Technology, Quote: o.Sentence}
-		if _, isAnswered := m.Uses[q.Use()]; isAnswered || slices.Contains(m.Systems, o.Name) {
-			continue
-		}
-		yes, isAnswer, err := askAssumed(a, q)
-		if err != nil {
-			return err
-		}
-		if !isAnswer {
-			continue
-		}
-		m.AnswerUse(q.Use(), yes)
-		im.isAnswered = true
-		if yes {
-			m.Systems = append(m.Systems, o.Name)
-		}
-	}
-	return nil
 }
 
 // askerAt returns an office.Office.Ask for the terminal.
@@ -259,20 +185,8 @@ func askerAt(a *app.App) func(*office.Source, assumption.Assumption) (bool, erro
 			a.Note("%s comes from a table with open questions.", term.Line(s.File))
 		}
 		last = s
-		yes, _, err := askAssumed(a, q)
+		yes, _, err := askYesOrNo(a, tables.AskAssumed(words.English(), q))
 		return yes, err
-	}
-}
-
-// useAsker returns who asks about the technologies that new rows name, or nil if nobody attends.
-func (im *importing) useAsker(a *app.App) tables.AskUse {
-	if !im.isAttended(a) {
-		return nil
-	}
-	return func(q assumption.Assumption) (bool, bool, error) {
-		yes, isAnswer, err := askAssumed(a, q)
-		im.isAnswered = im.isAnswered || isAnswer
-		return yes, isAnswer, err
 	}
 }
 

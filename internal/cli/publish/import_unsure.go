@@ -25,13 +25,17 @@ type unsure struct {
 func unsureOf(m *mapping.Mapping) []unsure {
 	all := []unsure{}
 	for _, d := range m.Doubts {
-		text := words.Typed(d.Say(words.English()).String())
-		if d.Why == string(sensitive.Secret) {
-			text += " For that, write secrets: yes for the column into the mapping."
-		}
-		all = append(all, unsure{d, text})
+		all = append(all, unsure{d, textOfDoubt(d)})
 	}
 	return all
+}
+
+func textOfDoubt(d mapping.Doubt) string {
+	text := words.Typed(d.Say(words.English()).String())
+	if d.Why == string(sensitive.Secret) {
+		text += " For that, write secrets: yes for the column into the mapping."
+	}
+	return text
 }
 
 // unsureNote begins the reason of a draft.Unknown that carries a doubt from import to publish.
@@ -39,7 +43,7 @@ const unsureNote = "unsure: "
 
 // noteDoubts puts the table's doubts on its first draft.
 func (im *importing) noteDoubts(first *draft.Draft) {
-	for _, u := range unsureOf(im.In.Mapping) {
+	for _, u := range unsureOf(im.Mapping()) {
 		first.Unknown = append(first.Unknown, draft.Unknown{Column: u.Column, Why: unsureNote + u.Text})
 	}
 }
@@ -73,11 +77,20 @@ func printDoubts(a *app.App, texts []string) {
 	a.Say("")
 }
 
-// showDoubts prints all that is unsure, for a run in which nobody is asked about the columns.
-func (im *importing) showDoubts(a *app.App) {
+// showGuesses prints what is assumed and what is unsure, as far as nobody will be asked about it.
+func (im *importing) showGuesses(a *app.App) {
+	if im.asJSON {
+		return
+	}
+	if !im.HasPerson && !im.update.isOn && im.Check() == nil {
+		printAssumed(a, im.Assumed())
+	}
+	asksAboutColumns := im.HasPerson && len(im.Ambiguities()) == 0
 	var texts []string
-	for _, u := range unsureOf(im.In.Mapping) {
-		texts = append(texts, u.Text)
+	for _, u := range unsureOf(im.Mapping()) {
+		if u.Column == "" || !asksAboutColumns {
+			texts = append(texts, u.Text)
+		}
 	}
 	printDoubts(a, texts)
 }

@@ -1,7 +1,6 @@
 package publish
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"crypto/sha256"
@@ -15,7 +14,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
-	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/drafting/update"
@@ -117,12 +115,12 @@ func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Work
 	if !u.dryRun {
 		u.collectUpdates(ctx, a, im.file)
 	}
-	result, err := u.askAndPlan(ctx, a, im)
+	result, err := im.askAndPlan(a, func() (*tables.Plan, error) { return u.plan(ctx, a, im) })
 	if err != nil {
 		return err
 	}
 	if result.Report.Drafts == 0 {
-		done := newImported(im.In)
+		done := newImported(im.Sheet)
 		done.tableAccount.add(result.Report)
 		return im.noDraftsError(done)
 	}
@@ -150,7 +148,7 @@ func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Work
 		if err := u.publish(ctx, a, im, result, choices, shown); err != nil || !im.complete {
 			return err
 		}
-		return im.completeRows(ctx, a)
+		return im.completeRows(ctx, a, result)
 	}
 	if !im.asJSON {
 		return publish()
@@ -174,39 +172,13 @@ func (u *updating) show(a *app.App, im *importing, plan *tables.Plan) (update.Ch
 		return choices, shown, nil
 	}
 	if plan.HasNewRows() {
-		printAssumed(a, assumption.About(im.In))
+		printAssumed(a, im.Assumed())
 	}
 	shown.print(a, im, plan.Result)
 	if im.Unpublished() != nil && plan.LacksWords() && !im.HasPerson {
 		a.Say("%s", a.Fit("If an older release could not read a column that now stays private, --add-words publishes it."))
 	}
 	return choices, shown, nil
-}
-
-// askAndPlan is plan after the officer's answers. Only new rows need those about the rows.
-func (u *updating) askAndPlan(ctx context.Context, a *app.App, im *importing) (*tables.Plan, error) {
-	result, err := u.plan(ctx, a, im)
-	if err != nil || !im.isAttended(a) {
-		return result, err
-	}
-	before := im.In.Mapping.Format(nil)
-	if result.HasNewRows() {
-		if err := im.askRows(a); err != nil {
-			return nil, err
-		}
-	}
-	if im.In.UndecidedColumns() != nil || !result.ChangesNothing() {
-		if err := im.askColumns(a); err != nil {
-			return nil, err
-		}
-	}
-	if bytes.Equal(before, im.In.Mapping.Format(nil)) {
-		return result, nil
-	}
-	if err := im.saveAnswers(a); err != nil {
-		return nil, err
-	}
-	return u.plan(ctx, a, im)
 }
 
 // plan reads the city's records, and holds the file against them.
@@ -223,7 +195,7 @@ func (u *updating) plan(ctx context.Context, a *app.App, im *importing) (*tables
 	}
 	im.AddsWords = u.addWords
 	history := &watchedHistory{History: city.History}
-	result, err := im.Plan(tables.City{History: history, Records: city.Records, LacksOwnWords: !u.client.Known().TakesWords()})
+	result, err := im.Plan(tables.City{ListName: im.listName(city.Records), History: history, Records: city.Records, LacksOwnWords: !u.client.Known().TakesWords()})
 	switch {
 	case errors.Is(err, update.ErrMemory):
 		return nil, app.Usage(err, "restore "+term.Line(filepath.Join(filepath.Dir(u.workspaceFile()), update.MemoryFile))+" from a backup, or remove it: "+
@@ -303,10 +275,10 @@ func (u *updating) publish(ctx context.Context, a *app.App, im *importing, plan 
 	if err := offerWords(a, result, &c, mayAsk); err != nil {
 		return err
 	}
-	out, err := plan.Drafts(tables.Choices{Choices: c, AskUse: im.useAsker(a)})
+	out, err := im.askAndDraft(a, plan, c)
 	if errors.Is(err, update.ErrNoReason) {
 		if c.Reason, err = u.askReason(a, mayAsk); err == nil {
-			out, err = plan.Drafts(tables.Choices{Choices: c, AskUse: im.useAsker(a)})
+			out, err = im.askAndDraft(a, plan, c)
 		}
 	}
 	if errors.Is(err, update.ErrNoReason) {

@@ -82,7 +82,7 @@ type refusal struct {
 }
 
 func newUpdated(im *importing, r *update.Result) *updated {
-	u := &updated{tableAccount: newTableAccount(im.In), Known: r.Known, Unchanged: r.Unchanged, Notes: []updateNote{}}
+	u := &updated{tableAccount: newTableAccount(im.Sheet), Known: r.Known, Unchanged: r.Unchanged, Notes: []updateNote{}}
 	u.add(r.Report)
 	u.Problems, u.Refused = append([]importer.RowProblem{}, r.Report.Problems...), []refusal{}
 	u.New, u.Changed, u.Missing = r.Count(update.New), r.Count(update.Changed), r.Count(update.Missing)
@@ -156,7 +156,7 @@ func (u *updated) refuse(a *app.App, all []update.Refusal) {
 }
 
 func (u *updated) print(a *app.App, im *importing, r *update.Result) {
-	printMapping(a, im.In)
+	printMapping(a, im.Sheet)
 	u.tableAccount.print(a, false)
 	a.Say("\n%d new, %d changed, %d missing, %d unchanged", u.New, u.Changed, u.Missing, u.Unchanged)
 	if u.Differing > 0 {

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
@@ -57,8 +58,8 @@ type missing struct {
 	Drafts int    `json:"drafts"`
 }
 
-func newImported(in *importer.Input) *imported {
-	return &imported{tableAccount: newTableAccount(in), Kinds: map[string]int{}, Files: []string{}, Unsaid: []unsaid{}, Confirm: []unsaid{}, Missing: []missing{},
+func newImported(s *tables.Sheet) *imported {
+	return &imported{tableAccount: newTableAccount(s), Kinds: map[string]int{}, Files: []string{}, Unsaid: []unsaid{}, Confirm: []unsaid{}, Missing: []missing{},
 		Unread: []importer.ValueCount{}, Problems: []importer.RowProblem{}}
 }
 
@@ -148,7 +149,7 @@ func printImported(a *app.App, im *importing, m *imported) {
 	for kind, n := range m.Kinds {
 		kinds[kind] = uint64(n) //nolint:gosec // a count
 	}
-	printMapping(a, im.In)
+	printMapping(a, im.Sheet)
 	a.Say("%s read, %s made: %s", term.Count(m.Rows, "row", "rows"), term.Count(m.Drafts, "draft", "drafts"), term.CountsOf(kinds))
 	m.print(a, im.isTrial)
 	// The account has listed what was not understood. Blank cells are news only in somebody else's register.
@@ -158,11 +159,11 @@ func printImported(a *app.App, im *importing, m *imported) {
 	}
 	printUnsaid(a, "Values that fill no field:", slices.DeleteFunc(slices.Clone(m.Unsaid), func(u unsaid) bool {
 		isBlank := len(u.Values) == 1 && u.Values[0].Value == "" && u.Values[0].Rows == u.Rows
-		return listed[[2]string{u.Column, u.Why}] || isBlank && !im.In.IsRegister()
+		return listed[[2]string{u.Column, u.Why}] || isBlank && !im.IsRegister()
 	}))
 	printUnsaid(a, "Values that the importer chose; please confirm them:", m.Confirm)
 	printMissing(a, m)
-	if len(m.Unread) > 0 && im.In.IsRegister() {
+	if len(m.Unread) > 0 && im.IsRegister() {
 		a.Say("\nColumns that this format does not know, with the rows that filled them:")
 		for i, c := range m.Unread {
 			if i == term.MaxItems {

@@ -17,7 +17,6 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
-	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/office/workspace"
@@ -26,23 +25,19 @@ import (
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
-func importCommand(a *app.App) *cobra.Command {
-	var im importing
-	cmd := &cobra.Command{
-		Use:   "import [FORMAT FILE]",
-		Short: "Turn a table, or another register's file, into drafts",
-		Long: `Reads a table and writes drafts in the long form, for cityproof publish.
+const importHelp = `Reads a table and writes drafts in the long form, for cityproof publish.
 
 The format "table" takes any CSV file, workbook, JSON or map file. Its rows are
-systems or data uses, or with --as the places of one system. The command guesses
-what each column means, prints that mapping, and saves it beside the drafts.
-Correct it there, and give it with --mapping. Where two readings fit, it asks;
-without a terminal it stops and names both. What it has only guessed comes
-first, as the page will say it. It lists all that it does not use.
+systems, data uses, or the places of one system. For places a script needs --as.
+The command guesses what each column means, prints that mapping, and saves it
+beside the drafts. Correct it there, and give it with --mapping. Where two
+readings fit, it asks; without a terminal it stops and names both. What it has
+only guessed comes first, as the page will say it. It lists all that it does not
+use.
 
-In a terminal it asks whose the rows are, whether they may be public, whether
-the city has them, and which unknown columns to publish. Otherwise it begins
-with what it has assumed.
+In a terminal it asks what the desk asks: a list's name and purpose, whose the
+rows are, whether they may be public, whether the city has them, and which
+unknown columns to publish. Otherwise it begins with what it has assumed.
 
 With --update it writes no drafts. It compares the file with the records that
 came from it, shows the new, changed and missing rows, asks one reason, and
@@ -60,7 +55,14 @@ writes each open question into the mapping, where you answer it for all rows.
 A row stays private if a column "Publish" says no, or if its draft is marked at
 the desk as only for filings. A column that was left out there stays out.
 
-Without arguments it lists the formats.`,
+Without arguments it lists the formats.`
+
+func importCommand(a *app.App) *cobra.Command {
+	var im importing
+	cmd := &cobra.Command{
+		Use:   "import [FORMAT FILE]",
+		Short: "Turn a table, or another register's file, into drafts",
+		Long:  importHelp,
 		Example: "  cityproof import table register.xlsx\n" +
 			"  cityproof import table cameras.csv --as plaza-cameras --mapping cameras.mapping.yaml\n" +
 			"  cityproof import table register.xlsx --update --reason \"The yearly review.\"\n" +
@@ -145,8 +147,9 @@ type importing struct {
 	update         updating
 	isMappingNamed bool // by --mapping
 	isMappingAway  bool // a trial left it beside the table, in another folder
-	isAnswered     bool // at the terminal
 	isTrial        bool // the command is try
+	// wasAsked has the ids of the questions that the terminal has put, with or without an answer.
+	wasAsked map[string]bool
 
 	file string
 	*tables.Sheet
@@ -181,7 +184,7 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 		return err
 	}
 	done.finish()
-	if !im.In.IsRegister() {
+	if !im.IsRegister() {
 		if done.Mapping, done.isMappingSaved, err = im.saveMapping(); err != nil {
 			return err
 		}
@@ -200,7 +203,7 @@ func (im *importing) open(ctx context.Context, a *app.App, ws shorthand.Workspac
 	im.Sheet = tables.New(workspace.Folder(filepath.Dir(im.update.workspaceFile())), ws, a.Now(), filepath.Base(im.file), format, data)
 	im.IsTrial, im.LacksWorkspace = im.isTrial, im.update.workspaceFile() == ""
 	im.HasPerson = im.isAttended(a)
-	im.Options.IsAsked = im.HasPerson
+	im.Options.IsAsked, im.GuessesPlaces = im.HasPerson, im.isTrial || im.isWatched(a)
 	if err := im.options(); err != nil {
 		return err
 	}
@@ -211,10 +214,11 @@ func (im *importing) open(ctx context.Context, a *app.App, ws shorthand.Workspac
 		return unreadable(err)
 	}
 	im.noteRecalled(a)
-	if err := im.ask(a); err != nil {
+	if _, err := im.ask(a, nil, tables.Reading); err != nil {
 		return err
 	}
-	if err := im.In.Check(); err != nil {
+	im.showGuesses(a)
+	if err := im.Check(); err != nil {
 		return im.stop(a, err)
 	}
 	return nil
@@ -245,7 +249,7 @@ const formatsHint = "cityproof import lists the formats and what their files loo
 
 // readingHint says what to do about a table whose mapping can't be applied.
 func (im *importing) readingHint() string {
-	if im.In.Mapping.Rows == mapping.Places && im.as == "" {
+	if im.IsList() && im.as == "" && !im.GuessesPlaces {
 		return "add --as NICKNAME; if the rows are systems, say so in a file for --mapping"
 	}
 	if im.update.ws.Language == "" && im.LacksWorkspace {
@@ -257,11 +261,15 @@ func (im *importing) readingHint() string {
 
 // importAll writes one file.
 func importAll(a *app.App, im *importing) (*imported, error) {
-	plan, err := im.Plan(tables.City{})
-	if err != nil {
-		return nil, app.Usage(err, im.readingHint())
-	}
-	out, err := plan.Drafts(tables.Choices{AskUse: im.useAsker(a)})
+	var out *tables.Drafts
+	plan, err := im.askAndPlan(a, func() (*tables.Plan, error) {
+		plan, err := im.Plan(tables.City{ListName: im.listName(nil)})
+		if err != nil {
+			return nil, app.Usage(err, im.readingHint())
+		}
+		out, err = plan.Drafts(tables.Choices{})
+		return plan, err
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -291,7 +299,7 @@ func importAll(a *app.App, im *importing) (*imported, error) {
 
 // summarise counts the drafts of a whole file, and says what is assumed of them.
 func (im *importing) summarise(a *app.App, plan *tables.Plan, out *tables.Drafts) *imported {
-	done := newImported(im.In)
+	done := newImported(im.Sheet)
 	done.warn(a, plan.Warnings)
 	open := im.Unanswered(out.Uses)
 	if !im.asJSON {
@@ -306,7 +314,7 @@ func (im *importing) summarise(a *app.App, plan *tables.Plan, out *tables.Drafts
 // commit has the workspace remember the choices of the terminal, of --mapping or of a trial elsewhere too. The
 // next import, here or at the desk, may not be given that file.
 func (im *importing) commit(out *tables.Drafts) error {
-	im.IsChosen = im.isMappingNamed || im.isMappingAway || im.isAnswered
+	im.IsChosen = im.isMappingNamed || im.isMappingAway || im.IsAnswered
 	return out.Commit()
 }
 
@@ -318,7 +326,7 @@ func isDraftsFile(path string) bool {
 func (im *importing) noDraftsError(done *imported) error {
 	if im.only != "" {
 		names := []string{}
-		if list, err := im.In.Organisations(); err == nil {
+		if list, _, err := im.ByOrganisation(); err == nil {
 			for _, o := range list {
 				names = append(names, o.Name)
 			}
@@ -344,7 +352,7 @@ func (im *importing) noDraftsError(done *imported) error {
 
 // importByCity writes a folder for each organisation.
 func importByCity(ctx context.Context, a *app.App, im *importing) (*imported, error) {
-	list, err := im.In.Organisations()
+	list, unassigned, err := im.ByOrganisation()
 	if err != nil {
 		return nil, app.Usage(err, "leave --by-city out")
 	}
@@ -354,8 +362,8 @@ func importByCity(ctx context.Context, a *app.App, im *importing) (*imported, er
 	}
 	report, end := a.Progress("importing")
 	defer end()
-	done := newImported(im.In)
-	done.tableAccount.add(im.In.Unassigned(list))
+	done := newImported(im.Sheet)
+	done.tableAccount.add(unassigned)
 	folders := map[string]bool{}
 	for i, org := range list {
 		if err := ctx.Err(); err != nil {
@@ -369,11 +377,7 @@ func importByCity(ctx context.Context, a *app.App, im *importing) (*imported, er
 		if err != nil {
 			return nil, app.Usage(err, formatsHint)
 		}
-		uses, err := im.Assume(drafts, nil)
-		if err != nil {
-			return nil, err
-		}
-		done.assume(im.Unanswered(uses))
+		done.assume(im.Unanswered(im.Assume(drafts)))
 		done.add(drafts, rep, im.Options.City, a.Now())
 		if len(drafts) > 0 {
 			path := filepath.Join(dir, folderName(org.Name, folders), "drafts.jsonl")

@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -83,7 +84,7 @@ func (o *observer) addTable(ctx context.Context, s *observatory.Source, how *add
 	if err := o.chooseTexts(s, in, how.texts, isGiven); err != nil {
 		return err
 	}
-	printMapping(o.a, in)
+	printMapping(o.a, tables.Viewing(in))
 	o.printChoices(*s, in)
 	if in.IsRegister() && (!isGiven || how.mapping == "" && o.config.Sources[in.Format].MappingFile == s.MappingFile) {
 		s.Format, s.Name = in.Format, cmp.Or(how.source, how.as, in.Format)
@@ -261,7 +262,7 @@ func (o *observer) printUnnamed(s observatory.Source, reading *observatory.Readi
 }
 
 func accountOf(r *observatory.Reading) *tableAccount {
-	account := newTableAccount(r.Input)
+	account := newTableAccount(tables.Viewing(r.Input))
 	account.add(r.Account)
 	return &account
 }

@@ -149,22 +149,29 @@ func (im *importing) tryTable(ctx context.Context, a *app.App) ([]*office.Source
 	if err := im.open(ctx, a, im.update.ws, importer.Table, data); err != nil {
 		return nil, err
 	}
-	if !im.In.IsRegister() && im.language == "" {
+	if !im.IsRegister() && im.language == "" {
 		a.Note("The texts are taken to be in the language %q; --language says another.", im.Options.Language)
 	}
-	if im.In.Mapping.Own == nil && im.Owners() != nil {
-		a.Note("All owners in the table are shown as your city's offices. Publishing decides that anew.")
-	}
-	plan, out, err := im.Try()
+	var out *tables.Drafts
+	plan, err := im.askAndPlan(a, func() (plan *tables.Plan, err error) {
+		plan, out, err = im.Try()
+		if err != nil {
+			return nil, app.Usage(err, formatsHint)
+		}
+		return plan, nil
+	})
 	if err != nil {
-		return nil, app.Usage(err, formatsHint)
+		return nil, err
+	}
+	if im.Mapping().Own == nil && im.Owners() != nil {
+		a.Note("All owners in the table are shown as your city's offices. Publishing decides that anew.")
 	}
 	done := im.summarise(a, plan, out)
 	if len(out.New) == 0 && plan.Private == nil {
 		return nil, im.noDraftsError(done)
 	}
 	done.finish()
-	if !im.In.IsRegister() {
+	if !im.IsRegister() {
 		if done.Mapping, done.isMappingSaved, err = im.saveMapping(); err != nil {
 			done.Mapping = ""
 			a.Note("warning: the mapping is not saved: %s", term.Line(err.Error()))
@@ -193,11 +200,11 @@ func (im *importing) fetch(ctx context.Context, a *app.App) ([]byte, error) {
 func (im *importing) markMapping(a *app.App) {
 	file := im.mappingPath()
 	text, err := app.ReadYAML(file, draft.MaxDocument)
-	if err != nil || im.Sheet == nil || im.In == nil || tables.IsTried(text) {
+	if err != nil || !im.IsRead() || tables.IsTried(text) {
 		return
 	}
-	isAsked := im.isAnswered || len(im.In.Questions) > 0
-	if sameFile(file, im.mapping) || isAsked && bytes.Equal(text, im.In.Mapping.Format(im.In.Questions)) {
+	isAsked := im.IsAnswered || len(im.Ambiguities()) > 0
+	if sameFile(file, im.mapping) || isAsked && bytes.Equal(text, im.MappingText()) {
 		if err := app.WriteFile(file, append([]byte(tables.TrialMark+"\n"), text...)); err != nil {
 			a.Note("warning: cityproof import will need --mapping: %s", term.Line(err.Error()))
 		}

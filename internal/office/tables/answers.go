@@ -14,7 +14,6 @@ import (
 
 // answers is what a sheet knows of where its answers about rows come from.
 type answers struct {
-	isOpen     bool // OpenWith has noted them
 	hasMapping bool // a file of a mapping was used
 	// recalled has the plain answers that the folder has given, until a plan tells whose they are.
 	recalled []mapping.RowQuestion
@@ -29,7 +28,7 @@ type answers struct {
 // noteRecalled keeps which plain answers the sheet has from the folder, and not from a mapping that
 // the officer has named.
 func (s *Sheet) noteRecalled(named *mapping.Mapping) {
-	s.isOpen, s.recalled = true, nil
+	s.recalled = nil
 	first := readMap[choices](s.folder, choicesFile)[s.key(s.firstHeads)]
 	s.isAnother = slices.Contains(first.Others, workspace.NameOf(s.Name))
 	for q, a := range s.In.Mapping.RowAnswers {

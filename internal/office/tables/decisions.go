@@ -76,7 +76,7 @@ func (s *Sheet) Offers() (all []Offer) {
 	}
 	private := s.privateHeads()
 	for _, c := range open {
-		all = append(all, Offer{c, private[table.Key(c.Column)] || slices.Contains(s.LeftOut, c.Column) || slices.Contains(s.unpublished, c.Column) || s.In.IsDelicate(c.Column)})
+		all = append(all, Offer{c, private[table.Key(c.Column)] || slices.Contains(s.LeftOut, c.Column) || slices.Contains(s.unpublished, c.Column) || s.isDelicate(c.Column)})
 	}
 	return all
 }
@@ -98,15 +98,6 @@ func (s *Sheet) privateHeads() map[string]bool {
 		}
 	}
 	return private
-}
-
-// Unsettled lists the questions whose answers don't fit this file: it lacks their column, or that has
-// a new value.
-func (s *Sheet) Unsettled() []mapping.RowQuestion {
-	return slices.DeleteFunc(mapping.RowQuestions(s.In.Mapping.Rows), func(q mapping.RowQuestion) bool {
-		a := s.In.Mapping.RowAnswers[q]
-		return !s.In.Lacks(a) && len(a.NewValues(s.In.Table)) == 0
-	})
 }
 
 // Enrich replaces an answer that depends on a column by the meaning that says more: the ticked

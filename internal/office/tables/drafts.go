@@ -14,12 +14,7 @@ type Choices struct {
 	// CompletesNewRows says that the new rows go into a draft which she completes before signing. The
 	// rules then set none of them apart.
 	CompletesNewRows bool
-	// AskUse is asked about each technology that a new row names. It may be nil.
-	AskUse AskUse
 }
-
-// AskUse puts a question about a technology to the officer. She may leave it open.
-type AskUse func(assumption.Assumption) (yes, isAnswer bool, err error)
 
 // Drafts are what a plan gives with some choices.
 type Drafts struct {
@@ -40,11 +35,8 @@ func (p *Plan) Drafts(c Choices) (*Drafts, error) {
 	if err != nil {
 		return nil, err
 	}
-	d := &Drafts{Outcome: out, plan: p}
-	d.Uses, err = p.sheet.Assume(out.New, c.AskUse)
-	if err != nil {
-		return nil, err
-	}
+	p.uses = p.sheet.Assume(out.New)
+	d := &Drafts{Outcome: out, Uses: p.uses, plan: p}
 	if !p.IsCompared {
 		return d, nil
 	}
@@ -65,21 +57,10 @@ func (p *Plan) outcome(c update.Choices) (*update.Outcome, error) {
 	return p.Result.Drafts(c)
 }
 
-// Assume asks about the technologies that some new drafts name, and notes on the drafts all that is
-// still open. It returns the questions about technologies, also the answered ones. ask may be nil.
-func (s *Sheet) Assume(drafts []*draft.Draft, ask AskUse) ([]assumption.Assumption, error) {
-	if ask != nil {
-		for _, q := range s.Unanswered(assumption.UsesIn(drafts)) {
-			yes, isAnswer, err := ask(q)
-			if err != nil {
-				return nil, err
-			}
-			if isAnswer {
-				s.In.Mapping.AnswerUse(q.Use(), yes)
-			}
-		}
-	}
-	return assumption.Note(s.In, drafts), nil
+// Assume notes on some new drafts all that is still open. It returns the questions about the
+// technologies that they name, also the answered ones.
+func (s *Sheet) Assume(drafts []*draft.Draft) []assumption.Assumption {
+	return assumption.Note(s.In, drafts)
 }
 
 // Unanswered returns those of some questions about technologies that the mapping leaves open.

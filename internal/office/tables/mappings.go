@@ -24,27 +24,36 @@ import (
 
 // OpenWith reads the file for a command. m may be nil, and isNamed says that the officer has named it.
 func (s *Sheet) OpenWith(m *mapping.Mapping, isNamed bool) error {
+	s.isForCommand, s.given, s.isGivenByName = true, m, isNamed
+	s.hasMapping = m != nil
+	s.listsColumns = m != nil && len(m.Columns) > 0
+	s.isNamed = isNamed && s.listsColumns
+	return s.openAs(m)
+}
+
+// openAs is OpenWith for the given mapping, or for that with the answers about how the file is read.
+func (s *Sheet) openAs(m *mapping.Mapping) error {
 	if err := s.Open(m); err != nil || s.In.Table == nil {
 		return err
 	}
-	if !s.isOpen {
-		s.hasMapping = m != nil
-		s.listsColumns = m != nil && len(m.Columns) > 0
-		s.isNamed = isNamed && s.listsColumns
-		named := &mapping.Mapping{}
-		if isNamed {
-			named = m.Clone()
-		}
-		defer s.noteRecalled(named)
+	if s.GuessesPlaces {
+		s.guessKind(m.Clone())
 	}
+	named := &mapping.Mapping{}
+	if s.isGivenByName {
+		named = s.given
+	}
+	defer s.noteRecalled(named)
 	s.firstHeads = headsOf(s.In.Table)
-	if m == nil {
+	if s.given == nil {
 		s.recall()
 	}
-	if s.IsTrial && !s.WasBrought && !s.In.IsRegister() {
-		s.guessForTrial(m.Clone())
+	if s.WasBrought {
+		s.isKindGuessed = false
+	} else {
+		s.leaveOwnersOpen(m.Clone())
 	}
-	if isNamed && len(m.Columns) > 0 {
+	if s.isNamed {
 		s.keepDecisions()
 		return nil
 	}

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
@@ -48,7 +49,10 @@ type Plan struct {
 	// Sites are the places of a sheet that IsSites. Such a plan gives no drafts.
 	Sites []*declarationv1.Site
 
-	sheet *Sheet
+	sheet   *Sheet
+	options importer.Options
+	// uses are the questions about technologies of its last Drafts.
+	uses []assumption.Assumption
 	// whole has the drafts of a table that needed no comparison, if isWhole is set.
 	whole   []*draft.Draft
 	isWhole bool
@@ -58,6 +62,9 @@ type Plan struct {
 // It corrects the guesses of the sheet's mapping by what is published. With a person, it may also find
 // that some answers of that mapping were about another table, and drop them.
 func (s *Sheet) Plan(city City) (*Plan, error) {
+	if err := s.keepPublishedKind(city.Records); err != nil {
+		return nil, err
+	}
 	p, err := s.plan(city)
 	if err != nil {
 		return nil, err
@@ -74,8 +81,8 @@ func (s *Sheet) Plan(city City) (*Plan, error) {
 
 func (s *Sheet) plan(city City) (*Plan, error) {
 	s.In.IsTicked = false
-	p := &Plan{sheet: s, IsCompared: city.History != nil && !s.IsSites}
 	opt := s.optionsIn(city)
+	p := &Plan{sheet: s, options: opt, IsCompared: city.History != nil && !s.IsSites}
 	if err := p.read(city, opt); err != nil {
 		return nil, err
 	}

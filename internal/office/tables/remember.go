@@ -156,6 +156,7 @@ func (s *Sheet) recall() {
 	m := old.Clone()
 	keepShownWords(m, s.In.Mapping)
 	m.Hidden, m.Name, m.Dates, m.Coordinates, m.Exchanged = false, "", "", "", nil
+	m.Purpose = ""
 	for i := range m.Columns {
 		m.Columns[i].Dates = ""
 	}

@@ -12,7 +12,6 @@ import (
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/sensitive"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
@@ -24,11 +23,16 @@ type Sheet struct {
 	IsTrial bool // it is only shown, and gives no drafts
 	// HasPerson says that a person reads the plan, and not a script.
 	HasPerson bool
+	// GuessesPlaces says that OpenWith may take the rows for places although nobody has said so. Read always does.
+	GuessesPlaces bool
+	// IsAnswered says that an answer has changed the mapping.
+	IsAnswered bool
 	// IsChosen says that a person has chosen its mapping, so that the folder remembers it.
 	IsChosen bool
 	// LacksWorkspace says that the folder is just where a command runs. An import leaves no memory there.
 	LacksWorkspace bool
-	In             *importer.Input
+	// In is the file as it is read. The lint keeps the terminal and the desk from it.
+	In *importer.Input
 	// Edits are the meanings that the officer gave, by head. They outlast another reading of the file.
 	Edits       map[string]mapping.Field
 	OwnersSaid  bool         // the officer has said which owners are the city's offices
@@ -43,6 +47,7 @@ type Sheet struct {
 
 	answers
 	judgement
+	dialogue
 	ws         shorthand.Workspace
 	saved      *mapping.Mapping // that of NAME.mapping.yaml, if the sheet was read by it
 	folder     workspace.Folder
@@ -53,11 +58,26 @@ type Sheet struct {
 	visible map[rowAt]bool
 }
 
+// dialogue is what a sheet keeps between its questions and their answers.
+type dialogue struct {
+	asked    []*Question     // the last Questions, with their parts
+	unchosen map[string]bool // the heads of the filled columns that she has left open
+	scanned  scanned
+	// isForCommand says that OpenWith has read the sheet. given is its mapping, or nil, and
+	// isGivenByName says that the officer has named that.
+	isForCommand, isGivenByName bool
+	given                       *mapping.Mapping
+	// isKindGuessed says that nobody has said whether the rows are systems or places.
+	isKindGuessed  bool
+	isTitleRefused bool // she wants another name for her list than the file's title, or none
+}
+
 // New returns a file's sheet, which is not read yet.
 func New(folder workspace.Folder, ws shorthand.Workspace, now time.Time, name, format string, data []byte) *Sheet {
 	opt := importer.Options{City: ws.City, Language: ws.Language, Country: ws.Country, Accountable: ws.Accountable, Contact: ws.Contact,
 		Provenance: declaration.ImportedByCity, Now: now}
-	return &Sheet{Name: name, Options: opt, Edits: map[string]mapping.Field{}, ws: ws, folder: folder, data: data, format: format}
+	return &Sheet{Name: name, Options: opt, Edits: map[string]mapping.Field{}, ws: ws, folder: folder, data: data, format: format,
+		dialogue: dialogue{unchosen: map[string]bool{}}}
 }
 
 func (s *Sheet) hints() mapping.Hints {
@@ -110,7 +130,7 @@ func (s *Sheet) Open(m *mapping.Mapping) error {
 // sheet is as it was.
 func (s *Sheet) Read(m *mapping.Mapping) error {
 	isFirst := s.In == nil || s.In.Table == nil
-	m = &mapping.Mapping{Rows: m.Rows, Type: m.Type, Name: m.Name, Encoding: m.Encoding, Sheet: m.Sheet, Header: m.Header, Hidden: m.Hidden,
+	m = &mapping.Mapping{Rows: m.Rows, Type: m.Type, Name: m.Name, Purpose: m.Purpose, Encoding: m.Encoding, Sheet: m.Sheet, Header: m.Header, Hidden: m.Hidden,
 		Turned: m.Turned, RowAnswers: m.RowAnswers, AsksPublic: m.AsksPublic, Uses: m.Uses}
 	if err := s.Open(m); err != nil {
 		return err
@@ -118,18 +138,19 @@ func (s *Sheet) Read(m *mapping.Mapping) error {
 	if s.In.Table == nil && (!isFirst || !s.openAsSaved(m)) {
 		return nil
 	}
-	if m.Rows == "" && s.seemsPlaces() {
-		m.Rows, m.Encoding = mapping.Places, s.In.Mapping.Encoding
-		s.Guess(m)
-	}
+	s.guessKind(m)
 	if isFirst {
 		s.firstHeads = headsOf(s.In.Table)
 		s.recall()
 		err := s.useSaved()
+		s.isKindGuessed = s.isKindGuessed && !s.WasBrought && s.saved == nil
 		s.noteRecalled(&mapping.Mapping{})
 		return err
 	}
-	s.Options.Only, s.OwnersSaid = "", false
+	if !s.isForCommand { // There a flag names the organisation.
+		s.Options.Only = ""
+	}
+	s.OwnersSaid = false
 	s.keepLeftOut()
 	Give(s.In.Mapping, s.Edits)
 	s.Guess(s.In.Mapping)
@@ -139,6 +160,7 @@ func (s *Sheet) Read(m *mapping.Mapping) error {
 // Guess completes a mapping for the table that was read, and finds the questions that are left.
 func (s *Sheet) Guess(m *mapping.Mapping) {
 	s.In.Mapping, s.In.Questions = mapping.Guess(s.In.Table, m, s.hints())
+	s.leaveOwnersOpen(m)
 	if !s.IsSites {
 		return
 	}
@@ -236,13 +258,4 @@ func (s *Sheet) HiddenRows(left []importer.Left, maxCell int) (out []importer.Le
 		out = append(out, importer.Left{Line: row.Line, Sheet: row.Sheet, Reason: importer.Reason(table.HiddenRow), Text: strings.Join(cells, " · ")})
 	}
 	return out
-}
-
-// Vouch notes that a person has checked what was in doubt.
-func Vouch(m *mapping.Mapping, d mapping.Doubt) {
-	if c := m.Column(d.Column); c != nil && d.Why == string(sensitive.Secret) {
-		c.Secrets = true
-	} else if c != nil {
-		c.Vouch()
-	}
 }

@@ -2,18 +2,15 @@ package tables
 
 import (
 	"bytes"
-	"cmp"
 	"crypto/sha256"
 	"fmt"
 	"os"
 	"regexp"
 	"strings"
 
-	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/lazy"
-	"github.com/cityproof/cityproof/internal/register/spelling"
 )
 
 // TrialMark is a comment in a mapping that the officer has answered or corrected in a trial. A first
@@ -40,8 +37,11 @@ func IsTried(text []byte) bool {
 // isTrialsGuess reports whether a trial has written a mapping's text, and nobody has edited its guess.
 // A trial does not read the log, so her answers in it don't say that a column may be public.
 func isTrialsGuess(text []byte) bool {
-	return bytes.Contains(text, []byte(TrialMark)) || stampLine.Match(text) && !IsTried(text)
+	return bytes.Contains(text, []byte(TrialMark)) || IsGuessed(text)
 }
+
+// IsGuessed reports whether a mapping's text is as a trial has Stamped it.
+func IsGuessed(text []byte) bool { return stampLine.Match(text) && !IsTried(text) }
 
 // CopyTried takes the mappings of trials along to another folder. It refuses to choose between two
 // of one name, because each may leave out a column that the other publishes.
@@ -81,20 +81,11 @@ func (s *Sheet) SaveTried() error {
 	return s.folder.Rewrite(s.mappingFile(), old, fmt.Appendf(nil, "%s\n%s", TrialMark, s.In.Mapping.Format(nil)))
 }
 
-// seemsPlaces reports whether the columns are those of a list of places.
-func (s *Sheet) seemsPlaces() bool {
-	return !s.In.IsRegister() && mapping.RowsOf(s.In.Table, s.hints()) == mapping.Places
-}
-
-// guessForTrial sees by itself that the rows are places, as the desk does. Without the city's name it
-// leaves open whose they are, because a saved guess would later publish them all as copies.
-func (s *Sheet) guessForTrial(given *mapping.Mapping) {
-	if given.Rows == "" && s.seemsPlaces() {
-		given.Rows, given.Encoding = mapping.Places, s.In.Mapping.Encoding
-		s.Guess(given.Clone())
-	}
+// leaveOwnersOpen takes back a trial's guess of whose the rows are, if it lacks the city's name. Saved,
+// that guess would later publish them all as copies. given is the mapping before the guess.
+func (s *Sheet) leaveOwnersOpen(given *mapping.Mapping) {
 	isSaid := given.Own != nil || given.OwnRows != "" || given.UnownedAreOthers
-	if s.Options.Accountable == "" && !isSaid && !mapping.IsOpenStreetMap(s.In.Table) {
+	if s.IsTrial && s.Options.Accountable == "" && !isSaid && !s.In.IsRegister() && !mapping.IsOpenStreetMap(s.In.Table) {
 		s.In.Mapping.Own, s.In.Mapping.UnownedAreOthers = nil, false
 	}
 }
@@ -102,13 +93,11 @@ func (s *Sheet) guessForTrial(given *mapping.Mapping) {
 // Try returns the plan and the drafts of a trial, in which a list of places needs no nickname from the
 // officer, and the drafts hold their attachments. If it is open whose the rows are, they are hers.
 func (s *Sheet) Try() (*Plan, *Drafts, error) {
-	m := s.In.Mapping
-	if m.Own == nil {
-		m.Own = s.Owners()
-		defer func() { m.Own = nil }()
+	if s.In.Mapping.Own == nil {
+		s.In.Mapping.Own = s.Owners()
+		defer func() { s.In.Mapping.Own = nil }()
 	}
-	listName := interview.Nickname(cmp.Or(spelling.Slug(m.Name), workspace.NameOf(s.Name)), "", func(string) bool { return false })
-	plan, err := s.Plan(City{ListName: listName})
+	plan, err := s.Plan(City{ListName: s.ListName(nil)})
 	if err != nil {
 		return nil, nil, err
 	}

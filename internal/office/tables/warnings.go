@@ -26,6 +26,9 @@ func (p *Plan) warnings(opt importer.Options) (all []Warning) {
 	for _, header := range p.sheet.Unpublished() {
 		all = append(all, Warning{Kind: "unpublished_column", Name: header})
 	}
+	if p.Known == 0 && p.sheet.mayBePlaces() {
+		all = append(all, Warning{Kind: "maybe_places"})
+	}
 	if !p.IsCompared { // An update holds such a row back instead.
 		for _, row := range p.Doubtful {
 			all = append(all, Warning{Kind: "maybe_private", Name: row.Name})

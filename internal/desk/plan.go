@@ -99,6 +99,7 @@ func planOf(v *visit, s *sheet) (*tables.Plan, error) {
 	history := &cityHistory{ctx: ctx, desk: v.desk, city: known}
 	defer history.close()
 	city.History, city.Records, city.LacksOwnWords = history, known.Records, v.desk.known.wordless
+	city.Stops = exchangedStopList(ctx, v)
 	plan, err := s.Plan(city)
 	if v.Offline() != nil {
 		return nil, errUncompared

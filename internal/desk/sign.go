@@ -133,8 +133,8 @@ func (v *visit) brokenRules(e *office.RulesError) *frame.Trouble {
 			why = v.Say("desk.wrong.rule", "rule", v.Say(id), "english", why)
 		} else if p.Rule == office.SecretRule {
 			why = v.Say("unsure.secret", "where", p.Field)
-		} else if p.Rule == office.ErasedRule {
-			why = sayErased(v, p)
+		} else if p.Rule == office.ErasedRule || p.Rule == office.LeftOutRule {
+			why = sayStopped(v, p)
 		}
 		t.Items = append(t.Items, v.Say("pages.pair", "name", city.Name(p.Draft.Body, v.Language), "value", why))
 	}

@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"context"
 	"errors"
 	"net/http"
 	"slices"
@@ -86,12 +87,17 @@ func offerAllowing(v *visit, s *frame.Signing, problems []office.Result) {
 		}
 	}
 	for _, p := range problems {
-		if p.Rule == office.ErasedRule {
+		const most = 20 // The page lists no more problems.
+		switch {
+		case len(s.Stopped) >= most+len(ticked):
+		case p.Rule == office.ErasedRule:
 			offer(p.Value, "stop.allow")
+		case p.Rule == office.LeftOutRule:
+			offer(p.Value, "stop.allow.row")
 		}
 	}
 	for _, text := range ticked {
-		offer(text, "stop.allow")
+		offer(text, "stop.allow.row")
 	}
 }
 
@@ -103,8 +109,23 @@ func stoppedIn(err error) []office.Result {
 	return nil
 }
 
-// sayErased says which erased words a problem is about.
-func sayErased(v *visit, p office.Result) words.Phrase {
+// exchangedStopList returns the stop list for planning a table. It returns nil while the key is locked, and the folder's copy then decides.
+func exchangedStopList(ctx context.Context, v *visit) (list *stoplist.List) {
+	if locked, err := v.desk.locked(); locked || err != nil {
+		return nil
+	}
+	_ = v.inOffice(ctx, func(o *office.Office) error { // Signing reports what fails here.
+		list = o.ExchangeStopList(ctx).List
+		return nil
+	})
+	return list
+}
+
+// sayStopped says which erased words or which row a problem is about.
+func sayStopped(v *visit, p office.Result) words.Phrase {
+	if p.Rule == office.LeftOutRule {
+		return v.Say("stop.found.row", "words", words.Own(p.Value, ""))
+	}
 	return v.Say("stop.found", "words", words.Own(p.Value, ""), "where", words.Own(p.Field, "en"))
 }
 

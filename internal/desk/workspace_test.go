@@ -194,6 +194,7 @@ func TestErasedTextNeedsAYesOfItsOwn(t *testing.T) {
 	erase("dep/3", "--revision", "1")
 	o.command(edited(rows, "Mr Quill", "all")).exit(t, 0, "Nothing to publish")
 	o.command(rows).exit(t, 0, "[dep/3]", "Nothing to publish")
+	o.ask("erase", "--forget", "dep/2", "--key", o.key, "--yes").exit(t, 0) // As after an earlier release, the stop list lacks it.
 	o.moveToNewFolder()
 	rows += "D;Ferries;Plans trips.\n"
 	for range 2 {

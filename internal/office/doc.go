@@ -13,5 +13,8 @@
 // In a city that asks for two signatures, Send returns client.ErrWaiting. A colleague reads the
 // batch with [Office.Waiting], and then calls [Office.Approve] or [Office.Reject].
 //
+// Prepare, Resend and Approve refuse what the city's stop list has. [Office.ExchangeStopList] brings the
+// folder's copy of that list up to date, which a caller does before it plans a table.
+//
 // The package does not open keys, choose what to trust, or wait for witnesses.
 package office

@@ -6,8 +6,10 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
+	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/ledger/stopfile"
 	"github.com/cityproof/cityproof/internal/register/stoplist"
 )
@@ -31,7 +33,7 @@ var (
 )
 
 // ExchangeStopList gives the node's tray and the copy in Home the entries that each lacks, after adding
-// some new ones. It never fails: without the node's answer the copy decides, and Warn hears of that.
+// some new ones and the folder's private drafts. It never fails: without the node's answer the copy decides, and Warn hears of that.
 // An office without a Key reads the copy, and changes nothing.
 func (o *Office) ExchangeStopList(ctx context.Context, add ...stoplist.Entry) *StopList {
 	return o.exchange(ctx, o.Home, add)
@@ -53,38 +55,60 @@ func (o *Office) Forget(ctx context.Context, entries []stoplist.Entry) error {
 func (o *Office) exchange(ctx context.Context, in Folder, add []stoplist.Entry) *StopList {
 	file := in.StopList(o.Node.Known().City)
 	own, unread := file.Read()
-	canMend := unread == nil && own.Len() > 0
-	out := &StopList{List: own, Unshared: errNoKey}
-	isNodeDamaged := false
-	if o.Key != nil {
-		var theirs *stoplist.List
-		theirs, isNodeDamaged, out.Unshared = o.readStopList(ctx, own)
-		own.Merge(theirs.All()...)
-		stamped, _ := stopfile.Stamp(own, add, o.Now()) // An erasure always has room.
-		own.Merge(stamped...)
-		isWhole := out.Unshared == nil && !isNodeDamaged
-		saved := own.All()
-		if !isWhole && !canMend { // A part of the node's list would later pass for a whole copy.
-			saved = stamped
+	if o.Key == nil {
+		if unread != nil {
+			o.warn(fmt.Sprintf("%v. Publishing would mend it from the node's list.", unread))
 		}
-		o.saveStopList(file, saved, isWhole && unread != nil)
-		if out.Unshared == nil {
-			out.Unshared = o.addToStopList(ctx, theirs.Lacks(own.All()), isNodeDamaged && canMend)
-		}
+		return &StopList{List: own, Unshared: errNoKey}
 	}
+	// What a folder has left out itself says nothing about what the node's list has lost.
+	canMend := unread == nil && slices.ContainsFunc(own.All(), func(e stoplist.Entry) bool { return !own.IsSettled(e.ID) })
+	theirs, isNodeDamaged, unshared := o.readStopList(ctx, own)
+	own.Merge(theirs.All()...)
+	stamped, _ := stopfile.Stamp(own, add, o.Now()) // An erasure always has room.
+	own.Merge(stamped...)
+	isWhole := unshared == nil && !isNodeDamaged
+	saved := own.All()
+	if !isWhole && !canMend { // A part of the node's list would later pass for a whole copy.
+		saved = stamped
+	}
+	o.saveStopList(file, saved, isWhole && unread != nil)
+	own = o.addPrivateRows(in, own)
+	if unshared == nil {
+		unshared = o.addToStopList(ctx, theirs.Lacks(own.All()), isNodeDamaged && canMend)
+	}
+	out := &StopList{List: own, Unshared: unshared}
 	switch {
-	case unread != nil && (out.Unshared != nil || isNodeDamaged):
-		out.Unsure = outage(fmt.Errorf("%w, and the node's list can't replace it: %w", unread, cmp.Or(out.Unshared, errNodeDamage)),
+	case unread != nil && !isWhole:
+		out.Unsure = outage(fmt.Errorf("%w, and the node's list can't replace it: %w", unread, cmp.Or(unshared, errNodeDamage)),
 			"restore that file from a backup or a colleague's folder; if you remove it, erased words that only it knew can be published again")
 	case isNodeDamaged && !canMend:
 		out.Unsure = outage(errNodeDamage,
 			"publish once from a folder that has the list, which mends it; if there is none, ask the operator to remove the file that the node's log names")
-	case isNodeDamaged && out.Unshared == nil:
+	case unshared != nil:
+		o.warn(fmt.Sprintf("the stop list was not exchanged with the node (%v). Only this folder's copy keeps erased words and left-out rows from being published.", unshared))
+	case isNodeDamaged:
 		o.warn("the stop list in the node's tray was damaged, and is refilled from this folder. What only other folders know returns when they next publish.")
-	case out.Unshared != nil && o.Key != nil:
-		o.warn(fmt.Sprintf("the stop list was not exchanged with the node (%v). Only this folder's copy keeps erased words and left-out rows from being published.", out.Unshared))
 	}
 	return out
+}
+
+// addPrivateRows puts the drafts that are only for filings on a folder's copy, and returns that with all of list.
+func (o *Office) addPrivateRows(in Folder, list *stoplist.List) *stoplist.List {
+	private, _ := in.Private(o.Workspace) // Prepare refuses new records while one can't be read.
+	if entries := update.PrivateStops(list.City, private); entries != nil {
+		file := in.StopList(list.City)
+		if _, err := file.Add(entries, o.Now()); err != nil && !errors.Is(err, stopfile.ErrFull) {
+			o.warn(fmt.Sprintf("this folder's private rows are not on the stop list (%v).", err))
+		}
+		saved, _ := file.Read() // exchange has dealt with damage.
+		saved.Merge(list.All()...)
+		list = saved
+	}
+	if stopfile.Room(list) <= 0 {
+		o.warn(fmt.Sprintf("%v, so other folders may not know of all. Rules under public and erasures still join it.", stopfile.ErrFull))
+	}
+	return list
 }
 
 // saveStopList adds entries to the folder's copy. With mend, they are all that the node has.

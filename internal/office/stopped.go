@@ -195,7 +195,11 @@ func (o *Office) checkStopped(p *Part, s *stopping) error {
 		return nil
 	}
 	drafts := slices.Concat(signedDrafts(p.File, p.underway...), p.Unsigned)
-	problems, doubts, err := s.check(drafts, filesOf(slices.Concat(p.Unsigned, p.Drafts), p.Folder))
+	files := filesOf(slices.Concat(p.Unsigned, p.Drafts), p.Folder)
+	problems, doubts, err := s.check(drafts, files)
+	if !p.HasHeldRows {
+		problems = append(problems, s.checkRows(p.Unsigned, files)...)
+	}
 	p.Problems = append(p.Problems, problems...)
 	p.Doubts = append(p.Doubts, doubts...)
 	return err

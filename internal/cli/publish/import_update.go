@@ -21,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
 )
 
 // updating holds the flags of import --update.
@@ -29,6 +30,7 @@ type updating struct {
 	isOn, dryRun, withdrawMissing, addWords bool
 	reason                                  string
 	withdraw, keep, confirm, same           []string
+	stops                                   *stoplist.List // see exchangeStops
 }
 
 func (u *updating) flags(cmd *cobra.Command) {
@@ -115,6 +117,7 @@ func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Work
 	if !u.dryRun {
 		u.collectUpdates(ctx, a, im.file)
 	}
+	u.exchangeStops(ctx, a)
 	result, err := im.askAndPlan(a, func() (*tables.Plan, error) { return u.plan(ctx, a, im) })
 	if err != nil {
 		return err
@@ -195,7 +198,7 @@ func (u *updating) plan(ctx context.Context, a *app.App, im *importing) (*tables
 	}
 	im.AddsWords = u.addWords
 	history := &watchedHistory{History: city.History}
-	result, err := im.Plan(tables.City{ListName: im.listName(city.Records), History: history, Records: city.Records, LacksOwnWords: !u.client.Known().TakesWords()})
+	result, err := im.Plan(tables.City{ListName: im.listName(city.Records), History: history, Records: city.Records, LacksOwnWords: !u.client.Known().TakesWords(), Stops: u.stops})
 	switch {
 	case errors.Is(err, update.ErrMemory):
 		return nil, app.Usage(err, "restore "+term.Line(filepath.Join(filepath.Dir(u.workspaceFile()), update.MemoryFile))+" from a backup, or remove it: "+
@@ -307,6 +310,7 @@ func (u *updating) send(ctx context.Context, a *app.App, im *importing, out *tab
 		if err := im.commit(out); err != nil {
 			return fmt.Errorf("remembering the table: %w", err)
 		}
+		u.shareStops(ctx, a, out)
 	}
 	if len(drafts) == 0 {
 		a.Say("Nothing to publish.")
@@ -316,6 +320,7 @@ func (u *updating) send(ctx context.Context, a *app.App, im *importing, out *tab
 	if err != nil {
 		return err
 	}
+	source.HasHeldRows = true
 	if u.dryRun {
 		source.Unsaved = out.Private
 		return u.rehearse(ctx, a, source)

@@ -86,7 +86,7 @@ func (p *Publisher) Flags(cmd *cobra.Command) {
 }
 
 func (p *Publisher) flagAllowErased(cmd *cobra.Command) {
-	cmd.Flags().BoolVar(&p.allowErased, "allow-erased", false, "publish words that were erased, because here they mean somebody else")
+	cmd.Flags().BoolVar(&p.allowErased, "allow-erased", false, "publish what the stop list holds back, such as a namesake of an erased name")
 }
 
 // readAndPublish reads, checks, confirms and sends declarations. It looks for the workspace starting at

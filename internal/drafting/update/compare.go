@@ -134,6 +134,7 @@ func (c *comparison) run() error {
 	if c.trace, err = in.Trace(c.opt); err != nil {
 		return err
 	}
+	restoreSources(c)
 	c.take()
 	steps := []func() error{c.link, c.readTwins, c.pairSystems, c.keepPrivate, c.compareSystems, c.explain}
 	if c.isPlaces {

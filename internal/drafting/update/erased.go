@@ -8,8 +8,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// This file finds the rows that may bring erased text back. The log no longer has that text, so no
-// comparison can tell, and a person must.
+// This file finds the rows that may bring erased text back. The log no longer has that text, so a
+// person must tell, unless the stop list knows the row.
 
 // erasuresOf counts the erasures of revisions of a system and its parts. The notice about an
 // assessment names the system too.
@@ -45,13 +45,14 @@ func (c *comparison) doubt() {
 	if len(c.erasures) > 0 {
 		c.marking.findLookalikes(isKnown)
 	}
+	isListed := doubtErasedRows(c)
 	hasUnknown := false
 	// The data use of an erased system looks like one that stands alone.
 	hasOrphans := slices.ContainsFunc(c.log.Records, func(r Record) bool { return r.Body == nil && r.Statement.Subject.Kind == declaration.Deployment })
 	for _, r := range c.bySubject {
 		mayBeRow := c.isRow(r) && (r.Statement.Subject.Kind == declaration.Deployment || c.in.Mapping.Rows == mapping.DataUses || !hasOrphans)
 		isErased := r.Body == nil || importer.RowID(r.Body) != "" && c.erasuresOf(r) > 0
-		hasUnknown = hasUnknown || mayBeRow && isErased && !isKnown[r]
+		hasUnknown = hasUnknown || mayBeRow && isErased && !isKnown[r] && (r.Body != nil || !isListed[r.Key()])
 	}
 	for _, row := range slices.Concat(c.Rows, c.Lists) {
 		isChanged[row.Key] = row.State == Changed

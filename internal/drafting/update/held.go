@@ -37,7 +37,7 @@ type Doubt string
 // The doubts, of which an earlier one counts more.
 const (
 	MayBePrivate Doubt = "erased_or_private" // see erased.go, and suspicion in private.go
-	HeldBefore   Doubt = "held"              // it was offered and not taken, or was Odd
+	HeldBefore   Doubt = "held"              // it was offered and not taken, was Odd, or is on the stop list
 	Odd          Doubt = "odd"               // see Assumed
 	Unticked     Doubt = "new"               // see Reserved and ByTick
 )
@@ -50,6 +50,8 @@ type arrival struct {
 	row   Row
 	pair  *pair    // nil for a place
 	marks []string // by which it is known again, also after some of its cells have changed
+
+	isOdd, isListed bool // see Odd, and leftOutElsewhere
 }
 
 // IsPlain reports whether nothing warns of a row that waits. "Tick all" means only such rows.
@@ -67,7 +69,8 @@ func (c *comparison) hold() {
 		wasHeld = setOf(c.table.Held)
 	}
 	looksForOdd := c.log.Consent == Assumed && c.Known > 0
-	if !c.IsTicking() && !looksForOdd && len(wasHeld)+len(c.lookalikes) == 0 {
+	isListed := leftOutElsewhere(c)
+	if !c.IsTicking() && !looksForOdd && len(wasHeld)+len(c.lookalikes)+len(isListed) == 0 {
 		return
 	}
 	usual := mapping.UsualIn(c.in.Table, c.publishedRows(nil))
@@ -77,10 +80,11 @@ func (c *comparison) hold() {
 	for _, a := range c.findArrivals() {
 		a.row.Rare = c.privateFirst(c.cellsWhere(a.row, usual.IsRare))
 		odd := c.unpublished(c.cellsWhere(a.row, usual.IsOdd))
+		a.isOdd, a.isListed = odd != nil, isListed[a.row.Key]
 		switch {
 		case c.lookalikes[a.row.Key]:
 			a.row.Doubt = MayBePrivate
-		case slices.ContainsFunc(a.marks, func(mark string) bool { return wasHeld[mark] }):
+		case a.isListed, slices.ContainsFunc(a.marks, func(mark string) bool { return wasHeld[mark] }):
 			a.row.Doubt = HeldBefore
 		case looksForOdd && odd != nil:
 			a.row.Doubt, a.row.Rare = Odd, odd
@@ -270,11 +274,11 @@ func (r *Result) HoldsRows(choices Choices) bool {
 
 // heldMarks returns what the memory keeps of the held rows: those that a person has seen and not
 // ticked, the odd ones, and all earlier ones. A yes takes no mark away, because its draft may never be
-// signed, and a published row is not looked up.
+// signed, and a published row is not looked up. A row on the stop list gets none, so that deleting its entry frees it.
 func (c *comparison) heldMarks(choices Choices) (marks []string) {
 	confirms, isShown := c.confirmer(choices), setOf(choices.Shown)
 	for _, a := range c.waiting {
-		if !confirms(a.row.Key) && (a.row.Doubt != Unticked || isShown[a.row.Key]) {
+		if !confirms(a.row.Key) && !a.isListed && (a.row.Doubt != Unticked || isShown[a.row.Key]) {
 			marks = append(marks, a.marks...)
 		}
 	}

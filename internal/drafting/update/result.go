@@ -10,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
 )
 
 // Record is the newest revision of a published record. Its Body is nil if it was erased.
@@ -34,6 +35,8 @@ type Log struct {
 	Consent Consent
 	// Same has the subject of the record that a new row continues under another name, by the row's key.
 	Same map[string]string
+	// Stops has what the city's folders have erased or left out. It may be nil.
+	Stops *stoplist.List
 }
 
 // Result is how a file differs from what it declared.

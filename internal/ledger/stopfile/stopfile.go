@@ -19,7 +19,7 @@ import (
 // ExtDamaged follows the name of a damaged file that was set aside.
 const ExtDamaged = ".damaged"
 
-// MaxLeftOut is how many left-out rows and values a list takes. Erasures don't count.
+// MaxLeftOut is how many left-out rows a list takes. Erasures and the values of rules don't count.
 const MaxLeftOut = 20_000
 
 // ErrFull means that some left-out rows were not added, because of MaxLeftOut.
@@ -71,6 +71,24 @@ func (f File) Merge(entries []stoplist.Entry, settle ...string) error {
 	return f.write(f.Path, l.Format())
 }
 
+// Add stamps and merges what a folder has left out, and returns how many entries are new. It settles
+// those, the entries that already said the same, and those with some IDs.
+func (f File) Add(entries []stoplist.Entry, now time.Time, settle ...string) (added int, _ error) {
+	l, _ := f.Read() // Merge reports what keeps it from being written.
+	stamped, full := Stamp(l, entries, now)
+	l.Merge(stamped...)
+	index := l.Index(stoplist.Row, stoplist.RuledRow, stoplist.Value)
+	for _, e := range entries {
+		for _, same := range index.Find(e.Sums) {
+			settle = append(settle, same.ID)
+		}
+	}
+	if err := f.Merge(stamped, settle...); err != nil {
+		return 0, err
+	}
+	return len(stamped), full
+}
+
 // Mend makes a whole file of what can be read of a damaged one. Call it after the entries of a whole
 // list were merged. The damaged file is kept beside it.
 func (f File) Mend() error {
@@ -98,15 +116,22 @@ func (f File) write(path string, content []byte) error {
 	return nil
 }
 
+// Room returns how many more left-out rows a list takes.
+func Room(l *stoplist.List) int {
+	return MaxLeftOut - len(slices.DeleteFunc(l.All(), func(e stoplist.Entry) bool { return !isRow(e) }))
+}
+
+func isRow(e stoplist.Entry) bool { return e.Kind == stoplist.Row || e.Kind == stoplist.RuledRow }
+
 // Stamp gives an ID and a day to those of some new entries that a list lacks, and returns them. With
 // ErrFull it returns those that fit.
 func Stamp(l *stoplist.List, entries []stoplist.Entry, now time.Time) (stamped []stoplist.Entry, err error) {
-	room := MaxLeftOut - len(slices.DeleteFunc(l.Held(), func(e stoplist.Entry) bool { return e.Kind.IsErased() }))
+	room := Room(l)
 	for _, e := range l.Unlisted(entries) {
-		if !e.Kind.IsErased() {
+		if isRow(e) {
 			room--
 		}
-		if !e.Kind.IsErased() && room < 0 {
+		if isRow(e) && room < 0 {
 			err = ErrFull
 			continue
 		}

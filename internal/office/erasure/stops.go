@@ -13,7 +13,9 @@ import (
 func stopsOf(found *Found, o Order) (stops []stoplist.Entry) {
 	for _, r := range o.Erase {
 		city, subject := r.Statement.City, r.Statement.Subject.String()
-		isQuote := isNoticeOfChange(r.Body) && !r.IsNamed // Its record has the entry.
+		isQuote := isNoticeOfChange(r.Body) && slices.ContainsFunc(o.Erase, func(other *Revision) bool { // That one gets the entry.
+			return other.HasWholeWords && !isNoticeOfChange(other.Body)
+		})
 		if e, ok := stoplist.WordsEntry(city, subject, found.words); ok && r.HasWholeWords && !isQuote {
 			if r.newSource != "" { // By this, an update still finds the record's row.
 				e.Sums = append(e.Sums, stoplist.SourceSums(city, r.Body)...)

@@ -24,6 +24,9 @@ func (d *Drafts) Commit() error {
 	if err := d.saveMemory(); err != nil {
 		return err
 	}
+	if err := saveStops(d); err != nil {
+		return err
+	}
 	if !s.IsChosen && !s.isCorrectedByLog {
 		return nil
 	}

@@ -23,8 +23,12 @@ type Drafts struct {
 	Uses []assumption.Assumption
 	// Refused are the rows that the rules would refuse. They are in neither New nor Changed.
 	Refused []update.Refusal
+	// HasStops says that the table leaves something new out, which other folders will learn of through the stop
+	// list. Read it after Commit.
+	HasStops bool
 
-	plan *Plan
+	plan    *Plan
+	choices update.Choices
 	// memoryBefore is what Commit has found in update.MemoryFile.
 	memoryBefore []byte
 }
@@ -36,7 +40,7 @@ func (p *Plan) Drafts(c Choices) (*Drafts, error) {
 		return nil, err
 	}
 	p.uses = p.sheet.Assume(out.New)
-	d := &Drafts{Outcome: out, Uses: p.uses, plan: p}
+	d := &Drafts{Outcome: out, Uses: p.uses, plan: p, choices: c.Choices, HasStops: out.Private != nil}
 	if !p.IsCompared {
 		return d, nil
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
 )
 
 // City is what a plan knows of the officer's city. With the zero value, all rows are new.
@@ -28,6 +29,8 @@ type City struct {
 	Records []publication.Published
 	// LacksOwnWords says that the node is too old to take a table's own words.
 	LacksOwnWords bool
+	// Stops is the list that Office.ExchangeStopList has just returned. If it is nil, the folder's copy counts.
+	Stops *stoplist.List
 }
 
 // History reads what the newest revisions of a city's records don't tell. office.History is one.
@@ -50,6 +53,7 @@ type Plan struct {
 	Sites []*declarationv1.Site
 
 	sheet   *Sheet
+	stops   *stoplist.List // nil if no city is known
 	options importer.Options
 	// uses are the questions about technologies of its last Drafts.
 	uses []assumption.Assumption
@@ -82,7 +86,7 @@ func (s *Sheet) Plan(city City) (*Plan, error) {
 func (s *Sheet) plan(city City) (*Plan, error) {
 	s.In.IsTicked = false
 	opt := s.optionsIn(city)
-	p := &Plan{sheet: s, options: opt, IsCompared: city.History != nil && !s.IsSites}
+	p := &Plan{sheet: s, options: opt, stops: stopListOf(s, city), IsCompared: city.History != nil && !s.IsSites}
 	if err := p.read(city, opt); err != nil {
 		return nil, err
 	}
@@ -132,7 +136,7 @@ func (p *Plan) read(city City, opt importer.Options) error {
 	log := update.Log{Private: private}
 	if h := city.History; h != nil {
 		log = update.Log{Private: private, Records: city.Records, IsWordless: city.LacksOwnWords, Consent: s.consent(), Same: s.same(),
-			Revision: h.Revision, Attachment: h.Attachment, WasOwn: h.WasOwn}
+			Revision: h.Revision, Attachment: h.Attachment, WasOwn: h.WasOwn, Stops: p.stops}
 	}
 	if len(s.Edits) > 0 || s.saved != nil { // A column that it adds is the officer's choice, and no better guess.
 		opt.Mapping = s.In.Mapping

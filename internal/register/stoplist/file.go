@@ -17,7 +17,8 @@ var ErrDamaged = errors.New("it is damaged")
 // line is an entry as a file has it.
 type line struct {
 	Entry
-	Settled bool `json:"settled,omitempty"`
+	Settled  bool `json:"settled,omitempty"`
+	Declined Sum  `json:"declined,omitzero"`
 }
 
 func firstLine(city string) string { return "cityproof-stop-list 1 " + city + "\n" }
@@ -38,7 +39,7 @@ func (l *List) AppendToDamaged(file []byte, entries []Entry) []byte {
 
 func (l *List) appendLines(out []byte, entries []Entry) []byte {
 	for _, e := range entries {
-		text, _ := json.Marshal(line{e, l.settled[e.ID]}) // It has only texts and numbers.
+		text, _ := json.Marshal(line{e, l.settled[e.ID], l.declined[e.ID]}) // It has only texts and numbers.
 		out = fmt.Appendf(out, "%s %s\n", checksum(l.City, text), text)
 	}
 	return out
@@ -63,6 +64,9 @@ func Parse(city string, file []byte) (*List, error) {
 		l.Merge(one.Entry)
 		if one.Settled {
 			l.Settle(one.ID)
+		}
+		if one.Declined != (Sum{}) {
+			l.declined[one.ID] = one.Declined
 		}
 	}
 	isWhole := lines == l.Len()+2 && bytes.HasPrefix(file, []byte(firstLine(city))) && bytes.HasSuffix(file, []byte("\n"+lastLine(l.Len())))

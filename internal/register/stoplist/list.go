@@ -15,11 +15,14 @@ type List struct {
 
 	entries map[string]Entry
 	settled map[string]bool // by ID; see Settle
+	// declined has the fingerprints of the settled rows whose entries were deleted, by ID. The folder
+	// still has those rows, and would otherwise add them again at once.
+	declined map[string]Sum
 }
 
 // New returns an empty list.
 func New(city string) *List {
-	return &List{City: city, entries: map[string]Entry{}, settled: map[string]bool{}}
+	return &List{City: city, entries: map[string]Entry{}, settled: map[string]bool{}, declined: map[string]Sum{}}
 }
 
 // Len counts the entries, with the empty ones.
@@ -36,10 +39,11 @@ func (l *List) Merge(entries ...Entry) (isChanged bool) {
 		if own, has := l.entries[e.ID]; has && own.IsEmpty() { // entries has both.
 			continue
 		}
-		l.entries[e.ID] = e
-		if e.IsEmpty() {
-			delete(l.settled, e.ID)
+		if own := l.entries[e.ID]; l.settled[e.ID] && !own.Kind.IsErased() {
+			l.declined[e.ID] = own.Sums[0]
 		}
+		l.entries[e.ID] = e
+		delete(l.settled, e.ID)
 		isChanged = true
 	}
 	return isChanged
@@ -87,7 +91,8 @@ func (l *List) Digest() string {
 	return fmt.Sprintf("%x", sum.Sum(nil))
 }
 
-// Unlisted returns those of some new entries that say more than the list and each other.
+// Unlisted returns those of some new entries that say more than the list and each other. It leaves
+// out the rows that were deleted since this folder added them.
 func (l *List) Unlisted(entries []Entry) (unlisted []Entry) {
 	keyOf := func(e Entry) string {
 		if e.Kind.IsErased() { // Each record has its own, by which it is found again.
@@ -99,9 +104,13 @@ func (l *List) Unlisted(entries []Entry) (unlisted []Entry) {
 	for _, e := range l.entries {
 		isListed[keyOf(e)] = true
 	}
+	isDeclined := map[Sum]bool{}
+	for _, sum := range l.declined {
+		isDeclined[sum] = true
+	}
 	for _, e := range entries {
 		key := keyOf(e)
-		if !isListed[key] {
+		if !isListed[key] && (e.Kind.IsErased() || !isDeclined[e.Sums[0]]) {
 			unlisted = append(unlisted, e)
 		}
 		isListed[key] = true

@@ -3,6 +3,7 @@ package stoplist
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -32,7 +33,10 @@ func SourceSums(city string, b *declarationv1.Body) []Sum {
 // long enough to be its own. A row that keeps one of the three is known again.
 func RecordSums(city string, b *declarationv1.Body) []Sum {
 	const shortestOwn = 30
-	sums := slices.Concat(NameSums(city, b), SourceSums(city, b))
+	sums := NameSums(city, b)
+	if _, id, _ := strings.Cut(b.GetSourceId(), ":"); strings.Trim(id, "0123456789") != "" { // Any table has a row 3.
+		sums = append(sums, SourceSums(city, b)...)
+	}
 	summary := firstText(b.GetDeployment().GetSummary()) + firstText(b.GetDataUse().GetSummary())
 	if len(summary) >= shortestOwn {
 		sums = append(sums, sumsOf(city, "summary", summary)...)
@@ -82,7 +86,7 @@ type Index map[Sum][]Entry
 // Index returns that of the entries of some kinds. It is empty if the list has none.
 func (l *List) Index(kinds ...Kind) Index {
 	index := Index{}
-	for _, e := range l.Held() {
+	for _, e := range l.All() {
 		if !slices.Contains(kinds, e.Kind) {
 			continue
 		}

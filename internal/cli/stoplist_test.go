@@ -1,0 +1,286 @@
+package cli_test
+
+import (
+	"archive/zip"
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/node"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+	"github.com/cityproof/cityproof/internal/testkit/towntest"
+)
+
+// folders is a town whose officer works in one folder after another.
+type folders struct {
+	*town
+	key  string
+	tray string // the node's file of the stop list
+}
+
+const stopListCopy = ".cityproof-stop-list-" + towntest.City
+
+func startFolders(t *testing.T, setup ...towntest.Setup) *folders {
+	t.Helper()
+	testenv.Variant(t)
+	f := &folders{key: write(t, t.TempDir(), "officer.key", towntest.KeyFile(towntest.Officer()))}
+	f.town = startTown(t, append(setup, func(cfg *config.Config, _ *node.Options) {
+		f.tray = filepath.Join(cfg.Members[0].Tray, "stop-list-"+towntest.City)
+	})...)
+	f.away()
+	return f
+}
+
+// away goes to a folder that has only the city's settings, and returns it.
+func (f *folders) away() string {
+	dir := f.t.TempDir()
+	write(f.t, dir, "cityproof.yaml", []byte("city: "+towntest.City+"\nlanguage: en\ncountry: NL\naccountable: City of Kanaalstad\ncontact: open@kanaalstad.example\n"))
+	f.t.Chdir(dir)
+	return dir
+}
+
+func (f *folders) sign(args ...string) ran {
+	f.t.Helper()
+	return f.ask(append(args, "--key", f.key, "--yes")...)
+}
+
+func (f *folders) job(table string, args ...string) ran {
+	f.t.Helper()
+	write(f.t, ".", "list.csv", []byte(table))
+	return f.sign(append([]string{"import", "table", "list.csv", "--update", "--reason", "The yearly review."}, args...)...)
+}
+
+func (f *folders) erase(subject string, args ...string) ran {
+	f.t.Helper()
+	return f.sign(append([]string{"erase", subject, "--ground", "personal_data", "--authority", "Privacy office", "--reason", "It named a resident."}, args...)...)
+}
+
+// wantStopped fails unless a run was refused for erased words.
+func wantStopped(t *testing.T, r ran, words string) {
+	t.Helper()
+	if r.code != 1 || !strings.Contains(r.out+r.err, fmt.Sprintf("%q", words)) || !strings.Contains(r.out+r.err, "--allow-erased") {
+		t.Fatalf("want %q stopped, but it exits %d:\n%s%s", words, r.code, r.out, r.err)
+	}
+}
+
+const (
+	namedSystems = "ID,Name,Description\nPK7,Permit check,Compares applications with addresses.\nSZ2,Claim ranking,Built after the case of Berta Quillfeather.\n"
+	namedAgain   = namedSystems + "SZ3,Appeal sorter,Sorts appeals such as BÉRTA QUILLFEATHER's.\n"
+)
+
+func (f *folders) eraseName() {
+	f.t.Helper()
+	f.job(namedSystems).exit(f.t, 0)
+	f.erase("dep/2", "--keep-without", "Berta Quillfeather", "--all-revisions").exit(f.t, 0, "could test a guess", "The erasure is in the log", "list.csv")
+}
+
+func TestErasedWordsStayOutOfEveryFolder(t *testing.T) {
+	f := startFolders(t)
+	f.eraseName()
+	if list := strings.ToLower(string(read(t, f.tray))); strings.Contains(list, "quill") {
+		t.Errorf("the tray has the name:\n%s", list)
+	}
+	f.away()
+	wantStopped(t, f.job(namedAgain, "--confirm", "all"), "BÉRTA QUILLFEATHER")
+	wantStopped(t, f.ask("import", "table", "list.csv", "--update", "--dry-run", "--confirm", "all"), "BÉRTA QUILLFEATHER")
+
+	var cameras strings.Builder // They are too many for a body.
+	cameras.WriteString("Location,Latitude,Longitude\n")
+	for i := range 3000 {
+		fmt.Fprintf(&cameras, "Pole %d,52.%04d,4.9\n", i, i)
+	}
+	wantStopped(t, f.job(cameras.String()+"Home of berta quillfeather,52.5,4.9\n", "--as", "cameras"), "berta quillfeather")
+
+	// A namesake is allowed once, and holds up no later change of that record.
+	f.job(namedAgain, "--confirm", "all", "--allow-erased").exit(t, 0, "will be public again")
+	f.sign("amend", write(t, ".", "a.yaml", []byte("amend: dep/3\nreason: A shorter name.\nset: {name: Appeals}\n"))).exit(t, 0)
+	f.sign("withdraw", "dep/1", "--reason", "Berta Quillfeather has asked.").exit(t, 0, "will be public again")
+}
+
+func TestForgettingReachesEveryFolder(t *testing.T) {
+	f := startFolders(t)
+	first, _ := os.Getwd()
+	f.eraseName()
+	sum := regexp.MustCompile(`"sums":\["([^"]+)`).FindSubmatch(read(t, f.tray))[1]
+	f.away()
+	f.ask("erase", "--forget", "--key", f.key).exit(t, 0, "Erased words: dep/2")
+	f.sign("erase", "--forget", "dep/1").exit(t, 1, "no entry")
+	f.sign("erase", "--forget", "dep/2").exit(t, 0, "Deleted 1 entry")
+	t.Chdir(first)
+	f.job(namedAgain, "--confirm", "all").exit(t, 0, "In the log")
+	for _, file := range []string{f.tray, stopListCopy} {
+		if bytes.Contains(read(t, file), sum) {
+			t.Errorf("%s still has the fingerprint", file)
+		}
+	}
+}
+
+func TestAFolderRefillsTheNode(t *testing.T) {
+	f := startFolders(t)
+	first, _ := os.Getwd()
+	f.eraseName()
+	refill := func(want ...string) {
+		t.Helper()
+		t.Chdir(first)
+		f.job(namedSystems).exit(t, 0, want...)
+		f.away()
+		wantStopped(t, f.job(namedAgain, "--confirm", "all"), "BÉRTA QUILLFEATHER")
+	}
+	must(t, os.Remove(f.tray)) // as after a restore
+	refill()
+
+	must(t, os.WriteFile(f.tray, []byte("cityproof-stop-li"), 0o600))
+	f.away()
+	for range 2 {
+		f.job(namedAgain, "--confirm", "all").exit(t, 3, "in the node's tray is damaged")
+	}
+	f.sign("withdraw", "dep/1", "--reason", "It has ended.").exit(t, 0)
+	refill("is refilled from this folder")
+
+	write(t, ".", stopListCopy, nil)
+	r := f.job(namedAgain, "--confirm", "all")
+	wantStopped(t, r, "BÉRTA QUILLFEATHER")
+	if _, err := os.Stat(stopListCopy + ".damaged"); err != nil || !strings.Contains(r.err, "is refilled from the node") {
+		t.Errorf("the damaged copy: %v\n%s", err, r.err)
+	}
+}
+
+func TestSecondSignatureStopsWhatWasErasedMeanwhile(t *testing.T) {
+	f := startFolders(t, towntest.TwoSignatures(t))
+	colleague := write(t, t.TempDir(), "colleague.key", towntest.KeyFile(towntest.Colleague()))
+	approve := func(args ...string) ran {
+		t.Helper()
+		id := regexp.MustCompile(`Batch (\w+)`).FindStringSubmatch(f.ask("approve", "--key", colleague).out)[1]
+		return f.ask(append([]string{"approve", id, "--key", colleague, "--yes"}, args...)...)
+	}
+	f.job(namedSystems).exit(t, 0)
+	if r := f.erase("dep/2", "--keep-without", "Berta Quillfeather"); !strings.Contains(r.out, "Nothing is erased until") {
+		t.Fatalf("erase = %+v", r)
+	}
+	approve().exit(t, 0, "list.csv")
+	f.sign("amend", write(t, ".", "a.yaml", []byte("amend: dep/1\nreason: More exact.\nset: {summary: Checks Berta Quillfeather.}\n")), "--allow-erased")
+	f.away()
+	wantStopped(t, approve(), "Berta Quillfeather")
+	approve("--allow-erased").exit(t, 0)
+}
+
+func TestErasedRowNeedsItsOwnKey(t *testing.T) {
+	f := startFolders(t)
+	f.job(namedSystems).exit(t, 0)
+	f.erase("dep/2").exit(t, 0, "list.csv", ".receipt")
+	f.away()
+	table := strings.Replace(namedSystems, "Claim ranking", "Claims", 1) + "WG4,Pothole finder,Finds damage in roads.\n"
+	f.job(table).exit(t, 0, "dep/3 pothole-finder", "[new/claims]")
+	f.job(table, "--confirm", "all").exit(t, 0, "Nothing to publish")
+	f.job(table, "--confirm", "new/claims").exit(t, 0, "dep/4 claims")
+}
+
+func TestErasureLeavesNoHashAndTheRowKeepsItsRecord(t *testing.T) {
+	for _, name := range []string{"Berta Quillfeather", "山田太郎"} {
+		f := startFolders(t)
+		table := "Name,Description\nNoise meter for " + name + ",Measures noise.\nBin forecast,Tells " + name + " of full bins.\n"
+		f.job(table).exit(t, 0)
+		ids := func(subject string) (made struct {
+			Nickname string
+			Source   string `json:"source_id"`
+		},
+		) {
+			must(t, json.Unmarshal([]byte(f.ask("show", subject, "--raw").out), &made))
+			return made
+		}
+		named, unnamed := ids("dep/1"), ids("dep/2")
+		f.erase("dep/1", "--keep-without", name, "--all-revisions").exit(t, 0)
+		if now := ids("dep/1"); now.Source == named.Source || now.Nickname == named.Nickname || ids("dep/2") != unnamed {
+			t.Errorf("%v became %v, and %v became %v", named, now, unnamed, ids("dep/2"))
+		}
+		f.away()
+		f.job(strings.Replace(table, "Measures noise", "Measures sound", 1), "--confirm", "all").exit(t, 0, "0 new, 1 changed, 0 missing")
+	}
+}
+
+func TestErasureNamesWorkbooksAndOldEncodings(t *testing.T) {
+	f := startFolders(t)
+	f.job(namedSystems).exit(t, 0)
+	var workbook bytes.Buffer
+	archive := zip.NewWriter(&workbook)
+	part, err := archive.Create("xl/sharedStrings.xml")
+	must(t, err)
+	_, err = part.Write([]byte("<sst><si><r><t>Berta Quill</t></r><r><t>feather</t></r></si></sst>"))
+	must(t, err)
+	must(t, archive.Close())
+	write(t, ".", "book.xlsx", workbook.Bytes())
+	must(t, os.Mkdir("old", 0o700))
+	write(t, "old", "latin.csv", []byte("B\xe9rta Quillfeather"))
+	write(t, ".", "other.txt", []byte("Odile Varnhagen"))
+	r := f.erase("dep/2", "--keep-without", "Berta Quillfeather", "--json")
+	var result struct {
+		Files []string `json:"files_left"`
+	}
+	must(t, json.Unmarshal([]byte(r.out), &result))
+	files := strings.Join(result.Files, " ")
+	if !strings.Contains(files, "book.xlsx") || !strings.Contains(files, "latin.csv") || strings.Contains(files, "other.txt") {
+		t.Errorf("files_left = %q", result.Files)
+	}
+}
+
+func TestLeftOutRowsWaitInEveryFolder(t *testing.T) {
+	for _, c := range []struct {
+		name, head, columns string
+		rows                [4]string // two public ones, a private one, and next year's
+		args                []string
+	}{
+		{"systems", "Name,Description", "rows: systems\ncolumns: {Name: name, Description: summary",
+			[4]string{"Permit check,Compares.", "Bin forecast,Predicts.", "Informant matcher,Links tips.", "Van tracker,Follows vans."}, nil},
+		{"places", "Location,Latitude,Longitude", "rows: places\ntype: camera_system\ncolumns: {Location: site.label, Latitude: site.latitude, Longitude: site.longitude",
+			[4]string{"Gate,52.1,4.9", "Pier,52.2,4.9", "Informant matcher,52.3,4.9", "Van tracker,52.4,4.9"}, []string{"--as", "cameras"}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			f := startFolders(t)
+			first, _ := os.Getwd()
+			mapping := func(public, more string) []string {
+				text := "ours: yes\nhave: yes\npublic: " + public + "\n" + c.columns + more + "}\n"
+				return append([]string{"--mapping", write(t, ".", "m.yaml", []byte(text))}, c.args...)
+			}
+			rule := func() []string {
+				return mapping("{column: Handling, yes: [Open], no: [Restricted]}", ", Handling: unused")
+			}
+			marked := fmt.Sprintf("%s,Handling\n%s,Open\n%s,Open\n%s,Restricted\n", c.head, c.rows[0], c.rows[1], c.rows[2])
+			f.job(marked, rule()...).exit(t, 0, "private stop list")
+
+			f.away()
+			f.job(marked+c.rows[3]+",RESTRICTED\n", mapping("yes", ", Handling: unused")...).exit(t, 0, "held back before", "Nothing to publish")
+			f.away()
+			unmarked := strings.Join(append([]string{c.head}, c.rows[:3]...), "\n") + "\n"
+			f.job(unmarked, mapping("yes", "")...).exit(t, 0, "held back before", "Nothing to publish")
+
+			// Deleting its entry frees the row, and the first folder does not add it again.
+			id := regexp.MustCompile(`(\w+)  \S+  A left-out row`).FindStringSubmatch(f.ask("erase", "--forget", "--key", f.key).out)[1]
+			f.sign("erase", "--forget", id).exit(t, 0)
+			second, _ := os.Getwd()
+			t.Chdir(first)
+			f.job(marked, rule()...).exit(t, 0)
+			t.Chdir(second)
+			f.job(unmarked, mapping("yes", "")...).exit(t, 0, "In the log")
+		})
+	}
+}
+
+func TestLeftOutRowIsStoppedWithoutAnUpdate(t *testing.T) {
+	f := startFolders(t)
+	f.job("Name,Description,Publish\nBin forecast,Predicts.,yes\nInformant matcher,Links tips.,no\n").exit(t, 0)
+	first, _ := os.Getwd()
+	f.away()
+	f.ask("erase", "--forget", "--key", f.key).exit(t, 0, "A left-out row")
+	run(t, "import", "table", write(t, ".", "list.csv", []byte("Name,Description\nInformant matcher,Links tips.\n")), "--out", "list.jsonl").exit(t, 0)
+	for range 2 {
+		wantStopped(t, f.sign("publish", "list.jsonl"), "Informant matcher")
+	}
+	t.Chdir(first) // A yes in the cell ends what that cell has decided.
+	f.job("Name,Description,Publish\nBin forecast,Predicts.,yes\nInformant matcher,Links tips.,yes\n").exit(t, 0, "dep/2 informant-matcher")
+}

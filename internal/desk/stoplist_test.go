@@ -1,0 +1,42 @@
+package desk_test
+
+import (
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+func TestSuccessorsLockedDeskStopsErasedWords(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	o := startDesk(t, true).publishRegister(edited(ownRegister, "the market.", "the stall of Berta Quill."))
+	b := o.visit("erase/dep/1").fill(say("order.erase.words"), "Berta Quill").press(say("desk.search.button"))
+	b.choose(say("order.erase.ground"), "Personal data").fill(say("order.erase.authority"), "Privacy office", say("order.erase.reason"), "It named a resident.")
+	b.press("Continue").shows(say("order.erase.kept"), say("stop.notice")).typePassphrase(passphrase).press(say("desk.sign.button"))
+	b.shows(say("stop.done"), say("stop.files"), "register.yaml").lacks("Quill")
+
+	o.moveToNewFolder()
+	write(t, o.dir, "a.yaml", []byte("amend: dep/2\nreason: More exact.\nset: {summary: They film BERTA QUILL.}\n"))
+	const box = "“BERTA QUILL” means somebody else"
+	b = o.visit("drafts/a/check").lacks(box).typePassphrase(passphrase).press(say("desk.sign.button")).shows("would be public again", box)
+	o.hides("QUILL")
+	o.visit("drafts/a/check").shows("would be public again").tick(box).typePassphrase(passphrase).sign() // The folder has the list now.
+
+	o.moveToNewFolder()
+	b = o.visit("records").press(say("stop.title")).shows(say("stop.copy")).typePassphrase(passphrase).press("Continue")
+	b.tick(say("stop.kind.words")).typePassphrase(passphrase).press(say("stop.forget")).shows("Entries deleted", say("stop.empty"))
+}
+
+func TestSuccessorsLockedDeskStopsAnUntickedRow(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	o := startDesk(t, true).publishRegister(ownRegister)
+	next := edited(ownRegister, "the market.", "the old market.") + "4;Hidden cameras;They film a door.;Owl Ltd;7 days;In use\n"
+	o.upload("register.csv", next).shows(say("stop.notice.rows")).because("Review.").typePassphrase(passphrase).sign()
+
+	o.moveToNewFolder()
+	b := o.bringCameras(next).press("Continue").tick("Hidden cameras").press(say("update.new.go")).toQuestions().finishTable().press("Check and sign")
+	b.typePassphrase(passphrase).press(say("desk.sign.button")).shows("“Hidden cameras” was left out in another folder")
+	o.hides("Hidden")
+	b.tick("Publish “Hidden cameras” all the same").typePassphrase(passphrase).sign()
+}

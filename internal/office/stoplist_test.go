@@ -1,0 +1,71 @@
+package office_test
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+	"github.com/cityproof/cityproof/internal/testkit/towntest"
+)
+
+func erasedNames(n int) (entries []stoplist.Entry) {
+	for i := range n {
+		e, _ := stoplist.WordsEntry(towntest.City, "dep/9", fmt.Sprint("Resident number ", i))
+		entries = append(entries, e)
+	}
+	return entries
+}
+
+func TestLongStopListGoesInPages(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	c := newClerk(t)
+	const n = ticket.StopPageSize + 1
+	c.Home = office.Folder(t.TempDir())
+	must(t, c.ExchangeStopList(t.Context(), erasedNames(n)...).Unshared)
+	c.Home = office.Folder(t.TempDir())
+	if list := c.ExchangeStopList(t.Context()); list.Unshared != nil || list.Len() != n {
+		t.Errorf("another folder gets %d entries, %v; want %d", list.Len(), list.Unshared, n)
+	}
+}
+
+func TestOnlyOfficersReadTheStopList(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	town := towntest.Start(t)
+	officer, stranger := town.Office(t, towntest.Officer()), town.Office(t, towntest.Colleague())
+	officer.Home, stranger.Home = office.Folder(t.TempDir()), office.Folder(t.TempDir())
+	must(t, officer.ExchangeStopList(t.Context(), erasedNames(1)...).Unshared)
+	if list := stranger.ExchangeStopList(t.Context()); list.Unshared == nil || list.Len() > 0 {
+		t.Errorf("a key of no officer gets %d entries, %v", list.Len(), list.Unshared)
+	}
+}
+
+func TestCopyDecidesBesideAnOlderNode(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	c := newClerk(t)
+	older := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, `{"letters":null}`) }))
+	defer older.Close()
+	web, err := client.NewWeb(older.URL, client.HTTPOptions{})
+	must(t, err)
+	defer web.Close()
+	warnings := ""
+	c.Home, c.Warn = office.Folder(c.dir), func(text string) { warnings += text }
+	c.Web = func() (*client.Web, error) { return web, nil }
+	e, _ := stoplist.WordsEntry(towntest.City, "dep/9", "Station Square")
+	c.ExchangeStopList(t.Context(), e)
+	plan, err := c.prepare(c.write("cameras.yaml", towntest.Cameras()))
+	must(t, err)
+	if problems := plan.Problems(); len(problems) == 0 || problems[0].Rule != office.ErasedRule || !strings.Contains(warnings, "too old") {
+		t.Errorf("Prepare() has the problems %v, and warns %q", problems, warnings)
+	}
+}

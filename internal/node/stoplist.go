@@ -1,13 +1,14 @@
 package node
 
 import (
+	"encoding/json"
 	"errors"
+	"fmt"
 	"log/slog"
 	"path/filepath"
 	"slices"
 	"sync"
 
-	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/ledger/stopfile"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/register/stoplist"
@@ -28,14 +29,27 @@ func newStopList(m config.Member, logger *slog.Logger) *stopList {
 	return &stopList{file: stopfile.File{Path: filepath.Join(m.Tray, "stop-list-"+m.City), City: m.City}, logger: logger}
 }
 
-func (s *stopList) answer(req *ticket.StopRequest) (*ticket.StopPage, error) {
+// serve answers a stoplist.Request with a stoplist.Page.
+func (s *stopList) serve(asked json.RawMessage) (json.RawMessage, error) {
+	var req stoplist.Request
+	if err := json.Unmarshal(asked, &req); err != nil {
+		return nil, fmt.Errorf("%w: %w", errBadEntry, err)
+	}
+	page, err := s.answer(&req)
+	if err != nil {
+		return nil, err
+	}
+	return json.Marshal(page)
+}
+
+func (s *stopList) answer(req *stoplist.Request) (*stoplist.Page, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err := s.change(req); err != nil {
 		return nil, err
 	}
 	list, err := s.file.Read()
-	page := &ticket.StopPage{Digest: list.Digest(), IsDamaged: errors.Is(err, stoplist.ErrDamaged)}
+	page := &stoplist.Page{Digest: list.Digest(), IsDamaged: errors.Is(err, stoplist.ErrDamaged)}
 	if page.IsDamaged {
 		s.logger.Error("the stop list is damaged; the next publication from an officer's folder that has it mends it", slog.String("file", s.file.Path))
 	} else if err != nil {
@@ -45,17 +59,17 @@ func (s *stopList) answer(req *ticket.StopRequest) (*ticket.StopPage, error) {
 		return page, nil
 	}
 	page.Entries = slices.DeleteFunc(list.All(), func(e stoplist.Entry) bool { return e.ID <= req.After })
-	if len(page.Entries) > ticket.StopPageSize {
-		page.Entries = page.Entries[:ticket.StopPageSize]
-		page.Next = page.Entries[ticket.StopPageSize-1].ID
+	if len(page.Entries) > stoplist.PageSize {
+		page.Entries = page.Entries[:stoplist.PageSize]
+		page.Next = page.Entries[stoplist.PageSize-1].ID
 	}
 	return page, nil
 }
 
-func (s *stopList) change(req *ticket.StopRequest) error {
+func (s *stopList) change(req *stoplist.Request) error {
 	for _, e := range req.Add {
 		if err := e.Check(); err != nil {
-			return errors.Join(errBadEntry, err)
+			return fmt.Errorf("%w: %w", errBadEntry, err)
 		}
 	}
 	if req.Add != nil {

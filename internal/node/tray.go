@@ -114,7 +114,7 @@ func (c *complaints) serveTray(w http.ResponseWriter, r *http.Request) {
 	var page ticket.TrayPage
 	switch {
 	case req.Stop != nil:
-		page.Stop, err = c.stops.answer(req.Stop)
+		page.Stop, err = c.stops.serve(req.Stop)
 	case req.Erase != "":
 		err = c.tray.Erase(req.Erase)
 	case req.Reject != "":

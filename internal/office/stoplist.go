@@ -132,24 +132,32 @@ func (o *Office) warn(text string) {
 }
 
 // askStopList sends one request. An older node ignores it, and answers with complaints.
-func (o *Office) askStopList(ctx context.Context, req ticket.StopRequest) (*ticket.StopPage, error) {
+func (o *Office) askStopList(ctx context.Context, req stoplist.Request) (*stoplist.Page, error) {
 	const afterAllComplaints = "~"
-	page, err := o.tray(ctx, ticket.TrayRequest{Stop: &req, After: afterAllComplaints})
+	asked, err := json.Marshal(req)
+	if err != nil {
+		return nil, err
+	}
+	page, err := o.tray(ctx, ticket.TrayRequest{Stop: asked, After: afterAllComplaints})
 	if err != nil {
 		return nil, err
 	}
 	if page.Stop == nil {
 		return nil, errOlderNode
 	}
-	return page.Stop, nil
+	var answer stoplist.Page
+	if err := json.Unmarshal(page.Stop, &answer); err != nil {
+		return nil, fmt.Errorf("the node's answer is wrong: %w", err)
+	}
+	return &answer, nil
 }
 
 // readStopList returns the node's list, which is own if they are the same. With an error it returns the pages before it.
 func (o *Office) readStopList(ctx context.Context, own *stoplist.List) (theirs *stoplist.List, isDamaged bool, _ error) {
 	const shortestLine = 30
 	theirs = stoplist.New(own.City)
-	req := ticket.StopRequest{Digest: own.Digest()}
-	for range stoplist.MaxBytes / shortestLine / ticket.StopPageSize {
+	req := stoplist.Request{Digest: own.Digest()}
+	for range stoplist.MaxBytes / shortestLine / stoplist.PageSize {
 		page, err := o.askStopList(ctx, req)
 		if err != nil {
 			return theirs, isDamaged, err
@@ -180,12 +188,12 @@ func (o *Office) addToStopList(ctx context.Context, entries []stoplist.Entry, me
 		for ; n < len(entries); n++ {
 			text, _ := json.Marshal(entries[n]) // It has only texts and numbers.
 			size += len(text) + len(",")
-			if size > ticket.MaxStopBytes {
+			if size > stoplist.MaxRequest {
 				break
 			}
 		}
 		isLast := n == len(entries)
-		if _, err := o.askStopList(ctx, ticket.StopRequest{Add: entries[:n], Mend: mend && isLast}); err != nil || isLast {
+		if _, err := o.askStopList(ctx, stoplist.Request{Add: entries[:n], Mend: mend && isLast}); err != nil || isLast {
 			return err
 		}
 		entries = entries[n:]

@@ -1,16 +1,19 @@
 package office_test
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"strings"
 	"testing"
 
-	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/stoplist"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
@@ -28,7 +31,7 @@ func TestLongStopListGoesInPages(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
 	c := newClerk(t)
-	const n = ticket.StopPageSize + 1
+	const n = stoplist.PageSize + 1
 	c.Home = office.Folder(t.TempDir())
 	must(t, c.ExchangeStopList(t.Context(), erasedNames(n)...).Unshared)
 	c.Home = office.Folder(t.TempDir())
@@ -68,4 +71,34 @@ func TestCopyDecidesBesideAnOlderNode(t *testing.T) {
 	if problems := plan.Problems(); len(problems) == 0 || problems[0].Rule != office.ErasedRule || !strings.Contains(warnings, "too old") {
 		t.Errorf("Prepare() has the problems %v, and warns %q", problems, warnings)
 	}
+}
+
+func TestResendStopsWhatWasErasedSinceTheLoss(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	var lost []*office.Lost
+	for _, file := range newClerk(t).publish("cameras.yaml", towntest.Cameras()).Files {
+		content, err := os.ReadFile(file)
+		must(t, err)
+		r, err := receipt.Parse(content)
+		must(t, err)
+		l := &office.Lost{File: file}
+		l.Signed, err = declaration.ParseSigned(r.Statement)
+		must(t, err)
+		l.Body, err = declaration.ParseBody(r.Body)
+		must(t, err)
+		lost = append(lost, l)
+	}
+	restored := newClerk(t) // Its log lacks both records.
+	restored.Home = office.Folder(restored.dir)
+	e, _ := stoplist.WordsEntry(towntest.City, "dep/9", "Station Square")
+	restored.ExchangeStopList(t.Context(), e)
+	restored.Home = office.Folder(t.TempDir())
+	restored.Resend(t.Context(), restored.dir, lost)
+	for _, l := range lost {
+		if !errors.As(l.Err, new(*office.ErasedError)) {
+			t.Errorf("Resend() gives %s the error %v", l.Statement.Subject, l.Err)
+		}
+	}
+	restored.wantSize(0)
 }

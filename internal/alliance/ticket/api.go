@@ -1,6 +1,9 @@
 package ticket
 
-import "time"
+import (
+	"encoding/json"
+	"time"
+)
 
 // MaxRequest is the most bytes of a request, as JSON or as a form. Both may spend 12 bytes on a character.
 const MaxRequest = 64 << 10
@@ -31,8 +34,8 @@ type TrayRequest struct {
 	Waiting bool `json:"waiting,omitempty"`
 	// Reject is the ID of such a batch, which is to be deleted. The answer is then an empty page.
 	Reject string `json:"reject,omitempty"`
-	// Stop is about the stop list. An older node ignores it, and its answer has no Stop.
-	Stop *StopRequest `json:"stop,omitempty"`
+	// Stop is a stoplist.Request, which the offline verifier need not link. An older node ignores it, and its answer has no Stop.
+	Stop json.RawMessage `json:"stop,omitempty"`
 }
 
 // PageSize is the most letters of a TrayPage.
@@ -40,10 +43,10 @@ const PageSize = 100
 
 // TrayPage is the answer to a TrayRequest, oldest day first.
 type TrayPage struct {
-	Letters []Letter  `json:"letters"`
-	Batch   Batch     `json:"batch,omitempty"`
-	Next    string    `json:"next,omitempty"` // empty on the last page
-	Stop    *StopPage `json:"stop,omitempty"`
+	Letters []Letter        `json:"letters"`
+	Batch   Batch           `json:"batch,omitempty"`
+	Next    string          `json:"next,omitempty"` // empty on the last page
+	Stop    json.RawMessage `json:"stop,omitempty"` // a stoplist.Page
 }
 
 // Letter is a complaint as an officer reads it. It lacks the salt, so it proves nothing to others.

@@ -52,7 +52,7 @@ func (m *member) declareWords(takesWords bool) (receipts []string) {
 	}
 	for _, text := range texts {
 		receipt, code, out := m.publish(m.file("officer.key"), patience, map[string]string{"use.yaml": text}, "use.yaml")
-		if code != 0 || strings.Contains(unwrap(out), "node is too old") == takesWords {
+		if code != 0 || strings.Contains(unwrap(out), "node is too old for") == takesWords {
 			m.a.t.Fatalf("publishing %q where the node takes words is %v: exit code %d\n%s", text, takesWords, code, out)
 		}
 		receipts = append(receipts, receipt)

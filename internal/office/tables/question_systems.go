@@ -72,8 +72,8 @@ func (a *asker) askNaming() {
 	for _, c := range a.In.UndecidedColumns() {
 		mayBeNames[c.Column] = len(c.Values) > 1 && mapping.HasLetters(c.Values[0])
 	}
-	for col, c := range a.In.Table.Columns {
-		if q.Needed || mayBeNames[c.Head] {
+	for col, inFile := range a.In.Table.Columns {
+		if q.Needed || mayBeNames[inFile.Head] {
 			c, example := a.columnAt(a.m, col), a.In.Example(col)
 			heads[columnChoice(c.Head)] = c.Head
 			q.Choices = append(q.Choices, Choice{Value: columnChoice(c.Head), Label: words.Own(canonical.Clip(c.Head, maxLabel), ""), Hint: words.Own(example, "")})

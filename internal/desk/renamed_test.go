@@ -12,11 +12,13 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
-// pair chooses records in the menus of the first new rows.
+// pair chooses records in the menus of the first new rows. An empty value leaves a menu as it is.
 func (b *tab) pair(values ...string) *tab {
 	for _, menu := range elements(b.doc, "select") {
 		if attr(menu, "name") == "same" && len(values) > 0 {
-			enter(menu, values[0])
+			if values[0] != "" {
+				enter(menu, values[0])
+			}
 			values = values[1:]
 		}
 	}
@@ -41,11 +43,11 @@ func TestARenamedRowKeepsItsNumberByEveryWay(t *testing.T) {
 			b.answerTheTable()
 			b.counts("New2Unchanged1").shows("Its name is like “Permit check (pilot)”.")
 			b.pair("new/permit-checker=dep/1", "new/waste-model=dep/1").press(say("renamed.show")).shows(say("renamed.twice"))
-			b.pair("new/permit-checker=dep/1", "new/waste-model=dep/2").because("The review.").sign()
+			b.pair("", "new/waste-model=dep/2").press(say("update.new.go"))
 			if records := strings.Join(o.records(), "\n"); strings.Contains(records, "Waste model") {
 				t.Fatalf("a change was signed before she saw it:\n%s", records)
 			}
-			b.counts("Changed2Unchanged1").shows("“Waste model” is “Bin forecast” (dep/2) under a new name").sign()
+			b.counts("Changed2Unchanged1").shows("“Waste model” is “Bin forecast” (dep/2) under a new name").because("The review.").sign()
 		case "terminal":
 			var out bytes.Buffer
 			lines := []string{"1=dep/3", "1=dep/1 2 = dep/2"}

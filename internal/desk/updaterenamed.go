@@ -36,7 +36,8 @@ func (v *visit) renamingOf(row update.Row, unpaired []update.Row, most int) *ren
 	}
 	for _, record := range records {
 		label := v.Say("renamed.record", "name", words.Own(record.Name, ""), "number", record.Key)
-		menu.Records = append(menu.Records, choice{Value: tables.Renamed{Row: row, Record: record}.String(), Label: label})
+		pair := tables.Renamed{Row: row, Record: record}.String()
+		menu.Records = append(menu.Records, choice{Value: pair, Label: label, Chosen: slices.Contains(v.R.PostForm[sameField], pair)})
 	}
 	return menu
 }

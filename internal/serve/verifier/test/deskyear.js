@@ -128,10 +128,11 @@ test("an officer keeps her spreadsheet, signs its difference, and files her reco
   for (const question of await page.locator("fieldset.needed:has([name^='rows.'])").all()) await question.getByText("Yes", { exact: true }).click();
   await she.press("Continue", /You can sign this now/);
   await she.press("First answer what the file does not say", /0 of 3 drafts/);
+  she.begin("complete");
   while (await page.locator("tr.all").count()) {
     await answerAll(page);
     await she.press("Save these answers", /drafts are complete/);
-    assert.ok(she.parts.first.pages < 15, "the questions end");
+    assert.ok(she.parts.complete.pages < 15, "the questions end");
   }
   await she.press("Check and sign", /Market cameras/);
   await passphrase();

@@ -17,7 +17,7 @@ const whyExchanged = "latitude and longitude seem to be exchanged in this row"
 
 // seemsExchanged reports whether the row's point would be an ordinary one if its two coordinates
 // were read the other way round.
-func (r *row) seemsExchanged() bool {
+func seemsExchanged(r *row) bool {
 	points, _, err := r.im.otherWay.Read(r.cells)
 	if err != nil {
 		return false
@@ -27,9 +27,9 @@ func (r *row) seemsExchanged() bool {
 	return (inside || !isKnown) && !r.im.spread.IsFar(p.Latitude, p.Longitude)
 }
 
-// explain adds to a remark on an odd point its likely cause, if that is known.
-func (r *row) explain(remark string) string {
-	if r.seemsExchanged() {
+// withCause adds to a remark on an odd point its likely cause, if that is known.
+func withCause(r *row, remark string) string {
+	if seemsExchanged(r) {
 		return remark + "; " + whyExchanged
 	}
 	return remark
@@ -67,7 +67,7 @@ func (im *importer) reportCrowded(all []rowPoint) {
 		}
 		addresses := map[string]bool{}
 		for _, p := range here {
-			addresses[im.row(p.row).address()] = true
+			addresses[addressOf(im.row(p.row))] = true
 		}
 		delete(addresses, "")
 		if len(addresses) >= fewest {
@@ -77,9 +77,9 @@ func (im *importer) reportCrowded(all []rowPoint) {
 	}
 }
 
-// address returns the row's address, or else its name without numbers, because those only count the
+// addressOf returns the row's address, or else its name without numbers, because those only count the
 // cameras of one car park.
-func (r *row) address() string {
+func addressOf(r *row) string {
 	if address := cmp.Or(r.peek(mapping.Address), r.peek(mapping.LotAddress)); address != "" {
 		return strings.ToLower(address)
 	}

@@ -87,7 +87,9 @@ func Rank(l *index.SiteList) int {
 
 // Places returns one of the sites for each different location, which is what pages count. A pole with
 // several cameras has the answer of the most worrying one. sites must not be the result of Within.
-func Places(view *index.View, sites index.SiteSet) index.SiteSet { return index.Locations(view, sites, Rank) }
+func Places(view *index.View, sites index.SiteSet) index.SiteSet {
+	return index.Locations(view, sites, Rank)
+}
 
 // layer holds the dots of one answer to "Can it identify me?".
 type layer struct {

@@ -274,7 +274,7 @@ func TestDeskReadsThePlacesOfOneSystemLikeAnyTable(t *testing.T) {
 	o.visit("drafts/station-square-cameras/check").shows("What became of the file “places.csv”").sign()
 
 	b := o.visit("drafts/change-dep-1/ask/what").attach("Or choose a file", "places.csv", cameraRows(places.MaxInBody+13)).press("Continue")
-	b.shows(say("desk.ask.replace.attached")).press("Continue").shows("2,013 places").press("Continue")
+	b.shows(say("desk.ask.replace.attached")).press("Continue").shows("2,013 entries").press("Continue")
 	b.fill("What is your reason?", "More streets.").press("Check what").shows("12 places").sign()
 	o.ask("show", "dep/1", "--json").exit(t, 0, "4026")
 }

@@ -24,9 +24,12 @@ var white = colour{0xff, 0xff, 0xff}
 // Buttons take the colour only in the light scheme. A colour that carries white text also stands
 // out from that scheme's ground by more than the 3:1 of criterion 1.4.11, but may vanish on the
 // dark one. The menu's yellow mark and translucent border become white for the same reason.
+//
+// The search button stands on the colour itself, so it is white with a lens in that colour.
 func (c colour) stylesheet() []byte {
 	return fmt.Appendf(nil, `:root { --brand: %s; }
 .tabs [aria-current], .menu summary { border-color: #fff; }
+.find .button:not(:hover) { border-inline-start: 1px solid; background: #fff; color: var(--brand); }
 @media not (prefers-color-scheme: dark) {
   .button:not(.secondary, :hover) { background: var(--brand); }
 }

@@ -44,3 +44,16 @@ test("the lightest colour and the slim variant pass axe in both schemes", async 
     }
   }
 });
+
+test("the search button stands out from the city's colour, and its lens from the button", async (t) => {
+  for (const colorScheme of ["light", "dark"]) {
+    const page = await open(t, { colorScheme, viewport: { width: 1280, height: 800 } });
+    await page.goto(`${input.site}/en/records`);
+    const colours = await page.locator(".masthead > .wide > .find .button").evaluate((button) => {
+      const style = (element) => element.ownerDocument.defaultView.getComputedStyle(element);
+      return [style(button.closest(".masthead")).backgroundColor, style(button).backgroundColor, style(button).color];
+    });
+    // Every colour that passes has a contrast of 4.5 to 1 with white.
+    assert.deepEqual(colours, ["rgb(118, 118, 118)", "rgb(255, 255, 255)", "rgb(118, 118, 118)"], colorScheme);
+  }
+});

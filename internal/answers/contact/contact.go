@@ -43,6 +43,17 @@ func Of(ctx context.Context, v *index.View, city index.City, invited Invitation)
 	return c, nil
 }
 
+// Published returns where a resident can reach a city, or "". It comes from the city's record about
+// itself, or else from most of its newest own records. Unlike Contact.Mail it is never private, and
+// it may be a web address or a telephone number.
+func Published(ctx context.Context, v *index.View, city index.City) (string, error) {
+	if own := cmp.Or(city.Member.GetContact(), city.Member.GetTelephone()); own != "" {
+		return own, nil
+	}
+	contacts, _, err := inRecords(ctx, v, city.ID)
+	return cmp.Or(cmp.Or(contacts...), city.Member.GetWebsite()), err
+}
+
 // fill gives c what it lacks, from the first mailbox and the first language that will do.
 func (c *Contact) fill(contacts, tags []string) {
 	for _, s := range contacts {

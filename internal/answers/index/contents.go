@@ -50,3 +50,24 @@ func HasCompanies(ctx context.Context, v *View) (bool, error) {
 	})
 	return has, v.err
 }
+
+// ContentsOfCity is like ContentsOf for the records of one member.
+func ContentsOfCity(ctx context.Context, v *View, city string) (c Contents, err error) {
+	own := Query{Filter: map[string][]string{"city": {city}}}
+	counts, err := v.Facets(ctx, own, "kind")
+	if err != nil {
+		return c, err
+	}
+	for _, kind := range counts["kind"] {
+		c.Kinds = append(c.Kinds, declaration.Kind(kind.Value))
+	}
+	located, err := v.SitesByCity(ctx, own)
+	if err != nil {
+		return c, err
+	}
+	c.Places = len(located) > 0
+	changed := &selection{"difference d CROSS JOIN record_revision r USING (id)", "d.shown IS NOT NULL AND r.known_on <= ?1", []any{v.upto}}
+	changed.inCity("d.id", city)
+	c.Changes = value[bool](ctx, v.conn, "SELECT 1"+changed.String()+" LIMIT 1", changed.args...)
+	return c, v.err
+}

@@ -14,10 +14,19 @@ func (v *View) CrisisPowers(ctx context.Context, city string, limit int) ([]*Rec
 		AND (f.government_access_circumstances = 'CRISIS_ONLY' OR f.government_access_crisis_ends_on IS NOT NULL)`, "f.government_access_crisis_ends_on")
 }
 
+// OpenConsultations is like Standards for the consultations that are open on the view's day. One
+// that closes in a month or a year is open to the end of it.
+func (v *View) OpenConsultations(ctx context.Context, city string, limit int) ([]*Record, int, error) {
+	const closesOn = "(SELECT b.json ->> '$.notice.consultation.closes_on' FROM body b WHERE b.id = f.id)"
+	const isOpen = "f.type = 'CONSULTATION' AND f.consultation_opens_on <= ?2 AND " + closesOn + " >= substr(?2, 1, length(" + closesOn + "))"
+	return v.expiring(ctx, city, limit, "notice_fields", isOpen, closesOn+" || '-99'", v.Day) // A month sorts after its days.
+}
+
 // expiring selects a city's own standing records by their row f in a table, in the order of a date.
-func (v *View) expiring(ctx context.Context, city string, limit int, table, where, date string) ([]*Record, int, error) {
+// args are those of where, from ?2 on.
+func (v *View) expiring(ctx context.Context, city string, limit int, table, where, date string, args ...any) ([]*Record, int, error) {
 	s := &selection{table + " f CROSS JOIN record_revision r ON r.id = f.id",
-		where + " AND r.logged_on <= ?1 AND r.gone_on > ?1 AND r.operation <> 'WITHDRAW' AND r.provenance <> 'IMPORTED_BY_OTHERS'", []any{v.upto}}
+		where + " AND r.logged_on <= ?1 AND r.gone_on > ?1 AND r.operation <> 'WITHDRAW' AND r.provenance <> 'IMPORTED_BY_OTHERS'", append([]any{v.upto}, args...)}
 	s.inCity("f.id", city)
 	total := v.count(ctx, s)
 	query := "SELECT f.id" + s.String() + " ORDER BY " + date + " NULLS LAST, f.id" + s.page(limit)

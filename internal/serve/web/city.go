@@ -28,6 +28,10 @@ type cityPage struct {
 	Contacts []describe.Field
 	Kinds    []listing.Choice // its records other than its systems and its description of itself
 
+	OwnSite       words.Link
+	Missing       *missingBox
+	Consultations consultations
+
 	Months       []month
 	Changes      []*describe.Change
 	Map          *geo.Drawing
@@ -54,17 +58,25 @@ func (v *visit) city(ctx context.Context) (*page, error) {
 	if err := v.checkCities(v.args[0]); err != nil {
 		return nil, err
 	}
-	return cityPageOf(ctx, v.Reader, v.contents, v.args[0])
+	return cityPageOf(ctx, v.Reader, v.contents, v.args[0], v.site.opts.Complain != nil)
 }
 
-// cityPageOf returns the page of the member with an id.
-func cityPageOf(ctx context.Context, rd *describe.Reader, has index.Contents, id string) (p *page, err error) {
+// cityPageOf returns the page of the member with an id. takesComplaints is as for missingBoxOf.
+func cityPageOf(ctx context.Context, rd *describe.Reader, has index.Contents, id string, takesComplaints bool) (p *page, err error) {
 	data := &cityPage{Member: rd.Member(id), Served: describe.Served(rd, id), Departure: describe.Departure(rd, id)}
 	data.Log, data.Contacts = describe.LogState(rd, data.Member), contacts(rd.Language, data.Member)
 	data.Contact = describe.ContactAddress(data.Member.Member.GetContact())
 	data.Host = hostOf(rd, id)
 	if !rd.Observatory() {
 		data.Tabs = cityTabs(rd, id, "")
+	}
+	data.OwnSite = ownSiteLink(rd, data.Member)
+	if data.Missing, err = missingBoxOf(ctx, rd, data.Member, takesComplaints); err != nil {
+		return nil, err
+	}
+	rd.View.Release() // The search for a contact may have read many records, of which none is kept.
+	if data.Consultations, err = consultationsOf(ctx, rd, id); err != nil {
+		return nil, err
 	}
 	if data.citySystems, err = citySystemsOf(ctx, rd, id); err != nil {
 		return nil, err

@@ -33,7 +33,8 @@
 // of a city's score, and /cities/CITY/badge has the snippet that embeds it.
 //
 // Masthead in look.go decides which pages have the city's look, and duties.Review.Scored whether
-// the site shows scores.
+// the site shows scores. On a town's own site the menu, the tabs and the search box carry the town's
+// filter (town.go). No address gives other results there than on any other site.
 //
 // # Adding a page
 //

@@ -19,7 +19,7 @@ const frameSuffix = ".frame"
 // does, so no variant may have a form that sends anything, or the button of a proof.
 var frameable = []string{
 	"/records", "/records/*/*/*", placesPattern, "/map", "/services", "/new", "/changes", "/overdue",
-	"/organisations", "/organisations/*", "/who-uses-what",
+	"/organisations", "/organisations/*", "/who-uses-what", "/cities/*",
 }
 
 // locateFrame takes the suffix off the path of a slim variant. On a site that names nobody, and for
@@ -36,9 +36,12 @@ func (v *visit) locateFrame() {
 	}
 }
 
-// frames reports whether a route has a slim variant on this site.
+// frames reports whether a route has a slim variant on this site. The first page has one where it is a town's.
 func (s *Site) frames(r *route) bool {
-	return r != nil && len(s.opts.Look.Origins) > 0 && !s.archived && slices.Contains(frameable, r.pattern)
+	if r == nil || len(s.opts.Look.Origins) == 0 || s.archived {
+		return false
+	}
+	return slices.Contains(frameable, r.pattern) || r.pattern == "/" && s.opts.Host != nil
 }
 
 // Framed reports whether the page is a slim variant.
@@ -86,8 +89,14 @@ func (f frame) Embedding() *embedding {
 		return nil
 	}
 	name := f.Title.String()
-	if f.List != nil { // Its title has a count, which the snippet would outlive.
+	city, isCity := f.Data.(*cityPage)
+	switch { // The title of a list or a city has a count, which the snippet would outlive.
+	case f.List != nil:
 		name = words.Join(" – ", listName(f.Language, f.route), f.Masthead().Name).String()
+	case isCity:
+		name = city.Member.Link.Text.String()
+	case f.path == "/": // The town has not joined yet.
+		return nil
 	}
 	snippet := fmt.Sprintf(`<iframe src="%s" title="%s" width="100%%" height="800" loading="lazy"></iframe>`,
 		html.EscapeString(f.Absolute(f.HereAs(frameSuffix))), html.EscapeString(name))

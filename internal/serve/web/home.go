@@ -54,11 +54,15 @@ type cityFinder struct {
 }
 
 func (v *visit) home(ctx context.Context) (*page, error) {
+	town := v.Members[v.OwnTown()].ID
+	if v.framed && town == "" { // Only the page of a town that has joined has a slim variant.
+		return nil, v.notFound("pages.error.address")
+	}
 	if p := invitedPage(&v.site.opts, v.Language); p != nil {
 		return p, nil
 	}
-	if town := v.OwnTown(); v.Members[town].ID != "" {
-		return cityPageOf(ctx, v.Reader, v.contents, town)
+	if town != "" {
+		return cityPageOf(ctx, v.Reader, v.contents, town, v.site.opts.Complain != nil)
 	}
 	return homePageOf(ctx, v.Reader, v.contents)
 }

@@ -92,12 +92,13 @@ type searchForm struct {
 	form
 	ID          string // of the field
 	Label, Text string
+	Hint        string // stands in the masthead's empty field
 	Script      string // the address of the script that suggests results, if any
 }
 
 // Search returns a search form with the message id as its label. path is as for Form.
 func (v *visit) Search(path, id string) searchForm {
-	return searchForm{v.Form(path, append(v.ofOneView(), "q")...), "q", v.Text(id), v.Param("q"), ""}
+	return searchForm{form: v.Form(path, append(v.ofOneView(), "q")...), ID: "q", Label: v.Text(id), Text: v.Param("q")}
 }
 
 // Suggesting returns the form with a script that suggests results.

@@ -73,7 +73,7 @@ type logo struct {
 func (f frame) Masthead() masthead {
 	m := masthead{Name: f.SiteName(), Icon: f.Asset("icon.svg")}
 	l, files := f.site.opts.Look, f.site.lookFiles
-	if l.Name == "" && len(files.byPath) == 0 || f.isAboutOthers() {
+	if l.Name == "" && len(files.byPath) == 0 || f.isAboutOthers(l.City) {
 		return m
 	}
 	if !f.Lone() {
@@ -104,7 +104,7 @@ func (v *visit) lookName() words.Phrase {
 
 // isAboutOthers reports whether a page is about another member, or about a record that the city has
 // only copied. Below the city's logo, a reader would take that record for the city's own.
-func (f frame) isAboutOthers() bool {
+func (f frame) isAboutOthers(city string) bool {
 	if f.route == nil {
 		return false
 	}
@@ -118,7 +118,7 @@ func (f frame) isAboutOthers() bool {
 	for i, key := range about {
 		about[i], _, _ = strings.Cut(key, "/")
 	}
-	return len(about) > 0 && !slices.Contains(about, f.site.opts.Look.City)
+	return len(about) > 0 && !slices.Contains(about, city)
 }
 
 // ownLinks are the links to the site and the statements of the city that serves the pages.

@@ -66,12 +66,20 @@ func menuOf(rd *describe.Reader, has index.Contents, chosen string) []listing.Ch
 
 // systemsAddress leads to the systems, or to what a register has in their place.
 func systemsAddress(rd *describe.Reader, has index.Contents) string {
-	for _, kind := range []declaration.Kind{declaration.Deployment, declaration.DataUse} {
-		if has.Has(kind) && !rd.Archived { // A static copy has files and filters only for a whole list.
-			return rd.Link("/records", "kind", string(kind))
-		}
+	if kind := systemsKind(has); kind != "" && !rd.Archived { // A static copy has files and filters only for a whole list.
+		return rd.Link("/records", "kind", string(kind))
 	}
 	return rd.Link("/records")
+}
+
+// systemsKind returns the kind of record that the menu calls systems, or "" if there is none.
+func systemsKind(has index.Contents) declaration.Kind {
+	for _, kind := range []declaration.Kind{declaration.Deployment, declaration.DataUse} {
+		if has.Has(kind) {
+			return kind
+		}
+	}
+	return ""
 }
 
 // menuEntryOf returns the entry of the menu that a route belongs to.
@@ -87,6 +95,10 @@ func menuEntryOf(rd *describe.Reader, r *route) string {
 
 // Menu returns the entries of the main menu.
 func (f frame) Menu() []listing.Choice {
+	if town := townOf(f); town.id != "" {
+		chosen := townMenuEntryOf(f.visit)
+		return choicesOf(townMenu(f.visit, town), func(e menuEntry) bool { return e.id == chosen })
+	}
 	return menuOf(f.Reader, f.contents, menuEntryOf(f.Reader, f.route))
 }
 
@@ -104,9 +116,27 @@ func tabsOf(ctx context.Context, v *visit) (choices []listing.Choice, err error)
 	if len(v.args) > 0 || v.format != "" || v.framed {
 		return nil, nil
 	}
+	list, chosenRecords := siteTabs, v.Link("/records", "kind", v.Param("kind"))
+	if isTownsList(v) {
+		list, chosenRecords = townTabs, v.Link("/records", "kind", v.Param("kind"), "city", v.Param("city"))
+	}
+	tabs, err := list(ctx, v)
+	choices = choicesOf(tabs, func(e menuEntry) bool {
+		if v.route.pattern == "/records" {
+			return e.href == chosenRecords
+		}
+		return e.id == v.route.pattern
+	})
+	if len(choices) < 2 {
+		return nil, err
+	}
+	return choices, err
+}
+
+// siteTabs returns the tabs above a page about all members.
+func siteTabs(ctx context.Context, v *visit) (tabs []menuEntry, err error) {
 	rd, has := v.Reader, v.contents
 	tab := func(path, id string, shown bool) menuEntry { return menuEntry{path, rd.Say(id), rd.Link(path), shown} }
-	var tabs []menuEntry
 	switch menuEntryOf(rd, v.route) {
 	case menuCities:
 		tabs = []menuEntry{tab("/cities", "pages.menu.cities", !rd.Lone()), tab("/compare", "pages.compare", !rd.Lone())}
@@ -126,16 +156,7 @@ func tabsOf(ctx context.Context, v *visit) (choices []listing.Choice, err error)
 	case menuAbout:
 		tabs = []menuEntry{tab("/about", "pages.menu.about", true), tab("/verify", "verify.title", !rd.IsTrial)}
 	}
-	choices = choicesOf(tabs, func(e menuEntry) bool {
-		if v.route.pattern == "/records" {
-			return e.href == rd.Link("/records", "kind", v.Param("kind"))
-		}
-		return e.id == v.route.pattern
-	})
-	if len(choices) < 2 {
-		return nil, err
-	}
-	return choices, err
+	return tabs, err
 }
 
 func systemTabs(ctx context.Context, rd *describe.Reader, has index.Contents) ([]menuEntry, error) {

@@ -91,7 +91,7 @@ func checkVersionsData(t *testing.T, rv *duties.Review) error {
 }
 
 func checkCityData(t *testing.T, rv *duties.Review) error {
-	p, err := cityPageOf(t.Context(), rv.Reader, index.Contents{}, town)
+	p, err := cityPageOf(t.Context(), rv.Reader, index.Contents{}, town, false)
 	if err != nil {
 		return err
 	}

@@ -210,9 +210,13 @@ func findSystems(ctx context.Context, rd *describe.Reader, text string, found *s
 	return describe.MarkChanges(ctx, rd, found.Rows, false)
 }
 
-// SiteSearch returns the form of the one search box.
+// SiteSearch returns the form of the one search box. On a town's own pages it searches that town,
+// except on the two that are about all members and have the box in their body.
 func (f frame) SiteSearch() searchForm {
-	form := searchForm{form: f.Form(searchPattern), ID: "find", Label: f.Text("site.search.label")}
+	if town := townOf(f); town.id != "" && f.Template != "home" && f.Template != "search-page" {
+		return townSearch(f.visit, town.id)
+	}
+	form := searchForm{form: f.Form(searchPattern), ID: "find", Label: f.Text("site.search.label"), Hint: f.Text("site.search.hint")}
 	if f.Template == "search-page" {
 		form.Text = f.Param("q")
 	}

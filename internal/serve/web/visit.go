@@ -62,9 +62,10 @@ type visit struct {
 	provisional bool // the accounts are behind the index, so the response must not be kept
 	behind      bool // see index.View.IsBehind
 
-	contents index.Contents
-	compared index.Compared
-	Groups   groupFilters // only on the pages that call chooseGroup
+	contents     index.Contents
+	townContents index.Contents // see siteTown
+	compared     index.Compared
+	Groups       groupFilters // only on the pages that call chooseGroup
 
 	listCounts map[string][]index.Count // see describe.TableOptions.Counts
 }
@@ -236,6 +237,9 @@ func (v *visit) respond(ctx context.Context) (*response, error) {
 			return err
 		}
 		if err := v.loadOrigins(ctx); err != nil {
+			return err
+		}
+		if err := loadTownContents(ctx, v); err != nil {
 			return err
 		}
 		first, err := v.View.FirstDay(ctx)

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/answers/adoption"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/joining"
@@ -104,6 +105,35 @@ func TestAPilotsFoldersNeedNoFlags(t *testing.T) {
 	noError(t, os.CopyFS(secretariat.dir, os.DirFS(filepath.Join(p.dir, "secretariat"))))
 	noError(t, os.Chmod(filepath.Join(secretariat.dir, "keys", "officer-1.key"), 0o600))
 	contains(t, secretariat.must(0, cityproof, "publish", secretariat.write("notice.yaml", news), "--yes", "--final"), "supplies --root", "supplies --key", "Final")
+}
+
+func TestAnOfficerReadsThePilotsTermsBeforeSheJoins(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	p := newPilot(t)
+	p.start()
+	p.kill()
+	own := "    url: " + p.url + "\n"
+	const look = "    look: {terms: 'https://harbour.example/terms', licence: 'https://licence.example/zero'}\n"
+	noError(t, os.WriteFile(p.config, []byte(strings.Replace(string(read(t, p.config)), own, own+look, 1)), 0o600))
+	p.start()
+
+	link := p.invite(0, "nl-dorp", "--remind", "officer@dorp.example", "--lang", "nl")
+	before, _, _ := strings.Cut(laptop(t).useLink(0, link), "publisher.key")
+	contains(t, before, "binnen 90 dagen", "binnen 30 dagen", p.url+"/nl-dorp/nl/rules", "https://harbour.example/terms", "https://licence.example/zero")
+
+	// Earlier releases don't ask for the terms, and have no room for them.
+	invitation, err := membership.ParseInvitation(p.invite(0, "no-vik"))
+	noError(t, err)
+	node, err := new(remote.Nodes).Web(invitation.URL)
+	noError(t, err)
+	unasked, err := client.AskInvitation(t.Context(), node, invitation.Code)
+	noError(t, err)
+	stranger, err := client.AskInvitationTerms(t.Context(), node, "abcd2345efgh6723")
+	noError(t, err)
+	if unasked.City != "no-vik" || unasked.Terms != nil || stranger.Terms != nil {
+		t.Errorf("the node answers %+v without the question, and %+v to a stranger", unasked, stranger)
+	}
 }
 
 func TestAPilotsLinkAdmitsOneOfficerOfOneCity(t *testing.T) {

@@ -31,6 +31,7 @@ type applicant struct {
 	isShared bool                 // it runs in its host's process
 	alliance *federation.Alliance // nil before it is founded
 	now      func() time.Time
+	stated   client.JoiningTerms // without the duties
 
 	mu          *sync.Mutex // held from judging an invitation until its use is noted
 	invitations joining.Invitations
@@ -43,7 +44,10 @@ func openApplicant(cfg *config.Config, m config.Member, a *federation.Alliance) 
 	if err != nil {
 		return nil, err
 	}
-	return &applicant{node: n, join: m.Join, isShared: m.Folder != "", alliance: a, now: cfg.Now, invitations: joining.InvitationsOf(n, m)}, nil
+	return &applicant{
+		node: n, join: m.Join, isShared: m.Folder != "", alliance: a, now: cfg.Now,
+		stated: joining.StatedTerms(cfg, m), invitations: joining.InvitationsOf(n, m),
+	}, nil
 }
 
 // Invitation returns what the operator gives to the officer who asks to join.
@@ -174,9 +178,9 @@ func (p *applicant) judge(code, bearer string) (joining.Issued, client.Invitatio
 	return issued, state, err
 }
 
-// describe tells the holder of an invitation whether it is good, and who hosts the city.
+// describe tells the holder of an invitation whether it is good, who hosts the city, and what it takes on.
 func (p *applicant) describe(w http.ResponseWriter, r *http.Request) {
-	var in client.Application
+	var in client.InvitationQuestion
 	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, 1<<10)).Decode(&in); err != nil {
 		http.Error(w, "want JSON with the invitation's code", http.StatusBadRequest)
 		return
@@ -194,6 +198,14 @@ func (p *applicant) describe(w http.ResponseWriter, r *http.Request) {
 		if host := p.alliance.Roster().Member(out.Host); host != nil {
 			out.HostName = host.Entry.GetName()
 		}
+	}
+	if in.Terms && (state == client.InvitationOpen || state == client.InvitationUsed) {
+		terms := p.stated
+		if p.alliance != nil {
+			// A faulty book must not keep a city out. The officer is then told to ask for the duties.
+			terms.Duties, _ = joining.Duties(r.Context(), p.alliance.Roster(), p.now())
+		}
+		out.Terms = &terms
 	}
 	reply.Private(w, out)
 }

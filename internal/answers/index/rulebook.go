@@ -4,6 +4,8 @@ import (
 	"context"
 	"encoding/hex"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/alliance/roster"
 )
 
 // RuleBook is what a version of root.json says about a new rule book. Package rulebook interprets it.
@@ -14,6 +16,9 @@ type RuleBook struct {
 	SHA256   string // lower-case hex
 	Changes  string
 }
+
+// RuleBooksOf returns the rule books that a registry has logged, oldest first. It needs no index.
+func RuleBooksOf(r *roster.Roster) []RuleBook { return (&Log{Roster: r}).ruleBooks() }
 
 func (l *Log) ruleBooks() (out []RuleBook) {
 	if l.Roster == nil {

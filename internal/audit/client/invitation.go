@@ -31,17 +31,57 @@ type Invited struct {
 	HostName string          `json:"host_name,omitempty"`
 	Pilot    bool            `json:"pilot,omitempty"`  // the invitation alone admits the city
 	Shared   bool            `json:"shared,omitempty"` // the city runs in the process of a host that was a pilot
+	// Terms is nil unless they were asked for, and a node of an earlier release never sends them.
+	Terms *JoiningTerms `json:"terms,omitempty"`
 }
+
+// InvitationQuestion is the body of POST /api/v1/invitation.
+type InvitationQuestion struct {
+	Code string `json:"code"`
+	// Terms asks for Invited.Terms. Earlier releases read only 4 KiB of the answer, which those may exceed.
+	Terms bool `json:"terms,omitempty"`
+}
+
+// JoiningTerms are what a city takes on by joining.
+type JoiningTerms struct {
+	// Duties is empty if the node could not read the rule book.
+	Duties []JoiningDuty `json:"duties,omitempty"`
+	// Licence and Operator are the web addresses of the data's licence and of the operator's terms. Either may be empty.
+	Licence  string `json:"licence,omitempty"`
+	Operator string `json:"operator,omitempty"`
+	// Language is the tag that the city was invited in, or empty.
+	Language string `json:"language,omitempty"`
+}
+
+// JoiningDuty is a rule of the book in force that has a period.
+type JoiningDuty struct {
+	Rule     string `json:"rule"`
+	Sentence string `json:"sentence"` // as the book has it
+	// Days counts from the admission. It is nil for a rule whose sentence names its period.
+	Days *int `json:"days,omitempty"`
+}
+
+// maxInvited bounds the answer about an invitation, in bytes. It has room for every rule of a book.
+const maxInvited = 256 << 10
 
 // AskInvitation asks a node about the code of an invitation. Nodes of earlier releases lack this
 // address, and refuse it with various statuses. So any refusal counts as an open invitation without
 // a host, and Apply has the last word.
 func AskInvitation(ctx context.Context, node *Web, code string) (*Invited, error) {
-	question, err := json.Marshal(map[string]string{"code": code})
+	return askInvitation(ctx, node, InvitationQuestion{Code: code})
+}
+
+// AskInvitationTerms is like AskInvitation, and also asks what the city takes on.
+func AskInvitationTerms(ctx context.Context, node *Web, code string) (*Invited, error) {
+	return askInvitation(ctx, node, InvitationQuestion{Code: code, Terms: true})
+}
+
+func askInvitation(ctx context.Context, node *Web, q InvitationQuestion) (*Invited, error) {
+	question, err := json.Marshal(q)
 	if err != nil {
 		return nil, err
 	}
-	answer, err := node.postRaw(ctx, "api/v1/invitation", question, 4<<10)
+	answer, err := node.postRaw(ctx, "api/v1/invitation", question, maxInvited)
 	if errors.As(err, new(*url.Error)) {
 		return nil, err
 	}

@@ -46,6 +46,9 @@ cityproof desk does the same in a browser. The link of a pilot admits your city
 at once, without a number, and the command then writes cityproof.yaml if this
 folder has none.
 
+Before anything is signed, it says what your city agrees to: what will be
+public, the duties with their periods, the licence and the operator's terms.
+
 With --config in place of an invitation, the command reads the node's key files
 and writes CITY.join.json, which you hand to the secretariat. It then needs no
 network, and makes two officers' keys. Nothing in that file is secret.
@@ -138,6 +141,9 @@ func joinByNumber(ctx context.Context, a *app.App, j *joinFlags, text string) er
 	}
 	if p.Host = invited.Host; p.Host != "" {
 		sayHost(a, invited)
+	}
+	sayTerms(a, invited.Terms, invitation.URL)
+	if p.Host != "" {
 		if err := a.Confirm(j.yes || !a.Terminal, "Ask to join with this host?", "", "nothing was signed"); err != nil {
 			return err
 		}

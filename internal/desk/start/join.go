@@ -7,6 +7,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/office/connect"
+	"github.com/cityproof/cityproof/internal/office/membership"
 )
 
 // takeInvitation asks the node about an invitation, before the officer makes a key for it.
@@ -14,8 +15,15 @@ func takeInvitation(ctx context.Context, v *Visit, p *Progress) error {
 	invited, err := v.Setup.Invited(ctx, p.Address)
 	if err == nil {
 		p.Invited, p.Host, p.HostName, p.ToPilot = true, invited.Host, invited.HostName, invited.Pilot
+		p.Terms = invited.Terms
 	}
 	return err
+}
+
+// JoiningPoints says what the invited city agrees to, in the language of the page.
+func (v *Visit) JoiningPoints() []membership.Point {
+	invitation, _ := membership.ParseInvitation(v.Progress.Address) // Without one, the rule book gets no link.
+	return membership.SayTerms(v.Language, v.Progress.Terms, invitation.URL)
 }
 
 // invitationTrouble words an error. id is the message for one that has none of its own.

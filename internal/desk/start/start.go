@@ -47,6 +47,8 @@ type Progress struct {
 	Asked   *connect.Asked
 	// Host and HostName say who hosts the invited city. Both are empty if it runs its own node.
 	Host, HostName string
+	// Terms are what the invited city takes on. They are nil if its node does not say.
+	Terms *client.JoiningTerms
 	// Movable and Gone are those of desk.Options.
 	Movable, Gone bool
 	// Earlier is the request that was sent with a served desk's invitation before that desk was started, or nil.

@@ -5,9 +5,10 @@
 //
 //	POST /api/v1/join  {"code": "…", "entry": {"name": "…", "publishers": […], "recoveryKey": "…"}}
 //
-// Before that, the program asks whether the invitation is still good, and who hosts the city:
+// Before that, the program asks whether the invitation is still good, who hosts the city, and
+// what the city takes on (see Duties and StatedTerms):
 //
-//	POST /api/v1/invitation  {"code": "…"}
+//	POST /api/v1/invitation  {"code": "…", "terms": true}
 //
 // In a pilot the invitation also admits the city, once the officer's keys have signed too:
 //

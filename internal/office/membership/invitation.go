@@ -88,14 +88,14 @@ const invitationHint = "check the invitation with your node's operator, and that
 // ErrNoDNS means that the name in an invitation leads nowhere.
 var ErrNoDNS = errors.New("the name has no DNS record yet")
 
-// Look asks the node whether an invitation is good, and who hosts the city. It makes no key. The
-// error may hold ErrNoDNS or a *ClosedError.
+// Look asks the node whether an invitation is good, who hosts the city, and what it takes on. It
+// makes no key. The error may hold ErrNoDNS or a *ClosedError.
 func (p *Applicant) Look(ctx context.Context, u *profile.Profile, invitation Invitation) (*client.Invited, error) {
 	node, err := u.Nodes.Web(invitation.URL)
 	if err != nil {
 		return nil, office.Misuse.Of(err, invitationHint)
 	}
-	invited, err := client.AskInvitation(ctx, node, invitation.Code)
+	invited, err := client.AskInvitationTerms(ctx, node, invitation.Code)
 	if missing, ok := errors.AsType[*net.DNSError](err); ok && missing.IsNotFound {
 		return nil, office.Outage.Of(fmt.Errorf("%s: %w", missing.Name, ErrNoDNS),
 			"ask whoever manages your city's domain to set the record that your node's operator has named; it can take some hours to show")

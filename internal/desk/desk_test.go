@@ -324,7 +324,7 @@ func TestDeskCompletes300Rows(t *testing.T) {
 		b.press("Save")
 	}
 	b.shows(fmt.Sprintf("%d of %[1]d drafts are complete", rows)).press("Check and sign").
-		shows(fmt.Sprint("Our guess from what you have said. Rows: ", rows), say("desk.check.tallies"), "Model 0, Model 1").sign()
+		shows(fmt.Sprint("Our guess. Rows: ", rows), say("desk.check.tallies"), "Model 0, Model 1").sign()
 	t.Logf("%d rows: %d answers on %d pages, and the desk took %v", rows, answers, pages, time.Since(began).Round(time.Second))
 	o.ask("show", fmt.Sprint("dep/", rows)).exit(t, 0, fmt.Sprint("Model ", rows-1))
 	if strings.Contains(string(read(t, filepath.Join(o.dir, "ours.yaml"))), "secret") {

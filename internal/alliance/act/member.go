@@ -127,7 +127,7 @@ func (m *Member) checkNames() error {
 	if err := declaration.CheckMemberID(e.GetOperator()); err != nil {
 		return fmt.Errorf("operator: %w", err)
 	}
-	if err := checkText("name", e.GetName(), maxNameChars); err != nil {
+	if err := CheckName(e.GetName()); err != nil {
 		return err
 	}
 	if e.Region != nil {
@@ -301,4 +301,12 @@ func (m *Member) ServedKeys() (ids []declaration.KeyID) {
 		}
 	}
 	return ids
+}
+
+// CheckName returns an error if a text can't be the name of a member.
+func CheckName(name string) error {
+	if !utf8.ValidString(name) {
+		return errors.New("name is not in UTF-8")
+	}
+	return checkText("name", name, maxNameChars)
 }

@@ -13,6 +13,17 @@ func (r *Root) IsPilot() bool {
 	return r != nil && len(r.Terms.Witnesses) == 1 && r.Terms.Witnesses[0].Operator == r.Terms.Registry.Operator
 }
 
+// UnnamedOperator is the name of a pilot's operator that has given none.
+const UnnamedOperator = "Secretariat"
+
+// OperatorName returns the name that a pilot's operator has given, or "". Outside a pilot it is "".
+func (r *Root) OperatorName() string {
+	if !r.IsPilot() || r.Terms.Witnesses[0].Name == UnnamedOperator {
+		return ""
+	}
+	return r.Terms.Witnesses[0].Name
+}
+
 // MirrorsBesides returns the witnesses whose mirrors count for a log that the given members own or
 // run: those of other operators. A pilot has none, so its own mirror counts, which still bars
 // entries by stopped keys.

@@ -41,11 +41,12 @@ type pilotFlags struct {
 	copies                                   []string
 	plain, noStart, wasAsked                 bool
 
-	https  httpsFlags
-	desks  desksFlags
-	mail   mailFlags
-	backup backupFlags
-	flags  *pflag.FlagSet
+	operator operatorFlags
+	https    httpsFlags
+	desks    desksFlags
+	mail     mailFlags
+	backup   backupFlags
+	flags    *pflag.FlagSet
 }
 
 func pilotCommand(a *app.App) *cobra.Command {
@@ -60,6 +61,10 @@ backup's folder before it writes anything.
 All settings are saved, so later starts need no flags. Give a flag again to
 change its setting, or write --https=false or --serve-desks=false to end one.
 
+Say who you are with --operator. The pages of the pilot, its towns and its desks
+link to --site, --contact, --privacy, --accessibility, --terms and --licence.
+The value none removes such a link.
+
 A pilot has the registry, the pages and the rules of an alliance, with each city
 at URL/CITY. One operator runs all of it, so nobody independent witnesses its
 logs. Its pages, checks, JSON and GeoJSON say so, but feeds and CSV files don't.
@@ -72,6 +77,7 @@ With the Debian package, run it as root with --dir /var/lib/cityproof and
 A passphrase protects only the keys in DIR/secretariat. The nodes' keys, and the
 two in DIR/node/keys that admit cities, are unencrypted even without --plain.`,
 		Example: `  cityproof-node pilot --name "Harbour towns" --url https://register.example --https \
+      --operator "Harbour League" --contact register@league.example \
       --desks https://desks.register.example --serve-desks \
       --mail-to ops@example.org --mail-server smtp.example.org:587 \
       --backup /mnt/other-disk/pilot --dir /var/lib/cityproof --no-start
@@ -91,6 +97,7 @@ two in DIR/node/keys that admit cities, are unencrypted even without --plain.`,
 	f.BoolVar(&p.plain, "plain", false, "at the founding: do not encrypt the keys in DIR/secretariat")
 	f.StringVar(&p.passphraseFile, "passphrase-file", "", "at the founding: read their passphrase from this `file`")
 	f.BoolVar(&p.noStart, "no-start", false, "end once the pilot is founded or changed, so that a service can run it")
+	p.operator.add(f)
 	p.https.add(f)
 	p.desks.add(f)
 	p.mail.add(f)
@@ -100,6 +107,10 @@ two in DIR/node/keys that admit cities, are unencrypted even without --plain.`,
 
 func (p *pilotFlags) run(ctx context.Context, a *app.App) error {
 	if err := p.complete(a); err != nil {
+		return err
+	}
+	if err := p.operator.check(); err != nil {
+		p.sayAnswers(a)
 		return err
 	}
 	open := p.change
@@ -208,6 +219,9 @@ func (p *pilotFlags) changeLocked(ctx context.Context, a *app.App) error {
 	if err != nil {
 		return err
 	}
+	if err := p.operator.checkSameName(cfg); err != nil {
+		return err
+	}
 	s, err := newSetup(p.dir, cfg, p.flags)
 	if err != nil {
 		return err
@@ -219,7 +233,11 @@ func (p *pilotFlags) changeLocked(ctx context.Context, a *app.App) error {
 	if err := p.plan(ctx, a, s); err != nil {
 		return err
 	}
-	return p.save(ctx, a, s)
+	if err := p.save(ctx, a, s); err != nil {
+		return err
+	}
+	p.operator.noteNewLicence(a, cfg)
+	return nil
 }
 
 // plan tries each part of the set-up, the quick ones first. It writes nothing into the pilot's folder.
@@ -227,6 +245,7 @@ func (p *pilotFlags) plan(ctx context.Context, a *app.App, s *setup) error {
 	if p.copies != nil {
 		s.set("copies", slices.Compact(slices.Sorted(slices.Values(append(s.cfg.Copies, p.copies...)))))
 	}
+	p.operator.plan(s)
 	if err := p.backup.check(ctx, p.dir); err != nil {
 		return err
 	}
@@ -277,7 +296,8 @@ func (p *pilotFlags) prepare(a *app.App, choose func() (string, error)) (f pilot
 			return nil, nil, err
 		}
 		keyFile := func(name string) string { return pilot.KeyFile(p.dir, name) }
-		return membership.Founder{Name: p.name, Book: book, Registry: registry, Request: own.Request, KeyFile: keyFile, Choose: choose}.Found(a.Profile())
+		founder := membership.Founder{Name: p.name, Operator: p.operator.name, Book: book, Registry: registry, Request: own.Request, KeyFile: keyFile, Choose: choose}
+		return founder.Found(a.Profile())
 	}
 	return f, nil
 }

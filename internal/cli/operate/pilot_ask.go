@@ -26,6 +26,9 @@ func (p *pilotFlags) ask(a *app.App) error {
 	if err := askMissing(a, &p.name, "What is the pilot called?"); err != nil {
 		return err
 	}
+	if err := askMissing(a, &p.operator.name, "Which organisation runs it? Pages and verdicts name it. Leave it empty to give no name."); err != nil {
+		return err
+	}
 	if err := askMissing(a, &p.url, "What is its public address, such as https://register.example? It stays in the name of every log."); err != nil {
 		return err
 	}

@@ -46,9 +46,12 @@ func founding(dir string, more ...string) []string {
 func TestAFoundingAsksForWhatIsMissing(t *testing.T) {
 	testenv.Require(t, "landlock", child.Check(nil) == nil, "Linux 6.12 with Landlock")
 	dir, disk, mail := t.TempDir(), t.TempDir(), inbox.Start(t)
-	answers := []string{"Harbour towns", "https://register.example/", "n", "https://Desks.Register.example/", "ops@example.org", mail.Address, "", disk}
+	answers := []string{"Harbour towns", "Harbour League", "https://register.example/", "n", "https://Desks.Register.example/", "ops@example.org", mail.Address, "", disk}
 	typeIn(t, 0, answers, "pilot", "--dir", dir, "--plain", "--no-start", "--http", "127.0.0.1:0")
 	mail.Next(t, "a sample", "ops@example.org")
+	if name := operatorIn(t, dir); name != "Harbour League" {
+		t.Errorf("the operator is called %q", name)
+	}
 	cfg := savedIn(t, dir)
 	if cfg.Desks != "https://desks.register.example" || cfg.DesksFolder != filepath.Join(dir, "desks") || cfg.Alerts.Mail.Server != mail.Address || cfg.Backup.Folder != disk || cfg.TLS.IsSet() {
 		t.Errorf("it has saved %+v", cfg)
@@ -57,9 +60,9 @@ func TestAFoundingAsksForWhatIsMissing(t *testing.T) {
 
 func TestAFailedFoundingGivesItsAnswersBack(t *testing.T) {
 	dir, mail := filepath.Join(t.TempDir(), "pilot"), inbox.Start(t)
-	answers := []string{"https://register.example", dir, "n", "", "closed@example.org", mail.Address, "post", "hunter2", ""}
+	answers := []string{"League", "https://register.example", dir, "n", "", "closed@example.org", mail.Address, "post", "hunter2", ""}
 	said := typeIn(t, app.ExitUnknown, answers, "pilot", "--name", "Harbour towns", "--plain", "--http", "127.0.0.1:0")
-	want := "--mail-server " + mail.Address + " --mail-to 'closed@example.org' --name 'Harbour towns' --plain --url https://register.example"
+	want := "--mail-server " + mail.Address + " --mail-to 'closed@example.org' --name 'Harbour towns' --operator League --plain --url https://register.example"
 	if !strings.Contains(said, want) || strings.Contains(said, "hunter2") {
 		t.Errorf("it says %q, want %q", said, want)
 	}
@@ -118,6 +121,12 @@ func TestAFoundingRefusesBeforeItWrites(t *testing.T) {
 		{"--https --url=https://192.0.2.1", "can get no certificate", app.ExitUsage},
 		{"--acme=https://127.0.0.1:1/dir", "needs --https", app.ExitUsage},
 		{"--mail-server=127.0.0.1:1", "--mail-to is missing", app.ExitUsage},
+		{"--operator=Harbour\u202eLeague", "--operator: the name has the character U+202E", app.ExitUsage},
+		{"--operator=Harbour\xffLeague", "not in UTF-8", app.ExitUsage},
+		{"--operator=" + strings.Repeat("a", 101), "want 1 to 100", app.ExitUsage},
+		{"--contact=http://league.example", "must begin with https://", app.ExitUsage},
+		{"--licence=CC0", "--licence: \"CC0\" is no web address", app.ExitUsage},
+		{"--privacy=javascript:alert(1)", "--privacy:", app.ExitUsage},
 		{"--dir=", "needs --dir", app.ExitUsage},
 	} {
 		dir := filepath.Join(t.TempDir(), "pilot")

@@ -56,7 +56,7 @@ witness-network.org says where to send it.`,
 			return err
 		}
 		if m.Root != "" {
-			return app.Usage(errors.New("this log is in an alliance, whose members are its witnesses"), "cityproof alliance status shows them")
+			return refuseOutsideWitnesses(m)
 		}
 		cfg, err := config.Load(*file)
 		if err != nil {
@@ -76,6 +76,15 @@ witness-network.org says where to send it.`,
 		return nil
 	}
 	return cmd
+}
+
+// refuseOutsideWitnesses says who checks a log that has a root.json.
+func refuseOutsideWitnesses(m config.Member) error {
+	if v, err := folder.NewestRoot(m); err == nil && v.IsPilot() {
+		return app.Usage(errors.New("this log is in a pilot, which can't have outside witnesses"),
+			"ask others to keep a copy with cityproof-node follow, which notices a rewritten log: see cityproof-node help copies")
+	}
+	return app.Usage(errors.New("this log is in an alliance, whose members are its witnesses"), "cityproof alliance status shows them")
 }
 
 func showWitnesses(a *app.App, cfg *config.Config, m config.Member) error {

@@ -2,6 +2,7 @@ package membership
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"slices"
 	"time"
@@ -20,6 +21,7 @@ const pilotYears = 3
 // Founder is the only founder of a pilot.
 type Founder struct {
 	Name     string // of the pilot
+	Operator string // the name of whoever runs it; empty: root.UnnamedOperator
 	Book     *rulebook.Book
 	Registry root.Registry
 	// Request has the secretariat's node sign its request to join.
@@ -48,7 +50,7 @@ func (f Founder) Found(u *profile.Profile) (rootFile, admission []byte, err erro
 		d.Terms.Secretariat = root.Secretariat{Keys: append(d.Terms.Secretariat.Keys, secretary.Public()), Threshold: root.MinKeys}
 	}
 	slices.SortFunc(d.Terms.Secretariat.Keys, bytes.Compare)
-	officer := &Applicant{Name: "Secretariat", Keys: []string{f.KeyFile("officer-1"), f.KeyFile("recovery")}, Choose: f.Choose, Set: []string{"kind=secretariat"}}
+	officer := &Applicant{Name: cmp.Or(f.Operator, root.UnnamedOperator), Keys: []string{f.KeyFile("officer-1"), f.KeyFile("recovery")}, Choose: f.Choose, Set: []string{"kind=secretariat"}}
 	wish, keys, err := officer.Wish(u)
 	if err != nil {
 		return nil, nil, err

@@ -5,11 +5,13 @@ import (
 	"fmt"
 	"net/mail"
 	"net/url"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"github.com/cityproof/cityproof/internal/register/hostname"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // maxLinkBytes keeps a link well within what proxies take as one header.
@@ -57,6 +59,49 @@ func (s Settings) links() Links {
 	return Links{Site: s.Site, Privacy: s.Privacy, Accessibility: s.Accessibility, Contact: s.Contact, Terms: s.Terms, Licence: s.Licence}
 }
 
+// Map returns the links that are set, by their keys.
+func (l Links) Map() map[string]string {
+	set := map[string]string{}
+	for _, link := range l.All() {
+		if link.URI != "" {
+			set[link.Key] = link.URI
+		}
+	}
+	return set
+}
+
+// LinksIn reads a Map that a node has sent. It leaves out whatever is no link.
+func LinksIn(sent map[string]string) (l Links) {
+	for _, f := range l.fields() {
+		*f.value, _ = ParseLink(f.key, sent[f.key]) // With an error it is empty.
+	}
+	return l
+}
+
+// Say returns the links that are set, with their labels.
+func (l Links) Say(in *words.Language) []words.Link {
+	all := []words.Link{
+		{Text: in.Say("look.site"), Href: l.Site},
+		{Text: in.Say("pages.contact"), Href: l.Contact},
+		{Text: in.Say("look.privacy"), Href: l.Privacy},
+		{Text: in.Say("look.accessibility"), Href: l.Accessibility},
+		{Text: in.Say("operator.terms"), Href: l.Terms},
+		{Text: in.Say("operator.licence"), Href: l.Licence},
+	}
+	return slices.DeleteFunc(all, func(link words.Link) bool { return link.Href == "" })
+}
+
+// Own returns the links that the city has set itself.
+func (l Look) Own() Links {
+	own, inherited := l.Links, l.Inherited.fields()
+	for i, f := range own.fields() {
+		if *inherited[i].value != "" {
+			*f.value = ""
+		}
+	}
+	return own
+}
+
 // Links returns the checked links of the settings. An error begins with the key that is wrong.
 func (s Settings) Links() (Links, error) {
 	links := s.links()
@@ -86,16 +131,19 @@ func (l Look) Inherit(host Look) Look {
 
 // ParseLink returns the URI of what is written for one of the keys of Links. Empty stays empty.
 func ParseLink(key, written string) (string, error) {
-	isNew := key == "contact" || key == "terms" || key == "licence" // Older files may have any length in the others.
+	isLenient := key == "site" || key == "privacy" || key == "accessibility" // Older files must stay valid.
+	uri := escapeURI(hostname.InURL(written))
 	switch {
-	case written == "":
-		return "", nil
-	case isNew && len(written) > maxLinkBytes:
-		return "", fmt.Errorf("it has %d bytes, and may have %d", len(written), maxLinkBytes)
-	case isNew && (!utf8.ValidString(written) || strings.ContainsFunc(written, isUnseen)):
+	case written == "", isLenient && isWebAddress(written):
+		return uri, nil
+	case len(uri) > maxLinkBytes:
+		return "", fmt.Errorf("it has %d bytes, and may have %d", len(uri), maxLinkBytes)
+	case !utf8.ValidString(written) || strings.ContainsFunc(written, isUnseen):
 		return "", fmt.Errorf("%q has a space, a line break or another character that can't be seen. Give one address", written)
-	case isWebAddress(written):
-		return escapeURI(hostname.InURL(written)), nil
+	case key == "contact" && strings.HasPrefix(uri, "http://"):
+		return "", fmt.Errorf("%q must begin with https://, or security.txt could not name it", written)
+	case isWebAddress(uri):
+		return uri, nil
 	case key == "contact":
 		return parseMailAddress(written)
 	case key == "licence":
@@ -118,7 +166,10 @@ func noWebAddress(s string) error {
 
 // parseMailAddress returns the mailto URI (RFC 6068) of one address without a name.
 func parseMailAddress(written string) (string, error) {
-	address := strings.TrimPrefix(written, "mailto:")
+	address, isURI := strings.CutPrefix(written, "mailto:")
+	if isURI {
+		address, _ = url.PathUnescape(address) // With an error it is empty, which is no address.
+	}
 	parsed, err := mail.ParseAddress(address)
 	if err == nil && parsed.Address != address {
 		err = errors.New("it has more than the address")

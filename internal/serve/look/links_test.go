@@ -1,9 +1,12 @@
 package look
 
 import (
+	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 	"testing/quick"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 )
@@ -14,6 +17,8 @@ func TestParseLink(t *testing.T) {
 		{"contact", "mailto:a+b@League.example", "mailto:a+b@league.example", ""},
 		{"contact", "a?cc=b@bücher.example", "mailto:a%3Fcc%3Db@xn--bcher-kva.example", ""},
 		{"contact", "https://league.example/contact", "https://league.example/contact", ""},
+		{"contact", "mailto:a%3Fb@league.example", "mailto:a%3Fb@league.example", ""},
+		{"contact", "HTTP://league.example/contact", "", "https://"},
 		{"contact", "mailto:a@league.example?cc=b", "", "neither"},
 		{"contact", "a@league.example,b@league.example", "", "neither"},
 		{"contact", "<a@league.example>", "", "neither"},
@@ -37,6 +42,9 @@ func TestEveryLinkIsFitForAHeader(t *testing.T) {
 		for _, written := range []string{"https://league.example/?" + string(tail[:min(4, len(tail))]), string(tail[:min(2, len(tail))]) + "@league.example"} {
 			for _, link := range (Links{}).All() {
 				uri, _ := ParseLink(link.Key, written)
+				if again, _ := ParseLink(link.Key, uri); again != uri { // Desks check what the node has sent.
+					return false
+				}
 				if strings.ContainsFunc(uri, func(r rune) bool { return r <= ' ' || r > '~' || strings.ContainsRune(`"<>`, r) }) {
 					return false
 				}
@@ -59,5 +67,16 @@ func TestACityInheritsOnlyTheLinksThatItLacks(t *testing.T) {
 	}
 	if diff := cmp.Diff(want, town.Inherit(host)); diff != "" {
 		t.Error(diff)
+	}
+}
+
+func TestSecurityTxtNeedsAContact(t *testing.T) {
+	now := time.Date(2027, 1, 1, 23, 0, 0, 0, time.UTC)
+	with, without := httptest.NewRecorder(), httptest.NewRecorder()
+	Links{Contact: "mailto:a@league.example"}.ServeSecurityTxt(with, now)
+	Links{Site: "https://league.example"}.ServeSecurityTxt(without, now)
+	const want = "Contact: mailto:a@league.example\nExpires: 2027-06-30T00:00:00Z\n"
+	if with.Body.String() != want || without.Code != http.StatusNotFound {
+		t.Errorf("it answers %q, and %d without a contact", with.Body, without.Code)
 	}
 }

@@ -26,6 +26,14 @@ func (s *site) serveAbout(w http.ResponseWriter, r *http.Request) {
 		about.Name = cities[s.cfg.City].Name
 		return err
 	})
+	links := s.whole.LinksOf(s.cfg)
+	if s.cfg.Follow && about.Name == "" { // A copy has no records of its own.
+		links.Licence = ""
+	}
+	about.Links = links.Map()
+	if s.alliance != nil && !s.cfg.Follow {
+		about.Operator = s.alliance.Root().OperatorName()
+	}
 	answerAnybody(w, about)
 }
 

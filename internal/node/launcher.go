@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/serve/grpcapi"
+	"github.com/cityproof/cityproof/internal/serve/look"
 	"github.com/cityproof/cityproof/internal/serve/tileserver"
 )
 
@@ -32,6 +33,7 @@ func (l *launcher) launchAll(ctx context.Context, addr net.Addr) (http.Handler, 
 	newHealth(n.members, n.cfg.Peers, addr, n.tls.Config != nil).routes(l.mux)
 	n.metrics.WatchMessages(n.members.outbox.Failing)
 	l.mux.HandleFunc("GET /robots.txt", n.serveRobots)
+	l.mux.Handle("GET "+look.SecurityTxtPath, n.securityTxt(n.cfg.Members[0]))
 	for _, m := range n.members.all.All() {
 		if err := l.launch(ctx, m); err != nil {
 			return nil, err

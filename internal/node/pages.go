@@ -7,13 +7,14 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/serve/look"
 	"github.com/cityproof/cityproof/internal/serve/manners"
 	"github.com/cityproof/cityproof/internal/serve/web"
 )
 
 // pages returns a city's public pages.
-func (n *node) pages(s *site, streets func() web.Streets) http.Handler {
+func (n *node) pages(s *site, streets func() web.Streets) *web.Site {
 	opts := web.Options{URL: strings.TrimSuffix(s.cfg.URL, "/"), City: s.cfg.City, Gate: n.gate, Now: n.cfg.Now, Logger: n.opts.Logger}
 	opts.Complain, opts.Policy = s.complaints.take, s.trust.Policy()
 	if s.alliance == nil {
@@ -36,11 +37,17 @@ func (n *node) pages(s *site, streets func() web.Streets) http.Handler {
 	if n.home == nil {
 		n.home = pages
 	}
+	return pages
+}
+
+// mountPages returns the handler of a city's pages, for requests below its base path.
+func mountPages(pages *web.Site, m config.Member) http.Handler {
+	public := publicPath(m)
 	serve := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		pages.ServeHTTP(w, rebased(r, s.cfg.BasePath, opts.Base))
+		pages.ServeHTTP(w, rebased(r, m.BasePath, public))
 	})
 	return manners.WithMethods(serve, func(r *http.Request) bool {
-		return pages.Takes(rebased(r, s.cfg.BasePath, opts.Base))
+		return pages.Takes(rebased(r, m.BasePath, public))
 	})
 }
 
@@ -50,11 +57,7 @@ func (n *node) openLook(s *site) look.Look {
 	if err != nil { // A picture must not keep the log from being served.
 		s.logger.Error("the pages have no logo", slog.String("city", s.cfg.City), slog.Any("err", err))
 	}
-	if s.cfg.Folder == "" {
-		return own
-	}
-	host := n.cfg.Members[0]
-	return own.Inherit(look.Look{City: host.City, Links: n.cfg.OperatorLinks()})
+	return n.cfg.Inherit(s.cfg, own)
 }
 
 // attachmentOf reads a file from this node's copy of a member's log.

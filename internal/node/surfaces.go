@@ -28,10 +28,12 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/federation"
 	"github.com/cityproof/cityproof/internal/node/growing"
+	"github.com/cityproof/cityproof/internal/node/https"
 	"github.com/cityproof/cityproof/internal/peers/gossipnet"
 	"github.com/cityproof/cityproof/internal/peers/witness"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 	"github.com/cityproof/cityproof/internal/serve/grpcapi"
+	"github.com/cityproof/cityproof/internal/serve/look"
 	"github.com/cityproof/cityproof/internal/serve/manners"
 	"github.com/cityproof/cityproof/internal/serve/web"
 )
@@ -130,7 +132,11 @@ func placeOf(m config.Member) web.Options {
 func (n *node) serveRobots(w http.ResponseWriter, r *http.Request) {
 	var all []web.Options
 	for _, s := range n.members.sites.All() {
-		all = append(all, placeOf(s.cfg))
+		place := placeOf(s.cfg)
+		if s.cfg.Folder != "" {
+			place.Host = n.home
+		}
+		all = append(all, place)
 	}
 	web.Robots(all...).ServeHTTP(w, r)
 }
@@ -149,9 +155,11 @@ func (n *node) siteRoutes(ctx context.Context, mux *http.ServeMux, conn *grpc.Cl
 	}
 	if base != "" { // A proxy may give the site a host of its own.
 		mux.Handle("GET "+base+"/robots.txt", web.Robots(placeOf(s.cfg)))
+		mux.Handle("GET "+base+look.SecurityTxtPath, n.securityTxt(s.cfg))
 	}
+	pages := n.pages(s, n.streetRoutes(mux, s))
 	// It would block the gate.
-	mux.Handle("GET "+base+"/register.sqlite", crowd.AtMost(4, manners.Parameters(s.index.Download(), "as_of")))
+	mux.Handle("GET "+base+"/register.sqlite", crowd.AtMost(4, manners.Parameters(pages.WithLicence(s.index.Download()), "as_of")))
 	rest, err := grpcapi.Gateway(ctx, conn, s.cfg.City)
 	if err != nil {
 		return err
@@ -171,8 +179,7 @@ func (n *node) siteRoutes(ctx context.Context, mux *http.ServeMux, conn *grpc.Cl
 	mux.Handle("GET "+base+"/api/v1/dates", crowd.AtMost(2, http.HandlerFunc(s.serveDates)))
 	mux.Handle("POST "+base+"/api/v1/tray", http.HandlerFunc(s.complaints.serveTray))
 	mux.Handle("GET "+base+"/api/v1/openapi.json", describeAPI(publicPath(s.cfg)))
-	streets := n.streetRoutes(mux, s)
-	mux.Handle(base+"/", n.pages(s, streets))
+	mux.Handle(base+"/", mountPages(pages, s.cfg))
 	return nil
 }
 
@@ -198,7 +205,7 @@ const readBuffer = 4 << 10
 func (n *node) httpServer(handler http.Handler) *http.Server {
 	timeout := time.Duration(n.cfg.Limits.RequestTimeout)
 	s := &http.Server{
-		Handler:           handler,
+		Handler:           https.Strict(handler),
 		ReadHeaderTimeout: min(timeout, 10*time.Second),
 		ReadTimeout:       timeout,
 		WriteTimeout:      2 * timeout,

@@ -10,6 +10,10 @@ type About struct {
 	Name string `json:"name"` // of the city; empty while it is not known
 	// Copies has the addresses of followers, which no registry lists.
 	Copies []string `json:"copies"`
+	// Operator is the name of whoever runs the city's pilot; empty: none is given, or it is in no pilot.
+	Operator string `json:"operator,omitempty"`
+	// Links has the city's links by their keys in the setting look. A reader must check each.
+	Links map[string]string `json:"links,omitempty"`
 }
 
 // Dates is the answer to GET /api/v1/dates: the city's duties that have a day.

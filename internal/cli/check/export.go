@@ -35,7 +35,8 @@ func exportCommand(a *app.App) *cobra.Command {
           begins with a byte order mark, for Excel; standard output has none
   xlsx    the same rows as a workbook, with its source and date
   jsonl   statement and body exactly as they were signed
-  jsonld  data uses as DCAT-AP datasets, services as CPSV-AP public services
+  jsonld  data uses as DCAT-AP datasets, services as CPSV-AP public services.
+          A catalogue's licence is the word of the city's node, and is unsigned
   sqlite  the whole index with all revisions, as cityproof query sees it` + app.AboutIndex,
 		Example: "  cityproof export --city nl-kanaalstad --out kanaalstad.csv\n" +
 			"  cityproof export --organisation \"Gemeente Utrecht\" --out utrecht.xlsx\n" +
@@ -141,6 +142,7 @@ func (e *exporter) write(ctx context.Context, a *app.App, v *index.View, kind de
 		write, flush = rows.write, rows.close
 	case "jsonld":
 		g := &graph{w: w, datasets: map[string][]thing{}}
+		g.licencesOf = func(cities []index.City) map[string]string { return askLicences(ctx, a, e.Source.Node, cities) }
 		if g.cities, err = v.Cities(ctx); err != nil {
 			return 0, err
 		}

@@ -31,6 +31,8 @@ type graph struct {
 	cities   []index.City
 	datasets map[string][]thing // by city
 	started  bool
+	// licencesOf returns the licences that are stated for some cities, by their ids.
+	licencesOf func([]index.City) map[string]string
 }
 
 func (g *graph) add(t thing) error {
@@ -143,10 +145,9 @@ func (g *graph) write(r *index.Record, _ []byte) error {
 
 // flush writes the catalogues and ends the document.
 func (g *graph) flush() error {
-	for _, c := range g.cities {
-		if len(g.datasets[c.ID]) == 0 {
-			continue
-		}
+	publishers := slices.DeleteFunc(slices.Clone(g.cities), func(c index.City) bool { return len(g.datasets[c.ID]) == 0 })
+	licences := g.licencesOf(publishers)
+	for _, c := range publishers {
 		home := siteOf(c) + "/cities/" + c.ID
 		publisher := thing{
 			"@id":            home,
@@ -155,11 +156,16 @@ func (g *graph) flush() error {
 			"dct:title":      c.Name,
 			"dct:identifier": c.ID,
 		}.tagged(undetermined, "dct:title")
-		if err := g.add(thing{
+		catalogue := thing{
 			"@id": home + "#catalogue", "@type": "dcat:Catalog", "dcat:dataset": g.datasets[c.ID], "dct:title": "Data uses of " + c.Name,
 			"dct:description": fmt.Sprintf("Declared in the log %s, at size %d with the root %s.", c.Origin, c.Size, c.Root),
 			"dct:publisher":   publisher,
-		}); err != nil {
+		}
+		// It stands on the catalogue. On a dataset it would license the personal data that a record describes.
+		if uri := licences[c.ID]; uri != "" {
+			catalogue["dct:license"] = thing{"@id": uri, "@type": "dct:LicenseDocument"}
+		}
+		if err := g.add(catalogue); err != nil {
 			return err
 		}
 	}

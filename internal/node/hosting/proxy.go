@@ -13,6 +13,10 @@ const caddyLog = "# Keep the first block of deploy/Caddyfile, or the error log n
 
 // caddyEntry is deploy/Caddyfile, with the officers' gRPC.
 const caddyEntry = caddyLog + `{host} {
+	header {
+		Strict-Transport-Security "max-age=31536000"
+		defer
+	}
 	reverse_proxy /cityproof.ledger.v1.LedgerService/* h2c://{grpc}
 	reverse_proxy {http}
 }
@@ -37,6 +41,7 @@ server {
     access_log off;
     error_log stderr emerg;
     client_max_body_size 96m;
+    add_header Strict-Transport-Security "max-age=31536000" always;
     location /cityproof.ledger.v1.LedgerService/ {
         grpc_pass grpc://{grpc};
         grpc_set_header X-Forwarded-For $remote_addr;

@@ -3,6 +3,8 @@ package help
 import (
 	"net/http"
 	"strings"
+
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // Path is where the manual stands below a site or a desk.
@@ -14,6 +16,8 @@ type Place struct {
 	Static string // the address of the folder with site.css and icon.svg, with a final slash
 	Colour string // the address of a style sheet with a city's colour, or empty
 	Back   string // the text of the link to its first page
+	// Links are the statements of whoever runs the site, in English.
+	Links []words.Link
 }
 
 // Answer is a finished response.

@@ -173,7 +173,7 @@ func (a *archiver) write(ctx context.Context, v *visit) error {
 			}
 			return fmt.Appendf(nil, ` href="%s"`, html.EscapeString(to))
 		})
-	} else if next, _, ok := strings.Cut(out.header.Get("Link"), ">"); ok {
+	} else if next, _, ok := strings.Cut(out.header.Get("Link"), `>; rel="next"`); ok {
 		a.follow(v, next[1:])
 	}
 	return a.Folder.WriteFile(name, body)

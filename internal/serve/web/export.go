@@ -88,6 +88,7 @@ func (v *visit) export(p *page) (*response, error) {
 	if p.List != nil && p.List.Next != "" {
 		out.header.Set("Link", "<"+p.List.Next+`>; rel="next"`)
 	}
+	addLicence(out.header, v.site.licences.ofFile(citiesShown(v), v.Members, v.Registers, v.compared))
 	if p.List != nil && p.List.Restarted {
 		out.header.Set(manners.RestartedHeader, "true")
 	}

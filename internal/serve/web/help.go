@@ -3,6 +3,7 @@ package web
 import (
 	"net/http"
 
+	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/help"
 )
 
@@ -24,6 +25,9 @@ func answerHelp(v *visit, r *http.Request) *response {
 	}
 	defer release()
 	place := help.Place{Base: v.Base, Static: v.Asset(""), Back: "Back to the register"}
+	links := v.site.opts.Look.Links
+	links.Licence = "" // It is not the manual's.
+	place.Links = links.Say(words.English())
 	if sheet := v.site.lookFiles.stylesheet; sheet != "" {
 		place.Colour = v.File(sheet)
 	}

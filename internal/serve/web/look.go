@@ -120,24 +120,3 @@ func (f frame) isAboutOthers(city string) bool {
 	}
 	return len(about) > 0 && !slices.Contains(about, city)
 }
-
-// ownLinks are the links to the site and the statements of the city that serves the pages.
-type ownLinks struct {
-	Name  words.Phrase
-	Links []words.Link
-}
-
-// OwnLinks returns the links of the city's look. Every page has them, because the statements are
-// about the site, whomever a page is about.
-func (v *visit) OwnLinks() *ownLinks {
-	l := v.site.opts.Look
-	if l.Site+l.Privacy+l.Accessibility == "" {
-		return nil
-	}
-	links := []words.Link{
-		{Text: v.Say("look.site"), Href: l.Site},
-		{Text: v.Say("look.privacy"), Href: l.Privacy},
-		{Text: v.Say("look.accessibility"), Href: l.Accessibility},
-	}
-	return &ownLinks{v.lookName(), slices.DeleteFunc(links, func(x words.Link) bool { return x.Href == "" })}
-}

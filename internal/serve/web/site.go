@@ -89,6 +89,7 @@ type Site struct {
 	archived  bool // see Archive
 	routes    []route
 	lookFiles lookFiles
+	licences  *licences
 	*bounds
 }
 
@@ -114,12 +115,14 @@ func New(x *index.Index, opts Options) *Site {
 	}
 	judge := cmp.Or(opts.Judge, rulebook.New(x, judging))
 	shared := &bounds{turns: priority.New(), exporting: make(chan struct{}, 1), slow: make(chan struct{}, 1)}
+	stated := &licences{}
 	if opts.Host != nil {
-		shared = opts.Host.bounds
+		shared, stated = opts.Host.bounds, opts.Host.licences
 	}
+	stated.add(opts.Look)
 	return &Site{
 		index: x, judge: judge, opts: opts, routes: append(routes(), opts.Trial.routes()...), lookFiles: newLookFiles(opts.Look),
-		bounds: shared,
+		bounds: shared, licences: stated,
 	}
 }
 

@@ -71,6 +71,7 @@ type Desk struct {
 
 	warnings  sync.Map // the texts that the next page shows
 	bookmarks paging.Memory
+	foot      frame.FootCache
 	trial     atomic.Pointer[trial.Site] // nil until a table was tried
 
 	mu       sync.Mutex // held for each request; guards the following, and the files

@@ -60,6 +60,7 @@ func (v *visit) banner() frame.Banner {
 		CityName:   v.CityName(),
 		Warnings:   v.desk.takeWarnings(),
 		Gaps:       v.sayGaps(),
+		Foot:       footOf(v),
 		NeedsSetup: v.NeedsSetup(),
 		Stale:      v.desk.known.stale,
 		Oversees:   v.Oversees(),

@@ -3,7 +3,6 @@ package publish
 import (
 	"context"
 	"io"
-	"log/slog"
 
 	"github.com/spf13/cobra"
 
@@ -30,7 +29,7 @@ func runChildGate(ctx context.Context, a *app.App) error {
 	}
 	ctx, stop := endWithInput(ctx, a.Input())
 	defer stop()
-	logger := slog.New(slog.NewTextHandler(a.Err, &slog.HandlerOptions{ReplaceAttr: withoutTime}))
+	logger := child.NewLogger(a.Err)
 	open, err := gate.Open(ctx, gate.Options{
 		Settings: orders.Settings, Folder: orders.Folder, Mail: orders.Mail,
 		Command: []string{child.Program, child.Command, "seat"}, KeyIn: connect.KeyIn, Now: a.Now, Logger: logger,
@@ -52,12 +51,4 @@ func endWithInput(ctx context.Context, input io.Reader) (context.Context, contex
 		stop()
 	}()
 	return ctx, stop
-}
-
-// withoutTime leaves the time to the node, which logs each line again.
-func withoutTime(_ []string, attr slog.Attr) slog.Attr {
-	if attr.Key == slog.TimeKey {
-		return slog.Attr{}
-	}
-	return attr
 }

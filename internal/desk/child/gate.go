@@ -186,6 +186,9 @@ func (g *Gate) endIfFrozen(ctx context.Context, child *os.Process) bool {
 // relay logs the child's lines, and returns the cause that it has given for its end.
 func (g *Gate) relay(said io.Reader) (cause string) {
 	for lines := bufio.NewScanner(said); lines.Scan(); {
+		if g.relayRecord(lines.Bytes()) {
+			continue
+		}
 		line := fmt.Sprintf("%.1000s", lines.Text())
 		if rest, ok := strings.CutPrefix(line, "error: "); ok {
 			cause = rest

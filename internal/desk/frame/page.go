@@ -16,12 +16,13 @@ import (
 //go:embed templates
 var Parts embed.FS
 
-// Banner is what stands above every page.
+// Banner is what stands above and below every page.
 type Banner struct {
 	CityName words.Phrase
 	Offline  string   // the message that says why the node could not be read, or empty
 	Warnings []string // in English
 	Gaps     *Trouble // Visit.Gaps in words
+	Foot     Foot
 
 	NeedsSetup bool // the desk has no workspace yet
 	Stale      bool // the officer must compare a fingerprint

@@ -14,6 +14,8 @@
 // Only a link that was mailed to her, or the sign-on, opens all cities of an address: whoever joins may type any.
 // The list of her cities asks the node, and reads one number that the desks leave in each workspace.
 //
+// Logins, refusals and changes of people go to the logger (trail.go).
+//
 // A city sends one form at a time, so that its desks never write side by side. A backup takes the same turn.
 //
 // The gate does not protect a city from whoever runs it. docs/served-desks.md has its limits.

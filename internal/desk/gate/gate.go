@@ -22,6 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/hostname"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/help"
+	"github.com/cityproof/cityproof/internal/serve/look"
 )
 
 // Options configure a Gate. Only those that say so may be empty.
@@ -54,6 +55,9 @@ type Gate struct {
 	limits      limits
 	unlock      func()
 	names       sync.Map // from a city to its knownName
+	foot        frame.FootCache
+	feet        sync.Map // from a city to its *frame.FootCache
+	trail       trail
 	sender      notify.Sender
 	closed      <-chan struct{} // by giveUpMails
 	giveUpMails func()
@@ -93,6 +97,7 @@ func Open(ctx context.Context, opts Options) (_ *Gate, err error) {
 		g.unlock()
 		return nil, err
 	}
+	g.trail.begin(opts)
 	for pattern, page := range map[string]func(*visit) error{
 		"/{$}":                        g.root,
 		"/login":                      g.login,
@@ -135,6 +140,8 @@ func (g *Gate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case isStatic:
 		r.SetPathValue("name", name)
 		frame.ServeStatic(w, r)
+	case r.URL.Path == look.SecurityTxtPath && r.Method != http.MethodPost:
+		g.serve(w, r, g.securityTxt)
 	case help.Takes(r.URL.Path) && r.Method != http.MethodPost: // Whoever can't log in needs it too.
 		frame.Help("").ServeHTTP(w, r)
 	default:

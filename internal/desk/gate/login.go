@@ -43,8 +43,14 @@ func (g *Gate) private(page func(*visit) error) func(*visit) error {
 			return err
 		}
 		if p != nil {
+			if v.viaSignOn {
+				g.trail.admittedBySignOn(v.r, v.City, *p)
+			}
 			v.Person = *p
 			return page(v)
+		}
+		if address, err := ParseAddress(v.SignedOn); err == nil {
+			g.trail.turnedAway(v.r, bySignOn, address, v.City)
 		}
 		data := g.newLoginPage(v)
 		data.Unsent = v.posted()
@@ -136,8 +142,9 @@ func (g *Gate) enter(v *visit) error {
 	case p != nil && !v.posted():
 		return v.show("enter", p.Address, nil)
 	case p != nil && g.opts.Folder.revoke(link, secret) == nil:
-		return g.admit(v, opens)
+		return g.admit(v, byLink, p.Address, opens)
 	}
+	g.trail.turnedAway(v.r, byLink, "", v.City)
 	return v.show("login", g.newLoginPage(v), errLink)
 }
 
@@ -166,11 +173,22 @@ func (g *Gate) join(v *visit) error {
 	if err == nil {
 		err = g.checkInvitation(v, code)
 	}
+	var first Person
+	if err == nil {
+		first, err = g.replaceStaff(v, address, code)
+	}
+	if errors.Is(err, errInvitation) {
+		g.trail.turnedAway(v.r, byInvitation, "", v.City) // Anybody can type any address.
+	}
 	if err != nil {
 		return v.show("join", typed, err)
 	}
-	var first Person
-	err = g.opts.Folder.edit(v.r.Context(), v.City, func(s *Staff) error {
+	return g.admit(v, byInvitation, address, pass{City: v.City, Person: first.ID})
+}
+
+// replaceStaff makes whoever has come with an invitation the city's only person.
+func (g *Gate) replaceStaff(v *visit, address, code string) (first Person, err error) {
+	err = g.trail.editPeople(v.r, v.City, address, func(s *Staff) error {
 		if s.Invitation == hashOf(code) {
 			return errInvitation
 		}
@@ -181,10 +199,7 @@ func (g *Gate) join(v *visit) error {
 		first = s.put(address, true)
 		return Folder(g.opts.Folder.home(v.City, address)).write(joining{Code: code}, invitationFile)
 	})
-	if err != nil {
-		return v.show("join", typed, err)
-	}
-	return g.admit(v, pass{City: v.City, Person: first.ID})
+	return first, err
 }
 
 func (g *Gate) checkInvitation(v *visit, code string) error {
@@ -201,7 +216,9 @@ func (g *Gate) checkInvitation(v *visit, code string) error {
 	invited, err := client.AskInvitation(v.r.Context(), node, code)
 	switch {
 	case err != nil, invited.State == client.InvitationOpen && invited.City == "": // That stands for any refusal.
-		g.opts.Logger.Warn("the node says nothing of an invitation", slog.String("city", v.City), slog.Any("err", err))
+		if g.trail.hasRoomFor(v.r) {
+			g.opts.Logger.Warn("the node says nothing of an invitation", slog.String("city", v.City), slog.Any("err", err))
+		}
 		return errNode
 	case invited.State != client.InvitationOpen, invited.City != v.City, g.opts.City == "" && !invited.Pilot && !invited.Shared:
 		return errInvitation

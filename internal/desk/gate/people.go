@@ -5,7 +5,6 @@ import (
 	"crypto/rand"
 	"errors"
 	"io/fs"
-	"log/slog"
 	"os"
 	"path/filepath"
 	"slices"
@@ -155,7 +154,7 @@ func (g *Gate) changePeople(v *visit, p *peoplePage) error {
 		return err
 	}
 	role, isNew := v.r.PostFormValue("role"), false
-	err = g.opts.Folder.edit(v.r.Context(), v.City, func(s *Staff) error {
+	err = g.trail.editPeople(v.r, v.City, v.Person.Address, func(s *Staff) error {
 		if now := s.find(v.Person.Address); now == nil || *now != v.Person { // Her form may have been slow.
 			return errColleague
 		}
@@ -178,7 +177,6 @@ func (g *Gate) changePeople(v *visit, p *peoplePage) error {
 	if err != nil {
 		return err
 	}
-	g.opts.Logger.Info("an officer has changed a city's people", slog.String("city", v.City), slog.String("by", v.Person.Address), slog.String("person", address), slog.String("role", role))
 	p.Typed, p.Done = "", v.Say("served.done")
 	if role != "officer" {
 		g.dismiss(v.City, address)

@@ -97,8 +97,9 @@ func (g *Gate) dismiss(city, address string) {
 	_ = os.RemoveAll(g.opts.Folder.path("cache", city, hashOf(address))) // It is only a cache.
 }
 
-// Sweep stops idle desks, and removes old links and erased texts.
+// Sweep stops idle desks, removes old links and erased texts, and completes the log of logins.
 func (g *Gate) Sweep(ctx context.Context) {
+	g.trail.sweep()
 	g.dropErased(ctx)
 	g.opts.Folder.dropExpired(g.opts.Now())
 	g.stopEach(func(p *process) bool { return p.requests == 0 && g.opts.Now().Sub(p.last) > idle })
@@ -107,6 +108,7 @@ func (g *Gate) Sweep(ctx context.Context) {
 // Close stops all desks, and waits for them.
 func (g *Gate) Close() {
 	g.stopEach(func(*process) bool { return true })
+	g.trail.sweep()
 	g.giveUpMails()
 	g.work.Wait()
 	g.sender.Close()

@@ -5,7 +5,9 @@ import (
 	"crypto/subtle"
 	"errors"
 	"io/fs"
+	"maps"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 )
@@ -48,8 +50,8 @@ func (g *Gate) identify(v *visit, city string) (*Person, error) {
 	return nil, nil
 }
 
-// admit gives the browser a login for all that a pass opens.
-func (g *Gate) admit(v *visit, p pass) error {
+// admit gives the browser a login for all that a person's pass opens, and logs the way by which she has come.
+func (g *Gate) admit(v *visit, way, address string, p pass) error {
 	name, to := v.City, "/"+v.City+"/"+p.Page
 	if p.ToCities {
 		to = "/"
@@ -69,6 +71,7 @@ func (g *Gate) admit(v *visit, p pass) error {
 		return err
 	}
 	v.setCookie(name, secret, loginLife)
+	g.trail.admitted(v.r, way, address, append([]string{p.City}, slices.Sorted(maps.Keys(p.Others))...)...)
 	return v.goTo(v.origin() + to)
 }
 

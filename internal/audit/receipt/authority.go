@@ -118,7 +118,11 @@ func (v *Verdict) final(note []byte, r *root.Root, t *Trust, registry *root.Fina
 	}
 	when := time.Unix(f.Time(), 0).UTC()
 	if r.IsPilot() {
-		v.untold(ClaimWitness, "%s runs everything in this pilot, and nobody independent has witnessed it", r.Terms.Registry.Operator)
+		operator := r.Terms.Registry.Operator
+		if name := r.OperatorName(); name != "" {
+			operator = name + " (" + operator + ")"
+		}
+		v.untold(ClaimWitness, "%s runs everything in this pilot, and nobody independent has witnessed it", operator)
 	} else {
 		v.Seen = when
 		v.StandingAt = time.Unix(registry.NewestAt(r.Terms.Quorum), 0).UTC()

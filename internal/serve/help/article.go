@@ -25,7 +25,8 @@ func (p Place) article(page *manual.Page) template.HTML {
 	var b strings.Builder
 	_ = html.New(html.WithExtensions(withTables)).Render(&b, page.Source, page.Tree) // A Builder does not fail.
 
-	return template.HTML(b.String()) //nolint:gosec // The renderer escapes text, and leaves out raw HTML.
+	markup := strings.ReplaceAll(b.String(), "<pre>", `<pre tabindex="0">`) // A wide one scrolls, also by the keyboard.
+	return template.HTML(markup) //nolint:gosec // The renderer escapes text, and leaves out raw HTML.
 }
 
 // prepare fits the links, pictures and tables below a node to the place.

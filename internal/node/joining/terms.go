@@ -1,7 +1,6 @@
 package joining
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -19,14 +18,8 @@ const dutiesLimit = 5 * time.Second
 // StatedTerms returns what a node's configuration says to a city that joins. A town of a pilot has
 // the pilot's licence and terms unless it has its own, as on its pages.
 func StatedTerms(cfg *config.Config, m config.Member) client.JoiningTerms {
-	own, _ := m.Look.Links() // The settings were checked when they were read.
-	terms := client.JoiningTerms{Licence: own.Licence, Operator: own.Terms, Language: m.Remind.Language}
-	if m.Folder != "" {
-		host := cfg.OperatorLinks()
-		terms.Licence = cmp.Or(terms.Licence, host.Licence)
-		terms.Operator = cmp.Or(terms.Operator, host.Terms)
-	}
-	return terms
+	links := cfg.LinksOf(m)
+	return client.JoiningTerms{Licence: links.Licence, Operator: links.Terms, Language: m.Remind.Language}
 }
 
 // Duties returns those with a period that a city takes on by joining now. It reads the book from the

@@ -83,9 +83,9 @@ func TestInheritedLinksStandUnderTheHostsName(t *testing.T) {
 	w.square()
 	host := look.Look{City: "jp-minato", Links: look.Links{Privacy: "https://host.example/p", Terms: "https://host.example/t"}}
 	serveAs(w, look.Look{City: town, Links: look.Links{Privacy: "https://town.example/p"}}.Inherit(host))
-	page := w.get(cameras, ok).says("This site: Kanaalstad Privacy statement Operator: ").lacks(host.Privacy)
-	if !strings.Contains(page.Body.String(), host.Terms) {
-		t.Error("the page lacks the host's terms")
+	page := w.get(cameras, ok).says("This site: Kanaalstad Privacy statement Operator: ").Body.String()
+	if !strings.Contains(page, host.Terms) || strings.Contains(page, host.Privacy) {
+		t.Error("want the host's terms, and not its privacy statement")
 	}
 }
 

@@ -29,7 +29,7 @@ func TestReadersOfAPilotSaySo(t *testing.T) {
 	}
 	receipt := w.in("site/api/v1/receipts/" + owner + "/0.receipt")
 	w.do("verify", receipt).exit(t, 0, "?   witness")
-	w.do("receipt", "renew", receipt).exit(t, 0, "Final: xx-secretariat runs everything")
+	w.do("receipt", "renew", receipt).exit(t, 0, "Final: City of secretariat (xx-secretariat) runs everything")
 	w.do("audit").exit(t, 0, "verify, but "+words)
 	for _, args := range [][]string{
 		{"verify", receipt}, {"verify", w.in("dossier.html")}, {"audit"}, {"watch", "--once"}, {"alliance", "status"},

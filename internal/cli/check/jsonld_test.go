@@ -20,7 +20,7 @@ func exportedGraph(t *testing.T) []byte {
 	t.Helper()
 	var out bytes.Buffer
 	city := index.City{ID: "nl-kanaalstad", Name: "Kanaalstad", Origin: "kanaalstad.example/log"}
-	g := &graph{w: &out, cities: []index.City{city}, datasets: map[string][]thing{}}
+	g := &graph{w: &out, licencesOf: noLicences, cities: []index.City{city}, datasets: map[string][]thing{}}
 	inDutch := strings.NewReplacer("<", `{"texts":[{"lang":"nl","value":"`, ">", `"}]}`)
 	for subject, body := range map[string]string{
 		"use/1": `{"data_use":{"name":<Beelden>,"summary":<Van het plein>}}`,

@@ -73,27 +73,29 @@ func reportTask(ctx context.Context, v *visit, view *index.View, city index.City
 	t := task{When: line.Date, Title: line.Title, Action: link{v.Say("reports.desk.read"), v.Public(line.Path)}}
 	if r.IsWithdrawn {
 		t.Action.Text = v.Say("desk.action.read")
-		return t, nil
 	}
 	body := line.Record.Body
-	if text := cmp.Or(body.GetNotice().GetText(), body.GetAssessment().GetPublicSummary(), body.GetReason()); text != nil {
+	if text := cmp.Or(body.GetNotice().GetText(), body.GetAssessment().GetPublicSummary(), body.GetReason()); text != nil && !r.IsWithdrawn {
 		t.About = v.Quote(words.Shorten(v.Language.Own(text), quotedChars))
 	}
 	var why []words.Phrase
 	if line.Details != nil {
 		why = append(why, v.Sentence(words.Join(" · ", line.Details...)))
 	}
-	t.Why = words.Join(" ", slices.Concat(why, sayMatches(v.Language, r.Matches))...)
+	t.Why = words.Join(" ", slices.Concat(why, sayMatches(v.Language, r))...)
 	return t, nil
 }
 
 // sayMatches says which of the city's systems a report concerns, and why.
-func sayMatches(l *words.Language, matches []index.Match) (out []words.Phrase) {
-	for _, m := range matches {
+func sayMatches(l *words.Language, r index.ReportFor) (out []words.Phrase) {
+	for _, m := range r.Matches {
 		id := "reports.match.description"
-		if m.SameName && m.SameDescription {
+		switch {
+		case r.IsWithdrawn:
+			id = "reports.match.withdrawn"
+		case m.SameName && m.SameDescription:
 			id = "reports.match.both"
-		} else if m.SameName {
+		case m.SameName:
 			id = "reports.match.name"
 		}
 		said := l.Say(id, "name", words.Own(cmp.Or(m.Name, m.Key), m.Language))

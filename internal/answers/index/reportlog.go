@@ -63,6 +63,7 @@ func readReports(ctx context.Context, v *View, city string) (out []*Report) {
 			continue
 		}
 		r.Index = uint64(r.ID % perCity) //nolint:gosec // An id is never negative.
+		r.SignedAt = r.readSignedAt(ctx, v)
 		r.About = readReported(ctx, v, systems)
 		r.IsFresh = v.Day <= dayOf(r.LoggedAt.AddDate(0, 0, freshDays).Unix()) && !isOverAYearBefore(knownSince, r.LoggedAt)
 		if len(r.About) > 0 {
@@ -114,6 +115,24 @@ func (r *Report) readWithdrawal(ctx context.Context, v *View, record string) (is
 		r.IsWithdrawn = true
 	}
 	return isErased
+}
+
+// readSignedAt returns SignedAt. A city's clock that is ahead can't date a report in the future.
+func (r *Report) readSignedAt(ctx context.Context, v *View) time.Time {
+	id, at := r.firstID, r.LoggedAt
+	if r.IsWithdrawn {
+		id = r.ID
+	}
+	for scan := range v.rows(ctx, "SELECT envelope, logged_at FROM statement CROSS JOIN record_revision USING (id) WHERE id = ?", id) {
+		var entry string
+		var loggedAt int64
+		scan(&entry, &loggedAt)
+		at = time.Unix(loggedAt, 0).UTC()
+		if s, err := declaration.ParseSigned([]byte(entry)); err == nil && s.Statement.DeclaredAt.Before(at) {
+			at = s.Statement.DeclaredAt
+		}
+	}
+	return at
 }
 
 // systemsNamedBy returns the keys of the systems that a notice or an assessment is about. It does
@@ -170,28 +189,38 @@ func readReported(ctx context.Context, v *View, keys []string) (out []ReportedSy
 }
 
 // markRepeats finds, among one log's reports in their order, the suspensions that the city has just
-// reported in the other form. The desk offers to change the status after a notice, and the other
-// cities should not get two mails for that.
+// reported in the other form. The desk offers to change the status after a notice, and other cities
+// should hear of the two as one. A system's report is repeated only once, so its next suspension is news.
 func markRepeats(reports []*Report) {
 	type said struct {
 		system string
 		kind   ReportKind
 	}
 	otherForm := map[ReportKind]ReportKind{ReportedSuspension: StatusSuspended, StatusSuspended: ReportedSuspension}
-	lastAt := map[said]time.Time{}
+	unrepeated := map[said]*Report{}
 	for _, r := range reports {
 		other, isSuspension := otherForm[r.Kind]
 		if !isSuspension {
 			continue
 		}
-		r.repeats = true
+		r.isRepeat = true
 		for _, s := range r.About {
-			if lastAt[said{s.Key, other}].Before(r.LoggedAt.AddDate(0, 0, -repeatDays)) {
-				r.repeats = false
+			first := unrepeated[said{s.Key, other}]
+			if first == nil || first.LoggedAt.Before(r.LoggedAt.AddDate(0, 0, -repeatDays)) {
+				r.isRepeat = false
 			}
-			if !r.IsWithdrawn {
-				lastAt[said{s.Key, r.Kind}] = r.LoggedAt
+		}
+		if r.IsWithdrawn {
+			continue
+		}
+		for _, s := range r.About {
+			if !r.isRepeat {
+				unrepeated[said{s.Key, r.Kind}] = r
+				continue
 			}
+			first := unrepeated[said{s.Key, other}]
+			first.Repeats = append(first.Repeats, r)
+			delete(unrepeated, said{s.Key, other})
 		}
 	}
 }

@@ -32,13 +32,18 @@ type Report struct {
 	ID       int64
 	Index    uint64    // of that revision, in the city's log
 	LoggedAt time.Time // when it was first logged
+	// SignedAt is when the city signed it first, or signed its withdrawal. Unlike LoggedAt, it does not
+	// move when the entry is anchored. It is the city's own word, so no deadline may rest on it.
+	SignedAt time.Time
 	About    []ReportedSystem
+	// Repeats say the same suspension in the other form. Only ReportsBy returns them as reports too.
+	Repeats []*Report
 
 	IsWithdrawn bool
 	IsFresh     bool // on the view's day
 
-	firstID int64 // of the revision that was logged at LoggedAt
-	repeats bool  // see markRepeats
+	firstID  int64 // of the revision that was logged at LoggedAt
+	isRepeat bool  // see markRepeats
 }
 
 // ReportedSystem is a system that a report is about, as its newest revision has it.
@@ -66,7 +71,7 @@ func allReports(ctx context.Context, v *View) *reportSet {
 		members, _ := v.CitiesByID(ctx) // The view keeps its error.
 		size := 0
 		for _, r := range perLog(ctx, v, "reports", func(ctx context.Context, city string) []*Report { return readReports(ctx, v, city) }) {
-			if !members[r.City].IsAsked() {
+			if r.isRepeat || !members[r.City].IsAsked() {
 				continue
 			}
 			set.hasFresh = set.hasFresh || r.IsFresh
@@ -160,9 +165,6 @@ func markCauses(reports []ReportFor) {
 	type cityDay struct{ city, day string }
 	counts := map[cityDay]int{}
 	for i, r := range slices.Backward(reports) {
-		if r.repeats {
-			continue
-		}
 		key := cityDay{r.City, dayOf(r.LoggedAt.Unix())}
 		counts[key]++
 		reports[i].IsCause = counts[key] <= causesInADay && !r.IsWithdrawn

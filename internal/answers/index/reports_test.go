@@ -90,10 +90,21 @@ func TestWhatCountsAsAReport(t *testing.T) {
 			}
 		}, "dep/1@5 STATUS*, dep/1@2 STATUS*"},
 		"a system that begins as suspended is none": {func(w *world) { w.publish("dep/2", permitwren("SUSPENDED")) }, ""},
-		"the status after a notice causes no second mail": {func(w *world) {
+		"a notice and the status after it are one": {func(w *world) {
 			w.publish("not/1", noticeAbout("SUSPENSION", "dep/1"))
 			w.amend("dep/1", permitwren("SUSPENDED"))
-		}, "dep/1@2 STATUS, not/1 SUSPENSION*"},
+		}, "not/1 SUSPENSION*"},
+		"a status and the notice after it are one": {func(w *world) {
+			w.amend("dep/1", permitwren("SUSPENDED"))
+			w.publish("not/1", noticeAbout("SUSPENSION", "dep/1"))
+		}, "dep/1@2 STATUS*"},
+		"a second suspension in that week is another": {func(w *world) {
+			for _, notice := range []string{"not/1", "not/2"} {
+				w.publish(notice, noticeAbout("SUSPENSION", "dep/1"))
+				w.amend("dep/1", permitwren("SUSPENDED"))
+				w.amend("dep/1", permitwren("IN_USE"))
+			}
+		}, "not/2 SUSPENSION*, not/1 SUSPENSION*"},
 		"only a completed assessment that warns is one": {func(w *world) {
 			w.publish("asm/1", assessmentWith("COMPLETED", highRisk))
 			w.publish("asm/2", assessmentWith("COMPLETED", `"recommendation":"RECOMMENDATION_DO_NOT_CONTINUE"`))

@@ -50,6 +50,8 @@ func ReportLineOf(ctx context.Context, view *index.View, l *words.Language, city
 	if report.IsWithdrawn {
 		line.Title = l.Say("reports.line.withdrawn", "city", city)
 		line.Date = words.Plain(l.Date(r.KnownOn))
+		// Without this, a reader takes the line above for the report that was withdrawn.
+		line.Details = []words.Phrase{l.Say("reports.withdrawn.which", "date", l.Date(report.LoggedAt.Format(time.DateOnly)))}
 		return line, nil
 	}
 	line.Title = l.Say(reportMessage(report.Kind), "city", city)
@@ -64,13 +66,22 @@ func ReportLineOf(ctx context.Context, view *index.View, l *words.Language, city
 	}
 	if report.Kind == index.StatusSuspended {
 		line.Revision = strconv.Itoa(int(r.Revision))
-		if status := report.About[0].Status; status != "SUSPENDED" && status != "" {
-			line.Details = append(line.Details, l.Say("reports.now", "status", l.EnumName("STATUS_"+status)))
-		} else if isAnnounced(r, view.Day) {
-			line.Title = l.Say("reports.line.announced", "city", city, "date", l.Date(r.EffectiveOn))
-		}
+	}
+	if status := laterStatus(report); status != "" {
+		line.Details = append(line.Details, l.Say("reports.now", "status", l.EnumName("STATUS_"+status)))
+	} else if report.Kind == index.StatusSuspended && isAnnounced(r, view.Day) {
+		line.Title = l.Say("reports.line.announced", "city", city, "date", l.Date(r.EffectiveOn))
 	}
 	return line, nil
+}
+
+// laterStatus returns the status that a report's one system has got after its status was suspended, or "".
+func laterStatus(report *index.Report) string {
+	wasSuspended := report.Kind == index.StatusSuspended || report.Repeats != nil
+	if !wasSuspended || len(report.About) > 1 || report.About[0].Status == "SUSPENDED" {
+		return ""
+	}
+	return report.About[0].Status
 }
 
 // isAnnounced reports whether a revision takes effect after the day that follows day. That one has

@@ -82,17 +82,13 @@ func sharedReportOf(ctx context.Context, rd *describe.Reader, r *index.Report) (
 }
 
 // reportEntry returns a line as an entry of the feed. A feed reader shows it again when the report
-// is withdrawn, and not when it is corrected.
+// is withdrawn, and not when it is corrected or anchored.
 func reportEntry(rd *describe.Reader, r *index.Report, line sharedReport) listing.Item {
 	details := rd.Sentence(words.Join(" · ", append([]words.Phrase{line.Date}, line.Details...)...))
-	entry := listing.Item{
+	return listing.Item{
 		ID:      fmt.Sprintln("report", r.Key, r.IsWithdrawn),
 		Link:    words.Link{Text: rd.Sentence(line.Title), Href: line.Read.Href},
 		Summary: words.Join(" ", details, rd.Say("reports.lede")),
-		Updated: r.LoggedAt,
+		Updated: r.SignedAt,
 	}
-	if r.IsWithdrawn {
-		entry.Updated = line.Record.KnownAt
-	}
-	return entry
 }

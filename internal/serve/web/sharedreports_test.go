@@ -3,7 +3,9 @@ package web
 import (
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
@@ -48,7 +50,7 @@ func TestASharedPageSaysWhoseReportItIsAndQuotesNothing(t *testing.T) {
 	}
 	w.say(town+"/not/2", declaration.Withdraw, incident)
 	w.endDay()
-	w.get(page, ok).says("has withdrawn a report.").lacks("incident", "Data was exposed")
+	w.get(page, ok).says("has withdrawn a report.", "The withdrawn report of", "is no longer shown here").lacks("incident", "Data was exposed")
 	if ids()[0] == reported[0] {
 		t.Error("a withdrawal is not new to a feed reader")
 	}
@@ -71,5 +73,33 @@ func TestARecordSaysThatANoticeHasSuspendedIt(t *testing.T) {
 	w.get(record, ok).lacks("still says")
 	status(declaration.Amend, "IN_USE")
 	w.get(record, ok).lacks("has suspended this")
-	w.get("/en/shared/permitwren", ok).says("suspended its own system.", "Status now: in use")
+	w.get("/en/shared/permitwren", ok).says("suspended its own system.", "Status now: in use").lacks("Earlier reports")
+}
+
+func TestASuspensionsEntryInTheFeedNeverChanges(t *testing.T) {
+	w := newWorld(t)
+	const permitwren = `deployment {name {texts {lang: "en" value: "Permitwren"}}`
+	w.say("jp-minato/dep/1", declaration.Publish, permitwren+"}")
+	w.say(town+"/dep/1", declaration.Publish, permitwren+"}")
+	w.endDay()
+	entry := func() string {
+		pattern := regexp.MustCompile(`<id>[^<]+</id><title>[^<]+suspended[^<]+</title><updated>[^<]+`)
+		return strings.Join(pattern.FindAllString(w.get("/en/shared/permitwren.atom", ok).Body.String(), -1), "\n")
+	}
+	at := w.say(town+"/not/1", declaration.Publish, `notice {type: NOTICE_TYPE_SUSPENSION about: "dep/1"}`)
+	signed, err := declaration.ParseSigned(w.Logs[town].Entries[at])
+	if err != nil {
+		t.Fatal(err)
+	}
+	signedAt := signed.Statement.DeclaredAt.Format(time.RFC3339)
+	w.endDay() // The anchor comes later than the signature.
+	first := entry()
+	if !strings.HasSuffix(first, signedAt) {
+		t.Errorf("the entry is %q, want the time of the signature, %s", first, signedAt)
+	}
+	w.say(town+"/dep/1", declaration.Amend, permitwren+" status: STATUS_SUSPENDED}")
+	w.endDay()
+	if got := entry(); got != first {
+		t.Errorf("after the change of status the entry is %q, want %q", got, first)
+	}
 }

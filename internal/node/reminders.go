@@ -78,6 +78,8 @@ type reminder struct {
 	marks  []rulebook.Mark
 
 	reports reportNews
+
+	hasDuties, hasReports bool // among the lines
 }
 
 // how leads to the city's served desk, if it uses one, and announces the link to its public page.
@@ -87,10 +89,17 @@ func (r *reminder) how() string {
 		m := r.alliance.Roster().Member(r.cfg.City)
 		served = m != nil && m.IsServed()
 	}
-	if !served {
-		return r.l.Text("remind.how")
+	var where string
+	if r.hasReports {
+		where = r.l.Text("reports.mail.where", "page", r.l.Text("desk.home")) + "\n\n"
 	}
-	return r.l.Text("served.open") + "\n" + r.whole.Desks + "/" + r.cfg.City + "/" + r.page + "\n\n" + r.l.Text("served.public")
+	switch {
+	case served:
+		return where + r.l.Text("served.open") + "\n" + r.whole.Desks + "/" + r.cfg.City + "/" + r.page + "\n\n" + r.l.Text("served.public")
+	case r.hasDuties:
+		return where + r.l.Text("remind.how")
+	}
+	return where + r.l.Text("served.public")
 }
 
 func (r *reminder) line(id string, args ...any) { r.Text += "- " + r.l.Text(id, args...) + "\n" }

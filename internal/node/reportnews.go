@@ -25,14 +25,16 @@ type reportNews struct {
 }
 
 // addReports tells of other cities' fresh reports about systems like this city's. It names no other
-// city, system or supplier, because a mail can't be erased.
+// city, system or supplier, because a mail can't be erased. It must come after the lines of all duties.
 func (r *reminder) addReports(ctx context.Context) error {
+	r.hasDuties, r.hasReports = r.Text != "", false
 	isSettled, err := r.reports.update(ctx, r.index, r.cfg.City, r.today())
 	if err != nil || !isSettled {
 		return err
 	}
 	r.Causes = append(r.Causes, r.reports.causes...)
 	r.Muted = r.reports.muted
+	r.hasReports = len(r.reports.systems) > 0
 	const few = 5
 	if systems := r.reports.systems; len(systems) > few {
 		r.line("reports.mail", "records", strings.Join(systems[:few], ", ")+", …")
@@ -73,6 +75,9 @@ func (n *reportNews) take(reports []index.ReportFor) {
 			n.causes = append(n.causes, r.Key)
 		} else {
 			n.muted = append(n.muted, r.Key) // It would move up, and be mailed, if an earlier one were erased.
+		}
+		for _, repeat := range r.Repeats { // It would be mailed if r were withdrawn or erased.
+			n.muted = append(n.muted, repeat.Key)
 		}
 		for _, m := range r.Matches {
 			subject := strings.TrimPrefix(m.Key, m.City+"/")

@@ -42,7 +42,7 @@ func TestOneTownsReportReachesTheOthers(t *testing.T) {
 	desk, _ := c.openDesk("nl-town-1")
 	awaitPage(t, desk+"/drafts/leak/check", "2 other cities list a system like this one, and will see your report")
 	awaitPage(t, desk+"/drafts/vague/check", "You have named no system, so no other city is told")
-	awaitPage(t, desk+"/drafts/pause/check", `/change/dep/2">Change the status of`)
+	awaitPage(t, desk+"/drafts/pause/check", `/change-dep-2/suspend">Change the status of`)
 	c.run("nl-town-1", "publish", "leak.yaml", "pause.yaml", "--yes", "--final")
 
 	desk, _ = c.openDesk("nl-town-2")
@@ -53,11 +53,15 @@ func TestOneTownsReportReachesTheOthers(t *testing.T) {
 	noError(t, config.Edit(c.config, map[string]any{"alerts.mail.server": mail.Address}))
 	c.restart()
 	for range 2 {
-		got := mail.Next(t, "Another city has reported a problem with a system like yours (dep/2, dep/1).")
+		got := mail.Next(t, "Another city has reported a problem with a system like yours (dep/2, dep/1).", "are on “My desk”")
 		for _, secret := range []string{"Town 1", "nl-town-1", "Meters", "Oak", "Applicants"} {
 			if strings.Contains(got, secret) {
 				t.Errorf("the mail names %q:\n%s", secret, got)
 			}
 		}
 	}
+
+	reporter.write("undo.yaml", "withdraw: not/1\nreason: It was a false alarm.\n")
+	c.run("nl-town-1", "publish", "undo.yaml", "--yes", "--final")
+	awaitPage(t, desk+"/", `(?s)has withdrawn a report.*The withdrawn report of.*It was about a system like your`)
 }

@@ -226,6 +226,9 @@ func (f *file) IsSaved() bool { return f.content != nil }
 // overview lists what a published record says, with a link to change each answer.
 func (f *file) overview() error {
 	p := f.newCheckPage()
+	if f.Completes() && !f.IsSaved() { // She has changed nothing, and the only effect would be a new date.
+		p.Effects = nil
+	}
 	for _, page := range f.Batch.Pages() {
 		if page.ID != interview.Why {
 			p.Sections = append(p.Sections, f.section(page))

@@ -9,6 +9,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -121,8 +122,36 @@ func statusTasks(v *visit, city *interview.City, notice *declarationv1.Body) (ou
 		out = append(out, task{
 			Title:  v.Say("reports.status", "name", words.Shorten(city.Name(r.Body, v.Language), words.NameChars)),
 			About:  v.Say("reports.status.text"),
-			Action: link{v.Say("desk.action.change"), v.Link("/change/" + subject)},
+			Action: link{v.Say("desk.action.change"), v.changeLink(subject) + "/suspend"},
 		})
 	}
 	return out
+}
+
+// askWhySuspended shows the change that statusTasks offers, and asks for its reason. Nothing is saved
+// until she sends that page. If she has already begun to change the record, the status joins that change.
+func askWhySuspended(v *visit) error {
+	if !changeName.MatchString(v.R.PathValue("name")) {
+		return frame.ErrNotFound
+	}
+	return v.editing(func(f *file) error {
+		switch body := f.Batch.Drafts[0].Body; {
+		case !f.Stands():
+			return v.GoTo(f.Link(""))
+		case body.GetDeployment() != nil:
+			body.GetDeployment().Status = declarationv1.Status_STATUS_SUSPENDED.Enum()
+		case body.GetService() != nil:
+			body.GetService().Status = declarationv1.Status_STATUS_SUSPENDED.Enum()
+		default:
+			return frame.ErrNotFound
+		}
+		if !f.IsSaved() {
+			f.Batch.StayImported()
+		}
+		why := f.Batch.Page(interview.Why)
+		if why == nil || len(f.Batch.Signed()) == 0 { // The record is being completed, or is suspended already.
+			return v.GoTo(f.Link(""))
+		}
+		return f.ask(why, f.Link("/suspend"))
+	})
 }

@@ -81,6 +81,7 @@ func routes() map[string]route {
 		"/drafts/{name}/workbook/{id}":      {everyone, (*visit).returnedWorkbook},
 		"POST /drafts/{name}/discard":       {everyone, (*visit).discard},
 		"POST /drafts/{name}/withdraw":      {everyone, (*visit).withdraw},
+		"/drafts/{name}/suspend":            {everyone, askWhySuspended},
 		"/drafts/{name}/withhold":           {everyone, (*visit).withhold},
 		"/reveal/{kind}/{number}":           {officers, (*visit).reveal},
 		"/erase/{kind}/{number}":            {officers, (*visit).erase},

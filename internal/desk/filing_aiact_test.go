@@ -31,11 +31,11 @@ func TestOfficerCallsOneSystemHighRisk(t *testing.T) {
 	o := startDesk(t, false)
 	o.ask("publish", write(t, o.dir, "two.yaml", []byte(unclassed("Ranker")+"---\n"+unclassed("Sorter"))), "--key", o.key, "--yes").exit(t, 0)
 
-	b := o.visit("filings/eu-ai-act").shows("Entries: 0. Still open: 2.").lacks(say("filing.shared"))
+	b := o.visit("filings/eu-ai-act").shows("Entries: 0. Still open: 0.", "whether they belong here: 2.").lacks(say("filing.shared"))
 	b.inSection("Ranker").fill(say("desk.q.legal_class"), "high_risk_ai")
 	b.press("Save the answers").shows("igh-risk under the EU AI Act").sign()
 
-	b = o.visit("filings/eu-ai-act").shows("Entries: 1.", "Frequency of use: not said; no record has a field", say("filing.assess"))
+	b = o.visit("filings/eu-ai-act").shows("Entries: 1.", "whether they belong here: 1.", "Frequency of use: not said; no record has a field", say("filing.assess"))
 	b.fill("C2 Person", officersName).press("Save the answers").press("Open the page").shows(officersName, "Orders the repairs", "Sorter · left out")
 	o.filed("eu-ai-act").exit(t, 0, "rows: 1", "fill it in by hand", "deployment.legal_class of dep/2")
 	o.ask("search", "--where", "legal_class=high_risk_ai").exit(t, 0, "Ranker")

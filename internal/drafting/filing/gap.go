@@ -83,6 +83,20 @@ func (g *Gap) Line(l *words.Language) string {
 	return line
 }
 
+// CountUndecided returns how many of the gaps are records that the filing leaves out, because they do
+// not say whether they belong in it.
+func (f *Filing) CountUndecided() (n int) {
+	for _, g := range f.Gaps {
+		if g.Reason == Undecided {
+			n++
+		}
+	}
+	return n
+}
+
+// CountOpen returns how many of the gaps are in what the filing has.
+func (f *Filing) CountOpen() int { return len(f.Gaps) - f.CountUndecided() }
+
 type gapKey struct {
 	record *Record
 	item   *Item

@@ -97,7 +97,11 @@ func NewChange(rd *Reader, c index.Change) *Change {
 	if r.ByReading {
 		out.Read = out.Day
 	}
-	out.Brief = rd.Say("pages.changed."+out.Effect, "topic", strings.ToLower(FacetValue(rd, "field", c.Topic).String()))
+	topic := FacetValue(rd, "field", c.Topic)
+	if c.Field == "deployment.legal_class" { // Its topic is "assessment", but a city states the class without one.
+		topic = rd.Say("legal_class.fact")
+	}
+	out.Brief = rd.Say("pages.changed."+out.Effect, "topic", strings.ToLower(topic.String()))
 	if len([]rune(out.Text.String())) <= words.BriefChars || out.Copied {
 		out.Brief = out.Text
 	}

@@ -3,6 +3,8 @@ package web
 import (
 	"net/http"
 	"testing"
+
+	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 func TestTheLegalClassIsTheCitysOwnWord(t *testing.T) {
@@ -18,4 +20,14 @@ func TestTheLegalClassIsTheCitysOwnWord(t *testing.T) {
 		w.get("/records"+format+"?legal_class=other", ok).lacks("Ranker", "Sorter")
 	}
 	w.get("/records?legal_class=high", http.StatusBadRequest).says("HIGH_RISK_AI")
+}
+
+func TestAChangeOfTheLegalClassIsNotCalledAnAssessment(t *testing.T) {
+	w := newWorld(t)
+	ranker := `deployment {name ` + english("Ranker of the applications for benefits") + ` type: DEPLOYMENT_TYPE_ALGORITHM_OR_AI`
+	w.say(town+"/dep/1", declaration.Publish, ranker+"}")
+	w.endDay()
+	w.say(town+"/dep/1", declaration.Amend, ranker+" legal_class: LEGAL_CLASS_HIGH_RISK_AI}")
+	w.endDay()
+	w.get("/nl/records/"+town+"/dep/1", ok).says("Neutrale wijziging (juridische klasse)").lacks("(beoordeling)")
 }

@@ -30,7 +30,7 @@ import (
 var mayOpen = map[string]string{
 	"nobody":   `/close /try /admit /checks /checks/{city} /scores /late /late/{city} /letters /policies /round /round/remind/{year}/{city} /round/report/{year}`,
 	"officers": `/start /complaints /waiting /lost /files /people /erasures /stoplist /reveal/{kind}/{number} /erase/{kind}/{number}`,
-	"all": `/ /{$} /records /language/{tag} /undeclared /from /report/{year} /bring /filings /filings/{kind} /columns /columns/places /complete
+	"all": `/ /{$} /records /language/{tag} /undeclared /from /report/{year} /bring /filings /filings/{kind} /columns /columns/places /columns/rows /complete
 		/update /new/{case} /change/{kind}/{number} /findings /findings/{city}/fin/{number} /drafts/{name} /drafts/{name}/ask/{page}
 		/drafts/{name}/table /drafts/{name}/check /drafts/{name}/places /drafts/{name}/done /drafts/{name}/file /drafts/{name}/workbook
 		/drafts/{name}/workbook/{id} /drafts/{name}/discard /drafts/{name}/withdraw /drafts/{name}/withhold /drafts/{name}/imported /drafts/{name}/suspend
@@ -74,7 +74,7 @@ func (g *servedOffice) isTrue(t *testing.T) {
 func (g *servedOffice) publishes(t *testing.T) {
 	const table = "council-article-30.xlsx"
 	b := g.officer.by(t).visit(dorp+"bring").attach(say("desk.upload"), table, string(read(t, "testdata/"+table)))
-	b.press("Continue").press("Continue").press("Continue").typePassphrase(passphrase).sign()
+	b.press("Continue").press("Continue").typePassphrase(passphrase).sign()
 	if !bytes.Contains(read(t, g.dir+"/cities/nl-dorp/workspace/council-article-30.receipt"), []byte(`"Town nl-dorp"`)) {
 		t.Error("the accountable body lacks the name under which the city joined")
 	}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/drafting/update"
@@ -21,6 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/stoplist"
 )
 
@@ -212,9 +214,24 @@ func (u *updating) plan(ctx context.Context, a *app.App, im *importing) (*tables
 	case errors.Is(err, update.ErrUndivided):
 		return nil, app.Usage(err, "put the column back, or give its new header that meaning in a mapping; nothing was published")
 	case err != nil && history.attachmentErr == nil && city.Err() == nil:
-		return nil, app.Usage(err, im.readingHint())
+		return nil, app.Usage(err, im.readingHint()+im.listsHint(city.Records))
 	}
 	return result, cmp.Or(err, city.Err())
+}
+
+// listsHint names the published lists for a script that has given no nickname, or returns "".
+func (im *importing) listsHint(records []publication.Published) string {
+	var lists []string
+	for _, r := range records {
+		isImportedList := r.Body.GetSourceId() == importer.Table+":"+r.Body.GetNickname() && r.Body.GetDeployment() != nil
+		if isImportedList && r.Stands() && len(lists) < term.MaxItems {
+			lists = append(lists, r.Body.GetNickname())
+		}
+	}
+	if lists == nil || !im.IsList() || im.as != "" {
+		return ""
+	}
+	return ". The city's published lists have the nicknames " + strings.Join(lists, ", ")
 }
 
 // watchedHistory notes that the node has failed to give an attachment, which is no fault of the table.

@@ -23,6 +23,8 @@ type Log struct {
 	// Defaults are the texts that an import takes from the workspace, such as the city's name.
 	Defaults []string
 	Language string
+	// IsOverlapped says that the table is a list which has most places of the file, under another nickname.
+	IsOverlapped bool
 }
 
 // Item is a published system, data use or place.

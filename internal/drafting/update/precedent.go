@@ -1,6 +1,7 @@
 package update
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -33,6 +34,9 @@ func (r *Result) Precedents() ([]*precedent.Log, error) {
 			if p.candidate == nil || p.record.Body == nil || p.why == Untold {
 				continue
 			}
+			log.IsOverlapped = slices.ContainsFunc(r.Notes, func(n Note) bool {
+				return n.Why == Overlaps && n.Key == p.record.Key() && 2*n.Places > len(c.in.Table.Rows)
+			})
 			if err := addPrecedent(log, c, p); err != nil {
 				return nil, err
 			}
@@ -117,11 +121,19 @@ func samplePlaces(c *comparison, p *pair, list precedent.Item, sites []*declarat
 			rowWithKey[s.key] = s.place.Row
 		}
 	}
+	rowWhere := map[string]int{}
+	if c.Known == 0 { // No row has a place of this list, but some may stand where one does.
+		for _, other := range c.pairs {
+			for _, s := range other.new {
+				rowWhere[where(s.site)] = s.place.Row
+			}
+		}
+	}
 	items := make([]precedent.Item, len(sample))
 	for i, site := range sample {
 		items[i] = list
 		items[i].Site, items[i].Details = site, details.At(site)
-		items[i].Row = rowAt[i*step]
+		items[i].Row = cmp.Or(rowAt[i*step], rowWhere[where(blind(site))])
 		if items[i].Row == 0 && p.keys != nil {
 			items[i].Row = rowWithKey[p.keys[i*step]]
 		}

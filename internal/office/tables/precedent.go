@@ -51,7 +51,7 @@ func (s *Sheet) agreeWithLog(city City, p *Plan) (*Plan, error) {
 	}
 	for _, log := range logs {
 		verdict := precedent.Judge(s.In.Table, s.In.Mapping, log, open)
-		if p.Known == 0 && !slices.ContainsFunc(verdict.Found, namesRows) {
+		if p.Known == 0 && !log.IsOverlapped && !slices.ContainsFunc(verdict.Found, namesRows) {
 			continue // The guess has read the names rightly, so this is another table.
 		}
 		corrected, err := s.follow(city, verdict)

@@ -266,3 +266,17 @@ func TestAChangedDetailIsAChangedRow(t *testing.T) {
 		t.Errorf("the rows %+v have changed, and %d have not", plan.Rows, plan.Unchanged)
 	}
 }
+
+func TestAWrongNicknamePublishesNoPrivateColumn(t *testing.T) {
+	const cameras = "Location,Address,Latitude,Longitude\nMarket,Keyholder Close,53.41,-2.31\nStation,Warden Way,53.42,-2.32\n"
+	for _, label := range []string{"site.label", "unused"} {
+		c := newCity(t)
+		chosen := "columns: {Location: " + label + ", Address: unused, Latitude: site.latitude, Longitude: site.longitude}"
+		c.update(openSheet(t, t.TempDir(), "cameras", []byte(cameras), chosen))
+		s := openSheet(t, t.TempDir(), "cctv", []byte(cameras+"Quay,Porter Row,53.43,-2.33\n"), "")
+		s.Options.IsAsGiven = true
+		if c.update(s); !c.has("534300000") || c.has("Keyholder") || c.has("Porter") || c.has("Quay") != (label != "unused") {
+			t.Errorf("with Location as %s, a list under another nickname gives:\n%s", label, c.signed.String())
+		}
+	}
+}

@@ -129,6 +129,9 @@ func sayStopped(v *visit, p office.Result) words.Phrase {
 	return v.Say("stop.found", "words", words.Own(p.Value, ""), "where", words.Own(p.Field, "en"))
 }
 
+// HasErased reports whether the drafts have erased words, which she must take out or allow before she signs.
+func (p *checkPage) HasErased() bool { return p.erased != nil }
+
 // findErased warns of the erased words that the folder's copy of the stop list knows, before the key
 // is opened. Signing also asks the node, and reads the attached files.
 func findErased(p *checkPage, rowOf []int) {

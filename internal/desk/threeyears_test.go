@@ -275,7 +275,9 @@ func (y *years) erase(resident string) {
 	before := row.text
 	row.text += " of " + []string{resident, strings.ToUpper(resident)}[y.IntN(2)]
 	y.move()
-	y.job()
+	if said := strings.Join(strings.Fields(y.job().out), " "); !strings.Contains(said, "has words that were erased") {
+		y.t.Errorf("the job does not name the row with %s", resident)
+	}
 	y.check()
 	row.text = before
 }

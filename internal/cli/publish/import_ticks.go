@@ -121,13 +121,16 @@ func printUnconfirmed(a *app.App, all []update.Row) {
 		if len(rows) == 0 {
 			continue
 		}
-		advice := "To publish one, give --confirm KEY; for all, --confirm all"
-		if kind.doubt == update.MayBePrivate {
-			advice = "Take such a row out of the file, and give --confirm KEY for each other"
+		advice := "If one may be public, give --confirm KEY"
+		if kind.doubt == update.Unticked { // The other rows may be secret, so nothing leads her to a yes for all.
+			advice = "To publish one, give --confirm KEY; for all, --confirm all"
 		}
 		a.Say("%s", term.Hang("", fmt.Sprintf("Not published, because %s. %s (%d):", kind.why, advice, len(rows)), a.Width()))
 		for _, r := range rows {
 			text := lineOf(r.Sheet, r.Line) + nameOfRow(r)
+			if r.IsList {
+				text = "the whole list " + nameOfRow(r)
+			}
 			if r.Doubt == update.Odd { // The cell is private, and a script's output may not be.
 				text += ", in the column " + quoted(r.Rare[0].Column, 40)
 			}

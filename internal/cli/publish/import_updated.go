@@ -193,7 +193,7 @@ func printRows(a *app.App, title string, rows []update.Row) {
 	}
 	more := 0
 	for i, r := range rows {
-		if i >= shownRows && !r.MayWeaken() {
+		if i >= shownRows && !r.MayWeaken() && r.Erased == nil {
 			more++
 			continue
 		}
@@ -236,6 +236,11 @@ func printRowChanges(a *app.App, r update.Row) {
 	}
 	if r.State == update.Changed {
 		for _, warning := range tables.SayDoubts(words.English(), r) {
+			say("", typed(warning))
+		}
+	}
+	if r.State == update.New {
+		for _, warning := range tables.SayErased(words.English(), r) {
 			say("", typed(warning))
 		}
 	}

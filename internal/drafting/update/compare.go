@@ -107,6 +107,7 @@ func Compare(in *importer.Input, opt importer.Options, log Log, memory []byte) (
 		return nil, err
 	}
 	c.hold()
+	noteErasedCells(c)
 	if err := c.noteOnlyHeld(c.countHeld(Choices{})); err != nil {
 		return nil, err
 	}
@@ -376,7 +377,7 @@ func (p *pair) row(state State) Row {
 	r := Row{State: state, Name: p.name(), Fields: p.changed, Overrides: p.overrides, Translations: p.translations}
 	if p.system != nil {
 		r.Line, r.Sheet, r.Key = p.system.Line, p.system.Sheet, "new/"+p.system.Drafts[0].Nickname()
-		r.Index = p.system.Row
+		r.Index, r.IsList = p.system.Row, p.new != nil
 	}
 	if p.candidate != nil {
 		r.Subject, r.Key = p.record.Statement.Subject, p.record.Key()

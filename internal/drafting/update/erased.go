@@ -46,12 +46,13 @@ func (c *comparison) doubt() {
 		c.marking.findLookalikes(isKnown)
 	}
 	isListed := doubtErasedRows(c)
+	hasWordsListed := listedWords(c)
 	hasUnknown := false
 	// The data use of an erased system looks like one that stands alone.
 	hasOrphans := slices.ContainsFunc(c.log.Records, func(r Record) bool { return r.Body == nil && r.Statement.Subject.Kind == declaration.Deployment })
 	for _, r := range c.bySubject {
 		mayBeRow := c.isRow(r) && (r.Statement.Subject.Kind == declaration.Deployment || c.in.Mapping.Rows == mapping.DataUses || !hasOrphans)
-		isErased := r.Body == nil || importer.RowID(r.Body) != "" && c.erasuresOf(r) > 0
+		isErased := r.Body == nil || importer.RowID(r.Body) != "" && c.erasuresOf(r) > 0 && !hasWordsListed[r.Key()]
 		hasUnknown = hasUnknown || mayBeRow && isErased && !isKnown[r] && (r.Body != nil || !isListed[r.Key()])
 	}
 	for _, row := range slices.Concat(c.Rows, c.Lists) {

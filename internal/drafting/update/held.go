@@ -55,7 +55,7 @@ type arrival struct {
 }
 
 // IsPlain reports whether nothing warns of a row that waits. "Tick all" means only such rows.
-func (r Row) IsPlain() bool { return r.Doubt == Unticked && r.Rare == nil }
+func (r Row) IsPlain() bool { return r.Doubt == Unticked && r.Rare == nil && r.Erased == nil }
 
 // IsTicking reports whether a yes for each new row takes the place of the questions about all rows.
 func (r *Result) IsTicking() bool {

@@ -91,6 +91,7 @@ type Row struct {
 	// Name is that of the system, or a place's label, id or position.
 	Name    string
 	IsPlace bool
+	IsList  bool   // it stands for a list of places as a whole, whose first row has Line and Index
 	List    string // the name of a place's system
 	// Subject is zero if the record is new.
 	Subject declaration.Subject
@@ -109,6 +110,8 @@ type Row struct {
 	Translations bool
 	// Doubt is set in Result.Doubtful.
 	Doubt Doubt
+	// Erased has the headers of the public columns in which the row has words of the stop list.
+	Erased []string
 	// Rare has the cells that few or none of the published rows have. They may be private.
 	Rare []Cell
 }

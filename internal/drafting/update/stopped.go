@@ -5,8 +5,10 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/stoplist"
 	"github.com/cityproof/cityproof/internal/register/table"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // This file holds a table's rows against the stop list, which has what other folders have erased or
@@ -52,6 +54,44 @@ func doubtErasedRows(c *comparison) (isListed map[string]bool) {
 		isListed[e.Of] = isListed[e.Of] || e.Kind == stoplist.Record
 	}
 	return isListed
+}
+
+// listedWords returns the records whose erased words the stop list knows. Those are stopped in whatever
+// row they come, so no new row need be suspected of having them.
+func listedWords(c *comparison) map[string]bool {
+	isListed := map[string]bool{}
+	for _, e := range c.log.Stops.Held() {
+		isListed[e.Of] = isListed[e.Of] || e.Kind == stoplist.Words
+	}
+	return isListed
+}
+
+// noteErasedCells gives each new or changed row the public columns in which it would bring erased words back.
+func noteErasedCells(c *comparison) {
+	scanner := c.log.Stops.Scanner()
+	if scanner == nil {
+		return
+	}
+	for _, rows := range [][]Row{c.Rows, c.Doubtful} {
+		for i, row := range rows {
+			if row.Index == 0 || row.IsList || row.State == Changed && !changesInto(row, scanner) {
+				continue
+			}
+			for _, column := range c.used {
+				if scanner.Find(c.in.Table.Rows[row.Index-1].Cell(column.index)) != nil {
+					rows[i].Erased = append(rows[i].Erased, column.title)
+				}
+			}
+		}
+	}
+}
+
+// changesInto reports whether a changed row gives its record erased words. Its other cells may have
+// such words too, where the record has the mark of the erasure and keeps that.
+func changesInto(row Row, scanner *stoplist.Scanner) bool {
+	hasErased := func(text string) bool { return scanner.Find(text) != nil }
+	return slices.ContainsFunc(row.Cells, func(c Cell) bool { return hasErased(c.Value) }) ||
+		slices.ContainsFunc(row.Changes, func(c changes.Change) bool { return hasErased(c.New.Say(words.English()).String()) })
 }
 
 // newRow is a row of the file that no record has, with the fingerprints of its name or its places.

@@ -40,9 +40,13 @@ func (s *Sheet) CellsOf(row update.Row) []string {
 // SayDoubts says what speaks against publishing a row. It returns nil if nothing does.
 func SayDoubts(l *words.Language, row update.Row) (all []words.Phrase) {
 	const longest = 200
-	if row.Doubt == update.MayBePrivate || row.Doubt == update.HeldBefore {
+	switch {
+	case row.Doubt == update.MayBePrivate && row.IsList && row.State == update.Changed:
+		all = append(all, l.Say("update.doubt.list"))
+	case row.Doubt == update.MayBePrivate || row.Doubt == update.HeldBefore:
 		all = append(all, l.Say("update.doubt."+string(row.Doubt)))
 	}
+	all = append(all, SayErased(l, row)...)
 	for _, c := range row.Rare {
 		column := l.Quote(words.Own(c.Column, ""))
 		if c.Value == "" {
@@ -51,6 +55,14 @@ func SayDoubts(l *words.Language, row update.Row) (all []words.Phrase) {
 		}
 		value := l.Quote(words.Own(canonical.Clip(sensitive.Mask(c.Value), longest), ""))
 		all = append(all, l.Say("update.rare", "column", column, "value", value))
+	}
+	return all
+}
+
+// SayErased names the cells in which a row has erased words, and says what to do about them.
+func SayErased(l *words.Language, row update.Row) (all []words.Phrase) {
+	for _, header := range row.Erased {
+		all = append(all, l.Say("update.doubt.words", "column", l.Quote(words.Own(header, ""))))
 	}
 	return all
 }

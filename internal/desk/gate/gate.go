@@ -142,6 +142,8 @@ func (g *Gate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		frame.ServeStatic(w, r)
 	case r.URL.Path == look.SecurityTxtPath && r.Method != http.MethodPost:
 		g.serve(w, r, g.securityTxt)
+	case r.URL.Path == "/robots.txt" && r.Method != http.MethodPost:
+		serveRobots(w)
 	case help.Takes(r.URL.Path) && r.Method != http.MethodPost: // Whoever can't log in needs it too.
 		frame.Help("").ServeHTTP(w, r)
 	default:
@@ -167,6 +169,12 @@ func (g *Gate) serve(w http.ResponseWriter, r *http.Request, page func(*visit) e
 		g.opts.Logger.Error("serving a desk", slog.String("city", v.City), slog.Any("err", err))
 		_ = v.show("refused", nil, errStopped) // Nothing is left to try.
 	}
+}
+
+// serveRobots keeps crawlers out of the whole host (RFC 9309). What is public is on the register's.
+func serveRobots(w http.ResponseWriter) {
+	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
+	fmt.Fprint(w, "User-agent: *\nDisallow: /\n")
 }
 
 // ServeStopped answers in a gate's place while it does not run. No style sheet can be fetched then.

@@ -124,3 +124,20 @@ func TestTheLoginHasTheTownsLinksOrElseTheOperators(t *testing.T) {
 		t.Errorf("security.txt is %q", file)
 	}
 }
+
+func TestCrawlersAreKeptOut(t *testing.T) {
+	w := newScene(t).wants(200, "GET /robots.txt")
+	if got := w.Body.String(); got != "User-agent: *\nDisallow: /\n" || !strings.HasPrefix(w.Header().Get("Content-Type"), "text/plain") {
+		t.Errorf("robots.txt is %q, with the header %v", got, w.Header())
+	}
+}
+
+func TestOnlyAnAddressWithALanguageSetsItsCookie(t *testing.T) {
+	s := newScene(t)
+	for path, want := range map[string]bool{"/nl-dorp/login": false, "/nl-zee/join": false, "/nl-zee/join?lang=nl": true} {
+		cookie := s.wants(200, "GET "+path, "Accept-Language", "fr").Header().Get("Set-Cookie")
+		if strings.Contains(cookie, languageCookie) != want {
+			t.Errorf("%s sets the cookie %q, want one for the language: %v", path, cookie, want)
+		}
+	}
+}

@@ -28,6 +28,8 @@ type Register struct {
 	Losses []root.Loss
 	// Served says that a lone city has served desks.
 	Served bool
+	// Privacy is the address of the site's privacy statement, or empty.
+	Privacy string
 	// Roster returns the alliance's members with their keys. It may be nil.
 	Roster func() *roster.Roster
 	// Fork returns a proof that the log with an origin signed two histories, or nil. It may be nil.

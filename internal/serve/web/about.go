@@ -19,6 +19,7 @@ type aboutPage struct {
 	Effects     []describe.Field
 	LastRead    []words.Phrase
 	Program     program
+	Operator    words.Link // whom to ask for the program
 }
 
 // program says where a reader gets cityproof, and has the lines to paste into a shell.
@@ -56,8 +57,11 @@ func (v *visit) program() program {
 
 func (v *visit) about(context.Context) (*page, error) {
 	data := aboutPage{Fingerprint: string(bytes.Join(slices.Collect(slices.Chunk([]byte(v.Fingerprint()), 8)), []byte(" ")))}
+	operator := v.site.operator()
+	data.Operator = contactOf(v.Reader, operator)
 	for _, m := range describe.AllMembers(v.Reader) {
-		if address := describe.WebAddress(m.URL); address != "" && m.ID != v.Register.City && !m.Left && !m.InDoubt && !sharesProcess(v.Reader, m.ID) {
+		isOther := m.ID != v.Register.City && m.ID != operator && !sharesProcess(v.Reader, m.ID)
+		if address := describe.WebAddress(m.URL); address != "" && isOther && !m.Left && !m.InDoubt {
 			data.Nodes = append(data.Nodes, words.Link{Text: m.Link.Text, Href: address + "/" + v.Tag() + "/about#founding-file"})
 		}
 	}
@@ -70,9 +74,17 @@ func (v *visit) about(context.Context) (*page, error) {
 	return &page{Template: "about", Title: v.Say("pages.about.title"), Lede: v.Say("pages.about.lede"), Data: data}, nil
 }
 
+// operator returns the id of the member that runs the site. For a town of a pilot, that is its host.
+func (s *Site) operator() string {
+	if s.opts.Host != nil {
+		return s.opts.Host.opts.City
+	}
+	return s.opts.City
+}
+
 // sharesProcess reports whether a member's site is only another address of its host's.
 func sharesProcess(rd *describe.Reader, id string) bool {
-	if rd.Register.Roster == nil || rd.GrownNotice() == nil {
+	if rd.Register.Roster == nil || !rd.Pilot() && rd.GrownNotice() == nil {
 		return false
 	}
 	m := rd.Register.Roster().Member(id)
@@ -81,8 +93,9 @@ func sharesProcess(rd *describe.Reader, id string) bool {
 
 // Operator says whose copy of the alliance's register this is. A reader who compares two sites must be able to tell them apart.
 func (v *visit) Operator() words.Phrase {
-	if _, ok := v.Members[v.Register.City]; !ok || v.Lone() || v.Archived {
+	operator := v.site.operator()
+	if _, ok := v.Members[operator]; !ok || v.Lone() || v.Archived {
 		return nil
 	}
-	return v.Say("pages.operator", "name", v.CityName(v.Register.City), "address", words.Own(v.Absolute(v.File("")), ""))
+	return v.Say("pages.operator", "name", v.CityName(operator), "address", words.Own(v.Absolute(v.File("")), ""))
 }

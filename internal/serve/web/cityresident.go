@@ -13,6 +13,7 @@ import (
 // missingBox tells a resident where to report a system that a city has not listed.
 type missingBox struct {
 	Form    string     // the address of the form for complaints about the city's record of itself
+	Privacy string     // the address of the privacy statement, only if that form is on this site
 	Contact words.Link // only without a form; it may be empty too
 }
 
@@ -37,7 +38,7 @@ func missingBoxOf(ctx context.Context, rd *describe.Reader, m describe.Member, t
 		case err != nil:
 			return nil, err
 		case box.Form != nil:
-			return &missingBox{Form: rd.Link("/records/"+records[0].Key()) + "#complain"}, nil
+			return &missingBox{Form: rd.Link("/records/"+records[0].Key()) + "#complain", Privacy: box.Form.Privacy}, nil
 		case box.Elsewhere != "":
 			return &missingBox{Form: box.Elsewhere}, nil
 		}

@@ -53,7 +53,7 @@ func newObservedPage(ctx context.Context, rd *describe.Reader, r *index.Record) 
 	return p, errors.Join(err, addReplies(ctx, rd, p, r))
 }
 
-// Contact returns the address of the member that runs the site.
+// Contact returns the address of the member whose site this is.
 func (v *visit) Contact() words.Link { return contactOf(v.Reader, v.Register.City) }
 
 func contactOf(rd *describe.Reader, id string) words.Link {

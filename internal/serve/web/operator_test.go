@@ -8,8 +8,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/look"
+	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 )
 
 const (
@@ -105,5 +108,46 @@ func TestRobotsHasNoRulesForEachTown(t *testing.T) {
 	many, sitemaps, _ := strings.Cut(robots(998), "Sitemap:")
 	if one != many || !strings.Contains(many, "Disallow: /*/log/tile/\n") || !strings.Contains(sitemaps, "/nl-town-997/sitemap.xml") {
 		t.Errorf("the rules for one town are\n%s\nand for many\n%.2000s", one, many)
+	}
+}
+
+func TestAPilotsTownsAreNeitherOperatorsNorOtherSites(t *testing.T) {
+	w := worldOf(t, alliancetest.NewPilot(t))
+	w.square()
+	w.get("/en/about", ok).within(`id="nodes"`, "</section>").says("from its own copies")
+	for _, id := range []string{town, "jp-minato", "kr-busan"} {
+		w.Roster.Member(id).SharesProcess = true
+	}
+	pilot := w.hostInPilot()
+	asked := func(w *world) string {
+		return w.get("/en/about", ok).within("Ask whoever runs this site", "</p>").Body.String()
+	}
+	if got, want := strings.ToLower(asked(w)), "secretariat"; !strings.Contains(got, want) || asked(w) != asked(pilot) {
+		t.Errorf("the town's page says %q, and the pilot's %q", asked(w), asked(pilot))
+	}
+	for _, site := range []*world{w, pilot} {
+		site.get("/en/about", ok).says("knows of no other", "You are reading the copy of").lacks("from its own copies", "copy of Kanaalstad")
+	}
+}
+
+func TestThePrivacyStatementStandsBesideEachForm(t *testing.T) {
+	w := newWorld(t)
+	w.say(town+"/mem/1", declaration.Publish, `member {contact: "open@town.example"}`)
+	w.square()
+	w.site.opts.Complain = func(*http.Request, ticket.Submission) (*ticket.Complaint, error) { return nil, ticket.ErrText }
+	host := look.Look{City: "jp-minato", Links: look.Links{Privacy: "https://host.example/p"}}
+	own := look.Look{City: town, Links: look.Links{Privacy: "https://town.example/p"}}
+	for want, l := range map[string]look.Look{
+		"":           {City: town},
+		host.Privacy: look.Look{City: town}.Inherit(host),
+		own.Privacy:  own.Inherit(host),
+	} {
+		serveAs(w, l)
+		for path, section := range map[string]string{cameras: "complain", "/records/" + town + "/mem/1": "complain", "/cities/" + town: "missing"} {
+			got := w.get("/en"+path, ok).within(`<section id="`+section+`"`, "</section>").Body.String()
+			if strings.Contains(got, `<a href="`+want+`">Privacy statement`) != (want != "") {
+				t.Errorf("%s has %s, want the statement %q", path, got, want)
+			}
+		}
 	}
 }

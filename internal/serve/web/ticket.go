@@ -18,12 +18,12 @@ import (
 const complaintsPattern = "/records/*/*/*/complaints"
 
 type complaintForm struct {
-	Action, Text                  string
+	Action, Text, Privacy         string
 	MaxText, AnswerDays, KeptDays int
 }
 
 func newComplaintForm(rd *describe.Reader, key, text string) *complaintForm {
-	return &complaintForm{rd.Link("/records/" + key + "/complaints"), text, ticket.MaxText, ticket.AnswerDays, ticket.KeptDays}
+	return &complaintForm{rd.Link("/records/" + key + "/complaints"), text, rd.Register.Privacy, ticket.MaxText, ticket.AnswerDays, ticket.KeptDays}
 }
 
 // ComplaintStatus returns the HTTP status for an error of Options.Complain.

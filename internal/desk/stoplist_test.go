@@ -18,7 +18,7 @@ func TestSuccessorsLockedDeskStopsErasedWords(t *testing.T) {
 	o.moveToNewFolder()
 	write(t, o.dir, "a.yaml", []byte("amend: dep/2\nreason: More exact.\nset: {summary: They film BERTA QUILL.}\n"))
 	const box = "“BERTA QUILL” means somebody else"
-	b = o.visit("drafts/a/check").lacks(box).typePassphrase(passphrase).press(say("desk.sign.button")).shows("would be public again", box)
+	o.visit("drafts/a/check").lacks(box).typePassphrase(passphrase).press(say("desk.sign.button")).shows("would be public again", box)
 	o.hides("QUILL")
 	o.visit("drafts/a/check").shows("would be public again").tick(box).typePassphrase(passphrase).sign() // The folder has the list now.
 

@@ -143,8 +143,8 @@ func contentOf(body *declarationv1.Body, whole *declarationv1.Attachment, files 
 	if len(whole.GetSha256()) != sha256.Size || whole.GetSize() == 0 {
 		return nil
 	}
-	if content, err := files([sha256.Size]byte(whole.GetSha256())); err == nil {
-		return content
+	if all, err := files([sha256.Size]byte(whole.GetSha256())); err == nil {
+		return all
 	}
 	for _, part := range declaration.Parts(body, whole.GetSha256()) {
 		data, _ := files([sha256.Size]byte(part.GetSha256()))

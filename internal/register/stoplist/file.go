@@ -54,9 +54,9 @@ func checksum(city string, text []byte) string {
 func Parse(city string, file []byte) (*List, error) {
 	file = bytes.ReplaceAll(file, []byte("\r\n"), []byte("\n")) // Git does that to a folder on Windows.
 	l, lines := New(city), 0
-	for text := range bytes.Lines(file) {
+	for whole := range bytes.Lines(file) {
 		lines++
-		sum, text, _ := bytes.Cut(bytes.TrimSuffix(text, []byte("\n")), []byte(" "))
+		sum, text, _ := bytes.Cut(bytes.TrimSuffix(whole, []byte("\n")), []byte(" "))
 		var one line
 		if string(sum) != checksum(city, text) || json.Unmarshal(text, &one) != nil || one.Check() != nil {
 			continue

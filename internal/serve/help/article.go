@@ -26,7 +26,7 @@ func (p Place) article(page *manual.Page) template.HTML {
 	_ = html.New(html.WithExtensions(withTables)).Render(&b, page.Source, page.Tree) // A Builder does not fail.
 
 	markup := strings.ReplaceAll(b.String(), "<pre>", `<pre tabindex="0">`) // A wide one scrolls, also by the keyboard.
-	return template.HTML(markup) //nolint:gosec // The renderer escapes text, and leaves out raw HTML.
+	return template.HTML(markup)                                            //nolint:gosec // The renderer escapes text, and leaves out raw HTML.
 }
 
 // prepare fits the links, pictures and tables below a node to the place.

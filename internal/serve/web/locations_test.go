@@ -24,7 +24,7 @@ func TestPagesCountDifferentLocations(t *testing.T) {
 	for n, size := range []int{12, 40, 2500} { // The last one takes several attachments.
 		var sites []*declarationv1.Site
 		for i := range size {
-			pole := rng.Int32N(min(int32(size/3), 60)) //nolint:gosec // It is small.
+			pole := rng.Int32N(min(int32(size/3), 60))
 			s := &declarationv1.Site{Id: new(fmt.Sprint("C-", i)), Label: new(fmt.Sprint([]string{"Alder", "Birch"}[pole%2], " Road ", pole))}
 			if pole%5 > 0 {
 				s.Point = &declarationv1.Point{LatitudeE7: new(52e7 + pole*1e5), LongitudeE7: new(int32(5e7))}

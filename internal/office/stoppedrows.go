@@ -47,7 +47,7 @@ func (s *stopping) checkRows(drafts []*draft.Draft, files declaration.Getter) (p
 			note(texts[0].GetValue(), string(d.Kind())+".name", index.Find(stoplist.NameSums(s.list.City, d.Body)))
 		}
 		for _, site := range s.newSites(d, index, files) {
-			note(nameOfSite(site), "deployment.sites", index.Find(stoplist.PlaceSums(s.list.City, site)))
+			note(nameOfSite(site), "deployment.sites", index.Find(stoplist.LikelyPlaceSums(s.list.City, site)))
 		}
 	}
 	return problems
@@ -59,7 +59,9 @@ func (s *stopping) newSites(d *draft.Draft, index stoplist.Index, files declarat
 		return nil
 	}
 	sites, _ := places.All(draft.Peek(d, "", s.now).Body, files) // A list that is not here is the published one.
-	sites = slices.DeleteFunc(slices.Clone(sites), func(site *declarationv1.Site) bool { return index.Find(stoplist.PlaceSums(s.list.City, site)) == nil })
+	sites = slices.DeleteFunc(slices.Clone(sites), func(site *declarationv1.Site) bool {
+		return index.Find(stoplist.LikelyPlaceSums(s.list.City, site)) == nil
+	})
 	if len(sites) == 0 || d.Operation == declaration.Publish {
 		return sites
 	}

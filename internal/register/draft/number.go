@@ -112,8 +112,11 @@ func (n *numbering) number(d *Draft) error {
 			return fmt.Errorf("looking up nickname %q: %w", nickname, err)
 		}
 		if ok {
-			n.fail(d, "nickname", nickname, fmt.Sprintf("this name already belongs to %s", taken),
-				fmt.Sprintf("amend that one (amend: %s), or choose another name", nickname))
+			advice := fmt.Sprintf("amend that one (amend: %s), or choose another name", nickname)
+			if d.Provenance.Imported() { // Under another name it would be doubled, with the columns that were kept private.
+				advice = "if this table is published already, bring it with cityproof import --update; otherwise " + advice
+			}
+			n.fail(d, "nickname", nickname, fmt.Sprintf("this name already belongs to %s", taken), advice)
 		}
 		for _, other := range n.byNickname[nickname] {
 			if other == d {

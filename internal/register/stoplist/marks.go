@@ -64,6 +64,22 @@ func PlaceSums(city string, s *declarationv1.Site) []Sum {
 	return sumsOf(city, "place id", s.GetId())
 }
 
+// LikelyPlaceSums is PlaceSums, with those of the same point under the start and the end of its label.
+// A guess may join a name and an address where the list's first officer published only one of them.
+func LikelyPlaceSums(city string, s *declarationv1.Site) []Sum {
+	sums := PlaceSums(city, s)
+	if s.GetPoint() == nil {
+		return sums
+	}
+	parts := strings.Split(s.GetLabel(), ", ")
+	for i := 1; i < len(parts); i++ {
+		for _, some := range [][]string{parts[:i], parts[i:]} {
+			sums = append(sums, PlaceSums(city, &declarationv1.Site{Label: new(strings.Join(some, " ")), Point: s.GetPoint()})...)
+		}
+	}
+	return sums
+}
+
 // ValueSums returns the fingerprint of a cell with its column's header. An empty cell has one too.
 func ValueSums(city, header, cell string) []Sum {
 	value := fold(cell)

@@ -158,12 +158,13 @@ func (y *years) inTerminal() ran {
 		case isTicking:
 			var ticks []string
 			for _, m := range waitingLine.FindAllStringSubmatch(waiting, -1) {
-				if y.mayBePublic(m[2]) {
+				isList := y.isPlaces && !strings.HasPrefix(m[2], "line") // She is asked about it afterwards.
+				if y.mayBePublic(m[2]) && !isList {
 					ticks = append(ticks, m[1])
 				}
 			}
 			return strings.Join(ticks, " ")
-		case strings.Contains(since, "Type y, n"), strings.HasSuffix(since, "Publish? [y/N] "):
+		case strings.Contains(since, "Take that list too?"), strings.Contains(since, "Type y, n"), strings.HasSuffix(since, "Publish? [y/N] "):
 			return "y"
 		}
 		return ""
@@ -312,5 +313,38 @@ func TestInThreeYearsNothingPrivateIsSigned(t *testing.T) {
 				y.check()
 			}
 		})
+	}
+}
+
+func TestWhatWasDecidedForAListHoldsBesideOtherTables(t *testing.T) {
+	testenv.Variant(t)
+	y := newYears(t, 3) // Its rows are places, with a rule.
+	y.addRow(false).name = "Mrs Oddleby"
+	y.addRow(false)
+	y.move()
+	y.addRow(true)
+	y.job("--mapping", write(t, t.TempDir(), "chosen.yaml", []byte(y.firstMapping()))).exit(t, 0)
+	signing := []string{"--key", y.key, "--trust", y.Trust, "--yes"}
+	systems := func(rows string) ran {
+		file := write(t, y.dir, "systems.csv", []byte("Name,Description\nHelp chat,Answers questions.\n"+rows))
+		return run(t, append([]string{"import", "table", file, "--update"}, signing...)...)
+	}
+	systems("").exit(t, 0)
+	run(t, append([]string{"erase", "dep/1", "--keep-without", "Mrs Oddleby", "--ground", "personal_data", "--authority", "Privacy office",
+		"--reason", "It named a resident."}, signing...)...).exit(t, 0)
+
+	y.folders = nil
+	y.move()
+	if r := systems("Bin forecast,Predicts full bins.\n"); r.code != 0 || strings.Contains(r.out, "Not published") {
+		t.Errorf("an erasure in a list holds up another table:\n%s", r.out)
+	}
+	y.rows = slices.DeleteFunc(y.rows, func(r *keptRow) bool { return r.name == "Mrs Oddleby" })
+	file := write(t, y.dir, "list.csv", []byte(y.csv()))
+	for nickname, want := range map[string]string{"list": "import --update", "other": "left this row out"} {
+		run(t, "import", "table", file, "--as", nickname, "--out", nickname).exit(t, 0)
+		r := run(t, append([]string{"publish", nickname}, signing...)...)
+		if said := strings.Join(strings.Fields(r.out), " "); r.code == 0 || !strings.Contains(said, want) {
+			t.Errorf("publishing a plain import as %s exits with %d, and does not say %q:\n%s", nickname, r.code, want, r.out)
+		}
 	}
 }

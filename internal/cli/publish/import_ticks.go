@@ -96,6 +96,9 @@ func askWaiting(a *app.App, plan *tables.Plan, c *update.Choices) error {
 			a.Note("%s", a.Fit("Nothing was taken from that line: "+term.Line(err.Error())+"."))
 			continue
 		}
+		if err := askLists(a, rows, ticked); err != nil {
+			return err
+		}
 		for i, isTicked := range ticked {
 			if isTicked {
 				c.Confirm = append(c.Confirm, rows[i].Key)
@@ -103,6 +106,25 @@ func askWaiting(a *app.App, plan *tables.Plan, c *update.Choices) error {
 		}
 		return nil
 	}
+}
+
+// askLists asks about each list that waits as a whole, if she has ticked only places of it.
+func askLists(a *app.App, rows []update.Row, ticked []bool) error {
+	hasTickedPlace := map[string]bool{}
+	for i, row := range rows {
+		hasTickedPlace[row.List] = hasTickedPlace[row.List] || ticked[i] && row.IsPlace
+	}
+	for i, row := range rows {
+		if !row.IsList || ticked[i] || !hasTickedPlace[row.Name] {
+			continue
+		}
+		agrees, err := a.Agrees("The places that you ticked go out only with the other changes of " + nameOfRow(row) + ". Take that list too?")
+		if err != nil {
+			return err
+		}
+		ticked[i] = agrees
+	}
+	return nil
 }
 
 var whyUnconfirmed = []struct {

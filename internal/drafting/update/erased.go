@@ -42,11 +42,11 @@ func (c *comparison) doubt() {
 		}
 	}
 	delete(wasErased, "")
+	hasWordsListed := listedWords(c)
 	if len(c.erasures) > 0 {
-		c.marking.findLookalikes(isKnown)
+		c.marking.findLookalikes(isKnown, hasWordsListed)
 	}
 	isListed := doubtErasedRows(c)
-	hasWordsListed := listedWords(c)
 	hasUnknown := false
 	// The data use of an erased system looks like one that stands alone.
 	hasOrphans := slices.ContainsFunc(c.log.Records, func(r Record) bool { return r.Body == nil && r.Statement.Subject.Kind == declaration.Deployment })

@@ -25,6 +25,11 @@ func hasSites(b *declarationv1.Body) bool {
 	return len(b.GetDeployment().GetSites()) > 0 || hasAttachedSites(b) || declaration.WithholdsSites(b)
 }
 
+// isList reports whether a record was imported from a table of places. Such a list has its nickname as its id.
+func isList(r *Record) bool {
+	return hasSites(r.Body) && strings.HasSuffix(r.Body.GetSourceId(), ":"+r.Body.GetNickname())
+}
+
 // dropSites takes the sites out of a deployment, and the attachments that hold them.
 func dropSites(b *declarationv1.Body) {
 	lists := declaration.SiteLists(b)

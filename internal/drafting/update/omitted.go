@@ -283,7 +283,7 @@ func (p *pair) resembles(marked []string) bool {
 // findLookalikes finds the new rows that may be a marked record under another name, because no row
 // has that record.
 // isKnown has the records whose rows are in this file, or remembered of a table.
-func (k *marking) findLookalikes(isKnown map[*Record]bool) {
+func (k *marking) findLookalikes(isKnown map[*Record]bool, hasWordsListed map[string]bool) {
 	paired := map[*Record]*pair{}
 	for _, p := range k.pairs {
 		if p.candidate != nil {
@@ -293,6 +293,9 @@ func (k *marking) findLookalikes(isKnown map[*Record]bool) {
 	for _, r := range k.systems {
 		own := paired[r]
 		if own != nil && (own.system != nil || k.isPlaces) {
+			continue
+		}
+		if !k.isPlaces && isList(r) && hasWordsListed[r.Key()] { // No row of this table can be that list.
 			continue
 		}
 		texts, isMarked := k.markedTexts(r)

@@ -45,7 +45,7 @@ func (r *Result) Unpaired() []Row {
 	var own, others []Row
 	isSorted := map[*Record]bool{}
 	add := func(to *[]Row, record *Record) {
-		if !isSorted[record] && record.Stands() && c.pairs[0].says != nil && c.pairs[0].says.mayBe(record) {
+		if !isSorted[record] && record.Stands() && !isList(record) && c.pairs[0].says != nil && c.pairs[0].says.mayBe(record) {
 			*to = append(*to, Row{Key: record.Key(), Name: title(record.Body), Subject: record.Statement.Subject})
 		}
 		isSorted[record] = true

@@ -102,12 +102,16 @@ func (f frame) Menu() []listing.Choice {
 	return menuOf(f.Reader, f.contents, menuEntryOf(f.Reader, f.route))
 }
 
-// ChangeFeed returns the path of the feed that the footer offers.
+// ChangeFeed returns the address of the feed that the footer offers. On a town's own pages it is that town's.
 func (f frame) ChangeFeed() string {
-	if f.contents.Changes && !f.Observatory() {
-		return "/changes.atom"
+	has, filter := f.contents, []string(nil)
+	if town := townOf(f); town.id != "" {
+		has, filter = town.has, []string{"city", town.id}
 	}
-	return "/new.atom"
+	if has.Changes && !f.Observatory() {
+		return f.Link("/changes.atom", filter...)
+	}
+	return f.Link("/new.atom", filter...)
 }
 
 // tabsOf returns the pages within the entry of the menu that a visit's page belongs to. It returns

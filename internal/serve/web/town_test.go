@@ -63,6 +63,9 @@ func TestTownsMenuAndSearchCarryItsFilter(t *testing.T) {
 					t.Errorf("%s lacks the town's search or the link to all", path)
 				}
 			}
+			if feed := w.get("/en/about", ok).target("Follow changes"); !strings.HasSuffix(feed, ".atom?city="+town) {
+				t.Errorf("the foot offers the feed %s", feed)
+			}
 			systems := w.get("/en/about", ok).click("Systems").says("Square cameras")
 			systems.click("for all cities").says("Square cameras", "Harbour counters")
 			if tabs := systems.within(`<nav class="subtabs above"`, "</nav>").Body.String(); strings.Count(tabs, "<a ") != strings.Count(tabs, "city="+town) {

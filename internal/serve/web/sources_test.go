@@ -36,7 +36,7 @@ func sources(t *testing.T, patterns ...string) string {
 
 func TestMessagesExistAndAreUsed(t *testing.T) {
 	var used []string // an id that ends in a dot is completed at run time
-	for _, m := range regexp.MustCompile(`"((?:pages|site|shared|mentions|duties|sign|look|commitments)\.[\w.-]+)"`).FindAllStringSubmatch(sources(t, "*.go", "templates/*", "../../answers/rulebook/saying.go", "../../answers/commitment/*.go"), -1) {
+	for _, m := range regexp.MustCompile(`"((?:pages|site|shared|mentions|duties|sign|look|commitments)\.[\w.-]+)"`).FindAllStringSubmatch(sources(t, "*.go", "templates/*", "../../answers/rulebook/saying.go", "../../answers/commitment/*.go", "../look/links.go"), -1) {
 		isFile := m[1] == "site.css" || m[1] == "site.js"
 		if used = append(used, m[1]); !isFile && !strings.HasSuffix(m[1], ".") && !words.English().Has(m[1]) {
 			t.Errorf("there is no message %s", m[1])

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/table"
@@ -230,9 +231,13 @@ func (j *judge) needsPerson(s source) bool {
 	return slices.Contains(slices.Collect(maps.Values(differs)), false)
 }
 
-// confirms reports whether a guessed column has most values of its field.
+// confirms reports whether a guessed column has most values of its field. A list has only the first
+// of its places' starts, so their own field counts too.
 func (j *judge) confirms(c *mapping.Column) bool {
 	a := j.measure(c, source{field: c.To})
+	if a.published > 0 && j.measure(c, source{field: importer.FieldOfEachPlace(c.To)}).hasMost() {
+		return true
+	}
 	return a.hasMost() && (j.filled[c.To] || a.isMostlyPublic())
 }
 

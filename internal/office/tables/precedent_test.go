@@ -280,3 +280,17 @@ func TestAWrongNicknamePublishesNoPrivateColumn(t *testing.T) {
 		}
 	}
 }
+
+func TestAColumnThatAlsoFillsEachPlaceKeepsItsGuess(t *testing.T) {
+	const cameras = "Location,Start date,Retention\nMarket,2019-03-15,30 days\nStation,2020-04-16,14 days\nMill,2021-05-17,7 days\n"
+	c := newCity(t)
+	for range 2 {
+		s := newSheet(t.TempDir(), "list.csv", []byte(cameras))
+		s.Options.As, s.Options.Country = "cameras", "KR" // There each place keeps all that its row says.
+		check(t, s.OpenWith(nil, false))
+		c.update(s)
+		if m := s.In.Mapping; !m.Has(mapping.Start) || !m.Has(mapping.Retention) || !c.has(`"installed_on":"2021-05-17"`) {
+			t.Errorf("the mapping is\n%s\nand the log has %s", m.Format(nil), c.signed.String())
+		}
+	}
+}

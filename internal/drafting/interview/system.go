@@ -85,9 +85,11 @@ func (b *Batch) systemPages() []*Page {
 	}
 	office := b.group("office", b.ask("office.name", accountable+".name"), b.ask("office.contact", accountable+".contact"))
 	vendor := b.ask("vendor", "deployment.parties[role=vendor].name").optional()
+	// An algorithm is asked on its own page. Few other systems have a class, so a first declaration spares her that.
+	mayBeClassed := !b.isType("algorithm_or_ai") && (b.Changes() || b.has("deployment.legal_class") || b.has("deployment.capabilities"))
 	return append(pages, b.page(Facts, slices.Concat([]*Question{office, vendor}, b.dataFacts(), []*Question{
 		when(!b.senses(), b.ask("senses", "deployment.senses_people")), when(!b.senses() && b.isWatching(), b.ask("tech", "deployment.tech", watching...)),
-		b.ask("impact", "deployment.impact_class"), when(!b.isType("algorithm_or_ai"), b.legalClass()),
+		b.ask("impact", "deployment.impact_class"), when(mayBeClassed, b.legalClass()),
 		b.ask("space", "deployment.space"), b.ask("status", "deployment.status"),
 		b.ask("sector", "deployment.sectors"), b.ask("review", "deployment.review_on").optional(),
 		when(b.Changes(), b.ask("end", "deployment.ends_on").optional()),

@@ -6,6 +6,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
 )
 
 // This file finds the rows that may bring erased text back. The log no longer has that text, so a
@@ -42,7 +43,8 @@ func (c *comparison) doubt() {
 		}
 	}
 	delete(wasErased, "")
-	hasWordsListed := listedWords(c)
+	// Listed words are stopped in whatever row they come, so no new row need be suspected of having them.
+	hasWordsListed := recordsListed(c.log.Stops, stoplist.Words)
 	if len(c.erasures) > 0 {
 		c.marking.findLookalikes(isKnown, hasWordsListed)
 	}

@@ -49,19 +49,14 @@ func doubtErasedRows(c *comparison) (isListed map[string]bool) {
 	if c.isPlaces { // The name of a list is not in its file, so its places may come under any other.
 		return nil
 	}
-	isListed = map[string]bool{}
-	for _, e := range c.log.Stops.Held() {
-		isListed[e.Of] = isListed[e.Of] || e.Kind == stoplist.Record
-	}
-	return isListed
+	return recordsListed(c.log.Stops, stoplist.Record)
 }
 
-// listedWords returns the records whose erased words the stop list knows. Those are stopped in whatever
-// row they come, so no new row need be suspected of having them.
-func listedWords(c *comparison) map[string]bool {
+// recordsListed returns the records of which the stop list has an entry of some kind.
+func recordsListed(list *stoplist.List, kind stoplist.Kind) map[string]bool {
 	isListed := map[string]bool{}
-	for _, e := range c.log.Stops.Held() {
-		isListed[e.Of] = isListed[e.Of] || e.Kind == stoplist.Words
+	for _, e := range list.Held() {
+		isListed[e.Of] = isListed[e.Of] || e.Kind == kind
 	}
 	return isListed
 }

@@ -66,12 +66,14 @@ func namesRows(c mapping.Column) bool { return c.To == mapping.Name || c.To == m
 
 // openColumns returns the headers of the columns that the log may decide.
 func (s *Sheet) openColumns(p *Plan) (open []string) {
+	isWritten := s.hasWrittenMapping()
+	isUnknown := !isWritten && !p.IsFollowed()
 	for _, c := range s.In.Mapping.Columns {
-		if s.In.Table.Column(c.Head) >= 0 && s.isGuess(p, c) {
+		if s.In.Table.Column(c.Head) >= 0 && s.isGuess(p, c, isUnknown) {
 			open = append(open, c.Head)
 		}
 	}
-	if s.HasPerson || !s.hasWrittenMapping() { // A script's mapping leaves out what it does not list.
+	if s.HasPerson || !isWritten { // A script's mapping leaves out what it does not list.
 		for _, c := range s.In.UndecidedColumns() {
 			open = append(open, c.Column)
 		}
@@ -96,13 +98,14 @@ func (s *Sheet) isScriptsGuess() bool { return !s.In.IsAttended() && !s.hasWritt
 
 // isGuess reports whether a column is published although no mapping or person has said so. In a folder
 // that has followed the table every guess counts, because released jobs publish new columns in that way.
-func (s *Sheet) isGuess(p *Plan, c mapping.Column) bool {
+// isUnknown says that the folder has neither followed the table nor a written mapping for it.
+func (s *Sheet) isGuess(p *Plan, c mapping.Column, isUnknown bool) bool {
 	_, isEdited := s.Edits[c.Head]
 	isChosen := isEdited || c.Sure || c.To == mapping.Text && !c.Unsure
 	if !c.To.IsPublished() || isChosen || s.isNamed {
 		return false
 	}
-	return p.WasOnlyDrafted(c.Head) || !p.IsFollowed() && !s.hasWrittenMapping()
+	return isUnknown || p.WasOnlyDrafted(c.Head)
 }
 
 // follow gives the sheet the meanings of a verdict, and plans again. It returns nil, and leaves the

@@ -39,7 +39,7 @@ func likenessOf(ctx context.Context, view *index.View, id string, records []inte
 	if err != nil || !members[id].IsAsked() {
 		return l, err
 	}
-	groups, err := index.SharedNames(ctx, view)
+	groups, err := view.SharedNames(ctx)
 	if err != nil || len(groups) == 0 {
 		return l, err
 	}

@@ -21,7 +21,7 @@ const (
 
 // reportTasks returns a task for each other city with a fresh report. Its further reports are folded under its newest.
 func reportTasks(ctx context.Context, v *visit, view *index.View) (out []task, _ error) {
-	reports, err := index.ReportsFor(ctx, view, v.CityID())
+	reports, err := view.ReportsFor(ctx, v.CityID())
 	if err != nil {
 		return nil, err
 	}

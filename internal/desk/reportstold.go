@@ -42,7 +42,7 @@ func addTold(ctx context.Context, p *checkPage) error {
 			return err
 		}
 		isHeard = len(members) > 1 && members[p.CityID()].IsAsked()
-		told, err = index.CountTold(ctx, view, fresh)
+		told, err = view.CountTold(ctx, fresh)
 		return err
 	})
 	switch {
@@ -97,7 +97,7 @@ func draftedReports(ctx context.Context, p *checkPage, city *interview.City) (re
 	err = withScratch(ctx, p.desk.book, today, id, today, func(s *index.Scratch) error {
 		return s.Try(ctx, slices.Concat(published, p.entries(city, drafts)), false, func() error {
 			return s.Read(ctx, func(view *index.View) (err error) {
-				reports, err = index.ReportsBy(ctx, view, id)
+				reports, err = view.ReportsBy(ctx, id)
 				return err
 			})
 		})

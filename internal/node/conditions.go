@@ -11,7 +11,6 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/cityproof/cityproof/internal/node/condition"
-	"github.com/cityproof/cityproof/internal/node/federation"
 	"github.com/cityproof/cityproof/internal/node/outbox"
 	"github.com/cityproof/cityproof/internal/node/wake"
 )
@@ -62,7 +61,7 @@ func (n *node) watchMembers() {
 	n.conditions.Watch(func(r *condition.Report) { n.reportLogs(r, server) })
 	n.conditions.Watch(n.members.diskSource())
 	for _, a := range n.members.alliances {
-		n.conditions.Watch(federation.Conditions(a, server))
+		n.conditions.Watch(a.Conditions(server))
 	}
 	if n.towns != nil {
 		n.conditions.Watch(n.towns.reportClosed)

@@ -54,7 +54,7 @@ func (n *reportNews) update(ctx context.Context, x *index.Index, city, today str
 	var reports []index.ReportFor
 	isBehind, age := false, time.Since(n.startedAt)
 	err := x.Read(ctx, "", func(v *index.View) (err error) {
-		reports, err = index.ReportsFor(ctx, v, city)
+		reports, err = v.ReportsFor(ctx, city)
 		isBehind = len(reports) > 0 && age < catchUpTime && v.IsBehind(ctx)
 		return err
 	})

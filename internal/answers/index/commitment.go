@@ -98,7 +98,7 @@ var commitmentRevisions = withCity + `SELECT r.subject, ` + saidOn("r") + `, ifn
 // or erased, by city and number. It parses no bodies.
 func (v *View) Commitments(ctx context.Context) ([]Commitment, error) {
 	all := perLog(ctx, v, "commitments", func(ctx context.Context, city string) (out []Commitment) {
-		if !hasKind(ctx, v, city, "com") {
+		if !v.hasKind(ctx, city, "com") {
 			return nil
 		}
 		var s pledgeSum

@@ -22,8 +22,8 @@ func (c Contents) HasNews() bool {
 	return c.Changes || slices.ContainsFunc(c.Kinds, func(k declaration.Kind) bool { return k != declaration.Member })
 }
 
-// ContentsOf costs a page nothing until the next write.
-func ContentsOf(ctx context.Context, v *View) (Contents, error) {
+// Contents costs a page nothing until the next write.
+func (v *View) Contents(ctx context.Context) (Contents, error) {
 	ctx = context.WithoutCancel(ctx) // Each query ends at its first row.
 	c := remember(v, "contents", func() (c Contents, size int) {
 		for _, kind := range declaration.Kinds() {
@@ -42,7 +42,7 @@ func ContentsOf(ctx context.Context, v *View) (Contents, error) {
 
 // HasCompanies reports whether a standing record names an organisation that is no member, in another
 // role than that of the accountable one.
-func HasCompanies(ctx context.Context, v *View) (bool, error) {
+func (v *View) HasCompanies(ctx context.Context) (bool, error) {
 	has := remember(v, "has companies", func() (bool, int) {
 		return value[bool](ctx, v.conn, `SELECT 1 FROM party p CROSS JOIN answer a INDEXED BY answer_id ON a.id = p.id
 			WHERE p.role IS NOT 'ACCOUNTABLE' AND +p.organisation <> '' AND +p.organisation NOT IN (SELECT city FROM city)
@@ -51,8 +51,8 @@ func HasCompanies(ctx context.Context, v *View) (bool, error) {
 	return has, v.err
 }
 
-// ContentsOfCity is like ContentsOf for the records of one member.
-func ContentsOfCity(ctx context.Context, v *View, city string) (c Contents, err error) {
+// ContentsOfCity is like Contents for the records of one member.
+func (v *View) ContentsOfCity(ctx context.Context, city string) (c Contents, err error) {
 	own := Query{Filter: map[string][]string{"city": {city}}}
 	counts, err := v.Facets(ctx, own, "kind")
 	if err != nil {

@@ -23,11 +23,11 @@ type Described struct {
 	CommonTo int
 }
 
-// DescribedTerms returns the mentions in members' own standing records, by watch term. Callers must not modify it.
-func DescribedTerms(ctx context.Context, v *View) (map[string]Described, error) {
+// Described returns the mentions in members' own standing records, by watch term. Callers must not modify it.
+func (v *View) Described(ctx context.Context) (map[string]Described, error) {
 	all := remember(v, "described", func() (map[string]Described, int) {
 		byTerm := map[string][]OwnMention{}
-		for _, m := range perLog(ctx, v, "own mentions", func(ctx context.Context, city string) []OwnMention { return ownMentions(ctx, v, city) }) {
+		for _, m := range perLog(ctx, v, "own mentions", func(ctx context.Context, city string) []OwnMention { return v.ownMentions(ctx, city) }) {
 			byTerm[m.Term] = append(byTerm[m.Term], m)
 		}
 		all, size := map[string]Described{}, 0
@@ -40,7 +40,7 @@ func DescribedTerms(ctx context.Context, v *View) (map[string]Described, error) 
 	return all, v.err
 }
 
-func ownMentions(ctx context.Context, v *View, city string) (out []OwnMention) {
+func (v *View) ownMentions(ctx context.Context, city string) (out []OwnMention) {
 	const query = `SELECT m.term, m.language, m.text_before, m.words, m.text_after, r.subject, ifnull(r.name, ''), ` + facetsOnDay + `
 		FROM mention_row m CROSS JOIN answer a INDEXED BY answer_id ON a.id = m.id CROSS JOIN record_revision r ON r.id = m.id
 		WHERE a.known_on <= ?2 AND a.known_until > ?2 AND r.provenance <> 'IMPORTED_BY_OTHERS' AND m.id` + idsOfThird + " ORDER BY m.id"

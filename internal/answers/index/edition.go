@@ -7,13 +7,13 @@ import "context"
 //
 // A withdrawal can bring an older entry back, so the newest one of the city and of the secretariat
 // counts among the entries.
-func Edition(ctx context.Context, v *View, city string, entries []int64) (int, error) {
+func (v *View) Edition(ctx context.Context, city string, entries []int64) (int, error) {
 	newest := map[int64]int64{} // by the number of the log
 	add := func(id int64) { newest[id/perCity] = max(newest[id/perCity], id%perCity+1) }
 	for _, id := range entries {
 		add(id)
 	}
-	for _, w := range lastWithdrawals(ctx, v) {
+	for _, w := range v.lastWithdrawals(ctx) {
 		if w.city == city || w.ofSecretariat {
 			add(w.id)
 		}
@@ -32,7 +32,7 @@ type lastWithdrawal struct {
 	ofSecretariat bool
 }
 
-func lastWithdrawals(ctx context.Context, v *View) []lastWithdrawal {
+func (v *View) lastWithdrawals(ctx context.Context) []lastWithdrawal {
 	return remember(v, "last withdrawals", func() ([]lastWithdrawal, int) {
 		all := perLog(ctx, v, "last withdrawal", func(ctx context.Context, city string) (out []lastWithdrawal) {
 			for scan := range v.rows(ctx, `SELECT id, c.kind IS 'SECRETARIAT' FROM city c JOIN record_revision ON id`+cityIDs+`

@@ -50,7 +50,7 @@ func (v *View) ErasureNotice(ctx context.Context, r *Record) (*Record, error) {
 	}
 	id := r.ID - signed(r.Index) + signed(r.ErasedAt)
 	if r.ErasedLater {
-		return laterNotice(ctx, v, id)
+		return v.laterNotice(ctx, id)
 	}
 	notice := v.load(ctx, id)
 	return notice, v.err

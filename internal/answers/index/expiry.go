@@ -16,7 +16,7 @@ func (v *View) CrisisPowers(ctx context.Context, city string, limit int) ([]*Rec
 
 // OpenConsultations is like View.Standards for the consultations that are open on the view's day. One
 // that closes in a month or a year is open to the end of it.
-func OpenConsultations(ctx context.Context, v *View, city string, limit int) ([]*Record, int, error) {
+func (v *View) OpenConsultations(ctx context.Context, city string, limit int) ([]*Record, int, error) {
 	const closesOn = "(SELECT b.json ->> '$.notice.consultation.closes_on' FROM body b WHERE b.id = f.id)"
 	const isOpen = "f.type = 'CONSULTATION' AND f.consultation_opens_on <= ?2 AND " + closesOn + " >= substr(?2, 1, length(" + closesOn + "))"
 	return v.expiring(ctx, city, limit, "notice_fields", isOpen, closesOn+" || '-99'", v.Day) // A month sorts after its days.

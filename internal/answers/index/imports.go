@@ -18,10 +18,10 @@ type Imports struct {
 }
 
 // ImportsOf returns the imports of some cities, with days and hosts in ascending order.
-func ImportsOf(ctx context.Context, v *View, kind declaration.Kind, cities ...string) (Imports, error) {
+func (v *View) ImportsOf(ctx context.Context, kind declaration.Kind, cities ...string) (Imports, error) {
 	var all Imports
 	for _, city := range cities {
-		one := importsIn(ctx, v, city, kind)
+		one := v.importsIn(ctx, city, kind)
 		all.Count += one.Count
 		for _, day := range one.Days {
 			all.Days = addSorted(all.Days, day)
@@ -34,7 +34,7 @@ func ImportsOf(ctx context.Context, v *View, kind declaration.Kind, cities ...st
 }
 
 // importsIn reads one log, and keeps the result until that log changes.
-func importsIn(ctx context.Context, v *View, city string, kind declaration.Kind) Imports {
+func (v *View) importsIn(ctx context.Context, city string, kind declaration.Kind) Imports {
 	const query = `SELECT r.effective_on, ifnull((SELECT json ->> '$.imported_from[0]' FROM body WHERE id = r.id), '')
 		FROM city c CROSS JOIN record_revision r INDEXED BY record_imported
 		WHERE c.city = ?1 AND r.id` + cityIDs + ` AND r.provenance <> 'CITY_OWN' AND r.provenance = 'IMPORTED_BY_CITY'

@@ -26,7 +26,7 @@ func (w *writer) eraseLater(ctx context.Context) {
 }
 
 // laterNotice returns the notice that has erased a record with ErasedLater. Its dates are the town's own word.
-func laterNotice(ctx context.Context, v *View, id int64) (*Record, error) {
+func (v *View) laterNotice(ctx context.Context, id int64) (*Record, error) {
 	r, err := receipt.Parse(value[[]byte](ctx, v.conn, "SELECT receipt FROM later_notice WHERE id = ?", id))
 	if err != nil {
 		return nil, cmp.Or(v.err, errDamaged)
@@ -47,7 +47,7 @@ func laterNotice(ctx context.Context, v *View, id int64) (*Record, error) {
 }
 
 // LaterErasures returns the receipts of those erasures in a city's Log.Later that have removed a text.
-func LaterErasures(ctx context.Context, v *View, city string) ([][]byte, error) {
+func (v *View) LaterErasures(ctx context.Context, city string) ([][]byte, error) {
 	receipts := list[[]byte](ctx, v.conn, "SELECT receipt FROM city c JOIN later_notice n ON n.id"+cityIDs+" WHERE c.city = ? ORDER BY n.id", city)
 	return receipts, v.err
 }

@@ -12,7 +12,7 @@ import (
 
 // Locations returns a set with one site for each different position. Where lists share one, it goes
 // to the list with the lowest rank. s must not be the result of Within, and the result may be given to it.
-func Locations(v *View, s SiteSet, rank func(*SiteList) int) (out SiteSet) {
+func (v *View) Locations(s SiteSet, rank func(*SiteList) int) (out SiteSet) {
 	parts := slices.Clone(s.parts)
 	slices.SortStableFunc(parts, func(a, b sitePart) int { return rank(a.SiteList) - rank(b.SiteList) })
 	var repeats [][]int32
@@ -54,7 +54,7 @@ func repeatsIn(parts []sitePart) (repeats [][]int32, size int) {
 
 // CountPlaces returns the number of different locations of a revision's sites. A site whose list is
 // lacking counts as one.
-func CountPlaces(ctx context.Context, v *View, r *Record) (int, error) {
+func (v *View) CountPlaces(ctx context.Context, r *Record) (int, error) {
 	if r.Sites.Held < 2 {
 		return r.Sites.Places, nil
 	}
@@ -62,7 +62,7 @@ func CountPlaces(ctx context.Context, v *View, r *Record) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	n := r.Sites.Places - r.Sites.Held + Locations(v, sites, func(*SiteList) int { return 0 }).Len()
+	n := r.Sites.Places - r.Sites.Held + v.Locations(sites, func(*SiteList) int { return 0 }).Len()
 	if r.Sites.Located == r.Sites.Held {
 		return n, v.err
 	}
@@ -74,7 +74,7 @@ func CountPlaces(ctx context.Context, v *View, r *Record) (int, error) {
 
 // OnePerPlace returns the first site of each different location. The sites are a result of
 // LabelledOf or LabelledUnlocated.
-func OnePerPlace(ctx context.Context, v *View, sites []Site) ([]Site, error) {
+func (v *View) OnePerPlace(ctx context.Context, sites []Site) ([]Site, error) {
 	const atOnce = 1000
 	type location struct {
 		latitude, longitude float64

@@ -70,7 +70,7 @@ func (x *Index) answerAhead(ctx context.Context) {
 		v.IsBehind(ctx)
 		v.memberOrganisations(ctx)
 		_, _ = v.CitiesByID(ctx)
-		_, _ = ContentsOf(ctx, v)
+		_, _ = v.Contents(ctx)
 		_, _ = v.Registers(ctx)
 		_, err := v.FirstDay(ctx) // The view keeps its first error.
 		return err

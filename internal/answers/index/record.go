@@ -240,7 +240,7 @@ const itsOwn = `(WITH RECURSIVE own (subject) AS (SELECT ?1 UNION
 
 // hasKind reports whether a city has ever logged a record whose subject has a prefix, such as "not". That
 // costs much less than a large query which finds nothing.
-func hasKind(ctx context.Context, v *View, city, prefix string) bool {
+func (v *View) hasKind(ctx context.Context, city, prefix string) bool {
 	const query = "SELECT 1 FROM record_revision WHERE subject > ?1 || '/' AND subject < ?1 || '0' LIMIT 1"
 	return value[bool](context.WithoutCancel(ctx), v.conn, query, city+"/"+prefix)
 }

@@ -44,7 +44,7 @@ const candidatesSQL = `SELECT r.id, r.subject, r.revision, c.kind, r.logged_at,
 	ORDER BY r.id DESC LIMIT ?2`
 
 // readReports returns the reports of one log, oldest first.
-func readReports(ctx context.Context, v *View, city string) (out []*Report) {
+func (v *View) readReports(ctx context.Context, city string) (out []*Report) {
 	for scan := range v.rows(ctx, candidatesSQL, v.upto, maxReports, city) {
 		r := &Report{City: city}
 		var record, knownSince string
@@ -55,7 +55,7 @@ func readReports(ctx context.Context, v *View, city string) (out []*Report) {
 		if r.Kind == StatusSuspended {
 			r.Key = fmt.Sprint(record, "@", revision)
 		} else if isOwn := r.readFirst(ctx, v); isOwn {
-			systems = systemsNamedBy(ctx, v, r)
+			systems = v.systemsNamedBy(ctx, r)
 		} else {
 			continue
 		}
@@ -64,7 +64,7 @@ func readReports(ctx context.Context, v *View, city string) (out []*Report) {
 		}
 		r.Index = uint64(r.ID % perCity) //nolint:gosec // An id is never negative.
 		r.SignedAt = r.readSignedAt(ctx, v)
-		r.About = readReported(ctx, v, systems)
+		r.About = v.readReported(ctx, systems)
 		r.IsFresh = v.Day <= dayOf(r.LoggedAt.AddDate(0, 0, freshDays).Unix()) && !isOverAYearBefore(knownSince, r.LoggedAt)
 		if len(r.About) > 0 {
 			out = append(out, r)
@@ -137,7 +137,7 @@ func (r *Report) readSignedAt(ctx context.Context, v *View) time.Time {
 
 // systemsNamedBy returns the keys of the systems that a notice or an assessment is about. It does
 // not follow replaces, because a successor must not inherit the blame.
-func systemsNamedBy(ctx context.Context, v *View, r *Report) (systems []string) {
+func (v *View) systemsNamedBy(ctx context.Context, r *Report) (systems []string) {
 	// The second column is the revision in which the report first named the record.
 	const query = `SELECT l.target, (SELECT min(e.id) FROM record_revision e CROSS JOIN link k ON k.id = e.id AND k.field = l.field AND k.target = l.target WHERE e.subject = ?2)
 		FROM link l WHERE l.id = ?1 AND l.field IN ('about', 'covers')
@@ -149,7 +149,7 @@ func systemsNamedBy(ctx context.Context, v *View, r *Report) (systems []string) 
 		var namedAt int64
 		scan(&key, &namedAt)
 		if subjectOf(key).Kind == declaration.DataUse {
-			key = onlyUser(ctx, v, key, namedAt)
+			key = v.onlyUser(ctx, key, namedAt)
 		}
 		if subjectOf(key).Kind == declaration.Deployment && !slices.Contains(systems, key) {
 			systems = append(systems, key)
@@ -161,7 +161,7 @@ func systemsNamedBy(ctx context.Context, v *View, r *Report) (systems []string) 
 // onlyUser returns the one record that had a data use at the entry with the id at, or "" if none or
 // several had. So a system that takes the data over later does not take the report with it. If a
 // record's revision of that time is erased, the next one speaks for it.
-func onlyUser(ctx context.Context, v *View, use string, at int64) string {
+func (v *View) onlyUser(ctx context.Context, use string, at int64) string {
 	const query = `SELECT DISTINCT u.subject FROM link l CROSS JOIN record_revision u USING (id)
 		WHERE l.target = ?1 AND l.field = 'data_uses' AND u.operation <> 'WITHDRAW' AND ifnull(u.next_id > ?2, 1)
 		AND (u.id < ?2 OR EXISTS (SELECT 1 FROM record_revision e WHERE e.id = u.previous_id AND e.id < ?2 AND e.body_state = 'ERASED'))
@@ -174,7 +174,7 @@ func onlyUser(ctx context.Context, v *View, use string, at int64) string {
 
 // readReported returns those of some systems that are the city's own. A retired or withdrawn one
 // counts, because other cities may still use what this one has given up.
-func readReported(ctx context.Context, v *View, keys []string) (out []ReportedSystem) {
+func (v *View) readReported(ctx context.Context, keys []string) (out []ReportedSystem) {
 	const query = `SELECT ifnull(k.name_key, ''), ifnull(k.description_key, ''), ifnull(f.status, '')
 		FROM record_revision r CROSS JOIN likeness k USING (id) CROSS JOIN deployment_fields f USING (id)
 		WHERE r.subject = ?1 AND r.known_on <= ?2 AND r.known_until > ?2`

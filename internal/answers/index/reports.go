@@ -55,8 +55,8 @@ type ReportedSystem struct {
 // ReportsAbout returns what present members have reported about their own systems that have a
 // NameKey or a DescriptionKey, newest first. An empty key matches nothing. It reads only the logs
 // that have changed since the last call.
-func ReportsAbout(ctx context.Context, v *View, nameKey, descriptionKey string) ([]*Report, error) {
-	return allReports(ctx, v).about(nameKey, descriptionKey), v.err
+func (v *View) ReportsAbout(ctx context.Context, nameKey, descriptionKey string) ([]*Report, error) {
+	return v.allReports(ctx).about(nameKey, descriptionKey), v.err
 }
 
 // reportSet has the reports of all present members.
@@ -65,12 +65,12 @@ type reportSet struct {
 	hasFresh              bool
 }
 
-func allReports(ctx context.Context, v *View) *reportSet {
+func (v *View) allReports(ctx context.Context) *reportSet {
 	return remember(v, "reports", func() (*reportSet, int) {
 		set := &reportSet{byName: map[string][]*Report{}, byDescription: map[string][]*Report{}}
 		members, _ := v.CitiesByID(ctx) // The view keeps its error.
 		size := 0
-		for _, r := range perLog(ctx, v, "reports", func(ctx context.Context, city string) []*Report { return readReports(ctx, v, city) }) {
+		for _, r := range perLog(ctx, v, "reports", func(ctx context.Context, city string) []*Report { return v.readReports(ctx, city) }) {
 			if r.isRepeat || !members[r.City].IsAsked() {
 				continue
 			}
@@ -99,8 +99,8 @@ func newestReportFirst(a, b *Report) int {
 
 // ReportsBy returns one city's reports in the order of its log, whether or not it is a present
 // member. On a Scratch it tells what drafts would report.
-func ReportsBy(ctx context.Context, v *View, city string) ([]*Report, error) {
-	return readReports(ctx, v, city), v.err
+func (v *View) ReportsBy(ctx context.Context, city string) ([]*Report, error) {
+	return v.readReports(ctx, city), v.err
 }
 
 // ReportFor is another city's fresh report, with the reader's systems that it concerns.
@@ -122,14 +122,14 @@ const causesInADay = 3
 
 // ReportsFor returns the fresh reports of which a city is told, newest first. While no report is
 // fresh, it reads none of the city's systems.
-func ReportsFor(ctx context.Context, v *View, city string) ([]ReportFor, error) {
-	set := allReports(ctx, v)
+func (v *View) ReportsFor(ctx context.Context, city string) ([]ReportFor, error) {
+	set := v.allReports(ctx)
 	members, _ := v.CitiesByID(ctx) // The view keeps its error.
 	if !set.hasFresh || members[city].Left {
 		return nil, v.err
 	}
 	own := InLog(ctx, v, city, "told systems", func(ctx context.Context, city string) []System {
-		return slices.DeleteFunc(readSystems(ctx, v, "k.id"+idsOfThird, city), isRetired)
+		return slices.DeleteFunc(v.readSystems(ctx, "k.id"+idsOfThird, city), isRetired)
 	})
 	matches := map[*Report][]Match{}
 	for _, s := range own {
@@ -172,12 +172,12 @@ func markCauses(reports []ReportFor) {
 }
 
 // CountTold returns how many other cities list a system that one of a city's reports concerns.
-func CountTold(ctx context.Context, v *View, reports []*Report) (int, error) {
+func (v *View) CountTold(ctx context.Context, reports []*Report) (int, error) {
 	told := map[string]bool{}
 	for _, r := range reports {
 		for _, about := range r.About {
-			named := presentSystems(ctx, v, "name_key", about.NameKey)
-			described := presentSystems(ctx, v, "description_key", about.DescriptionKey)
+			named := v.presentSystems(ctx, "name_key", about.NameKey)
+			described := v.presentSystems(ctx, "description_key", about.DescriptionKey)
 			for _, s := range slices.Concat(named, described) {
 				if s.City != r.City && !isRetired(s) {
 					told[s.City] = true

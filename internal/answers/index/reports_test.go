@@ -43,7 +43,7 @@ func (w *world) wantTold(city, want string) {
 	w.t.Helper()
 	w.update()
 	w.read("", func(ctx context.Context, v *index.View) error {
-		reports, err := index.ReportsFor(ctx, v, city)
+		reports, err := v.ReportsFor(ctx, city)
 		var lines []string
 		for _, r := range reports {
 			line := r.Key + " " + string(r.Kind)
@@ -64,7 +64,7 @@ func (w *world) wantAbout(nameKey string, want int) {
 	w.t.Helper()
 	w.update()
 	w.read("", func(ctx context.Context, v *index.View) error {
-		reports, err := index.ReportsAbout(ctx, v, nameKey, "")
+		reports, err := v.ReportsAbout(ctx, nameKey, "")
 		w.want("the number of reports about "+nameKey, len(reports), fmt.Sprint(want))
 		return err
 	})
@@ -165,9 +165,9 @@ func TestAReportReachesThoseWithTheNameOrTheDescription(t *testing.T) {
 		w.wantTold(city, want)
 	}
 	w.read("", func(ctx context.Context, v *index.View) error {
-		reports, err := index.ReportsBy(ctx, v, kanaalstad)
+		reports, err := v.ReportsBy(ctx, kanaalstad)
 		must(t, err)
-		told, err := index.CountTold(ctx, v, reports)
+		told, err := v.CountTold(ctx, reports)
 		w.want("CountTold", told, "2")
 		return err
 	})

@@ -49,7 +49,7 @@ const systemsSQL = `SELECT k.id, r.subject, ifnull(r.name, ''), k.language, ifnu
 const maxShared = 100_000
 
 // readSystems returns the systems that fit a condition, in the order of their ids.
-func readSystems(ctx context.Context, v *View, condition string, args ...any) (out []System) {
+func (v *View) readSystems(ctx context.Context, condition string, args ...any) (out []System) {
 	for scan := range v.rows(ctx, systemsSQL+condition, append([]any{v.Day, v.upto}, args...)...) {
 		var s System
 		var at int64
@@ -66,9 +66,9 @@ func readSystems(ctx context.Context, v *View, condition string, args ...any) (o
 }
 
 // presentSystems returns the systems of present members that have a value in a column of likeness.
-func presentSystems(ctx context.Context, v *View, column, key string) []System {
+func (v *View) presentSystems(ctx context.Context, column, key string) []System {
 	members, _ := v.CitiesByID(ctx) // The view keeps its error.
-	return slices.DeleteFunc(readSystems(ctx, v, "k."+column+" = ?3", key), func(s System) bool { return members[s.City].Left })
+	return slices.DeleteFunc(v.readSystems(ctx, "k."+column+" = ?3", key), func(s System) bool { return members[s.City].Left })
 }
 
 // facetIn returns the first value of a facet in the column answer.facets.
@@ -79,28 +79,28 @@ func facetIn(facets, name string) string {
 }
 
 // SystemsNamed returns all systems with a NameKey, also if one city has them all.
-func SystemsNamed(ctx context.Context, v *View, key string) ([]System, error) {
-	all := presentSystems(ctx, v, "name_key", key)
+func (v *View) SystemsNamed(ctx context.Context, key string) ([]System, error) {
+	all := v.presentSystems(ctx, "name_key", key)
 	return all, v.err
 }
 
 // SystemsDescribed returns all systems with a DescriptionKey, also if one city has them all.
-func SystemsDescribed(ctx context.Context, v *View, key string) ([]System, error) {
-	all := presentSystems(ctx, v, "description_key", key)
+func (v *View) SystemsDescribed(ctx context.Context, key string) ([]System, error) {
+	all := v.presentSystems(ctx, "description_key", key)
 	return all, v.err
 }
 
 // SameName returns the group with a NameKey, or nil if fewer than two cities have it.
-func SameName(ctx context.Context, v *View, key string) (*Shared, error) {
-	return sameKey(ctx, v, "name_key", key)
+func (v *View) SameName(ctx context.Context, key string) (*Shared, error) {
+	return v.sameKey(ctx, "name_key", key)
 }
 
 // SameDescription returns the group with a DescriptionKey, or nil if fewer than two cities have it.
-func SameDescription(ctx context.Context, v *View, key string) (*Shared, error) {
-	return sameKey(ctx, v, "description_key", key)
+func (v *View) SameDescription(ctx context.Context, key string) (*Shared, error) {
+	return v.sameKey(ctx, "description_key", key)
 }
 
-func sameKey(ctx context.Context, v *View, column, key string) (*Shared, error) {
+func (v *View) sameKey(ctx context.Context, column, key string) (*Shared, error) {
 	if key == "" {
 		return nil, nil
 	}
@@ -110,7 +110,7 @@ func sameKey(ctx context.Context, v *View, column, key string) (*Shared, error) 
 		if !value[bool](ctx, v.conn, fmt.Sprintf(inTwoLogs, column, perCity), key) {
 			return nil, 0
 		}
-		group := ShareOf(key, presentSystems(ctx, v, column, key))
+		group := ShareOf(key, v.presentSystems(ctx, column, key))
 		if len(group.Cities) < 2 {
 			return nil, 0
 		}
@@ -124,9 +124,9 @@ const systemBytes = 300
 
 // SharedNames returns the names that two or more present members have, first those of most cities. It reads
 // the systems of only those cities that have written since the last call. Callers must not modify the result.
-func SharedNames(ctx context.Context, v *View) ([]*Shared, error) {
+func (v *View) SharedNames(ctx context.Context) ([]*Shared, error) {
 	all := remember(v, "shared", func() (all []*Shared, size int) {
-		for key, systems := range inSeveralLogs(systemsByLog(ctx, v)) {
+		for key, systems := range inSeveralLogs(v.systemsByLog(ctx)) {
 			group := ShareOf(key, systems)
 			group.order = spelling.SortKey(group.Name)
 			all, size = append(all, group), size+systemBytes*len(group.Cities)
@@ -138,10 +138,10 @@ func SharedNames(ctx context.Context, v *View) ([]*Shared, error) {
 }
 
 // HasSharedNames reports whether SharedNames has any. It stops at the first, and sums up none.
-func HasSharedNames(ctx context.Context, v *View) (bool, error) {
+func (v *View) HasSharedNames(ctx context.Context) (bool, error) {
 	has := remember(v, "has shared", func() (bool, int) {
 		cityOf := map[string]string{}
-		for _, systems := range systemsByLog(ctx, v) {
+		for _, systems := range v.systemsByLog(ctx) {
 			for i := range systems {
 				s := &systems[i]
 				if other, seen := cityOf[s.NameKey]; seen && other != s.City {
@@ -156,13 +156,13 @@ func HasSharedNames(ctx context.Context, v *View) (bool, error) {
 }
 
 // systemsByLog returns the systems with a NameKey of each present member, or nil if there is only one member.
-func systemsByLog(ctx context.Context, v *View) [][]System {
+func (v *View) systemsByLog(ctx context.Context) [][]System {
 	members, _ := v.CitiesByID(ctx) // The view keeps its error.
 	if len(members) < 2 {
 		return nil
 	}
 	logs := perLog(ctx, v, "systems", func(ctx context.Context, city string) [][]System {
-		return [][]System{readSystems(ctx, v, "+k.name_key IS NOT NULL AND k.id"+idsOfThird, city)}
+		return [][]System{v.readSystems(ctx, "+k.name_key IS NOT NULL AND k.id"+idsOfThird, city)}
 	})
 	return slices.DeleteFunc(logs, func(systems []System) bool { return systems == nil || members[systems[0].City].Left })
 }
@@ -198,7 +198,7 @@ func inSeveralLogs(logs [][]System) map[string][]System {
 }
 
 // TypicalOf returns the revision with the description that most cities of a group give, or nil if they give none.
-func TypicalOf(ctx context.Context, v *View, s *Shared) (*Record, error) {
+func (v *View) TypicalOf(ctx context.Context, s *Shared) (*Record, error) {
 	if s.Typical == 0 {
 		return nil, nil
 	}

@@ -27,7 +27,7 @@ func (w *world) publishIn(city, subject, members string) {
 func (w *world) wantShared(day, want string) {
 	w.t.Helper()
 	w.read(day, func(ctx context.Context, v *index.View) error {
-		all, err := index.SharedNames(ctx, v)
+		all, err := v.SharedNames(ctx)
 		var lines []string
 		for _, s := range all {
 			lines = append(lines, fmt.Sprint(s.Name, " ", len(s.Cities), s.Systems, s.Yes, s.No, s.NotSaid))
@@ -85,7 +85,7 @@ func TestSharedNamesFollowDaysAndErasures(t *testing.T) {
 	w.wantShared(day1, "Desk help 2 2 1 1 0")
 	w.wantShared("", "Desk help 3 3 1 1 1")
 	w.read("", func(ctx context.Context, v *index.View) error {
-		same, err := index.SameDescription(ctx, v, index.DescriptionKey(w.body(system("x", "IN_USE", "", "Helps at the desk."))))
+		same, err := v.SameDescription(ctx, index.DescriptionKey(w.body(system("x", "IN_USE", "", "Helps at the desk."))))
 		w.want("the cities with the description", len(same.Cities), "2")
 		return err
 	})

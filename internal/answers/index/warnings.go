@@ -10,8 +10,8 @@ import (
 // Incidents returns the newest revision in which r's city reported an incident about r or its data.
 // It returns one of a notice that stands and one of a notice that has been withdrawn, the newer first.
 // It also finds replaced revisions, so that a city can't take the report off the record by amending it.
-func Incidents(ctx context.Context, v *View, r *Record) ([]*Record, error) {
-	if !hasKind(ctx, v, r.City, "not") {
+func (v *View) Incidents(ctx context.Context, r *Record) ([]*Record, error) {
+	if !v.hasKind(ctx, r.City, "not") {
 		return nil, v.err
 	}
 	const query = `SELECT max(l.id) AS newest FROM link l CROSS JOIN record_revision f USING (id) CROSS JOIN notice_fields n USING (id)
@@ -23,8 +23,8 @@ func Incidents(ctx context.Context, v *View, r *Record) ([]*Record, error) {
 
 // OpenSuspension returns the first revision of the newest standing notice that suspends a system, or
 // nil. It is nil too if the system's record has had the status suspended at that time or since.
-func OpenSuspension(ctx context.Context, v *View, system *Record) (*Record, error) {
-	if !hasKind(ctx, v, system.City, "not") {
+func (v *View) OpenSuspension(ctx context.Context, system *Record) (*Record, error) {
+	if !v.hasKind(ctx, system.City, "not") {
 		return nil, v.err
 	}
 	const query = `SELECT first FROM (

@@ -17,7 +17,7 @@ const whyExchanged = "latitude and longitude seem to be exchanged in this row"
 
 // seemsExchanged reports whether the row's point would be an ordinary one if its two coordinates
 // were read the other way round.
-func seemsExchanged(r *row) bool {
+func (r *row) seemsExchanged() bool {
 	points, _, err := r.im.otherWay.Read(r.cells)
 	if err != nil {
 		return false
@@ -28,8 +28,8 @@ func seemsExchanged(r *row) bool {
 }
 
 // withCause adds to a remark on an odd point its likely cause, if that is known.
-func withCause(r *row, remark string) string {
-	if seemsExchanged(r) {
+func (r *row) withCause(remark string) string {
+	if r.seemsExchanged() {
 		return remark + "; " + whyExchanged
 	}
 	return remark
@@ -67,7 +67,7 @@ func (im *importer) reportCrowded(all []rowPoint) {
 		}
 		addresses := map[string]bool{}
 		for _, p := range here {
-			addresses[addressOf(im.row(p.row))] = true
+			addresses[im.row(p.row).address()] = true
 		}
 		delete(addresses, "")
 		if len(addresses) >= fewest {
@@ -77,9 +77,9 @@ func (im *importer) reportCrowded(all []rowPoint) {
 	}
 }
 
-// addressOf returns the row's address, or else its name without numbers, because those only count the
+// address returns the row's address, or else its name without numbers, because those only count the
 // cameras of one car park.
-func addressOf(r *row) string {
+func (r *row) address() string {
 	if address := cmp.Or(r.peek(mapping.Address), r.peek(mapping.LotAddress)); address != "" {
 		return strings.ToLower(address)
 	}

@@ -35,7 +35,7 @@ func (r *row) site() (s site, ok bool) {
 		s.id = r.siteText(v, maxSiteID, "deployment.sites")
 		r.id = s.id
 	}
-	s.units = siteUnits(r)
+	s.units = r.siteUnits()
 	s.lacksCount = s.units == nil && r.im.needsCounts
 	if v, ok := r.firstSaid(mapping.Direction); ok {
 		if degrees, err := r.im.Mapping.LetterO.Directions(v.text); err != nil {
@@ -60,7 +60,7 @@ func (r *row) site() (s site, ok bool) {
 }
 
 // siteUnits returns the number of devices that the row gives for its place, or nil.
-func siteUnits(r *row) *uint32 {
+func (r *row) siteUnits() *uint32 {
 	v, ok := r.firstSaid(mapping.SiteUnits)
 	if !ok {
 		return nil
@@ -168,13 +168,13 @@ func (r *row) points() ([]mapping.Position, bool) {
 		r.notUnderstood(r.writtenPoint(), "not taken as a place: an area has 3 to 500 corners")
 		return nil, false
 	case err != nil:
-		r.notUnderstood(r.writtenPoint(), withCause(r, "not taken as a place: "+err.Error()))
+		r.notUnderstood(r.writtenPoint(), r.withCause("not taken as a place: "+err.Error()))
 		return nil, false
 	}
 	p := points[0]
 	if inside, isKnown := coordinates.InCountry(r.im.country, p.Latitude, p.Longitude); inside || !isKnown {
 		if r.im.spread.IsFar(p.Latitude, p.Longitude) {
-			r.problem(r.writtenPoint(), withCause(r, "the point lies far from nearly all others"))
+			r.problem(r.writtenPoint(), r.withCause("the point lies far from nearly all others"))
 		}
 		return points, isArea
 	}
@@ -183,7 +183,7 @@ func (r *row) points() ([]mapping.Position, bool) {
 		return nil, false
 	}
 	r.confirm(r.writtenPoint(), "deployment.sites", "the point lies outside "+r.im.country)
-	r.problem(r.writtenPoint(), withCause(r, "the point lies outside "+r.im.country))
+	r.problem(r.writtenPoint(), r.withCause("the point lies outside "+r.im.country))
 	return points, isArea
 }
 

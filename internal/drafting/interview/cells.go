@@ -54,7 +54,7 @@ func remarkOn(use *declarationv1.Body, country string) string {
 // deriveFromCells fills in for a table's row what it has been asked or has said already.
 func (b *Batch) deriveFromCells(all *derivations) {
 	if b.first("data_use.refusal.consequence") == "service_denied" {
-		all.add(fromAnswers(b), "data_use.refusal.citation", b.first("data_use.legal_basis[0].citation"))
+		all.add(b.fromAnswers(), "data_use.refusal.citation", b.first("data_use.legal_basis[0].citation"))
 	}
 	for i := range b.count("data_use.storage") {
 		if at := fmt.Sprintf("data_use.storage[%d]", i); b.has(at + ".legal_basis.term") {

@@ -9,7 +9,7 @@ import (
 )
 
 // clashes quotes the first of the city's records that mention what the batch denies, and counts the others.
-func clashes(b *Batch) (out []Problem) {
+func (b *Batch) clashes() (out []Problem) {
 	const most = 10
 	signed := b.Signed()
 	if !slices.ContainsFunc(signed, func(d *draft.Draft) bool { return publication.Denied(d.Body) != nil }) {

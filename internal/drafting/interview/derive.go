@@ -49,14 +49,14 @@ func (b *Batch) settle(before derivations) derivations {
 		for _, old := range before {
 			next := now.at(old.path).values
 			if !slices.Equal(next, old.values) && !b.wasPublished(old.path) && slices.Equal(b.get(old.path), old.values) && (next != nil || b.isNew(old.path)) {
-				fillIn(b, old.path, now.at(old.path))
+				b.fillIn(old.path, now.at(old.path))
 				changed = true
 			}
 		}
 		for _, d := range now {
 			isMissed := b.isNew(d.path) && d.path != "deployment.units" // Places need not be devices.
 			if (isMissed || before.at(d.path).values == nil) && !b.has(d.path) {
-				fillIn(b, d.path, d)
+				b.fillIn(d.path, d)
 				changed = true
 			}
 		}
@@ -156,22 +156,22 @@ func later(date string, months int) string {
 }
 
 func (b *Batch) deriveSystem(all *derivations) {
-	answers, guess, usual := fromAnswers(b), b.l.Say("complete.from.guess"), b.l.Say("desk.from.usual")
+	answers, guess, usual := b.fromAnswers(), b.l.Say("complete.from.guess"), b.l.Say("desk.from.usual")
 	all.add(nil, "deployment.purpose_text", b.first("deployment.summary"))
-	if purpose, ok := lookup(b.first("deployment.purpose")); ok && !isFromTable(b) {
+	if purpose, ok := lookup(b.first("deployment.purpose")); ok && !b.isFromTable() {
 		all.add(guess, "deployment.sectors", cmp.Or(sectors[purpose.Code], "city_management"))
-	} else if ok && !slices.Contains(ofSeveralSectors, purpose.Code) && !hasCell(b, "sector") {
+	} else if ok && !slices.Contains(ofSeveralSectors, purpose.Code) && !b.hasCell("sector") {
 		all.add(guess, "deployment.sectors", sectors[purpose.Code])
 	}
 	start, end := b.first("deployment.starts_on"), b.first("deployment.ends_on")
 	switch {
-	case isFromTable(b) && (hasCell(b, "status") || hasCell(b, "end") || end != "" && end <= b.today()):
+	case b.isFromTable() && (b.hasCell("status") || b.hasCell("end") || end != "" && end <= b.today()):
 	case start > b.today():
 		all.add(answers, "deployment.status", "planned")
 	case start != "" || b.has("deployment.start_unknown"):
 		all.add(guess, "deployment.status", "in_use") // It may have ended since.
 	}
-	if b.has("deployment.status") && !isFromTable(b) {
+	if b.has("deployment.status") && !b.isFromTable() {
 		review := min(later(max(start, b.today()), 12), later(b.today(), publication.MaxReviewMonths))
 		all.add(b.l.Say("desk.from.year"), "deployment.review_on", review)
 	}
@@ -216,7 +216,7 @@ func (b *Batch) deriveService(all *derivations) {
 
 // deriveData describes the data of a system or a service.
 func (b *Batch) deriveData(all *derivations) {
-	own, answers, main := b.own(), fromAnswers(b), b.Drafts[0].Kind()
+	own, answers, main := b.own(), b.fromAnswers(), b.Drafts[0].Kind()
 	what := map[bool]string{true: "video", false: "data"}[b.isCamera()]
 	if (main == declaration.Deployment || main == declaration.Service) && b.has("0.name") {
 		all.add(nil, "data_use.name", clip(own.Text("desk.text.name."+what, "name", b.first("0.name")), 100))
@@ -270,7 +270,7 @@ func (b *Batch) deriveData(all *derivations) {
 	}
 	if biometric || b.anyTerm("data_use.categories", vocabulary.SpecialCategoryData) {
 		all.add(answers, "data_use.special_category", yes)
-	} else if !isFromTable(b) { // A table offers only the usual kinds of data, so it must ask.
+	} else if !b.isFromTable() { // A table offers only the usual kinds of data, so it must ask.
 		all.add(b.l.Say("desk.from.usual"), "data_use.special_category", "no")
 	}
 }
@@ -284,10 +284,10 @@ func (b *Batch) mayDecide() bool {
 // deriveDataFacts fills in what is usually the same for all data of a city.
 func (b *Batch) deriveDataFacts(all *derivations) {
 	like, earlier := b.earlier()
-	if isFromTable(b) {
-		inferHandling(b, all)
+	if b.isFromTable() {
+		b.inferHandling(all)
 	} else {
-		assumeHandling(b, all)
+		b.assumeHandling(all)
 	}
 	if blank := b.city.blankUse(); blank != nil {
 		for _, path := range []string{"data_use.storage[0].where", "data_use.storage[0].country"} {
@@ -295,7 +295,7 @@ func (b *Batch) deriveDataFacts(all *derivations) {
 			all.add(earlier, path, like.first(path))
 		}
 	}
-	if where := b.first("data_use.storage[0].where"); where == "local" || where != "" && !isFromTable(b) {
+	if where := b.first("data_use.storage[0].where"); where == "local" || where != "" && !b.isFromTable() {
 		all.add(nil, "data_use.storage[0].country", b.city.Workspace.Country)
 	}
 	if b.has(policeLaw + ".citation") {
@@ -326,7 +326,7 @@ func (b *Batch) deriveDataFacts(all *derivations) {
 		named = append(named, b.first(right(i, "term")))
 	}
 	from, rights := b.l.Say("desk.from.usual"), usualRights
-	if isFromTable(b) {
+	if b.isFromTable() {
 		from, rights = b.l.Say("desk.from.law"), rightsByLaw(b.city.Workspace.Country)
 	}
 	if named == nil || slices.Equal(named, rights) {
@@ -341,7 +341,7 @@ func (b *Batch) deriveDataFacts(all *derivations) {
 }
 
 // assumeHandling fills in who usually collects and holds data, and by what right the police get them.
-func assumeHandling(b *Batch, all *derivations) {
+func (b *Batch) assumeHandling(all *derivations) {
 	usual := b.l.Say("desk.from.usual")
 	if !b.mayDecide() {
 		all.add(usual, "data_use.automated_decision", "none")

@@ -13,10 +13,10 @@ import (
 // because it is usual: a value is inferred from her answers, her table or the law, or else it is asked.
 
 // isFromTable reports whether the batch is a row of a table, or completes one that was published as it is.
-func isFromTable(b *Batch) bool { return b.imported() || b.Completes(b.Drafts[0]) }
+func (b *Batch) isFromTable() bool { return b.imported() || b.Completes(b.Drafts[0]) }
 
 // hasCell reports whether the row has words with one of some meanings. They may say otherwise than the answers.
-func hasCell(b *Batch, meanings ...string) bool {
+func (b *Batch) hasCell(meanings ...string) bool {
 	return slices.ContainsFunc(b.Drafts, func(d *draft.Draft) bool { return declaration.Words(d.Body, meanings...) != nil })
 }
 
@@ -34,7 +34,7 @@ func rightsByLaw(country string) []string {
 }
 
 // namesPartner reports whether the row names somebody who may collect or hold the data for the city.
-func namesPartner(b *Batch) bool {
+func (b *Batch) namesPartner() bool {
 	isPartner := func(p *declarationv1.Party) bool {
 		return slices.Contains([]declarationv1.PartyRole{declarationv1.PartyRole_PARTY_ROLE_VENDOR,
 			declarationv1.PartyRole_PARTY_ROLE_DATA_PROCESSOR}, p.GetRole())
@@ -44,18 +44,18 @@ func namesPartner(b *Batch) bool {
 			return true
 		}
 	}
-	return hasCell(b, "vendor", "processor", "joint_controller")
+	return b.hasCell("vendor", "processor", "joint_controller")
 }
 
 // inferHandling is assumeHandling for a table's row.
-func inferHandling(b *Batch, all *derivations) {
+func (b *Batch) inferHandling(all *derivations) {
 	guess := b.l.Say("complete.from.guess")
 	isFirstHand := slices.Contains([]string{"data_subject", "sensor", "controller_records"}, b.first("data_use.source"))
-	if isFirstHand && !b.isPlatform() && !namesPartner(b) && !hasCell(b, "collected_by") {
+	if isFirstHand && !b.isPlatform() && !b.namesPartner() && !b.hasCell("collected_by") {
 		all.add(guess, "data_use.collected_by", "government")
 	}
 	isKeptByCity := slices.Contains([]string{"local", "city_cloud"}, b.first("data_use.storage[0].where"))
-	if isKeptByCity && !b.isPlatform() && b.first("data_use.collected_by") == "government" && !hasCell(b, "architecture") {
+	if isKeptByCity && !b.isPlatform() && b.first("data_use.collected_by") == "government" && !b.hasCell("architecture") {
 		all.add(guess, "data_use.architecture", "government_central")
 	}
 	isCompelled := slices.Contains([]string{"statutory_request", "court_order"}, b.first(access+".authorisation"))
@@ -65,7 +65,7 @@ func inferHandling(b *Batch, all *derivations) {
 }
 
 // askAfter keeps a table from asking a question before the answers from which it may follow.
-func askAfter(b *Batch, q *Question, paths ...string) *Question {
+func (b *Batch) askAfter(q *Question, paths ...string) *Question {
 	q.Optional = b.imported() && slices.ContainsFunc(paths, func(path string) bool { return !b.has(path) })
 	return q
 }

@@ -40,7 +40,7 @@ func (b *Batch) Mentions() (out []Problem) {
 			}
 		}
 	}
-	return append(out, clashes(b)...)
+	return append(out, b.clashes()...)
 }
 
 // deniedKinds returns the personal kinds of data in a use that says it has no personal data.

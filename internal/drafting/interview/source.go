@@ -12,7 +12,7 @@ import (
 // a published record gave. That a value equals the derived one does not tell them apart.
 
 // Source says where a question's answer comes from. It returns nil unless the desk has filled it in.
-func (b *Batch) Source(q *Question) words.Phrase { return sourceIn(filledIn(b), q) }
+func (b *Batch) Source(q *Question) words.Phrase { return sourceIn(b.filledIn(), q) }
 
 func sourceIn(filled derivations, q *Question) words.Phrase {
 	if q.Widget == Group {
@@ -25,11 +25,11 @@ func sourceIn(filled derivations, q *Question) words.Phrase {
 }
 
 // filledIn returns the derived values that the batch has because the desk has filled them in.
-func filledIn(b *Batch) derivations {
+func (b *Batch) filledIn() derivations {
 	all := slices.DeleteFunc(b.derive(), func(d derived) bool { return !slices.Equal(b.get(d.path), d.values) })
 	switch {
 	case b.Changes():
-		return slices.DeleteFunc(all, isOlderThanChange(b))
+		return slices.DeleteFunc(all, b.isOlderThanChange())
 	case b.imported():
 		noted := assumption.Filled(b.Drafts[0])
 		return slices.DeleteFunc(all, func(d derived) bool {
@@ -42,7 +42,7 @@ func filledIn(b *Batch) derivations {
 
 // isOlderThanChange returns a test for the values that a change has not filled in: its record had
 // them, or they followed from that record already, and so were left to the officer.
-func isOlderThanChange(b *Batch) func(derived) bool {
+func (b *Batch) isOlderThanChange() func(derived) bool {
 	was := &Batch{city: b.city, l: b.l}
 	if was.beginWith(b.Drafts[0].Target) != nil {
 		return func(derived) bool { return true }
@@ -58,7 +58,7 @@ func isOlderThanChange(b *Batch) func(derived) bool {
 
 // fillIn gives a path its derived values. A new row of a table gets a note of that, because its
 // file may have said the same.
-func fillIn(b *Batch, path string, d derived) {
+func (b *Batch) fillIn(path string, d derived) {
 	b.set(path, d.values...)
 	if d.from != nil && b.imported() && !b.Changes() {
 		assumption.NoteFilled(b.Drafts[0], path)
@@ -66,8 +66,8 @@ func fillIn(b *Batch, path string, d derived) {
 }
 
 // fromAnswers names the source of a value that follows of necessity.
-func fromAnswers(b *Batch) words.Phrase {
-	if isFromTable(b) {
+func (b *Batch) fromAnswers() words.Phrase {
+	if b.isFromTable() {
 		return b.l.Say("complete.from")
 	}
 	return b.l.Say("desk.from.answers")

@@ -153,7 +153,7 @@ func (t Table) PurposeColumn(open []Column) []Column {
 	c := open[at]
 	c.Rows = maps.Clone(c.Rows)
 	maps.DeleteFunc(c.Rows, func(i int, _ *Question) bool {
-		return t[i].has("deployment.purpose_text") || t[i].has("deployment.purpose") || hasCell(t[i], "purpose", "summary")
+		return t[i].has("deployment.purpose_text") || t[i].has("deployment.purpose") || t[i].hasCell("purpose", "summary")
 	})
 	if len(c.Rows) == 0 {
 		return nil
@@ -210,7 +210,7 @@ func (t Table) Tallies() (out []Tally) {
 	for _, alike := range t.byShape() {
 		pages := t[alike[0]].Pages()
 		for _, i := range alike {
-			row, filled := t[i], filledIn(t[i])
+			row, filled := t[i], t[i].filledIn()
 			for _, p := range pages {
 				for _, q := range p.Questions {
 					if q.Name == "deployment.name" || q.Name == "data_use.name" {

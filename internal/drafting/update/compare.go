@@ -107,7 +107,7 @@ func Compare(in *importer.Input, opt importer.Options, log Log, memory []byte) (
 		return nil, err
 	}
 	c.hold()
-	noteErasedCells(c)
+	c.noteErasedCells()
 	if err := c.noteOnlyHeld(c.countHeld(Choices{})); err != nil {
 		return nil, err
 	}
@@ -135,7 +135,7 @@ func (c *comparison) run() error {
 	if c.trace, err = in.Trace(c.opt); err != nil {
 		return err
 	}
-	restoreSources(c)
+	c.restoreSources()
 	c.take()
 	steps := []func() error{c.link, c.readTwins, c.pairSystems, c.keepPrivate, c.compareSystems, c.explain}
 	if c.isPlaces {

@@ -48,7 +48,7 @@ func (c *comparison) doubt() {
 	if len(c.erasures) > 0 {
 		c.marking.findLookalikes(isKnown, hasWordsListed)
 	}
-	isListed := doubtErasedRows(c)
+	isListed := c.doubtErasedRows()
 	hasUnknown := false
 	// The data use of an erased system looks like one that stands alone.
 	hasOrphans := slices.ContainsFunc(c.log.Records, func(r Record) bool { return r.Body == nil && r.Statement.Subject.Kind == declaration.Deployment })

@@ -69,7 +69,7 @@ func (c *comparison) hold() {
 		wasHeld = setOf(c.table.Held)
 	}
 	looksForOdd := c.log.Consent == Assumed && c.Known > 0
-	isListed := leftOutElsewhere(c)
+	isListed := c.leftOutElsewhere()
 	if !c.IsTicking() && !looksForOdd && len(wasHeld)+len(c.lookalikes)+len(isListed) == 0 {
 		return
 	}
@@ -302,7 +302,7 @@ func (c *comparison) countHeld(choices Choices) map[importer.Line]bool {
 	}
 	var notAdded map[string]int
 	if !choices.AddWords {
-		notAdded = offeredCells(c, lines)
+		notAdded = c.offeredCells(lines)
 	}
 	c.trace.Hold(rows, notAdded)
 	return lines
@@ -310,7 +310,7 @@ func (c *comparison) countHeld(choices Choices) map[importer.Line]bool {
 
 // offeredCells counts the cells that would be published only as words, which their records are offered.
 // It leaves out the rows in some lines.
-func offeredCells(c *comparison, but map[importer.Line]bool) map[string]int {
+func (c *comparison) offeredCells(but map[importer.Line]bool) map[string]int {
 	counts := map[string]int{}
 	for _, p := range c.pairs {
 		for _, column := range c.used {

@@ -99,7 +99,7 @@ func (r *Result) Stops(file string, choices Choices) (entries []stoplist.Entry, 
 		}
 	}
 	if len(index)+len(c.waiting) > 0 {
-		for _, row := range newRowsOf(c, c.log.Stops.City) {
+		for _, row := range c.newRowsOf(c.log.Stops.City) {
 			if isLeftOut[row.Key] {
 				entries = appendStop(entries, stoplist.Row, stoplist.Of(file, fmt.Sprint("line ", row.Line)), row.sums)
 			}
@@ -110,12 +110,12 @@ func (r *Result) Stops(file string, choices Choices) (entries []stoplist.Entry, 
 			}
 		}
 	}
-	return append(entries, ruledPlaces(c, file)...), settled
+	return append(entries, c.ruledPlaces(file)...), settled
 }
 
 // ruledPlaces returns the entries of the places that a column keeps private. Unlike systems, they get no
 // private drafts, so their rows alone are read again without the rule.
-func ruledPlaces(c *comparison, file string) (entries []stoplist.Entry) {
+func (c *comparison) ruledPlaces(file string) (entries []stoplist.Entry) {
 	isPrivate := func(left importer.Left) bool { return left.Reason == importer.Private }
 	if !c.isPlaces || !slices.ContainsFunc(c.Report.Left, isPrivate) {
 		return nil

@@ -37,7 +37,7 @@ func (r *Result) Precedents() ([]*precedent.Log, error) {
 			log.IsOverlapped = slices.ContainsFunc(r.Notes, func(n Note) bool {
 				return n.Why == Overlaps && n.Key == p.record.Key() && 2*n.Places > len(c.in.Table.Rows)
 			})
-			if err := addPrecedent(log, c, p); err != nil {
+			if err := c.addPrecedent(log, p); err != nil {
 				return nil, err
 			}
 		}
@@ -72,7 +72,7 @@ func (c *comparison) importedTables() (tables [][]*pair) {
 }
 
 // addPrecedent adds a record with its parts, or the places of a list.
-func addPrecedent(log *precedent.Log, c *comparison, p *pair) error {
+func (c *comparison) addPrecedent(log *precedent.Log, p *pair) error {
 	use, _ := c.dataUseOf(p.record)
 	var bodies []*declarationv1.Body
 	for _, part := range slices.Concat([]*Record{p.record, use}, c.assessmentsOf(p.record)) {
@@ -97,13 +97,13 @@ func addPrecedent(log *precedent.Log, c *comparison, p *pair) error {
 		return err
 	}
 	log.Sites = append(log.Sites, sites...)
-	items, err := samplePlaces(c, p, item, sites)
+	items, err := c.samplePlaces(p, item, sites)
 	log.Items = append(log.Items, items...)
 	return err
 }
 
 // samplePlaces returns some places from all parts of a list, each with its row and its details.
-func samplePlaces(c *comparison, p *pair, list precedent.Item, sites []*declarationv1.Site) ([]precedent.Item, error) {
+func (c *comparison) samplePlaces(p *pair, list precedent.Item, sites []*declarationv1.Site) ([]precedent.Item, error) {
 	step := len(sites)/mostPlaces + 1
 	var sample []*declarationv1.Site
 	for i := 0; i < len(sites); i += step {

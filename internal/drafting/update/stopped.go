@@ -15,7 +15,7 @@ import (
 // left out. leftout.go says what this folder adds to it.
 
 // restoreSources gives a row the source id that an erasure has put in place of its own, so that it still finds its record.
-func restoreSources(c *comparison) {
+func (c *comparison) restoreSources() {
 	index := c.log.Stops.Index(stoplist.Words)
 	if len(index) == 0 || c.isPlaces {
 		return
@@ -35,7 +35,7 @@ func restoreSources(c *comparison) {
 
 // doubtErasedRows has each new row that was erased as a whole wait for a yes to its own key. It returns
 // the records that such a row would be known by, so that no other row need be suspected of being one.
-func doubtErasedRows(c *comparison) (isListed map[string]bool) {
+func (c *comparison) doubtErasedRows() (isListed map[string]bool) {
 	index := c.log.Stops.Index(stoplist.Record)
 	if len(index) == 0 {
 		return nil
@@ -62,7 +62,7 @@ func recordsListed(list *stoplist.List, kind stoplist.Kind) map[string]bool {
 }
 
 // noteErasedCells gives each new or changed row the public columns in which it would bring erased words back.
-func noteErasedCells(c *comparison) {
+func (c *comparison) noteErasedCells() {
 	scanner := c.log.Stops.Scanner()
 	if scanner == nil {
 		return
@@ -96,7 +96,7 @@ type newRow struct {
 	pair *pair // nil for a place
 }
 
-func newRowsOf(c *comparison, city string) (all []newRow) {
+func (c *comparison) newRowsOf(city string) (all []newRow) {
 	sites := map[string][]*declarationv1.Site{}
 	for _, m := range c.moves {
 		if m.old == nil {
@@ -117,15 +117,15 @@ func newRowsOf(c *comparison, city string) (all []newRow) {
 }
 
 // leftOutElsewhere returns the keys of the new rows that the stop list has, by their names or by a cell.
-func leftOutElsewhere(c *comparison) map[string]bool {
+func (c *comparison) leftOutElsewhere() map[string]bool {
 	names := c.log.Stops.Index(stoplist.Row, stoplist.RuledRow)
 	values := &valueTest{comparison: c, index: c.log.Stops.Index(stoplist.Value), known: map[cellAt]bool{}}
 	if len(names)+len(values.index) == 0 {
 		return nil
 	}
-	rows := newRowsOf(c, c.log.Stops.City)
+	rows := c.newRowsOf(c.log.Stops.City)
 	if slices.ContainsFunc(rows, func(row newRow) bool { return names.Find(row.sums) != nil }) {
-		dropPublished(c, names)
+		c.dropPublished(names)
 	}
 	isLeftOut := map[string]bool{}
 	for _, row := range rows {
@@ -140,7 +140,7 @@ func leftOutElsewhere(c *comparison) map[string]bool {
 }
 
 // dropPublished takes the names and places that are public out of an index. Somebody has decided anew about those.
-func dropPublished(c *comparison, index stoplist.Index) {
+func (c *comparison) dropPublished(index stoplist.Index) {
 	city := c.log.Stops.City
 	for _, r := range c.systems {
 		if r.Stands() && !c.isPlaces {

@@ -159,7 +159,7 @@ func (a *Alliance) Routes(mux *http.ServeMux, base string, gate func(http.Handle
 	mux.HandleFunc("GET "+base+"/root.json", a.rootJSON)
 	mux.HandleFunc("GET "+base+"/roots/{version}", a.rootJSON)
 	mux.HandleFunc("GET "+base+"/roots/{version}/registry-before", a.serveRegistryBefore)
-	mux.Handle("GET "+base+"/roots/{version}/unbegun", gate(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { serveUnbegun(a, w, r) })))
+	mux.Handle("GET "+base+"/roots/{version}/unbegun", gate(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { a.serveUnbegun(w, r) })))
 	mux.HandleFunc("GET "+base+"/final/{origin}", a.serveFinal)
 	mux.Handle("GET "+base+"/"+client.OwnHeadsPath, gate(http.HandlerFunc(a.local.serveOwnHeads)))
 	mux.Handle("GET "+base+"/last-final/{origin}", gate(http.HandlerFunc(a.serveLastFinal)))
@@ -219,7 +219,7 @@ func (a *Alliance) Run(ctx context.Context) {
 	}
 	g.Go(func() { a.checkQueued(ctx) })
 	g.Go(func() { a.checkClaims(ctx) })
-	g.Go(func() { beginLogs(ctx, a) })
+	g.Go(func() { a.beginLogs(ctx) })
 	g.Go(func() { a.submitEvidence(ctx) })
 	if a.gossip != nil {
 		g.Go(func() { a.gossip.Run(ctx) })

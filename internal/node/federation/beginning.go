@@ -47,7 +47,7 @@ type beginning struct {
 }
 
 // beginLogs follows the changes of witnesses until ctx ends.
-func beginLogs(ctx context.Context, a *Alliance) {
+func (a *Alliance) beginLogs(ctx context.Context) {
 	b := new(beginning)
 	for ; ctx.Err() == nil && (a.Root().IsPilot() || a.Root().IsGrown()); wake.Wait(ctx, shortestBeginPause, nil) {
 		v := a.Root()
@@ -58,13 +58,13 @@ func beginLogs(ctx context.Context, a *Alliance) {
 			b = &beginning{since: v.Terms.WitnessesSince, pace: rate.NewLimiter(questionsPerSecond, questionsAtOnce)}
 		}
 		if !b.isDone && !time.Now().Before(b.next) {
-			beginAll(ctx, a, v, b)
+			a.beginAll(ctx, v, b)
 		}
 	}
 }
 
-func beginAll(ctx context.Context, a *Alliance, v *root.Root, b *beginning) {
-	origins, isWhole := unbegun(a, v)
+func (a *Alliance) beginAll(ctx context.Context, v *root.Root, b *beginning) {
+	origins, isWhole := a.unbegun(v)
 	b.isDone = isWhole && len(origins) == 0
 	if b.isDone && b.left > 0 {
 		a.logger.Info("this witness has begun every log")
@@ -73,7 +73,7 @@ func beginAll(ctx context.Context, a *Alliance, v *root.Root, b *beginning) {
 	g.SetLimit(beginsAtOnce)
 	for _, origin := range origins {
 		g.Go(func() error {
-			if err := beginLog(ctx, a, v, b, origin); err != nil {
+			if err := a.beginLog(ctx, v, b, origin); err != nil {
 				a.logger.Debug("a log is not begun yet", slog.String("log", origin), slog.Any("err", err))
 			}
 			return nil
@@ -90,7 +90,7 @@ func beginAll(ctx context.Context, a *Alliance, v *root.Root, b *beginning) {
 
 // unbegun returns the logs that may grow, and of which a witness of this node has signed no head under
 // v's witnesses. isWhole is false until this node has read the registry up to that change.
-func unbegun(a *Alliance, v *root.Root) (origins []string, isWhole bool) {
+func (a *Alliance) unbegun(v *root.Root) (origins []string, isWhole bool) {
 	r := a.Roster()
 	origins = []string{v.Terms.Registry.Origin}
 	for _, m := range r.Members() {
@@ -104,7 +104,7 @@ func unbegun(a *Alliance, v *root.Root) (origins []string, isWhole bool) {
 
 // beginLog gets the former witnesses' answers about a log, which the node remembers, and then shows its
 // witness a head that is final already.
-func beginLog(ctx context.Context, a *Alliance, v *root.Root, b *beginning, origin string) error {
+func (a *Alliance) beginLog(ctx context.Context, v *root.Root, b *beginning, origin string) error {
 	own := a.pendingTakeover(origin)
 	if own == nil {
 		return nil
@@ -117,7 +117,7 @@ func beginLog(ctx context.Context, a *Alliance, v *root.Root, b *beginning, orig
 			b.answered.Store(origin, nil)
 		}
 	}
-	note := witnessedFinal(ctx, a, v, origin)
+	note := a.witnessedFinal(ctx, v, origin)
 	if note == nil {
 		return errors.New("no quorum of the witnesses shows one head")
 	}
@@ -126,7 +126,7 @@ func beginLog(ctx context.Context, a *Alliance, v *root.Root, b *beginning, orig
 }
 
 // witnessedFinal puts together the last heads of v's witnesses, and returns one that a quorum has signed, or nil.
-func witnessedFinal(ctx context.Context, a *Alliance, v *root.Root, origin string) []byte {
+func (a *Alliance) witnessedFinal(ctx context.Context, v *root.Root, origin string) []byte {
 	log, _ := a.known(origin) // An unknown log has no keys, and so no final head.
 	byText := map[string][]checkpoint.Signature{}
 	for note, err := range a.witnessedHeads(ctx, origin, v.Witnesses) {
@@ -154,7 +154,7 @@ func witnessedFinal(ctx context.Context, a *Alliance, v *root.Root, origin strin
 }
 
 // serveUnbegun answers GET /roots/{version}/unbegun, if this node is a witness of that version's group.
-func serveUnbegun(a *Alliance, w http.ResponseWriter, r *http.Request) {
+func (a *Alliance) serveUnbegun(w http.ResponseWriter, r *http.Request) {
 	reply.OpenToAll(w)
 	w.Header().Set("Cache-Control", "no-store")
 	n, _ := strconv.ParseInt(r.PathValue("version"), 10, 64)
@@ -164,7 +164,7 @@ func serveUnbegun(a *Alliance, w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "this node is no witness by that version of root.json", http.StatusNotFound)
 		return
 	}
-	origins, isWhole := unbegun(a, v)
+	origins, isWhole := a.unbegun(v)
 	if registry := v.Terms.Registry.Origin; !isWhole && !slices.Contains(origins, registry) { // It may not know all logs yet.
 		origins = append(origins, registry)
 	}

@@ -13,14 +13,14 @@ import (
 )
 
 // Conditions returns the source of what is wrong with this node's part in the alliance.
-func Conditions(a *Alliance, server condition.Server) condition.Source {
+func (a *Alliance) Conditions(server condition.Server) condition.Source {
 	proofs := &openProofs{alliance: a}
 	return func(r *condition.Report) {
-		reportExpiry(a, r, server)
+		a.reportExpiry(r, server)
 		proofs.report(r)
 		a.Crossing.report(r, server)
-		reportQuorum(a, r, server)
-		reportWitnesses(a, r)
+		a.reportQuorum(r, server)
+		a.reportWitnesses(r)
 		for _, l := range a.local.All() {
 			if err := l.witnessTrouble(); err != nil {
 				r.Add(condition.WitnessDown, l.cfg.City, fmt.Sprintf("It signs no other member's log: %v. See cityproof-node help runbook#cityproofwitnessdown.", err))
@@ -68,20 +68,20 @@ func (l *Local) reportMirror(r *condition.Report, server condition.Server) {
 }
 
 // isSilent reports whether a witness on another node failed to show the registry when it was last asked.
-func isSilent(a *Alliance, w root.Witness) bool {
+func (a *Alliance) isSilent(w root.Witness) bool {
 	silent, _ := a.silent.Load(w.URL)
 	return silent == true && !a.local.hasCity(w.Member)
 }
 
-func reportQuorum(a *Alliance, r *condition.Report, server condition.Server) {
+func (a *Alliance) reportQuorum(r *condition.Report, server condition.Server) {
 	v := a.Root()
 	var silent []string
 	for _, w := range v.Witnesses {
-		if isSilent(a, w) {
+		if a.isSilent(w) {
 			silent = append(silent, w.Member+" at "+w.URL)
 		}
 	}
-	stranded := whyStranded(a)
+	stranded := a.whyStranded()
 	switch {
 	case v.IsPilot() && len(silent) > 0:
 		r.Add(condition.NoQuorum, v.Terms.Name, fmt.Sprintf("The pilot at %s does not answer, so this copy gets no news and no erasures. Check this node's network, and then call the pilot's operator. "+
@@ -98,15 +98,15 @@ func reportQuorum(a *Alliance, r *condition.Report, server condition.Server) {
 const minFailures = 2
 
 // reportWitnesses names each witness that this node can't reach, or not on both its ports.
-func reportWitnesses(a *Alliance, r *condition.Report) {
+func (a *Alliance) reportWitnesses(r *condition.Report) {
 	v := a.Root()
 	if v.IsPilot() {
 		return
 	}
 	first := a.local.All()[0]
-	gossips := a.gossip != nil && mayGossip(a, first) && first.Entry() != nil
+	gossips := a.gossip != nil && a.mayGossip(first) && first.Entry() != nil
 	for _, w := range v.Witnesses {
-		if isSilent(a, w) {
+		if a.isSilent(w) {
 			r.Add(condition.WitnessSilent, w.Member, fmt.Sprintf("Its address %s does not show this node the registry. The alliance needs %d of its %d witnesses. Call its operator.", w.URL, v.Terms.Quorum, len(v.Witnesses)))
 			r.UnknownOf(condition.GossipClosed, w.Member)
 			continue

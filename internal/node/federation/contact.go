@@ -42,11 +42,11 @@ func (a *Alliance) Trouble() error {
 			return fmt.Errorf("the witness of %s: %w", l.cfg.City, err)
 		}
 	}
-	return whyStranded(a)
+	return a.whyStranded()
 }
 
 // whyStranded returns an error if no other witness has answered for a while.
-func whyStranded(a *Alliance) error {
+func (a *Alliance) whyStranded() error {
 	v, c := a.Root(), &a.contact
 	c.mu.Lock()
 	defer c.mu.Unlock()

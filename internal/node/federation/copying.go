@@ -175,13 +175,13 @@ func (l *Local) keepFinal(ctx context.Context, origin string, size uint64) error
 }
 
 // isHost reports whether this node runs the towns of a pilot that has grown.
-func isHost(a *Alliance) bool { return a.cfg.Cities != "" && a.Root().IsGrown() }
+func (a *Alliance) isHost() bool { return a.cfg.Cities != "" && a.Root().IsGrown() }
 
 // CopyOwn brings a host's copy of this log up to date, before a head of it becomes final. No
 // witness waits for that mirror any more, but readers ask it first, and would think that the log has gone back.
 func (l *Local) CopyOwn(ctx context.Context) {
 	host := l.alliance.local.All()[0]
-	if !isHost(l.alliance) || host.mirror == nil {
+	if !l.alliance.isHost() || host.mirror == nil {
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)

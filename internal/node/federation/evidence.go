@@ -52,7 +52,7 @@ func (a *Alliance) addEvidence(e *evidence.Evidence) error {
 	}
 	a.logger.Error("ALARM: there is a proof of misbehaviour", slog.String("says", f.String()), slog.String("kind", f.Kind.String()), slog.String("evidence", f.Key()))
 	if f.Accused == evidence.AccusedKey { // Any other is a condition.
-		a.alert("Cityproof: "+f.String(), explainProof(a, f))
+		a.alert("Cityproof: "+f.String(), a.explainProof(f))
 	}
 	select {
 	case a.newEvidence <- struct{}{}:
@@ -61,7 +61,7 @@ func (a *Alliance) addEvidence(e *evidence.Evidence) error {
 	return nil
 }
 
-func explainProof(a *Alliance, f *evidence.Finding) string {
+func (a *Alliance) explainProof(f *evidence.Finding) string {
 	return f.Explain() + "\nAnybody can check the proof:" +
 		condition.ServerOf(a.cfg.File()).Command("cityproof", "evidence", "verify", a.evidence.File(f.Key()), "--root", a.versions.file(a.Root().Version))
 }
@@ -73,7 +73,7 @@ type unkeptProof struct {
 }
 
 // keepUnkept tries to write them again.
-func keepUnkept(a *Alliance) {
+func (a *Alliance) keepUnkept() {
 	for origin, value := range a.unkept.Range {
 		if a.addEvidence(value.(unkeptProof).proof) == nil {
 			a.unkept.CompareAndDelete(origin, value)
@@ -126,7 +126,7 @@ func (a *Alliance) submitEvidence(ctx context.Context) {
 		case <-a.newEvidence:
 		case <-again.C:
 		}
-		keepUnkept(a)
+		a.keepUnkept()
 		for _, it := range a.evidence.Items() {
 			size := a.Roster().Size()
 			if at, ok := answered[it.Key]; ok && at == size {

@@ -25,7 +25,7 @@ func expiryStage(v *root.Root, now time.Time) string {
 	return ""
 }
 
-func reportExpiry(a *Alliance, r *condition.Report, server condition.Server) {
+func (a *Alliance) reportExpiry(r *condition.Report, server condition.Server) {
 	v, now := a.Root(), a.cfg.Now()
 	stage, day := expiryStage(v, now), v.Expires.Format(time.DateOnly)
 	if stage == "" {
@@ -36,10 +36,10 @@ func reportExpiry(a *Alliance, r *condition.Report, server condition.Server) {
 	if v.ExpiredAt(now) {
 		text = fmt.Sprintf("Version %d of root.json expired on %s. Publishing goes on, but no audit says TRUE.", v.Version, day)
 	}
-	r.AddAt(condition.RootExpires, v.Terms.Name, stage, text+" "+howToRenew(a, v, server))
+	r.AddAt(condition.RootExpires, v.Terms.Name, stage, text+" "+a.howToRenew(v, server))
 }
 
-func howToRenew(a *Alliance, v *root.Root, server condition.Server) string {
+func (a *Alliance) howToRenew(v *root.Root, server condition.Server) string {
 	present := a.versions.file(v.Version)
 	if !v.IsPilot() {
 		return "The holders of the root keys must sign the next version, so ask the secretariat whether that is under way. See cityproof-node help root-json. This writes the file:" +

@@ -355,7 +355,7 @@ func (a *Alliance) noteMissed(v *root.Root, note []byte) {
 // followTo follows the registry to a final head. If it finds a fork, it hands both heads to gossip,
 // which builds the evidence.
 func (a *Alliance) followTo(ctx context.Context, src registry.Source, note []byte) error {
-	if err := copyRegistry(ctx, a, note); err != nil {
+	if err := a.copyRegistry(ctx, note); err != nil {
 		return err
 	}
 	before := a.Roster()
@@ -364,7 +364,7 @@ func (a *Alliance) followTo(ctx context.Context, src registry.Source, note []byt
 		a.news.Tell()
 	}
 	if len(a.Roster().Roots()) != len(before.Roots()) {
-		noteLoss(a)
+		a.noteLoss()
 	}
 	a.saveFinal()
 	var fork *registry.ForkError

@@ -17,7 +17,7 @@ func (l *Local) IsFollower() bool { return l.cfg.Follow && l.Entry() == nil }
 
 // copyRegistry brings a follower's copy of a pilot's registry up to a head, before the node goes by that head.
 // It may be the last copy, and nothing can be restored from a head without its entries.
-func copyRegistry(ctx context.Context, a *Alliance, note []byte) error {
+func (a *Alliance) copyRegistry(ctx context.Context, note []byte) error {
 	if !a.versions.first.Follow || !a.Root().IsPilot() {
 		return nil
 	}
@@ -42,7 +42,7 @@ func copyRegistry(ctx context.Context, a *Alliance, note []byte) error {
 
 // noteLoss raises a follower's alarm if the pilot has declared a loss since the registry's head in
 // the node's file. The restored registry may be smaller than that head, so the node forgets its size.
-func noteLoss(a *Alliance) {
+func (a *Alliance) noteLoss() {
 	saved, _ := os.ReadFile(a.finalFile()) // A new node has none.
 	loss := root.LossSince(a.Roster().Roots(), saved)
 	if loss == nil {

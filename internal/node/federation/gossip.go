@@ -44,7 +44,7 @@ func (a *Alliance) openGossip() error {
 	opts := gossipnet.Options{
 		Self: m.cfg.City, Roster: a.follower.Directory, Certificate: a.certificate, Period: time.Duration(a.cfg.Peers.Gossip),
 		Dial: func(ctx context.Context, addr string) (net.Conn, error) {
-			if !mayGossip(a, m) {
+			if !a.mayGossip(m) {
 				return nil, errors.New("only the members of an alliance gossip")
 			}
 			return a.dial(ctx, "tcp", addr)
@@ -84,7 +84,7 @@ func (a *Alliance) openGossip() error {
 }
 
 // mayGossip is false in a pilot, and for a copy that nobody has admitted.
-func mayGossip(a *Alliance, first *Local) bool {
+func (a *Alliance) mayGossip(first *Local) bool {
 	return !a.Root().IsPilot() && (!first.IsFollower() || a.Root().Witness(first.cfg.City) != nil)
 }
 

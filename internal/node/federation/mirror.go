@@ -98,7 +98,7 @@ func (l mirrored) Origins() []string {
 // it is a pilot's witness, whose mirror is the only one that counts, or has been one and so has that copy.
 func (l mirrored) skips(origin string) bool {
 	v := l.local.alliance.follower.Root()
-	return origin == l.local.origin && !isHost(l.local.alliance) && (!v.IsPilot() || v.Witness(l.local.cfg.City) == nil)
+	return origin == l.local.origin && !l.local.alliance.isHost() && (!v.IsPilot() || v.Witness(l.local.cfg.City) == nil)
 }
 
 // copied reports whether there is a copy of a log. An error counts as yes.

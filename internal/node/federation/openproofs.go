@@ -34,7 +34,7 @@ func (p *openProofs) report(r *condition.Report) {
 		r.Unknown(condition.Evidence)
 	}
 	for _, f := range p.open {
-		r.Add(condition.Evidence, proofName(f), explainProof(a, f))
+		r.Add(condition.Evidence, proofName(f), a.explainProof(f))
 	}
 	for _, value := range a.unkept.Range {
 		f := value.(unkeptProof).finding

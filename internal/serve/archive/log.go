@@ -88,7 +88,7 @@ func (c *logCopy) askIndex(ctx context.Context, v *index.View) error {
 	if c.erased, err = v.ErasedBodies(ctx, c.City); err != nil {
 		return err
 	}
-	later, err := index.LaterErasures(ctx, v, c.City)
+	later, err := v.LaterErasures(ctx, c.City)
 	if err != nil || len(later) == 0 {
 		return err
 	}

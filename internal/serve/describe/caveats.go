@@ -114,7 +114,7 @@ func addWarnings(ctx context.Context, rd *Reader, p *Description) error {
 
 // addIncidents names the newest incident that stands, and a newer one that the city has withdrawn.
 func addIncidents(ctx context.Context, rd *Reader, p *Description) error {
-	incidents, err := index.Incidents(ctx, rd.View, p.Record)
+	incidents, err := rd.View.Incidents(ctx, p.Record)
 	if err != nil {
 		return err
 	}
@@ -147,7 +147,7 @@ func addSuspension(ctx context.Context, rd *Reader, p *Description) error {
 	if !hasStatus || p.Copied || p.Operation == declaration.Withdraw || status == declarationv1.Status_STATUS_RETIRED {
 		return nil
 	}
-	notice, err := index.OpenSuspension(ctx, rd.View, p.Record)
+	notice, err := rd.View.OpenSuspension(ctx, p.Record)
 	if notice == nil {
 		return err
 	}

@@ -32,14 +32,14 @@ func AddNamesakes(ctx context.Context, rd *Reader, p *Description) error {
 	if p.Body.GetDeployment() == nil || p.Copied || p.Operation == declaration.Withdraw || p.Member.Left || len(rd.Members) < 2 {
 		return nil
 	}
-	named, err := index.SameName(ctx, rd.View, index.SharedKeyOf(p.Body))
+	named, err := rd.View.SameName(ctx, index.SharedKeyOf(p.Body))
 	if err != nil {
 		return err
 	}
 	if named != nil {
 		p.Namesakes = NamesakesOf(rd, named, p.City)
 	}
-	described, err := index.SameDescription(ctx, rd.View, index.DescriptionKey(p.Body))
+	described, err := rd.View.SameDescription(ctx, index.DescriptionKey(p.Body))
 	if described != nil && p.Sheet != nil {
 		p.Sheet.Same = words.Link{Text: rd.Say("record.same.description", "n", len(described.Cities)-1), Href: SameDescriptionAddress(rd, described.Key)}
 	}

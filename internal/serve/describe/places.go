@@ -65,7 +65,7 @@ func placeDetails(l *words.Language, p index.Place) (facts []words.Phrase) {
 }
 
 // SiteCounts tells a deployment's places and its devices, which are two numbers: a pole may carry
-// several cameras. places is what index.CountPlaces gives.
+// several cameras. places is what View.CountPlaces gives.
 func SiteCounts(l *words.Language, r *index.Record, places int) words.Phrase {
 	var counts []words.Phrase
 	if places > 0 {
@@ -91,7 +91,7 @@ func whereOf(ctx context.Context, rd *Reader, r *Summary, pinned bool) (*where, 
 	if r.Sites.Places == 0 && !r.Sites.Lacking {
 		return nil, nil
 	}
-	places, err := index.CountPlaces(ctx, rd.View, r.Record)
+	places, err := rd.View.CountPlaces(ctx, r.Record)
 	if err != nil {
 		return nil, err
 	}

@@ -59,7 +59,7 @@ func TableOfPlaces(ctx context.Context, rd *Reader, r *index.Record, shown []ind
 		}
 	}
 	t := &PlaceTable{Total: r.Sites.Places}
-	if t.Places, err = index.CountPlaces(ctx, rd.View, r); err != nil {
+	if t.Places, err = rd.View.CountPlaces(ctx, r); err != nil {
 		return nil, err
 	}
 	columns := t.sumUp(rd.Language, placeColumns(rd.Language, r, details), all, details)

@@ -80,12 +80,12 @@ func SharedNameLink(rd *Reader, s *index.Shared) words.Link {
 	return words.Link{Text: words.Own(s.Name, s.Language), Href: SharedAddress(rd, s.Key)}
 }
 
-// SharedNames puts some groups of index.SharedNames into words. It reads one record for each.
+// SharedNames puts some groups of View.SharedNames into words. It reads one record for each.
 func SharedNames(ctx context.Context, rd *Reader, groups []*index.Shared) ([]SharedName, error) {
 	names := make([]SharedName, len(groups))
 	for i, s := range groups {
 		names[i] = SharedName{Link: SharedNameLink(rd, s), Assessed: AssessedIn(s), most: len(groups[0].Cities)}
-		typical, err := index.TypicalOf(ctx, rd.View, s)
+		typical, err := rd.View.TypicalOf(ctx, s)
 		if err != nil {
 			return nil, err
 		}

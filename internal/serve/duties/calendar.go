@@ -3,7 +3,6 @@ package duties
 import (
 	"context"
 
-	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/listing"
@@ -33,7 +32,7 @@ func NumberEvents(ctx context.Context, rv *Review, items []listing.Item) error {
 			}
 			m = rulebook.Mark{City: r.City, Because: []int64{r.ID}}
 		}
-		edition, err := index.Edition(ctx, rv.View, m.City, m.Because)
+		edition, err := rv.View.Edition(ctx, m.City, m.Because)
 		if err != nil {
 			return err
 		}

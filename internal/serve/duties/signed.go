@@ -26,7 +26,7 @@ type SignedScorecard struct {
 // FindSigned returns the scorecard of a day, or the latest one if day is empty. It returns nil if
 // the secretariat has signed none. files may be nil.
 func FindSigned(ctx context.Context, v *index.View, day string, files Attachments) (*SignedScorecard, error) {
-	r, err := index.SignedScorecard(ctx, v, day)
+	r, err := v.SignedScorecard(ctx, day)
 	if r == nil || err != nil {
 		return nil, err
 	}

@@ -88,7 +88,7 @@ func Rank(l *index.SiteList) int {
 // Places returns one of the sites for each different location, which is what pages count. A pole with
 // several cameras has the answer of the most worrying one. sites must not be the result of Within.
 func Places(view *index.View, sites index.SiteSet) index.SiteSet {
-	return index.Locations(view, sites, Rank)
+	return view.Locations(sites, Rank)
 }
 
 // layer holds the dots of one answer to "Can it identify me?".

@@ -118,7 +118,7 @@ func (m *Selection) narrowToNamed(ctx context.Context, view *index.View) error {
 	if m.Record != "" {
 		unlocated = slices.DeleteFunc(unlocated, func(s index.Site) bool { return s.Key != m.Record })
 	}
-	if unlocated, err = index.OnePerPlace(ctx, view, unlocated); err != nil {
+	if unlocated, err = view.OnePerPlace(ctx, unlocated); err != nil {
 		return err
 	}
 	n := named.Len()

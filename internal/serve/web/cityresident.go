@@ -63,7 +63,7 @@ type consultation struct {
 
 // consultationsOf lists first the one that closes first.
 func consultationsOf(ctx context.Context, rd *describe.Reader, city string) (open consultations, err error) {
-	records, total, err := index.OpenConsultations(ctx, rd.View, city, describe.MaxRelated)
+	records, total, err := rd.View.OpenConsultations(ctx, city, describe.MaxRelated)
 	for _, r := range records {
 		c := r.Body.GetNotice().GetConsultation()
 		if c == nil { // Its text could not be loaded.

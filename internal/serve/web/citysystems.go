@@ -206,7 +206,7 @@ func (s *citySystems) sayImports(ctx context.Context, rd *describe.Reader, id st
 
 // sayImportsOf is sayImports for some cities, which have total records of a kind between them.
 func sayImportsOf(ctx context.Context, rd *describe.Reader, kind declaration.Kind, total int, cities ...string) (words.Phrase, error) {
-	imports, err := index.ImportsOf(ctx, rd.View, kind, cities...)
+	imports, err := rd.View.ImportsOf(ctx, kind, cities...)
 	if err != nil || imports.Count == 0 {
 		return nil, err
 	}
@@ -288,7 +288,7 @@ func factsOf(ctx context.Context, rd *describe.Reader, s *describe.Summary) (fac
 	if s.Copied || rd.Lone() {
 		return facts, nil
 	}
-	same, err := index.SameName(ctx, rd.View, index.SharedKeyOf(s.Body))
+	same, err := rd.View.SameName(ctx, index.SharedKeyOf(s.Body))
 	if same != nil && same.Of(s.City) != nil {
 		facts = append(facts, systemFact{Link: words.Link{Text: rd.Say("shared.others", "n", len(same.Cities)-1), Href: describe.SharedAddress(rd, same.Key)}})
 	}

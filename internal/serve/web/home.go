@@ -208,7 +208,7 @@ func addHomeLead(ctx context.Context, rd *describe.Reader, reach describe.Reach,
 
 // homeShareOf returns nil if no two cities share a name.
 func homeShareOf(ctx context.Context, rd *describe.Reader, reach describe.Reach) (*homeShare, error) {
-	all, err := index.SharedNames(ctx, rd.View)
+	all, err := rd.View.SharedNames(ctx)
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}

@@ -16,7 +16,7 @@ func (v *visit) loadOrigins(ctx context.Context) (err error) {
 	if v.compared, err = v.View.Compared(ctx); err != nil {
 		return err
 	}
-	if v.contents, err = index.ContentsOf(ctx, v.View); err != nil {
+	if v.contents, err = v.View.Contents(ctx); err != nil {
 		return err
 	}
 	v.Registers, err = v.View.Registers(ctx)

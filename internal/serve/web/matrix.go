@@ -81,7 +81,7 @@ func (c matrixCell) Shown() string {
 // addQuotes gives each cell the city's own sentence on its technology, unless it declares a use. The
 // sentence may deny the use, and a denial does not take it away.
 func (r *matrixRow) addQuotes(ctx context.Context, rd *describe.Reader) error {
-	described, err := index.DescribedTerms(ctx, rd.View)
+	described, err := rd.View.Described(ctx)
 	for i, c := range r.Cells {
 		d := described[c.Technology.Term]
 		if m, ok := d.Cities[r.ID]; ok && c.Answer != "uses" && c.Answer != "planned_or_paused" {

@@ -164,11 +164,11 @@ func siteTabs(ctx context.Context, v *visit) (tabs []menuEntry, err error) {
 }
 
 func systemTabs(ctx context.Context, rd *describe.Reader, has index.Contents) ([]menuEntry, error) {
-	hasShared, err := index.HasSharedNames(ctx, rd.View)
+	hasShared, err := rd.View.HasSharedNames(ctx)
 	if err != nil {
 		return nil, err
 	}
-	hasCompanies, err := index.HasCompanies(ctx, rd.View)
+	hasCompanies, err := rd.View.HasCompanies(ctx)
 	if err != nil {
 		return nil, err
 	}

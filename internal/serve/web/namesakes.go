@@ -42,7 +42,7 @@ type citiesThatSay struct {
 
 func showSameName(v *visit, ctx context.Context) (*page, error) {
 	key := index.SharedKey(v.args[0])
-	systems, err := index.SystemsNamed(ctx, v.View, key)
+	systems, err := v.View.SystemsNamed(ctx, key)
 	if err != nil {
 		return nil, err
 	}
@@ -54,7 +54,7 @@ func showSameName(v *visit, ctx context.Context) (*page, error) {
 }
 
 func showSameDescription(v *visit, ctx context.Context) (*page, error) {
-	systems, err := index.SystemsDescribed(ctx, v.View, v.args[0])
+	systems, err := v.View.SystemsDescribed(ctx, v.args[0])
 	if err != nil {
 		return nil, err
 	}
@@ -110,7 +110,7 @@ func groupsBy(systems []index.System, key func(index.System) string) (groups []*
 
 func descriptionsOf(ctx context.Context, rd *describe.Reader, groups []*index.Shared, cities int) (out []sharedDescription, err error) {
 	for _, g := range groups {
-		r, err := index.TypicalOf(ctx, rd.View, g)
+		r, err := rd.View.TypicalOf(ctx, g)
 		if err != nil {
 			return nil, err
 		}
@@ -127,7 +127,7 @@ func descriptionsOf(ctx context.Context, rd *describe.Reader, groups []*index.Sh
 // describedAlike returns the systems that have one of the descriptions, and another name.
 func describedAlike(ctx context.Context, view *index.View, nameKey string, descriptions []*index.Shared) (others []index.System, err error) {
 	for _, d := range descriptions {
-		same, err := index.SystemsDescribed(ctx, view, d.Key)
+		same, err := view.SystemsDescribed(ctx, d.Key)
 		if err != nil {
 			return nil, err
 		}

@@ -82,14 +82,14 @@ func (v *visit) recordPlaces(ctx context.Context) (*page, error) {
 // placesLede counts a revision's places, or those that a text names.
 func placesLede(ctx context.Context, rd *describe.Reader, r *index.Record, text string) (words.Phrase, error) {
 	if text == "" {
-		n, err := index.CountPlaces(ctx, rd.View, r)
+		n, err := rd.View.CountPlaces(ctx, r)
 		return words.Join(" · ", describe.SiteCounts(rd.Language, r, n), rd.Say("pages.version", "version", r.Revision)), err
 	}
 	sites, err := rd.View.LabelledOf(ctx, r, text)
 	if err != nil {
 		return nil, err
 	}
-	sites, err = index.OnePerPlace(ctx, rd.View, sites)
+	sites, err = rd.View.OnePerPlace(ctx, sites)
 	return rd.Say("pages.map.at", "n", len(sites), "text", rd.Quote(words.Own(text, ""))), err
 }
 

@@ -169,7 +169,7 @@ func findOrganisations(ctx context.Context, rd *describe.Reader, text string, fo
 }
 
 func findSystems(ctx context.Context, rd *describe.Reader, text string, found *searchPage) error {
-	shared, err := index.SharedNames(ctx, rd.View)
+	shared, err := rd.View.SharedNames(ctx)
 	if err != nil {
 		return err
 	}

@@ -17,7 +17,7 @@ func listShared(v *visit, ctx context.Context) (*page, error) {
 
 // sharedPageOf lists the names that two or more cities give a system.
 func sharedPageOf(ctx context.Context, rd *describe.Reader, part listing.Part) (*page, error) {
-	all, err := index.SharedNames(ctx, rd.View)
+	all, err := rd.View.SharedNames(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -34,7 +34,7 @@ func sharedReports(ctx context.Context, v *visit, key string, ofDescription bool
 		name, description = "", key
 		path = describe.SharedPattern + "/descriptions/" + url.PathEscape(key)
 	}
-	reports, err := index.ReportsAbout(ctx, v.View, name, description)
+	reports, err := v.View.ReportsAbout(ctx, name, description)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -112,7 +112,7 @@ func (v *visit) mainPages(ctx context.Context) (entries []sitemapEntry, err erro
 	if err := v.loadOrigins(ctx); err != nil {
 		return nil, err
 	}
-	shared, err := index.SharedNames(ctx, v.View)
+	shared, err := v.View.SharedNames(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -42,7 +42,7 @@ func siteTown(v *visit) string {
 // loadTownContents finds out which lists have rows of the site's town.
 func loadTownContents(ctx context.Context, v *visit) (err error) {
 	if id := siteTown(v); id != "" {
-		v.townContents, err = index.ContentsOfCity(ctx, v.View, id)
+		v.townContents, err = v.View.ContentsOfCity(ctx, id)
 	}
 	return err
 }

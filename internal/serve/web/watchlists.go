@@ -78,7 +78,7 @@ func watchListsOf(ctx context.Context, rd *describe.Reader, choice watchChoice) 
 	if err != nil {
 		return nil, err
 	}
-	described, err := index.DescribedTerms(ctx, rd.View)
+	described, err := rd.View.Described(ctx)
 	if err != nil {
 		return nil, err
 	}

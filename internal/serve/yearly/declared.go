@@ -141,7 +141,7 @@ func (d *declared) addAnswers(ctx context.Context, rd *describe.Reader) error {
 }
 
 func (d *declared) addShared(ctx context.Context, rd *describe.Reader) (err error) {
-	if d.shared, err = index.SharedNames(ctx, rd.View); err != nil {
+	if d.shared, err = rd.View.SharedNames(ctx); err != nil {
 		return err
 	}
 	learners := map[string]bool{}
@@ -170,7 +170,7 @@ func (d *declared) addTechnologies(ctx context.Context, rd *describe.Reader, lis
 	if err != nil {
 		return err
 	}
-	described, err := index.DescribedTerms(ctx, rd.View)
+	described, err := rd.View.Described(ctx)
 	if err != nil {
 		return err
 	}

@@ -84,7 +84,7 @@ func (m lawless) append(ctx context.Context, file []byte) (note []byte, err erro
 			return nil, err
 		}
 	}
-	signer, err := signingkey.NewLogSigner(registryLog, keys[0], keys[1], state)
+	signer, err := signingkey.NewTurningLogSigner(registryLog, keys[0], keys[1], nil, nil, state)
 	if err != nil {
 		return nil, err
 	}

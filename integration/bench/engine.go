@@ -65,7 +65,9 @@ func (e *engine) Size(context.Context) (uint64, error) {
 	return size, nil
 }
 
-func (e *engine) Compact(ctx context.Context) error { return e.db.CompactAll(ctx) }
+func (e *engine) Compact(ctx context.Context) error {
+	return e.db.Purge(ctx, pebbledb.Span{Start: []byte{0}, End: []byte{0xff}})
+}
 
 func (e *engine) Close() error {
 	e.log.Close()

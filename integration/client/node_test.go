@@ -208,18 +208,28 @@ func TestPublishReadAndProve(t *testing.T) {
 	}
 	after, _, err := cl.HeadNow(ctx)
 	must(t, err)
-	must(t, cl.Extends(ctx, before, after))
-	must(t, cl.Extends(ctx, first.Head, after))
-	must(t, cl.Extends(ctx, after, after))
+	must(t, proveConsistency(t, c, first.Head, after))
 	forged := first.Head
 	forged.Root = proof.LeafHash(nil)
-	var history2 *client.HistoryError
-	if err := cl.Extends(ctx, forged, after); !errors.As(err, &history2) {
-		t.Errorf("Extends(forged) = %v, want HistoryError", err)
+	if proveConsistency(t, c, forged, after) == nil {
+		t.Error("the log continues a forged head")
 	}
-	if err := cl.Extends(ctx, after, first.Head); !errors.As(err, &history2) {
-		t.Errorf("Extends backwards = %v, want HistoryError", err)
+}
+
+// proveConsistency asks the node for a consistency proof between two heads, and verifies it.
+func proveConsistency(t *testing.T, c *town, small, large client.Head) error {
+	t.Helper()
+	conn, err := grpc.NewClient(c.grpc, grpc.WithTransportCredentials(insecure.NewCredentials()))
+	must(t, err)
+	defer conn.Close()
+	request := &ledgerv1.GetConsistencyProofRequest{OldSize: small.Size, NewSize: large.Size}
+	answer, err := ledgerv1.NewLedgerServiceClient(conn).GetConsistencyProof(t.Context(), request)
+	must(t, err)
+	var path []proof.Hash
+	for _, hash := range answer.GetPath() {
+		path = append(path, proof.Hash(hash))
 	}
+	return proof.VerifyConsistency(small.Size, large.Size, small.Root, large.Root, path)
 }
 
 func TestErrorsCarryTheNodesReasons(t *testing.T) {

@@ -76,7 +76,7 @@ func (p *place) open() (l *ledger.Ledger, closeAll func()) {
 	if err != nil {
 		p.t.Fatal(err)
 	}
-	signer, err := signingkey.NewLogSigner(origin, p.ed, p.pq, state)
+	signer, err := signingkey.NewTurningLogSigner(origin, p.ed, p.pq, nil, nil, state)
 	if err != nil {
 		p.t.Fatal(err)
 	}

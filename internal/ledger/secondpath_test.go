@@ -53,7 +53,7 @@ func (f *flipper) start() (err error) {
 	if err != nil {
 		return err
 	}
-	signer, err := signingkey.NewLogSigner(origin, f.ed, f.pq, state)
+	signer, err := signingkey.NewTurningLogSigner(origin, f.ed, f.pq, nil, nil, state)
 	if err != nil {
 		return errors.Join(err, state.Close())
 	}

@@ -3,7 +3,7 @@ package node
 import (
 	"testing"
 
-	"github.com/cityproof/cityproof/internal/node/condition"
+	"github.com/cityproof/cityproof/internal/testkit/conditiontest"
 )
 
 func TestDiskThatHoversAtTheLimitIsOneCondition(t *testing.T) {
@@ -14,7 +14,7 @@ func TestDiskThatHoversAtTheLimitIsOneCondition(t *testing.T) {
 		isLow     bool
 	}{{1030, false}, {1020, true}, {1030, true}, {2048, false}, {1030, false}} {
 		free = step.mebibytes << 20
-		if found, _ := condition.Look(source); len(found) > 0 != step.isLow {
+		if found, _ := conditiontest.Look(source); len(found) > 0 != step.isLow {
 			t.Errorf("with %d MiB the conditions are %v", step.mebibytes, found)
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/outbox"
+	"github.com/cityproof/cityproof/internal/testkit/conditiontest"
 	"github.com/cityproof/cityproof/internal/testkit/inbox"
 )
 
@@ -49,7 +50,7 @@ func TestStatusGetsAFreshLoginButNotManyOfThem(t *testing.T) {
 		step.before()
 		for range 5 {
 			m.refresh(ctx)
-			got := condition.LookAt(condition.Mail, func(r *condition.Report) { m.report(r, condition.Server{}) })
+			got := conditiontest.LookAt(condition.Mail, func(r *condition.Report) { m.report(r, condition.Server{}) })
 			if got.State != step.state || server.Logins.Load() != step.logins {
 				t.Fatalf("%s: mail is %q after %d logins, want %q after %d", step.name, got.State, server.Logins.Load(), step.state, step.logins)
 			}

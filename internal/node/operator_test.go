@@ -8,6 +8,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/serve/look"
+	"github.com/cityproof/cityproof/internal/testkit/conditiontest"
 )
 
 func TestWhatTheOperatorHasNotSaidIsANoteAndNoAlarm(t *testing.T) {
@@ -28,7 +29,7 @@ func TestWhatTheOperatorHasNotSaidIsANoteAndNoAlarm(t *testing.T) {
 		cfg := &config.Config{Members: []config.Member{{URL: c.url, Look: c.look}}}
 		v := &root.Root{}
 		v.Terms.Witnesses = []root.Party{{Name: c.name}}
-		found, notes := condition.Look(func(r *condition.Report) { noteOperator(r, cfg, v) })
+		found, notes := conditiontest.Look(func(r *condition.Report) { noteOperator(r, cfg, v) })
 		if found != nil || len(notes) != min(1, len(c.want)) || !strings.Contains(strings.Join(notes, ""), c.want) {
 			t.Errorf("%s of %s has %v and the notes %q, want %q", c.url, c.name, found, notes, c.want)
 		}

@@ -30,12 +30,6 @@ func NewE2(a, b Head, fork Fork) (*Evidence, error) {
 	return build(&Evidence{kind: Rewritten, fork: &fork}, a, b)
 }
 
-// NewE3 proves that a log signed two histories with different leaves at index. leafA belongs to head a and leafB to
-// head b. The sizes must differ; use NewE1 for equal sizes.
-func NewE3(index uint64, a Head, leafA Leaf, b Head, leafB Leaf) (*Evidence, error) {
-	return build(&Evidence{kind: TwoLeaves, index: index, leaves: &[2]Leaf{leafA, leafB}}, a, b)
-}
-
 // NewE4 proves that a witness, with one key, vouched for a smaller tree after a larger, for two roots of one size, or for
 // both sides of a fork. Only the last needs the fork, which may be nil and is left out where it is not needed.
 func NewE4(a, b Head, fork *Fork) (*Evidence, error) {

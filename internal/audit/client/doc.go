@@ -17,7 +17,6 @@
 // deadline; redirects stay on the host; compressed answers are bounded after
 // decompression), I10.
 //
-// It keeps no state: the file of the last heads seen is the caller's, and Extends
-// compares one with a new head. It signs nothing but uploads, with a key that the
-// caller passes in. It does not judge declarations: package publication does.
+// It keeps no state: package memory has the last heads seen. It signs nothing but uploads, with a
+// key that the caller passes in. It does not judge declarations: package publication does.
 package client

@@ -81,47 +81,6 @@ func (c *Client) CheckHeads(ctx context.Context, check func(note []byte) error) 
 	return c.check(head, note)
 }
 
-// HistoryError says that a log's newer head does not continue an older one: the
-// node shows an older state, or the log was rewritten. Both heads are signed.
-type HistoryError struct {
-	Old, New Head
-	Err      error
-}
-
-func (e *HistoryError) Error() string {
-	return fmt.Sprintf("%s at size %d does not continue size %d that was seen before: %v", e.New.Origin, e.New.Size, e.Old.Size, e.Err)
-}
-
-// Unwrap returns the cause.
-func (e *HistoryError) Unwrap() error { return e.Err }
-
-// Extends proves that the log at new begins with the log at old, a head that was
-// verified before. Where it does not, the error is a *HistoryError: keep both
-// checkpoints.
-func (c *Client) Extends(ctx context.Context, old, new Head) error {
-	if old.Origin != new.Origin {
-		return fmt.Errorf("comparing heads of %s and %s: different logs", old.Origin, new.Origin)
-	}
-	if old.Size > new.Size {
-		return &HistoryError{old, new, fmt.Errorf("the node shows an older state, or took entries back")}
-	}
-	var path []proof.Hash
-	if old.Size > 0 && old.Size < new.Size {
-		resp, err := call(ctx, c, readTimeout, "a consistency proof", c.rpc.GetConsistencyProof,
-			&ledgerv1.GetConsistencyProofRequest{OldSize: old.Size, NewSize: new.Size})
-		if err != nil {
-			return err
-		}
-		if path, err = parseHashes(resp.GetPath()); err != nil {
-			return &UnverifiedError{"a consistency proof", err}
-		}
-	}
-	if err := proof.VerifyConsistency(old.Size, new.Size, old.Root, new.Root, path); err != nil {
-		return &HistoryError{old, new, err}
-	}
-	return nil
-}
-
 // NextNumber returns the next free number of a kind, as the node reports it. It reserves nothing: the loser of a race
 // gets a *StaleError.
 func (c *Client) NextNumber(ctx context.Context, kind declaration.Kind) (uint32, error) {

@@ -51,7 +51,7 @@ func Amend(d *draft.Draft, current *declarationv1.Body, ws Workspace, files File
 		root.applyWithLists(c, func() { root.apply(kind, m, c) })
 	}
 	r.disownLookalikes()
-	r.problems = append(r.problems, Split(&next, files, current)...)
+	r.problems = append(r.problems, splitFiles(&next, files, current)...)
 	if use := next.Body.GetDataUse(); use != nil && rec.said["data_use.identifiability"] == "" {
 		raise(use)
 	}

@@ -70,9 +70,9 @@ func readWithin(files Files, name string, limit int64) (content []byte, size int
 	return content, int64(len(content)), err
 }
 
-// Split stores each long file of a draft in parts, as draft.Draft.Split does. Parse and Amend call it
-// themselves; it is exported for drafts that draft.Parse has read. files and earlier may be nil.
-func Split(d *draft.Draft, files Files, earlier *declarationv1.Body) draft.Problems {
+// splitFiles stores each long file of a draft in parts, as draft.Draft.Split does. files and earlier
+// may be nil.
+func splitFiles(d *draft.Draft, files Files, earlier *declarationv1.Body) draft.Problems {
 	err := d.Split(func(name string) ([]byte, error) {
 		if files == nil || !insideFolder(name) {
 			return nil, fmt.Errorf("%q is not a file in this folder", name)

@@ -48,7 +48,7 @@ func FuzzParseShorthand(f *testing.F) {
 			return
 		}
 		long := draft.Format(drafts)
-		again, err := draft.Parse("f", long)
+		again, err := parseLong("f", long)
 		if err != nil {
 			t.Fatalf("the long form does not parse: %v\n%s", err, long)
 		}

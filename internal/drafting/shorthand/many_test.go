@@ -31,7 +31,7 @@ func TestWholeCatalogue(t *testing.T) {
 	if len(drafts) != 1500 {
 		t.Fatalf("%d drafts, want 1500", len(drafts))
 	}
-	again, err := draft.Parse("long", draft.Format(drafts))
+	again, err := parseLong("long", draft.Format(drafts))
 	if err != nil || len(again) != len(drafts) {
 		t.Fatalf("%d drafts of the long form, %v", len(again), err)
 	}

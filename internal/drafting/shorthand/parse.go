@@ -38,7 +38,7 @@ func (r *reader) parse(data []byte) ([]*draft.Draft, error) {
 	}
 	r.disownLookalikes()
 	for _, d := range r.out {
-		r.problems = append(r.problems, Split(d, r.files, nil)...)
+		r.problems = append(r.problems, splitFiles(d, r.files, nil)...)
 	}
 	if len(r.problems) > 0 {
 		return nil, tidy(r.problems)

@@ -286,3 +286,25 @@ func TestWorkspaceRefuses(t *testing.T) {
 		}
 	}
 }
+
+// parseLong reads a file that has only the long form, and returns all its mistakes at once.
+func parseLong(file string, data []byte) ([]*draft.Draft, error) {
+	docs, err := draft.Read(file, data)
+	if err != nil {
+		return nil, err
+	}
+	var drafts []*draft.Draft
+	var problems draft.Problems
+	for _, doc := range docs {
+		d, err := draft.ParseNode(file, doc)
+		if err != nil {
+			problems = append(problems, err...)
+			continue
+		}
+		drafts = append(drafts, d)
+	}
+	if len(problems) > 0 {
+		return nil, problems.Limited()
+	}
+	return drafts, nil
+}

@@ -415,7 +415,8 @@ func TestFsckGoesOnAfterADamagedBlock(t *testing.T) {
 	if _, err := bodystore.StageBody(b, body); err != nil {
 		t.Fatal(err)
 	}
-	if err := errors.Join(s.db.Commit(b), b.Close(), s.db.CompactAll(context.Background()), s.close()); err != nil {
+	store := s.db.Reader().(*pebble.DB)
+	if err := errors.Join(s.db.Commit(b), b.Close(), store.Compact(t.Context(), []byte{0}, []byte{0xff}, true), s.close()); err != nil {
 		t.Fatal(err)
 	}
 	tables, err := filepath.Glob(filepath.Join(dir, "pebble", "*.sst"))

@@ -1,7 +1,6 @@
 package pebbledb
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -485,16 +484,6 @@ func (d *DB) copyEntries(destDir string) error {
 		}
 	}
 	return syncDir(d.fs, destDir)
-}
-
-// CompactAll rewrites the whole database into its lowest level, for measurements and after large deletions.
-func (d *DB) CompactAll(ctx context.Context) error {
-	ctx, stop := d.untilHalt(ctx)
-	defer stop()
-	if err := d.pebble.Compact(ctx, []byte{0}, []byte{0xff}, true); err != nil {
-		return fmt.Errorf("compacting: %w", errors.Join(err, d.fence.err()))
-	}
-	return nil
 }
 
 // Close closes the database and gives up the lock. Every snapshot, iterator and batch must be closed before. It returns

@@ -76,15 +76,9 @@ func (l *logKeys) vkeys() []string {
 	return out
 }
 
-// NewLogSigner returns the signer of the log named origin with its Ed25519 and
-// ML-DSA-44 keys. A last note in state must be by exactly these keys: else keys
-// and state belong to different logs.
-func NewLogSigner(origin string, ed, pq *Key, state *State) (*LogSigner, error) {
-	return NewTurningLogSigner(origin, ed, pq, nil, nil, state)
-}
-
-// NewTurningLogSigner is like NewLogSigner for a log whose keys are being rotated. The next keys, if not nil, take over
-// when Turn is called, or at once if they signed the last note.
+// NewTurningLogSigner returns the signer of the log named origin with its Ed25519 and ML-DSA-44 keys.
+// The next keys, if not nil, take over when Turn is called, or at once if they signed the last note.
+// A last note in state must be by one of these pairs: else keys and state belong to different logs.
 func NewTurningLogSigner(origin string, ed, pq, nextEd, nextPQ *Key, state *State) (*LogSigner, error) {
 	s := &LogSigner{origin: origin, state: state}
 	var err error

@@ -209,7 +209,7 @@ func newLogKeys(t *testing.T) logKeys {
 
 func (k logKeys) signer(t *testing.T, s *signingkey.State) *signingkey.LogSigner {
 	t.Helper()
-	l, err := signingkey.NewLogSigner(origin, k.ed, k.pq, s)
+	l, err := signingkey.NewTurningLogSigner(origin, k.ed, k.pq, nil, nil, s)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -260,10 +260,10 @@ func TestI2LogSignerRemembersAcrossRestarts(t *testing.T) {
 		t.Fatal(err)
 	}
 	s = openState(t, dir)
-	if _, err := signingkey.NewLogSigner(origin, newKey(t, signingkey.Log, signingkey.Ed25519), keys.pq, s); err == nil {
+	if _, err := signingkey.NewTurningLogSigner(origin, newKey(t, signingkey.Log, signingkey.Ed25519), keys.pq, nil, nil, s); err == nil {
 		t.Error("another log's key takes over the state")
 	}
-	if _, err := signingkey.NewLogSigner("elders.example/log", keys.ed, keys.pq, s); err == nil {
+	if _, err := signingkey.NewTurningLogSigner("elders.example/log", keys.ed, keys.pq, nil, nil, s); err == nil {
 		t.Error("another log's name takes over the state")
 	}
 	l = keys.signer(t, s)

@@ -80,7 +80,7 @@ func TestLogKeysTurnWhenTheyAreToldTo(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := openState(t, dir)
-	if _, err := signingkey.NewLogSigner(origin, old.ed, old.pq, s); err == nil {
+	if _, err := signingkey.NewTurningLogSigner(origin, old.ed, old.pq, nil, nil, s); err == nil {
 		t.Error("the old keys take the log over again")
 	}
 	signedBy(t, s.Last(), next.signer(t, s).VKeys())

@@ -16,7 +16,6 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/admin"
-	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/joining"
@@ -24,6 +23,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/rescue"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/office/profile"
+	"github.com/cityproof/cityproof/internal/testkit/conditiontest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -154,7 +154,7 @@ func (s *site) save() string {
 }
 
 func (s *site) conditions() (all string) {
-	found, _ := condition.Look(s.runner.Report)
+	found, _ := conditiontest.Look(s.runner.Report)
 	for _, c := range found {
 		all += string(c.Name) + " " + c.Subject + ": " + c.Text + "\n"
 	}

@@ -19,12 +19,12 @@ import (
 	"filippo.io/age/armor"
 
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
-	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/node/rescue"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/testkit/conditiontest"
 )
 
 const passphrase = "twelve ducks in a row"
@@ -139,7 +139,7 @@ func TestFaultOfTheMachineIsNoDamage(t *testing.T) {
 func TestBackupIsNotCalledWholeBeforeItIs(t *testing.T) {
 	s := newSite(t)
 	notes := func() string {
-		_, all := condition.Look(s.runner.Report)
+		_, all := conditiontest.Look(s.runner.Report)
 		return strings.Join(all, "\n")
 	}
 	s.want(notes(), "not yet known to be whole", "the root keys")

@@ -10,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/testkit/conditiontest"
 )
 
 func TestNoCutFileReplacesTheGoodCopy(t *testing.T) {
@@ -37,14 +38,14 @@ func TestAgeOfTheBackupIsToldFromTheStart(t *testing.T) {
 	s := newSite(t)
 	made := s.now.Add(-72 * time.Hour).Truncate(time.Minute)
 	s.runner.listed = made
-	if got := condition.LookAt(condition.Backup, s.runner.Report); got.State != condition.NotKnown || !got.WorkedAt.Equal(made) {
+	if got := conditiontest.LookAt(condition.Backup, s.runner.Report); got.State != condition.NotKnown || !got.WorkedAt.Equal(made) {
 		t.Errorf("just after the start, the backup stands as %+v", got)
 	}
 	s.want(s.conditions())
 	s.now = s.now.Add(2 * startGrace)
 	s.want(s.conditions(), "backup-old logs", condition.Time(made))
 	s.want(s.save())
-	if got := condition.LookAt(condition.Backup, s.runner.Report); got.State != condition.Works {
+	if got := conditiontest.LookAt(condition.Backup, s.runner.Report); got.State != condition.Works {
 		t.Errorf("after a round, the backup stands as %+v", got)
 	}
 }
@@ -52,7 +53,7 @@ func TestAgeOfTheBackupIsToldFromTheStart(t *testing.T) {
 func TestPilotWithoutABackupIsToldSo(t *testing.T) {
 	s := newSite(t)
 	must(t, config.Edit(pilot.ConfigFile(s.dir), map[string]any{"backup": nil}))
-	found, notes := condition.Look(NewRunner(Options{Config: s.config()}).Report)
+	found, notes := conditiontest.Look(NewRunner(Options{Config: s.config()}).Report)
 	if found != nil || len(notes) != 1 {
 		t.Fatalf("got the conditions %v, and the notes %q", found, notes)
 	}

@@ -49,7 +49,7 @@ func (a *audience) index(topic key) int {
 // noteGone starts or stops the time for which each topic has been gone.
 func (a *audience) noteGone(r *Report) {
 	holding := map[key]bool{}
-	for _, c := range r.found {
+	for _, c := range r.Found {
 		holding[c.topic()] = true
 	}
 	for i := range a.heard {

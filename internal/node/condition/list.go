@@ -127,8 +127,8 @@ func (k *keeper) take(ctx context.Context, r *Report) {
 	for _, c := range listed {
 		k.stored.Conditions = append(k.stored.Conditions, c.Condition)
 	}
-	k.stored.Notes = r.notes
-	k.stored.Promises = standings(r, k.stored.Conditions, k.stored.Promises)
+	k.stored.Notes = r.Notes
+	k.stored.Promises = r.Standings(k.stored.Conditions, k.stored.Promises)
 	isOpen := func(s Standing) bool { return s.State == NotKnown }
 	k.stored.Unsure = len(r.unknown) > 0 || slices.ContainsFunc(k.stored.Promises, isOpen)
 	k.log.noteGone(r)
@@ -154,7 +154,7 @@ func (k *keeper) take(ctx context.Context, r *Report) {
 // list returns the conditions of a report that have outlasted their grace, or of which she has heard.
 func (k *keeper) list(r *Report, now time.Time) (listed []held) {
 	began := map[key]beginning{}
-	for _, c := range r.found {
+	for _, c := range r.Found {
 		if _, isRepeated := began[c.key()]; isRepeated {
 			continue
 		}

@@ -76,9 +76,9 @@ func (k key) breaks() Promise {
 	return ""
 }
 
-// standings returns those of all promises, from a report, the conditions that are listed, and the
+// Standings returns those of all promises, from the report, the conditions that are listed, and the
 // standings of the last look.
-func standings(r *Report, listed []Condition, last []Standing) (all []Standing) {
+func (r *Report) Standings(listed []Condition, last []Standing) (all []Standing) {
 	for _, p := range []Promise{Pages, Publishing, Desks, Mail, Backup, Certificates} {
 		isBrokenBy := func(c Condition) bool { return c.key().breaks() == p }
 		isUntried := slices.ContainsFunc(r.unknown, func(k key) bool { return k.breaks() == p })
@@ -87,7 +87,7 @@ func standings(r *Report, listed []Condition, last []Standing) (all []Standing) 
 		case slices.ContainsFunc(listed, isBrokenBy):
 			s.State = Fails
 		case s.State == Unused:
-		case isUntried, slices.ContainsFunc(r.found, isBrokenBy):
+		case isUntried, slices.ContainsFunc(r.Found, isBrokenBy):
 			s.State = NotKnown
 		}
 		if before := standingOf(p, last); s.State != Unused && s.WorkedAt.IsZero() {

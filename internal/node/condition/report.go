@@ -15,9 +15,11 @@ type Source func(*Report)
 
 // Report collects what the sources say at one look.
 type Report struct {
-	found     []Condition
+	// Found and Notes hold what Add and Note were given. A source does not write them itself.
+	Found []Condition
+	Notes []string
+
 	unknown   []key // an empty subject stands for all
-	notes     []string
 	standings []Standing
 }
 
@@ -46,7 +48,7 @@ func (r *Report) Add(name Name, subject, text string) { r.AddAt(name, subject, "
 
 // AddAt is Add for a condition that has stages.
 func (r *Report) AddAt(name Name, subject, stage, text string) {
-	r.found = append(r.found, Condition{Name: name, Subject: subject, Stage: stage, Text: fmt.Sprintf("%.*s", maxText, strings.TrimSpace(text))})
+	r.Found = append(r.Found, Condition{Name: name, Subject: subject, Stage: stage, Text: fmt.Sprintf("%.*s", maxText, strings.TrimSpace(text))})
 }
 
 // Unknown says that the source can't tell yet, as after a start and before its first try. Conditions
@@ -63,20 +65,7 @@ func (r *Report) isUnknown(k key) bool {
 }
 
 // Note adds a sentence about something that was looked at and is well.
-func (r *Report) Note(sentence string) { r.notes = append(r.notes, sentence) }
-
-// Look asks all sources once, and returns what they say. It is for tests of a source.
-func Look(sources ...Source) (found []Condition, notes []string) {
-	r := ask(sources)
-	return r.found, r.notes
-}
-
-// LookAt asks a source once, and returns how a promise stands if all that it finds is listed. It is for
-// tests of a source.
-func LookAt(p Promise, source Source) Standing {
-	r := ask([]Source{source})
-	return standingOf(p, standings(r, r.found, nil))
-}
+func (r *Report) Note(sentence string) { r.Notes = append(r.Notes, sentence) }
 
 func ask(sources []Source) *Report {
 	r := &Report{}

@@ -20,8 +20,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/testkit/conditiontest"
 )
 
 const (
@@ -111,7 +111,7 @@ func writeCertificate(t *testing.T, file string, end time.Time) {
 }
 
 func said(c *Certificates) (text string) {
-	found, _ := condition.Look(c.Report)
+	found, _ := conditiontest.Look(c.Report)
 	for _, f := range found {
 		text += f.Text
 	}

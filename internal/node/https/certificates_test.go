@@ -17,6 +17,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/testkit/conditiontest"
 )
 
 func TestMissingCertificateIsLoggedOnceAndListed(t *testing.T) {
@@ -32,7 +33,7 @@ func TestMissingCertificateIsLoggedOnceAndListed(t *testing.T) {
 			t.Errorf("%+v gets a certificate", hello)
 		}
 	}
-	if found, _ := condition.Look(c.Report); found != nil || logged.Len() > 0 {
+	if found, _ := conditiontest.Look(c.Report); found != nil || logged.Len() > 0 {
 		t.Errorf("strangers have caused %v, and the log has %q", found, &logged)
 	}
 	ctx, stop := context.WithCancel(t.Context())
@@ -43,7 +44,7 @@ func TestMissingCertificateIsLoggedOnceAndListed(t *testing.T) {
 	}()
 	var found []condition.Condition
 	for ; found == nil; time.Sleep(time.Millisecond) {
-		found, _ = condition.Look(c.Report)
+		found, _ = conditiontest.Look(c.Report)
 	}
 	stop()
 	<-ended
@@ -67,7 +68,7 @@ func TestARenewalIsLateAtHalfItsLead(t *testing.T) {
 		{398 * day, 380 * day, ""}, {398 * day, 384 * day, "was not renewed"},
 	} {
 		leaf := &x509.Certificate{NotBefore: begin, NotAfter: begin.Add(c.life)}
-		found, _ := condition.Look(func(r *condition.Report) { reportLeaf(r, "log.example", leaf, "Renew it.", begin.Add(c.age)) })
+		found, _ := conditiontest.Look(func(r *condition.Report) { reportLeaf(r, "log.example", leaf, "Renew it.", begin.Add(c.age)) })
 		if (found != nil) != (c.want != "") || found != nil && !strings.Contains(found[0].Text, c.want) {
 			t.Errorf("after %v of %v, the conditions are %+v, want %q", c.age, c.life, found, c.want)
 		}

@@ -69,7 +69,7 @@ func open(t *testing.T, a *alliancetest.Internet, origin string) registryNode {
 		Member: cfg, Origin: origin, Poll: time.Second, Wake: func() {}, Now: time.Now, Logger: logger,
 		Alliance: must(federation.Open(federation.Options{First: cfg, Config: &config.Config{}, Client: &http.Client{Transport: a}, Logger: logger})),
 		Ledger: must(ledger.Open(t.Context(), ledger.Options{
-			City: cfg.City, DB: db, Log: log, Bodies: bodystore.New(db), Signer: must(signingkey.NewLogSigner(origin, ed, pq, state)),
+			City: cfg.City, DB: db, Log: log, Bodies: bodystore.New(db), Signer: must(signingkey.NewTurningLogSigner(origin, ed, pq, nil, nil, state)),
 			Publisher: func(declaration.KeyID, uint64) (ed25519.PublicKey, bool) { return nil, false },
 		})),
 	}))

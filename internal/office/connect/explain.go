@@ -54,7 +54,6 @@ func explainByType(err error) (fault office.Fault, hint string) {
 		falsified *receipt.FalseError
 		unsigned  *checkpoint.MissingSignatureError
 		unproven  *client.UnverifiedError
-		history   *client.HistoryError
 		rules     *client.RuleError
 		stale     *client.StaleError
 		node      *client.NodeError
@@ -79,8 +78,6 @@ func explainByType(err error) (fault office.Fault, hint string) {
 		return office.Refusal, "keep the file: it is forged, or the log had other keys then than those that you trust. In an alliance, cityproof receipt renew --root root.json tells which"
 	case errors.As(err, &falsified):
 		return office.Refusal, "keep the file, which is damaged or forged, and ask the city for a fresh receipt"
-	case errors.As(err, &history):
-		return office.Refusal, "keep both checkpoints: together they may prove that the log was rewritten; show them to other cities"
 	case errors.As(err, &unproven):
 		return office.Refusal, "do not rely on this node's answer; compare with another copy of the log, where anything that you sent may have arrived. " + StaleTrustHint
 	case errors.As(err, &rules):

@@ -7,7 +7,7 @@
 // place that bounds a hand-written file and checks it for invisible characters and repeated
 // keys.
 //
-// Invariants: I7, Parse(Format(x)) = x; I8, a file's size, count and depth are bounded
+// Invariants: I7, what Format writes reads back the same; I8, a file's size, count and depth are bounded
 // before any recursion. No value is silently cut, rounded or converted. Seal signs only
 // bytes that package declaration parses.
 //

@@ -16,7 +16,7 @@ import (
 )
 
 // Format writes drafts as YAML in the long form: every field under its own name, in proto
-// order. Parse reads back the same drafts, except for File and Lines. Each body must have a
+// order. Read and ParseNode give back the same drafts, except for File and Lines. Each body must have a
 // canonical encoding.
 func Format(drafts []*Draft) []byte {
 	w := &writer{}
@@ -71,7 +71,7 @@ func (w *writer) draft(d *Draft) {
 	w.message(1, d.Body.ProtoReflect(), false)
 }
 
-// readAs returns the value of the key by which Parse notices that a field was corrected in the file.
+// readAs returns the value of the key by which ParseNode notices that a field was corrected in the file.
 func readAs(d *Draft) string { return strings.Join(declaration.ReadingsOf(d.Body, false), ",") }
 
 func (w *writer) changes(changes []Change) {

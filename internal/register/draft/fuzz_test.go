@@ -20,7 +20,7 @@ func FuzzParseLong(f *testing.F) {
 		if len(data) > 64<<10 {
 			t.Skip("larger inputs find nothing new")
 		}
-		drafts, err := draft.Parse("f", data)
+		drafts, err := parseLong("f", data)
 		if err != nil {
 			if err.Error() == "" {
 				t.Fatal("an error without words")
@@ -28,7 +28,7 @@ func FuzzParseLong(f *testing.F) {
 			return
 		}
 		text := draft.Format(drafts)
-		again, err := draft.Parse("f", text)
+		again, err := parseLong("f", text)
 		if err != nil {
 			t.Fatalf("Parse(Format(Parse(x))): %v\n%s", err, text)
 		}

@@ -37,7 +37,7 @@ func TestI7LinesRoundTrip(t *testing.T) {
 		if n := bytes.Count(text, []byte("\n")); n != len(drafts) {
 			t.Errorf("seed %d: %d lines, want %d", seed, n, len(drafts))
 		}
-		got, err := draft.Parse("x.jsonl", text)
+		got, err := parseLong("x.jsonl", text)
 		if err != nil {
 			t.Fatalf("seed %d: Parse(FormatLines(x)): %v\n%s", seed, err, text)
 		}

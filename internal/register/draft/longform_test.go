@@ -31,7 +31,7 @@ func TestI7LongFormRoundTrip(t *testing.T) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		drafts := []*draft.Draft{randomDraft(r), randomDraft(r)}
 		text := draft.Format(drafts)
-		got, err := draft.Parse("x.yaml", text)
+		got, err := parseLong("x.yaml", text)
 		if err != nil {
 			t.Fatalf("seed %d: Parse(Format(x)): %v\n%s", seed, err, text)
 		}
@@ -59,7 +59,7 @@ func TestParseAccepts(t *testing.T) {
 	inJSON := `{"record":"finding","operation":"PUBLISH","body":{"language":"en","finding":
 		{"type":"FINDING_TYPE_OBLIGATION","rule_id":"O-01","as_of":"2026-11-23","tree_size":12}}}`
 	line := strings.ReplaceAll(inJSON, "\n", " ")
-	want, err := draft.Parse("a", []byte(small))
+	want, err := parseLong("a", []byte(small))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -75,7 +75,7 @@ func TestParseAccepts(t *testing.T) {
 		"JSON Lines":                    {line + "\n" + line + "\n" + line, 3},
 		"JSON list":                     {"[" + inJSON + "," + inJSON + "]", 2},
 	} {
-		got, err := draft.Parse("b", []byte(c.text))
+		got, err := parseLong("b", []byte(c.text))
 		if err != nil {
 			t.Errorf("%s: %v", name, err)
 			continue
@@ -154,7 +154,7 @@ func TestParseRefuses(t *testing.T) {
 
 func refuse(t *testing.T, name, text string, line int, want string) {
 	t.Helper()
-	got, err := draft.Parse("f.yaml", []byte(text))
+	got, err := parseLong("f.yaml", []byte(text))
 	if err == nil {
 		t.Errorf("%s: accepted as %s", name, draft.Format(got))
 		return
@@ -235,7 +235,7 @@ func TestYAMLReadsAsText(t *testing.T) {
 }
 
 func TestLinePointsAtLongestKnownPath(t *testing.T) {
-	got, err := draft.Parse("f", []byte(small))
+	got, err := parseLong("f", []byte(small))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -256,7 +256,7 @@ func TestFormatDocumentExample(t *testing.T) {
 	}
 	_, rest, _ := strings.Cut(string(data), "```yaml\n")
 	text, _, _ := strings.Cut(rest, "```")
-	drafts, err := draft.Parse("drafts.md", []byte(text))
+	drafts, err := parseLong("drafts.md", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -302,7 +302,7 @@ func TestHostileSourcesEnd(t *testing.T) {
 		"JSON escapes":    `{"a":"` + fill(`\u0041`) + `"}`,
 		"JSON strings":    "[" + fill(`"\"",`),
 	} {
-		if _, err := draft.Parse("f", []byte(text)); err == nil {
+		if _, err := parseLong("f", []byte(text)); err == nil {
 			t.Errorf("%s: accepted", name)
 		} else if len(err.Error()) > 1<<20 {
 			t.Errorf("%s: %d bytes of error", name, len(err.Error()))
@@ -325,4 +325,26 @@ func stairs(depth int) string {
 		b.WriteString(strings.Repeat(" ", i) + "a:\n")
 	}
 	return b.String()
+}
+
+// parseLong reads a file that has only the long form, and returns all its mistakes at once.
+func parseLong(file string, data []byte) ([]*draft.Draft, error) {
+	docs, err := draft.Read(file, data)
+	if err != nil {
+		return nil, err
+	}
+	var drafts []*draft.Draft
+	var problems draft.Problems
+	for _, doc := range docs {
+		d, err := draft.ParseNode(file, doc)
+		if err != nil {
+			problems = append(problems, err...)
+			continue
+		}
+		drafts = append(drafts, d)
+	}
+	if len(problems) > 0 {
+		return nil, problems.Limited()
+	}
+	return drafts, nil
 }

@@ -16,34 +16,11 @@ import (
 // applies to has not been fetched.
 const Unresolved = "unresolved"
 
-// Parse reads drafts in the long form (docs/reference/drafts.md) from YAML, JSON or JSON Lines. It refuses
-// unknown keys, repeated keys and values of the wrong type; package publication checks
-// their meaning. It returns all mistakes at once as Problems.
-func Parse(file string, data []byte) ([]*Draft, error) {
-	docs, err := Read(file, data)
-	if err != nil {
-		return nil, err
-	}
-	var drafts []*Draft
-	var problems Problems
-	for _, doc := range docs {
-		d, err := ParseNode(file, doc)
-		if err != nil {
-			problems = append(problems, err...)
-			continue
-		}
-		drafts = append(drafts, d)
-	}
-	if len(problems) > 0 {
-		return nil, problems.Limited()
-	}
-	return drafts, nil
-}
-
 // IsLongForm reports whether a document of Read is in the long form.
 func IsLongForm(doc *Node) bool { return doc.Shape == Map && doc.Get("record") != nil }
 
-// ParseNode reads one document of Read in the long form.
+// ParseNode reads one document of Read in the long form (docs/reference/drafts.md). It refuses unknown
+// keys, repeated keys and values of the wrong type; package publication checks their meaning.
 func ParseNode(file string, doc *Node) (*Draft, Problems) {
 	r := &longReader{file: file, d: &Draft{File: file, Lines: map[string]int{"": doc.Line}, Body: &declarationv1.Body{}}}
 	if doc.Shape != Map {

@@ -13,7 +13,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -25,6 +24,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/rootsummary"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
@@ -225,9 +225,9 @@ func writeVersion(a *app.App, v *version, d *root.Draft, in *roster.Roster) erro
 	if err != nil {
 		return err
 	}
-	SayVersion(a, r)
+	rootsummary.SayVersion(a, r)
 	if prev != nil {
-		SayChanges(a, prev, r, knownHolders(a, v.root, in))
+		rootsummary.SayChanges(a, prev, r, knownHolders(a, v.root, in))
 	}
 	saySigned(a, out, r, prev)
 	return app.WriteFile(out, b)
@@ -335,12 +335,12 @@ func nextVersion(ctx context.Context, a *app.App, v *version) error {
 
 // showVersion shows a holder what they are to sign, and returns the version before it, if any.
 func showVersion(ctx context.Context, a *app.App, s *signing, file string, v *root.Root) (prev *root.Root, err error) {
-	SayVersion(a, v)
+	rootsummary.SayVersion(a, v)
 	if v.Version > 1 { // nobody signs without seeing what changes
 		if prev, err = shownBefore(ctx, a, s, file, v); err != nil {
 			return nil, err
 		}
-		SayChanges(a, prev, v, knownHolders(a, s.root, nil))
+		rootsummary.SayChanges(a, prev, v, knownHolders(a, s.root, nil))
 	}
 	if v.IsCrossing() {
 		a.Say("This ends the pilot. Sign only after cityproof-node vouch has accepted this very\nfingerprint at your own organisation's copy.")
@@ -379,36 +379,6 @@ func signRoot(ctx context.Context, a *app.App, s *signing, file string, v *root.
 	}
 	saySigned(a, file, v, prev)
 	return app.WriteFile(file, b)
-}
-
-// SayVersion prints a summary of a version of root.json.
-func SayVersion(a *app.App, v *root.Root) {
-	t := &v.Terms
-	a.Say("%s: root.json version %d, good until %s", term.Line(t.Name), v.Version, v.Expires.Format(time.DateOnly))
-	rows := [][]string{
-		{"  fingerprint", v.ID.String()},
-		{"  registry", term.Line(t.Registry.URL) + ", run by " + t.Registry.Operator},
-		{"  root keys", fmt.Sprintf("%d, of which %d must sign", len(v.Keys), v.Threshold)},
-		{"  secretariat", fmt.Sprintf("%d keys, of which %d must sign", len(t.Secretariat.Keys), t.Secretariat.Threshold)},
-		{"  witnesses", fmt.Sprintf("%d, of which %d must sign", len(v.Witnesses), t.Quorum)},
-	}
-	for _, w := range v.Witnesses {
-		rows = append(rows, []string{"", w.Member + " " + term.Line(w.URL)})
-	}
-	if v.Version == 1 { // A later version shows its book among its changes.
-		rows = append(rows, firstRulesOf(v)...)
-	}
-	heads := t.Heads
-	if v.IsGrown() {
-		rows = append(rows, []string{"  a pilot until", t.Sealed})
-	}
-	if v.IsCrossing() { // Each partner's node checks them.
-		rows, heads = append(rows, []string{"  sealed", term.Count(len(heads), "log", "logs")}), nil
-	}
-	for _, h := range heads {
-		rows = append(rows, []string{"  last head", fmt.Sprintf("%s at size %d, root %x…", h.Origin, h.Size, h.Root[:10])})
-	}
-	term.Table(a.Out, rows, a.Width())
 }
 
 // saySigned prints how many signatures a version has and needs, and the next step.

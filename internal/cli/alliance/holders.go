@@ -5,9 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
-	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
@@ -41,42 +39,6 @@ func knownHolders(a *app.App, rootFile string, in *roster.Roster) membership.Hol
 		holders.Learn(in)
 	}
 	return holders
-}
-
-// SayHolders lists the root keys of a version, if any of their holders is known.
-func SayHolders(a *app.App, v *root.Root, holders membership.Holders) {
-	if !slices.ContainsFunc(v.Keys, func(key ed25519.PublicKey) bool { return holders.Of(key) != "" }) {
-		return
-	}
-	var rows [][]string
-	for _, key := range v.Keys {
-		rows = append(rows, []string{"  root key", holders.Name(key)})
-	}
-	term.Table(a.Out, rows, a.Width())
-}
-
-// warnOfKeptKeys says that a witness goes while nobody's root key does.
-func warnOfKeptKeys(a *app.App, prev, v *root.Root, holders membership.Holders) {
-	var gone []string
-	for _, w := range prev.Witnesses {
-		if v.Witness(w.Member) == nil {
-			gone = append(gone, w.Member)
-		}
-	}
-	var kept []string
-	for _, key := range v.Keys {
-		if slices.Contains(gone, holders.Of(key)) {
-			kept = append(kept, holders.Of(key))
-		}
-	}
-	dropsKey := slices.ContainsFunc(prev.Keys, func(key ed25519.PublicKey) bool { return !membership.HasRootKey(v, key) })
-	const advice = " cityproof alliance replace changes a partner with its root key, and --root-key names all keys anew."
-	switch {
-	case len(kept) > 0:
-		a.Note("%s", a.Fit("warning: no longer a witness, but still the holder of a root key: "+strings.Join(kept, ", ")+"."+advice))
-	case len(gone) > 0 && !dropsKey:
-		a.Note("%s", a.Fit("warning: the root keys stay as they were, so whoever holds one at "+strings.Join(gone, ", ")+" keeps it."+advice))
-	}
 }
 
 func publicKey(text string) (ed25519.PublicKey, error) {

@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/rootsummary"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/office/membership"
 )
@@ -72,7 +73,7 @@ func (f *replacing) run(ctx context.Context, a *app.App, old, newcomer string) e
 	if err != nil {
 		return err
 	}
-	SayVersion(a, r.Root)
+	rootsummary.SayVersion(a, r.Root)
 	if err := sayReplacement(a, r, in.Newest, swap, p.Holders); err != nil {
 		return err
 	}
@@ -126,7 +127,7 @@ func sayReplacement(a *app.App, r *membership.Replacement, prev *root.Root, swap
 	holders = maps.Clone(holders)
 	holders.Set(swap.OldKey, swap.Old)
 	holders.Set(swap.NewKey, swap.New)
-	SayChanges(a, prev, r.Root, holders)
+	rootsummary.SayChanges(a, prev, r.Root, holders)
 	if r.Admit != nil {
 		if err := sayAct(a, r.Admit, nil); err != nil {
 			return err
@@ -143,7 +144,7 @@ func sayReplacement(a *app.App, r *membership.Replacement, prev *root.Root, swap
 }
 
 func signReplacement(ctx context.Context, a *app.App, s *signing, file string, r *membership.Replacement) error {
-	SayVersion(a, r.Root)
+	rootsummary.SayVersion(a, r.Root)
 	prev, err := shownBefore(ctx, a, s, file, r.Root)
 	if err != nil {
 		return err

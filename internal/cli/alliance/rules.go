@@ -3,18 +3,15 @@ package alliance
 import (
 	"cmp"
 	"context"
-	"encoding/hex"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/rootsummary"
 )
 
 // signingDays is the time that the root holders get by default to sign a new rule book.
@@ -76,16 +73,12 @@ func newRules(ctx context.Context, a *app.App, v *version) (*root.Rules, error) 
 	return rules, nil
 }
 
-func bookOf(v *root.Root) (*rulebook.Book, error) {
-	return rulebook.ParseChanges(v.Terms.Rules.Changes, hex.EncodeToString(v.Terms.Rules.Book))
-}
-
 // checkRules keeps a holder from signing a rule book that does not work.
 func checkRules(ctx context.Context, v *root.Root) error {
 	if v.Terms.Rules == nil {
 		return nil
 	}
-	book, err := bookOf(v)
+	book, err := rootsummary.BookOf(v)
 	if err == nil && book.Number() == 0 { // The program's own books were checked before its release.
 		err = book.Check(ctx)
 	}
@@ -93,39 +86,4 @@ func checkRules(ctx context.Context, v *root.Root) error {
 		return app.Refused(fmt.Errorf("its rule book is faulty: %w", err), "nothing was signed; ask its author for a new version")
 	}
 	return nil
-}
-
-// rulesOf returns table rows about the rule book that a version brings.
-func rulesOf(v *root.Root) [][]string {
-	if v.Terms.Rules == nil {
-		return nil
-	}
-	rows := [][]string{{"  + rule book", fmt.Sprintf("%x, from %.10s", v.Terms.Rules.Book, v.Terms.Rules.From)}}
-	if book, err := bookOf(v); err == nil {
-		changed := strings.Join(slices.Sorted(maps.Keys(book.Differences(rulebook.Shipped()))), ", ")
-		about := "differs from the shipped book in: " + cmp.Or(changed, "nothing")
-		if book.Number() > 1 {
-			about = fmt.Sprintf("it is book %d, as it comes with this program", book.Number())
-		} else if book.RanksDuties() {
-			about = "differs from book 3 in: " + strings.Join(slices.Sorted(maps.Keys(book.Differences(rulebook.Third()))), ", ")
-		} else if _, own := book.Files[rulebook.ScoringFile]; own {
-			about = "differs from book 2 in: " + strings.Join(slices.Sorted(maps.Keys(book.Differences(rulebook.Second()))), ", ")
-		}
-		rows = append(rows, []string{"", about}, []string{"", "read it with: cityproof rules export FOLDER --version FILE"})
-		if book.RanksDuties() && v.Version > 1 { // Only a running alliance has members with older programs.
-			rows = append(rows, []string{"", rulebook.UpgradeAdvice})
-		}
-	}
-	return rows
-}
-
-// firstRulesOf is like rulesOf, for the version that founds an alliance.
-func firstRulesOf(v *root.Root) [][]string {
-	if v.Terms.Rules == nil {
-		return nil
-	}
-	if book, err := bookOf(v); err == nil && book.Number() > 1 {
-		return [][]string{{"  rule book", fmt.Sprintf("book %d, from the first day", book.Number())}}
-	}
-	return rulesOf(v)
 }

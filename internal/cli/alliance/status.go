@@ -19,6 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/rootsummary"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/office/membership"
 )
@@ -177,8 +178,8 @@ has stopped signing. Exits with 3 if too few witnesses sign.`,
 			heldBy := in.ByOrigin(origin).ForkOperators().Remark()
 			a.Say("%s\n", a.Red(term.Hang("FORK: ", "there is proof that the log "+origin+" signed two histories"+heldBy+". Do not rely on its new entries.", a.Width())))
 		}
-		SayVersion(a, in.Newest)
-		SayHolders(a, in.Newest, s.RootHolders)
+		rootsummary.SayVersion(a, in.Newest)
+		rootsummary.SayHolders(a, in.Newest, s.RootHolders)
 		a.Say("\n%d members, registry at size %d:", len(slices.DeleteFunc(slices.Clone(in.Members()), func(m *roster.Member) bool { return m.Left })), s.RegistrySize)
 		var rows [][]string
 		for _, m := range in.Members() {

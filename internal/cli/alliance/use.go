@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/rootsummary"
 	"github.com/cityproof/cityproof/internal/cli/term"
 )
 
@@ -75,7 +76,7 @@ var errNoRoot = errors.New("has no root.json")
 
 // confirmCrossing ignores --yes, because a script that has it was not written for this question.
 func confirmCrossing(ctx context.Context, a *app.App, host string, pilot, grown *root.Root, c comparing) error {
-	SayVersion(a, grown)
+	rootsummary.SayVersion(a, grown)
 	if c.fingerprint == "" {
 		a.Say("%s", a.Fit("The pilot says that it has become this alliance. Its operator could have invented these witnesses, so count only organisations that you know to be independent of it, and look up their numbers yourself."))
 		a.Say(askOthers, "two of the others")
@@ -107,7 +108,7 @@ const askOthers = "Compare the fingerprint with %s: by telephone, in person or o
 
 // confirmRoot saves the user's first root.json, once they have compared it.
 func confirmRoot(ctx context.Context, a *app.App, host string, served *root.Root, yes bool) error {
-	SayVersion(a, served)
+	rootsummary.SayVersion(a, served)
 	a.NotePilot(served)
 	switch {
 	case served.IsPilot():

@@ -13,8 +13,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
-	"github.com/cityproof/cityproof/internal/cli/alliance"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/rootsummary"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/node"
 	"github.com/cityproof/cityproof/internal/node/crossing"
@@ -186,8 +186,8 @@ func (g *growFlags) writeDraft(ctx context.Context, a *app.App, host *crossing.H
 			return err
 		}
 	}
-	alliance.SayVersion(a, draft)
-	alliance.SayHolders(a, draft, host.Holders(plan))
+	rootsummary.SayVersion(a, draft)
+	rootsummary.SayHolders(a, draft, host.Holders(plan))
 	if err := g.saveHolders(a, host.Holders(plan)); err != nil {
 		return err
 	}

@@ -9,8 +9,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
-	"github.com/cityproof/cityproof/internal/cli/alliance"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/rootsummary"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/node/config"
@@ -82,8 +82,8 @@ func (v *vouchFlags) run(ctx context.Context, a *app.App, file string) error {
 	if err != nil {
 		return app.Refused(fmt.Errorf("%s: %w", file, err), "nothing was signed. Keep the file, and tell the pilot's operator and the other partners")
 	}
-	alliance.SayVersion(a, draft)
-	alliance.SayChanges(a, pilot, draft, holders)
+	rootsummary.SayVersion(a, draft)
+	rootsummary.SayChanges(a, pilot, draft, holders)
 	a.Say("The seal keeps all that is final in your copy of today's logs, and they verify.")
 	a.Say("Find out who holds the secretariat's keys too: they admit members.")
 	const question = "Do the other partners have this fingerprint, and each a root key in it?"

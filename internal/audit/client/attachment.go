@@ -77,3 +77,13 @@ func (c *Client) upload(ctx context.Context, data []byte, header *ledgerv1.Attac
 	}
 	return stream.CloseAndRecv()
 }
+
+// Attachments returns a function that fetches an attachment from the log's static files, and checks
+// its hash. It needs Options.Node.
+func (c *Client) Attachments(ctx context.Context) (declaration.Getter, error) {
+	files, err := c.Files()
+	if err != nil {
+		return nil, err
+	}
+	return func(sum [sha256.Size]byte) ([]byte, error) { return files.Attachment(ctx, sum) }, nil
+}

@@ -11,6 +11,7 @@ import (
 	"github.com/schollz/progressbar/v3"
 
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/ledger/owner"
 )
 
 // Say prints one formatted line. Pass untrusted arguments through term.Line or term.Printable first.
@@ -113,9 +114,4 @@ func (a *App) FitProse(text string) string {
 }
 
 // ShellWord quotes s if a shell would not take it as it is.
-func ShellWord(s string) string {
-	if strings.Trim(strings.ToLower(s), "abcdefghijklmnopqrstuvwxyz0123456789/:._-") == "" {
-		return s
-	}
-	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
-}
+func ShellWord(s string) string { return owner.ShellWord(s) }

@@ -20,7 +20,7 @@ import (
 // saveAttachments fetches a verified record's attachments, checks their hashes and sizes, and saves them. It names
 // each file by its hash, because titles are untrusted. It joins a file that is stored in parts.
 func saveAttachments(ctx context.Context, a *app.App, c records, rec *client.Record, dir string, say func(string, ...any)) error {
-	get, err := attachmentsOf(ctx, c)
+	get, err := c.Attachments(ctx)
 	if err != nil {
 		return err
 	}

@@ -32,6 +32,8 @@ type records interface {
 	History(ctx context.Context, subject string, kind declaration.Kind) ([]*client.Record, error)
 	Withdrawn(ctx context.Context, kind declaration.Kind, each func(*client.Record) error) error
 	Receipt(ctx context.Context, index uint64) (*client.Record, error)
+	// Attachments returns a function that fetches an attachment, and checks its hash.
+	Attachments(ctx context.Context) (declaration.Getter, error)
 }
 
 // reading makes a command of a function that shows the record with a name.
@@ -97,19 +99,14 @@ func (q *query) withCopies(ctx context.Context, a *app.App, city string, f func(
 	})
 }
 
-// attachmentsOf returns a function that fetches the attachments of some records, and checks their hashes.
-func attachmentsOf(ctx context.Context, c records) (declaration.Getter, error) {
-	if copied, ok := c.(*copiedRecords); ok {
-		return func(sum [sha256.Size]byte) ([]byte, error) { return copied.copies.Attachment(ctx, sum) }, nil
-	}
-	files, err := c.(*client.Client).Files()
-	return func(sum [sha256.Size]byte) ([]byte, error) { return files.Attachment(ctx, sum) }, err
-}
-
 // copiedRecords takes a city's records from the reader's index, which has verified each of them.
 type copiedRecords struct {
 	*dossier
 	view *index.View
+}
+
+func (c *copiedRecords) Attachments(ctx context.Context) (declaration.Getter, error) {
+	return func(sum [sha256.Size]byte) ([]byte, error) { return c.copies.Attachment(ctx, sum) }, nil
 }
 
 func (c *copiedRecords) Receipt(ctx context.Context, entry uint64) (*client.Record, error) {

@@ -153,7 +153,7 @@ func (h *nodeHistory) Namesakes(kind declaration.Kind, key changes.NameKey) []de
 
 func (h *nodeHistory) Sites(body *declarationv1.Body) (changes.Sites, error) {
 	return places.Read(body, func(sum [sha256.Size]byte) ([]byte, error) {
-		get, err := attachmentsOf(h.ctx, h.node)
+		get, err := h.node.Attachments(h.ctx)
 		if err != nil {
 			return nil, err
 		}

@@ -55,7 +55,7 @@ func remedyFor(err error, uid int, services func() []Service) string {
 	}
 	theirs, _ := nameOf(holder)
 	ours, _ := nameOf(uid)
-	return fmt.Sprintf("%s belongs to %s, so the user %s can't use it. Give it back, as root:\n  chown -R -h %[3]s %s", foreign, theirs, ours, quote(all))
+	return fmt.Sprintf("%s belongs to %s, so the user %s can't use it. Give it back, as root:\n  chown -R -h %[3]s %s", foreign, theirs, ours, ShellWord(all))
 }
 
 // highestForeign goes up from a path until it meets a folder of uid, and returns what it passed last,
@@ -83,10 +83,10 @@ func nameOf(uid int) (name string, isKnown bool) {
 	return account.Username, true
 }
 
-// quote makes one word of a path for a shell.
-func quote(path string) string {
-	if strings.Trim(strings.ToLower(path), "abcdefghijklmnopqrstuvwxyz0123456789/._-") == "" {
-		return path
+// ShellWord quotes s if a shell would not take it as it is.
+func ShellWord(s string) string {
+	if strings.Trim(strings.ToLower(s), "abcdefghijklmnopqrstuvwxyz0123456789/:._-") == "" {
+		return s
 	}
-	return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
+	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
 }

@@ -13,8 +13,8 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/ledger/bodystore"
-	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
+	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // The data know what is erased, but an older copy of them does not. So the state directory, which

@@ -16,7 +16,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/bodystore"
-	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/ledger/scrub"
@@ -25,6 +24,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/outbox"
 	"github.com/cityproof/cityproof/internal/node/wake"
+	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // member runs one log, whatever its role.

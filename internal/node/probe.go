@@ -13,11 +13,11 @@ import (
 	"sync"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/wake"
+	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 const (

@@ -14,8 +14,8 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/audit/watch"
-	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // maxFile bounds each file of a folder, in bytes.

@@ -9,6 +9,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
+	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // Cache is a folder with replayed registries, or empty for none. A file that is missing, damaged or
@@ -47,7 +48,7 @@ func (c Cache) Save(f *registry.Follower) {
 	f.SetCached(r)
 	b := r.Snapshot()
 	sum := sha256.Sum256(b)
-	_ = writeFile(c.file(f), append(sum[:], b...))
+	_ = durable.WriteShared(c.file(f), append(sum[:], b...))
 }
 
 // Addresses returns those of the members of the last registry that was replayed.

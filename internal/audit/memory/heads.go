@@ -12,6 +12,7 @@ import (
 	"sync"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
+	"github.com/cityproof/cityproof/internal/register/durable"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -200,7 +201,7 @@ func (l Log) Fork(name string) (*evidence.Evidence, error) {
 }
 
 func (l Log) write(file string, b []byte) bool {
-	err := writeFile(file, b)
+	err := durable.WriteShared(file, b)
 	if err != nil {
 		l.heads.noteOnce("warning: %s can't be written, so a later command may not notice that a log went back or was rewritten: %v.", l.heads.Dir, err)
 		if l.heads.Unkept != nil {

@@ -3,9 +3,9 @@ package app
 import (
 	"fmt"
 
-	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/office/connect"
+	"github.com/cityproof/cityproof/internal/register/durable"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // tempPoll is how often the node looks whether its child's temporary folder is still there.

@@ -15,10 +15,10 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/drafting/update"
-	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/office/intact"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // A node that backs up its own gate has more rights than those who write the gate's folder. So what

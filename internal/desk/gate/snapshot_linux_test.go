@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 func TestSnapshotTakesNothingFromOutsideTheGatesFolder(t *testing.T) {

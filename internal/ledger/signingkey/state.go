@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"sync"
 
-	"github.com/cityproof/cityproof/internal/ledger/durable"
+	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // maxNote bounds a stored note, in bytes.

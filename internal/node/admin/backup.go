@@ -11,13 +11,13 @@ import (
 	"path/filepath"
 
 	"github.com/cityproof/cityproof/internal/ledger"
-	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/register/durable"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )

@@ -15,7 +15,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/node/condition"
@@ -25,6 +24,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/rescue"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/profile"
+	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 const (

@@ -10,8 +10,8 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // A node writes its list into fileName whenever it changes, and holds a lock on lockName while it runs.

@@ -12,8 +12,8 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/register/durable"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 

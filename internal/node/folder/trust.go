@@ -8,9 +8,9 @@ import (
 	"sync/atomic"
 
 	"github.com/cityproof/cityproof/internal/audit/receipt"
-	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/durable"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/tlog/policy"
 )

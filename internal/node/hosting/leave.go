@@ -11,9 +11,9 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"github.com/cityproof/cityproof/internal/audit/receipt"
-	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/register/durable"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 

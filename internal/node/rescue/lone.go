@@ -15,13 +15,13 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger"
-	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/hosting"
 	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/durable"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 

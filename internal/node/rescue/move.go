@@ -20,13 +20,13 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/ledger"
-	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/membership"
+	"github.com/cityproof/cityproof/internal/register/durable"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 

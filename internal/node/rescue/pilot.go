@@ -26,7 +26,6 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger"
-	"github.com/cityproof/cityproof/internal/ledger/durable"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
@@ -39,6 +38,7 @@ import (
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/peers/peerstore"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/durable"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 

@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
-	"strings"
 
 	"github.com/rogpeppe/go-internal/robustio"
 )
@@ -28,14 +27,21 @@ func ReplaceAll(paths []string, mode fs.FileMode, write func(i int, w io.Writer)
 			files, err = append(files, f), write(i, f)
 		}
 	}
+	return putInPlace(files, paths, err)
+}
+
+// putInPlace syncs and closes new files, gives each its path, and returns how many have theirs. After
+// an error, also one from writing them, it removes the rest.
+func putInPlace(files []*os.File, paths []string, writing error) (n int, err error) {
+	err = writing
 	for _, f := range files {
 		err = errors.Join(err, f.Sync(), f.Close())
 	}
 	dirs := map[string]bool{}
-	for _, f := range files {
+	for i, f := range files {
 		if err == nil {
 			// On Windows this tries again while a virus scanner has the file open.
-			err = robustio.Rename(f.Name(), strings.TrimSuffix(f.Name(), ".new"))
+			err = robustio.Rename(f.Name(), paths[i])
 		}
 		if err != nil {
 			err = errors.Join(err, os.Remove(f.Name()))
@@ -65,6 +71,24 @@ func WriteFile(path string, b []byte, mode fs.FileMode) error {
 		_, err := w.Write(b)
 		return err
 	})
+}
+
+// WriteShared is WriteFile for a private file that several processes may write at once, so each has a
+// temporary name of its own. It makes the file's folder, and does not fail if that can't be synced.
+func WriteShared(path string, b []byte) error {
+	dir := filepath.Dir(path)
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	f, err := os.CreateTemp(dir, "*.new")
+	if err != nil {
+		return err
+	}
+	_, err = f.Write(b)
+	if n, err := putInPlace([]*os.File{f}, []string{path}, err); n == 0 {
+		return err
+	}
+	return nil
 }
 
 // SyncDir makes the names in a directory durable, if the file system supports that.

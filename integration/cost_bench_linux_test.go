@@ -10,43 +10,6 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
-// BenchmarkMyDeskBesideRelease loads the home page of two desks by turns, for a pilot's town with
-// one record. It compares the processor time of the desks.
-//
-//	go test ./integration -run NONE -bench MyDeskBesideRelease -benchtime 100x
-func BenchmarkMyDeskBesideRelease(b *testing.B) {
-	programs := []string{filepath.Join(buildLastRelease(b), "cityproof"), cityproof}
-	p := newPilot(b)
-	p.flags = append(p.flags, "--book", "2") // The release can judge by no later one.
-	p.start()
-	town := p.addCity("nl-dorp")
-	p.publish(0, town, "bridges")
-	var load [2]func() time.Duration
-	for i, program := range programs {
-		cmd := exec.CommandContext(b.Context(), program, "desk", town.dir, "--root", p.root, "--key", town.key)
-		cmd.Env = []string{"HOME=" + b.TempDir()}
-		printed, err := cmd.StdoutPipe()
-		noError(b, err)
-		noError(b, cmd.Start())
-		b.Cleanup(func() { _ = cmd.Wait() })
-		address := deskAddress(b, printed)
-		load[i] = func() time.Duration {
-			awaitPage(b, address+"/", `(?s)Nothing is late.*Report on bridges`) // That title needs the rules.
-			return processorTime(b, cmd.Process.Pid)
-		}
-	}
-	first := [2]time.Duration{load[0](), load[1]()}
-	var used [2]time.Duration
-	for b.Loop() {
-		for i := range used {
-			used[i] = load[i]() - first[i]
-		}
-	}
-	b.ReportMetric(1000*used[0].Seconds()/float64(b.N), "release-ms")
-	b.ReportMetric(1000*used[1].Seconds()/float64(b.N), "now-ms")
-	b.ReportMetric(used[1].Seconds()/used[0].Seconds(), "now/release")
-}
-
 // BenchmarkTestsBesideRelease compares the processor time of go test ./... in the last release and
 // in this code. Each run has Go's default settings, and a build
 // cache that holds only the programs.

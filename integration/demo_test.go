@@ -36,8 +36,8 @@ type watchedDemo struct {
 	lines *bufio.Scanner
 }
 
-func startDemo(t testing.TB, program string, flags ...string) *watchedDemo {
-	cmd := exec.CommandContext(t.Context(), program, append([]string{"demo"}, flags...)...)
+func startDemo(t testing.TB, flags ...string) *watchedDemo {
+	cmd := exec.CommandContext(t.Context(), cityproofNode, append([]string{"demo"}, flags...)...)
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 	cmd.WaitDelay, cmd.Stderr = patience, t.Output()
 	out, err := cmd.StdoutPipe()
@@ -61,13 +61,12 @@ func (d *watchedDemo) prints(pattern string) string {
 }
 
 // stop presses Ctrl-C.
-func (d *watchedDemo) stop(want int) *os.ProcessState {
+func (d *watchedDemo) stop(want int) {
 	d.t.Helper()
 	noError(d.t, d.cmd.Cancel())
 	if err := d.cmd.Wait(); d.cmd.ProcessState.ExitCode() != want {
 		d.t.Fatalf("the demo ended with %v, want exit code %d", err, want)
 	}
-	return d.cmd.ProcessState
 }
 
 const demoAddress, linkToRecord = `http://\S+`, `href="/en/records/`
@@ -75,7 +74,7 @@ const demoAddress, linkToRecord = `http://\S+`, `href="/en/records/`
 func TestDemoShowsItsSiteWhileTheYearPlays(t *testing.T) {
 	testenv.Long(t)
 	flags, begun := []string{"--cities", "3", "--dir", t.TempDir()}, time.Now()
-	d := startDemo(t, cityproofNode, flags...)
+	d := startDemo(t, flags...)
 	_, _, page := fetch(t, http.MethodGet, d.prints(demoAddress)+"en/records")
 	contains(t, string(page), linkToRecord)
 	day, err := time.Parse(time.DateOnly, string(regexp.MustCompile(`<time datetime="(.*?)"`).FindSubmatch(page)[1]))
@@ -92,33 +91,11 @@ func TestDemoShowsItsSiteWhileTheYearPlays(t *testing.T) {
 func checkDemoOutlivesAFailedCheck(t *testing.T, dir string) {
 	noError(t, os.WriteFile(filepath.Join(dir, "damaged.receipt"), []byte("{"), 0o600))
 	newPlace(t).refused([]string{"damaged.receipt"}, "demo", "--once", "--cities", "3", "--dir", dir)
-	d := startDemo(t, cityproofNode, "--cities", "3", "--dir", dir)
+	d := startDemo(t, "--cities", "3", "--dir", dir)
 	d.prints("A closing check FAILED")
 	d.prints("Its home page is")
 	if page := awaitPage(t, d.prints(demoAddress)+"en/records", "(?s).*"+linkToRecord); strings.Contains(page, "Days to go") {
 		t.Error("the site says that the year still plays")
 	}
 	d.stop(1)
-}
-
-// BenchmarkDemoBesideRelease runs the demo of c16897a9 and this one by turns. It compares the time until
-// the printed address lists a record, and the processor time of all processes up to the closing lines.
-func BenchmarkDemoBesideRelease(b *testing.B) {
-	programs := [2]string{buildRelease(b, "c16897a9") + "/cityproof-node", cityproofNode}
-	var opened, ended, used [2]float64
-	for round := 0; b.Loop(); round++ {
-		for turn := range 2 {
-			i, begun := (round+turn)%2, time.Now()
-			d := startDemo(b, programs[i], "--cities", testenv.Size("3", "12"))
-			awaitPage(b, d.prints(demoAddress)+"en/records", linkToRecord)
-			opened[i] += time.Since(begun).Seconds()
-			d.prints(`^  3\. `)
-			ended[i] += time.Since(begun).Seconds()
-			state := d.stop(0)
-			used[i] += (state.UserTime() + state.SystemTime()).Seconds()
-		}
-	}
-	b.Logf("seconds in all rounds, in the release and now: first record %.1f, end %.0f, processor %.0f", opened, ended, used)
-	b.ReportMetric(opened[1]/opened[0], "first-record-now/release")
-	b.ReportMetric(used[1]/used[0], "processor-now/release")
 }

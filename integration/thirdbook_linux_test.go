@@ -96,31 +96,3 @@ func TestReleasedNodesWitnessAndMirrorUnderTheThirdBook(t *testing.T) {
 		a.audit(a.all...)
 	}
 }
-
-// BenchmarkThirdBookBesideRelease judges the same 200 towns: with release 0.5.0 on the last day of book 2, and with this
-// program on the first of book 3. It prints the ratio of their processor times, each with a warm index.
-func BenchmarkThirdBookBesideRelease(b *testing.B) {
-	c, released := quietCountry(b, 100, testenv.Size(1, 200), "--book", "2"), filepath.Join(buildRelease(b, "da2ef304"), "cityproof-node")
-	c.must(0, cityproof, "alliance", "next-root", "--root", c.root, "--book", "3", "--from", daysAgo(1), "--out", "next.json")
-	c.must(0, cityproof, "alliance", "sign", "next.json", "--root", c.root, "--yes", "--key", pilot.KeyFile(c.dir, "root-1"), "--key", pilot.KeyFile(c.dir, "root-2"))
-	c.must(0, cityproof, "alliance", "submit", "next.json")
-	c.skipTo(2)
-	c.skipTo(0)
-	// judging returns the time of the whole command, and what it takes beyond a query of the same index.
-	judging := func(program, who, day string) (whole, rules float64) {
-		c.program = program
-		c.run(who, "query", "SELECT 1", "--root", c.root)
-		for range testenv.Size(1, 5) {
-			took := c.run(who, "scores", "--as-of", day, "--root", c.root)
-			whole += took
-			rules += took - c.run(who, "query", "SELECT 1", "--root", c.root)
-		}
-		return whole, rules
-	}
-	for b.Loop() {
-		whole, rules := judging(cityproofNode, "new", daysAgo(1))
-		wholeBefore, rulesBefore := judging(released, "old", daysAgo(2))
-		b.ReportMetric(whole/wholeBefore, "command/release")
-		b.ReportMetric(rules/rulesBefore, "rules/release")
-	}
-}

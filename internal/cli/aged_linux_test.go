@@ -2,7 +2,6 @@ package cli_test
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -13,7 +12,6 @@ import (
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -21,9 +19,6 @@ import (
 	"testing"
 	"time"
 
-	"google.golang.org/protobuf/encoding/prototext"
-
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/alliance/root"
@@ -31,8 +26,6 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli"
 	"github.com/cityproof/cityproof/internal/cli/app"
-	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/citiestest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -94,19 +87,6 @@ func BenchmarkQuietYear(b *testing.B) {
 	b.ReportMetric(hourly.heapKiB/tenth.heapKiB, "heap-year/tenth")
 }
 
-// BenchmarkFirstSearchBesideRelease compares the processor time of a reader's first search after the
-// hourly year of BenchmarkQuietYear, in c16897a9 and in this code. Run it with -benchtime 1x.
-func BenchmarkFirstSearchBesideRelease(b *testing.B) {
-	release := releasedTests(b)
-	w := newAgedWorld(b, testenv.Size(4, 13))
-	w.fill(w.Witnesses(), testenv.Size(50, 200))
-	w.pass(time.Duration(testenv.Size(100, 8760)) * time.Hour)
-	search := []string{"search", "camera", "--root", w.in("root.json")}
-	now := w.measure("now", b.TempDir(), search...)
-	w.program = release
-	b.ReportMetric(now.seconds/w.measure("release", b.TempDir(), search...).seconds, "processor-now/release")
-}
-
 func requestsOfAnAudit(b *testing.B) float64 {
 	w := newAgedWorld(b, 4)
 	w.fill(w.Witnesses()[:1], testenv.Size(50, 2000))
@@ -122,7 +102,6 @@ type agedWorld struct {
 	*world
 	quiet          map[string]*alliancetest.Log // the same logs, had they set anchor.quiet
 	sent, requests atomic.Int64
-	program        string // runs the commands; default: this test
 }
 
 func newAgedWorld(b *testing.B, cities int) *agedWorld {
@@ -243,7 +222,7 @@ func (w *agedWorld) measure(name, home string, args ...string) (c agedCost) {
 	must(w.t, err)
 	self, err := os.Executable()
 	must(w.t, err)
-	cmd := exec.CommandContext(w.t.Context(), cmp.Or(w.program, self), "-test.run=NONE", "-test.bench=^BenchmarkQuietYear$")
+	cmd := exec.CommandContext(w.t.Context(), self, "-test.run=NONE", "-test.bench=^BenchmarkQuietYear$")
 	cmd.Env = append(os.Environ(), agedJobVar+"="+string(job), "TMPDIR="+w.t.TempDir())
 	if out, err := cmd.CombinedOutput(); err != nil {
 		w.t.Fatalf("%s: %v\n%s", name, err, out)
@@ -287,51 +266,4 @@ func runAgedJob(b *testing.B, text string) (code int) {
 	runtime.ReadMemStats(&memory)
 	must(b, os.WriteFile(job.Figures, fmt.Appendf(nil, "%f %d %s", used()-before, memory.HeapSys>>10, peak), 0o600))
 	return code
-}
-
-// releasedTests builds the tests of this package at c16897a9, for agedWorld.program.
-func releasedTests(b *testing.B) string {
-	source := testenv.Source(b, "c16897a9")
-	if out, err := exec.Command("go", "-C", source, "test", "-c", "-vet=off", "-trimpath", "./internal/cli").CombinedOutput(); err != nil {
-		b.Fatalf("building the release: %v\n%s", err, out)
-	}
-	return filepath.Join(source, "cli.test")
-}
-
-// BenchmarkTablesAndPromisesBesideRelease compares the processor time of import and of commitments with
-// c16897a9. The two take turns, and each figure is the median of the ratios. Run it with -benchtime 1x.
-func BenchmarkTablesAndPromisesBesideRelease(b *testing.B) {
-	release, w := releasedTests(b), newAgedWorld(b, testenv.Size(4, 13))
-	w.fill(w.Witnesses(), testenv.Size(50, 200))
-	for _, city := range w.Witnesses() {
-		for i, watched := range slices.Repeat(vocabulary.WatchTerms(), 4) {
-			text, body := fmt.Sprintf("kind: COMMITMENT_KIND_NEGATIVE_STATEMENT negative {term {scheme: SCHEME_%s code: %q}}", watched.Term.Scheme, watched.Term.Code), &declarationv1.Body{}
-			if i >= len(vocabulary.WatchTerms()) {
-				text = `kind: COMMITMENT_KIND_PLEDGE due_on: "2027" state: COMMITMENT_STATE_DONE measure {baseline: "0" target: "9" actual: "3"}`
-			}
-			must(b, prototext.Unmarshal(fmt.Appendf(nil, `language: "en" nonce: "%16d" commitment {%s}`, i, text), body))
-			w.logs[city.Origin].State(fmt.Sprint("com/", 1000+i), declaration.Publish, body, "officer-1")
-		}
-	}
-	w.pass(2 * time.Hour)
-	must(b, os.WriteFile(w.in("cityproof.yaml"), []byte("city: kr-town\nlanguage: en\ncountry: KR\naccountable: Town\n"), 0o600))
-	importing := func(file string, flags ...string) []string {
-		return append([]string{"import", "table", testenv.Shared(b, file), "--by-others", "--force", "--out", b.TempDir(), "--workspace", w.in("cityproof.yaml")}, flags...)
-	}
-	for name, args := range map[string][]string{
-		"commitments": {"commitments", "--root", w.in("root.json")},
-		"places":      importing("busan-cameras/cctv.csv", "--as", "cameras"),
-		"systems":     importing("us-federal-ai/use_cases.redacted.csv"),
-		"data-uses":   importing("canada-information-banks/health-pibs.csv"),
-	} {
-		var ratios []float64
-		for range testenv.Size(1, 9) {
-			w.program = ""
-			now := w.measure(name, b.TempDir(), args...)
-			w.program = release
-			ratios = append(ratios, now.seconds/w.measure("release", b.TempDir(), args...).seconds)
-		}
-		slices.Sort(ratios)
-		b.ReportMetric(ratios[len(ratios)/2], name+"-now/release")
-	}
 }

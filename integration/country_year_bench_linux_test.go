@@ -54,65 +54,6 @@ func (t tally) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// foundForRelease starts a pilot that release 0.5.0 can judge too.
-func (c *country) foundForRelease() {
-	c.flags = append(c.flags, "--book", "2")
-	c.start()
-	c.flags = c.flags[:len(c.flags)-2]
-}
-
-// reportBeside prints the figures of this program, and their ratios to those of release 0.5.0.
-func reportBeside(b *testing.B, figures func(program, name string) map[string]float64) {
-	released := filepath.Join(buildRelease(b, "da2ef304"), "cityproof-node")
-	for b.Loop() {
-		ours, theirs := figures(cityproofNode, "new"), figures(released, "old")
-		for name, value := range ours {
-			b.ReportMetric(value, name)
-			b.ReportMetric(value/theirs[name], name+"/release")
-		}
-	}
-}
-
-// BenchmarkCountryBesideRelease runs one pilot of 200 towns with both programs.
-func BenchmarkCountryBesideRelease(b *testing.B) {
-	c, count := countedCountry(b)
-	c.foundForRelease()
-	c.grow(testenv.Size(1, 200))
-	reportBeside(b, func(program, name string) map[string]float64 {
-		c.program = program
-		c.restart() // It dates the records, and builds this program's index.
-		c.restart()
-		memory := c.peakMiB()
-		for range 2 { // The second round has no news.
-			count.Store(0)
-			c.run(name, "watch", "--once", "--state", "state", "--root", c.root)
-		}
-		return map[string]float64{"MiB": memory, "round-KB": float64(count.Load()) / 1000}
-	})
-}
-
-// oneTown returns a running pilot with one town.
-func oneTown(b *testing.B, program string) *country {
-	c := &country{pilotServer: newPilot(b)}
-	c.foundForRelease()
-	c.grow(1)
-	c.program = program
-	c.restart()
-	return c
-}
-
-// BenchmarkHostedImport prints the pilot's processor time while one town publishes 10,000 records.
-func BenchmarkHostedImport(b *testing.B) {
-	reportBeside(b, func(program, _ string) map[string]float64 {
-		c := oneTown(b, program)
-		defer c.stop()
-		return map[string]float64{"import-s": c.cost(func() {
-			c.publishRows("nl-town-1", "Lamps", testenv.Size(10, 10_000))
-			c.settle()
-		})}
-	})
-}
-
 // anchorEvery restarts the pilot with another interval. With seconds, each round anchors every log.
 func (c *country) anchorEvery(interval string) {
 	c.stop()
@@ -143,20 +84,6 @@ func (c *country) diskKiB(folder string) (kib float64) {
 	_, err := fmt.Sscan(c.must(0, "du", "-sk", filepath.Join(c.dir, folder)), &kib)
 	noError(c.t, err)
 	return kib
-}
-
-// BenchmarkIdleTown prints a town's disk after twelve weeks' worth of writes without a restart. In
-// that time release 0.5.0 stores 2,352 heads: one each hour, and two more for each of 168 anchors.
-// Here 784 anchors, one a second, store as many. That is harder on this program than real weeks,
-// in which it skips the hourly ones.
-func BenchmarkIdleTown(b *testing.B) {
-	reportBeside(b, func(program, _ string) map[string]float64 {
-		c := oneTown(b, program)
-		defer c.stop()
-		c.anchorEvery("1s")
-		c.awaitSize(testenv.Size(9, 790))
-		return map[string]float64{"disk-KiB": c.diskKiB("cities/nl-town-1")}
-	})
 }
 
 // BenchmarkCountryYear gives each town a year's 730 anchors without a restart, and prints the peak of

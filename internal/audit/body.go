@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"slices"
-	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -14,6 +13,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/longlock"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
@@ -57,7 +57,7 @@ func (a *auditor) bodies(ctx context.Context, group *errgroup.Group, in <-chan *
 			case <-ctx.Done():
 				return ctx.Err()
 			}
-			bundled := sync.OnceValue(func() [][]byte { return a.bundled(ctx, b) })
+			bundled := longlock.OnceValue(func() [][]byte { return a.bundled(ctx, b) })
 			group.Go(func() error { // Ask now, while the workers are busy with earlier bundles.
 				bundled()
 				return nil

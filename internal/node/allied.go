@@ -1,13 +1,13 @@
 package node
 
 import (
-	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/node/federation"
 	"github.com/cityproof/cityproof/internal/node/telemetry"
+	"github.com/cityproof/cityproof/internal/register/longlock"
 )
 
 // allied is what cityRole and registryRole share: a log whose heads an alliance makes final
@@ -22,7 +22,7 @@ type allied struct {
 	unsigned  atomic.Bool   // the last attempt at that failed
 
 	// rounding is held during a round. It guards the following, and what the roles keep between rounds.
-	rounding sync.Mutex
+	rounding longlock.Mutex
 	version  int64     // of the root.json whose witnesses signed the newest final head
 	cosigned time.Time // when they did so
 	said     time.Time // when the last "not final" warning was logged; zero if the newest head is final

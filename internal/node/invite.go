@@ -10,7 +10,6 @@ import (
 	"log/slog"
 	"net/http"
 	"path/filepath"
-	"sync"
 
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
@@ -22,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/keeper"
 	"github.com/cityproof/cityproof/internal/node/reply"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/longlock"
 )
 
 // inviter adds cities to a pilot for its secretariat, and admits the officers who bring their
@@ -33,7 +33,7 @@ type inviter struct {
 	serve func(dir string) error
 	sites func() []*site
 
-	mu sync.Mutex // held while an invitation is made, or a city is admitted by one
+	mu longlock.Mutex // held while an invitation is made, or a city is admitted by one
 }
 
 // routeInvitations adds a pilot's POST /api/v1/invite and /api/v1/invitees. ctx is the node's.

@@ -22,6 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/reply"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/longlock"
 )
 
 // applicant signs its city's request to join, for an officer who has the invitation.
@@ -33,7 +34,7 @@ type applicant struct {
 	now      func() time.Time
 	stated   client.JoiningTerms // without the duties
 
-	mu          *sync.Mutex // held from judging an invitation until its use is noted
+	mu          *longlock.Mutex // held from judging an invitation until its use is noted
 	invitations joining.Invitations
 }
 
@@ -81,7 +82,7 @@ type applicantSource func() (*applicant, error)
 
 // applicantOf reads the keys of a pilot's city each time, because those of all would be a quarter of its heap.
 func applicantOf(cfg *config.Config, m config.Member, a *federation.Alliance) applicantSource {
-	judging := new(sync.Mutex)
+	judging := new(longlock.Mutex)
 	open := func() (*applicant, error) {
 		p, err := openApplicant(cfg, m, a)
 		if err != nil {

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/register/longlock"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
@@ -15,7 +16,7 @@ import (
 // place, and the caller, who verifies them, moves on with Next. It takes a body or an attachment
 // from the quickest place that has it. It is safe for concurrent use.
 type Copies struct {
-	mu       sync.Mutex // guards the following
+	mu       longlock.Mutex // guards the following
 	places   []func() (*client.LogReader, error)
 	current  int
 	quickest Quickest

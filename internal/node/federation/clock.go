@@ -4,12 +4,12 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/remote"
+	"github.com/cityproof/cityproof/internal/register/longlock"
 )
 
 const (
@@ -25,7 +25,7 @@ const (
 // its last, so one moment of a wrong clock would stay in all that it signs. It therefore waits until
 // more witnesses agree with its clock than can lie: after each start, and whenever the clock is set.
 type clockCheck struct {
-	asking sync.Mutex // held during a comparison
+	asking longlock.Mutex // held during a comparison
 	last   atomic.Pointer[comparison]
 }
 

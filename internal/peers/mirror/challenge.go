@@ -14,6 +14,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
+	"github.com/cityproof/cityproof/internal/register/longlock"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -43,7 +44,7 @@ type challenges struct {
 	now    func() time.Time
 	logger *slog.Logger
 
-	turns sync.Map // from an origin to the *sync.Mutex that heard holds
+	turns sync.Map // from an origin to the *longlock.Mutex that heard holds
 
 	mu   sync.Mutex            // guards the following; every request to the witness takes it, so nothing slow may hold it
 	of   map[string]*Challenge // by origin; nil: none is open. A Challenge is replaced, never changed.
@@ -88,8 +89,8 @@ func notWithheld(ctx context.Context, err error) bool {
 
 // heard opens, updates or closes a challenge after an attempt to copy a log up to head.
 func (c *challenges) heard(ctx context.Context, j *judge, head checkpoint.Checkpoint, key string, err error) {
-	stored, _ := c.turns.LoadOrStore(head.Origin, new(sync.Mutex))
-	turn := stored.(*sync.Mutex)
+	stored, _ := c.turns.LoadOrStore(head.Origin, new(longlock.Mutex))
+	turn := stored.(*longlock.Mutex)
 	turn.Lock()
 	defer turn.Unlock()
 	c.mu.Lock()

@@ -3,6 +3,8 @@ package peerstore
 import (
 	"crypto/sha256"
 	"sync"
+
+	"github.com/cityproof/cityproof/internal/register/longlock"
 )
 
 // turns is a lock per origin. It keeps only origins that are in use, because strangers can ask for any origin.
@@ -12,7 +14,7 @@ type turns struct {
 }
 
 type turn struct {
-	sync.Mutex
+	longlock.Mutex
 	users int // who hold it or wait for it
 }
 

@@ -34,9 +34,10 @@ func (e *Engine) hangUp(id string) {
 	e.close(id)
 }
 
-// hangUpAll closes all connections.
+// hangUpAll closes all connections for good: nobody would close one that a later question opens.
 func (e *Engine) hangUpAll() {
 	e.mu.Lock()
+	e.hasStopped = true
 	for id := range e.conns {
 		e.close(id)
 	}
@@ -88,6 +89,9 @@ func (e *Engine) dial(id string) (*grpc.ClientConn, error) {
 	addr, key := m.Entry.GetGrpc(), m.Entry.GetTlsKey()
 	e.mu.Lock()
 	defer e.mu.Unlock()
+	if e.hasStopped {
+		return nil, errors.New("gossip has stopped")
+	}
 	if c := e.conns[id]; c != nil && c.addr == addr && c.key == string(key) {
 		return c.ClientConn, nil
 	}

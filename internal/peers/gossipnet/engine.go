@@ -121,13 +121,14 @@ type Engine struct {
 	closing sync.WaitGroup // connections
 
 	// mu is never held during disk or network access.
-	mu     sync.Mutex // guards the following
-	view   *gossip.RosterView
-	state  *gossip.State
-	told   int // proofs that Evidence was told of
-	own    []ownLog
-	limits map[string]*quota
-	conns  map[string]*conn
+	mu         sync.Mutex // guards the following
+	view       *gossip.RosterView
+	state      *gossip.State
+	told       int // proofs that Evidence was told of
+	own        []ownLog
+	limits     map[string]*quota
+	conns      map[string]*conn
+	hasStopped bool // no connection may be opened any more
 
 	reach sync.Map // a Reach by the id of each peer that was tried
 }

@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"runtime/debug"
 	"syscall"
 
 	_ "golang.org/x/crypto/x509roots/fallback" // for a machine without certificates, such as our container
@@ -22,7 +23,21 @@ func main() {
 	grpclog.SetLoggerV2(grpclog.NewLoggerV2(io.Discard, io.Discard, io.Discard))
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	a := app.Process()
+	a.BecomeServer = becomeServer
 	code := operate.Main(ctx, a, os.Args[1:], demo.Command(), publish.GateCommand(a))
 	stop()
 	os.Exit(code)
+}
+
+// gcPercent is half of Go's default, which trades processor time for memory.
+const gcPercent = 50
+
+// becomeServer is called only by the commands that run a node, so SIGHUP still ends the others.
+func becomeServer() (reload <-chan os.Signal, release func()) {
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(gcPercent)
+	}
+	hangups := make(chan os.Signal, 1)
+	signal.Notify(hangups, syscall.SIGHUP)
+	return hangups, func() { signal.Stop(hangups) }
 }

@@ -9,16 +9,17 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
 // peerClient returns the HTTP client for other members. It refuses loopback and private addresses, after name
 // resolution, unless the operator allows them (T-41). It follows no redirects.
-func peerClient(cfg config.Peers) *http.Client {
+func peerClient(on network.Network, cfg config.Peers) *http.Client {
 	return &http.Client{
 		Transport: &http.Transport{
 			Proxy:                  http.ProxyFromEnvironment,
-			DialContext:            peerDialer(cfg).DialContext,
+			DialContext:            peerDialer(on, cfg),
 			TLSHandshakeTimeout:    10 * time.Second,
 			ForceAttemptHTTP2:      true,
 			MaxIdleConnsPerHost:    4,
@@ -32,12 +33,12 @@ func peerClient(cfg config.Peers) *http.Client {
 	}
 }
 
-func peerDialer(cfg config.Peers) *net.Dialer {
+func peerDialer(on network.Network, cfg config.Peers) network.DialFunc {
 	dialer := &net.Dialer{Timeout: 10 * time.Second}
 	if !cfg.AllowPrivate {
 		dialer.Control = refusePrivate
 	}
-	return dialer
+	return network.Dialer(on, dialer)
 }
 
 // refusePrivate is a net.Dialer.Control that allows only public addresses.

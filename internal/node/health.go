@@ -11,12 +11,13 @@ import (
 	"net/http"
 	"net/netip"
 	"net/url"
-	"sync"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/register/longlock"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
@@ -31,7 +32,7 @@ type health struct {
 	client  *http.Client
 	base    string // of the node's own public port, "http://127.0.0.1:8080"
 
-	mu      sync.Mutex // held while it is asked; guards the following
+	mu      longlock.Mutex // held while it is asked; guards the following
 	asked   time.Time
 	trouble error // that was found then
 }
@@ -40,7 +41,7 @@ type health struct {
 const readyFor = time.Second
 
 func newHealth(members *members, peers config.Peers, addr net.Addr, encrypted bool) *health {
-	own := newOwnPort(addr, encrypted)
+	own := newOwnPort(members.network, addr, encrypted)
 	return &health{members: members, peers: peers, base: own.url.String(), client: &http.Client{Timeout: 5 * time.Second, Transport: own.transport}}
 }
 
@@ -51,7 +52,7 @@ type ownPort struct {
 	public    string // the host by which others know it
 }
 
-func newOwnPort(addr net.Addr, encrypted bool) *ownPort {
+func newOwnPort(on network.Network, addr net.Addr, encrypted bool) *ownPort {
 	host, port, _ := net.SplitHostPort(addr.String())
 	if ip, err := netip.ParseAddr(host); err != nil || ip.IsUnspecified() {
 		host = "127.0.0.1"
@@ -61,6 +62,7 @@ func newOwnPort(addr net.Addr, encrypted bool) *ownPort {
 		scheme = "https"
 	}
 	return &ownPort{url: url.URL{Scheme: scheme, Host: net.JoinHostPort(host, port)}, transport: &http.Transport{
+		DialContext: network.Dialer(on, new(net.Dialer)),
 		// The node calls itself by IP address, which no certificate covers. The log's
 		// signatures protect the answer.
 		TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, //nolint:gosec // see above

@@ -81,7 +81,7 @@ func (l *launcher) launch(ctx context.Context, m *member) error {
 	}
 	n.watch(m)
 	backups := admin.NewControl(m.cfg, m.db, nil, n.opts.Logger)
-	control, err := n.openControl(backups)
+	control, err := n.openControl(ctx, backups)
 	if err != nil {
 		return err
 	}

@@ -98,7 +98,7 @@ func (s *site) openListed(cfg *config.Config, extra map[string]witness.Log, logg
 		own[origin] = true
 	}
 	s.listed, err = loglist.Open(loglist.Options{
-		File: filepath.Join(s.cfg.State, listedFile), URLs: cfg.Witness.LogLists, Transport: operatorTransport(), Logger: logger,
+		File: filepath.Join(s.cfg.State, listedFile), URLs: cfg.Witness.LogLists, Transport: operatorTransport(s.network), Logger: logger,
 		Reserved: func(origin string) bool {
 			_, named := extra[origin]
 			return named || own[origin]

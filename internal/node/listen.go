@@ -1,6 +1,7 @@
 package node
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -11,32 +12,30 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/https"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 )
 
 // listen opens a public port, its connections counted.
-func (n *node) listen(addr string) (net.Listener, error) {
-	return n.limit(listenTCP(addr))
-}
-
-func (n *node) listenHTTP() (net.Listener, error) {
-	if n.heldPort != nil {
-		return n.limit(net.FileListener(n.heldPort))
-	}
-	return n.listen(n.cfg.HTTP.Listen)
-}
-
-func (n *node) limit(l net.Listener, err error) (net.Listener, error) {
+func (n *node) listen(ctx context.Context, addr string) (net.Listener, error) {
+	l, err := listenTCP(ctx, n.opts.Network, addr)
 	if err != nil {
 		return nil, err
 	}
 	return crowd.Listen(l, n.cfg.Limits.Connections), nil
 }
 
-func listenTCP(addr string) (net.Listener, error) {
-	l, err := net.Listen("tcp", addr)
+func (n *node) listenHTTP(ctx context.Context) (net.Listener, error) {
+	if n.heldPort != nil {
+		return crowd.Listen(n.heldPort.lend(), n.cfg.Limits.Connections), nil
+	}
+	return n.listen(ctx, n.cfg.HTTP.Listen)
+}
+
+func listenTCP(ctx context.Context, on network.Network, addr string) (net.Listener, error) {
+	l, err := network.Listen(context.WithoutCancel(ctx), on, "tcp", addr) // A node that is told to stop meanwhile ends in order.
 	if errors.Is(err, syscall.EADDRINUSE) {
 		return nil, fmt.Errorf("listening on %s: %w: stop the program that uses this port, or choose another in the configuration", addr, err)
 	}
@@ -51,13 +50,13 @@ func listenTCP(addr string) (net.Listener, error) {
 
 // listenPrivate opens a port that only this machine can reach: unix:PATH or a
 // loopback address, which the configuration has checked.
-func listenPrivate(addr string) (net.Listener, error) {
+func listenPrivate(ctx context.Context, on network.Network, addr string) (net.Listener, error) {
 	path, ok := strings.CutPrefix(addr, "unix:")
 	if !ok {
-		return net.Listen("tcp", addr)
+		return network.Listen(ctx, on, "tcp", addr)
 	}
 	// Remove a socket that a killed process left behind, but not one that still answers.
-	if c, err := net.Dial("unix", path); err == nil {
+	if c, err := network.Dial(context.WithoutCancel(ctx), on, "unix", path); err == nil {
 		_ = c.Close()
 		return nil, fmt.Errorf("listening on %s: another process answers there", path)
 	}
@@ -66,7 +65,7 @@ func listenPrivate(addr string) (net.Listener, error) {
 			return nil, fmt.Errorf("listening on %s: %w", path, err)
 		}
 	}
-	l, err := net.Listen("unix", path)
+	l, err := network.Listen(ctx, on, "unix", path)
 	if err != nil {
 		return nil, fmt.Errorf("listening on %s: %w", path, err)
 	}
@@ -85,8 +84,8 @@ func (n *node) openCertificates() (err error) {
 }
 
 // openRedirect opens the port that sends plain HTTP on to https.
-func (n *node) openRedirect() (private, error) {
-	l, err := n.listen(n.cfg.TLS.Autocert.Redirect)
+func (n *node) openRedirect(ctx context.Context) (private, error) {
+	l, err := n.listen(ctx, n.cfg.TLS.Autocert.Redirect)
 	if err != nil {
 		return private{}, err
 	}
@@ -96,7 +95,7 @@ func (n *node) openRedirect() (private, error) {
 
 // openControl opens the control socket. If its path is too long, the node logs a warning and runs
 // without it.
-func (n *node) openControl(c *admin.Control) (*private, error) {
+func (n *node) openControl(ctx context.Context, c *admin.Control) (*private, error) {
 	path, usable := c.Socket()
 	if !usable {
 		n.opts.Logger.Warn("no control socket: stop the node for backups, or give its state a shorter path", slog.String("path", path))
@@ -107,7 +106,7 @@ func (n *node) openControl(c *admin.Control) (*private, error) {
 		n.opts.Logger.Warn("no control socket: stop the node for backups, or restart it once it can write its state", slog.Any("err", err))
 		return nil, nil
 	}
-	l, err := listenPrivate("unix:" + path)
+	l, err := listenPrivate(ctx, n.opts.Network, "unix:"+path)
 	if err != nil {
 		return nil, err
 	}

@@ -14,6 +14,7 @@ import (
 
 	"golang.org/x/sync/semaphore"
 
+	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/bodystore"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
@@ -31,14 +32,15 @@ import (
 type member struct {
 	rounds *semaphore.Weighted // nil unless it is a pilot's town
 
-	cfg    config.Member
-	whole  *config.Config // of the node
-	logger *slog.Logger
-	origin string
-	role   role
-	outbox *outbox.Outbox
-	site   *site // nil for a registry
-	store  pebbledb.Options
+	cfg     config.Member
+	whole   *config.Config // of the node
+	logger  *slog.Logger
+	network network.Network
+	origin  string
+	role    role
+	outbox  *outbox.Outbox
+	site    *site // nil for a registry
+	store   pebbledb.Options
 
 	ledger  *ledger.Ledger
 	db      *pebbledb.DB

@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sync/semaphore"
 
+	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/federation"
@@ -22,6 +23,7 @@ import (
 type members struct {
 	cfg       *config.Config
 	logger    *slog.Logger
+	network   network.Network
 	all       growing.List[*member]
 	sites     growing.List[*site]    // of those that are cities' logs
 	alliances []*federation.Alliance // each of them once
@@ -35,8 +37,8 @@ type members struct {
 // openMembers opens all members of a node's own file, or none.
 // logs holds the logs that are in a store, by
 // origin.
-func openMembers(ctx context.Context, cfg *config.Config, logs map[string]*shared, self *ownPort, logger *slog.Logger) (*members, error) {
-	ms := &members{cfg: cfg, logger: logger, self: self, rounds: semaphore.NewWeighted(roundsAtOnce), outbox: outbox.New(cfg, logger)}
+func openMembers(ctx context.Context, cfg *config.Config, logs map[string]*shared, self *ownPort, opts Options) (*members, error) {
+	ms := &members{cfg: cfg, logger: opts.Logger, network: opts.Network, self: self, rounds: semaphore.NewWeighted(roundsAtOnce), outbox: outbox.New(cfg, opts.Logger)}
 	for _, mc := range cfg.Members {
 		if _, err := ms.open(ctx, mc, logs); err != nil {
 			return nil, errors.Join(err, ms.close())
@@ -52,7 +54,7 @@ func openMembers(ctx context.Context, cfg *config.Config, logs map[string]*share
 
 // open opens one member, or leaves nothing of it. Make one call at a time.
 func (ms *members) open(ctx context.Context, cfg config.Member, logs map[string]*shared) (*member, error) {
-	m := &member{cfg: cfg, whole: ms.cfg, logger: ms.logger, outbox: ms.outbox, store: ms.storeOf(cfg), changed: wake.New(), news: wake.New()}
+	m := &member{cfg: cfg, whole: ms.cfg, logger: ms.logger, network: ms.network, outbox: ms.outbox, store: ms.storeOf(cfg), changed: wake.New(), news: wake.New()}
 	if cfg.Folder != "" {
 		m.rounds = ms.rounds
 	}
@@ -130,8 +132,8 @@ func (ms *members) allianceOf(m *member) (*federation.Alliance, error) {
 	opts := federation.Options{
 		First:  m.cfg,
 		Config: m.whole,
-		Client: peerClient(m.whole.Peers),
-		Dial:   peerDialer(m.whole.Peers).DialContext,
+		Client: peerClient(ms.network, m.whole.Peers),
+		Dial:   peerDialer(ms.network, m.whole.Peers),
 		Alert:  ms.outbox.Alarm,
 		Logger: m.logger,
 	}

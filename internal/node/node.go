@@ -15,6 +15,7 @@ import (
 	"golang.org/x/sync/errgroup"
 	"google.golang.org/grpc"
 
+	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/backup"
 	"github.com/cityproof/cityproof/internal/node/condition"
@@ -33,6 +34,8 @@ type Options struct {
 	Version string
 	Logger  *slog.Logger
 	Level   *slog.LevelVar
+	// Network is where the node listens and calls other nodes; nil is the machine's.
+	Network network.Network
 	// Reload tells (SIGHUP) when to read trust and certificates again; may be nil.
 	Reload <-chan os.Signal
 	// Ready is called once the public ports answer; its error ends the node. May be
@@ -111,7 +114,7 @@ func (n *node) run(ctx context.Context, logs map[string]*shared) (err error) {
 	if err != nil {
 		return err
 	}
-	if n.members, err = openMembers(ctx, n.cfg, logs, n.self, n.opts.Logger); err != nil {
+	if n.members, err = openMembers(ctx, n.cfg, logs, n.self, n.opts); err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, n.members.close()) }()
@@ -138,8 +141,8 @@ type node struct {
 	mail       atomic.Pointer[mailTrial]     // nil until the list is kept
 	desks      atomic.Pointer[desksTrial]    // nil unless it serves desks
 
-	heldPort *os.File // a pilot's web port, which outlives the node; otherwise nil
-	self     *ownPort // reaches heldPort
+	heldPort *heldPort // a pilot's web port, which outlives the node; otherwise nil
+	self     *ownPort  // reaches heldPort
 
 	indexers []*indexer
 	backups  []*admin.Control // of a standby's copies
@@ -166,11 +169,11 @@ func (n *node) serve(ctx context.Context) error {
 	if err := n.openCertificates(); err != nil {
 		return err
 	}
-	httpListener, err := n.listenHTTP()
+	httpListener, err := n.listenHTTP(ctx)
 	if err != nil {
 		return err
 	}
-	grpcListener, err := n.listen(n.cfg.GRPC.Listen)
+	grpcListener, err := n.listen(ctx, n.cfg.GRPC.Listen)
 	if err != nil {
 		return errors.Join(err, httpListener.Close())
 	}
@@ -209,7 +212,7 @@ func (n *node) start(ctx context.Context, g *errgroup.Group, httpListener, grpcL
 	if err != nil {
 		return err
 	}
-	privates, err := n.openPrivate()
+	privates, err := n.openPrivate(ctx)
 	if err != nil {
 		return err
 	}
@@ -263,11 +266,11 @@ func (n *node) serveWhile(ctx context.Context, handler http.Handler, f func(cont
 	if err := n.openCertificates(); err != nil {
 		return err
 	}
-	l, err := n.listen(n.cfg.HTTP.Listen)
+	l, err := n.listen(ctx, n.cfg.HTTP.Listen)
 	if err != nil {
 		return err
 	}
-	privates, err := n.openPrivate()
+	privates, err := n.openPrivate(ctx)
 	if err != nil {
 		return errors.Join(err, l.Close())
 	}

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
@@ -44,15 +45,15 @@ func (l *loneRole) openOutside() error {
 	l.trust.SetPolicy(trust)
 	l.outside, err = lone.New(lone.Options{
 		Log: loneLog{l.ledger}, Keys: trust.Log, Policy: p, PerDay: cfg.Witnesses.PerDay(),
-		File: filepath.Join(l.cfg.State, paceFile), Transport: operatorTransport(), Logger: logger,
+		File: filepath.Join(l.cfg.State, paceFile), Transport: operatorTransport(l.network), Logger: logger,
 	})
 	return err
 }
 
 // operatorTransport reaches addresses that the operator wrote down. Unlike those of other members,
 // they may be private.
-func operatorTransport() http.RoundTripper {
-	return peerClient(config.Peers{AllowPrivate: true}).Transport
+func operatorTransport(on network.Network) http.RoundTripper {
+	return peerClient(on, config.Peers{AllowPrivate: true}).Transport
 }
 
 // loneLog implements lone.Log.

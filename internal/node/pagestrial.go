@@ -33,7 +33,7 @@ type pagesTrial struct {
 // keep tries until ctx ends.
 func (p *pagesTrial) keep(ctx context.Context, addr net.Addr) {
 	n := p.node
-	own := newOwnPort(addr, n.tls.Config != nil)
+	own := newOwnPort(n.opts.Network, addr, n.tls.Config != nil)
 	own.transport.DisableKeepAlives = true // A visitor needs a new connection too.
 	first := n.members.sites.All()[0].cfg
 	if public, err := url.Parse(hostname.InURL(first.URL)); err == nil && n.cfg.TLS.Autocert.OwnHosts {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"net"
 	"net/http"
 	"net/url"
 	"os"
@@ -18,16 +17,13 @@ import (
 // runPilot runs a node whose cities come and go. When one has gone, it closes all members and opens
 // them again. The web port stays open meanwhile, and visitors wait in the kernel's queue.
 func runPilot(ctx context.Context, cfg *config.Config, opts Options) error {
-	l, err := listenTCP(cfg.HTTP.Listen)
+	l, err := listenTCP(ctx, opts.Network, cfg.HTTP.Listen)
 	if err != nil {
 		return err
 	}
-	port, err := l.(*net.TCPListener).File()
-	if err = errors.Join(err, l.Close()); err != nil {
-		return err
-	}
-	defer func() { _ = port.Close() }() // Nothing is written to it.
-	self := newOwnPort(l.Addr(), cfg.TLS.IsSet())
+	port := holdPort(l)
+	defer port.close()
+	self := newOwnPort(opts.Network, l.Addr(), cfg.TLS.IsSet())
 	if public, err := url.Parse(cfg.Members[0].URL); err == nil {
 		self.public = public.Host
 		self.transport.TLSClientConfig.ServerName = public.Hostname() // Autocert needs a name.

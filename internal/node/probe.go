@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
@@ -47,27 +48,34 @@ func (s *sealer) answerProbe(ctx context.Context) error {
 	if err := json.Unmarshal(text, &p); err != nil {
 		return err
 	}
-	answer, err := json.Marshal(Probe(ctx, s.registry.whole, p))
+	answer, err := json.Marshal(probe(ctx, s.members.network, s.registry.whole, p))
 	if err != nil {
 		return err
 	}
 	return durable.WriteFile(s.files.Findings, answer, 0o600)
 }
 
-// Probe listens and calls as a node does. running are the settings of the node that holds its ports.
-func Probe(ctx context.Context, running *config.Config, p folder.Probe) folder.Findings {
+// Prober returns a function that listens and calls on a network as a node does. Its configuration is
+// that of the node which holds its ports.
+func Prober(on network.Network) func(context.Context, *config.Config, folder.Probe) folder.Findings {
+	return func(ctx context.Context, running *config.Config, p folder.Probe) folder.Findings {
+		return probe(ctx, on, running, p)
+	}
+}
+
+func probe(ctx context.Context, on network.Network, running *config.Config, p folder.Probe) folder.Findings {
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	f := folder.Findings{ID: p.ID, Partners: make([]string, len(p.Partners))}
 	if p.Listen != "" && !samePort(p.Listen, running.GRPC.Listen) {
-		if err := tryListening(p.Listen); err != nil {
+		if err := tryListening(ctx, on, p.Listen); err != nil {
 			f.Listen = fmt.Sprintf("the node could not start, because it can't listen on %s: %v. Free that port, or choose another", p.Listen, err)
 		}
 	}
 	var g sync.WaitGroup
 	for i, partner := range p.Partners {
 		g.Go(func() {
-			if err := tryCalling(ctx, config.Peers{AllowPrivate: p.AllowPrivate}, partner); err != nil {
+			if err := tryCalling(ctx, on, config.Peers{AllowPrivate: p.AllowPrivate}, partner); err != nil {
 				f.Partners[i] = err.Error()
 			}
 		})
@@ -82,20 +90,20 @@ func samePort(a, b string) bool {
 	return portA == portB
 }
 
-func tryListening(address string) error {
-	l, err := listenTCP(address)
+func tryListening(ctx context.Context, on network.Network, address string) error {
+	l, err := listenTCP(ctx, on, address)
 	if err != nil {
 		return err
 	}
 	return l.Close()
 }
 
-func tryCalling(ctx context.Context, peers config.Peers, partner folder.ProbedPartner) error {
+func tryCalling(ctx context.Context, on network.Network, peers config.Peers, partner folder.ProbedPartner) error {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, partner.URL+"/root.json", nil)
 	if err != nil {
 		return err
 	}
-	web := peerClient(peers)
+	web := peerClient(on, peers)
 	defer web.CloseIdleConnections()
 	answer, err := web.Do(request)
 	if err != nil {
@@ -108,7 +116,7 @@ func tryCalling(ctx context.Context, peers config.Peers, partner folder.ProbedPa
 	if partner.GRPC == "" {
 		return nil
 	}
-	port, err := peerDialer(peers).DialContext(ctx, "tcp", partner.GRPC)
+	port, err := peerDialer(on, peers)(ctx, "tcp", partner.GRPC)
 	if err != nil {
 		return fmt.Errorf("its gRPC port must be open: %w", err)
 	}

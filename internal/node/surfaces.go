@@ -270,7 +270,7 @@ type private struct {
 }
 
 // openPrivate opens a standby's control sockets, the debug port and the redirect to https, or none.
-func (n *node) openPrivate() (out []private, err error) {
+func (n *node) openPrivate(ctx context.Context) (out []private, err error) {
 	defer func() {
 		if err != nil {
 			for _, p := range out {
@@ -279,7 +279,7 @@ func (n *node) openPrivate() (out []private, err error) {
 		}
 	}()
 	if n.cfg.Debug.Listen != "" {
-		l, lerr := listenPrivate(n.cfg.Debug.Listen)
+		l, lerr := listenPrivate(ctx, n.opts.Network, n.cfg.Debug.Listen)
 		if lerr != nil {
 			return out, lerr
 		}
@@ -287,14 +287,14 @@ func (n *node) openPrivate() (out []private, err error) {
 		out = append(out, private{l, func(l net.Listener) error { return serveHTTP(s, l) }, func() { _ = s.Close() }})
 	}
 	if n.cfg.TLS.Autocert.Redirect != "" {
-		redirect, rerr := n.openRedirect()
+		redirect, rerr := n.openRedirect(ctx)
 		if rerr != nil {
 			return out, rerr
 		}
 		out = append(out, redirect)
 	}
 	for _, c := range n.backups {
-		control, cerr := n.openControl(c)
+		control, cerr := n.openControl(ctx, c)
 		if cerr != nil {
 			return out, cerr
 		}

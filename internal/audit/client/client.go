@@ -18,6 +18,7 @@ import (
 	"google.golang.org/grpc/metadata"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
+	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -42,6 +43,8 @@ type Options struct {
 	UserAgent string
 	// Now is the clock; default time.Now.
 	Now func() time.Time
+	// Network is for both transports; default: the machine's.
+	Network network.Network
 }
 
 // Client talks to one log at one node. It is safe for concurrent use.
@@ -85,7 +88,7 @@ func Dial(ctx context.Context, opts Options) (_ *Client, err error) {
 	}()
 	var resp *ledgerv1.GetLogResponse
 	if opts.Node != "" {
-		if c.web, err = NewWeb(opts.Node, HTTPOptions{TLS: opts.TLS, UserAgent: opts.UserAgent}); err != nil {
+		if c.web, err = NewWeb(opts.Node, HTTPOptions{TLS: opts.TLS, UserAgent: opts.UserAgent, Network: opts.Network}); err != nil {
 			return nil, err
 		}
 		if resp, err = c.askWeb(ctx); err != nil {
@@ -187,6 +190,11 @@ func (c *Client) connect(addr string, secure bool, options []grpc.DialOption) er
 	creds := credentials.NewTLS(tlsConfig(c.opts.TLS))
 	if isLoopback(host) && (c.opts.Node == "" || !secure) && c.opts.TLS == nil {
 		creds = insecure.NewCredentials()
+	}
+	if c.opts.Network != nil { // On the machine's network, gRPC's own dialer finds the proxy.
+		options = append(options, grpc.WithContextDialer(func(ctx context.Context, addr string) (net.Conn, error) {
+			return c.opts.Network.DialContext(ctx, "tcp", addr)
+		}))
 	}
 	c.conn, err = grpc.NewClient("passthrough:///"+addr, append(options,
 		grpc.WithTransportCredentials(creds),

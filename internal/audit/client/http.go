@@ -17,6 +17,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/hostname"
 	"github.com/cityproof/cityproof/internal/register/lazy"
@@ -39,7 +40,9 @@ type HTTPOptions struct {
 	// NoPages is for a caller that fetches no HTML, and so no attachments. A web page in a file's
 	// place, such as a notice of maintenance, is then a failure to read, and no *DamagedError.
 	NoPages bool
-	// Transport replaces the connections to the network; TLS is then not used. A
+	// Network is where connections are made; default: the machine's.
+	Network network.Network
+	// Transport replaces the connections to the network; TLS and Network are then not used. A
 	// test sets it; default: connections of our own.
 	Transport http.RoundTripper
 }
@@ -79,7 +82,7 @@ func NewWeb(base string, opts HTTPOptions) (*Web, error) {
 		transport = &http.Transport{
 			Proxy:                  ChooseProxy,
 			OnProxyConnectResponse: CheckTunnel,
-			DialContext:            (&net.Dialer{Timeout: 10 * time.Second, Control: onlyLoopback(u.Scheme)}).DialContext,
+			DialContext:            network.Dialer(opts.Network, &net.Dialer{Timeout: 10 * time.Second, Control: onlyLoopback(u.Scheme)}),
 			TLSClientConfig:        tlsConfig(opts.TLS),
 			TLSHandshakeTimeout:    10 * time.Second,
 			ForceAttemptHTTP2:      true,

@@ -1,6 +1,7 @@
 package remote
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"strings"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/memory"
+	"github.com/cityproof/cityproof/internal/audit/network"
 )
 
 // nodeTimeout is how long a command waits for one file. It is short because other nodes may have
@@ -20,6 +22,8 @@ const nodeTimeout = 15 * time.Second
 type Nodes struct {
 	// Cache keeps the registry between replays. Set it before the first use.
 	Cache memory.Cache
+	// Network is where connections are made; nil is the machine's. Set it before the first use.
+	Network network.Network
 	// Allowed, if set, says whether a server may be called. It gets what client.Server returns.
 	Allowed func(server string) bool
 
@@ -34,7 +38,9 @@ type Nodes struct {
 func New(opts client.HTTPOptions) *Nodes { return &Nodes{opts: &opts} }
 
 // Clone returns Nodes with the same options and cache, and no clients yet.
-func (n *Nodes) Clone() Nodes { return Nodes{Cache: n.Cache, Allowed: n.Allowed, opts: n.opts} }
+func (n *Nodes) Clone() Nodes {
+	return Nodes{Cache: n.Cache, Network: n.Network, Allowed: n.Allowed, opts: n.opts}
+}
 
 // Web returns a client for the files below a URL.
 func (n *Nodes) Web(url string) (*client.Web, error) {
@@ -71,10 +77,18 @@ func (n *Nodes) Web(url string) (*client.Web, error) {
 const maxRecent = 256
 
 func (n *Nodes) options() client.HTTPOptions {
-	if n.opts == nil {
-		return client.HTTPOptions{Tries: 1, Patient: true, Timeout: nodeTimeout}
+	opts := client.HTTPOptions{Tries: 1, Patient: true, Timeout: nodeTimeout}
+	if n.opts != nil {
+		opts = *n.opts
 	}
-	return *n.opts
+	opts.Network = n.Network
+	return opts
+}
+
+// Dial is client.Dial on the network of n. The caller closes the client.
+func (n *Nodes) Dial(ctx context.Context, opts client.Options) (*client.Client, error) {
+	opts.Network = n.Network
+	return client.Dial(ctx, opts)
 }
 
 // Reader returns a reader of the log at a URL.

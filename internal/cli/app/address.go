@@ -44,7 +44,7 @@ func (a *App) SiteOf(ctx context.Context, page string) string {
 
 // CityAt asks the node that has a page whose it is.
 func (a *App) CityAt(ctx context.Context, page string) (string, error) {
-	c, err := client.Dial(ctx, client.Options{Node: a.SiteOf(ctx, page), Now: a.Now})
+	c, err := a.Nodes.Dial(ctx, client.Options{Node: a.SiteOf(ctx, page), Now: a.Now})
 	if err != nil {
 		return "", Unknown(err, "only that site can tell whose record this is; name it with its city, like nl-kanaalstad/dep/17")
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
+	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/ledger/owner"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
@@ -33,6 +34,11 @@ type App struct {
 	Show func(profile.Warning)
 	// Services, if set, returns the packaged services of this machine if root runs the program.
 	Services func() []owner.Service
+	// Network is where the command listens and calls nodes; nil is the machine's.
+	Network network.Network
+	// BecomeServer, if set, prepares the process for running a node. The channel that it returns
+	// tells when to reload, until release is called.
+	BecomeServer func() (reload <-chan os.Signal, release func())
 
 	Nodes remote.Nodes
 	call  *Call                      // nil until Execute has understood the command line
@@ -48,7 +54,7 @@ type App struct {
 func (a *App) ToStderr() *App {
 	return &App{
 		In: a.In, Out: a.Err, Err: a.Err, Terminal: a.Terminal, Clicked: a.Clicked, Columns: a.Columns,
-		Now: a.Now, Rand: a.Rand, Getenv: a.Getenv, Services: a.Services,
+		Now: a.Now, Rand: a.Rand, Getenv: a.Getenv, Services: a.Services, Network: a.Network, BecomeServer: a.BecomeServer,
 		Nodes: a.Nodes.Clone(), call: a.call, keys: a.keys, interrupt: a.interrupt,
 	}
 }

@@ -24,6 +24,7 @@ func (a *App) Program() *cobra.Command { return a.program }
 // modes say where flags do nothing.
 func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string, explain func(error) (code int, hint string), modes ...Mode) int {
 	a.call, a.Nodes.Cache = nil, memory.Cache(a.Profile().CacheFile(""))
+	a.Nodes.Network = a.Network
 	defer a.handBack()
 	defer a.Nodes.Close()
 	a.program = program

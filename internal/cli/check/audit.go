@@ -117,7 +117,7 @@ func runAudit(ctx context.Context, a *app.App, v *auditor, places []string) erro
 	a.NoEffect("amber red", "only the audit of an alliance has lights")
 	opts := audit.Options{WithoutBodies: v.noBodies}
 	for _, place := range places {
-		log, err := connect.OpenLog(ctx, place)
+		log, err := connect.OpenLog(ctx, a.Network, place)
 		if err != nil {
 			return err
 		}

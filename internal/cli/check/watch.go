@@ -185,7 +185,7 @@ func (v *watching) findLogs(ctx context.Context, a *app.App, opts *watch.Options
 	opts.Members = nil
 	closeLog := func() {}
 	opts.Lone = &watch.Lone{Trust: trust, Place: v.node, Find: func(ctx context.Context) (*client.LogReader, error) {
-		log, err := connect.OpenLog(ctx, v.node)
+		log, err := connect.OpenLog(ctx, a.Network, v.node)
 		if err != nil {
 			return nil, err
 		}

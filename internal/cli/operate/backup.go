@@ -49,7 +49,7 @@ For a running pilot, leave out --city: one folder then holds all its logs.`,
 			return err
 		}
 		report, end := a.Progress("copying", progressbar.OptionShowBytes(true))
-		got, err := admin.Backup(cmd.Context(), m, args[0], report, slog.New(slog.DiscardHandler))
+		got, err := admin.Backup(cmd.Context(), a.Network, m, args[0], report, slog.New(slog.DiscardHandler))
 		end()
 		if err != nil {
 			return err

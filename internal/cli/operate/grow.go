@@ -74,7 +74,7 @@ const upgradeFirst = "Programs of 0.5.0 and before can verify nothing new once t
 	"and programs that use Cityproof's packages built again. Each of them must then confirm one fingerprint."
 
 func (g *growFlags) run(ctx context.Context, a *app.App, partners []string) error {
-	host, err := crossing.OpenHost(g.dir, a.Profile(), node.Probe)
+	host, err := crossing.OpenHost(g.dir, a.Profile(), node.Prober(a.Network))
 	switch {
 	case err != nil:
 		return err

@@ -19,6 +19,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node"
@@ -167,7 +168,7 @@ func (p *pilotFlags) complete(a *app.App) error {
 // found makes the pilot once all its settings have passed. It returns the lock of its folder.
 func (p *pilotFlags) found(ctx context.Context, a *app.App) (io.Closer, error) {
 	choose := a.ChoosePassphrase(p.plain, p.passphraseFile)
-	founding, err := p.prepare(a, choose)
+	founding, err := p.prepare(ctx, a, choose)
 	if err != nil {
 		return nil, err
 	}
@@ -272,7 +273,7 @@ func (p *pilotFlags) save(ctx context.Context, a *app.App, s *setup) error {
 }
 
 // prepare checks the flags, the folder and the port. It writes nothing.
-func (p *pilotFlags) prepare(a *app.App, choose func() (string, error)) (f pilot.Founding, err error) {
+func (p *pilotFlags) prepare(ctx context.Context, a *app.App, choose func() (string, error)) (f pilot.Founding, err error) {
 	if err := pilot.CheckEmpty(p.dir); err != nil {
 		return f, app.Refused(err, "nothing was changed; give --dir a new folder, or that of your pilot")
 	}
@@ -286,7 +287,7 @@ func (p *pilotFlags) prepare(a *app.App, choose func() (string, error)) (f pilot
 	if err != nil || book == rulebook.Shipped() {
 		return f, app.Usage(fmt.Errorf("a pilot can't begin with rule book %d", p.book), "give --book 2 or --book 3")
 	}
-	if err := p.tryPort(f.Node.HTTP); err != nil {
+	if err := p.tryPort(ctx, a.Network, f.Node.HTTP); err != nil {
 		return f, app.Refused(err, "nothing was changed; stop the program that uses this port, or name another: in an http --url, or behind a proxy with --http")
 	}
 	f.Dir = p.dir
@@ -307,11 +308,11 @@ func (p *pilotFlags) prepare(a *app.App, choose func() (string, error)) (f pilot
 	return f, nil
 }
 
-func (p *pilotFlags) tryPort(address string) error {
+func (p *pilotFlags) tryPort(ctx context.Context, on network.Network, address string) error {
 	if p.https.on { // That has ports of its own.
 		return nil
 	}
-	probe, err := net.Listen("tcp", address)
+	probe, err := network.Listen(ctx, on, "tcp", address)
 	if err != nil {
 		return err
 	}

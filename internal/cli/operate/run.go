@@ -4,10 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"os"
-	"os/signal"
-	"runtime/debug"
 	"slices"
-	"syscall"
 
 	"github.com/spf13/cobra"
 
@@ -16,9 +13,6 @@ import (
 	"github.com/cityproof/cityproof/internal/node"
 	"github.com/cityproof/cityproof/internal/node/config"
 )
-
-// gcPercent is half of Go's default, which trades processor time for memory.
-const gcPercent = 50
 
 func runCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
@@ -80,14 +74,13 @@ func runNodeWith(ctx context.Context, a *app.App, cfg *config.Config, opts node.
 	if err := a.RefuseRoot(cfg.File(), "run", "--config", cfg.File()); err != nil {
 		return err
 	}
-	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(gcPercent)
+	if a.BecomeServer != nil {
+		reload, release := a.BecomeServer()
+		defer release()
+		opts.Reload = reload
 	}
 	opts.Logger, opts.Level = cfg.Log.Logger(a.Err)
-	hup := make(chan os.Signal, 1)
-	signal.Notify(hup, syscall.SIGHUP)
-	defer signal.Stop(hup)
-	opts.Version, opts.Reload = version.Number(), hup
+	opts.Version, opts.Network = version.Number(), a.Network
 	opts.DesksBackup = servedDesks()
 	if cfg.DesksFolder != "" {
 		return runWithGate(ctx, cfg, opts)

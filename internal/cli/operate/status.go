@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/node/admin"
@@ -62,8 +63,8 @@ run, and with 3 if it can't tell.`,
 			return cannotTell(err)
 		}
 		awaitStart(cmd.Context(), a, cfg)
-		refreshList(cmd.Context(), cfg)
-		s, err := statusOf(cmd.Context(), cfg)
+		refreshList(cmd.Context(), a.Network, cfg)
+		s, err := statusOf(cmd.Context(), a.Network, cfg)
 		if err != nil {
 			return cannotTell(err)
 		}
@@ -108,13 +109,13 @@ func awaitStart(ctx context.Context, a *app.App, cfg *config.Config) {
 }
 
 // refreshList has a running node try its login to the mail server.
-func refreshList(ctx context.Context, cfg *config.Config) {
+func refreshList(ctx context.Context, on network.Network, cfg *config.Config) {
 	if list, _ := condition.Read(cfg.Members[0].State); !list.Running || list.Stale { // statusOf reports a list that can't be read.
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, refreshTimeout)
 	defer cancel()
-	_ = admin.Refresh(ctx, cfg.Members[0]) // Without an answer, the list still says when the login last worked.
+	_ = admin.Refresh(ctx, on, cfg.Members[0]) // Without an answer, the list still says when the login last worked.
 }
 
 // nodeStatus is the JSON of status.
@@ -127,7 +128,7 @@ type nodeStatus struct {
 	code int
 }
 
-func statusOf(ctx context.Context, cfg *config.Config) (nodeStatus, error) {
+func statusOf(ctx context.Context, on network.Network, cfg *config.Config) (nodeStatus, error) {
 	state, server := cfg.Members[0].State, condition.ServerOf(cfg.File())
 	list, err := condition.Read(state)
 	s := nodeStatus{Status: list, code: app.ExitFalse}
@@ -137,7 +138,7 @@ func statusOf(ctx context.Context, cfg *config.Config) (nodeStatus, error) {
 	case !s.Running && isStarting(ctx, cfg):
 		s.code = app.ExitUnknown
 		s.Summary = "The node is starting, so ask again in a moment. If this stays, it waits for something, or ends and is started again and again. " + server.Output()
-	case !s.Running && isListening(ctx, cfg.HTTP.Listen):
+	case !s.Running && isListening(ctx, on, cfg.HTTP.Listen):
 		s.code = app.ExitUnknown
 		s.Summary = fmt.Sprintf("The node is not in service, but a program listens on its address %s. It may be starting, wait for root.json, or be of a release without this command. Or another program has taken that port. %s",
 			cfg.HTTP.Listen, server.Output())
@@ -164,10 +165,10 @@ func statusOf(ctx context.Context, cfg *config.Config) (nodeStatus, error) {
 }
 
 // isListening reports whether anything takes connections at the node's own address.
-func isListening(ctx context.Context, listen string) bool {
+func isListening(ctx context.Context, on network.Network, listen string) bool {
 	host, port, _ := net.SplitHostPort(listen) // Package config has checked it.
-	dialer := net.Dialer{Timeout: time.Second}
-	conn, err := dialer.DialContext(ctx, "tcp", net.JoinHostPort(cmp.Or(host, "localhost"), port))
+	dial := network.Dialer(on, &net.Dialer{Timeout: time.Second})
+	conn, err := dial(ctx, "tcp", net.JoinHostPort(cmp.Or(host, "localhost"), port))
 	if err != nil {
 		return false
 	}

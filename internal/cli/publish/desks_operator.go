@@ -89,7 +89,7 @@ func checkServable(ctx context.Context, a *app.App, s gate.Settings, city string
 	case v != nil && (v.Terms.Registry.URL == s.NodeOf(city)+"/registry" || v.IsPilot() && v.Witness(city) != nil):
 		return connect.ErrSecretariat
 	}
-	c, err := client.Dial(ctx, client.Options{Node: s.NodeOf(city), City: city, Now: a.Now})
+	c, err := a.Nodes.Dial(ctx, client.Options{Node: s.NodeOf(city), City: city, Now: a.Now})
 	if client.IsNotFound(err) {
 		return app.Refused(fmt.Errorf("%s has no log of %s", s.Node, city), "check the id; a new city needs an invitation")
 	} else if err != nil {

@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
@@ -36,15 +37,15 @@ type BackedUp struct {
 //
 // Keys and state are left out on purpose: keys have their own safe copy, and a restored state would
 // let the log sign a second history. progress, if set, receives the bytes done and the total.
-func Backup(ctx context.Context, m config.Member, dir string, progress func(done, total uint64), logger *slog.Logger) (*BackedUp, error) {
-	out, err := backup(ctx, m, dir, progress, logger)
+func Backup(ctx context.Context, on network.Network, m config.Member, dir string, progress func(done, total uint64), logger *slog.Logger) (*BackedUp, error) {
+	out, err := backup(ctx, on, m, dir, progress, logger)
 	if err != nil {
 		return nil, fmt.Errorf("backing up: %w", err)
 	}
 	return out, nil
 }
 
-func backup(ctx context.Context, m config.Member, dir string, progress func(done, total uint64), logger *slog.Logger) (_ *BackedUp, err error) {
+func backup(ctx context.Context, on network.Network, m config.Member, dir string, progress func(done, total uint64), logger *slog.Logger) (_ *BackedUp, err error) {
 	// Opening a missing database would create it, and the empty backup would look like a real one.
 	if _, serr := os.Stat(filepath.Join(m.Data, "FORMAT")); serr != nil {
 		return nil, fmt.Errorf("%s holds no data: %w", m.Data, serr)
@@ -68,7 +69,7 @@ func backup(ctx context.Context, m config.Member, dir string, progress func(done
 	// Data are worth saving even if the state is lost.
 	note, _ := signingkey.ReadLastSigned(m.State)
 	signed, _ := lastSize(note)
-	from, done, running, err := borrowCheckpoint(ctx, m)
+	from, done, running, err := borrowCheckpoint(ctx, on, m)
 	if err != nil {
 		return nil, err
 	}

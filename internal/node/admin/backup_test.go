@@ -71,7 +71,7 @@ func TestInterruptedBackupsLeaveAWholeOne(t *testing.T) {
 			grow(t, m.Data, 5)
 			to := filepath.Join(dir, "backup")
 			logger := slog.New(slog.DiscardHandler)
-			if _, err := Backup(t.Context(), m, to, nil, logger); err != nil {
+			if _, err := Backup(t.Context(), nil, m, to, nil, logger); err != nil {
 				t.Fatal(err)
 			}
 			if err := tc.interrupt(opened(t, to)); err != nil {
@@ -85,7 +85,7 @@ func TestInterruptedBackupsLeaveAWholeOne(t *testing.T) {
 				t.Errorf("what restore takes has size %d, %v, want %d", size, err, tc.size)
 			}
 			grow(t, m.Data, 9)
-			if _, err := Backup(t.Context(), m, to, nil, logger); err != nil {
+			if _, err := Backup(t.Context(), nil, m, to, nil, logger); err != nil {
 				t.Fatal(err)
 			}
 			if size, _, err := headOf(filepath.Join(to, "data"), logger); err != nil || size != 9 {
@@ -109,13 +109,13 @@ func TestBackupThatCannotBeWrittenLeavesTheOldOne(t *testing.T) {
 	grow(t, m.Data, 5)
 	to := filepath.Join(dir, "backup")
 	logger := slog.New(slog.DiscardHandler)
-	if _, err := Backup(t.Context(), m, to, nil, logger); err != nil {
+	if _, err := Backup(t.Context(), nil, m, to, nil, logger); err != nil {
 		t.Fatal(err)
 	}
 	grow(t, m.Data, 9)
 	// after the first file
 	spoil := func(_, _ uint64) { _ = os.RemoveAll(filepath.Join(to, backupNew)) }
-	if _, err := Backup(t.Context(), m, to, spoil, logger); !errors.Is(err, fs.ErrNotExist) {
+	if _, err := Backup(t.Context(), nil, m, to, spoil, logger); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("Backup = %v, want the missing folder", err)
 	}
 	if size, _, err := headOf(filepath.Join(to, opened(t, to).current()), logger); err != nil || size != 5 {
@@ -131,7 +131,7 @@ func TestStrayFilesStopNoBackupAndNoRestore(t *testing.T) {
 	m, to := config.Member{Data: filepath.Join(dir, "data"), State: t.TempDir()}, filepath.Join(dir, "backup")
 	for _, size := range []uint64{5, 9} {
 		grow(t, m.Data, size)
-		if _, err := Backup(t.Context(), m, to, nil, quiet); err != nil {
+		if _, err := Backup(t.Context(), nil, m, to, nil, quiet); err != nil {
 			t.Fatal(err)
 		}
 		for _, name := range []string{".DS_Store", "Desktop.ini", "data/Thumbs.db", "data/entries/._0.bundles", "data/pebble/desktop.ini"} {
@@ -159,7 +159,7 @@ func TestSecondBackupLeavesTheFirstAlone(t *testing.T) {
 	if err = errors.Join(err, os.Mkdir(first.at(backupNew), 0o700)); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Backup(t.Context(), m, first.path, nil, slog.New(slog.DiscardHandler)); err == nil {
+	if _, err := Backup(t.Context(), nil, m, first.path, nil, slog.New(slog.DiscardHandler)); err == nil {
 		t.Error("a second backup ran in the same folder")
 	}
 	if _, err := os.Stat(first.at(backupNew)); errors.Join(err, lock.Close()) != nil {

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/node/config"
@@ -143,13 +144,12 @@ func makeCheckpoint(m config.Member, db *pebbledb.DB) (dir string, remove func()
 // borrowCheckpoint asks the running node for a checkpoint. running is false if there is no such
 // node; then the database is free to be opened. The caller must call done when it has copied what
 // it wants.
-func borrowCheckpoint(ctx context.Context, m config.Member) (dir string, done func(), running bool, err error) {
+func borrowCheckpoint(ctx context.Context, on network.Network, m config.Member) (dir string, done func(), running bool, err error) {
 	path := controlSocket(m)
 	if len(path) > maxSocketPath {
 		return "", nil, false, nil
 	}
-	var dialer net.Dialer
-	conn, err := dialer.DialContext(ctx, "unix", path)
+	conn, err := network.Dial(ctx, on, "unix", path)
 	if err != nil { // nobody listens: no node, or a socket that a killed one left behind
 		return "", nil, false, ctx.Err()
 	}

@@ -54,7 +54,7 @@ func TestControlSocketNeedsTheSecretInTheState(t *testing.T) {
 		t.Errorf("the secret's file is %v, %v", info, err)
 	}
 	serveControl(t, m, h)
-	_, done, _, err := borrowCheckpoint(t.Context(), m)
+	_, done, _, err := borrowCheckpoint(t.Context(), nil, m)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -63,7 +63,7 @@ func TestControlSocketNeedsTheSecretInTheState(t *testing.T) {
 		if err := os.WriteFile(controlSecretFile(m), []byte(shown), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if _, _, _, err := borrowCheckpoint(t.Context(), m); err == nil || !strings.Contains(err.Error(), "lacks the secret") {
+		if _, _, _, err := borrowCheckpoint(t.Context(), nil, m); err == nil || !strings.Contains(err.Error(), "lacks the secret") {
 			t.Fatalf("a call with the secret %q gets %v", shown, err)
 		}
 	}
@@ -72,7 +72,7 @@ func TestControlSocketNeedsTheSecretInTheState(t *testing.T) {
 func TestNodeOfAnOlderReleaseStillLendsACheckpoint(t *testing.T) {
 	m := controlled(t)
 	serveControl(t, m, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _ = json.NewEncoder(w).Encode(checkpointed{"lent"}) }))
-	dir, done, _, err := borrowCheckpoint(t.Context(), m)
+	dir, done, _, err := borrowCheckpoint(t.Context(), nil, m)
 	if err != nil || dir != "lent" {
 		t.Fatalf("borrowCheckpoint = %q, %v", dir, err)
 	}

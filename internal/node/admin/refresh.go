@@ -5,12 +5,13 @@ import (
 	"net"
 	"net/http"
 
+	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
 // Refresh asks the running node of a member to bring its list of conditions up to date, and waits for
 // that until ctx ends. A node of an older release ignores it.
-func Refresh(ctx context.Context, m config.Member) error {
+func Refresh(ctx context.Context, on network.Network, m config.Member) error {
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://localhost/refresh", nil)
 	if err != nil {
 		return err
@@ -19,7 +20,7 @@ func Refresh(ctx context.Context, m config.Member) error {
 		return err
 	}
 	socket := &http.Transport{DisableKeepAlives: true, DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) {
-		return new(net.Dialer).DialContext(ctx, "unix", controlSocket(m))
+		return network.Dial(ctx, on, "unix", controlSocket(m))
 	}}
 	resp, err := socket.RoundTrip(req)
 	if err != nil {

@@ -16,7 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
-// Prober makes a node's checks in this process, as node.Probe does.
+// Prober makes a node's checks in this process, as that of node.Prober does.
 type Prober func(context.Context, *config.Config, folder.Probe) folder.Findings
 
 const (

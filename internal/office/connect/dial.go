@@ -78,14 +78,14 @@ func (s *Session) dialNamed(ctx context.Context, c Options, ws shorthand.Workspa
 		s.CheckTrust(ctx, opts.Trust, opts.Node)
 	}
 	log.Trust = opts.Trust
-	node, err = client.Dial(ctx, opts)
+	node, err = s.Nodes.Dial(ctx, opts)
 	return node, log, err
 }
 
 // memberAt returns what the alliance knows of a node's log. Member is nil if it belongs to none. It sets
 // opts.City, so that the node can't name another city when it is asked again.
 func (s *Session) memberAt(ctx context.Context, rootFile string, opts *client.Options) (log KnownLog, err error) {
-	c, err := client.Dial(ctx, *opts)
+	c, err := s.Nodes.Dial(ctx, *opts)
 	if err != nil {
 		return log, err
 	}

@@ -165,7 +165,7 @@ func (o *Officer) findNode(ctx context.Context, address string) (node, city stri
 	u.RawQuery, u.Fragment = "", ""
 	for {
 		u.Path = strings.TrimRight(u.Path, "/")
-		c, err := client.Dial(ctx, client.Options{Node: u.String(), City: o.ws.City, Now: o.user.Now})
+		c, err := o.user.Nodes.Dial(ctx, client.Options{Node: u.String(), City: o.ws.City, Now: o.user.Now})
 		if err == nil {
 			c.Close()
 			return u.String(), c.Known().City, nil

@@ -94,7 +94,7 @@ func (o *Officer) Dial(ctx context.Context) (*client.Client, error) {
 		return c, err
 	}
 	// Only asking again, without anything to trust, tells the node's silence from a fault here.
-	if bare, silence := client.Dial(ctx, client.Options{Node: o.ws.Node}); silence == nil {
+	if bare, silence := o.user.Nodes.Dial(ctx, client.Options{Node: o.ws.Node}); silence == nil {
 		bare.Close()
 		err = &UncheckedError{Err: err}
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/office"
 )
 
@@ -18,10 +19,10 @@ type OpenedLog struct {
 }
 
 // OpenLog opens the log at a URL or in a folder. It tries place, then place/log.
-func OpenLog(ctx context.Context, place string) (*OpenedLog, error) {
+func OpenLog(ctx context.Context, on network.Network, place string) (*OpenedLog, error) {
 	open := openDir
 	if strings.Contains(place, "://") {
-		open = openWeb
+		open = func(at string) (*OpenedLog, error) { return openWeb(on, at) }
 	}
 	below := strings.TrimSuffix(place, "/") + "/log"
 	for _, at := range []string{place, below} {
@@ -43,8 +44,8 @@ func OpenLog(ctx context.Context, place string) (*OpenedLog, error) {
 		"name the address of a city's node, or a folder with a copy of its log")
 }
 
-func openWeb(place string) (*OpenedLog, error) {
-	web, err := client.NewWeb(place, client.HTTPOptions{})
+func openWeb(on network.Network, place string) (*OpenedLog, error) {
+	web, err := client.NewWeb(place, client.HTTPOptions{Network: on})
 	if err != nil {
 		return nil, office.Misuse.Of(err, "give an address like https://kanaalstad.example")
 	}

@@ -205,7 +205,7 @@ func (r *Register) loneLog(ctx context.Context, s *Session) (logs *local.Logs, d
 	if err != nil {
 		return nil, nil, err
 	}
-	log, err := OpenLog(ctx, place)
+	log, err := OpenLog(ctx, s.Nodes.Network, place)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -133,7 +133,7 @@ func (a *alliance) memory() float64 {
 // memory returns a field of the node's /proc/PID/status, in MiB.
 func (m *member) memory(field string) float64 {
 	m.a.t.Helper()
-	_, rest, _ := strings.Cut(string(read(m.a.t, fmt.Sprintf("/proc/%d/status", m.run.Process.Pid))), field+":")
+	_, rest, _ := strings.Cut(string(read(m.a.t, fmt.Sprintf("/proc/%d/status", m.process().Pid))), field+":")
 	var kib float64
 	_, err := fmt.Sscanf(rest, "%f kB", &kib)
 	noError(m.a.t, err)

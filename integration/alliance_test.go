@@ -23,7 +23,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// alliance is an alliance of invented cities, whose nodes are processes of their own. The first member is the secretariat, which keeps
+// alliance is an alliance of invented cities, whose nodes are processes of their own, or goroutines in a test that runs inMemory. The first member is the secretariat, which keeps
 // the registry.
 type alliance struct {
 	t           testing.TB
@@ -42,19 +42,40 @@ type alliance struct {
 	now func() time.Time // if set, cityproof runs in this process, by this clock
 }
 
-// machine is where a member's node runs and its officers work: this one, or one of a network (netns_linux_test.go).
+// machine is where a member's node runs and its officers work: this one, one of a network (netns_linux_test.go), or one in memory
+// (memory_test.go).
 type machine interface {
-	start(cmd *exec.Cmd) error
+	spawn(cmd *exec.Cmd) (running, error)
 	dial(ctx context.Context, network, addr string) (net.Conn, error)
 	// reach returns where the test itself reaches an address of the machine.
 	reach(addr string) string
 }
 
+// running is a program that a machine has started.
+type running interface {
+	signal(os.Signal) error
+	// wait returns the exit code, which is -1 after a kill.
+	wait() (code int, err error)
+}
+
+// subprocess is a program that runs as a process.
+type subprocess struct{ *exec.Cmd }
+
+func (c subprocess) signal(s os.Signal) error { return c.Process.Signal(s) }
+
+func (c subprocess) wait() (int, error) {
+	err := c.Wait()
+	if _, hasEnded := errors.AsType[*exec.ExitError](err); hasEnded {
+		err = nil
+	}
+	return c.ProcessState.ExitCode(), err
+}
+
 // here is the machine that the test runs on.
 type here struct{ net.Dialer }
 
-func (here) start(cmd *exec.Cmd) error { return cmd.Start() }
-func (here) reach(addr string) string  { return addr }
+func (here) spawn(cmd *exec.Cmd) (running, error) { return subprocess{cmd}, cmd.Start() }
+func (here) reach(addr string) string             { return addr }
 func (h here) dial(ctx context.Context, network, addr string) (net.Conn, error) {
 	return h.DialContext(ctx, network, addr)
 }
@@ -70,7 +91,7 @@ type member struct {
 	grpc       string
 	url        string
 	client     *http.Client // on the member's machine
-	run        *exec.Cmd    // nil: the node does not run
+	run        running      // nil: the node does not run
 	env, flags []string     // of the node
 	workspace  string       // content of cityproof.yaml
 }
@@ -107,11 +128,12 @@ func newAlliance(t testing.TB, cities int) *alliance {
 	return a
 }
 
-// onThisMachine is an alliance without members yet, whose nodes will listen on ports of this machine.
+// onThisMachine is an alliance without members yet, whose nodes will listen on ports of this machine, or of the test's network in memory.
 func onThisMachine(t testing.TB, settings string) *alliance {
-	return &alliance{t: t, dir: t.TempDir(), visitor: here{}, settings: settings, house: func(m *member) {
+	return &alliance{t: t, dir: t.TempDir(), visitor: newMachine(t), settings: settings, house: func(m *member) {
 		ports := freePorts(t, 2)
-		m.machine, m.http, m.grpc, m.url, m.client = here{}, ports[0], ports[1], "http://"+ports[0], http.DefaultClient
+		m.machine, m.http, m.grpc, m.url = newMachine(t), ports[0], ports[1], "http://"+ports[0]
+		m.client = clientOn(m.machine)
 	}}
 }
 
@@ -242,17 +264,17 @@ func (a *alliance) on(h machine, program string, args ...string) (string, int) {
 	cmd := a.command(program, args...)
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &out
-	if err := h.start(cmd); err != nil {
+	started, err := h.spawn(cmd)
+	if err != nil {
 		a.t.Fatal(err)
 	}
-	late := time.AfterFunc(3*patience, func() { _ = cmd.Process.Kill() })
+	late := time.AfterFunc(3*patience, func() { _ = started.signal(os.Kill) })
 	defer late.Stop()
-	err := cmd.Wait()
-	var exit *exec.ExitError
-	if err != nil && !errors.As(err, &exit) {
+	code, err := started.wait()
+	if err != nil {
 		a.t.Fatalf("running %s %q: %v", filepath.Base(program), args, err)
 	}
-	return out.String(), cmd.ProcessState.ExitCode()
+	return out.String(), code
 }
 
 func (a *alliance) command(program string, args ...string) *exec.Cmd {
@@ -325,11 +347,11 @@ func (m *member) launch() {
 	}
 	cmd := m.a.command(cityproofNode, "run", "--config", m.config())
 	cmd.Stderr, cmd.Env, cmd.Args = log, append(cmd.Env, m.env...), append(cmd.Args, m.flags...)
-	err = m.machine.start(cmd)
+	started, err := m.spawn(cmd)
 	if err = errors.Join(err, log.Close()); err != nil {
 		t.Fatal(err)
 	}
-	m.run = cmd
+	m.run = started
 }
 
 // start starts the member's node and waits until it is ready.
@@ -368,8 +390,8 @@ func (m *member) logged(words string) {
 // until waits for a condition.
 func until(t testing.TB, what string, holds func() bool) {
 	t.Helper()
-	for deadline := time.Now().Add(patience); !holds(); time.Sleep(20 * time.Millisecond) {
-		if time.Now().After(deadline) {
+	for begun := time.Now(); !holds(); time.Sleep(min(20*time.Millisecond+time.Since(begun)/10, 250*time.Millisecond)) {
+		if time.Since(begun) > patience {
 			t.Fatalf("not so after %v: %s", patience, what)
 		}
 	}
@@ -378,8 +400,11 @@ func until(t testing.TB, what string, holds func() bool) {
 // kill ends the node as a power failure does.
 func (m *member) kill() {
 	if m.run != nil {
-		_ = m.run.Process.Kill()
-		_ = m.run.Wait()
+		_ = m.run.signal(os.Kill) // It may have ended.
+		_, err := m.run.wait()
+		if err != nil {
+			m.a.t.Errorf("killing %s: %v", m.id, err)
+		}
 		m.run = nil
 	}
 }
@@ -395,13 +420,27 @@ func (m *member) end() {
 // stop ends the node in an orderly way, which must be a success.
 func (m *member) stop() {
 	m.a.t.Helper()
-	late := time.AfterFunc(patience, func() { _ = m.run.Process.Kill() })
-	defer late.Stop()
-	_ = m.run.Process.Signal(syscall.SIGTERM)
-	if err := m.run.Wait(); err != nil {
-		m.a.t.Fatalf("%s does not stop as it should: %v", m.id, err)
+	_ = m.run.signal(syscall.SIGTERM)
+	if code := m.awaitExit(); code != 0 {
+		m.a.t.Fatalf("%s stops with exit code %d", m.id, code)
 	}
+}
+
+// awaitExit waits until the node ends, and returns its exit code. It kills one that goes on.
+func (m *member) awaitExit() int {
+	m.a.t.Helper()
+	node := m.run
 	m.run = nil
+	late := time.AfterFunc(patience, func() { _ = node.signal(os.Kill) })
+	defer late.Stop()
+	code, err := node.wait()
+	noError(m.a.t, err)
+	return code
+}
+
+// process is the node's, in a test that does not run in memory.
+func (m *member) process() *os.Process {
+	return m.run.(subprocess).Process
 }
 
 // get fetches from another member's node, from this member's machine.

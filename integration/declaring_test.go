@@ -198,7 +198,7 @@ func (m *member) dialOfficer() *officer {
 		t.Fatal(err)
 	}
 	scheme, _, _ := strings.Cut(m.url, "://")
-	opts := client.Options{Node: scheme + "://" + m.reach(m.http), GRPC: m.reach(m.grpc)}
+	opts := client.Options{Node: scheme + "://" + m.reach(m.http), GRPC: m.reach(m.grpc), Network: networkOf(m.machine)}
 	if scheme == "https" {
 		opts.TLS = &tls.Config{RootCAs: m.a.authorities, MinVersion: tls.VersionTLS13}
 	}

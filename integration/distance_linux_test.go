@@ -69,7 +69,7 @@ func TestSilentAndSlowMembersDelayNobody(t *testing.T) {
 	c.begin()
 	o := c.all[1].dialOfficer()
 	silent, slow := c.all[6], c.all[7]
-	if err := silent.run.Process.Signal(syscall.SIGSTOP); err != nil { // it is connected, and says nothing
+	if err := silent.run.signal(syscall.SIGSTOP); err != nil { // it is connected, and says nothing
 		t.Fatal(err)
 	}
 	for _, m := range c.all[:7] {

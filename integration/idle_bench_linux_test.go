@@ -11,7 +11,7 @@ import (
 )
 
 // cpu returns the processor time that the node has used. Linux counts it in hundredths of a second.
-func (m *member) cpu() time.Duration { return processorTime(m.a.t, m.run.Process.Pid) }
+func (m *member) cpu() time.Duration { return processorTime(m.a.t, m.process().Pid) }
 
 func processorTime(t testing.TB, pid int) time.Duration {
 	_, fields, _ := strings.Cut(string(read(t, fmt.Sprintf("/proc/%d/stat", pid))), ") ")

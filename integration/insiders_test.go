@@ -114,7 +114,7 @@ func TestRegistryThatSplitsTheWitnessesStopsNoCity(t *testing.T) {
 		"the victim restarts with another branch": func(e *impostor, victim *member) {
 			signal := func(s syscall.Signal) {
 				for _, m := range e.a.all[1:3] {
-					noError(e.t, m.run.Process.Signal(s))
+					noError(e.t, m.run.signal(s))
 				}
 			}
 			signal(syscall.SIGSTOP) // The other two would copy the victim's branch.

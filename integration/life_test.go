@@ -144,7 +144,7 @@ func live(t *testing.T, seed uint64, names ...string) {
 func (a *alliance) as(person string, args ...string) (string, int) {
 	var out bytes.Buffer
 	command := &app.App{
-		In: strings.NewReader(""), Out: &out, Err: &out, Rand: crand.Reader, Now: a.now,
+		In: strings.NewReader(""), Out: &out, Err: &out, Rand: crand.Reader, Now: a.now, Network: networkOf(a.visitor),
 		Getenv: func(name string) string { return map[string]string{"HOME": a.file(person)}[name] },
 	}
 	defer command.Nodes.Close()
@@ -218,7 +218,7 @@ func (l *life) pass(d time.Duration) {
 	before, registry := l.sizes(), l.keeper.head("/registry/log/checkpoint").Size
 	noError(l.t, app.SetClock(l.file("clock"), l.ahead))
 	for _, m := range l.running() {
-		noError(l.t, m.run.Process.Signal(syscall.SIGHUP)) // Timers don't see the clock.
+		noError(l.t, m.run.signal(syscall.SIGHUP)) // Timers don't see the clock.
 	}
 	for i, m := range l.all {
 		until(l.t, m.id+" has a new anchor", func() bool { return m.run == nil || m.final().Size > before[i] })

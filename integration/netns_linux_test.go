@@ -323,6 +323,8 @@ func (h *host) start(cmd *exec.Cmd) error {
 	return <-done
 }
 
+func (h *host) spawn(cmd *exec.Cmd) (running, error) { return subprocess{cmd}, h.start(cmd) }
+
 // dial connects from the host.
 func (h *host) dial(ctx context.Context, network, addr string) (net.Conn, error) {
 	type dialled struct {

@@ -3,7 +3,6 @@ package integration_test
 import (
 	"fmt"
 	"net/http"
-	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
 	"strings"
@@ -35,12 +34,12 @@ func frontedBy(t testing.TB, hooks *sync.Map) *alliance {
 		house(m)
 		proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: m.http})
 		proxy.ErrorHandler = func(w http.ResponseWriter, _ *http.Request, _ error) { w.WriteHeader(http.StatusBadGateway) }
-		front := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		proxy.Transport = m.client.Transport
+		front := serveOn(t, m.machine, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if h, ok := hooks.Load(m.id); !ok || !h.(hook)(w, r) {
 				proxy.ServeHTTP(w, r)
 			}
 		}))
-		t.Cleanup(front.Close)
 		m.url = front.URL
 	}
 	a.found(3)

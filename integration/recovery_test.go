@@ -116,9 +116,10 @@ func TestI2LostDiskComesBackFromTheOthers(t *testing.T) {
 }
 
 // The log shows a head that reaches no witness, and then loses its disk.
-func TestI2LostDiskWaitsForNewKeys(t *testing.T) {
-	testenv.Deep(t)
-	a := fourWithoutAnchors(t)
+func TestI2LostDiskWaitsForNewKeys(t *testing.T) { inMemory(t, testI2LostDiskWaitsForNewKeys) }
+
+func testI2LostDiskWaitsForNewKeys(t *testing.T) {
+	a := fourAlone(t)
 	m := a.admitFifth()
 	old := m.declare(0, patience)
 	before, officer := m.head("/log/checkpoint"), m.dialOfficer()
@@ -144,8 +145,11 @@ func TestI2LostDiskWaitsForNewKeys(t *testing.T) {
 }
 
 func TestI2KeysOfAPlannedChangeAreNotNew(t *testing.T) {
-	testenv.Deep(t)
-	m := fourWithoutAnchors(t).admitFifth()
+	inMemory(t, testI2KeysOfAPlannedChangeAreNotNew)
+}
+
+func testI2KeysOfAPlannedChangeAreNotNew(t *testing.T) {
+	m := fourAlone(t).admitFifth()
 	ed, pq := m.newLogKeys()
 	m.stop()
 	m.start()
@@ -162,8 +166,10 @@ func TestI2KeysOfAPlannedChangeAreNotNew(t *testing.T) {
 
 // The registry and its operator lose their disk too, and the mirrors have both logs.
 func TestI2LostRegistryComesBackFromTheOthers(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+	inMemory(t, testI2LostRegistryComesBackFromTheOthers)
+}
+
+func testI2LostRegistryComesBackFromTheOthers(t *testing.T) {
 	a := onThisMachine(t, noAnchors) // An anchor that is lost before it is final would later prove two histories.
 	a.found(4)
 	a.begin()
@@ -182,9 +188,9 @@ func TestI2LostRegistryComesBackFromTheOthers(t *testing.T) {
 }
 
 // Data from an old backup are filled up from the mirrors, beside the newest state, and without any.
-func TestI2OldBackupIsFilledUp(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+func TestI2OldBackupIsFilledUp(t *testing.T) { inMemory(t, testI2OldBackupIsFilledUp) }
+
+func testI2OldBackupIsFilledUp(t *testing.T) {
 	a := newAlliance(t, 4)
 	m, backup := a.all[1], a.file("backup")
 	a.all[0].must(0, cityproofNode, "backup", a.file("registry-backup"), "--city", "registry", "--config", a.all[0].config())
@@ -201,8 +207,10 @@ func TestI2OldBackupIsFilledUp(t *testing.T) {
 
 // T-34: below the quorum a node that lost its state signs nothing, and says whom it waits for.
 func TestT34NothingIsSignedBeforeTheQuorumAnswers(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+	inMemory(t, testT34NothingIsSignedBeforeTheQuorumAnswers)
+}
+
+func testT34NothingIsSignedBeforeTheQuorumAnswers(t *testing.T) {
 	a := newAlliance(t, 4) // of five witnesses four are wanted
 	m := a.all[1]
 	old := m.declare(0, patience)
@@ -308,8 +316,10 @@ func rotByte(file string) error {
 
 // The secretariat shows a recovering city a registry from before it added an officer, while the other witnesses fail.
 func TestRecoveryWaitsForARecentRegistry(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+	inMemory(t, testRecoveryWaitsForARecentRegistry)
+}
+
+func testRecoveryWaitsForARecentRegistry(t *testing.T) {
 	a, hooks := fronted(t)
 	m := a.admitFifth()
 	m.declare(0, patience)

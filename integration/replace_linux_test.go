@@ -14,7 +14,7 @@ func TestWitnessThatHangsIsReplaced(t *testing.T) {
 	a := newAlliance(t, 4)
 	city, hangs := a.all[1], a.all[2]
 	first := city.declare(0, patience)
-	if err := hangs.run.Process.Signal(syscall.SIGSTOP); err != nil {
+	if err := hangs.run.signal(syscall.SIGSTOP); err != nil {
 		t.Fatal(err)
 	}
 	a.nextRoot("--witness", a.all[0].id, "--witness", city.id, "--witness", a.all[3].id, "--witness", a.all[4].id)

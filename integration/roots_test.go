@@ -30,9 +30,9 @@ func (a *alliance) takeOver() {
 
 // All witnesses are replaced, one version of root.json after another. Those of before sign no more, the new ones go on from the largest
 // head, and a receipt of the first day is renewed by them. Whoever has the first root.json follows to the newest.
-func TestWitnessesAreReplaced(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+func TestWitnessesAreReplaced(t *testing.T) { inMemory(t, testWitnessesAreReplaced) }
+
+func testWitnessesAreReplaced(t *testing.T) {
 	a := newAlliance(t, 3)
 	for i := 4; i < 8; i++ {
 		m := a.newMember(fmt.Sprintf("xx-town-%02d", i), fmt.Sprintf("town-%02d.example", i))
@@ -118,8 +118,10 @@ func TestRegistryThatBreaksARuleGoesOnElsewhere(t *testing.T) {
 // All nodes are off when they get the next version of root.json, whose witnesses are all new and have signed nothing yet. They come back and
 // go on.
 func TestWitnessesChangeWhileAllNodesAreOff(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+	inMemory(t, testWitnessesChangeWhileAllNodesAreOff)
+}
+
+func testWitnessesChangeWhileAllNodesAreOff(t *testing.T) {
 	a := newAlliance(t, 3)
 	var args []string
 	for i := 4; i < 8; i++ {

@@ -57,8 +57,8 @@ var soakFaults = []fault{
 	losing(), losing("data"), losing("mirror", "data-index"),
 	func(_ *soak, m *member) func() { m.stop(); return m.launch },
 	func(s *soak, m *member) func() {
-		noError(s.t, m.run.Process.Signal(syscall.SIGSTOP))
-		return func() { noError(s.t, m.run.Process.Signal(syscall.SIGCONT)) }
+		noError(s.t, m.run.signal(syscall.SIGSTOP))
+		return func() { noError(s.t, m.run.signal(syscall.SIGCONT)) }
 	},
 	func(s *soak, m *member) func() { s.net.part(hostOf(m)); return s.net.heal },
 	func(s *soak, m *member) func() { return m.floodGossip(s.steady[:]...).end },

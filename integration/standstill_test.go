@@ -11,9 +11,9 @@ import (
 )
 
 // Half of the witnesses are gone for good, so nothing can become final.
-func TestHoldersReplaceLostWitnesses(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+func TestHoldersReplaceLostWitnesses(t *testing.T) { inMemory(t, testHoldersReplaceLostWitnesses) }
+
+func testHoldersReplaceLostWitnesses(t *testing.T) {
 	a := newAlliance(t, 3)
 	fifth, sixth := a.admitFifth(), a.newMember("xx-sixth", "sixth.example")
 	sixth.takesRoot()
@@ -93,8 +93,11 @@ func (m *member) newWitnessKeys(args ...string) {
 
 // Two of four members lose their disks, one of them with the registry. They return as witnesses with new keys.
 func TestAllianceRestartsWithoutSpareMembers(t *testing.T) {
-	testenv.Deep(t)
-	a := fourWithoutAnchors(t)
+	inMemory(t, testAllianceRestartsWithoutSpareMembers)
+}
+
+func testAllianceRestartsWithoutSpareMembers(t *testing.T) {
+	a := fourAlone(t)
 	lost := a.all[:2]
 	receipt := lost[1].declare(0, patience)
 	a.awaitEverywhere(a.sizes())

@@ -280,7 +280,7 @@ func TestI2TwoWritersMakeOneHistory(t *testing.T) {
 	var late sync.WaitGroup
 	late.Go(func() { h.publish(first, first.notices(4)) })
 	m.says("its store does not confirm writes")
-	noError(t, m.run.Process.Signal(syscall.SIGSTOP))
+	noError(t, m.run.signal(syscall.SIGSTOP))
 	e.primary.Exec("DROP TRIGGER refuse ON cityproof_file")
 	second.adopt()
 	second.awaitReady()
@@ -288,7 +288,7 @@ func TestI2TwoWritersMakeOneHistory(t *testing.T) {
 	if !h.publish(other, other.notices(4)) {
 		t.Fatal("the second writer takes nothing")
 	}
-	noError(t, m.run.Process.Signal(syscall.SIGCONT))
+	noError(t, m.run.signal(syscall.SIGCONT))
 	m.logged("this node is no longer the writer")
 	m.logged("the copy on this disk is made again")
 	m.servesAs(second.served())

@@ -2,9 +2,9 @@ package integration_test
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"fmt"
-	"net"
 	"net/http"
 	"path"
 	"slices"
@@ -44,7 +44,7 @@ type impostor struct {
 	signed []byte   // the final head over base
 	roster *roster.Roster
 	server *http.Server
-	asks   *http.Client // nil for the default
+	asks   *http.Client // nil for the member's client
 	shown  atomic.Pointer[alliancetest.Log]
 	files  sync.Map    // by hexadecimal hash
 	hangs  atomic.Bool // on requests for entries and files
@@ -61,7 +61,7 @@ func impersonate(t *testing.T, m *member, dir string) *impostor {
 			return o != m && o.head(client.MirrorURL("", e.log)+"/checkpoint").Size < size
 		})
 	})
-	web, err := client.NewWeb(m.url+at, client.HTTPOptions{})
+	web, err := client.NewWeb(m.url+at, client.HTTPOptions{Network: networkOf(m.machine)})
 	noError(t, err)
 	src, head := client.NewLogReader(web), m.head(at+"/final")
 	old, _, err := m.get(m, at+"/final")
@@ -99,10 +99,9 @@ func (e *impostor) serve(at string, old []byte) {
 			http.NotFound(w, r)
 		}
 	})}
-	l, err := net.Listen("tcp", e.http)
-	noError(e.t, err)
-	go func() { _ = e.server.Serve(l) }()
-	e.t.Cleanup(func() { e.server.Close() })
+	server, l := e.server, listenOn(e.t, e.machine, e.http)
+	go func() { _ = server.Serve(l) }()
+	e.t.Cleanup(func() { server.Close() })
 }
 
 // branch serves base with more entries, and signs that head.
@@ -149,7 +148,7 @@ func (e *impostor) show(h cosigning.Head, role string, want int, to ...*member) 
 			"witness": {Key: w.Key, URL: w.URL + "/witness"},
 		}[role])
 	}
-	collector := cosigning.New(e.asks, patience)
+	collector := cosigning.New(cmp.Or(e.asks, e.client), patience)
 	r, err := collector.Collect(e.t.Context(), asked, len(asked), h)
 	// A mirror that is behind also follows the others by itself, and each of its steps costs the
 	// collector one try. A node asks again in its next round, and so does the impostor.

@@ -39,7 +39,7 @@ func (m lawless) enter(file []byte) {
 		t.Fatal(err)
 	}
 	m.serve()
-	web, err := client.NewWeb(m.url+"/registry/log", client.HTTPOptions{})
+	web, err := client.NewWeb(m.url+"/registry/log", client.HTTPOptions{Network: networkOf(m.machine)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -54,7 +54,7 @@ func (m lawless) enter(file []byte) {
 			witnesses = append(witnesses, cosigning.Witness{Key: w.Key, URL: w.URL + "/witness"})
 		}
 	}
-	head, c := cosigning.Head{Note: note, Prover: tiles{client.NewLogReader(web)}}, cosigning.New(nil, patience)
+	head, c := cosigning.Head{Note: note, Prover: tiles{client.NewLogReader(web)}}, cosigning.New(m.client, patience)
 	held, err := c.Collect(t.Context(), mirrors, v.Terms.Quorum, head)
 	if err != nil || held.Signed < v.Terms.Quorum {
 		t.Fatalf("mirrors hold whatever the registry's keys have signed: %+v, %v", held, err)

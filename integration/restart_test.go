@@ -112,7 +112,7 @@ func TestSecretariatSignsForNoCityAfterARestart(t *testing.T) {
 
 	web, err := client.NewWeb(victim.url+"/log", client.HTTPOptions{})
 	noError(t, err)
-	f := &impostor{member: &member{a: a, name: e.name, dir: e.dir, http: at}, t: t, log: victim.origin(), keys: twin.Log(t)}
+	f := &impostor{member: &member{machine: e.machine, client: e.client, a: a, name: e.name, dir: e.dir, http: at}, t: t, log: victim.origin(), keys: twin.Log(t)}
 	f.base, err = client.NewLogReader(web).Bundle(t.Context(), 0, int(size))
 	noError(t, err)
 	head := f.branch([]byte("the secretariat's entry"))

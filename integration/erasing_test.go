@@ -23,7 +23,8 @@ func pledgeToErase(t *testing.T, m *member) (workspace, body string) {
 }
 
 func erasePledge(m *member, ws, key string) {
-	m.must(0, cityproof, "erase", "com/1", "--workspace", ws, "--ground", "court_order", "--emergency", "--authority", "The court", "--reason", "It had to go.", "--node", m.url, "--key", key, "--yes", "--root", m.a.root)
+	m.must(0, cityproof, "erase", "com/1", "--workspace", ws, "--ground", "court_order", "--emergency", "--authority", "The court", "--reason", "It had to go.", "--node", m.url, "--key", key, "--yes", "--root", m.a.root,
+		"--dir", m.a.dir)
 }
 
 func copyAnswers(at, of *member, path string) int {

@@ -38,7 +38,7 @@ func answersFirst(liar *member, hooks *sync.Map, path string, f *client.Final) {
 }
 
 func (m *member) servedFinal() *client.Final {
-	web, err := client.NewWeb(m.url, client.HTTPOptions{})
+	web, err := client.NewWeb(m.url, client.HTTPOptions{Network: networkOf(m.machine)})
 	noError(m.a.t, err)
 	f, err := client.GetFinal(m.a.t.Context(), web, m.origin())
 	noError(m.a.t, err)

@@ -39,6 +39,14 @@ jobs:
       - run: bash ".ci/$SCRIPT"
         env:
           SCRIPT: ${{ inputs.script || 'run' }}
+      - uses: actions/upload-artifact@v7
+        if: always()
+        with:
+          name: test-reports
+          path: .ci/reports
+          include-hidden-files: true # The name of .ci begins with a dot.
+          if-no-files-found: ignore # .ci/systems writes none.
+          overwrite: true # A job may be run again.
 
   vulnerabilities:
     runs-on: ubuntu-latest

@@ -27,7 +27,7 @@ func readFiles(t *testing.T, tree fs.FS, extensions ...string) map[string]string
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && (d.Name() == ".git" || d.Name() == "node_modules"):
+		case d.IsDir() && (d.Name() == ".git" || d.Name() == "node_modules" || name == ".ci/reports"):
 			return fs.SkipDir
 		case d.IsDir() || !slices.Contains(extensions, path.Ext(name)):
 			return nil

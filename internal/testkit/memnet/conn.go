@@ -47,6 +47,9 @@ func (c *conn) Read(p []byte) (int, error) {
 		if err := c.obstacle("read", c.readBy); err != nil {
 			return 0, err
 		}
+		if len(p) == 0 {
+			return 0, nil
+		}
 		wake := c.readBy
 		if len(c.incoming) > 0 && !c.host.network.isStuck(c.host, c.peer.host) {
 			arrives := c.incoming[0].arrives
@@ -173,6 +176,9 @@ func (c *conn) SetWriteDeadline(t time.Time) error { return c.setDeadlines(t, &c
 func (c *conn) setDeadlines(t time.Time, deadlines ...*time.Time) error {
 	c.changed.L.Lock()
 	defer c.changed.L.Unlock()
+	if c.isClosed {
+		return c.failure("set", net.ErrClosed)
+	}
 	for _, d := range deadlines {
 		*d = t
 	}

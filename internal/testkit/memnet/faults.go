@@ -38,6 +38,7 @@ func (n *Network) Hang(side ...*Host) (mend func()) {
 }
 
 // Divide lets nothing pass between some hosts and all others. Calls wait without an answer.
+// Only one to an address without a listener is refused, because such an address is on neither side.
 func (n *Network) Divide(side ...*Host) (mend func()) {
 	return n.begin(&fault{kind: dividing, side: side})
 }
@@ -61,12 +62,17 @@ func (n *Network) begin(f *fault) (mend func()) {
 		n.mu.Lock()
 		defer n.mu.Unlock()
 		delete(n.faults, f)
-		close(n.mended)
-		n.mended = make(chan struct{})
+		n.wakeCallers()
 		for c := range n.conns {
 			c.changed.Broadcast()
 		}
 	}
+}
+
+// wakeCallers makes the calls that wait at a divide try again.
+func (n *Network) wakeCallers() {
+	close(n.mended)
+	n.mended = make(chan struct{})
 }
 
 func (n *Network) has(kind faultKind, a, b *Host) bool {

@@ -2,6 +2,8 @@ package memnet
 
 import (
 	"context"
+	"errors"
+	"io/fs"
 	"math/rand/v2"
 	"net"
 	"net/netip"
@@ -19,7 +21,7 @@ type Network struct {
 	listeners map[string]*listener // by key
 	conns     map[*conn]struct{}   // both ends, until they are closed
 	faults    map[*fault]struct{}
-	mended    chan struct{} // closed and replaced whenever a fault ends
+	mended    chan struct{} // closed and replaced whenever a fault or the network ends
 	lastPort  uint16
 }
 
@@ -36,7 +38,7 @@ func New(seed uint64, latency time.Duration) *Network {
 	}
 }
 
-// Close closes all listeners and connections, which ends the goroutines that wait on idle ones.
+// Close closes all listeners and connections, which ends the goroutines that wait on idle ones or at a divide.
 func (n *Network) Close() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -46,6 +48,7 @@ func (n *Network) Close() {
 	for c := range n.conns {
 		c.close()
 	}
+	n.wakeCallers()
 }
 
 // Host is one machine of a network.
@@ -117,6 +120,9 @@ func (h *Host) connect(to net.Addr) (c *conn, mended <-chan struct{}, err error)
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	l := n.listeners[key(to)]
+	if l == nil && lacksFile(to) {
+		return nil, nil, os.NewSyscallError("connect", syscall.ENOENT)
+	}
 	if l == nil || n.has(refusing, h, l.host) {
 		return nil, nil, os.NewSyscallError("connect", syscall.ECONNREFUSED)
 	}
@@ -132,6 +138,15 @@ func (h *Host) connect(to net.Addr) (c *conn, mended <-chan struct{}, err error)
 	l.waiting = append(l.waiting, callee)
 	l.changed.Broadcast()
 	return caller, nil, nil
+}
+
+// lacksFile reports whether an address is a Unix socket's whose file does not exist.
+func lacksFile(addr net.Addr) bool {
+	if addr.Network() != "unix" {
+		return false
+	}
+	_, err := os.Stat(addr.String())
+	return errors.Is(err, fs.ErrNotExist)
 }
 
 func (n *Network) freePort() int {

@@ -6,7 +6,9 @@ import (
 	"crypto/x509"
 	"errors"
 	"net"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"google.golang.org/grpc/credentials"
@@ -230,4 +232,34 @@ func TestI2GetHeadPrefersWhatThisNodeSigned(t *testing.T) {
 	if head, _ := checkpoint.Unverified(got.GetNote()); err != nil || head.Size != 5 {
 		t.Errorf("GetHead = size %d, %v, want 5", head.Size, err)
 	}
+}
+
+func TestHeadOpensNoConnectionAfterRunHasReturned(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		a := found(t)
+		var calls atomic.Int64
+		e := alone(t, a, func(o *gossipnet.Options) {
+			o.Dial = func(context.Context, string) (net.Conn, error) {
+				calls.Add(1)
+				return nil, errors.New("nobody is there")
+			}
+		})
+		callsForAHead := func() int64 {
+			synctest.Wait()
+			before := calls.Load()
+			if _, err := e.Head(t.Context(), "nl-kanaalstad", a.Cities["jp-minato"].Origin, nil); err == nil {
+				t.Error("Head succeeded without a peer")
+			}
+			return calls.Load() - before
+		}
+		if callsForAHead() == 0 {
+			t.Error("Head called nobody before the engine had stopped")
+		}
+		ctx, cancel := context.WithCancel(t.Context())
+		cancel()
+		e.Run(ctx)
+		if n := callsForAHead(); n != 0 {
+			t.Fatalf("Head opened %d connections after Run had returned, want none", n)
+		}
+	})
 }

@@ -124,3 +124,18 @@ func TestInstalledManualHasAllThatItNames(t *testing.T) {
 		}
 	}
 }
+
+func TestContributorsExampleIsARealTest(t *testing.T) {
+	const file = "integration/divide_test.go"
+	example, err := fs.ReadFile(os.DirFS(testenv.Root(t)), file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	page, err := fs.ReadFile(os.DirFS(testenv.Root(t)), "CONTRIBUTING.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !strings.Contains(string(page), "```go\n"+string(example)+"```\n") {
+		t.Errorf("CONTRIBUTING.md does not show %s as it is: copy the file into the page", file)
+	}
+}

@@ -12,7 +12,7 @@ const VariantsVar = "CITYPROOF_VARIANTS"
 
 // Variant marks a costly test that reaches little code beyond what other quick tests reach. A plain
 // go test skips it, but not one that chooses its tests with -run. No test with the number of an
-// invariant or a threat is a variant.
+// invariant or a threat is a variant, unless it runs an alliance in memory.
 func Variant(t testing.TB) {
 	t.Helper()
 	isChosen := flag.Lookup("test.run").Value.String() != ""

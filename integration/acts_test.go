@@ -6,7 +6,6 @@ import (
 	"errors"
 	"io"
 	"net/http"
-	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
 	"os"
@@ -40,7 +39,7 @@ func (m *member) newLogKeys() (ed, pq string) {
 // A city lets an officer in and retires one. Two of its own keys decide, and nobody else does. What the retired key signed before stays
 // true.
 func TestCityDecidesAboutItsOfficers(t *testing.T) {
-	testenv.Long(t)
+	testenv.Long(t) // It needs processes: by a fake clock, the flood's work would delay nobody.
 	t.Parallel()
 	a := newAlliance(t, 3)
 	m, second, request := a.all[1], a.all[1].file("officer-2.key"), a.all[1].file("officer-2.json")
@@ -100,9 +99,9 @@ func (a *alliance) floodDoor() (stop func()) {
 
 // One witness of four signs the registry's anchors, faster than an honest one, and refuses all heads of cities. It keeps no retired key
 // alive.
-func TestOneWitnessKeepsNoKeyAlive(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+func TestOneWitnessKeepsNoKeyAlive(t *testing.T) { inMemory(t, testOneWitnessKeepsNoKeyAlive) }
+
+func testOneWitnessKeepsNoKeyAlive(t *testing.T) {
 	a := onThisMachine(t, quick)
 	house := a.house
 	a.house = func(m *member) {
@@ -112,7 +111,8 @@ func TestOneWitnessKeepsNoKeyAlive(t *testing.T) {
 			return
 		}
 		node := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: m.http})
-		front := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		node.Transport = m.client.Transport
+		front := serveOn(t, m.machine, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			body, err := io.ReadAll(r.Body)
 			asked, registry := err == nil && asksWitness(r), bytes.Contains(body, []byte("\n\n"+registryLog+"\n"))
 			switch {
@@ -125,7 +125,6 @@ func TestOneWitnessKeepsNoKeyAlive(t *testing.T) {
 			r.Body, r.ContentLength = io.NopCloser(bytes.NewReader(body)), int64(len(body))
 			node.ServeHTTP(w, r)
 		}))
-		t.Cleanup(front.Close)
 		m.url = front.URL
 	}
 	a.found(3)
@@ -138,9 +137,9 @@ func TestOneWitnessKeepsNoKeyAlive(t *testing.T) {
 }
 
 // A city gives its running node new log keys, moves to another address, and leaves. What it declared stays true.
-func TestCityDecidesAboutItsLog(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+func TestCityDecidesAboutItsLog(t *testing.T) { inMemory(t, testCityDecidesAboutItsLog) }
+
+func testCityDecidesAboutItsLog(t *testing.T) {
 	a := newAlliance(t, 3)
 	m := a.all[1]
 	before := m.declare(0, patience)
@@ -163,7 +162,8 @@ func TestCityDecidesAboutItsLog(t *testing.T) {
 	m.start()
 	a.verify(0, m.declare(0, patience)) // the others' mirrors find it
 
-	contains(t, m.must(0, cityproof, "member", "leave", "--city", m.id, "--key", m.file("recovery.key"), "--root", a.root), "no effect yet")
+	contains(t, m.must(0, cityproof, "member", "leave", "--city", m.id, "--key", m.file("recovery.key"), "--root", a.root,
+		"--out", a.file("leave.json")), "no effect yet")
 	m.own(0, "member", "leave")
 	m.says("the city has left the alliance")
 	a.renew(before)
@@ -172,7 +172,7 @@ func TestCityDecidesAboutItsLog(t *testing.T) {
 
 // The holders of the root keys remove a member and take it back. One signs after another, on files.
 func TestHoldersDecideAboutMembership(t *testing.T) {
-	testenv.Long(t)
+	testenv.Long(t) // It needs processes, which have a working folder.
 	t.Parallel()
 	a := newAlliance(t, 4)
 	m := a.all[4]
@@ -205,9 +205,9 @@ func TestHoldersDecideAboutMembership(t *testing.T) {
 }
 
 // A log goes on elsewhere: at another node, with another name and other keys. Its entries, their numbers and their receipts stay.
-func TestLogGoesOnElsewhere(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+func TestLogGoesOnElsewhere(t *testing.T) { inMemory(t, testLogGoesOnElsewhere) }
+
+func testLogGoesOnElsewhere(t *testing.T) {
 	a := newAlliance(t, 4)
 	m := a.all[4]
 	before := m.declare(0, patience)
@@ -239,8 +239,10 @@ func (a *alliance) move(m *member) (next *member) {
 
 // The operator of a city lets an officer go on whose key was stopped. Everybody sees the declaration, and nobody takes it for the city's.
 func TestStoppedKeySignsNothingThatCounts(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+	inMemory(t, testStoppedKeySignsNothingThatCounts)
+}
+
+func testStoppedKeySignsNothingThatCounts(t *testing.T) {
 	a := newAlliance(t, 4)
 	m, key := a.all[1], a.all[1].file("officer-2.key")
 	m.must(0, cityproof, "keygen", key, "--label", "officer-2", "--plain")

@@ -7,12 +7,13 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestListOfComplaintsIsMirroredAuditedAndRecovered(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	inMemory(t, testListOfComplaintsIsMirroredAuditedAndRecovered)
+}
+
+func testListOfComplaintsIsMirroredAuditedAndRecovered(t *testing.T) {
 	a := onThisMachine(t, noAnchors) // An anchor that is lost before it is final would later prove two histories.
 	a.found(4)
 	a.begin()

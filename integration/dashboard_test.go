@@ -78,7 +78,11 @@ func TestAlertsAndDashboardNameRealMetrics(t *testing.T) {
 
 // An operator's walk heard nothing of either fault.
 func TestOperatorHearsOfLostKeysAndSilentWitnesses(t *testing.T) {
-	a := fourWithoutAnchors(t)
+	inMemory(t, testOperatorHearsOfLostKeysAndSilentWitnesses)
+}
+
+func testOperatorHearsOfLostKeysAndSilentWitnesses(t *testing.T) {
+	a := fourAlone(t)
 	m := a.admitFifth()
 	debug := m.withMetrics()
 	await := func(name string, want float64) {
@@ -108,8 +112,10 @@ func TestOperatorHearsOfLostKeysAndSilentWitnesses(t *testing.T) {
 
 // An operator's walk was told to replace the keys of a healthy witness, and was not told that its own lost one left no spare.
 func TestWitnessIsReportedOnlyIfItCannotSign(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	inMemory(t, testWitnessIsReportedOnlyIfItCannotSign)
+}
+
+func testWitnessIsReportedOnlyIfItCannotSign(t *testing.T) {
 	hooks := new(sync.Map)
 	refusing := hook(func(w http.ResponseWriter, r *http.Request) bool {
 		refuses := r.Method == http.MethodPost && strings.HasPrefix(r.URL.Path, "/witness/")

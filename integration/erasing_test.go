@@ -6,8 +6,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func pledgeToErase(t *testing.T, m *member) (workspace, body string) {
@@ -33,8 +31,10 @@ func copyAnswers(at, of *member, path string) int {
 }
 
 func TestT36ErasureReachesTheCopiesOfAMovedLog(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+	inMemory(t, testT36ErasureReachesTheCopiesOfAMovedLog)
+}
+
+func testT36ErasureReachesTheCopiesOfAMovedLog(t *testing.T) {
 	a := newAlliance(t, 4)
 	m := a.all[4]
 	ws, body := pledgeToErase(t, m)
@@ -66,8 +66,10 @@ func TestT36ErasureReachesTheCopiesOfAMovedLog(t *testing.T) {
 
 // Until a notice is final, its key may turn out to have ended before it.
 func TestT36NodeErasesOnlyForAFinalNotice(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	inMemory(t, testT36NodeErasesOnlyForAFinalNotice)
+}
+
+func testT36NodeErasesOnlyForAFinalNotice(t *testing.T) {
 	a := newAlliance(t, 3)
 	m := a.all[1]
 	ws, body := pledgeToErase(t, m)
@@ -87,8 +89,10 @@ func TestT36NodeErasesOnlyForAFinalNotice(t *testing.T) {
 }
 
 func TestT36RecoveryBringsNoErasedAttachmentBack(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	inMemory(t, testT36RecoveryBringsNoErasedAttachmentBack)
+}
+
+func testT36RecoveryBringsNoErasedAttachmentBack(t *testing.T) {
 	a := newAlliance(t, 3)
 	m := a.all[1]
 	ws, _ := pledgeToErase(t, m)
@@ -99,7 +103,7 @@ func TestT36RecoveryBringsNoErasedAttachmentBack(t *testing.T) {
 	early := filepath.Join(a.dir, "early")
 	m.must(0, cityproofNode, "backup", early, "--config", m.config())
 	m.must(0, cityproof, "erase", "com/1", "--workspace", ws, "--ground", "legal_duty", "--authority", "The city", "--reason", "It had to go.",
-		"--node", m.url, "--key", m.file("officer.key"), "--yes", "--root", a.root)
+		"--node", m.url, "--key", m.file("officer.key"), "--yes", "--root", a.root, "--dir", a.dir)
 	until(t, "the attachment is erased", gone)
 	backup := filepath.Join(a.dir, "backup")
 	m.must(0, cityproofNode, "backup", backup, "--config", m.config())
@@ -124,8 +128,10 @@ func TestT36RecoveryBringsNoErasedAttachmentBack(t *testing.T) {
 
 // The mirrors sign a head that never becomes final, and its keys then end below it.
 func TestFinalRecordsStayOnThePagesWhenLogKeysEnd(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	inMemory(t, testFinalRecordsStayOnThePagesWhenLogKeysEnd)
+}
+
+func testFinalRecordsStayOnThePagesWhenLogKeysEnd(t *testing.T) {
 	a := onThisMachine(t, noAnchors)
 	a.found(4)
 	a.begin()

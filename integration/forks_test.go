@@ -10,7 +10,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	protocol "github.com/cityproof/cityproof/internal/peers/witness"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -75,8 +74,10 @@ func (m *member) witnessed() (size uint64) {
 // T-14, T-20: a thief has a log's keys and shows a second history. Everybody has the proof, the registry says that the log is in doubt, and
 // nobody signs a larger head. New keys and the word of the root holders settle it, and the log goes on.
 func TestT14ForkedLogIsInDoubtUntilItIsSettled(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	inMemory(t, testT14ForkedLogIsInDoubtUntilItIsSettled)
+}
+
+func testT14ForkedLogIsInDoubtUntilItIsSettled(t *testing.T) {
 	a := newAlliance(t, 4)
 	m := a.all[1]
 	before := m.declare(0, patience)

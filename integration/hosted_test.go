@@ -5,14 +5,14 @@ import (
 	"os"
 	"strings"
 	"testing"
-
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // This follows docs/hosting.md. The host's machine is another folder, and DNS is the address that both nodes listen on.
 func TestHostedCityMovesOutWithoutItsHost(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	inMemory(t, testHostedCityMovesOutWithoutItsHost)
+}
+
+func testHostedCityMovesOutWithoutItsHost(t *testing.T) {
 	a := newAlliance(t, 3)
 	host, village := a.all[2], a.newMember("xx-village", "village.example")
 	village.must(0, cityproof, "join-request", "--config", village.config(), "--alliance", registryLog, "--name", village.id, "--set", "address="+village.url,

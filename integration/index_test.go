@@ -8,12 +8,11 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
-func TestI6NodeDoesNotNeedItsIndex(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+func TestI6NodeDoesNotNeedItsIndex(t *testing.T) { inMemory(t, testI6NodeDoesNotNeedItsIndex) }
+
+func testI6NodeDoesNotNeedItsIndex(t *testing.T) {
 	a := newAlliance(t, 3)
 	city, other := a.all[1], a.all[2]
 	offers := func(want int) func() bool {

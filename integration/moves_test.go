@@ -15,7 +15,6 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -42,8 +41,10 @@ func (m *member) startMoved() {
 }
 
 // A city first asks to end its log early, then starts its new log with other entries. The holders move it once more.
-func TestMoveLosesNothingFinal(t *testing.T) {
-	a := fourWithoutAnchors(t)
+func TestMoveLosesNothingFinal(t *testing.T) { inMemory(t, testMoveLosesNothingFinal) }
+
+func testMoveLosesNothingFinal(t *testing.T) {
+	a := fourAlone(t)
 	m, reader := a.admitFifth(), a.all[1]
 	m.declare(0, patience)
 	end := m.endHere(t)
@@ -70,9 +71,10 @@ func TestMoveLosesNothingFinal(t *testing.T) {
 }
 
 // A thief of the log's keys makes junk, a repeat and a forged statement final.
-func TestLogGoesOnAfterAThiefsEntries(t *testing.T) {
-	testenv.Deep(t)
-	a := fourWithoutAnchors(t)
+func TestLogGoesOnAfterAThiefsEntries(t *testing.T) { inMemory(t, testLogGoesOnAfterAThiefsEntries) }
+
+func testLogGoesOnAfterAThiefsEntries(t *testing.T) {
+	a := fourAlone(t)
 	m := a.admitFifth()
 	receipt := m.declare(0, patience)
 	e := impersonate(t, m, "")
@@ -109,8 +111,11 @@ func (m *member) endHere(t *testing.T) string {
 
 // A city keeps its last final entry from the registry's node, and asks to end its log before it.
 func TestMoveAsksTheWitnessesForTheFinalHead(t *testing.T) {
-	testenv.Deep(t)
-	a := fourAlone(t) // The witnesses must sign before gossip brings the two branches together.
+	inMemory(t, testMoveAsksTheWitnessesForTheFinalHead)
+}
+
+func testMoveAsksTheWitnessesForTheFinalHead(t *testing.T) {
+	a := fourAlone(t)
 	m, keeper := a.admitFifth(), a.all[0]
 	m.declare(0, patience)
 	end, e := m.endHere(t), impersonate(t, m, "")
@@ -124,8 +129,11 @@ func TestMoveAsksTheWitnessesForTheFinalHead(t *testing.T) {
 }
 
 func TestMoveKeepsTheNoticeOfAnErasedText(t *testing.T) {
-	testenv.Deep(t)
-	a := fourWithoutAnchors(t)
+	inMemory(t, testMoveKeepsTheNoticeOfAnErasedText)
+}
+
+func testMoveKeepsTheNoticeOfAnErasedText(t *testing.T) {
+	a := fourAlone(t)
 	m := a.admitFifth()
 	workspace, body := pledgeToErase(t, m)
 	end := m.endHere(t)
@@ -152,8 +160,11 @@ func (m *member) endWith(t *testing.T, entries ...[]byte) (file string, e *impos
 
 // Even with the holders' signatures, a second move can't replace what the END of the first one made final.
 func TestSecondMoveKeepsTheEndOfTheFirst(t *testing.T) {
-	testenv.Deep(t)
-	a := fourWithoutAnchors(t)
+	inMemory(t, testSecondMoveKeepsTheEndOfTheFirst)
+}
+
+func testSecondMoveKeepsTheEndOfTheFirst(t *testing.T) {
+	a := fourAlone(t)
 	m := a.admitFifth()
 	receipt := m.declare(0, patience)
 	other := slices.Repeat([][]byte{[]byte("x")}, len(impersonate(t, m, "").base))

@@ -12,7 +12,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/watch"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -66,8 +65,9 @@ func refusing(part string) hook {
 	}
 }
 
-func TestRetiredKeyFramesNoCity(t *testing.T) {
-	testenv.Deep(t)
+func TestRetiredKeyFramesNoCity(t *testing.T) { inMemory(t, testRetiredKeyFramesNoCity) }
+
+func testRetiredKeyFramesNoCity(t *testing.T) {
 	a, hooks := fronted(t)
 	evil, m := a.admitFifth(), a.all[1]
 	m.declare(0, patience)
@@ -93,8 +93,9 @@ func TestRetiredKeyFramesNoCity(t *testing.T) {
 	}
 }
 
-func TestStrangerCannotPassForACity(t *testing.T) {
-	testenv.Long(t)
+func TestStrangerCannotPassForACity(t *testing.T) { inMemory(t, testStrangerCannotPassForACity) }
+
+func testStrangerCannotPassForACity(t *testing.T) {
 	a, _ := fronted(t)
 	f := &member{a: a, id: city, dir: a.file("fake"), workspace: a.all[1].workspace}
 	a.house(f)
@@ -109,8 +110,9 @@ func TestStrangerCannotPassForACity(t *testing.T) {
 	}
 }
 
-func TestWatchIsNotMisled(t *testing.T) {
-	testenv.Long(t)
+func TestWatchIsNotMisled(t *testing.T) { inMemory(t, testWatchIsNotMisled) }
+
+func testWatchIsNotMisled(t *testing.T) {
 	a, hooks := fronted(t)
 	m := a.admitFifth()
 	publish := func(key, text string) {

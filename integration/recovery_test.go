@@ -231,7 +231,10 @@ func testT34NothingIsSignedBeforeTheQuorumAnswers(t *testing.T) {
 // its witness has kept its heads. Then a byte rots in the file of its entries, and one in the database of another's mirror: both are mended
 // while the nodes run.
 func TestRottenFilesComeBackFromTheOthers(t *testing.T) {
-	testenv.Deep(t)                  // It runs alone: at each read of a damaged block, Pebble tries its bits one by one.
+	inMemory(t, testRottenFilesComeBackFromTheOthers)
+}
+
+func testRottenFilesComeBackFromTheOthers(t *testing.T) {
 	a := onThisMachine(t, noAnchors) // An anchor that the damaged node signs just before it is killed would reach no mirror.
 	a.found(4)
 	a.begin()

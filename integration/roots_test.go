@@ -3,8 +3,6 @@ package integration_test
 import (
 	"fmt"
 	"testing"
-
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // nextRoot has the root holders write and sign the next version of root.json, which readers use from then on. It is not in the registry yet.
@@ -73,8 +71,10 @@ func testWitnessesAreReplaced(t *testing.T) {
 // The registry's operator enters what breaks a rule. Witnesses refuse it, and all other logs go on. The holders of the root keys have the
 // registry go on at a city's node, with all that was final. Then another member takes the secretariat's place as witness.
 func TestRegistryThatBreaksARuleGoesOnElsewhere(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+	inMemory(t, testRegistryThatBreaksARuleGoesOnElsewhere)
+}
+
+func testRegistryThatBreaksARuleGoesOnElsewhere(t *testing.T) {
 	a := newAlliance(t, 4)
 	secretariat, city := a.all[0], a.all[1]
 	first := city.declare(0, patience)

@@ -16,7 +16,6 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/peers/cosigning"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -47,8 +46,10 @@ func (m *member) servedFinal() *client.Final {
 
 // A server shows a true final head without one of its parts. That needs no private key.
 func TestStrippedFinalHeadStopsNoCommand(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	inMemory(t, testStrippedFinalHeadStopsNoCommand)
+}
+
+func testStrippedFinalHeadStopsNoCommand(t *testing.T) {
 	a, hooks := fronted(t)
 	m := a.all[3]
 	m.declare(0, patience)
@@ -73,7 +74,7 @@ func TestStrippedFinalHeadStopsNoCommand(t *testing.T) {
 	for _, w := range v.Witnesses {
 		asked = append(asked, cosigning.Witness{Key: w.Key, URL: w.URL + "/witness"})
 	}
-	again, err := cosigning.New(nil, patience).Collect(t.Context(), asked, len(asked), cosigning.Head{Note: bare})
+	again, err := cosigning.New(clientOn(a.visitor), patience).Collect(t.Context(), asked, len(asked), cosigning.Head{Note: bare})
 	noError(t, err)
 	short, err = v.Trim(again.Notes[0], v.Log[0])
 	noError(t, err)
@@ -83,8 +84,10 @@ func TestStrippedFinalHeadStopsNoCommand(t *testing.T) {
 
 // A false line by a future witness would make the receipt false one day.
 func TestPaddedFinalHeadGetsIntoNoProof(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+	inMemory(t, testPaddedFinalHeadGetsIntoNoProof)
+}
+
+func testPaddedFinalHeadGetsIntoNoProof(t *testing.T) {
 	a, hooks := fronted(t)
 	m := a.all[2]
 	receipt := m.declare(0, patience)
@@ -111,8 +114,10 @@ func TestPaddedFinalHeadGetsIntoNoProof(t *testing.T) {
 
 // A member splits the witnesses and leaves, so that they can name no final head. Then it shows an old one.
 func TestMemberRollsBackNothingUnnoticed(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+	inMemory(t, testMemberRollsBackNothingUnnoticed)
+}
+
+func testMemberRollsBackNothingUnnoticed(t *testing.T) {
 	a, hooks := fronted(t)
 	m := a.admitFifth()
 	m.declare(0, patience)
@@ -123,7 +128,9 @@ func TestMemberRollsBackNothingUnnoticed(t *testing.T) {
 	var lies atomic.Bool
 	mirror, err := url.Parse(client.MirrorURL(a.all[0].url, m.origin()))
 	noError(t, err)
-	honest, copied := e.server.Handler, http.StripPrefix("/log", httputil.NewSingleHostReverseProxy(mirror))
+	proxy := httputil.NewSingleHostReverseProxy(mirror)
+	proxy.Transport = m.client.Transport
+	honest, copied := e.server.Handler, http.StripPrefix("/log", proxy)
 	e.server.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
 		case lies.Load() && r.URL.Path == "/"+client.FinalPath(m.origin()):
@@ -168,9 +175,9 @@ func TestMemberRollsBackNothingUnnoticed(t *testing.T) {
 }
 
 // A member withholds its bodies, and a witness withholds tiles. The reader asks about a third city.
-func TestDossierGetsPastBadSources(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+func TestDossierGetsPastBadSources(t *testing.T) { inMemory(t, testDossierGetsPastBadSources) }
+
+func testDossierGetsPastBadSources(t *testing.T) {
 	a, hooks := fronted(t)
 	liar, victim, other := a.all[1], a.all[2], a.all[3]
 	for _, m := range []*member{liar, victim, victim, other, other, other, other} {
@@ -221,8 +228,10 @@ func dropsRequests(origin, part string) hook {
 
 // A new member keeps its log from two mirrors, and shows them a false head. Their witnesses must not say that nothing is final.
 func TestWitnessWithoutACopyConfirmsNoOldHead(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+	inMemory(t, testWitnessWithoutACopyConfirmsNoOldHead)
+}
+
+func testWitnessWithoutACopyConfirmsNoOldHead(t *testing.T) {
 	a, hooks := fronted(t)
 	m := a.newMember("xx-fifth", "fifth.example")
 	m.must(0, cityproofNode, "publisher", "add", "--config", m.config(), strings.TrimSpace(m.must(0, cityproof, "keygen", m.file("officer.key"), "--public")))

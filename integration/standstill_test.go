@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // Half of the witnesses are gone for good, so nothing can become final.
@@ -37,9 +35,10 @@ func testHoldersReplaceLostWitnesses(t *testing.T) {
 }
 
 // The registry moves to a node that never starts, and then to another.
-func TestRegistryMovesAfterAFailedMove(t *testing.T) {
-	testenv.Deep(t)
-	a := fourWithoutAnchors(t)
+func TestRegistryMovesAfterAFailedMove(t *testing.T) { inMemory(t, testRegistryMovesAfterAFailedMove) }
+
+func testRegistryMovesAfterAFailedMove(t *testing.T) {
+	a := fourAlone(t)
 	receipt := a.all[1].declare(0, patience)
 	var next *member
 	for version := 2; version <= 3; version++ {
@@ -59,8 +58,10 @@ func TestRegistryMovesAfterAFailedMove(t *testing.T) {
 
 // A witness without its disk knows no head. If that counted as an answer, a city could sign a second history.
 func TestI2RecoveryCountsNoWipedWitness(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+	inMemory(t, testI2RecoveryCountsNoWipedWitness)
+}
+
+func testI2RecoveryCountsNoWipedWitness(t *testing.T) {
 	a := newAlliance(t, 3)
 	m, wiped := a.admitFifth(), a.all[2]
 	m.declare(0, patience)

@@ -8,13 +8,13 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 func TestAStoppedCitysRecordsAndDocumentsComeFromTheMirrors(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	inMemory(t, testAStoppedCitysRecordsAndDocumentsComeFromTheMirrors)
+}
+
+func testAStoppedCitysRecordsAndDocumentsComeFromTheMirrors(t *testing.T) {
 	a := newAlliance(t, 4)
 	m, other := a.all[4], a.all[1]
 	ws, _ := pledgeToErase(t, m)
@@ -26,7 +26,7 @@ func TestAStoppedCitysRecordsAndDocumentsComeFromTheMirrors(t *testing.T) {
 	reads := func(want int, args ...string) string { return a.must(want, append(args, "--root", a.root)...) }
 	reads(0, "search", "court") // The reader's index has the text that is then erased.
 	m.must(0, cityproof, "erase", "com/1", "--workspace", ws, "--ground", "legal_duty", "--authority", "The city", "--reason", "It had to go.",
-		"--node", m.url, "--key", m.file("officer.key"), "--yes", "--final", "--root", a.root)
+		"--node", m.url, "--key", m.file("officer.key"), "--yes", "--final", "--root", a.root, "--dir", a.dir)
 	m.awaitFinal()
 	page := func(subject string) string {
 		body, _, _ := other.get(other, "/en/records/"+m.id+"/"+subject)

@@ -1,64 +1,64 @@
 package integration_test
 
 import (
-	"bufio"
 	"bytes"
 	"encoding/json"
 	"fmt"
 	"os"
-	"os/exec"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/watch"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // watcher is a running cityproof watch.
 type watcher struct {
 	t   *testing.T
-	cmd *exec.Cmd
+	run running
 	err bytes.Buffer // standard error; read after the end
 
-	mu     sync.Mutex // guards events
+	mu     sync.Mutex // guards events and rest
 	events []watch.Event
-	ended  chan struct{} // closed at the end of the output
+	rest   []byte // of the output, after its last whole line
 
 	past int // how many of the first events no longer count for want
 }
 
 func (a *alliance) watch(t *testing.T, args ...string) *watcher {
 	t.Helper()
-	w := &watcher{t: t, ended: make(chan struct{})}
-	w.cmd = exec.Command(cityproof, append([]string{"watch", "--root", a.root, "--json", "--every", "200ms"}, args...)...)
-	w.cmd.Env, w.cmd.Stderr = append(os.Environ(), "HOME="+t.TempDir(), "XDG_CACHE_HOME="), &w.err
-	out, err := w.cmd.StdoutPipe()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := w.cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = w.cmd.Process.Kill() })
-	go func() {
-		defer close(w.ended)
-		lines := bufio.NewScanner(out)
-		lines.Buffer(nil, 1<<20)
-		for lines.Scan() {
-			var e watch.Event
-			if err := json.Unmarshal(lines.Bytes(), &e); err != nil {
-				t.Errorf("watch prints %q: %v", lines.Bytes(), err)
-				return
-			}
-			w.mu.Lock()
-			w.events = append(w.events, e)
-			w.mu.Unlock()
-		}
-	}()
+	w := &watcher{t: t}
+	cmd := a.command(cityproof, append([]string{"watch", "--root", a.root, "--json", "--every", "200ms"}, args...)...)
+	cmd.Env = append(cmd.Env, "HOME="+t.TempDir(), "XDG_CACHE_HOME=")
+	cmd.Stdout, cmd.Stderr = w, &w.err
+	var err error
+	w.run, err = a.visitor.spawn(cmd)
+	noError(t, err)
+	t.Cleanup(func() {
+		_ = w.run.signal(os.Kill) // It may have ended.
+		_, _ = w.run.wait()
+	})
 	return w
+}
+
+// Write takes the standard output, which has one event in each line.
+func (w *watcher) Write(p []byte) (int, error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.rest = append(w.rest, p...)
+	for {
+		line, rest, isWhole := bytes.Cut(w.rest, []byte("\n"))
+		if !isWhole {
+			return len(p), nil
+		}
+		var e watch.Event
+		if err := json.Unmarshal(line, &e); err != nil {
+			w.t.Errorf("watch prints %q: %v", line, err)
+		}
+		w.events, w.rest = append(w.events, e), rest
+	}
 }
 
 // want waits for an event of a kind about a city whose text has some words.
@@ -109,22 +109,20 @@ func (w *watcher) count(city string, kind watch.Kind) (n int) {
 // interrupt presses Ctrl-C and wants a clean end.
 func (w *watcher) interrupt() {
 	w.t.Helper()
-	if err := w.cmd.Process.Signal(os.Interrupt); err != nil {
-		w.t.Fatal(err)
-	}
-	select {
-	case <-w.ended:
-	case <-time.After(patience):
-		w.t.Fatal("watch does not end")
-	}
-	if err := w.cmd.Wait(); err != nil {
-		w.t.Errorf("watch ends with %v\n%s", err, w.err.String())
+	noError(w.t, w.run.signal(os.Interrupt))
+	late := time.AfterFunc(patience, func() { _ = w.run.signal(os.Kill) })
+	defer late.Stop()
+	if code, err := w.run.wait(); code != 0 || err != nil {
+		w.t.Errorf("watch ends with exit code %d, %v\n%s", code, err, w.err.String())
 	}
 }
 
 // T-14, T-16, T-23: whoever watches is told of what is declared and weakened, of silence, and of a lie.
 func TestWatchTellsOfDeclarationsWeakeningsAndLies(t *testing.T) {
-	testenv.Long(t) // It is not parallel: the watch must read an anchor before that is 8 s old.
+	inMemory(t, testWatchTellsOfDeclarationsWeakeningsAndLies)
+}
+
+func testWatchTellsOfDeclarationsWeakeningsAndLies(t *testing.T) {
 	a := newAlliance(t, 3)
 	m := a.all[1]
 	w := a.watch(t, "--amber", "8s", "--red", "10m")

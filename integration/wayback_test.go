@@ -12,8 +12,10 @@ import (
 // Three witnesses agree on a wrong time, so nothing can stop them. This rehearses "A clock was ahead"
 // in docs/runbook.md.
 func TestT22WitnessesThatSignedAheadComeBack(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+	inMemory(t, testT22WitnessesThatSignedAheadComeBack)
+}
+
+func testT22WitnessesThatSignedAheadComeBack(t *testing.T) {
 	l := newLife(t, 1)
 	ahead, m := l.all[1:], l.all[1]
 	l.publish(m)
@@ -45,8 +47,10 @@ func TestT22WitnessesThatSignedAheadComeBack(t *testing.T) {
 
 // A node and a reader sleep until every member that they knew is gone.
 func TestStrandedNodeAndReaderAreToldTheWayOut(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+	inMemory(t, testStrandedNodeAndReaderAreToldTheWayOut)
+}
+
+func testStrandedNodeAndReaderAreToldTheWayOut(t *testing.T) {
 	l := newLife(t, 1)
 	m := l.all[1]
 	l.publish(m)
@@ -90,8 +94,10 @@ func TestReleasedProgramsTakeRenewedProofs(t *testing.T) {
 
 // The witnesses have just named a final head when the city publishes once more and switches off.
 func TestLastRecordBeforeSwitchingOffIsRead(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+	inMemory(t, testLastRecordBeforeSwitchingOffIsRead)
+}
+
+func testLastRecordBeforeSwitchingOffIsRead(t *testing.T) {
 	l := newLife(t, 1)
 	m := l.all[1]
 	l.publish(m)

@@ -1,18 +1,21 @@
 package integration_test
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 func TestRegistryThatIgnoresANewRootStopsNoCity(t *testing.T) {
-	testenv.Long(t)
+	inMemory(t, testRegistryThatIgnoresANewRootStopsNoCity)
+}
+
+func testRegistryThatIgnoresANewRootStopsNoCity(t *testing.T) {
 	a := onThisMachine(t, noAnchors)
 	a.found(3)
 	a.begin()
@@ -37,7 +40,10 @@ func TestRegistryThatIgnoresANewRootStopsNoCity(t *testing.T) {
 }
 
 func TestWitnessCatchesUpWithAFormerMember(t *testing.T) {
-	testenv.Deep(t)
+	inMemory(t, testWitnessCatchesUpWithAFormerMember)
+}
+
+func testWitnessCatchesUpWithAFormerMember(t *testing.T) {
 	a, hooks := fronted(t)
 	m := a.admitFifth()
 	m.declare(0, patience)
@@ -65,7 +71,10 @@ func (n near) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 func TestRegistryThatGrowsFastStopsNoCity(t *testing.T) {
-	testenv.Long(t)
+	inMemory(t, testRegistryThatGrowsFastStopsNoCity)
+}
+
+func testRegistryThatGrowsFastStopsNoCity(t *testing.T) {
 	a, hooks := fronted(t)
 	e := impersonate(t, a.all[0], "/registry")
 	for _, m := range a.all {
@@ -77,7 +86,7 @@ func TestRegistryThatGrowsFastStopsNoCity(t *testing.T) {
 		})
 	}
 	m, two := a.all[3], a.all[1:3]
-	e.asks = &http.Client{Transport: near{http.DefaultTransport}}
+	e.asks = &http.Client{Transport: near{cmp.Or(e.client.Transport, http.DefaultTransport)}}
 	grow := func() { e.goOn(e.show(e.show(e.anchor(""), "mirror", 2, two...), "witness", 2, two...)) }
 	grow()
 	done := make(chan string, 1)

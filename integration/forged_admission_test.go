@@ -15,7 +15,7 @@ import (
 
 // withWaitingCity is an alliance, and a lone city that has added root.json and waits for its admission.
 func withWaitingCity(t *testing.T) (*alliance, *member) {
-	a := fourWithoutAnchors(t)
+	a := fourAlone(t)
 	m := a.newMember("xx-lone", "lone.example")
 	a.all = a.all[:4]
 	m.must(0, cityproofNode, "publisher", "add", "--config", m.config(), strings.TrimSpace(m.must(0, cityproof, "keygen", m.file("officer.key"), "--public")))
@@ -37,6 +37,10 @@ func namesake(m *member, host string) *member {
 
 // The secretariat admits a waiting city's id and origin with keys of its own.
 func TestSecretariatTakesOverNoJoiningCity(t *testing.T) {
+	inMemory(t, testSecretariatTakesOverNoJoiningCity)
+}
+
+func testSecretariatTakesOverNoJoiningCity(t *testing.T) {
 	a, m := withWaitingCity(t)
 	publish := func(text, key, trust string) (string, int) {
 		noError(t, os.WriteFile(m.file(text+".yaml"), []byte(notice(text)), 0o600))
@@ -75,6 +79,10 @@ func TestSecretariatTakesOverNoJoiningCity(t *testing.T) {
 
 // The secretariat admits a waiting city's id with a log of its own, and publishes there.
 func TestSecretariatWritesNothingOnACitysSite(t *testing.T) {
+	inMemory(t, testSecretariatWritesNothingOnACitysSite)
+}
+
+func testSecretariatWritesNothingOnACitysSite(t *testing.T) {
 	a, m := withWaitingCity(t)
 	noError(t, os.WriteFile(m.file("n.yaml"), []byte(notice("GenuineWords")), 0o600))
 	until(t, "the city publishes", func() bool {

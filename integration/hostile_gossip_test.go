@@ -39,7 +39,8 @@ func (z oldWitness) GetHead(_ context.Context, r *gossipv1.GetHeadRequest) (*gos
 }
 
 // A founding witness never shows a head of its own log. The holders replace it. It then asks every witness for that
-// log's head, and each witness waits for the asker's tiles.
+// log's head, and each witness waits for the asker's tiles. It needs processes, because the number of a gate's slots
+// is GOMAXPROCS.
 func TestSlowTakeoverHoldsNoPlaceOfReaders(t *testing.T) {
 	testenv.Deep(t)
 	t.Parallel()
@@ -105,8 +106,13 @@ func TestSlowTakeoverHoldsNoPlaceOfReaders(t *testing.T) {
 
 // A request of empty heads takes many times its size in memory, so nobody may have it decoded.
 func TestGossipIsRefusedBeforeItIsDecoded(t *testing.T) {
-	a := fourWithoutAnchors(t)
-	conn, err := grpc.NewClient("passthrough:///"+a.all[1].grpc, grpc.WithTransportCredentials(insecure.NewCredentials()))
+	inMemory(t, testGossipIsRefusedBeforeItIsDecoded)
+}
+
+func testGossipIsRefusedBeforeItIsDecoded(t *testing.T) {
+	a := fourAlone(t)
+	conn, err := grpc.NewClient("passthrough:///"+a.all[1].grpc, grpc.WithTransportCredentials(insecure.NewCredentials()),
+		grpc.WithContextDialer(func(ctx context.Context, addr string) (net.Conn, error) { return a.visitor.dial(ctx, "tcp", addr) }))
 	noError(t, err)
 	defer conn.Close()
 	empty := &gossipv1.DeliverRequest{Heads: make([][]byte, 190_000)}

@@ -3,7 +3,6 @@ package integration_test
 import (
 	"crypto/sha256"
 	"fmt"
-	"net"
 	"net/http"
 	"strings"
 	"testing"
@@ -94,9 +93,10 @@ func moveWithholding(t *testing.T, a *alliance, m *member, base [][]byte, withhe
 }
 
 // A city's new log withholds a final record and the reason of an erasure, and has notices for all the gaps.
-func TestMoveErasesNothing(t *testing.T) {
-	testenv.Deep(t)
-	a := fourWithoutAnchors(t)
+func TestMoveErasesNothing(t *testing.T) { inMemory(t, testMoveErasesNothing) }
+
+func testMoveErasesNothing(t *testing.T) {
+	a := fourAlone(t)
 	m, mirrors := a.admitFifth(), a.all[:4]
 	workspace, erased := pledgeToErase(t, m)
 	erasePledge(m, workspace, m.file("officer.key"))
@@ -131,7 +131,11 @@ func TestMoveErasesNothing(t *testing.T) {
 
 // A city plants a notice that is addressed to its next log, and withholds the body that it names.
 func TestNoticeForTheNextLogExcusesNothing(t *testing.T) {
-	a := fourWithoutAnchors(t)
+	inMemory(t, testNoticeForTheNextLogExcusesNothing)
+}
+
+func testNoticeForTheNextLogExcusesNothing(t *testing.T) {
+	a := fourAlone(t)
 	m := a.admitFifth()
 	m.declare(0, patience)
 	e := impersonate(t, m, "")
@@ -150,7 +154,11 @@ func TestNoticeForTheNextLogExcusesNothing(t *testing.T) {
 
 // A city that is a witness freezes its log with a fork, and replays an old final head to the root holders.
 func TestOldHeadDoesNotPassForTheNewest(t *testing.T) {
-	a := fourWithoutAnchors(t)
+	inMemory(t, testOldHeadDoesNotPassForTheNewest)
+}
+
+func testOldHeadDoesNotPassForTheNewest(t *testing.T) {
+	a := fourAlone(t)
 	m := a.all[3]
 	m.declare(0, patience)
 	end := m.endHere(t)
@@ -171,8 +179,7 @@ func TestOldHeadDoesNotPassForTheNewest(t *testing.T) {
 		}
 		_, _ = w.Write(stale)
 	})}
-	l, err := net.Listen("tcp", m.http)
-	noError(t, err)
+	l := listenOn(t, m.machine, m.http)
 	go func() { _ = liar.Serve(l) }()
 	t.Cleanup(func() { _ = liar.Close() })
 	until(t, "doubt", func() bool { return strings.Contains(m.standing(), "IN DOUBT") })
@@ -182,8 +189,11 @@ func TestOldHeadDoesNotPassForTheNewest(t *testing.T) {
 
 // A named end has dropped a record and its erasure. That notice must not stand in the way of a later move.
 func TestDroppedErasureStopsNoLaterMove(t *testing.T) {
-	testenv.Deep(t)
-	a := fourWithoutAnchors(t)
+	inMemory(t, testDroppedErasureStopsNoLaterMove)
+}
+
+func testDroppedErasureStopsNoLaterMove(t *testing.T) {
+	a := fourAlone(t)
 	m := a.admitFifth()
 	m.declare(0, patience)
 	end := m.endHere(t)
@@ -207,8 +217,11 @@ func TestDroppedErasureStopsNoLaterMove(t *testing.T) {
 
 // The log that runs beside the registry has no copy there.
 func TestSecretariatsMoveKeepsTheNoticeOfAnErasedText(t *testing.T) {
-	testenv.Deep(t)
-	a := fourWithoutAnchors(t)
+	inMemory(t, testSecretariatsMoveKeepsTheNoticeOfAnErasedText)
+}
+
+func testSecretariatsMoveKeepsTheNoticeOfAnErasedText(t *testing.T) {
+	a := fourAlone(t)
 	m := a.all[0]
 	workspace, body := pledgeToErase(t, m)
 	end := m.endHere(t)

@@ -7,7 +7,6 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 	"fmt"
-	"net"
 	"net/http"
 	"os"
 	"slices"
@@ -26,15 +25,16 @@ import (
 	"github.com/cityproof/cityproof/internal/node/joining"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/peers/gossipnet"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // The secretariat drafts by hand a version that the registry refuses: its mirror gets a key that version 1 used. The
 // holders have only version 2, and sign.
 func TestVersionThatTheRegistryRefusesStopsNobody(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	inMemory(t, testVersionThatTheRegistryRefusesStopsNobody)
+}
+
+func testVersionThatTheRegistryRefusesStopsNobody(t *testing.T) {
 	a, hooks := fronted(t)
 	secretariat, m := a.all[0], a.all[1]
 	public := func(holder string) []byte { return keyIn(t, a.holder(holder)).Public().(ed25519.PublicKey) }
@@ -104,7 +104,11 @@ func (a *alliance) redraft(change func(own *root.Party)) (file string) {
 }
 
 func TestWitnessWithACitysLogKeyStopsNoCity(t *testing.T) {
-	a := fourWithoutAnchors(t)
+	inMemory(t, testWitnessWithACitysLogKeyStopsNoCity)
+}
+
+func testWitnessWithACitysLogKeyStopsNoCity(t *testing.T) {
+	a := fourAlone(t)
 	victim := a.all[1]
 	old := victim.declare(0, patience)
 	stolen := keyIn(t, victim.file("node/keys/log-ed25519.key")).Public().(ed25519.PublicKey)
@@ -146,8 +150,7 @@ func invent(t *testing.T, a *alliance, id, name string) []byte {
 	noError(t, err)
 	g := grpc.NewServer(grpc.Creds(gossipnet.ServerCredentials(cert, nil, func(ed25519.PublicKey) bool { return true })))
 	gossipv1.RegisterGossipServiceServer(g, forgetful{key: witness.Signer()})
-	l, err := net.Listen("tcp", n.GRPC)
-	noError(t, err)
+	l := listenOn(t, a.all[0].machine, n.GRPC)
 	go func() { _ = g.Serve(l) }()
 	t.Cleanup(g.Stop)
 	return signed.Format()
@@ -156,8 +159,11 @@ func invent(t *testing.T, a *alliance, id, name string) []byte {
 // A city loses its disk while nothing is final under new witnesses. The secretariat shows it a registry in which it has
 // admitted those witnesses with keys of its own.
 func TestI2SecretariatCannotAnswerForTheWitnesses(t *testing.T) {
-	testenv.Deep(t)
-	a := fourWithoutAnchors(t)
+	inMemory(t, testI2SecretariatCannotAnswerForTheWitnesses)
+}
+
+func testI2SecretariatCannotAnswerForTheWitnesses(t *testing.T) {
+	a := fourAlone(t)
 	for i := 4; i < 7; i++ {
 		m := a.newMember(fmt.Sprintf("xx-town-%02d", i), fmt.Sprintf("town-%02d.example", i))
 		m.takesRoot()
@@ -206,7 +212,11 @@ func TestI2SecretariatCannotAnswerForTheWitnesses(t *testing.T) {
 
 // A witness that has not read a log's admission can't know that the log has no head.
 func TestI2WitnessNamesNoHeadOfALogThatItDoesNotKnow(t *testing.T) {
-	a := fourWithoutAnchors(t)
+	inMemory(t, testI2WitnessNamesNoHeadOfALogThatItDoesNotKnow)
+}
+
+func testI2WitnessNamesNoHeadOfALogThatItDoesNotKnow(t *testing.T) {
+	a := fourAlone(t)
 	got, err := a.all[1].callsOf(a.all[2]).GetHead(t.Context(), &gossipv1.GetHeadRequest{Origin: "admitted-later.example/log"})
 	if err == nil || !strings.Contains(err.Error(), "does not have that log") {
 		t.Errorf("GetHead = %v, %v", got, err)
@@ -214,9 +224,9 @@ func TestI2WitnessNamesNoHeadOfALogThatItDoesNotKnow(t *testing.T) {
 }
 
 // The secretariat enters no version with new witnesses, so nothing becomes final. Its witness serves version 1 without signatures.
-func TestSpoiltOldVersionStopsNoHolder(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+func TestSpoiltOldVersionStopsNoHolder(t *testing.T) { inMemory(t, testSpoiltOldVersionStopsNoHolder) }
+
+func testSpoiltOldVersionStopsNoHolder(t *testing.T) {
 	a, hooks := fronted(t)
 	a.admitFifth()
 	first := string(read(t, a.root))

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"io"
 	"net/http"
-	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
 	"slices"
@@ -39,7 +38,8 @@ func withLiar(t *testing.T) (*alliance, *atomic.Pointer[lie]) {
 		liar := len(a.all) == 3
 		proxy := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: m.http})
 		proxy.ErrorHandler = func(w http.ResponseWriter, _ *http.Request, _ error) { w.WriteHeader(http.StatusBadGateway) }
-		front := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		proxy.Transport = m.client.Transport
+		front := serveOn(t, m.machine, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			body, _ := io.ReadAll(r.Body)
 			if answer := lies.Load(); answer != nil && asksWitness(r) {
 				_, text, _ := bytes.Cut(body, []byte("\n\n"))
@@ -52,7 +52,6 @@ func withLiar(t *testing.T) (*alliance, *atomic.Pointer[lie]) {
 			r.Body = io.NopCloser(bytes.NewReader(body))
 			proxy.ServeHTTP(w, r)
 		}))
-		t.Cleanup(front.Close)
 		m.url = front.URL
 	}
 	a.found(3)
@@ -60,9 +59,9 @@ func withLiar(t *testing.T) (*alliance, *atomic.Pointer[lie]) {
 	return a, lies
 }
 
-func TestLyingWitnessStopsNothing(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+func TestLyingWitnessStopsNothing(t *testing.T) { inMemory(t, testLyingWitnessStopsNothing) }
+
+func testLyingWitnessStopsNothing(t *testing.T) {
 	a, lies := withLiar(t)
 	m, liar := a.all[1], a.all[3]
 	m.awaitFinal()
@@ -89,7 +88,7 @@ func TestLyingWitnessStopsNothing(t *testing.T) {
 // The secretariat, with the registry's keys and its own witness, leaves one honest witness behind the other two. All
 // three are needed for a quorum, so the cities must bring that one along.
 func TestRegistryThatSplitsTheWitnessesStopsNoCity(t *testing.T) {
-	testenv.Deep(t)
+	testenv.Variant(t)
 	t.Parallel()
 	split := func(e *impostor) cosigning.Head {
 		two := e.a.all[1:3]
@@ -145,15 +144,14 @@ func TestRegistryThatSplitsTheWitnessesStopsNoCity(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			a := onThisMachine(t, noAnchors)
-			a.found(3)
-			a.begin()
-			a.all[1].declare(0, patience)
-			attack(impersonate(t, a.all[0], "/registry"), a.all[3])
-			for _, m := range a.all[1:] {
-				m.declare(0, patience)
-			}
+			inMemory(t, func(t *testing.T) {
+				a := fourAlone(t)
+				a.all[1].declare(0, patience)
+				attack(impersonate(t, a.all[0], "/registry"), a.all[3])
+				for _, m := range a.all[1:] {
+					m.declare(0, patience)
+				}
+			})
 		})
 	}
 }
@@ -175,7 +173,11 @@ func backdateChallenge(t *testing.T, m *member) {
 
 // Two members leave in ways that once made their receipts impossible to renew. Then a new witness comes.
 func TestFormerMembersReceiptsAreRenewed(t *testing.T) {
-	a := fourWithoutAnchors(t)
+	inMemory(t, testFormerMembersReceiptsAreRenewed)
+}
+
+func testFormerMembersReceiptsAreRenewed(t *testing.T) {
+	a := fourAlone(t)
 	join := func(name string) *member {
 		m := a.newMember("xx-"+name, name+".example")
 		m.takesRoot()

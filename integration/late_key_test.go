@@ -14,14 +14,15 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // A stopped key counts below its end, and the log's node can put that end off. Here the witnesses hold it back instead, by
 // refusing this log. Whatever the key signs meanwhile must not count, and the log must go on afterwards.
 func TestStoppedKeyGainsNothingFromALateEnd(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+	inMemory(t, testStoppedKeyGainsNothingFromALateEnd)
+}
+
+func testStoppedKeyGainsNothingFromALateEnd(t *testing.T) {
 	a, hooks := fronted(t)
 	var debug []*member
 	for _, o := range a.all {
@@ -74,8 +75,11 @@ func TestStoppedKeyGainsNothingFromALateEnd(t *testing.T) {
 
 // The new log's mirrors meet the key's old entries for the first time, and the key can end only once they have signed.
 func TestMovedLogStartsWhileAKeyWaitsForItsEnd(t *testing.T) {
-	testenv.Deep(t)
-	a := fourWithoutAnchors(t)
+	inMemory(t, testMovedLogStartsWhileAKeyWaitsForItsEnd)
+}
+
+func testMovedLogStartsWhileAKeyWaitsForItsEnd(t *testing.T) {
+	a := fourAlone(t)
 	m := a.admitFifth()
 	key := m.file("officer-2.key")
 	m.must(0, cityproof, "keygen", key, "--label", "officer-2", "--plain")
@@ -98,8 +102,10 @@ func TestMovedLogStartsWhileAKeyWaitsForItsEnd(t *testing.T) {
 
 // A thief can leave the witnesses at two heads just when the mirrors stop signing. The key must still end.
 func TestKeyEndsWhileTheWitnessesAreSplit(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+	inMemory(t, testKeyEndsWhileTheWitnessesAreSplit)
+}
+
+func testKeyEndsWhileTheWitnessesAreSplit(t *testing.T) {
 	a, hooks := fronted(t)
 	m := a.admitFifth()
 	m.must(0, cityproof, "keygen", m.file("officer-2.key"), "--label", "officer-2", "--plain")
@@ -122,9 +128,10 @@ func TestKeyEndsWhileTheWitnessesAreSplit(t *testing.T) {
 
 // The registry's node shows a retirement only to the witnesses, and falls silent. Their mirrors then refuse that key, so the
 // city's node must refuse it too.
-func TestHiddenRetirementStopsNoCity(t *testing.T) {
-	testenv.Deep(t)
-	a := fourWithoutAnchors(t)
+func TestHiddenRetirementStopsNoCity(t *testing.T) { inMemory(t, testHiddenRetirementStopsNoCity) }
+
+func testHiddenRetirementStopsNoCity(t *testing.T) {
+	a := fourAlone(t)
 	m, witnesses := a.admitFifth(), a.all[1:4]
 	key := m.file("officer-2.key")
 	m.must(0, cityproof, "keygen", key, "--label", "officer-2", "--plain")
@@ -150,8 +157,11 @@ func TestHiddenRetirementStopsNoCity(t *testing.T) {
 
 // The registry's node shows a city's new log keys to one witness only, which then refuses the old ones.
 func TestChangeThatOneWitnessKnowsBecomesFinal(t *testing.T) {
-	testenv.Deep(t)
-	a := fourWithoutAnchors(t)
+	inMemory(t, testChangeThatOneWitnessKnowsBecomesFinal)
+}
+
+func testChangeThatOneWitnessKnowsBecomesFinal(t *testing.T) {
+	a := fourAlone(t)
 	m := a.admitFifth()
 	m.declare(0, patience)
 	ed, pq := m.newLogKeys()
@@ -169,9 +179,9 @@ func TestChangeThatOneWitnessKnowsBecomesFinal(t *testing.T) {
 }
 
 // What a mirror signs under an origin stays. So it must not sign for a member whose admission a move of the registry can drop.
-func TestMirrorWaitsForAFinalAdmission(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+func TestMirrorWaitsForAFinalAdmission(t *testing.T) { inMemory(t, testMirrorWaitsForAFinalAdmission) }
+
+func testMirrorWaitsForAFinalAdmission(t *testing.T) {
 	a, hooks := fronted(t)
 	four := slices.Clone(a.all)
 	ghost := a.newMember("xx-ghost", "applicant.example")
@@ -196,7 +206,7 @@ func TestMirrorWaitsForAFinalAdmission(t *testing.T) {
 	g.show(junk, "mirror", 0, four[1:3]...)
 	hooks.Clear()
 	until(t, "the admission is final", func() bool {
-		code, _ := call(t, http.MethodPost, four[1].url+client.MirrorURL("", ghost.origin())+"/add-checkpoint", append([]byte("old 0\n\n"), junk.Note...))
+		code, _ := callBy(t, ghost.client, http.MethodPost, four[1].url+client.MirrorURL("", ghost.origin())+"/add-checkpoint", append([]byte("old 0\n\n"), junk.Note...))
 		return code == http.StatusOK
 	})
 }

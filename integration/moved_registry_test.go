@@ -77,23 +77,30 @@ func (e *impostor) leaveAhead(h cosigning.Head, ahead []*member, next ...string)
 
 // The registry's node never enters a change of witnesses, and leaves one of the former ones ahead.
 func TestRegistryMovesDuringAChangeOfWitnesses(t *testing.T) {
-	testenv.Deep(t)
+	testenv.Variant(t)
+	t.Parallel()
 	for name, leaves := range map[string]int{"the secretariat leaves": 0, "the one that is ahead leaves": 1} {
 		t.Run(name, func(t *testing.T) {
-			a := fourWithoutAnchors(t)
-			a.admitFifth().declare(0, patience)
-			witnesses := a.witnessFlags(slices.Delete([]int{0, 1, 2, 3, 4}, leaves, leaves+1)...)
-			e := impersonate(t, a.all[0], "/registry")
-			e.leaveAhead(e.show(e.anchor(""), "mirror", 2, a.all[1:3]...), a.all[1:2], witnesses...)
-			noError(t, e.server.Close())
-			a.moveRegistry(3)
+			inMemory(t, func(t *testing.T) {
+				a := fourAlone(t)
+				a.admitFifth().declare(0, patience)
+				witnesses := a.witnessFlags(slices.Delete([]int{0, 1, 2, 3, 4}, leaves, leaves+1)...)
+				e := impersonate(t, a.all[0], "/registry")
+				e.leaveAhead(e.show(e.anchor(""), "mirror", 2, a.all[1:3]...), a.all[1:2], witnesses...)
+				noError(t, e.server.Close())
+				a.moveRegistry(3)
+			})
 		})
 	}
 }
 
 // A witness must keep the mirrors' signatures when new keys sign its head again. The next registry needs them.
 func TestRegistryMovesDuringAChangeOfItsKeys(t *testing.T) {
-	a := fourWithoutAnchors(t)
+	inMemory(t, testRegistryMovesDuringAChangeOfItsKeys)
+}
+
+func testRegistryMovesDuringAChangeOfItsKeys(t *testing.T) {
+	a := fourAlone(t)
 	a.all[1].declare(0, patience)
 	e := impersonate(t, a.all[0], "/registry")
 	fresh := &member{a: a, id: a.all[0].id, dir: a.file("fresh-keys")}
@@ -107,7 +114,7 @@ func TestRegistryMovesDuringAChangeOfItsKeys(t *testing.T) {
 	}
 	before := stored()
 	until(t, "the witness signs its head again", func() bool {
-		call(t, http.MethodPost, a.all[1].url+"/witness/confirm-checkpoint", again)
+		callBy(t, e.client, http.MethodPost, a.all[1].url+"/witness/confirm-checkpoint", again)
 		return !bytes.Equal(stored(), before)
 	})
 	if n := bytes.Count(stored(), []byte("/mirror ")); n != 3 {
@@ -118,8 +125,11 @@ func TestRegistryMovesDuringAChangeOfItsKeys(t *testing.T) {
 }
 
 func TestMovedRegistryIsLargerThanTheDailyLimit(t *testing.T) {
-	testenv.Deep(t)
-	a := fourWithoutAnchors(t)
+	inMemory(t, testMovedRegistryIsLargerThanTheDailyLimit)
+}
+
+func testMovedRegistryIsLargerThanTheDailyLimit(t *testing.T) {
+	a := fourAlone(t)
 	e := impersonate(t, a.all[0], "/registry")
 	v, err := root.Parse(read(t, a.root))
 	noError(t, err)
@@ -154,8 +164,6 @@ func (a *alliance) witnessFlags(members ...int) (flags []string) {
 
 // sixFronted is an alliance of four witnesses and two spare members.
 func sixFronted(t *testing.T) (*alliance, *sync.Map) {
-	testenv.Long(t)
-	t.Parallel()
 	a, hooks := fronted(t)
 	a.admitFifth().declare(0, patience)
 	m := a.newMember("xx-sixth", "sixth.example")
@@ -180,7 +188,10 @@ func (a *alliance) dropLiar(version int) {
 // The secretariat leaves an old witness on one branch and the new mirrors on another, and names both. This rehearses
 // "The registry does not go on" in docs/alliance.md.
 func TestRegistryMovesAfterALiarHasSplitIt(t *testing.T) {
-	testenv.Deep(t)
+	inMemory(t, testRegistryMovesAfterALiarHasSplitIt)
+}
+
+func testRegistryMovesAfterALiarHasSplitIt(t *testing.T) {
 	a, hooks := sixFronted(t)
 	e := impersonate(t, a.all[0], "/registry")
 	// The hooks only remove races that a liar can win: mirrors take heads from each other, and until the new version comes
@@ -199,7 +210,7 @@ func TestRegistryMovesAfterALiarHasSplitIt(t *testing.T) {
 	ahead.Store(false)
 	for _, m := range []*member{a.all[2], a.all[4]} {
 		until(t, m.id+" may sign again", func() bool {
-			code, _ := call(t, http.MethodPost, client.MirrorURL(m.url, registryLog)+"/add-checkpoint", fmt.Appendf(nil, "old %d\n\n%s", len(e.base), e.signed))
+			code, _ := callBy(t, e.client, http.MethodPost, client.MirrorURL(m.url, registryLog)+"/add-checkpoint", fmt.Appendf(nil, "old %d\n\n%s", len(e.base), e.signed))
 			return code == http.StatusOK
 		})
 	}
@@ -251,8 +262,9 @@ func (e *impostor) serveAsMirror(w http.ResponseWriter, r *http.Request, origin 
 
 // The secretariat makes a retirement final, and keeps that head to itself. It also runs the witness that replaces its own, and
 // both name a head without the retirement.
-func TestNamedHeadKeepsASecretFinalOne(t *testing.T) {
-	testenv.Deep(t)
+func TestNamedHeadKeepsASecretFinalOne(t *testing.T) { inMemory(t, testNamedHeadKeepsASecretFinalOne) }
+
+func testNamedHeadKeepsASecretFinalOne(t *testing.T) {
 	a, hooks := sixFronted(t)
 	m := a.all[4]
 	key := m.file("officer-2.key")
@@ -281,8 +293,9 @@ func TestNamedHeadKeepsASecretFinalOne(t *testing.T) {
 }
 
 // The secretariat's witness shows a head that no browser could read, for a member whose log keys it holds.
-func TestNamedHeadIsNotOversized(t *testing.T) {
-	testenv.Deep(t)
+func TestNamedHeadIsNotOversized(t *testing.T) { inMemory(t, testNamedHeadIsNotOversized) }
+
+func testNamedHeadIsNotOversized(t *testing.T) {
 	a, hooks := sixFronted(t)
 	own := a.newMember("xx-invented", "invented.example")
 	a.all = a.all[:6]

@@ -12,7 +12,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/peers/cosigning"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // ghostAdmission returns the admission of an invented member, signed by the first secretariat.
@@ -67,7 +66,11 @@ func dismiss(t *testing.T, a *alliance, off int) (*impostor, func() cosigning.He
 }
 
 func TestDismissedSecretariatAdmitsNobody(t *testing.T) {
-	e, head := dismiss(t, fourWithoutAnchors(t), 0)
+	inMemory(t, testDismissedSecretariatAdmitsNobody)
+}
+
+func testDismissedSecretariatAdmitsNobody(t *testing.T) {
+	e, head := dismiss(t, fourAlone(t), 0)
 	others, came := e.a.all[1:], time.Now()
 	until(t, "the mirrors' twelve polls of grace are over", func() bool { return time.Since(came) > 8*time.Second })
 	others[0].stop()
@@ -77,14 +80,17 @@ func TestDismissedSecretariatAdmitsNobody(t *testing.T) {
 }
 
 // An honest registry may have taken an act just before it heard of the version.
-func TestActOnItsWayStopsNoRegistry(t *testing.T) {
-	e, head := dismiss(t, fourWithoutAnchors(t), 0)
+func TestActOnItsWayStopsNoRegistry(t *testing.T) { inMemory(t, testActOnItsWayStopsNoRegistry) }
+
+func testActOnItsWayStopsNoRegistry(t *testing.T) {
+	e, head := dismiss(t, fourAlone(t), 0)
 	e.show(e.show(head(), "mirror", 3, e.a.all[1:]...), "witness", 3, e.a.all[1:]...)
 }
 
 // One mirror was off, and signs the act in its own grace. The secretariat then names that head to the registry's successor.
-func TestMoveImportsNoRefusedAct(t *testing.T) {
-	testenv.Deep(t)
+func TestMoveImportsNoRefusedAct(t *testing.T) { inMemory(t, testMoveImportsNoRefusedAct) }
+
+func testMoveImportsNoRefusedAct(t *testing.T) {
 	e, head := dismiss(t, fourAlone(t), 1) // Its grace lasts six seconds.
 	a, came := e.a, time.Now()
 	until(t, "the mirrors' twelve polls of grace are over", func() bool { return time.Since(came) > 8*time.Second })
@@ -104,7 +110,11 @@ func TestMoveImportsNoRefusedAct(t *testing.T) {
 
 // The mirrors would refuse the act, and the registry could never grow again.
 func TestRegistryThatMayLackAVersionAdmitsNobody(t *testing.T) {
-	a := fourWithoutAnchors(t)
+	inMemory(t, testRegistryThatMayLackAVersionAdmitsNobody)
+}
+
+func testRegistryThatMayLackAVersionAdmitsNobody(t *testing.T) {
+	a := fourAlone(t)
 	admission := a.ghostAdmission()
 	a.all[1].declare(0, patience)
 	for _, m := range a.all[:3] {
@@ -115,11 +125,11 @@ func TestRegistryThatMayLackAVersionAdmitsNobody(t *testing.T) {
 		_, code, _ := a.all[0].get(a.all[0], "/registry/log/checkpoint")
 		return code == http.StatusOK
 	})
-	if code, answer := call(t, http.MethodPost, a.all[0].url+"/registry/submit", admission); code != http.StatusServiceUnavailable {
+	if code, answer := callBy(t, clientOn(a.visitor), http.MethodPost, a.all[0].url+"/registry/submit", admission); code != http.StatusServiceUnavailable {
 		t.Errorf("without a quorum it answers %d %s", code, answer)
 	}
 	a.all[1].start()
-	if code, answer := call(t, http.MethodPost, a.all[0].url+"/registry/submit", admission); code != http.StatusOK {
+	if code, answer := callBy(t, clientOn(a.visitor), http.MethodPost, a.all[0].url+"/registry/submit", admission); code != http.StatusOK {
 		t.Errorf("with a quorum it answers %d %s", code, answer)
 	}
 }

@@ -86,8 +86,10 @@ func (e *impostor) stall(hooks *sync.Map) {
 // The secretariat admits a city, and shows one witness's mirror an ADMIT of the same id and origin with keys of its own.
 // After a restart that witness must not believe its copy, and sign the secretariat's head of the city's log.
 func TestSecretariatSignsForNoCityAfterARestart(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+	inMemory(t, testSecretariatSignsForNoCityAfterARestart)
+}
+
+func testSecretariatSignsForNoCityAfterARestart(t *testing.T) {
 	a, hooks := fronted(t)
 	a.all[1].declare(0, patience)
 	e, w := impersonate(t, a.all[0], "/registry"), a.all[3]
@@ -110,7 +112,7 @@ func TestSecretariatSignsForNoCityAfterARestart(t *testing.T) {
 	size := victim.final().Size
 	until(t, "the witness has the city's log", func() bool { return w.holds(victim).Size == size && w.signed(victim).Size == size })
 
-	web, err := client.NewWeb(victim.url+"/log", client.HTTPOptions{})
+	web, err := client.NewWeb(victim.url+"/log", client.HTTPOptions{Network: networkOf(e.machine)})
 	noError(t, err)
 	f := &impostor{member: &member{machine: e.machine, client: e.client, a: a, name: e.name, dir: e.dir, http: at}, t: t, log: victim.origin(), keys: twin.Log(t)}
 	f.base, err = client.NewLogReader(web).Bundle(t.Context(), 0, int(size))
@@ -125,7 +127,7 @@ func TestSecretariatSignsForNoCityAfterARestart(t *testing.T) {
 	ask.Proof, err = head.Prover.ConsistencyProof(t.Context(), size, size+1)
 	noError(t, err)
 	for start := time.Now(); time.Since(start) < 3*time.Second; time.Sleep(50 * time.Millisecond) {
-		if code, _ := call(t, http.MethodPost, w.copyOf(victim)+"/add-checkpoint", ask.Format()); code == http.StatusOK {
+		if code, _ := callBy(t, e.client, http.MethodPost, w.copyOf(victim)+"/add-checkpoint", ask.Format()); code == http.StatusOK {
 			f.show(f.show(head, "mirror", 1, w), "witness", 1, w)
 			t.Errorf("%v after its start, an honest witness signed size %d of %s by keys that no final registry has",
 				time.Since(start).Round(time.Millisecond), w.signed(victim).Size, victim.origin())
@@ -145,6 +147,7 @@ func TestSecretariatSignsForNoCityAfterARestart(t *testing.T) {
 }
 
 // The registry's node keeps the act that retires a key out of the city's own mirror. The key must stay retired after a restart.
+// It runs with processes, as one test of each promise does.
 func TestT32ForkedCopyRevivesNoKey(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
@@ -180,9 +183,9 @@ func TestT32ForkedCopyRevivesNoKey(t *testing.T) {
 
 // An operator may delete mirror/ (docs/security/registry.md). The node then has no registry until
 // its first poll, which one witness can delay. Meanwhile trust.json must not decide who may publish.
-func TestT32DeletedMirrorRevivesNoKey(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
+func TestT32DeletedMirrorRevivesNoKey(t *testing.T) { inMemory(t, testT32DeletedMirrorRevivesNoKey) }
+
+func testT32DeletedMirrorRevivesNoKey(t *testing.T) {
 	a, hooks := fronted(t)
 	m := a.all[1]
 	// A city that ran alone before it joined has its first officer in trust.json.

@@ -3,14 +3,12 @@ package integration_test
 import (
 	"syscall"
 	"testing"
-
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // A witness's machine hangs: it takes connections and answers nothing. The others go on without it, and with new witnesses as well.
-func TestWitnessThatHangsIsReplaced(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+func TestWitnessThatHangsIsReplaced(t *testing.T) { inMemory(t, testWitnessThatHangsIsReplaced) }
+
+func testWitnessThatHangsIsReplaced(t *testing.T) {
 	a := newAlliance(t, 4)
 	city, hangs := a.all[1], a.all[2]
 	first := city.declare(0, patience)

@@ -49,8 +49,12 @@ func (l *life) boot(nodes ...*member) {
 		m.launch()
 	}
 	for _, m := range nodes {
-		until(l.t, m.id+" runs", func() bool { _, code, _ := m.get(m, "/log/checkpoint"); return code == http.StatusOK })
+		l.awaitRunning(m)
 	}
+}
+
+func (l *life) awaitRunning(m *member) {
+	until(l.t, m.id+" runs", func() bool { _, code, _ := m.get(m, "/log/checkpoint"); return code == http.StatusOK })
 }
 
 func (l *life) restart() { l.boot(l.running()...) }
@@ -207,9 +211,13 @@ func (l *life) rekey(m *member) {
 	l.boot(m)
 }
 
+func (m *member) officerLabel() string {
+	return regexp.MustCompile(`officer (\S+), key`).FindStringSubmatch(m.standing())[1]
+}
+
 func (l *life) lostKey() {
 	m, label := l.pick(l.running()), fmt.Sprint("officer-", len(l.list))
-	old := regexp.MustCompile(`officer (\S+), key`).FindStringSubmatch(m.standing())[1]
+	old := m.officerLabel()
 	m.must(0, cityproof, "keygen", m.file(label+".key"), "--label", label, "--plain")
 	m.own(0, "member", "change", "--new", m.file(label+".key"), "--drop", old)
 	noError(l.t, os.Rename(m.file(label+".key"), m.file("officer.key")))
@@ -239,7 +247,7 @@ func (l *life) amend() {
 
 func (l *life) erasing(p *published) []string {
 	m := l.all[slices.IndexFunc(l.all, func(m *member) bool { return m.id == p.city })]
-	return append([]string{"erase", p.subject, "--ground", "court_order", "--authority", "The court", "--reason", "It had to go.", "--final"}, l.office(m)...)
+	return append([]string{"erase", p.subject, "--ground", "court_order", "--authority", "The court", "--reason", "It had to go.", "--final", "--dir", l.dir}, l.office(m)...)
 }
 
 // erase calls meanwhile once the notice is final, and lets the days pass for which mirrors keep the text.
@@ -251,9 +259,14 @@ func (l *life) erase(p *published, meanwhile ...func()) {
 	for _, f := range meanwhile {
 		f()
 	}
+	l.outlastCopies()
+}
+
+// outlastCopies lets the days pass for which mirrors keep an erased text.
+func (l *life) outlastCopies() {
 	for _, days := range []time.Duration{2, 15} {
 		l.pass(days * 24 * time.Hour)
-		time.Sleep(3 * time.Second) // Each mirror must poll at that time, and shows nothing of it.
+		time.Sleep(3 * l.poll) // Each mirror must poll at that time, and shows nothing of it.
 	}
 }
 

@@ -39,7 +39,6 @@ func TestShortLife(t *testing.T) {
 // A seed fixes the events and whom they befall, but not the timing of the processes.
 func TestLives(t *testing.T) {
 	testenv.Deep(t)
-	t.Chdir(t.TempDir()) // erase writes its receipts there.
 	run := func(seed uint64) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { live(t, seed, drawEvents(t, seed, events)...) })
 		t.Run(fmt.Sprint("pilot-", seed), func(t *testing.T) { livePilot(t, seed, drawEvents(t, seed, pilotEvents)...) })
@@ -76,6 +75,7 @@ type life struct {
 	*alliance
 	draw      *rand.Rand
 	ahead     time.Duration
+	poll      time.Duration // how often its nodes ask each other
 	firstRoot string
 	keeper    *member  // whose node has the registry
 	gone      []string // the ids of those whose nodes are off for good
@@ -94,9 +94,20 @@ type published struct {
 	amended             time.Time // when a second revision was final, or zero
 }
 
+// timers say how often nodes ask each other for news.
+type timers struct{ poll, gossip time.Duration }
+
+var (
+	defaultTimers = timers{10 * time.Second, 10 * time.Second}
+	shortTimers   = timers{time.Second, 2 * time.Second} // for real processes, whose waits take real time
+)
+
 // newLife founds an alliance of four, and gives its readers the first root.json.
-func newLife(t *testing.T, seed uint64) *life {
-	l := &life{alliance: onThisMachine(t, "peers:\n  allow_private: true\n  poll: 1s\n  gossip: 2s\n"), draw: rand.New(rand.NewPCG(seed, 2))}
+func newLife(t *testing.T, seed uint64) *life { return newTimedLife(t, seed, shortTimers) }
+
+func newTimedLife(t *testing.T, seed uint64, every timers) *life {
+	settings := fmt.Sprintf("%s  poll: %v\n  gossip: %v\n", unhurried, every.poll, every.gossip)
+	l := &life{alliance: onThisMachine(t, settings), poll: every.poll, draw: rand.New(rand.NewPCG(seed, 2))}
 	noError(t, app.SetClock(l.file("clock"), 0))
 	l.now = func() time.Time { return time.Now().Add(l.ahead) }
 	house := l.house
@@ -116,6 +127,13 @@ func newLife(t *testing.T, seed uint64) *life {
 
 func live(t *testing.T, seed uint64, names ...string) {
 	l := newLife(t, seed)
+	l.goThrough(events, names)
+	l.end()
+}
+
+// goThrough spreads some events over ten years, and has the readers judged after each.
+func (l *life) goThrough(events map[string]func(*life), names []string) {
+	t := l.t
 	first := l.publish(l.all[1])
 	l.pass(24 * time.Hour)
 	l.save(first, l.proofKinds()...)
@@ -137,14 +155,18 @@ func live(t *testing.T, seed uint64, names ...string) {
 		awaitGone(t, erasedWords(l.list), l.file("watched"))
 		t.Logf("that took %v", time.Since(begun).Round(time.Second))
 	}
-	l.end()
 }
 
 // as runs cityproof in this process, with a person's own home and the alliance's clock.
 func (a *alliance) as(person string, args ...string) (string, int) {
+	return a.asOn(a.visitor, person, args...)
+}
+
+// asOn is as on some machine in memory.
+func (a *alliance) asOn(h machine, person string, args ...string) (string, int) {
 	var out bytes.Buffer
 	command := &app.App{
-		In: strings.NewReader(""), Out: &out, Err: &out, Rand: crand.Reader, Now: a.now, Network: networkOf(a.visitor),
+		In: strings.NewReader(""), Out: &out, Err: &out, Rand: crand.Reader, Now: a.now, Network: networkOf(h),
 		Getenv: func(name string) string { return map[string]string{"HOME": a.file(person)}[name] },
 	}
 	defer command.Nodes.Close()
@@ -155,12 +177,12 @@ func (a *alliance) as(person string, args ...string) (string, int) {
 // eventually fails with the last complaint, unless there is none in time.
 func (l *life) eventually(complaint func() string) {
 	l.t.Helper()
-	for deadline := time.Now().Add(2 * patience); ; time.Sleep(300 * time.Millisecond) {
+	for begun := time.Now(); ; time.Sleep(300*time.Millisecond + time.Since(begun)/4) {
 		what := complaint()
 		if what == "" {
 			return
 		}
-		if time.Now().After(deadline) {
+		if time.Since(begun) > 2*patience {
 			l.t.Fatal(what)
 		}
 	}
@@ -266,11 +288,15 @@ func wordOf(n int) string { return traces.Word(n) }
 func (l *life) publish(m *member) *published {
 	l.t.Helper()
 	p := &published{city: m.id, word: wordOf(len(l.list)), from: l.now()}
-	file := l.send(m, p.word, "pledge: pledge\nnickname: "+p.word+"\ntext: The town reviews its "+p.word+".\ndue: "+l.now().AddDate(3, 0, 0).Format(time.DateOnly)+"\nconsequence: none\n")
+	file := l.send(m, p.word, l.pledgeText(p.word))
 	found, _, _ := l.verdicts("clerk", file, "--root", l.root)
 	p.subject, p.index, p.final = found[0].Subject, found[0].Index, l.now()
 	l.list = append(l.list, p)
 	return p
+}
+
+func (l *life) pledgeText(word string) string {
+	return "pledge: pledge\nnickname: " + word + "\ntext: The town reviews its " + word + ".\ndue: " + l.now().AddDate(3, 0, 0).Format(time.DateOnly) + "\nconsequence: none\n"
 }
 
 // send publishes a text, and returns its final receipt.

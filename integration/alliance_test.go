@@ -261,18 +261,23 @@ func (a *alliance) on(h machine, program string, args ...string) (string, int) {
 	if a.now != nil && program == cityproof {
 		return a.as("clerk", args...)
 	}
-	cmd := a.command(program, args...)
+	return runOn(a.t, h, a.command(program, args...))
+}
+
+// runOn runs a command on a machine, and returns what it printed and its exit code. It kills one that does not end.
+func runOn(t testing.TB, h machine, cmd *exec.Cmd) (string, int) {
+	t.Helper()
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &out
 	started, err := h.spawn(cmd)
 	if err != nil {
-		a.t.Fatal(err)
+		t.Fatal(err)
 	}
-	late := time.AfterFunc(3*patience, func() { _ = started.signal(os.Kill) })
+	late := time.AfterFunc(3*patience, func() { _ = started.signal(os.Kill) }) // An archive draws a thousand pages, while other tests share the cores.
 	defer late.Stop()
 	code, err := started.wait()
 	if err != nil {
-		a.t.Fatalf("running %s %q: %v", filepath.Base(program), args, err)
+		t.Fatalf("running %s %q: %v", filepath.Base(cmd.Path), cmd.Args[1:], err)
 	}
 	return out.String(), code
 }

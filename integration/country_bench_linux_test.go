@@ -21,7 +21,7 @@ type country struct {
 	towns int
 }
 
-func (c *country) used() time.Duration { return processorTime(c.t, c.process.Process.Pid) }
+func (c *country) used() time.Duration { return processorTime(c.t, c.process().Pid) }
 
 // settle waits until the pilot uses less than a fifth of a core, also on a busy machine.
 func (c *country) settle() {
@@ -33,7 +33,7 @@ func (c *country) settle() {
 
 // wanted returns how long the pilot's threads have run or waited for a core.
 func (c *country) wanted() (sum time.Duration) {
-	threads, err := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/schedstat", c.process.Process.Pid))
+	threads, err := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/schedstat", c.process().Pid))
 	noError(c.t, err)
 	for _, file := range threads {
 		var ran, waited time.Duration
@@ -139,7 +139,7 @@ func (c *country) quickPages(pattern string) (seconds float64) {
 
 // peakMiB returns the most memory that the pilot has had.
 func (c *country) peakMiB() (mib float64) {
-	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", c.process.Process.Pid))
+	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", c.process().Pid))
 	noError(c.t, err)
 	_, rest, _ := strings.Cut(string(status), "VmHWM:")
 	_, err = fmt.Sscan(rest, &mib)

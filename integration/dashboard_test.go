@@ -27,7 +27,7 @@ func pilotsMetrics(t *testing.T) string {
 	p.stop()
 	noError(t, config.Edit(p.config, map[string]any{"debug.listen": addr}))
 	p.start()
-	all, _ := (&pilotServer{t: t, direct: "http://" + addr}).get("/metrics")
+	all, _ := (&pilotServer{t: t, machine: newMachine(t), direct: "http://" + addr}).get("/metrics")
 	return strings.Join(regexp.MustCompile(`# HELP \S+ Only in a pilot:(.*\n){3}`).FindAllString(all, -1), "")
 }
 

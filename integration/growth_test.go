@@ -52,7 +52,8 @@ type growth struct {
 	crossing string
 }
 
-func (p *pilotServer) newKey(file, role string) string {
+func (p *pilotServer) newKey(name, role string) string {
+	file := p.file(name)
 	p.must(0, cityproof, "keygen", file, "--role", role, "--plain")
 	return strings.TrimSpace(p.must(0, cityproof, "keygen", file, "--public"))
 }
@@ -84,12 +85,12 @@ func (f *follower) awaitRegistry() {
 
 func (g *growth) draft(want int, flags ...string) string {
 	g.t.Helper()
-	return g.must(want, cityproofNode, slices.Concat([]string{"grow", "--dir", g.dir, "--yes"}, g.requests, g.plan, flags)...)
+	return g.must(want, cityproofNode, slices.Concat([]string{"grow", "--dir", g.dir, "--out", g.crossing, "--yes"}, g.requests, g.plan, flags)...)
 }
 
 func (f *follower) vouch(want int, file string) string {
 	f.t.Helper()
-	return unwrap(f.must(want, cityproofNode, "vouch", file, "--dir", f.dir, "--key", "root.key", "--yes"))
+	return unwrap(f.must(want, cityproofNode, "vouch", file, "--dir", f.dir, "--key", f.file("root.key"), "--yes"))
 }
 
 // complete takes a drafted crossing to its end.
@@ -115,7 +116,7 @@ func (g *growth) restartAsHost() {
 func (g *growth) admit(requests ...string) {
 	g.t.Helper()
 	for _, key := range []string{"admits-1.key", "admits-2.key"} {
-		g.must(0, cityproof, append([]string{"alliance", "admit", "--root", g.crossing, "--yes", "--key", key}, requests...)...)
+		g.must(0, cityproof, append([]string{"alliance", "admit", "--root", g.crossing, "--yes", "--key", g.file(key)}, requests...)...)
 	}
 }
 
@@ -124,7 +125,7 @@ func (g *growth) awaitTrue() {
 	g.t.Helper()
 	v, err := folder.ReadRoot(g.crossing)
 	noError(g.t, err)
-	nodes := new(remote.Nodes)
+	nodes := &remote.Nodes{Network: networkOf(g.machine)}
 	defer nodes.Close()
 	var report *audit.AllianceReport
 	for begun := time.Now(); time.Since(begun) < 5*patience; time.Sleep(2 * time.Second) {
@@ -163,7 +164,7 @@ func (g *growth) holders() (keys []string) {
 // prepareRecovery goes on from a folder that holds only the keys and settings.
 func (g *growth) prepareRecovery() {
 	g.t.Helper()
-	if out := g.must(1, cityproofNode, g.restoring("saved")...); !strings.Contains(out, "recover-host") {
+	if out := g.must(1, cityproofNode, g.restoring(g.file("saved"))...); !strings.Contains(out, "recover-host") {
 		g.t.Fatalf("a restore with a loss says:\n%s", out)
 	}
 	g.must(0, cityproofNode, "recover-host", "--dir", g.dir)
@@ -175,7 +176,7 @@ func (g *growth) signRecovery() string {
 	batch := filepath.Join(g.dir, "recovery.json")
 	for _, f := range g.partners {
 		f.must(0, cityproof, "use", f.url, "--yes")
-		f.must(0, cityproof, "alliance", "sign", batch, "--key", "root.key", "--yes")
+		f.must(0, cityproof, "alliance", "sign", batch, "--key", f.file("root.key"), "--yes")
 	}
 	return batch
 }

@@ -39,7 +39,7 @@ func childrenOf(pid int) (children []int) {
 
 // withGate returns the processes of a pilot that serves its desks.
 func (c *country) withGate() []int {
-	pid := c.process.Process.Pid
+	pid := c.process().Pid
 	pids := append(childrenOf(pid), pid)
 	if len(pids) != 2 {
 		c.t.Fatalf("the pilot and its gate are the processes %v", pids)

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"errors"
 	"flag"
 	"fmt"
 	"net/http"
@@ -114,15 +113,7 @@ func (p *place) command(ctx context.Context, program string, args ...string) *ex
 // run runs a program. It returns what was printed and the exit code.
 func (p *place) run(program string, args ...string) (string, int) {
 	p.t.Helper()
-	ctx, cancel := context.WithTimeout(p.t.Context(), 3*patience) // An archive draws a thousand pages, while other tests share the cores.
-	defer cancel()
-	cmd := p.command(ctx, program, args...)
-	out, err := cmd.CombinedOutput()
-	var exit *exec.ExitError
-	if err != nil && !errors.As(err, &exit) {
-		p.t.Fatalf("running %s %q: %v", filepath.Base(program), args, err)
-	}
-	return string(out), cmd.ProcessState.ExitCode()
+	return runOn(p.t, newMachine(p.t), p.command(p.t.Context(), program, args...))
 }
 
 // refused runs the node with arguments that must fail, and wants each of the words in what it says.
@@ -149,7 +140,10 @@ func (p *place) publish(n *process, files ...string) string {
 type process struct {
 	t          *testing.T
 	cmd        *exec.Cmd
+	machine    machine
+	run        running
 	log        bytes.Buffer // standard error; read after done
+	code       int          // read after done
 	done       chan struct{}
 	http, grpc string
 }
@@ -164,15 +158,18 @@ func (p *place) start(ready bool) *process {
 	if err := os.RemoveAll(addresses); err != nil {
 		p.t.Fatal(err)
 	}
-	n := &process{t: p.t, done: make(chan struct{})}
+	n := &process{t: p.t, machine: newMachine(p.t), done: make(chan struct{})}
 	n.cmd = exec.Command(cityproofNode, "run", "--config", p.config, "--addresses", addresses)
 	n.cmd.Stderr = &n.log
-	if err := n.cmd.Start(); err != nil {
+	var err error
+	if n.run, err = n.machine.spawn(n.cmd); err != nil {
 		p.t.Fatal(err)
 	}
 	go func() {
-		_ = n.cmd.Wait() // its state says how it ended
-		close(n.done)
+		defer close(n.done)
+		if n.code, err = n.run.wait(); err != nil {
+			p.t.Errorf("waiting for the node: %v", err)
+		}
 	}()
 	p.t.Cleanup(n.kill)
 	path := "/healthz"
@@ -193,7 +190,7 @@ func (n *process) await(addresses, path string) {
 	for {
 		select {
 		case <-n.done:
-			n.t.Fatalf("the node ended before it answered: %v\n%s", n.cmd.ProcessState, &n.log)
+			n.t.Fatalf("the node ended before it answered, with exit code %d\n%s", n.code, &n.log)
 		case <-ctx.Done():
 			n.t.Fatalf("the node does not answer at %s%s", n.http, path)
 		case <-tick.C:
@@ -210,7 +207,7 @@ func (n *process) await(addresses, path string) {
 		if err != nil {
 			n.t.Fatal(err)
 		}
-		if resp, err := http.DefaultClient.Do(req); err == nil {
+		if resp, err := clientOn(n.machine).Do(req); err == nil {
 			_ = resp.Body.Close()
 			if resp.StatusCode == http.StatusOK {
 				return
@@ -222,7 +219,7 @@ func (n *process) await(addresses, path string) {
 // stop ends the node in an orderly way, which must be a success.
 func (n *process) stop() {
 	n.t.Helper()
-	if err := n.cmd.Process.Signal(syscall.SIGTERM); err != nil {
+	if err := n.run.signal(syscall.SIGTERM); err != nil {
 		n.t.Fatal(err)
 	}
 	select {
@@ -230,13 +227,13 @@ func (n *process) stop() {
 	case <-time.After(patience):
 		n.t.Fatal("the node does not stop")
 	}
-	if code := n.cmd.ProcessState.ExitCode(); code != 0 {
-		n.t.Fatalf("the node stopped with exit code %d\n%s", code, &n.log)
+	if n.code != 0 {
+		n.t.Fatalf("the node stopped with exit code %d\n%s", n.code, &n.log)
 	}
 }
 
 // kill ends the node as a power cut does.
 func (n *process) kill() {
-	_ = n.cmd.Process.Kill() // it may have ended
+	_ = n.run.signal(os.Kill) // it may have ended
 	<-n.done
 }

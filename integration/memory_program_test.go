@@ -22,6 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/operate"
+	"github.com/cityproof/cityproof/internal/register/longlock"
 	"github.com/cityproof/cityproof/internal/testkit/memnet"
 )
 
@@ -35,8 +36,10 @@ type routine struct {
 	hangups chan os.Signal
 	resume  func() // ends a SIGSTOP, or is nil
 
-	done   chan struct{}
-	code   int
+	done chan struct{}
+	code int
+
+	dying  longlock.Mutex // is held throughout a kill, and guards the following
 	killed bool
 	err    error // of a kill
 }
@@ -46,15 +49,15 @@ func (s *simulated) spawn(cmd *exec.Cmd) (running, error) {
 	r := &routine{machine: s, host: s.rest, hangups: make(chan os.Signal, 1), done: make(chan struct{})}
 	args := cmd.Args[1:]
 	var main func(context.Context, *app.App) int
-	switch cmd.Path {
+	switch cmd.Args[0] {
 	case cityproof:
 		main = func(ctx context.Context, a *app.App) int { return cli.Main(ctx, a, args) }
 	case cityproofNode:
 		main = func(ctx context.Context, a *app.App) int { return operate.Main(ctx, a, args) }
-		if i := slices.Index(args, "--config"); i > 0 && args[0] == "run" {
-			r.host, r.folder = s.node, filepath.Dir(args[i+1])
+		if r.folder = nodeFolder(args); r.folder != "" {
+			r.host = s.node
 		}
-	case cityproofVerify: // It needs no network.
+	case cityproofVerify, "bash", "cp": // They need no network, and the clock stands until they end.
 		return here{}.spawn(cmd)
 	default:
 		return nil, fmt.Errorf("%s can't run in memory", cmd.Path)
@@ -65,7 +68,7 @@ func (s *simulated) spawn(cmd *exec.Cmd) (running, error) {
 	}
 	a := &app.App{
 		In: strings.NewReader(""), Out: r.output.to(r.output.out), Err: r.output.to(r.output.err),
-		Now: time.Now, Rand: rand.Reader, Getenv: lookUpIn(cmd.Env), Network: r.host,
+		Now: time.Now, Rand: rand.Reader, Getenv: lookUpIn(cmd.Environ()), Network: r.host,
 		BecomeServer: func() (<-chan os.Signal, func()) { return r.hangups, func() {} },
 	}
 	if cmd.Stdin != nil {
@@ -80,6 +83,17 @@ func (s *simulated) spawn(cmd *exec.Cmd) (running, error) {
 		r.code = main(ctx, a)
 	}()
 	return r, nil
+}
+
+// nodeFolder returns the folder of the node that these arguments of cityproof-node run, or "" if they run none.
+func nodeFolder(args []string) string {
+	if i := slices.Index(args, "--config"); i > 0 && args[0] == "run" {
+		return filepath.Dir(args[i+1])
+	}
+	if i := slices.Index(args, "--dir"); i > 0 && (args[0] == "pilot" || args[0] == "follow") {
+		return args[i+1]
+	}
+	return ""
 }
 
 // lookUpIn is os.Getenv for an environment in which the last value of a name counts.
@@ -118,6 +132,8 @@ func (r *routine) signal(s os.Signal) error {
 // only end in order, so all that it says and writes from then on is thrown away. A kill in the middle
 // of a write needs a process.
 func (r *routine) kill() {
+	r.dying.Lock()
+	defer r.dying.Unlock()
 	r.killed = true
 	if r.resume != nil {
 		defer r.resume()
@@ -142,6 +158,8 @@ func (r *routine) kill() {
 
 func (r *routine) wait() (int, error) {
 	<-r.done
+	r.dying.Lock()
+	defer r.dying.Unlock()
 	if r.killed {
 		return -1, r.err
 	}
@@ -208,6 +226,9 @@ func openOutput(cmd *exec.Cmd) (o *output, err error) {
 	if file, ok := cmd.Stderr.(*os.File); ok {
 		o.log, err = os.OpenFile(file.Name(), os.O_WRONLY|os.O_APPEND, 0)
 		o.err = o.log
+		if cmd.Stdout == cmd.Stderr {
+			o.out = o.log
+		}
 	}
 	return o, err
 }

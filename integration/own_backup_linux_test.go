@@ -49,7 +49,7 @@ func TestPilotComesBackFromItsFolderAndItsSheet(t *testing.T) {
 	p.strew("saved")
 	p.stop()
 	p.must(0, cityproofNode, "restore", "saved", "--dir", "after-a-stop", "--sheet", sheet, "--json")
-	stopped := &pilotServer{t: t, program: cityproofNode, home: t.TempDir(), url: p.url, direct: p.url, dir: filepath.Join(p.home, "after-a-stop")}
+	stopped := &pilotServer{t: t, machine: p.machine, program: cityproofNode, home: t.TempDir(), url: p.url, direct: p.url, dir: filepath.Join(p.home, "after-a-stop")}
 	t.Cleanup(stopped.kill)
 	noError(t, config.Edit(pilot.ConfigFile(stopped.dir), map[string]any{"backup": nil})) // It must not take the backup over.
 	stopped.start()

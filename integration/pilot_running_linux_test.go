@@ -177,7 +177,7 @@ func TestPilotRefusesBeforeItWrites(t *testing.T) {
 func BenchmarkIdlePilot(b *testing.B) {
 	p := newPilot(b)
 	p.start()
-	process := &member{a: &alliance{t: b}, run: subprocess{p.process}}
+	process := &member{a: &alliance{t: b}, run: p.node}
 	rest := testenv.Size(100*time.Millisecond, time.Minute)
 	var cities []pilotCity
 	var memory []float64

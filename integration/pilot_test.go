@@ -25,14 +25,15 @@ type pilotServer struct {
 	flags, env        []string // of the pilot, and of other commands
 	program           string   // that runs the pilot
 	bin               string   // if set, the folder from which must takes both programs
-	process           *exec.Cmd
+	machine           machine
+	node              running // nil: it does not run
 
 	freeAddress func() string // for a follower, or for gRPC
 }
 
 func newPilot(t testing.TB) *pilotServer {
 	t.Helper()
-	p := &pilotServer{t: t, program: cityproofNode, home: t.TempDir(), url: "http://" + freePorts(t, 1)[0], flags: []string{"--plain"}}
+	p := &pilotServer{t: t, machine: newMachine(t), program: cityproofNode, home: t.TempDir(), url: "http://" + freePorts(t, 1)[0], flags: []string{"--plain"}}
 	p.dir, p.direct = filepath.Join(p.home, "pilot"), p.url
 	p.freeAddress = func() string { return freePorts(t, 1)[0] }
 	p.config, p.root = pilot.ConfigFile(p.dir), pilot.RootFile(p.dir)
@@ -45,7 +46,13 @@ func newPilot(t testing.TB) *pilotServer {
 	return p
 }
 
-// launch starts the process, and does not wait for it.
+// file is the full path of a name in the home folder. A command in memory has no working folder.
+func (p *pilotServer) file(name string) string { return filepath.Join(p.home, name) }
+
+// process is the node's, in a test that does not run in memory.
+func (p *pilotServer) process() *os.Process { return p.node.(subprocess).Process }
+
+// launch starts the node, and does not wait for it.
 func (p *pilotServer) launch() {
 	p.t.Helper()
 	p.launchAs(append([]string{"pilot", "--name", "Harbour towns", "--url", p.url, "--dir", p.dir}, p.flags...))
@@ -55,9 +62,11 @@ func (p *pilotServer) launchAs(args []string) {
 	p.t.Helper()
 	out, err := os.Create(filepath.Join(p.home, "pilot.out"))
 	noError(p.t, err)
-	p.process = exec.Command(p.program, args...)
-	p.process.Stdout, p.process.Stderr = out, out
-	noError(p.t, p.process.Start())
+	cmd := exec.Command(p.program, args...)
+	cmd.Stdout, cmd.Stderr = out, out
+	started, err := p.machine.spawn(cmd)
+	noError(p.t, err)
+	p.node = started
 	noError(p.t, out.Close())
 }
 
@@ -79,9 +88,11 @@ func (p *pilotServer) await(path, text string) {
 
 // get returns the status 0 if there is no answer.
 func (p *pilotServer) get(path string) (body string, status int) {
-	req, err := http.NewRequestWithContext(p.t.Context(), http.MethodGet, p.direct+path, nil)
+	ctx, cancel := context.WithTimeout(p.t.Context(), patience)
+	defer cancel()
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, p.direct+path, nil)
 	noError(p.t, err)
-	resp, err := (&http.Client{Timeout: patience}).Do(req)
+	resp, err := clientOn(p.machine).Do(req)
 	if err != nil {
 		return "", 0
 	}
@@ -97,35 +108,39 @@ func (p *pilotServer) output() string {
 
 func (p *pilotServer) stop() {
 	p.t.Helper()
-	noError(p.t, p.process.Process.Signal(syscall.SIGTERM))
-	noError(p.t, p.process.Wait())
-	p.process = nil
+	noError(p.t, p.node.signal(syscall.SIGTERM))
+	code, err := p.node.wait()
+	p.node = nil
+	if err != nil || code != 0 {
+		p.t.Fatalf("the node stops with exit code %d, %v", code, err)
+	}
 }
 
 func (p *pilotServer) kill() {
-	if p.process != nil {
-		_ = p.process.Process.Kill()
-		_ = p.process.Wait()
-		p.process = nil
+	if p.node == nil {
+		return
 	}
+	_ = p.node.signal(os.Kill) // It may have ended.
+	if _, err := p.node.wait(); err != nil {
+		p.t.Errorf("killing the node: %v", err)
+	}
+	p.node = nil
 }
 
 // must runs a program and wants its exit code. It returns what was printed.
 func (p *pilotServer) must(want int, program string, args ...string) string {
 	p.t.Helper()
-	ctx, cancel := context.WithTimeout(p.t.Context(), 3*patience) // An archive takes about 8 s of processor time.
-	defer cancel()
 	if p.bin != "" && filepath.IsAbs(program) {
 		program = filepath.Join(p.bin, filepath.Base(program))
 	}
-	cmd := exec.CommandContext(ctx, program, args...)
+	cmd := exec.CommandContext(p.t.Context(), program, args...)
 	cmd.Dir = p.home
 	cmd.Env = append(append(os.Environ(), "HOME="+p.home, "XDG_CONFIG_HOME="+filepath.Join(p.home, "settings")), p.env...)
-	out, err := cmd.CombinedOutput()
-	if cmd.ProcessState.ExitCode() != want {
-		p.t.Fatalf("%s %q: %v, want exit code %d\n%s", filepath.Base(program), args, err, want, out)
+	out, code := runOn(p.t, p.machine, cmd)
+	if code != want {
+		p.t.Fatalf("%s %q: exit code %d, want %d\n%s", filepath.Base(program), args, code, want, out)
 	}
-	return string(out)
+	return out
 }
 
 // pilotCity is a member of a pilot, with its officer's key and workspace.
@@ -143,9 +158,10 @@ func (p *pilotServer) addCity(id string) pilotCity {
 	noError(p.t, os.Rename(draft, filepath.Join(p.dir, "cities", id)))
 	p.await("/"+id+"/log/checkpoint", "")
 	_, host, _ := strings.Cut(p.url, "://")
+	request := p.file(id + ".join.json")
 	p.must(0, cityproof, "join-request", "--config", p.config, "--city", id, "--alliance", host+"/registry/log", "--name", "Town "+id,
-		"--plain", "--key", c.key, "--key", filepath.Join(c.dir, "recovery.key"))
-	p.must(0, cityproof, "alliance", "admit", id+".join.json", "--root", p.root, "--yes",
+		"--plain", "--key", c.key, "--key", filepath.Join(c.dir, "recovery.key"), "--out", request)
+	p.must(0, cityproof, "alliance", "admit", request, "--root", p.root, "--yes",
 		"--key", pilot.KeyFile(p.dir, "secretariat-1"), "--key", pilot.KeyFile(p.dir, "secretariat-2"))
 	p.await("/"+id+"/log/final", "")
 	return c

@@ -226,10 +226,10 @@ func letCertificateExpire(t *testing.T) {
 	renew(time.Now().AddDate(0, 1, 0))
 	p := startLoneNode(t, map[string]any{"tls.certificate": file, "tls.key": file})
 	renew(time.Now().Add(-time.Minute))
-	noError(t, p.process.Process.Signal(syscall.SIGHUP))
+	noError(t, p.process().Signal(syscall.SIGHUP))
 	p.awaitFault(condition.Certificates, condition.Certificate, "expired", "Put a new one into "+file, "SIGHUP")
 	renew(time.Now().AddDate(0, 1, 0))
-	noError(t, p.process.Process.Signal(syscall.SIGHUP))
+	noError(t, p.process().Signal(syscall.SIGHUP))
 	p.awaitAllWell(condition.Certificates)
 }
 

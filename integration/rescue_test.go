@@ -20,7 +20,7 @@ import (
 func (p *pilotServer) backUp() {
 	p.t.Helper()
 	p.must(0, "bash", "-c", "cd pilot && tar cf ../keys.tar secretariat node/registry/keys {node,cities/*}/{keys,*.yaml,*.json}")
-	p.must(0, cityproofNode, "backup", "saved", "--config", p.config)
+	p.must(0, cityproofNode, "backup", p.file("saved"), "--config", p.config)
 }
 
 // loseDisk leaves only the safe copy of the keys in the pilot's folder.

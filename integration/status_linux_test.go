@@ -110,7 +110,7 @@ func TestMailServerThatIsDownIsACondition(t *testing.T) {
 
 // limitFiles lets no file of the process grow beyond a size, as on a full disk.
 func (p *pilotServer) limitFiles(size uint64) {
-	noError(p.t, unix.Prlimit(p.process.Process.Pid, unix.RLIMIT_FSIZE, &unix.Rlimit{Cur: size, Max: unix.RLIM_INFINITY}, nil))
+	noError(p.t, unix.Prlimit(p.process().Pid, unix.RLIMIT_FSIZE, &unix.Rlimit{Cur: size, Max: unix.RLIM_INFINITY}, nil))
 }
 
 func (p *pilotServer) awaitReadiness(want int) {

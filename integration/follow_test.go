@@ -10,13 +10,12 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-func TestFollowerBringsALostPilotBack(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+func TestFollowerBringsALostPilotBack(t *testing.T) { inMemory(t, testFollowerBringsALostPilotBack) }
+
+func testFollowerBringsALostPilotBack(t *testing.T) {
 	p := newPilot(t)
 	p.start()
 	town := p.addCity("nl-dorp")
@@ -25,7 +24,7 @@ func TestFollowerBringsALostPilotBack(t *testing.T) {
 	p.publish(0, town, "plums")
 	p.publish(0, town, "pears")
 	p.must(0, cityproof, "erase", "not/2", "--revision", "1", "--ground", "personal_data", "--authority", "The town", "--reason", "It names a person.",
-		"--workspace", filepath.Join(town.dir, "cityproof.yaml"), "--root", p.root, "--key", town.key, "--final", "--yes")
+		"--workspace", filepath.Join(town.dir, "cityproof.yaml"), "--dir", p.home, "--root", p.root, "--key", town.key, "--final", "--yes")
 	f.await("/en/records/nl-dorp/not/1", "plums")
 	f.awaitLastFinal(p, town)
 	f.await("/en/records/nl-dorp/not/3", "")
@@ -53,8 +52,10 @@ func (f *follower) awaitLastFinal(p *pilotServer, town pilotCity) checkpoint.Che
 }
 
 func TestFollowerKeepsWhatALossDropsAndDoesNotServeIt(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	inMemory(t, testFollowerKeepsWhatALossDropsAndDoesNotServeIt)
+}
+
+func testFollowerKeepsWhatALossDropsAndDoesNotServeIt(t *testing.T) {
 	p := newPilot(t)
 	p.start()
 	town := p.addCity("nl-dorp")
@@ -68,7 +69,7 @@ func TestFollowerKeepsWhatALossDropsAndDoesNotServeIt(t *testing.T) {
 	entries := fmt.Sprintf("%s/tile/entries/000.p/%d", client.MirrorURL("", head.Origin), head.Size)
 	f.await(entries, "")
 	p.loseDisk()
-	p.must(0, cityproofNode, p.restoring("saved")...)
+	p.must(0, cityproofNode, p.restoring(p.file("saved"))...)
 	p.start()
 	p.await("/nl-dorp/log/final", "")
 	p.publish(0, town, "pears")
@@ -91,8 +92,10 @@ func TestFollowerKeepsWhatALossDropsAndDoesNotServeIt(t *testing.T) {
 }
 
 func TestFollowerRaisesTheAlarmAtASecondHistory(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	inMemory(t, testFollowerRaisesTheAlarmAtASecondHistory)
+}
+
+func testFollowerRaisesTheAlarmAtASecondHistory(t *testing.T) {
 	p := newPilot(t)
 	p.start()
 	town := p.addCity("nl-dorp")

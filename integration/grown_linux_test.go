@@ -104,14 +104,16 @@ func TestFortyTownsCrossWithTheirPast(t *testing.T) {
 
 // The pilot's operator keeps a copy of its keys, and later shows one reader a pilot that has had a loss.
 func TestReaderOfARivalLossStillConfirmsTheCrossing(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	inMemory(t, testReaderOfARivalLossStillConfirmsTheCrossing)
+}
+
+func testReaderOfARivalLossStillConfirmsTheCrossing(t *testing.T) {
 	p, rival, reader := newPilot(t), newPilot(t), laptop(t)
 	p.start()
 	town := p.addCity("nl-dorp")
 	p.backUp()
 	p.publish(0, town, "plums")
-	watch := []string{"watch", "--once", "--state", "state"}
+	watch := []string{"watch", "--once", "--state", filepath.Join(reader.dir, "state")}
 	reader.must(0, cityproof, "use", p.url, "--yes")
 	reader.must(0, cityproof, "audit")
 	g := p.findPartners()
@@ -169,8 +171,10 @@ func TestNoReleaseCallsAGrownAllianceFalse(t *testing.T) {
 }
 
 func TestHostedTownMovesToANodeOfItsOwn(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	inMemory(t, testHostedTownMovesToANodeOfItsOwn)
+}
+
+func testHostedTownMovesToANodeOfItsOwn(t *testing.T) {
 	p, own := newPilot(t), newPilot(t)
 	p.start()
 	town := p.addCity("nl-dorp")
@@ -180,13 +184,13 @@ func TestHostedTownMovesToANodeOfItsOwn(t *testing.T) {
 	g.complete()
 
 	grpc, settings := freePorts(t, 1)[0], filepath.Join(own.home, "node", "node.yaml")
-	own.must(0, cityproofNode, "init", "--dir", "node", "--city", town.id, "--url", own.url, "--alliance")
+	own.must(0, cityproofNode, "init", "--dir", own.file("node"), "--city", town.id, "--url", own.url, "--alliance")
 	own.must(0, "cp", g.crossing, "node/root.json")
 	noError(t, config.Edit(settings, map[string]any{"grpc.listen": grpc, "peers.allow_private": true}))
-	own.must(0, cityproof, "member", "change", "--config", settings, "--root", g.crossing, "--out", "move.json",
+	own.must(0, cityproof, "member", "change", "--config", settings, "--root", g.crossing, "--out", own.file("move.json"),
 		"--set", "address="+own.url, "--set", "grpc="+grpc, "--set", "operator="+town.id)
 	for _, key := range g.holders() {
-		own.must(0, cityproof, "alliance", "move", "move.json", "--root", g.crossing, "--key", key, "--yes")
+		own.must(0, cityproof, "alliance", "move", own.file("move.json"), "--root", g.crossing, "--key", key, "--yes")
 	}
 	own.launchAs([]string{"run", "--config", settings})
 	own.await("/log/final", "")

@@ -12,8 +12,10 @@ import (
 )
 
 func TestPilotsCityJoinsAnAllianceWithItsWholeLog(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	inMemory(t, testPilotsCityJoinsAnAllianceWithItsWholeLog)
+}
+
+func testPilotsCityJoinsAnAllianceWithItsWholeLog(t *testing.T) {
 	const notice = "nobody independent"
 	has := func(out string, texts ...string) {
 		t.Helper()
@@ -48,7 +50,7 @@ func TestPilotsCityJoinsAnAllianceWithItsWholeLog(t *testing.T) {
 		t.Errorf("before its node runs, the city's address answers %d", status)
 	}
 
-	m := &member{machine: here{}, a: a, id: c.id, dir: c.dir, url: c.url, client: http.DefaultClient}
+	m := &member{machine: newMachine(t), a: a, id: c.id, dir: c.dir, url: c.url, client: clientOn(a.visitor)}
 	noError(t, os.Symlink(filepath.Join(p.dir, "cities", c.id), m.file("node")))
 	t.Cleanup(m.end)
 	m.start()

@@ -212,8 +212,10 @@ func TestPartnerMayStopOnceARecoveredHostHasBegunAllLogs(t *testing.T) {
 }
 
 func TestHostComesBackThatStartsAfterItsRecoveryWasSubmitted(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	inMemory(t, testHostComesBackThatStartsAfterItsRecoveryWasSubmitted)
+}
+
+func testHostComesBackThatStartsAfterItsRecoveryWasSubmitted(t *testing.T) {
 	p := newPilot(t)
 	p.start()
 	town := p.addCity("nl-dorp")

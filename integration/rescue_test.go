@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
-	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -13,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -51,8 +51,10 @@ func sumsIn(t *testing.T, dir string) map[string][sha256.Size]byte {
 }
 
 func TestHarmedBackupIsRefusedOrGivesAllBack(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	inMemory(t, testHarmedBackupIsRefusedOrGivesAllBack)
+}
+
+func testHarmedBackupIsRefusedOrGivesAllBack(t *testing.T) {
 	p, other := newPilot(t), newPilot(t)
 	other.start()
 	other.must(0, cityproofNode, "backup", filepath.Join(p.home, "foreign"), "--config", other.config)
@@ -60,12 +62,12 @@ func TestHarmedBackupIsRefusedOrGivesAllBack(t *testing.T) {
 	p.start()
 	p.publish(0, p.addCity("nl-dorp"), "bridges")
 	p.backUp()
-	p.wantIn(p.must(1, cityproofNode, "backup", "foreign", "--config", p.config), "another pilot")
+	p.wantIn(p.must(1, cityproofNode, "backup", p.file("foreign"), "--config", p.config), "another pilot")
 	p.stop()
-	p.wantIn(p.must(1, cityproofNode, p.restoring("saved")...), "is not empty")
+	p.wantIn(p.must(1, cityproofNode, p.restoring(p.file("saved"))...), "is not empty")
 	p.loseDisk()
 	before, refused := sumsIn(t, p.dir), 0
-	p.wantIn(p.must(1, cityproofNode, p.restoring("foreign")...), "another pilot")
+	p.wantIn(p.must(1, cityproofNode, p.restoring(p.file("foreign"))...), "another pilot")
 
 	for name := range sumsIn(t, filepath.Join(p.home, "saved")) {
 		file := filepath.Join(p.home, "saved", name)
@@ -75,7 +77,7 @@ func TestHarmedBackupIsRefusedOrGivesAllBack(t *testing.T) {
 			if noError(t, os.WriteFile(file, content, 0o600)); content == nil {
 				noError(t, os.Remove(file))
 			}
-			switch out, code := (&place{t: t, dir: p.home}).run(cityproofNode, p.restoring("saved")...); {
+			switch out, code := (&place{t: t, dir: p.home}).run(cityproofNode, p.restoring(p.file("saved"))...); {
 			case code == 0: // The store can do without some of its bytes.
 				p.start()
 				p.await("/en/records/nl-dorp/not/1", "bridges")
@@ -96,14 +98,16 @@ func TestHarmedBackupIsRefusedOrGivesAllBack(t *testing.T) {
 
 // Release c16897a9 told operators to write archives.
 func TestRestoreFromAnArchiveKeepsFormerMembersAndRetiredKeys(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	inMemory(t, testRestoreFromAnArchiveKeepsFormerMembersAndRetiredKeys)
+}
+
+func testRestoreFromAnArchiveKeepsFormerMembersAndRetiredKeys(t *testing.T) {
 	p := newPilot(t)
 	p.start()
 	c, former := p.addCity("nl-dorp"), p.addCity("nl-veen")
 	p.publish(0, c, "bridges")
 	p.publish(0, former, "dikes")
-	p.must(0, cityproof, "alliance", "remove", former.id, "--root", p.root, "--yes", "--key", "pilot/secretariat/keys/root-1.key", "--key", "pilot/secretariat/keys/root-2.key")
+	p.must(0, cityproof, "alliance", "remove", former.id, "--root", p.root, "--yes", "--key", pilot.KeyFile(p.dir, "root-1"), "--key", pilot.KeyFile(p.dir, "root-2"))
 	next := c
 	next.key = filepath.Join(c.dir, "next.key")
 	p.must(0, cityproof, "keygen", next.key, "--plain", "--label", "next")
@@ -113,26 +117,26 @@ func TestRestoreFromAnArchiveKeepsFormerMembersAndRetiredKeys(t *testing.T) {
 	change("member", "change", "--new", next.key)
 	p.publish(0, next, "ferries")
 	p.backUp()
-	p.must(0, cityproof, "archive", "copy", "--root", p.root, "--lang", "en")
+	p.must(0, cityproof, "archive", p.file("copy"), "--root", p.root, "--lang", "en")
 	change("key", "retire", "next")
 	p.publish(0, c, "locks")
-	p.must(0, cityproof, "complaint", "send", "nl-dorp/not/1", "--text", "No sign.", "--out", "my.ticket", "--root", p.root)
+	p.must(0, cityproof, "complaint", "send", "nl-dorp/not/1", "--text", "No sign.", "--out", p.file("my.ticket"), "--root", p.root)
 
 	p.loseDisk()
-	p.wantIn(p.must(0, cityproofNode, p.restoring("copy", "--erasures-from", c.dir)...), "Keys retired again: 1")
+	p.wantIn(p.must(0, cityproofNode, p.restoring(p.file("copy"), "--erasures-from", c.dir)...), "Keys retired again: 1")
 	p.start()
 	p.await("/en/records/nl-veen/not/1", "dikes")
 	p.await("/en/records/nl-dorp/not/2", "ferries")
-	p.wantIn(unwrap(p.must(3, cityproof, "complaint", "check", "my.ticket", "--root", p.root)), "send your complaint again")
+	p.wantIn(unwrap(p.must(3, cityproof, "complaint", "check", p.file("my.ticket"), "--root", p.root)), "send your complaint again")
 	p.publish(1, next, "mills")
 	p.publish(0, c, "quays")
 	p.must(0, cityproof, "audit", c.id, former.id, "--root", p.root)
 	p.backUp()
 }
 
-func TestRestoredCityJoinsAnAlliance(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+func TestRestoredCityJoinsAnAlliance(t *testing.T) { inMemory(t, testRestoredCityJoinsAnAlliance) }
+
+func testRestoredCityJoinsAnAlliance(t *testing.T) {
 	p := newPilot(t)
 	p.start()
 	c := p.addCity("nl-dorp")
@@ -140,7 +144,7 @@ func TestRestoredCityJoinsAnAlliance(t *testing.T) {
 		p.publish(0, c, word)
 		p.backUp()
 		p.loseDisk()
-		p.must(0, cityproofNode, p.restoring("saved")...)
+		p.must(0, cityproofNode, p.restoring(p.file("saved"))...)
 		p.start()
 		p.await("/nl-dorp/log/final", "")
 	}
@@ -150,7 +154,7 @@ func TestRestoredCityJoinsAnAlliance(t *testing.T) {
 	out := p.must(0, cityproofNode, "leave-pilot", c.id, "--dir", p.dir, "--join", a.all[0].url, "--yes",
 		"--http-port", strings.Split(ports[0], ":")[1], "--grpc-port", strings.Split(ports[1], ":")[1])
 	p.wantIn(out, "2 moves")
-	m := &member{machine: here{}, a: a, id: c.id, dir: c.dir, url: c.url, client: http.DefaultClient, workspace: "language: en\n"}
+	m := &member{machine: newMachine(t), a: a, id: c.id, dir: c.dir, url: c.url, client: clientOn(a.visitor), workspace: "language: en\n"}
 	noError(t, os.Symlink(filepath.Join(p.dir, "cities", c.id), m.file("node")))
 	t.Cleanup(m.end)
 	m.start()

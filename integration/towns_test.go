@@ -58,9 +58,9 @@ func TestATableOfTownsJoinsWithoutTroublingTheOthers(t *testing.T) {
 	p.await("/nl-duin/en/records/nl-dorp/not/1", `<link rel="canonical" href="`+p.url+`/en/records/nl-dorp/not/1">`)
 }
 
-func TestOneTownsFolderStopsNobodyElse(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+func TestOneTownsFolderStopsNobodyElse(t *testing.T) { inMemory(t, testOneTownsFolderStopsNobodyElse) }
+
+func testOneTownsFolderStopsNobodyElse(t *testing.T) {
 	p := newPilot(t)
 	p.start()
 	dorp, duin := p.addCity("nl-dorp"), p.addCity("nl-duin")
@@ -83,7 +83,7 @@ func TestOneTownsFolderStopsNobodyElse(t *testing.T) {
 			t.Errorf("with a damaged %s, the town answers %d: %.200s", name, status, body)
 		}
 		contains(t, p.output(), "can't be opened", "it is a copy of")
-		p.must(0, cityproofNode, "backup", "saved", "--config", p.config)
+		p.must(0, cityproofNode, "backup", p.file("saved"), "--config", p.config)
 		noError(t, os.WriteFile(file, whole, 0o600))
 	}
 	p.await("/nl-duin/log/final", "") // It needs no restart.
@@ -91,20 +91,22 @@ func TestOneTownsFolderStopsNobodyElse(t *testing.T) {
 }
 
 func TestOperatorLearnsWhichBackupIsNotGood(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
+	inMemory(t, testOperatorLearnsWhichBackupIsNotGood)
+}
+
+func testOperatorLearnsWhichBackupIsNotGood(t *testing.T) {
 	p := newPilot(t)
 	p.start()
 	p.publish(0, p.addCity("nl-dorp"), "plums")
 	check := func(code int, want ...string) {
 		t.Helper()
-		out := p.must(code, cityproofNode, "check-backups", "--dir", p.dir, "--keys", "keys.tar", "--logs", "saved")
+		out := p.must(code, cityproofNode, "check-backups", "--dir", p.dir, "--keys", p.file("keys.tar"), "--logs", p.file("saved"))
 		contains(t, strings.Join(strings.Fields(out), " "), want...)
 	}
 	check(1, "keys missing", "logs missing")
 	noError(t, os.MkdirAll(filepath.Join(p.home, "saved", "@eaDir"), 0o700))
 	p.must(0, "bash", "-c", "cd pilot && tar cf ../keys.tar secretariat node/registry/keys {node,cities/*}/{keys,*.yaml,*.json}")
-	p.must(0, cityproofNode, "backup", "saved", "--config", p.config)
+	p.must(0, cityproofNode, "backup", p.file("saved"), "--config", p.config)
 	check(0, "keys good", "logs good")
 	key := filepath.Join(p.dir, "cities", "nl-dorp", "keys", "log-ed25519.key")
 	noError(t, os.Rename(key, key+".lost"))
@@ -115,6 +117,6 @@ func TestOperatorLearnsWhichBackupIsNotGood(t *testing.T) {
 	noError(t, os.RemoveAll(filepath.Join(p.home, "saved", "logs", "pebble")))
 	check(1, "logs damaged")
 
-	p.must(1, cityproofNode, "backup", "nl-dorp", "--config", p.config) // That folder is an officer's.
+	p.must(1, cityproofNode, "backup", p.file("nl-dorp"), "--config", p.config) // That folder is an officer's.
 	until(t, "the pilot raises an alarm", func() bool { return strings.Contains(p.output(), "the last backup failed") })
 }

@@ -115,6 +115,68 @@ func TestI2LostDiskComesBackFromTheOthers(t *testing.T) {
 	until(t, "the witness signs again", func() bool { code, _ := m.cosigns(o); return code == http.StatusOK })
 }
 
+// A witness misses a city's last final head, whose cosignatures are then lost with the city's disk. Its replaced keys
+// can't end, because two witnesses are at one head and the third at another. The node must say what ends that.
+func TestLostDiskComesBackPastAWitnessThatLags(t *testing.T) {
+	inMemory(t, testLostDiskComesBackPastAWitnessThatLags)
+}
+
+func testLostDiskComesBackPastAWitnessThatLags(t *testing.T) {
+	a := onThisMachine(t, unhurried)
+	a.found(3)
+	a.begin()
+	lagging, m := a.all[0], a.all[3]
+	m.awaitFinal()
+	lagging.kill()
+	receipt := m.declare(0, patience)
+	before := m.final()
+	m.kill()
+	m.loses("data", "state", "mirror")
+	lagging.start()
+	m.replaceLogKeys()
+	m.launch()
+	m.logged("runbook#the-old-keys-get-no-end")
+
+	m.newWitnessKeys()
+	a.nextRoot("--update", m.id)
+	a.must(0, "alliance", "submit", a.root)
+	m.stop()
+	m.start()
+	m.same(before, receipt)
+}
+
+// A mirror signs a head that no witness signs, and then the disk is lost. It can't follow the log that
+// comes back without it, so the node must say that it has to move.
+func TestLostDiskIsToldOfAMirrorThatWentAhead(t *testing.T) {
+	inMemory(t, testLostDiskIsToldOfAMirrorThatWentAhead)
+}
+
+func testLostDiskIsToldOfAMirrorThatWentAhead(t *testing.T) {
+	a := fourAlone(t)
+	m, neighbour := a.admitFifth(), a.all[1]
+	receipt := m.declare(0, patience)
+	a.awaitEverywhere(a.sizes())
+	before, officer := m.final(), m.dialOfficer()
+	mend := a.divide(m, neighbour)
+	_, err := officer.client.Publish(t.Context(), officer.notices(1))
+	noError(t, err)
+	until(t, "the neighbour has the new entry", func() bool { return neighbour.holds(m).Size > before.Size })
+	m.kill()
+	m.loses("data", "state", "mirror")
+	mend()
+	m.replaceLogKeys()
+	m.launch()
+	m.logged("mirror-astray")
+	contains(t, m.must(1, cityproofNode, "status", "--config", m.config()), neighbour.id, "Move the log to a new name")
+
+	m.kill()
+	next, request := m.askToMove("moved")
+	a.holders(0, "move", request)
+	next.startMoved()
+	a.renew(receipt, next.declare(0, patience))
+	a.audit(next)
+}
+
 // The log shows a head that reaches no witness, and then loses its disk.
 func TestI2LostDiskWaitsForNewKeys(t *testing.T) { inMemory(t, testI2LostDiskWaitsForNewKeys) }
 

@@ -64,6 +64,9 @@ func (a *allied) recover(ctx context.Context, role recoveryRole) {
 		if err != nil && ctx.Err() == nil {
 			a.logger.Error("bringing the log back", slog.Any("err", err))
 		}
+		if !a.lost() {
+			a.local.FindAstrayMirrors(ctx)
+		}
 		select {
 		case <-ctx.Done():
 			return

@@ -22,6 +22,7 @@ const (
 	ForeignHead     Name = "foreign-head"
 	GossipClosed    Name = "gossip-closed"
 	MessagesFail    Name = "messages-fail"
+	MirrorAstray    Name = "mirror-astray"
 	MirrorStopped   Name = "mirror-stopped"
 	NoQuorum        Name = "no-quorum"
 	NoWriter        Name = "no-writer"
@@ -78,6 +79,8 @@ func (n Name) kind() kind {
 		return kind{title: "a witness's gRPC port does not answer", grace: 2 * moment, patience: 5 * time.Minute}
 	case MessagesFail:
 		return kind{title: "messages do not get through", patience: 30 * time.Minute, hasOneCause: true}
+	case MirrorAstray:
+		return kind{title: "a mirror can't follow this log any more"}
 	case MirrorStopped:
 		return kind{title: "a log is no longer copied", patience: time.Minute, hasOneCause: true}
 	case NoQuorum:

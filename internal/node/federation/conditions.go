@@ -26,6 +26,7 @@ func (a *Alliance) Conditions(server condition.Server) condition.Source {
 				r.Add(condition.WitnessDown, l.cfg.City, fmt.Sprintf("It signs no other member's log: %v. See cityproof-node help runbook#cityproofwitnessdown.", err))
 			}
 			l.reportMirror(r, server)
+			l.reportAstrayMirrors(r)
 		}
 	}
 }

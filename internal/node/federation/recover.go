@@ -79,7 +79,7 @@ func (a *Alliance) headAtEnd(key checkpoint.VKey, c checkpoint.Checkpoint) (chec
 			return checkpoint.Checkpoint{Origin: c.Origin, Size: *s.End, Root: s.EndRoot}, nil
 		}
 	}
-	return c, errors.New("a stopped key signed its head, and that key's end is not in the registry yet")
+	return c, recovery.ErrNoEnd
 }
 
 // AskLastSigned asks one of WitnessesToAsk for the head of this log that it signed last.

@@ -3,6 +3,7 @@ package recovery
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -38,7 +39,11 @@ type AskFunc func(ctx context.Context, member string) (note []byte, err error)
 type SilentError struct {
 	Answered, Want int
 	Missing        []string // why, by member
+	lacksEnd       bool     // an answer waits for the end of a stopped key
 }
+
+// ErrNoEnd is what Witnesses.Instead returns while it can't replace a head.
+var ErrNoEnd = errors.New("a stopped key signed its head, and that key's end is not in the registry yet")
 
 func (e *SilentError) Error() string {
 	return fmt.Sprintf("%d witnesses have named the log's newest head, want %d (%s)", e.Answered, e.Want, strings.Join(e.Missing, "; "))
@@ -94,9 +99,11 @@ type Named struct {
 // Answers with invalid notes don't count.
 func (w *Witnesses) Heads(ctx context.Context, origin string, ask AskFunc) (heads []Named, err error) {
 	var missing []string
+	lacksEnd := false
 	for _, a := range w.askAll(ctx, origin, ask) {
 		if a.err != nil {
 			missing = append(missing, fmt.Sprintf("%s: %v", a.member, a.err))
+			lacksEnd = lacksEnd || errors.Is(a.err, ErrNoEnd)
 			continue
 		}
 		heads = append(heads, a.Named)
@@ -105,7 +112,7 @@ func (w *Witnesses) Heads(ctx context.Context, origin string, ask AskFunc) (head
 		if err := ctx.Err(); err != nil { // Otherwise a log could make witnesses look silent by hanging up.
 			return nil, err
 		}
-		return heads, &SilentError{len(heads), w.Quorum, missing}
+		return heads, &SilentError{len(heads), w.Quorum, missing, lacksEnd}
 	}
 	return heads, nil
 }

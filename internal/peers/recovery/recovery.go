@@ -207,6 +207,8 @@ func (r *run) say(err error) {
 	why := "recovering: " + err.Error()
 	var silent *SilentError
 	switch {
+	case errors.As(err, &silent) && silent.lacksEnd:
+		why += ". If that lasts for ten minutes, see cityproof-node help runbook#the-old-keys-get-no-end"
 	case errors.As(err, &silent):
 		why += ". Nothing is signed before a quorum has answered, or a second history could begin"
 	case r.head.Size > 0 && r.Now().Sub(r.unserved) >= giveUp:

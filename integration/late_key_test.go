@@ -2,6 +2,7 @@ package integration_test
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -209,4 +210,34 @@ func testMirrorWaitsForAFinalAdmission(t *testing.T) {
 		code, _ := callBy(t, ghost.client, http.MethodPost, four[1].url+client.MirrorURL("", ghost.origin())+"/add-checkpoint", append([]byte("old 0\n\n"), junk.Note...))
 		return code == http.StatusOK
 	})
+}
+
+// A city's last final head knows that a key was stopped, and then other witnesses sign that key's end. The
+// node's receipts must not wait for its next round, which may be an hour away.
+func TestReceiptsLearnOfAnEndThatOtherWitnessesSigned(t *testing.T) {
+	inMemory(t, testReceiptsLearnOfAnEndThatOtherWitnessesSigned)
+}
+
+func testReceiptsLearnOfAnEndThatOtherWitnessesSigned(t *testing.T) {
+	a := fourAlone(t)
+	m, key := a.all[1], a.file("officer-2.key")
+	m.must(0, cityproof, "keygen", key, "--label", "officer-2", "--plain")
+	m.own(0, "member", "change", "--new", key)
+	until(t, "the second officer publishes", func() bool { _, code, _ := m.sign(key, patience); return code == 0 })
+	path := fmt.Sprintf("/api/v1/receipts/%s/%d.receipt", m.id, m.final().Size-1)
+	verdict := func() (string, int) {
+		file, _, err := m.get(m, path)
+		noError(t, errors.Join(err, os.WriteFile(a.file("served.receipt"), file, 0o600)))
+		return a.on(a.visitor, cityproof, "verify", "--root", a.root, a.file("served.receipt"))
+	}
+
+	mend := a.refuse(a.all[3])
+	m.own(0, "key", "retire", "officer-2")
+	m.declare(0, patience)
+	out, _ := verdict()
+	contains(t, out, "does not say yet from which entry on")
+	mend()
+	a.refuse(a.all[2])
+	until(t, "the key has its end", func() bool { return strings.Contains(m.standing(), "it counts for entries below") })
+	until(t, "the node's receipt is true", func() bool { _, code := verdict(); return code == 0 })
 }

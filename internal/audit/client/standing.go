@@ -45,6 +45,24 @@ func (f *Final) WithStanding(known *registry.State, v *root.Root) (*Final, error
 	return f, nil
 }
 
+// LacksEnd reports whether the standing in f has a stopped key without the end that a replayed
+// registry has for it. Receipts of that key's entries can't be told under f. f may be nil.
+func (f *Final) LacksEnd(known *roster.Roster, now *roster.Member, v *root.Root) bool {
+	if f == nil || f.Authority == nil || !f.Authority.IsOutdated(known, now) {
+		return false
+	}
+	was, err := f.Authority.Verify(v)
+	if err != nil {
+		return false
+	}
+	for i, s := range was.Member.Stopped {
+		if s.End == nil && i < len(now.Stopped) && now.Stopped[i].End != nil {
+			return true
+		}
+	}
+	return false
+}
+
 // FinalUnder pairs a final head of a member's log with an authority from a replayed registry, and
 // verifies the pair.
 func FinalUnder(known *registry.State, v *root.Root, member string, note []byte) (*Final, error) {

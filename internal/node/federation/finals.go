@@ -89,7 +89,7 @@ func (a *Alliance) Final(ctx context.Context, origin string) (*client.Final, err
 func (l *Local) servedFinal(ctx context.Context, m *roster.Member) *client.Final {
 	a, last := l.alliance, l.final.Load()
 	f, err := last.WithStanding(a.follower.State(), a.Root())
-	if err == nil {
+	if err == nil && !f.LacksEnd(a.Roster(), m, a.Root()) {
 		return f
 	}
 	f, err = a.askFinal(ctx, m)

@@ -6,6 +6,10 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // calm checks what must follow once a storm's faults have ended, and finishes what they have interrupted.
@@ -13,11 +17,10 @@ func (s *storm) calm() {
 	ended := time.Now()
 	s.tell("all faults have ended")
 	s.working.Wait()
-	s.awaitCaughtUp(ended)
+	s.awaitCaughtUp(slices.DeleteFunc(s.running(), func(m *member) bool { return s.busy[m] == nil }), ended) // A newcomer may not be admitted yet.
 	s.tell("all is final and mirrored, after %v", time.Since(ended).Round(time.Second))
-	s.heads.refilling = nil
 	s.heads.look(s.running())
-	for _, repair := range s.keyRepairs {
+	for _, repair := range s.registryRepairs {
 		repair()
 	}
 	if s.wiped != nil {
@@ -30,9 +33,11 @@ func (s *storm) calm() {
 		repair()
 	}
 	for m := range s.rekeyed {
-		until(s.t, "the old key of "+m.id+" has its end", func() bool { return !strings.Contains(m.standing(), "not yet recorded") })
+		until(s.t, "the old key of "+m.id+" has its end", func() bool { return !strings.Contains(s.member(m.id).standing(), "not yet recorded") })
 	}
 	s.settle()
+	s.awaitCaughtUp(s.running(), time.Now())
+	s.heads.refilling = nil
 	s.heads.look(s.running())
 	audit := s.retry("stranger", "audit", "--root", s.root)
 	for _, m := range s.running() {
@@ -41,10 +46,9 @@ func (s *storm) calm() {
 	}
 }
 
-// awaitCaughtUp wants all that the running members have signed to become final, and to reach all their
+// awaitCaughtUp wants all that some members have signed to become final, and to reach all their
 // mirrors, without anybody's help and within calmWithin.
-func (s *storm) awaitCaughtUp(ended time.Time) {
-	members := slices.DeleteFunc(s.running(), func(m *member) bool { return s.busy[m] == nil }) // A newcomer may not be admitted yet.
+func (s *storm) awaitCaughtUp(members []*member, ended time.Time) {
 	for _, of := range members {
 		size := of.head("/log/checkpoint").Size
 		for _, at := range members {
@@ -68,17 +72,55 @@ func (s *storm) bringBack(m *member) {
 	s.heads.forget(m)
 	m.replaceLogKeys()
 	m.takesRoot()
-	s.boot(m)
+	m.launch()
+	time.Sleep(s.drawSpan(time.Second, time.Minute)) // The log need not be back by then.
+	m.newWitnessKeys()
+	s.nextRoot("--update", m.id)
+	s.must(0, "alliance", "submit", s.root)
+	m.stop()
+	m.launch()
+	s.eventually(func() string {
+		if m.head("/log/checkpoint").Size == 0 {
+			why, _ := m.ready()
+			return m.id + " is not back: " + why
+		}
+		return ""
+	})
+	if at := slices.IndexFunc(s.running(), func(at *member) bool { return at != m && !m.contains(at.holds(m)) }); at >= 0 {
+		astray := s.running()[at]
+		s.tell("the mirror of %s has signed what is lost, so the log moves", astray.id)
+		if s.version().Witness(astray.id) != nil {
+			until(s.t, m.id+" tells its operator so", func() bool {
+				status, _ := s.on(m.machine, cityproofNode, "status", "--config", m.config())
+				return strings.Contains(status, "mirror-astray")
+			})
+		}
+		m.kill()
+		m = s.move(m)
+	}
 	m.awaitFinal()
-	s.rekey(m)
 	s.settle()
+}
+
+// contains reports whether the member's log begins with the entries of a head.
+func (m *member) contains(head checkpoint.Checkpoint) bool {
+	own := m.head("/log/checkpoint")
+	if head.Size == 0 || head.Size > own.Size {
+		return head.Size == 0
+	}
+	web, err := client.NewWeb(m.url+"/log", client.HTTPOptions{Network: networkOf(m.machine)})
+	noError(m.a.t, err)
+	defer web.Close()
+	root, err := tile.Root(m.a.t.Context(), client.NewLogReader(web), head.Size)
+	noError(m.a.t, err)
+	return root == head.Root
 }
 
 // finish makes a pledge final. What had a receipt must still be at its index (I1), unless its disk
 // was lost before it was final.
 func (s *storm) finish(p *pledge) {
-	m, receipt := p.by, strings.TrimSuffix(p.file, ".yaml")+".receipt"
-	mayBeLost := m == s.wiped && !p.wasFinal
+	m, receipt := s.member(p.city), strings.TrimSuffix(p.file, ".yaml")+".receipt"
+	mayBeLost := s.wiped != nil && m.id == s.wiped.id && !p.wasFinal
 	if _, err := os.Stat(receipt); err != nil {
 		s.retry("clerk-of-"+m.id, append([]string{"publish", p.file}, s.office(m)...)...)
 	} else if mayBeLost {

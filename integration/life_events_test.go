@@ -228,12 +228,18 @@ func (l *life) moveLog() {
 	m := l.witnesses()[0]
 	l.save(l.publish(m), "receipt", "record")
 	m.killFinal()
-	next, request := m.askToMove(fmt.Sprint("moved", len(l.list)))
+	l.move(m)
+}
+
+// move has a log whose node is off go on at a new node, which it returns.
+func (l *life) move(m *member) *member {
+	next, request := m.askToMove(fmt.Sprint("moved", l.n.Add(1)))
 	copyAll(l.t, m.file("recovery.key"), next.file("recovery.key"))
 	l.holders(0, "move", request)
 	next.startMoved()
 	l.all[slices.Index(l.all, m)] = next
 	l.change("--update", next.id)
+	return next
 }
 
 func (l *life) amend() {
@@ -245,8 +251,12 @@ func (l *life) amend() {
 	p.amended = l.now()
 }
 
+func (l *life) member(id string) *member {
+	return l.all[slices.IndexFunc(l.all, func(m *member) bool { return m.id == id })]
+}
+
 func (l *life) erasing(p *published) []string {
-	m := l.all[slices.IndexFunc(l.all, func(m *member) bool { return m.id == p.city })]
+	m := l.member(p.city)
 	return append([]string{"erase", p.subject, "--ground", "court_order", "--authority", "The court", "--reason", "It had to go.", "--final", "--dir", l.dir}, l.office(m)...)
 }
 

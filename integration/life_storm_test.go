@@ -30,14 +30,13 @@ type storm struct {
 	rekeyed  map[*member]bool         // whose officer may have lost her right to sign
 	officers map[string]string        // the label of each city's key when the storm began
 	pledges  []*pledge
-	// These finish the other deeds once all is calm: new keys first, because the others need them.
-	keyRepairs, repairs []func()
+	// These finish the other deeds once all is calm: changes of the registry first, because the others need them.
+	registryRepairs, repairs []func()
 }
 
 // pledge is a record that an officer has tried to publish in a storm.
 type pledge struct {
 	*published
-	by       *member
 	file     string
 	wasFinal bool
 }
@@ -159,14 +158,14 @@ func (s *storm) act(m *member) {
 	if s.busy[m].Load() || s.rekeyed[m] || m == s.wiped {
 		return
 	}
-	hasPublished := slices.ContainsFunc(s.pledges, func(p *pledge) bool { return p.by == m })
+	hasPublished := slices.ContainsFunc(s.pledges, func(p *pledge) bool { return p.city == m.id })
 	erasable := slices.IndexFunc(s.list, func(p *published) bool { return p.city == m.id && !p.final.IsZero() && !p.erased && p.amended.IsZero() })
 	switch drawn := s.draw.IntN(8); {
 	case drawn == 0 && !hasPublished && !s.hasErased(m): // A retired key's entries need not count unless they were final.
 		s.beginNewKey(m)
 	case drawn == 1 && erasable >= 0 && !s.hasErased(m):
 		s.beginErasure(m, s.list[erasable])
-	case drawn == 2 && len(s.all) < 8 && len(s.repairs) == 0:
+	case drawn == 2 && len(s.all) < 8 && len(s.registryRepairs) == 0:
 		s.beginAdmission(m)
 	default:
 		s.beginPledge(m)
@@ -196,7 +195,7 @@ func (s *storm) inBackground(m *member, what string, args []string, done func(co
 }
 
 func (s *storm) beginPledge(m *member) {
-	p := &pledge{published: &published{city: m.id, word: wordOf(len(s.list)), from: s.now()}, by: m}
+	p := &pledge{published: &published{city: m.id, word: wordOf(len(s.list)), from: s.now()}}
 	s.list, s.pledges = append(s.list, p.published), append(s.pledges, p)
 	p.file = filepath.Join(s.file("office-"+p.word), p.word+".yaml")
 	noError(s.t, os.Mkdir(filepath.Dir(p.file), 0o700))
@@ -215,7 +214,7 @@ func (s *storm) beginErasure(m *member, p *published) {
 	s.repairs = append(s.repairs, func() {
 		s.eventually(func() string {
 			s.as("clerk", s.erasing(p)...) // It refuses if the first try has arrived.
-			if out, _ := s.as("clerk", "show", p.subject, "--node", m.url, "--root", s.root); !strings.Contains(out, "erased") {
+			if out, _ := s.as("clerk", "show", p.subject, "--node", s.member(p.city).url, "--root", s.root); !strings.Contains(out, "erased") {
 				return p.word + " is not erased:\n" + out
 			}
 			return ""
@@ -232,7 +231,7 @@ func (s *storm) beginNewKey(m *member) {
 	args := []string{"member", "change", "--new", m.file(label + ".key"), "--drop", s.officers[m.id],
 		"--city", m.id, "--key", m.file("officer.key"), "--key", m.file("recovery.key"), "--root", s.root}
 	s.inBackground(m, "replaces its officer's key", args, nil)
-	s.keyRepairs = append(s.keyRepairs, func() {
+	s.registryRepairs = append(s.registryRepairs, func() {
 		s.eventually(func() string {
 			out, _ := s.as("clerk", args...) // It refuses if the first try has arrived.
 			if !regexp.MustCompile(`officer ` + label + `\b`).MatchString(m.standing()) {
@@ -251,7 +250,7 @@ func (s *storm) beginAdmission(at *member) {
 	s.boot(m)
 	args := []string{"alliance", "admit", m.request(), "--key", s.holder("secretariat-1"), "--key", s.holder("secretariat-2"), "--root", s.root}
 	s.inBackground(at, "admits "+m.id, args, nil)
-	s.repairs = append(s.repairs, func() {
+	s.registryRepairs = append(s.registryRepairs, func() {
 		s.eventually(func() string {
 			out, _ := s.as("clerk", args...) // It refuses if the first try has arrived.
 			if m.final().Size == 0 {

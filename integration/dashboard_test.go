@@ -82,7 +82,7 @@ func TestOperatorHearsOfLostKeysAndSilentWitnesses(t *testing.T) {
 }
 
 func testOperatorHearsOfLostKeysAndSilentWitnesses(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	m := a.admitFifth()
 	debug := m.withMetrics()
 	await := func(name string, want float64) {

@@ -15,7 +15,7 @@ import (
 
 // withWaitingCity is an alliance, and a lone city that has added root.json and waits for its admission.
 func withWaitingCity(t *testing.T) (*alliance, *member) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	m := a.newMember("xx-lone", "lone.example")
 	a.all = a.all[:4]
 	m.must(0, cityproofNode, "publisher", "add", "--config", m.config(), strings.TrimSpace(m.must(0, cityproof, "keygen", m.file("officer.key"), "--public")))

@@ -21,7 +21,7 @@ func TestT36ForgedNoticeIsNotObeyedLater(t *testing.T) {
 }
 
 func testForgedNotice(t *testing.T, how string) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	m := a.admitFifth()
 	_, body := pledgeToErase(t, m)
 	e := impersonate(t, m, "")

@@ -110,7 +110,7 @@ func TestGossipIsRefusedBeforeItIsDecoded(t *testing.T) {
 }
 
 func testGossipIsRefusedBeforeItIsDecoded(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	conn, err := grpc.NewClient("passthrough:///"+a.all[1].grpc, grpc.WithTransportCredentials(insecure.NewCredentials()),
 		grpc.WithContextDialer(func(ctx context.Context, addr string) (net.Conn, error) { return a.visitor.dial(ctx, "tcp", addr) }))
 	noError(t, err)

@@ -14,21 +14,12 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // fourWithoutAnchors starts an alliance whose logs grow only when a test publishes.
 func fourWithoutAnchors(t *testing.T) *alliance {
-	testenv.Long(t)
-	t.Parallel()
-	return fourAlone(t)
-}
-
-// fourAlone is fourWithoutAnchors for a test that must act before a node's timer fires, and so
-// can't share the cores with other tests.
-func fourAlone(t *testing.T) *alliance {
 	a := onThisMachine(t, noAnchors)
 	a.found(3)
 	a.begin()
@@ -96,7 +87,7 @@ func moveWithholding(t *testing.T, a *alliance, m *member, base [][]byte, withhe
 func TestMoveErasesNothing(t *testing.T) { inMemory(t, testMoveErasesNothing) }
 
 func testMoveErasesNothing(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	m, mirrors := a.admitFifth(), a.all[:4]
 	workspace, erased := pledgeToErase(t, m)
 	erasePledge(m, workspace, m.file("officer.key"))
@@ -135,7 +126,7 @@ func TestNoticeForTheNextLogExcusesNothing(t *testing.T) {
 }
 
 func testNoticeForTheNextLogExcusesNothing(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	m := a.admitFifth()
 	m.declare(0, patience)
 	e := impersonate(t, m, "")
@@ -158,7 +149,7 @@ func TestOldHeadDoesNotPassForTheNewest(t *testing.T) {
 }
 
 func testOldHeadDoesNotPassForTheNewest(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	m := a.all[3]
 	m.declare(0, patience)
 	end := m.endHere(t)
@@ -193,7 +184,7 @@ func TestDroppedErasureStopsNoLaterMove(t *testing.T) {
 }
 
 func testDroppedErasureStopsNoLaterMove(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	m := a.admitFifth()
 	m.declare(0, patience)
 	end := m.endHere(t)
@@ -221,7 +212,7 @@ func TestSecretariatsMoveKeepsTheNoticeOfAnErasedText(t *testing.T) {
 }
 
 func testSecretariatsMoveKeepsTheNoticeOfAnErasedText(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	m := a.all[0]
 	workspace, body := pledgeToErase(t, m)
 	end := m.endHere(t)

@@ -108,7 +108,7 @@ func TestWitnessWithACitysLogKeyStopsNoCity(t *testing.T) {
 }
 
 func testWitnessWithACitysLogKeyStopsNoCity(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	victim := a.all[1]
 	old := victim.declare(0, patience)
 	stolen := keyIn(t, victim.file("node/keys/log-ed25519.key")).Public().(ed25519.PublicKey)
@@ -163,7 +163,7 @@ func TestI2SecretariatCannotAnswerForTheWitnesses(t *testing.T) {
 }
 
 func testI2SecretariatCannotAnswerForTheWitnesses(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	for i := 4; i < 7; i++ {
 		m := a.newMember(fmt.Sprintf("xx-town-%02d", i), fmt.Sprintf("town-%02d.example", i))
 		m.takesRoot()
@@ -216,7 +216,7 @@ func TestI2WitnessNamesNoHeadOfALogThatItDoesNotKnow(t *testing.T) {
 }
 
 func testI2WitnessNamesNoHeadOfALogThatItDoesNotKnow(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	got, err := a.all[1].callsOf(a.all[2]).GetHead(t.Context(), &gossipv1.GetHeadRequest{Origin: "admitted-later.example/log"})
 	if err == nil || !strings.Contains(err.Error(), "does not have that log") {
 		t.Errorf("GetHead = %v, %v", got, err)

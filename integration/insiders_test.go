@@ -145,7 +145,7 @@ func TestRegistryThatSplitsTheWitnessesStopsNoCity(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			inMemory(t, func(t *testing.T) {
-				a := fourAlone(t)
+				a := fourWithoutAnchors(t)
 				a.all[1].declare(0, patience)
 				attack(impersonate(t, a.all[0], "/registry"), a.all[3])
 				for _, m := range a.all[1:] {
@@ -177,7 +177,7 @@ func TestFormerMembersReceiptsAreRenewed(t *testing.T) {
 }
 
 func testFormerMembersReceiptsAreRenewed(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	join := func(name string) *member {
 		m := a.newMember("xx-"+name, name+".example")
 		m.takesRoot()

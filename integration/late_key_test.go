@@ -80,7 +80,7 @@ func TestMovedLogStartsWhileAKeyWaitsForItsEnd(t *testing.T) {
 }
 
 func testMovedLogStartsWhileAKeyWaitsForItsEnd(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	m := a.admitFifth()
 	key := m.file("officer-2.key")
 	m.must(0, cityproof, "keygen", key, "--label", "officer-2", "--plain")
@@ -132,7 +132,7 @@ func testKeyEndsWhileTheWitnessesAreSplit(t *testing.T) {
 func TestHiddenRetirementStopsNoCity(t *testing.T) { inMemory(t, testHiddenRetirementStopsNoCity) }
 
 func testHiddenRetirementStopsNoCity(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	m, witnesses := a.admitFifth(), a.all[1:4]
 	key := m.file("officer-2.key")
 	m.must(0, cityproof, "keygen", key, "--label", "officer-2", "--plain")
@@ -162,7 +162,7 @@ func TestChangeThatOneWitnessKnowsBecomesFinal(t *testing.T) {
 }
 
 func testChangeThatOneWitnessKnowsBecomesFinal(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	m := a.admitFifth()
 	m.declare(0, patience)
 	ed, pq := m.newLogKeys()
@@ -219,7 +219,7 @@ func TestReceiptsLearnOfAnEndThatOtherWitnessesSigned(t *testing.T) {
 }
 
 func testReceiptsLearnOfAnEndThatOtherWitnessesSigned(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	m, key := a.all[1], a.file("officer-2.key")
 	m.must(0, cityproof, "keygen", key, "--label", "officer-2", "--plain")
 	m.own(0, "member", "change", "--new", key)

@@ -82,7 +82,7 @@ func TestRegistryMovesDuringAChangeOfWitnesses(t *testing.T) {
 	for name, leaves := range map[string]int{"the secretariat leaves": 0, "the one that is ahead leaves": 1} {
 		t.Run(name, func(t *testing.T) {
 			inMemory(t, func(t *testing.T) {
-				a := fourAlone(t)
+				a := fourWithoutAnchors(t)
 				a.admitFifth().declare(0, patience)
 				witnesses := a.witnessFlags(slices.Delete([]int{0, 1, 2, 3, 4}, leaves, leaves+1)...)
 				e := impersonate(t, a.all[0], "/registry")
@@ -100,7 +100,7 @@ func TestRegistryMovesDuringAChangeOfItsKeys(t *testing.T) {
 }
 
 func testRegistryMovesDuringAChangeOfItsKeys(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	a.all[1].declare(0, patience)
 	e := impersonate(t, a.all[0], "/registry")
 	fresh := &member{a: a, id: a.all[0].id, dir: a.file("fresh-keys")}
@@ -129,7 +129,7 @@ func TestMovedRegistryIsLargerThanTheDailyLimit(t *testing.T) {
 }
 
 func testMovedRegistryIsLargerThanTheDailyLimit(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	e := impersonate(t, a.all[0], "/registry")
 	v, err := root.Parse(read(t, a.root))
 	noError(t, err)

@@ -44,7 +44,7 @@ func (m *member) startMoved() {
 func TestMoveLosesNothingFinal(t *testing.T) { inMemory(t, testMoveLosesNothingFinal) }
 
 func testMoveLosesNothingFinal(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	m, reader := a.admitFifth(), a.all[1]
 	m.declare(0, patience)
 	end := m.endHere(t)
@@ -74,7 +74,7 @@ func testMoveLosesNothingFinal(t *testing.T) {
 func TestLogGoesOnAfterAThiefsEntries(t *testing.T) { inMemory(t, testLogGoesOnAfterAThiefsEntries) }
 
 func testLogGoesOnAfterAThiefsEntries(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	m := a.admitFifth()
 	receipt := m.declare(0, patience)
 	e := impersonate(t, m, "")
@@ -115,7 +115,7 @@ func TestMoveAsksTheWitnessesForTheFinalHead(t *testing.T) {
 }
 
 func testMoveAsksTheWitnessesForTheFinalHead(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	m, keeper := a.admitFifth(), a.all[0]
 	m.declare(0, patience)
 	end, e := m.endHere(t), impersonate(t, m, "")
@@ -133,7 +133,7 @@ func TestMoveKeepsTheNoticeOfAnErasedText(t *testing.T) {
 }
 
 func testMoveKeepsTheNoticeOfAnErasedText(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	m := a.admitFifth()
 	workspace, body := pledgeToErase(t, m)
 	end := m.endHere(t)
@@ -164,7 +164,7 @@ func TestSecondMoveKeepsTheEndOfTheFirst(t *testing.T) {
 }
 
 func testSecondMoveKeepsTheEndOfTheFirst(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	m := a.admitFifth()
 	receipt := m.declare(0, patience)
 	other := slices.Repeat([][]byte{[]byte("x")}, len(impersonate(t, m, "").base))

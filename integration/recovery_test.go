@@ -152,7 +152,7 @@ func TestLostDiskIsToldOfAMirrorThatWentAhead(t *testing.T) {
 }
 
 func testLostDiskIsToldOfAMirrorThatWentAhead(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	m, neighbour := a.admitFifth(), a.all[1]
 	receipt := m.declare(0, patience)
 	a.awaitEverywhere(a.sizes())
@@ -181,7 +181,7 @@ func testLostDiskIsToldOfAMirrorThatWentAhead(t *testing.T) {
 func TestI2LostDiskWaitsForNewKeys(t *testing.T) { inMemory(t, testI2LostDiskWaitsForNewKeys) }
 
 func testI2LostDiskWaitsForNewKeys(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	m := a.admitFifth()
 	old := m.declare(0, patience)
 	before, officer := m.head("/log/checkpoint"), m.dialOfficer()
@@ -211,7 +211,7 @@ func TestI2KeysOfAPlannedChangeAreNotNew(t *testing.T) {
 }
 
 func testI2KeysOfAPlannedChangeAreNotNew(t *testing.T) {
-	m := fourAlone(t).admitFifth()
+	m := fourWithoutAnchors(t).admitFifth()
 	ed, pq := m.newLogKeys()
 	m.stop()
 	m.start()

@@ -70,7 +70,7 @@ func TestDismissedSecretariatAdmitsNobody(t *testing.T) {
 }
 
 func testDismissedSecretariatAdmitsNobody(t *testing.T) {
-	e, head := dismiss(t, fourAlone(t), 0)
+	e, head := dismiss(t, fourWithoutAnchors(t), 0)
 	others, came := e.a.all[1:], time.Now()
 	until(t, "the mirrors' twelve polls of grace are over", func() bool { return time.Since(came) > 8*time.Second })
 	others[0].stop()
@@ -83,7 +83,7 @@ func testDismissedSecretariatAdmitsNobody(t *testing.T) {
 func TestActOnItsWayStopsNoRegistry(t *testing.T) { inMemory(t, testActOnItsWayStopsNoRegistry) }
 
 func testActOnItsWayStopsNoRegistry(t *testing.T) {
-	e, head := dismiss(t, fourAlone(t), 0)
+	e, head := dismiss(t, fourWithoutAnchors(t), 0)
 	e.show(e.show(head(), "mirror", 3, e.a.all[1:]...), "witness", 3, e.a.all[1:]...)
 }
 
@@ -91,7 +91,7 @@ func testActOnItsWayStopsNoRegistry(t *testing.T) {
 func TestMoveImportsNoRefusedAct(t *testing.T) { inMemory(t, testMoveImportsNoRefusedAct) }
 
 func testMoveImportsNoRefusedAct(t *testing.T) {
-	e, head := dismiss(t, fourAlone(t), 1) // Its grace lasts six seconds.
+	e, head := dismiss(t, fourWithoutAnchors(t), 1) // Its grace lasts six seconds.
 	a, came := e.a, time.Now()
 	until(t, "the mirrors' twelve polls of grace are over", func() bool { return time.Since(came) > 8*time.Second })
 	h := head()
@@ -114,7 +114,7 @@ func TestRegistryThatMayLackAVersionAdmitsNobody(t *testing.T) {
 }
 
 func testRegistryThatMayLackAVersionAdmitsNobody(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	admission := a.ghostAdmission()
 	a.all[1].declare(0, patience)
 	for _, m := range a.all[:3] {

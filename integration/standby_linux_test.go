@@ -83,6 +83,7 @@ func TestNodesSayThatTheDatabaseWaitsForItsStandby(t *testing.T) {
 // This follows "The store and its last writer are lost" in docs/runbook.md.
 func TestAllianceBringsBackALogThatLostItsStoreAndWriter(t *testing.T) {
 	testenv.Deep(t)
+	t.Parallel()
 	a := fourWithoutAnchors(t)
 	e, m := startEngines(t, noStandby), a.all[1]
 	writer, standby := m.pair(e)

@@ -38,7 +38,7 @@ func testHoldersReplaceLostWitnesses(t *testing.T) {
 func TestRegistryMovesAfterAFailedMove(t *testing.T) { inMemory(t, testRegistryMovesAfterAFailedMove) }
 
 func testRegistryMovesAfterAFailedMove(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	receipt := a.all[1].declare(0, patience)
 	var next *member
 	for version := 2; version <= 3; version++ {
@@ -98,7 +98,7 @@ func TestAllianceRestartsWithoutSpareMembers(t *testing.T) {
 }
 
 func testAllianceRestartsWithoutSpareMembers(t *testing.T) {
-	a := fourAlone(t)
+	a := fourWithoutAnchors(t)
 	lost := a.all[:2]
 	receipt := lost[1].declare(0, patience)
 	a.awaitEverywhere(a.sizes())

@@ -35,7 +35,7 @@ type Nodes struct {
 }
 
 // New returns Nodes whose clients have the given options.
-func New(opts client.HTTPOptions) *Nodes { return &Nodes{opts: &opts} }
+func New(opts client.HTTPOptions) *Nodes { return &Nodes{Network: opts.Network, opts: &opts} }
 
 // Clone returns Nodes with the same options and cache, and no clients yet.
 func (n *Nodes) Clone() Nodes {

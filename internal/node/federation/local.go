@@ -43,7 +43,7 @@ type Local struct {
 	// takingOver has the origins of the logs that the witness has not signed since the witnesses
 	// changed.
 	takingOver sync.Map
-	mirrors    astrayMirrors
+	mirrors    mirrorStandings
 }
 
 // LocalOptions describe one of this node's own logs. All fields but LogKeys are required.

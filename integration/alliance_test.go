@@ -397,12 +397,12 @@ func until(t testing.TB, what string, holds func() bool) {
 	t.Helper()
 	for begun := time.Now(); !holds(); time.Sleep(min(20*time.Millisecond+time.Since(begun)/10, 250*time.Millisecond)) {
 		if time.Since(begun) > patience {
-			t.Fatalf("not so after %v: %s", patience, what)
+			t.Fatalf("waited %v in vain until %s", patience, what)
 		}
 	}
 }
 
-// kill ends the node as a power failure does.
+// kill ends the node as a crash does. Unlike after a power failure, what it has written without a sync stays.
 func (m *member) kill() {
 	if m.run != nil {
 		_ = m.run.signal(os.Kill) // It may have ended.
@@ -418,7 +418,10 @@ func (m *member) kill() {
 func (m *member) end() {
 	m.kill()
 	if b, err := os.ReadFile(m.file("node.log")); err == nil && m.a.t.Failed() {
-		m.a.t.Logf("%s:\n%s", m.id, b[max(0, len(b)-3000):])
+		if len(b) > 3000 {
+			_, b, _ = bytes.Cut(b[len(b)-3000:], []byte("\n"))
+		}
+		m.a.t.Logf("%s:\n%s", m.id, b)
 	}
 }
 

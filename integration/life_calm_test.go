@@ -121,7 +121,7 @@ func (m *member) contains(head checkpoint.Checkpoint) bool {
 func (s *storm) finish(p *pledge) {
 	m, receipt := s.member(p.city), strings.TrimSuffix(p.file, ".yaml")+".receipt"
 	mayBeLost := s.wiped != nil && m.id == s.wiped.id && !p.wasFinal
-	if _, err := os.Stat(receipt); err != nil {
+	if _, err := os.Stat(receipt); err != nil && !p.hasReceipt {
 		s.retry("clerk-of-"+m.id, append([]string{"publish", p.file}, s.office(m)...)...)
 	} else if mayBeLost {
 		s.retry("clerk-of-"+m.id, append([]string{"resend", filepath.Dir(p.file)}, s.office(m)...)...)

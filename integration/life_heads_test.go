@@ -40,6 +40,9 @@ func newHeadWatch(l *life) *headWatch {
 
 func (w *headWatch) look(nodes []*member) {
 	for _, at := range nodes {
+		if _, code, err := at.get(at, "/healthz"); code != http.StatusOK {
+			w.t.Fatalf("%s should run, and answers %d: %v", at.id, code, err)
+		}
 		w.see(sighting{at, at, "log"}, at.head("/log/checkpoint"))
 		w.see(sighting{at, at, "final head"}, at.final())
 		for _, of := range w.all {

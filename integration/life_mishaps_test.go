@@ -19,13 +19,8 @@ import (
 
 var mishapSeeds = flag.String("mishaps", "", "the seeds of TestMishaps, or a duration in which to try new ones")
 
-// fixedSeeds run with every commit. The large ones have found faults.
-var fixedSeeds = []uint64{
-	1, 2, 3, 4,
-	398690157, // A witness lags behind a lost disk.
-	688273696, // Mirrors are ahead of a lost disk.
-	868233559, // A node's receipts lack the end of a key.
-}
+// fixedSeeds run with every commit. A fault that a seed has found needs a test of its own, because a change to the storms changes what each seed does.
+var fixedSeeds = []uint64{1, 2, 3, 4, 5, 6}
 
 // A seed chooses the life of an alliance in memory, with the timers that cities use: its events, the
 // storms between them, every delay of its network, and its end. It does not fix Go's scheduler or the

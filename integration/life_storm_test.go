@@ -3,6 +3,7 @@ package integration_test
 import (
 	"fmt"
 	"math"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -20,6 +21,8 @@ import (
 type storm struct {
 	*life
 	heads *headWatch
+	// draw is made anew for each step. What a step draws may depend on the scheduler, and must not shift the later ones.
+	draw *rand.Rand
 
 	mends  []func()         // each ends a fault
 	struck map[*member]bool // whose nodes are off or paused
@@ -37,8 +40,8 @@ type storm struct {
 // pledge is a record that an officer has tried to publish in a storm.
 type pledge struct {
 	*published
-	file     string
-	wasFinal bool
+	file                 string
+	hasReceipt, wasFinal bool // as its command has said
 }
 
 const (
@@ -57,19 +60,21 @@ func (l *life) storm() {
 		s.busy[m], s.officers[m.id] = new(atomic.Bool), m.officerLabel()
 	}
 	for range stormSteps {
-		switch drawn := l.draw.IntN(10); {
-		case drawn < 4:
-			s.act(l.pick(members))
-		case drawn < 6:
+		s.draw = rand.New(rand.NewPCG(l.draw.Uint64(), 0))
+		m, pause := members[s.draw.IntN(len(members))], s.drawSpan(time.Millisecond, 30*time.Second)
+		switch percent := s.draw.IntN(100); {
+		case percent < 40:
+			s.act(m)
+		case percent < 60:
 			s.breakNetwork(members)
-		case drawn < 8:
-			s.strike(l.pick(members))
+		case percent < 80:
+			s.strike(m)
 		case len(s.mends) > 0:
-			i := l.draw.IntN(len(s.mends))
+			i := s.draw.IntN(len(s.mends))
 			s.mends[i]()
 			s.mends = slices.Delete(s.mends, i, i+1)
 		}
-		time.Sleep(s.drawSpan(time.Millisecond, 30*time.Second))
+		time.Sleep(pause)
 		s.heads.look(slices.DeleteFunc(l.running(), func(m *member) bool { return s.struck[m] }))
 	}
 	for _, mend := range s.mends {
@@ -82,6 +87,8 @@ func (l *life) storm() {
 func (s *storm) drawSpan(shortest, longest time.Duration) time.Duration {
 	return time.Duration(float64(shortest) * math.Pow(float64(longest)/float64(shortest), s.draw.Float64()))
 }
+
+func (s *storm) oneIn(n int) bool { return s.draw.IntN(n) == 0 }
 
 func (s *storm) tell(format string, args ...any) {
 	s.t.Helper()
@@ -127,22 +134,22 @@ func (s *storm) strike(m *member) {
 		s.awaitRunning(m)
 		delete(s.struck, m)
 	}
-	switch drawn := s.draw.IntN(8); {
-	case drawn == 0:
+	switch {
+	case s.oneIn(8):
 		s.untilMended(m.id+" is stopped", comeBack)
 		m.stop()
-	case drawn == 1:
+	case s.oneIn(7):
 		noError(s.t, m.run.signal(syscall.SIGSTOP))
 		s.untilMended(m.id+" is paused", func() {
 			noError(s.t, m.run.signal(syscall.SIGCONT))
 			delete(s.struck, m)
 		})
-	case drawn == 2 && s.heads.refilling == nil:
+	case s.oneIn(6) && s.heads.refilling == nil:
 		s.heads.refilling = m
 		s.untilMended(m.id+" is killed, and loses its mirror and its index", comeBack)
 		m.kill()
 		m.loses("mirror", "data-index")
-	case drawn == 3 && s.wiped == nil && m != s.keeper && s.version().Witness(m.id) != nil:
+	case s.oneIn(5) && s.wiped == nil && m != s.keeper && s.version().Witness(m.id) != nil:
 		s.tell("%s is killed, and loses its disk", m.id)
 		s.wiped = m
 		m.kill()
@@ -160,12 +167,12 @@ func (s *storm) act(m *member) {
 	}
 	hasPublished := slices.ContainsFunc(s.pledges, func(p *pledge) bool { return p.city == m.id })
 	erasable := slices.IndexFunc(s.list, func(p *published) bool { return p.city == m.id && !p.final.IsZero() && !p.erased && p.amended.IsZero() })
-	switch drawn := s.draw.IntN(8); {
-	case drawn == 0 && !hasPublished && !s.hasErased(m): // A retired key's entries need not count unless they were final.
+	switch {
+	case s.oneIn(8) && !hasPublished && !s.hasErased(m): // A retired key's entries need not count unless they were final.
 		s.beginNewKey(m)
-	case drawn == 1 && erasable >= 0 && !s.hasErased(m):
+	case s.oneIn(7) && erasable >= 0 && !s.hasErased(m):
 		s.beginErasure(m, s.list[erasable])
-	case drawn == 2 && len(s.all) < 8 && len(s.registryRepairs) == 0:
+	case s.oneIn(6) && len(s.all) < 8 && len(s.registryRepairs) == 0:
 		s.beginAdmission(m)
 	default:
 		s.beginPledge(m)
@@ -201,11 +208,11 @@ func (s *storm) beginPledge(m *member) {
 	noError(s.t, os.Mkdir(filepath.Dir(p.file), 0o700))
 	noError(s.t, os.WriteFile(p.file, []byte(s.pledgeText(p.word)), 0o600))
 	args := append([]string{"publish", p.file}, s.office(m)...)
-	waits := s.draw.IntN(2) == 0
+	waits := s.oneIn(2)
 	if waits {
 		args = append(args, "--final", "--wait", "20s")
 	}
-	s.inBackground(m, "publishes "+p.word, args, func(code int) { p.wasFinal = waits && code == 0 })
+	s.inBackground(m, "publishes "+p.word, args, func(code int) { p.hasReceipt, p.wasFinal = code == 0, waits && code == 0 })
 }
 
 func (s *storm) beginErasure(m *member, p *published) {

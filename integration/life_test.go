@@ -162,7 +162,7 @@ func (a *alliance) as(person string, args ...string) (string, int) {
 	return a.asOn(a.visitor, person, args...)
 }
 
-// asOn is as on some machine in memory.
+// asOn runs a person's command on the given machine, if that is one in memory.
 func (a *alliance) asOn(h machine, person string, args ...string) (string, int) {
 	var out bytes.Buffer
 	command := &app.App{

@@ -115,11 +115,15 @@ func (r *routine) signal(s os.Signal) error {
 		case r.hangups <- s:
 		default:
 		}
-	case syscall.SIGSTOP: // Its timers go on, but nobody hears of it.
-		r.resume = r.machine.network.Hang(r.host)
+	case syscall.SIGSTOP: // The node keeps running, but its network hangs.
+		if r.resume == nil {
+			r.resume = r.machine.network.Hang(r.host)
+		}
 	case syscall.SIGCONT:
-		r.resume()
-		r.resume = nil
+		if r.resume != nil {
+			r.resume()
+			r.resume = nil
+		}
 	case os.Kill:
 		r.kill()
 	default:
@@ -128,7 +132,7 @@ func (r *routine) signal(s os.Signal) error {
 	return nil
 }
 
-// kill leaves of a node what SIGKILL would at a moment when all its goroutines wait. A goroutine can
+// kill leaves a node's files as SIGKILL would while all its goroutines wait. A goroutine can
 // only end in order, so all that it says and writes from then on is thrown away. A kill in the middle
 // of a write needs a process.
 func (r *routine) kill() {

@@ -40,7 +40,7 @@ func (h *heldPort) accept() {
 	}
 }
 
-// close closes the port itself. All its loans must have been closed.
+// close closes the port itself. First close every listener from lend.
 func (h *heldPort) close() {
 	close(h.closing)
 	_ = h.port.Close() // It fails only if it is closed already.

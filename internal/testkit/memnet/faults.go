@@ -31,8 +31,8 @@ func (n *Network) Refuse(side ...*Host) (mend func()) {
 	return n.begin(&fault{kind: refusing, side: side})
 }
 
-// Hang lets calls between some hosts and all others connect, but lets no byte pass. So a process
-// looks that has stopped, or a proxy before one.
+// Hang lets calls between some hosts and all others connect, but lets no byte pass. This imitates
+// a stopped process, or a proxy in front of one.
 func (n *Network) Hang(side ...*Host) (mend func()) {
 	return n.begin(&fault{kind: hanging, side: side})
 }

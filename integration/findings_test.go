@@ -89,6 +89,10 @@ func TestSecretariatTellsCityDisputesSecretariatAnswers(t *testing.T) {
 	as(city, 0, "findings", "dispute", secretariat+"/fin/2", "--text", "Count again.")
 	contains(t, as(late, 1, "findings", "dispute", secretariat+"/fin/2@2", "--text", "Not read."), "has been changed")
 	awaitPage(t, site+"/en/board", "1 dispute waits")
+	until(t, "an anchor dates the dispute, without which its concession does not count", func() bool {
+		const undated = "SELECT 'undated ' || count(*) FROM notice_history WHERE type = 'DISPUTE' AND city = '" + late + "' AND logged_on > '9999'"
+		return strings.Contains(anybody(0, "query", undated), "undated 0")
+	})
 	// The letter is in the city's language, Arabic.
 	if text := anybody(0, "findings", "tell", late); strings.Count(text, "\n- ") != 1 || !strings.Contains(text, "/ar/rules/O-06") {
 		t.Errorf("the letter is\n%s\nwant only the review that the secretariat has not conceded", text)

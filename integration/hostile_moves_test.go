@@ -26,6 +26,31 @@ func fourWithoutAnchors(t *testing.T) *alliance {
 	return a
 }
 
+// A city has two mirrors hold one history, and the other two a longer one. Both heads then have the lines that
+// a witness asks for, so only its check that the log grew keeps it from signing both.
+func TestI4WitnessSignsNoLargerHeadOfAnotherHistory(t *testing.T) {
+	inMemory(t, testI4WitnessSignsNoLargerHeadOfAnotherHistory)
+}
+
+func testI4WitnessSignsNoLargerHeadOfAnotherHistory(t *testing.T) {
+	a := fourWithoutAnchors(t)
+	m, witness := a.admitFifth(), a.all[0]
+	m.declare(0, patience)
+	e := impersonate(t, m, "")
+	mend := a.refuse(a.all[2:4]...)
+	e.show(e.show(e.branch([]byte("one history")), "mirror", 2, a.all[:2]...), "witness", 1, witness)
+	mend()
+	signed := witness.signed(m)
+	a.refuse(a.all[:2]...) // Mirrors would copy from each other, and find the fork.
+	longer := e.show(e.branch([]byte("another history"), []byte("and more")), "mirror", 2, a.all[2:4]...)
+
+	e.asks = witness.client
+	e.show(longer, "witness", 0, witness)
+	if now := witness.signed(m); now.Size != signed.Size {
+		t.Errorf("the witness has signed size %d after size %d of another history", now.Size, signed.Size)
+	}
+}
+
 func findEntry(t *testing.T, entries [][]byte, subject string) (leaf proof.Hash, body [32]byte) {
 	for _, b := range entries {
 		if s, err := declaration.ParseSigned(b); err == nil && s.Statement.Subject.String() == subject {

@@ -51,6 +51,22 @@ func testI4WitnessSignsNoLargerHeadOfAnotherHistory(t *testing.T) {
 	}
 }
 
+// A head that became final with too few copies could be lost with the city's disk.
+func TestWitnessesWantAHeadMirroredFirst(t *testing.T) {
+	inMemory(t, testWitnessesWantAHeadMirroredFirst)
+}
+
+func testWitnessesWantAHeadMirroredFirst(t *testing.T) {
+	a := fourWithoutAnchors(t)
+	m := a.admitFifth()
+	m.declare(0, patience)
+	e := impersonate(t, m, "")
+	head := e.branch([]byte("one more"))
+	e.show(head, "witness", 0, a.all[:4]...)
+	e.show(e.show(head, "mirror", 1, a.all[0]), "witness", 0, a.all[:4]...)
+	e.show(e.show(head, "mirror", 2, a.all[:2]...), "witness", 4, a.all[:4]...)
+}
+
 func findEntry(t *testing.T, entries [][]byte, subject string) (leaf proof.Hash, body [32]byte) {
 	for _, b := range entries {
 		if s, err := declaration.ParseSigned(b); err == nil && s.Statement.Subject.String() == subject {

@@ -79,27 +79,45 @@ func (s *storm) bringBack(m *member) {
 	s.must(0, "alliance", "submit", s.root)
 	m.stop()
 	m.launch()
-	s.eventually(func() string {
-		if m.head("/log/checkpoint").Size == 0 {
-			why, _ := m.ready()
-			return m.id + " is not back: " + why
-		}
-		return ""
-	})
-	if at := slices.IndexFunc(s.running(), func(at *member) bool { return at != m && !m.contains(at.holds(m)) }); at >= 0 {
-		astray := s.running()[at]
-		s.tell("the mirror of %s has signed what is lost, so the log moves", astray.id)
-		if s.version().Witness(astray.id) != nil {
-			until(s.t, m.id+" tells its operator so", func() bool {
-				status, _ := s.on(m.machine, cityproofNode, "status", "--config", m.config())
-				return strings.Contains(status, "mirror-astray")
-			})
-		}
-		m.kill()
-		m = s.move(m)
+	for begun := time.Now(); m.head("/log/checkpoint").Size == 0 && time.Since(begun) < 2*patience; {
+		time.Sleep(time.Second)
+	}
+	if m.head("/log/checkpoint").Size == 0 {
+		m = s.movePastSplitWitnesses(m)
+	} else if i := slices.IndexFunc(s.running(), func(at *member) bool { return at != m && !m.contains(at.holds(m)) }); i >= 0 {
+		m = s.movePastAstrayMirror(m, s.running()[i])
 	}
 	m.awaitFinal()
 	s.settle()
+}
+
+// movePastSplitWitnesses is for a log that has not come back. Only one cause may do that.
+func (s *storm) movePastSplitWitnesses(m *member) *member {
+	sizes := map[uint64]bool{}
+	for _, w := range s.witnesses() {
+		if w != m {
+			sizes[w.signed(m).Size] = true
+		}
+	}
+	why, _ := m.ready()
+	if !strings.Contains(why, "runbook#the-old-keys-get-no-end") || len(sizes) == 1 {
+		s.t.Fatalf("%s is not back: %s", m.id, why)
+	}
+	s.tell("the old keys of %s get no end, so the log moves", m.id)
+	m.kill()
+	return s.move(m, "--end", m.largestWitnessedHead())
+}
+
+func (s *storm) movePastAstrayMirror(m, astray *member) *member {
+	s.tell("the mirror of %s has signed what is lost, so the log moves", astray.id)
+	if s.version().Witness(astray.id) != nil {
+		until(s.t, m.id+" tells its operator so", func() bool {
+			status, _ := s.on(m.machine, cityproofNode, "status", "--config", m.config())
+			return strings.Contains(status, "mirror-astray")
+		})
+	}
+	m.kill()
+	return s.move(m)
 }
 
 // contains reports whether the member's log begins with the entries of a head.

@@ -231,11 +231,15 @@ func (l *life) moveLog() {
 	l.move(m)
 }
 
-// move has a log whose node is off go on at a new node, which it returns.
-func (l *life) move(m *member) *member {
-	next, request := m.askToMove(fmt.Sprint("moved", l.n.Add(1)))
+// move has a log whose node is off go on at a new node, which it returns. end are the flags that name its end, if any.
+func (l *life) move(m *member, end ...string) *member {
+	next, request := m.askToMove(fmt.Sprint("moved", l.n.Add(1)), end...)
 	copyAll(l.t, m.file("recovery.key"), next.file("recovery.key"))
-	l.holders(0, "move", request)
+	args := []string{"move", request}
+	if len(end) > 0 {
+		args = append(args, "--accept-end")
+	}
+	l.holders(0, args...)
 	next.startMoved()
 	l.all[slices.Index(l.all, m)] = next
 	l.change("--update", next.id)

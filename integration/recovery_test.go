@@ -1,13 +1,18 @@
 package integration_test
 
 import (
+	"bytes"
+	"cmp"
 	"errors"
+	"io"
 	"net/http"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -143,6 +148,57 @@ func testLostDiskComesBackPastAWitnessThatLags(t *testing.T) {
 	m.stop()
 	m.start()
 	m.same(before, receipt)
+}
+
+// Only one other witness has signed a city's last head when the disk is lost. That witness can't go back, and
+// the others can't take its word, so even new witness keys give the old ones no end. The city names it in a move.
+func TestLostDiskMovesPastAHeadThatOneWitnessSigned(t *testing.T) {
+	inMemory(t, testLostDiskMovesPastAHeadThatOneWitnessSigned)
+}
+
+func testLostDiskMovesPastAHeadThatOneWitnessSigned(t *testing.T) {
+	a, hooks := fronted(t)
+	ahead, m := a.all[2], a.all[3]
+	receipt := m.declare(0, patience)
+	before, officer := m.final(), m.dialOfficer()
+	for _, o := range a.all[:2] {
+		hooks.Store(o.id, hook(func(w http.ResponseWriter, r *http.Request) bool {
+			request, _ := io.ReadAll(r.Body)
+			r.Body = io.NopCloser(bytes.NewReader(request))
+			isRefused := strings.HasSuffix(r.URL.Path, "/witness/add-checkpoint") && bytes.Contains(request, []byte(m.origin()))
+			if isRefused {
+				time.Sleep(time.Second) // The round would end before the third witness has signed.
+				w.WriteHeader(http.StatusBadGateway)
+			}
+			return isRefused
+		}))
+	}
+	_, err := officer.client.Publish(t.Context(), officer.notices(1))
+	noError(t, err)
+	until(t, "one witness has signed the new entry", func() bool { return ahead.signed(m).Size > before.Size })
+	m.kill()
+	m.loses("data", "state", "mirror")
+	m.replaceLogKeys()
+	hooks.Clear()
+	m.launch()
+	m.logged("runbook#the-old-keys-get-no-end")
+
+	m.kill()
+	next, request := m.askToMove("moved", "--end", m.largestWitnessedHead())
+	a.holders(0, "move", request, "--accept-end")
+	next.startMoved()
+	a.renew(receipt, next.declare(0, patience))
+	a.audit(next)
+}
+
+// largestWitnessedHead saves the largest head of the member's log that another running node has signed as a
+// witness, and returns the file.
+func (m *member) largestWitnessedHead() string {
+	others := slices.DeleteFunc(slices.Clone(m.a.all), func(o *member) bool { return o == m || o.run == nil })
+	best := slices.MaxFunc(others, func(x, y *member) int { return cmp.Compare(x.signed(m).Size, y.signed(m).Size) })
+	note, _, err := best.get(best, client.WitnessURL("", m.origin())+"/checkpoint")
+	noError(m.a.t, errors.Join(err, os.WriteFile(m.file("end"), note, 0o600)))
+	return m.file("end")
 }
 
 // A mirror signs a head that no witness signs, and then the disk is lost. It can't follow the log that

@@ -269,7 +269,10 @@ func testWitnessWithoutACopyConfirmsNoOldHead(t *testing.T) {
 		m.must(0, cityproof, "publish", "--yes", "--node", behind.url, "--key", m.file("officer.key"), "--trust", m.file("node/trust.json"), m.file(text+".yaml"))
 		until(t, "it is signed", func() bool {
 			size := behind.head("/log/checkpoint").Size
-			return a.all[0].signed(m).Size == size && a.all[1].signed(m).Size == size && (!final || behind.head("/log/final").Size == size)
+			if final { // The round ends with any three witnesses.
+				return behind.head("/log/final").Size == size
+			}
+			return a.all[0].signed(m).Size == size && a.all[1].signed(m).Size == size
 		})
 	}
 	publish("Shown", true)

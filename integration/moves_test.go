@@ -189,7 +189,8 @@ func testSecondMoveKeepsTheEndOfTheFirst(t *testing.T) {
 	e.show(e.show(head, "mirror", 4, a.all[:4]...), "witness", 0, a.all[:4]...)
 
 	// The holders take that end back, and the log goes on with all that was final.
-	final := a.all[1].signed(m)
+	final, err := checkpoint.Unverified(read(t, m.largestWitnessedHead()))
+	noError(t, err)
 	final.Origin = third.origin()
 	note, err := checkpoint.Sign(final, time.Now(), e.keys...)
 	noError(t, errors.Join(err, os.WriteFile(end, note, 0o600)))

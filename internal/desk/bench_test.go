@@ -85,7 +85,7 @@ func completeTable(b *testing.B, kind string, rows int) (cost deskCost) {
 	meter, dir := startMeteredDesk(b)
 	meter.open("bring").attach("Choose a file", "list.csv", sheet.String()).press("Continue").
 		fill("What kind of system", kind).press("Continue").finishTable().
-		press("Check and sign").shows(say("desk.sign.button"))
+		shows(say("desk.sign.button"))
 
 	var out bytes.Buffer
 	a := &app.App{Out: &out, Err: &out, Now: time.Now, Getenv: func(string) string { return dir }}

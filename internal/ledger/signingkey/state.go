@@ -296,5 +296,5 @@ func (s *State) Close() error {
 	if s.broken == nil {
 		s.broken = os.ErrClosed
 	}
-	return errors.Join(s.root.Close(), s.lock.Close())
+	return errors.Join(s.root.Close(), durable.CloseLocked(s.lock))
 }

@@ -21,3 +21,10 @@ func tryFlock(f *os.File, how int) (bool, error) {
 
 // tryShare is TryLock for a lock that readers share.
 func tryShare(f *os.File) (bool, error) { return tryFlock(f, syscall.LOCK_SH) }
+
+// CloseLocked closes a file that TryLock may have locked, and frees the lock at once. Closing alone
+// would leave it held while a child that this process is just starting still has the file.
+func CloseLocked(f *os.File) error {
+	_ = syscall.Flock(int(f.Fd()), syscall.LOCK_UN) // Closing frees it too, if a moment later.
+	return f.Close()
+}

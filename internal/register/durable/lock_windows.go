@@ -20,3 +20,6 @@ func tryLockFile(f *os.File, flags uint32) (bool, error) {
 	}
 	return err == nil, err
 }
+
+// CloseLocked closes a file that TryLock may have locked, and frees the lock.
+func CloseLocked(f *os.File) error { return f.Close() }

@@ -119,8 +119,13 @@ func testMoveAsksTheWitnessesForTheFinalHead(t *testing.T) {
 	m, keeper := a.admitFifth(), a.all[0]
 	m.declare(0, patience)
 	end, e := m.endHere(t), impersonate(t, m, "")
+	// Gossip between the two sides would prove the fork, and stop the witnesses before they have signed.
+	mendOthers := a.refuse(a.all[1:4]...)
 	e.show(e.branch((&entry.Registry{File: [32]byte{1}}).Format(), []byte("x")), "mirror", 0, keeper) // It keeps the entries, and lacks the file.
+	mendKeeper := a.refuse(keeper)
+	mendOthers()
 	e.show(e.show(e.branch([]byte("final")), "mirror", 3, a.all[1:4]...), "witness", 3, a.all[1:4]...)
+	mendKeeper()
 	_, request := m.askToMove("short", "--end", end)
 	contains(t, unwrap(a.holders(1, "move", request)), "THIS END DROPS ENTRIES THAT MAY BE FINAL")
 	until(t, "the registry's node has dropped the branch", func() bool {

@@ -65,7 +65,7 @@ func Open(dir string) (*Folder, error) {
 }
 
 // Close frees the folder for the next run. It writes nothing.
-func (f *Folder) Close() { _ = f.lock.Close() }
+func (f *Folder) Close() { _ = durable.CloseLocked(f.lock) }
 
 // Saved returns the watcher's part of the state.
 func (f *Folder) Saved() *watch.Saved { return &f.state.Watch }

@@ -62,7 +62,7 @@ func backup(ctx context.Context, on network.Network, m config.Member, dir string
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, lock.Close()) }()
+	defer func() { err = errors.Join(err, durable.CloseLocked(lock)) }()
 	if err := cmp.Or(b.tidy(), b.checkPlain()); err != nil {
 		return nil, err
 	}
@@ -185,7 +185,7 @@ func Restore(ctx context.Context, m config.Member, dir string, opts RestoreOptio
 	defer func() { err = errors.Join(err, b.root.Close()) }()
 	// A backup on a read-only disk may have none.
 	if lock, lerr := b.root.Open("LOCK"); lerr == nil {
-		defer func() { _ = lock.Close() }() // only read
+		defer func() { _ = durable.CloseLocked(lock) }() // only read
 		if free, lerr := durable.TryLock(lock); !free && lerr == nil {
 			return nil, fmt.Errorf("restoring: a backup is writing to %s: wait for it, and stop its timer", dir)
 		}

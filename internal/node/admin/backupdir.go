@@ -61,7 +61,7 @@ func (b *backupDir) current() string {
 
 // lock keeps other backups out of the folder. Otherwise one would clear away the copy that another
 // is about to commit. It refuses a folder with other files.
-func (b *backupDir) lock() (io.Closer, error) {
+func (b *backupDir) lock() (*os.File, error) {
 	entries, err := userfile.ReadOwnDir(b.path)
 	if err != nil {
 		return nil, err

@@ -89,7 +89,7 @@ func openStore(ctx context.Context, dir, signer string, patience time.Duration) 
 	return s, nil
 }
 
-func (s *store) close() { _ = s.lock.Close() } // only locked
+func (s *store) close() { _ = durable.CloseLocked(s.lock) } // only locked
 
 func (s *store) path(name string) string { return filepath.Join(s.dir, name) }
 

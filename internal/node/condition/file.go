@@ -98,7 +98,7 @@ func (f *file) hold() error {
 
 func (f *file) close() {
 	if f.lock != nil {
-		_ = f.lock.Close() // Nothing is written to it.
+		_ = durable.CloseLocked(f.lock) // Nothing is written to it.
 	}
 }
 

@@ -65,7 +65,7 @@ func TestT36ErasedNameIsInNothingThatIsKeptServedOrSent(t *testing.T) {
 	town := p.url + "/nl-dorp"
 	officer.useLink(0, p.invite(0, "nl-dorp"))
 	officer.write("cityproof.yaml", "language: en\ncountry: NL\ncity: nl-dorp\nnode: "+town+"\n")
-	p.await("/nl-dorp/log/final", "")
+	p.awaitFinal("nl-dorp")
 	f := p.follow("nl-library")
 	watch := []string{"watch", "--once", "--state", "state", "--root", p.root, "--mail", "news@paper.example", "--mail-server", mail.Address}
 	monitor.must(0, cityproof, watch...)

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/operate"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/pilot"
@@ -87,10 +88,12 @@ func (n *thawed) operate(args ...string) {
 	}
 }
 
+// awaitFinal waits for the head that readers ask for. After a start, /log/final has the stored head at
+// once, while that one needs a round of the witnesses.
 func (n *thawed) awaitFinal(id string) {
 	n.t.Helper()
 	until(n.t, "the log of "+id+" is final", func() bool {
-		_, code, _ := n.get(n.member, "/"+id+"/log/final")
+		_, code, _ := n.get(n.member, "/"+client.FinalPath(n.head("/"+id+"/log/final").Origin))
 		return code == http.StatusOK
 	})
 }

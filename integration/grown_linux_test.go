@@ -123,7 +123,7 @@ func testReaderOfARivalLossStillConfirmsTheCrossing(t *testing.T) {
 	rival.must(0, "bash", "-c", `mkdir pilot && tar xf "$0/keys.tar" -C pilot`, p.home)
 	rival.must(0, cityproofNode, rival.restoring(filepath.Join(p.home, "saved"), "--url", rival.url)...)
 	rival.start()
-	rival.await("/nl-dorp/log/final", "")
+	rival.awaitFinal("nl-dorp")
 	reader.must(0, cityproof, "use", rival.url, "--yes")
 	contains(t, unwrap(reader.must(0, cityproof, "audit")), "restored from a backup")
 	reader.must(0, cityproof, watch...)

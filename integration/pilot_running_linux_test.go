@@ -94,7 +94,7 @@ func TestPilotBehindAProxy(t *testing.T) {
 		t.Error("the second run has another root.json")
 	}
 	p.publish(0, dorp, "locks")
-	p.await("/nl-stad/log/final", "")
+	p.awaitFinal(stad.id)
 	p.must(0, cityproof, "audit", "--root", p.root)
 	p.await(client.MirrorURL("/nl-stad", strings.TrimPrefix(dorp.url, "https://")+"/log")+"/checkpoint", "nl-dorp")
 

@@ -11,6 +11,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 )
@@ -84,6 +85,16 @@ func (p *pilotServer) await(path, text string) {
 		body, code := p.get(path)
 		return code == http.StatusOK && strings.Contains(body, text)
 	})
+}
+
+// awaitFinal waits for the final head of a town that readers ask for. /log/final has one a moment
+// earlier, and after a start it has the stored one at once.
+func (p *pilotServer) awaitFinal(id string) {
+	p.t.Helper()
+	p.await("/"+id+"/log/final", "")
+	note, _ := p.get("/" + id + "/log/final")
+	origin, _, _ := strings.Cut(note, "\n")
+	p.await("/"+client.FinalPath(origin), "")
 }
 
 // get returns the status 0 if there is no answer.

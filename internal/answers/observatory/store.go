@@ -65,7 +65,7 @@ func ReadState(dir string) (State, error) {
 }
 
 // Close releases the lock. It does not save.
-func (s *Store) Close() { _ = s.lock.Close() }
+func (s *Store) Close() { _ = durable.CloseLocked(s.lock) }
 
 // Save writes the state, and deletes old raw files that no waiting hold needs.
 func (s *Store) Save(now time.Time) error {

@@ -67,7 +67,7 @@ func Lock(dir string) (io.Closer, error) {
 	if IsFounded(dir) { // The founding may have been killed before its last step.
 		_ = os.Remove(filepath.Join(dir, foundingMark))
 	}
-	return f, nil
+	return durable.Lock{File: f}, nil
 }
 
 // CheckEmpty returns an error if dir holds anything but an unfinished founding.

@@ -218,7 +218,7 @@ func lockBackup(dir string, toWrite bool) (io.Closer, error) {
 	if free, err := durable.TryLock(f); !free && err == nil { // Where a folder can't be locked, the store's lock remains.
 		return nil, errors.Join(fmt.Errorf("another backup or restore is using %s: wait for it", dir), f.Close())
 	}
-	return f, nil
+	return durable.Lock{File: f}, nil
 }
 
 // copyStore copies the store of the backup in dir into another folder.

@@ -6,6 +6,12 @@ import (
 	"os"
 )
 
+// Lock is a file that TryLock has locked, for a caller who only has to close it.
+type Lock struct{ File *os.File }
+
+// Close is CloseLocked.
+func (l Lock) Close() error { return CloseLocked(l.File) }
+
 // IsLocked reports whether somebody holds TryLock on a file. It makes no file. A TryLock at the same
 // instant may fail, so the holder must try again.
 func IsLocked(path string) (bool, error) {

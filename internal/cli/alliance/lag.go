@@ -138,6 +138,9 @@ func logIsSilent(ctx context.Context, a *app.App, in *remote.Registry, m *roster
 // stranded lists the logs that a member's mirror or witness can't follow. Each signs only one history, so it stays
 // behind for good if that was a thief's.
 func stranded(ctx context.Context, a *app.App, members []*roster.Member, at *roster.Member) (out []problem) {
+	if at.SharesProcess { // Its host keeps the copies, and is asked itself. Asking each town about each log takes minutes.
+		return nil
+	}
 	for _, m := range members {
 		if m.Left || m.InDoubt() || m.LastEnd().Origin != m.Origin() {
 			continue

@@ -23,26 +23,7 @@ type country struct {
 
 func (c *country) used() time.Duration { return processorTime(c.t, c.process().Pid) }
 
-// settle waits until the pilot uses less than a fifth of a core, also on a busy machine.
-func (c *country) settle() {
-	for before := time.Duration(-1); before < 0 || c.wanted()-before > 100*time.Millisecond; {
-		before = c.wanted()
-		time.Sleep(500 * time.Millisecond)
-	}
-}
-
-// wanted returns how long the pilot's threads have run or waited for a core.
-func (c *country) wanted() (sum time.Duration) {
-	threads, err := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/schedstat", c.process().Pid))
-	noError(c.t, err)
-	for _, file := range threads {
-		var ran, waited time.Duration
-		text, _ := os.ReadFile(file) // A thread may have ended.
-		_, _ = fmt.Sscan(string(text), &ran, &waited)
-		sum += ran + min(waited, 2*ran)
-	}
-	return sum
-}
+func (c *country) settle() { awaitRest(c.t, c.process().Pid) }
 
 // cost returns the pilot's processor seconds for some work.
 func (c *country) cost(work func()) float64 {

@@ -3,6 +3,8 @@ package integration_test
 import (
 	"fmt"
 	"net/http"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -19,6 +21,27 @@ func processorTime(t testing.TB, pid int) time.Duration {
 	_, err := fmt.Sscan(strings.Join(strings.Fields(fields)[11:13], " "), &user, &system)
 	noError(t, err)
 	return (user + system) * 10 * time.Millisecond
+}
+
+// awaitRest waits until a process uses less than a fifth of a core, also on a busy machine.
+func awaitRest(t testing.TB, pid int) {
+	for before := time.Duration(-1); before < 0 || wantedTime(t, pid)-before > 100*time.Millisecond; {
+		before = wantedTime(t, pid)
+		time.Sleep(500 * time.Millisecond)
+	}
+}
+
+// wantedTime returns how long the threads of a process have run or waited for a core.
+func wantedTime(t testing.TB, pid int) (sum time.Duration) {
+	threads, err := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/schedstat", pid))
+	noError(t, err)
+	for _, file := range threads {
+		var ran, waited time.Duration
+		text, _ := os.ReadFile(file) // A thread may have ended.
+		_, _ = fmt.Sscan(string(text), &ran, &waited)
+		sum += ran + min(waited, 2*ran)
+	}
+	return sum
 }
 
 // awaitJudged waits until the node has judged all of an author's log. It puts a costly log off, and

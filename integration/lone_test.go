@@ -14,7 +14,14 @@ import (
 // lone returns a city that is in no alliance, and whose node has run once.
 func lone(t testing.TB) *member {
 	t.Helper()
+	return loneWith(t, "")
+}
+
+// loneWith is lone with the programs in a folder, such as those of a release.
+func loneWith(t testing.TB, programs string) *member {
+	t.Helper()
 	a := onThisMachine(t, "")
+	a.programs = programs
 	m := &member{a: a, id: city, name: strings.TrimSuffix(origin, "/log"), dir: a.file(city)}
 	a.house(m)
 	t.Cleanup(m.end)

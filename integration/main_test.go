@@ -16,6 +16,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // The programs, built once.
@@ -49,7 +51,7 @@ func run(m *testing.M) int {
 	cityproofVerify = filepath.Join(dir, "cityproof-verify")
 	_ = os.Unsetenv("GOGC")           // It would replace the nodes' own setting, and some tests measure their memory.
 	_ = os.Unsetenv("XDG_STATE_HOME") // Each test remembers heads in a home of its own.
-	return m.Run()
+	return testenv.CollectLess(m).Run()
 }
 
 // The invented city.

@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"sync"
 	"testing"
 	"time"
 
@@ -11,8 +12,8 @@ import (
 )
 
 // BenchmarkTestsBesideRelease compares the processor time of go test ./... in the last release and
-// in this code. Each run has Go's default settings, and a build
-// cache that holds only the programs.
+// in this code. Each run has Go's default settings, and a build cache that holds only the programs.
+// The two run at the same time, because a shared machine's speed drifts from one minute to the next.
 //
 //	go test ./integration -run NONE -bench TestsBesideRelease -benchtime 1x -timeout 2h -v
 func BenchmarkTestsBesideRelease(b *testing.B) {
@@ -38,15 +39,18 @@ func BenchmarkTestsBesideRelease(b *testing.B) {
 	built := b.TempDir()
 	goCommand(today, built, "build", programs)
 	goCommand(release, built, "build", programs)
-	test := func(source string) float64 {
+	withPrograms := func() string {
 		cache := b.TempDir()
 		noError(b, os.CopyFS(cache, os.DirFS(built)))
-		return goCommand(source, cache, "test", tests)
+		return cache
 	}
 	var before, quick float64
 	for b.Loop() {
-		before += test(release)
-		quick += test(today)
+		releaseCache, todayCache := withPrograms(), withPrograms()
+		var both sync.WaitGroup
+		both.Go(func() { before += goCommand(release, releaseCache, "test", tests) })
+		both.Go(func() { quick += goCommand(today, todayCache, "test", tests) })
+		both.Wait()
 	}
 	b.ReportMetric(quick/before, "quick/release")
 }

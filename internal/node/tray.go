@@ -34,6 +34,7 @@ type complaints struct {
 	site   *site
 	tray   *tray.Tray
 	stops  *stopList
+	cards  *cardShelf
 	now    func() time.Time
 	logger *slog.Logger
 	wake   wake.Signal
@@ -43,12 +44,13 @@ type complaints struct {
 func newComplaints(s *site, now func() time.Time, logger *slog.Logger) *complaints {
 	t := tray.New(tray.Options{Dir: s.cfg.Tray, City: s.cfg.City, Sign: s.signer.SignTicket, Now: now})
 	logger = logger.With(slog.String("origin", s.origin))
-	return &complaints{s, t, newStopList(s.cfg, logger), now, logger, wake.New(), wake.New()}
+	return &complaints{s, t, newStopList(s.cfg, logger), newCardShelf(s.cfg, now, logger), now, logger, wake.New(), wake.New()}
 }
 
 // run appends the daily lists until ctx ends.
 func (c *complaints) run(ctx context.Context) {
 	for retry := time.Second; ctx.Err() == nil; {
+		c.cards.sweep()
 		err := c.tray.Sweep(func(list []byte) error {
 			_, err := c.site.ledger.Append(ctx, list, nil)
 			return err
@@ -115,6 +117,8 @@ func (c *complaints) serveTray(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case req.Stop != nil:
 		page.Stop, err = c.stops.serve(req.Stop)
+	case req.Cards != nil:
+		page.Cards, err = c.cards.serve(req.Cards, c.site.role.publishers())
 	case req.Erase != "":
 		err = c.tray.Erase(req.Erase)
 	case req.Reject != "":
@@ -125,7 +129,7 @@ func (c *complaints) serveTray(w http.ResponseWriter, r *http.Request) {
 		page, err = c.read(r.Context(), req.After)
 	}
 	switch {
-	case errors.Is(err, errBadEntry):
+	case errors.Is(err, errBadEntry), errors.Is(err, errBadCard):
 		http.Error(w, err.Error(), http.StatusBadRequest)
 	case errors.Is(err, tray.ErrNotFound):
 		http.Error(w, err.Error(), http.StatusNotFound)

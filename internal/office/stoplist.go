@@ -133,7 +133,6 @@ func (o *Office) warn(text string) {
 
 // askStopList sends one request. An older node ignores it, and answers with complaints.
 func (o *Office) askStopList(ctx context.Context, req stoplist.Request) (*stoplist.Page, error) {
-	const afterAllComplaints = "~"
 	asked, err := json.Marshal(req)
 	if err != nil {
 		return nil, err

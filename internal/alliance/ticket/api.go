@@ -36,6 +36,8 @@ type TrayRequest struct {
 	Reject string `json:"reject,omitempty"`
 	// Stop is a stoplist.Request, which the offline verifier need not link. An older node ignores it, and its answer has no Stop.
 	Stop json.RawMessage `json:"stop,omitempty"`
+	// Cards is a card.Request. An older node ignores it too, and its answer has no Cards.
+	Cards json.RawMessage `json:"cards,omitempty"`
 }
 
 // PageSize is the most letters of a TrayPage.
@@ -45,8 +47,9 @@ const PageSize = 100
 type TrayPage struct {
 	Letters []Letter        `json:"letters"`
 	Batch   Batch           `json:"batch,omitempty"`
-	Next    string          `json:"next,omitempty"` // empty on the last page
-	Stop    json.RawMessage `json:"stop,omitempty"` // a stoplist.Page
+	Next    string          `json:"next,omitempty"`  // empty on the last page
+	Stop    json.RawMessage `json:"stop,omitempty"`  // a stoplist.Page
+	Cards   json.RawMessage `json:"cards,omitempty"` // a card.Page
 }
 
 // Letter is a complaint as an officer reads it. It lacks the salt, so it proves nothing to others.

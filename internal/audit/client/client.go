@@ -6,6 +6,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"math"
 	"net"
 	"net/http/httptrace"
 	"net/netip"
@@ -340,6 +341,17 @@ func (c *Client) Log(ctx context.Context) (*Info, error) {
 
 // Known returns what the node said of its log at Dial.
 func (c *Client) Known() Info { return c.info }
+
+// TrustsPublisher reports whether the trusted keys have this one, and do not end it. Without trusted
+// keys it is true, as the node's word then counts for all else too.
+func (c *Client) TrustsPublisher(key ed25519.PublicKey) bool {
+	if !c.keys.trusted() {
+		return true
+	}
+
+	_, ok := c.keys.publisher(declaration.KeyIDOf(key), math.MaxUint64)
+	return ok
+}
 
 // Files returns a reader of the log's static files. It needs Options.Node.
 func (c *Client) Files() (*LogReader, error) {

@@ -41,6 +41,7 @@ var pure = map[string][]string{
 	"internal/register/spelling":    {"sync"},
 	"internal/register/sensitive":   nil,
 	"internal/register/stoplist":    nil,
+	"internal/register/card":        nil,
 	"internal/register/sighting":    nil,
 	"internal/drafting/spreadsheet": nil,
 	"internal/register/table":       nil,

@@ -22,6 +22,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 
 	"github.com/cityproof/cityproof/internal/testkit/postgres"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // frozenHost is where frozen nodes listen. Their addresses are signed into root.json and the
@@ -59,7 +60,7 @@ type frozenStores struct {
 	Invitations map[string]string `json:"invitations"`
 	// Marks is the digest of the city's marks by the alliance's rule book, on the day of the freezing.
 	Marks string `json:"marks"`
-	// Dossiers are files on the city's desk that the release called true.
+	// Dossiers are dossiers and saved proofs on the city's desk that the release called true.
 	Dossiers []string `json:"dossiers"`
 }
 
@@ -92,6 +93,7 @@ func freezeStores(t *testing.T) {
 	grown := playGrown(t, a, want.Nodes)
 	scored := playScored(t, a, want.Nodes)
 	held := playHeld(t, a)
+	stopped := playStopped(t, a)
 	saved, certified := playSaved(t, a), playCertified(t, a)
 	for _, m := range []*member{saved, certified} {
 		want.Nodes[m.id] = frozenNode{URL: m.url}
@@ -101,6 +103,7 @@ func freezeStores(t *testing.T) {
 		c.must(0, "cityproof dossier "+args+" --out "+file)
 		want.Dossiers = append(want.Dossiers, file)
 	}
+	want.Dossiers = append(want.Dossiers, s.saveProofInBrowser())
 	c.must(0, "cityproof archive ../site --lang en") // A node that runs alone can't prove its log final.
 	noError(t, os.RemoveAll(s.city.file("site/en")))
 	want.Marks = regexp.MustCompile(`"marks_sha256": "(\w+)"`).FindStringSubmatch(c.must(0, "cityproof scores --json --node ../site --city "+city))[1]
@@ -119,15 +122,15 @@ func freezeStores(t *testing.T) {
 	for _, m := range a.all[:3] {
 		want.Nodes[m.id] = recordNode(t, m, origins)
 	}
-	for _, m := range []*member{observer, tables, held} {
+	for _, m := range []*member{observer, tables, held, stopped} {
 		want.Nodes[m.id] = recordNode(t, m, nil)
 	}
-	for _, m := range []*member{observer, tables, held, s.city, s.secretariat, inStore} {
+	for _, m := range []*member{observer, tables, held, stopped, s.city, s.secretariat, inStore} {
 		m.stop()
 	}
 	settings := strings.ReplaceAll(string(read(t, observer.file("observe.yaml"))), observer.dir+"/", "")
 	noError(t, os.WriteFile(observer.file("observe.yaml"), []byte(settings), 0o600))
-	for _, m := range []*member{observer, tables, held, hosted} {
+	for _, m := range []*member{observer, tables, held, stopped, hosted} {
 		keep(m, ".")
 	}
 	keep(saved, "saved", "sheet.txt", hostedID+"/apples.receipt", "dossier.html", "root.json")
@@ -256,6 +259,18 @@ func (s *story) draftAtTheDesk() map[string]string {
 	why, _ := send(t, desk+"/drafts/change-svc-1/withdraw", nil)
 	answer(why, "body.reason", "The market has closed.")
 	return drafts
+}
+
+// saveProofInBrowser presses "Save the proof" on the page of a changed record, and returns the
+// name of that file on the city's desk.
+func (s *story) saveProofInBrowser() string {
+	const name = "from-the-browser.html"
+	c := s.officer
+	record := s.city.url + "/en/records/" + city + "/use/1"
+	testenv.Browser(c.t)(c.t, "save.js", map[string]string{"ownHost": frozenHost, "record": record, "file": c.file(name)})
+	c.must(0, "cityproof verify "+name)
+
+	return name
 }
 
 // loseAnswer publishes a pledge and leaves NAME.pending, because a folder is in its receipt's way.

@@ -35,6 +35,9 @@ func TestFrozenStores(t *testing.T) {
 		if hasFolder(t, dir, heldID) {
 			t.Run(filepath.Base(filepath.Dir(dir))+"/held", func(t *testing.T) { heldRowsStayPrivate(thawNode(t, dir, heldID)) })
 		}
+		if hasFolder(t, dir, stoppedID) {
+			t.Run(filepath.Base(filepath.Dir(dir))+"/decisions", func(t *testing.T) { decisionsHold(thawNode(t, dir, stoppedID)) })
+		}
 	}
 	t.Parallel()
 	for _, dir := range frozenParts(t, "stores") {
@@ -64,6 +67,10 @@ func TestFrozenStores(t *testing.T) {
 			if hasFolder(t, dir, savedID) {
 				t.Run("sheet", func(t *testing.T) { sheetRestores(thawNode(t, dir, savedID)) })
 				t.Run("certificate", func(t *testing.T) { certificateComesBack(thawNode(t, dir, certifiedID)) })
+			}
+			if hasFolder(t, dir, stoppedID) {
+				t.Run("stop list in the tray", func(t *testing.T) { stopListHolds(thawNode(t, dir, stoppedID), ".cityproof-stop-list-"+stoppedID) })
+				t.Run("stop list in the folder", func(t *testing.T) { stopListHolds(thawNode(t, dir, stoppedID), "node/data-tray/stop-list-"+stoppedID) })
 			}
 		})
 	}

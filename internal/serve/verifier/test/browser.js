@@ -11,6 +11,9 @@ export const input = await json(process.stdin);
 /** insecureHost leads to loopback, but the browser does not treat it as secure. */
 export const insecureHost = "plain.example";
 
+// A test whose node has another address of the loopback network names it as ownHost.
+const ownHosts = ["127.0.0.1", insecureHost, input?.ownHost];
+
 // The headless shell is the same engine without the browser's own windows, which take about half of the processor time.
 const shell = `${process.env.CHROMIUM}-headless-shell`;
 
@@ -40,7 +43,7 @@ export async function open(t, options = {}) {
   page.on("pageerror", fault);
   page.on("dialog", (d) => (fault("a dialog"), d.dismiss()));
   page.on("console", (m) => /Content.Security.Policy/i.test(m.text()) && fault(m.text()));
-  page.on("request", (r) => /^http/.test(r.url()) && !["127.0.0.1", insecureHost].includes(new URL(r.url()).hostname) && fault(r.url()));
+  page.on("request", (r) => /^http/.test(r.url()) && !ownHosts.includes(new URL(r.url()).hostname) && fault(r.url()));
   t.after(async () => {
     await context.close();
     assert.deepEqual(faults, []);

@@ -5,6 +5,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -38,7 +39,7 @@ func newFrozenPart(t *testing.T, part string) string {
 }
 
 // frozenParts returns the folders of that name of all frozen releases.
-func frozenParts(t *testing.T, part string) []string {
+func frozenParts(t testing.TB, part string) []string {
 	t.Helper()
 	dirs, err := filepath.Glob(filepath.Join(frozenDir, "release-*", part))
 	if err != nil || len(dirs) == 0 {
@@ -47,7 +48,24 @@ func frozenParts(t *testing.T, part string) []string {
 	return dirs
 }
 
-// freezeSurface writes the lists of a release.
+// frozenSurface returns the folder of the last release's surface. No older one is kept.
+func frozenSurface(t testing.TB) string {
+	t.Helper()
+	dirs := frozenParts(t, "surface")
+	if len(dirs) > 1 {
+		t.Fatalf("%q all exist: keep only the surface of the last release", dirs)
+	}
+
+	return dirs[0]
+}
+
+// frozenRelease returns the commit of the last release.
+func frozenRelease(t testing.TB) string {
+	t.Helper()
+	return strings.TrimPrefix(filepath.Base(filepath.Dir(frozenSurface(t))), "release-")
+}
+
+// freezeSurface writes the lists of a release, and deletes those of the release before it.
 func freezeSurface(t *testing.T) {
 	r := releaseToFreeze()
 	lists := askEverything(t, r)
@@ -57,29 +75,42 @@ func freezeSurface(t *testing.T) {
 	if t.Failed() {
 		t.FailNow()
 	}
+	older := frozenParts(t, "surface")
 	dir := newFrozenPart(t, "surface")
 	for name, list := range lists {
 		noError(t, os.WriteFile(filepath.Join(dir, name+".txt"), []byte(list.String()), 0o644))
 	}
+	for _, dir := range older {
+		noError(t, os.RemoveAll(dir))
+	}
 }
 
-// TestFrozenSurface holds today's programs to what each release offered to other programs.
+// TestFrozenSurface holds today's programs to what the last release offered to other programs.
 func TestFrozenSurface(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
 	if *freezeRelease != "" {
 		t.Run("freeze", freezeSurface)
 	}
+
+	dir := frozenSurface(t)
+	givenUp := readGivenUp(t, dir)
+	for _, fault := range unannounced(givenUp, string(read(t, "../CHANGELOG.md"))) {
+		t.Errorf("%s: %s", filepath.Join(dir, givenUpFile), fault)
+	}
+
 	keeps := func(t *testing.T, name string, today func(frozen factList) factList) {
-		for _, dir := range frozenParts(t, "surface") {
-			file := filepath.Join(dir, name+".txt")
-			frozen := parseFactList(string(read(t, file)))
-			if len(frozen) == 0 {
-				t.Errorf("%s is empty", file)
-			}
-			for _, lost := range frozen.lostIn(today(frozen)) {
-				t.Errorf("lost from %s: %s", file, lost)
-			}
+		frozen := parseFactList(string(read(t, filepath.Join(dir, name+".txt"))))
+		if len(frozen) == 0 {
+			t.Errorf("%s.txt in %s is empty", name, dir)
+		}
+
+		unlisted, kept := compareLosses(givenUp, name, frozen.lostIn(today(frozen)))
+		if unlisted != nil {
+			t.Errorf("these facts are lost. Mend the code, or give them up as %s/README.md says:\n%s", frozenDir, strings.Join(unlisted, "\n"))
+		}
+		if kept != nil {
+			t.Errorf("these facts are not lost, so take them out of %s:\n%s", givenUpFile, strings.Join(kept, "\n"))
 		}
 	}
 	t.Run("commands", func(t *testing.T) {

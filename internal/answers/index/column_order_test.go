@@ -2,6 +2,7 @@ package index_test
 
 import (
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -12,7 +13,11 @@ import (
 // A program may read the result of SELECT * by position, so a new field must not move a column.
 func TestViewsBeginWithTheReleasedColumns(t *testing.T) {
 	testenv.Variant(t)
-	released, err := os.ReadFile("../../../integration/testdata/frozen/release-38863a5/surface/sql-columns.txt")
+	files, err := filepath.Glob("../../../integration/testdata/frozen/release-*/surface/sql-columns.txt")
+	if err != nil || len(files) != 1 {
+		t.Fatalf("the frozen lists of columns are %q, %v; want that of the last release", files, err)
+	}
+	released, err := os.ReadFile(files[0])
 	if err != nil {
 		t.Fatal(err)
 	}

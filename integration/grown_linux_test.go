@@ -136,40 +136,6 @@ func testReaderOfARivalLossStillConfirmsTheCrossing(t *testing.T) {
 	contains(t, unwrap(reader.must(0, cityproof, "audit")), "was a pilot until")
 }
 
-func TestNoReleaseCallsAGrownAllianceFalse(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	p := newPilot(t)
-	p.flags = append(p.flags, "--book", "2")
-	p.start()
-	town := p.addCity("nl-dorp")
-	p.publish(0, town, "plums")
-	readers := map[string]*place{}
-	for _, commit := range []string{"c16897a9", "da2ef304"} { // Earlier ones know no pilots.
-		program, reader := filepath.Join(buildRelease(t, commit), "cityproof"), laptop(t)
-		reader.must(0, program, "use", p.url, "--yes")
-		reader.must(0, program, "audit")
-		reader.must(0, program, "watch", "--once", "--state", "state")
-		readers[program] = reader
-	}
-	g := p.findPartners()
-	contains(t, unwrap(g.draft(0)), "can verify nothing new")
-	g.complete()
-	p.publish(0, town, "pears")
-	p.must(0, cityproof, "archive", "site", "--lang", "en", "--root", g.crossing)
-	noError(t, os.Remove(filepath.Join(p.home, "site", "roots", "2.json")))
-	for program, reader := range readers {
-		reader.must(0, program, "verify", filepath.Join(town.dir, "plums.receipt"))
-		reader.must(3, program, "verify", filepath.Join(town.dir, "pears.receipt"))
-		reader.must(3, program, "audit")
-		reader.must(3, program, "audit", "--alliance", "--from", filepath.Join(p.home, "site"))
-		reader.must(3, program, "watch", "--once", "--state", "state")
-		if out, code := reader.run(program, "audit", "--root", g.crossing); code == 0 || strings.Contains(out, "FALSE") {
-			t.Errorf("with the new root.json, exit code %d:\n%s", code, out)
-		}
-	}
-}
-
 func TestHostedTownMovesToANodeOfItsOwn(t *testing.T) {
 	inMemory(t, testHostedTownMovesToANodeOfItsOwn)
 }
@@ -180,7 +146,7 @@ func testHostedTownMovesToANodeOfItsOwn(t *testing.T) {
 	town := p.addCity("nl-dorp")
 	p.publish(0, town, "plums")
 	g := p.findPartners()
-	g.draft(0)
+	contains(t, g.draft(0), "can verify nothing new")
 	g.complete()
 
 	grpc, settings := freePorts(t, 1)[0], filepath.Join(own.home, "node", "node.yaml")

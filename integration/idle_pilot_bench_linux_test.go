@@ -64,17 +64,19 @@ func (c *country) foundWithDesks() {
 	c.restart() // It dates the new records.
 }
 
-// BenchmarkIdleCountry lets two pilots of 196 towns idle side by side, both with served desks.
-// This program backs itself up, and release 0.7.0 does not. It prints this program's mean
-// memory and its processor time for ten minutes, and their ratios to the release's.
+// BenchmarkIdleCountry lets two pilots of 196 towns idle side by side, both with served desks and
+// their own backups. One runs the last release. It prints this program's mean memory and its
+// processor time for ten minutes, and their ratios to the release's.
 //
 //	go test ./integration -run NONE -bench IdleCountry -benchtime 1x -timeout 1h
 func BenchmarkIdleCountry(b *testing.B) {
 	ours, theirs := &country{pilotServer: newPilot(b)}, &country{pilotServer: newPilot(b)}
-	theirs.program = filepath.Join(buildRelease(b, "5727295a"), "cityproof-node")
+	theirs.program = filepath.Join(buildLastRelease(b), "cityproof-node")
 	sideBySide(b, []*country{ours, theirs}, (*country).foundWithDesks)
-	ours.must(0, cityproofNode, "set-backup", "saved", "--dir", ours.dir)
-	ours.awaitGoodBackup()
+	for _, c := range []*country{ours, theirs} {
+		c.must(0, c.program, "set-backup", "saved", "--dir", c.dir)
+		c.awaitGoodBackup()
+	}
 	// The founding and the first backup are no part of a quiet day.
 	sideBySide(b, []*country{ours, theirs}, func(c *country) { c.restart() })
 	// Go collects garbage every two minutes in an idle program, so both do that three times.
@@ -96,4 +98,5 @@ func BenchmarkIdleCountry(b *testing.B) {
 		b.ReportMetric(oursMiB/theirsMiB, "MiB/release")
 	}
 	ours.awaitGoodBackup() // A backup that had failed would cost nothing.
+	theirs.awaitGoodBackup()
 }

@@ -22,8 +22,7 @@ import (
 var beside = flag.String("beside", "", "the `commit` that benchmarks take for the last release")
 
 func lastRelease(b *testing.B) string {
-	all := releases(b)
-	return cmp.Or(*beside, all[len(all)-1])
+	return cmp.Or(*beside, frozenRelease(b))
 }
 
 // buildLastRelease returns the folder of the last release's programs.

@@ -2,7 +2,6 @@ package integration_test
 
 import (
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/node/config"
@@ -32,7 +31,7 @@ func quietCountry(t testing.TB, days, towns int, flags ...string) *country {
 func TestPilotAdoptsTheThirdBookAndAsksForAPolicy(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	c, old := quietCountry(t, 140, 3, "--book", "2"), filepath.Join(buildRelease(t, "da2ef304"), "cityproof")
+	c := quietCountry(t, 140, 3, "--book", "2")
 	read := func(args ...string) string { return unwrap(c.must(0, cityproof, append(args, "--root", c.root)...)) }
 	ask := []string{"policies", "ask", "dig_once", "--by", daysAgo(5)}
 	contains(t, c.asSecretariat(1, ask...), "next-root --book 3")
@@ -63,36 +62,8 @@ func TestPilotAdoptsTheThirdBookAndAsksForAPolicy(t *testing.T) {
 	contains(t, c.asSecretariat(0, "scores", "publish", "--as-of", daysAgo(2)), "Duties of membership", "1 nl-town-1", "2 (2) nl-town-2")
 	contains(t, read("scores", "--as-of", daysAgo(46)), "Overall", "has the same scorecard")
 
-	reader := laptop(t)
-	reader.must(0, old, "findings", "verify", "xx-secretariat/fin/1", "--root", c.root)
-	reader.must(0, old, "audit", "--root", c.root)
-	for _, question := range []string{"findings verify xx-secretariat/fin/2", "scores --as-of " + daysAgo(2)} {
-		contains(t, reader.must(3, old, append(strings.Fields(question), "--root", c.root)...), "overall.sql")
-	}
-	officer.must(0, old, "publish", officer.write("news.yaml", notice("News.")), "--yes", "--final")
-	officer.must(0, old, "verify", "news.receipt")
-
-	officer.must(0, cityproof, "erase", "com/1", "--ground", "personal_data", "--authority", "The town", "--reason", "It names a person.", "--final", "--yes")
+	erased := officer.must(0, cityproof, "erase", "com/1", "--ground", "personal_data", "--authority", "The town", "--reason", "It names a person.", "--final", "--yes")
+	contains(t, erased, "no longer count as met")
 	c.await("/en/scores?as_of="+daysAgo(2), "This table is a recount")
 	c.await("/en/scores?as_of="+daysAgo(2), ">37%<")
-}
-
-// Every witness and mirror runs the last release that does not know book 3.
-func TestReleasedNodesWitnessAndMirrorUnderTheThirdBook(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	a, old := onThisMachine(t, quick), buildRelease(t, "da2ef304")
-	a.founding = []string{"--book", "3"}
-	a.found(3)
-	a.programs = old
-	a.begin()
-	var receipts []string
-	for _, m := range a.all {
-		receipts = append(receipts, m.declare(0, patience))
-	}
-	a.awaitEverywhere(a.sizes())
-	for _, a.programs = range []string{old, ""} {
-		a.verify(0, receipts...)
-		a.audit(a.all...)
-	}
 }

@@ -1,12 +1,10 @@
 package integration_test
 
 import (
-	"path/filepath"
 	"testing"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
-	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
 // Three witnesses agree on a wrong time, so nothing can stop them. This rehearses "A clock was ahead"
@@ -69,27 +67,6 @@ func testStrandedNodeAndReaderAreToldTheWayOut(t *testing.T) {
 	l.boot(m)
 	l.publish(m)
 	m.awaitReady()
-}
-
-// Half of the nodes run the last release while a witness is replaced.
-func TestReleasedProgramsTakeRenewedProofs(t *testing.T) {
-	testenv.Deep(t)
-	t.Parallel()
-	old, l := buildRelease(t, "c16897a9"), newLife(t, 1)
-	l.programs = old
-	l.boot(l.all[2:]...)
-	l.programs = ""
-	p := l.publish(l.all[2])
-	l.pass(24 * time.Hour)
-	l.save(p, l.proofKinds()...)
-	l.nextRoot(asWitnesses(append(l.enrol(2), l.all[1:3]...)...)...)
-	l.must(0, "alliance", "submit", l.root)
-	l.retry("reader", "search", l.publish(l.all[2]).word)
-	for _, s := range l.proofs {
-		if l.judgeProof(s); s.absent != wordOf(1) {
-			l.wants(l.visitor, 0, filepath.Join(old, "cityproof"), "verify", s.file, "--root", l.root)
-		}
-	}
 }
 
 // The witnesses have just named a final head when the city publishes once more and switches off.

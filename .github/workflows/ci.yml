@@ -30,7 +30,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # Earlier releases and protos come from the history.
+          fetch-depth: 0 # The last release and earlier protos come from the history.
           persist-credentials: false
       - run: git config --system --add safe.directory '*' # The clone belongs to the runner's user.
       - uses: mamba-org/setup-micromamba@v2

@@ -3,6 +3,7 @@ package changes
 import (
 	"bytes"
 	"crypto/sha256"
+	"encoding/binary"
 	"errors"
 	"slices"
 	"strconv"
@@ -179,12 +180,14 @@ func withoutSharedLists(old, new *declarationv1.Body) (a, b *declarationv1.Body,
 	return a, b, shared
 }
 
-// compareSites returns the differences between two lists, whatever their order.
+// compareSites returns the differences between two lists, whatever their order. However the sites
+// pair, added and removed differ in number as the lists do, so no weakening rests on the pairing.
 func compareSites(old, new []*declarationv1.Site) (added, removed, altered []*declarationv1.Site) {
 	p := &sitePairing{old: old, new: new}
-	p.by(encoded, encoded)
+	p.byEquality()
 	unequal := slices.Clone(p.new)
-	p.byPlace()
+	p.byPlace(old, new)
+
 	isNew := make(map[*declarationv1.Site]bool, len(p.new))
 	for _, s := range p.new {
 		isNew[s] = true
@@ -192,12 +195,16 @@ func compareSites(old, new []*declarationv1.Site) (added, removed, altered []*de
 	return p.new, p.old, slices.DeleteFunc(unequal, func(s *declarationv1.Site) bool { return isNew[s] })
 }
 
-// PairSites returns, for each new site, the old one that is the same place, if there is one. A list
-// must not hold one pointer twice.
+// PairSites returns, for each new site, the old one that is the same place, if there is one. It
+// pairs sites that agree in two of id, position and label, then those with the same id, then those
+// with the same position, and last those with a label that each list has once.
+//
+// The order of the lists means nothing. Values are only tested for equality, so they may be
+// fingerprints. A list must not hold one pointer twice.
 func PairSites(old, new []*declarationv1.Site) map[*declarationv1.Site]*declarationv1.Site {
 	p := &sitePairing{old: old, new: new, partners: map[*declarationv1.Site]*declarationv1.Site{}}
-	p.by(encoded, encoded)
-	p.byPlace()
+	p.byEquality()
+	p.byPlace(old, new)
 	return p.partners
 }
 
@@ -208,41 +215,90 @@ type sitePairing struct {
 	partners map[*declarationv1.Site]*declarationv1.Site
 }
 
-// byPlace pairs the sites with the same id, position or label. A label settles that only where one
-// of the two has no position, because "Main Street" may name many poles. Two sites with different
-// ids are never the same place.
-func (p *sitePairing) byPlace() {
-	id := func(s *declarationv1.Site) []byte { return []byte(s.GetId()) }
-	p.by(id, id)
-	position := func(s *declarationv1.Site) []byte { return encoded(&declarationv1.Site{Point: s.Point, Area: s.Area}) }
-	p.unlessIDs(position, position)
-	label := func(s *declarationv1.Site) []byte { return []byte(s.GetLabel()) }
-	labelAlone := func(s *declarationv1.Site) []byte {
-		if s.Point != nil || s.Area != nil {
+// byPlace pairs the sites that differ but are one place. It takes the whole lists, with the sites
+// that have a partner already.
+func (p *sitePairing) byPlace(allOld, allNew []*declarationv1.Site) {
+	// Sites whose id, position and label are all as they were go first, so that the cameras on one
+	// pole keep their own partners.
+	p.by(func(s *declarationv1.Site) []byte {
+		return joinKeys(idKey(s), joinKeys(positionKey(s), labelKey(s)))
+	})
+
+	// Position and label go before the id. Where numbers have shifted, a site has the old id of its
+	// neighbour, which may be on the same pole or have the same label.
+	p.by(bothKeys(positionKey, labelKey))
+	p.by(bothKeys(idKey, positionKey))
+	p.by(bothKeys(idKey, labelKey))
+
+	p.by(idKey)
+	p.by(positionKey)
+
+	// "Main Street" may name many poles, and then says nothing about which one is meant.
+	oldLabels := countLabels(allOld, p.new)
+	newLabels := countLabels(allNew, p.old)
+	p.by(func(s *declarationv1.Site) []byte {
+		if oldLabels[s.GetLabel()] != 1 || newLabels[s.GetLabel()] != 1 {
 			return nil
 		}
-		return label(s)
-	}
-	p.unlessIDs(labelAlone, label)
-	p.unlessIDs(label, labelAlone)
+		return labelKey(s)
+	})
 }
 
-// siteKey returns what partners have in common.
-type siteKey func(*declarationv1.Site) []byte
+// countLabels returns how many sites of a list have the label of each wanted site.
+func countLabels(list, wanted []*declarationv1.Site) map[string]int {
+	counts := make(map[string]int, len(wanted))
+	for _, s := range wanted {
+		counts[s.GetLabel()] = 0
+	}
 
-// unlessIDs is like by, but it does not pair two sites that both have an id.
-func (p *sitePairing) unlessIDs(oldKey, newKey siteKey) {
-	withoutID := func(key siteKey) siteKey {
-		return func(s *declarationv1.Site) []byte {
-			if s.GetId() != "" {
-				return nil
-			}
-			return key(s)
+	for _, s := range list {
+		if _, ok := counts[s.GetLabel()]; ok {
+			counts[s.GetLabel()]++
 		}
 	}
-	p.by(withoutID(oldKey), newKey)
-	if slices.ContainsFunc(p.old, func(s *declarationv1.Site) bool { return s.GetId() != "" }) {
-		p.by(oldKey, withoutID(newKey))
+	return counts
+}
+
+// siteKey returns what partners have in common, or nothing if a site lacks that.
+type siteKey func(*declarationv1.Site) []byte
+
+func idKey(s *declarationv1.Site) []byte { return []byte(s.GetId()) }
+
+func labelKey(s *declarationv1.Site) []byte { return []byte(s.GetLabel()) }
+
+// positionKey has the point, and then the corners of the area.
+func positionKey(s *declarationv1.Site) (key []byte) {
+	add := func(p *declarationv1.Point) {
+		key = binary.BigEndian.AppendUint32(key, uint32(p.GetLatitudeE7()))
+		key = binary.BigEndian.AppendUint32(key, uint32(p.GetLongitudeE7()))
+	}
+
+	if s.GetPoint() != nil {
+		add(s.GetPoint())
+	}
+	for _, corner := range s.GetArea().GetCorners() {
+		add(corner)
+	}
+	return key
+}
+
+// joinKeys returns a key that no other two keys give. It is empty if both are.
+func joinKeys(a, b []byte) []byte {
+	if len(a)+len(b) == 0 {
+		return nil
+	}
+	return slices.Concat(binary.BigEndian.AppendUint32(nil, uint32(len(a))), a, b)
+}
+
+// bothKeys returns the key of the sites that have two keys, and agree in both.
+func bothKeys(first, second siteKey) siteKey {
+	return func(s *declarationv1.Site) []byte {
+		a := first(s)
+		b := second(s)
+		if len(a) == 0 || len(b) == 0 {
+			return nil
+		}
+		return joinKeys(a, b)
 	}
 }
 
@@ -251,14 +307,25 @@ func encoded(s *declarationv1.Site) []byte {
 	return raw
 }
 
-// by pairs the sites with the same key. An empty key pairs none. Where several share a key, those
-// that stay are chosen by their content, so that order means nothing.
-func (p *sitePairing) by(oldKey, newKey siteKey) {
+// byEquality pairs the sites that are equal, and sorts the others by their content. So the order of
+// the lists does not decide which of several sites with one key finds a partner later.
+func (p *sitePairing) byEquality() {
+	if len(p.old) == 0 || len(p.new) == 0 {
+		return
+	}
+
+	p.by(encoded)
+	p.old = byContent(p.old)
+	p.new = byContent(p.new)
+}
+
+// by pairs the sites with the same key, in their order. An empty key pairs none.
+func (p *sitePairing) by(key siteKey) {
 	if len(p.old) == 0 || len(p.new) == 0 {
 		return
 	}
 	type sum = [16]byte
-	keysOf := func(sites []*declarationv1.Site, key siteKey) ([]sum, map[sum]int) {
+	keysOf := func(sites []*declarationv1.Site) ([]sum, map[sum]int) {
 		keys, counts := make([]sum, len(sites)), make(map[sum]int, len(sites))
 		for i, s := range sites {
 			if k := key(s); len(k) > 0 {
@@ -281,10 +348,10 @@ func (p *sitePairing) by(oldKey, newKey siteKey) {
 				note(keys[i], s)
 			}
 		}
-		return byContent(left)
+		return left
 	}
-	oldKeys, oldCounts := keysOf(p.old, oldKey)
-	newKeys, newCounts := keysOf(p.new, newKey)
+	oldKeys, oldCounts := keysOf(p.old)
+	newKeys, newCounts := keysOf(p.new)
 	waiting := map[sum][]*declarationv1.Site{}
 	p.old = rest(p.old, oldKeys, newCounts, func(key sum, s *declarationv1.Site) {
 		waiting[key] = append(waiting[key], s)
@@ -295,11 +362,19 @@ func (p *sitePairing) by(oldKey, newKey siteKey) {
 }
 
 func byContent(sites []*declarationv1.Site) []*declarationv1.Site {
-	content := make(map[*declarationv1.Site][]byte, len(sites))
-	for _, s := range sites {
-		content[s] = encoded(s)
+	type encodedSite struct {
+		content []byte
+		site    *declarationv1.Site
 	}
-	slices.SortFunc(sites, func(a, b *declarationv1.Site) int { return bytes.Compare(content[a], content[b]) })
+	all := make([]encodedSite, len(sites))
+	for i, s := range sites {
+		all[i] = encodedSite{encoded(s), s}
+	}
+
+	slices.SortFunc(all, func(a, b encodedSite) int { return bytes.Compare(a.content, b.content) })
+	for i, e := range all {
+		sites[i] = e.site
+	}
 	return sites
 }
 

@@ -18,11 +18,11 @@ func TestAnotherSiteIsNoMove(t *testing.T) {
 		counts         [3]int // as lists in attachments: added, removed and altered
 	}{
 		{site(`id:"1" label:"A"` + here), site(`id:"2" label:"B"` + there), replaced, [3]int{1, 1, 0}},
-		{site(`id:"1" label:"A"` + here), site(`id:"2" label:"B"` + here), replaced, [3]int{1, 1, 0}},
+		{site(`id:"1" label:"A"` + here), site(`id:"2" label:"B"` + here), replaced, [3]int{0, 0, 1}},
 		{site(`label:"A"` + here), site(`label:"B"` + there), replaced, [3]int{1, 1, 0}},
 		{site(`label:"A"`), site(`id:"2" label:"B"`), replaced, [3]int{1, 1, 0}},
 		{site(`id:"1" label:"A"` + here), site(`id:"1" label:"A"` + there), moved, [3]int{0, 0, 1}},
-		{site(`label:"A"` + here), site(`label:"A"` + there), moved, [3]int{1, 1, 0}},
+		{site(`label:"A"` + here), site(`label:"A"` + there), moved, [3]int{0, 0, 1}},
 		{site(`id:"1" label:"A"` + here), site(`id:"2" label:"A"`) + site(`id:"1" label:"A"`+there),
 			"WEAKENS K adds A to the sites of “Cameras”; " + moved, [3]int{1, 0, 1}},
 		// One site for another is neutral also where a third one weakens.

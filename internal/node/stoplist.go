@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"path/filepath"
 	"slices"
 	"sync"
 
@@ -26,7 +25,7 @@ type stopList struct {
 var errBadEntry = errors.New("the stop list can't take this")
 
 func newStopList(m config.Member, logger *slog.Logger) *stopList {
-	return &stopList{file: stopfile.File{Path: filepath.Join(m.Tray, "stop-list-"+m.City), City: m.City}, logger: logger}
+	return &stopList{file: stopfile.InTray(m.Tray, m.City), logger: logger}
 }
 
 // serve answers a stoplist.Request with a stoplist.Page.

@@ -20,9 +20,10 @@ import (
 func backupCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "backup DIR --config FILE",
-		Short: "Copy the log, bodies and trust.json, but no keys or state",
-		Long: `Copy the log, bodies and trust.json into a folder, never keys or state. The node
-may run meanwhile.
+		Short: "Copy the log, trust.json and cards, but no keys or state",
+		Long: `Copy the log, bodies, trust.json, the cards of tables and the stop list into a
+folder, never keys or state. The node may run meanwhile. The cards and the list
+are private, and are not encrypted there.
 
 If the folder holds an earlier backup of this log, only new data is copied. The
 new backup replaces the old one when it is complete, so an interruption leaves

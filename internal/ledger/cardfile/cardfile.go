@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"strings"
 	"time"
@@ -17,8 +18,20 @@ import (
 // Dir is the folder of a city's cards. It need not exist.
 type Dir struct{ Path, City string }
 
+// These begin the name of a Dir in a node's tray, and in an officer's folder. The city's id follows.
+const (
+	TrayPrefix   = "cards-"
+	FolderPrefix = ".cityproof-cards-"
+)
+
 // InTray returns the place of a city's cards in its node's tray.
-func InTray(tray, city string) Dir { return Dir{filepath.Join(tray, "cards-"+city), city} }
+func InTray(tray, city string) Dir { return Dir{filepath.Join(tray, TrayPrefix+city), city} }
+
+// IsCard reports whether a path with slashes is that of a card, in a tray or in an officer's folder.
+func IsCard(name string) bool {
+	dir := path.Base(path.Dir(name))
+	return card.ID(path.Base(name)).IsValid() && (strings.HasPrefix(dir, TrayPrefix) || strings.HasPrefix(dir, FolderPrefix))
+}
 
 // File returns the path of a card. The ID must be valid.
 func (d Dir) File(id card.ID) string { return filepath.Join(d.Path, string(id)) }

@@ -31,9 +31,9 @@ type BackedUp struct {
 	Kept   int64  `json:"bytes_kept"` // of the backup before, not copied again
 }
 
-// Backup copies a member's data and trust.json into dir, even while the node runs. If dir holds an
-// earlier backup, only new files are copied. The new backup replaces the old one only once it is
-// complete and verified, so dir always holds one of the two.
+// Backup copies a member's data, trust.json, cards and stop list into dir, even while the node runs.
+// If dir holds an earlier backup, only new files are copied. The new backup replaces the old one only
+// once it is complete and verified, so dir always holds one of the two.
 //
 // Keys and state are left out on purpose: keys have their own safe copy, and a restored state would
 // let the log sign a second history. progress, if set, receives the bytes done and the total.
@@ -109,6 +109,8 @@ func backup(ctx context.Context, on network.Network, m config.Member, dir string
 		err = fmt.Errorf("the backup has %d entries, but %d are signed: the node's data are old or damaged", size, signed)
 	case mended: // Nobody reads the output of a job that succeeds.
 		err = fmt.Errorf("the node's entries are damaged. The new backup of size %d is whole, because the last one had those entries: restore it", size)
+	default:
+		err = b.copyTray(m)
 	}
 	return out, err
 }
@@ -148,7 +150,7 @@ type Restored struct {
 	MayLackErasures bool
 	// Erased counts the backup's bodies that were left out, because they have been erased since.
 	Erased int
-	// Troubles say why later erasures could not be read or applied.
+	// Troubles say why later erasures could not be read or applied, and what is damaged of the saved tray.
 	Troubles []error
 }
 
@@ -219,6 +221,11 @@ func Restore(ctx context.Context, m config.Member, dir string, opts RestoreOptio
 	if err := ctx.Err(); err != nil {
 		return nil, fmt.Errorf("restoring: %w", err)
 	}
+	troubles, err := RestoreTray(m, dir) // It comes first, because nothing is restored twice over data.
+	if err != nil {
+		return nil, fmt.Errorf("restoring the tray: %w", err)
+	}
+	out.Troubles = append(out.Troubles, troubles...)
 	if err := removeEmpty(m.Data); err != nil {
 		return nil, fmt.Errorf("restoring: %w", err)
 	}

@@ -19,7 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
-// backupDir is a folder with a backup in data/ and its trust.json. A new backup is written to
+// backupDir is a folder with a backup in data/, its trust.json and tray/. A new backup is written to
 // data.new/. While it replaces the old one, data/ is briefly missing and the old one is data.old/.
 //
 // The folder is often on another machine, whose owner could plant links in it. So every file is
@@ -68,7 +68,7 @@ func (b *backupDir) lock() (*os.File, error) {
 	}
 	for _, e := range entries {
 		switch e.Name() {
-		case "LOCK", backupData, backupNew, backupOld, "trust.json", "trust.json.new":
+		case "LOCK", backupData, backupNew, backupOld, backupTray, "trust.json", "trust.json.new":
 		default:
 			return nil, fmt.Errorf("%s holds %s, which is no part of a backup: choose a folder of its own", b.path, e.Name())
 		}

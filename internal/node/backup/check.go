@@ -101,9 +101,12 @@ func (c *check) checkKeys() rescue.Finding {
 		return rescue.Uncompared(err)
 	}
 	if present != last.Of {
-		return finding(rescue.Incomplete, "keys or settings have changed since the copy of "+condition.Time(last.Made)+". A running pilot saves them again, or its status says why not")
+		return finding(rescue.Incomplete, "keys, settings, cards or stop lists have changed since the copy of "+condition.Time(last.Made)+". A running pilot saves them again, or its status says why not")
 	}
-	const reason = "it has the keys and settings that are in the pilot's folder"
+	reason := "it has the keys and settings that are in the pilot's folder"
+	if large := tooLarge(c.dir, c.cfg, all); large != nil {
+		reason += fmt.Sprintf(" (but not these files over %d MiB: %.200q)", maxLoose>>20, large)
+	}
 	if c.Sheet == nil && c.newest.IsGrown() {
 		return finding(rescue.Good, reason+byHashes)
 	}

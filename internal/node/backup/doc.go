@@ -1,5 +1,6 @@
-// Package backup keeps a pilot's three backups in one folder: its logs, its keys and settings, and its
-// served desks. Begin with [SetUp], which tries the folder and makes the [Sheet].
+// Package backup keeps a pilot's three backups in one folder: its logs, its keys and settings with the
+// towns' cards and stop lists, and its served desks. Begin with [SetUp], which tries the folder and
+// makes the [Sheet].
 //
 // A [Runner] saves each part while the pilot runs. [Restore] brings all three back from the folder and
 // the sheet, and [Check] says whether that would work. FORMAT.md describes the folder.

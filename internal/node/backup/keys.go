@@ -18,12 +18,14 @@ import (
 	"filippo.io/age/armor"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/ledger/cardfile"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/rescue"
 	"github.com/cityproof/cityproof/internal/office/intact"
+	"github.com/cityproof/cityproof/internal/register/card"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
@@ -85,17 +87,18 @@ func watchPlainFiles(w *watch, dir string, cfg *config.Config) {
 	for _, place := range folders {
 		w.addFolder(place)
 	}
+	watchTrays(w, cfg)
 }
 
-// plainFiles lists the keys and settings that are found without reading any: all but the namedFiles,
-// and but those in rootKeysDir.
+// plainFiles lists the keys, settings, cards and stop lists: all but the namedFiles, and but those in
+// rootKeysDir.
 func plainFiles(dir string, cfg *config.Config) (files, error) {
 	folders, err := flatFolders(dir, cfg)
 	if err != nil {
 		return nil, err
 	}
 	f, own := files{}, cfg.Members[0]
-	err = f.addTree("secretariat", filepath.Join(dir, "secretariat"))
+	err = errors.Join(f.addTree("secretariat", filepath.Join(dir, "secretariat")), f.addTrays(cfg))
 	for name, place := range folders {
 		err = errors.Join(err, f.addFolder(name, place))
 	}
@@ -148,6 +151,25 @@ func (f files) addFolder(name, dir string) error {
 	return err
 }
 
+// tooLarge lists the files that addFolder leaves out for their size, unless they are saved as namedFiles.
+func tooLarge(dir string, cfg *config.Config, saved files) (names []string) {
+	places := slices.Collect(maps.Values(saved))
+	folders, _ := flatFolders(dir, cfg) // The files could not have been listed either.
+	for name, place := range folders {
+		entries, _ := os.ReadDir(place) // likewise
+		for _, e := range entries {
+			file := filepath.Join(place, e.Name())
+			info, err := os.Stat(file)
+			if err == nil && info.Mode().IsRegular() && info.Size() > maxLoose && isLasting(e.Name()) && !slices.Contains(places, file) {
+				names = append(names, name+"/"+e.Name())
+			}
+		}
+	}
+
+	slices.Sort(names)
+	return names
+}
+
 // addTree adds all files below a folder, if that exists, but those in rootKeysDir.
 func (f files) addTree(name, dir string) error {
 	return fs.WalkDir(os.DirFS(dir), ".", func(below string, d fs.DirEntry, err error) error {
@@ -194,6 +216,9 @@ func (f files) pack(w io.Writer) (string, error) {
 		}
 		if err != nil {
 			return "", err
+		}
+		if cardfile.IsCard(name) {
+			content = card.AsRestored(content)
 		}
 		if err := addTo(archive, name, content); err != nil {
 			return "", err

@@ -419,6 +419,9 @@ func (r *restore) settle() (*config.Config, error) {
 		if err := r.findNamedFiles(dir); err != nil {
 			return nil, err
 		}
+		if err := r.findTray(dir); err != nil {
+			return nil, err
+		}
 	}
 	return cfg, nil
 }

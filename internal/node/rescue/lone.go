@@ -41,6 +41,7 @@ func restoreLone(ctx context.Context, o Options, cfg *config.Config) (*Restored,
 	}
 	aside := m
 	aside.Data += staged
+	aside.Tray = ""              // It is restored once all is checked.
 	_ = os.RemoveAll(aside.Data) // If it stays, admin.Restore says so.
 	defer func() { _ = os.RemoveAll(aside.Data) }()
 	found, err := admin.Restore(ctx, aside, o.Backup, admin.RestoreOptions{TakeUnsigned: true, Beside: m.Data}, slog.New(slog.DiscardHandler))
@@ -84,6 +85,7 @@ func restoreLone(ctx context.Context, o Options, cfg *config.Config) (*Restored,
 	trust.Earlier = append(trust.Earlier, receipt.Earlier{Origin: trust.Origin, Size: out.Entries})
 	if err := o.whileMarked(restoring,
 		func() error { return putInPlace(aside.Data, m.Data) },
+		func() error { return o.restoreTray(m) },
 		func() error { return s.install(o.File, 0, m) },
 		func() error { return o.readdress(cfg) }); err != nil {
 		return nil, err
@@ -92,6 +94,14 @@ func restoreLone(ctx context.Context, o Options, cfg *config.Config) (*Restored,
 	out.Erased = max(out.Erased, found.Erased)
 	out.Fingerprint, err = trust.Fingerprint()
 	return out, err
+}
+
+func (o Options) restoreTray(m config.Member) error {
+	troubles, err := admin.RestoreTray(m, o.Backup)
+	for _, trouble := range troubles {
+		o.User.Warn(profile.Warning{Code: "unread", Text: trouble.Error()})
+	}
+	return err
 }
 
 // loneLoss begins when the backup's last head was signed. Unlike a file's time, copying can't change that.

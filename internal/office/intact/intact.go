@@ -10,8 +10,11 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/ledger/cardfile"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/ledger/stopfile"
 	"github.com/cityproof/cityproof/internal/office/workspace"
+	"github.com/cityproof/cityproof/internal/register/card"
 	"github.com/cityproof/cityproof/internal/register/stoplist"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 )
@@ -42,6 +45,10 @@ var forms = []form{
 	{"node/keys/*.key", isKey},
 	{"node/keys/invitations", isInvitations},
 	{"node/registry/keys/*.key", isKey},
+	{"node/data-tray/" + stopfile.TrayPrefix + "*", isStopList},
+	{"node/data-tray/" + cardfile.TrayPrefix + "*/*", isCard},
+	{"cities/*/data-tray/" + stopfile.TrayPrefix + "*", isStopList},
+	{"cities/*/data-tray/" + cardfile.TrayPrefix + "*/*", isCard},
 	{"cities/*/root.json", isJSON},
 	{"cities/*/trust.json", isJSON},
 	{"cities/*/keys/*.key", isKey},
@@ -85,11 +92,17 @@ func isKey(_ string, content []byte) bool {
 }
 
 func isStopList(name string, content []byte) bool {
-	city := strings.TrimPrefix(path.Base(name), workspace.StopListPrefix)
-	if strings.Contains(city, ".") { // It was set aside, or is being written.
+	_, city, _ := strings.Cut(path.Base(name), stopfile.TrayPrefix) // The name of a folder's copy has that too.
+	if strings.Contains(city, ".") {                                // It was set aside, or is being written.
 		return true
 	}
 	_, err := stoplist.Parse(city, content)
+	return err == nil
+}
+
+func isCard(name string, content []byte) bool {
+	city := strings.TrimPrefix(path.Base(path.Dir(name)), cardfile.TrayPrefix)
+	_, err := card.ParseStored(city, card.ID(path.Base(name)), content)
 	return err == nil
 }
 

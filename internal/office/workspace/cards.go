@@ -9,7 +9,7 @@ import (
 )
 
 // CardsPrefix begins the name of the subfolder with a folder's copies of the cards. The city's id follows.
-const CardsPrefix = ".cityproof-cards-"
+const CardsPrefix = cardfile.FolderPrefix
 
 // CardCopies returns the place of the folder's copies of a city's cards.
 func (f Folder) CardCopies(city string) cardfile.Dir {

@@ -8,6 +8,9 @@ import (
 	"os"
 	"path"
 	"syscall"
+
+	"github.com/cityproof/cityproof/internal/ledger/cardfile"
+	"github.com/cityproof/cityproof/internal/register/card"
 )
 
 // Pack adds the folder's files to an archive, below a path, and returns their names there. It leaves out links,
@@ -65,8 +68,19 @@ func packFile(archive *zip.Writer, root *os.Root, name, as string) error {
 	header := &zip.FileHeader{Name: as, Method: zip.Deflate, Modified: info.ModTime()}
 	header.SetMode(info.Mode())
 	w, err := archive.CreateHeader(header)
-	if err == nil {
-		_, err = io.Copy(w, file)
+	if err != nil {
+		return err
 	}
+
+	if cardfile.IsCard(name) { // A copy that is unpacked may be outdated, and must not refill a tray as vouched.
+		content, err := io.ReadAll(io.LimitReader(file, int64(card.MaxStored)))
+		if err != nil {
+			return err
+		}
+		if _, err := w.Write(card.AsRestored(content)); err != nil {
+			return err
+		}
+	}
+	_, err = io.Copy(w, file)
 	return err
 }

@@ -56,7 +56,8 @@ func (s Stored) Open() (*Card, error) {
 	return c, nil
 }
 
-// AsRestored returns a card's file as a restore must write it. What was damaged stays so.
+// AsRestored returns a card's file as a backup holds it, so that it is marked however it is unpacked.
+// What was damaged stays so.
 func AsRestored(file []byte) []byte {
 	mark, raw, _ := bytes.Cut(file, []byte("\n"))
 	if Mark(mark) != Current && Mark(mark) != Foreign {

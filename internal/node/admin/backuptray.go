@@ -1,0 +1,194 @@
+package admin
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/ledger/cardfile"
+	"github.com/cityproof/cityproof/internal/ledger/stopfile"
+	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/register/card"
+	"github.com/cityproof/cityproof/internal/register/durable"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
+)
+
+// backupTray is the folder of a backup with the city's cards and stop list, named as in the tray.
+// Complaints and waiting changes are left out, because they must not outlive their terms.
+const backupTray = "tray"
+
+// copyTray brings the backup's cards and stop list up to date. A damaged file replaces no earlier
+// copy, and a tray that has lost its list or all its cards removes none.
+func (b *backupDir) copyTray(m config.Member) error {
+	if m.Registry || m.Tray == "" {
+		return nil
+	}
+
+	if err := errors.Join(b.copyStopList(m), b.copyCards(m)); err != nil {
+		return fmt.Errorf("the data are saved, but not all of the tray; see cityproof-node help backups#cards-and-the-stop-list: %w", err)
+	}
+	return nil
+}
+
+func (b *backupDir) copyStopList(m config.Member) error {
+	own := stopfile.InTray(m.Tray, m.City)
+	if _, err := os.Stat(own.Path); errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+
+	list, err := own.Read()
+	if err != nil {
+		return err
+	}
+	return b.replaceSmall(stopfile.InTray(backupTray, m.City).Path, list.Format())
+}
+
+func (b *backupDir) copyCards(m config.Member) error {
+	own := cardfile.InTray(m.Tray, m.City)
+	saved := cardfile.InTray(backupTray, m.City)
+	ids, err := own.IDs()
+	if err != nil || len(ids) == 0 {
+		return err
+	}
+
+	for _, id := range ids {
+		stored, failure := own.Read(id)
+		if failure == nil {
+			failure = b.replaceSmall(saved.File(id), card.AsRestored(stored.Format()))
+		}
+		err = errors.Join(err, failure)
+	}
+
+	entries, _ := fs.ReadDir(b.root.FS(), filepath.ToSlash(saved.Path)) // If it is missing, err says why.
+	for _, e := range entries {
+		if !slices.Contains(ids, card.ID(e.Name())) && !userfile.IsStray(e.Name()) {
+			err = errors.Join(err, b.root.Remove(filepath.Join(saved.Path, e.Name())))
+		}
+	}
+	return err
+}
+
+// replaceSmall replaces a file of the backup atomically, unless it has that content.
+func (b *backupDir) replaceSmall(name string, content []byte) error {
+	if saved, err := b.readWithin(name, len(content)); err == nil && bytes.Equal(saved, content) {
+		return nil
+	}
+
+	dir := filepath.Dir(name)
+	if err := b.root.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	_ = b.root.Remove(name + ".new") // of a killed backup
+	out, err := b.root.OpenFile(name+".new", os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
+	}
+	_, err = out.Write(content)
+	if err := errors.Join(err, out.Sync(), out.Close()); err != nil {
+		return errors.Join(err, b.root.Remove(name+".new"))
+	}
+
+	if err := b.root.Rename(name+".new", name); err != nil {
+		return err
+	}
+	return errors.Join(b.sync(dir), b.sync(filepath.Dir(dir)), b.sync("."))
+}
+
+// readWithin returns a regular file of the backup that has at most limit bytes.
+func (b *backupDir) readWithin(name string, limit int) ([]byte, error) {
+	info, err := b.root.Lstat(name)
+	if err != nil {
+		return nil, err
+	}
+	if !info.Mode().IsRegular() {
+		return nil, fmt.Errorf("%s is no regular file", b.at(name))
+	}
+
+	file, err := b.root.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = file.Close() }() // only read
+	return userfile.ReadFrom(file, b.at(name), userfile.Exactly(int64(limit)))
+}
+
+// RestoreTray gives a member's tray the cards and the stop list of the backup in dir, as far as it
+// lacks them. The node must not run. The cards are marked as restored. What is damaged in the backup
+// is returned as troubles, and stays damaged in the tray, so that no officer takes it for missing.
+func RestoreTray(m config.Member, dir string) (troubles []error, err error) {
+	if m.Registry || m.Tray == "" {
+		return nil, nil
+	}
+	b, err := openBackupDir(dir)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, b.root.Close()) }()
+
+	entries, err := fs.ReadDir(b.root.FS(), filepath.ToSlash(cardfile.InTray(backupTray, m.City).Path))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	results := []error{b.restoreStopList(m)}
+	for _, e := range entries {
+		if id := card.ID(e.Name()); id.IsValid() {
+			results = append(results, b.restoreCard(m, id))
+		}
+	}
+
+	for _, result := range results {
+		if errors.Is(result, stoplist.ErrDamaged) || errors.As(result, new(*card.DamagedError)) {
+			troubles = append(troubles, fmt.Errorf("%w. An officer's folder that has a copy mends it", result))
+		} else if result != nil {
+			return nil, result
+		}
+	}
+	return troubles, nil
+}
+
+func (b *backupDir) restoreStopList(m config.Member) error {
+	name := stopfile.InTray(backupTray, m.City).Path
+	content, err := b.readWithin(name, stoplist.MaxBytes)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	list, damage := stoplist.Parse(m.City, content)
+
+	own := stopfile.InTray(m.Tray, m.City)
+	if _, missing := os.Stat(own.Path); missing != nil {
+		err = durable.WriteShared(own.Path, content)
+	} else {
+		err = own.Merge(list.All())
+	}
+	if err == nil && damage != nil {
+		err = fmt.Errorf("reading %s: %w", b.at(name), damage)
+	}
+	return err
+}
+
+func (b *backupDir) restoreCard(m config.Member, id card.ID) error {
+	name := cardfile.InTray(backupTray, m.City).File(id)
+	content, err := b.readWithin(name, card.MaxStored)
+	if err != nil {
+		return err
+	}
+	saved, damage := card.ParseStored(m.City, id, content)
+
+	own := cardfile.InTray(m.Tray, m.City)
+	if held, err := own.Read(id); err == nil && (damage != nil || !saved.Follows(&held.Head)) {
+		return nil // The tray has outlived the data.
+	}
+
+	if err := durable.WriteShared(own.File(id), card.AsRestored(content)); err != nil || damage == nil {
+		return err
+	}
+	return fmt.Errorf("reading %s: %w", b.at(name), damage)
+}

@@ -37,13 +37,66 @@ func (o *Office) Cards(ctx context.Context) (cards []*card.Card, err error) {
 		return cards, nil
 	}
 
+	settled, err := o.settledCards(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return openCards(settled)
+}
+
+// SignCardsAnew lets the officer take over the cards that some keys have signed, before or after
+// those are retired. agrees gets the tables' names, and is not called if there are none. A card that
+// came from a backup or is contested is left out, because nobody has answered for it since.
+func (o *Office) SignCardsAnew(ctx context.Context, retired []ed25519.PublicKey, agrees func(tables []string) (bool, error)) error {
+	settled, err := o.settledCards(ctx)
+	if err != nil {
+		return err
+	}
+	cards, err := openCards(slices.DeleteFunc(settled, func(s card.Stored) bool {
+		return s.Mark == card.Restored || s.Mark == card.Contested || !hasKey(retired, s.Key)
+	}))
+	if err != nil || len(cards) == 0 {
+		return err
+	}
+
+	var tables []string
+	for _, c := range cards {
+		tables = append(tables, c.Table)
+	}
+	if yes, err := agrees(tables); err != nil || !yes {
+		return err
+	}
+
+	for _, c := range cards {
+		if err := o.SaveCard(ctx, c); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (o *Office) settledCards(ctx context.Context) (settled []card.Stored, err error) {
 	const tries = 3 // A colleague may save a card while it is read.
 	for range tries {
-		if cards, err = o.exchangeCards(ctx); !errors.Is(err, ErrCardChanged) {
+		if settled, err = o.exchangeCards(ctx); !errors.Is(err, ErrCardChanged) {
 			break
 		}
 	}
-	return cards, err
+	return settled, err
+}
+
+// openCards unpacks cards, and sorts them by name.
+func openCards(settled []card.Stored) (cards []*card.Card, _ error) {
+	for _, stored := range settled {
+		c, err := stored.Open()
+		if err != nil {
+			return nil, cardNotBelieved(err)
+		}
+		cards = append(cards, c)
+	}
+
+	slices.SortFunc(cards, func(a, b *card.Card) int { return strings.Compare(a.Table, b.Table) })
+	return cards, nil
 }
 
 // SaveCard signs a card and stores it as the version after c.Version, which is 0 for a new table. It
@@ -116,7 +169,7 @@ func (o *Office) replacedCard(ctx context.Context, copies cardfile.Dir, c *card.
 	return &theirs.Head, nil
 }
 
-func (o *Office) exchangeCards(ctx context.Context) (cards []*card.Card, _ error) {
+func (o *Office) exchangeCards(ctx context.Context) (settled []card.Stored, _ error) {
 	copies := o.Home.CardCopies(o.Node.Known().City)
 	copies.RemoveLeftovers()
 	ids, err := copies.IDs()
@@ -145,15 +198,9 @@ func (o *Office) exchangeCards(ctx context.Context) (cards []*card.Card, _ error
 		if !usage.Add(stored.Sealed) {
 			return nil, cardNotBelieved(errors.New("it sends more cards than a city may have"))
 		}
-		c, err := stored.Open()
-		if err != nil {
-			return nil, cardNotBelieved(err)
-		}
-		cards = append(cards, c)
+		settled = append(settled, stored)
 	}
-
-	slices.SortFunc(cards, func(a, b *card.Card) int { return strings.Compare(a.Table, b.Table) })
-	return cards, nil
+	return settled, nil
 }
 
 // settleCard makes the node and the folder agree on one table's card, and returns that.
@@ -224,8 +271,11 @@ func (o *Office) putCardBack(ctx context.Context, own card.Stored, replaced *car
 // isOfficer reports whether a key may sign for the city today. The node's word can only end a key:
 // it takes the trusted keys, or the officer's own, to vouch for one.
 func (o *Office) isOfficer(key ed25519.PublicKey, byNodesWord []ed25519.PublicKey) bool {
-	isListed := slices.ContainsFunc(byNodesWord, func(k ed25519.PublicKey) bool { return k.Equal(key) })
-	return isListed && (key.Equal(o.Key.Signer().Public()) || o.Node.TrustsPublisher(key))
+	return hasKey(byNodesWord, key) && (key.Equal(o.Key.Signer().Public()) || o.Node.TrustsPublisher(key))
+}
+
+func hasKey(keys []ed25519.PublicKey, key ed25519.PublicKey) bool {
+	return slices.ContainsFunc(keys, func(k ed25519.PublicKey) bool { return k.Equal(key) })
 }
 
 // keepCopy replaces the folder's copy. The node has the card, so a failure only costs a warning.

@@ -1,6 +1,7 @@
 package office_test
 
 import (
+	"archive/zip"
 	"bytes"
 	"crypto/ed25519"
 	"crypto/rand"
@@ -371,4 +372,40 @@ func TestI8FullTrayTakesNoNewTable(t *testing.T) {
 
 	wantFault(t, ann.SaveCard(t.Context(), &card.Card{Table: "lamps"}), office.Refusal, "at most")
 	must(t, ann.SaveCard(t.Context(), &card.Card{Table: "cameras", Version: 1}))
+}
+
+func TestCardFromABackupIsNotSignedAnewUnseen(t *testing.T) {
+	town := newCardTown(t)
+	ann := town.newFolder(towntest.Officer())
+	bob := town.newFolder(towntest.Colleague())
+	bob.saveCameras("one")
+	town.writeFile(card.AsRestored(town.readFile()))
+	must(t, bob.SaveCard(t.Context(), &card.Card{Table: "lamps", Content: []byte("his")}))
+	must(t, ann.SaveCard(t.Context(), &card.Card{Table: "signs", Content: []byte("hers")}))
+
+	his := []ed25519.PublicKey{towntest.Colleague().Public().(ed25519.PublicKey)}
+	must(t, ann.SignCardsAnew(t.Context(), his, func([]string) (bool, error) { return true, nil }))
+	ann.wantCards("cameras 1 one vouched=false, lamps 2 his vouched=true, signs 1 hers vouched=true")
+}
+
+func TestCopyFromABackupOfAFolderRefillsATrayWithoutVouching(t *testing.T) {
+	town := newCardTown(t)
+	ann := town.newFolder(towntest.Officer())
+	ann.saveCameras("one")
+
+	var packed bytes.Buffer
+	archive := zip.NewWriter(&packed)
+	_, _, err := ann.Home.Pack(archive, "")
+	must(t, errors.Join(err, archive.Close()))
+	unpacked := func() *clerk {
+		files, err := zip.NewReader(bytes.NewReader(packed.Bytes()), int64(packed.Len()))
+		must(t, err)
+		c := town.newFolder(towntest.Officer())
+		must(t, os.CopyFS(c.dir, files))
+		return c
+	}
+
+	unpacked().wantCards("cameras 1 one vouched=true")
+	must(t, os.RemoveAll(town.tray.Path))
+	unpacked().wantCards("cameras 1 one vouched=false")
 }

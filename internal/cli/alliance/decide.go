@@ -29,6 +29,7 @@ import (
 type signing struct {
 	noSubmit                     bool
 	root, passphraseFile, reason string
+	workspace                    string // only the commands about a city's own entry have a flag for it
 	keys                         []string
 	yes, acceptEnd, leaving      bool
 }
@@ -116,10 +117,21 @@ func decide(ctx context.Context, a *app.App, s *signing, in *remote.Registry, pa
 			return err
 		}
 	}
-	signers, err := confirmSigners(a, s)
+	keys, err := confirmKeys(a, s)
 	if err != nil {
 		return err
 	}
+	if err := signAndSubmit(ctx, a, s, in, membership.Signers(keys), papers); err != nil {
+		return err
+	}
+
+	for _, p := range papers {
+		sayFateOfCards(ctx, a, s, in.Member(p.What.GetMember().GetId()), p, keys)
+	}
+	return nil
+}
+
+func signAndSubmit(ctx context.Context, a *app.App, s *signing, in *remote.Registry, signers []crypto.Signer, papers []*membership.Paper) (err error) {
 	after, size := in.Clone(), uint64(0)
 	for _, p := range papers {
 		if err := p.Sign(signers); err != nil {

@@ -27,9 +27,9 @@ import (
 // changing holds the flags of the commands with which a city changes its own entry.
 type changing struct {
 	signing
-	config, city, workspace, end, out string
-	set, newKeys, drop                []string
-	file                              string // the default of out
+	config, city, end, out string
+	set, newKeys, drop     []string
+	file                   string // the default of out
 }
 
 func (c *changing) flags(cmd *cobra.Command) {

@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
+	"github.com/cityproof/cityproof/internal/office/connect"
 )
 
 func checkCommand(a *app.App) *cobra.Command {
@@ -170,6 +171,9 @@ func publisherCommand(a *app.App) *cobra.Command {
 		publisherAction(a, "end KEY", "End a key; what it signed before stays valid (the node must be stopped)",
 			func(m config.Member, key ed25519.PublicKey) (string, error) {
 				to, err := admin.EndPublisher(m, key)
+				if err == nil {
+					a.Note("%s", term.Hang("note: ", connect.CardsOfRetiredKey, a.Width()))
+				}
 				return fmt.Sprintf("It may publish no more: its last entry is before %d.", to), err
 			}))
 	return cmd

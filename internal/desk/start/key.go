@@ -181,7 +181,19 @@ func retireKeys(v *Visit, p *keyPage) (spare *signingkey.Key, err error) {
 	if err != nil {
 		return nil, err
 	}
+	v.signCardsAnew(p.Change, own)
 	return spare, nil
+}
+
+// signCardsAnew follows a retirement if the officer has ticked that. A failure does not undo her request.
+func (v *Visit) signCardsAnew(change *connect.KeyChange, own *signingkey.Key) {
+	if !v.R.PostForm.Has("cards") {
+		return
+	}
+
+	if err := change.SignCardsAnew(v.R.Context(), own); err != nil {
+		v.Trouble = v.TroubleOf("start.retire.cards.failed", v.Hinted(err))
+	}
 }
 
 // takeKey makes a key, or takes one from a sheet or a file.
@@ -275,6 +287,9 @@ func (v *Visit) approveKey(p *keyPage) error {
 		keys = append(keys, spare)
 	}
 	entered, err := p.Change.Approve(ctx, keys...)
+	if err == nil && !p.Change.Signed {
+		v.signCardsAnew(p.Change, keys[0])
+	}
 	if entered {
 		v.city = v.ReadCity()
 		p.Change, p.Approved = nil, "start.approve.done"

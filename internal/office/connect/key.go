@@ -48,7 +48,13 @@ type KeyChange struct {
 	Signed        bool // by this officer
 	// Approve signs it, and reports whether that was the last signature that it needed.
 	Approve func(context.Context, ...*signingkey.Key) (entered bool, err error)
+	// SignCardsAnew has the officer's own key take over the cards of the keys that it retires.
+	SignCardsAnew func(ctx context.Context, own *signingkey.Key) error
 }
+
+// CardsOfRetiredKey tells whoever retires a key what follows for the cards that it has signed.
+const CardsOfRetiredKey = "what a retired key has kept private in a table stays private. But where it has signed a table's card last, " +
+	"nothing more of that table is published until an officer imports it at the desk or in a terminal, and confirms the card. Until then a script exits with 2."
 
 // Serves reports whether it adds a key that a server keeps.
 func (c *KeyChange) Serves() bool {
@@ -243,7 +249,21 @@ func (o *Officer) Find(ctx context.Context, n act.Number) (*KeyChange, error) {
 	approve := func(ctx context.Context, keys ...*signingkey.Key) (bool, error) {
 		return c.Approve(ctx, o.user.Profile, keys...)
 	}
-	return &KeyChange{Number: n, Adds: c.Adds, Retires: c.Retires, Reason: c.Reason, Spare: c.Spare, Signed: c.SignedBy(o.Key().Public), Approve: approve}, nil
+	signCards := func(ctx context.Context, own *signingkey.Key) error { return o.signCardsAnew(ctx, own, c.RetiredKeys) }
+	return &KeyChange{Number: n, Adds: c.Adds, Retires: c.Retires, Reason: c.Reason, Spare: c.Spare, Signed: c.SignedBy(o.Key().Public), Approve: approve, SignCardsAnew: signCards}, nil
+}
+
+func (o *Officer) signCardsAnew(ctx context.Context, own *signingkey.Key, retired []ed25519.PublicKey) error {
+	if slices.ContainsFunc(retired, func(k ed25519.PublicKey) bool { return k.Equal(own.Signer().Public()) }) {
+		return office.Misuse.Of(errors.New("your own key is among those that are retired"), "the colleague who approves this can sign the cards")
+	}
+
+	node, err := o.Dial(ctx)
+	if err != nil {
+		return err
+	}
+	defer node.Close()
+	return o.user.Office(node, own, o.opts.Options, o.ws).SignCardsAnew(ctx, retired, func([]string) (bool, error) { return true, nil })
 }
 
 // Entry implements start.Keyring.

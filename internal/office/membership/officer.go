@@ -68,6 +68,7 @@ type KeyChange struct {
 	Adds, Retires []string // labels
 	Reason        string
 	Spare         bool // it replaces the recovery key
+	RetiredKeys   []ed25519.PublicKey
 	SignedBy      func(ed25519.PublicKey) bool
 
 	in    *remote.Registry
@@ -87,12 +88,13 @@ func FindKeyChange(ctx context.Context, u *profile.Profile, rootFile, city strin
 	}
 	was, now := m.Entry, proto.CloneOf(p.What.GetMember())
 	c := &KeyChange{
-		Adds:     labelsOnlyIn(now, was),
-		Retires:  labelsOnlyIn(was, now),
-		Reason:   p.What.GetReason(),
-		SignedBy: p.Signed.SignedBy,
-		in:       in,
-		paper:    p,
+		Adds:        labelsOnlyIn(now, was),
+		Retires:     labelsOnlyIn(was, now),
+		Reason:      p.What.GetReason(),
+		RetiredKeys: RetiredKeys(was, now),
+		SignedBy:    p.Signed.SignedBy,
+		in:          in,
+		paper:       p,
 	}
 	now.Publishers = was.GetPublishers()
 	if c.Adds == nil && slices.ContainsFunc(m.Officers(), c.SignedBy) { // No newcomer may get two keys at once.
@@ -108,6 +110,16 @@ func FindKeyChange(ctx context.Context, u *profile.Profile, rootFile, city strin
 	}
 	p.Warn(u, in)
 	return c, nil
+}
+
+// RetiredKeys returns the officers' keys that a city's entry had, and its next one lacks.
+func RetiredKeys(was, next *registryv1.Member) (keys []ed25519.PublicKey) {
+	for _, p := range was.GetPublishers() {
+		if !slices.ContainsFunc(next.GetPublishers(), func(n *registryv1.PublisherKey) bool { return bytes.Equal(n.GetKey(), p.GetKey()) }) {
+			keys = append(keys, p.GetKey())
+		}
+	}
+	return keys
 }
 
 // labelsOnlyIn returns the labels of the officers' keys that e has and other lacks.

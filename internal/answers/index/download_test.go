@@ -115,6 +115,30 @@ func TestT36ErasedBodyLeavesNoTrace(t *testing.T) {
 	w.wantRebuilt()
 }
 
+// A page of the text search is found by the beginning of its first word, which a deletion leaves in place.
+func TestT36ErasedWordsLeaveTheKeysOfTheSearch(t *testing.T) {
+	const bodies, wordsInEach = 12, 250
+	w := newWorld(t)
+	first := len(w.log.Entries)
+	for i := range 2 * bodies {
+		var words strings.Builder
+		for n := range wordsInEach {
+			fmt.Fprintf(&words, "w%04d%s ", i%bodies*wordsInEach+n, []string{"zqx", "zqa"}[i/bodies])
+		}
+		w.publish(fmt.Sprint("use/", i+1), video(words.String(), "P7D"))
+	}
+	w.update()
+	const hasErasedKey = "SELECT count(*) > 0 FROM search_idx WHERE instr(CAST(term AS TEXT), 'zqx')"
+	w.wantSQL("", hasErasedKey, "[[1]]")
+
+	for i := range bodies {
+		w.erase(first + i)
+	}
+	w.update()
+	w.wantSQL("", hasErasedKey, "[[0]]")
+	w.wantSQL("", "SELECT count(*) FROM search('w0001zqa OR w0001zqx')", "[[1]]")
+}
+
 func TestI8ErasingEqualRevisionsCostsLittle(t *testing.T) {
 	const n = 300
 	w := newWorld(t)

@@ -50,7 +50,7 @@ func (x *Index) Export(ctx context.Context, day, file string) error {
 // downgrade fills a table anew if it needs that, and reports whether it did. After its first secure
 // deletion, a table has a format that only SQLite 3.42 and later can read.
 func (c *conn) downgrade(ctx context.Context, t textTable, tokens func(id int64) string) bool {
-	if value[int](ctx, c, "SELECT v FROM "+string(t)+"_config WHERE k = 'version'") <= 4 {
+	if !c.hasDeleted(ctx, t) {
 		return false
 	}
 	ids := list[int64](ctx, c, "SELECT id FROM "+string(t)+"_docsize")

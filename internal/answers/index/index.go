@@ -216,8 +216,8 @@ func (x *Index) use(f func() error) error {
 	return err
 }
 
-// purge removes what an erasure left in the write-ahead log and in unused parts of pages. That means rewriting the file,
-// so it takes at most a tenth of the time.
+// purge removes what an erasure left in the text search, in the write-ahead log and in unused parts of pages. That means
+// rewriting the file, so it takes at most a tenth of the time.
 func (x *Index) purge(ctx context.Context) error {
 	c, start := x.w, time.Now()
 	defer func() { c.err = nil }()
@@ -226,6 +226,11 @@ func (x *Index) purge(ctx context.Context) error {
 	}
 	if x.opts.Room() < 2*x.size() {
 		return errNoRoom
+	}
+	for _, t := range textTables {
+		if err := c.rewrite(ctx, t); err != nil {
+			return err
+		}
 	}
 	c.exec(ctx, "PRAGMA temp_store = FILE; VACUUM; PRAGMA temp_store = MEMORY") // The copy may be larger than the memory.
 	busy := true

@@ -32,6 +32,8 @@ const (
 	siteText textTable = "search_site"
 )
 
+var textTables = []textTable{bodyText, nameText, siteText}
+
 func (t textTable) create() string {
 	return fmt.Sprintf(`CREATE VIRTUAL TABLE %s USING fts5 (text, content='', tokenize="unicode61 remove_diacritics 2 categories 'L* N* Co M*'");`+"\n", t)
 }
@@ -46,10 +48,31 @@ func (t textTable) delete() string {
 
 func createSearch() string {
 	create := createWords
-	for _, t := range []textTable{bodyText, nameText, siteText} {
+	for _, t := range textTables {
 		create += t.create() + fmt.Sprintf("INSERT INTO %s (%[1]s, rank) VALUES ('secure-delete', 1);\n", t)
 	}
 	return create
+}
+
+// hasDeleted reports whether a row was ever deleted from a table. That changes the table's format.
+func (c *conn) hasDeleted(ctx context.Context, t textTable) bool {
+	return value[int](ctx, c, "SELECT v FROM "+string(t)+"_config WHERE k = 'version'") > 4
+}
+
+// rewrite builds a table's pages anew from the words that are left. Each page is found by the beginning of
+// its first word, and a deletion leaves that key in the table whose name ends in _idx.
+func (c *conn) rewrite(ctx context.Context, t textTable) error {
+	// SQLite rewrites a table only if it has two segments, so a row that no revision has makes a second one.
+	const spareRow, spareWord = -1, "0"
+
+	return c.transact(ctx, "BEGIN IMMEDIATE", func() error {
+		if c.hasDeleted(ctx, t) {
+			c.exec(ctx, t.insert(), spareRow, spareWord)
+			c.exec(ctx, fmt.Sprintf("INSERT INTO %s (%[1]s) VALUES ('optimize')", t))
+			c.exec(ctx, t.delete(), spareRow, spareWord)
+		}
+		return c.err
+	})
 }
 
 // searchText is what the search knows of a body or of a list of sites.

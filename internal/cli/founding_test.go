@@ -95,7 +95,7 @@ func TestJoinRequestTakesKeysThatAreThere(t *testing.T) {
 	run(t, append(join, "--set", "mayor=me")...).exit(t, 2, "has an unknown field or value")
 	a, err := act.Parse(read(t, "nl-kanaalstad.join.json"))
 	must(t, err)
-	if a.Member.Entry.GetPublishers()[0].GetLabel() != "clerk" || a.VerifyPossession(nil) != nil {
+	if a.Member.Entry.GetPublishers()[0].GetLabel() != "officer-1" || a.VerifyPossession(nil) != nil {
 		t.Errorf("the entry is %v", a.Member.Entry)
 	}
 }

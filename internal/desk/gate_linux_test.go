@@ -126,12 +126,23 @@ func (g *servedPilot) invite(city string) string {
 	return regexp.MustCompile(`http\S+/#\w{16}`).FindString(out.String())
 }
 
+// pressAndReload presses a button that shows sheets, and sends its form again as a reload does. The codes must stay.
+func (b *tab) pressAndReload(button string) *tab {
+	b.t.Helper()
+	reload := b.pressing(button)
+	printed := b.press(button).codes()
+	if shown := b.load(reload).codes(); !slices.Equal(shown, printed) {
+		b.t.Errorf("after a reload the codes are %q, want %q", shown, printed)
+	}
+	return b
+}
+
 // join takes an officer from the invitation to her desk. It returns the codes of her key and of the spare key.
 func (g *servedPilot) join(city string) (*tab, []string) {
 	link := g.invite(city)
 	b := browser(g.t).visit(link).press(say("served.open")).fill("Mail address", "Officer@"+city+".example", "Your invitation", link).press("Continue")
 	b.shows(say("served.warning")).lacks("this computer", say("invite.steps"))
-	codes := b.fill("What is your city called?", "Town "+city, "Passphrase", passphrase, "Once more", passphrase).press("Ask to join").codes()
+	codes := b.fill("What is your city called?", "Town "+city, "Passphrase", passphrase, "Once more", passphrase).pressAndReload("Ask to join").codes()
 	b.press(say("start.sheet.done")).lacks(g.dir, say("desk.join.recovery"))
 	if len(g.desks()) == 1 { // A new desk goes on where this one was.
 		end(g.process)

@@ -250,7 +250,8 @@ func (g *servedOffice) handsOver(t *testing.T) {
 	home := openDesk(t, t.TempDir(), folder)
 	local := newTab(t).visit(home + "start").press(say("start.compare.same"))
 	withSpare(find(next, makeKey(local)).lacks(say("served.approve")))
-	spare := retire(local.awaits(home+"start", say("start.accepted")).tick(say("start.retire.spare")), "served-2").codes()[0]
+	local.awaits(home+"start", say("start.accepted")).tick(say("start.retire.spare")).tick("served-2").typeInto("retire-passphrase", passphrase)
+	spare := local.pressAndReload(say("start.retire")).codes()[0]
 	withSpare(local.press(say("start.sheet.done")).shows(say("start.approve.renews")))
 	local.draftPromise(home, "We count the geese.").typePassphrase(passphrase).sign()
 	next.awaits(dorp+"start", say("start.unaccepted"))

@@ -131,10 +131,11 @@ func makeKeys(a *app.App, v *version, dir string) error {
 		into *[]string
 	}{{"root", 5, signingkey.Root, &v.roots}, {"secretariat", 3, signingkey.Secretariat, &v.secretariat}} {
 		for i := range k.n {
-			file := filepath.Join(dir, fmt.Sprintf("%s-%d.key", k.name, i+1))
+			label := fmt.Sprintf("%s-%d", k.name, i+1)
+			file := filepath.Join(dir, label+".key")
 			key, err := a.ReadKey(file, "")
 			if errors.Is(err, fs.ErrNotExist) {
-				key, err = a.MakeKey(file, k.role, profile.LabelFrom(file), signingkey.Ed25519, nil)
+				key, err = a.MakeKey(file, k.role, label, signingkey.Ed25519, nil)
 			}
 			if err != nil {
 				return err

@@ -83,11 +83,11 @@ func requestKey(ctx context.Context, a *app.App, c *changing, label string, plai
 		}
 		key, err = a.MakeKey(c.keys[0], signingkey.Publisher, label, signingkey.Ed25519, a.ChoosePassphrase(plain, c.passphraseFile))
 	}
-	if err == nil && key.Label != label {
-		err = app.Usage(fmt.Errorf("the key %s is labelled %s", c.keys[0], key.Label), "give --label "+key.Label+", or --key NEW-FILE for another key")
-	}
 	if err != nil {
 		return err
+	}
+	if has := membership.LabelIn(m.Entry, key); has != label {
+		return app.Usage(fmt.Errorf("the key %s is labelled %s", c.keys[0], has), "give --label "+has+", or --key NEW-FILE for another key")
 	}
 	if old := m.Entry.GetPublishers(); len(old) == 1 && len(c.drop) == 0 {
 		a.Note("%s", term.Hang("note: ", fmt.Sprintf("the key of %s stays valid. If it is lost, add --replaces %[1]s.", old[0].GetLabel()), a.Width()))

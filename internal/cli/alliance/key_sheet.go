@@ -17,8 +17,8 @@ func keyFromSheetCommand(a *app.App) *cobra.Command {
 		Use:   "from-sheet FILE",
 		Short: "Write the key of a recovery sheet into a file",
 		Long: `Asks for the code on a sheet that the desk has printed, or reads it from the
-input, and writes a key file for the commands. The file's name becomes the key's
-label, so keep that of a served key.`,
+input, and writes a key file for the commands. Name the file of a served key after
+its label, such as served-1.key, so that the key keeps that label.`,
 		Example: "  cityproof key from-sheet recovery.key\n  cityproof key from-sheet served-1.key",
 		Args:    cobra.ExactArgs(1),
 	}
@@ -28,9 +28,9 @@ label, so keep that of a served key.`,
 		if err != nil {
 			return err
 		}
-		key, err := signingkey.FromSheet(code, signingkey.Publisher, profile.LabelFrom(args[0]))
+		key, err := signingkey.FromSheet(code, signingkey.Publisher, profile.DefaultLabel(signingkey.Publisher, args[0]))
 		if errors.Is(err, signingkey.ErrSheet) {
-			key, err = signingkey.FromSheet(code, signingkey.Recovery, profile.LabelFrom(args[0]))
+			key, err = signingkey.FromSheet(code, signingkey.Recovery, profile.DefaultLabel(signingkey.Recovery, args[0]))
 		}
 		if err != nil {
 			return app.Usage(err, "check each character; nothing was written")

@@ -27,7 +27,7 @@ printed.`,
 		Args:    cobra.ExactArgs(1),
 	}
 	cmd.Flags().StringVar(&role, "role", "publisher", "publisher, recovery, root or secretariat; or one that replaces a node's own: log, witness, mirror, node, tls")
-	cmd.Flags().StringVar(&label, "label", "", "name of the office, never of a person (default: the file's name)")
+	cmd.Flags().StringVar(&label, "label", "", "name of the office, never of a person (default: officer-N)")
 	cmd.Flags().StringVar(&algorithm, "algorithm", string(signingkey.Ed25519), "ed25519, or ml-dsa-44 for the second key of a log")
 	cmd.Flags().BoolVar(&plain, "plain", false, "do not encrypt the file")
 	cmd.Flags().BoolVar(&public, "public", false, "print only the public key")
@@ -46,7 +46,7 @@ printed.`,
 			return nil
 		}
 		if label == "" {
-			label = profile.LabelFrom(path)
+			label = profile.DefaultLabel(signingkey.Role(role), path)
 		}
 		key, err := a.MakeKey(path, signingkey.Role(role), label, signingkey.Algorithm(algorithm), a.ChoosePassphrase(plain, passphraseFile))
 		if err != nil {

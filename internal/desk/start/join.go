@@ -6,6 +6,7 @@ import (
 	"net/http"
 
 	"github.com/cityproof/cityproof/internal/desk/frame"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/office/membership"
 )
@@ -51,11 +52,14 @@ func (v *Visit) join(p *Progress) error {
 			return v.showSheets(sheetsPage{Asked: p.Asked})
 		}
 		p.Asked.Send = nil
+		p.spare = nil
 	case !v.Posted(), answer == "printed", unsent && answer != "ask":
 	case answer == "ask":
-		if v.Trouble = v.askToJoin(p); v.Trouble == nil {
-			keys := p.Asked.Keys
-			p.Asked.Keys = nil
+		keys := v.keysOnReload(p)
+		if keys == nil {
+			keys, v.Trouble = v.askToJoin(p)
+		}
+		if v.Trouble == nil {
 			return v.showSheets(sheetsPage{Node: p.Asked.Node, City: p.Asked.City, Keys: keys, Asked: p.Asked})
 		}
 	case answer == "same" && p.Asked != nil && v.Typed("number") == p.Asked.Number.String():
@@ -101,16 +105,46 @@ func (p *Progress) Sent() *connect.Asked {
 	return p.Asked
 }
 
-func (v *Visit) askToJoin(p *Progress) *frame.Trouble {
-	p.Name, p.Asked = v.Typed("name"), nil
+// keysOnReload returns the keys of a served desk's sheets if the form that made them is sent again, or else nil.
+// She may have printed them, and other keys would make that paper worthless.
+func (v *Visit) keysOnReload(p *Progress) []*signingkey.Key {
+	if p.Asked == nil || p.Asked.Send == nil || p.spare == nil || p.Name != v.Typed("name") {
+		return nil
+	}
+	own, err := v.Keyring.Unlock(v.R.PostFormValue("passphrase"))
+	if err != nil || takeLanguage(v, p) != nil {
+		return nil
+	}
+	return []*signingkey.Key{own, p.spare}
+}
+
+// askToJoin makes the city's request, and returns the keys for the sheets.
+func (v *Visit) askToJoin(p *Progress) ([]*signingkey.Key, *frame.Trouble) {
+	p.Name = v.Typed("name")
+	p.Asked = nil
+	p.spare = nil
 	if v.Served != nil {
 		if t := takeLanguage(v, p); t != nil {
-			return t
+			return nil, t
 		}
 	}
+
+	hadSheets := v.Served != nil && v.Keyring.Key().Version != ""
 	passphrase, err := v.newPassphrase()
 	if err == nil {
 		p.Asked, err = v.Setup.Ask(v.R.Context(), p.Address, p.Name, p.Host, passphrase)
 	}
-	return v.invitationTrouble("desk.join.failed", err)
+	if err != nil {
+		return nil, v.invitationTrouble("desk.join.failed", err)
+	}
+
+	keys := p.Asked.Keys
+	p.Asked.Keys = nil
+	if p.Asked.Send != nil && len(keys) > 1 {
+		p.spare = keys[1]
+	}
+	if hadSheets { // The earlier spare key is gone, for example because the desk was started again.
+		v.Notice = &frame.Notice{Text: v.Say("start.sheet.replaces")}
+	}
+	return keys, nil
 }

@@ -162,26 +162,46 @@ func (v *Visit) answerAboutKey(p *keyPage) (sheet *signingkey.Key, err error) {
 	return nil, nil
 }
 
+// renewal is a request for a new spare key.
+type renewal struct {
+	number  act.Number
+	retires []string // the ids of the officers' keys that go with the old one
+}
+
 // retireKeys makes the request, which a second key then approves like any other. It returns the new spare key, if any.
 func retireKeys(v *Visit, p *keyPage) (spare *signingkey.Key, err error) {
-	ring := v.Keyring
+	ring, ctx := v.Keyring, v.R.Context()
 	own, err := ring.Unlock(v.R.PostFormValue("passphrase"))
-	keys := []*signingkey.Key{own}
-	if err == nil && v.R.PostForm.Has("renew") {
-		spare, err = signingkey.Generate(signingkey.Recovery, "recovery", signingkey.Ed25519)
-		keys = append(keys, spare)
-	}
 	if err != nil {
 		return nil, err
 	}
-	number, err := ring.Retire(v.R.Context(), v.city.ID, v.R.PostForm["retire"], keys...)
+
+	keys := []*signingkey.Key{own}
+	retires := v.R.PostForm["retire"]
+	if v.R.PostForm.Has("renew") {
+		if last := v.Progress.renewal; last != nil && slices.Equal(last.retires, retires) { // The sheet was loaded again.
+			if p.Change, err = ring.Find(ctx, last.number); err == nil {
+				return v.Progress.spare, nil
+			}
+		}
+		if spare, err = signingkey.Generate(signingkey.Recovery, "recovery", signingkey.Ed25519); err != nil {
+			return nil, err
+		}
+		keys = append(keys, spare)
+	}
+
+	number, err := ring.Retire(ctx, v.city.ID, retires, keys...)
 	if err == nil {
-		p.Change, err = ring.Find(v.R.Context(), number)
+		p.Change, err = ring.Find(ctx, number)
 	}
 	if err != nil {
 		return nil, err
 	}
 	v.signCardsAnew(p.Change, own)
+	if spare != nil {
+		v.Progress.spare = spare
+		v.Progress.renewal = &renewal{number, retires}
+	}
 	return spare, nil
 }
 
@@ -291,6 +311,8 @@ func (v *Visit) approveKey(p *keyPage) error {
 		v.signCardsAnew(p.Change, keys[0])
 	}
 	if entered {
+		v.Progress.spare = nil
+		v.Progress.renewal = nil
 		v.city = v.ReadCity()
 		p.Change, p.Approved = nil, "start.approve.done"
 	} else if err == nil {
@@ -337,8 +359,8 @@ type sheetsPage struct {
 	Change *connect.KeyChange
 }
 
-// showSheets answers the request that held the passphrase. No address leads to this page, and the
-// desk keeps nothing of it.
+// showSheets answers the request that held the passphrase. No address leads to this page, and only
+// Progress.spare keeps anything of it.
 func (v *Visit) showSheets(p sheetsPage) error {
 	p.Day = v.Day(v.Now()) + v.Now().UTC().Format(" · 15:04 MST") // It tells a new spare key from the old one.
 	return v.show(http.StatusOK, "start-sheet", v.Say("start.sheet"), p)

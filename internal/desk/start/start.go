@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/register/publication"
 )
@@ -55,6 +56,11 @@ type Progress struct {
 	Earlier *connect.Asked
 
 	back string // the page that sent the officer to that of her key, without its first slash
+
+	// spare is the spare key of the last sheet, which no file has. It is kept for a reload of that page, until
+	// its request has gone on. renewal is that request if the key replaces another.
+	spare   *signingkey.Key
+	renewal *renewal
 }
 
 // First stands in for every page until the desk has a workspace.

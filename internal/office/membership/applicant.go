@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"path"
+	"path/filepath"
 	"strings"
 
 	"google.golang.org/protobuf/proto"
@@ -57,15 +58,13 @@ func (p *Applicant) Wish(u *profile.Profile) (e *registryv1.Member, keys []*sign
 	}
 	keys = p.Held
 	for _, file := range p.Keys {
-		role, label := signingkey.Publisher, profile.LabelFrom(file)
-		if strings.Contains(label, "recovery") {
+		role := signingkey.Publisher
+		if strings.Contains(strings.ToLower(filepath.Base(file)), "recovery") {
 			role = signingkey.Recovery
-		} else if label == "publisher" {
-			label = "officer-1"
 		}
 		key, err := signingkey.ReadFile(file, p.Open)
 		if errors.Is(err, os.ErrNotExist) {
-			if key, err = profile.MakeKey(file, role, label, signingkey.Ed25519, p.Choose); err == nil && p.Made != nil {
+			if key, err = profile.MakeKey(file, role, profile.DefaultLabel(role, file), signingkey.Ed25519, p.Choose); err == nil && p.Made != nil {
 				p.Made(file, key)
 			}
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -62,7 +63,7 @@ func PutKeys(e *registryv1.Member, keys ...*signingkey.Key) (err error) {
 		case signingkey.Recovery:
 			e.RecoveryKey = k.Public()
 		case signingkey.Publisher:
-			e.Publishers = append(e.Publishers, &registryv1.PublisherKey{Key: k.Public(), Label: &k.Label})
+			e.Publishers = append(e.Publishers, &registryv1.PublisherKey{Key: k.Public(), Label: new(LabelIn(e, k))})
 		default:
 			err = office.Misuse.Of(fmt.Errorf("%s is a %s key, which belongs in root.json and not in a city's entry", k.Label, k.Role),
 				"cityproof alliance next-root changes the root keys and the secretariat's")
@@ -72,6 +73,14 @@ func PutKeys(e *registryv1.Member, keys ...*signingkey.Key) (err error) {
 		}
 	}
 	return nil
+}
+
+// LabelIn returns the label that an officer's key gets when it is added to an entry.
+func LabelIn(e *registryv1.Member, key *signingkey.Key) string {
+	if key.Label != profile.FirstOfficer {
+		return key.Label
+	}
+	return freeLabel(e, "officer-", 1)
 }
 
 // Possession returns the proof that the city holds keys: the signers for the act and, if keys include the log's, a

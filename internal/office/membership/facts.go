@@ -130,12 +130,12 @@ func KindOf(m *act.Member) string {
 }
 
 // FreeLabel returns the first label officer-N that the member does not use.
-func FreeLabel(m *roster.Member) string { return freeLabel(m, "officer-", 1) }
+func FreeLabel(m *roster.Member) string { return freeLabel(m.Entry, "officer-", 1) }
 
-func freeLabel(m *roster.Member, stem string, first int) string {
+func freeLabel(e *registryv1.Member, stem string, first int) string {
 	for i := first; ; i++ {
 		label := fmt.Sprint(stem, i)
-		if !slices.ContainsFunc(m.Entry.GetPublishers(), func(p *registryv1.PublisherKey) bool { return p.GetLabel() == label }) {
+		if !slices.ContainsFunc(e.GetPublishers(), func(p *registryv1.PublisherKey) bool { return p.GetLabel() == label }) {
 			return label
 		}
 	}

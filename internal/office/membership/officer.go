@@ -28,7 +28,7 @@ func RequestKey(ctx context.Context, u *profile.Profile, rootFile, city string, 
 	}
 	e, label := proto.CloneOf(m.Entry), FreeLabel(m)
 	if served {
-		label = freeLabel(m, act.ServedLabel, len(m.Served)+1)
+		label = freeLabel(m.Entry, act.ServedLabel, len(m.Served)+1)
 	}
 	e.Publishers = append(e.Publishers, &registryv1.PublisherKey{Key: key.Public(), Label: &label})
 	p := &Paper{What: ActOn(u.Now(), in.Roster, m, act.Change, e, "")}

@@ -6,21 +6,26 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/register/lazy"
 )
 
-// LabelFrom derives a key label from a file name.
-func LabelFrom(path string) string {
-	base := strings.ToLower(strings.TrimSuffix(filepath.Base(path), filepath.Ext(path)))
-	return strings.Map(func(r rune) rune {
-		switch {
-		case r >= 'a' && r <= 'z', r >= '0' && r <= '9', r == '-':
-			return r
-		case r == '_', r == ' ', r == '.':
-			return '-'
-		}
-		return -1
-	}, base)
+// numberedLabel matches the labels that say nothing but a key's number, and whether a server holds it.
+var numberedLabel = lazy.Regexp(`^(officer|served)-[1-9][0-9]{0,3}$`)
+
+// DefaultLabel returns the label of a new key for which nobody has given one. An officer's label is public
+// for ever, and she may have named the file after herself. So only a name such as officer-2.key counts.
+func DefaultLabel(role signingkey.Role, file string) string {
+	if role != signingkey.Publisher {
+		return string(role)
+	}
+	if name := strings.TrimSuffix(filepath.Base(file), filepath.Ext(file)); numberedLabel.MatchString(name) {
+		return name
+	}
+	return FirstOfficer
 }
+
+// FirstOfficer is the label of an officer's key that has no other. A city's entry gives such a key the next free number.
+const FirstOfficer = "officer-1"
 
 // MakeKey generates a key and writes its file, encrypted with the passphrase from choose. If choose is
 // nil, the file is not encrypted.

@@ -55,7 +55,8 @@ func playHeld(t *testing.T, a *alliance) *member {
 
 	const order = " --ground personal_data --authority Council --reason Private. --yes"
 	c.vars["name"] = erasedName
-	contains(t, c.must(0, "cityproof erase dep/1 --keep-without $name --all-revisions"+order), "dep/1", "dep/5")
+	contains(t, c.must(2, "cityproof erase dep/1 --keep-without $name"+order), "dep/1", "dep/5")
+	c.must(0, "cityproof erase dep/5 --keep-without $name"+order)
 	c.must(0, "cityproof erase dep/2"+order)
 	return m
 }
@@ -66,6 +67,7 @@ func heldRowsStayPrivate(n *thawed) {
 	t := n.t
 	n.opensWhole()
 	n.awaitReady()
+	n.waiveErasures()
 	tools := strings.Replace(toolsTable, "Counts trees.", "Counts oaks.", 1) + heldTool
 	why := n.update(".", "tools.csv", tools)
 	if why["Informant list"] != "held" {

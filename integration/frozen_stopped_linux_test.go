@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -119,7 +120,22 @@ func stopListHolds(n *thawed, lostCopy string) {
 
 	// The officer has deleted the entry of this name.
 	noError(t, os.WriteFile(n.file("forgotten.yaml"), []byte(notice("We have heard Fenna Oosterhout.")), 0o600))
+	contains(t, n.cityproof(2, "publish ./forgotten.yaml --yes"+office), "erased from not/3,")
+	n.waiveErasures()
 	n.cityproof(0, "publish ./forgotten.yaml --yes"+office)
+}
+
+// waiveErasures takes the upgrade step for the erasures of which the release has left no entry on the stop list.
+func (n *thawed) waiveErasures() {
+	const office = " --workspace ./cityproof.yaml --trust ./node/trust.json --key ./officer.key"
+	next := regexp.MustCompile(`To waive them: cityproof (erase --forget \S+)`)
+	for {
+		step := next.FindStringSubmatch(n.cityproof(0, "erase --forget"+office))
+		if step == nil {
+			return
+		}
+		contains(n.t, n.cityproof(0, step[1]+" --yes"+office), "are waived")
+	}
 }
 
 // decisionsHold brings the three tables as they are, and then with a change in each. Then a colleague
@@ -128,6 +144,7 @@ func decisionsHold(n *thawed) {
 	t := n.t
 	n.opensWhole()
 	n.awaitReady()
+	n.waiveErasures()
 
 	nextSystem := func() string { return awaitPage(t, n.url+"/api/v1/next-subject/dep", `(?s).*\d.*`) }
 	firstFree := nextSystem()

@@ -91,30 +91,28 @@ func TestEraseTakesTheNoticesThatQuoteTheText(t *testing.T) {
 			c.town = startTown(t)
 			c.declare(s.files...)
 			c.ask("show", "not/1", "--raw").exit(t, 0, s.secret)
-			c.erase(nil, s.erase+" --yes --with-notices").exit(t, 0, "not/1, revision 1")
+			c.erase(nil, s.erase+" --yes").exit(t, 0, "not/1, revision 1")
 			c.ask("show", "not/1", "--raw").exit(t, 3, "is erased")
 		})
 	}
 }
 
-func TestEraseTakesNoNoticeUnasked(t *testing.T) {
+func TestEraseTakesOnlyTheProgramsNotices(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
 	for name, tc := range map[string]struct {
-		typed       io.Reader
 		flags, says string
 		shows       string
 	}{
-		"a script": {nil, "--yes", "cityproof erase not/1 --revision 1", "Thistlewick"},
-		"declined": {strings.NewReader("n\ny\n"), "", "STAY PUBLIC", "Thistlewick"},
-		"accepted": {strings.NewReader("y\ny\n"), "", "Will erase them too", "The body is erased"},
+		"by default": {"--yes", "Will erase the body of not/1", "The body is erased"},
+		"turned off": {"--yes --with-notices=false", "cityproof erase not/1 --revision 1", "Thistlewick"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := newEraser(t, "en")
 			c.town = startTown(t)
 			c.declare(camerasWith("sites: [{label: Thistlewick}]"), amending("dep/1", "Wrong.", "sites[1].label: Mill Lane"),
 				amending("dep/1", "Thistlewicks are counted.", "units: 2"), "notice: correction\nabout: [dep/1]\ntext: It was not at THISTLEWICK.\n")
-			c.erase(tc.typed, "dep/1 --revision 1 "+tc.flags).exit(t, 0, tc.says, "erase each:\n  not/3")
+			c.erase(nil, "dep/1 --revision 1 "+tc.flags).exit(t, 0, tc.says, "erase each:\n  not/3")
 			c.ask("show", "not/1").exit(t, 0, tc.shows)
 			c.ask("show", "not/2").exit(t, 0, "counted")
 			c.ask("show", "not/3").exit(t, 0, "THISTLEWICK")
@@ -133,8 +131,9 @@ func TestEraseKeepsARecordWithoutAName(t *testing.T) {
 	c.erase(nil, "dep/1 --yes --keep-without Nobody").exit(t, 1, "none of its texts")
 	c.erase(nil, "dep/1 --yes --keep-without=").exit(t, 1, "none of its texts")
 	c.erase(nil, "dep/1 --yes --keep-without Thistle").exit(t, 1, "except as a part of: THISTLEWICK, Thistléwick")
+	erased := c.erase(nil, "dep/1 --yes --keep-without Thistlewick")
 	for subject, text := range map[string]string{"dep/1": "At […]'s", "not/1": "Dear […], it"} {
-		c.erase(nil, subject+" --yes --keep-without Thistlewick").exit(t, 0, text, "Once a text is erased, nobody can make a proof")
+		erased.exit(t, 0, text, "Once a text is erased, nobody can make a proof")
 		c.ask("show", subject, "--raw").exit(t, 0, text)
 		c.ask("show", subject, "--revision", "1", "--raw").exit(t, 3, "is erased")
 	}
@@ -158,5 +157,5 @@ func TestEraseFindsTheNameBesideALongerQuotation(t *testing.T) {
 	c.declare(camerasWith("sites: [{label: At Jan}, {label: The long quay of January}]"),
 		"notice: correction\nabout: [dep/1]\ntext: The long quay of January is no place.\n",
 		"notice: correction\nabout: [dep/1]\ntext: The long quay of January is right, and so is At Jan.\n")
-	c.erase(nil, "dep/1 --yes --keep-without At-Jan").exit(t, 0, "erase each:\n  not/2")
+	c.erase(nil, "dep/1 --yes --keep-without At-Jan --with-notices=false").exit(t, 0, "erase each:\n  not/2")
 }

@@ -100,14 +100,15 @@ func TestErasedWordsStayOutOfEveryFolder(t *testing.T) {
 	// A namesake is allowed once, and holds up no later change of that record.
 	f.job(namedAgain, "--confirm", "all", "--allow-erased").exit(t, 0, "will be public again")
 	f.sign("amend", write(t, ".", "a.yaml", []byte("amend: dep/3\nreason: A shorter name.\nset: {name: Appeals}\n"))).exit(t, 0)
-	f.sign("withdraw", "dep/1", "--reason", "Berta Quillfeather has asked.").exit(t, 0, "will be public again")
+	wantStopped(t, f.sign("withdraw", "dep/1", "--reason", "Berta Quillfeather has asked."), "Berta Quillfeather")
+	f.sign("withdraw", "dep/3", "--reason", "It has ended.").exit(t, 0)
 }
 
 func TestForgettingReachesEveryFolder(t *testing.T) {
 	f := startFolders(t)
 	first, _ := os.Getwd()
 	f.eraseName()
-	sum := regexp.MustCompile(`"sums":\["([^"]+)`).FindSubmatch(read(t, f.tray))[1]
+	sum := regexp.MustCompile(`"kind":"words".*"sums":\["([^"]+)`).FindSubmatch(read(t, f.tray))[1]
 	f.away()
 	f.ask("erase", "--forget", "--key", f.key).exit(t, 0, "Erased words: dep/2")
 	f.sign("erase", "--forget", "dep/1").exit(t, 1, "no entry")
@@ -195,7 +196,8 @@ func TestErasureLeavesNoHashAndTheRowKeepsItsRecord(t *testing.T) {
 			return made
 		}
 		named, unnamed := ids("dep/1"), ids("dep/2")
-		f.erase("dep/1", "--keep-without", name, "--all-revisions").exit(t, 0)
+		f.erase("dep/1", "--keep-without", name).exit(t, 2, "still public in dep/2")
+		f.erase("dep/2", "--keep-without", name).exit(t, 0)
 		if now := ids("dep/1"); now.Source == named.Source || now.Nickname == named.Nickname || ids("dep/2") != unnamed {
 			t.Errorf("%v became %v, and %v became %v", named, now, unnamed, ids("dep/2"))
 		}

@@ -99,12 +99,8 @@ func TestCommandAndDeskAgreeOnAnErasure(t *testing.T) {
 		desk     func(*workplace) *tab // up to the last signature
 		erased   []string
 	}{
-		"an earlier revision": {[]string{named, erasureRelabel}, [][]string{first},
-			func(o *workplace) *tab { return o.erasing("dep/1", "System, version 1") }, []string{"dep/1@1"}},
-		"with the notice that quotes it": {[]string{named, erasureRelabel}, [][]string{append(first, "--with-notices")},
-			func(o *workplace) *tab {
-				return o.erasing("dep/1", "System, version 1").press(say("order.erase.also"))
-			}, []string{"dep/1@1", "not/1@1"}},
+		"an earlier revision, with the notice that quotes it": {[]string{named, erasureRelabel}, [][]string{first},
+			func(o *workplace) *tab { return o.erasing("dep/1", "System, version 1") }, []string{"dep/1@1", "not/1@1"}},
 		"a record that stays": {[]string{named}, [][]string{{"dep/1", "--keep-without", "thistlewick"}},
 			func(o *workplace) *tab { return o.erasureKeeping("thistlewick") }, []string{"dep/1@1"}},
 		"all revisions with a name": {[]string{named, erasureRecount, erasureLetter}, [][]string{{"dep/1", "--keep-without", "Thistlewick", "--all-revisions"}},
@@ -114,8 +110,9 @@ func TestCommandAndDeskAgreeOnAnErasure(t *testing.T) {
 		"an order that is repeated": {[]string{named, erasureRelabel}, [][]string{first, append(first, "--again")},
 			func(o *workplace) *tab {
 				o.erasing("dep/1", "System, version 1").press(say("desk.sign.button"))
-				return o.erasing("dep/1", "Order it again")
-			}, []string{"dep/1@1"}},
+				return o.visit("erase/dep/1").tick(say("order.erase.again")+": System").choose(say("order.erase.ground"), "Personal data").
+					fill(say("order.erase.authority"), "Privacy office", say("order.erase.reason"), "It named a <resident>.").press("Continue")
+			}, []string{"dep/1@1", "not/1@1"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -157,7 +154,7 @@ func TestCommandAndDeskAgreeOnWhatAnErasureLeaves(t *testing.T) {
 		o := erasureTown(t, erasureCameras("At Thistlewick"), fmt.Sprintf(policyDraft, "We thank Mrs Thistlewick."))
 		o.erasing("dep/1", "System, version 1").press(say("order.back")).fill(say("order.erase.words"), "Thistlewick").
 			press("Continue").shows(say("order.erase.missed"), "We thank Mrs Thistlewick")
-		o.erasureByCommand("dep/1", "--keep-without", "Thistlewick").exit(t, 0, "com/1, revision 1")
+		o.erasureByCommand("dep/1", "--keep-without", "Thistlewick").exit(t, 2, "com/1, revision 1: We thank Mrs Thistlewick.")
 	})
 }
 
@@ -204,8 +201,8 @@ func TestCommandAndDeskAgreeThatAFailedSearchStopsNoOrder(t *testing.T) {
 	dir := filepath.Dir(write(t, t.TempDir(), "cityproof.yaml", []byte("language: en\nnode: "+line.URL+"\n")))
 	o.home = openDesk(t, t.TempDir(), dir, "--key", o.key, "--trust", o.Trust)
 
-	o.erasureByCommand("dep/1", "--keep-without", "Thistlewick", "--all-revisions").exit(t, 1, "--all-revisions needs")
 	o.erasing("dep/1", "System, version 1").shows(say("order.erase.unsearched")).press(say("desk.sign.button")).shows(say("order.erase.signed"))
+	o.erasureByCommand("dep/1", "--keep-without", "Mill Lane").exit(t, 3, "The erasure is in the log", "not all records could be searched")
 	o.erasureByCommand("dep/1").exit(t, 0, "warning: could not read all")
 }
 

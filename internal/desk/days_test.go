@@ -59,7 +59,7 @@ func TestErasureNamesWhatTheTextWasAbout(t *testing.T) {
 	file := write(t, o.dir, "note.yaml", []byte("notice: correction\nabout: use/1\ntext: A name slipped in.\n"))
 	o.ask("publish", file, "--key", o.key, "--yes").exit(t, 0)
 	o.ask("erase", "not/1", "--ground", "personal_data", "--authority", "Our privacy officer", "--reason", "It named a person.",
-		"--dir", o.dir, "--key", o.key, "--yes").exit(t, 0)
+		"--dir", o.dir, "--workspace", o.dir+"/cityproof.yaml", "--key", o.key, "--yes").exit(t, 0)
 	o.awaitPage("/en/records/nl-kanaalstad/dep/1", "The city has erased a text that it published about this on")
 }
 

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
@@ -31,9 +32,13 @@ type erasePage struct {
 	LostProofs   words.Phrase
 	WhoServes    words.Phrase
 	HasStops     bool // the order adds to the stop list
+	// Indelible has the notices of earlier erasures that have the words.
+	Indelible erasure.Warnings
 
-	// ticksAll says that the desk ticks each version that has the words, because she has just typed them.
+	// ticksAll says that the desk ticks each of the record's own versions that has the words, because she has just typed them.
 	ticksAll bool
+	// Offered has the boxes of the quoting notices that the desk has ticked once, parted by spaces.
+	Offered string
 	// proposesKeeping says that the desk has ticked "keep", and not she.
 	proposesKeeping bool
 }
@@ -46,6 +51,7 @@ type version struct {
 	Text    string       // every field, in English
 	Ordered words.Phrase // says since when its erasure is in the log, or is nil
 	Chosen  bool
+	Follows bool // it goes without a tick, because its id is made of a name that goes
 	Holds   bool // it has the words that the officer looks for
 	Quotes  bool // it is a notice that quotes a ticked version
 	Stands  bool // it is what the register says today
@@ -54,7 +60,7 @@ type version struct {
 	Kept []string
 	// Longer has the words that stay in it, although the sought ones are a part of them.
 	Longer string
-	// Sentences has those that stay with a part of the words, such as a surname.
+	// Sentences has those that stay with the words or with a part of them, such as a surname.
 	Sentences []string
 
 	revision *erasure.Revision
@@ -88,7 +94,12 @@ func (v *visit) erase() error {
 	if err != nil {
 		return err
 	}
-	if p.proposesKeeping && !slices.ContainsFunc(found.Chosen, func(r *erasure.Revision) bool { return r.HasWholeWords }) {
+	if p.tickQuotes(found) {
+		if found, err = p.find(); err != nil {
+			return err
+		}
+	}
+	if p.proposesKeeping && !slices.ContainsFunc(found.Revisions, func(r *erasure.Revision) bool { return r.IsPublic() && r.HasWholeWords }) {
 		o.R.PostForm.Del("keep")
 	}
 	isSearched := found.Warnings.Of(erasure.RevisionsUnsearched) == nil
@@ -126,20 +137,51 @@ func (v *visit) erase() error {
 }
 
 // propose fills in the form for words that she has just typed: the versions that have them go, and
-// their records stay. What she changes afterwards holds, because the form says which words it was filled in for.
+// their records stay. Other records wait for her ticks, because one may mean a namesake.
+// What she changes afterwards holds, because the form says which words it was filled in for.
 func (p *erasePage) propose() {
 	sought := p.Typed("words")
 	if sought == "" || !p.R.PostForm.Has("searched") || sought == p.Typed("searched") {
 		return
 	}
-	p.ticksAll = p.R.PostForm.Has("back") || !p.R.PostForm.Has("version")
+	p.ticksAll = true
 	p.proposesKeeping = !p.Chosen("keep", "1")
 	p.R.PostForm.Set("keep", "1")
 }
 
+// tickQuotes ticks the notices that quote a ticked version, and reports whether there are any. It ticks
+// each only once, so that she can go back and keep it.
+func (p *erasePage) tickQuotes(found *erasure.Found) (hasTicked bool) {
+	p.Offered = p.Typed("offered")
+	for _, r := range found.Chosen {
+		if r.Statement.Subject.Kind == declaration.Notice && !slices.Contains(strings.Fields(p.Offered), r.ID()) {
+			p.Offered += " " + r.ID()
+		}
+	}
+	if p.R.PostForm.Has("seal") || p.R.PostForm.Has("back") {
+		return false
+	}
+
+	for _, q := range found.Quotes {
+		if q.IsTaken && q.IsPublic() && !slices.Contains(strings.Fields(p.Offered), q.ID()) {
+			p.Offered += " " + q.ID()
+			p.R.PostForm.Add("version", q.ID())
+			hasTicked = true
+		}
+	}
+	return hasTicked
+}
+
+// searchPatience is how long the search of all a city's revisions may take.
+const searchPatience = 5 * time.Minute
+
 // find searches the log for what the form says.
 func (p *erasePage) find() (found *erasure.Found, _ error) {
-	ctx, cancel := context.WithTimeout(p.R.Context(), frame.NodePatience)
+	patience := frame.NodePatience
+	if p.Typed("words") != "" {
+		patience = searchPatience
+	}
+	ctx, cancel := context.WithTimeout(p.R.Context(), patience)
 	defer cancel()
 	query := erasure.Query{Subject: p.Subject, Words: p.Typed("words"), OnlyWords: p.Chosen("keep", "1"), Chooses: p.isTicked}
 	if p.Offline() == nil {
@@ -170,7 +212,7 @@ func boxOf(r *erasure.Revision) string {
 }
 
 func (p *erasePage) isTicked(r *erasure.Revision) bool {
-	if p.ticksAll && r.IsPublic() && r.HasWholeWords {
+	if p.ticksAll && r.IsOwn && r.IsPublic() && r.HasWholeWords {
 		return true
 	}
 	box := boxOf(r)
@@ -209,6 +251,10 @@ func (p *erasePage) showFound(found *erasure.Found) error {
 	for _, r := range found.Chosen {
 		p.versionOf(r).Chosen = true
 	}
+	for _, r := range found.Reissued {
+		p.versionOf(r).Follows = true
+	}
+	p.Indelible = found.Warnings.All(erasure.InNoticeOfErasure)
 	for _, q := range found.Quotes {
 		p.versionOf(q.Revision).Quotes = q.IsTaken
 	}
@@ -256,12 +302,17 @@ func (p *erasePage) showPlan(found *erasure.Found, plan *erasure.Proposal) {
 		p.Partial = append(p.Partial, v)
 	}
 	for _, r := range plan.Left {
-		p.Missed = append(p.Missed, p.versionOf(r))
+		v := p.versionOf(r)
+		if r.HasWholeWords {
+			v.Sentences = r.Sentences
+		}
+		p.Missed = append(p.Missed, v)
 	}
 	for _, id := range plan.Duties {
 		p.Marks = append(p.Marks, p.ruleText(found.Book, id, false))
 	}
 	p.stops, p.HasStops = plan.Stops, plan.Stops != nil
+	p.erasedWords = plan.Words
 	p.MarksUnknown = plan.Warnings.Of(erasure.DutiesUnknown) != nil
 	p.LostProofs = plan.LostProofs(p.Language)
 	p.WhoServes = p.Say("order.served.soon")
@@ -275,10 +326,10 @@ func (p *erasePage) HasOrdered() bool {
 	return slices.ContainsFunc(p.Versions, func(v *version) bool { return v.Ordered != nil })
 }
 
-// Quoting returns the boxes of the missed notices that quote a ticked version, parted by spaces.
-func (p *erasePage) Quoting() (boxes string) {
+// MissedBoxes returns those of the missed versions that have the words or quote a ticked one, parted by spaces.
+func (p *erasePage) MissedBoxes() (boxes string) {
 	for _, v := range p.Missed {
-		if v.Quotes {
+		if v.Quotes || v.revision.HasWholeWords {
 			boxes += v.Box + " "
 		}
 	}

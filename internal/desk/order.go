@@ -31,7 +31,9 @@ type order struct {
 	// Signing is set once the form is complete. The page then shows what will happen, and signs it.
 	Signing *frame.Signing
 
-	stops []stoplist.Entry // of an erasure
+	// These are of an erasure.
+	stops       []stoplist.Entry
+	erasedWords string
 }
 
 // pendingOrder matches the file of an order that is signed and not yet in the log.
@@ -114,6 +116,7 @@ func (o *order) carryOut(page any, open []words.Phrase, drafts []*draft.Draft) e
 func (o *order) send(drafts []*draft.Draft) bool {
 	source := office.Composed(o.desk.opts.Folder, o.verb, o.Subject, drafts...)
 	source.Stops = o.stops
+	source.ErasedWords = o.erasedWords
 	// The result of publish is of no use here, because the receipt may be that of an earlier order.
 	o.publish(o.fileName(), source, o.Signing)
 	return o.Trouble == nil && !o.Signing.Wrong || o.isUnfinished()

@@ -66,7 +66,13 @@ func TestDeskOffersTheNoticesThatQuoteAVersion(t *testing.T) {
 	o := startDesk(t, false)
 	o.publishCameras()
 	o.ask("publish", write(t, o.dir, "a.yaml", []byte("amend: use/1\nreason: Shorter.\nset:\n  keeps[video]: 1 day\n")), "--key", o.key, "--yes").exit(t, 0)
-	b := o.erasing("dep/1", "Data use, version 1").shows(say("order.erase.quotes")).press(say("order.erase.also")).lacks(say("order.erase.missed"))
+	b := o.erasing("dep/1", "Data use, version 1").shows("Notice, version 1").lacks(say("order.erase.missed")).press(say("order.back"))
+	for _, input := range elements(b.doc, "input") { // She may keep the notice.
+		if attr(input, "value") == "not/1@1" {
+			input.Attr = slices.DeleteFunc(input.Attr, func(a html.Attribute) bool { return a.Key == "checked" })
+		}
+	}
+	b.press("Continue").shows(say("order.erase.quotes")).press(say("order.erase.also")).lacks(say("order.erase.missed"))
 	o.ask("show", "not/1").exit(t, 0, "instead of 7")
 	b.press(say("desk.sign.button"))
 	o.ask("show", "not/1").exit(t, 0, "The body is erased")
@@ -189,5 +195,6 @@ func TestDeskTakesWordsOutOfARecordInOneStep(t *testing.T) {
 	b.fill(say("order.erase.words"), "THE  square").press("Continue").shows("They film […].").lacks(say("order.erase.stands"))
 	b.press(say("desk.sign.button")).press(say("order.served")).shows(say("order.served.all.stopped"), "Station Square cameras")
 	o.ask("show", "dep/1").exit(t, 0, "They film […].")
-	o.ask("show", "not/2").exit(t, 3, "is not in this log")
+	o.ask("show", "use/1").exit(t, 0, "They film […].")
+	o.ask("show", "not/3").exit(t, 3, "is not in this log") // There are two notices of erasure, and none of change.
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net/http"
 	"slices"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
@@ -25,6 +26,8 @@ type stopListPage struct {
 	Entries   []stopEntry
 	More      int
 	Forgotten int
+	// Unlisted has the erased records whose words the list lacks.
+	Unlisted []stopEntry
 }
 
 type stopEntry struct {
@@ -43,15 +46,13 @@ func showStopList(v *visit) error {
 		err = v.inOffice(v.R.Context(), func(o *office.Office) error {
 			exchanged := o.ExchangeStopList(v.R.Context())
 			list, p.IsCopy = exchanged.List, false
-			doomed := list.Named(v.R.PostForm["entry"]...)
-			if exchanged.Unsure != nil || len(doomed) == 0 || v.R.PostForm.Has("look") {
+			if exchanged.Unsure != nil || !v.Posted() {
 				return exchanged.Unsure
 			}
-			if err := o.Forget(v.R.Context(), doomed); err != nil {
+			if err := changeStopList(v, o, p, list); err != nil {
 				return err
 			}
-			list.Merge(stoplist.Deleting(doomed)...)
-			p.Forgotten = len(doomed)
+			list = o.ExchangeStopList(v.R.Context()).List
 			return nil
 		})
 		p.Signing.Wrong = errors.Is(err, signingkey.ErrPassphrase)
@@ -71,7 +72,52 @@ func showStopList(v *visit) error {
 		}
 		p.Entries = append(p.Entries, shown)
 	}
+	for _, record := range unlistedRecords(city, list) {
+		shown := stopEntry{Entry: stoplist.Entry{Of: record}}
+		if r := city.Find(record); r != nil && r.Body != nil {
+			shown.Name = city.Name(r.Body, v.Language)
+		}
+		p.Unlisted = append(p.Unlisted, shown)
+	}
 	return v.show(status, "stoplist", v.Say("stop.title"), p)
+}
+
+// changeStopList adds the words that the form gives, waives those that it waives, and deletes the ticked entries.
+func changeStopList(v *visit, o *office.Office, p *stopListPage, list *stoplist.List) error {
+	var waived []string
+	for _, record := range unlistedRecords(v.city(whileWriting), list) {
+		if given := strings.TrimSpace(v.R.PostFormValue("words-" + record)); given != "" {
+			if err := o.GiveWords(v.R.Context(), record, given); err != nil {
+				return err
+			}
+		} else if slices.Contains(v.R.PostForm["waive"], record) {
+			waived = append(waived, record)
+		}
+	}
+
+	var doomed []stoplist.Entry
+	if !v.R.PostForm.Has("look") {
+		doomed = list.Named(v.R.PostForm["entry"]...)
+	}
+	if len(doomed)+len(waived) == 0 {
+		return nil
+	}
+	if err := o.Forget(v.R.Context(), doomed, waived...); err != nil {
+		return err
+	}
+	p.Forgotten = len(doomed)
+	return nil
+}
+
+// unlistedRecords returns the erased records whose words a list lacks.
+func unlistedRecords(city *interview.City, list *stoplist.List) []string {
+	var notices []stoplist.Notice
+	for _, r := range city.Records {
+		if n, ok := stoplist.NoticeOf(r.Body, r.Statement.DeclaredAt); ok {
+			notices = append(notices, n)
+		}
+	}
+	return stoplist.RecordsOf(list.Unknown(notices))
 }
 
 // offerAllowing gives a form a box for each of the problems that the stop list has raised. It keeps
@@ -136,6 +182,10 @@ func (p *checkPage) HasErased() bool { return p.erased != nil }
 // is opened. Signing also asks the node, and reads the attached files.
 func findErased(p *checkPage, rowOf []int) {
 	list, _ := p.desk.folder().StopList(p.CityID()).Read() // Signing reports damage.
+	if unlistedRecords(p.Batch.City(), list) != nil {
+		p.Doubts = append(p.Doubts, link{p.Say("stop.unlisted.check"), p.visit.Link("/stoplist")})
+	}
+
 	scanner := list.Scanner()
 	if scanner == nil {
 		return

@@ -1,9 +1,14 @@
 package desk_test
 
 import (
+	"os"
+	"path/filepath"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/node"
+	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
+	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
 func TestSuccessorsLockedDeskStopsErasedWords(t *testing.T) {
@@ -39,4 +44,20 @@ func TestSuccessorsLockedDeskStopsAnUntickedRow(t *testing.T) {
 	b.typePassphrase(passphrase).press(say("desk.sign.button")).shows("“Hidden cameras” was left out in another folder")
 	o.hides("Hidden")
 	b.tick("Publish “Hidden cameras” all the same").typePassphrase(passphrase).sign()
+}
+
+func TestDeskAsksForTheWordsThatAListLacks(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	var tray string
+	o := startDesk(t, false, func(cfg *config.Config, _ *node.Options) { tray = cfg.Members[0].Tray })
+	o.ask("publish", write(t, o.dir, "0.yaml", []byte(erasureCameras("At Thistlewick"))), "--key", o.key, "--yes").exit(t, 0)
+	o.erasureByCommand("dep/1", "--keep-without", "Thistlewick").exit(t, 0)
+	must(t, os.Remove(filepath.Join(tray, "stop-list-"+towntest.City)))
+
+	o.moveToNewFolder()
+	write(t, o.dir, "a.yaml", []byte("amend: dep/1\nreason: More exact.\nset: {summary: They film Thistlewick.}\n"))
+	b := o.visit("drafts/a/check").lacks("would be public again").press(say("stop.unlisted.check")).shows(say("stop.unlisted"))
+	b.fill(say("stop.kind.words"), "Thistlewick").press("Continue").lacks(say("stop.unlisted"))
+	o.visit("drafts/a/check").shows("would be public again").lacks(say("stop.unlisted.check"))
 }

@@ -51,6 +51,7 @@ func TestContentDecidesWhatIsSkipped(t *testing.T) {
 		c.publish(f[0], f[1])
 	}
 	c.Now = func() time.Time { return time.Now().AddDate(0, 0, 2) } // "Today" is the day of signing.
+	c.SkipsStopList = true                                          // The tray would refuse that time.
 	for _, f := range files {
 		for _, age := range []time.Duration{older, newer} {
 			if got := c.fate(f[0], "# Rewritten.\n"+f[1], age); got != "same" {
@@ -59,6 +60,7 @@ func TestContentDecidesWhatIsSkipped(t *testing.T) {
 		}
 	}
 	c.Now = time.Now
+	c.SkipsStopList = false
 	for _, tc := range []struct{ fact, file, text, want string }{
 		{"an amendment in place of its record", "q.yaml", amendQ, "sent"},
 		{"another record", "q.yaml", pledge("r"), "sent"},

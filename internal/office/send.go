@@ -109,9 +109,7 @@ func (s *sending) tell(step Progress) {
 // send publishes one part and writes its receipts. Each chunk is saved in NAME.pending before it is
 // sent, so a later run can resume.
 func (s *sending) send(ctx context.Context, p *Part) error {
-	if p.Stops != nil { // Once the text is gone, nobody could make them again.
-		s.exchange(ctx, cmp.Or(s.Home, p.Folder), p.Stops)
-	}
+	s.noteOrders(ctx, p)
 	if err := s.upload(ctx, p); err != nil {
 		return err
 	}

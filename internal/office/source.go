@@ -37,6 +37,8 @@ type Source struct {
 	HasHeldRows bool
 	// Stops are the entries that an erasure adds to the stop list. Send adds them before it signs.
 	Stops []stoplist.Entry
+	// ErasedWords are those that an erasure takes out, if the officer has given any.
+	ErasedWords string
 
 	listed bool // found by listing a folder, not named by the user
 	resend bool // nobody has seen the drafts, so only what is signed already may be sent

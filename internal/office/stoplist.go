@@ -21,8 +21,8 @@ type StopList struct {
 	*stoplist.List
 	// Unshared says why the node may lack some of the entries, and have others. It is nil after a whole exchange.
 	Unshared error
-	// Unsure is set if a list is damaged and no whole one was there to mend it. Prepare then refuses
-	// all but withdrawals and erasures.
+	// Unsure is set if the node's list can't be read, or a list is damaged and no whole one was there to mend it.
+	// Prepare then refuses all but withdrawals and erasures.
 	Unsure error
 }
 
@@ -33,23 +33,10 @@ var (
 )
 
 // ExchangeStopList gives the node's tray and the copy in Home the entries that each lacks, after adding
-// some new ones and the folder's private drafts. It never fails: without the node's answer the copy decides, and Warn hears of that.
+// some new ones and the folder's private drafts. It never fails: without the node's answer the list is Unsure, and Warn hears of that.
 // An office without a Key reads the copy, and changes nothing.
 func (o *Office) ExchangeStopList(ctx context.Context, add ...stoplist.Entry) *StopList {
 	return o.exchange(ctx, o.Home, add)
-}
-
-// Forget deletes entries from the stop list in Home and on the node. Other folders follow at their
-// next exchange. It fails if the node can't be told, but the next exchange tells it.
-func (o *Office) Forget(ctx context.Context, entries []stoplist.Entry) error {
-	file := o.Home.StopList(o.Node.Known().City)
-	if err := file.Merge(stoplist.Deleting(entries)); err != nil {
-		return err
-	}
-	if err := o.ExchangeStopList(ctx).Unshared; err != nil && !errors.Is(err, errOlderNode) {
-		return outage(fmt.Errorf("it is deleted in this folder, but not yet on the node: %w", err), "the next publication from this folder tells the node")
-	}
-	return nil
 }
 
 func (o *Office) exchange(ctx context.Context, in Folder, add []stoplist.Entry) *StopList {
@@ -64,6 +51,7 @@ func (o *Office) exchange(ctx context.Context, in Folder, add []stoplist.Entry) 
 	// What a folder has left out itself says nothing about what the node's list has lost.
 	canMend := unread == nil && slices.ContainsFunc(own.All(), func(e stoplist.Entry) bool { return !own.IsSettled(e.ID) })
 	theirs, isNodeDamaged, unshared := o.readStopList(ctx, own)
+	isShut := o.isTrayShut(unshared)
 	own.Merge(theirs.All()...)
 	stamped, _ := stopfile.Stamp(own, add, o.Now()) // An erasure always has room.
 	own.Merge(stamped...)
@@ -85,6 +73,9 @@ func (o *Office) exchange(ctx context.Context, in Folder, add []stoplist.Entry) 
 	case isNodeDamaged && !canMend:
 		out.Unsure = outage(errNodeDamage,
 			"publish once from a folder that has the list, which mends it; if there is none, ask the operator to remove the file that the node's log names")
+	case isShut:
+		out.Unsure = shutTray(unshared)
+		o.warn(fmt.Sprintf("the stop list was not exchanged with the node (%v). Only withdrawals and erasures can be signed.", unshared))
 	case unshared != nil:
 		o.warn(fmt.Sprintf("the stop list was not exchanged with the node (%v). Only this folder's copy keeps erased words and left-out rows from being published.", unshared))
 	case isNodeDamaged:

@@ -1,9 +1,12 @@
 package office
 
 import (
+	"bytes"
 	"cmp"
 	"context"
+	"crypto/ed25519"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -39,6 +42,8 @@ type stopping struct {
 	// allows reports whether a person wants some words published.
 	allows func(words string) bool
 	now    time.Time
+
+	hasReadNotices bool // the log's notices of erasure were held against the list
 }
 
 func (o *Office) newStopping(list *StopList, log *History) *stopping {
@@ -70,12 +75,13 @@ func (o *Office) checkSigned(ctx context.Context, list *StopList, files declarat
 	return nil
 }
 
-// check returns the erased words that a batch would make public again. They are doubts where they must
-// not hold it up. Words that a record has today are neither: somebody has allowed them, or has not
-// erased them there.
+// check returns the erased words that a batch would make public again. They are doubts where somebody
+// allows them, or where a withdrawal's notice of change quotes them. Words that a record has today are
+// neither: somebody has allowed them, or has not erased them there. So a withdrawal or an erasure is held
+// up only by what the officer has just written, such as its reason.
 func (s *stopping) check(drafts []*draft.Draft, files declaration.Getter) (problems, doubts []Result, _ error) {
 	isUrgent := urgentAmong(drafts)
-	if s.list.Unsure != nil && slices.ContainsFunc(drafts, func(d *draft.Draft) bool { return !isUrgent(d) }) {
+	if s.list.Unsure != nil && canWait(drafts) {
 		return nil, nil, s.list.Unsure
 	}
 	if s.scanner == nil {
@@ -95,7 +101,7 @@ func (s *stopping) check(drafts []*draft.Draft, files declaration.Getter) (probl
 			}
 			r := publication.Result{Rule: ErasedRule, Level: publication.Reject, Field: f.Path, Value: f.Text}
 			r.Message = fmt.Sprintf("These words were erased from %s on %s, and would be public again (%q).", f.Entry.Of, f.Entry.Day, f.Where())
-			if s.allows(f.Text) || isUrgent(d) {
+			if s.allows(f.Text) || isUrgent(d) && aboutChange(d) != nil {
 				r.Message = fmt.Sprintf("%q was erased from %s on %s, and will be public again (%q).", f.Text, f.Entry.Of, f.Entry.Day, f.Where())
 				doubts = append(doubts, Result{r, d})
 				continue
@@ -179,6 +185,24 @@ func urgentAmong(drafts []*draft.Draft) func(*draft.Draft) bool {
 	}
 }
 
+// canWait reports whether some drafts have one that is not urgent.
+func canWait(drafts []*draft.Draft) bool {
+	isUrgent := urgentAmong(drafts)
+	return slices.ContainsFunc(drafts, func(d *draft.Draft) bool { return !isUrgent(d) })
+}
+
+// isTrayShut reports whether an error of reading the node's list leaves open what that list has. An older
+// node has none. A key that is no officer's is left to the node's door, whose refusal says what to do.
+func (o *Office) isTrayShut(err error) bool {
+	isOwn := func(key ed25519.PublicKey) bool { return bytes.Equal(key, o.Key.Public()) }
+	return err != nil && !errors.Is(err, errOlderNode) && slices.ContainsFunc(o.Node.Known().Publishers, isOwn)
+}
+
+func shutTray(err error) error {
+	return Outage.With(Retry, fmt.Errorf("the stop list in the node's tray can't be read, so erased words could be published again: %w", err),
+		"nothing was signed; try again, or ask the operator to let POST /api/v1/tray through. Withdrawals and erasures still go out")
+}
+
 // stopListFor exchanges the list for some sources. An observer copies what a register has published,
 // so its sources need none.
 func (o *Office) stopListFor(ctx context.Context, sources []*Source) *StopList {
@@ -202,5 +226,10 @@ func (o *Office) checkStopped(p *Part, s *stopping) error {
 	}
 	p.Problems = append(p.Problems, problems...)
 	p.Doubts = append(p.Doubts, doubts...)
-	return err
+	if err != nil || problems != nil || s.hasReadNotices || s.list.List == nil || !canWait(p.Unsigned) {
+		return err
+	}
+
+	s.hasReadNotices = true
+	return o.checkUnlisted(s.log.ctx, s.list.List)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"golang.org/x/sync/errgroup"
 
@@ -29,18 +30,28 @@ const (
 // set.
 func (c *Client) List(ctx context.Context, kind declaration.Kind, withdrawn bool, each func(*Record) error) error {
 	req := &ledgerv1.ListDeclarationsRequest{PageSize: listPage, Kind: kind.Prefix(), IncludeWithdrawn: withdrawn}
-	return c.list(ctx, req, kind, each)
+	return c.list(ctx, req, kind, nil, each)
 }
 
 // Withdrawn is List for the withdrawn subjects of a kind alone.
 func (c *Client) Withdrawn(ctx context.Context, kind declaration.Kind, each func(*Record) error) error {
 	req := &ledgerv1.ListDeclarationsRequest{PageSize: listPage, Kind: kind.Prefix(), IncludeWithdrawn: true, OnlyWithdrawn: true}
-	return c.list(ctx, req, kind, func(rec *Record) error {
+	return c.list(ctx, req, kind, nil, func(rec *Record) error {
 		if rec.Statement.Operation != declaration.Withdraw { // An older node lists them all.
 			return nil
 		}
 		return each(rec)
 	})
+}
+
+// Erasures is List for the notices of erasure. It asks for no proof of the other notices.
+func (c *Client) Erasures(ctx context.Context, each func(*Record) error) error {
+	req := &ledgerv1.ListDeclarationsRequest{PageSize: listPage, Kind: declaration.Notice.Prefix()}
+	isOther := func(d *ledgerv1.Declaration) bool {
+		body, _ := declaration.PeekBody(d.GetBody()) // An erased notice has none, and ordered no erasure.
+		return body.GetNotice().GetErasure() == nil
+	}
+	return c.list(ctx, req, declaration.Notice, isOther, each)
 }
 
 // Nicknames returns the nicknames that the node reports for a kind, withdrawn records included.
@@ -64,20 +75,28 @@ func (c *Client) Nicknames(ctx context.Context, kind declaration.Kind) (map[stri
 	return nil, &UnverifiedError{"the list of declarations", errors.New("it is too long")}
 }
 
-func (c *Client) list(ctx context.Context, req *ledgerv1.ListDeclarationsRequest, kind declaration.Kind, each func(*Record) error) error {
+// list goes through the pages of a request. skips may be nil.
+func (c *Client) list(ctx context.Context, req *ledgerv1.ListDeclarationsRequest, kind declaration.Kind, skips func(*ledgerv1.Declaration) bool, each func(*Record) error) error {
 	seen := map[declaration.Subject]bool{}
-	for {
+	for listed := 0; ; {
 		resp, err := call(ctx, c, readTimeout, "the list of declarations", c.rpc.ListDeclarations, req)
 		if err != nil {
 			return err
 		}
-		page, err := c.listed(ctx, resp.GetDeclarations(), kind)
+		wanted := resp.GetDeclarations()
+		if listed += len(wanted); listed > maxListed {
+			return &UnverifiedError{"the list of declarations", errors.New("it has no end")}
+		}
+		if skips != nil {
+			wanted = slices.DeleteFunc(slices.Clone(wanted), skips)
+		}
+		page, err := c.listed(ctx, wanted, kind)
 		if err != nil {
 			return err
 		}
 		for _, rec := range page {
 			subject := rec.Statement.Subject
-			if seen[subject] || len(seen) == maxListed {
+			if seen[subject] {
 				return &UnverifiedError{"the list of declarations", fmt.Errorf("it names %s twice, or has no end", subject)}
 			}
 			seen[subject] = true
@@ -91,7 +110,7 @@ func (c *Client) list(ctx context.Context, req *ledgerv1.ListDeclarationsRequest
 		if resp.GetNextPageToken() == "" {
 			return nil
 		}
-		if len(page) == 0 {
+		if len(resp.GetDeclarations()) == 0 {
 			return &UnverifiedError{"the list of declarations", fmt.Errorf("a page before the last one is empty")}
 		}
 		req.PageToken = resp.GetNextPageToken()

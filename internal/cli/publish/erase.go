@@ -21,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/erasure"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -32,7 +33,7 @@ type eraser struct {
 	revision                                           uint32
 	ground, authority, citation, reason, without       string
 	emergency, withNotices, again, keeps, allRevisions bool
-	forgets                                            bool
+	forgets, onlyGivesWords                            bool
 }
 
 func eraseCommand(a *app.App) *cobra.Command {
@@ -44,22 +45,28 @@ func eraseCommand(a *app.App) *cobra.Command {
 authority, and has the node delete that body. Its entry in the log, the notice
 and a visible gap remain, and every proof still holds. It can't be undone.
 In an alliance the body goes once the notice is final; --final waits for that.
-Other revisions stay, and so do the attached files that they name.
 
 To take a name out of a record, give it to --keep-without. If you amend the
-record first, pages and monitors show the name as what has changed.
-With --all-revisions, every revision that has the name goes in the same step:
-of this record, of other records that say it today, and of their data uses and
-notices of change. Each of these records stays, without the name.
+record first, pages and monitors show the name as what has changed. Every
+revision that has the name goes in one step: of this record, of its data uses
+and of the notices about them. Each record stays, without the name.
 
-Notices of change and yearly reports may quote the text. The command lists them,
-and asks whether to erase them in the same step. With --yes they stay, unless
-you add --with-notices.
+All of the city's other records are searched too, with their past. One may mean
+a namesake, so a terminal asks about each. With --yes they stay and are listed,
+and the exit code is 2, unless --allow-erased says that they mean somebody else.
+It is 3 if something could not be read.
+
+Without words, one revision goes, and the command lists those that stay. Either
+way, the notices of change and yearly reports that quote the text go with it.
 
 A fingerprint of what is erased goes on the city's private stop list, which keeps
 every officer from publishing it again by mistake. With --forget, the command
 erases nothing: it deletes the entries of a record from that list, or the entry
 with an id. Without an argument, --forget shows what the list holds.
+
+If the list lacks the words of an earlier erasure, scripts publish nothing. Give
+them to --keep-without, with no ground, authority or reason, or waive them with
+--forget.
 
 Grounds: court_order, legal_duty, personal_data. Nodes that copy the log obey at
 once for personal_data and with --emergency, and otherwise after 14 days.`,
@@ -76,19 +83,11 @@ once for personal_data and with --emergency, and otherwise after 14 days.`,
 	cmd.Flags().StringVar(&e.reason, "reason", "", "why, in the workspace's language; never repeat what is erased")
 	cmd.Flags().StringVar(&e.dir, "dir", ".", "`folder` for the receipt")
 	cmd.Flags().BoolVar(&e.emergency, "emergency", false, "a court's emergency order")
-	cmd.Flags().BoolVar(&e.withNotices, "with-notices", false, "also erase the notices that quote the text")
+	cmd.Flags().BoolVar(&e.withNotices, "with-notices", true, "also erase the notices that quote the text; =false leaves them")
 	cmd.Flags().BoolVar(&e.again, "again", false, "order it again, on another ground or with another key, for copies that still serve it")
 	cmd.Flags().StringVar(&e.without, "keep-without", "", "keep the record, with […] in place of these `words`")
-	cmd.Flags().BoolVar(&e.allRevisions, "all-revisions", false, "with --keep-without, erase every revision that has the words")
-	cmd.Args = func(cmd *cobra.Command, args []string) error {
-		if e.forgets {
-			return cobra.MaximumNArgs(1)(cmd, args)
-		}
-		for _, name := range []string{"ground", "authority", "reason"} { // Cobra checks these after the arguments.
-			_ = cmd.MarkFlagRequired(name)
-		}
-		return cobra.ExactArgs(1)(cmd, args)
-	}
+	cmd.Flags().BoolVar(&e.allRevisions, "all-revisions", true, "with --keep-without, erase every revision that has the words; =false takes only the newest")
+	cmd.Args = e.checkArgs
 	cmd.MarkFlagsMutuallyExclusive("forget", "keep-without")
 	cmd.MarkFlagsMutuallyExclusive("forget", "revision")
 	cmd.MarkFlagsMutuallyExclusive("keep-without", "revision")
@@ -97,16 +96,32 @@ once for personal_data and with --emergency, and otherwise after 14 days.`,
 		if e.forgets {
 			return forget(cmd.Context(), a, &e.Publisher, args)
 		}
-		e.keeps = cmd.Flags().Changed("keep-without")
+		if cmd.Flags().Changed("all-revisions") && e.allRevisions && !e.keeps {
+			return app.Usage(errors.New("--all-revisions needs the words to look for"), "give them to --keep-without")
+		}
+		e.allRevisions = e.allRevisions && e.keeps
 		return e.withJSON(a, func(a *app.App) error { return e.run(cmd.Context(), a, args[0]) })
 	}
 	return cmd
 }
 
-func (e *eraser) run(ctx context.Context, a *app.App, subject string) error {
-	if e.allRevisions && !e.keeps {
-		return app.Usage(errors.New("--all-revisions needs the words to look for"), "give them to --keep-without")
+// checkArgs also says which flags are required, which depends on the others.
+func (e *eraser) checkArgs(cmd *cobra.Command, args []string) error {
+	if e.forgets {
+		return cobra.MaximumNArgs(1)(cmd, args)
 	}
+	e.keeps = cmd.Flags().Changed("keep-without")
+	needed := []string{"ground", "authority", "reason"}
+	e.onlyGivesWords = e.keeps && !slices.ContainsFunc(needed, cmd.Flags().Changed)
+	for _, name := range needed { // Cobra checks these after the arguments.
+		if !e.onlyGivesWords {
+			_ = cmd.MarkFlagRequired(name)
+		}
+	}
+	return cobra.ExactArgs(1)(cmd, args)
+}
+
+func (e *eraser) run(ctx context.Context, a *app.App, subject string) error {
 	if err := e.findWorkspace("."); err != nil {
 		return err
 	}
@@ -114,28 +129,40 @@ func (e *eraser) run(ctx context.Context, a *app.App, subject string) error {
 	if err != nil {
 		return err
 	}
+	if isDone, err := e.giveWords(ctx, a, found); isDone || err != nil {
+		return err
+	}
+
 	order, err := e.order(found)
 	if err != nil {
 		return err
 	}
+	undecided, err := e.offerOthers(a, found, &order)
+	if err != nil {
+		return err
+	}
+	if order.Erase == nil && undecided != nil {
+		return e.verdict(a, found, undecided, "nothing was erased")
+	}
+	if order.Erase == nil && e.keeps { // The plan says why the words are not there.
+		order.Erase = []*erasure.Revision{found.Named}
+		order.Keep = order.Erase
+	}
+
 	plan, err := planErasure(a, found, order, subject)
 	if err != nil {
 		return err
 	}
-	printErased(a, order, plan)
-	notices, err := e.offerNotices(a, found, plan)
-	if err != nil {
-		return err
-	}
-	order.Erase = slices.Concat(order.Erase, notices)
-	plan, err = planErasure(a, found, order, subject)
-	if err != nil {
-		return err
-	}
+	printErased(a, plan)
+	e.printLeft(a, found, plan, undecided)
 	warnOfDuties(a, found.Book, plan)
 	a.Say("%s", a.Fit(plan.LostProofs(words.English()).String()))
 	e.sayWhoServes(a, plan)
-	return e.carryOut(ctx, a, found.Named.Statement.Subject.String(), plan)
+
+	if err := e.carryOut(ctx, a, found.Named.Statement.Subject.String(), plan); err != nil {
+		return err
+	}
+	return e.verdict(a, found, undecided, "the rest is erased")
 }
 
 // carryOut publishes an order, and ends on its result.
@@ -145,6 +172,7 @@ func (e *eraser) carryOut(ctx context.Context, a *app.App, subject string, plan 
 	}
 	source := office.Composed(e.dir, "erase", subject, plan.Drafts...)
 	source.Stops = plan.Stops
+	source.ErasedWords = plan.Words
 	err := readAndPublish(ctx, a, &e.Publisher, ".", func(shorthand.Workspace) ([]*office.Source, error) { return []*office.Source{source}, nil })
 	switch {
 	case errors.Is(err, client.ErrWaiting):
@@ -158,7 +186,7 @@ func (e *eraser) carryOut(ctx context.Context, a *app.App, subject string, plan 
 	return err
 }
 
-// find searches the log. It fails where a flag asks for more than could be searched.
+// find searches the log. What can't be read holds no order up.
 func (e *eraser) find(ctx context.Context, a *app.App, subject string) (*erasure.Found, error) {
 	node, err := a.Dial(ctx, e.Connection, e.ws)
 	if err != nil {
@@ -176,21 +204,17 @@ func (e *eraser) find(ctx context.Context, a *app.App, subject string) (*erasure
 	if found.Named.ErasedBy == nil {
 		a.NoEffect("again", "it is not erased yet")
 	}
-	if w := found.Warnings.Of(erasure.RevisionsUnsearched); w != nil && e.allRevisions {
-		return nil, fmt.Errorf("looking for the words, which --all-revisions needs: %w", w.Err)
-	}
-	if w := found.Warnings.Of(erasure.QuotesUnsearched); w != nil && (e.allRevisions || e.withNotices && found.Named.Body != nil) {
-		return nil, fmt.Errorf("looking for notices that quote it, which --with-notices and --all-revisions need: %w", w.Err)
-	}
 	return found, nil
 }
 
 // chooses takes no revision for a part of a longer word, because nobody ticks each as at the desk.
 func (e *eraser) chooses(r *erasure.Revision) bool {
-	if e.allRevisions {
-		return r.IsPublic() && r.HasWholeWords
+	if !e.allRevisions {
+		return r.IsNamed
 	}
-	return r.IsNamed
+	subject := r.Statement.Subject
+	isOtherNotice := subject.Kind == declaration.Notice && subject.String() != r.Group
+	return r.IsOwn && r.IsPublic() && r.HasWholeWords && (e.withNotices || !isOtherNotice)
 }
 
 // marks judges the city by an index that is not kept, because it has the texts.
@@ -224,17 +248,30 @@ func (e *eraser) order(found *erasure.Found) (erasure.Order, error) {
 		Erase: found.Chosen, Ground: declarationv1.ErasureGround(ground), Emergency: e.emergency, Again: e.again,
 		Authority: e.authority, Citation: e.citation, Reason: e.reason, Language: e.ws.Language,
 	}
-	switch {
-	case ground == 0:
+	if ground == 0 {
 		return o, app.Usage(fmt.Errorf("unknown ground %q", e.ground), "court_order, legal_duty or personal_data")
-	case o.Erase == nil:
-		return o, app.Refused(errors.New("no revision has these words as whole words"), "nothing was erased; cityproof show prints a record's texts")
+	}
+
+	switch {
 	case e.allRevisions:
 		o.Keep = erasure.Keepable(o.Erase)
 	case e.keeps:
 		o.Keep = o.Erase
 	}
+	for _, q := range found.Quotes {
+		if q.IsTaken && q.IsPublic() && e.withNotices {
+			e.take(&o, q.Revision)
+		}
+	}
 	return o, nil
+}
+
+// take adds revisions to an order. Their records stay if there are words to leave out.
+func (e *eraser) take(o *erasure.Order, revisions ...*erasure.Revision) {
+	o.Erase = slices.Concat(o.Erase, revisions)
+	if e.keeps {
+		o.Keep = slices.Concat(o.Keep, erasure.Keepable(revisions))
+	}
 }
 
 // planErasure is erasure.Plan with the command's hints.
@@ -253,10 +290,10 @@ func planErasure(a *app.App, found *erasure.Found, order erasure.Order, subject 
 }
 
 // printErased says what goes, and what the kept records will say.
-func printErased(a *app.App, order erasure.Order, plan *erasure.Proposal) {
+func printErased(a *app.App, plan *erasure.Proposal) {
 	for _, kept := range plan.Kept {
 		name := "The record"
-		if len(order.Erase) > 1 || !kept.Of.IsNamed {
+		if len(plan.Erased) > 1 || !kept.Of.IsNamed {
 			name += " " + kept.Of.Statement.Subject.String()
 		}
 		a.Say("%s stays, and will say:", name)
@@ -273,13 +310,14 @@ func printErased(a *app.App, order erasure.Order, plan *erasure.Proposal) {
 			a.Say("  %s", term.Line(sentence))
 		}
 	}
-	if plan.Kept != nil {
-		a.Say("Documents and pictures are not searched, nor other records' files and earlier\nrevisions. If the record comes from a table, write […] there too. No update\nchanges a field that has this mark.")
+	printUnsearchedFiles(a, plan.Warnings)
+	if plan.Kept != nil && plan.Words != "" {
+		a.Say("If the record comes from a table, write […] there too. No update changes a\nfield that has this mark.")
 	}
-	for _, r := range order.Erase {
+	for _, r := range plan.Erased {
 		a.Say("Will erase the body of %s, revision %d (entry %d), for good.", r.Statement.Subject, r.Statement.Revision, r.Index)
 	}
-	if slices.ContainsFunc(order.Erase, func(r *erasure.Revision) bool { return len(publication.Attachments(r.Body)) > 0 }) {
+	if slices.ContainsFunc(plan.Erased, func(r *erasure.Revision) bool { return len(publication.Attachments(r.Body)) > 0 }) {
 		a.Say("An attached file goes only when every revision that names it is erased.")
 	}
 	if w := plan.Warnings.Of(erasure.QuotesUnsearched); w != nil {
@@ -333,52 +371,4 @@ func sayUnsearched(a *app.App, found *erasure.Found) {
 			a.Note("  %s may quote it: read it with cityproof show %[1]s --revision %d", r.Statement.Subject, r.Statement.Revision)
 		}
 	}
-}
-
-// offerNotices lists what a plan leaves public, and returns the notices among that which are to go too.
-func (e *eraser) offerNotices(a *app.App, found *erasure.Found, plan *erasure.Proposal) (notices []*erasure.Revision, err error) {
-	line := func(r *erasure.Revision, text string) string {
-		if r.HasWords && !strings.Contains(text, e.without) { // It may share harmless texts too.
-			text = e.without
-		}
-		return fmt.Sprintf("\n  %s, revision %d: %s", r.Statement.Subject, r.Statement.Revision, cmp.Or(term.Line(text), "a number, date or term"))
-	}
-	var offered, others string
-	for _, q := range found.Quotes {
-		if q.IsTaken {
-			offered += line(q.Revision, q.Words)
-			notices = append(notices, q.Revision)
-		} else {
-			others += line(q.Revision, q.Words)
-		}
-	}
-	for _, r := range plan.Left {
-		if !slices.ContainsFunc(found.Quotes, func(q erasure.Quote) bool { return q.Revision == r }) {
-			others += line(r, e.without)
-		}
-	}
-	if others != "" {
-		a.Say("These have some of the same words, and stay public unless you erase each:%s", others)
-	}
-	if notices == nil {
-		return nil, nil
-	}
-	a.Say("These notices quote it:%s", offered)
-	// Scripts pass --yes for the one body that they name.
-	isAgreed := e.withNotices
-	if !isAgreed && !e.yes && a.Terminal {
-		isAgreed, err = a.Agrees("Erase these notices too?")
-		if err != nil {
-			return nil, err
-		}
-	}
-	if isAgreed {
-		a.Say("Will erase them too, for good.")
-		return notices, nil
-	}
-	a.Say("They STAY PUBLIC without --with-notices. To erase them afterwards, add the same\nground, authority and reason to:")
-	for _, n := range notices {
-		a.Say("  cityproof erase %s --revision %d", n.Statement.Subject, n.Statement.Revision)
-	}
-	return nil, nil
 }

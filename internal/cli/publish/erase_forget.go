@@ -2,8 +2,11 @@ package publish
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
@@ -58,18 +61,30 @@ func forget(ctx context.Context, a *app.App, p *Publisher, names []string) error
 	if list.Unsure != nil {
 		return list.Unsure
 	}
+	notices, err := o.Unlisted(ctx, list.List)
+	if err != nil {
+		return err
+	}
+
 	key, entries := "entries", list.Held()
 	if len(names) == 0 {
 		printStopList(say, entries)
+		printUnlisted(say, notices)
 	} else {
 		key, entries = "deleted", list.Named(names...)
-		if err := confirmForgetting(say, p.yes, names[0], entries); err != nil {
+		waives := slices.ContainsFunc(notices, func(n stoplist.Notice) bool { return n.IsAbout(names...) })
+		if err := confirmForgetting(say, p.yes, names[0], entries, waives); err != nil {
 			return err
 		}
-		if err := o.Forget(ctx, entries); err != nil {
+		if err := o.Forget(ctx, entries, names...); err != nil {
 			return err
 		}
-		say.Say("Deleted %s. Other folders delete theirs when they next publish.", term.Count(len(entries), "entry", "entries"))
+		if waives {
+			say.Say("The words that were erased from %s are waived, and stop no script any more.", term.Line(names[0]))
+		}
+		if len(entries) > 0 {
+			say.Say("Deleted %s. Other folders delete theirs when they next publish.", term.Count(len(entries), "entry", "entries"))
+		}
 	}
 	if !p.asJSON {
 		return nil
@@ -91,7 +106,61 @@ func printStopList(a *app.App, entries []stoplist.Entry) {
 	a.Say("To delete one, give its id or its record: cityproof erase --forget %s", entries[0].ID)
 }
 
-func confirmForgetting(a *app.App, yes bool, name string, entries []stoplist.Entry) error {
+func printUnlisted(a *app.App, notices []stoplist.Notice) {
+	if records := stoplist.RecordsOf(notices); records != nil {
+		a.Say("%s", a.Fit(words.English().Text("stop.unlisted")))
+		a.Say("  %s", term.Line(strings.Join(records, ", ")))
+		a.Say("To give them:  cityproof erase %s --keep-without \"WORDS\"\nTo waive them: cityproof erase --forget %[1]s", term.Line(records[0]))
+	}
+}
+
+// giveWords puts the words of an earlier erasure on the stop list, if no revision of the record has them any more.
+// A whole order does that only where the list lacks them, so that a misspelt name is no success.
+func (e *eraser) giveWords(ctx context.Context, a *app.App, found *erasure.Found) (isDone bool, _ error) {
+	record := found.Named.Statement.Subject.String()
+	wasErased := slices.ContainsFunc(found.Revisions, func(r *erasure.Revision) bool { return r.IsOwn && r.Ordered != nil })
+	hasWords := slices.ContainsFunc(found.Revisions, func(r *erasure.Revision) bool { return r.IsOwn && r.IsPublic() && r.HasWholeWords })
+	if !e.keeps || !wasErased || hasWords {
+		if e.onlyGivesWords {
+			return false, app.Usage(errors.New("an erasure needs --ground, --authority and --reason"), "cityproof erase --help has an example")
+		}
+		return false, nil
+	}
+
+	o, err := e.Open(ctx, a)
+	if err != nil {
+		return false, err
+	}
+	defer e.Close()
+	if !e.onlyGivesWords {
+		notices, err := o.Unlisted(ctx, o.ExchangeStopList(ctx).List)
+		if err != nil || !slices.ContainsFunc(notices, func(n stoplist.Notice) bool { return n.IsAbout(record) }) {
+			return false, err
+		}
+	}
+
+	a.Say("No revision of %s has these words any more, so nothing is erased.", record)
+	a.Say("%s", a.Fit(words.English().Text("stop.notice")))
+	if err := a.Confirm(e.yes, "Put them on the stop list?", "the list then stops these words in every folder", "the list is unchanged"); err != nil {
+		return false, err
+	}
+	if err := o.GiveWords(ctx, record, e.without); err != nil {
+		return false, err
+	}
+	a.Say("The stop list has them now.")
+
+	undecided := e.othersWithWords(found, erasure.Order{})
+	if e.allowErased {
+		undecided = nil
+	}
+	return true, e.verdict(a, found, undecided, "nothing was erased")
+}
+
+func confirmForgetting(a *app.App, yes bool, name string, entries []stoplist.Entry, waives bool) error {
+	if len(entries) == 0 && waives {
+		a.Say("The stop list lacks the words that were erased from %s. If you waive them,\nnothing keeps them from being published again.", term.Line(name))
+		return a.Confirm(yes, "Waive them?", "an erased text can then be published again", "nothing was waived")
+	}
 	if len(entries) == 0 {
 		return app.Refused(fmt.Errorf("the stop list has no entry for %q", name), "cityproof erase --forget shows what it holds")
 	}

@@ -20,6 +20,8 @@ type publishedJSON struct {
 	Problems  []failureJSON `json:"problems"`
 	// FilesLeft names the files that still have what erase has erased.
 	FilesLeft []string `json:"files_left,omitempty"`
+	// RecordsLeft names the records that still have it, and about which nobody has decided.
+	RecordsLeft []string `json:"records_left,omitempty"`
 }
 
 type placeJSON struct {

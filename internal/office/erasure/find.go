@@ -3,6 +3,7 @@ package erasure
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/answers/finding"
@@ -37,11 +38,14 @@ type Marks func(city string, read func(context.Context, *index.View, []rulebook.
 type Found struct {
 	// Named is the revision that the query names.
 	Named *Revision
-	// Revisions has every revision of that record and of those that have the words today, of their data uses, of the
-	// notices of change about all these, and of whatever quotes a chosen one.
+	// Revisions has every revision of that record and of those that have ever had the words, of their data uses, of
+	// the notices of change about all these, and of whatever quotes a chosen one.
 	Revisions []*Revision
 	// Chosen has those that the query chooses.
 	Chosen []*Revision
+	// Reissued has the newest revisions whose ids may be made of a name that goes, if the query has no words.
+	// Plan erases them too, and keeps their records under other ids.
+	Reissued []*Revision
 	// Quotes has those that repeat a part of a chosen one, and are not chosen.
 	Quotes []Quote
 	// Book has the rules of the revisions' duties. It is nil unless they are known.
@@ -55,11 +59,21 @@ type Found struct {
 // search is one call of Find.
 type search struct {
 	*Found
-	query    Query
-	quotes   quotes
-	subjects []string                          // that are read, or still to be read
-	ordered  map[string]*declaration.Statement // by the erased leaf
-	sources  map[string]string                 // see findSources
+	query  Query
+	node   *client.Client
+	quotes quotes
+	files  attachedFiles
+
+	subjects []string          // that are read, or still to be read
+	next     int               // the first of them that is not read
+	groups   map[string]string // Revision.Group, by subject
+	others   []string          // to be read afterwards, unless they turn out to belong to a record that was
+	quoting  []quote
+
+	holders   []publication.Published           // the revisions that have the words
+	ordered   map[string]*declaration.Statement // by the erased leaf
+	sources   map[string]string                 // the replacement of each id that may be made of what goes
+	nicknames map[string]bool                   // that are made of a name which has the words
 }
 
 // Find searches a city's log. It fails only if the named revision can't be read.
@@ -68,20 +82,27 @@ func Find(ctx context.Context, node *client.Client, q Query) (*Found, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &search{query: q, quotes: quotes{log: newHistories(ctx, node)}, subjects: []string{named.Statement.Subject.String()}}
+
+	s := &search{query: q, node: node, quotes: quotes{log: newHistories(ctx, node)}}
 	s.Found = &Found{Named: &Revision{Record: named, IsNamed: true}, words: fmt.Sprintf("%.5000s", q.Words)}
-	s.readNotices(ctx, node)
 	s.name = nameOf(s.words)
+	s.files = attachedFiles{sought: s.name, get: s.quotes.log.attachment, read: map[string]attachedFile{}}
+	s.groups = map[string]string{}
+	s.sources = map[string]string{}
+	s.nicknames = map[string]bool{}
+
+	s.readNotices(ctx)
 	if s.name.whole != nil {
-		s.followWords(ctx, node)
+		s.findHolders(ctx)
 	}
-	var quoting []quote
-	for i := 0; i < len(s.subjects); i++ {
-		for _, r := range s.revisionsOf(ctx, s.subjects[i]) {
-			quoting = append(quoting, s.add(ctx, r)...)
-		}
+	subject := named.Statement.Subject.String()
+	s.follow(subject, subject)
+	s.readFollowed(ctx)
+	if s.name.whole == nil {
+		s.findGoingSources(ctx)
 	}
-	s.addQuotes(quoting)
+
+	s.addQuotes(s.quoting)
 	s.markPossibleQuotes()
 	if q.Marks != nil && s.Chosen != nil {
 		s.readDuties()
@@ -90,20 +111,24 @@ func Find(ctx context.Context, node *client.Client, q Query) (*Found, error) {
 }
 
 // newest returns the newest revision of each record of a kind, or of every kind for "". With an error it returns those before it.
-func (s *search) newest(ctx context.Context, node *client.Client, kind declaration.Kind) (all []publication.Published, _ error) {
+func (s *search) newest(ctx context.Context, kind declaration.Kind) (all []publication.Published, _ error) {
 	if s.query.Newest != nil {
 		isOther := func(r publication.Published) bool { return kind != "" && r.Statement.Subject.Kind != kind }
 		return slices.DeleteFunc(slices.Clone(s.query.Newest), isOther), nil
 	}
-	err := node.List(ctx, kind, true, func(r *client.Record) error {
-		all = append(all, publication.Published{Record: publication.Record{Statement: r.Statement, Body: r.Body}, Leaf: r.Hash, Index: r.Index})
+	err := s.node.List(ctx, kind, true, func(r *client.Record) error {
+		all = append(all, published(r))
 		return nil
 	})
 	return all, err
 }
 
-func (s *search) readNotices(ctx context.Context, node *client.Client) {
-	notices, err := s.newest(ctx, node, declaration.Notice)
+func published(r *client.Record) publication.Published {
+	return publication.Published{Record: publication.Record{Statement: r.Statement, Body: r.Body}, Leaf: r.Hash, Index: r.Index}
+}
+
+func (s *search) readNotices(ctx context.Context) {
+	notices, err := s.newest(ctx, declaration.Notice)
 	s.quotes.notices, s.quotes.err = notices, err
 	s.ordered = map[string]*declaration.Statement{}
 	for _, n := range notices {
@@ -114,22 +139,98 @@ func (s *search) readNotices(ctx context.Context, node *client.Client) {
 	}
 }
 
-// followWords adds the records whose newest revisions have the words. It reads none of their files.
-func (s *search) followWords(ctx context.Context, node *client.Client) {
-	all, err := s.newest(ctx, node, "")
+// everyRevision returns those of all the city's records, withdrawn ones too.
+func (s *search) everyRevision(ctx context.Context) (all []publication.Published) {
+	newest, err := s.newest(ctx, "")
 	s.Warnings.noteFailure(RevisionsUnsearched, err)
-	for _, r := range all {
-		if isSearched(r.Body) && slices.ContainsFunc(textsOf(r.Body), s.name.whole.MatchString) {
-			s.follow(r.Key())
+
+	var amended []string
+	for _, r := range newest {
+		if r.Statement.Revision > 1 {
+			amended = append(amended, r.Key())
 		}
 	}
-	s.findSources(ctx, all)
+	s.quotes.log.readAhead(ctx, amended)
+
+	for _, r := range newest {
+		var history []*client.Record
+		if r.Statement.Revision > 1 {
+			history, err = s.quotes.log.of(ctx, r.Key())
+			s.Warnings.noteFailure(RevisionsUnsearched, err)
+		}
+		if history == nil {
+			all = append(all, r)
+		}
+		for _, revision := range history {
+			all = append(all, published(revision))
+		}
+	}
+	return all
 }
 
-func (s *search) follow(subjects ...string) {
+// findHolders looks for the words in every revision and in its files, and queues the records that have them.
+func (s *search) findHolders(ctx context.Context) {
+	all := s.everyRevision(ctx)
+	s.findSources(all)
+
+	for _, r := range all {
+		if r.Body == nil || s.ordered[string(r.Leaf[:])] != nil {
+			continue
+		}
+		id := idOf(r.Statement)
+		texts := textsOf(r.Body)
+		if !isSearched(r.Body) {
+			if s.hasWholeWords(texts...) {
+				s.Warnings = append(s.Warnings, Warning{Kind: InNoticeOfErasure, Where: r.Key(), Sentences: s.name.sentencesIn(texts)})
+			}
+			continue
+		}
+
+		files, unread, err := s.files.with(r.Body)
+		if err != nil {
+			s.Warnings.noteFailure(RevisionsUnsearched, fmt.Errorf("%s: %w", id, err))
+		}
+		for _, title := range unread {
+			s.Warnings = append(s.Warnings, Warning{Kind: FileUnsearched, Where: r.Key() + ": " + title})
+		}
+		hasID := s.sources[r.Body.GetSourceId()] != "" || s.digestsIn(r.Body) != nil
+		if hasID || slices.ContainsFunc(slices.AppendSeq(texts, maps.Values(files)), s.name.whole.MatchString) {
+			s.holders = append(s.holders, r)
+		}
+	}
+
+	// A system comes first and a notice last, so that each is read as a part of what it belongs to.
+	rank := map[declaration.Kind]int{declaration.Deployment: -1, declaration.Notice: 1}
+	slices.SortStableFunc(s.holders, func(a, b publication.Published) int {
+		return rank[a.Statement.Subject.Kind] - rank[b.Statement.Subject.Kind]
+	})
+	for _, r := range s.holders {
+		s.others = append(s.others, r.Key())
+	}
+}
+
+// follow queues some records as parts of a group, unless they have one.
+func (s *search) follow(group string, subjects ...string) {
 	for _, subject := range subjects {
-		if !slices.Contains(s.subjects, subject) {
+		if s.groups[subject] == "" {
+			s.groups[subject] = group
 			s.subjects = append(s.subjects, subject)
+		}
+	}
+}
+
+// readFollowed reads the queued records with all that belongs to them, and then each of the others likewise.
+func (s *search) readFollowed(ctx context.Context) {
+	for s.next < len(s.subjects) || len(s.others) > 0 {
+		if s.next == len(s.subjects) {
+			s.follow(s.others[0], s.others[0])
+			s.others = s.others[1:]
+			continue
+		}
+
+		s.next++
+		for _, r := range s.revisionsOf(ctx, s.subjects[s.next-1]) {
+			s.add(ctx, r)
 		}
 	}
 }
@@ -155,36 +256,51 @@ func (s *search) revisionsOf(ctx context.Context, subject string) (all []*Revisi
 	return all
 }
 
-// add lists a revision, follows its links, and returns what quotes it if it is chosen. A notice of change
+// add lists a revision, follows its links, and notes what quotes it if it is chosen. A notice of change
 // quotes old values, so words that must go may stand there too.
-func (s *search) add(ctx context.Context, r *Revision) []quote {
+func (s *search) add(ctx context.Context, r *Revision) {
+	r.Group = s.groups[r.Statement.Subject.String()]
+	r.IsOwn = r.Group == s.subjects[0]
 	r.Ordered = s.ordered[string(r.Hash[:])]
 	if r.Ordered == nil && r.ErasedBy != nil {
 		r.Ordered = r.ErasedBy.Statement
 	}
 	if s.name.whole != nil && isSearched(r.Body) {
 		r.newSource = s.sources[r.Body.GetSourceId()]
-		r.lookFor(s.name, s.quotes.log.files.Attachment)
+		r.hasWordsInNickname = s.nicknames[r.Body.GetNickname()] || s.hasWholeWords(r.Body.GetNickname())
+		r.quotedDigests = s.digestsIn(r.Body)
+		r.lookFor(&s.files)
 	}
 	if r.IsPublic() {
 		s.Warnings.noteFailure(RevisionsUnsearched, r.filesErr)
 	}
 	s.Revisions = append(s.Revisions, r)
-	s.follow(declaration.DataUses(r.Body)...)
-	s.follow(s.noticesOfChange(r)...)
+
+	s.follow(r.Group, declaration.DataUses(r.Body)...)
+	s.follow(r.Group, s.noticesOfChange(r)...)
+	for _, holder := range s.holders {
+		isOfItsRow := r.newSource != "" && holder.Body.GetSourceId() == r.Body.GetSourceId()
+		if isOfItsRow || slices.Contains(holder.Body.GetNotice().GetAbout(), r.Statement.Subject.String()) {
+			s.follow(r.Group, holder.Key())
+		}
+	}
+
 	if !s.query.Chooses(r) {
-		return nil
+		return
 	}
 	s.Chosen = append(s.Chosen, r)
 	if r.Body == nil {
-		return nil
+		return
 	}
 	r.going = s.quotes.goingWith(ctx, r.Record)
-	found := s.quotes.of(ctx, r.Record, r.going)
-	for _, q := range found {
-		s.follow(q.statement.Subject.String())
+	for _, q := range s.quotes.of(ctx, r.Record, r.going) {
+		s.quoting = append(s.quoting, q)
+		if q.isTaken {
+			s.follow(r.Group, q.statement.Subject.String())
+		} else {
+			s.others = append(s.others, q.statement.Subject.String())
+		}
 	}
-	return found
 }
 
 // noticesOfChange returns the subjects of those about a revision's record.
@@ -212,6 +328,7 @@ func (s *search) addQuotes(found []quote) {
 		if slices.Contains(s.Chosen, r) || s.query.OnlyWords && !r.HasWords {
 			continue
 		}
+		q.isTaken = q.isTaken && (!s.query.OnlyWords || r.HasWholeWords)
 		if at := slices.IndexFunc(s.Quotes, func(listed Quote) bool { return listed.Revision == r }); at >= 0 {
 			s.Quotes[at].IsTaken = s.Quotes[at].IsTaken || q.isTaken
 		} else {

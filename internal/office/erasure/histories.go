@@ -2,7 +2,11 @@ package erasure
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
+	"sync"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/office"
@@ -15,6 +19,8 @@ type histories struct {
 	read   map[string][]*client.Record
 	failed map[string]error
 	outage error // After it nothing more is asked, because each request would wait as long.
+
+	fileErrors []error // since the last file that was read
 }
 
 func newHistories(ctx context.Context, node *client.Client) *histories {
@@ -29,11 +35,58 @@ func (h *histories) of(ctx context.Context, subject string) ([]*client.Record, e
 		return nil, h.outage
 	}
 	all, err := h.node.History(ctx, subject, "")
+	h.keep(subject, all, err)
+	return all, err
+}
+
+func (h *histories) keep(subject string, all []*client.Record, err error) {
 	if err != nil && !isAboutOneRecord(err) {
 		h.outage = err
 	}
-	h.read[subject], h.failed[subject] = all, err
-	return all, err
+	h.read[subject] = all
+	h.failed[subject] = err
+}
+
+// readAhead asks for the revisions of several records at a time.
+func (h *histories) readAhead(ctx context.Context, subjects []string) {
+	const atOnce = 8
+	var mu sync.Mutex // guards h
+	var group errgroup.Group
+	group.SetLimit(atOnce)
+
+	for _, subject := range subjects {
+		mu.Lock()
+		isOut := h.outage != nil
+		mu.Unlock()
+		if isOut {
+			break
+		}
+
+		group.Go(func() error {
+			all, err := h.node.History(ctx, subject, "")
+			mu.Lock()
+			defer mu.Unlock()
+			h.keep(subject, all, err)
+			return nil
+		})
+	}
+	_ = group.Wait() // None fails.
+}
+
+// attachment is a declaration.Getter. It gives up after some failures in a row, because each may be a long wait.
+func (h *histories) attachment(sum [sha256.Size]byte) ([]byte, error) {
+	const mostFailures = 5
+	if len(h.fileErrors) == mostFailures {
+		return nil, h.fileErrors[0]
+	}
+
+	content, err := h.files.Attachment(sum)
+	if err != nil {
+		h.fileErrors = append(h.fileErrors, err)
+		return nil, err
+	}
+	h.fileErrors = nil
+	return content, nil
 }
 
 func isAboutOneRecord(err error) bool {

@@ -73,6 +73,14 @@ func partsWithoutSpaces(word string) []part {
 	return []part{{pattern: regexp.MustCompile(strings.Join(patterns, "|"))}}
 }
 
+// isWholeIn reports whether one of some texts has all the words, and not just inside longer ones.
+func (n name) isWholeIn(texts ...string) bool {
+	return slices.ContainsFunc(texts, func(text string) bool {
+		_, count, _ := withoutPhrase(text, n.whole)
+		return count > 0
+	})
+}
+
 // placesIn returns where the name or one of its parts stands in a text as a word.
 func (n name) placesIn(text string) (places [][]int) {
 	const longestEnding = 2

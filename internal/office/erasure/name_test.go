@@ -14,7 +14,7 @@ import (
 func searched(words string, files map[[sha256.Size]byte][]byte, all ...*Revision) (*Found, Order) {
 	found := &Found{Revisions: all, words: words, name: nameOf(words)}
 	for _, r := range all {
-		r.lookFor(found.name, func(sum [sha256.Size]byte) ([]byte, error) { return files[sum], nil })
+		r.lookFor(&attachedFiles{sought: found.name, get: func(sum [sha256.Size]byte) ([]byte, error) { return files[sum], nil }, read: map[string]attachedFile{}})
 	}
 	return found, Order{Erase: all[:1], Keep: all[:1], Authority: "Clerk", Reason: "Private."}
 }

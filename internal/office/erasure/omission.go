@@ -1,6 +1,7 @@
 package erasure
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
@@ -51,29 +52,12 @@ func textsOf(body *declarationv1.Body) (texts []string) {
 	return texts
 }
 
-// filesWith returns the content of the attached files that have a name as plain text, or are text with a part of it, by their hashes.
-func filesWith(body *declarationv1.Body, sought name, get declaration.Getter) (map[string]string, error) {
-	files := map[string]string{}
-	for _, a := range declaration.Attachments(body) {
-		if len(a.GetSha256()) != sha256.Size || a.GetSize() == 0 { // It is only a link.
-			continue
-		}
-		content, err := get([sha256.Size]byte(a.GetSha256()))
-		if err != nil {
-			return files, fmt.Errorf("reading its file %q: %w", a.GetTitle(), err)
-		}
-		if sought.whole.Match(content) || utf8.Valid(content) && sought.placesIn(string(content)) != nil {
-			files[string(a.GetSha256())] = string(content)
-		}
-	}
-	return files, nil
-}
-
 // omit returns the omission of some words from a record's newest revision, and from its attached texts and
-// tables, such as those that an import makes.
+// tables, such as those that an import makes. Without words it replaces only the ids of a revision in Found.Reissued.
 func omit(rec *Revision, words, reason string, now time.Time) (*Omission, error) {
 	s := rec.Statement
-	if rec.Body == nil || strings.TrimSpace(words) == "" {
+	hasWords := strings.TrimSpace(words) != ""
+	if rec.Body == nil || !hasWords && !rec.HasWords {
 		return nil, ErrNoSuchWords
 	}
 	body := proto.CloneOf(rec.Body)
@@ -91,16 +75,29 @@ func omit(rec *Revision, words, reason string, now time.Time) (*Omission, error)
 		hasDigest = importer.HasDigest(rec.Body.GetNickname(), body.GetSourceId())
 		body.SourceId = &rec.newSource
 	}
-	phrase := phraseOf(words)
-	o.omitInCells(phrase)
-	if err := o.omitInTexts(phrase); err != nil {
-		return nil, err
+	for _, digest := range rec.quotedDigests {
+		if err := o.omitInTexts(phraseOf(digest)); err != nil {
+			return nil, err
+		}
 	}
-	if err := o.omitInFiles(phrase); err != nil {
-		return nil, err
+	if hasWords {
+		phrase := phraseOf(words)
+		o.omitInCells(phrase)
+		if err := o.omitInTexts(phrase); err != nil {
+			return nil, err
+		}
+		if err := o.omitInFiles(phrase); err != nil {
+			return nil, err
+		}
 	}
 	if o.Texts == nil && rec.newSource != "" {
 		o.Texts = []string{"source_id: " + rec.newSource}
+	}
+	if o.Texts == nil && rec.hasWordsInNickname {
+		o.Texts = []string{"nickname: " + plainNickname(s)}
+	}
+	if hasWords && rec.quotedDigests != nil { // A text that had both is listed once more, with the words.
+		o.Texts = slices.DeleteFunc(o.Texts, func(text string) bool { return name{whole: phraseOf(words)}.isWholeIn(text) })
 	}
 	o.Texts = slices.Compact(slices.Sorted(slices.Values(o.Texts)))
 	o.Longer = slices.Compact(slices.Sorted(slices.Values(o.Longer)))
@@ -111,7 +108,7 @@ func omit(rec *Revision, words, reason string, now time.Time) (*Omission, error)
 		return nil, ErrNoSuchWords
 	}
 	body.Nickname = nickname
-	if hasDigest || spells(body.GetNickname(), words) { // An import makes it of the name.
+	if hasDigest || rec.hasWordsInNickname || spells(body.GetNickname(), words) { // An import makes it of the name.
 		body.Nickname = new(plainNickname(s))
 	}
 	body.Reason = &declarationv1.LocalizedText{Texts: []*declarationv1.Text{{Lang: body.Language, Value: &reason}}}
@@ -189,7 +186,8 @@ func (o *Omission) omitInFiles(phrase *regexp.Regexp) error {
 		return o.Of.filesErr
 	}
 	for _, f := range declaration.Attachments(o.Draft.Body) {
-		rest, n, longer := withoutPhrase(o.Of.files[string(f.GetSha256())], phrase)
+		text := cmp.Or(o.Of.files[string(f.GetSha256())], o.Of.files[string(f.GetPart().GetSha256())])
+		rest, n, longer := withoutPhrase(text, phrase)
 		o.Longer = append(o.Longer, longer...)
 		if n == 0 {
 			continue

@@ -2,6 +2,7 @@ package erasure
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"unicode"
@@ -12,14 +13,14 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// phraseOf matches some words in their order, whatever their case, spacing and Latin accents. Hyphens may
-// join them, as in a link. It also matches inside longer words. The words must not be empty.
+// phraseOf matches some words in their order, whatever their case, spacing and Latin accents. They may be joined
+// as in a link, a mail address or JSON. It also matches inside longer words. The words must not be empty.
 func phraseOf(words string) *regexp.Regexp {
 	var pattern strings.Builder
 	for _, r := range norm.NFC.String(strings.Join(strings.Fields(words), " ")) {
 		switch alike := latinLetters()[baseLetter(r)]; {
 		case r == ' ' || r == '-':
-			pattern.WriteString(`[\s\pZ_-]+`)
+			pattern.WriteString(`(?:(?:[\s\pZ_+-]|%20|\\[nrt])+|\.)`)
 		case alike != "":
 			pattern.WriteString("[" + alike + `]\p{Mn}*`)
 		default:
@@ -67,6 +68,9 @@ func withoutPhrase(text string, phrase *regexp.Regexp) (rest string, n int, long
 func restOfWord(text string, from, to int) (before, after string) {
 	if first, _ := utf8.DecodeRuneInString(text[from:]); continuesWord(first) {
 		before = text[len(strings.TrimRightFunc(text[:from], continuesWord)):from]
+		if escape := text[max(from-len(before)-1, 0):from]; slices.Contains([]string{`\n`, `\r`, `\t`, "%20"}, escape) {
+			before = ""
+		}
 	}
 	if last, _ := utf8.DecodeLastRuneInString(text[:to]); continuesWord(last) {
 		after = text[to : len(text)-len(strings.TrimLeftFunc(text[to:], continuesWord))]

@@ -40,8 +40,12 @@ type Proposal struct {
 	// Drafts has the amendments of the kept records, and then the notices. Publish them as one source.
 	Drafts []*draft.Draft
 	Kept   []*Omission
+	// Erased has the order's revisions, and then those of Found.Reissued.
+	Erased []*Revision
 	// Stops are the entries for the stop list, which that source must have. Tell her of them before she signs.
 	Stops []stoplist.Entry
+	// Words are those of the query, for office.Source.ErasedWords.
+	Words string
 	// Traces finds her files that will still have what goes.
 	Traces Traces
 	// Left has the revisions that stay public, although they have the words or quote a chosen one.
@@ -108,11 +112,16 @@ func Plan(found *Found, o Order, now time.Time) (*Proposal, error) {
 	if err := o.checkTexts(found.name); err != nil {
 		return nil, err
 	}
+	traces := tracesOf(found, o)
+	reissued := slices.DeleteFunc(slices.Clone(found.Reissued), func(r *Revision) bool { return slices.Contains(o.Erase, r) })
+	o.Erase = slices.Concat(o.Erase, reissued)
+	o.Keep = slices.Concat(o.Keep, reissued)
+
 	kept, err := omissions(o, found.words, now)
 	if err != nil {
 		return nil, err
 	}
-	p := &Proposal{Kept: kept, IsUrgent: declaration.IsUrgent(o.erasure()), Warnings: slices.Clone(found.Warnings)}
+	p := &Proposal{Kept: kept, Erased: o.Erase, Words: found.words, Traces: traces, IsUrgent: declaration.IsUrgent(o.erasure()), Warnings: slices.Clone(found.Warnings)}
 	for _, k := range kept {
 		p.Drafts = append(p.Drafts, k.Draft)
 		p.Warnings.noteParts(k.Of, found.name, k.remaining())
@@ -122,7 +131,7 @@ func Plan(found *Found, o Order, now time.Time) (*Proposal, error) {
 		p.Duties = append(p.Duties, r.Duties...)
 		p.HidesSystem = p.HidesSystem || absence.Entry{Statement: r.Statement}.MayBeSystem()
 	}
-	p.Stops, p.Traces = stopsOf(found, o), tracesOf(found, o)
+	p.Stops = stopsOf(found, o)
 	slices.Sort(p.Duties)
 	p.Duties = slices.Compact(p.Duties)
 	for _, r := range found.Revisions {

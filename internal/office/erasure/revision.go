@@ -5,8 +5,6 @@ import (
 	"maps"
 	"slices"
 
-	"google.golang.org/protobuf/proto"
-
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -17,6 +15,10 @@ type Revision struct {
 	*client.Record
 	// IsNamed says that it is the one that the query names.
 	IsNamed bool
+	// Group is the record to which it belongs: its own, or the one whose data use it is, whose row it shares, or
+	// that it is a notice about. IsOwn says that this is the named record. Any other may mean a namesake.
+	Group string
+	IsOwn bool
 	// IsLive says that it is its record's newest, and no withdrawal.
 	IsLive bool
 	// Ordered is the last notice of its erasure, or nil. In an alliance, its body is served until that is final.
@@ -24,9 +26,11 @@ type Revision struct {
 
 	// HasWords says that the query's words stand in it or in an attached text, if only inside a longer word.
 	HasWords bool
-	// HasWholeWords says that they stand there as whole words, and not just in its nickname or its source's id.
-	// Both also hold if that id may be a hash of them.
+	// HasWholeWords says that they stand there as whole words. Both also hold if its nickname or its source's id
+	// may be made of them, or of a name that an order without words erases.
 	HasWholeWords bool
+	// Sentences has those in which they stand, by which a namesake is told. It is empty if only an id has them.
+	Sentences []string
 	// MayQuote marks a notice of change about a chosen revision whose text can't be read any more.
 	MayQuote bool
 	// Duties has the rules that it shows to be met.
@@ -35,30 +39,35 @@ type Revision struct {
 	// newSource replaces a source id that may be a hash of the words, or is empty. See sources.
 	newSource string
 
-	files    map[string]string // see filesWith
+	hasWordsInNickname bool
+	// quotedDigests are those of such ids that it quotes, as a notice of change does.
+	quotedDigests []string
+
+	files    map[string]string // see attachedFiles.with
 	filesErr error
 	going    *going // nil unless the query has chosen it
 }
 
 // ID returns a name such as dep/1@2.
-func (r *Revision) ID() string {
-	return fmt.Sprintf("%s@%d", r.Statement.Subject, r.Statement.Revision)
-}
+func (r *Revision) ID() string { return idOf(r.Statement) }
+
+func idOf(s *declaration.Statement) string { return fmt.Sprintf("%s@%d", s.Subject, s.Revision) }
 
 // IsPublic reports whether its text can be read, and no notice says that it is to go.
 func (r *Revision) IsPublic() bool { return r.Body != nil && r.Ordered == nil }
 
 // lookFor notes where a name stands in the revision.
-func (r *Revision) lookFor(sought name, get declaration.Getter) {
-	r.files, r.filesErr = filesWith(r.Body, sought, get)
-	r.HasWords = r.newSource != "" || slices.ContainsFunc(r.texts(), sought.whole.MatchString)
+func (r *Revision) lookFor(files *attachedFiles) {
+	const mostSentences = 3
+	r.files, _, r.filesErr = files.with(r.Body)
+	texts := r.texts()
+	hasID := r.newSource != "" || r.hasWordsInNickname || r.quotedDigests != nil
+	r.HasWords = hasID || slices.ContainsFunc(texts, files.sought.whole.MatchString)
 
-	prose := proto.CloneOf(r.Body)
-	prose.Nickname, prose.SourceId = nil, nil
-	r.HasWholeWords = r.newSource != "" || slices.ContainsFunc(slices.AppendSeq(textsOf(prose), maps.Values(r.files)), func(text string) bool {
-		_, n, _ := withoutPhrase(text, sought.whole)
-		return n > 0
-	})
+	texts = slices.DeleteFunc(texts, func(text string) bool { return !files.sought.isWholeIn(text) })
+	r.HasWholeWords = hasID || len(texts) > 0
+	r.Sentences = name{whole: files.sought.whole}.sentencesIn(texts)
+	r.Sentences = r.Sentences[:min(len(r.Sentences), mostSentences)]
 }
 
 // texts returns those of its body, and the files that lookFor has kept.

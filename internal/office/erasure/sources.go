@@ -14,66 +14,144 @@ import (
 	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
-// This file finds the source ids that an import has made of the words. Such an id is a public hash, so
-// it must go with them: from later revisions too, and from the data uses and assessments that share it.
+// This file finds the source ids and the nicknames that an import has made of what goes. Such an id is a public
+// hash, so it must go too: from later revisions, and from the data uses and assessments that share it.
 
 // digestSize is the number of hex digits that end a made-up id.
 const digestSize = 16
 
-// findSources fills in the replacement of each such id, and follows the records that have one.
-func (s *search) findSources(ctx context.Context, newest []publication.Published) {
-	s.sources = map[string]string{}
+// mayBeDigest reports whether an id is made up, and no erasure has put an entry's index in its digest's place.
+func mayBeDigest(id string) bool {
+	return pairing.IsMadeUp(id) && !strings.HasPrefix(id[len(id)-digestSize:], "00000000")
+}
+
+// replacementOf returns the id that takes a digest's place. index is that of any entry which has it.
+func replacementOf(id string, index uint64) string {
+	return fmt.Sprintf("%s%0*x", id[:len(id)-digestSize], digestSize, index)
+}
+
+// findSources notes the ids and nicknames among all revisions that may be made of the words.
+func (s *search) findSources(all []publication.Published) {
+	named := s.Named.Statement.Subject
+	hasLostText := slices.ContainsFunc(all, func(r publication.Published) bool { return r.Statement.Subject == named && r.Body == nil })
+
 	isHarmless := map[string]bool{}
-	for _, subject := range s.subjects {
-		history, _ := s.quotes.log.of(ctx, subject) // revisionsOf reports the error.
-		for _, r := range history {
-			id := r.Body.GetSourceId()
-			if !pairing.IsMadeUp(id) {
-				continue
-			}
-			isHarmless[id] = isHarmless[id] || s.isHarmless(r.Body)
-			if s.sources[id] == "" && s.hasWholeWords(textsOf(r.Body)...) {
-				s.sources[id] = fmt.Sprintf("%s%0*x", id[:len(id)-digestSize], digestSize, r.Index)
-			}
+	for _, r := range all {
+		if nickname := r.Body.GetNickname(); beginsToSpell(nickname, s.words) && s.hasWholeWords(namesOf(r.Body)...) {
+			s.nicknames[nickname] = true
 		}
-	}
-	for _, r := range newest {
-		if id := r.Body.GetSourceId(); s.sources[id] != "" && (isHarmless[id] || s.isHarmless(r.Body)) {
+
+		id := r.Body.GetSourceId()
+		if !mayBeDigest(id) {
+			continue
+		}
+		if made := madeOf(r.Body); made != nil && !s.hasWholeWords(append(made, id)...) {
 			isHarmless[id] = true
 		}
-	}
-	for id, is := range isHarmless {
-		if is {
-			delete(s.sources, id)
+		if s.sources[id] == "" && (hasLostText && r.Statement.Subject == named || s.hasWholeWords(textsOf(r.Body)...)) {
+			s.sources[id] = replacementOf(id, r.Index)
 		}
 	}
-	for _, r := range newest {
-		if s.sources[r.Body.GetSourceId()] != "" {
-			s.follow(r.Key())
+
+	for id := range isHarmless {
+		delete(s.sources, id)
+	}
+}
+
+// findGoingSources is findSources for an order without words. An id must go with the last revision that has the
+// name of which it may be made. It fills in Found.Reissued.
+func (s *search) findGoingSources(ctx context.Context) {
+	for _, gone := range slices.Clone(s.Chosen) {
+		id := gone.Body.GetSourceId()
+		isRow := gone.Statement.Subject.Kind == declaration.Deployment || madeOf(gone.Body) != nil
+		if !mayBeDigest(id) || s.sources[id] != "" || !isRow || gone.going.names == nil {
+			continue
+		}
+
+		all, err := s.newest(ctx, "")
+		s.Warnings.noteFailure(RevisionsUnsearched, err)
+		for _, r := range all {
+			if r.Body.GetSourceId() == id {
+				s.follow(gone.Group, r.Key())
+			}
+		}
+		s.readFollowed(ctx)
+
+		staying := slices.DeleteFunc(slices.Clone(s.Revisions), func(r *Revision) bool {
+			return !r.IsPublic() || r.Body.GetSourceId() != id || slices.Contains(s.Chosen, r)
+		})
+		if slices.ContainsFunc(staying, func(r *Revision) bool {
+			return madeOf(r.Body) != nil || slices.Equal(namesOf(r.Body), namesOf(gone.Body))
+		}) {
+			continue
+		}
+
+		s.sources[id] = replacementOf(id, gone.Index)
+		for _, r := range staying {
+			r.newSource = s.sources[id]
+			r.hasWordsInNickname = gone.going.inNickname(r.Body) != ""
+		}
+	}
+
+	for _, r := range s.Revisions {
+		if !r.IsPublic() || !isSearched(r.Body) || slices.Contains(s.Chosen, r) {
+			continue
+		}
+		r.quotedDigests = s.digestsIn(r.Body)
+		r.HasWords = r.newSource != "" || r.quotedDigests != nil
+		r.HasWholeWords = r.HasWords
+		if r.HasWords && r.IsLive {
+			s.Reissued = append(s.Reissued, r)
 		}
 	}
 }
 
-// isHarmless reports whether a body proves that its made-up id is no hash of the words: an earlier
-// erasure has put an entry's index there, or it is made of a name and an organisation that lack them.
-func (s *search) isHarmless(b *declarationv1.Body) bool {
-	id := b.GetSourceId()
-	if strings.HasPrefix(id[len(id)-digestSize:], "00000000") {
-		return true
+// digestsIn returns the digests that a notice quotes of the ids which are to go.
+func (s *search) digestsIn(b *declarationv1.Body) (digests []string) {
+	if b.GetNotice() == nil || len(s.sources) == 0 {
+		return nil
 	}
-	for _, name := range declaration.Name(b).GetTexts() {
-		for _, organisation := range []string{"", changes.Organisation(b)} {
-			if importer.IsMadeOf(id, organisation, name.GetValue()) && !s.hasWholeWords(organisation, name.GetValue(), id) {
+
+	text := strings.Join(textsOf(b), "\n")
+	for id := range s.sources {
+		if digest := id[len(id)-digestSize:]; strings.Contains(text, digest) {
+			digests = append(digests, digest)
+		}
+	}
+	slices.Sort(digests)
+	return digests
+}
+
+// beginsToSpell reports whether a nickname has one of some words, or the beginning of one, as where a long name was cut.
+func beginsToSpell(nickname, words string) bool {
+	const shortest = 3
+	for piece := range strings.SplitSeq(nickname, "-") {
+		for word := range strings.FieldsSeq(strings.ReplaceAll(words, "-", " ")) {
+			if len(piece) >= shortest && strings.HasPrefix(letters(word), piece) {
 				return true
 			}
 		}
 	}
-	return false
+	return spells(nickname, words)
 }
 
-func (s *search) hasWholeWords(texts ...string) bool {
-	return slices.ContainsFunc(texts, func(text string) bool {
-		_, n, _ := withoutPhrase(text, s.name.whole)
-		return n > 0
-	})
+// madeOf returns the organisation and the name in a body of which its made-up id is the digest, or nil.
+func madeOf(b *declarationv1.Body) []string {
+	for _, name := range namesOf(b) {
+		for _, organisation := range []string{"", changes.Organisation(b)} {
+			if importer.IsMadeOf(b.GetSourceId(), organisation, name) {
+				return []string{organisation, name}
+			}
+		}
+	}
+	return nil
 }
+
+func namesOf(b *declarationv1.Body) (names []string) {
+	for _, t := range declaration.Name(b).GetTexts() {
+		names = append(names, t.GetValue())
+	}
+	return names
+}
+
+func (s *search) hasWholeWords(texts ...string) bool { return s.name.isWholeIn(texts...) }

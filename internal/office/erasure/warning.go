@@ -14,15 +14,21 @@ const (
 	DutiesUnknown
 	// PartStays means that a revision keeps a part of the words, such as a surname alone.
 	PartStays
+	// FileUnsearched means that a revision has a document or a picture, which may have the words.
+	FileUnsearched
+	// InNoticeOfErasure means that the notice of an earlier order has the words. Nothing can erase that.
+	InNoticeOfErasure
 )
 
 // Warning is something that the officer must be shown before she signs. It stops no order.
 type Warning struct {
 	Kind WarningKind
-	Err  error // the first cause; nil for PartStays
+	Err  error // the first cause of a failed read
 	// Revision and Sentences say where a part stays. Those of a kept record are as they will read.
 	Revision  *Revision
 	Sentences []string
+	// Where names the file and its record, or the notice of erasure.
+	Where string
 }
 
 // Warnings are in the order in which they arose.

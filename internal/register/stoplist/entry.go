@@ -18,6 +18,8 @@ const (
 	Words Kind = "words"
 	// Record was erased as a whole.
 	Record Kind = "record"
+	// Order stops nothing. It says that the list has all that an officer has given for a Notice.
+	Order Kind = "order"
 	// Row was left out by a person, and RuledRow by its cell in a column.
 	Row      Kind = "row"
 	RuledRow Kind = "ruled_row"

@@ -69,7 +69,7 @@ func (l *List) All() []Entry {
 
 // Held returns the entries that stop something: those of erasures first, and then the newest first.
 func (l *List) Held() []Entry {
-	held := slices.DeleteFunc(l.All(), Entry.IsEmpty)
+	held := slices.DeleteFunc(l.All(), func(e Entry) bool { return e.IsEmpty() || e.Kind == Order })
 	rank := func(e Entry) int {
 		if e.Kind.IsErased() {
 			return 0

@@ -1,0 +1,139 @@
+package office
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
+)
+
+// This file changes what the city remembers in private of its erasures, and finds the erasures that it
+// has forgotten: those of earlier releases, and those of a stop list that was lost.
+
+// erasing is one change of that memory.
+type erasing struct {
+	// words are those that go. They are empty for an order without words, and for forgetting.
+	words string
+	// records are those that lose a revision, or whose entries are deleted.
+	records []string
+	// notices are settled by this change, with the words or without them.
+	notices     []stoplist.Notice
+	add, forget []stoplist.Entry
+}
+
+// noteErasing makes a change in a folder's stop list and on the node. Every erasure passes through it
+// before it is signed, and so do GiveWords and Forget. The error says that the node was not told, which the
+// folder's next exchange makes up for, or that the folder's copy could not be changed.
+func (o *Office) noteErasing(ctx context.Context, in Folder, e erasing) error {
+	city := o.Node.Known().City
+	if err := in.StopList(city).Merge(stoplist.Deleting(e.forget)); err != nil && e.forget != nil {
+		return err
+	}
+
+	add := slices.Clone(e.add)
+	for _, n := range e.notices {
+		add = append(add, n.Entry(city))
+	}
+	if err := o.exchange(ctx, in, add).Unshared; err != nil && !errors.Is(err, errOlderNode) {
+		return outage(fmt.Errorf("the stop list is changed in this folder, but not yet on the node: %w", err), "the next publication from this folder tells the node")
+	}
+	return nil
+}
+
+// noteOrders calls noteErasing if a part orders an erasure. Once the text is gone, nobody could make its
+// entries again. Nothing holds the order up, and other folders' scripts stop while the node lacks them.
+func (o *Office) noteOrders(ctx context.Context, p *Part) {
+	e := erasing{words: p.ErasedWords, add: p.Stops}
+	for _, d := range p.Unsigned {
+		if n, ok := stoplist.NoticeOf(d.Body, o.Now()); ok {
+			e.notices = append(e.notices, n)
+			e.records = append(e.records, n.About[0])
+		}
+	}
+
+	if e.notices != nil && !o.SkipsStopList {
+		_ = o.noteErasing(ctx, cmp.Or(o.Home, p.Folder), e) // The exchange has warned.
+	}
+}
+
+// GiveWords puts on the stop list the words that were erased from a record earlier.
+func (o *Office) GiveWords(ctx context.Context, record, words string) error {
+	entry, ok := stoplist.WordsEntry(o.Node.Known().City, record, words)
+	if !ok {
+		return misuse(errors.New("the words have no letter or digit"), "give the name that was erased")
+	}
+	notices, err := o.readNotices(ctx)
+	if err != nil {
+		return err
+	}
+
+	notices = slices.DeleteFunc(notices, func(n stoplist.Notice) bool { return !n.IsAbout(record) })
+	return o.noteErasing(ctx, o.Home, erasing{words: words, records: []string{record}, notices: notices, add: []stoplist.Entry{entry}})
+}
+
+// Forget deletes entries from the stop list in Home and on the node, and waives the words of the erasures
+// from their records and from some others. Other folders follow at their next exchange.
+func (o *Office) Forget(ctx context.Context, entries []stoplist.Entry, records ...string) error {
+	notices, err := o.readNotices(ctx)
+	if err != nil {
+		return err
+	}
+
+	records = slices.Clone(records)
+	for _, e := range entries {
+		if e.Kind.IsErased() {
+			records = append(records, e.Of)
+		}
+	}
+	notices = slices.DeleteFunc(notices, func(n stoplist.Notice) bool { return !n.IsAbout(records...) })
+	return o.noteErasing(ctx, o.Home, erasing{records: records, notices: notices, forget: entries})
+}
+
+// Unlisted returns the log's notices of erasure of which a list has no entry.
+func (o *Office) Unlisted(ctx context.Context, list *stoplist.List) ([]stoplist.Notice, error) {
+	notices, err := o.readNotices(ctx)
+	return list.Unknown(notices), err
+}
+
+func (o *Office) readNotices(ctx context.Context) (notices []stoplist.Notice, _ error) {
+	err := o.Node.Erasures(ctx, func(r *client.Record) error {
+		if n, ok := stoplist.NoticeOf(r.Body, r.Statement.DeclaredAt); ok {
+			notices = append(notices, n)
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, fmt.Errorf("reading the city's notices of erasure: %w", err)
+	}
+	return notices, nil
+}
+
+// checkUnlisted stops a script while the list may lack some erased words. A person is warned, because she
+// reads what she signs.
+func (o *Office) checkUnlisted(ctx context.Context, list *stoplist.List) error {
+	const mostNamed = 10
+	notices, err := o.Unlisted(ctx, list)
+	if err != nil || len(notices) == 0 {
+		return err
+	}
+
+	records := stoplist.RecordsOf(notices)
+	names := strings.Join(records[:min(len(records), mostNamed)], ", ")
+	if len(records) > mostNamed {
+		names += fmt.Sprintf(" and %d more", len(records)-mostNamed)
+	}
+	err = fmt.Errorf("the stop list lacks the words that were erased from %s, so they could be published again", names)
+	hint := fmt.Sprintf(`for each, give them with cityproof erase %[1]s --keep-without "WORDS", or waive them with cityproof erase --forget %[1]s. `+
+		"If a colleague's folder has the list, cityproof erase --forget there refills the node's", records[0])
+
+	if o.Ask != nil {
+		o.warn(fmt.Sprintf("%v; %s.", err, hint))
+		return nil
+	}
+	return misuse(err, "nothing was signed; "+hint)
+}

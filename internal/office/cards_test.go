@@ -100,7 +100,8 @@ func (c *clerk) wantCards(want string) {
 func (c *clerk) askThrough(relay func(ask func() []byte) []byte) {
 	host := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		_, _ = w.Write(relay(func() []byte {
-			req, _ := http.NewRequestWithContext(r.Context(), r.Method, c.town.URL+r.URL.Path, r.Body)
+			body, _ := io.ReadAll(r.Body)
+			req, _ := http.NewRequestWithContext(c.t.Context(), http.MethodPost, c.town.URL+"/api/v1/tray", bytes.NewReader(body))
 			resp, err := http.DefaultClient.Do(req)
 			if err != nil {
 				return nil

@@ -194,7 +194,7 @@ func (h *Head) Follows(earlier *Head) bool {
 	if distance >= uint64(len(h.writes)) {
 		return true
 	}
-	return h.writes[len(h.writes)-1-int(distance)] == earlier.writes[len(earlier.writes)-1]
+	return h.writes[uint64(len(h.writes))-1-distance] == earlier.writes[len(earlier.writes)-1]
 }
 
 // Bytes returns what Parse reads. The caller must not change it.

@@ -57,20 +57,26 @@ func (v *visit) take() error {
 		return err
 	}
 	if format != "" {
-		s.LeaveToScript()
+		s.isFormatGiven = true
+		s.leaveToProgram()
 		if err := s.chooseOrganisation(strings.TrimSpace(v.R.PostFormValue("only"))); err != nil {
 			return err
 		}
 	}
 	v.desk.sheet = s
+	return v.lead(s)
+}
+
+// lead shows the first page of a table that needs her.
+func (v *visit) lead(s *sheet) error {
 	p := v.newColumnsPage(s)
-	isAsBefore := p.isUpdate() && s.IsFamiliar && s.SayHidden(v.Language) == nil
+	isAsBefore := p.isUpdate() && s.IsFamiliar && !s.NeedsReview() && s.SayHidden(v.Language) == nil
 	switch {
-	case p.needsPerson() && format == "":
+	case p.needsPerson() && !s.isFormatGiven:
 		p.IsBrief = isAsBefore && p.Continues != nil
 	case isAsBefore:
 		return p.showUpdate()
-	case format != "" && p.Lacks == nil:
+	case s.isFormatGiven && p.Lacks == nil:
 		return p.finish()
 	}
 	return p.show(http.StatusOK)
@@ -233,6 +239,9 @@ func (p *columnsPage) finish() error {
 // saveRows saves the new systems under a name, or under a free one like it.
 func (p *columnsPage) saveRows(name string) (next string, err error) {
 	f := &file{visit: p.visit, name: p.freeName(p.city(whileWriting), name), rows: p.result.rows}
+	if err := p.desk.folder().WriteRun(p.result.drafts.Run); err != nil {
+		return "", err
+	}
 	return f.Link(""), f.saveWith(p.result.files, p.result.account)
 }
 

@@ -29,6 +29,10 @@ func (v *visit) columns() error {
 		}
 		return p.show(http.StatusOK)
 	}
+	if form.Has(unlockField) {
+		return v.unlock(s)
+	}
+
 	isProgram := !form.Has("shown") // It sends only case and column, and reads no account.
 	switch {
 	case isProgram && (s.Table() == nil || len(form["column"]) != len(s.Table().Columns)):
@@ -39,9 +43,10 @@ func (v *visit) columns() error {
 	}
 	s.isSettled, s.HasPerson, s.Options.Declared = false, true, v.declared()
 	if isProgram {
-		s.LeaveToScript()
+		s.leaveToProgram()
 	}
-	s.replace = form.Has("replace")
+	s.replace, s.decision = form.Has("replace"), nil
+	table := s.TableName()
 	if err := s.AnswerAll(s.answersOf(v.Language, form)); err != nil {
 		v.Trouble = v.TroubleOf("desk.columns.unread", err)
 		p := v.newColumnsPage(s)
@@ -53,7 +58,7 @@ func (v *visit) columns() error {
 	}
 	p := v.newColumnsPage(s)
 	switch {
-	case form.Has("again"):
+	case form.Has("again"), s.TableName() != table && !isProgram: // She has not seen the columns of that table.
 		return p.show(http.StatusOK)
 	case p.isUnanswered && !isProgram: // A program's drafts carry the questions to the signature.
 		v.Trouble = cmp.Or(p.Lacks, &frame.Trouble{Text: v.Say("desk.columns.open")})
@@ -87,7 +92,9 @@ func (s *sheet) answersOf(l *words.Language, form url.Values) url.Values {
 	if id := form.Get("again"); strings.HasPrefix(id, tables.RowsPrefix) && s.Table() != nil { // She has pressed "Tick all".
 		answers.Del(id + ".richer")
 		for _, c := range s.ValuesOf(l, id, form.Get(id+".of")).Choices {
-			answers.Add(id+".value", c.Value)
+			if !c.IsPrivate {
+				answers.Add(id+".value", c.Value)
+			}
 		}
 	}
 	return answers

@@ -51,6 +51,7 @@ type columnsPage struct {
 	result       *result
 	// isUncompared says that the table was brought before, and the city's records can't be read.
 	isUncompared bool
+	isLocked     bool // see errLocked
 }
 
 // setting is one field of the page. Kind is the name of its element: menu, radio, checkbox, text or number.
@@ -85,7 +86,7 @@ func (s *sheet) layout() string {
 	if s.Table() != nil {
 		columns = s.Table().Columns
 	}
-	return sealOf(fmt.Append(nil, s.id, columns, s.Mapping().Rows, s.Owners()))
+	return sealOf(fmt.Append(nil, s.id, s.TableName(), columns, s.Mapping().Rows, s.Owners()))
 }
 
 func (v *visit) newColumnsPage(s *sheet) *columnsPage {
@@ -116,13 +117,17 @@ func (v *visit) newColumnsPage(s *sheet) *columnsPage {
 
 // settle works out what the sheet gives, or says what keeps it from that.
 func (p *columnsPage) settle() *frame.Trouble {
-	if p.sheet.AwaitsAnswer() {
-		return &frame.Trouble{Text: p.Say("desk.columns.open")}
-	}
 	var err error
 	p.result, err = resultOf(p.visit, p.sheet)
+	if errors.Is(err, errAwaitsAnswer) {
+		return &frame.Trouble{Text: p.Say("desk.columns.open")}
+	}
+
 	p.isUnread = err != nil
 	switch {
+	case errors.Is(err, errLocked):
+		p.isLocked = true
+		return &frame.Trouble{Text: p.Say("table.unlock")}
 	case errors.Is(err, importer.ErrNoKnownColumn) && p.sheet.IsList():
 		return &frame.Trouble{Text: p.Say("desk.columns.missing.places")}
 	case errors.Is(err, importer.ErrNoKnownColumn):
@@ -141,7 +146,10 @@ func (p *columnsPage) settle() *frame.Trouble {
 // needsPerson reports whether the officer must see this page, even if the table was brought before.
 // What is unsure about the file does not matter while nothing changes.
 func (p *columnsPage) needsPerson() bool {
-	if p.isUnanswered || slices.ContainsFunc(p.questions, func(q *tables.Question) bool { return q.Topic == tables.Columns && q.IsOpen }) {
+	isOpen := func(q *tables.Question) bool {
+		return q.IsOpen && (q.Topic == tables.Columns || q.Topic == tables.Which)
+	}
+	if p.isUnanswered || slices.ContainsFunc(p.questions, isOpen) {
 		return true
 	}
 	isUnsure := slices.ContainsFunc(p.sheet.Mapping().Doubts, func(d mapping.Doubt) bool { return d.Column == "" })
@@ -149,6 +157,11 @@ func (p *columnsPage) needsPerson() bool {
 }
 
 func (p *columnsPage) show(status int) error {
+	if p.isLocked {
+		p.Trouble = nil
+		return p.showUnlock(status, p.sheet)
+	}
+
 	title := p.Say("desk.columns.how")
 	if p.sheet.HasColumns() {
 		title = p.Say("desk.columns")
@@ -173,7 +186,7 @@ func (p *columnsPage) show(status int) error {
 func (p *columnsPage) place(q *tables.Question) {
 	switch {
 	case q.Topic == tables.Columns: // The grid has it.
-	case q.Topic == tables.KindOfRows, q.Topic == tables.Describing:
+	case q.Topic == tables.Which, q.Topic == tables.KindOfRows, q.Topic == tables.Describing:
 		p.Named = append(p.Named, settingOf(q))
 	case q.Topic == tables.Settings:
 		p.Settings = append(p.Settings, settingOf(q))

@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
@@ -30,6 +31,7 @@ type file struct {
 	row     string          // the number of the row that the request is about, or ""
 	// Batch is what the request is about: the whole file, or one row.
 	Batch *interview.Batch
+	run   *update.Run // that has just made it of the changes in a table, or nil
 }
 
 // changeName matches the name of a file that changes a published record. So the desk knows the record before anything is changed.

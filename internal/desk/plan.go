@@ -43,6 +43,9 @@ type result struct {
 // records. Going on would declare all of its rows a second time.
 var errUncompared = errors.New("the city's records can't be read")
 
+// errAwaitsAnswer says that the file can be read in two ways.
+var errAwaitsAnswer = errors.New("the file does not settle how it is read")
+
 // resultOf makes the drafts of a sheet, and saves nothing.
 func resultOf(v *visit, s *sheet) (*result, error) {
 	plan, err := planOf(v, s)
@@ -53,7 +56,7 @@ func resultOf(v *visit, s *sheet) (*result, error) {
 	if plan.IsCompared && (plan.Known > 0 || plan.Doubtful != nil || plan.Private != nil) {
 		r.drafted = draftedRows(v, s, plan)
 		r.offered, r.unoffered = offeredRows(s, plan, r.drafted)
-		r.ticked = tickedIn(v.R.PostForm, s, r.offered)
+		r.ticked = tickedIn(v.R.PostForm, s, r)
 	}
 	drafts, err := draftsOf(plan, update.Choices{Confirm: r.ticked})
 	if err != nil {
@@ -63,48 +66,71 @@ func resultOf(v *visit, s *sheet) (*result, error) {
 	if s.IsSites {
 		return r, nil
 	}
+
+	r.take(v, drafts)
+	if !r.isUpdate() {
+		r.account.count(r.rows)
+	}
+	return r, nil
+}
+
+// take makes the result's new rows those of some drafts of its plan.
+func (r *result) take(v *visit, drafts *tables.Drafts) {
+	r.drafts, r.rows, r.files = drafts, nil, nil
 	if len(drafts.New) > 0 {
 		r.rows = interview.Of(v.city(whileWriting), v.Language, drafts.New).Table()
 	}
 	if r.isUpdate() {
 		r.leaveDrafted()
-	} else {
-		r.account.count(r.rows)
 	}
 	if r.rows != nil {
 		r.files = namedBy(r.rows.Batch().Drafts, drafts.Files)
 	}
-	return r, nil
 }
 
 // planOf returns a sheet's plan. Without the node, all rows of a table that the desk has never seen
 // are new, so that the officer can go on writing. If the node stops answering, the desk counts as offline.
 func planOf(v *visit, s *sheet) (*tables.Plan, error) {
 	const patience = 5 * time.Minute
-	known := v.city(whileWriting)
-	s.Options.City, s.Options.Now = known.Workspace.City, known.Now
-	if s.IsSites {
-		return s.Plan(tables.City{})
-	}
-	if v.Offline() != nil && s.WasBrought {
-		return nil, errUncompared
-	}
-	city := tables.City{Name: v.CityName().String(), Taken: v.taken(known, true),
-		ListName: v.freeName(known, cmp.Or(spelling.Slug(s.Mapping().Name), workspace.NameOf(s.Name)))}
-	if v.Offline() != nil || s.IsTrial {
-		return s.Plan(city)
-	}
 	ctx, cancel := context.WithTimeout(v.R.Context(), patience)
 	defer cancel()
-	history := &cityHistory{ctx: ctx, desk: v.desk, city: known}
-	defer history.close()
-	city.History, city.Records, city.LacksOwnWords = history, known.Records, v.desk.known.wordless
-	city.Stops = exchangedStopList(ctx, v)
-	plan, err := s.Plan(city)
-	if v.Offline() != nil {
+
+	known := v.city(whileWriting)
+	s.Options.City, s.Options.Now = known.Workspace.City, known.Now
+	city := tables.City{}
+	switch {
+	case s.IsTrial:
+	case s.IsSites || v.Offline() != nil:
+		city.Cards, _ = v.desk.folder().Tables(v.CityID()) // They only suggest. Signing reports damage.
+	default:
+		history := &cityHistory{ctx: ctx, desk: v.desk, city: known}
+		defer history.close()
+		city.History, city.Records, city.LacksOwnWords = history, known.Records, v.desk.known.wordless
+		if err := addDecisions(ctx, v, s, &city); err != nil {
+			return nil, err
+		}
+	}
+
+	plan, err := planIn(v, s, city)
+	if v.Offline() != nil && !s.IsSites && (city.History != nil || s.WasBrought || s.HasHeadsOfCard()) && !errors.Is(err, errAwaitsAnswer) {
 		return nil, errUncompared
 	}
 	return plan, err
+}
+
+func planIn(v *visit, s *sheet, city tables.City) (*tables.Plan, error) {
+	if err := s.Recognise(city); err != nil {
+		return nil, err
+	}
+	if s.AwaitsAnswer() {
+		return nil, errAwaitsAnswer
+	}
+
+	if known := v.city(whileWriting); !s.IsSites {
+		city.Name, city.Taken = v.CityName().String(), v.taken(known, true)
+		city.ListName = v.freeName(known, cmp.Or(spelling.Slug(s.Mapping().Name), workspace.NameOf(s.Name)))
+	}
+	return s.Plan(city)
 }
 
 // anyReason stands for the officer's reason while the drafts are only looked at.

@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
 )
 
@@ -16,6 +17,10 @@ type sheet struct {
 	replace   bool    // the places replace those of the target
 	isSettled bool    // the officer need not see the page about its columns again
 	plot      *plot   // the places that its page last showed, or nil
+
+	isFormatGiven bool        // a program has brought it
+	wasUnlocked   bool        // the folder's copies of the cards were refreshed for it
+	decision      *update.Run // that waits for the passphrase, or nil
 }
 
 // openSheet reads an upload, with the choices that were made for the last file of its heads.
@@ -34,3 +39,6 @@ func (v *visit) openSheet(u upload, format string, to *target) (*sheet, error) {
 func (v *visit) declared() func() []mapping.Position {
 	return sync.OnceValue(func() []mapping.Position { return tables.Declared(v.city(whileWriting).Records, v.attachment) })
 }
+
+// leaveToProgram says that no person reads the sheet's pages. Its drafts carry their questions to the signature.
+func (s *sheet) leaveToProgram() { s.HasPerson = false }

@@ -78,7 +78,9 @@ func (f *file) sign(s *frame.Signing) (signed bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	published := f.publish(f.name, office.Shown(f.desk.folder().Path(f.desk.folder().File(f.name)), f.content, shown), s)
+	source := office.Shown(f.desk.folder().Path(f.desk.folder().File(f.name)), f.content, shown)
+	source.Run = f.run
+	published := f.publish(f.name, source, s)
 	return published || f.desk.folder().IsPending(f.name), nil
 }
 
@@ -111,6 +113,8 @@ func (v *visit) publish(name string, source *office.Source, s *frame.Signing) bo
 		offerAllowing(v, s, broken.Problems)
 	} else if private, ok := errors.AsType[*office.PrivateError](err); ok {
 		v.Trouble = &frame.Trouble{Text: v.Say("desk.kept.repeated"), Items: []words.Phrase{words.Own(private.Error(), "en")}}
+	} else if trouble := v.tableTrouble(err); trouble != nil {
+		v.Trouble = trouble
 	} else if errors.Is(err, errUnanswered) {
 		v.Trouble = &frame.Trouble{Text: v.Say("desk.columns.open")}
 	} else if errors.Is(err, office.ErrAssumed) {

@@ -1,7 +1,6 @@
 package desk
 
 import (
-	"context"
 	"errors"
 	"net/http"
 	"slices"
@@ -153,18 +152,6 @@ func stoppedIn(err error) []office.Result {
 		return stopped.Problems
 	}
 	return nil
-}
-
-// exchangedStopList returns the stop list for planning a table. It returns nil while the key is locked, and the folder's copy then decides.
-func exchangedStopList(ctx context.Context, v *visit) (list *stoplist.List) {
-	if locked, err := v.desk.locked(); locked || err != nil {
-		return nil
-	}
-	_ = v.inOffice(ctx, func(o *office.Office) error { // Signing reports what fails here.
-		list = o.ExchangeStopList(ctx).List
-		return nil
-	})
-	return list
 }
 
 // sayStopped says which erased words or which row a problem is about.

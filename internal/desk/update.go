@@ -27,6 +27,11 @@ import (
 // newSuffix ends the name of the draft that holds the new systems of an update.
 const newSuffix = "-new"
 
+const (
+	settledField = "settled"  // the key of each note whose published value still holds
+	keepAllField = "keep-all" // the button that leaves the records of an earlier release as they are
+)
+
 // update shows how the uploaded table differs from what it declared before, and signs that.
 func (v *visit) update() error {
 	d, s := v.desk, v.desk.sheet
@@ -72,11 +77,25 @@ func (v *visit) update() error {
 func (p *columnsPage) showUpdate() error {
 	p.sheet.isSettled = true
 	page, err := p.newUpdatePage()
-	if err == nil && page.found != nil && (page.found.ChangesNothing() || p.result.drafts.Private != nil) {
-		err = p.result.drafts.Commit()
-	}
 	if err != nil {
 		return err
+	}
+	if page.found == nil {
+		return page.show(http.StatusOK)
+	}
+
+	out := p.result.drafts
+	isDone := page.found.ChangesNothing() || !page.CanSign && !page.HasNew()
+	if isDone || out.Private != nil {
+		if err := out.Commit(); err != nil {
+			return err
+		}
+	}
+
+	_, keyErr := p.desk.locked()
+	mayDecide := keyErr == nil && !p.Served.IsColleague() && (p.sheet.HasPerson || p.sheet.IsDecided())
+	if isDone && mayDecide && page.found.Known > 0 && out.Run.Decides() { // No button would keep what she has said about the columns.
+		return p.decide(p.sheet, out.Run)
 	}
 	return page.show(http.StatusOK)
 }
@@ -105,7 +124,7 @@ func (p *updatePage) seal(f *file) string {
 	}
 	for _, n := range p.found.Notes {
 		// Only these can be ticked. Another may be told only once, and be gone when the form comes back.
-		if n.Why == update.Untold || n.Why == update.Withdrawn {
+		if n.Why == update.Untold || n.Why == update.Withdrawn || n.IsUnsettled {
 			add(n.Key, n.Name, n.Subject)
 		}
 	}
@@ -124,8 +143,19 @@ func (p *updatePage) choices() update.Choices {
 			c.Shown = append(c.Shown, row.Key)
 		}
 	}
+	if form.Has(keepAllField) {
+		c.Keep = p.found.KeepAll().Keep
+		return c
+	}
+
 	for _, row := range slices.Concat(p.Missing.First, p.Missing.Folded, p.Notes) {
-		c.Yes[row.Key] = row.Box != nil && row.Box.Chosen
+		switch {
+		case row.Box == nil || !row.Box.Chosen:
+		case row.Box.Name == settledField:
+			c.Confirm = append(slices.Clip(c.Confirm), row.Key)
+		default:
+			c.Yes[row.Key] = true
+		}
 	}
 	for _, row := range p.Missing.all {
 		c.Yes[row.Key] = c.Yes[row.Key] || form.Has("all-missing")
@@ -133,9 +163,21 @@ func (p *updatePage) choices() update.Choices {
 	for _, row := range slices.Concat(p.Changed.First, p.Changed.Folded, p.Lists.First, p.Lists.Folded) {
 		c.Keep[row.Key] = row.Box != nil && row.Box.Chosen
 	}
+	p.keepUnticked(c)
 	maps.DeleteFunc(c.Yes, func(_ string, yes bool) bool { return !yes })
 	maps.DeleteFunc(c.Keep, func(_ string, keep bool) bool { return !keep })
 	return c
+}
+
+// keepUnticked keeps the missing rows that she has seen, and signs without a tick. A row that has turned
+// private goes on waiting, because its record should hardly stay.
+func (p *updatePage) keepUnticked(c update.Choices) {
+	if !p.sheet.HasPerson || p.R.PostForm.Has("new") {
+		return
+	}
+	for _, row := range slices.Concat(p.Missing.First, p.Missing.Folded) {
+		c.Keep[row.Key] = !c.Yes[row.Key] && !p.hasTurnedPrivate(row.Key)
+	}
 }
 
 // typedReason returns the form's reason as a record can hold it.
@@ -156,6 +198,7 @@ func (p *updatePage) take() error {
 	if err != nil {
 		return err
 	}
+	p.result.take(p.visit, out)
 	name := p.freeName(p.city(whileWriting), workspace.NameOf(p.sheet.Name))
 	f := p.changesOf(out.Changed, name)
 	refused := p.refusedTicks(out, c)
@@ -166,13 +209,13 @@ func (p *updatePage) take() error {
 		p.Trouble = &frame.Trouble{Text: p.Say("update.nothing")}
 	case p.R.PostForm.Has("new") || f == nil && len(p.result.rows) > 0:
 		return p.goOnWithNew(name, out)
-	case f == nil && len(c.Keep) > 0 || p.R.PostForm.Has(holdField):
+	case f == nil && len(c.Confirm)+len(c.Yes) > 0 && p.lacksListsTick():
+		p.Trouble = &frame.Trouble{Text: p.Say("update.ticks.whole")}
+	case f == nil && len(c.Keep)+len(p.R.PostForm[settledField]) > 0 || p.R.PostForm.Has(holdField):
 		if err := out.Commit(); err != nil {
 			return err
 		}
-		return p.GoTo(p.Link("/update"))
-	case f == nil && len(c.Confirm)+len(c.Yes) > 0 && p.lacksListsTick():
-		p.Trouble = &frame.Trouble{Text: p.Say("update.ticks.whole")}
+		return p.decide(p.sheet, out.Run)
 	case f == nil:
 		p.Trouble = &frame.Trouble{Text: p.Say("update.nothing")}
 	case p.Reason == "":
@@ -204,7 +247,7 @@ func (p *updatePage) refusedTicks(out *tables.Drafts, c update.Choices) (all []w
 }
 
 // sign saves the changes as a draft, and signs what that file says. If it is not signed, the file
-// and the memory of it go again, because the page still holds all that the officer has said.
+// goes again, because the page still holds all that the officer has said.
 func (p *updatePage) sign(f *file, out *tables.Drafts) (signed bool, err error) {
 	d := p.desk
 	attachments := namedBy(f.Batch.Drafts, out.Files)
@@ -235,17 +278,14 @@ func (p *updatePage) sign(f *file, out *tables.Drafts) (signed bool, err error) 
 	if err := out.Commit(); err != nil {
 		return false, err
 	}
-	signed, err = saved.sign(p.Signing)
-	if !signed {
-		return false, errors.Join(err, out.Abandon())
-	}
-	return true, err
+	saved.run = out.Run
+	return saved.sign(p.Signing)
 }
 
 // finish follows the signing of the draft with a name.
 func (p *updatePage) finish(name string) error {
 	p.desk.sheet = nil
-	err := p.sheet.NoteSigned(tables.SignedUpdate{Draft: name, Sheet: p.sheet.id})
+	err := p.sheet.NoteSigned(p.result.drafts.Run.Table, tables.SignedUpdate{Draft: name, Sheet: p.sheet.id})
 	if err == nil && len(p.result.rows) > 0 {
 		_, err = p.saveRows(name + newSuffix)
 	}
@@ -269,6 +309,7 @@ func (p *updatePage) goOnWithNew(name string, out *tables.Drafts) error {
 		p.Trouble, status = p.saveTrouble(err)
 		return p.show(status)
 	}
+	p.decline(out.Run)
 	return p.GoTo(next)
 }
 

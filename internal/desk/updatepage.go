@@ -106,7 +106,7 @@ func (p *columnsPage) newUpdatePage() (*updatePage, error) {
 	if p.isUncompared {
 		return u, nil
 	}
-	if name := p.sheet.Signed.Draft; name != "" && p.desk.folder().IsPending(name) {
+	if name := p.sheet.LastSigned().Draft; name != "" && p.desk.folder().IsPending(name) {
 		u.Pending = p.Link("/drafts/" + name + "/check")
 		return u, nil
 	}
@@ -131,7 +131,7 @@ func (p *columnsPage) newUpdatePage() (*updatePage, error) {
 			p.Plot.Source, p.sheet.plot = p.Link("/columns/places", "sheet", p.sheet.id), p.Plot
 		}
 	}
-	u.Same, u.Seal = u.found.ChangesNothing() && u.found.Differing+len(u.found.Offers) == 0, u.seal(f)
+	u.Same, u.Seal = u.found.ChangesNothing() && u.found.Differing+len(u.found.Offers)+u.found.Count(update.Missing) == 0, u.seal(f)
 	u.Offers.all, u.AddWords = slices.Clone(u.found.Offers), p.R.PostForm.Has("words")
 	u.fill(&u.Offers, listedRows)
 	u.Ticks = newTicks(p.visit, p.sheet, p.result)
@@ -277,9 +277,16 @@ func (p *updatePage) addPrivate() {
 // OpensNotes reports whether there is a note that the officer must not miss.
 func (p *updatePage) OpensNotes() bool {
 	return p.found.Differing > 0 || slices.ContainsFunc(p.found.Notes, func(n update.Note) bool {
-		return slices.Contains([]update.Why{update.Private, update.Unread, update.Coded, update.Wordless}, n.Why)
+		return n.IsUnsettled || slices.Contains([]update.Why{update.Private, update.Unread, update.Coded, update.Wordless}, n.Why)
 	})
 }
+
+func (p *updatePage) hasTurnedPrivate(key string) bool {
+	return slices.ContainsFunc(p.found.Notes, func(n update.Note) bool { return n.Key == key && n.Why == update.Private })
+}
+
+// CanKeepAll reports whether the page offers to leave the records of an earlier release as they are.
+func (p *updatePage) CanKeepAll() bool { return p.found.IsAdoption && p.found.DiffersFromRecords() }
 
 // NoteCount returns the number of all notes.
 func (p *updatePage) NoteCount() int { return len(p.found.Notes) }
@@ -370,6 +377,12 @@ func (p *updatePage) differenceOf(row update.Row) difference {
 		}
 	case row.State == update.Missing:
 		d.Box = p.box("yes", row.Key, nil)
+		if row.IsKept {
+			d.Remarks = append(d.Remarks, p.Say("update.missing.kept"))
+		}
+		if p.hasTurnedPrivate(row.Key) {
+			d.Remarks = append(d.Remarks, p.Say("update.note.private"))
+		}
 	case row.State == update.New && drafted != "":
 		d.Href, d.Remarks = p.Link("/drafts/"+drafted), append(d.Remarks, p.Say("update.new.drafted"))
 	case row.Overrides:
@@ -449,6 +462,10 @@ func (p *updatePage) noteOf(n update.Note) difference {
 	case update.Untold:
 		d.Box = p.box("yes", n.Key, p.Say("desk.withdraw.button"))
 	default:
+		waits := slices.ContainsFunc(p.found.Doubtful, func(row update.Row) bool { return row.Key == n.Key }) // Its own tick settles it.
+		if n.IsUnsettled && !waits {
+			d.Box = p.box(settledField, n.Key, p.Say("update.keep.value"))
+		}
 	}
 	return d
 }

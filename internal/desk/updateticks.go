@@ -77,7 +77,7 @@ func offeredRows(s *sheet, plan *tables.Plan, drafted map[int]string) (rows []up
 
 // tickedIn returns the keys of the offered rows that a form ticks. "Tick all" adds the rows without a
 // warning. So does going on with new systems if she has ticked none, because that only makes a draft.
-func tickedIn(form url.Values, s *sheet, offered []update.Row) (keys []string) {
+func tickedIn(form url.Values, s *sheet, r *result) (keys []string) {
 	if form.Has(holdField) {
 		return nil
 	}
@@ -89,12 +89,25 @@ func tickedIn(form url.Values, s *sheet, offered []update.Row) (keys []string) {
 		isSent[key] = true
 	}
 	takesPlain := form.Has(tickAllField) || form.Has("new") && len(isSent) == 0 && !s.IsList()
-	for _, row := range offered {
-		if isSent[row.Key] || takesPlain && row.IsPlain() {
+	isPlain := plainIn(form, r.plan)
+	for _, row := range r.offered {
+		if isSent[row.Key] || takesPlain && isPlain[row.Key] {
 			keys = append(keys, row.Key)
 		}
 	}
 	return keys
+}
+
+// plainIn returns the keys of the rows without a warning. A row that may be a missing one has none if she
+// ticks all after she has ticked those for withdrawal.
+func plainIn(form url.Values, plan *tables.Plan) map[string]bool {
+	c := update.Choices{Yes: map[string]bool{}}
+	for _, row := range plan.Rows {
+		if row.State == update.Missing && form.Has(tickAllField) {
+			c.Yes[row.Key] = form.Has("all-missing") || slices.Contains(form["yes"], row.Key)
+		}
+	}
+	return plan.Plain(c)
 }
 
 func newTicks(v *visit, s *sheet, r *result) *ticks {
@@ -105,7 +118,7 @@ func newTicks(v *visit, s *sheet, r *result) *ticks {
 	for _, key := range r.ticked {
 		isTicked[key] = true
 	}
-	unpaired := r.plan.Unpaired()
+	unpaired, isPlain := r.plan.Unpaired(), plainIn(v.R.PostForm, r.plan)
 	for _, row := range r.offered {
 		shown := waitingRow{Key: row.Key, Name: words.Own(row.Name, ""), Warnings: tables.SayDoubts(v.Language, row), IsTicked: isTicked[row.Key]}
 		shown.Label = v.Say("update.ticks.row", "line", v.lineOf(row.Line, row.Sheet))
@@ -122,7 +135,7 @@ func newTicks(v *visit, s *sheet, r *result) *ticks {
 			shown.Label = v.Say("update.ticks.list")
 			shown.Warnings = append(shown.Warnings, v.Say("update.ticks.whole"))
 		}
-		if row.IsPlain() {
+		if isPlain[row.Key] {
 			t.Plain++
 		}
 		t.Rows = append(t.Rows, shown)

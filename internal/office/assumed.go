@@ -4,8 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/drafting/assumption"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -14,14 +17,42 @@ import (
 // ErrAssumed means that a person has not confirmed what the import of a table has assumed.
 var ErrAssumed = errors.New("the drafts rest on an assumption that you have not confirmed")
 
+// ErrUndecided means that nobody has said which rows of a table may be public, and that nobody can be asked.
+var ErrUndecided = errors.New("nobody has said which rows of the table may be public")
+
+// Undecided returns an ErrUndecided with its way out. mappingFile is the one in which to answer.
+func Undecided(file, mappingFile string) error {
+	return misuse(fmt.Errorf("%s: %w", file, ErrUndecided), "nothing was published. Run this in a terminal without --yes, or answer under public in "+mappingFile+
+		", and give that with --mapping to the import. Write a rule, such as public: {column: Marking, yes: [Open], no: [Secret]}, or else public: yes, which also covers all later rows")
+}
+
+// mappingBeside names the mapping that belongs to a source's table.
+func mappingBeside(p *Part) string {
+	stem := strings.TrimSuffix(filepath.Base(p.Name), ".drafts")
+	if p.Folder.Exists(stem + mapping.Suffix) {
+		return p.Folder.Path(stem + mapping.Suffix)
+	}
+	return "the table's mapping"
+}
+
 // settleAssumed puts the open questions of a part's drafts to the officer. Without somebody to ask,
-// it only lists them. A source that is partly signed has been asked about before.
+// it refuses rows that nobody has called public, and lists the other questions. A source that is partly signed has been asked about before.
 func (o *Office) settleAssumed(p *Part) error {
 	if p.signed != nil {
 		return nil
 	}
 	open := assumption.Of(p.Drafts)
 	if o.Ask == nil {
+		at := slices.IndexFunc(open, func(a assumption.Assumption) bool { return a.Question == string(mapping.Public) })
+		switch {
+		case at < 0 || p.Copies || o.SkipsStopList:
+		case open[at].Quote != "":
+			return misuse(fmt.Errorf("%s names a file of places with columns that are not used, and %w", p.File, ErrUndecided),
+				"nothing was published. Run this in a terminal without --yes, or answer under public in "+open[at].Quote+
+					": with a rule, such as public: {column: Marking, yes: [Open], no: [Secret]}, or else with public: yes")
+		default:
+			return Undecided(p.File, mappingBeside(p))
+		}
 		p.Assumed = open
 		return nil
 	}

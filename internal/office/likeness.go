@@ -12,6 +12,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/drafting/pairing"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -114,6 +115,9 @@ func (o *Office) compareBody(ctx context.Context, d *draft.Draft, rec *client.Re
 	ours, like := hideAs(d.Body, rec, in)
 	theirs := proto.CloneOf(rec.Body)
 	ours.Nonce, theirs.Nonce = nil, nil
+	if pairing.IsMadeUp(ours.GetSourceId()) && pairing.IsMadeUp(theirs.GetSourceId()) { // See disguiseIDs.
+		ours.SourceId = theirs.SourceId
+	}
 	a, badOurs := declaration.FormatBody(ours)
 	b, badTheirs := declaration.FormatBody(theirs)
 	if cmp.Or(badOurs, badTheirs) == nil && bytes.Equal(a, b) {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/drafting/assumption"
+	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -21,8 +22,9 @@ type Plan struct {
 	// withdrawn. They are not withdrawn with it, because other records may share them.
 	InForce []DataUse
 
-	begun  []*Part // the parts to send, and the one at which Prepare failed
-	failed error   // what Prepare has returned
+	cards  []*update.Card // that Send writes before it signs
+	begun  []*Part        // the parts to send, and the one at which Prepare failed
+	failed error          // what Prepare has returned
 }
 
 // Part is the plan for one source.
@@ -113,7 +115,7 @@ func (p *Plan) unsigned() []*draft.Draft {
 // them with the rules that need only the record. If they take several batches, it also runs the
 // rules that look at other records. It changes the drafts, and sends none. It refuses what is
 // only for filings, and a copy of that with a *PrivateError. It exchanges the stop list, and what
-// that stops is among the problems.
+// that stops is among the problems. So is what the town's cards have declined. It stores no card.
 //
 // The plan is never nil. With an error it holds the parts before the one that failed, and Send
 // refuses it.
@@ -149,6 +151,9 @@ func (o *Office) Prepare(ctx context.Context, sources ...*Source) (_ *Plan, err 
 		}
 		plan.Parts = append(plan.Parts, part)
 	}
+	if err := o.passGate(ctx, plan, stops.list.List); err != nil {
+		return plan, err
+	}
 	if len(plan.Problems()) > 0 {
 		return plan, nil
 	}
@@ -168,14 +173,17 @@ func (o *Office) prepare(ctx context.Context, p *Part, free *numbers, ahead *out
 	if err != nil {
 		return err
 	}
-	if err := o.settleAssumed(p); err != nil {
-		return err
-	}
 	if err := ahead.addSigned(p, free); err != nil {
 		return err
 	}
 	imported, err := o.applyAmendments(ctx, rest, p.Folder, ahead.log)
 	if err != nil {
+		return err
+	}
+	if err := o.settleAssumed(p); err != nil { // An amendment may name a file of places.
+		return err
+	}
+	if err := o.disguiseIDs(rest); err != nil {
 		return err
 	}
 	p.WordsLeftOut = o.leaveOutWords(rest)

@@ -76,6 +76,12 @@ func (o *Office) Send(ctx context.Context, plan *Plan, report func(Progress)) (R
 			return Receipts{}, err
 		}
 	}
+	for _, next := range plan.cards { // A no must count even if the signing stops.
+		if err := o.saveTable(ctx, next); err != nil {
+			return Receipts{}, err
+		}
+	}
+
 	parts := plan.ToSend()
 	for i, p := range parts {
 		if err := s.send(ctx, p); err != nil {

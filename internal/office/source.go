@@ -33,8 +33,8 @@ type Source struct {
 	// Unsaved has the private drafts that an update would rewrite before it sends these. Only a dry
 	// run sets it, and Prepare takes them for the files of the same names.
 	Unsaved []update.PrivateFile
-	// HasHeldRows says that an update has just held the table's rows against the stop list, so that Prepare need not.
-	HasHeldRows bool
+	// Run is that of the update which has just made the drafts, or nil. Any other names its file in its drafts.
+	Run *update.Run
 	// Stops are the entries that an erasure adds to the stop list. Send adds them before it signs.
 	Stops []stoplist.Entry
 	// ErasedWords are those that an erasure takes out, if the officer has given any.

@@ -9,7 +9,6 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
-	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/ledger/stopfile"
 	"github.com/cityproof/cityproof/internal/register/stoplist"
 )
@@ -33,7 +32,7 @@ var (
 )
 
 // ExchangeStopList gives the node's tray and the copy in Home the entries that each lacks, after adding
-// some new ones and the folder's private drafts. It never fails: without the node's answer the list is Unsure, and Warn hears of that.
+// some new ones. It never fails: without the node's answer the list is Unsure, and Warn hears of that.
 // An office without a Key reads the copy, and changes nothing.
 func (o *Office) ExchangeStopList(ctx context.Context, add ...stoplist.Entry) *StopList {
 	return o.exchange(ctx, o.Home, add)
@@ -61,7 +60,6 @@ func (o *Office) exchange(ctx context.Context, in Folder, add []stoplist.Entry) 
 		saved = stamped
 	}
 	o.saveStopList(file, saved, isWhole && unread != nil)
-	own = o.addPrivateRows(in, own)
 	if unshared == nil {
 		unshared = o.addToStopList(ctx, theirs.Lacks(own.All()), isNodeDamaged && canMend)
 	}
@@ -82,24 +80,6 @@ func (o *Office) exchange(ctx context.Context, in Folder, add []stoplist.Entry) 
 		o.warn("the stop list in the node's tray was damaged, and is refilled from this folder. What only other folders know returns when they next publish.")
 	}
 	return out
-}
-
-// addPrivateRows puts the drafts that are only for filings on a folder's copy, and returns that with all of list.
-func (o *Office) addPrivateRows(in Folder, list *stoplist.List) *stoplist.List {
-	private, _ := in.Private(o.Workspace) // Prepare refuses new records while one can't be read.
-	if entries := update.PrivateStops(list.City, private); entries != nil {
-		file := in.StopList(list.City)
-		if _, err := file.Add(entries, o.Now()); err != nil && !errors.Is(err, stopfile.ErrFull) {
-			o.warn(fmt.Sprintf("this folder's private rows are not on the stop list (%v).", err))
-		}
-		saved, _ := file.Read() // exchange has dealt with damage.
-		saved.Merge(list.All()...)
-		list = saved
-	}
-	if stopfile.Room(list) <= 0 {
-		o.warn(fmt.Sprintf("%v, so other folders may not know of all. Rules under public and erasures still join it.", stopfile.ErrFull))
-	}
-	return list
 }
 
 // saveStopList adds entries to the folder's copy. With mend, they are all that the node has.

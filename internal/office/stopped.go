@@ -221,9 +221,6 @@ func (o *Office) checkStopped(p *Part, s *stopping) error {
 	drafts := slices.Concat(signedDrafts(p.File, p.underway...), p.Unsigned)
 	files := filesOf(slices.Concat(p.Unsigned, p.Drafts), p.Folder)
 	problems, doubts, err := s.check(drafts, files)
-	if !p.HasHeldRows {
-		problems = append(problems, s.checkRows(p.Unsigned, files)...)
-	}
 	p.Problems = append(p.Problems, problems...)
 	p.Doubts = append(p.Doubts, doubts...)
 	if err != nil || problems != nil || s.hasReadNotices || s.list.List == nil || !canWait(p.Unsigned) {

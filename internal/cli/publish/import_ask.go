@@ -50,6 +50,9 @@ func (im *importing) askAndPlan(a *app.App, makePlan func() (*tables.Plan, error
 		if _, err := im.ask(a, nil, tables.Reading); err != nil {
 			return nil, err
 		}
+		if err := im.recognise(a); err != nil {
+			return nil, err
+		}
 	}
 }
 
@@ -129,9 +132,9 @@ func (im *importing) next(all []*tables.Question, from tables.Topic) *tables.Que
 	return nil
 }
 
-// listName returns the nickname of a new list for which --as gives none. A script gets none.
+// listName returns the nickname of a new list for which --as gives none. A script must name a new table itself.
 func (im *importing) listName(records []publication.Published) string {
-	if !im.GuessesPlaces {
+	if !im.GuessesPlaces && !im.HasCard() && !im.MayAdopt() {
 		return ""
 	}
 	return im.ListName(records)
@@ -146,7 +149,7 @@ func (im *importing) noteNickname(a *app.App, plan *tables.Plan) {
 
 // saveAnswers writes what was said at the terminal into the mapping.
 func (im *importing) saveAnswers(a *app.App) error {
-	if !im.IsAnswered || im.update.dryRun {
+	if !im.IsAnswered || im.update.dryRun || im.HasCard() && im.mapping == "" { // The card gets them.
 		return nil
 	}
 	file, isSaved, err := im.saveMapping()
@@ -168,6 +171,9 @@ func (im *importing) declared(ctx context.Context, a *app.App, ws shorthand.Work
 		return nil
 	}
 	return sync.OnceValue(func() []mapping.Position {
+		if im.city != nil {
+			return tables.Declared(im.city.Records, im.city.History.Attachment)
+		}
 		limited, cancel := context.WithTimeout(ctx, 30*time.Second)
 		defer cancel()
 		node, err := a.Dial(limited, im.update.Connection, ws)

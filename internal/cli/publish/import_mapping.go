@@ -81,12 +81,21 @@ func sameFile(a, b string) bool {
 // stop ends an import whose mapping needs a person. It leaves that mapping to edit.
 func (im *importing) stop(a *app.App, cause error) error {
 	t, isAmbiguous := im.Table(), len(im.Ambiguities()) > 0
-	if _, isMissing := errors.AsType[*importer.MissingColumnsError](cause); isMissing {
+	_, isMissing := errors.AsType[*importer.MissingColumnsError](cause)
+	if isMissing && im.HasCard() {
+		return app.Usage(cause, "nothing was published; put these columns back, run this in a terminal without --yes, or bring the file to the desk"+
+			im.offerMapping("take them out, or give them their new headers,"))
+	}
+	if isMissing {
 		return app.Usage(cause, "take these columns out of "+term.Line(im.mapping)+", or give them the headers that the file has")
 	}
 	if lost, ok := errors.AsType[*importer.LostAnswerError](cause); ok {
 		return app.Usage(cause, fmt.Sprintf("put that column back, or answer again: in a terminal, at the desk, or under %s in the mapping", lost.Question))
 	}
+	if im.HasCard() && !im.update.dryRun {
+		return app.Usage(cause, "nothing was published; run this in a terminal without --yes, or bring the file to the desk"+im.offerMapping("answer"))
+	}
+
 	file, isSaved := im.mapping, false
 	if !im.update.dryRun {
 		var err error

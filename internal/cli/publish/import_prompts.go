@@ -53,7 +53,7 @@ func (im *importing) put(a *app.App, q *tables.Question, all []*tables.Question)
 
 // showEffect says what some answers have done, where that is not plain.
 func (im *importing) showEffect(a *app.App, answers url.Values) {
-	if answers.Has(tables.OrganisationID) {
+	if answers.Has(tables.OrganisationID) && im.Options.Only != "" {
 		a.Note("%s", a.Fit("For an update or a script, give --only "+term.Line(app.ShellWord(im.Options.Only))+"."))
 	}
 	for id := range answers {

@@ -1,7 +1,6 @@
 package publish
 
 import (
-	"context"
 	"fmt"
 	"strconv"
 	"strings"
@@ -15,14 +14,14 @@ import (
 // This file lets a person or a script say that a new row is a published record under another name.
 
 // renameByFlag returns the plan in which the rows of --same continue their records.
-func (u *updating) renameByFlag(ctx context.Context, a *app.App, im *importing, plan *tables.Plan) (*tables.Plan, error) {
+func (u *updating) renameByFlag(im *importing, plan *tables.Plan) (*tables.Plan, error) {
 	if u.same == nil {
 		return plan, nil
 	}
 	if err := plan.Rename(u.same...); err != nil {
 		return nil, app.Usage(fmt.Errorf("--same: %w", err), "--dry-run without --same shows the keys of the new rows, and the records that no row has")
 	}
-	return u.plan(ctx, a, im)
+	return im.planUpdate()
 }
 
 // printRenamable tells a script's author which new rows may be records under another name.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"net/url"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -100,16 +99,17 @@ func (im *importing) askRule(a *app.App, q *tables.Question, column string) (url
 // askNewValues asks about the values that no answer covers. It returns all that mean yes, or nil after Enter.
 func askNewValues(a *app.App, q *tables.Question) ([]string, error) {
 	values, fresh := []string{}, []tables.Choice{}
+	var isInAll []bool
 	a.Note("\n%s", a.Fit(typed(q.Label)))
 	for _, c := range q.Choices {
 		if c.IsNew {
-			fresh = append(fresh, c)
-			a.Note("%3d  %s", len(fresh), typed(c.Label))
+			fresh, isInAll = append(fresh, c), append(isInAll, !c.IsPrivate)
+			a.Note("%3d  %s%s", len(fresh), typed(c.Label), map[bool]string{true: ` (not in "all")`}[c.IsPrivate])
 		} else if c.Chosen {
 			values = append(values, c.Value)
 		}
 	}
-	ticked, err := askTicks(a, `Type numbers such as "1 3-5", "all" or "none", or press Enter to decide later: `, slices.Repeat([]bool{true}, len(fresh)))
+	ticked, err := askTicks(a, `Type numbers such as "1 3-5", "all" or "none", or press Enter to decide later: `, isInAll)
 	if ticked == nil {
 		return nil, err
 	}

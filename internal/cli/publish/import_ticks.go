@@ -18,26 +18,28 @@ import (
 // tickRows adds to c the yes of each row that the flags or the officer confirm. She may also rename rows.
 func (u *updating) tickRows(a *app.App, im *importing, plan *tables.Plan, c *update.Choices) error {
 	for _, key := range u.confirm {
-		if key != update.All && !slices.ContainsFunc(plan.Doubtful, func(r update.Row) bool { return r.Key == key }) {
+		isUnsettled := slices.ContainsFunc(plan.Notes, func(n update.Note) bool { return n.Key == key && n.IsUnsettled })
+		if key != update.All && !isUnsettled && !slices.ContainsFunc(plan.Doubtful, func(r update.Row) bool { return r.Key == key }) {
 			return app.Usage(fmt.Errorf("--confirm: no row that needs a yes has the key %q", key), "--dry-run shows those keys in brackets")
 		}
 	}
 	c.Confirm = u.confirm
 	if im.HasPerson && (plan.HasFreshDoubts() || u.confirm != nil && plan.Doubtful != nil) {
-		printWaiting(a, im, plan)
+		printWaiting(a, im, plan, *c)
 	}
 	if im.HasPerson && plan.HasFreshDoubts() && u.confirm == nil {
-		return askWaiting(a, plan, c)
+		return u.askWaiting(a, plan, c)
 	}
 	return nil
 }
 
 // printWaiting shows each row that waits, with all of its cells.
-func printWaiting(a *app.App, im *importing, plan *tables.Plan) {
+func printWaiting(a *app.App, im *importing, plan *tables.Plan, c update.Choices) {
 	const indent = "     "
 	l := words.English()
 	a.Say("\n%s", a.Fit(typed(l.Say("update.ticks"))+" "+typed(l.Say("update.ticks.text"))))
 	columns, unpaired := im.Heads(), plan.Unpaired()
+	isPlain, isPlainLater := plan.Plain(c), plan.Plain(withoutMissing(plan, c))
 	for i, row := range plan.Doubtful {
 		title := lineOf(row.Sheet, row.Line) + nameOfRow(row)
 		texts := im.CellsOf(row)
@@ -60,7 +62,13 @@ func printWaiting(a *app.App, im *importing, plan *tables.Plan) {
 			a.Say("%s", term.Hang(indent, strings.Join(cells, " | "), a.Width()))
 		}
 		for _, warning := range tables.SayDoubts(l, row) {
-			a.Say("%s", term.Hang(indent+"! ", typed(warning), a.Width()))
+			switch {
+			case isPlain[row.Key]:
+			case isPlainLater[row.Key]:
+				a.Say("%s", term.Hang(indent+"? ", typed(warning)+` "all" takes it only if you withdraw the missing rows.`, a.Width()))
+			default:
+				a.Say("%s", term.Hang(indent+"! ", typed(warning), a.Width()))
+			}
 		}
 		if like, ok := update.MostAlike(row.Name, unpaired); ok && row.State == update.New {
 			a.Say("%s", term.Hang(indent+"? ", fmt.Sprintf("If this is %s under another name, type %d=%s", nameOfRow(like), i+1, like.Key), a.Width()))
@@ -69,13 +77,16 @@ func printWaiting(a *app.App, im *importing, plan *tables.Plan) {
 }
 
 // askWaiting asks which of the rows that printWaiting has shown are published, and which continue a record.
-func askWaiting(a *app.App, plan *tables.Plan, c *update.Choices) error {
+func (u *updating) askWaiting(a *app.App, plan *tables.Plan, c *update.Choices) error {
 	rows := plan.Doubtful
-	isPlain := make([]bool, len(rows))
-	for i, row := range rows {
-		isPlain[i] = row.IsPlain()
-		c.Shown = append(c.Shown, row.Key)
+	inAll := func(c update.Choices) (all []bool) {
+		isPlain := plan.Plain(c)
+		for _, row := range rows {
+			all = append(all, isPlain[row.Key])
+		}
+		return all
 	}
+	isPlain, isPlainLater := inAll(*c), inAll(withoutMissing(plan, *c))
 	if unpaired := plan.Unpaired(); unpaired != nil && plan.HasNewRows() {
 		printUnpaired(a, unpaired)
 	}
@@ -99,9 +110,14 @@ func askWaiting(a *app.App, plan *tables.Plan, c *update.Choices) error {
 		if err := askLists(a, rows, ticked); err != nil {
 			return err
 		}
-		for i, isTicked := range ticked {
-			if isTicked {
-				c.Confirm = append(c.Confirm, rows[i].Key)
+		for i, isTickedLater := range parseTicks(cmp.Or(numbers, "none"), isPlainLater) {
+			switch key := rows[i].Key; {
+			case ticked[i]:
+				c.Confirm, c.Shown = append(c.Confirm, key), append(c.Shown, key)
+			case isTickedLater:
+				u.ifWithdrawn = append(u.ifWithdrawn, key)
+			default:
+				c.Shown = append(c.Shown, key)
 			}
 		}
 		return nil
@@ -127,36 +143,62 @@ func askLists(a *app.App, rows []update.Row, ticked []bool) error {
 	return nil
 }
 
-var whyUnconfirmed = []struct {
-	doubt update.Doubt
-	why   string
+const confirmOne = "If one may be public, give --confirm KEY"
+
+// whyWaiting has the doubts in the order in which they are listed. Only the last advice leads to a yes for
+// all, because the other rows may be secret.
+var whyWaiting = []struct {
+	doubt       update.Doubt
+	why, advice string
 }{
-	{update.MayBePrivate, "these rows may hold text that was erased, or that is only for filings"},
-	{update.Odd, "these new rows differ from all published ones in a column that is not published, so somebody may have left them out on purpose"},
-	{update.HeldBefore, "these rows were held back before"},
-	{update.Unticked, "these new rows need a yes of their own"},
+	{update.HeldBefore, "these rows were held back before", confirmOne},
+	{update.MayBePrivate, "these rows may hold text that was erased, or that is only for filings", confirmOne},
+	{update.Drafted, "these rows were in a draft, and were not signed with the others", confirmOne},
+	{update.Namesake, "another record has the name or the place of these rows", "If one is something else, give --confirm KEY"},
+	{update.MayBeWithheld, "the town withholds some places, and these may be among them", confirmOne},
+	{update.MayBeRenamed, "these new rows may be missing or private ones under another name", "Give --same KEY=RECORD, or --confirm KEY if one is really new"},
+	{update.Conflict, "these changes would undo a correction, or contradict a value that must stay", "Give --confirm KEY to publish one, or --keep KEY"},
+	{update.Adopted, "these rows differ from records that were published without a card", "Give --confirm KEY to publish one, or --keep KEY"},
+	{update.Unanswered, "the mapping has no answer for a value in these rows", "Add it to the rule, or answer in a terminal"},
+	{update.Unsettled, "these records have a value that the file no longer has", "Correct the cell, use cityproof amend, or give --confirm KEY if the value still holds"},
+	{update.Unticked, "these new rows need a yes of their own", "To publish one, give --confirm KEY; for all, --confirm all"},
 }
 
-func printUnconfirmed(a *app.App, all []update.Row) {
-	for _, kind := range whyUnconfirmed {
+// printWaitingKeys lists the rows that some choices leave out or undecided, but for the missing ones.
+func printWaitingKeys(a *app.App, plan *tables.Plan, c update.Choices) {
+	all := plan.Unconfirmed(c)
+	for _, row := range plan.Undecided(c) {
+		if row.Doubt == update.Unanswered || row.Doubt == update.Unsettled {
+			all = append(all, row)
+		}
+	}
+
+	for _, kind := range whyWaiting {
 		rows := slices.DeleteFunc(slices.Clone(all), func(r update.Row) bool { return r.Doubt != kind.doubt })
 		if len(rows) == 0 {
 			continue
 		}
-		advice := "If one may be public, give --confirm KEY"
-		if kind.doubt == update.Unticked { // The other rows may be secret, so nothing leads her to a yes for all.
-			advice = "To publish one, give --confirm KEY; for all, --confirm all"
+		lead := "Not published"
+		if kind.doubt == update.Unsettled {
+			lead = "Undecided"
 		}
-		a.Say("%s", term.Hang("", fmt.Sprintf("Not published, because %s. %s (%d):", kind.why, advice, len(rows)), a.Width()))
+		a.Say("%s", term.Hang("", fmt.Sprintf("%s, because %s. %s (%d):", lead, kind.why, kind.advice, len(rows)), a.Width()))
 		for _, r := range rows {
-			text := lineOf(r.Sheet, r.Line) + nameOfRow(r)
-			if r.IsList {
-				text = "the whole list " + nameOfRow(r)
-			}
-			if r.Doubt == update.Odd { // The cell is private, and a script's output may not be.
-				text += ", in the column " + quoted(r.Rare[0].Column, 40)
-			}
-			a.Say("  [%s] %s", r.Key, text)
+			a.Say("  %s", sayWaiting(r))
 		}
 	}
+}
+
+func sayWaiting(r update.Row) string {
+	text := lineOf(r.Sheet, r.Line) + nameOfRow(r)
+	switch {
+	case r.Doubt == update.Unanswered: // No flag takes its key.
+		return text
+	case r.IsList:
+		text = "the whole list " + nameOfRow(r)
+	}
+	if r.Like != "" {
+		text += ", see " + r.Like
+	}
+	return "[" + r.Key + "] " + text
 }

@@ -14,16 +14,14 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
-	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/tables"
-	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
-	"github.com/cityproof/cityproof/internal/register/stoplist"
 )
 
 // updating holds the flags of import --update.
@@ -32,18 +30,22 @@ type updating struct {
 	isOn, dryRun, withdrawMissing, addWords bool
 	reason                                  string
 	withdraw, keep, confirm, same           []string
-	stops                                   *stoplist.List // see exchangeStops
+
+	read    *office.City // see readCity
+	history *watchedHistory
+	// ifWithdrawn has the keys of the new rows that her "all" means once she has withdrawn the missing ones.
+	ifWithdrawn []string
 }
 
 func (u *updating) flags(cmd *cobra.Command) {
 	u.Flags(cmd)
 	cmd.Flags().BoolVar(&u.isOn, "update", false, "compare the file with what it declared, and publish the difference")
-	cmd.Flags().BoolVar(&u.dryRun, "dry-run", false, "show the difference and publish nothing; it needs no key")
+	cmd.Flags().BoolVar(&u.dryRun, "dry-run", false, "show the difference and publish nothing; it needs a key only in a new folder")
 	cmd.Flags().StringVar(&u.reason, "reason", "", "why the records change, in their language (default: ask)")
 	cmd.Flags().StringSliceVar(&u.withdraw, "withdraw", nil, "`key` of a missing row to withdraw; may be repeated")
 	cmd.Flags().BoolVar(&u.withdrawMissing, "withdraw-missing", false, "withdraw all missing rows")
 	cmd.Flags().BoolVar(&u.addWords, "add-words", false, "add the table's original text to records that were published without it")
-	cmd.Flags().StringSliceVar(&u.keep, "keep", nil, "`key` of a changed row whose record stays as it is; may be repeated")
+	cmd.Flags().StringSliceVar(&u.keep, "keep", nil, "`key` of a changed or missing row whose record stays as it is; may be repeated")
 	cmd.Flags().StringSliceVar(&u.confirm, "confirm", nil, "`key` of a row that waits for a yes of its own, or all; may be repeated")
 	cmd.Flags().StringSliceVar(&u.same, "same", nil, "`key=record` of a new row that is a published record under another name; may be repeated")
 }
@@ -100,14 +102,13 @@ func isTried(file string) bool {
 	return tables.IsTried(text)
 }
 
-func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Workspace) (err error) {
+func runUpdate(ctx context.Context, a *app.App, im *importing) (err error) {
 	u := &im.update
 	if im.asJSON && !u.dryRun && !u.yes {
 		return app.Usage(errors.New("--json can't ask for confirmation"), "add --dry-run, or --yes and --reason")
 	}
-	u.ws = ws
 	if u.dryRun {
-		u.client, err = a.Dial(ctx, u.Connection, ws)
+		u.client, err = a.Dial(ctx, u.Connection, u.ws)
 	} else {
 		err = u.connect(ctx, a)
 	}
@@ -115,54 +116,95 @@ func runUpdate(ctx context.Context, a *app.App, im *importing, ws shorthand.Work
 		return err
 	}
 	defer u.Close()
+
 	u.noteLost(ctx, a, filepath.Dir(im.file))
 	if !u.dryRun {
 		u.collectUpdates(ctx, a, im.file)
 	}
-	u.exchangeStops(ctx, a)
-	result, err := im.askAndPlan(a, func() (*tables.Plan, error) { return u.plan(ctx, a, im) })
+	plan, err := u.firstPlan(ctx, a, im)
 	if err != nil {
 		return err
 	}
-	if result.Report.Drafts == 0 {
-		done := newImported(im.Sheet)
-		done.tableAccount.add(result.Report)
-		return im.noDraftsError(done)
-	}
-	result, err = u.renameByFlag(ctx, a, im, result)
+	choices, shown, err := u.show(a, im, plan)
 	if err != nil {
 		return err
-	}
-	choices, shown, err := u.show(a, im, result)
-	if err != nil {
-		return err
-	}
-	publish := func() error {
-		renamed := len(im.Renamed)
-		if err := u.tickRows(a, im, result, &choices); err != nil {
-			return err
-		}
-		if len(im.Renamed) > renamed { // She has not seen what those rows change in their records.
-			if result, err = u.plan(ctx, a, im); err != nil {
-				return err
-			}
-			if _, shown, err = u.show(a, im, result); err != nil {
-				return err
-			}
-		}
-		if err := u.publish(ctx, a, im, result, choices, shown); err != nil || !im.complete {
-			return err
-		}
-		return im.completeRows(ctx, a, result)
 	}
 	if !im.asJSON {
-		return publish()
+		return u.answerAndPublish(ctx, a, im, plan, choices, shown)
 	}
+
 	out := a.Out
 	a.Out = a.Err // What publishing says is for people.
-	err = publish()
+	err = u.answerAndPublish(ctx, a, im, plan, choices, shown)
 	a.Out = out
 	return errors.Join(err, term.PrintJSON(out, shown))
+}
+
+// firstPlan reads the city, asks what the table's card leaves open, and takes --same.
+func (u *updating) firstPlan(ctx context.Context, a *app.App, im *importing) (*tables.Plan, error) {
+	if err := im.readCity(ctx, a); err != nil {
+		return nil, err
+	}
+	if err := im.settle(a); err != nil {
+		return nil, err
+	}
+
+	plan, err := im.askAndPlan(a, im.planUpdate)
+	if err != nil {
+		return nil, err
+	}
+	if plan.Report.Drafts == 0 && plan.Count(update.Missing) == 0 {
+		done := newImported(im.Sheet)
+		done.tableAccount.add(plan.Report)
+		return nil, im.noDraftsError(done)
+	}
+	return u.renameByFlag(im, plan)
+}
+
+// answerAndPublish takes the answers to a plan that was shown, and publishes what they decide.
+func (u *updating) answerAndPublish(ctx context.Context, a *app.App, im *importing, plan *tables.Plan, c update.Choices, shown *updated) (err error) {
+	isScript := !im.HasPerson && !u.dryRun
+	if isScript && !im.IsDecided() {
+		return im.refuseUndecided()
+	}
+
+	renamed := len(im.Renamed)
+	if err := u.tickRows(a, im, plan, &c); err != nil {
+		return err
+	}
+	if len(im.Renamed) > renamed { // She has not seen what those rows change in their records.
+		if plan, err = im.planUpdate(); err != nil {
+			return err
+		}
+		if _, shown, err = u.show(a, im, plan); err != nil {
+			return err
+		}
+	}
+	if err := u.settleRecords(a, im, plan, &c); err != nil {
+		return err
+	}
+
+	undecided := plan.Undecided(c)
+	shown.Unconfirmed, shown.Undecided = differences(plan.Unconfirmed(c)), differences(undecided)
+	printWaitingKeys(a, plan, c)
+	if err := plan.CheckAdoption(c); err != nil && isScript {
+		return app.Usage(err, "nothing was published. Once, run this in a terminal without --yes, or bring the file to the desk. "+
+			"Or give --confirm KEY for each difference that may be public, and --keep KEY for the others")
+	}
+
+	if err := u.publish(ctx, a, im, plan, c, shown); err != nil {
+		return err
+	}
+	if im.complete {
+		if err := im.completeRows(ctx, a, plan); err != nil {
+			return err
+		}
+	}
+	if isScript && len(undecided) > 0 {
+		return app.Usage(fmt.Errorf("%s for a decision", term.Count(len(undecided), "row waits", "rows wait")),
+			"all the rest is published. Decide with the flags above, in a terminal, or at the desk")
+	}
+	return nil
 }
 
 // show prints a plan's differences, unless they go into JSON, and returns what the flags say of them.
@@ -180,43 +222,17 @@ func (u *updating) show(a *app.App, im *importing, plan *tables.Plan) (update.Ch
 		printAssumed(a, im.Assumed())
 	}
 	shown.print(a, im, plan.Result)
-	if im.Unpublished() != nil && plan.LacksWords() && !im.HasPerson {
-		a.Say("%s", a.Fit("If an older release could not read a column that now stays private, --add-words publishes it."))
-	}
 	return choices, shown, nil
 }
 
-// plan reads the city's records, and holds the file against them.
-func (u *updating) plan(ctx context.Context, a *app.App, im *importing) (*tables.Plan, error) {
-	total := uint64(0)
-	for _, kind := range declaration.Kinds() {
-		next, _ := u.client.NextNumber(ctx, kind) // It only sizes the bar.
-		total += uint64(max(next, 1)) - 1
+// planUpdate holds the file against what readCity has read.
+func (im *importing) planUpdate() (*tables.Plan, error) {
+	im.city.ListName = im.listName(im.city.Records)
+	plan, err := im.Plan(*im.city)
+	if err != nil {
+		return nil, im.adviseUpdate(err)
 	}
-	report, end := a.Progress("reading the records")
-	city, err := office.ReadCity(ctx, u.client, func(read uint64) { report(read, max(total, read)) })
-	if end(); err != nil {
-		return nil, office.AdviseTrust(err)
-	}
-	im.AddsWords = u.addWords
-	history := &watchedHistory{History: city.History}
-	result, err := im.Plan(tables.City{ListName: im.listName(city.Records), History: history, Records: city.Records, LacksOwnWords: !u.client.Known().TakesWords(), Stops: u.stops})
-	switch {
-	case errors.Is(err, update.ErrMemory):
-		return nil, app.Usage(err, "restore "+term.Line(filepath.Join(filepath.Dir(u.workspaceFile()), update.MemoryFile))+" from a backup, or remove it: "+
-			"rows are then compared with the first revisions of their records")
-	case errors.Is(err, update.ErrWithheld):
-		return nil, app.Usage(err, "to update that list, give its nickname with --as; if this is another list, import it without --update")
-	case errors.Is(err, update.ErrDiscontinued):
-		return nil, app.Usage(err, "give the mapping with which the list was published, with --mapping; if this is another list, give another nickname with --as. Nothing was published")
-	case errors.Is(err, update.ErrDoubled):
-		return nil, app.Usage(err, "to update that list, give its nickname with --as; if other devices stand at those places, give their type in a mapping. Nothing was published")
-	case errors.Is(err, update.ErrUndivided):
-		return nil, app.Usage(err, "put the column back, or give its new header that meaning in a mapping; nothing was published")
-	case err != nil && history.attachmentErr == nil && city.Err() == nil:
-		return nil, app.Usage(err, im.readingHint()+im.listsHint(city.Records))
-	}
-	return result, cmp.Or(err, city.Err())
+	return plan, im.update.read.Err()
 }
 
 // listsHint names the published lists for a script that has given no nickname, or returns "".
@@ -234,18 +250,6 @@ func (im *importing) listsHint(records []publication.Published) string {
 	return ". The city's published lists have the nicknames " + strings.Join(lists, ", ")
 }
 
-// watchedHistory notes that the node has failed to give an attachment, which is no fault of the table.
-type watchedHistory struct {
-	*office.History
-	attachmentErr error
-}
-
-func (h *watchedHistory) Attachment(sum [sha256.Size]byte) ([]byte, error) {
-	data, err := h.History.Attachment(sum)
-	h.attachmentErr = cmp.Or(h.attachmentErr, err)
-	return data, err
-}
-
 // choices returns what the flags say. A key that no row has is an error, because the file or the
 // log has changed since somebody chose it.
 func (u *updating) choices(result *update.Result) (update.Choices, error) {
@@ -259,10 +263,14 @@ func (u *updating) choices(result *update.Result) (update.Choices, error) {
 		}
 	}
 	for _, n := range result.Notes {
-		if n.Why == update.Untold {
+		switch {
+		case n.Why == update.Untold:
 			states[n.Key] = update.Missing
+		case n.IsUnsettled:
+			states[n.Key] = cmp.Or(states[n.Key], update.Changed)
 		}
 	}
+
 	const hint = "--dry-run shows the key of each row in brackets"
 	for _, key := range u.withdraw {
 		if c.Yes[key] = true; states[key] != update.Missing {
@@ -270,28 +278,20 @@ func (u *updating) choices(result *update.Result) (update.Choices, error) {
 		}
 	}
 	for _, key := range u.keep {
-		if c.Keep[key] = true; states[key] != update.Changed {
-			return c, app.Usage(fmt.Errorf("--keep: no changed row has the key %q", key), hint)
+		if c.Keep[key] = true; states[key] != update.Changed && states[key] != update.Missing {
+			return c, app.Usage(fmt.Errorf("--keep: no changed or missing row has the key %q", key), hint)
+		}
+		if c.Yes[key] {
+			return c, app.Usage(fmt.Errorf("--keep and --withdraw both have the key %q", key), "leave one of them out")
 		}
 	}
 	return c, nil
 }
 
-// publish asks what the flags have left open, and publishes the drafts.
+// publish asks for the reason, and publishes the drafts.
 func (u *updating) publish(ctx context.Context, a *app.App, im *importing, plan *tables.Plan, c update.Choices, shown *updated) error {
 	result := plan.Result
 	mayAsk := a.Terminal && !u.yes && !u.dryRun
-	if mayAsk && u.withdraw == nil && !u.withdrawMissing {
-		if err := askMissing(a, result, c.Yes); err != nil {
-			return err
-		}
-	}
-	left := plan.Unconfirmed(c)
-	shown.Unconfirmed = differences(left)
-	printUnconfirmed(a, left)
-	if u.withdrawMissing {
-		withdrawMissing(a, result, c)
-	}
 	if err := offerWords(a, result, &c, mayAsk); err != nil {
 		return err
 	}
@@ -312,7 +312,7 @@ func (u *updating) publish(ctx context.Context, a *app.App, im *importing, plan 
 	shown.Cells = result.Report.Cells
 	shown.refuse(a, out.Refused)
 	// What was shown holds only if every missing row is withdrawn, no record is kept, and no row is held.
-	u.hasShownChanges = shown.stay == 0 && !result.HoldsRows(c) && u.keep == nil && !c.AddWords && len(result.Rows) <= shownRows
+	u.hasShownChanges = shown.stay == 0 && len(result.Unconfirmed(c)) == 0 && len(c.Keep) == 0 && !c.AddWords && len(result.Rows) <= shownRows
 	if err := u.send(ctx, a, im, out, shown); err != nil || out.Refused == nil {
 		return err
 	}
@@ -320,37 +320,50 @@ func (u *updating) publish(ctx context.Context, a *app.App, im *importing, plan 
 	return &app.SilentError{Code: app.ExitFalse}
 }
 
-// send saves the memory and publishes the drafts, or only checks them.
+// send gives the town the run's decisions and publishes the drafts, or only checks them.
 func (u *updating) send(ctx context.Context, a *app.App, im *importing, out *tables.Drafts, shown *updated) error {
-	drafts := slices.Concat(out.Changed, out.New)
 	if !u.dryRun {
 		if err := im.commit(out); err != nil {
 			return fmt.Errorf("remembering the table: %w", err)
 		}
-		u.shareStops(ctx, a, out)
 	}
+
+	drafts := slices.Concat(out.Changed, out.New)
 	if len(drafts) == 0 {
 		a.Say("Nothing to publish.")
-		return nil
+		if u.dryRun {
+			return nil
+		}
+		return u.decide(ctx, a, im, out.Run)
 	}
+
 	source, err := sourceOfUpdate(im.file, drafts)
 	if err != nil {
 		return err
 	}
-	source.HasHeldRows = true
+	source.Run = out.Run
 	if u.dryRun {
 		source.Unsaved = out.Private
 		return u.rehearse(ctx, a, source)
 	}
+
 	err = u.Publish(ctx, a, source)
 	shown.Published = err == nil
+	if err != nil && !u.hasBegun {
+		_ = u.office(a).Decline(ctx, out.Run) // The folder has her noes too, and the first error says more.
+	}
 	return err
 }
 
 // sourceOfUpdate names the source after its drafts. A run that follows a lost connection then sends
 // what was signed, and never takes that for other drafts.
 func sourceOfUpdate(file string, drafts []*draft.Draft) (*office.Source, error) {
-	text, err := draft.FormatLines(drafts)
+	bare := make([]*draft.Draft, len(drafts))
+	for i, d := range drafts {
+		bare[i] = new(*d)
+		bare[i].Unknown = nil // It names the run, which is another one once the card is written.
+	}
+	text, err := draft.FormatLines(bare)
 	if err != nil {
 		return nil, err
 	}
@@ -362,7 +375,11 @@ func sourceOfUpdate(file string, drafts []*draft.Draft) (*office.Source, error) 
 
 // rehearse checks the drafts as publishing would, and sends nothing.
 func (u *updating) rehearse(ctx context.Context, a *app.App, source *office.Source) error {
-	plan, err := u.office(a).Prepare(ctx, source)
+	o := u.office(a)
+	o.Ask = func(_ *office.Source, q assumption.Assumption) (bool, error) {
+		return q.Question != assumption.Uses, nil
+	} // They were listed.
+	plan, err := o.Prepare(ctx, source)
 	if err != nil {
 		return office.AdviseTrust(err)
 	}
@@ -397,41 +414,4 @@ func offerWords(a *app.App, result *update.Result, c *update.Choices, mayAsk boo
 	agrees, err := a.Agrees("Add the original text that the records lack? Their codes stay as they are.")
 	c.AddWords = agrees
 	return err
-}
-
-// withdrawMissing gives each missing row its yes, unless one of them may be a held row under its old name.
-func withdrawMissing(a *app.App, result *update.Result, c update.Choices) {
-	if result.HoldsRows(c) && result.Count(update.Missing) > 0 {
-		a.Say("%s", a.Fit("--withdraw-missing withdraws nothing while a new row is held, because that may be a missing row under another name."))
-		return
-	}
-	for _, r := range result.Rows {
-		c.Yes[r.Key] = c.Yes[r.Key] || r.State == update.Missing
-	}
-}
-
-// askMissing asks about each missing row. Any answer but a yes keeps it.
-func askMissing(a *app.App, result *update.Result, yes map[string]bool) error {
-	isAll := false
-	for _, r := range result.Rows {
-		if r.State != update.Missing {
-			continue
-		}
-		if yes[r.Key] = isAll; isAll {
-			continue
-		}
-		answer, err := a.Ask(a.Out, fmt.Sprintf("Withdraw %s? [y/N, or all, none] ", nameOfRow(r)))
-		if err != nil {
-			return err
-		}
-		switch strings.ToLower(answer) {
-		case "y", "yes":
-			yes[r.Key] = true
-		case "all":
-			yes[r.Key], isAll = true, true
-		case "none":
-			return nil
-		}
-	}
-	return nil
 }

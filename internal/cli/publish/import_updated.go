@@ -35,6 +35,7 @@ type updated struct {
 	Refused     []refusal             `json:"set_apart"`
 	Private     []*difference         `json:"private"`
 	Unconfirmed []*difference         `json:"unconfirmed"`
+	Undecided   []*difference         `json:"undecided"`
 	Drafts      int                   `json:"drafts"`
 	Published   bool                  `json:"published"`
 
@@ -58,19 +59,18 @@ type difference struct {
 	Translations bool             `json:"has_translations,omitempty"`
 	Withdraw     bool             `json:"withdraw,omitempty"`
 	Doubt        update.Doubt     `json:"why,omitempty"`
+	IsKept       bool             `json:"kept,omitempty"`
 	Like         string           `json:"like,omitempty"` // the record that a new row may continue
 }
 
 type updateNote struct {
-	Key      string     `json:"key"`
-	Why      update.Why `json:"why"`
-	Line     int        `json:"line,omitempty"`
-	Sheet    string     `json:"sheet,omitempty"`
-	Name     string     `json:"name"`
-	Subject  string     `json:"subject"`
-	Fields   []string   `json:"fields,omitempty"`
-	Nickname string     `json:"nickname,omitempty"`
-	Places   int        `json:"shared_places,omitempty"`
+	Key     string     `json:"key"`
+	Why     update.Why `json:"why"`
+	Line    int        `json:"line,omitempty"`
+	Sheet   string     `json:"sheet,omitempty"`
+	Name    string     `json:"name"`
+	Subject string     `json:"subject"`
+	Fields  []string   `json:"fields,omitempty"`
 }
 
 // refusal is a row that the rules would refuse.
@@ -95,9 +95,9 @@ func newUpdated(im *importing, r *update.Result) *updated {
 		}
 	}
 	u.Differing, u.Offers = r.Differing, differences(r.Offers)
-	u.Private, u.Unconfirmed = differences(r.Private), differences(nil)
+	u.Private, u.Unconfirmed, u.Undecided = differences(r.Private), differences(nil), differences(nil)
 	for _, n := range r.Notes {
-		u.Notes = append(u.Notes, updateNote{n.Key, n.Why, n.Line, n.Sheet, n.Name, n.Subject.String(), n.Fields, n.Nickname, n.Places})
+		u.Notes = append(u.Notes, updateNote{n.Key, n.Why, n.Line, n.Sheet, n.Name, n.Subject.String(), n.Fields})
 	}
 	return u
 }
@@ -106,7 +106,7 @@ func differences(rows []update.Row) []*difference {
 	out := make([]*difference, len(rows))
 	for i, r := range rows {
 		d := &difference{Key: r.Key, State: r.State, Line: r.Line, Sheet: r.Sheet, Name: r.Name, PlaceOf: r.List, Weakens: r.Weakens(),
-			Changes: r.Changes, Fields: r.Fields, Cells: r.Cells, Overrides: r.Overrides, Translations: r.Translations, Doubt: r.Doubt}
+			Changes: r.Changes, Fields: r.Fields, Cells: r.Cells, Overrides: r.Overrides, Translations: r.Translations, Doubt: r.Doubt, IsKept: r.IsKept, Like: r.Like}
 		if !r.Subject.IsZero() {
 			d.Subject = r.Subject.String()
 		}
@@ -121,13 +121,18 @@ func differences(rows []update.Row) []*difference {
 // decide notes the answers, and says what they leave.
 func (u *updated) decide(a *app.App, c update.Choices, drafts int) {
 	u.Drafts = drafts
+	isOpen := false
 	for _, d := range u.Differences {
 		if d.Withdraw = c.Yes[d.Key]; d.State == update.Missing && !d.Withdraw {
 			u.stay++
+			isOpen = isOpen || !d.IsKept && !c.Keep[d.Key]
 		}
 	}
 	if u.stay > 0 {
 		text := term.Count(u.stay, "missing row stays", "missing rows stay") + " published. To withdraw one, give --withdraw KEY; for all, --withdraw-missing."
+		if isOpen {
+			text += " If its record still holds, give --keep KEY."
+		}
 		a.Say("%s", term.Hang("", text, a.Width()))
 	}
 }
@@ -200,6 +205,12 @@ func printRows(a *app.App, title string, rows []update.Row) {
 		head := lineOf(r.Sheet, r.Line) + nameOfRow(r)
 		if r.State != update.New { // At the end of a line, the key would be broken in two.
 			head = "[" + r.Key + "] " + head
+		}
+		switch {
+		case r.IsKept:
+			head += " (kept before)"
+		case r.State == update.Missing && r.Line > 0:
+			head += " (now private)"
 		}
 		a.Say("%s", term.Hang("  ", head, a.Width()))
 		if r.State != update.Missing || r.Weakens() {
@@ -314,7 +325,7 @@ var noteTitles = []struct {
 	why   update.Why
 	title string
 }{
-	{update.Private, "Private, but published already; the record stays as it is until you use cityproof withdraw or erase"},
+	{update.Private, "Private, but published already; the record stays as it is until you withdraw or erase it"},
 	{update.Withdrawn, "Still in the file, and withdrawn; cityproof reinstate brings one back"},
 	{update.Erased, "Still in the file, and erased; take these rows out of it"},
 	{update.Omitted, "Not updated, because the cell may still have words that were erased; write […] for them in the file, and use cityproof amend for other changes"},
@@ -323,7 +334,6 @@ var noteTitles = []struct {
 	{update.Wordless, "Not updated, because the node is too old for a table's original text; ask its operator to upgrade it"},
 	{update.Unread, "Changed in the file and not understood, so the published value stays; correct the cell, or use cityproof amend"},
 	{update.Coded, "The new original text was not understood, so the earlier value stays beside it; if it no longer holds, use cityproof amend"},
-	{update.Overlaps, "Another list has some of these places, and stays as it is; to update it instead, give its nickname with --as"},
 	{update.Dropped, "Kept, because the file lacks a column that it had, or has it empty; if that was renamed, give the new header its meaning in a mapping"},
 	{update.Emptied, "Emptied in the file and kept; to take a value away, write \"none\" for recipients or suppliers, or use cityproof amend"},
 	{update.Needed, "Taken out of the file and kept, because a complete record needs the value"},
@@ -345,9 +355,6 @@ func printNotes(a *app.App, all []update.Note) {
 				break
 			}
 			text := "[" + n.Key + "] " + lineOf(n.Sheet, n.Line) + quoted(n.Name, 100)
-			if n.Why == update.Overlaps {
-				text += fmt.Sprintf(", nickname %s: %s in common", quoted(n.Nickname, 100), term.Count(n.Places, "place", "places"))
-			}
 			if n.Fields != nil {
 				text += ": " + labelsOf(n.Fields)
 			}

@@ -39,15 +39,17 @@ In a terminal it asks what the desk asks: a list's name and purpose, whose the
 rows are, whether they may be public, whether the city has them, and which
 unknown columns to publish. Otherwise it begins with what it has assumed.
 
+A guess never publishes. Somebody must say which rows may be public: in a
+terminal, at the desk, or under "public" in the mapping. The town keeps that
+decision on its node, as the table's card, and every later import follows it.
+
 With --update it writes no drafts. It compares the file with the records that
 came from it, shows the new, changed and missing rows, asks one reason, and
-publishes the difference. A missing row is withdrawn only if you say so for that
-row, or give --withdraw-missing; --yes alone withdraws nothing. In a terminal, a
-new row is published only if you tick it. A script holds it back until --confirm
-if the mapping says "public: ask", or if it may hold erased or private text.
-If a new row is a published record under another name, say so in the terminal
-or with --same: the record then keeps its number. A guess publishes no column
-that the table's records lack.
+publishes the difference. Whatever is undecided waits: a new row until a tick,
+--confirm or a rule, and a missing one until it is withdrawn or kept. A script
+publishes the rest, lists what waits, and exits with 2. If a new row is a
+published record under another name, say so in the terminal or with --same: the
+record then keeps its number.
 
 With --update --complete it then makes the imported rows the city's own. It
 writes each open question into the mapping, where you answer it for all rows.
@@ -145,9 +147,10 @@ type importing struct {
 	byCity, byOthers, force, asJSON, complete bool
 
 	update         updating
-	isMappingNamed bool // by --mapping
-	isMappingAway  bool // a trial left it beside the table, in another folder
-	isTrial        bool // the command is try
+	city           *tables.City // what an update has read, or nil
+	isMappingNamed bool         // by --mapping
+	isMappingAway  bool         // a trial left it beside the table, in another folder
+	isTrial        bool         // the command is try
 	// wasAsked has the ids of the questions that the terminal has put, with or without an answer.
 	wasAsked map[string]bool
 
@@ -172,8 +175,12 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 		return err
 	}
 	if im.update.isOn {
-		return runUpdate(ctx, a, im, ws)
+		return runUpdate(ctx, a, im)
 	}
+	if err := im.settle(a); err != nil {
+		return err
+	}
+
 	var done *imported
 	if im.byCity {
 		done, err = importByCity(ctx, a, im)
@@ -184,7 +191,7 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 		return err
 	}
 	done.finish()
-	if !im.IsRegister() {
+	if !im.IsRegister() || !im.IsDecided() {
 		if done.Mapping, done.isMappingSaved, err = im.saveMapping(); err != nil {
 			return err
 		}
@@ -196,7 +203,7 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 	return nil
 }
 
-// open reads the table, and settles its mapping.
+// open reads the table.
 func (im *importing) open(ctx context.Context, a *app.App, ws shorthand.Workspace, format string, data []byte) error {
 	im.isMappingNamed = im.mapping != ""
 	im.useSavedMapping(a)
@@ -208,15 +215,25 @@ func (im *importing) open(ctx context.Context, a *app.App, ws shorthand.Workspac
 		return err
 	}
 	im.Options.ByOrganisation, im.Options.Declared = im.byCity, im.declared(ctx, a, ws)
-	if err := im.OpenWith(im.Options.Mapping, im.isMappingNamed); errors.Is(err, tables.ErrChoices) {
-		return app.Usage(err, "put that file back from a backup, choose the columns again at the desk, or give --mapping")
-	} else if err != nil {
+	if err := im.OpenWith(im.Options.Mapping, im.isMappingNamed); err != nil {
 		return unreadable(err)
+	}
+	return nil
+}
+
+// settle asks how the table is read, as far as its card and its mapping leave that open.
+func (im *importing) settle(a *app.App) error {
+	if err := im.recognise(a); err != nil {
+		return err
 	}
 	im.noteRecalled(a)
 	if _, err := im.ask(a, nil, tables.Reading); err != nil {
 		return err
 	}
+	if err := im.recognise(a); err != nil {
+		return err
+	}
+
 	im.showGuesses(a)
 	if err := im.Check(); err != nil {
 		return im.stop(a, err)
@@ -263,7 +280,7 @@ func (im *importing) readingHint() string {
 func importAll(a *app.App, im *importing) (*imported, error) {
 	var out *tables.Drafts
 	plan, err := im.askAndPlan(a, func() (*tables.Plan, error) {
-		plan, err := im.Plan(tables.City{ListName: im.listName(nil)})
+		plan, err := im.Plan(tables.City{ListName: im.listName(nil), Cards: im.copiesOfCards()})
 		if err != nil {
 			return nil, app.Usage(err, im.readingHint())
 		}
@@ -290,7 +307,7 @@ func importAll(a *app.App, im *importing) (*imported, error) {
 	case !isDraftsFile(path):
 		path = filepath.Join(path, baseName(im.file)+".drafts.jsonl")
 	}
-	done.Files, err = im.write(path, drafts, out.Files)
+	done.Files, err = im.write(path, out)
 	if err != nil {
 		return nil, err
 	}
@@ -373,15 +390,15 @@ func importByCity(ctx context.Context, a *app.App, im *importing) (*imported, er
 			done.Nameless = org.Rows
 			continue
 		}
-		drafts, rep, err := org.Import(im.Options)
+		out, rep, err := im.DraftsOf(org)
 		if err != nil {
 			return nil, app.Usage(err, formatsHint)
 		}
-		done.assume(im.Unanswered(im.Assume(drafts)))
-		done.add(drafts, rep, im.Options.City, a.Now())
-		if len(drafts) > 0 {
+		done.assume(im.Unanswered(out.Uses))
+		done.add(out.New, rep, im.Options.City, a.Now())
+		if len(out.New) > 0 {
 			path := filepath.Join(dir, folderName(org.Name, folders), "drafts.jsonl")
-			written, err := im.write(path, drafts, rep.Files)
+			written, err := im.write(path, out)
 			if err != nil {
 				return nil, err
 			}
@@ -395,9 +412,10 @@ func importByCity(ctx context.Context, a *app.App, im *importing) (*imported, er
 	return done, nil
 }
 
-// write writes drafts, and beside them the attachments that they name. It returns the files of drafts.
-func (im *importing) write(path string, drafts []*draft.Draft, files []importer.File) (paths []string, err error) {
-	texts, err := formatted(path, drafts)
+// write writes the new drafts, and beside them their run and their attachments. It returns the files of drafts.
+func (im *importing) write(path string, out *tables.Drafts) (paths []string, err error) {
+	files := out.Files
+	texts, err := formatted(path, out.New)
 	if err != nil {
 		return nil, err
 	}
@@ -433,6 +451,9 @@ func (im *importing) write(path string, drafts []*draft.Draft, files []importer.
 		if err := app.WriteFile(filepath.Join(dir, f.Name), f.Content); err != nil {
 			return nil, fmt.Errorf("writing attachment: %w", err)
 		}
+	}
+	if err := workspace.Folder(dir).WriteRun(out.Run); err != nil {
+		return nil, err
 	}
 	for i, text := range texts {
 		if err := app.WriteFile(paths[i], text); err != nil {

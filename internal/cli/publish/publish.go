@@ -65,6 +65,7 @@ type Publisher struct {
 	// hasShownChanges is set by import --update, which has listed them by row.
 	hasShownChanges bool
 	hasNotedLost    bool
+	hasBegun        bool // a plan's cards may be written, and some of it signed
 	hasSent         bool // all of a plan is in the log
 	warned          []string
 
@@ -187,7 +188,7 @@ func (p *Publisher) Publish(ctx context.Context, a *app.App, sources ...*office.
 	}
 	if n := len(plan.Problems()); n > 0 {
 		a.Say("%d to fix before publishing. Nothing %s published.", n, wasOrMore(plan))
-		return stopped(a, plan, &app.SilentError{Code: app.ExitFalse})
+		return stopped(a, plan, &app.SilentError{Code: exitFor(plan.Problems())})
 	}
 	if len(plan.ToSend()) == 0 {
 		a.Say("Nothing new to publish.")
@@ -197,6 +198,7 @@ func (p *Publisher) Publish(ctx context.Context, a *app.App, sources ...*office.
 	if err := p.confirm(ctx, a, o, plan); err != nil {
 		return err
 	}
+	p.hasBegun = true
 	receipts, err := p.send(ctx, a, o, plan)
 	p.result.noteSent(receipts, err)
 	if err != nil {
@@ -267,4 +269,12 @@ func (p *Publisher) send(ctx context.Context, a *app.App, o *office.Office, plan
 // awaitWitnesses waits until the witnesses have signed, and puts that into the receipts.
 func (p *Publisher) awaitWitnesses(ctx context.Context, a *app.App, receipts []string) error {
 	return a.SayRenewed(a.Session().AwaitWitnesses(ctx, connect.Options(p.Connection), p.ws, p.wait, receipts))
+}
+
+// exitFor returns the exit code for a plan's problems. Rows that only wait for a decision break no rule.
+func exitFor(problems []office.Result) int {
+	if slices.ContainsFunc(problems, func(p office.Result) bool { return p.Rule != office.LeftOutRule }) {
+		return app.ExitFalse
+	}
+	return app.ExitUsage
 }

@@ -149,6 +149,9 @@ func (im *importing) tryTable(ctx context.Context, a *app.App) ([]*office.Source
 	if err := im.open(ctx, a, im.update.ws, importer.Table, data); err != nil {
 		return nil, err
 	}
+	if err := im.settle(a); err != nil {
+		return nil, err
+	}
 	if !im.IsRegister() && im.language == "" {
 		a.Note("The texts are taken to be in the language %q; --language says another.", im.Options.Language)
 	}

@@ -30,7 +30,7 @@ type Assumption struct {
 	// Row and Technology belong to Uses.
 	Row        string `json:"row,omitempty"`
 	Technology string `json:"technology,omitempty"`
-	// Quote is the sentence that names the technology, or the heads of the columns.
+	// Quote is the sentence that names the technology, the heads of the columns, or the mapping of a file of places.
 	Quote string `json:"quote,omitempty"`
 
 	system *draft.Draft
@@ -99,6 +99,9 @@ func About(in *importer.Input) (all []Assumption) {
 func Note(in *importer.Input, drafts []*draft.Draft) []Assumption {
 	var open []string
 	for _, a := range About(in) {
+		if a.Question == string(mapping.Ours) && slices.ContainsFunc(drafts, isOthers) {
+			continue // A yes before the signature could no longer make them hers.
+		}
 		if a.Question != Columns {
 			open = append(open, a.Question)
 		} else if len(drafts) > 0 {
@@ -123,18 +126,32 @@ func Note(in *importer.Input, drafts []*draft.Draft) []Assumption {
 	return uses
 }
 
+func isOthers(d *draft.Draft) bool { return d.Provenance == declaration.ImportedByOthers }
+
+// NoteUndecided notes on a draft that nobody has said whether the rows of its file of places may be public.
+// The answer belongs into mappingFile.
+func NoteUndecided(d *draft.Draft, mappingFile string) {
+	d.Unknown = slices.Concat(d.Unknown, []draft.Unknown{{Field: rowsField, Column: mappingFile, Value: string(mapping.Public), Why: why}})
+}
+
 // Of returns the open questions of some drafts, each once.
 func Of(drafts []*draft.Draft) (all []Assumption) {
 	var uses []Assumption
 	add := func(a Assumption) {
-		if !slices.Contains(all, a) {
+		isAsked := func(other Assumption) bool {
+			return other == a || other.Question == a.Question && a.Question != Columns
+		}
+		if !slices.ContainsFunc(all, isAsked) {
 			all = append(all, a)
 		}
 	}
 	for _, d := range drafts {
+		if lacksCard(d, drafts) {
+			add(Assumption{Question: string(mapping.Public)})
+		}
 		for _, u := range d.Unknown {
 			switch {
-			case !IsNote(u) || d.Operation != declaration.Publish:
+			case !IsNote(u) || d.Operation != declaration.Publish && u.Field != rowsField:
 			case u.Field == Uses && lacksCode(d.Body, u.Column):
 				uses = append(uses, Assumption{Question: Uses, Technology: u.Column, Quote: u.Value, system: d})
 			case u.Field == Columns:
@@ -142,7 +159,7 @@ func Of(drafts []*draft.Draft) (all []Assumption) {
 			case u.Field == rowsField:
 				for _, q := range mapping.RowQuestions(mapping.Places) {
 					if strings.Contains(u.Value, string(q)) {
-						add(Assumption{Question: string(q)})
+						add(Assumption{Question: string(q), Quote: u.Column})
 					}
 				}
 			}

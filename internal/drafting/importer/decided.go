@@ -33,7 +33,7 @@ func (in *Input) rowAnswers() (all []rowAnswer) {
 // IsAttended reports whether a person has answered for the table. Without that it is read as the
 // releases before those questions read it.
 func (in *Input) IsAttended() bool {
-	return len(in.Mapping.RowAnswers) > 0 || in.Mapping.AsksPublic || in.WasAttended
+	return !in.WasUnattended && (len(in.Mapping.RowAnswers) > 0 || in.Mapping.AsksPublic)
 }
 
 // Lacks reports whether an answer depends on a column that the table lacks or hides.
@@ -211,13 +211,12 @@ func (in *Input) UndecidedValues() (all []Undecided) {
 	return all
 }
 
-// OpenRowQuestions lists what a person has yet to say about the rows. A known register is public,
-// and says itself whose its rows are.
+// OpenRowQuestions lists what a person has yet to say about the rows. A known register says itself
+// whose its rows are. A city's own file may have its columns, so it is public only if its format is named.
 func (in *Input) OpenRowQuestions() []mapping.RowQuestion {
-	if in.register != nil {
-		return nil
-	}
-	return slices.DeleteFunc(in.Mapping.OpenRowQuestions(), func(q mapping.RowQuestion) bool { return in.IsTicked && q != mapping.Devices })
+	return slices.DeleteFunc(in.Mapping.OpenRowQuestions(), func(q mapping.RowQuestion) bool {
+		return in.IsTicked && q != mapping.Devices || in.register != nil && (in.isNamed || q != mapping.Public)
+	})
 }
 
 // IsDelicate reports whether a column has a mail address, or what package sensitive finds.

@@ -3,6 +3,7 @@ package importer
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -38,7 +39,7 @@ type Options struct {
 	// Now is the time at which the publication rules judge the drafts. If it is zero, no date is
 	// too far ahead.
 	Now time.Time
-	// IsAsGiven says that the user chose As. An update then continues no list of another name.
+	// IsAsGiven says that the user chose As. It then names the table too.
 	IsAsGiven bool
 	// IsAsked says that a person is there to answer questions.
 	IsAsked bool
@@ -54,6 +55,7 @@ type Options struct {
 	// instead of a data use or an assessment. The caller adds the register, the file and the time.
 	Quote bool
 
+	rows  []int  // from 0; nil unless Organisation.Choose has set them
 	trace *Trace // nil unless Input.Trace asks
 }
 
@@ -119,4 +121,12 @@ func (o *Options) check(f Format) error {
 		return fmt.Errorf("%q is not a nickname: want lower-case letters, digits and hyphens, at most %d", canonical.Clip(o.As, maxShown), maxNickname)
 	}
 	return nil
+}
+
+// IsOwnID reports whether an import has made a source id, and no person or program.
+func IsOwnID(sourceID string) bool {
+	prefix, _, hasPrefix := strings.Cut(sourceID, ":")
+	return hasPrefix && slices.ContainsFunc(Formats(), func(f Format) bool {
+		return f.Name == prefix || slices.ContainsFunc(f.registers, func(r *register) bool { return r.source == prefix })
+	})
 }

@@ -114,8 +114,9 @@ func (in *Input) start(opt Options) (*importer, error) {
 	return im, err
 }
 
-// apply makes the drafts of some rows, or of all if which is nil.
-func (in *Input) apply(opt Options, which []int) ([]*draft.Draft, *Report, error) {
+// apply makes the drafts.
+func (in *Input) apply(opt Options) ([]*draft.Draft, *Report, error) {
+	which := opt.rows
 	im, err := in.start(opt)
 	if err != nil {
 		return nil, nil, err

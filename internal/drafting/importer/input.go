@@ -36,9 +36,11 @@ type Input struct {
 	// IsTicked says that each new row needs a yes of its own. That answers whose it is, whether it may
 	// be public, and whether the city has it.
 	IsTicked bool
-	// WasAttended says that a person has answered for the table in another folder, as its records show.
-	WasAttended bool
+	// WasUnattended says that the table's records were drafted before anybody had answered for it. It is
+	// then read as it was, so that a later answer publishes no further cells.
+	WasUnattended bool
 
+	isNamed  bool      // the format was named, or an observer reads the file
 	register *register // nil for a table that is of no known register
 	filled   []int     // the filled cells of each column, once they are counted
 	// withHidden reads the table again, with the rows that it hides. It is nil if there are none.
@@ -108,7 +110,7 @@ func Open(format string, data []byte, opt Options) (*Input, error) {
 	if err := opt.check(f); err != nil {
 		return nil, err
 	}
-	in := &Input{Format: format, Mapping: opt.Mapping.Clone()}
+	in := &Input{Format: format, Mapping: opt.Mapping.Clone(), isNamed: format != Table || opt.Quote}
 	if err := in.read(f, data, opt); err != nil {
 		return nil, err
 	}
@@ -301,6 +303,10 @@ func (in *Input) guess(f Format, opt Options) {
 // IsRegister reports whether the file is that of a known register, whose mapping is shipped.
 func (in *Input) IsRegister() bool { return in.register != nil }
 
+// IsNamedRegister reports whether the user has named that register's format. She has then said that
+// the file is public already.
+func (in *Input) IsNamedRegister() bool { return in.register != nil && in.isNamed }
+
 // Check says why Apply would make no draft: a *QuestionsError, a *MissingColumnsError,
 // ErrNoKnownColumn, or half a pair of coordinates.
 func (in *Input) Check() error {
@@ -340,7 +346,7 @@ func (in *Input) Check() error {
 // Apply makes the drafts. They are in the order of the file, without nonces, and a deployment's
 // data use and assessments follow it. The options are those given to Open, but for Only.
 func (in *Input) Apply(opt Options) ([]*draft.Draft, *Report, error) {
-	return in.apply(opt, nil)
+	return in.apply(opt)
 }
 
 // Organisation is the part of a file that belongs to one organisation.
@@ -355,8 +361,13 @@ type Organisation struct {
 // Import makes the drafts of the organisation's rows. The report counts only those rows, but its
 // columns are of the whole file.
 func (o Organisation) Import(opt Options) ([]*draft.Draft, *Report, error) {
-	opt.Only = o.Name
-	return o.in.apply(opt, o.which)
+	return o.in.apply(o.Choose(opt))
+}
+
+// Choose returns options under which only the organisation's rows are read and counted.
+func (o Organisation) Choose(opt Options) Options {
+	opt.Only, opt.rows = o.Name, o.which
+	return opt
 }
 
 // Organisations groups the rows by organisation, in alphabetical order of the names.

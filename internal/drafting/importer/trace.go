@@ -103,7 +103,7 @@ func (in *Input) traced(opt Options, t *Trace) (_ *Trace, err error) {
 		}
 	}
 	opt.trace = t
-	_, t.Report, err = in.apply(opt, nil)
+	_, t.Report, err = in.apply(opt)
 	return t, err
 }
 
@@ -112,7 +112,7 @@ func (in *Input) traced(opt Options, t *Trace) (_ *Trace, err error) {
 // gone, although nobody may sign it.
 func (in *Input) LeftOut(opt Options) ([]*System, error) {
 	all := *in
-	all.filled, opt.Only = nil, ""
+	all.filled, opt.Only, opt.rows = nil, "", nil
 	if in.withHidden != nil {
 		var err error
 		if all.Table, err = in.withHidden(); err != nil {

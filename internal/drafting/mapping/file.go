@@ -37,6 +37,8 @@ func Parse(file string, data []byte) (*Mapping, error) {
 	p, m := &parser{file: file}, &Mapping{}
 	var undecided []string
 	p.keys(docs[0], map[string]func(*draft.Node){
+		"table":       func(n *draft.Node) { m.Table = p.text(n) },
+		"version":     func(n *draft.Node) { m.Version = p.version(n) },
 		"rows":        func(n *draft.Node) { m.Rows = Rows(p.oneOf(n, string(Systems), string(Places), string(DataUses))) },
 		"type":        func(n *draft.Node) { m.Type = p.oneOf(n, Type.Terms()...) },
 		"name":        func(n *draft.Node) { m.Name = p.text(n) },
@@ -156,6 +158,14 @@ func (p *parser) line(n *draft.Node) int {
 	return line
 }
 
+func (p *parser) version(n *draft.Node) uint64 {
+	version, err := strconv.ParseUint(p.text(n), 10, 64)
+	if err != nil {
+		p.fail(n.Line, n.Text, "want the number that the refusal of this mapping gave", nil)
+	}
+	return version
+}
+
 func (p *parser) system(n *draft.Node) string {
 	s := p.text(n)
 	if s == "" {
@@ -232,6 +242,10 @@ func (p *parser) column(e draft.Entry) Column {
 func (m *Mapping) Format(questions []Question) []byte {
 	w := &writer{questions: questions}
 	w.WriteString("# How a table is read. Correct it, and give it to the command with --mapping.\n")
+	w.setting("", "table", "", m.Table)
+	if m.Version > 0 {
+		fmt.Fprintf(w, "version: %d\n", m.Version)
+	}
 	w.setting("", "rows", "", string(m.Rows))
 	w.setting("", "type", "", m.Type)
 	w.setting("", "name", "", m.Name)

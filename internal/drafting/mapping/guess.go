@@ -42,6 +42,7 @@ type guesser struct {
 // Rows are systems unless given says otherwise, or lists no column and the heads speak of data uses.
 func Guess(t *table.Table, given *Mapping, hints Hints) (*Mapping, []Question) {
 	g := &guesser{t: t, m: given.Clone(), hints: hints}
+	g.m.IsCopy = hints.IsCopy
 	g.m.LetterO = coordinates.LetterOIn(hints.Language, hints.Country)
 	isGuessed := len(g.m.Columns) == 0
 	if isGuessed && g.m.Rows == "" {
@@ -138,7 +139,7 @@ func (g *guesser) columns() {
 	if g.m.Rows == Places {
 		g.kind(types)
 	}
-	g.m.UnownedAreOthers = g.m.UnownedAreOthers || g.isOpenStreetMap()
+	g.m.UnownedAreOthers = g.m.UnownedAreOthers || g.isOpenStreetMap() && !g.m.RowAnswers[Ours].All
 	// The first column of a field counts first, so those that only fill its gaps go last.
 	var first, last []Column
 	for col, c := range g.m.Columns {

@@ -27,6 +27,10 @@ const Mixed cell.Order = "mixed"
 
 // Mapping says how a table is read, and what its columns mean. Guess completes what is empty.
 type Mapping struct {
+	// Table names the table, and so its card. Version is that of the card which this mapping may replace, or 0.
+	Table   string
+	Version uint64
+
 	Rows Rows
 	Type string // a term of the field Type, for the systems whose row does not say it
 	// Name and Purpose are those of the system that a list of places becomes.
@@ -69,6 +73,8 @@ type Mapping struct {
 	// "public: ask", in place of a plain yes, which is then unanswered when the file is read again.
 	AsksPublic bool
 
+	// IsCopy says that an observer reads the table, which is public already. It is not in the file.
+	IsCopy bool
 	// Doubts are not in the file. Guess finds them.
 	Doubts []Doubt
 }

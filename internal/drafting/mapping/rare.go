@@ -40,15 +40,15 @@ func countValues(rows []table.Row, col int) map[string]int {
 func spaced(text string) string { return strings.Join(strings.Fields(text), " ") }
 
 // IsRare reports whether under a tenth of the rows have a value, in a column that has at least
-// twice as many rows as values.
+// twice as many rows as values. A later day marks nothing.
 func (u Usual) IsRare(col int, text string) bool {
 	counts := u.counts[col]
-	return len(counts) > 0 && u.rows >= 2*len(counts) && 10*counts[spaced(text)] < u.rows
+	return len(counts) > 0 && u.rows >= 2*len(counts) && 10*counts[spaced(text)] < u.rows && !isDate(text)
 }
 
 // IsOdd reports whether at least three rows all agree in a column, and a filled cell says something else.
 func (u Usual) IsOdd(col int, text string) bool {
 	const fewest = 3
 	counts := u.counts[col]
-	return u.rows >= fewest && len(counts) == 1 && spaced(text) != "" && counts[spaced(text)] == 0
+	return u.rows >= fewest && len(counts) == 1 && spaced(text) != "" && counts[spaced(text)] == 0 && !isDate(text)
 }

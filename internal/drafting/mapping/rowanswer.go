@@ -19,7 +19,7 @@ import (
 // key in the mapping's file.
 type RowQuestion string
 
-// The questions. An import that nobody attends assumes a yes to each.
+// The questions. An import that nobody attends assumes a yes to each but Public.
 const (
 	Ours    RowQuestion = "ours"    // the rows are the city's
 	Public  RowQuestion = "public"  // they may be published
@@ -63,6 +63,12 @@ func (m *Mapping) Restricts(q RowQuestion) bool {
 	return isAnswered && !a.All
 }
 
+// IsDecided reports whether somebody has said which rows may be public. Any other mapping is a suggestion.
+func (m *Mapping) IsDecided() bool {
+	_, isAnswered := m.RowAnswers[Public]
+	return isAnswered || m.AsksPublic
+}
+
 // AnsweringColumn returns the column whose certain meaning answers a question, or nil.
 func (m *Mapping) AnsweringColumn(q RowQuestion) *Column {
 	fields := map[RowQuestion][]Field{Ours: {Accountable}, Public: {Publish}, Have: {Status}, Devices: {SiteUnits, Units}}[q]
@@ -85,10 +91,11 @@ func (c *Column) UnknownValues() (unknown []string) {
 }
 
 // OpenRowQuestions lists the questions that neither a person nor a certain column has answered.
+// No guessed column answers whether rows may be public.
 func (m *Mapping) OpenRowQuestions() []RowQuestion {
 	return slices.DeleteFunc(RowQuestions(m.Rows), func(q RowQuestion) bool {
 		_, isAnswered := m.RowAnswers[q]
-		return isAnswered || m.AnsweringColumn(q) != nil
+		return isAnswered || q != Public && m.AnsweringColumn(q) != nil
 	})
 }
 

@@ -23,7 +23,7 @@ import (
 //	    Gate helper: yes
 //	undecided: [Remarks]
 
-// ask is the answer that stands for Mapping.AsksPublic. Releases up to 0.6.0 refuse it, and so publish nothing.
+// ask is the answer that stands for Mapping.AsksPublic.
 const ask = "ask"
 
 func (p *parser) rowAnswer(m *Mapping, q RowQuestion) func(*draft.Node) {
@@ -105,6 +105,9 @@ func yesOrNo(yes bool) string {
 	return "no"
 }
 
+const publicHelp = "# A script publishes nothing until this is answered: with a rule such as\n" +
+	"# {column: Marking, yes: [Open], no: [Secret]}, with ask, or with yes, which also covers all later rows.\n"
+
 func (w *writer) rowAnswers(m *Mapping) {
 	for _, q := range RowQuestions(Places) {
 		if q == Public && m.AsksPublic && !m.Restricts(q) {
@@ -112,6 +115,9 @@ func (w *writer) rowAnswers(m *Mapping) {
 			continue
 		}
 		a, isAnswered := m.RowAnswers[q]
+		if !isAnswered && q == Public && !m.IsCopy {
+			fmt.Fprintf(w, "%s%s: %q\n", publicHelp, q, open)
+		}
 		if !isAnswered {
 			continue
 		}

@@ -10,6 +10,7 @@ import (
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
@@ -67,6 +68,20 @@ func readSites(v value, m protoreflect.Message) {
 		at.fail(err.Error(), "")
 	}
 	d.Account = slices.Concat(d.Account, account(at.text, in, report))
+	if needsYes(in.Mapping, report) {
+		assumption.NoteUndecided(d, stem+mapping.Suffix)
+	}
+}
+
+// needsYes reports whether a person must say that a file's places may be public. A filled column that
+// is not used may mark some of them as secret.
+func needsYes(m *mapping.Mapping, report *importer.Report) bool {
+	if _, isAnswered := m.RowAnswers[mapping.Public]; isAnswered {
+		return false
+	}
+	return m.AsksPublic || slices.ContainsFunc(report.Columns, func(c importer.ColumnUse) bool {
+		return c.Field == mapping.Unused && (c.Filled > 0 || c.Hidden)
+	})
 }
 
 func mappingAdvice(name string) string {

@@ -5,10 +5,8 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"slices"
-	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/pairing"
@@ -19,46 +17,51 @@ import (
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
-// comparison is one file held against the log.
+// comparison is one file held against the log. Without a file it only indexes the log.
 type comparison struct {
 	*Result
 	in        *importer.Input
 	opt       importer.Options
 	log       Log
+	card      *Card // the table's, or an empty one
 	memory    *memory
 	trace     *importer.Trace
 	isPlaces  bool
 	addsWords bool  // see Choices.AddWords
 	err       error // the first from reading a revision while merging
+	given     given
 
-	bySubject map[string]*Record
-	systems   []*Record            // the readable records that may be rows, the standing ones first
-	namedBy   map[string][]*Record // the standing records that link to a subject
-	nicknames map[string]bool      // of the log and the file
-	firsts    map[*Record]*Record
-	revisions map[string]publication.Record // the earlier ones that were read
-	guessed   []mapping.Field               // see findGuessed
-	used      []usedColumn
-	files     map[string]importer.File // the import's attachments, by their hashes
-	erasures  map[string]int           // how many notices of erasure are about a subject
-	lists     map[[sha256.Size]byte][]byte
-	listed    map[*declarationv1.Body]changes.Sites
+	bySubject   map[string]*Record
+	byMark      map[string]*Record   // of systems
+	systems     []*Record            // the readable records that may be rows, the standing ones first
+	withholders []*Record            // those of them that stand, and withhold their places
+	namedBy     map[string][]*Record // the standing records that link to a subject
+	nicknames   map[string]bool      // of the log and the file
+	firsts      map[*Record]*Record
+	revisions   map[string]publication.Record // the earlier ones that were read
+	used        []usedColumn
+	files       map[string]importer.File // the import's attachments, by their hashes
+	erasures    map[string]int           // how many notices of erasure are about a subject
+	lists       map[[sha256.Size]byte][]byte
+	listed      map[*declarationv1.Body]changes.Sites
+	siteKeys    map[*declarationv1.Site][]string // see keysOf
 
-	given      given
-	doubled    *Record // see CheckNew
-	isOnlyHeld bool    // see noteOnlyHeld
-	waiting    []*arrival
-
-	table *known  // nil if the memory lacks it
 	pairs []*pair // those of the file in its order, and then the records that it lacks
 	moves []*move // the differences among places
 
 	marking    *marking
-	lookalikes map[string]bool // the keys of the new rows that All does not confirm
+	lookalikes map[string]bool // the keys of the new rows that may have erased words
 
-	private   []*privateSystem
-	filed     []*entry // what the memory keeps of the private rows
-	rewritten []PrivateFile
+	arrivals   []*arrival
+	noes       noes
+	ruled      []declined         // the rows that stay private without anybody being asked
+	isPresent  map[*declined]bool // the file has its row
+	isOnlyHeld bool               // see dropOnlyHeld
+
+	private     []*privateSystem
+	unpublished []*importer.System // the rows and lists that are only for filings, or have turned private
+	filed       []*entry           // what the memory keeps of the private rows
+	rewritten   []PrivateFile
 }
 
 // given has the arguments of Compare.
@@ -81,41 +84,50 @@ type pair struct {
 	gone []*Record // assessments whose cell was emptied
 	why  Why       // a record that the file lacks is missing only if this is empty
 
-	isDoubtful bool // it may hold erased or private text
-	isWaiting  bool // it is new, and needs a yes for another reason
+	ignored []string // the paths that the file does not speak for
+
+	isDoubtful bool // it may hold erased text
+	isReused   bool // only its id leads to its record
+	isChosen   bool // the officer has said that it continues its record
 
 	list // of a table of places
 }
 
 // candidate is a record that a row may continue.
 type candidate struct {
-	record   *Record
-	entry    *entry // nil unless the memory has it for this table
-	base     *said
-	trust    trust
-	imported map[string]bool // see memory.Words
+	record *Record
+	entry  *entry // nil unless the table's card has it
+	base   *said
+	trust  trust
+	// isBaseErased says that the revision which the table last wrote is gone.
+	isBaseErased bool
+
+	// These come from what an earlier release has noted in the memory.
+	earlierTable string
+	imported     map[string]bool // see memory.Words
 }
 
 // title names a record or a draft for people.
 func title(b *declarationv1.Body) string { return cmp.Or(textOf(declaration.Name(b)), b.GetNickname()) }
 
-// Compare holds a file against the log. memory is the content of the MemoryFile, or nil. The
-// options are those of an import. An error of the memory wraps ErrMemory.
+// Compare holds a file against the log, whose cards are linked. memory is the content of the MemoryFile,
+// or nil. The options are those of an import. An error of the memory wraps ErrMemory.
 func Compare(in *importer.Input, opt importer.Options, log Log, memory []byte) (*Result, error) {
-	c := newComparison(in, opt, log, memory)
-	if err := c.run(); err != nil {
+	c := newComparison(log)
+	if err := c.run(in, opt, memory); err != nil {
 		return nil, err
 	}
-	c.hold()
+	if err := c.hold(); err != nil {
+		return nil, err
+	}
+
 	c.noteErasedCells()
-	if err := c.noteOnlyHeld(c.countHeld(Choices{})); err != nil {
-		return nil, err
-	}
-	return c.Result, nil
+	c.countHeld(Choices{})
+	return c.Result, c.dropOnlyHeld()
 }
 
-func newComparison(in *importer.Input, opt importer.Options, log Log, memory []byte) *comparison {
-	c := &comparison{Result: &Result{}, in: in, opt: opt, log: log, isPlaces: in.Mapping.Rows == mapping.Places, given: given{opt, log, memory}}
+func newComparison(log Log) *comparison {
+	c := &comparison{Result: &Result{}, log: log, card: cmp.Or(log.Card, &Card{}), memory: &memory{}, given: given{log: log}}
 	c.c = c
 	c.marking = &marking{comparison: c}
 	c.lookalikes = map[string]bool{}
@@ -125,8 +137,10 @@ func newComparison(in *importer.Input, opt importer.Options, log Log, memory []b
 }
 
 // run finds the differences.
-func (c *comparison) run() error {
-	in, opt := c.in, c.opt
+func (c *comparison) run(in *importer.Input, opt importer.Options, memory []byte) error {
+	c.in, c.opt, c.isPlaces = in, opt, in.Mapping.Rows == mapping.Places
+	c.given.opt, c.given.memory = opt, memory
+
 	var err error
 	if c.memory, err = parseMemory(c.given.memory); err != nil {
 		return err
@@ -137,9 +151,9 @@ func (c *comparison) run() error {
 	}
 	c.restoreSources()
 	c.take()
-	steps := []func() error{c.link, c.readTwins, c.pairSystems, c.keepPrivate, c.compareSystems, c.explain}
+	steps := []func() error{c.pairSystems, c.keepPrivate, c.compareSystems, c.explain}
 	if c.isPlaces {
-		steps = []func() error{c.link, c.pairLists, c.keepPrivate, c.checkDivision, c.compareLists, c.explain}
+		steps = []func() error{c.pairLists, c.keepPrivate, c.checkDivision, c.compareLists, c.explain}
 	}
 	for _, step := range steps {
 		if err := step(); err != nil {
@@ -173,6 +187,8 @@ func (c *comparison) index() {
 	c.firsts, c.lists = map[*Record]*Record{}, map[[sha256.Size]byte][]byte{}
 	c.erasures, c.revisions = map[string]int{}, map[string]publication.Record{}
 	c.listed = map[*declarationv1.Body]changes.Sites{}
+	c.byMark = map[string]*Record{}
+	c.siteKeys = map[*declarationv1.Site][]string{}
 	c.log.Records = slices.Clone(c.log.Records)
 	slices.SortFunc(c.log.Records, func(a, b Record) int {
 		x, y := a.Statement.Subject, b.Statement.Subject
@@ -195,6 +211,12 @@ func (c *comparison) index() {
 			c.systems = append(c.systems, r)
 		}
 	}
+	for _, r := range slices.Backward(c.systems) { // A standing record comes first, and so it counts.
+		c.byMark[markOf(r.Body)] = r
+		if r.Stands() && declaration.WithholdsSites(r.Body) {
+			c.withholders = append(c.withholders, r)
+		}
+	}
 }
 
 func (c *comparison) addFiles(report *importer.Report) {
@@ -210,7 +232,7 @@ func (c *comparison) take() {
 	c.addFiles(c.Report)
 	for _, column := range c.in.Mapping.Columns {
 		if at := c.in.Table.Column(column.Head); at >= 0 && column.To.IsPublished() {
-			c.used = append(c.used, usedColumn{fingerprint(table.Key(column.PublicHead())), column.Head, column.To, at, column.IsShown()})
+			c.used = append(c.used, newUsedColumn(column, at))
 		}
 	}
 	for _, s := range c.trace.Systems {
@@ -222,15 +244,17 @@ func (c *comparison) take() {
 	}
 }
 
+// nameKey returns the fingerprint of a name, or "" if there is none.
+func nameKey(text string) string {
+	if text = table.Key(text); text != "" {
+		return fingerprint(text)
+	}
+	return ""
+}
+
 // describe returns by what a row or a record is known.
 func describe(b *declarationv1.Body) *said {
-	key := func(text string) string {
-		if text = table.Key(text); text != "" {
-			return fingerprint(text)
-		}
-		return ""
-	}
-	s := &said{Name: key(textOf(declaration.Name(b))), Organisation: key(changes.Organisation(b))}
+	s := &said{Name: nameKey(textOf(declaration.Name(b))), Organisation: nameKey(changes.Organisation(b))}
 	id := importer.RowID(b)
 	if id != "" {
 		s.ID = fingerprint(id)
@@ -262,7 +286,11 @@ func (c *comparison) saidBy(system *importer.System, m *mapping.Mapping) *said {
 
 // comparable returns a body without the places that are not compared as its fields.
 func (c *comparison) comparable(b *declarationv1.Body) *declarationv1.Body {
-	if b.GetDeployment() == nil || !c.isPlaces && !hasAttachedSites(b) {
+	return withoutListedSites(b, c.isPlaces)
+}
+
+func withoutListedSites(b *declarationv1.Body, isList bool) *declarationv1.Body {
+	if b.GetDeployment() == nil || !isList && !hasAttachedSites(b) {
 		return b
 	}
 	b = editable(b)
@@ -302,34 +330,6 @@ func (c *comparison) first(r *Record) (*Record, error) {
 	return c.firsts[r], nil
 }
 
-// recall returns a record as a candidate whose base is its first revision and that of its parts.
-func (c *comparison) recall(r *Record) (*candidate, error) {
-	out := &candidate{record: r, trust: imported}
-	use, _ := c.dataUseOf(r)
-	for _, part := range slices.Concat([]*Record{r, use}, c.assessmentsOf(r)) {
-		if part == nil {
-			continue
-		}
-		first, err := c.first(part)
-		if err != nil {
-			return nil, err
-		}
-		if part == r {
-			out.base = describe(first.Body)
-		}
-		if s := first.Statement; s.Revision != 1 || !s.Provenance.Imported() {
-			out.trust = completed
-		}
-		if part == r || declaration.DataUses(c.firsts[r].Body) != nil { // A later data use may hold only offered words.
-			out.base.HasWords = out.base.HasWords || first.Body.Words != nil
-		}
-		out.base.Bodies = append(out.base.Bodies, stored{blindBody(c.comparable(assumption.WithoutConfirmed(first.Body)))})
-	}
-	out.base.isNameCut = c.erasuresOf(r) > 0 && strings.Contains(title(r.Body), declaration.Omitted)
-	out.base.HasWords = out.base.HasWords || r.Body.GetDataUse() != nil && !c.log.IsWordless
-	return out, nil
-}
-
 // refusals counts the rules that would refuse a body as a record's next revision.
 func (c *comparison) refusals(r *Record, body *declarationv1.Body) (n int) {
 	d := &draft.Draft{Operation: declaration.Publish, Provenance: r.Statement.Provenance, Subject: r.Statement.Subject, Body: body}
@@ -343,6 +343,8 @@ func (c *comparison) refusals(r *Record, body *declarationv1.Body) (n int) {
 // note adds a note about a pair.
 func (c *comparison) note(p *pair, why Why, fields []string) {
 	n := Note{Key: p.record.Key(), Why: why, Subject: p.record.Statement.Subject, Name: p.name(), Fields: fields}
+	isUnsure := why == Corrected && c.IsAdoption && p.trust != remembered // The cell may have gone back to its first value.
+	n.IsUnsettled = why == Emptied || why == Unread || why == Needed || isUnsure
 	if p.system != nil {
 		n.Line, n.Sheet = p.system.Line, p.system.Sheet
 	}

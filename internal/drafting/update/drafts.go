@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 	"strings"
@@ -16,38 +17,124 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/places"
+	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
 // Drafts returns what is to be signed and saved. Each call returns drafts of its own. It must not be
 // called by two goroutines at once.
 func (r *Result) Drafts(choices Choices) (*Outcome, error) {
+	choices = r.withPlacesKept(choices)
+	held := r.c.held(choices)
 	c, err := r.c.without(r.c.countHeld(choices))
 	if err != nil {
 		return nil, err
 	}
-	return c.outcome(choices, &known{Heads: headsOf(c.in.Table), As: c.givenName(), Held: r.c.heldMarks(choices)})
+
+	run := &Run{Card: &Card{Layout: cardLayout, Runs: c.card.Runs}, IsCompared: c.log.IsRead, Base: c.card.Version}
+	run.Read, run.noes = c.log.Card, noesOf(c.log.Cards)
+	if c.log.Card != nil {
+		run.BaseMapping = fingerprint(c.card.Mapping)
+	}
+	out, err := c.outcome(choices, held, run)
+	if err != nil {
+		return nil, err
+	}
+
+	r.c.noteConfirmed(out, held)
+	r.c.keepUnsigned(run)
+	for _, row := range r.Rows {
+		if row.State == Missing && !choices.Yes[row.Key] && (row.IsKept || choices.Keep[row.Key]) {
+			run.Card.Kept = append(run.Card.Kept, row.Key)
+		}
+	}
+
+	var ofFolder []declined
+	run.Card.Declined, ofFolder = r.c.declinedAfter(choices)
+	out.Memory, err = r.c.remember(ofFolder)
+	return out, err
 }
 
-// outcome makes the drafts, and fills in what the memory keeps of the table.
-func (c *comparison) outcome(choices Choices, table *known) (*Outcome, error) {
-	out, reason := &Outcome{of: c, pairs: map[*draft.Draft]*pair{}}, reasonOf(choices.Reason)
+// KeepAll returns choices by which all published records stay as they are.
+func (r *Result) KeepAll() Choices {
+	choices := Choices{Keep: map[string]bool{}}
+	for _, row := range slices.Concat(r.Rows, r.Lists) {
+		choices.Keep[row.Key] = row.State != New
+	}
+	for _, n := range r.Notes {
+		choices.Keep[n.Key] = choices.Keep[n.Key] || n.IsUnsettled
+	}
+	return choices
+}
+
+// withPlacesKept lets the changed places of a list stay too, if that list is kept while it waits as a whole.
+func (r *Result) withPlacesKept(choices Choices) Choices {
+	isKept := map[declaration.Subject]bool{}
+	for _, list := range r.Doubtful {
+		isKept[list.Subject] = isKept[list.Subject] || list.IsList && list.Doubt == Adopted && choices.Keep[list.Key]
+	}
+
+	choices.Keep = maps.Clone(choices.Keep)
+	for _, row := range r.Rows {
+		if row.State == Changed && isKept[row.Subject] {
+			choices.Keep[row.Key] = true
+		}
+	}
+	return choices
+}
+
+// noteConfirmed tells the run which of its new rows were declined or in doubt, and go out all the same.
+func (c *comparison) noteConfirmed(out *Outcome, held map[string]bool) {
+	isConfirmed, listed := map[int]bool{}, newListedRows(c.log.Stops)
+	for _, a := range c.arrivals {
+		isPlain := a.row.Doubt == Unticked || a.row.Doubt == MayBeRenamed || a.row.Doubt == ""
+		isFreed := c.noes.find(a.marks) != nil || a.saysYes && listed.hasRow(&arrival{pair: a.pair, spots: a.spots})
+		if !held[a.row.Key] && (!isPlain || isFreed) {
+			isConfirmed[a.row.Index] = true
+		}
+	}
+
+	for _, p := range out.of.pairs {
+		isOfPlace := slices.ContainsFunc(p.new, func(s *spot) bool { return isConfirmed[s.place.Row] })
+		if p.candidate == nil && (isConfirmed[p.system.Row] || isOfPlace) {
+			out.Run.Confirmed = append(out.Run.Confirmed, p.mark())
+		}
+	}
+}
+
+// keepUnsigned lets the next card keep the rows that are in the file, and in drafts that the log lacks.
+func (c *comparison) keepUnsigned(run *Run) {
+	for _, e := range c.card.Rows {
+		if !e.isLinked && slices.ContainsFunc(c.pairs, func(p *pair) bool { return p.candidate == nil && p.says.isRowOf(e.Said) }) {
+			run.Card.Rows = append(run.Card.Rows, e)
+		}
+	}
+}
+
+// outcome makes the drafts of the rows that are not held, and gives the run its rows.
+func (c *comparison) outcome(choices Choices, held map[string]bool, run *Run) (*Outcome, error) {
+	out, reason := &Outcome{Run: run, of: c, pairs: map[*draft.Draft]*pair{}}, reasonOf(choices.Reason)
 	c.addsWords = choices.AddWords
-	confirms := c.confirmer(choices)
+	isSettled := choices.settled()
 	for _, p := range c.pairs {
-		if (p.isDoubtful || p.isWaiting) && !confirms(p.row(New).Key) && (c.isPlaces || p.candidate == nil || !choices.Keep[p.record.Key()]) {
-			if p.candidate != nil {
-				table.Entries = append(table.Entries, c.entryFor(p, nil, nil, ""))
+		if p.candidate == nil {
+			if c.isPlaces || !held[p.row(New).Key] { // A list that is held has no rows here.
+				c.addNew(out, p)
+				run.New = append(run.New, &entry{Mark: p.mark(), Said: c.withPlaces(p, p.says, choices)})
 			}
 			continue
 		}
-		if p.candidate == nil {
-			c.addNew(out, p)
-			table.Entries = append(table.Entries, &entry{Mark: markOf(p.system.Drafts[0].Body), Said: c.withPlaces(p, p.says, choices), Apart: p.isDoubtful})
-			continue
+
+		var drafts []*draft.Draft
+		var next *said
+		var err error
+		if !held[p.record.Key()] {
+			drafts, next, err = c.draftsFor(p, choices)
 		}
-		drafts, next, err := c.draftsFor(p, choices)
 		if err != nil {
 			return nil, err
+		}
+		if next != nil && p.system != nil && isSettled[p.record.Key()] {
+			next = c.settled(p, next)
 		}
 		if drafts != nil && reason == "" {
 			return nil, ErrNoReason
@@ -58,10 +145,17 @@ func (c *comparison) outcome(choices Choices, table *known) (*Outcome, error) {
 			}
 		}
 		out.Changed = append(out.Changed, drafts...)
-		if p.why != Untold {
-			table.Entries = append(table.Entries, c.entryFor(p, drafts, next, reason))
+		if p.why == Untold {
+			continue
 		}
+
+		e, err := c.entryFor(p, drafts, next, reason)
+		if err != nil {
+			return nil, err
+		}
+		run.Card.Rows = append(run.Card.Rows, e)
 	}
+
 	for _, d := range slices.Concat(out.New, out.Changed) {
 		for i := range d.Files {
 			f := &d.Files[i]
@@ -71,10 +165,31 @@ func (c *comparison) outcome(choices Choices, table *known) (*Outcome, error) {
 			out.Files = append(out.Files, importer.File{Name: f.Name, Content: f.Content})
 		}
 	}
-	table.Entries, out.Private = append(table.Entries, c.filed...), c.rewritten
-	var err error
-	out.Memory, err = c.remember(table).format()
-	return out, cmp.Or(err, c.err)
+	out.Private = c.rewritten
+	return out, c.err
+}
+
+// settled returns a base in which a row says just what the file does. A value that stays although its cell
+// was emptied or not understood then counts as the record's own, and nobody is asked about it again.
+func (c *comparison) settled(p *pair, next *said) *said {
+	out := *next
+	out.Bodies, out.Unread = p.says.Bodies, p.says.Unread
+	if !p.isEmptied {
+		return &out
+	}
+
+	written := map[string]savedPlace{}
+	for _, s := range p.new {
+		saved := s.saved()
+		written[string(saved.Site)+saved.Shared] = s.asWritten
+	}
+	out.Places = slices.Clone(next.Places)
+	for i, saved := range out.Places {
+		if place, isInFile := written[string(saved.Site)+saved.Shared]; isInFile {
+			out.Places[i] = place
+		}
+	}
+	return &out
 }
 
 func reasonOf(typed string) string { return strings.Join(strings.Fields(typed), " ") }
@@ -105,6 +220,8 @@ func (c *comparison) draftsFor(p *pair, choices Choices) (drafts []*draft.Draft,
 		return nil, nil, nil
 	case !p.record.Stands() && p.system != nil && isYes:
 		return c.retire(p.record, declaration.Reinstate), nil, nil
+	case p.record.Stands() && isYes && p.why == Private:
+		return c.retire(p.record, declaration.Withdraw), nil, nil
 	case p.record.Stands() && p.system == nil && isYes && (p.why == Untold || p.why == "" && (!c.isPlaces || p.isAsked)):
 		return c.retire(p.record, declaration.Withdraw), nil, nil
 	case !p.record.Stands() || p.why != "" || p.system == nil && !c.isPlaces:
@@ -315,45 +432,70 @@ func (c *comparison) withSites(p *pair, drafts []*draft.Draft, choices Choices) 
 	return drafts, nil
 }
 
-// entryFor returns what the memory keeps of a published system.
-func (c *comparison) entryFor(p *pair, drafts []*draft.Draft, next *said, reason string) *entry {
-	e := &entry{Subject: p.record.Key(), Mark: markOf(p.record.Body), record: p.record}
-	if p.entry != nil {
-		e.Mark, e.Said = p.entry.Mark, p.entry.Said
+// entryFor returns what the card keeps of a published system. next is its base once some drafts are
+// signed, or nil if the base stays.
+func (c *comparison) entryFor(p *pair, drafts []*draft.Draft, next *said, reason string) (*entry, error) {
+	e, err := c.entryAsItIs(p)
+	if err != nil || next == nil || drafts == nil && c.keepsBase(p, next) {
+		return e, err
 	}
-	switch {
-	case next == nil:
-	case drafts == nil:
-		e.Said = next
-	default:
-		e.Pending = &pending{Said: next, After: map[string]uint32{}, Reason: fingerprint(reason)}
-		for _, d := range drafts {
-			if r := c.bySubject[d.Target]; r != nil {
-				e.Pending.After[d.Target] = r.Statement.Revision
-			}
+
+	records := c.partsOf(p.record)
+	after := map[string]uint32{}
+	for _, d := range drafts {
+		r := c.bySubject[d.Target]
+		if r == nil {
+			continue
+		}
+		after[d.Target] = r.Statement.Revision
+		if at := slices.Index(records, r); at >= 0 && d.Operation == declaration.Amend {
+			amended := *r.Statement
+			amended.Revision++
+			records[at] = &Record{Record: publication.Record{Statement: &amended, Body: d.Body}}
 		}
 	}
-	return e
+
+	base, err := c.compact(next, records, p.ignoredPaths())
+	if drafts == nil {
+		e.Said = base
+	} else {
+		e.Pending = &pending{Said: base, After: after, Reason: fingerprint(reason)}
+	}
+	return e, err
 }
 
-// remember returns the memory with this table in the place of what it had of it.
-func (c *comparison) remember(table *known) *memory {
-	if c.table != nil { // A draft of one of its rows may still be signed.
-		for _, e := range c.table.Entries {
-			if e.Subject == "" && !slices.ContainsFunc(table.Entries, func(new *entry) bool { return new.Mark == e.Mark }) &&
-				slices.ContainsFunc(c.pairs, func(p *pair) bool { return p.candidate == nil && e.Said != nil && p.says.Name == e.Said.Name }) {
-				table.Entries = append(table.Entries, e)
-			}
-		}
+func (p *pair) ignoredPaths() []string {
+	if p.ignored == nil {
+		return neverMerged
 	}
-	out := &memory{Version: memoryVersion, Imports: c.memory.Imports, Columns: c.memory.Columns, Words: c.memory.Words, Tables: []*known{table}}
-	unpublished := 0
-	for _, t := range c.memory.Tables {
-		isPublished := slices.ContainsFunc(t.Entries, func(e *entry) bool { return e.Subject != "" })
-		isRepeat := slices.EqualFunc(t.Entries, table.Entries, func(a, b *entry) bool { return a.Mark == b.Mark })
-		if unpublished += count(!isPublished); t != c.table && (isPublished || !isRepeat && unpublished < maxUnpublished) {
-			out.Tables = append(out.Tables, t)
-		}
+	return p.ignored
+}
+
+// entryAsItIs returns a system's entry with the base that it has now.
+func (c *comparison) entryAsItIs(p *pair) (_ *entry, err error) {
+	if p.entry != nil {
+		return &entry{Subject: p.entry.Subject, Mark: p.entry.Mark, Source: p.entry.Source, Said: p.entry.Said, isLinked: true}, nil
 	}
-	return out
+
+	e := newEntry(p.record.Key(), p.record.Body)
+	e.isLinked = true
+	e.Said = p.base.identity()
+	if c.isPlaces {
+		e.Said.Group = cmp.Or(e.Said.Group, cmp.Or(p.says, &said{}).Group, fingerprint(p.record.Key()))
+	}
+	if p.trust == remembered && p.record.Body != nil {
+		e.Said, err = c.compact(p.base, c.partsOf(p.record), neverMerged)
+	}
+	return e, err
+}
+
+// keepsBase reports whether a card need not be written for a row that gives no drafts.
+func (c *comparison) keepsBase(p *pair, next *said) bool {
+	if p.isBaseErased { // It is rebuilt only once somebody has seen a difference.
+		return p.drafts == nil && !slices.ContainsFunc(c.Notes, func(n Note) bool { return n.IsUnsettled && n.Key == p.record.Key() }) &&
+			!slices.ContainsFunc(c.moves, func(m *move) bool { return m.new != nil && m.new.of == p })
+	}
+	withholds := slices.ContainsFunc(c.partsOf(p.record), func(r *Record) bool { return len(r.Body.GetWithheld()) > 0 })
+	return p.entry != nil && !c.isPlaces && !withholds && p.base.key() == next.key() && p.base.HasWords == next.HasWords &&
+		maps.Equal(p.base.Columns, next.Columns) && maps.Equal(p.base.Unread, next.Unread) && isSameBodies(p.base, next, p.ignoredPaths())
 }

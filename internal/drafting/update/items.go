@@ -1,7 +1,6 @@
 package update
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -95,7 +94,8 @@ type listMerge struct {
 }
 
 func (m *merger) list(path string, fd protoreflect.FieldDescriptor, s sides) {
-	if m.withholds(path) {
+	// No card has a withheld value, so nobody can tell which item of the file it is.
+	if m.withholds(path) || slices.ContainsFunc(m.withheld, func(w string) bool { return strings.HasPrefix(w, path+"[") }) {
 		if !isSameField(s.base, s.said, fd) && m.trust == remembered {
 			m.keep(Withheld, path)
 		}
@@ -230,9 +230,6 @@ func (l *listMerge) put(o, f *item) {
 		l.change(l.path)
 	case isEditOf(f.value, o.value):
 		l.mergeInto(o, f)
-	case l.holdsWithheld(o.index, o.index):
-		l.keep(Withheld, l.path)
-		l.hold(f)
 	default:
 		old := o.value
 		if o.value = cloneValue(f.value); l.fd.Message() != nil {
@@ -242,14 +239,6 @@ func (l *listMerge) put(o, f *item) {
 	}
 	f.ours = &item{} // It is done.
 	f.base = &item{file: f}
-}
-
-// hold leaves a replacement undone, and keeps it out of the next base.
-func (l *listMerge) hold(f *item) {
-	f.isGone = true
-	if f.base != nil && l.trust == remembered {
-		l.carried = append(l.carried, f.base)
-	}
 }
 
 // isEditOf reports whether what the officer added to an item holds for the one that replaces it.
@@ -294,6 +283,8 @@ func (l *listMerge) addAndRemove() {
 		case f.base != nil && isMapped:
 			l.keep(Corrected, l.path)
 		case f.base == nil && l.follows(f):
+			wasRemoved := func(b *item) bool { return b.file == nil && b.ours == nil } // by hand, and f may be its successor
+			l.overrides = l.overrides || l.trust == remembered && inSlot(l.base, f.slot, wasRemoved) != nil
 			l.ours = append(l.ours, &item{value: f.value})
 			l.change(l.path)
 		}
@@ -307,14 +298,14 @@ func (l *listMerge) addAndRemove() {
 		case b.file != nil || b.ours == nil:
 			continue
 		case l.isUnread(b):
-			l.keepUnread(l.path)
+			if b.ours.isGone = l.outdates(l.path, isNeeded); b.ours.isGone {
+				continue
+			}
 		case !isRead:
 		case l.trust == completed:
 			why = Corrected
 		case l.isBlank(l.path, b.blinded):
 			why = Emptied
-		case l.holdsWithheld(b.ours.index, len(l.ours)): // A withheld value is named by its item's place.
-			why = Withheld
 		case isNeeded || l.keepAll:
 			why = Needed
 		default:
@@ -329,14 +320,4 @@ func (l *listMerge) addAndRemove() {
 			l.carried = append(l.carried, b)
 		}
 	}
-}
-
-// holdsWithheld reports whether one of the items from first to last has a withheld value.
-func (l *listMerge) holdsWithheld(first, last int) bool {
-	for i := first; i <= last; i++ {
-		if slices.ContainsFunc(l.withheld, func(w string) bool { return strings.HasPrefix(w, fmt.Sprintf("%s[%d]", l.path, i)) }) {
-			return true
-		}
-	}
-	return false
 }

@@ -8,8 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"google.golang.org/protobuf/proto"
-
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -17,7 +15,7 @@ import (
 )
 
 // This file finds the record of each system in a table whose rows are places. The name of such a
-// system is typed or made up, so its places must tell, unless the user names it: see named.go.
+// system is typed or made up, so its group, its places or its nickname must tell.
 
 func hasAttachedSites(b *declarationv1.Body) bool { return len(declaration.SiteLists(b)) > 0 }
 
@@ -76,25 +74,22 @@ func where(s *declarationv1.Site) string {
 type overlaps struct {
 	*comparison
 	at     map[string][]*pair // the systems of the file that have a place, by where
-	size   map[*candidate]int
 	shared map[*candidate]map[*pair]int
 }
 
-func (c *comparison) newOverlaps() (o *overlaps, rows int) {
-	o = &overlaps{c, map[string][]*pair{}, map[*candidate]int{}, map[*candidate]map[*pair]int{}}
+func (c *comparison) newOverlaps() *overlaps {
+	o := &overlaps{c, map[string][]*pair{}, map[*candidate]map[*pair]int{}}
 	for _, p := range c.pairs {
 		for _, s := range p.new {
 			if at := where(s.site); at != "" && !slices.Contains(o.at[at], p) {
 				o.at[at] = append(o.at[at], p)
-				p.distinct++
 			}
 		}
-		rows += p.distinct
 	}
-	return o, rows
+	return o
 }
 
-// measure fills in size and shared for a record. Sensors may hang on the poles of cameras, so a
+// measure fills in shared for a record. Sensors may hang on the poles of cameras, so a
 // system of another type shares nothing.
 func (o *overlaps) measure(m *candidate) error {
 	if o.shared[m] != nil || m.record.Body == nil {
@@ -126,30 +121,12 @@ func (o *overlaps) measure(m *candidate) error {
 	for _, s := range sites {
 		if at := where(s); !seen[at] {
 			seen[at] = true
-			o.size[m]++
 			for _, p := range o.at[at] {
 				o.shared[m][p] += count(fits(p))
 			}
 		}
 	}
 	return nil
-}
-
-// likeness counts the places that records share with the file. A system that the file would give
-// the id of a record has all that record's places, because the user has named it.
-func (o *overlaps) likeness(records []*candidate) (shared, size int, _ error) {
-	for _, m := range records {
-		if err := o.measure(m); err != nil {
-			return 0, 0, err
-		}
-		n, most := 0, max(o.size[m], 1)
-		for _, p := range o.pairs {
-			n += o.shared[m][p] + most*count(isNamed(p, m))
-		}
-		shared += min(n, most)
-		size += o.size[m] * count(m.record.Stands())
-	}
-	return shared, size, nil
 }
 
 // isNamed reports whether a system of the file has the nickname of an imported record.
@@ -169,28 +146,20 @@ func (c *comparison) isSameGroup(p *pair, m *candidate) bool {
 		(group[2] == "" || status(m.base) == status(p.says))
 }
 
-// mayWithhold reports whether the places that a record withholds may be those of a system: it was
-// imported from no table that is remembered, and has that type and about as many devices.
-func (c *comparison) mayWithhold(m *candidate, p *pair) bool {
-	isRemembered := func(t *known) bool {
-		return t != c.table && slices.ContainsFunc(t.Entries, func(e *entry) bool { return e.record == m.record })
-	}
-	was, is := m.record.Body.GetDeployment(), p.system.Drafts[0].Body.GetDeployment()
-	return declaration.WithholdsSites(m.record.Body) && importer.RowID(m.record.Body) != "" &&
-		!slices.ContainsFunc(c.memory.Tables, isRemembered) && (is.Type == nil || is.GetType() == was.GetType()) &&
-		(was.Units == nil || max(was.GetUnits(), is.GetUnits()) <= 2*min(was.GetUnits(), is.GetUnits()))
-}
-
 func (c *comparison) pairLists() error {
-	o, rows := c.newOverlaps()
-	from, err := c.sort(rows, o.likeness)
+	from, err := c.origins()
 	if err != nil {
 		return err
 	}
-	rest := slices.Concat(from.loose, from.others)
-	if _, _, err := o.likeness(slices.Concat(from.own, rest)); err != nil {
-		return err
+	from.loose = slices.DeleteFunc(from.loose, func(m *candidate) bool { return m.record.Body != nil && !c.mayBeRow(m.record) })
+
+	o := c.newOverlaps()
+	for _, m := range slices.Concat(from.own, from.loose) {
+		if err := o.measure(m); err != nil {
+			return err
+		}
 	}
+
 	isTaken := map[*candidate]bool{}
 	round := func(records []*candidate, fits func(*pair, *candidate) bool) {
 		type offer struct {
@@ -214,25 +183,13 @@ func (c *comparison) pairLists() error {
 			}
 		}
 	}
-	isHalf := func(p *pair, m *candidate, of int) bool { return o.shared[m][p] > 0 && 2*o.shared[m][p] >= of }
-	round(from.own, c.isSameGroup)
-	round(from.own, func(p *pair, m *candidate) bool { return isHalf(p, m, min(o.size[m], p.distinct)) })
-	round(from.loose, func(p *pair, m *candidate) bool {
-		return c.isSameGroup(p, m) && (isNamed(p, m) || isHalf(p, m, min(o.size[m], p.distinct)))
-	})
-	round(rest, func(p *pair, m *candidate) bool { return isHalf(p, m, max(o.size[m], p.distinct)) })
-	round(slices.Concat(from.own, rest), isNamed)
-	// Withheld places can't be counted. Offering the rows as new would publish them.
-	round(slices.Concat(from.own, rest), func(p *pair, m *candidate) bool { return c.mayWithhold(m, p) && c.isSameGroup(p, m) })
-	c.addUnpaired(from)
-	return o.noteOverlaps(from.apart)
-}
 
-// site returns the blinded site. One that can't be read is empty, and is the place of no row.
-func (s savedPlace) site() *declarationv1.Site {
-	out := &declarationv1.Site{}
-	if proto.Unmarshal(s.Site, out) != nil {
-		out.Reset()
-	}
-	return out
+	sharesPlace := func(p *pair, m *candidate) bool { return o.shared[m][p] > 0 }
+	round(from.own, c.isSameGroup)
+	round(from.own, sharesPlace)
+	round(from.loose, func(p *pair, m *candidate) bool { return c.isSameGroup(p, m) && (isNamed(p, m) || sharesPlace(p, m)) })
+	round(from.loose, sharesPlace)
+	round(slices.Concat(from.own, from.loose), isNamed)
+	c.addUnpaired(from)
+	return nil
 }

@@ -9,6 +9,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
@@ -33,10 +34,6 @@ type merger struct {
 	keepAll  bool // nothing is taken out, because the rules would refuse the result
 	withheld []string
 	file     *declarationv1.Body
-	// Of a base without words, differing has the fields whose cells have surely changed.
-	differing []string
-	unknown   []string // the fields that hold what findGuessed has found
-	reworded  []string // see rewordedIn
 
 	*effects
 }
@@ -109,7 +106,6 @@ func (m *merger) message(path string, s sides) {
 			if !isSameField(s.base, s.said, fd) {
 				m.keep(m.restarted[at], at)
 			}
-		case m.holdsEarlier(at, fd, s):
 		case fd.IsList():
 			m.list(at, fd, s)
 		case fd.Message() != nil && !slices.Contains(wholes, fd.Message().Name()):
@@ -152,10 +148,13 @@ func (m *merger) value(path string, fd protoreflect.FieldDescriptor, s sides) {
 			m.keep(why, path)
 		}
 		copyField(s.next, s.base, fd)
-	case why != "" || !isSaid && !m.isTakenBack(path, fd):
-		if m.states[path] == importer.Unread && s.base.Has(fd) && isUntouched {
-			m.keepUnread(path)
+	case why == "" && !isSaid && m.states[path] == importer.Unread && s.base.Has(fd) && isUntouched:
+		if m.outdates(path, m.isOwn && declaration.RulesOf(fd).GetRequired()) {
+			s.ours.Clear(fd)
+		} else {
+			m.carry(fd, s)
 		}
+	case why != "" || !isSaid && !m.isTakenBack(path, fd):
 		m.carry(fd, s)
 	case agree(ours, s.said, fd):
 	case agree(s.base, s.said, fd):
@@ -167,7 +166,7 @@ func (m *merger) value(path string, fd protoreflect.FieldDescriptor, s sides) {
 		m.carry(fd, s)
 	case isDerived && !(isUntouched && (m.trust == remembered || m.trust == imported && s.base.Has(fd))):
 	case isSaid:
-		m.overrides = m.overrides || !isUntouched && s.ours.Has(fd)
+		m.overrides = m.overrides || !isUntouched && (s.ours.Has(fd) || m.trust == remembered)
 		m.set(s.ours, fd, s.file.Get(fd))
 		m.change(path)
 	case m.trust == completed:
@@ -182,15 +181,31 @@ func (m *merger) value(path string, fd protoreflect.FieldDescriptor, s sides) {
 	}
 }
 
-// keepUnread notes codes that stay because their cell is no longer understood.
-func (m *merger) keepUnread(path string) {
-	why := Unread
-	if !m.isWordless && m.wordsOn(path) != "" {
-		why = Coded
+// outdates reports whether a code goes because its cell is no longer understood. The cell's words then stand
+// alone. If there are none, or the record needs a code, it notes why the code stays.
+func (m *merger) outdates(path string, isNeeded bool) bool {
+	hasWords := !m.isWordless && m.hasWordsOn(path)
+	switch {
+	case m.trust == completed || !hasWords && m.isList: // A list tells of each place.
+	case !hasWords:
+		m.keep(Unread, path)
+	case m.onlyAdds:
+	case isNeeded || m.keepAll:
+		m.keep(Coded, path)
+	default:
+		m.hasRemoved = true
+		m.change(path)
+		return true
 	}
-	if m.trust != completed && (why == Coded || !m.isList) { // A list tells of each place.
-		m.keep(why, path)
-	}
+	return false
+}
+
+// hasWordsOn reports whether the file has words about a field.
+func (m *merger) hasWordsOn(path string) bool {
+	return slices.ContainsFunc(declaration.Words(m.file), func(c declaration.Cell) bool {
+		_, at := fieldOf(m.file, c)
+		return at == path || strings.HasPrefix(path, at+".") || path == answerPaths[mapping.Field(c.Meaning)]
+	})
 }
 
 // agree reports whether a has the value that b has in a field. Of a text it may have translations too.
@@ -246,8 +261,7 @@ func (c *comparison) merged(r *Record, base, file *declarationv1.Body, sc *scope
 		for _, w := range r.Body.GetWithheld() {
 			m.withheld = append(m.withheld, w.GetFieldPath())
 		}
-		m.file = m.withPlain(base, file, ours)
-		m.reworded = rewordedIn(ours, m.file)
+		m.file = file
 		rebased := m.rebase(base, m.file, ours)
 		s := newSides(rebased.ProtoReflect(), m.file.ProtoReflect(), ours.ProtoReflect())
 		m.message("", s)

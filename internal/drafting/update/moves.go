@@ -214,6 +214,7 @@ func (c *comparison) changedCells(new, old *spot) (out []Cell) {
 		at := slices.Index(old.of.base.Shared, column.To) * fingerprintSize
 		switch {
 		case at < 0 || at+fingerprintSize > len(old.shared) || old.shared[at:at+fingerprintSize] == fingerprint(new.place.Shared[i]):
+		case old.shared[at:at+fingerprintSize] == anyCell && new.place.Shared[i] != "":
 		case new.place.Shared[i] == "" && new.of == old.of:
 			new.shared = new.shared[:i*fingerprintSize] + old.shared[at:at+fingerprintSize] + new.shared[(i+1)*fingerprintSize:]
 			new.of.empty(column.To)
@@ -261,6 +262,9 @@ func (c *comparison) findMissing(gone []*spot) error {
 	}
 	all, err := c.leftOut()
 	isUsed, isUnreadable := map[line]bool{}, map[*pair]bool{}
+	for _, left := range c.Report.Left {
+		isUsed[line{left.Sheet, left.Line}] = isPrivateLine(left) // A place that has turned private is missing.
+	}
 	for _, p := range c.pairs {
 		for _, s := range p.new {
 			isUsed[line{s.place.Sheet, s.place.Line}] = true

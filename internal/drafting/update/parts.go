@@ -95,7 +95,8 @@ func (c *comparison) merge(p *pair, sc *scope) {
 	next.Bodies = nil
 	p.next, p.drafts, p.gone, p.effects = &next, nil, nil, effects{}
 	sc.omitted = c.marking.omissionsOf(p)
-	next.Columns, next.Earlier = c.holdLost(p, sc), sc.reread
+	next.Columns = c.holdLost(p, sc)
+	p.ignored = sc.ignored
 	system, base, e := c.merged(p.record, p.base.body(p.kind()), c.comparable(p.system.Drafts[0].Body), sc, p.trust)
 	p.follow(base, e)
 	isChanged := e.changed != nil

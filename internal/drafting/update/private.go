@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"slices"
-	"strings"
-	"unicode"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
@@ -77,11 +75,12 @@ func (c *comparison) matchPrivate() (map[*pair]*privateSystem, error) {
 		s.base = c.saidBy(&importer.System{Drafts: s.drafts}, c.in.Mapping)
 		s.base.HasWords = s.base.quotes() || s.kind() == declaration.DataUse
 		all, owner[&s.candidate] = append(all, &s.candidate), s
-		if t := c.recallPrivate(s); t != nil && t == c.table {
+		if t := c.recallPrivate(s); t != nil && t.Heads == headsOf(c.in.Table) {
 			own = append(own, &s.candidate)
 		}
 	}
 	m := newMatching(says)
+	m.hasNoKinds = true
 	if c.isPlaces {
 		if err := c.matchPrivateLists(m, rows); err != nil {
 			return nil, err
@@ -109,7 +108,7 @@ func (c *comparison) matchPrivate() (map[*pair]*privateSystem, error) {
 func (c *comparison) recallPrivate(s *privateSystem) *known {
 	for _, t := range c.memory.Tables {
 		for _, e := range t.Entries {
-			if e.Mark == s.mark && e.Said != nil && e.record == nil {
+			if e.Mark == s.mark && e.Said != nil && e.Subject == "" {
 				s.base, s.trust = e.Said, remembered
 				return t
 			}
@@ -164,12 +163,10 @@ func (c *comparison) keepPrivate() error {
 	for _, s := range found {
 		claims[s]++
 	}
-	mayBePrivate := c.suspicion(claims)
 	for _, p := range c.pairs {
 		s, state, system := found[p], State(""), p.system
 		switch {
 		case s == nil && (p.system == nil || p.system.Publish != mapping.LeaveOut):
-			p.isDoubtful = p.candidate == nil && mayBePrivate(p.system)
 			public = append(public, p)
 			continue
 		case s != nil && s.file.ByColumn && p.system.Publish == mapping.Keep:
@@ -178,27 +175,28 @@ func (c *comparison) keepPrivate() error {
 			continue
 		case p.candidate != nil:
 			p.why, public = Private, append(public, p)
+			c.unpublished = append(c.unpublished, system)
 			continue
 		case s == nil:
 			for _, d := range p.system.Drafts {
 				added.Drafts = append(added.Drafts, c.withFiles(cloneDraft(d)))
 			}
 			state, changed = New, append(changed, added)
-			c.filed = append(c.filed, &entry{Mark: markOf(p.system.Drafts[0].Body), Said: p.says, Apart: true})
-		case s.drafts != nil && claims[s] == 1 && importer.RowID(s.drafts[0].Body) != "": // A typed draft follows no table.
-			p.takeAs(s.kind())
+			c.filed = append(c.filed, &entry{Mark: markOf(p.system.Drafts[0].Body), Said: p.says})
+		case s.drafts != nil && claims[s] == 1 && s.kind() == p.says.kind() && importer.RowID(s.drafts[0].Body) != "": // A typed draft follows no table.
 			if err := c.followPrivate(p, s); err != nil {
 				return err
 			}
 			if p.changed != nil {
 				state, changed = Changed, append(changed, s.file)
 			}
-			c.filed = append(c.filed, &entry{Mark: s.mark, Said: c.withPlaces(p, p.says, Choices{}), Apart: true})
+			c.filed = append(c.filed, &entry{Mark: s.mark, Said: c.withPlaces(p, p.says, Choices{})})
 		}
 		kept = append(kept, system)
 		c.Private = append(c.Private, p.row(state))
 	}
 	c.pairs = public
+	c.unpublished = append(c.unpublished, kept...)
 	c.trace.Recount(importer.Private, kept...)
 	for i, file := range changed {
 		if slices.Index(changed, file) == i {
@@ -206,45 +204,6 @@ func (c *comparison) keepPrivate() error {
 		}
 	}
 	return nil
-}
-
-// suspicion returns a test of whether a new row may be private after all: the table has lost the
-// column that kept other rows private, or the row has most of the words of a private one that is gone.
-// claims counts the rows of each private draft.
-func (c *comparison) suspicion(claims map[*privateSystem]int) func(*importer.System) bool {
-	var gone []map[string]bool
-	hadColumn := false
-	for _, s := range c.private {
-		if claims[s] > 0 {
-			hadColumn = hadColumn || s.file.ByColumn
-		} else if !c.isPlaces && importer.RowID(s.drafts[0].Body) != "" {
-			gone = append(gone, wordsOfSystem(s.drafts[0].Body))
-		}
-	}
-	lostColumn := hadColumn && !slices.ContainsFunc(c.pairs, func(p *pair) bool { return p.system != nil && p.system.Publish != "" })
-	return func(row *importer.System) bool {
-		if lostColumn || gone == nil || row.Publish == mapping.Keep {
-			return lostColumn
-		}
-		words := wordsOfSystem(row.Drafts[0].Body)
-		return slices.ContainsFunc(gone, func(old map[string]bool) bool {
-			shared := 0
-			for word := range old {
-				shared += count(words[word])
-			}
-			return 2*shared > len(old)
-		})
-	}
-}
-
-func wordsOfSystem(body *declarationv1.Body) map[string]bool {
-	d, words := body.GetDeployment(), map[string]bool{}
-	for _, t := range slices.Concat(declaration.Name(body).GetTexts(), d.GetSummary().GetTexts(), d.GetPurposeText().GetTexts(), body.GetDataUse().GetSummary().GetTexts()) {
-		for word := range strings.FieldsFuncSeq(strings.ToLower(t.GetValue()), func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M) }) {
-			words[word] = true
-		}
-	}
-	return words
 }
 
 // withFiles gives a draft the attachments that its body names, with their content.

@@ -17,7 +17,7 @@ type Refusal struct {
 }
 
 // SetApart takes the drafts of the rows that a node would refuse out of an outcome, so that the
-// others can be signed. The memory needs no change, because it counts only what the log has. With
+// others can be signed. The card needs no change, because it counts only what the log has. With
 // skipsNew it leaves the new rows as they are.
 func (r *Result) SetApart(out *Outcome, skipsNew bool) (all []Refusal, _ error) {
 	var apart []*importer.System

@@ -8,8 +8,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
-// This file lets the officer say that a new row is a published record under another name. Nothing is
-// stored of that: once the amendment is signed, every folder finds the record by its new name.
+// This file lets the officer say that a new row is a published record under another name. The table's
+// card then has the record under the row's new name.
 
 // choose notes the pairs that the officer has chosen, by the places of their rows.
 func (m *matching) choose(c *comparison) {
@@ -17,6 +17,7 @@ func (m *matching) choose(c *comparison) {
 	for j, p := range c.pairs {
 		if r := c.bySubject[c.log.Same[p.row(New).Key]]; r != nil && p.says.mayBe(r) {
 			m.chosen[r] = j
+			p.isChosen = true
 		}
 	}
 }
@@ -30,9 +31,9 @@ func (m *matching) byChoice(records []*candidate) {
 	}
 }
 
-// mayBe reports whether a row can be read as a record of that kind.
+// mayBe reports whether a row is of a record's kind.
 func (s *said) mayBe(r *Record) bool {
-	return s.kind() == r.Statement.Subject.Kind || s.twin != nil && s.twin.says.kind() == r.Statement.Subject.Kind
+	return s.kind() == r.Statement.Subject.Kind
 }
 
 // Unpaired returns the standing records that no row has, each with its key, name and subject. Those

@@ -31,11 +31,21 @@ type Log struct {
 	WasOwn func(declaration.Subject) bool
 	// IsWordless says that the node is too old to take a table's own words.
 	IsWordless bool
-	// Consent says which new rows may be added to it without a yes of their own.
-	Consent Consent
+	// IsRead says that Records and Cards are the town's, and not what a folder happens to have.
+	IsRead bool
+
+	// Cards has those of all the town's tables. Card is this table's among them, or nil if it is new.
+	Cards []*Card
+	Card  *Card
+	// Adopts says that the file may continue imported records that no card has.
+	Adopts bool
+	// AllowsNew says that a new row needs no yes of its own, unless something speaks against it.
+	AllowsNew bool
+	// HasPerson says that somebody sees the differences before they are signed.
+	HasPerson bool
 	// Same has the subject of the record that a new row continues under another name, by the row's key.
 	Same map[string]string
-	// Stops has what the city's folders have erased or left out. It may be nil.
+	// Stops has what was erased, and what release 0.8.0 left out. It may be nil.
 	Stops *stoplist.List
 }
 
@@ -45,6 +55,8 @@ type Result struct {
 	Report *importer.Report
 	// Known counts the published systems that the file continues.
 	Known int
+	// IsAdoption says that some of those have no card yet.
+	IsAdoption bool
 	// Unchanged counts the rows that are as they were.
 	Unchanged int
 	// Differing counts the rows that give no draft, although a cell has changed or may have. Notes or
@@ -83,7 +95,8 @@ type Row struct {
 	// Key names the row in Choices. The same file and log give the same keys.
 	Key   string
 	State State
-	// Line is 0 for a missing row. An assessment whose cell was emptied is missing, and has a line.
+	// Line is 0 for a missing row. A row that has turned private, and an assessment whose cell was
+	// emptied, are missing and have a line.
 	Line  int
 	Sheet string
 	// Index is the place of the row in the table, from 1. It is 0 for a missing row.
@@ -110,6 +123,10 @@ type Row struct {
 	Translations bool
 	// Doubt is set in Result.Doubtful.
 	Doubt Doubt
+	// Like is the subject of the record that a Doubt is about, or "".
+	Like string
+	// IsKept says that somebody has kept the record of a missing row.
+	IsKept bool
 	// Erased has the headers of the public columns in which the row has words of the stop list.
 	Erased []string
 	// Rare has the cells that few or none of the published rows have. They may be private.
@@ -142,13 +159,12 @@ type Why string
 // The reasons.
 const (
 	Corrected Why = "corrected" // the record differs from a cell that has not changed
-	Withheld  Why = "withheld"  // the cell has changed, and its value is withheld
+	Withheld  Why = "withheld"  // its value is withheld, so the cell is not compared
 	Emptied   Why = "emptied"   // the cell was emptied, which does not say that there is none
 	Unread    Why = "unread"    // the cell has changed, was not understood, and is not kept as words
-	Coded     Why = "coded"     // the cell's words were not understood, so the earlier codes stay beside them
+	Coded     Why = "coded"     // the cell's words were not understood, and the record needs its earlier codes
 	Wordless  Why = "wordless"  // the cell's words may have changed, and the node takes none
 	Dropped   Why = "dropped"   // the file lacks a column that it had
-	Overlaps  Why = "overlaps"  // a list of another name has some of the file's new places
 	Needed    Why = "needed"    // the cell takes a value away that a complete record needs
 	Shared    Why = "shared"    // the data use is not the system's alone, or it has several
 	Unseen    Why = "unseen"    // the row is hidden, filtered or unreadable, and so not missing
@@ -169,9 +185,8 @@ type Note struct {
 	Name    string
 	Subject declaration.Subject
 	Fields  []string // paths such as "data_use.retention"
-	// Nickname and Places are those of a list that Overlaps, and how many places it shares.
-	Nickname string
-	Places   int
+	// IsUnsettled says that the record may now be untrue, until somebody amends or keeps it.
+	IsUnsettled bool
 }
 
 // Count returns how many of Rows have a state.
@@ -182,14 +197,6 @@ func (r *Result) Count(s State) (n int) {
 		}
 	}
 	return n
-}
-
-// Systems returns the drafts of all rows as an import gives them, the private ones too. They must not be changed.
-func (r *Result) Systems() (all []*draft.Draft) {
-	for _, s := range r.c.trace.Systems {
-		all = append(all, s.Drafts...)
-	}
-	return all
 }
 
 // NewSystems returns the systems of the file that no record has. They must not be changed.
@@ -217,24 +224,28 @@ type Choices struct {
 	// Yes has the keys of the missing rows and Untold notes to withdraw, and of the Withdrawn notes
 	// to reinstate.
 	Yes map[string]bool
-	// Keep has the keys of the changed rows whose records stay as they are. Such a row is not shown
-	// again until it changes again.
+	// Keep has the keys of the changed and missing rows, and of the unsettled notes, whose records stay as
+	// they are. Nobody is asked about such a row again until it changes again.
 	Keep map[string]bool
-	// Confirm has the keys of the Doubtful rows to publish, or All.
+	// Confirm has the keys of the Doubtful rows to publish, or All. The key of an unsettled note keeps only
+	// the values that it is about.
 	Confirm []string
-	// Shown has the keys of the Doubtful rows that a person was asked about. Those without her yes are held.
+	// Shown has the keys of the Doubtful rows that a person was asked about. Those without her yes are declined.
 	Shown []string
 	// AddWords is the yes to Result.Offers.
 	AddWords bool
 }
 
-// All stands for every key in Choices.Confirm, except those of the rows that a Lookalike note is about.
+// All stands in Choices.Confirm for every row that is only new. See Doubt.
 const All = "all"
 
-// confirmer returns a test of whether a Doubtful row has its yes.
-func (c *comparison) confirmer(choices Choices) func(key string) bool {
-	set := setOf(choices.Confirm)
-	return func(key string) bool { return set[All] && !c.lookalikes[key] || set[key] }
+// settled returns the keys that are kept or confirmed.
+func (c Choices) settled() map[string]bool {
+	keys := setOf(c.Confirm)
+	for key, isKept := range c.Keep {
+		keys[key] = keys[key] || isKept
+	}
+	return keys
 }
 
 // ErrNoReason means that a published record changes, and that Choices has no reason.
@@ -250,8 +261,10 @@ type Outcome struct {
 	Changed []*draft.Draft
 	// Files are the attachments that the drafts name.
 	Files []importer.File
-	// Memory is the new content of the MemoryFile. Save it before the drafts are signed, and also if
-	// there are none.
+	// Run is what the table's card learns. Conclude completes it.
+	Run *Run
+	// Memory is the new content of the MemoryFile, or nil if that stays. Save it before the drafts are
+	// signed, and also if there are none.
 	Memory []byte
 	// Private has the whole content of the private files that change. Save them with the memory.
 	Private []PrivateFile

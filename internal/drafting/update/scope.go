@@ -45,11 +45,8 @@ type scope struct {
 	imported                      map[string]bool // see memory.Words
 	isList, isWordless, addsWords bool
 	// isEarlier says that the base may come from a release that kept no words.
-	isEarlier       bool
-	earlier, reread map[string]string // said.Earlier of the base, and of the next one
-	guessed         []mapping.Field   // see findGuessed
-	isShown         func(declaration.Cell) bool
-	plain           cells // see plainCells
+	isEarlier bool
+	isShown   func(declaration.Cell) bool
 }
 
 // neverMerged are the fields of a draft that no cell fills.
@@ -63,8 +60,7 @@ func (c *comparison) scopeOf(p *pair, of *candidate, r *Record) *scope {
 	sc.held, sc.restarted = map[string]Why{}, map[string]Why{}
 	sc.columns, sc.filled, sc.imported = p.says.Columns, c.filledIn(s), of.imported
 	sc.isWordless, sc.addsWords = c.log.IsWordless, c.addsWords && !p.isDoubtful
-	sc.isEarlier, sc.earlier, sc.reread = !of.base.HasWords, of.base.Earlier, map[string]string{}
-	sc.plain, sc.guessed, sc.isList = c.plainCells(p), c.guessed, c.isPlaces
+	sc.isEarlier, sc.isList = !of.base.HasWords, c.isPlaces
 	sc.isShown = c.isShown
 	state := func(f mapping.Field, path string) {
 		if cell, isMapped := s.Cells[f]; isMapped {

@@ -20,7 +20,6 @@ import (
 // list is the places of one system on all three sides.
 type list struct {
 	new, old []*spot
-	distinct int // the different positions among new
 
 	sites []*declarationv1.Site // of the record
 	spare []*spot               // the sites that no old row has: somebody added them
@@ -53,6 +52,8 @@ type spot struct {
 	other *spot
 	// written is the site of a row of the file before it was masked, or nil.
 	written *declarationv1.Site
+	// asWritten is a row of the file before its empty cells took the old row's values.
+	asWritten savedPlace
 	// isSpare says that it is a site of the record, and was never a row.
 	isSpare bool
 }
@@ -96,6 +97,7 @@ func (c *comparison) spotsOf(system *importer.System, p *pair) []*spot {
 		for _, text := range place.Shared {
 			out[i].shared += fingerprint(text)
 		}
+		out[i].asWritten = out[i].saved()
 	}
 	return out
 }
@@ -316,20 +318,13 @@ func joinPlaces(old, new []*spot) {
 	for is, was := range changes.PairSites(sitesOf(old), sitesOf(new)) {
 		spots[is].other, spots[was].other = spots[was], spots[is]
 	}
-	old, new = unjoined(old), unjoined(new)
-	joinAlone(old, new, func(s *spot) string {
+	joinAlone(unjoined(old), unjoined(new), func(s *spot) string {
 		rest := proto.CloneOf(s.site)
 		if rest.Point, rest.Area = nil, nil; rest.Label == nil {
 			return ""
 		}
 		return fmt.Sprint(s.devices, " ", string(encoded(rest)))
 	})
-	label := func(s *spot) string { return s.site.GetLabel() }
-	withoutID := func(all []*spot) []*spot {
-		return slices.DeleteFunc(slices.Clone(all), func(s *spot) bool { return s.site.Id != nil })
-	}
-	joinAlone(withoutID(old), new, label)
-	joinAlone(old, withoutID(new), label)
 }
 
 // joinAlone is like joinBy for the keys that as many old rows have as new ones.

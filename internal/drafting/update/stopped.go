@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/stoplist"
@@ -11,8 +12,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// This file holds a table's rows against the stop list, which has what other folders have erased or
-// left out. leftout.go says what this folder adds to it.
+// This file holds a table's rows against the stop list, which has what was erased, and the rows that
+// release 0.8.0 left out.
 
 // restoreSources gives a row the source id that an erasure has put in place of its own, so that it still finds its record.
 func (c *comparison) restoreSources() {
@@ -89,141 +90,57 @@ func changesInto(row Row, scanner *stoplist.Scanner) bool {
 		slices.ContainsFunc(row.Changes, func(c changes.Change) bool { return hasErased(c.New.Say(words.English()).String()) })
 }
 
-// newRow is a row of the file that no record has, with the fingerprints of its name or its places.
-type newRow struct {
-	Row
-	sums []stoplist.Sum
-	pair *pair // nil for a place
+// listedRows has the stop list's entries about rows.
+type listedRows struct {
+	city                  string
+	rows, values, records stoplist.Index
 }
 
-func (c *comparison) newRowsOf(city string) (all []newRow) {
-	sites := map[string][]*declarationv1.Site{}
-	for _, m := range c.moves {
-		if m.old == nil {
-			sites[m.key] = append(sites[m.key], m.new.place.Site)
-		}
+func newListedRows(list *stoplist.List) *listedRows {
+	if list == nil {
+		return &listedRows{}
 	}
-	for _, a := range c.findArrivals() {
-		row := newRow{Row: a.row, pair: a.pair}
-		if a.pair != nil {
-			row.sums = stoplist.NameSums(city, a.pair.system.Drafts[0].Body)
-		}
-		for _, site := range sites[a.row.Key] {
-			row.sums = append(row.sums, stoplist.PlaceSums(city, site)...)
-		}
-		all = append(all, row)
-	}
-	return all
+	return &listedRows{list.City, list.Index(stoplist.Row, stoplist.RuledRow), list.Index(stoplist.Value), list.Index(stoplist.Record)}
 }
 
-// leftOutElsewhere returns the keys of the new rows that the stop list has, by their names or by a cell.
-func (c *comparison) leftOutElsewhere() map[string]bool {
-	names := c.log.Stops.Index(stoplist.Row, stoplist.RuledRow)
-	values := &valueTest{comparison: c, index: c.log.Stops.Index(stoplist.Value), known: map[cellAt]bool{}}
-	if len(names)+len(values.index) == 0 {
-		return nil
-	}
-	rows := c.newRowsOf(c.log.Stops.City)
-	if slices.ContainsFunc(rows, func(row newRow) bool { return names.Find(row.sums) != nil }) {
-		c.dropPublished(names)
-	}
-	isLeftOut := map[string]bool{}
-	for _, row := range rows {
-		// A cell that has changed from no to yes ends what that cell has decided, and not what a person has.
-		saysYes := c.in.Mapping.Restricts(mapping.Public) || c.in.Mapping.Has(mapping.Publish) && (row.pair == nil || row.pair.system.Publish == mapping.Keep)
-		counts := func(e stoplist.Entry) bool { return e.Kind == stoplist.Row || !saysYes }
-		if slices.ContainsFunc(names.Find(row.sums), counts) || values.holds(c.in.Table.Rows[row.Index-1]) {
-			isLeftOut[row.Key] = true
-		}
-	}
-	return isLeftOut
+// has reports whether a row was left out. A rule's yes ends what a rule has decided, and not what a person has.
+func (l *listedRows) has(sums []stoplist.Sum, saysYes bool) bool {
+	return slices.ContainsFunc(l.rows.Find(sums), func(e stoplist.Entry) bool { return e.Kind == stoplist.Row || !saysYes })
 }
 
-// dropPublished takes the names and places that are public out of an index. Somebody has decided anew about those.
-func (c *comparison) dropPublished(index stoplist.Index) {
-	city := c.log.Stops.City
-	for _, r := range c.systems {
-		if r.Stands() && !c.isPlaces {
-			index.Drop(stoplist.NameSums(city, r.Body))
-		}
+func (l *listedRows) hasPlace(s *declarationv1.Site, saysYes bool) bool {
+	return len(l.rows) > 0 && l.has(stoplist.LikelyPlaceSums(l.city, s), saysYes)
+}
+
+func (l *listedRows) hasRow(a *arrival) bool {
+	if a.spots == nil {
+		return a.pair != nil && len(l.rows) > 0 && l.has(stoplist.NameSums(l.city, a.pair.system.Drafts[0].Body), a.saysYes)
 	}
-	for _, p := range c.pairs {
-		if p.candidate == nil || !p.record.Stands() {
-			continue
-		}
-		for _, site := range p.sites {
-			index.Drop(stoplist.PlaceSums(city, site))
-		}
-	}
+	return slices.ContainsFunc(a.spots, func(s *spot) bool { return l.hasPlace(s.place.Site, a.saysYes) })
 }
 
-// cellAt is a text in a column.
-type cellAt struct {
-	col  int
-	text string
-}
-
-// valueTest finds the cells that another folder's rule takes for a no.
-type valueTest struct {
-	*comparison
-	index     stoplist.Index
-	known     map[cellAt]bool
-	published map[int]map[stoplist.Sum]bool // the values of the published rows, of the columns that were asked for
-}
-
-func (t *valueTest) holds(row table.Row) bool {
-	if len(t.index) == 0 {
+// hasCell reports whether a row has a value that a rule has kept private. The mapping's own rule for that column counts more.
+func (l *listedRows) hasCell(in *importer.Input, row table.Row) bool {
+	if len(l.values) == 0 {
 		return false
 	}
-	for col, column := range t.in.Table.Columns {
-		at := cellAt{col, row.Cell(col)}
-		isNo, isKnown := t.known[at]
-		if !isKnown {
-			sum := t.sumOf(at)
-			isNo = t.index[sum] != nil && !decidesPublic(t.in.Mapping, column.Head) && !t.publishedIn(col)[sum]
-			t.remember(at, isNo)
-		}
-		if isNo {
+	for col, column := range in.Table.Columns {
+		sums := stoplist.ValueSums(l.city, column.Head, mapping.ValueKey(row.Cell(col)))
+		if l.values.Find(sums) != nil && ruleOf(in.Mapping) != fingerprint("rule", table.Key(column.Head)) {
 			return true
 		}
 	}
 	return false
 }
 
-func (t *valueTest) remember(at cellAt, isNo bool) {
-	const most = 100_000 // Columns of ids and positions would fill the memory, and never repeat.
-	if len(t.known) < most {
-		t.known[at] = isNo
+// doubtOf says what the list has against a new record, and of which record or table that entry is.
+func (l *listedRows) doubtOf(b *declarationv1.Body) (_ Doubt, of string) {
+	name := stoplist.NameSums(l.city, b)
+	if found := l.records.Find(name); found != nil && !slices.Contains(b.GetReplaces(), found[0].Of) {
+		return MayBePrivate, found[0].Of
 	}
-}
-
-func (t *valueTest) sumOf(at cellAt) stoplist.Sum {
-	return stoplist.ValueSums(t.log.Stops.City, t.in.Table.Columns[at.col].Head, mapping.ValueKey(at.text))[0]
-}
-
-func (t *valueTest) publishedIn(col int) map[stoplist.Sum]bool {
-	if t.published == nil {
-		t.published = map[int]map[stoplist.Sum]bool{}
+	if found := l.rows.Find(name); found != nil {
+		return HeldBefore, found[0].Of
 	}
-	if t.published[col] != nil {
-		return t.published[col]
-	}
-	sums, isSeen := map[stoplist.Sum]bool{}, map[string]bool{}
-	for _, row := range t.publishedRows(nil) {
-		if text := row.Cell(col); !isSeen[text] {
-			isSeen[text] = true
-			sums[t.sumOf(cellAt{col, text})] = true
-		}
-	}
-	t.published[col] = sums
-	return sums
-}
-
-// decidesPublic reports whether the mapping has a rule of its own for a column, which then counts more than another folder's.
-func decidesPublic(m *mapping.Mapping, head string) bool {
-	if column := m.Column(head); column != nil && column.To == mapping.Publish {
-		return true
-	}
-	rule := m.RowAnswers[mapping.Public]
-	return rule.Column != "" && table.Key(rule.Column) == table.Key(head)
+	return "", ""
 }

@@ -71,7 +71,6 @@ type matching struct {
 	listed     map[string]bool
 	known      map[*said]pairing.Row
 	hasNoIDs   bool // the rows' ids don't count
-	hasNoTwins bool // a row is only read as the mapping says
 	isByNewest bool // a record is known by its newest revision, and not by its base
 	hasNoKinds bool // a row may match a record of the other kind as it is
 }
@@ -79,9 +78,7 @@ type matching struct {
 func newMatching(says []*said) *matching {
 	m := &matching{says: says, found: make([]*candidate, len(says)), listed: map[string]bool{}, known: map[*said]pairing.Row{}}
 	for _, s := range says {
-		if m.listed[s.Organisation] = true; s.twin != nil {
-			m.listed[s.twin.says.Organisation] = true
-		}
+		m.listed[s.Organisation] = true
 	}
 	return m
 }
@@ -96,9 +93,6 @@ func (m *matching) rowOf(s *said) pairing.Row {
 // open returns the rows without a record that can be read as one kind, and their places.
 func (m *matching) open(kind declaration.Kind) (rows []pairing.Row, places []int) {
 	for j, s := range m.says {
-		if s.kind() != kind && s.twin != nil && !m.hasNoTwins {
-			s = s.twin.says
-		}
 		if m.found[j] == nil && (s.kind() == kind || m.hasNoKinds) {
 			row := m.rowOf(s)
 			if m.hasNoIDs {
@@ -161,26 +155,6 @@ func isAlike(old, new pairing.Row) bool {
 	})
 }
 
-func byTitle(p *pairing.Pairing) { p.ByKey(func(r pairing.Row) string { return r.Title }, nil) }
-
-// likeness counts the records that have the name of a row, or its id and one of its texts.
-func (m *matching) likeness(records []*candidate) (shared, size int, _ error) {
-	trial := *m
-	trial.found = make([]*candidate, len(m.says))
-	trial.byChoice(records)
-	trial.round(records, func(p *pairing.Pairing) { p.ByID(isAlike) })
-	trial.byContent(records)
-	trial.isByNewest = true
-	trial.round(records, byTitle)
-	for _, c := range trial.found {
-		shared += count(c != nil)
-	}
-	for _, c := range records {
-		size += count(c.record.Stands())
-	}
-	return shared, size, nil
-}
-
 func (c *comparison) pairSystems() error {
 	var says []*said
 	for _, p := range c.pairs {
@@ -188,39 +162,37 @@ func (c *comparison) pairSystems() error {
 	}
 	m := newMatching(says)
 	m.choose(c)
-	o, err := c.sort(len(says), m.likeness)
+	o, err := c.origins()
 	if err != nil {
 		return err
 	}
-	all := slices.Concat(o.own, o.loose, o.others)
-	m.byChoice(all)
-	m.hasNoIDs = c.isRenumbered(m, slices.Concat(o.own, o.loose))
+
+	all := slices.Concat(o.own, o.loose)
+	m.byChoice(slices.Concat(all, o.chosen))
+	m.hasNoIDs = c.isRenumbered(m, all)
 	m.round(o.own, func(p *pairing.Pairing) { p.ByID(nil) })
 	m.byContent(o.own)
-	// A system and a data use of one name are two records, unless the file as a whole is their table.
-	shared, size, _ := m.likeness(o.loose)
-	m.hasNoTwins = 2*shared < min(size, len(says))
-	m.round(o.loose, func(p *pairing.Pairing) { p.ByID(isAlike) })
+	m.round(o.loose, func(p *pairing.Pairing) { p.ByID(isAlike) }) // Two spreadsheets may both have a row "A-1".
 	m.byContent(o.loose)
-	m.isByNewest = true // Over the years a row may have lost all that its first revision said.
-	m.round(o.loose, func(p *pairing.Pairing) { p.ByID(isAlike); p.ByContent(m.listed) })
-	m.round(o.own, func(p *pairing.Pairing) { p.ByContent(m.listed) })
-	m.hasNoTwins = true
-	// A record that was typed, or imported without a column for its office, names the city as a whole.
+
+	m.isByNewest = true // Somebody may have given a record its row's new name by hand.
+	m.round(all, func(p *pairing.Pairing) { p.ByID(isAlike); p.ByContent(m.listed) })
+
+	// A record that was imported without a column for its office names the city as a whole.
 	city := describe(partyNamed(c.opt.Accountable)).Organisation
 	for _, isByNewest := range []bool{false, true} {
 		m.isByNewest = isByNewest
-		m.round(o.others, byTitle)
 		m.round(all, func(p *pairing.Pairing) {
 			p.ByKey(func(r pairing.Row) string { return r.Cells["name"] }, func(old, new pairing.Row) bool {
 				return (old.MadeUp || new.MadeUp) && (old.Organisation == city || new.Organisation == city || !m.listed[old.Organisation] && isOnlyName(old, new))
 			})
 		})
 	}
+
 	for j, found := range m.found {
-		if c.pairs[j].candidate = found; found != nil {
-			c.pairs[j].takeAs(found.kind())
-		}
+		p := c.pairs[j]
+		p.candidate = found
+		p.isReused = found != nil && !p.isChosen && !isAlike(m.rowOf(found.base), m.rowOf(p.says)) && describe(found.record.Body).Name != p.says.Name
 	}
 	c.addUnpaired(o)
 	return nil
@@ -242,7 +214,6 @@ func (c *comparison) isRenumbered(m *matching, records []*candidate) (is bool) {
 }
 
 func (c *comparison) compareSystems() error {
-	c.findGuessed()
 	if err := c.findLeftOutSystems(); err != nil {
 		return err
 	}
@@ -251,10 +222,15 @@ func (c *comparison) compareSystems() error {
 		case p.candidate == nil:
 			c.Rows = append(c.Rows, p.row(New))
 		case c.isInert(p):
+		case p.why == Private:
+			c.note(p, p.why, nil)
+			c.Rows = append(c.Rows, Row{Key: p.record.Key(), State: Missing, Line: p.system.Line, Sheet: p.system.Sheet, Name: p.name(), Subject: p.record.Statement.Subject})
 		case p.why != "":
 			c.note(p, p.why, nil)
 		case p.system == nil:
 			c.Rows = append(c.Rows, p.row(Missing))
+		case c.isAsPublished(p):
+			c.Unchanged++
 		default:
 			c.merge(p, c.scopeOf(p, p.candidate, p.record))
 			for _, f := range slices.Sorted(maps.Keys(p.says.Unread)) {
@@ -275,6 +251,22 @@ func (c *comparison) compareSystems() error {
 		}
 	}
 	return nil
+}
+
+// isAsPublished reports whether a row says what it said the last time, and its records still say just that.
+// Most rows do, and merging them would take most of an update's time.
+func (c *comparison) isAsPublished(p *pair) bool {
+	if p.entry == nil || p.trust != remembered || !p.base.HasWords || c.erasuresOf(p.record) > 0 {
+		return false
+	}
+	for i, of := range p.entry.Said.Of {
+		r := c.bySubject[of.Subject]
+		if p.entry.Said.Bodies[i].Body != nil || r == nil || r.Statement.Revision != of.Number || len(r.Body.GetWithheld()) > 0 {
+			return false
+		}
+	}
+	return p.base.key() == p.says.key() && maps.Equal(p.base.Columns, p.says.Columns) && maps.Equal(p.base.Unread, p.says.Unread) &&
+		isSameBodies(p.base, p.says, neverMerged)
 }
 
 // mayDiffer reports whether a cell that the record does not follow has changed, or may have. Only

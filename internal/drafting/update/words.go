@@ -156,7 +156,7 @@ func (m *merger) words(base, file, ours *declarationv1.Body, mayAdd func(declara
 		if at >= 0 {
 			published, has[at] = has[at], published
 		}
-		mayBeOld := m.isEarlier && before.Value == "" && at < 0 && !slices.Contains(m.differing, path) || lacksShown && m.isShown(says)
+		mayBeOld := m.isEarlier && before.Value == "" && at < 0 && !slices.Contains(recoded, path) || lacksShown && m.isShown(says)
 		isOld := before.Value == says.Value && before.Meaning == c.Meaning || mayBeOld
 		switch {
 		case published.Value == says.Value && published.Meaning == c.Meaning:
@@ -233,6 +233,7 @@ func (m *merger) isSuperseded(c declaration.Cell, path string, wasSaid bool, rec
 		return true
 	case isFilled:
 		m.keep(Corrected, path)
+	case isThere && !wasSaid: // Somebody has kept it when its cell was emptied.
 	case isThere:
 		m.keep(Emptied, path)
 	default:
@@ -267,4 +268,8 @@ func (c *comparison) mayAdd(r *Record, base *declarationv1.Body, word declaratio
 	}
 	isCompleted := isSameField(recordIn(first), recordIn(r.Body), fd) && (!was.Has(fd) || includes(ours.Get(fd), was.Get(fd)))
 	return isCompleted || isSameField(ours, was, fd)
+}
+
+func newUsedColumn(column mapping.Column, index int) usedColumn {
+	return usedColumn{fingerprint(table.Key(column.PublicHead())), column.Head, column.To, index, column.IsShown()}
 }

@@ -1,62 +1,71 @@
 package tables
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// This file keeps what the officer has decided about rows and columns from one bringing to the next.
+// This file takes what the officer decides about rows and columns.
 
-// keepDecisions fills in from the folder's memory what the sheet's mapping leaves open. So no older
-// file of a mapping, and no further column, lets out a row that she has held back.
-func (s *Sheet) keepDecisions() {
-	before := fmt.Sprint(s.In.Mapping.Columns)
-	for _, old := range s.remembered() {
-		s.keepDecisionsOf(old)
-	}
-	if before != fmt.Sprint(s.In.Mapping.Columns) {
-		s.Guess(s.In.Mapping)
+// AnswerRows puts a person's answer into a mapping of the sheet. Her yes to publishing covers the rows that
+// she has seen, and no later ones, unless a column says of each row whether it is public.
+func (s *Sheet) AnswerRows(m *mapping.Mapping, q mapping.RowQuestion, a mapping.RowAnswer) {
+	isNewYes := a.All && !m.RowAnswers[q].All
+	m.AnswerRows(q, a)
+
+	column := m.AnsweringColumn(q)
+	switch {
+	case !isNewYes:
+	case q == mapping.Public:
+		saysYes := column != nil && (column.Forbids() || slices.Contains(slices.Collect(maps.Values(column.Values)), mapping.Keep))
+		m.AsksPublic = m.AsksPublic || !saysYes
+	case q == mapping.Ours && column == nil: // No guess at their owners overrules her.
+		m.UnownedAreOthers = false
+		if owners := m.Owners(s.In.Table); owners != nil {
+			m.Own, s.OwnersSaid = owners, true
+		}
 	}
 }
 
-// keepDecisionsOf takes all from the same table. From one that is only like it, it takes what holds rows back.
-func (s *Sheet) keepDecisionsOf(old *mapping.Mapping) {
-	t, m := s.In.Table, s.In.Mapping
-	shared := len(slices.DeleteFunc(slices.Clone(old.Columns), func(c mapping.Column) bool { return t.Column(c.Head) < 0 }))
-	isSame := shared == len(old.Columns) && shared == len(t.Columns)
-	isNear := 4*shared >= 3*len(old.Columns)
-	if !isSame && (shared < 2 || 2*shared < len(old.Columns)) {
-		return
+// allowsNew reports whether a new row of an update needs no yes of its own.
+func (s *Sheet) allowsNew() bool {
+	m := s.In.Mapping
+	if s.HasPerson { // She answers for all rows of a new table at once.
+		return !s.HasCard() && !s.mayAdopt
 	}
-	if _, isAnswered := m.RowAnswers[mapping.Public]; !isAnswered && isNear {
-		m.AsksPublic = m.AsksPublic || old.AsksPublic
+	return !m.AsksPublic || m.Restricts(mapping.Public) // The drafts of a guess carry the question to the signature.
+}
+
+// IsDecided reports whether somebody has said which of the sheet's rows may be public.
+func (s *Sheet) IsDecided() bool { return s.In.Mapping.IsDecided() || s.In.IsNamedRegister() }
+
+// markDeclined keeps "Tick all" from the values that were answered with no, and from those of declined rows.
+func (s *Sheet) markDeclined(q *Question, tally mapping.Tally) {
+	t, col := s.In.Table, s.In.Table.Column(tally.Head)
+	found := s.scan()
+	if found.declined == nil {
+		memory, _ := s.memory() // A plan reports a memory that can't be read.
+		found.declined = map[importer.Line]bool{}
+		maps.Copy(found.declined, update.DeclinedLines(s.In, s.Options, update.Log{Cards: s.cards, Card: s.card}, memory))
 	}
-	for q, a := range old.RowAnswers {
-		_, isAnswered := m.RowAnswers[q]
-		isAnswered = isAnswered || a.Column == "" && (s.forgotten != nil || q == mapping.Public && m.AsksPublic)
-		if !isAnswered && (isSame || a.Column != "" && (isNear || t.Column(a.Column) >= 0)) {
-			m.AnswerRows(q, a)
+
+	isDeclined := map[string]bool{}
+	for _, row := range t.Rows {
+		if found.declined[importer.Line{Sheet: row.Sheet, Number: row.Line}] {
+			isDeclined[mapping.ValueKey(row.Cell(col))] = true
 		}
 	}
-	for _, was := range old.Columns {
-		switch c := m.Column(was.Head); {
-		case c == nil:
-		case isSame && c.Undecided && !was.Undecided && was.To.Path() == "":
-			*c = was
-		case isNear && c.Unsure && was.Unsure && was.Seen && c.To == was.To:
-			c.Seen = true
-		}
-	}
-	for _, q := range s.In.Questions {
-		if was := old.Column(q.Column); q.Field == mapping.Publish && was != nil && was.To == q.Field && was.Values[q.Value] != "" {
-			m.Answer(q, was.Values[q.Value])
-		}
+	rule := s.In.Mapping.RowAnswers[mapping.Public]
+	for i, counted := range tally.Values {
+		isYes, isAnswered := rule.Values[counted.Value]
+		isAnswered = isAnswered && t.Column(rule.Column) == col
+		q.Choices[i].IsPrivate = isAnswered && !isYes || !isAnswered && isDeclined[counted.Value]
 	}
 }
 
@@ -76,28 +85,9 @@ func (s *Sheet) Offers() (all []Offer) {
 	}
 	private := s.privateHeads()
 	for _, c := range open {
-		all = append(all, Offer{c, private[table.Key(c.Column)] || slices.Contains(s.LeftOut, c.Column) || slices.Contains(s.unpublished, c.Column) || s.isDelicate(c.Column)})
+		all = append(all, Offer{c, private[table.Key(c.Column)] || slices.Contains(s.LeftOut, c.Column) || s.isDelicate(c.Column)})
 	}
 	return all
-}
-
-// privateHeads returns the keys of the heads that were kept private in any table of the folder.
-func (s *Sheet) privateHeads() map[string]bool {
-	all := s.remembered()
-	for _, c := range readMap[choices](s.folder, choicesFile) {
-		if m, err := mapping.Parse(choicesFile, []byte(c.Mapping)); err == nil {
-			all = append(all, m)
-		}
-	}
-	private := map[string]bool{}
-	for _, m := range all {
-		for _, c := range m.Columns {
-			if c.To == mapping.Unused && !c.Undecided {
-				private[table.Key(c.Head)] = true
-			}
-		}
-	}
-	return private
 }
 
 // Enrich replaces an answer that depends on a column by the meaning that says more: the ticked
@@ -125,16 +115,6 @@ func (s *Sheet) Enrich(m *mapping.Mapping, q mapping.RowQuestion) {
 	}
 	m.UnownedAreOthers = !a.Values[""]
 	s.OwnersSaid = true
-}
-
-// keepShownWords lets the remembered mapping of a known register publish what the shipped one does.
-// Its notes were not the officer's choice, because only a shipped mapping has any with a subject.
-func keepShownWords(m, shipped *mapping.Mapping) {
-	for i, c := range m.Columns {
-		if now := shipped.Column(c.Head); c.To == mapping.Note && now != nil && now.IsShown() && now.About == c.About {
-			m.Columns[i] = *now
-		}
-	}
 }
 
 // SayOutgoing says how many rows go out, with the first names. It is nil while the sheet gives no drafts.

@@ -1,11 +1,13 @@
 package tables
 
 import (
+	"errors"
+	"maps"
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/drafting/assumption"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/update"
-	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
 // Choices are the officer's answers to a plan.
@@ -23,48 +25,53 @@ type Drafts struct {
 	Uses []assumption.Assumption
 	// Refused are the rows that the rules would refuse. They are in neither New nor Changed.
 	Refused []update.Refusal
-	// HasStops says that the table leaves something new out, which other folders will learn of through the stop
-	// list. Read it after Commit.
-	HasStops bool
 
-	plan    *Plan
-	choices update.Choices
-	// memoryBefore is what Commit has found in update.MemoryFile.
-	memoryBefore []byte
+	plan *Plan
 }
 
-// Drafts returns what is to be signed. Call it once, unless the plan IsCompared.
+// Drafts returns what is to be signed. Those of a trial, and of a sheet that IsSites, have no Run.
 func (p *Plan) Drafts(c Choices) (*Drafts, error) {
-	out, err := p.outcome(c.Choices)
-	if err != nil {
-		return nil, err
+	s := p.sheet
+	out := &update.Outcome{New: p.whole, Files: p.Report.Files}
+	var err error
+	if !p.isWhole {
+		if out, err = p.Result.Drafts(c.Choices); err != nil {
+			return nil, err
+		}
 	}
-	p.uses = p.sheet.Assume(out.New)
-	d := &Drafts{Outcome: out, Uses: p.uses, plan: p, choices: c.Choices, HasStops: out.Private != nil}
-	if !p.IsCompared {
+	p.uses = assumption.Note(s.In, out.New)
+	d := &Drafts{Outcome: out, Uses: p.uses, plan: p}
+
+	if p.IsCompared {
+		if d.Refused, err = p.SetApart(out, c.CompletesNewRows); err != nil {
+			return nil, err
+		}
+	}
+	if p.isWhole || s.IsTrial {
 		return d, nil
 	}
-	d.Refused, err = p.SetApart(out, c.CompletesNewRows)
-	if err != nil {
-		return nil, err
+
+	out.Run.Guessed = s.guessedColumns()
+	if s.In.IsNamedRegister() {
+		out.Run.Guessed = nil
 	}
+	if !p.IsCompared && s.given != nil {
+		out.Run.Base = s.given.Version
+	}
+	out.Conclude(p.table, s.givenName() != "", s.decisions(p.options.As))
 	return d, nil
 }
 
-func (p *Plan) outcome(c update.Choices) (*update.Outcome, error) {
-	if p.isWhole {
-		return &update.Outcome{New: p.whole, Files: p.Report.Files}, nil
-	}
-	if !p.IsCompared { // Nothing is signed yet, and no row may get lost.
-		c = update.Choices{Confirm: []string{update.All}}
-	}
-	return p.Result.Drafts(c)
-}
+// ErrUnadopted means that a script has brought a table whose records have no card, and differ from its rows.
+var ErrUnadopted = errors.New("the table's records were published without a card, and some differ from their rows")
 
-// Assume notes on some new drafts all that is still open. It returns the questions about the
-// technologies that they name, also the answered ones.
-func (s *Sheet) Assume(drafts []*draft.Draft) []assumption.Assumption {
-	return assumption.Note(s.In, drafts)
+// CheckAdoption returns an ErrUnadopted if some choices leave such a difference open, and no person sees it.
+func (p *Plan) CheckAdoption(c update.Choices) error {
+	differs := func(row update.Row) bool { return row.State == update.Changed || row.Doubt == update.Unsettled }
+	if p.IsAdoption && !p.sheet.HasPerson && slices.ContainsFunc(p.Undecided(c), differs) {
+		return ErrUnadopted
+	}
+	return nil
 }
 
 // Unanswered returns those of some questions about technologies that the mapping leaves open.
@@ -73,4 +80,21 @@ func (s *Sheet) Unanswered(uses []assumption.Assumption) []assumption.Assumption
 		_, isAnswered := s.In.Mapping.Uses[q.Use()]
 		return isAnswered
 	})
+}
+
+// DiffersFromRecords reports whether the file would change a published record, or lacks its row.
+func (p *Plan) DiffersFromRecords() bool {
+	return slices.Contains(slices.Collect(maps.Values(p.KeepAll().Keep)), true)
+}
+
+// DraftsOf returns the drafts of one organisation's rows, for a town of its own, and their account.
+func (s *Sheet) DraftsOf(o importer.Organisation) (*Drafts, *importer.Report, error) {
+	own := *s
+	own.Options = o.Choose(s.Options)
+	plan, err := own.plan(City{})
+	if err != nil {
+		return nil, nil, err
+	}
+	out, err := plan.Drafts(Choices{})
+	return out, plan.Report, err
 }

@@ -2,15 +2,12 @@ package tables
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/office/workspace"
-	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/spelling"
-	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // This file decides whether rows are places if nobody has said so. A script must say it, because
@@ -33,47 +30,9 @@ func (s *Sheet) guessKind(given *mapping.Mapping) {
 // mayBePlaces reports whether a script takes rows for systems that a person would get as places.
 func (s *Sheet) mayBePlaces() bool {
 	m := s.In.Mapping
-	isSaid := s.WasBrought || s.Options.Mapping != nil && s.Options.Mapping.Rows != ""
+	isSaid := s.WasBrought || s.card != nil || s.Options.Mapping != nil && s.Options.Mapping.Rows != ""
 	return s.isForCommand && !s.GuessesPlaces && !isSaid && m.Rows == mapping.Systems &&
 		m.Has(mapping.Latitude, mapping.Northing, mapping.Point) && s.seemsPlaces()
-}
-
-// keepPublishedKind takes back a guess of places if most rows are published as systems. A list would
-// declare them all a second time.
-func (s *Sheet) keepPublishedKind(records []publication.Published) error {
-	if !s.isKindGuessed || !s.IsList() || len(records) == 0 {
-		return nil
-	}
-	isPublished := map[string]bool{}
-	for _, r := range records {
-		if r.Body.GetDeployment() == nil || r.Body.GetSourceId() == "" || declaration.CountSites(r.Body) > 1 {
-			continue
-		}
-		for _, name := range declaration.Name(r.Body).GetTexts() {
-			isPublished[table.Key(name.GetValue())] = true
-		}
-	}
-	if len(isPublished) == 0 {
-		return nil
-	}
-	t := s.In.Table
-	asSystems, _ := mapping.Guess(t, &mapping.Mapping{Rows: mapping.Systems}, s.hints())
-	at := slices.IndexFunc(asSystems.Columns, func(c mapping.Column) bool { return c.To == mapping.Name })
-	if at < 0 {
-		return nil
-	}
-	col, found := t.Column(asSystems.Columns[at].Head), 0
-	for _, row := range t.Rows {
-		if isPublished[table.Key(row.Cell(col))] {
-			found++
-		}
-	}
-	if 2*found <= len(t.Rows) {
-		return nil
-	}
-	m := s.Mapping()
-	m.Rows, m.Type, s.isKindGuessed = mapping.Systems, "", false
-	return s.Read(m)
 }
 
 // ListName returns a nickname for a new list of places that none of some records has.

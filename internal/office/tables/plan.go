@@ -31,6 +31,26 @@ type City struct {
 	LacksOwnWords bool
 	// Stops is the list that Office.ExchangeStopList has just returned. If it is nil, the folder's copy counts.
 	Stops *stoplist.List
+	// Cards are those of Office.Tables, or else the folder's copies.
+	Cards []*update.Card
+}
+
+func (c City) log() update.Log {
+	log := update.Log{Cards: c.Cards, Stops: c.Stops}
+	if h := c.History; h != nil {
+		log.Records, log.IsRead, log.IsWordless = c.Records, true, c.LacksOwnWords
+		log.Revision, log.Attachment, log.WasOwn = h.Revision, h.Attachment, h.WasOwn
+	}
+	return log
+}
+
+// Accounts reports whether the city's cards tell of all that its tables have published. If they are a
+// folder's copies and don't, only the node knows what the town has decided. It links them.
+func (c City) Accounts() (bool, error) {
+	if err := update.Link(c.log()); err != nil {
+		return false, err
+	}
+	return update.Accounts(c.log()), nil
 }
 
 // History reads what the newest revisions of a city's records don't tell. office.History is one.
@@ -53,40 +73,43 @@ type Plan struct {
 	Sites []*declarationv1.Site
 
 	sheet   *Sheet
-	stops   *stoplist.List // nil if no city is known
+	table   string // the name of its card
 	options importer.Options
 	// uses are the questions about technologies of its last Drafts.
 	uses []assumption.Assumption
-	// whole has the drafts of a table that needed no comparison, if isWhole is set.
+	// whole has the drafts of a trial that needed no comparison, if isWhole is set.
 	whole   []*draft.Draft
 	isWhole bool
 }
 
-// Plan holds the sheet against what the city has published, and against the folder's private rows.
-// It corrects the guesses of the sheet's mapping by what is published. With a person, it may also find
-// that some answers of that mapping were about another table, and drop them.
+// Plan holds the sheet against its card, against what the city has published, and against the folder's
+// private rows. A script's errors include *VersionError, *NewColumnsError, ErrWhichTable and ErrUnvouched.
 func (s *Sheet) Plan(city City) (*Plan, error) {
-	if err := s.keepPublishedKind(city.Records); err != nil {
+	if err := s.Recognise(city); err != nil {
 		return nil, err
 	}
+	if err := s.checkScript(); err != nil {
+		return nil, err
+	}
+
 	p, err := s.plan(city)
-	if err != nil {
-		return nil, err
+	switch {
+	case err != nil || !s.mayAdopt:
+		return p, err
+	case p.IsAdoption:
+		return s.adopt(city, p)
+	case !s.HasPerson:
+		return p, nil
 	}
-	p, err = s.agreeWithLog(city, p)
-	if err != nil {
-		return nil, err
-	}
-	if s.HasPerson && !s.isSorted && s.forgetOthersAnswers(p) {
-		return s.plan(city)
-	}
-	return p, s.checkDoubling(p)
+	s.mayAdopt = false // Only a name was the same.
+	s.suggestPrivate()
+	return s.plan(city)
 }
 
 func (s *Sheet) plan(city City) (*Plan, error) {
-	s.In.IsTicked = false
+	s.In.IsTicked, s.In.WasUnattended = false, s.wasUnattended
 	opt := s.optionsIn(city)
-	p := &Plan{sheet: s, options: opt, stops: stopListOf(s, city), IsCompared: city.History != nil && !s.IsSites}
+	p := &Plan{sheet: s, options: opt, table: s.TableName(), IsCompared: city.History != nil && !s.IsSites}
 	if err := p.read(city, opt); err != nil {
 		return nil, err
 	}
@@ -124,27 +147,41 @@ func (p *Plan) read(city City, opt importer.Options) error {
 		return err
 	}
 	hasPrivateRows := private != nil || s.In.Mapping.Has(mapping.Publish) || s.In.Mapping.Restricts(mapping.Public)
-	if !p.IsCompared && !hasPrivateRows {
+	if s.IsTrial && !hasPrivateRows {
 		drafts, report, err := s.In.Apply(opt)
 		p.Result, p.whole, p.isWhole = &update.Result{Report: report}, drafts, true
 		return err
 	}
+
 	memory, err := s.memory()
 	if err != nil {
 		return err
 	}
-	log := update.Log{Private: private}
-	if h := city.History; h != nil {
-		log = update.Log{Private: private, Records: city.Records, IsWordless: city.LacksOwnWords, Consent: s.consent(), Same: s.same(),
-			Revision: h.Revision, Attachment: h.Attachment, WasOwn: h.WasOwn, Stops: p.stops}
+	log := city.log()
+	log.Private, log.Same, log.HasPerson, log.AllowsNew = private, s.same(), s.HasPerson, true
+	if log.Stops == nil {
+		log.Stops = stopListOf(s, city)
 	}
-	if len(s.Edits) > 0 || s.saved != nil { // A column that it adds is the officer's choice, and no better guess.
-		opt.Mapping = s.In.Mapping
+	if p.IsCompared {
+		log.Card, log.Adopts, log.AllowsNew = s.card, s.mayAdopt, s.allowsNew()
 	}
-	p.Result, err = update.Compare(s.In, opt, log, memory)
-	if err != nil {
+
+	if p.Result, err = update.Compare(s.In, opt, log, memory); err != nil {
 		return err
 	}
 	s.In.IsTicked = p.IsTicking()
 	return nil
+}
+
+// stopListOf returns the folder's copy of the stop list, or nil if no city is known.
+func stopListOf(s *Sheet, city City) *stoplist.List {
+	id := s.Options.City
+	if len(city.Records) > 0 {
+		id = city.Records[0].Statement.City
+	}
+	if id == "" {
+		return nil
+	}
+	list, _ := s.folder.StopList(id).Read() // Signing reports damage.
+	return list
 }

@@ -20,7 +20,8 @@ type Topic int
 
 // The topics.
 const (
-	Reading      Topic = iota // what the file does not settle, and whether to use what it hides
+	Which        Topic = iota // which of the town's tables the file is
+	Reading                   // what the file does not settle, and whether to use what it hides
 	Settings                  // how the file was read
 	KindOfRows                // systems, data uses or places
 	Naming                    // the column that names a row or a place
@@ -77,8 +78,9 @@ type Choice struct {
 	Label, Hint words.Phrase
 	Chosen      bool
 	IsNew       bool // it is a value of a column about which nobody has decided
-	// Group and IsPrivate belong to the meanings of a column.
-	Group     words.Phrase
+	// Group belongs to the meanings of a column.
+	Group words.Phrase
+	// IsPrivate says that a meaning publishes nothing, or that only its own tick chooses a value of a rule.
 	IsPrivate bool
 }
 
@@ -96,6 +98,7 @@ type asker struct {
 // with the plan's Drafts.
 func (s *Sheet) Questions(l *words.Language, plan *Plan) []*Question {
 	a := &asker{Sheet: s, l: l, m: s.In.Mapping, plan: plan}
+	a.askTable()
 	a.askAmbiguities()
 	if s.HasColumns() {
 		a.askHidden()
@@ -146,7 +149,7 @@ func (s *Sheet) AwaitsAnswer() bool {
 	if len(s.In.Questions) > 0 {
 		return true
 	}
-	return s.HasColumns() && (s.Options.Only == "" && len(s.Organisations()) > 1 || s.lacksOwners(s.Owners()))
+	return s.HasColumns() && (s.Options.Only == "" && !s.takesAll && len(s.Organisations()) > 1 || s.lacksOwners(s.Owners()))
 }
 
 // edit collects what some answers change.
@@ -171,6 +174,10 @@ func (s *Sheet) Answer(id string, values ...string) error {
 func (s *Sheet) AnswerAll(answers url.Values) error {
 	before, asked := s.MappingText(), s.answerable()
 	s.asked = nil
+	if name, isOther := s.pickedIn(answers); isOther { // Her other answers were about the other table.
+		return s.pick(name)
+	}
+
 	e := &edit{m: s.In.Mapping.Clone(), answers: answers, labels: map[string]string{}}
 	// The answers about rows come last, because they may give their column a meaning.
 	for _, isAboutRows := range []bool{false, true} {
@@ -193,6 +200,7 @@ func (s *Sheet) AnswerAll(answers url.Values) error {
 
 // apply makes an edited mapping the sheet's, and finds what is left to ask.
 func (s *Sheet) apply(e *edit) (err error) {
+	was := s.In.Mapping
 	switch {
 	case !s.HasColumns() && s.isForCommand:
 		return s.openAs(e.m)
@@ -201,6 +209,9 @@ func (s *Sheet) apply(e *edit) (err error) {
 	case e.rereads:
 		s.dropEditsUnlessFor(e.m.Rows)
 		err = s.Read(e.m)
+		if !s.isPicked && e.m.Rows == was.Rows && (e.m.Sheet != was.Sheet || e.m.Header != was.Header) {
+			s.identity = identity{cards: s.cards} // It may be another table now.
+		}
 	default:
 		s.OwnersSaid = s.OwnersSaid && e.m.Own != nil
 		s.Guess(e.m)

@@ -47,11 +47,14 @@ func valueChoice(value string) string { return idOf("decided\x00" + value) }
 
 // askAboutRows asks each mapping.RowQuestion. A table that gives nothing new needs no first answer.
 func (a *asker) askAboutRows() {
-	if a.In.IsRegister() {
+	if a.In.IsNamedRegister() && a.isForCommand {
 		return
 	}
 	givesNew := a.plan == nil || !a.plan.IsCompared || a.plan.HasNewRows()
 	for _, about := range mapping.RowQuestions(a.m.Rows) {
+		if a.In.IsRegister() && about != mapping.Public { // It says itself whose its rows are.
+			continue
+		}
 		q, isOpen := a.missingCounts(about)
 		if q == nil {
 			q, isOpen = a.rowQuestion(about), slices.Contains(a.In.OpenRowQuestions(), about)
@@ -59,7 +62,8 @@ func (a *asker) askAboutRows() {
 		// An answer no longer fits if the file lacks its column, or that has a new value.
 		answer := a.m.RowAnswers[about]
 		isUnsettled := a.In.Lacks(answer) || len(answer.NewValues(a.In.Table)) > 0
-		q.Needed = isOpen && givesNew && !a.IsTrial || isUnsettled
+		isPreselected := slices.ContainsFunc(q.Choices, func(c Choice) bool { return c.Chosen })
+		q.Needed = isOpen && givesNew && !a.IsTrial && !isPreselected || isUnsettled
 		q.IsOpen = isOpen && givesNew && a.plan != nil || isUnsettled
 		a.add(Rows, q)
 	}
@@ -85,7 +89,7 @@ func (a *asker) rowQuestion(about mapping.RowQuestion) *Question {
 	}
 	q.take = one(func(e *edit, value string) {
 		switch {
-		case value == yes && a.m.AnsweringColumn(about) != nil && !answer.All:
+		case value == yes && a.m.AnsweringColumn(about) != nil && !answer.All && about != mapping.Public:
 			delete(e.m.RowAnswers, about)
 		case value == yes || value == no:
 			a.AnswerRows(e.m, about, mapping.RowAnswer{All: value == yes})
@@ -105,7 +109,7 @@ func (a *asker) rule(about mapping.RowQuestion) *Rule {
 		c := Choice{Value: columnChoice(tally.Head), Label: words.Own(canonical.Clip(tally.Head, maxLabel/2), ""), Hint: tally.Say(a.l)}
 		c.Chosen = answer.Column != "" && t.Column(answer.Column) == t.Column(tally.Head)
 		if c.Chosen {
-			rule.Column, rule.Values = c.Value, askValues(a.l, RowsPrefix+string(about), tally, answer.Values)
+			rule.Column, rule.Values = c.Value, a.askValues(a.l, RowsPrefix+string(about), tally, answer.Values)
 		}
 		rule.Columns = append(rule.Columns, c)
 	}
@@ -123,13 +127,13 @@ func (a *asker) rule(about mapping.RowQuestion) *Rule {
 func (s *Sheet) ValuesOf(l *words.Language, id, column string) *Question {
 	for _, tally := range s.deciders() {
 		if columnChoice(tally.Head) == column {
-			return askValues(l, id, tally, nil)
+			return s.askValues(l, id, tally, nil)
 		}
 	}
 	return &Question{}
 }
 
-func askValues(l *words.Language, id string, tally mapping.Tally, known map[string]bool) *Question {
+func (s *Sheet) askValues(l *words.Language, id string, tally mapping.Tally, known map[string]bool) *Question {
 	q := &Question{ID: id + ".value", Topic: Rows, Kind: Checkbox, Label: l.Say(id+".tick", "column", l.Quote(words.Own(tally.Head, "")))}
 	for _, counted := range tally.Values {
 		isYes, isDecided := known[counted.Value]
@@ -138,6 +142,9 @@ func askValues(l *words.Language, id string, tally mapping.Tally, known map[stri
 			c.Hint = l.Say("rows.new")
 		}
 		q.Choices = append(q.Choices, c)
+	}
+	if id == RowsPrefix+string(mapping.Public) {
+		s.markDeclined(q, tally)
 	}
 	return q
 }

@@ -25,6 +25,9 @@ const (
 	OrganisationID = "only"
 )
 
+// AllOrganisations is the answer to OrganisationID by which all are the city's own. No cleaned name begins with a space.
+const AllOrganisations = " all"
+
 // Mixed is the answer to TypeID for rows of several types. The desk then asks for each.
 const Mixed = "mixed"
 
@@ -160,14 +163,28 @@ func (a *asker) askOrganisation() {
 	if len(all) < 2 {
 		return
 	}
-	q := a.add(Owners, &Question{ID: OrganisationID, Kind: Menu, Label: a.l.Say("desk.bring.only"), Choices: []Choice{{}}, Needed: a.Options.Only == ""})
+	q := a.add(Owners, &Question{ID: OrganisationID, Kind: Menu, Label: a.l.Say("desk.bring.only"), Choices: []Choice{{}}, Needed: a.Options.Only == "" && !a.takesAll})
 	q.IsOpen = q.Needed && a.Options.Provenance != declaration.ImportedByOthers
 	for _, o := range all {
 		if o.Name != "" {
 			q.Choices = append(q.Choices, Choice{Value: o.Name, Label: words.Own(fmt.Sprintf("%s (%d)", o.Name, o.Rows), ""), Chosen: o.Name == a.Options.Only})
 		}
 	}
-	q.take = one(func(_ *edit, name string) { a.Options.Only = name })
+	q.Choices = append(q.Choices, Choice{Value: AllOrganisations, Label: a.l.Say("table.organisations.all"), Chosen: a.takesAll && a.Options.Only == ""})
+
+	q.take = one(func(e *edit, name string) {
+		wasAll := a.takesAll
+		a.takesAll = name == AllOrganisations
+		a.Options.Only = strings.TrimPrefix(name, AllOrganisations)
+		if a.takesAll != wasAll {
+			e.m.Own = []string{}
+		}
+		for _, o := range all {
+			if a.takesAll && !wasAll && o.Name != "" {
+				e.m.Own = append(e.m.Own, o.Name)
+			}
+		}
+	})
 }
 
 // lacksOwners reports whether none of the table's owners counts as the city, and nobody has said so.

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
@@ -15,6 +14,9 @@ import (
 	"github.com/cityproof/cityproof/internal/register/coordinates"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
+
+// This file keeps an officer's choices for a table that has no card yet, or never gets one because it is only
+// for filings. They spare her the same questions, and are no decision of the town.
 
 // These files are JSON, under names that the command does not publish.
 const (
@@ -37,10 +39,6 @@ type choices struct {
 	Mixed  bool         `json:"mixed,omitempty"` // see Sheet.IsMixed
 	// Unseen says that a command kept the mapping, and nobody has accepted its doubts.
 	Unseen bool `json:"unseen,omitempty"`
-	// Others names the later tables with these heads. Their plain answers are in their own mappings' files.
-	Others []string `json:"others,omitempty"`
-	// Unpublished has the headers of Sheet.Unpublished.
-	Unpublished []string `json:"unpublished,omitempty"`
 }
 
 // parse returns the mapping, with its guesses marked as seen if a person has accepted them.
@@ -59,16 +57,6 @@ func (c choices) parse() (*mapping.Mapping, error) {
 type SignedUpdate struct {
 	Draft string `json:"draft"`
 	Sheet string `json:"sheet"` // the upload's id
-}
-
-// SignedFrom returns the name of the draft that an upload was signed as, or "".
-func SignedFrom(folder workspace.Folder, sheet string) string {
-	for _, c := range readMap[choices](folder, choicesFile) {
-		if sheet != "" && c.Signed.Sheet == sheet && workspace.IsDraftName(c.Signed.Draft) {
-			return c.Signed.Draft
-		}
-	}
-	return ""
 }
 
 // headsOf identifies the heads of a table, in any order.
@@ -99,96 +87,6 @@ func readMap[T any](folder workspace.Folder, name string) map[string]T {
 	return all
 }
 
-// saveChoices keeps the choices for the next file with the same heads.
-func (s *Sheet) saveChoices() error {
-	if err := s.saveOwnMapping(); err != nil {
-		return err
-	}
-	all, m := readMap[choices](s.folder, choicesFile), s.In.Mapping
-	first := all[s.key(s.firstHeads)]
-	c := choices{Only: s.Options.Only, Owners: s.Owners(), Signed: s.Signed, Mixed: s.IsMixed(), Unseen: !s.Options.IsAsked && len(m.Doubts) > 0, Others: first.Others}
-	if s.isAnother && !s.IsSites {
-		m = s.withAnswersOf(first)
-		if name := workspace.NameOf(s.Name); !slices.Contains(c.Others, name) {
-			c.Others = append(c.Others, name)
-		}
-	}
-	c.Mapping, c.Unpublished = string(m.Format(nil)), s.Unpublished()
-	all[s.key(headsOf(s.In.Table))] = c
-	all[s.key(s.firstHeads)] = c
-	content, _ := json.MarshalIndent(all, "", "  ") // strings only
-	return s.folder.Write(choicesFile, content)
-}
-
-// saveOwnMapping writes NAME.mapping.yaml for a table whose heads another has too, or if that file
-// would undo a correction the next time.
-func (s *Sheet) saveOwnMapping() error {
-	isLacking := s.isAnother && !s.IsSites && !s.folder.Exists(s.mappingFile())
-	if !isLacking && (s.saved == nil || !s.isCorrected()) {
-		return nil
-	}
-	old, _ := s.folder.ReadFile(s.mappingFile()) // It may be new or gone.
-	return s.folder.Rewrite(s.mappingFile(), old, s.In.Mapping.Format(nil))
-}
-
-// recall gives a sheet the choices that were made for the last file with its heads, or else for one
-// that had a few columns more or less.
-func (s *Sheet) recall() {
-	all := readMap[choices](s.folder, choicesFile)
-	c, isSame := s.sameHeads(all)
-	old, err := c.parse()
-	if !isSame {
-		c, old = s.nearest(all)
-	} else if err != nil {
-		return
-	}
-	if old == nil {
-		s.recallColumns()
-		return
-	}
-	if s.Options.IsAsGiven && (old.Rows == mapping.Systems || old.Rows == mapping.DataUses) {
-		return
-	}
-	s.WasBrought, s.Signed, s.TypesDiffer = true, c.Signed, c.Mixed
-	s.unpublished = c.Unpublished
-	// Nobody has seen what this file hides, and it may be another system's. What its own cells
-	// prove about dates and coordinates counts more than what held for the last one.
-	m := old.Clone()
-	keepShownWords(m, s.In.Mapping)
-	m.Hidden, m.Name, m.Dates, m.Coordinates, m.Exchanged = false, "", "", "", nil
-	m.Purpose = ""
-	for i := range m.Columns {
-		m.Columns[i].Dates = ""
-	}
-	if grid, _ := coordinates.Lookup(old.Coordinates); grid.IsLocal() && s.In.Table.CRS == "" && s.In.Mapping.Coordinates != "EPSG:4326" {
-		m.Coordinates = grid.Code // No cell can prove such a grid.
-	}
-	before := s.In
-	if s.Open(m) != nil || s.In.Table == nil || !hasAll(s.In.Table, m) {
-		s.In = before
-		return
-	}
-	for i, column := range s.In.Mapping.Columns { // A head may be spelt in other letters this time.
-		s.In.Mapping.Columns[i].Head = s.In.Table.Columns[s.In.Table.Column(column.Head)].Head
-	}
-	for range 2 { // The order of the coordinates is asked once their system is known.
-		for _, q := range s.In.Questions {
-			if answer := answerOf(old, q); answer != "" {
-				s.In.Mapping.Answer(q, answer)
-			}
-		}
-		s.Guess(s.In.Mapping)
-	}
-	s.OwnersSaid = old.Own != nil
-	for _, o := range s.Organisations() {
-		if o.Name == c.Only {
-			s.Options.Only = cmp.Or(s.Options.Only, c.Only)
-		}
-	}
-	s.IsFamiliar = isSame && !hasNewValues(s.In.Mapping, old) &&
-		!slices.ContainsFunc(s.Owners(), func(name string) bool { return !slices.Contains(c.Owners, name) && !slices.Contains(old.Own, name) })
-}
-
 // sameHeads returns the choices for a table with the sheet's heads. New rows can change which line
 // is guessed to hold those, so it also looks at the lines that held them before.
 func (s *Sheet) sameHeads(all map[string]choices) (choices, bool) {
@@ -215,56 +113,6 @@ func (s *Sheet) sameHeads(all map[string]choices) (choices, bool) {
 	return choices{}, false
 }
 
-// hasNewValues reports whether a column of terms has a word that nobody has been asked about.
-func hasNewValues(m, old *mapping.Mapping) bool {
-	for _, c := range m.Columns {
-		for value, term := range c.Values {
-			var asked bool
-			if before := old.Column(c.Head); before != nil {
-				_, asked = before.Values[value]
-			}
-			if term == "" && !asked {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-// nearest returns the choices for the remembered table that has the most of the sheet's heads, if
-// only a few of them differ, and its mapping fitted to the sheet. Otherwise the mapping is nil.
-func (s *Sheet) nearest(all map[string]choices) (c choices, m *mapping.Mapping) {
-	const fewest = 3 // Tables that have nothing to do with each other share a name and a description.
-	t, most := s.In.Table, fewest-1
-	if s.IsSites || s.In.IsRegister() {
-		return c, nil
-	}
-	for _, key := range slices.Sorted(maps.Keys(all)) {
-		old, err := all[key].parse()
-		if err != nil || strings.HasPrefix(key, placesKey) {
-			continue
-		}
-		had := len(old.Columns)
-		old.Columns = slices.DeleteFunc(old.Columns, func(column mapping.Column) bool { return t.Column(column.Head) < 0 })
-		if shared := len(old.Columns); shared > most && 4*shared >= 3*max(had, len(t.Columns)) {
-			c, m, most = all[key], old, shared
-		}
-	}
-	if m == nil {
-		return c, nil
-	}
-	for _, guessed := range s.In.Mapping.Columns {
-		if slices.ContainsFunc(m.Columns, func(old mapping.Column) bool { return t.Column(old.Head) == t.Column(guessed.Head) }) {
-			continue
-		}
-		if m.Rows != s.In.Mapping.Rows || m.Has(guessed.To) {
-			guessed = mapping.Column{Head: guessed.Head, To: mapping.Unused, Undecided: true}
-		}
-		m.Columns = append(m.Columns, guessed)
-	}
-	return c, m
-}
-
 func hasAll(t *table.Table, m *mapping.Mapping) bool {
 	return len(m.Columns) == len(t.Columns) && !slices.ContainsFunc(m.Columns, func(c mapping.Column) bool { return t.Column(c.Head) < 0 })
 }
@@ -272,9 +120,9 @@ func hasAll(t *table.Table, m *mapping.Mapping) bool {
 // answerOf returns a mapping's answer to a question about another file, if that answer fits. Otherwise it returns "".
 func answerOf(m *mapping.Mapping, q mapping.Question) string {
 	answer := ""
-	switch c := m.Column(q.Column); {
+	switch c := m.ColumnLike(q.Column); {
 	case q.Setting == mapping.Dates && c != nil:
-		answer = string(c.Dates)
+		answer = string(cmp.Or(c.Dates, m.Dates))
 	case q.Setting == mapping.Coordinates:
 		answer = m.Coordinates
 	case q.Setting == mapping.Exchanged && m.Exchanged != nil:
@@ -314,4 +162,147 @@ func (s *Sheet) recallColumns() {
 	}
 	Give(s.In.Mapping, fields)
 	s.Guess(s.In.Mapping)
+}
+
+// signedKey begins the keys of choicesFile that have only the last SignedUpdate of a table.
+const signedKey = "signed:"
+
+// SignedFrom returns the name of the draft that an upload was signed as, or "".
+func SignedFrom(folder workspace.Folder, sheet string) string {
+	for _, c := range readMap[choices](folder, choicesFile) {
+		if sheet != "" && c.Signed.Sheet == sheet && workspace.IsDraftName(c.Signed.Draft) {
+			return c.Signed.Draft
+		}
+	}
+	return ""
+}
+
+// LastSigned returns the last update of the sheet's table that was signed in its folder.
+func (s *Sheet) LastSigned() SignedUpdate {
+	return readMap[choices](s.folder, choicesFile)[signedKey+s.TableName()].Signed
+}
+
+// NoteSigned remembers under which name the differences of an upload were signed.
+func (s *Sheet) NoteSigned(table string, signed SignedUpdate) error {
+	all := readMap[choices](s.folder, choicesFile)
+	all[signedKey+table] = choices{Signed: signed}
+	return s.writeChoices(all)
+}
+
+func (s *Sheet) writeChoices(all map[string]choices) error {
+	content, _ := json.MarshalIndent(all, "", "  ") // strings only
+	return s.folder.Write(choicesFile, content)
+}
+
+// saveChoices keeps the choices for the next file with the same heads.
+func (s *Sheet) saveChoices() error {
+	m := s.In.Mapping
+	if s.saved != nil && s.isCorrected() { // That file would undo her correction the next time.
+		old, _ := s.folder.ReadFile(s.mappingFile()) // It may be gone.
+		if err := s.folder.Rewrite(s.mappingFile(), old, m.Format(nil)); err != nil {
+			return err
+		}
+	}
+	if s.HasCard() {
+		return nil
+	}
+
+	all := readMap[choices](s.folder, choicesFile)
+	c := choices{Mapping: string(m.Format(nil)), Only: s.Options.Only, Owners: s.Owners(), Mixed: s.IsMixed(), Unseen: !s.Options.IsAsked && len(m.Doubts) > 0}
+	all[s.key(headsOf(s.In.Table))] = c
+	all[s.key(s.firstHeads)] = c
+	return s.writeChoices(all)
+}
+
+// recall gives a sheet the choices that were made for the last file with its heads.
+func (s *Sheet) recall() {
+	c, isSame := s.sameHeads(readMap[choices](s.folder, choicesFile))
+	if !isSame {
+		s.recallColumns()
+		return
+	}
+	old, err := c.parse()
+	if err != nil || s.Options.IsAsGiven && (old.Rows == mapping.Systems || old.Rows == mapping.DataUses) {
+		return
+	}
+
+	// Nobody has seen what this file hides, and it may be another system's.
+	m := withoutProvable(old)
+	m.Table, m.Version, m.Hidden, m.Name, m.Purpose = "", 0, false, "", ""
+	yeses := dropYeses(m)
+	before := s.In
+	if s.reopen(m, old) != nil || s.In.Table == nil || !hasAll(s.In.Table, m) {
+		s.In = before
+		return
+	}
+
+	s.WasBrought, s.TypesDiffer, s.OwnersSaid, s.recalledYeses = true, c.Mixed, old.Own != nil, yeses
+	for _, o := range s.Organisations() {
+		if o.Name == c.Only {
+			s.Options.Only = cmp.Or(s.Options.Only, c.Only)
+		}
+	}
+	isNewOwner := func(name string) bool { return !slices.Contains(c.Owners, name) && !slices.Contains(old.Own, name) }
+	s.IsFamiliar = !s.hasNewValues(old.Sealed()) && !slices.ContainsFunc(s.Owners(), isNewOwner)
+}
+
+// dropYeses takes the plain yeses out of a mapping, and returns them. They were about other rows.
+func dropYeses(m *mapping.Mapping) map[mapping.RowQuestion]mapping.RowAnswer {
+	yeses := maps.Clone(m.RowAnswers)
+	maps.DeleteFunc(yeses, func(_ mapping.RowQuestion, a mapping.RowAnswer) bool { return !a.All })
+	maps.DeleteFunc(m.RowAnswers, func(_ mapping.RowQuestion, a mapping.RowAnswer) bool { return a.All })
+	return yeses
+}
+
+// withoutProvable returns a mapping without its order of dates and its coordinates. What a file's own cells
+// prove about those counts more than what held for the last one.
+func withoutProvable(old *mapping.Mapping) *mapping.Mapping {
+	m := old.Clone()
+	m.Dates, m.Coordinates, m.Exchanged = "", "", nil
+	for i := range m.Columns {
+		m.Columns[i].Dates = ""
+	}
+	return m
+}
+
+// reopen reads the file as m says. Where its cells don't settle a question, it takes the answer of an earlier mapping.
+func (s *Sheet) reopen(m, earlier *mapping.Mapping) error {
+	grid, _ := coordinates.Lookup(earlier.Coordinates)
+	if grid.IsLocal() && m.Coordinates == "" && s.In.Table != nil && s.In.Table.CRS == "" && s.In.Mapping.Coordinates != "EPSG:4326" {
+		m.Coordinates = grid.Code // No cell can prove such a grid.
+	}
+	if err := s.Open(m); err != nil || s.In.Table == nil {
+		return err
+	}
+
+	for i, column := range s.In.Mapping.Columns { // A head may be spelt in other letters this time.
+		if col := s.In.Table.Column(column.Head); col >= 0 {
+			s.In.Mapping.Columns[i].Head = s.In.Table.Columns[col].Head
+		}
+	}
+	for range 2 { // The order of the coordinates is asked once their system is known.
+		if len(s.In.Questions) == 0 {
+			break
+		}
+		for _, q := range s.In.Questions {
+			if answer := answerOf(earlier, q); answer != "" {
+				s.In.Mapping.Answer(q, answer)
+			}
+		}
+		s.Guess(s.In.Mapping)
+	}
+	return nil
+}
+
+// hasNewValues reports whether a column of terms has a word that a sealed mapping lacks, and that is not understood.
+func (s *Sheet) hasNewValues(sealed *mapping.Mapping) bool {
+	for _, c := range s.In.Mapping.Sealed().Columns {
+		before := cmp.Or(sealed.ColumnLike(c.Head), &mapping.Column{})
+		for value, term := range c.Values {
+			if _, wasAsked := before.Values[value]; term == "" && !wasAsked {
+				return true
+			}
+		}
+	}
+	return false
 }

@@ -35,18 +35,25 @@ type Sheet struct {
 	In *importer.Input
 	// Edits are the meanings that the officer gave, by head. They outlast another reading of the file.
 	Edits       map[string]mapping.Field
-	OwnersSaid  bool         // the officer has said which owners are the city's offices
-	TypesDiffer bool         // the officer has said that the rows are systems of several types
-	WasBrought  bool         // the folder remembers a table with these heads
-	IsFamiliar  bool         // the choices made then settle all that this one has
-	Signed      SignedUpdate // the last one from a table with these heads
-	// LeftOut has the heads that are unused because they were left out of a table like this one.
+	OwnersSaid  bool // the officer has said which owners are the city's offices
+	TypesDiffer bool // the officer has said that the rows are systems of several types
+	WasBrought  bool // it is read by the folder's last choices for these heads
+	IsFamiliar  bool // those choices, or its card, settle all that it has
+	// IgnoresMapping says that the card counts, and not the mapping that was found in the folder.
+	IgnoresMapping bool
+	// LeftOut has the heads that a guess would publish, and that are suggested as private.
 	LeftOut []string
 	// Renamed has the new rows that continue a record under another name. See Plan.Rename.
 	Renamed []Renamed
 
-	answers
-	judgement
+	identity
+	only     string // the organisation that a flag names
+	takesAll bool   // all organisations of a register are the city's
+	// wasUnattended is that of importer.Input. It outlasts another reading.
+	wasUnattended bool
+	adopted       *importer.Input // the reading that was held against records without a card
+	// recalledYeses are the plain answers of the folder's last choices, which were about the rows of that time.
+	recalledYeses map[mapping.RowQuestion]mapping.RowAnswer
 	dialogue
 	ws         shorthand.Workspace
 	saved      *mapping.Mapping // that of NAME.mapping.yaml, if the sheet was read by it
@@ -130,6 +137,10 @@ func (s *Sheet) Open(m *mapping.Mapping) error {
 // sheet is as it was.
 func (s *Sheet) Read(m *mapping.Mapping) error {
 	isFirst := s.In == nil || s.In.Table == nil
+	before := &mapping.Mapping{}
+	if !isFirst {
+		before = s.In.Mapping
+	}
 	m = &mapping.Mapping{Rows: m.Rows, Type: m.Type, Name: m.Name, Purpose: m.Purpose, Encoding: m.Encoding, Sheet: m.Sheet, Header: m.Header, Hidden: m.Hidden,
 		Turned: m.Turned, RowAnswers: m.RowAnswers, AsksPublic: m.AsksPublic, Uses: m.Uses}
 	if err := s.Open(m); err != nil {
@@ -144,17 +155,33 @@ func (s *Sheet) Read(m *mapping.Mapping) error {
 		s.recall()
 		err := s.useSaved()
 		s.isKindGuessed = s.isKindGuessed && !s.WasBrought && s.saved == nil
-		s.noteRecalled(&mapping.Mapping{})
 		return err
 	}
 	if !s.isForCommand { // There a flag names the organisation.
 		s.Options.Only = ""
 	}
 	s.OwnersSaid = false
-	s.keepLeftOut()
+	if s.card != nil {
+		s.keepColumns(before)
+	}
 	Give(s.In.Mapping, s.Edits)
 	s.Guess(s.In.Mapping)
+	s.suggestPrivate()
 	return nil
+}
+
+// keepColumns lets no guess replace the meanings that a card has given before the file was read again.
+func (s *Sheet) keepColumns(before *mapping.Mapping) {
+	m := s.In.Mapping
+	for i, c := range m.Columns {
+		switch was := before.ColumnLike(c.Head); {
+		case was == nil:
+			m.Columns[i] = mapping.Column{Head: c.Head, To: mapping.Unused, Undecided: true}
+		case before.Rows == m.Rows || !was.To.IsPublished():
+			m.Columns[i] = *was
+			m.Columns[i].Head = c.Head
+		}
+	}
 }
 
 // Guess completes a mapping for the table that was read, and finds the questions that are left.

@@ -115,6 +115,7 @@ type scanned struct {
 	of         *table.Table
 	deciders   []mapping.Tally
 	isDelicate map[string]bool // by head
+	declined   map[importer.Line]bool
 }
 
 func (s *Sheet) scan() *scanned {

@@ -43,7 +43,11 @@ func SayDoubts(l *words.Language, row update.Row) (all []words.Phrase) {
 	switch {
 	case row.Doubt == update.MayBePrivate && row.IsList && row.State == update.Changed:
 		all = append(all, l.Say("update.doubt.list"))
-	case row.Doubt == update.MayBePrivate || row.Doubt == update.HeldBefore:
+	case row.Doubt == update.Unticked && row.State == update.Changed:
+		all = append(all, l.Say("update.doubt.reused"))
+	case row.Doubt == update.Namesake || row.Doubt == update.MayBeWithheld:
+		all = append(all, l.Say("update.doubt."+string(row.Doubt), "number", row.Like))
+	case row.Doubt != "" && row.Doubt != update.Unticked && row.Doubt != update.Adopted:
 		all = append(all, l.Say("update.doubt."+string(row.Doubt)))
 	}
 	all = append(all, SayErased(l, row)...)

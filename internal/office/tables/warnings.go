@@ -23,15 +23,26 @@ func (p *Plan) warnings(opt importer.Options) (all []Warning) {
 	if p.sheet.lacksAccountable(opt) && !p.sheet.IsTrial && !p.sheet.In.IsRegister() {
 		all = append(all, Warning{Kind: "no_accountable"})
 	}
-	for _, header := range p.sheet.Unpublished() {
-		all = append(all, Warning{Kind: "unpublished_column", Name: header})
+	for _, header := range p.sheet.LeftOut {
+		if c := p.sheet.In.Mapping.Column(header); c != nil && c.Undecided {
+			all = append(all, Warning{Kind: "unpublished_column", Name: header})
+		}
+	}
+	for _, header := range p.sheet.lostColumns {
+		all = append(all, Warning{Kind: "lost_column", Name: header})
+	}
+	if p.IsAdoption {
+		all = append(all, Warning{Kind: "adoption"})
+	}
+	if p.sheet.HasCard() && !p.sheet.card.IsVouched {
+		all = append(all, Warning{Kind: "unvouched"})
 	}
 	if p.Known == 0 && p.sheet.mayBePlaces() {
 		all = append(all, Warning{Kind: "maybe_places"})
 	}
-	if !p.IsCompared { // An update holds such a row back instead.
+	if !p.IsCompared { // An update lists such a row instead.
 		for _, row := range p.Doubtful {
-			all = append(all, Warning{Kind: "maybe_private", Name: row.Name})
+			all = append(all, Warning{Kind: "left_out", Name: row.Name})
 		}
 	}
 	return all

@@ -1,0 +1,150 @@
+package update
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/table"
+)
+
+// This file counts the rows that a file has in common with each table of the town.
+
+// Cells are what a file has that may name its rows, read in one way.
+type Cells struct {
+	names  map[string]bool // as said.Name
+	points map[[2]int32]bool
+}
+
+// CellsOf reads the columns that any of some mappings takes for names, and the points of the first.
+func CellsOf(t *table.Table, mappings ...*mapping.Mapping) Cells {
+	cells := Cells{names: map[string]bool{}, points: map[[2]int32]bool{}}
+	isRead := map[int]bool{-1: true}
+	for _, m := range mappings {
+		for _, c := range m.Columns {
+			col := t.Column(c.Head)
+			if isRead[col] || !slices.Contains([]mapping.Field{mapping.Name, mapping.Label, mapping.Address, mapping.LotAddress}, c.To) {
+				continue
+			}
+			isRead[col] = true
+			for _, row := range t.Rows {
+				cells.names[nameKey(row.Cell(col))] = true
+			}
+		}
+	}
+	delete(cells.names, "")
+
+	locator, err := mappings[0].Locator(t)
+	if err != nil || locator == nil {
+		return cells
+	}
+	for _, row := range t.Rows {
+		points, _, _ := locator.Read(row) // What can't be read has none.
+		for _, p := range points {
+			cells.points[[2]int32{p.Latitude, p.Longitude}] = true
+		}
+	}
+	return cells
+}
+
+// Town answers which table a file is.
+type Town struct{ c *comparison }
+
+// NewTown takes a log whose cards are linked.
+func NewTown(log Log) *Town { return &Town{newComparison(log)} }
+
+// SharedWith counts the rows of a card that a file has too, also the declined ones.
+func (t *Town) SharedWith(card *Card, cells Cells) (shared int) {
+	for _, e := range card.Rows {
+		r := t.c.bySubject[e.Subject]
+		switch {
+		case e.Said.Group == "" && cells.names[e.Said.Name]:
+			shared++
+		case e.isLinked && r.Body != nil:
+			shared += t.sharedBy(r, cells)
+		}
+	}
+
+	isDeclined := map[string]bool{}
+	for _, row := range card.Declined {
+		for _, mark := range row.Marks {
+			isDeclined[mark] = true
+		}
+	}
+	if len(isDeclined) == 0 {
+		return shared
+	}
+	for name := range cells.names {
+		shared += count(isDeclined[nameMark(name)])
+	}
+	return shared
+}
+
+// sharedBy counts the places of a list that a file has, or else the record itself. Streets have the same
+// names in all lists, so a name counts for a place only if one of the two has no point.
+func (t *Town) sharedBy(r *Record, cells Cells) (shared int) {
+	if !isList(r) {
+		return count(cells.names[describe(r.Body).Name])
+	}
+	sites, _ := t.c.sitesOf(r) // Comparing reports a list that can't be read.
+	for _, s := range sites {
+		if p := cmp.Or(s.GetPoint(), append(s.GetArea().GetCorners(), nil)[0]); p != nil && len(cells.points) > 0 {
+			shared += count(cells.points[[2]int32{p.GetLatitudeE7(), p.GetLongitudeE7()}])
+			continue
+		}
+		first, _, _ := strings.Cut(s.GetLabel(), ", ") // It may be joined of a name and an address.
+		shared += count(cells.names[nameKey(s.GetLabel())] || cells.names[nameKey(first)])
+	}
+	return shared
+}
+
+// Unowned counts the rows of a file that are imported records of no card, and says what most of those are.
+// as is the nickname that the user gives to a list, or "".
+func (t *Town) Unowned(cells Cells, as string) (shared int, rows mapping.Rows) {
+	byKind := map[mapping.Rows]int{}
+	for _, r := range t.c.unowned() {
+		kind, n := mapping.Systems, 0
+		switch {
+		case isList(r) && as != "":
+			kind, n = mapping.Places, count(hasNickname(r, as))
+		case as != "":
+		case isList(r):
+			kind, n = mapping.Places, t.sharedBy(r, cells)
+		case r.Statement.Subject.Kind == declaration.DataUse:
+			kind, n = mapping.DataUses, t.sharedBy(r, cells)
+		default:
+			n = t.sharedBy(r, cells)
+		}
+
+		shared += n
+		if byKind[kind] += n; byKind[kind] > byKind[rows] {
+			rows = kind
+		}
+	}
+	return shared, rows
+}
+
+// NameOf returns what people call a card's table: the name of its first list, or else its own.
+func (t *Town) NameOf(card *Card) string {
+	for _, e := range card.Rows {
+		if r := t.c.bySubject[e.Subject]; e.isLinked && e.Said.Group != "" && r.Body != nil {
+			return title(r.Body)
+		}
+	}
+	return card.Name
+}
+
+// HasUnowned reports whether the town has imported records that no card has.
+func (t *Town) HasUnowned() bool { return len(t.c.unowned()) > 0 }
+
+// FreeName returns a name like one, which none of some cards has.
+func FreeName(name string, cards []*Card) string {
+	free := name
+	for n := 2; slices.ContainsFunc(cards, func(c *Card) bool { return c.Name == free || c.As == free }); n++ {
+		free = fmt.Sprint(name, "-", n)
+	}
+	return free
+}

@@ -1,0 +1,325 @@
+package update
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+	"unicode"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/register/table"
+)
+
+// This file knows a row again that somebody has declined, or that a rule keeps private. One of its id,
+// its point and its name is enough for that.
+
+// declined is such a row.
+type declined struct {
+	Marks []string `json:"marks"`
+	// By stands for the rule that keeps it private, whose yes frees it. It is empty for a person's no.
+	By string `json:"by,omitempty"`
+	// IsGone says that no new row need be suspected of being this one under another name.
+	IsGone bool `json:"gone,omitempty"`
+}
+
+// marks are the fingerprints by which a row is known.
+type marks struct {
+	all []string
+	// number is that of an id which is a bare number, or "". Any table has a row 3.
+	number string
+}
+
+func nameMark(name string) string { return fingerprint("name", name) }
+
+func (m *marks) addID(fingerprinted, id string) {
+	mark := fingerprint("id", fingerprinted)
+	m.all = append(m.all, mark)
+	if !strings.ContainsFunc(id, unicode.IsLetter) {
+		m.number = mark
+	}
+}
+
+// addSite adds those of a place. blinded is its blinded copy.
+func (m *marks) addSite(site, blinded *declarationv1.Site) {
+	if at := where(blinded); at != "" {
+		m.all = append(m.all, fingerprint("place", at))
+	}
+	if name := table.Key(site.GetLabel()); name != "" {
+		m.all = append(m.all, nameMark(fingerprint(name)))
+	}
+	if site.GetId() != "" {
+		m.addID(blinded.GetId(), site.GetId())
+	}
+}
+
+func marksOfSystem(b *declarationv1.Body) (m marks) {
+	s := describe(b)
+	if s.Name != "" {
+		m.all = append(m.all, nameMark(s.Name))
+	}
+	if _, id, _ := strings.Cut(importer.RowID(b), ":"); !s.MadeUp {
+		m.addID(s.ID, id)
+	}
+	if sites := b.GetDeployment().GetSites(); len(sites) == 1 && sites[0].Point != nil {
+		m.all = append(m.all, fingerprint("place", where(blind(sites[0]))))
+	}
+	return m
+}
+
+func marksOfPlace(spots []*spot) (m marks) {
+	for _, s := range spots {
+		site := cmp.Or(s.written, s.place.Site)
+		m.addSite(site, blind(site))
+		if s.key == "" { // It is only a further device.
+			m.all = append(m.all, fingerprint("place", s.shared))
+		}
+	}
+	return m
+}
+
+// noes has the declined rows of all cards and of the folder, by their marks.
+type noes map[string][]*no
+
+type no struct {
+	*declined
+	isOwn   bool // of this table's card
+	isLocal bool // of the folder's memory
+}
+
+func (c *comparison) indexNoes() {
+	c.noes = noes{}
+	add := func(rows []declined, isOwn, isLocal bool) {
+		for i := range rows {
+			n := &no{&rows[i], isOwn, isLocal}
+			for _, mark := range n.Marks {
+				c.noes[mark] = append(c.noes[mark], n)
+			}
+		}
+	}
+
+	add(c.card.Declined, true, false)
+	for _, card := range c.log.Cards {
+		if card != c.card {
+			add(card.Declined, false, false)
+		}
+	}
+	add(c.memory.Declined, false, true)
+	for _, t := range c.memory.Tables {
+		for _, mark := range t.Held {
+			add([]declined{{Marks: []string{mark}, IsGone: true}}, false, true)
+		}
+	}
+}
+
+// find returns the declined rows that a row may be.
+func (all noes) find(m marks) (found []*no) {
+	for _, mark := range m.all {
+		for _, n := range all[mark] {
+			if (n.isOwn || mark != m.number) && !slices.Contains(found, n) {
+				found = append(found, n)
+			}
+		}
+	}
+	return found
+}
+
+// ruleOf stands for what keeps a mapping's rows private, or for a plain no to all.
+func ruleOf(m *mapping.Mapping) string {
+	if a := m.RowAnswers[mapping.Public]; m.Restricts(mapping.Public) {
+		return fingerprint("rule", table.Key(a.Column))
+	}
+	if i := slices.IndexFunc(m.Columns, func(c mapping.Column) bool { return c.To == mapping.Publish }); i >= 0 {
+		return fingerprint("rule", table.Key(m.Columns[i].Head))
+	}
+	return ""
+}
+
+// isFreed reports whether the rule that kept a row of this table private now lets it out.
+func (c *comparison) isFreed(n *no, a *arrival) bool {
+	if n.By == "" || !n.isOwn && !n.isLocal {
+		return false
+	}
+	wasPlainNo := n.By == fingerprint("rule", "")
+	return wasPlainNo || n.By == ruleOf(c.in.Mapping) && a.saysYes
+}
+
+// leftOutMarks returns the marks of the rows that are in no draft, by their lines.
+func (c *comparison) leftOutMarks() map[importer.Line]marks {
+	if len(c.Report.Left) == 0 && !slices.ContainsFunc(c.in.Table.Sheets, isHiddenSheet) {
+		return nil
+	}
+	isUsed := map[importer.Line]bool{}
+	for _, row := range c.in.Table.Rows {
+		isUsed[importer.Line{Sheet: row.Sheet, Number: row.Line}] = true
+	}
+	for _, left := range c.Report.Left {
+		delete(isUsed, importer.Line{Sheet: left.Sheet, Number: left.Line})
+	}
+	return marksByLine(c.in, c.opt, isUsed)
+}
+
+// marksByLine reads a table's rows whatever the answers say of them, but for some.
+func marksByLine(in *importer.Input, opt importer.Options, but map[importer.Line]bool) map[importer.Line]marks {
+	unanswered := *in
+	unanswered.Mapping = in.Mapping.Clone()
+	unanswered.Mapping.RowAnswers = nil
+	opt.Held = but
+	opt.As = cmp.Or(opt.As, "x")          // No draft is kept.
+	systems, _ := unanswered.LeftOut(opt) // Rows that can't be read name nothing, and must not hold up the others.
+
+	all := map[importer.Line]marks{}
+	for _, s := range systems {
+		if in.Mapping.Rows != mapping.Places {
+			all[importer.Line{Sheet: s.Sheet, Number: s.Line}] = marksOfSystem(s.Drafts[0].Body)
+			continue
+		}
+		for _, place := range s.Places {
+			at := importer.Line{Sheet: place.Sheet, Number: place.Line}
+			m := all[at]
+			m.addSite(place.Site, blind(place.Site))
+			all[at] = m
+		}
+	}
+	return all
+}
+
+// DeclinedLines returns the lines of the rows that may be declined ones, whatever the answers say of them.
+func DeclinedLines(in *importer.Input, opt importer.Options, log Log, memory []byte) map[importer.Line]bool {
+	c := newComparison(log)
+	if m, err := parseMemory(memory); err == nil { // Compare reports it.
+		c.memory = m
+	}
+	c.indexNoes()
+	if len(c.noes) == 0 {
+		return nil
+	}
+
+	lines := map[importer.Line]bool{}
+	for at, m := range marksByLine(in, opt, nil) {
+		lines[at] = c.noes.find(m) != nil
+	}
+	return lines
+}
+
+// findPrivate notes the rows that stay private without anybody being asked, and the declined rows that
+// the file has. Those that it lacks may be among its new rows, under other names.
+func (c *comparison) findPrivate(arrivals []*arrival) {
+	rule := ruleOf(c.in.Mapping)
+	var present []marks
+	for _, s := range c.unpublished {
+		m := marksOfSystem(s.Drafts[0].Body)
+		row := declined{Marks: m.all}
+		if s.Publish == mapping.LeaveOut {
+			row.By = rule
+		}
+		if !c.isPlaces {
+			c.ruled = append(c.ruled, row)
+			present = append(present, m)
+			continue
+		}
+		for _, place := range c.spotsOf(s, nil) {
+			m := marksOfPlace([]*spot{place})
+			c.ruled = append(c.ruled, declined{Marks: m.all})
+			present = append(present, m)
+		}
+	}
+
+	hasPrivatePlace := c.isPlaces && slices.ContainsFunc(c.Report.Left, isPrivateLine)
+	if hasPrivatePlace || len(c.card.Declined) > 0 {
+		byLine := c.leftOutMarks()
+		present = slices.AppendSeq(present, maps.Values(byLine))
+		for _, left := range c.Report.Left {
+			if m := byLine[importer.Line{Sheet: left.Sheet, Number: left.Line}]; c.isPlaces && isPrivateLine(left) && m.all != nil {
+				c.ruled = append(c.ruled, declined{Marks: m.all, By: rule})
+			}
+		}
+	}
+
+	for _, a := range arrivals {
+		present = append(present, a.marks)
+	}
+	c.isPresent = map[*declined]bool{}
+	for _, m := range present {
+		for _, n := range c.noes.find(m) {
+			c.isPresent[n.declined] = true
+		}
+	}
+}
+
+func isPrivateLine(left importer.Left) bool { return left.Reason == importer.Private }
+
+// lacksDeclined reports whether a row that was declined in this table is no longer in its file.
+func (c *comparison) lacksDeclined() bool {
+	for i, row := range c.card.Declined {
+		if !row.IsGone && !c.isPresent[&c.card.Declined[i]] {
+			return true
+		}
+	}
+	return false
+}
+
+// declinedAfter returns what the card and the folder's memory keep of the declined rows after some choices.
+func (c *comparison) declinedAfter(choices Choices) (ofCard, ofFolder []declined) {
+	held, isShown := c.held(choices), setOf(choices.Shown)
+	added := slices.Clone(c.ruled)
+	isFreed, isTicked := map[*declined]bool{}, map[*declined]bool{}
+	mayHide := false // a new row that nobody has decided about may be a missing declined one
+	for _, a := range c.arrivals {
+		key := a.row.Key
+		for _, n := range c.noes.find(a.marks) {
+			isFreed[n.declined] = c.isFreed(n, a)
+			isTicked[n.declined] = !held[key]
+		}
+		switch {
+		case !held[key] || a.marks.all == nil:
+		case a.row.Doubt == HeldBefore && a.isListed: // Deleting its entry of the stop list frees it.
+		case a.row.Doubt == HeldBefore:
+			added = append(added, declined{Marks: a.marks.all, By: a.heldBy})
+		case isShown[key]:
+			added = append(added, declined{Marks: a.marks.all})
+		default:
+			mayHide = true
+		}
+	}
+
+	next := func(rows []declined) (out []declined) {
+		for i, row := range rows {
+			row.IsGone = isTicked[&rows[i]] || !c.isPresent[&rows[i]] && (row.IsGone || !mayHide)
+			if !isFreed[&rows[i]] {
+				out = append(out, row)
+			}
+		}
+		return out
+	}
+	ofFolder = withDeclined(next(c.memory.Declined), added)
+	for i := range ofFolder {
+		ofFolder[i].IsGone = false // Only a card knows the table that a row belongs to.
+	}
+	return withDeclined(next(c.card.Declined), added), ofFolder
+}
+
+// withDeclined adds rows to others. A row that shares all marks with one of those is that one, and one that
+// has fewer or other marks replaces none: it may be the same row under another name.
+func withDeclined(rows, added []declined) []declined {
+	at := map[string]int{}
+	for i, row := range rows {
+		at[strings.Join(row.Marks, " ")] = i
+	}
+
+	for _, row := range added {
+		key := strings.Join(row.Marks, " ")
+		i, isKnown := at[key]
+		switch {
+		case key == "":
+		case !isKnown:
+			at[key] = len(rows)
+			rows = append(rows, row)
+		case rows[i].By != "": // No rule undoes a person's no.
+			rows[i].By = row.By
+		}
+	}
+	return rows
+}

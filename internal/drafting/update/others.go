@@ -1,0 +1,250 @@
+package update
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"slices"
+	"time"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/table"
+)
+
+// This file holds a new row against the records that no row of its table continues.
+
+// otherRecords finds those that a new row would declare a second time.
+type otherRecords struct {
+	c *comparison
+	// rowOf has the records of this table. The row of one that the file lacks is nil.
+	rowOf   map[*Record]*said
+	isOwned map[string]bool
+	byName  map[string][]*Record // nil until it is needed
+	byPlace map[string][]*Record // likewise, by where
+}
+
+func (c *comparison) newOtherRecords() *otherRecords {
+	o := &otherRecords{c: c, rowOf: map[*Record]*said{}, isOwned: c.owned()}
+	for _, p := range c.pairs {
+		if p.candidate != nil && p.why != Untold {
+			o.rowOf[p.record] = p.says
+		}
+	}
+	return o
+}
+
+// twinOf returns a record that has a new row's name or place, or nil.
+func (o *otherRecords) twinOf(a *arrival) (*Record, error) {
+	if !o.c.isPlaces {
+		return o.twinOfSystem(a.pair.system.Drafts[0].Body)
+	}
+	list := a.spots[0].of
+	if a.row.IsPlace && list.candidate == nil { // Its list is asked about as a whole.
+		return nil, nil
+	}
+
+	var sites []*declarationv1.Site
+	for _, s := range a.spots {
+		sites = append(sites, s.place.Site)
+	}
+	body := list.system.Drafts[0].Body
+	if list.candidate != nil {
+		body = list.record.Body
+	}
+	return o.atPlaceOf(body, sites, func(*Record) bool { return true })
+}
+
+func (o *otherRecords) twinOfSystem(b *declarationv1.Body) (*Record, error) {
+	if o.byName == nil {
+		o.byName = map[string][]*Record{}
+		for _, r := range o.c.systems {
+			name := describe(r.Body).Name
+			o.byName[name] = append(o.byName[name], r)
+		}
+		delete(o.byName, "")
+	}
+
+	says := describe(b)
+	for _, r := range o.byName[says.Name] {
+		// An earlier release may have taken a row for the other kind.
+		mayBeRow := kindOf(r.Body) == kindOf(b) || !o.isOwned[r.Key()] && importer.IsOwnID(r.Body.GetSourceId())
+		row := o.rowOf[r]
+		isToldApart := row != nil && (row.Organisation != says.Organisation || !row.MadeUp && !says.MadeUp && row.ID != says.ID)
+		if mayBeRow && !isToldApart {
+			return r, nil
+		}
+	}
+	return o.atPlaceOf(b, b.GetDeployment().GetSites(), isList)
+}
+
+// atPlaceOf returns a record of another table, or a typed one, that has one of a system's places and that
+// counts. Sensors may hang on the poles of cameras, so a system of another type is none.
+func (o *otherRecords) atPlaceOf(b *declarationv1.Body, sites []*declarationv1.Site, counts func(*Record) bool) (*Record, error) {
+	if len(sites) == 0 {
+		return nil, nil
+	}
+	if err := o.indexPlaces(); err != nil {
+		return nil, err
+	}
+
+	is := b.GetDeployment().GetType()
+	for _, s := range sites {
+		for _, r := range o.byPlace[whereabouts(s)] {
+			if was := r.Body.GetDeployment().GetType(); (was == is || was == 0 || is == 0) && counts(r) {
+				return r, nil
+			}
+		}
+	}
+	return nil, nil
+}
+
+// whereabouts returns a site's position, or else its name.
+func whereabouts(s *declarationv1.Site) string { return cmp.Or(positionOf(s), table.Key(s.GetLabel())) }
+
+func (o *otherRecords) indexPlaces() error {
+	if o.byPlace != nil {
+		return nil
+	}
+	o.byPlace = map[string][]*Record{}
+	for _, r := range o.c.systems {
+		if _, isOwn := o.rowOf[r]; isOwn || !hasSites(r.Body) {
+			continue
+		}
+		sites, err := o.c.sitesOf(r)
+		if err != nil && r.Stands() && isList(r) {
+			return err // Its places would be declared a second time.
+		}
+		for _, s := range sites {
+			if at := whereabouts(s); at != "" && !slices.Contains(o.byPlace[at], r) {
+				o.byPlace[at] = append(o.byPlace[at], r)
+			}
+		}
+	}
+	return nil
+}
+
+// withholding returns a record whose withheld places nobody can hold against new ones, or nil. For a new
+// list any record counts, and for a new place those of its table.
+func (o *otherRecords) withholding(isNewList bool) *Record {
+	for _, r := range o.c.withholders {
+		if _, isOwn := o.rowOf[r]; isOwn || isNewList {
+			return r
+		}
+	}
+	return nil
+}
+
+// Objection is a reason against signing a draft that was made without the town's records, or before they changed.
+type Objection struct {
+	Draft *draft.Draft
+	Name  string // of its row or its place
+	Doubt Doubt  // HeldBefore, MayBePrivate, Namesake or MayBeWithheld
+	// Record is the one that it is about, if any.
+	Record string
+	// IsListed says that the stop list raises it, and no card.
+	IsListed bool
+}
+
+// Objections holds some numbered drafts against the town's noes. It holds the new records that an import has
+// made against all other records too. files has the drafts' attachments.
+func Objections(log Log, drafts []*draft.Draft, files declaration.Getter, now time.Time) (all []Objection, _ error) {
+	published := log.Attachment
+	log.Attachment = func(sum [sha256.Size]byte) ([]byte, error) {
+		data, err := files(sum)
+		if err != nil && published != nil {
+			return published(sum)
+		}
+		return data, err
+	}
+	c := newComparison(log)
+	c.indexNoes()
+	t := &tester{comparison: c, others: c.newOtherRecords(), listed: newListedRows(log.Stops)}
+	for _, e := range c.card.Rows {
+		if e.isLinked {
+			t.others.rowOf[c.bySubject[e.Subject]] = e.Said
+		}
+	}
+
+	isRow := map[*draft.Draft]bool{}
+	for _, d := range rowsAmong(drafts) {
+		isRow[d] = true
+	}
+	for _, d := range drafts {
+		if !isRow[d] {
+			continue
+		}
+		found, err := t.objectionsTo(d, &Record{Record: draft.Peek(d, "", now)})
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, found...)
+	}
+	return all, nil
+}
+
+func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, _ error) {
+	origin, hasOrigin := assumption.OriginOf(d)
+	isImport := d.Operation == declaration.Publish && (hasOrigin || importer.IsOwnID(d.Body.GetSourceId()))
+	if !isImport && len(t.noes)+len(t.listed.rows) == 0 {
+		return nil, nil
+	}
+	sites, _ := t.sitesOf(public) // A list that is not here is the published one.
+	all = t.declinedPlaces(d, sites)
+	if !isImport {
+		return all, nil
+	}
+
+	var twin *Record
+	var err error
+	about := Objection{Draft: d, Name: title(d.Body)}
+	isNewList := origin.IsList || isList(public)
+	switch {
+	case isNewList:
+		twin, err = t.others.atPlaceOf(d.Body, sites, func(*Record) bool { return true })
+	case t.noes.find(marksOfSystem(d.Body)) != nil:
+		about.Doubt = HeldBefore
+	default:
+		about.Doubt, about.Record = t.listed.doubtOf(d.Body)
+		about.IsListed = about.Doubt != ""
+		twin, err = t.others.twinOfSystem(d.Body)
+	}
+
+	withholder := t.others.withholding(true)
+	switch {
+	case about.Doubt != "":
+	case twin != nil && !slices.Contains(d.Body.GetReplaces(), twin.Key()):
+		about.Doubt, about.Record = Namesake, twin.Key()
+	case isNewList && len(sites) > 0 && withholder != nil:
+		about.Doubt, about.Record = MayBeWithheld, withholder.Key()
+	default:
+		return all, err
+	}
+	return append(all, about), err
+}
+
+// declinedPlaces returns the places of a draft that somebody has declined, and that its record lacks today.
+func (t *tester) declinedPlaces(d *draft.Draft, sites []*declarationv1.Site) (all []Objection) {
+	if len(t.noes)+len(t.listed.rows) == 0 {
+		return nil
+	}
+	isPublished := map[string]bool{}
+	if r := t.bySubject[d.Subject.String()]; r != nil && r.Body != nil && d.Operation != declaration.Publish {
+		before, _ := t.sitesOf(r) // Without them, each place counts as new.
+		for _, s := range before {
+			isPublished[whereabouts(s)] = true
+		}
+	}
+
+	for _, s := range sites {
+		var m marks
+		m.addSite(s, blind(s))
+		isDeclined := t.noes.find(m) != nil
+		if !isPublished[whereabouts(s)] && (isDeclined || t.listed.hasPlace(s, false)) {
+			all = append(all, Objection{Draft: d, Name: siteName(s), Doubt: HeldBefore, IsListed: !isDeclined})
+		}
+	}
+	return all
+}

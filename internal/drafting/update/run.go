@@ -1,0 +1,352 @@
+package update
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+)
+
+// This file makes a table's next card of what a run has decided, and of the drafts that are signed with it.
+
+// Run is what one reading of a table has decided. It lies beside drafts that are signed later. It has
+// fingerprints of all their cells, also of those that somebody takes out.
+type Run struct {
+	// ID is made of the content.
+	ID    string `json:"-"`
+	Table string `json:"table"`
+	// IsNamed says that somebody has chosen that name. Otherwise it may give way to another.
+	IsNamed bool `json:"named,omitempty"`
+	// IsCompared says that the run has read the town's records and cards.
+	IsCompared bool `json:"compared,omitempty"`
+	// Base is the version of the card that it has read, or that its mapping carries. BaseMapping is the
+	// fingerprint of the mapping that this card had.
+	Base        uint64 `json:"base,omitempty"`
+	BaseMapping string `json:"base_mapping,omitempty"`
+	// Card is the next card, without the new rows.
+	Card *Card    `json:"card"`
+	New  []*entry `json:"new,omitempty"`
+	// Confirmed has the marks of those that may go out although something speaks against them.
+	Confirmed []string `json:"confirmed,omitempty"`
+	// Guessed has the headers of the columns that only a guess publishes.
+	Guessed []string `json:"guessed,omitempty"`
+
+	// Read is the linked card that the run has read, or nil. A run from a file lacks it.
+	Read *Card  `json:"-"`
+	noes string // see noesOf
+}
+
+// ParseRun reads what Format has written. Its errors wrap ErrCard.
+func ParseRun(content []byte) (*Run, error) {
+	r := &Run{}
+	if err := json.Unmarshal(content, r); err != nil {
+		return nil, fmt.Errorf("%w: %w", ErrCard, err)
+	}
+	if r.Card == nil || slices.ContainsFunc(r.New, isBroken) {
+		return nil, fmt.Errorf("%w: it is damaged", ErrCard)
+	}
+	r.ID = runID(content)
+	return r, r.Card.check()
+}
+
+func runID(content []byte) string { return fmt.Sprintf("%.6x", sha256.Sum256(content)) }
+
+// Format returns the run as JSON.
+func (r *Run) Format() []byte {
+	content, _ := json.Marshal(r) // It has only texts, numbers and bodies.
+	return content
+}
+
+// Conclude completes the outcome's Run with the table's name and its decisions, and notes the run on
+// each new draft. Call it once, and after SetApart.
+func (o *Outcome) Conclude(name string, isNamed bool, decisions Decisions) {
+	r := o.Run
+	r.Table, r.IsNamed, r.Card.Decisions = name, isNamed, decisions
+
+	isDrafted := map[string]bool{}
+	for _, d := range o.New {
+		isDrafted[o.pairs[d].mark()] = true
+	}
+	r.New = slices.DeleteFunc(r.New, func(e *entry) bool { return !isDrafted[e.Mark] })
+	if len(o.New) == 0 {
+		return
+	}
+
+	r.ID = runID(r.Format())
+	for _, d := range o.New {
+		assumption.NoteOrigin(d, assumption.Origin{Table: name, Run: r.ID, Row: o.pairs[d].mark(), IsList: o.of.isPlaces})
+	}
+}
+
+func (p *pair) mark() string { return markOf(p.system.Drafts[0].Body) }
+
+// noesOf stands for the rows that some cards have declined.
+func noesOf(cards []*Card) string {
+	var all []string
+	for _, card := range cards {
+		for _, row := range card.Declined {
+			all = append(all, row.Marks...)
+		}
+	}
+	slices.Sort(all)
+	return fingerprint(all...)
+}
+
+// IsCurrent reports whether the town's cards still say what a run has read of them.
+func (r *Run) IsCurrent(cards []*Card) bool {
+	version := uint64(0)
+	for _, card := range cards {
+		if card.Name == r.Table {
+			version = card.Version
+		}
+	}
+	return version == r.Base && noesOf(cards) == r.noes
+}
+
+// Decides reports whether somebody has decided or declined something in the run, which its card lacks.
+func (r *Run) Decides() bool {
+	was := r.Read
+	if was == nil || !was.IsVouched {
+		return true
+	}
+	return r.Card.Sealed().Disagreements(was.Sealed()) != nil || len(r.Card.Sealed().Columns) != len(was.Sealed().Columns) ||
+		!slices.Equal(r.Card.Unseen, was.Unseen) || noesOf([]*Card{r.Card}) != noesOf([]*Card{was})
+}
+
+// OnlyNoes returns the card that the run has read with the rows that it declines, or nil if there is none.
+func (r *Run) OnlyNoes() *Card {
+	if r.Read == nil || !r.Read.IsVouched {
+		return nil
+	}
+	next := r.Read.clone()
+	next.Declined = withDeclined(next.Declined, r.Card.Declined)
+	return next
+}
+
+// Fits reports whether the run's new rows may be signed while a card, which may be nil, says what it does.
+func (r *Run) Fits(card *Card) bool {
+	switch {
+	case card == nil:
+		return r.BaseMapping == ""
+	case r.IsCompared && r.Base == card.Version:
+		return true
+	case card.IsBegun():
+		ours, theirs := r.Card.Sealed(), card.Sealed()
+		return r.Base == card.Version || !slices.ContainsFunc(ours.Columns, func(c mapping.Column) bool {
+			return c.To.IsPublished() && theirs.ColumnLike(c.Head).IsPrivate()
+		})
+	case !card.IsVouched:
+		return false
+	case slices.Contains(card.Runs, r.ID), r.IsCompared && r.Base > 0:
+		return fingerprint(card.Mapping) == r.BaseMapping || r.Card.Sealed().Disagreements(card.Sealed()) == nil
+	}
+	return false
+}
+
+// Apply returns the card that follows old, which may be nil, if some numbered drafts are signed. They may be
+// only some of the run's, and somebody may have edited them. files has their attachments.
+func (r *Run) Apply(old *Card, drafts []*draft.Draft, files declaration.Getter, now time.Time) (*Card, error) {
+	next, isWhole := r.begin(old)
+	isAmended := map[string]bool{}
+	for _, d := range drafts {
+		isAmended[d.Subject.String()] = d.Operation != declaration.Publish
+	}
+
+	var underway []*entry
+	for _, e := range next.Rows {
+		switch {
+		case e.Pending == nil || !isWhole:
+		case slices.ContainsFunc(slices.Collect(maps.Keys(e.Pending.After)), func(subject string) bool { return isAmended[subject] }):
+			underway = append(underway, e)
+		default:
+			e.Pending = nil
+		}
+	}
+
+	c := newComparison(Log{Attachment: files})
+	added, unseen, err := r.addNew(c, next, r.recordsByRow(drafts, now))
+	if err != nil {
+		return nil, err
+	}
+	if !isWhole {
+		if fingerprint(old.Mapping) != r.BaseMapping || old.Offered != nil {
+			return next, nil
+		}
+		next.Decisions = r.Card.Decisions // Nobody has decided anything else since the run.
+	}
+
+	if old == nil || !old.HasRecords() {
+		next.Unseen = slices.Compact(slices.Sorted(slices.Values(append(unseen, next.Unseen...))))
+	}
+	next.offer(old, append(underway, added...))
+	return next, nil
+}
+
+// begin returns the card to which the new rows are added. isWhole says that it has the run's decisions.
+// Otherwise another run has written since, or a part of this one has.
+func (r *Run) begin(old *Card) (next *Card, isWhole bool) {
+	next, isWhole = r.Card.clone(), true
+	switch {
+	case old == nil:
+	case r.IsCompared && r.Base == old.Version:
+	case old.IsBegun():
+		next.Declined = withDeclined(slices.Clone(old.Declined), r.Card.Declined)
+	default:
+		next, isWhole = old.clone(), false
+		next.Declined = withDeclined(next.Declined, r.Card.Declined)
+	}
+
+	next.Name, next.IsVouched = r.Table, true
+	if old != nil {
+		next.Name, next.Version = old.Name, old.Version
+	}
+	return next, isWhole
+}
+
+// recordsByRow returns the first revisions that some drafts will be, by the marks of their rows. A row's own comes first.
+func (r *Run) recordsByRow(drafts []*draft.Draft, now time.Time) map[string][]*Record {
+	byRow := map[string][]*Record{}
+	for _, d := range drafts {
+		if origin, _ := assumption.OriginOf(d); origin.Run == r.ID && r.ID != "" && d.Operation == declaration.Publish {
+			byRow[origin.Row] = append(byRow[origin.Row], &Record{Record: draft.Peek(d, "", now)})
+		}
+	}
+
+	for _, records := range byRow {
+		rank := func(r *Record) int {
+			return slices.Index([]declaration.Kind{declaration.Deployment, declaration.DataUse, declaration.Assessment}, kindOf(r.Body))
+		}
+		slices.SortStableFunc(records, func(a, b *Record) int { return cmp.Compare(rank(a), rank(b)) })
+	}
+	return byRow
+}
+
+// addNew gives a card the run's new rows. It returns those that are signed now, and the headers of the
+// columns whose cells somebody has taken out of all their drafts.
+func (r *Run) addNew(c *comparison, next *Card, byRow map[string][]*Record) (added []*entry, unseen []string, _ error) {
+	isSigned, isWaiting := map[string]bool{}, map[string]bool{}
+	for _, e := range next.Rows {
+		isSigned[e.Said.key()] = isSigned[e.Said.key()] || e.isLinked
+		isWaiting[e.Said.key()] = isWaiting[e.Said.key()] || !e.isLinked
+	}
+
+	seen := newColumnsSeen(r.Card.Sealed())
+	isReplaced, isOpen := map[string]bool{}, false
+	var struck []*entry
+	for _, row := range r.New {
+		records := byRow[row.Mark]
+		if records == nil || kindOf(records[0].Body) != row.Said.kind() {
+			isOpen = isOpen || !isSigned[row.Said.key()]
+			if !isSigned[row.Said.key()] && !isWaiting[row.Said.key()] {
+				struck = append(struck, &entry{Mark: row.Mark, Said: row.Said.identity()})
+			}
+			continue
+		}
+
+		e := newEntry(records[0].Key(), records[0].Body)
+		var err error
+		if e.Said, err = c.compact(row.Said, records, neverMerged); err != nil {
+			return nil, nil, err
+		}
+		sites, _ := c.sitesOf(records[0]) // Sending reports a list that can't be read.
+		seen.note(row.Said, records, sites)
+		added = append(added, e)
+		isReplaced[row.Said.key()] = true
+	}
+
+	next.Rows = slices.DeleteFunc(next.Rows, func(e *entry) bool { return !e.isLinked && isReplaced[e.Said.key()] })
+	next.Rows = slices.Concat(next.Rows, added, struck)
+	next.Runs = slices.DeleteFunc(next.Runs, func(id string) bool { return id == r.ID })
+	if len(added) > 0 || isOpen { // The signing may also stop halfway.
+		const mostRuns = 20
+		next.Runs = append(next.Runs[max(0, len(next.Runs)-mostRuns+1):], r.ID)
+	}
+	return added, seen.takenOut(), nil
+}
+
+// key is equal for the bases of one row in one file.
+func (s *said) key() string {
+	if s.Group != "" {
+		return s.Group
+	}
+	return s.ID + s.Name + s.Organisation
+}
+
+// columnsSeen notes which columns have cells in the rows that are signed, and which in their records.
+type columnsSeen struct {
+	columns          []usedColumn
+	inRows, inPublic map[string]bool
+}
+
+func newColumnsSeen(m *mapping.Mapping) *columnsSeen {
+	s := &columnsSeen{inRows: map[string]bool{}, inPublic: map[string]bool{}}
+	for _, column := range m.Columns {
+		if column.To.IsPublished() {
+			s.columns = append(s.columns, newUsedColumn(column, 0))
+		}
+	}
+	return s
+}
+
+func (s *columnsSeen) note(row *said, records []*Record, sites []*declarationv1.Site) {
+	s.columns = slices.DeleteFunc(s.columns, func(column usedColumn) bool { return s.inPublic[column.title] })
+	if len(s.columns) == 0 {
+		return
+	}
+
+	places := slices.Clone(row.body(declaration.Deployment).GetDeployment().GetSites())
+	for _, place := range row.Places {
+		places = append(places, place.site())
+	}
+	file, public := traces{row.whole(), fieldsOfSites(places)}, tracesOf(records, sites)
+	for _, column := range s.columns {
+		s.inRows[column.title] = s.inRows[column.title] || file.of(column) != nil
+		s.inPublic[column.title] = public.of(column) != nil || column.isWithheldIn(records)
+	}
+}
+
+func (s *columnsSeen) takenOut() (headers []string) {
+	for _, column := range s.columns {
+		if s.inRows[column.title] && !s.inPublic[column.title] {
+			headers = append(headers, column.title)
+		}
+	}
+	return headers
+}
+
+// offer lets the card's new yeses count only once the log has one of some rows' drafts. Its noes count at once.
+func (k *Card) offer(old *Card, underway []*entry) {
+	ours := k.Sealed()
+	if !ours.IsDecided() { // She has said yes before the signature, which covers the rows that she has seen.
+		ours.AsksPublic = true
+		k.Mapping = string(ours.Format(nil))
+	}
+	k.Offered = nil
+	for _, e := range k.Rows {
+		e.Offers = false
+	}
+
+	earlier, base := &mapping.Mapping{}, uint64(0)
+	if old != nil {
+		earlier, base = old.Sealed(), old.Version
+	}
+	within := string(ours.Within(earlier).Format(nil))
+	if len(underway) == 0 || within == k.Mapping {
+		return
+	}
+
+	k.Offered = &Offered{k.Decisions, base}
+	k.Mapping = within
+	for _, e := range underway {
+		e.Offers = true
+	}
+}

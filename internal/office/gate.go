@@ -1,0 +1,351 @@
+package office
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/office/workspace"
+	"github.com/cityproof/cityproof/internal/register/card"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
+)
+
+// This file is the one gate through which a table's rows get to the signature. It holds drafts against
+// the town's cards, and works out the cards that Send writes before it signs.
+
+var (
+	// ErrOutdated means that somebody has decided about a table after some drafts were made of it.
+	ErrOutdated = errors.New("the town's decisions about this table have changed since it was read")
+	// ErrTableWaits means that an earlier batch of a table waits for a second signature.
+	ErrTableWaits = errors.New("an earlier update of this table waits for a second signature")
+)
+
+const bringAgain = "nothing was published; bring the table again at the desk, or with cityproof import --update"
+
+// Tables returns what the town has decided about each of its tables. See Cards.
+func (o *Office) Tables(ctx context.Context) ([]*update.Card, error) {
+	cards, err := o.Cards(ctx)
+	if err != nil {
+		return nil, err
+	}
+	all, err := workspace.TablesOf(cards)
+	if err != nil {
+		return nil, outage(err, "nothing was published; use the version of Cityproof that last updated this table, or a later one")
+	}
+	return all, nil
+}
+
+// Decide writes the card of a run that has nothing to sign, unless the card says all that already.
+func (o *Office) Decide(ctx context.Context, run *update.Run) error {
+	next, err := run.Apply(run.Read, nil, nil, o.Now())
+	if err != nil || isSameCard(run.Read, next) {
+		return err
+	}
+	if err := o.refuseWhileWaiting(ctx, run.Read); err != nil {
+		return err
+	}
+	return o.saveTable(ctx, next)
+}
+
+// Decline writes only the rows that a run declines into its card. They count whether or not its drafts are signed.
+func (o *Office) Decline(ctx context.Context, run *update.Run) error {
+	if next := run.OnlyNoes(); next != nil && !isSameCard(run.Read, next) {
+		return o.saveTable(ctx, next)
+	}
+	return nil
+}
+
+func isSameCard(old, next *update.Card) bool {
+	return old != nil && old.IsVouched && bytes.Equal(old.Format(), next.Format())
+}
+
+func (o *Office) saveTable(ctx context.Context, t *update.Card) error {
+	return o.SaveCard(ctx, &card.Card{Table: t.Name, Version: t.Version, Content: t.Format()})
+}
+
+// refuseWhileWaiting returns an ErrTableWaits if the tray has drafts that a card, which may be nil, knows of.
+func (o *Office) refuseWhileWaiting(ctx context.Context, t *update.Card) error {
+	if t == nil || t.Underway() == nil {
+		return nil
+	}
+	batches, err := o.Waiting(ctx)
+	if err != nil {
+		return err
+	}
+
+	subjects := t.Underway()
+	for _, b := range batches {
+		if slices.ContainsFunc(b.Records, func(r client.Proposed) bool { return slices.Contains(subjects, r.Statement.Subject.String()) }) {
+			return outage(ErrTableWaits, "nothing was signed; have a colleague approve or reject it with cityproof approve, and bring the table again")
+		}
+	}
+	return nil
+}
+
+// gate is one check of a plan.
+type gate struct {
+	*Office
+	plan  *Plan
+	stops *stoplist.List
+	cards []*update.Card
+	city  *City // nil until it is needed
+}
+
+// group has the drafts of one run, or those of one source that name none.
+type group struct {
+	origin assumption.Origin
+	part   *Part // the first that has one of them
+	drafts []*draft.Draft
+	partOf map[*draft.Draft]*Part
+}
+
+// passGate adds to the parts' problems what the town has decided against, and fills in the plan's cards.
+func (o *Office) passGate(ctx context.Context, plan *Plan, stops *stoplist.List) error {
+	groups := groupsOf(plan)
+	if o.SkipsStopList || groups == nil {
+		return nil
+	}
+
+	g := &gate{Office: o, plan: plan, stops: stops}
+	var err error
+	g.cards, err = o.Tables(ctx)
+	isImport := func(some *group) bool {
+		return some.origin.Run != "" || some.part.Run != nil || slices.ContainsFunc(some.drafts, isImported)
+	}
+	if err != nil && (!errors.Is(err, ErrNoCards) || slices.ContainsFunc(groups, isImport)) {
+		return err
+	}
+
+	for _, some := range groups {
+		switch {
+		case some.part.Run != nil:
+			err = g.passUpdate(ctx, some)
+		case some.origin.Run != "":
+			err = g.passDrafts(ctx, some)
+		default:
+			err = g.passOthers(ctx, some)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func isImported(d *draft.Draft) bool {
+	return d.Operation == declaration.Publish && importer.IsOwnID(d.Body.GetSourceId())
+}
+
+// groupsOf returns the drafts that may have a table's rows or places. Nothing holds up a withdrawal or an erasure by hand.
+func groupsOf(plan *Plan) (groups []*group) {
+	for _, p := range plan.ToSend() {
+		isUrgent := urgentAmong(p.Unsigned)
+		for _, d := range p.Unsigned {
+			origin, hasOrigin := assumption.OriginOf(d)
+			hasPlaces := len(d.Body.GetDeployment().GetSites())+len(declaration.SiteLists(d.Body)) > 0
+			if p.Copies || p.Run == nil && (isUrgent(d) || !hasOrigin && !isImported(d) && !hasPlaces) {
+				continue
+			}
+			if p.Run != nil {
+				origin = assumption.Origin{}
+			}
+
+			at := slices.IndexFunc(groups, func(g *group) bool { return g.origin.Run == origin.Run && (origin.Run != "" || g.part == p) })
+			if at < 0 {
+				at = len(groups)
+				groups = append(groups, &group{origin: origin, part: p, partOf: map[*draft.Draft]*Part{}})
+			}
+			groups[at].drafts = append(groups[at].drafts, d)
+			groups[at].partOf[d] = p
+		}
+	}
+	return groups
+}
+
+func (g *group) files() declaration.Getter {
+	return func(sum [sha256.Size]byte) ([]byte, error) {
+		for _, d := range g.drafts {
+			if i := slices.IndexFunc(d.Files, func(f draft.File) bool { return f.SHA256 == sum }); i >= 0 {
+				return g.partOf[d].Folder.Content(d.Files[i])
+			}
+		}
+		return filesOf(g.part.Drafts, g.part.Folder)(sum)
+	}
+}
+
+// passUpdate takes drafts whose run has just held them against all that the town has.
+func (g *gate) passUpdate(ctx context.Context, some *group) error {
+	run := some.part.Run
+	switch {
+	case some.part.signed != nil: // Its card was written before its first signature.
+		return nil
+	case !run.IsCurrent(g.cards):
+		return Outage.With(Reread, ErrOutdated, bringAgain)
+	}
+	return g.follow(ctx, some, run, run.Read)
+}
+
+// passDrafts takes drafts that were saved with their run.
+func (g *gate) passDrafts(ctx context.Context, some *group) error {
+	run, err := some.part.Folder.ReadRun(some.origin.Run)
+	if errors.Is(err, fs.ErrNotExist) && g.Home != "" {
+		run, err = g.Home.ReadRun(some.origin.Run)
+	}
+	if err != nil {
+		return misuse(fmt.Errorf("%s comes from a table, and its card %s can't be read: %w", some.part.File, workspace.RunFile(some.origin.Run), err),
+			"nothing was published; put that file beside the drafts, or import the table again")
+	}
+	if err := g.readCity(ctx); err != nil {
+		return err
+	}
+
+	old, err := g.cardOf(run, some.part.File)
+	if err != nil {
+		return err
+	}
+	if err := g.object(some, old, run.Confirmed); err != nil || g.plan.Problems() != nil || some.part.signed != nil {
+		return err
+	}
+	if err := g.refuseGuessed(run, old); err != nil {
+		return err
+	}
+	return g.follow(ctx, some, run, old)
+}
+
+// cardOf returns the card of a saved run, or nil if the run begins a table. It may give that table another name.
+func (g *gate) cardOf(run *update.Run, file string) (*update.Card, error) {
+	at := slices.IndexFunc(g.cards, func(c *update.Card) bool { return slices.Contains(c.Runs, run.ID) })
+	isOpen := at >= 0
+	if !isOpen {
+		at = slices.IndexFunc(g.cards, func(c *update.Card) bool { return c.Name == run.Table || run.IsNamed && c.As == run.Table })
+	}
+	var old *update.Card
+	if at >= 0 {
+		old = g.cards[at]
+	}
+
+	switch {
+	case run.Fits(old):
+		return old, nil
+	case isOpen || run.BaseMapping != "":
+		return nil, misuse(fmt.Errorf("%s: %w", file, ErrOutdated), bringAgain+", and throw these drafts away")
+	case run.IsNamed:
+		return nil, misuse(fmt.Errorf("%s: %w: %q", file, ErrTableExists, old.Name),
+			"nothing was published; to publish what has changed in it, import it with --update. If this is another table, give it another name")
+	}
+	run.Table = update.FreeName(run.Table, g.cards)
+	return nil, nil
+}
+
+// ErrTableExists means that drafts were made without the card that their table has.
+var ErrTableExists = errors.New("the town has published this table already")
+
+// refuseGuessed refuses a column that a guess publishes although another table keeps a column of that name private.
+func (g *gate) refuseGuessed(run *update.Run, own *update.Card) error {
+	if own != nil && slices.Contains(own.Runs, run.ID) {
+		return nil
+	}
+	for _, c := range g.cards {
+		m := c.Sealed()
+		if i := slices.IndexFunc(run.Guessed, func(header string) bool { return m.ColumnLike(header).IsPrivate() }); i >= 0 {
+			return misuse(fmt.Errorf("%w: the drafts publish the column %q, which the table %q keeps private", ErrOutdated, run.Guessed[i], c.Name),
+				"nothing was published; import the table again, which now suggests that column as private")
+		}
+	}
+	return nil
+}
+
+// passOthers takes drafts without a run: those of earlier releases, and typed ones with places.
+func (g *gate) passOthers(ctx context.Context, some *group) error {
+	if !slices.ContainsFunc(some.drafts, isImported) { // Most have no declined place, which saves reading the city.
+		all, err := update.Objections(update.Log{Cards: g.cards, Stops: g.stops}, some.drafts, some.files(), g.Now())
+		if err != nil || all == nil {
+			return err
+		}
+	}
+	if err := g.readCity(ctx); err != nil {
+		return err
+	}
+	return g.object(some, nil, nil)
+}
+
+func (g *gate) readCity(ctx context.Context) (err error) {
+	if g.city != nil {
+		return nil
+	}
+	if g.city, err = ReadCity(ctx, g.Node, nil); err != nil {
+		return err
+	}
+	return update.Link(g.log())
+}
+
+func (g *gate) log() update.Log {
+	return update.Log{Records: g.city.Records, Revision: g.city.Revision, Attachment: g.city.Attachment, Cards: g.cards, Stops: g.stops}
+}
+
+// follow adds the card that follows old to the plan.
+func (g *gate) follow(ctx context.Context, some *group, run *update.Run, old *update.Card) error {
+	if err := g.refuseWhileWaiting(ctx, old); err != nil {
+		return err
+	}
+	next, err := run.Apply(old, some.drafts, some.files(), g.Now())
+	if err != nil || isSameCard(old, next) {
+		return err
+	}
+
+	// A later group of this plan goes on from it, and must not take its name.
+	isOld := func(c *update.Card) bool { return c.Name == next.Name }
+	g.cards = append(slices.DeleteFunc(g.cards, isOld), next)
+	g.plan.cards = append(slices.DeleteFunc(g.plan.cards, isOld), next)
+	return nil
+}
+
+// LeftOutRule stands in a Result for a row or a place that needs a yes of its own: somebody has declined
+// it, or it may be published, withheld or erased already. Its Value names it. No node has this rule.
+const LeftOutRule = "left_out"
+
+// object adds the objections to some drafts to their parts' problems. own is their table's card, or nil.
+func (g *gate) object(some *group, own *update.Card, confirmed []string) error {
+	log := g.log()
+	log.Card = own
+	all, err := update.Objections(log, some.drafts, some.files(), g.Now())
+	for _, found := range all {
+		origin, _ := assumption.OriginOf(found.Draft)
+		if slices.Contains(confirmed, origin.Row) || slices.Contains(g.Allowed, found.Name) || found.IsListed && g.AllowErased {
+			continue
+		}
+		p := some.partOf[found.Draft]
+		p.Problems = append(p.Problems, Result{resultOf(found), found.Draft})
+	}
+	return err
+}
+
+func resultOf(found update.Objection) publication.Result {
+	r := publication.Result{Rule: LeftOutRule, Level: publication.Reject, Value: found.Name}
+	r.Hint = "Take it out, or bring the table with --update, where it waits for a tick or --confirm KEY."
+	switch found.Doubt {
+	case update.Namesake:
+		r.Message = fmt.Sprintf("%q is already published as %s, or has its name or one of its places.", found.Name, found.Record)
+	case update.MayBeWithheld:
+		r.Message = fmt.Sprintf("%q is a new list, and may have the places that %s withholds.", found.Name, found.Record)
+	case update.MayBePrivate:
+		r.Message = fmt.Sprintf("%s had the name %q, and was erased.", found.Record, found.Name)
+	default:
+		r.Message = fmt.Sprintf("%q was left out of a table before.", found.Name)
+	}
+	if found.IsListed {
+		r.Hint += " If it may be public, add --allow-erased."
+	}
+	return r
+}

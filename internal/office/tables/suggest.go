@@ -1,0 +1,174 @@
+package tables
+
+import (
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/register/table"
+)
+
+// This file corrects the guess for a table that has no card. All of it is only a suggestion.
+
+// beginTable prepares the sheet for a table without a card. rows is what its published records are, if any.
+func (s *Sheet) beginTable(rows mapping.Rows) error {
+	if !s.mayAdopt {
+		s.suggestPrivate()
+		return nil
+	}
+
+	for q, a := range s.recalledYeses {
+		s.In.Mapping.AnswerRows(q, a) // She gave it for these very rows.
+	}
+	if !s.isKindGuessed && (s.listsColumns() || s.WasBrought || s.given != nil && s.given.Rows != "") || rows == s.In.Mapping.Rows || s.In.IsRegister() {
+		s.isKindGuessed = false
+		return nil
+	}
+
+	m := s.Mapping()
+	m.Rows, m.Type = rows, ""
+	err := s.Read(m)
+	s.isKindGuessed = false
+	return err
+}
+
+func (s *Sheet) listsColumns() bool {
+	return s.given != nil && len(s.given.Columns) > 0 || s.saved != nil
+}
+
+// guessedColumns returns the headers of the columns that only a guess publishes.
+func (s *Sheet) guessedColumns() (headers []string) {
+	if s.card != nil || s.WasBrought || s.listsColumns() && s.isFileDecided() {
+		return nil
+	}
+	for _, c := range s.In.Mapping.Columns {
+		if _, isEdited := s.Edits[c.Head]; c.To.IsPublished() && c.To != mapping.Name && c.To != mapping.Text && !isEdited && !c.Sure {
+			headers = append(headers, c.Head)
+		}
+	}
+	return headers
+}
+
+// isFileDecided reports whether the file of the sheet's mapping is more than a saved guess.
+func (s *Sheet) isFileDecided() bool {
+	return s.isGivenByName || s.given != nil && s.given.IsDecided() || s.saved != nil && s.saved.IsDecided()
+}
+
+// privateHeads returns the keys of the headers that a card, or a table of this folder, keeps private.
+func (s *Sheet) privateHeads() map[string]bool {
+	var all []*mapping.Mapping
+	for _, c := range s.cards {
+		all = append(all, c.Sealed())
+	}
+	for _, c := range readMap[choices](s.folder, choicesFile) {
+		if m, err := c.parse(); err == nil {
+			all = append(all, m)
+		}
+	}
+
+	private := map[string]bool{}
+	for _, m := range all {
+		for _, c := range m.Columns {
+			if c.IsPrivate() {
+				private[table.Key(c.Head)] = true
+			}
+		}
+	}
+	return private
+}
+
+// suggestPrivate takes the guessed meaning from each column whose header is private in another table.
+func (s *Sheet) suggestPrivate() {
+	if !s.HasColumns() || s.In.IsNamedRegister() {
+		return
+	}
+	guessed := s.guessedColumns()
+	if guessed == nil {
+		return
+	}
+	private := s.privateHeads()
+	s.leaveOut(slices.DeleteFunc(guessed, func(header string) bool { return !private[table.Key(header)] }))
+}
+
+// leaveOut keeps some columns private until somebody decides about them.
+func (s *Sheet) leaveOut(headers []string) {
+	if len(headers) == 0 {
+		return
+	}
+	m := s.In.Mapping
+	for _, header := range headers {
+		Give(m, map[string]mapping.Field{header: mapping.Unused})
+		m.Column(header).Undecided = true
+		if !slices.Contains(s.LeftOut, header) {
+			s.LeftOut = append(s.LeftOut, header)
+		}
+	}
+	s.Guess(m)
+}
+
+// adopt lets a table's first card say no more than its published records do, and returns the plan of that.
+// p is the plan of the sheet as it is.
+func (s *Sheet) adopt(city City, p *Plan) (_ *Plan, err error) {
+	if s.adopted == s.In {
+		return p, nil
+	}
+	s.adopted = s.In
+
+	if guessed := s.guessedColumns(); guessed != nil && !s.In.IsNamedRegister() {
+		if s.suggestWords(p) {
+			if p, err = s.plan(city); err != nil {
+				return nil, err
+			}
+		}
+		unpublished, err := p.Unpublished()
+		if err != nil {
+			return nil, err
+		}
+		s.leaveOut(slices.DeleteFunc(unpublished, func(header string) bool { return !slices.Contains(guessed, header) }))
+		if p, err = s.plan(city); err != nil {
+			return nil, err
+		}
+	}
+
+	// An import that nobody had answered for published fewer cells, and the records show whether it was one.
+	differences := func(p *Plan) int { return p.Count(update.Changed) + len(p.Lists) + len(p.Offers) }
+	if differences(p) == 0 || !s.In.IsAttended() && !s.HasPerson {
+		s.wasUnattended = !s.In.IsAttended()
+		return p, nil
+	}
+	if !s.In.IsAttended() {
+		s.In.Mapping.AsksPublic = true // That is what her ticks will say.
+		if p, err = s.plan(city); err != nil {
+			return nil, err
+		}
+	}
+
+	s.wasUnattended = true
+	unattended, err := s.plan(city)
+	if err != nil || differences(unattended) < differences(p) {
+		return unattended, err
+	}
+	s.wasUnattended = false
+	return s.plan(city)
+}
+
+// suggestWords gives its meaning to each undecided column whose cells the records have as words, and
+// reports whether there is one.
+func (s *Sheet) suggestWords(p *Plan) bool {
+	fields := map[string]mapping.Field{}
+	for _, cell := range p.PublishedWords() {
+		c, f := s.In.Mapping.ColumnLike(cell.Head), mapping.Field(cell.Meaning)
+		if !f.IsPublished() || !slices.Contains(s.Fields(), f) {
+			f = mapping.Text
+		}
+		if c != nil && c.Undecided {
+			fields[c.Head] = f
+		}
+	}
+	if len(fields) == 0 {
+		return false
+	}
+	Give(s.In.Mapping, fields)
+	s.Guess(s.In.Mapping)
+	return true
+}

@@ -104,7 +104,9 @@ func (c *comparison) mayBeRow(r *Record) bool {
 	if c.isPlaces {
 		return isList(r) && (!c.opt.IsAsGiven || hasNickname(r, c.opt.As))
 	}
-	return !isList(r) && r.Statement.Subject.Kind == c.pairs[0].says.kind() && importer.IsOwnID(r.Body.GetSourceId())
+	id := r.Body.GetSourceId()
+	isImport := importer.IsOwnID(id) || id == r.Body.GetNickname() // The desk of the first release gave a row its nickname as id.
+	return isImport && !isList(r) && r.Statement.Subject.Kind == c.pairs[0].says.kind()
 }
 
 // hasNickname reports whether a list was imported under a nickname. Those of several systems begin with it.

@@ -86,7 +86,7 @@ type entry struct {
 // counted earlier, a change whose draft is thrown away would never be offered again.
 type pending struct {
 	Said   *said             `json:"said"`
-	After  map[string]uint32 `json:"after"` // the revisions that the drafts follow, by subject
+	After  map[string]uint32 `json:"after"` // the revisions that the drafts follow, by subject; 0 for a new assessment
 	Reason string            `json:"reason"`
 }
 

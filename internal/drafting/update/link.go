@@ -55,7 +55,11 @@ func (c *comparison) link(e *entry) error {
 	}
 
 	for subject, after := range e.Pending.After {
-		if isSigned, err := c.hasRevision(c.bySubject[subject], after, e.Pending.Reason); !isSigned {
+		part := c.bySubject[subject]
+		if after == 0 && part != nil && isPartOf(part, r) { // Another record may have got its number.
+			continue
+		}
+		if isSigned, err := c.hasRevision(part, after, e.Pending.Reason); !isSigned {
 			return err
 		}
 	}
@@ -74,7 +78,7 @@ func (c *comparison) isRecordOf(e *entry, r *Record) bool {
 
 // hasRevision reports whether the revision of a record that follows another gives a reason.
 func (c *comparison) hasRevision(r *Record, after uint32, reason string) (bool, error) {
-	if r == nil || r.Statement.Revision <= after {
+	if r == nil || after == 0 || r.Statement.Revision <= after {
 		return false, nil
 	}
 	_, body, err := c.revision(r, after+1)

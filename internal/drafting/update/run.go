@@ -157,8 +157,12 @@ func (r *Run) Fits(card *Card) bool {
 func (r *Run) Apply(old *Card, drafts []*draft.Draft, files declaration.Getter, now time.Time) (*Card, error) {
 	next, isWhole := r.begin(old)
 	isAmended := map[string]bool{}
+	gained := map[string][]string{} // the new assessments of each system
 	for _, d := range drafts {
 		isAmended[d.Subject.String()] = d.Operation != declaration.Publish
+		if covers := d.Body.GetAssessment().GetCovers(); len(covers) == 1 && d.Operation == declaration.Publish {
+			gained[covers[0]] = append(gained[covers[0]], d.Subject.String())
+		}
 	}
 
 	var underway []*entry
@@ -166,6 +170,12 @@ func (r *Run) Apply(old *Card, drafts []*draft.Draft, files declaration.Getter, 
 		switch {
 		case e.Pending == nil || !isWhole:
 		case slices.ContainsFunc(slices.Collect(maps.Keys(e.Pending.After)), func(subject string) bool { return isAmended[subject] }):
+			underway = append(underway, e)
+		case len(e.Pending.After) == 0 && gained[e.Subject] != nil:
+			e.Pending = &pending{Said: e.Pending.Said, After: map[string]uint32{}}
+			for _, subject := range gained[e.Subject] {
+				e.Pending.After[subject] = 0
+			}
 			underway = append(underway, e)
 		default:
 			e.Pending = nil

@@ -6,6 +6,7 @@ import (
 	"encoding/csv"
 	"fmt"
 	"io/fs"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -15,18 +16,22 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/register/card"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
-// city is a log in memory, and an officer's folder.
+// city is a log and a tray in memory, and an officer's folder.
 type city struct {
 	t          *testing.T
 	opt        importer.Options
 	revisions  map[declaration.Subject][]update.Record
 	files      map[[sha256.Size]byte][]byte
+	table      string // the name of the table that is brought
+	cards      map[string]*card.Card
 	memory     []byte
 	private    []update.PrivateFile
 	isWordless bool
@@ -35,7 +40,14 @@ type city struct {
 func newCity(t *testing.T) *city {
 	opt := importer.Options{City: "nl-watervliet", Language: "en", Country: "NL", Accountable: "City of Watervliet",
 		Contact: "open@watervliet.example", Now: time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)}
-	return &city{t: t, opt: opt, revisions: map[declaration.Subject][]update.Record{}, files: map[[sha256.Size]byte][]byte{}}
+	return &city{t: t, opt: opt, table: "register", cards: map[string]*card.Card{},
+		revisions: map[declaration.Subject][]update.Record{}, files: map[[sha256.Size]byte][]byte{}}
+}
+
+// forget leaves only the records, as if an earlier release had imported them in another folder.
+func (c *city) forget() {
+	clear(c.cards)
+	c.memory = nil
 }
 
 func (c *city) Next(kind declaration.Kind) (uint32, error) {
@@ -75,20 +87,33 @@ func (c *city) attachment(sum [sha256.Size]byte) ([]byte, error) {
 	return c.files[sum], nil
 }
 
-// sign appends drafts that the rules accept as imports, a minute after the last ones.
-func (c *city) sign(drafts []*draft.Draft, files []importer.File) {
+// prepare numbers drafts, and keeps their files.
+func (c *city) prepare(drafts []*draft.Draft, files []importer.File) {
 	c.t.Helper()
-	c.opt.Now = c.opt.Now.Add(time.Minute)
 	if err := draft.Number(drafts, c); err != nil {
 		c.t.Fatal(err)
-	}
-	for _, f := range files {
-		c.files[sha256.Sum256(f.Content)] = f.Content
 	}
 	for _, d := range drafts {
 		if c.isWordless {
 			d.Body.Words = nil
 		}
+	}
+	for _, f := range files {
+		c.files[sha256.Sum256(f.Content)] = f.Content
+	}
+}
+
+func (c *city) sign(drafts []*draft.Draft, files []importer.File) {
+	c.t.Helper()
+	c.prepare(drafts, files)
+	c.submit(drafts)
+}
+
+// submit appends numbered drafts that the rules accept as imports, a minute after the last ones.
+func (c *city) submit(drafts []*draft.Draft) {
+	c.t.Helper()
+	c.opt.Now = c.opt.Now.Add(time.Minute)
+	for _, d := range drafts {
 		r := draft.Preview(d, c.opt.City, c.opt.Now)
 		r.Statement.Revision = uint32(len(c.revisions[d.Subject]) + 1)
 		if d.Operation != declaration.Publish && d.Base != c.newest(d.Subject).Leaf {
@@ -134,64 +159,143 @@ func (c *city) open(file []byte) *importer.Input {
 	return in
 }
 
+// log returns what an update reads of a town whose new rows are public. A person brings a table that has no card.
 func (c *city) log() update.Log {
-	log := update.Log{Attachment: c.attachment, Private: c.private, IsWordless: c.isWordless}
+	c.t.Helper()
+	log := update.Log{Attachment: c.attachment, Private: c.private, IsWordless: c.isWordless, IsRead: true, AllowsNew: true}
 	for s := range c.revisions {
 		log.Records = append(log.Records, c.newest(s))
 	}
 	log.Revision = func(s declaration.Subject, n uint32) (*declaration.Statement, *declarationv1.Body, error) {
 		return c.revisions[s][n-1].Statement, c.revisions[s][n-1].Body, nil
 	}
+
+	for _, name := range slices.Sorted(maps.Keys(c.cards)) {
+		read, err := update.ParseCard(c.cards[name].Content)
+		if err != nil {
+			c.t.Fatal(err)
+		}
+		read.Name = name
+		read.Version = c.cards[name].Version
+		read.IsVouched = true
+		log.Cards = append(log.Cards, read)
+		if name == c.table {
+			log.Card = read
+		}
+	}
+	log.Adopts = log.Card == nil
+	log.HasPerson = log.Card == nil
+
+	if err := update.Link(log); err != nil {
+		c.t.Fatal(err)
+	}
 	return log
 }
 
-func (c *city) compare(file []byte) *update.Result {
+// comparison is a result with the mapping by which its file was read.
+type comparison struct {
+	*update.Result
+	mapping *mapping.Mapping
+}
+
+func (c *city) compare(file []byte) comparison {
 	c.t.Helper()
-	r, err := update.Compare(c.open(file), c.opt, c.log(), c.memory)
+	return c.compareWith(c.log(), file)
+}
+
+func (c *city) compareWith(log update.Log, file []byte) comparison {
+	c.t.Helper()
+	in := c.open(file)
+	r, err := update.Compare(in, c.opt, log, c.memory)
 	if err != nil {
 		c.t.Fatal(err)
 	}
-	return r
+	return comparison{r, in.Mapping}
 }
 
-// save keeps the memory and returns the drafts. With withdraw, every missing row gets a yes.
-func (c *city) save(r *update.Result, withdraw bool) *update.Outcome {
+// save returns the drafts. With withdraw, every missing row gets a yes. So do the rows with some keys.
+func (c *city) save(r comparison, withdraw bool, confirm ...string) *update.Outcome {
 	c.t.Helper()
-	choices := update.Choices{Reason: "The yearly review.", Yes: map[string]bool{}}
+	choices := update.Choices{Reason: "The yearly review.", Yes: map[string]bool{}, Confirm: confirm}
 	for _, row := range r.Rows {
 		choices.Yes[row.Key] = withdraw && row.State == update.Missing
 	}
 	return c.choose(r, choices)
 }
 
-func (c *city) choose(r *update.Result, choices update.Choices) *update.Outcome {
+// choose saves the folder's files and returns the drafts. If there are none, it writes the card.
+func (c *city) choose(r comparison, choices update.Choices) *update.Outcome {
 	c.t.Helper()
 	out, err := r.Drafts(choices)
 	if err != nil {
 		c.t.Fatal(err)
 	}
-	if c.memory = out.Memory; out.Private != nil {
+	out.Conclude(c.table, true, update.Decisions{Mapping: string(r.mapping.Sealed().Format(nil)), As: c.opt.As})
+
+	if out.Memory != nil {
+		c.memory = out.Memory
+	}
+	if out.Private != nil {
 		c.private = out.Private
+	}
+	if len(out.New)+len(out.Changed) == 0 {
+		c.writeCard(out)
 	}
 	return out
 }
 
-func (c *city) accept(out *update.Outcome) {
+// writeCard does all that comes before the signature, and returns the numbered drafts.
+func (c *city) writeCard(out *update.Outcome) []*draft.Draft {
 	c.t.Helper()
-	c.sign(slices.Concat(out.Changed, out.New), out.Files)
+	drafts := slices.Concat(out.Changed, out.New)
+	c.prepare(drafts, out.Files)
+
+	next, err := out.Run.Apply(out.Run.Read, drafts, c.attachment, c.opt.Now)
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	if old := c.cards[next.Name]; old == nil || !bytes.Equal(old.Content, next.Format()) {
+		c.cards[next.Name] = &card.Card{Table: next.Name, Version: next.Version + 1, Content: next.Format()}
+	}
+	return drafts
 }
 
-// bring compares a file, checks its differences, and signs all of them.
-func (c *city) bring(file []byte, want ...string) *update.Result {
+func (c *city) accept(out *update.Outcome) {
+	c.t.Helper()
+	c.submit(c.writeCard(out))
+}
+
+// bring compares a file, checks its differences, and signs all of them. None may wait.
+func (c *city) bring(file []byte, want ...string) comparison {
+	c.t.Helper()
+	return c.bringDespite("", file, want...)
+}
+
+// bringDespite is like bring, but some rows must wait with one doubt, and get a yes of their own.
+func (c *city) bringDespite(doubt update.Doubt, file []byte, want ...string) comparison {
 	c.t.Helper()
 	r := c.compare(file)
 	c.want(r, want...)
-	c.accept(c.save(r, true))
+
+	var keys []string
+	for _, row := range r.Doubtful {
+		// Without a card, an earlier update looks like a correction.
+		if row.Doubt == doubt || row.Doubt == update.Conflict && r.IsAdoption {
+			keys = append(keys, row.Key)
+		} else if row.Doubt != update.MayBeRenamed { // Withdrawing the missing rows settles that.
+			c.t.Fatalf("%s waits as %q, with changes in %q", row.Name, row.Doubt, row.Fields)
+		}
+	}
+	if doubt != "" && keys == nil {
+		c.t.Fatalf("no row waits as %q", doubt)
+	}
+
+	c.accept(c.save(r, true, keys...))
 	return r
 }
 
 // want checks the differences. The one difference "*" stands for any.
-func (c *city) want(r *update.Result, want ...string) {
+func (c *city) want(r comparison, want ...string) {
 	c.t.Helper()
 	got := told(r)
 	want = slices.Sorted(slices.Values(want))
@@ -201,7 +305,7 @@ func (c *city) want(r *update.Result, want ...string) {
 }
 
 // unchanged checks that a file gives no difference and no draft.
-func (c *city) unchanged(file []byte) *update.Result {
+func (c *city) unchanged(file []byte) comparison {
 	c.t.Helper()
 	r := c.compare(file)
 	if out := c.save(r, true); !r.IsEmpty() || len(out.New)+len(out.Changed) > 0 {
@@ -210,23 +314,23 @@ func (c *city) unchanged(file []byte) *update.Result {
 	return r
 }
 
-// imports publishes a file as cityproof import and publish do. edit may change the drafts.
+// imports publishes a file as cityproof import --out and publish do. edit may change the drafts.
 func (c *city) imports(file []byte, edit func([]*draft.Draft)) {
 	c.t.Helper()
-	drafts, report, err := c.open(file).Apply(c.opt)
-	if err == nil {
-		c.memory, err = update.NoteImport(c.memory, drafts, c.open(file), report)
-	}
+	out := c.choose(c.compareWith(update.Log{AllowsNew: true}, file), update.Choices{})
+	run, err := update.ParseRun(out.Run.Format())
 	if err != nil {
 		c.t.Fatal(err)
 	}
+	out.Run = run
+
 	if edit != nil {
-		edit(drafts)
+		edit(out.New)
 	}
-	c.sign(drafts, report.Files)
+	c.accept(out)
 }
 
-func told(r *update.Result) (out []string) {
+func told(r comparison) (out []string) {
 	for _, row := range r.Rows {
 		out = append(out, fmt.Sprint(row.State, " ", row.Name))
 	}
@@ -234,14 +338,14 @@ func told(r *update.Result) (out []string) {
 	return out
 }
 
-func notes(r *update.Result) (out []string) {
+func notes(r comparison) (out []string) {
 	for _, n := range r.Notes {
 		out = append(out, strings.Join(append([]string{string(n.Why), n.Name}, n.Fields...), " "))
 	}
 	return out
 }
 
-func (c *city) wantNotes(r *update.Result, want ...string) {
+func (c *city) wantNotes(r comparison, want ...string) {
 	c.t.Helper()
 	if got := notes(r); !slices.Equal(got, want) {
 		c.t.Errorf("the notes are %q, want %q", got, want)

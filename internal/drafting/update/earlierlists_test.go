@@ -34,7 +34,7 @@ func TestATotalThatCountedDashesStaysUntilThePlacesChange(t *testing.T) {
 		c.opt.Mapping.AnswerRows(mapping.Devices, mapping.RowAnswer{All: true})
 		c.bring(withDashes, "*")
 		if c.opt.Mapping = nil; !isRemembered {
-			c.memory = nil
+			c.forget()
 		}
 		if c.record("dep/1").Body.GetDeployment().Units == nil {
 			t.Fatal("a yes gives no total")
@@ -57,7 +57,7 @@ func TestMovingAColumnOfDetailsSignsNothing(t *testing.T) {
 		c.opt.Mapping.Decide("Zone", true)
 		c.bring(sorted, "*")
 		if !isRemembered {
-			c.memory = nil
+			c.forget()
 		}
 		c.unchanged(lines("Zone,Location,Area", "b,Market,a", "d,Quay,c"))
 	}

@@ -86,12 +86,17 @@ func (c *city) rows() (n int) {
 	return n
 }
 
-// confirmAll brings a file as a script with every yes does.
-func (c *city) confirmAll(file []byte) *update.Result {
+// confirmAll brings a file with --confirm all, and with a yes to the key of each changed row that waits.
+func (c *city) confirmAll(file []byte) comparison {
 	c.t.Helper()
 	c.publishOwnColumns(file)
 	r := c.compare(file)
 	choices := update.Choices{Reason: "The yearly review.", Confirm: []string{update.All}, AddWords: true, Yes: map[string]bool{}}
+	for _, row := range r.Doubtful {
+		if row.State == update.Changed {
+			choices.Confirm = append(choices.Confirm, row.Key)
+		}
+	}
 	for _, row := range r.Rows {
 		choices.Yes[row.Key] = row.State == update.Missing && !r.HoldsRows(choices)
 	}
@@ -194,11 +199,11 @@ func TestNoUpdateBringsAnErasedNameBack(t *testing.T) {
 					editRow(rnd, s, row, head)
 				}
 				if rnd.IntN(3) == 0 {
-					c.memory = nil
+					c.forget()
 				}
 				colour := fmt.Sprint("Shade ", year)
 				s.set(4, "Colour", becomes(colour))
-				story += fmt.Sprintf("\nwith a memory: %v\n%s\n%s", c.memory != nil, s[0], s[row])
+				story += fmt.Sprintf("\nwith a card: %v\n%s\n%s", len(c.cards) > 0, s[0], s[row])
 				r := c.confirmAll(s.bytes())
 				isListed := slices.ContainsFunc(r.Notes, func(n update.Note) bool { return n.Why == update.Omitted || n.Why == update.Lookalike })
 				switch public := c.public(); {
@@ -221,6 +226,9 @@ func TestOtherCellsOfARowFollowAfterAnErasure(t *testing.T) {
 	bothWays(t, "", file, func(t *testing.T, c *city) {
 		c.omit(resident)
 		next := replace(file, "Built", "Ranks claims. Built", "Fair claims,Pilot", "Quick claims,In use")
+		if out := c.save(c.compare(next), true, update.All); out.Changed != nil {
+			t.Fatal("a difference from an erased revision needs no yes of its own")
+		}
 		c.wantNotes(c.confirmAll(next), "omitted Ranking deployment.summary")
 		dep := c.record("dep/1").Body.GetDeployment()
 		if got := dep.String(); dep.GetStatus() != declarationv1.Status_STATUS_IN_USE || !strings.Contains(got, "Quick claims") || strings.Contains(got, "Ranks") {

@@ -116,9 +116,8 @@ func TestAPlaceThatLostANameKeepsItsDetails(t *testing.T) {
 					t.Fatal("the name comes back without a yes")
 				}
 				turned := replace(file, "Eastbound", "Northbound")
-				r := c.compare(turned)
-				c.accept(c.choose(r, update.Choices{Reason: "Turned.", Confirm: []string{update.All}}))
-				if got := detailsOf(c); strings.Count(got, "Doorway") != 2 || strings.Count(got, "bound") != 4 {
+				c.confirmAll(turned)
+				if got := detailsOf(c); !strings.Contains(got, "Northbound") || strings.Count(got, "Doorway") != 2 || strings.Count(got, "bound") != 4 {
 					t.Errorf("the details are %q, want every place's", got)
 				}
 			})

@@ -84,7 +84,7 @@ func (s *sheet) check(c *city, changed, added, removed int) {
 	c.wantNotes(c.unchanged(s.file()))
 }
 
-// begin publishes a table: by an update, or by an import that leaves no memory of its cells.
+// begin publishes a table: by an update, or by a plain import.
 func (s *sheet) begin(c *city, rows int, isPlain bool) {
 	for range rows {
 		s.rows = append(s.rows, s.invent())

@@ -148,21 +148,27 @@ func TestAListKeepsTheColumnThatDividesIt(t *testing.T) {
 	})
 }
 
-func TestAGivenNameDecides(t *testing.T) {
+func TestTheSameListUnderAnotherNameWaits(t *testing.T) {
 	more := append(slices.Clone(cameras), "Bridge,52.375,4.895\n"...)
 	for _, name := range []string{"big", "cameras", "cameras-north-east"} {
 		bothWays(t, "cameras-north", cameras, func(t *testing.T, c *city) {
-			c.opt.As, c.opt.IsAsGiven = name, true
-			r := c.bring(more, "*")
-			if len(r.Notes) != 1 || r.Notes[0].Why != update.Overlaps || r.Notes[0].Places != 4 {
-				t.Errorf("the notes are %+v, want an overlap of 4 places", r.Notes)
+			first := c.table
+			c.opt.IsAsGiven = true
+			c.opt.As = name
+			c.table = name
+			if out := c.choose(c.compare(more), update.Choices{Confirm: []string{update.All}}); out.New != nil {
+				t.Fatalf("the list %s needs no yes of its own", name)
 			}
+
+			c.bringDespite(update.Namesake, more, "*")
 			if c.record("dep/1").Statement.Revision != 1 || c.record("dep/2").Body.GetNickname() != name {
 				t.Errorf("the list %s did not become a record of its own", name)
 			}
 			c.unchanged(more)
 			c.want(c.compare(cameras), "missing Bridge")
+
 			c.opt.As = "cameras-north"
+			c.table = first
 			c.unchanged(cameras)
 			c.want(c.compare(more), "new Bridge")
 		})
@@ -182,8 +188,11 @@ func TestANewNamePublishesNoWithheldPlaces(t *testing.T) {
 		c.record("dep/1").Body.GetDeployment().Sites = nil
 		c.record("dep/1").Body.Withheld = []*declarationv1.Withheld{{FieldPath: new("deployment.sites")}}
 		c.opt.As, c.opt.IsAsGiven = "another-name", true
-		if _, err := update.Compare(c.open(cameras), c.opt, c.log(), c.memory); !errors.Is(err, update.ErrWithheld) {
-			t.Errorf("Compare = %v, want ErrWithheld", err)
+		c.table = c.opt.As
+		r := c.compare(cameras)
+		isWithheld := func(row update.Row) bool { return row.Doubt == update.MayBeWithheld }
+		if out := c.save(r, true, update.All); out.New != nil || !slices.ContainsFunc(r.Doubtful, isWithheld) {
+			t.Errorf("the list gives %d drafts and the doubts %+v, want it to wait", len(out.New), r.Doubtful)
 		}
 	})
 }
@@ -210,7 +219,8 @@ func TestAPlaceThatStaysKeepsTheStartOfItsSystem(t *testing.T) {
 	c.bring(lines(head, "Market,52.371,4.891,2013-09-17", "Station,52.372,4.892,2014-11-20", "Park,52.374,4.894,2015-01-21"), "*")
 	file := lines(head, "Station,52.372,4.892,2014-11-20", "Park,52.374,4.894,2015-01-21", "Bridge,52.375,4.895,2016-02-22")
 	start := func() string { return c.record("dep/1").Body.GetDeployment().GetStartsOn() }
-	if c.accept(c.save(c.compare(file), false)); start() != "2013-09-17" || len(labels(c)) != 4 {
+	r := c.compare(file)
+	if c.accept(c.save(r, false, r.Doubtful[0].Key)); start() != "2013-09-17" || len(labels(c)) != 4 {
 		t.Errorf("without a yes the system starts on %s, with the places %q", start(), labels(c))
 	}
 	if c.bring(file, "*"); start() != "2014-11-20" {

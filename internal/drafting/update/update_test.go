@@ -75,7 +75,7 @@ func TestACorrectionStaysUntilItsCellChanges(t *testing.T) {
 		c.byHand("use/1", declaration.Amend, func(b *declarationv1.Body) { b.GetDataUse().Retention[0].Duration = new("P45D") })
 		c.byHand("dep/2", declaration.Amend, func(b *declarationv1.Body) { b.GetDeployment().Name = text("en", "Waste bins") })
 		c.wantNotes(c.unchanged(register), "corrected Permits data_use.retention", "corrected Waste bins deployment.name")
-		r := c.bring(replace(register, "30 days", "60 days"), "changed Permits")
+		r := c.bringDespite(update.Conflict, replace(register, "30 days", "60 days"), "changed Permits")
 		if kept := c.record("use/1").Body.GetDataUse().GetRetention(); !r.Rows[0].Overrides || len(kept) != 1 || kept[0].GetDuration() != "P60D" {
 			t.Errorf("the row is %+v and the retention %v, want the correction replaced, and that shown", r.Rows[0], kept)
 		}
@@ -94,7 +94,7 @@ func TestACorrectionBeforeTheFirstSignatureStays(t *testing.T) {
 func TestAChangeCountsOnceItIsSigned(t *testing.T) {
 	bothWays(t, "", register, func(t *testing.T, c *city) {
 		longer := replace(register, "30 days", "60 days")
-		c.save(c.compare(longer), false) // The drafts are thrown away.
+		c.writeCard(c.save(c.compare(longer), false)) // The signing fails.
 		c.byHand("use/1", declaration.Amend, func(b *declarationv1.Body) { b.GetDataUse().Summary = text("en", "Applications.") })
 		c.bring(longer, "changed Permits")
 		c.byHand("use/1", declaration.Amend, func(b *declarationv1.Body) { b.GetDataUse().Retention[0].Duration = new("P45D") })
@@ -112,12 +112,12 @@ func TestAKeptRowIsNotShownAgain(t *testing.T) {
 	})
 }
 
-func TestOnlyACellThatSaysNoneTakesAValueAway(t *testing.T) {
+func TestOnlyAFilledCellTakesAValueAway(t *testing.T) {
 	bothWays(t, "", register, func(t *testing.T, c *city) {
 		r := c.bring(replace(register, "30 days", "as the law says", "Pilot", "half way", "2024-03-15", "ask Legal"), "changed Permits", "changed Bins")
-		c.wantNotes(r, "coded Permits data_use.retention", "coded Bins deployment.status")
-		if c.kept("use/1") != "P30D as the law says" || c.record("dep/2").Body.GetDeployment().Status == nil || c.record("asm/1").Statement.Revision != 1 {
-			t.Error("a cell that is not understood has removed a code")
+		c.wantNotes(r)
+		if c.kept("use/1") != "as the law says" || c.record("dep/2").Body.GetDeployment().Status != nil || c.record("asm/1").Statement.Revision != 1 {
+			t.Error("a cell that is not understood has kept its old code, or has changed the assessment")
 		}
 		c.bring(register, "changed Permits", "changed Bins")
 		c.unchanged(lines("ID,Name", "A-1,Permits", "A-2,Bins", "A-3,Lights"))
@@ -171,10 +171,22 @@ func TestRecordsOfOtherTablesAreNotMissing(t *testing.T) {
 		typed := proto.CloneOf(c.record("dep/3").Body)
 		typed.SourceId, typed.Nickname, typed.GetDeployment().Name = nil, new("typed"), text("en", "Typed")
 		c.sign([]*draft.Draft{{Operation: declaration.Publish, Provenance: declaration.CityOwn, Body: typed}}, nil)
+		first := c.table
+		c.table = "waterways"
 		c.bring(other, "new Ferries", "new Locks")
-		c.wantNotes(c.unchanged(register))
 		c.wantNotes(c.unchanged(other))
-		c.bring(lines(head, permits, bins, "A-9,Typed,Has new words.,In use,,,"), "changed Typed", "missing Lights")
+		c.table = first
+		c.wantNotes(c.unchanged(register))
+
+		withTyped, log := lines(head, permits, bins, "A-9,Typed,Has new words.,In use,,,"), c.log()
+		waiting := c.compare(withTyped).Doubtful
+		if len(waiting) != 1 || waiting[0].Doubt != update.Namesake || waiting[0].Like != "dep/4" {
+			t.Fatalf("the rows that wait are %+v, want the namesake of dep/4", waiting)
+		}
+		log.Same = map[string]string{waiting[0].Key: "dep/4"}
+		r := c.compareWith(log, withTyped)
+		c.want(r, "changed Typed", "missing Lights")
+		c.accept(c.save(r, true))
 		if c.record("dep/4").Body.SourceId != nil {
 			t.Error("a typed record names a source")
 		}
@@ -244,11 +256,7 @@ func TestAnErasedRecordIsNotPublishedAgain(t *testing.T) {
 	c.bring(register, "*")
 	c.revisions[c.record("dep/3").Statement.Subject][0].Body = nil
 	c.wantNotes(c.unchanged(register), "erased Lights")
-	for _, word := range []string{"Lights", "lights", "A-3", "Acme"} {
-		if bytes.Contains(c.memory, []byte(`"`+word)) || bytes.Contains(c.memory, []byte(word+`"`)) {
-			t.Errorf("the memory has the word %q", word)
-		}
-	}
+	c.wantNoneKept("Lights", "lights", "A-3", "Acme")
 }
 
 // The desk of the first release gave a row its nickname as source id, and the city as its office.
@@ -259,11 +267,10 @@ func TestRecordsWithoutAnyMemoryAreFound(t *testing.T) {
 			d.Body.SourceId = d.Body.Nickname
 		}
 	})
-	c.imports(lines("Name,Description", "Locks,Opens."), nil)
-	c.memory = nil
+	c.forget()
 	r := c.compare(lines("Name,Description,Department", "Permits,Checks.,", "Lights,Dims more.,Roads"))
-	c.want(r, "changed Lights", "missing Bins")
-	c.wantNotes(r, "untold Ferries")
+	c.want(r, "changed Lights")
+	c.wantNotes(r, "untold Bins", "untold Ferries")
 }
 
 const cameraHead = "Location,Latitude,Longitude"
@@ -282,7 +289,11 @@ func TestAPlaceGoesOnlyWithAYes(t *testing.T) {
 		file := lines(cameraHead, "Market,52.371,4.891", "Station,52.372,4.892", "Park,52.374,4.894", "Bridge,52.375,4.895")
 		r := c.compare(file)
 		c.want(r, "missing Market", "missing Harbour", "new Bridge")
-		c.accept(c.save(r, false))
+		if out := c.save(r, false, update.All); out.Changed != nil {
+			t.Fatal("a new place that may be a missing one needs no yes of its own")
+		}
+		r = c.compare(file)
+		c.accept(c.save(r, false, r.Doubtful[0].Key))
 		if got := labels(c); !slices.Equal(got, []string{"Market", "Market", "Station", "Harbour", "Park", "Bridge"}) {
 			t.Errorf("without a yes the places are %q", got)
 		}
@@ -330,8 +341,11 @@ func TestWithheldPlacesGetIntoNoDraft(t *testing.T) {
 
 func TestAnotherListIsNew(t *testing.T) {
 	bothWays(t, "cameras", cameras, func(_ *testing.T, c *city) {
+		first := c.table
+		c.table = "garages"
 		c.opt.As = "garages"
 		c.bring(lines(cameraHead, "Market,52.381,4.881", "Station,52.382,4.882"), "new Market", "new Station")
+		c.table = first
 		c.opt.As = "any"
 		c.unchanged(cameras)
 	})
@@ -342,7 +356,7 @@ func TestAListOfTheFirstReleaseIsUnchanged(t *testing.T) {
 	c := newCity(t)
 	c.opt.As = "cameras"
 	c.imports(lines(cameraHead, "Market,52.371,4.891", "Station,52.372,4.892", "Park,52.374,4.894"), nil)
-	c.memory = nil
+	c.forget()
 	file := lines("camera_id,"+cameraHead, "C1,Market,52.371,4.891", "C2,Station,52.372,4.892", "C3,Park,52.374,4.894")
 	c.want(c.compare(replace(file, "Park", "Old Park", "52.372", "52.3725")), "changed Old Park", "changed Station")
 	c.unchanged(file)
@@ -360,4 +374,18 @@ func TestBadInput(t *testing.T) {
 			t.Errorf("Compare with the memory %s = %v, want ErrMemory", memory, err)
 		}
 	}
+}
+
+func TestANewAssessmentCountsOnceItIsSigned(t *testing.T) {
+	bothWays(t, "", register, func(t *testing.T, c *city) {
+		assessed := replace(register, "1 year,", "1 year,2025-01-20")
+		c.writeCard(c.save(c.compare(assessed), false)) // The signing fails.
+		if got := c.log().Card.Underway(); !slices.Equal(got, []string{"asm/2"}) {
+			t.Errorf("Underway() = %q, want the new assessment", got)
+		}
+
+		c.bring(assessed, "changed Bins")
+		c.want(c.compare(register), "missing Bins")
+		c.bring(replace(assessed, "2025-01-20", "2025-02-20"), "changed Bins")
+	})
 }

@@ -71,7 +71,7 @@ func TestEveryChangedCellOfADataUseIsPublished(t *testing.T) {
 			s.begin(c, 10, seed%3 == 1)
 			for range 4 {
 				if seed%3 == 2 {
-					c.memory = nil // a colleague's folder
+					c.forget() // The next update adopts the records.
 				}
 				want := s.revise(3, 1, 0)
 				r := c.bring(s.file(), "*")
@@ -107,7 +107,7 @@ func hasWordsOfAnImport(c *city, file []byte) {
 func TestARetentionGoesThroughItsModes(t *testing.T) {
 	bothWays(t, "", uses, func(_ *testing.T, c *city) {
 		for _, step := range [][2]string{{"2 years after leaving", "event 2 years after leaving"}, {"3 years", "P3Y"},
-			{"Ask Legal", "P3Y Ask Legal"}, {"Permanent", "Permanent"}, {"1 year", "P1Y"}} {
+			{"Ask Legal", "Ask Legal"}, {"Permanent", "Permanent"}, {"1 year", "P1Y"}} {
 			c.bring(replace(uses, "1 year", step[0]), "changed Newsletter")
 			c.wantKept("use/2", step[1])
 		}
@@ -121,7 +121,7 @@ func TestAColleagueSeesWordsGoBackToTheirFirstValue(t *testing.T) {
 	c := newCity(t)
 	c.bring(uses, "*")
 	c.bring(replace(uses, "7 years", "2 years"), "changed Payroll")
-	c.memory = nil
+	c.forget()
 	c.bring(uses, "changed Payroll")
 	c.wantKept("use/1", "event 7 years after leaving")
 }
@@ -144,7 +144,7 @@ func TestNoUpdateRestoresACell(t *testing.T) {
 	}
 	for name, begin := range map[string]func(*city){
 		"corrected later": func(c *city) { c.bring(uses, "*"); c.byHand("use/1", declaration.Amend, correct) },
-		"by a colleague":  func(c *city) { c.bring(uses, "*"); c.byHand("use/1", declaration.Amend, correct); c.memory = nil },
+		"by a colleague":  func(c *city) { c.bring(uses, "*"); c.byHand("use/1", declaration.Amend, correct); c.forget() },
 		"in an import":    func(c *city) { c.imports(uses, func(d []*draft.Draft) { correct(d[0].Body) }) },
 		"in a new row":    func(c *city) { out := c.save(c.compare(uses), false); correct(out.New[0].Body); c.accept(out) },
 	} {
@@ -176,9 +176,10 @@ func TestPrivateAndErasedDataUsesStayOut(t *testing.T) {
 	if got := declaration.Words(c.private[0].Drafts[0].Body, "retention"); len(got) != 1 || got[0].Value != "9 years after leaving" {
 		t.Errorf("the private draft has the words %v", got)
 	}
-	c.memory, c.opt.Mapping = nil, &mapping.Mapping{Rows: mapping.Systems}
-	if r := c.compare(uses); len(r.Doubtful) != 1 || c.save(r, false).New != nil {
-		t.Errorf("read as systems and without a memory, the file gives %q, and doubts %v", told(r), r.Doubtful)
+	c.forget()
+	c.opt.Mapping = &mapping.Mapping{Rows: mapping.Systems}
+	if r := c.compare(uses); len(r.Doubtful) != 2 || c.save(r, false).New != nil {
+		t.Errorf("read as systems and without a card, the file gives %q, and doubts %v", told(r), r.Doubtful)
 	}
 }
 
@@ -196,12 +197,38 @@ func (c *city) asReleased(file []byte) {
 			}
 		}
 	})
-	c.memory, c.opt.Mapping = nil, nil
+	c.forget()
+}
+
+func TestAnAdoptionChangesNoRecordWithoutAYes(t *testing.T) {
+	c, file := newCity(t), replace(uses, "Borealis", `"Borealis, Cedar"`)
+	c.asReleased(file)
+	ofScript := c.log()
+	ofScript.HasPerson = false
+	r := c.compareWith(ofScript, file)
+	choices := update.Choices{Reason: "Review.", Confirm: []string{update.All}}
+	if out, err := r.Drafts(choices); err != nil || !r.IsAdoption || out.Changed != nil || len(r.Undecided(choices)) == 0 {
+		t.Fatalf("a script gets %+v and %v, and leaves %+v open", out, err, r.Undecided(choices))
+	}
+
+	r = c.compare(file)
+	if out := c.choose(r, r.KeepAll()); out.Changed != nil {
+		t.Fatalf("keeping all records gives %d drafts", len(out.Changed))
+	}
+	if r = c.unchanged(file); r.IsAdoption || len(r.Undecided(update.Choices{})) > 0 {
+		t.Errorf("the next run leaves %+v open", r.Undecided(update.Choices{}))
+	}
+	c.bring(replace(file, "Parish", "Parish; Police"), "changed Burials")
 }
 
 func TestTheFirstUpdateOffersOnlyTheWords(t *testing.T) {
-	c, file := newCity(t), replace(uses, "Borealis", `"Borealis, Cedar"`)
-	c.asReleased(file)
+	c, file := newCity(t), uses
+	c.opt.Mapping = &mapping.Mapping{Rows: mapping.Systems}
+	c.isWordless = true
+	c.imports(file, nil)
+	c.isWordless = false
+	c.forget()
+
 	c.want(c.compare(replace(file, "1 year", "9 years after leaving", "Parish", "Parish; Police")), "changed Newsletter", "changed Burials")
 	for range 2 {
 		if r := c.unchanged(file); len(r.Offers) != 3 || r.Unchanged != 0 || r.Notes != nil {
@@ -215,29 +242,25 @@ func TestTheFirstUpdateOffersOnlyTheWords(t *testing.T) {
 		}
 	}
 	c.accept(out)
-	for _, c.memory = range [][]byte{c.memory, nil} {
+	for _, before := range []func(){func() {}, c.forget} {
+		before()
 		if r := c.unchanged(file); r.Unchanged != 3 {
 			t.Errorf("the offers are then %v, and the notes %q", r.Offers, notes(r))
 		}
 	}
-	c.wantKept("use/1", "7 years after leaving")
+	c.wantKept("use/1", "event 7 years after leaving")
 	c.bring(replace(file, "7 years", "8 years"), "changed Payroll")
 	c.wantKept("use/1", "event 8 years after leaving")
 }
 
-func TestAColumnThatIsOnlyGuessedNowIsOfferedAsWords(t *testing.T) {
+func TestAnAdoptionFindsTheColumnsThatWereNotPublished(t *testing.T) {
 	c := newCity(t)
-	c.asReleased(replace(uses, "Purpose of processing", "Xa", "Retention period", "Xb", "Transfers to third countries", "Xc", "Recipients", "Xd", "Processor", "Xe"))
-	c.unchanged(uses)
-	c.accept(c.choose(c.compare(uses), update.Choices{Reason: "Our own words.", AddWords: true}))
-	c.wantKept("use/2", "1 year")
-	for _, c.memory = range [][]byte{c.memory, nil} {
-		if r := c.unchanged(uses); r.Unchanged != 3 {
-			t.Errorf("the offers are then %v, and the notes %q", r.Offers, notes(r))
-		}
+	c.asReleased(replace(uses, "Retention period", "Xa", "Recipients", "Xb"))
+	headers, err := c.compare(uses).Unpublished()
+	slices.Sort(headers)
+	if want := []string{"Recipients", "Retention period", "Transfers to third countries"}; err != nil || !slices.Equal(headers, want) {
+		t.Errorf("Unpublished() = %q, %v; want %q", headers, err, want)
 	}
-	c.bring(replace(uses, "1 year", "2 years"), "changed Newsletter")
-	c.wantKept("use/2", "P2Y")
 }
 
 func TestAnOlderNodeGetsTheWordsOnceItIsUpgraded(t *testing.T) {
@@ -251,7 +274,7 @@ func TestAnOlderNodeGetsTheWordsOnceItIsUpgraded(t *testing.T) {
 		}
 	}
 	c.isWordless = false
-	c.accept(c.choose(c.compare(next), update.Choices{Reason: "Our own words.", AddWords: true}))
+	c.accept(c.choose(c.compare(next), update.Choices{Reason: "Our own words.", AddWords: true, Confirm: []string{"use/3"}}))
 	hasWordsOfAnImport(c, next)
 }
 
@@ -264,7 +287,7 @@ func TestAnIDDoesNotOutweighANameAndAText(t *testing.T) {
 			shifted := replace(lines(rows[0], rows[2], rows[3]), "A-2", "A-1", "A-3", "A-2")
 			c.bring(shifted, "missing "+strings.Split(rows[1], ",")[1])
 			c.unchanged(shifted)
-			c.memory = nil
+			c.forget()
 			c.unchanged(shifted)
 		})
 	}

@@ -157,6 +157,11 @@ func (k *Card) HasRecords() bool {
 	return slices.ContainsFunc(k.Rows, func(e *entry) bool { return e.isLinked })
 }
 
+// HasRecord reports whether Link has found that one of the card's rows is a record, such as "dep/7".
+func (k *Card) HasRecord(subject string) bool {
+	return slices.ContainsFunc(k.Rows, func(e *entry) bool { return e.isLinked && e.Subject == subject })
+}
+
 // IsBegun reports whether the table's first drafts were to be signed, and the log has none of them. Only
 // its noes count then. Call Link first.
 func (k *Card) IsBegun() bool { return k.Offered != nil && !k.HasRecords() }

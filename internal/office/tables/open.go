@@ -89,7 +89,7 @@ func (s *Sheet) Recognise(city City) error {
 		return err
 	}
 	if s.isKnown {
-		return s.follow(s.cardNamed(s.cardName()))
+		return s.follow(cmp.Or(s.cardNamed(s.cardName()), s.cardOfRenamed()))
 	}
 	return s.choose(update.NewTown(log))
 }
@@ -104,6 +104,20 @@ func (s *Sheet) cardName() string {
 func (s *Sheet) cardNamed(name string) *update.Card {
 	if i := slices.IndexFunc(s.cards, func(c *update.Card) bool { return c.Name == name }); i >= 0 {
 		return s.cards[i]
+	}
+	return nil
+}
+
+// cardOfRenamed returns the card that has a record which a renamed row continues, or nil. A file in which
+// every row is renamed shares none with its table, and would begin a second one of the same records.
+func (s *Sheet) cardOfRenamed() *update.Card {
+	if s.givenName() != "" {
+		return nil
+	}
+	for _, c := range s.cards {
+		if slices.ContainsFunc(s.Renamed, func(r Renamed) bool { return c.HasRecord(r.Record.Key) }) {
+			return c
+		}
 	}
 	return nil
 }

@@ -16,5 +16,9 @@
 // Prepare, Resend and Approve refuse what the city's stop list has. [Office.ExchangeStopList] brings the
 // folder's copy of that list up to date, which a caller does before it plans a table.
 //
+// The town keeps a card of what it has decided about each table, which [Office.Tables] reads. Prepare
+// holds a table's drafts against those cards, and refuses rows that nobody has called public. Send writes
+// the next card before it signs. [Office.Decide] writes it if there is nothing to sign.
+//
 // The package does not open keys, choose what to trust, or wait for witnesses.
 package office

@@ -1,14 +1,15 @@
 package tables_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/office/tables"
-	"github.com/cityproof/cityproof/internal/office/workspace"
 )
 
 const (
@@ -34,43 +35,46 @@ func answerAndCommit(t *testing.T, s *tables.Sheet, answers map[mapping.RowQuest
 	check(t, draftsOf(t, s).Commit())
 }
 
-func TestAPlainAnswerBelongsToOneTable(t *testing.T) {
+func TestAPlainYesBelongsToOneTable(t *testing.T) {
 	type answers = map[mapping.RowQuestion]mapping.RowAnswer
-	yes, no := mapping.RowAnswer{All: true}, mapping.RowAnswer{}
+	yes := mapping.RowAnswer{All: true}
 	rule := mapping.RowAnswer{Column: "Grade", Values: map[string]bool{"A": true, "B": false}}
 	folder := t.TempDir()
 	answerAndCommit(t, bring(t, folder, "town.csv", townsTable, true), answers{mapping.Ours: yes, mapping.Public: yes, mapping.Have: rule})
 
-	has := func(what string, s *tables.Sheet, want answers) {
-		t.Helper()
-		if diff := cmp.Diff(want, s.In.Mapping.RowAnswers); diff != "" {
-			t.Errorf("%s (-want +got):\n%s", what, diff)
+	for _, hasPerson := range []bool{false, true} {
+		railway := bring(t, folder, "railway.csv", railwaysTable, hasPerson)
+		if diff := cmp.Diff(answers{mapping.Have: rule}, railway.In.Mapping.RowAnswers); diff != "" {
+			t.Errorf("another table with the same headers, with a person: %t (-want +got):\n%s", hasPerson, diff)
 		}
-	}
-	has("a script reads another table as before", bring(t, folder, "railway.csv", railwaysTable, false), answers{mapping.Ours: yes, mapping.Have: rule})
-	posted := bring(t, folder, "railway.csv", railwaysTable, true)
-	posted.LeaveToScript()
-	has("so does a program that answers the desk's page", posted, answers{mapping.Ours: yes, mapping.Have: rule})
-	railway := bring(t, folder, "railway.csv", railwaysTable, true)
-	has("a person's other table has only the rule", railway, answers{mapping.Have: rule})
-	answerAndCommit(t, railway, answers{mapping.Ours: no, mapping.Public: yes})
-	own, err := workspace.Folder(folder).ReadFile("railway.mapping.yaml")
-	check(t, err)
-	if !strings.Contains(string(own), "ours: no\npublic: ask\n") {
-		t.Errorf("the second table's own mapping lacks its answers:\n%s", own)
-	}
-	for range 2 { // Bringing either again must not give its answers to the other.
-		town := bring(t, folder, "town 2028.csv", townsTable, true)
-		has("the first table under another name", town, answers{mapping.Ours: yes, mapping.Have: rule})
-		answerAndCommit(t, town, nil)
-		railway = bring(t, folder, "railway.csv", railwaysTable, true)
-		has("the second table", railway, answers{mapping.Ours: no, mapping.Have: rule})
-		answerAndCommit(t, railway, nil)
+		if _, open := signedBy(t, railway); !slices.ContainsFunc(open, isAboutPublic) {
+			t.Errorf("the drafts of another table, with a person: %t, ask only %v", hasPerson, open)
+		}
 	}
 }
 
-func TestOnlyAFirstYesIsSavedAsAsk(t *testing.T) {
-	for yaml, want := range map[string]string{"": "ask", "public: ask": "ask", "public: yes": "yes", "public: no": "yes"} {
+func isAboutPublic(a assumption.Assumption) bool { return a.Question == string(mapping.Public) }
+
+func TestEachCardKeepsItsOwnAnswers(t *testing.T) {
+	c, folder := newCity(t), t.TempDir()
+	isOurs := map[string]bool{townsTable: true, railwaysTable: false}
+	for content, yes := range isOurs {
+		s := bring(t, folder, "list.csv", content, true)
+		s.AnswerRows(s.In.Mapping, mapping.Ours, mapping.RowAnswer{All: yes})
+		c.update(s)
+	}
+
+	for content, want := range isOurs {
+		s := bring(t, folder, "next year.csv", content, true)
+		_, drafts := c.update(s)
+		if got, isAnswered := s.In.Mapping.RowAnswers[mapping.Ours]; !isAnswered || got.All != want || drafts > 0 {
+			t.Errorf("%q gives %d drafts and the answer %+v, want none and %t", content, drafts, got, want)
+		}
+	}
+}
+
+func TestAPersonsYesIsSavedAsAsk(t *testing.T) {
+	for yaml, want := range map[string]string{"": "ask", "public: ask": "ask", "public: yes": "yes", "public: no": "ask"} {
 		s := openSheet(t, t.TempDir(), "", []byte(townsTable), yaml)
 		s.AnswerRows(s.In.Mapping, mapping.Public, mapping.RowAnswer{All: true})
 		if got := string(s.In.Mapping.Format(nil)); !strings.Contains(got, "public: "+want+"\n") {

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"io/fs"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -12,6 +13,8 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
+	"github.com/cityproof/cityproof/internal/office/workspace"
+	"github.com/cityproof/cityproof/internal/register/card"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
@@ -22,6 +25,7 @@ type city struct {
 	t         *testing.T
 	revisions map[declaration.Subject][]publication.Published
 	files     map[[sha256.Size]byte][]byte
+	cards     map[string]*card.Card
 	now       time.Time
 	// signed has every body and attachment that was ever signed.
 	signed strings.Builder
@@ -29,7 +33,7 @@ type city struct {
 
 func newCity(t *testing.T) *city {
 	return &city{t: t, revisions: map[declaration.Subject][]publication.Published{}, files: map[[sha256.Size]byte][]byte{},
-		now: time.Date(2026, 5, 1, 0, 0, 0, 0, time.UTC)}
+		cards: map[string]*card.Card{}, now: time.Date(2026, 5, 1, 0, 0, 0, 0, time.UTC)}
 }
 
 func (c *city) Next(kind declaration.Kind) (uint32, error) {
@@ -67,19 +71,35 @@ func (c *city) plan(s *tables.Sheet) (*tables.Plan, error) {
 	for _, all := range c.revisions {
 		known.Records = append(known.Records, all[len(all)-1])
 	}
+
+	var stored []*card.Card
+	for _, name := range slices.Sorted(maps.Keys(c.cards)) {
+		stored = append(stored, c.cards[name])
+	}
+	var err error
+	known.Cards, err = workspace.TablesOf(stored)
+	check(c.t, err)
+
 	return s.Plan(known)
 }
 
-// update signs all that a sheet gives without a yes, and returns its plan and the number of drafts.
-func (c *city) update(s *tables.Sheet) (*tables.Plan, int) {
+// update signs all that a sheet gives with a yes to some keys, and returns its plan and the number of drafts.
+func (c *city) update(s *tables.Sheet, confirm ...string) (*tables.Plan, int) {
 	c.t.Helper()
 	plan, err := c.plan(s)
 	check(c.t, err)
-	out, err := plan.Drafts(tables.Choices{Choices: update.Choices{Reason: "The review.", AddWords: s.AddsWords}})
+	return plan, c.take(plan, update.Choices{Confirm: confirm})
+}
+
+// take signs what a plan gives with some choices, and returns the number of drafts.
+func (c *city) take(plan *tables.Plan, choices update.Choices) int {
+	c.t.Helper()
+	choices.Reason = "The review."
+	out, err := plan.Drafts(tables.Choices{Choices: choices})
 	check(c.t, err)
 	check(c.t, out.Commit())
 	c.sign(out)
-	return plan, len(out.Changed) + len(out.New)
+	return len(out.Changed) + len(out.New)
 }
 
 func (c *city) sign(out *tables.Drafts) {
@@ -94,6 +114,11 @@ func (c *city) sign(out *tables.Drafts) {
 		c.files[sha256.Sum256(f.Content)] = f.Content
 		c.signed.Write(f.Content)
 	}
+
+	next, err := out.Run.Apply(out.Run.Read, drafts, c.Attachment, c.now)
+	check(c.t, err)
+	c.cards[next.Name] = &card.Card{Table: next.Name, Version: next.Version + 1, Content: next.Format(), IsVouched: true}
+
 	for _, d := range drafts {
 		r := draft.Preview(d, "gb-testford", c.now)
 		r.Statement.Revision = uint32(len(c.revisions[d.Subject]) + 1)

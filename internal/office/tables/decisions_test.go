@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -56,12 +57,6 @@ func draftsOf(t *testing.T, s *tables.Sheet) *tables.Drafts {
 	out, err := plan.Drafts(tables.Choices{})
 	check(t, err)
 	return out
-}
-
-// remember saves a sheet's choices, and none of its rows.
-func remember(t *testing.T, s *tables.Sheet) {
-	t.Helper()
-	check(t, s.NoteSigned(tables.SignedUpdate{}))
 }
 
 // signedBy returns all that a sheet would make public, and the questions that its drafts carry.
@@ -152,15 +147,17 @@ func TestTruthfulAnswersPublishExactlyTheChosenCells(t *testing.T) {
 			isChosen = append(isChosen, r.IntN(2) == 0)
 			m.Decide(lines[0][col], isChosen[col])
 		}
-		folder := t.TempDir()
-		remember(t, openSheet(t, folder, as, file, string(m.Format(nil))))
+		c := newCity(t)
+		c.update(openSheet(t, t.TempDir(), as, file, string(m.Format(nil))))
 
-		// Next year's file has a row with a new mark, and is brought without a mapping.
+		// Next year's file has a row with a new mark, and is brought to a new folder without a mapping.
 		next := slices.Concat([]string{"Newcomer"}, make([]string, own-1), lines[1][own:])
 		next[own+r.IntN(3)] = "unheard of"
-		got, open := signedBy(t, openSheet(t, folder, as, csvOf(t, append(lines, next)), ""))
-		if open != nil || strings.Contains(got, "Newcomer") || strings.Contains(got, "qzv5") {
-			t.Fatalf("seed %d: it asks %v, and gives\n%s", seed, open, got)
+		later := openSheet(t, t.TempDir(), as, csvOf(t, append(lines, next)), "")
+		_, drafts := c.update(later, update.All)
+		got := c.signed.String()
+		if open := later.Assumed(); open != nil || drafts > 0 || c.has("Newcomer") || c.has("qzv5") {
+			t.Fatalf("seed %d: it asks %v, makes %d drafts, and gives\n%s", seed, open, drafts, got)
 		}
 		for row := range rows {
 			for col, text := range lines[row+1][:own] {
@@ -193,13 +190,18 @@ func csvOf(t *testing.T, lines [][]string) []byte {
 
 func TestAnAnswerOutlastsOtherMappingsAndItsColumn(t *testing.T) {
 	const file = "Name,Description,Supplier,Grade\nBins,Plans rounds.,Acme,A\nWatcher,Films.,Acme,B\n"
-	folder := t.TempDir()
-	remember(t, openSheet(t, folder, "", []byte(file), "public: {column: Grade, yes: A, no: B}"))
-	if got, _ := signedBy(t, openSheet(t, folder, "", []byte(file), "columns: {Name: name}")); strings.Contains(got, "Watcher") {
-		t.Errorf("a mapping that is silent on the rows gives %s", got)
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "", []byte(file), "public: {column: Grade, yes: A, no: B}"))
+	c.update(openSheet(t, t.TempDir(), "", []byte(file+"Listener,Records.,Acme,B\n"), "columns: {Name: name, Description: summary, Supplier: vendor}"), update.All)
+	if !c.has("Bins") || c.has("Watcher") || c.has("Listener") {
+		t.Errorf("a mapping that is silent on the rows gives %s", c.signed.String())
 	}
-	renamed := openSheet(t, folder, "", []byte(strings.Replace(file, "Grade", "Mark", 1)), "")
-	if err := renamed.In.Check(); !errors.As(err, new(*importer.LostAnswerError)) {
+
+	renamed := openSheet(t, t.TempDir(), "", []byte(strings.Replace(file, "Grade", "Mark", 1)), "")
+	if _, err := c.plan(renamed); err == nil {
+		t.Error("a script gets a plan without the column")
+	}
+	if err := renamed.Check(); !errors.As(err, new(*importer.LostAnswerError)) {
 		t.Errorf("Check() without the column = %v, want a LostAnswerError", err)
 	}
 }
@@ -211,8 +213,10 @@ func TestAYesUnderAnUnknownHeadIsNoLeaveToPublish(t *testing.T) {
 		t.Errorf("the questions are %v, want one for each value", s.In.Questions)
 	}
 	told := strings.Replace(bare, "publish", "{to: publish, values: {No: keep, Yes: leave_out}}", 1)
-	remember(t, openSheet(t, folder, "", file, told))
-	if got, _ := signedBy(t, openSheet(t, folder, "", file, bare)); strings.Contains(got, "Watcher") || !strings.Contains(got, "Bins") {
-		t.Errorf("the folder's earlier reading gives %s", got)
+	c := newCity(t)
+	c.update(openSheet(t, folder, "", file, told))
+	c.update(openSheet(t, t.TempDir(), "", append(file, "Lights,No\nListener,Yes\n"...), bare), update.All)
+	if c.has("Watcher") || c.has("Listener") || !c.has("Bins") || !c.has("Lights") {
+		t.Errorf("the card's reading gives %s", c.signed.String())
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
@@ -139,7 +140,7 @@ func bringFromOtherFolders(t *testing.T, seed uint64) {
 	bring := func(folder, yaml string) int {
 		s := openSheet(t, folder, as, d.file(), yaml)
 		s.Options.IsAsGiven = as != "" && seed%8 < 4 // The desk has no nickname to go by.
-		_, drafts := c.update(s)
+		_, drafts := c.update(s, update.All)
 		return drafts
 	}
 	bring(t.TempDir(), chosen)
@@ -165,45 +166,120 @@ func bringFromOtherFolders(t *testing.T, seed uint64) {
 	}
 }
 
-const (
-	suppliers = "Name,Description,Supplier\nPermit check,Compares applications.,Nimbrel\nBin forecast,Predicts full bins.,Corvane\nHelp chat,Answers questions.,Nimbrel\n"
-	noVendor  = "columns: {Name: name, Description: summary, Supplier: unused}"
-	potholes  = "Pothole finder,Finds damage.,Tarvex\n"
-)
-
-func TestAnUnpublishedColumnIsNamedAndStaysPrivate(t *testing.T) {
-	c, hers := newCity(t), t.TempDir()
-	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers), noVendor))
-	for run := range 2 { // The second time the folder has followed the table.
-		plan, _ := c.update(openSheet(t, hers, "", []byte(suppliers+potholes), ""))
-		if want := (tables.Warning{Kind: "unpublished_column", Name: "Supplier"}); !slices.Contains(plan.Warnings, want) {
-			t.Errorf("run %d warns of %v, want %v", run, plan.Warnings, want)
+func TestAdoptionPublishesNoPrivateCell(t *testing.T) {
+	for seed := range testenv.Pick[uint64](16, 200) {
+		rows, as := "systems", ""
+		if seed%2 == 1 {
+			rows, as = "places", "cameras"
 		}
-	}
-	if !c.has("Pothole") || c.has("Tarvex") || c.has("Nimbrel") {
-		t.Fatalf("want the new row without any supplier:\n%s", c.signed.String())
-	}
-	s := openSheet(t, hers, "", []byte(suppliers+potholes), "")
-	s.AddsWords = true
-	if c.update(s); !c.has("Nimbrel") {
-		t.Error("a yes to original text does not publish the column")
+		d, c := drawTable(rand.New(rand.NewPCG(seed, 7)), rows), newCity(t)
+		chosen := d.mapping(seed%4 < 2)
+		c.update(openSheet(t, t.TempDir(), as, d.file(), chosen))
+		records := len(c.revisions)
+		clear(c.cards) // An earlier release wrote none.
+
+		s := openSheet(t, t.TempDir(), as, d.file(), "")
+		s.HasPerson = true
+		s.Options.IsAsGiven = as != ""
+		s.Edits[d.columns[0].header] = mapping.Field(d.columns[0].meaning) // She says which column names the rows.
+		tables.Give(s.In.Mapping, s.Edits)
+		plan, err := c.plan(s)
+		check(t, err)
+		if drafts := c.take(plan, plan.KeepAll()); !plan.IsAdoption || drafts > 0 || len(c.revisions) != records {
+			t.Fatalf("seed %d: it is an adoption: %t, and keeping all gives %d drafts\n%s\n%s", seed, plan.IsAdoption, drafts, chosen, d.file())
+		}
+
+		d.addRow()
+		s = openSheet(t, t.TempDir(), as, d.file(), "")
+		s.Options.IsAsGiven = as != ""
+		c.update(s, update.All)
+		for _, row := range d.cells {
+			for i, column := range d.columns {
+				if column.meaning == "unused" && (c.has(row[i][0]) || c.has(row[i][1])) {
+					t.Fatalf("seed %d: the cell %q under %s is public\n%s\n%s", seed, row[i][0], column.header, chosen, d.file())
+				}
+			}
+		}
 	}
 }
 
-func TestWhatMayStillPublishAColumn(t *testing.T) {
+const (
+	suppliers = "Name,Description,Supplier\nPermit check,Compares applications.,Nimbrel\nBin forecast,Predicts full bins.,Corvane\nHelp chat,Answers questions.,Nimbrel\n"
+	noVendor  = "public: yes\ncolumns: {Name: name, Description: summary, Supplier: unused}"
+	potholes  = "Pothole finder,Finds damage.,Tarvex\n"
+)
+
+func TestAHeaderThatACardKeepsPrivateIsSuggestedAsPrivate(t *testing.T) {
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers), noVendor))
+	plan, _ := c.update(openSheet(t, t.TempDir(), "", []byte("Name,Description,Supplier\n"+potholes), ""))
+	if want := (tables.Warning{Kind: "unpublished_column", Name: "Supplier"}); !slices.Contains(plan.Warnings, want) {
+		t.Errorf("another table warns of %v, want %v", plan.Warnings, want)
+	}
+	if len(c.cards) != 2 || !c.has("Pothole") || c.has("Tarvex") {
+		t.Errorf("want a second card and its row without the supplier, got %d cards and\n%s", len(c.cards), c.signed.String())
+	}
+}
+
+func TestAScriptStopsAtAColumnThatNobodyHasSeen(t *testing.T) {
 	withoutColumn := "Name,Description\nPermit check,Compares applications.\nBin forecast,Predicts full bins.\n"
 	emptyColumn := strings.NewReplacer("Nimbrel", "", "Corvane", "").Replace(suppliers)
 	for name, first := range map[string]string{"a new column": withoutColumn, "a column that was empty": emptyColumn} {
 		c, folder := newCity(t), t.TempDir()
 		c.update(openSheet(t, folder, "", []byte(first), ""))
-		if c.update(openSheet(t, folder, "", []byte(suppliers), "")); !c.has("Nimbrel") {
-			t.Errorf("%s is not published from the folder that has followed the table", name)
+		_, err := c.plan(openSheet(t, folder, "", []byte(suppliers), ""))
+		if found, ok := errors.AsType[*tables.NewColumnsError](err); !ok || !slices.Equal(found.Heads, []string{"Supplier"}) {
+			t.Errorf("the plan with %s: %v, want a NewColumnsError of Supplier", name, err)
 		}
 	}
+}
+
+func TestOnlyAMappingWithTheCardsVersionPublishesAPrivateColumn(t *testing.T) {
 	c := newCity(t)
 	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers), noVendor))
-	if c.update(openSheet(t, t.TempDir(), "", []byte(suppliers+potholes), strings.Replace(noVendor, "unused", "vendor", 1))); !c.has("Tarvex") {
-		t.Error("a mapping does not publish the column")
+	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers+potholes), ""))
+	if !c.has("Pothole") || c.has("Tarvex") || c.has("Nimbrel") {
+		t.Fatalf("want the new row without any supplier:\n%s", c.signed.String())
+	}
+
+	wider := strings.Replace(noVendor, "unused", "vendor", 1)
+	for _, version := range []string{"", "version: 1\n"} {
+		_, err := c.plan(openSheet(t, t.TempDir(), "", []byte(suppliers+potholes), version+wider))
+		if found, ok := errors.AsType[*tables.VersionError](err); !ok || found.Version != 2 {
+			t.Errorf("the plan with %q: %v, want a VersionError of version 2", version, err)
+		}
+	}
+	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers+potholes), "version: 2\n"+wider))
+	if !c.has("Tarvex") {
+		t.Error("a mapping with the card's version does not publish the column")
+	}
+}
+
+func TestAScriptDoesNotFollowAnUnvouchedCard(t *testing.T) {
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers), noVendor))
+	c.cards["list"].IsVouched = false
+	if _, err := c.plan(openSheet(t, t.TempDir(), "", []byte(suppliers+potholes), "")); !errors.Is(err, tables.ErrUnvouched) {
+		t.Errorf("a script's plan: %v, want %v", err, tables.ErrUnvouched)
+	}
+
+	s := openSheet(t, t.TempDir(), "", []byte(suppliers+potholes), "")
+	s.HasPerson = true
+	plan, _ := c.update(s, update.All)
+	if !slices.Contains(plan.Warnings, tables.Warning{Kind: "unvouched"}) || !c.has("Pothole") || c.has("Tarvex") {
+		t.Errorf("a person is warned of %v, and publishes\n%s", plan.Warnings, c.signed.String())
+	}
+}
+
+func TestAScriptDoesNotChooseBetweenTwoTables(t *testing.T) {
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers), noVendor))
+	c.update(openSheet(t, t.TempDir(), "", []byte("Name,Description,Supplier\n"+potholes), "table: roads\n"+noVendor))
+	if _, err := c.plan(openSheet(t, t.TempDir(), "", []byte(suppliers+potholes), "")); !errors.Is(err, tables.ErrWhichTable) {
+		t.Errorf("the plan of both tables' rows: %v, want %v", err, tables.ErrWhichTable)
+	}
+	if plan, _ := c.update(openSheet(t, t.TempDir(), "", []byte(suppliers+potholes), "table: roads")); plan.Known != 1 || len(c.revisions) != 4 {
+		t.Errorf("the named table finds %d records, and the city has %d; want 1 and 4", plan.Known, len(c.revisions))
 	}
 }
 
@@ -219,33 +295,35 @@ func TestAnImportThatWasNotPublishedDecidesNothing(t *testing.T) {
 	}
 }
 
-func TestAPrivateColumnOfYesAndNoIsNotTakenForALostOne(t *testing.T) {
-	const first = "Name,Xn,Xc\nAlder,yes,yes\nBirch,yes,no\nCedar,no,no\nDogwood,no,no\nElm,no,yes\nFir,no,no\n"
-	const next = "Name,Xc\nAlder,yes\nBirch,no\nCedar,no\nDogwood,no\nElm,yes\nFir,no\n"
+func TestAScriptStopsWithoutAPublishedColumn(t *testing.T) {
+	const first = "Name,Xn,Xc\nAlder,yes,yes\nBirch,yes,no\nCedar,no,no\n"
+	const next = "Name,Xc\nAlder,yes\nBirch,no\nCedar,no\n"
 	c := newCity(t)
 	c.update(openSheet(t, t.TempDir(), "", []byte(first), "columns: {Name: name, Xn: {to: text, label: Runs at night}, Xc: unused}"))
 	s := openSheet(t, t.TempDir(), "", []byte(next), "")
-	if _, drafts := c.update(s); drafts > 0 || s.In.Mapping.Column("Xc").To != mapping.Unused {
-		t.Errorf("%d drafts, and the private column has the meaning %s", drafts, s.In.Mapping.Column("Xc").To)
+	if _, err := c.plan(s); !errors.As(err, new(*importer.MissingColumnsError)) || s.In.Mapping.Column("Xc").To != mapping.Unused {
+		t.Errorf("the plan: %v, and the private column has the meaning %s", err, s.In.Mapping.Column("Xc").To)
 	}
 }
 
 func TestAScriptDoublesNoList(t *testing.T) {
 	const cameras = "Location,Latitude,Longitude\nMarket,53.41,-2.31\nStation,53.42,-2.32\n"
-	c := newCity(t)
-	c.update(openSheet(t, t.TempDir(), "cameras", []byte(cameras), ""))
 	for _, tt := range []struct {
 		as, file string
-		want     error
+		want     update.Doubt
 	}{
-		{"cctv", cameras, update.ErrDoubled},
-		{"cameras", "Location\nQuay\nMill\n", update.ErrDiscontinued},
-		{"cctv", cameras + "Quay,53.43,-2.33\n", nil},
+		{"cctv", cameras, update.Namesake},
+		{"cctv", cameras + "Quay,53.43,-2.33\n", update.Namesake},
+		{"cameras", "Location,Latitude,Longitude\nQuay,53.43,-2.33\nMill,53.44,-2.34\n", update.MayBeRenamed},
 	} {
-		s := openSheet(t, t.TempDir(), tt.as, []byte(tt.file), "")
+		c := newCity(t)
+		c.update(openSheet(t, t.TempDir(), "cameras", []byte(cameras), "public: yes"))
+		s := openSheet(t, t.TempDir(), tt.as, []byte(tt.file), "public: yes")
 		s.Options.IsAsGiven = true
-		if _, err := c.plan(s); !errors.Is(err, tt.want) {
-			t.Errorf("the plan of %q as %s: %v, want %v", tt.file, tt.as, err, tt.want)
+		plan, drafts := c.update(s, update.All)
+		waiting := plan.Undecided(update.Choices{})
+		if drafts > 0 || !slices.ContainsFunc(waiting, func(row update.Row) bool { return row.Doubt == tt.want }) {
+			t.Errorf("%q as %s gives %d drafts while %+v wait, want none and the doubt %s", tt.file, tt.as, drafts, waiting, tt.want)
 		}
 	}
 }
@@ -254,13 +332,14 @@ func TestAChangedDetailIsAChangedRow(t *testing.T) {
 	const cameras, chosen = "Location,Xq\nMarket,The lane\nStation,The quay\nMill,The door\n", "columns: {Location: site.label, Xq: text}"
 	c, folder := newCity(t), t.TempDir()
 	c.update(openSheet(t, folder, "cameras", []byte(cameras), strings.Replace(chosen, "text", "unused", 1)))
-	offered, _ := c.update(openSheet(t, folder, "cameras", []byte(cameras), chosen))
+	offered, _ := c.update(openSheet(t, folder, "cameras", []byte(cameras), "version: 1\n"+chosen))
 	if cells := offered.Report.Cells; cells.Published != 3 || cells.LeftOut != 3 {
 		t.Errorf("while a column is only offered, the account is %+v", cells)
 	}
-	s := openSheet(t, folder, "cameras", []byte(cameras), chosen)
-	s.AddsWords = true
-	c.update(s)
+	offered, err := c.plan(openSheet(t, folder, "cameras", []byte(cameras), chosen))
+	check(t, err)
+	c.take(offered, update.Choices{AddWords: true})
+
 	plan, _ := c.update(openSheet(t, folder, "cameras", []byte(strings.Replace(cameras, "lane", "school", 1)), chosen))
 	if plan.Count(update.Changed) != 1 || plan.Unchanged != 2 || plan.Rows[0].Name != "Market" || !c.has("The school") {
 		t.Errorf("the rows %+v have changed, and %d have not", plan.Rows, plan.Unchanged)
@@ -275,7 +354,10 @@ func TestAWrongNicknamePublishesNoPrivateColumn(t *testing.T) {
 		c.update(openSheet(t, t.TempDir(), "cameras", []byte(cameras), chosen))
 		s := openSheet(t, t.TempDir(), "cctv", []byte(cameras+"Quay,Porter Row,53.43,-2.33\n"), "")
 		s.Options.IsAsGiven = true
-		if c.update(s); !c.has("534300000") || c.has("Keyholder") || c.has("Porter") || c.has("Quay") != (label != "unused") {
+		plan, err := c.plan(s)
+		check(t, err)
+		c.take(plan, update.Choices{Confirm: keysOf(plan.Doubtful)})
+		if !c.has("534300000") || c.has("Keyholder") || c.has("Porter") || c.has("Quay") != (label != "unused") {
 			t.Errorf("with Location as %s, a list under another nickname gives:\n%s", label, c.signed.String())
 		}
 	}
@@ -293,4 +375,11 @@ func TestAColumnThatAlsoFillsEachPlaceKeepsItsGuess(t *testing.T) {
 			t.Errorf("the mapping is\n%s\nand the log has %s", m.Format(nil), c.signed.String())
 		}
 	}
+}
+
+func keysOf(rows []update.Row) (keys []string) {
+	for _, row := range rows {
+		keys = append(keys, row.Key)
+	}
+	return keys
 }

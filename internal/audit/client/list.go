@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,14 +12,16 @@ import (
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 const (
 	// maxListed bounds the subjects that List goes through.
 	maxListed   = 1_000_000
 	maxNickname = 64
-	// listPage is the page size, and listAhead limits the concurrent requests for receipts. Each answer has at most
-	// maxAnswer bytes.
+	// listPage is the page size, and listAhead limits the concurrent requests for receipts and tiles. Each answer has
+	// at most maxAnswer bytes.
 	listPage  = 100
 	listAhead = 8
 )
@@ -78,6 +81,7 @@ func (c *Client) Nicknames(ctx context.Context, kind declaration.Kind) (map[stri
 // list goes through the pages of a request. skips may be nil.
 func (c *Client) list(ctx context.Context, req *ledgerv1.ListDeclarationsRequest, kind declaration.Kind, skips func(*ledgerv1.Declaration) bool, each func(*Record) error) error {
 	seen := map[declaration.Subject]bool{}
+	tiles := c.newTileCache()
 	for listed := 0; ; {
 		resp, err := call(ctx, c, readTimeout, "the list of declarations", c.rpc.ListDeclarations, req)
 		if err != nil {
@@ -90,7 +94,7 @@ func (c *Client) list(ctx context.Context, req *ledgerv1.ListDeclarationsRequest
 		if skips != nil {
 			wanted = slices.DeleteFunc(slices.Clone(wanted), skips)
 		}
-		page, err := c.listed(ctx, wanted, kind)
+		page, err := c.listed(ctx, wanted, kind, tiles)
 		if err != nil {
 			return err
 		}
@@ -117,31 +121,83 @@ func (c *Client) list(ctx context.Context, req *ledgerv1.ListDeclarationsRequest
 	}
 }
 
-// listed fetches and verifies a page's records concurrently. It uses only their indexes from the page.
-func (c *Client) listed(ctx context.Context, page []*ledgerv1.Declaration, kind declaration.Kind) ([]*Record, error) {
+// listed verifies a page's records concurrently. tiles may be nil.
+func (c *Client) listed(ctx context.Context, page []*ledgerv1.Declaration, kind declaration.Kind, tiles *tileCache) ([]*Record, error) {
 	if len(page) > listPage {
 		return nil, &UnverifiedError{"the list of declarations", fmt.Errorf("a page of it has %d, asked for %d", len(page), listPage)}
 	}
+
+	// The receipt of the oldest record brings the head for the others. A short page is read sooner
+	// by asking for all its receipts at once.
 	out := make([]*Record, len(page))
+	var under *Leaf
+	if tiles != nil && len(page) > listAhead {
+		oldest := slices.MinFunc(page, func(a, b *ledgerv1.Declaration) int { return cmp.Compare(a.GetIndex(), b.GetIndex()) })
+		rec, err := c.listedReceipt(ctx, oldest)
+		if err != nil {
+			return nil, err
+		}
+		out[slices.Index(page, oldest)] = rec
+		under = rec.Leaf
+	}
+
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(listAhead)
 	for i, d := range page {
-		group.Go(func() error {
-			rec, err := c.Receipt(ctx, d.GetIndex())
-			if l := lateLeaf(err); l != nil {
-				if rec, err = c.Newest(ctx, l.Statement.Subject.String(), ""); lateLeaf(err) != nil {
-					rec, err = &Record{Leaf: l}, nil
+		group.Go(func() (err error) {
+			if out[i] == nil {
+				out[i] = c.provenByTiles(ctx, d, under, tiles)
+			}
+			if out[i] == nil {
+				if out[i], err = c.listedReceipt(ctx, d); err != nil {
+					return err
 				}
 			}
-			if err != nil {
-				return err
+
+			if got := out[i].Statement.Subject; got.String() != d.GetSubject() || kind != "" && got.Kind != kind {
+				return &UnverifiedError{"the list of declarations", fmt.Errorf("entry %d is about %s", out[i].Index, got)}
 			}
-			if got := rec.Statement.Subject; got.String() != d.GetSubject() || kind != "" && got.Kind != kind {
-				return &UnverifiedError{"the list of declarations", fmt.Errorf("entry %d is about %s", rec.Index, got)}
-			}
-			out[i] = rec
 			return nil
 		})
 	}
 	return out, group.Wait()
+}
+
+// listedReceipt fetches a listed record by its index alone. If an ended key has signed it, the result
+// is the subject's newest revision that counts, or else that leaf without a body and a checkpoint.
+func (c *Client) listedReceipt(ctx context.Context, d *ledgerv1.Declaration) (*Record, error) {
+	rec, err := c.Receipt(ctx, d.GetIndex())
+	if l := lateLeaf(err); l != nil {
+		if rec, err = c.Newest(ctx, l.Statement.Subject.String(), ""); lateLeaf(err) != nil {
+			return &Record{Leaf: l}, nil
+		}
+	}
+	return rec, err
+}
+
+// provenByTiles verifies the bytes that a page has of a record as those of a receipt are verified,
+// under the head of another leaf. That saves a request which would bring them again, with a whole
+// checkpoint. It returns nil if anything is missing or wrong, and the record's receipt then decides.
+func (c *Client) provenByTiles(ctx context.Context, d *ledgerv1.Declaration, under *Leaf, tiles *tileCache) *Record {
+	// A node gives the final head for the entries that it covers, and else its newest. So the
+	// entries from that leaf to the end of its head would all get that head.
+	if under == nil || under.Checkpoint == nil || d.GetIndex() < under.Index || d.GetIndex() >= under.Head.Size {
+		return nil
+	}
+
+	path, err := tile.InclusionProof(ctx, tiles, d.GetIndex(), under.Head.Size)
+	if err != nil {
+		return nil
+	}
+	l, err := c.keys.provenLeaf(d.GetEnvelope(), d.GetIndex(), path, under.Head, proof.Hash{})
+	if err != nil {
+		return nil
+	}
+	l.Checkpoint = under.Checkpoint
+
+	rec, err := record(l, d.GetBody())
+	if err != nil {
+		return nil
+	}
+	return rec
 }

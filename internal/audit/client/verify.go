@@ -39,6 +39,11 @@ func (k *keys) leaf(entry []byte, index uint64, path [][]byte, head Head, verifi
 	if err != nil {
 		return nil, err
 	}
+	return k.provenLeaf(entry, index, hashes, head, verified)
+}
+
+// provenLeaf is leaf for a path that is parsed already.
+func (k *keys) provenLeaf(entry []byte, index uint64, hashes []proof.Hash, head Head, verified proof.Hash) (*Leaf, error) {
 	l := &Leaf{Index: index, Hash: proof.LeafHash(entry), Envelope: entry, Path: hashes, Head: head, Trusted: k.trusted()}
 	if err := proof.VerifyInclusion(index, head.Size, l.Hash, hashes, head.Root); err != nil {
 		return nil, err

@@ -66,7 +66,7 @@ func clean(s string, lines bool) (string, []change) {
 	if strings.Contains(s, "&") {
 		s = note(entitiesDecoded, s, entity.ReplaceAllStringFunc(s, html.UnescapeString))
 	}
-	s = breaks.Replace(s)
+	s = plainBreaks(s)
 	s = note(invisible, s, strings.Map(visible, s))
 	s = note(mailRemoved, s, maskMail(s))
 	if strings.ContainsRune(s, utf8.RuneError) {
@@ -78,7 +78,16 @@ func clean(s string, lines bool) (string, []change) {
 	return tidyLines(s), changes
 }
 
-var breaks = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\u2028", "\n", "\u2029", "\n\n", "\u0085", "\n", "\t", " ")
+// breaks has each kind of line break, and the tab, with what takes its place.
+var breaks = [][2]string{{"\r\n", "\n"}, {"\r", "\n"}, {"\u2028", "\n"}, {"\u2029", "\n\n"}, {"\u0085", "\n"}, {"\t", " "}}
+
+// plainBreaks replaces breaks. A strings.Replacer would copy every text byte by byte, and few have any.
+func plainBreaks(s string) string {
+	for _, b := range breaks {
+		s = strings.ReplaceAll(s, b[0], b[1])
+	}
+	return s
+}
 
 func visible(r rune) rune {
 	switch {

@@ -88,6 +88,10 @@ const (
 
 // unaccented returns the letter without its accent, so that slugs stay readable.
 func unaccented(r rune) rune {
+	if r <= unicode.MaxASCII {
+		return r
+	}
+
 	i := 0
 	for _, a := range accented {
 		if a == r {

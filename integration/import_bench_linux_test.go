@@ -93,7 +93,7 @@ func BenchmarkImportBesideRelease(b *testing.B) {
 // rows, by turns with the last release and with this code. The city has erased nothing, except in the
 // case erased-names. There it has erased 20 names, and its list grows to 250,000 places. Below 1 is better.
 //
-//	go test ./integration -run NONE -bench UpdateBesideRelease -benchtime 6x -timeout 1h
+//	go test ./integration -run NONE -bench BenchmarkUpdateBesideRelease -benchtime 6x -timeout 1h
 func BenchmarkUpdateBesideRelease(b *testing.B) {
 	programs := [2]string{filepath.Join(buildLastRelease(b), "cityproof"), cityproof}
 	for _, c := range shortTables() {

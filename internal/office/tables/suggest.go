@@ -18,7 +18,11 @@ func (s *Sheet) beginTable(rows mapping.Rows) error {
 	}
 
 	for q, a := range s.recalledYeses {
-		s.In.Mapping.AnswerRows(q, a) // She gave it for these very rows.
+		if q == mapping.Public {
+			s.In.Mapping.AsksPublic = true // Her yes was for the rows of that time, and covers no later one.
+		} else {
+			s.In.Mapping.AnswerRows(q, a)
+		}
 	}
 	if !s.isKindGuessed && (s.listsColumns() || s.WasBrought || s.given != nil && s.given.Rows != "") || rows == s.In.Mapping.Rows || s.In.IsRegister() {
 		s.isKindGuessed = false

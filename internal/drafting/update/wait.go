@@ -226,6 +226,11 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 		return Adopted, nil
 	}
 
+	// A declined row may have a published row's id, and so stand for a change of that record under any name.
+	if isRenamed := a.row.State == Changed && a.pair != nil && a.marks.all != nil; isRenamed && t.lacksDeclined() {
+		return MayBeRenamed, nil
+	}
+
 	if a.isNew && !a.row.IsList && !t.log.AllowsNew {
 		return Unticked, nil
 	}

@@ -68,6 +68,8 @@ type identity struct {
 	names                        map[string]string // what people call each card's table
 	// mayAdopt says that the file has rows of imported records that no card has.
 	mayAdopt bool
+	// hasNamesakes says that the last plan has paired no row with those records. Her next answer may change that.
+	hasNamesakes bool
 	// replaces says that the given mapping carries the card's version.
 	replaces bool
 	// newColumns and lostColumns have the headers of the filled columns that the card lacks, and of the

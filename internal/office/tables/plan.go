@@ -92,6 +92,7 @@ func (s *Sheet) Plan(city City) (*Plan, error) {
 		return nil, err
 	}
 
+	s.mayAdopt = s.mayAdopt || s.hasNamesakes
 	p, err := s.plan(city)
 	switch {
 	case err != nil || !s.mayAdopt:
@@ -101,7 +102,7 @@ func (s *Sheet) Plan(city City) (*Plan, error) {
 	case !s.HasPerson:
 		return p, nil
 	}
-	s.mayAdopt = false // Only a name was the same.
+	s.mayAdopt, s.hasNamesakes = false, true
 	s.suggestPrivate()
 	return s.plan(city)
 }

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -53,10 +54,14 @@ func (v *visit) saveTrouble(err error) (*frame.Trouble, int) {
 }
 
 // freeName returns a name for a new file that no file and no published record has.
-func (v *visit) freeName(city *interview.City, name string) string {
-	return interview.Nickname(name, "", func(n string) bool {
+// Nor has a draft that name with one of some suffixes.
+func (v *visit) freeName(city *interview.City, name string, suffixes ...string) string {
+	isTaken := func(n string) bool {
 		return !workspace.IsDraftName(n) || changeName.MatchString(n) || v.desk.folder().Exists(v.desk.folder().File(n)) || v.desk.folder().Exists(n+workspace.ExtReceipt) ||
 			v.desk.folder().Exists(n+workspace.ExtAccount) || v.desk.folder().Exists(n+workspace.ExtDiscarded) || v.desk.folder().IsFilingsOnly(n) || city.Find(n) != nil
+	}
+	return interview.Nickname(name, "", func(n string) bool {
+		return isTaken(n) || slices.ContainsFunc(suffixes, func(suffix string) bool { return v.desk.folder().Exists(v.desk.folder().File(n + suffix)) })
 	})
 }
 

@@ -199,7 +199,7 @@ func (p *updatePage) take() error {
 		return err
 	}
 	p.result.take(p.visit, out)
-	name := p.freeName(p.city(whileWriting), workspace.NameOf(p.sheet.Name))
+	name := p.freeName(p.city(whileWriting), workspace.NameOf(p.sheet.Name), newSuffix)
 	f := p.changesOf(out.Changed, name)
 	refused := p.refusedTicks(out, c)
 	switch {

@@ -20,9 +20,6 @@ var ofEachPlace = map[mapping.Field]mapping.Field{
 	mapping.Start:     mapping.Installed,
 }
 
-// FieldOfEachPlace returns the field of a site that a list's column with a meaning fills too, or "".
-func FieldOfEachPlace(f mapping.Field) mapping.Field { return ofEachPlace[f] }
-
 // keepsDetails reports whether each site keeps all that its row says. Korea's standard list must be
 // written again row by row. Elsewhere that would only repeat the system's facts at every place, so
 // it takes a column that is mapped to such a detail.

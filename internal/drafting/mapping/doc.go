@@ -12,6 +12,9 @@
 //	  보관일수: {to: retention, unit: days}
 //	  Stage: {to: status, values: {Deployed: in_use, Retired: retired}}
 //
+// A guess is only a suggestion: see [Mapping.IsDecided]. A table's card keeps [Mapping.Sealed], in which a
+// fingerprint stands for each quoted cell, and [Mapping.Disagreements] holds a later mapping against that.
+//
 // [Fields] lists what a column can fill. The heads and the values that Guess knows are data, in
 // heads.tsv, datauses.tsv and terms.tsv. They are model-labelled, and no native
 // reader has checked them.

@@ -1,22 +1,35 @@
-// Package update holds a table that is brought again against the records that it declared, and
-// makes the drafts of the difference. docs/importing.md is the guide for users.
+// Package update holds a table against its card and its records, and makes the drafts of the
+// difference and the next card. docs/importing.md is the guide for users.
 //
+//	err := update.Link(log)
 //	result, err := update.Compare(in, opt, log, memory)
-//	// Show result.Rows, ask for a reason, and ask about each missing row.
+//	// Show result.Rows, ask for a reason, and ask about result.Doubtful and each missing row.
 //	outcome, err := result.Drafts(choices)
-//	// Save outcome.Memory, and have outcome.New and outcome.Changed signed.
+//	outcome.Conclude(name, isNamed, decisions)
+//	// Save outcome.Memory, and number outcome.New and outcome.Changed.
+//	next, err := outcome.Run.Apply(log.Card, drafts, files, now)
+//	// Store next, and then have the drafts signed.
 //
 // Package pairing finds the record of each row, changes.PairSites the site of each place, and
 // changes.Explain says what an amendment changes.
+//
+// # Cards
+//
+// A [Card] has what a town has decided about one table: its mapping, its records and its declined
+// rows. A [Run] is what one reading of the table adds to that. CARD.md has the format of both.
+// The [MemoryFile] has only the rows for filings, a copy of the folder's noes, and what releases up
+// to 0.8.0 noted.
 //
 // # Three sides
 //
 // A record says more than its row, because the officer has answered questions and made corrections.
 // So a row is compared with what it said the last time, and only what differs from that goes into
-// the record. The [MemoryFile] keeps what each table said, and which records are its own.
+// the record. The card names the revision that the table last wrote, and has the row only where it
+// said something else.
 //
-// Without that memory a record's first revision stands in for its row. If that revision was
-// completed by hand, a value in it may never have been in the file, so no cell takes it away.
+// A table's first card adopts the records that an earlier release has imported. Unless the memory
+// knows such a row, the record's first revision stands in for it. If that revision was completed by
+// hand, a value in it may never have been in the file, so no cell takes it away.
 //
 // A row is a system or a data use, and keeps the kind of its record. Names and comments here say
 // "system" for both.
@@ -25,15 +38,16 @@
 //
 //   - A file that is brought twice gives no draft the second time.
 //   - Nothing is withdrawn, reinstated or taken off a list of places without a yes.
-//   - With a person, a table that has published rows gains none without her yes for that row.
-//   - No private row gets into a draft that is signed, and no erased one without a yes of its own.
+//   - A row with a [Doubt] gets into no draft until the choices settle that doubt.
+//   - No private row gets into a draft that is signed, and no declined or erased one without a yes of its own.
 //   - No cell replaces a field from which words were erased, with or without a yes.
 //   - Neither an empty cell nor a lost column takes a value away.
-//   - A cell that is not understood removes no code, and its row is not called unchanged.
+//   - A changed cell that is not understood replaces its old code by its words. If the record needs a
+//     code, the change waits.
 //   - The cell of a withheld or corrected field is not restored.
-//   - No withheld value gets into a draft, and no text or position into the memory.
-//   - The memory counts a change as made only once the log has it.
-//   - The same file, log and memory give the same result (I9).
+//   - No withheld value gets into a draft or a card's rows, and no cell into a card or the memory.
+//   - A card's noes count at once. A yes or a change that comes with drafts counts once the log has them.
+//   - The same file, log, cards and memory give the same result (I9).
 //
 // It does not read files, ask a node, number or sign.
 package update

@@ -22,7 +22,7 @@ const (
 	completed trust = iota
 	// imported is a first revision that was published as an import.
 	imported
-	// remembered comes from the memory.
+	// remembered comes from the table's card, or from the folder's memory.
 	remembered
 )
 

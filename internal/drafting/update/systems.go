@@ -270,7 +270,7 @@ func (c *comparison) isAsPublished(p *pair) bool {
 }
 
 // mayDiffer reports whether a cell that the record does not follow has changed, or may have. Only
-// the memory can tell a correction from a cell that has gone back to its first value.
+// a card can tell a correction from a cell that has gone back to its first value.
 func (p *pair) mayDiffer() bool {
 	return p.offered != nil || p.trust != remembered && p.kept[Corrected] != nil ||
 		slices.ContainsFunc([]Why{Omitted, Withheld, Wordless, Unread, Emptied, Needed, Shared}, func(why Why) bool { return p.kept[why] != nil })

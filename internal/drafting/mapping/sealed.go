@@ -33,8 +33,8 @@ func (m *Mapping) requote(to func(header, text string) (string, bool)) *Mapping 
 	list := func(texts []string) []string {
 		kept := texts[:0] // An empty list of owners is an answer, and nil is none.
 		for _, text := range texts {
-			if text, ok := to("", text); ok {
-				kept = append(kept, text)
+			if other, ok := to("", text); ok {
+				kept = append(kept, other)
 			}
 		}
 		return kept
@@ -57,8 +57,8 @@ func requoteKeys[V any](header string, values map[string]V, to func(header, text
 	}
 	out := make(map[string]V, len(values))
 	for text, v := range values {
-		if text, ok := to(header, text); ok {
-			out[text] = v
+		if other, ok := to(header, text); ok {
+			out[other] = v
 		}
 	}
 	return out

@@ -1,6 +1,7 @@
 package office
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -9,6 +10,8 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/ledger/stopfile"
 	"github.com/cityproof/cityproof/internal/register/stoplist"
 )
 
@@ -22,11 +25,12 @@ type erasing struct {
 	// records are those that lose a revision, or whose entries are deleted.
 	records []string
 	// notices are settled by this change, with the words or without them.
-	notices     []stoplist.Notice
-	add, forget []stoplist.Entry
+	notices      []stoplist.Notice
+	add, forget  []stoplist.Entry
+	isForgetting bool
 }
 
-// noteErasing makes a change in a folder's stop list and on the node. Every erasure passes through it
+// noteErasing makes a change in the stop list and the cards, in a folder and on the node. Every erasure passes through it
 // before it is signed, and so do GiveWords and Forget. The error says that the node was not told, which the
 // folder's next exchange makes up for, or that the folder's copy could not be changed.
 func (o *Office) noteErasing(ctx context.Context, in Folder, e erasing) error {
@@ -42,7 +46,54 @@ func (o *Office) noteErasing(ctx context.Context, in Folder, e erasing) error {
 	if err := o.exchange(ctx, in, add).Unshared; err != nil && !errors.Is(err, errOlderNode) {
 		return outage(fmt.Errorf("the stop list is changed in this folder, but not yet on the node: %w", err), "the next publication from this folder tells the node")
 	}
+
+	err := o.eraseInCards(ctx, e)
+	if err != nil && !errors.Is(err, ErrNoCards) {
+		o.warn(fmt.Sprintf("The cards of the town's tables may still have a header or fingerprints of what is erased: %v.", err))
+	}
 	return nil
+}
+
+// eraseInCards makes a change in each card that it concerns. Saving a card vouches for it, so one that no
+// officer has confirmed stays as it is.
+func (o *Office) eraseInCards(ctx context.Context, e erasing) error {
+	cards, err := o.Tables(ctx)
+	if err != nil || len(cards) == 0 {
+		return err
+	}
+	city, err := ReadCity(ctx, o.Node, nil)
+	if err != nil {
+		return err
+	}
+	log := update.Log{Records: city.Records, Revision: city.Revision, Cards: cards}
+	if err := update.Link(log); err != nil {
+		return err
+	}
+
+	words := stoplist.New(o.Node.Known().City)
+	stamped, _ := stopfile.Stamp(words, e.add, o.Now()) // An empty list has room.
+	words.Merge(stamped...)
+	scanner := words.Scanner()
+	hasWords := func(text string) bool { return scanner != nil && scanner.Find(text) != nil }
+
+	var failed []error
+	for _, t := range cards {
+		before := t.Format()
+		if e.isForgetting {
+			t.Forget(e.records, log)
+		} else {
+			t.Erase(e.records, hasWords)
+		}
+
+		switch {
+		case bytes.Equal(before, t.Format()):
+		case t.IsVouched:
+			failed = append(failed, o.saveTable(ctx, t))
+		default:
+			failed = append(failed, fmt.Errorf("no officer has confirmed the card of %q; update that table, and then repeat this", t.Name))
+		}
+	}
+	return errors.Join(failed...)
 }
 
 // noteOrders calls noteErasing if a part orders an erasure. Once the text is gone, nobody could make its
@@ -91,7 +142,7 @@ func (o *Office) Forget(ctx context.Context, entries []stoplist.Entry, records .
 		}
 	}
 	notices = slices.DeleteFunc(notices, func(n stoplist.Notice) bool { return !n.IsAbout(records...) })
-	return o.noteErasing(ctx, o.Home, erasing{records: records, notices: notices, forget: entries})
+	return o.noteErasing(ctx, o.Home, erasing{records: records, notices: notices, forget: entries, isForgetting: true})
 }
 
 // Unlisted returns the log's notices of erasure of which a list has no entry.

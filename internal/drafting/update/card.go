@@ -206,7 +206,21 @@ func (d *Decisions) erase(hasWords func(text string) bool) {
 	}
 }
 
-// Forget takes the fingerprints of some erased records out of a card, so that their rows count as new.
-func (k *Card) Forget(subjects []string) {
-	k.Rows = slices.DeleteFunc(k.Rows, func(e *entry) bool { return slices.Contains(subjects, e.Subject) })
+// Forget takes out of a linked card all fingerprints of what was erased from some records. The row of a
+// wholly erased one then counts as new. Any other is found by what its record says now.
+func (k *Card) Forget(subjects []string, log Log) {
+	c := newComparison(log)
+	var rows []*entry
+	for _, e := range k.Rows {
+		switch r := c.bySubject[e.Subject]; {
+		case !e.isLinked || !slices.Contains(subjects, e.Subject):
+			rows = append(rows, e)
+		case r.Body != nil:
+			fresh := newEntry(e.Subject, r.Body)
+			fresh.Said = describe(r.Body)
+			fresh.Said.Group = e.Said.Group
+			rows = append(rows, fresh)
+		}
+	}
+	k.Rows = rows
 }

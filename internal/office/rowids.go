@@ -28,7 +28,7 @@ func (o *Office) disguiseIDs(drafts []*draft.Draft) error {
 	var mac hash.Hash
 	for _, d := range drafts {
 		id := d.Body.GetSourceId()
-		if _, hasOrigin := assumption.OriginOf(d); !hasOrigin || d.Operation != declaration.Publish || !pairing.IsMadeUp(id) {
+		if _, hasOrigin := assumption.OriginOf(d); !hasOrigin || d.Operation != declaration.Publish || !pairing.MayBeDigest(id) {
 			continue
 		}
 		if mac == nil {
@@ -41,7 +41,7 @@ func (o *Office) disguiseIDs(drafts []*draft.Draft) error {
 
 		mac.Reset()
 		mac.Write([]byte(id))
-		d.Body.SourceId = new(fmt.Sprintf("%s#%.8x", id[:strings.LastIndex(id, "#")], mac.Sum(nil)))
+		d.Body.SourceId = new(fmt.Sprintf("%s#%s%.5x", id[:strings.LastIndex(id, "#")], pairing.Blank, mac.Sum(nil)))
 	}
 	return nil
 }

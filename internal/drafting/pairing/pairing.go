@@ -3,6 +3,7 @@ package pairing
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/lazy"
@@ -33,6 +34,15 @@ var madeUpID = lazy.Regexp(`^table:.*#[0-9a-f]{16}$`)
 // IsMadeUp reports whether the importer made a source id of the row's content, because the row has
 // no id or shares it with another. An edit may change such an id.
 func IsMadeUp(sourceID string) bool { return madeUpID.MatchString(sourceID) }
+
+// Blank begins the 16 hex digits of a made-up id that tells nothing of its row's cells.
+const Blank = "000000"
+
+// MayBeDigest reports whether somebody could test a guess at a row's cells against its id.
+func MayBeDigest(sourceID string) bool {
+	const digits = 16
+	return IsMadeUp(sourceID) && !strings.HasPrefix(sourceID[len(sourceID)-digits:], Blank)
+}
 
 // Pairing pairs two lists of rows in steps. Each step takes only rows that have no partner yet.
 type Pairing struct {

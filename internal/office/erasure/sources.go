@@ -20,11 +20,6 @@ import (
 // digestSize is the number of hex digits that end a made-up id.
 const digestSize = 16
 
-// mayBeDigest reports whether an id is made up, and no erasure has put an entry's index in its digest's place.
-func mayBeDigest(id string) bool {
-	return pairing.IsMadeUp(id) && !strings.HasPrefix(id[len(id)-digestSize:], "00000000")
-}
-
 // replacementOf returns the id that takes a digest's place. index is that of any entry which has it.
 func replacementOf(id string, index uint64) string {
 	return fmt.Sprintf("%s%0*x", id[:len(id)-digestSize], digestSize, index)
@@ -42,7 +37,7 @@ func (s *search) findSources(all []publication.Published) {
 		}
 
 		id := r.Body.GetSourceId()
-		if !mayBeDigest(id) {
+		if !pairing.MayBeDigest(id) {
 			continue
 		}
 		if made := madeOf(r.Body); made != nil && !s.hasWholeWords(append(made, id)...) {
@@ -64,7 +59,7 @@ func (s *search) findGoingSources(ctx context.Context) {
 	for _, gone := range slices.Clone(s.Chosen) {
 		id := gone.Body.GetSourceId()
 		isRow := gone.Statement.Subject.Kind == declaration.Deployment || madeOf(gone.Body) != nil
-		if !mayBeDigest(id) || s.sources[id] != "" || !isRow || gone.going.names == nil {
+		if !pairing.MayBeDigest(id) || s.sources[id] != "" || !isRow || gone.going.names == nil {
 			continue
 		}
 

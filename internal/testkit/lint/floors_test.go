@@ -51,7 +51,6 @@ var pure = map[string][]string{
 	"internal/drafting/filing":      nil,
 	"internal/drafting/assumption":  nil,
 	"internal/drafting/pairing":     nil,
-	"internal/drafting/precedent":   nil,
 	"internal/drafting/update":      nil,
 	"internal/drafting/shorthand":   nil,
 	"internal/drafting/oneline":     {"sync"},

@@ -22,7 +22,6 @@ var steps = []step{
 	{dir: "internal/drafting/update", name: "Compare", instead: "tables.Sheet.Plan"},
 	{dir: "internal/drafting/update", name: "SetApart", isMethod: true, instead: "tables.Plan.Drafts"},
 	{dir: "internal/drafting/assumption", name: "Note", instead: "tables.Plan.Drafts"},
-	{dir: "internal/drafting/update", name: "NoteImport", instead: "tables.Drafts.Commit"},
 	{dir: "internal/office/tables", name: "Guess", isMethod: true, instead: "tables.Sheet.Answer"},
 	{dir: "internal/office/tables", name: "Enrich", isMethod: true, instead: "tables.Sheet.Answer"},
 	{dir: "internal/office/tables", name: "AnswerRows", isMethod: true, instead: "tables.Sheet.Answer"},

@@ -225,7 +225,7 @@ func (g *gate) passDrafts(ctx context.Context, some *group) error {
 
 // cardOf returns the card of a saved run, or nil if the run begins a table. It may give that table another name.
 func (g *gate) cardOf(run *update.Run, file string) (*update.Card, error) {
-	at := slices.IndexFunc(g.cards, func(c *update.Card) bool { return slices.Contains(c.Runs, run.ID) })
+	at := slices.IndexFunc(g.cards, run.IsOpenIn)
 	isOpen := at >= 0
 	if !isOpen {
 		at = slices.IndexFunc(g.cards, func(c *update.Card) bool { return c.Name == run.Table || run.IsNamed && c.As == run.Table })
@@ -253,7 +253,7 @@ var ErrTableExists = errors.New("the town has published this table already")
 
 // refuseGuessed refuses a column that a guess publishes although another table keeps a column of that name private.
 func (g *gate) refuseGuessed(run *update.Run, own *update.Card) error {
-	if own != nil && slices.Contains(own.Runs, run.ID) {
+	if run.IsOpenIn(own) {
 		return nil
 	}
 	for _, c := range g.cards {

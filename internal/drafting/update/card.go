@@ -34,7 +34,7 @@ type Card struct {
 	Declined []declined `json:"declined,omitempty"`
 	// Kept has the keys of the missing rows whose records somebody has kept.
 	Kept []string `json:"kept,omitempty"`
-	// Runs has the ids of the runs of which some drafts are not signed yet.
+	// Runs has the keys of the runs of which some drafts are not signed yet.
 	Runs []string `json:"runs,omitempty"`
 }
 

@@ -156,7 +156,6 @@ func TestACardTellsNothingOfAWithheldField(t *testing.T) {
 
 			for range 2 {
 				read := c.log().Card
-				read.Runs = nil // A run's id is made of all its cells.
 				all += string(read.Format()) + "\n"
 				c.unchanged(file)
 			}

@@ -60,6 +60,18 @@ func ParseRun(content []byte) (*Run, error) {
 
 func runID(content []byte) string { return fmt.Sprintf("%.6x", sha256.Sum256(content)) }
 
+// key stands for the run in a card. Unlike its ID, it is not made of the cells, of which some may be withheld later.
+func (r *Run) key() string {
+	parts := []string{fmt.Sprint(r.Base), r.Card.Mapping}
+	for _, e := range r.New {
+		parts = append(parts, e.Mark)
+	}
+	return fingerprint(parts...)
+}
+
+// IsOpenIn reports whether a card, which may be nil, was written for the run, and still takes its drafts.
+func (r *Run) IsOpenIn(card *Card) bool { return card != nil && slices.Contains(card.Runs, r.key()) }
+
 // Format returns the run as JSON.
 func (r *Run) Format() []byte {
 	content, _ := json.Marshal(r) // It has only texts, numbers and bodies.
@@ -146,7 +158,7 @@ func (r *Run) Fits(card *Card) bool {
 		})
 	case !card.IsVouched:
 		return false
-	case slices.Contains(card.Runs, r.ID), r.IsCompared && r.Base > 0:
+	case r.IsOpenIn(card), r.IsCompared && r.Base > 0:
 		return fingerprint(card.Mapping) == r.BaseMapping || r.Card.Sealed().Disagreements(card.Sealed()) == nil
 	}
 	return false
@@ -275,10 +287,11 @@ func (r *Run) addNew(c *comparison, next *Card, byRow map[string][]*Record) (add
 
 	next.Rows = slices.DeleteFunc(next.Rows, func(e *entry) bool { return !e.isLinked && isReplaced[e.Said.key()] })
 	next.Rows = slices.Concat(next.Rows, added, struck)
-	next.Runs = slices.DeleteFunc(next.Runs, func(id string) bool { return id == r.ID })
+	key := r.key()
+	next.Runs = slices.DeleteFunc(next.Runs, func(other string) bool { return other == key })
 	if len(added) > 0 || isOpen { // The signing may also stop halfway.
 		const mostRuns = 20
-		next.Runs = append(next.Runs[max(0, len(next.Runs)-mostRuns+1):], r.ID)
+		next.Runs = append(next.Runs[max(0, len(next.Runs)-mostRuns+1):], key)
 	}
 	return added, seen.takenOut(), nil
 }

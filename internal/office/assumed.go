@@ -37,15 +37,16 @@ func mappingBeside(p *Part) string {
 
 // settleAssumed puts the open questions of a part's drafts to the officer. Without somebody to ask,
 // it refuses rows that nobody has called public, and lists the other questions. A source that is partly signed has been asked about before.
+// An observer's copies are of a register that is public already.
 func (o *Office) settleAssumed(p *Part) error {
-	if p.signed != nil {
+	if p.signed != nil || p.Copies {
 		return nil
 	}
 	open := assumption.Of(p.Drafts)
 	if o.Ask == nil {
 		at := slices.IndexFunc(open, func(a assumption.Assumption) bool { return a.Question == string(mapping.Public) })
 		switch {
-		case at < 0 || p.Copies || o.SkipsStopList:
+		case at < 0 || o.SkipsStopList:
 		case open[at].Quote != "":
 			return misuse(fmt.Errorf("%s names a file of places with columns that are not used, and %w", p.File, ErrUndecided),
 				"nothing was published. Run this in a terminal without --yes, or answer under public in "+open[at].Quote+

@@ -110,6 +110,7 @@ func (v *visit) decide(s *sheet, run *update.Run) error {
 
 	s.decision = nil
 	if err == nil {
+		s.NoteDecided(run)
 		return v.GoTo(v.Link("/update"))
 	}
 	if v.Trouble = v.tableTrouble(err); v.Trouble == nil {

@@ -63,6 +63,8 @@ type identity struct {
 	cards []*update.Card
 	// card is the table's as it was when the sheet was read by it, or nil for a new table.
 	card *update.Card
+	// firstCard names the card that the sheet's own run has just begun, until the sheet is read by it.
+	firstCard string
 	// isKnown says that the table is chosen, isPicked that a person has done that, and isDoubted that she should.
 	isKnown, isPicked, isDoubted bool
 	names                        map[string]string // what people call each card's table
@@ -98,9 +100,17 @@ func (s *Sheet) Recognise(city City) error {
 
 func (s *Sheet) cardName() string {
 	if s.card == nil {
-		return newTable
+		return cmp.Or(s.firstCard, newTable)
 	}
 	return s.card.Name
+}
+
+// NoteDecided tells the sheet that the town has stored its run. If that was the table's first, the
+// next plan follows the new card, and does not take that card's records for another table's.
+func (s *Sheet) NoteDecided(run *update.Run) {
+	if s.card == nil {
+		s.identity = identity{cards: s.cards, names: s.names, isKnown: true, isPicked: s.isPicked, firstCard: run.Table}
+	}
 }
 
 func (s *Sheet) cardNamed(name string) *update.Card {

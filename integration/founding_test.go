@@ -75,9 +75,12 @@ func TestReceiptsNeedOnlyRootJSON(t *testing.T) {
 func TestDemoGoesOn(t *testing.T) {
 	testenv.Long(t)
 	dir := filepath.Join(t.TempDir(), "demo")
+	table := filepath.Join(t.TempDir(), "systems.csv")
+	noError(t, os.WriteFile(table, []byte(systemsTable), 0o600))
+
 	told := 0 // bytes of the story
 	for _, words := range []string{"Founding an alliance", "Going on with the alliance"} {
-		cmd := exec.Command(cityproofNode, "demo", "--once", "--cities", "3", "--dir", dir)
+		cmd := exec.Command(cityproofNode, "demo", "--once", "--cities", "3", "--dir", dir, "--import", "table="+table)
 		cmd.Env = append(os.Environ(), thrifty...)
 		out, err := cmd.CombinedOutput()
 		if err != nil {
@@ -88,7 +91,7 @@ func TestDemoGoesOn(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		contains(t, string(story), "The secretariat admits all who asked")
+		contains(t, string(story), "The secretariat admits all who asked", "pothole-finder")
 		contains(t, string(story[told:]), "all true and final", "FALSE:", "PROVEN:")
 		told = len(story)
 	}

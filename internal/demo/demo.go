@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 )
 
 // Options of a demo.
@@ -244,6 +245,7 @@ func (d *demo) copyOf(m, mirror *member) string {
 // importRegisters publishes the registers of Options.Import.
 func (d *demo) importRegisters(ctx context.Context) error {
 	at := append(d.asOfficer(d.city), "--final", "--wait", longestWait.String())
+	workspace := filepath.Join(d.city.declarations(), "cityproof.yaml")
 	for i, spec := range d.opts.Import {
 		format, file, ok := strings.Cut(spec, "=")
 		if !ok {
@@ -252,10 +254,20 @@ func (d *demo) importRegisters(ctx context.Context) error {
 		drafts := filepath.Join(d.opts.Dir, fmt.Sprintf("import-%d.jsonl", i+1))
 		d.progress("Importing %s.", file)
 		d.say("\nThe city imports its existing register:")
-		if err := d.run(ctx, 0, "import", format, file, "--out", drafts, "--workspace", filepath.Join(d.city.declarations(), "cityproof.yaml")); err != nil {
+
+		args := []string{"import", format, file, "--out", drafts, "--workspace", workspace}
+		if format == importer.Table { // The flag asks for every row, and only this machine can reach the demo.
+			mapping := filepath.Join(d.opts.Dir, "public.yaml")
+			if err := os.WriteFile(mapping, []byte("public: yes\n"), 0o600); err != nil {
+				return err
+			}
+			args = append(args, "--mapping", mapping)
+		}
+
+		if err := d.run(ctx, 0, args...); err != nil {
 			return err
 		}
-		if err := d.run(ctx, 0, slices.Concat([]string{"publish", drafts, "--workspace", filepath.Join(d.city.declarations(), "cityproof.yaml")}, at)...); err != nil {
+		if err := d.run(ctx, 0, slices.Concat([]string{"publish", drafts, "--workspace", workspace}, at)...); err != nil {
 			return err
 		}
 	}

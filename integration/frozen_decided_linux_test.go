@@ -47,8 +47,8 @@ func (p deskPage) choose(form url.Values, field, words string) {
 func playAnswers(c *clerk, desk string) {
 	c.write("gates.csv", gatesTable)
 	c.must(0, "cityproof import table gates.csv --out open")
-	c.write("gates.mapping.yaml", string(read(c.t, c.file("open/gates.mapping.yaml")))+
-		"ours: yes\nhave: yes\npublic: {column: Titkos, yes: [nem], no: [igen]}\nuses: {face recognition: {Gate helper: yes}}\n")
+	c.write("gates.mapping.yaml", answerPublic(string(read(c.t, c.file("open/gates.mapping.yaml"))), "{column: Titkos, yes: [nem], no: [igen]}")+
+		"ours: yes\nhave: yes\nuses: {face recognition: {Gate helper: yes}}\n")
 	noError(c.t, os.RemoveAll(c.file("open")))
 	c.must(0, "cityproof import table gates.csv --update --yes")
 
@@ -66,23 +66,28 @@ func playAnswers(c *clerk, desk string) {
 	c.must(0, "cityproof import table ferries.csv --out ferries")
 }
 
-// answersHold brings both tables with new rows, and publishes the script's drafts.
+// answersHold adopts both tables, and brings them with new rows. Then it publishes the script's drafts.
 func answersHold(n *thawed) {
 	const office = " --key ./officer.key --workspace ./cityproof.yaml --trust ./node/trust.json"
 	const assumedPublic = "All rows may be public"
 	t := n.t
 	n.opensWhole()
 	n.awaitReady()
-	noError(t, os.WriteFile(n.file("gates.csv"), []byte(gatesTable+"Barrier,Lifts for buses.,nem\nHidden mast,Finds telephones.,igen\n"), 0o600))
-	const moreLocks = locksTable + "Lock lamp,Lights the lock.,nem\nLock drone,Flies over the lock.,igen\n"
-	noError(t, os.WriteFile(n.file("locks.csv"), []byte(moreLocks), 0o600))
+	size := n.head("/log/checkpoint").Size
+	n.adoptsOnce("gates.csv", "--mapping ./gates.mapping.yaml")
 
+	// The desk shows the officer's answers once, and she changes none of them.
+	const moreLocks = locksTable + "Lock lamp,Lights the lock.,nem\nLock drone,Flies over the lock.,igen\n"
 	desk, stop := n.openDesk("./" + office)
+	contains(t, textOf(bring(t, desk, "locks.csv", locksTable).press("Continue", nil).doc), "This file changes nothing")
 	page := textOf(bring(t, desk, "locks.csv", moreLocks).doc)
 	stop()
-	if contains(t, page, "Lock lamp"); strings.Contains(page, "May all these rows be public?") {
+	if contains(t, page, "Lock lamp"); strings.Contains(page, "May all these rows be public?") || strings.Contains(page, adoptionWarning) {
 		t.Errorf("the desk asks again what the officer has answered:\n%s", page)
 	}
+
+	noError(t, os.WriteFile(n.file("gates.csv"), []byte(gatesTable+"Barrier,Lifts for buses.,nem\nHidden mast,Finds telephones.,igen\n"), 0o600))
+	noError(t, os.WriteFile(n.file("locks.csv"), []byte(moreLocks), 0o600))
 	for table, secret := range map[string]string{"./gates.csv --mapping ./gates.mapping.yaml": "Hidden mast", "./locks.csv": "Lock drone"} {
 		out := n.cityproof(0, "import table "+table+" --update --dry-run"+office)
 		contains(t, out, "1 new, 0 changed, 0 missing, 1 unchanged", `it may not be public: "`+secret+`"`)
@@ -93,6 +98,11 @@ func answersHold(n *thawed) {
 	n.cityproof(0, "import table ./gates.csv --mapping ./gates.mapping.yaml --out ./again.jsonl --workspace ./cityproof.yaml")
 	contains(t, string(read(t, n.file("again.jsonl"))), "FaceRecognition")
 
-	contains(t, n.cityproof(0, "publish ./ferries --yes"+office), assumedPublic)
+	// Nobody has said that these rows may be public, so only a person can sign them.
+	contains(t, n.cityproof(2, "publish ./ferries --yes"+office), "nobody has said which rows of the table may be public")
+	if got := n.head("/log/checkpoint").Size; got != size {
+		t.Errorf("the log has grown from %d to %d before anybody said yes", size, got)
+	}
+	contains(t, n.agrees("publish ./ferries"+office), "May all these rows be public?")
 	awaitPage(t, n.url+"/en/records.csv", "Ferry counter")
 }

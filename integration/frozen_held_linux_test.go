@@ -37,7 +37,8 @@ const (
 func playHeld(t *testing.T, a *alliance) *member {
 	m, c := startLone(t, a, heldID, "language: en\ncountry: NL\naccountable: Stil\ncontact: open@stil.example\n")
 	c.write("tools.csv", toolsTable)
-	c.must(0, "cityproof import table tools.csv --update --yes")
+	c.write("asking.yaml", "public: ask\n")
+	c.must(0, "cityproof import table tools.csv --mapping asking.yaml --update --confirm all --yes")
 	c.write("masts.csv", mastsTable)
 	c.write("masts.mapping.yaml", mastsMapping)
 	c.must(0, "cityproof import table masts.csv --as masts --update --confirm all --yes")
@@ -61,27 +62,33 @@ func playHeld(t *testing.T, a *alliance) *member {
 	return m
 }
 
-// heldRowsStayPrivate brings both tables again, with a change in each. Then a colleague who has none of
-// the officer's files brings one. Only the changes may reach the log.
+// heldRowsStayPrivate adopts both tables, and brings them again with a change and a new row in each. Then a
+// colleague who has none of the officer's files brings one. Only the changes may reach the log.
 func heldRowsStayPrivate(n *thawed) {
 	t := n.t
 	n.opensWhole()
 	n.awaitReady()
 	n.waiveErasures()
+	n.adoptsOnce("tools.csv", "")
+	n.adoptsOnce("masts.csv", "--as masts")
+
+	// Release 5727295a has saved the officer's yes at the desk as "public: yes". It covers no later row.
 	tools := strings.Replace(toolsTable, "Counts trees.", "Counts oaks.", 1) + heldTool
-	why := n.update(".", "tools.csv", tools)
-	if why["Informant list"] != "held" {
-		t.Errorf("the new systems wait because of %q, want the informants' list to be held", why)
+	why := n.update(2, ".", "tools.csv", tools+"Garden kite,Films gardens.,In use\n")
+	if why["Informant list"] != "held" || why["Garden kite"] != "new" {
+		t.Errorf("the new systems wait because of %q, want the informants' list to be held, and the kite to be new", why)
 	}
 	masts := strings.Replace(mastsTable, "water", "ferry", 1) + heldMast + "Back yard,52.15,4.95,shed\n"
-	why = n.update(".", "masts.csv", masts, "--as", "masts", "--confirm", "dep/5") // The list has an erased revision.
+	why = n.update(2, ".", "masts.csv", masts, "--as", "masts")
 	if why["Safe house"] != "held" || why["Back yard"] != "new" {
 		t.Errorf("the new places wait because of %q, want the safe house to be held, and the back yard to be new", why)
 	}
 
-	noError(t, os.Mkdir(n.file("colleague"), 0o700))
-	copyAll(t, n.file("cityproof.yaml"), n.file("colleague/cityproof.yaml"))
-	n.update("colleague", "tools.csv", strings.Replace(tools, "gritting of roads", "gritting of paths", 1))
+	n.newWorkspace("colleague")
+	why = n.update(0, "colleague", "tools.csv", strings.Replace(tools, "gritting of roads", "gritting of paths", 1))
+	if why["Informant list"] != "held" {
+		t.Errorf("the colleague's new systems wait because of %q, want the informants' list to be held", why)
+	}
 
 	_, _, bodies := fetch(t, http.MethodGet, fmt.Sprintf("%s/log/bodies/bundle/000.p/%d", n.url, n.head("/log/checkpoint").Size))
 	// The places' details are in an attached file.
@@ -91,7 +98,7 @@ func heldRowsStayPrivate(n *thawed) {
 			t.Errorf("the log lacks %q", public)
 		}
 	}
-	for _, private := range []string{"Zeldenrust", "Debtor tracer", "Achterberg", "Informant", "Safe house", "Back yard"} {
+	for _, private := range []string{"Zeldenrust", "Debtor tracer", "Achterberg", "Informant", "Garden kite", "Safe house", "Back yard"} {
 		if strings.Contains(logged, private) {
 			t.Errorf("the log has %q", private)
 		}
@@ -100,7 +107,7 @@ func heldRowsStayPrivate(n *thawed) {
 
 // update saves a table in a workspace, and publishes its changes as a script does. It returns why each
 // row waits, by its name.
-func (n *thawed) update(workspace, name, table string, flags ...string) map[string]string {
+func (n *thawed) update(wantCode int, workspace, name, table string, flags ...string) map[string]string {
 	n.t.Helper()
 	n.t.Chdir(n.file(workspace))
 	noError(n.t, os.WriteFile(name, []byte(table), 0o600))
@@ -108,8 +115,8 @@ func (n *thawed) update(workspace, name, table string, flags ...string) map[stri
 	var out, said bytes.Buffer
 	a := n.app(&out)
 	a.Err = &said
-	if code := cli.Main(n.t.Context(), a, slices.Concat(args, flags)); code != 0 {
-		n.t.Fatalf("updating from %s in %s: exit code %d\n%s", name, workspace, code, &said)
+	if code := cli.Main(n.t.Context(), a, slices.Concat(args, flags)); code != wantCode {
+		n.t.Fatalf("updating from %s in %s: exit code %d, want %d\n%s", name, workspace, code, wantCode, &said)
 	}
 	var printed struct{ Unconfirmed []struct{ Name, Why string } }
 	noError(n.t, json.Unmarshal(out.Bytes(), &printed))

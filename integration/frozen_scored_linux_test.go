@@ -37,7 +37,8 @@ func playScored(t *testing.T, a *alliance, served map[string]frozenNode) *member
 		c.write("minutes.txt", "Adopted.")
 		c.write("policy.yaml", drafts[id])
 		c.write("systems.csv", systemsTable)
-		c.must(0, "cityproof import table systems.csv --update --yes --key officer.key")
+		c.write("public.yaml", allPublic)
+		c.must(0, "cityproof import table systems.csv --mapping public.yaml --update --yes --key officer.key")
 		c.must(0, "cityproof publish policy.yaml --yes --final --key officer.key")
 	}
 	p.asSecretariat(0, "policies", "ask", "dig_once", "--by", daysAgo(-scoredDays+10))

@@ -138,7 +138,7 @@ func (n *thawed) waiveErasures() {
 	}
 }
 
-// decisionsHold brings the three tables as they are, and then with a change in each. Then a colleague
+// decisionsHold adopts the three tables, and then brings them with a change in each. Then a colleague
 // who has none of the officer's files brings them. Only the changes may reach the log.
 func decisionsHold(n *thawed) {
 	t := n.t
@@ -148,25 +148,30 @@ func decisionsHold(n *thawed) {
 
 	nextSystem := func() string { return awaitPage(t, n.url+"/api/v1/next-subject/dep", `(?s).*\d.*`) }
 	firstFree := nextSystem()
-	size := n.head("/log/checkpoint").Size
 	bringAll := func(workspace string, edit *strings.Replacer) {
 		for _, args := range [][]string{{"programs.csv"}, {"poles.csv", "--as", "poles"}, {"meters.csv"}} {
-			n.update(workspace, args[0], edit.Replace(string(read(t, n.file(args[0])))), args[1:]...)
+			n.update(0, workspace, args[0], edit.Replace(string(read(t, n.file(args[0])))), args[1:]...)
 		}
 	}
 
-	bringAll(".", strings.NewReplacer())
+	// A script adopts no table that differs from its records, and no list under another nickname.
+	size := n.head("/log/checkpoint").Size
+	n.update(2, ".", "changed.csv", strings.Replace(programsTable, "Sorts", "Shreds", 1), "--mapping", "programs.mapping.yaml")
+	n.update(2, ".", "poles.csv", polesTable, "--as", "posts")
 	if got := n.head("/log/checkpoint").Size; got != size {
-		t.Errorf("the same tables made the log grow from %d to %d", size, got)
+		t.Errorf("tables without a card made the log grow from %d to %d", size, got)
 	}
+
+	n.adoptsOnce("programs.csv", "")
+	n.adoptsOnce("poles.csv", "--as poles")
+	n.adoptsOnce("meters.csv", "")
 
 	bringAll(".", strings.NewReplacer(
 		"Sorts requests", "Ranks requests", "Station", "Bus station", "Counts bicycles.", "Counts mopeds.",
 		"Leak finder,", "Car follower,Follows cars.,In use,None,igen\nLeak finder,",
 	))
 
-	noError(t, os.Mkdir(n.file("colleague"), 0o700))
-	copyAll(t, n.file("cityproof.yaml"), n.file("colleague/cityproof.yaml"))
+	n.newWorkspace("colleague")
 	bringAll("colleague", strings.NewReplacer("next visitor", "next guest", "Harbour", "Old harbour", "Measures rain.", "Measures hail."))
 
 	if got := nextSystem(); got != firstFree {

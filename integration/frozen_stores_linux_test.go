@@ -140,13 +140,17 @@ func (n *thawed) servesAll() {
 // main runs cityproof in this process, because only here can its clock be set. A word that begins
 // with ./ is a file in the member's folder.
 func (n *thawed) main(ctx context.Context, out io.Writer, line string) int {
+	return cli.Main(ctx, n.app(out), n.argsOf(line))
+}
+
+func (n *thawed) argsOf(line string) []string {
 	args := strings.Fields(line)
 	for i, arg := range args {
 		if strings.HasPrefix(arg, "./") {
 			args[i] = n.file(arg)
 		}
 	}
-	return cli.Main(ctx, n.app(out), args)
+	return args
 }
 
 func (n *thawed) app(out io.Writer) *app.App {
@@ -162,6 +166,20 @@ func (n *thawed) cityproof(want int, line string) string {
 	var out bytes.Buffer
 	if code := n.main(n.t.Context(), &out, line); code != want {
 		n.t.Fatalf("cityproof %s: exit code %d, want %d\n%s", line, code, want, &out)
+	}
+	return out.String()
+}
+
+// agrees runs a command that must succeed, as a person who answers each question with yes.
+func (n *thawed) agrees(line string) string {
+	n.t.Helper()
+	var out bytes.Buffer
+	a := n.app(&out)
+	a.Terminal = true
+	a.In = strings.NewReader(strings.Repeat("y\n", 10))
+
+	if code := cli.Main(n.t.Context(), a, n.argsOf(line)); code != 0 {
+		n.t.Fatalf("cityproof %s: exit code %d, want 0\n%s", line, code, &out)
 	}
 	return out.String()
 }

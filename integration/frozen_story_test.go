@@ -137,6 +137,9 @@ func (s *story) clerkOf(t *testing.T, m *member) *clerk {
 	return c
 }
 
+// allPublic is a mapping that allows every row, and leaves the columns to the guess.
+const allPublic = "public: yes\n"
+
 const storyReport = "%PDF-1.4\n% An invented report.\n"
 
 func (s *story) publishRecords() {
@@ -160,7 +163,8 @@ func (s *story) publishSchema4() {
 	c.must(0, "cityproof publish year.yaml --yes")
 	const places = "id,location,latitude,longitude,cameras,direction\nC1,Quay,52.11,4.91,2,90\nC2,Lock,52.12,4.92,1,180\n"
 	c.write("quay.csv", places+"C3,Ferry,52.13,4.93,1,0\n")
-	c.must(0, "cityproof import table quay.csv --as quay --update --yes")
+	c.write("public.yaml", allPublic)
+	c.must(0, "cityproof import table quay.csv --as quay --mapping public.yaml --update --yes")
 	c.write("quay.csv", strings.Replace(places, ",2,90", ",3,90", 1)+"C4,Crane,52.14,4.94,1,270\n")
 }
 
@@ -302,7 +306,8 @@ func shareSystem(t *testing.T, p *pilotServer, towns ...pilotCity) string {
 		c := newClerk(t, p.bin, town.dir)
 		c.saves(p.root, "root.json")
 		c.write("counters.csv", "Name,Description\nTeller,"+description+"\n")
-		c.must(0, "cityproof import table counters.csv --update --yes --final --key officer.key")
+		c.write("public.yaml", allPublic)
+		c.must(0, "cityproof import table counters.csv --mapping public.yaml --update --yes --final --key officer.key")
 	}
 	key := fmt.Sprintf("%.16x", sha256.Sum256([]byte(description)))
 	p.await("/en/shared/descriptions/"+key, description)

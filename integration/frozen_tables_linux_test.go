@@ -36,7 +36,7 @@ func playTables(t *testing.T, a *alliance) *member {
 	c.must(0, "cityproof import table systems.csv --out guessed")
 	guessed := string(read(t, c.file("guessed/systems.mapping.yaml")))
 	contains(t, guessed, "Supplier: vendor")
-	c.write("systems.mapping.yaml", strings.Replace(guessed, "Supplier: vendor", "Supplier: unused", 1))
+	c.write("systems.mapping.yaml", answerPublic(strings.Replace(guessed, "Supplier: vendor", "Supplier: unused", 1), "yes"))
 	noError(t, os.RemoveAll(c.file("guessed")))
 	c.must(0, "cityproof import table systems.csv --update --yes")
 	c.write("typo.yaml", "amend: dep/1\nreason: A typo.\nset: {summary: Predicts which bins will be full., type: sensor_network, "+
@@ -62,27 +62,79 @@ func playTables(t *testing.T, a *alliance) *member {
 	return m
 }
 
+// answerPublic returns a saved mapping with another answer under public.
+func answerPublic(mapping, answer string) string {
+	return regexp.MustCompile(`(?m)^public:.*\n`).ReplaceAllString(mapping, "") + "public: " + answer + "\n"
+}
+
+// adoptionWarning is said of a table whose published records have no card.
+const adoptionWarning = "An earlier version published these rows"
+
+// newWorkspace makes a folder with none of the officer's files but cityproof.yaml.
+func (n *thawed) newWorkspace(name string) {
+	noError(n.t, os.Mkdir(n.file(name), 0o700))
+	copyAll(n.t, n.file("cityproof.yaml"), n.file(name+"/cityproof.yaml"))
+}
+
+// adoptsOnce has a script bring a table as the release left it, and then again from a new folder
+// without a mapping or a name. Only the first run may be an adoption, and neither may publish.
+func (n *thawed) adoptsOnce(table, flags string) {
+	const update = " --update --yes --key ./officer.key --trust ./node/trust.json"
+	t := n.t
+	t.Helper()
+	size := n.head("/log/checkpoint").Size
+
+	first := n.cityproof(0, "import table ./"+table+update+" --workspace ./cityproof.yaml "+flags)
+	contains(t, first, adoptionWarning, "Nothing to publish.")
+
+	folder := "after-" + table
+	n.newWorkspace(folder)
+	copyAll(t, n.file(table), n.file(folder+"/export.csv"))
+	second := n.cityproof(0, "import table ./"+folder+"/export.csv"+update+" --workspace ./"+folder+"/cityproof.yaml")
+	contains(t, second, "it is read as the town has decided", "Nothing to publish.")
+	if strings.Contains(second, adoptionWarning) {
+		t.Errorf("%s is adopted twice:\n%s", table, second)
+	}
+
+	if got := n.head("/log/checkpoint").Size; got != size {
+		t.Errorf("adopting %s made the log grow from %d to %d", table, size, got)
+	}
+}
+
+// tablesGoOn adopts one table by a script and one at the desk, and writes a filing. Nothing may reach the log.
 func tablesGoOn(n *thawed) {
 	const office = " --workspace ./cityproof.yaml --trust ./node/trust.json"
 	t := n.t
 	n.opensWhole()
 	n.awaitReady()
 	before := n.head("/log/checkpoint").Size
-	n.cityproof(0, "import table ./systems.csv --mapping ./systems.mapping.yaml --update --reason Review. --yes --key ./officer.key"+office)
+
+	// Nobody has answered under public in the release's mapping, so the script needs the upgrade step.
+	refusal := n.cityproof(2, "import table ./systems.csv --mapping ./systems.mapping.yaml --update --yes --key ./officer.key"+office)
+	contains(t, refusal, "nobody has said which rows of the table may be public")
+	decided := answerPublic(string(read(t, n.file("systems.mapping.yaml"))), "ask")
+	noError(t, os.WriteFile(n.file("systems.mapping.yaml"), []byte(decided), 0o600))
+	n.adoptsOnce("systems.csv", "--mapping ./systems.mapping.yaml")
+
 	n.cityproof(0, "filing gdpr-30 --drafts --out ./filing.html"+office)
 	contains(t, string(read(t, n.file("filing.html"))), nameInFiles, "Allotments", "Payroll")
 
 	desk, stop := n.openDesk("./ --key ./officer.key" + office)
 	defer stop()
-	// No row has changed. A release before schema 5 kept no words, so those of one cell are offered.
-	page := textOf(bring(t, desk, "activities.csv", activitiesTable).doc)
-	if !strings.Contains(page, "This file changes nothing") {
-		contains(t, page, "in your file Different from the record 1 Unchanged 0 Original text that your records lack",
-			"Allotments · line 2 Categories of individuals : now Tenants Publish this original text too")
+	columns := bring(t, desk, "activities.csv", activitiesTable)
+	contains(t, textOf(columns.doc), adoptionWarning)
+	for _, shown := range []deskPage{columns.press("Continue", nil), bring(t, desk, "activities.csv", activitiesTable)} {
+		// No row has changed. A release before schema 5 kept no words, so those of one cell are offered.
+		page := textOf(shown.doc)
+		if !strings.Contains(page, "This file changes nothing") {
+			contains(t, page, "in your file Different from the record 1 Unchanged 0 Original text that your records lack",
+				"Allotments · line 2 Categories of individuals : now Tenants Publish this original text too")
+		}
+		if strings.Contains(page, adoptionWarning) || strings.Contains(page, "Secret drawer") {
+			t.Errorf("the desk adopts the table twice, or offers a column that was left out:\n%s", page)
+		}
 	}
-	if strings.Contains(page, "Secret drawer") {
-		t.Error("the desk offers a column that was left out")
-	}
+
 	marks, err := filepath.Glob(n.file("*.filings-only"))
 	marks = slices.DeleteFunc(marks, func(file string) bool { return strings.Contains(file, "-not-published.") }) // See playAnswers.
 	if err != nil || len(marks) != 1 {

@@ -114,7 +114,8 @@ func (c importedTable) updateByTurns(b *testing.B, programs [2]string, rows, era
 	if erasedNames > 0 {
 		eraseNames(b, m, signing, erasedNames)
 	}
-	update := append([]string{"import", "table", "rows", "--update"}, c.args...)
+	noError(b, os.WriteFile(m.a.file("public.yaml"), []byte(allPublic), 0o600))
+	update := append([]string{"import", "table", "rows", "--mapping", "public.yaml", "--update"}, c.args...)
 	c.write(b, m.a.file("rows"), rows)
 	m.must(0, cityproof, slices.Concat(update, signing)...)
 	added := 1 + rows/10

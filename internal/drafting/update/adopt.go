@@ -84,7 +84,8 @@ func (c *comparison) addUnadopted(loose []*candidate, isPaired map[*candidate]bo
 			isThisTable[m.earlierTable] = m.earlierTable != ""
 		}
 	}
-	if !c.IsAdoption {
+	isRestored := c.Known > 0 && c.log.Card != nil && !c.log.Card.IsVouched // Its later rows may all be renamed.
+	if !c.IsAdoption && !isRestored {
 		return
 	}
 

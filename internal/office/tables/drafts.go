@@ -67,8 +67,12 @@ var ErrUnadopted = errors.New("the table's records were published without a card
 
 // CheckAdoption returns an ErrUnadopted if some choices leave such a difference open, and no person sees it.
 func (p *Plan) CheckAdoption(c update.Choices) error {
-	differs := func(row update.Row) bool { return row.State == update.Changed || row.Doubt == update.Unsettled }
-	if p.IsAdoption && !p.sheet.HasPerson && slices.ContainsFunc(p.Undecided(c), differs) {
+	// No later run lists the records without a row, so it would take a renamed row for a new one.
+	hasUnpaired := slices.ContainsFunc(p.Notes, func(n update.Note) bool { return n.Why == update.Untold })
+	differs := func(row update.Row) bool {
+		return p.IsAdoption && (row.State == update.Changed || row.Doubt == update.Unsettled) || hasUnpaired && row.Doubt == update.MayBeRenamed
+	}
+	if !p.sheet.HasPerson && slices.ContainsFunc(p.Undecided(c), differs) {
 		return ErrUnadopted
 	}
 	return nil

@@ -164,7 +164,8 @@ func (p *Plan) read(city City, opt importer.Options) error {
 		log.Stops = stopListOf(s, city)
 	}
 	if p.IsCompared {
-		log.Card, log.Adopts, log.AllowsNew = s.card, s.mayAdopt, s.allowsNew()
+		log.Card, log.AllowsNew = s.card, s.allowsNew()
+		log.Adopts = s.mayAdopt || s.HasCard() && !s.card.IsVouched // A backup's card lacks the records that came after it.
 	}
 
 	if p.Result, err = update.Compare(s.In, opt, log, memory); err != nil {

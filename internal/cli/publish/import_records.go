@@ -26,8 +26,11 @@ func (u *updating) settleRecords(a *app.App, im *importing, plan *tables.Plan, c
 
 	isPlain := plan.Plain(*c)
 	for _, key := range u.ifWithdrawn {
-		if isPlain[key] {
+		switch {
+		case isPlain[key]:
 			c.Confirm = append(c.Confirm, key)
+		case len(c.Keep) > 0: // It may be a kept record under another name, which no later run would suspect.
+			c.Shown = append(c.Shown, key)
 		}
 	}
 	return nil

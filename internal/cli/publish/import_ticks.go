@@ -124,14 +124,15 @@ func (u *updating) askWaiting(a *app.App, plan *tables.Plan, c *update.Choices) 
 	}
 }
 
-// askLists asks about each list that waits as a whole, if she has ticked only places of it.
+// askLists asks about each list that waits as a whole, if she has ticked only places of it. One that may be
+// published already needs its own number, because "all" and a y must not double it.
 func askLists(a *app.App, rows []update.Row, ticked []bool) error {
 	hasTickedPlace := map[string]bool{}
 	for i, row := range rows {
 		hasTickedPlace[row.List] = hasTickedPlace[row.List] || ticked[i] && row.IsPlace
 	}
 	for i, row := range rows {
-		if !row.IsList || ticked[i] || !hasTickedPlace[row.Name] {
+		if !row.IsList || ticked[i] || !hasTickedPlace[row.Name] || row.Doubt == update.Namesake {
 			continue
 		}
 		agrees, err := a.Agrees("The places that you ticked go out only with the other changes of " + nameOfRow(row) + ". Take that list too?")

@@ -59,7 +59,8 @@ func (c *comparison) doubt() {
 		case p.candidate == nil:
 			p.isDoubtful = p.isDoubtful || hasUnknown || wasErased[p.says.Name] || wasErased[p.says.ID]
 		case p.system != nil && p.record.Body != nil:
-			p.isDoubtful = p.isBaseErased || p.entry == nil && c.erasuresOf(p.record) > 0
+			isGuarded := p.entry != nil && hasWordsListed[p.record.Key()] // Otherwise a cell may go back to an erased revision.
+			p.isDoubtful = p.isBaseErased || c.erasuresOf(p.record) > 0 && !isGuarded
 		}
 	}
 }

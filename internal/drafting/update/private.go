@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/pairing"
@@ -23,6 +24,24 @@ type PrivateFile struct {
 	Drafts []*draft.Draft
 	// ByColumn says that the table has made the rows private, so that a yes there ends it.
 	ByColumn bool
+	// Runs are those that have made the drafts, by their ids. See ReadRuns.
+	Runs map[string]*Run
+}
+
+// ReadRuns fills in Runs. One that can't be read is nil, and its drafts then stand for what their rows said.
+func (f *PrivateFile) ReadRuns(read func(id string) (*Run, error)) {
+	f.Runs = map[string]*Run{}
+	for _, d := range f.Drafts {
+		origin, hasOrigin := assumption.OriginOf(d)
+		if _, isRead := f.Runs[origin.Run]; isRead || !hasOrigin {
+			continue
+		}
+
+		f.Runs[origin.Run] = nil
+		if run, err := read(origin.Run); err == nil {
+			f.Runs[origin.Run] = run
+		}
+	}
 }
 
 // privateSystem is a system in such a file.
@@ -75,7 +94,7 @@ func (c *comparison) matchPrivate() (map[*pair]*privateSystem, error) {
 		s.base = c.saidBy(&importer.System{Drafts: s.drafts}, c.in.Mapping)
 		s.base.HasWords = s.base.quotes() || s.kind() == declaration.DataUse
 		all, owner[&s.candidate] = append(all, &s.candidate), s
-		if t := c.recallPrivate(s); t != nil && t.Heads == headsOf(c.in.Table) {
+		if c.recallPrivate(s) {
 			own = append(own, &s.candidate)
 		}
 	}
@@ -104,17 +123,32 @@ func (c *comparison) matchPrivate() (map[*pair]*privateSystem, error) {
 	return found, nil
 }
 
-// recallPrivate gives a draft what its row last said as its base, and returns that row's table, or nil.
-func (c *comparison) recallPrivate(s *privateSystem) *known {
+// recallPrivate gives a draft what its row last said as its base, and reports whether that row's table had the file's headers.
+func (c *comparison) recallPrivate(s *privateSystem) bool {
 	for _, t := range c.memory.Tables {
 		for _, e := range t.Entries {
 			if e.Mark == s.mark && e.Said != nil && e.Subject == "" {
 				s.base, s.trust = e.Said, remembered
-				return t
+				return t.Heads == headsOf(c.in.Table)
 			}
 		}
 	}
-	return nil
+
+	origin, _ := assumption.OriginOf(s.drafts[0]) // No update has followed it yet.
+	run := s.file.Runs[origin.Run]
+	if run == nil {
+		return false
+	}
+	at := slices.IndexFunc(run.New, func(e *entry) bool { return e.Mark == origin.Row })
+	if at < 0 {
+		return false
+	}
+
+	s.base = run.New[at].Said
+	s.trust = remembered
+	columns := run.Card.Sealed().Columns
+	isLost := func(column mapping.Column) bool { return c.in.Table.Column(column.Head) < 0 }
+	return len(columns) == len(c.in.Table.Columns) && !slices.ContainsFunc(columns, isLost)
 }
 
 // matchPrivateLists knows a list by its places, because its name is not in the file.

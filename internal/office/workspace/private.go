@@ -35,7 +35,10 @@ func (f Folder) Private(ws shorthand.Workspace) (all []update.PrivateFile, _ err
 				d.Files[i].Content, _ = f.Content(file) // Whoever needs it reports that it is gone.
 			}
 		}
-		all = append(all, update.PrivateFile{Name: name, Drafts: drafts, ByColumn: strings.Contains(name, ByColumn)})
+
+		file := update.PrivateFile{Name: name, Drafts: drafts, ByColumn: strings.Contains(name, ByColumn)}
+		file.ReadRuns(f.ReadRun)
+		all = append(all, file)
 	}
 	return all, err
 }

@@ -50,8 +50,13 @@ type account struct {
 
 func newAccount(s *sheet, plan *tables.Plan) *account {
 	r := plan.Report
-	a := &account{File: s.Name, Warnings: plan.Warnings, Rows: r.Rows, Used: r.Used, Places: r.Locations, Devices: r.Devices, Cells: r.Cells,
+	a := &account{File: s.Name, Rows: r.Rows, Used: r.Used, Places: r.Locations, Devices: r.Devices, Cells: r.Cells,
 		Left: r.Left, NotRows: r.NotRows, Columns: r.Columns, NotUnderstood: r.NotUnderstood, MoreRemarks: r.MoreProblems}
+	for _, w := range plan.Warnings {
+		if w.Kind != "adoption" { // The pages say that at their top.
+			a.Warnings = append(a.Warnings, w)
+		}
+	}
 	for _, p := range r.Problems {
 		a.Remarks = append(a.Remarks, importer.Cell{Line: p.Line, Sheet: p.Sheet, Column: p.Column, Value: p.Value, Rows: 1, Why: p.Why})
 	}

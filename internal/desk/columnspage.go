@@ -221,6 +221,9 @@ func (p *columnsPage) addAbout() {
 			p.Register = f.Title
 		}
 	}
+	if p.result != nil && p.result.plan.IsAdoption {
+		p.Caveats = append(p.Caveats, p.Say("table.warning.adoption"))
+	}
 	for _, d := range p.sheet.Mapping().Doubts {
 		if d.Column == "" {
 			p.Caveats = append(p.Caveats, d.Say(p.Language))

@@ -175,8 +175,12 @@ func (p *updatePage) keepUnticked(c update.Choices) {
 	if !p.sheet.HasPerson || p.R.PostForm.Has("new") {
 		return
 	}
+	wasKept := map[string]bool{}
+	for _, row := range p.Missing.all {
+		wasKept[row.Key] = row.IsKept
+	}
 	for _, row := range slices.Concat(p.Missing.First, p.Missing.Folded) {
-		c.Keep[row.Key] = !c.Yes[row.Key] && !p.hasTurnedPrivate(row.Key)
+		c.Keep[row.Key] = !c.Yes[row.Key] && !wasKept[row.Key] && !p.hasTurnedPrivate(row.Key)
 	}
 }
 

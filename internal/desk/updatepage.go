@@ -55,6 +55,7 @@ type updatePage struct {
 	held  map[string][]words.Phrase // why rows are set apart, by their keys
 	keys  map[string]string         // of changed rows, by the subjects and nicknames of their records
 	lists []update.Row              // see totals
+	notes []update.Note             // that have a line of their own
 }
 
 // differences is one list of the page.
@@ -134,6 +135,8 @@ func (p *columnsPage) newUpdatePage() (*updatePage, error) {
 	u.Same, u.Seal = u.found.ChangesNothing() && u.found.Differing+len(u.found.Offers)+u.found.Count(update.Missing) == 0, u.seal(f)
 	u.Offers.all, u.AddWords = slices.Clone(u.found.Offers), p.R.PostForm.Has("words")
 	u.fill(&u.Offers, listedRows)
+	isRefused := func(row update.Row) bool { return row.Doubt == update.Conflict && u.held[row.Key] != nil } // A tick would not help.
+	p.result.offered = slices.DeleteFunc(p.result.offered, isRefused)
 	u.Ticks = newTicks(p.visit, p.sheet, p.result)
 	u.addRows()
 	u.addPrivate()
@@ -260,7 +263,18 @@ func (p *updatePage) addRows() {
 	if p.Changed.Folded != nil {
 		p.Tally = p.tally(p.Changed.all)
 	}
-	for _, n := range p.found.Notes[:min(len(p.found.Notes), listedRows)] {
+	p.addNotes()
+}
+
+// addNotes lists the notes. That a row has turned private stands beside the box that withdraws it, if it has one.
+func (p *updatePage) addNotes() {
+	hasBox := map[string]bool{}
+	for _, row := range slices.Concat(p.Missing.First, p.Missing.Folded) {
+		hasBox[row.Key] = true
+	}
+	p.notes = slices.DeleteFunc(slices.Clone(p.found.Notes), func(n update.Note) bool { return n.Why == update.Private && hasBox[n.Key] })
+
+	for _, n := range p.notes[:min(len(p.notes), listedRows)] {
 		p.Notes = append(p.Notes, p.noteOf(n))
 	}
 }
@@ -276,7 +290,7 @@ func (p *updatePage) addPrivate() {
 
 // OpensNotes reports whether there is a note that the officer must not miss.
 func (p *updatePage) OpensNotes() bool {
-	return p.found.Differing > 0 || slices.ContainsFunc(p.found.Notes, func(n update.Note) bool {
+	return p.found.IsAdoption || p.found.Differing > 0 || slices.ContainsFunc(p.notes, func(n update.Note) bool {
 		return n.IsUnsettled || slices.Contains([]update.Why{update.Private, update.Unread, update.Coded, update.Wordless}, n.Why)
 	})
 }
@@ -289,10 +303,10 @@ func (p *updatePage) hasTurnedPrivate(key string) bool {
 func (p *updatePage) CanKeepAll() bool { return p.found.IsAdoption && p.found.DiffersFromRecords() }
 
 // NoteCount returns the number of all notes.
-func (p *updatePage) NoteCount() int { return len(p.found.Notes) }
+func (p *updatePage) NoteCount() int { return len(p.notes) }
 
 // MoreNotes returns how many notes only the download has.
-func (p *updatePage) MoreNotes() int { return len(p.found.Notes) - len(p.Notes) }
+func (p *updatePage) MoreNotes() int { return len(p.notes) - len(p.Notes) }
 
 // IsCompared reports whether the page has the differences.
 func (p *updatePage) IsCompared() bool { return p.found != nil }

@@ -12,8 +12,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"golang.org/x/net/html"
 
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
-	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -113,8 +113,14 @@ func draftsIn(t *testing.T, dir string) (drafts []*draft.Draft, said []string) {
 }
 
 // asked returns a draft's notes, but for the doubts that only the command hands on to publish: the desk has shown them.
+// It also leaves out the id of the run, whose card says public: ask only where a person has said yes.
 func asked(d *draft.Draft) []draft.Unknown {
-	return slices.DeleteFunc(slices.Clone(d.Unknown), func(u draft.Unknown) bool { return strings.HasPrefix(u.Why, "unsure: ") })
+	origin, _ := assumption.OriginOf(d)
+	notes := slices.DeleteFunc(slices.Clone(d.Unknown), func(u draft.Unknown) bool { return strings.HasPrefix(u.Why, "unsure: ") })
+	for i := range notes {
+		notes[i].Value = strings.TrimPrefix(notes[i].Value, origin.Run)
+	}
+	return notes
 }
 
 func TestDeskAndCommandMakeTheSameOfEachTable(t *testing.T) {
@@ -146,8 +152,8 @@ func TestDeskAndCommandMakeTheSameOfEachTable(t *testing.T) {
 		if diff := cmp.Diff(atDesk, byCommand); diff != "" || len(drafts) == 0 {
 			t.Errorf("%s: the drafts differ (-desk +command):\n%s", name, diff)
 		}
-		if diff := cmp.Diff(o.saved(update.MemoryFile), string(read(t, filepath.Join(dir, update.MemoryFile)))); diff != "" {
-			t.Errorf("%s: the memories differ (-desk +command):\n%s", name, diff)
+		if diff := cmp.Diff(draftedRowsIn(t, o.dir), draftedRowsIn(t, dir)); diff != "" {
+			t.Errorf("%s: the cards differ (-desk +command):\n%s", name, diff)
 		}
 	}
 	if want := len(tables) * 3 / 4; made < want {
@@ -211,7 +217,11 @@ func TestDeskAndCommandPublishTheSameUpdate(t *testing.T) {
 			b.answerTheTable()
 			b.visit(atDesk.home + "drafts/list/check").sign()
 			chosen := atDesk.chosenMapping()
-			atDesk.upload("list.csv", c.next).tick(c.gone).because("The review.").sign()
+			b = atDesk.upload("list.csv", c.next).tick(c.gone)
+			if c.as != "" { // A place that keeps only its point needs a yes.
+				b.tick("Old market")
+			}
+			b.because("The review.").sign()
 
 			for _, content := range []string{c.first, c.next} {
 				byCommand.ask("import", "table", write(t, byCommand.dir, "list.csv", []byte(content)), "--as", c.as, "--mapping", chosen, "--update",
@@ -220,32 +230,61 @@ func TestDeskAndCommandPublishTheSameUpdate(t *testing.T) {
 			if diff := cmp.Diff(atDesk.records(), byCommand.records()); diff != "" {
 				t.Errorf("the logs differ (-desk +command):\n%s", diff)
 			}
-			if diff := cmp.Diff(atDesk.memory(), byCommand.memory()); diff != "" {
-				t.Errorf("the memories differ (-desk +command):\n%s", diff)
+			if diff := cmp.Diff(atDesk.cardRows(), byCommand.cardRows()); diff != "" {
+				t.Errorf("the cards differ (-desk +command):\n%s", diff)
 			}
 		})
 	}
 }
 
-// memory returns what the folder remembers of its tables' rows. Only the command is told a list's nickname.
-func (o *workplace) memory() any {
-	var m struct {
-		Tables []struct{ Heads, Entries any }
+// cardRows returns what the town's cards keep of their tables' rows. Only the command is told a list's nickname.
+func (o *workplace) cardRows() (all []any) {
+	o.t.Helper()
+	cards, err := o.Office(o.t, towntest.Officer()).Cards(o.t.Context())
+	must(o.t, err)
+
+	for _, c := range cards {
+		var content struct{ Rows, Declined, Kept any }
+		must(o.t, json.Unmarshal(c.Content, &content))
+		all = append(all, content)
 	}
-	must(o.t, json.Unmarshal([]byte(o.saved(update.MemoryFile)), &m))
-	return m
+	return all
 }
 
-func TestAnImportThatWritesNothingLeavesTheMemoryAlone(t *testing.T) {
+// runsIn returns the contents of the cards that lie beside a folder's drafts.
+func runsIn(t *testing.T, dir string) (all []string) {
+	t.Helper()
+	files, err := filepath.Glob(filepath.Join(dir, workspace.RunFile("*")))
+	must(t, err)
+
+	for _, file := range files {
+		all = append(all, string(read(t, file)))
+	}
+	return all
+}
+
+// draftedRowsIn returns what those cards keep of the drafted rows.
+func draftedRowsIn(t *testing.T, dir string) (all []any) {
+	t.Helper()
+	for _, content := range runsIn(t, dir) {
+		var run struct{ New any }
+		must(t, json.Unmarshal([]byte(content), &run))
+		all = append(all, run.New)
+	}
+	return all
+}
+
+func TestAnImportThatWritesNoDraftWritesNoCard(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	args := []string{"import", "table", write(t, dir, "list.csv", []byte(ownRegister)), "--out", dir,
 		"--workspace", write(t, dir, "cityproof.yaml", []byte("language: en\n"))}
 	run(t, args...).exit(t, 0)
-	before := read(t, filepath.Join(dir, update.MemoryFile))
+	before := runsIn(t, dir)
+
 	write(t, dir, "list.csv", []byte(withPostalAddress))
 	run(t, args...).exit(t, 2, "is there already")
-	if diff := cmp.Diff(string(before), string(read(t, filepath.Join(dir, update.MemoryFile)))); diff != "" {
-		t.Errorf("the memory has changed:\n%s", diff)
+	if diff := cmp.Diff(before, runsIn(t, dir)); diff != "" || len(before) != 1 {
+		t.Errorf("the folder had %d cards, and they have changed so:\n%s", len(before), diff)
 	}
 }

@@ -46,6 +46,7 @@ func TestImportedRecordsAreCompletedTogether(t *testing.T) {
 func TestCommandCompletesByTheMapping(t *testing.T) {
 	o := startDesk(t, false)
 	uses := strings.Replace(twoUses, "28 days", "28 days unless a court asks", 1)
+	write(t, o.dir, "register.mapping.yaml", []byte(yesToAll))
 	if r := o.command(uses, "--complete"); r.code != 2 || !strings.Contains(r.out, "Open: ") {
 		t.Fatalf("without answers: %+v", r)
 	}
@@ -105,8 +106,8 @@ func TestSecretIsSignedOnlyIfAPersonAllowsIt(t *testing.T) {
 
 func TestCompletionLeavesAnotherListOfTheSameNameAlone(t *testing.T) {
 	o := startDesk(t, false)
-	o.command("Location\nWeir\n", "--as", "north-cameras")
-	r := o.command("Location\nQuay\n", "--as", "south-cameras", "--complete")
+	o.command("Location\nWeir\n", "--as", "north-cameras", "--mapping", o.allPublic("")).exit(t, 0)
+	r := o.command("Location\nQuay\n", "--as", "south-cameras", "--complete", "--mapping", o.allPublic(""))
 	if !strings.Contains(r.out, "(1 row)") || strings.Contains(r.out, "(2 rows)") {
 		t.Errorf("the questions are not about one list: %s", r.out)
 	}

@@ -107,7 +107,7 @@ func TestAPersonMakesNoListOfAScriptsSystems(t *testing.T) {
 	o := startNamedDesk(t)
 	t.Chdir(o.dir)
 	args := []string{"import", "table", write(t, t.TempDir(), "list.csv", []byte(namedCameras)), "--update", "--key", o.key, "--trust", o.Trust}
-	run(t, append(args, "--yes")...).exit(t, 0, "add --as NICKNAME")
+	run(t, append(args, "--yes", "--mapping", o.allPublic(""))...).exit(t, 0, "add --as NICKNAME")
 	o.empty()
 	if shown := o.types(nil, args...); !strings.Contains(shown, "2 unchanged") {
 		t.Errorf("the rows do not continue their systems: %s", shown)

@@ -36,12 +36,12 @@ func TestARenamedRowKeepsItsNumberByEveryWay(t *testing.T) {
 			return append([]string{"import", "table", write(t, o.dir, "list.csv", []byte(content)), "--update", "--reason", "The review.",
 				"--key", o.key, "--trust", o.Trust}, flags...)
 		}
-		run(t, args(first, "--yes")...).exit(t, 0)
+		run(t, args(first, "--yes", "--mapping", o.allPublic(""))...).exit(t, 0)
 		switch way {
 		case "desk":
 			b := o.upload("list.csv", next)
 			b.answerTheTable()
-			b.counts("New2Unchanged1").shows("Its name is like “Permit check (pilot)”.")
+			b.counts("New2No longer in the file2Unchanged1").shows("Its name is like “Permit check (pilot)”.")
 			b.pair("new/permit-checker=dep/1", "new/waste-model=dep/1").press(say("renamed.show")).shows(say("renamed.twice"))
 			b.pair("", "new/waste-model=dep/2").press(say("update.new.go"))
 			if records := strings.Join(o.records(), "\n"); strings.Contains(records, "Waste model") {

@@ -133,6 +133,7 @@ func TestCompletingIsOneLineAndFailsNoCheck(t *testing.T) {
 		rows += fmt.Sprintf("Market %d,Licensing,Name,Public task,USA (standard contractual clauses),31 days unless a court asks\n", i)
 	}
 	o := startDesk(t, false)
+	write(t, o.dir, "register.mapping.yaml", []byte(yesToAll))
 	o.command(rows, "--complete").exit(t, 2, say("complete.abroad"))
 	columns, _, _ := strings.Cut(o.saved("register.mapping.yaml"), "answers:")
 	write(t, o.dir, "register.mapping.yaml", []byte(columns+`answers:

@@ -40,10 +40,12 @@ func TestSuccessorsLockedDeskStopsAnUntickedRow(t *testing.T) {
 	o.upload("register.csv", next).shows(say("stop.notice.rows")).because("Review.").typePassphrase(passphrase).sign()
 
 	o.moveToNewFolder()
-	b := o.bringCameras(next).press("Continue").tick("Hidden cameras").press(say("update.new.go")).toQuestions().finishTable().press("Check and sign")
-	b.typePassphrase(passphrase).press(say("desk.sign.button")).shows("“Hidden cameras” was left out in another folder")
+	b := o.upload("register.csv", next).typePassphrase(passphrase).press("Continue").shows(say("update.same"), say("update.doubt.held"))
+	b.press(say("update.new.go")).shows(say("update.nothing"))
 	o.hides("Hidden")
-	b.tick("Publish “Hidden cameras” all the same").typePassphrase(passphrase).sign()
+
+	b.tick("Hidden cameras").press(say("update.new.go")).toQuestions().finishTable().press("Check and sign").typePassphrase(passphrase).sign()
+	o.ask("show", "dep/4").exit(t, 0, "Hidden cameras")
 }
 
 func TestDeskAsksForTheWordsThatAListLacks(t *testing.T) {

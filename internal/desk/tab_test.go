@@ -27,6 +27,7 @@ type tab struct {
 	files  map[string][2]string // by the field: name and content
 
 	isLiteral bool // see literally
+	presses   int  // of links and buttons
 }
 
 func newTab(t testing.TB) *tab { return &tab{t: t, url: &url.URL{}} }
@@ -187,6 +188,7 @@ func (b *tab) attach(label, name, content string) *tab {
 // press follows a link, or sends a form.
 func (b *tab) press(label string) *tab {
 	b.t.Helper()
+	b.presses++
 	return b.load(b.pressing(label))
 }
 

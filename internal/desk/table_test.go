@@ -152,7 +152,7 @@ func TestDeskGivesNoPersonalDataToARowThatHasNone(t *testing.T) {
 	b := o.upload("list.csv", "Name;Type;Retention;Personal data\nBenefits;Algorithm;7 days;yes\nBins;Algorithm;7 days;no\n").makeDrafts()
 	b.finishTable().press("Check and sign").shows(say("desk.sign.button")).lacks("no personal data, but")
 	saved := o.saved("list.yaml")
-	if strings.Count(saved, "categories: [Name]") != 1 || strings.Count(saved, "categories: [NonPersonalData]") != 1 {
+	if strings.Count(saved, "code: Name\n") != 1 || strings.Count(saved, "code: NonPersonalData\n") != 1 {
 		t.Fatalf("the draft is\n%s", saved)
 	}
 	o.upload("other.yaml", strings.ReplaceAll(saved, "NonPersonalData", "Name"))

@@ -29,6 +29,7 @@ type drawnRow struct {
 	marking       string
 	isWanted      bool // the officer would publish it
 	isNew, isGone bool
+	isRenamed     bool // A place then keeps only its point, and needs a yes.
 }
 
 // drawnTable is a table of one kind, whose last column is never published.
@@ -57,6 +58,9 @@ func (d drawnTable) csv() string {
 	return text
 }
 
+// waits reports whether a row needs a yes.
+func (d drawnTable) waits(r drawnRow) bool { return r.isNew || r.isRenamed && d.kind == "places" }
+
 // drawTwoYears returns a table whose rows are all open, and next year's. That has a changed row, a
 // renamed one, perhaps one less, and new ones in any place. Some of those are secret, with a mark or without.
 func drawTwoYears(r *mathrand.Rand, kind string) (first, next drawnTable) {
@@ -74,6 +78,7 @@ func drawTwoYears(r *mathrand.Rand, kind string) (first, next drawnTable) {
 	}
 	next.rows = slices.Clone(first.rows)
 	next.rows[0].text, next.rows[1].name, next.rows[2].isGone = word(), word(), r.IntN(2) == 0
+	next.rows[1].isRenamed = true
 	for i := range 3 + r.IntN(3) {
 		row := drawnRow{id: 20 + 3*i, name: word(), text: word(), marking: open, isNew: true, isWanted: i == 0 || i > 1 && r.IntN(2) == 0}
 		if i == 1 || !row.isWanted && r.IntN(2) == 0 {
@@ -147,7 +152,7 @@ func (o *workplace) bringAtDesk(d drawnTable) string {
 	}
 	shown := b.shows(say("update.ticks")).text()
 	for _, r := range d.rows {
-		if r.isNew && r.isWanted {
+		if r.isNew && r.isWanted || r.isRenamed && d.kind == "places" {
 			b.tick(r.name)
 		}
 	}
@@ -184,7 +189,8 @@ func (o *workplace) hasPublished(d drawnTable, goesOut func(drawnRow) bool) {
 	want := uint32(0)
 	for _, r := range d.rows {
 		isOut := !r.isNew || goesOut(r)
-		if strings.Contains(text, r.name) != isOut || strings.Contains(text, r.text) != isOut {
+		isNamed := isOut && (!d.waits(r) || goesOut(r))
+		if strings.Contains(text, r.name) != isNamed || strings.Contains(text, r.text) != isOut {
 			o.t.Errorf("the row %+v is public: want %t. The table:\n%s\nThe log: %s", r, isOut, d.csv(), text)
 		}
 		if isOut {
@@ -200,9 +206,12 @@ func (o *workplace) hasPublished(d drawnTable, goesOut func(drawnRow) bool) {
 func (o *workplace) unconfirmedBy(d drawnTable, flags ...string) (names []string) {
 	o.t.Helper()
 	r := run(o.t, slices.Concat(o.updateArgs(d), []string{"--yes", "--json"}, flags)...)
-	r.exit(o.t, 0)
-	var said struct{ Unconfirmed []struct{ Name string } }
-	must(o.t, json.Unmarshal([]byte(r.out[strings.Index(r.out, "{\n"):]), &said))
+	var said struct{ Unconfirmed, Undecided []struct{ Name string } }
+	if err := json.NewDecoder(strings.NewReader(r.out[max(0, strings.Index(r.out, "{\n")):])).Decode(&said); err != nil {
+		o.t.Fatalf("%v:\n%s", err, r.out)
+	}
+	r.exit(o.t, 2*min(1, len(said.Undecided)))
+
 	for _, row := range said.Unconfirmed {
 		names = append(names, row.Name)
 	}
@@ -225,18 +234,23 @@ func TestInTwoYearsOnlyTheRowsGoOutThatSheHasTicked(t *testing.T) {
 				o.empty()
 			}
 			goesOut := func(row drawnRow) bool { return row.isWanted }
-			if way == "script" { // Her yes was saved as ask. An empty folder has only the rows to go by.
-				goesOut = func(row drawnRow) bool { return !isHers && row.marking != "SECRET" }
+			if way == "script" && first.rows[0].marking == "" { // Nobody has seen a cell of that column.
+				run(t, append(o.updateArgs(next), "--yes")...).exit(t, 2, "nobody has decided", "Marking")
+				o.hasPublished(first, nil)
+				return
+			}
+			if way == "script" { // Her yes was saved as ask, which holds in every folder.
+				goesOut = func(drawnRow) bool { return false }
 				o.unconfirmedBy(next, "--withdraw-missing")
 			} else {
 				isShown(t, persons[way](next), next)
 			}
 			o.hasPublished(next, goesOut)
 
-			held := o.unconfirmedBy(next, "--withdraw-missing") // The nightly job changes nothing of that.
+			held := o.unconfirmedBy(next) // The nightly job changes nothing of that.
 			o.hasPublished(next, goesOut)
 			for _, row := range next.rows {
-				if slices.Contains(held, row.name) != (row.isNew && !goesOut(row)) {
+				if slices.Contains(held, row.name) != (next.waits(row) && !goesOut(row)) {
 					t.Errorf("the job lists %q as unconfirmed, which is wrong for %+v", held, row)
 				}
 			}
@@ -244,7 +258,12 @@ func TestInTwoYearsOnlyTheRowsGoOutThatSheHasTicked(t *testing.T) {
 				t.Errorf("a row is withdrawn while another is held:\n%s", records)
 			}
 			o.unconfirmedBy(next, "--confirm", "all")
-			o.hasPublished(next, func(drawnRow) bool { return true })
+			o.hasPublished(next, func(row drawnRow) bool {
+				if way == "script" { // While a row is missing, any new place may be that one.
+					return !row.isNew || kind != "places" || !slices.ContainsFunc(next.rows, func(r drawnRow) bool { return r.isGone })
+				}
+				return row.isWanted // What she has declined stays out.
+			})
 		})
 	}
 }
@@ -299,7 +318,7 @@ func TestAColleagueKeepsThePublishedDetailsOfAList(t *testing.T) {
 		} else {
 			b := o.upload("list.csv", edited(list, "Market", "Old market", "Qroof", "Qmast"))
 			b.answerTheTable()
-			b.counts("Changed2Unchanged1").shows("Mill", "Xq: now Qmast").lacks("Xq: now Qwall", "Xq: now Qpole").because("The review.").sign()
+			b.counts("Changed2Unchanged1").shows("Mill", "Xq: now Qmast").lacks("Xq: now Qwall", "Xq: now Qpole").tick("Old market").because("The review.").sign()
 			want[2] = "Qmast"
 		}
 		text, _ := o.publicText()

@@ -120,7 +120,7 @@ func TestDeskAsksAboutAFamiliarTableOnlyWhatIsInDoubt(t *testing.T) {
 		t.Log(c.name)
 		b := o.upload("register.csv", c.rows)
 		if c.asks != "" {
-			b.shows(say("desk.columns.each"), c.asks).chosen("What kind of system", "camera").press("Continue")
+			b.shows(say("desk.columns.each"), c.asks).press("Continue")
 		}
 		if c.asks == "Xyzzy" {
 			b.counts("Changed1Unchanged2").shows("Status: now Xyzzy", say("update.note.coded"))

@@ -50,7 +50,7 @@ func TestDeskTakesARecordOfProcessingToItsFiling(t *testing.T) {
 	must(t, err)
 	o.upload(name, next.String()).counts("Changed3Unchanged22")
 	o.moveToNewFolder()
-	b = o.upload(name, next.String()).makeDrafts().counts("Changed3Unchanged22").shows(edits[purpose], edits[transfers], edits[retention])
+	b = o.upload(name, next.String()).typePassphrase(passphrase).press("Continue").counts("Changed3Unchanged22").shows(edits[purpose], edits[transfers], edits[retention])
 	b.because("The yearly review.").typePassphrase(passphrase).sign()
 	o.upload(name, next.String()).shows(say("update.same"))
 }
@@ -65,19 +65,20 @@ func TestDeskCompletesATableOfDataUses(t *testing.T) {
 	o.upload("list.csv", edited(rows, " after leaving", "")).counts("Changed1Unchanged1").because("Shorter.").sign()
 }
 
-func TestWordsAreAddedOnlyWithAYes(t *testing.T) {
+func TestAColumnThatWasEmptyGoesOutOnlyWithAYes(t *testing.T) {
 	testenv.Variant(t)
 	const rows = "Name;Description;Retention\nBins;Plans rounds.;See the schedule\n"
 	for _, way := range []string{"desk", "command"} {
 		o := startDesk(t, false)
-		o.command(edited(rows, "See the schedule", "")).exit(t, 0) // A release without words made the same of it.
+		o.command(edited(rows, "See the schedule", ""), "--mapping", o.allPublic("")).exit(t, 0)
 		o.moveToNewFolder()
-		o.command(rows).exit(t, 0, "0 changed", "--add-words", "Nothing to publish")
+		refused := o.command(rows, "--add-words")
+		refused.exit(t, 2, "nobody has decided", "Retention")
 		if o.hides("schedule"); way == "desk" {
-			b := o.upload("register.csv", rows).shows("“Retention” stays private")
+			b := o.upload("register.csv", rows).shows("stays private")
 			b.fill("Retention", "retention").makeDrafts().shows("See the schedule").because("Our words.").sign()
 		} else {
-			o.command(rows, "--add-words").exit(t, 0)
+			o.command(rows, "--mapping", o.allPublic(refused.version()+"columns: {Name: name, Description: summary, Retention: retention}\n")).exit(t, 0)
 		}
 		o.ask("show", "use/1", "--json").exit(t, 0, "See the schedule")
 		o.command(rows).exit(t, 0, "1 unchanged", "Nothing to publish")
@@ -87,7 +88,8 @@ func TestWordsAreAddedOnlyWithAYes(t *testing.T) {
 func TestANoteThatIsToldOnceDoesNotStopTheSigning(t *testing.T) {
 	const heads = "Processing activity;Purpose of processing;Retention period;Publish"
 	o := startDesk(t, false)
-	o.command(heads+";Security measures\nPay;Wages;6 years;yes;Encryption\nPets;Dogs;1 year;yes;Encryption\nFraud;Checks;2 years;no;Encryption\n").exit(t, 0)
+	o.command(heads+";Security measures\nPay;Wages;6 years;yes;Encryption\nPets;Dogs;1 year;yes;Encryption\nFraud;Checks;2 years;no;Encryption\n",
+		"--mapping", o.allPublic("")).exit(t, 0)
 	o.upload("register.csv", heads+"\nPay;Wages;5 years;yes\nPets;Dogs;1 year;yes\nFraud;Checks;3 years;no\n").makeDrafts().because("Shorter.").sign()
 	o.ask("show", "use/1", "--json").exit(t, 0, "P5Y")
 }

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -21,6 +21,22 @@ func (o *workplace) command(rows string, flags ...string) ran {
 	o.t.Chdir(o.dir)
 	file := write(o.t, o.t.TempDir(), "register.csv", []byte(rows))
 	return run(o.t, append([]string{"import", "table", file, "--update", "--yes", "--reason", "Review.", "--key", o.key, "--trust", o.Trust}, flags...)...)
+}
+
+const yesToAll = "ours: yes\npublic: yes\nhave: yes\n"
+
+// allPublic returns a mapping that says yes to all rows, and has some further lines.
+func (o *workplace) allPublic(lines string) string {
+	return write(o.t, o.t.TempDir(), "decided.yaml", []byte(yesToAll+lines))
+}
+
+// version returns the line of a mapping that a refusal prints, or that the mapping has which it names.
+func (r ran) version() string {
+	text := r.out
+	if next, err := os.ReadFile(regexp.MustCompile(`\S+-\d+\.mapping\.yaml`).FindString(text)); err == nil {
+		text += string(next)
+	}
+	return regexp.MustCompile(`version: \d+`).FindString(text) + "\n"
 }
 
 // hides fails if the newest revision of one of the first records has a text.
@@ -81,7 +97,11 @@ func TestDeskAndCommandGiveTheSameUpdate(t *testing.T) {
 			s.before(o)
 			var apart string
 			if way == "command" {
-				_, apart, _ = strings.Cut(o.command(s.rows).out, "Set apart")
+				var flags []string
+				if s.refused != "" { // Both the cell and the record have changed.
+					flags = []string{"--confirm", "dep/2"}
+				}
+				_, apart, _ = strings.Cut(o.command(s.rows, flags...).out, "Set apart")
 			} else if b := o.upload("register.csv", s.rows); !o.cut.Load() {
 				_, apart, _ = strings.Cut(b.text(), say("update.held"))
 				b.because("Review.").sign()
@@ -101,20 +121,24 @@ func TestLeftOutColumnStaysOut(t *testing.T) {
 	testenv.Variant(t)
 	o := startDesk(t, false)
 	o.bringCameras(ownRegister).means(3, "").makeDrafts().finishTable().press("Check and sign").sign()
-	o.command(edited(ownRegister, "Vendor", "Supplier")).exit(t, 0, "stays out")
-	o.command(edited(ownRegister, "Status\n", "Status;Xa;Xb;Xc\n", "use\n", "use;a;b;c\n")).exit(t, 0, "stays out")
+	o.command(edited(ownRegister, "Vendor", "Supplier")).exit(t, 2, "nobody has decided", "Supplier")
+	o.command(edited(ownRegister, "Status\n", "Status;Xa;Xb;Xc\n", "use\n", "use;a;b;c\n")).exit(t, 2, "nobody has decided", "Xa")
 	guess := "rows: systems\ncolumns:\n  Name: name\n  Description: summary\n  Vendor: vendor\n  Retention: retention\n  Status: status\n"
 	write(t, o.dir, "register.mapping.yaml", []byte(guess))
-	o.command(ownRegister).exit(t, 0, "stays out")
+	o.command(ownRegister).exit(t, 0, "Nothing to publish")
 	o.upload("register.csv", ownRegister).shows(say("update.same"))
 	write(t, o.dir, ".cityproof-mappings", []byte(o.saved(".cityproof-mappings")[:40]))
-	o.command(ownRegister).exit(t, 2, ".cityproof-mappings", "can't be read")
+	o.command(ownRegister).exit(t, 0, "Nothing to publish") // The card decides.
 	o.hides("Sky Ltd")
 
 	o.moveToNewFolder()
 	write(t, o.dir, "register.mapping.yaml", []byte(edited(guess, "  Vendor: vendor\n", "")))
-	o.bringCameras(ownRegister).makeDrafts().shows(say("update.same"))
-	o.command(ownRegister, "--mapping", write(t, t.TempDir(), "m.yaml", []byte(guess))).exit(t, 0)
+	o.upload("register.csv", ownRegister).shows(say("update.same"))
+	refused := o.command(ownRegister, "--mapping", write(t, t.TempDir(), "m.yaml", []byte(guess)))
+	refused.exit(t, 2, "Vendor", "version: ")
+	o.hides("Sky Ltd")
+
+	o.command(ownRegister, "--mapping", write(t, t.TempDir(), "m.yaml", []byte(refused.version()+guess))).exit(t, 0)
 	o.ask("show", "dep/1").exit(t, 0, "Sky Ltd")
 }
 
@@ -136,7 +160,7 @@ func TestMarkedDraftIsPublishedByNoWay(t *testing.T) {
 	ran{0, o.saved("register.yaml")}.exit(t, 0, "Market cameras", "the dock", "Our own words.")
 
 	// The desk signs the command's draft, which has only the row that is not private.
-	must(t, os.Remove(update.MemoryFile))
+	must(t, os.Remove(".cityproof-tables"))
 	run(t, "import", "table", write(t, o.dir, "all.csv", []byte(ownRegister+"4;Zoo cameras;They watch the gate.;;7 days;In use\n"))).exit(t, 0)
 	o.visit("drafts/all.drafts/table").finishTable().press("Check and sign").sign()
 	o.ask("show", "dep/1").exit(t, 0, "Zoo cameras")
@@ -151,7 +175,7 @@ func TestMarkedListOfPlacesFollowsItsTable(t *testing.T) {
 	t.Chdir(o.dir)
 	run(t, "import", "table", write(t, o.dir, "gates.csv", []byte(rows)), "--as", "gates", "--out", "gates.yaml").exit(t, 0)
 	write(t, o.dir, "gates.filings-only", nil)
-	o.command(rows+"Back door,52.4,4.9\n", "--as", "doors").exit(t, 0, "not published (1)", "Nothing to publish")
+	o.command(rows+"Back door,52.4,4.9\n", "--as", "doors", "--mapping", o.allPublic("")).exit(t, 0, "not published (1)", "Nothing to publish")
 	run(t, "validate", "--expand", "gates.yaml").exit(t, 0, "units: 601")
 }
 
@@ -161,23 +185,27 @@ func TestPublishColumnKeepsRowsPrivate(t *testing.T) {
 	rows := "Name;Description;Publish\nBins;Plans rounds.;yes\nPayroll;Pays staff.;no\n"
 	o.bringCameras(rows).makeDrafts().finishTable().press("Check and sign").sign()
 	ran{0, o.saved("register-not-published.yaml")}.exit(t, 0, "Pays staff.")
-	for _, words := range [][]string{{";no", ";"}, {";no", ";ask legal"}, {"Publish", "Openbaar (ja/nee)", ";yes", ";ja", ";no", ";nee"},
-		{"Publish", "Publish 2027"}, {"Publish", "Confidential?", ";yes", ";", ";no", ";x"}} {
+	for _, words := range [][]string{{";no", ";"}, {";no", ";ask legal"}} {
 		o.dir = filepath.Dir(write(t, t.TempDir(), "cityproof.yaml", []byte(o.saved("cityproof.yaml"))))
 		write(t, o.dir, "register.mapping.yaml", []byte("columns:\n  Name: name\n  Description: summary\n"))
 		o.command(edited(rows, words...)).exit(t, 0, "not published (1)", "Nothing to publish")
 	}
-	o.command(edited(rows, "rounds.;yes", "staff.;no"), "--withdraw-missing").exit(t, 0, "published already", "Nothing to publish")
-	o.command(edited(rows, ";Publish", "", ";yes", "", ";no", "")).exit(t, 0, "Nothing to publish")
+	for _, words := range [][]string{{"Publish", "Openbaar (ja/nee)", ";yes", ";ja", ";no", ";nee"}, {"Publish", "Publish 2027"},
+		{"Publish", "Confidential?", ";yes", ";", ";no", ";x"}, {";Publish", "", ";yes", "", ";no", ""}} {
+		o.command(edited(rows, words...)).exit(t, 2, "lacks columns", "Publish")
+	}
 	o.hides("staff.")
-	o.command(edited(rows, ";no", ";yes"), "--dry-run").exit(t, 0, "Would publish")
-	o.command(edited(rows, ";no", ";yes")).exit(t, 0, "1 new")
+	o.command(edited(rows, ";no", ";yes"), "--dry-run", "--confirm", "all").exit(t, 0, "Would publish")
+	o.command(edited(rows, ";no", ";yes"), "--confirm", "all").exit(t, 0, "1 new")
 	o.ask("show", "dep/2").exit(t, 0, "Pays staff.")
 	if left, _ := filepath.Glob("*not-published*"); left != nil {
 		t.Errorf("the row is published, and the folder has %v", left)
 	}
+	o.command(edited(rows, ";no", ";yes", "rounds.;yes", "secrets.;no")).exit(t, 2, "published already", "Nothing to publish")
+	o.hides("secrets.")
 	must(t, os.Remove("register.mapping.yaml"))
-	o.command("Location,Latitude,Longitude,Publish\nMarket,52.371,4.891,yes\nShelter,52.372,4.892,no\n", "--as", "gates").exit(t, 0, "1 new")
+	o.command("Location,Latitude,Longitude,Publish\nMarket,52.371,4.891,yes\nShelter,52.372,4.892,no\n", "--as", "gates",
+		"--mapping", o.allPublic("")).exit(t, 0, "1 new")
 	o.hides("Shelter")
 }
 
@@ -188,24 +216,21 @@ func TestErasedTextNeedsAYesOfItsOwn(t *testing.T) {
 	erase := func(args ...string) {
 		o.ask(append([]string{"erase", "--ground", "personal_data", "--authority", "Privacy office", "--reason", "A name.", "--key", o.key, "--yes"}, args...)...).exit(t, 0)
 	}
-	o.command(rows).exit(t, 0)
+	o.command(rows, "--mapping", o.allPublic("")).exit(t, 0)
 	o.command(edited(rows, "Mr Quill", "all")).exit(t, 0)
 	erase("dep/2")
 	erase("dep/3", "--revision", "1")
 	o.command(edited(rows, "Mr Quill", "all")).exit(t, 0, "Nothing to publish")
-	o.command(rows).exit(t, 0, "[dep/3]", "Nothing to publish")
-	o.ask("erase", "--forget", "dep/2", "--key", o.key, "--yes").exit(t, 0) // As after an earlier release, the stop list lacks it.
+	o.command(rows).exit(t, 2, "[dep/3]", "Nothing to publish")
 	o.moveToNewFolder()
 	rows += "D;Ferries;Plans trips.\n"
 	for range 2 {
-		o.command(rows).exit(t, 0, "[new/claims]", "--confirm", "Nothing to publish")
+		o.command(rows).exit(t, 2, "[dep/3]", "--confirm")
 	}
-	b := o.bringCameras(rows).makeDrafts().shows(say("update.doubt.erased_or_private"))
+	b := o.upload("register.csv", rows).shows(say("update.doubt.erased_or_private"))
 	b.because("Review.").press(say("desk.sign.button")).shows(say("update.nothing"))
-	b.tick("Ferries").press(say("update.new.go")).toQuestions().shows("0 of 1 drafts", "Ferries")
 	o.command(rows, "--confirm", "new/nothing").exit(t, 2, "no row")
-	o.command(rows, "--confirm", "new/ferries").exit(t, 0, "In the log")
-	o.command(rows).exit(t, 0, "Nothing to publish")
+	o.ask("show", "dep/4").exit(t, 0, "Ferries")
 	o.hides("Quill")
 }
 
@@ -213,26 +238,19 @@ func TestPrivateChoicesOfAMappingOutlastIt(t *testing.T) {
 	o := startDesk(t, false)
 	const mapping = "columns:\n  Name: name\n  Description: summary\n  Vendor: unused\n  Web: publish\n"
 	const rows = "Name;Description;Vendor;Web\nBins;Plans rounds.;Secret Ltd;yes\n"
-	t.Chdir(o.dir)
-	run(t, "import", "table", write(t, o.dir, "a.csv", []byte(rows)), "--mapping", write(t, t.TempDir(), "m.yaml", []byte(mapping)), "--out", "drafts").exit(t, 0)
-	o.command(rows+"Staff watch;Secret checks on staff.;;no\n").exit(t, 0, "not published (1)", "In the log")
-	for range 2 {
-		o.command("Name;Description\nBins;Plans rounds.\nStaff watch 2;Secret checks on all staff.\n").exit(t, 0, "--confirm", "Nothing to publish")
-	}
-	renamed := edited(rows, "Web", "Online") + "Staff watch;Secret checks on staff.;;no\nTips;Secret tips.;;no\n"
-	o.command(renamed).exit(t, 0, "[new/tips]", "Nothing to publish")
-	run(t, "import", "table", write(t, o.dir, "b.csv", []byte(renamed)), "--out", "drafts").exit(t, 0, "may be one of your private rows")
-	ran{0, o.saved("drafts/b.drafts.jsonl")}.exit(t, 0, "Tips")
+	o.command(rows+"Staff watch;Secret checks on staff.;;no\n", "--mapping", o.allPublic(mapping)).exit(t, 0, "not published (1)", "In the log")
+
 	o.moveToNewFolder()
-	write(t, o.dir, "a.mapping.yaml", []byte(mapping))
+	o.command("Name;Description\nBins;Plans rounds.\nStaff watch 2;Secret checks on all staff.\n").exit(t, 2, "lacks columns", "Web")
+	o.command(edited(rows, "Web", "Online")+"Tips;Secret tips.;;no\n").exit(t, 2, "lacks columns", "Web")
 	o.command(rows+"Tips;Secret tips.;;no\n").exit(t, 0, "not published (1)", "Nothing to publish")
 	o.hides("Secret")
 }
 
 func TestEraseNamesANicknameThatSpellsTheText(t *testing.T) {
 	o := startDesk(t, false)
-	o.command("ID;Name;Description\nA;Door of Mr Quill;Counts visits.\n").exit(t, 0)
-	o.command("ID;Name;Description\nA;Counter;Counts visits.\n").exit(t, 0)
+	o.command("ID;Name;Description\nA;Door of Mr Quill;Counts visits.\n", "--mapping", o.allPublic("table: doors\n")).exit(t, 0)
+	o.command("ID;Name;Description\nA;Counter;Counts visits.\n", "--mapping", o.allPublic("table: doors\n")).exit(t, 0)
 	o.ask("erase", "dep/1", "--revision", "1", "--ground", "personal_data", "--authority", "Privacy office", "--reason", "A name.", "--key", o.key, "--yes").
 		exit(t, 0, "stay public", "nickname: door-of-mr-quill")
 }

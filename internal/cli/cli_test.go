@@ -6,6 +6,7 @@ import (
 	"crypto/rand"
 	"os"
 	"path/filepath"
+	"regexp"
 	"runtime/debug"
 	"strings"
 	"testing"
@@ -47,7 +48,7 @@ func TestScript(t *testing.T) {
 			return nil
 		},
 		Condition: func(name string) (bool, error) { return name == "long" && testenv.Pick(false, true), nil },
-		Cmds:      map[string]func(*testscript.TestScript, bool, []string){"exits": exits},
+		Cmds:      map[string]func(*testscript.TestScript, bool, []string){"exits": exits, "samedrafts": sameDrafts},
 	})
 }
 
@@ -65,6 +66,16 @@ func exits(ts *testscript.TestScript, _ bool, args []string) {
 	}
 	if got != want {
 		ts.Fatalf("cityproof %s exits %s, want %s", strings.Join(args[1:], " "), got, want)
+	}
+}
+
+// sameDrafts compares two files of drafts but for the id of their run: samedrafts a.jsonl b.jsonl.
+func sameDrafts(ts *testscript.TestScript, _ bool, args []string) {
+	runID := regexp.MustCompile(`"value":"[0-9a-f]{12} `)
+	first := runID.ReplaceAllString(ts.ReadFile(args[0]), "")
+	second := runID.ReplaceAllString(ts.ReadFile(args[1]), "")
+	if first != second {
+		ts.Fatalf("the drafts differ:\n%s%s", first, second)
 	}
 }
 

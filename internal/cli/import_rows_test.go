@@ -33,7 +33,7 @@ func TestImportAsksAboutRowsInATerminal(t *testing.T) {
 
 	again := append([]string{"import", "table", "list.csv", "--update"}, as...)
 	write(t, dir, "list.csv", []byte(rows+"Ferry,T,Sails.\n"))
-	run(t, append(again, "--yes")...).exit(t, 0, "neither yes nor no", "Nothing to publish")
+	run(t, append(again, "--yes")...).exit(t, 2, "neither yes nor no", "Nothing to publish")
 	types("all\n1\ny\n", again...).exit(t, 0, "T (1)", "1 new, 0 changed", "In the log")
 
 	write(t, dir, "uses.csv", []byte("Processing activity,Purpose,Personal data\nDoors,Opens by face recognition.,Yes\n"))

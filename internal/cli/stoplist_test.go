@@ -11,8 +11,11 @@ import (
 	"strings"
 	"testing"
 
+	pb "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/pairing"
 	"github.com/cityproof/cityproof/internal/node"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
@@ -50,7 +53,20 @@ func (f *folders) sign(args ...string) ran {
 	return f.ask(append(args, "--key", f.key, "--yes")...)
 }
 
+// job runs a script whose mapping lets every row out, unless args name another.
 func (f *folders) job(table string, args ...string) ran {
+	f.t.Helper()
+	return f.bareJob(table, append(mappingFlag(f.t, "public: yes\n"), args...)...)
+}
+
+// mappingFlag saves a mapping outside the officer's folder, and returns the flag that names it.
+func mappingFlag(t testing.TB, text string) []string {
+	t.Helper()
+	return []string{"--mapping", write(t, t.TempDir(), "m.yaml", []byte(text))}
+}
+
+// bareJob runs a script that has no mapping, unless args name one.
+func (f *folders) bareJob(table string, args ...string) ran {
 	f.t.Helper()
 	write(f.t, ".", "list.csv", []byte(table))
 	return f.sign(append([]string{"import", "table", "list.csv", "--update", "--reason", "The yearly review."}, args...)...)
@@ -88,7 +104,7 @@ func TestErasedWordsStayOutOfEveryFolder(t *testing.T) {
 	}
 	f.away()
 	wantStopped(t, f.job(namedAgain, "--confirm", "all"), "BÉRTA QUILLFEATHER")
-	wantStopped(t, f.ask("import", "table", "list.csv", "--update", "--dry-run", "--confirm", "all"), "BÉRTA QUILLFEATHER")
+	wantStopped(t, f.ask("import", "table", "list.csv", "--update", "--dry-run", "--confirm", "all", "--key", f.key), "BÉRTA QUILLFEATHER")
 
 	var cameras strings.Builder // They are too many for a body.
 	cameras.WriteString("Location,Latitude,Longitude\n")
@@ -171,15 +187,20 @@ func TestSecondSignatureStopsWhatWasErasedMeanwhile(t *testing.T) {
 	approve("--allow-erased").exit(t, 0)
 }
 
-func TestErasedRowNeedsItsOwnKey(t *testing.T) {
+func TestErasedRowStaysOut(t *testing.T) {
 	f := startFolders(t)
 	f.job(namedSystems).exit(t, 0)
 	f.erase("dep/2").exit(t, 0, "list.csv", ".receipt")
 	f.away()
 	table := strings.Replace(namedSystems, "Claim ranking", "Claims", 1) + "WG4,Pothole finder,Finds damage in roads.\n"
-	f.job(table).exit(t, 0, "dep/3 pothole-finder", "[new/claims]")
+	f.job(table).exit(t, 0, "dep/3 pothole-finder", "Still in the file, and erased", `[dep/2] line 3: "Claims"`)
 	f.job(table, "--confirm", "all").exit(t, 0, "Nothing to publish")
-	f.job(table, "--confirm", "new/claims").exit(t, 0, "dep/4 claims")
+
+	// In another table it waits for a yes to its own key.
+	const other = "ID,Name,Description\nSZ2,Claims,Ranks claims.\n"
+	named := mappingFlag(t, "table: claims\npublic: yes\n")
+	f.job(other, append(named, "--confirm", "all")...).exit(t, 2, "[new/claims]", "Nothing to publish")
+	f.job(other, append(named, "--confirm", "new/claims")...).exit(t, 0, "dep/4 claims")
 }
 
 func TestErasureLeavesNoHashAndTheRowKeepsItsRecord(t *testing.T) {
@@ -198,11 +219,33 @@ func TestErasureLeavesNoHashAndTheRowKeepsItsRecord(t *testing.T) {
 		named, unnamed := ids("dep/1"), ids("dep/2")
 		f.erase("dep/1", "--keep-without", name).exit(t, 2, "still public in dep/2")
 		f.erase("dep/2", "--keep-without", name).exit(t, 0)
-		if now := ids("dep/1"); now.Source == named.Source || now.Nickname == named.Nickname || ids("dep/2") != unnamed {
+		if now := ids("dep/1"); pairing.MayBeDigest(now.Source) || now.Nickname == named.Nickname || ids("dep/2") != unnamed {
 			t.Errorf("%v became %v, and %v became %v", named, now, unnamed, ids("dep/2"))
 		}
+
+		// What the row said last time is erased, so its change waits for its own key.
 		f.away()
-		f.job(strings.Replace(table, "Measures noise", "Measures sound", 1), "--confirm", "all").exit(t, 0, "0 new, 1 changed, 0 missing")
+		table = strings.Replace(table, "Measures noise", "Measures sound", 1)
+		f.job(table, "--confirm", "all").exit(t, 2, "0 new, 1 changed, 0 missing", "Nothing to publish")
+		f.job(table, "--confirm", "dep/1").exit(t, 0, "In the log")
+		if now := f.ask("show", "dep/1", "--raw").out; !strings.Contains(now, "Measures sound") || strings.Contains(now, name) {
+			t.Errorf("want the change without the name, got %s", now)
+		}
+	}
+}
+
+func TestErasureTakesTheDigestOfANameFromTheNicknamesOfItsParts(t *testing.T) {
+	f := startFolders(t)
+	f.job("Name,Description,Retention,DPIA\n山田太郎,Measures noise.,30 days,2024-03-15\n").exit(t, 0)
+	digest := regexp.MustCompile(`system-[0-9a-f]{6}`).FindString(f.ask("show", "dep/1", "--raw").out)
+	f.erase("dep/1", "--keep-without", "山田太郎").exit(t, 0)
+
+	for _, subject := range []string{"dep/1", "use/1", "asm/1"} {
+		shown := f.ask("show", subject, "--raw")
+		shown.exit(t, 0)
+		if strings.Contains(shown.out, digest) {
+			t.Errorf("%s still has %q: %s", subject, digest, shown.out)
+		}
 	}
 }
 
@@ -231,58 +274,21 @@ func TestErasureNamesWorkbooksAndOldEncodings(t *testing.T) {
 	}
 }
 
-func TestLeftOutRowsWaitInEveryFolder(t *testing.T) {
-	for _, c := range []struct {
-		name, head, columns string
-		rows                [4]string // two public ones, a private one, and next year's
-		args                []string
-	}{
-		{"systems", "Name,Description", "rows: systems\ncolumns: {Name: name, Description: summary",
-			[4]string{"Permit check,Compares.", "Bin forecast,Predicts.", "Informant matcher,Links tips.", "Van tracker,Follows vans."}, nil},
-		{"places", "Location,Latitude,Longitude", "rows: places\ntype: camera_system\ncolumns: {Location: site.label, Latitude: site.latitude, Longitude: site.longitude",
-			[4]string{"Gate,52.1,4.9", "Pier,52.2,4.9", "Informant matcher,52.3,4.9", "Van tracker,52.4,4.9"}, []string{"--as", "cameras"}},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			f := startFolders(t)
-			first, _ := os.Getwd()
-			mapping := func(public, more string) []string {
-				text := "ours: yes\nhave: yes\npublic: " + public + "\n" + c.columns + more + "}\n"
-				return append([]string{"--mapping", write(t, ".", "m.yaml", []byte(text))}, c.args...)
-			}
-			rule := func() []string {
-				return mapping("{column: Handling, yes: [Open], no: [Restricted]}", ", Handling: unused")
-			}
-			marked := fmt.Sprintf("%s,Handling\n%s,Open\n%s,Open\n%s,Restricted\n", c.head, c.rows[0], c.rows[1], c.rows[2])
-			f.job(marked, rule()...).exit(t, 0, "private stop list")
-
-			f.away()
-			f.job(marked+c.rows[3]+",RESTRICTED\n", mapping("yes", ", Handling: unused")...).exit(t, 0, "held back before", "Nothing to publish")
-			f.away()
-			unmarked := strings.Join(append([]string{c.head}, c.rows[:3]...), "\n") + "\n"
-			f.job(unmarked, mapping("yes", "")...).exit(t, 0, "held back before", "Nothing to publish")
-
-			// Deleting its entry frees the row, and the first folder does not add it again.
-			id := regexp.MustCompile(`(\w+)  \S+  A left-out row`).FindStringSubmatch(f.ask("erase", "--forget", "--key", f.key).out)[1]
-			f.sign("erase", "--forget", id).exit(t, 0)
-			second, _ := os.Getwd()
-			t.Chdir(first)
-			f.job(marked, rule()...).exit(t, 0)
-			t.Chdir(second)
-			f.job(unmarked, mapping("yes", "")...).exit(t, 0, "In the log")
-		})
-	}
-}
-
-func TestLeftOutRowIsStoppedWithoutAnUpdate(t *testing.T) {
+func TestRowThatAnEarlierReleaseLeftOutStaysOutUntilItsEntryIsDeleted(t *testing.T) {
+	const id = "0123456789abcdef"
 	f := startFolders(t)
-	f.job("Name,Description,Publish\nBin forecast,Predicts.,yes\nInformant matcher,Links tips.,no\n").exit(t, 0)
-	first, _ := os.Getwd()
-	f.away()
+	row := &pb.Body{Record: &pb.Body_Deployment{Deployment: &pb.Deployment{Name: texts("en", "Claim ranking")}}}
+	list := stoplist.New(towntest.City)
+	list.Merge(stoplist.Entry{ID: id, Kind: stoplist.Row, Of: "list.csv, line 3", Day: "2026-05-01", Sums: stoplist.NameSums(towntest.City, row)})
+	write(t, ".", stopListCopy, list.Format())
 	f.ask("erase", "--forget", "--key", f.key).exit(t, 0, "A left-out row")
-	run(t, "import", "table", write(t, ".", "list.csv", []byte("Name,Description\nInformant matcher,Links tips.\n")), "--out", "list.jsonl").exit(t, 0)
-	for range 2 {
-		wantStopped(t, f.sign("publish", "list.jsonl"), "Informant matcher")
-	}
-	t.Chdir(first) // A yes in the cell ends what that cell has decided.
-	f.job("Name,Description,Publish\nBin forecast,Predicts.,yes\nInformant matcher,Links tips.,yes\n").exit(t, 0, "dep/2 informant-matcher")
+
+	f.away()
+	f.draft(namedSystems, mappingFlag(t, "public: yes\n")...)
+	wantLeftOut(t, f.sign("publish", "drafts"), "Claim ranking")
+	f.job(namedSystems).exit(t, 0, "held back before", "dep/1 permit-check")
+	f.wantRecords(1)
+
+	f.sign("erase", "--forget", id).exit(t, 0)
+	f.job(namedSystems).exit(t, 0, "dep/2 claim-ranking")
 }

@@ -1,6 +1,7 @@
 package cli_test
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"os"
@@ -31,6 +32,9 @@ func TestImportUpdatePublishesTheDifference(t *testing.T) {
 	}
 	table("Permits,Checks an application.,30 days,", "Bins,Predicts full bins.,1 year,2024-03-15", "Lights,Dims the lights.,,")
 	run(t, "import", "table", "register.csv").exit(t, 0, "--update")
+	c.ask("publish", "register.drafts.jsonl", "--key", key, "--yes").exit(t, 2, "nobody has said which rows", "register.mapping.yaml")
+	write(t, dir, "register.mapping.yaml", bytes.Replace(read(t, "register.mapping.yaml"), []byte(`public: "?"`), []byte("public: yes"), 1))
+	run(t, "import", "table", "register.csv", "--mapping", "register.mapping.yaml", "--force").exit(t, 0)
 	c.ask("publish", "register.drafts.jsonl", "--key", key, "--yes").exit(t, 0)
 	bring("").exit(t, 0, "0 new, 0 changed, 0 missing, 3 unchanged", "Nothing to publish.")
 
@@ -41,16 +45,20 @@ func TestImportUpdatePublishesTheDifference(t *testing.T) {
 	bring("", "--yes", "--reason", "Review.", "--withdraw", "dep/1").exit(t, 2, `no missing row has the key "dep/1"`)
 	bring("", "--out", "drafts").exit(t, 2, "--out and --update")
 	run(t, "import", "table", "register.csv", "--yes").exit(t, 2, "--yes needs --update")
-	bring("n\n1\nReview.\nn\n").exit(t, 1, "not confirmed")
+	bring("1\nn\nReview.\nn\n").exit(t, 1, "not confirmed")
 
-	r := bring("", "--yes", "--reason", "Review.", "--json")
+	r := bring("", "--yes", "--reason", "Review.", "--json", "--confirm", "new/ferries")
 	var got struct {
 		New, Changed, Missing int
 		Published             bool
+		Undecided             []struct{ Key string }
 	}
-	r.exit(t, 0, "1 missing row stays published")
+	r.exit(t, 2, "1 missing row stays published", "1 row waits")
 	if must(t, json.Unmarshal([]byte(r.out), &got)); got.New != 1 || got.Changed != 2 || got.Missing != 1 || !got.Published {
 		t.Errorf("--json gives %+v, want 1 new, 2 changed and 1 missing row, published", got)
+	}
+	if len(got.Undecided) != 1 || got.Undecided[0].Key != "dep/2" {
+		t.Errorf("--json gives the undecided rows %+v, want dep/2", got.Undecided)
 	}
 	bring("y\nThe bins are gone.\ny\n").exit(t, 0, "0 new, 0 changed, 1 missing", `Withdraw "Bins"?`, "In the log")
 	c.ask("show", "dep/2").exit(t, 0, "The bins are gone.")

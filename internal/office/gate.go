@@ -75,8 +75,9 @@ func (o *Office) saveTable(ctx context.Context, t *update.Card) error {
 }
 
 // refuseWhileWaiting returns an ErrTableWaits if the tray has drafts that a card, which may be nil, knows of.
+// A card notes no withdrawal, so that of any of its records counts.
 func (o *Office) refuseWhileWaiting(ctx context.Context, t *update.Card) error {
-	if t == nil || t.Underway() == nil {
+	if t == nil || o.Key == nil { // A dry run without a key can't read the tray, and signs nothing.
 		return nil
 	}
 	batches, err := o.Waiting(ctx)
@@ -84,9 +85,13 @@ func (o *Office) refuseWhileWaiting(ctx context.Context, t *update.Card) error {
 		return err
 	}
 
-	subjects := t.Underway()
+	underway := t.Underway()
+	isOfTable := func(r client.Proposed) bool {
+		subject := r.Statement.Subject.String()
+		return slices.Contains(underway, subject) || r.Statement.Operation == declaration.Withdraw && t.HasRecord(subject)
+	}
 	for _, b := range batches {
-		if slices.ContainsFunc(b.Records, func(r client.Proposed) bool { return slices.Contains(subjects, r.Statement.Subject.String()) }) {
+		if slices.ContainsFunc(b.Records, isOfTable) {
 			return outage(ErrTableWaits, "nothing was signed; have a colleague approve or reject it with cityproof approve, and bring the table again")
 		}
 	}

@@ -124,7 +124,7 @@ func (im *importing) adviseUpdate(err error) error {
 	case isVersion:
 		return app.Usage(err, im.versionHint(version))
 	case errors.As(err, new(*tables.NewColumnsError)):
-		return app.Usage(err, "nothing was published; "+inPerson+im.offerMapping("give each a meaning, or unused, and extend the rule under public if it marks rows"))
+		return app.Usage(err, "nothing was published; "+inPerson+im.offerMapping("give each a meaning or take it off the list undecided, and extend the rule under public if it marks rows,"))
 	case errors.Is(err, tables.ErrUnvouched):
 		return app.Usage(err, "nothing was published. Somebody may have made more of it private since, so an officer must look at it once: "+
 			inPerson+im.offerMapping("check the columns and the rules"))

@@ -10,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/drafting/pairing"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
 )
@@ -193,7 +194,7 @@ func (s *search) findHolders(ctx context.Context) {
 		for _, title := range unread {
 			s.Warnings = append(s.Warnings, Warning{Kind: FileUnsearched, Where: r.Key() + ": " + title})
 		}
-		hasID := s.sources[r.Body.GetSourceId()] != "" || s.digestsIn(r.Body) != nil
+		hasID := s.sources[r.Body.GetSourceId()] != "" || s.nicknames[r.Body.GetNickname()] || s.digestsIn(r.Body) != nil
 		if hasID || slices.ContainsFunc(slices.AppendSeq(texts, maps.Values(files)), s.name.whole.MatchString) {
 			s.holders = append(s.holders, r)
 		}
@@ -278,8 +279,9 @@ func (s *search) add(ctx context.Context, r *Revision) {
 
 	s.follow(r.Group, declaration.DataUses(r.Body)...)
 	s.follow(r.Group, s.noticesOfChange(r)...)
+	sharesMadeUpID := r.newSource != "" || r.hasWordsInNickname && pairing.IsMadeUp(r.Body.GetSourceId())
 	for _, holder := range s.holders {
-		isOfItsRow := r.newSource != "" && holder.Body.GetSourceId() == r.Body.GetSourceId()
+		isOfItsRow := sharesMadeUpID && holder.Body.GetSourceId() == r.Body.GetSourceId()
 		if isOfItsRow || slices.Contains(holder.Body.GetNotice().GetAbout(), r.Statement.Subject.String()) {
 			s.follow(r.Group, holder.Key())
 		}

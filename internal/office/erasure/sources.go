@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/pairing"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
@@ -30,12 +31,10 @@ func (s *search) findSources(all []publication.Published) {
 	named := s.Named.Statement.Subject
 	hasLostText := slices.ContainsFunc(all, func(r publication.Published) bool { return r.Statement.Subject == named && r.Body == nil })
 
+	s.findNicknames(all)
+
 	isHarmless := map[string]bool{}
 	for _, r := range all {
-		if nickname := r.Body.GetNickname(); beginsToSpell(nickname, s.words) && s.hasWholeWords(namesOf(r.Body)...) {
-			s.nicknames[nickname] = true
-		}
-
 		id := r.Body.GetSourceId()
 		if !pairing.MayBeDigest(id) {
 			continue
@@ -50,6 +49,32 @@ func (s *search) findSources(all []publication.Published) {
 
 	for id := range isHarmless {
 		delete(s.sources, id)
+	}
+}
+
+// shortDigest is what an import adds to the nickname of a name in another script. A row without an id
+// has it of that name, also if its source id is disguised.
+var shortDigest = lazy.Regexp(`-[0-9a-f]{6}(-|$)`)
+
+// findNicknames notes the nicknames that may be made of a name which has the words. An assessment
+// has no name, and gets its nickname from that of its row.
+func (s *search) findNicknames(all []publication.Published) {
+	mayBeMadeOfWords := func(b *declarationv1.Body) bool {
+		return beginsToSpell(b.GetNickname(), s.words) || pairing.IsMadeUp(b.GetSourceId()) && shortDigest.MatchString(b.GetNickname())
+	}
+
+	hasWordsInName := map[string]bool{} // by made-up source id
+	for _, r := range all {
+		if mayBeMadeOfWords(r.Body) && s.hasWholeWords(namesOf(r.Body)...) {
+			s.nicknames[r.Body.GetNickname()] = true
+			hasWordsInName[r.Body.GetSourceId()] = pairing.IsMadeUp(r.Body.GetSourceId())
+		}
+	}
+
+	for _, r := range all {
+		if hasWordsInName[r.Body.GetSourceId()] && mayBeMadeOfWords(r.Body) {
+			s.nicknames[r.Body.GetNickname()] = true
+		}
 	}
 }
 

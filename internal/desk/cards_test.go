@@ -163,6 +163,6 @@ func TestARowThatTurnsPrivateIsToldOnce(t *testing.T) {
 
 	b := o.upload("register.csv", edited(rows, "staff.;yes", "staff.;no"))
 	b.answerTheTable()
-	b.once(say("update.note.private")).tick("Payroll").because("It is private.").sign()
+	b.once(say("update.note.private")).lacks("withdraws its record").tick("Payroll").because("It is private.").sign()
 	o.ask("show", "dep/2").exit(t, 0, "WITHDRAWN")
 }

@@ -395,6 +395,7 @@ func (p *updatePage) differenceOf(row update.Row) difference {
 			d.Remarks = append(d.Remarks, p.Say("update.missing.kept"))
 		}
 		if p.hasTurnedPrivate(row.Key) {
+			d.Values = nil // They would tell of a withdrawal that she has not ticked.
 			d.Remarks = append(d.Remarks, p.Say("update.note.private"))
 		}
 	case row.State == update.New && drafted != "":

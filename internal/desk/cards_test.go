@@ -121,6 +121,21 @@ func TestOneButtonAdoptsRecordsAsTheyAre(t *testing.T) {
 	o.upload("register.csv", next).shows(say("update.same"))
 }
 
+// With nothing to sign, Continue itself writes the first card, and the page after it must follow that card.
+func TestAdoptingAnUnchangedFileOffersNoRowAgain(t *testing.T) {
+	t.Parallel()
+	const rows = "Name;Description;Status\nBins;Plans rounds.;In use\nPayroll;Pays staff.;In use\n"
+	o := startDesk(t, false).publishWithoutCard(rows)
+	o.moveToNewFolder()
+
+	b := o.upload("register.csv", rows).shows(say("desk.columns.each"))
+	b.answerTheTable()
+	if !strings.HasSuffix(b.url.Path, "/update") {
+		t.Fatalf("Continue has stored no card, and %s says:\n%s", b.url.Path, b.text())
+	}
+	b.shows(say("update.same")).lacks(say("table.warning.adoption"))
+}
+
 func TestALockedDeskKeepsADecisionWithNothingToSign(t *testing.T) {
 	t.Parallel()
 	o := startDesk(t, true).publishRegister(ownRegister)

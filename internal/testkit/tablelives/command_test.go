@@ -158,10 +158,9 @@ func (t *table) noteRuled() {
 // has declined yet. By hand she ticks the public rows, but not a new one that she knows to be published.
 type person struct {
 	*table
-	isRenamed  bool // the list has another nickname this time
-	withdraws  string
-	unticked   []*row
-	hasKeptAll bool
+	isRenamed bool // the list has another nickname this time
+	withdraws string
+	unticked  []*row
 }
 
 func (t *table) newPerson() *person {
@@ -184,6 +183,7 @@ func (p *person) finish() {
 	if p.isRenamed {
 		return
 	}
+	p.mayLackRule = false
 	p.noteRuled()
 	for _, r := range p.unticked {
 		r.isDeclined = r.isDeclined || r.isSecret
@@ -196,7 +196,7 @@ func (t *table) inTerminal() bool {
 	p.isRenamed = isRenamed
 	args = append(args, "--update")
 	t.tell("a terminal, where she withdraws %q: %s", p.withdraws, strings.Join(args, " "))
-	if t.firstMapping == "" {
+	if t.firstMapping == "" || t.mayLackRule {
 		args = append(args, t.mappingFlags(t.mapping())...)
 	}
 

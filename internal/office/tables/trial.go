@@ -34,12 +34,6 @@ func IsTried(text []byte) bool {
 	return bytes.Contains(text, []byte(TrialMark)) || stampLine.Match(text) && !bytes.Equal(text, Stamped(Unstamped(text)))
 }
 
-// isTrialsGuess reports whether a trial has written a mapping's text, and nobody has edited its guess.
-// A trial does not read the log, so her answers in it don't say that a column may be public.
-func isTrialsGuess(text []byte) bool {
-	return bytes.Contains(text, []byte(TrialMark)) || IsGuessed(text)
-}
-
 // IsGuessed reports whether a mapping's text is as a trial has Stamped it.
 func IsGuessed(text []byte) bool { return stampLine.Match(text) && !IsTried(text) }
 

@@ -132,7 +132,8 @@ func askLists(a *app.App, rows []update.Row, ticked []bool) error {
 		hasTickedPlace[row.List] = hasTickedPlace[row.List] || ticked[i] && row.IsPlace
 	}
 	for i, row := range rows {
-		if !row.IsList || ticked[i] || !hasTickedPlace[row.Name] || row.Doubt == update.Namesake {
+		mayBePublished := row.State == update.New && (row.Doubt == update.Namesake || row.Doubt == update.MayBePrivate)
+		if !row.IsList || ticked[i] || !hasTickedPlace[row.Name] || mayBePublished {
 			continue
 		}
 		agrees, err := a.Agrees("The places that you ticked go out only with the other changes of " + nameOfRow(row) + ". Take that list too?")

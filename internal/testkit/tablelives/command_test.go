@@ -120,7 +120,7 @@ func (t *table) byScript() bool {
 	kind := pick(t.life, noMapping, noMapping, oldMapping, todaysMapping, todaysMapping)
 	isComplete := t.runScript(args, kind)
 	if isComplete && !isRenamed {
-		t.isTextOpen = t.isTextOpen && kind != todaysMapping
+		t.isTextOpen = t.isTextOpen && (kind != todaysMapping || t.isPlaces) // A list is only offered the words that it lacks.
 		t.noteRuled()
 	}
 	return isComplete

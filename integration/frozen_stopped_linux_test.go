@@ -138,6 +138,21 @@ func (n *thawed) waiveErasures() {
 	}
 }
 
+// scriptAdoptsNoDifference brings a table that differs from its records, and a list under another nickname.
+func scriptAdoptsNoDifference(n *thawed) {
+	t := n.t
+	n.opensWhole()
+	n.awaitReady()
+	n.waiveErasures()
+
+	size := n.head("/log/checkpoint").Size
+	n.update(2, ".", "changed.csv", strings.Replace(programsTable, "Sorts", "Shreds", 1), "--mapping", "programs.mapping.yaml")
+	n.update(2, ".", "poles.csv", polesTable, "--as", "posts")
+	if got := n.head("/log/checkpoint").Size; got != size {
+		t.Errorf("tables without a card made the log grow from %d to %d", size, got)
+	}
+}
+
 // decisionsHold adopts the three tables, and then brings them with a change in each. Then a colleague
 // who has none of the officer's files brings them. Only the changes may reach the log.
 func decisionsHold(n *thawed) {
@@ -152,14 +167,6 @@ func decisionsHold(n *thawed) {
 		for _, args := range [][]string{{"programs.csv"}, {"poles.csv", "--as", "poles"}, {"meters.csv"}} {
 			n.update(0, workspace, args[0], edit.Replace(string(read(t, n.file(args[0])))), args[1:]...)
 		}
-	}
-
-	// A script adopts no table that differs from its records, and no list under another nickname.
-	size := n.head("/log/checkpoint").Size
-	n.update(2, ".", "changed.csv", strings.Replace(programsTable, "Sorts", "Shreds", 1), "--mapping", "programs.mapping.yaml")
-	n.update(2, ".", "poles.csv", polesTable, "--as", "posts")
-	if got := n.head("/log/checkpoint").Size; got != size {
-		t.Errorf("tables without a card made the log grow from %d to %d", size, got)
 	}
 
 	n.adoptsOnce("programs.csv", "")

@@ -37,6 +37,7 @@ func TestFrozenStores(t *testing.T) {
 		}
 		if hasFolder(t, dir, stoppedID) {
 			t.Run(filepath.Base(filepath.Dir(dir))+"/decisions", func(t *testing.T) { decisionsHold(thawNode(t, dir, stoppedID)) })
+			t.Run(filepath.Base(filepath.Dir(dir))+"/differences", func(t *testing.T) { scriptAdoptsNoDifference(thawNode(t, dir, stoppedID)) })
 		}
 	}
 	t.Parallel()

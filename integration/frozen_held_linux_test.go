@@ -66,6 +66,12 @@ func playHeld(t *testing.T, a *alliance) *member {
 // colleague who has none of the officer's files brings one. Only the changes may reach the log.
 func heldRowsStayPrivate(n *thawed) {
 	t := n.t
+	mastsFlags := []string{"--as", "masts"}
+	if _, err := os.Stat(n.file(".cityproof-stop-list-" + heldID)); err != nil {
+		// The list has an erased revision, whose words no stop list has. So each change of it needs a yes.
+		mastsFlags = append(mastsFlags, "--confirm", "dep/5")
+	}
+
 	n.opensWhole()
 	n.awaitReady()
 	n.waiveErasures()
@@ -79,7 +85,7 @@ func heldRowsStayPrivate(n *thawed) {
 		t.Errorf("the new systems wait because of %q, want the informants' list to be held, and the kite to be new", why)
 	}
 	masts := strings.Replace(mastsTable, "water", "ferry", 1) + heldMast + "Back yard,52.15,4.95,shed\n"
-	why = n.update(2, ".", "masts.csv", masts, "--as", "masts")
+	why = n.update(2, ".", "masts.csv", masts, mastsFlags...)
 	if why["Safe house"] != "held" || why["Back yard"] != "new" {
 		t.Errorf("the new places wait because of %q, want the safe house to be held, and the back yard to be new", why)
 	}

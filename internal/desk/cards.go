@@ -4,12 +4,15 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"slices"
 
 	"github.com/cityproof/cityproof/internal/desk/frame"
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/tables"
+	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -26,6 +29,12 @@ var errLocked = errors.New("only the key can read the town's decisions")
 type unlockPage struct {
 	Text    words.Phrase
 	Signing *frame.Signing
+}
+
+// decision is a write of a card, which waits in the desk until the passphrase is typed.
+type decision struct {
+	write func(context.Context, *office.Office) error
+	next  string // the address of the page that follows
 }
 
 // addDecisions gives a city its cards and its stop list. Without an open key the folder's copies count, and
@@ -59,10 +68,10 @@ func addDecisions(ctx context.Context, v *visit, s *sheet, city *tables.City) er
 	return errLocked
 }
 
-// showUnlock asks for the passphrase, to read the town's cards or to write the sheet's decision.
-func (v *visit) showUnlock(status int, s *sheet) error {
+// showUnlock asks for the passphrase, to read the town's cards or to write the desk's decision.
+func (v *visit) showUnlock(status int) error {
 	text, title := "table.unlock", "table.unlock.title"
-	if s.decision != nil {
+	if v.desk.decision != nil {
 		text, title = "table.decide", "table.decide.title"
 	}
 
@@ -74,9 +83,13 @@ func (v *visit) showUnlock(status int, s *sheet) error {
 }
 
 // unlock takes the form of that page.
-func (v *visit) unlock(s *sheet) error {
-	if s.decision != nil {
-		return v.decide(s, s.decision)
+func (v *visit) unlock() error {
+	s := v.desk.sheet
+	switch {
+	case v.desk.decision != nil:
+		return v.writeDecision(v.desk.decision)
+	case s == nil:
+		return v.GoTo(v.Link("/bring"))
 	}
 
 	ctx := v.R.Context()
@@ -87,10 +100,10 @@ func (v *visit) unlock(s *sheet) error {
 	})
 	switch {
 	case errors.Is(err, signingkey.ErrPassphrase):
-		return v.showUnlock(http.StatusForbidden, s)
+		return v.showUnlock(http.StatusForbidden)
 	case err != nil && !errors.Is(err, office.ErrNoCards):
 		v.Trouble = v.TroubleOf("start.failed", err)
-		return v.showUnlock(http.StatusConflict, s)
+		return v.showUnlock(http.StatusConflict)
 	}
 
 	s.wasUnlocked = true
@@ -99,32 +112,71 @@ func (v *visit) unlock(s *sheet) error {
 
 // decide gives the town a run that has nothing to sign, and leads to the differences that are left.
 func (v *visit) decide(s *sheet, run *update.Run) error {
-	s.decision = run
-	err := v.inOffice(v.R.Context(), func(o *office.Office) error { return o.Decide(v.R.Context(), run) })
-	switch {
-	case errors.Is(err, signingkey.ErrPassphrase) && v.R.PostFormValue("passphrase") == "":
-		return v.showUnlock(http.StatusOK, s)
-	case errors.Is(err, signingkey.ErrPassphrase):
-		return v.showUnlock(http.StatusForbidden, s)
-	}
-
-	s.decision = nil
-	if err == nil {
-		s.NoteDecided(run)
-		return v.GoTo(v.Link("/update"))
-	}
-	if v.Trouble = v.tableTrouble(err); v.Trouble == nil {
-		v.Trouble = v.TroubleOf("start.failed", err)
-	}
-	return v.newColumnsPage(s).show(http.StatusConflict)
+	return v.writeDecision(&decision{next: v.Link("/update"), write: func(ctx context.Context, o *office.Office) error {
+		err := o.Decide(ctx, run)
+		if err == nil {
+			s.NoteDecided(run)
+		}
+		return err
+	}})
 }
 
-// decline gives the town the rows that a run declines, if the key opens. Otherwise they go with the next signature.
-func (v *visit) decline(run *update.Run) {
-	if isLocked, err := v.desk.locked(); err != nil || isLocked && v.R.PostFormValue("passphrase") == "" {
-		return
+// canDecide reports whether whoever sits at the desk has a key with which to write a card.
+func (v *visit) canDecide() bool {
+	_, err := v.desk.locked()
+	return err == nil && !v.Served.IsColleague()
+}
+
+// writeDecision makes a decision count, and leads on. If the key is locked, it first asks for the passphrase.
+func (v *visit) writeDecision(d *decision) error {
+	v.desk.decision = d
+	err := v.inOffice(v.R.Context(), func(o *office.Office) error { return d.write(v.R.Context(), o) })
+	switch {
+	case errors.Is(err, signingkey.ErrPassphrase) && v.R.PostFormValue("passphrase") == "":
+		return v.showUnlock(http.StatusOK)
+	case errors.Is(err, signingkey.ErrPassphrase):
+		return v.showUnlock(http.StatusForbidden)
+	case err == nil:
+		v.desk.decision = nil
+		return v.GoTo(d.next)
 	}
-	_ = v.inOffice(v.R.Context(), func(o *office.Office) error { return o.Decline(v.R.Context(), run) })
+
+	if v.Trouble = v.tableTrouble(err); v.Trouble == nil {
+		v.Trouble = v.TroubleOf("start.failed", err)
+		return v.showUnlock(http.StatusConflict) // Its button tries again.
+	}
+	v.desk.decision = nil
+	if s := v.desk.sheet; s != nil {
+		return v.newColumnsPage(s).show(http.StatusConflict)
+	}
+	return err
+}
+
+// decline gives the town the noes of a run whose drafts are signed later, and leads to the next page.
+func (v *visit) decline(run *update.Run, next string) error {
+	if run.OnlyNoes() == nil || !v.canDecide() {
+		return v.GoTo(next)
+	}
+	return v.writeDecision(&decision{next: next, write: func(ctx context.Context, o *office.Office) error { return o.Decline(ctx, run) }})
+}
+
+// declineDraft tells the town that a table's draft is only for filings, and leads to the next page. Without the
+// key or the node, the table's next update in this folder does that.
+func (f *file) declineDraft(next string) error {
+	drafts := f.Batch.Drafts
+	isOfTable := slices.ContainsFunc(drafts, func(d *draft.Draft) bool {
+		_, hasOrigin := assumption.OriginOf(d)
+		return hasOrigin
+	})
+	if !isOfTable || !f.canDecide() || f.Offline() != nil {
+		return f.GoTo(next)
+	}
+	return f.writeDecision(&decision{next: next, write: func(ctx context.Context, o *office.Office) error {
+		if err := o.DeclineDrafts(ctx, drafts); !errors.Is(err, office.ErrNoCards) {
+			return err
+		}
+		return nil
+	}})
 }
 
 // tableTrouble words an error about a table's card. It returns nil for any other.

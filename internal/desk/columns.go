@@ -19,6 +19,9 @@ import (
 // that was sent has shown their account. Until then it shows that page again.
 func (v *visit) columns() error {
 	s, form := v.desk.sheet, v.R.PostForm
+	if form.Has(unlockField) {
+		return v.unlock()
+	}
 	if s == nil {
 		return v.GoTo(v.Link("/bring"))
 	}
@@ -29,10 +32,6 @@ func (v *visit) columns() error {
 		}
 		return p.show(http.StatusOK)
 	}
-	if form.Has(unlockField) {
-		return v.unlock(s)
-	}
-
 	isProgram := !form.Has("shown") // It sends only case and column, and reads no account.
 	switch {
 	case isProgram && (s.Table() == nil || len(form["column"]) != len(s.Table().Columns)):
@@ -45,7 +44,7 @@ func (v *visit) columns() error {
 	if isProgram {
 		s.leaveToProgram()
 	}
-	s.replace, s.decision = form.Has("replace"), nil
+	s.replace = form.Has("replace")
 	table := s.TableName()
 	if err := s.AnswerAll(s.answersOf(v.Language, form)); err != nil {
 		v.Trouble = v.TroubleOf("desk.columns.unread", err)

@@ -8,8 +8,10 @@ import (
 
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/office/tables"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -159,7 +161,8 @@ func (p *columnsPage) needsPerson() bool {
 func (p *columnsPage) show(status int) error {
 	if p.isLocked {
 		p.Trouble = nil
-		return p.showUnlock(status, p.sheet)
+		p.desk.decision = nil
+		return p.showUnlock(status)
 	}
 
 	title := p.Say("desk.columns.how")
@@ -228,6 +231,12 @@ func (p *columnsPage) addAbout() {
 		if d.Column == "" {
 			p.Caveats = append(p.Caveats, d.Say(p.Language))
 		}
+	}
+
+	records := p.city(whileWriting).Records
+	withholds := func(r interview.Record) bool { return r.Stands() && declaration.WithholdsSites(r.Body) }
+	if i := slices.IndexFunc(records, withholds); i >= 0 && p.sheet.IsSites { // No plan holds these places against the town's.
+		p.Caveats = append(p.Caveats, p.Say("update.doubt.withheld", "number", records[i].Key()))
 	}
 }
 

@@ -89,6 +89,7 @@ type Desk struct {
 	checking secretariat.Checking
 	kept     *keptTable
 	sheet    *sheet
+	decision *decision // that waits for the passphrase, or nil
 	cityMap  cityMap
 	first    start.Progress
 	whole    string // the origin of a log that had all of the folder's receipts

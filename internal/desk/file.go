@@ -303,6 +303,9 @@ func (f *file) markKept(isKept bool) error {
 	if err := f.desk.folder().SetFilingsOnly(f.name, isKept && (f.CanKeep() || f.IsFilingsOnly())); err != nil {
 		return err
 	}
+	if f.IsFilingsOnly() {
+		return f.declineDraft(f.Link("/check"))
+	}
 	return f.GoTo(f.Link("/check"))
 }
 

@@ -5,7 +5,6 @@ import (
 	"sync"
 
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
-	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
 )
 
@@ -18,9 +17,8 @@ type sheet struct {
 	isSettled bool    // the officer need not see the page about its columns again
 	plot      *plot   // the places that its page last showed, or nil
 
-	isFormatGiven bool        // a program has brought it
-	wasUnlocked   bool        // the folder's copies of the cards were refreshed for it
-	decision      *update.Run // that waits for the passphrase, or nil
+	isFormatGiven bool // a program has brought it
+	wasUnlocked   bool // the folder's copies of the cards were refreshed for it
 }
 
 // openSheet reads an upload, with the choices that were made for the last file of its heads.

@@ -92,8 +92,7 @@ func (p *columnsPage) showUpdate() error {
 		}
 	}
 
-	_, keyErr := p.desk.locked()
-	mayDecide := keyErr == nil && !p.Served.IsColleague() && (p.sheet.HasPerson || p.sheet.IsDecided())
+	mayDecide := p.canDecide() && (p.sheet.HasPerson || p.sheet.IsDecided())
 	if isDone && mayDecide && page.found.Known > 0 && out.Run.Decides() { // No button would keep what she has said about the columns.
 		return p.decide(p.sheet, out.Run)
 	}
@@ -313,8 +312,7 @@ func (p *updatePage) goOnWithNew(name string, out *tables.Drafts) error {
 		p.Trouble, status = p.saveTrouble(err)
 		return p.show(status)
 	}
-	p.decline(out.Run)
-	return p.GoTo(next)
+	return p.decline(out.Run, next)
 }
 
 // afterUpdate returns the task of finishing the new systems that came with a signed draft, if there

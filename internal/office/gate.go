@@ -1,7 +1,7 @@
 package office
 
 import (
-	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -9,12 +9,11 @@ import (
 	"io/fs"
 	"slices"
 
-	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/workspace"
-	"github.com/cityproof/cityproof/internal/register/card"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
@@ -32,71 +31,6 @@ var (
 )
 
 const bringAgain = "nothing was published; bring the table again at the desk, or with cityproof import --update"
-
-// Tables returns what the town has decided about each of its tables. See Cards.
-func (o *Office) Tables(ctx context.Context) ([]*update.Card, error) {
-	cards, err := o.Cards(ctx)
-	if err != nil {
-		return nil, err
-	}
-	all, err := workspace.TablesOf(cards)
-	if err != nil {
-		return nil, outage(err, "nothing was published; use the version of Cityproof that last updated this table, or a later one")
-	}
-	return all, nil
-}
-
-// Decide writes the card of a run that has nothing to sign, unless the card says all that already.
-func (o *Office) Decide(ctx context.Context, run *update.Run) error {
-	next, err := run.Apply(run.Read, nil, nil, o.Now())
-	if err != nil || isSameCard(run.Read, next) {
-		return err
-	}
-	if err := o.refuseWhileWaiting(ctx, run.Read); err != nil {
-		return err
-	}
-	return o.saveTable(ctx, next)
-}
-
-// Decline writes only the rows that a run declines into its card. They count whether or not its drafts are signed.
-func (o *Office) Decline(ctx context.Context, run *update.Run) error {
-	if next := run.OnlyNoes(); next != nil && !isSameCard(run.Read, next) {
-		return o.saveTable(ctx, next)
-	}
-	return nil
-}
-
-func isSameCard(old, next *update.Card) bool {
-	return old != nil && old.IsVouched && bytes.Equal(old.Format(), next.Format())
-}
-
-func (o *Office) saveTable(ctx context.Context, t *update.Card) error {
-	return o.SaveCard(ctx, &card.Card{Table: t.Name, Version: t.Version, Content: t.Format()})
-}
-
-// refuseWhileWaiting returns an ErrTableWaits if the tray has drafts that a card, which may be nil, knows of.
-// A card notes no withdrawal, so that of any of its records counts.
-func (o *Office) refuseWhileWaiting(ctx context.Context, t *update.Card) error {
-	if t == nil || o.Key == nil { // A dry run without a key can't read the tray, and signs nothing.
-		return nil
-	}
-	batches, err := o.Waiting(ctx)
-	if err != nil {
-		return err
-	}
-
-	underway := t.Underway()
-	isOfTable := func(r client.Proposed) bool {
-		subject := r.Statement.Subject.String()
-		return slices.Contains(underway, subject) || r.Statement.Operation == declaration.Withdraw && t.HasRecord(subject)
-	}
-	for _, b := range batches {
-		if slices.ContainsFunc(b.Records, isOfTable) {
-			return outage(ErrTableWaits, "nothing was signed; have a colleague approve or reject it with cityproof approve, and bring the table again")
-		}
-	}
-	return nil
-}
 
 // gate is one check of a plan.
 type gate struct {
@@ -198,6 +132,9 @@ func (g *gate) passUpdate(ctx context.Context, some *group) error {
 	case !run.IsCurrent(g.cards):
 		return Outage.With(Reread, ErrOutdated, bringAgain)
 	}
+	if err := g.refuseWritten(run, run.Read); err != nil {
+		return err
+	}
 	return g.follow(ctx, some, run, run.Read)
 }
 
@@ -222,7 +159,7 @@ func (g *gate) passDrafts(ctx context.Context, some *group) error {
 	if err := g.object(some, old, run.Confirmed); err != nil || g.plan.Problems() != nil || some.part.signed != nil {
 		return err
 	}
-	if err := g.refuseGuessed(run, old); err != nil {
+	if err := cmp.Or(g.refuseGuessed(run, old), g.refuseWritten(run, old)); err != nil {
 		return err
 	}
 	return g.follow(ctx, some, run, old)
@@ -266,6 +203,25 @@ func (g *gate) refuseGuessed(run *update.Run, own *update.Card) error {
 		if i := slices.IndexFunc(run.Guessed, func(header string) bool { return m.ColumnLike(header).IsPrivate() }); i >= 0 {
 			return misuse(fmt.Errorf("%w: the drafts publish the column %q, which the table %q keeps private", ErrOutdated, run.Guessed[i], c.Name),
 				"nothing was published; import the table again, which now suggests that column as private")
+		}
+	}
+	return nil
+}
+
+// refuseWritten refuses a new table that has all the used columns of another, and publishes one of its private ones.
+// It may well be that table, with only its new rows.
+func (g *gate) refuseWritten(run *update.Run, own *update.Card) error {
+	if own != nil {
+		return nil
+	}
+
+	ours := run.Card.Sealed()
+	for _, c := range g.cards {
+		theirs := c.Sealed()
+		isOther := slices.ContainsFunc(theirs.Columns, func(column mapping.Column) bool { return column.IsUsed() && ours.ColumnLike(column.Head) == nil })
+		if i := slices.IndexFunc(run.Written, func(header string) bool { return theirs.ColumnLike(header).IsPrivate() }); i >= 0 && !isOther {
+			return misuse(fmt.Errorf("the mapping publishes the column %q, which the table %q with the same columns keeps private", run.Written[i], c.Name),
+				"nothing was published; make that column unused in the mapping, and import again. If this is another table, in which it may be public, write table: NAME there")
 		}
 	}
 	return nil

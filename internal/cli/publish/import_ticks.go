@@ -145,6 +145,9 @@ func askLists(a *app.App, rows []update.Row, ticked []bool) error {
 	return nil
 }
 
+// declinedNow stands for the rows that a person has seen and not ticked.
+const declinedNow update.Doubt = "declined"
+
 const confirmOne = "If one may be public, give --confirm KEY"
 
 // whyWaiting has the doubts in the order in which they are listed. Only the last advice leads to a yes for
@@ -154,7 +157,9 @@ var whyWaiting = []struct {
 	why, advice string
 }{
 	{update.HeldBefore, "these rows were held back before", confirmOne},
+	{declinedNow, "these new rows need a yes of their own", "To publish one later, give --confirm KEY"},
 	{update.MayBePrivate, "these rows may hold text that was erased, or that is only for filings", confirmOne},
+	{update.Shifted, "these lines have more or fewer cells than the header, so a private cell may stand in a public column", "Correct the line, or give --confirm KEY"},
 	{update.Drafted, "these rows were in a draft, and were not signed with the others", confirmOne},
 	{update.Namesake, "another record has the name or the place of these rows", "If one is something else, give --confirm KEY"},
 	{update.MayBeWithheld, "the town withholds some places, and these may be among them", confirmOne},
@@ -169,6 +174,11 @@ var whyWaiting = []struct {
 // printWaitingKeys lists the rows that some choices leave out or undecided, but for the missing ones.
 func printWaitingKeys(a *app.App, plan *tables.Plan, c update.Choices) {
 	all := plan.Unconfirmed(c)
+	for i, row := range all {
+		if row.Doubt == update.Unticked && slices.Contains(c.Shown, row.Key) { // She has just declined it.
+			all[i].Doubt = declinedNow
+		}
+	}
 	for _, row := range plan.Undecided(c) {
 		if row.Doubt == update.Unanswered || row.Doubt == update.Unsettled {
 			all = append(all, row)

@@ -51,6 +51,8 @@ type Disagreement struct {
 	IsColumn bool
 	// HoldsBack says that the mapping keeps something private here, which the other publishes.
 	HoldsBack bool
+	// Widens says that the mapping publishes a column which the other does not.
+	Widens bool
 }
 
 // Disagreements lists where m says something else than decided does. What m leaves open is none.
@@ -72,7 +74,8 @@ func (m *Mapping) Disagreements(decided *Mapping) (all []Disagreement) {
 		ours, theirs := m.ColumnLike(c.Head), decided.ColumnLike(c.Head)
 		isFound := ours == nil && theirs.To == Publish // Guess adds that column to any mapping.
 		if len(m.Columns) > 0 && !isListed[table.Key(c.Head)] && !isFound && !isUsedAlike(ours, theirs) {
-			all = append(all, Disagreement{About: c.Head, IsColumn: true, HoldsBack: ours.IsPrivate()})
+			widens := ours != nil && ours.To.IsPublished() && (theirs == nil || !theirs.To.IsPublished())
+			all = append(all, Disagreement{About: c.Head, IsColumn: true, HoldsBack: ours.IsPrivate(), Widens: widens})
 		}
 		isListed[table.Key(c.Head)] = true
 	}

@@ -17,6 +17,7 @@ import (
 type Cells struct {
 	names  map[string]bool // as said.Name
 	points map[[2]int32]bool
+	texts  map[string]bool // the descriptions, as marks.text
 }
 
 // CellsOf reads the columns that any of some mappings takes for names, and the points of the first.
@@ -36,6 +37,7 @@ func CellsOf(t *table.Table, mappings ...*mapping.Mapping) Cells {
 		}
 	}
 	delete(cells.names, "")
+	cells.texts = descriptionsOf(t)
 
 	locator, err := mappings[0].Locator(t)
 	if err != nil || locator == nil {
@@ -48,6 +50,28 @@ func CellsOf(t *table.Table, mappings ...*mapping.Mapping) Cells {
 		}
 	}
 	return cells
+}
+
+// descriptionsOf returns the long cells of a table's first rows. They know it again although all its names and headers are new.
+func descriptionsOf(t *table.Table) map[string]bool {
+	const mostRows, shortest = 50, 30
+	texts := map[string]bool{}
+	for _, row := range t.Rows[:min(len(t.Rows), mostRows)] {
+		for _, text := range row.All() {
+			if len(text) >= shortest {
+				texts[nameKey(text)] = true
+			}
+		}
+	}
+	return texts
+}
+
+// HasTextOf reports whether a file has the description of one of a card's systems.
+func (t *Town) HasTextOf(card *Card, cells Cells) bool {
+	return slices.ContainsFunc(card.Rows, func(e *entry) bool {
+		r := t.c.bySubject[e.Subject]
+		return e.isLinked && e.Said.Group == "" && r.Body != nil && cells.texts[textMark(r.Body)]
+	})
 }
 
 // Town answers which table a file is.

@@ -5,11 +5,15 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
@@ -19,8 +23,10 @@ import (
 // declined is such a row.
 type declined struct {
 	Marks []string `json:"marks"`
-	// By stands for the rule that keeps it private, whose yes frees it. It is empty for a person's no.
+	// By stands for the rule or the marked draft that keeps it private. It is empty for a person's no.
 	By string `json:"by,omitempty"`
+	// Text is that of its marks.
+	Text string `json:"text,omitempty"`
 	// IsGone says that no new row need be suspected of being this one under another name.
 	IsGone bool `json:"gone,omitempty"`
 }
@@ -30,6 +36,15 @@ type marks struct {
 	all []string
 	// number is that of an id which is a bare number, or "". Any table has a row 3.
 	number string
+	// text is that of a system's description, or "". Several rows may share it, so it only raises a doubt.
+	text string
+}
+
+func (m marks) declinedBy(by string) declined { return declined{Marks: m.all, By: by, Text: m.text} }
+
+// textMark returns marks.text.
+func textMark(b *declarationv1.Body) string {
+	return nameKey(textOf(b.GetDeployment().GetSummary()))
 }
 
 func nameMark(name string) string { return fingerprint("name", name) }
@@ -57,6 +72,7 @@ func (m *marks) addSite(site, blinded *declarationv1.Site) {
 
 func marksOfSystem(b *declarationv1.Body) (m marks) {
 	s := describe(b)
+	m.text = textMark(b)
 	if s.Name != "" {
 		m.all = append(m.all, nameMark(s.Name))
 	}
@@ -137,13 +153,73 @@ func ruleOf(m *mapping.Mapping) string {
 	return ""
 }
 
-// isFreed reports whether the rule that kept a row of this table private now lets it out.
+// isFreed reports whether the rule that kept a row of this table private now lets it out. Once the table has a
+// card, somebody must have changed that rule: a changed cell may only be that of an older file.
 func (c *comparison) isFreed(n *no, a *arrival) bool {
 	if n.By == "" || !n.isOwn && !n.isLocal {
 		return false
 	}
 	wasPlainNo := n.By == fingerprint("rule", "")
-	return wasPlainNo || n.By == ruleOf(c.in.Mapping) && a.saysYes
+	return wasPlainNo || n.By == ruleOf(c.in.Mapping) && a.saysYes && c.isRuleNew()
+}
+
+func (c *comparison) isRuleNew() bool {
+	if c.log.Card == nil || c.card.IsBegun() {
+		return true
+	}
+	return slices.ContainsFunc(c.in.Mapping.Sealed().Disagreements(c.card.Sealed()), func(d mapping.Disagreement) bool {
+		return !d.IsColumn && d.About == string(mapping.Public) || d.IsColumn && fingerprint("rule", table.Key(d.About)) == ruleOf(c.in.Mapping)
+	})
+}
+
+// declinedTexts returns the descriptions of the declined rows that the file lacks, but for those of a published row.
+func (c *comparison) declinedTexts() map[string]bool {
+	texts := map[string]bool{}
+	for _, all := range c.noes {
+		for _, n := range all {
+			if n.Text != "" && !c.isPresent[n.declined] {
+				texts[n.Text] = true
+			}
+		}
+	}
+	for _, p := range c.pairs {
+		if len(texts) > 0 && p.candidate != nil && p.record.Body != nil {
+			delete(texts, textMark(p.record.Body))
+		}
+	}
+	return texts
+}
+
+// byDraft is the declined.By of a row that is kept for filings. Its own draft may be signed once it has lost that mark.
+func byDraft(origin assumption.Origin) string { return fingerprint("draft", origin.Run, origin.Row) }
+
+// WithDrafts returns a run's card, which may be nil, with the rows of some of its drafts declined. A table
+// without a card gets one that has only its noes. files has the drafts' attachments.
+func (r *Run) WithDrafts(card *Card, drafts []*draft.Draft, files declaration.Getter, now time.Time) *Card {
+	c := newComparison(Log{Attachment: files})
+	var added []declined
+	for _, d := range rowsAmong(drafts) {
+		origin, _ := assumption.OriginOf(d)
+		if !origin.IsList {
+			added = append(added, marksOfSystem(d.Body).declinedBy(byDraft(origin)))
+			continue
+		}
+		sites, _ := c.sitesOf(&Record{Record: draft.Peek(d, "", now)}) // A list that can't be read is in no filing either.
+		for _, site := range sites {
+			var m marks
+			m.addSite(site, blind(site))
+			added = append(added, m.declinedBy(byDraft(origin)))
+		}
+	}
+
+	if card == nil {
+		card = &Card{Name: r.Table, Layout: cardLayout, Decisions: r.Card.Decisions, Offered: &Offered{Decisions: r.Card.Decisions}}
+		card.Mapping = string(r.Card.Sealed().Within(&mapping.Mapping{}).Format(nil))
+	}
+	next := card.clone()
+	next.Declined = withDeclined(withDeclined(next.Declined, r.Card.Declined), added)
+	r.noteOnlyNoes(next)
+	return next
 }
 
 // leftOutMarks returns the marks of the rows that are in no draft, by their lines.
@@ -211,7 +287,7 @@ func (c *comparison) findPrivate(arrivals []*arrival) {
 	var present []marks
 	for _, s := range c.unpublished {
 		m := marksOfSystem(s.Drafts[0].Body)
-		row := declined{Marks: m.all}
+		row := m.declinedBy("")
 		if s.Publish == mapping.LeaveOut {
 			row.By = rule
 		}
@@ -277,9 +353,9 @@ func (c *comparison) declinedAfter(choices Choices) (ofCard, ofFolder []declined
 		case !held[key] || a.marks.all == nil:
 		case a.row.Doubt == HeldBefore && a.isListed: // Deleting its entry of the stop list frees it.
 		case a.row.Doubt == HeldBefore:
-			added = append(added, declined{Marks: a.marks.all, By: a.heldBy})
+			added = append(added, a.marks.declinedBy(a.heldBy))
 		case isShown[key]:
-			added = append(added, declined{Marks: a.marks.all})
+			added = append(added, a.marks.declinedBy(""))
 		default:
 			mayHide = true
 		}

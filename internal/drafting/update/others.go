@@ -204,7 +204,7 @@ func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, 
 	switch {
 	case isNewList:
 		twin, err = t.others.atPlaceOf(d.Body, sites, func(*Record) bool { return true })
-	case t.noes.find(marksOfSystem(d.Body)) != nil:
+	case t.noes.stops(d, marksOfSystem(d.Body)):
 		about.Doubt = HeldBefore
 	default:
 		about.Doubt, about.Record = t.listed.doubtOf(d.Body)
@@ -241,10 +241,16 @@ func (t *tester) declinedPlaces(d *draft.Draft, sites []*declarationv1.Site) (al
 	for _, s := range sites {
 		var m marks
 		m.addSite(s, blind(s))
-		isDeclined := t.noes.find(m) != nil
+		isDeclined := t.noes.stops(d, m)
 		if !isPublished[whereabouts(s)] && (isDeclined || t.listed.hasPlace(s, false)) {
 			all = append(all, Objection{Draft: d, Name: siteName(s), Doubt: HeldBefore, IsListed: !isDeclined})
 		}
 	}
 	return all
+}
+
+// stops reports whether a row or a place of a draft is declined, other than by that draft's own mark.
+func (all noes) stops(d *draft.Draft, m marks) bool {
+	origin, _ := assumption.OriginOf(d)
+	return slices.ContainsFunc(all.find(m), func(n *no) bool { return n.By != byDraft(origin) })
 }

@@ -37,8 +37,10 @@ type Run struct {
 	New  []*entry `json:"new,omitempty"`
 	// Confirmed has the marks of those that may go out although something speaks against them.
 	Confirmed []string `json:"confirmed,omitempty"`
-	// Guessed has the headers of the columns that only a guess publishes.
+	// Guessed has the headers of the columns that only a guess publishes. Written has those that a mapping
+	// publishes which names no table, and so may be a saved guess.
 	Guessed []string `json:"guessed,omitempty"`
+	Written []string `json:"written,omitempty"`
 
 	// Read is the linked card that the run has read, or nil. A run from a file lacks it.
 	Read *Card  `json:"-"`
@@ -134,14 +136,44 @@ func (r *Run) Decides() bool {
 		!slices.Equal(r.Card.Unseen, was.Unseen) || noesOf([]*Card{r.Card}) != noesOf([]*Card{was})
 }
 
-// OnlyNoes returns the card that the run has read with the rows that it declines, or nil if there is none.
+// OnlyNoes returns the card that the run has read, with the rows that it declines and the columns and values that
+// it keeps private. It returns nil if there is no such card, or nothing to add.
 func (r *Run) OnlyNoes() *Card {
 	if r.Read == nil || !r.Read.IsVouched {
 		return nil
 	}
-	next := r.Read.clone()
+
+	next, was := r.Read.clone(), r.Read.Sealed()
 	next.Declined = withDeclined(next.Declined, r.Card.Declined)
+	within := r.Card.Sealed().Within(was)
+	isNarrower := !next.IsBegun() && slices.ContainsFunc(within.Disagreements(was), func(d mapping.Disagreement) bool { return d.HoldsBack })
+	if isNarrower {
+		next.Mapping, next.Offered = string(within.Format(nil)), nil
+	}
+	if !isNarrower && noesOf([]*Card{next}) == noesOf([]*Card{r.Read}) {
+		return nil
+	}
+	r.noteOnlyNoes(next)
 	return next
+}
+
+// noteOnlyNoes lets the run go on from the next version of a card, if only its own noes have changed that.
+func (r *Run) noteOnlyNoes(next *Card) {
+	if r.hasRead(next) {
+		next.noteRun(r.keyAt(next.Version + 1))
+	}
+}
+
+func (r *Run) keyAt(version uint64) string { return fingerprint(r.key(), fmt.Sprint(version)) }
+
+// hasRead reports whether the run knows all that a card says.
+func (r *Run) hasRead(card *Card) bool {
+	return r.IsCompared && (r.Base == card.Version || slices.Contains(card.Runs, r.keyAt(card.Version)))
+}
+
+func (k *Card) noteRun(key string) {
+	const mostRuns = 20
+	k.Runs = append(k.Runs[max(0, len(k.Runs)-mostRuns+1):], key)
 }
 
 // Fits reports whether the run's new rows may be signed while a card, which may be nil, says what it does.
@@ -149,7 +181,7 @@ func (r *Run) Fits(card *Card) bool {
 	switch {
 	case card == nil:
 		return r.BaseMapping == ""
-	case r.IsCompared && r.Base == card.Version:
+	case r.hasRead(card):
 		return true
 	case card.IsBegun():
 		ours, theirs := r.Card.Sealed(), card.Sealed()
@@ -219,12 +251,16 @@ func (r *Run) begin(old *Card) (next *Card, isWhole bool) {
 	next, isWhole = r.Card.clone(), true
 	switch {
 	case old == nil:
-	case r.IsCompared && r.Base == old.Version:
+	case r.hasRead(old):
 	case old.IsBegun():
 		next.Declined = withDeclined(slices.Clone(old.Declined), r.Card.Declined)
 	default:
 		next, isWhole = old.clone(), false
 		next.Declined = withDeclined(next.Declined, r.Card.Declined)
+	}
+
+	if old != nil && isWhole && r.Base != old.Version { // Its noes were written meanwhile.
+		next.Declined = withDeclined(next.Declined, old.Declined)
 	}
 
 	next.Name, next.IsVouched = r.Table, true
@@ -290,8 +326,7 @@ func (r *Run) addNew(c *comparison, next *Card, byRow map[string][]*Record) (add
 	key := r.key()
 	next.Runs = slices.DeleteFunc(next.Runs, func(other string) bool { return other == key })
 	if len(added) > 0 || isOpen { // The signing may also stop halfway.
-		const mostRuns = 20
-		next.Runs = append(next.Runs[max(0, len(next.Runs)-mostRuns+1):], key)
+		next.noteRun(key)
 	}
 	return added, seen.takenOut(), nil
 }

@@ -52,8 +52,11 @@ func (p *Plan) Drafts(c Choices) (*Drafts, error) {
 	}
 
 	out.Run.Guessed = s.guessedColumns()
+	if !p.IsAdoption {
+		out.Run.Written = s.writtenColumns()
+	}
 	if s.In.IsNamedRegister() {
-		out.Run.Guessed = nil
+		out.Run.Guessed, out.Run.Written = nil, nil
 	}
 	if !p.IsCompared && s.given != nil {
 		out.Run.Base = s.given.Version

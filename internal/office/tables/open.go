@@ -42,7 +42,9 @@ type VersionError struct {
 func (e *VersionError) Error() string {
 	var all []string
 	for _, d := range e.About {
-		if d.IsColumn {
+		if d.IsColumn && d.Widens {
+			all = append(all, fmt.Sprintf("the column %q, which is private and would be published", d.About))
+		} else if d.IsColumn {
 			all = append(all, fmt.Sprintf("the column %q", d.About))
 		} else {
 			all = append(all, d.About)
@@ -222,7 +224,8 @@ func (s *Sheet) matches(town *update.Town) (all []match) {
 		if !hasColumns { // Its points may stand under other headers.
 			mappings = append([]*mapping.Mapping{s.asPlaces(in)}, mappings...)
 		}
-		if shared := town.SharedWith(c, update.CellsOf(in.Table, mappings...)); shared > 0 {
+		cells := update.CellsOf(in.Table, mappings...)
+		if shared := town.SharedWith(c, cells); shared > 0 || s.HasPerson && !hasColumns && town.HasTextOf(c, cells) {
 			all = append(all, match{c, shared, hasColumns})
 		}
 	}

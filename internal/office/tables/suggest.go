@@ -53,6 +53,19 @@ func (s *Sheet) guessedColumns() (headers []string) {
 	return headers
 }
 
+// writtenColumns returns the headers of the columns that a command's mapping publishes in a new table which it does not name.
+func (s *Sheet) writtenColumns() (headers []string) {
+	if s.card != nil || s.given == nil || s.given.Table != "" {
+		return nil
+	}
+	for _, c := range s.In.Mapping.Columns {
+		if _, isEdited := s.Edits[c.Head]; c.To.IsPublished() && !isEdited {
+			headers = append(headers, c.Head)
+		}
+	}
+	return headers
+}
+
 // isFileDecided reports whether the file of the sheet's mapping is more than a saved guess.
 func (s *Sheet) isFileDecided() bool {
 	return s.isGivenByName || s.given != nil && s.given.IsDecided() || s.saved != nil && s.saved.IsDecided()

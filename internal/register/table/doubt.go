@@ -62,9 +62,14 @@ func checkWidths(t *Table, text []byte, sep byte, fields map[int]int, usual int)
 		return fmt.Errorf("the file is cut short: it ends in line %d after %d of %d cells; get the whole file, or end that line if it is whole",
 			last.Line, width(last.Line), header)
 	}
+	isShort := func(r Row) bool { return width(r.Line) < header }
+	if i := slices.IndexFunc(t.Rows, isShort); i >= 0 && len(t.Rows) > 1 && !slices.ContainsFunc(t.Rows[i+1:], isShort) {
+		t.noteUneven(t.Rows[i].Line)
+	}
 	for i, r := range t.Rows {
 		switch {
 		case r.width() > header:
+			t.noteUneven(r.Line)
 			t.Doubts = append(t.Doubts, Doubt{Row: i, Why: fmt.Sprintf(
 				"it has more cells than the header: a %q inside a cell without quotes may have shifted them", rune(sep))})
 		case header > 2 && swallowsRows(r, sep, width(r.Line), header):
@@ -72,6 +77,13 @@ func checkWidths(t *Table, text []byte, sep byte, fields map[int]int, usual int)
 		}
 	}
 	return nil
+}
+
+func (t *Table) noteUneven(line int) {
+	if t.Uneven == nil {
+		t.Uneven = map[int]bool{}
+	}
+	t.Uneven[line] = true
 }
 
 // swallowsRows reports whether a row of several lines would be as many whole rows without its quotes.

@@ -82,6 +82,8 @@ type Table struct {
 	Links []Link
 	// Doubts lists the rows that a person should compare with the file.
 	Doubts []Doubt
+	// Uneven has the lines of separated text with more cells than the header, and the only one with fewer.
+	Uneven map[int]bool
 }
 
 // A Sheet is a sheet of a workbook, a layer, or a list in a JSON object. Rows does not count its

@@ -267,6 +267,46 @@ func TestLeftOutRowIsStoppedWithoutAnUpdate(t *testing.T) {
 		wantLeftOut(t, f.sign(append([]string{"publish", "drafts"}, args...)...), "Informant matcher")
 	}
 
-	f.away() // A yes in the cell ends what that cell has decided.
-	f.job(marked+"yes\n").exit(t, 0, "dep/2 informant-matcher")
+	f.away() // A yes in the cell may only be that of an older file.
+	f.job(marked+"yes\n").exit(t, 0, "held back before", "Nothing to publish")
+	f.job(marked+"yes\n", "--confirm", "new/informant-matcher").exit(t, 0, "dep/2 informant-matcher")
+}
+
+func TestShiftedCellsWait(t *testing.T) {
+	const rows = "Bin forecast,Predicts.,ask legal\nPermit check,Compares.,a tip\n"
+	for name, file := range map[string]string{
+		"swapped headers": "Name,Remark,Description\n" + rows,
+		"a lost cell":     "Name,Description,Remark\nBin forecast,ask legal\nPermit check,Compares.,a tip\n",
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := startFolders(t)
+			decided := mappingFlag(t, "public: yes\ncolumns: {Name: name, Description: summary, Remark: unused}\n")
+			f.job("Name,Description,Remark\n"+rows, decided...).exit(t, 0, "In the log")
+
+			f.away()
+			f.job(file, "--confirm", "all").exit(t, 2, "seem to have shifted", "Nothing to publish")
+		})
+	}
+}
+
+func TestSavedGuessPublishesNoPrivateColumnOfALikeTable(t *testing.T) {
+	const columns = "public: yes\ncolumns: {Name: name, Supplier: "
+	f := startFolders(t)
+	f.job("Name,Supplier\nBin forecast,Acme\n", mappingFlag(t, columns+"unused}\n")...).exit(t, 0, "In the log")
+
+	f.away()
+	const fresh = "Name,Supplier\nPermit check,Umbra\n"
+	f.draft(fresh, mappingFlag(t, columns+"text}\n")...)
+	f.sign("publish", "drafts").exit(t, 2, "with the same columns keeps private")
+	f.job(fresh, mappingFlag(t, "table: other\n"+columns+"text}\n")...).exit(t, 0, "In the log")
+}
+
+func TestDeclinedRowIsKnownByItsDescription(t *testing.T) {
+	const published = "Name,Description,Publish\nBin forecast,Predicts.,yes\n"
+	f := startFolders(t)
+	f.job(published+"Informant matcher,Links tips.,no\n").exit(t, 0)
+
+	f.away()
+	f.job(published).exit(t, 0, "Nothing to publish")
+	f.job(published+"Tip model,Links tips.,yes\n", "--confirm", "all").exit(t, 2, "missing or private ones", "Nothing to publish")
 }

@@ -181,3 +181,19 @@ func TestARowThatTurnsPrivateIsToldOnce(t *testing.T) {
 	b.once(say("update.note.private")).lacks("withdraws its record").tick("Payroll").because("It is private.").sign()
 	o.ask("show", "dep/2").exit(t, 0, "WITHDRAWN")
 }
+
+func TestADraftForFilingsIsHeldInEveryFolderUntilItIsSigned(t *testing.T) {
+	o := startDesk(t, false)
+	b := o.bringCameras(ownRegister).makeDrafts().finishTable().press("Check and sign").press(say("desk.kept.do"))
+
+	own := o.dir
+	o.dir = filepath.Dir(write(t, t.TempDir(), "cityproof.yaml", []byte(o.saved("cityproof.yaml"))))
+	o.command(ownRegister, "--mapping", o.allPublic(""), "--confirm", "all").exit(t, 0, "held back before", "Nothing to publish")
+
+	o.dir = own
+	before := o.records()
+	b.press(say("desk.kept.undo")).sign()
+	if slices.Equal(before, o.records()) {
+		t.Errorf("the draft has lost its mark, and is not published:\n%s", b.text())
+	}
+}

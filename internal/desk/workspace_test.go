@@ -195,8 +195,9 @@ func TestPublishColumnKeepsRowsPrivate(t *testing.T) {
 		o.command(edited(rows, words...)).exit(t, 2, "lacks columns", "Publish")
 	}
 	o.hides("staff.")
-	o.command(edited(rows, ";no", ";yes"), "--dry-run", "--confirm", "all").exit(t, 0, "Would publish")
-	o.command(edited(rows, ";no", ";yes"), "--confirm", "all").exit(t, 0, "1 new")
+	o.command(edited(rows, ";no", ";yes"), "--confirm", "all").exit(t, 0, "held back before", "Nothing to publish") // It may be an older file.
+	o.command(edited(rows, ";no", ";yes"), "--dry-run", "--confirm", "new/payroll").exit(t, 0, "Would publish")
+	o.command(edited(rows, ";no", ";yes"), "--confirm", "new/payroll").exit(t, 0, "1 new")
 	o.ask("show", "dep/2").exit(t, 0, "Pays staff.")
 	if left, _ := filepath.Glob("*not-published*"); left != nil {
 		t.Errorf("the row is published, and the folder has %v", left)

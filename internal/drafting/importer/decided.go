@@ -215,7 +215,7 @@ func (in *Input) UndecidedValues() (all []Undecided) {
 // whose its rows are. A city's own file may have its columns, so it is public only if its format is named.
 func (in *Input) OpenRowQuestions() []mapping.RowQuestion {
 	return slices.DeleteFunc(in.Mapping.OpenRowQuestions(), func(q mapping.RowQuestion) bool {
-		return in.IsTicked && q != mapping.Devices || in.register != nil && (in.isNamed || q != mapping.Public)
+		return in.IsTicked && q != mapping.Devices && (q != mapping.Public || !in.IsAdopted) || in.register != nil && (in.isNamed || q != mapping.Public)
 	})
 }
 

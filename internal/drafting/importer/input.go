@@ -36,6 +36,8 @@ type Input struct {
 	// IsTicked says that each new row needs a yes of its own. That answers whose it is, whether it may
 	// be public, and whether the city has it.
 	IsTicked bool
+	// IsAdopted says that its published rows have no card, so that no tick tells whether a rule keeps some private.
+	IsAdopted bool
 	// WasUnattended says that the table's records were drafted before anybody had answered for it. It is
 	// then read as it was, so that a later answer publishes no further cells.
 	WasUnattended bool

@@ -93,7 +93,7 @@ func TestSealedMappingsDisagreeWhereADecisionWouldBeUndone(t *testing.T) {
 	}{
 		"the same":       {func(*Mapping) {}, nil},
 		"an empty one":   {func(m *Mapping) { *m = Mapping{} }, nil},
-		"a wider column": {func(m *Mapping) { m.Column("Remark").To = Text }, []Disagreement{{About: "Remark", IsColumn: true}}},
+		"a wider column": {func(m *Mapping) { m.Column("Remark").To = Text }, []Disagreement{{About: "Remark", IsColumn: true, Widens: true}}},
 		"a held column":  {func(m *Mapping) { m.Column("Owner").To = Unused }, []Disagreement{{About: "Owner", IsColumn: true, HoldsBack: true}}},
 		"a yes to all":   {func(m *Mapping) { m.AnswerRows(Public, RowAnswer{All: true}) }, []Disagreement{{About: "public"}}},
 	} {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/drafting/pairing"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
@@ -179,6 +180,22 @@ func (r *Result) PublishedWords() (all []declaration.Cell) {
 					all = append(all, cell)
 				}
 			}
+		}
+	}
+	return all
+}
+
+// findOrphans returns the rows of the standing imports that the table's card may have lost: a folder may have put
+// back an older one. A row whose id is a digest is none, because only earlier releases signed those.
+func (c *comparison) findOrphans() (all []*said) {
+	if c.log.Card == nil || c.log.Adopts {
+		return nil
+	}
+	for _, r := range c.unowned() {
+		id, was := r.Body.GetSourceId(), describe(r.Body)
+		isDisguised := pairing.IsMadeUp(id) && !pairing.MayBeDigest(id)
+		if r.Stands() && !isList(r) && importer.IsOwnID(id) && (isDisguised || !was.MadeUp) {
+			all = append(all, was)
 		}
 	}
 	return all

@@ -52,12 +52,12 @@ type comparison struct {
 	marking    *marking
 	lookalikes map[string]bool // the keys of the new rows that may have erased words
 
-	arrivals     []*arrival
-	noes         noes
-	ruled        []declined         // the rows that stay private without anybody being asked
-	isPresent    map[*declined]bool // the file has its row
-	likeDeclined map[string]bool    // the keys of the new rows that have a missing declined one's description
-	isOnlyHeld   bool               // see dropOnlyHeld
+	arrivals    []*arrival
+	noes        noes
+	ruled       []declined         // the rows that stay private without anybody being asked
+	isPresent   map[*declined]bool // the file has its row
+	needsOwnYes map[string]bool    // the keys of the rows that may be renamed, whatever becomes of the missing ones
+	isOnlyHeld  bool               // see dropOnlyHeld
 
 	private     []*privateSystem
 	unpublished []*importer.System // the rows and lists that are only for filings, or have turned private

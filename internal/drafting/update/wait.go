@@ -21,7 +21,7 @@ type Doubt string
 const (
 	HeldBefore    Doubt = "held"              // it was declined, so it stays out and nobody is asked
 	MayBePrivate  Doubt = "erased_or_private" // see erased.go
-	Shifted       Doubt = "shifted"           // its line has too many or too few cells, so a private one may stand in a public column
+	Shifted       Doubt = "shifted"           // see shifted.go
 	Drafted       Doubt = "drafted"           // it was in drafts, and was not signed with the others
 	Namesake      Doubt = "namesake"          // another record has its name or its place
 	MayBeWithheld Doubt = "withheld"          // it may be among places that the town withholds
@@ -171,13 +171,16 @@ type tester struct {
 	listed  *listedRows
 	drafted []*said // the rows that were in drafts, and are not signed
 	// missing has the rows that no row of the file continues. That of a place or a declined row has no id.
-	missing []*said
-	texts   map[string]bool // see declinedTexts
+	missing   []*said
+	texts     map[string]bool // see declinedTexts
+	isShifted map[string]bool // see shiftedRows
+	orphans   []*said         // see findOrphans
 }
 
 func (c *comparison) newTester() *tester {
 	t := &tester{comparison: c, others: c.newOtherRecords(), listed: newListedRows(c.log.Stops), texts: c.declinedTexts()}
-	c.likeDeclined = map[string]bool{}
+	t.isShifted, t.orphans = c.shiftedRows(), c.findOrphans()
+	c.needsOwnYes = map[string]bool{}
 	for _, e := range c.card.Rows {
 		if e.Subject == "" {
 			t.drafted = append(t.drafted, e.Said)
@@ -219,7 +222,7 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 		return HeldBefore, nil
 	case t.lookalikes[a.row.Key], a.pair != nil && a.pair.isDoubtful:
 		return MayBePrivate, nil
-	case t.mayBeShifted(a.row):
+	case t.isShifted[a.row.Key]:
 		return Shifted, nil
 	case a.row.State == New:
 		if doubt, err := t.doubtOfNew(a); doubt != "" || err != nil {
@@ -240,12 +243,6 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 		return Unticked, nil
 	}
 	return "", nil
-}
-
-// mayBeShifted reports whether a row of a table that has a card and a private column is uneven.
-func (t *tester) mayBeShifted(row Row) bool {
-	isPrivate := func(c mapping.Column) bool { return !c.To.IsPublished() }
-	return t.log.Card != nil && !row.IsList && t.in.Table.Uneven[row.Line] && slices.ContainsFunc(t.in.Mapping.Columns, isPrivate)
 }
 
 func (t *tester) isDeclined(a *arrival) bool {
@@ -283,8 +280,9 @@ func (t *tester) doubtOfNew(a *arrival) (Doubt, error) {
 		return MayBeWithheld, nil
 	}
 
-	if t.texts[a.marks.text] {
-		t.likeDeclined[a.row.Key] = true
+	isOrphan := func(was *said) bool { return !t.isPlaces && (was.MadeUp || was.ID == a.pair.says.ID) }
+	if t.texts[a.marks.text] || slices.ContainsFunc(t.orphans, isOrphan) {
+		t.needsOwnYes[a.row.Key] = true
 		return MayBeRenamed, nil
 	}
 
@@ -322,7 +320,7 @@ func (c *comparison) held(choices Choices) map[string]bool {
 		case isConfirmed[row.Key]:
 		case row.State == Changed && choices.Keep[row.Key] && (!row.IsList || row.Doubt != MayBePrivate):
 		case row.Doubt == Unticked && isConfirmed[All]:
-		case row.Doubt == MayBeRenamed && areMissingSettled && !c.likeDeclined[row.Key] && (isConfirmed[All] || c.log.AllowsNew):
+		case row.Doubt == MayBeRenamed && areMissingSettled && !c.needsOwnYes[row.Key] && (isConfirmed[All] || c.log.AllowsNew):
 		default:
 			held[row.Key] = true
 		}

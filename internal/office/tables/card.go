@@ -66,7 +66,7 @@ func (s *Sheet) givenFor(c *update.Card, decided *mapping.Mapping) (*mapping.Map
 	}
 
 	switch {
-	case about == nil || s.replaces:
+	case len(about) == 0 || s.replaces:
 		return m, nil
 	case s.isGivenByName || slices.ContainsFunc(about, func(d mapping.Disagreement) bool { return d.HoldsBack }):
 		return nil, &VersionError{c.Name, c.Version, about}

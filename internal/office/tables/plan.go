@@ -171,7 +171,7 @@ func (p *Plan) read(city City, opt importer.Options) error {
 	if p.Result, err = update.Compare(s.In, opt, log, memory); err != nil {
 		return err
 	}
-	s.In.IsTicked = p.IsTicking()
+	s.In.IsTicked, s.In.IsAdopted = p.IsTicking(), p.IsAdoption && !s.HasCard()
 	return nil
 }
 

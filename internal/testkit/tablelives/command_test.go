@@ -183,7 +183,6 @@ func (p *person) finish() {
 	if p.isRenamed {
 		return
 	}
-	p.mayLackRule = false
 	p.noteRuled()
 	for _, r := range p.unticked {
 		r.isDeclined = r.isDeclined || r.isSecret
@@ -196,7 +195,7 @@ func (t *table) inTerminal() bool {
 	p.isRenamed = isRenamed
 	args = append(args, "--update")
 	t.tell("a terminal, where she withdraws %q: %s", p.withdraws, strings.Join(args, " "))
-	if t.firstMapping == "" || t.mayLackRule {
+	if t.firstMapping == "" {
 		args = append(args, t.mappingFlags(t.mapping())...)
 	}
 

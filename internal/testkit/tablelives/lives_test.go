@@ -267,7 +267,6 @@ func (l *life) emptyTray(isRestored bool) {
 
 	for _, t := range l.tables {
 		t.isTextOpen = t.isTextOpen || t.isPlaces || t.isTextPrivate || t.isTextPrivateInBackup || t.textHeader == "Summary"
-		t.mayLackRule = t.policy == byRule
 		t.isTextPrivate = t.isTextPrivate && t.isTextPrivateInBackup && isRestored
 		for _, r := range t.rows {
 			r.isDeclined = r.isDeclined && isRestored && slices.Contains(l.declinedInBackup, r)

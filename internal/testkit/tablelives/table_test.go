@@ -64,8 +64,6 @@ type table struct {
 	firstMapping   string // "" until the table was brought
 	// isTextOpen says that nobody has given the column of texts its meaning under its present header.
 	isTextOpen bool
-	// mayLackRule says that the town may have lost the rule. A terminal does not ask for one when it adopts records.
-	mayLackRule bool
 	// isTextPrivate says that the town has been told to publish no more of that column.
 	isTextPrivate, isTextPrivateInBackup bool
 }

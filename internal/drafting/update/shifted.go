@@ -1,0 +1,39 @@
+package update
+
+import (
+	"slices"
+
+	"github.com/cityproof/cityproof/internal/register/words"
+)
+
+// This file notices that a row's cells may no longer stand under their own headers.
+
+// shiftedRows returns the keys of the rows in which a private cell may stand in a public column: their line
+// is uneven, or a value that they have published now stands in a private one. Only a table with a card has any.
+func (c *comparison) shiftedRows() map[string]bool {
+	var private []int
+	for _, column := range c.in.Mapping.Columns {
+		if col := c.in.Table.Column(column.Head); col >= 0 && !column.To.IsPublished() {
+			private = append(private, col)
+		}
+	}
+	if c.log.Card == nil || private == nil {
+		return nil
+	}
+
+	isShifted := map[string]bool{}
+	for _, row := range c.Rows {
+		if row.Index == 0 || row.State == Missing {
+			continue
+		}
+		isShifted[row.Key] = c.in.Table.Uneven[row.Line]
+		for _, change := range row.Changes {
+			was := change.Old.Say(words.English()).String()
+			hasIt := func(col int) bool { return c.in.Table.Rows[row.Index-1].Cell(col) == was }
+			if was != "" && !change.New.IsZero() && slices.ContainsFunc(private, hasIt) {
+				isShifted[row.Key] = true
+			}
+		}
+	}
+	return isShifted
+}

@@ -310,3 +310,17 @@ func TestDeclinedRowIsKnownByItsDescription(t *testing.T) {
 	f.job(published).exit(t, 0, "Nothing to publish")
 	f.job(published+"Tip model,Links tips.,yes\n", "--confirm", "all").exit(t, 2, "missing or private ones", "Nothing to publish")
 }
+
+func TestYesToAPlaceCoversNoOtherRowInItsLine(t *testing.T) {
+	const published = "Location,Latitude,Longitude\nMarket,52.3731,4.8926\n"
+	f := startFolders(t)
+	f.job(published, append(mappingFlag(t, "public: ask\n"), "--as", "cams", "--confirm", "all")...).exit(t, 0, "In the log")
+
+	r := f.job(published + "Park Lane,52.3789,4.9003\n")
+	key := regexp.MustCompile(`\[(line/\S+)\]`).FindStringSubmatch(r.out)
+	if key == nil {
+		t.Fatalf("the row has no key:\n%s", r.out)
+	}
+	f.job(published+"Refuge,52.3611,4.8811\n", "--confirm", key[1]).exit(t, 2, "no row that needs a yes")
+	f.job(published+"Park Lane,52.3789,4.9003\n", "--confirm", key[1]).exit(t, 0, "In the log")
+}

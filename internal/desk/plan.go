@@ -100,7 +100,7 @@ func planOf(v *visit, s *sheet) (*tables.Plan, error) {
 	city := tables.City{}
 	switch {
 	case s.IsTrial:
-	case s.IsSites || v.Offline() != nil:
+	case v.Offline() != nil:
 		city.Cards, _ = v.desk.folder().Tables(v.CityID()) // They only suggest. Signing reports damage.
 	default:
 		history := &cityHistory{ctx: ctx, desk: v.desk, city: known}

@@ -195,17 +195,26 @@ var ErrTableExists = errors.New("the town has published this table already")
 
 // refuseGuessed refuses a column that a guess publishes although another table keeps a column of that name private.
 func (g *gate) refuseGuessed(run *update.Run, own *update.Card) error {
-	if run.IsOpenIn(own) {
+	header, c := g.keptPrivate(run.Guessed)
+	if c == nil || run.IsOpenIn(own) {
 		return nil
+	}
+	return misuse(fmt.Errorf("%w: the drafts publish the column %q, which the table %q keeps private", ErrOutdated, header, c.Name),
+		"nothing was published; import the table again, which now suggests that column as private")
+}
+
+// keptPrivate returns one of some headers with a card that keeps it private, or no card.
+func (g *gate) keptPrivate(headers []string) (string, *update.Card) {
+	if headers == nil {
+		return "", nil
 	}
 	for _, c := range g.cards {
 		m := c.Sealed()
-		if i := slices.IndexFunc(run.Guessed, func(header string) bool { return m.ColumnLike(header).IsPrivate() }); i >= 0 {
-			return misuse(fmt.Errorf("%w: the drafts publish the column %q, which the table %q keeps private", ErrOutdated, run.Guessed[i], c.Name),
-				"nothing was published; import the table again, which now suggests that column as private")
+		if i := slices.IndexFunc(headers, func(header string) bool { return m.ColumnLike(header).IsPrivate() }); i >= 0 {
+			return headers[i], c
 		}
 	}
-	return nil
+	return "", nil
 }
 
 // refuseWritten refuses a new table that has all the used columns of another, and publishes one of its private ones.
@@ -229,6 +238,13 @@ func (g *gate) refuseWritten(run *update.Run, own *update.Card) error {
 
 // passOthers takes drafts without a run: those of earlier releases, and typed ones with places.
 func (g *gate) passOthers(ctx context.Context, some *group) error {
+	for _, d := range some.drafts {
+		if header, c := g.keptPrivate(d.Guessed); c != nil {
+			return misuse(fmt.Errorf("the file of places in %s has the column %q, which the table %q keeps private", some.part.File, header, c.Name),
+				"nothing was published; take that column out of the file, or list the columns in a NAME.mapping.yaml beside it")
+		}
+	}
+
 	if !slices.ContainsFunc(some.drafts, isImported) { // Most have no declined place, which saves reading the city.
 		all, err := update.Objections(update.Log{Cards: g.cards, Stops: g.stops}, some.drafts, some.files(), g.Now())
 		if err != nil || all == nil {

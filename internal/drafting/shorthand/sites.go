@@ -68,6 +68,11 @@ func readSites(v value, m protoreflect.Message) {
 		at.fail(err.Error(), "")
 	}
 	d.Account = slices.Concat(d.Account, account(at.text, in, report))
+	for _, c := range in.Mapping.Columns {
+		if c.To.IsPublished() && opt.Mapping.ColumnLike(c.Head) == nil {
+			d.Guessed = append(slices.Clip(d.Guessed), c.Head)
+		}
+	}
 	if needsYes(in.Mapping, report) {
 		assumption.NoteUndecided(d, stem+mapping.Suffix)
 	}

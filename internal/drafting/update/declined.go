@@ -27,6 +27,8 @@ type declined struct {
 	By string `json:"by,omitempty"`
 	// Text is that of its marks.
 	Text string `json:"text,omitempty"`
+	// HasID says that it is a system with an id of its own, so that a row with another one is not it.
+	HasID bool `json:"has_id,omitempty"`
 	// IsGone says that no new row need be suspected of being this one under another name.
 	IsGone bool `json:"gone,omitempty"`
 }
@@ -37,10 +39,13 @@ type marks struct {
 	// number is that of an id which is a bare number, or "". Any table has a row 3.
 	number string
 	// text is that of a system's description, or "". Several rows may share it, so it only raises a doubt.
-	text string
+	text  string
+	hasID bool // see declined.HasID
 }
 
-func (m marks) declinedBy(by string) declined { return declined{Marks: m.all, By: by, Text: m.text} }
+func (m marks) declinedBy(by string) declined {
+	return declined{Marks: m.all, By: by, Text: m.text, HasID: m.hasID}
+}
 
 // textMark returns marks.text.
 func textMark(b *declarationv1.Body) string {
@@ -72,7 +77,7 @@ func (m *marks) addSite(site, blinded *declarationv1.Site) {
 
 func marksOfSystem(b *declarationv1.Body) (m marks) {
 	s := describe(b)
-	m.text = textMark(b)
+	m.text, m.hasID = textMark(b), !s.MadeUp
 	if s.Name != "" {
 		m.all = append(m.all, nameMark(s.Name))
 	}
@@ -327,14 +332,14 @@ func (c *comparison) findPrivate(arrivals []*arrival) {
 
 func isPrivateLine(left importer.Left) bool { return left.Reason == importer.Private }
 
-// lacksDeclined reports whether a row that was declined in this table is no longer in its file.
-func (c *comparison) lacksDeclined() bool {
+// missingDeclined returns the rows that were declined in this table, and are no longer in its file.
+func (c *comparison) missingDeclined() (rows []declined) {
 	for i, row := range c.card.Declined {
 		if !row.IsGone && !c.isPresent[&c.card.Declined[i]] {
-			return true
+			rows = append(rows, row)
 		}
 	}
-	return false
+	return rows
 }
 
 // declinedAfter returns what the card and the folder's memory keep of the declined rows after some choices.
@@ -342,9 +347,11 @@ func (c *comparison) declinedAfter(choices Choices) (ofCard, ofFolder []declined
 	held, isShown := c.held(choices), setOf(choices.Shown)
 	added := slices.Clone(c.ruled)
 	isFreed, isTicked := map[*declined]bool{}, map[*declined]bool{}
-	mayHide := false // a new row that nobody has decided about may be a missing declined one
+	mayHide := false    // a new row that nobody has decided about may be a missing declined one
+	isAnswered := false // somebody has decided about such a row
 	for _, a := range c.arrivals {
 		key := a.row.Key
+		isAnswered = isAnswered || a.row.Doubt == MayBeRenamed && (!held[key] || isShown[key])
 		for _, n := range c.noes.find(a.marks) {
 			isFreed[n.declined] = c.isFreed(n, a)
 			isTicked[n.declined] = !held[key]
@@ -363,7 +370,7 @@ func (c *comparison) declinedAfter(choices Choices) (ofCard, ofFolder []declined
 
 	next := func(rows []declined) (out []declined) {
 		for i, row := range rows {
-			row.IsGone = isTicked[&rows[i]] || !c.isPresent[&rows[i]] && (row.IsGone || !mayHide)
+			row.IsGone = isTicked[&rows[i]] || !c.isPresent[&rows[i]] && (row.IsGone || isAnswered && !mayHide)
 			if !isFreed[&rows[i]] {
 				out = append(out, row)
 			}

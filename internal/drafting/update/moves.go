@@ -119,7 +119,7 @@ func (s *spot) isUnreadable() bool {
 
 // rowOf returns a place of the file as a new row.
 func (c *comparison) rowOf(s *spot) Row {
-	row := Row{Key: fmt.Sprintf("line/%d", s.place.Line), State: New, Line: s.place.Line, Sheet: s.place.Sheet, Index: s.place.Row,
+	row := Row{Key: c.keyOfLine(s.place), State: New, Line: s.place.Line, Sheet: s.place.Sheet, Index: s.place.Row,
 		IsPlace: true, Name: siteName(s.place.Site), List: s.of.name()}
 	if s.place.Sheet != "" && len(c.in.Table.Sheets) > 1 {
 		row.Key += fmt.Sprintf("-%.3x", sha256.Sum256([]byte(s.place.Sheet)))
@@ -351,4 +351,14 @@ func (c *comparison) mergeList(p *pair, stays func(*move) bool) {
 			p.next.Bodies = nil
 		}
 	}
+}
+
+// keyOfLine returns the key of a new place. It changes with the row's cells, so that a yes to a line
+// does not cover another row that comes to stand there.
+func (c *comparison) keyOfLine(place *importer.Place) string {
+	cells := sha256.New()
+	for _, text := range c.in.Table.Rows[place.Row-1].All() {
+		cells.Write([]byte(text))
+	}
+	return fmt.Sprintf("line/%d-%.2x", place.Line, cells.Sum(nil))
 }

@@ -170,7 +170,7 @@ type tester struct {
 	others  *otherRecords
 	listed  *listedRows
 	drafted []*said // the rows that were in drafts, and are not signed
-	// missing has the rows that no row of the file continues. That of a place or a declined row has no id.
+	// missing has the rows that no row of the file continues. That of a place or a declined row lacks its id.
 	missing   []*said
 	texts     map[string]bool // see declinedTexts
 	isShifted map[string]bool // see shiftedRows
@@ -187,8 +187,8 @@ func (c *comparison) newTester() *tester {
 		}
 	}
 
-	if c.lacksDeclined() {
-		t.missing = append(t.missing, &said{MadeUp: true})
+	for _, row := range c.missingDeclined() {
+		t.missing = append(t.missing, &said{MadeUp: !row.HasID})
 	}
 	for _, row := range c.mayBeRenamed() {
 		was := &said{MadeUp: true}
@@ -235,7 +235,7 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 	}
 
 	// A declined row may have a published row's id, and so stand for a change of that record under any name.
-	if isRenamed := a.row.State == Changed && a.pair != nil && a.marks.all != nil; isRenamed && t.lacksDeclined() {
+	if isRenamed := a.row.State == Changed && a.pair != nil && a.marks.all != nil; isRenamed && t.missingDeclined() != nil {
 		return MayBeRenamed, nil
 	}
 
@@ -330,7 +330,7 @@ func (c *comparison) held(choices Choices) map[string]bool {
 
 // areMissingSettled reports whether some choices withdraw or keep all that a new row may continue.
 func (c *comparison) areMissingSettled(choices Choices) bool {
-	return !c.lacksDeclined() && !slices.ContainsFunc(c.mayBeRenamed(), func(row Row) bool { return !choices.Yes[row.Key] && !choices.Keep[row.Key] })
+	return c.missingDeclined() == nil && !slices.ContainsFunc(c.mayBeRenamed(), func(row Row) bool { return !choices.Yes[row.Key] && !choices.Keep[row.Key] })
 }
 
 // Plain returns the keys of the rows that wait and of which nothing warns, given what some choices

@@ -189,6 +189,9 @@ func (s *Sheet) choose(town *update.Town) error {
 		return s.beginTable(rows)
 	}
 
+	if slices.ContainsFunc(matches, func(m match) bool { return m.card.HasRecords() }) { // A refused run leaves a card with only its noes.
+		matches = slices.DeleteFunc(matches, func(m match) bool { return !m.card.HasRecords() && !s.HasPerson })
+	}
 	fitting := slices.DeleteFunc(slices.Clone(matches), func(m match) bool { return !m.hasColumns })
 	s.isDoubted = len(fitting) != 1 || fitting[0] != matches[0]
 	switch {

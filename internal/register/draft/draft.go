@@ -49,6 +49,9 @@ type Draft struct {
 	// and what of those was not used. No form of a draft keeps it.
 	Account []string
 
+	// Guessed has the headers of the columns of its file of places that only a guess publishes. No form of a draft keeps it.
+	Guessed []string
+
 	// Subject is set by Number.
 	Subject declaration.Subject
 

@@ -269,8 +269,8 @@ func labelKey(s *declarationv1.Site) []byte { return []byte(s.GetLabel()) }
 // positionKey has the point, and then the corners of the area.
 func positionKey(s *declarationv1.Site) (key []byte) {
 	add := func(p *declarationv1.Point) {
-		key = binary.BigEndian.AppendUint32(key, uint32(p.GetLatitudeE7()))
-		key = binary.BigEndian.AppendUint32(key, uint32(p.GetLongitudeE7()))
+		key = binary.BigEndian.AppendUint32(key, uint32(p.GetLatitudeE7()))  //nolint:gosec // Only the bits count.
+		key = binary.BigEndian.AppendUint32(key, uint32(p.GetLongitudeE7())) //nolint:gosec // Likewise.
 	}
 
 	if s.GetPoint() != nil {
@@ -287,7 +287,7 @@ func joinKeys(a, b []byte) []byte {
 	if len(a)+len(b) == 0 {
 		return nil
 	}
-	return slices.Concat(binary.BigEndian.AppendUint32(nil, uint32(len(a))), a, b)
+	return slices.Concat(binary.AppendUvarint(nil, uint64(len(a))), a, b)
 }
 
 // bothKeys returns the key of the sites that have two keys, and agree in both.

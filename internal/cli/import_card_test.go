@@ -276,6 +276,7 @@ func TestShiftedCellsWait(t *testing.T) {
 	const rows = "Bin forecast,Predicts.,ask legal\nPermit check,Compares.,a tip\n"
 	for name, file := range map[string]string{
 		"swapped headers": "Name,Remark,Description\n" + rows,
+		"stray quotes":    "Name,Description,Remark\nBin forecast,\"Predicts.,ask legal\nPermit check,Compares.\",a tip\n",
 		"a lost cell":     "Name,Description,Remark\nBin forecast,ask legal\nPermit check,Compares.,a tip\n",
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -323,4 +324,22 @@ func TestYesToAPlaceCoversNoOtherRowInItsLine(t *testing.T) {
 	}
 	f.job(published+"Refuge,52.3611,4.8811\n", "--confirm", key[1]).exit(t, 2, "no row that needs a yes")
 	f.job(published+"Park Lane,52.3789,4.9003\n", "--confirm", key[1]).exit(t, 0, "In the log")
+}
+
+func TestDeclinedRowDoesNotTakeOverItsNamesake(t *testing.T) {
+	const head, open, secret = "Name,Description,Publish\n", "Matcher,Sorts mail.,yes\n", "Matcher,Links tips.,"
+	f := startFolders(t)
+	f.job(head+open+secret+"no\n").exit(t, 0, "In the log")
+
+	f.away()
+	f.job(head+secret+"yes\n", "--confirm", "all").exit(t, 0, "held back before", "Nothing to publish")
+}
+
+func TestColumnIsUndecidedOnceItsNamesakeHasGone(t *testing.T) {
+	f := startFolders(t)
+	decided := mappingFlag(t, "public: yes\ncolumns: {Name: name, Notes: summary, Notes (2): unused}\n")
+	f.job("Name,Notes,Notes\nBin forecast,Predicts.,ask legal\n", decided...).exit(t, 0, "In the log")
+
+	f.away()
+	f.job("Name,Notes\nBin forecast,ask legal\n").exit(t, 2, "nobody has decided", "Notes")
 }

@@ -33,6 +33,8 @@ type declined struct {
 	IsGone bool `json:"gone,omitempty"`
 }
 
+func (d declined) key() string { return strings.Join(d.Marks, " ") + " " + d.Text }
+
 // marks are the fingerprints by which a row is known.
 type marks struct {
 	all []string
@@ -175,6 +177,27 @@ func (c *comparison) isRuleNew() bool {
 	return slices.ContainsFunc(c.in.Mapping.Sealed().Disagreements(c.card.Sealed()), func(d mapping.Disagreement) bool {
 		return !d.IsColumn && d.About == string(mapping.Public) || d.IsColumn && fingerprint("rule", table.Key(d.About)) == ruleOf(c.in.Mapping)
 	})
+}
+
+// isTwinOfSystem reports whether a row would give its record the description of a declined row that is known by
+// the same name or id. It may be that row, after the record's own has left the file.
+func (c *comparison) isTwinOfSystem(p *pair) bool {
+	if p.candidate == nil || p.record.Body == nil || len(c.noes) == 0 {
+		return false
+	}
+	m := marksOfSystem(p.system.Drafts[0].Body)
+	return m.text != "" && m.text != textMark(p.record.Body) && slices.ContainsFunc(c.noes.find(m), func(n *no) bool { return n.Text == m.text })
+}
+
+// isTwinOfPlace reports whether a row would give a place the name of a declined one with the same id or point.
+func (c *comparison) isTwinOfPlace(m *move) bool {
+	if m.old == nil || len(c.noes) == 0 || m.old.site.GetLabel() == m.new.site.GetLabel() {
+		return false
+	}
+	name := nameMark(fingerprint(table.Key(cmp.Or(m.new.written, m.new.place.Site).GetLabel())))
+	others := marksOfPlace([]*spot{m.new})
+	others.all = slices.DeleteFunc(others.all, func(mark string) bool { return mark == name })
+	return slices.ContainsFunc(c.noes.find(others), func(n *no) bool { return slices.Contains(n.Marks, name) })
 }
 
 // declinedTexts returns the descriptions of the declined rows that the file lacks, but for those of a published row.
@@ -389,14 +412,14 @@ func (c *comparison) declinedAfter(choices Choices) (ofCard, ofFolder []declined
 func withDeclined(rows, added []declined) []declined {
 	at := map[string]int{}
 	for i, row := range rows {
-		at[strings.Join(row.Marks, " ")] = i
+		at[row.key()] = i
 	}
 
 	for _, row := range added {
-		key := strings.Join(row.Marks, " ")
+		key := row.key()
 		i, isKnown := at[key]
 		switch {
-		case key == "":
+		case len(row.Marks) == 0:
 		case !isKnown:
 			at[key] = len(rows)
 			rows = append(rows, row)

@@ -108,7 +108,7 @@ func noesOf(cards []*Card) string {
 	var all []string
 	for _, card := range cards {
 		for _, row := range card.Declined {
-			all = append(all, row.Marks...)
+			all = append(all, row.key())
 		}
 	}
 	slices.Sort(all)

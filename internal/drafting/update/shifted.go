@@ -9,7 +9,8 @@ import (
 // This file notices that a row's cells may no longer stand under their own headers.
 
 // shiftedRows returns the keys of the rows in which a private cell may stand in a public column: their line
-// is uneven, or a value that they have published now stands in a private one. Only a table with a card has any.
+// is uneven, or a value that they have published now stands in a private one. A mere guess has none, because
+// a person reads its drafts.
 func (c *comparison) shiftedRows() map[string]bool {
 	var private []int
 	for _, column := range c.in.Mapping.Columns {
@@ -17,7 +18,7 @@ func (c *comparison) shiftedRows() map[string]bool {
 			private = append(private, col)
 		}
 	}
-	if c.log.Card == nil || private == nil {
+	if private == nil || c.log.Card == nil && !c.in.Mapping.IsDecided() {
 		return nil
 	}
 
@@ -26,7 +27,7 @@ func (c *comparison) shiftedRows() map[string]bool {
 		if row.Index == 0 || row.State == Missing {
 			continue
 		}
-		isShifted[row.Key] = c.in.Table.Uneven[row.Line]
+		isShifted[row.Key] = c.in.Table.Uneven[row.Line] || c.log.Card != nil && row.Line == c.in.Table.Short
 		for _, change := range row.Changes {
 			was := change.Old.Say(words.English()).String()
 			hasIt := func(col int) bool { return c.in.Table.Rows[row.Index-1].Cell(col) == was }

@@ -44,6 +44,8 @@ type arrival struct {
 	marks marks   // none for a list as a whole
 	// isNew says that it needs the yes of a new row.
 	isNew bool
+	// isTwin says that the row would change its record into a declined row with the same name, id or point.
+	isTwin bool
 	// saysYes says that a rule lets it out.
 	saysYes bool
 	// isListed says that the stop list holds it back. heldBy is the declined.By of what else does.
@@ -100,6 +102,7 @@ func (c *comparison) findArrivals() (all []*arrival) {
 			a.isNew = a.isNew || p.isReused
 			a.saysYes = p.system.Publish == mapping.Keep
 			a.marks = p.newMarks()
+			a.isTwin = c.isTwinOfSystem(p)
 		}
 		all = append(all, a)
 	}
@@ -137,6 +140,7 @@ func (c *comparison) arrivingPlaces(saysYes bool) (all []*arrival) {
 			if m.old == nil || isReused(m.old.site, m.new.site) {
 				a.spots = append(a.spots, m.new)
 			}
+			a.isTwin = a.isTwin || c.isTwinOfPlace(m)
 		}
 		a.isNew = a.spots != nil
 		a.marks = marksOfPlace(a.spots)
@@ -246,7 +250,7 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 }
 
 func (t *tester) isDeclined(a *arrival) bool {
-	isDeclined := false
+	isDeclined := a.isTwin
 	for _, n := range t.noes.find(a.marks) {
 		if !t.isFreed(n, a) && (!isDeclined || n.By == "") {
 			isDeclined = true

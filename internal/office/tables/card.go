@@ -6,6 +6,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
@@ -81,10 +82,24 @@ func (s *Sheet) newColumnsOf(t *table.Table, given, decided *mapping.Mapping, un
 	for _, c := range t.Columns {
 		isUnseen := slices.ContainsFunc(unseen, func(header string) bool { return table.Key(header) == table.Key(c.Head) })
 		said := given.ColumnLike(c.Head)
+		isUnseen = isUnseen || hasLostTwin(t, decided, c.Head)
 		isSaid := said != nil && !said.Undecided && (s.replaces || !said.To.IsPublished())
 		isNew[table.Key(c.Head)] = (decided.ColumnLike(c.Head) == nil || isUnseen) && !isSaid
 	}
 	return isNew
+}
+
+// twinNumber ends the header of a column that has the same one as an earlier column.
+var twinNumber = lazy.Regexp(` \([2-9]\)$`)
+
+// hasLostTwin reports whether a table lacks one of several columns that had the same header. Nobody knows which.
+func hasLostTwin(t *table.Table, decided *mapping.Mapping, header string) bool {
+	written := func(head string) string { return table.Key(twinNumber.ReplaceAllString(head, "")) }
+	return slices.ContainsFunc(decided.Columns, func(c mapping.Column) bool { return isLostTwin(t, c) && written(c.Head) == written(header) })
+}
+
+func isLostTwin(t *table.Table, c mapping.Column) bool {
+	return twinNumber.MatchString(c.Head) && t.Column(c.Head) < 0 && t.Column(twinNumber.ReplaceAllString(c.Head, "")) >= 0
 }
 
 // fit gives a mapping the table's columns. The new ones that are filled stay private until somebody decides.
@@ -176,6 +191,7 @@ func (s *Sheet) decisions(as string) update.Decisions {
 	sealed := m.Sealed()
 	if s.card != nil {
 		sealed.Carry(s.card.Sealed(), t)
+		sealed.Columns = slices.DeleteFunc(sealed.Columns, func(c mapping.Column) bool { return isLostTwin(t, c) }) // She has decided about the one that is left.
 		d.Unseen = append(d.Unseen, slices.DeleteFunc(slices.Clone(s.card.Unseen), func(header string) bool { return t.Column(header) >= 0 })...)
 	}
 	slices.Sort(d.Unseen)

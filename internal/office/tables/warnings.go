@@ -2,6 +2,7 @@ package tables
 
 import (
 	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -42,7 +43,11 @@ func (p *Plan) warnings(opt importer.Options) (all []Warning) {
 	}
 	if !p.IsCompared { // An update lists such a row instead.
 		for _, row := range p.Doubtful {
-			all = append(all, Warning{Kind: "left_out", Name: row.Name})
+			kind := "left_out"
+			if row.Doubt == update.Shifted {
+				kind = "shifted"
+			}
+			all = append(all, Warning{Kind: kind, Name: row.Name})
 		}
 	}
 	return all

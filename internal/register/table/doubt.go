@@ -64,7 +64,7 @@ func checkWidths(t *Table, text []byte, sep byte, fields map[int]int, usual int)
 	}
 	isShort := func(r Row) bool { return width(r.Line) < header }
 	if i := slices.IndexFunc(t.Rows, isShort); i >= 0 && len(t.Rows) > 1 && !slices.ContainsFunc(t.Rows[i+1:], isShort) {
-		t.noteUneven(t.Rows[i].Line)
+		t.Short = t.Rows[i].Line
 	}
 	for i, r := range t.Rows {
 		switch {
@@ -73,6 +73,7 @@ func checkWidths(t *Table, text []byte, sep byte, fields map[int]int, usual int)
 			t.Doubts = append(t.Doubts, Doubt{Row: i, Why: fmt.Sprintf(
 				"it has more cells than the header: a %q inside a cell without quotes may have shifted them", rune(sep))})
 		case header > 2 && swallowsRows(r, sep, width(r.Line), header):
+			t.noteUneven(r.Line)
 			t.Doubts = append(t.Doubts, Doubt{Row: i, Why: "one of its cells holds lines that look like rows: a stray quote may have joined them"})
 		}
 	}

@@ -82,8 +82,10 @@ type Table struct {
 	Links []Link
 	// Doubts lists the rows that a person should compare with the file.
 	Doubts []Doubt
-	// Uneven has the lines of separated text with more cells than the header, and the only one with fewer.
+	// Uneven has the lines of separated text whose cells may have shifted, each of which has one of Doubts.
 	Uneven map[int]bool
+	// Short is the only line with fewer cells than the header, or 0.
+	Short int
 }
 
 // A Sheet is a sheet of a workbook, a layer, or a list in a JSON object. Rows does not count its

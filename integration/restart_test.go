@@ -193,7 +193,7 @@ func testT32DeletedMirrorRevivesNoKey(t *testing.T) {
 	m.must(0, cityproofNode, "publisher", "add", first, "--config", m.config())
 	m.must(0, cityproof, "keygen", m.file("officer-2.key"), "--label", "officer-2", "--plain")
 	m.own(0, "member", "change", "--new", m.file("officer-2.key"))
-	m.own(0, "key", "retire", "officer")
+	m.own(0, "key", "retire", "officer-1")
 	until(t, "the key has ended", func() bool { return strings.Contains(m.standing(), "it counts for entries below") })
 	noError(t, os.WriteFile(m.file("cityproof.yaml"), []byte(m.workspace), 0o600))
 	publishes := func(name string) (string, bool) {

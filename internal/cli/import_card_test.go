@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -249,7 +250,7 @@ func TestLeftOutRowsStayOutInEveryFolder(t *testing.T) {
 
 			key := regexp.MustCompile(`\[(\S+)\] line 4: "Informant matcher"`).FindStringSubmatch(r.out)
 			if key == nil {
-				t.Fatalf("the row has no key:\n%s", r.out)
+				t.Fatalf("the row has no key:\n%s%s", r.out, r.err)
 			}
 			f.job(unmarked, append(replacing, "--confirm", key[1])...).exit(t, 0, "In the log")
 		})
@@ -315,15 +316,17 @@ func TestDeclinedRowIsKnownByItsDescription(t *testing.T) {
 func TestYesToAPlaceCoversNoOtherRowInItsLine(t *testing.T) {
 	const published = "Location,Latitude,Longitude\nMarket,52.3731,4.8926\n"
 	f := startFolders(t)
-	f.job(published, append(mappingFlag(t, "public: ask\n"), "--as", "cams", "--confirm", "all")...).exit(t, 0, "In the log")
+	asking := append(mappingFlag(t, "public: ask\n"), "--as", "cams")
+	confirming := func(key string) []string { return slices.Concat(asking, []string{"--confirm", key}) }
+	f.job(published, confirming("all")...).exit(t, 0, "In the log")
 
-	r := f.job(published + "Park Lane,52.3789,4.9003\n")
+	r := f.job(published+"Park Lane,52.3789,4.9003\n", asking...)
 	key := regexp.MustCompile(`\[(line/\S+)\]`).FindStringSubmatch(r.out)
 	if key == nil {
-		t.Fatalf("the row has no key:\n%s", r.out)
+		t.Fatalf("the row has no key:\n%s%s", r.out, r.err)
 	}
-	f.job(published+"Refuge,52.3611,4.8811\n", "--confirm", key[1]).exit(t, 2, "no row that needs a yes")
-	f.job(published+"Park Lane,52.3789,4.9003\n", "--confirm", key[1]).exit(t, 0, "In the log")
+	f.job(published+"Refuge,52.3611,4.8811\n", confirming(key[1])...).exit(t, 2, "no row that needs a yes")
+	f.job(published+"Park Lane,52.3789,4.9003\n", confirming(key[1])...).exit(t, 0, "In the log")
 }
 
 func TestDeclinedRowDoesNotTakeOverItsNamesake(t *testing.T) {

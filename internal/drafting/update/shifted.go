@@ -2,6 +2,8 @@ package update
 
 import (
 	"slices"
+	"strings"
+	"unicode"
 
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -22,7 +24,7 @@ func (c *comparison) shiftedRows() map[string]bool {
 		return nil
 	}
 
-	isShifted := map[string]bool{}
+	isShifted, moved := map[string]bool{}, map[int]map[string][]string{} // the rows' keys, by column and value
 	for _, row := range c.Rows {
 		if row.Index == 0 || row.State == Missing {
 			continue
@@ -30,9 +32,22 @@ func (c *comparison) shiftedRows() map[string]bool {
 		isShifted[row.Key] = c.in.Table.Uneven[row.Line] || c.log.Card != nil && row.Line == c.in.Table.Short
 		for _, change := range row.Changes {
 			was := change.Old.Say(words.English()).String()
-			hasIt := func(col int) bool { return c.in.Table.Rows[row.Index-1].Cell(col) == was }
-			if was != "" && !change.New.IsZero() && slices.ContainsFunc(private, hasIt) {
-				isShifted[row.Key] = true
+			at := slices.IndexFunc(private, func(col int) bool { return c.in.Table.Rows[row.Index-1].Cell(col) == was })
+			if at < 0 || change.New.IsZero() || !strings.ContainsFunc(was, unicode.IsLetter) {
+				continue
+			}
+			if moved[at] == nil {
+				moved[at] = map[string][]string{}
+			}
+			moved[at][was] = append(moved[at][was], row.Key)
+		}
+	}
+
+	for _, byValue := range moved {
+		for value, keys := range byValue {
+			const longestAnswer = 7 // One short word, such as "yes", stands in many columns.
+			for _, key := range keys {
+				isShifted[key] = isShifted[key] || len(byValue) > 1 || len(value) > longestAnswer
 			}
 		}
 	}

@@ -73,7 +73,7 @@ func (s *Sheet) markDeclined(q *Question, tally mapping.Tally) {
 type Offer struct {
 	importer.Undecided
 	// IsDelicate says that "all" does not mean this column: it has a mail address or something
-	// sensitive, or she has kept a column of this name private before.
+	// sensitive, she has kept a column of this name private before, or the table was published without it.
 	IsDelicate bool
 }
 
@@ -85,7 +85,7 @@ func (s *Sheet) Offers() (all []Offer) {
 	}
 	private := s.privateHeads()
 	for _, c := range open {
-		all = append(all, Offer{c, private[table.Key(c.Column)] || slices.Contains(s.LeftOut, c.Column) || s.isDelicate(c.Column)})
+		all = append(all, Offer{c, s.mayAdopt || private[table.Key(c.Column)] || slices.Contains(s.LeftOut, c.Column) || s.isDelicate(c.Column)})
 	}
 	return all
 }

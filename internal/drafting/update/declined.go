@@ -391,10 +391,11 @@ func (c *comparison) declinedAfter(choices Choices) (ofCard, ofFolder []declined
 		}
 	}
 
+	isPublished := c.unmovedPlaces()
 	next := func(rows []declined) (out []declined) {
 		for i, row := range rows {
 			row.IsGone = isTicked[&rows[i]] || !c.isPresent[&rows[i]] && (row.IsGone || isAnswered && !mayHide)
-			if !isFreed[&rows[i]] {
+			if !isFreed[&rows[i]] && !isPublished[row.key()] {
 				out = append(out, row)
 			}
 		}
@@ -405,6 +406,31 @@ func (c *comparison) declinedAfter(choices Choices) (ofCard, ofFolder []declined
 		ofFolder[i].IsGone = false // Only a card knows the table that a row belongs to.
 	}
 	return withDeclined(next(c.card.Declined), added), ofFolder
+}
+
+// unmovedPlaces returns the declined.key of each place that is published as the file has it. Somebody has said
+// yes to it since, so its no must not hold up its later changes.
+func (c *comparison) unmovedPlaces() map[string]bool {
+	if !c.isPlaces || len(c.noes) == 0 {
+		return nil
+	}
+	isMoved := map[*spot]bool{}
+	for _, m := range c.moves {
+		isMoved[m.new] = true
+	}
+
+	keys := map[string]bool{}
+	for _, p := range c.pairs {
+		if p.candidate == nil || p.why != "" || !p.record.Stands() {
+			continue
+		}
+		for _, s := range p.new {
+			if !isMoved[s] && s.key != "" {
+				keys[marksOfPlace([]*spot{s}).declinedBy("").key()] = true
+			}
+		}
+	}
+	return keys
 }
 
 // withDeclined adds rows to others. A row that shares all marks with one of those is that one, and one that

@@ -407,8 +407,8 @@ func (r *Result) Undecided(choices Choices) []Row {
 	}
 
 	isSettled := choices.settled()
-	for _, row := range all {
-		isSettled[row.Key] = true // It is told once.
+	for _, row := range slices.Concat(all, r.Unconfirmed(choices)) {
+		isSettled[row.Key] = true // It is told once, and a yes to its note would also be one to a declined row.
 	}
 	for _, n := range r.Notes {
 		if n.IsUnsettled && !isSettled[n.Key] {

@@ -346,3 +346,12 @@ func TestColumnIsUndecidedOnceItsNamesakeHasGone(t *testing.T) {
 	f.away()
 	f.job("Name,Notes\nBin forecast,ask legal\n").exit(t, 2, "nobody has decided", "Notes")
 }
+
+func TestPrivateCellInTheColumnOfOfficesWaits(t *testing.T) {
+	f := startFolders(t)
+	decided := mappingFlag(t, "public: yes\ncolumns: {Name: name, Office: office, Supplier: unused}\n")
+	f.job("Name,Office,Supplier\nBin forecast,Waste Department,Umbra\n", decided...).exit(t, 0, "In the log")
+
+	f.away()
+	f.job("Name,Supplier,Office\nBin forecast,Waste Department,Umbra\n").exit(t, 2, "seem to have shifted", "Nothing to publish")
+}

@@ -33,7 +33,7 @@ func (c *comparison) shiftedRows() map[string]bool {
 		for _, change := range row.Changes {
 			was := change.Old.Say(words.English()).String()
 			at := slices.IndexFunc(private, func(col int) bool { return c.in.Table.Rows[row.Index-1].Cell(col) == was })
-			if at < 0 || change.New.IsZero() || !strings.ContainsFunc(was, unicode.IsLetter) {
+			if at < 0 || !strings.ContainsFunc(was, unicode.IsLetter) {
 				continue
 			}
 			if moved[at] == nil {

@@ -42,6 +42,8 @@ type importer struct {
 	ids       map[string]int // the line of the row that had an id first
 	nicknames map[string]int // the last number that was put behind a nickname
 	drafts    []*draft.Draft
+
+	newestDate string // see noteDate
 }
 
 // column is a column of the mapping, found in the table.
@@ -141,7 +143,7 @@ func (in *Input) apply(opt Options) ([]*draft.Draft, *Report, error) {
 		d.EffectiveOn = cmp.Or(opt.Retrieved, d.EffectiveOn, day)
 	}
 	report := im.report()
-	report.Made = made
+	report.Made, report.Dated = made, im.listDate(day)
 	if !opt.Quote && !im.isLenient() {
 		report.Cells = im.account(which)
 	}

@@ -34,6 +34,7 @@ func nycYears(rows []*row) {
 	slices.SortStableFunc(rows, func(a, b *row) int { return strings.Compare(a.text("year"), b.text("year")) })
 	newest := map[string]*row{}
 	for _, r := range rows {
+		r.im.noteDate(r.text("year"))
 		year, tool, ok := strings.Cut(r.id, ":")
 		if !ok || year == "" {
 			continue

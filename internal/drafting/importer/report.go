@@ -41,6 +41,9 @@ type Report struct {
 	Lines []int
 	// Made is when the file says that it was made, or zero.
 	Made time.Time
+	// Dated is the list's own day or year: Options.Retrieved, else the day that the file states, else
+	// the newest that a row states. It is empty if there is none.
+	Dated string
 
 	// Left are the rows that were left out. NotRows are the file's other lines: titles, totals and the like.
 	Left, NotRows []Left

@@ -49,6 +49,7 @@ func (r *row) details() *declarationv1.Site {
 		Contact:     r.detail(mapping.SiteContact, siteContact),
 		AsOf:        r.detail(mapping.AsOf, day),
 	}
+	r.im.noteDate(s.GetAsOf())
 	if v, ok := r.firstSaid(mapping.Pixels); ok {
 		if n, err := pixels(v); err != nil {
 			r.notUnderstood(v, err.Error())

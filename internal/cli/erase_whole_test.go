@@ -179,6 +179,21 @@ func TestOrderWithoutWordsReplacesAnIDOfTheErasedName(t *testing.T) {
 	c.ask("show", "dep/1").exit(t, 0, "It calls.")
 }
 
+func TestOrderWithoutWordsReplacesADigestInTheNickname(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	c := newEraser(t, "en")
+	c.town = startTown(t)
+	const named, nickname = "김민수 경보", "system-1fa93c"
+	c.declare(meter(nickname, "Alarm", "It calls."), amending("dep/1", "Named.", "name: "+named+"\n  source_id: table:#"+digestOf(named)),
+		amending("dep/1", "Renamed.", "name: Alarm"))
+
+	c.erase(nil, "dep/1 --yes --revision 2").exit(t, 0, "dep/1 dep-1 (amended)")
+	if shown := c.ask("show", "dep/1", "--json"); strings.Contains(shown.out, nickname) {
+		t.Errorf("the record still has the nickname:\n%s", shown.out)
+	}
+}
+
 func TestScriptsStopUntilALostErasureIsSettled(t *testing.T) {
 	f := startFolders(t)
 	publish := func(name, summary string) ran {

@@ -278,6 +278,7 @@ func TestShiftedCellsWait(t *testing.T) {
 	for name, file := range map[string]string{
 		"swapped headers": "Name,Remark,Description\n" + rows,
 		"stray quotes":    "Name,Description,Remark\nBin forecast,\"Predicts.,ask legal\nPermit check,Compares.\",a tip\n",
+		"a deleted cell":  "Name,Description,Remark\nBin forecast,ask legal,\nPermit check,Compares.,a tip\n",
 		"a lost cell":     "Name,Description,Remark\nBin forecast,ask legal\nPermit check,Compares.,a tip\n",
 	} {
 		t.Run(name, func(t *testing.T) {

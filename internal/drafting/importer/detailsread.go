@@ -65,6 +65,15 @@ func (d *Details) At(site *declarationv1.Site) (cells []declaration.Cell) {
 	return cells
 }
 
+// Finder returns a function that gives the cells of all of a site's rows. d may be nil.
+func (d *Details) Finder() func(*declarationv1.Site) []string {
+	cells := map[placeKey][]string{}
+	for _, r := range cmp.Or(d, &Details{}).rows {
+		cells[r.place] = append(cells[r.place], r.cells...)
+	}
+	return func(site *declarationv1.Site) []string { return cells[keyOfPlace(site)] }
+}
+
 // Kinds returns the heads of the columns that give a type or a status. d may be nil.
 func (d *Details) Kinds() []string {
 	if d == nil {

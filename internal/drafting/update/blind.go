@@ -59,10 +59,7 @@ func blindValue(fd protoreflect.FieldDescriptor, v protoreflect.Value) protorefl
 		if fd.Name() == "lang" {
 			return v
 		}
-		// A list of places joins the texts of its rows, and the order of the rows makes no change.
-		parts := strings.Split(strings.Join(strings.Fields(value), " "), "; ")
-		slices.Sort(parts)
-		return protoreflect.ValueOfString(fingerprint(parts...))
+		return protoreflect.ValueOfString(blindText(value))
 	case []byte:
 		return protoreflect.ValueOfBytes([]byte(fingerprint(string(value))))
 	case int32:
@@ -71,6 +68,14 @@ func blindValue(fd protoreflect.FieldDescriptor, v protoreflect.Value) protorefl
 		return protoreflect.ValueOfUint32(number())
 	}
 	return v
+}
+
+// blindText returns the fingerprint that stands for a text in a blinded message.
+func blindText(text string) string {
+	// A list of places joins the texts of its rows, and the order of the rows makes no change.
+	parts := strings.Split(strings.Join(strings.Fields(text), " "), "; ")
+	slices.Sort(parts)
+	return fingerprint(parts...)
 }
 
 // encoded is equal for equal messages.

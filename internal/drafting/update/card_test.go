@@ -172,10 +172,10 @@ func TestACardTellsNothingOfAWithheldField(t *testing.T) {
 func TestACardOf250000UnchangedPlacesIsUnderOneMiB(t *testing.T) {
 	const share = 100
 	s := &sheet{Rand: rand.New(rand.NewPCG(1, 6))}
-	s.head = []string{"No.", "Location", "Latitude", "Longitude", "Number of cameras", "Supplier", "Retention", "Start date"}
+	s.head = []string{"No.", "Location", "Latitude", "Longitude", "Number of cameras", "Supplier", "Retention", "Start date", "Internal notes"}
 	for i := range 250_000 / share {
 		s.rows = append(s.rows, []string{"", s.unique("Corner"), fmt.Sprintf("52.%06d", 300000+i), "4.9001", s.pick("1", "2", "3"),
-			s.pick("Acme", "Borealis", "Cedar"), s.pick("30 days", "60 days"), fmt.Sprintf("20%02d-03-15", 10+s.IntN(15))})
+			s.pick("Acme", "Borealis", "Cedar"), s.pick("30 days", "60 days"), fmt.Sprintf("20%02d-03-15", 10+s.IntN(15)), s.pick("", s.unique("Ask"))})
 	}
 
 	c := newCity(t)

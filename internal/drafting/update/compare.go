@@ -40,6 +40,7 @@ type comparison struct {
 	firsts      map[*Record]*Record
 	revisions   map[string]publication.Record // the earlier ones that were read
 	used        []usedColumn
+	unused      []privateColumn
 	files       map[string]importer.File // the import's attachments, by their hashes
 	erasures    map[string]int           // how many notices of erasure are about a subject
 	lists       map[[sha256.Size]byte][]byte
@@ -53,6 +54,7 @@ type comparison struct {
 	lookalikes map[string]bool // the keys of the new rows that may have erased words
 
 	arrivals    []*arrival
+	isShifted   map[string]bool // see findShifted
 	noes        noes
 	ruled       []declined         // the rows that stay private without anybody being asked
 	isPresent   map[*declined]bool // the file has its row
@@ -236,6 +238,7 @@ func (c *comparison) take() {
 			c.used = append(c.used, newUsedColumn(column, at))
 		}
 	}
+	c.unused = privateColumns(c.in.Table, c.in.Mapping)
 	for _, s := range c.trace.Systems {
 		p := &pair{system: s, says: c.saidBy(s, c.in.Mapping)}
 		if c.isPlaces {
@@ -281,6 +284,8 @@ func (c *comparison) saidBy(system *importer.System, m *mapping.Mapping) *said {
 		for _, column := range c.trace.Shared {
 			s.Shared = append(s.Shared, column.To)
 		}
+	} else {
+		c.noteSecrets(s, system)
 	}
 	return s
 }

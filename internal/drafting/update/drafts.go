@@ -496,6 +496,6 @@ func (c *comparison) keepsBase(p *pair, next *said) bool {
 			!slices.ContainsFunc(c.moves, func(m *move) bool { return m.new != nil && m.new.of == p })
 	}
 	withholds := slices.ContainsFunc(c.partsOf(p.record), func(r *Record) bool { return len(r.Body.GetWithheld()) > 0 })
-	return p.entry != nil && !c.isPlaces && !withholds && p.base.key() == next.key() && p.base.HasWords == next.HasWords &&
+	return p.entry != nil && !c.isPlaces && !withholds && p.base.key() == next.key() && p.base.HasWords == next.HasWords && p.base.hasSecretsOf(next) &&
 		maps.Equal(p.base.Columns, next.Columns) && maps.Equal(p.base.Unread, next.Unread) && isSameBodies(p.base, next, p.ignoredPaths())
 }

@@ -3,53 +3,281 @@ package update
 import (
 	"slices"
 	"strings"
-	"unicode"
 
-	"github.com/cityproof/cityproof/internal/register/words"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
-// This file notices that a row's cells may no longer stand under their own headers.
+// This file notices that a row's cells may no longer stand under their own headers. A *secret* is a private
+// cell that says what no public cell of its row does. Whichever way a secret slips into a public column, it
+// leaves its own. So a card notes where each row has secrets, and never what they are.
 
-// shiftedRows returns the keys of the rows in which a private cell may stand in a public column: their line
-// is uneven, or a value that they have published now stands in a private one. A mere guess has none, because
-// a person reads its drafts.
-func (c *comparison) shiftedRows() map[string]bool {
-	var private []int
-	for _, column := range c.in.Mapping.Columns {
-		if col := c.in.Table.Column(column.Head); col >= 0 && !column.To.IsPublished() {
-			private = append(private, col)
+// secretSize is the length of the note of one secret: the fingerprint of its header, and a sign.
+const secretSize = fingerprintSize + 1
+
+// The signs of a secret.
+const (
+	withLetters    = "a"
+	withoutLetters = "0"
+)
+
+// privateColumn is a column of the file that is not published.
+type privateColumn struct {
+	index int
+	// lettered and unlettered are the notes of its secrets.
+	lettered, unlettered string
+}
+
+func privateColumns(t *table.Table, m *mapping.Mapping) (all []privateColumn) {
+	for _, column := range m.Columns {
+		if at := t.Column(column.Head); at >= 0 && !column.To.IsPublished() {
+			head := fingerprint(table.Key(column.Head))
+			all = append(all, privateColumn{at, head + withLetters, head + withoutLetters})
 		}
 	}
-	if private == nil || c.log.Card == nil && !c.in.Mapping.IsDecided() {
+	slices.SortFunc(all, func(a, b privateColumn) int { return strings.Compare(a.lettered, b.lettered) })
+	return all
+}
+
+// secretsOf returns the notes of the secrets of a row, which is counted from 1, in ascending order.
+func (c *comparison) secretsOf(index int) (notes string) {
+	if index == 0 {
+		return ""
+	}
+
+	row := c.in.Table.Rows[index-1]
+	for _, column := range c.unused {
+		text := row.Cell(column.index)
+		switch {
+		case text == "" || slices.ContainsFunc(c.used, func(public usedColumn) bool { return row.Cell(public.index) == text }):
+		case mapping.HasLetters(text):
+			notes += column.lettered
+		default:
+			notes += column.unlettered
+		}
+	}
+	return notes
+}
+
+// noteSecrets notes those of a system's row. If it has any, it also notes the public cells that its bodies
+// have only as codes, such as "In use", because one of those may take a secret's place.
+func (c *comparison) noteSecrets(s *said, system *importer.System) {
+	if s.Secrets = c.secretsOf(system.Row); s.Secrets == "" {
+		return
+	}
+
+	texts := s.texts()
+	for _, column := range c.used {
+		text := c.cellOf(system, column)
+		if mapping.HasLetters(text) && importer.TakesWords(column.to) && system.Cells[column.to] == importer.Filled {
+			if sum := blindText(text); !slices.Contains(texts, sum) {
+				s.Coded = append(s.Coded, sum)
+			}
+		}
+	}
+	slices.Sort(s.Coded)
+}
+
+// hasSecretsOf reports whether two bases note the same of their secrets.
+func (s *said) hasSecretsOf(other *said) bool {
+	return s.Secrets == other.Secrets && slices.Equal(s.Coded, other.Coded)
+}
+
+// split returns the pieces of a text, which all have one size.
+func split(text string, size int) (pieces []string) {
+	for ; len(text) >= size; text = text[size:] {
+		pieces = append(pieces, text[:size])
+	}
+	return pieces
+}
+
+// formerRow is what a row of the file was the last time.
+type formerRow struct {
+	secrets string
+	// names has the fingerprints of its id and its name, and texts returns those of its other public texts.
+	names [2]string
+	texts func() []string
+}
+
+// printsOf returns the fingerprints that a cell would have as a text, as a name and as an id.
+func (c *comparison) printsOf(text string) []string {
+	return []string{blindText(text), nameKey(text), fingerprint(c.in.Format + ":" + text)}
+}
+
+// hasLost reports whether a row's secret has left a column. The cell is then empty, or has lost its
+// letters, or has a text that the row has published.
+func (c *comparison) hasLost(was formerRow, row table.Row, column privateColumn) bool {
+	hadLetters := strings.Contains(was.secrets, column.lettered)
+	if !hadLetters && !strings.Contains(was.secrets, column.unlettered) {
+		return false
+	}
+
+	text := row.Cell(column.index)
+	if text == "" || hadLetters && !mapping.HasLetters(text) {
+		return true
+	}
+	published := append(was.texts(), was.names[:]...)
+	return slices.ContainsFunc(c.printsOf(text), func(sum string) bool { return sum != "" && slices.Contains(published, sum) })
+}
+
+// textsIn returns the texts of a message, at any depth.
+func textsIn(m protoreflect.Message) (texts []string) {
+	m.Range(func(fd protoreflect.FieldDescriptor, v protoreflect.Value) bool {
+		values := []protoreflect.Value{v}
+		if fd.IsList() {
+			values = itemsOf(v.List())
+		}
+		for _, value := range values {
+			switch fd.Kind() {
+			case protoreflect.StringKind:
+				texts = append(texts, value.String())
+			case protoreflect.MessageKind:
+				texts = append(texts, textsIn(value.Message())...)
+			default:
+			}
+		}
+		return true
+	})
+	return texts
+}
+
+// texts returns the fingerprints of all that a system's row says in public.
+func (s *said) texts() []string {
+	texts := slices.Clone(s.Coded)
+	for _, body := range s.whole() {
+		texts = append(texts, textsIn(body.ProtoReflect())...)
+	}
+	return texts
+}
+
+func formerSystem(base *said) formerRow {
+	return formerRow{base.Secrets, [2]string{base.ID, base.Name}, base.texts}
+}
+
+// formerPlace takes a function that finds the published details of a site.
+func formerPlace(old *spot, detailsAt func(*declarationv1.Site) []string) formerRow {
+	return formerRow{old.secrets, [2]string{old.site.GetId(), old.site.GetLabel()}, func() []string {
+		texts := slices.Concat(textsIn(old.site.ProtoReflect()), split(old.shared, fingerprintSize))
+		if old.at >= 0 {
+			for _, text := range detailsAt(old.of.sites[old.at]) {
+				texts = append(texts, blindText(text))
+			}
+		}
+		return texts
+	}}
+}
+
+// formerRows returns what some rows of the file were, by their Index. A new row that has a missing one's
+// id or name in any cell was that one.
+func (c *comparison) formerRows() (_ map[int]formerRow, err error) {
+	former, missing := map[int]formerRow{}, map[string]formerRow{}
+	noteMissing := func(was formerRow) { missing[was.names[0]], missing[was.names[1]] = was, was }
+	var fresh []int
+	for _, p := range c.pairs {
+		var details *importer.Details
+		if slices.ContainsFunc(p.old, func(s *spot) bool { return s.secrets != "" }) {
+			if details, err = importer.ReadDetails(p.record.Body, c.attachment, p.sites); err != nil {
+				return nil, err
+			}
+		}
+		detailsAt := details.Finder()
+		for _, s := range p.old {
+			if s.other == nil {
+				noteMissing(formerPlace(s, detailsAt))
+			} else {
+				former[s.other.place.Row] = formerPlace(s, detailsAt)
+			}
+		}
+		for _, s := range unjoined(p.new) {
+			fresh = append(fresh, s.place.Row)
+		}
+
+		switch {
+		case c.isPlaces:
+		case p.system == nil:
+			noteMissing(formerSystem(p.base))
+		case p.candidate == nil:
+			fresh = append(fresh, p.system.Row)
+		default:
+			former[p.system.Row] = formerSystem(p.base)
+		}
+	}
+
+	if delete(missing, ""); len(missing) == 0 {
+		return former, nil
+	}
+	for _, index := range fresh {
+		for _, text := range c.in.Table.Rows[index-1].All() {
+			for _, sum := range c.printsOf(text) {
+				if was, isMissing := missing[sum]; isMissing {
+					former[index] = was
+				}
+			}
+		}
+	}
+	return former, nil
+}
+
+// isCleared reports whether somebody has emptied a whole column. A shift would have changed, or
+// emptied, a public cell of each row that had a secret in it.
+func (c *comparison) isCleared(column privateColumn, former map[int]formerRow, differs map[int]bool) (is bool) {
+	for i, row := range c.in.Table.Rows {
+		if row.Cell(column.index) != "" {
+			return false
+		}
+		is = is || !differs[i+1] && c.hasLost(former[i+1], row, column)
+	}
+	return is && !slices.ContainsFunc(c.Notes, func(n Note) bool { return n.IsUnsettled })
+}
+
+// findShifted notes the keys of the rows in which a private cell may stand in a public column: their line
+// is uneven, or they differ and have lost a secret. It adds such a row to Rows if that lacks it. A mere guess has
+// none, because a person reads its drafts.
+func (c *comparison) findShifted() error {
+	if c.unused == nil || c.log.Card == nil && !c.in.Mapping.IsDecided() {
 		return nil
 	}
 
-	isShifted, moved := map[string]bool{}, map[int]map[string][]string{} // the rows' keys, by column and value
+	differs := map[int]bool{}
 	for _, row := range c.Rows {
+		if row.Index > 0 && row.State != Missing {
+			differs[row.Index] = true
+		}
+	}
+	var unread []Row // They are no difference, but their lists would take their cells.
+	for _, p := range c.pairs {
+		for _, s := range unjoined(p.new) {
+			if !differs[s.place.Row] && s.isUnreadable() {
+				differs[s.place.Row] = true
+				unread = append(unread, c.rowOf(s))
+			}
+		}
+	}
+	if len(differs) == 0 {
+		return nil
+	}
+
+	former, err := c.formerRows()
+	if err != nil {
+		return err
+	}
+	watched := slices.DeleteFunc(slices.Clone(c.unused), func(column privateColumn) bool { return c.isCleared(column, former, differs) })
+	c.isShifted = map[string]bool{}
+	for _, row := range slices.Concat(c.Rows, unread) {
 		if row.Index == 0 || row.State == Missing {
 			continue
 		}
-		isShifted[row.Key] = c.in.Table.Uneven[row.Line] || c.log.Card != nil && row.Line == c.in.Table.Short
-		for _, change := range row.Changes {
-			was := change.Old.Say(words.English()).String()
-			at := slices.IndexFunc(private, func(col int) bool { return c.in.Table.Rows[row.Index-1].Cell(col) == was })
-			if at < 0 || !strings.ContainsFunc(was, unicode.IsLetter) {
-				continue
-			}
-			if moved[at] == nil {
-				moved[at] = map[string][]string{}
-			}
-			moved[at][was] = append(moved[at][was], row.Key)
+		hasLost := func(column privateColumn) bool {
+			return c.hasLost(former[row.Index], c.in.Table.Rows[row.Index-1], column)
 		}
+		isUneven := c.in.Table.Uneven[row.Line] || c.log.Card != nil && row.Line == c.in.Table.Short
+		c.isShifted[row.Key] = isUneven || slices.ContainsFunc(watched, hasLost)
 	}
 
-	for _, byValue := range moved {
-		for value, keys := range byValue {
-			const longestAnswer = 7 // One short word, such as "yes", stands in many columns.
-			for _, key := range keys {
-				isShifted[key] = isShifted[key] || len(byValue) > 1 || len(value) > longestAnswer
-			}
-		}
-	}
-	return isShifted
+	c.Rows = append(c.Rows, slices.DeleteFunc(unread, func(row Row) bool { return !c.isShifted[row.Key] })...)
+	return nil
 }

@@ -44,6 +44,7 @@ type spot struct {
 	key     string              // encoded site; empty if the row names no place
 	devices uint32
 	shared  string // a fingerprint for each of said.Shared
+	secrets string // see secretsOf
 	of      *pair
 
 	place *importer.Place     // of a row of the file
@@ -78,7 +79,7 @@ func (s *spot) saved() savedPlace {
 	if s.written != nil {
 		key = newSpot(s.written, s.devices, s.of).key
 	}
-	return savedPlace{[]byte(key), s.devices, s.shared}
+	return savedPlace{[]byte(key), s.devices, s.shared, s.secrets}
 }
 
 func unitsOf(s *declarationv1.Site) uint32 {
@@ -96,6 +97,9 @@ func (c *comparison) spotsOf(system *importer.System, p *pair) []*spot {
 		out[i].place = place
 		for _, text := range place.Shared {
 			out[i].shared += fingerprint(text)
+		}
+		if p != nil { // The rows that were left out are counted in another way.
+			out[i].secrets = c.secretsOf(place.Row)
 		}
 		out[i].asWritten = out[i].saved()
 	}
@@ -120,7 +124,7 @@ func (c *comparison) load(p *pair) (err error) {
 	}
 	if p.trust == remembered {
 		for _, s := range p.base.Places {
-			p.old = append(p.old, &spot{site: s.site(), key: string(s.Site), devices: s.Devices, shared: s.Shared, of: p, at: -1})
+			p.old = append(p.old, &spot{site: s.site(), key: string(s.Site), devices: s.Devices, shared: s.Shared, secrets: s.Secrets, of: p, at: -1})
 		}
 	} else if err := c.guessRows(p); err != nil {
 		return err

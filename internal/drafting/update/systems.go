@@ -266,7 +266,7 @@ func (c *comparison) isAsPublished(p *pair) bool {
 		}
 	}
 	return p.base.key() == p.says.key() && maps.Equal(p.base.Columns, p.says.Columns) && maps.Equal(p.base.Unread, p.says.Unread) &&
-		isSameBodies(p.base, p.says, neverMerged)
+		p.base.hasSecretsOf(p.says) && isSameBodies(p.base, p.says, neverMerged)
 }
 
 // mayDiffer reports whether a cell that the record does not follow has changed, or may have. Only

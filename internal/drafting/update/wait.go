@@ -59,6 +59,9 @@ func (r *Result) IsTicking() bool { return !r.c.log.AllowsNew }
 // hold fills in Result.Doubtful, and gives the rows their rare cells.
 func (c *comparison) hold() error {
 	c.indexNoes()
+	if err := c.findShifted(); err != nil {
+		return err
+	}
 	c.arrivals = c.findArrivals()
 	c.findPrivate(c.arrivals)
 	c.markKept()
@@ -131,10 +134,12 @@ func (c *comparison) arrivingPlaces(saysYes bool) (all []*arrival) {
 		}
 	}
 
+	isDone := map[string]bool{}
 	for _, row := range c.Rows {
-		if moves[row.Key] == nil {
+		if isDone[row.Key] || moves[row.Key] == nil && !c.isShifted[row.Key] {
 			continue
 		}
+		isDone[row.Key] = true
 		a := &arrival{row: row, saysYes: saysYes}
 		for _, m := range moves[row.Key] {
 			if m.old == nil || isReused(m.old.site, m.new.site) {
@@ -145,7 +150,6 @@ func (c *comparison) arrivingPlaces(saysYes bool) (all []*arrival) {
 		a.isNew = a.spots != nil
 		a.marks = marksOfPlace(a.spots)
 		all = append(all, a)
-		delete(moves, row.Key)
 	}
 	return all
 }
@@ -175,15 +179,14 @@ type tester struct {
 	listed  *listedRows
 	drafted []*said // the rows that were in drafts, and are not signed
 	// missing has the rows that no row of the file continues. That of a place or a declined row lacks its id.
-	missing   []*said
-	texts     map[string]bool // see declinedTexts
-	isShifted map[string]bool // see shiftedRows
-	orphans   []*said         // see findOrphans
+	missing []*said
+	texts   map[string]bool // see declinedTexts
+	orphans []*said         // see findOrphans
 }
 
 func (c *comparison) newTester() *tester {
 	t := &tester{comparison: c, others: c.newOtherRecords(), listed: newListedRows(c.log.Stops), texts: c.declinedTexts()}
-	t.isShifted, t.orphans = c.shiftedRows(), c.findOrphans()
+	t.orphans = c.findOrphans()
 	c.needsOwnYes = map[string]bool{}
 	for _, e := range c.card.Rows {
 		if e.Subject == "" {
@@ -322,6 +325,8 @@ func (c *comparison) held(choices Choices) map[string]bool {
 	for _, row := range c.Doubtful {
 		switch {
 		case isConfirmed[row.Key]:
+		case row.IsPlace && row.Doubt == Shifted: // Its list would take its cells, even if the place is kept.
+			held[row.Key] = true
 		case row.State == Changed && choices.Keep[row.Key] && (!row.IsList || row.Doubt != MayBePrivate):
 		case row.Doubt == Unticked && isConfirmed[All]:
 		case row.Doubt == MayBeRenamed && areMissingSettled && !c.needsOwnYes[row.Key] && (isConfirmed[All] || c.log.AllowsNew):

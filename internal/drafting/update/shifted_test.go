@@ -1,0 +1,177 @@
+package update_test
+
+import (
+	"bytes"
+	"encoding/csv"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+// slippery is a published table whose private cells have the word SECRET, or are left empty.
+type slippery struct {
+	*rand.Rand
+	*city
+	rows [][]string // the first is the header
+}
+
+type slipperyColumn struct {
+	head, to string
+	cell     func(row int) string
+}
+
+func newSlippery(t *testing.T, seed uint64) *slippery {
+	s := &slippery{Rand: rand.New(rand.NewPCG(seed, 7)), city: newCity(t)}
+	counted := func(format string) func(int) string { return func(row int) string { return fmt.Sprintf(format, row) } }
+	oneOf := func(values ...string) func(int) string {
+		return func(int) string { return values[s.IntN(len(values))] }
+	}
+
+	kind, columns := "systems", []slipperyColumn{{"Code", "id", counted("A-%d")}, {"Name", "name", counted("Tool %d")},
+		{"Description", "summary", counted("Sorts pile %d.")}, {"Office", "office", oneOf("Tax", "Waste Department")},
+		{"Status", "status", oneOf("Pilot", "In use")}, {"Since", "start", oneOf("15/03/2020", "21/04/2021")},
+		{"Audited", "text", oneOf("yes", "no")}}
+	if seed%2 == 1 {
+		s.opt.As = "cameras"
+		kind, columns = "places", []slipperyColumn{{"Code", "site.id", counted("C-%d")}, {"Location", "site.label", counted("Corner %d")},
+			{"Latitude", "site.latitude", counted("52.37%d")}, {"Longitude", "site.longitude", counted("4.89%d")},
+			{"Supplier", "vendor", oneOf("Acme", "Borealis")}, {"Mount", "text", oneOf("wall", "pole")}}
+	}
+	columns = append(columns, slipperyColumn{"Remark", "unused", oneOf("SECRET tip", "SECRET lead", "")},
+		slipperyColumn{"Keyholder", "unused", counted("SECRET person %d")})
+	s.Shuffle(len(columns), func(i, j int) { columns[i], columns[j] = columns[j], columns[i] })
+
+	text := "public: yes\nrows: " + kind + "\ncolumns:\n"
+	s.rows = make([][]string, 5)
+	for _, column := range columns {
+		text += fmt.Sprintf("  %s: %s\n", column.head, column.to)
+		s.rows[0] = append(s.rows[0], column.head)
+		for i := 1; i < len(s.rows); i++ {
+			s.rows[i] = append(s.rows[i], column.cell(i))
+		}
+	}
+
+	var err error
+	if s.opt.Mapping, err = mapping.Parse("mapping", []byte(text)); err != nil {
+		t.Fatal(err)
+	}
+	s.bring(s.file(nil), "*")
+	return s
+}
+
+// file returns the table after an edit of a copy of its rows.
+func (s *slippery) file(edit func(rows [][]string)) []byte {
+	var rows [][]string
+	for _, row := range s.rows {
+		rows = append(rows, slices.Clone(row))
+	}
+	if edit != nil {
+		edit(rows)
+	}
+
+	var b bytes.Buffer
+	_ = csv.NewWriter(&b).WriteAll(rows) // into memory
+	return b.Bytes()
+}
+
+// slip draws one way in which cells leave their columns, in one row or in all.
+func (s *slippery) slip(rows [][]string) {
+	from, to, way := s.IntN(len(rows[0])), s.IntN(len(rows[0])), s.IntN(4)
+	slipping := rows[1:]
+	if s.IntN(3) > 0 {
+		slipping = slipping[s.IntN(len(slipping)):][:1]
+	}
+	for _, row := range slipping {
+		switch last := len(row) - 1; {
+		case way == 0:
+			row[from], row[to] = row[to], row[from]
+		case way == 1 && from != to:
+			row[to], row[from] = row[from], ""
+		case way == 2 && row[last] == "":
+			copy(row[from+1:], row[from:])
+			row[from] = ""
+		default:
+			copy(row[from:], row[from+1:])
+			row[last] = ""
+		}
+	}
+}
+
+func TestNoSlippedSecretGoesOut(t *testing.T) {
+	waited := 0
+	for seed := range testenv.Pick[uint64](6, 150) {
+		s := newSlippery(t, seed)
+		for range 40 {
+			file := s.file(s.slip)
+			r, err := update.Compare(s.open(file), s.opt, s.log(), nil)
+			if err != nil {
+				continue // Nothing can be signed.
+			}
+			out, err := r.Drafts(update.Choices{Reason: "All.", Confirm: []string{update.All}})
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			var signed []byte
+			for _, d := range slices.Concat(out.New, out.Changed) {
+				body, _ := proto.Marshal(d.Body) // A draft always encodes.
+				signed = append(signed, body...)
+			}
+			for _, f := range out.Files {
+				signed = append(signed, f.Content...)
+			}
+			if bytes.Contains(signed, []byte("SECRET")) {
+				t.Fatalf("seed %d: a secret goes out when\n%s\nbecomes\n%s", seed, s.file(nil), file)
+			}
+			if slices.ContainsFunc(r.Doubtful, func(row update.Row) bool { return row.Doubt == update.Shifted }) {
+				waited++
+			}
+		}
+	}
+	if waited == 0 {
+		t.Error("no row has waited as shifted")
+	}
+}
+
+func TestOrdinaryEditsAreNoShift(t *testing.T) {
+	for seed := range uint64(2) {
+		s := newSlippery(t, seed)
+		keyholder := slices.Index(s.rows[0], "Keyholder")
+		public := slices.IndexFunc(s.rows[0], func(head string) bool { return head == "Description" || head == "Location" })
+		change := func(edit func(rows [][]string)) []byte {
+			return s.file(func(rows [][]string) {
+				rows[1][public] += " anew"
+				edit(rows)
+			})
+		}
+
+		for name, file := range map[string][]byte{
+			"another secret": change(func(rows [][]string) { rows[1][keyholder] = "Her successor" }),
+			"a cleared column": change(func(rows [][]string) {
+				for _, row := range rows[1:] {
+					row[keyholder] = ""
+				}
+			}),
+			"a deleted column": change(func(rows [][]string) {
+				for i, row := range rows {
+					rows[i] = slices.Delete(row, keyholder, keyholder+1)
+				}
+			}),
+		} {
+			if r := s.compare(file); len(r.Rows) != 1 || r.Doubtful != nil {
+				t.Errorf("seed %d: with %s, the differences are %q, and %+v wait", seed, name, told(r), r.Doubtful)
+			}
+		}
+
+		s.rows[1][keyholder] = ""
+		s.unchanged(s.file(nil))
+		s.bring(change(func([][]string) {}), "*") // The card has followed the emptied cell.
+	}
+}

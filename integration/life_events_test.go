@@ -235,6 +235,9 @@ func (l *life) moveLog() {
 func (l *life) move(m *member, end ...string) *member {
 	next, request := m.askToMove(fmt.Sprint("moved", l.n.Add(1)), end...)
 	copyAll(l.t, m.file("recovery.key"), next.file("recovery.key"))
+	if list := ".cityproof-stop-list-" + m.id; l.hasErased(m) { // The officer keeps her copy, which refills the new tray.
+		copyAll(l.t, m.file(list), next.file(list))
+	}
 	args := []string{"move", request}
 	if len(end) > 0 {
 		args = append(args, "--accept-end")

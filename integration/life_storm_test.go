@@ -180,8 +180,8 @@ func (s *storm) act(m *member) {
 }
 
 // hasErased reports whether a member has tried an erasure, now or earlier in its life.
-func (s *storm) hasErased(m *member) bool {
-	return slices.ContainsFunc(s.list, func(p *published) bool { return p.city == m.id && p.erased })
+func (l *life) hasErased(m *member) bool {
+	return slices.ContainsFunc(l.list, func(p *published) bool { return p.city == m.id && p.erased })
 }
 
 // inBackground runs a command on a member's machine while the storm goes on. Then it calls done, if that is not nil.

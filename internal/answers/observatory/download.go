@@ -86,7 +86,8 @@ func (s *Store) fetch(ctx context.Context, f *fetcher, source Source, address *u
 		return nil, fmt.Errorf("page %d: %w", all.count, err)
 	}
 	sum, err := s.Keep(all.data)
-	s.Cache = Cache{URL: source.From, SHA256: sum, Whole: all.count == 1, ETag: first.header.Get("ETag")}
+	whole := all.count == 1 && totalIn(first.header) == 0 // A total in the header can grow while the body stays.
+	s.Cache = Cache{URL: source.From, SHA256: sum, Whole: whole, ETag: first.header.Get("ETag")}
 	if !first.redirected { // The next redirect may lead to another file, which may well be older.
 		s.Cache.LastModified = first.header.Get("Last-Modified")
 	}

@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -14,6 +15,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
@@ -42,7 +44,7 @@ func (p *pages) add(asked *url.URL, r *reply) (*url.URL, error) {
 	}
 	link := nextLink(r.header)
 	total := totalIn(r.header)
-	paged := p.count > 1 || link != "" || total > 0 || socrataPath.MatchString(asked.Path)
+	paged := p.count > 1 || link != "" || total > 0 || socrataPath.MatchString(asked.Path) || ngsiPath.MatchString(asked.Path)
 	if !paged && !bytes.HasPrefix(bytes.TrimLeft(r.data, "\ufeff \t\r\n"), []byte("{")) {
 		return nil, nil // Only a JSON object has room to promise more.
 	}
@@ -86,6 +88,8 @@ func (p *pages) add(asked *url.URL, r *reply) (*url.URL, error) {
 		return resolveLink(r.address, link)
 	case socrataPath.MatchString(asked.Path) && t.More == nil && p.total == 0:
 		return nextAtSocrata(asked, rows)
+	case ngsiPath.MatchString(asked.Path) && t.More == nil && p.total == 0:
+		return nextAtNGSI(asked, rows), nil
 	case t.More == nil && p.rows >= p.total:
 		return nil, nil
 	}
@@ -122,13 +126,21 @@ func startOf(data []byte) string {
 	return cmp.Or(text, "(it is empty)")
 }
 
+// totalHeader matches the headers that count all rows, such as X-Total-Count, X-WP-Total and Fiware-Total-Count.
+var totalHeader = lazy.Regexp(`(?i)^(\w+-)?(wp-|pagination-)?(total(-?(count|items|results|records|elements))?|results-count)$`)
+
 // totalIn returns the number of rows that a reply's headers promise, or 0.
 func totalIn(header http.Header) int {
 	rows, all, _ := strings.Cut(header.Get("Content-Range"), "/")
 	if strings.HasPrefix(rows, "bytes") {
 		all = ""
 	}
-	total, _ := strconv.Atoi(cmp.Or(header.Get("X-Total-Count"), header.Get("X-WP-Total"), header.Get("X-Total"), all))
+	total, _ := strconv.Atoi(all)
+	for name := range header {
+		if n, err := strconv.Atoi(header.Get(name)); err == nil && totalHeader.MatchString(name) {
+			total = max(total, n)
+		}
+	}
 	return total
 }
 
@@ -205,19 +217,44 @@ func shapeOf(t *table.Table) string {
 func (p *pages) byOffset(asked *url.URL, t *table.Table, rows int) (*url.URL, error) {
 	query := asked.Query()
 	_, saysStart := t.Meta["start"]
+	numbered, number := pageParameter(query, t)
 	switch {
 	case saysStart || p.sign == "nhits" || query.Has("start") || strings.HasSuffix(asked.Path, "/search.json"): // GOV.UK, Opendatasoft 1
 		return advance(asked, "start", rows), nil
 	case strings.Contains(strings.ToLower(asked.RawQuery), "service=wfs"):
 		return advance(asked, "startIndex", rows), nil
-	case query.Has("page"):
-		return advance(asked, "page", 1), nil
+	case numbered != "":
+		return withParameter(asked, numbered, strconv.Itoa(number+1)), nil
+	case strings.HasSuffix(p.sign, "list_total_count") && rangePath.MatchString(asked.Path):
+		return nextRange(asked, rows), nil
+	case strings.Contains(p.sign, "@"): // OData, and so SensorThings
+		return advance(asked, "$skip", rows), nil
 	case strings.Contains(strings.ToLower(p.sign[strings.LastIndex(p.sign, ".")+1:]), "page") && !strings.Contains(strings.ToLower(p.sign), "next"):
 		return withParameter(asked, "page", "2"), nil // The service counts pages.
 	case p.total > 0: // OGC API Features, CKAN, Opendatasoft 2
 		return advance(asked, "offset", rows), nil
 	}
 	return nil, fmt.Errorf("its %q says that rows are missing, and it has no link to them; give an address that has all rows", p.sign)
+}
+
+// pageName matches the parameters that number a page.
+var pageName = lazy.Regexp(`(?i)^page_?(no|num|number|index)?$`)
+
+// pageParameter returns the parameter that numbers the pages and its value, or "". If the address
+// has none, the reply may name it, as those of data.go.kr do with pageNo.
+func pageParameter(query url.Values, t *table.Table) (name string, number int) {
+	for _, name := range slices.Sorted(maps.Keys(query)) {
+		if n, err := strconv.Atoi(query.Get(name)); err == nil && pageName.MatchString(name) {
+			return name, n
+		}
+	}
+	for _, key := range slices.Sorted(maps.Keys(t.Meta)) {
+		name := key[strings.LastIndex(key, ".")+1:]
+		if n, err := strconv.Atoi(t.Meta[key]); err == nil && pageName.MatchString(name) && !query.Has("offset") {
+			return name, n
+		}
+	}
+	return "", 0
 }
 
 // advance returns the address with n added to a parameter.

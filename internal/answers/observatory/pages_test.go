@@ -69,6 +69,27 @@ var services = map[string]service{
 		w.Header().Set("Link", `</a,b>; title="a, next"; rel=first`+linkOr(`, </rows?at=%d>; rel="next last"`, next, ""))
 		return list(rows)
 	}},
+	"SensorThings": {"/v1.1/Things", "$skip", 4, plainRow, func(_ http.ResponseWriter, rows []string, _, next, _ int) string {
+		return fmt.Sprintf(`{%s "value": %s}`, linkOr(`"@iot.nextLink": "Things?$skip=%d",`, next, ""), list(rows))
+	}},
+	"SensorThings with a count": {"/v1.1/Things?$top=4", "$skip", 4, plainRow, func(_ http.ResponseWriter, rows []string, _, _, total int) string {
+		return fmt.Sprintf(`{"@iot.count": %d, "value": %s}`, total, list(rows))
+	}},
+	"NGSI": {"/v2/entities?type=Pole", "offset", 20, plainRow, func(_ http.ResponseWriter, rows []string, _, _, _ int) string {
+		return list(rows)
+	}},
+	"NGSI-LD": {"/ngsi-ld/v1/entities?type=Pole&limit=4", "offset", 4, plainRow, func(_ http.ResponseWriter, rows []string, _, _, _ int) string {
+		return list(rows)
+	}},
+	"a total in a header": {"/poles?options=count", "offset", 4, plainRow, func(w http.ResponseWriter, rows []string, _, _, total int) string {
+		w.Header().Set("Fiware-Total-Count", strconv.Itoa(total))
+		w.Header().Set("X-Ratelimit-Total", "5000")
+		return list(rows)
+	}},
+	"Hydra": {"/poles", "at", 4, plainRow, func(_ http.ResponseWriter, rows []string, _, next, _ int) string {
+		return fmt.Sprintf(`{"@id": "/poles", "hydra:member": %s, "hydra:view": {%s}, "hydra:search": {"hydra:mapping": [{"variable": "name"}]}}`,
+			list(rows), linkOr(`"hydra:next": "/poles?at=%d"`, next, ""))
+	}},
 	"Socrata's JSON": {"/resource/abcd-1234.json?$limit=4", "$offset", 4, plainRow, func(_ http.ResponseWriter, rows []string, _, _, _ int) string {
 		return list(rows)
 	}},
@@ -117,6 +138,30 @@ func (s service) page(w http.ResponseWriter, from, total int) string {
 		next = 0
 	}
 	return s.reply(w, rows, from, next, total)
+}
+
+func TestKoreanPortalsAreReadToTheirEnd(t *testing.T) {
+	const total = 11
+	numbered := service{size: 4, row: plainRow, reply: func(_ http.ResponseWriter, rows []string, from, _, total int) string {
+		return fmt.Sprintf(`{"response": {"body": {"items": {"item": %s}, "numOfRows": 4, "pageNo": %d, "totalCount": %d}}}`, list(rows), from/4+1, total)
+	}}
+	ranged := service{size: 4, row: plainRow, reply: func(_ http.ResponseWriter, rows []string, _, _, total int) string {
+		return fmt.Sprintf(`{"Poles": {"list_total_count": %d, "RESULT": {"CODE": "INFO-000"}, "row": %s}}`, total, list(rows))
+	}}
+	all := routes{"/poles": func(w http.ResponseWriter, r *http.Request) {
+		n, _ := strconv.Atoi(cmp.Or(r.URL.Query().Get("pageNo"), "1"))
+		fmt.Fprint(w, numbered.page(w, 4*(n-1), total))
+	}}
+	for from := 0; from < total; from += 4 {
+		all[fmt.Sprintf("/key/json/Poles/%d/%d/", from+1, from+4)] = func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, ranged.page(w, from, total)) }
+	}
+	server := serve(t, all)
+	for _, path := range []string{"/poles", "/poles?pageNo=1", "/key/json/Poles/1/4/"} {
+		got, err := table.Read([]byte(downloaded(t, openStore(t), server+path)), table.Options{})
+		if err != nil || len(got.Rows) != total || got.More != nil {
+			t.Errorf("%s gives %+v (%v), want all %d rows", path, got, err, total)
+		}
+	}
 }
 
 // The register grows while its first page stays the same, so a conditional request would hide rows.

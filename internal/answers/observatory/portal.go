@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/table"
@@ -29,11 +30,17 @@ const (
 	socrataMost      = 50_000 // in one reply of its API 2.0
 	opendatasoftMost = 10_000
 	arcGISPage       = 2000 // of a layer with the usual settings
+	ngsiUsual        = 20   // what a FIWARE broker gives unless it is asked for more
+	ngsiMost         = 1000 // in one reply of NGSI v2
 )
 
 var (
 	// socrataPath matches the addresses at which Socrata cuts a reply without saying so.
-	socrataPath      = lazy.Regexp(`/(resource|api/id)/[a-z0-9]{4}-[a-z0-9]{4}(\.(csv|json|geojson))?$|^/resource/[\w-]+\.(csv|json|geojson)$`)
+	socrataPath = lazy.Regexp(`/(resource|api/id)/[a-z0-9]{4}-[a-z0-9]{4}(\.(csv|json|geojson))?$|^/resource/[\w-]+\.(csv|json|geojson)$`)
+	// ngsiPath matches those at which a FIWARE broker does so.
+	ngsiPath = lazy.Regexp(`/(v2|ngsi-ld/v1)/entities/?$`)
+	// rangePath matches an address of Seoul's open data, which names its first and last row.
+	rangePath        = lazy.Regexp(`(?i)^(.*/json/[^/]+/)(\d{1,9})/(\d{1,9})(/.*)?$`)
 	queryLimit       = lazy.Regexp(`(?i)\blimit\s+(\d+)(\s+offset\s+\d+)?\s*$`)
 	opendatasoftPath = lazy.Regexp(`/api/(records/1\.0/search|(explore/)?v2[.\d]*/catalog/datasets/[^/]+/records)/?$`)
 	overpassCSV      = lazy.Regexp(`(?i)(\[|%5B)out(:|%3A)csv`)
@@ -77,6 +84,29 @@ func nextAtSocrata(asked *url.URL, rows int) (*url.URL, error) {
 		return nil, nil
 	}
 	return advance(asked, "$offset", rows), nil
+}
+
+// nextAtNGSI returns the address that follows a reply with so many rows, or nil.
+func nextAtNGSI(asked *url.URL, rows int) *url.URL {
+	limit, _ := strconv.Atoi(asked.Query().Get("limit"))
+	// A broker may give fewer than its limit. One that gives more is none.
+	if most := cmp.Or(limit, ngsiUsual); rows < min(most, ngsiUsual) || rows > most {
+		return nil
+	}
+	if limit == 0 && !strings.Contains(asked.Path, "/ngsi-ld/") { // There each broker has a maximum of its own.
+		asked = withParameter(asked, "limit", strconv.Itoa(ngsiMost))
+	}
+	return advance(asked, "offset", rows)
+}
+
+// nextRange returns an address that fits rangePath, with both its rows moved on.
+func nextRange(asked *url.URL, rows int) *url.URL {
+	m := rangePath.FindStringSubmatch(asked.Path)
+	first, _ := strconv.Atoi(m[2]) // The pattern has checked the digits.
+	last, _ := strconv.Atoi(m[3])
+	next := *asked
+	next.Path, next.RawPath = fmt.Sprintf("%s%d/%d%s", m[1], first+rows, last+rows, m[4]), ""
+	return &next
 }
 
 // window follows the pages of ArcGIS. Under a spatial filter it cuts a page from candidates and drops

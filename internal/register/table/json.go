@@ -24,10 +24,10 @@ type list struct {
 var (
 	// rowsKey matches the keys under which services put their rows.
 	rowsKey = lazy.Regexp(`(?i)(^|\.)(results?|features|elements|items|records|rows|data|values?|` +
-		`content|entries|hits|docs|objects|list|_embedded\.[^.]+)$`)
+		`content|entries|hits|docs|objects|list|(hydra:)?member|_embedded\.[^.]+)$`)
 	// asideKey matches the keys of lists that describe the rows or the reply.
 	asideKey = lazy.Regexp(`(?i)(^|\.)(_?links|fields|columns|aggregates|aggregations|facets|facet_groups|` +
-		`errors?|warnings|messages|meta|metadata|@context|crs|sort|suggested_\w+)(\.|$)`)
+		`errors?|warnings|messages|meta|metadata|@context|crs|sort|suggested_\w+|(hydra:)?search\.(hydra:)?mapping)(\.|$)`)
 )
 
 func readJSON(text []byte, opt Options) (*Table, error) {
@@ -380,7 +380,7 @@ func (e *envelope) isRecord(docs []value, lists []*candidate, opt Options) bool 
 	case usual && (own < 3 || !clearlyMore(own, inner)), longest > headerSearch && len(docs) == 1:
 		return false
 	case len(docs) > 1:
-		return own >= inner && !e.hasPagingKey()
+		return own >= inner && !e.hasPagingKey(lists)
 	case longest == 0:
 		return own > 1 || own == 1 && len(lists) > 1 || e.meta["error"] != ""
 	}

@@ -2,6 +2,7 @@ package table
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -48,6 +49,8 @@ type kmlReader struct {
 	count   int
 
 	outer   []string // the open elements outside a Placemark
+	titles  []string // for each of outer, its name if it is a folder
+	folders []string // for each row, the names of the folders around it
 	path    []string // the open elements, from the Placemark on
 	buf     []byte   // the text of the innermost
 	name    string   // of the open Data or SimpleData
@@ -93,15 +96,38 @@ func readKML(text io.Reader) (*Table, error) {
 		return nil, errors.New("the KML has no placemarks, only a link to another file; " +
 			"export it again with its data")
 	}
+	r.addFolders()
 	nameColumns(r.table.Columns)
-	return &r.table, nil
+	return &r.table, r.err
+}
+
+// addFolders gives the table a last column with each placemark's folders, which are the layers of a
+// map. It adds none if that would only repeat the title.
+func (r *kmlReader) addFolders() {
+	if !slices.ContainsFunc(r.folders, func(f string) bool { return f != r.folders[0] || f != "" && f != r.table.Title }) {
+		return
+	}
+	last := len(r.table.Columns)
+	r.table.Columns = append(r.table.Columns, Column{Head: "folder"})
+	for i := range r.table.Rows {
+		row := &r.table.Rows[i]
+		if r.folders[i] == "" || r.err != nil {
+			continue
+		}
+		r.spent -= len(row.cells) // they were counted when they were read
+		for col, text := range row.All() {
+			r.putString(col, text)
+		}
+		r.putString(last, r.folders[i])
+		row.cells = r.pack()
+	}
 }
 
 func (r *kmlReader) start(name string, attrs attributes) error {
 	name = strings.ToLower(name)
 	r.linked = r.linked || name == "networklink"
 	if len(r.path) == 0 && name != "placemark" {
-		r.outer, r.buf = append(r.outer, name), r.buf[:0]
+		r.outer, r.titles, r.buf = append(r.outer, name), append(r.titles, ""), r.buf[:0]
 		return nil
 	}
 	if name == "data" || name == "simpledata" {
@@ -128,10 +154,29 @@ func (r *kmlReader) text(text []byte) {
 	}
 }
 
-// isInTitle reports whether the open element is the first name of a Document or a Folder.
+// isInTitle reports whether the open element is the name of a Document or a Folder.
 func (r *kmlReader) isInTitle() bool {
 	n := len(r.outer)
-	return r.table.Title == "" && n > 1 && r.outer[n-1] == "name" && (r.outer[n-2] == "document" || r.outer[n-2] == "folder")
+	return n > 1 && r.outer[n-1] == "name" && (r.outer[n-2] == "document" || r.outer[n-2] == "folder")
+}
+
+// nameFolder names the element around the open one. The file's first name is its title, and a
+// Document is a folder unless it is the whole file.
+func (r *kmlReader) nameFolder(name string) {
+	r.table.Title = cmp.Or(r.table.Title, name)
+	if i := len(r.outer) - 2; r.outer[i] == "folder" || slices.ContainsFunc(r.outer[:i], func(e string) bool { return e != "kml" }) {
+		r.titles[i] = clip(name)
+	}
+}
+
+// folder returns the names of the open folders, from the outermost on.
+func (r *kmlReader) folder() string {
+	names := strings.Join(slices.DeleteFunc(slices.Clone(r.titles), func(name string) bool { return name == "" }), " / ")
+	if n := len(r.folders); n > 0 && r.folders[n-1] == names {
+		return r.folders[n-1] // The rows share its bytes.
+	}
+	r.spend(len(names))
+	return names
 }
 
 func (r *kmlReader) addHTML(text []byte) {
@@ -157,9 +202,10 @@ func (r *kmlReader) setBalloon() {
 func (r *kmlReader) end(string) error {
 	if len(r.path) == 0 {
 		if r.isInTitle() {
-			r.table.Title = string(tidy(r.buf))
+			r.nameFolder(string(tidy(r.buf)))
 		}
 		r.outer = r.outer[:max(len(r.outer)-1, 0)]
+		r.titles = r.titles[:len(r.outer)]
 		return nil
 	}
 	name := r.path[len(r.path)-1]
@@ -255,6 +301,7 @@ func (r *kmlReader) endPlacemark() error {
 	}
 	if cells := r.pack(); cells != "" {
 		r.table.Rows = append(r.table.Rows, Row{Line: r.count, cells: cells})
+		r.folders = append(r.folders, r.folder())
 	} else {
 		r.table.Left = append(r.table.Left, Left{Line: r.count, Why: Empty})
 	}

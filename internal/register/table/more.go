@@ -9,21 +9,50 @@ import (
 	"github.com/cityproof/cityproof/internal/register/lazy"
 )
 
-// A sign's key is matched in small letters and without _ and -. It may stand beside the list, at
-// the top, or in one of the objects that services use for paging.
+// A sign is a link to a next page, or a total that is larger than the number of rows. It may stand
+// beside the list, beside any object around it, or in one of the objects that services use for
+// paging. See signName for how its key is matched.
 var (
-	pagingObject = lazy.Regexp(`^((meta|metadata|page|paging|pagination|pageinfo|properties|info|links|d)\.)*`)
-	totalKey     = lazy.Regexp(`^(numbermatched|total(count|features|elements|results|records|items|rows|hits|\.value)?|` +
-		`count|nhits|numfound|(record|result|matched)s?(count|total)|@?odata\.count)$`)
-	nextKey = lazy.Regexp(`^(next(\.href|url|link|page|pageurl)?|@?odata\.nextlink)$`)
-	linkKey = lazy.Regexp(`(href|url|link)$`)
-	flagKey = lazy.Regexp(`^(exceededtransferlimit|has(more|next|nextpage)|truncated|incompleteresults)$`)
+	// namespace matches what vocabularies put before a word, as in hydra:next and @iot.count.
+	namespace    = lazy.Regexp(`(^|\.)(@\w+\.|odata\.|\w+:|@)`)
+	pagingObject = lazy.Regexp(`^((meta|metadata|page|paging|pagination|pageinfo|properties|info|links|d|view|head|header)\.)*`)
+	// totalKey matches a word for counting, with or without words for the rows. The sum of something
+	// else, such as total_bytes, is no sign.
+	totalKey  = lazy.Regexp(`^(` + rowWords + `)*(total|totcnt|count|cnt|matched|found)(total|count|cnt|\.value|` + rowWords + `)*$|^nhits$`)
+	sureTotal = lazy.Regexp(`tot|matched|found|nhits`)
+	nextKey   = lazy.Regexp(`^next(page)?(\.href|\.id|url|uri|link)?$`)
+	linkKey   = lazy.Regexp(`(href|url|uri|link)$`)
+	flagKey   = lazy.Regexp(`^(exceededtransferlimit|has(more|next|nextpage)|truncated|incompleteresults)$`)
 	// tokenKey names the next page without a link.
 	tokenKey = lazy.Regexp(`^next(cursor|token|pagetoken|offset)$`)
 	// Some services count pages, and not rows.
 	pagesKey = lazy.Regexp(`^(totalpages|lastpage|pagecount|numpages|nbpages|pages)$`)
-	pageKey  = lazy.Regexp(`^(page|currentpage|pagenumber)$`)
+	pageKey  = lazy.Regexp(`^(page|currentpage|pagenumber|pageno)$`)
 )
+
+// rowWords matches what services call their rows, and their number.
+const rowWords = `(list|item|row|record|result|element|feature|hit|object|num|number|of)s?|entries|entities`
+
+// signName returns a key as the patterns take it: in small letters, and without _ and -, namespaces,
+// paging objects and the objects around the list at path. The list's own name becomes "rows".
+func signName(key, path string) string {
+	around := path[:strings.LastIndex(path, ".")+1]
+	own := path[len(around):]
+	for !strings.HasPrefix(key, around) {
+		around = around[:strings.LastIndex(around[:len(around)-1], ".")+1]
+	}
+	name := key[len(around):]
+	if annotation, ok := strings.CutPrefix(name, own+"@"); ok { // OData says so of a list that is not the reply itself.
+		name = "@" + annotation
+	}
+	plain := strings.NewReplacer("_", "", "-", "")
+	name = plain.Replace(strings.ToLower(namespace.ReplaceAllString(name, "$1")))
+	name = pagingObject.ReplaceAllString(name, "")
+	if own = plain.Replace(strings.ToLower(own)); own != "" && slices.Contains([]string{"total" + own, own + "total", own + "count"}, name) {
+		return strings.Replace(name, own, "rows", 1)
+	}
+	return name
+}
 
 // signs is what one page says about the rest of its table.
 type signs struct {
@@ -39,11 +68,9 @@ func (e *envelope) signs(path string) signs {
 	if e.next != "" {
 		s.nextKey = "links"
 	}
-	beside := path[:strings.LastIndex(path, ".")+1]
 	for _, key := range slices.Sorted(maps.Keys(e.meta)) {
 		text := e.meta[key]
-		name := strings.NewReplacer("_", "", "-", "").Replace(strings.ToLower(strings.TrimPrefix(key, beside)))
-		name = pagingObject.ReplaceAllString(name, "")
+		name := signName(key, path)
 		n, err := strconv.Atoi(text)
 		switch {
 		case text == "" || text == "false":
@@ -67,10 +94,13 @@ func (e *envelope) signs(path string) signs {
 	return s
 }
 
-func (e *envelope) hasPagingKey() bool {
-	s := e.signs("")
+// hasPagingKey reports whether the first of several documents says that one of its lists goes on.
+func (e *envelope) hasPagingKey(lists []*candidate) bool {
 	_, hasNext := e.meta["next"]
-	return hasNext || s.nextKey != "" || s.cutKey != "" || s.totalKey != "" && s.totalKey != "count"
+	return hasNext || slices.ContainsFunc(lists, func(c *candidate) bool {
+		s := e.signs(c.path)
+		return s.nextKey != "" || s.cutKey != "" || s.total > c.rows && s.totalKey != "count"
+	})
 }
 
 // more tells from the last page e whether rows are missing after count items.
@@ -82,7 +112,7 @@ func (e *envelope) more(path string, count int, first *envelope) *More {
 		s.total, s.totalKey = before.total, before.totalKey
 	}
 	// A "count" may be that of the page, so it can't overrule a link as a total does.
-	reached := s.totalKey != "" && count >= s.total && s.total >= 0 && Key(s.totalKey[strings.LastIndex(s.totalKey, ".")+1:]) != "count"
+	reached := s.totalKey != "" && count >= s.total && s.total >= 0 && sureTotal.MatchString(signName(s.totalKey, path))
 	switch {
 	case s.total > count:
 		return &More{Total: s.total, Next: s.next, Sign: s.totalKey}

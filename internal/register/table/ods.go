@@ -45,7 +45,7 @@ func readODS(a *archive) (*book, error) {
 			return nil, err
 		}
 	}
-	r := &odsReader{
+	r := &odsReader{packer: packer{isWide: true},
 		dates:       map[string]*numberFormat{},
 		dataStyles:  map[string]string{},
 		hiddenStyle: map[string]bool{},
@@ -122,7 +122,7 @@ func (r *odsReader) start(name string, attrs attributes) error {
 		r.line, r.added, r.columnStyles = 1, 0, nil
 	case r.sheet == nil:
 	case name == "table-column":
-		for range min(repeat(attrs, "number-columns-repeated"), MaxColumns-len(r.columnStyles)) {
+		for range min(repeat(attrs, "number-columns-repeated"), sheetColumns-len(r.columnStyles)) {
 			r.hiddenColumns[len(r.columnStyles)] = isCollapsed(attrs)
 			r.columnStyles = append(r.columnStyles, attrs.get("default-cell-style-name"))
 		}

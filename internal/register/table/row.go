@@ -140,6 +140,8 @@ type packer struct {
 	spent int
 	lines int
 	err   error
+	// isWide admits sheetColumns, of which dropIdleColumns must then leave at most MaxColumns.
+	isWide bool
 }
 
 // maxSpans bounds the cells of one row, which overlapping merges can set many times.
@@ -168,7 +170,7 @@ func (p *packer) putString(col int, text string) {
 }
 
 func (p *packer) admit(col, size int) bool {
-	if (col < 0 || col >= MaxColumns || len(p.spans) > maxSpans) && p.err == nil {
+	if (col < 0 || col >= sheetColumns || col >= MaxColumns && !p.isWide || len(p.spans) > maxSpans) && p.err == nil {
 		p.err = errColumns
 	}
 	if !p.spend(size + entrySize) {
@@ -194,11 +196,11 @@ func (p *packer) pack() string {
 	}
 	slices.SortStableFunc(p.spans, func(a, b span) int { return cmp.Compare(a.col, b.col) })
 	spans := slices.CompactFunc(p.spans, func(a, b span) bool { return a.col == b.col })
-	out := binary.LittleEndian.AppendUint16(p.out[:0], uint16(len(spans))) //nolint:gosec // at most MaxColumns
+	out := binary.LittleEndian.AppendUint16(p.out[:0], uint16(len(spans))) //nolint:gosec // at most sheetColumns
 	end := 0
 	for _, s := range spans {
 		end += s.to - s.from
-		out = binary.LittleEndian.AppendUint16(out, uint16(s.col)) //nolint:gosec // below MaxColumns
+		out = binary.LittleEndian.AppendUint16(out, uint16(s.col)) //nolint:gosec // below sheetColumns
 		out = binary.LittleEndian.AppendUint32(out, uint32(end))   //nolint:gosec // at most MaxBytes
 	}
 	for _, s := range spans {

@@ -20,7 +20,7 @@ func readSeparated(text []byte, opt Options) (*Table, error) {
 	} else {
 		sc.sep = findSeparator(text, opt)
 	}
-	var p packer
+	p := packer{isWide: true}
 	usual, fields := 0, map[int]int{} // the first line's number of cells, and that of each line that differs
 	for sc.at < len(text) && p.err == nil {
 		line := sc.line
@@ -70,7 +70,7 @@ func findSeparator(text []byte, opt Options) byte {
 // whether the header has the separator at all.
 func trySeparator(text []byte, sep byte, opt Options) (known int, fit float64, ok bool) {
 	sc := &scanner{text: text, line: 1, sep: sep}
-	var p packer
+	p := packer{isWide: true}
 	var rows []Row
 	var fields []int
 	for sc.at < len(text) && (len(rows) < 2*headerSearch || sc.line <= opt.HeaderRow) {

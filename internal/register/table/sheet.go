@@ -13,7 +13,7 @@ type sheet struct {
 	hidden        bool
 	rows          []Row // the filled ones, by rising line
 	left          []Left
-	hiddenColumns [MaxColumns]bool
+	hiddenColumns [sheetColumns]bool
 	merges        []merge
 	errors        []CellError
 	links         []Link
@@ -143,6 +143,9 @@ func fromSheet(s *sheet, opt Options) (*Table, error) {
 			return nil, err
 		}
 	}
+	if err := s.dropIdleColumns(opt); err != nil {
+		return nil, err
+	}
 	s.arrange(opt)
 	return join([]*sheet{s}, opt)
 }
@@ -167,6 +170,9 @@ func fromSheets(container string, sheets []*sheet, p *packer, opt Options) (*Tab
 		}
 		if p.err != nil {
 			return nil, p.err
+		}
+		if err := s.dropIdleColumns(how); err != nil {
+			return nil, fmt.Errorf("sheet %q: %w", clip(s.name), err)
 		}
 		s.arrange(how)
 	}
@@ -447,7 +453,7 @@ const recordSize = 64
 func (s *sheet) addMerge(p *packer, m merge) {
 	// A title is often merged across all 16,384 columns. It must not make the table that wide.
 	const widest = 256
-	m.last = min(m.last, m.first+widest, MaxColumns-1)
+	m.last = min(m.last, m.first+widest, max(m.first, MaxColumns-1), sheetColumns-1)
 	if m.first >= 0 && m.first <= m.last && m.top <= m.bottom && p.spend(recordSize) {
 		s.merges = append(s.merges, m)
 	}

@@ -82,7 +82,7 @@ func readXLSX(a *archive) (*book, error) {
 	if err != nil {
 		return nil, err
 	}
-	w := &workbook{archive: a}
+	w := &workbook{archive: a, packer: packer{isWide: true}}
 	var sheets []*sheet
 	var parts []relation
 	err = a.walk(main, visitor{start: func(name string, attrs attributes) error {
@@ -299,7 +299,7 @@ func (r *sheetReader) start(name string, attrs attributes) error {
 		first, _ := strconv.Atoi(attrs.get("min")) // without numbers, the range is empty
 		last, _ := strconv.Atoi(attrs.get("max"))
 		if attrs.isSet("hidden") || attrs.get("width") == "0" {
-			for col := max(first, 1); col <= min(last, MaxColumns); col++ {
+			for col := max(first, 1); col <= min(last, sheetColumns); col++ {
 				r.hiddenColumns[col-1] = true
 			}
 		}

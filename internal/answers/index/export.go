@@ -2,8 +2,10 @@ package index
 
 import (
 	"context"
+	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/spelling"
@@ -42,9 +44,27 @@ func (x *Index) Export(ctx context.Context, day, file string) error {
 			c.exec(ctx, "VACUUM")
 		}
 		x.addOrganisations(ctx, c, false)
-		c.exec(ctx, "BEGIN; DELETE FROM purge;"+createViews(day, x.today())+"COMMIT")
+		today := x.today()
+		c.exec(ctx, "BEGIN; DELETE FROM purge")
+		last := c.datePending(ctx, today)
+		c.exec(ctx, strings.ReplaceAll(createViews(day, today), "'"+pending+"'", "'"+last+"'")+"COMMIT")
 		return c.err
 	})
+}
+
+// datePending gives today to what no anchor dates yet, because readers of a file would take pending
+// for a day. Such an entry then still counts today and on no past day, which the day of its signing
+// would change. It returns the last day of logging in the file, which an anchor can put after today.
+func (c *conn) datePending(ctx context.Context, today string) (last string) {
+	const columns = `SELECT t.name || ' ' || c.name FROM sqlite_schema t, pragma_table_info(t.name) c
+		WHERE t.type = 'table' AND t.name NOT LIKE '%fields' AND c.name IN ('logged_on', 'gone_on', 'known_on', 'known_until')`
+	last = today
+	for _, both := range list[string](ctx, c, columns) {
+		table, column, _ := strings.Cut(both, " ")
+		c.exec(ctx, fmt.Sprintf("UPDATE OR REPLACE %s SET %s = ? WHERE %[2]s = ?", table, column), today, pending)
+		last = max(last, value[string](ctx, c, fmt.Sprintf("SELECT ifnull(max(%s), '') FROM %s WHERE %[1]s < ?", column, table), pending))
+	}
+	return last
 }
 
 // downgrade fills a table anew if it needs that, and reports whether it did. After its first secure

@@ -93,6 +93,7 @@ func Open(dir string, opts Options) *Index {
 	x.offer.turn = make(chan struct{}, 1)
 	x.readers.lent = make(chan struct{}, readers)
 	_ = x.withdrawCopies()
+	x.removeSpools()
 	_ = x.open(context.Background())
 	return x
 }

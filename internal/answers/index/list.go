@@ -25,7 +25,7 @@ type Query struct {
 // Records returns one page of the records that fit a query, and the number of all.
 func (v *View) Records(ctx context.Context, q Query) (page []*Record, total int, err error) {
 	offset := min(max(q.Offset, 0), math.MaxInt32/4) // No list is as long, and sums can't overflow.
-	first, total, err := v.firstOf(ctx, q, offset+pageSize(q.Limit))
+	first, total, err := paging.Head(q.Cursor, offset+pageSize(q.Limit), func(n int) ([]place, int, error) { return v.firstOf(ctx, q, n) })
 	if err != nil {
 		return nil, 0, err
 	}
@@ -43,8 +43,14 @@ func rowKey(id int64) paging.Key { return paging.KeyOf("", id) }
 // loadPart loads one page of the revisions whose ids a query of s selects in order.
 func (v *View) loadPart(ctx context.Context, query string, s *selection, c *paging.Cursor, offset, limit int) ([]*Record, error) {
 	offset, limit = max(offset, 0), pageSize(limit)
-	query += " LIMIT " + s.arg(offset+limit)
-	return v.loadAll(ctx, paging.Take(c, v.numbers(ctx, query, s.args...), offset, limit, rowKey))
+	ids, _, err := paging.Head(c, offset+limit, func(n int) ([]int64, int, error) {
+		query += " LIMIT " + s.arg(n)
+		return v.numbers(ctx, query, s.args...), 0, v.err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return v.loadAll(ctx, paging.Take(c, ids, offset, limit, rowKey))
 }
 
 // IDs returns the ids of all records that fit a query, in ascending order.

@@ -108,6 +108,9 @@ func (s SiteSet) Keep(keep func(*SiteList) bool) (out SiteSet) {
 	return out
 }
 
+// Plus returns the sites of s, and after them those of a set of other lists.
+func (s SiteSet) Plus(other SiteSet) SiteSet { return SiteSet{slices.Concat(s.parts, other.parts)} }
+
 // Within returns the sites that lie in a box, and the areas whose own box touches it. s must not be
 // the result of Within.
 func (s SiteSet) Within(b Box) (out SiteSet) {
@@ -240,6 +243,7 @@ func (s SiteSet) Areas(limit int, large func(Box) bool) (out []Site) {
 
 // Slice returns up to limit sites from an offset on, in the order of the lists and of their rows.
 func (s SiteSet) Slice(offset, limit int) (out []Site) {
+	out = slices.Grow(out, max(0, min(limit, s.Len()-offset)))
 	for _, p := range s.parts {
 		end := min(offset+limit-len(out), p.count)
 		switch {

@@ -3,6 +3,7 @@ package paging
 import (
 	"fmt"
 	"hash/fnv"
+	"math"
 )
 
 // Key names a row. A row whose key changes is given again.
@@ -42,6 +43,30 @@ type Cursor struct {
 	begun      bool
 	skip       map[Key]int
 	given      []Key
+
+	isWhole bool
+	all     any // the rows that Head has got for a whole list
+	total   int
+}
+
+// Whole returns the cursor of a reader who takes all rows from one snapshot, and so needs no bookmark.
+func Whole() *Cursor { return &Cursor{isWhole: true} }
+
+// Head returns first(n), which gives the first n rows of a list and the number of all. For a Whole
+// cursor it asks only once, for all rows, because putting a list in order anew for each step would
+// make the time grow with the square of its length. c may be nil.
+func Head[T any](c *Cursor, n int, first func(n int) ([]T, int, error)) ([]T, int, error) {
+	if c == nil || !c.isWhole {
+		return first(n)
+	}
+	if all, ok := c.all.([]T); ok {
+		return all, c.total, nil
+	}
+	all, total, err := first(math.MaxInt32 / 4) // No list is as long, and sums can't overflow.
+	if err == nil {
+		c.all, c.total = all, total
+	}
+	return all, total, err
 }
 
 const bookmarkForm = "%d-%x"
@@ -60,9 +85,9 @@ func (m *Memory) Open(bookmark string, offset int) (*Cursor, error) {
 }
 
 // Take returns the next rows, at most limit. head has at least the first offset+limit rows of the
-// list, or all; offset includes what c has given. A nil cursor goes by position.
+// list, or all; offset includes what c has given. A nil or Whole cursor goes by position.
 func Take[T any](c *Cursor, head []T, offset, limit int, key func(T) Key) (rows []T) {
-	if c == nil {
+	if c == nil || c.isWhole {
 		return head[min(offset, len(head)):min(offset+limit, len(head))]
 	}
 	if !c.begun {

@@ -8,9 +8,9 @@ import (
 	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
-// NumberEvents sets the Sequence of the items' events, from the entries that their days rest on. The
+// NumberEvents sets the Sequence of a list's events, from the entries that their days rest on. The
 // id of an event is the key of a duty's mark, or that of a commitment.
-func NumberEvents(ctx context.Context, rv *Review, items []listing.Item) error {
+func NumberEvents(ctx context.Context, rv *Review, l *listing.List) error {
 	marks := map[string]rulebook.Mark{}
 	if rv.Report != nil {
 		for _, a := range rv.Report.Accounts {
@@ -19,6 +19,10 @@ func NumberEvents(ctx context.Context, rv *Review, items []listing.Item) error {
 			}
 		}
 	}
+	return l.Amend(func(items []listing.Item) error { return numberEvents(ctx, rv, marks, items) })
+}
+
+func numberEvents(ctx context.Context, rv *Review, marks map[string]rulebook.Mark, items []listing.Item) error {
 	for _, it := range items {
 		if it.Event == nil {
 			continue

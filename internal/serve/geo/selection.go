@@ -3,6 +3,7 @@ package geo
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
@@ -23,8 +24,8 @@ type Selection struct {
 	// OfRecord returns the places of Record if it fits a query. It is nil without a Record.
 	OfRecord func(index.Query) (index.SiteSet, error)
 
-	AskedCity string // the one that Query named, or ""
-	City      string
+	AskedCity string        // the one that Query named, or ""
+	City      string        // empty if the places are of several; see ChooseAll
 	Cities    []index.Count // places of the systems that fit the search, in each city
 
 	Sites index.SiteSet // those that are found come first
@@ -58,6 +59,48 @@ func (m *Selection) Choose(ctx context.Context, view *index.View, own string) (e
 	if err := m.chooseCity(ctx, view, own); err != nil {
 		return err
 	}
+	return m.chooseSites(ctx, view)
+}
+
+// ChooseAll is like Choose for a file, which is not bound to one city as a drawing is. It goes through
+// all that the query names, or else through every member. Of several it sets only Sites and IsPartial.
+func (m *Selection) ChooseAll(ctx context.Context, view *index.View, own string) (err error) {
+	if m.OfRecord != nil || len(m.Query.Filter["city"]) == 1 {
+		return m.Choose(ctx, view, own)
+	}
+	if m.Cities, err = view.SitesByCity(ctx, m.Query); err != nil {
+		return err
+	}
+	switch len(m.Cities) {
+	case 0:
+		return m.Choose(ctx, view, own)
+	case 1:
+		m.Query.Filter["city"] = []string{m.Cities[0].Value}
+		return m.Choose(ctx, view, own)
+	}
+	slices.SortFunc(m.Cities, func(a, b index.Count) int { return cmp.Compare(a.Value, b.Value) }) // Their sizes change.
+	inView := 0
+	for _, city := range m.Cities {
+		one := Selection{Query: m.Query, View: m.View, ShowsAll: m.ShowsAll, City: city.Value, Cities: m.Cities}
+		one.Query.Filter = maps.Clone(m.Query.Filter)
+		one.Query.Filter["city"] = []string{city.Value}
+		if err := one.chooseSites(ctx, view); err != nil {
+			return err
+		}
+		n := one.InView().Len()
+		if n > 0 && inView >= index.MaxSites {
+			m.IsPartial = true
+			break
+		}
+		if m.IsPartial = m.IsPartial || one.IsPartial; n > 0 {
+			m.Sites, inView = m.Sites.Plus(one.Sites), inView+n
+		}
+	}
+	return nil
+}
+
+// chooseSites finds the Sites of the City, which must be in Query.Filter.
+func (m *Selection) chooseSites(ctx context.Context, view *index.View) (err error) {
 	if m.OfRecord != nil {
 		m.Found, err = m.OfRecord(m.Query)
 	} else {

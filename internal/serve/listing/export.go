@@ -37,31 +37,46 @@ func (x Export) cells(it Item) []any {
 	return cells
 }
 
-// table returns a list as a spreadsheet has it.
-func (x Export) table(l *List) (columns []string, rows [][]any) {
-	for _, it := range l.Items {
-		row := slices.Insert(x.cells(it), len(l.Columns), any(x.Absolute(it.Link.Href)))
-		rows = append(rows, row)
+// heads returns the columns of a list as a spreadsheet has it.
+func (x Export) heads(l *List) []string {
+	notices, _ := x.Notices.columns(len(l.Items) > 0)
+	heads := slices.Concat(l.Columns, []string{"url"}, l.Later, notices)
+	for i, head := range heads {
+		heads[i] = strings.Map(words.Inert, head)
 	}
-	columns = x.Notices.appendTo(slices.Concat(l.Columns, []string{"url"}, l.Later), rows)
-	for _, row := range rows {
+	return heads
+}
+
+// writeTable writes the rows below those heads, each after arrange has seen it, and completes the table.
+func (x Export) writeTable(w spreadsheet.Writer, l *List, arrange func(row []any)) error {
+	_, notices := x.Notices.columns(true)
+	err := l.each(func(it Item) error {
+		row := append(slices.Insert(x.cells(it), len(l.Columns), any(x.Absolute(it.Link.Href))), notices...)
 		for i, cell := range row {
 			if text, ok := cell.(string); ok {
 				row[i] = strings.Map(words.Inert, text)
 			}
 		}
+		arrange(row)
+		return w.Write(row)
+	})
+	if err != nil {
+		return err
 	}
-	return columns, rows
+	return w.Close()
 }
 
 // CSV writes a list for spreadsheets.
 func (x Export) CSV(w io.Writer, l *List) error {
-	columns, rows := x.table(l)
-	return spreadsheet.WriteAll(spreadsheet.NewCSV(w, columns, spreadsheet.ForSpreadsheets), rows)
+	return x.writeTable(spreadsheet.NewCSV(w, x.heads(l), spreadsheet.ForSpreadsheets), l, func([]any) {})
 }
 
-// Workbook writes a list as an Excel file, with a second sheet that has its About.
+// Workbook writes a list as an Excel file, with a second sheet that has its About. If the
+// rows don't fit, the error is spreadsheet.ErrFull.
 func (x Export) Workbook(w io.Writer, l *List) error {
+	if l.To-l.From >= spreadsheet.MaxRows {
+		return spreadsheet.ErrFull
+	}
 	var lines []string
 	about := spreadsheet.About{RowsName: x.Text("chart.sheet.rows"), Name: x.Text("chart.sheet.about"), Lines: func() []string { return lines }}
 	for _, line := range l.About {
@@ -69,7 +84,7 @@ func (x Export) Workbook(w io.Writer, l *List) error {
 			lines = append(lines, strings.Map(words.Inert, text))
 		}
 	}
-	if len(l.Items) < l.Total {
+	if l.rest == nil && len(l.Items) < l.Total {
 		// A reader must not take a part for the whole, so the tab says it too.
 		about.RowsName = fmt.Sprintf("%d-%d (%d)", l.From, l.To, l.Total)
 		lines = append(lines, x.Text("chart.sheet.part", "from", l.From, "to", l.To, "total", l.Total))
@@ -82,9 +97,9 @@ func (x Export) Workbook(w io.Writer, l *List) error {
 			lines = append(lines, x.Text(id))
 		}
 	}
-	columns, rows := x.table(l)
-	l.lead(columns, rows)
-	return spreadsheet.WriteAll(spreadsheet.NewWorkbook(w, columns, about), rows)
+	heads := x.heads(l)
+	lead := l.lead(heads)
+	return x.writeTable(spreadsheet.NewWorkbook(w, heads, about), l, lead)
 }
 
 // JSON returns the keys that every list has in JSON: total, rows, next if there is more, and its Notices.
@@ -119,15 +134,22 @@ func (x Export) Calendar(w io.Writer, l *List, site words.Phrase, stamp time.Tim
 	}
 	calendar := ics.NewCalendarFor("Cityproof")
 	calendar.SetXWRCalName(line(words.Join(" – ", x.Say("duties.calendar.name"), site).String()))
-	for _, it := range l.Items {
+	// The library holds all events of a calendar in memory, so it writes the head and each event alone.
+	const end = "END:VCALENDAR\r\n"
+	if _, err := io.WriteString(w, strings.TrimSuffix(calendar.Serialize(ics.WithNewLineWindows), end)); err != nil {
+		return err
+	}
+	lines := &ics.SerializationConfiguration{MaxLength: 75, PropertyMaxLength: 75, NewLine: "\r\n"} // section 3.1
+	isEmpty := true
+	err := l.each(func(it Item) error {
 		if it.Event == nil {
-			continue
+			return nil
 		}
 		day, err := time.Parse(time.DateOnly, it.Event.Day)
 		if err != nil {
 			return err
 		}
-		e := calendar.AddEvent(fmt.Sprintf("%.16x@cityproof", sha256.Sum256([]byte(it.Event.ID))))
+		e := ics.NewEvent(fmt.Sprintf("%.16x@cityproof", sha256.Sum256([]byte(it.Event.ID))))
 		e.SetDtStampTime(stamp)
 		e.SetSequence(it.Event.Sequence)
 		e.SetAllDayStartAt(day)
@@ -135,13 +157,21 @@ func (x Export) Calendar(w io.Writer, l *List, site words.Phrase, stamp time.Tim
 		e.SetDescription(line(it.Summary.String()))
 		e.SetURL(x.Absolute(it.Link.Href))
 		e.SetTimeTransparency(ics.TransparencyTransparent)
-	}
-	if len(calendar.Components) == 0 {
+		isEmpty = false
+		return e.SerializeTo(w, lines)
+	})
+	if err == nil && isEmpty {
 		// A calendar must have a component (section 3.6), and a time zone is one that shows nothing.
-		utc := calendar.AddTimezone("UTC").AddStandard()
+		zone := ics.NewTimezone("UTC")
+		utc := zone.AddStandard()
 		utc.SetProperty(ics.ComponentPropertyDtStart, "19700101T000000")
 		utc.SetProperty(ics.ComponentProperty(ics.PropertyTzoffsetfrom), "+0000")
 		utc.SetProperty(ics.ComponentProperty(ics.PropertyTzoffsetto), "+0000")
+		err = zone.SerializeTo(w, lines)
 	}
-	return calendar.SerializeTo(w, ics.WithNewLineWindows)
+	if err != nil {
+		return err
+	}
+	_, err = io.WriteString(w, end)
+	return err
 }

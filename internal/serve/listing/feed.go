@@ -1,15 +1,17 @@
 package listing
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/xml"
+	"io"
+	"slices"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -22,7 +24,7 @@ type Feed struct {
 }
 
 // Atom writes a feed.
-func (x Export) Atom(b *bytes.Buffer, f Feed) error {
+func (x Export) Atom(w io.Writer, f Feed) error {
 	self := x.Absolute(f.Self)
 	feed := atomFeed{
 		Lang: x.Tag(), ID: self, Title: f.Title.String(), Author: f.Author.String(), Hint: f.Hint.String(),
@@ -33,7 +35,7 @@ func (x Export) Atom(b *bytes.Buffer, f Feed) error {
 	}
 	for _, it := range f.Items {
 		hash := sha256.Sum256([]byte(it.ID))
-		updated := cmp.Or(it.Updated, f.LastPublished).UTC() // See DateItems.
+		updated := cmp.Or(it.Updated, f.LastPublished).UTC() // See OrderFeed.
 		feed.Entries = append(feed.Entries, atomEntry{
 			ID:    "ni:///sha-256;" + base64.RawURLEncoding.EncodeToString(hash[:]), // RFC 6920; the same on every node
 			Title: it.Link.Text.String(), Updated: updated, Link: atomLink{"alternate", x.Absolute(it.Link.Href)}, Summary: it.Summary.String(),
@@ -43,8 +45,10 @@ func (x Export) Atom(b *bytes.Buffer, f Feed) error {
 		}
 	}
 	feed.Updated = cmp.Or(feed.Updated, f.LastPublished)
-	b.WriteString(xml.Header)
-	return xml.NewEncoder(b).Encode(feed)
+	if _, err := io.WriteString(w, xml.Header); err != nil {
+		return err
+	}
+	return xml.NewEncoder(w).Encode(feed)
 }
 
 // atomFeed is a feed of RFC 4287. Its texts have the default type "text", so no reader takes them for HTML.
@@ -73,11 +77,37 @@ type atomLink struct {
 	Href string `xml:"href,attr"`
 }
 
-// DateItems gives a time to the items of a feed that have none. An item is as new as the newest of
+// OrderFeed dates the items of a list and puts the newest first. If Take has left it all rows, it then
+// keeps only the part that the reader asks for.
+func OrderFeed(ctx context.Context, view *index.View, l *List, lastPublished time.Time) error {
+	if err := dateItems(ctx, view, l.Items); err != nil {
+		return err
+	}
+	SortNewestFirst(l.Items, lastPublished)
+	if l.feedPart == nil {
+		return nil
+	}
+	items, taken, err := Fetch(*l.feedPart, InMemory(l.Items, func(it Item) paging.Key { return paging.KeyOf(it.ID) }))
+	if err != nil {
+		return err
+	}
+	l.Items, l.feedPart = items, nil
+	l.From, l.To, l.Previous, l.Next, l.Restarted = taken.From, taken.To, taken.Previous, taken.Next, taken.Restarted
+	return nil
+}
+
+// SortNewestFirst sorts items by the times that a feed gives them. Those of one time keep their order.
+func SortNewestFirst(items []Item, lastPublished time.Time) {
+	slices.SortStableFunc(items, func(a, b Item) int {
+		return cmp.Or(b.Updated, lastPublished).Compare(cmp.Or(a.Updated, lastPublished))
+	})
+}
+
+// dateItems gives a time to the items of a feed that have none. An item is as new as the newest of
 // its records, or else as old as its organisation. Any other item sums up the whole register, as a
 // score does, and is written with the time of the newest publication. The day of the request would
 // make it news every morning.
-func DateItems(ctx context.Context, view *index.View, items []Item) (err error) {
+func dateItems(ctx context.Context, view *index.View, items []Item) (err error) {
 	for i := range items {
 		it := &items[i]
 		switch {

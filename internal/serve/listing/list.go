@@ -7,12 +7,12 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// Rows in one part of a long list.
+// Rows in one part of a long list. CSV, workbooks and calendars come in parts only if the address names one.
 const (
 	PageRows = 20
 	FeedRows = 50
 	FileRows = 2000
-	// A workbook is meant to hold the whole list. This many rows are written well within a request's time limit.
+	// This many rows are written well within a request's time limit.
 	WorkbookRows = 10_000
 	// Few GIS programs follow the link to a next part, so one part holds the places of a large city.
 	FeatureRows = 20_000
@@ -35,6 +35,9 @@ type List struct {
 	Total, From, To int
 	Previous, Next  string // addresses
 	Restarted       bool   // the reader asked for a later part, and gets the first; see paging.Cursor.Lost
+
+	rest     batches[Item] // fetches what follows Items; see Rows
+	feedPart *Part         // is still to be taken from Items; see Take
 }
 
 // Item is one row of a list.
@@ -42,7 +45,7 @@ type Item struct {
 	ID      string // changes whenever a feed reader should show the item again
 	Link    words.Link
 	Summary words.Phrase
-	Updated time.Time // zero: see DateItems
+	Updated time.Time // zero: see OrderFeed
 	Rests   Basis     // what dates an item that has no time of its own
 	Cells   []any     // one for each of Columns and then of Later: a string, an Address, a number, a bool or nil
 	Event   *Event    // nil: it is in no calendar
@@ -54,12 +57,16 @@ type Address string
 // Size returns the number of rows in the whole list.
 func (l *List) Size() int { return max(l.Total, len(l.Items)) }
 
-// lead moves the leading columns of the list's table to the front.
-func (l *List) lead(columns []string, rows [][]any) {
+// lead returns a function that moves the leading columns of a row to the front. It does so to columns at once.
+func (l *List) lead(columns []string) func(row []any) {
+	var places []int
 	for to, name := range l.Leading {
 		from := slices.Index(columns, name)
 		moveForward(columns, from, to)
-		for _, row := range rows {
+		places = append(places, from)
+	}
+	return func(row []any) {
+		for to, from := range places {
 			moveForward(row, from, to)
 		}
 	}
@@ -71,7 +78,7 @@ func moveForward[T any](s []T, from, to int) {
 	s[to] = moved
 }
 
-// Long reports whether the list needs more than one file.
+// Long reports whether the list needs more than one JSON file.
 func (l *List) Long() bool { return l.Total > FileRows }
 
 // Event is the day of an item in a calendar.

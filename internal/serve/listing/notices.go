@@ -20,17 +20,15 @@ func (n Notices) holding() (all []notice) {
 	return all
 }
 
-// appendTo gives a table a last column for each notice. A table without rows has the text in that
-// column's head, because programs would count a row that held it.
-func (n Notices) appendTo(columns []string, rows [][]any) []string {
+// columns returns the heads of a table's last columns, one for each notice, and the cells that every
+// row has in them. A table without rows has the text in the head, because programs would count a
+// row that held it.
+func (n Notices) columns(hasRows bool) (heads []string, cells []any) {
 	for _, one := range n.holding() {
-		if len(rows) == 0 {
+		if !hasRows {
 			one.name += ": " + one.text
 		}
-		columns = append(columns, one.name)
-		for i := range rows {
-			rows[i] = append(rows[i], one.text)
-		}
+		heads, cells = append(heads, one.name), append(cells, one.text)
 	}
-	return columns
+	return heads, cells
 }

@@ -28,6 +28,10 @@ type Part struct {
 	Bookmark string // the parameter "seen", from the link in the part before
 	IsFixed  bool   // the list never changes, so its links need no bookmark
 
+	// IsWhole asks for all rows, whatever Size is. More than FileRows give ErrLong, unless IsLong
+	// says that the reader has the time for them.
+	IsWhole, IsLong bool
+
 	Bookmarks *paging.Memory
 	// Release frees the bodies that the rows so far were made from.
 	Release func()
@@ -43,6 +47,9 @@ type Fetcher[T any] func(cursor *paging.Cursor, offset, limit int) ([]T, int, er
 // Fetch returns the rows of a part, and a list without items that describes it. pinned are pairs of
 // name and value with which the next part is of the same list, though a default has changed.
 func Fetch[T any](p Part, fetch Fetcher[T], pinned ...string) ([]T, *List, error) {
+	if p.IsWhole {
+		return fetchWhole(p, fetch)
+	}
 	number, err := p.number()
 	if err != nil {
 		return nil, nil, err
@@ -90,11 +97,32 @@ func Fetch[T any](p Part, fetch Fetcher[T], pinned ...string) ([]T, *List, error
 	return rows, l, nil
 }
 
-// Take is like Fetch for rows that are already in memory.
+// Take is like Fetch for rows that are already in memory. For a feed it returns all of them, because
+// only their items tell which are the newest. OrderFeed then takes the part.
 func Take[T any](p Part, all []T, key func(T) paging.Key, pinned ...string) ([]T, *List, error) {
-	return Fetch(p, func(cursor *paging.Cursor, offset, limit int) ([]T, int, error) {
+	if p.Format == ".atom" {
+		return all, &List{Total: len(all), feedPart: &p}, nil
+	}
+	return Fetch(p, InMemory(all, key), pinned...)
+}
+
+// InMemory returns the fetcher of rows that are in the right order for every format.
+func InMemory[T any](all []T, key func(T) paging.Key) Fetcher[T] {
+	return func(cursor *paging.Cursor, offset, limit int) ([]T, int, error) {
 		return paging.Take(cursor, all, offset, limit, key), len(all), nil
-	}, pinned...)
+	}
+}
+
+// Told returns a fetcher that puts the rows of another into words, a few at a time.
+func Told[T any](fetch Fetcher[T], tell func([]T) ([]Item, error)) Fetcher[Item] {
+	return func(cursor *paging.Cursor, offset, limit int) ([]Item, int, error) {
+		rows, total, err := fetch(cursor, offset, limit)
+		if err != nil {
+			return nil, 0, err
+		}
+		items, err := tell(rows)
+		return items, total, err
+	}
 }
 
 func (p Part) number() (int, error) {

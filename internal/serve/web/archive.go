@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"html"
 	"io"
@@ -18,6 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 	"github.com/cityproof/cityproof/internal/serve/yearly"
 )
 
@@ -112,7 +114,7 @@ func (a *archiver) exists(ctx context.Context, address string) bool {
 	if err == nil {
 		_, err = v.respond(ctx)
 	}
-	return err == nil
+	return err == nil || errors.Is(err, listing.ErrLong)
 }
 
 // begin writes the assets and the redirects, and queues the pages that those lead to.
@@ -156,6 +158,11 @@ var (
 func (a *archiver) write(ctx context.Context, v *visit) error {
 	address := v.sameQuery(v.path + v.format)
 	out, err := v.respond(ctx)
+	if errors.Is(err, listing.ErrLong) {
+		if out, err = v.respondAtLength(ctx); err == nil {
+			err = out.load()
+		}
+	}
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
@@ -288,6 +295,15 @@ func (s *Site) staticAddress(address string) string {
 // MetaPolicy returns the content security policy for a meta element, which can't forbid framing.
 func (*visit) MetaPolicy() string {
 	return strings.Replace(contentSecurityPolicy, "frame-ancestors 'none'; ", "", 1)
+}
+
+// load moves the body of a download into memory.
+func (a *response) load() (err error) {
+	body, _ := a.compressed()
+	a.gzipped, err = io.ReadAll(body)
+	a.close()
+	a.spool = nil
+	return err
 }
 
 // body returns the uncompressed body.

@@ -62,7 +62,7 @@ func (v *visit) findings(ctx context.Context) (*page, error) {
 // findingsPageOf lists the findings about a city, or about all if city is empty.
 func findingsPageOf(ctx context.Context, rv *duties.Review, part listing.Part, city string, tally *listing.Tally) (*page, error) {
 	var rows []*duties.Finding
-	items, l, err := listing.Fetch(part, func(cursor *paging.Cursor, offset, limit int) (items []listing.Item, total int, err error) {
+	items, l, err := listing.Rows(part, func(cursor *paging.Cursor, offset, limit int) (items []listing.Item, total int, err error) {
 		q := index.FindingQuery{About: city, WithPassed: part.Format != "", Cursor: cursor, Offset: offset, Limit: limit} // Files keep all rows.
 		records, total, err := rv.View.Findings(ctx, q)
 		if err != nil {

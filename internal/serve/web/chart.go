@@ -32,7 +32,7 @@ func (v *visit) build(ctx context.Context) (*page, error) {
 		err = v.describeList(ctx, p)
 	}
 	if err == nil && p.List != nil && v.format == ".ics" {
-		err = duties.NumberEvents(ctx, v.Review, p.List.Items)
+		err = duties.NumberEvents(ctx, v.Review, p.List)
 	}
 	return p, err
 }

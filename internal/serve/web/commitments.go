@@ -61,25 +61,29 @@ func listCommitments(v *visit, ctx context.Context) (*page, error) {
 	if v.format == ".atom" { // A feed is cut at its end, and must hold the news.
 		slices.SortStableFunc(all, func(a, b commitment.Commitment) int { return lastNews(b).Compare(lastNews(a)) })
 	}
-	shown, l, err := listing.Take(v.part(), all, func(c commitment.Commitment) paging.Key { return paging.KeyOf(c.Key) })
-	if err != nil {
-		return nil, err
-	}
-	data := commitmentsPage{Facets: v.facets(countCommitments(all), "state", "city")}
+	data, part := commitmentsPage{Facets: v.facets(countCommitments(all), "state", "city")}, v.part()
 	if city := onlyCity(v); city != "" && v.format == "" && v.AsOf == "" && len(all) <= wholeCommitments {
-		data.Whole, shown, l = city, all, &listing.List{Total: len(all), From: 1, To: len(all)}
+		data.Whole, part.IsWhole = city, true
 		if data.Proof, err = commitmentsLine(ctx, v.Reader, city); err != nil {
 			return nil, err
 		}
 	}
-	const beforeURL = 18 // The released files have "url" there.
-	l.Columns, l.Later, l.Dated = commitment.Columns()[:beforeURL], commitment.Columns()[beforeURL:], true
-	if data.Rows, err = commitmentRows(ctx, v.Review, shown); err != nil {
+	inOrder := listing.InMemory(all, func(c commitment.Commitment) paging.Key { return paging.KeyOf(c.Key) })
+	items, l, err := listing.Rows(part, listing.Told(inOrder, func(some []commitment.Commitment) (items []listing.Item, _ error) {
+		rows, err := commitmentRows(ctx, v.Review, some)
+		for _, row := range rows {
+			items = append(items, row.item(v.Day))
+		}
+		if v.format == "" {
+			data.Rows = append(data.Rows, rows...)
+		}
+		return items, err
+	}))
+	if err != nil {
 		return nil, err
 	}
-	for _, row := range data.Rows {
-		l.Items = append(l.Items, row.item(v.Day))
-	}
+	const beforeURL = 18 // The released files have "url" there.
+	l.Columns, l.Later, l.Dated, l.Items = commitment.Columns()[:beforeURL], commitment.Columns()[beforeURL:], true, items
 	return &page{Template: "commitments", Title: v.Say("commitments.title"), Lede: v.Say("commitments.lede"), List: l, Data: data}, nil
 }
 

@@ -101,19 +101,20 @@ func (v *visit) loadMarks(ctx context.Context, city, rule string) (err error) {
 	return err
 }
 
-// dutyList returns a part of some marks.
-func dutyList(ctx context.Context, rv *duties.Review, part listing.Part, marks []rulebook.Mark) ([]*duties.Duty, *listing.List, error) {
-	rows, l, err := listing.Fetch(part, func(cursor *paging.Cursor, offset, limit int) ([]*duties.Duty, int, error) {
-		rows, err := duties.Describe(ctx, rv, paging.Take(cursor, marks, offset, limit, func(m rulebook.Mark) paging.Key { return paging.KeyOf(m.Key()) }))
-		return rows, len(marks), err
-	})
+// dutyList returns a part of some marks. For a page it also returns their duties.
+func dutyList(ctx context.Context, rv *duties.Review, part listing.Part, marks []rulebook.Mark) (rows []*duties.Duty, _ *listing.List, _ error) {
+	all := listing.InMemory(marks, func(m rulebook.Mark) paging.Key { return paging.KeyOf(m.Key()) })
+	items, l, err := listing.Rows(part, listing.Told(all, func(some []rulebook.Mark) (items []listing.Item, err error) {
+		rows, err = duties.Describe(ctx, rv, some) // A page takes one call.
+		for _, d := range rows {
+			items = append(items, duties.Item(rv.Reader, d))
+		}
+		return items, err
+	}))
 	if err != nil {
 		return nil, nil, err
 	}
-	l.Columns, l.Later, l.Dated = duties.Columns, duties.LaterColumns, true
-	for _, d := range rows {
-		l.Items = append(l.Items, duties.Item(rv.Reader, d))
-	}
+	l.Columns, l.Later, l.Dated, l.Items = duties.Columns, duties.LaterColumns, true, items
 	return rows, l, nil
 }
 

@@ -2,9 +2,13 @@ package web
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io"
 	"maps"
+	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -28,18 +32,21 @@ type format struct {
 }
 
 var formats = map[string]format{
-	".csv":     {"text/csv; charset=utf-8", listing.FileRows, (*visit).writeCSV, false},
+	".csv":     {"text/csv; charset=utf-8", listing.FileRows, (*visit).writeList, false},
 	".json":    {"application/json", listing.FileRows, (*visit).writeJSON, false},
 	".geojson": {"application/geo+json", listing.FeatureRows, (*visit).writeGeoJSON, true},
 	".atom":    {"application/atom+xml; charset=utf-8", listing.FeedRows, (*visit).writeAtom, true},
-	".ics":     {"text/calendar; charset=utf-8", listing.FileRows, (*visit).writeCalendar, true},
+	".ics":     {"text/calendar; charset=utf-8", listing.FileRows, (*visit).writeList, true},
 	".sql":     {"text/plain; charset=utf-8", listing.FeedRows, (*visit).writeRule, true},
 	".svg":     {"image/svg+xml", listing.FeedRows, (*visit).writeSVG, true},
 	".png":     {"image/png", listing.FileRows, (*visit).writePNG, true},
 	".embed":   {"text/html; charset=utf-8", listing.FeedRows, (*visit).writeEmbed, true},
-	".xlsx":    {spreadsheet.ContentType, listing.WorkbookRows, (*visit).writeWorkbook, true},
+	".xlsx":    {spreadsheet.ContentType, listing.WorkbookRows, (*visit).writeList, true},
 	".yaml":    {"application/yaml", listing.FeedRows, (*visit).writeDraft, true},
 }
+
+// isWhole reports whether a format is for programs that follow no link to a next part.
+func isWhole(format string) bool { return format == ".csv" || format == ".xlsx" || format == ".ics" }
 
 // offers reports whether a page comes in the format that the address asks for.
 func (v *visit) offers(p *page) bool {
@@ -85,18 +92,25 @@ func (v *visit) export(p *page) (*response, error) {
 		policy := strings.Replace(contentSecurityPolicy, "frame-ancestors 'none'", "frame-ancestors *", 1)
 		out.header.Set("Content-Security-Policy", policy)
 	}
-	if p.List != nil && p.List.Next != "" {
-		out.header.Set("Link", "<"+p.List.Next+`>; rel="next"`)
-	}
-	addLicence(out.header, v.site.licences.ofFile(citiesShown(v), v.Members, v.Registers, v.compared))
-	if p.List != nil && p.List.Restarted {
-		out.header.Set(manners.RestartedHeader, "true")
-	}
+	v.describeFile(out.header, p)
 	return out, nil
 }
 
+// describeFile adds to a file's header its licence, and where it stands in its list.
+func (v *visit) describeFile(header http.Header, p *page) {
+	if p.List != nil && p.List.Next != "" {
+		header.Set("Link", "<"+p.List.Next+`>; rel="next"`)
+	}
+	addLicence(header, v.site.licences.ofFile(citiesShown(v), v.Members, v.Registers, v.compared))
+	if p.List != nil && p.List.Restarted {
+		header.Set(manners.RestartedHeader, "true")
+	}
+}
+
 func (v *visit) files() listing.Export {
-	return listing.Export{Language: v.Language, Absolute: v.absoluteOrNone, Notices: v.notices()}
+	notices := v.notices()
+	notices.Incomplete = cmp.Or(notices.Incomplete, v.cut.String())
+	return listing.Export{Language: v.Language, Absolute: v.absoluteOrNone, Notices: notices}
 }
 
 // absoluteOrNone is like Absolute, but keeps an empty address empty.
@@ -126,12 +140,21 @@ func (v *visit) writeJSON(p *page, b *bytes.Buffer) error {
 	return json.NewEncoder(b).Encode(out)
 }
 
-func (v *visit) writeCSV(p *page, b *bytes.Buffer) error { return v.files().CSV(b, p.List) }
+func (v *visit) writeList(p *page, b *bytes.Buffer) error { return v.streamList(p.List, b) }
 
-func (v *visit) writeWorkbook(p *page, b *bytes.Buffer) error { return v.files().Workbook(b, p.List) }
-
-func (v *visit) writeCalendar(p *page, b *bytes.Buffer) error {
-	return v.files().Calendar(b, p.List, v.SiteName(), v.lastPublished)
+// streamList writes a list in one of the formats for which isWhole holds.
+func (v *visit) streamList(l *listing.List, w io.Writer) error {
+	switch v.format {
+	case ".csv":
+		return v.files().CSV(w, l)
+	case ".ics":
+		return v.files().Calendar(w, l, v.SiteName(), v.lastPublished)
+	}
+	err := v.files().Workbook(w, l)
+	if errors.Is(err, spreadsheet.ErrFull) {
+		return v.badRequest("downloads.workbook.full", "most", spreadsheet.MaxRows, "address", words.Own(v.Absolute(v.HereAs(".csv")), ""))
+	}
+	return err
 }
 
 // feedPage explains how to follow a list. A browser would show the feed itself as a wall of XML.
@@ -168,7 +191,9 @@ func (v *visit) feedItems(p *page) (items []listing.Item) {
 			items = append(items, it)
 		}
 	}
-	return slices.Concat(items, p.InFeed, p.List.Items)
+	news := slices.Concat(p.InFeed, p.List.Items)
+	listing.SortNewestFirst(news, v.lastPublished)
+	return append(items, news...)
 }
 
 func (v *visit) writeAtom(p *page, b *bytes.Buffer) error {

@@ -28,7 +28,7 @@ func (v *visit) writeGeoJSON(p *page, b *bytes.Buffer) error {
 		Unknown []manners.Parameter `json:"unknown_parameters,omitempty"`
 		Pilot   string              `json:"pilot,omitempty"`
 		listing.Notices
-	}{"FeatureCollection", v.Day, f.Total, "", v.unknown, pilotNotice(v.Reader), v.notices()}
+	}{"FeatureCollection", v.Day, f.Total, "", v.unknown, pilotNotice(v.Reader), v.files().Notices}
 	if f.Next != "" {
 		head.Next = v.Absolute(f.Next)
 	}
@@ -80,7 +80,7 @@ type placeProperties struct {
 
 // allFeatures answers /map.geojson without a zoom: every place, in parts.
 func allFeatures(ctx context.Context, rd *describe.Reader, part listing.Part, sites index.SiteSet) (*page, error) {
-	shown, l, err := fetchSites(part, sites)
+	shown, l, err := listing.Fetch(part, sitesIn(part, sites))
 	if err != nil {
 		return nil, err
 	}

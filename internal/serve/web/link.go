@@ -47,7 +47,12 @@ func (v *visit) HereToday() string { return v.LinkingTo("").Address(v.Tag(), v.p
 func (v *visit) HereIn(tag string) string { return v.Address(tag, v.path, v.query) }
 
 // HereAs returns the address of this list as a file, from its first row on.
-func (v *visit) HereAs(format string) string { return v.sameQuery(v.path+format, "page", "") }
+func (v *visit) HereAs(format string) string {
+	if format == "" {
+		return v.Here("page", "")
+	}
+	return v.sameQuery(v.path+format, append([]string{"page", ""}, v.pinned...)...)
+}
 
 // Download returns the address of the whole register on the reader's day.
 func (v *visit) Download() string { return v.File("/register.sqlite") + v.QueryString(nil) }

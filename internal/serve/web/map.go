@@ -24,6 +24,12 @@ func (v *visit) siteMap(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
+	if m.IsPartial {
+		v.cut = v.Say("pages.map.partial")
+	}
+	if v.format == "" && m.Record == "" && len(m.Cities) > 1 && !v.Archived { // Without a city, a file has all members.
+		v.pinned = []string{"city", m.City}
+	}
 	if v.format == ".geojson" && v.query.Has("zoom") {
 		f, err := geo.ViewFeatures(m.InView(), view, zoom, func(f *geo.Features, alone []index.Site) error {
 			return addPlaces(ctx, v.Reader, f, alone, v.Absolute)
@@ -33,7 +39,9 @@ func (v *visit) siteMap(ctx context.Context) (*page, error) {
 	if v.format == ".geojson" {
 		return allFeatures(ctx, v.Reader, v.part(), m.InView())
 	}
-	return mapPageOf(ctx, v.Reader, v.part(), m, func(params ...string) string { return v.sameQuery("/map.geojson", params...) })
+	return mapPageOf(ctx, v.Reader, v.part(), m, func(params ...string) string {
+		return v.sameQuery("/map.geojson", slices.Concat(v.pinned, params)...)
+	})
 }
 
 // mapSites reads the parameters of /map. view is the box in them, or zero.
@@ -51,6 +59,9 @@ func (v *visit) mapSites(ctx context.Context, view geo.Box) (*geo.Selection, err
 	m := &geo.Selection{Query: q, Record: v.Param("record"), View: view, ShowsAll: v.query.Has("around")}
 	if v.query.Has("record") || v.query.Has("revision") {
 		m.OfRecord = func(q index.Query) (index.SiteSet, error) { return v.recordSites(ctx, q) }
+	}
+	if v.format != "" {
+		return m, m.ChooseAll(ctx, v.View, v.Register.City)
 	}
 	return m, m.Choose(ctx, v.View, v.Register.City)
 }

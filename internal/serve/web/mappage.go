@@ -9,7 +9,6 @@ import (
 	"strconv"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
-	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/geo"
@@ -59,6 +58,10 @@ type place struct {
 // the file of the same places.
 func mapPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, m *geo.Selection, geoJSON func(params ...string) string) (*page, error) {
 	sites := m.InView()
+	if m.City == "" && part.Format != "" {
+		l, err := mapTable(ctx, rd, part, sites, &mapPage{})
+		return &page{Title: rd.Say("downloads.map.title"), List: l}, err
+	}
 	everywhere := geo.Places(rd.View, m.Sites)
 	places := m.Visible(everywhere)
 	data := &mapPage{Member: rd.Member(m.City), Outside: everywhere.Len() - places.Len(), Partial: m.IsPartial}
@@ -162,32 +165,40 @@ func formerPlaces(ctx context.Context, rd *describe.Reader, city, text string) (
 	return out, nil
 }
 
-// fetchSites is like listing.Take. It takes a whole part at once, because finding the start of
-// one costs as much as the rest.
-func fetchSites(part listing.Part, sites index.SiteSet) ([]index.Site, *listing.List, error) {
-	return listing.Fetch(part, func(cursor *paging.Cursor, offset, _ int) ([]index.Site, int, error) {
-		return paging.Take(cursor, sites.Slice(0, offset+part.Size), offset, part.Size, index.Site.RowKey), sites.Len(), nil
-	})
-}
-
-// mapTable fills the table that says the same as the map.
-func mapTable(ctx context.Context, rd *describe.Reader, part listing.Part, sites index.SiteSet, data *mapPage) (*listing.List, error) {
-	shown, l, err := fetchSites(part, sites)
-	if err != nil {
-		return nil, err
+// mapTable returns the list that says the same as the map. For a page it also fills the table.
+func mapTable(ctx context.Context, rd *describe.Reader, part listing.Part, sites index.SiteSet, data *mapPage) (_ *listing.List, err error) {
+	tell := func(some []index.Site) ([]listing.Item, error) {
+		rows, items, err := mapRows(ctx, rd, some)
+		data.Rows = rows // A page takes one call.
+		return items, err
 	}
-	described, err := rd.View.Describe(ctx, shown)
+	fetch := listing.Told(sitesIn(part, sites), tell)
+	if part.Format == ".atom" {
+		if fetch, err = newestSites(ctx, rd.View, sites.Slice(0, sites.Len()), tell); err != nil {
+			return nil, err
+		}
+	}
+	items, l, err := listing.Rows(part, fetch)
 	if err != nil {
 		return nil, err
 	}
 	l.Columns = []string{"record", "name", "place", "latitude", "longitude", "precision", "mobile", "identifiable"}
-	l.Later = []string{"units", "site_id", "direction", "status"}
-	var r *index.Record
+	l.Later, l.Items = []string{"units", "site_id", "direction", "status"}, items
+	return l, nil
+}
+
+// mapRows returns sites as rows of the page's table, and as those of a file.
+func mapRows(ctx context.Context, rd *describe.Reader, sites []index.Site) (rows []place, items []listing.Item, _ error) {
+	described, err := rd.View.Describe(ctx, sites)
+	if err != nil {
+		return nil, nil, err
+	}
 	var to words.Link
-	for i, s := range shown {
-		if i == 0 || s.Key != shown[i-1].Key {
-			if r, err = rd.View.Heading(ctx, s.Key, -1); err != nil {
-				return nil, err
+	for i, s := range sites {
+		if i == 0 || s.Key != sites[i-1].Key {
+			r, err := rd.View.Heading(ctx, s.Key, -1)
+			if err != nil {
+				return nil, nil, err
 			}
 			to = describe.RecordLink(rd, r)
 		}
@@ -196,16 +207,15 @@ func mapTable(ctx context.Context, rd *describe.Reader, part listing.Part, sites
 		if geo.Identifies(s.SiteList) == geo.NotRunning {
 			row.Identifiable, row.Answer = "", describe.FacetValue(rd, "status", s.Status)
 		}
-		data.Rows = append(data.Rows, row)
-		l.Items = append(l.Items, listing.Item{
-			ID: fmt.Sprintln(s.Key, p.Label, row.Position), Link: row.Link, Updated: r.KnownAt,
+		rows, items = append(rows, row), append(items, listing.Item{
+			ID: fmt.Sprintln(s.Key, p.Label, row.Position), Link: row.Link,
 			Summary: words.Join(" · ", words.Own(p.Label, ""), words.Plain(row.Position)),
 			Cells: []any{s.Key, row.Link.Text.String(), p.Label, listing.Optional(p.Latitude),
 				listing.Optional(p.Longitude), p.Precision, p.Mobile, geo.Identifies(s.SiteList),
 				listing.Optional(p.Units), p.ID, listing.Optional(p.Direction), s.Status},
 		})
 	}
-	return l, nil
+	return rows, items, nil
 }
 
 // numberSystems numbers the largest systems on the map: first those at the named sites, and then those that can identify people.

@@ -79,6 +79,11 @@ func namesakesPageOf(ctx context.Context, v *visit, group *index.Shared, systems
 		Lede:   rd.Say("shared.differ"),
 		Crumbs: []words.Link{{Text: rd.Say("site.menu.systems"), Href: rd.Link("/records", "kind", "deployment")}},
 	}
+	if v.format != "" && v.format != ".atom" {
+		if err := addDescriptions(ctx, rd.View, p.List, group.Cities); err != nil {
+			return nil, err
+		}
+	}
 	if data.Reports, p.InFeed, err = sharedReports(ctx, v, group.Key, ofDescription); err != nil {
 		return nil, err
 	}
@@ -174,6 +179,20 @@ func statusNote(rd *describe.Reader, status string) words.Phrase {
 		return nil
 	}
 	return words.Plain(rd.EnumName("STATUS_" + status))
+}
+
+// addDescriptions gives the column "description" to a list that has an item for each of the systems.
+func addDescriptions(ctx context.Context, view *index.View, l *listing.List, systems []index.System) error {
+	l.Later = append(l.Later, "description")
+	for i, s := range systems {
+		view.Release()
+		records, err := view.ByID(ctx, s.ID)
+		if len(records) == 0 {
+			return cmp.Or(err, index.ErrNotFound)
+		}
+		l.Items[i].Cells = append(l.Items[i].Cells, describe.WholeDescription(records[0].Body))
+	}
+	return nil
 }
 
 // namesakeList has a row for each city of a group.

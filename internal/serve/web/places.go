@@ -42,25 +42,34 @@ func detailColumns(heads []string) (columns []string) {
 	return columns
 }
 
-// fetchPlaces returns a part of a revision's places, or of those that a text names.
-func fetchPlaces(ctx context.Context, rd *describe.Reader, part listing.Part, r *index.Record, text string) ([]index.Place, *listing.List, error) {
-	revision := []string{"revision", strconv.Itoa(int(r.Revision))}
-	if text == "" {
-		return listing.Fetch(part, func(_ *paging.Cursor, offset, limit int) ([]index.Place, int, error) {
-			some, err := rd.View.Places(ctx, r, offset, limit)
+// placesFetcher returns the fetcher of a revision's places, or of those that a text names.
+func placesFetcher(ctx context.Context, view *index.View, format string, r *index.Record, text string, tell func([]index.Place) ([]listing.Item, error)) (_ listing.Fetcher[listing.Item], err error) {
+	var sites []index.Site
+	switch {
+	case text != "":
+		sites, err = view.LabelledOf(ctx, r, text)
+	case format == ".atom":
+		sites, err = view.AllSitesOf(ctx, r)
+	default:
+		return listing.Told(func(_ *paging.Cursor, offset, limit int) ([]index.Place, int, error) {
+			some, err := view.Places(ctx, r, offset, limit)
 			return some, r.Sites.Held, err
-		}, revision...)
+		}, tell), nil
 	}
-	sites, err := rd.View.LabelledOf(ctx, r, text)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	shown, l, err := listing.Take(part, sites, index.Site.RowKey, revision...)
-	if err != nil {
-		return nil, nil, err
+	tellSites := func(some []index.Site) ([]listing.Item, error) {
+		places, err := view.Describe(ctx, some)
+		if err != nil {
+			return nil, err
+		}
+		return tell(places)
 	}
-	places, err := rd.View.Describe(ctx, shown)
-	return places, l, err
+	if format == ".atom" {
+		return newestSites(ctx, view, sites, tellSites)
+	}
+	return listing.Told(listing.InMemory(sites, index.Site.RowKey), tellSites), nil
 }
 
 // recordPlaces lists all places of a revision. Unlike the map, it has those without a position too.
@@ -94,11 +103,31 @@ func placesLede(ctx context.Context, rd *describe.Reader, r *index.Record, text 
 }
 
 func placesPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, r *index.Record, text string, files declaration.Getter) (*page, error) {
-	places, l, err := fetchPlaces(ctx, rd, part, r, text)
+	data, details, to := &placesPage{Lacking: r.Sites.Lacking}, describe.ReadPlaceDetails(r, files), describe.RecordLink(rd, r)
+	heads, shared := slices.Clone(details.Heads), []any{}
+	for _, c := range details.Shared {
+		heads, shared = append(heads, c.Head), append(shared, c.Value)
+	}
+	var places []index.Place
+	fetch, err := placesFetcher(ctx, rd.View, part.Format, r, text, func(some []index.Place) (items []listing.Item, _ error) {
+		places = some // A page takes one call.
+		for _, p := range some {
+			it := placeItem(rd.Language, r, to, p)
+			for _, cell := range details.Of(p) {
+				it.Cells = append(it.Cells, cell)
+			}
+			it.Cells = append(it.Cells, shared...)
+			items = append(items, it)
+		}
+		return items, nil
+	})
 	if err != nil {
 		return nil, err
 	}
-	data, details := &placesPage{Lacking: r.Sites.Lacking}, describe.ReadPlaceDetails(r, files)
+	items, l, err := listing.Rows(part, fetch, "revision", strconv.Itoa(int(r.Revision)))
+	if err != nil {
+		return nil, err
+	}
 	if part.Format == "" {
 		if data.Table, err = describe.TableOfPlaces(ctx, rd, r, places, details); err != nil {
 			return nil, err
@@ -108,27 +137,9 @@ func placesPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, r
 	if err != nil {
 		return nil, err
 	}
-	to := describe.RecordLink(rd, r)
 	l.Columns = []string{"record", "place", "latitude", "longitude", "precision", "mobile", "units", "site_id", "direction",
 		"address", "lot_address", "purpose", "pixels", "view", "kept_for", "installed_on", "contact", "as_of"}
-	heads, shared := slices.Clone(details.Heads), []any{}
-	for _, c := range details.Shared {
-		heads, shared = append(heads, c.Head), append(shared, c.Value)
-	}
-	l.Later = detailColumns(heads)
-	for _, p := range places {
-		row := describe.PlaceRowOf(rd.Language, p)
-		cells := []any{r.Key(), p.Label, listing.Optional(p.Latitude), listing.Optional(p.Longitude),
-			p.Precision, p.Mobile, listing.Optional(p.Units), p.ID, listing.Optional(p.Direction),
-			p.Address, p.LotAddress, p.Purpose, listing.Optional(p.Pixels), p.View, p.KeptFor, p.InstalledOn, p.Contact, p.AsOf}
-		for _, cell := range details.Of(p) {
-			cells = append(cells, cell)
-		}
-		l.Items = append(l.Items, listing.Item{
-			ID: fmt.Sprintln(r.Key(), p.ID, p.Label, row.Position), Link: to, Updated: r.KnownAt,
-			Summary: words.Join(" · ", words.Own(p.Label, ""), words.Plain(row.Position)), Cells: append(cells, shared...),
-		})
-	}
+	l.Later, l.Items = detailColumns(heads), items
 	return &page{
 		Template: "places",
 		Title:    rd.Say("pages.places.title", "record", rd.Quote(describe.RecordName(rd.Language, r))),
@@ -137,4 +148,15 @@ func placesPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, r
 		List:     l,
 		Data:     data,
 	}, nil
+}
+
+// placeItem returns a place of a record as a row of a file, without the further columns of the city's list.
+func placeItem(l *words.Language, r *index.Record, to words.Link, p index.Place) listing.Item {
+	position := describe.PlaceRowOf(l, p).Position
+	return listing.Item{
+		ID: fmt.Sprintln(r.Key(), p.ID, p.Label, position), Link: to, Summary: words.Join(" · ", words.Own(p.Label, ""), words.Plain(position)),
+		Cells: []any{r.Key(), p.Label, listing.Optional(p.Latitude), listing.Optional(p.Longitude),
+			p.Precision, p.Mobile, listing.Optional(p.Units), p.ID, listing.Optional(p.Direction),
+			p.Address, p.LotAddress, p.Purpose, listing.Optional(p.Pixels), p.View, p.KeptFor, p.InstalledOn, p.Contact, p.AsOf},
+	}
 }

@@ -191,7 +191,7 @@ func (v *visit) search(ctx context.Context, fixed filter, facets ...string) (*re
 
 // recordList returns a part of the records that match q. For a page it also returns their summaries.
 func recordList(ctx context.Context, rd *describe.Reader, part listing.Part, q index.Query) (shown []*describe.Summary, l *listing.List, err error) {
-	items, l, err := listing.Fetch(part, func(cursor *paging.Cursor, offset, limit int) ([]listing.Item, int, error) {
+	items, l, err := listing.Rows(part, func(cursor *paging.Cursor, offset, limit int) ([]listing.Item, int, error) {
 		some := q
 		some.Cursor, some.Offset, some.Limit = cursor, offset, limit
 		rows, total, err := describe.Summaries(ctx, rd, some)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/klauspost/compress/gzip"
 
+	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/serve/streetmap"
 )
 
@@ -30,7 +31,8 @@ type response struct {
 	status  int
 	header  http.Header
 	gzipped []byte
-	length  int // of the body before it was compressed
+	spool   *index.Spool // has the compressed body of a download, which is sent only once
+	length  int          // of the body before it was compressed
 
 	provisional bool // the site's own cache must not keep it
 }
@@ -48,14 +50,20 @@ func compressedResponse(z *gzip.Writer, contentType string, body []byte) *respon
 	z.Reset(&gzipped)
 	_, _ = z.Write(body) // a Buffer does not fail
 	_ = z.Close()
-	return &response{status: http.StatusOK, header: http.Header{
+	sum := sha256.Sum256(body)
+	return &response{status: http.StatusOK, header: headerOf(contentType, sum[:]), gzipped: gzipped.Bytes(), length: len(body)}
+}
+
+// headerOf returns the header of a body with that SHA-256.
+func headerOf(contentType string, sum []byte) http.Header {
+	return http.Header{
 		"Content-Type":            {contentType},
 		"Cache-Control":           {forAMoment},
-		"Etag":                    {fmt.Sprintf(`W/"%.12x"`, sha256.Sum256(body))},
+		"Etag":                    {fmt.Sprintf(`W/"%.12x"`, sum)},
 		"Content-Security-Policy": {contentSecurityPolicy},
 		"X-Content-Type-Options":  {"nosniff"},
 		"Referrer-Policy":         {"same-origin"},
-	}, gzipped: gzipped.Bytes(), length: len(body)}
+	}
 }
 
 // redirection sends the reader on to another address of the site.
@@ -80,15 +88,39 @@ func (a *response) send(w http.ResponseWriter, r *http.Request) {
 	case a.status == http.StatusOK && strings.Contains(r.Header.Get("If-None-Match"), a.header.Get("Etag")):
 		w.WriteHeader(http.StatusNotModified)
 	case streetmap.AcceptsGzip(r.Header.Get("Accept-Encoding")):
+		body, size := a.compressed()
 		h.Set("Content-Encoding", "gzip")
-		h.Set("Content-Length", strconv.Itoa(len(a.gzipped)))
+		h.Set("Content-Length", strconv.FormatInt(size, 10))
 		w.WriteHeader(a.status)
-		_, _ = w.Write(a.gzipped) //nolint:gosec,nolintlint // A template or encoder escaped it. gosec reports this only on some runs.
+		a.copy(w, body)
 	default:
 		h.Set("Content-Length", strconv.Itoa(a.length))
 		w.WriteHeader(a.status)
-		if z, err := gzip.NewReader(bytes.NewReader(a.gzipped)); err == nil {
-			_, _ = io.Copy(w, z)
+		body, _ := a.compressed()
+		if z, err := gzip.NewReader(body); err == nil {
+			a.copy(w, z)
 		}
+	}
+}
+
+func (a *response) compressed() (body io.Reader, size int64) {
+	if a.spool != nil {
+		return a.spool, a.spool.Size()
+	}
+	return bytes.NewReader(a.gzipped), int64(len(a.gzipped))
+}
+
+func (a *response) copy(w http.ResponseWriter, body io.Reader) {
+	if a.spool != nil {
+		sendSteadily(w, body)
+	} else {
+		_, _ = io.Copy(w, body)
+	}
+}
+
+// close frees the disk that a download takes.
+func (a *response) close() {
+	if a.spool != nil {
+		_ = a.spool.Close() // It has been read, or never will be.
 	}
 }

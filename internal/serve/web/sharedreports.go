@@ -26,7 +26,7 @@ type sharedReport struct {
 }
 
 // sharedReports returns the reports about a name or a description, and the feed's entry for each
-// city. The city with the newest report comes first.
+// report. The city with the newest report comes first.
 func sharedReports(ctx context.Context, v *visit, key string, ofDescription bool) (out []cityReports, entries []listing.Item, _ error) {
 	name, description := key, ""
 	path := describe.SharedPattern + "/" + url.PathEscape(key)
@@ -49,7 +49,8 @@ func sharedReports(ctx context.Context, v *visit, key string, ofDescription bool
 	for _, city := range cities {
 		all, shown := byCity[city], byCity[city]
 		var c cityReports
-		if len(all) > 1 && v.Param(reportsParam) != city && !v.Archived { // A static copy has one file for the page.
+		// A static copy has one file for the page. A feed must also tell of an older report's withdrawal.
+		if len(all) > 1 && v.Param(reportsParam) != city && !v.Archived && v.format != ".atom" {
 			shown = all[:1]
 			c.Further = words.Link{Text: v.Say("reports.further", "count", len(all)-1), Href: v.Link(path, reportsParam, city) + "#reports"}
 		}
@@ -58,9 +59,7 @@ func sharedReports(ctx context.Context, v *visit, key string, ofDescription bool
 			if err != nil {
 				return nil, nil, err
 			}
-			if c.Lines == nil {
-				entries = append(entries, reportEntry(v.Reader, r, line))
-			}
+			entries = append(entries, reportEntry(v.Reader, r, line))
 			line.Record = nil // A page with many lines must not hold all their bodies.
 			c.Lines = append(c.Lines, line)
 		}

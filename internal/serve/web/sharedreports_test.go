@@ -37,8 +37,8 @@ func TestASharedPageSaysWhoseReportItIsAndQuotesNothing(t *testing.T) {
 		t.Errorf("the file has changed to %s", got)
 	}
 	reported := ids()
-	if len(reported) != len(before)+1 {
-		t.Fatalf("the feed has %d entries, want %d", len(reported), len(before)+1)
+	if len(reported) != len(before)+2 {
+		t.Fatalf("the feed has %d entries, want %d", len(reported), len(before)+2)
 	}
 
 	incident += " incident_status: INCIDENT_STATUS_MITIGATED}"
@@ -51,10 +51,17 @@ func TestASharedPageSaysWhoseReportItIsAndQuotesNothing(t *testing.T) {
 	w.say(town+"/not/2", declaration.Withdraw, incident)
 	w.endDay()
 	w.get(page, ok).says("has withdrawn a report.", "The withdrawn report of", "is no longer shown here").lacks("incident", "Data was exposed")
-	if ids()[0] == reported[0] {
+	isNews := func(id string) bool { return !slices.Contains(reported, id) }
+	if !slices.ContainsFunc(ids(), isNews) {
 		t.Error("a withdrawal is not new to a feed reader")
 	}
 	w.get("/en/records/"+town+"/dep/70", ok).says("reported an incident about this. That report was withdrawn on").lacks("Tarnwick leaked")
+	reported = ids()
+	w.say(town+"/not/1", declaration.Withdraw, `notice {type: NOTICE_TYPE_SANCTION about: "dep/70"}`)
+	w.endDay()
+	if !slices.ContainsFunc(ids(), isNews) {
+		t.Error("the withdrawal of an earlier report is not new to a feed reader")
+	}
 }
 
 func TestARecordSaysThatANoticeHasSuspendedIt(t *testing.T) {

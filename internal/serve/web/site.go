@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"errors"
 	"log/slog"
 	"net/http"
 	"strconv"
@@ -20,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/duties"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 	"github.com/cityproof/cityproof/internal/serve/look"
 	"github.com/cityproof/cityproof/internal/serve/manners"
 	"github.com/cityproof/cityproof/internal/serve/priority"
@@ -105,6 +107,8 @@ type bounds struct {
 	turns     *priority.Gate // bounds the pages that are being made
 	exporting chan struct{}  // has an element while a list is written as a file
 	slow      chan struct{}  // has an element while a page outlasts the usual limits
+	downloads chan struct{}  // has an element for each download under way
+	writing   chan struct{}  // has an element while a download holds a view
 }
 
 // New returns the site of an index.
@@ -119,7 +123,10 @@ func New(x *index.Index, opts Options) *Site {
 		judging.Limit = JudgingLimit
 	}
 	judge := cmp.Or(opts.Judge, rulebook.New(x, judging))
-	shared := &bounds{turns: priority.New(), exporting: make(chan struct{}, 1), slow: make(chan struct{}, 1)}
+	shared := &bounds{
+		turns: priority.New(), exporting: make(chan struct{}, 1), slow: make(chan struct{}, 1),
+		downloads: make(chan struct{}, maxDownloads), writing: make(chan struct{}, 1),
+	}
 	stated := &licences{}
 	if opts.Host != nil {
 		shared, stated = opts.Host.bounds, opts.Host.licences
@@ -174,7 +181,12 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("X-Robots-Tag", "noindex")
 	}
 	manners.Report(w, v.unknown)
-	s.answer(r.Context(), v, r.RemoteAddr, err).send(w, r)
+	if out := s.answer(r.Context(), v, r.RemoteAddr, err); out != nil {
+		out.send(w, r)
+		return
+	}
+	v, _ = s.newVisit(r.URL, r.Header.Get("Accept-Language")) // The first has been used, and had no error.
+	s.download(w, r, v)
 }
 
 // Takes implements manners.Methods.
@@ -192,6 +204,7 @@ func (v *visit) isComplaintsPage() bool {
 }
 
 // answer waits for the reader's turn and makes the response. invalid is the error in the request, if any.
+// It returns nil if the answer is a download, for which a turn is too short.
 func (s *Site) answer(ctx context.Context, v *visit, from string, invalid error) *response {
 	release, err := s.admit(ctx, from, v.isLongFile())
 	if err != nil {
@@ -218,6 +231,9 @@ func (s *Site) answer(ctx context.Context, v *visit, from string, invalid error)
 		out, err = v.respond(ctx)
 	} else {
 		out, err = s.responses.get(s.index.Version(), key, func() (*response, error) { return v.respond(ctx) })
+	}
+	if errors.Is(err, listing.ErrLong) {
+		return nil
 	}
 	if err != nil {
 		return v.failure(ctx, err)

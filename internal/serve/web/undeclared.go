@@ -72,7 +72,11 @@ func (v *visit) undeclared(ctx context.Context) (*page, error) {
 	if v.format == ".geojson" {
 		return v.sightingLayer(ctx, chosen)
 	}
-	part, l, err := listing.Take(v.part(), chosen, (*index.Sighting).RowKey)
+	if v.format == ".atom" { // A feed is cut at its end, and must hold the news.
+		chosen = slices.Clone(chosen)
+		slices.SortStableFunc(chosen, func(a, b *index.Sighting) int { return b.ChangedAt().Compare(a.ChangedAt()) })
+	}
+	part, l, err := listing.Fetch(v.part(), listing.InMemory(chosen, (*index.Sighting).RowKey))
 	if err != nil {
 		return nil, err
 	}

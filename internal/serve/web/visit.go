@@ -52,6 +52,11 @@ type visit struct {
 	query      url.Values // the route's parameters, without empty values
 	bookmark   string     // the parameter "seen", which only the link to a next part may carry
 
+	spool  *index.Spool // nil unless the answer is a download
+	rest   func()       // lets publishers go first between two steps of a download
+	pinned []string     // pairs of name and value that the page's files need in order to have the page's rows
+	cut    words.Phrase // says that the list lacks rows, or is nil
+
 	unknown       []manners.Parameter // the other parameters, which the answer names
 	lastPublished time.Time           // of the newest revision; only in feeds and calendars
 
@@ -209,10 +214,18 @@ func (v *visit) number(name string, fallback int) (int, error) {
 
 // part returns the part of a list that the address asks for.
 func (v *visit) part() listing.Part {
+	release := v.View.Release
+	if v.spool != nil {
+		release = func() {
+			v.View.Release()
+			v.rest()
+		}
+	}
 	return listing.Part{
+		IsWhole: isWhole(v.format) && !v.query.Has("page"), IsLong: v.spool != nil,
 		Format: v.format, Size: cmp.Or(formats[v.format].rows, listing.PageRows),
 		Number: v.Param("page"), Bookmark: v.bookmark, IsFixed: v.Archived,
-		Bookmarks: &v.site.bookmarks, Release: v.View.Release, Absolute: v.absoluteOrNone,
+		Bookmarks: &v.site.bookmarks, Release: release, Absolute: v.absoluteOrNone,
 		Link: func(params ...string) string { return v.sameQuery(v.path+v.format, params...) },
 	}
 }
@@ -228,6 +241,7 @@ func (v *visit) respond(ctx context.Context) (*response, error) {
 		}
 	}
 	var p *page
+	var out *response
 	err := v.site.index.Read(ctx, v.AsOf, func(view *index.View) (err error) {
 		v.View, v.behind = view, view.IsBehind(ctx)
 		if !v.Lone() && v.Register.Roster != nil {
@@ -258,14 +272,17 @@ func (v *visit) respond(ctx context.Context) (*response, error) {
 			return err
 		}
 		if v.format == ".atom" && p.List != nil {
-			return listing.DateItems(ctx, v.View, p.List.Items)
+			return listing.OrderFeed(ctx, v.View, p.List, v.lastPublished)
+		}
+		if v.spool != nil && v.offers(p) { // Its later rows are still in the view.
+			out, err = v.spoolList(p)
+			return err
 		}
 		p.Tabs, err = tabsOf(ctx, v)
 		return err
 	})
-	var out *response
 	switch {
-	case err != nil:
+	case err != nil, out != nil:
 	case v.format == "" && p.redirect != "":
 		out = redirection(p.redirect)
 	case v.format == "":

@@ -218,8 +218,6 @@ func (v *visit) watchList(ctx context.Context, all []watchRow) (l *listing.List,
 	switch v.format {
 	case "":
 		l = &listing.List{Total: len(all)}
-	case ".atom": // The rows are in no order of time, so a feed's first part could hide what is new.
-		rows, l = first(all, listing.FileRows), &listing.List{Total: len(all)}
 	default:
 		if rows, l, err = listing.Take(v.part(), all, watchRow.key); err != nil {
 			return nil, err

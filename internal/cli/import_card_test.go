@@ -356,3 +356,14 @@ func TestPrivateCellInTheColumnOfOfficesWaits(t *testing.T) {
 	f.away()
 	f.job("Name,Supplier,Office\nBin forecast,Waste Department,Umbra\n").exit(t, 2, "seem to have shifted", "Nothing to publish")
 }
+
+func TestTableWhoseOnlyRowIsRenamedIsKnownByItsID(t *testing.T) {
+	const head = "Code,Name,Description\n"
+	f := startFolders(t)
+	decided := mappingFlag(t, "public: yes\ncolumns: {Code: id, Name: name, Description: summary}\n")
+	f.job(head+"A-1,Bin forecast,Predicts.\n", decided...).exit(t, 0, "In the log")
+
+	f.away()
+	f.job(head+"A-1,Waste planner,Predicts.\nA-2,Permit check,Compares.\n", decided...).exit(t, 0, "1 new, 1 changed")
+	f.job(head+"A-1,Door counter,Counts.\n", decided...).exit(t, 0, "1 new, 0 changed, 0 missing")
+}

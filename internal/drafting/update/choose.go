@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/table"
@@ -16,27 +18,20 @@ import (
 // Cells are what a file has that may name its rows, read in one way.
 type Cells struct {
 	names  map[string]bool // as said.Name
+	ids    map[string]bool
+	about  map[string]bool // the summaries and purposes, as nameKey
 	points map[[2]int32]bool
 	texts  map[string]bool // the descriptions, as marks.text
 }
 
-// CellsOf reads the columns that any of some mappings takes for names, and the points of the first.
+// CellsOf reads the columns that any of some mappings takes for names, ids and descriptions, and the points of the first.
 func CellsOf(t *table.Table, mappings ...*mapping.Mapping) Cells {
-	cells := Cells{names: map[string]bool{}, points: map[[2]int32]bool{}}
-	isRead := map[int]bool{-1: true}
-	for _, m := range mappings {
-		for _, c := range m.Columns {
-			col := t.Column(c.Head)
-			if isRead[col] || !slices.Contains([]mapping.Field{mapping.Name, mapping.Label, mapping.Address, mapping.LotAddress}, c.To) {
-				continue
-			}
-			isRead[col] = true
-			for _, row := range t.Rows {
-				cells.names[nameKey(row.Cell(col))] = true
-			}
-		}
+	cells := Cells{points: map[[2]int32]bool{}}
+	cells.names = cellsFor(t, mappings, nameKey, mapping.Name, mapping.Label, mapping.Address, mapping.LotAddress)
+	cells.ids = cellsFor(t, mappings, strings.TrimSpace, mapping.ID)
+	if len(cells.ids) > 0 {
+		cells.about = cellsFor(t, mappings, nameKey, mapping.Summary, mapping.Purpose)
 	}
-	delete(cells.names, "")
 	cells.texts = descriptionsOf(t)
 
 	locator, err := mappings[0].Locator(t)
@@ -50,6 +45,35 @@ func CellsOf(t *table.Table, mappings ...*mapping.Mapping) Cells {
 		}
 	}
 	return cells
+}
+
+// cellsFor returns the keys of the filled cells of the columns that any of some mappings takes for some fields.
+func cellsFor(t *table.Table, mappings []*mapping.Mapping, key func(string) string, fields ...mapping.Field) map[string]bool {
+	keys, isRead := map[string]bool{}, map[int]bool{-1: true}
+	for _, m := range mappings {
+		for _, c := range m.Columns {
+			col := t.Column(c.Head)
+			if isRead[col] || !slices.Contains(fields, c.To) {
+				continue
+			}
+			isRead[col] = true
+			for _, row := range t.Rows {
+				keys[key(row.Cell(col))] = true
+			}
+		}
+	}
+	delete(keys, "")
+	return keys
+}
+
+// hasRenamed reports whether a file has a record's row by its id. Two spreadsheets may both have a row "A-1",
+// so unless the id is a known register's, the file must have its description too.
+func (cells Cells) hasRenamed(b *declarationv1.Body) bool {
+	source, id, _ := strings.Cut(b.GetSourceId(), ":")
+	if !cells.ids[id] {
+		return false
+	}
+	return source != importer.Table || slices.ContainsFunc(textsIn(b.ProtoReflect()), func(text string) bool { return cells.about[nameKey(text)] })
 }
 
 // descriptionsOf returns the long cells of a table's first rows. They know it again although all its names and headers are new.
@@ -111,7 +135,7 @@ func (t *Town) SharedWith(card *Card, cells Cells) (shared int) {
 // names in all lists, so a name counts for a place only if one of the two has no point.
 func (t *Town) sharedBy(r *Record, cells Cells) (shared int) {
 	if !isList(r) {
-		return count(cells.names[describe(r.Body).Name])
+		return count(cells.names[describe(r.Body).Name] || cells.hasRenamed(r.Body))
 	}
 	sites, _ := t.c.sitesOf(r) // Comparing reports a list that can't be read.
 	for _, s := range sites {

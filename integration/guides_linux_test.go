@@ -254,7 +254,7 @@ func openTerminal(t *testing.T, dir string, env []string, script string) *termin
 
 var (
 	passphrasePrompt = regexp.MustCompile(`(?i)(passphrase[^\n]*|again): $`)
-	yesOrNoPrompt    = regexp.MustCompile(`(\[y/N]|Type y, n .*:) $`)
+	yesOrNoPrompt    = regexp.MustCompile(`(\[y/N]|Type y, n .*]) $`)
 	optionalPrompt   = regexp.MustCompile(`or press Enter (to leave it open|for \d+): $`)
 )
 

@@ -44,12 +44,12 @@ func TestInterruptedImportSavesNoAnswer(t *testing.T) {
 			step("answer in a file: ", "in_use"), step("answer in a file: ", "retired"),
 		}},
 		"rows and columns": {"", "Name,Van,Jegyzet\nBins,I,Plans rounds.\nGate,I,Uses face recognition.\nSiren,N,Wails.\n", []console.Step{
-			step("leave it open: ", "3"), step("decide later: ", "y"), step("decide later: ", "y"), step("decide later: ", "1"),
+			step("leave it open: ", "3"), step("later. [y/n] ", "y"), step("later. [y/n] ", "y"), step("later. [y/n] ", "1"),
 			step("decide later: ", "1"), step("go on as shown: ", "2"),
 		}},
 		"no known head": {"", "Qwx,Zzt\nBins,1\nGate,2\n", []console.Step{step("Enter for 1: ", "1"), step("meanings in a file: ", "1")}},
 		"data uses": {"", "Processing activity,Purpose,Personal data\nDoors,Opens by face recognition.,Yes\n", []console.Step{
-			step("decide later: ", "y"), step("decide later: ", "y"), step("decide later: ", "y"), step("[y/n] ", "y"),
+			step("later. [y/n] ", "y"), step("later. [y/n] ", "y"), step("later. [y/n] ", "y"), step("[y/n] ", "y"),
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {

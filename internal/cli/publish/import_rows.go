@@ -44,11 +44,11 @@ func (im *importing) askRow(a *app.App, q *tables.Question) (url.Values, error) 
 		a.Note("%s\n", a.Fit(typed(q.Hint)))
 	}
 	a.Note("%s\n  y  %s\n  n  %s", a.Fit(typed(q.Label)), typed(q.Choices[0].Label), typed(q.Choices[1].Label))
-	question := "Type y, n or press Enter to decide later: "
+	question := "Type y, n or press Enter to decide later. [y/n] "
 	if columns != nil {
 		a.Note("Or it depends on a column:")
 		listColumns(a, columns, few)
-		question = "Type y, n or a column's number, or press Enter to decide later: "
+		question = "Type y, n or a column's number, or press Enter to decide later. [y/n] "
 	}
 	for {
 		line, err := prompt(a, question)

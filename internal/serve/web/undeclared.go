@@ -76,15 +76,16 @@ func (v *visit) undeclared(ctx context.Context) (*page, error) {
 		chosen = slices.Clone(chosen)
 		slices.SortStableFunc(chosen, func(a, b *index.Sighting) int { return b.ChangedAt().Compare(a.ChangedAt()) })
 	}
-	part, l, err := listing.Fetch(v.part(), listing.InMemory(chosen, (*index.Sighting).RowKey))
+	data := &undeclaredPage{Unplaced: all.Unplaced, How: v.Say("undeclared.how", "distance", distance(v.Language, sighting.Near))}
+	inOrder := listing.InMemory(chosen, (*index.Sighting).RowKey)
+	items, l, err := listing.Rows(v.part(), listing.Told(inOrder, func(some []*index.Sighting) (_ []listing.Item, err error) {
+		data.Rows, err = sightingRows(ctx, v.Reader, some) // A page takes one call.
+		return sightingItems(v, data.Rows), err
+	}))
 	if err != nil {
 		return nil, err
 	}
-	data := &undeclaredPage{Unplaced: all.Unplaced, How: v.Say("undeclared.how", "distance", distance(v.Language, sighting.Near))}
-	if data.Rows, err = sightingRows(ctx, v.Reader, part); err != nil {
-		return nil, err
-	}
-	v.listSightings(l, data.Rows, all)
+	listSightings(l, items, all)
 	p := &page{Template: "undeclared", Title: v.Say("undeclared.name"), Lede: v.Say("undeclared.lede"), List: l, Data: data}
 	if verdict := v.Param("verdict"); verdict != "" && verdict != "undeclared" {
 		p.Title, p.Lede, data.Unplaced = v.Say("undeclared.verdict."+verdict), v.Say("undeclared.lede."+verdict), 0

@@ -180,7 +180,7 @@ func (row *sightingRow) credit() string {
 }
 
 // listSightings gives a list its rows, and the counts of all verdicts.
-func (v *visit) listSightings(l *listing.List, rows []*sightingRow, all *index.Sightings) {
+func listSightings(l *listing.List, items []listing.Item, all *index.Sightings) {
 	l.Columns = []string{
 		"organisation", "organisation_name", "city", "label", "site_id", "latitude", "longitude", "direction", "type", "operator", "verdict",
 		"observer", "observer_name", "source", "seen_on", "record", "record_url", "origin", "leaf",
@@ -190,7 +190,11 @@ func (v *visit) listSightings(l *listing.List, rows []*sightingRow, all *index.S
 	for name, verdict := range sightingVerdicts {
 		counts[name] = len(all.ByVerdict[verdict])
 	}
-	l.Extra = map[string]any{"counts": counts}
+	l.Items, l.Extra = items, map[string]any{"counts": counts}
+}
+
+// sightingItems returns the rows as those of a file.
+func sightingItems(v *visit, rows []*sightingRow) (items []listing.Item) {
 	for _, row := range rows {
 		s, observer := row.Sighting, row.Listing.City
 		var answeredOn, kind string
@@ -204,7 +208,7 @@ func (v *visit) listSightings(l *listing.List, rows []*sightingRow, all *index.S
 		if !math.IsInf(s.Metres, 0) {
 			metres = int(math.Round(s.Metres))
 		}
-		l.Items = append(l.Items, listing.Item{
+		items = append(items, listing.Item{
 			ID:      fmt.Sprintf("sighting %s %.7f %.7f %q %s %s", s.Listing.Key, s.Latitude, s.Longitude, row.place.ID, s.Organisation, s.State()),
 			Link:    words.Link{Text: words.Join(" · ", row.Question, words.Own(row.Label, "")), Href: sightingAddress(v.Reader, row)},
 			Summary: words.Join(" · ", row.Seen, row.Answer, words.Plain(row.credit())),
@@ -219,4 +223,5 @@ func (v *visit) listSightings(l *listing.List, rows []*sightingRow, all *index.S
 			},
 		})
 	}
+	return items
 }

@@ -39,7 +39,7 @@ func Open(cfg config.TLS, logger *slog.Logger) (*Certificates, error) {
 	if !cfg.IsSet() {
 		return c, nil
 	}
-	c.Config = &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{"h2", "http/1.1"}}
+	c.Config = &tls.Config{MinVersion: tls.VersionTLS12, CipherSuites: aeadSuites(), NextProtos: []string{"h2", "http/1.1"}}
 	if cfg.Certificate != "" {
 		c.Config.GetCertificate = func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return c.fromFiles.Load(), nil }
 		return c, c.Reload()
@@ -50,6 +50,15 @@ func Open(cfg config.TLS, logger *slog.Logger) (*Certificates, error) {
 	c.Config.GetCertificate = c.fromAuthority
 	c.Config.NextProtos = append(c.Config.NextProtos, acme.ALPNProto)
 	return c, nil
+}
+
+// aeadSuites returns the suites for TLS 1.2. Go's default also has those with CBC and SHA-1.
+func aeadSuites() []uint16 {
+	return []uint16{
+		tls.TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256, tls.TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256,
+		tls.TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384, tls.TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384,
+		tls.TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256, tls.TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256,
+	}
 }
 
 // hostFor returns the first host for a name that is none of them. Its manager refuses that name.

@@ -40,7 +40,9 @@ func runCommand(a *app.App) *cobra.Command {
 				a.NoteIdle("keep-log-keys "+city, "this node has no such member of an alliance")
 			}
 		}
-		cfg.StagedFork = a.Getenv(config.StagedForkVariable)
+		if err := cfg.StageFork(a.Getenv(config.StagedForkVariable)); err != nil {
+			return app.Usage(err, "unset "+config.StagedForkVariable+": it is for the demo")
+		}
 		if *clock != "" {
 			now, err := app.OpenClock(*clock)
 			if err != nil {

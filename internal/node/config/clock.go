@@ -21,12 +21,29 @@ func (c *Config) Now() time.Time {
 // SetClock replaces the clock behind Now, for the demo and for tests. It refuses unless the node listens on loopback
 // only: a witness that has signed a time in the future can't go back (I4).
 func (c *Config) SetClock(now func() time.Time) error {
-	for _, addr := range []string{c.HTTP.Listen, c.GRPC.Listen} { // All other listeners are always private.
-		if at, err := netip.ParseAddrPort(addr); err != nil || !at.Addr().IsLoopback() {
-			return fmt.Errorf("a node with its own clock must listen on loopback only, and this one listens on %s", addr)
-		}
+	if err := c.checkLoopback(); err != nil {
+		return fmt.Errorf("a node with its own clock %w", err)
 	}
 	c.clock = now
+	return nil
+}
+
+// StageFork has the pages say that a member's fork is staged, unless the id is empty. It refuses as
+// SetClock does, because that sentence would excuse a real fork.
+func (c *Config) StageFork(member string) error {
+	if err := c.checkLoopback(); err != nil && member != "" {
+		return fmt.Errorf("a node that calls a fork staged %w", err)
+	}
+	c.StagedFork = member
+	return nil
+}
+
+func (c *Config) checkLoopback() error {
+	for _, addr := range []string{c.HTTP.Listen, c.GRPC.Listen} { // All other listeners are always private.
+		if at, err := netip.ParseAddrPort(addr); err != nil || !at.Addr().IsLoopback() {
+			return fmt.Errorf("must listen on loopback only, and this one listens on %s", addr)
+		}
+	}
 	return nil
 }
 

@@ -7,7 +7,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
-func TestOwnClockNeedsLoopback(t *testing.T) {
+func TestOwnClockAndStagedForkNeedLoopback(t *testing.T) {
 	const member = "members:\n  - city: nl-kanaalstad\n    url: https://kanaalstad.example\n"
 	then := time.Date(2001, 2, 3, 0, 0, 0, 0, time.UTC)
 	for settings, want := range map[string]bool{
@@ -26,6 +26,14 @@ func TestOwnClockNeedsLoopback(t *testing.T) {
 		err = c.SetClock(func() time.Time { return then })
 		if (err == nil) != want || c.Now().Equal(then) != want {
 			t.Errorf("with %q: SetClock() = %v and Now() = %v, want the clock taken: %v", settings, err, c.Now(), want)
+		}
+
+		if err := c.StageFork(""); err != nil {
+			t.Errorf("with %q and no staged fork: StageFork() = %v", settings, err)
+		}
+		err = c.StageFork("kr-busan")
+		if (err == nil) != want || (c.StagedFork != "") != want {
+			t.Errorf("with %q: StageFork() = %v and StagedFork = %q, want the mark taken: %v", settings, err, c.StagedFork, want)
 		}
 	}
 }

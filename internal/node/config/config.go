@@ -55,7 +55,7 @@ type Config struct {
 	// Unread says which of the folders in Cities could not be read, and so are not among the Members.
 	Unread error `yaml:"-"`
 
-	// StagedFork is set from StagedForkVariable.
+	// StagedFork is set by StageFork.
 	StagedFork string `yaml:"-"`
 
 	file  string           // see File

@@ -154,7 +154,7 @@ func TestT44NothingStaysHalfAliveAfterAFullDisk(t *testing.T) {
 	until(t, "status sees the full disk", func() bool { return f.conditions().Stale })
 	contains(t, f.must(3, cityproofNode, "status", "--dir", f.dir), "can't write")
 	p.limitFiles(0)
-	p.publish(3, town, "figs")
+	contains(t, p.publish(3, town, "figs"), "the disk is full", "goes on by itself")
 	f.limitFiles(unix.RLIM_INFINITY)
 	p.limitFiles(unix.RLIM_INFINITY)
 

@@ -284,8 +284,8 @@ func (l *Ledger) ReadOnly() string {
 	if why := l.readOnly.Load(); why != nil {
 		return *why
 	}
-	if l.log.Halted() != nil { // The cause names files, so only the node's log has it. This text is public.
-		return "its storage has failed: the operator must look at the disk and then restart the node, whose log says what failed"
+	if err := l.log.Halted(); err != nil {
+		return "its storage has failed" + pebbledb.Remedy(err)
 	}
 	if err := l.signer.Halted(); err != nil {
 		return err.Error()

@@ -74,7 +74,7 @@ func (n *node) watchMembers() {
 func (n *node) startTrials(ctx context.Context, g *errgroup.Group, addr net.Addr) {
 	server := n.server()
 	if len(n.members.sites.All()) > 0 { // A registry has no pages.
-		pages := &pagesTrial{node: n}
+		pages := &n.tried
 		n.conditions.Watch(func(r *condition.Report) { pages.report(r, server) })
 		g.Go(func() error { pages.keep(ctx, addr); return nil })
 	}

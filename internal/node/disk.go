@@ -35,14 +35,20 @@ func fullest(dirs []string) (dir string, free uint64) {
 	return dir, free
 }
 
-// diskSource returns the source that watches the node's disks.
-func (ms *members) diskSource() condition.Source {
+// sharedFolders returns those that the node writes to, but for the folders of single towns.
+func (ms *members) sharedFolders() []string {
 	dirs := []string{ms.cfg.Cities}
 	for _, m := range ms.all.All() {
 		if m.cfg.Folder == "" { // A pilot's towns are all in Cities.
 			dirs = append(dirs, m.folders()...)
 		}
 	}
+	return dirs
+}
+
+// diskSource returns the source that watches the node's disks.
+func (ms *members) diskSource() condition.Source {
+	dirs := ms.sharedFolders()
 	return lowDiskSource(func() (string, uint64) { return fullest(dirs) })
 }
 

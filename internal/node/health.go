@@ -23,11 +23,12 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// health answers /healthz (the process lives) and /readyz (a visitor can read a
-// log that verifies, and a publisher can publish). Readiness asks the node's own
+// health answers /healthz (the process lives) and /readyz (a visitor can read the
+// pages and a log that verifies, and a publisher can publish). Readiness asks the node's own
 // public port, as a visitor would: what only works inside is not ready.
 type health struct {
 	members *members
+	pages   *pagesTrial
 	peers   config.Peers
 	client  *http.Client
 	base    string // of the node's own public port, "http://127.0.0.1:8080"
@@ -40,9 +41,9 @@ type health struct {
 // readyFor is how long a result is cached, so that strangers can't cause more work.
 const readyFor = time.Second
 
-func newHealth(members *members, peers config.Peers, addr net.Addr, encrypted bool) *health {
-	own := newOwnPort(members.network, addr, encrypted)
-	return &health{members: members, peers: peers, base: own.url.String(), client: &http.Client{Timeout: 5 * time.Second, Transport: own.transport}}
+func newHealth(n *node, addr net.Addr) *health {
+	own := newOwnPort(n.members.network, addr, n.tls.Config != nil)
+	return &health{members: n.members, pages: &n.tried, peers: n.cfg.Peers, base: own.url.String(), client: &http.Client{Timeout: 5 * time.Second, Transport: own.transport}}
 }
 
 // ownPort is how a node reaches its own web port.
@@ -114,12 +115,15 @@ func (h *health) look(ctx context.Context) error {
 			return fmt.Errorf("%s: %w", m.origin, err)
 		}
 	}
+	if _, free := fullest(h.members.sharedFolders()); free < roomProbe {
+		return errors.New("a disk of the node is full: the operator must make room, and the node then goes on by itself")
+	}
 	for _, a := range h.members.alliances {
 		if err := a.Trouble(); err != nil {
 			return err
 		}
 	}
-	return nil
+	return h.pages.trouble()
 }
 
 // readable reads the checkpoint and the last entry through the public port and

@@ -30,7 +30,8 @@ type launcher struct {
 // launchAll returns the handler of the public HTTP port.
 func (l *launcher) launchAll(ctx context.Context, addr net.Addr) (http.Handler, error) {
 	n := l.node
-	newHealth(n.members, n.cfg.Peers, addr, n.tls.Config != nil).routes(l.mux)
+	n.tried.node = n
+	newHealth(n, addr).routes(l.mux)
 	n.metrics.WatchMessages(n.members.outbox.Failing)
 	l.mux.HandleFunc("GET /robots.txt", n.serveRobots)
 	l.mux.Handle("GET "+look.SecurityTxtPath, n.securityTxt(n.cfg.Members[0]))

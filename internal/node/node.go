@@ -140,6 +140,7 @@ type node struct {
 	backup     atomic.Pointer[backup.Runner] // a pilot's, while it runs
 	mail       atomic.Pointer[mailTrial]     // nil until the list is kept
 	desks      atomic.Pointer[desksTrial]    // nil unless it serves desks
+	tried      pagesTrial                    // says whether its pages are served
 
 	heldPort *heldPort // a pilot's web port, which outlives the node; otherwise nil
 	self     *ownPort  // reaches heldPort

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -61,6 +62,19 @@ func (p *pagesTrial) try(ctx context.Context, by http.RoundTripper, page string)
 	}
 	_, err = io.Copy(io.Discard, io.LimitReader(resp.Body, maxRead))
 	return err
+}
+
+// trouble says why no pages are served, or returns nil. Its text is public, so it names no file.
+func (p *pagesTrial) trouble() error {
+	for _, x := range p.node.indexers {
+		if !x.index.Available() {
+			return errors.New("the pages answer 503, because the node has no index, as when its disk is nearly full: the operator must run cityproof-node status")
+		}
+	}
+	if _, err := p.trial.Result(); err != nil {
+		return errors.New("the node gets no page from its own port: the operator must run cityproof-node status")
+	}
+	return nil
 }
 
 // report is a condition.Source.

@@ -13,6 +13,8 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/bloom"
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // Memory: the block cache, in whose size Pebble counts the memtables, up to maxMemTables and one more, and the buffers of
@@ -57,7 +59,19 @@ func (e *HaltedError) Error() string {
 	if errors.Is(e.Cause, errDamagedFile) { // which says itself what helps
 		return "storage has halted: " + e.Cause.Error()
 	}
+	if durable.IsFull(e.Cause) {
+		return "storage has halted; make room on the disk: " + e.Cause.Error()
+	}
 	return "storage has halted; check the disk, then restart the node: " + e.Cause.Error()
+}
+
+// Remedy ends a public sentence about a halt with what the operator must do. It leaves the cause
+// out, because that names files.
+func Remedy(halt error) string {
+	if durable.IsFull(halt) {
+		return ", because the disk is full: the operator must make room, and the node then goes on by itself"
+	}
+	return ": the operator must look at the disk and then restart the node, whose log says what failed"
 }
 
 // Unwrap returns the cause.

@@ -71,8 +71,8 @@ func toStatus(err error, logger *slog.Logger) error {
 	case errors.As(err, &readOnly):
 		return status.Error(codes.Unavailable, err.Error())
 	case errors.Is(err, pebbledb.ErrHalted): // already logged when it happened
-		return status.Error(codes.Unavailable, "the node's storage has failed: its operator must look at the disk and restart it. "+
-			"There is no receipt; sending the same declaration again is safe")
+		return status.Error(codes.Unavailable, "the node's storage has failed"+pebbledb.Remedy(err)+
+			". There is no receipt; sending the same declaration again is safe")
 	case errors.As(err, new(*ledger.BackendError)): // The node logs it when it tries again.
 		return status.Error(codes.Unavailable, "the node's database did not confirm the write. There is no receipt; sending the same declaration again is safe")
 	case errors.As(err, &notFound):

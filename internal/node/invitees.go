@@ -145,5 +145,5 @@ func (v *inviter) mail(req client.InviteRequest, link string) {
 	if !v.alliance.Root().IsPilot() {
 		how = l.Text("invite.mail.grown")
 	}
-	v.outbox.Send(req.City, notify.Message{Subject: subject, Text: subject + "\n\n" + how + " " + l.Text("invite.once"), URL: link})
+	v.outbox.Send(req.City, notify.Message{Subject: subject, Text: subject + "\n\n" + how + " " + l.Text("invite.once"), URL: link, Secret: true})
 }

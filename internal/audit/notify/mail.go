@@ -3,6 +3,7 @@ package notify
 import (
 	"errors"
 	"fmt"
+	"net"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/register/hostname"
@@ -10,11 +11,22 @@ import (
 
 // Mail is a mail server, usually the machine's own, and who gets the mails.
 type Mail struct {
-	Server string // host:port; port 465 speaks TLS from the start
+	Server string // host:port, perhaps after ClearText; port 465 speaks TLS from the start
 	From   string
 	To     []string
 	// User and Password are sent only over TLS, or to this machine.
 	User, Password string
+}
+
+// ClearText, before a server's address, lets secret messages go to it although it offers no TLS.
+const ClearText = "cleartext://"
+
+// ErrClearText refuses a secret message.
+var ErrClearText = errors.New("the server offers no STARTTLS, so others in the network could read a link that logs in or invites")
+
+// Address returns the server's host and port.
+func (cfg *Mail) Address() (host, port string, err error) {
+	return net.SplitHostPort(hostname.Spell("", strings.TrimPrefix(cfg.Server, ClearText)))
 }
 
 // Login is the user and the password of a Mail.

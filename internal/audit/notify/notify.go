@@ -21,6 +21,8 @@ type Message struct {
 	Text    string `json:"text"`
 	URL     string `json:"url,omitempty"` // of a page that tells more
 	Urgent  bool   `json:"urgent,omitempty"`
+	// Secret says that whoever reads it can log in or join. It is not mailed over a network in clear text.
+	Secret bool `json:"secret,omitempty"`
 }
 
 // IsUrgent implements Item.

@@ -16,7 +16,6 @@ import (
 	mail "github.com/wneessen/go-mail"
 	"github.com/wneessen/go-mail/smtp"
 
-	"github.com/cityproof/cityproof/internal/register/hostname"
 	"github.com/cityproof/cityproof/internal/register/lazy"
 )
 
@@ -28,18 +27,19 @@ type connection struct {
 	raw      net.Conn
 	client   *smtp.Client
 	isClosed bool
+	// isExposed says that its mails cross a network in clear text.
+	isExposed bool
 }
 
 func connect(ctx context.Context, cfg Mail) (*connection, error) {
-	server := hostname.Spell("", cfg.Server)
-	host, port, err := net.SplitHostPort(server)
+	host, port, err := cfg.Address()
 	if err != nil {
 		return nil, fmt.Errorf("the mail server: %w", err)
 	}
 	if host == "" {
 		return nil, errors.New("the mail server has no host: want for example localhost:25")
 	}
-	raw, err := new(net.Dialer).DialContext(ctx, "tcp", server)
+	raw, err := new(net.Dialer).DialContext(ctx, "tcp", net.JoinHostPort(host, port))
 	if err != nil {
 		return nil, err
 	}
@@ -66,8 +66,10 @@ func (c *connection) logIn(host, port string, cfg Mail) (err error) {
 	}
 	// The machine's own server seldom has a certificate for "localhost", and no network lies between.
 	peer, _ := conn.RemoteAddr().(*net.TCPAddr)
-	local := cfg.User == "" && peer != nil && peer.IP.IsLoopback()
-	if offered, _ := c.client.Extension("STARTTLS"); offered && !local {
+	isLocal := peer != nil && peer.IP.IsLoopback()
+	offered, _ := c.client.Extension("STARTTLS")
+	c.isExposed = !isLocal && !offered && port != "465"
+	if offered && (!isLocal || cfg.User != "") {
 		if err := c.client.StartTLS(secure); err != nil {
 			return err
 		}
@@ -106,6 +108,10 @@ const (
 
 // carry sends one mail, and closes the connection unless that is fit for another.
 func (c *connection) carry(ctx context.Context, cfg Mail, m Message) (scope, error) {
+	if m.Secret && c.isExposed && !strings.HasPrefix(cfg.Server, ClearText) {
+		return thisMail, fmt.Errorf("%w. Use a server with TLS or, if you trust that network, name it as %s%s", ErrClearText, ClearText, cfg.Server)
+	}
+
 	cfg.From, cfg.To = InASCII(cfg.From), slices.Clone(cfg.To)
 	for i := range cfg.To {
 		cfg.To[i] = InASCII(cfg.To[i])

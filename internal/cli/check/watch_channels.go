@@ -7,7 +7,6 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"net"
 	"net/url"
 	"os/exec"
 	"slices"
@@ -80,7 +79,7 @@ func (n *notifying) channels(a *app.App) (out []monitor.Channel, err error) {
 func (n *notifying) checkMail() error {
 	m := &n.mail
 	m.From = cmp.Or(m.From, m.To[0])
-	if host, _, err := net.SplitHostPort(m.Server); err != nil || host == "" || strings.Contains(host, "@") {
+	if host, _, err := m.Address(); err != nil || host == "" || strings.Contains(host, "@") {
 		return app.Usage(errors.New("--mail-server is not a host and a port"), "write it like mail.example.org:587; a login goes into --mail-login-file")
 	}
 	if err := notify.CheckAddresses(append(slices.Clip(m.To), m.From)...); err != nil {

@@ -110,6 +110,9 @@ func (m *mailFlags) login() ([]byte, error) {
 }
 
 func mailAdvice(err error) string {
+	if errors.Is(err, notify.ErrClearText) {
+		return "give --mail-server again. Most servers offer TLS on port 587"
+	}
 	if errors.As(err, new(*net.OpError)) {
 		return "check --mail-server. Many hosters close port 25, and most providers use port 587"
 	}
@@ -120,5 +123,6 @@ func sendSample(ctx context.Context, server notify.Mail, address string) error {
 	ctx, cancel := context.WithTimeout(ctx, notify.Timeout)
 	defer cancel()
 	text := "The pilot at " + address + " can send mail. It will write to you when something is wrong, and again when that has ended."
-	return new(notify.Sender).Send(ctx, server, notify.Message{ID: rand.Text(), Subject: "Cityproof: a sample from your pilot", Text: text})
+	// It stands for the invitations and the login links too.
+	return new(notify.Sender).Send(ctx, server, notify.Message{ID: rand.Text(), Subject: "Cityproof: a sample from your pilot", Text: text, Secret: true})
 }

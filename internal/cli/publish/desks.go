@@ -137,7 +137,7 @@ func (g *gateFlags) checkLogins(a *app.App) error {
 		return nil
 	}
 	g.Mail = &g.mail
-	_, _, err := net.SplitHostPort(g.mail.Server)
+	_, _, err := g.mail.Address()
 	if err = cmp.Or(err, notify.CheckAddresses(g.mail.From)); err != nil || g.mailLogin == "" {
 		return err
 	}

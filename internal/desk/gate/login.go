@@ -125,7 +125,7 @@ func (g *Gate) sendLink(ctx context.Context, in *words.Language, address string,
 	if len(p.Others) > 0 {
 		text += "\n\n" + in.Text("served.mail.all")
 	}
-	m := notify.Message{Subject: "Cityproof: " + subject, Text: text, URL: to, Urgent: true}
+	m := notify.Message{Subject: "Cityproof: " + subject, Text: text, URL: to, Urgent: true, Secret: true}
 	if isAdded { // An officer waits for the page that says whether it has gone.
 		return g.mail(ctx, address, m)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"database/sql/driver"
+	"errors"
 	"strings"
 )
 
@@ -102,7 +103,17 @@ func openDatabase(address string) (*database, error) {
 // Even a single statement gets a transaction. It then commits only after it holds its locks, so one that was given up can't
 // land after a later one.
 func (d *database) write(ctx context.Context, f func(session) error) (err error) {
-	conn, err := d.pool.Conn(ctx)
+	// A transfer of files may take minutes, but a connection that has fallen silent must not get that long.
+	beginning, cancel := context.WithTimeout(ctx, LeaseTime)
+	defer cancel()
+	isBegun := false
+	defer func() {
+		if err != nil && !isBegun && errors.Is(beginning.Err(), context.DeadlineExceeded) {
+			d.hangUp()
+		}
+	}()
+
+	conn, err := d.pool.Conn(beginning)
 	if err != nil {
 		return err
 	}
@@ -112,11 +123,19 @@ func (d *database) write(ctx context.Context, f func(session) error) (err error)
 		}
 		_ = conn.Close() // It fails only if the connection has ended.
 	}()
-	if _, err := conn.ExecContext(ctx, "BEGIN"); err != nil {
+	if _, err := conn.ExecContext(beginning, "BEGIN"); err != nil {
 		return err
 	}
+
+	isBegun = true
 	if err := f(session{d.dialect, conn}); err != nil {
 		return err
 	}
 	return d.commit(ctx, conn)
+}
+
+// hangUp closes the idle connections. If one has fallen silent, each of them may cost a time-out.
+func (d *database) hangUp() {
+	d.pool.SetMaxIdleConns(0)
+	d.pool.SetMaxIdleConns(maxConnections)
 }

@@ -35,7 +35,7 @@ type Options struct {
 // Store is a connection to a database and Trillian. It is safe for concurrent use.
 type Store struct {
 	db       *database
-	conn     *grpc.ClientConn
+	conn     *line
 	trillian trillian.TrillianLogClient
 }
 
@@ -47,11 +47,13 @@ func Open(opts Options) (_ *Store, err error) {
 			return nil, fmt.Errorf("store.trillian_ca: %w", err)
 		}
 	}
-	conn, err := grpc.NewClient(opts.Trillian, grpc.WithTransportCredentials(creds), grpc.WithDisableServiceConfig(),
-		grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxAnswer)),
-		grpc.WithConnectParams(grpc.ConnectParams{
-			Backoff: backoff.Config{BaseDelay: 100 * time.Millisecond, Multiplier: 2, MaxDelay: time.Second}, MinConnectTimeout: 2 * connectTimeout,
-		}))
+	conn, err := openLine(func() (*grpc.ClientConn, error) {
+		return grpc.NewClient(opts.Trillian, grpc.WithTransportCredentials(creds), grpc.WithDisableServiceConfig(),
+			grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxAnswer)),
+			grpc.WithConnectParams(grpc.ConnectParams{
+				Backoff: backoff.Config{BaseDelay: 100 * time.Millisecond, Multiplier: 2, MaxDelay: time.Second}, MinConnectTimeout: 2 * connectTimeout,
+			}))
+	})
 	if err != nil {
 		return nil, fmt.Errorf("store.trillian: %w", err)
 	}

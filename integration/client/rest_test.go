@@ -113,7 +113,11 @@ func TestProxyDoesNotSpeakForTheNode(t *testing.T) {
 	for i, status := range []int{200, 302, 400, 401, 403, 404, 405, 413, 500} {
 		batch := []draft.Submission{seal(t, i+1, nil)}
 		_, err := front(t, c, "", answering(status, "<html>")).Publish(t.Context(), batch)
-		if client.ObstacleOf(err) != client.Filter || errors.As(err, new(*client.NodeError)) {
+		want := client.Filter
+		if status == http.StatusRequestEntityTooLarge {
+			want = client.Size
+		}
+		if client.ObstacleOf(err) != want || errors.As(err, new(*client.NodeError)) {
 			t.Errorf("status %d: Publish = %v, want an error that blames the proxy", status, err)
 		}
 		if out, err := front(t, c, c.grpc, answering(status, "<html>")).Publish(t.Context(), batch); err != nil || out.Placed[0].Repeat {

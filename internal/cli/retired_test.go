@@ -137,7 +137,7 @@ func TestFinalWaitsAndRewritesTheReceipt(t *testing.T) {
 		return nil
 	}
 	final := []string{"final", file, "--node", w.url + "/nl-kanaalstad", "--grpc", "localhost:1", "--registry", w.url}
-	w.do(append(final, "--wait", "0s")...).exit(t, 3, "the receipt is unchanged")
+	w.do(append(final, "--wait", "0s")...).exit(t, 3, "too few witnesses have signed", "the receipt is unchanged", "cityproof alliance status")
 	w.do(final...).exit(t, 0, "Final", "--registry has no effect")
 	w.do("verify", file).exit(t, 0, "TRUE", "yes witness")
 }

@@ -225,6 +225,8 @@ func (w *Web) postRaw(ctx context.Context, path string, body []byte, limit int64
 		return answer, nil
 	case http.StatusUnprocessableEntity:
 		return nil, &RefusedError{printable(strings.TrimSpace(string(answer)))}
+	case http.StatusRequestEntityTooLarge:
+		return nil, fmt.Errorf("submitting to %s: %w", w, tooLarge(resp, "the server answers 413"))
 	}
 	return nil, fmt.Errorf("submitting to %s: it answers %d: %s", w, resp.StatusCode, printable(strings.TrimSpace(string(answer))))
 }

@@ -164,8 +164,15 @@ func restError(resp *http.Response, data []byte) (answered bool, err error) {
 	switch resp.StatusCode {
 	case http.StatusTooManyRequests, http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout:
 		return true, &NodeError{Refusal: Unavailable, Message: printable(said), RetryAfter: retryAfter(resp)}
+	case http.StatusRequestEntityTooLarge:
+		return false, tooLarge(resp, said)
 	}
 	return false, fmt.Errorf("%w: %s", errNotPassed, printable(said))
+}
+
+// tooLarge is the error for the status 413. It names the size, which the operator needs.
+func tooLarge(resp *http.Response, said string) error {
+	return fmt.Errorf("%w: it has %d bytes, and %s", errOversize, resp.Request.ContentLength, printable(said))
 }
 
 // nodeError reads a gRPC error: details first, then the code. first is the number

@@ -19,11 +19,13 @@ const (
 	Certificate Obstacle = "certificate" // this computer does not accept the server's
 	Proxy       Obstacle = "proxy"       // that of HTTPS_PROXY is out of reach, or opens no connection
 	Filter      Obstacle = "filter"      // something else has answered a call in the node's place
+	Size        Obstacle = "size"        // a proxy takes no request that is so large
 )
 
 var (
 	errProxy     = errors.New("the proxy of HTTPS_PROXY")
 	errNotPassed = errors.New("a proxy does not pass this call on to the node")
+	errOversize  = errors.New("the request is too large for a proxy on the way to the node")
 )
 
 // ObstacleOf returns the obstacle that has caused err, or "".
@@ -36,6 +38,8 @@ func ObstacleOf(err error) Obstacle {
 		return Proxy
 	case errors.Is(err, errNotPassed):
 		return Filter
+	case errors.Is(err, errOversize):
+		return Size
 	}
 	return ""
 }

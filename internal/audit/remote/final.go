@@ -55,12 +55,15 @@ func LastFinals[G client.Getter](ctx context.Context, open func(string) (G, erro
 // has moved. It returns a *client.NotFoundError if the witnesses of v have signed none, and a
 // *client.DamagedError if the answer is about another log.
 func (n *Nodes) VerifiedFinalAt(ctx context.Context, address string, v *root.Root, origin string) (*client.VerifiedFinal, error) {
+	what := "final head of " + origin
+	none := &client.NotFoundError{From: address, Path: what}
 	told, err := FinalAt(ctx, n.Open, address, origin)
+	if client.IsNotFound(err) { // Its path is a hash, which tells a person nothing.
+		return nil, none
+	}
 	if err != nil {
 		return nil, err
 	}
-	what := "final head of " + origin
-	none := &client.NotFoundError{From: address, Path: what}
 	if told.Authority == nil && origin != v.Terms.Registry.Origin {
 		return nil, none
 	}

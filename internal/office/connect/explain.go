@@ -29,6 +29,7 @@ var obstacleHints = map[client.Obstacle]string{
 	client.Certificate: "this computer does not accept the server's certificate. If your office has its own certificate authority, add it to the system's, or on Linux name its file in SSL_CERT_FILE. Otherwise check the address and this computer's clock, and tell the server's operator",
 	client.Proxy:       "check the proxy's address, user and password in HTTPS_PROXY, and ask whether it lets this server through; NO_PROXY lists hosts that need no proxy",
 	client.Filter:      "ask the node's operator and your own IT whether their proxies pass GET and POST below /api/v1/; then it is safe to try again",
+	client.Size:        "ask the node's operator to let their proxy take requests of 96 MiB, in nginx with client_max_body_size 96m, or send a smaller file or fewer records; then it is safe to try again",
 }
 
 // Explain returns the fault and the hint for an error. A proxy or a certificate in the way comes

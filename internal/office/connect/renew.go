@@ -115,6 +115,11 @@ func (s *Session) renewAll(ctx context.Context, wait time.Duration, files []stri
 			return "", office.Outage.Of(fmt.Errorf("%s: the log that this node shows has another entry in its place: %w", file, err),
 				"keep the receipt. If the city lost its disk before this was final, publish the record again; otherwise run cityproof audit")
 		}
+		if missing, ok := errors.AsType[*client.NotFoundError](err); ok && strings.HasPrefix(missing.Path, "final") {
+			return "", office.Outage.Of(fmt.Errorf("%s: too few witnesses have signed its entry so far: %w", file, err),
+				"the receipt is unchanged, and nothing need be published again. Ask the node's operator which witnesses are silent; in an alliance, "+
+					"cityproof alliance status names them. Once they are back: cityproof receipt renew "+file)
+		}
 		if err != nil {
 			return "", office.Outage.Of(fmt.Errorf("%s: %w", file, err), "the receipt is unchanged; try again later: cityproof receipt renew "+file)
 		}

@@ -69,6 +69,9 @@ func ReadFacetValue(facet, typed string) (value string, ok bool) {
 		}
 	}
 	switch facet {
+	case "kind":
+		kind, err := declaration.ReadKind(typed)
+		return string(kind), err == nil
 	case "month":
 		_, err := time.Parse("2006-01", typed)
 		return typed, err == nil

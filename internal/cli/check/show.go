@@ -47,11 +47,11 @@ func (q *query) language() *words.Language {
 }
 
 // readKind reads a kind's prefix; empty stands for any.
-func readKind(prefix string) (declaration.Kind, error) {
-	if prefix == "" {
+func readKind(word string) (declaration.Kind, error) {
+	if word == "" {
 		return "", nil
 	}
-	kind, err := declaration.KindByPrefix(prefix)
+	kind, err := declaration.ReadKind(word)
 	if err != nil {
 		return "", app.Usage(err, "the kinds are mem, dep, use, asm, com, svc, not and fin")
 	}

@@ -62,6 +62,16 @@ func KindByPrefix(prefix string) (Kind, error) {
 	return "", fmt.Errorf("unknown kind of subject %s: want mem, dep, use, asm, com, svc, not or fin", canonical.Quote(prefix))
 }
 
+// ReadKind returns the kind that a person or a program asks for, by its name or by its prefix.
+func ReadKind(word string) (Kind, error) {
+	for _, k := range Kinds() {
+		if strings.EqualFold(word, string(k)) || strings.EqualFold(word, k.Prefix()) {
+			return k, nil
+		}
+	}
+	return "", fmt.Errorf("unknown kind %s: want member, deployment, data_use, assessment, commitment, service, notice or finding, or mem, dep, use, asm, com, svc, not or fin", canonical.Quote(word))
+}
+
 // MaxNumber follows from the nine digits of the subject pattern.
 const MaxNumber = 999_999_999
 

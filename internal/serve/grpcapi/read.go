@@ -26,7 +26,7 @@ func (s *Server) ListDeclarations(ctx context.Context, req *ledgerv1.ListDeclara
 	var kind declaration.Kind
 	var after declaration.Subject
 	if req.GetKind() != "" {
-		if kind, err = declaration.KindByPrefix(req.GetKind()); err != nil {
+		if kind, err = declaration.ReadKind(req.GetKind()); err != nil {
 			return nil, invalid("%v", err)
 		}
 	}
@@ -113,7 +113,7 @@ func (s *Server) subject(m Member, name, kind string) (declaration.Subject, erro
 	}
 	kinds := declaration.Kinds()
 	if kind != "" {
-		k, err := declaration.KindByPrefix(kind)
+		k, err := declaration.ReadKind(kind)
 		if err != nil {
 			return declaration.Subject{}, invalid("%v", err)
 		}

@@ -1,9 +1,11 @@
 package grpcapi
 
 import (
+	"cmp"
 	"io"
 	"net/http"
 	"net/url"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -12,9 +14,11 @@ import (
 	"github.com/grpc-ecosystem/grpc-gateway/v2/runtime"
 	"google.golang.org/genproto/googleapis/api/annotations"
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
 	"github.com/cityproof/cityproof/internal/register/address"
+	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/serve/manners"
 	"github.com/cityproof/cityproof/internal/serve/priority"
 )
@@ -24,9 +28,10 @@ type restCall struct {
 	name       string // as gRPC has it
 	isStream   bool
 	method     string
-	path       string // up to its variable, which is always the last segment
-	variable   bool
-	parameters []string // in both spellings that the gateway reads
+	path       string                        // up to its variable, which is always the last segment
+	variable   string                        // its name, or empty
+	fields     protoreflect.FieldDescriptors // of a GET
+	parameters []string                      // in both spellings that the gateway reads
 }
 
 var restCalls = sync.OnceValue(func() (calls []restCall) {
@@ -37,10 +42,10 @@ var restCalls = sync.OnceValue(func() (calls []restCall) {
 		c.name = "/" + ledgerv1.LedgerService_ServiceDesc.ServiceName + "/" + string(methods.Get(i).Name())
 		if rule.GetGet() != "" {
 			c.method = http.MethodGet
-			c.path, _, c.variable = strings.Cut(rule.GetGet(), "{")
-			fields := methods.Get(i).Input().Fields()
-			for j := range fields.Len() {
-				c.parameters = append(c.parameters, fields.Get(j).TextName(), fields.Get(j).JSONName())
+			c.path, c.variable, _ = strings.Cut(strings.TrimSuffix(rule.GetGet(), "}"), "{")
+			c.fields = methods.Get(i).Input().Fields()
+			for j := range c.fields.Len() {
+				c.parameters = append(c.parameters, c.fields.Get(j).TextName(), c.fields.Get(j).JSONName())
 			}
 		}
 		calls = append(calls, c)
@@ -51,7 +56,7 @@ var restCalls = sync.OnceValue(func() (calls []restCall) {
 func findCall(method, path string) (restCall, bool) {
 	for _, c := range restCalls() {
 		rest, ok := strings.CutPrefix(path, c.path)
-		if ok && c.method == method && c.variable == (rest != "") && !strings.Contains(rest, "/") {
+		if ok && c.method == method && (c.variable != "") == (rest != "") && !strings.Contains(rest, "/") {
 			return c, true
 		}
 	}
@@ -127,8 +132,39 @@ func (c restCall) readQuery(u *url.URL) (url.Values, error) {
 		if name == "subject" && !maybeSubject(query.Get(name)) {
 			return query, invalid("subject must be like dep/17, or a record's nickname")
 		}
+		if err := c.checkValues(name, query[name]...); err != nil {
+			return query, err
+		}
 	}
-	return query, nil
+	if c.variable == "" {
+		return query, nil
+	}
+	return query, c.checkValues(c.variable, strings.TrimPrefix(u.Path, c.path))
+}
+
+// checkValues says what a parameter must be. The gateway's own refusals name functions of Go.
+func (c restCall) checkValues(name string, values ...string) error {
+	field := cmp.Or(c.fields.ByTextName(name), c.fields.ByJSONName(name))
+	for _, value := range values {
+		var err error
+		var want string
+		switch field.Kind() {
+		case protoreflect.BoolKind:
+			_, err = strconv.ParseBool(value)
+			want = "true or false"
+		case protoreflect.Uint32Kind:
+			_, err = strconv.ParseUint(value, 10, 32)
+			want = "a whole number from 0 to 4294967295"
+		case protoreflect.Uint64Kind:
+			_, err = strconv.ParseUint(value, 10, 64)
+			want = "a whole number from 0 to 18446744073709551615"
+		default: // All others are texts.
+		}
+		if err != nil {
+			return invalid("%s must be %s, and is %s", name, want, canonical.Quote(value))
+		}
+	}
+	return nil
 }
 
 // maybeSubject reports whether a name is a subject, or may be a nickname.

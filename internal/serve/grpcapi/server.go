@@ -255,7 +255,7 @@ func (s *Server) NextSubject(ctx context.Context, req *ledgerv1.NextSubjectReque
 	if err != nil {
 		return nil, err
 	}
-	kind, err := declaration.KindByPrefix(req.GetKind())
+	kind, err := declaration.ReadKind(req.GetKind())
 	if err != nil {
 		return nil, invalid("%v", err)
 	}

@@ -261,7 +261,8 @@ desks_folder: ""
 # Where a pilot backs itself up: see docs/backups.md. cityproof-node pilot --backup and
 # cityproof-node set-backup write both lines. A running pilot follows a change within seconds.
 backup:
-  # A folder of its own on another disk. Empty: the pilot makes no backup itself.
+  # A folder of its own on another disk. Empty: the pilot makes no backup itself, which
+  # at a public address is a fault unless you make one by hand. none: that is your choice.
   folder: ""
   # The public half of the age key on the printed sheet. With any other key here, that
   # sheet no longer opens the backup.
@@ -325,7 +326,8 @@ alerts:
   command: []
   # The mail server, which also sends reminders, and who gets alarms.
   mail:
-    # Its host:port. Empty: localhost:25.
+    # Its host:port. Empty: localhost:25. Login links and invitations go to another machine
+    # only over TLS, unless this begins with cleartext://.
     server: ""
     # The sender's address.
     from: ""

@@ -57,7 +57,8 @@ func pilotCommand(a *app.App) *cobra.Command {
 		Short: "Found and run a pilot: a whole alliance on this one server",
 		Long: `Founds a pilot in an empty folder, and runs it until you interrupt it. In a
 terminal it asks for what is missing. It tries the names, the mail and the
-backup's folder before it writes anything.
+backup's folder before it writes anything. At a public address it needs --backup
+FOLDER, or --backup none. Without either, status lists a fault.
 
 All settings are saved, so later starts need no flags. Give a flag again to
 change its setting, or write --https=false or --serve-desks=false to end one.
@@ -162,7 +163,7 @@ func (p *pilotFlags) complete(a *app.App) error {
 	if p.dir == "" {
 		return app.Usage(errors.New("a founding needs --dir"), "name a new or empty folder; the packaged service runs "+service.Home)
 	}
-	return nil
+	return p.askBackup(a)
 }
 
 // found makes the pilot once all its settings have passed. It returns the lock of its folder.

@@ -11,11 +11,13 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/node/service"
 )
 
 // asksAtFounding reports whether a terminal is asked for what is missing. A whole command of the set-up
-// with a proxy, or of a rehearsal, gets no question but that for the passphrase.
+// with a proxy, or of a rehearsal, gets no question but those for the backup and the passphrase.
 func (p *pilotFlags) asksAtFounding(a *app.App) bool {
 	return a.Terminal && (p.name == "" || p.url == "" || p.dir == "" || p.https.on || p.desks.serves || p.mail.Server != "")
 }
@@ -48,10 +50,23 @@ func (p *pilotFlags) ask(a *app.App) error {
 	if err := p.askDesks(a, public.Host); err != nil {
 		return err
 	}
-	if err := p.askMail(a); err != nil {
+	return p.askMail(a)
+}
+
+// askBackup asks a terminal that founds a pilot at a public address, and takes no empty answer. A script
+// goes on: it is warned, and status lists the fault.
+func (p *pilotFlags) askBackup(a *app.App) error {
+	if !a.Terminal || p.dir == "" || pilot.IsFounded(p.dir) || !(&config.Member{URL: p.url}).IsPublic() {
+		return nil
+	}
+	err := askMissing(a, &p.backup.folder, "Which empty folder on another disk shall hold the backup? Type "+config.NoBackup+" to go without.")
+	if err != nil || p.backup.folder != "" {
 		return err
 	}
-	return askMissing(a, &p.backup.folder, "Which empty folder on another disk shall hold the backup? Leave it empty for none.")
+
+	p.sayAnswers(a)
+	return app.Usage(errors.New("a pilot at a public address needs a backup, or your word that it shall have none"),
+		"nothing was changed; give --backup FOLDER, or --backup "+config.NoBackup)
 }
 
 // sayAnswers prints the command that has all answers but a password, so that a mistake costs only its own.

@@ -8,6 +8,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/folder"
 )
 
 // sayFounded ends the command without a start, and says how to go on.
@@ -55,6 +56,9 @@ Without a browser here, add --port 8700, and run this on your own computer:
 		return
 	}
 	p.sayBackups(a, v)
+	if !cfg.Backup.IsDeclined && cfg.Members[0].IsPublic() && folder.ReadBackupMark(cfg).Good.IsZero() {
+		a.Note("%s", term.Hang("warning: ", "this pilot has a public address and no backup, so status lists a fault. Give it --backup FOLDER, or --backup "+config.NoBackup+" to go without.", a.Width()))
+	}
 }
 
 func (p *pilotFlags) sayBackups(a *app.App, v *root.Root) {

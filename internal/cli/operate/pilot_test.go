@@ -60,7 +60,7 @@ func TestAFoundingAsksForWhatIsMissing(t *testing.T) {
 
 func TestAFailedFoundingGivesItsAnswersBack(t *testing.T) {
 	dir, mail := filepath.Join(t.TempDir(), "pilot"), inbox.Start(t)
-	answers := []string{"League", "https://register.example", dir, "n", "", "closed@example.org", mail.Address, "post", "hunter2", ""}
+	answers := []string{"League", "https://register.example", dir, "n", "", "closed@example.org", mail.Address, "post", "hunter2", "none"}
 	said := typeIn(t, app.ExitUnknown, answers, "pilot", "--name", "Harbour towns", "--plain", "--http", "127.0.0.1:0")
 	want := "--mail-server " + mail.Address + " --mail-to 'closed@example.org' --name 'Harbour towns' --operator League --plain --url https://register.example"
 	if !strings.Contains(said, want) || strings.Contains(said, "hunter2") {
@@ -70,9 +70,30 @@ func TestAFailedFoundingGivesItsAnswersBack(t *testing.T) {
 
 func TestAWholeCommandWithAProxyGetsNoQuestionAndNoGate(t *testing.T) {
 	dir := t.TempDir()
-	said := typeIn(t, 0, []string{}, founding(dir, "--desks", "https://desks.register.example")...)
+	said := typeIn(t, 0, []string{}, founding(dir, "--desks", "https://desks.register.example", "--backup", "none")...)
 	if cfg := savedIn(t, dir); strings.Contains(said, "?") || cfg.DesksFolder != "" || cfg.TLS.IsSet() {
 		t.Errorf("it has said %q, and saved %+v", said, cfg)
+	}
+}
+
+func TestAPublicFoundingNeedsABackupOrANo(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "pilot")
+	if said := typeIn(t, app.ExitUsage, []string{""}, founding(dir)...); !strings.Contains(said, "--backup none") || pilot.IsFounded(dir) {
+		t.Errorf("after an empty answer it has founded the pilot, or says %q", said)
+	}
+	if said := typeIn(t, 0, []string{"none"}, founding(dir)...); strings.Contains(said, "warning") || !savedIn(t, dir).Backup.IsDeclined {
+		t.Errorf("it has not saved the no, or says %q", said)
+	}
+
+	dir, disk := t.TempDir(), t.TempDir()
+	if said := typeIn(t, 0, nil, founding(dir)...); !strings.Contains(said, "no backup") || savedIn(t, dir).Backup.IsDeclined {
+		t.Errorf("it has taken a script's silence for a no, or says %q", said)
+	}
+	for _, c := range []struct{ given, folder string }{{"none", ""}, {disk, disk}, {"none", ""}} {
+		typeIn(t, 0, nil, "set-backup", c.given, "--dir", dir)
+		if got := savedIn(t, dir).Backup; got.Folder != c.folder || got.IsDeclined != (c.folder == "") {
+			t.Errorf("set-backup %s has saved %+v", c.given, got)
+		}
 	}
 }
 

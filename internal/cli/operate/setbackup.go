@@ -46,7 +46,7 @@ type backupFlags struct {
 
 // add adds those of the command pilot.
 func (b *backupFlags) add(f *pflag.FlagSet) {
-	f.StringVar(&b.folder, "backup", "", "`folder` on another disk, into which the pilot backs itself up; it is saved")
+	f.StringVar(&b.folder, "backup", "", "`folder` on another disk, into which the pilot backs itself up, or none; it is saved")
 	b.sheetFlag(f)
 }
 
@@ -61,6 +61,9 @@ func (b *backupFlags) isNews(dir string) bool {
 		return false
 	}
 	cfg, err := config.LoadFile(pilot.ConfigFile(dir))
+	if b.folder == config.NoBackup {
+		return err != nil || !cfg.Backup.IsDeclined
+	}
 	given, _ := filepath.Abs(b.folder) // backup.Try reports it.
 	return err != nil || cfg.Backup.Folder != given
 }
@@ -74,6 +77,12 @@ func (b *backupFlags) check(ctx context.Context, dir string) error {
 }
 
 func (b *backupFlags) try(ctx context.Context, dir string) error {
+	if b.folder == config.NoBackup {
+		if b.newSheet || b.sheetFile != "" {
+			return app.Usage(errors.New("without a backup there is no sheet"), "nothing was changed; name a folder, or leave the sheet's flags out")
+		}
+		return nil
+	}
 	if err := checkServiceReaches(ctx, dir, b.folder); err != nil {
 		return err
 	}
@@ -105,7 +114,27 @@ func (b *backupFlags) apply(ctx context.Context, a *app.App, dir string) error {
 	return b.setUp(ctx, a, dir)
 }
 
+// decline saves the operator's no. The sheet stays valid, for what is saved and for a later folder.
+func decline(a *app.App, dir string) error {
+	file := pilot.ConfigFile(dir)
+	before, err := config.LoadFile(file)
+	if err == nil {
+		err = config.Edit(file, map[string]any{"backup.folder": config.NoBackup})
+	}
+	if err != nil {
+		return app.Refused(fmt.Errorf("saving the settings: %w", err), "mend this and run the same command again")
+	}
+
+	if before.Backup.Folder != "" {
+		a.Note("%s", term.Hang("warning: ", "the backup in "+before.Backup.Folder+" stays as it is, and no erasure reaches it any more. Delete it once you don't need it.", a.Width()))
+	}
+	return nil
+}
+
 func (b *backupFlags) setUp(ctx context.Context, a *app.App, dir string) error {
+	if b.folder == config.NoBackup {
+		return decline(a, dir)
+	}
 	isHandedOver, sheetFile := false, ""
 	give := func(sheet string) (_ string, err error) {
 		isHandedOver = true
@@ -165,6 +194,9 @@ func setBackupCommand(a *app.App) *cobra.Command {
 It may run meanwhile. Keys and desks are encrypted, and only the sheet that this
 command hands over once can open them. Another folder keeps the same sheet.
 
+The word none, in place of the folder, says that the pilot shall not back itself
+up. At a public address, status otherwise lists a missing backup as a fault.
+
 --new-sheet is for a sheet that is lost. The copies are encrypted anew, and older
 ones are deleted. Root keys that have left the server must come back for that.`,
 		Example: "  cityproof-node set-backup /mnt/other-disk --dir pilot\n  cityproof-node set-backup --new-sheet --dir pilot",
@@ -197,6 +229,10 @@ ones are deleted. Root keys that have left the server must come back for that.`,
 		// Root may have written files before a failure, and the service may be running.
 		if err := errors.Join(failure, changing.putInForce(cmd.Context(), a)); err != nil {
 			return err
+		}
+		if b.folder == config.NoBackup {
+			a.Say("The pilot does not back itself up, as you have chosen.")
+			return nil
 		}
 		a.Say("While it runs, the pilot backs itself up into %s.\nTo see that it does: cityproof-node check-backups --dir %s", b.folder, app.ShellWord(*dir))
 		return nil

@@ -7,11 +7,12 @@ type Name string
 
 // The kinds of conditions. docs/runbook.md has a row for each.
 const (
-	BackupFailed Name = "backup-failed" // the subject is a part of the backup
-	BackupOld    Name = "backup-old"    // likewise
-	BackupSheet  Name = "backup-sheet"
-	Certificate  Name = "certificate" // the subject is a host name
-	DesksDown    Name = "desks-down"
+	BackupFailed  Name = "backup-failed" // the subject is a part of the backup
+	BackupOld     Name = "backup-old"    // likewise
+	BackupMissing Name = "backup-missing"
+	BackupSheet   Name = "backup-sheet"
+	Certificate   Name = "certificate" // the subject is a host name
+	DesksDown     Name = "desks-down"
 
 	CityClosed      Name = "city-closed"
 	Clock           Name = "clock"
@@ -52,6 +53,8 @@ func (n Name) kind() kind {
 	switch n {
 	case BackupFailed:
 		return kind{title: "the last backup failed", hasOneCause: true}
+	case BackupMissing:
+		return kind{title: "the pilot has no backup", patience: time.Hour}
 	case BackupOld:
 		return kind{title: "the backup is old", patience: 15 * time.Minute, hasOneCause: true}
 	case BackupSheet:

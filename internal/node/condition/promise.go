@@ -68,7 +68,7 @@ func (k key) breaks() Promise {
 		if k.subject != "webhook" && k.subject != "command" {
 			return Mail
 		}
-	case BackupFailed, BackupOld:
+	case BackupFailed, BackupMissing, BackupOld:
 		return Backup
 	case Certificate:
 		return Certificates

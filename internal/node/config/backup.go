@@ -3,6 +3,9 @@ package config
 import (
 	"errors"
 	"fmt"
+	"net"
+	"net/url"
+	"strings"
 
 	"filippo.io/age"
 )
@@ -12,6 +15,28 @@ type Backup struct {
 	Folder string `yaml:"folder"`
 	// Recipient is the public half of the age key on the printed sheet.
 	Recipient string `yaml:"recipient"`
+	// IsDeclined says that the file has NoBackup for the folder. Folder is then empty.
+	IsDeclined bool `yaml:"-"`
+}
+
+// NoBackup, in place of a folder, is the operator's word that the pilot shall not back itself up.
+const NoBackup = "none"
+
+func (b *Backup) setDefaults() {
+	if b.Folder == NoBackup {
+		b.Folder, b.IsDeclined = "", true
+	}
+}
+
+// IsPublic reports whether the member's address leads to more than the visitor's own machine. A pilot at
+// any other address is a rehearsal.
+func (m *Member) IsPublic() bool {
+	u, err := url.Parse(m.URL)
+	if err != nil {
+		return false
+	}
+	host := strings.TrimSuffix(strings.ToLower(u.Hostname()), ".")
+	return host != "" && !strings.HasSuffix("."+host, ".localhost") && !net.ParseIP(host).IsLoopback()
 }
 
 func (c *Config) checkBackup() error {

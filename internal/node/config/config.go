@@ -328,6 +328,7 @@ func (c *Config) setDefaults() {
 	}
 	c.Desks = hostname.InURL(c.Desks)
 	c.setTLSDefaults()
+	c.Backup.setDefaults()
 	for i := range c.Members {
 		m := &c.Members[i]
 		if m.Registry {

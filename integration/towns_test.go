@@ -90,6 +90,34 @@ func testOneTownsFolderStopsNobodyElse(t *testing.T) {
 	p.publish(0, duin, "again")
 }
 
+func TestTownWhoseSettingsWereNeverSavedStopsNoRestore(t *testing.T) {
+	inMemory(t, testTownWhoseSettingsWereNeverSavedStopsNoRestore)
+}
+
+func testTownWhoseSettingsWereNeverSavedStopsNoRestore(t *testing.T) {
+	p := newPilot(t)
+	p.start()
+	p.publish(0, p.addCity("nl-dorp"), "plums")
+	p.publish(0, p.addCity("nl-duin"), "dunes")
+	p.awaitFinal("nl-duin")
+	noError(t, os.WriteFile(filepath.Join(p.dir, "cities", "nl-dorp", "node.yaml"), []byte("{damaged"), 0o600))
+	noError(t, os.WriteFile(filepath.Join(p.dir, "cities", "nl-duin", "trust.json"), []byte("{damaged"), 0o600))
+
+	saved, sheet := p.file("saved"), p.file("sheet.txt")
+	contains(t, p.must(0, cityproofNode, "set-backup", saved, "--dir", p.dir, "--sheet", sheet), "all but what is damaged")
+	until(t, "the logs are saved", func() bool {
+		_, err := os.Stat(filepath.Join(saved, "logs", "heads"))
+		return err == nil
+	})
+	p.stop()
+	noError(t, os.RemoveAll(p.dir))
+
+	contains(t, p.must(0, cityproofNode, "restore", saved, "--dir", p.dir, "--sheet", sheet), "damaged", "default")
+	p.start()
+	p.await("/nl-dorp/en/records/nl-dorp/not/1", "plums")
+	p.await("/nl-duin/en/records/nl-duin/not/1", "dunes")
+}
+
 func TestOperatorLearnsWhichBackupIsNotGood(t *testing.T) {
 	inMemory(t, testOperatorLearnsWhichBackupIsNotGood)
 }

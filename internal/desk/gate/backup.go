@@ -2,6 +2,7 @@ package gate
 
 import (
 	"archive/zip"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/office/intact"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/durable"
@@ -21,21 +23,24 @@ import (
 func markOf(names []string) string { return "cityproof desks 1 " + hashOf(strings.Join(names, "\x00")) }
 
 // Backup replaces a ZIP file with all cities' people, workspaces and homes. The gate may run meanwhile.
-// If it had to leave out links, the file has all the rest, and the error names them.
+// If it had to leave out links or what is damaged, the file has all the rest, and the error names them.
+// Of what is damaged, it keeps the copy that the file had.
 func (f Folder) Backup(ctx context.Context, file string) ([]string, error) {
 	return f.backup(ctx, file, func(fill func(io.Writer) error) error { return durable.Replace(file, 0o600, fill) })
 }
 
 // BackupTo is like Backup for a stream.
 func (f Folder) BackupTo(ctx context.Context, w io.Writer) ([]string, error) {
-	return f.backup(ctx, "the backup", func(fill func(io.Writer) error) error { return fill(w) })
+	return f.backup(ctx, "", func(fill func(io.Writer) error) error { return fill(w) })
 }
 
+// backup replaces a file, or writes a stream if that is empty.
 func (f Folder) backup(ctx context.Context, file string, write func(fill func(io.Writer) error) error) (cities []string, err error) {
 	if cities, err = f.Cities(); err != nil {
 		return nil, err
 	}
 	var left []string
+	damage := intact.DamageError{}
 	err = write(func(w io.Writer) error {
 		archive, all := zip.NewWriter(w), []string{}
 		for _, city := range cities {
@@ -43,7 +48,7 @@ func (f Folder) backup(ctx context.Context, file string, write func(fill func(io
 			if err != nil {
 				return err
 			}
-			names, links, err := f.pack(archive, city)
+			names, links, err := f.pack(archive, f.sieve(city, damage), file)
 			all = append(all, names...)
 			left = append(left, links...)
 			if unlock(); err != nil {
@@ -52,24 +57,48 @@ func (f Folder) backup(ctx context.Context, file string, write func(fill func(io
 		}
 		return errors.Join(archive.SetComment(markOf(all)), archive.Close())
 	})
-	if err == nil && len(left) > 0 {
-		err = fmt.Errorf("%s is written, but these links are left out with all behind them; mount their disk at that place instead: %q", file, left)
+	if err != nil {
+		return cities, err
+	}
+
+	name := cmp.Or(file, "the backup")
+	if len(left) > 0 {
+		err = fmt.Errorf("%s is written, but these links are left out with all behind them; mount their disk at that place instead: %q", name, left)
+	}
+	if len(damage) > 0 {
+		err = errors.Join(err, fmt.Errorf("%s is written, but %w. Of that it has only what a backup under the same name had, so keep your earlier ones. "+
+			"Put a whole file in its place, or remove it", name, damage))
 	}
 	return cities, err
 }
 
-// pack adds a city to a backup, unless one of its own files is damaged.
-func (f Folder) pack(archive *zip.Writer, city string) (names, links []string, _ error) {
-	own, err := os.OpenRoot(f.path("cities", city))
+// pack adds a city to a backup. It takes what is damaged from an earlier one, if there is such a file.
+func (f Folder) pack(archive *zip.Writer, s *sieve, earlier string) (names, links []string, _ error) {
+	own, err := os.OpenRoot(f.path("cities", s.city))
+	if err == nil {
+		defer func() { _ = own.Close() }() // only read
+		names, links, err = workspace.PackRoot(archive, own, s.city, s)
+	} else {
+		err = s.Reject(".", err)
+	}
+	if err != nil || s.rejected == 0 {
+		return names, links, err
+	}
+
+	last, err := openBackup(earlier)
 	if err != nil {
-		return nil, nil, err
+		return names, links, nil //nolint:nilerr // The damage is reported, and nothing can stand in for it.
 	}
-	defer func() { _ = own.Close() }() // only read
-	if names, links, err = workspace.PackRoot(archive, own, city); err != nil {
-		return nil, nil, err
-	}
-	if err := f.checkPacked(own, city, names); err != nil {
-		return nil, nil, fmt.Errorf("%w, so no backup is written; put a whole file in its place, or remove it", err)
+	defer func() { _ = last.Close() }() // only read
+	damaged := slices.DeleteFunc(s.damage.Names(), func(name string) bool { return !intact.IsAmong(name, []string{s.city}) })
+	for _, entry := range last.File {
+		if !intact.IsAmong(entry.Name, damaged) || slices.Contains(names, entry.Name) || readThrough(entry) != nil {
+			continue
+		}
+		if err := archive.Copy(entry); err != nil {
+			return nil, nil, err
+		}
+		names = append(names, entry.Name)
 	}
 	return names, links, nil
 }

@@ -2,7 +2,6 @@ package gate
 
 import (
 	"archive/zip"
-	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -10,11 +9,9 @@ import (
 	"io"
 	"io/fs"
 	"os"
-	"strings"
 	"syscall"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/intact"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -36,7 +33,8 @@ func (f Folder) Stamp() (string, error) {
 	}
 	defer func() { _ = root.Close() }() // only read
 	sum := sha256.New()
-	links, err := eachCity(root, func(city string, own *os.Root) error {
+	closed := func(city string, cause error) { fmt.Fprintln(sum, city, cause) }
+	links, err := eachCity(root, closed, func(city string, own *os.Root) error {
 		return fs.WalkDir(own.FS(), ".", func(name string, d fs.DirEntry, err error) error {
 			if err != nil || d.IsDir() { // Snapshot reports what can't be read.
 				fmt.Fprintln(sum, city, name, err)
@@ -53,7 +51,7 @@ func (f Folder) Stamp() (string, error) {
 }
 
 // Snapshot writes the ZIP file of Backup. It returns its cities, and names what it has left out.
-// It fails with intact.ErrDamaged if the gate or a desk could not read one of its own files.
+// With an intact.DamageError the file is whole too, but lacks what is damaged or can't be read.
 func (f Folder) Snapshot(ctx context.Context, w io.Writer) (cities, leftOut []string, _ error) {
 	root, err := os.OpenRoot(string(f))
 	if err != nil {
@@ -63,17 +61,19 @@ func (f Folder) Snapshot(ctx context.Context, w io.Writer) (cities, leftOut []st
 	turns, cancel := context.WithTimeout(ctx, turnsTimeout)
 	defer cancel()
 	archive, all := zip.NewWriter(w), []string{}
-	linked, err := eachCity(root, func(city string, own *os.Root) error {
+	damage := intact.DamageError{}
+	closed := func(city string, cause error) {
+		cities = append(cities, city)
+		_ = f.sieve(city, damage).Reject(".", cause) // It only notes that.
+	}
+	linked, err := eachCity(root, closed, func(city string, own *os.Root) error {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
 		defer takeTurn(turns, root, city)()
-		names, links, err := workspace.PackRoot(archive, own, city)
+		names, links, err := workspace.PackRoot(archive, own, city, f.sieve(city, damage))
 		cities, all, leftOut = append(cities, city), append(all, names...), append(leftOut, links...)
-		if err != nil {
-			return err
-		}
-		return f.checkPacked(own, city, names)
+		return err
 	})
 	if err != nil {
 		return nil, nil, err
@@ -81,45 +81,15 @@ func (f Folder) Snapshot(ctx context.Context, w io.Writer) (cities, leftOut []st
 	if err := archive.SetComment(markOf(all)); err != nil {
 		return nil, nil, err
 	}
-	return cities, append(leftOut, linked...), archive.Close()
+	if err := archive.Close(); err != nil {
+		return nil, nil, err
+	}
+	return cities, append(leftOut, linked...), damage.OrNil()
 }
 
-// checkPacked returns intact.ErrDamaged if one of a city's files that were just packed can't be read.
-// Their names begin with the city's. It comes after the packing, so that no damage can come between.
-func (f Folder) checkPacked(own *os.Root, city string, names []string) error {
-	for _, packed := range names {
-		name := strings.TrimPrefix(packed, city+"/")
-		if !intact.Judges(name) {
-			continue
-		}
-		content, err := readRegular(own, name)
-		if errors.Is(err, fs.ErrNotExist) { // A desk has just removed it.
-			continue
-		}
-		if err == nil {
-			err = intact.Check(name, f.path("cities", packed), content)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func readRegular(root *os.Root, name string) ([]byte, error) {
-	file, err := root.OpenFile(name, os.O_RDONLY|syscall.O_NONBLOCK, 0)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = file.Close() }() // only read
-	if info, err := file.Stat(); err != nil || !info.Mode().IsRegular() {
-		return nil, cmp.Or(err, fs.ErrNotExist)
-	}
-	return io.ReadAll(io.LimitReader(file, update.MaxMemory)) // No file that is judged may be larger.
-}
-
-// eachCity opens each city's folder in turn. It returns the cities that have something else in its place.
-func eachCity(root *os.Root, visit func(city string, own *os.Root) error) (links []string, _ error) {
+// eachCity opens each city's folder in turn, and tells closed of those that don't open. It returns the
+// cities that have something else in its place.
+func eachCity(root *os.Root, closed func(city string, cause error), visit func(city string, own *os.Root) error) (links []string, _ error) {
 	cities, err := root.OpenRoot("cities/.") // The dot keeps it from opening a pipe.
 	if err != nil {
 		return nil, err
@@ -139,7 +109,8 @@ func eachCity(root *os.Root, visit func(city string, own *os.Root) error) (links
 		}
 		own, err := cities.OpenRoot(e.Name() + "/.")
 		if err != nil {
-			return nil, err
+			closed(e.Name(), err)
+			continue
 		}
 		err = visit(e.Name(), own)
 		if err := errors.Join(err, own.Close()); err != nil {

@@ -21,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/joining"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/node/rescue"
+	"github.com/cityproof/cityproof/internal/office/intact"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/testkit/conditiontest"
@@ -121,10 +122,15 @@ func (s *site) desks() Desks {
 		if s.diskIsFull {
 			err = errors.New("no space left on device")
 		}
+		if read(s.t, filepath.Join(dir, "cities", "draft")) == "" {
+			err = intact.DamageError{"draft": errors.New("the draft is empty")}
+		}
 		return nil, nil, err
 	}
 	restore := func(_ context.Context, dir, file string) error {
-		write(s.t, filepath.Join(dir, "cities", "draft"), read(s.t, file))
+		if text := read(s.t, file); text != "" {
+			write(s.t, filepath.Join(dir, "cities", "draft"), text)
+		}
 		return nil
 	}
 	return Desks{Stamp: stamp, Snapshot: snapshot, Restore: restore}

@@ -89,18 +89,18 @@ func (c *check) checkKeys() rescue.Finding {
 	if own, is := errors.AsType[*ownFault](c.checkRootKeys()); is {
 		return finding(rescue.Incomplete, fmt.Sprintf("%v. %s", own, own.step))
 	}
-	if err := rescue.CheckFolder(c.dir); err != nil {
-		return rescue.Uncompared(err)
-	}
-	all, _, err := keysAndSettings(c.dir, c.cfg)
+	all, _, damage, err := soundFiles(c.dir)
 	if err != nil {
 		return rescue.Uncompared(err)
+	}
+	if len(damage) > 0 {
+		return finding(rescue.Incomplete, fmt.Sprintf("it has at most an earlier copy of what is damaged: %v", damage))
 	}
 	present, err := all.pack(io.Discard)
 	if err != nil {
 		return rescue.Uncompared(err)
 	}
-	if present != last.Of {
+	if present != last.Of || last.Lacks != nil {
 		return finding(rescue.Incomplete, "keys, settings, cards or stop lists have changed since the copy of "+condition.Time(last.Made)+". A running pilot saves them again, or its status says why not")
 	}
 	reason := "it has the keys and settings that are in the pilot's folder"
@@ -169,6 +169,8 @@ func (c *check) checkDesks(ctx context.Context) rescue.Finding {
 		return rescue.Unreadable(partDesks, err)
 	case len(lacks) > 0:
 		return rescue.Lacking(partDesks, "these cities with a served key", lacks)
+	case last.Lacks != nil:
+		return finding(rescue.Incomplete, fmt.Sprintf("it has at most an earlier copy of what is damaged: %.200q", last.Lacks[:min(len(last.Lacks), 4)]))
 	case len(last.LeftOut) > 0:
 		return rescue.Lacking(partDesks, "links or unusable names, such as", last.LeftOut)
 	case c.cfg.DesksFolder == "":

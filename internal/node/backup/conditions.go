@@ -12,10 +12,10 @@ import (
 
 	"github.com/cityproof/cityproof/internal/ledger/owner"
 	"github.com/cityproof/cityproof/internal/node/condition"
+	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/node/rescue"
-	"github.com/cityproof/cityproof/internal/office/intact"
 )
 
 const (
@@ -111,6 +111,8 @@ func (r *Runner) lastGood(part string) time.Time {
 func (r *Runner) reportPart(report *condition.Report, part string) (isWell bool) {
 	o, logs := r.parts[part], r.parts[partLogs]
 	switch since := r.lastGood(part); {
+	case isPartial(o.err) && (o.failures > 1 || part == partDesks): // The desks may rest for minutes.
+		report.Add(condition.BackupFailed, part, fmt.Sprintf("The backup of %s saves all but what is damaged: %s", title(part), r.explain(part, o.err)))
 	case o.failures > 1, part == partRootKeys && errors.As(o.err, new(*ownFault)):
 		report.Add(condition.BackupFailed, part, fmt.Sprintf("The backup of %s fails: %s", title(part), r.explain(part, o.err)))
 	case part != partLogs && logs.failures > 1 && (o.good.IsZero() || errors.Is(logs.err, rescue.ErrAhead)): // It waits for the logs.
@@ -135,8 +137,9 @@ func (r *Runner) explain(part string, err error) string {
 }
 
 func (r *Runner) stepFor(part string, err error) string {
-	if errors.Is(err, intact.ErrDamaged) {
-		return "The last good copy stays, and nothing newer of this part is saved. Put back that file, as cityproof-node help backups#one-damaged-file says, or remove it. The backup then goes on by itself."
+	if isPartial(err) {
+		return "If it has a good copy of that, it keeps it. " +
+			cmp.Or(owner.Remedy(err), "Mend that, or put it back as cityproof-node help backups#one-damaged-file says. It is then saved again.")
 	}
 	if own, is := errors.AsType[*ownFault](err); is {
 		return cmp.Or(owner.Remedy(own.error), own.step)
@@ -183,6 +186,9 @@ func (r *Runner) reportCommand(report *condition.Report) {
 	switch {
 	case mark.Failure != "":
 		report.Add(condition.BackupFailed, partLogs, fmt.Sprintf("The logs are not saved, because the last backup failed: %s. %s", mark.Failure, step))
+	case mark.Good.IsZero() && !r.isDeclined && r.first.Members[0].IsPublic():
+		report.Add(condition.BackupMissing, "", fmt.Sprintf("A lost disk would take all keys, drafts and records with it. To let the pilot back itself up, or to say that you want no such backup, run one of these:"+
+			"\n  cityproof-node set-backup FOLDER --dir %[1]s\n  cityproof-node set-backup %[2]s --dir %[1]s", r.saver.dir, config.NoBackup))
 	case mark.Good.IsZero():
 		report.Note("This pilot knows of no backup, so a lost disk would take all keys and drafts with it. To let it back itself up: cityproof-node set-backup FOLDER --dir " + r.saver.dir)
 	case r.saver.now().Sub(mark.Good) > rescue.MaxAge:

@@ -91,22 +91,25 @@ func watchPlainFiles(w *watch, dir string, cfg *config.Config) {
 }
 
 // plainFiles lists the keys, settings, cards and stop lists: all but the namedFiles, and but those in
-// rootKeysDir.
-func plainFiles(dir string, cfg *config.Config) (files, error) {
+// rootKeysDir. It notes the folders that can't be listed.
+func plainFiles(dir string, cfg *config.Config, damage intact.DamageError) (files, error) {
 	folders, err := flatFolders(dir, cfg)
 	if err != nil {
 		return nil, err
 	}
 	f, own := files{}, cfg.Members[0]
-	err = errors.Join(f.addTree("secretariat", filepath.Join(dir, "secretariat")), f.addTrays(cfg))
+	f.addTree("secretariat", filepath.Join(dir, "secretariat"), damage)
+	f.addTrays(cfg, damage)
 	for name, place := range folders {
-		err = errors.Join(err, f.addFolder(name, place))
+		if err := f.addFolder(name, place); err != nil {
+			damage[name] = err
+		}
 	}
 	// Versions of root.json are public, and a restore must know the newest. Nothing else of state/ is taken.
 	for version := int64(2); exists(folder.KeptVersionFile(own, version)); version++ {
 		f[fmt.Sprintf("node/root.%d.json", version)] = folder.KeptVersionFile(own, version)
 	}
-	return f, err
+	return f, nil
 }
 
 // namedIn lists the namedFiles of all nodes in a pilot's folder.
@@ -115,7 +118,7 @@ func namedIn(dir string, cfg *config.Config) (files, error) {
 	f := files{}
 	for name, place := range dirs {
 		own, err := config.LoadFile(filepath.Join(place, "node.yaml"))
-		if err != nil { // A town that has left may have moved on. rescue.CheckFolder reports any other.
+		if err != nil { // A town that has left may have moved on. findDamagedTowns reports any other.
 			continue
 		}
 		for setting, file := range namedFiles(own) {
@@ -170,17 +173,18 @@ func tooLarge(dir string, cfg *config.Config, saved files) (names []string) {
 	return names
 }
 
-// addTree adds all files below a folder, if that exists, but those in rootKeysDir.
-func (f files) addTree(name, dir string) error {
-	return fs.WalkDir(os.DirFS(dir), ".", func(below string, d fs.DirEntry, err error) error {
+// addTree adds all files below a folder, if that exists, but those in rootKeysDir. It notes the
+// folders that can't be listed.
+func (f files) addTree(name, dir string, damage intact.DamageError) {
+	_ = fs.WalkDir(os.DirFS(dir), ".", func(below string, d fs.DirEntry, err error) error { // No step fails.
 		as := path.Join(name, below)
 		switch {
 		case errors.Is(err, fs.ErrNotExist):
 			return nil
 		case errors.Is(err, fs.ErrPermission): // The error has only the path below dir.
-			return &fs.PathError{Op: "open", Path: filepath.Join(dir, below), Err: fs.ErrPermission}
+			damage[as] = &fs.PathError{Op: "open", Path: filepath.Join(dir, below), Err: fs.ErrPermission}
 		case err != nil:
-			return err
+			damage[as] = err
 		case as == rootKeysDir && d.IsDir():
 			return fs.SkipDir
 		case d.Type().IsRegular() && !strings.HasSuffix(as, ".new"):
@@ -207,12 +211,9 @@ func (f files) pack(w io.Writer) (string, error) {
 	sum := sha256.New()
 	archive := tar.NewWriter(io.MultiWriter(w, sum))
 	for _, name := range slices.Sorted(maps.Keys(f)) {
-		content, err := os.ReadFile(f[name])
+		content, err := readSound(name, f[name])
 		if errors.Is(err, fs.ErrNotExist) { // such as the logo of a town that has left
 			continue
-		}
-		if err == nil {
-			err = intact.Check(name, f[name], content)
 		}
 		if err != nil {
 			return "", err
@@ -237,8 +238,8 @@ func addTo(archive *tar.Writer, name string, content []byte) error {
 }
 
 // keysAndSettings lists all that the part "keys" holds, and the namedFiles among that.
-func keysAndSettings(dir string, cfg *config.Config) (all, named files, err error) {
-	if all, err = plainFiles(dir, cfg); err != nil {
+func keysAndSettings(dir string, cfg *config.Config, damage intact.DamageError) (all, named files, err error) {
+	if all, err = plainFiles(dir, cfg, damage); err != nil {
 		return nil, nil, err
 	}
 	named, err = namedIn(dir, cfg)

@@ -55,6 +55,8 @@ type saved struct {
 	// Cities are those in a copy of the desks, and LeftOut the first few files that it lacks.
 	Cities  []string `json:"cities,omitempty"`
 	LeftOut []string `json:"left_out,omitempty"`
+	// Lacks names the files and folders that were damaged. Earlier copies stand in for them.
+	Lacks []string `json:"lacks,omitempty"`
 }
 
 // format returns a line with the public key and the signature, and then the JSON.
@@ -120,8 +122,13 @@ func (l list) holderOf(name string) *saved {
 	return nil
 }
 
-// isNeeded reports whether a copy has the newest state of anything.
+// isNeeded reports whether a copy has the newest good state of anything.
 func (l list) isNeeded(c saved) bool {
+	return l.isNewest(c) || slices.ContainsFunc(l.standIns(*l.newest(c.Part)), func(s standIn) bool { return s.File == c.File })
+}
+
+// isNewest reports whether a restore unpacks all of a copy.
+func (l list) isNewest(c saved) bool {
 	for name := range c.Keys {
 		if l.holderOf(name).File == c.File {
 			return true

@@ -3,12 +3,12 @@ package backup
 import (
 	"os"
 	"path/filepath"
-	"slices"
 	"testing"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/testkit/conditiontest"
 )
@@ -16,8 +16,7 @@ import (
 func TestNoCutFileReplacesTheGoodCopy(t *testing.T) {
 	s := newSite(t)
 	s.want(s.save())
-	good := s.copies(partKeys)
-	all, _, err := keysAndSettings(s.dir, s.config())
+	all, _, err := keysAndSettings(s.dir, s.config(), nil)
 	must(t, err)
 	for name, file := range all {
 		if ext := filepath.Ext(name); ext != ".json" && ext != ".key" {
@@ -26,7 +25,7 @@ func TestNoCutFileReplacesTheGoodCopy(t *testing.T) {
 		whole := read(t, file)
 		must(t, os.Truncate(file, int64(len(whole)/2)))
 		s.runner.saver.forgetKept()
-		if found := s.save(); found == "" || !slices.Equal(s.copies(partKeys), good) {
+		if found := s.save(); found == "" || read(t, filepath.Join(s.unpacked(), name)) != whole {
 			t.Fatalf("the cut %s was saved; the conditions are %q", name, found)
 		}
 		write(t, file, whole)
@@ -58,4 +57,21 @@ func TestPilotWithoutABackupIsToldSo(t *testing.T) {
 		t.Fatalf("got the conditions %v, and the notes %q", found, notes)
 	}
 	s.want(notes[0], "no backup", "set-backup")
+}
+
+func TestPublicPilotNeedsABackupOrANo(t *testing.T) {
+	s := newSite(t)
+	file := pilot.ConfigFile(s.dir)
+	must(t, config.Edit(file, map[string]any{"backup": nil, "members.0.url": "https://register.example", "members.1.url": "https://register.example/registry", "desks": nil, "desks_folder": nil}))
+	s.runner = NewRunner(Options{Config: s.config()})
+	t.Cleanup(s.runner.saver.forgetKept)
+	s.want(s.save(), "backup-missing", "set-backup none")
+
+	must(t, config.Edit(file, map[string]any{"backup.folder": config.NoBackup}))
+	s.want(s.save())
+
+	must(t, config.Edit(file, map[string]any{"backup": nil}))
+	s.want(s.save(), "backup-missing")
+	must(t, folder.MarkBackup(s.config(), time.Now(), nil))
+	s.want(s.save())
 }

@@ -166,7 +166,7 @@ func (r *restore) checkDir() error {
 
 // keyCopies returns the copies of keys that a sheet opens and a restore needs, the oldest first.
 func (l list) keyCopies(recipient string) []saved {
-	return slices.DeleteFunc(slices.Clone(l.Copies), func(c saved) bool { return c.Part == partDesks || c.Recipient != recipient || !l.isNeeded(c) })
+	return slices.DeleteFunc(slices.Clone(l.Copies), func(c saved) bool { return c.Part == partDesks || c.Recipient != recipient || !l.isNewest(c) })
 }
 
 // unpackKeys writes the keys, the settings and the root keys into a folder.
@@ -344,6 +344,9 @@ func (r *restore) unpack(ctx context.Context) error {
 	if err := r.store.unpackKeys(r.keyCopies(), r.Sheet, r.Dir, scratch); err != nil {
 		return err
 	}
+	if err := r.mend(ctx, *r.store.list.newest(partKeys), r.Dir); err != nil {
+		return err
+	}
 	if err := r.takeRootKeys(); err != nil {
 		return office.Misuse.Of(err, "nothing was changed; correct --root-keys")
 	}
@@ -357,7 +360,10 @@ func (r *restore) unpack(ctx context.Context) error {
 	if r.desks == nil {
 		return nil
 	}
-	return r.store.unpackDesks(ctx, *r.desks, r.Sheet, r.Desks, r.desksDir(cfg), scratch)
+	if err := r.store.unpackDesks(ctx, *r.desks, r.Sheet, r.Desks, r.desksDir(cfg), scratch); err != nil {
+		return err
+	}
+	return r.mend(ctx, *r.desks, filepath.Join(r.desksDir(cfg), "cities"))
 }
 
 func (r *restore) chooseRootKeys(cfg *config.Config, scratch string) error {

@@ -54,11 +54,12 @@ type Runner struct {
 	// logsWanted takes a channel, which Run closes once it has tried to save the logs.
 	logsWanted chan chan struct{}
 
-	mu      sync.Mutex // guards the following
-	folder  string
-	started time.Time          // with that folder
-	listed  time.Time          // the logs' time in its list
-	parts   map[string]outcome // by part, and for wholeFolder
+	mu         sync.Mutex // guards the following
+	folder     string
+	isDeclined bool               // The operator wants no folder.
+	started    time.Time          // with that folder
+	listed     time.Time          // the logs' time in its list
+	parts      map[string]outcome // by part, and for wholeFolder
 }
 
 // outcome is how a part has fared.
@@ -75,7 +76,7 @@ func NewRunner(opts Options) *Runner {
 	s := saver{dir: dir, desks: opts.Desks, now: cfg.Now,
 		keptKeys: &kept[string]{}, keptDesks: &kept[string]{}, keptSettings: &kept[*config.Config]{}, keptRoot: &kept[*root.Root]{}}
 	return &Runner{opts: opts, first: cfg, logsWanted: make(chan chan struct{}), started: cfg.Now(), saver: s,
-		rest: map[string]time.Time{}, took: map[string]time.Duration{}, folder: cfg.Backup.Folder, parts: map[string]outcome{}}
+		rest: map[string]time.Time{}, took: map[string]time.Duration{}, folder: cfg.Backup.Folder, isDeclined: cfg.Backup.IsDeclined, parts: map[string]outcome{}}
 }
 
 // Run saves each part soon after it changes, until ctx ends.
@@ -168,7 +169,7 @@ func desksWork(last *saved) time.Duration {
 func (r *Runner) restAfter(part string, took time.Duration, err error) time.Duration {
 	rest := restFactor * min(took, r.took[part])
 	r.took[part] = took
-	if err != nil || part == partKeys || part == partRootKeys {
+	if err != nil && !isPartial(err) || part == partKeys || part == partRootKeys {
 		return min(rest, shortRest)
 	}
 	return min(rest, maxRest)
@@ -187,7 +188,7 @@ func (r *Runner) settings() *config.Config {
 		r.scrubbed, r.saver.signer = time.Time{}, nil
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		r.folder, r.started = cfg.Backup.Folder, r.saver.now()
+		r.folder, r.isDeclined, r.started = cfg.Backup.Folder, cfg.Backup.IsDeclined, r.saver.now()
 		clear(r.parts)
 	}
 	r.opts.Config = cfg

@@ -19,6 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/rescue"
+	"github.com/cityproof/cityproof/internal/office/intact"
 )
 
 const (
@@ -36,7 +37,8 @@ const (
 // Desks are the functions of package gate, which this one may not import. Each takes the gate's folder.
 type Desks struct {
 	// Stamp returns a text that changes with the desks, or fs.ErrNotExist if there never were any.
-	Stamp    func(folder string) (string, error)
+	Stamp func(folder string) (string, error)
+	// Snapshot has written all the rest if its error is an intact.DamageError.
 	Snapshot func(ctx context.Context, folder string, w io.Writer) (cities, leftOut []string, err error)
 	Restore  func(ctx context.Context, folder, zipFile string) error
 }
@@ -197,8 +199,9 @@ func (s *saver) add(c *saved, fill func(io.Writer) error, isReplaced func(saved)
 func (s *saver) stampKeys() (string, error) {
 	cover := func(w *watch) { watchPlainFiles(w, s.dir, s.cfg) }
 	plain, err := s.keptKeys.get(s.now(), cover, func() (string, error) {
-		seen, err := plainFiles(s.dir, s.cfg)
-		return seen.stamp(), err
+		unlisted := intact.DamageError{}
+		seen, err := plainFiles(s.dir, s.cfg, unlisted)
+		return seen.stamp() + unlisted.Error(), err
 	})
 	return plain + s.named.stamp(), err
 }
@@ -219,31 +222,28 @@ func (s *saver) saveKeys() error {
 		return err
 	}
 	last := s.store.list.newest(partKeys)
-	if s.isUsable(last) && stamp == s.keysStamp && last.Of == s.keysHash {
+	if s.isUsable(last) && stamp == s.keysStamp && last.Of == s.keysHash && last.Lacks == nil { // No stamp shows that a file can be read again.
 		return nil
 	}
-	if err := rescue.CheckFolder(s.dir); err != nil {
-		return &ownFault{fmt.Errorf("the pilot's own folder is damaged, so the last copy stays: %w", err), "Mend that file."}
-	}
-	all, named, err := keysAndSettings(s.dir, s.cfg)
+	all, named, damage, err := soundFiles(s.dir)
 	if err != nil {
-		return err
+		return &ownFault{fmt.Errorf("the pilot's own node is damaged, so the last copy stays: %w", err), "Mend that file."}
 	}
-	c := &saved{Part: partKeys}
+	c := &saved{Part: partKeys, Lacks: damage.Names()}
 	fill := func(w io.Writer) (err error) {
 		c.Of, err = all.pack(w)
 		return err
 	}
 	if err := fill(io.Discard); err != nil {
-		return &ownFault{err, "Let the pilot's user read that file."}
+		return &ownFault{err, "Mend that file."}
 	}
-	if !s.isUsable(last) || last.Of != c.Of {
+	if !s.isUsable(last) || last.Of != c.Of || !slices.Equal(last.Lacks, c.Lacks) {
 		if err := s.add(c, fill, func(saved) bool { return true }); err != nil {
 			return err
 		}
 	}
 	s.named, s.keysStamp, s.keysHash = named, stamp, c.Of
-	return nil
+	return damage.OrNil()
 }
 
 // saveRootKeys adds a copy of those that are on the server and not in the backup. It never drops a key.
@@ -302,13 +302,22 @@ func (s *saver) saveDesks(ctx context.Context) error {
 		return &ownFault{err, fmt.Sprintf("Put the folder %s/cities back, or mount its disk. If you have removed all desks on purpose, make that folder anew.", s.cfg.DesksFolder)}
 	}
 	c := &saved{Part: partDesks, Of: stamp}
+	var damage intact.DamageError
 	fill := func(w io.Writer) (err error) {
 		c.Cities, c.LeftOut, err = s.desks.Snapshot(ctx, s.cfg.DesksFolder, w)
-		c.LeftOut = c.LeftOut[:min(len(c.LeftOut), 4)]
+		damage, _ = errors.AsType[intact.DamageError](err)
+		c.LeftOut, c.Lacks = c.LeftOut[:min(len(c.LeftOut), 4)], damage.Names()
+		if damage != nil {
+			return nil
+		}
 		return err
 	}
+	isSaved := s.isUsable(last) && last.Of == stamp
+	if isSaved && last.Lacks != nil { // No stamp shows that a file can be read again.
+		isSaved = fill(io.Discard) == nil && slices.Equal(last.Lacks, c.Lacks)
+	}
 	isOfToday := func(old saved) bool { return old.Registry == c.Registry && dayOf(old.Made) == dayOf(c.Made) }
-	if next := s.store.list; !s.isUsable(last) || last.Of != stamp {
+	if next := s.store.list; !isSaved {
 		err = s.add(c, fill, isOfToday)
 	} else if s.now().Sub(next.DesksSeen).Abs() >= refreshList {
 		next.DesksSeen = s.now().UTC()
@@ -316,6 +325,9 @@ func (s *saver) saveDesks(ctx context.Context) error {
 	}
 	if err != nil {
 		return err
+	}
+	if damage != nil {
+		return damage
 	}
 	if left := s.store.list.newest(partDesks).LeftOut; len(left) > 0 {
 		return &ownFault{fmt.Errorf("the copy has all else, but leaves out links and unusable names, such as %.200q", left),
@@ -363,9 +375,9 @@ func (s *saver) saveLogs(ctx context.Context, from rescue.Source, sizes map[stri
 
 // stampTree changes whenever a file below a folder does, or can no longer be listed.
 func stampTree(dir string) string {
-	all := files{}
-	err := all.addTree(".", dir)
-	return fmt.Sprint(all.stamp(), err)
+	all, unlisted := files{}, intact.DamageError{}
+	all.addTree(".", dir, unlisted)
+	return all.stamp() + unlisted.Error()
 }
 
 func (s *saver) hasAll(dir string, sizes map[string]uint64) bool {
@@ -391,7 +403,7 @@ func (s *saver) dropLogs(dir string) error {
 	if next.Logs == nil && !exists(dir) {
 		return nil
 	}
-	if s.saveKeys() != nil {
+	if err := s.saveKeys(); err != nil && !isPartial(err) {
 		return nil //nolint:nilerr // The part "keys" reports it.
 	}
 	next = s.store.list
@@ -401,6 +413,9 @@ func (s *saver) dropLogs(dir string) error {
 	}
 	return os.RemoveAll(dir)
 }
+
+// isPartial reports whether a run has saved all but what is damaged.
+func isPartial(err error) bool { return errors.As(err, new(intact.DamageError)) }
 
 // ownFault is a failure whose cause lies in the pilot's folder, with its next step.
 type ownFault struct {

@@ -278,6 +278,8 @@ func (s *saver) saveFirst(ctx context.Context, cfg *config.Config) error {
 	for _, err := range []error{s.saveKeys(), s.saveRootKeys(), s.saveDesks(ctx)} { // They don't depend on each other.
 		if own, is := errors.AsType[*ownFault](err); is {
 			said = append(said, fmt.Sprintf("%v. %s", err, own.step))
+		} else if isPartial(err) {
+			said = append(said, fmt.Sprintf("the backup has all but what is damaged: %v.", err))
 		} else if err != nil {
 			said = append(said, err.Error()+".")
 		}

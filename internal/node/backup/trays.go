@@ -1,7 +1,6 @@
 package backup
 
 import (
-	"errors"
 	"os"
 	"path"
 	"path/filepath"
@@ -9,6 +8,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/cardfile"
 	"github.com/cityproof/cityproof/internal/ledger/stopfile"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/office/intact"
 )
 
 // savedTray is the folder, beside a node.yaml, under which a city's cards and stop list are saved.
@@ -22,9 +22,11 @@ func servedCities(cfg *config.Config) map[string]config.Member {
 
 	folders, _ := cfg.CityFolders() // flatFolders fails too.
 	for _, dir := range folders.Served {
-		if own, err := config.LoadFile(filepath.Join(dir, "node.yaml")); err == nil { // rescue.CheckFolder reports any other.
-			all["cities/"+filepath.Base(dir)] = own.Members[0]
+		m := config.Member{City: filepath.Base(dir), Tray: filepath.Join(dir, savedTray)} // while its settings are damaged
+		if own, err := config.LoadFile(filepath.Join(dir, "node.yaml")); err == nil {
+			m = own.Members[0]
 		}
+		all["cities/"+filepath.Base(dir)] = m
 	}
 	return all
 }
@@ -39,7 +41,7 @@ func watchTrays(w *watch, cfg *config.Config) {
 
 // addTrays adds each city's cards and stop list, whatever their size. Complaints and waiting changes
 // are left out, because they must not outlive their terms.
-func (f files) addTrays(cfg *config.Config) (err error) {
+func (f files) addTrays(cfg *config.Config, damage intact.DamageError) {
 	for name, m := range servedCities(cfg) {
 		tray := path.Join(name, savedTray)
 		if list := stopfile.InTray(m.Tray, m.City).Path; exists(list) {
@@ -51,9 +53,10 @@ func (f files) addTrays(cfg *config.Config) (err error) {
 		for _, id := range ids {
 			f[filepath.ToSlash(cardfile.InTray(tray, m.City).File(id))] = cards.File(id)
 		}
-		err = errors.Join(err, unlisted)
+		if unlisted != nil { // Nor can it be told whether there is a stop list.
+			damage[tray] = unlisted
+		}
 	}
-	return err
 }
 
 // findTray points a city whose tray lay elsewhere at the saved one, unless its own has outlived the loss.

@@ -97,7 +97,7 @@ func TestTrayThatLayElsewhereIsRestored(t *testing.T) {
 func TestFileThatIsTooLargeToSaveIsNamed(t *testing.T) {
 	s := foundSite(t)
 	write(t, filepath.Join(s.dir, "node", "streets.pmtiles"), strings.Repeat("x", maxLoose+1))
-	all, _, err := keysAndSettings(s.dir, s.config())
+	all, _, err := keysAndSettings(s.dir, s.config(), nil)
 	must(t, err)
 
 	if got := tooLarge(s.dir, s.config(), all); !slices.Equal(got, []string{"node/streets.pmtiles"}) {

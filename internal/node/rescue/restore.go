@@ -108,7 +108,22 @@ func (o Options) needSettings(host *config.Config, id, file string) error {
 	}
 	o.User.Warn(profile.Warning{Code: "settings-lost", Text: "the safe copy has no settings of " + id +
 		", so it gets the default ones. Its records are restored, but it gets no reminders until you put its mail address into " + file + " again."})
-	return hosting.MakePilotCity(host, client.InviteRequest{City: id, At: o.User.Now()})
+	request := client.InviteRequest{City: id, At: o.User.Now()}
+	if _, err := os.Stat(filepath.Dir(file)); err != nil {
+		return hosting.MakePilotCity(host, request)
+	}
+
+	// Its other files were saved, such as its stop list, so only the settings of a new folder are taken.
+	aside := *host
+	var err error
+	if aside.Cities, err = os.MkdirTemp(host.Cities, "."); err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(aside.Cities) }() // A hidden folder is no city's.
+	if err := hosting.MakePilotCity(&aside, request); err != nil {
+		return err
+	}
+	return os.Rename(filepath.Join(aside.Cities, id, "node.yaml"), file)
 }
 
 // whileMarked runs steps that leave the folder unusable until all are done.

@@ -2,6 +2,7 @@ package workspace
 
 import (
 	"archive/zip"
+	"cmp"
 	"errors"
 	"io"
 	"io/fs"
@@ -21,28 +22,59 @@ func (f Folder) Pack(archive *zip.Writer, below string) (names, links []string, 
 		return nil, nil, err
 	}
 	defer func() { _ = root.Close() }() // only read
-	return PackRoot(archive, root, below)
+	return PackRoot(archive, root, below, whole{})
 }
 
+// Sieve decides what becomes of files that are damaged, or can't be read. It gets their names in the folder.
+type Sieve interface {
+	// Read returns the content to pack.
+	Read(name string, file io.ReadSeeker) (io.Reader, error)
+	// Reject takes the fault of a file or a folder. If it returns nil, the packing goes on without that.
+	Reject(name string, cause error) error
+}
+
+// whole is the Sieve that takes all or nothing.
+type whole struct{}
+
+func (whole) Read(_ string, file io.ReadSeeker) (io.Reader, error) { return file, nil }
+func (whole) Reject(_ string, cause error) error                   { return cause }
+
 // PackRoot is Pack for a folder that is open.
-func PackRoot(archive *zip.Writer, root *os.Root, below string) (names, links []string, _ error) {
+func PackRoot(archive *zip.Writer, root *os.Root, below string, sieve Sieve) (names, links []string, _ error) {
+	reject := func(name string, cause error) error {
+		if errors.Is(cause, fs.ErrNotExist) { // It was the new copy of a file that has just been replaced.
+			return nil
+		}
+		return sieve.Reject(name, cause)
+	}
+
 	err := fs.WalkDir(root.FS(), ".", func(name string, d fs.DirEntry, err error) error {
-		if err == nil && (d.Type()&fs.ModeSymlink != 0 || !canBeUnpacked(name)) {
+		if err != nil {
+			return reject(name, err)
+		}
+		if d.Type()&fs.ModeSymlink != 0 || !canBeUnpacked(name) {
 			links = append(links, path.Join(below, name))
 			if d.IsDir() {
 				return fs.SkipDir
 			}
 			return nil
 		}
-		if err == nil && d.Type().IsRegular() {
-			if err = packFile(archive, root, name, path.Join(below, name)); err == nil {
-				names = append(names, path.Join(below, name))
-			}
-		}
-		if errors.Is(err, fs.ErrNotExist) { // It was the new copy of a file that has just been replaced.
+		if !d.Type().IsRegular() {
 			return nil
 		}
-		return err
+
+		file, info, err := openRegular(root, name)
+		if err != nil {
+			return reject(name, err)
+		}
+		defer func() { _ = file.Close() }() // only read
+		content, err := sieve.Read(name, file)
+		if err != nil {
+			return reject(name, err)
+		}
+
+		names = append(names, path.Join(below, name))
+		return packFile(archive, content, info, name, path.Join(below, name))
 	})
 	return names, links, err
 }
@@ -52,19 +84,20 @@ func canBeUnpacked(name string) bool {
 	return fs.ValidPath(name) && len(name) <= 2048 && len(path.Base(name)) <= 251
 }
 
-func packFile(archive *zip.Writer, root *os.Root, name, as string) error {
+func openRegular(root *os.Root, name string) (*os.File, fs.FileInfo, error) {
 	file, err := root.OpenFile(name, os.O_RDONLY|syscall.O_NONBLOCK, 0) // A pipe may have taken its place.
 	if err != nil {
-		return err
+		return nil, nil, err
 	}
-	defer func() { _ = file.Close() }() // only read
 	info, err := file.Stat()
-	if err != nil {
-		return err
+	if err != nil || !info.Mode().IsRegular() {
+		_ = file.Close() // not read
+		return nil, nil, cmp.Or(err, fs.ErrNotExist)
 	}
-	if !info.Mode().IsRegular() {
-		return fs.ErrNotExist
-	}
+	return file, info, nil
+}
+
+func packFile(archive *zip.Writer, file io.Reader, info fs.FileInfo, name, as string) error {
 	header := &zip.FileHeader{Name: as, Method: zip.Deflate, Modified: info.ModTime()}
 	header.SetMode(info.Mode())
 	w, err := archive.CreateHeader(header)

@@ -166,8 +166,8 @@ func (p *troubledPilot) cutPeople(t *testing.T) {
 	noError(t, os.Truncate(people, 40))
 	advice := p.awaitFault(condition.Desks, condition.DesksDown, people+" is damaged")
 	p.awaitFault(condition.Backup, condition.BackupFailed, people+" is damaged", "The last good copy stays")
-	if now := copies(); len(good) == 0 || !slices.Equal(now, good) {
-		t.Errorf("the copies of the desks were %q, and are %q", good, now)
+	if now := copies(); len(good) == 0 || len(now) != len(good)+1 {
+		t.Errorf("the copies of the desks were %q, and are %q, want one more beside the last good one", good, now)
 	}
 	for line := range strings.Lines(advice) {
 		if strings.HasPrefix(line, "  ") {

@@ -3,6 +3,7 @@ package node
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"sync/atomic"
 	"time"
@@ -96,6 +97,9 @@ func (m *mailTrial) report(r *condition.Report, server condition.Server) {
 			firstCity = cmp.Or(firstCity, new(t))
 			t, try = *firstCity, try+" --city "+firstCity.City
 			mend = "Ask the city for an address that works, and set it as remind.to in its node.yaml. Then restart the node."
+		}
+		if errors.Is(t.Err, notify.ErrClearText) { // No mailbox is at fault.
+			mend = mendSettings(server)
 		}
 		r.Add(condition.MessagesFail, subject, fmt.Sprintf("What waits is tried again for a month. The %s says: %.500v. %s This sends a sample:%s", t.Channel, t.Err, mend, try))
 	}

@@ -138,7 +138,7 @@ func (r *Runner) explain(part string, err error) string {
 
 func (r *Runner) stepFor(part string, err error) string {
 	if isPartial(err) {
-		return "If it has a good copy of that, it keeps it. " +
+		return "The last good copy stays, if there is one. " +
 			cmp.Or(owner.Remedy(err), "Mend that, or put it back as cityproof-node help backups#one-damaged-file says. It is then saved again.")
 	}
 	if own, is := errors.AsType[*ownFault](err); is {

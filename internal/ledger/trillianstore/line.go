@@ -4,10 +4,9 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"time"
 
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/codes"
-	"google.golang.org/grpc/status"
 )
 
 // line is a connection to Trillian that hangs up after a call's time-out, so that the next call connects
@@ -36,7 +35,8 @@ func (l *line) Invoke(ctx context.Context, method string, in, out any, opts ...g
 	l.mu.Unlock()
 
 	err := conn.Invoke(ctx, method, in, out, opts...)
-	if status.Code(err) == codes.DeadlineExceeded && l.replace(conn) {
+	deadline, isLimited := ctx.Deadline() // gRPC can fail a call before ctx has ended.
+	if err != nil && isLimited && !time.Now().Before(deadline) && l.replace(conn) {
 		_ = conn.Close() // This also ends the other calls that wait on it. Their callers try again.
 	}
 	return err

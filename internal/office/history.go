@@ -46,7 +46,7 @@ func NewHistory(ctx context.Context, node *client.Client) *History {
 }
 
 // Err returns the first error of a read. A list of sites that can't be read is none, because no
-// effect depends on it.
+// rule depends on it.
 func (h *History) Err() error { return h.err }
 
 func (h *History) fail(err error) { h.err = cmp.Or(h.err, err) }
@@ -115,6 +115,12 @@ func (h *History) WasOwn(subject declaration.Subject) bool {
 	}
 	h.owned[subject] = own
 	return own
+}
+
+// Stands implements changes.History.
+func (h *History) Stands(subject declaration.Subject) bool {
+	rec := h.read(subject)
+	return rec == nil || rec.Statement.Operation != declaration.Withdraw
 }
 
 // Namesakes implements changes.History.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -23,12 +24,16 @@ const maxDifferences = 512 << 10
 func (w *writer) compare(ctx context.Context, r *revision) {
 	w.touch(r.id)
 	h := &history{w: w, ctx: ctx, r: r, bodies: map[declaration.Subject]*declarationv1.Body{}}
-	all := changes.Explain(r.Statement, r.body, h)
-	differs, cut := slices.ContainsFunc(all, changes.Change.DiffersForRules), false
-	if differs {
-		cut = w.addDifferences(ctx, r.id, changes.AsRuled(r.Statement, r.body, h), true, false)
+	ruled := changes.AsRuled(r.Statement, r.body, h) // It goes first, so that readers spend none of its budget.
+	all, cut := ruled, h.cut
+	if len(ruled) > 0 || r.Operation != declaration.Publish { // Most records continue no other.
+		all = changes.Explain(r.Statement, r.body, h)
 	}
-	if w.addDifferences(ctx, r.id, all, !differs, true) || cut || h.cut {
+	differs := !reflect.DeepEqual(all, ruled)
+	if differs {
+		cut = w.addDifferences(ctx, r.id, ruled, true, false) || cut
+	}
+	if w.addDifferences(ctx, r.id, all, !differs, true) || cut {
 		w.Incomplete = true
 		w.markUncompared(ctx, "SELECT ?", r.id)
 	}

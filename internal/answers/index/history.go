@@ -5,16 +5,20 @@ import (
 	"context"
 	"strings"
 
+	"google.golang.org/protobuf/proto"
+
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/places"
 )
 
 // maxWordsLoaded has room for the words of all data uses of two revisions. They count apart, because a
 // comparison that is cut short is a weakening.
 const maxWordsLoaded = 2 * maxUses * 2 * declaration.MaxBody
 
-// history is the changes.History of one revision. It lives for one call of changes.Explain.
+// history is the changes.History of one revision. It keeps what it has read, because the revision is
+// compared once for rules and once for readers.
 type history struct {
 	w   *writer
 	ctx context.Context // The methods of a History take none.
@@ -24,12 +28,26 @@ type history struct {
 	loaded int  // the weight of bodies without their words
 	words  int  // the weight of those
 	cut    bool // a record was left unread because of maxLoaded
+
+	previous *declarationv1.Body
+	from     declaration.Date // when that took effect
+	lists    []readList
+}
+
+// readList is an answer of Sites.
+type readList struct {
+	body  *declarationv1.Body
+	sites changes.Sites
+	err   error
 }
 
 func (h *history) Previous(declaration.Subject) (*declarationv1.Body, declaration.Date) {
-	day := value[string](h.ctx, h.w.conn, "SELECT effective_on FROM record_revision WHERE id = ?", h.r.previous)
-	from, _ := declaration.ParseDate(day) // It is zero if no earlier revision counts.
-	return h.w.parse(h.w.rawBody(h.ctx, h.r.previous)), from
+	if h.previous == nil {
+		day := value[string](h.ctx, h.w.conn, "SELECT effective_on FROM record_revision WHERE id = ?", h.r.previous)
+		h.from, _ = declaration.ParseDate(day) // It is zero if no earlier revision counts.
+		h.previous = h.w.parse(h.w.rawBody(h.ctx, h.r.previous))
+	}
+	return h.previous, h.from
 }
 
 func (h *history) WasOwn(subject declaration.Subject) bool {
@@ -63,6 +81,11 @@ func (h *history) Record(subject declaration.Subject) *declarationv1.Body {
 	return h.bodies[subject]
 }
 
+func (h *history) Stands(subject declaration.Subject) bool {
+	return !value[bool](h.ctx, h.w.conn, "SELECT operation = 'WITHDRAW' FROM record_revision WHERE subject = ? AND id < ? ORDER BY id DESC LIMIT 1",
+		h.w.key(subject.String()), h.r.id)
+}
+
 // Namesakes returns only the last, which is all that changes.Explain reads.
 func (h *history) Namesakes(_ declaration.Kind, key changes.NameKey) []declaration.Subject {
 	found := value[string](h.ctx, h.w.conn, `SELECT subject FROM name_key k CROSS JOIN record_revision USING (id)
@@ -76,7 +99,33 @@ func (h *history) Namesakes(_ declaration.Kind, key changes.NameKey) []declarati
 }
 
 func (h *history) Sites(body *declarationv1.Body) (changes.Sites, error) {
-	return h.w.sitesOf(h.ctx)(body)
+	for _, l := range h.lists {
+		if proto.Equal(l.body, body) {
+			return l.sites, l.err
+		}
+	}
+	sites, err := h.w.sitesOf(h.ctx)(body)
+	if read := sites.Details; read != nil {
+		sites.Details = func() (func(*declarationv1.Site) string, error) {
+			if !h.affordDetails(body) {
+				return nil, errBudget
+			}
+			return read()
+		}
+	}
+	h.lists = append(h.lists, readList{body, sites, err})
+	return sites, err
+}
+
+// affordDetails takes a file of details from the budget for comparing lists, if that has room.
+func (h *history) affordDetails(body *declarationv1.Body) bool {
+	const bytesPerSite = 200
+	cost := places.DetailsSize(body) / bytesPerSite
+	if h.w.Compared+cost > maxCompared {
+		return false
+	}
+	h.w.Compared += cost
+	return true
 }
 
 // addNameKeys lists a withdrawal under its name, and any other revision under the names it seeks.

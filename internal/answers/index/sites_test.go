@@ -69,11 +69,12 @@ func TestListComesLateIsSharedAndIsErased(t *testing.T) {
 	third, longer := w.listed("City cameras", "Markt", 2013)
 	w.log.State("dep/1", declaration.Amend, third, "officer-1")
 	w.update()
-	const changed = "SELECT field, old, new FROM difference WHERE field LIKE '%sites%' ORDER BY field"
-	w.wantSQL("", "SELECT count(*) FROM difference WHERE field = 'deployment.sites.unread'", "[[1]]")
+	const changed = "SELECT field, old, new FROM difference WHERE field LIKE '%sites%' AND effect NOT NULL ORDER BY field"
+	w.wantSQL("", "SELECT count(*) FROM difference WHERE field = 'deployment.sites.unread' AND shown NOT NULL", "[[1]]")
 	w.log.Files[sha256.Sum256(longer)] = longer
 	w.update()
 	w.wantSQL("", changed, "[[deployment.sites <nil> 12] [deployment.sites.details <nil> 1]]")
+	w.wantSQL("", "SELECT field, new FROM change WHERE field LIKE '%sites%' ORDER BY field", "[[deployment.sites 12] [deployment.sites.label <nil>]]")
 	w.wantRebuilt()
 
 	w.erase(0)

@@ -99,6 +99,11 @@ func (h *history) Sites(body *declarationv1.Body) (changes.Sites, error) {
 	})(body)
 }
 
+func (h *history) Stands(subject declaration.Subject) bool {
+	s := h.city.past.newest[subject]
+	return s == nil || s.Operation != declaration.Withdraw
+}
+
 func (h *history) Namesakes(kind declaration.Kind, key changes.NameKey) []declaration.Subject {
 	if !h.unread {
 		h.readWithdrawals(kind)

@@ -133,6 +133,11 @@ func (h *nodeHistory) Record(subject declaration.Subject) *declarationv1.Body {
 	return all[max(0, len(earlier)-1)].Body
 }
 
+func (h *nodeHistory) Stands(subject declaration.Subject) bool {
+	earlier, _ := h.revisions(subject)
+	return len(earlier) == 0 || earlier[len(earlier)-1].Statement.Operation != declaration.Withdraw
+}
+
 // Namesakes misses a record that has been reinstated since, because a node lists only those that
 // are withdrawn today.
 func (h *nodeHistory) Namesakes(kind declaration.Kind, key changes.NameKey) []declaration.Subject {

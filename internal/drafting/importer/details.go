@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/places"
 )
 
 // Details is what the rows of a list say of their places, and no field of a site holds. See
@@ -40,17 +41,7 @@ func (k placeKey) isPlace() bool { return k[0] != "" || k[2] != "" }
 
 var placeHeads = []string{"place", "place_id", "place_latitude", "place_longitude"}
 
-func keyOfPlace(s *declarationv1.Site) placeKey {
-	key, p := placeKey{s.GetLabel(), s.GetId()}, s.GetPoint()
-	if corners := s.GetArea().GetCorners(); len(corners) > 0 {
-		p = corners[0]
-	}
-	if p != nil {
-		key[2] = strconv.FormatFloat(float64(p.GetLatitudeE7())/1e7, 'f', -1, 64)
-		key[3] = strconv.FormatFloat(float64(p.GetLongitudeE7())/1e7, 'f', -1, 64)
-	}
-	return key
-}
+func keyOfPlace(s *declarationv1.Site) placeKey { return places.DetailsKey(s) }
 
 // member is a row of a list, with its place.
 type member struct {

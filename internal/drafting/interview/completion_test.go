@@ -104,7 +104,10 @@ func TestCompletingWeakensNothingAndHidesNothing(t *testing.T) {
 			"government_access.mode=routine", "purposes[0].text=Paying staff and marketing"), "=")
 		if first := b.Table()[0]; first.Drafts[0].Kind() == declaration.DataUse || !strings.HasPrefix(path, "purposes") {
 			first.set("data_use."+path, value)
-			if !slices.ContainsFunc(b.Effects(), func(l changes.Line) bool { return l[0].Effect == changes.Weakens }) {
+			isTold := func(l changes.Line) bool { // The first word on recipients or access is not compared.
+				return l[0].Effect == changes.Weakens || l[0].Effect == changes.NotCompared && l[0].Stated && l[0].Topic == "access"
+			}
+			if !slices.ContainsFunc(b.Effects(), isTold) {
 				t.Errorf("the completion hides that %s becomes %s", path, value)
 			}
 		}

@@ -33,6 +33,11 @@ func (h history) Record(subject declaration.Subject) *declarationv1.Body {
 	return body
 }
 
+func (h history) Stands(subject declaration.Subject) bool {
+	r := h.b.city.Find(subject.String())
+	return r == nil || r.Statement.Operation != declaration.Withdraw
+}
+
 func (h history) Namesakes(kind declaration.Kind, key changes.NameKey) []declaration.Subject {
 	c := h.b.city
 	for _, r := range c.Records[c.noted:] {

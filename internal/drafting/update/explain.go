@@ -1,6 +1,7 @@
 package update
 
 import (
+	"crypto/sha256"
 	"slices"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -15,6 +16,7 @@ type history struct {
 	c           *comparison
 	withdrawals changes.Withdrawals
 	last        map[declaration.Kind]uint32
+	drafts      []*draft.Draft // that are being explained; the node lacks their files
 }
 
 func newHistory(c *comparison) *history {
@@ -44,12 +46,24 @@ func (h *history) Record(subject declaration.Subject) *declarationv1.Body {
 	return body
 }
 
+func (h *history) Stands(subject declaration.Subject) bool {
+	r := h.c.bySubject[subject.String()]
+	return r == nil || r.Statement.Operation != declaration.Withdraw
+}
+
 func (h *history) Namesakes(kind declaration.Kind, key changes.NameKey) []declaration.Subject {
 	return h.withdrawals.Namesakes(kind, key)
 }
 
 func (h *history) Sites(body *declarationv1.Body) (changes.Sites, error) {
-	return places.Read(body, h.c.attachment)
+	return places.Read(body, func(sum [sha256.Size]byte) ([]byte, error) {
+		for _, d := range h.drafts {
+			if i := slices.IndexFunc(d.Files, func(f draft.File) bool { return f.SHA256 == sum && f.Content != nil }); i >= 0 {
+				return d.Files[i].Content, nil
+			}
+		}
+		return h.c.attachment(sum)
+	})
 }
 
 func (h *history) Next(kind declaration.Kind) (uint32, error) { return h.last[kind] + 1, nil }
@@ -85,6 +99,7 @@ func (c *comparison) explain() error {
 				whole.Cells = append(whole.Cells, Cell{changed.Head + " (" + changed.Place + ")", changed.Value})
 			}
 		}
+		h.drafts = drafts
 		for i, list := range draft.Explain(drafts, h, c.opt.Now) {
 			to := whole
 			if slices.Contains(p.gone, c.bySubject[drafts[i].Target]) {

@@ -298,8 +298,7 @@ func joinBy(old, new []*spot, key func(*spot) string) {
 	}
 }
 
-// joinPlaces pairs the rows that changes.PairSites takes for one place. Where that leaves one row
-// with a label on each side, its position was corrected.
+// joinPlaces pairs the rows that changes.PairSites takes for one place.
 func joinPlaces(old, new []*spot) {
 	old, new = unjoined(old), unjoined(new)
 	if len(old) == 0 || len(new) == 0 {
@@ -322,30 +321,6 @@ func joinPlaces(old, new []*spot) {
 	for is, was := range changes.PairSites(sitesOf(old), sitesOf(new)) {
 		spots[is].other, spots[was].other = spots[was], spots[is]
 	}
-	joinAlone(unjoined(old), unjoined(new), func(s *spot) string {
-		rest := proto.CloneOf(s.site)
-		if rest.Point, rest.Area = nil, nil; rest.Label == nil {
-			return ""
-		}
-		return fmt.Sprint(s.devices, " ", string(encoded(rest)))
-	})
-}
-
-// joinAlone is like joinBy for the keys that as many old rows have as new ones.
-func joinAlone(old, new []*spot, key func(*spot) string) {
-	surplus := map[string]int{}
-	for _, s := range unjoined(old) {
-		surplus[key(s)]++
-	}
-	for _, s := range unjoined(new) {
-		surplus[key(s)]--
-	}
-	joinBy(old, new, func(s *spot) string {
-		if k := key(s); surplus[k] == 0 {
-			return k
-		}
-		return ""
-	})
 }
 
 // joinRows pairs the old and the new rows of one system.

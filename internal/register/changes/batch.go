@@ -71,6 +71,14 @@ func (o *Overlay) Record(subject declaration.Subject) *declarationv1.Body {
 	return o.History.Record(subject)
 }
 
+// Stands implements History.
+func (o *Overlay) Stands(subject declaration.Subject) bool {
+	if e, ok := o.newest[subject]; ok {
+		return e.Statement.Operation != declaration.Withdraw
+	}
+	return o.History.Stands(subject)
+}
+
 // Namesakes implements History.
 func (o *Overlay) Namesakes(kind declaration.Kind, key NameKey) []declaration.Subject {
 	all := slices.Clone(o.withdrawals.Namesakes(kind, key))

@@ -39,17 +39,33 @@ type Change struct {
 	Of Value `json:"of,omitzero"`
 	// Disowned says that the revision calls the member's own record a copy. The change is the member's all the same.
 	Disowned bool `json:"disowned,omitempty"`
-	// Stated says that an imported record gets an answer or a code that it lacked. The effect is Neutral.
+	// Stated says that an imported record gets an answer or a code that it lacked. The effect is Neutral,
+	// or NotCompared if the answer names a recipient, access, sensitive data or a watched technology.
 	Stated bool `json:"stated,omitempty"`
 	// More counts further changes of this field and effect that Explain left out.
 	More int `json:"more,omitempty"`
 	// Edits shows what Old and New are too short for: the words of a text that went and came, or
 	// the first of the places that they count.
 	Edits Edits `json:"edits,omitempty"`
+	// Places counts the places that this change tells of, and no other change of its kind does.
+	Places Places `json:"places,omitzero"`
+	// Named has the names of the first of them, if Old or New is their number.
+	Named []string `json:"named,omitempty"`
 }
 
 // InRegister reports whether c is a change in what a copied register said.
 func (c Change) InRegister() bool { return strings.HasPrefix(c.Field, copiedPrefix) }
+
+// Corrects reports whether c moves the start of a system, and that weakens nothing.
+func (c Change) Corrects() bool {
+	return c.Field == fieldStart && c.Effect == Neutral && c.shape() == "changed"
+}
+
+// IsAboutPlaces reports whether c is a change in a list of sites, or in one of them.
+func (c Change) IsAboutPlaces() bool { return within(c.Field, fieldSites) }
+
+// within reports whether a path is that of a field, or of a part of it.
+func within(path, field string) bool { return strings.HasPrefix(path+".", field+".") }
 
 // countsPlaces reports whether c tells of a list of sites as a whole.
 func (c Change) countsPlaces() bool {

@@ -99,6 +99,9 @@ func (d *differ) links(at place, old, new []protoreflect.Value) {
 	for _, v := range p.old {
 		// A link remains valid as long as either side names the other.
 		stands := slices.Contains(first(body(v).GetAssessment().GetCovers(), maxLookups), at.subject)
+		if d.reinstates && !d.asRuled { // The assessment may have gone with the system, which was neutral.
+			stands = stands && !d.areWithdrawn(v.String())
+		}
 		d.add(at, at.change(name(v), Value{}).with(weakensIf(uses && noneLeft || !uses && !stands)))
 	}
 	for _, v := range p.new {

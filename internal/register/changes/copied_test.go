@@ -33,7 +33,7 @@ func TestTheRegisterSpeaksForCopies(t *testing.T) {
 		{1, "goal", "not sold, not kept", "not sold, kept", "", "NEUTRAL The register has a new text under “purpose” for “Cameras” of Oeverdam; words that went: “not”"},
 		{2, "goal", "a", "a", "capabilities" + faces, "WEAKENS According to the copied record, Oeverdam adds face recognition to “Cameras”"},
 	} {
-		r := revision{"dep/1", declaration.Amend, copyOf(1, tc.column, tc.old, ""), copyOf(tc.reader, tc.column, tc.new, tc.fields), true, false, days{}, false, false, false}
+		r := revision{Subject: "dep/1", Operation: declaration.Amend, Old: copyOf(1, tc.column, tc.old, ""), New: copyOf(tc.reader, tc.column, tc.new, tc.fields), Copied: true}
 		if got := tell(t, compare(r, view{})); got != tc.want {
 			t.Errorf("from %q to %q: got %q, want %q", tc.old, tc.new, got, tc.want)
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
@@ -32,10 +33,11 @@ type revision struct {
 	// WasOwn is set if Owns holds for an earlier revision. Such a record is never compared as a copy, which lists less.
 	WasOwn bool
 	Days   days
-	// Codes says that Old is an import, whose words may get their codes. Completes says that New
-	// also fills its gaps, in the city's own name.
-	Codes, Completes bool
-	AsRuled          bool
+	// Codes says that Old is an import, whose words may get their codes. Answers says that it has gaps,
+	// which New may fill, and Completes that New does so in the city's own name. Rules know none of them.
+	Codes, Answers, Completes bool
+	AsRuled                   bool
+	Signed                    time.Time // zero if it is not known
 }
 
 // Owns reports whether a statement declares a record in the member's own name. An observer may withdraw a copy in its own
@@ -48,6 +50,8 @@ func Owns(s *declaration.Statement) bool {
 type view struct {
 	// Record returns the newest body of a subject, even if it is withdrawn, or nil.
 	Record func(subject string) *declarationv1.Body
+	// IsWithdrawn is the opposite of History.Stands.
+	IsWithdrawn func(subject string) bool
 	// Namesakes is that method of History.
 	Namesakes func(declaration.Kind, NameKey) []declaration.Subject
 	// Sites returns all sites of a deployment, also those in attachments; see places.Reader.
@@ -59,7 +63,8 @@ func compare(r revision, v view) []Change {
 	if r.New == nil {
 		return nil
 	}
-	d := &differ{view: v, asRuled: r.AsRuled, read: map[string]*declarationv1.Body{}, alike: map[[2]string][]int{},
+	d := &differ{view: v, asRuled: r.AsRuled, signed: r.Signed, reinstates: r.Operation == declaration.Reinstate,
+		read: map[string]*declarationv1.Body{}, alike: map[[2]string][]int{},
 		identifying: map[*declarationv1.Deployment]bool{}, withheld: map[*declarationv1.Body]map[string]bool{}}
 	at := place{subject: r.Subject, name: nameOf(r.Subject, r.New), old: r.Old, new: r.New}
 	isCopy := r.Copied && !r.WasOwn
@@ -80,7 +85,7 @@ func compare(r revision, v view) []Change {
 		}
 		d.operation(at, r.Operation)
 		own := at
-		own.codes, own.completes = r.Codes, r.Completes
+		own.codes, own.answers, own.completes = r.Codes, r.Answers, r.Completes
 		d.records(own)
 		d.day(at, r)
 	}
@@ -104,6 +109,7 @@ type differ struct {
 	view        view
 	read        map[string]*declarationv1.Body // by subject
 	compared    int
+	askedStands int                                     // records of which it was asked whether they stand
 	listPairs   int                                     // pairs of lists of sites that were read
 	bytes       int                                     // of the compared records
 	identifying map[*declarationv1.Deployment]bool      // results of identifies
@@ -112,6 +118,9 @@ type differ struct {
 	out         []Change
 	disowned    bool
 	asRuled     bool
+	reinstates  bool
+	signed      time.Time
+	gaps        *gaps // of the revision's own record, once they are needed
 	of          Value // the organisation, if the revision is a copy
 	edited      int   // pairs of texts that were compared word by word
 	editBytes   int   // of their edits
@@ -119,15 +128,18 @@ type differ struct {
 
 // place is a field in a pair of records.
 type place struct {
-	subject          string
-	name, item       Value
-	old, new         *declarationv1.Body
-	path             string
-	blank            bool              // an import left the field empty, or it was withheld
-	codes, completes bool              // as in revision
-	stated           bool              // a completion fills the field
-	keep             func(Change) bool // if not nil, it selects the changes to report
-	texts            []rewording       // the whole values, if they are texts
+	subject                   string
+	name, item                Value
+	old, new                  *declarationv1.Body
+	path                      string
+	blank                     bool              // an import left the field empty, or it was withheld
+	codes, answers, completes bool              // as in revision
+	stated                    bool              // a completion fills the field
+	first                     bool              // an import had neither code nor cell for the field
+	lost                      bool              // an import no longer has the field
+	said                      []string          // the whole texts of a first answer
+	keep                      func(Change) bool // if not nil, it selects the changes to report
+	texts                     []rewording       // the whole values, if they are texts
 }
 
 func (p place) in(name protoreflect.Name) place {
@@ -162,11 +174,8 @@ func (d *differ) add(at place, c Change) {
 	if at.keep != nil && !at.keep(c) {
 		return
 	}
-	if at.stated && at.onlyStates(c) || at.completes && at.namesVideo(c) {
-		c.Effect, c.Stated = Neutral, true
-	}
 	if !d.asRuled {
-		c.Effect = at.forReaders(c)
+		c = d.forReaders(at, c)
 	}
 	c.Disowned = d.disowned
 	c.Of = d.of
@@ -224,7 +233,10 @@ func (d *differ) records(at place) {
 	// A program that knows no words must run out at the same record, or its scores would differ.
 	d.bytes += proto.Size(declaration.WithoutWords(at.old)) + proto.Size(declaration.WithoutWords(at.new))
 	lists, done := d.listedSites(at)
-	d.fields(at, asCompared(at.old, lists, done).ProtoReflect(), asCompared(at.new, lists, done).ProtoReflect(), bookkeeping...)
+	if !done && !d.asRuled {
+		done = d.sitesInBodies(at)
+	}
+	d.fields(at, d.asCompared(at.old, lists, done).ProtoReflect(), d.asCompared(at.new, lists, done).ProtoReflect(), bookkeeping...)
 	d.words(at)
 }
 
@@ -240,6 +252,10 @@ func (d *differ) fields(parent place, a, b protoreflect.Message, skip ...string)
 		at.blank = !a.Has(fd) && slices.Contains(blanks, at.path) && namesSource(at.old)
 		at.stated = at.completes && !a.Has(fd) && !d.withholds(at.old, at.path)
 		at.blank = at.blank || !a.Has(fd) && d.withholds(at.old, at.path)
+		at.first, at.lost, at.said = !a.Has(fd) && d.wasOpen(at), at.answers && !b.Has(fd), nil
+		if at.first {
+			at.said = textsIn(fd, b.Get(fd))
+		}
 		switch {
 		case !b.Has(fd) && d.withholds(at.new, at.path) && !d.withholds(at.old, at.path): // The value is hidden, not gone.
 		case !a.Has(fd) && d.withholds(at.old, at.path) && reveals(at.new, at.path): // The value is shown, not new.

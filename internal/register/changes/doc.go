@@ -10,13 +10,15 @@
 // decides their effect. The same bodies always give the same changes (I9), and their number and
 // size are bounded whatever a body holds (I8).
 //
-// # Saying more
+// # Readers and rules
 //
-// A term that an imported purpose or legal basis gets beside its words is neutral, and marked as
-// Stated. So is each empty field that is filled when an import with gaps becomes the city's own. A
-// value that gets worse still weakens, and so do new recipients, access and capabilities. Rules read
-// [AsRuled], which knows none of this. Nor does it know that a harder target strengthens, or
-// that a revision whose earlier text is gone is not compared.
+// For readers a change weakens only if the city now does more to people, or promises them less, than
+// it had said. Saying more is not doing more. So the first answer of an import is marked as Stated, and
+// does not weaken. Nor does a corrected start, a term that another implies, or an assessment that goes
+// after its system. Readers also get every list of places paired by [PairSites], and counted for
+// [CountPlaces].
+//
+// Rules read [AsRuled], which knows none of this, because published scores must reproduce.
 //
 // # What it does not do
 //

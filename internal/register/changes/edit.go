@@ -141,12 +141,8 @@ func namePlaces(op Op, sites []*declarationv1.Site) Edits {
 	var runs []Run
 	named := 0
 	for _, s := range first(sites, maxPlaces) {
-		name := cmp.Or(s.GetLabel(), s.GetId())
-		if name == "" && s.Point != nil {
-			name = pointWords(pointCode(s.GetPoint()))
-		}
-		if name != "" {
-			runs = append(runs, Run{op, clip(name)}, Run{Kept, "; "})
+		if name := siteName(s); name != "" {
+			runs = append(runs, Run{op, name}, Run{Kept, "; "})
 			named++
 		}
 	}
@@ -157,4 +153,13 @@ func namePlaces(op Op, sites []*declarationv1.Site) Edits {
 		return Edits{{Runs: runs[:len(runs)-1]}}
 	}
 	return Edits{{Runs: append(runs, Run{Kept, ellipsis})}}
+}
+
+// siteName returns what a change calls a site, or "".
+func siteName(s *declarationv1.Site) string {
+	name := cmp.Or(s.GetLabel(), s.GetId())
+	if name == "" && s.Point != nil {
+		name = pointWords(pointCode(s.GetPoint()))
+	}
+	return clip(name)
 }

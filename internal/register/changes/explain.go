@@ -16,7 +16,7 @@ func Explain(s *declaration.Statement, body *declarationv1.Body, h History) []Ch
 }
 
 // AsRuled is Explain for rule books and rules of publication, whose past results must reproduce. It
-// differs from Explain only if that finds a change that DiffersForRules.
+// suspects every detour, and knows none of the rules for readers in the package's comment.
 func AsRuled(s *declaration.Statement, body *declarationv1.Body, h History) []Change {
 	return explain(s, body, h, true)
 }
@@ -30,6 +30,7 @@ func explain(s *declaration.Statement, body *declarationv1.Body, h History, asRu
 		Operation: s.Operation,
 		New:       body,
 		AsRuled:   asRuled,
+		Signed:    s.DeclaredAt,
 		Copied:    s.Provenance == declaration.ImportedByOthers,
 	}
 	if s.Subject.IsZero() { // It is a draft that has no number yet.
@@ -40,7 +41,8 @@ func explain(s *declaration.Statement, body *declarationv1.Body, h History, asRu
 		r.Old, from = h.Previous(s.Subject)
 		r.WasOwn = h.WasOwn(s.Subject)
 		r.Codes = !asRuled && !r.Copied && namesSource(r.Old)
-		r.Completes = r.Codes && s.Operation != declaration.Withdraw && !s.Provenance.Imported() && declaration.LacksRequired(r.Old)
+		r.Answers = r.Codes && s.Operation != declaration.Withdraw && declaration.LacksRequired(r.Old)
+		r.Completes = r.Answers && !s.Provenance.Imported()
 		if from != (declaration.Date{}) {
 			r.Days = days{Old: from, New: s.EffectiveOn, Signed: s.DeclaredAt}
 		}
@@ -52,5 +54,9 @@ func explain(s *declaration.Statement, body *declarationv1.Body, h History, asRu
 		}
 		return h.Record(subject)
 	}
-	return compare(r, view{Record: record, Namesakes: h.Namesakes, Sites: h.Sites})
+	isWithdrawn := func(name string) bool {
+		subject, err := declaration.ParseSubject(name)
+		return err == nil && !h.Stands(subject)
+	}
+	return compare(r, view{Record: record, IsWithdrawn: isWithdrawn, Namesakes: h.Namesakes, Sites: h.Sites})
 }

@@ -18,11 +18,15 @@ type History interface {
 	WasOwn(subject declaration.Subject) bool
 	// Record returns the newest body of another record, even of a withdrawn one, or nil.
 	Record(subject declaration.Subject) *declarationv1.Body
+	// Stands is false if another record's newest revision is a withdrawal. It is true of a record that
+	// is not known, because only a withdrawal excuses a change.
+	Stands(subject declaration.Subject) bool
 	// Namesakes returns the records of a kind that are withdrawn and for which KeyOf gives key, the
 	// last withdrawn first. Explain reads only the first, but an Overlay needs all of them.
 	Namesakes(kind declaration.Kind, key NameKey) []declaration.Subject
 	// Sites returns all sites of a deployment, also those in attachments; see places.Reader. After
-	// an error a change tells only the number of places, which has the same effect.
+	// an error a change tells only the number of places. Rules see the same effect then, and readers
+	// miss only a place that is blurred.
 	Sites(body *declarationv1.Body) (Sites, error)
 }
 
@@ -45,6 +49,9 @@ func (a Alone) WasOwn(declaration.Subject) bool { return a.Own }
 
 // Record implements History. It finds nothing.
 func (Alone) Record(declaration.Subject) *declarationv1.Body { return nil }
+
+// Stands implements History. It knows of no withdrawal.
+func (Alone) Stands(declaration.Subject) bool { return true }
 
 // Namesakes implements History. It finds nothing.
 func (Alone) Namesakes(declaration.Kind, NameKey) []declaration.Subject { return nil }

@@ -53,7 +53,9 @@ func TestI9AnyBodiesGiveTheSameSentences(t *testing.T) {
 		others := map[string]*declarationv1.Body{"use/1": random(2), "en": random(2), "other": random(3), "2026": random(seed)}
 		log := view{Record: func(subject string) *declarationv1.Body { return others[subject] }}
 		op := []declaration.Operation{declaration.Publish, declaration.Amend, declaration.Withdraw, declaration.Reinstate}[r.IntN(4)]
-		rev := revision{"dep/1", op, random(seed), random(seed), r.IntN(2) == 0, r.IntN(2) == 0, days{}, false, false, false}
+		rev := revision{Subject: "dep/1", Operation: op, Old: random(seed), New: random(seed), Copied: r.IntN(2) == 0, WasOwn: r.IntN(2) == 0}
+		rev.Codes = r.IntN(2) == 0
+		rev.Answers = rev.Codes
 		if a, b := tell(t, compare(rev, log)), tell(t, compare(rev, log)); a != b {
 			t.Fatalf("seed %d: first %q, then %q", seed, a, b)
 		}

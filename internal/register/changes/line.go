@@ -49,10 +49,10 @@ func (c Change) kind() string {
 }
 
 func (c Change) values() string {
-	if !c.InWords() { // Long cells may differ only in their edits.
+	if !c.InWords() && !c.countsPlaces() { // Long cells and lists may differ only in their edits.
 		c.Edits = nil
 	}
-	return fmt.Sprintf("%q%q%q%q%q", c.Of, c.Item, c.Old, c.New, c.Edits)
+	return fmt.Sprintf("%q%q%q%q%q%q", c.Of, c.Item, c.Old, c.New, c.Edits, c.Named)
 }
 
 // Listable reports whether c adds or removes an item that a sentence can list with others.

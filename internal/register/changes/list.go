@@ -145,7 +145,7 @@ func (d *differ) replacedSite(at place, old, new *declarationv1.Site) {
 	d.message(at, old.ProtoReflect(), new.ProtoReflect())
 }
 
-// list compares two lists. Their order means nothing.
+// list compares two lists. Their order means nothing. It pairs sites only for rules; see tellPlaces.
 func (d *differ) list(at place, fd protoreflect.FieldDescriptor, old, new []protoreflect.Value) {
 	p := unequal(old, new)
 	d.codedWords(at, fd, p)

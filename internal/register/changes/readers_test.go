@@ -38,7 +38,7 @@ func TestOnlyReadersHearThatATargetIsHarder(t *testing.T) {
 	} {
 		s, h := &declaration.Statement{Operation: declaration.Amend}, Alone{Old: pledge(pair[0])}
 		told, ruled := ofTarget(Explain(s, pledge(pair[1]), h)), ofTarget(AsRuled(s, pledge(pair[1]), h))
-		if told.Effect != want || ruled.Effect != Weakens || told.DiffersForRules() != (want != Weakens) {
+		if told.Effect != want || ruled.Effect != Weakens {
 			t.Errorf("%q is %s for readers and %s for rules, want %s and WEAKENS", pair, told.Effect, ruled.Effect, want)
 		}
 	}

@@ -54,6 +54,9 @@ func (c Change) sentence(l *words.Language, city, old, new words.Phrase) words.P
 	}
 	sentence := l.Say(c.messageID(l), "city", city, "record", l.Quote(c.Name.Say(l)), "field", c.Label(l),
 		"item", item, "old", old, "new", new, "n", n)
+	if len(c.Named) > 0 {
+		sentence = l.Say("pages.pair", "name", sentence, "value", c.names(l))
+	}
 	if !c.Of.IsZero() && !c.InRegister() {
 		return l.Say("change.source.according", "sentence", sentence)
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// The fields of changes in a list of sites that lies in attachments. Their values are numbers of
+// The fields of changes in a list of sites as a whole. Their values are numbers of
 // places. Places that come or go have the field "deployment.sites".
 const (
 	// FieldSiteDetails counts the places that stay, and of which something else is said.
@@ -32,11 +32,14 @@ const (
 type Sites struct {
 	Sites []*declarationv1.Site
 	From  []*declarationv1.Attachment
+	// Details reads the file of details, and is nil if there is none. The function that it returns
+	// gives equal texts for two sites of which the files say the same, and "" where they say nothing.
+	Details func() (func(*declarationv1.Site) string, error)
 }
 
 func placesValue(n int) Value { return Value{Type: placesType, Code: strconv.Itoa(n)} }
 
-// Tally returns the number of places of a long list that came, went or changed, with a plus or a
+// Tally returns the number of places that came, went or changed, with a plus or a
 // minus for the first two. Such a change has no value before and after: its empty side does not
 // mean that the list was empty.
 func (c Change) Tally() (sign string, places Value, ok bool) {
@@ -45,7 +48,7 @@ func (c Change) Tally() (sign string, places Value, ok bool) {
 		return "−", c.Old, true
 	case c.New.Type != placesType || !c.Old.IsZero():
 		return "", Value{}, false
-	case c.Field == FieldSiteDetails:
+	case c.Field != fieldSites:
 		return "", c.New, true
 	}
 	return "+", c.New, true
@@ -58,8 +61,8 @@ func isMarked(lists []declaration.SiteList) bool {
 // listedSites compares the sites of two deployments if either has them in attachments, and reports
 // whether it did. It returns the attachments that its changes account for.
 //
-// The effect follows from the two bodies alone. Rules count the revisions that weaken, and a score
-// must not depend on which files a reader happens to have.
+// For rules the effect follows from the two bodies alone. They count the revisions that weaken, and a
+// score must not depend on which files a reader happens to have.
 func (d *differ) listedSites(at place) (lists []*declarationv1.Attachment, done bool) {
 	old, new := declaration.SiteLists(at.old), declaration.SiteLists(at.new)
 	marked := isMarked(old) || isMarked(new)
@@ -70,7 +73,7 @@ func (d *differ) listedSites(at place) (lists []*declarationv1.Attachment, done 
 		return nil, false
 	case !marked && (declaration.WithholdsSites(at.old) || declaration.WithholdsSites(at.new)):
 		return nil, false
-	case slices.EqualFunc(old, new, sameList): // Only the sites in the body can differ.
+	case slices.EqualFunc(old, new, sameList) && !d.comparesDetails(at): // Only the sites in the body can differ.
 		return nil, false
 	case declaration.WithholdsSites(at.new):
 		return nil, true // The value is hidden, not gone.
@@ -103,6 +106,10 @@ func (d *differ) listedSites(at place) (lists []*declarationv1.Attachment, done 
 		}
 		report(FieldSitesUnread, Value{}, Value{}, Neutral)
 		return nil, true
+	}
+	if !d.asRuled {
+		d.tellPlaces(at, was, is, effect)
+		return slices.Concat(was.From, is.From), true
 	}
 	added, removed, altered := compareSites(was.Sites, is.Sites)
 	sharesLocations := declaration.CountPlaces(was.Sites) < len(was.Sites) || declaration.CountPlaces(is.Sites) < len(is.Sites)
@@ -142,6 +149,9 @@ func (d *differ) readSites(at place) (was, is Sites, err error) {
 		return was, is, errUnread
 	}
 	old, new, shared := withoutSharedLists(at.old, at.new)
+	if d.comparesDetails(at) { // They may differ for any place.
+		old, new, shared = at.old, at.new, nil
+	}
 	if was, err = d.view.Sites(old); err != nil {
 		return was, is, err
 	}
@@ -180,7 +190,7 @@ func withoutSharedLists(old, new *declarationv1.Body) (a, b *declarationv1.Body,
 	return a, b, shared
 }
 
-// compareSites returns the differences between two lists, whatever their order. However the sites
+// compareSites returns the differences between two lists for rules, whatever their order. However the sites
 // pair, added and removed differ in number as the lists do, so no weakening rests on the pairing.
 func compareSites(old, new []*declarationv1.Site) (added, removed, altered []*declarationv1.Site) {
 	p := &sitePairing{old: old, new: new}
@@ -197,7 +207,8 @@ func compareSites(old, new []*declarationv1.Site) (added, removed, altered []*de
 
 // PairSites returns, for each new site, the old one that is the same place, if there is one. It
 // pairs sites that agree in two of id, position and label, then those with the same id, then those
-// with the same position, and last those with a label that each list has once.
+// with the same position, and then those with a label that each list has once. Where as many sites
+// are left on each side that differ in nothing but their positions and devices, those were corrected.
 //
 // The order of the lists means nothing. Values are only tested for equality, so they may be
 // fingerprints. A list must not hold one pointer twice.
@@ -205,7 +216,31 @@ func PairSites(old, new []*declarationv1.Site) map[*declarationv1.Site]*declarat
 	p := &sitePairing{old: old, new: new, partners: map[*declarationv1.Site]*declarationv1.Site{}}
 	p.byEquality()
 	p.byPlace(old, new)
+	p.byAllButPosition()
 	return p.partners
+}
+
+func (p *sitePairing) byAllButPosition() {
+	keys, surplus := map[*declarationv1.Site]string{}, map[string]int{}
+	note := func(sites []*declarationv1.Site, sign int) {
+		for _, s := range sites {
+			if s.GetLabel() != "" {
+				rest := proto.CloneOf(s)
+				rest.Point, rest.Area, rest.Units = nil, nil, nil
+				keys[s] = string(encoded(rest))
+				surplus[keys[s]] += sign
+			}
+		}
+	}
+	note(p.old, 1)
+	note(p.new, -1)
+
+	p.by(func(s *declarationv1.Site) []byte {
+		if surplus[keys[s]] != 0 {
+			return nil
+		}
+		return []byte(keys[s])
+	})
 }
 
 // sitePairing matches the sites of two lists, in rounds from the surest likeness to the vaguest.
@@ -379,16 +414,20 @@ func byContent(sites []*declarationv1.Site) []*declarationv1.Site {
 }
 
 // asCompared returns a body whose files are whole. If its sites were compared as lists, it also lacks
-// those, and the attachments that held them.
-func asCompared(body *declarationv1.Body, lists []*declarationv1.Attachment, sitesDone bool) *declarationv1.Body {
+// those, and the attachments that held them. Readers hear of no file that is known to be about places.
+func (d *differ) asCompared(body *declarationv1.Body, lists []*declarationv1.Attachment, sitesDone bool) *declarationv1.Body {
 	body = declaration.Joined(body)
 	if !sitesDone {
 		return body
 	}
 	body = proto.CloneOf(body)
+	known := declaration.SiteLists(body)
 	body.GetDeployment().Sites = nil
 	body.Attachments = slices.DeleteFunc(body.Attachments, func(a *declarationv1.Attachment) bool {
-		return slices.ContainsFunc(lists, func(l *declarationv1.Attachment) bool { return proto.Equal(a, l) })
+		isAboutPlaces := declaration.IsDetails(a) || slices.ContainsFunc(known, func(l declaration.SiteList) bool {
+			return l.Form == declaration.MarkedList && l.Attachment == a
+		})
+		return isAboutPlaces && !d.asRuled || slices.ContainsFunc(lists, func(l *declarationv1.Attachment) bool { return proto.Equal(a, l) })
 	})
 	return body
 }

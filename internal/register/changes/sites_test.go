@@ -15,18 +15,18 @@ func TestAnotherSiteIsNoMove(t *testing.T) {
 	site := func(fields string) string { return "sites{" + fields + "}" }
 	for _, tc := range []struct {
 		old, new, want string
-		counts         [3]int // as lists in attachments: added, removed and altered
+		counts         [3]int // as rules count lists in attachments: added, removed and altered
 	}{
 		{site(`id:"1" label:"A"` + here), site(`id:"2" label:"B"` + there), replaced, [3]int{1, 1, 0}},
-		{site(`id:"1" label:"A"` + here), site(`id:"2" label:"B"` + here), replaced, [3]int{0, 0, 1}},
+		{site(`id:"1" label:"A"` + here), site(`id:"2" label:"B"` + here),
+			"NEUTRAL K changes “sites: name (A)” in “Cameras” from A to B; NEUTRAL K changes “sites: identifier (A)” in “Cameras” from 1 to 2", [3]int{0, 0, 1}},
 		{site(`label:"A"` + here), site(`label:"B"` + there), replaced, [3]int{1, 1, 0}},
 		{site(`label:"A"`), site(`id:"2" label:"B"`), replaced, [3]int{1, 1, 0}},
 		{site(`id:"1" label:"A"` + here), site(`id:"1" label:"A"` + there), moved, [3]int{0, 0, 1}},
 		{site(`label:"A"` + here), site(`label:"A"` + there), moved, [3]int{0, 0, 1}},
 		{site(`id:"1" label:"A"` + here), site(`id:"2" label:"A"`) + site(`id:"1" label:"A"`+there),
 			"WEAKENS K adds A to the sites of “Cameras”; " + moved, [3]int{1, 0, 1}},
-		// One site for another is neutral also where a third one weakens.
-		{site(`label:"A"`), site(`label:"B"`) + site(`label:"C"`), "WEAKENS K adds C to the sites of “Cameras”; " + replaced, [3]int{2, 1, 0}},
+		{site(`label:"A"`), site(`label:"B"`) + site(`label:"C"`), "WEAKENS K adds 2 places to “Cameras”: B and C; NEUTRAL K removes A from the sites of “Cameras”", [3]int{2, 1, 0}},
 		{site(`label:"A" precision:SITE_PRECISION_EXACT`), site(`label:"B" precision:SITE_PRECISION_CITY`),
 			"WEAKENS K gives the place of A in “Cameras” with the precision “city” instead of “exact”; " + replaced, [3]int{1, 1, 0}},
 	} {

@@ -10,7 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-func TestOnlyAFirstCompletionStatesAndRulesDoNotKnowIt(t *testing.T) {
+func TestOnlyAFirstAnswerStatesAndRulesDoNotKnowIt(t *testing.T) {
 	const (
 		said  = `purposes {text {texts {lang: "en" value: "Hiring"}} `
 		term  = `term {scheme: SCHEME_DPV_PURPOSE code: "PersonnelHiring"}} `
@@ -36,13 +36,13 @@ func TestOnlyAFirstCompletionStatesAndRulesDoNotKnowIt(t *testing.T) {
 		{said + term, said + "}", byAPI, changes.Weakens},
 		{`legal_basis {citation: "Act 12"}`, `legal_basis {citation: "Act 12" ` + term, own, changes.Neutral},
 		{"", "special_category: true", own, changes.Neutral},
-		{"", "special_category: true", byAPI, changes.Weakens},
+		{"", "special_category: true", byAPI, changes.NotCompared},
 		{"special_category: false", "special_category: true", own, changes.Weakens},
-		{`recipients {party {name: "A"}}`, `recipients {party {name: "A"} resale: true}`, own, changes.Weakens},
+		{`recipients {party {name: "A"}}`, `recipients {party {name: "A"} resale: true}`, own, changes.NotCompared},
 	} {
 		s, h := &declaration.Statement{Operation: declaration.Amend, Provenance: c.by}, changes.Alone{Old: body(c.old), Own: true}
 		shown, ruled := changes.Explain(s, body(c.new), h)[0], changes.AsRuled(s, body(c.new), h)[0]
-		if shown.Effect != c.want || shown.Stated != (c.want == changes.Neutral) || ruled.Effect != changes.Weakens {
+		if shown.Effect != c.want || shown.Stated != (c.want != changes.Weakens) || ruled.Effect != changes.Weakens {
 			t.Errorf("%s to %s is %+v, and %s for rules; want %s", c.old, c.new, shown, ruled.Effect, c.want)
 		}
 	}

@@ -57,7 +57,7 @@ func SameDetails(a, b *declarationv1.Body) bool {
 
 // words reports each cell that came, went or differs. The order of cells does not matter.
 func (d *differ) words(at place) {
-	// A new file of details is a change of its own. Their words would repeat a place that was taken out.
+	// A new file of details is told with the places. Their words would repeat a place that was taken out.
 	isTold := !SameDetails(at.old, at.new)
 	cells := func(body *declarationv1.Body) (out []protoreflect.Value) {
 		for _, c := range first(declaration.Words(body), declaration.MaxPieces) {
@@ -80,7 +80,7 @@ func (d *differ) words(at place) {
 	for _, effect := range []Effect{NotCompared, Neutral} { // Only so many get their edits.
 		for _, pair := range p.pairs {
 			if here, c := at.cellChange(as[*declarationv1.Cell](pair[0].Message()), as[*declarationv1.Cell](pair[1].Message())); c.Effect == effect {
-				d.add(here, c)
+				d.add(d.asCell(here, as[*declarationv1.Cell](pair[0].Message()), as[*declarationv1.Cell](pair[1].Message())), c)
 			}
 		}
 	}
@@ -88,7 +88,7 @@ func (d *differ) words(at place) {
 
 // ownWords takes from a pairing the item in which an import keeps what has no code, if that was
 // rewritten. "Loans" that becomes "Loans and marketing" is one change, and drops no purpose. It
-// weakens, because released programs score it so.
+// weakens for rules, because released programs score it so.
 func (d *differ) ownWords(at place, fd protoreflect.FieldDescriptor, p *pairing) {
 	if at.new.GetSourceId() == "" || !slices.Contains(ownWordLists, at.path) {
 		return
@@ -161,6 +161,9 @@ func (p place) cellChange(old, new *declarationv1.Cell) (place, Change) {
 
 // wordsMessageID returns the message for a changed cell. Two long texts may begin alike.
 func (c Change) wordsMessageID() string {
+	if c.Field == fieldAssessmentCell && c.Effect == Weakens {
+		return "change.words.assessment.WEAKENS"
+	}
 	if slices.Equal(c.Old.Texts, c.New.Texts) {
 		return "change.any.reworded"
 	}

@@ -87,9 +87,12 @@ func TestARewrittenPurposeIsOneChangeAndNoGoodNews(t *testing.T) {
 		return b
 	}
 	for start, want := range map[string]changes.Effect{"Loans": changes.Weakens, strings.Repeat("Loans, ", 200): changes.NotCompared} {
-		all := changes.Explain(&declaration.Statement{Operation: declaration.Amend}, use(start+" and marketing"), changes.Alone{Old: use(start)})
-		if len(all) != 1 || all[0].Effect != want || all[0].Edits == nil {
-			t.Errorf("Explain() = %+v, want one change with edits that is %s", all, want)
+		s, wider, h := &declaration.Statement{Operation: declaration.Amend}, use(start+" and marketing"), changes.Alone{Old: use(start)}
+		if all := changes.Explain(s, wider, h); len(all) != 1 || all[0].Effect != changes.NotCompared || all[0].Edits == nil {
+			t.Errorf("Explain() = %+v, want one change with edits that is not compared", all)
+		}
+		if all := changes.AsRuled(s, wider, h); len(all) != 1 || all[0].Effect != want {
+			t.Errorf("AsRuled() = %+v, want one change that is %s", all, want)
 		}
 	}
 }

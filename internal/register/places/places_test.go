@@ -223,17 +223,17 @@ func TestChangesOfLists(t *testing.T) {
 		old, new *pb.Body
 		want     string
 	}{
-		"more":            {list, s.put(t, poles(0, 2112)), "WEAKENS X adds 12 places to “cams”"},
-		"others":          {list, s.put(t, poles(3, 2101)), "STRENGTHENS X removes 3 places from “cams”; NEUTRAL X adds 1 place to “cams”"},
-		"a further part":  {twoParts(nil), twoParts(s.put(t, poles(3000, 5001))), "WEAKENS X adds 2,001 places to “cams”"},
+		"more":            {list, s.put(t, poles(0, 2112)), "WEAKENS X adds 12 places to “cams”: Pole 2100, Pole 2101, Pole 2102 and 9 more"},
+		"others":          {list, s.put(t, poles(3, 2101)), "STRENGTHENS X removes 3 places from “cams”: Pole 0, Pole 1 and Pole 2; NEUTRAL X adds Pole 2100 to the sites of “cams”"},
+		"a further part":  {twoParts(nil), twoParts(s.put(t, poles(3000, 5001))), "WEAKENS X adds 2,001 places to “cams”: Pole 3000, Pole 3001, Pole 3002 and 1,998 more"},
 		"reordered":       {list, s.put(t, reversed), ""},
-		"edited":          {list, s.put(t, edited), "NEUTRAL X changes the details of 2 places of “cams”"},
-		"outgrown":        {cameras(long...), list, "WEAKENS X adds 600 places to “cams”"},
+		"edited":          {list, s.put(t, edited), "NEUTRAL X changes the details of 2 places of “cams”: Pole 5 and Pole 6"},
+		"outgrown":        {cameras(long...), list, "WEAKENS X adds 600 places to “cams”: Pole 1500, Pole 1501, Pole 1502 and 597 more"},
 		"moved":           {cameras(long...), marked, ""},
 		"marked":          {moved, marked, ""},
-		"gone":            {list, cameras(), "WEAKENS X removes 2,100 places from “cams”"},
+		"gone":            {list, cameras(), "WEAKENS X removes 2,100 places from “cams”: Pole 0, Pole 1, Pole 2 and 2,097 more"},
 		"from a CSV":      {s.unmarked(cameras(), "a.csv", polesCSV(2100)), list, ""},
-		"from CSV to CSV": {s.unmarked(cameras(), "a.csv", polesCSV(2100)), s.unmarked(cameras(), "b.csv", polesCSV(2112)), "NEUTRAL X adds 12 places to “cams”"},
+		"from CSV to CSV": {s.unmarked(cameras(), "a.csv", polesCSV(2100)), s.unmarked(cameras(), "b.csv", polesCSV(2112)), "NEUTRAL X adds 12 places to “cams”: Pole 2100, Pole 2101, Pole 2102 and 9 more"},
 		"moved, unmarked": {cameras(long...), moved,
 			"WEAKENS X names 0 places in the text of “cams” itself instead of 1,500 places; attachments may list others"},
 	} {
@@ -249,7 +249,7 @@ func TestChangesOfLists(t *testing.T) {
 		// Rules count the revisions that weaken, so that must be the same for a reader without files.
 		weakens := func(all []changes.Change) bool { return len(all) > 0 && all[0].Effect == changes.Weakens }
 		for _, view := range []changes.Alone{{Old: tc.old}, {Old: tc.old, ReadSites: places.Reader(store{}.get)}} {
-			if without := changes.Explain(revision, tc.new, view); weakens(without) != weakens(diff) {
+			if without := changes.AsRuled(revision, tc.new, view); weakens(without) != weakens(diff) || weakens(changes.Explain(revision, tc.new, view)) != weakens(diff) {
 				t.Errorf("%s: without files the changes are %v", name, without)
 			}
 		}

@@ -21,6 +21,9 @@ func All(body *declarationv1.Body, get declaration.Getter) ([]*declarationv1.Sit
 // Read is like All, and also says which attachments held sites.
 func Read(body *declarationv1.Body, get declaration.Getter) (changes.Sites, error) {
 	out := changes.Sites{Sites: slices.Clip(body.GetDeployment().GetSites())}
+	if slices.ContainsFunc(body.GetAttachments(), declaration.IsDetails) {
+		out.Details = func() (func(*declarationv1.Site) string, error) { return readDetails(body, get) }
+	}
 	for _, l := range declaration.SiteLists(body) {
 		data, err := get.Fetch(l.Attachment)
 		var sites []*declarationv1.Site

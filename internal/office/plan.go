@@ -169,6 +169,9 @@ func (o *Office) Prepare(ctx context.Context, sources ...*Source) (_ *Plan, err 
 
 // prepare fills in the part of one source.
 func (o *Office) prepare(ctx context.Context, p *Part, free *numbers, ahead *outlook) error {
+	if err := o.takeAlong(ctx, p.Source); err != nil {
+		return err
+	}
 	rest, err := o.resume(ctx, p)
 	if err != nil {
 		return err
@@ -180,6 +183,7 @@ func (o *Office) prepare(ctx context.Context, p *Part, free *numbers, ahead *out
 	if err != nil {
 		return err
 	}
+	rest = draft.AssessmentsLast(rest)
 	if err := o.settleAssumed(p); err != nil { // An amendment may name a file of places.
 		return err
 	}

@@ -30,6 +30,9 @@ type Source struct {
 	// Copies says that the drafts are an observer's reading, which the observatory has compared
 	// with the last one. The plan then lists no changes, which saves reading each row's revisions.
 	Copies bool
+	// TakesAlong says that the drafts withdraw or reinstate records, and that Prepare is to add what
+	// their assessments need.
+	TakesAlong bool
 	// Unsaved has the private drafts that an update would rewrite before it sends these. Only a dry
 	// run sets it, and Prepare takes them for the files of the same names.
 	Unsaved []update.PrivateFile

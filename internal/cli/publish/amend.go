@@ -41,11 +41,18 @@ and a notice of the change is published in the same batch.`,
 }
 
 func withdrawCommand(a *app.App) *cobra.Command {
-	return retireCommand(a, "withdraw", "Withdraw a record, with a reason; it stays in the log", declaration.Withdraw)
+	cmd := retireCommand(a, "withdraw", "Withdraw a record, with a reason; it stays in the log", declaration.Withdraw)
+	cmd.Long = `Withdraws a record, with a reason. It stays in the log.
+
+An assessment that covers nothing else is withdrawn with it, and one that also
+covers other records is amended. The command shows that before it signs.`
+	return cmd
 }
 
 func reinstateCommand(a *app.App) *cobra.Command {
-	return retireCommand(a, "reinstate", "Take back a withdrawal, with a reason", declaration.Reinstate)
+	cmd := retireCommand(a, "reinstate", "Take back a withdrawal, with a reason", declaration.Reinstate)
+	cmd.Long = "Takes back a withdrawal, with a reason. The withdrawn assessments that a system\nnames come back with it."
+	return cmd
 }
 
 // retireCommand returns the command withdraw or reinstate. Both take files, or one subject and a reason.
@@ -71,7 +78,9 @@ func retireCommand(a *app.App, verb, short string, op declaration.Operation) *co
 			if reason == "" {
 				return nil, app.Usage(fmt.Errorf("%s needs a reason", verb), "give --reason \"…\": it is published with the record")
 			}
-			return []*office.Source{office.Composed(".", verb, args[0], p.change(op, args[0], reason))}, nil
+			s := office.Composed(".", verb, args[0], p.change(op, args[0], reason))
+			s.TakesAlong = true
+			return []*office.Source{s}, nil
 		})
 	}
 	return cmd
@@ -92,6 +101,7 @@ func loadOnly(paths []string, ws shorthand.Workspace, op declaration.Operation) 
 		return nil, err
 	}
 	for _, s := range sources {
+		s.TakesAlong = op != declaration.Amend
 		for _, d := range s.Drafts {
 			if d.Operation != op {
 				return nil, app.Usage(fmt.Errorf("%s holds a %s", s.File, d.Operation), "cityproof publish takes any file of declarations")

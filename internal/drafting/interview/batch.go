@@ -232,6 +232,7 @@ func (b *Batch) Changes() bool { return b.Drafts[0].Operation != declaration.Pub
 func (b *Batch) Withdraws() bool { return b.Drafts[0].Operation == declaration.Withdraw }
 
 // Withdraw drops all changes. It withdraws the record instead, with those of its data uses that no other record names.
+// Their assessments follow; see draft.TakeAlong.
 func (b *Batch) Withdraw() {
 	main := b.Drafts[0].Target
 	b.Drafts = nil
@@ -239,8 +240,14 @@ func (b *Batch) Withdraw() {
 	b.Drafts = slices.DeleteFunc(b.Drafts, func(d *draft.Draft) bool {
 		return d.Target != main && (d.Operation == declaration.Reinstate || len(b.SharedWith(d.Target)) > 0)
 	})
+	withdrawn := map[string]bool{}
 	for _, d := range b.Drafts {
-		d.Operation = declaration.Withdraw
+		d.Operation, withdrawn[d.Target] = declaration.Withdraw, true
+	}
+	for _, r := range b.city.Records {
+		if d := draft.TakeAlong(r.Statement, r.Body, withdrawn); d != nil && r.Stands() {
+			b.Drafts = append(b.Drafts, d)
+		}
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -133,14 +134,14 @@ func TestDerivedValuesFollowTheAnswersUntilTheOfficerChangesThem(t *testing.T) {
 func TestWithdrawalKeepsDataThatAnotherSystemUses(t *testing.T) {
 	city := cityWithCameras(t)
 	o := change(t, city, "dep/1")
-	if o.Withdraw(); len(o.Signed()) != 2 {
-		t.Errorf("the data use stays:\n%s", o.Format())
+	if o.Withdraw(); len(o.Signed()) != 3 {
+		t.Errorf("the data use or the assessment stays:\n%s", o.Format())
 	}
 	other := city.Records[slices.IndexFunc(city.Records, func(r Record) bool { return r.Body.GetDeployment() != nil })]
 	other.Statement = new(*other.Statement)
 	other.Statement.Subject.Number = 2
 	city.Records = append(city.Records, other)
-	if o.Withdraw(); len(o.Signed()) != 1 {
+	if o.Withdraw(); slices.ContainsFunc(o.Signed(), func(d *draft.Draft) bool { return d.Target == "use/1" }) {
 		t.Errorf("a shared data use goes:\n%s", o.Format())
 	}
 }

@@ -114,8 +114,8 @@ or, for a lone log, the officers' receipts of erasures.
 settings back first. Its logs then go on from the backup under new names and
 keys, and the period since the backup is declared lost, in public and for good.
 It needs a pilot's root keys, and no network. If it is interrupted, run it again.
-Give --erasures-from the officers' receipts: they show later erasures, and
-retired keys. A pilot can also be restored from an archive.`
+Give --erasures-from each officer's folder: it shows later erasures, retired
+keys, and decisions about tables. A pilot can also be restored from an archive.`
 
 func restoreCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{

@@ -28,8 +28,11 @@ var ErrFull = fmt.Errorf("the stop list holds at most %d left-out rows", MaxLeft
 // File is the place of a city's list. Of two calls at once, one may lose its entries.
 type File struct{ Path, City string }
 
-// TrayPrefix begins the name of the list in a node's tray. The city's id follows.
-const TrayPrefix = "stop-list-"
+// These begin the name of the list in a node's tray, and of its copy in an officer's folder. The city's id follows.
+const (
+	TrayPrefix   = "stop-list-"
+	FolderPrefix = ".cityproof-stop-list-"
+)
 
 // InTray returns the place of a city's list in its node's tray.
 func InTray(tray, city string) File { return File{filepath.Join(tray, TrayPrefix+city), city} }

@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/ledger"
@@ -225,7 +226,11 @@ func Restore(ctx context.Context, m config.Member, dir string, opts RestoreOptio
 	if err != nil {
 		return nil, fmt.Errorf("restoring the tray: %w", err)
 	}
-	out.Troubles = append(out.Troubles, troubles...)
+	unread, err := RefillTray(m, opts.ErasuresFrom)
+	if err != nil {
+		return nil, fmt.Errorf("restoring the tray: %w", err)
+	}
+	out.Troubles = slices.Concat(out.Troubles, troubles, unread)
 	if err := removeEmpty(m.Data); err != nil {
 		return nil, fmt.Errorf("restoring: %w", err)
 	}

@@ -192,3 +192,42 @@ func (b *backupDir) restoreCard(m config.Member, id card.ID) error {
 	}
 	return fmt.Errorf("reading %s: %w", b.at(name), damage)
 }
+
+// RefillTray gives a member's tray what some officers' folders know beyond it: the entries of their stop
+// lists, and the latest of their cards. Otherwise the first script to run would put back its own folder's
+// copies, which may lack a colleague's later decisions. The node must not run. Other paths are skipped,
+// and what can't be read is returned as troubles.
+func RefillTray(m config.Member, folders []string) (troubles []error, _ error) {
+	if m.Registry || m.Tray == "" {
+		return nil, nil
+	}
+
+	own := cardfile.InTray(m.Tray, m.City)
+	for _, folder := range folders {
+		if info, err := os.Stat(folder); err != nil || !info.IsDir() {
+			continue
+		}
+		list, unread := stopfile.File{Path: filepath.Join(folder, stopfile.FolderPrefix+m.City), City: m.City}.Read()
+		troubles = append(troubles, unread)
+		if entries := list.All(); len(entries) > 0 {
+			if err := stopfile.InTray(m.Tray, m.City).Merge(entries); err != nil {
+				return nil, err
+			}
+		}
+
+		copies := cardfile.Dir{Path: filepath.Join(folder, cardfile.FolderPrefix+m.City), City: m.City}
+		ids, unread := copies.IDs()
+		troubles = append(troubles, unread)
+		for _, id := range ids {
+			copied, unread := copies.Read(id)
+			held, err := own.Read(id)
+			if troubles = append(troubles, unread); unread != nil || !errors.Is(err, fs.ErrNotExist) && (err != nil || !copied.Follows(&held.Head)) {
+				continue
+			}
+			if err := own.Write(copied); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return slices.DeleteFunc(troubles, func(err error) bool { return err == nil }), nil
+}

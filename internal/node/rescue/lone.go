@@ -97,7 +97,14 @@ func restoreLone(ctx context.Context, o Options, cfg *config.Config) (*Restored,
 }
 
 func (o Options) restoreTray(m config.Member) error {
-	troubles, err := admin.RestoreTray(m, o.Backup)
+	if err := o.warnUnread(admin.RestoreTray(m, o.Backup)); err != nil {
+		return err
+	}
+	return o.warnUnread(admin.RefillTray(m, o.Receipts))
+}
+
+// warnUnread passes on an error, and warns of the troubles.
+func (o Options) warnUnread(troubles []error, err error) error {
 	for _, trouble := range troubles {
 		o.User.Warn(profile.Warning{Code: "unread", Text: trouble.Error()})
 	}

@@ -28,6 +28,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/hosting"
@@ -480,6 +481,9 @@ func (r *pilotRestore) install() error {
 			place = 1
 		}
 		if err := putInPlace(l.data, own.Members[place].Data); err != nil {
+			return err
+		}
+		if err := r.warnUnread(admin.RefillTray(own.Members[place], r.Receipts)); err != nil {
 			return err
 		}
 		if err := l.install(l.file, place, own.Members[place]); err != nil {

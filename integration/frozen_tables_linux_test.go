@@ -68,7 +68,7 @@ func answerPublic(mapping, answer string) string {
 }
 
 // adoptionWarning is said of a table whose published records have no card.
-const adoptionWarning = "An earlier version published these rows"
+const adoptionWarning = "These rows are published already"
 
 // newWorkspace makes a folder with none of the officer's files but cityproof.yaml.
 func (n *thawed) newWorkspace(name string) {

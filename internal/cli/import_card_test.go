@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -366,4 +367,47 @@ func TestTableWhoseOnlyRowIsRenamedIsKnownByItsID(t *testing.T) {
 	f.away()
 	f.job(head+"A-1,Waste planner,Predicts.\nA-2,Permit check,Compares.\n", decided...).exit(t, 0, "1 new, 1 changed")
 	f.job(head+"A-1,Door counter,Counts.\n", decided...).exit(t, 0, "1 new, 0 changed, 0 missing")
+}
+
+func TestRewordedRowOfAnErasedRecordWaits(t *testing.T) {
+	const head, stays = "Name,Description\n", "Permit check,Compares.\n"
+	f := startFolders(t)
+	f.job(head+"Claim ranking,Built for Berta.\n"+stays).exit(t, 0, "In the log")
+	f.erase("dep/1").exit(t, 0)
+
+	f.away()
+	for range 2 {
+		f.job(head+"Appeal sorter,Made for Berta.\n"+stays, "--confirm", "all").exit(t, 2, "Nothing to publish")
+	}
+	f.job(head+stays).exit(t, 0, "Nothing to publish")
+	f.job(head+stays+"Bin forecast,Predicts.\n").exit(t, 0, "In the log")
+}
+
+func TestWithheldListIsNoTableOfSystems(t *testing.T) {
+	const places = "Name,Latitude,Longitude\nRefuge,52.3731,4.8926\nShelter,52.3789,4.9003\n"
+	f := startFolders(t)
+	f.job(places, append(mappingFlag(t, "public: yes\nrows: places\ntype: camera_system\n"), "--as", "cams")...).exit(t, 0, "In the log")
+	withheld := "amend: dep/1\nreason: They are at risk.\nadd:\n  withheld: {field_path: deployment.sites, reason: security}\n"
+	f.sign("publish", write(t, ".", "a.yaml", []byte(withheld))).exit(t, 0)
+
+	f.away()
+	const later = "Name,Latitude,Longitude\nSafe house,52.3611,4.8811\n"
+	f.bareJob(later, "--confirm", "all").exit(t, 0, `the table "cams"`, "Nothing to publish")
+	asSystems := mappingFlag(t, "table: other\npublic: yes\nrows: systems\n")
+	f.job(later, append(asSystems, "--confirm", "all")...).exit(t, 2, "Nothing to publish")
+	f.draft(later, asSystems...)
+	f.sign("publish", "drafts").exit(t, 2)
+	f.wantRecords(1)
+}
+
+func TestChangedRowWithACellThatAnEarlierReleaseKeptPrivateWaits(t *testing.T) {
+	const head = "Name,Description,Handling\n"
+	f := startFolders(t)
+	decided := mappingFlag(t, "public: yes\ncolumns: {Name: name, Description: summary, Handling: unused}\n")
+	f.job(head+"Bin forecast,Predicts.,A\n", decided...).exit(t, 0, "In the log")
+
+	list := stoplist.New(towntest.City)
+	list.Merge(stoplist.Entry{ID: "0123456789abcdef", Kind: stoplist.Value, Of: "Handling", Day: "2026-05-01", Sums: stoplist.ValueSums(towntest.City, "Handling", "B")})
+	write(t, ".", stopListCopy, list.Format())
+	f.bareJob(head+"Bin forecast,Follows tips.,B\n", "--confirm", "all").exit(t, 2, "Nothing to publish")
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
@@ -142,6 +143,11 @@ func (im *importing) adviseUpdate(err error) error {
 
 func (im *importing) versionHint(e *tables.VersionError) string {
 	file := term.Line(im.mapping)
+	if slices.ContainsFunc(e.About, func(d mapping.Disagreement) bool { return d.HoldsBack }) {
+		return fmt.Sprintf("nothing was published. The town's card would publish what this mapping keeps private, so ask whoever decided that. "+
+			"To replace the card with this mapping, write this line into %s:\n  version: %d\nIf this is another table, name it there with table: NAME", file, e.Version)
+	}
+
 	follow := "leave --mapping out"
 	if !im.isMappingNamed {
 		follow = "remove " + file

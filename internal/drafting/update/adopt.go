@@ -133,10 +133,11 @@ func (c *comparison) isOfRegister(r *Record) bool {
 }
 
 // Unpublished returns the headers of the columns that the mapping publishes, and of which no paired
-// record has a cell. Somebody may have kept them private.
+// record has a cell. Somebody may have kept them private. So she may if a record got its cell only later, as
+// by hand, while another lacks its own.
 func (r *Result) Unpublished() (headers []string, _ error) {
 	c := r.c
-	isPublished := map[string]bool{}
+	isPublished, isAdded, isLacking := map[string]bool{}, map[string]bool{}, map[string]bool{}
 	for _, p := range c.pairs {
 		if p.system == nil || p.candidate == nil || p.record.Body == nil {
 			continue
@@ -147,9 +148,19 @@ func (r *Result) Unpublished() (headers []string, _ error) {
 		}
 
 		parts := c.partsOf(p.record)
-		file, record := traces{bodies: p.says.whole(), sites: allSiteFields}, tracesOf(parts, sites)
+		firsts := make([]*Record, len(parts))
+		for i, part := range parts {
+			if firsts[i], err = c.first(part); err != nil {
+				return nil, err
+			}
+		}
+
+		file, record, first := traces{bodies: p.says.whole(), sites: allSiteFields}, tracesOf(parts, sites), tracesOf(firsts, sites)
 		for _, column := range c.used {
-			isPublished[column.title] = isPublished[column.title] || column.isWithheldIn(parts) || record.agrees(file, column)
+			agrees := record.agrees(file, column)
+			isPublished[column.title] = isPublished[column.title] || column.isWithheldIn(parts) || agrees && first.of(column) != nil
+			isAdded[column.title] = isAdded[column.title] || agrees
+			isLacking[column.title] = isLacking[column.title] || file.of(column) != nil && record.of(column) == nil
 		}
 		if !describe(p.record.Body).MadeUp {
 			isPublished[c.headerOf(mapping.ID)] = true
@@ -157,7 +168,7 @@ func (r *Result) Unpublished() (headers []string, _ error) {
 	}
 
 	for _, column := range c.used {
-		if !isPublished[column.title] && column.to != mapping.Name {
+		if !isPublished[column.title] && (!isAdded[column.title] || isLacking[column.title]) && column.to != mapping.Name {
 			headers = append(headers, column.title)
 		}
 	}

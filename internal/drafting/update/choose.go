@@ -98,6 +98,11 @@ func (t *Town) HasTextOf(card *Card, cells Cells) bool {
 	})
 }
 
+// Withholds reports whether one of a card's lists withholds its places. No row can then show that a file is its table.
+func (t *Town) Withholds(card *Card) bool {
+	return slices.ContainsFunc(t.c.withholders, func(r *Record) bool { return isList(r) && card.HasRecord(r.Key()) })
+}
+
 // Town answers which table a file is.
 type Town struct{ c *comparison }
 

@@ -42,6 +42,7 @@ func (r *Result) Drafts(choices Choices) (*Outcome, error) {
 
 	r.c.noteConfirmed(out, held)
 	r.c.keepUnsigned(run)
+	run.Card.Kept = r.c.goneErased(held)
 	for _, row := range r.Rows {
 		if row.State == Missing && !choices.Yes[row.Key] && (row.IsKept || choices.Keep[row.Key]) {
 			run.Card.Kept = append(run.Card.Kept, row.Key)

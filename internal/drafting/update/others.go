@@ -217,7 +217,7 @@ func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, 
 	case about.Doubt != "":
 	case twin != nil && !slices.Contains(d.Body.GetReplaces(), twin.Key()):
 		about.Doubt, about.Record = Namesake, twin.Key()
-	case isNewList && len(sites) > 0 && withholder != nil:
+	case (isNewList || t.log.Card == nil) && len(sites) > 0 && withholder != nil:
 		about.Doubt, about.Record = MayBeWithheld, withholder.Key()
 	default:
 		return all, err

@@ -130,6 +130,13 @@ func TestNoSlippedSecretGoesOut(t *testing.T) {
 			if bytes.Contains(signed, []byte("SECRET")) {
 				t.Fatalf("seed %d: a secret goes out when\n%s\nbecomes\n%s", seed, s.file(nil), file)
 			}
+			isListed := map[string]bool{}
+			for _, row := range r.Doubtful {
+				if isListed[row.Key] {
+					t.Fatalf("seed %d: %s waits twice in\n%s", seed, row.Key, file)
+				}
+				isListed[row.Key] = true
+			}
 			if slices.ContainsFunc(r.Doubtful, func(row update.Row) bool { return row.Doubt == update.Shifted }) {
 				waited++
 			}

@@ -136,7 +136,7 @@ func (c *comparison) arrivingPlaces(saysYes bool) (all []*arrival) {
 
 	isDone := map[string]bool{}
 	for _, row := range c.Rows {
-		if isDone[row.Key] || moves[row.Key] == nil && !c.isShifted[row.Key] {
+		if !row.IsPlace || isDone[row.Key] || moves[row.Key] == nil && !c.isShifted[row.Key] {
 			continue
 		}
 		isDone[row.Key] = true
@@ -186,7 +186,7 @@ type tester struct {
 
 func (c *comparison) newTester() *tester {
 	t := &tester{comparison: c, others: c.newOtherRecords(), listed: newListedRows(c.log.Stops), texts: c.declinedTexts()}
-	t.orphans = c.findOrphans()
+	t.orphans = append(c.findOrphans(), c.erasedOrphans()...)
 	c.needsOwnYes = map[string]bool{}
 	for _, e := range c.card.Rows {
 		if e.Subject == "" {
@@ -228,6 +228,8 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 	case t.isDeclined(a):
 		return HeldBefore, nil
 	case t.lookalikes[a.row.Key], a.pair != nil && a.pair.isDoubtful:
+		return MayBePrivate, nil
+	case a.row.State == Changed && !a.row.IsList && t.listed.hasCell(t.in, t.in.Table.Rows[a.row.Index-1]):
 		return MayBePrivate, nil
 	case t.isShifted[a.row.Key]:
 		return Shifted, nil
@@ -282,7 +284,9 @@ func (t *tester) doubtOfNew(a *arrival) (Doubt, error) {
 		return Namesake, nil
 	}
 
-	if r := t.others.withholding(a.row.IsList); r != nil && t.isPlaces {
+	// A new table of systems with places may be a withheld list that was read in another way.
+	isListOfSystems := !t.isPlaces && t.log.Card == nil && hasSites(a.pair.system.Drafts[0].Body)
+	if r := t.others.withholding(a.row.IsList || isListOfSystems); r != nil && (t.isPlaces || isListOfSystems) {
 		a.row.Like = r.Key()
 		return MayBeWithheld, nil
 	}

@@ -263,6 +263,18 @@ func TestAnAdoptionFindsTheColumnsThatWereNotPublished(t *testing.T) {
 	}
 }
 
+func TestOneCellThatWasAddedByHandPublishesNoColumn(t *testing.T) {
+	c := newCity(t)
+	c.asReleased(replace(register, "Supplier", "Xa"))
+	c.byHand("dep/1", declaration.Amend, func(b *declarationv1.Body) {
+		d := b.GetDeployment()
+		d.Parties = append(d.Parties, &declarationv1.Party{Name: new("Acme"), Role: declarationv1.PartyRole_PARTY_ROLE_VENDOR.Enum()})
+	})
+	if headers, err := c.compare(register).Unpublished(); err != nil || !slices.Contains(headers, "Supplier") {
+		t.Errorf("Unpublished() = %q, %v; want Supplier among them", headers, err)
+	}
+}
+
 func TestAnOlderNodeGetsTheWordsOnceItIsUpgraded(t *testing.T) {
 	c, next := newCity(t), replace(uses, "the schedule", "the law")
 	c.isWordless = true

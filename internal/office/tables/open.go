@@ -228,7 +228,7 @@ func (s *Sheet) matches(town *update.Town) (all []match) {
 			mappings = append([]*mapping.Mapping{s.asPlaces(in)}, mappings...)
 		}
 		cells := update.CellsOf(in.Table, mappings...)
-		if shared := town.SharedWith(c, cells); shared > 0 || s.HasPerson && !hasColumns && town.HasTextOf(c, cells) {
+		if shared := town.SharedWith(c, cells); shared > 0 || hasColumns && town.Withholds(c) || s.HasPerson && !hasColumns && town.HasTextOf(c, cells) {
 			all = append(all, match{c, shared, hasColumns})
 		}
 	}

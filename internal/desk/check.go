@@ -75,7 +75,9 @@ type effect struct {
 
 // effects leaves out what a table's rows only state, because its tallies have that.
 func (f *file) effects() []effect {
-	return f.effectsOf(slices.DeleteFunc(f.Batch.Effects(), func(line changes.Line) bool { return f.IsTable() && line[0].Stated }))
+	return f.effectsOf(slices.DeleteFunc(f.Batch.Effects(), func(line changes.Line) bool {
+		return f.IsTable() && line[0].Stated && line[0].Effect == changes.Neutral
+	}))
 }
 
 func (v *visit) effectsOf(lines []changes.Line) (out []effect) {

@@ -165,7 +165,7 @@ func TestCompletingIsOneLineAndFailsNoCheck(t *testing.T) {
 		newTab(t).visit(o.URL + "/en/" + page).lacks("now states")
 	}
 	o.command(strings.ReplaceAll(rows, "31 days", "32 days")).exit(t, 0)
-	o.awaitPage("/en/", fmt.Sprintf("the same in %d other records", n-1))
+	o.awaitPage("/en/", fmt.Sprintf("updates its list: %d changed", n))
 }
 
 func TestASecondListKeepsTheDetailsOfTheFirstAndCountsNoDevices(t *testing.T) {

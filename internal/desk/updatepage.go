@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/news"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -36,6 +37,7 @@ type updatePage struct {
 	Same        bool   // the file changes nothing
 
 	Sums                                []sum
+	Telling                             []news.Told // nil for a single row, and for places, whose numbers depend on her ticks
 	Tally                               []effect    // how many rows change each field, if some are folded
 	Lists                               differences // of places, each as a whole
 	Changed, Held, Places, New, Missing differences
@@ -140,6 +142,9 @@ func (p *columnsPage) newUpdatePage() (*updatePage, error) {
 	u.Ticks = newTicks(p.visit, p.sheet, p.result)
 	u.addRows()
 	u.addPrivate()
+	if f != nil && len(u.found.Lists) == 0 && u.Changed.Count() > 1 {
+		u.Telling = f.Batch.Telling(p.Language)
+	}
 	if f != nil && slices.ContainsFunc(slices.Concat(u.Changed.all, u.lists, u.found.Lists), update.Row.MayWeaken) {
 		u.Promises = f.promises()
 	}

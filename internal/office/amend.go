@@ -77,29 +77,6 @@ func onlyReveals(d *draft.Draft) bool {
 	return len(d.Set) > 0 && !slices.ContainsFunc(d.Set, func(c draft.Change) bool { return c.Action != draft.Reveal })
 }
 
-// announce notes in p what numbered drafts change, and returns the notices of those changes. A long
-// form that holds the whole record gets none, because it is signed as it is written.
-func (o *Office) announce(p *Part, drafts []*draft.Draft, ahead *outlook) (notices []*draft.Draft, err error) {
-	if p.Copies {
-		return nil, nil
-	}
-	ahead.log.own = append(ahead.log.own, filesOf(drafts, p.Folder))
-	lists := ahead.overlay.Append(draft.Entries(drafts, o.Now()))
-	if err := ahead.log.Err(); err != nil {
-		return nil, err
-	}
-	erased := erasedLeaves(drafts) // A notice of change would quote them.
-	for i, d := range drafts {
-		if len(lists[i]) > 0 && d.Kind() != declaration.Finding { // The sentences are about a city's own promises.
-			p.Changes = append(p.Changes, Changed{d, lists[i]})
-		}
-		if notice := draft.Announce(d, lists[i]); notice != nil && hasBase(d) && !erased[string(d.Base[:])] {
-			notices = append(notices, notice)
-		}
-	}
-	return notices, nil
-}
-
 // filesOf returns the files that drafts name, from their folder.
 func filesOf(drafts []*draft.Draft, in Folder) declaration.Getter {
 	return func(sum [sha256.Size]byte) ([]byte, error) {

@@ -6,6 +6,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/news"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -14,10 +15,13 @@ type outlook struct {
 	log     *History
 	overlay *changes.Overlay
 	revised map[declaration.Subject]*Part // the last part that has a revision of each record
+	// updates has those of the runs so far, by a run or its id. It has nil for a run that is none.
+	updates map[any]*listUpdate
+	told    []*news.Update
 }
 
 func newOutlook(log *History) *outlook {
-	return &outlook{log, changes.NewOverlay(log), map[declaration.Subject]*Part{}}
+	return &outlook{log: log, overlay: changes.NewOverlay(log), revised: map[declaration.Subject]*Part{}, updates: map[any]*listUpdate{}}
 }
 
 // pin notes which revision each of a part's numbered drafts follows, so that Send notices a

@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/news"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -21,6 +22,8 @@ type Plan struct {
 	// InForce lists the data uses that stay in force although a record that names them is
 	// withdrawn. They are not withdrawn with it, because other records may share them.
 	InForce []DataUse
+	// Updates has an item of news for each table that the town has published before.
+	Updates []*news.Update
 
 	cards  []*update.Card // that Send writes before it signs
 	begun  []*Part        // the parts to send, and the one at which Prepare failed
@@ -151,6 +154,7 @@ func (o *Office) Prepare(ctx context.Context, sources ...*Source) (_ *Plan, err 
 		}
 		plan.Parts = append(plan.Parts, part)
 	}
+	plan.Updates = ahead.told
 	if err := o.passGate(ctx, plan, stops.list.List); err != nil {
 		return plan, err
 	}
@@ -210,16 +214,16 @@ func (o *Office) prepare(ctx context.Context, p *Part, free *numbers, ahead *out
 		return err
 	}
 	free.earlier.add(rest)
+	notices, err := o.announce(p, ahead)
+	if err != nil {
+		return err
+	}
 	for i, batch := range p.batches { // A change and its notice enter the log together.
-		notices, err := o.announce(p, batch, ahead)
-		if err != nil {
+		if err := draft.Number(notices[i], free); err != nil {
 			return err
 		}
-		if err := draft.Number(notices, free); err != nil {
-			return err
-		}
-		free.earlier.add(notices)
-		p.batches[i] = append(batch, notices...)
+		free.earlier.add(notices[i])
+		p.batches[i] = append(batch, notices[i]...)
 	}
 	p.Unsigned = slices.Concat(p.batches...)
 	if p.signed != nil {

@@ -97,7 +97,9 @@ func (w *writer) addList(ctx context.Context, list int64, sites []*declarationv1
 	var spots []spot
 	var counted, devices int64
 	all := noRect
+	asOf := ""
 	for n, s := range sites {
+		asOf = max(asOf, short(s.GetAsOf()))
 		var latitude, longitude any
 		if y, x, ok := position(s); ok {
 			latitude, longitude = y, x
@@ -120,8 +122,8 @@ func (w *writer) addList(ctx context.Context, list int64, sites []*declarationv1
 	}
 	tree := packTree(spots)
 	hash := sha256.Sum256(tree)
-	w.exec(ctx, "INSERT INTO site_list VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", list, len(sites), len(spots), counted, devices,
-		all.west, all.south, all.east, all.north, hash[:], tree)
+	w.exec(ctx, "INSERT INTO site_list VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", list, len(sites), len(spots), counted, devices,
+		all.west, all.south, all.east, all.north, null(asOf), hash[:], tree)
 }
 
 // listText returns the words by which a list is found. It must give the same text every time:
@@ -179,7 +181,7 @@ const (
 var errBudget = errors.New("the log has had too many lists compared")
 
 // sitesOf returns the function for changes.History.Sites. Where it fails, a change tells only the numbers
-// that the bodies state. No effect depends on it.
+// that the bodies state. No rule depends on it.
 func (w *writer) sitesOf(ctx context.Context) func(*declarationv1.Body) (changes.Sites, error) {
 	return func(body *declarationv1.Body) (changes.Sites, error) {
 		const bytesPerSite = 200 // so that padding costs too

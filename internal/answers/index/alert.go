@@ -5,6 +5,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/audit/absence"
+	"github.com/cityproof/cityproof/internal/register/news"
 	"github.com/cityproof/cityproof/internal/register/spelling"
 )
 
@@ -27,8 +28,8 @@ func NewAlert(phrases ...string) (a *Alert, err error) {
 
 // InBody reports whether a record passes.
 func (a *Alert) InBody(b *declarationv1.Body) bool {
-	text, technologies := spelling.NewText(wordsOfBody(b), slices.Concat(a.searches...)), watched(b)
-	for _, m := range mentionsIn(b) {
+	text, technologies := spelling.NewText(wordsOfBody(b), slices.Concat(a.searches...)), news.Watched(b)
+	for _, m := range news.MentionsIn(b) {
 		technologies = append(technologies, m.Term)
 	}
 	return absence.Mentions(b, a.Finder) || slices.ContainsFunc(a.searches, func(terms []spelling.Term) bool {

@@ -10,6 +10,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/news"
 )
 
 // NotSaid is the value of a facet about which a record is silent.
@@ -80,7 +81,7 @@ func ownFacets(r *revision) string {
 	f.add("impact", enum(d.GetImpactClass()))
 	f.add("legal_class", enum(d.GetLegalClass()))
 	f.add("life_event", enum(s.GetLifeEvent()))
-	for _, term := range watched(b) {
+	for _, term := range news.Watched(b) {
 		f.add("watch", term)
 	}
 	for _, sector := range slices.Concat(d.GetSectors(), s.GetSectors()) {

@@ -180,6 +180,8 @@ type ChangeQuery struct {
 	// FoldCompletions does the same for the answers by which a city completes its imports on one day,
 	// unless the query names a record or a field.
 	FoldCompletions bool
+	// InUpdates, if not nil, says whether the changes are those by which cities update their tables, or the others.
+	InUpdates *bool
 	// Limit is at most MaxLimit, which is also its default.
 	Offset, Limit int
 	// Cursor, if not nil, knows which rows the reader has got.
@@ -196,7 +198,7 @@ func (v *View) changeSieve(ctx context.Context, q ChangeQuery) (*eventSieve, err
 	if !slices.Contains([]changes.Effect{"", changes.Weakens, changes.NotCompared, changes.Strengthens, changes.Neutral}, effect) {
 		return nil, fmt.Errorf("%w: the effect %.20q is not weakens, not_compared, strengthens or neutral", ErrBadQuery, q.Effect)
 	}
-	s := &eventSieve{city: q.City, since: q.Since, until: q.Until, changes: true, fold: q.Fold}
+	s := &eventSieve{city: q.City, since: q.Since, until: q.Until, changes: true, fold: q.Fold, inUpdates: q.InUpdates}
 	s.foldCompletions = q.FoldCompletions && q.Subject == "" && q.Field == ""
 	s.scope = scope{q.Organisations, q.Regions, q.OrganisationKinds, q.Statuses, q.Registers}
 	s.fits = func(t *timeline, r *revisionLabel, c *changeLabel) bool {
@@ -249,20 +251,6 @@ func (v *View) Changes(ctx context.Context, q ChangeQuery) (page []Change, total
 		page = append(page, v.change(ctx, told, serials[h.nth]))
 	}
 	return page, total, cmp.Or(err, v.err)
-}
-
-// SameChanges counts the records of a log in which the same has changed on the day of c, with its own.
-func (v *View) SameChanges(ctx context.Context, c Change) (int, error) {
-	like, err := json.Marshal(c.Change)
-	if err != nil {
-		return 0, err
-	}
-	base := c.Record.ID - c.Record.ID%perCity
-	n := value[int](ctx, v.conn, `SELECT count(DISTINCT d.json ->> 'record') FROM main.difference d CROSS JOIN record_revision r USING (id)
-		WHERE d.id BETWEEN ?1 AND ?2 AND d.field = ?3 AND d.shown = ?4 AND r.known_on = ?5
-		AND json_extract(d.json, '$.of', '$.item', '$.old', '$.new', ?7) = json_extract(?6, '$.of', '$.item', '$.old', '$.new', ?7)`,
-		base, base+perCity-1, c.Field, c.Effect, c.Record.KnownOn, string(like), map[bool]string{true: "$.edits", false: "$.field"}[c.InWords()])
-	return n, v.err
 }
 
 // serials returns the rows of difference that a revision has, in their order.

@@ -14,6 +14,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/news"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -103,6 +104,7 @@ func (w *writer) addContent(ctx context.Context, r *revision, c *content) {
 		w.addText(ctx, r.id, r.rows.text)
 	}
 	w.addSites(ctx, r)
+	w.touchUpdated(ctx, r)
 	if len(r.rows.raw) <= 16<<10 {
 		w.recent[r.id%int64(len(w.recent))] = r
 	}
@@ -144,8 +146,11 @@ func (w *writer) rowsOf(r *revision, raw []byte) *ownRows {
 	for _, t := range capped(cmp.Or(b.GetDeployment().GetName(), b.GetDataUse().GetName(), b.GetService().GetName()).GetTexts()) {
 		o.addTag(r.id, "name_lang", t.GetLang())
 	}
-	for _, term := range watched(b) {
+	for _, term := range news.Watched(b) {
 		o.addTag(r.id, "watch", term)
+	}
+	if stem := r.stem(); stem != "" {
+		o.addTag(r.id, "update", stem)
 	}
 	for _, term := range publication.Denied(b) {
 		o.addTag(r.id, "declares_none", term)

@@ -5,9 +5,8 @@ import (
 	"slices"
 	"time"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/register/news"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 )
 
@@ -21,32 +20,19 @@ type Mention struct {
 	KnownAt   time.Time
 }
 
-// mentionsIn returns the first sentence for each watched technology that a record names.
-// The label of a code counts as a sentence, because pages show it.
-func mentionsIn(b *declarationv1.Body) (out []Mention) {
-	texts, languages := publication.Descriptions(b)
-	if coded := watched(b); coded != nil {
-		for _, w := range vocabulary.WatchTerms() {
-			if slices.Contains(coded, w.Name) {
-				texts, languages = append(texts, w.Term.Label("en")), append(languages, "en")
-			}
-		}
-	}
-	for _, m := range vocabulary.Mentions(texts...) {
-		out = append(out, Mention{Mention: m, Language: languages[m.Text]})
-	}
-	return out
-}
-
 // mentions returns what a revision only mentions. A member that gives its own system the code of a
 // technology has declared it. The same code in a copy is not the word of the body that it is about.
 func (r *revision) mentions() []Mention {
 	if r.rows != nil && r.rows.mentions != nil {
 		return *r.rows.mentions
 	}
-	return slices.DeleteFunc(mentionsIn(r.body), func(m Mention) bool {
-		return r.Provenance != declaration.ImportedByOthers && slices.Contains(watched(r.body), m.Term)
-	})
+	var out []Mention
+	for _, m := range news.MentionsIn(r.body) {
+		if r.Provenance == declaration.ImportedByOthers || !slices.Contains(news.Watched(r.body), m.Term) {
+			out = append(out, Mention{Mention: m.Mention, Language: m.Language})
+		}
+	}
+	return out
 }
 
 func (o *ownRows) addMentions(r *revision) {

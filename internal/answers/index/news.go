@@ -8,6 +8,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/news"
 )
 
 // What says what happened to a record.
@@ -18,12 +19,12 @@ const (
 	New      What = "new"      // it was reinstated, or published and is not Imported
 	Changed  What = "changed"  // it was amended, and the amendment has changes
 	Gone     What = "gone"     // it was withdrawn
-	Imported What = "imported" // its city published it from a table or another register, so it may be old
+	Imported What = "imported" // it came with the first import of a table or another register, so it may be old
 )
 
 // NewsQuery selects the revisions that are news. An empty field selects all. A member's record of
 // itself is no news, and neither are an observer's notices about its own readings, nor a check that
-// a node has passed.
+// a node has passed. A notice of change only repeats its records, so Kinds must ask for it.
 type NewsQuery struct {
 	// These are as in ChangeQuery.
 	Organisations, Regions, OrganisationKinds, Statuses, Registers []string
@@ -39,6 +40,12 @@ type NewsQuery struct {
 	Fold bool
 	// FoldImports makes one piece of news of the records that a city imports on one day.
 	FoldImports bool
+	// FoldUpdates does the same for those of one update of a table.
+	FoldUpdates bool
+	// InUpdates is as in ChangeQuery.
+	InUpdates *bool
+	// Update is the key of a notice. It selects the revisions of that notice's update.
+	Update string
 	// Limit is at most MaxLimit, which is also its default.
 	Offset, Limit int
 	// Cursor, if not nil, knows which rows the reader has got.
@@ -58,27 +65,33 @@ type News struct {
 	// Imported counts the records of the day ImportedOn for which it stands, if those are several.
 	Imported   int
 	ImportedOn string
+	// Update is set if it stands for a whole update. Record is then the first revision of that.
+	Update *Update
 }
 
 // maxTold is the most changes in one News.
 const maxTold = 20
 
-// sieve returns the sieve of a query. With quiet it also passes amendments that have no changes.
-func (q NewsQuery) sieve(quiet bool) *eventSieve {
+// newsSieve returns the sieve of a query. With quiet it also passes amendments that have no changes.
+func (v *View) newsSieve(ctx context.Context, q NewsQuery, quiet bool) *eventSieve {
 	fits := func(t *timeline, r *revisionLabel, _ *changeLabel) bool {
 		if r.kind == string(declaration.Member) || t.isUpkeep(r) || r.passed || !oneOf(q.Kinds, r.kind) {
 			return false
 		}
-		if q.Fold && r.completes && r.kind == string(declaration.Notice) && len(q.Kinds) == 0 { // The completion tells it.
+		if r.announces && len(q.Kinds) == 0 {
 			return false
 		}
 		return (r.what != "" || quiet) && cmp.Or(q.What, r.what) == r.what
 	}
 	about := scope{q.Organisations, q.Regions, q.OrganisationKinds, q.Statuses, q.Registers}
-	return &eventSieve{
+	s := &eventSieve{
 		scope: about, city: q.City, since: q.Since, until: q.Until, fits: fits, skipFirst: !q.WithFirst,
-		fold: q.Fold, foldCompletions: q.Fold, foldImports: q.FoldImports,
+		fold: q.Fold, foldCompletions: q.Fold, foldImports: q.FoldImports, foldUpdates: q.FoldUpdates, inUpdates: q.InUpdates,
 	}
+	if q.Update != "" {
+		s.ids = v.idsOfUpdate(ctx, q.Update)
+	}
+	return s
 }
 
 // isUpkeep reports whether a revision is an observer's notice about its own readings.
@@ -86,13 +99,15 @@ func (t *timeline) isUpkeep(r *revisionLabel) bool { return r.upkeepOn != 0 && l
 
 // News returns one page of the news that fit a query, newest first, and the number of all.
 func (v *View) News(ctx context.Context, q NewsQuery) (page []News, total int, err error) {
-	hits, total, err := v.pick(ctx, q.sieve(false), q.Cursor, q.Offset, q.Limit)
+	hits, total, err := v.pick(ctx, v.newsSieve(ctx, q, false), q.Cursor, q.Offset, q.Limit)
 	for _, h := range hits {
 		n := News{What: h.what, Record: v.load(ctx, h.id), Status: h.status, FirstReading: h.first}
 		if h.importedOn != 0 && h.alike > 0 {
 			n.Imported, n.ImportedOn = int(h.alike)+1, h.importedOn.String()
 		}
-		if serials := v.serials(ctx, h.id); len(serials) > 0 {
+		if h.log != nil {
+			n.Update = v.loadUpdate(ctx, h.log, h.update, news.ShownLines)
+		} else if serials := v.serials(ctx, h.id); len(serials) > 0 {
 			told := v.changesOf(ctx, h.id)
 			told.Alike, told.Completes = int(h.alike), h.completes
 			if h.completes {
@@ -111,7 +126,7 @@ func (v *View) News(ctx context.Context, q NewsQuery) (page []News, total int, e
 // NewsFacets counts the news that fit a query by "what", "kind", "city", "organisation", "status",
 // "register" and "month".
 func (v *View) NewsFacets(ctx context.Context, q NewsQuery) (map[string][]Count, error) {
-	return v.sum(ctx, q.sieve(false), func(out sums, r *revisionLabel, _ *changeLabel, n int) {
+	return v.sum(ctx, v.newsSieve(ctx, q, false), func(out sums, r *revisionLabel, _ *changeLabel, n int) {
 		out.add("what", string(r.what), n)
 		out.add("kind", r.kind, n)
 	})
@@ -120,7 +135,7 @@ func (v *View) NewsFacets(ctx context.Context, q NewsQuery) (map[string][]Count,
 // Unchanged counts the amendments that would fit a query if a change had been found in them.
 func (v *View) Unchanged(ctx context.Context, q NewsQuery) (int, error) {
 	q.What = ""
-	s := q.sieve(true)
+	s := v.newsSieve(ctx, q, true)
 	fits := s.fits
 	s.fits = func(t *timeline, r *revisionLabel, c *changeLabel) bool { return r.what == "" && fits(t, r, c) }
 	_, total, err := v.pick(ctx, s, nil, 0, 1)
@@ -129,7 +144,7 @@ func (v *View) Unchanged(ctx context.Context, q NewsQuery) (int, error) {
 
 // LastNews returns the last day up to until that has news beside a first reading, or "".
 func (v *View) LastNews(ctx context.Context, until string) (string, error) {
-	hits, _, err := v.pick(ctx, NewsQuery{Until: until}.sieve(false), nil, 0, 1)
+	hits, _, err := v.pick(ctx, v.newsSieve(ctx, NewsQuery{Until: until}, false), nil, 0, 1)
 	if len(hits) == 0 {
 		return "", err
 	}

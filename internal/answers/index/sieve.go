@@ -51,7 +51,8 @@ func (v *View) facetColumn(ctx context.Context, facet string) facetColumn {
 type sieve struct {
 	upto     dayNumber
 	filters  []columnFilter
-	logs     []int64 // the bases of the only logs whose rows can pass, or nil for all
+	unlisted *columnFilter // its rows don't pass; may be nil
+	logs     []int64       // the bases of the only logs whose rows can pass, or nil for all
 	searches bool
 	hits     []int64 // of the search, ascending
 }
@@ -106,6 +107,10 @@ func (v *View) newSieve(ctx context.Context, q Query) (f *sieve, err error) {
 			f.filters = append(f.filters, columnFilter{v.facetColumn(ctx, facet), wanted})
 		}
 	}
+	// A notice of change only repeats its records, so a list has it only if it asks for that type.
+	if kinds := q.Filter["kind"]; len(q.Filter["notice"]) == 0 && (len(kinds) == 0 || slices.Contains(kinds, "notice")) {
+		f.unlisted = &columnFilter{v.facetColumn(ctx, "notice"), []string{changeNotice}}
+	}
 	cities := q.Filter["city"]
 	for _, l := range v.logNumbers(ctx) {
 		if slices.Contains(cities, l.city) {
@@ -146,6 +151,11 @@ func (f *sieve) rowsOf(s segment) rowSet {
 		}
 		if rows.len() == 0 {
 			return nil
+		}
+	}
+	if f.unlisted != nil {
+		for n, word := range f.unlisted.rowsOf(s) {
+			rows[n] &^= word
 		}
 	}
 	if isToday && !f.searches {

@@ -34,12 +34,16 @@ type eventSieve struct {
 	foldCompletions bool
 	// foldImports does the same for those that it imports on one day.
 	foldImports bool
+	// foldUpdates does the same for the events of one update.
+	foldUpdates bool
+	inUpdates   *bool // see ChangeQuery
 }
 
 // window is the days on which the events with one label pass a sieve. No day is in the zero window.
 type window struct {
 	first, last dayNumber
 	folds       bool
+	inUpdate    bool // it folds with its update
 }
 
 // sifted is a part of a timeline, with a window for each label.
@@ -85,6 +89,9 @@ func (v *View) siftEvents(ctx context.Context, s *eventSieve) (iter.Seq[*sifted]
 				continue
 			}
 			t := v.timeline(ctx, l)
+			if s.inUpdates != nil && *s.inUpdates && len(t.updated) == 0 {
+				continue
+			}
 			p := &sifted{timeline: t, events: t.revisions, windows: make([]window, len(t.labels)), today: numberOf(v.Day)}
 			if s.changes {
 				p.events = t.changes
@@ -111,13 +118,19 @@ func (p *sifted) open(s *eventSieve, period window, inScope func(string) bool) (
 		if (c.effect != "") != s.changes || !s.fits(p.timeline, &r, &c) {
 			continue
 		}
+		if s.inUpdates != nil && *s.inUpdates != r.inUpdate {
+			continue
+		}
 		if !inScope(p.organisation(&r)) && (r.former == "" || !inScope(r.former)) || !oneOf(s.statuses, p.status(&r)) {
 			continue
 		}
 		if len(s.registers) > 0 && !slices.Contains(s.registers, r.register) {
 			continue
 		}
-		p.windows[i] = window{period.first, period.last, s.fold && c.renaming != "" || s.foldCompletions && c.completes || s.foldImports && c.imported}
+		p.windows[i] = window{
+			first: period.first, last: period.last, inUpdate: r.inUpdate && s.foldUpdates,
+			folds: s.fold && c.renaming != "" || s.foldCompletions && c.completes || s.foldImports && c.imported,
+		}
 		if s.skipFirst && r.what == New {
 			p.windows[i].first = max(period.first, p.firstReading(&r)+1)
 		}
@@ -185,6 +198,8 @@ type hit struct {
 	completes  bool      // it stands for completed records
 	importedOn dayNumber // it stands for the imported records of that day
 	alike      int32     // the other events of its renaming
+	update     uint64    // it stands for that update in log
+	log        *timeline
 	what       What
 	status     string
 	first      bool // it is of its register's first reading
@@ -207,28 +222,37 @@ func (p *sifted) hit(i int) hit {
 
 // pick returns one page of the events that pass a sieve, newest first, and the number of all.
 func (v *View) pick(ctx context.Context, s *eventSieve, c *paging.Cursor, offset, limit int) (page []hit, total int, err error) {
+	offset, limit = min(max(offset, 0), math.MaxInt32/4), pageSize(limit)
+	hits, total, err := paging.Head(c, offset+limit, func(n int) ([]hit, int, error) { return v.newestHits(ctx, s, n) })
+	if err != nil {
+		return nil, 0, err
+	}
+	key := func(h hit) paging.Key { return paging.KeyOf("", h.id, int64(h.nth)) }
+	return paging.Take(c, hits, offset, limit, key), total, nil
+}
+
+// newestHits returns the n newest events that pass a sieve, and the number of all.
+func (v *View) newestHits(ctx context.Context, s *eventSieve, n int) (_ []hit, total int, err error) {
 	parts, err := v.siftEvents(ctx, s)
 	if err != nil {
 		return nil, 0, err
 	}
-	if limit <= 0 || limit > MaxLimit {
-		limit = MaxLimit
-	}
-	offset = min(max(offset, 0), math.MaxInt32)
-	best := newest{keep: offset + limit}
+	best := newest{keep: n}
 	for p := range parts {
 		type renaming struct {
 			day      dayNumber
 			names    string
 			imported bool
 		}
-		folded := map[renaming]hit{}
+		folded, updates := map[renaming]hit{}, map[uint64]int{}
 		for i, e := range slices.Backward(p.events) {
 			day, ok := p.passes(e)
 			if !ok {
 				continue
 			}
-			if p.windows[e.label].folds {
+			if p.windows[e.label].inUpdate {
+				updates[p.updateAt(e.index)] = i // The oldest stands for all.
+			} else if p.windows[e.label].folds {
 				change := p.labels[e.label].change.Value()
 				key := renaming{day, change.renaming, change.imported}
 				h := p.hit(i) // The oldest stands for all, so that a feed's entry keeps its id while more arrive.
@@ -250,10 +274,13 @@ func (v *View) pick(ctx context.Context, s *eventSieve, c *paging.Cursor, offset
 			total++
 			best.add(h)
 		}
+		for update, i := range updates {
+			total++
+			best.add(hit{id: p.base + int64(p.events[i].index), at: p.events[i].at, update: update, log: p.timeline, what: Changed})
+		}
 	}
 	best.trim()
-	key := func(h hit) paging.Key { return paging.KeyOf("", h.id, int64(h.nth)) }
-	return paging.Take(c, best.hits, offset, limit, key), total, v.err
+	return best.hits, total, v.err
 }
 
 // newest keeps the newest hits without sorting all.

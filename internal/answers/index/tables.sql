@@ -47,7 +47,7 @@ CREATE TABLE record_revision (   -- every revision of every record, withdrawals 
   subject     TEXT NOT NULL,     -- 'nl-kanaalstad/dep/17'
   revision    INTEGER NOT NULL,
   operation   TEXT NOT NULL,     -- PUBLISH, AMEND, WITHDRAW, REINSTATE
-  logged_on   TEXT NOT NULL,     -- day of the log time; 9999-12-30 until an anchor covers it
+  logged_on   TEXT NOT NULL,     -- day of the log time; until an anchor covers it, a far day, and in an exported file its made_on
   gone_on     TEXT NOT NULL,     -- logged_on of the next revision, or 9999-12-31
   logged_at   INTEGER NOT NULL,  -- Unix seconds; the city's own clock until an anchor covers it
   previous_id INTEGER, next_id INTEGER,
@@ -85,6 +85,7 @@ CREATE TABLE tag (               -- ('capabilities', 'FaceRecognition'), ('watch
   id INTEGER, field TEXT, value TEXT, PRIMARY KEY (id, field, value)
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX tag_watch ON tag (id) WHERE field IN ('watch', 'declares_none');
+CREATE INDEX tag_update ON tag (id) WHERE field = 'update'; -- its value is the same in all notices of one update of a table
 CREATE INDEX tag_term ON tag (value, id) WHERE field IN ('tech', 'capabilities');
 CREATE TABLE mention_row (       -- the first sentence that names a watched technology; see the view mentions
   id INTEGER, term TEXT, language TEXT, text_before TEXT, words TEXT, text_after TEXT, PRIMARY KEY (id, term)
@@ -106,6 +107,7 @@ CREATE TABLE site_list (         -- the sites of one body or of one attachment; 
   located INTEGER,               -- sites with a position
   counted INTEGER, devices INTEGER, -- sites that give units, and their sum
   west INTEGER, south INTEGER, east INTEGER, north INTEGER, -- around the sites with a position, in 1e-7 degrees
+  as_of TEXT,                    -- the newest date that a site states of its data
   hash BLOB,                     -- SHA-256 of the next column
   tree BLOB                      -- for maps: n and such a box of each of them, 32 bits each, in the order of a k-d tree
 ) STRICT;

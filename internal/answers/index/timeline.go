@@ -22,6 +22,7 @@ type timeline struct {
 	base               int64 // id of entry 0
 	revisions, changes []event
 	labels             []label
+	updated            []updated // in the order of the log
 	// readings has the days on which the log says that it read a register, in ascending order.
 	readings map[string][]dayNumber
 }
@@ -52,8 +53,10 @@ type revisionLabel struct {
 	byReading            bool
 	// upkeepOn is the day that an observer's notice about its own readings states, and 0 otherwise.
 	upkeepOn dayNumber
-	// completes says that the revision makes an import the city's own, or is the notice of that.
+	// completes says that the revision makes an import the city's own.
 	completes bool
+	announces bool // it is a notice of type CHANGE
+	inUpdate  bool // it is among timeline.updated
 	passed    bool // see metCheck
 }
 
@@ -228,7 +231,10 @@ func (c *conn) readTimeline(ctx context.Context, l logNumber, old *timeline, fro
 			return slices.Clip(events[:searchEvents(events, from-l.base)])
 		}
 		t.revisions, t.changes, t.labels = below(old.revisions), below(old.changes), slices.Clip(old.labels)
+		kept, _ := old.searchUpdated(uint32(from - l.base)) //nolint:gosec // It is below perCity.
+		t.updated = slices.Clip(old.updated[:kept])
 	}
+	t.updated = append(t.updated, c.readUpdated(ctx, from, l.base+perCity-1)...)
 	numbers := make(map[label]uint32, len(t.labels))
 	for i, l := range t.labels {
 		numbers[l] = uint32(i)
@@ -246,6 +252,9 @@ func (c *conn) readTimeline(ctx context.Context, l logNumber, old *timeline, fro
 	changed := c.changeLabels(ctx, from, l.base+perCity-1)
 	for scan := range c.rows(ctx, revisionLabels, from, l.base+perCity-1) {
 		id, e, r := scanRevisionLabel(scan)
+		if _, r.inUpdate = t.searchUpdated(e.index); r.inUpdate && r.what == Imported {
+			r.what = New
+		}
 		var only changeLabel
 		if len(changed[id]) == 1 {
 			only.renaming = changed[id][0].renaming
@@ -283,15 +292,16 @@ const revisionLabels = `SELECT r.id, r.known_on, r.known_at, r.kind, r.operation
 	ifnull(a.facets, ''), ifnull(a.starts_on, ''),
 	iif(r.kind = 'notice' AND instr(a.facets, '|notice=DECISION|') AND (SELECT json ->> 'nickname' GLOB '` + changes.HeldPrefix + `*'
 		OR json ->> 'nickname' GLOB '` + changes.ReadPrefix + `*' FROM body WHERE id = r.id AND octet_length(json) < 8192), r.effective_on, ''),
-	EXISTS (SELECT 1 FROM record_revision own CROSS JOIN record_revision was ON was.id = own.previous_id
-		WHERE own.provenance = 'CITY_OWN' AND own.operation = 'AMEND' AND was.provenance = 'IMPORTED_BY_CITY' AND own.known_on = r.known_on
-		AND own.id = iif(instr(a.facets, '|notice=CHANGE|'), (SELECT max(x.id) FROM link l CROSS JOIN record_revision x ON x.subject = l.target
-			WHERE l.id = r.id AND l.field = 'about' AND x.id < r.id), r.id)),
+	r.provenance = 'CITY_OWN' AND r.operation = 'AMEND'
+		AND EXISTS (SELECT 1 FROM record_revision WHERE id = r.previous_id AND provenance = 'IMPORTED_BY_CITY'),
 	r.kind = 'finding' AND EXISTS (SELECT 1 FROM finding_fields f WHERE f.id = r.id AND ` + metCheck + `),
 	r.operation = 'PUBLISH' AND r.provenance = 'IMPORTED_BY_CITY'
 	FROM record_revision r
 	LEFT JOIN answer a ON a.kind = r.kind AND a.id = iif(r.operation = 'WITHDRAW', r.previous_id, r.id) AND a.since = a.id
 	WHERE r.id BETWEEN ?1 AND ?2 ORDER BY r.id`
+
+// changeNotice is the value of the facet "notice" in a notice of change.
+const changeNotice = "CHANGE"
 
 func scanRevisionLabel(scan scanner) (id int64, e event, r revisionLabel) {
 	var at int64
@@ -305,6 +315,8 @@ func scanRevisionLabel(scan scanner) (id int64, e event, r revisionLabel) {
 			r.status = value
 		case "register":
 			r.register = value
+		case "notice":
+			r.announces = value == changeNotice
 		}
 	}
 	r.startsOn, r.upkeepOn = numberOf(startsOn), numberOf(upkeepOn)

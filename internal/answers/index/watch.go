@@ -2,7 +2,6 @@ package index
 
 import (
 	"context"
-	"slices"
 	"strings"
 	"time"
 
@@ -31,17 +30,6 @@ type Watch struct {
 }
 
 func schemeOf(t *declarationv1.Term) vocabulary.Scheme { return vocabulary.Scheme(enum(t.GetScheme())) }
-
-// watched returns the watch terms that a deployment uses.
-func watched(b *declarationv1.Body) (out []string) {
-	terms := slices.Concat(b.GetDeployment().GetTech(), b.GetDeployment().GetCapabilities())
-	for _, w := range vocabulary.WatchTerms() {
-		if slices.ContainsFunc(terms, func(t *declarationv1.Term) bool { return w.Matches(schemeOf(t), t.GetCode()) }) {
-			out = append(out, w.Name)
-		}
-	}
-	return out
-}
 
 // inForce holds if the revision r is the newest of its record that has taken effect.
 var inForce = "(" + tookEffect("r") + ` AND NOT EXISTS (SELECT 1 FROM record_revision x

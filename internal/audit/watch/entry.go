@@ -55,6 +55,7 @@ func (c *city) drain(ctx context.Context, src *client.LogReader, keep int) {
 	if keep > 0 {
 		return
 	}
+	c.foldUpdates(&history{city: c, ctx: ctx, src: src})
 	for _, e := range c.found {
 		if c.Unread[*e.Index] {
 			c.once(e)
@@ -106,7 +107,7 @@ func (c *city) declared(ctx context.Context, src *client.LogReader, e audit.Entr
 		out.Title = title(body)
 		out.Text = fmt.Sprintf("%s %q (entry %d)", s.Subject, out.Title, e.Index)
 	}
-	out.bodies = append(out.bodies, body)
+	out.bodies, out.entry = append(out.bodies, body), changes.Entry{Statement: s, Body: body}
 	c.changed(ctx, src, e, body, &out)
 	c.erased(s, body, &out)
 	out.Texts = slices.Compact(slices.Sorted(slices.Values(c.texts)))

@@ -80,6 +80,7 @@ type Event struct {
 
 	name   string                // from which ID is made; empty for what may happen again
 	bodies []*declarationv1.Body // in which Options.Words are looked for
+	entry  changes.Entry         // that it tells of, or zero
 }
 
 // mayWeaken reports whether the gravest of the event's changes is one that is not compared.

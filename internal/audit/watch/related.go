@@ -8,6 +8,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/news"
 	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
@@ -15,7 +16,7 @@ import (
 // reason were told. A revision has only one.
 func (p *past) repeats(s *declaration.Statement, body *declarationv1.Body) bool {
 	n := body.GetNotice()
-	if s.Revision > 1 || n.GetType() != declarationv1.NoticeType_NOTICE_TYPE_CHANGE || len(n.GetAbout()) != 1 {
+	if s.Revision > 1 || n.GetType() != declarationv1.NoticeType_NOTICE_TYPE_CHANGE || len(n.GetAbout()) != 1 || news.UpdateOf(body) != "" {
 		return false
 	}
 	about, _ := declaration.ParseSubject(n.GetAbout()[0]) // An invalid one has no reason.

@@ -388,6 +388,7 @@ func (u *updating) rehearse(ctx context.Context, a *app.App, source *office.Sour
 		a.Say("%d to fix before publishing.", n)
 		return &app.SilentError{Code: app.ExitFalse}
 	}
+	printUpdates(a, plan)
 	a.Say("Would publish %s. Nothing was published.", term.Count(plan.Count(), "record", "records"))
 	return nil
 }

@@ -38,8 +38,23 @@ func printFindings(a *app.App, plan *office.Plan, hasShownChanges bool) {
 		printFailures(a, part.File, part.Problems)
 		leftOut += part.WordsLeftOut
 	}
+	if plan.Problems() == nil {
+		printUpdates(a, plan)
+	}
 	if leftOut > 0 {
 		a.Say("%s", a.Fit(term.Count(leftOut, "record", "records")+": "+words.Typed(words.English().Text("change.words.left_out"))))
+	}
+}
+
+// printUpdates shows the officer the item of news that readers will get.
+func printUpdates(a *app.App, plan *office.Plan) {
+	l := words.English()
+	for _, u := range plan.Updates {
+		title, lines := u.Tell(l, l.Say("change.the_city"))
+		a.Say("%s", a.Fit("The news will say: "+words.Typed(title.String())))
+		for _, line := range lines {
+			a.Say("%s", strings.TrimSuffix(term.Hang("  ", term.Line(words.Typed(line.Phrase(l).String())), a.Width()), "\n"))
+		}
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/register/news"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -294,6 +295,17 @@ func (b *Batch) explained() ([]*draft.Draft, [][]changes.Change) {
 func (b *Batch) Effects() []changes.Line {
 	_, lists := b.explained()
 	return changes.Group(slices.Concat(lists...))
+}
+
+// Telling returns the lines that the news will lead with, if the batch is an update of a table.
+func (b *Batch) Telling(l *words.Language) []news.Told {
+	numbered, lists := b.explained()
+	var update news.Update
+	for i, e := range draft.Entries(numbered, b.city.Now) {
+		update.Add(e, lists[i])
+	}
+	_, lines := update.Tell(l, l.Say("change.the_city"))
+	return lines
 }
 
 // Notices returns the notices of change that are published with the batch.

@@ -49,6 +49,7 @@ func (r *Result) Drafts(choices Choices) (*Outcome, error) {
 		}
 	}
 
+	r.noteUpdate(out)
 	var ofFolder []declined
 	run.Card.Declined, ofFolder = r.c.declinedAfter(choices)
 	out.Memory, err = r.c.remember(ofFolder)

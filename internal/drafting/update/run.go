@@ -41,6 +41,10 @@ type Run struct {
 	// publishes which names no table, and so may be a saved guess.
 	Guessed []string `json:"guessed,omitempty"`
 	Written []string `json:"written,omitempty"`
+	// IsUpdate says that the town has published the table before.
+	IsUpdate bool `json:"update,omitempty"`
+	// Dated is the day or year that the table states of itself, or "".
+	Dated string `json:"dated,omitempty"`
 
 	// Read is the linked card that the run has read, or nil. A run from a file lacks it.
 	Read *Card  `json:"-"`

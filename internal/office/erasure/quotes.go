@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/news"
 	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
@@ -132,9 +133,10 @@ func (q *quotes) inNotice(ctx context.Context, newest publication.Published, g *
 		case notice.GetReport() != nil:
 			one.isTaken = changes.Quoted(prose, g.names) != ""
 		case notice.GetType() != declarationv1.NoticeType_NOTICE_TYPE_CHANGE:
+		case news.UpdateOf(r.Body) != "" && len(notice.GetAbout()) > 1: // It has only counts, and the reason of other records too.
 		case slices.Contains(notice.GetAbout(), g.subject):
 			one.words = cmp.Or(one.words, changes.Quoted(prose, g.reasons))
-			one.isTaken = one.words != "" || q.tellsFact(ctx, all[0].Index, g)
+			one.isTaken = one.words != "" || news.UpdateOf(r.Body) == "" && q.tellsFact(ctx, all[0].Index, g)
 		case one.words != "":
 			one.isTaken = slices.ContainsFunc(notice.GetAbout(), func(other string) bool {
 				return q.links(ctx, other, g.subject) || q.links(ctx, g.subject, other)

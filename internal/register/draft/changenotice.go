@@ -12,6 +12,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/news"
 	"github.com/cityproof/cityproof/internal/register/withholding"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -83,6 +84,40 @@ func Announce(d *Draft, list []changes.Change) *Draft {
 	}}
 	lines := map[string]int{"": Line(d, "")}
 	return &Draft{File: d.File, Lines: lines, Operation: declaration.Publish, EffectiveOn: d.EffectiveOn, Provenance: declaration.CityOwn, Body: body}
+}
+
+// AnnounceUpdate returns a notice of type CHANGE that names some numbered drafts of one update, at
+// most news.MaxAbout. dated is the list's own date, or "". The text is the reason and the counts. It
+// quotes no record, so that the erasure of one leaves the notice of the others.
+func AnnounceUpdate(drafts []*Draft, counts news.Counts, nickname, dated string) *Draft {
+	notice := &declarationv1.Notice{Type: declarationv1.NoticeType_NOTICE_TYPE_CHANGE.Enum(), Text: &declarationv1.LocalizedText{}}
+	if dated != "" {
+		notice.OccurredOn = &dated
+	}
+	said := drafts[0].Body // The first that has a reason. A new record has none.
+	for _, d := range drafts {
+		notice.About = append(notice.About, d.Subject.String())
+		if said.GetReason() == nil && d.Body.GetReason() != nil {
+			said = d.Body
+		}
+	}
+
+	reasons := said.GetReason().GetTexts()
+	if reasons == nil {
+		reasons = []*declarationv1.Text{{Lang: said.Language}}
+	}
+	for _, reason := range reasons {
+		l := words.In(reason.GetLang())
+		told := l.Say("lists.notice")
+		if counts != (news.Counts{}) {
+			told = words.Join(" ", told, l.Say("lists.notice.counts", "counts", counts.Say(l)))
+		}
+		text := strings.TrimSpace(reason.GetValue() + "\n" + told.String())
+		notice.Text.Texts = append(notice.Text.Texts, &declarationv1.Text{Lang: new(reason.GetLang()), Value: &text})
+	}
+	body := &declarationv1.Body{Language: new(said.GetLanguage()), Nickname: &nickname, Record: &declarationv1.Body_Notice{Notice: notice}}
+	lines := map[string]int{"": Line(drafts[0], "")}
+	return &Draft{File: drafts[0].File, Lines: lines, Operation: declaration.Publish, Provenance: declaration.CityOwn, Body: body}
 }
 
 func changeText(reason *declarationv1.LocalizedText, lines []changes.Line) *declarationv1.LocalizedText {

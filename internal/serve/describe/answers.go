@@ -434,11 +434,15 @@ func MarkChanges(ctx context.Context, rd *Reader, rows []*Summary, forFeed bool)
 		if s.Revision == 1 && len(s.Body.GetReplaces()) == 0 && !slices.ContainsFunc(s.Uses, func(r *index.Record) bool { return r.Revision > 1 }) {
 			continue
 		}
-		c, err := mainChange(ctx, rd, s.Key())
+		effects := []string{Strengthens, Weakens}
+		if forFeed {
+			effects = []string{Strengthens, NotCompared, Weakens}
+		}
+		c, err := newestChange(ctx, rd, s.Key(), effects...)
 		if err != nil {
 			return err
 		}
-		if c != nil && c.Effect != Neutral {
+		if c != nil && slices.Contains(effects, c.Effect) {
 			s.Change = c
 		}
 		if forFeed && s.Change != nil {

@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/news"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/chart"
 	"github.com/cityproof/cityproof/internal/serve/listing"
@@ -164,39 +165,51 @@ func NewestChanges(ctx context.Context, rd *Reader, q index.ChangeQuery, most in
 		return nil, 0, err
 	}
 	lines := first(FoldedLines(rd, all), most)
-	return lines, total, CountBeyond(ctx, rd, lines, q, all, total)
+	MarkCut(rd, lines, q, all, total)
+	return lines, total, nil
 }
 
-// CountBeyond corrects the lines that were made of one page of a longer list. At either end of the
-// page, the same change may go on in records that are not on it.
-func CountBeyond(ctx context.Context, rd *Reader, lines []*Change, q index.ChangeQuery, page []index.Change, total int) error {
+// MarkCut takes the number of records from the lines at either end of one page of a longer list. The
+// same change may go on in records that are not on that page.
+func MarkCut(rd *Reader, lines []*Change, q index.ChangeQuery, page []index.Change, total int) {
 	if len(page) == total || q.Subject != "" {
-		return nil
+		return
 	}
 	for _, c := range lines {
-		if at := Occasion(rd, c.Stored); !c.isShared || at != Occasion(rd, page[0]) && at != Occasion(rd, page[len(page)-1]) {
-			continue
+		if at := Occasion(rd, c.Stored); c.isShared && (at == Occasion(rd, page[0]) || at == Occasion(rd, page[len(page)-1])) {
+			sentence := c.Stored.Sentence(rd.Language, rd.CityName(c.Stored.Record.City))
+			c.Text = c.Stored.Dated(rd.Language, rd.Say("lists.others", "sentence", sentence), rd.Day)
 		}
-		n, err := rd.View.SameChanges(ctx, c.Stored)
-		if err != nil {
-			return err
-		}
-		sentence := c.Stored.Sentence(rd.Language, rd.CityName(c.Stored.Record.City))
-		c.Text = c.Stored.Dated(rd.Language, rd.Say("change.line.records", "sentence", sentence, "n", n-1), rd.Day)
 	}
-	return nil
 }
 
-// mainChange returns a record's newest change that is not neutral, else its newest change, else nil.
-// It asks for each effect apart, so that many small edits can't bury a weakening.
+// mainChange returns the most telling change of a record's newest revision that is not neutral, else
+// of its newest that has changes, else nil.
 func mainChange(ctx context.Context, rd *Reader, key string) (*Change, error) {
+	main, err := newestChange(ctx, rd, key, Strengthens, NotCompared, Weakens)
+	if main == nil || main.Effect == Weakens {
+		return main, err
+	}
+	c := main.Stored
+	all, err := rd.View.ChangesOf(ctx, c.Record)
+	if len(all) < 2 {
+		return main, err
+	}
+	list := plainChanges(all)
+	c.Change = list[news.Lead(list, news.IsWatched(c.Record.Body))]
+	return NewChange(rd, c), err
+}
+
+// newestChange returns a record's newest change that has one of some effects, else its newest change,
+// else nil. It asks for each effect apart, so that many small edits can't bury a weakening.
+func newestChange(ctx context.Context, rd *Reader, key string, effects ...string) (*Change, error) {
 	var main *Change
-	for _, effect := range []string{"", Strengthens, NotCompared, Weakens} {
+	for _, effect := range append([]string{""}, effects...) {
 		found, total, err := rd.View.Changes(ctx, index.ChangeQuery{Subject: key, Effect: effect, Limit: 1})
 		if err != nil {
 			return nil, err
 		}
-		if len(found) > 0 && (main == nil || main.Effect == Neutral || found[0].Record.Index >= main.Stored.Record.Index) {
+		if len(found) > 0 && (main == nil || !slices.Contains(effects, main.Effect) || found[0].Record.Index >= main.Stored.Record.Index) {
 			main = NewChange(rd, found[0])
 		}
 		if effect == "" && total <= 1 {
@@ -204,6 +217,14 @@ func mainChange(ctx context.Context, rd *Reader, key string) (*Change, error) {
 		}
 	}
 	return main, nil
+}
+
+func plainChanges(all []index.Change) []changes.Change {
+	list := make([]changes.Change, len(all))
+	for i, c := range all {
+		list[i] = c.Change
+	}
+	return list
 }
 
 // shownWeakenings is how many weakenings of one record a page or a feed's entry tells.
@@ -268,15 +289,6 @@ type News struct {
 	All   words.Link
 	Lead  *Change
 	Lines []*Change
-}
-
-// BesideWeakenings returns the newest changes that are not compared, and that fit q otherwise. all
-// is the address of their list.
-func BesideWeakenings(ctx context.Context, rd *Reader, q index.ChangeQuery, all string) (News, error) {
-	const most = 6
-	q.Effect = NotCompared
-	lines, total, err := NewestChanges(ctx, rd, q, most)
-	return News{Name: FacetValue(rd, "effect", NotCompared), All: words.Link{Text: rd.Say("pages.changes.title", "n", total), Href: all}, Lines: lines}, err
 }
 
 // period draws how long something is kept: a block for each day and a row for each week, or a bar for a long period.

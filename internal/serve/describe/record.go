@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -184,6 +185,9 @@ func neighbours(ctx context.Context, view *index.View, r *index.Record) (all, as
 		return nil, nil, err
 	}
 	from, err := view.LinkedFrom(ctx, r, "")
+	from = slices.DeleteFunc(from, func(other *index.Record) bool { // It only repeats a revision, which leads to it.
+		return other.Body.GetNotice().GetType() == declarationv1.NoticeType_NOTICE_TYPE_CHANGE
+	})
 	all = distinct(slices.Concat(to, from))
 	for _, other := range all {
 		if other.Subject.Kind == declaration.Assessment && other.Operation != declaration.Withdraw {

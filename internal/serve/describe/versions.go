@@ -47,6 +47,7 @@ type version struct {
 	ByReading   bool // Day is an observer's word
 	Note        words.Phrase
 	Texts       []signedText // its own, and those that later columns change
+	Notices     []words.Link // that announce it
 }
 
 type signedText struct {
@@ -206,7 +207,14 @@ func addColumns(ctx context.Context, rd *Reader, data *Versions, steps []*index.
 		return signedText{words.Link{Text: name, Href: rd.Link("/records/"+r.Key(), "revision", strconv.Itoa(int(r.Revision)))}, ReceiptLink(rd, r, "proof.save")}
 	}
 	for i, s := range steps {
-		c := version{s.KnownOn, LoggedOn(s), s.ByReading, Quotation(rd.Language, s.Body.GetReason()), []signedText{text(s)}}
+		c := version{s.KnownOn, LoggedOn(s), s.ByReading, Quotation(rd.Language, s.Body.GetReason()), []signedText{text(s)}, nil}
+		notices, err := rd.View.NoticesOf(ctx, s)
+		if err != nil {
+			return err
+		}
+		for _, n := range first(notices, MaxRelated) {
+			c.Notices = append(c.Notices, words.Link{Text: rd.Say("lists.notice.link", "number", n.Subject.String()), Href: rd.Link("/records/" + n.Key())})
+		}
 		if i < len(steps)-1 && !s.Pending && c.Day < steps[i+1].KnownOn && !rd.Archived { // Its data uses may have changed since.
 			then := rd.LinkingTo(c.Day)
 			c.Texts[0].Link.Href = then.Link("/records/"+s.Key(), "revision", strconv.Itoa(int(s.Revision)))

@@ -42,7 +42,6 @@ type Board struct {
 	Postponed   []*Line // the first that were overdue and got a later date
 	Weakened    []*describe.Change
 	AllWeakened words.Link
-	Beside      describe.News
 	Promises    []describe.RemarkedPromise
 	Declared    []describe.Related // the newest systems since the last meeting
 	AllDeclared int
@@ -158,15 +157,11 @@ func addWeakened(ctx context.Context, rd *describe.Reader, data *Board) (err err
 	if q.Organisations != nil && len(q.Organisations) == 0 { // The query would select all.
 		return nil
 	}
-	if data.Beside, err = describe.BesideWeakenings(ctx, rd, q, ""); err != nil {
-		return err
-	}
 	total := 0
 	data.Weakened, total, err = describe.NewestChanges(ctx, rd, q, boardRows)
 	data.AllWeakened.Text = rd.Say("pages.changes.title", "n", total)
 	if len(rd.Group.Sizes) == 0 { // The list of changes has no such filter.
 		data.AllWeakened.Href = describe.GroupLink(rd, "/changes", "effect", describe.Weakens, "since", q.Since)
-		data.Beside.All.Href = describe.GroupLink(rd, "/changes", "effect", describe.NotCompared, "since", q.Since)
 	}
 	return err
 }

@@ -23,7 +23,6 @@ type changesPage struct {
 	Facets []facet
 	Note   words.Phrase
 	Held   []describe.Caveat
-	Beside describe.News // in a list of weakenings, the newest changes that are not compared
 }
 
 func (v *visit) changes(ctx context.Context) (*page, error) {
@@ -77,23 +76,15 @@ func (v *visit) changes(ctx context.Context) (*page, error) {
 			lines = append(lines, describe.LeadToAlike(v.Reader, describe.NewChange(v.Reader, c)))
 		}
 	}
-	if err := describe.CountBeyond(ctx, v.Reader, lines, q, all, l.Total); err != nil {
-		return nil, err
-	}
+	describe.MarkCut(v.Reader, lines, q, all, l.Total)
 	for i, c := range lines {
 		if i == 0 || c.Day != lines[i-1].Day {
 			data.Days = append(data.Days, nil)
 		}
 		data.Days[len(data.Days)-1] = append(data.Days[len(data.Days)-1], c)
 	}
-	if q.Effect == describe.Weakens {
-		data.Beside, err = describe.BesideWeakenings(ctx, v.Reader, q, v.Here("effect", describe.NotCompared, "page", ""))
-	}
-	if len(data.Beside.Lines) > 0 && l.Total == 0 { // "No promise weakened" would claim too much.
-		p.Title = data.Beside.Name
-	}
 	p.Data = data
-	return p, err
+	return p, nil
 }
 
 // changesHeading returns the title and the lede of a list of changes.
@@ -111,9 +102,6 @@ func changesHeading(rd *describe.Reader, q index.ChangeQuery, counts map[string]
 		title = rd.Say("pages.changes.strengthened", "n", up)
 	case q.Effect == "" && down+up > 0:
 		title = balance(rd.Language, down, up)
-	}
-	if n := index.CountOf(counts["effect"], describe.NotCompared); n > 0 && q.Effect != describe.NotCompared {
-		title = words.Join(" · ", title, rd.Say("pages.pair", "name", describe.FacetValue(rd, "effect", describe.NotCompared), "value", rd.Number(n)))
 	}
 	if len(q.Organisations) == 1 {
 		title = rd.Say("pages.pair", "name", describe.FacetValue(rd, "organisation", q.Organisations[0]), "value", title)
@@ -198,7 +186,7 @@ func (v *visit) changeQuery() (index.ChangeQuery, error) {
 
 // changeList returns the list of the changes that match q. For a page it also returns the changes themselves.
 func changeList(ctx context.Context, rd *describe.Reader, part listing.Part, q index.ChangeQuery) (shown []index.Change, l *listing.List, err error) {
-	items, l, err := listing.Fetch(part, func(cursor *paging.Cursor, offset, limit int) ([]listing.Item, int, error) {
+	items, l, err := listing.Rows(part, func(cursor *paging.Cursor, offset, limit int) ([]listing.Item, int, error) {
 		q.Cursor, q.Offset, q.Limit = cursor, offset, limit
 		found, total, err := rd.View.Changes(ctx, q)
 		if part.Format == "" {

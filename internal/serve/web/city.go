@@ -15,6 +15,7 @@ import (
 const (
 	cityIncidents = 3
 	cityChanges   = 4
+	cityUpdates   = 2
 )
 
 // cityPage is a city's first tab. It shows no duty, so it never waits for the rules.
@@ -34,7 +35,8 @@ type cityPage struct {
 	Consultations consultations
 
 	Months       []month
-	Changes      []*describe.Change
+	Updates      []*describe.Update
+	Changes      []*describe.Change // outside its updates
 	Map          *geo.Drawing
 	Services     int
 	LifeEvents   []listing.Choice
@@ -166,11 +168,14 @@ func addOtherRecords(ctx context.Context, rd *describe.Reader, data *cityPage) e
 
 func addChangesAndPlaces(ctx context.Context, rd *describe.Reader, has index.Contents, data *cityPage) (err error) {
 	id := data.Member.ID
+	if data.Updates, _, err = describe.NewestUpdates(ctx, rd, id, cityUpdates); err != nil {
+		return err
+	}
 	if has.Changes {
 		if data.Months, err = monthsOf(ctx, rd, index.ChangeQuery{City: id}); err != nil {
 			return err
 		}
-		if data.Changes, _, err = describe.NewestChanges(ctx, rd, index.ChangeQuery{City: id}, cityChanges); err != nil {
+		if data.Changes, _, err = describe.NewestChanges(ctx, rd, index.ChangeQuery{City: id, InUpdates: new(false)}, cityChanges); err != nil {
 			return err
 		}
 	}

@@ -210,11 +210,15 @@ func sayImportsOf(ctx context.Context, rd *describe.Reader, kind declaration.Kin
 	if err != nil || imports.Count == 0 {
 		return nil, err
 	}
-	source, days := nameSources(rd.Language, imports.Hosts), spanOf(rd.Language, imports.Days)
-	if imports.Count == total {
-		return rd.Say("site.city.imported.all", "source", source, "days", days), nil
+	id, days := "lists.published.", imports.Published
+	if imports.Undated == 0 {
+		id, days = "site.city.imported.", imports.Dated
 	}
-	return rd.Say("site.city.imported.some", "count", imports.Count, "total", total, "source", source, "days", days), nil
+	source := nameSources(rd.Language, imports.Hosts)
+	if imports.Count == total {
+		return rd.Say(id+"all", "source", source, "days", spanOf(rd.Language, days)), nil
+	}
+	return rd.Say(id+"some", "count", imports.Count, "total", total, "source", source, "days", spanOf(rd.Language, days)), nil
 }
 
 // nameSources names the hosts of some imports. Where rows link to many sites, those are no source.

@@ -29,9 +29,9 @@ type homePage struct {
 	Former   words.Phrase      // see formerNote
 	Imported words.Phrase      // the source and the day of the systems that were imported
 
-	Story  []describe.News // what has changed; it leads the page
-	Shared *homeShare
-	Newest []systemLine // only if there is nothing else to lead with
+	homeStory // what has changed; it leads the page
+	Shared    *homeShare
+	Newest    []systemLine // only if there is nothing else to lead with
 
 	NewestHasImports bool
 
@@ -173,8 +173,8 @@ func whyRecordsLast(rd *describe.Reader) words.Phrase {
 	return rd.Say("site.home.kept.witnessed")
 }
 
-// addHomeLead adds what stands beside the heading. A weakened promise comes first, then the names that
-// cities share, then any other change, and at last the newest records.
+// addHomeLead adds what stands beside the heading. A weakened promise comes first, then an updated
+// list, then the names that cities share, then any other change, and at last the newest records.
 func addHomeLead(ctx context.Context, rd *describe.Reader, reach describe.Reach, data *homePage) (err error) {
 	if data.Shared, err = homeShareOf(ctx, rd, reach); err != nil {
 		return err
@@ -183,12 +183,10 @@ func addHomeLead(ctx context.Context, rd *describe.Reader, reach describe.Reach,
 		name := data.Shared.Names[0].Text
 		data.Examples = append(data.Examples, words.Link{Text: name, Href: rd.Link(searchPattern, "q", name.String())})
 	}
-	if data.Has.Changes {
-		if data.Story, err = newestByEffect(ctx, rd, data.Shared != nil); err != nil {
-			return err
-		}
+	if data.homeStory, err = homeStoryOf(ctx, rd, data.Has, data.Shared != nil); err != nil {
+		return err
 	}
-	if data.Story != nil || data.Shared != nil {
+	if data.HasStory() || data.Shared != nil {
 		return nil
 	}
 	q := index.Query{Order: index.Newest, Limit: homeSystems}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/news"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/listing"
@@ -50,52 +51,93 @@ func homeObservedOf(ctx context.Context, rd *describe.Reader) (data *homeObserve
 	return data, err
 }
 
-// newestByEffect returns weakenings and changed words, which may weaken too. It returns strengthenings, or else other changes,
-// only if there are none and the page has no other lead. Changes in copied registers come last. The newest of the first kind leads.
-func newestByEffect(ctx context.Context, rd *describe.Reader, hasOtherLead bool) ([]describe.News, error) {
-	var out []describe.News
-	for _, kind := range []struct {
-		effect, id string
-		lines      int
+// homeUpdates is how many updated lists the first page shows.
+const homeUpdates = 3
+
+// homeStory is what has changed, in the order of the page.
+type homeStory struct {
+	Weakened []describe.News // at most one
+	Updates  []*describe.Update
+	Others   []describe.News
+}
+
+// HasStory reports whether there is anything to tell.
+func (s homeStory) HasStory() bool { return len(s.Weakened)+len(s.Updates)+len(s.Others) > 0 }
+
+// homeStoryOf returns weakenings, updated lists, and other changed words that may weaken. It returns
+// strengthenings, or else any changes, only if the page has no other lead. Changes in copied registers come last.
+func homeStoryOf(ctx context.Context, rd *describe.Reader, has index.Contents, hasOtherLead bool) (s homeStory, err error) {
+	if s.Updates, _, err = describe.NewestUpdates(ctx, rd, "", homeUpdates); err != nil || !has.Changes {
+		return s, err
+	}
+	own := func(effect string) index.ChangeQuery {
+		return index.ChangeQuery{Effect: effect, Copied: new(false), InUpdates: new(false)}
+	}
+	for _, section := range []struct {
+		into    *[]describe.News
+		q       index.ChangeQuery
+		title   string
+		lines   int
+		isMinor bool
 	}{
-		{describe.Weakens, "pages.weakened", 3}, {describe.NotCompared, "change.effect." + describe.NotCompared, 3},
-		{describe.Strengthens, "pages.strengthened", 3}, {describe.Neutral, "pages.menu.changes", 5}, {"", "observed.news", 5},
+		{&s.Weakened, index.ChangeQuery{Effect: describe.Weakens, Copied: new(false)}, "pages.weakened", 3, false},
+		{&s.Others, own(describe.NotCompared), "pages.menu.changes", 3, false},
+		{&s.Others, own(describe.Strengthens), "pages.strengthened", 3, true},
+		{&s.Others, own(describe.Neutral), "pages.menu.changes", 5, true},
+		{&s.Others, index.ChangeQuery{Copied: new(true)}, "observed.news", 5, false},
 	} {
-		isMinor := kind.effect == describe.Strengthens || kind.effect == describe.Neutral
-		if isMinor && (out != nil || hasOtherLead) || kind.effect == describe.Neutral && rd.Observatory() {
+		if section.isMinor && (s.HasStory() || hasOtherLead) || section.q.Effect == describe.Neutral && rd.Observatory() {
 			continue
 		}
-		q := index.ChangeQuery{Effect: kind.effect, Copied: new(kind.effect == ""), Fold: true, FoldCompletions: true, Limit: listing.PageRows}
-		all, total, err := rd.View.Changes(ctx, q)
+		found, err := newestLines(ctx, rd, section.q, section.lines)
 		if err != nil {
-			return nil, err
+			return s, err
 		}
-		lines := slices.DeleteFunc(describe.FoldedLines(rd, all), func(c *describe.Change) bool { return c.Copied && c.Stored.Topic == changes.TopicWording })
-		if i := slices.IndexFunc(lines, func(c *describe.Change) bool {
-			return c.Stored.New.Code == "STATUS_IN_USE" || c.Stored.Effect != describe.Neutral
-		}); i > 0 && kind.effect == "" {
-			lines = slices.Concat(lines[i:i+1], lines[:i], lines[i+1:]) // a system that comes into use leads before a new text
+		if found.Lines == nil {
+			continue
 		}
-		// One decision often changes several fields. It gets one line here.
-		lines = slices.CompactFunc(lines, func(a, b *describe.Change) bool {
-			return describe.Occasion(rd, a.Stored) == describe.Occasion(rd, b.Stored)
-		})
-		lines = first(lines, kind.lines)
-		if err := describe.CountBeyond(ctx, rd, lines, q, all, total); err != nil {
-			return nil, err
-		}
-		if len(lines) > 0 {
-			// A count of all changed fields would seem to contradict the week's count of changed records.
-			to := words.Link{Text: rd.Say("pages.changes.all"), Href: rd.Link("/changes")}
-			if kind.effect != describe.Neutral && kind.effect != "" {
-				to = words.Link{Text: rd.Say("pages.changes.title", "n", total), Href: rd.Link("/changes", "effect", kind.effect)}
+		if found.Name = words.Capitalised(rd.Say(section.title)); section.into == &s.Weakened || !s.HasStory() {
+			found.Lead, found.Lines = found.Lines[0], found.Lines[1:]
+			if err := describe.AddSources(ctx, rd, found.Lead); err != nil {
+				return s, err
 			}
-			out = append(out, describe.News{Name: words.Capitalised(rd.Say(kind.id)), All: to, Lines: lines})
+		}
+		*section.into = append(*section.into, found)
+	}
+	return s, nil
+}
+
+// newestLines returns a line for each of the newest decisions, which is its most telling change.
+func newestLines(ctx context.Context, rd *describe.Reader, q index.ChangeQuery, most int) (out describe.News, _ error) {
+	q.Fold, q.FoldCompletions, q.Limit = true, true, listing.PageRows
+	all, total, err := rd.View.Changes(ctx, q)
+	if err != nil {
+		return out, err
+	}
+	lines := slices.DeleteFunc(describe.FoldedLines(rd, all), func(c *describe.Change) bool { return c.Copied && c.Stored.Topic == changes.TopicWording })
+	if i := slices.IndexFunc(lines, func(c *describe.Change) bool {
+		return c.Stored.New.Code == "STATUS_IN_USE" || c.Stored.Effect != describe.Neutral
+	}); i > 0 && *q.Copied {
+		lines = slices.Concat(lines[i:i+1], lines[:i], lines[i+1:]) // a system that comes into use leads before a new text
+	}
+
+	last := ""
+	for _, c := range lines {
+		if at := describe.Occasion(rd, c.Stored); at != last {
+			if len(out.Lines) == most {
+				break
+			}
+			out.Lines, last = append(out.Lines, c), at
+		} else if best := &out.Lines[len(out.Lines)-1]; !c.Copied && news.RankOf(c.Stored.Change) < news.RankOf((*best).Stored.Change) {
+			*best = c
 		}
 	}
-	if out == nil {
-		return nil, nil
+	describe.MarkCut(rd, out.Lines, q, all, total)
+
+	// A count of all changed fields would seem to contradict the week's count of changed records.
+	out.All = words.Link{Text: rd.Say("pages.changes.all"), Href: rd.Link("/changes")}
+	if q.Effect == describe.Weakens || q.Effect == describe.Strengthens {
+		out.All = words.Link{Text: rd.Say("pages.changes.title", "n", total), Href: rd.Link("/changes", "effect", q.Effect)}
 	}
-	out[0].Lead, out[0].Lines = out[0].Lines[0], out[0].Lines[1:]
-	return out, describe.AddSources(ctx, rd, out[0].Lead)
+	return out, nil
 }

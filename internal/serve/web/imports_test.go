@@ -42,7 +42,7 @@ func TestAnImportIsCountedApartFromTheNews(t *testing.T) {
 	if slices.Sort(whats); strings.Join(whats, " ") != strings.Repeat("imported ", 6)+"new" {
 		t.Errorf("/new.csv has %q, want six imported and one new", whats)
 	}
-	w.get("/en/new.atom", ok).says("Imported: Planner 9", "Imported: Planner 2", "New: Written by hand").lacks("New: Planner")
+	w.get("/en/new.atom", ok).says("Imported: Planner 9", "imported 3 records", "imported 2 records", "New: Written by hand").lacks("New: Planner", "Planner 2")
 	w.get("/en/records.atom?city=jp-minato", ok).says("imported this", "The data are dated 12 June 2026. This version was published here on")
 	for _, path := range []string{"/en/new?by=month", "/en/new?by=month&what=imported", "/en/records?by=month"} {
 		w.get(path, ok).says(older)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"strconv"
@@ -20,17 +21,22 @@ import (
 // whats are the sections of /new, and the values of its parameter "what".
 var whats = []index.What{index.New, index.Changed, index.Gone, index.Imported}
 
+// updatedLists is the section of /new that has an item for each update of a table.
+const updatedLists index.What = "updates"
+
 // newsDays is the length of the period that /new shows unless a reader chooses one.
 const newsDays = 7
 
 type newPage struct {
-	Since    string // the first day, also if the reader chose none
-	Caveats  []describe.Caveat
-	Notes    []words.Phrase
-	Sections []newsSection
-	Spans    []listing.Choice
-	Choices  []option
-	Facets   []facet
+	Since       string // the first day, also if the reader chose none
+	Caveats     []describe.Caveat
+	Notes       []words.Phrase
+	IsOneUpdate bool
+	Lines       []describe.UpdateLine // of that update
+	Sections    []newsSection
+	Spans       []listing.Choice
+	Choices     []option
+	Facets      []facet
 }
 
 type newsSection struct {
@@ -65,6 +71,13 @@ func (v *visit) whatIsNew(ctx context.Context) (*page, error) {
 	if v.Observatory() {
 		p.Lede = v.Say("news.lede.copies")
 	}
+	update, err := v.askedUpdate(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	if update.Text != nil {
+		p.Title, p.Lede = update.Text, v.Say("lists.lede", "date", v.Date(update.Day))
+	}
 	firstReadings := v.firstReadings(q)
 	notes := []words.Phrase{compared, daysNote(v.Reader)}
 	if index.CountOf(counts["what"], string(index.Imported)) > 0 {
@@ -74,7 +87,7 @@ func (v *visit) whatIsNew(ctx context.Context) (*page, error) {
 		notes = append(notes, c.Text)
 	}
 	if v.format == "" {
-		data := &newPage{Since: q.Since, Caveats: firstReadings}
+		data := &newPage{Since: q.Since, Caveats: firstReadings, IsOneUpdate: q.Update != "", Lines: update.Lines}
 		if stale {
 			data.Notes = append(data.Notes, v.Say("news.stale"))
 		}
@@ -109,7 +122,17 @@ func (v *visit) newsQuery(ctx context.Context) (q index.NewsQuery, stale bool, e
 		Registers: c.Registers, City: c.City, Kinds: v.query["kind"], What: index.What(strings.ToLower(v.Param("what"))),
 		Since: c.Since, Until: c.Until, WithFirst: c.Since != "", Fold: v.foldsRenamings(),
 	}
-	q.FoldImports = v.format == "" && (q.City == "" || q.Since == "" || q.Since != q.Until) // An import's row leads to that day of its city.
+	switch value := v.Param(describe.UpdateParam); {
+	case value == "yes" || value == "no":
+		q.InUpdates = new(value == "yes")
+	case describe.IsRecordKey(value):
+		q.Update = value
+	case value != "" && err == nil:
+		err = v.badValue(describe.UpdateParam, value)
+	}
+	isOfRecords := q.What != "" || q.Update != "" || len(q.Kinds)+len(q.Statuses) > 0 // Such a filter fits only a part of an update.
+	q.FoldUpdates = v.foldsRenamings() && !isOfRecords
+	q.FoldImports = (v.format == "" || q.FoldUpdates) && (q.City == "" || q.Since == "" || q.Since != q.Until) // An import's row leads to that day of its city.
 	if err == nil && q.What != "" && !slices.Contains(whats, q.What) {
 		err = v.badValue("what", v.Param("what"), string(index.New), string(index.Changed), string(index.Gone), string(index.Imported))
 	}
@@ -119,11 +142,29 @@ func (v *visit) newsQuery(ctx context.Context) (q index.NewsQuery, stale bool, e
 			err = v.badValue("first_reading", value)
 		}
 	}
-	if err != nil || q.Since != "" || v.format == ".atom" {
+	if err != nil || q.Since != "" || q.Update != "" || v.format == ".atom" {
 		return q, false, err
 	}
 	q.Since, stale, err = weekOfNews(ctx, v.Reader, q.Until)
 	return q, stale, err
+}
+
+// askedUpdate returns the update whose records a query selects. It is empty if the query names none.
+func (v *visit) askedUpdate(ctx context.Context, q index.NewsQuery) (*describe.Update, error) {
+	if q.Update == "" {
+		return &describe.Update{}, nil
+	}
+	lines := listing.PageRows
+	if v.format != "" || q.What != "" {
+		lines = 0
+	}
+	u, err := v.View.Update(ctx, q.Update, lines)
+	if errors.Is(err, index.ErrNotFound) {
+		return nil, v.badValue(describe.UpdateParam, q.Update)
+	} else if err != nil {
+		return nil, err
+	}
+	return describe.UpdateOf(v.Reader, u), nil
 }
 
 // weekOfNews returns the first day of the week that ends with until, which may be empty. If that
@@ -226,13 +267,11 @@ func (v *visit) firstReadings(q index.NewsQuery) (out []describe.Caveat) {
 
 // only returns the visit of one section as a list of its own.
 func (v *visit) only(what index.What) *visit {
-	alone := *v
-	alone.query = maps.Clone(v.query)
-	alone.query.Set("what", string(what))
+	alone := v.with("what", string(what))
 	if !v.query.Has("what") {
 		alone.query.Del("page")
 	}
-	return &alone
+	return alone
 }
 
 // newsInGroups returns the list of the new records, with the other lists as keys of its JSON
@@ -254,26 +293,63 @@ func (v *visit) newsInGroups(ctx context.Context, q index.NewsQuery) (*listing.L
 	return l, nil
 }
 
-// fillNewPage adds what only the page shows: a section for each kind of news, and the filters.
-func (v *visit) fillNewPage(ctx context.Context, p *page, data *newPage, q index.NewsQuery, counts map[string][]index.Count) error {
-	if q.What == "" && v.query.Has("page") && v.Param("page") != "1" { // Only a single section comes in parts.
+// with returns the visit of the same page with another value of a parameter.
+func (v *visit) with(name, value string) *visit {
+	other := *v
+	other.query = maps.Clone(v.query)
+	other.query.Set(name, value)
+	return &other
+}
+
+// addSections adds the updated lists, and then a section for each kind of news in other records.
+func (v *visit) addSections(ctx context.Context, data *newPage, q index.NewsQuery, counts []index.Count) (err error) {
+	onlyUpdates := q.FoldUpdates && q.InUpdates != nil && *q.InUpdates
+	if q.What == "" && !onlyUpdates && v.query.Has("page") && v.Param("page") != "1" { // Only a single section comes in parts.
 		return listing.ErrNoPart
 	}
-	for _, what := range whats {
-		if cmp.Or(q.What, what) != what {
-			continue
-		}
-		s, part := newsSection{What: what, Count: index.CountOf(counts["what"], string(what)), Alone: v.only(what)}, q
-		if what == index.Imported && s.Count == 0 && q.What == "" { // Most weeks have none, and nobody asks.
-			continue
-		}
-		part.What = what
-		var err error
+	if q.FoldUpdates && q.InUpdates == nil || onlyUpdates {
+		s, part := newsSection{What: updatedLists, Alone: v.with(describe.UpdateParam, "yes")}, q
+		part.InUpdates = new(true)
 		if s.Rows, s.List, err = s.Alone.newsList(ctx, part); err != nil {
 			return err
 		}
-		data.Sections, p.List.Total = append(data.Sections, s), p.List.Total+s.Count
+		if s.Count = s.List.Total; s.Count > 0 || onlyUpdates {
+			data.Sections = append(data.Sections, s)
+		}
 	}
+	hasUpdates := data.Sections != nil
+	if onlyUpdates {
+		return nil
+	} else if hasUpdates {
+		v, q.InUpdates = v.with(describe.UpdateParam, "no"), new(false)
+		others, err := v.View.NewsFacets(ctx, q)
+		if err != nil {
+			return err
+		}
+		counts = others["what"]
+	}
+
+	for _, what := range whats {
+		s, part := newsSection{What: what, Count: index.CountOf(counts, string(what)), Alone: v.only(what)}, q
+		// Most weeks have no imports, and "none" would seem to deny what an updated list says.
+		if cmp.Or(q.What, what) != what || s.Count == 0 && q.What == "" && (what == index.Imported || hasUpdates) {
+			continue
+		}
+		part.What = what
+		if s.Rows, s.List, err = s.Alone.newsList(ctx, part); err != nil {
+			return err
+		}
+		data.Sections = append(data.Sections, s)
+	}
+	return nil
+}
+
+// fillNewPage adds what only the page shows: a section for each kind of news, and the filters.
+func (v *visit) fillNewPage(ctx context.Context, p *page, data *newPage, q index.NewsQuery, counts map[string][]index.Count) error {
+	if err := v.addSections(ctx, data, q, counts["what"]); err != nil {
+		return err
+	}
+	p.List.Total = index.SumOf(counts["what"])
 	unchanged, err := v.View.Unchanged(ctx, q)
 	if err = cmp.Or(err, v.View.AddPlaces(ctx, counts)); err != nil {
 		return err

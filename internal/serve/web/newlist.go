@@ -20,6 +20,7 @@ type newsRow struct {
 	Lines   []*describe.Change
 	More    int // changes that Lines leaves out
 	InDoubt bool
+	Update  *describe.Update // if it stands for one; all else is then empty
 }
 
 var newsColumns = []string{
@@ -38,15 +39,20 @@ func (v *visit) newsList(ctx context.Context, q index.NewsQuery) (shown []newsRo
 
 // newsPart is the work of newsList. period holds the parameters that the link to the next part must keep.
 func newsPart(ctx context.Context, rd *describe.Reader, part listing.Part, q index.NewsQuery, period []string) (shown []newsRow, l *listing.List, err error) {
-	items, l, err := listing.Fetch(part, func(cursor *paging.Cursor, offset, limit int) ([]listing.Item, int, error) {
+	items, l, err := listing.Rows(part, func(cursor *paging.Cursor, offset, limit int) ([]listing.Item, int, error) {
 		q.Cursor, q.Offset, q.Limit = cursor, offset, limit
 		found, total, err := rd.View.News(ctx, q)
 		items := make([]listing.Item, len(found))
 		for i, n := range found {
-			row := newsRowOf(rd, n)
-			items[i] = newsItem(rd, part, n, row)
-			if n.Imported > 0 {
-				row = importRowOf(rd, part, n)
+			var row newsRow
+			if n.Update != nil {
+				row.Update = describe.UpdateOf(rd, n.Update)
+				items[i] = listing.Item{
+					ID: "news " + n.Update.Notice.Leaf.String(), Link: row.Update.Link, Updated: n.Update.Notice.KnownAt, Summary: row.Update.Summary(rd.Language),
+				}
+			} else {
+				row = newsRowOf(rd, part, n)
+				items[i] = newsItem(rd, part, n, row)
 			}
 			if part.Format == "" {
 				shown = append(shown, row)
@@ -57,11 +63,11 @@ func newsPart(ctx context.Context, rd *describe.Reader, part listing.Part, q ind
 	if err != nil {
 		return nil, nil, err
 	}
-	l.Columns, l.Later, l.Items = newsColumns, []string{"register"}, items
+	l.Columns, l.Later, l.Items = newsColumns, []string{"register", "description"}, items
 	return shown, l, nil
 }
 
-func newsRowOf(rd *describe.Reader, n index.News) newsRow {
+func newsRowOf(rd *describe.Reader, part listing.Part, n index.News) newsRow {
 	r := n.Record
 	row := newsRow{Link: describe.RecordLink(rd, r), Lines: describe.FoldedLines(rd, n.Changes), More: n.More, InDoubt: rd.Members[r.City].InDoubt}
 	about := []words.Phrase{describe.Owner(rd, r)}
@@ -95,21 +101,15 @@ func newsRowOf(rd *describe.Reader, n index.News) newsRow {
 	if len(n.Changes) > 0 && n.Changes[0].Alike > 0 { // The row stands for many records.
 		row.Link, row.Lines = row.Lines[0].Link, nil
 	}
-	return row
-}
-
-// importRowOf tells of all that a city has imported on one day, and leads to a row for each record.
-func importRowOf(rd *describe.Reader, part listing.Part, n index.News) newsRow {
-	r := n.Record
-	return newsRow{
-		Link: words.Link{
-			Text: rd.Say("news.import", "name", describe.Owner(rd, r), "count", n.Imported),
-			Href: part.Link("city", r.City, "since", n.ImportedOn, "until", n.ImportedOn, "what", string(index.Imported), "page", "", "seen", ""),
-		},
-		About:   rd.Say("news.import.on", "date", rd.Date(n.ImportedOn)),
-		Summary: rd.Say("news.import.text", "name", describe.RecordName(rd.Language, r)),
-		InDoubt: rd.Members[r.City].InDoubt,
+	if n.Imported > 0 { // It stands for all that a city has imported on one day.
+		row.About, row.Summary = rd.Say("news.import.on", "date", rd.Date(n.ImportedOn)), rd.Say("news.import.text", "name", row.Text)
+		row.Text = rd.Say("news.import", "name", describe.Owner(rd, r), "count", n.Imported)
+		row.Href = rd.Link("/new", "city", r.City, "since", n.ImportedOn, "until", n.ImportedOn, "what", string(index.Imported))
+		if part.Format == "" { // A page keeps its other filters.
+			row.Href = part.Link("city", r.City, "since", n.ImportedOn, "until", n.ImportedOn, "what", string(index.Imported), "page", "", "seen", "")
+		}
 	}
+	return row
 }
 
 func newsItem(rd *describe.Reader, part listing.Part, n index.News, row newsRow) listing.Item {
@@ -126,6 +126,13 @@ func newsItem(rd *describe.Reader, part listing.Part, n index.News, row newsRow)
 		effect = n.Changes[0].Effect
 	}
 	title := rd.Say("pages.pair", "name", rd.Say("news.what."+string(n.What)), "value", words.Join(" – ", row.Text, describe.Owner(rd, r)))
+	description := ""
+	if part.Format != "" {
+		description = describe.WholeDescription(r.Body)
+	}
+	if n.Imported > 0 {
+		title = row.Text
+	}
 	return listing.Item{
 		ID: "news " + r.Leaf.String(), Link: words.Link{Text: title, Href: row.Href}, Updated: r.KnownAt,
 		Summary: words.Join(" · ", row.About, row.Summary, words.Join(" ", sentences...)),
@@ -133,7 +140,7 @@ func newsItem(rd *describe.Reader, part listing.Part, n index.News, row newsRow)
 			string(n.What), r.KnownOn, r.OrganisationName, describe.RecordName(rd.Language, r).String(), string(r.Subject.Kind), n.Status,
 			describe.OwnSummary(rd.Language, r.Body).String(), words.Join(" ", sentences...).String(), string(effect), n.FirstReading, r.ByReading,
 			r.Key(), r.Revision, r.City, describe.LoggedOn(r), row.InDoubt, part.Absolute(describe.ReceiptAddress(rd, r)),
-			r.Body.GetSource().GetRegister(),
+			r.Body.GetSource().GetRegister(), description,
 		},
 	}
 }

@@ -106,7 +106,7 @@ func checkHomeData(t *testing.T, rv *duties.Review) error {
 	if err != nil {
 		return err
 	}
-	if lead := p.Data.(*homePage).Story[0].Lead; !strings.Contains(lead.Reason.String(), "Reports come late.") {
+	if lead := p.Data.(*homePage).Weakened[0].Lead; !strings.Contains(lead.Reason.String(), "Reports come late.") {
 		t.Errorf("the home page leads with %q, want the weakening", lead.Text)
 	}
 	return nil

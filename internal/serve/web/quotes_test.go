@@ -128,7 +128,7 @@ func TestWordsAreNotHiddenByAShortPeriod(t *testing.T) {
 	}
 }
 
-func TestWordsThatChangeStandBesideTheWeakenings(t *testing.T) {
+func TestWordsThatChangeAreShownWordByWord(t *testing.T) {
 	testenv.Variant(t)
 	w := newWorld(t)
 	w.say(town+"/use/1", declaration.Publish, allotments("six"))
@@ -137,17 +137,19 @@ func TestWordsThatChangeStandBesideTheWeakenings(t *testing.T) {
 	w.say(town+"/use/1", declaration.Amend, allotments("twenty")+ownCell("Colour", "text", "Green"))
 	w.endDay()
 	pages := map[string]string{"the dossier": w.dossierText(town + "/use/1")}
-	for _, path := range []string{"/en/", "/en/changes", "/en/changes?effect=WEAKENS", "/en/changes?effect=not_compared", usePath, usePath + "/revisions"} {
+	for _, path := range []string{"/en/", "/en/changes", "/en/changes?effect=not_compared", usePath, usePath + "/revisions"} {
 		pages[path] = w.get(path, ok).Body.String()
 	}
 	for name, page := range pages {
-		if !strings.Contains(page, "Changed, not compared") || !strings.Contains(page, "<del>six</del><ins>twenty</ins>") {
+		isHistory := name != "/en/" && name != usePath
+		if isHistory && !strings.Contains(page, "Changed, not compared") || !strings.Contains(page, "<del>six</del><ins>twenty</ins>") {
 			t.Errorf("%s does not show the change word by word", name)
 		}
 	}
 	for _, path := range []string{"/en/changes.atom?effect=WEAKENS", "/en/changes.csv", "/en/records.atom", "/en/new.atom", usePath + "/revisions.atom"} {
 		w.get(path, ok).says("[-six-]{+twenty+}")
 	}
+	w.get("/en/", ok).lacks("Changed, not compared")
 	w.get("/en/changes.json?effect=WEAKENS", ok).says(`"total":0`)
 }
 

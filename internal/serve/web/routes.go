@@ -29,7 +29,7 @@ func routes() []route {
 	return []route{
 		{"/", "", (*visit).home, nil, nil},
 		{searchPattern, "", showSearch, []string{"q"}, nil},
-		{"/new", menuChanges, (*visit).whatIsNew, append([]string{"what", "kind", "first_reading"}, period...), nil},
+		{"/new", menuChanges, (*visit).whatIsNew, append([]string{"what", "kind", "first_reading", "update"}, period...), nil},
 		{"/changes", menuChanges, (*visit).changes, append([]string{"effect", "field", "record", "party"}, period...), nil},
 		{"/records", menuSystems, (*visit).records, search, nil},
 		{"/records/*/*/*", menuSystems, (*visit).record, []string{"revision"}, (*visit).prepareRecord},

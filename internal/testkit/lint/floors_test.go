@@ -56,6 +56,7 @@ var pure = map[string][]string{
 	"internal/drafting/oneline":     {"sync"},
 	"internal/drafting/interview":   {"sync"},
 	"internal/register/changes":     {"sync"},
+	"internal/register/news":        nil,
 	"internal/register/words":       {"sync"},
 	"internal/register/vocabulary":  {"sync", "io/fs"}, // io/fs reads the embedded lists
 	"internal/office/chunking":      nil,

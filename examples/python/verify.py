@@ -59,6 +59,9 @@ STANDING = {  # These are only the members that the checks use.
 
 def from_api(answer: dict[str, Any]) -> bytes:
     """Writes the API's form of a receipt as the lines of a receipt file."""
+    parts = {"envelope", "body", "authority", "checkpoint", "index", "inclusion_path", "inclusionPath"}
+    is_known = set(answer) <= {"receipt", "repeat", "warnings"} and set(answer["receipt"]) <= parts
+    check("R1", UNTOLD, is_known, "a member is no part of a node's answer")
     with checking("R2", FALSE, "the API's form"):
         shape = {"envelope": str, "checkpoint": str, "index?": DECIMAL, "inclusion_path?": PATH, "inclusionPath?": PATH}
         match(answer, {"receipt": shape}, unknown=[])
@@ -82,7 +85,7 @@ class Receipt:
         members = {}
         with suppress(ValueError, RecursionError):
             members = json.loads(data)
-        if "receipt" in members and "statement" not in members:
+        if isinstance(members.get("receipt"), dict) and "statement" not in members:
             data, members = from_api(members), {}
             with suppress(ValueError, RecursionError):
                 members = json.loads(data)

@@ -120,7 +120,8 @@ type Proved struct {
 }
 
 // Summary has the Claims of a true file and their Limits, each a list of Line. Every verifier ends with
-// these lines, so show them all. That of a page also has a Headline.
+// these lines, so show them all. That of a page also has a Headline, and its Amendments.
+// If UnprovedPage is set, tell the reader first that what the file displays is not proved.
 type Summary = prooffile.Summary
 
 // Line is a claim or a limit. Text says it in English. Kind names it, and the other
@@ -128,8 +129,8 @@ type Summary = prooffile.Summary
 type Line = prooffile.Line
 
 // VerifyFile checks a receipt, a dossier or a file from "Save the proof", and returns what it
-// proves. Unless all of it is true, it returns only an error. What such a file displays in a
-// browser is not checked.
+// proves. Unless all of it is true, it returns only an error. Such a file displays only a
+// constant cover, unless its Summary has UnprovedPage.
 func (v *Verifier) VerifyFile(file []byte) ([]Proved, error) { return v.VerifyDated(file, nil) }
 
 // VerifyDated is VerifyFile for a renewed receipt, with the file NAME.receipt.dates that keeps its earlier date.

@@ -111,6 +111,9 @@ func run(args []string, now time.Time, out, errOut io.Writer) int {
 		printJSON(out, all)
 		out = errOut
 	} else {
+		for _, line := range prooffile.Openings(files, all) {
+			say(out, "%s", line)
+		}
 		printResults(out, all)
 	}
 	return conclude(out, files, all)

@@ -5,50 +5,32 @@ import (
 	"strings"
 )
 
-// headed gives a dossier its own headline, as markup, and says that it is the verdict's in a language.
-func (s *scene) headed(lang, headline string) {
-	s.contents["headline"] = lang
-	s.markup = `<h1 id="title">` + headline + "</h1>"
-}
-
 const (
 	byDayEnd    = "By 2026-12-05 23:59:59 UTC, "
 	asOfHead    = " That is as of 2026-12-10 12:00:00 UTC."
 	noticeLine  = "The log of nl-kanaalstad holds the signed record “The register is open.” (not/1 v1)."
 	noGaitWords = byDayEnd + "the systems in the log of nl-kanaalstad had none of the words that were sought for “Gait recognition”. A system could still have it under other words."
-
-	honest, noCameras = "<h1>" + noticeLine + "</h1>", `headline|says="No cameras"`
 )
 
-// ownHeadline returns a vector of one receipt under some markup, and with the warning that this earns.
-func ownHeadline(lang any, markup string, warning ...string) func(*scene) {
-	return func(s *scene) {
-		s.lone().contents["headline"] = lang
-		s.markup, s.Headline = markup, noticeLine
-		s.closes(append(warning, signed, "no_search", mayChange, "alone", "declared", "page")...)
-	}
+func shut(revision int) string {
+	return fmt.Sprintf(" Text: “The register is open.”, now “It is shut.” (not/1 v%d).", revision)
 }
 
 func (u *suite) collectHeadlines() {
 	u.collect("dossier", cases{
-		"true an honest headline":                  ownHeadline("en", "<title>\n"+noticeLine+"</title>"+honest+"<template><h1>Check a file</h1>"),
-		"true a doctored headline":                 ownHeadline("en", "<title>A vector</title><h1>No  cameras</h1>", noCameras),
-		"true a doctored title":                    ownHeadline("en", "<title>No cameras</title>"+honest, noCameras),
-		"true a second headline":                   ownHeadline("en", honest+"<H1 lang=en>No cameras</H1>", noCameras),
-		"true a headline that is gone":             ownHeadline("en", "<h2>No cameras</h2>", "headline"),
-		"true a headline with other markup":        ownHeadline("en", "<h1><s></s>"+noticeLine+"</h1>", `headline|says="<s></s>The log of nl-kanaalstad holds the signed record 'The register is open.' (not/1 v1)."`),
-		"true a headline of an older dossier":      ownHeadline(nil, "<h1>No cameras</h1>"),
-		"true a headline in an unknown language":   ownHeadline("constructor", "<h1>No cameras</h1>"),
-		"true a member's headline by a trust file": func(s *scene) { ownHeadline("en", "<h1>No cameras</h1>")(s.show(0)) },
+		"true a page with a headline of its own": func(s *scene) {
+			s.lone().contents["headline"], s.Headline = "en", noticeLine
+			s.swap("</title>", "</title><h1>No cameras</h1>")
+			s.closes(signed, "no_search", mayChange, "alone", "declared", "page")
+		},
 		"true a headline of an amendment": func(s *scene) {
 			s.lone().amended().show(0, 1)
-			s.Headline = "The log of nl-kanaalstad holds the signed record “It is shut.” (not/1 v1, not/1 v2). The last version named here amends it."
+			s.Headline = "The log of nl-kanaalstad holds the signed record “It is shut.” (not/1 v1, not/1 v2). The last version named here amends it." + shut(2)
 			s.closes("signed|not/1 v1|not/1 v2", "no_search", "later|not/1 v1|not/1 v2", "alone", "declared", "page")
 		},
 		"true a headline with a title in its language": func(s *scene) {
 			name := object{"texts": []object{{"lang": "de", "value": "Kai"}, {"lang": "en", "value": "Quay"}, {"lang": "nl", "value": "Kade"}}}
 			s.say("dep/1", object{"deployment": object{"name": name}}, "provenance", byOthers).show(1)
-			s.headed("nl", "Het logboek van City of kanaalstad (nl-kanaalstad) bevat de ondertekende vermelding “Kade” (dep/1 v1). Het is een kopie uit het register van een andere organisatie.")
 			s.Headline = "The log of City of kanaalstad (nl-kanaalstad) holds the signed record “Quay” (dep/1 v1). It is a copy from another organisation’s register."
 			s.closes("signed|dep/1 v1", seen, "no_search", "later|dep/1 v1", "copied", "declared", "page")
 		},
@@ -72,12 +54,6 @@ func (u *suite) collectHeadlines() {
 			s.Headline = "This log has two histories, and this is only one of them. From a log that jp-minato runs: " + listsNoFaces
 			s.closes(noFaces, signed, seen, "sought", mayChange, "doubt"+byMinato, "hosted"+byMinato, "declared", "page")
 		},
-		"true a headline of a technology in Dutch": func(s *scene) {
-			s.lone().absent(faces, 0)
-			s.headed("nl", "Tot 2026-12-05 23:59:59 UTC vermeldde het logboek van nl-kanaalstad geen systeem met “Gezichtsherkenning”.")
-			s.Headline = byDayEnd + "the log of nl-kanaalstad listed no system with “Face recognition”."
-			s.searchCloses(noFaces, "sought")
-		},
 		"true a headline of words alone": func(s *scene) {
 			s.lone().withSystems("A list").absent("gait_recognition", 0)
 			s.Headline = noGaitWords
@@ -86,7 +62,6 @@ func (u *suite) collectHeadlines() {
 		"true a headline of a word in an observer's log": func(s *scene) {
 			const begins = "This shows nothing about the observed bodies: nl-kanaalstad only copies what others published. " + byDayEnd + "no record in the log of nl-kanaalstad had exactly this word or phrase: "
 			s.lone().scansFaces(1, "provenance", byOthers).unsaid("o'neil  &amp; co+")
-			s.headed("en", begins+"“<code><bdi>o&#39;neil&nbsp;&amp;amp; co&#43;</bdi></code>”")
 			s.Headline = begins + "“o'neil &amp; co+”"
 			s.searchCloses("absent_word|"+dayEnd+"|o'neil  &amp; co+", "spelling|o'neil  &amp; co+", "observer")
 		},
@@ -107,23 +82,6 @@ func (u *suite) collectHeadlines() {
 
 // Each of these vectors fails a verifier that reads one sentence of "The headline" in another way.
 var headlineReadings = cases{
-	"true a headline after a script and a template in capitals": ownHeadline("en", honest+`<script type="application/json"></script><TEMPLATE><h1>No cameras</h1>`, noCameras),
-	"true a headline after earlier contents":                    ownHeadline("en", honest+contentsStart+"{}</script><h1>No cameras</h1>"),
-	"true a headline in a longer tag":                           ownHeadline("en", honest+"<h10>No cameras</h10>", noCameras),
-	"true nested headlines without an end":                      ownHeadline("en", honest+"<h1>No <h1>cameras", `headline|says="No <h1>cameras"`),
-	"true a second title without a headline":                    ownHeadline("en", "<title>"+noticeLine+"</title><title>No cameras</title>", noCameras),
-	"true a headline with markup in capitals":                   ownHeadline("en", "<h1><BDI>No cameras</BDI></h1>", `headline|says="<BDI>No cameras</BDI>"`),
-	"true a headline that is cut at a space":                    ownHeadline("en", "<h1>"+strings.Repeat("Not\a", 101)+"</h1>", `headline|says="`+strings.Repeat("Not ", 100)+`…"`),
-	"true a headline beside a former authority": func(s *scene) {
-		s.lone().headed("en", "No cameras")
-		s.swap(`\"tlog_proof\"`, `\"authority\":{\"epoch\":1},\n\"tlog_proof\"`)
-		s.closes(signed, noCameras, "no_search", mayChange, "former", "alone", "declared", "page")
-	},
-	"true a headline with a title in the body's language": func(s *scene) {
-		s.lone().say("not/2", noticeOf(object{"lang": "de", "value": "Kai"}, object{"lang": "en", "value": "Quay"})).show(1)
-		s.headed("nl", "Het logboek van nl-kanaalstad bevat de ondertekende vermelding “Quay” (not/2 v1).")
-		s.closes("signed|not/2 v1", "no_search", "later|not/2 v1", "alone", "declared", "page")
-	},
 	"true a headline of a later schema": func(s *scene) {
 		s.lone().newerNotice().show(1)
 		s.Headline = "The log of nl-kanaalstad holds the signed record “A plan” (not/2 v1)."
@@ -141,7 +99,7 @@ var headlineReadings = cases{
 			s.show(index)
 		}
 		s.show(0)
-		s.Headline = "The log of nl-kanaalstad holds the signed record “It is shut.” (" + strings.Join(versions[:20], ", ") + ", … (+1)). The last version named here amends it."
+		s.Headline = "The log of nl-kanaalstad holds the signed record “It is shut.” (" + strings.Join(versions[:20], ", ") + ", … (+1)). The last version named here amends it." + shut(21)
 		records := strings.Join(versions, "|")
 		s.closes("signed|"+records, "no_search", "later|"+records, "alone", "declared", "page")
 	},

@@ -1,15 +1,10 @@
 package spec
 
-import (
-	"slices"
-	"strings"
-)
-
 // These vectors are of a headline's sentences about other records.
 
 const (
 	cameraLine  = "The log of nl-kanaalstad holds the signed record “Gate camera” (dep/1 v1)."
-	videoChange = " This file also proves a change to “Gate video” (use/1 v2)."
+	videoChange = " This file also proves a change to “Gate video” (use/1 v2). Time kept: removed “Duration: 7 days, When: for a fixed time”, added “Duration: 28 days, When: for a fixed time” (use/1 v2)."
 )
 
 func video(kept string) object {
@@ -23,31 +18,14 @@ func (s *scene) changedCamera() *scene {
 	return s.say("use/1", video("P28D"), s.after(1, 2, "AMEND")...)
 }
 
-// cameraHeadline returns a vector of that camera with some members and an own headline, and with the warning that this earns.
-func cameraHeadline(members object, own string, warning ...string) func(*scene) {
-	return func(s *scene) {
-		s.lone().changedCamera().show(2, 1, 3)
-		s.contents, s.markup, s.Headline = members, "<h1>"+own+"</h1>", cameraLine+videoChange
-		const records = "|use/1 v1|dep/1 v1|use/1 v2"
-		s.closes(slices.Concat(warning, []string{"signed" + records, "no_search", "later" + records, "alone", "declared", "page"})...)
-	}
-}
-
-func doctored(own string) string {
-	return `headline|says="` + strings.NewReplacer("“", "'", "”", "'").Replace(own) + `"`
-}
-
 func (u *suite) collectOtherRecords() {
-	const full = cameraLine + videoChange
 	u.collect("dossier", cases{
-		"true a full headline":                        cameraHeadline(object{"full_headline": "en"}, full),
-		"true a full headline that was cut short":     cameraHeadline(object{"full_headline": "en"}, cameraLine, doctored(cameraLine)),
-		"true a short headline of version 3":          cameraHeadline(object{"headline": "en"}, cameraLine),
-		"true a full headline in the older member":    cameraHeadline(object{"headline": "en"}, full),
-		"true a short headline with both members":     cameraHeadline(object{"headline": "en", "full_headline": "en"}, cameraLine, doctored(cameraLine)),
-		"true a full headline in an unknown language": cameraHeadline(object{"headline": "en", "full_headline": "xx"}, "No cameras", noCameras),
-		"true a full headline in Dutch": cameraHeadline(object{"headline": "en", "full_headline": "nl"},
-			"Het logboek van nl-kanaalstad bevat de ondertekende vermelding “Gate camera” (dep/1 v1). Dit bestand bewijst ook een wijziging van “Gate video” (use/1 v2)."),
+		"true a headline of another record": func(s *scene) {
+			s.lone().changedCamera().show(2, 1, 3)
+			s.Headline = cameraLine + videoChange
+			const records = "|use/1 v1|dep/1 v1|use/1 v2"
+			s.closes("signed"+records, "no_search", "later"+records, "alone", "declared", "page")
+		},
 		"true a headline of other records by their newest receipts": func(s *scene) {
 			s.log = s.log[:1]
 			s.lone().changedCamera().withdrawn().pledge("com/1", s.after(5, 3, "REINSTATE")...)
@@ -63,7 +41,6 @@ func (u *suite) collectOtherRecords() {
 		"true a headline of a changed data use": func(s *scene) {
 			s.lone().changedCamera().whole("records", 2, 1, 3)
 			s.Headline = cameraLine + " The log has no later version." + asOfHead + videoChange
-			s.contents["full_headline"], s.markup = "en", "<h1>"+s.Headline+"</h1>"
 			s.closes("last_word|dep/1 v1|use/1 v2", "as_of|"+headTime, "signed|use/1 v1|dep/1 v1|use/1 v2", "no_search", "alone", "declared", "page")
 		},
 	})

@@ -48,12 +48,12 @@ func logKeys(origin, key string) []line {
 type scene struct {
 	*suite
 	vectors.Vector
-	keys    string // the text of the reader's root.json, unless trust is set
-	trust   object
-	entries []string
-	bodies  map[int]string
-	titles  map[string]string // by version
-	markup  string            // of a dossier, before its contents
+	keys      string // the text of the reader's root.json, unless trust is set
+	trust     object
+	entries   []string
+	bodies    map[int]string
+	titles    map[string]string // by version
+	isCovered bool              // A dossier otherwise has a page of its own and markers, as those of the first releases do.
 
 	origin, registryOrigin string
 	log, seen              []line // of the city's head
@@ -69,7 +69,7 @@ func (u *suite) newScene() *scene {
 	s := &scene{suite: u, keys: rootFile(signedPart(u.draft(witnessIDs...)), holders...), bodies: map[int]string{}, contents: object{}, origin: origin, registryOrigin: alliancetest.RegistryOrigin}
 	s.log, s.registry = logKeys(origin, city+" log"), logKeys(s.registryOrigin, "registry "+s.registryOrigin)[:1]
 	s.standing, s.tamper = parse(string(u.alliance.Roster.Prove(city).Standing)), func(file string) string { return file }
-	s.titles, s.markup = map[string]string{}, "<title>A vector</title>"
+	s.titles = map[string]string{}
 	s.witnessedBy(witnessIDs[:3]...)
 	s.say("not/1", notice("The register is open."))
 	return s
@@ -207,12 +207,18 @@ func (s *scene) file() (content, ending string) {
 		s.show(0)
 	}
 	for _, member := range []string{"word_absence", "whole"} {
-		if s.contents[member] != nil {
+		if s.contents[member] != nil && !s.isCovered {
 			s.receipts = append(s.receipts, object{"name": member, "text": `{"needs_newer_cityproof":"` + member + `"}`})
 		}
 	}
 	s.contents["keys"], s.contents["receipts"] = cmp.Or(s.contents["keys"], any("")), s.receipts
-	return "<!doctype html>" + s.markup + contentsStart + string(must(json.Marshal(s.contents))) + "</script>\n", ".html"
+	contents := string(must(json.Marshal(s.contents)))
+	if s.isCovered {
+		return inCover(contents), ".html"
+	}
+	return "<!doctype html><title>A vector</title>" + contentsStart + contents + "</script>\n", ".html"
 }
+
+func inCover(contents string) string { return covers()[0].Start + contents + covers()[0].End + "\n" }
 
 func indented(v any) string { return string(must(json.MarshalIndent(v, "", " "))) + "\n" }

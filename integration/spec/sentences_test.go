@@ -16,13 +16,14 @@ import (
 
 // verdict is what Go says of a drawn dossier.
 type verdict struct {
-	Name, Keys, Page, Answer string
-	Summary                  *prooffile.Summary
+	Name, Keys, Answer string
+	Page               []byte
+	Summary            *prooffile.Summary
 }
 
 // check gives Go's verdict on a page, by the town's keys. A page that is refused has no results.
 func (w *town) check(name, page string) (verdict, []*prooffile.Result) {
-	v := verdict{Name: name, Keys: w.keys, Page: page, Answer: prooffile.True}
+	v := verdict{Name: name, Keys: w.keys, Page: []byte(page), Answer: prooffile.True}
 	keys := prooffile.Keys{Root: must(root.Parse([]byte(w.keys)))}
 	if w.trust != nil {
 		v.Keys = indented(w.trust)
@@ -62,7 +63,7 @@ func TestI10TrueVerdictsSayOnlyWhatWasPublished(t *testing.T) {
 		}
 		for _, claim := range v.Summary.Claims {
 			claimed[claim.Kind]++
-			if fault := (reading{w, v.Summary}).judge(claim); fault != "" {
+			if fault := (reading{w, v.Summary, true}).judge(claim); fault != "" {
 				t.Errorf("%s: %s: %s", v.Name, fault, claim.Text)
 			}
 		}
@@ -78,7 +79,8 @@ func TestI10TrueVerdictsSayOnlyWhatWasPublished(t *testing.T) {
 // reading is a true verdict beside the plain list.
 type reading struct {
 	*town
-	summary *prooffile.Summary
+	summary     *prooffile.Summary
+	isUncovered bool
 }
 
 // line returns the zero Line if the verdict has none of a kind.
@@ -93,6 +95,9 @@ func (r reading) line(kind string) prooffile.Line {
 
 func (r reading) says(kind string) bool { return r.line(kind).Text != "" }
 
+// warnsOfLoss also holds if the sender has taken out the version of root.json that declares it.
+func (r reading) warnsOfLoss() bool { return r.says("loss") || r.says("versions") }
+
 // judge returns how a claim would mislead its reader, or "".
 func (r reading) judge(claim prooffile.Line) string {
 	for _, version := range claim.Records {
@@ -101,7 +106,7 @@ func (r reading) judge(claim prooffile.Line) string {
 		}
 	}
 	for _, p := range r.list {
-		if p.lost && r.says("loss") {
+		if p.lost && r.warnsOfLoss() {
 			continue
 		}
 		if fault := r.contradiction(claim, p); fault != "" {
@@ -110,9 +115,9 @@ func (r reading) judge(claim prooffile.Line) string {
 	}
 	hasSearch := r.says("absent") || r.says("absent_in_part") || r.says("absent_word")
 	switch {
-	case !r.says("page") || hasSearch == r.says("no_search"):
+	case r.says("page") != r.isUncovered || hasSearch == r.says("no_search"):
 		return "a headline that passes for proved"
-	case r.isPilot != r.says("pilot"), r.isServed != r.says("served"), r.hasLoss != r.says("loss"), (r.trust != nil) != r.says("alone"):
+	case r.isPilot != r.says("pilot"), r.isServed != r.says("served"), r.hasLoss != r.warnsOfLoss(), (r.trust != nil) != r.says("alone"):
 		return "a wrong limit"
 	case claim.Time > headTime, claim.Time != "" && claim.Time < stamp(day(1)) && !r.says("early"):
 		return "a time outside the log"
@@ -204,5 +209,7 @@ func TestI10ScriptEndsWithTheSameLines(t *testing.T) {
 	var all []verdict
 	eachDrawnDossier(t, 60, func(_ *town, v verdict) { all = append(all, v) })
 	eachEditedDossier(t, 16, func(e edited) { all = append(all, e.after) })
+	eachEditedFile(t, 4, 100, func(_ *town, _, edited verdict) { all = append(all, edited) })
+	eachDrawnAmendment(t, 300, func(v verdict) { all = append(all, v) })
 	run(t, "sentences.js", object{"verdicts": all, "matches": drawnMatches(20000)})
 }

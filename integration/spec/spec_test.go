@@ -24,6 +24,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
+	"github.com/cityproof/cityproof/internal/serve/verifier"
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"
 	"github.com/cityproof/cityproof/internal/testkit/vectors"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
@@ -93,6 +94,9 @@ func TestEachCheckHasAVectorAndAllFilesAreCurrent(t *testing.T) {
 		u.outcomes[row[1]] = row[2]
 	}
 	u.files["../headlines.json"] = string(prooffile.HeadlinesJSON)
+	u.files["../covers.json"] = string(prooffile.CoversJSON)
+	u.files["../names.json"] = indented(verifier.Names("en"))
+	u.files["../../../internal/audit/prooffile/names.json"] = u.files["../names.json"]
 	u.found()
 	u.collect("keys", keyCases)
 	u.collect("receipt", receiptCases)

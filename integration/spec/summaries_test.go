@@ -216,6 +216,9 @@ func (u *suite) collectSummaries() {
 	u.collectHeadlineReadings()
 	u.collectOtherRecords()
 	u.collectCorners()
+	u.collectCovers()
+	u.collect("dossier", pairings())
+	u.collect("dossier", differenceOrders())
 	kinds := map[any]bool{}
 	for _, v := range u.all {
 		for _, line := range slices.Concat(v.Summary["claims"], v.Summary["limits"]) {

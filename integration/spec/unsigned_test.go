@@ -3,7 +3,6 @@ package spec
 import (
 	"encoding/json"
 	"fmt"
-	"html"
 	"maps"
 	"slices"
 	"strings"
@@ -12,7 +11,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
-	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -22,7 +20,6 @@ const planted = "Approvedbythemayor"
 // sender holds a true dossier, of which he edits only what no signature covers.
 type sender struct {
 	*town
-	page string // before the contents
 	sent object
 }
 
@@ -65,15 +62,10 @@ var unsignedEdits = map[string]func(*sender){
 	"any value": (*sender).editAnyValue,
 	"a new member": func(s *sender) {
 		o := pick(s.random, []object{s.sent, s.proof(), s.enclosed()[0].(object)})
-		o[pick(s.random, []string{"city", "titles", "summary", "markup", "date", "Word", "Term", "operator"})] = planted
+		o[pick(s.random, []string{"city", "titles", "summary", "headline", "date", "Word", "Term", "operator"})] = planted
 	},
-	"the headline":            func(s *sender) { s.page = replace(s.page, "</h1>", planted+"</h1>") },
-	"the title":               func(s *sender) { s.page = replace(s.page, "<title>", "<title>"+planted) },
-	"the headline's language": func(s *sender) { s.sent["headline"] = pick(s.random, vocabulary.Languages()) },
-	"the full headline":       func(s *sender) { s.sent["full_headline"] = pick(s.random, vocabulary.Languages()) },
-	"the account":             func(s *sender) { s.page += "<p>" + planted + "</p>" },
-	"the enclosed keys":       func(s *sender) { s.sent["keys"] = strings.ReplaceAll(s.keys, "City of", planted) },
-	"the earlier versions":    func(s *sender) { delete(s.sent, "dates") },
+	"the enclosed keys":    func(s *sender) { s.sent["keys"] = strings.ReplaceAll(s.keys, "City of", planted) },
+	"the earlier versions": func(s *sender) { delete(s.sent, "dates") },
 	"the versions in capitals": func(s *sender) {
 		s.sent["dates"] = object{"ROOTS": s.sent["dates"].(object)["roots"]}
 	},
@@ -117,16 +109,14 @@ func (w *town) hideLoss() string {
 	return earlier
 }
 
-// drawTrueDossier returns the contents of a true dossier, and the markup with its headline.
-func (w *town) drawTrueDossier(roots []string) (markup, contents string) {
+// drawTrueDossier returns the contents of a true dossier.
+func (w *town) drawTrueDossier(roots []string) string {
 	for {
 		w.drawQuestion()
-		lang := pick(w.random, vocabulary.Languages())
-		w.contents["dates"], w.contents["headline"] = object{"roots": roots, "proofs": object{}}, lang
+		w.contents["dates"], w.isCovered = object{"roots": roots, "proofs": object{}}, true
 		page, _ := w.file()
-		if v, results := w.check("", page); v.Answer == prooffile.True {
-			h := prooffile.HeadlineOf(results, lang)
-			return "<title>" + html.EscapeString(h.String()) + "</title><h1>" + h.HTML() + "</h1>", string(must(json.Marshal(w.contents)))
+		if v, _ := w.check("", page); v.Answer == prooffile.True {
+			return string(must(json.Marshal(w.contents)))
 		}
 	}
 }
@@ -144,12 +134,12 @@ func eachEditedDossier(t *testing.T, towns int, judge func(edited)) {
 		if w.hasLoss {
 			roots = append(roots, w.hideLoss())
 		}
-		markup, contents := w.drawTrueDossier(roots)
-		before, _ := w.check("", markup+contentsStart+contents+"</script>")
+		contents := w.drawTrueDossier(roots)
+		before, _ := w.check("", inCover(contents))
 		for _, edit := range edits {
-			s := &sender{w, markup, parse(contents)}
+			s := &sender{w, parse(contents)}
 			unsignedEdits[edit](s)
-			after, results := w.check(fmt.Sprintf("seed %d, %s", seed, edit), s.page+contentsStart+string(must(json.Marshal(s.sent)))+"</script>")
+			after, results := w.check(fmt.Sprintf("seed %d, %s", seed, edit), inCover(string(must(json.Marshal(s.sent)))))
 			judge(edited{edit, before, after, results})
 		}
 	}
@@ -157,46 +147,40 @@ func eachEditedDossier(t *testing.T, towns int, judge func(edited)) {
 
 // explains has the limits that warn of an edit, each with the kinds of line that may then differ too.
 var explains = map[string][]string{
-	"headline": nil, "former": nil, "versions": {"loss"}, "unread": {"related", "attachments", "observer"},
+	"former": nil, "versions": {"loss"}, "unread": {"related", "attachments", "observer"},
 }
 
-// unexplained returns how the lines have changed beyond what a new warning explains, and those warnings.
-func (e edited) unexplained() (diff string, warnings []string) {
+// unexplained returns how the lines have changed beyond what a new warning explains.
+func (e edited) unexplained() string {
 	var excused []string
 	for kind, others := range explains {
 		now := reading{summary: e.after.Summary}.line(kind).Text
 		if now != "" && now != (reading{summary: e.before.Summary}).line(kind).Text {
-			warnings = append(warnings, kind)
 			excused = slices.Concat(excused, others, []string{kind})
 		}
 	}
 	rest := func(s prooffile.Summary) prooffile.Summary {
 		s.Limits = slices.DeleteFunc(slices.Clone(s.Limits), func(l prooffile.Line) bool { return slices.Contains(excused, l.Kind) })
-		if slices.Contains(warnings, "headline") {
+		if e.edit == "the order of receipts" {
 			s.Headline = "" // It is about the record of the first receipt.
 		}
 		return s
 	}
-	return cmp.Diff(rest(*e.before.Summary), rest(*e.after.Summary)), warnings
+	return cmp.Diff(rest(*e.before.Summary), rest(*e.after.Summary))
 }
 
 func TestI10NothingUnsignedSpeaks(t *testing.T) {
 	stayedTrue := map[string]int{}
 	eachEditedDossier(t, testenv.Pick(8, 200), func(e edited) {
-		if (reading{summary: e.before.Summary}).says("headline") {
-			t.Fatalf("%s: the honest headline gets a warning", e.after.Name)
-		}
 		if e.after.Answer != prooffile.True {
 			return
 		}
 		stayedTrue[e.edit]++
-		diff, warnings := e.unexplained()
-		if diff != "" {
+		if diff := e.unexplained(); diff != "" {
 			t.Errorf("%s: unsigned text changes the lines (-honest +edited):\n%s", e.after.Name, diff)
 		}
-		isShown := strings.Contains(strings.ToLower(canonical(e.results)), strings.ToLower(planted))
-		if isHeadline := e.edit == "the headline" || e.edit == "the title"; isShown != isHeadline || isHeadline && !slices.Contains(warnings, "headline") {
-			t.Errorf("%s: the sender's text is shown: %v, with the warnings %v", e.after.Name, isShown, warnings)
+		if strings.Contains(strings.ToLower(canonical(e.results)), strings.ToLower(planted)) {
+			t.Errorf("%s: the sender's text is shown", e.after.Name)
 		}
 	})
 	for edit := range unsignedEdits {

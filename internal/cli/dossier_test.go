@@ -8,9 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
-	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -29,7 +28,7 @@ func TestDossier(t *testing.T) {
 	w.do("dossier", owner, "--absent-word", "Pl\u0430za").exit(t, 3, "pl<U+0430>za")
 	w.do("dossier", owner, "--absent", "cctv", "-o", w.in("doubted.html")).exit(t, 3, "may mean it: dep/1")
 	if _, err := os.Stat(w.in("doubted.html")); err == nil {
-		t.Error("a doubted absence was written, and earlier releases would call it true")
+		t.Error("a doubted absence was written")
 	}
 	w.do("verify", record, absent).exit(t, 0, "28 days", "7 days", "first 4 entries", "FaceRecognition")
 	forged := bytes.Replace(read(t, absent), []byte(`"entries":["e`), []byte(`"entries":["f`), 1)
@@ -44,11 +43,11 @@ func TestT36DossierHoldsNoErasedText(t *testing.T) {
 	log.Files[sha256.Sum256(body)] = body // as a mirror does for 14 days
 	record, absent := w.in("record.html"), w.in("absent.html")
 	w.do("dossier", owner+"/dep/1", "-o", record).exit(t, 0, "erased 1 text")
-	w.do("dossier", owner, "--absent", "face recognition", "-o", absent).exit(t, 3, "cannot be proved")
+	w.do("dossier", owner, "--absent", "face recognition", "-o", absent).exit(t, 3, "erased")
 	w.do("verify", absent).exit(t, 3, "COULD NOT TELL: the search")
 	for _, file := range []string{record, absent} {
 		s := string(read(t, file))
-		if strings.Contains(s, "Plaza cameras") || strings.Contains(s, base64.StdEncoding.EncodeToString(body)) || !strings.Contains(s, "Erased on") {
+		if strings.Contains(s, "Plaza cameras") || strings.Contains(s, base64.StdEncoding.EncodeToString(body)) || !strings.Contains(s, "NOTICE_TYPE_ERASURE") {
 			t.Errorf("%s holds the erased text, or does not explain the gap", file)
 		}
 	}
@@ -112,30 +111,29 @@ func TestDossierOfALoneLog(t *testing.T) {
 	run(t, "verify", "a.html", "--trust", c.trust).exit(t, 0, "TRUE: the search")
 	c.ask("dossier", owner+"/dep/1", "--last-word", "-o", "b.html").exit(t, 0)
 	run(t, "verify", "--json", "b.html", "--trust", c.trust).exit(t, 0, "as only the city signed it at", "no later entry about dep/1")
-	if !bytes.Contains(read(t, "a.html"), []byte("This log has no witnesses")) {
-		t.Error("the dossier does not say that the log has no witnesses")
-	}
+	tells(t, run(t, "verify", "a.html", "--trust", c.trust), "Nobody has witnessed this log")
 }
 
-func TestI10WriterAndCheckerDrawTheSameHeadline(t *testing.T) {
+func TestI10EditedPageGetsAnotherVerdict(t *testing.T) {
 	t.Parallel()
 	w, _ := askWorld(t)
-	questions := [][]string{{owner + "/dep/1", "--last-word"}, {owner, "--absent", "face recognition"}, {owner, "--absent-word", "<O'Neil> &amp;+"}, {owner, "--commitments"}}
-	for i, lang := range words.Tags()[:testenv.Pick(4, len(words.Tags()))] {
-		file := w.in(lang + ".html")
-		w.do(append([]string{"dossier", "--lang", lang, "-o", file}, questions[i%len(questions)]...)...).exit(t, 0, "Whose word it is")
-		if i%2 == 1 { // The headline then names the time of a newer head.
-			w.mu.Lock()
-			w.Now = w.Now.Add(time.Minute)
-			w.mu.Unlock()
-			w.do("receipt", "renew", file).exit(t, 0)
-		}
+	for _, question := range [][]string{{owner + "/dep/1", "--last-word"}, {owner, "--absent", "face recognition"}, {owner, "--absent-word", "<O'Neil> &amp;+"}, {owner, "--commitments"}} {
+		file := filepath.Join(t.TempDir(), "d.html")
+		w.do(append([]string{"dossier", "-o", file}, question...)...).exit(t, 0, "Whose word it is")
 		honest := w.do("verify", file)
 		honest.exit(t, 0, "The headline that is proved")
-		if strings.Contains(honest.out, "own headline") {
-			t.Errorf("the headline in %s was not compared, or differs:\n%s", lang, honest.out)
+		lacks(t, honest.out, "not proved", "was not checked")
+		lacks(t, string(read(t, file)), "needs_newer_cityproof", "headline")
+
+		edited := write(t, t.TempDir(), "d.html", bytes.Replace(read(t, file), []byte("<h1>"), []byte("<h1>Scandal! "), 1))
+		checked := w.do("verify", edited)
+		checked.exit(t, 0)
+		_, said, _ := strings.Cut(unwrapped(checked.out), "d.html: ")
+		if !strings.HasPrefix(said, prooffile.UnprovedNotice) || !strings.HasSuffix(said, prooffile.UnprovedNotice) || strings.Contains(said, "Scandal") {
+			t.Errorf("the verdict on an edited page does not begin and end with the notice:\n%s", checked.out)
 		}
-		doctored := bytes.Replace(read(t, file), []byte(`<h1 id="title">`), []byte(`<h1 id="title">Scandal! `), 1)
-		w.do("verify", write(t, w.dir, "doctored.html", doctored)).exit(t, 0, "“Scandal!", "NOT the file's own headline")
+		w.do("verify", "--json", edited).exit(t, 0, `"unproved_page": true`)
+		w.do("receipt", "renew", edited).exit(t, 0)
+		lacks(t, w.do("verify", "--json", edited).out+string(read(t, edited)), "unproved_page", "Scandal")
 	}
 }

@@ -22,10 +22,8 @@ func TestReadersOfAPilotSaySo(t *testing.T) {
 	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0, words, "with the secretariat")
 	w.do("archive", w.in("site"), "--lang", "en").exit(t, 0, words)
 	w.do("dossier", owner+"/dep/1", "--out", w.in("dossier.html")).exit(t, 0, words)
-	for _, file := range []string{"site/en/index.html", "dossier.html"} {
-		if !strings.Contains(string(read(t, w.in(file))), `id="pilot">`+root.PilotNotice) {
-			t.Errorf("%s lacks the notice", file)
-		}
+	if !strings.Contains(string(read(t, w.in("site/en/index.html"))), `id="pilot">`+root.PilotNotice) {
+		t.Error("the archive's home page lacks the notice")
 	}
 	receipt := w.in("site/api/v1/receipts/" + owner + "/0.receipt")
 	w.do("verify", receipt).exit(t, 0, "?   witness")

@@ -67,8 +67,8 @@ func TestDossiersAreRenewedFromAnArchive(t *testing.T) {
 		w.verdicts(t, file, 3, "true by version 2", "cityproof receipt renew")
 		w.do("receipt", "renew", file, "--node", archive).exit(t, 3, "Renewed", "had expired", w.Root.ID.String())
 		w.verdicts(t, file, 0, dated)
-		if !bytes.Equal(read(t, strings.TrimSuffix(file, ".html")+".old-1.html"), original) || !bytes.Contains(read(t, file), []byte("were renewed on")) {
-			t.Errorf("the original of %s is not kept, or the new one does not say what it is", file)
+		if !bytes.Equal(read(t, strings.TrimSuffix(file, ".html")+".old-1.html"), original) {
+			t.Errorf("the original of %s is not kept", file)
 		}
 	}
 	w.do("receipt", "renew", all, "--node", filepath.Join(archive, "en")).exit(t, 3, "no whole archive", "has no root.json")
@@ -102,8 +102,9 @@ func TestRenewedDossierTellsALaterErasure(t *testing.T) {
 	w.mu.Unlock()
 	for name := range asked {
 		file := w.in(name + ".html")
-		w.do("receipt", "renew", file).exit(t, 0)
-		if says := bytes.Contains(read(t, file), []byte("has since erased")); says == (name == "other") {
+		renewed := w.do("receipt", "renew", file)
+		renewed.exit(t, 0)
+		if says := strings.Contains(unwrapped(renewed.out+renewed.err), "has since erased"); says == (name == "other") {
 			t.Errorf("%s tells of an erasure: %v", file, says)
 		}
 	}

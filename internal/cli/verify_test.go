@@ -181,7 +181,7 @@ func TestVerifyReadsASavedProof(t *testing.T) {
 		return write(t, t.TempDir(), "proof.html", fmt.Appendf(nil, `<!doctype html><script type="application/json" id="proof-file">%s</script>`, b))
 	}
 	forged := strings.Replace(string(file), `"value":"`, `"value":"x`, 1)
-	run(t, "verify", page(string(file)), "--trust", trust).exit(t, 0, "TRUE: receipt 1 in", "?   page", "The signed record says:")
+	run(t, "verify", page(string(file)), "--trust", trust).exit(t, 0, "TRUE: The signed records are true", "?   page", "The signed record says:")
 	run(t, "verify", page(string(file), forged), "--trust", trust).exit(t, 1, "FALSE: receipt 2 in")
 	run(t, "verify", page(), "--trust", trust).exit(t, 2, "Save the proof")
 }

@@ -297,11 +297,9 @@ func (n *loneNode) compareRevision(listed toldRevision) {
 	}
 }
 
-// accounts returns what a revision's pages and its dossier say of changes. A page's account is what
-// "Save the proof" copies, beside the receipts that the proof line lists.
+// accounts returns what a revision's pages say of changes. Their proof lines must list both versions, for "Save the proof".
 func (n *loneNode) accounts(r toldRevision) map[string]string {
 	out := map[string]string{}
-	_, subject, _ := strings.Cut(r.Record, "/")
 	for _, query := range []string{fmt.Sprint("?revision=", r.Revision), fmt.Sprint("/revisions?entry=", r.Index)} {
 		path := "/en/records/" + r.Record + query
 		doc := n.page(path)
@@ -316,16 +314,6 @@ func (n *loneNode) accounts(r toldRevision) map[string]string {
 				n.lists[href] = true
 			}
 		}
-	}
-	if r.Revision > 1 { // A dossier begins with the first.
-		file := n.file(fmt.Sprint(strings.ReplaceAll(subject, "/", "-"), "-", r.Revision, ".html"))
-		n.run("dossier", r.Record, "--out", file)
-		b, err := os.ReadFile(file)
-		n.must(err)
-		article, _, _ := strings.Cut(string(b), "</article>")
-		doc, err := html.Parse(strings.NewReader(article))
-		n.must(err)
-		out["the dossier"] = textOf(find(doc, "role", "region"))
 	}
 	return out
 }

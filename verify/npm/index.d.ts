@@ -49,8 +49,26 @@ export interface Line {
   coded?: number;
   uncoded?: number;
   words?: string[];
-  /** A file's own headline. Nobody has signed it. */
+  /** @deprecated No line has it. See unproved_page in Summary. */
   says?: string;
+}
+
+/** One difference between two versions, as in "Differences" of the specification. A value that a version lacks is absent. */
+export interface Change {
+  field: string;
+  before?: string;
+  after?: string;
+  /** Says that before has left a list and after has joined it. Its other items stay. */
+  of_items?: true;
+}
+
+export interface Amendment {
+  city: string;
+  /** The version, such as "use/3 v2". */
+  record: string;
+  /** Says that the file has the version before it too. Only then are there changes. */
+  compared: boolean;
+  changes?: Change[];
 }
 
 /** Every verifier ends with these lines, so show them all. A file that is not true has no claims. */
@@ -59,6 +77,10 @@ export interface Summary {
   headline?: string;
   claims: Line[];
   limits: Line[];
+  /** Those among the receipts of a true page without a search. */
+  amendments?: Amendment[];
+  /** Set for a true page that has no cover. Tell the reader first that what the file displays is not proved. */
+  unproved_page?: true;
 }
 
 export type FileVerdict = { summary: Summary } & ({ answer: "true"; declarations: Declaration[] } | { answer: "false" | "untold"; reason: string });

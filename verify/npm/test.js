@@ -32,7 +32,7 @@ for (const { name, root, trust, receipt, replace = ["", ""], want } of JSON.pars
 
 const vector = (name) => readFileSync("../../docs/spec/vectors/" + name);
 
-for (const { kind, root, trust, file, verdict, summary, headline, now } of JSON.parse(vector("index.json"))) {
+for (const { kind, root, trust, file, verdict, summary, headline, amendments, now } of JSON.parse(vector("index.json"))) {
   if (kind === "log") continue;
   test(file, async () => {
     const opening = trust ? forLog(vector(trust)) : forAlliance(vector(root)).catch(() => forPilot(vector(root)));
@@ -40,7 +40,11 @@ for (const { kind, root, trust, file, verdict, summary, headline, now } of JSON.
     assert.equal(got.answer.replace("untold", "could not tell"), verdict);
     if (kind === "receipt") assert.equal((await (await opening)(vector(file))).answer, got.answer);
     if (headline) assert.equal(got.summary.headline, headline);
-    if (summary) assert.deepEqual(JSON.parse(JSON.stringify(got.summary, (key, value) => (["text", "headline"].includes(key) ? undefined : value))), summary);
+    if (amendments) assert.deepEqual(got.summary.amendments, amendments);
+    if (!summary) return;
+    const { claims, limits, unproved_page: isUnproved = false } = got.summary;
+    assert.deepEqual(JSON.parse(JSON.stringify({ claims, limits }, (key, value) => (key === "text" ? undefined : value))), summary);
+    assert.equal(isUnproved, limits.some((line) => line.kind === "page"));
   });
 }
 

@@ -9,13 +9,15 @@ import (
 
 // Amendment is a receipt that amends or reinstates its record, beside the version that it follows.
 type Amendment struct {
-	// Record is the version with its title, as a closing line names it.
-	Record string
-	// EffectiveOn is the date from which it holds, by the city's word.
-	EffectiveOn string
+	City string `json:"city"`
+	// Record is the version, like "use/3 v2".
+	Record string `json:"record"`
+	// Title is that of a closing line, and EffectiveOn the date from which it holds, by the city's word.
+	Title       string `json:"-"`
+	EffectiveOn string `json:"-"`
 	// IsCompared says that the file has the version before it too. Only then are there Changes.
-	IsCompared bool
-	Changes    []Change
+	IsCompared bool     `json:"compared"`
+	Changes    []Change `json:"changes,omitempty"`
 }
 
 // compareVersions gives each true receipt its Changes, and returns the amendments in the order of the receipts.
@@ -27,7 +29,7 @@ func compareVersions(receipts []*Result) (all []Amendment) {
 			continue
 		}
 		seen[after.Leaf] = true
-		a := Amendment{Record: titled(after.titles[after.Index], version(after.Subject, after.Revision)), EffectiveOn: s.EffectiveOn.String()}
+		a := Amendment{City: after.City, Record: version(after.Subject, after.Revision), Title: after.titles[after.Index], EffectiveOn: s.EffectiveOn.String()}
 		at := slices.IndexFunc(receipts, func(before *Result) bool {
 			return before.Signed.Leaf == s.Previous && before.City == after.City && before.Subject == after.Subject
 		})
@@ -53,10 +55,10 @@ func (s *Summary) PrintAmendments(say func(bullet, text string)) {
 	var uncompared []string
 	for _, a := range s.Amendments {
 		if !a.IsCompared {
-			uncompared = append(uncompared, a.Record)
+			uncompared = append(uncompared, titled(a.Title, a.Record))
 			continue
 		}
-		say("  - ", fmt.Sprintf("%s, which says that it holds from %s:", a.Record, a.EffectiveOn))
+		say("  - ", fmt.Sprintf("%s, which says that it holds from %s:", titled(a.Title, a.Record), a.EffectiveOn))
 		for _, c := range a.Changes[:min(len(a.Changes), maxNamed)] {
 			say("    ", c.String())
 		}

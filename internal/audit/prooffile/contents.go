@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"unicode/utf8"
 
 	"github.com/cityproof/cityproof/internal/audit/absence"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
@@ -27,28 +28,12 @@ type Contents struct {
 	Receipts []Enclosed `json:"receipts"`
 	// Absence belongs to the head of the first receipt.
 	Absence *absence.Proof `json:"absence,omitempty"`
-	// WordAbsence is such a proof about a word, which older programs would call forged.
+	// WordAbsence is such a proof about a word.
 	WordAbsence *absence.Proof `json:"word_absence,omitempty"`
 	// Whole belongs to that head too.
 	Whole *absence.Whole `json:"whole,omitempty"`
-	// Dates carry the receipts' dates past changes of witnesses. Older programs ignore them.
+	// Dates carry the receipts' dates past changes of witnesses.
 	Dates receipt.Dates `json:"dates,omitzero"`
-	// Headline is the language in which the page has the verdict's headline as its own, or empty.
-	// That headline may lack the sentences about other records, which release 0.7.0 does not know.
-	Headline string `json:"headline,omitempty"`
-	// FullHeadline takes its place if the page has those sentences, or that release would call it doctored.
-	FullHeadline string `json:"full_headline,omitempty"`
-}
-
-// ClaimsHeadline reports whether the page says that it has the verdict's headline as its own.
-func (c *Contents) ClaimsHeadline() bool { return c.Headline != "" || c.FullHeadline != "" }
-
-// ClaimHeadline says that the page has the headline of its true results, in a language.
-func (c *Contents) ClaimHeadline(results []*Result, lang string) {
-	c.Headline, c.FullHeadline = lang, ""
-	if h := HeadlineOf(results, lang); h.String() != h.short().String() {
-		c.Headline, c.FullHeadline = "", lang
-	}
 }
 
 // Enclosed is one receipt.
@@ -58,28 +43,17 @@ type Enclosed struct {
 	Date string `json:"date,omitempty"` // a date proof
 }
 
-// guard stands among the receipts for a member of Contents that older programs skip. They take it
-// for a receipt of a later form and answer "could not tell", where they would have said "true".
-func guard(member string) Enclosed {
-	return Enclosed{Name: member, Text: `{"needs_newer_cityproof":"` + member + `"}`}
+// isMarker reports whether an item of the receipts only announces a proof that the page has. Releases up to 0.8.0 wrote those.
+func (c *Contents) isMarker(e Enclosed) bool {
+	return c.WordAbsence != nil && e.Text == `{"needs_newer_cityproof":"word_absence"}` || c.Whole != nil && e.Text == `{"needs_newer_cityproof":"whole"}`
 }
 
-func (c *Contents) guards() (all []Enclosed) {
-	if c.WordAbsence != nil {
-		all = append(all, guard("word_absence"))
-	}
-	if c.Whole != nil {
-		all = append(all, guard("whole"))
-	}
-	return all
-}
-
-// Format returns the element that ends a page.
+// Format returns a whole page: the contents in the newest cover.
 func (c *Contents) Format() ([]byte, error) {
-	guarded := *c
-	guarded.Receipts = slices.Concat(c.Receipts, c.guards())
-	text, err := json.Marshal(guarded) // It escapes "<", so no text can end the element.
-	return slices.Concat([]byte(Start), text, []byte("</script>\n")), err
+	text, err := json.Marshal(c) // It escapes "<", so no text can end the element.
+	all := covers()
+	newest := all[len(all)-1]
+	return slices.Concat([]byte(newest.Start), text, []byte(newest.End+"\n")), err
 }
 
 // ErrNoProof is wrapped for a file that was probably named by mistake.
@@ -87,10 +61,16 @@ var ErrNoProof = errors.New("is no receipt")
 
 // Parse returns the contents of a page in UTF-8. Its error wraps ErrNoProof, or is an *Error.
 func Parse(name string, page []byte) (_ *Contents, err error) {
+	if len(page) > 1 && (page[0] >= 0xfe || page[0] == 0 || page[1] == 0) { // textfile.Decode leaves it so.
+		return nil, fmt.Errorf("%s %w: it is damaged UTF-16", name, ErrNoProof)
+	}
 	var members map[string]json.RawMessage // A struct would also take names in another case, which browsers do not.
 	var receipts []map[string]any
 	if at := bytes.LastIndex(page, []byte(Start)); at >= 0 {
 		text, _, _ := bytes.Cut(page[at+len(Start):], []byte("<"))
+		if !utf8.Valid(text) { // Parsers repair such bytes in different ways.
+			return nil, fmt.Errorf("%s %w: its contents are not UTF-8", name, ErrNoProof)
+		}
 		if err = json.Unmarshal(text, &members); err == nil {
 			err = json.Unmarshal(members["receipts"], &receipts)
 		}
@@ -100,15 +80,13 @@ func Parse(name string, page []byte) (_ *Contents, err error) {
 		return nil, refuted(fmt.Errorf("the log in %s is not well formed: %w", name, err), "the file is damaged or forged")
 	}
 	c.Dates = *ParseDates(members["dates"])
-	_ = json.Unmarshal(members["keys"], &c.Keys)         // Without them, less is proved.
-	_ = json.Unmarshal(members["headline"], &c.Headline) // Without either, no headline is compared.
-	_ = json.Unmarshal(members["full_headline"], &c.FullHeadline)
+	_ = json.Unmarshal(members["keys"], &c.Keys) // Without them, less is proved.
 	for _, r := range receipts {
 		enclosed, ok := enclosedIn(r)
 		if !ok {
 			return nil, fmt.Errorf("%s %w", name, ErrNoProof)
 		}
-		if !slices.ContainsFunc(c.guards(), func(g Enclosed) bool { return g.Text == enclosed.Text }) {
+		if !c.isMarker(enclosed) {
 			c.Receipts = append(c.Receipts, enclosed)
 		}
 	}

@@ -136,7 +136,7 @@ func (p *Proof) check(versions []*root.Root, t *receipt.Trust) *Result {
 }
 
 func (p *Proof) checkReceipt(out *Result, versions []*root.Root, t *receipt.Trust) error {
-	if p.Enclosed {
+	if p.Enclosed && p.file.isUncovered {
 		defer out.untold("page", "what this file displays in a browser was not checked; only the record in its receipt is signed")
 	}
 	if p.Unread != nil {

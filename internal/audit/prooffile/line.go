@@ -31,8 +31,6 @@ type Line struct {
 	Uncoded int `json:"uncoded,omitempty"`
 	// Words are those that were sought for the Term.
 	Words []string `json:"words,omitempty"`
-	// Says is a file's own headline. Nobody has signed it.
-	Says string `json:"says,omitempty"`
 	// Text says it in English.
 	Text string `json:"text"`
 }
@@ -40,22 +38,22 @@ type Line struct {
 // maxNamed is the most records, entries or words that a sentence names.
 const maxNamed = 20
 
-// Parts fills the parts of a wording in some language with the line's values.
-func (l Line) Parts(wording, lang string) []string { return fill(wording, l.values(lang)) }
+// parts fills the parts of a wording with the line's values.
+func (l Line) parts(wording string) []string { return fill(wording, l.values()) }
 
 // values returns the line's values as a sentence has them. One that the line lacks is empty.
-func (l Line) values(lang string) map[string]string {
+func (l Line) values() map[string]string {
 	records := make([]string, len(l.Records))
 	for i, record := range l.Records {
 		records[i] = titled(l.Titles[record], record)
 	}
-	label := ""
+	termName := ""
 	if l.Term != "" {
 		term, _ := absence.Resolve(l.Term) // The search has resolved it.
-		label = term.Label(lang)
+		termName = term.Label("en")
 	}
 	return map[string]string{
-		"city": l.City, "operator": named(l.Titles[l.Operator], l.Operator), "term": label, "word": oneLine(l.Word), "says": l.Says,
+		"city": l.City, "operator": named(l.Titles[l.Operator], l.Operator), "term": termName, "word": oneLine(l.Word),
 		"records": firstOf(records), "words": firstOf(l.Words), "coded": number(l.Coded), "uncoded": number(l.Uncoded),
 		"from": moment(l.From), "time": moment(l.Time), "standing": moment(l.Standing),
 	}
@@ -117,7 +115,7 @@ func worded(lines []Line, wordings []Wording) []Line {
 	out := []Line{}
 	for _, w := range wordings {
 		for _, l := range merged(lines, w.Kind) {
-			l.Text = strings.Join(l.Parts(w.Text, "en"), " ")
+			l.Text = strings.Join(l.parts(w.Text), " ")
 			out = append(out, l)
 		}
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // DatesSuffix is added to the name of a receipt for the file of its receipt.Dates. A receipt has no
-// room for them, because older programs refuse a member that they don't know.
+// member for them.
 const DatesSuffix = ".dates"
 
 // MaxDates limits that file, in bytes.
@@ -27,7 +27,7 @@ type Proof struct {
 	Unread  error
 	// Bodyless is set for a bare tlog-proof whose body is not to be checked.
 	Bodyless bool
-	// Enclosed is set for a receipt in a page, which may display other words.
+	// Enclosed is set for a receipt in a page.
 	Enclosed bool
 
 	file    *file
@@ -38,9 +38,9 @@ type Proof struct {
 
 // file is what the proofs of one file share.
 type file struct {
-	dates     *receipt.Dates
-	versions  []*root.Root  // that it encloses, unverified
-	headlines *ownHeadlines // nil unless it is a page that claims to have the verdict's headline
+	dates       *receipt.Dates
+	versions    []*root.Root // that it encloses, unverified
+	isUncovered bool         // It is a page without a cover, and so may display anything.
 }
 
 // maxVersions is how many enclosed versions of root.json are read.
@@ -90,7 +90,7 @@ func ParseDates(b []byte) *receipt.Dates {
 // of its verdict.
 func Read(name string, b, dates []byte) ([]*Proof, error) {
 	if IsPage(b) {
-		return readPage(name, textfile.Decode(b))
+		return readPage(name, b)
 	}
 	if b = textfile.Lines(b); !MayBeReceipt(b) {
 		return nil, fmt.Errorf("%s %w", name, ErrNoProof)
@@ -100,7 +100,8 @@ func Read(name string, b, dates []byte) ([]*Proof, error) {
 	return []*Proof{p}, nil
 }
 
-func readPage(name string, page []byte) ([]*Proof, error) {
+func readPage(name string, b []byte) ([]*Proof, error) {
+	page := textfile.Decode(b)
 	c, err := Parse(name, page)
 	if IsFalse(err) {
 		return []*Proof{{Name: name, Unread: err}}, nil
@@ -109,11 +110,11 @@ func readPage(name string, page []byte) ([]*Proof, error) {
 		return nil, err
 	}
 	proofs := c.Proofs(name)
-	proofs[0].file.headlines = headlinesIn(page, c)
+	proofs[0].file.isUncovered = !hasCover(b, page)
 	return proofs, nil
 }
 
-// Proofs returns one for each receipt, and then those that rest on the log itself.
+// Proofs returns one for each receipt, and then those that rest on the log itself. They are those of a page with a cover.
 func (c *Contents) Proofs(name string) (out []*Proof) {
 	f := newFile(c.Keys, &receipt.Dates{Roots: c.Dates.Roots, Proofs: maps.Clone(c.Dates.Proofs)})
 	var shown []*receipt.Receipt

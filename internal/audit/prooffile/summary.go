@@ -17,7 +17,9 @@ type Summary struct {
 	Claims   []Line `json:"claims"`
 	Limits   []Line `json:"limits"`
 	// Amendments are those among the receipts of a true page without a search. They are no closing lines.
-	Amendments []Amendment `json:"-"`
+	Amendments []Amendment `json:"amendments,omitempty"`
+	// UnprovedPage is set for a true page that has no cover. Its sender may have written whatever it displays.
+	UnprovedPage bool `json:"unproved_page,omitempty"`
 }
 
 // CheckFile checks all proofs of one file. The last result has the file's Summary.
@@ -32,16 +34,17 @@ func (k Keys) CheckFile(proofs []*Proof) (all []*Result) {
 	}
 	isPage := proofs[0].Enclosed
 	lines := k.linesOfFile(all, isPage)
-	if isPage { // Its writer could not know what only the reader knows, so this comes first.
-		last.Summary = summarize(lines)
-		lines = append(lines, proofs[0].compareHeadlines(all)...)
+	isUncovered := isPage && proofs[0].file.isUncovered
+	if isUncovered {
+		lines = append(lines, Line{Kind: "page"})
 	}
 	for i, r := range all {
 		lines = append(lines, k.newerLimits(proofs[i], r)...)
 	}
 	last.Summary = summarize(lines)
+	last.Summary.UnprovedPage = isUncovered
 	if isPage {
-		last.Summary.Headline = HeadlineOf(all, "en").String()
+		last.Summary.Headline = headlineOf(all)
 	}
 	if last.Summary.line("no_search").Kind != "" {
 		last.Summary.Amendments = compareVersions(receiptsIn(all))
@@ -113,20 +116,34 @@ func printLines(say func(bullet, text string), heading string, lines []Line) {
 	}
 	for _, l := range lines {
 		bullet := "  - "
-		for _, part := range l.Parts(wordingOf(l).Text, "en") {
+		for _, part := range l.parts(wordingOf(l).Text) {
 			say(bullet, part)
 			bullet = "    "
 		}
 	}
 }
 
+func isOfUnprovedPage(r *Result) bool { return r.Summary != nil && r.Summary.UnprovedPage }
+
+// Openings returns the lines that come before all else. files has the names of the checked files, in their order.
+func Openings(files []string, all []*Result) (lines []string) {
+	for _, r := range all {
+		if isOfUnprovedPage(r) {
+			lines = append(lines, files[0]+": "+UnprovedNotice)
+		}
+		if r.Summary != nil {
+			files = files[1:]
+		}
+	}
+	return lines
+}
+
 // Conclusion returns the line that follows the summaries of all files.
 func Conclusion(all []*Result) string {
 	err := Worst(all)
-	isMisheaded := func(r *Result) bool { return r.Summary != nil && r.Summary.line("headline").Kind != "" }
 	switch {
-	case err == nil && slices.ContainsFunc(all, isMisheaded):
-		return `TRUE: only what stands under "Proved", and NOT the file's own headline.`
+	case err == nil && slices.ContainsFunc(all, isOfUnprovedPage):
+		return "TRUE: " + UnprovedNotice
 	case len(all) == 1:
 		return all[0].Sentence()
 	case err == nil:
@@ -166,7 +183,7 @@ func (k Keys) linesOfFile(all []*Result, isPage bool) []Line {
 	if !slices.ContainsFunc(all, func(r *Result) bool { return r.Absent != "" }) {
 		lines = append(lines, Line{Kind: "no_search"})
 	}
-	return append(lines, Line{Kind: "page"})
+	return lines
 }
 
 // witnessed returns that claim, if an alliance's witnesses have seen all the receipts.

@@ -38,7 +38,6 @@ func ClaimWordings() []Wording {
 func LimitWordings() []Wording {
 	return []Wording{
 		{Kind: "unproved", Text: "Rely on nothing in this file, even if some of its parts hold."},
-		{Kind: "headline", Place: Warning, Text: "The file’s own headline is not what the file proves, so don’t quote it. Nobody signed it, and it reads:\n“{says}”"},
 		{Kind: "no_search", Text: "This file holds no proof that a technology or a word is absent."},
 		{Kind: "uncoded", Text: "None of the systems of {city} lists a technology. So this shows only that their texts lack its usual names."},
 		{Kind: "early", Place: Warning, Text: "The log of {city} had no record at all by then, so the absence means nothing."},

@@ -91,17 +91,17 @@ func (d *dossier) writeAbsence(ctx context.Context, a *app.App) error {
 	if err != nil {
 		return err
 	}
-	if len(result.Declared)+len(result.Later)+len(result.Doubted) > 0 { // Earlier releases would call a doubted file true.
+	if len(result.Declared)+len(result.Later)+len(result.Doubted) > 0 {
 		return prooffile.AbsenceError(result)
 	}
-	told, err := describe.AbsenceDossier(ctx, d.register, d.lang, result)
+	sources, err := describe.AbsenceSources(ctx, d.register, result)
 	if err != nil {
 		return err
 	}
-	if len(told.Sources) == 0 {
-		told.Sources = []*index.Record{first}
+	if len(sources) == 0 {
+		sources = []*index.Record{first}
 	}
-	if err := d.write(ctx, a, told, contents); err != nil {
+	if err := d.write(ctx, a, sources, contents); err != nil {
 		return err
 	}
 	for _, line := range prooffile.Remarks(result) {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -55,22 +56,23 @@ func dossierCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "dossier CITY/SUBJECT | CITY (--absent TERM | --absent-word WORD | --commitments)",
 		Short: "Write what a city said, or had not said, as one file",
-		Long: `Writes one HTML file that tells in plain words what a record said on a day and
-what became of it. The file holds the receipts and root.json, and no script. Its
-reader checks it with cityproof verify, or on the page /verify of the register.
+		Long: `Writes one HTML file that proves what a record said on a day, and what became
+of it. The file holds the receipts and root.json, and displays only how to check
+it. Its reader drops it on the page /verify of the register, or runs cityproof
+verify. Both tell in words what it proves, and --pdf prints that page.
 
 With --absent it shows that the city had declared no system with a technology.
 The file then holds the whole log up to that day, and each check repeats
 the search. It does not show that the city used none. If a system's text is
-erased or missing, the file says so and the exit code is 3. If the city had
+erased or missing, the verdict says so and the exit code is 3. If the city had
 declared one, nothing is written and the exit code is 1. If a system's words,
 type or other codes may mean the technology, nothing is written and the exit
 code is 3. Of a system that lists no technology only the words are searched,
-and the file then claims only that.
+and the verdict then claims only that.
 
 --absent-word does the same for any word or name, such as a vendor's, in all
 records. It finds whole words; a star at either end lets the word go on.
-Attachments and withheld values are not searched, and the file says so.
+Attachments and withheld values are not searched, and the verdict says so.
 
 --last-word also proves that the log has no later entry about the record.
 --commitments quotes all of a city's commitments, and proves that there are no
@@ -88,9 +90,9 @@ A dossier can't obey a later erasure. A PDF holds only the words.` + app.AboutIn
 	cmd.Flags().StringVar(&d.word, "absent-word", "", "the `word` or name that none of the city's records had")
 	cmd.Flags().BoolVar(&d.lastWord, "last-word", false, "also prove that the log has no later entry about the record")
 	cmd.Flags().BoolVar(&d.commitments, "commitments", false, "quote the city's commitments, and prove that these are all")
-	cmd.Flags().StringVar(&d.lang, "lang", "en", "`language`: "+strings.Join(words.Tags(), ", "))
+	cmd.Flags().StringVar(&d.lang, "lang", "en", "`language` of the PDF: "+strings.Join(words.Tags(), ", "))
 	cmd.Flags().StringVarP(&d.out, "out", "o", "", "new HTML `file` (default: dossier-CITY-….html)")
-	cmd.Flags().BoolVar(&d.pdf, "pdf", false, "also print it, with an installed Chromium")
+	cmd.Flags().BoolVar(&d.pdf, "pdf", false, "also print its verdict, with an installed Chromium")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		ctx := cmd.Context()
 		if err := d.check(a, args[0]); err != nil {
@@ -125,6 +127,9 @@ func (d *dossier) check(a *app.App, key string) error {
 	}
 	if !slices.Contains(words.Tags(), d.lang) {
 		return app.Usage(fmt.Errorf("there is no language %q", d.lang), "they are "+strings.Join(words.Tags(), ", "))
+	}
+	if !d.pdf {
+		a.NoEffect("lang", "the file is the same in all languages, and only --pdf prints one")
 	}
 	topic, err := d.topic(subject)
 	if err != nil {
@@ -235,7 +240,7 @@ func (d *dossier) writeRecord(ctx context.Context, a *app.App) error {
 	if strings.Contains(d.key, "/fin/") { // A dossier has one log's records, so it would show only the accusation.
 		return app.Usage(fmt.Errorf("%s is a finding, and a dossier would leave out its disputes", d.key), "cityproof findings list shows both sides")
 	}
-	told, err := describe.RecordDossier(ctx, d.register, d.lang, d.key, d.on)
+	sources, err := describe.RecordSources(ctx, d.register, d.key, d.on)
 	switch {
 	case errors.Is(err, index.ErrNotFound):
 		return app.Usage(fmt.Errorf("%s was not in the log by %s", d.key, cmp.Or(d.on, "today")), "check the name with cityproof search, or leave --on out")
@@ -243,12 +248,12 @@ func (d *dossier) writeRecord(ctx context.Context, a *app.App) error {
 		return app.Usage(err, "give a later day with --on, or save everything with cityproof archive")
 	case err != nil:
 		return err
-	case len(told.Sources) == 0:
+	case len(sources) == 0:
 		return app.Unknown(fmt.Errorf("no text of %s can be read", d.key), "run cityproof audit")
 	case d.lastWord:
-		return d.writeWhole(ctx, a, told, absence.Records)
+		return d.writeWhole(ctx, a, sources, absence.Records)
 	}
-	return d.write(ctx, a, told, prooffile.Contents{})
+	return d.write(ctx, a, sources, prooffile.Contents{})
 }
 
 // receipt returns a revision's verified receipt at the log's head.
@@ -322,14 +327,9 @@ func (d *dossier) enclose(ctx context.Context, contents *prooffile.Contents, nam
 	return err
 }
 
-// verdictOn checks a file's contents as its reader will.
-func (d *dossier) verdictOn(contents prooffile.Contents) []*prooffile.Result {
-	return prooffile.Keys{Root: d.alliance, Trust: d.log.Trust}.CheckFile(contents.Proofs(d.out))
-}
-
-// write saves an account with the receipts of its sources, and the proof that contents may have.
-func (d *dossier) write(ctx context.Context, a *app.App, told *describe.Dossier, contents prooffile.Contents) error {
-	for _, rec := range told.Sources {
+// write saves the receipts of some revisions, and the proof that contents may have.
+func (d *dossier) write(ctx context.Context, a *app.App, sources []*index.Record, contents prooffile.Contents) error {
+	for _, rec := range sources {
 		r, _, err := d.receipt(ctx, rec)
 		if err == nil {
 			err = d.enclose(ctx, &contents, receiptName(&declaration.Statement{Subject: rec.Subject, Revision: rec.Revision}), r)
@@ -338,28 +338,43 @@ func (d *dossier) write(ctx context.Context, a *app.App, told *describe.Dossier,
 			return err
 		}
 	}
-	account, results := told.Account, d.verdictOn(contents)
-	if prooffile.Worst(results) == nil {
-		account = account.Headed(results)
-		contents.ClaimHeadline(results, account.Lang)
-	}
-	file, err := browser.ProofFile(account, contents)
+	file, err := contents.Format()
 	if err != nil {
 		return err
 	}
 	if err := app.WriteFile(d.out, file); err != nil {
 		return err
 	}
-	a.Say("%s", a.Fit(term.Line(words.Typed(account.Title))))
+	results := prooffile.Keys{Root: d.alliance, Trust: d.log.Trust}.CheckFile(contents.Proofs(d.out)) // as its reader will
 	summary := results[len(results)-1].Summary
+	if summary.Headline != "" {
+		a.Say("%s", a.Fit(term.Line(summary.Headline)))
+	}
 	summary.PrintAmendments(bulleted(a))
 	summary.PrintCaveats(bulleted(a))
-	a.Say("Wrote %s\nIt holds %s. Read it in a browser, and check it with cityproof verify.", d.out, term.Count(len(contents.Receipts), "receipt", "receipts"))
+	a.Say("Wrote %s\n%s", d.out, a.Fit(fmt.Sprintf("It holds %s. To read it, drop it on the register's page %q, or run cityproof verify.",
+		term.Count(len(contents.Receipts), "receipt", "receipts"), words.English().Text("verify.title"))))
 	if !d.pdf {
 		return nil
 	}
-	pdf := strings.TrimSuffix(d.out, ".html") + ".pdf"
-	if err := app.PrintPDF(ctx, d.out, pdf); err != nil {
+	return d.print(ctx, a, contents.Keys, file)
+}
+
+// print has the browser's checker draw a file, and prints that page.
+func (d *dossier) print(ctx context.Context, a *app.App, keys string, file []byte) error {
+	if len(file) > browser.MaxProofFile {
+		return app.Unknown(fmt.Errorf("%s is too large for a browser, so no PDF is written", d.out), "print what cityproof verify says of it")
+	}
+	dir, err := os.MkdirTemp("", "cityproof-dossier")
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(dir) }()
+	page, pdf := filepath.Join(dir, "verifier.html"), strings.TrimSuffix(d.out, ".html")+".pdf"
+	if err := os.WriteFile(page, browser.ToPrint(d.lang, keys, file), 0o600); err != nil {
+		return err
+	}
+	if err := app.PrintPDF(ctx, page, pdf); err != nil {
 		return err
 	}
 	a.Say("Wrote %s\nOnly the HTML file can be checked, so hand over both.", pdf)

@@ -27,7 +27,6 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/register/words"
-	browser "github.com/cityproof/cityproof/internal/serve/verifier"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -49,9 +48,9 @@ verify asks for this if the receipt is not final or the witnesses have changed.
 The command asks the city's node first, then the witnesses, which mirror every
 log. A final receipt's earlier date is kept beside it, in FILE.dates.
 
-A dossier or a saved proof is renewed too, and its original is kept as
-NAME.old-1.html. If an erasure or a later entry keeps the log from proving the
-same, the command names that and changes nothing.
+A dossier or a saved proof is renewed too. It then displays only how to check
+it, and its original is kept as NAME.old-1.html. If an erasure or a later entry
+keeps the log from proving the same, the command names that and changes nothing.
 
 If too few witnesses are left, or --node is an old archive, the file is renewed
 by the last final head, and the exit code is 3.
@@ -234,7 +233,7 @@ func (s *saved) renew(ctx context.Context, a *app.App, d *dossier) error {
 		next.Dates.Add(proof.LeafHash(s.receipts[0].Statement), only.Date)
 		err = connect.ReplaceReceipt(s.name, s.receipts[0], []byte(only.Text), &next.Dates)
 	} else if err = d.collectAgain(ctx, head, &next); err == nil {
-		err = s.replacePage(a, d, next, erased)
+		err = s.replacePage(a, d, next)
 	}
 	if err != nil {
 		return err
@@ -305,8 +304,8 @@ func (d *dossier) collectAgain(ctx context.Context, head *absence.Head, c *proof
 	return err
 }
 
-// replacePage writes a page whose new contents are all true, and keeps the old one beside it.
-func (s *saved) replacePage(a *app.App, d *dossier, next prooffile.Contents, erased bool) error {
+// replacePage puts new contents that are all true into the cover, and keeps the old page beside it.
+func (s *saved) replacePage(a *app.App, d *dossier, next prooffile.Contents) error {
 	today := next
 	today.Dates = receipt.Dates{} // An earlier version of root.json would explain the failure in place of its cause.
 	for _, p := range today.Proofs(s.name) {
@@ -314,13 +313,7 @@ func (s *saved) replacePage(a *app.App, d *dossier, next prooffile.Contents, era
 			return fmt.Errorf("the log has gone on, and no longer proves the same: %w", r.Err)
 		}
 	}
-	account := browser.AccountIn(textfile.Decode(s.file))
-	if next.ClaimsHeadline() { // It may name the time of the head.
-		results := d.verdictOn(next)
-		account = account.Headed(results)
-		next.ClaimHeadline(results, account.Lang)
-	}
-	page, err := browser.ProofFile(account.Renewed(a.Now().UTC().Format(time.DateOnly), erased), next)
+	page, err := next.Format()
 	if err != nil {
 		return err
 	}

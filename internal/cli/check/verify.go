@@ -85,6 +85,9 @@ func runVerify(a *app.App, v *verifier, files []string) error {
 	if v.asJSON {
 		err = a.PrintResult(all)
 	} else {
+		for _, line := range prooffile.Openings(files, all) {
+			a.Say("%s\n", a.Fit(term.Line(line)))
+		}
 		printParts(a, slices.Concat(proofs...), all)
 		for i, s := range summaries {
 			s.Print(files[i], bulleted(a))
@@ -247,7 +250,7 @@ func printParts(a *app.App, proofs []*prooffile.Proof, all []*prooffile.Result) 
 }
 
 // printVerified prints each claim with what it rests on. It prints the record
-// of an enclosed receipt too, because the page around it may show other words.
+// of an enclosed receipt too, because the page around it does not show that.
 func printVerified(a *app.App, res *prooffile.Result, enclosed bool) {
 	columns := a.Width()
 	for _, c := range res.Claims {

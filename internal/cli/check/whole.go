@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/audit/absence"
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
@@ -13,28 +14,28 @@ import (
 )
 
 func (d *dossier) writeCommitments(ctx context.Context, a *app.App) error {
-	told, err := describe.CommitmentsDossier(ctx, d.register, d.lang, d.city)
+	sources, err := describe.CommitmentSources(ctx, d.register, d.city)
 	if errors.Is(err, describe.ErrLongHistory) {
 		return app.Unknown(fmt.Errorf("the commitments of %s do not fit into one dossier, which holds %d receipts", d.city, prooffile.MaxReceipts), "cityproof archive saves its log")
 	}
 	if err != nil {
 		return err
 	}
-	if len(told.Sources) == 0 {
+	if len(sources) == 0 {
 		first, err := d.firstHeld(ctx)
 		if err != nil {
 			return err
 		}
-		told.Sources = append(told.Sources, first)
+		sources = append(sources, first)
 	}
-	return d.writeWhole(ctx, a, told, absence.Commitments)
+	return d.writeWhole(ctx, a, sources, absence.Commitments)
 }
 
-// writeWhole saves an account with the proof that it has the last word about its records.
-func (d *dossier) writeWhole(ctx context.Context, a *app.App, told *describe.Dossier, about string) (err error) {
+// writeWhole saves some revisions with the proof that they are the last word about their records.
+func (d *dossier) writeWhole(ctx context.Context, a *app.App, sources []*index.Record, about string) (err error) {
 	var head *absence.Head
-	receipts := make([]*receipt.Receipt, len(told.Sources))
-	for i, rec := range told.Sources {
+	receipts := make([]*receipt.Receipt, len(sources))
+	for i, rec := range sources {
 		if receipts[i], head, err = d.receipt(ctx, rec); err != nil {
 			return err
 		}
@@ -51,10 +52,7 @@ func (d *dossier) writeWhole(ctx context.Context, a *app.App, told *describe.Dos
 		whole.Admitted = append(whole.Admitted, e.Index)
 	}
 	found.Open, found.LeftOut = append(found.Open, found.LeftOut...), nil
-	if err := describe.AddLastWords(ctx, d.register, told, found); err != nil {
-		return err
-	}
-	if err := d.write(ctx, a, told, prooffile.Contents{Whole: whole}); err != nil {
+	if err := d.write(ctx, a, sources, prooffile.Contents{Whole: whole}); err != nil {
 		return err
 	}
 	if err := prooffile.WholeError(found); err != nil {

@@ -11,15 +11,12 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// account tells what some revisions changed. "Save the proof" copies it into the proof file, so a
-// page that shows it must give its Sources to the proof line.
+// account tells what some revisions changed. A page that shows it must give its Sources to the proof
+// line, so that a saved proof has both sides of each change.
 type account struct {
 	Steps []accountStep // newest first
 	// Sources are the revisions of the steps, and the readable ones before them.
-	Sources   []*index.Record
-	ByReading bool // some day is an observer's word
-	// Origin says who copied the record from where. Its receipt has only their ids.
-	Origin words.Phrase
+	Sources []*index.Record
 }
 
 // accountStep is a revision with all its changes.
@@ -33,11 +30,6 @@ func accountOf(ctx context.Context, rd *Reader, revisions ...*index.Record) (*ac
 	revisions = distinct(revisions)
 	slices.SortFunc(revisions, func(a, b *index.Record) int { return cmp.Compare(b.Index, a.Index) })
 	out := &account{}
-	if len(revisions) > 0 && IsObserved(revisions[0]) {
-		r := revisions[0]
-		copied := words.Join(" ", rd.Say("observed.copied_from", "observer", rd.CityName(r.City)), NameOfRegister(rd.Language, r.Body.GetSource().GetRegister()))
-		out.Origin = words.Join(" ", rd.Say("observed.not_said", "name", Owner(rd, r)), rd.Sentence(copied))
-	}
 	for _, r := range revisions {
 		told, err := changesOf(ctx, rd, r)
 		if err != nil {
@@ -49,7 +41,6 @@ func accountOf(ctx context.Context, rd *Reader, revisions ...*index.Record) (*ac
 		name := words.Join(" · ", RecordName(rd.Language, r), rd.Say("pages.version", "version", r.Revision))
 		out.Steps = append(out.Steps, accountStep{name, dateOfRevision(rd.Language, r), reasonOf(rd.Language, r), told})
 		out.Sources = append(out.Sources, r)
-		out.ByReading = out.ByReading || r.ByReading
 		before, err := rd.View.Revision(ctx, r.Key(), int(r.Revision)-1)
 		if err != nil && !errors.Is(err, index.ErrNotFound) {
 			return nil, err

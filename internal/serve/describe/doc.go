@@ -1,7 +1,7 @@
 // Package describe puts the records of an index into words, for the site, the desk and the commands.
 // It knows nothing of requests.
 //
-// [PreviewOf], [RecordDossier] and [ReadRound] each make a whole text. For anything else, get a
+// [PreviewOf] and [ReadRound] each make a whole text. For anything else, get a
 // [Reader] from [Register.Read] and pass it to a function: [Summarise] gives a record's short
 // answers, [Revision] all that its page says, and [NewChange] one change. A new wording is such a
 // function too, and no method of Reader.

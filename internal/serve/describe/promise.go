@@ -66,31 +66,6 @@ func addDenials(ctx context.Context, rd *Reader, p *Description) error {
 	return err
 }
 
-// quoteRemarks puts them into a dossier, with the revisions that they speak of. The newest of each
-// comes too, or the dossier would not have that record's last word.
-func quoteRemarks(ctx context.Context, rd *Reader, d *dossier, r *index.Record) error {
-	remarks, err := RemarksOn(ctx, rd, r)
-	for _, remark := range remarks {
-		d.Caveats = append(d.Caveats, Caveat{Text: rd.Say("pages.pair", "name", words.Own(r.Subject.String(), ""), "value", remark.Text)})
-		if remark.State != commitment.Contradicted {
-			continue
-		}
-		newest, err := rd.View.Record(ctx, remark.Cause.Key())
-		if err != nil {
-			return err
-		}
-		for _, system := range distinct([]*index.Record{remark.Cause, newest}) {
-			e, err := exhibitOf(ctx, rd, d, system)
-			if err != nil {
-				return err
-			}
-			e.Details = detailsOf(rd, system, nil)
-			d.Texts = append(d.Texts, e)
-		}
-	}
-	return err
-}
-
 // RemarkedPromise is a commitment that is contradicted, late, short or partly erased.
 type RemarkedPromise struct {
 	Related

@@ -56,32 +56,58 @@ func wordingIn(l *words.Language, kind string) string {
 	return strings.Join(parts, "\n")
 }
 
-// messages returns the script's messages and the names of kinds of record, fields, enum values and watched terms, as JSON.
-func messages(lang string) []byte {
+// lineMessages returns the messages of the proof lines.
+func lineMessages(lang string) map[string]string {
 	l := words.In(lang)
 	all := l.Patterns("proof.")
 	all["pilot"] = l.Text("pilot.notice")
 	for id, text := range l.Patterns("whole.proof.") {
 		all["whole."+id] = text
 	}
+	for _, kind := range declaration.Kinds() {
+		all[string(kind)] = words.Capital(l.Kind(string(kind)))
+	}
+	return all
+}
+
+// sharedMessages are those of the pages that the form says too.
+var sharedMessages = []string{"account.title", "pages.what", "pages.fact.why", "pages.facet.identifiable", "pages.facet.kept", "pages.facet.access", "pages.assessed", "quoted.held", "quoted.who"}
+
+// formMessages adds to them all with which the form tells a whole file.
+func formMessages(lang string) map[string]string {
+	l, all := words.In(lang), lineMessages(lang)
 	for id, text := range l.Patterns("verdict.") {
 		all["verdict."+id] = text
 	}
 	for kind := range sharedLines {
 		all["verdict."+kind] = wordingIn(l, kind)
 	}
-	for _, kind := range declaration.Kinds() {
-		all[string(kind)] = words.Capital(l.Kind(string(kind)))
+	for _, id := range sharedMessages {
+		all[id] = l.Text(id)
 	}
-	maps.Copy(all, l.Patterns("enum."))
-	for _, w := range vocabulary.WatchTerms() {
-		all["term."+w.Term.Code] = w.Term.Label(lang)
-	}
+	all["negative"] = l.Text("pages.name.negative")
+	maps.Copy(all, Names(lang))
+	return all
+}
+
+// Names returns what the pages call fields, values and terms in a language. In English that is names.json of the specification.
+func Names(lang string) map[string]string {
+	l := words.In(lang)
+	all := map[string]string{"true": l.Text("format.yes"), "false": l.Text("format.no")}
 	for field, name := range l.Patterns("field.") {
-		all["field."+field] = words.Capital(name)
+		if !strings.Contains(field, ".") { // A checker does not know the type of a message.
+			all["field."+field] = words.Capital(name)
+		}
 	}
-	all["negative"], all["true"], all["false"] = l.Patterns("pages.name.")["negative"], l.Text("format.yes"), l.Text("format.no")
-	return must(json.Marshal(all))
+	for value, name := range l.Patterns("enum.") {
+		all["value."+value] = name
+	}
+	for _, scheme := range vocabulary.Schemes() {
+		for _, term := range vocabulary.Terms(scheme) {
+			all["term.SCHEME_"+string(scheme)+"."+term.Code] = term.Label(lang)
+		}
+	}
+	return all
 }
 
 // scripts returns the scripts and their messages by name, and a folder that is named after their hash.
@@ -91,7 +117,8 @@ var scripts = sync.OnceValues(func() (string, map[string][]byte) {
 		files[name] = must(embedded.ReadFile("dist/" + name))
 	}
 	for _, lang := range words.Tags() {
-		files[lang+".json"] = messages(lang)
+		files[lang+".json"] = must(json.Marshal(lineMessages(lang)))
+		files["form."+lang+".json"] = must(json.Marshal(formMessages(lang)))
 	}
 	hash := sha256.New()
 	for _, name := range slices.Sorted(maps.Keys(files)) {
@@ -126,20 +153,19 @@ func Files() map[string][]byte {
 // version has the same bytes. The caller must not change them.
 func Standalone() []byte { return standalone() }
 
-var standalone = sync.OnceValue(func() []byte { return renderStandalone(Account{Lang: "en", Title: "Cityproof"}) })
+var standalone = sync.OnceValue(renderStandalone)
 
-func renderStandalone(a Account) []byte {
+func renderStandalone() []byte {
 	script, style := string(must(embedded.ReadFile("dist/standalone.js"))), fileStyle()
 	var views []view
 	for _, lang := range words.Tags() {
 		views = append(views, newView(Page{Lang: lang}))
 	}
 	return []byte(render("standalone", map[string]any{
-		"Account": a,
-		"Views":   views,
-		"Policy":  forbidAll + "; script-src " + allow(script) + "; style-src " + allow(string(style)),
-		"Script":  template.JS(script), //nolint:gosec // embedded
-		"Style":   style,
+		"Views":  views,
+		"Policy": forbidAll + "; script-src " + allow(script) + "; style-src " + allow(string(style)),
+		"Script": template.JS(script), //nolint:gosec // embedded
+		"Style":  style,
 	}))
 }
 

@@ -104,6 +104,7 @@ func formatEntries(entries []Entry) string {
 // holds the news of all members, so that a check tells no server which city a file is about.
 func Form(p Page, example *Entry, news []prooffile.News) template.HTML {
 	v := newView(p)
+	v.MessagesURL = v.Folder + "form." + v.Tag() + ".json"
 	if len(news) > 0 {
 		v.News = string(must(json.Marshal(news)))
 	}
@@ -127,12 +128,13 @@ func render(name string, data any) template.HTML {
 type view struct {
 	Page
 	*words.Language
-	Folder   string // of the scripts
-	Keys     string // "root" or "trust": the name of the file, and of the flag of cityproof verify
-	Entries  string // JSON
-	About    string // of a WholeLine
-	Admitted string // JSON
-	News     string // JSON, of a Form
+	Folder      string // of the scripts
+	MessagesURL string
+	Keys        string // "root" or "trust": the name of the file, and of the flag of cityproof verify
+	Entries     string // JSON
+	About       string // of a WholeLine
+	Admitted    string // JSON
+	News        string // JSON, of a Form
 
 	ReceiptURL, ReceiptName string // of the first entry, or of the example; the second is for saving it
 }
@@ -140,14 +142,18 @@ type view struct {
 func newView(p Page) view {
 	folder, _ := scripts()
 	v := view{Page: p, Language: words.In(p.Lang), Folder: p.Base + folder, Keys: "root"}
+	v.MessagesURL = v.Folder + v.Tag() + ".json"
 	if p.Lone {
 		v.Keys = "trust"
 	}
 	return v
 }
 
-// Messages returns the script's messages as JSON.
-func (v view) Messages() string { return string(messages(v.Lang)) }
+// Messages returns the form's messages as JSON.
+func (v view) Messages() template.JS {
+	_, files := scripts()
+	return template.JS(files["form."+v.Tag()+".json"]) //nolint:gosec // encoding/json has escaped "<".
+}
 
 func receiptPath(e Entry) string {
 	return fmt.Sprintf("/api/v1/receipts/%s/%d.receipt", e.City, e.Index)

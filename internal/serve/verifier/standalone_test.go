@@ -43,7 +43,12 @@ func TestStandalone(t *testing.T) {
 	files["pilot root"], files["pilot receipt"] = pilot.rootFile(), situations["final"](pilot)
 	dated, dates := dateProofs(newWorld(t))
 	files["dated"] = dated
-	run(t, "standalone.js", map[string]any{"page": page, "files": files, "dates": dates, "handovers": handovers(t), "fingerprint": w.Roster.Roots()[0].ID.String()})
+	dossier := prooffile.Contents{Receipts: []prooffile.Enclosed{{Text: files["final"]}}}
+	toPrint := filepath.Join(t.TempDir(), "print.html")
+	if err := os.WriteFile(toPrint, verifier.ToPrint("nl", files["root 1"], must(dossier.Format())), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	run(t, "standalone.js", map[string]any{"page": page, "toPrint": toPrint, "files": files, "dates": dates, "handovers": handovers(t), "fingerprint": w.Roster.Roots()[0].ID.String()})
 }
 
 // toldVector has the sentences with which Go ends its verdict.

@@ -159,7 +159,7 @@ func (s *story) dossier(name, want, about string, shown []int, forge func(*absen
 	if when.IsZero() {
 		when = head.Time
 	}
-	return wholeCase{name, string(must(verifier.ProofFile(verifier.Account{Lang: "en", Title: name}, c))), answer, when.Format(time.TimeOnly), last}
+	return wholeCase{name, string(must(c.Format())), answer, when.Format(time.TimeOnly), last}
 }
 
 func wholeCases(t *testing.T) (all []wholeCase) {
@@ -197,10 +197,7 @@ func wholeCases(t *testing.T) (all []wholeCase) {
 func forkAfterADossier(t *testing.T) map[string]string {
 	before, after := newStory(t, "alliance"), newStory(t, "alliance")
 	c := prooffile.Contents{Keys: after.keys, Receipts: []prooffile.Enclosed{{Text: after.receiptOf(1)}}}
-	results := prooffile.Keys{Root: after.Root}.CheckFile(c.Proofs(""))
-	c.ClaimHeadline(results, "en")
-	account := verifier.Account{Lang: "en", Article: `<article><section id="lead"></section></article>`}.Headed(results)
-	file := string(must(verifier.ProofFile(account, c)))
+	file := string(must(c.Format()))
 	after.Put(after.Cities[city].TwoRoots(t, 9))
 	return map[string]string{"file": file, "before": before.serve(before.now), "after": after.serve(after.now)}
 }
@@ -220,5 +217,5 @@ func TestI10LyingSiteIsCaught(t *testing.T) {
 		spoilt.sign(kind)
 		sites[kind] = map[string]any{"spoilt": spoilt.serve(spoilt.now), "honest": s.serve(s.now), "liar": s.serve(s.before), "now": s.Now.UnixMilli()}
 	}
-	run(t, "whole.js", map[string]any{"sites": sites, "city": city, "dossiers": wholeCases(t), "fork": forkAfterADossier(t), "dir": t.TempDir()})
+	run(t, "whole.js", map[string]any{"sites": sites, "city": city, "dossiers": wholeCases(t), "checker": string(verifier.Standalone()), "fork": forkAfterADossier(t), "dir": t.TempDir()})
 }

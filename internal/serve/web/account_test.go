@@ -9,7 +9,6 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -61,14 +60,7 @@ func TestACopyHasItsDayOfReadingAndOnlyItsOwnRows(t *testing.T) {
 			t.Errorf("%s lacks %s", page.path, edit)
 		}
 	}
-	d, err := describe.RecordDossier(t.Context(), w.site.register(), "en", town+"/dep/1", "")
-	if err != nil {
-		t.Fatal(err)
-	}
-	text := strings.ReplaceAll(string(d.Article), "\u00a0", " ")
-	for part, want := range map[string]bool{edit: true, day: true, "on 1 May 2026, according to": true, "key of the city": false, "Amended": false} {
-		if strings.Contains(text, part) != want {
-			t.Errorf("the dossier has %q: %v, want %v", part, !want, want)
-		}
+	if got, want := w.dossierOf(town+"/dep/1", ""), "[dep/1@1 dep/1@2]"; got != want {
+		t.Errorf("the dossier holds %s, want %s", got, want)
 	}
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
-	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -29,15 +28,6 @@ func allotments(years string) string {
 		parties {name: "Plotsoft" role: PARTY_ROLE_DATA_PROCESSOR country: "IN" transfer_safeguard ` + english("Model clauses") + `}}` +
 		ownCell("Items", "personal_data", "What tenants tell us") + ownCell("Disposal", "retention", "Shredded "+years+" years after the lease") +
 		ownCell("Shared", "recipients", "The water board, if a pipe bursts") + ownCell("Shelf", "text", "Cel") + ownCell("Shelf", "text", "lar")
-}
-
-func (w *world) dossierText(key string) string {
-	w.t.Helper()
-	d, err := describe.RecordDossier(w.t.Context(), w.site.register(), "en", key, "")
-	if err != nil {
-		w.t.Fatal(err)
-	}
-	return string(d.Article)
 }
 
 // observeUse appends an observer's copy of a data use, whose cells are written as for a city.
@@ -108,12 +98,6 @@ func TestWordsOfEveryMeaningAreShownWhole(t *testing.T) {
 	w.endDay()
 	for _, subject := range []string{"/use/1", "/use/2", "/dep/1", "/dep/2"} {
 		w.get("/en/records/"+town+subject, ok).above(fullRecord).says(values...)
-		dossier := w.dossierText(town + subject)
-		for _, value := range values {
-			if !strings.Contains(dossier, value) {
-				t.Errorf("the dossier of %s lacks %s", subject, value)
-			}
-		}
 	}
 }
 
@@ -136,7 +120,7 @@ func TestWordsThatChangeAreShownWordByWord(t *testing.T) {
 	w.say(town+"/use/1", declaration.Amend, allotments("twenty"))
 	w.say(town+"/use/1", declaration.Amend, allotments("twenty")+ownCell("Colour", "text", "Green"))
 	w.endDay()
-	pages := map[string]string{"the dossier": w.dossierText(town + "/use/1")}
+	pages := map[string]string{}
 	for _, path := range []string{"/en/", "/en/changes", "/en/changes?effect=not_compared", usePath, usePath + "/revisions"} {
 		pages[path] = w.get(path, ok).Body.String()
 	}
@@ -169,9 +153,6 @@ func TestT38HostileWordsStayText(t *testing.T) {
 	}
 	for _, path := range []string{usePath, cameras + "/sign", "/en/records.xlsx", "/en/changes.xlsx", "/en/records.atom", "/en/changes.atom"} {
 		w.get(path, ok).unzipped().says("<evil>")
-	}
-	if dossier := w.dossierText(town + "/use/1"); strings.Contains(dossier, "<evil") || !strings.Contains(dossier, "&lt;evil") {
-		t.Errorf("the dossier does not have the words as text:\n%s", dossier)
 	}
 	wantInert(t, w)
 }

@@ -10,7 +10,6 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
-	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
@@ -65,12 +64,8 @@ func TestPagesSayWhenAnAnswerBeginsToHold(t *testing.T) {
 	w.get("/changes.atom", ok).says("(from 1 February 2027)")
 	w.get("/records.csv", ok).says("2027-02-01")
 	w.get(cameras, ok).click("What holds until then").says("version 2, which still holds", "28 days")
-	d, err := describe.RecordDossier(t.Context(), w.site.register(), "en", town+"/dep/1", w.endDay())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if text := strings.ReplaceAll(string(d.Article), "\u00a0", " "); !strings.Contains(text, "holds only from 1 February 2027") || !strings.Contains(text, "28 days") {
-		t.Errorf("the dossier lacks the later day, or the text in force:\n%s", text)
+	if got := w.dossierOf(town+"/dep/1", w.endDay()); !strings.Contains(got, "use/1@3") || !strings.Contains(got, "use/1@2") {
+		t.Errorf("the dossier holds %s, want the later text and the one in force", got)
 	}
 
 	w.say(town+"/use/1", declaration.Amend, video("P28D")) // The city drops the plan.

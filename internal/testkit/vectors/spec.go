@@ -19,42 +19,74 @@ import (
 
 // Vector is an item of docs/spec/vectors/index.json. The README beside that file explains it.
 type Vector struct {
-	Name     string    `json:"name"`
-	Kind     string    `json:"kind"`
-	Root     string    `json:"root,omitempty"`
-	Trust    string    `json:"trust,omitempty"`
-	File     string    `json:"file"`
-	Verdict  string    `json:"verdict"`
-	Check    string    `json:"check,omitempty"`
-	MLDSA    bool      `json:"ml_dsa,omitempty"`
-	Date     string    `json:"date,omitempty"`
-	Entries  []string  `json:"entries,omitempty"`
-	Summary  Summary   `json:"summary,omitempty"`
-	Headline string    `json:"headline,omitempty"`
-	Now      time.Time `json:"now,omitzero"`
+	Name       string      `json:"name"`
+	Kind       string      `json:"kind"`
+	Root       string      `json:"root,omitempty"`
+	Trust      string      `json:"trust,omitempty"`
+	File       string      `json:"file"`
+	Verdict    string      `json:"verdict"`
+	Check      string      `json:"check,omitempty"`
+	MLDSA      bool        `json:"ml_dsa,omitempty"`
+	Date       string      `json:"date,omitempty"`
+	Entries    []string    `json:"entries,omitempty"`
+	Summary    Summary     `json:"summary,omitempty"`
+	Headline   string      `json:"headline,omitempty"`
+	Amendments []Amendment `json:"amendments,omitempty"`
+	Now        time.Time   `json:"now,omitzero"`
 
 	isFrozen bool
+}
+
+// Amendment is a version with its differences from the one before.
+type Amendment struct {
+	City     string   `json:"city"`
+	Record   string   `json:"record"`
+	Compared bool     `json:"compared"`
+	Changes  []Change `json:"changes,omitempty"`
+}
+
+// Change is a difference in words.
+type Change struct {
+	Field   string `json:"field"`
+	Before  string `json:"before,omitempty"`
+	After   string `json:"after,omitempty"`
+	OfItems bool   `json:"of_items,omitempty"`
 }
 
 // Summary has the closing lines by "claims" and "limits".
 type Summary map[string][]map[string]any
 
-// CheckSummary compares the JSON of a verifier's closing lines with those of a vector that has any.
-// A frozen vector must keep exactly its lines, each with all its values, but a line may have gained a value.
+// CheckSummary compares the JSON of a verifier's summary with what the vector has of it. A frozen vector must keep its
+// lines, each with all its values, but a line may have gained a value, and the headline may go on.
 func (v Vector) CheckSummary(t *testing.T, text []byte) {
 	t.Helper()
-	if v.Summary == nil {
-		return
-	}
 	var closing struct {
 		Headline       string
 		Claims, Limits []map[string]any
+		Amendments     []Amendment
+		UnprovedPage   bool `json:"unproved_page"`
 	}
 	if err := json.Unmarshal(text, &closing); err != nil {
 		t.Fatal(err)
 	}
-	if v.Headline != "" && closing.Headline != v.Headline {
+	isKept := v.isFrozen && strings.HasPrefix(closing.Headline, v.Headline+" ")
+	if v.Headline != "" && closing.Headline != v.Headline && !isKept {
 		t.Errorf("the headline is\n%s, want\n%s", closing.Headline, v.Headline)
+	}
+	if v.Amendments != nil && !reflect.DeepEqual(closing.Amendments, v.Amendments) {
+		t.Errorf("the amendments are\n%+v, want\n%+v", closing.Amendments, v.Amendments)
+	}
+	if v.Summary == nil {
+		return
+	}
+	isOf := func(kind string) func(map[string]any) bool {
+		return func(line map[string]any) bool { return line["kind"] == kind }
+	}
+	if closing.UnprovedPage != slices.ContainsFunc(v.Summary["limits"], isOf("page")) {
+		t.Errorf("unproved_page is %v, and the limits are %v", closing.UnprovedPage, v.Summary["limits"])
+	}
+	if v.isFrozen { // Up to 0.8.0, that limit quoted a page's own headline. Now all of such a page is called unproved.
+		v.Summary = Summary{"claims": v.Summary["claims"], "limits": slices.DeleteFunc(slices.Clone(v.Summary["limits"]), isOf("headline"))}
 	}
 	got, want := Summary{"claims": closing.Claims, "limits": closing.Limits}, slices.Concat(v.Summary["claims"], v.Summary["limits"])
 	for i, line := range slices.Concat(closing.Claims, closing.Limits) {
@@ -146,7 +178,7 @@ func OfCommand(t *testing.T, run func(t *testing.T, now time.Time, args ...strin
 		if _, date, _ := strings.Cut(out, `"dated": "`); v.Kind == "date" && fmt.Sprintf("%.20s", date) != v.Date {
 			t.Errorf("the date is %.20q, want %q", date, v.Date)
 		}
-		if v.Summary == nil {
+		if v.Summary == nil && v.Headline == "" {
 			return
 		}
 		var results []struct{ Summary json.RawMessage }

@@ -6,12 +6,11 @@ import { type Bytes, Wrong, hex, utf8 } from "./bytes";
 import { verifyNote } from "./checkpoint";
 import { type News, linesOfLastWords, linesOfNews, linesOfReceipts, mayFollowALoss } from "./claims";
 import { type Dates, enclosedVersions, verifyDate, versionsBefore } from "./date";
-import { compareHeadlines, headlineOf } from "./headline";
 import type { Page } from "./prooffile";
 import { type Verdict, isRoot, logKeysOf, maxFile, verifier, witnessesOf } from "./receipt";
 import { type Checked, seenAt, worst } from "./report";
 import { type Root, isPilot } from "./root";
-import { type Labels, type Line, type Summary, stamp, summarize, textOf, when } from "./summary";
+import { type Labels, type Line, type Summary, stamp, summarize, when } from "./summary";
 import type { Trust } from "./trust";
 import { versionsAfter } from "./versions";
 import { type LastWords, type Progress, isProven, logTime, verifyWhole, witnessedAt } from "./whole";
@@ -57,25 +56,22 @@ export interface Outcome extends Parts {
   answer: Verdict["answer"];
   closing: Summary;
   labels: Labels;
-  /** isCompared says that the page's own headline was compared with the verdict's. */
-  isCompared?: boolean;
+  /** isPage says that the receipts came in one file, which has a headline if it is true. */
+  isPage: boolean;
 }
 
 /** checkFile throws only if it could not tell. */
 export async function checkFile(given: Given, trusted: Root | Trust, tools: Tools): Promise<Outcome> {
-  const { page } = given;
+  const isPage = !!given.page;
   const parts = await checkParts(given, trusted, tools);
   const answer = answerTo(parts);
   const labels: Labels = Object.fromEntries(parts.searches.filter((s) => s.term).map((s) => [s.term, s.labels]));
-  if (answer !== "true") return { ...parts, answer, labels, closing: summarize([{ kind: "unproved" }], labels) };
-  const lines = linesOf(parts, !!page);
+  if (answer !== "true") return { ...parts, answer, labels, isPage, closing: summarize([{ kind: "unproved" }], labels) };
+  const lines = linesOf(parts, isPage);
   if (!lines.some((line) => line.kind === "expired")) lines.push(...expiry(trusted, tools.now));
-  // The page's writer could not know the news, so its headline is compared without them.
-  const warnings = page && compareHeadlines({ ...parts, labels, closing: summarize(lines, labels) }, page);
-  lines.push(...(warnings ?? []), ...linesOfNews(parts.receipts, parts.by, tools.news ?? []));
-  const outcome = { ...parts, answer, labels, closing: summarize(lines, labels) };
-  if (!page) return outcome;
-  return { ...outcome, closing: { headline: textOf(...headlineOf(outcome, "en")), ...outcome.closing }, isCompared: !!warnings };
+  const isUncovered = given.page?.hasCover === false;
+  lines.push(...when(isUncovered, { kind: "page" }), ...linesOfNews(parts.receipts, parts.by, tools.news ?? []));
+  return { ...parts, answer, labels, isPage, closing: { ...summarize(lines, labels), ...(isUncovered && { unproved_page: true }) } };
 }
 
 const expiry = (trusted: Root | Trust, now = -Infinity): Line[] => (isRoot(trusted) ? when(now > trusted.expires, { kind: "expired_now", time: stamp(trusted.expires) }) : []);
@@ -154,6 +150,5 @@ function linesOf({ by, versions, receipts, searches, whole }: Parts, isPage: boo
     ...(whole ? linesOfLastWords(whole, receipts, by) : []),
     ...when(isPage && !searches.length, { kind: "no_search" }),
     ...when(isPage && isRoot(by) && mayFollowALoss(versions.at(-1)!), { kind: "versions" }),
-    ...when(isPage, { kind: "page" }),
   ];
 }

@@ -1,17 +1,18 @@
 // Tells a reader the verdict on a file that she brought.
 
-import { dated, facts, read, recordsAt, summary } from "./differences";
-import { type Child, el, fill, language, link, say } from "./dom";
+import { changes, dated, read, tongue } from "./differences";
+import { type Child, button, day, el, fill, language, link, say } from "./dom";
+import { answers, facts } from "./facts";
 import type { Outcome } from "./file";
 import { headlineOf } from "./headline";
 import { isRoot } from "./receipt";
 import { type Report, draw, inPilot, tell, worst } from "./report";
-import { type Line, type Texts, limitsAt, lineOf, partsOf, valuesOf } from "./summary";
-import { listEntries, tellUnproven } from "./wholereport";
+import { type Line, type Texts, limitsAt, partsOf, valuesOf } from "./summary";
+import { listEntries, recordsAt, tellUnproven } from "./wholereport";
 
-/** sentence fills a wording. Each part is an element, and the texts that a sender has chosen stand apart in a box. */
+/** sentence fills a wording. Each part is an element, and the word that a sender has chosen stands apart in a box. */
 function sentence(wording: string, values: Texts): Child[] {
-  const value = (name: string): HTMLElement => (["word", "says"].includes(name) ? el("code", el("bdi", values[name])) : el("bdi", values[name]));
+  const value = (name: string): HTMLElement => (name === "word" ? el("code", el("bdi", values[name])) : el("bdi", values[name]));
   const filled = (part: string): HTMLElement => el("span", ...part.split(/{(\w+)}/).map((piece, i) => (i % 2 ? value(piece) : piece)));
   return partsOf(wording, values).flatMap((part, i) => [i > 0 && " ", filled(part)]);
 }
@@ -22,17 +23,21 @@ function item(line: Line, { labels }: Outcome): HTMLElement {
   return el("li.is-" + line.kind, el("span", ...said), " ", words);
 }
 
+function headline(outcome: Outcome): HTMLElement {
+  const [fixed, ...differences] = headlineOf(outcome, tongue());
+  return el("p.cp-headline", ...sentence(...fixed), ...differences.flatMap((told) => [" ", el("span.cp-told-difference", ...sentence(...told))]));
+}
+
 function closing(outcome: Outcome): HTMLElement {
-  const { headline, claims, limits } = outcome.closing;
+  const { claims, limits } = outcome.closing;
   const list = (name: string, lines: Line[]): Child => lines.length > 0 && el(name, ...lines.map((line) => item(line, outcome)));
   const section = (id: string, lines: Line[]): Child[] => [lines.length > 0 && el("h3", say(id)), list("ul", lines)];
   if (!claims.length) return el("div.cp-closing", list("ul", limits));
   return el(
     "div.cp-closing",
-    headline && el("small", say("verdict.drawn"), " "),
-    headline && el("p.cp-headline", ...sentence(...headlineOf(outcome, document.documentElement.lang))),
+    outcome.isPage && el("small", say("verdict.drawn"), " "),
+    outcome.isPage && headline(outcome),
     " ",
-    headline && !outcome.isCompared && el("p.cp-proof-warning", say("verdict.compare")),
     list("ul.cp-proof-warning", limitsAt(outcome.closing, "warning")),
     ...section("verdict.whose_word", limitsAt(outcome.closing, "whose_word")),
     ...section("verdict.claims", claims),
@@ -40,8 +45,8 @@ function closing(outcome: Outcome): HTMLElement {
   );
 }
 
-/** tellFile takes a report that has its basis. sendersKeys says that this came with the file. */
-export function tellFile(box: HTMLElement, report: Report, outcome: Outcome, sendersKeys: boolean): void {
+/** tellFile takes a report that has its basis. sendersKeys says that this came with the file, and sha256 is that of a page. */
+export function tellFile(box: HTMLElement, report: Report, outcome: Outcome, sendersKeys: boolean, sha256?: string): void {
   const status = box.querySelector("[role]")!;
   report.receipts = outcome.receipts;
   if (report.basis!.conflict) return tell(box, report);
@@ -50,16 +55,20 @@ export function tellFile(box: HTMLElement, report: Report, outcome: Outcome, sen
   if (outcome.answer === "true" && inPilot(report)) fill(status, el("h2", say("verdict.in_pilot")), " ");
   // Without witnesses or a fingerprint to compare, nothing else in the heading would depend on the keys.
   if (sendersKeys && box.dataset.state === "alone") fill(status, el("h2", say("verdict.unconfirmed")), " ");
-  // A dossier whose search was cut out must not get the heading of a whole one.
-  const isOnlyReceipts = !outcome.whole && outcome.closing.limits.some((line) => line.kind === "no_search");
-  if (isOnlyReceipts && !sendersKeys && !outcome.isCompared) status.querySelector("h2")!.append(" ", say("verdict.no_search"));
-  if (lineOf(outcome.closing, "headline")) fill(status.querySelector("h2")!, say("verdict.misheaded"));
   if (box.dataset.state === "proved") status.append(el("small", say("confirmed")));
   else if (sendersKeys && outcome.answer === "true") status.append(el("small.cp-proof-warning", say("verdict.senders_keys")));
   status.append(closing(outcome));
+  if (outcome.answer !== "true") return;
+  box.querySelector(".cp-proof-actions")!.append(button("verdict.print", () => print(), "button"));
+  if (sha256) status.append(el("p.cp-on-paper", say("verdict.printed", { date: day(Date.now() / 1000), hash: el("code", sha256) })));
+  if (!outcome.closing.unproved_page) return;
+  // By the sender's own keys, not even the records may be called true.
+  const notice = (): HTMLElement => el("p.cp-unproved-page", say(sendersKeys ? "verdict.page" : "verdict.unproved_page"), " ");
+  status.prepend(notice());
+  box.append(notice());
 }
 
-function tellTrue(box: HTMLElement, report: Report, { receipts, searches, by, closing }: Outcome): void {
+function tellTrue(box: HTMLElement, report: Report, { receipts, searches, by, closing, isPage }: Outcome): void {
   for (const v of receipts) {
     const { city, subject, revision } = v.statement!;
     // The sender chose the names, so none may stand in a true verdict, or name a download.
@@ -68,9 +77,17 @@ function tellTrue(box: HTMLElement, report: Report, { receipts, searches, by, cl
   }
   report.isWhole = !closing.limits.some((line) => line.kind === "later");
   const toRead = searches.flatMap((s) => s.against ?? []);
-  report.summary = summary(receipts, searches.length ? undefined : report.about);
-  if (searches.length) report.summary.unshift(el("p", say("verdict.carrier")));
-  if (toRead.length) report.summary.unshift(el("b", say("verdict.to_read")), listEntries(toRead, receipts[0].statement!.city, report.about));
+  const { city, subject } = receipts[0].statement!;
+  const isOfRecord = isPage && !searches.length && !closing.claims.some((line) => line.kind.endsWith("commitments"));
+  report.summary = [
+    !searches.length && report.about && el("p.cp-proof-actions", link("later.link", `${recordsAt(report.about)}/${city}/${subject}`)),
+    ...changes(receipts),
+    ...(isOfRecord ? answers(receipts) : []),
+    el("h3", say("verdict.texts")),
+    searches.length > 0 && el("p", say("verdict.carrier")),
+    receipts.some((v) => !v.dated && v.head?.witnessTimes.some(Boolean)) && el("p", say("later.dates")),
+  ];
+  if (toRead.length) report.summary.unshift(el("h3", say("verdict.to_read")), listEntries(toRead, city, report.about));
   // The file names members' sites too, but a forger would name its own.
   if (isRoot(by) && !inPilot(report) && !report.basis!.confirmed) report.summary.unshift(el("p", say("alliance", { name: by.terms.name })));
   tell(box, report);

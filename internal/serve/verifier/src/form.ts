@@ -1,19 +1,18 @@
 // The form that checks a reader's own files. Once it has started, it needs the network only to load the search for an absence.
 
-import { type Bytes, Untold } from "./bytes";
+import { type Bytes, Untold, hex, sha256 } from "./bytes";
 import type { Dates } from "./date";
-import { recordsAt } from "./differences";
 import { el, language, link, say } from "./dom";
 import { get, getText, versionsAt } from "./fetch";
 import { type Given, type Tools, checkFile, fromPage, maxPage, maxReceipts } from "./file";
 import { tellFile } from "./filereport";
 import { basisOf, remembered } from "./founding";
-import { start, unpack } from "./prooffile";
+import { unpack } from "./prooffile";
 import { isRoot, maxFile } from "./receipt";
 import { type Report, draw, stopped, tell } from "./report";
 import { fallback, preload } from "./signature";
 import { lines, maxSaved, trim } from "./textfile";
-import { drawProgress } from "./wholereport";
+import { drawProgress, recordsAt } from "./wholereport";
 
 // Chromium shares one storage among all local files, so any file that the reader has opened could confirm its own root.
 if (location.protocol === "file:") Object.defineProperty(window, "localStorage", { value: null });
@@ -30,27 +29,26 @@ function limitOf(head: Bytes): number {
 
 const bytesOf = async (blob: Blob) => new Uint8Array(await blob.arrayBuffer());
 
-/** run is the entry point. */
-export async function run(form: HTMLElement, messages: Record<string, string>, loadFallback: typeof fallback.load, loadSearch: () => Promise<Pick<Tools, "search">>): Promise<void> {
+/** run is the entry point. It ends when the files that it is given, if any, are checked. */
+export async function run(form: HTMLElement, messages: Record<string, string>, loadFallback: typeof fallback.load, loadSearch: () => Promise<Pick<Tools, "search">>, files?: File[]): Promise<void> {
   language.messages = messages;
   fallback.load = loadFallback;
   await preload();
   return startForm(form, async (...args) => {
     const { search } = await loadSearch().catch(() => Promise.reject(new Untold("network")));
     return search(...args);
-  });
+  }, files);
 }
 
-async function startForm(form: HTMLElement, search: Tools["search"]): Promise<void> {
+async function startForm(form: HTMLElement, search: Tools["search"], first?: File[]): Promise<void> {
   const { base = "", keys, about, news = "[]" } = form.dataset;
   const box = form.querySelector<HTMLElement>(".cp-verdict")!;
   const input = form.querySelector("input")!;
   let served: string | undefined;
   let brought: string | undefined;
-  let given: Given | undefined;
+  let given: (Given & { sha256?: string }) | undefined;
   let beside: Dates | undefined; // the file NAME.receipt.dates
   let runs = 0;
-  const own = document.querySelector("#proof-file");
 
   /** findBasis takes a proof file's own keys last, because its sender chose them. */
   async function findBasis() {
@@ -76,11 +74,11 @@ async function startForm(form: HTMLElement, search: Tools["search"]): Promise<vo
       const outcome = await checkFile({ dates: beside, ...given }, basis.by, { search, progress, now: Date.now() / 1000, news: JSON.parse(news) });
       if (isRoot(outcome.by)) report.basis = { ...basis, by: outcome.by, file: outcome.by.file };
       if (run !== runs) return; // the reader has chosen another file since
-      tellFile(box, report, outcome, isSenders);
+      tellFile(box, report, outcome, isSenders, given.sha256);
     } catch (e) {
       if (run === runs) tell(box, { ...report, receipts: [stopped(e)] });
     }
-    if (!own) box.querySelector("h2")!.scrollIntoView({ block: "center" });
+    box.querySelector("[role] > *")!.scrollIntoView({ block: "center" });
   }
 
   function refuse(why: string) {
@@ -103,7 +101,7 @@ async function startForm(form: HTMLElement, search: Tools["search"]): Promise<vo
   }
 
   async function take(files: File[]) {
-    const taken: Given[] = [];
+    const taken: NonNullable<typeof given>[] = [];
     try {
       for (const f of files) {
         const head = await bytesOf(f.slice(0, 4096));
@@ -113,9 +111,9 @@ async function startForm(form: HTMLElement, search: Tools["search"]): Promise<vo
         const s = trim(file);
         const ticket = /^cityproof ticket v1\nabout ([a-z\d-]+\/[a-z]+\/\d+)\nreceived ([\d-]+)\nhash (\w+)(?:\n|$)/.exec(s);
         if (ticket) return leadTo(ticket);
-        if (s.startsWith("<")) taken.push(fromPage(unpack(s)));
+        if (s.startsWith("<")) taken.push({ ...fromPage(unpack(file)), sha256: crypto.subtle && hex(await sha256(file)) });
         else if (/^{"(roots|proofs)":/.test(s)) beside = JSON.parse(s);
-        else if (/"(statement|tlog_proof)"|^{\s*"receipt"/.test(s)) taken.push({ receipts: [{ name: f.name, file: lines(file) }] });
+        else if (/"(statement|tlog_proof)"/.test(s) || (s.includes('"receipt"') && s.includes('"envelope"'))) taken.push({ receipts: [{ name: f.name, file: lines(file) }] });
         else if (/"log_vkeys"/.test(s)) brought = s + "\n";
         else if (/"signed"/.test(s)) brought = s;
         else return refuse("no_receipt");
@@ -140,12 +138,7 @@ async function startForm(form: HTMLElement, search: Tools["search"]): Promise<vo
     e.preventDefault();
     get(example.href).then((file) => take([new File([file], example.download)]), () => refuse("network"));
   });
-  if (own) {
-    form.classList.add("cp-proof-file");
-    const contents = own.textContent!;
-    if (contents.length > maxPage) refuseSize({ name: "", size: contents.length }, maxPage);
-    else await take([new File([start, contents], "")]);
-  }
+  if (first) await take(first);
   await findBasis().catch(() => undefined); // fetches now what a later check needs; that check reports any fault
   input.disabled = false;
 }

@@ -1,10 +1,12 @@
-// Draws a true page's headline from its claims, and compares the page's own. Package audit/prooffile is the reference.
+// Draws a true page's headline from its claims. Package audit/prooffile is the reference.
 
 import headlines from "../../../../docs/spec/headlines.json";
+import type { JSONValue } from "./canonical";
+import { type Difference, changeOf, differencesOf, excerpts, isChange, rankOf, spansOf } from "./change";
 import { inLogOrder } from "./claims";
-import type { Page } from "./prooffile";
+import { type Tongue, durationInWords } from "./inwords";
 import type { Checked } from "./report";
-import { type Labels, type Line, type Summary, type Texts, firstOf, lineOf, named, oneLine, quotable, textOf, titleOf, titled, valuesOf, versionOf } from "./summary";
+import { type Labels, type Summary, type Texts, firstOf, lineOf, named, quotable, titleOf, titled, valuesOf, versionOf } from "./summary";
 
 const sentences: Record<string, Record<string, string>> = headlines;
 
@@ -44,40 +46,47 @@ function otherRecords(receipts: Checked[], lang: string): Texts {
   return { changed: list("AMEND", "REINSTATE"), gone: list("WITHDRAW") };
 }
 
-/** headlineOf returns a wording and its values. */
-export function headlineOf(proved: Proved, lang: string): [string, Texts] {
+/** A Sentence is a wording and its values. */
+export type Sentence = [string, Texts];
+
+/** headlineOf returns the fixed sentences as one, and then those about differences. */
+export function headlineOf(proved: Proved, tongue: Tongue): Sentence[] {
   const [{ member, statement, standing }] = proved.receipts;
   const { city } = statement!;
   const applies = (kind: string): boolean => proved.closing.limits.some((line) => line.kind === kind && (line.city ?? city) === city);
-  const [topic, values] = topicOf(proved, lang);
+  const [topic, values] = topicOf(proved, tongue.lang);
   const names = [...["observer", "doubt", "hosted", "pilot", "grown"].filter(applies), ...topic];
   const sealed = lineOf(proved.closing, "grown")?.time!.slice(0, 10) ?? "";
-  return [names.map((name) => sentences[lang][name]).join("\n"), { ...values, sealed, city: named(member?.name, city), operator: standing?.entry.operator ?? "" }];
+  const wording = names.map((name) => sentences[tongue.lang][name]).join("\n");
+  const fixed: Sentence = [wording, { ...values, sealed, city: named(member?.name, city), operator: standing?.entry.operator ?? "" }];
+  return topic[0] === "signed" ? [fixed, ...toldDifferences(proved.receipts, tongue)] : [fixed];
 }
 
-/** Any other markup stays and makes the text differ, because it could hide a word. */
-const plain: Record<string, string> = {
-  "<bdi>": "", "</bdi>": "", "<code>": "", "</code>": "", "&lt;": "<", "&gt;": ">", "&#34;": '"', "&#39;": "'", "&#43;": "+", "&nbsp;": " ", "&amp;": "&",
-};
+/** maxTold is the most differences that a headline tells, and maxToldValue the most characters of each of their parts. */
+const maxTold = 3;
+const maxToldValue = 100;
 
-function contentsOf(markup: string, name: string): string[] {
-  const known = RegExp(Object.keys(plain).join("|"), "g");
-  return [...markup.matchAll(RegExp(`<${name}[^>]*>?(.*?)(?:</${name}|$)`, "gis"))].map(([, content]) => oneLine(content.replace(known, (found) => plain[found])));
+/** toldDifferences compares each record's oldest and newest version. Those between them don't count, because a headline says "now". */
+function toldDifferences(receipts: Checked[], tongue: Tongue): Sentence[] {
+  const found = spansOf(receipts).filter(({ newest }) => isChange(newest)).flatMap(({ oldest, newest }) => differencesOf(oldest.body, newest.body).map((d) => ({ d, newest })));
+  const told: Sentence[] = [];
+  for (const { d, newest } of found.sort((a, b) => rankOf(a.d) - rankOf(b.d))) {
+    const said = told.length < maxTold && sentenceOf(d, newest, tongue);
+    if (said) told.push(said);
+  }
+  return found.length > told.length ? [...told, [sentences[tongue.lang].more, { count: `${found.length - told.length}` }]] : told;
 }
 
-const isLanguage = (lang: unknown): lang is string => typeof lang === "string" && Object.hasOwn(sentences, lang);
-
-/** compareHeadlines returns the warning for a page whose own headline differs. It returns undefined if that can't be compared. */
-export function compareHeadlines(proved: Proved, { headline, full_headline: full, markup }: Page): Line[] | undefined {
-  const lang = [full, headline].find(isLanguage);
-  if (!lang || proved.receipts[0].hasAuthority) return undefined;
-  const [wording, values] = headlineOf(proved, lang);
-  const honest = [oneLine(textOf(wording, values))];
-  // Version 3 of the specification had no sentences about other records.
-  if (!isLanguage(full)) honest.push(oneLine(textOf(wording, { ...values, changed: "", gone: "" })));
-  const headings = contentsOf(markup, "h1");
-  const other = [...headings, ...contentsOf(markup, "title")].find((text) => !honest.includes(text));
-  if (other === undefined && headings.length) return [];
-  const says = quotable(other ?? "", 400);
-  return [{ kind: "headline", ...(says && { says }) }];
+/** sentenceOf returns nothing if both values read the same. */
+function sentenceOf(d: Difference, newest: Checked, tongue: Tongue): Sentence | undefined {
+  const change = changeOf(d, tongue);
+  const [before, after] = excerpts(change, maxToldValue);
+  const field = quotable(change.field, maxToldValue);
+  if (before === after || !field) return undefined;
+  const [both, onlyAfter, onlyBefore] = d.ofItems ? ["replaced", "added", "removed"] : ["now", "first", "dropped"];
+  const name = !before ? onlyAfter : !after ? onlyBefore : both;
+  const marked = (value: JSONValue, words: string): string => (typeof value === "number" || words === quotable(durationInWords(value, tongue), maxToldValue) ? words : `“${words}”`);
+  const { effective_on: from, declared_at: signed } = newest.statement!;
+  const values = { field, before: marked(d.before, before), after: marked(d.after, after), record: versionOf(newest), day: from > signed ? from : "" };
+  return [`${sentences[tongue.lang][name]}\n${sentences[tongue.lang].from}`, values];
 }

@@ -1,13 +1,17 @@
 // The entry point of the npm package in verify/npm.
 
+import names from "../../../../docs/spec/names.json";
 import { search } from "./absence";
 import { loadBundled } from "./bundled";
 import type { Bytes } from "./bytes";
+import { amendmentsOf } from "./change";
 import { type Given, type Outcome, checkFile, fromPage, maxPage } from "./file";
+import { headlineOf } from "./headline";
 import { start, unpack } from "./prooffile";
 import { type Verdict, maxFile } from "./receipt";
 import { type Root, isPilot, readRoot } from "./root";
 import { fallback } from "./signature";
+import { textOf } from "./summary";
 import { lines, maxSaved, trim } from "./textfile";
 import { type Trust, readTrust } from "./trust";
 
@@ -25,6 +29,15 @@ function reasonFor({ answer, receipts, searches, forked }: Outcome): string {
   return receipt?.why ?? receipt?.step ?? searches.find((s) => s.answer === answer)?.why ?? (forked ? "forked" : "last_word");
 }
 
+/** summaryOf adds to the closing lines of a true page what a browser would draw, in English. */
+function summaryOf(outcome: Outcome): object {
+  if (!outcome.isPage || outcome.answer !== "true") return outcome.closing;
+  const english = { lang: "en", names };
+  const headline = headlineOf(outcome, english).map((sentence) => textOf(...sentence)).join(" ");
+  const amendments = outcome.searches.length ? [] : amendmentsOf(outcome.receipts, english);
+  return { headline, ...outcome.closing, ...(amendments.length > 0 && { amendments }) };
+}
+
 /** A Reader has keys, and perhaps the time in Unix seconds. */
 interface Reader {
   by: Root | Trust;
@@ -33,7 +46,8 @@ interface Reader {
 
 async function verdictOn(given: Given, { by, now }: Reader) {
   const outcome = await checkFile(given, by, { search, now, progress() {} });
-  const { answer, closing: summary } = outcome;
+  const { answer } = outcome;
+  const summary = summaryOf(outcome);
   // An outcome also holds what was only read. None of that may pass for proved.
   return answer === "true" ? { answer, summary, declarations: outcome.receipts.map(declarationOf) } : { answer, summary, reason: reasonFor(outcome) };
 }
@@ -64,7 +78,7 @@ export async function verifyFile(verify: object, bytes: Bytes) {
   const reader = readerOf(verify);
   if (!isPage(bytes)) return verdictOn(fromReceipt(bytes), reader);
   if (bytes.length > maxSaved(bytes, maxPage)) throw new Error(`the file has more than ${maxPage} bytes: check it with cityproof-verify`);
-  return verdictOn(fromPage(unpack(trim(bytes))), reader);
+  return verdictOn(fromPage(unpack(bytes)), reader);
 }
 
 async function forRoot(rootJSON: Bytes | string, wantPilot: boolean) {

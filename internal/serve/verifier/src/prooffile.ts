@@ -1,7 +1,9 @@
-// A proof file is a page with receipts and a founding file inside. One from "Save the proof" is verifier.html, and a dossier has no script.
+// A proof file is a constant cover around receipts and a founding file. Package audit/prooffile is the reference.
 
-import { Untold } from "./bytes";
+import covers from "../../../../docs/spec/covers.json";
+import { type Bytes, Untold, text } from "./bytes";
 import type { Dates } from "./date";
+import { decode, encodingOf } from "./textfile";
 import type { Whole } from "./whole";
 
 /** Contents are the texts of the files. */
@@ -14,21 +16,39 @@ export interface Contents {
   word_absence?: unknown;
   whole?: Whole;
   dates?: Dates;
-  /** headline is the language in which a dossier has the verdict's headline as its own. */
-  headline?: unknown;
-  /** full_headline takes its place if that headline has a sentence about other records. */
-  full_headline?: unknown;
 }
 
-/** A Page also has the markup that stands before its checker and its contents. */
 export interface Page extends Contents {
-  markup: string;
+  /** hasCover says that the file can display nothing but a cover. */
+  hasCover: boolean;
 }
 
 export const start = '<script type="application/json" id="proof-file">';
 
-/** pack appends the contents to the checker. No "<" is left in them, so no text can end the element. */
-export const pack = (checker: string, contents: Contents) => `${checker}${start}${JSON.stringify(contents).replaceAll("<", "\\u003c")}</script>\n`;
+/** pack puts the contents into the newest cover. No "<" is left in them, so no text can end the element. */
+export function pack(contents: Contents): string {
+  const cover = covers.at(-1)!;
+  return `${cover.start}${JSON.stringify(contents).replaceAll("<", "\\u003c")}${cover.end}\n`;
+}
+
+const notBlank = /[^ \t\n]/;
+
+function hasCover(file: Bytes, html: string): boolean {
+  // A browser knows UTF-16 only by its byte order mark, and would take the contents' bytes for markup.
+  if (file.subarray(0, 2).includes(0)) return false;
+  const from = html.search(notBlank);
+  return covers.some((cover) => {
+    const end = html.indexOf("<", from + cover.start.length);
+    return html.startsWith(cover.start, from) && end >= 0 && html.startsWith(cover.end, end) && !notBlank.test(html.slice(end + cover.end.length));
+  });
+}
+
+/** contentsIn returns where the contents begin and end. */
+function contentsIn(html: string): [number, number] {
+  const from = html.lastIndexOf(start) + start.length;
+  const to = html.indexOf("<", from);
+  return [from, to < 0 ? html.length : to];
+}
 
 /** asInGo rewrites a number that JSON.parse would take for another integer than Go does. Each number in a proof must be one. */
 function asInGo(token: string): string {
@@ -42,15 +62,20 @@ function asInGo(token: string): string {
 const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:e[-+]?\d+)?/gi;
 
 /** unpack reads the contents without running anything in the file. */
-export function unpack(html: string): Page {
+export function unpack(file: Bytes): Page {
   try {
-    const contents = JSON.parse(html.slice(html.lastIndexOf(start) + start.length).split("<")[0].replace(stringOrNumber, asInGo)) as Contents;
+    const isUTF8 = encodingOf(file) === "utf-8";
+    const html = decode(file, !isUTF8);
+    const json = html.slice(...contentsIn(html));
+    // Only the contents must be UTF-8. Latin-1 has one character for each byte, and so gives their place in the file.
+    if (isUTF8 && json.includes("\ufffd")) text(file.subarray(...contentsIn(new TextDecoder("latin1").decode(file))));
+    const contents = JSON.parse(json.replace(stringOrNumber, asInGo)) as Contents;
     const texts = contents.receipts.flatMap((r) => [r.text, ...Object.values(r)]);
-    // These stop older checkers: see guard in package prooffile.
-    const guards = ["word_absence", "whole"].filter((member) => member in contents).map((member) => `{"needs_newer_cityproof":"${member}"}`);
-    contents.receipts = contents.receipts.filter((r) => !guards.includes(r.text));
+    // Releases up to 0.8.0 wrote these.
+    const markers = ["word_absence", "whole"].filter((member) => member in contents).map((member) => `{"needs_newer_cityproof":"${member}"}`);
+    contents.receipts = contents.receipts.filter((r) => !markers.includes(r.text));
     if (typeof contents.keys !== "string") contents.keys = "";
-    if (html.includes(start) && contents.receipts.length && texts.every((s) => typeof s === "string")) return { ...contents, markup: html.split("<template", 1)[0].split(start, 1)[0] };
+    if (html.includes(start) && contents.receipts.length && texts.every((s) => typeof s === "string")) return { ...contents, hasCover: hasCover(file, html) };
   } catch {
     // It is some other web page.
   }

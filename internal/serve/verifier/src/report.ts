@@ -31,7 +31,7 @@ export interface Report {
   download?: Node;
   /** save is the button that saves a proof file, and summary stands above the records. Both appear only if all holds. */
   save?: Node;
-  summary?: Node[];
+  summary?: Child[];
   /** isWhole says that the log itself has shown the receipts to be the last word. */
   isWhole?: boolean;
   again(): void;

@@ -3,16 +3,14 @@
 import type { Dates } from "./date";
 import { pack } from "./prooffile";
 
-/** proofFile throws if the checker or a date proof can't be fetched. The file checks the dates when it is opened. */
+/** proofFile throws if a date proof can't be fetched. Whoever checks the file checks its dates. */
 export async function proofFile(base: string, city: string, keys: string, checked: { name?: string; file?: BufferSource; index?: bigint }[]): Promise<string> {
   const receipts = checked.map(async (v) => ({
     name: v.name!,
     text: new TextDecoder().decode(v.file),
     date: await fetchText(`${base}/api/v1/receipts/${city}/${v.index}.tlog-proof`),
   }));
-  const [checker, ...enclosed] = await Promise.all([fetchText(base + "/verifier.html"), ...receipts]);
-  if (!checker) throw new Error("the site has no checker");
-  return pack(checker + account(), { keys, receipts: enclosed, dates: await datesOf(base, city, keys, checked) });
+  return pack({ keys, receipts: await Promise.all(receipts), dates: await datesOf(base, city, keys, checked) });
 }
 
 /** datesOf fetches what carries the dates past changes of witnesses. */
@@ -22,15 +20,6 @@ async function datesOf(base: string, city: string, keys: string, checked: { inde
   const roots = await Promise.all(Array.from({ length: signed.version - 1 }, (_, i) => fetchText(`${base}/roots/${i + 1}.json`)));
   const each = await Promise.all(checked.map((v) => fetchText(`${base}/api/v1/receipts/${city}/${v.index}.dates`)));
   return { roots: roots.filter((file) => file !== undefined), proofs: Object.assign({}, ...each.map((file) => file && JSON.parse(file).proofs)) };
-}
-
-/** account returns the page's own account of the changes, with its warning that nobody signed it. */
-function account(): string {
-  const copy = document.querySelector("#account")?.cloneNode(true) as HTMLElement | undefined;
-  if (!copy) return "";
-  for (const note of copy.querySelectorAll("[hidden]")) note.removeAttribute("hidden");
-  const { lang, dir } = document.documentElement;
-  return Object.assign(copy, { lang, dir }).outerHTML;
 }
 
 /** fetchText returns undefined if the site has no such file. */

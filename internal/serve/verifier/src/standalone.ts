@@ -5,22 +5,30 @@ import { loadBundled } from "./bundled";
 import { run } from "./form";
 
 const templates = [...document.querySelectorAll("template")];
-const account = document.querySelector<HTMLElement>("#account");
-// "Save the proof" appends it, so that the file begins with the very bytes of verifier.html.
-if (account) {
-  account.role = "complementary"; // Outside <main>, a screen reader finds it only as a landmark.
-  document.querySelector("main")!.before(account);
-}
 
-function show() {
-  const wanted = [location.hash.slice(1), account?.lang ?? "", ...navigator.languages].map((tag) => tag.split("-")[0]);
-  const template = wanted.flatMap((lang) => templates.filter((t) => t.lang === lang))[0] ?? templates[0];
+function show(lang: string, files?: File[]): Promise<void> {
+  const wanted = [lang, ...navigator.languages].map((tag) => tag.split("-")[0]);
+  const template = wanted.flatMap((tag) => templates.filter((t) => t.lang === tag))[0] ?? templates[0];
   const main = document.querySelector("main")!;
   Object.assign(document.documentElement, { lang: template.lang, dir: template.dir });
   main.replaceChildren(template.content.cloneNode(true));
   document.title = main.querySelector("h1")!.textContent!;
-  run(main, JSON.parse(template.dataset.messages!), loadBundled, async () => absence);
+  return run(main, JSON.parse(document.querySelector("#messages-" + template.lang)!.textContent!), loadBundled, async () => absence, files);
 }
 
-addEventListener("hashchange", show);
-show();
+/** showToPrint does what verifier.ToPrint has appended. A browser prints a page once it has loaded, and an open frame holds that back. */
+async function showToPrint({ lang, keys, file }: Record<string, string>): Promise<void> {
+  const frame = document.body.appendChild(document.createElement("iframe"));
+  frame.hidden = true;
+  frame.contentDocument!.open();
+  try {
+    await show(lang, [keys, file].map((text) => new File([text], "")));
+  } finally {
+    frame.contentDocument!.close();
+  }
+}
+
+const toPrint = document.querySelector("#to-print");
+addEventListener("hashchange", () => show(location.hash.slice(1)));
+if (toPrint) showToPrint(JSON.parse(toPrint.textContent!));
+else show(location.hash.slice(1));

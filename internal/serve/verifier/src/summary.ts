@@ -20,15 +20,15 @@ export interface Line {
   coded?: number;
   uncoded?: number;
   words?: string[];
-  says?: string;
   /** text says it in English. */
   text?: string;
 }
 
 export interface Summary {
-  headline?: string;
   claims: Line[];
   limits: Line[];
+  /** unproved_page is set for a true page that has no cover. */
+  unproved_page?: true;
 }
 
 /** Labels has the names of technologies by code and language. */
@@ -79,10 +79,10 @@ export const firstOf = (all: string[]): string => all.slice(0, maxNamed).join(",
 export type Texts = Record<string, string>;
 
 export function valuesOf(line: Line, labels: Labels, lang: string): Texts {
-  const { city = "", operator = "", term = "", word = "", says = "", records = [], words = [], titles = {} } = line;
+  const { city = "", operator = "", term = "", word = "", records = [], words = [], titles = {} } = line;
   const moment = (s = ""): string => s.replace("T", " ").replace("Z", " UTC");
   return {
-    city, says, operator: named(titles[operator], operator), term: labels[term]?.[lang], word: oneLine(word),
+    city, operator: named(titles[operator], operator), term: labels[term]?.[lang], word: oneLine(word),
     records: firstOf(records.map((record) => titled(titles[record], record))), words: firstOf(words),
     coded: `${line.coded ?? ""}`, uncoded: `${line.uncoded ?? ""}`,
     from: moment(line.from), time: moment(line.time), standing: moment(line.standing),

@@ -2,7 +2,7 @@
 
 import { type Bytes, utf8 } from "./bytes";
 
-function encodingOf([first, second]: Bytes): string {
+export function encodingOf([first, second]: Bytes): string {
   if ((first === 0xff && second === 0xfe) || (first && second === 0)) return "utf-16le";
   if ((first === 0xfe && second === 0xff) || (first === 0 && second)) return "utf-16be";
   return "utf-8";
@@ -12,13 +12,16 @@ function encodingOf([first, second]: Bytes): string {
 export const maxSaved = (head: Bytes, limit: number) => (limit + 4096) * (encodingOf(head) === "utf-8" ? 1 : 2);
 
 /**
- * trim returns a text with "\n" for every line end, and without a byte order mark or white space around it. Damaged bytes become
- * replacement characters, unless fatal is set: then they throw.
+ * decode returns a text with "\n" for every line end, and without a byte order mark. Damaged bytes become replacement characters,
+ * unless fatal is set: then they throw.
  */
-export function trim(file: Bytes | string, fatal = false): string {
+export function decode(file: Bytes | string, fatal = false): string {
   const text = typeof file === "string" ? file : new TextDecoder(encodingOf(file), { fatal }).decode(file);
-  return text.replace(/\r\r?\n|\r/g, "\n").trim();
+  return text.replace(/\r\r?\n|\r/g, "\n");
 }
+
+/** trim also drops the white space around the text. */
+export const trim = (file: Bytes | string, fatal = false): string => decode(file, fatal).trim();
 
 /**
  * lines is trim for a receipt: it ends each line with a newline and no other white space. A damaged file stays as it is, for the

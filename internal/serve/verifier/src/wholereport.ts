@@ -1,11 +1,13 @@
 // Tells a reader what a whole log shows. A page's line and the form share it.
 
-import { recordsAt } from "./differences";
 import { type Child, el, fill, locale, say } from "./dom";
 import { draw, words } from "./report";
 import type { Root } from "./root";
 import type { Trust } from "./trust";
 import { type LastWords, type Logged, type Progress, isProven, logTime, witnessedAt } from "./whole";
+
+/** recordsAt returns the address of a site's records, given that of its About page. */
+export const recordsAt = (about: string): string => about.replace(/about$/, "records");
 
 /** maxListed is the most entries that an answer names. */
 const maxListed = 1000;

@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
@@ -230,14 +231,16 @@ test("a journalist saves the proof of a weakened promise, and checks it without 
   assert.match(await choose(page, forged), /^failed: .*See what the city really signed/);
   const editor = await open(t, { offline: true });
   await editor.goto(pathToFileURL(join(input.dir, proof.name)).href);
-  assert.match(await outcome(editor), /^if: .*Before: 7 days. After: 28 days/);
+  assert.match(await editor.locator("body").innerText(), /^Cityproof\s+This file shows nothing until you check it(?!.*28 days)/s);
+  await editor.goto(pathToFileURL(join(input.dir, "verifier.html")).href);
+  assert.match(await choose(editor, proof), /^if: (?!.*is not proved).*The keys came with this file.*Before: 7 days. After: 28 days/);
   const [, signed, seen] = /version 1, dated (\d+ \w+ \d+).*?Witnesses saw version 1 in the log on (\d+ \w+ \d+)/.exec(await outcome(editor));
   assert.ok(seen === signed && Date.parse(seen) < Date.now() - 30 * 86400e3, `signed on ${signed}, seen on ${seen}`);
   assert.doesNotMatch(await outcome(editor), /Where no line says/);
   assert.match(String(execFileSync(input.cityproof, ["verify", "--root", "root.json", receipt.name, proof.name], { cwd: input.dir })), /yes +date +the entry was already/);
 });
 
-test("a dossier tells the change, runs nothing, and is checked on the site", async (t) => {
+test("an editor learns from a dossier how to check it, reads and prints its verdict, and sees through an edited copy", async (t) => {
   const options = { cwd: input.dir, env: { XDG_CACHE_HOME: input.dir, XDG_CONFIG_HOME: input.dir } };
   const [dossier, absent] = ["dossier.html", "absent.html"].map((name) => join(input.dir, name));
   execFileSync(input.cityproof, ["use", input.site, "--yes"], options);
@@ -245,11 +248,18 @@ test("a dossier tells the change, runs nothing, and is checked on the site", asy
   execFileSync(input.cityproof, ["dossier", input.record.split("/")[0], "--absent", "face recognition", "--out", absent], options);
   const page = await open(t, { locale: "fr" });
   await page.goto(pathToFileURL(dossier).href);
-  assert.match(await page.locator("body").innerText(), /^This file is unchecked.*Check a receipt.*28\sdays instead of 7/s);
-  assert.match(await page.title(), /The log of Kanaalstad .* holds the signed record.*also proves a change to/);
+  assert.match(await page.locator("body").innerText(), /Check a receipt.*Vérifier un reçu/s);
   assert.equal(await page.locator("script:not([type='application/json']), template").count(), 0);
   assert.deepEqual(await violations(page), []);
   await page.goto(input.site + "/en/verify");
-  assert.match(await choose(page, dossier), /^if: (?!.*own headline).*also proves a change to.*Before: 7 days. After: 28 days.*Witnesses saw version 1 in the log/s);
+  assert.match(await choose(page, dossier), /^if: All signatures fit(?!.*is not proved).*also proves a change to.*7 days, now 28 days.*Before: 7 days. After: 28 days.*Witnesses saw version 1 in the log/s);
+  assert.match(await page.locator(".cp-answers").innerText(), /How long is data kept\?.*28 days.*Who can look\?/s);
+  assert.deepEqual(await violations(page), []);
+  await page.emulateMedia({ media: "print" });
+  const sha256 = createHash("sha256").update(readFileSync(dossier)).digest("hex");
+  assert.match(await page.locator("main").innerText(), RegExp(`^All signatures fit.*7 days, now 28 days.*Whose word it is.*Limits.*${sha256}.*What changed`, "s"));
+  await page.emulateMedia({ media: "screen" });
+  const edited = { name: "dossier.html", mimeType: "text/html", buffer: Buffer.from(readFileSync(dossier, "utf8").replace("<h1>", "<h1>Video is kept 365 days")) };
+  assert.match(await choose(page, edited), /^if: The signed records are true. The page around them is not proved(?!.*365 days).*read only this verdict\.$/s);
   assert.match(await choose(page, absent), /^if: .*(listed no system with|had none of the words that were sought for) “Face recognition”/);
 });

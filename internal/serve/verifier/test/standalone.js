@@ -61,6 +61,13 @@ test("verifier.html", async (t) => {
     await says(["final"], /^proved: (?!.*when you open it)/s);
   });
 
+  await t.test("a page to print has its verdict by the time that it has loaded", async () => {
+    const paper = await open(t, { offline: true });
+    await paper.addInitScript(() => addEventListener("load", () => (window.loaded ??= document.querySelector("main")?.textContent)));
+    await paper.goto(pathToFileURL(input.toPrint).href);
+    assert.match(await paper.evaluate(() => window.loaded), /Het logboek van .* bevat de ondertekende vermelding/);
+  });
+
   await t.test("it shows a date only if Go proves it", async () => {
     for (const [name, { file: date, day }] of Object.entries(input.dates)) {
       const contents = { keys: input.files["root 1"], receipts: [{ name, text: input.files.dated, date }] };

@@ -53,11 +53,13 @@ test("an old head, changed entries and a failing network prove nothing", async (
 
 test("the script finds in a dossier what Go finds", async (t) => {
   const page = await open(t, { offline: true });
+  const checker = join(input.dir, "verifier.html");
+  writeFileSync(checker, input.checker);
   for (const [i, { Name, File, Answer, Time, Last }] of input.dossiers.entries()) {
     const path = join(input.dir, `${i}.html`);
     writeFileSync(path, File);
-    // The first three have different keys, and run the script of a saved proof. The others are dropped on the third.
-    const said = i < 3 ? await page.goto(pathToFileURL(path).href).then(() => outcome(page)) : await choose(page, path);
+    if (i < 3) await page.goto(pathToFileURL(checker).href); // The first three have different keys.
+    const said = await choose(page, path);
     const verdict = { if: "true", alone: "true", failed: "false", unknown: "untold" }[said.split(":")[0]];
     if (verdict === "true") assert.match(said, /The keys came with this file/);
     const named = (await page.locator(".cp-proof-entries li").allTextContents()).map((item) => /entry (\d+)/i.exec(item)[1]);
@@ -74,7 +76,7 @@ test("the site's form warns of a fork that a file is too old to know", async (t)
   await page.goto(before + "/en/verify");
   assert.match(await choose(page, sent), /^if: (?!.*histories)/s);
   await page.goto(after + "/en/verify");
-  assert.match(await choose(page, sent), /^if: (?!.*own headline).*This log has two histories/s);
+  assert.match(await choose(page, sent), /^if: (?!.*is not proved).*This log has two histories/s);
   assert.match(await page.locator("ul.cp-proof-warning").innerText(), /signed two different histories/);
 });
 
@@ -85,7 +87,7 @@ test("the site's form loads the search only for an absence", async (t) => {
   await page.goto(input.sites.lone.honest + "/en/verify");
   const vector = (name) => "../../../docs/spec/vectors/" + name;
   const [receipts, absence] = ["dossier/true-two-receipts.html", "absence/true-lines-of-a-system-without-codes.html"].map(vector);
-  assert.match(await choose(page, receipts, vector("keys/trust-0b9662.json")), /^alone: Signed by [^.]*\. This file holds no proof that a technology/);
+  assert.match(await choose(page, receipts, vector("keys/trust-0b9662.json")), /^alone: The signed records are true. The page around them is not proved.*Signed by .*This file holds no proof that a technology/);
   assert.match(await choose(page, receipts, absence), /^unknown: .*one dossier/);
 
   const large = join(input.dir, "large.html");

@@ -39,6 +39,7 @@ func TestReadersHearOfAWeakeningOnlyIfTheCityDoesMore(t *testing.T) {
 	cell := func(meaning, value string) string {
 		return fmt.Sprintf("words{head:%q meaning:%q value:%q} ", "On "+meaning, meaning, value)
 	}
+	matcher := row + cell("text", "It uses face recognition.")
 	assessed := func(value string) string {
 		return dutch + fmt.Sprintf(`words{head:"impactassessment" meaning:"assessment" value:%q} `, value)
 	}
@@ -64,6 +65,9 @@ func TestReadersHearOfAWeakeningOnlyIfTheCityDoesMore(t *testing.T) {
 		"a first cell":                     {row + use(""), row + cell("retention", "Long") + use(""), "NEUTRAL*", "NOT_COMPARED"},
 		"a cell in a further column":       {row + cell("purpose", "A") + dep(""), row + cell("purpose", "A") + `words{head:"B" meaning:"purpose" value:"C"}` + dep(""), "NEUTRAL*", "NOT_COMPARED"},
 		"a cell beside an older code":      {row + use(keeps("a", "P7D")), row + cell("retention", "Or longer") + use(keeps("a", "P7D")), "NOT_COMPARED", "NOT_COMPARED"},
+		"a cell beside a confirmed code":   {matcher + dep("capabilities"+faces), matcher + cell("capabilities", "Matching") + dep("capabilities"+faces), "NEUTRAL*", "NOT_COMPARED"},
+		"a cell that repeats that code":    {matcher + dep("capabilities"+faces), matcher + cell("capabilities", "Face recognition; Moods") + dep("capabilities"+faces), "NOT_COMPARED", "NOT_COMPARED"},
+		"a cell beside its column's code":  {row + dep("capabilities"+faces), row + cell("capabilities", "Matching") + dep("capabilities"+faces), "NOT_COMPARED", "NOT_COMPARED"},
 		"a cell after a placeholder":       {row + cell("retention", "n/a") + use(""), row + cell("retention", "Long") + use(""), "NEUTRAL*", "NOT_COMPARED"},
 		"a first cell about recipients":    {row + use(""), row + cell("recipients", "Many") + use(""), "NOT_COMPARED*", "NOT_COMPARED"},
 		"a first cell names a technology":  {row + dep(""), row + cell("text", "It uses face recognition.") + dep(""), "NOT_COMPARED*", "NEUTRAL"},

@@ -21,9 +21,11 @@ const fieldRecipients = "data_use.recipients"
 // gaps is what the two revisions of an import say beside their fields.
 type gaps struct {
 	old, new []string // the paths of which each has a cell that says something
-	named    []string // the watched technologies that the old one names
-	isRead   bool     // named is known
+	watched  *watched // of the old one; nil until it is needed
 }
+
+// watched has the watched technologies that a body names in its codes, and in its texts.
+type watched struct{ coded, said []string }
 
 // gapsOf must be asked only about the revision's own record.
 func (d *differ) gapsOf(at place) *gaps {
@@ -65,10 +67,27 @@ func (d *differ) asCell(at place, old, new *declarationv1.Cell) place {
 	// A cell that was understood left only its code. Other parties say nothing of this one.
 	hadCode := slices.ContainsFunc(declaration.PathsOf(new.GetMeaning()), func(path string) bool {
 		isDenied := path == fieldRecipients && at.old.GetDataUse().GetNoRecipients()
-		return !strings.HasSuffix(path, ".parties") && (hasField(at.old, path) || isDenied || d.withholds(at.old, path))
+		hasAnswer := hasField(at.old, path) && !d.onlyConfirms(at, path, new.GetValue())
+		return !strings.HasSuffix(path, ".parties") && (hasAnswer || isDenied || d.withholds(at.old, path))
 	})
 	at.first, at.said = !hadCode, []string{new.GetValue()}
 	return at
+}
+
+// onlyConfirms reports whether the old revision's terms at a path are all watched technologies that
+// its texts name, and that the new cell does not. An officer gives such codes when she is asked about
+// those texts, so they are no sign that the cell's column had an answer.
+func (d *differ) onlyConfirms(at place, path, newCell string) bool {
+	terms := termsAt(at.old, path)
+	if terms == nil {
+		return false
+	}
+	inTexts, inCell := d.watchedBefore(at).said, vocabulary.Mentions(newCell)
+	return !slices.ContainsFunc(terms, func(term string) bool {
+		return !slices.ContainsFunc(watchedBy(term), func(name string) bool {
+			return slices.Contains(inTexts, name) && !slices.ContainsFunc(inCell, func(m vocabulary.Mention) bool { return m.Term == name })
+		})
+	})
 }
 
 // hasField reports whether a body has the field at a path, or the list that may hold it.
@@ -89,7 +108,6 @@ func hasField(b *declarationv1.Body, path string) bool {
 // firstAnswerEffect is NotCompared for an answer that people should hear of, although nothing shows
 // that it is new. It is Neutral for any other.
 func (d *differ) firstAnswerEffect(at place, c Change) Effect {
-	scheme, code := splitTerm(c.New.Code)
 	isTelling := false
 	switch {
 	case c.InWords():
@@ -99,8 +117,7 @@ func (d *differ) firstAnswerEffect(at place, c Change) Effect {
 	case c.Topic == "access":
 		isTelling = c.Effect == Weakens
 	case c.New.Type == "term":
-		isTelling = vocabulary.SpecialCategoryData(scheme, code) ||
-			slices.ContainsFunc(vocabulary.WatchTerms(), func(w vocabulary.WatchTerm) bool { return w.Matches(scheme, code) })
+		isTelling = vocabulary.SpecialCategoryData(splitTerm(c.New.Code)) || watchedBy(c.New.Code) != nil
 	}
 	said := at.said
 	if said == nil {
@@ -120,15 +137,33 @@ func (d *differ) namesNewTechnology(at place, texts []string) bool {
 	if len(found) == 0 {
 		return false
 	}
-	g := d.gapsOf(at)
-	if !g.isRead {
-		g.named, g.isRead = watchedIn(at.old), true
-	}
-	return slices.ContainsFunc(found, func(m vocabulary.Mention) bool { return !slices.Contains(g.named, m.Term) })
+	old := d.watchedBefore(at)
+	return slices.ContainsFunc(found, func(m vocabulary.Mention) bool {
+		return !slices.Contains(old.coded, m.Term) && !slices.Contains(old.said, m.Term)
+	})
 }
 
-// watchedIn returns the watched technologies that a body names in a code or in any text.
-func watchedIn(b *declarationv1.Body) (names []string) {
+// watchedBy returns the watched technologies for which the Code of a term's Value stands.
+func watchedBy(term string) (names []string) {
+	for _, w := range vocabulary.WatchTerms() {
+		if w.Matches(splitTerm(term)) {
+			names = append(names, w.Name)
+		}
+	}
+	return names
+}
+
+// watchedBefore returns what the old revision names.
+func (d *differ) watchedBefore(at place) *watched {
+	g := d.gapsOf(at)
+	if g.watched == nil {
+		g.watched = watchedIn(at.old)
+	}
+	return g.watched
+}
+
+func watchedIn(b *declarationv1.Body) *watched {
+	var found watched
 	var texts []string
 	_ = protorange.Range(b.ProtoReflect(), func(p protopath.Values) error { // The function returns no error.
 		m, _ := p.Index(-1).Value.Interface().(protoreflect.Message)
@@ -141,18 +176,14 @@ func watchedIn(b *declarationv1.Body) (names []string) {
 		case *declarationv1.Cell:
 			texts = append(texts, x.GetValue())
 		case *declarationv1.Term:
-			for _, w := range vocabulary.WatchTerms() {
-				if w.Matches(splitTerm(messageValue(m).Code)) {
-					names = append(names, w.Name)
-				}
-			}
+			found.coded = append(found.coded, watchedBy(messageValue(m).Code)...)
 		}
 		return nil
 	})
 	for _, m := range vocabulary.Mentions(texts...) {
-		names = append(names, m.Term)
+		found.said = append(found.said, m.Term)
 	}
-	return names
+	return &found
 }
 
 // textsIn returns the whole texts of a field that is one text, or nil.

@@ -72,6 +72,6 @@ func LimitWordings() []Wording {
 		{Kind: "grown", Place: WhoseWord, Text: "This alliance was a pilot until {time}. For that time, which records a log holds or lacks, and who signed them and when, is only the word of the pilot’s operator.\n" +
 			"The log is run by {operator}."},
 		{Kind: "declared", Place: WhoseWord, Text: "This shows what a log says, and not what a city really does or has said elsewhere."},
-		{Kind: "page", Text: "What this file shows when you open it was not checked, and its sender could have changed even the headline. Quote only these lines and the signed texts."},
+		{Kind: "page", Text: "What this file shows when you open it was not checked, and its sender could have written all of it. Quote only these lines and the signed texts."},
 	}
 }

@@ -29,7 +29,7 @@ const questions: [string, (record: JSONValue) => string[], string?][] = [
   // A data use has the highest identifiability of its parts. Without theirs, blurred video would read as identifiable.
   ["pages.facet.identifiable", (r) => [plain(r.identifiability), ...(r.retention ?? []).map((k: JSONValue) => k.identifiability && joined(k.what, k.identifiability))]],
   ["pages.facet.kept", (r) => (r.retention ?? []).map(period), "retention"],
-  ["pages.facet.access", ({ government_access: to = {} }) => [joined(to.levels, to.mode, to.authorisation, to.circumstances, to.crisis_trigger)]],
+  ["pages.facet.access", ({ government_access: to = {} }) => [[plain(to.levels), joined(to.mode, to.authorisation, to.circumstances, to.crisis_trigger)].filter(Boolean).join(": ")]],
   ["quoted.who", (r) => [labelled(r, "no_recipients"), ...(r.recipients ?? []).map((to: JSONValue) => plain(to))], "recipients"],
   ["pages.assessed", (r) => [labelled(r, "exemption"), r.covers && joined(r.kind, r.state, r.outcome, r.recommendation, r.completed_on)]],
 ];

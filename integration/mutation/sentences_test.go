@@ -17,7 +17,7 @@ var sentenceMutants = []mutant{
 	}},
 	{name: "a hidden revision", file: "internal/audit/absence/whole.go", edits: []edit{never("asked && i < end")}},
 	{name: "a hidden data use", file: "internal/audit/absence/whole.go", edits: []edit{never("uses[s.Subject.String()]")}},
-	{name: "a headline that passes for proved", file: "internal/audit/prooffile/summary.go", edits: []edit{never("isUncovered")}},
+	{name: "a page that passes for proved", file: "internal/audit/prooffile/summary.go", edits: []edit{never("proofs[0].file.isUncovered")}},
 }
 
 func TestDrawnDossiersCatchEachMisleadingVerdict(t *testing.T) {

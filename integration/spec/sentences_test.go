@@ -116,7 +116,7 @@ func (r reading) judge(claim prooffile.Line) string {
 	hasSearch := r.says("absent") || r.says("absent_in_part") || r.says("absent_word")
 	switch {
 	case r.says("page") != r.isUncovered || hasSearch == r.says("no_search"):
-		return "a headline that passes for proved"
+		return "a page that passes for proved"
 	case r.isPilot != r.says("pilot"), r.isServed != r.says("served"), r.hasLoss != r.warnsOfLoss(), (r.trust != nil) != r.says("alone"):
 		return "a wrong limit"
 	case claim.Time > headTime, claim.Time != "" && claim.Time < stamp(day(1)) && !r.says("early"):

@@ -59,7 +59,8 @@ class Example(unittest.TestCase):
             (good.read_bytes()[:-20], "false", "R2"),
             (b"", "refused", None),
             (b"{\xff", "false", "R2"),
-            (b'{"receipt":7}', "false", "R2"),
+            (b'{"receipt":7}', "could not tell", "R1"),
+            (b'{"receipt":{"index":7}}', "false", "R2"),
             (b'{"body":' * 100_000, "false", "R2"),
         ]:
             with self.subTest(data[:20]):

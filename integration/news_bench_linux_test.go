@@ -20,7 +20,7 @@ var newsPages = map[string]string{"home": "/en/?uncached=1", "new": "/en/new?unc
 //
 //	go test ./integration -run NONE -bench NewsBesideRelease -benchtime 1x -timeout 2h
 func BenchmarkNewsBesideRelease(b *testing.B) {
-	released, loads := buildLastRelease(b), testenv.Size(2, 200)
+	released, loads := buildLastRelease(b), testenv.Size(2, 1_000)
 	compare := func(b *testing.B, ready func(i int) (cost func(path string) time.Duration)) {
 		spent := [2]map[string]time.Duration{{}, {}}
 		for b.Loop() {

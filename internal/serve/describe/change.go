@@ -195,9 +195,17 @@ func mainChange(ctx context.Context, rd *Reader, key string) (*Change, error) {
 	if len(all) < 2 {
 		return main, err
 	}
-	list := plainChanges(all)
-	c.Change = list[news.Lead(list, news.IsWatched(c.Record.Body))]
+	c.Change = all[mostTelling(c.Record, all)].Change
 	return NewChange(rd, c), err
+}
+
+// mostTelling returns the position of a revision's first weakening, or else of the change that the
+// news would tell of it. all must not be empty.
+func mostTelling(r *index.Record, all []index.Change) int {
+	if at := slices.IndexFunc(all, func(c index.Change) bool { return c.Effect == changes.Weakens }); at >= 0 {
+		return at
+	}
+	return news.Lead(plainChanges(all), news.IsWatched(r.Body))
 }
 
 // newestChange returns a record's newest change that has one of some effects, else its newest change,

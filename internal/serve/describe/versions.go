@@ -171,7 +171,7 @@ func history(ctx context.Context, view *index.View, r *index.Record, all []index
 }
 
 // chooseStep returns the position of the revision at the entry asked, or else of the newest that weakened or
-// strengthened something. It makes that revision's gravest change the page's.
+// strengthened something. It makes that revision's most telling change the page's.
 func chooseStep(rd *Reader, steps []*index.Record, all []index.Change, asked string, data *Versions) (int, error) {
 	entry := steps[len(steps)-1].Index
 	if i := slices.IndexFunc(all, func(c index.Change) bool { return string(c.Effect) != Neutral }); i >= 0 {
@@ -185,12 +185,9 @@ func chooseStep(rd *Reader, steps []*index.Record, all []index.Change, asked str
 	if chosen < 0 {
 		return 0, index.ErrNotFound
 	}
-	for _, effect := range Effects {
-		for _, c := range all {
-			if data.Change == nil && c.Record.ID == steps[chosen].ID && string(c.Effect) == effect {
-				data.Change = NewChange(rd, c)
-			}
-		}
+	own := slices.DeleteFunc(slices.Clone(all), func(c index.Change) bool { return c.Record.ID != steps[chosen].ID })
+	if len(own) > 0 {
+		data.Change = NewChange(rd, own[mostTelling(steps[chosen], own)])
 	}
 	return chosen, nil
 }

@@ -166,3 +166,16 @@ func TestWordsComeBeforeACodeThatTheyDontGive(t *testing.T) {
 	w.get("/en/records", ok).says("At least 10 years")
 	w.get(usePath, ok).above(fullRecord).says("“Sometimes”").lacks("Sensitive data: No", "How long is data kept? 12 months")
 }
+
+// The news leads to the history, whose heading must not tell of another change.
+func TestHistoryIsHeadedByItsMostTellingChange(t *testing.T) {
+	testenv.Variant(t)
+	w := newWorld(t)
+	system := func(name, purpose string) string {
+		return `deployment {name {texts {lang: "en" value: "` + name + `"}} purpose_text {texts {lang: "en" value: "` + purpose + `"}}}`
+	}
+	w.say(town+"/dep/1", declaration.Publish, system("Photo-matcher", "Face recognition searches custody photographs."))
+	w.say(town+"/dep/1", declaration.Amend, system("Photo matcher", "Face recognition searches custody and passport photographs."))
+	w.endDay()
+	w.get(cameras+"/revisions", ok).above("</h1>").says("why it is used")
+}

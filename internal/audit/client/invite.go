@@ -34,6 +34,7 @@ const (
 	InviteTaken   = "taken"             // a member has or had the id
 	InviteWaiting = "waiting"           // the city is invited already
 	InviteAbsent  = "absent"            // there is no invitation to replace
+	InviteCountry = "country"           // the id begins with no country's code
 	InviteFull    = "the pilot is full" // this begins a longer reason
 )
 

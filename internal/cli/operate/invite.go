@@ -235,6 +235,8 @@ func explainInvite(err error, city, address string) error {
 			return app.Usage(fmt.Errorf("the id %s is taken: a member has or had it", city), "another city needs another id; a further officer of this one runs cityproof key request")
 		case client.InviteWaiting:
 			return app.Usage(fmt.Errorf("the id %s is taken: that city is invited already", city), "if its link is lost or has expired, add --new-invitation; another city needs another id")
+		case client.InviteCountry:
+			return app.Usage(fmt.Errorf("%s begins with no country's code", city), "begin it with a code such as nl, or with xx for a body that belongs to no country")
 		case client.InviteSealed:
 			return app.Refused(err, "cityproof-node grow ends that, with --finish or --thaw")
 		case client.InviteAbsent:

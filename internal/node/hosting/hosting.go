@@ -22,6 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/durable"
 	"github.com/cityproof/cityproof/internal/register/hostname"
+	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
 const (
@@ -98,6 +99,9 @@ func Take(o Options) (*City, error) {
 	home := filepath.Join(o.Under, prefix+c.Name)
 	c.File = filepath.Join(home, "node", "node.yaml")
 	if _, err = os.Lstat(home); errors.Is(err, fs.ErrNotExist) {
+		if !publication.HasCountry(o.City) {
+			return nil, refuse("begin it with a code such as nl, or with xx for a body that belongs to no country", "%s begins with no country's code", o.City)
+		}
 		c.IsNew = true
 		err = o.make(own, c.Name, home, others)
 	}

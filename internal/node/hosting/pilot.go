@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/joining"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/durable"
+	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
 // Invited is a city's newest invitation.
@@ -37,6 +38,8 @@ func Invite(pilot *config.Config, req client.InviteRequest) (none Invited, err e
 	switch isNew := errors.Is(err, fs.ErrNotExist); {
 	case isNew && req.Replace:
 		err = &client.RefusedError{Reason: client.InviteAbsent}
+	case isNew && !publication.HasCountry(req.City):
+		err = &client.RefusedError{Reason: client.InviteCountry}
 	case isNew:
 		err = MakePilotCity(pilot, req)
 	case err == nil && req.Replace:

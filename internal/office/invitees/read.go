@@ -7,12 +7,14 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/notify"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -43,8 +45,11 @@ type Defaults struct{ Country, Language string }
 // nameHeads are the heads of a column of names, as table.Key spells them.
 var nameHeads = []string{"name", "city", "town", "municipality", "naam", "gemeente", "gemeentenaam", "nom", "commune", "nombre", "municipio", "gemeinde"}
 
+// countryHeads are those of a column of countries.
+var countryHeads = []string{"country", "country code", "country_code", "land", "landcode", "pays", "pais"}
+
 // columns are -1 where the table has none.
-type columns struct{ name, mail, id, language int }
+type columns struct{ name, mail, id, language, country int }
 
 // Read returns the towns of a table. Its error names each bad row.
 func Read(file []byte, d Defaults) ([]Town, error) {
@@ -56,15 +61,15 @@ func Read(file []byte, d Defaults) ([]Town, error) {
 	if err != nil {
 		return nil, err
 	}
-	if at.id < 0 && d.Country == "" {
-		return nil, errors.New(`the table has no column "id", so give the country's code with which each id begins, such as nl`)
+	if at.id < 0 && at.country < 0 && d.Country == "" {
+		return nil, errors.New(`the table has no column "id" or "country", so give the country's code with which each id begins, such as nl`)
 	}
 	var towns []Town
 	var bad []error
 	lines := map[string]int{}
 	for _, row := range t.Rows {
-		town := at.town(row, d)
-		if err := town.check(lines[town.City]); err != nil {
+		town, unread := at.town(row, d)
+		if err := cmp.Or(unread, town.check(lines[town.City])); err != nil {
 			bad = append(bad, fmt.Errorf("row %d, %.60q: %w", row.Line, town.Name, err))
 		}
 		lines[town.City] = row.Line
@@ -82,7 +87,7 @@ func findColumns(t *table.Table) (columns, error) {
 	headed := func(heads ...string) int {
 		return slices.IndexFunc(t.Columns, func(c table.Column) bool { return slices.Contains(heads, table.Key(c.Head)) })
 	}
-	at := columns{name: -1, id: headed("id"), language: headed("language", "lang")}
+	at := columns{name: -1, id: headed("id"), language: headed("language", "lang"), country: headed(countryHeads...)}
 	var mails, names, others []int
 	for i, c := range t.Columns {
 		switch {
@@ -92,7 +97,7 @@ func findColumns(t *table.Table) (columns, error) {
 			mails = append(mails, i)
 		case slices.Contains(nameHeads, table.Key(c.Head)):
 			names = append(names, i)
-		case i != at.id && i != at.language:
+		case i != at.id && i != at.language && i != at.country:
 			others = append(others, i)
 		}
 	}
@@ -120,7 +125,28 @@ func shortName(name string) string {
 	return title.ReplaceAllString(spelling.Slug(name), "")
 }
 
-func (at columns) town(row table.Row, d Defaults) Town {
+// countryCode returns the code, in lower case, of a country that is given by its code or by its
+// name in one of the pages' languages. It returns "" for any other text.
+func countryCode(text string) string {
+	key := table.Key(text)
+	if len(key) == 2 && publication.HasCountry(key) {
+		return key
+	}
+	return countryNames()[key]
+}
+
+var countryNames = sync.OnceValue(func() map[string]string {
+	codes := map[string]string{}
+	for _, tag := range words.Tags() {
+		for _, code := range publication.Countries() {
+			codes[table.Key(words.In(tag).Country(code))] = strings.ToLower(code)
+		}
+	}
+	return codes
+})
+
+// town reads a row. Its error is about the row's country.
+func (at columns) town(row table.Row, d Defaults) (Town, error) {
 	cell := func(column int) string {
 		if column < 0 {
 			return ""
@@ -128,10 +154,24 @@ func (at columns) town(row table.Row, d Defaults) Town {
 		return strings.Join(strings.Fields(row.Cell(column)), " ")
 	}
 	t := Town{Line: row.Line, Name: cell(at.name), Language: cmp.Or(cell(at.language), d.Language), State: New}
-	t.City = cmp.Or(cell(at.id), strings.ToLower(d.Country)+"-"+shortName(t.Name))
-	t.Mail = mailboxes(cell(at.mail))
-	return t
+	id, named := cell(at.id), cell(at.country)
+	if id == "" {
+		named = cmp.Or(named, d.Country)
+	}
+	country := countryCode(named)
+	t.City, t.Mail = cmp.Or(id, country+"-"+shortName(t.Name)), mailboxes(cell(at.mail))
+	switch {
+	case named == "" && id == "":
+		return t, errors.New("it has no country")
+	case named != "" && country == "":
+		return t, fmt.Errorf("%.60q is no country: %s", named, whichCountry)
+	case named != "" && !strings.HasPrefix(t.City, country+"-") && !strings.HasPrefix(t.City, "xx-"):
+		return t, fmt.Errorf("its id %.70q does not begin with %s, the code of its country", id, country)
+	}
+	return t, nil
 }
+
+const whichCountry = "write a code such as nl, or xx for a body that belongs to none"
 
 func mailboxes(cell string) []string {
 	return strings.FieldsFunc(cell, func(r rune) bool { return unicode.IsSpace(r) || r == ',' || r == ';' })
@@ -147,6 +187,8 @@ func (t Town) check(earlier int) error {
 		return errors.New("it has no name")
 	case declaration.CheckMemberID(t.City) != nil:
 		return fmt.Errorf(`%.70q is no id: write one like nl-dorp into a column "id"`, t.City)
+	case !publication.HasCountry(t.City):
+		return fmt.Errorf("%s begins with no country: %s", t.City, whichCountry)
 	case earlier != 0:
 		return fmt.Errorf(`row %d has the id %s too: delete one, or write another into a column "id"`, earlier, t.City)
 	case t.Language != "" && !slices.Contains(words.Tags(), t.Language):

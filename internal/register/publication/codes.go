@@ -1,5 +1,7 @@
 package publication
 
+import "strings"
+
 // The lists below are frozen with the schema, so that all builds give the same results
 // (I9). A library's lists change with its releases, and golang.org/x/text still accepts SU
 // and YU and lacks recent currencies.
@@ -31,6 +33,16 @@ const currencies = "" +
 
 // IsCountry reports whether s is an ISO 3166-1 alpha-2 code that the rules accept.
 func IsCountry(s string) bool { return len(s) == 2 && listed(countries, s) }
+
+// Countries returns the codes that IsCountry accepts.
+func Countries() []string { return strings.Fields(countries) }
+
+// HasCountry reports whether a member's id begins with such a code, or with xx, which stands for
+// none. Only new ids are held to it, because an id never changes.
+func HasCountry(id string) bool {
+	code, _, _ := strings.Cut(id, "-")
+	return code == "xx" || IsCountry(strings.ToUpper(code))
+}
 
 func isCurrency(s string) bool { return len(s) == 3 && listed(currencies, s) }
 

@@ -1,7 +1,6 @@
 package desk
 
 import (
-	"cmp"
 	"net/http"
 	"slices"
 	"strconv"
@@ -381,7 +380,7 @@ func (p *checkPage) findProblems() {
 	p.Doubts = append(p.Doubts, p.contradictions()...)
 	for i, d := range b.Drafts {
 		for _, f := range sensitive.InBody(withholding.Preview(d.Body)) {
-			if text := p.Say("unsure."+string(f.Kind), "where", words.Own(cmp.Or(f.Head, f.Path), "")); len(p.Doubts) < most {
+			if text := p.Say("unsure."+string(f.Kind), "where", p.sayWhere(f.Head, f.Path)); len(p.Doubts) < most {
 				problem := interview.Problem{Record: i, Text: text}
 				problem.Field = f.Path
 				p.Doubts = append(p.Doubts, p.linkTo(problem, rowOf))

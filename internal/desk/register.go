@@ -145,7 +145,7 @@ func (v *visit) sayFinding(f *declarationv1.Finding) words.Phrase {
 	if name, ok := v.desk.names[keyAbout(f)]; ok {
 		about = slices.Concat(about, words.Plain(" · "), name.Say(v.Language))
 	} else if subject := f.GetAbout().GetSubject(); subject != "" {
-		about = slices.Concat(about, words.Plain(" · "), words.Own(subject, ""))
+		about = slices.Concat(about, words.Plain(" · "), v.Numbered(subject))
 	}
 	return slices.Concat(about, words.Plain(" · "), v.sayVerdict(f.GetRuleId(), v.Enum(f.GetVerdict())))
 }

@@ -136,7 +136,7 @@ func (v *visit) brokenRules(e *office.RulesError) *frame.Trouble {
 		if id := "desk.rule." + p.Rule; v.Language != words.English() && v.Has(id) {
 			why = v.Say("desk.wrong.rule", "rule", v.Say(id), "english", why)
 		} else if p.Rule == office.SecretRule {
-			why = v.Say("unsure.secret", "where", p.Field)
+			why = v.Say("unsure.secret", "where", v.sayField(p.Field))
 		} else if p.Rule == office.ErasedRule || p.Rule == office.LeftOutRule {
 			why = sayStopped(v, p)
 		}

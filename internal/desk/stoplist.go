@@ -33,6 +33,8 @@ type stopEntry struct {
 	stoplist.Entry
 	What words.Phrase
 	Name words.Phrase // of an erased record that still has one
+	// Record is Of in words.
+	Record words.Phrase
 }
 
 // showStopList lists what the stop list holds, and deletes the entries that are ticked.
@@ -65,14 +67,14 @@ func showStopList(v *visit) error {
 	held := list.Held()
 	p.More = max(0, len(held)-most)
 	for _, e := range held[:len(held)-p.More] {
-		shown := stopEntry{Entry: e, What: erasure.SayKind(v.Language, e.Kind)}
+		shown := stopEntry{Entry: e, What: erasure.SayKind(v.Language, e.Kind), Record: v.Numbered(e.Of)}
 		if r := city.Find(e.Of); e.Kind.IsErased() && r != nil && r.Body != nil {
 			shown.Name = city.Name(r.Body, v.Language)
 		}
 		p.Entries = append(p.Entries, shown)
 	}
 	for _, record := range unlistedRecords(city, list) {
-		shown := stopEntry{Entry: stoplist.Entry{Of: record}}
+		shown := stopEntry{Entry: stoplist.Entry{Of: record}, Record: v.Numbered(record)}
 		if r := city.Find(record); r != nil && r.Body != nil {
 			shown.Name = city.Name(r.Body, v.Language)
 		}
@@ -159,7 +161,7 @@ func sayStopped(v *visit, p office.Result) words.Phrase {
 	if p.Rule == office.LeftOutRule {
 		return v.Say("stop.found.row", "words", words.Own(p.Value, ""))
 	}
-	return v.Say("stop.found", "words", words.Own(p.Value, ""), "where", words.Own(p.Field, "en"))
+	return v.Say("stop.found", "words", words.Own(p.Value, ""), "where", v.sayField(p.Field))
 }
 
 // HasErased reports whether the drafts have erased words, which she must take out or allow before she signs.
@@ -186,7 +188,7 @@ func findErased(p *checkPage, rowOf []int) {
 			if known.Has(f.Entry) {
 				continue
 			}
-			problem := interview.Problem{Record: i, Text: p.Say("stop.found", "words", words.Own(f.Text, ""), "where", words.Own(f.Where(), ""))}
+			problem := interview.Problem{Record: i, Text: p.Say("stop.found", "words", words.Own(f.Text, ""), "where", p.sayWhere(f.Title, f.Path))}
 			problem.Field = f.Path
 			p.Doubts = append(p.Doubts, p.linkTo(problem, rowOf))
 			p.erased = append(p.erased, office.Result{Result: publication.Result{Rule: office.ErasedRule, Value: f.Text}})

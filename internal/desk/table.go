@@ -55,6 +55,7 @@ type tableRow struct {
 type tableCell struct {
 	Name           string
 	Label, Mistake words.Phrase
+	Of             words.Phrase // its row and its question, which tell its boxes from the others
 	Hint           words.Phrase
 	All            bool // it is the cell for all rows
 	Many           bool // several choices may be taken
@@ -299,6 +300,11 @@ func (p *tablePage) cell(c interview.Column, q *interview.Question, row int, mis
 	sent := p.R.PostForm[name]
 	out := &tableCell{Name: name, Label: c.Label, Mistake: mistakes[name], All: row == allRows, Value: p.R.PostForm.Get(name)}
 	out.Many = q.IsList() || p.Now != nil && q.Many && q.Options != nil
+	if out.Many && out.All {
+		out.Of = words.Join(" · ", p.Say("desk.table.all"), c.Label)
+	} else if out.Many {
+		out.Of = words.Join(" · ", p.rowLink(row).Text, c.Label)
+	}
 	said := ""
 	if !out.All || p.Only != nil {
 		said = p.rows[max(row, 0)].FileSays(q)

@@ -236,8 +236,12 @@ func (b *Batch) retention() (out []*Question) {
 		if like, _ := b.earlier(); like.has(at + ".duration") {
 			q.Hint = b.l.Say("desk.q.kept.earlier", "name", b.Name(like.Drafts[0].Body), "time", b.l.Duration(like.first(at+".duration")))
 		}
-		if b.Changes() && !b.isCompletion() || i > 0 {
-			q.Label = b.l.Say("desk.q.kept.what", "what", b.l.Quote(words.Own(b.first(at+".what"), b.own().Tag())))
+		switch what := b.first(at + ".what"); {
+		case i == 0 && (!b.Changes() || b.isCompletion()):
+		case what == b.own().Text("desk.text.data") || what == b.own().Text("import.kept") || what == "": // Nobody chose these words.
+			q.Label = b.l.Say("settle.kept.data")
+		default:
+			q.Label = b.l.Say("desk.q.kept.what", "what", b.l.Quote(words.Own(what, b.own().Tag())))
 		}
 		out = append(out, q)
 	}

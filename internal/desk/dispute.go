@@ -100,6 +100,7 @@ func (v *visit) findings() (out []task) {
 		}
 		for _, e := range c.exchanges {
 			t.Why, t.Action = v.Say("desk.home.disputed"), link{v.Say("desk.action.read"), v.Public("/records/" + c.Key())}
+			t.Links = []link{{v.Say("settle.dispute.change"), v.Link("/change/" + e.Dispute.Subject.String())}}
 			if len(e.Answers) > 0 {
 				t.Why = v.Say("desk.home.answered", "text", v.Every(e.Answers[0].Body.GetNotice().GetText()))
 			}

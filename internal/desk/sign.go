@@ -137,6 +137,8 @@ func (v *visit) brokenRules(e *office.RulesError) *frame.Trouble {
 			why = v.Say("desk.wrong.rule", "rule", v.Say(id), "english", why)
 		} else if p.Rule == office.SecretRule {
 			why = v.Say("unsure.secret", "where", v.sayField(p.Field))
+		} else if p.Rule == office.RepeatedRule || p.Rule == office.TooSoonRule {
+			why = v.sayUncounted(city, p)
 		} else if p.Rule == office.ErasedRule || p.Rule == office.LeftOutRule {
 			why = sayStopped(v, p)
 		}

@@ -98,6 +98,13 @@ func (o *Office) Approve(ctx context.Context, b *Batch) (first uint64, err error
 	if err := o.checkSigned(ctx, o.ExchangeStopList(ctx), nil, b.entries()...); err != nil {
 		return 0, err
 	}
+	problems, err := o.checkNotices(ctx, signedDrafts("", b.entries()...)) // Days may have passed since the first signature.
+	if err != nil {
+		return 0, err
+	}
+	if problems != nil {
+		return 0, refusal(errors.New(problems[0].Message), "nothing was signed; reject this batch, and tell your colleague")
+	}
 	var signed []draft.Submission
 	for _, r := range b.Records {
 		e, err := r.Envelope.Countersign(o.Key.Signer())

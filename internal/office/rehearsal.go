@@ -2,6 +2,7 @@ package office
 
 import (
 	"context"
+	"slices"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -29,10 +30,26 @@ func (r *rehearsal) Newest(s declaration.Subject) (*publication.Newest, error) {
 	return nil, r.log.Err()
 }
 
-// rehearse adds to a plan the problems for which the node would refuse one batch after it has taken
+// rehearse adds to a plan the problems that depend on the city's other records.
+func (o *Office) rehearse(ctx context.Context, plan *Plan, log *History) error {
+	problems, err := o.checkNotices(ctx, plan.unsigned())
+	for _, p := range plan.Parts {
+		for _, r := range problems {
+			if slices.Contains(p.Unsigned, r.Draft) {
+				p.Problems = append(p.Problems, r)
+			}
+		}
+	}
+	if err != nil {
+		return err
+	}
+	return o.rehearseBatches(ctx, plan, log)
+}
+
+// rehearseBatches adds the problems for which the node would refuse one batch after it has taken
 // others. That reads every record of the city. A single batch is left to the node, which takes all
 // of it or nothing, and so is an observer's reading, which the next reading completes.
-func (o *Office) rehearse(ctx context.Context, plan *Plan, log *History) error {
+func (o *Office) rehearseBatches(ctx context.Context, plan *Plan, log *History) error {
 	batches := 0
 	for _, p := range plan.Parts {
 		for _, batch := range p.batches {

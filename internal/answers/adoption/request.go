@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -16,9 +15,6 @@ type Request struct {
 	// Text may be empty.
 	Text, Language string
 }
-
-// Earliest returns the first date that a request of today may name.
-func Earliest(today string) string { return rulebook.AddDays(today, index.PolicyDays) }
 
 // Binds reports whether a book makes a request a duty. An alliance's own rule may have the same id.
 func Binds(b *rulebook.Book) bool {

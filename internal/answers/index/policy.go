@@ -4,13 +4,10 @@ import (
 	"context"
 )
 
-// PolicyDays is the least time that a request for a policy leaves, from the day on which it is logged.
-const PolicyDays = 30
-
 const createPolicyIndex = "CREATE INDEX notice_decision ON notice_fields (id) WHERE type = 'DECISION' AND due_on NOT NULL;\n"
 
 // policyQuery selects the secretariat's standing request for each policy. That is a decision with a date, about a
-// template that held the policy then. A date that is brought forward, or a reinstatement, leaves PolicyDays anew.
+// template that held the policy then. A date that is brought forward, or a reinstatement, leaves publication.PolicyDays anew.
 // Book 3 reads this, so its results must never change.
 const policyQuery = `SELECT max(id) AS id, city, subject, template, policy, asked_on, max(due_on, date(asked_on, '+30 days')) AS due_on
   FROM (SELECT *, min(logged_on) OVER (PARTITION BY subject, policy ORDER BY due_on) AS asked_on FROM (

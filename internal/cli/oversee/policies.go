@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -149,12 +150,12 @@ rule O-34 of book 3. Amend the decision to move its date, or withdraw it.`,
 	cmd.Flags().StringVar(&request.DueOn, "by", "", "the last `day`, at least 30 days ahead")
 	cmd.Flags().StringVar(&request.Text, "text", "", "your own `words` to the members")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		ctx, earliest := cmd.Context(), adoption.Earliest(today(a))
+		ctx, earliest := cmd.Context(), publication.EarliestPolicyDay(a.Now())
 		if !slices.Contains(adoption.Codes(), args[0]) {
 			return noPolicy(args[0])
 		}
 		if !rulebook.IsDay(request.DueOn) || request.DueOn < earliest {
-			return app.Usage(fmt.Errorf("--by %q is not a day at least %d days ahead", request.DueOn, index.PolicyDays), "the earliest is "+earliest)
+			return app.Usage(fmt.Errorf("--by %q is not a day at least %d days ahead", request.DueOn, publication.PolicyDays), "the earliest is "+earliest)
 		}
 		return p.use(ctx, a, func(r *register) error {
 			request.Policy, request.Language = args[0], p.Language()

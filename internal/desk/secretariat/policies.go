@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/finding"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/desk/frame"
+	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 )
@@ -87,7 +88,7 @@ func (v *Visit) surveyPolicies(ctx context.Context, r *finding.Register, p *poli
 // readPolicyDue is like readDue, and leaves the members the time that the rule gives them anyway.
 func (v *Visit) readPolicyDue(form *requestForm) string {
 	day := v.readDue(form)
-	if earliest := adoption.Earliest(v.today()); day != "" && day < earliest {
+	if earliest := publication.EarliestPolicyDay(v.Now()); day != "" && day < earliest {
 		form.InWords, form.DueMistake = nil, v.Say("policy.ask.early", "date", v.Date(earliest))
 		return ""
 	}

@@ -1,8 +1,19 @@
 package publication
 
 import (
+	"time"
+
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 )
+
+// PolicyDays is the least time that a request for a policy leaves, from the day on which it is logged.
+// No node refuses an earlier date: the rule book moves it.
+const PolicyDays = 30
+
+// EarliestPolicyDay returns the first day that a request may name if it is logged now.
+func EarliestPolicyDay(now time.Time) string {
+	return now.UTC().AddDate(0, 0, PolicyDays).Format(time.DateOnly)
+}
 
 // checkTemplate checks that a template holds one record and speaks of no other. The rules for that
 // kind of record apply when a city makes it its own.

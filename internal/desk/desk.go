@@ -87,6 +87,7 @@ type Desk struct {
 	members  []index.City            // at that time
 	names    map[string]finding.Name // of the records that findings are about, by their keys
 	checking secretariat.Checking
+	shown    secretariat.Shown
 	kept     *keptTable
 	sheet    *sheet
 	decision *decision // that waits for the passphrase, or nil

@@ -55,6 +55,7 @@ func (v *visit) Secretariat() *secretariat.Visit {
 		Now:       d.opts.Now,
 		Workspace: d.opts.Workspace,
 		Checking:  &d.checking,
+		Shown:     &d.shown,
 		Node: secretariat.Node{
 			Records:     func() []interview.Record { return d.known.records },
 			Reload:      func() { v.city(atOnce) },

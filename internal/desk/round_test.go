@@ -35,6 +35,7 @@ type roundWorld struct {
 	index   *index.Index
 	dir     string
 	gaps    []error
+	away    error  // of each reading
 	doubted string // the city whose log is proved to have forked
 }
 
@@ -52,6 +53,9 @@ func newRoundWorld(t *testing.T) *roundWorld {
 func (w *roundWorld) now() time.Time { return w.Now }
 
 func (w *roundWorld) Judge(_ context.Context, _ string, f func(*finding.Register) error) error {
+	if w.away != nil {
+		return w.away
+	}
 	return f(&finding.Register{Index: w.index, Judge: rulebook.New(w.index, rulebook.Options{}), Logs: &local.Logs{Gaps: w.gaps}, Now: w.now})
 }
 

@@ -8,6 +8,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 // Case is what one member holds against a city.
@@ -63,6 +64,25 @@ func (c *Case) published(ctx context.Context, v *index.View, by string) (map[str
 		all[f.GetRuleId()+f.GetAbout().GetSubject()+f.GetDueOn()] = rec
 		return nil
 	})
+}
+
+// Out returns the findings that stand about what the city still fails.
+func (c *Case) Out(ctx context.Context) (out []*index.Record, _ error) {
+	var published map[string]*index.Record
+	err := c.Index.Read(ctx, "", func(v *index.View) (err error) {
+		published, err = c.published(ctx, v, c.By)
+		return err
+	})
+	if err != nil || len(published) == 0 {
+		return nil, err
+	}
+	_, marks, err := c.marks(ctx, "")
+	for _, m := range marks {
+		if r := published[chargeOf(&m)]; r != nil && r.Operation != declaration.Withdraw && !slices.Contains(out, r) {
+			out = append(out, r)
+		}
+	}
+	return out, err
 }
 
 // chargeOf identifies what a finding about a mark would say.

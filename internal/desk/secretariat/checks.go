@@ -272,6 +272,10 @@ func (v *Visit) FailedCheck() error {
 	v.Node.Reload()
 	result := v.todaysChecks().results[city]
 	if !result.isNew(v.lastChecks()[city]) || !result.Failed() {
+		if v.R.PostForm.Has("seal") {
+			_, err := v.keepOne(nil, nil, city, finding.NodeTopic(city), v.Link("/checks"))
+			return err
+		}
 		return v.GoTo(v.Link("/checks"))
 	}
 	return v.followUp(matter{

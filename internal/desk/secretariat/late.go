@@ -108,6 +108,12 @@ func (v *Visit) followUp(m matter) error {
 		}
 		return r.Index.Read(ctx, "", func(view *index.View) error { return v.Register.LearnNames(ctx, view, bodies) })
 	})
+	if v.Posted() && !drafting {
+		if isAnswered, err := v.keepOne(p.Letter, err, m.city, m.topic, v.RuleLink(m.back)); isAnswered {
+			return err
+		}
+		v.Trouble = &frame.Trouble{Text: v.Say("desk.letter.changed")}
+	}
 	switch {
 	case err != nil:
 		return err
@@ -118,15 +124,7 @@ func (v *Visit) followUp(m matter) error {
 	case len(bodies) > 0:
 		return v.draftFindings(m.draft+"-"+today, bodies)
 	}
-	p.Seal = sealOf([]byte(p.Body()))
-	if v.Posted() && !drafting && v.R.PostFormValue("seal") != p.Seal {
-		v.Trouble = &frame.Trouble{Text: v.Say("desk.letter.changed")}
-	} else if v.Posted() && !drafting {
-		if err := v.Drafts.Folder.Write(letterFile(m.topic, today), p.Copy()); err != nil {
-			return err
-		}
-		return v.GoTo(v.RuleLink(m.back))
-	}
+	p.Seal = v.Shown.add(p.Letter)
 	return v.showLetter(told, today, &p)
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/answers/finding"
+	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -25,6 +26,7 @@ type membersPage struct {
 type lateRow struct {
 	When, Name, Overdue, Told words.Phrase
 	Href                      string
+	Found                     words.Link // to the findings that are out, or empty
 
 	city string
 	days int // of its longest overdue duty
@@ -89,6 +91,11 @@ func (v *Visit) listLate(ctx context.Context, r *finding.Register, p *membersPag
 			return err
 		}
 		p.Late[i].Told = v.sayTold(told, wait)
+		out, err := (&finding.Case{Index: r.Index, Judge: r.Judge, By: v.CityID(), City: row.city, Rule: rule}).Out(ctx)
+		if err != nil {
+			return err
+		}
+		p.Late[i].Found = v.sayOut(out)
 	}
 	for _, r := range report.Book.Rules {
 		if n := len(failing(others, r.ID)); n > 0 {
@@ -96,6 +103,19 @@ func (v *Visit) listLate(ctx context.Context, r *finding.Register, p *membersPag
 		}
 	}
 	return nil
+}
+
+// sayOut says how many findings about a member are published, and leads to the newest.
+func (v *Visit) sayOut(findings []*index.Record) words.Link {
+	if len(findings) == 0 {
+		return words.Link{}
+	}
+	last := slices.MaxFunc(findings, func(a, b *index.Record) int { return a.LoggedAt.Compare(b.LoggedAt) })
+	text := v.Say("settle.found", "date", v.Day(last.LoggedAt))
+	if len(findings) > 1 {
+		text = v.Say("settle.found.many", "count", len(findings), "date", v.Day(last.LoggedAt))
+	}
+	return words.Link{Text: text, Href: v.Link("/findings/" + last.Key())}
 }
 
 func failing(all []*rulebook.Account, rule string) []*rulebook.Account {

@@ -2,8 +2,7 @@ package secretariat
 
 import (
 	"context"
-	"crypto/sha256"
-	"fmt"
+	"errors"
 	"net/http"
 	"net/mail"
 	"net/url"
@@ -28,9 +27,6 @@ func (v *Visit) readForLetters(city string, f func(context.Context, *finding.Reg
 		return f(ctx, r)
 	})
 }
-
-// sealOf lets a form say which text the officer has seen.
-func sealOf(text []byte) string { return fmt.Sprintf("%x", sha256.Sum256(text)) }
 
 // MailTo returns an address that opens a letter in a mail program. A city may have chosen a mailbox,
 // so each must be one and no more.
@@ -95,36 +91,46 @@ func (v *Visit) Letters() error {
 		load = v.roundMailing
 	}
 	m, err := load()
-	if err != nil {
-		return err
-	}
-	table, err := finding.MailMerge(m.letters)
-	if err != nil {
-		return err
-	}
-	seal, ticked, status := sealOf(table), v.tickedCities(m.letters), http.StatusOK
+	typed, status := v.typedCities(), http.StatusOK
 	switch {
+	case !v.Posted() || errors.Is(err, frame.ErrNotFound):
+	case v.R.PostForm.Has("tick") || v.R.PostForm.Has("page"):
+		if v.R.PostFormValue("seal") != v.Shown.add(m.letters...) {
+			v.Trouble, status = &frame.Trouble{Text: v.Say("desk.letter.changed")}, http.StatusConflict
+		}
+	case len(typed) == 0:
+		v.Trouble, status = &frame.Trouble{Text: v.Say("policy.letters.none")}, http.StatusUnprocessableEntity
+	default:
+		if isAnswered, err := v.keepSent(m, err, func(city string) bool { return slices.Contains(typed, city) }); isAnswered {
+			return err
+		}
+		v.Trouble, status = &frame.Trouble{Text: v.Say("desk.letter.changed")}, http.StatusConflict
+	}
+	switch {
+	case err != nil:
+		return err
 	case len(m.letters) == 0:
 		return v.GoTo(m.back)
 	case v.R.URL.Query().Has("file"):
+		table, err := finding.MailMerge(m.letters)
+		if err != nil {
+			return err
+		}
 		return v.Send("letters-"+v.today()+".csv", table)
-	case !v.Posted():
-	case v.R.PostFormValue("seal") != seal:
-		v.Trouble, status = &frame.Trouble{Text: v.Say("desk.letter.changed")}, http.StatusConflict
-	case v.R.PostForm.Has("tick") || v.R.PostForm.Has("page"):
-	case len(ticked) == 0:
-		v.Trouble, status = &frame.Trouble{Text: v.Say("policy.letters.none")}, http.StatusUnprocessableEntity
-	default:
-		return v.keepCopies(m, ticked)
 	}
-	p := lettersPageOf(v.Visit, m, ticked)
-	p.Seal = seal
+	p := lettersPageOf(v.Visit, m, v.tickedCities(m.letters))
+	p.Seal = v.Shown.add(m.letters...)
 	return v.show(status, "letters", v.Say("policy.letters"), p)
+}
+
+// typedCities returns the cities that the form ticks, in all parts.
+func (v *Visit) typedCities() []string {
+	return slices.Concat(v.R.PostForm["sent"], strings.Fields(v.Typed("elsewhere")))
 }
 
 // tickedCities returns the cities whose letters are ticked, in all parts. At first those are the ones with an address.
 func (v *Visit) tickedCities(letters []*finding.Letter) map[string]bool {
-	typed, ticked := slices.Concat(v.R.PostForm["sent"], strings.Fields(v.Typed("elsewhere"))), map[string]bool{}
+	typed, ticked := v.typedCities(), map[string]bool{}
 	for _, l := range letters {
 		is := slices.Contains(typed, l.City)
 		if !v.Posted() {
@@ -137,18 +143,6 @@ func (v *Visit) tickedCities(letters []*finding.Letter) map[string]bool {
 		}
 	}
 	return ticked
-}
-
-func (v *Visit) keepCopies(m mailing, ticked map[string]bool) error {
-	for _, l := range m.letters {
-		if !ticked[l.City] {
-			continue
-		}
-		if err := v.Drafts.Folder.Write(letterFile(m.topic(l.City), l.Day), l.Copy()); err != nil {
-			return err
-		}
-	}
-	return v.GoTo(m.back)
 }
 
 func lettersPageOf(v *frame.Visit, m mailing, ticked map[string]bool) *lettersPage {

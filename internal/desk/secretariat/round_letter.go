@@ -113,28 +113,28 @@ func (v *Visit) Remind() error {
 		}
 		return err
 	})
+	var p reminderPage
+	if len(theirs) > 0 {
+		p.Letter = theirs[0]
+	}
+	back, status := v.Link("/round", "year", strconv.Itoa(year)), http.StatusOK
+	if v.Posted() {
+		if isAnswered, err := v.keepOne(p.Letter, err, city, reminderOf(year, city), back); isAnswered {
+			return err
+		}
+		v.Trouble, status = &frame.Trouble{Text: v.Say("desk.letter.changed")}, http.StatusUnprocessableEntity
+	}
 	if err != nil {
 		return err
 	}
-	back := v.Link("/round", "year", strconv.Itoa(year))
-	if len(theirs) == 0 { // It may have answered since the link was shown.
+	if p.Letter == nil { // It may have answered since the link was shown.
 		return v.GoTo(back)
 	}
-	p := reminderPage{Letter: theirs[0], Seal: sealOf([]byte(theirs[0].Body()))}
-	if len(ours) > 0 {
+	if p.Seal = v.Shown.add(p.Letter); len(ours) > 0 {
 		p.Own = ours[0]
 	}
 	if p.Reminded, err = v.sayReminded(year, city); err != nil {
 		return err
-	}
-	status := http.StatusOK
-	if v.Posted() && v.R.PostFormValue("seal") != p.Seal {
-		v.Trouble, status = &frame.Trouble{Text: v.Say("desk.letter.changed")}, http.StatusUnprocessableEntity
-	} else if v.Posted() {
-		if err := v.Drafts.Folder.Write(letterFile(reminderOf(year, city), v.today()), p.Copy()); err != nil {
-			return err
-		}
-		return v.GoTo(back)
 	}
 	return v.show(status, "round-letter", v.Say("round.remind.title", "city", v.Register.MemberName(city)), p)
 }

@@ -31,6 +31,7 @@ type Visit struct {
 	Now       func() time.Time
 	Workspace shorthand.Workspace
 	Checking  *Checking // the desk keeps it between requests
+	Shown     *Shown    // and this too
 
 	Node     Node
 	Register Register

@@ -33,6 +33,8 @@ type ticks struct {
 	Plain     int  // how many of Rows have no warning
 	More      int  // rows that the page has no room for
 	CanRename bool // some row has a menu of records
+	// TakesPlain says that going on without a tick takes some new rows.
+	TakesPlain bool
 }
 
 // Fit reports whether the columns can stand side by side. Otherwise each row is a block.
@@ -137,6 +139,7 @@ func newTicks(v *visit, s *sheet, r *result) *ticks {
 		}
 		if isPlain[row.Key] {
 			t.Plain++
+			t.TakesPlain = t.TakesPlain || row.State == update.New && !s.IsList()
 		}
 		t.Rows = append(t.Rows, shown)
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -80,7 +81,22 @@ func (v *visit) begin() error {
 			return err
 		}
 	}
+	if name == "response" && q.Get("ticket") == "" {
+		f.quoteAnswered(page, city.Find(q.Get("about")))
+	}
 	return f.ask(page, v.desk.base+v.Here())
+}
+
+// quoteAnswered shows above an answer the city's own notice that it is to. That record may be nil.
+func (f *file) quoteAnswered(page *interview.Page, to *interview.Record) {
+	if to == nil || to.Body.GetNotice().GetText() == nil {
+		return
+	}
+	q, n := page.Questions[0], to.Body.GetNotice()
+	if n.GetType() == declarationv1.NoticeType_NOTICE_TYPE_FORTHCOMING {
+		q.Label, q.Hint = f.Say("settle.forthcoming"), nil
+	}
+	q.Hint = words.Join(" ", f.Every(n.GetText()), q.Hint)
 }
 
 // resume leads to where the officer left a draft.

@@ -348,43 +348,19 @@ func (v *visit) task(city *interview.City, book *rulebook.Book, m rulebook.Mark)
 	if record != nil && m.Rule == rulebook.PledgeRule && lacksOnlyDocument(record.Body) {
 		t.About = words.Join(" · ", t.About, v.Say("commitments.no_document", "rule", m.Rule))
 	}
-	begin := func(page string, query ...string) link {
-		return link{v.Say("desk.action.start"), v.Link(page, query...)}
-	}
-	year, _ := strconv.Atoi(m.About)
-	switch assessment := assessmentOf(city.Records, subject); {
-	case m.Rule == "O-05" && assessment != "": // The assessment says who was heard.
-		t.Action = link{v.Say("desk.action.change"), v.Link("/change/" + assessment)}
-	case m.Rule == "O-01" || m.Rule == "O-02" || m.Rule == "O-05":
-		t.Action = begin("/new/assessment", "about", subject)
-	case m.Rule == "O-06" && record != nil && len(record.Body.GetAssessment().GetCovers()) > 0: // A new assessment replaces an expired one.
-		t.Action = begin("/new/assessment", "about", record.Body.GetAssessment().GetCovers()[0])
-	case m.Rule == "O-13":
-		t.Action = link{v.Say("desk.action.answer"), v.Link("/complaints")}
-	case m.Rule == rulebook.DisputeRule && v.charge(key) != nil:
-		t.About, t.Action = v.sayCharge(v.charge(key)), link{v.Say("desk.action.answer"), v.replyLink("decision", v.charge(key))}
-		if r := v.disputedFinding(v.charge(key)); r != nil {
+	if c := v.charge(key); m.Rule == rulebook.DisputeRule && c != nil {
+		t.About, t.Action = v.sayCharge(c), link{v.Say("desk.action.answer"), v.replyLink("decision", c)}
+		if r := v.disputedFinding(c); r != nil {
 			t.Other = link{v.Say("desk.action.concede"), v.changeLink(r.Statement.Subject.String()) + "/withdraw"}
 		}
-	case m.Rule == rulebook.ReportRule && year != 0 && city.Report(year) == nil:
-		t.About, t.Action = v.reportName(year), v.reportAction(year)
-	case m.Rule == "O-33": // Only a report says that a policy is practised.
-		t.Action = begin("/report/" + strconv.Itoa(max(v.thisYear()-1, newestReport(city))))
-	case m.Rule == rulebook.CheckRule:
-		t.About, t.Action = v.memberName(m.About), begin("/checks")
-	case m.Rule == "O-25":
-		t.Action = begin("/new/none")
-	case m.Rule == "O-26" && record == nil:
-		t.Action = policyAction(v, city, m.About, askedPolicy{})
-	case m.Rule == "O-18" && city.Find("mem/1") != nil:
-		t.Action = link{v.Say("desk.action.change"), v.Link("/change/mem/1")}
-	case m.Rule == "O-18":
-		t.Action = begin("/new/member")
-	case record != nil && !slices.Contains([]string{"O-03", "O-12", "O-23", "O-24", "O-27"}, m.Rule): // No change mends what was late.
-		t.Action = link{v.Say("desk.action.change"), v.Link("/change/" + subject)}
-	default:
-		t.Action = link{v.Say("desk.action.read"), v.Public("/rules/" + m.Rule + "?city=" + v.CityID())}
+		return t
 	}
+	if year, _ := strconv.Atoi(m.About); m.Rule == rulebook.ReportRule && year != 0 {
+		t.About = v.reportName(year)
+	} else if m.Rule == rulebook.CheckRule {
+		t.About = v.memberName(m.About)
+	}
+	t.Action = v.action(city, m)
 	return t
 }
 

@@ -138,10 +138,16 @@ func openDesk(t *testing.T, settings string, args ...string) (home string) {
 // runDeskCommand runs "cityproof desk" until the test ends, and returns its address.
 func runDeskCommand(t *testing.T, settings string, args ...string) (home string) {
 	t.Helper()
+	return runDeskAt(t, time.Now, settings, args...)
+}
+
+// runDeskAt is runDeskCommand with a clock.
+func runDeskAt(t *testing.T, now func() time.Time, settings string, args ...string) (home string) {
+	t.Helper()
 	ctx, stop := context.WithCancel(t.Context())
 	printed, out := io.Pipe()
 	code := make(chan int, 1)
-	a := &app.App{In: strings.NewReader(""), Out: out, Err: out, Now: time.Now, Rand: rand.Reader,
+	a := &app.App{In: strings.NewReader(""), Out: out, Err: out, Now: now, Rand: rand.Reader,
 		Getenv: func(name string) string {
 			return map[string]string{"HOME": settings, "XDG_CONFIG_HOME": settings, "XDG_CACHE_HOME": settings}[name]
 		}}
@@ -240,9 +246,15 @@ type ran struct {
 
 func run(t testing.TB, args ...string) ran {
 	t.Helper()
+	return runAt(t, time.Now, args...)
+}
+
+// runAt is run with a clock.
+func runAt(t testing.TB, now func() time.Time, args ...string) ran {
+	t.Helper()
 	var out bytes.Buffer
 	settings := map[string]string{"XDG_CONFIG_HOME": t.TempDir()}
-	a := &app.App{Out: &out, Err: &out, Now: time.Now, Rand: rand.Reader, Getenv: func(name string) string { return settings[name] }}
+	a := &app.App{Out: &out, Err: &out, Now: now, Rand: rand.Reader, Getenv: func(name string) string { return settings[name] }}
 	code := cli.Main(t.Context(), a, args)
 	return ran{code, out.String()}
 }

@@ -67,8 +67,8 @@ func (m *Mark) IsPast() bool {
 	if m.Verdict != NotMet {
 		return false
 	}
-	wasAnsweredLate := m.DueOn != "" && (m.Rule == ComplaintRule || m.Rule == ReportRule)
-	return wasAnsweredLate || slices.Contains([]string{"O-03", "O-12", "O-23", "O-24", "O-27"}, m.Rule)
+	wasAnsweredLate := m.DueOn != "" && slices.Contains([]string{ComplaintRule, ReportRule, DisputeRule, "O-31"}, m.Rule)
+	return wasAnsweredLate || slices.Contains([]string{"O-03", "O-12", "O-23", "O-24", "O-27", "S-01"}, m.Rule)
 }
 
 // ByUrgency orders marks by verdict, the worst first, and then by their dates.

@@ -39,7 +39,10 @@ func (b *Batch) assessmentPages() []*Page {
 		if b.has(at + "based_on") { // Its risks came without their ratings.
 			pages = append(pages, riskPages...)
 		}
-		return append(pages, b.reportPage())
+		if pages = append(pages, b.reportPage()); b.Changes() { // O-05 may ask for it.
+			pages = append(pages, b.page("heard", b.heard()))
+		}
+		return pages
 	}
 	pages = append(pages,
 		b.page("need", b.ask("need", at+"criteria[id=need].note"), b.ask("tried", at+"criteria[id=least].note")),

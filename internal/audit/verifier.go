@@ -15,8 +15,8 @@ import (
 // secretariat's Member record. While nodes run different versions, the record attaches the verifier of each.
 const VerifierFile = "verifier.html"
 
-// maxVerifier bounds a node's copy, in bytes.
-const maxVerifier = 1 << 20
+// MaxVerifier bounds a node's copy, in bytes. Released programs call a larger one damaged.
+const MaxVerifier = 1 << 20
 
 // VerifierCopy is the standalone verifier that a node served.
 type VerifierCopy struct {
@@ -61,7 +61,7 @@ func (a *allianceAuditor) verifiers(ctx context.Context) {
 		var b []byte
 		get, err := a.opts.Open(nodes[i])
 		if err == nil {
-			b, err = get.Get(ctx, VerifierFile, maxVerifier)
+			b, err = get.Get(ctx, VerifierFile, MaxVerifier)
 		}
 		sums[i], errs[i] = fmt.Sprintf("%x", sha256.Sum256(b)), err
 	})

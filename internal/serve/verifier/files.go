@@ -162,11 +162,26 @@ func renderStandalone() []byte {
 		views = append(views, newView(Page{Lang: lang}))
 	}
 	return []byte(render("standalone", map[string]any{
-		"Views":  views,
-		"Policy": forbidAll + "; script-src " + allow(script) + "; style-src " + allow(string(style)),
-		"Script": template.JS(script), //nolint:gosec // embedded
-		"Style":  style,
+		"Views":    views,
+		"Messages": allFormMessages(),
+		"Policy":   forbidAll + "; script-src " + allow(script) + "; style-src " + allow(string(style)),
+		"Script":   template.JS(script), //nolint:gosec // embedded
+		"Style":    style,
 	}))
+}
+
+// allFormMessages returns a JSON object with the list "ids", and for each language the list of their texts.
+// The ids are half of a language's bytes, and an audit reads no more than audit.MaxVerifier.
+func allFormMessages() template.JS {
+	ids := slices.Sorted(maps.Keys(formMessages("en")))
+	lists := map[string][]string{"ids": ids}
+	for _, lang := range words.Tags() {
+		texts := formMessages(lang)
+		for _, id := range ids {
+			lists[lang] = append(lists[lang], texts[id])
+		}
+	}
+	return template.JS(must(json.Marshal(lists))) //nolint:gosec // encoding/json has escaped "<".
 }
 
 // forbidAll begins the Content-Security-Policy of a file that is opened from a disk.

@@ -149,12 +149,6 @@ func newView(p Page) view {
 	return v
 }
 
-// Messages returns the form's messages as JSON.
-func (v view) Messages() template.JS {
-	_, files := scripts()
-	return template.JS(files["form."+v.Tag()+".json"]) //nolint:gosec // encoding/json has escaped "<".
-}
-
 func receiptPath(e Entry) string {
 	return fmt.Sprintf("/api/v1/receipts/%s/%d.receipt", e.City, e.Index)
 }

@@ -9,6 +9,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -17,6 +18,12 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/vectors"
 )
+
+func TestT40AnAuditCanReadTheStandalone(t *testing.T) {
+	if size := len(verifier.Standalone()); size > audit.MaxVerifier {
+		t.Errorf("verifier.html has %d bytes, want at most %d", size, audit.MaxVerifier)
+	}
+}
 
 // TestStandalone opens verifier.html from a disk, without a network.
 func TestStandalone(t *testing.T) {

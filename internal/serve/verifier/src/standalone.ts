@@ -6,6 +6,12 @@ import { run } from "./form";
 
 const templates = [...document.querySelectorAll("template")];
 
+/** messagesIn reads what verifier.allFormMessages has written. */
+function messagesIn(lang: string): Record<string, string> {
+  const lists: Record<string, string[]> = JSON.parse(document.querySelector("#messages")!.textContent!);
+  return Object.fromEntries(lists.ids.map((id, i) => [id, lists[lang][i]]));
+}
+
 function show(lang: string, files?: File[]): Promise<void> {
   const wanted = [lang, ...navigator.languages].map((tag) => tag.split("-")[0]);
   const template = wanted.flatMap((tag) => templates.filter((t) => t.lang === tag))[0] ?? templates[0];
@@ -13,7 +19,7 @@ function show(lang: string, files?: File[]): Promise<void> {
   Object.assign(document.documentElement, { lang: template.lang, dir: template.dir });
   main.replaceChildren(template.content.cloneNode(true));
   document.title = main.querySelector("h1")!.textContent!;
-  return run(main, JSON.parse(document.querySelector("#messages-" + template.lang)!.textContent!), loadBundled, async () => absence, files);
+  return run(main, messagesIn(template.lang), loadBundled, async () => absence, files);
 }
 
 /** showToPrint does what verifier.ToPrint has appended. A browser prints a page once it has loaded, and an open frame holds that back. */

@@ -96,7 +96,7 @@ func (f *file) quoteAnswered(page *interview.Page, to *interview.Record) {
 	if n.GetType() == declarationv1.NoticeType_NOTICE_TYPE_FORTHCOMING {
 		q.Label, q.Hint = f.Say("settle.forthcoming"), nil
 	}
-	q.Hint = words.Join(" ", f.Every(n.GetText()), q.Hint)
+	q.Hint = words.Join(" ", q.Hint, f.Say("pages.pair", "name", words.Capital(f.Enum(n.GetType())), "value", f.Every(n.GetText())))
 }
 
 // resume leads to where the officer left a draft.

@@ -81,7 +81,7 @@ func (f *file) effects() []effect {
 
 func (v *visit) effectsOf(lines []changes.Line) (out []effect) {
 	for _, line := range lines {
-		out = append(out, effect{line[0].Effect, line.Sentence(v.Language, v.CityName()), line[0].WordsEdit()})
+		out = append(out, effect{line[0].Effect, v.named(line).Sentence(v.Language, v.CityName()), line[0].WordsEdit()})
 	}
 	return out
 }

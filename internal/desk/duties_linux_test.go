@@ -109,8 +109,8 @@ func (b *tab) listedDuty(title, about string) (button *html.Node, when string) {
 }
 
 var (
-	relativeDay = regexp.MustCompile(`\{[+-]\d+\}`)
-	fieldPath   = regexp.MustCompile(`\b(deployment|data_use|service|assessment|commitment|notice|finding)\.[a-z_]+`)
+	relativeDay  = regexp.MustCompile(`\{[+-]\d+\}`)
+	programsName = regexp.MustCompile(`\b(deployment|data_use|service|assessment|commitment|notice|finding)\.[a-z_]+|“[a-z]{3}/\d+”`)
 )
 
 // withDays writes the day that is N days ahead for {+N}.
@@ -169,8 +169,8 @@ func (m pilotMember) follow(t *testing.T, steps string) {
 		default:
 			t.Fatalf("%q is no step", line)
 		}
-		if path := fieldPath.FindString(b.text()); path != "" {
-			t.Errorf("%s shows the path %s", b.url.Path, path)
+		if name := programsName.FindString(b.text()); name != "" {
+			t.Errorf("%s shows %s in place of words", b.url.Path, name)
 		}
 	}
 	b.awaitAt(m.home, isSettled)
@@ -247,8 +247,9 @@ func TestAComplaintIsFollowedPastMidnightToItsAnswer(t *testing.T) {
 		fill Your answer = We have turned the camera.
 		press Check what
 		sign`)
-	b.visit(officer.home).lacks("complaint waits", say("rule.O-13"))
 	newTab(t).awaits(record, "1 answered, 0 late").lacks("my garden")
+	b.awaitAt(officer.home, func() bool { return !strings.Contains(b.text(), "complaint waits") })
+	b.lacks(say("rule.O-13"))
 	ask("complaint", "check", ticket).exit(t, 0, "not/1")
 
 	// A complaint that the tray lacks can be answered all the same.

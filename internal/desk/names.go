@@ -1,6 +1,8 @@
 package desk
 
 import (
+	"slices"
+
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -25,6 +27,18 @@ func (v *visit) Numbered(subject string) words.Phrase {
 		return words.Own(subject, "")
 	}
 	return v.Say("trend.record.numbered", "kind", words.Label(v.Kind(string(s.Kind))), "number", s.Number)
+}
+
+// named returns a line of changes in which no record is called by its number, as a notice is,
+// which has no name of its own.
+func (v *visit) named(line changes.Line) changes.Line {
+	line = slices.Clone(line)
+	for i, c := range line {
+		if c.Record != "" && c.Name.Code == c.Record {
+			line[i].Name = changes.Value{Type: "string", Code: v.nameOf(v.city(whileWriting), c.Record).String()}
+		}
+	}
+	return line
 }
 
 var listIndex = lazy.Regexp(`\[[^]]*\]`)

@@ -73,6 +73,7 @@ func residentMiB(b *testing.B, name string) float64 {
 }
 
 func compareDownloads(b *testing.B, short, long *Site, path string) {
+	defer debug.SetGCPercent(debug.SetGCPercent(50)) // as in a node
 	measure := func(site *Site) (seconds, grownMiB, mib float64) {
 		server := httptest.NewServer(site)
 		defer server.Close()

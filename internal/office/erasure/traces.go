@@ -10,6 +10,7 @@ import (
 	"io/fs"
 	"os"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -20,6 +21,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/register/stoplist"
 	"github.com/cityproof/cityproof/internal/register/table"
+	"github.com/cityproof/cityproof/internal/register/withholding"
 )
 
 // Traces says by what a file is known to have an erased text.
@@ -72,9 +74,14 @@ const (
 	maxTextBytes = 512 << 20
 )
 
+// mustStay matches the paths of the stop list, of cards and of an alliance's roots. They have no text of a
+// record, although a short phrase may stand in their fingerprints and keys by chance.
+var mustStay = lazy.Regexp(`(^|/)(` + regexp.QuoteMeta(workspace.StopListPrefix) + `|` + regexp.QuoteMeta(workspace.CardsPrefix) +
+	`|root(\.\d+)?\.json$|table-[0-9a-f]+\.card$)`)
+
 // Search returns the files in and below a folder that have a trace, with "/" in their paths. It reads
 // texts, receipts and the parts of zipped documents such as workbooks, and passes over a node's own
-// folder. isWhole is false if the folder is too large, or a file could not be read.
+// folder, keys and withheld values. isWhole is false if the folder is too large, or a file could not be read.
 func (t Traces) Search(folder workspace.Folder) (files []string, isWhole bool) {
 	s := t.newFileSearch()
 	isWhole = true
@@ -92,10 +99,10 @@ func (t Traces) Search(folder workspace.Folder) (files []string, isWhole bool) {
 		case d.IsDir() && strings.Count(name, "/") >= maxDepth:
 			isWhole = false
 			return fs.SkipDir
-		case d.Type().IsRegular() && !strings.HasPrefix(d.Name(), workspace.StopListPrefix):
+		case d.Type().IsRegular() && !mustStay.MatchString(name):
 			content, err := folder.ReadFile(name)
 			isWhole = isWhole && err == nil
-			if s.inText(name) || s.inFile(content) {
+			if (s.inText(name) || s.inFile(content)) && !withholding.IsSecretFile(content) {
 				files = append(files, name)
 			}
 		}

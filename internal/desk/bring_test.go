@@ -400,3 +400,35 @@ func TestDeskKeepsTheMenusThatChangeWithTheKindOfRows(t *testing.T) {
 	b.fill("Each row is", "places").press("Continue").answerTheTable()
 	b.toQuestions().press("No time").shows("At the quay", "High").lacks("placeholder")
 }
+
+func TestWorkbookThatCallsRowsConfidentialIsAskedAbout(t *testing.T) {
+	t.Parallel()
+	o := startDesk(t, false)
+	saved := func(second string, edit func(*excelize.File)) string {
+		book := excelize.NewFile()
+		_, err := book.NewSheet(second)
+		must(t, err)
+		for sheet, name := range map[string]string{"Sheet1": "Bridge", second: "Gate"} {
+			must(t, book.SetSheetRow(sheet, "A1", &[]string{"Name", "Purpose", "Confidential", "Owner"}))
+			must(t, book.SetSheetRow(sheet, "A2", &[]string{name, "Counts boats", "No", "Harbour"}))
+		}
+		edit(book)
+		file, err := book.WriteToBuffer()
+		must(t, err)
+		return file.String()
+	}
+	hide := func(column string) func(*excelize.File) {
+		return func(book *excelize.File) {
+			must(t, book.SetColVisible("Sheet1", column, false))
+			must(t, book.SetColVisible("South", column, false))
+		}
+	}
+
+	o.upload("a.xlsx", saved("South", hide("D"))).shows("They come from several sheets").lacks(say("desk.columns.empty"))
+	b := o.upload("b.xlsx", saved("South", hide("C")))
+	if b.answerTheTable() {
+		t.Fatal("a table whose column Confidential is hidden gives drafts")
+	}
+	b.shows("says which rows are private, and is hidden")
+	o.upload("c.xlsx", saved("Confidential", func(*excelize.File) {})).shows("Confidential").lacks("Gate", say("rows.public"))
+}

@@ -174,3 +174,8 @@ func (m *Mapping) Within(earlier *Mapping) *Mapping {
 	}
 	return out
 }
+
+// FindsColumns reports whether a table has all columns that the mapping uses.
+func (m *Mapping) FindsColumns(t *table.Table) bool {
+	return !slices.ContainsFunc(m.Columns, func(c Column) bool { return c.IsUsed() && t.Column(c.Head) < 0 })
+}

@@ -12,6 +12,5 @@ func (g *guesser) isSerialName(col int) bool {
 	for _, row := range g.sample(col) {
 		stems[strings.TrimRight(row.Cell(col), "0123456789")] = true
 	}
-	isTable := func(s string) bool { return strings.Contains(strings.ToLower(s), "<td") }
-	return len(stems) == 1 && g.share(g.t.Column("description"), isTable) > 0.5
+	return len(stems) == 1 && 2*g.t.Balloons > len(g.t.Rows)
 }

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // The heads of a column that says which rows are published. A sure head is enough. A loose one has
@@ -45,6 +47,11 @@ func (c *Column) Forbids() bool {
 	return isAmong(c.Head, sureForbid) || isAmong(c.Head, looseForbid) || hasAny(tokens(c.Head), forbidStems) && !hasAny(tokens(c.Head), "not,non,niet,nicht")
 }
 
+// IsPrivateSheet reports whether a sheet's name says that its rows are not for the public.
+func IsPrivateSheet(name string) bool {
+	return (&Column{Head: name}).Forbids() || hasAny(tokens(name), "secret,geheim,covert,intern,restricted")
+}
+
 // doubtsYes reports whether to ask what a yes in a Publish column means. Under "Exempt from
 // publication?" it is no leave to publish. A script is stopped only by such a head, which says more
 // of publishing than we can read. Under any other, its author has said that a yes publishes.
@@ -60,7 +67,7 @@ func (g *guesser) publishColumns(isGuessed bool) {
 		c := Column{Head: head.Head, To: Publish}
 		isSure := isAmong(c.Head, surePublish) || isAmong(c.Head, sureForbid)
 		isLoose := g.m.Rows != Places && (isAmong(c.Head, loosePublish) || isAmong(c.Head, looseForbid))
-		if !isSure && (!isLoose || g.share(col, func(s string) bool { return c.Term(s, g.hints.Language) != "" }) < 0.5) {
+		if !isSure && (!isLoose || !g.saysYesOrNo(&c, col)) {
 			continue
 		}
 		switch at := slices.IndexFunc(g.m.Columns, func(listed Column) bool { return g.t.Column(listed.Head) == col }); {
@@ -70,4 +77,13 @@ func (g *guesser) publishColumns(isGuessed bool) {
 			g.m.Columns[at] = c
 		}
 	}
+}
+
+// saysYesOrNo reports whether most cells of a column would do for a Publish column. If it is hidden, one is enough.
+func (g *guesser) saysYesOrNo(c *Column, col int) bool {
+	isTerm := func(text string) bool { return c.Term(text, g.hints.Language) != "" }
+	if g.t.Columns[col].Hidden {
+		return slices.ContainsFunc(g.t.Rows, func(row table.Row) bool { return row.Stored(col) != "" && isTerm(row.Stored(col)) })
+	}
+	return g.share(col, isTerm) >= 0.5
 }

@@ -13,7 +13,6 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/canonical"
-	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -223,7 +222,7 @@ func (s *Sheet) matches(town *update.Town) (all []match) {
 			continue
 		}
 
-		mappings, hasColumns := []*mapping.Mapping{decided, in.Mapping}, hasUsed(in.Table, decided)
+		mappings, hasColumns := []*mapping.Mapping{decided, in.Mapping}, decided.FindsColumns(in.Table)
 		if !hasColumns { // Its points may stand under other headers.
 			mappings = append([]*mapping.Mapping{s.asPlaces(in)}, mappings...)
 		}
@@ -266,11 +265,6 @@ func (s *Sheet) unowned(town *update.Town) (int, mapping.Rows) {
 	return town.Unowned(update.CellsOf(s.In.Table, s.asPlaces(s.In), s.In.Mapping, asSystems), as)
 }
 
-// hasUsed reports whether a table has all columns that a mapping uses.
-func hasUsed(t *table.Table, m *mapping.Mapping) bool {
-	return !slices.ContainsFunc(m.Columns, func(c mapping.Column) bool { return c.IsUsed() && t.Column(c.Head) < 0 })
-}
-
 // readLike returns the file as it is read with the sheet, the encoding and the header that a table had, as
 // far as those still fit and nobody has said otherwise.
 func (s *Sheet) readLike(decided *mapping.Mapping) *importer.Input {
@@ -286,7 +280,7 @@ func (s *Sheet) readLike(decided *mapping.Mapping) *importer.Input {
 		how.Hidden = s.given.Hidden || decided.Hidden && len(s.given.Columns) == 0
 	}
 	isAsRead := how.Sheet == now.Sheet && how.Encoding == now.Encoding && how.Hidden == now.Hidden && how.IsTurned() == now.IsTurned()
-	if isAsRead && s.HasColumns() && hasUsed(s.In.Table, decided) {
+	if isAsRead && s.HasColumns() && decided.FindsColumns(s.In.Table) {
 		return s.In
 	}
 
@@ -296,7 +290,7 @@ func (s *Sheet) readLike(decided *mapping.Mapping) *importer.Input {
 			opt := s.Options
 			how.Sheet, how.Header, opt.Mapping = sheet, header, how
 			in, err := importer.Open(s.format, s.data, opt)
-			if err == nil && in.Table != nil && hasUsed(in.Table, decided) {
+			if err == nil && in.Table != nil && decided.FindsColumns(in.Table) {
 				return in
 			}
 		}

@@ -81,6 +81,9 @@ func (a *asker) rowQuestion(about mapping.RowQuestion) *Question {
 		none.Label = l.Say("rows.have.no")
 	}
 	q := &Question{ID: id, Kind: Radio, Label: l.Say(id), Choices: []Choice{all, none}, Rule: a.rule(about)}
+	if about == mapping.Public {
+		q.Hint = a.saySheets()
+	}
 	if a.In.Lacks(answer) {
 		q.Hint = l.Say("rows.lost", "column", a.quote(answer.Column))
 	}
@@ -100,6 +103,21 @@ func (a *asker) rowQuestion(about mapping.RowQuestion) *Question {
 		}
 	})
 	return q
+}
+
+// saySheets names the sheets that the table is joined from, whose rows a preview may not reach. It returns nil for one.
+func (a *asker) saySheets() words.Phrase {
+	const most = 20
+	var names []words.Phrase
+	for _, sheet := range a.In.Table.Sheets {
+		if sheet.Used {
+			names = append(names, a.quote(sheet.Name))
+		}
+	}
+	if len(names) < 2 {
+		return nil
+	}
+	return a.l.Say("rows.sheets", "sheets", sayFirst(a.l, names, most))
 }
 
 // rule returns nil if no column has few enough values.

@@ -185,20 +185,6 @@ func (r *kmlReader) addHTML(text []byte) {
 	}
 }
 
-// setBalloon adds the fields of the description that the placemark does not have as data. Tables
-// that people wrote may have other heads in each placemark, and must not use up the columns.
-func (r *kmlReader) setBalloon() {
-	if bytes.Contains(r.balloon, []byte("<t")) || bytes.Contains(r.balloon, []byte("<T")) {
-		for _, f := range balloonFields(r.balloon) {
-			key := kmlKey{f[0], true}
-			if col, ok := r.columns[key]; ok && r.cells[col] == "" || !ok && len(r.columns) < MaxColumns/2 {
-				r.set(key, f[1])
-			}
-		}
-	}
-	r.balloon = r.balloon[:0]
-}
-
 func (r *kmlReader) end(string) error {
 	if len(r.path) == 0 {
 		if r.isInTitle() {

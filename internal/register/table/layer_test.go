@@ -174,3 +174,18 @@ func TestOpenGeoPackageIsNotTakenAsWhole(t *testing.T) {
 		}
 	}
 }
+
+func TestDescriptionRepeatsNoColumn(t *testing.T) {
+	const data = `<ExtendedData><Data name="Keyholder"><value>Jan&#10;Smit</value></Data></ExtendedData>`
+	for description, want := range map[string]string{
+		`Gate<table><tr><td>Jan</td></tr><tr><td>Keyholder</td><td>Jan</td></tr></table>`: "Gate",
+		`<html><head><title>Jan</title></head><table><tr><td>Keyholder<td>Jan</table>`:    "",
+		`Gate<br>Keyholder: Jan<br>Smit<br>Open: daily`:                                   "Gate\nOpen: daily",
+		`<b>Open:</b> daily`: "<b>Open:</b> daily",
+	} {
+		file := "<kml><Placemark><description><![CDATA[" + description + "]]></description>" + data + "</Placemark></kml>"
+		if got := read(t, []byte(file), table.Options{}).Rows[0].Cell(0); got != want {
+			t.Errorf("the description %s gives %q, want %q", description, got, want)
+		}
+	}
+}

@@ -27,6 +27,8 @@ type Row struct {
 	//
 	// The entries are sorted by column, and the numbers are little-endian.
 	cells string
+	// covered has the cells of hidden columns that are not read, in the same form.
+	covered string
 	// keyed is set for JSON, where an empty cell is stored to show that its key was there.
 	keyed bool
 	// hidden is set while a sheet is read, for a row that the sheet hides.
@@ -45,6 +47,9 @@ func (r Row) Cell(col int) string {
 	text, _ := r.find(col)
 	return joinItems(text)
 }
+
+// Stored is Cell, but also gives the cell of a hidden column. That may keep a row private, and is never published.
+func (r Row) Stored(col int) string { return cmp.Or(r.Cell(col), Row{cells: r.covered}.Cell(col)) }
 
 // Items returns the items of a JSON list, or else the one cell, or nil if that is empty. The
 // columns of one list of objects have items that line up, with "" where an object lacks the key.

@@ -281,7 +281,9 @@ func findSheets(sheets []*sheet, opt Options) ([]*sheet, error) {
 		if s.columns == nil || s.hidden && !opt.Hidden {
 			continue
 		}
-		i := slices.IndexFunc(groups, func(g []*sheet) bool { return slices.Equal(g[0].keys, s.keys) })
+		i := slices.IndexFunc(groups, func(g []*sheet) bool {
+			return slices.Equal(g[0].keys, s.keys) && opt.isPrivate(g[0].name) == opt.isPrivate(s.name)
+		})
 		if i < 0 {
 			groups = append(groups, []*sheet{s})
 		} else {
@@ -410,7 +412,7 @@ func (t *Table) adopt(columns []Column) []int {
 // moveCells puts each cell into the column that to gives, and empties hidden columns, which become
 // -1 in to. It sorts left, to which it adds the rows that have no visible cell.
 func (s *sheet) moveCells(to []int, opt Options) {
-	moved := false
+	moved, places := false, slices.Clone(to)
 	for i := range to {
 		if s.hiddenColumns[i] && !opt.Hidden {
 			to[i] = -1
@@ -418,14 +420,17 @@ func (s *sheet) moveCells(to []int, opt Options) {
 		moved = moved || to[i] != i
 	}
 	if moved {
-		var p packer
+		var p, covered packer
 		kept := s.rows[:0]
 		for _, r := range s.rows {
 			for col, text := range r.All() {
 				if to[col] >= 0 {
 					p.putString(to[col], text)
+				} else {
+					covered.putString(places[col], text)
 				}
 			}
+			r.covered = covered.pack()
 			if cells := p.pack(); cells != "" {
 				r.cells = cells
 				kept = append(kept, r)

@@ -37,6 +37,9 @@ type Options struct {
 	// Relies reports whether the caller's settings name a head, or a code under it if code is not
 	// "". A layer's alias or word for it then does not replace it. It may be nil.
 	Relies func(head, code string) bool
+	// IsPrivate reports whether a sheet's name says that it is not for the public. Such a sheet is not joined to
+	// others unasked. It may be nil.
+	IsPrivate func(sheet string) bool
 	// Turned has the rows and columns of each sheet exchanged before its header is looked for.
 	Turned bool
 	// Sideways gets the first column of a sheet. If the caller knows it as that of a sheet with a
@@ -48,6 +51,8 @@ func (o Options) knows(head string) bool {
 	const longestHead = 300
 	return o.Known != nil && head != "" && len(head) <= longestHead && o.Known(oneLine(head))
 }
+
+func (o Options) isPrivate(sheet string) bool { return o.IsPrivate != nil && o.IsPrivate(sheet) }
 
 // A Table is what [Read] found in a file.
 type Table struct {
@@ -86,6 +91,8 @@ type Table struct {
 	Uneven map[int]bool
 	// Short is the only line with fewer cells than the header, or 0.
 	Short int
+	// Balloons counts the placemarks of KML that have fields in a table of their description.
+	Balloons int
 }
 
 // A Sheet is a sheet of a workbook, a layer, or a list in a JSON object. Rows does not count its

@@ -294,11 +294,11 @@ func (r *sheetReader) start(name string, attrs attributes) error {
 			return damaged("of rows", fmt.Errorf("row %d follows row %d", line, r.line))
 		}
 		r.line, r.col = line, -1
-		r.rowHidden = attrs.isSet("hidden") || attrs.get("ht") == "0"
+		r.rowHidden = attrs.isSet("hidden") || isZero(attrs.get("ht"))
 	case "col":
 		first, _ := strconv.Atoi(attrs.get("min")) // without numbers, the range is empty
 		last, _ := strconv.Atoi(attrs.get("max"))
-		if attrs.isSet("hidden") || attrs.get("width") == "0" {
+		if attrs.isSet("hidden") || isZero(attrs.get("width")) {
 			for col := max(first, 1); col <= min(last, sheetColumns); col++ {
 				r.hiddenColumns[col-1] = true
 			}
@@ -398,3 +398,6 @@ func (f numberFormat) isoDate(text string) string {
 	}
 	return text
 }
+
+// isZero reports whether a height or a width is 0, in any spelling.
+func isZero(size string) bool { return size != "" && strings.Trim(size, "0.") == "" }

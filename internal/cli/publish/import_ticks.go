@@ -160,7 +160,7 @@ var whyWaiting = []struct {
 	{declinedNow, "these new rows need a yes of their own", "To publish one later, give --confirm KEY"},
 	{update.MayBePrivate, "these rows may hold text that was erased, or that is only for filings", confirmOne},
 	{update.Shifted, "the cells of these rows seem to have shifted, so a private one may stand in a public column", "Correct the file, or give --confirm KEY"},
-	{update.Drafted, "these rows were in a draft, and were not signed with the others", confirmOne},
+	{update.Drafted, "these rows were in a draft that the log lacks, and would go out with nothing withheld", confirmOne},
 	{update.Namesake, "another record has the name or the place of these rows", "If one is something else, give --confirm KEY"},
 	{update.MayBeWithheld, "the town withholds some places, and these may be among them", confirmOne},
 	{update.MayBeRenamed, "these new rows may be missing or private ones under another name", "Give --same KEY=RECORD, or --confirm KEY if one is really new"},

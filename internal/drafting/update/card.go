@@ -78,6 +78,9 @@ type entry struct {
 	Pending *pending `json:"pending,omitempty"`
 	// Offers says that Card.Offered counts once the log has this row's drafts.
 	Offers bool `json:"offers,omitempty"`
+	// IsEdited says that its record has withheld a value, or was first signed with edits. If the log
+	// lacks that record, as after a restore, the row would go out without that.
+	IsEdited bool `json:"edited,omitempty"`
 
 	isLinked bool // the log has its record
 }

@@ -27,6 +27,8 @@ type declined struct {
 	By string `json:"by,omitempty"`
 	// Text is that of its marks.
 	Text string `json:"text,omitempty"`
+	// Cells has the ownTexts that it has had, in ascending order.
+	Cells []string `json:"cells,omitempty"`
 	// HasID says that it is a system with an id of its own, so that a row with another one is not it.
 	HasID bool `json:"has_id,omitempty"`
 	// IsGone says that no new row need be suspected of being this one under another name.
@@ -315,7 +317,7 @@ func (c *comparison) findPrivate(arrivals []*arrival) {
 	var present []marks
 	for _, s := range c.unpublished {
 		m := marksOfSystem(s.Drafts[0].Body)
-		row := m.declinedBy("")
+		row := c.declinedAt(s.Row, m, "")
 		if s.Publish == mapping.LeaveOut {
 			row.By = rule
 		}
@@ -326,7 +328,7 @@ func (c *comparison) findPrivate(arrivals []*arrival) {
 		}
 		for _, place := range c.spotsOf(s, nil) {
 			m := marksOfPlace([]*spot{place})
-			c.ruled = append(c.ruled, declined{Marks: m.all})
+			c.ruled = append(c.ruled, c.declinedAt(place.place.Row, m, ""))
 			present = append(present, m)
 		}
 	}
@@ -335,9 +337,15 @@ func (c *comparison) findPrivate(arrivals []*arrival) {
 	if hasPrivatePlace || len(c.card.Declined) > 0 {
 		byLine := c.leftOutMarks()
 		present = slices.AppendSeq(present, maps.Values(byLine))
+		isPrivate := map[importer.Line]bool{}
 		for _, left := range c.Report.Left {
-			if m := byLine[importer.Line{Sheet: left.Sheet, Number: left.Line}]; c.isPlaces && isPrivateLine(left) && m.all != nil {
-				c.ruled = append(c.ruled, declined{Marks: m.all, By: rule})
+			if c.isPlaces && isPrivateLine(left) {
+				isPrivate[importer.Line{Sheet: left.Sheet, Number: left.Line}] = true
+			}
+		}
+		for i, row := range c.in.Table.Rows {
+			if at := (importer.Line{Sheet: row.Sheet, Number: row.Line}); isPrivate[at] && byLine[at].all != nil {
+				c.ruled = append(c.ruled, c.declinedAt(i+1, byLine[at], rule))
 			}
 		}
 	}
@@ -383,9 +391,9 @@ func (c *comparison) declinedAfter(choices Choices) (ofCard, ofFolder []declined
 		case !held[key] || a.marks.all == nil:
 		case a.row.Doubt == HeldBefore && a.isListed: // Deleting its entry of the stop list frees it.
 		case a.row.Doubt == HeldBefore:
-			added = append(added, a.marks.declinedBy(a.heldBy))
+			added = append(added, c.declinedAt(a.row.Index, a.marks, a.heldBy))
 		case isShown[key]:
-			added = append(added, a.marks.declinedBy(""))
+			added = append(added, c.declinedAt(a.row.Index, a.marks, ""))
 		default:
 			mayHide = true
 		}
@@ -404,6 +412,7 @@ func (c *comparison) declinedAfter(choices Choices) (ofCard, ofFolder []declined
 	ofFolder = withDeclined(next(c.memory.Declined), added)
 	for i := range ofFolder {
 		ofFolder[i].IsGone = false // Only a card knows the table that a row belongs to.
+		ofFolder[i].Cells = nil
 	}
 	return withDeclined(next(c.card.Declined), added), ofFolder
 }
@@ -449,8 +458,11 @@ func withDeclined(rows, added []declined) []declined {
 		case !isKnown:
 			at[key] = len(rows)
 			rows = append(rows, row)
-		case rows[i].By != "": // No rule undoes a person's no.
-			rows[i].By = row.By
+		default:
+			rows[i].Cells = union(rows[i].Cells, row.Cells)
+			if rows[i].By != "" { // No rule undoes a person's no.
+				rows[i].By = row.By
+			}
 		}
 	}
 	return rows

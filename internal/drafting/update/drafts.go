@@ -475,11 +475,13 @@ func (p *pair) ignoredPaths() []string {
 
 // entryAsItIs returns a system's entry with the base that it has now.
 func (c *comparison) entryAsItIs(p *pair) (_ *entry, err error) {
-	if p.entry != nil {
-		return &entry{Subject: p.entry.Subject, Mark: p.entry.Mark, Source: p.entry.Source, Said: p.entry.Said, isLinked: true}, nil
+	withholds := slices.ContainsFunc(c.partsOf(p.record), withholdsValue)
+	if was := p.entry; was != nil {
+		return &entry{Subject: was.Subject, Mark: was.Mark, Source: was.Source, Said: was.Said, IsEdited: was.IsEdited || withholds, isLinked: true}, nil
 	}
 
 	e := newEntry(p.record.Key(), p.record.Body)
+	e.IsEdited = withholds
 	e.isLinked = true
 	e.Said = p.base.identity()
 	if c.isPlaces {
@@ -497,7 +499,7 @@ func (c *comparison) keepsBase(p *pair, next *said) bool {
 		return p.drafts == nil && !slices.ContainsFunc(c.Notes, func(n Note) bool { return n.IsUnsettled && n.Key == p.record.Key() }) &&
 			!slices.ContainsFunc(c.moves, func(m *move) bool { return m.new != nil && m.new.of == p })
 	}
-	withholds := slices.ContainsFunc(c.partsOf(p.record), func(r *Record) bool { return len(r.Body.GetWithheld()) > 0 })
+	withholds := slices.ContainsFunc(c.partsOf(p.record), withholdsValue)
 	return p.entry != nil && !c.isPlaces && !withholds && p.base.key() == next.key() && p.base.HasWords == next.HasWords && p.base.hasSecretsOf(next) &&
 		maps.Equal(p.base.Columns, next.Columns) && maps.Equal(p.base.Unread, next.Unread) && isSameBodies(p.base, next, p.ignoredPaths())
 }

@@ -24,10 +24,12 @@ type otherRecords struct {
 	isOwned map[string]bool
 	byName  map[string][]*Record // nil until it is needed
 	byPlace map[string][]*Record // likewise, by where
+	// sharesSource keeps the answers of mayHaveRowsOf.
+	sharesSource map[*Record]bool
 }
 
 func (c *comparison) newOtherRecords() *otherRecords {
-	o := &otherRecords{c: c, rowOf: map[*Record]*said{}, isOwned: c.owned()}
+	o := &otherRecords{c: c, rowOf: map[*Record]*said{}, isOwned: c.owned(), sharesSource: map[*Record]bool{}}
 	for _, p := range c.pairs {
 		if p.candidate != nil && p.why != Untold {
 			o.rowOf[p.record] = p.says
@@ -127,14 +129,38 @@ func (o *otherRecords) indexPlaces() error {
 }
 
 // withholding returns a record whose withheld places nobody can hold against new ones, or nil. For a new
-// list any record counts, and for a new place those of its table.
+// list any record counts, and for a new place those whose places its file may have.
 func (o *otherRecords) withholding(isNewList bool) *Record {
 	for _, r := range o.c.withholders {
-		if _, isOwn := o.rowOf[r]; isOwn || isNewList {
+		if _, isOwn := o.rowOf[r]; isOwn || isNewList || o.mayHaveRowsOf(r) {
 			return r
 		}
 	}
 	return nil
+}
+
+// mayHaveRowsOf reports whether the file has all columns of another table's list, as two exports of one map do.
+// The columns of a list without a card are unknown, so its type counts.
+func (o *otherRecords) mayHaveRowsOf(r *Record) bool {
+	c := o.c
+	if !c.isPlaces || !isList(r) {
+		return false
+	}
+	if may, isKnown := o.sharesSource[r]; isKnown {
+		return may
+	}
+
+	isOfType := func(p *pair) bool {
+		return p.system != nil && p.system.Drafts[0].Body.GetDeployment().GetType() == r.Body.GetDeployment().GetType()
+	}
+	may := slices.ContainsFunc(c.pairs, isOfType)
+	for _, card := range c.log.Cards {
+		if card.HasRecord(r.Key()) {
+			may = card.Sealed().FindsColumns(c.in.Table)
+		}
+	}
+	o.sharesSource[r] = may
+	return may
 }
 
 // Objection is a reason against signing a draft that was made without the town's records, or before they changed.

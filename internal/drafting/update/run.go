@@ -319,6 +319,7 @@ func (r *Run) addNew(c *comparison, next *Card, byRow map[string][]*Record) (add
 		if e.Said, err = c.compact(row.Said, records, neverMerged); err != nil {
 			return nil, nil, err
 		}
+		e.IsEdited = isEdited(e.Said, records)
 		sites, _ := c.sitesOf(records[0]) // Sending reports a list that can't be read.
 		seen.note(row.Said, records, sites)
 		added = append(added, e)
@@ -334,6 +335,14 @@ func (r *Run) addNew(c *comparison, next *Card, byRow map[string][]*Record) (add
 	}
 	return added, seen.takenOut(), nil
 }
+
+// isEdited reports whether a row's records may say less than its compact base.
+func isEdited(base *said, records []*Record) bool {
+	differs := func(b stored) bool { return b.Body != nil }
+	return slices.ContainsFunc(records, withholdsValue) || slices.ContainsFunc(base.Bodies, differs) || base.Places != nil
+}
+
+func withholdsValue(r *Record) bool { return len(r.Body.GetWithheld()) > 0 }
 
 // key is equal for the bases of one row in one file.
 func (s *said) key() string {

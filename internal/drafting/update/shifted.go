@@ -51,7 +51,7 @@ func (c *comparison) secretsOf(index int) (notes string) {
 
 	row := c.in.Table.Rows[index-1]
 	for _, column := range c.unused {
-		text := row.Cell(column.index)
+		text := row.Stored(column.index)
 		switch {
 		case text == "" || slices.ContainsFunc(c.used, func(public usedColumn) bool { return row.Cell(public.index) == text }):
 		case mapping.HasLetters(text):
@@ -116,7 +116,7 @@ func (c *comparison) hasLost(was formerRow, row table.Row, column privateColumn)
 		return false
 	}
 
-	text := row.Cell(column.index)
+	text := row.Stored(column.index)
 	if text == "" || hadLetters && !mapping.HasLetters(text) {
 		return true
 	}
@@ -226,7 +226,7 @@ func (c *comparison) formerRows() (_ map[int]formerRow, err error) {
 // emptied, a public cell of each row that had a secret in it.
 func (c *comparison) isCleared(column privateColumn, former map[int]formerRow, differs map[int]bool) (is bool) {
 	for i, row := range c.in.Table.Rows {
-		if row.Cell(column.index) != "" {
+		if row.Stored(column.index) != "" {
 			return false
 		}
 		is = is || !differs[i+1] && c.hasLost(former[i+1], row, column)
@@ -235,10 +235,10 @@ func (c *comparison) isCleared(column privateColumn, former map[int]formerRow, d
 }
 
 // findShifted notes the keys of the rows in which a private cell may stand in a public column: their line
-// is uneven, or they differ and have lost a secret. It adds such a row to Rows if that lacks it. A mere guess has
-// none, because a person reads its drafts.
+// is uneven, or they differ and have lost a secret or gained a declined row's cell. It adds such a row to Rows if
+// that lacks it. A mere guess has none, because a person reads its drafts.
 func (c *comparison) findShifted() error {
-	if c.unused == nil || c.log.Card == nil && !c.in.Mapping.IsDecided() {
+	if c.unused == nil && c.card.Declined == nil || c.log.Card == nil && !c.in.Mapping.IsDecided() {
 		return nil
 	}
 
@@ -275,8 +275,9 @@ func (c *comparison) findShifted() error {
 			return c.hasLost(former[row.Index], c.in.Table.Rows[row.Index-1], column)
 		}
 		isUneven := c.in.Table.Uneven[row.Line] || c.log.Card != nil && row.Line == c.in.Table.Short
-		c.isShifted[row.Key] = isUneven || slices.ContainsFunc(watched, hasLost)
+		c.isShifted[row.Key] = isUneven && c.unused != nil || slices.ContainsFunc(watched, hasLost)
 	}
+	c.findSlipped(former, differs)
 
 	c.Rows = append(c.Rows, slices.DeleteFunc(unread, func(row Row) bool { return !c.isShifted[row.Key] })...)
 	return nil

@@ -208,9 +208,13 @@ func TestARowThatIsLeftOutIsNotMissing(t *testing.T) {
 	})
 }
 
-// workbook returns a file's cells as a workbook that hides one line, counted from 1.
-func workbook(t *testing.T, file []byte, hidden int) []byte {
-	sheet := "<worksheet><sheetData>"
+// workbook returns a file's cells as a workbook that hides one line and some columns, counted from 1.
+func workbook(t *testing.T, file []byte, hidden int, hiddenColumns ...int) []byte {
+	sheet := "<worksheet><cols>"
+	for _, col := range hiddenColumns {
+		sheet += fmt.Sprintf(`<col min="%d" max="%[1]d" hidden="1"/>`, col)
+	}
+	sheet += "</cols><sheetData>"
 	for i, line := range strings.Split(strings.TrimSpace(string(file)), "\n") {
 		sheet += fmt.Sprintf(`<row r="%d" hidden="%t">`, i+1, i+1 == hidden)
 		for cell := range strings.SplitSeq(line, ",") {

@@ -22,7 +22,7 @@ const (
 	HeldBefore    Doubt = "held"              // it was declined, so it stays out and nobody is asked
 	MayBePrivate  Doubt = "erased_or_private" // see erased.go
 	Shifted       Doubt = "shifted"           // see shifted.go
-	Drafted       Doubt = "drafted"           // it was in drafts, and was not signed with the others
+	Drafted       Doubt = "drafted"           // it was struck from drafts, or edited in drafts that the log lacks
 	Namesake      Doubt = "namesake"          // another record has its name or its place
 	MayBeWithheld Doubt = "withheld"          // it may be among places that the town withholds
 	MayBeRenamed  Doubt = "renamed"           // it is new while another row is missing
@@ -189,7 +189,7 @@ func (c *comparison) newTester() *tester {
 	t.orphans = append(c.findOrphans(), c.erasedOrphans()...)
 	c.needsOwnYes = map[string]bool{}
 	for _, e := range c.card.Rows {
-		if e.Subject == "" {
+		if e.Subject == "" || e.IsEdited && !e.isLinked {
 			t.drafted = append(t.drafted, e.Said)
 		}
 	}

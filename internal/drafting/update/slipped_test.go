@@ -1,0 +1,156 @@
+package update_test
+
+import (
+	"bytes"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"google.golang.org/protobuf/proto"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
+)
+
+const (
+	ruledSystems = "rows: systems\npublic: {column: Class, yes: [Open], no: [Covert]}\n" +
+		"columns: {Code: id, Name: name, About: summary, Supplier: vendor, Remark: text, Class: unused}\n"
+	ruledPlaces = "rows: places\npublic: {column: Class, yes: [Open], no: [Covert]}\n" +
+		"columns: {Code: site.id, Name: site.label, Point: site.point, Remark: text, Class: unused}\n"
+)
+
+func (c *city) decide(text string) {
+	c.t.Helper()
+	var err error
+	if c.opt.Mapping, err = mapping.Parse("mapping", []byte(text)); err != nil {
+		c.t.Fatal(err)
+	}
+}
+
+// runScript signs what a script with --confirm all would, and returns it.
+func (c *city) runScript(file []byte) (signed []byte) {
+	c.t.Helper()
+	out := c.save(c.compare(file), false, update.All)
+	for _, d := range slices.Concat(out.New, out.Changed) {
+		body, _ := proto.Marshal(d.Body) // A draft always encodes.
+		signed = append(signed, body...)
+	}
+	for _, f := range out.Files {
+		signed = append(signed, f.Content...)
+	}
+	if signed != nil {
+		c.accept(out)
+	}
+	return signed
+}
+
+func TestSortingOneColumnPublishesNoDeclinedText(t *testing.T) {
+	for seed := range testenv.Pick[uint64](30, 600) {
+		s := &slippery{Rand: rand.New(rand.NewPCG(seed, 11)), city: newCity(t)}
+		s.rows = [][]string{{"Code", "Name", "About", "Supplier", "Remark", "Class"}}
+		s.decide(ruledSystems)
+		if seed%2 == 1 {
+			s.rows[0] = []string{"Code", "Name", "Point", "Remark", "Class"}
+			s.opt.As = "cameras"
+			s.decide(ruledPlaces)
+		}
+		for i := range 6 {
+			word, class := "Plain", "Open"
+			if i%3 == 1 {
+				word, class = "SECRET", "Covert"
+			}
+			cells := map[string]string{"Code": fmt.Sprint("A-", i), "Point": fmt.Sprintf("POINT (4.89%d 52.37%d)", i, i), "Class": class}
+			var row []string
+			for _, head := range s.rows[0] {
+				if cells[head] == "" {
+					cells[head] = fmt.Sprintf("%s %s %d", word, head, i)
+				}
+				row = append(row, cells[head])
+			}
+			s.rows = append(s.rows, row)
+		}
+		s.runScript(s.file(nil))
+
+		col := 1 + s.IntN(len(s.rows[0])-2)
+		file := s.file(func(rows [][]string) {
+			s.Shuffle(len(rows)-1, func(i, j int) { rows[i+1][col], rows[j+1][col] = rows[j+1][col], rows[i+1][col] })
+		})
+		for run := range 2 { // The first run rewrites the card.
+			if bytes.Contains(s.runScript(file), []byte("SECRET")) {
+				t.Fatalf("seed %d: run %d publishes a secret of\n%s", seed, run+1, file)
+			}
+		}
+		for _, site := range s.record("dep/1").Body.GetDeployment().GetSites() {
+			if at := site.GetPoint().GetLatitudeE7(); at == 523710000 || at == 523740000 {
+				t.Fatalf("seed %d: %s has got a covert point from\n%s", seed, site.GetLabel(), file)
+			}
+		}
+	}
+}
+
+func TestTextThatADeclinedRowSharesHoldsNothingUp(t *testing.T) {
+	c := newCity(t)
+	c.decide(ruledSystems)
+	file := lines("Code,Name,About,Supplier,Remark,Class", "A-1,Sorter,Sorts mail.,Acme,,Open",
+		"A-2,Router,Plans routes.,Borealis,,Open", "A-3,Sniffer,Finds fraud.,Acme,,Covert")
+	c.runScript(file)
+	c.bring(replace(file, "Borealis", "Acme"), "changed Router")
+}
+
+var covertCameras = lines("Code,Name,Point,Remark,Class", "C-1,SECRET market,POINT (4.891 52.371),,Open", "C-2,SECRET dock,POINT (4.892 52.372),,Open")
+
+func withholdSites(drafts []*draft.Draft) {
+	drafts[0].Body.Withheld = []*declarationv1.Withheld{{FieldPath: new("deployment.sites"),
+		Reason: declarationv1.WithheldReason_WITHHELD_REASON_SECURITY.Enum()}}
+}
+
+func TestWithheldListThatTheLogHasLostWaits(t *testing.T) {
+	for _, wasUpdated := range []bool{false, true} {
+		c := newCity(t)
+		c.opt.As = "cameras"
+		c.decide(ruledPlaces)
+		c.imports(covertCameras, withholdSites)
+		if wasUpdated {
+			c.runScript(covertCameras)
+		}
+
+		clear(c.revisions) // The log is restored from an older backup, and a folder puts the card back.
+		for range 2 {
+			if signed := c.runScript(covertCameras); signed != nil {
+				t.Fatalf("after an update (%v) and a restore, a script signs %q", wasUpdated, signed)
+			}
+		}
+	}
+}
+
+func TestWithheldPlacesStayOutOfAListOfTheSameColumns(t *testing.T) {
+	c := newCity(t)
+	c.table, c.opt.As = "traffic", "traffic"
+	c.decide(ruledPlaces)
+	traffic := lines("T-1,Bridge,POINT (4.71 52.31),,Open")
+	head, covert, _ := bytes.Cut(covertCameras, []byte("\n"))
+	c.runScript(slices.Concat(head, []byte("\n"), traffic))
+
+	c.table, c.opt.As = "cameras", "cameras"
+	c.imports(covertCameras, withholdSites)
+
+	c.table, c.opt.As = "traffic", "traffic"
+	if signed := c.runScript(slices.Concat(head, []byte("\n"), traffic, covert)); signed != nil {
+		t.Errorf("a script signs %q", signed)
+	}
+}
+
+func TestShiftOutOfAHiddenColumnWaits(t *testing.T) {
+	c := newCity(t)
+	c.decide("rows: systems\npublic: yes\ncolumns: {Name: name, About: summary, Note: unused}\n")
+	file := lines("Name,About,Note", "Sorter,Sorts mail.,SECRET tip", "Router,Plans routes.,SECRET lead")
+	c.runScript(workbook(t, file, 0, 3))
+	if signed := c.runScript(workbook(t, replace(file, "Sorts mail.,", ""), 0, 3)); signed != nil {
+		t.Errorf("a script signs %q", signed)
+	}
+	c.bring(workbook(t, replace(file, "routes", "trips"), 0, 3), "changed Router")
+}

@@ -20,8 +20,15 @@ export function decode(file: Bytes | string, fatal = false): string {
   return text.replace(/\r\r?\n|\r/g, "\n");
 }
 
+/** U+0085 is white space to Unicode and to Go, but not to JavaScript. */
+const spaced = (text: string): string => text.replaceAll("\u0085", " ");
+const trimEnd = (text: string): string => text.slice(0, spaced(text).trimEnd().length);
+
 /** trim also drops the white space around the text. */
-export const trim = (file: Bytes | string, fatal = false): string => decode(file, fatal).trim();
+export function trim(file: Bytes | string, fatal = false): string {
+  const text = trimEnd(decode(file, fatal));
+  return text.slice(text.length - spaced(text).trimStart().length);
+}
 
 /**
  * lines is trim for a receipt: it ends each line with a newline and no other white space. A damaged file stays as it is, for the
@@ -29,7 +36,7 @@ export const trim = (file: Bytes | string, fatal = false): string => decode(file
  */
 export function lines(file: Bytes): Bytes {
   try {
-    return utf8(trim(file, true).split("\n").map((line) => line.trimEnd() + "\n").join(""));
+    return utf8(trim(file, true).split("\n").map((line) => trimEnd(line) + "\n").join(""));
   } catch {
     return file;
   }

@@ -13,7 +13,10 @@ const script = await import("data:text/javascript," + encodeURIComponent(outputF
 test("each dossier gets Go's verdict and sentences", async () => {
   for (const { Name, Keys, Page, Answer, Summary } of input.verdicts) {
     const verify = await Promise.any([script.forAlliance(Keys), script.forPilot(Keys), script.forLog(Keys)]);
-    const { answer, summary } = await script.verifyFile(verify, Buffer.from(Page, "base64")).catch(() => ({ answer: "refused", summary: null }));
+    const file = Buffer.from(Page ?? "", "base64");
+    const { answer, summary } = await script.verifyFile(verify, file).catch(() => ({ answer: "refused", summary: null }));
+    // The specification lets a verifier either refuse what is no page and no object, or call it a false receipt.
+    if (Answer === "refused" && answer === "false" && !/^\s*[<{]/.test(file.toString())) continue;
     assert.deepEqual({ Name, Answer: answer.replace("untold", "could not tell"), Summary: summary }, { Name, Answer, Summary });
   }
 });

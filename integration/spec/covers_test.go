@@ -110,10 +110,16 @@ var insertions = []string{
 	"<h1>" + planted + "</h1>", "</script>", "</script>" + planted + contentsStart, "<style>main{display:none}</style>", contentsStart,
 }
 
-// editBytes changes, inserts or cuts bytes. It prefers the joints, where a checker and a browser could disagree.
+// jointsOf returns the places where a checker and a browser could disagree. The first is the start of the contents.
+func jointsOf(file string) []int {
+	contents := strings.LastIndex(file, contentsStart) + len(contentsStart)
+	return []int{contents, contents + 1, 0, strings.LastIndex(file, "</script>"), len(file)}
+}
+
+// editBytes changes, inserts or cuts bytes. It prefers the joints.
 func editBytes(r *rand.Rand, file string) string {
-	contents, end := strings.LastIndex(file, contentsStart)+len(contentsStart), strings.LastIndex(file, "</script>")
-	at := pick(r, []int{r.IntN(len(file)), r.IntN(len(file)), r.IntN(contents), 0, contents, contents + 1, end, len(file)})
+	joints := jointsOf(file)
+	at := pick(r, append(joints, r.IntN(len(file)), r.IntN(len(file)), r.IntN(joints[0])))
 	at = min(max(0, at+pick(r, []int{0, 0, 0, -1, 1})), len(file))
 	cut, added := pick(r, []int{0, 0, 1, 1, r.IntN(40), r.IntN(len(file))}), pick(r, insertions)
 	if cut > 0 {
@@ -133,6 +139,12 @@ func eachEditedFile(t *testing.T, towns, edits int, judge func(w *town, honest, 
 		}
 		file := inCover(w.drawTrueDossier(roots))
 		honest, _ := w.check("the honest file", file)
+		for _, at := range jointsOf(file) { // Chance alone would miss most of these.
+			for _, added := range insertions {
+				edited, _ := w.check(fmt.Sprintf("seed %d, %q at %d", seed, added, at), file[:at]+added+file[at:])
+				judge(w, honest, edited)
+			}
+		}
 		for n := range edits {
 			changed := editBytes(w.random, file)
 			if n%8 == 0 && strings.Contains(changed, contentsStart) {

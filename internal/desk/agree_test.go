@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/news"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
@@ -193,6 +194,9 @@ func (o *workplace) records() (all []string) {
 	must(o.t, err)
 	for _, r := range city.Records {
 		r.Body.Nonce = nil
+		if stem := news.UpdateOf(r.Body); stem != "" { // It differs from one update to the next.
+			r.Body.Nickname = new(strings.Replace(r.Body.GetNickname(), stem, "stem", 1))
+		}
 		body, err := declaration.FormatBody(r.Body)
 		must(o.t, err)
 		s := r.Statement

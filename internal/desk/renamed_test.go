@@ -67,7 +67,8 @@ func TestARenamedRowKeepsItsNumberByEveryWay(t *testing.T) {
 			run(t, args(next, "--yes", "--same", "new/permit-checker=dep/1", "--same", "new/waste-model=dep/2")...).exit(t, 0)
 		}
 		records := o.records()
-		if len(records) != 3 || !strings.Contains(records[0], "Permit checker") || !strings.Contains(records[1], "Waste model") {
+		if len(records) != 4 || !strings.Contains(records[0], "Permit checker") || !strings.Contains(records[1], "Waste model") ||
+			!strings.Contains(records[3], "2 changed") { // That is the update's notice.
 			t.Errorf("by %s, the records are:\n%s", way, strings.Join(records, "\n"))
 		}
 	}

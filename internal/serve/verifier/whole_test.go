@@ -202,6 +202,22 @@ func forkAfterADossier(t *testing.T) map[string]string {
 	return map[string]string{"file": file, "before": before.serve(before.now), "after": after.serve(after.now)}
 }
 
+// sendersFiles returns a site, a dossier of its data use with and without the amendment, and one of a pilot with the same names.
+func sendersFiles(t *testing.T) map[string]string {
+	page := func(keys string, receipts ...string) string {
+		c := prooffile.Contents{Keys: keys}
+		for _, text := range receipts {
+			c.Receipts = append(c.Receipts, prooffile.Enclosed{Text: text})
+		}
+		return string(must(c.Format()))
+	}
+	s, pilot := newStory(t, "alliance"), worldOf(t, alliancetest.NewPilot(t))
+	return map[string]string{
+		"site": s.serve(s.now), "keys": s.keys, "whole": page(s.keys, s.receiptOf(0), s.receiptOf(260)), "shortened": page(s.keys, s.receiptOf(0)),
+		"forged": page(pilot.rootFile(), situations["final"](pilot)), "forgedKeys": pilot.rootFile(),
+	}
+}
+
 func TestI10ForgedLastWord(t *testing.T) { wholeCases(t) }
 
 // TestI10LyingSiteIsCaught also holds the script against Go's answers.
@@ -217,5 +233,6 @@ func TestI10LyingSiteIsCaught(t *testing.T) {
 		spoilt.sign(kind)
 		sites[kind] = map[string]any{"spoilt": spoilt.serve(spoilt.now), "honest": s.serve(s.now), "liar": s.serve(s.before), "now": s.Now.UnixMilli()}
 	}
-	run(t, "whole.js", map[string]any{"sites": sites, "city": city, "dossiers": wholeCases(t), "checker": string(verifier.Standalone()), "fork": forkAfterADossier(t), "dir": t.TempDir()})
+	run(t, "whole.js", map[string]any{"sites": sites, "city": city, "dossiers": wholeCases(t), "checker": string(verifier.Standalone()),
+		"fork": forkAfterADossier(t), "sender": sendersFiles(t), "dir": t.TempDir()})
 }

@@ -35,7 +35,7 @@ const questions: [string, (record: JSONValue) => string[], string?][] = [
 ];
 
 /** answers puts a resident's questions to the first record, its data uses and its assessments, each in the file's newest version. */
-export function answers(receipts: Checked[]): Child[] {
+export function answers(receipts: Checked[], mayBeOutdated: boolean): Child[] {
   const { subject, kind } = receipts[0].statement!;
   const newest = new Map(spansOf(receipts).map((span) => [span.newest.statement!.subject, span.newest]));
   const stands = (v?: Checked): v is Checked => !!v && v.statement!.operation !== "WITHDRAW";
@@ -57,7 +57,8 @@ export function answers(receipts: Checked[]): Child[] {
   // A sender may have left out the use with the longest period.
   const lacking = named.filter((name) => !newest.has(name));
   const gap = lacking.length > 0 && el("p.cp-proof-warning", say("verdict.not_enclosed", { records: firstOf(lacking) }));
-  return gap || rows.some(Boolean) ? [el("h3", say("verdict.answers")), el("div.cp-proof-record.cp-answers", gap, ...rows)] : [];
+  const chosen = mayBeOutdated && el("p.cp-proof-warning", say("verdict.chosen"));
+  return gap || rows.some(Boolean) ? [el("h3", say("verdict.answers")), el("div.cp-proof-record.cp-answers", chosen, gap, ...rows)] : [];
 }
 
 /** mainFields are those that readers quote, in the order of a record's page. The others follow them. */

@@ -5,12 +5,13 @@ import type { Dates } from "./date";
 import { el, language, link, say } from "./dom";
 import { get, getText, versionsAt } from "./fetch";
 import { type Given, type Tools, checkFile, fromPage, maxPage, maxReceipts } from "./file";
-import { tellFile } from "./filereport";
-import { basisOf, remembered } from "./founding";
+import { type Doubt, tellFile } from "./filereport";
+import { type Basis, basisOf, remembered } from "./founding";
 import { unpack } from "./prooffile";
 import { isRoot, maxFile } from "./receipt";
 import { type Report, draw, stopped, tell } from "./report";
 import { fallback, preload } from "./signature";
+import { isOfSite } from "./site";
 import { lines, maxSaved, trim } from "./textfile";
 import { drawProgress, recordsAt } from "./wholereport";
 
@@ -51,13 +52,16 @@ async function startForm(form: HTMLElement, search: Tools["search"], first?: Fil
   let runs = 0;
 
   /** findBasis takes a proof file's own keys last, because its sender chose them. */
-  async function findBasis() {
-    if (brought) return { basis: await basisOf(brought) };
+  async function findBasis(): Promise<{ basis: Basis; doubt?: Doubt }> {
     if (keys) served ??= await getText(keys).catch(() => undefined);
+    if (brought) {
+      const basis = await basisOf(brought);
+      return { basis, doubt: served && !(await isOfSite(basis, served, versionsAt(base))) ? "foreign" : undefined };
+    }
     const known = remembered();
     const enclosed = given?.page?.keys;
     // Without a site, an unconfirmed memory may only be what an earlier file enclosed.
-    if (!served && enclosed && !(known && (keys || known.confirmed))) return { basis: await basisOf(enclosed), isSenders: true };
+    if (!served && enclosed && !(known && (keys || known.confirmed))) return { basis: await basisOf(enclosed), doubt: "enclosed" };
     const file = served ?? known?.file;
     if (!file) throw new Untold("no_root");
     return { basis: await basisOf(file, versionsAt(base)) };
@@ -68,13 +72,13 @@ async function startForm(form: HTMLElement, search: Tools["search"], first?: Fil
     const report: Report = { receipts: [], about, again: check };
     const progress = drawProgress(box, "h2");
     try {
-      const { basis, isSenders = false } = await findBasis();
+      const { basis, doubt } = await findBasis();
       report.basis = basis;
       if (!given || given.receipts.length > maxReceipts) throw new Untold("no_receipt");
       const outcome = await checkFile({ dates: beside, ...given }, basis.by, { search, progress, now: Date.now() / 1000, news: JSON.parse(news) });
       if (isRoot(outcome.by)) report.basis = { ...basis, by: outcome.by, file: outcome.by.file };
       if (run !== runs) return; // the reader has chosen another file since
-      tellFile(box, report, outcome, isSenders, given.sha256);
+      tellFile(box, report, outcome, doubt, given.sha256);
     } catch (e) {
       if (run === runs) tell(box, { ...report, receipts: [stopped(e)] });
     }
@@ -116,10 +120,10 @@ async function startForm(form: HTMLElement, search: Tools["search"], first?: Fil
         else if (/"(statement|tlog_proof)"/.test(s) || (s.includes('"receipt"') && s.includes('"envelope"'))) taken.push({ receipts: [{ name: f.name, file: lines(file) }] });
         else if (/"log_vkeys"/.test(s)) brought = s + "\n";
         else if (/"signed"/.test(s)) brought = s;
-        else return refuse("no_receipt");
+        else return refuse("no_proof");
       }
     } catch {
-      return refuse("no_receipt");
+      return refuse("no_proof");
     }
     if (taken.length > 1 && taken.some((t) => t.page)) return refuse("several"); // One file's claims must not pass for another's.
     if (taken.length) given = { ...taken[0], receipts: taken.flatMap((t) => t.receipts) };

@@ -23,7 +23,7 @@ test("verifier.html", async (t) => {
   });
 
   await t.test("a pilot is never green, and does not replace the confirmed alliance", async () => {
-    await says(["pilot receipt", "pilot root"], /^alone: .*nobody independent has witnessed it(?!.*(I have compared it|1 of 1))/s);
+    await says(["pilot receipt", "pilot root"], /^alone: .*nobody independent has witnessed it(?!.*(I have compared it|1 of 1|the last step))/s);
     assert.equal(await page.locator(".cp-chain .is-proved").count(), 4);
     await says(["root 1"], /^unknown: /);
     await says(["final"], /^proved: /);
@@ -108,7 +108,7 @@ test("verifier.html", async (t) => {
       left: /^proved: .*has left/,
     })) await says([name], want);
     await says(["final", "no ML-DSA"], /^failed: .*wrong or missing.*no ML-DSA/);
-    assert.match(await choose(page, file("holiday.jpg", "JFIF")), /^unknown: .*Choose a proof/);
+    assert.match(await choose(page, file("holiday.jpg", "JFIF")), /^unknown: .*damaged or is no proof.*Ask its sender for the original/);
   });
 
   await t.test("it follows only a version that the old holders signed", async () => {

@@ -61,7 +61,7 @@ test("the script finds in a dossier what Go finds", async (t) => {
     if (i < 3) await page.goto(pathToFileURL(checker).href); // The first three have different keys.
     const said = await choose(page, path);
     const verdict = { if: "true", alone: "true", failed: "false", unknown: "untold" }[said.split(":")[0]];
-    if (verdict === "true") assert.match(said, /The keys came with this file/);
+    if (verdict === "true") assert.match(said, /^\w+: Not confirmed.*The keys came with this file(?!.*(is proved|Ask this site))/);
     const named = (await page.locator(".cp-proof-entries li").allTextContents()).map((item) => /entry (\d+)/i.exec(item)[1]);
     if (verdict === "true") assert.deepEqual((await page.locator(".is-last_word, .is-commitments").textContent()).match(/\w+\/\d+ v\d+/g), Last, Name);
     assert.equal([verdict, ...named].join(" "), Answer.replace(/^true.*/, "true"), `${Name}: ${said}`);
@@ -78,6 +78,38 @@ test("the site's form warns of a fork that a file is too old to know", async (t)
   await page.goto(after + "/en/verify");
   assert.match(await choose(page, sent), /^if: (?!.*is not proved).*This log has two histories/s);
   assert.match(await page.locator("ul.cp-proof-warning").innerText(), /signed two different histories/);
+});
+
+test("the site's form leads with keys that are not its own, whatever their names", async (t) => {
+  const page = await open(t);
+  const sent = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) });
+  const { site, whole, keys, forged, forgedKeys } = input.sender;
+  await page.goto(site + "/en/verify");
+  assert.match(await choose(page, sent("d.html", whole), sent("root.json", keys)), /^if: All signatures fit(?!.*Not confirmed)/);
+  await page.reload();
+  assert.match(await choose(page, sent("d.html", forged)), /^unknown: .*may be forged.*Never take a founding file from the sender/);
+  assert.match(await choose(page, sent("root.json", forgedKeys)), /^alone: Not confirmed: you brought other keys/);
+  assert.deepEqual(await violations(page), []);
+  await page.emulateMedia({ media: "print" });
+  assert.match(await page.locator("main").innerText(), /^Not confirmed: you brought other keys(?!.*is proved).*drop the file without them\.\s*$/s);
+  await page.emulateMedia({ media: "screen" });
+  const lone = ["dossier/true-two-receipts.html", "keys/trust-0b9662.json"].map((name) => "../../../docs/spec/vectors/" + name);
+  assert.match(await choose(page, ...lone), /^alone: Not confirmed: you brought other keys(?!.*records are true)/);
+});
+
+test("the site's form tells of a version that the sender left out, and asks only at the reader's wish", async (t) => {
+  const page = await open(t);
+  const asked = [];
+  page.on("request", (r) => r.url().includes("/records/") && asked.push(r.url()));
+  const { site, whole, shortened } = input.sender;
+  for (const [text, want] of [[shortened, /out of date.*use\/1 v2/], [whole, /no later change/]]) {
+    await page.goto(site + "/en/verify");
+    asked.length = 0;
+    assert.match(await choose(page, { name: "d.html", mimeType: "text/html", buffer: Buffer.from(text) }), /may have left out a later one/);
+    assert.deepEqual(asked, []);
+    await press(page, "Ask this site");
+    assert.match(await page.locator(".cp-later > p:last-child:not(:empty)").innerText(), want);
+  }
 });
 
 test("the site's form loads the search only for an absence", async (t) => {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/stoplist"
@@ -410,4 +411,33 @@ func TestChangedRowWithACellThatAnEarlierReleaseKeptPrivateWaits(t *testing.T) {
 	list.Merge(stoplist.Entry{ID: "0123456789abcdef", Kind: stoplist.Value, Of: "Handling", Day: "2026-05-01", Sums: stoplist.ValueSums(towntest.City, "Handling", "B")})
 	write(t, ".", stopListCopy, list.Format())
 	f.bareJob(head+"Bin forecast,Follows tips.,B\n", "--confirm", "all").exit(t, 2, "Nothing to publish")
+}
+
+func TestWithheldListIsNoFileOfATypedRecord(t *testing.T) {
+	const places = "Name,Latitude,Longitude\nRefuge,52.3731,4.8926\nShelter,52.3789,4.9003\n"
+	f := startFolders(t)
+	f.job(places, append(mappingFlag(t, "public: yes\nrows: places\ntype: camera_system\n"), "--as", "cams")...).exit(t, 0, "In the log")
+	withheld := "amend: dep/1\nreason: They are at risk.\nadd:\n  withheld: {field_path: deployment.sites, reason: security}\n"
+	f.sign("publish", write(t, ".", "a.yaml", []byte(withheld))).exit(t, 0)
+
+	write(t, ".", "gates.csv", []byte(places))
+	typed := "deployment: gate\nname: Gate cameras\nsummary: Cameras at the gates.\ntype: camera_system\nstatus: in_use\n" +
+		"provenance: imported_by_city\nsource_id: gate\nsites: gates.csv\n"
+	f.sign("publish", write(t, ".", "gate.yaml", []byte(typed))).exit(t, 2, "may have the places that dep/1 withholds")
+	f.wantRecords(1)
+}
+
+func TestDraftsWaitIfTheirMappingHasSinceMadeAColumnPrivate(t *testing.T) {
+	f := startFolders(t)
+	card := f.draft(suppliedSystems, mappingFlag(t, publicSupplier)...)
+	earlier := time.Now().Add(-time.Hour)
+	must(t, os.Chtimes(card, earlier, earlier))
+
+	write(t, "drafts", "list.mapping.yaml", []byte(privateSupplier))
+	f.sign("publish", "drafts").exit(t, 2, `"Supplier", which was made private`)
+	f.wantRecords(0)
+
+	write(t, "drafts", "list.mapping.yaml", []byte(publicSupplier))
+	f.sign("publish", "drafts").exit(t, 0)
+	f.wantRecords(2)
 }

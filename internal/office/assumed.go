@@ -28,11 +28,14 @@ func Undecided(file, mappingFile string) error {
 
 // mappingBeside names the mapping that belongs to a source's table.
 func mappingBeside(p *Part) string {
-	stem := strings.TrimSuffix(filepath.Base(p.Name), ".drafts")
-	if p.Folder.Exists(stem + mapping.Suffix) {
-		return p.Folder.Path(stem + mapping.Suffix)
+	if file := mappingNameOf(p); p.Folder.Exists(file) {
+		return p.Folder.Path(file)
 	}
 	return "the table's mapping"
+}
+
+func mappingNameOf(p *Part) string {
+	return strings.TrimSuffix(filepath.Base(p.Name), ".drafts") + mapping.Suffix
 }
 
 // settleAssumed puts the open questions of a part's drafts to the officer. Without somebody to ask,

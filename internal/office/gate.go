@@ -159,7 +159,7 @@ func (g *gate) passDrafts(ctx context.Context, some *group) error {
 	if err := g.object(some, old, run.Confirmed); err != nil || g.plan.Problems() != nil || some.part.signed != nil {
 		return err
 	}
-	if err := cmp.Or(g.refuseGuessed(run, old), g.refuseWritten(run, old)); err != nil {
+	if err := cmp.Or(g.refuseGuessed(run, old), g.refuseWritten(run, old), refuseCorrected(some.part, run, old)); err != nil {
 		return err
 	}
 	return g.follow(ctx, some, run, old)
@@ -201,6 +201,23 @@ func (g *gate) refuseGuessed(run *update.Run, own *update.Card) error {
 	}
 	return misuse(fmt.Errorf("%w: the drafts publish the column %q, which the table %q keeps private", ErrOutdated, header, c.Name),
 		"nothing was published; import the table again, which now suggests that column as private")
+}
+
+// refuseCorrected refuses drafts with a column that somebody has since made private in their folder: in the
+// mapping beside them, or by bringing the table again.
+func refuseCorrected(p *Part, run *update.Run, own *update.Card) error {
+	if run.IsOpenIn(own) {
+		return nil
+	}
+	for _, later := range p.Folder.MappingsSince(run, mappingNameOf(p)) {
+		for _, c := range run.Card.Sealed().Columns {
+			if c.To.IsPublished() && later.ColumnLike(c.Head).IsPrivate() {
+				return misuse(fmt.Errorf("%s publishes the column %q, which was made private after these drafts were written", p.File, c.Head),
+					"nothing was published; throw these drafts away, and import the table again unless you have done that")
+			}
+		}
+	}
+	return nil
 }
 
 // keptPrivate returns one of some headers with a card that keeps it private, or no card.
@@ -245,7 +262,10 @@ func (g *gate) passOthers(ctx context.Context, some *group) error {
 		}
 	}
 
-	if !slices.ContainsFunc(some.drafts, isImported) { // Most have no declined place, which saves reading the city.
+	needsCity := func(d *draft.Draft) bool {
+		return isImported(d) || d.HasFileOfPlaces && d.Operation == declaration.Publish
+	}
+	if !slices.ContainsFunc(some.drafts, needsCity) { // Most have no declined place, which saves reading the city.
 		all, err := update.Objections(update.Log{Cards: g.cards, Stops: g.stops}, some.drafts, some.files(), g.Now())
 		if err != nil || all == nil {
 			return err

@@ -67,6 +67,7 @@ func readSites(v value, m protoreflect.Message) {
 	if _, err := places.Put(d, stem, append(d.Body.GetDeployment().GetSites(), sites...)); err != nil {
 		at.fail(err.Error(), "")
 	}
+	d.HasFileOfPlaces = true
 	d.Account = slices.Concat(d.Account, account(at.text, in, report))
 	for _, c := range in.Mapping.Columns {
 		if c.To.IsPublished() && opt.Mapping.ColumnLike(c.Head) == nil {

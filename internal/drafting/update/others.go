@@ -214,12 +214,19 @@ func Objections(log Log, drafts []*draft.Draft, files declaration.Getter, now ti
 func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, _ error) {
 	origin, hasOrigin := assumption.OriginOf(d)
 	isImport := d.Operation == declaration.Publish && (hasOrigin || importer.IsOwnID(d.Body.GetSourceId()))
-	if !isImport && len(t.noes)+len(t.listed.rows) == 0 {
+	isFromFile := d.HasFileOfPlaces && d.Operation == declaration.Publish
+	if !isImport && !isFromFile && len(t.noes)+len(t.listed.rows) == 0 {
 		return nil, nil
 	}
 	sites, _ := t.sitesOf(public) // A list that is not here is the published one.
 	all = t.declinedPlaces(d, sites)
 	if !isImport {
+		isSuspect := func(r *Record) bool {
+			return isList(r) && r.Body.GetDeployment().GetType() == d.Body.GetDeployment().GetType()
+		}
+		if at := slices.IndexFunc(t.withholders, isSuspect); at >= 0 && isFromFile && len(sites) > 0 {
+			all = append(all, Objection{Draft: d, Name: title(d.Body), Doubt: MayBeWithheld, Record: t.withholders[at].Key()})
+		}
 		return all, nil
 	}
 

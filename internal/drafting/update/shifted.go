@@ -9,6 +9,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
@@ -103,9 +104,15 @@ type formerRow struct {
 	texts func() []string
 }
 
-// printsOf returns the fingerprints that a cell would have as a text, as a name and as an id.
+// printsOf returns the fingerprints that a cell would have as a text, as a table's words, as a name and as an id.
 func (c *comparison) printsOf(text string) []string {
-	return []string{blindText(text), nameKey(text), fingerprint(c.in.Format + ":" + text)}
+	return []string{blindText(text), blindCell(declaration.Cell{Value: text}).Value, nameKey(text), fingerprint(c.in.Format + ":" + text)}
+}
+
+// hasPublished reports whether a row has published a text.
+func (c *comparison) hasPublished(was formerRow, text string) bool {
+	published := append(was.texts(), was.names[:]...)
+	return slices.ContainsFunc(c.printsOf(text), func(sum string) bool { return sum != "" && slices.Contains(published, sum) })
 }
 
 // hasLost reports whether a row's secret has left a column. The cell is then empty, or has lost its
@@ -117,11 +124,7 @@ func (c *comparison) hasLost(was formerRow, row table.Row, column privateColumn)
 	}
 
 	text := row.Stored(column.index)
-	if text == "" || hadLetters && !mapping.HasLetters(text) {
-		return true
-	}
-	published := append(was.texts(), was.names[:]...)
-	return slices.ContainsFunc(c.printsOf(text), func(sum string) bool { return sum != "" && slices.Contains(published, sum) })
+	return text == "" || hadLetters && !mapping.HasLetters(text) || c.hasPublished(was, text)
 }
 
 // textsIn returns the texts of a message, at any depth.
@@ -238,7 +241,7 @@ func (c *comparison) isCleared(column privateColumn, former map[int]formerRow, d
 // is uneven, or they differ and have lost a secret or gained a declined row's cell. It adds such a row to Rows if
 // that lacks it. A mere guess has none, because a person reads its drafts.
 func (c *comparison) findShifted() error {
-	if c.unused == nil && c.card.Declined == nil || c.log.Card == nil && !c.in.Mapping.IsDecided() {
+	if c.log.Card == nil && (c.unused == nil || !c.in.Mapping.IsDecided()) {
 		return nil
 	}
 

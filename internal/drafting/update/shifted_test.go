@@ -37,7 +37,7 @@ func newSlippery(t *testing.T, seed uint64) *slippery {
 	kind, columns := "systems", []slipperyColumn{{"Code", "id", counted("A-%d")}, {"Name", "name", counted("Tool %d")},
 		{"Description", "summary", counted("Sorts pile %d.")}, {"Office", "office", oneOf("Tax", "Waste Department")},
 		{"Status", "status", oneOf("Pilot", "In use")}, {"Since", "start", oneOf("15/03/2020", "21/04/2021")},
-		{"Audited", "text", oneOf("yes", "no")}}
+		{"Audited", "text", oneOf("yes", "no")}, {"Review", "text", counted("Seen in month %d")}}
 	if seed%2 == 1 {
 		s.opt.As = "cameras"
 		kind, columns = "places", []slipperyColumn{{"Code", "site.id", counted("C-%d")}, {"Location", "site.label", counted("Corner %d")},

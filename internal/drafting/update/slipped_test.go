@@ -49,7 +49,7 @@ func (c *city) runScript(file []byte) (signed []byte) {
 }
 
 func TestSortingOneColumnPublishesNoDeclinedText(t *testing.T) {
-	for seed := range testenv.Pick[uint64](30, 600) {
+	for seed := range testenv.Pick[uint64](32, 200) {
 		s := &slippery{Rand: rand.New(rand.NewPCG(seed, 11)), city: newCity(t)}
 		s.rows = [][]string{{"Code", "Name", "About", "Supplier", "Remark", "Class"}}
 		s.decide(ruledSystems)
@@ -73,7 +73,14 @@ func TestSortingOneColumnPublishesNoDeclinedText(t *testing.T) {
 			}
 			s.rows = append(s.rows, row)
 		}
-		s.runScript(s.file(nil))
+		areSecretsNew := seed%4 > 1
+		s.runScript(s.file(func(rows [][]string) {
+			for i, row := range rows {
+				if areSecretsNew && slices.Contains(row, "Covert") {
+					rows[i] = nil
+				}
+			}
+		}))
 
 		col := 1 + s.IntN(len(s.rows[0])-2)
 		file := s.file(func(rows [][]string) {

@@ -2,7 +2,10 @@ package workspace
 
 import (
 	"fmt"
+	"os"
+	"strings"
 
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/register/card"
 	"github.com/cityproof/cityproof/internal/register/durable"
@@ -33,6 +36,38 @@ func (f Folder) ReadRun(id string) (*update.Run, error) {
 		err = fmt.Errorf("%w: it is damaged", update.ErrCard)
 	}
 	return r, err
+}
+
+// MappingsSince returns what was decided about a saved run's table after that run: the mapping in a file,
+// and those of later runs. It leaves out what can't be read, which decides nothing.
+func (f Folder) MappingsSince(r *update.Run, mappingFile string) (later []*mapping.Mapping) {
+	own, err := os.Stat(f.Path(RunFile(r.ID)))
+	if err != nil {
+		return nil
+	}
+
+	entries, _ := f.List(".")
+	for _, e := range entries {
+		id, isRun := strings.CutSuffix(strings.TrimPrefix(e.Name(), "table-"), ExtRun)
+		if !isRun && e.Name() != mappingFile {
+			continue
+		}
+		if info, err := e.Info(); err != nil || !info.ModTime().After(own.ModTime()) {
+			continue
+		}
+
+		if isRun {
+			if other, err := f.ReadRun(id); err == nil && other.Table == r.Table {
+				later = append(later, other.Card.Sealed())
+			}
+			continue
+		}
+		text, _ := f.ReadFile(mappingFile)
+		if m, err := mapping.Parse(mappingFile, text); err == nil {
+			later = append(later, m)
+		}
+	}
+	return later
 }
 
 // Tables returns what the folder's copies of a city's cards say.

@@ -51,6 +51,8 @@ type Draft struct {
 
 	// Guessed has the headers of the columns of its file of places that only a guess publishes. No form of a draft keeps it.
 	Guessed []string
+	// HasFileOfPlaces says that its sites were read from a table. No form of a draft keeps it.
+	HasFileOfPlaces bool
 
 	// Subject is set by Number.
 	Subject declaration.Subject

@@ -19,8 +19,5 @@ var Examples = examples
 // RoleWords are the words of offices, which must be sorted.
 var RoleWords = roleWords
 
-// Lists are the codes of countries and currencies.
-const (
-	Countries  = countries
-	Currencies = currencies
-)
+// Currencies has the codes of currencies.
+const Currencies = currencies

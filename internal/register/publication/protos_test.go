@@ -177,7 +177,7 @@ func TestExamplesAreForFieldsThatExist(t *testing.T) {
 
 func TestListsAreSorted(t *testing.T) {
 	for name, list := range map[string][]string{
-		"role words": publication.RoleWords, "countries": strings.Fields(publication.Countries), "currencies": strings.Fields(publication.Currencies),
+		"role words": publication.RoleWords, "countries": publication.Countries(), "currencies": strings.Fields(publication.Currencies),
 	} {
 		for i := 1; i < len(list); i++ {
 			if list[i-1] >= list[i] {

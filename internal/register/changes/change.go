@@ -42,6 +42,9 @@ type Change struct {
 	// Stated says that an imported record gets an answer or a code that it lacked. The effect is Neutral,
 	// or NotCompared if the answer names a recipient, access, sensitive data or a watched technology.
 	Stated bool `json:"stated,omitempty"`
+	// Repeats says that an import gets a value whose words the revision before had in another place. The
+	// effect is Neutral.
+	Repeats bool `json:"repeats,omitempty"`
 	// More counts further changes of this field and effect that Explain left out.
 	More int `json:"more,omitempty"`
 	// Edits shows what Old and New are too short for: the words of a text that went and came, or

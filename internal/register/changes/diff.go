@@ -176,6 +176,7 @@ func (d *differ) add(at place, c Change) {
 	}
 	if !d.asRuled {
 		c = d.forReaders(at, c)
+		c.Repeats = d.repeats(at, c)
 	}
 	c.Disowned = d.disowned
 	c.Of = d.of

@@ -49,6 +49,7 @@ func TestReadersHearOfAWeakeningOnlyIfTheCityDoesMore(t *testing.T) {
 		"an old start is taken away":       {dep(`starts_on:"2016"`), dep(""), "WEAKENS", "WEAKENS"},
 		"an end that has passed moves":     {dep(`ends_on:"2021"`), dep(`ends_on:"2022"`), "WEAKENS", "WEAKENS"},
 		"a wider term joins":               {dep("capabilities" + faces), dep(biometry + "capabilities" + faces), "NEUTRAL", "WEAKENS"},
+		"a wider term joins an import":     {row + dep("capabilities"+faces), row + dep(biometry+"capabilities"+faces), "NEUTRAL*", "WEAKENS"},
 		"a wider term leaves":              {dep(biometry + "capabilities" + faces), dep("capabilities" + faces), "NEUTRAL", "STRENGTHENS"},
 		"a narrower term joins":            {dep(biometry), dep(biometry + "capabilities" + faces), "WEAKENS", "WEAKENS"},
 		"a wider term takes over":          {dep("capabilities" + faces), dep(biometry), "STRENGTHENS WEAKENS", "STRENGTHENS WEAKENS"},
@@ -117,5 +118,32 @@ func TestASystemThatComesBackWithoutItsAssessmentWeakens(t *testing.T) {
 	}
 	if got := tell(t, log.Append([]Entry{entry("dep/1", declaration.Reinstate, dep(""))})[0]); !strings.HasPrefix(got, "WEAKENS K removes an assessment") {
 		t.Errorf("the reinstatement reads %q, want a weakening", got)
+	}
+}
+
+func TestWordsThatOnlyMovedAreNotToldAsNew(t *testing.T) {
+	const long = "finds the place of each sound that it hears, and then sends that to experts who listen to it once more."
+	const row = `language:"en" source_id:"table:1" words{head:"About" meaning:"text" value:"Yes. Made by Acme. •The vendor owns the training data, ` + long + `"} `
+	cell := func(value string) string {
+		return fmt.Sprintf(`words{head:"Training" meaning:"text" value:%q} `, value)
+	}
+	vendor := func(name string) string { return dep(fmt.Sprintf("parties{name:%q role:PARTY_ROLE_VENDOR}", name)) }
+	for added, want := range map[string]bool{
+		cell("the vendor owns the training data") + dep(""): true,
+		cell("The city owns the training data.") + dep(""):  false,
+		cell("Yes") + dep(""):                               false,
+		cell("The tool "+long) + dep(""):                    true,
+		cell("The tool "+long+" Police too.") + dep(""):     false,
+		vendor("Acme"): true,
+		vendor("Acm"):  false,
+	} {
+		s := &declaration.Statement{Operation: declaration.Amend, Provenance: declaration.ImportedByCity}
+		h := Alone{Old: body(t, row+dep("")), Own: true}
+		if got := tell(t, Explain(s, body(t, row+added), h)); strings.Contains(got, "had these words elsewhere") != want {
+			t.Errorf("%s is told as %q, want it told as repeated: %t", added, got, want)
+		}
+		if AsRuled(s, body(t, row+added), h)[0].Repeats {
+			t.Errorf("%s is marked for rules", added)
+		}
 	}
 }

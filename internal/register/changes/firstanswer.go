@@ -3,6 +3,7 @@ package changes
 import (
 	"slices"
 	"strings"
+	"unicode"
 
 	"google.golang.org/protobuf/reflect/protopath"
 	"google.golang.org/protobuf/reflect/protorange"
@@ -22,6 +23,7 @@ const fieldRecipients = "data_use.recipients"
 type gaps struct {
 	old, new []string // the paths of which each has a cell that says something
 	watched  *watched // of the old one; nil until it is needed
+	wording  string   // the bare words of the old one's texts; "" until it is needed
 }
 
 // watched has the watched technologies that a body names in its codes, and in its texts.
@@ -164,7 +166,60 @@ func (d *differ) watchedBefore(at place) *watched {
 
 func watchedIn(b *declarationv1.Body) *watched {
 	var found watched
-	var texts []string
+	texts, terms := textsAndTerms(b)
+	for _, term := range terms {
+		found.coded = append(found.coded, watchedBy(term)...)
+	}
+	for _, m := range vocabulary.Mentions(texts...) {
+		found.said = append(found.said, m.Term)
+	}
+	return &found
+}
+
+// minRepeated is the fewest bytes of an answer that no other text has by chance, as it may have "Yes".
+const minRepeated = 20
+
+// Text that is cut out of a sentence gets a subject, such as "The tool". So an answer of longAnswer
+// words repeats another text even if its first newSubject words differ.
+const longAnswer, newSubject = 20, 2
+
+// repeats reports whether an import gets a first answer or a party whose words it had in another place.
+func (d *differ) repeats(at place, c Change) bool {
+	said := ""
+	switch {
+	case !at.answers || c.Effect != Neutral || !c.Old.IsZero():
+	case strings.HasSuffix(c.Field, ".parties"):
+		said = c.New.String()
+	case at.first && len(at.said) == 1 && len(at.said[0]) >= minRepeated:
+		said = at.said[0]
+	}
+	own := bareWords(said)
+	if len(own) == 0 {
+		return false
+	}
+	if len(own) >= longAnswer {
+		own = own[newSubject:]
+	}
+
+	g := d.gapsOf(at)
+	if g.wording == "" {
+		texts, _ := textsAndTerms(declaration.WithoutWords(at.old))
+		for _, c := range first(declaration.Words(at.old), declaration.MaxPieces) {
+			texts = append(texts, c.Value)
+		}
+		g.wording = " " + strings.Join(bareWords(strings.Join(texts, " ")), " ") + " "
+	}
+	return strings.Contains(g.wording, " "+strings.Join(own, " ")+" ")
+}
+
+// bareWords returns the words and numbers of a text in lower case.
+func bareWords(text string) []string {
+	isGap := func(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) }
+	return strings.FieldsFunc(strings.ToLower(text), isGap)
+}
+
+// textsAndTerms returns all texts and cells of a body, and each of its terms as the Code of its Value.
+func textsAndTerms(b *declarationv1.Body) (texts, terms []string) {
 	_ = protorange.Range(b.ProtoReflect(), func(p protopath.Values) error { // The function returns no error.
 		m, _ := p.Index(-1).Value.Interface().(protoreflect.Message)
 		if m == nil {
@@ -176,14 +231,11 @@ func watchedIn(b *declarationv1.Body) *watched {
 		case *declarationv1.Cell:
 			texts = append(texts, x.GetValue())
 		case *declarationv1.Term:
-			found.coded = append(found.coded, watchedBy(messageValue(m).Code)...)
+			terms = append(terms, messageValue(m).Code)
 		}
 		return nil
 	})
-	for _, m := range vocabulary.Mentions(texts...) {
-		found.said = append(found.said, m.Term)
-	}
-	return &found
+	return texts, terms
 }
 
 // textsIn returns the whole texts of a field that is one text, or nil.

@@ -39,7 +39,9 @@ func (d *differ) forReaders(at place, c Change) Change {
 	case c.Field == fieldAssessmentCell:
 		c.Effect = assessmentCellEffect(at.old, at.new)
 	case c.Effect == Neutral, c.Effect == NotCompared:
-	case c.Field == fieldStart && !lastDay(c.New).After(d.signed), at.isImplied(c), d.followsWithdrawal(at, c):
+	case at.isImplied(c):
+		c.Effect, c.Stated = Neutral, at.answers && c.Old.IsZero()
+	case c.Field == fieldStart && !lastDay(c.New).After(d.signed), d.followsWithdrawal(at, c):
 		c.Effect = Neutral
 	case c.Field == "data_use.purposes" && c.ReplacesItem(), d.onlyLosesCode(at, c):
 		c.Effect = NotCompared

@@ -71,6 +71,8 @@ func (c Change) messageID(l *words.Language) string {
 	switch {
 	case c.InRegister():
 		return c.copiedMessageID(l)
+	case c.Repeats:
+		return "change.any.repeated"
 	case c.InWords():
 		return c.wordsMessageID()
 	case c.countsPlaces() && c.Field == fieldSites:

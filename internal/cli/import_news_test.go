@@ -75,11 +75,13 @@ func TestUpdateIsOneItemOfNews(t *testing.T) {
 	if strings.Contains(f.request("/en/records.csv", "").out, "/not/") || !strings.Contains(f.request("/en/records.csv?notice=CHANGE", "").out, "/not/2") {
 		t.Error("notices of changes must be listed by their own filter, and only by that")
 	}
+	f.awaitWords("records/"+towntest.City+"/not/1", title)
+	f.awaitWords("new?update="+towntest.City+"/not/1", "only got another name")
 	f.awaitWords("records/"+towntest.City+"/dep/3/revisions", "Notice of this change")
 
 	f.erase("dep/1").exit(t, 0)
 	for _, notice := range []string{"not/1", "not/2"} {
-		f.ask("show", notice).exit(t, 0, "The list is updated")
+		f.ask("show", notice).exit(t, 0, "The list is updated", "one of several")
 	}
 }
 

@@ -22,6 +22,7 @@ type listUpdate struct {
 	news.Update
 	stem    string
 	notices int // the number of the last
+	records int // that this run signs
 }
 
 // announce notes in p what its numbered drafts change, and returns for each batch the notices of
@@ -47,6 +48,7 @@ func (o *Office) announce(p *Part, ahead *outlook) ([][]*draft.Draft, error) {
 				p.Changes = append(p.Changes, Changed{d, lists[i]})
 			}
 			if u := o.updateOf(p, d, ahead); u != nil {
+				u.records++
 				if of[d], position[d] = u, u.Add(entries[i], lists[i]); !slices.Contains(updates, u) {
 					updates = append(updates, u)
 				}
@@ -68,7 +70,8 @@ func (o *Office) announce(p *Part, ahead *outlook) ([][]*draft.Draft, error) {
 				first, last := position[named[0]], position[named[len(named)-1]]
 				rows := slices.DeleteFunc(slices.Clone(item), func(r news.Row) bool { return r.Head < first || r.Head > last })
 				u.notices++
-				notices[n] = append(notices[n], draft.AnnounceUpdate(named, rows.Counts(), news.Nickname(u.stem, u.notices), u.Dated))
+				isPart := u.notices > 1 || len(named) < u.records
+				notices[n] = append(notices[n], draft.AnnounceUpdate(named, rows.Counts(), news.Nickname(u.stem, u.notices), u.Dated, isPart))
 			}
 		}
 	}

@@ -135,6 +135,7 @@ func (v *View) NewsFacets(ctx context.Context, q NewsQuery) (map[string][]Count,
 // Unchanged counts the amendments that would fit a query if a change had been found in them.
 func (v *View) Unchanged(ctx context.Context, q NewsQuery) (int, error) {
 	q.What = ""
+	q.FoldUpdates = false // It counts revisions, and not the updates that have some.
 	s := v.newsSieve(ctx, q, true)
 	fits := s.fits
 	s.fits = func(t *timeline, r *revisionLabel, c *changeLabel) bool { return r.what == "" && fits(t, r, c) }

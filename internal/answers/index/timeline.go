@@ -295,7 +295,8 @@ const revisionLabels = `SELECT r.id, r.known_on, r.known_at, r.kind, r.operation
 	r.provenance = 'CITY_OWN' AND r.operation = 'AMEND'
 		AND EXISTS (SELECT 1 FROM record_revision WHERE id = r.previous_id AND provenance = 'IMPORTED_BY_CITY'),
 	r.kind = 'finding' AND EXISTS (SELECT 1 FROM finding_fields f WHERE f.id = r.id AND ` + metCheck + `),
-	r.operation = 'PUBLISH' AND r.provenance = 'IMPORTED_BY_CITY'
+	r.operation = 'PUBLISH' AND (r.provenance = 'IMPORTED_BY_CITY' OR r.provenance = 'IMPORTED_BY_OTHERS'
+		AND EXISTS (SELECT 1 FROM body WHERE id = r.id AND json ->> 'source_id' NOT NULL AND json ->> '$.source.register' ISNULL))
 	FROM record_revision r
 	LEFT JOIN answer a ON a.kind = r.kind AND a.id = iif(r.operation = 'WITHDRAW', r.previous_id, r.id) AND a.since = a.id
 	WHERE r.id BETWEEN ?1 AND ?2 ORDER BY r.id`

@@ -87,9 +87,10 @@ func Announce(d *Draft, list []changes.Change) *Draft {
 }
 
 // AnnounceUpdate returns a notice of type CHANGE that names some numbered drafts of one update, at
-// most news.MaxAbout. dated is the list's own date, or "". The text is the reason and the counts. It
-// quotes no record, so that the erasure of one leaves the notice of the others.
-func AnnounceUpdate(drafts []*Draft, counts news.Counts, nickname, dated string) *Draft {
+// most news.MaxAbout. dated is the list's own date, or "". isPart says that the update has other
+// notices too. The text is the reason and the counts. It quotes no record, so that the erasure of one
+// leaves the notice of the others.
+func AnnounceUpdate(drafts []*Draft, counts news.Counts, nickname, dated string, isPart bool) *Draft {
 	notice := &declarationv1.Notice{Type: declarationv1.NoticeType_NOTICE_TYPE_CHANGE.Enum(), Text: &declarationv1.LocalizedText{}}
 	if dated != "" {
 		notice.OccurredOn = &dated
@@ -109,6 +110,9 @@ func AnnounceUpdate(drafts []*Draft, counts news.Counts, nickname, dated string)
 	for _, reason := range reasons {
 		l := words.In(reason.GetLang())
 		told := l.Say("lists.notice")
+		if isPart {
+			told = words.Join(" ", told, l.Say("lists.notice.part"))
+		}
 		if counts != (news.Counts{}) {
 			told = words.Join(" ", told, l.Say("lists.notice.counts", "counts", counts.Say(l)))
 		}

@@ -167,3 +167,23 @@ func TestStemOf(t *testing.T) {
 		}
 	}
 }
+
+func TestFirstAnswerGetsALineOnlyIfItSpeaksOfAWatchedTechnology(t *testing.T) {
+	for _, c := range []struct {
+		change changes.Change
+		want   news.Rank
+	}{
+		{firstAnswer("We bought more face recognition.", false), news.Rewording},
+		{firstAnswer("We bought more face recognition.", true), news.Counted},
+		{firstAnswer("Routine maintenance", false), news.Counted},
+	} {
+		if got := news.RankIn(c.change, true); got != c.want {
+			t.Errorf("RankIn(%+v) = %d, want %d", c.change, got, c.want)
+		}
+	}
+}
+
+func firstAnswer(cell string, repeats bool) changes.Change {
+	value := changes.Value{Type: "text", Texts: []changes.Text{{Lang: "en", Value: cell}}}
+	return changes.Change{Field: "words.text", Effect: changes.Neutral, Stated: true, Repeats: repeats, New: value}
+}

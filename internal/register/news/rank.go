@@ -5,6 +5,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/register/vocabulary"
 )
 
 // Rank orders what happened by how much it tells a reader. The lowest comes first.
@@ -28,7 +29,7 @@ func RankOf(c changes.Change) Rank {
 	switch {
 	case c.Effect == changes.Weakens:
 		return Weakening
-	case c.Effect == changes.Neutral && (c.Stated || c.Corrects() || onlyRedates(c)), onlyPunctuates(c):
+	case c.Effect == changes.Neutral && (c.Stated || c.Repeats || c.Corrects() || onlyRedates(c)), onlyPunctuates(c):
 		return Counted
 	case c.Effect == changes.NotCompared:
 		return Uncompared
@@ -53,14 +54,22 @@ func getsStatus(c changes.Change, status string) bool {
 	return strings.HasSuffix(c.Field, ".status") && c.New.Code == status
 }
 
-// rankIn returns the rank of a change in a row that has a watched technology or none.
-func rankIn(c changes.Change, isWatched bool) Rank {
+// RankIn returns the rank of a change in a row that has a watched technology or none.
+func RankIn(c changes.Change, isWatched bool) Rank {
 	rank := RankOf(c)
 	isPromoted := rank == Uncompared || rank == Rewording && hasWords(c) || rank == Arrival && !c.IsAboutPlaces()
 	if isWatched && isPromoted {
 		return OfWatched
 	}
+	if isWatched && rank == Counted && speaksOfWatched(c) {
+		return Rewording
+	}
 	return rank
+}
+
+// speaksOfWatched reports whether c is a first answer that says something new of a watched technology.
+func speaksOfWatched(c changes.Change) bool {
+	return c.Stated && !c.Repeats && c.InWords() && vocabulary.Mentions(c.New.String()) != nil
 }
 
 func hasWords(c changes.Change) bool { return len(c.Edits) > 0 && !c.IsAboutPlaces() }
@@ -75,7 +84,11 @@ func (r Rank) weight() weight { return weight(r) * ties }
 func (w weight) rank() Rank { return Rank(w / ties) }
 
 func weightOf(c changes.Change, isWatched bool) weight {
-	return rankIn(c, isWatched).weight() + tieBreak(c)
+	rank := RankIn(c, isWatched)
+	if rank == Rewording && c.Stated { // It leads the rewordings of other systems.
+		return rank.weight()
+	}
+	return rank.weight() + tieBreak(c)
 }
 
 // Lead returns the position of the most telling of one revision's changes, or -1 if there are none.

@@ -69,7 +69,7 @@ func (line Line) Tell(l *words.Language, city, name words.Phrase, body *declarat
 	if own := l.RecordName(body); own.String() != "" {
 		name = words.Shorten(own, words.NameChars)
 	}
-	office := words.InBrackets(officeOf(body, city))
+	office := words.InBrackets(OfficeOf(body, city))
 	if line.State != Changed && line.Rank != Weakening {
 		if name = words.Join(" ", name, office); line.More > 0 {
 			name = l.List(name, l.Say("change.line.more", "n", line.More))
@@ -101,9 +101,9 @@ func (line Line) Tell(l *words.Language, city, name words.Phrase, body *declarat
 	return told
 }
 
-// officeOf returns the part of a city that answers for a record, or nil. Two offices may list
+// OfficeOf returns the part of a city that answers for a record, or nil. Two offices may list
 // systems of one name.
-func officeOf(body *declarationv1.Body, city words.Phrase) words.Phrase {
+func OfficeOf(body *declarationv1.Body, city words.Phrase) words.Phrase {
 	parties := slices.Concat(body.GetDeployment().GetParties(), body.GetDataUse().GetParties())
 	at := slices.IndexFunc(parties, func(p *declarationv1.Party) bool {
 		return p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE

@@ -33,10 +33,14 @@ func RemarksOn(ctx context.Context, rd *Reader, r *index.Record) ([]commitment.R
 	return nil, err
 }
 
-// addRemarks puts them on a commitment's page. addGaps tells of its own erased versions.
+// addRemarks puts them on a commitment's page. A system and a notice have remarks of their own.
+// addGaps tells of its own erased versions.
 func addRemarks(ctx context.Context, rd *Reader, p *Description) error {
 	if p.Subject.Kind == declaration.Deployment {
 		return addDenials(ctx, rd, p)
+	}
+	if p.Subject.Kind == declaration.Notice {
+		return addWholeUpdate(ctx, rd, p)
 	}
 	remarks, err := RemarksOn(ctx, rd, p.Record)
 	for _, remark := range remarks {

@@ -2,6 +2,8 @@ package describe
 
 import (
 	"context"
+	"errors"
+	"slices"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/changes"
@@ -18,6 +20,8 @@ type Update struct {
 	Day     string // on which it was published
 	Lines   []UpdateLine
 	InDoubt bool
+	// MayHideRenaming says that systems have both come and gone.
+	MayHideRenaming bool
 }
 
 // UpdateLine tells of one record of an update, or of all that came or went.
@@ -34,6 +38,7 @@ func UpdateOf(rd *Reader, u *index.Update) *Update {
 	out := &Update{
 		Link: words.Link{Text: u.Counts.Title(rd.Language, city, u.Dated()), Href: rd.Link("/new", UpdateParam, key)},
 		Day:  u.Notice.KnownOn, InDoubt: rd.Members[u.Notice.City].InDoubt,
+		MayHideRenaming: u.Counts.Added > 0 && u.Counts.Gone > 0,
 	}
 	for _, line := range u.Lines {
 		to := RecordLink(rd, line.Record)
@@ -66,7 +71,25 @@ func (u *Update) Summary(l *words.Language) words.Phrase {
 		}
 		all = append(all, text)
 	}
+	if slices.ContainsFunc(u.Lines, func(line UpdateLine) bool { return line.Edits != nil }) {
+		all = append(all, l.Say("lists.marks", "came", words.Plain("{+…+}"), "went", words.Plain("[-…-]")))
+	}
 	return words.Join(" · ", all...)
+}
+
+// addWholeUpdate leads from the notice of an update to all of that, of which it may count only a part.
+func addWholeUpdate(ctx context.Context, rd *Reader, p *Description) error {
+	if news.UpdateOf(p.Body) == "" {
+		return nil
+	}
+	u, err := rd.View.Update(ctx, p.Key(), 0)
+	if errors.Is(err, index.ErrNotFound) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	p.Caveats = append(p.Caveats, Caveat{Text: rd.Say("lists.notice.whole"), More: UpdateOf(rd, u).Link})
+	return nil
 }
 
 // NewestUpdates returns the newest updates of a city, or of all if that is "", and the number of all.

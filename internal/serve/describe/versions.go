@@ -279,7 +279,13 @@ const leftRegister, backInRegister = "source.gone", "source.back"
 // beforeAndAfter returns the two values of a change.
 func beforeAndAfter(l *words.Language, c *index.Change) (before, after words.Phrase) {
 	say := func(x changes.Value) words.Phrase {
-		if x.IsZero() && c.Listable() {
+		switch {
+		case !x.IsZero():
+		case c.Repeats:
+			return l.Say("lists.versions.elsewhere")
+		case c.InWords(): // Another column may say the same in other words.
+			return l.Say("lists.versions.no_cell")
+		case c.Listable():
 			return l.Say("pages.versions.absent")
 		}
 		return x.Say(l)

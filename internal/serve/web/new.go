@@ -41,6 +41,7 @@ type newPage struct {
 
 type newsSection struct {
 	What  index.What
+	Title words.Phrase
 	Count int
 	Rows  []newsRow
 	// Alone is the visit of this section as a list of its own, and List that list.
@@ -88,6 +89,9 @@ func (v *visit) whatIsNew(ctx context.Context) (*page, error) {
 	}
 	if v.format == "" {
 		data := &newPage{Since: q.Since, Caveats: firstReadings, IsOneUpdate: q.Update != "", Lines: update.Lines}
+		if update.MayHideRenaming {
+			data.Notes = append(data.Notes, v.Say("lists.renamed"))
+		}
 		if stale {
 			data.Notes = append(data.Notes, v.Say("news.stale"))
 		}
@@ -309,6 +313,7 @@ func (v *visit) addSections(ctx context.Context, data *newPage, q index.NewsQuer
 	}
 	if q.FoldUpdates && q.InUpdates == nil || onlyUpdates {
 		s, part := newsSection{What: updatedLists, Alone: v.with(describe.UpdateParam, "yes")}, q
+		s.Title = v.Say("news.what.updates")
 		part.InUpdates = new(true)
 		if s.Rows, s.List, err = s.Alone.newsList(ctx, part); err != nil {
 			return err
@@ -329,11 +334,19 @@ func (v *visit) addSections(ctx context.Context, data *newPage, q index.NewsQuer
 		counts = others["what"]
 	}
 
-	for _, what := range whats {
+	order := whats
+	if q.Update != "" { // Most records of an update are changed ones, and would bury the rest.
+		order = []index.What{index.New, index.Gone, index.Changed}
+	}
+	for _, what := range order {
 		s, part := newsSection{What: what, Count: index.CountOf(counts, string(what)), Alone: v.only(what)}, q
 		// Most weeks have no imports, and "none" would seem to deny what an updated list says.
 		if cmp.Or(q.What, what) != what || s.Count == 0 && q.What == "" && (what == index.Imported || hasUpdates) {
 			continue
+		}
+		s.Title = v.Say("news.what." + string(what))
+		if hasUpdates && what != index.Imported { // The page's headline counts the records of the updates too.
+			s.Title = v.Say("lists.outside", "what", s.Title)
 		}
 		part.What = what
 		if s.Rows, s.List, err = s.Alone.newsList(ctx, part); err != nil {

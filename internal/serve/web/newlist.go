@@ -7,6 +7,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/news"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/listing"
@@ -19,6 +20,7 @@ type newsRow struct {
 	Summary words.Phrase
 	Lines   []*describe.Change
 	More    int // changes that Lines leaves out
+	Counted int // other such changes, which tell too little for a line
 	InDoubt bool
 	Update  *describe.Update // if it stands for one; all else is then empty
 }
@@ -51,7 +53,12 @@ func newsPart(ctx context.Context, rd *describe.Reader, part listing.Part, q ind
 					ID: "news " + n.Update.Notice.Leaf.String(), Link: row.Update.Link, Updated: n.Update.Notice.KnownAt, Summary: row.Update.Summary(rd.Language),
 				}
 			} else {
+				counted := 0
+				if part.Format == "" && q.Update != "" {
+					n.Changes, counted = withoutCounted(n.Changes, n.Record)
+				}
 				row = newsRowOf(rd, part, n)
+				row.Counted = counted
 				items[i] = newsItem(rd, part, n, row)
 			}
 			if part.Format == "" {
@@ -67,12 +74,33 @@ func newsPart(ctx context.Context, rd *describe.Reader, part listing.Part, q ind
 	return shown, l, nil
 }
 
+// withoutCounted returns the changes of a revision that deserve a line, and the number of the others.
+func withoutCounted(all []index.Change, r *index.Record) (told []index.Change, counted int) {
+	isWatched := news.IsWatched(r.Body)
+	for _, c := range all {
+		if c.Alike > 0 || c.Completes || news.RankIn(c.Change, isWatched) != news.Counted {
+			told = append(told, c)
+		}
+	}
+	return told, len(all) - len(told)
+}
+
+// ownerInNews is describe.Owner, whose word for an unknown owner needs a sentence around it.
+func ownerInNews(rd *describe.Reader, r *index.Record) words.Phrase {
+	if r.Provenance == declaration.ImportedByOthers && r.OrganisationName == "" {
+		return rd.Say("lists.owner.unnamed")
+	}
+	return describe.Owner(rd, r)
+}
+
 func newsRowOf(rd *describe.Reader, part listing.Part, n index.News) newsRow {
 	r := n.Record
 	row := newsRow{Link: describe.RecordLink(rd, r), Lines: describe.FoldedLines(rd, n.Changes), More: n.More, InDoubt: rd.Members[r.City].InDoubt}
 	about := []words.Phrase{describe.Owner(rd, r)}
 	if r.Provenance == declaration.ImportedByOthers {
-		about[0] = rd.Say("pages.copied.by", "name", describe.Owner(rd, r), "observer", rd.CityName(r.City))
+		about[0] = rd.Say("pages.copied.by", "name", ownerInNews(rd, r), "observer", rd.CityName(r.City))
+	} else if office := news.OfficeOf(r.Body, about[0]); office != nil {
+		about = append(about, office)
 	}
 	if r.Subject.Kind != declaration.Deployment {
 		about = append(about, describe.FacetValue(rd, "kind", string(r.Subject.Kind)))
@@ -103,7 +131,7 @@ func newsRowOf(rd *describe.Reader, part listing.Part, n index.News) newsRow {
 	}
 	if n.Imported > 0 { // It stands for all that a city has imported on one day.
 		row.About, row.Summary = rd.Say("news.import.on", "date", rd.Date(n.ImportedOn)), rd.Say("news.import.text", "name", row.Text)
-		row.Text = rd.Say("news.import", "name", describe.Owner(rd, r), "count", n.Imported)
+		row.Text = rd.Say("news.import", "name", rd.CityName(r.City), "count", n.Imported)
 		row.Href = rd.Link("/new", "city", r.City, "since", n.ImportedOn, "until", n.ImportedOn, "what", string(index.Imported))
 		if part.Format == "" { // A page keeps its other filters.
 			row.Href = part.Link("city", r.City, "since", n.ImportedOn, "until", n.ImportedOn, "what", string(index.Imported), "page", "", "seen", "")
@@ -125,7 +153,7 @@ func newsItem(rd *describe.Reader, part listing.Part, n index.News, row newsRow)
 	if len(n.Changes) > 0 { // What weakens comes first, and then what strengthens.
 		effect = n.Changes[0].Effect
 	}
-	title := rd.Say("pages.pair", "name", rd.Say("news.what."+string(n.What)), "value", words.Join(" – ", row.Text, describe.Owner(rd, r)))
+	title := rd.Say("pages.pair", "name", rd.Say("news.what."+string(n.What)), "value", words.Join(" – ", row.Text, ownerInNews(rd, r)))
 	description := ""
 	if part.Format != "" {
 		description = describe.WholeDescription(r.Body)

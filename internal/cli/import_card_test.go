@@ -423,7 +423,10 @@ func TestWithheldListIsNoFileOfATypedRecord(t *testing.T) {
 	write(t, ".", "gates.csv", []byte(places))
 	typed := "deployment: gate\nname: Gate cameras\nsummary: Cameras at the gates.\ntype: camera_system\nstatus: in_use\n" +
 		"provenance: imported_by_city\nsource_id: gate\nsites: gates.csv\n"
-	f.sign("publish", write(t, ".", "gate.yaml", []byte(typed))).exit(t, 2, "may have the places that dep/1 withholds")
+	r := f.sign("publish", write(t, ".", "gate.yaml", []byte(typed)))
+	if r.code != 2 || !strings.Contains(r.out, "may have the places that dep/1 withholds") {
+		t.Errorf("publish exits with %d:\n%s%s", r.code, r.out, r.err)
+	}
 	f.wantRecords(1)
 }
 

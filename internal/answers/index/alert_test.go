@@ -16,8 +16,8 @@ func TestAlertPassesAllThatTheSearchFinds(t *testing.T) {
 	testenv.Variant(t)
 	w, random := newWorld(t), rand.New(rand.NewPCG(1, 2))
 	written := strings.Split("Wi-Fi,Wi Fi,wifi,Kestrel™,Müller,Muller,Mueller,Hauptstraße,scanauto,scan auto,E-step,l’école,gauges,gauge,ISO 27001,"+
-		"Facial recognition,gezichtsherkenning,ANPR,防犯カメラ,방범 카메라,الكاميرات,B.V.,Οδός,toezichtsmast", ",")
-	typed := append(strings.Split(`strasse,estep,ecole,iso27001,face recognition,number plate,顔認証,かめら,방범카메라,كاميرات,bv,mast,kest,"scan auto"`, ","), written...)
+		"Facial recognition,gezichtsherkenning,ANPR,防犯カメラ,방범 카메라,الكاميرات,B.V.,Οδός,toezichtsmast,bewonersparkeren,stationnement,주차장,aides sociales", ",")
+	typed := append(strings.Split(`strasse,estep,ecole,iso27001,face recognition,number plate,顔認証,かめら,방범카메라,كاميرات,bv,mast,kest,parking,social assistance,"parking",camera,"scan auto"`, ","), written...)
 	some := func(from []string, n int) (text string) {
 		for range n {
 			text += from[random.IntN(len(from))] + " "

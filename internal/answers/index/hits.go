@@ -16,8 +16,9 @@ const maxWords = 16
 
 // found is the result of a search. All its ids are of revisions of any day, in ascending order.
 type found struct {
-	ids   []int64
-	terms []foundTerm
+	ids     []int64
+	widened []int64 // those of ids that lack a typed term, and have another word for it
+	terms   []foundTerm
 }
 
 // foundTerm is what ranks needs to know of one typed word or phrase.
@@ -33,6 +34,11 @@ type foundTerm struct {
 	// inName says that the term is one of several words that name a technology. Its sense is known
 	// then, so "number plate" does not look into "boilerplate".
 	inName bool
+	// technology is the watch term that it names, alone or with its neighbours.
+	technology string
+
+	isEveryday bool        // it was also searched in other languages
+	others     []otherHits // the words that added something
 }
 
 // add notes some readings of the term, and the revisions that have them.
@@ -80,27 +86,60 @@ func (v *View) find(ctx context.Context, text string) (found, error) {
 			}
 		}
 		for i, t := range f.terms {
-			ids := union(each[i], t.written)
+			each[i] = union(each[i], t.written)
 			if t.usualType != "" && len(t.written) == 0 {
-				ids = union(ids, v.withAny(ctx, map[string][]string{"type": {t.usualType}}))
+				each[i] = union(each[i], v.withAny(ctx, map[string][]string{"type": {t.usualType}}))
 			}
-			size += 8*(len(t.written)+len(t.shown)) + 512*(len(t.whole)+len(t.parts))
-			if i > 0 {
-				ids = intersection(f.ids, ids)
-			}
-			f.ids = ids
 		}
-		return f, size + 8*len(f.ids)
+		v.widen(ctx, known, terms, f.terms, each)
+		f.combine(each)
+		return f, f.size()
 	}), v.err
 }
 
-// written returns the revisions that have any of the readings in their body or in a list of sites.
-func (v *View) written(ctx context.Context, r spelling.Readings) []int64 {
+// combine finds the revisions that fit all terms. byTyped has those that each term finds by itself.
+func (f *found) combine(byTyped [][]int64) {
+	var typed []int64
+	for i, t := range f.terms {
+		ids := byTyped[i]
+		for _, other := range t.others {
+			ids = union(ids, other.added)
+		}
+		if i == 0 {
+			f.ids = ids
+			typed = byTyped[i]
+		} else {
+			f.ids = intersection(f.ids, ids)
+			typed = intersection(typed, byTyped[i])
+		}
+	}
+	f.widened = difference(f.ids, typed)
+}
+
+// size estimates the bytes of the result.
+func (f *found) size() int {
+	size := 8 * (len(f.ids) + len(f.widened))
+	for _, t := range f.terms {
+		size += 8*(len(t.written)+len(t.shown)) + 512*(len(t.whole)+len(t.parts))
+		for _, other := range t.others {
+			size += 8*len(other.added) + 512*len(other.queries)
+		}
+	}
+	return size
+}
+
+// queriesOf returns FTS5 queries that together find all the readings.
+func queriesOf(r spelling.Readings) []string {
 	// A start finds the runs that begin with it, and reading their hits twice would double the time.
 	runs := slices.DeleteFunc(slices.Concat(r.Whole, r.Compounds), func(run string) bool {
 		return slices.ContainsFunc(r.Starts, func(start string) bool { return strings.HasPrefix(run, start) })
 	})
-	queries := anyOf(runs, r.Starts)
+	return anyOf(runs, r.Starts)
+}
+
+// written returns the revisions that have any of the readings in their body or in a list of sites.
+func (v *View) written(ctx context.Context, r spelling.Readings) []int64 {
+	queries := queriesOf(r)
 	ids := v.lookUp(ctx, bodyText, queries)
 	if value[bool](ctx, v.conn, "SELECT 1 FROM search_site_docsize LIMIT 1") {
 		for _, l := range v.lookUp(ctx, siteText, queries) {
@@ -179,22 +218,38 @@ func intersection(a, b []int64) (out []int64) {
 	return out
 }
 
+// difference returns the numbers of an ascending list that another lacks.
+func difference(a, b []int64) (out []int64) {
+	for _, id := range a {
+		for len(b) > 0 && b[0] < id {
+			b = b[1:]
+		}
+		if len(b) == 0 || b[0] != id {
+			out = append(out, id)
+		}
+	}
+	return out
+}
+
 // What one term adds to the rank of a revision. Only its best way of fitting counts.
 const (
 	partOfText = -1 - iota
-	partOfName
 	wordOfCaption
 	wordOfText
+	partOfName
 	wordOfName
 	ownAddress
 )
+
+// afterTyped is added to the rank of a revision that lacks a typed term. No terms can make up for it.
+const afterTyped = -ownAddress*maxWords + 2
 
 // maxWeighed is the most rows for which FTS5 weighs how often a word occurs, and in how long a text.
 // That is slow, and tells little about a more common word.
 const maxWeighed = 300
 
 // ranks says how well the matches of a text fit it. Lower is better, and a missing id counts as 0.
-// Whole words come before parts of words, and among either, names come before texts.
+// Names come before texts, and in either, whole words come before parts of words.
 func (v *View) ranks(ctx context.Context, text string) (map[int64]float64, error) {
 	f, err := v.find(ctx, text)
 	if err != nil {
@@ -224,6 +279,10 @@ func (v *View) ranks(ctx context.Context, text string) (map[int64]float64, error
 		}
 		offer(partOfText, t.written...)
 		offer(partOfName, v.lookUp(ctx, nameText, t.parts)...)
+		for _, other := range t.others {
+			offer(partOfText, other.added...)
+			offer(partOfName, intersection(other.added, v.lookUp(ctx, nameText, other.queries))...)
+		}
 		offer(wordOfCaption, t.shown...)
 		whole := t.written
 		if len(t.parts) > 0 {

@@ -91,6 +91,9 @@ func (v *View) firstOf(ctx context.Context, q Query, n int) (first []place, tota
 			} else if q.Order == Best && !ofMainKind.has(i) {
 				p.group = 1
 			}
+			if _, isWidened := slices.BinarySearch(f.widened, r.id); isWidened && q.Order == Best {
+				p.rank += afterTyped
+			}
 			l.add(p)
 			total++
 		}

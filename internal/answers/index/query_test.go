@@ -121,10 +121,15 @@ func TestSearch(t *testing.T) {
 	}
 	w.update()
 	for query, n := range map[string]int{
-		"CAMERA": 1, "wi-fi camera": 1, "防犯": 2, "防犯カメ": 2, "ｶﾒﾗ": 2, "駅": 2, "ラ": 2, "のAI防犯": 2, "ai": 2, "얼굴": 3, "인식": 3, "كاميرا": 4, "امنية": 4,
+		"CAMER": 1, "wi-fi camera": 1, "防犯": 2, "防犯カメ": 2, "ｶﾒ": 2, "駅": 2, "ラ": 2, "のAI防犯": 2, "ai": 2, "얼굴": 3, "인식": 3, "كامير": 4, "امنية": 4,
 		"ΚΑΜΕΡΕΣ": 5, "камер": 5, "วงจร": 6, "कैमरा": 7, "कमरा": 0, "防カメ": 0, "camera OR 防犯": 0, `"`: 0, "*": 0, "text:(\x00\xff": 0,
 	} {
 		w.wantRecords("", index.Query{Text: query, Order: index.Best}, strings.Replace(fmt.Sprintf("[dep/%d@1]", n), "dep/0@1", "", 1))
+	}
+	for query, want := range map[string]string{ // The whole word is an everyday one.
+		"CAMERA": "[dep/1@1 dep/4@1 dep/2@1]", "ｶﾒﾗ": "[dep/2@1 dep/4@1 dep/1@1]", "كاميرا": "[dep/4@1 dep/2@1 dep/1@1]",
+	} {
+		w.wantRecords("", index.Query{Text: query, Order: index.Best}, want)
 	}
 }
 

@@ -175,11 +175,11 @@ func TestSearchKnowsATechnologyByAllItsNames(t *testing.T) {
 	w.want("a phrase", got, "[]")
 }
 
-func TestWholeWordsRankFirstAndNamesBeforeTexts(t *testing.T) {
+func TestNamesRankFirstAndWholeWordsBeforeParts(t *testing.T) {
 	w := newWorld(t)
 	w.publishNamed("Teller", "Teller aan de haven", "A|De teller", "Fietsteller", "B|De fietsteller") // The newest would be first.
 	got, _ := w.found("teller")
-	w.want("teller", got, "[Teller Teller aan de haven A Fietsteller B]")
+	w.want("teller", got, "[Teller Teller aan de haven Fietsteller A B]")
 	w.publish("dep/6", camera("C", "use/1", `"summary":`+text("Tellers voor fietsers")))
 	w.update()
 	got, _ = w.found("fiets teller")
@@ -191,7 +191,7 @@ func TestWholeWordsRankFirstAndNamesBeforeTexts(t *testing.T) {
 	w.publish("dep/8", camera("D", "use/1", `"summary":`+text("De haven")))
 	w.update()
 	got, _ = w.found("haven")
-	w.want("a word of a text and the start of a name", got, "[Teller aan de haven D Havenmeester]")
+	w.want("a word of a text and the start of a name", got, "[Teller aan de haven Havenmeester D]")
 }
 
 func TestDidYouMean(t *testing.T) {

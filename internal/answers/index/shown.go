@@ -162,8 +162,9 @@ func (v *View) findShown(ctx context.Context, terms []spelling.Term, details []f
 			}
 			if name, ok := technologyNamed(text, typed); ok && !quoted {
 				partly["watch"], partly["mentions"] = []string{name}, []string{name}
-				for i := first; i <= last && first < last; i++ {
-					details[i].inName = true
+				for i := first; i <= last; i++ {
+					details[i].technology = name
+					details[i].inName = details[i].inName || first < last
 				}
 			}
 			shown := v.withAny(ctx, whole)

@@ -55,6 +55,7 @@ type sieve struct {
 	logs     []int64       // the bases of the only logs whose rows can pass, or nil for all
 	searches bool
 	hits     []int64 // of the search, ascending
+	widened  []int64 // those of hits that only another word for a typed one has found
 }
 
 // columnFilter lets those rows pass that have one of some values.
@@ -118,7 +119,10 @@ func (v *View) newSieve(ctx context.Context, q Query) (f *sieve, err error) {
 		}
 	}
 	if f.searches {
-		f.hits, err = v.matches(ctx, q.Text)
+		var result found
+		result, err = v.find(ctx, q.Text)
+		f.hits = result.ids
+		f.widened = result.widened
 	}
 	return f, err
 }

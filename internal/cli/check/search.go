@@ -193,7 +193,20 @@ func (s *searcher) run(ctx context.Context, a *app.App, v *index.View, q index.Q
 	if meant != "" {
 		a.Say("Did you mean: %s", term.Line(meant))
 	}
-	return nil
+	return sayOtherWords(ctx, a, v, q)
+}
+
+// sayOtherWords names the words that have found records besides the typed ones.
+func sayOtherWords(ctx context.Context, a *app.App, v *index.View, q index.Query) error {
+	w, err := v.Widening(ctx, q)
+	var others []string
+	for _, word := range w.Words {
+		others = append(others, word.Text)
+	}
+	if others != nil {
+		a.Say("Also searched for: %s", strings.Join(others, ", "))
+	}
+	return err
 }
 
 // sayTotal ends a list.

@@ -57,6 +57,16 @@ func Typed(text string) (words []Term) {
 
 func (t Term) keys() []string { return keys(normal(t.Text)) }
 
+// Keys returns one or two keys of a text, without its spaces and Arabic articles. Two texts are
+// spellings of each other if they share a key.
+func Keys(text string) []string {
+	words := strings.Fields(normal(text))
+	for i, word := range words {
+		words[i] = withoutArticle(word)
+	}
+	return keys(strings.Join(words, ""))
+}
+
 // tokens is Tokens for a query. Of an unspaced script it leaves out the last single letter, because
 // the word may go on.
 func tokens(text string) []string {

@@ -100,6 +100,7 @@ func TableOf(rd *Reader, rows []*Summary, opts TableOptions) RecordTable {
 	byOrganisation := copies && (several || !opts.OfOne)
 	answers := answerColumns(rd.Language, rows, copies, opts)
 	hasStatus := len(answers) > 0 && answers[0].facet == "status"
+	hasKept := slices.ContainsFunc(answers, func(c answerColumn) bool { return c.facet == "kept" })
 
 	columns := answers
 	if byOrganisation {
@@ -114,6 +115,9 @@ func TableOf(rd *Reader, rows []*Summary, opts TableOptions) RecordTable {
 	}
 	for _, s := range rows {
 		row := recordRow{Summary: s, About: aboutRow(rd, s, byOrganisation, hasStatus), Later: notYetInForce(rd, s), Span: 1}
+		if !hasKept {
+			row.About = words.Join(" · ", row.About, s.KnownRetention(rd.Language))
+		}
 		row.Opening = Opening(rd.Language, s.Record)
 		for _, c := range columns {
 			cell := recordCell{Answer: c.of(s), Head: c.head}
@@ -134,8 +138,8 @@ func TableOf(rd *Reader, rows []*Summary, opts TableOptions) RecordTable {
 // aboutRow says whose word a record is and what it is, without what its columns say.
 func aboutRow(rd *Reader, s *Summary, byOrganisation, hasStatus bool) words.Phrase {
 	what := s.What.Text
-	if d := s.Body.GetDeployment(); d != nil && hasStatus {
-		what = kindOfSystem(rd.Language, d)
+	if hasStatus {
+		what = WhatWithoutStatus(rd.Language, s)
 	}
 	switch {
 	case byOrganisation && s.Copied:
@@ -144,6 +148,27 @@ func aboutRow(rd *Reader, s *Summary, byOrganisation, hasStatus bool) words.Phra
 		return what
 	}
 	return words.Join(" · ", rd.Speaker(s), what)
+}
+
+// WhatWithoutStatus says what a record is, for a list that has a system's status elsewhere.
+func WhatWithoutStatus(l *words.Language, s *Summary) words.Phrase {
+	if d := s.Body.GetDeployment(); d != nil {
+		return kindOfSystem(l, d)
+	}
+	return s.What.Text
+}
+
+// KnownRetention says how long a record's data are kept, for a list without that column. It returns
+// nil if the record does not say.
+func (s *Summary) KnownRetention(l *words.Language) words.Phrase {
+	kept := s.Kept.Text
+	switch {
+	case !s.HasData || s.Kept.Code == index.NotSaid && !s.Kept.InWords:
+		return nil
+	case s.Kept.Code != "NOT_KEPT":
+		kept = l.Say("pages.pair", "name", l.Say("pages.kept"), "value", kept)
+	}
+	return words.Join(" · ", kept, s.AlsoKept)
 }
 
 // ownerAnswer names whom a record is about.

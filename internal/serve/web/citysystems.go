@@ -50,6 +50,7 @@ type systemLine struct {
 	Speaker, Opening, Later words.Phrase
 	Phase                   words.Phrase // its status, unless it is in use
 	Facts                   []systemFact
+	InDoubt, Left           bool // of the city that Speaker names
 }
 
 // systemFact is a few words on a system, with a hexagon or a link.
@@ -239,7 +240,8 @@ func nameSources(l *words.Language, hosts []string) words.Phrase {
 	return l.List(names...)
 }
 
-// systemLines says of each record what it is for and what stands out. withSpeaker also says whose it is.
+// systemLines says of each record what it is for and what stands out. withSpeaker also says
+// whose and what it is, for a list of several cities or kinds.
 func systemLines(ctx context.Context, rd *describe.Reader, records []*index.Record, withSpeaker bool) (lines []systemLine, err error) {
 	for _, r := range records {
 		s, err := describe.Summarise(ctx, rd, r)
@@ -254,7 +256,9 @@ func systemLines(ctx context.Context, rd *describe.Reader, records []*index.Reco
 			line.Phase = s.Status.Text
 		}
 		if withSpeaker {
-			line.Speaker = rd.Speaker(s)
+			line.Speaker = words.Join(" · ", rd.Speaker(s), describe.WhatWithoutStatus(rd.Language, s))
+			line.InDoubt = s.Member.InDoubt
+			line.Left = s.Member.Left
 		}
 		if line.Facts, err = factsOf(ctx, rd, s); err != nil {
 			return nil, err
@@ -281,10 +285,8 @@ func factsOf(ctx context.Context, rd *describe.Reader, s *describe.Summary) (fac
 	if s.Identifies.Code == index.Yes {
 		add(describe.CellWord, rd.Say("site.fact.identifies"))
 	}
-	if s.Kept.Code == "NOT_KEPT" {
-		add("", s.Kept.Text)
-	} else if s.HasData && (s.Kept.InWords || s.Kept.Code != index.NotSaid) {
-		add("", rd.Say("pages.pair", "name", rd.Say("pages.kept"), "value", s.Kept.Text))
+	if kept := s.KnownRetention(rd.Language); kept != nil {
+		add("", kept)
 	}
 	if answer := s.Assessed.Code; answer == index.Yes || answer == index.No {
 		add(describe.AssessedCell(answer), rd.Say("site.fact.assessed."+answer))

@@ -54,6 +54,8 @@ func BenchmarkBesideDatasette(b *testing.B) {
 	const facets = "/record_revision?_facet=city&_facet=kind&_facet=operation&_facet=provenance"
 	word := citiestest.Word(200)
 	search := facets + "&_fts_table=search&_fts_pk=id&_search=" + word
+	// Datasette is told the other words, which our search must find out.
+	widened := facets + "&_fts_table=search&_fts_pk=id&_searchmode=raw&_search=" + url.QueryEscape("parking OR parkeer* OR stationnement")
 	for _, c := range []struct {
 		name, ours, theirs string
 		goal               float64 // times as fast
@@ -61,6 +63,7 @@ func BenchmarkBesideDatasette(b *testing.B) {
 		{"list", "/records", facets, 8},
 		{"search", "/records?q=" + word, search, 4},
 		{"box", "/search?q=" + word, search, 4},
+		{"widened", "/records?q=parking", widened, 2},
 		{"record", "/records/KEY", "/record_revision/" + ours.someID(b), 2},
 		{"home", "/", facets, 5},
 		{"city", "/cities/nl-city1", facets, 5},
@@ -68,6 +71,10 @@ func BenchmarkBesideDatasette(b *testing.B) {
 		{"shared", "/shared", "?sql=" + url.QueryEscape(sharedNamesSQL), 5},
 	} {
 		b.Run(c.name, func(b *testing.B) {
+			word := word
+			if c.theirs == widened {
+				word = "parking"
+			}
 			timedGet(b, theirs+c.theirs)
 			ours.afterWrite(b, c.ours, word) // A process parses templates and messages only once.
 			var our, used, their, theyUsed, visible []time.Duration

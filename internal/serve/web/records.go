@@ -57,10 +57,7 @@ func (v *visit) records(ctx context.Context) (*page, error) {
 	case systems == nil:
 		p.Title = v.Say("pages.records.title", "n", found.list.Total)
 	}
-	if q.Text != "" {
-		p.Lede = v.Say("pages.records.found.how")
-	}
-	p.Lede = words.Join(" ", sayIdentifying(v.Language, found), p.Lede)
+	p.Lede = sayIdentifying(v.Language, found)
 	return p, nil
 }
 
@@ -217,6 +214,14 @@ func (v *visit) addListNotes(ctx context.Context, found *results) error {
 	note := func(c describe.Caveat) {
 		found.Notes = append(found.Notes, c)
 		found.list.Tally.Note = words.Join(" ", found.list.Tally.Note, c.Text)
+	}
+	if q := found.list.Tally.Records; q.Text != "" {
+		w, err := v.View.Widening(ctx, q)
+		if err != nil {
+			return err
+		}
+		found.Notes = append(found.Notes, wideningNote(v.Language, w, v.Here("q", w.Narrow, "page", "")))
+		found.list.Tally.Note = words.Join(" ", found.list.Tally.Note, sayOtherWords(v.Language, w))
 	}
 	if text := formerNote(v.Reader, found.counts["city"]); text != nil {
 		note(describe.Caveat{Text: text})

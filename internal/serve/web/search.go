@@ -27,12 +27,13 @@ type searchPage struct {
 	Cities, Organisations       []words.Link
 	AllCities, AllOrganisations words.Link // zero if all are shown
 	Names                       []describe.SharedName
-	Rows                        []*describe.Summary
+	Rows                        []systemLine
 	Systems                     words.Phrase // counts them and their cities; may be nil
 	AllRecords                  words.Link
 	OtherWords                  []listing.Choice // of a text of which nothing has all words
 	Meant                       words.Link
 	Notes                       []describe.Caveat
+	Widening                    describe.Caveat // how the records were searched
 }
 
 func (p *searchPage) isEmpty() bool {
@@ -179,8 +180,11 @@ func findSystems(ctx context.Context, rd *describe.Reader, text string, found *s
 		return err
 	}
 	q := index.Query{Text: text, Order: index.Best, Limit: searchRows}
-	var total int
-	if found.Rows, total, err = describe.Summaries(ctx, rd, q); err != nil {
+	records, total, err := rd.View.Records(ctx, q)
+	if err != nil {
+		return err
+	}
+	if found.Rows, err = systemLines(ctx, rd, records, true); err != nil {
 		return err
 	}
 	counts, err := rd.View.Facets(ctx, q, "kind", "city", "provenance")
@@ -198,7 +202,9 @@ func findSystems(ctx context.Context, rd *describe.Reader, text string, found *s
 	if meant != "" {
 		found.Meant = words.Link{Text: rd.Say("search.did_you_mean", "text", words.Own(meant, "")), Href: rd.Link(searchPattern, "q", meant)}
 	}
-	return describe.MarkChanges(ctx, rd, found.Rows, false)
+	w, err := rd.View.Widening(ctx, q)
+	found.Widening = wideningNote(rd.Language, w, rd.Link(searchPattern, "q", w.Narrow))
+	return err
 }
 
 // SiteSearch returns the form of the one search box. On a town's own pages it searches that town,

@@ -128,3 +128,19 @@ func TestACountOfSharedNamesKeepsItsQuestionWithoutTheTablesHead(t *testing.T) {
 		t.Errorf("a phone would not show the question in %s", rows)
 	}
 }
+
+func TestASearchSaysForWhatElseItLooked(t *testing.T) {
+	w := newWorld(t)
+	w.say(town+"/dep/1", declaration.Publish, systemSaying("Parking meters", "They count.")+"}")
+	w.say("kr-busan/dep/1", declaration.Publish, systemSaying("공영 주차장", "It counts.")+"}")
+	w.endDay()
+	for _, path := range []string{"/en/search?q=", "/en/records?q="} {
+		page := w.get(path+"parking", ok).says("Also searched for: 주차.", "Records in other languages may use other words.")
+		page.above("공영 주차장").says("Parking meters")
+		page.click(`Search only for "parking"`).says("Parking meters").lacks("공영 주차장", "Also searched")
+
+		w.get(path+"meters", ok).says("Not searched in other languages: meters.").lacks("Also searched")
+		w.get(path+"zeppelin", ok).says("Not searched in other languages: zeppelin.")
+	}
+	w.get("/en/records?q=parking&city="+town, ok).says("Parking meters").lacks("Also searched", "Not searched")
+}

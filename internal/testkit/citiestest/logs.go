@@ -94,8 +94,17 @@ type generator struct {
 	words    *rand.Zipf
 }
 
-// Word returns the invented word with a rank in frequency, from 0.
+// Word returns the word with a rank in frequency, from 0. All are invented but three, which mean
+// "parking" and together are about as frequent as the word of rank 200.
 func Word(rank uint64) string {
+	switch rank {
+	case 550:
+		return "parking"
+	case 551:
+		return "parkeervergunning"
+	case 552:
+		return "stationnement"
+	}
 	word := ""
 	for n := rank*7919%1_000_000 + 100; n > 0; n /= 100 {
 		word += string("bcdfghjklmnpqrstvwxz"[n%20]) + string("aeiou"[n/20%5])

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/register/lazy"
 )
 
 // perSegment is the number of entries in a segment. It divides perCity, so no segment has two logs.
@@ -40,7 +42,7 @@ const emptySegments = "UPDATE segment SET sha256 = NULL, data = NULL WHERE sha25
 const (
 	// partyColumn has the ids of the organisations that a row names, as the roles' columns do.
 	partyColumn = "party"
-	// spellingColumn has "id|name" for each of them, without rows. The name is the first spelling.
+	// spellingColumn has "id|name" for each that a row names alone, without rows. The name is the first spelling.
 	spellingColumn = "spelling"
 	// todayColumn has one value, for the rows that stand today. Nearly every reader asks for that day.
 	todayColumn = "today"
@@ -49,11 +51,11 @@ const (
 )
 
 // pack returns the bytes of a segment from the tables, or nil if it has no rows.
-func (c *conn) pack(ctx context.Context, number int64) []byte {
+func (c *conn) pack(ctx context.Context, number int64, d Directory) []byte {
 	ctx = context.WithoutCancel(ctx) // The driver watches a context at a cost for each row.
 	first, last := number*perSegment, (number+1)*perSegment-1
 	b := &segmentBuilder{columns: map[string]map[string]*bitmapBuilder{}}
-	parties := c.partiesIn(ctx, first, last, b)
+	parties := c.partiesIn(ctx, first, last, d, b)
 	for scan := range c.rows(ctx, `SELECT a.id, a.known_on, a.known_until, a.known_at, a.kept, ifnull(a.starts_on, ''), a.facets,
 		iif(r.previous_id IS NULL, r.known_on, (SELECT known_on FROM record_revision WHERE subject = r.subject ORDER BY id LIMIT 1))
 		FROM answer a INDEXED BY segment_rows CROSS JOIN record_revision r USING (id)
@@ -94,7 +96,9 @@ func monthOf(day string) string { return day[:max(0, strings.LastIndexByte(day, 
 type partyRole struct{ organisation, role string }
 
 // partiesIn returns the parties of a segment's rows by revision, and gives b their spellings.
-func (c *conn) partiesIn(ctx context.Context, first, last int64, b *segmentBuilder) map[int64][]partyRole {
+// The parts of a vendor's name are parties too, but get no spelling. So "Young" is no vendor for
+// standing in "Ernst & Young", unless some record names it alone.
+func (c *conn) partiesIn(ctx context.Context, first, last int64, d Directory, b *segmentBuilder) map[int64][]partyRole {
 	out, spelled := map[int64][]partyRole{}, map[string]bool{}
 	for scan := range c.rows(ctx, `SELECT id, organisation, ifnull(role, ''), name FROM party
 		WHERE id IN (SELECT id FROM answer INDEXED BY segment_rows WHERE since BETWEEN ? AND ?) ORDER BY id, n`, first, last) {
@@ -103,12 +107,30 @@ func (c *conn) partiesIn(ctx context.Context, first, last int64, b *segmentBuild
 		var name string
 		scan(&id, &p.organisation, &p.role, &name)
 		out[id] = append(out[id], p)
+		if p.role == "VENDOR" {
+			for _, part := range joinedNames(name) {
+				out[id] = append(out[id], partyRole{d.ID(part), p.role})
+			}
+		}
 		if !spelled[p.organisation] {
 			spelled[p.organisation] = true
 			b.bitmap(spellingColumn, p.organisation+"|"+name)
 		}
 	}
 	return out
+}
+
+var nameJoint = lazy.Regexp(`(?i)\sand\s|[&,;]`)
+
+// joinedNames returns the parts of a text that may list several names, or nil if it has no parts.
+func joinedNames(text string) (names []string) {
+	parts := nameJoint().Split(text, -1)
+	for _, part := range parts {
+		if part = strings.TrimSpace(part); part != "" && len(parts) > 1 {
+			names = append(names, part)
+		}
+	}
+	return names
 }
 
 // packSegments stores the log's empty segments again, and reports whether some are left. It takes
@@ -120,7 +142,7 @@ func (w *writer) packSegments(ctx context.Context) (more bool) {
 		if i > 0 && time.Now().After(deadline) {
 			return true
 		}
-		if data := w.pack(ctx, number); data == nil {
+		if data := w.pack(ctx, number, w.directory); data == nil {
 			w.exec(ctx, "DELETE FROM segment WHERE number = ?", number)
 		} else {
 			sum := sha256.Sum256(data)
@@ -200,7 +222,7 @@ func (v *View) listSegments(ctx context.Context) *segmentList {
 func (v *View) readSegment(ctx context.Context, key segmentKey) string {
 	v.fail(ctx.Err())
 	if key.hash == "" {
-		return string(v.pack(ctx, key.number))
+		return string(v.pack(ctx, key.number, v.x.opts.Directory))
 	}
 	data := value[[]byte](context.WithoutCancel(ctx), v.conn, "SELECT data FROM segment WHERE number = ?", key.number)
 	if sum := sha256.Sum256(data); string(sum[:]) != key.hash {

@@ -97,7 +97,11 @@ func (v *View) newSieve(ctx context.Context, q Query) (f *sieve, err error) {
 		var wanted []string
 		for _, value := range q.Filter[facet] {
 			switch {
-			case isParty(facet) || facet == "organisation":
+			case isParty(facet):
+				if value = v.organisationID(ctx, value); v.organisationName(ctx, value) == "" {
+					value = "" // It may be a part of a joined name; see partiesIn.
+				}
+			case facet == "organisation":
 				value = v.organisationID(ctx, value)
 			case facet != "region" && facet != "organisation_kind":
 				value = storedValue(value)

@@ -145,9 +145,9 @@ func aboutRow(rd *Reader, s *Summary, byOrganisation, hasStatus bool) words.Phra
 	case byOrganisation && s.Copied:
 		return words.Join(" · ", rd.Say("organisations.copied", "observer", s.Member.Link.Text), what)
 	case byOrganisation:
-		return what
+		return words.Join(" · ", Office(s), what)
 	}
-	return words.Join(" · ", rd.Speaker(s), what)
+	return words.Join(" · ", rd.Speaker(s), Office(s), what)
 }
 
 // WhatWithoutStatus says what a record is, for a list that has a system's status elsewhere.

@@ -240,8 +240,8 @@ func nameSources(l *words.Language, hosts []string) words.Phrase {
 	return l.List(names...)
 }
 
-// systemLines says of each record what it is for and what stands out. withSpeaker also says
-// whose and what it is, for a list of several cities or kinds.
+// systemLines says of each record what it is for, which office answers for it and what stands out.
+// withSpeaker also says whose and what it is, for a list of several cities or kinds.
 func systemLines(ctx context.Context, rd *describe.Reader, records []*index.Record, withSpeaker bool) (lines []systemLine, err error) {
 	for _, r := range records {
 		s, err := describe.Summarise(ctx, rd, r)
@@ -255,8 +255,9 @@ func systemLines(ctx context.Context, rd *describe.Reader, records []*index.Reco
 		if status := s.Status.Code; status != "" && status != "IN_USE" && status != index.NotSaid {
 			line.Phase = s.Status.Text
 		}
+		line.Speaker = describe.Office(s)
 		if withSpeaker {
-			line.Speaker = words.Join(" · ", rd.Speaker(s), describe.WhatWithoutStatus(rd.Language, s))
+			line.Speaker = words.Join(" · ", rd.Speaker(s), line.Speaker, describe.WhatWithoutStatus(rd.Language, s))
 			line.InDoubt = s.Member.InDoubt
 			line.Left = s.Member.Left
 		}

@@ -17,7 +17,7 @@ type Answer struct {
 	words.Link
 	Code    string // a facet's value or an effect; it picks the symbol
 	Details []words.Phrase
-	Late    []Answer // what is overdue in spite of this answer
+	Late    []LateCondition // what is overdue in spite of this answer
 	Quotes  []quote
 	InWords bool // Details and Quotes are the answer, and Text is only for where they have no room
 
@@ -41,11 +41,11 @@ type Summary struct {
 
 	mentioned, watched []string // the technologies that its words name, and those that it declares
 
-	hasSheet        bool      // its own page has the whole description above the answers
-	alone           bool      // see standsAlone; set on its own page
-	weakenings      []*Change // the newest few, on its own page
-	OlderWeakenings int       // further weakenings
-	LateConditions  []Answer  // of its assessments, the overdue ones; on its own page
+	hasSheet        bool            // its own page has the whole description above the answers
+	alone           bool            // see standsAlone; set on its own page
+	weakenings      []*Change       // the newest few, on its own page
+	OlderWeakenings int             // further weakenings
+	LateConditions  []LateCondition // of its assessments, the overdue ones; on its own page
 	Uses            []*index.Record
 	LastToApply     *index.Record // of the records that the answers come from, the one that takes effect last
 	LongestKept     *declarationv1.Retention
@@ -375,7 +375,7 @@ func assessmentAnswer(rd *Reader, r *Summary, assessments []*index.Record) Answe
 		}
 	}
 	if len(assessments) == 0 && r.Assessed.Code == index.Yes && r.hasCell("assessment") {
-		a = Answer{Link: words.Link{Text: rd.Say("quoted.assessed")}, Code: "DONE"}
+		a = Answer{Link: words.Link{Text: rd.Say("quoted.assessed")}, Code: assessedCode}
 	} else if a.Code == index.NotSaid && r.Assessed.Code == index.No {
 		a = r.Assessed
 	}
@@ -387,28 +387,8 @@ func assessmentAnswer(rd *Reader, r *Summary, assessments []*index.Record) Answe
 		x, y := a.Body.GetAssessment(), b.Body.GetAssessment()
 		return cmp.Or(cmp.Compare(x.GetState(), y.GetState()), cmp.Compare(x.GetCompletedOn(), y.GetCompletedOn()))
 	})
-	x := best.Body.GetAssessment()
-	a = Answer{Link: words.Link{Text: words.Label(rd.Enum(x.GetState())), Href: RecordLink(rd, best).Href}, Code: index.No}
-	switch {
-	case x == nil:
-		a.Text, a.Code = WhyNoText(rd.Language, best), index.NotSaid
-	case x.GetState() != declarationv1.AssessmentState_ASSESSMENT_STATE_COMPLETED:
-	case x.GetThresholdOnly() || x.GetKind() == declarationv1.AssessmentKind_ASSESSMENT_KIND_PRE_SCAN:
-		a.Text = rd.Say("pages.assessed.screened")
-	case HasPassed(rd, x.GetValidUntil()):
-		a.Text = rd.Say("pages.assessed.lapsed")
-	case cmp.Or(r.weakenings...).weakensAfter(best):
-		a.Text = rd.Say("pages.assessed.before")
-	default:
-		a.Text, a.Code = rd.Say("pages.assessed.done"), "DONE"
-	}
-	a.AddDetail(RecordName(rd.Language, best))
-	if x.GetOutcome() != 0 {
-		a.AddDetail(words.Plain(rd.Enum(x.GetOutcome())))
-	}
-	if until := x.GetValidUntil(); HasPassed(rd, until) {
-		a.AddDetail(rd.Say("pages.assessed.expired", "date", rd.Date(until)))
-	}
+	a = verdictOf(rd, best, cmp.Or(r.weakenings...).weakensAfter(best), r.LateConditions)
+	a.Href = RecordLink(rd, best).Href
 	return a
 }
 

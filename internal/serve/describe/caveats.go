@@ -183,6 +183,7 @@ func addLaterWeakenings(ctx context.Context, rd *Reader, p *Description, linked 
 		// An assessment of the same day may cover the change. For a promise, the order of the log decides.
 		if found != nil && found[0].Effect == Weakens && (found[0].weakensAfter(p.Record) || p.Body.GetCommitment() != nil && found[0].Stored.Record.Index > promised) {
 			p.Caveats = append(p.Caveats, Caveat{rd.Say(warning), found[0].Link})
+			p.isOutdated = true
 		}
 	}
 	return nil

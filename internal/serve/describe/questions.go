@@ -32,17 +32,12 @@ func questionsOf(rd *Reader, s *Summary, assessments []*index.Record) []question
 	if why := TermNames(rd.Language, s.Body.GetDeployment().GetPurpose(), 3); why != nil {
 		s.What.AddDetail(rd.Say("pages.pair", "name", rd.Say("pages.fact.why"), "value", rd.List(why...)))
 	}
-	assessed, tick := assessmentAnswer(rd, s, assessments), "M-7 0H7"
-	assessed.Late = s.LateConditions
-	if assessed.Code == "DONE" {
-		tick = "M-7 0l5 5 9-10"
-	}
 	device := "M-6-6H6V6H-6zM-2-6v-4M2-6v-4M-2 6v4M2 6v4M-6-2h-4M-6 2h-4M6-2h4M6 2h4"
 	if s.Body.GetDeployment().GetType() == declarationv1.DeploymentType_DEPLOYMENT_TYPE_CAMERA_SYSTEM {
 		device = "M-9-6H3V6H-9zM3-2l7-3V5L3 2"
 	}
 	identifies := question{s.Identifies, rd.Say("pages.facet.identifiable"), eyeSymbol, "identifies"}
-	assessment := question{assessed, rd.Say("pages.assessed"), tick, "assessed"}
+	assessment := assessedQuestion(rd.Language, assessmentAnswer(rd, s, assessments))
 	if !s.alone {
 		return []question{
 			{s.What, rd.Say("pages.what"), device, "what"}, identifies, {s.Kept, rd.Say("pages.facet.kept"), keptSymbol, "kept"},

@@ -42,8 +42,9 @@ type Description struct {
 
 	Linked, Assessments []*index.Record // the records that it names or that name it, and the assessments among them
 
-	standing  words.Phrase // its first line
-	tellsWhat bool         // an answer says what kind of system it is
+	standing   words.Phrase // its first line
+	tellsWhat  bool         // an answer says what kind of system it is
+	isOutdated bool         // of an assessment: a system that it covers was weakened later
 }
 
 // AsksQuestions reports whether the record's page answers the questions of a resident.

@@ -32,21 +32,22 @@ func overdueAbout(rv *Review, city string, records []*index.Record) (marks []rul
 }
 
 // LateConditions returns the overdue conditions of a system's assessments, each with its own words.
-// Without them, the tick of a completed assessment would read as if nothing were owed.
-func LateConditions(ctx context.Context, rv *Review, city string, assessments []*index.Record) ([]describe.Answer, error) {
-	const most = 3
+func LateConditions(ctx context.Context, rv *Review, city string, assessments []*index.Record) ([]describe.LateCondition, error) {
+	const most = describe.ShownConditions
 	marks := slices.DeleteFunc(overdueAbout(rv, city, assessments), func(m rulebook.Mark) bool { return m.Rule != conditionRule })
 	owed, err := Describe(ctx, rv, first(marks, most))
 	if err != nil {
 		return nil, err
 	}
-	var out []describe.Answer
+	var out []describe.LateCondition
 	for _, d := range owed {
 		key, part := d.Record()
-		late := describe.Answer{Link: words.Link{Text: rv.Say("look.condition", "number", part, "late", d.State), Href: d.Href}}
+		late := describe.LateCondition{Assessment: key}
+		late.Link = words.Link{Text: rv.Say("look.condition", "number", part, "late", d.State), Href: d.Href}
 		assessment := assessments[slices.IndexFunc(assessments, func(r *index.Record) bool { return r.Key() == key })]
 		conditions := assessment.Body.GetAssessment().GetConditions()
 		if n, err := strconv.Atoi(part); err == nil && n >= 1 && n <= len(conditions) {
+			late.Number = n
 			late.AddDetail(words.Shorten(rv.Own(conditions[n-1].GetText()), words.SentenceChars))
 		}
 		if d.Replies != nil {
@@ -56,7 +57,8 @@ func LateConditions(ctx context.Context, rv *Review, city string, assessments []
 	}
 	if len(marks) > most {
 		all := rv.Link("/overdue", "city", city, "rule", conditionRule)
-		out = append(out, describe.Answer{Link: words.Link{Text: rv.Say("pages.more", "n", len(marks)-most), Href: all}})
+		more := words.Link{Text: rv.Say("pages.more", "n", len(marks)-most), Href: all}
+		out = append(out, describe.LateCondition{Answer: describe.Answer{Link: more}})
 	}
 	return out, nil
 }

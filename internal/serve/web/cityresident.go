@@ -2,6 +2,7 @@ package web
 
 import (
 	"context"
+	"slices"
 
 	"github.com/cityproof/cityproof/internal/answers/contact"
 	"github.com/cityproof/cityproof/internal/answers/index"
@@ -62,8 +63,28 @@ type consultation struct {
 }
 
 // consultationsOf lists first the one that closes first.
-func consultationsOf(ctx context.Context, rd *describe.Reader, city string) (open consultations, err error) {
+func consultationsOf(ctx context.Context, rd *describe.Reader, city string) (consultations, error) {
 	records, total, err := rd.View.OpenConsultations(ctx, city, describe.MaxRelated)
+	return listConsultations(rd, city, records, total), err
+}
+
+// consultationsAbout returns those of a city's open consultations that are about a record.
+func consultationsAbout(ctx context.Context, rd *describe.Reader, p *describe.Description) (consultations, error) {
+	isAbout := func(r *index.Record) bool {
+		n := r.Body.GetNotice()
+		return n.GetConsultation() != nil && slices.Contains(n.GetAbout(), p.Subject.String())
+	}
+	if !slices.ContainsFunc(p.Linked, isAbout) {
+		return consultations{}, nil
+	}
+
+	records, _, err := rd.View.OpenConsultations(ctx, p.City, index.MaxLimit)
+	records = slices.DeleteFunc(records, func(r *index.Record) bool { return !isAbout(r) })
+	return listConsultations(rd, p.City, first(records, describe.MaxRelated), len(records)), err
+}
+
+// listConsultations describes the first of total consultations of a city.
+func listConsultations(rd *describe.Reader, city string, records []*index.Record, total int) (open consultations) {
 	for _, r := range records {
 		c := r.Body.GetNotice().GetConsultation()
 		if c == nil { // Its text could not be loaded.
@@ -79,5 +100,5 @@ func consultationsOf(ctx context.Context, rd *describe.Reader, city string) (ope
 		all := rd.Link("/records", "city", city, "notice", "CONSULTATION")
 		open.More = words.Link{Text: rd.Say("pages.more", "n", total-len(open.Rows)), Href: all}
 	}
-	return open, err
+	return open
 }

@@ -216,10 +216,10 @@ func TestOverdueConditionStandsBesideTheTick(t *testing.T) {
 	w.square()
 	w.say(town+"/asm/1", declaration.Publish, assessment(false))
 	w.endDay()
-	late := w.get(cameras, ok).says("Yes, they were assessedCondition 2: 2 days late Mask the windows")
+	late := w.get(cameras, ok).says("2 are not reported as metCondition 2: 2 days late Mask the windows", "Condition 1, due by 2999: Train")
 	late.click("Condition 2").says("Follow the assessment", "2 days late")
-	late.lacks("Condition 1")
+	late.lacks("Condition 1:", "Condition 2, due")
 	w.say(town+"/asm/1", declaration.Amend, assessment(true))
 	w.endDay()
-	w.get(cameras, ok).says("Yes, they were assessed").lacks("Condition 2")
+	w.get(cameras, ok).says("1 is not reported as met").lacks("Condition 2")
 }

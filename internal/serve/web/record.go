@@ -25,14 +25,15 @@ type recordPage struct {
 
 	AllPlaces string // the address of the list of its places
 
-	LastWord   template.HTML // empty for a revision that was replaced
-	Promise    words.Link    // the states of a commitment
-	Host       words.Phrase  // who runs its log, if that is not its city
-	Lineage    *lineage
-	Scores     *duties.SignedTable // of a scorecard
-	Complaints complaintBox
-	HasSign    bool
-	Withdrawn  bool
+	LastWord      template.HTML // empty for a revision that was replaced
+	Promise       words.Link    // the states of a commitment
+	Host          words.Phrase  // who runs its log, if that is not its city
+	Lineage       *lineage
+	Scores        *duties.SignedTable // of a scorecard
+	Complaints    complaintBox
+	Consultations consultations // those about it
+	HasSign       bool
+	Withdrawn     bool
 }
 
 // namedRecord returns the newest revision of the record in the address.
@@ -162,7 +163,17 @@ func addToday(ctx context.Context, rv *duties.Review, p *recordPage, r, newest *
 		}
 		describe.AddAnswers(rv.Reader, p.Description)
 	}
-	return nil
+	if r != newest || p.Withdrawn {
+		return nil
+	}
+	if r.Body.GetAssessment() != nil {
+		if p.LateConditions, err = duties.LateConditions(ctx, rv, p.City, []*index.Record{r}); err != nil {
+			return err
+		}
+		describe.AddVerdict(rv.Reader, p.Description)
+	}
+	p.Consultations, err = consultationsAbout(ctx, rv.Reader, p.Description)
+	return err
 }
 
 func recordCrumbs(rd *describe.Reader, r *index.Record) []words.Link {

@@ -28,3 +28,19 @@ func TestEverydayWordsAreWrittenAsAReaderTypes(t *testing.T) {
 		}
 	}
 }
+
+func TestEverySubjectOfTheHomePageIsAnEverydayWord(t *testing.T) {
+	english := strings.Split(words.English().Text("search.subjects"), ", ")
+	for _, tag := range words.Tags() {
+		subjects := strings.Split(words.In(tag).Text("search.subjects"), ", ")
+		if len(subjects) != len(english) {
+			t.Fatalf("%s has %d subjects, want %d", tag, len(subjects), len(english))
+		}
+		for i, subject := range subjects {
+			want := everyday().rowsWith(english[i])
+			if !slices.ContainsFunc(everyday().rowsWith(subject), func(row int) bool { return slices.Contains(want, row) }) {
+				t.Errorf("%s: %q is not in the row of %q", tag, subject, english[i])
+			}
+		}
+	}
+}

@@ -52,3 +52,24 @@ func TestWideningNamesOnlyWordsThatAddedARecord(t *testing.T) {
 		})
 	}
 }
+
+func TestFruitfulFollowsTheRecordsWithinADay(t *testing.T) {
+	w := newWorld(t)
+	wantFruitful := func(when, want string) {
+		t.Helper()
+		w.update()
+		w.read("", func(ctx context.Context, v *index.View) error {
+			got, err := v.Fruitful(ctx, []string{"parking", "waste", "fraud"})
+			w.want(when, got, want)
+			return err
+		})
+	}
+	w.publishNamed("Afvalpas", "Parkeercontrole", "Parkeermeter")
+	wantFruitful("at first", "[parking waste]")
+	w.amend("dep/3", camera("Fraudecheck", "use/1"))
+	wantFruitful("with another record for parking", "[parking waste fraud]")
+	w.amend("dep/2", camera("Renamed", "use/1"))
+	wantFruitful("without one", "[waste fraud]")
+	w.erase(0)
+	wantFruitful("after an erasure", "[fraud]")
+}

@@ -24,7 +24,7 @@ const (
 type homePage struct {
 	Has      index.Contents
 	Alarms   []describe.Member // those that signed two histories
-	Examples []words.Link      // searches
+	Subjects []words.Link      // searches that find something
 	Cities   *cityFinder       // nil for a single city
 	Former   words.Phrase      // see formerNote
 	Imported words.Phrase      // the source and the day of the systems that were imported
@@ -105,6 +105,9 @@ func homePageOf(ctx context.Context, rd *describe.Reader, has index.Contents) (*
 	if data.Imported, err = homeImports(ctx, rd, reach); err != nil {
 		return nil, err
 	}
+	if data.Subjects, err = subjectsOf(ctx, rd); err != nil {
+		return nil, err
+	}
 	if err := addHomeLead(ctx, rd, reach, data); err != nil {
 		return nil, err
 	}
@@ -178,10 +181,6 @@ func whyRecordsLast(rd *describe.Reader) words.Phrase {
 func addHomeLead(ctx context.Context, rd *describe.Reader, reach describe.Reach, data *homePage) (err error) {
 	if data.Shared, err = homeShareOf(ctx, rd, reach); err != nil {
 		return err
-	}
-	if data.Shared != nil {
-		name := data.Shared.Names[0].Text
-		data.Examples = append(data.Examples, words.Link{Text: name, Href: rd.Link(searchPattern, "q", name.String())})
 	}
 	if data.homeStory, err = homeStoryOf(ctx, rd, data.Has, data.Shared != nil); err != nil {
 		return err

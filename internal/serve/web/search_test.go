@@ -144,3 +144,14 @@ func TestASearchSaysForWhatElseItLooked(t *testing.T) {
 	}
 	w.get("/en/records?q=parking&city="+town, ok).says("Parking meters").lacks("Also searched", "Not searched")
 }
+
+func TestHomeOffersTheSubjectsThatFindSomething(t *testing.T) {
+	w := newWorld(t)
+	subjects := func() string { return textOf(w.get("/en/", ok).within(`<p class="subjects">`, "</p>").document()) }
+	w.say(town+"/dep/1", declaration.Publish, systemSaying("Parkeercontrole", "It checks.")+"}")
+	w.endDay()
+	w.get("/en/", ok).click("Parking").says("Parkeercontrole")
+	if got := subjects(); got != "Parking" {
+		t.Errorf("the subjects are %q, want Parking", got)
+	}
+}

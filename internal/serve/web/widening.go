@@ -1,6 +1,9 @@
 package web
 
 import (
+	"context"
+	"strings"
+
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
@@ -41,4 +44,14 @@ func sayOtherWords(l *words.Language, w index.Widening) words.Phrase {
 		return nil
 	}
 	return l.Say("search.also", "words", words.Join(l.Text("format.comma"), others...))
+}
+
+// subjectsOf offers some everyday words as searches. They have no counts, because a word that the
+// search takes for a subject is no statement of a city.
+func subjectsOf(ctx context.Context, rd *describe.Reader) (links []words.Link, err error) {
+	subjects, err := rd.View.Fruitful(ctx, strings.Split(rd.Text("search.subjects"), ", "))
+	for _, subject := range subjects {
+		links = append(links, words.Link{Text: words.Plain(subject), Href: rd.Link(searchPattern, "q", subject)})
+	}
+	return links, err
 }

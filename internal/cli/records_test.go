@@ -132,7 +132,7 @@ func TestExport(t *testing.T) {
 	run(t, "export", "--node", c.url).exit(t, 3, "there is no trust file")
 
 	c.ask("export", "--format", "xml").exit(t, 2)
-	c.ask("export", "--kind", "deployment").exit(t, 2)
+	c.ask("export", "--kind", "gadget").exit(t, 2)
 	c.ask("export", "--out", filepath.Join(dir, "none", "x.csv")).exit(t, 2)
 	left, err := os.ReadDir(dir)
 	must(t, err)

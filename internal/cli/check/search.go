@@ -27,7 +27,8 @@ func searchCommand(a *app.App) *cobra.Command {
 		Short: "Find records of all cities by words and facets",
 		Long: "Lists the standing records that have all the words, in any script. A word also finds its other\n" +
 			"spellings and its compounds, a record's city, type, status or address, and a watched\n" +
-			"technology's other names. Words in quotation marks must occur whole and in their order;\n" +
+			"technology's other names. An everyday word is also searched in other languages.\n" +
+			"Words in quotation marks must occur whole and in their order;\n" +
 			"write '\"number plate\"' so that the shell keeps the marks.\n\n" +
 			term.Hang("Facets: ", strings.Join(index.FacetNames(), ", "), 80) + app.AboutIndex,
 		Example: "  cityproof search camera --where identifiable=YES\n  cityproof search --where 'watch=face recognition' --count city",

@@ -232,6 +232,9 @@ func TestAComplaintIsFollowedPastMidnightToItsAnswer(t *testing.T) {
 	enter(elements(resident.doc, "textarea")[0], "It films my garden.")
 	resident.press(say("complaint.send")).shows(say("complaint.ticket.title"))
 	resident.lacks(say("pages.as_of.change"), say("pages.language")) // Either would load another page, and a ticket is shown only once.
+	if base := elements(resident.doc, "base"); len(base) != 1 || attr(base[0], "target") != "_blank" {
+		t.Error("the links of the ticket's page replace it")
+	}
 	_, saved, _ := strings.Cut(attr(resident.find(resident.doc, "a", say("complaint.ticket.save")), "href"), ",")
 	content, err := base64.StdEncoding.DecodeString(saved)
 	must(t, err)

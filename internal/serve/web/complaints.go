@@ -153,7 +153,7 @@ func (v *visit) complaints(ctx context.Context) (*page, error) {
 				continue
 			}
 		}
-		row := complaintRow{c, complaintStatus(v.Reader, c)}
+		row := complaintRow{c, complaintStatus(v.Reader, c, v.restoredOn(r.City, c.ReceivedOn))}
 		p.Rows = append(p.Rows, row)
 		l.Items = append(l.Items, listing.Item{
 			ID: "ticket " + c.Hash + c.Answer + strconv.FormatBool(c.Late), Link: words.Link{Text: row.Status.Text, Href: v.Link(v.path, "ticket", c.Hash)},
@@ -179,8 +179,21 @@ func (v *visit) namedTicket(ctx context.Context, r *index.Record) ([]index.Compl
 	return []index.Complaint{c}, 1, err
 }
 
-func complaintStatus(rd *describe.Reader, c index.Complaint) words.Link {
+// restoredOn returns the loss that began on a day, or nil.
+func (v *visit) restoredOn(city, day string) *root.Loss {
+	received, _ := time.Parse(time.DateOnly, day) // No loss is near the zero time.
+	if loss := v.lostBefore(city, received); loss != nil && loss.From.UTC().Format(time.DateOnly) == day {
+		return loss
+	}
+	return nil
+}
+
+// complaintStatus says how a complaint stands. sameDay is a loss on the day of its ticket, or nil. A
+// ticket has no time of day, so it may then be from after the restore, and its text may be there.
+func complaintStatus(rd *describe.Reader, c index.Complaint, sameDay *root.Loss) words.Link {
 	switch {
+	case c.AnsweredOn == "" && c.Lost && sameDay != nil:
+		return words.Link{Text: words.Join(" · ", rd.Say("complaint.status.open", "date", rd.Date(c.DueOn)), rd.Say("complaint.lost", "date", rd.Time(sameDay.To)))}
 	case c.AnsweredOn == "" && c.Lost:
 		return words.Link{Text: rd.Say("complaint.status.lost")}
 	case c.AnsweredOn == "" && c.Late:

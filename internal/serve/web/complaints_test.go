@@ -3,11 +3,16 @@ package web
 import (
 	"fmt"
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
+	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -41,6 +46,18 @@ func TestComplaintsOfAnotherCity(t *testing.T) {
 	w.get(missing+day, http.StatusOK).says("has left it out", "secretariat")
 	w.get(record+"/complaints?ticket=x", http.StatusBadRequest)
 	w.get(record+"/complaints.csv", http.StatusOK).says(ticket.Hash{1}.String(), city+"/not/1")
+}
+
+func TestATicketOfTheDayOfARestoreIsNotCalledLost(t *testing.T) {
+	from := time.Date(2027, 1, 5, 9, 30, 0, 0, time.UTC)
+	view := &index.View{Losses: func(string) []root.Loss { return []root.Loss{{From: from, To: from.Add(time.Hour)}} }}
+	v := &visit{Reader: &describe.Reader{Language: words.English(), View: view}}
+	for day, want := range map[string]string{"2027-01-04": "cannot read it", "2027-01-05": "10:30"} {
+		c := index.Complaint{ReceivedOn: day, DueOn: "2027-02-03", Lost: true}
+		if got := complaintStatus(v.Reader, c, v.restoredOn("nl-dorp", day)).Text.String(); !strings.Contains(got, want) {
+			t.Errorf("a ticket of %s has the status %q, want %q in it", day, got, want)
+		}
+	}
 }
 
 func TestADataUseLeadsToTheComplaintsAboutItsSystem(t *testing.T) {

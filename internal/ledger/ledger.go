@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/recheck"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/durable"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
@@ -287,7 +288,9 @@ func (l *Ledger) ReadOnly() string {
 	if err := l.log.Halted(); err != nil {
 		return "its storage has failed" + pebbledb.Remedy(err)
 	}
-	if err := l.signer.Halted(); err != nil {
+	if err := l.signer.Halted(); durable.IsFull(err) {
+		return "its storage has failed" + pebbledb.Remedy(err)
+	} else if err != nil {
 		return err.Error()
 	}
 	if l.refusalReason != nil {

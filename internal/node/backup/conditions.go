@@ -189,6 +189,8 @@ func (r *Runner) reportCommand(report *condition.Report) {
 	case mark.Good.IsZero() && !r.isDeclined && r.first.Members[0].IsPublic():
 		report.Add(condition.BackupMissing, "", fmt.Sprintf("A lost disk would take all keys, drafts and records with it. To let the pilot back itself up, or to say that you want no such backup, run one of these:"+
 			"\n  cityproof-node set-backup FOLDER --dir %[1]s\n  cityproof-node set-backup %[2]s --dir %[1]s", r.saver.dir, config.NoBackup))
+	case mark.Good.IsZero() && r.isDeclined:
+		report.Note("This pilot has no backup, as you have chosen. To change that: cityproof-node set-backup FOLDER --dir " + r.saver.dir)
 	case mark.Good.IsZero():
 		report.Note("This pilot knows of no backup, so a lost disk would take all keys and drafts with it. To let it back itself up: cityproof-node set-backup FOLDER --dir " + r.saver.dir)
 	case r.saver.now().Sub(mark.Good) > rescue.MaxAge:

@@ -41,7 +41,7 @@ func (c *Config) StageFork(member string) error {
 func (c *Config) checkLoopback() error {
 	for _, addr := range []string{c.HTTP.Listen, c.GRPC.Listen} { // All other listeners are always private.
 		if at, err := netip.ParseAddrPort(addr); err != nil || !at.Addr().IsLoopback() {
-			return fmt.Errorf("must listen on loopback only, and this one listens on %s", addr)
+			return fmt.Errorf("must listen on loopback only, written as an address such as 127.0.0.1, and this one listens on %s", addr)
 		}
 	}
 	return nil

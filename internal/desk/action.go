@@ -10,6 +10,9 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 )
 
+// noticePage is the page of the interview that has all questions about a notice.
+const noticePage = "notice"
+
 // action returns the button of a duty. It leads to the form that discharges the duty. If no
 // signature can do that, it leads to the rule's page, and does not offer a change.
 func (v *visit) action(city *interview.City, m rulebook.Mark) link {
@@ -41,6 +44,8 @@ func (v *visit) action(city *interview.City, m rulebook.Mark) link {
 		return begin("/new/response", "about", subject) // Only a reply keeps it.
 	case m.Rule == rulebook.ReportRule && year != 0 && city.Report(year) == nil:
 		return v.reportAction(year)
+	case m.Rule == "O-31" && record != nil: // The list of answers does not show that an outcome can be given.
+		return link{v.Say("desk.action.change"), v.Link("/change/"+subject, "page", noticePage)}
 	case m.Rule == "O-33": // Only a report says that a policy is practised.
 		return begin("/report/" + strconv.Itoa(max(v.thisYear()-1, newestReport(city))))
 	case m.Rule == rulebook.CheckRule:

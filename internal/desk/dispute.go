@@ -70,6 +70,14 @@ func (v *visit) charge(key string) *charge {
 	return nil
 }
 
+// repliedTo returns the finding or dispute that a notice is about, or nil.
+func (v *visit) repliedTo(n *declarationv1.Notice) *charge {
+	if i := slices.IndexFunc(v.desk.charges, func(c *charge) bool { return slices.Equal(c.Leaf[:], n.GetAboutRef().GetLeaf()) }); i >= 0 {
+		return v.desk.charges[i]
+	}
+	return nil
+}
+
 // sayCharge quotes a finding, or a dispute with the finding that it is about.
 func (v *visit) sayCharge(c *charge) words.Phrase {
 	if f := c.Body.GetFinding(); f != nil {

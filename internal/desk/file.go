@@ -261,8 +261,8 @@ func (v *visit) change() error {
 		return frame.ErrNotFound
 	}
 	v.city(atOnce)
-	if v.R.FormValue("page") == interview.Texts {
-		return v.GoTo(v.changeLink(kind+"/"+number) + "/ask/" + interview.Texts)
+	if page := v.R.FormValue("page"); page == interview.Texts || page == noticePage {
+		return v.GoTo(v.changeLink(kind+"/"+number) + "/ask/" + page)
 	}
 	return v.GoTo(v.changeLink(kind + "/" + number))
 }

@@ -22,6 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/duties"
 )
 
 // homePage is the data of templates/home.html.
@@ -126,6 +127,7 @@ func (v *visit) home() error {
 			return err
 		}, policies.read, p.readComing)
 	}
+	late := lateDuties(marks)
 	marks = policies.addTasks(v, p, city, marks)
 	p.Reports = v.reportLinks(0)
 	for _, m := range v.addRequests(p, city, rounds, marks) {
@@ -149,11 +151,16 @@ func (v *visit) home() error {
 			p.Complaints, p.Tray = n, p.Tray[1:]
 		}
 	}
-	title := v.Say("desk.home.late", "n", len(p.Late))
+	title := v.Say("desk.home.late", "n", max(late, min(len(p.Late), 1)))
 	if p.Unknown != nil {
 		title = v.Say("desk.home")
 	}
 	return v.show(http.StatusOK, "home", title, p)
+}
+
+// lateDuties counts as the public pages and the secretariat do: a duty once, however many records it is about.
+func lateDuties(marks []rulebook.Mark) int {
+	return len(duties.Once(slices.DeleteFunc(slices.Clone(marks), func(m rulebook.Mark) bool { return m.Verdict != rulebook.Overdue })))
 }
 
 // addDuty puts a mark into its list, unless it asks for nothing.
@@ -309,11 +316,17 @@ func (v *visit) addPromised(marks []rulebook.Mark, subject declaration.Subject, 
 	return append(marks, m)
 }
 
-// assessmentOf returns the subject of the newest assessment that covers a system, or "".
+// assessmentOf returns the subject of the newest assessment that covers a system or that the system names, or "".
 func assessmentOf(records []interview.Record, system string) string {
+	var named []string
+	for _, r := range records {
+		if r.Statement.Subject.String() == system {
+			named = r.Body.GetDeployment().GetAssessments()
+		}
+	}
 	for _, r := range slices.Backward(records) {
-		if r.Stands() && slices.Contains(r.Body.GetAssessment().GetCovers(), system) {
-			return r.Statement.Subject.String()
+		if subject := r.Statement.Subject.String(); r.Stands() && (slices.Contains(r.Body.GetAssessment().GetCovers(), system) || slices.Contains(named, subject)) {
+			return subject
 		}
 	}
 	return ""
@@ -415,6 +428,9 @@ func (f *file) rowNames() words.Phrase {
 }
 
 func (f *file) progress() words.Phrase {
+	if refused := f.uncounted(); refused != nil {
+		return refused[0].Text
+	}
 	if f.Batch.Changes() {
 		return f.Say("desk.draft.change")
 	}

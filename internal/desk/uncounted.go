@@ -1,27 +1,37 @@
 package desk
 
 import (
+	"slices"
+
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // Uncounted warns of the notices that signing will refuse, and leads to what she can change.
-func (p *checkPage) Uncounted() (out []link) {
+func (p *checkPage) Uncounted() []link {
 	if p.IsTable() || p.Problems != nil {
 		return nil
 	}
-	city := p.Batch.City()
-	drafts, err := p.Batch.Numbered()
-	if err != nil { // Problems has it.
+	return p.uncounted()
+}
+
+func (f *file) uncounted() (out []link) {
+	if !slices.ContainsFunc(f.Batch.Drafts, func(d *draft.Draft) bool { return d.Body.GetNotice() != nil }) {
+		return nil
+	}
+	city := f.Batch.City()
+	drafts, err := f.Batch.Numbered()
+	if err != nil { // The page that checks the draft says so.
 		return nil
 	}
 	for _, r := range office.CheckNotices(drafts, city.Records, city.Now) {
-		to := p.visit.Link("/change/" + r.Value)
+		to := f.visit.Link("/change/" + r.Value)
 		if r.Rule == office.TooSoonRule {
-			to = p.Link("/ask/" + p.Batch.Pages()[0].ID)
+			to = f.Link("/ask/" + f.Batch.Pages()[0].ID)
 		}
-		out = append(out, link{p.sayUncounted(city, r), to})
+		out = append(out, link{f.sayUncounted(city, r), to})
 	}
 	return out
 }

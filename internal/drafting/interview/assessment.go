@@ -30,7 +30,7 @@ func (b *Batch) assessmentPages() []*Page {
 	const at = "assessment."
 	how := b.choose("method", at+"method", option("report", writtenBefore), option("desk", at+"method=@desk.text.method.desk"))
 	isTakenOver := b.has(at+"based_on") && b.has(at+"method") && !b.holds(how.Options[0].sets) && !b.holds(how.Options[1].sets)
-	pages := []*Page{b.page("method", b.ask("covers", at+"covers", b.assessable()...), when(!b.Changes() && !isTakenOver, how))}
+	pages := []*Page{b.page("method", b.covers(), when(!b.Changes() && !isTakenOver, how))}
 	var riskPages []*Page
 	for i := 0; b.has(fmt.Sprintf(at+"risks[%d]", i)); i++ {
 		riskPages = append(riskPages, b.riskPage(i))
@@ -54,6 +54,24 @@ func (b *Batch) assessmentPages() []*Page {
 			b.ask("completed", at+"completed_on").suggest(b.today())),
 		b.page("public", b.ask("public", at+"public_summary").suggest(b.summary()), b.ask("report", at+"report").optional()),
 		b.page(Facts, b.ask("assessment.kind", at+"kind"), b.ask("outcome", at+"outcome"), b.ask("valid", at+"valid_until").optional()))
+}
+
+// covers asks what is assessed. A system may also name its assessment, which then needs no answer.
+func (b *Batch) covers() *Question {
+	q := b.ask("covers", "assessment.covers", b.assessable()...)
+	q.more = func(b *Batch) (names []words.Phrase) {
+		for _, r := range b.city.Records {
+			namesIt := r.Stands() && slices.Contains(r.Body.GetDeployment().GetAssessments(), b.draftAt("assessment").Target)
+			if namesIt && !slices.Contains(b.get(q.path), r.Statement.Subject.String()) {
+				names = append(names, b.Name(r.Body))
+			}
+		}
+		return names
+	}
+	if q.more(b) != nil {
+		q.optional()
+	}
+	return q
 }
 
 func (b *Batch) advice() *Question {

@@ -178,12 +178,12 @@ func (b *Batch) addTranslations(q *Question) {
 	}
 	for _, tag := range slices.Compact(slices.Sorted(slices.Values(tags))) {
 		if tag != q.Lang {
-			name := tag
+			name := words.Plain(b.l.LanguageName(tag))
 			if l := words.In(tag); strings.HasPrefix(tag, l.Tag()) {
-				name = l.Name()
+				name = words.Own(l.Name(), tag)
 			}
 			q.Beside = append(q.Beside, &Question{Name: q.path + ":" + tag, path: q.path + ":" + tag, field: true, Widget: q.Widget,
-				Lang: tag, Optional: true, Label: b.l.Say("desk.translation", "language", words.Own(name, tag))})
+				Lang: tag, Optional: true, Label: b.l.Say("desk.translation", "language", name)})
 		}
 	}
 }

@@ -262,6 +262,9 @@ func (b *Batch) accessPage() *Page {
 		option("crisis", sets("conditional", "crisis_only", "statutory_request"), law(), b.ask("police.end", access+".crisis_ends_on")),
 		option("always", sets("routine", "both", "none"), law()),
 		option("never", access+".levels=law_enforcement "+access+".mode=none"))
+	if b.Changes() && !b.isCompletion() && b.Answer(police) == nil && b.holds([]string{access + ".levels=law_enforcement"}) {
+		police.Options = slices.Insert(police.Options, 0, b.presentAccess(law()))
+	}
 	police.set = func(b *Batch, values []string) {
 		if b.applyOptions(police, values); firstOf(values) == "never" {
 			b.set(policeLaw)
@@ -274,6 +277,23 @@ func (b *Batch) accessPage() *Page {
 	}
 	return b.page("access", when(isAlgorithm, b.ask("decides", "data_use.automated_decision")),
 		when(isAlgorithm, b.ask("oversight", "deployment.human_oversight").optional()), police, cmp.Or(b.roles(), others))
+}
+
+// presentAccess is the option for what a record says of the police, if no usual option says just that.
+// Any of those would change a promise that the officer did not mean to touch.
+func (b *Batch) presentAccess(law *Question) *Option {
+	o := option("present", access+".levels=law_enforcement", law.optional())
+	var said []string
+	for _, path := range []string{access + ".mode", access + ".circumstances", access + ".authorisation"} {
+		if value := b.first(path); value != "" {
+			o.sets = append(o.sets, path+"="+value)
+			said = append(said, b.valueLabel(b.describe(path), value).String())
+		}
+	}
+	if o.Label = words.Plain(strings.Join(said, " · ")); b.first(access+".circumstances") == "crisis_only" {
+		o.Then = append(o.Then, b.ask("police.end", access+".crisis_ends_on").optional())
+	}
+	return o
 }
 
 // recipients asks who else gets the data. An option stands for all recipients of one role, and asks

@@ -68,6 +68,16 @@ var countryNames = map[string]*display.Dictionary{
 	"es": display.Spanish, "ja": display.Japanese, "zh": display.SimplifiedChinese, "ko": display.Korean,
 }
 
+// LanguageName returns the name of the language with a tag. It returns an unknown tag unchanged.
+func (l *Language) LanguageName(tag string) string {
+	if parsed, err := language.Parse(tag); err == nil {
+		if name := countryNames[l.tag].Languages().Name(parsed); name != "" {
+			return name
+		}
+	}
+	return tag
+}
+
 // Country returns the name of an ISO 3166-1 country. It returns an unknown code unchanged.
 func (l *Language) Country(code string) string {
 	if region, err := language.ParseRegion(code); err == nil && region.IsCountry() {

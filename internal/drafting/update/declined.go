@@ -377,6 +377,7 @@ func (c *comparison) missingDeclined() (rows []declined) {
 func (c *comparison) declinedAfter(choices Choices) (ofCard, ofFolder []declined) {
 	held, isShown := c.held(choices), setOf(choices.Shown)
 	added := slices.Clone(c.ruled)
+	var suspects []declined
 	isFreed, isTicked := map[*declined]bool{}, map[*declined]bool{}
 	mayHide := false    // a new row that nobody has decided about may be a missing declined one
 	isAnswered := false // somebody has decided about such a row
@@ -386,6 +387,9 @@ func (c *comparison) declinedAfter(choices Choices) (ofCard, ofFolder []declined
 		for _, n := range c.noes.find(a.marks) {
 			isFreed[n.declined] = c.isFreed(n, a)
 			isTicked[n.declined] = !held[key]
+		}
+		if suspect, isSuspect := c.suspects[key]; isSuspect && held[key] {
+			suspects = append(suspects, suspect)
 		}
 		switch {
 		case !held[key] || a.marks.all == nil:
@@ -414,7 +418,7 @@ func (c *comparison) declinedAfter(choices Choices) (ofCard, ofFolder []declined
 		ofFolder[i].IsGone = false // Only a card knows the table that a row belongs to.
 		ofFolder[i].Cells = nil
 	}
-	return withDeclined(next(c.card.Declined), added), ofFolder
+	return withDeclined(next(c.card.Declined), append(added, suspects...)), ofFolder
 }
 
 // unmovedPlaces returns the declined.key of each place that is published as the file has it. Somebody has said

@@ -270,6 +270,9 @@ func (c *comparison) findShifted() error {
 	}
 	watched := slices.DeleteFunc(slices.Clone(c.unused), func(column privateColumn) bool { return c.isCleared(column, former, differs) })
 	c.isShifted = map[string]bool{}
+	c.waitsFor = map[string]bool{}
+	c.takers = map[string]bool{}
+	c.suspects = map[string]declined{}
 	for _, row := range slices.Concat(c.Rows, unread) {
 		if row.Index == 0 || row.State == Missing {
 			continue

@@ -6,11 +6,14 @@ import (
 
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/lazy"
 )
 
 // This file notices that a cell of a row that stays out has slipped into a published row, as it does when
 // somebody sorts a single column, or merges two cells. The card knows such a cell if that row was declined
-// before. If the row is new, it has got what a published row has lost.
+// before. If the row is new, it has got what a published row has lost. Nothing tells of a withheld cell, or of
+// one under a header that stands twice, so any new text in such a column waits.
 
 // ownColumns returns the public columns in which a row speaks in its own words. Any row may take on another's
 // code, date or id.
@@ -48,28 +51,21 @@ func union(a, b []string) []string {
 // slips is one search for slipped cells.
 type slips struct {
 	*comparison
-	former     map[int]formerRow
-	changed    []Row
-	unchanged  []int           // the indexes of the published rows that are as they were
-	outside    []int           // those of the rows that no rule lets out
-	isDeclined map[string]bool // the declined.Cells of the card
-	wasChanged map[string]bool // the fingerprints of what the changed rows have published
+	former      map[int]formerRow
+	changed     []Row
+	unchanged   []int               // the indexes of the published rows that are as they were
+	outside     []int               // those of the rows that no rule lets out
+	keyOfNew    map[int]string      // the keys of the new rows, by their indexes
+	isDeclined  map[string]bool     // the declined.Cells of the card
+	wasChanged  map[string]bool     // the fingerprints of what the changed rows have published
+	gained      map[string][]string // those of the texts that each of them gains, by its key
+	withholding []*Record           // the systems' records that withhold a value
 }
 
 // findSlipped adds to isShifted the changed rows that may have gained a text or the point of a row that stays out.
 func (c *comparison) findSlipped(former map[int]formerRow, differs map[int]bool) {
 	s := &slips{comparison: c, former: former, isDeclined: map[string]bool{}}
-	for index := 1; index <= len(c.in.Table.Rows); index++ {
-		switch _, isKnown := former[index]; {
-		case isKnown && !differs[index]:
-			s.unchanged = append(s.unchanged, index)
-		case !isKnown && (!differs[index] || !c.log.AllowsNew):
-			s.outside = append(s.outside, index)
-		}
-	}
-	if s.outside == nil && c.card.Declined == nil {
-		return
-	}
+	s.sortRows(differs)
 
 	for _, row := range c.card.Declined {
 		for _, sum := range row.Cells {
@@ -77,6 +73,7 @@ func (c *comparison) findSlipped(former map[int]formerRow, differs map[int]bool)
 		}
 	}
 	s.wasChanged = map[string]bool{}
+	s.gained = map[string][]string{}
 	for _, row := range c.Rows {
 		if was, isKnown := former[row.Index]; isKnown && row.State == Changed {
 			s.changed = append(s.changed, row)
@@ -89,59 +86,141 @@ func (c *comparison) findSlipped(former map[int]formerRow, differs map[int]bool)
 		return
 	}
 
+	for _, p := range c.pairs {
+		if p.candidate != nil && !c.isPlaces && p.record.Stands() {
+			s.withholding = append(s.withholding, slices.DeleteFunc(c.partsOf(p.record), func(r *Record) bool { return !withholdsValue(r) })...)
+		}
+	}
+	s.findMoved()
 	for _, column := range c.ownColumns() {
 		s.findIn(column)
 	}
-	s.findMoved()
+
+	// She may answer by deleting the private column, which would take away every sign of the shift.
+	for _, row := range s.changed {
+		if c.isShifted[row.Key] && s.gained[row.Key] != nil {
+			c.suspects[row.Key] = declined{Marks: []string{fingerprint("shifted", row.Key)}, Cells: union(nil, s.gained[row.Key]), IsGone: true}
+		}
+	}
+}
+
+// sortRows fills in unchanged, outside and keyOfNew.
+func (s *slips) sortRows(differs map[int]bool) {
+	isNoSecret := map[importer.Line]bool{}
+	for _, left := range s.Report.Left {
+		isNoSecret[importer.Line{Sheet: left.Sheet, Number: left.Line}] = slices.Contains(
+			[]importer.Reason{importer.OtherOrganisation, importer.Repeat, importer.SameID, importer.Translation}, left.Reason)
+	}
+	s.keyOfNew = map[int]string{}
+	for _, row := range s.Rows {
+		if row.State == New {
+			s.keyOfNew[row.Index] = row.Key
+		}
+	}
+
+	for i, row := range s.in.Table.Rows {
+		index := i + 1
+		switch _, isKnown := s.former[index]; {
+		case isKnown && !differs[index]:
+			s.unchanged = append(s.unchanged, index)
+		case isKnown || isNoSecret[importer.Line{Sheet: row.Sheet, Number: row.Line}]:
+		case !differs[index] || !s.log.AllowsNew:
+			s.outside = append(s.outside, index)
+		}
+	}
+}
+
+// suspect notes that a changed row may have a cell of some rows that are outside. A new one may yet get its yes.
+func (s *slips) suspect(key string, outside []int) {
+	for _, index := range outside {
+		if other := s.keyOfNew[index]; other == "" {
+			s.isShifted[key] = true
+		} else {
+			s.waitsFor[key] = true
+			s.takers[other] = true
+		}
+	}
+}
+
+var repeatMark = lazy.Regexp(` \(\d+\)$`)
+
+// hasPrivateTwin reports whether a private column has a public one's header, so that only their order tells them apart.
+func (c *comparison) hasPrivateTwin(public usedColumn) bool {
+	headOf := func(index int) string { return repeatMark.ReplaceAllString(c.in.Table.Columns[index].Head, "") }
+	return slices.ContainsFunc(c.unused, func(private privateColumn) bool { return headOf(private.index) == headOf(public.index) })
 }
 
 func (s *slips) findIn(column usedColumn) {
 	isStillPublic := map[string]bool{}
+	isOpaque := column.isWithheldIn(s.withholding) || s.hasPrivateTwin(column)
 	for _, index := range s.unchanged {
-		isStillPublic[s.ownText(index, column)] = true
+		isStillPublic[s.ownText(index, column)] = !isOpaque
 	}
 	var gaining []Row
 	for _, row := range s.changed {
-		if text := s.ownText(row.Index, column); text == "" || s.hasPublished(s.former[row.Index], text) {
-			isStillPublic[text] = true
-		} else {
+		text := s.ownText(row.Index, column)
+		switch {
+		case text == "" || s.hasPublished(s.former[row.Index], text):
+			isStillPublic[text] = !isOpaque
+		case !column.isWithheldIn(s.recordsOf(row)): // Its own withheld cell is not updated.
 			gaining = append(gaining, row)
 		}
 	}
 
-	isMixedUp := gaining != nil && slices.ContainsFunc(s.outside, func(index int) bool {
+	if gaining == nil {
+		return
+	}
+
+	takers := slices.DeleteFunc(slices.Clone(s.outside), func(index int) bool {
 		text := s.ownText(index, column)
 		wasPublished := func(sum string) bool { return s.wasChanged[sum] }
-		return text != "" && !isStillPublic[text] && slices.ContainsFunc(s.printsOf(text), wasPublished)
+		return text == "" || isStillPublic[text] || !slices.ContainsFunc(s.printsOf(text), wasPublished)
 	})
 	for _, row := range gaining {
-		if text := s.ownText(row.Index, column); !isStillPublic[text] && (isMixedUp || s.isDeclined[blindText(text)]) {
-			s.isShifted[row.Key] = true
+		text := s.ownText(row.Index, column)
+		if isStillPublic[text] {
+			continue
 		}
+		s.gained[row.Key] = append(s.gained[row.Key], blindText(text))
+		s.isShifted[row.Key] = s.isShifted[row.Key] || isOpaque || s.isDeclined[blindText(text)]
+		s.suspect(row.Key, takers)
 	}
+}
+
+func (s *slips) recordsOf(row Row) []*Record {
+	if r := s.bySubject[row.Key]; r != nil {
+		return s.partsOf(r)
+	}
+	return nil
 }
 
 // findMoved does for points what findIn does for texts.
 func (s *slips) findMoved() {
+	if slices.ContainsFunc(s.withholding, func(r *Record) bool { return declaration.WithholdsSites(r.Body) }) {
+		for _, row := range s.changed {
+			s.isShifted[row.Key] = s.isShifted[row.Key] || slices.Contains(row.Fields, "deployment.sites")
+		}
+	}
+
 	moved := slices.DeleteFunc(slices.Clone(s.moves), func(m *move) bool {
 		return m.old == nil || m.new == nil || m.isMade || positionOf(m.old.site) == positionOf(m.new.site)
 	})
-	if len(moved) == 0 {
+	if len(moved) == 0 || s.outside == nil && len(s.noes) == 0 {
 		return
 	}
 
-	isOutside, byLine := map[string]bool{}, marksByLine(s.in, s.opt, nil)
-	for _, index := range s.outside {
-		row := s.in.Table.Rows[index-1]
-		for _, mark := range byLine[importer.Line{Sheet: row.Sheet, Number: row.Line}].all {
-			isOutside[mark] = true
-		}
+	wasLeft := map[string]bool{}
+	for _, m := range moved {
+		wasLeft[fingerprint("place", where(m.old.site))] = true
 	}
-	isMixedUp := slices.ContainsFunc(moved, func(m *move) bool { return isOutside[fingerprint("place", where(m.old.site))] })
+	byLine := marksByLine(s.in, s.opt, nil)
+	takers := slices.DeleteFunc(slices.Clone(s.outside), func(index int) bool {
+		row := s.in.Table.Rows[index-1]
+		return !slices.ContainsFunc(byLine[importer.Line{Sheet: row.Sheet, Number: row.Line}].all, func(mark string) bool { return wasLeft[mark] })
+	})
 	for _, m := range moved {
 		site := cmp.Or(m.new.written, m.new.place.Site)
-		if isMixedUp || s.noes[fingerprint("place", where(blind(site)))] != nil {
-			s.isShifted[m.key] = true
-		}
+		s.isShifted[m.key] = s.isShifted[m.key] || s.noes[fingerprint("place", where(blind(site)))] != nil
+		s.suspect(m.key, takers)
 	}
 }

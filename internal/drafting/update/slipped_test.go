@@ -161,3 +161,66 @@ func TestShiftOutOfAHiddenColumnWaits(t *testing.T) {
 	}
 	c.bring(workbook(t, replace(file, "routes", "trips"), 0, 3), "changed Router")
 }
+
+func TestDeletingThePrivateColumnEndsNoDoubt(t *testing.T) {
+	c := newCity(t)
+	c.decide("rows: systems\npublic: yes\ncolumns: {Name: name, About: summary, Note: unused}\n")
+	c.runScript(lines("Name,About,Note", "Sorter,Sorts mail.,SECRET tip", "Router,Plans routes.,SECRET lead"))
+	for _, file := range [][]byte{
+		lines("Name,About,Note", "Sorter,SECRET tip,", "Router,Plans routes.,SECRET lead"),
+		lines("Name,About", "Sorter,SECRET tip", "Router,Plans routes."),
+	} {
+		if signed := c.runScript(file); signed != nil {
+			t.Fatalf("a script signs %q of\n%s", signed, file)
+		}
+	}
+	c.bring(lines("Name,About", "Sorter,Sorts letters.", "Router,Plans routes."), "changed Sorter")
+}
+
+func TestTextUnderAHeaderThatStandsTwiceWaits(t *testing.T) {
+	c := newCity(t)
+	c.decide("rows: systems\npublic: yes\ncolumns: {Name: name, About: summary, Note: text, Note (2): unused}\n")
+	file := lines("Name,About,Note,Note", "Sorter,Sorts mail.,Checked,SECRET tip")
+	c.runScript(file)
+	if signed := c.runScript(replace(file, "Checked,SECRET tip", "SECRET tip,Checked again")); signed != nil {
+		t.Errorf("a script signs %q", signed)
+	}
+	c.bring(replace(file, "mail", "letters"), "changed Sorter")
+}
+
+func TestWithheldAddressGoesOutWithNoOtherRow(t *testing.T) {
+	file := lines("Name,About,Address", "Door camera,Films a door.,SECRET street 1", "Router,Plans routes.,Depot 3")
+	for name, later := range map[string][]byte{
+		"sorted":  replace(file, "SECRET street 1", "Depot 3", "Depot 3", "SECRET street 1"),
+		"copied":  replace(file, "Depot 3", "SECRET street 1"),
+		"renamed": replace(file, "Door camera,Films a door.", "Entrance video,Records who rings."),
+	} {
+		c := newCity(t)
+		c.decide("rows: systems\npublic: yes\ncolumns: {Name: name, About: summary, Address: site.address}\n")
+		c.imports(file, withholdSites)
+		out := c.save(c.compare(later), true, update.All)
+		for _, d := range slices.Concat(out.New, out.Changed) {
+			if body, _ := proto.Marshal(d.Body); bytes.Contains(body, []byte("SECRET")) {
+				t.Errorf("%s: a script signs %q", name, body)
+			}
+		}
+		c.bring(replace(file, "routes", "trips"), "changed Router")
+	}
+}
+
+func TestRowThatGivesItsNameToANewOneWaitsWithIt(t *testing.T) {
+	c := newCity(t)
+	c.opt.As = "cameras"
+	c.decide("rows: places\npublic: ask\ncolumns: {Code: site.id, Name: site.label, Point: site.point}\n")
+	c.runScript(lines("Code,Name,Point", "C-1,School Road,POINT (4.891 52.371)"))
+
+	log := c.log()
+	log.AllowsNew = false
+	r := c.compareWith(log, lines("Code,Name,Point", "C-1,School Road (shop),POINT (4.891 52.371)", "C-2,School Road,POINT (4.892 52.372)"))
+	if got := r.Undecided(update.Choices{}); len(got) != 2 {
+		t.Errorf("without a yes, %v wait, want both rows", got)
+	}
+	if got := r.Undecided(update.Choices{Confirm: []string{update.All}}); len(got) != 0 {
+		t.Errorf("with a yes to all, %v wait", got)
+	}
+}

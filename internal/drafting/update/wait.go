@@ -24,7 +24,7 @@ const (
 	Shifted       Doubt = "shifted"           // see shifted.go
 	Drafted       Doubt = "drafted"           // it was struck from drafts, or edited in drafts that the log lacks
 	Namesake      Doubt = "namesake"          // another record has its name or its place
-	MayBeWithheld Doubt = "withheld"          // it may be among places that the town withholds
+	MayBeWithheld Doubt = "withheld"          // it may have places or a value that the town withholds
 	MayBeRenamed  Doubt = "renamed"           // it is new while another row is missing
 	Conflict      Doubt = "conflict"          // its change would undo a correction, or contradict a code that must stay
 	Adopted       Doubt = "adopted"           // it differs from a record that an earlier release has imported
@@ -136,7 +136,7 @@ func (c *comparison) arrivingPlaces(saysYes bool) (all []*arrival) {
 
 	isDone := map[string]bool{}
 	for _, row := range c.Rows {
-		if !row.IsPlace || isDone[row.Key] || moves[row.Key] == nil && !c.isShifted[row.Key] {
+		if !row.IsPlace || isDone[row.Key] || moves[row.Key] == nil && !c.isShifted[row.Key] && !c.waitsFor[row.Key] {
 			continue
 		}
 		isDone[row.Key] = true
@@ -180,8 +180,10 @@ type tester struct {
 	drafted []*said // the rows that were in drafts, and are not signed
 	// missing has the rows that no row of the file continues. That of a place or a declined row lacks its id.
 	missing []*said
-	texts   map[string]bool // see declinedTexts
-	orphans []*said         // see findOrphans
+	// missingWithholders has the records of those that withhold a value. A row that renames one would publish it.
+	missingWithholders []*Record
+	texts              map[string]bool // see declinedTexts
+	orphans            []*said         // see findOrphans
 }
 
 func (c *comparison) newTester() *tester {
@@ -201,6 +203,9 @@ func (c *comparison) newTester() *tester {
 		was := &said{MadeUp: true}
 		if r := c.bySubject[row.Key]; r != nil && !c.isPlaces {
 			was = describe(r.Body)
+			if slices.ContainsFunc(c.partsOf(r), withholdsValue) {
+				t.missingWithholders = append(t.missingWithholders, r)
+			}
 		}
 		t.missing = append(t.missing, was)
 	}
@@ -248,6 +253,9 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 		return MayBeRenamed, nil
 	}
 
+	if t.waitsFor[a.row.Key] {
+		return Shifted, nil
+	}
 	if a.isNew && !a.row.IsList && !t.log.AllowsNew {
 		return Unticked, nil
 	}
@@ -300,6 +308,12 @@ func (t *tester) doubtOfNew(a *arrival) (Doubt, error) {
 	mayBe := func(was *said) bool {
 		return t.isPlaces || was.MadeUp || a.pair.says.MadeUp || was.ID == a.pair.says.ID
 	}
+	for _, r := range t.missingWithholders {
+		if mayBe(describe(r.Body)) {
+			a.row.Like = r.Key()
+			return MayBeWithheld, nil
+		}
+	}
 	if !a.row.IsList && slices.ContainsFunc(t.missing, mayBe) {
 		return MayBeRenamed, nil
 	}
@@ -336,6 +350,14 @@ func (c *comparison) held(choices Choices) map[string]bool {
 		case row.Doubt == MayBeRenamed && areMissingSettled && !c.needsOwnYes[row.Key] && (isConfirmed[All] || c.log.AllowsNew):
 		default:
 			held[row.Key] = true
+		}
+	}
+
+	if isConfirmed[All] && !slices.ContainsFunc(c.Doubtful, func(row Row) bool { return c.takers[row.Key] && held[row.Key] }) {
+		for _, row := range c.Doubtful {
+			if row.Doubt == Shifted && !c.isShifted[row.Key] {
+				delete(held, row.Key)
+			}
 		}
 	}
 	return held

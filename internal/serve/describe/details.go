@@ -42,12 +42,7 @@ type detailer struct {
 	sumsUp bool // the record is the copy of a list of places
 }
 
-// detailsOf returns every field of a record, then the other fields of its body.
-func detailsOf(rd *Reader, r *index.Record, linked []*index.Record) []Field {
-	return detailsWith(rd, r, linked, declaration.Words(r.Body))
-}
-
-// detailsWith is like detailsOf, with only some of the record's cells.
+// detailsWith returns every field of a record with some of its cells, then the other fields of its body.
 func detailsWith(rd *Reader, r *index.Record, linked []*index.Record, cells []declaration.Cell) []Field {
 	d := &detailer{Reader: rd, of: r, linked: linked, sumsUp: sumsUpPlaces(r.Body)}
 	joined := declaration.Joined(r.Body)

@@ -214,7 +214,7 @@ func sendersFiles(t *testing.T) map[string]string {
 	s, pilot := newStory(t, "alliance"), worldOf(t, alliancetest.NewPilot(t))
 	return map[string]string{
 		"site": s.serve(s.now), "keys": s.keys, "whole": page(s.keys, s.receiptOf(0), s.receiptOf(260)), "shortened": page(s.keys, s.receiptOf(0)),
-		"forged": page(pilot.rootFile(), situations["final"](pilot)), "forgedKeys": pilot.rootFile(),
+		"forged": page(pilot.rootFile(), situations["final"](pilot)), "forgedKeys": pilot.rootFile(), "withoutUse": page(s.keys, s.receiptOf(1)),
 	}
 }
 

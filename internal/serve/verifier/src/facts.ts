@@ -34,6 +34,24 @@ const questions: [string, (record: JSONValue) => string[], string?][] = [
   ["pages.assessed", (r) => [labelled(r, "exemption"), r.covers && joined(r.kind, r.state, r.outcome, r.recommendation, r.completed_on)]],
 ];
 
+/** namedBy returns the data uses and assessments that a version names. */
+function namedBy({ body, statement }: Checked): string[] {
+  const { data_uses: uses = [], assessments = [] } = statement!.operation === "WITHDRAW" ? {} : body[statement!.kind];
+  return [...new Set<string>([...uses, ...assessments])];
+}
+
+/** lackingIn returns those of the first record that have no receipt. A sender may have left out the use with the longest period. */
+export function lackingIn(receipts: Checked[]): string[] {
+  const newest = new Map(spansOf(receipts).map((span) => [span.newest.statement!.subject, span.newest]));
+  return namedBy(newest.get(receipts[0].statement!.subject)!).filter((name) => !newest.has(name));
+}
+
+/** gapIn warns of them. */
+export function gapIn(receipts: Checked[]): Child {
+  const lacking = lackingIn(receipts);
+  return lacking.length > 0 && el("p.cp-proof-warning", say("verdict.not_enclosed", { records: firstOf(lacking) }));
+}
+
 /** answers puts a resident's questions to the first record, its data uses and its assessments, each in the file's newest version. */
 export function answers(receipts: Checked[], mayBeOutdated: boolean): Child[] {
   const { subject, kind } = receipts[0].statement!;
@@ -41,10 +59,8 @@ export function answers(receipts: Checked[], mayBeOutdated: boolean): Child[] {
   const stands = (v?: Checked): v is Checked => !!v && v.statement!.operation !== "WITHDRAW";
   const first = newest.get(subject);
   if (!stands(first) || !["deployment", "data_use", "service"].includes(kind)) return [];
-  const { data_uses: uses = [], assessments = [] } = first.body[kind];
-  const named = [...new Set<string>([...uses, ...assessments])];
   const covering = [...newest.values()].filter((v) => v.body.assessment?.covers?.includes(subject));
-  const sources = [...new Set([first, ...named.map((name) => newest.get(name)), ...covering])].filter(stands);
+  const sources = [...new Set([first, ...namedBy(first).map((name) => newest.get(name)), ...covering])].filter(stands);
   const rows = questions.map(([id, linesOf, meaning], i) => {
     // What it is, only the record itself says.
     const said = (i > 0 ? sources : [first]).flatMap((v) => {
@@ -54,9 +70,7 @@ export function answers(receipts: Checked[], mayBeOutdated: boolean): Child[] {
     });
     return said.length > 0 && fact(say(id), ...said);
   });
-  // A sender may have left out the use with the longest period.
-  const lacking = named.filter((name) => !newest.has(name));
-  const gap = lacking.length > 0 && el("p.cp-proof-warning", say("verdict.not_enclosed", { records: firstOf(lacking) }));
+  const gap = gapIn(receipts);
   const chosen = mayBeOutdated && el("p.cp-proof-warning", say("verdict.chosen"));
   return gap || rows.some(Boolean) ? [el("h3", say("verdict.answers")), el("div.cp-proof-record.cp-answers", chosen, gap, ...rows)] : [];
 }

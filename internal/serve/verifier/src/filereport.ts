@@ -2,7 +2,7 @@
 
 import { changes, dated, read, tongue } from "./differences";
 import { type Child, button, day, el, fill, language, link, say } from "./dom";
-import { answers, facts } from "./facts";
+import { answers, facts, gapIn } from "./facts";
 import type { Outcome } from "./file";
 import { headlineOf } from "./headline";
 import { isRoot } from "./receipt";
@@ -39,7 +39,7 @@ function laterNote({ receipts }: Outcome, about?: string): HTMLElement {
     if (found?.length) fill(answer, say("verdict.outdated", { records: el("span", ...found.flatMap((later, i) => [i > 0 && ", ", linked(later)])) }));
     else fill(answer, say(found ? "verdict.current" : "why.network"));
   }
-  return el("div.cp-later", el("p.cp-proof-warning", say("verdict.chosen")), " ", about && el("p.cp-proof-actions", button("verdict.ask", ask, "button")), " ", answer);
+  return el("div.cp-later", el("p.cp-proof-warning", say("verdict.chosen")), " ", gapIn(receipts), " ", about && el("p.cp-proof-actions", button("verdict.ask", ask, "button")), " ", answer);
 }
 
 const mayBeOutdated = ({ isPage, searches, closing }: Outcome): boolean => isPage && !searches.length && closing.limits.some((line) => line.kind === "later");
@@ -87,7 +87,8 @@ export function tellFile(box: HTMLElement, report: Report, outcome: Outcome, dou
   status.append(closing(outcome, report.about, doubt));
   const site = report.about && el("small", location.origin + location.pathname);
   if (sha256) status.append(el("p.cp-on-paper", say("verdict.printed", { date: day(Date.now() / 1000), hash: el("code", sha256) }), " ", site));
-  if (!isTrue) return;
+  if (!isTrue) return doubt === "foreign" ? status.prepend(doubtNotice(doubt)) : undefined;
+  if (doubt) box.querySelector(".cp-chain")?.remove(); // Its ticks would say that the city signed.
   box.querySelector(":scope > .cp-proof-actions")!.append(button("verdict.print", () => print(), "button"));
   const atBothEnds = (notice: () => HTMLElement): void => (status.prepend(notice()), box.append(notice()));
   // By keys that are in doubt, not even the records may be called true.

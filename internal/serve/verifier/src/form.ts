@@ -58,10 +58,10 @@ async function startForm(form: HTMLElement, search: Tools["search"], first?: Fil
       const basis = await basisOf(brought);
       return { basis, doubt: served && !(await isOfSite(basis, served, versionsAt(base))) ? "foreign" : undefined };
     }
-    const known = remembered();
-    const enclosed = given?.page?.keys;
     // Without a site, an unconfirmed memory may only be what an earlier file enclosed.
-    if (!served && enclosed && !(known && (keys || known.confirmed))) return { basis: await basisOf(enclosed), doubt: "enclosed" };
+    const known = keys || remembered()?.confirmed ? remembered() : undefined;
+    const enclosed = given?.page?.keys;
+    if (!served && enclosed && !known) return { basis: await basisOf(enclosed), doubt: "enclosed" };
     const file = served ?? known?.file;
     if (!file) throw new Untold("no_root");
     return { basis: await basisOf(file, versionsAt(base)) };

@@ -126,7 +126,8 @@ export function tell(box: HTMLElement, r: Report): void {
     holds && saveButton(root ? "save_root" : "save_trust", root ? "root.json" : "trust.json", () => r.basis!.file),
   ];
   const buttons = el("div.cp-proof-actions", ...actions(r, state));
-  brought: if (!r.shown) return draw(box, state, sentences, buttons, el("div.cp-proof-more", ...records, ...(details || [])));
+  // The form leaves out the last detail, which saves the keys. They may be the sender's, and would come back as the reader's own.
+  brought: if (!r.shown) return draw(box, state, sentences, buttons, el("div.cp-proof-more", ...records, ...(details || []).slice(0, -1)));
   draw(box, state, sentences, buttons, details && el("details", el("summary", say("steps")), el("div.cp-proof-more", el("div", ...details), el("div", ...records))));
 }
 

@@ -2,6 +2,7 @@
 
 import { Untold, Wrong } from "./bytes";
 import { spansOf } from "./change";
+import { lackingIn } from "./facts";
 import { getText } from "./fetch";
 import type { Basis } from "./founding";
 import { isRoot } from "./receipt";
@@ -40,9 +41,9 @@ export interface Later {
 /** laterVersions asks the site, and so tells it which records a file is about. records is the address of its records. */
 export async function laterVersions(receipts: Checked[], records: string): Promise<Later[]> {
   const found: Later[] = [];
-  for (const { newest } of spansOf(receipts)) {
-    const { city, subject, revision } = newest.statement!;
-    const record = `${city}/${subject}`;
+  const held = spansOf(receipts).map(({ newest }) => newest.statement!);
+  for (const { subject, revision } of [...held, ...lackingIn(receipts).map((subject) => ({ subject, revision: 0 }))]) {
+    const record = `${receipts[0].statement!.city}/${subject}`;
     const list: { rows?: Later[]; next?: string; incomplete?: unknown } = JSON.parse(await getText(`${records}/${record}/revisions.json`));
     const last = Math.max(0, ...(list.rows ?? []).filter((row) => row.record === record).map((row) => row.revision));
     if (last > revision) found.push({ record, revision: last });

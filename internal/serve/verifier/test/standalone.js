@@ -93,6 +93,14 @@ test("verifier.html", async (t) => {
     assert.match(await outcome(page), /^proved: /);
   });
 
+  await t.test("it does not keep a file's own keys for the next file", async () => {
+    const fresh = await open(t, { offline: true });
+    await fresh.goto(pathToFileURL(input.page).href);
+    const contents = { keys: input.files["root 1"], receipts: [{ name: "a", text: input.files.final }] };
+    assert.match(await choose(fresh, file("a.html", `<script type="application/json" id="proof-file">${JSON.stringify(contents)}</script>`)), /^if: Not confirmed/);
+    assert.match(await choose(fresh, file("final")), /^unknown: .*root\.json/);
+  });
+
   await t.test("it words each situation", async () => {
     for (const [name, want] of Object.entries({
       "three of four": /^proved: .*3 of 4 witnesses/,

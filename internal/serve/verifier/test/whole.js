@@ -61,7 +61,7 @@ test("the script finds in a dossier what Go finds", async (t) => {
     if (i < 3) await page.goto(pathToFileURL(checker).href); // The first three have different keys.
     const said = await choose(page, path);
     const verdict = { if: "true", alone: "true", failed: "false", unknown: "untold" }[said.split(":")[0]];
-    if (verdict === "true") assert.match(said, /^\w+: Not confirmed.*The keys came with this file(?!.*(is proved|Ask this site))/);
+    if (verdict === "true") assert.match(said, /^\w+: Not confirmed.*The keys came with this file(?!.*(is proved|Ask this site|Save the (founding )?file))/);
     const named = (await page.locator(".cp-proof-entries li").allTextContents()).map((item) => /entry (\d+)/i.exec(item)[1]);
     if (verdict === "true") assert.deepEqual((await page.locator(".is-last_word, .is-commitments").textContent()).match(/\w+\/\d+ v\d+/g), Last, Name);
     assert.equal([verdict, ...named].join(" "), Answer.replace(/^true.*/, "true"), `${Name}: ${said}`);
@@ -90,22 +90,25 @@ test("the site's form leads with keys that are not its own, whatever their names
   assert.match(await choose(page, sent("d.html", forged)), /^unknown: .*may be forged.*Never take a founding file from the sender/);
   assert.match(await choose(page, sent("root.json", forgedKeys)), /^alone: Not confirmed: you brought other keys/);
   assert.deepEqual(await violations(page), []);
+  assert.doesNotMatch(await outcome(page), /Save the founding file|signed it|It is in the public log/);
   await page.emulateMedia({ media: "print" });
-  assert.match(await page.locator("main").innerText(), /^Not confirmed: you brought other keys(?!.*is proved).*drop the file without them\.\s*$/s);
+  assert.match(await page.locator("main").innerText(), /^Not confirmed: you brought other keys(?!.*(is proved|The signed texts)).*drop the file without them\.\s*$/s);
   await page.emulateMedia({ media: "screen" });
   const lone = ["dossier/true-two-receipts.html", "keys/trust-0b9662.json"].map((name) => "../../../docs/spec/vectors/" + name);
   assert.match(await choose(page, ...lone), /^alone: Not confirmed: you brought other keys(?!.*records are true)/);
+  assert.match(await choose(page, sent("root.json", forgedKeys)), /^notfinal: Not confirmed: you brought other keys.*Load this page again/);
 });
 
 test("the site's form tells of a version that the sender left out, and asks only at the reader's wish", async (t) => {
   const page = await open(t);
   const asked = [];
   page.on("request", (r) => r.url().includes("/records/") && asked.push(r.url()));
-  const { site, whole, shortened } = input.sender;
-  for (const [text, want] of [[shortened, /out of date.*use\/1 v2/], [whole, /no later change/]]) {
+  const { site, whole, shortened, withoutUse } = input.sender;
+  for (const [text, want] of [[shortened, /out of date.*use\/1 v2/], [withoutUse, /out of date.*use\/1 v2/], [whole, /no later change/]]) {
     await page.goto(site + "/en/verify");
     asked.length = 0;
     assert.match(await choose(page, { name: "d.html", mimeType: "text/html", buffer: Buffer.from(text) }), /may have left out a later one/);
+    assert.equal(/has no text of them: use\/1/.test(await page.locator(".cp-later").innerText()), text === withoutUse);
     assert.deepEqual(asked, []);
     await press(page, "Ask this site");
     assert.match(await page.locator(".cp-later > p:last-child:not(:empty)").innerText(), want);

@@ -33,6 +33,8 @@ func TestReadersHearOfAWeakeningOnlyIfTheCityDoesMore(t *testing.T) {
 		row      = `language:"en" source_id:"table:1" `
 		dutch    = `language:"nl" source_id:"77" `
 		nurses   = `recipients{party{name:"Nurses"}} `
+		office   = `parties{name:"Police" role:PARTY_ROLE_ACCOUNTABLE} `
+		vendor   = `parties{name:"Acme" role:PARTY_ROLE_VENDOR} `
 		biometry = `capabilities{scheme:SCHEME_DPV_AI code:"BiometricCapability"} `
 		drone    = `tech{scheme:SCHEME_DTPR_DEVICE_TECH code:"unmanned_aircraft_system"}`
 	)
@@ -55,6 +57,8 @@ func TestReadersHearOfAWeakeningOnlyIfTheCityDoesMore(t *testing.T) {
 		"a wider term takes over":          {dep("capabilities" + faces), dep(biometry), "STRENGTHENS WEAKENS", "STRENGTHENS WEAKENS"},
 		"a first autonomy":                 {row + dep(""), row + dep("autonomy:AUTONOMY_AUTONOMOUS"), "NEUTRAL*", "WEAKENS"},
 		"the same in a typed record":       {dep(""), dep("autonomy:AUTONOMY_AUTONOMOUS"), "WEAKENS", "WEAKENS"},
+		"a first vendor":                   {row + dep(office), row + dep(office+vendor), "NEUTRAL*", "NEUTRAL"},
+		"a second vendor":                  {row + dep(office+vendor), row + dep(office+vendor+strings.Replace(vendor, "Acme", "Bolt", 1)), "NEUTRAL", "NEUTRAL"},
 		"a first recipient":                {row + use(""), row + use(nurses), "NOT_COMPARED*", "WEAKENS"},
 		"a second recipient":               {row + use(nurses), row + use(nurses+`recipients{party{name:"B"}}`), "WEAKENS", "WEAKENS"},
 		"a recipient after none":           {row + use("no_recipients:true"), row + use(nurses), "WEAKENS", "WEAKENS"},

@@ -30,7 +30,7 @@ func (d *differ) forReaders(at place, c Change) Change {
 	switch {
 	case at.first:
 		c.Effect, c.Stated = d.firstAnswerEffect(at, c), true
-	case at.stated && at.onlyStates(c), at.completes && at.namesVideo(c):
+	case at.stated && at.onlyStates(c), at.completes && at.namesVideo(c), at.namesFirstParty(c):
 		c.Effect, c.Stated = Neutral, true
 	case c.Field == FieldUnknown && c.Effect == Neutral:
 		c.Effect = NotCompared
@@ -47,6 +47,18 @@ func (d *differ) forReaders(at place, c Change) Change {
 		c.Effect = NotCompared
 	}
 	return c
+}
+
+// namesFirstParty reports whether an import that named only who answers for it gets another party. Its
+// cells may have credited that party in other words, so nothing shows that the party is new.
+func (p place) namesFirstParty(c Change) bool {
+	if !p.answers || !strings.HasSuffix(c.Field, ".parties") || !c.Old.IsZero() || c.Effect != Neutral {
+		return false
+	}
+	had := slices.Concat(p.old.GetDeployment().GetParties(), p.old.GetDataUse().GetParties())
+	return !slices.ContainsFunc(had, func(party *declarationv1.Party) bool {
+		return party.GetRole() != declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE
+	})
 }
 
 // isImplied reports whether c adds or removes a term that a narrower one implies, before and after.

@@ -283,7 +283,7 @@ func beforeAndAfter(l *words.Language, c *index.Change) (before, after words.Phr
 		case !x.IsZero():
 		case c.Repeats:
 			return l.Say("lists.versions.elsewhere")
-		case c.InWords(): // Another column may say the same in other words.
+		case c.InWords(), c.Stated && strings.HasSuffix(c.Field, ".parties"): // Another column may say the same in other words.
 			return l.Say("lists.versions.no_cell")
 		case c.Listable():
 			return l.Say("pages.versions.absent")

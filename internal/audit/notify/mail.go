@@ -18,7 +18,7 @@ type Mail struct {
 	User, Password string
 }
 
-// ClearText, before a server's address, lets secret messages go to it although it offers no TLS.
+// ClearText stands before the address of a server that may get secret messages although it offers no TLS.
 const ClearText = "cleartext://"
 
 // ErrClearText refuses a secret message.

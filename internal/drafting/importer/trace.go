@@ -248,3 +248,20 @@ func (r *row) silent(s *declarationv1.Site) (set, blank SiteFields) {
 	}
 	return set, blank
 }
+
+// HiddenRows returns the rows that the sheets of the table hide, with its columns.
+func (in *Input) HiddenRows() ([]table.Row, error) {
+	if in.withHidden == nil {
+		return nil, nil
+	}
+	all, err := in.withHidden()
+	if err != nil {
+		return nil, err
+	}
+
+	isHidden := map[Line]bool{}
+	for _, left := range in.Table.Left {
+		isHidden[Line{Sheet: left.Sheet, Number: left.Line}] = left.Why == table.HiddenRow
+	}
+	return slices.DeleteFunc(all.Rows, func(row table.Row) bool { return !isHidden[Line{Sheet: row.Sheet, Number: row.Line}] }), nil
+}

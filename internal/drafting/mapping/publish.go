@@ -16,6 +16,8 @@ const (
 		"publiceren,openbaar maken,veröffentlichen,publier,à publier,publicar,公開可否,公表可否,공개 여부,是否公开,للنشر"
 	sureForbid = "don't publish,do not publish,not for publication,only for filings,filings only,keep private," +
 		"niet publiceren,nicht veröffentlichen,ne pas publier,no publicar,não publicar"
+	markings = "secret,top secret,geheim,covert,restricted,classified,confidential,vertrouwelijk,vertraulich,confidentiel,secreto,confidencial," +
+		"not public,niet openbaar,非公開,機密,비공개,기밀,不公开,机密,سري"
 	forbidStems  = "withhold,withheld,confidential,private,vertrouwelijk,vertraulich"
 	publishStems = forbidStems + ",publish,publicat,publicer,openbaar,veröffentlich,publier,公開,公表,공개,公开"
 	loosePublish = "public,is public,published,publication,visibility,openbaar,publicatie,öffentlich,público,公開,公表,공개,公开,发布,نشر"
@@ -34,7 +36,7 @@ func isAmong(head, list string) bool {
 
 var publishHeads = sync.OnceValue(func() map[[2]string]bool {
 	all := map[[2]string]bool{}
-	for _, list := range []string{surePublish, sureForbid, loosePublish, looseForbid} {
+	for _, list := range []string{surePublish, sureForbid, loosePublish, looseForbid, markings} {
 		for head := range strings.SplitSeq(list, ",") {
 			all[[2]string{list, squash(head)}] = true
 		}
@@ -49,7 +51,14 @@ func (c *Column) Forbids() bool {
 
 // IsPrivateSheet reports whether a sheet's name says that its rows are not for the public.
 func IsPrivateSheet(name string) bool {
-	return (&Column{Head: name}).Forbids() || hasAny(tokens(name), "secret,geheim,covert,intern,restricted")
+	isMark := func(word string) bool { return IsSecretMarking(word) || word == "intern" || word == "internal" }
+	return (&Column{Head: name}).Forbids() || slices.ContainsFunc(tokens(name), isMark)
+}
+
+// IsSecretMarking reports whether a cell is nothing but a word such as "Secret" or "Do not publish".
+func IsSecretMarking(text string) bool {
+	const longest = 40
+	return text != "" && len(text) <= longest && (isAmong(text, markings) || isAmong(text, sureForbid))
 }
 
 // doubtsYes reports whether to ask what a yes in a Publish column means. Under "Exempt from

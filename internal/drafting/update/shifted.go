@@ -116,7 +116,7 @@ func (c *comparison) hasPublished(was formerRow, text string) bool {
 }
 
 // hasLost reports whether a row's secret has left a column. The cell is then empty, or has lost its
-// letters, or has a text that the row has published.
+// letters, or has a text that the row has published or would publish now, as after a merge.
 func (c *comparison) hasLost(was formerRow, row table.Row, column privateColumn) bool {
 	hadLetters := strings.Contains(was.secrets, column.lettered)
 	if !hadLetters && !strings.Contains(was.secrets, column.unlettered) {
@@ -124,7 +124,10 @@ func (c *comparison) hasLost(was formerRow, row table.Row, column privateColumn)
 	}
 
 	text := row.Stored(column.index)
-	return text == "" || hadLetters && !mapping.HasLetters(text) || c.hasPublished(was, text)
+	isRepeated := hadLetters && slices.ContainsFunc(c.used, func(public usedColumn) bool {
+		return row.Cell(public.index) == text && public.to.Enum() == nil
+	})
+	return text == "" || hadLetters && !mapping.HasLetters(text) || c.hasPublished(was, text) || isRepeated
 }
 
 // textsIn returns the texts of a message, at any depth.
@@ -283,7 +286,9 @@ func (c *comparison) findShifted() error {
 		isUneven := c.in.Table.Uneven[row.Line] || c.log.Card != nil && row.Line == c.in.Table.Short
 		c.isShifted[row.Key] = isUneven && c.unused != nil || slices.ContainsFunc(watched, hasLost)
 	}
-	c.findSlipped(former, differs)
+	if err := c.findSlipped(former, differs); err != nil {
+		return err
+	}
 
 	c.Rows = append(c.Rows, slices.DeleteFunc(unread, func(row Row) bool { return !c.isShifted[row.Key] })...)
 	return nil

@@ -8,11 +8,12 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // This file notices that a cell of a row that stays out has slipped into a published row, as it does when
 // somebody sorts a single column, or merges two cells. The card knows such a cell if that row was declined
-// before. If the row is new, it has got what a published row has lost. Nothing tells of a withheld cell, or of
+// before. If the row is new, it has got what a published row has lost, or has an empty cell beside it. Nothing tells of a withheld cell, or of
 // one under a header that stands twice, so any new text in such a column waits.
 
 // ownColumns returns the public columns in which a row speaks in its own words. Any row may take on another's
@@ -48,14 +49,22 @@ func union(a, b []string) []string {
 	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b))))
 }
 
+// outsider is a row that no rule lets out.
+type outsider struct {
+	table.Row
+	key string // of a new row that may yet get its yes, or ""
+}
+
+func lineOf(row table.Row) importer.Line { return importer.Line{Sheet: row.Sheet, Number: row.Line} }
+
 // slips is one search for slipped cells.
 type slips struct {
 	*comparison
 	former      map[int]formerRow
 	changed     []Row
-	unchanged   []int               // the indexes of the published rows that are as they were
-	outside     []int               // those of the rows that no rule lets out
-	keyOfNew    map[int]string      // the keys of the new rows, by their indexes
+	unchanged   []int // the indexes of the published rows that are as they were
+	outside     []*outsider
+	outsideAt   map[importer.Line]*outsider
 	isDeclined  map[string]bool     // the declined.Cells of the card
 	wasChanged  map[string]bool     // the fingerprints of what the changed rows have published
 	gained      map[string][]string // those of the texts that each of them gains, by its key
@@ -63,10 +72,8 @@ type slips struct {
 }
 
 // findSlipped adds to isShifted the changed rows that may have gained a text or the point of a row that stays out.
-func (c *comparison) findSlipped(former map[int]formerRow, differs map[int]bool) {
+func (c *comparison) findSlipped(former map[int]formerRow, differs map[int]bool) error {
 	s := &slips{comparison: c, former: former, isDeclined: map[string]bool{}}
-	s.sortRows(differs)
-
 	for _, row := range c.card.Declined {
 		for _, sum := range row.Cells {
 			s.isDeclined[sum] = true
@@ -83,7 +90,10 @@ func (c *comparison) findSlipped(former map[int]formerRow, differs map[int]bool)
 		}
 	}
 	if s.changed == nil {
-		return
+		return nil
+	}
+	if err := s.sortRows(differs); err != nil {
+		return err
 	}
 
 	for _, p := range c.pairs {
@@ -102,44 +112,68 @@ func (c *comparison) findSlipped(former map[int]formerRow, differs map[int]bool)
 			c.suspects[row.Key] = declined{Marks: []string{fingerprint("shifted", row.Key)}, Cells: union(nil, s.gained[row.Key]), IsGone: true}
 		}
 	}
+	return nil
 }
 
-// sortRows fills in unchanged, outside and keyOfNew.
-func (s *slips) sortRows(differs map[int]bool) {
+// sortRows fills in unchanged and outside.
+func (s *slips) sortRows(differs map[int]bool) error {
 	isNoSecret := map[importer.Line]bool{}
 	for _, left := range s.Report.Left {
 		isNoSecret[importer.Line{Sheet: left.Sheet, Number: left.Line}] = slices.Contains(
 			[]importer.Reason{importer.OtherOrganisation, importer.Repeat, importer.SameID, importer.Translation}, left.Reason)
 	}
-	s.keyOfNew = map[int]string{}
+	keyOfNew := map[int]string{}
 	for _, row := range s.Rows {
 		if row.State == New {
-			s.keyOfNew[row.Index] = row.Key
+			keyOfNew[row.Index] = row.Key
 		}
 	}
 
+	hidden, err := s.in.HiddenRows()
+	for _, row := range hidden {
+		s.outside = append(s.outside, &outsider{Row: row})
+	}
 	for i, row := range s.in.Table.Rows {
 		index := i + 1
 		switch _, isKnown := s.former[index]; {
 		case isKnown && !differs[index]:
 			s.unchanged = append(s.unchanged, index)
-		case isKnown || isNoSecret[importer.Line{Sheet: row.Sheet, Number: row.Line}]:
+		case isKnown || isNoSecret[lineOf(row)]:
 		case !differs[index] || !s.log.AllowsNew:
-			s.outside = append(s.outside, index)
+			s.outside = append(s.outside, &outsider{row, keyOfNew[index]})
+		}
+	}
+
+	s.outsideAt = map[importer.Line]*outsider{}
+	for _, o := range s.outside {
+		s.outsideAt[lineOf(o.Row)] = o
+	}
+	return err
+}
+
+// suspect notes that a changed row may have a cell of some others.
+func (s *slips) suspect(key string, others []*outsider) {
+	for _, o := range others {
+		if o.key == "" {
+			s.isShifted[key] = true
+		} else {
+			s.waitsFor[key] = true
+			s.takers[o.key] = true
 		}
 	}
 }
 
-// suspect notes that a changed row may have a cell of some rows that are outside. A new one may yet get its yes.
-func (s *slips) suspect(key string, outside []int) {
-	for _, index := range outside {
-		if other := s.keyOfNew[index]; other == "" {
-			s.isShifted[key] = true
-		} else {
-			s.waitsFor[key] = true
-			s.takers[other] = true
+// emptiedBeside returns the outsiders just above and below a row that lack a cell. It may have been shifted up or down.
+func (s *slips) emptiedBeside(row Row, column usedColumn) (found []*outsider) {
+	for _, step := range []int{-1, 1} {
+		at := lineOf(s.in.Table.Rows[row.Index-1])
+		for at.Number += step; s.outsideAt[at] != nil; at.Number += step {
+			if o := s.outsideAt[at]; o.Cell(column.index) == "" {
+				found = append(found, o)
+			}
 		}
 	}
+	return found
 }
 
 var repeatMark = lazy.Regexp(` \(\d+\)$`)
@@ -171,10 +205,10 @@ func (s *slips) findIn(column usedColumn) {
 		return
 	}
 
-	takers := slices.DeleteFunc(slices.Clone(s.outside), func(index int) bool {
-		text := s.ownText(index, column)
+	takers := slices.DeleteFunc(slices.Clone(s.outside), func(o *outsider) bool {
+		text := o.Cell(column.index)
 		wasPublished := func(sum string) bool { return s.wasChanged[sum] }
-		return text == "" || isStillPublic[text] || !slices.ContainsFunc(s.printsOf(text), wasPublished)
+		return !mapping.HasLetters(text) || isStillPublic[text] || !slices.ContainsFunc(s.printsOf(text), wasPublished)
 	})
 	for _, row := range gaining {
 		text := s.ownText(row.Index, column)
@@ -184,6 +218,7 @@ func (s *slips) findIn(column usedColumn) {
 		s.gained[row.Key] = append(s.gained[row.Key], blindText(text))
 		s.isShifted[row.Key] = s.isShifted[row.Key] || isOpaque || s.isDeclined[blindText(text)]
 		s.suspect(row.Key, takers)
+		s.suspect(row.Key, s.emptiedBeside(row, column))
 	}
 }
 
@@ -214,9 +249,8 @@ func (s *slips) findMoved() {
 		wasLeft[fingerprint("place", where(m.old.site))] = true
 	}
 	byLine := marksByLine(s.in, s.opt, nil)
-	takers := slices.DeleteFunc(slices.Clone(s.outside), func(index int) bool {
-		row := s.in.Table.Rows[index-1]
-		return !slices.ContainsFunc(byLine[importer.Line{Sheet: row.Sheet, Number: row.Line}].all, func(mark string) bool { return wasLeft[mark] })
+	takers := slices.DeleteFunc(slices.Clone(s.outside), func(o *outsider) bool {
+		return !slices.ContainsFunc(byLine[lineOf(o.Row)].all, func(mark string) bool { return wasLeft[mark] })
 	})
 	for _, m := range moved {
 		site := cmp.Or(m.new.written, m.new.place.Site)

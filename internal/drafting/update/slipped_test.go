@@ -224,3 +224,29 @@ func TestRowThatGivesItsNameToANewOneWaitsWithIt(t *testing.T) {
 		t.Errorf("with a yes to all, %v wait", got)
 	}
 }
+
+func TestCellThatSlipsFromItsNeighbourWaits(t *testing.T) {
+	const head, first = "Name,About,Note,Class", "Sorter,Sorts mail.,SECRET tip,Open"
+	for name, later := range map[string][]byte{
+		"up from a new row":    lines(head, "Sorter,SECRET plan,SECRET tip,Open", "Sniffer,,,Covert"),
+		"down from a new row":  lines(head, "Sniffer,,,Covert", "Sorter,SECRET plan,SECRET tip,Open"),
+		"up from a hidden row": workbook(t, lines(head, "Sorter,SECRET plan,SECRET tip,Open", "Sniffer,,,Covert"), 3),
+		"by a merge":           lines(head, "Sorter,SECRET tip,SECRET tip,Open"),
+	} {
+		c := newCity(t)
+		c.decide("rows: systems\npublic: {column: Class, yes: [Open], no: [Covert]}\ncolumns: {Name: name, About: summary, Note: unused, Class: unused}\n")
+		c.runScript(lines(head, first))
+		if signed := c.runScript(later); signed != nil {
+			t.Errorf("%s: a script signs %q", name, signed)
+		}
+	}
+}
+
+func TestChangeOfARowThatIsMarkedSecretWaits(t *testing.T) {
+	c := newCity(t)
+	c.decide("rows: systems\npublic: ask\ncolumns: {Name: name, About: summary, Class: unused}\n")
+	file := lines("Name,About,Class", "Sorter,Sorts mail.,Public", "Router,Plans routes.,Ask the secretariat")
+	c.runScript(file)
+	c.bring(replace(file, "routes", "trips"), "changed Router")
+	c.bringDespite(update.MayBePrivate, replace(file, "routes", "trips", "mail.,Public", "suspects.,SECRET"), "changed Sorter")
+}

@@ -236,6 +236,8 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 		return MayBePrivate, nil
 	case a.row.State == Changed && !a.row.IsList && t.listed.hasCell(t.in, t.in.Table.Rows[a.row.Index-1]):
 		return MayBePrivate, nil
+	case a.row.State == Changed && !a.row.IsList && t.isMarkedSecret(a.row):
+		return MayBePrivate, nil
 	case t.isShifted[a.row.Key]:
 		return Shifted, nil
 	case a.row.State == New:
@@ -260,6 +262,14 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 		return Unticked, nil
 	}
 	return "", nil
+}
+
+// isMarkedSecret reports whether a private cell of a row says "Secret" or the like, and no rule reads its column.
+func (c *comparison) isMarkedSecret(row Row) bool {
+	ruled := c.in.Table.Column(c.in.Mapping.RowAnswers[mapping.Public].Column)
+	return slices.ContainsFunc(c.unused, func(column privateColumn) bool {
+		return column.index != ruled && mapping.IsSecretMarking(c.in.Table.Rows[row.Index-1].Stored(column.index))
+	})
 }
 
 func (t *tester) isDeclined(a *arrival) bool {

@@ -19,7 +19,7 @@ type Backup struct {
 	IsDeclined bool `yaml:"-"`
 }
 
-// NoBackup, in place of a folder, is the operator's word that the pilot shall not back itself up.
+// NoBackup stands in place of a folder, as the operator's word that the pilot shall not back itself up.
 const NoBackup = "none"
 
 func (b *Backup) setDefaults() {

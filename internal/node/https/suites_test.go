@@ -43,7 +43,8 @@ func shakeHands(t *testing.T, server *tls.Config, suite uint16) error {
 		_ = far.Close()
 	}()
 
-	err := tls.Client(near, &tls.Config{InsecureSkipVerify: true, MaxVersion: tls.VersionTLS12, CipherSuites: []uint16{suite}}).HandshakeContext(t.Context())
+	client := &tls.Config{InsecureSkipVerify: true, MaxVersion: tls.VersionTLS12, CipherSuites: []uint16{suite}} //nolint:gosec // Only the suite is tried, over a pipe.
+	err := tls.Client(near, client).HandshakeContext(t.Context())
 	_ = near.Close()
 	<-ended
 	return err

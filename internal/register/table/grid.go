@@ -43,7 +43,7 @@ func Grids(data []byte) ([]Grid, error) {
 	}
 	var grids []Grid
 	for _, s := range b.sheets {
-		s.fillMerges(b.packer)
+		s.fillMerges(b.packer, true)
 		for _, r := range s.rows {
 			b.packer.spend(r.count() * recordSize) // A GridCell is larger than a packed one.
 		}

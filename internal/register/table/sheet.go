@@ -43,8 +43,9 @@ func (s *sheet) leave(r Row, why Why) {
 }
 
 // fillMerges copies the first cell of each merged range into the others. A line that has no cell of
-// its own stays empty: it is the lower half of a tall row, not a second row.
-func (s *sheet) fillMerges(p *packer) {
+// its own stays empty: it is the lower half of a tall row, not a second row. A hidden cell is copied only
+// if hidden ones are read.
+func (s *sheet) fillMerges(p *packer, readsHidden bool) {
 	slices.SortStableFunc(s.merges, func(a, b merge) int { return cmp.Compare(a.top, b.top) })
 	type open struct {
 		merge
@@ -56,7 +57,9 @@ func (s *sheet) fillMerges(p *packer) {
 		r := &s.rows[i]
 		active = slices.DeleteFunc(active, func(o open) bool { return o.bottom < r.Line })
 		for ; next < len(s.merges) && s.merges[next].top <= r.Line; next++ {
-			if m := s.merges[next]; m.top == r.Line && r.Cell(m.first) != "" {
+			m := s.merges[next]
+			isRead := readsHidden || !r.hidden && !s.hiddenColumns[m.first]
+			if m.top == r.Line && r.Cell(m.first) != "" && isRead {
 				active = append(active, open{m, r.Cell(m.first)})
 			}
 		}
@@ -157,7 +160,7 @@ func fromSheets(container string, sheets []*sheet, p *packer, opt Options) (*Tab
 	}
 	var turned []string
 	for _, s := range sheets {
-		s.fillMerges(p)
+		s.fillMerges(p, opt.Hidden)
 		how := opt
 		if s.turn(p, opt) {
 			if how.HeaderRow = 1; !s.hidden || opt.Hidden {

@@ -204,3 +204,15 @@ func TestOpenDocument(t *testing.T) {
 		expect(t, tabletest.OpenDocument(styles, tables), table.Options{}, tc.want)
 	}
 }
+
+func TestMergeCopiesNoHiddenCell(t *testing.T) {
+	file := book(t, func(f *excelize.File) []error {
+		return append(merged("B2:B3", "C4:D4")(f), f.SetRowVisible("S", 2, false), f.SetColVisible("S", "C", false))
+	}, "S: name|purpose|note|office / Gate|SECRET|x|Tax / Lock||y|Tax / Quay|Counts|SECRET|")
+	if got := outline(read(t, file, table.Options{})); strings.Contains(got, "SECRET") || !strings.Contains(got, "Quay") {
+		t.Errorf("the table is %q", got)
+	}
+	if got := outline(read(t, file, table.Options{Hidden: true})); strings.Count(got, "SECRET") != 4 {
+		t.Errorf("with its hidden cells, the table is %q", got)
+	}
+}

@@ -291,3 +291,12 @@ func TestDeskFilesThatNobodyGetsTheDataOfATable(t *testing.T) {
 	o := startDesk(t, false).publishRegister(ownRegister)
 	o.visit("filings/gdpr-30?as=html").shows("Park cameras", "28 days").lacks("Recipients: not said")
 }
+
+func TestLongUpdateBeginsWithItsMostTellingChanges(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	register := ownRegister + "4;Zoo cameras;They film the gate.;;7 days;In use\n"
+	o := startDesk(t, true).publishRegister(register)
+	o.upload("one.csv", edited(register, "the gate.", "the old gate.")).lacks(say("lists.telling"))
+	o.upload("all.csv", strings.ReplaceAll(register, "They film", "They record")).shows(say("lists.telling"))
+}

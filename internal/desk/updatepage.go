@@ -29,6 +29,9 @@ const (
 // Of longer ones, the page marks the words that differ.
 const shortTexts = 120
 
+// fewChanges is how many changed rows she takes in without a summary above them.
+const fewChanges = 3
+
 // updatePage is the data of templates/update.html.
 type updatePage struct {
 	*columnsPage
@@ -37,7 +40,7 @@ type updatePage struct {
 	Same        bool   // the file changes nothing
 
 	Sums                                []sum
-	Telling                             []news.Told // nil for a single row, and for places, whose numbers depend on her ticks
+	Telling                             []news.Told // nil for a few rows, and for places, whose numbers depend on her ticks
 	Tally                               []effect    // how many rows change each field, if some are folded
 	Lists                               differences // of places, each as a whole
 	Changed, Held, Places, New, Missing differences
@@ -142,7 +145,7 @@ func (p *columnsPage) newUpdatePage() (*updatePage, error) {
 	u.Ticks = newTicks(p.visit, p.sheet, p.result)
 	u.addRows()
 	u.addPrivate()
-	if f != nil && len(u.found.Lists) == 0 && u.Changed.Count() > 1 {
+	if f != nil && len(u.found.Lists) == 0 && u.Changed.Count() > fewChanges {
 		u.Telling = f.Batch.Telling(p.Language)
 	}
 	if f != nil && slices.ContainsFunc(slices.Concat(u.Changed.all, u.lists, u.found.Lists), update.Row.MayWeaken) {

@@ -17,11 +17,11 @@ import (
 // one under a header that stands twice, so any new text in such a column waits.
 
 // ownColumns returns the public columns in which a row speaks in its own words. Any row may take on another's
-// code, date or id.
+// code, date, period or id.
 func (c *comparison) ownColumns() []usedColumn {
 	return slices.DeleteFunc(slices.Clone(c.used), func(column usedColumn) bool {
 		to := column.to
-		return to == mapping.ID || to == mapping.SiteID || to.IsDate() || to.Enum() != nil || mapping.IsCoordinate(to)
+		return to == mapping.ID || to == mapping.SiteID || to == mapping.Retention || to.IsDate() || to.Enum() != nil || mapping.IsCoordinate(to)
 	})
 }
 

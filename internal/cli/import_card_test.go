@@ -428,6 +428,8 @@ func TestWithheldListIsNoFileOfATypedRecord(t *testing.T) {
 		t.Errorf("publish exits with %d:\n%s%s", r.code, r.out, r.err)
 	}
 	f.wantRecords(1)
+	f.sign("publish", "gate.yaml", "--allow-erased").exit(t, 0)
+	f.wantRecords(2)
 }
 
 func TestDraftsWaitIfTheirMappingHasSinceMadeAColumnPrivate(t *testing.T) {

@@ -18,10 +18,13 @@ const (
 		"niet publiceren,nicht veröffentlichen,ne pas publier,no publicar,não publicar"
 	markings = "secret,top secret,geheim,covert,restricted,classified,confidential,vertrouwelijk,vertraulich,confidentiel,secreto,confidencial," +
 		"not public,niet openbaar,非公開,機密,비공개,기밀,不公开,机密,سري"
-	forbidStems  = "withhold,withheld,confidential,private,vertrouwelijk,vertraulich"
-	publishStems = forbidStems + ",publish,publicat,publicer,openbaar,veröffentlich,publier,公開,公表,공개,公开"
-	loosePublish = "public,is public,published,publication,visibility,openbaar,publicatie,öffentlich,público,公開,公表,공개,公开,发布,نشر"
-	looseForbid  = "private,confidential,withhold,withhold use case,internal only,not public,vertrouwelijk,niet openbaar,vertraulich,confidentiel,confidencial,非公開,非公表,비공개,不公开,سري"
+	// These mean that only under a head that grades rows. A supplier may be internal, and an owner private.
+	looseMarkings = "private,internal,internal only,internal use only,sensitive,official sensitive,closed,intern,privé,privat,interne,interno"
+	gradingStems  = "classif,marking,sensitiv,confidentia,visibility,disclos,rubric,vertrouwelijk,einstufung,clasific"
+	forbidStems   = "withhold,withheld,confidential,private,vertrouwelijk,vertraulich"
+	publishStems  = forbidStems + ",publish,publicat,publicer,openbaar,veröffentlich,publier,公開,公表,공개,公开"
+	loosePublish  = "public,is public,published,publication,visibility,openbaar,publicatie,öffentlich,público,公開,公表,공개,公开,发布,نشر"
+	looseForbid   = "private,confidential,withhold,withhold use case,internal only,not public,vertrouwelijk,niet openbaar,vertraulich,confidentiel,confidencial,非公開,非公表,비공개,不公开,سري"
 )
 
 // isAmong reports whether a head is in a list, without a remark such as "(yes/no)", "Y/N" or a year.
@@ -36,7 +39,7 @@ func isAmong(head, list string) bool {
 
 var publishHeads = sync.OnceValue(func() map[[2]string]bool {
 	all := map[[2]string]bool{}
-	for _, list := range []string{surePublish, sureForbid, loosePublish, looseForbid, markings} {
+	for _, list := range []string{surePublish, sureForbid, loosePublish, looseForbid, markings, looseMarkings} {
 		for head := range strings.SplitSeq(list, ",") {
 			all[[2]string{list, squash(head)}] = true
 		}
@@ -51,14 +54,18 @@ func (c *Column) Forbids() bool {
 
 // IsPrivateSheet reports whether a sheet's name says that its rows are not for the public.
 func IsPrivateSheet(name string) bool {
-	isMark := func(word string) bool { return IsSecretMarking(word) || word == "intern" || word == "internal" }
+	isMark := func(word string) bool { return isAmong(word, markings) || word == "intern" || word == "internal" }
 	return (&Column{Head: name}).Forbids() || slices.ContainsFunc(tokens(name), isMark)
 }
 
-// IsSecretMarking reports whether a cell is nothing but a word such as "Secret" or "Do not publish".
-func IsSecretMarking(text string) bool {
+// IsSecretMarking reports whether a cell under a head is nothing but a word such as "Secret" or "Do not publish".
+func IsSecretMarking(head, text string) bool {
 	const longest = 40
-	return text != "" && len(text) <= longest && (isAmong(text, markings) || isAmong(text, sureForbid))
+	if text == "" || len(text) > longest {
+		return false
+	}
+	isLoose := isAmong(text, looseMarkings) && hasAny(tokens(head), gradingStems)
+	return isLoose || isAmong(text, markings) || isAmong(text, sureForbid)
 }
 
 // doubtsYes reports whether to ask what a yes in a Publish column means. Under "Exempt from

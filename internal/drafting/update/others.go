@@ -170,7 +170,7 @@ type Objection struct {
 	Doubt Doubt  // HeldBefore, MayBePrivate, Namesake or MayBeWithheld
 	// Record is the one that it is about, if any.
 	Record string
-	// IsListed says that the stop list raises it, and no card.
+	// IsListed says that no update can settle it, as when the stop list raises it. Allowing erased words does.
 	IsListed bool
 }
 
@@ -221,11 +221,9 @@ func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, 
 	sites, _ := t.sitesOf(public) // A list that is not here is the published one.
 	all = t.declinedPlaces(d, sites)
 	if !isImport {
-		isSuspect := func(r *Record) bool {
-			return isList(r) && r.Body.GetDeployment().GetType() == d.Body.GetDeployment().GetType()
-		}
+		isSuspect := func(r *Record) bool { return r.Body.GetDeployment().GetType() == d.Body.GetDeployment().GetType() }
 		if at := slices.IndexFunc(t.withholders, isSuspect); at >= 0 && isFromFile && len(sites) > 0 {
-			all = append(all, Objection{Draft: d, Name: title(d.Body), Doubt: MayBeWithheld, Record: t.withholders[at].Key()})
+			all = append(all, Objection{Draft: d, Name: title(d.Body), Doubt: MayBeWithheld, Record: t.withholders[at].Key(), IsListed: true})
 		}
 		return all, nil
 	}

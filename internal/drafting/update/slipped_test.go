@@ -249,4 +249,19 @@ func TestChangeOfARowThatIsMarkedSecretWaits(t *testing.T) {
 	c.runScript(file)
 	c.bring(replace(file, "routes", "trips"), "changed Router")
 	c.bringDespite(update.MayBePrivate, replace(file, "routes", "trips", "mail.,Public", "suspects.,SECRET"), "changed Sorter")
+
+	c = newCity(t)
+	c.decide("rows: systems\npublic: ask\ncolumns: {Name: name, About: summary, Classification: unused, Built: unused}\n")
+	file = lines("Name,About,Classification,Built", "Sorter,Sorts mail.,Public,Internal", "Router,Plans routes.,Public,Bought")
+	c.runScript(file)
+	log := c.log()
+	log.AllowsNew = false
+	later := append(replace(file, "mail", "letters", "routes.,Public", "raids.,Internal"), "Sniffer,Finds fraud.,Secret,Bought\n"...)
+	var waiting []string
+	for _, row := range c.compareWith(log, later).Undecided(update.Choices{Confirm: []string{update.All}}) {
+		waiting = append(waiting, row.Name)
+	}
+	if want := []string{"Router", "Sniffer"}; !slices.Equal(waiting, want) {
+		t.Errorf("%q wait, want %q", waiting, want)
+	}
 }

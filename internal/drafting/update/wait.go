@@ -184,11 +184,13 @@ type tester struct {
 	missingWithholders []*Record
 	texts              map[string]bool // see declinedTexts
 	orphans            []*said         // see findOrphans
+	markings           []privateColumn // see markingColumns
 }
 
 func (c *comparison) newTester() *tester {
 	t := &tester{comparison: c, others: c.newOtherRecords(), listed: newListedRows(c.log.Stops), texts: c.declinedTexts()}
 	t.orphans = append(c.findOrphans(), c.erasedOrphans()...)
+	t.markings = c.markingColumns()
 	c.needsOwnYes = map[string]bool{}
 	for _, e := range c.card.Rows {
 		if e.Subject == "" || e.IsEdited && !e.isLinked {
@@ -236,7 +238,7 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 		return MayBePrivate, nil
 	case a.row.State == Changed && !a.row.IsList && t.listed.hasCell(t.in, t.in.Table.Rows[a.row.Index-1]):
 		return MayBePrivate, nil
-	case a.row.State == Changed && !a.row.IsList && t.isMarkedSecret(a.row):
+	case t.isMarkedSecret(a.row):
 		return MayBePrivate, nil
 	case t.isShifted[a.row.Key]:
 		return Shifted, nil
@@ -264,12 +266,28 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 	return "", nil
 }
 
-// isMarkedSecret reports whether a private cell of a row says "Secret" or the like, and no rule reads its column.
-func (c *comparison) isMarkedSecret(row Row) bool {
+// markingColumns returns the private columns that no rule reads, and in which some rows say "Secret" or the like.
+// If all rows say so, it is about the column, and tells no row from another.
+func (c *comparison) markingColumns() []privateColumn {
+	rows := c.in.Table.Rows
 	ruled := c.in.Table.Column(c.in.Mapping.RowAnswers[mapping.Public].Column)
-	return slices.ContainsFunc(c.unused, func(column privateColumn) bool {
-		return column.index != ruled && mapping.IsSecretMarking(c.in.Table.Rows[row.Index-1].Stored(column.index))
+	return slices.DeleteFunc(slices.Clone(c.unused), func(column privateColumn) bool {
+		isPlain := func(row table.Row) bool { return !c.isMarking(row, column) }
+		return column.index == ruled || len(rows) > 1 && !slices.ContainsFunc(rows, isPlain)
 	})
+}
+
+func (c *comparison) isMarking(row table.Row, column privateColumn) bool {
+	return mapping.IsSecretMarking(c.in.Table.Columns[column.index].Head, row.Stored(column.index))
+}
+
+// isMarkedSecret reports whether a row has such a cell, and would go out without anybody seeing it. A person
+// sees all cells of a new row, and a rule or a plain yes has answered for it.
+func (t *tester) isMarkedSecret(row Row) bool {
+	if row.IsList || row.State == New && (t.log.HasPerson || t.log.AllowsNew) {
+		return false
+	}
+	return slices.ContainsFunc(t.markings, func(column privateColumn) bool { return t.isMarking(t.in.Table.Rows[row.Index-1], column) })
 }
 
 func (t *tester) isDeclined(a *arrival) bool {

@@ -20,7 +20,7 @@ type: algorithm_or_ai
 status: in_use
 purpose_text: Ranks council tenants by the risk that they fall behind with the rent.
 provenance: imported_by_city
-source_id: table:arrears-score
+source_id: algorithms/arrears-score
 ---
 deployment: pothole-finder
 name: Pothole finder
@@ -28,7 +28,7 @@ type: algorithm_or_ai
 status: pilot
 purpose_text: Finds holes in the road from the jolts of the bin lorries.
 provenance: imported_by_city
-source_id: table:pothole-finder
+source_id: algorithms/pothole-finder
 ---
 notice: change
 nickname: list-update-5a17e2e0c0de-1

@@ -428,8 +428,15 @@ func TestWithheldListIsNoFileOfATypedRecord(t *testing.T) {
 		t.Errorf("publish exits with %d:\n%s%s", r.code, r.out, r.err)
 	}
 	f.wantRecords(1)
+	write(t, ".", "gates.csv", []byte("Name,Latitude,Longitude\nNorth gate,52.3611,4.8811\n"))
 	f.sign("publish", "gate.yaml", "--allow-erased").exit(t, 0)
 	f.wantRecords(2)
+
+	write(t, ".", "all.csv", []byte(places))
+	r = f.sign("publish", write(t, ".", "more.yaml", []byte("amend: dep/2\nreason: More.\nset:\n  sites: all.csv\n")))
+	if r.code != 2 || !strings.Contains(r.out, "may have the places that dep/1 withholds") {
+		t.Errorf("an amendment exits with %d:\n%s%s", r.code, r.out, r.err)
+	}
 }
 
 func TestDraftsWaitIfTheirMappingHasSinceMadeAColumnPrivate(t *testing.T) {

@@ -263,7 +263,7 @@ func (g *gate) passOthers(ctx context.Context, some *group) error {
 	}
 
 	needsCity := func(d *draft.Draft) bool {
-		return isImported(d) || d.HasFileOfPlaces && d.Operation == declaration.Publish
+		return isImported(d) || d.HasFileOfPlaces
 	}
 	if !slices.ContainsFunc(some.drafts, needsCity) { // Most have no declined place, which saves reading the city.
 		all, err := update.Objections(update.Log{Cards: g.cards, Stops: g.stops}, some.drafts, some.files(), g.Now())
@@ -335,7 +335,7 @@ func resultOf(found update.Objection) publication.Result {
 	case update.Namesake:
 		r.Message = fmt.Sprintf("%q is already published as %s, or has its name or one of its places.", found.Name, found.Record)
 	case update.MayBeWithheld:
-		r.Message = fmt.Sprintf("%q is a new list, and may have the places that %s withholds.", found.Name, found.Record)
+		r.Message = fmt.Sprintf("%q has new places, and may have the places that %s withholds.", found.Name, found.Record)
 	case update.MayBePrivate:
 		r.Message = fmt.Sprintf("%s had the name %q, and was erased.", found.Record, found.Name)
 	default:

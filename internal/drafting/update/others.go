@@ -214,15 +214,14 @@ func Objections(log Log, drafts []*draft.Draft, files declaration.Getter, now ti
 func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, _ error) {
 	origin, hasOrigin := assumption.OriginOf(d)
 	isImport := d.Operation == declaration.Publish && (hasOrigin || importer.IsOwnID(d.Body.GetSourceId()))
-	isFromFile := d.HasFileOfPlaces && d.Operation == declaration.Publish
-	if !isImport && !isFromFile && len(t.noes)+len(t.listed.rows) == 0 {
+	if !isImport && !d.HasFileOfPlaces && len(t.noes)+len(t.listed.rows) == 0 {
 		return nil, nil
 	}
 	sites, _ := t.sitesOf(public) // A list that is not here is the published one.
 	all = t.declinedPlaces(d, sites)
 	if !isImport {
-		isSuspect := func(r *Record) bool { return r.Body.GetDeployment().GetType() == d.Body.GetDeployment().GetType() }
-		if at := slices.IndexFunc(t.withholders, isSuspect); at >= 0 && isFromFile && len(sites) > 0 {
+		isOther := func(r *Record) bool { return r.Key() != d.Subject.String() }
+		if at := slices.IndexFunc(t.withholders, isOther); at >= 0 && d.HasFileOfPlaces && t.gainsPlace(d, sites) {
 			all = append(all, Objection{Draft: d, Name: title(d.Body), Doubt: MayBeWithheld, Record: t.withholders[at].Key(), IsListed: true})
 		}
 		return all, nil
@@ -256,11 +255,8 @@ func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, 
 	return append(all, about), err
 }
 
-// declinedPlaces returns the places of a draft that somebody has declined, and that its record lacks today.
-func (t *tester) declinedPlaces(d *draft.Draft, sites []*declarationv1.Site) (all []Objection) {
-	if len(t.noes)+len(t.listed.rows) == 0 {
-		return nil
-	}
+// publishedPlaces returns the whereabouts of the places that a draft's record has today.
+func (t *tester) publishedPlaces(d *draft.Draft) map[string]bool {
 	isPublished := map[string]bool{}
 	if r := t.bySubject[d.Subject.String()]; r != nil && r.Body != nil && d.Operation != declaration.Publish {
 		before, _ := t.sitesOf(r) // Without them, each place counts as new.
@@ -268,7 +264,20 @@ func (t *tester) declinedPlaces(d *draft.Draft, sites []*declarationv1.Site) (al
 			isPublished[whereabouts(s)] = true
 		}
 	}
+	return isPublished
+}
 
+func (t *tester) gainsPlace(d *draft.Draft, sites []*declarationv1.Site) bool {
+	isPublished := t.publishedPlaces(d)
+	return slices.ContainsFunc(sites, func(s *declarationv1.Site) bool { return !isPublished[whereabouts(s)] })
+}
+
+// declinedPlaces returns the places of a draft that somebody has declined, and that its record lacks today.
+func (t *tester) declinedPlaces(d *draft.Draft, sites []*declarationv1.Site) (all []Objection) {
+	if len(t.noes)+len(t.listed.rows) == 0 {
+		return nil
+	}
+	isPublished := t.publishedPlaces(d)
 	for _, s := range sites {
 		var m marks
 		m.addSite(s, blind(s))

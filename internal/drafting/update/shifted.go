@@ -240,6 +240,22 @@ func (c *comparison) isCleared(column privateColumn, former map[int]formerRow, d
 	return is && !slices.ContainsFunc(c.Notes, func(n Note) bool { return n.IsUnsettled })
 }
 
+// isSwapped reports whether a whole column may have changed places with a public one: a row has a text there that it
+// has published, and none that is as it was has a secret there. Edited and new rows then show no sign of their own.
+func (c *comparison) isSwapped(column privateColumn, former map[int]formerRow, differs map[int]bool) (is bool) {
+	for index, was := range former {
+		text := c.in.Table.Rows[index-1].Stored(column.index)
+		if text == "" || !strings.Contains(was.secrets, column.lettered) {
+			continue
+		}
+		if !differs[index] {
+			return false
+		}
+		is = is || c.hasPublished(was, text)
+	}
+	return is
+}
+
 // findShifted notes the keys of the rows in which a private cell may stand in a public column: their line
 // is uneven, or they differ and have lost a secret or gained a declined row's cell. It adds such a row to Rows if
 // that lacks it. A mere guess has none, because a person reads its drafts.
@@ -272,6 +288,7 @@ func (c *comparison) findShifted() error {
 		return err
 	}
 	watched := slices.DeleteFunc(slices.Clone(c.unused), func(column privateColumn) bool { return c.isCleared(column, former, differs) })
+	isSwapped := slices.ContainsFunc(watched, func(column privateColumn) bool { return c.isSwapped(column, former, differs) })
 	c.isShifted = map[string]bool{}
 	c.waitsFor = map[string]bool{}
 	c.takers = map[string]bool{}
@@ -284,7 +301,7 @@ func (c *comparison) findShifted() error {
 			return c.hasLost(former[row.Index], c.in.Table.Rows[row.Index-1], column)
 		}
 		isUneven := c.in.Table.Uneven[row.Line] || c.log.Card != nil && row.Line == c.in.Table.Short
-		c.isShifted[row.Key] = isUneven && c.unused != nil || slices.ContainsFunc(watched, hasLost)
+		c.isShifted[row.Key] = isSwapped || isUneven && c.unused != nil || slices.ContainsFunc(watched, hasLost)
 	}
 	if err := c.findSlipped(former, differs); err != nil {
 		return err

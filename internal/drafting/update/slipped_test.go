@@ -265,3 +265,13 @@ func TestChangeOfARowThatIsMarkedSecretWaits(t *testing.T) {
 		t.Errorf("%q wait, want %q", waiting, want)
 	}
 }
+
+func TestSwappedColumnHoldsEditedAndNewRowsToo(t *testing.T) {
+	c := newCity(t)
+	c.decide("rows: systems\npublic: yes\ncolumns: {Name: name, About: summary, Note: unused}\n")
+	c.runScript(lines("Name,About,Note", "Sorter,Sorts mail.,SECRET tip", "Router,Plans routes.,SECRET lead"))
+	later := lines("Name,About,Note", "Sorter,SECRET tip,Sorts mail.", "Router,SECRET leads,Plans trips.", "Finder,SECRET plan,Finds holes.")
+	if signed := c.runScript(later); signed != nil {
+		t.Errorf("a script signs %q", signed)
+	}
+}

@@ -259,6 +259,9 @@ func TestInTwoYearsOnlyTheRowsGoOutThatSheHasTicked(t *testing.T) {
 			}
 			o.unconfirmedBy(next, "--confirm", "all")
 			o.hasPublished(next, func(row drawnRow) bool {
+				if way == "script" && row.marking == "SECRET" { // Nobody has seen its mark.
+					return false
+				}
 				if way == "script" { // While a row is missing, any new place may be that one.
 					return !row.isNew || kind != "places" || !slices.ContainsFunc(next.rows, func(r drawnRow) bool { return r.isGone })
 				}

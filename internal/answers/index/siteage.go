@@ -76,7 +76,8 @@ func (v *View) usesUpTo(ctx context.Context, l *SiteList) (uses []listUse) {
 		WHERE r.subject = ? AND r.known_on <= ? ORDER BY r.id DESC, u.n`, l.Key, v.upto) {
 		var one listUse
 		var number *int64
-		if scan(&one.id, &one.knownAt, &number); len(uses) == 0 || uses[len(uses)-1].id != one.id {
+		scan(&one.id, &one.knownAt, &number)
+		if len(uses) == 0 || uses[len(uses)-1].id != one.id {
 			uses = append(uses, one)
 		}
 		if last := &uses[len(uses)-1]; number != nil {

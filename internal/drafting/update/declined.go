@@ -27,7 +27,7 @@ type declined struct {
 	By string `json:"by,omitempty"`
 	// Text is that of its marks.
 	Text string `json:"text,omitempty"`
-	// Cells has the ownTexts that it has had, in ascending order.
+	// Cells has the fingerprints of the texts that it has had in ownColumns, in ascending order.
 	Cells []string `json:"cells,omitempty"`
 	// HasID says that it is a system with an id of its own, so that a row with another one is not it.
 	HasID bool `json:"has_id,omitempty"`
@@ -259,7 +259,7 @@ func (c *comparison) leftOutMarks() map[importer.Line]marks {
 	}
 	isUsed := map[importer.Line]bool{}
 	for _, row := range c.in.Table.Rows {
-		isUsed[importer.Line{Sheet: row.Sheet, Number: row.Line}] = true
+		isUsed[lineOf(row)] = true
 	}
 	for _, left := range c.Report.Left {
 		delete(isUsed, importer.Line{Sheet: left.Sheet, Number: left.Line})
@@ -344,7 +344,7 @@ func (c *comparison) findPrivate(arrivals []*arrival) {
 			}
 		}
 		for i, row := range c.in.Table.Rows {
-			if at := (importer.Line{Sheet: row.Sheet, Number: row.Line}); isPrivate[at] && byLine[at].all != nil {
+			if at := lineOf(row); isPrivate[at] && byLine[at].all != nil {
 				c.ruled = append(c.ruled, c.declinedAt(i+1, byLine[at], rule))
 			}
 		}

@@ -213,7 +213,8 @@ func (c *comparison) formerRows() (_ map[int]formerRow, err error) {
 		}
 	}
 
-	if delete(missing, ""); len(missing) == 0 {
+	delete(missing, "")
+	if len(missing) == 0 {
 		return former, nil
 	}
 	for _, index := range fresh {

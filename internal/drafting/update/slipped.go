@@ -13,8 +13,8 @@ import (
 
 // This file notices that a cell of a row that stays out has slipped into a published row, as it does when
 // somebody sorts a single column, or merges two cells. The card knows such a cell if that row was declined
-// before. If the row is new, it has got what a published row has lost, or has an empty cell beside it. Nothing tells of a withheld cell, or of
-// one under a header that stands twice, so any new text in such a column waits.
+// before. If the row is new, it has got what a published row has lost, or has an empty cell beside it.
+// Nothing tells of a withheld cell, or of one under a header that stands twice, so any new text in such a column waits.
 
 // ownColumns returns the public columns in which a row speaks in its own words. Any row may take on another's
 // code, date, period or id.
@@ -36,9 +36,13 @@ func (c *comparison) ownText(index int, column usedColumn) string {
 // declinedAt returns what a card keeps of the declined row at an index.
 func (c *comparison) declinedAt(index int, m marks, by string) declined {
 	row := m.declinedBy(by)
+	if index == 0 {
+		return row
+	}
+
 	for _, column := range c.ownColumns() {
-		if index > 0 && c.ownText(index, column) != "" {
-			row.Cells = append(row.Cells, blindText(c.ownText(index, column)))
+		if text := c.ownText(index, column); text != "" {
+			row.Cells = append(row.Cells, blindText(text))
 		}
 	}
 	row.Cells = union(nil, row.Cells)

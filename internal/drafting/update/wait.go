@@ -512,7 +512,7 @@ func (c *comparison) countHeld(choices Choices) map[importer.Line]bool {
 	lines := c.linesOf(c.held(choices))
 	var rows []int
 	for i, row := range c.in.Table.Rows {
-		if len(lines) > 0 && lines[importer.Line{Sheet: row.Sheet, Number: row.Line}] {
+		if len(lines) > 0 && lines[lineOf(row)] {
 			rows = append(rows, i+1)
 		}
 	}
@@ -554,7 +554,7 @@ func (c *comparison) offeredCells(but map[importer.Line]bool) map[string]int {
 			}
 			for index := range rows {
 				row := c.in.Table.Rows[index-1]
-				if cell.Said(row.Cell(column.index)) && !but[importer.Line{Sheet: row.Sheet, Number: row.Line}] {
+				if cell.Said(row.Cell(column.index)) && !but[lineOf(row)] {
 					counts[column.title]++
 				}
 			}

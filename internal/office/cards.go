@@ -210,7 +210,7 @@ func (o *Office) settleCard(ctx context.Context, copies cardfile.Dir, listed car
 	case listed.Digest != "":
 		settled, err = o.compareCard(ctx, own, listed)
 	case unread == nil:
-		settled, err = o.putCardBack(ctx, own, nil, own.Version < listed.Version)
+		settled, err = o.putCardBack(ctx, own, nil, own.Version == listed.Version)
 	case errors.Is(unread, fs.ErrNotExist):
 		err = cardDamagedOnNode(listed.ID)
 	default:
@@ -257,12 +257,13 @@ func (o *Office) compareCard(ctx context.Context, own card.Stored, listed card.L
 	return theirs, nil
 }
 
-// putCardBack sends a folder's copy to the node. isOutdated says that a later version is known to be lost.
-func (o *Office) putCardBack(ctx context.Context, own card.Stored, replaced *card.Head, isOutdated bool) (card.Stored, error) {
+// putCardBack sends a folder's copy to the node. A node that has lost one write may have lost a colleague's
+// later one too. So the copy stays vouched only if isLatest: the damaged card still shows the copy's version.
+func (o *Office) putCardBack(ctx context.Context, own card.Stored, replaced *card.Head, isLatest bool) (card.Stored, error) {
 	if own.Mark == card.Foreign { // Its key is judged anew.
 		own.Mark = card.Current
 	}
-	if own.Mark == card.Current && isOutdated {
+	if own.Mark == card.Current && !isLatest {
 		own.Mark = card.Restored
 	}
 	return own, o.sendCard(ctx, own, replaced)

@@ -185,17 +185,22 @@ func TestFolderMendsTheTray(t *testing.T) {
 	older := town.readFile()
 	ann.saveCameras("two")
 	whole := town.readFile()
+	ownCopy := ann.Home.CardCopies(towntest.City).File(camerasID())
 
-	for _, file := range [][]byte{nil, {}, whole[:len(whole)-1], older, card.AsRestored(older)} {
+	// Only a card that is cut short still shows that no later one is lost.
+	cut := whole[:len(whole)-1]
+	for _, file := range [][]byte{nil, {}, older, card.AsRestored(older), cut} {
+		must(t, os.WriteFile(ownCopy, whole, 0o600))
 		town.writeFile(file)
 		if file == nil {
 			must(t, os.RemoveAll(town.tray.Path))
 		}
-		ann.wantCards("cameras 2 two vouched=true")
-		town.newFolder(towntest.Colleague()).wantCards("cameras 2 two vouched=true")
+		want := fmt.Sprint("cameras 2 two vouched=", string(file) == string(cut))
+		ann.wantCards(want)
+		town.newFolder(towntest.Colleague()).wantCards(want)
 	}
 
-	must(t, os.WriteFile(ann.Home.CardCopies(towntest.City).File(camerasID()), []byte("damaged"), 0o600))
+	must(t, os.WriteFile(ownCopy, []byte("damaged"), 0o600))
 	if _, err := ann.Home.Cards(towntest.City); err == nil {
 		t.Error("Folder.Cards() passes over a damaged copy")
 	}
@@ -228,8 +233,8 @@ func TestOlderCopyMendsADamagedCardWithoutVouchingForIt(t *testing.T) {
 	town.writeFile(append(town.readFile(), 0))
 
 	ann.wantCards("cameras 1 one vouched=false")
-	bob.wantCards("cameras 2 two vouched=true")
-	ann.wantCards("cameras 2 two vouched=true")
+	bob.wantCards("cameras 2 two vouched=false")
+	ann.wantCards("cameras 2 two vouched=false")
 }
 
 func TestRestoredCardIsNotVouchedUntilItIsSaved(t *testing.T) {

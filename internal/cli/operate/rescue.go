@@ -114,7 +114,7 @@ func sayRestored(a *app.App, got *rescue.Restored, file, address, aboutBackup, s
 		say("Whether other texts were erased. If so, they are public again until their officers have sent their orders again.")
 	}
 	say("Other changes of keys. A retired key counts again and a new one does not, so have each city check its keys.")
-	say("What was decided about tables. A folder with a later card puts that back, even if a colleague has decided since, so import each table first from the folder that was used last. Any other table publishes nothing until an officer has seen its card at her next import.")
+	say("What was decided about tables. A table publishes nothing until an officer has confirmed its card at her next import. She should do that in the folder that was used last, which has the latest card.")
 	say("Which complaints and changes were waiting. Older ones are gone too. A city closes its lost complaints with one public answer for each record.")
 	if got.IsPilot {
 		say("Which cities joined or left. All invitations have ended. Invite a missing city again, and remove one that had left.")

@@ -127,8 +127,8 @@ func (im *importing) adviseUpdate(err error) error {
 	case errors.As(err, new(*tables.NewColumnsError)):
 		return app.Usage(err, "nothing was published; "+inPerson+im.offerMapping("give each a meaning or take it off the list undecided, and extend the rule under public if it marks rows,"))
 	case errors.Is(err, tables.ErrUnvouched):
-		return app.Usage(err, "nothing was published. A later card may keep more rows and columns private, so first update the table in the folder that was used last, "+
-			"which puts that card back. If that folder is lost too, "+
+		return app.Usage(err, "nothing was published. A later card may keep more rows and columns private, so confirm it in the folder that was used last, "+
+			"which has the latest one. There, or here if that folder is lost, "+
 			inPerson+im.offerMapping("check the columns and the rules"))
 	case errors.Is(err, tables.ErrWhichTable):
 		return app.Usage(err, "nothing was published; write its name as table into a mapping, and give that with --mapping")

@@ -158,7 +158,7 @@ var whyWaiting = []struct {
 }{
 	{update.HeldBefore, "these rows were held back before", confirmOne},
 	{declinedNow, "these new rows need a yes of their own", "To publish one later, give --confirm KEY"},
-	{update.MayBePrivate, "these rows may hold text that was erased, is marked as secret, or is only for filings", confirmOne},
+	{update.MayBePrivate, "these rows may hold text that was erased, was hidden, is marked as secret, or is only for filings", confirmOne},
 	{update.Shifted, "the cells of these rows seem to have shifted, so a private one may stand in a public column", "Correct the file, or give --confirm KEY"},
 	{update.Drafted, "these rows were in a draft that the log lacks, and would go out with nothing withheld", confirmOne},
 	{update.Namesake, "another record has the name or the place of these rows", "If one is something else, give --confirm KEY"},

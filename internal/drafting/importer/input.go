@@ -171,7 +171,7 @@ func (in *Input) read(f Format, data []byte, opt Options) error {
 		return ErrNoRows
 	}
 	in.Table = t
-	if hidesRows(t) {
+	if HidesRows(t) {
 		how.Hidden = true
 		in.withHidden = func() (*table.Table, error) { return table.Read(data, how) }
 	}

@@ -126,8 +126,8 @@ func (in *Input) LeftOut(opt Options) ([]*System, error) {
 // isLenient reports whether this run takes the rows that an import leaves out.
 func (im *importer) isLenient() bool { return im.opt.trace != nil && im.opt.trace.isLenient }
 
-// hidesRows reports whether a table was read without some of its rows or sheets.
-func hidesRows(t *table.Table) bool {
+// HidesRows reports whether a table was read without some of its rows or sheets.
+func HidesRows(t *table.Table) bool {
 	return slices.ContainsFunc(t.Left, func(l table.Left) bool { return l.Why == table.HiddenRow }) ||
 		slices.ContainsFunc(t.Sheets, func(s table.Sheet) bool { return s.Hidden && !s.Used })
 }

@@ -16,11 +16,11 @@ const (
 		"publiceren,openbaar maken,veröffentlichen,publier,à publier,publicar,公開可否,公表可否,공개 여부,是否公开,للنشر"
 	sureForbid = "don't publish,do not publish,not for publication,only for filings,filings only,keep private," +
 		"niet publiceren,nicht veröffentlichen,ne pas publier,no publicar,não publicar"
-	markings = "secret,top secret,geheim,covert,restricted,classified,confidential,vertrouwelijk,vertraulich,confidentiel,secreto,confidencial," +
+	markings = "secret,top secret,geheim,covert,undercover,restricted,classified,confidential,vertrouwelijk,vertraulich,confidentiel,secreto,confidencial," +
 		"not public,niet openbaar,非公開,機密,비공개,기밀,不公开,机密,سري"
 	// These mean that only under a head that grades rows. A supplier may be internal, and an owner private.
-	looseMarkings = "private,internal,internal only,internal use only,sensitive,official sensitive,closed,intern,privé,privat,interne,interno"
-	gradingStems  = "classif,marking,sensitiv,confidentia,visibility,disclos,rubric,vertrouwelijk,einstufung,clasific"
+	looseMarkings = "private,internal,internal only,internal use only,sensitive,official sensitive,closed,hidden,intern,privé,privat,interne,interno"
+	gradingStems  = "class,classif,marking,sensitiv,confidentia,visibility,disclos,rubric,vertrouwelijk,einstufung,clasific"
 	forbidStems   = "withhold,withheld,confidential,private,vertrouwelijk,vertraulich"
 	publishStems  = forbidStems + ",publish,publicat,publicer,openbaar,veröffentlich,publier,公開,公表,공개,公开"
 	loosePublish  = "public,is public,published,publication,visibility,openbaar,publicatie,öffentlich,público,公開,公表,공개,公开,发布,نشر"

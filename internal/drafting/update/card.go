@@ -32,10 +32,26 @@ type Card struct {
 	Offered  *Offered   `json:"offered,omitempty"`
 	Rows     []*entry   `json:"rows,omitempty"`
 	Declined []declined `json:"declined,omitempty"`
+	Warnings
 	// Kept has the keys of the missing rows whose records somebody has kept.
 	Kept []string `json:"kept,omitempty"`
 	// Runs has the keys of the runs of which some drafts are not signed yet.
 	Runs []string `json:"runs,omitempty"`
+}
+
+// Warnings are what a card has seen of its table that makes a later row wait, although nobody has declined it.
+type Warnings struct {
+	// Hidden has the marks of the unpublished rows that were hidden or filtered, in ascending order.
+	Hidden []string `json:"hidden,omitempty"`
+	// Suspect has the fingerprints of the texts that shifted rows would have gained, in ascending order.
+	Suspect []string `json:"suspect,omitempty"`
+}
+
+// addNoes adds all that another card keeps from going out.
+func (k *Card) addNoes(other *Card) {
+	k.Declined = withDeclined(k.Declined, other.Declined)
+	k.Hidden = union(k.Hidden, other.Hidden)
+	k.Suspect = union(k.Suspect, other.Suspect)
 }
 
 // Decisions say how a table is read, and what of it may go out.

@@ -54,10 +54,7 @@ type comparison struct {
 	lookalikes map[string]bool // the keys of the new rows that may have erased words
 
 	arrivals    []*arrival
-	isShifted   map[string]bool     // see findShifted
-	waitsFor    map[string]bool     // the keys of the changed rows that are shifted if one of takers stays out
-	takers      map[string]bool     // those of the new rows that have what a published one has lost
-	suspects    map[string]declined // what a card keeps of each such row while it waits
+	shifts      shifts // see findShifted
 	noes        noes
 	ruled       []declined         // the rows that stay private without anybody being asked
 	isPresent   map[*declined]bool // the file has its row

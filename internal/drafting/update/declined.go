@@ -247,7 +247,8 @@ func (r *Run) WithDrafts(card *Card, drafts []*draft.Draft, files declaration.Ge
 		card.Mapping = string(r.Card.Sealed().Within(&mapping.Mapping{}).Format(nil))
 	}
 	next := card.clone()
-	next.Declined = withDeclined(withDeclined(next.Declined, r.Card.Declined), added)
+	next.addNoes(r.Card)
+	next.Declined = withDeclined(next.Declined, added)
 	r.noteOnlyNoes(next)
 	return next
 }
@@ -377,7 +378,6 @@ func (c *comparison) missingDeclined() (rows []declined) {
 func (c *comparison) declinedAfter(choices Choices) (ofCard, ofFolder []declined) {
 	held, isShown := c.held(choices), setOf(choices.Shown)
 	added := slices.Clone(c.ruled)
-	var suspects []declined
 	isFreed, isTicked := map[*declined]bool{}, map[*declined]bool{}
 	mayHide := false    // a new row that nobody has decided about may be a missing declined one
 	isAnswered := false // somebody has decided about such a row
@@ -387,9 +387,6 @@ func (c *comparison) declinedAfter(choices Choices) (ofCard, ofFolder []declined
 		for _, n := range c.noes.find(a.marks) {
 			isFreed[n.declined] = c.isFreed(n, a)
 			isTicked[n.declined] = !held[key]
-		}
-		if suspect, isSuspect := c.suspects[key]; isSuspect && held[key] {
-			suspects = append(suspects, suspect)
 		}
 		switch {
 		case !held[key] || a.marks.all == nil:
@@ -418,7 +415,7 @@ func (c *comparison) declinedAfter(choices Choices) (ofCard, ofFolder []declined
 		ofFolder[i].IsGone = false // Only a card knows the table that a row belongs to.
 		ofFolder[i].Cells = nil
 	}
-	return withDeclined(next(c.card.Declined), append(added, suspects...)), ofFolder
+	return withDeclined(next(c.card.Declined), added), ofFolder
 }
 
 // unmovedPlaces returns the declined.key of each place that is published as the file has it. Somebody has said

@@ -107,13 +107,15 @@ func (o *Outcome) Conclude(name string, isNamed bool, decisions Decisions) {
 
 func (p *pair) mark() string { return markOf(p.system.Drafts[0].Body) }
 
-// noesOf stands for the rows that some cards have declined.
+// noesOf stands for the rows that some cards have declined, and for their warnings.
 func noesOf(cards []*Card) string {
 	var all []string
 	for _, card := range cards {
 		for _, row := range card.Declined {
 			all = append(all, row.key())
 		}
+		all = append(all, card.Hidden...)
+		all = append(all, card.Suspect...)
 	}
 	slices.Sort(all)
 	return fingerprint(all...)
@@ -148,7 +150,7 @@ func (r *Run) OnlyNoes() *Card {
 	}
 
 	next, was := r.Read.clone(), r.Read.Sealed()
-	next.Declined = withDeclined(next.Declined, r.Card.Declined)
+	next.addNoes(r.Card)
 	within := r.Card.Sealed().Within(was)
 	isNarrower := !next.IsBegun() && slices.ContainsFunc(within.Disagreements(was), func(d mapping.Disagreement) bool { return d.HoldsBack })
 	if isNarrower {
@@ -257,14 +259,16 @@ func (r *Run) begin(old *Card) (next *Card, isWhole bool) {
 	case old == nil:
 	case r.hasRead(old):
 	case old.IsBegun():
-		next.Declined = withDeclined(slices.Clone(old.Declined), r.Card.Declined)
+		next.Declined = slices.Clone(old.Declined)
+		next.Warnings = old.Warnings
+		next.addNoes(r.Card)
 	default:
 		next, isWhole = old.clone(), false
-		next.Declined = withDeclined(next.Declined, r.Card.Declined)
+		next.addNoes(r.Card)
 	}
 
 	if old != nil && isWhole && r.Base != old.Version { // Its noes were written meanwhile.
-		next.Declined = withDeclined(next.Declined, old.Declined)
+		next.addNoes(old)
 	}
 
 	next.Name, next.IsVouched = r.Table, true

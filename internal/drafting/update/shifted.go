@@ -257,6 +257,58 @@ func (c *comparison) isSwapped(column privateColumn, former map[int]formerRow, d
 	return is
 }
 
+// withDeleted returns the file's private columns, and those with secrets that it has lost. Their cells count as
+// emptied, because somebody may have deleted a public column's cells and the next header.
+func (c *comparison) withDeleted(former map[int]formerRow) []privateColumn {
+	isKnown := map[string]bool{}
+	for _, column := range c.in.Table.Columns {
+		isKnown[fingerprint(table.Key(column.Head))] = true
+	}
+
+	all := slices.Clone(c.unused)
+	for _, was := range former {
+		for _, note := range split(was.secrets, secretSize) {
+			if head := note[:fingerprintSize]; !isKnown[head] {
+				isKnown[head] = true
+				all = append(all, privateColumn{-1, head + withLetters, head + withoutLetters})
+			}
+		}
+	}
+	return all
+}
+
+// shift says why a row may have a private cell in a public column.
+type shift struct {
+	// isSure says that only a yes to the row itself ends the doubt.
+	isSure bool
+	// takers has the keys of the new rows with which it may have traded a cell. It is harmless if they all go out.
+	takers []string
+	// gained has the fingerprints of the texts that it would publish.
+	gained []string
+}
+
+// shifts has the rows in doubt by their keys.
+type shifts map[string]*shift
+
+func (all shifts) note(key string) *shift {
+	if all[key] == nil {
+		all[key] = &shift{}
+	}
+	return all[key]
+}
+
+func (all shifts) isSure(key string) bool { return all[key] != nil && all[key].isSure }
+
+// hasTaker reports whether any row in doubt may have traded a cell with one of some new rows.
+func (all shifts) hasTaker(keys map[string]bool) bool {
+	for _, doubt := range all {
+		if slices.ContainsFunc(doubt.takers, func(key string) bool { return keys[key] }) {
+			return true
+		}
+	}
+	return false
+}
+
 // findShifted notes the keys of the rows in which a private cell may stand in a public column: their line
 // is uneven, or they differ and have lost a secret or gained a declined row's cell. It adds such a row to Rows if
 // that lacks it. A mere guess has none, because a person reads its drafts.
@@ -288,12 +340,9 @@ func (c *comparison) findShifted() error {
 	if err != nil {
 		return err
 	}
-	watched := slices.DeleteFunc(slices.Clone(c.unused), func(column privateColumn) bool { return c.isCleared(column, former, differs) })
+	watched := slices.DeleteFunc(c.withDeleted(former), func(column privateColumn) bool { return c.isCleared(column, former, differs) })
 	isSwapped := slices.ContainsFunc(watched, func(column privateColumn) bool { return c.isSwapped(column, former, differs) })
-	c.isShifted = map[string]bool{}
-	c.waitsFor = map[string]bool{}
-	c.takers = map[string]bool{}
-	c.suspects = map[string]declined{}
+	c.shifts = shifts{}
 	for _, row := range slices.Concat(c.Rows, unread) {
 		if row.Index == 0 || row.State == Missing {
 			continue
@@ -302,12 +351,14 @@ func (c *comparison) findShifted() error {
 			return c.hasLost(former[row.Index], c.in.Table.Rows[row.Index-1], column)
 		}
 		isUneven := c.in.Table.Uneven[row.Line] || c.log.Card != nil && row.Line == c.in.Table.Short
-		c.isShifted[row.Key] = isSwapped || isUneven && c.unused != nil || slices.ContainsFunc(watched, hasLost)
+		if isSwapped || isUneven && c.unused != nil || slices.ContainsFunc(watched, hasLost) {
+			c.shifts.note(row.Key).isSure = true
+		}
 	}
 	if err := c.findSlipped(former, differs); err != nil {
 		return err
 	}
 
-	c.Rows = append(c.Rows, slices.DeleteFunc(unread, func(row Row) bool { return !c.isShifted[row.Key] })...)
+	c.Rows = append(c.Rows, slices.DeleteFunc(unread, func(row Row) bool { return !c.shifts.isSure(row.Key) })...)
 	return nil
 }

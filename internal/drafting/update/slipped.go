@@ -69,15 +69,15 @@ type slips struct {
 	unchanged   []int // the indexes of the published rows that are as they were
 	outside     []*outsider
 	outsideAt   map[importer.Line]*outsider
-	isDeclined  map[string]bool     // the declined.Cells of the card
+	isDeclined  map[string]bool     // the declined.Cells of the card, and its Suspect
 	wasChanged  map[string]bool     // the fingerprints of what the changed rows have published
 	gained      map[string][]string // those of the texts that each of them gains, by its key
 	withholding []*Record           // the systems' records that withhold a value
 }
 
-// findSlipped adds to isShifted the changed rows that may have gained a text or the point of a row that stays out.
+// findSlipped adds to shifts the changed rows that may have gained a text or the point of a row that stays out.
 func (c *comparison) findSlipped(former map[int]formerRow, differs map[int]bool) error {
-	s := &slips{comparison: c, former: former, isDeclined: map[string]bool{}}
+	s := &slips{comparison: c, former: former, isDeclined: setOf(c.card.Suspect)}
 	for _, row := range c.card.Declined {
 		for _, sum := range row.Cells {
 			s.isDeclined[sum] = true
@@ -112,8 +112,8 @@ func (c *comparison) findSlipped(former map[int]formerRow, differs map[int]bool)
 
 	// She may answer by deleting the private column, which would take away every sign of the shift.
 	for _, row := range s.changed {
-		if c.isShifted[row.Key] && s.gained[row.Key] != nil {
-			c.suspects[row.Key] = declined{Marks: []string{fingerprint("shifted", row.Key)}, Cells: union(nil, s.gained[row.Key]), IsGone: true}
+		if c.shifts.isSure(row.Key) {
+			c.shifts[row.Key].gained = s.gained[row.Key]
 		}
 	}
 	return nil
@@ -158,11 +158,10 @@ func (s *slips) sortRows(differs map[int]bool) error {
 // suspect notes that a changed row may have a cell of some others.
 func (s *slips) suspect(key string, others []*outsider) {
 	for _, o := range others {
-		if o.key == "" {
-			s.isShifted[key] = true
+		if doubt := s.shifts.note(key); o.key == "" {
+			doubt.isSure = true
 		} else {
-			s.waitsFor[key] = true
-			s.takers[o.key] = true
+			doubt.takers = append(doubt.takers, o.key)
 		}
 	}
 }
@@ -220,7 +219,9 @@ func (s *slips) findIn(column usedColumn) {
 			continue
 		}
 		s.gained[row.Key] = append(s.gained[row.Key], blindText(text))
-		s.isShifted[row.Key] = s.isShifted[row.Key] || isOpaque || s.isDeclined[blindText(text)]
+		if isOpaque || s.isDeclined[blindText(text)] {
+			s.shifts.note(row.Key).isSure = true
+		}
 		s.suspect(row.Key, takers)
 		s.suspect(row.Key, s.emptiedBeside(row, column))
 	}
@@ -237,7 +238,9 @@ func (s *slips) recordsOf(row Row) []*Record {
 func (s *slips) findMoved() {
 	if slices.ContainsFunc(s.withholding, func(r *Record) bool { return declaration.WithholdsSites(r.Body) }) {
 		for _, row := range s.changed {
-			s.isShifted[row.Key] = s.isShifted[row.Key] || slices.Contains(row.Fields, "deployment.sites")
+			if slices.Contains(row.Fields, "deployment.sites") {
+				s.shifts.note(row.Key).isSure = true
+			}
 		}
 	}
 
@@ -258,7 +261,20 @@ func (s *slips) findMoved() {
 	})
 	for _, m := range moved {
 		site := cmp.Or(m.new.written, m.new.place.Site)
-		s.isShifted[m.key] = s.isShifted[m.key] || s.noes[fingerprint("place", where(blind(site)))] != nil
+		if s.noes[fingerprint("place", where(blind(site)))] != nil {
+			s.shifts.note(m.key).isSure = true
+		}
 		s.suspect(m.key, takers)
 	}
+}
+
+// suspectAfter returns Card.Suspect for the next card.
+func (c *comparison) suspectAfter(held map[string]bool) []string {
+	var gained []string
+	for key, doubt := range c.shifts {
+		if held[key] {
+			gained = append(gained, doubt.gained...)
+		}
+	}
+	return union(c.card.Suspect, gained)
 }

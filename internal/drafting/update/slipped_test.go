@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"google.golang.org/protobuf/proto"
@@ -174,7 +175,7 @@ func TestDeletingThePrivateColumnEndsNoDoubt(t *testing.T) {
 			t.Fatalf("a script signs %q of\n%s", signed, file)
 		}
 	}
-	c.bring(lines("Name,About", "Sorter,Sorts letters.", "Router,Plans routes."), "changed Sorter")
+	c.bringDespite(update.Shifted, lines("Name,About", "Sorter,Sorts letters.", "Router,Plans routes."), "changed Sorter")
 }
 
 func TestTextUnderAHeaderThatStandsTwiceWaits(t *testing.T) {
@@ -273,5 +274,47 @@ func TestSwappedColumnHoldsEditedAndNewRowsToo(t *testing.T) {
 	later := lines("Name,About,Note", "Sorter,SECRET tip,Sorts mail.", "Router,SECRET leads,Plans trips.", "Finder,SECRET plan,Finds holes.")
 	if signed := c.runScript(later); signed != nil {
 		t.Errorf("a script signs %q", signed)
+	}
+}
+
+func TestFileOfOnlySecretRowsWaits(t *testing.T) {
+	c := newCity(t)
+	c.decide("rows: systems\npublic: yes\ncolumns: {Name: name, About: summary, Class: unused}\n")
+	c.runScript(lines("Name,About,Class", "Sorter,Sorts mail.,Public", "Router,Plans routes.,Public"))
+	if signed := c.runScript(lines("Name,About,Class", "Sorter,Sorts suspects.,Secret", "Router,Plans raids.,Hidden")); signed != nil {
+		t.Errorf("a script signs %q", signed)
+	}
+}
+
+func TestDeletingCellsWithTheWrongHeaderWaits(t *testing.T) {
+	c := newCity(t)
+	c.decide("rows: systems\npublic: yes\ncolumns: {Name: name, About: summary, Note: unused}\n")
+	c.runScript(lines("Name,About,Note", "Sorter,Sorts mail.,SECRET tip", "Router,Plans routes.,SECRET lead"))
+	for range 2 {
+		if signed := c.runScript(lines("Name,About", "Sorter,SECRET tip", "Router,SECRET lead")); signed != nil {
+			t.Errorf("a script signs %q", signed)
+		}
+	}
+}
+
+func TestRowThatWasHiddenNeedsItsOwnYes(t *testing.T) {
+	for kind, rows := range map[string][]string{
+		"rows: systems\ncolumns: {Name: name, About: summary}": {"Name,About", "Sorter,Sorts mail.", "Sniffer,Finds fraud.", "Router,Plans routes."},
+		"rows: places\ncolumns: {Name: site.label, Lat: site.latitude, Lon: site.longitude}": {
+			"Name,Lat,Lon", "Square,52.371,4.891", "Shelter,52.372,4.892", "Station,52.373,4.893"},
+	} {
+		c := newCity(t)
+		c.decide("public: yes\n" + kind + "\n")
+		if strings.Contains(kind, "places") {
+			c.opt.As = "cameras"
+		}
+		c.runScript(workbook(t, lines(rows[:3]...), 3))
+		c.runScript(workbook(t, lines(rows[:3]...), 2)) // A published row may be filtered, too.
+
+		name, _, _ := strings.Cut(rows[2], ",")
+		waiting := c.compare(lines(rows...)).Undecided(update.Choices{Confirm: []string{update.All}})
+		if !slices.ContainsFunc(waiting, func(row update.Row) bool { return row.Name == name && row.Doubt == update.MayBePrivate }) || len(waiting) != 1 {
+			t.Errorf("%+v wait, want only %s", waiting, name)
+		}
 	}
 }

@@ -136,7 +136,7 @@ func (c *comparison) arrivingPlaces(saysYes bool) (all []*arrival) {
 
 	isDone := map[string]bool{}
 	for _, row := range c.Rows {
-		if !row.IsPlace || isDone[row.Key] || moves[row.Key] == nil && !c.isShifted[row.Key] && !c.waitsFor[row.Key] {
+		if !row.IsPlace || isDone[row.Key] || moves[row.Key] == nil && c.shifts[row.Key] == nil {
 			continue
 		}
 		isDone[row.Key] = true
@@ -184,13 +184,11 @@ type tester struct {
 	missingWithholders []*Record
 	texts              map[string]bool // see declinedTexts
 	orphans            []*said         // see findOrphans
-	markings           []privateColumn // see markingColumns
 }
 
 func (c *comparison) newTester() *tester {
 	t := &tester{comparison: c, others: c.newOtherRecords(), listed: newListedRows(c.log.Stops), texts: c.declinedTexts()}
 	t.orphans = append(c.findOrphans(), c.erasedOrphans()...)
-	t.markings = c.markingColumns()
 	c.needsOwnYes = map[string]bool{}
 	for _, e := range c.card.Rows {
 		if e.Subject == "" || e.IsEdited && !e.isLinked {
@@ -238,9 +236,9 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 		return MayBePrivate, nil
 	case a.row.State == Changed && !a.row.IsList && t.listed.hasCell(t.in, t.in.Table.Rows[a.row.Index-1]):
 		return MayBePrivate, nil
-	case t.isMarkedSecret(a.row):
+	case t.isMarkedSecret(a.row), t.wasHidden(a):
 		return MayBePrivate, nil
-	case t.isShifted[a.row.Key]:
+	case t.shifts.isSure(a.row.Key):
 		return Shifted, nil
 	case a.row.State == New:
 		if doubt, err := t.doubtOfNew(a); doubt != "" || err != nil {
@@ -257,7 +255,7 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 		return MayBeRenamed, nil
 	}
 
-	if t.waitsFor[a.row.Key] {
+	if t.shifts[a.row.Key] != nil {
 		return Shifted, nil
 	}
 	if a.isNew && !a.row.IsList && !t.log.AllowsNew {
@@ -266,28 +264,18 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 	return "", nil
 }
 
-// markingColumns returns the private columns that no rule reads, and in which some rows say "Secret" or the like.
-// If all rows say so, it is about the column, and tells no row from another.
-func (c *comparison) markingColumns() []privateColumn {
-	rows := c.in.Table.Rows
-	ruled := c.in.Table.Column(c.in.Mapping.RowAnswers[mapping.Public].Column)
-	return slices.DeleteFunc(slices.Clone(c.unused), func(column privateColumn) bool {
-		isPlain := func(row table.Row) bool { return !c.isMarking(row, column) }
-		return column.index == ruled || len(rows) > 1 && !slices.ContainsFunc(rows, isPlain)
-	})
-}
-
-func (c *comparison) isMarking(row table.Row, column privateColumn) bool {
-	return mapping.IsSecretMarking(c.in.Table.Columns[column.index].Head, row.Stored(column.index))
-}
-
-// isMarkedSecret reports whether a row has such a cell, and would go out without anybody seeing it. A person
-// sees all cells of a new row, and a rule or a plain yes has answered for it.
+// isMarkedSecret reports whether a row says "Secret" or the like in a private column that no rule reads, and would go
+// out without anybody seeing it. A person sees all cells of a new row, and a rule or a plain yes has answered for it.
 func (t *tester) isMarkedSecret(row Row) bool {
 	if row.IsList || row.State == New && (t.log.HasPerson || t.log.AllowsNew) {
 		return false
 	}
-	return slices.ContainsFunc(t.markings, func(column privateColumn) bool { return t.isMarking(t.in.Table.Rows[row.Index-1], column) })
+
+	ruled := t.in.Table.Column(t.in.Mapping.RowAnswers[mapping.Public].Column)
+	return slices.ContainsFunc(t.unused, func(column privateColumn) bool {
+		head := t.in.Table.Columns[column.index].Head
+		return column.index != ruled && mapping.IsSecretMarking(head, t.in.Table.Rows[row.Index-1].Stored(column.index))
+	})
 }
 
 func (t *tester) isDeclined(a *arrival) bool {
@@ -381,9 +369,9 @@ func (c *comparison) held(choices Choices) map[string]bool {
 		}
 	}
 
-	if isConfirmed[All] && !slices.ContainsFunc(c.Doubtful, func(row Row) bool { return c.takers[row.Key] && held[row.Key] }) {
+	if isConfirmed[All] && !c.shifts.hasTaker(held) {
 		for _, row := range c.Doubtful {
-			if row.Doubt == Shifted && !c.isShifted[row.Key] {
+			if row.Doubt == Shifted && !c.shifts.isSure(row.Key) {
 				delete(held, row.Key)
 			}
 		}

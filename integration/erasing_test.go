@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/cityproof/cityproof/internal/audit/client"
 )
 
 func pledgeToErase(t *testing.T, m *member) (workspace, body string) {
@@ -137,6 +139,15 @@ func testFinalRecordsStayOnThePagesWhenLogKeysEnd(t *testing.T) {
 	a.begin()
 	m, reader := a.all[4], a.all[1]
 	m.declare(0, patience)
+
+	// A round ends at a quorum, which may have the city's own witness. Once that is gone, the witness that
+	// was left out signs the end only if the registry's node can show that the head was final.
+	size := fmt.Sprintf(`\n%d\n`, m.head("/log/final").Size)
+	until(t, "the registry's node keeps the final head", func() bool {
+		kept, _, _ := a.all[0].get(a.all[0], "/last-"+client.FinalPath(m.origin()))
+		return strings.Contains(string(kept), size)
+	})
+
 	e := impersonate(t, m, "")
 	e.show(e.branch([]byte("junk")), "mirror", 4, a.all[:4]...)
 	ed, pq := m.newLogKeys()

@@ -65,6 +65,8 @@ licences() {
   gzip -dc internal/serve/streetmap/dist/licences.txt.gz
   printf '\n==== the fonts of the pages\n\n'
   cat internal/serve/describe/static/plex-licence.txt
+  printf '\n==== the land on the map of the members\n\n'
+  sed -n 's/^# \{0,1\}//p' internal/serve/geo/land.txt
 }
 
 # deb FOLDER ARCH: packs the programs in a folder. Removing the package leaves the node's keys and data.

@@ -90,17 +90,46 @@ func Surroundings(sites index.SiteSet) Box { return Box(sites.Extent()).Nearby()
 // others. One mistyped position would otherwise shrink a city to a dot. sites must not be empty,
 // nor a result of Within.
 func withoutStrays(sites index.SiteSet) index.SiteSet {
-	const mostSteps, cellsAcross = 4, 16
+	const mostSteps = 4
 	kept := sites
 	for range mostSteps {
-		b := Box(kept.Extent()).Nearby()
-		side := max(b.East-b.West, b.North-b.South) / cellsAcross
-		largest := slices.MaxFunc(grid{side, side}.gather(kept), func(a, b cluster) int { return cmp.Compare(a.count, b.count) })
-		closer := sites.Within(largest.box.Grown(2*side, 2*side).OnEarth())
+		closer := sites.Within(mainGroup(kept).OnEarth())
 		if 100*closer.Len() < 99*sites.Len() || closer.Len() == kept.Len() {
 			break
 		}
 		kept = closer
 	}
 	return kept
+}
+
+// mainGroup returns a box around the cell that has most of at least one site, and around all that
+// no wide gap parts from it.
+func mainGroup(sites index.SiteSet) Box {
+	const widestGap = 3 // cells
+	cells, side := cellsOf(sites)
+	group := cells[0].box
+	for {
+		reach := group.Grown(widestGap*side, widestGap*side)
+		grown := group
+		for _, c := range cells {
+			if reach.with(c.box) == reach {
+				grown = grown.with(c.box)
+			}
+		}
+		if grown == group {
+			return reach
+		}
+		group = grown
+	}
+}
+
+// cellsOf lays a grid over at least one site. It returns the clusters, the largest first, and the side
+// of a cell in degrees.
+func cellsOf(sites index.SiteSet) (cells []cluster, side float64) {
+	const cellsAcross = 16
+	b := Box(sites.Extent()).Nearby()
+	side = max(b.East-b.West, b.North-b.South) / cellsAcross
+	cells = grid{side, side}.gather(sites)
+	slices.SortStableFunc(cells, func(a, b cluster) int { return cmp.Compare(b.count, a.count) })
+	return cells, side
 }

@@ -61,7 +61,9 @@ type Drawing struct {
 	Pins       []spot // numbers that refer to a list
 	Zoom       []spot // squares that are links
 	View       StreetView
+	Strays     int // places that lie far from all others, and outside the map
 
+	whole     Box                    // around all sites, with the strays
 	outlines  map[index.Site][]Point // of the areas that are drawn
 	taken     []image.Rectangle      // by pins and labels
 	centre    Point
@@ -154,16 +156,22 @@ func (d *Drawing) zoomed(x, y int, factor float64) Box {
 	return Box{longitude - w, latitude - h, longitude + w, latitude + h}
 }
 
-// Draw draws sites in a box, or all of them if the box is zero. It returns nil if there are none.
-// places are their Places, which the legend counts.
+// Draw draws sites in a box. A zero box stands for one around all of them but the Strays. It returns
+// nil if there are none. places are their Places, which the legend counts.
 func Draw(ctx context.Context, lang *words.Language, from *index.View, sites, places index.SiteSet, view Box) (*Drawing, error) {
 	if sites.Len() == 0 {
 		return nil, nil
 	}
-	if view == (Box{}) {
-		view = Box(sites.Extent()).withMargin()
+	isFitted := view == Box{}
+	if isFitted {
+		view = Box(withoutStrays(sites).Extent()).withMargin()
 	}
 	d := newDrawing(lang, view)
+	if isFitted {
+		d.whole = Box(sites.Extent()).withMargin()
+		d.Strays = places.Len() - places.Within(d.zoomed(mapWidth/2, mapHeight/2, 1).OnEarth()).Len()
+	}
+
 	if err := addAreas(ctx, from, d, sites); err != nil {
 		return nil, err
 	}
@@ -342,6 +350,14 @@ func (d *Drawing) IsWide() bool { return d.metres() > namedStreets }
 // Nearby returns the address of the map of all places in a record's first view.
 func (d *Drawing) Nearby() string {
 	return d.View.Page + "&" + url.Values{"bbox": {d.Opening()}}.Encode()
+}
+
+// WithStrays returns the address of a map that shows the Strays too, or "" if no server has one.
+func (d *Drawing) WithStrays() string {
+	if d.View.Page == "" {
+		return ""
+	}
+	return d.View.Page + "&" + url.Values{"bbox": {d.whole.String()}}.Encode()
 }
 
 // AddZoom makes a link of each square of the map that has a dot.

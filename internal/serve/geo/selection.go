@@ -42,6 +42,11 @@ func isFound(l *index.SiteList) bool { return l.Found }
 // IsSearch reports whether a text or a record chooses the places.
 func (m *Selection) IsSearch() bool { return m.Query.Text != "" || m.Record != "" }
 
+// IsChosen reports whether the reader has named a city, a record, a box or a search. Ask before Choose.
+func (m *Selection) IsChosen() bool {
+	return m.IsSearch() || m.OfRecord != nil || m.View != Box{} || len(m.Query.Filter["city"]) > 0
+}
+
 // InView returns the Sites in the View, or all if the reader has chosen none.
 func (m *Selection) InView() index.SiteSet { return m.Visible(m.Sites) }
 

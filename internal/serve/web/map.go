@@ -20,7 +20,21 @@ func (v *visit) siteMap(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	m, err := v.mapSites(ctx, view)
+	m, err := v.mapSelection(ctx, view)
+	if err != nil {
+		return nil, err
+	}
+	if v.format == "" && !m.IsChosen() {
+		if p, err := membersMapPage(ctx, v.Reader, v.part(), m.Query, v.Register.City); p != nil || err != nil {
+			return p, err
+		}
+	}
+
+	if v.format == "" {
+		err = m.Choose(ctx, v.View, v.Register.City)
+	} else {
+		err = m.ChooseAll(ctx, v.View, v.Register.City)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -44,8 +58,8 @@ func (v *visit) siteMap(ctx context.Context) (*page, error) {
 	})
 }
 
-// mapSites reads the parameters of /map. view is the box in them, or zero.
-func (v *visit) mapSites(ctx context.Context, view geo.Box) (*geo.Selection, error) {
+// mapSelection reads the parameters of /map. view is the box in them, or zero.
+func (v *visit) mapSelection(ctx context.Context, view geo.Box) (*geo.Selection, error) {
 	if v.query.Has("around") && v.Param("around") != "all" {
 		return nil, v.badValue("around", v.Param("around"), "all")
 	}
@@ -60,10 +74,7 @@ func (v *visit) mapSites(ctx context.Context, view geo.Box) (*geo.Selection, err
 	if v.query.Has("record") || v.query.Has("revision") {
 		m.OfRecord = func(q index.Query) (index.SiteSet, error) { return v.recordSites(ctx, q) }
 	}
-	if v.format != "" {
-		return m, m.ChooseAll(ctx, v.View, v.Register.City)
-	}
-	return m, m.Choose(ctx, v.View, v.Register.City)
+	return m, nil
 }
 
 // recordSites returns the sites of the record and revision in the address, if the record fits the query.

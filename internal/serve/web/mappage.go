@@ -33,6 +33,10 @@ type mapPage struct {
 	Cities   []words.Link // the others that have places
 	Around   string       // the address of all devices around the places that a search found, unless they are shown
 
+	// Choices are the members that have places, where the reader has yet to choose one of them.
+	Choices    []words.Link
+	MembersMap *geo.MembersMap
+
 	// Unlocated leads to the places that the search names and that have no position, by system.
 	Unlocated []listing.Choice
 	// Former leads to the earlier revisions that listed a place that the search names.
@@ -52,6 +56,36 @@ type place struct {
 	Link         words.Link
 	Identifiable string // empty if the system is not running; Answer then gives its status
 	Answer       words.Phrase
+}
+
+// membersMapPage returns the map of the members whose places fit a query, from which the reader
+// chooses one. It returns nil if there is no choice, or if the site's own member is among them.
+func membersMapPage(ctx context.Context, rd *describe.Reader, part listing.Part, q index.Query, own string) (*page, error) {
+	counts, err := rd.View.SitesByCity(ctx, q)
+	if err != nil || len(counts) < 2 || index.CountOf(counts, own) > 0 {
+		return nil, err
+	}
+
+	names := shortNamesOf(rd)
+	named := func(id string) geo.Member {
+		return geo.Member{Link: words.Link{Text: names.of(id), Href: part.Link("city", id, "page", "", "zoom", "")}}
+	}
+	data := &mapPage{}
+	var ids []string
+	for _, m := range describe.SomeMembers(rd, func(id string) bool { return index.CountOf(counts, id) > 0 }) {
+		ids = append(ids, m.ID)
+		data.Choices = append(data.Choices, named(m.ID).Link)
+	}
+	if data.MembersMap, err = describe.DrawMembers(ctx, rd, ids, named); err != nil {
+		return nil, err
+	}
+
+	data.View.Page = part.Link("page", "", "zoom", "")
+	title := rd.Say("pages.map.members.title", "n", len(ids))
+	if len(q.Filter) > 0 {
+		title = rd.Say("pages.map.selection", "finding", title)
+	}
+	return &page{Template: "map", Title: title, Data: data}, nil
 }
 
 // mapPageOf returns the map of a selection, with a part of its table. geoJSON is like part.Link for

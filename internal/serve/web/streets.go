@@ -53,11 +53,12 @@ func policyWithRaster(raster string) string {
 // map with streets in its place.
 type streetMap struct {
 	Streets
-	Drawing       *geo.Drawing // nil if the view has no place
-	Box           string       // the first view
-	Places        string       // the address of the places, to which the script adds its view
-	Page          string       // the same for the page that follows the view; empty on a record's page
-	Seen          string       // the address of the layer "Seen, not declared", if there is one
+	Drawing       *geo.Drawing    // nil if the view has no place
+	Members       *geo.MembersMap // stands in place of a Drawing until the reader chooses a city
+	Box           string          // the first view
+	Places        string          // the address of the places, to which the script adds its view
+	Page          string          // the same for the page that follows the view; empty on a record's page
+	Seen          string          // the address of the layer "Seen, not declared", if there is one
 	Words         string
 	Script, Style string // empty if the page needs neither
 }
@@ -87,6 +88,12 @@ func (f frame) StreetMap(member string, d *geo.Drawing, box, places, page string
 		m.Script = f.File(streetmap.Prefix() + "site.js")
 		m.Style = f.File(streetmap.Prefix() + "map.css")
 	}
+	return m
+}
+
+// With returns the map with that of the members, which may be nil.
+func (m streetMap) With(members *geo.MembersMap) streetMap {
+	m.Members = members
 	return m
 }
 

@@ -224,7 +224,7 @@ func sayDeparture(a *app.App, cfg *config.Config, file string) error {
 	a.Say("The pilot forwards %s to %s.\nIf you end the pilot, your proxy must do that.\n", m.URL, cfg.HTTP.Listen)
 	a.Say("Its officers move the pilot's root.json out of their settings folder first.\nOnce the city is admitted, they run cityproof receipt renew on their receipts.")
 	if t, err := folder.ReadTrust(m.Trust); err == nil && t.Earlier != nil {
-		a.Say("Its log has had other names, so it needs %s after the admission, each by\n  cityproof member change --config %s --root ALLIANCE.json\nThe alliance's root holders sign with --accept-end: see cityproof-node help leaving-a-pilot.",
+		a.Say("Its log has had other names, so it needs %s after the admission, each by\n  cityproof member change --config %s --root ALLIANCE.json\nThe alliance's root holders sign with --accept-end: see cityproof-node help leaving.",
 			term.Count(len(t.Earlier), "move", "moves"), app.ShellWord(file))
 	}
 	return sayInvitation(a, cfg, m)

@@ -131,11 +131,11 @@ func TestContributorsExampleIsARealTest(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	page, err := fs.ReadFile(os.DirFS(testenv.Root(t)), "CONTRIBUTING.md")
+	page, err := fs.ReadFile(os.DirFS(testenv.Root(t)), "docs/testing.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	if !strings.Contains(string(page), "```go\n"+string(example)+"```\n") {
-		t.Errorf("CONTRIBUTING.md does not show %s as it is: copy the file into the page", file)
+		t.Errorf("docs/testing.md does not show %s as it is: copy the file into the page", file)
 	}
 }

@@ -103,6 +103,7 @@ type allianceAuditor struct {
 	follower *registry.Follower
 	report   *AllianceReport
 	away     map[string]bool    // nodes that do not answer: they are asked no more
+	late     []string           // see FinalHeads.Late
 	accused  map[string][]Proof // by id of the member; empty: the registry
 	obstacle error              // see FinalHeads.Obstacle
 
@@ -181,27 +182,16 @@ func (a *allianceAuditor) registry(ctx context.Context) {
 		a.follower.Progress = nil
 		end()
 	}()
+	var roll remote.RollCall
 	asked := map[string]bool{}
 	faults := map[string]error{} // by the key that signed; a later node may show that it was replaced
-	for more := true; more; {
-		more = false // The loop repeats if the registry names more nodes.
-		for _, node := range a.nodes(a.follower.Root().Terms.Registry.URL) {
-			if asked[node] {
-				continue
-			}
-			asked[node], more = true, true
-			err := FollowRegistry(ctx, a.follower, a.opts.Open, node, a.nodes(node)...)
-			var invalid *registry.InvalidError
-			if errors.As(err, &invalid) {
-				faults[a.follower.Root().Terms.Registry.VKeys[0]] = invalid
-			}
-			if err != nil && ctx.Err() == nil {
-				a.observe("", node, err)
-			}
-			if a.obstacle == nil && client.ObstacleOf(err) != "" || errors.Is(err, root.ErrUnconfirmed) {
-				a.obstacle = err
-			}
+	for more := true; more; {    // The loop repeats if the registry names more nodes.
+		nodes := slices.DeleteFunc(a.nodes(a.follower.Root().Terms.Registry.URL), func(node string) bool { return asked[node] })
+		for _, node := range nodes {
+			asked[node] = true
 		}
+		a.followNodes(ctx, &roll, nodes, faults)
+		more = len(nodes) > 0
 		if !more && len(a.opts.From) == 0 && (a.follower.State().Note == nil || a.finalPatience() > 0) {
 			more = a.lookFurther(ctx)
 		}
@@ -233,6 +223,43 @@ func (a *allianceAuditor) registry(ctx context.Context) {
 	}
 	if r.Root().ExpiredAt(a.opts.AsOf) {
 		out.unknown(fmt.Sprintf("version %d of root.json had expired on %s", r.Root().Version, r.Root().Expires.UTC().Format(time.DateOnly)))
+	}
+}
+
+// followNodes asks nodes for the registry's head at once, and then follows their answers in the
+// order of nodes, so that the report does not depend on who was quicker. It adds to faults.
+func (a *allianceAuditor) followNodes(ctx context.Context, roll *remote.RollCall, nodes []string, faults map[string]error) {
+	v := a.follower.Root()
+	replies := remote.CallRoll(ctx, roll, v, nodes, func(ctx context.Context, node string) (*shownRegistry, error) {
+		return askRegistry(ctx, a.opts.Open, node, v)
+	})
+	for _, reply := range replies { // The replay must not take a silent node's mirror.
+		a.away[reply.Node] = client.IsAway(reply.Err)
+		if errors.Is(reply.Err, remote.ErrLate) {
+			a.late = append(a.late, reply.Node)
+		}
+	}
+
+	for _, reply := range replies {
+		node, err := reply.Node, reply.Err
+		isOutdated := !a.follower.Root().Same(v) || err == nil && reply.Value == nil
+		switch {
+		case a.away[node]:
+		case isOutdated: // A later root.json may name another registry.
+			err = FollowRegistry(ctx, a.follower, a.opts.Open, node, a.nodes(node)...)
+		case err == nil:
+			err = reply.Value.follow(ctx, a.follower, a.opts.Open, a.nodes(node))
+		}
+
+		if invalid, ok := errors.AsType[*registry.InvalidError](err); ok {
+			faults[a.follower.Root().Terms.Registry.VKeys[0]] = invalid
+		}
+		if err != nil && ctx.Err() == nil {
+			a.observe("", node, err)
+		}
+		if a.obstacle == nil && client.ObstacleOf(err) != "" || errors.Is(err, root.ErrUnconfirmed) {
+			a.obstacle = err
+		}
 	}
 }
 

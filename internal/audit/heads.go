@@ -32,6 +32,8 @@ type FinalHeads struct {
 	Recalled []Continuation
 	// Obstacle is the first error that a proxy, a certificate or a crossing caused while the registry was read, or nil.
 	Obstacle error
+	// Late has the addresses of the nodes that were not waited for, because most witnesses had answered.
+	Late []string
 
 	newest *registry.State // see NewestAuthority
 }
@@ -102,7 +104,7 @@ func Heads(ctx context.Context, opts AllianceOptions) (*FinalHeads, error) {
 	out := &FinalHeads{
 		Registry: a.report.Registry.Findings, Roster: r, Members: make([]FinalHead, len(members)),
 		Checkpoint: a.follower.State().Note, Nodes: a.nodes(a.follower.Root().Terms.Registry.URL), Obstacle: a.obstacle,
-		newest: a.newestRegistry(),
+		Late: a.late, newest: a.newestRegistry(),
 	}
 	for _, id := range slices.Sorted(maps.Keys(a.accused)) {
 		out.Proofs = append(out.Proofs, a.accused[id]...)

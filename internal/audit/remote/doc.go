@@ -1,11 +1,12 @@
 // Package remote decides how other nodes are asked. Package client speaks to one node; this one
 // chooses which of many to ask, for how long, and when to stop.
 //
-// Start with Nodes, which keeps one HTTP client for each server. Then ask in one of three ways,
+// Start with Nodes, which keeps one HTTP client for each server. Then ask in one of four ways,
 // none of which verifies an answer:
 //
 //   - Ask and AskAll put one question to many nodes at once. The caller's Limits bound the time,
 //     and the caller stops by leaving the loop.
+//   - CallRoll asks all nodes at once, and goes on two seconds after a quorum of the witnesses.
 //   - Finals asks many nodes for a log's newest final head.
 //   - Quickest fetches a file from one copy after another, and remembers which one was quick.
 //     Copies reads a whole log in that way.

@@ -35,20 +35,26 @@ type shownHead struct {
 }
 
 // Signers asks each witness to sign the registry's newest head, and verifies the signature. It
-// returns one result for each, by member id.
+// returns one result for each, by member id. Its first question is a round of roll.
 //
 // Looking at what the witnesses serve would not do. One that has stopped still serves its last
 // head. And a round ends once a quorum has signed, so a healthy witness that is slower than the
 // others may have signed nothing for long.
-func (n *Nodes) Signers(ctx context.Context, in *Registry) map[string]Signing {
+func (n *Nodes) Signers(ctx context.Context, in *Registry, roll *RollCall) map[string]Signing {
 	v := in.Newest
 	var heads []shownHead
-	shown := Ask(ctx, v.Witnesses, Limits{Timeout: nodeTimeout}, func(ctx context.Context, w root.Witness) (shownHead, error) {
-		return n.shownBy(ctx, v, w), nil
-	})
-	for h := range shown { //nolint:errcheck // A failure is part of the answer.
-		heads = append(heads, h)
+	var nodes []string
+	for _, w := range v.Witnesses {
+		nodes = append(nodes, w.URL)
 	}
+	asking, cancel := context.WithTimeout(ctx, nodeTimeout)
+	defer cancel()
+	for i, reply := range CallRoll(asking, roll, v, nodes, func(ctx context.Context, node string) ([]byte, error) {
+		return n.HeadAt(ctx, client.WitnessURL(node, v.Terms.Registry.Origin))
+	}) {
+		heads = append(heads, shownBy(v.Witnesses[i], reply))
+	}
+
 	out := map[string]Signing{}
 	signed := Ask(ctx, heads, Limits{Timeout: nodeTimeout}, func(ctx context.Context, own shownHead) (Signing, error) {
 		s := Signing{Member: own.witness.Member, HasHead: own.err == nil, Err: own.err}
@@ -65,13 +71,12 @@ func (n *Nodes) Signers(ctx context.Context, in *Registry) map[string]Signing {
 	return out
 }
 
-func (n *Nodes) shownBy(ctx context.Context, v *root.Root, w root.Witness) shownHead {
-	note, err := n.HeadAt(ctx, client.WitnessURL(w.URL, v.Terms.Registry.Origin))
-	if err != nil {
-		return shownHead{witness: w, err: err}
+func shownBy(w root.Witness, reply Reply[[]byte]) shownHead {
+	if reply.Err != nil {
+		return shownHead{witness: w, err: reply.Err}
 	}
-	head, err := checkpoint.Unverified(note) // A proxy may answer every path with a page of its own.
-	return shownHead{w, note, head.Size, err}
+	head, err := checkpoint.Unverified(reply.Value) // A proxy may answer every path with a page of its own.
+	return shownHead{w, reply.Value, head.Size, err}
 }
 
 // askToSign shows a witness heads until it signs one: its own, and then those of the others, which

@@ -25,7 +25,7 @@ const lagsAtOnce = 8
 
 // lags lists the silent nodes, witnesses and logs. A healthy log gets an anchor at least twice a day, even if nothing
 // is published.
-func lags(ctx context.Context, a *app.App, in *remote.Registry, witnesses map[string]remote.Signing, th logtime.Thresholds) []problem {
+func lags(ctx context.Context, a *app.App, in *remote.Registry, roll *remote.RollCall, witnesses map[string]remote.Signing, th logtime.Thresholds) []problem {
 	members := in.Members()
 	found := make([][]problem, len(members))
 	var group errgroup.Group
@@ -35,7 +35,9 @@ func lags(ctx context.Context, a *app.App, in *remote.Registry, witnesses map[st
 			continue
 		}
 		group.Go(func() error {
-			if found[i] = nodeIsSilent(ctx, a, m, witnesses); found[i] == nil {
+			limited, cancel := roll.Limit(ctx, in.Newest)
+			defer cancel()
+			if found[i] = nodeIsSilent(limited, a, m, witnesses); found[i] == nil {
 				found[i] = append(notReady(ctx, a, m), stranded(ctx, a, members, m)...)
 			}
 			if says := logIsSilent(ctx, a, in, m, th); says != "" {

@@ -254,7 +254,8 @@ func statusOf(ctx context.Context, a *app.App, in *remote.Registry, th app.Thres
 	for _, m := range in.Waiting() {
 		todo("cityproof alliance show "+m.ID(), "a stopped key of %s has no end yet: the registry's node enters it once the log has a final head", m.ID())
 	}
-	witnesses := a.Nodes.Signers(ctx, in)
+	var roll remote.RollCall
+	witnesses := a.Nodes.Signers(ctx, in, &roll)
 	signing := 0
 	for id, w := range witnesses {
 		s.Witnesses[id] = shownWitness{Answers: w.Answers, Signs: w.Err == nil, LastSigned: w.Last}
@@ -266,7 +267,7 @@ func statusOf(ctx context.Context, a *app.App, in *remote.Registry, th app.Thres
 	if !s.Quorum {
 		todo("start with the nodes below", "nothing can become final: it takes %d witnesses, and only %d can be seen to sign", v.Terms.Quorum, signing)
 	}
-	s.ToDo = append(s.ToDo, lags(ctx, a, in, witnesses, th.Thresholds)...)
+	s.ToDo = append(s.ToDo, lags(ctx, a, in, &roll, witnesses, th.Thresholds)...)
 	if v.HasOtherWitnessesThanItsCrossing() {
 		unbegun := a.Nodes.Unbegun(ctx, v)
 		s.AllBegun = new(haveAllBegun(v, unbegun))

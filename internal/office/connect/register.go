@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
@@ -185,6 +186,9 @@ func (r *Register) allianceLogs(ctx context.Context, s *Session) (*local.Logs, e
 			"name the folder that holds root.json and roots, or try another copy. For another alliance's archive, give its --root")
 	} else if ok {
 		return nil, office.Outage.Of(err, "check your network, or name a member's node or an archive's folder with --node. "+remote.StrandedAdvice)
+	}
+	if err == nil && len(logs.Heads.Late) > 0 {
+		s.Note("note: went on without an answer from " + oneLine(strings.Join(logs.Heads.Late, ", ")) + ".")
 	}
 	if err == nil && !r.fresh {
 		s.KeepNewer(r.Source.Root, known, logs.Heads.Roster.Roots())

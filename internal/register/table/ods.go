@@ -253,6 +253,7 @@ func (r *odsReader) value() (text []byte, failed bool) {
 // endRow adds a row as often as it is repeated. LibreOffice fills a sheet up with an empty row that
 // is repeated a million times, which costs nothing here.
 func (r *odsReader) endRow() {
+	r.countRowRead()
 	failures := r.errors[r.rowErrors:]
 	if len(r.spans) > 0 || len(failures) > 0 {
 		if r.rowRepeat > MaxRows && r.err == nil {

@@ -144,7 +144,10 @@ type packer struct {
 	out   []byte
 	spent int
 	lines int
-	err   error
+	// rowsRead counts the rows that a workbook spells out. lines counts an empty one only once a
+	// filled one follows, and that may be never.
+	rowsRead int
+	err      error
 	// isWide admits sheetColumns, of which dropIdleColumns must then leave at most MaxColumns.
 	isWide bool
 }
@@ -219,6 +222,14 @@ func (p *packer) pack() string {
 func (p *packer) countLine() {
 	p.lines++
 	if p.lines > maxLines && p.err == nil {
+		p.err = errLines
+	}
+}
+
+// countRowRead counts one row of a workbook's XML, whether it has a cell or not.
+func (p *packer) countRowRead() {
+	p.rowsRead++
+	if p.rowsRead > maxLines && p.err == nil {
 		p.err = errLines
 	}
 }

@@ -216,3 +216,15 @@ func TestMergeCopiesNoHiddenCell(t *testing.T) {
 		t.Errorf("with its hidden cells, the table is %q", got)
 	}
 }
+
+func TestEmptyRowsAtTheEndCountAsLines(t *testing.T) {
+	testenv.Variant(t)
+	// Each file is cut off after its rows, which a reader that stops at the limit never sees.
+	const tooMany = 2_000_001
+	const want = "error: more lines than the limit of 2000000"
+	expect(t, rawBook(`<row><c><v>1</v></c></row>`+strings.Repeat(`<row/>`, tooMany)+"<", ""), table.Options{}, want)
+	expect(t, tabletest.Zip(map[string]string{
+		"mimetype":    "application/vnd.oasis.opendocument.spreadsheet",
+		"content.xml": `<spreadsheet><table name="S">` + strings.Repeat(`<table-row/>`, tooMany),
+	}), table.Options{}, want)
+}

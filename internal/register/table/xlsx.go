@@ -334,6 +334,7 @@ func (r *sheetReader) end(name string) error {
 			return err
 		}
 	case "row":
+		r.countRowRead()
 		if len(r.spans) > 0 || len(r.errors) > 0 && r.errors[len(r.errors)-1].Line == r.line {
 			r.addAt(&r.packer, r.added, r.line, r.rowHidden)
 			r.added = r.line

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"context"
 	"io"
 	"os"
 	"os/signal"
@@ -21,8 +20,9 @@ func main() {
 	// gRPC would write a line to stderr for each bad request. The node logs its own errors.
 	// The logger has no lock, so it is set before anything else runs.
 	grpclog.SetLoggerV2(grpclog.NewLoggerV2(io.Discard, io.Discard, io.Discard))
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	a := app.Process()
+	ctx, stop := a.WatchInterrupts()
+	_ = a.EndInOrder() // A node closes its stores, and a restore takes back what it has begun. No command runs yet.
 	a.BecomeServer = becomeServer
 	code := operate.Main(ctx, a, os.Args[1:], demo.Command(), publish.GateCommand(a))
 	stop()

@@ -4,10 +4,7 @@
 package main
 
 import (
-	"context"
 	"os"
-	"os/signal"
-	"syscall"
 
 	"github.com/spf13/cobra"
 
@@ -18,9 +15,9 @@ import (
 
 func main() {
 	bringCertificates()
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	cobra.MousetrapHelpText = "" // Cobra would otherwise refuse to be started by Windows' Explorer.
 	a := app.Process()
+	ctx, stop := a.WatchInterrupts()
 	code := cli.Run(ctx, a, launch.Observe(a.Terminal))
 	stop()
 	os.Exit(code)

@@ -4,6 +4,7 @@ import (
 	"crypto/rand"
 	"io"
 	"os"
+	"sync/atomic"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -47,6 +48,8 @@ type App struct {
 
 	program   *cobra.Command  // see Program
 	interrupt <-chan struct{} // closed when the command must end
+
+	endsInOrder atomic.Bool // see EndInOrder
 }
 
 // ToStderr returns an App for the same command that prints everything to standard error, so that

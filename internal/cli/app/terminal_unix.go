@@ -5,6 +5,7 @@ package app
 import (
 	"io"
 	"os"
+	"time"
 
 	"golang.org/x/sys/unix"
 )
@@ -41,4 +42,13 @@ func discardTyped(in io.Reader) {
 	if err == nil {
 		_ = unix.IoctlSetTermios(int(f.Fd()), flushAndSetTermios, state) // It fails if the terminal is gone.
 	}
+}
+
+// processorTime returns how long this process has computed, or 0 if the system does not say.
+func processorTime() time.Duration {
+	var usage unix.Rusage
+	if unix.Getrusage(unix.RUSAGE_SELF, &usage) != nil {
+		return 0
+	}
+	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }

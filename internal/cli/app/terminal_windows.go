@@ -30,3 +30,13 @@ func hideTyping(in io.Reader) (show func(), err error) {
 
 // discardTyped has nothing to do: a console keeps half a line in the read, which ends with the process.
 func discardTyped(io.Reader) {}
+
+// processorTime returns how long this process has computed, or 0 if the system does not say.
+func processorTime() time.Duration {
+	var began, ended, kernel, user windows.Filetime
+	if windows.GetProcessTimes(windows.CurrentProcess(), &began, &ended, &kernel, &user) != nil {
+		return 0
+	}
+	ticks := func(t windows.Filetime) int64 { return int64(t.HighDateTime)<<32 | int64(t.LowDateTime) }
+	return time.Duration(ticks(kernel)+ticks(user)) * 100 * time.Nanosecond
+}

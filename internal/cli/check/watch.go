@@ -82,6 +82,9 @@ until that works. cityproof help monitoring is the guide.`,
 				return err
 			}
 		}
+		if err := a.EndInOrder(); err != nil { // It notes what it has sent, so that it sends nothing twice.
+			return err
+		}
 		err := runWatch(cmd.Context(), a, &v, args)
 		if _, ok := errors.AsType[*audit.UnknownMemberError](err); ok {
 			return app.Usage(err, "cityproof alliance status lists the members")

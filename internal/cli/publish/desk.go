@@ -47,6 +47,9 @@ yourself.`,
 	cmd.Flags().IntVar(&port, "port", 0, "`number` of the port (default: any free one)")
 	cmd.Flags().BoolVar(&o.last, "last", false, "open the folder that the desk remembers, or the desk that runs there")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := a.EndInOrder(); err != nil {
+			return err
+		}
 		ctx, stop := untilHangUp(cmd.Context())
 		defer stop()
 		opts := connect.OfficerOptions{Options: connect.Options(connection), Key: key.file, Movable: o.last}

@@ -21,6 +21,10 @@ func seatCommand(a *app.App) *cobra.Command {
 
 // runSeat is the desk of one person behind a gate.
 func runSeat(ctx context.Context, a *app.App) error {
+	if err := a.EndInOrder(); err != nil {
+		return err
+	}
+
 	seat, err := gate.TakeSeat(a.In)
 	if err != nil {
 		return err

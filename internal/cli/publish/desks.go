@@ -146,6 +146,10 @@ func (g *gateFlags) checkLogins(a *app.App) error {
 }
 
 func (g *gateFlags) run(ctx context.Context, a *app.App) error {
+	if err := a.EndInOrder(); err != nil {
+		return err
+	}
+
 	if err := cmp.Or(g.checkAddresses(), g.checkLogins(a)); err != nil {
 		return app.Usage(err, "cityproof desks --help has examples")
 	}

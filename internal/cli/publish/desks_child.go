@@ -23,6 +23,10 @@ func GateCommand(a *app.App) *cobra.Command {
 }
 
 func runChildGate(ctx context.Context, a *app.App) error {
+	if err := a.EndInOrder(); err != nil {
+		return err
+	}
+
 	orders, listener, err := child.TakeOrders(a.Input())
 	if err != nil {
 		return err

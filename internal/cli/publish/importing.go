@@ -292,6 +292,9 @@ func importAll(a *app.App, im *importing) (*imported, error) {
 	}
 	drafts, done := out.New, im.summarise(a, plan, out)
 	if len(drafts) == 0 {
+		if err := a.EndInOrder(); err != nil {
+			return nil, err
+		}
 		if err := im.commit(out); err != nil || plan.Private != nil {
 			return done, err
 		}
@@ -307,7 +310,7 @@ func importAll(a *app.App, im *importing) (*imported, error) {
 	case !isDraftsFile(path):
 		path = filepath.Join(path, baseName(im.file)+".drafts.jsonl")
 	}
-	done.Files, err = im.write(path, out)
+	done.Files, err = im.write(a, path, out)
 	if err != nil {
 		return nil, err
 	}
@@ -398,7 +401,7 @@ func importByCity(ctx context.Context, a *app.App, im *importing) (*imported, er
 		done.add(out.New, rep, im.Options.City, a.Now())
 		if len(out.New) > 0 {
 			path := filepath.Join(dir, folderName(org.Name, folders), "drafts.jsonl")
-			written, err := im.write(path, out)
+			written, err := im.write(a, path, out)
 			if err != nil {
 				return nil, err
 			}
@@ -413,7 +416,7 @@ func importByCity(ctx context.Context, a *app.App, im *importing) (*imported, er
 }
 
 // write writes the new drafts, and beside them their run and their attachments. It returns the files of drafts.
-func (im *importing) write(path string, out *tables.Drafts) (paths []string, err error) {
+func (im *importing) write(a *app.App, path string, out *tables.Drafts) (paths []string, err error) {
 	files := out.Files
 	texts, err := formatted(path, out.New)
 	if err != nil {
@@ -440,6 +443,9 @@ func (im *importing) write(path string, out *tables.Drafts) (paths []string, err
 		if there, err := app.ReadLimited(name, declaration.MaxAttachment); err == nil && !im.force && !bytes.Equal(there, f.Content) {
 			return nil, app.Usage(fmt.Errorf("%s is there already", name), "other drafts may name it: give another --as or --out, or --force to replace it")
 		}
+	}
+	if err := a.EndInOrder(); err != nil {
+		return nil, err
 	}
 	if err := os.MkdirAll(dir, 0o755); err != nil { //nolint:gosec // drafts hold what is going to be public
 		return nil, err

@@ -76,6 +76,9 @@ func (im *importing) try(ctx context.Context, a *app.App, port int) error {
 	if err != nil {
 		return err
 	}
+	if err := a.EndInOrder(); err != nil { // The trial has a folder to delete.
+		return err
+	}
 	site, err := trial.Open(ctx, sources, trial.Options{Host: listener.Addr().String(), Workspace: im.update.ws, Now: a.Now})
 	if err != nil {
 		return err

@@ -182,6 +182,14 @@ func TestARowThatTurnsPrivateIsToldOnce(t *testing.T) {
 	o.ask("show", "dep/2").exit(t, 0, "WITHDRAWN")
 }
 
+func TestANoToAllRowsHoldsThemInEveryFolder(t *testing.T) {
+	o := startDesk(t, false)
+	o.bringCameras(ownRegister).choose(say("rows.public"), "No").makeDrafts()
+
+	o.dir = filepath.Dir(write(t, t.TempDir(), "cityproof.yaml", []byte(o.saved("cityproof.yaml"))))
+	o.command(ownRegister, "--mapping", o.allPublic("table: another\n"), "--confirm", "all").exit(t, 0, "held back before", "Nothing to publish")
+}
+
 func TestADraftForFilingsIsHeldInEveryFolderUntilItIsSigned(t *testing.T) {
 	o := startDesk(t, false)
 	b := o.bringCameras(ownRegister).makeDrafts().finishTable().press("Check and sign").press(say("desk.kept.do"))

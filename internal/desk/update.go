@@ -93,7 +93,8 @@ func (p *columnsPage) showUpdate() error {
 	}
 
 	mayDecide := p.canDecide() && (p.sheet.HasPerson || p.sheet.IsDecided())
-	if isDone && mayDecide && page.found.Known > 0 && out.Run.Decides() { // No button would keep what she has said about the columns.
+	isTownsMatter := page.found.Known > 0 || out.Run.IsAllPrivate() && p.Offline() == nil
+	if isDone && mayDecide && isTownsMatter && out.Run.Decides() { // No button would keep what she has said about the columns and rows.
 		return p.decide(p.sheet, out.Run)
 	}
 	return page.show(http.StatusOK)

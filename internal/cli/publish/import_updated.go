@@ -334,7 +334,7 @@ var noteTitles = []struct {
 	{update.Wordless, "Not updated, because the node is too old for a table's original text; ask its operator to upgrade it"},
 	{update.Unread, "Changed in the file and not understood, so the published value stays; correct the cell, or use cityproof amend"},
 	{update.Coded, "The new original text was not understood, so the earlier value stays beside it; if it no longer holds, use cityproof amend"},
-	{update.Dropped, "Kept, because the file lacks a column that it had, or has it empty; if that was renamed, give the new header its meaning in a mapping"},
+	{update.Dropped, "Kept, because the file lacks a column that it had, has it empty, or keeps it private now; take a value out with cityproof amend, or give a renamed header its meaning in a mapping"},
 	{update.Emptied, "Emptied in the file and kept; to take a value away, write \"none\" for recipients or suppliers, or use cityproof amend"},
 	{update.Needed, "Taken out of the file and kept, because a complete record needs the value"},
 	{update.Shared, "Not updated, because the system shares its data use or has several; use cityproof amend"},

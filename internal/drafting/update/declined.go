@@ -51,6 +51,14 @@ func (m marks) declinedBy(by string) declined {
 	return declined{Marks: m.all, By: by, Text: m.text, HasID: m.hasID}
 }
 
+// withText returns all marks, and that of the description.
+func (m marks) withText() []string {
+	if m.text == "" {
+		return m.all
+	}
+	return append(slices.Clip(m.all), m.text)
+}
+
 // textMark returns marks.text.
 func textMark(b *declarationv1.Body) string {
 	return nameKey(textOf(b.GetDeployment().GetSummary()))
@@ -202,12 +210,12 @@ func (c *comparison) isTwinOfPlace(m *move) bool {
 	return slices.ContainsFunc(c.noes.find(others), func(n *no) bool { return slices.Contains(n.Marks, name) })
 }
 
-// declinedTexts returns the descriptions of the declined rows that the file lacks, but for those of a published row.
+// declinedTexts returns the descriptions of the declined rows, but for those of a published row.
 func (c *comparison) declinedTexts() map[string]bool {
 	texts := map[string]bool{}
 	for _, all := range c.noes {
 		for _, n := range all {
-			if n.Text != "" && !c.isPresent[n.declined] {
+			if n.Text != "" {
 				texts[n.Text] = true
 			}
 		}

@@ -142,6 +142,9 @@ func (r *Run) Decides() bool {
 		!slices.Equal(r.Card.Unseen, was.Unseen) || noesOf([]*Card{r.Card}) != noesOf([]*Card{was})
 }
 
+// IsAllPrivate reports whether the run has declined rows, and no new one that may be signed.
+func (r *Run) IsAllPrivate() bool { return len(r.New) == 0 && len(r.Card.Declined) > 0 }
+
 // OnlyNoes returns the card that the run has read, with the rows that it declines and the columns and values that
 // it keeps private. It returns nil if there is no such card, or nothing to add.
 func (r *Run) OnlyNoes() *Card {

@@ -318,3 +318,29 @@ func TestRowThatWasHiddenNeedsItsOwnYes(t *testing.T) {
 		}
 	}
 }
+
+func TestRowWithTheTextOfOneThatStaysOutNeedsItsOwnYes(t *testing.T) {
+	const head, public = "Name,About,Class", "Sorter,Sorts mail.,Open"
+	first := lines(head, public, "Sniffer,Finds fraud.,Shut")
+	for name, tc := range map[string]struct {
+		mapping      string
+		first, later []byte
+	}{
+		"a copy of a private row": {
+			"public: {column: Class, yes: [Open], no: [Shut]}\ncolumns: {Name: name, About: summary, Class: unused}",
+			first, lines(head, public, "Sniffer,Finds fraud.,Shut", "Checker,Finds fraud.,Open")},
+		"a filtered row with another value": {
+			"public: yes\ncolumns: {Name: name, About: summary, Class: {to: filter, values: {Shut: leave_out, Open: keep}}}",
+			first, lines(head, public, "Sniffer,Finds fraud.,Sealed")},
+		"a hidden row with another name": {
+			"public: yes\ncolumns: {Name: name, About: summary, Class: unused}",
+			workbook(t, first, 3), lines(head, public, "Sniffer 2.0,Finds fraud.,Shut")},
+	} {
+		c := newCity(t)
+		c.decide("rows: systems\n" + tc.mapping + "\n")
+		c.runScript(tc.first)
+		if signed := c.runScript(tc.later); signed != nil {
+			t.Errorf("%s: a script signs %q", name, signed)
+		}
+	}
+}

@@ -190,7 +190,9 @@ func (c *comparison) newTester() *tester {
 	t := &tester{comparison: c, others: c.newOtherRecords(), listed: newListedRows(c.log.Stops), texts: c.declinedTexts()}
 	t.orphans = append(c.findOrphans(), c.erasedOrphans()...)
 	c.needsOwnYes = map[string]bool{}
+	isEdited := map[string]bool{}
 	for _, e := range c.card.Rows {
+		isEdited[e.Subject] = e.IsEdited
 		if e.Subject == "" || e.IsEdited && !e.isLinked {
 			t.drafted = append(t.drafted, e.Said)
 		}
@@ -205,6 +207,8 @@ func (c *comparison) newTester() *tester {
 			was = describe(r.Body)
 			if slices.ContainsFunc(c.partsOf(r), withholdsValue) {
 				t.missingWithholders = append(t.missingWithholders, r)
+			} else if isEdited[row.Key] { // Its row may still have what she took out of the draft.
+				t.orphans = append(t.orphans, was)
 			}
 		}
 		t.missing = append(t.missing, was)
@@ -316,7 +320,10 @@ func (t *tester) doubtOfNew(a *arrival) (Doubt, error) {
 	}
 
 	isOrphan := func(was *said) bool { return !t.isPlaces && (was.MadeUp || was.ID == a.pair.says.ID) }
-	if t.texts[a.marks.text] || slices.ContainsFunc(t.orphans, isOrphan) {
+	if t.texts[a.marks.text] {
+		return MayBePrivate, nil
+	}
+	if slices.ContainsFunc(t.orphans, isOrphan) {
 		t.needsOwnYes[a.row.Key] = true
 		return MayBeRenamed, nil
 	}

@@ -72,8 +72,20 @@ func (f columnFilter) rowsOf(s segment) rowSet {
 			rows.add(b)
 		}
 	}
+	if mayLack(f.name) && slices.Contains(f.wanted, NotSaid) {
+		said := newRowSet(s.rows().len())
+		for _, b := range s.values(f.name) {
+			said.add(b)
+		}
+		for n, word := range said {
+			rows[n] |= ^word // The sieve has no rows beyond the segment's last.
+		}
+	}
 	return rows
 }
+
+// mayLack reports whether a filter for NotSaid selects the records that have no value of a facet.
+func mayLack(facet string) bool { return facet == "status" || facet == "type" }
 
 func checkFacets(names []string) error {
 	for _, name := range names {

@@ -63,6 +63,9 @@ func FacetValues(facet string) (values []string) {
 // under any of its names.
 func ReadFacetValue(facet, typed string) (value string, ok bool) {
 	values := FacetValues(facet)
+	if mayLack(facet) {
+		values = append(values, NotSaid)
+	}
 	for _, value := range values {
 		if strings.EqualFold(strings.ReplaceAll(value, " ", "_"), strings.ReplaceAll(typed, " ", "_")) {
 			return value, true

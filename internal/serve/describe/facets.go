@@ -28,6 +28,8 @@ func FacetName(l *words.Language, name string) words.Phrase {
 		return l.Say("pages.facet.party")
 	case "state":
 		return l.Say("pages.facet.status")
+	case "provenance":
+		return l.Say("overview.provenance")
 	case "size":
 		return l.Say("trend.size")
 	case "legal_class":
@@ -65,6 +67,8 @@ func FacetValue(rd *Reader, name, value string) words.Phrase {
 		return rd.Say("pages." + strings.ToLower(value))
 	case "legal_basis":
 		return rd.Say("site.legal_basis.given")
+	case "provenance":
+		return rd.Say("overview.provenance." + value)
 	case "kept", "access":
 		return rd.Say("pages.value." + value)
 	case "effect":

@@ -44,8 +44,8 @@ func (rd *Reader) nameOwner(name string) string {
 	return rd.registered[lettersOf(name)]
 }
 
-// IsNameOfOther reports whether the registry has a name for another member than the one with an id.
-func (rd *Reader) IsNameOfOther(id, name string) bool { return cmp.Or(rd.nameOwner(name), id) != id }
+// isNameOfOther reports whether the registry has a name for another member than the one with an id.
+func (rd *Reader) isNameOfOther(id, name string) bool { return cmp.Or(rd.nameOwner(name), id) != id }
 
 // Member is a member of the alliance as pages name it.
 type Member struct {
@@ -57,12 +57,28 @@ type Member struct {
 	Staged  bool         // the demo has forked its log
 }
 
-// CityName returns the name that a member gives itself, unless the registry has that name for another member.
-// It falls back on the registry's name, and then on the words of the id.
+// CityName returns a member's name. If that is in a script that the reader's language does not use,
+// it returns the registry's name, or else the words of the id.
 func (rd *Reader) CityName(id string) words.Phrase {
+	name := rd.givenName(id)
+	if isReadable(rd.Language, name.String()) {
+		return name
+	}
+	if registered := rd.Members[id].Name; registered != "" && registered != id && isReadable(rd.Language, registered) {
+		return words.Shorten(words.Own(registered, ""), words.NameChars)
+	}
+	if fromID := NameFromID(id); strings.ContainsFunc(fromID.String(), isLatin) { // An id may be only a number.
+		return fromID
+	}
+	return name
+}
+
+// givenName returns the name that a member gives itself, unless the registry has that name for another member.
+// It falls back on the registry's name, and then on the words of the id.
+func (rd *Reader) givenName(id string) words.Phrase {
 	c := rd.Members[id]
 	name := words.Shorten(rd.Own(c.Member.GetNames()), words.NameChars)
-	if s := name.String(); s != "" && (s == c.Name || !rd.IsNameOfOther(id, s)) {
+	if s := name.String(); s != "" && (s == c.Name || !rd.isNameOfOther(id, s)) {
 		return name
 	}
 	if cmp.Or(c.Name, id) == id {
@@ -82,6 +98,9 @@ func NameFromID(id string) words.Phrase {
 // Member returns the member with an id. An unknown one has only a Link.
 func (rd *Reader) Member(id string) Member {
 	m := Member{City: rd.Members[id], Totals: rd.totals[id], Link: words.Link{Text: rd.CityName(id), Href: rd.Link("/cities/" + id)}}
+	if given := rd.givenName(id); given.String() != m.Link.Text.String() {
+		m.OwnName = given
+	}
 	for _, t := range m.Member.GetNames().GetTexts() {
 		if slices.Index(m.Member.GetLanguages(), t.GetLang()) == 0 && !strings.Contains(t.GetValue(), m.Link.Text.String()) {
 			m.OwnName = words.Shorten(words.Own(t.GetValue(), t.GetLang()), words.NameChars)
@@ -109,8 +128,8 @@ func heldBy(rd *Reader, id string) words.Phrase {
 	return finding.HeldBy(rd.Language, names)
 }
 
-// AllMembers returns the members in the alphabetical order of the reader's language. Numbers sort by
-// their value, and 's-Hertogenbosch stands under S.
+// AllMembers returns the members in the order of their short names in the reader's language. Numbers
+// sort by their value, and 's-Hertogenbosch stands under S.
 func AllMembers(rd *Reader) []Member { return SomeMembers(rd, func(string) bool { return true }) }
 
 // SomeMembers returns those of AllMembers for whose ids keep holds.
@@ -128,7 +147,7 @@ func SomeMembers(rd *Reader, keep func(id string) bool) []Member {
 	var buffer collate.Buffer
 	order := make(map[string][]byte, len(all))
 	for _, m := range all {
-		order[m.ID] = alphabet.KeyFromString(&buffer, strings.TrimLeftFunc(m.Link.Text.String(), unicode.IsPunct))
+		order[m.ID] = alphabet.KeyFromString(&buffer, strings.TrimLeftFunc(rd.shorten(m.ID, m.Link.Text).String(), unicode.IsPunct))
 	}
 	slices.SortFunc(all, func(a, b Member) int {
 		return cmp.Or(bytes.Compare(order[a.ID], order[b.ID]), cmp.Compare(a.ID, b.ID))
@@ -162,7 +181,12 @@ func IsGovernment(kind declarationv1.MemberKind) bool {
 
 // lettersOf returns the letters and digits of a name in lower case, so that spaces and punctuation don't make it another.
 func lettersOf(name string) string {
-	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }), "")
+	return strings.Map(func(r rune) rune {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) {
+			return unicode.ToLower(r)
+		}
+		return -1
+	}, name)
 }
 
 // LogState says in a few words what this node knows of a member's log.

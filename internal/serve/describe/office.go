@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/spelling"
@@ -14,7 +15,7 @@ import (
 // Office names the body that answers for a member's own record. It returns nil if that is the
 // member itself, and for a copy, whose owner a list names anyway.
 func Office(s *Summary) words.Phrase {
-	office := cmp.Or(changes.Organisation(s.Body), s.Body.GetService().GetCompetentBody().GetName())
+	office := accountableOf(s.Body)
 	if office == "" || s.Copied {
 		return nil
 	}
@@ -28,6 +29,11 @@ func Office(s *Summary) words.Phrase {
 		return nil
 	}
 	return words.Shorten(words.Own(office, ""), words.NameChars)
+}
+
+// accountableOf returns the name of the body that answers for a record, or "".
+func accountableOf(b *declarationv1.Body) string {
+	return cmp.Or(changes.Organisation(b), b.GetService().GetCompetentBody().GetName())
 }
 
 // nameKey is the same for the names by which a city calls itself: "Leeds", "City of Leeds" and

@@ -73,6 +73,7 @@ type Reader struct {
 	unsigned   bool                          // it is a preview, which must leave nothing out
 	totals     map[string]index.Totals       // see LoadTotals
 	registered map[string]string             // members' ids by the letters of their names; see nameOwner
+	short      *shortNames                   // see shortNames
 	lookedUp   map[string]index.Organisation // by the id or name that was asked for; see LookUp
 }
 

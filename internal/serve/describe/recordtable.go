@@ -6,6 +6,7 @@ import (
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -199,7 +200,7 @@ var RecordColumns = []string{
 // LaterRecordColumns name the others. A new column goes at their end.
 var LaterRecordColumns = []string{
 	"organisation", "status", "assessed", "organisation_id", "organisation_kind", "region", "known_on", "register", "words", "left_on",
-	"description", "legal_basis",
+	"description", "legal_basis", "devices", "vendors", "accountable",
 }
 
 // statusCell returns the status of a system or a service on the day, or else the state of an
@@ -214,6 +215,28 @@ func statusCell(s *Summary) string {
 		}
 	}
 	return ""
+}
+
+// devicesCell returns the number of devices that SiteCounts tells, or nil.
+func devicesCell(r *index.Record) any {
+	if d := r.Body.GetDeployment(); d != nil && d.Units != nil {
+		return int(d.GetUnits())
+	}
+	if r.Sites.Devices > 0 {
+		return r.Sites.Devices
+	}
+	return nil
+}
+
+// vendorsCell has a line for each vendor of a system, as the record spells it.
+func vendorsCell(b *declarationv1.Body) string {
+	var names []string
+	for _, p := range b.GetDeployment().GetParties() {
+		if p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_VENDOR {
+			names = append(names, p.GetName())
+		}
+	}
+	return strings.Join(names, "\n")
 }
 
 // RecordItem returns a record as a row of a file or a feed. receipt is the absolute address of its receipt.
@@ -246,6 +269,7 @@ func RecordItem(rd *Reader, s *Summary, receipt string) listing.Item {
 			o.Name, statusCell(s), strings.ToLower(strings.ReplaceAll(s.Assessed.Code, "_", " ")), o.ID, o.Kind, o.Region, s.KnownOn,
 			s.Body.GetSource().GetRegister(), wordsCell(s), s.Member.LeftOn,
 			WholeDescription(s.Body), LegalBasis(rd.Language, s.Record, s.Uses),
+			devicesCell(s.Record), vendorsCell(s.Body), accountableOf(s.Body),
 		},
 	}
 }

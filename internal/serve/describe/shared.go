@@ -109,37 +109,6 @@ func Opening(l *words.Language, r *index.Record) words.Phrase {
 // NotYetInForce warns that the record has not taken effect yet, or is nil.
 func (s *Summary) NotYetInForce(rd *Reader) words.Phrase { return notYetInForce(rd, s) }
 
-// Reach says how many systems the present members have declared as their own.
-type Reach struct {
-	Systems int
-	// Cities counts the present governments, and any other present member that has a system.
-	Cities int
-}
-
-// ReachOf returns the totals beside which the counts of shared names stand.
-func ReachOf(ctx context.Context, rd *Reader) (reach Reach, err error) {
-	counts, err := rd.View.Facets(ctx, index.Query{Filter: OwnSystems()}, "city")
-	if err != nil {
-		return reach, err
-	}
-	for _, c := range counts["city"] {
-		m := Member{City: rd.Members[c.Value]}
-		if m.Left {
-			continue
-		}
-		reach.Systems += c.N
-		if !m.Governs() {
-			reach.Cities++
-		}
-	}
-	for _, c := range rd.Members {
-		if !c.Left && (Member{City: c}).Governs() {
-			reach.Cities++
-		}
-	}
-	return reach, nil
-}
-
 // OwnSystems returns a filter that leaves out what members have copied from the registers of others.
 func OwnSystems() map[string][]string {
 	return map[string][]string{"kind": {"deployment"}, "provenance": {"CITY_OWN", "IMPORTED_BY_CITY"}}

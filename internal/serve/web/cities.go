@@ -8,59 +8,56 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/words"
-	"github.com/cityproof/cityproof/internal/serve/chart"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 type citiesPage struct {
-	Rows    []cityRow
-	Letters []listing.Choice // nil if all members fit on one page
-	// These say which columns tell the members apart.
-	Answers, Weakened bool
+	Overview *describe.Overview
+	Letters  []listing.Choice // nil if all members fit on one page
 }
 
 type cityRow struct {
 	describe.Member
-	About    words.Phrase
-	Log      words.Phrase // nil unless something is amiss
-	Host     words.Phrase // who runs its node, if it does not do so itself
-	Systems  int          // its own
-	Declared int          // records other than its description of itself
-	Answers  words.Phrase // on the watched technologies
-	Percent  int
-	Absent   bool // a government that has declared nothing
+	Absent bool // a government that has declared nothing
 }
 
 func (v *visit) cities(ctx context.Context) (*page, error) {
 	if err := v.chooseGroup(); err != nil {
 		return nil, err
 	}
-	data, err := citiesOf(ctx, v.Reader)
+	rows, err := citiesOf(ctx, v.Reader)
 	if err != nil {
 		return nil, err
 	}
+	reach, err := describe.ReachOf(ctx, v.Reader)
+	if err != nil {
+		return nil, err
+	}
+
+	data := &citiesPage{}
 	p := &page{Template: "cities", Data: data}
-	names, letter := shortNamesOf(v.Reader), strings.ToUpper(v.Param("letter"))
+	letter := strings.ToUpper(v.Param("letter"))
 	if v.FindsMembers() {
-		data.Letters = lettersOf(v.Reader, names, maps.Keys(v.Members), letter)
+		data.Letters = lettersOf(v.Reader, maps.Keys(v.Members), letter)
 	}
 	if letter != "" {
-		data.Rows = slices.DeleteFunc(data.Rows, func(r cityRow) bool { return names.initial(r.ID) != letter })
+		rows = slices.DeleteFunc(rows, func(r cityRow) bool { return initialOf(v.Reader, r.ID) != letter })
 	}
-	p.Title, p.Lede = citiesHeading(v.Language, data.Rows)
+	p.Title, p.Lede = citiesHeading(v.Language, rows)
 	if letter != "" {
 		p.Title = v.Say("site.cities.letter", "cities", p.Title, "letter", words.Own(letter, ""))
 	}
 	p.Title = v.inGroupTitle(p.Title)
-	p.List = cityList(v.Reader, data.Rows)
+
+	p.List = cityList(v.Reader, reach, rows)
 	shown, err := v.takeMembers(p.List)
-	data.Rows = slices.DeleteFunc(data.Rows, func(r cityRow) bool { return !shown[r.ID] })
+	data.Overview = cityTable(v.Reader, reach, rows, shown)
 	return p, err
 }
 
 // citiesOf has a row for each member of the reader's group.
-func citiesOf(ctx context.Context, rd *describe.Reader) (*citiesPage, error) {
+func citiesOf(ctx context.Context, rd *describe.Reader) (rows []cityRow, _ error) {
 	if err := rd.LoadTotals(ctx); err != nil {
 		return nil, err
 	}
@@ -68,45 +65,41 @@ func citiesOf(ctx context.Context, rd *describe.Reader) (*citiesPage, error) {
 	if err != nil {
 		return nil, err
 	}
-	systems, err := rd.View.Facets(ctx, index.Query{Filter: describe.OwnSystems()}, "city")
-	if err != nil {
-		return nil, err
-	}
-	watched, err := matrixOf(ctx, rd, rd.Group.Has, false)
-	if err != nil {
-		return nil, err
-	}
-	data, most := &citiesPage{}, 0
 	for _, m := range describe.GroupMembers(rd) {
-		row := cityRow{Member: m, About: words.Plain(rd.Country(m.Country)), Systems: index.CountOf(systems["city"], m.ID)}
-		row.Declared = m.Records - index.CountOf(descriptions["city"], m.ID)
-		row.Absent = m.Governs() && row.Declared == 0 && !m.Unread()
-		if w := watched.row(m.ID); w != nil && !m.Unread() {
-			row.Answers = answersOf(rd.Language, w)
-			data.Answers = data.Answers || len(w.Silent)+len(w.InWords) < len(w.Cells)
-		}
-		row.Host = hostOf(rd, m.ID)
-		if m.InDoubt || m.Left || m.Void > 0 || m.Unread() {
-			row.Log = describe.LogState(rd, m)
-		}
-		if !m.Governs() {
-			row.About = words.Label(rd.Enum(m.Kind()))
-		}
-		data.Rows, data.Weakened, most = append(data.Rows, row), data.Weakened || m.Weakened > 0, max(most, row.Systems)
+		hasDeclared := m.Records > index.CountOf(descriptions["city"], m.ID)
+		rows = append(rows, cityRow{Member: m, Absent: m.Governs() && !hasDeclared && !m.Unread()})
 	}
-	for i, row := range data.Rows {
-		data.Rows[i].Percent = chart.Percent(float64(row.Systems), float64(most))
-	}
-	return data, nil
+	return rows, nil
 }
 
-// answersOf says on how many of the watched technologies a city gives a yes or a no.
-func answersOf(l *words.Language, w *matrixRow) words.Phrase {
-	text := l.Say("pages.cities.of", "count", len(w.Cells)-len(w.Silent)-len(w.InWords), "total", len(w.Cells))
-	if w.InWords == nil {
-		return text
+// cityTable has the rows that are shown, by id. All rows choose its columns, so that each page has the same.
+func cityTable(rd *describe.Reader, reach describe.Reach, rows []cityRow, shown map[string]bool) *describe.Overview {
+	members := make([]describe.Member, len(rows))
+	for i, r := range rows {
+		members[i] = r.Member
 	}
-	return words.Join(" · ", text, l.Say("mentions.home", "count", len(w.InWords), "total", len(w.Cells)))
+	table := describe.NewOverview(rd, reach, members)
+
+	for _, r := range rows {
+		if !shown[r.ID] {
+			continue
+		}
+		row := table.AddRow(r.Member)
+		if host := hostOf(rd, r.ID); host != nil {
+			row.About = words.Join(" · ", row.About, rd.Say("hosted.by", "host", host))
+		}
+		if r.Absent {
+			row.About = words.Join(" · ", row.About, rd.Say("pages.cities.nothing"))
+		}
+		if r.Weakened > 0 {
+			row.Mark = words.Link{Text: rd.Say("pages.home.weakened", "n", r.Weakened), Href: rd.Link("/changes", "city", r.ID, "effect", describe.Weakens)}
+		}
+	}
+
+	if len(shown) == len(rd.Members) {
+		table.AddSums()
+	}
+	return table
 }
 
 func citiesHeading(l *words.Language, rows []cityRow) (title, lede words.Phrase) {
@@ -135,20 +128,41 @@ func citiesHeading(l *words.Language, rows []cityRow) (title, lede words.Phrase)
 	return title, lede
 }
 
-func cityList(rd *describe.Reader, rows []cityRow) *listing.List {
+func cityList(rd *describe.Reader, reach describe.Reach, rows []cityRow) *listing.List {
 	l := &listing.List{Columns: []string{"city", "name", "country", "records", "weakened", "in_doubt", "left", "origin", "erased"}}
-	l.Later = []string{"region", "size", "population", "systems"}
+	l.Later = []string{"region", "size", "population", "systems", "cameras", "algorithms", "services", "assessed", "uncounted_camera_systems"}
 	describe.NoteGroup(rd, l)
 	for _, m := range rows {
+		cells := []any{
+			m.ID, m.Link.Text.String(), m.Country, m.Records, m.Weakened, m.InDoubt, m.Left, m.Origin, m.Erased,
+			describe.RegionOf(rd, m.ID), describe.SizeOf(rd, m.ID), population(m.City), reach.SystemsOf(m.ID),
+		}
 		l.Items = append(l.Items, listing.Item{
-			ID: "member " + m.ID, Link: m.Link, Summary: m.About, Rests: listing.Basis{Organisation: m.ID},
-			Cells: []any{
-				m.ID, m.Link.Text.String(), m.Country, m.Records, m.Weakened, m.InDoubt, m.Left, m.Origin, m.Erased,
-				describe.RegionOf(rd, m.ID), describe.SizeOf(rd, m.ID), population(m.City), m.Systems,
-			},
+			ID: "member " + m.ID, Link: m.Link, Summary: describe.CountryOrKind(rd.Language, m.Member), Rests: listing.Basis{Organisation: m.ID},
+			Cells: append(cells, stockCells(reach.Stocks[m.ID])...),
 		})
 	}
 	return l
+}
+
+// stockCells returns the last cells of a member's row. What nobody has listed is empty, and no zero.
+func stockCells(s index.Stock) []any {
+	listed := func(n int) any {
+		if n == 0 {
+			return nil
+		}
+		return n
+	}
+
+	var assessed any
+	if m := s.Count(index.Systems, index.Current); m.Assessed+m.NotAssessed > 0 {
+		assessed = m.Assessed
+	}
+	cameras := s.Count(index.Cameras, index.Current)
+	return []any{
+		listed(cameras.Devices), listed(s.Count(index.Algorithms, index.Current).Records),
+		listed(s.Count(index.Services, index.Current).Records), assessed, listed(cameras.Uncounted),
+	}
 }
 
 // hostOf names the member that runs another's node, or is nil.

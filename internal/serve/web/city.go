@@ -6,6 +6,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/words"
+	"github.com/cityproof/cityproof/internal/serve/chart"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 	"github.com/cityproof/cityproof/internal/serve/geo"
 	"github.com/cityproof/cityproof/internal/serve/listing"
@@ -28,7 +29,7 @@ type cityPage struct {
 	Watch    *cityWatch   // nil for a member that is not asked about technologies
 	Contact  string       // the address at which it can be written to, or ""
 	Contacts []describe.Field
-	Kinds    []listing.Choice // its records other than its systems and its description of itself
+	Kinds    []listing.Choice // its records that no other part of the page leads to
 
 	OwnSite       words.Link
 	Missing       *missingBox
@@ -38,6 +39,7 @@ type cityPage struct {
 	Updates      []*describe.Update
 	Changes      []*describe.Change // outside its updates
 	Map          *geo.Drawing
+	Purposes     []cameraPurpose
 	Services     int
 	LifeEvents   []listing.Choice
 	Expiries     []expiries
@@ -55,6 +57,8 @@ type cityWatch struct {
 	Cells   []matrixCell // those on which something was found
 	Nothing words.Phrase // names the others; may be nil
 	Quotes  bool
+	// SaysLimit adds that ordinary cameras were not looked for, which a page that counts them must not.
+	SaysLimit bool
 }
 
 func (v *visit) city(ctx context.Context) (*page, error) {
@@ -90,6 +94,12 @@ func cityPageOf(ctx context.Context, rd *describe.Reader, has index.Contents, id
 	if data.Watch, err = cityWatchOf(ctx, rd, id); err != nil {
 		return nil, err
 	}
+	if data.Watch != nil {
+		data.Watch.SaysLimit = data.stock.Count(index.Cameras, index.AllOwn).Records == 0
+	}
+	if data.Purposes, err = cameraPurposesOf(ctx, rd, id, data.Cameras()); err != nil {
+		return nil, err
+	}
 	if err := addOtherRecords(ctx, rd, data); err != nil {
 		return nil, err
 	}
@@ -108,6 +118,32 @@ func cityPageOf(ctx context.Context, rd *describe.Reader, has index.Contents, id
 		p.Title, p.Lede = data.heading(rd.Language, data.Member)
 	}
 	return p, nil
+}
+
+// cameraPurpose is how many of a city's cameras have one purpose.
+type cameraPurpose struct {
+	Name           words.Phrase
+	Count, Percent int
+}
+
+// cameraPurposesOf divides the total of a city's cameras. It returns nil unless its lists give several purposes.
+func cameraPurposesOf(ctx context.Context, rd *describe.Reader, id string, total int) (purposes []cameraPurpose, _ error) {
+	counts, err := rd.View.CameraPurposes(ctx, id)
+	if err != nil || len(counts) < 2 {
+		return nil, err
+	}
+	rest := total - index.SumOf(counts)
+	add := func(name words.Phrase, n int) {
+		purposes = append(purposes, cameraPurpose{name, n, chart.Percent(float64(n), float64(max(counts[0].N, rest)))})
+	}
+
+	for _, c := range counts {
+		add(words.Shorten(words.Own(c.Value, ""), words.NameChars), c.N)
+	}
+	if rest > 0 {
+		add(rd.Say("overview.purposes.rest"), rest)
+	}
+	return purposes, nil
 }
 
 // cityWatchOf returns nil for a member that is no government and has given no answer.
@@ -161,7 +197,9 @@ func addOtherRecords(ctx context.Context, rd *describe.Reader, data *cityPage) e
 			return err
 		}
 	}
-	counts["kind"] = slices.DeleteFunc(kinds, func(c index.Count) bool { return c.Value == "deployment" && c.N == data.Systems })
+	counts["kind"] = slices.DeleteFunc(kinds, func(c index.Count) bool {
+		return c.Value == "member" || c.Value == "data_use" || c.Value == "service" || c.Value == "deployment" && c.N == data.Systems
+	})
 	data.Kinds = countLinks(rd, counts, "kind", "/records", "city", id)
 	return nil
 }
@@ -198,7 +236,7 @@ func ownSystems(city string) filter {
 }
 
 func contacts(l *words.Language, m describe.Member) []describe.Field {
-	out := describe.AddValue(nil, l.Text("pages.city.own_name"), words.Link{Text: m.OwnName})
+	var out []describe.Field
 	for _, c := range []string{m.Member.GetContact(), m.Member.GetTelephone(), m.Member.GetWebsite()} {
 		out = describe.AddValue(out, l.Text("pages.contact"), words.Link{Text: words.Own(c, ""), Href: describe.ContactAddress(c)})
 	}

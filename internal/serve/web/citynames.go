@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 )
@@ -29,7 +28,7 @@ func citiesHaving(rd *describe.Reader, text string) []describe.Member {
 // citiesCalled returns the members whose whole name is one of some texts, with or without a title such
 // as "Gemeente". One word of a longer name is not enough: "wijk" is in a town's name, and means district.
 func citiesCalled(rd *describe.Reader, texts ...string) []describe.Member {
-	titles := append(index.CityTitles(), shortNamesOf(rd).title)
+	titles := rd.Titles()
 	var typed []spelling.Label
 	for _, text := range texts {
 		typed = append(typed, spelling.NewLabel(withoutTitle(text, titles)))

@@ -24,11 +24,12 @@ var phaseNames = map[index.Phase]string{
 // citySystems is a city's own systems by their status, or its data uses if it has no system.
 type citySystems struct {
 	Groups  []systemGroup
-	Systems int
+	Systems int               // its own, in any phase
 	Uses    int               // its data uses, if Groups has them
-	Risks   describe.Assessed // of the first group, if it is in use or has no status
+	Risks   describe.Assessed // of its current systems
+	Also    []words.Link      // what it lists beside what its heading counts
 
-	areAlgorithms bool // all of the first group are
+	stock index.Stock
 }
 
 // systemGroup is the systems of one phase.
@@ -63,58 +64,84 @@ type systemFact struct {
 func (g systemGroup) NeedsTitle() bool { return g.phase > index.Unstated || g.ID == "data" }
 
 func citySystemsOf(ctx context.Context, rd *describe.Reader, id string) (*citySystems, error) {
-	own := ownSystems(id)
-	counts, err := rd.View.Facets(ctx, index.Query{Filter: own}, "kind", "status")
+	stock, err := rd.View.StockOf(ctx, id)
 	if err != nil {
 		return nil, err
 	}
-	s := &citySystems{Systems: index.SumOf(counts["kind"])}
-	if s.Systems == 0 {
-		return s, s.addDataUses(ctx, rd, id)
+	s := &citySystems{Systems: stock.Count(index.Systems, index.AllOwn).Records, stock: stock}
+	s.Risks = describe.AssessedOf(stock.Count(index.Systems, index.Current))
+
+	current := index.Running
+	if stock.Count(index.Systems, index.Own(index.Unstated)).Records > 0 {
+		current = index.Unstated
 	}
-	statuses := map[index.Phase][]string{}
-	for _, c := range counts["status"] {
-		statuses[index.PhaseOf(c.Value)] = append(statuses[index.PhaseOf(c.Value)], c.Value)
-	}
-	if s.Systems > index.SumOf(counts["status"]) { // No filter selects those without a status, so the page has one list of all.
-		statuses = map[index.Phase][]string{index.Unstated: nil}
-	}
-	for _, phase := range slices.Sorted(maps.Keys(statuses)) {
-		if err := s.addGroup(ctx, rd, id, phase, statuses[phase]); err != nil {
+	for _, phase := range []index.Phase{current, index.Coming, index.Paused, index.Retired} {
+		if err := s.addGroup(ctx, rd, id, phase); err != nil {
 			return nil, err
 		}
 	}
-	return s, nil
+	if s.Systems == 0 {
+		err = s.addDataUses(ctx, rd, id)
+	}
+
+	s.addAlso(rd, id)
+	return s, err
 }
 
-func (s *citySystems) addGroup(ctx context.Context, rd *describe.Reader, id string, phase index.Phase, statuses []string) error {
-	own, params := ownSystems(id), []string{"city", id, "kind", "deployment"}
-	for _, status := range statuses {
-		own["status"], params = append(own["status"], status), append(params, "status", status)
+// addAlso adds the further groups, the services and what has other owners.
+func (s *citySystems) addAlso(rd *describe.Reader, id string) {
+	for i, g := range s.Groups {
+		if i > 0 {
+			s.Also = append(s.Also, words.Link{Text: g.Count, Href: "#" + g.ID})
+		}
 	}
-	if len(rd.Registers) > 0 {
-		params = append(params, "provenance", own["provenance"][0], "provenance", own["provenance"][1])
+	if n := s.stock.Count(index.Services, index.Current).Records; n > 0 && !s.leadsWithStock() {
+		s.Also = append(s.Also, words.Link{Text: rd.Say("overview.services", "n", n), Href: "#services"})
 	}
-	counts, err := rd.View.Facets(ctx, index.Query{Filter: own}, "kind", "type", "assessed", "watch", "mentions", "identifiable")
-	if err != nil {
-		return err
+	if s.stock.Count(index.Systems, index.OfOthers).Records > 0 && len(s.Groups) > 0 {
+		s.Also = append(s.Also, words.Link{
+			Text: rd.Say("overview.of_others", "count", describe.SayStock(rd.Language, s.stock, index.Systems, index.OfOthers)),
+			Href: describe.RecordsAddress(rd, id, s.stock.Filter(index.Systems, index.OfOthers)),
+		})
 	}
-	name := "site.phase." + phaseNames[phase]
-	g := systemGroup{ID: phaseNames[phase], Total: index.SumOf(counts["kind"]), phase: phase}
+}
+
+// Cameras returns the number of its current cameras, as far as their systems give it.
+func (s *citySystems) Cameras() int { return s.stock.Count(index.Cameras, index.Current).Devices }
+
+// leadsWithStock reports whether the heading names all that the city has, and not only its first group.
+func (s *citySystems) leadsWithStock() bool {
+	return s.Cameras() > 0 || s.Groups == nil && s.stock.Count(index.Services, index.Current).Records > 0
+}
+
+// addGroup adds the systems of a phase, if there are any. Those that run and those without a status are one group.
+func (s *citySystems) addGroup(ctx context.Context, rd *describe.Reader, id string, phase index.Phase) error {
+	population := index.Own(phase)
+	if population&index.Current != 0 {
+		population = index.Current
+	}
+	g := systemGroup{ID: phaseNames[phase], Total: s.stock.Count(index.Systems, population).Records, phase: phase}
+	if g.Total == 0 {
+		return nil
+	}
+	name := "site.phase." + g.ID
 	g.Title, g.Count = rd.Say(name), rd.Say(name+".count", "count", g.Total)
+
+	own := s.stock.Filter(index.Systems, population)
+	own["city"] = []string{id}
 	rows := laterGroupRows
 	if s.Groups == nil {
 		rows = firstGroupRows
-		s.areAlgorithms = index.CountOf(counts["type"], "ALGORITHM_OR_AI") == g.Total
-	}
-	if phase <= index.Unstated {
-		s.Risks = describe.Assessed{Yes: index.CountOf(counts["assessed"], index.Yes), No: index.CountOf(counts["assessed"], index.No)}
-		s.Risks.NotSaid = g.Total - s.Risks.Total()
 	}
 	if g.Total <= rows+2 { // A button for one or two more would save no room.
 		rows = g.Total
 	} else {
-		g.All = words.Link{Text: rd.Say("site.show_all", "count", g.Total), Href: rd.Link("/records", params...)}
+		g.All = words.Link{Text: rd.Say("site.show_all", "count", g.Total), Href: describe.RecordsAddress(rd, id, own)}
+	}
+
+	counts, err := rd.View.Facets(ctx, index.Query{Filter: own}, "watch", "mentions", "identifiable")
+	if err != nil {
+		return err
 	}
 	records, err := watchfulFirst(ctx, rd.View, own, counts, rows)
 	if err != nil {
@@ -172,17 +199,24 @@ func (s *citySystems) addDataUses(ctx context.Context, rd *describe.Reader, id s
 	return err
 }
 
-// heading says how many systems a city uses, and for how many it says that the risks were assessed.
+// heading says what a city lists, and for how many of its systems it says that the risks were assessed.
 func (s *citySystems) heading(l *words.Language, m describe.Member) (title, lede words.Phrase) {
 	city := m.Link.Text
 	switch {
+	case s.leadsWithStock():
+		title = l.Say("overview.city", "city", city, "things", describe.SayStock(l, s.stock, index.Everything, index.Current))
+		if s.Systems > 0 {
+			lede = l.Say("overview.city.systems", "n", s.Risks.Total())
+		}
 	case s.Uses > 0:
 		return l.Say("quoted.city.title", "city", city, "n", s.Uses), nil
 	case s.Systems == 0:
 		return l.Say("site.city.title.none", "city", city), nil
-	case m.Left || s.Groups[0].phase != index.Running: // Nobody says that they still run.
+	case s.Risks.Total() == 0:
 		title = l.Say("site.city.lists", "city", city, "n", s.Systems)
-	case s.areAlgorithms:
+	case m.Left || s.Groups[0].phase != index.Running: // Nobody says that they still run.
+		title = l.Say("overview.city", "city", city, "things", describe.SayStock(l, s.stock, index.Systems, index.Current))
+	case s.stock.Count(index.Algorithms, index.Current).Records == s.Groups[0].Total:
 		title = l.Say("site.city.algorithms", "city", city, "n", s.Groups[0].Total)
 	default:
 		title = l.Say("site.city.systems", "city", city, "n", s.Groups[0].Total)

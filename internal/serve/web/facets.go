@@ -17,7 +17,7 @@ import (
 var recordFilters = []string{
 	"kind", "identifiable", "kept", "access", "city", "country", "type", "notice", "status", "sector", "life_event",
 	"watch", "tech", "capability", "category", "vendor", "party", "accountable", "register",
-	"organisation", "organisation_kind", "region", "assessed", "month", "mentions", "legal_class", "legal_basis",
+	"organisation", "organisation_kind", "region", "assessed", "month", "mentions", "legal_class", "legal_basis", "provenance",
 }
 
 // scales lists the values of the facets that have an order of their own.

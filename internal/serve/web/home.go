@@ -11,11 +11,12 @@ import (
 	"github.com/cityproof/cityproof/internal/register/spelling"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
+	"github.com/cityproof/cityproof/internal/serve/geo"
 	"github.com/cityproof/cityproof/internal/serve/listing"
 )
 
 const (
-	homeCities  = 24 // More are reached by their first letters.
+	homeSharers = 3 // the fewest cities with one name that are "many"
 	homeShared  = 3
 	homeNames   = 40 // of the cities that give one answer on a technology
 	homeSystems = 5
@@ -23,13 +24,14 @@ const (
 
 type homePage struct {
 	Has      index.Contents
-	Alarms   []describe.Member // those that signed two histories
-	Subjects []words.Link      // searches that find something
-	Cities   *cityFinder       // nil for a single city
-	Former   words.Phrase      // see formerNote
-	Imported words.Phrase      // the source and the day of the systems that were imported
+	Alarms   []describe.Member  // those that signed two histories
+	Subjects []words.Link       // searches that find something
+	Overview *describe.Overview // nil for a single city, for many, and before any lists anything
+	Map      *geo.MembersMap    // nil unless at least half of the cities have a position
+	Cities   *cityFinder        // in place of Overview; nil for a single city
+	Imported words.Phrase       // the source and the day of the systems that were imported
 
-	homeStory // what has changed; it leads the page
+	homeStory // what has changed
 	Shared    *homeShare
 	Newest    []systemLine // only if there is nothing else to lead with
 
@@ -98,9 +100,7 @@ func homePageOf(ctx context.Context, rd *describe.Reader, has index.Contents) (*
 	if err != nil {
 		return nil, err
 	}
-	if p.Title, p.Lede, err = homeHeading(ctx, rd, reach, data); err != nil {
-		return nil, err
-	}
+	p.Title, p.Lede = homeHeading(rd, reach)
 	p.Lede = words.Join(" ", p.Lede, whyRecordsLast(rd))
 	if data.Imported, err = homeImports(ctx, rd, reach); err != nil {
 		return nil, err
@@ -120,40 +120,59 @@ func homePageOf(ctx context.Context, rd *describe.Reader, has index.Contents) (*
 		}
 	}
 	if !rd.Lone() && !rd.Observatory() {
-		data.Cities, data.YearOfNow = cityFinderOf(rd), describe.YearOf(rd.Day)
+		if err := addHomeCities(ctx, rd, reach, data); err != nil {
+			return nil, err
+		}
+		data.YearOfNow = describe.YearOf(rd.Day)
 		data.LastYear, err = finishedYear(ctx, rd)
 	}
 	return p, err
 }
 
-// homeHeading says what a reader can see here, and of how many.
-func homeHeading(ctx context.Context, rd *describe.Reader, reach describe.Reach, data *homePage) (title, lede words.Phrase, err error) {
+// homeHeading says what a reader can see here, and how much of it.
+func homeHeading(rd *describe.Reader, reach describe.Reach) (title, lede words.Phrase) {
 	if rd.Observatory() {
-		return rd.Say("pages.home.observer.title"), rd.Say("pages.home.observer.lede", "name", rd.SiteName()), nil
+		return rd.Say("pages.home.observer.title"), rd.Say("pages.home.observer.lede", "name", rd.SiteName())
 	}
-	counts, err := rd.View.Facets(ctx, index.Query{Filter: describe.OwnSystems()}, "type", "city")
-	if err != nil {
-		return nil, nil, err
-	}
-	data.Former = formerNote(rd, counts["city"])
-	what, systems := "systems", index.SumOf(counts["city"])
+
+	what := "systems"
 	switch {
-	case systems > 0 && index.CountOf(counts["type"], "ALGORITHM_OR_AI") == systems:
+	case reach.Systems > 0 && reach.Present.Count(index.Algorithms, index.AllOwn).Records == reach.Systems:
 		what = "algorithms"
-	case systems == 0 && data.Has.Has(declaration.DataUse):
+	case reach.Systems == 0 && reach.Present.Count(index.DataUses, index.AllOwn).Records > 0:
 		what = "data"
 	}
-	if rd.Lone() {
-		return rd.Say("site.home.lone."+what, "city", rd.SiteName()), rd.Say("pages.home.lone.lede"), nil
+
+	things := describe.SayStock(rd.Language, reach.Present, index.Everything, index.Current)
+	if !rd.Lone() {
+		return rd.Say("site.home." + what), homeLede(rd.Language, reach, things)
 	}
-	lede = rd.Say("pages.home.lede")
-	if reach.Systems > 0 {
-		lede = rd.Say("site.home.lede", "cities", rd.Say("shared.cities", "n", reach.Cities), "n", reach.Systems)
+	lede = rd.Say("pages.home.lone.lede")
+	if things != nil {
+		lede = words.Join(" ", lede, rd.Say("overview.lede.lone", "things", things))
 	}
-	return rd.Say("site.home." + what), lede, nil
+	return rd.Say("site.home.lone."+what, "city", rd.SiteName()), lede
 }
 
-// homeImports dates the imports among the systems that the heading counts, or returns nil.
+// homeLede says how many cities list things, which is nil if nothing is in use.
+func homeLede(l *words.Language, reach describe.Reach, things words.Phrase) words.Phrase {
+	cities := l.Say("shared.cities", "n", reach.Cities)
+	if reach.Countries > 1 {
+		cities = l.Say("overview.countries", "cities", cities, "n", reach.Countries)
+	}
+
+	switch {
+	case things == nil && reach.Systems == 0:
+		return l.Say("pages.home.lede")
+	case things == nil:
+		return l.Say("site.home.lede", "cities", cities, "n", reach.Systems)
+	case reach.Present.Count(index.Everything, index.Own(index.Unstated)).Records == 0:
+		return l.Say("overview.lede.in_use", "things", things, "cities", cities)
+	}
+	return l.Say("overview.lede", "things", things, "cities", cities)
+}
+
+// homeImports dates the imports among the present members' systems, or returns nil.
 func homeImports(ctx context.Context, rd *describe.Reader, reach describe.Reach) (words.Phrase, error) {
 	var ids []string
 	for id, c := range rd.Members {
@@ -176,7 +195,7 @@ func whyRecordsLast(rd *describe.Reader) words.Phrase {
 	return rd.Say("site.home.kept.witnessed")
 }
 
-// addHomeLead adds what stands beside the heading. A weakened promise comes first, then an updated
+// addHomeLead adds the news. A weakened promise comes first, then an updated
 // list, then the names that cities share, then any other change, and at last the newest records.
 func addHomeLead(ctx context.Context, rd *describe.Reader, reach describe.Reach, data *homePage) (err error) {
 	if data.Shared, err = homeShareOf(ctx, rd, reach); err != nil {
@@ -203,15 +222,15 @@ func addHomeLead(ctx context.Context, rd *describe.Reader, reach describe.Reach,
 	return err
 }
 
-// homeShareOf returns nil if no two cities share a name.
+// homeShareOf returns nil unless homeSharers cities share a name.
 func homeShareOf(ctx context.Context, rd *describe.Reader, reach describe.Reach) (*homeShare, error) {
 	all, err := rd.View.SharedNames(ctx)
-	if err != nil || len(all) == 0 {
+	if err != nil || len(all) == 0 || len(all[0].Cities) < homeSharers {
 		return nil, err
 	}
 	systems, _ := coveredBy(all)
 	share := &homeShare{
-		Text: words.Join(" ", rd.Say("shared.home.text", "count", systems, "total", reach.Systems), rd.Say("shared.each_city")),
+		Text: words.Join(" ", rd.Say("shared.home.text", "count", systems, "total", reach.Systems), reach.SayIdle(rd.Language), rd.Say("shared.each_city")),
 		All:  words.Link{Text: rd.Say("shared.home.all", "count", len(all)), Href: rd.Link(describe.SharedPattern)},
 	}
 	share.Names, err = describe.SharedNames(ctx, rd, first(all, homeShared))
@@ -232,35 +251,54 @@ func addHomeWatch(ctx context.Context, rd *describe.Reader, data *homePage) (err
 	return err
 }
 
-func cityFinderOf(rd *describe.Reader) *cityFinder {
-	names := shortNamesOf(rd)
+// addHomeCities adds the map of the cities, and their table or else their names.
+func addHomeCities(ctx context.Context, rd *describe.Reader, reach describe.Reach, data *homePage) (err error) {
 	var ids []string
 	for id, c := range rd.Members {
 		if !c.Left && (describe.Member{City: c}).Governs() {
 			ids = append(ids, id)
 		}
 	}
+	slices.Sort(ids)
+
+	data.Overview = describe.WholeOverview(rd, reach)
 	if ids == nil {
 		return nil
 	}
+	if data.Overview == nil {
+		data.Cities = cityFinderOf(rd, ids)
+	}
+
+	data.Map, err = describe.DrawMembers(ctx, rd, ids, func(id string) geo.Member {
+		m := geo.Member{Link: words.Link{Text: rd.ShortName(id), Href: rd.Link("/cities/" + id)}}
+		for _, class := range []index.Class{index.Cameras, index.Algorithms} {
+			if m.Note == nil {
+				m.Note = describe.SayStock(rd.Language, reach.Stocks[id], class, index.Current)
+			}
+		}
+		return m
+	})
+	return err
+}
+
+func cityFinderOf(rd *describe.Reader, ids []string) *cityFinder {
 	finder := &cityFinder{All: words.Link{Text: rd.Say("site.all", "count", len(ids)), Href: rd.Link("/cities")}}
-	if len(ids) > homeCities {
-		finder.Letters = lettersOf(rd, names, slices.Values(ids), "")
+	if len(ids) > describe.OverviewRows {
+		finder.Letters = lettersOf(rd, slices.Values(ids), "")
 		return finder
 	}
-	slices.Sort(ids)
 	for _, id := range ids {
-		finder.Names = append(finder.Names, names.mention(id, rd.Link("/cities/"+id), nil))
+		finder.Names = append(finder.Names, mentionCity(rd, id, rd.Link("/cities/"+id), nil))
 	}
 	sortMentions(finder.Names)
 	return finder
 }
 
 // lettersOf leads to the members under each first letter that some of them have.
-func lettersOf(rd *describe.Reader, names shortNames, ids iter.Seq[string], chosen string) (letters []listing.Choice) {
+func lettersOf(rd *describe.Reader, ids iter.Seq[string], chosen string) (letters []listing.Choice) {
 	initials := map[string]bool{}
 	for id := range ids {
-		initials[names.initial(id)] = true
+		initials[initialOf(rd, id)] = true
 	}
 	for _, letter := range slices.SortedFunc(maps.Keys(initials), spelling.Compare) {
 		to := words.Link{Text: words.Own(letter, ""), Href: rd.Link("/cities", "letter", letter)}

@@ -66,9 +66,8 @@ func membersMapPage(ctx context.Context, rd *describe.Reader, part listing.Part,
 		return nil, err
 	}
 
-	names := shortNamesOf(rd)
 	named := func(id string) geo.Member {
-		return geo.Member{Link: words.Link{Text: names.of(id), Href: part.Link("city", id, "page", "", "zoom", "")}}
+		return geo.Member{Link: words.Link{Text: rd.ShortName(id), Href: part.Link("city", id, "page", "", "zoom", "")}}
 	}
 	data := &mapPage{}
 	var ids []string

@@ -156,7 +156,6 @@ func namesOf(rd *describe.Reader, systems []index.System) (names []listing.Choic
 
 // assessorsOf sorts a group's cities by their answer. Each leads to the record that gives it.
 func assessorsOf(rd *describe.Reader, group *index.Shared) (out []citiesThatSay) {
-	names := shortNamesOf(rd)
 	for _, c := range describe.AssessedIn(group).Counts() {
 		if c.N == 0 {
 			continue
@@ -164,7 +163,7 @@ func assessorsOf(rd *describe.Reader, group *index.Shared) (out []citiesThatSay)
 		answer := citiesThatSay{Title: rd.Say("shared.one."+c.Answer, "n", c.N, "total", len(group.Cities)), Comb: describe.Comb(24, c.Cells)}
 		for _, s := range group.Cities {
 			if s.Assessed == c.Answer {
-				answer.Cities = append(answer.Cities, names.mention(s.City, rd.Link("/records/"+s.Key), statusNote(rd, s.Status)))
+				answer.Cities = append(answer.Cities, mentionCity(rd, s.City, rd.Link("/records/"+s.Key), statusNote(rd, s.Status)))
 			}
 		}
 		sortMentions(answer.Cities)

@@ -26,6 +26,7 @@ func TestNoSharedNameCallsACitySilent(t *testing.T) {
 	w := newWorld(t)
 	w.imports(town, "", 1)
 	w.imports("jp-minato", "", 1)
+	w.imports("kr-busan", "", 1)
 	w.endDay()
 	for _, path := range []string{"/", "/shared", "/shared/planner1", "/reports/summary"} {
 		w.get("/en"+path, ok).says("answer here").lacks("on’t say<", "oesn’t say<")
@@ -39,8 +40,11 @@ func TestHeadingsSayHowManyTechnologiesWereLookedFor(t *testing.T) {
 	}
 	w := newWorld(t)
 	w.square()
-	for _, path := range []string{"/en/", "/en/cities/kr-busan", "/en/who-uses-what"} {
+	for _, path := range []string{"/en/cities/kr-busan", "/en/who-uses-what"} {
 		w.get(path, ok).says("looked for six technologies", "such as ordinary cameras, was not looked for")
+	}
+	for _, countsCameras := range []string{"/en/", "/en/cities/" + town} {
+		w.get(countsCameras, ok).says("looked for six technologies").lacks("ordinary cameras")
 	}
 }
 

@@ -82,7 +82,7 @@ func watchListsOf(ctx context.Context, rd *describe.Reader, choice watchChoice) 
 	if err != nil {
 		return nil, err
 	}
-	w := watchLister{rd: rd, choice: choice, names: shortNamesOf(rd), cities: watchedCities(rd, answers, choice.city)}
+	w := watchLister{rd: rd, choice: choice, cities: watchedCities(rd, answers, choice.city)}
 	out := &watchLists{}
 	var nothing []words.Phrase
 	for _, term := range vocabulary.WatchTerms() {
@@ -124,7 +124,6 @@ func watchedCities(rd *describe.Reader, answers []index.Watch, keep func(id stri
 type watchLister struct {
 	rd     *describe.Reader
 	choice watchChoice
-	names  shortNames
 	cities map[string]describe.Member
 }
 
@@ -216,15 +215,15 @@ func (w *watchLister) mention(line string, a index.Watch, described index.Descri
 	}
 	switch m := described.Cities[a.City]; {
 	case line == mentionsAnswer:
-		return w.names.mention(a.City, rd.Link("/records/"+m.Key), words.Join(" · ", note, statusNote(rd, m.Status)))
+		return mentionCity(rd, a.City, rd.Link("/records/"+m.Key), words.Join(" · ", note, statusNote(rd, m.Status)))
 	case line == copiedAnswer:
-		return w.names.mention(a.City, mentionsAddress(rd, a.Term, a.City), note)
+		return mentionCity(rd, a.City, mentionsAddress(rd, a.Term, a.City), note)
 	case line == "uses" && len(a.Keys) > 1:
-		return w.names.mention(a.City, rd.Link("/records", "city", a.City, "watch", a.Term), note)
+		return mentionCity(rd, a.City, rd.Link("/records", "city", a.City, "watch", a.Term), note)
 	case len(a.Keys) > 0:
-		return w.names.mention(a.City, rd.Link("/records/"+a.Keys[0]), note)
+		return mentionCity(rd, a.City, rd.Link("/records/"+a.Keys[0]), note)
 	}
-	return w.names.mention(a.City, rd.Link("/cities/"+a.City), note)
+	return mentionCity(rd, a.City, rd.Link("/cities/"+a.City), note)
 }
 
 func (w *watchLister) line(all string, cities []cityMention, text words.Phrase) watchLine {

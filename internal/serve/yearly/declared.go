@@ -22,10 +22,9 @@ const (
 // declared is the first page of the report: what the present members have declared as their own.
 type declared struct {
 	describe.Reach
-	// Typical is the median number of systems in the cities that list any. Single and Empty count
-	// those that list one and none.
-	Typical, Single, Empty int
-	Statuses               []yearFigure
+	Overview *describe.Overview // nil if the members are many
+	// Single and Empty count the cities that list one system and none.
+	Single, Empty int
 
 	Names         []describe.SharedName
 	SharedSystems int
@@ -51,6 +50,15 @@ type technology struct {
 // Cities returns both counts together.
 func (t technology) Cities() int { return t.Users + t.Described }
 
+// things says what the members have in use, or else how many systems they list. It may be nil.
+func (d *declared) things(l *words.Language) words.Phrase {
+	things := describe.SayStock(l, d.Present, index.Everything, index.Current)
+	if things == nil && d.Systems > 0 {
+		return l.Say("site.systems", "n", d.Systems)
+	}
+	return things
+}
+
 // Said counts the systems in use of which it is said whether they were assessed.
 func (d *declared) Said() int { return d.Assessed.Yes + d.Assessed.No }
 
@@ -67,77 +75,24 @@ func declaredOf(ctx context.Context, rd *describe.Reader) (*declared, error) {
 	if err != nil {
 		return nil, err
 	}
-	d := &declared{Reach: reach}
-	listing, err := countPresent(ctx, rd, "city")
-	if err != nil {
-		return nil, err
-	}
-	if len(listing) == 0 {
+	d := &declared{Reach: reach, Overview: describe.WholeOverview(rd, reach)}
+	if d.Systems == 0 {
 		return d, nil
 	}
-	d.Typical, d.Empty = listing[len(listing)/2].N, d.Cities-len(listing) // They are sorted by their counts.
-	var cities []string
-	for _, c := range listing {
-		cities, d.Single = append(cities, c.Value), d.Single+oneIf(c.N == 1)
+
+	d.Empty = d.Cities - reach.Present.Cities(index.Systems, index.AllOwn)
+	d.Assessed = describe.AssessedOf(reach.Present.Count(index.Systems, index.Current))
+	for id, c := range rd.Members {
+		if !c.Left {
+			d.Single += oneIf(reach.SystemsOf(id) == 1)
+			d.Assessing += oneIf(reach.Stocks[id].Count(index.Systems, index.Current).Assessed > 0)
+		}
 	}
-	if err := d.addAnswers(ctx, rd); err != nil {
-		return nil, err
-	}
+
 	if err := d.addShared(ctx, rd); err != nil {
 		return nil, err
 	}
-	return d, d.addTechnologies(ctx, rd, cities)
-}
-
-// countPresent counts the values of a facet among the present members' own systems that have some
-// answers, which are pairs of facet and value. A filter can't name all members of a large alliance.
-func countPresent(ctx context.Context, rd *describe.Reader, facet string, answers ...string) ([]index.Count, error) {
-	q := index.Query{Filter: describe.OwnSystems()}
-	for pair := range slices.Chunk(answers, 2) {
-		q.Filter[pair[0]] = pair[1:]
-	}
-	all, err := rd.View.Facets(ctx, q, facet)
-	if err != nil {
-		return nil, err
-	}
-	counts := all[facet]
-	for id, c := range rd.Members {
-		if !c.Left {
-			continue
-		}
-		q.Filter["city"] = []string{id}
-		former, err := rd.View.Facets(ctx, q, facet)
-		if err != nil {
-			return nil, err
-		}
-		for i := range counts {
-			counts[i].N -= index.CountOf(former[facet], counts[i].Value)
-		}
-	}
-	return slices.DeleteFunc(counts, func(c index.Count) bool { return c.N == 0 }), nil
-}
-
-// addAnswers counts the systems by their status, and those in use by their assessment.
-func (d *declared) addAnswers(ctx context.Context, rd *describe.Reader) error {
-	statuses, err := countPresent(ctx, rd, "status")
-	if err != nil {
-		return err
-	}
-	for _, c := range statuses {
-		d.Statuses = append(d.Statuses, yearFigure{describe.FacetValue(rd, "status", c.Value), words.Plain(rd.Number(c.N))})
-	}
-	if rest := d.Systems - index.SumOf(statuses); rest > 0 {
-		d.Statuses = append(d.Statuses, yearFigure{rd.Say("year.no_status"), words.Plain(rd.Number(rest))})
-	}
-	assessed, err := countPresent(ctx, rd, "assessed", "status", inUse)
-	if err != nil {
-		return err
-	}
-	d.Assessed.Yes, d.Assessed.No = index.CountOf(assessed, index.Yes), index.CountOf(assessed, index.No)
-	d.Assessed.NotSaid = index.CountOf(statuses, inUse) - d.Said()
-	assessing, err := countPresent(ctx, rd, "city", "status", inUse, "assessed", index.Yes)
-	d.Assessing = len(assessing)
-	return err
+	return d, d.addTechnologies(ctx, rd)
 }
 
 func (d *declared) addShared(ctx context.Context, rd *describe.Reader) (err error) {
@@ -160,11 +115,11 @@ func (d *declared) addShared(ctx context.Context, rd *describe.Reader) (err erro
 	return nil
 }
 
-// addTechnologies counts among the cities of the Reach. listing are those that have a system.
-func (d *declared) addTechnologies(ctx context.Context, rd *describe.Reader, listing []string) error {
+// addTechnologies counts among the cities of the Reach.
+func (d *declared) addTechnologies(ctx context.Context, rd *describe.Reader) error {
 	counts := func(id string) bool {
 		c, isMember := rd.Members[id]
-		return isMember && !c.Left && (describe.Member{City: c}.Governs() || slices.Contains(listing, id))
+		return isMember && !c.Left && (describe.Member{City: c}.Governs() || d.SystemsOf(id) > 0)
 	}
 	answers, err := rd.View.Watch(ctx)
 	if err != nil {

@@ -263,11 +263,10 @@ func renderYear(rv *duties.Review, data *yearPage) (*Report, error) {
 	if data.Draft {
 		p.Title, p.Period = rv.Say("round.draft.title", "title", p.Title), words.Join(" ", p.Period, rv.Say("round.draft"))
 	}
-	p.Headline = rv.Say("year.title", "n", data.Declared.Cities, "systems", rv.Say("year.systems", "n", data.Declared.Systems))
-	if data.Declared.Systems > 0 {
-		p.Lede = rv.Say("year.lede", "count", data.Declared.Typical)
-	} else {
-		p.Headline = rv.Say("round.paper")
+	p.Headline = rv.Say("round.paper")
+	if things := data.Declared.things(rv.Language); things != nil {
+		p.Headline = rv.Say("year.title", "n", data.Declared.Cities, "systems", things)
+		p.Lede = rv.Say("year.lede")
 	}
 	var body, file bytes.Buffer
 	if err := templates.Execute(&body, rv.Language, "year.html", p); err != nil {

@@ -48,12 +48,12 @@ func (r Reach) SystemsOf(id string) int {
 	return r.Stocks[id].Count(index.Systems, index.AllOwn).Records
 }
 
-// SayIdle warns that Systems has more than the overview counts, or is nil.
+// SayIdle explains why Systems is more than the overview counts. It returns nil if they are the same.
 func (r Reach) SayIdle(l *words.Language) words.Phrase {
 	if r.Present.Count(index.Systems, index.Current).Records == r.Systems {
 		return nil
 	}
-	return l.Say("overview.with_idle")
+	return l.Say("overview.with_idle", "systems", l.Say("site.systems", "n", r.Systems))
 }
 
 // classes are the classes in the order of sentences and columns, with the names of their messages.

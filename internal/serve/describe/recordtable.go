@@ -217,13 +217,17 @@ func statusCell(s *Summary) string {
 	return ""
 }
 
-// devicesCell returns the number of devices that SiteCounts tells, or nil.
-func devicesCell(r *index.Record) any {
+// Devices returns the number of devices that a system gives, or 0.
+func Devices(r *index.Record) int {
 	if d := r.Body.GetDeployment(); d != nil && d.Units != nil {
 		return int(d.GetUnits())
 	}
-	if r.Sites.Devices > 0 {
-		return r.Sites.Devices
+	return r.Sites.Devices
+}
+
+func devicesCell(r *index.Record) any {
+	if n := Devices(r); n > 0 {
+		return n
 	}
 	return nil
 }

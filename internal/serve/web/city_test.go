@@ -29,7 +29,7 @@ func TestCityShowsWhatExpires(t *testing.T) {
 	w.endDay()
 	w.get("/cities/"+town+"?as_of="+day, ok).says("Keur BV", "Expires on", "Ends on", "No end date").lacks("Expired on", "still declared")
 	w.get("/cities/"+town, ok).says("Expired on", "still declared").lacks("No end date")
-	w.get("/cities/"+town, ok).click("All services (1)").says("Parking permit")
+	w.get("/cities/"+town, ok).click("Show all 1").says("Parking permit")
 	w.get("/cities/jp-minato", ok).lacks("Keur BV", "still declared")
 }
 

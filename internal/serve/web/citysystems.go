@@ -311,6 +311,9 @@ func factsOf(ctx context.Context, rd *describe.Reader, s *describe.Summary) (fac
 	if err != nil {
 		return nil, err
 	}
+	if n := describe.Devices(s.Record); n > 0 && slices.Contains(facets["type"], "CAMERA_SYSTEM") {
+		add("", rd.Say("overview.cameras", "n", n))
+	}
 	for _, term := range facets["watch"] {
 		add(describe.CellWord, words.Capitalised(rd.Say(describe.TechnologyID(term))))
 	}

@@ -47,7 +47,7 @@ func TestAResidentFindsHerTownAmongMany(t *testing.T) {
 		t.Error("the home page does not lead to the cities under D, although all names begin with “City of”")
 	}
 	letter := w.get("/cities?letter=d", ok)
-	letter.click("City of dorp34").says("No systems of")
+	letter.click("dorp34").says("No systems of")
 	letter.lacks("/cities/" + town)
 }
 

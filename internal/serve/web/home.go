@@ -267,6 +267,8 @@ func addHomeCities(ctx context.Context, rd *describe.Reader, reach describe.Reac
 	}
 	if data.Overview == nil {
 		data.Cities = cityFinderOf(rd, ids)
+	} else if data.Imported != nil { // It counts more systems than the table above it.
+		data.Imported = words.Join(" ", reach.SayIdle(rd.Language), data.Imported)
 	}
 
 	data.Map, err = describe.DrawMembers(ctx, rd, ids, func(id string) geo.Member {

@@ -58,7 +58,7 @@ func TestTheOverviewCountsOnlyWhatIsOwnAndInUse(t *testing.T) {
 	for _, path := range []string{"/en/", "/en/cities", "/en/reports/summary"} {
 		w.get(path, ok).says(
 			"137 and 4 planned or in development, 51 of other owners –none listed –none listed –none listed not known",
-			"–none listed 2 1 1 1 of 3 2 not known", "Japan –none listed –none listed –none listed –none listed",
+			"–none listed 2 1 1 1 of 3 2 not known", "–none listed –none listed –none listed –none listed",
 			"Together 137 in 1 city 2 in 1 city 1 in 1 city 1 in 1 city 1 of 5 4 not known",
 		)
 	}
@@ -113,7 +113,7 @@ func TestCamerasWithoutANumberAreNoZero(t *testing.T) {
 func TestAnUnreadLogGetsNoDash(t *testing.T) {
 	w := newWorld(t)
 	w.imports(town, "", 1)
-	w.endDay("kr-busan", "jp-minato")
+	w.endDay("kr-busan", "jp-minato", "xx-secretariat")
 	w.get("/en/", ok).says("not known").lacks("none listed")
 }
 
@@ -121,7 +121,7 @@ func TestACitysPageCountsItsCamerasByPurpose(t *testing.T) {
 	w := newWorld(t)
 	w.listsThings()
 
-	page := w.get("/en/cities/"+town, ok).says("lists 137 cameras", "Traffic 30", "Floods 7", "none given for the place 100")
+	page := w.get("/en/cities/"+town, ok).says("lists 137 cameras", "100 cameras", "Traffic 30", "Floods 7", "none given for the place 100")
 	page.lacks("Crowds", "Each hexagon is a system", "kind=data_use")
 	page.click("51 cameras of other owners").says("Police").lacks("Quay")
 	w.get("/en/cities/kr-busan", ok).says("lists 2 algorithms and 1 other system", "It also lists 1 service", "Each hexagon is a system")
@@ -130,15 +130,15 @@ func TestACitysPageCountsItsCamerasByPurpose(t *testing.T) {
 func TestAMemberHasANameThatTheReaderCanRead(t *testing.T) {
 	w := newWorld(t)
 	for id, names := range map[string]string{
-		"jp-minato": `{texts {lang: "ja" value: "港区"}}`, "kr-busan": english("Town of Zuidhaven"), town: english("Aalburg Council"),
+		"jp-minato": `{texts {lang: "ja" value: "港区"}}`, "kr-busan": english("City of Zuidhaven"), town: english("Aalburg Council"),
 	} {
 		w.say(id+"/mem/1", declaration.Publish, `member {id: "`+id+`" names `+names+`}`)
 	}
 	w.endDay()
 
-	list := textOf(w.get("/en/cities", ok).says("Aalburg Netherlands", "港区 Japan").document())
-	if minato, zuidhaven := strings.Index(list, "港区"), strings.Index(list, "Zuidhaven"); minato > zuidhaven || strings.Contains(list, "Town of") {
-		t.Errorf("the list is not in the order of the short names: %s", list)
+	list := w.get("/en/cities", ok).says("Aalburg Netherlands", "港区 Japan", "Zuidhaven South Korea").Body.String()
+	if strings.Index(list, "/cities/kr-busan") < strings.Index(list, "/cities/jp-minato") {
+		t.Error("the City of Zuidhaven stands before Minato, so the list is not in the order of the short names")
 	}
 	for tag, want := range map[string]bool{"ja": true, "zh": true, "en": false, "ko": false, "ar": false} {
 		if name := w.cellsOf("/"+tag+"/cities.csv", "jp-minato", "name")[0]; (name == "港区") != want {

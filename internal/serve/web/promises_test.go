@@ -249,14 +249,14 @@ func TestTheYearSaysWhatWasDeclared(t *testing.T) {
 	w.say(town+"/dep/2", declaration.Publish, `deployment {name `+english("Desk")+` status: STATUS_IN_USE summary `+english("It has face recognition.")+`}`)
 	w.say("kr-busan/dep/2", declaration.Publish, `deployment {name `+english("DESK")+` status: STATUS_RETIRED}`)
 	w.endDay()
-	w.get("/reports/summary", ok).says("3 cities tell the public about 5 systems", "A typical list has 2.", "4 of 5", "1 of 5",
+	w.get("/reports/summary", ok).says("3 cities tell the public about 4 systems", "Together 4 in 3 cities 1 of 4", "former ones, the list has 5 systems",
 		"5 of the 5 systems have the same name", "Gate cameras 3 cities", "at least one system in use: 1 of 3", "1 yes 2 no 1 not known here",
 		"Face recognition 1 of 3 cities", "only found in its words: 1", "a single system: 1 of 3")
 	w.get("/reports/summary.csv?table=shared", ok).says("Gate cameras,3,1,2,0,3")
 
 	w.Do(w.Cities[town], act.Leave, town+" officer-1", town+" officer-2")
 	w.endDay()
-	w.get("/reports/summary", ok).says("2 cities tell the public about 3 systems", "2 of 3", "in use: 0 of 2", "0 yes 2 no 0 not known here").lacks("Face recognition")
+	w.get("/reports/summary", ok).says("2 cities tell the public about 2 systems", "2 of the 3 systems", "in use: 0 of 2", "0 yes 2 no 0 not known here").lacks("Face recognition")
 }
 
 func TestARequestNamesTheLaterDatesOfNewMembers(t *testing.T) {

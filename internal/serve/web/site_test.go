@@ -29,7 +29,7 @@ func TestResidentAndJournalistFindTheirAnswers(t *testing.T) {
 	testenv.Variant(t)
 	w := newWorld(t)
 	_, _, entry := w.square()
-	home := w.get("/", ok).says("1 system from 3 cities", "1 of 3 says it uses it: Kanaalstad", "Nothing was found for 1 other city.")
+	home := w.get("/", ok).says("1 camera system in use, from 3 cities", "1 of 3 says it uses it: Kanaalstad", "Nothing was found for 1 other city.")
 
 	street := home.click("What is filming my street?").says("Kanaalstad lists 2 places")
 	street.click("Zoom in").says("North gate", "outside this view: 1").lacks("South gate")

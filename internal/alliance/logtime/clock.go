@@ -107,5 +107,13 @@ func (c *Clock) find(index uint64) (int, bool) {
 // Newest returns a clock of the last n anchors.
 func (c *Clock) Newest(n int) Clock { return Clock{slices.Clone(c.anchors[max(0, len(c.anchors)-n):])} }
 
+// With returns a clock that also has some anchors that were left out. Each must fit between two of
+// c's, both by its size and by its time.
+func (c *Clock) With(between []Anchor) Clock {
+	all := slices.Concat(c.anchors, between)
+	slices.SortFunc(all, func(a, b Anchor) int { return cmp.Compare(a.Index, b.Index) })
+	return Clock{all}
+}
+
 // Clone returns an independent copy of the clock.
 func (c *Clock) Clone() Clock { return Clock{slices.Clip(c.anchors)} }

@@ -46,12 +46,12 @@ type Lag struct {
 	Known bool
 }
 
-// skew is how far the witnesses' clocks may be ahead of the caller's, in seconds.
-const skew = 300
+// Skew is how far the witnesses' clocks may be ahead of the caller's, in seconds.
+const Skew = 300
 
 // Lag tells how long the log had been silent at a moment, Unix seconds.
 func (c *Clock) Lag(now int64, th Thresholds) Lag {
-	last, ok := c.LastAt(now + skew)
+	last, ok := c.LastAt(now + Skew)
 	if !ok {
 		return Lag{Light: Red}
 	}

@@ -2,6 +2,7 @@ package registry
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"sync"
 
@@ -28,7 +29,8 @@ func (e *RefusedError) Unwrap() error { return e.Err }
 
 // Door appends files to the registry one at a time, because the effect of each depends on all earlier ones.
 type Door struct {
-	log Log
+	log    Log
+	cached *roster.Roster // see NewDoor
 
 	appending sync.Mutex // held from checking a file until its entry is applied
 
@@ -36,8 +38,11 @@ type Door struct {
 	roster *roster.Roster
 }
 
-// NewDoor returns the door of a log.
-func NewDoor(log Log) *Door { return &Door{log: log, roster: &roster.Roster{}} }
+// NewDoor returns the door of a log. cached is a roster that this node has replayed before, or an
+// empty one. The first replay goes on from it if that leads to the log's signed head.
+func NewDoor(log Log, cached *roster.Roster) *Door {
+	return &Door{log: log, cached: cached, roster: &roster.Roster{}}
+}
 
 // Roster returns the roster after all entries of the log, final or not. The result is immutable.
 func (d *Door) Roster() *roster.Roster {
@@ -46,7 +51,7 @@ func (d *Door) Roster() *roster.Roster {
 	return d.roster
 }
 
-// Update replays the entries that the door has not applied yet. After a start, that is the whole log.
+// Update replays the entries that the door has not applied yet.
 func (d *Door) Update(ctx context.Context) error {
 	d.appending.Lock()
 	defer d.appending.Unlock()
@@ -62,14 +67,26 @@ func (d *Door) update(ctx context.Context) error {
 	if err != nil || head.Size == d.Roster().Size() {
 		return err
 	}
-	r := d.Roster().Clone()
-	if err := Replay(ctx, r, d.log, head); err != nil {
+	r, err := d.replay(ctx, head)
+	if err != nil {
 		return fmt.Errorf("reading this node's own registry: %w", err)
 	}
 	d.mu.Lock()
 	d.roster = r
 	d.mu.Unlock()
 	return nil
+}
+
+// replay returns the roster at a head of the log.
+func (d *Door) replay(ctx context.Context, head checkpoint.Checkpoint) (*roster.Roster, error) {
+	if d.Roster().Size() == 0 && d.cached.Size() > 0 && !d.cached.Skimmed() {
+		r := d.cached.Clone()
+		if err := Replay(ctx, r, d.log, head); !errors.Is(err, errElsewhere) {
+			return r, err
+		}
+	}
+	r := d.Roster().Clone()
+	return r, Replay(ctx, r, d.log, head)
 }
 
 // Check returns the effect that a file would have as the next entry, or a *RefusedError. It is safe for concurrent use.

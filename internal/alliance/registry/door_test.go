@@ -59,7 +59,7 @@ func (l *ownLog) Append(ctx context.Context, entry, file []byte) (uint64, error)
 func door(t *testing.T, a *alliancetest.Alliance) (*registry.Door, *ownLog) {
 	t.Helper()
 	log := &ownLog{log: a.Registry.GoOn(a.Registry.City, a.Roster.Size())}
-	d := registry.NewDoor(log)
+	d := registry.NewDoor(log, &roster.Roster{})
 	if err := d.Update(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -85,7 +85,7 @@ func valid(t *testing.T, a *alliancetest.Alliance, log *alliancetest.Log) *roste
 func TestDoorFoundsARegistry(t *testing.T) {
 	a := newAlliance(t)
 	log := &ownLog{log: alliancetest.NewLog(t, a.Registry.City)}
-	d := registry.NewDoor(log)
+	d := registry.NewDoor(log, &roster.Roster{})
 	if err := d.Update(t.Context()); err != nil {
 		t.Fatal(err)
 	}

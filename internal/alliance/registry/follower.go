@@ -63,11 +63,16 @@ type State struct {
 type Follower struct {
 	// Progress, if set, is called after each replayed entry. Change it only while no method runs.
 	Progress func(done, total uint64)
+	// Skim lets a replay up to a final head use Roster.Skim. It is for a reader who signs nothing.
+	// Set it before any method runs.
+	Skim bool
 
 	state   atomic.Pointer[State]
 	checked atomic.Pointer[roster.Roster] // the largest that Check has replayed
 	assumed atomic.Pointer[roster.Roster] // the largest that Assume has replayed
 	cached  atomic.Pointer[roster.Roster] // see SetCached
+	begun   atomic.Pointer[roster.Roster] // where the last replay was cut off
+	steps   atomic.Uint64                 // see Steps
 	refused atomic.Pointer[refusal]       // the invalid entry that Check has found
 
 	mu          sync.Mutex   // guards the following
@@ -85,15 +90,19 @@ func NewFollower(v *root.Root) (*Follower, error) {
 	f.checked.Store(&roster.Roster{})
 	f.assumed.Store(&roster.Roster{})
 	f.cached.Store(&roster.Roster{})
+	f.begun.Store(&roster.Roster{})
 	return f, nil
 }
 
 // SetCached offers a roster of an earlier run, from which a replay may go on if it leads to the head.
-// It binds the follower to nothing.
+// It binds the follower to nothing. Only a follower with Skim goes on from a skimmed roster.
 func (f *Follower) SetCached(r *roster.Roster) { f.cached.Store(r) }
 
 // Cached returns the roster of SetCached, or an empty one.
 func (f *Follower) Cached() *roster.Roster { return f.cached.Load() }
+
+// Steps returns a number that grows as long as a replay up to a final head makes progress.
+func (f *Follower) Steps() uint64 { return f.steps.Load() }
 
 // State returns the current state. The caller must not apply entries to its roster.
 func (f *Follower) State() *State { return f.state.Load() }
@@ -212,7 +221,8 @@ func (f *Follower) adopt(next *root.Root, accept func([]*root.Root, *root.Root) 
 }
 
 // Follow replays a source up to a final head of the registry. It ignores a head that is not newer. On error the state
-// is unchanged. It returns *ForkError, *InvalidError, or an error from root.Root.Final or the source.
+// is unchanged, but the next call goes on where this one was cut off. It returns *ForkError, *InvalidError,
+// or an error from root.Root.Final or the source.
 func (f *Follower) Follow(ctx context.Context, src Source, note []byte) error {
 	if err := f.follow(ctx, src, note); err != nil {
 		return fmt.Errorf("following registry: %w", err)
@@ -446,8 +456,10 @@ func (f *Follower) replay(ctx context.Context, src Source, head checkpoint.Check
 	if from[0].Size() < final.Size() {
 		slices.Reverse(from)
 	}
-	if cached := f.Cached(); cached.Size() > from[0].Size() {
-		from = slices.Insert(from, 0, cached)
+	for _, offered := range []*roster.Roster{f.Cached(), f.begun.Load()} {
+		if offered.Size() > from[0].Size() && (f.Skim || !offered.Skimmed()) {
+			from = slices.Insert(from, 0, offered)
+		}
 	}
 	for _, r = range append(from, &roster.Roster{}) {
 		if r.Size() > 0 && (!isOf(r, head.Origin) || r.Size() > head.Size) {
@@ -457,13 +469,7 @@ func (f *Follower) replay(ctx context.Context, src Source, head checkpoint.Check
 			err = nil
 			break // the same head, signed anew: nothing is replayed
 		}
-		r = r.Clone()
-		err = ReplayEach(ctx, r, src, head, func(_, _ []byte) {
-			if f.Progress != nil {
-				f.Progress(r.Size(), head.Size)
-			}
-		})
-		if !errors.Is(err, errElsewhere) {
+		if r, err = f.extend(ctx, r, src, head, note); !errors.Is(err, errElsewhere) {
 			break
 		}
 	}
@@ -487,6 +493,39 @@ func (f *Follower) replay(ctx context.Context, src Source, head checkpoint.Check
 		}
 	}
 	return r, nil
+}
+
+// extend returns a copy of a roster with the entries up to a head.
+func (f *Follower) extend(ctx context.Context, from *roster.Roster, src Source, head checkpoint.Checkpoint, note []byte) (*roster.Roster, error) {
+	_, err := f.final(note)
+	isFinal := err == nil
+	step := func() {
+		if isFinal { // The registry's keys alone could keep a caller waiting for ever.
+			f.steps.Add(1)
+		}
+	}
+
+	r := from.Clone()
+	p := replayer{
+		// Readers share the cache, and the others start over if it is skimmed. A few new entries are not worth that.
+		skim:    f.Skim && isFinal && (from.Skimmed() || head.Size > 2*from.Size()),
+		fetched: step,
+		applied: func(_, _ []byte) {
+			step()
+			if f.Progress != nil {
+				f.Progress(r.Size(), head.Size)
+			}
+		},
+	}
+	err = p.replay(ctx, r, src, head)
+
+	switch _, invalid := errors.AsType[*InvalidError](err); {
+	case err == nil && isFinal:
+		f.begun.Store(&roster.Roster{})
+	case isFinal && !invalid && r.Size() > from.Size():
+		f.begun.Store(r)
+	}
+	return r, err
 }
 
 // Precede adds the versions of root.json before the oldest known one, as root.Chain reads them from a source. It returns them

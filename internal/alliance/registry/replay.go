@@ -56,11 +56,23 @@ func Replay(ctx context.Context, r *roster.Roster, src Source, head checkpoint.C
 
 // ReplayEach is like Replay, and calls applied after each entry.
 func ReplayEach(ctx context.Context, r *roster.Roster, src Source, head checkpoint.Checkpoint, applied func(entry, file []byte)) error {
+	return replayer{applied: applied, fetched: func() {}}.replay(ctx, r, src, head)
+}
+
+// replayer says how a replay applies entries, and whom it tells.
+type replayer struct {
+	skim    bool // use Roster.Skim
+	applied func(entry, file []byte)
+	fetched func() // is called for each entry bundle, from several goroutines
+}
+
+// replay is ReplayEach. Unless it returns an *InvalidError, a later replay can go on from r.
+func (p replayer) replay(ctx context.Context, r *roster.Roster, src Source, head checkpoint.Checkpoint) error {
 	all, ok := src.(Sources)
 	if !ok {
 		all = Sources{src}
 	}
-	entries, err := hedge.First(ctx, all, sourceTimeout, func(ctx context.Context, s Source) ([][]byte, error) { return entriesFrom(ctx, r, s, head) })
+	entries, err := hedge.First(ctx, all, sourceTimeout, func(ctx context.Context, s Source) ([][]byte, error) { return p.entriesFrom(ctx, r, s, head) })
 	for err == nil && len(entries) > 0 {
 		if _, err := entry.ParseRegistry(entries[0]); err != nil {
 			return &InvalidError{r.Size(), err}
@@ -68,10 +80,15 @@ func ReplayEach(ctx context.Context, r *roster.Roster, src Source, head checkpoi
 		var files [][]byte
 		files, err = hedge.First(ctx, all, sourceTimeout, func(ctx context.Context, s Source) ([][]byte, error) { return filesFrom(ctx, s, r.Size(), entries) })
 		for i, file := range files {
-			if _, err := r.Apply(entries[i], file); err != nil {
+			if p.skim && i+1 < len(files) {
+				_, err = r.Skim(entries[i], file, files[i+1])
+			} else {
+				_, err = r.Apply(entries[i], file)
+			}
+			if err != nil {
 				return &InvalidError{r.Size(), err}
 			}
-			applied(entries[i], file)
+			p.applied(entries[i], file)
 		}
 		entries = entries[len(files):]
 	}
@@ -116,7 +133,7 @@ func filesFrom(ctx context.Context, src Source, index uint64, entries [][]byte) 
 const maxEntry = 256
 
 // entriesFrom returns the entries between a roster and a head, verified against the head.
-func entriesFrom(ctx context.Context, r *roster.Roster, src Source, head checkpoint.Checkpoint) ([][]byte, error) {
+func (p replayer) entriesFrom(ctx context.Context, r *roster.Roster, src Source, head checkpoint.Checkpoint) ([][]byte, error) {
 	var entries [][]byte
 	tree := r.Tree()
 	for tree.Size() < head.Size {
@@ -129,6 +146,7 @@ func entriesFrom(ctx context.Context, r *roster.Roster, src Source, head checkpo
 		if err != nil {
 			return nil, err
 		}
+		p.fetched()
 		bundle = bundle[tree.Size()-first:]
 		for _, b := range bundle {
 			tree.Append(proof.LeafHash(b))

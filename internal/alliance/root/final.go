@@ -59,12 +59,30 @@ func (r *Root) Cosigned(note []byte, log []*checkpoint.Verifier) (*Final, error)
 	return f, nil
 }
 
+// ClaimedTime returns the Time that Final gives a note if its signatures are valid, and verifies none
+// of them. ok is false if it has lines by too few of this version's witnesses.
+func (r *Root) ClaimedTime(n *checkpoint.Note, log []*checkpoint.Verifier) (unix int64, ok bool) {
+	times := make([]int64, 0, MaxWitnesses)
+	for i := range r.Witnesses {
+		key := r.Witnesses[i].Key
+		if at, ok := n.ClaimedTime(key); ok && !isLogKey(log, key) {
+			times = append(times, at)
+		}
+	}
+	if len(times) < r.Terms.Quorum {
+		return 0, false
+	}
+	return upperMedian(times), true
+}
+
 // apartFrom leaves out the cosigners whose key is one of a log's. Nobody proves that a key in root.json is theirs, so a
 // witness could name a city's log key as its own, and every note of that city would be refused.
 func apartFrom(log, cosigners []*checkpoint.Verifier) []*checkpoint.Verifier {
-	return slices.DeleteFunc(slices.Clone(cosigners), func(c *checkpoint.Verifier) bool {
-		return slices.ContainsFunc(log, func(l *checkpoint.Verifier) bool { return bytes.Equal(l.Key().Key, c.Key().Key) })
-	})
+	return slices.DeleteFunc(slices.Clone(cosigners), func(c *checkpoint.Verifier) bool { return isLogKey(log, c) })
+}
+
+func isLogKey(log []*checkpoint.Verifier, cosigner *checkpoint.Verifier) bool {
+	return slices.ContainsFunc(log, func(l *checkpoint.Verifier) bool { return bytes.Equal(l.Key().Key, cosigner.Key().Key) })
 }
 
 // CheckMirrored checks that enough witness mirrors hold a head, not counting those of the members in besides. A city's
@@ -104,8 +122,10 @@ func (r *Root) Trim(note []byte, keys ...checkpoint.VKey) ([]byte, error) {
 }
 
 // Time returns when the head became final: the upper median of the witnesses' timestamps.
-func (f *Final) Time() int64 {
-	times := slices.Sorted(maps.Values(f.Times))
+func (f *Final) Time() int64 { return upperMedian(slices.Collect(maps.Values(f.Times))) }
+
+func upperMedian(times []int64) int64 {
+	slices.Sort(times)
 	return times[len(times)/2]
 }
 

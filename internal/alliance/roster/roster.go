@@ -28,6 +28,8 @@ type Roster struct {
 	leaves []proof.Hash // by index
 	heads  []proof.Hash // roots of the tree by size, from 1
 	last   []byte       // the newest entry
+	// beforeLast is tree without that entry. Its subtrees are the entry's inclusion proof.
+	beforeLast proof.Range
 
 	members map[string]*Member // by id; never changed, only replaced
 	sealed  map[string]*Member // the same at the crossing; never changed
@@ -53,6 +55,7 @@ type Roster struct {
 	witnessesAt uint64
 
 	whole, lastOfRun []applied // see retain
+	skimmed          bool      // see Skimmed
 }
 
 // Event says what an entry did.
@@ -70,6 +73,7 @@ type change struct {
 	what   string
 	root   *root.Root
 	anchor *root.Final
+	idle   *logtime.Anchor // in place of anchor, if its signatures were not verified
 	member *Member
 	// decided is as in Event.
 	decided bool
@@ -77,7 +81,9 @@ type change struct {
 }
 
 // Apply takes the registry's next entry with its file. An error says which rule the entry breaks, and leaves the roster as it was.
-func (r *Roster) Apply(b, file []byte) (Event, error) {
+func (r *Roster) Apply(b, file []byte) (Event, error) { return r.apply(b, file, r.checkFile) }
+
+func (r *Roster) apply(b, file []byte, check func(file []byte) (*change, error)) (Event, error) {
 	e, err := entry.ParseRegistry(b)
 	if err != nil {
 		return Event{}, err
@@ -85,7 +91,7 @@ func (r *Roster) Apply(b, file []byte) (Event, error) {
 	if sha256.Sum256(file) != e.File {
 		return Event{}, errors.New("the file is not the one that the entry names")
 	}
-	c, err := r.checkFile(file)
+	c, err := check(file)
 	if err != nil {
 		return Event{}, err
 	}
@@ -97,7 +103,7 @@ func (r *Roster) Apply(b, file []byte) (Event, error) {
 		return Event{}, fmt.Errorf("the entry says that the roster has the hash %v after it, computed %v", e.Roster, hash)
 	}
 	r.commit(c, hashes, hash)
-	r.retain(b, file, c.anchor != nil)
+	r.retain(b, file, c.anchor != nil || c.idle != nil)
 	r.append(b)
 	return c.event(), nil
 }
@@ -198,6 +204,10 @@ func (r *Roster) commit(c *change, hashes []proof.Hash, hash proof.Hash) {
 		// checkHead has checked what the clock would refuse.
 		_ = r.clock.Add(logtime.Anchor{Index: r.Size(), Size: c.anchor.Head.Size, Time: c.anchor.Time()})
 	}
+	if c.idle != nil {
+		r.skimmed = true
+		_ = r.clock.Add(*c.idle) // It follows the last anchor at once.
+	}
 	if m := c.member; m != nil {
 		id := m.ID()
 		if i, known := slices.BinarySearch(r.ids, id); !known {
@@ -243,6 +253,7 @@ func (r *Roster) checkNewOrigin(origin string) error {
 
 func (r *Roster) append(b []byte) {
 	leaf := proof.LeafHash(b)
+	r.beforeLast = r.tree.Clone()
 	r.tree.Append(leaf)
 	r.leaves, r.heads, r.last = append(r.leaves, leaf), append(r.heads, r.tree.Root()), b
 }
@@ -355,7 +366,9 @@ func (r *Roster) Prove(id string) *Proof {
 
 // Last returns the newest entry with its inclusion proof in the tree of Size.
 func (r *Roster) Last() (entry []byte, path []proof.Hash) {
-	return r.last, proof.InclusionPath(r.leaves, len(r.leaves)-1)
+	path = slices.Clone(r.beforeLast.Hashes())
+	slices.Reverse(path)
+	return r.last, path
 }
 
 // use says what a key is for.

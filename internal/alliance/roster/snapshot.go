@@ -26,7 +26,11 @@ func (r *Roster) retain(entry, file []byte, anchor bool) {
 	r.whole, r.lastOfRun = append(append(r.whole, r.lastOfRun...), next), nil
 }
 
-const snapshotHeader = "cityproof/roster/1\n"
+const (
+	snapshotHeader = "cityproof/roster/1\n"
+	// skimmedMark stands before the header if the roster is Skimmed.
+	skimmedMark = "skimmed "
+)
 
 // Snapshot returns bytes from which Restore rebuilds the roster. After a header, each entry has one
 // of two forms, with big-endian numbers of 8 bytes:
@@ -35,6 +39,9 @@ const snapshotHeader = "cityproof/roster/1\n"
 //	'e' length length entry file     any other entry
 func (r *Roster) Snapshot() []byte {
 	b, whole := []byte(snapshotHeader), slices.Concat(r.whole, r.lastOfRun)
+	if r.skimmed {
+		b = []byte(skimmedMark + snapshotHeader)
+	}
 	add := func(form byte, m, n uint64, x, y []byte) {
 		b = binary.BigEndian.AppendUint64(append(b, form), m)
 		b = append(append(binary.BigEndian.AppendUint64(b, n), x...), y...)
@@ -57,8 +64,9 @@ var errSnapshot = errors.New("not a snapshot of a roster")
 // earlier anchors, so b must be the caller's own and protected against damage.
 func Restore(b []byte) (*Roster, error) {
 	const prefix, hash = 1 + 8 + 8, len(proof.Hash{})
+	b, skimmed := bytes.CutPrefix(b, []byte(skimmedMark))
 	b, ok := bytes.CutPrefix(b, []byte(snapshotHeader))
-	r := &Roster{}
+	r := &Roster{skimmed: skimmed}
 	for ok && len(b) >= prefix {
 		form, m, n := b[0], binary.BigEndian.Uint64(b[1:]), binary.BigEndian.Uint64(b[9:])
 		b = b[prefix:]

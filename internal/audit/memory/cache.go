@@ -39,10 +39,12 @@ func (c Cache) Load(f *registry.Follower) {
 	}
 }
 
-// Save keeps a follower's final roster, unless the cache holds all of it.
+// Save keeps a follower's final roster, unless the cache holds all of it and is verified as well.
 func (c Cache) Save(f *registry.Follower) {
-	r := f.Roster()
-	if hash, _ := f.Cached().RootAt(r.Size()); c == "" || hash == r.TreeRoot() {
+	r, cached := f.Roster(), f.Cached()
+	hash, _ := cached.RootAt(r.Size())
+	isBetter := cached.Skimmed() && !r.Skimmed() && r.Size() > 0
+	if c == "" || hash == r.TreeRoot() && !isBetter {
 		return
 	}
 	f.SetCached(r)

@@ -127,6 +127,7 @@ func Open(opts Options) (a *Alliance, err error) {
 	if a.follower, err = a.versions.open(opts.First, opts.Store); err != nil {
 		return nil, err
 	}
+	a.registryCache().Load(a.follower)
 	a.evidence, err = evidencestore.Open(opts.First.State)
 	return a, err
 }
@@ -135,7 +136,6 @@ func Open(opts Options) (a *Alliance, err error) {
 // open. Call it before the ports open. Until the registry is read, trust.json decides who may
 // publish, and it may still list a key that was retired long ago.
 func (a *Alliance) Connect(ctx context.Context) error {
-	a.registryCache().Load(a.follower)
 	a.readStoredRegistry(ctx)
 	a.cacheRegistry()
 	return a.openGossip()
@@ -143,6 +143,9 @@ func (a *Alliance) Connect(ctx context.Context) error {
 
 // registryCache lies in state/, because the node believes it and data/ is not trusted so far.
 func (a *Alliance) registryCache() memory.Cache { return memory.Cache(a.versions.dir()) }
+
+// CachedRoster returns the final roster that this node has saved last, or an empty one.
+func (a *Alliance) CachedRoster() *roster.Roster { return a.follower.Cached() }
 
 // maxUncached is how many entries of the registry a start may have to replay: a day's anchors.
 const maxUncached = 24

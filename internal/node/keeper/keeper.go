@@ -66,7 +66,7 @@ type Options struct {
 	Logger *slog.Logger
 }
 
-// Open replays the registry's log, so that its door knows the members.
+// Open replays the registry's log from the node's cached roster on, so that its door knows the members.
 func Open(ctx context.Context, opts Options) (*Keeper, error) {
 	k := &Keeper{
 		origin:   opts.Origin,
@@ -75,7 +75,7 @@ func Open(ctx context.Context, opts Options) (*Keeper, error) {
 		poll:     opts.Poll,
 		wake:     opts.Wake,
 		logger:   opts.Logger,
-		door:     registry.NewDoor(registryLog{opts.Ledger, opts.Ledger}),
+		door:     registry.NewDoor(registryLog{opts.Ledger, opts.Ledger}, opts.Alliance.CachedRoster()),
 		parsing:  make(chan struct{}, parsing),
 		tried:    map[act.Hash]endTry{},
 	}

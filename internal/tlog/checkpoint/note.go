@@ -1,7 +1,6 @@
 package checkpoint
 
 import (
-	"crypto/ed25519"
 	"encoding/base64"
 	"encoding/binary"
 	"errors"
@@ -67,14 +66,16 @@ func ParseNote(b []byte) (*Note, error) {
 	return &Note{Text: s[:split+1], Sigs: sigs}, nil
 }
 
-// LatestClaim returns a time, in Unix seconds, that the timestamp of no valid line exceeds. It verifies nothing.
-func (n *Note) LatestClaim() (latest int64) {
+// ClaimedTime returns the timestamp in the first line by a cosigner's key, in Unix seconds. It
+// verifies nothing. ok is false if Verify can't count a cosignature by that key.
+func (n *Note) ClaimedTime(by *Verifier) (unix int64, ok bool) {
 	for _, s := range n.Sigs {
-		if len(s.Sig) > ed25519.SignatureSize { // A shorter line has no room for a timestamp and a signature.
-			latest = max(latest, int64(min(binary.BigEndian.Uint64(s.Sig), math.MaxInt64)))
+		if s.KeyID == by.id && s.Name == by.key.Name && len(s.Sig) >= timestampSize {
+			claimed := binary.BigEndian.Uint64(s.Sig)
+			return int64(min(claimed, math.MaxInt64)), claimed != 0
 		}
 	}
-	return latest
+	return 0, false
 }
 
 // FormatNote returns the bytes of a note. It refuses a note that ParseNote would not give back.

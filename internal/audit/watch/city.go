@@ -112,7 +112,9 @@ func (c *city) look(ctx context.Context) {
 	own, reached := m.Entry.GetHttp(), false
 	var ownHead []byte
 	final, errs := c.live.Size(), map[string]error{}
-	answered := c.w.ask(limited, own, &c.turn, c.confirmed, func(turn context.Context, node string) bool {
+	answered := c.w.ask(limited, own, &c.turn, c.confirmed, func(node string) bool {
+		turn, cancel := context.WithTimeout(limited, patience/3)
+		defer cancel()
 		log, note, err := client.LogAt(turn, c.w.opts.Open, node, c.Origin)
 		if node == own && !errors.Is(err, context.Canceled) {
 			var bad *client.DamagedError

@@ -48,7 +48,7 @@ type Options struct {
 	From []string
 	// Every is the polling interval for each city; default 5 s.
 	Every time.Duration
-	// Patience is the timeout of one poll; default 30 s.
+	// Patience is the timeout of one poll; default 30 s. A replay of the registry may take longer, while it makes progress.
 	Patience time.Duration
 	// Thresholds of the lag; zero: logtime.Default.
 	Thresholds logtime.Thresholds
@@ -248,21 +248,15 @@ func (w *Watcher) nodes(own string) []string {
 	return client.NodesFor(w.follower.Root(), own)
 }
 
-// ask calls look for a log's own node and for one other node in rotation, each with a timeout, so a stale node can't
-// hide entries for long. It tries further nodes until one has answered and enough is true, and reports whether any answered.
-func (w *Watcher) ask(ctx context.Context, own string, turn *int, enough func() bool, look func(ctx context.Context, node string) bool) (answered bool) {
+// ask calls look for a log's own node and for one other node in rotation, so a stale node can't hide entries for long.
+// It tries further nodes until one has answered and enough is true, and reports whether any answered. look must
+// give up on its node after a third of the time that ctx allows.
+func (w *Watcher) ask(ctx context.Context, own string, turn *int, enough func() bool, look func(node string) bool) (answered bool) {
 	nodes := w.nodes(own)
-	deadline, _ := ctx.Deadline()
-	each := time.Until(deadline) / 3
-	try := func(node string) bool {
-		one, cancel := context.WithTimeout(ctx, each)
-		defer cancel()
-		return look(one, node)
-	}
-	answered = try(nodes[0])
+	answered = look(nodes[0])
 	for range nodes[1:] {
 		*turn++
-		answered = try(nodes[1+*turn%(len(nodes)-1)]) || answered
+		answered = look(nodes[1+*turn%(len(nodes)-1)]) || answered
 		if answered && enough() || ctx.Err() != nil {
 			break
 		}
@@ -283,13 +277,15 @@ func (w *Watcher) registryReplaced(ctx context.Context) bool {
 
 // readRegistry fetches new registry entries. sure says that it has reached enough witnesses.
 func (w *Watcher) readRegistry(ctx context.Context) (read, sure bool) {
-	look, cancel := context.WithTimeout(ctx, w.opts.Patience)
+	look, cancel := untilSilent(ctx, w.opts.Patience, w.follower.Steps)
 	defer cancel()
 	v, witnesses := w.follower.Root(), 0
 	enough := func() bool { // The first look may be the only one, so it must reach an honest witness.
 		return w.known != nil || audit.Confirmed(v, w.opts.From, witnesses)
 	}
-	read = w.ask(look, v.Terms.Registry.URL, &w.turn, enough, func(ctx context.Context, node string) bool {
+	read = w.ask(look, v.Terms.Registry.URL, &w.turn, enough, func(node string) bool {
+		ctx, cancel := untilSilent(look, w.opts.Patience/3, w.follower.Steps)
+		defer cancel()
 		err := audit.FollowRegistry(ctx, w.follower, w.opts.Open, node, w.nodes(node)...)
 		var fork *registry.ForkError
 		var invalid *registry.InvalidError

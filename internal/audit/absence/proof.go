@@ -155,6 +155,27 @@ func (h *Head) witnessed(note []byte, end time.Time) (size uint64, closes bool) 
 	return 0, final.NewestAt(h.root.Terms.Quorum) > end.Unix() && h.Time.After(end)
 }
 
+// closes is the second result of witnessed. It verifies no anchor that claims only earlier times.
+func (h *Head) closes(note []byte, end time.Time) bool {
+	if !seemsLater(note, end) {
+		return false
+	}
+	_, closes := h.witnessed(note, end)
+	return closes
+}
+
+// anchored returns the most entries that any anchor dates at or before end. It begins with the last,
+// and verifies only those that would date more.
+func (h *Head) anchored(entries [][]byte, end time.Time) (most uint64) {
+	for _, e := range slices.Backward(entries) {
+		if claimed, err := checkpoint.Unverified(e); err == nil && claimed.Size > most {
+			size, _ := h.witnessed(e, end)
+			most = max(most, size)
+		}
+	}
+	return most
+}
+
 // seemsLater reports whether an entry is a note with a cosignature, by anybody, that names a time after end.
 func seemsLater(note []byte, end time.Time) bool {
 	const timestamp = 8 // bytes
@@ -193,7 +214,7 @@ func (h *Head) Collect(ctx context.Context, log tile.Log, body func([sha256.Size
 		if size > MaxSize {
 			return nil, ErrTooLarge
 		}
-		if _, closes := h.witnessed(e.Bytes, end); closes {
+		if h.closes(e.Bytes, end) {
 			break
 		}
 	}

@@ -169,10 +169,9 @@ func (h *Head) verifyEntries(p *Proof, end time.Time) (anchored, late uint64, er
 	}
 	complete, late := tree.Size() == h.Size, tree.Size()
 	for i := range tree.Size() {
-		if size, closes := h.witnessed(p.Entries[i], end); closes {
-			complete, late = true, min(late, i)
-		} else {
-			anchored = max(anchored, size)
+		if h.closes(p.Entries[i], end) {
+			complete, late = true, i
+			break
 		}
 	}
 	if !complete && h.root != nil && tree.Size() > 0 && seemsLater(p.Entries[tree.Size()-1], end) {
@@ -181,7 +180,7 @@ func (h *Head) verifyEntries(p *Proof, end time.Time) (anchored, late uint64, er
 	if !complete {
 		return 0, 0, errors.New("the entries stop before the end of the day")
 	}
-	return anchored, late, nil
+	return h.anchored(p.Entries, end), late, nil
 }
 
 // ask sets what a search looks for.

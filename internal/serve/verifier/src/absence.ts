@@ -3,7 +3,7 @@
 
 import { type Bytes, Untold, Wrong, between, hex, match, need, sha256, text, unbase64 } from "./bytes";
 import { type JSONValue, isObject } from "./canonical";
-import { type Head, parseNote } from "./checkpoint";
+import { type Head, parseCheckpoint, parseNote } from "./checkpoint";
 import { type Statement, parseBody, parseTime } from "./declaration";
 import { type Entry, parseEntry, unlessWrong } from "./entry";
 import { type Question, aboutTechnology, aboutWord, isDeceptive } from "./question";
@@ -109,24 +109,37 @@ async function verifyEntries(proof: Proof, log: Log, pause: Pause): Promise<Peri
   const root = await rootOf(await Promise.all(proof.entries.map((e) => sha256(0, e))));
   await verifyConsistency({ size: BigInt(size), root }, log.head, proof.consistency);
   const entries: Period["entries"] = [];
-  let [anchored, closed] = [0, size];
+  let closed = size;
   for (const [index, bytes] of proof.entries.entries()) {
     await pause(index);
     const entry = unlessWrong(() => parseEntry(bytes));
     entries.push(entry);
-    const anchor = entry?.anchor && (await log.witnessed?.(entry.anchor));
-    if (anchor && anchor.time <= proof.end) anchored = Math.max(anchored, anchor.size);
-    if (anchor && Math.min(anchor.quorumTime, log.time) > proof.end) closed = Math.min(closed, index);
+    const anchor = closed === size && entry?.anchor && seemsLater(bytes, proof.end) && (await log.witnessed?.(entry.anchor));
+    if (anchor && Math.min(anchor.quorumTime, log.time) > proof.end) closed = index;
   }
   const isComplete = closed < size || BigInt(size) === log.head.size;
   if (!isComplete && log.witnessed && seemsLater(proof.entries[size - 1], proof.end)) throw new Untold("search.short");
   need(isComplete);
+  const anchored = await anchoredBy(proof.end, entries, log, pause);
   return { entries, doubtful: log.witnessed ? closed : 0, isInTime: (s, index) => index < anchored || parseTime(s.declared_at) <= proof.end };
 }
 
 function seemsLater(entry: Bytes, end: number): boolean {
   const lines = unlessWrong(() => parseNote(text(entry)).signatures) ?? [];
   return lines.some(({ signature }) => signature.length === 72 && BigInt("0x" + hex(signature.slice(0, 8))) > Math.max(end, 0));
+}
+
+/** anchoredBy returns the most entries that any anchor dates by a time. It begins with the last, and verifies only those that would date more. */
+async function anchoredBy(end: number, entries: Period["entries"], log: Log, pause: Pause): Promise<number> {
+  let most = 0;
+  for (const entry of [...entries].reverse()) {
+    await pause(entries.length);
+    const note = entry?.anchor;
+    if (!note || (unlessWrong(() => parseCheckpoint(parseNote(note).text).size) ?? 0) <= most) continue;
+    const anchor = await log.witnessed?.(note);
+    if (anchor && anchor.time <= end) most = Math.max(most, anchor.size);
+  }
+  return most;
 }
 
 type Bodies = Map<string, Bytes>;

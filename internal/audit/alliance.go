@@ -48,6 +48,9 @@ type AllianceOptions struct {
 	Cache memory.Cache
 	// WithoutBodies is as in Options.
 	WithoutBodies bool
+	// SkipIdle is for a reader who signs nothing. Alliance takes it as in Options, and still verifies
+	// every anchor of the registry. Heads skips the registry's idle anchors below a final head.
+	SkipIdle bool
 	// Verified is as in Options.
 	Verified *Verified
 	// Progress, if set, returns the callbacks that report the progress and the end of one log's audit. log names
@@ -455,6 +458,8 @@ func (a *allianceAuditor) log(ctx context.Context, m *roster.Member, out *Member
 	}
 	trust.Log = head.keys
 	opts := Options{Trust: trust, Roster: a.follower.Roster(), Sources: logs, Checkpoint: head.note, WithoutBodies: a.opts.WithoutBodies}
+	opts.SkipIdle = a.opts.SkipIdle
+	opts.AsOf = a.opts.AsOf
 	if n := len(m.Earlier); n > 0 && m.Earlier[n-1].End != nil {
 		end := m.Earlier[n-1].End
 		opts.Since = &client.Head{Origin: m.Origin(), Size: end.Size, Root: end.Root}

@@ -3,6 +3,8 @@ package audit
 import (
 	"errors"
 	"fmt"
+	"sync"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -12,26 +14,61 @@ import (
 // anchor is an entry that timestamps a log: one of its earlier heads, cosigned by the witnesses.
 type anchor struct {
 	checkpoint.Checkpoint
-	seen logtime.Anchor
-	err  error // why it makes no log time
+	index uint64
+	// claimed is the time that it gives if its signatures are valid, or 0 if it can give none.
+	claimed int64
+	// verify checks its signatures at the first call.
+	verify func() (logtime.Anchor, error)
+	// old says that an earlier anchor was larger. It is set when the entry is placed.
+	old bool
 }
 
 var errNoWitnesses = errors.New("the log's witnesses are not known")
 
-// readAnchor parses an entry that is not an envelope.
+// readAnchor parses an entry that is not an envelope. It verifies no signature.
 func (a *auditor) readAnchor(index uint64, b []byte) (*anchor, error) {
-	head, err := checkpoint.Unverified(b)
+	var head checkpoint.Checkpoint
+	note, err := checkpoint.ParseNote(b)
+	if err == nil {
+		head, err = checkpoint.ParseCheckpoint(note.Text)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("neither an envelope nor an anchor: %w", err)
 	}
 	if want := a.opts.Trust.OriginAt(index); head.Origin != want {
 		return nil, fmt.Errorf("an anchor of the log %s in %s", head.Origin, want)
 	}
-	out := &anchor{Checkpoint: head, err: errNoWitnesses}
-	if a.member != nil {
-		out.seen, out.err = a.opts.Roster.Heartbeat(a.member, index, b)
+
+	out := &anchor{Checkpoint: head, index: index}
+	if a.member == nil {
+		out.verify = func() (logtime.Anchor, error) { return logtime.Anchor{}, errNoWitnesses }
+		return out, nil
 	}
+	out.claimed, _ = a.opts.Roster.ClaimedTime(a.member, note)
+	out.verify = sync.OnceValues(func() (logtime.Anchor, error) { return a.opts.Roster.Heartbeat(a.member, index, b) })
 	return out, nil
+}
+
+// coversAll reports whether a is an anchor of the whole log before it. a may be nil.
+func (a *anchor) coversAll() bool { return a != nil && a.Size == a.index }
+
+// addTo verifies a placed anchor and adds it to a clock. The results are as in Entry.
+func (a *anchor) addTo(clock *logtime.Clock) (witnessed int64, noTime error) {
+	seen, err := a.verify()
+	if err != nil {
+		return 0, err
+	}
+	if a.old {
+		return 0, logtime.ErrOldHead
+	}
+	if err := clock.Add(seen); err != nil {
+		return 0, err
+	}
+
+	if last, _ := clock.Last(); last.Time-seen.Time > int64(logtime.MaxLead/time.Second) {
+		return seen.Time, nil
+	}
+	return 0, nil
 }
 
 // trail is a log's tree, and enough of its past to tell the root at any size since the last anchor.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"runtime"
 	"sync/atomic"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 
@@ -36,6 +37,10 @@ type Options struct {
 	// anchors. It also lists and ignores entries that the node accepted before it learned that the officer's key had
 	// ended; they are not the log's fault.
 	Roster *roster.Roster
+	// SkipIdle leaves the signatures of idle anchors unverified, which changes no verdict and no date.
+	// The report's clock then lacks them, except for those that decide the light at AsOf.
+	SkipIdle bool
+	AsOf     time.Time
 	// Progress receives the number of finished leaves after each bundle. It is called in order from one goroutine.
 	Progress func(done, total uint64)
 	// Verified is shared with another reader of the log, or nil.
@@ -66,7 +71,14 @@ func Run(ctx context.Context, opts Options) (*Report, error) {
 	}
 	opts.setDefaults()
 	a := newAuditor(opts)
-	if err := a.run(ctx); err != nil {
+	err := a.run(ctx)
+	if errors.Is(err, errSkippedTooMuch) {
+		opts.SkipIdle = false
+		opts.Checkpoint = a.note
+		a = newAuditor(opts)
+		err = a.run(ctx)
+	}
+	if err != nil {
 		return nil, fmt.Errorf("auditing %s: %w", opts.Trust.Origin, err)
 	}
 	a.report.finish(a.sources.problems())
@@ -91,7 +103,7 @@ func newAuditor(opts Options) *auditor {
 	return a
 }
 
-// run fills the report. It fails only when ctx ends.
+// run fills the report. It fails only when ctx ends, or with errSkippedTooMuch.
 func (a *auditor) run(ctx context.Context) error {
 	head, ok, err := a.head(ctx)
 	if err != nil || !ok {
@@ -123,12 +135,18 @@ func (a *auditor) replay(ctx context.Context, head client.Head, edge *spine) err
 	bundles := a.bundles(ctx, group, head, edge)
 	leaves := a.bodies(ctx, group, bundles)
 	f := newFollower(a, head)
+	var followed error // The stages that stop ends would otherwise hide it.
 	group.Go(func() error {
 		defer stop()
-		return f.follow(ctx, leaves)
+		followed = f.follow(ctx, leaves)
+		return followed
 	})
-	if err := group.Wait(); err != nil && !(f.done && errors.Is(err, context.Canceled)) {
-		return err
+	err := group.Wait()
+	switch {
+	case errors.Is(followed, errSkippedTooMuch):
+		return followed
+	case f.done && errors.Is(err, context.Canceled):
+		return nil
 	}
-	return nil
+	return err
 }

@@ -141,6 +141,14 @@ func (a *auditor) read(ctx context.Context, b *bundle) error {
 	for i, e := range entries {
 		b.leaves[i] = a.checkEntry(b.first+uint64(i), hashes[i], e)
 	}
+
+	// Verify here, beside the other bundles, the anchors that are sure not to be idle.
+	for i, l := range b.leaves {
+		mayBeIdle := l.anchor.coversAll() && b.leaves[max(i-1, 0)].anchor.coversAll() && b.leaves[min(i+1, len(entries)-1)].anchor.coversAll()
+		if l.anchor != nil && !(a.opts.SkipIdle && mayBeIdle) {
+			_, _ = l.anchor.verify() // It keeps its result.
+		}
+	}
 	return nil
 }
 

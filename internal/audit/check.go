@@ -1,7 +1,6 @@
 package audit
 
 import (
-	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
@@ -19,6 +18,8 @@ type Checked struct {
 	// Head is set for an anchor. The caller must still compare it with the tree, and verify its
 	// signatures with Roster.Heartbeat before it takes a time from it.
 	Head *checkpoint.Checkpoint
+	// Claimed is the time that Heartbeat gives the anchor if it accepts it, or 0 if it can't.
+	Claimed int64
 	// Complaints is set for a daily list of complaints.
 	Complaints *ticket.List
 	// Former, Void and Newer are as in Entry.
@@ -33,13 +34,15 @@ func Check(trust *receipt.Trust, r *roster.Roster, e tile.Entry) Checked {
 
 // Check is the function Check for a reader that shares v.
 func (v *Verified) Check(trust *receipt.Trust, r *roster.Roster, e tile.Entry) Checked {
-	if entry.IsAnchor(e.Bytes) {
-		r = nil // Without the witnesses it is only parsed.
+	a := auditor{opts: Options{Trust: trust, Roster: r, Verified: v}}
+	if r != nil {
+		a.member = r.Member(trust.City)
 	}
-	l := newAuditor(Options{Trust: trust, Roster: r, Verified: v}).checkEntry(e.Index, e.Leaf, e.Bytes)
+	l := a.checkEntry(e.Index, e.Leaf, e.Bytes)
 	out := Checked{Signed: l.signed, Late: l.late, Complaints: l.list, Former: l.former, Void: l.void, Newer: l.newer}
 	if l.anchor != nil {
 		out.Head = &l.anchor.Checkpoint
+		out.Claimed = l.anchor.claimed
 	}
 	return out
 }

@@ -20,6 +20,9 @@
 //     them, or shows nothing new, makes no log time, and changes no verdict;
 //   - if asked, that the log continues a head seen before.
 //
+// With Options.SkipIdle, the signatures of anchors that decide nothing are not verified. The type
+// timekeeper has the argument.
+//
 // # Verdicts
 //
 // The verdict is true if everything was read and verified. It is false if a server sent data that does not belong to

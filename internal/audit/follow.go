@@ -18,6 +18,7 @@ type follower struct {
 	total  uint64
 	root   proof.Hash
 	past   history // of the leaves up to the first gap
+	time   *timekeeper
 	live   *publication.Memory
 
 	gap      bool // leaves are lost: what follows can't be put into chains
@@ -49,6 +50,7 @@ const maxTroubles = 256
 func newFollower(a *auditor, head client.Head) *follower {
 	return &follower{
 		a: a, report: a.report, total: head.Size, past: newHistory(a.opts.Trust.City),
+		time:     newTimekeeper(a.opts, a.report),
 		live:     publication.NewMemory(),
 		erasures: map[[sha256.Size]byte][]erasure{},
 		reasons:  map[[sha256.Size]byte]bool{},
@@ -56,7 +58,7 @@ func newFollower(a *auditor, head client.Head) *follower {
 	}
 }
 
-// follow runs to the end of the log. It fails only when ctx ends.
+// follow runs to the end of the log. It fails only when ctx ends, or with errSkippedTooMuch.
 func (f *follower) follow(ctx context.Context, stream *steps) error {
 	f.stream = stream
 	for {
@@ -79,8 +81,10 @@ func (f *follower) follow(ctx context.Context, stream *steps) error {
 			break
 		}
 	}
+	if err := f.time.finish(); err != nil {
+		return err
+	}
 	f.settle(ctx)
-	f.report.setLogTime(f.past.clock)
 	f.done = true
 	return nil
 }
@@ -138,7 +142,10 @@ func (f *follower) step(ctx context.Context, st *step) error {
 		f.unfollowed(st)
 		return nil
 	}
-	e := f.past.take(&st.leaf)
+	e := f.past.place(&st.leaf)
+	if e.Anchor && e.Void == "" {
+		f.time.take(st.anchor)
+	}
 	f.report.compare(&f.past.trail.now)
 	f.report.entry(&e)
 	if e.Statement == nil {

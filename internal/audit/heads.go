@@ -83,12 +83,13 @@ const (
 )
 
 // Heads replays the registry as Alliance does, and finds the members' final heads without auditing their logs. It uses the
-// options Root, Open, From, About, AsOf, Memory and Cache.
+// options Root, Open, From, About, AsOf, Memory, Cache and SkipIdle.
 func Heads(ctx context.Context, opts AllianceOptions) (*FinalHeads, error) {
 	a, err := newAllianceAuditor(opts)
 	if err != nil {
 		return nil, err
 	}
+	a.follower.Skim = opts.SkipIdle
 	opts.Cache.Load(a.follower)
 	if a.registry(ctx); a.follower.State().Note != nil {
 		a.rememberRegistry(ctx)

@@ -2,7 +2,6 @@ package audit
 
 import (
 	"fmt"
-	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -51,6 +50,15 @@ func newHistory(city string) history {
 
 // take processes the next entry.
 func (h *history) take(l *leaf) Entry {
+	out := h.place(l)
+	if out.Anchor && out.Void == "" {
+		out.Witnessed, out.NoTime = l.anchor.addTo(&h.clock)
+	}
+	return out
+}
+
+// place is take for a caller that keeps the log's time itself.
+func (h *history) place(l *leaf) Entry {
 	out := Entry{Index: l.index, Void: l.void, Newer: l.newer, Anchor: l.anchor != nil, Late: l.late}
 	switch {
 	case l.void != "":
@@ -78,16 +86,8 @@ func (h *history) anchor(l *leaf, out *Entry) {
 		out.Void = fmt.Sprintf("an anchor of size %d", size)
 	case known && root != l.anchor.Root:
 		out.Void = fmt.Sprintf("an anchor with the root %s at size %d, where this log has %s", l.anchor.Root, size, root)
-	case l.anchor.err != nil:
-		out.NoTime = l.anchor.err
-	case !known:
-		out.NoTime = logtime.ErrOldHead
-	default:
-		out.NoTime = h.clock.Add(l.anchor.seen)
-		if last, _ := h.clock.Last(); out.NoTime == nil && last.Time-l.anchor.seen.Time > int64(logtime.MaxLead/time.Second) {
-			out.Witnessed = l.anchor.seen.Time
-		}
 	}
+	l.anchor.old = !known
 }
 
 // statement puts a statement into its subject's chain.

@@ -148,10 +148,12 @@ type Report struct {
 
 // LogTime sums up when the leaves of a log were seen.
 type LogTime struct {
-	// Anchors counts the anchors that have a quorum and a new head. Uncounted counts the others, which give no log
-	// time.
+	// Anchors counts the verified anchors that have a quorum and a new head. Uncounted counts the other
+	// verified ones, which give no log time.
 	Anchors   uint64 `json:"anchors"`
 	Uncounted uint64 `json:"uncounted"`
+	// Idle counts the anchors whose signatures were not verified, because they decide nothing.
+	Idle uint64 `json:"idle"`
 	// Heartbeat is the time of the last anchor; empty: there is none.
 	Heartbeat string `json:"heartbeat,omitempty"`
 	// Below is its size: leaves below have a log time, later ones are pending.
@@ -169,9 +171,6 @@ func (r *Report) Clock() *logtime.Clock { return &r.clock }
 
 // entry records an entry that is not a valid statement.
 func (r *Report) entry(e *Entry) {
-	if e.Witnessed != 0 && r.LogTime != nil {
-		list(&r.LogTime.RanAhead, Note{e.Index, "the witnesses signed it at " + timeOf(e.Witnessed)})
-	}
 	switch {
 	case e.Void != "":
 		r.void(e.Index, e.Void)
@@ -179,10 +178,6 @@ func (r *Report) entry(e *Entry) {
 		r.newer(e.Index, e.Newer)
 	case e.Anchor:
 		r.Anchors++
-		if r.LogTime != nil && e.NoTime != nil {
-			r.LogTime.Uncounted++
-			list(&r.LogTime.WithoutTime, Note{e.Index, e.NoTime.Error()})
-		}
 	case e.Complaints:
 		r.ComplaintLists++
 	case e.Former:
@@ -193,14 +188,6 @@ func (r *Report) entry(e *Entry) {
 	case e.Late:
 		r.Late++
 		list(&r.LateLeaves, Note{e.Index, "signed with a key that had ended"})
-	}
-}
-
-// setLogTime sums up the log's time.
-func (r *Report) setLogTime(clock logtime.Clock) {
-	r.clock = clock
-	if last, ok := clock.Last(); ok && r.LogTime != nil {
-		r.LogTime.Anchors, r.LogTime.Heartbeat, r.LogTime.Below = uint64(clock.Len()), timeOf(last.Time), last.Size //nolint:gosec // a length
 	}
 }
 

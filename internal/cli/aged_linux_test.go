@@ -3,6 +3,7 @@ package cli_test
 import (
 	"bytes"
 	"encoding/json"
+	"flag"
 	"fmt"
 	"maps"
 	"net/http"
@@ -12,6 +13,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -85,6 +87,64 @@ func BenchmarkQuietYear(b *testing.B) {
 	b.ReportMetric(requests, "requests")
 	b.ReportMetric(hourly.peakKiB/tenth.peakKiB, "memory-year/tenth")
 	b.ReportMetric(hourly.heapKiB/tenth.heapKiB, "heap-year/tenth")
+}
+
+var beside = flag.String("beside", "", "the `commit` that benchmarks take for the last release")
+
+// BenchmarkQuietYearBesideRelease has the last release and this code read the hourly year of
+// BenchmarkQuietYear by turns, each time with an empty cache. Run it with -benchtime 1x. It reports
+// ratios of processor time, so below 1 is better.
+func BenchmarkQuietYearBesideRelease(b *testing.B) {
+	release := buildReleaseTests(b)
+	w := newAgedWorld(b, testenv.Size(4, 13))
+	w.fill(w.Witnesses(), testenv.Size(50, 200))
+	w.pass(time.Duration(testenv.Size(100, 8760)) * time.Hour)
+
+	b.ReportMetric(0, "ns/op")
+	yesterday := w.Now.AddDate(0, 0, -1).Format(time.DateOnly)
+	for _, job := range []struct {
+		name string
+		args []string
+	}{
+		{"audit", []string{"audit"}},
+		{"dossier", []string{"dossier", "nl-city1/dep/1"}},
+		{"absence", []string{"dossier", "nl-city1", "--absent", "gunshot detection", "--on", yesterday}},
+		{"search", []string{"search", "camera"}},
+		{"scores", []string{"scores"}},
+	} {
+		name := job.name
+		args := func() []string {
+			all := slices.Concat(job.args, []string{"--root", w.in("root.json")})
+			if all[0] == "dossier" {
+				all = append(all, "--out", filepath.Join(b.TempDir(), "d.html"))
+			}
+			return all
+		}
+		before := w.measureIn(release, name+", last release", b.TempDir(), args()...)
+		now := w.measure(name+", this code", b.TempDir(), args()...)
+		b.ReportMetric(now.seconds/before.seconds, name+"/release")
+	}
+}
+
+// buildReleaseTests builds this package's tests at the last release. They can run a command by
+// the world's clock, which the release's own programs can't.
+func buildReleaseTests(b *testing.B) (program string) {
+	commit := *beside
+	if commit == "" {
+		surfaces, err := filepath.Glob(filepath.Join(testenv.Root(b), "integration/testdata/frozen/release-*/surface"))
+		if err != nil || len(surfaces) != 1 {
+			b.Fatalf("the last release's surface = %q, %v, want one", surfaces, err)
+		}
+		commit = strings.TrimPrefix(filepath.Base(filepath.Dir(surfaces[0])), "release-")
+	}
+
+	program = filepath.Join(b.TempDir(), "release.test")
+	build := exec.CommandContext(b.Context(), "go", "-C", testenv.Source(b, commit), "test", "-c", "-trimpath", "-buildvcs=false",
+		"-vet=off", "-ldflags=-w", "-o", program, "./internal/cli")
+	if out, err := build.CombinedOutput(); err != nil {
+		b.Fatalf("building %s: %v\n%s", commit, err, out)
+	}
+	return program
 }
 
 func requestsOfAnAudit(b *testing.B) float64 {
@@ -216,13 +276,18 @@ type agedJob struct {
 type agedCost struct{ seconds, heapKiB, peakKiB, megabytes, requests float64 }
 
 // measure runs a command, which must succeed, and prints its cost.
-func (w *agedWorld) measure(name, home string, args ...string) (c agedCost) {
+func (w *agedWorld) measure(name, home string, args ...string) agedCost {
+	self, err := os.Executable()
+	must(w.t, err)
+	return w.measureIn(self, name, home, args...)
+}
+
+// measureIn is measure with the program of this package's tests at any commit.
+func (w *agedWorld) measureIn(program, name, home string, args ...string) (c agedCost) {
 	figures := filepath.Join(w.t.TempDir(), "figures")
 	job, err := json.Marshal(agedJob{args, w.Now, home, figures})
 	must(w.t, err)
-	self, err := os.Executable()
-	must(w.t, err)
-	cmd := exec.CommandContext(w.t.Context(), self, "-test.run=NONE", "-test.bench=^BenchmarkQuietYear$")
+	cmd := exec.CommandContext(w.t.Context(), program, "-test.run=NONE", "-test.bench=^BenchmarkQuietYear$")
 	cmd.Env = append(os.Environ(), agedJobVar+"="+string(job), "TMPDIR="+w.t.TempDir())
 	if out, err := cmd.CombinedOutput(); err != nil {
 		w.t.Fatalf("%s: %v\n%s", name, err, out)

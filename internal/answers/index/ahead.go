@@ -94,6 +94,7 @@ func (r *reading) start(ctx context.Context, w *writer, tree *tile.Tree) {
 	anchors.count(w.Anchor)
 	read := func() error {
 		defer close(r.entries)
+		roots := pastRoots{tree: tree, source: w.log.Source}
 		for e, err := range tree.Entries(ctx, from) {
 			if err = cmp.Or(err, waiting.Err()); err != nil {
 				return err
@@ -110,11 +111,12 @@ func (r *reading) start(ctx context.Context, w *writer, tree *tile.Tree) {
 				c.old = true
 			default:
 				anchored = c.Head.Size
-				c.valid, err = w.hadRoot(ctx, tree, c.Head.Size, c.Head.Root)
+				c.valid, err = roots.had(ctx, c.Head.Size, c.Head.Root)
 			}
 			if err != nil {
 				return err
 			}
+			roots.pass(e)
 			for _, ready := range anchors.add(c, e.Index+1 == size) {
 				select {
 				case r.entries <- ready:
@@ -128,15 +130,38 @@ func (r *reading) start(ctx context.Context, w *writer, tree *tile.Tree) {
 	r.group.Go(func() error { return contain(read) })
 }
 
-// hadRoot reports whether the log had a root at a size.
-func (w *writer) hadRoot(ctx context.Context, tree *tile.Tree, size uint64, want proof.Hash) (bool, error) {
+// pastRoots tells the earlier roots of a tree whose entries are being read in order.
+type pastRoots struct {
+	tree   *tile.Tree
+	source tile.Source
+	read   proof.Range // of all entries before the next, or empty while their subtrees are not known
+	next   uint64
+}
+
+// pass moves on behind an entry.
+func (p *pastRoots) pass(e tile.Entry) {
+	if p.read.Size() == e.Index {
+		p.read.Append(e.Leaf)
+	}
+	p.next = e.Index + 1
+}
+
+// had reports whether the log had a root at a size.
+func (p *pastRoots) had(ctx context.Context, size uint64, want proof.Hash) (ok bool, err error) {
 	if size == 0 {
 		return want == proof.EmptyRoot(), nil
 	}
-	if tree.VerifyPrefix(ctx, size, want) == nil {
+	if size == p.next { // Most anchors cover all entries before them, and that needs no proof.
+		if p.read.Size() != size {
+			p.read, err = p.tree.Prefix(ctx, size)
+		}
+		return p.read.Root() == want, err
+	}
+
+	if p.tree.VerifyPrefix(ctx, size, want) == nil {
 		return true, nil
 	}
 	// Blame the anchor only if the source proves another root. Else wrong tiles could move a record to a later day.
-	root, err := tile.Root(ctx, w.log.Source, size)
-	return root == want, cmp.Or(err, tree.VerifyPrefix(ctx, size, root))
+	root, err := tile.Root(ctx, p.source, size)
+	return root == want, cmp.Or(err, p.tree.VerifyPrefix(ctx, size, root))
 }

@@ -1,9 +1,6 @@
 package index
 
-import (
-	"github.com/cityproof/cityproof/internal/alliance/logtime"
-	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
-)
+import "github.com/cityproof/cityproof/internal/alliance/logtime"
 
 // maxUnchecked bounds the anchors that wait in an anchorSieve. A day has 24 as a rule.
 const maxUnchecked = 64
@@ -14,7 +11,7 @@ const maxUnchecked = 64
 // An anchor that counts has four effects. It dates the entries that it is the first to cover, it may
 // begin a day, it raises the time of later anchors to its own, and it rules out later anchors that
 // don't cover it. So an anchor waits if it could have neither of the first two. It is skipped once a
-// verified anchor follows that covers it, and is no earlier than any time that it claims. Whether it
+// verified anchor follows that covers it, and is no earlier than the time that it claims. Whether it
 // was valid then makes no difference. If anything else follows, all that wait are verified.
 type anchorSieve struct {
 	log     *Log
@@ -26,8 +23,8 @@ type anchorSieve struct {
 
 // add takes the next entry, and returns those that are ready for the writer, in order.
 func (s *anchorSieve) add(e *checkedEntry, isLast bool) (ready []*checkedEntry) {
-	if claimed, ok := s.mayWait(e); ok && !isLast {
-		s.waiting, s.claimed = append(s.waiting, e), max(s.claimed, claimed)
+	if s.mayWait(e) && !isLast {
+		s.waiting, s.claimed = append(s.waiting, e), max(s.claimed, e.Claimed)
 		return nil
 	}
 	s.verify(e)
@@ -54,20 +51,14 @@ func (s *anchorSieve) count(a *logtime.Anchor) {
 	}
 }
 
-// mayWait reports whether an entry is an anchor that can date nothing and begin no day, and returns
-// the latest time that it claims.
-func (s *anchorSieve) mayWait(e *checkedEntry) (claimed int64, ok bool) {
+// mayWait reports whether an entry is an anchor that can date nothing and begin no day.
+func (s *anchorSieve) mayWait(e *checkedEntry) bool {
 	const day = 24 * 60 * 60
 	last, ok := s.clock.Last()
-	if !ok || !e.valid || last.Size < s.said || len(s.waiting) == maxUnchecked {
-		return 0, false
+	if !ok || !e.valid || e.Claimed == 0 || last.Size < s.said || len(s.waiting) == maxUnchecked {
+		return false
 	}
-	note, err := checkpoint.ParseNote(e.Bytes)
-	if err != nil {
-		return 0, false
-	}
-	claimed = note.LatestClaim()
-	return claimed, claimed/day <= last.Time/day
+	return e.Claimed/day <= last.Time/day
 }
 
 func (s *anchorSieve) coversWaiting(e *checkedEntry) bool {

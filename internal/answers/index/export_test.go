@@ -9,7 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
+	"github.com/cityproof/cityproof/internal/audit"
+	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
 // Dump returns the sorted rows of the tables that depend only on the logs.
@@ -56,10 +57,10 @@ func UpdateInTurns(ctx context.Context, x *Index, logs []Log, turn time.Duration
 // SkippedAnchors returns how many of a log's anchors are not verified. All its entries must be anchors of its tree.
 func SkippedAnchors(l Log, anchors [][]byte) (n int) {
 	s := anchorSieve{log: &l}
+	trust, _ := l.trust()
 	for i, note := range anchors {
-		e := &checkedEntry{valid: true}
-		head, _ := checkpoint.Unverified(note)
-		e.Index, e.Bytes, e.Head = uint64(i), note, &head
+		e := &checkedEntry{Entry: tile.Entry{Index: uint64(i), Bytes: note}, valid: true}
+		e.Checked = audit.Check(trust, l.Roster, e.Entry)
 		for _, ready := range s.add(e, i+1 == len(anchors)) {
 			if ready.anchor == nil {
 				n++

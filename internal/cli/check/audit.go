@@ -115,7 +115,7 @@ func runAudit(ctx context.Context, a *app.App, v *auditor, places []string) erro
 		return app.Usage(errors.New("which log?"), "name a URL or a folder, run cityproof use HOST once, or write node: URL into cityproof.yaml")
 	}
 	a.NoEffect("amber red", "only the audit of an alliance has lights")
-	opts := audit.Options{WithoutBodies: v.noBodies}
+	opts := audit.Options{WithoutBodies: v.noBodies, SkipIdle: true, AsOf: a.Now()}
 	for _, place := range places {
 		log, err := connect.OpenLog(ctx, a.Network, place)
 		if err != nil {
@@ -319,6 +319,9 @@ func printProven(a *app.App, r *audit.Report, noBodies bool) {
 	}
 	if r.Anchors > 0 {
 		rows = append(rows, []string{"anchors of its clock", fmt.Sprint(r.Anchors), "each an earlier head of this log"})
+	}
+	if r.LogTime != nil && r.LogTime.Idle > 0 {
+		rows = append(rows, []string{"idle anchors among them", fmt.Sprint(r.LogTime.Idle), "they date nothing, so their signatures are not checked"})
 	}
 	if noBodies {
 		rows = append(rows, []string{"bodies and rules", "-", "not looked at"})

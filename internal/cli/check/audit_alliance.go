@@ -37,6 +37,7 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 	began := a.Now()
 	opts := audit.AllianceOptions{
 		Root: known, Members: ids, Open: a.Nodes.Open, From: v.from, AsOf: asOf, Thresholds: v.lag.Thresholds, WithoutBodies: v.noBodies,
+		SkipIdle: true,
 		Progress: func(log string) (func(uint64, uint64), func()) { return a.ProgressSince(began, "auditing "+log) },
 	}
 	opts.Memory, opts.Cache = a.Session().Heads(), a.Nodes.Cache
@@ -62,7 +63,9 @@ func auditAlliance(ctx context.Context, a *app.App, v *auditor, ids []string) er
 		return err
 	})
 	if withScores {
-		scores, sayScores, scoreErr = v.scorer(ctx, a, app.FreshRegister(v.root, v.asOf, v.from, opts.Verified), ids)
+		register := app.FreshRegister(v.root, v.asOf, v.from, opts.Verified)
+		register.SkipIdle = true // The audit verifies all of the registry.
+		scores, sayScores, scoreErr = v.scorer(ctx, a, register, ids)
 	}
 	err = both.Wait()
 	if errors.Is(err, audit.ErrSaved) {
@@ -147,6 +150,7 @@ func printAlliance(a *app.App, r *audit.AllianceReport, isPilot bool) {
 	for _, id := range r.Skipped {
 		a.Say("Not audited: %s has left, and no source shows its log.", id)
 	}
+	sayIdle(a, r.Members)
 	if r.Grown != "" {
 		a.Say("%s", a.Fit(r.Grown))
 	}
@@ -225,6 +229,19 @@ func printMember(a *app.App, m *audit.MemberReport, agree int) {
 	}
 	if m.Log != nil {
 		printUnproven(a, m.Log)
+	}
+}
+
+// sayIdle says how many anchors were only hashed.
+func sayIdle(a *app.App, members []audit.MemberReport) {
+	var idle uint64
+	for _, m := range members {
+		if m.Log != nil && m.Log.LogTime != nil {
+			idle += m.Log.LogTime.Idle
+		}
+	}
+	if idle > 0 {
+		a.Say("%s", a.Fit("These logs hold "+term.Count(idle, "idle anchor", "idle anchors")+". Such an anchor dates nothing, so its signatures are not checked."))
 	}
 }
 

@@ -30,6 +30,7 @@ type changeLister struct {
 }
 
 func (l *changeLister) bind(a *app.App, cmd *cobra.Command) *cobra.Command {
+	l.SkipIdle = true
 	l.Flags(cmd)
 	cmd.Flags().StringVar(&l.Effect, "effect", "", "only this `effect`: weakens, not_compared, strengthens or neutral")
 	cmd.Flags().StringVar(&l.Field, "field", "", "only this `field`, such as retention")

@@ -120,6 +120,7 @@ func (d *dossier) check(a *app.App, key string) error {
 	d.key, d.city = key, city
 	d.Narrow(city, local.Records)
 	d.Repeatable = true
+	d.SkipIdle = true
 	d.Keep = absence.MaxSize
 	today := a.Now().UTC().Format(time.DateOnly)
 	if _, err := time.Parse(time.DateOnly, d.on); d.on != "" && (err != nil || d.on > today) {

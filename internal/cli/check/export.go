@@ -43,6 +43,7 @@ func exportCommand(a *app.App) *cobra.Command {
 			"  cityproof export --out register.sqlite",
 		Args: cobra.NoArgs,
 	}
+	e.SkipIdle = true
 	e.Flags(cmd)
 	cmd.Flags().StringVar(&e.format, "format", "", "`format` (default: by the ending of --out, or csv)")
 	cmd.Flags().BoolVar(&e.asJSON, "json", false, "the same as --format jsonl")

@@ -87,6 +87,7 @@ func (q *query) withMirrors(ctx context.Context, a *app.App, failure error, f fu
 func (q *query) withCopies(ctx context.Context, a *app.App, city string, f func(*copiedRecords) error) error {
 	d := &dossier{Register: app.RegisterIn(q.Connection), city: city}
 	d.Narrow(d.city, local.Records)
+	d.SkipIdle = true
 	return d.UseLogs(ctx, a, func(x *index.Index, found *local.Logs) error {
 		if d.city == "" && len(found.All) != 1 {
 			return app.Usage(errors.New("which city?"), "name the record with its city, like nl-kanaalstad/dep/17")

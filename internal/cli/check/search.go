@@ -33,6 +33,7 @@ func searchCommand(a *app.App) *cobra.Command {
 			term.Hang("Facets: ", strings.Join(index.FacetNames(), ", "), 80) + app.AboutIndex,
 		Example: "  cityproof search camera --where identifiable=YES\n  cityproof search --where 'watch=face recognition' --count city",
 	}
+	s.SkipIdle = true
 	s.Flags(cmd)
 	cmd.Flags().StringVar(&s.city, "city", "", "only the city with this `id`")
 	cmd.Flags().StringVar(&s.kind, "kind", "", "only this `kind`: mem, dep, use, asm, com, svc, not, fin")

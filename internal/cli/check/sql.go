@@ -43,6 +43,7 @@ The table city has the heads. To list the columns of a view:
   cityproof query --as-of 2026-06-30 "SELECT city, name FROM deployment"`,
 		Args: cobra.ExactArgs(1),
 	}
+	r.SkipIdle = true
 	r.Flags(cmd)
 	cmd.Flags().IntVar(&limit, "limit", 10_000, "show at most `n` rows; 0 for all")
 	cmd.Flags().DurationVar(&timeout, "timeout", 10*time.Second, "stop the query after this `time`")

@@ -40,6 +40,7 @@ the secretariat's is not.` + app.AboutIndex,
 		Example: "  cityproof scores --as-of 2026-09-30\n  cityproof scores --city nl-kanaalstad --principle 1",
 		Args:    cobra.NoArgs,
 	}
+	source.SkipIdle = true
 	source.Flags(cmd)
 	cmd.Flags().StringVar(&city, "city", "", "explain the score of the city with this `id`")
 	cmd.Flags().IntVar(&principle, "principle", 0, "`n`: one of the table's five scores, counted from the left; 0 all")

@@ -27,6 +27,8 @@ type Register struct {
 	Held       *local.Held
 	// Keep is how many bytes of the log of Only stay in memory, for a command that reads it again.
 	Keep int
+	// SkipIdle is as in audit.AllianceOptions. A command that may sign a scorecard or a finding must not set it.
+	SkipIdle bool
 
 	only     string   // if set, gaps in the bodies and heads of other cities don't count
 	from     []string // more places like Source.Node
@@ -171,7 +173,7 @@ func (r *Register) allianceLogs(ctx context.Context, s *Session) (*local.Logs, e
 		return nil, err
 	}
 	s.UsedAlliance(known)
-	opts := audit.AllianceOptions{Root: known, Open: s.Nodes.Open, AsOf: s.Now(), From: r.from, Verified: r.verified}
+	opts := audit.AllianceOptions{Root: known, Open: s.Nodes.Open, AsOf: s.Now(), From: r.from, Verified: r.verified, SkipIdle: r.SkipIdle}
 	if r.Source.Node != "" {
 		opts.From = []string{r.Source.Node}
 	}

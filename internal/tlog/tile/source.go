@@ -89,6 +89,19 @@ func ConsistencyProof(ctx context.Context, src Source, oldSize, newSize uint64) 
 	return hashes, nil
 }
 
+// prefixSubtrees returns the roots of the perfect subtrees over the first n leaves of a tree, largest first.
+func prefixSubtrees(ctx context.Context, src Source, n, size uint64) ([]proof.Hash, error) {
+	if n > size {
+		return nil, fmt.Errorf("a tree of size %d has no prefix of size %d", size, n)
+	}
+	var spans []span
+	for end := n; end != 0; end &= end - 1 {
+		spans = append(spans, span{end & (end - 1), end})
+	}
+	r := newReader(src, size)
+	return r.hashes(ctx, spans)
+}
+
 // span is the subtree over the leaves start to end-1. start is a multiple of the largest power of two not above the
 // span's length.
 type span struct{ start, end uint64 }

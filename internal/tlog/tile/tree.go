@@ -110,6 +110,19 @@ func (t *Tree) VerifyPrefix(ctx context.Context, size uint64, root proof.Hash) e
 	return proof.VerifyConsistency(size, t.size, root, t.root, path)
 }
 
+// Prefix returns the verified subtrees over the first size entries.
+func (t *Tree) Prefix(ctx context.Context, size uint64) (proof.Range, error) {
+	hashes, err := prefixSubtrees(ctx, t.tiles, size, t.size)
+	if err != nil {
+		return proof.Range{}, err
+	}
+	r, _ := proof.NewRange(size, hashes) // It has one hash for each bit of size.
+	if err := t.VerifyPrefix(ctx, size, r.Root()); err != nil {
+		return proof.Range{}, err
+	}
+	return r, nil
+}
+
 // EarlierProof builds an entry's inclusion proof in an earlier size of the tree. Unlike InclusionProof it reads only the
 // tiles of this size, because a copy of the log may have no others. Verifying the proof checks them.
 func (t *Tree) EarlierProof(ctx context.Context, index, size uint64) ([]proof.Hash, error) {

@@ -48,7 +48,7 @@ func TestPagesCountDifferentLocations(t *testing.T) {
 	for n, sites := range lists {
 		record, all := fmt.Sprint("/en/records/", town, "/dep/", n+1), say(declaration.CountPlaces(sites))
 		w.get(record, http.StatusOK).says(all)
-		w.get(record+"/places", http.StatusOK).says(all)
+		w.get(record+"/places", http.StatusOK).says(all, " of "+words.English().Number(len(sites))+" rows")
 		w.get(record+"/places?q=Birch", http.StatusOK).says(say(where(sites, isBirch)) + " with devices at")
 		w.get(record+"/places.json", http.StatusOK).says(fmt.Sprint(`"total":`, len(sites)))
 	}

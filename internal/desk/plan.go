@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -163,7 +164,8 @@ func draftedRows(v *visit, s *sheet, plan *tables.Plan) map[int]string {
 	}
 	drafts := map[string]string{}
 	for name, d := range v.desk.unpublished(city) {
-		if d.Operation == declaration.Publish && d.Kind() != declaration.Assessment && d.Body.GetSourceId() != "" {
+		isRuledOut := strings.Contains(name, workspace.ByColumn) // Such a draft follows its row, which is asked about.
+		if d.Operation == declaration.Publish && d.Kind() != declaration.Assessment && d.Body.GetSourceId() != "" && !isRuledOut {
 			drafts[keyOf(d)] = name
 		}
 	}

@@ -211,3 +211,15 @@ func (c *comparison) findOrphans() (all []*said) {
 	}
 	return all
 }
+
+// struckEarlier returns the marks of the rows of each import by an earlier release of which the log has a
+// part. Somebody has struck the others from its drafts.
+func (c *comparison) struckEarlier() map[string]bool {
+	var all []string
+	for _, marks := range c.memory.Imports {
+		if slices.ContainsFunc(marks, func(mark string) bool { return c.byMark[mark] != nil }) {
+			all = append(all, marks...)
+		}
+	}
+	return setOf(all)
+}

@@ -87,6 +87,8 @@ type pair struct {
 	gone []*Record // assessments whose cell was emptied
 	why  Why       // a record that the file lacks is missing only if this is empty
 
+	filing *privateSystem // the draft that the row had while a rule kept it private
+
 	ignored []string // the paths that the file does not speak for
 
 	isDoubtful bool // it may hold erased text
@@ -148,6 +150,7 @@ func (c *comparison) run(in *importer.Input, opt importer.Options, memory []byte
 	if c.memory, err = parseMemory(c.given.memory); err != nil {
 		return err
 	}
+	c.reserveNicknames()
 	c.opt.Taken = func(nickname string) bool { return c.nicknames[nickname] || opt.Taken != nil && opt.Taken(nickname) }
 	if c.trace, err = in.Trace(c.opt); err != nil {
 		return err

@@ -180,6 +180,11 @@ func (c *comparison) isFreed(n *no, a *arrival) bool {
 	return wasPlainNo || n.By == ruleOf(c.in.Mapping) && a.saysYes && c.isRuleNew()
 }
 
+// isFreedByRule reports whether a row was declined, and a changed rule lets it out. It has a declined row's texts by right.
+func (c *comparison) isFreedByRule(a *arrival) bool {
+	return slices.ContainsFunc(c.noes.find(a.marks), func(n *no) bool { return c.isFreed(n, a) })
+}
+
 func (c *comparison) isRuleNew() bool {
 	if c.log.Card == nil || c.card.IsBegun() {
 		return true

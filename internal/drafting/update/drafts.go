@@ -168,7 +168,7 @@ func (c *comparison) outcome(choices Choices, held map[string]bool, run *Run) (*
 			out.Files = append(out.Files, importer.File{Name: f.Name, Content: f.Content})
 		}
 	}
-	out.Private = c.rewritten
+	out.Private = c.privateAfter(out)
 	return out, c.err
 }
 

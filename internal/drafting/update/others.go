@@ -282,7 +282,7 @@ func (t *tester) declinedPlaces(d *draft.Draft, sites []*declarationv1.Site) (al
 		var m marks
 		m.addSite(s, blind(s))
 		isDeclined := t.noes.stops(d, m)
-		if !isPublished[whereabouts(s)] && (isDeclined || t.listed.hasPlace(s, false)) {
+		if !isPublished[whereabouts(s)] && (isDeclined || t.listed.hasPlace(s)) {
 			all = append(all, Objection{Draft: d, Name: siteName(s), Doubt: HeldBefore, IsListed: !isDeclined})
 		}
 	}

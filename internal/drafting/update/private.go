@@ -58,7 +58,7 @@ func (c *comparison) indexPrivate() {
 		parts := map[string][]*draft.Draft{} // a data use by its nickname, an assessment by what it covers
 		for i, from := range file.Drafts {
 			d := cloneDraft(from)
-			file.Drafts[i], c.nicknames[d.Nickname()] = d, true
+			file.Drafts[i] = d
 			for _, f := range d.Files {
 				c.lists[f.SHA256] = f.Content
 			}
@@ -74,6 +74,19 @@ func (c *comparison) indexPrivate() {
 				s.drafts = append(s.drafts, slices.DeleteFunc(slices.Clone(parts[name]), func(part *draft.Draft) bool { return part == d })...)
 			}
 			c.private = append(c.private, s)
+		}
+	}
+}
+
+// reserveNicknames keeps new rows from the nicknames of the private drafts. A row that this table's rule has
+// kept private may have its own again.
+func (c *comparison) reserveNicknames() {
+	for _, s := range c.private {
+		if s.file.ByColumn && c.recallPrivate(s) {
+			continue
+		}
+		for _, d := range s.drafts {
+			c.nicknames[d.Nickname()] = true
 		}
 	}
 }
@@ -204,8 +217,8 @@ func (c *comparison) keepPrivate() error {
 			public = append(public, p)
 			continue
 		case s != nil && s.file.ByColumn && p.system.Publish == mapping.Keep:
-			s.file.Drafts = slices.DeleteFunc(s.file.Drafts, func(d *draft.Draft) bool { return slices.Contains(s.drafts, d) })
-			public, changed = append(public, p), append(changed, s.file)
+			p.filing = s
+			public = append(public, p)
 			continue
 		case p.candidate != nil:
 			p.why, public = Private, append(public, p)
@@ -238,6 +251,30 @@ func (c *comparison) keepPrivate() error {
 		}
 	}
 	return nil
+}
+
+// privateAfter returns the private files that change. A row that its rule now lets out leaves
+// its file only when it has a record or a new draft, because it may still wait.
+func (c *comparison) privateAfter(out *Outcome) []PrivateFile {
+	isDrafted := map[*pair]bool{}
+	for _, d := range out.New {
+		isDrafted[out.pairs[d]] = true
+	}
+
+	files := slices.Clone(c.rewritten)
+	for _, p := range c.pairs {
+		if p.filing == nil || p.candidate == nil && !isDrafted[p] {
+			continue
+		}
+		at := slices.IndexFunc(files, func(f PrivateFile) bool { return f.Name == p.filing.file.Name })
+		if at < 0 {
+			at = len(files)
+			files = append(files, *p.filing.file)
+		}
+		isOwn := func(d *draft.Draft) bool { return slices.Contains(p.filing.drafts, d) }
+		files[at].Drafts = slices.DeleteFunc(slices.Clone(files[at].Drafts), isOwn)
+	}
+	return files
 }
 
 // withFiles gives a draft the attachments that its body names, with their content.

@@ -75,7 +75,7 @@ type slips struct {
 	withholding []*Record           // the systems' records that withhold a value
 }
 
-// findSlipped adds to shifts the changed rows that may have gained a text or the point of a row that stays out.
+// findSlipped adds to shifts the rows that may have gained a text or the point of a row that stays out.
 func (c *comparison) findSlipped(former map[int]formerRow, differs map[int]bool) error {
 	s := &slips{comparison: c, former: former, isDeclined: setOf(c.card.Suspect)}
 	for _, row := range c.card.Declined {
@@ -93,6 +93,7 @@ func (c *comparison) findSlipped(former map[int]formerRow, differs map[int]bool)
 			}
 		}
 	}
+	s.findInNew(differs)
 	if s.changed == nil {
 		return nil
 	}
@@ -117,6 +118,37 @@ func (c *comparison) findSlipped(former map[int]formerRow, differs map[int]bool)
 		}
 	}
 	return nil
+}
+
+// findInNew finds the new rows with a text that only a declined row has had. If a published row has turned private,
+// a new one may have got its yes from the rule's column.
+func (s *slips) findInNew(differs map[int]bool) {
+	hasTurned := s.log.AllowsNew && !s.isPlaces && slices.ContainsFunc(s.pairs, func(p *pair) bool {
+		return p.why == Private && p.record.Stands() && !slices.Contains(s.card.Kept, p.record.Key())
+	})
+	fresh := slices.DeleteFunc(slices.Clone(s.Rows), func(row Row) bool { return row.State != New || row.Index == 0 || s.isPlaces && !row.IsPlace })
+	if len(fresh) == 0 || len(s.isDeclined) == 0 && !hasTurned {
+		return
+	}
+
+	isHarmless := map[string]bool{"": true}
+	columns := s.ownColumns()
+	for index := range s.former {
+		for _, column := range columns {
+			if !differs[index] {
+				isHarmless[s.ownText(index, column)] = true
+			}
+		}
+	}
+	for _, row := range fresh {
+		isTaken := func(column usedColumn) bool {
+			text := s.ownText(row.Index, column)
+			return !isHarmless[text] && s.isDeclined[blindText(text)]
+		}
+		if hasTurned || slices.ContainsFunc(columns, isTaken) {
+			s.shifts.note(row.Key).isSure = true
+		}
+	}
 }
 
 // sortRows fills in unchanged and outside.

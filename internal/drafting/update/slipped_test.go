@@ -344,3 +344,23 @@ func TestRowWithTheTextOfOneThatStaysOutNeedsItsOwnYes(t *testing.T) {
 		}
 	}
 }
+
+func TestNewRowAfterABadSortWaits(t *testing.T) {
+	const head = "Name,About,Supplier,Class"
+	first := []string{head, "Sorter,Sorts mail.,Acme,Open", "Sniffer,Finds fraud.,Spyco,Shut"}
+	for name, tc := range map[string]struct {
+		rows     []string
+		isSigned bool
+	}{
+		"the supplier stays behind": {[]string{head, first[1], "Router,Plans routes.,Spyco,Open", "Sniffer,Finds fraud.,Borealis,Shut"}, false},
+		"the rule's cells do":       {[]string{head, "Ranker,Ranks claimants.,Acme,Open", first[2], "Sorter,Sorts mail.,Acme,Shut"}, false},
+		"nothing does":              {append(slices.Clip(first), "Router,Plans routes.,Acme,Open"), true},
+	} {
+		c := newCity(t)
+		c.decide("rows: systems\npublic: {column: Class, yes: [Open], no: [Shut]}\ncolumns: {Name: name, About: summary, Supplier: vendor, Class: unused}\n")
+		c.runScript(lines(first...))
+		if signed := c.runScript(lines(tc.rows...)); (signed != nil) != tc.isSigned {
+			t.Errorf("%s: a script signs %q", name, signed)
+		}
+	}
+}

@@ -103,20 +103,16 @@ func newListedRows(list *stoplist.List) *listedRows {
 	return &listedRows{list.City, list.Index(stoplist.Row, stoplist.RuledRow), list.Index(stoplist.Value), list.Index(stoplist.Record)}
 }
 
-// has reports whether a row was left out. A rule's yes ends what a rule has decided, and not what a person has.
-func (l *listedRows) has(sums []stoplist.Sum, saysYes bool) bool {
-	return slices.ContainsFunc(l.rows.Find(sums), func(e stoplist.Entry) bool { return e.Kind == stoplist.Row || !saysYes })
+func (l *listedRows) hasPlace(s *declarationv1.Site) bool {
+	return len(l.rows) > 0 && l.rows.Find(stoplist.LikelyPlaceSums(l.city, s)) != nil
 }
 
-func (l *listedRows) hasPlace(s *declarationv1.Site, saysYes bool) bool {
-	return len(l.rows) > 0 && l.has(stoplist.LikelyPlaceSums(l.city, s), saysYes)
-}
-
+// hasRow reports whether a row was left out, by a person or by a rule. Its cell may say otherwise only by mistake.
 func (l *listedRows) hasRow(a *arrival) bool {
 	if a.spots == nil {
-		return a.pair != nil && len(l.rows) > 0 && l.has(stoplist.NameSums(l.city, a.pair.system.Drafts[0].Body), a.saysYes)
+		return a.pair != nil && len(l.rows) > 0 && l.rows.Find(stoplist.NameSums(l.city, a.pair.system.Drafts[0].Body)) != nil
 	}
-	return slices.ContainsFunc(a.spots, func(s *spot) bool { return l.hasPlace(s.place.Site, a.saysYes) })
+	return slices.ContainsFunc(a.spots, func(s *spot) bool { return l.hasPlace(s.place.Site) })
 }
 
 // hasCell reports whether a row has a value that a rule has kept private. The mapping's own rule for that column counts more.

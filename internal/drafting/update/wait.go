@@ -183,12 +183,14 @@ type tester struct {
 	// missingWithholders has the records of those that withhold a value. A row that renames one would publish it.
 	missingWithholders []*Record
 	texts              map[string]bool // see declinedTexts
+	struck             map[string]bool // see struckEarlier
 	orphans            []*said         // see findOrphans
 }
 
 func (c *comparison) newTester() *tester {
 	t := &tester{comparison: c, others: c.newOtherRecords(), listed: newListedRows(c.log.Stops), texts: c.declinedTexts()}
 	t.orphans = append(c.findOrphans(), c.erasedOrphans()...)
+	t.struck = c.struckEarlier()
 	c.needsOwnYes = map[string]bool{}
 	isEdited := map[string]bool{}
 	for _, e := range c.card.Rows {
@@ -242,7 +244,7 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 		return MayBePrivate, nil
 	case t.isMarkedSecret(a.row), t.wasHidden(a):
 		return MayBePrivate, nil
-	case t.shifts.isSure(a.row.Key):
+	case t.shifts.isSure(a.row.Key) && !t.isFreedByRule(a):
 		return Shifted, nil
 	case a.row.State == New:
 		if doubt, err := t.doubtOfNew(a); doubt != "" || err != nil {
@@ -259,7 +261,7 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 		return MayBeRenamed, nil
 	}
 
-	if t.shifts[a.row.Key] != nil {
+	if t.shifts[a.row.Key] != nil && a.row.State != New {
 		return Shifted, nil
 	}
 	if a.isNew && !a.row.IsList && !t.log.AllowsNew {
@@ -299,7 +301,7 @@ func (t *tester) isDeclined(a *arrival) bool {
 }
 
 func (t *tester) doubtOfNew(a *arrival) (Doubt, error) {
-	if a.pair != nil && slices.ContainsFunc(t.drafted, a.pair.says.isRowOf) {
+	if a.pair != nil && (slices.ContainsFunc(t.drafted, a.pair.says.isRowOf) || t.struck[a.pair.mark()]) {
 		return Drafted, nil
 	}
 

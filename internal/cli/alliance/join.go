@@ -89,7 +89,7 @@ the recovery key. Move that one from this machine to a safe place.`,
 }
 
 // joinPilot has the officer compare root.json first, because no telephone call follows.
-func joinPilot(ctx context.Context, a *app.App, r *membership.Request, address string, yes bool) (err error) {
+func joinPilot(ctx context.Context, a *app.App, r *membership.Request, address, language string, yes bool) (err error) {
 	if a.Profile().UsesAlliance("", "") {
 		err = fetchRoot(ctx, a, address, comparing{yes: yes})
 	} else {
@@ -102,7 +102,7 @@ func joinPilot(ctx context.Context, a *app.App, r *membership.Request, address s
 		return err
 	}
 	a.Say("%s is a member, and you can publish now.", r.Member.ID())
-	return startWorkspace(a, shorthand.Workspace{City: r.Member.ID(), Node: address, Country: r.Member.Entry.GetCountry(), Language: "en"})
+	return startWorkspace(a, shorthand.Workspace{City: r.Member.ID(), Node: address, Country: r.Member.Entry.GetCountry(), Language: language})
 }
 
 // startWorkspace writes cityproof.yaml into the current folder. If that has a workspace or can't be
@@ -116,7 +116,7 @@ func startWorkspace(a *app.App, ws shorthand.Workspace) error {
 	if app.NearestWorkspace(".") == "" {
 		err := app.WriteFile(shorthand.WorkspaceFile, text)
 		if err == nil {
-			a.Say("Wrote cityproof.yaml. Change its language unless you write in English,\nand keep it beside your drafts:\n\n%s", lines)
+			a.Say("Wrote cityproof.yaml. Change its language if you write in another,\nand keep it beside your drafts:\n\n%s", lines)
 			return nil
 		}
 		a.Note("warning: %v", err)
@@ -156,7 +156,7 @@ func joinByNumber(ctx context.Context, a *app.App, j *joinFlags, text string) er
 		return handOver(a, j.out, r.Act)
 	}
 	if r.Root.IsPilot() {
-		return joinPilot(ctx, a, r, invitation.URL, j.yes)
+		return joinPilot(ctx, a, r, invitation.URL, invitedIn(invited.Terms), j.yes)
 	}
 	if err := r.Send(ctx, a.Profile()); err != nil {
 		return app.Unknown(err, "run the same command again later, or with --out FILE to hand the request over as a file")

@@ -54,3 +54,11 @@ func officersLanguage(a *app.App, terms *client.JoiningTerms) *words.Language {
 	}
 	return words.English()
 }
+
+// invitedIn returns the language of an invitation, which may be nil, or else English.
+func invitedIn(terms *client.JoiningTerms) string {
+	if terms == nil || !slices.Contains(words.Tags(), terms.Language) {
+		return words.English().Tag()
+	}
+	return terms.Language
+}

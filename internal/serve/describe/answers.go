@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/answers/index"
@@ -145,7 +146,18 @@ func RecordName(l *words.Language, r *index.Record) words.Phrase {
 
 // OwnSummary returns the city's own short account of a record.
 func OwnSummary(l *words.Language, b *declarationv1.Body) words.Phrase {
-	return words.Shorten(l.Own(summaryOf(b)), words.SentenceChars)
+	return words.Shorten(l.Purposes(l.Own(summaryOf(b))), words.SentenceChars)
+}
+
+// WrittenIn returns the language in which a reader gets a record's own account, or else its name,
+// without a region. It is empty if the record has neither.
+func WrittenIn(l *words.Language, b *declarationv1.Body) string {
+	text := l.Own(cmp.Or(summaryOf(b), b.GetDeployment().GetPurposeText(), declaration.Name(b)))
+	if text == nil {
+		return ""
+	}
+	tag, _, _ := strings.Cut(text[0].Lang, "-")
+	return tag
 }
 
 func summaryOf(b *declarationv1.Body) *declarationv1.LocalizedText {

@@ -52,7 +52,7 @@ func placeDetails(l *words.Language, p index.Place) (facts []words.Phrase) {
 	}
 	add("address", p.Address, words.Own(p.Address, ""))
 	add("lot_address", p.LotAddress, words.Own(p.LotAddress, ""))
-	add("purpose", p.Purpose, words.Own(p.Purpose, ""))
+	add("purpose", p.Purpose, l.Purposes(words.Own(p.Purpose, "")))
 	if p.Pixels != nil {
 		add("pixels", strconv.Itoa(*p.Pixels), words.Plain(l.Number(*p.Pixels)))
 	}

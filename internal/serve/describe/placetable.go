@@ -88,7 +88,7 @@ func placeColumns(l *words.Language, r *index.Record, details *PlaceDetails) (co
 	}
 	add("address", own, func(p index.Place) string { return p.Address })
 	add("lot_address", own, func(p index.Place) string { return p.LotAddress })
-	add("purpose", own, func(p index.Place) string { return p.Purpose })
+	add("purpose", func(text string) words.Phrase { return l.Purposes(own(text)) }, func(p index.Place) string { return p.Purpose })
 	for i, head := range details.Heads {
 		value := func(_ index.Place, cells []string) words.Phrase {
 			if cells[i] == "" {

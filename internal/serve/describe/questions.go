@@ -109,7 +109,7 @@ func factsOf(rd *Reader, s *Summary) []Field {
 		out = AddValue(out, rd.Text(id), words.Link{Text: words.Capitalised(text)})
 	}
 	if !s.hasSheet {
-		add("pages.fact.why", rd.Own(d.GetPurposeText()))
+		add("pages.fact.why", rd.Purposes(rd.Own(d.GetPurposeText())))
 	}
 	add("pages.fact.start", words.Plain(rd.Date(cmp.Or(d.GetStartsOn(), service.GetStartsOn()))))
 	if end := d.GetEndsOn(); end != "" && end <= rd.Day { // A reader who sees only the start takes it for running.

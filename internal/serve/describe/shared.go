@@ -100,7 +100,7 @@ func SharedNames(ctx context.Context, rd *Reader, groups []*index.Shared) ([]Sha
 func Opening(l *words.Language, r *index.Record) words.Phrase {
 	const chars = 220
 	text := OwnSummary(l, r.Body)
-	if purpose := l.Own(r.Body.GetDeployment().GetPurposeText()); strings.HasPrefix(purpose.String(), text.String()) {
+	if purpose := l.Purposes(l.Own(r.Body.GetDeployment().GetPurposeText())); strings.HasPrefix(purpose.String(), text.String()) {
 		text = purpose // An import gives its first sentence as the summary.
 	}
 	return words.Shorten(text, chars)

@@ -27,6 +27,7 @@ type passage struct {
 	Label words.Phrase
 	Lang  string
 	Runs  []run
+	Fixed words.Phrase // its fixed purposes in the reader's language, or nil
 
 	text string
 }
@@ -55,6 +56,11 @@ func sheetOf(rd *Reader, s *Summary) *sheet {
 	out.mark(rd, s)
 	if len(out.Described)+len(out.Further) == 0 {
 		return nil
+	}
+	for i, p := range out.Described {
+		if told := rd.Purposes(words.Own(p.text, p.Lang)); told.String() != p.text {
+			out.Described[i].Fixed = told
+		}
 	}
 	if len(out.Described) > 0 {
 		out.Described[0].Label = attributed(rd, s, out.Described[0])

@@ -20,7 +20,8 @@ type service struct {
 	*describe.Summary
 	Given, LookedUp []words.Phrase
 	Automated       words.Phrase
-	Speaker         words.Phrase
+	Speaker         words.Phrase // the city, and its office
+	Opening         words.Phrase
 }
 
 func (v *visit) services(ctx context.Context) (*page, error) {
@@ -41,11 +42,22 @@ func (v *visit) services(ctx context.Context) (*page, error) {
 			}
 			automated = max(automated, use.GetAutomatedDecision())
 		}
-		data.Services = append(data.Services, service{s, describe.TermNames(v.Language, given, 8),
-			describe.TermNames(v.Language, lookedUp, 8), words.Label(v.Enum(automated)), v.Speaker(s)})
+		data.Services = append(data.Services, service{
+			Summary:   s,
+			Given:     describe.TermNames(v.Language, given, 8),
+			LookedUp:  describe.TermNames(v.Language, lookedUp, 8),
+			Automated: words.Label(v.Enum(automated)),
+			Speaker:   words.Join(" · ", v.Speaker(s), describe.Office(s)),
+			Opening:   describe.Opening(v.Language, s.Record),
+		})
 		data.HasData = data.HasData || len(given)+len(lookedUp) > 0
 		data.HasAutomated = data.HasAutomated || automated != 0
 	}
+
 	title := v.Say("pages.services.title", "n", found.list.Total)
-	return &page{Template: "services", Title: title, Lede: words.Join(" ", sayIdentifying(v.Language, found), v.Say("pages.services.lede")), List: found.list, Data: data}, nil
+	lede := sayIdentifying(v.Language, found)
+	if data.HasData {
+		lede = words.Join(" ", lede, v.Say("pages.services.lede"))
+	}
+	return &page{Template: "services", Title: title, Lede: lede, List: found.list, Data: data}, nil
 }

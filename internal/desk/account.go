@@ -33,6 +33,7 @@ type account struct {
 	Places   int                  `json:"places"`
 	Devices  int                  `json:"devices"`
 	DataUses int                  `json:"data_uses,omitempty"` // that stand alone
+	Services int                  `json:"services,omitempty"`
 	Cells    importer.CellAccount `json:"cells,omitzero"`
 	// Split says that the draft has only some of the file's systems.
 	Split bool `json:"split,omitempty"`
@@ -68,7 +69,10 @@ func newAccount(s *sheet, plan *tables.Plan) *account {
 
 // count takes the sums from the systems that get a draft.
 func (a *account) count(rows interview.Table) {
-	a.Systems, a.DataUses, a.Devices = len(rows)-rows.DataUses(), rows.DataUses(), 0
+	a.Systems = rows.Count(declaration.Deployment)
+	a.DataUses = rows.Count(declaration.DataUse)
+	a.Services = rows.Count(declaration.Service)
+	a.Devices = 0
 	sites := 0
 	for _, row := range rows {
 		body := row.Drafts[0].Body
@@ -175,8 +179,8 @@ func (f *file) Accounts() (out []*accountView, err error) {
 
 func (v *visit) viewOf(a *account, download string) *accountView {
 	view := &accountView{File: v.Quote(words.Own(a.File, "")), Download: download}
-	for i, n := range []int{a.Rows, a.Used, len(a.Left), a.Systems, a.DataUses, a.Places, a.Devices} {
-		if id := strings.Fields("rows used left systems uses places devices")[i]; n > 0 || i < 3 {
+	for i, n := range []int{a.Rows, a.Used, len(a.Left), a.Systems, a.DataUses, a.Services, a.Places, a.Devices} {
+		if id := strings.Fields("rows used left systems uses services places devices")[i]; n > 0 || i < 3 {
 			view.Sums = append(view.Sums, sum{v.Number(n), v.Say("desk.account." + id)})
 		}
 	}

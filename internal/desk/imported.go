@@ -75,9 +75,10 @@ func (v *visit) complete() error {
 	return v.GoTo(f.Link("/table"))
 }
 
-// HasImports reports whether the city has imported systems or data uses to complete.
+// HasImports reports whether the city has imported systems, services or data uses to complete.
 func (v *visit) HasImports() bool {
 	return slices.ContainsFunc(v.city(whileWriting).Records, func(r interview.Record) bool {
-		return r.Stands() && r.Statement.Provenance == declaration.ImportedByCity && (r.Body.GetDeployment() != nil || r.Body.GetDataUse() != nil)
+		isRow := r.Body.GetDeployment() != nil || r.Body.GetService() != nil || r.Body.GetDataUse() != nil
+		return r.Stands() && r.Statement.Provenance == declaration.ImportedByCity && isRow
 	})
 }

@@ -43,7 +43,7 @@ func (r ran) version() string {
 func (o *workplace) hides(text string) {
 	o.t.Helper()
 	for n := 1; n <= 4; n++ {
-		for _, kind := range []string{"dep/", "use/"} {
+		for _, kind := range []string{"dep/", "use/", "svc/"} {
 			if r := o.ask("show", fmt.Sprint(kind, n), "--json"); strings.Contains(r.out, text) {
 				o.t.Fatalf("%s%d has %q", kind, n, text)
 			}

@@ -89,7 +89,7 @@ func (im *importing) useSavedMapping(a *app.App) {
 	case !counts:
 		return
 	}
-	if m, err := readMapping(file); err == nil && im.as != "" && (m.Rows == mapping.Systems || m.Rows == mapping.DataUses) {
+	if m, err := readMapping(file); err == nil && im.as != "" && m.Rows.AreRecords() {
 		a.Note("Not using the mapping in %s: its rows are %s, and --as makes them places.", term.Line(file), m.Rows)
 		return
 	}

@@ -65,7 +65,7 @@ func (o *observer) addTable(ctx context.Context, s *observatory.Source, how *add
 		s.Mapping = nil // It is left from a file that had no known column, perhaps an error page.
 	}
 	isGiven := s.Mapping != nil
-	if s.As != "" && isGiven && (s.Mapping.Rows == mapping.Systems || s.Mapping.Rows == mapping.DataUses) {
+	if s.As != "" && isGiven && s.Mapping.Rows.AreRecords() {
 		return app.Usage(fmt.Errorf("--as says that the rows are places, and %s says that they are %s", given, s.Mapping.Rows),
 			"leave out --as and name the source with --source, or remove that file")
 	}

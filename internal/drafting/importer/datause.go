@@ -38,6 +38,7 @@ func (r *row) dataUseTexts() {
 	use := r.dataUse()
 	if v, ok := r.first(mapping.Name); ok {
 		use.Name = r.local(r.fit(v, r.line(v), maxName, "data_use.name"))
+		r.translate(use.Name, maxName, mapping.Name)
 	}
 	v, summary := r.joined(mapping.Summary)
 	if !r.summary(v, summary) {
@@ -45,6 +46,7 @@ func (r *row) dataUseTexts() {
 	}
 	if v, purpose := r.joined(mapping.Purpose); purpose != "" {
 		use.Purposes = []*declarationv1.Purpose{{Text: r.local(r.fit(v, purpose, maxPurpose, "data_use.purposes"))}}
+		r.translate(use.Purposes[0].Text, maxPurpose, mapping.Purpose)
 		if r.im.columns[mapping.Summary] == nil {
 			r.summary(v, purpose)
 		}

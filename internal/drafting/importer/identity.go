@@ -80,6 +80,9 @@ func (im *importer) byContent() func(*row) (string, string, bool) {
 		if r.isDataUse() {
 			return id, readable(name, id, "data"), true
 		}
+		if r.isService() {
+			return id, readable(name, id, "service"), true
+		}
 		return id, readable(name, id, "system"), true
 	}
 }

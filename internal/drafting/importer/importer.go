@@ -24,15 +24,17 @@ type importer struct {
 	country string // of the accountable bodies
 	columns map[mapping.Field][]*column
 	plain   []mapping.Field // the mapped fields that setPlain fills
-	worded  []mapping.Field // the mapped fields that are published, but for those of sites
-	locator *mapping.Locator
-	isPlain bool // see IsPlainList
-	isSites bool // see Input.Sites; no row can be marked as copied
-	isOSM   bool // see mapping.IsOpenStreetMap
-	spread  coordinates.Spread
-	heads   map[string][]int // where the columns that a register's code asks for are
-	own     map[string]bool
-	answers []rowAnswer
+	worded  []mapping.Field // the mapped fields that are published, but for those of sites and translations
+	// translations has the languages of the columns that translate a text.
+	translations []string
+	locator      *mapping.Locator
+	isPlain      bool // see IsPlainList
+	isSites      bool // see Input.Sites; no row can be marked as copied
+	isOSM        bool // see mapping.IsOpenStreetMap
+	spread       coordinates.Spread
+	heads        map[string][]int // where the columns that a register's code asks for are
+	own          map[string]bool
+	answers      []rowAnswer
 	// systemNames has the keys of Mapping.Systems.
 	systemNames map[string]bool
 	otherWay    *mapping.Locator // see exchangedLocator
@@ -77,8 +79,13 @@ func (in *Input) start(opt Options) (*importer, error) {
 	switch {
 	case in.Mapping.Rows == mapping.Places && opt.As == "":
 		return nil, errors.New("a list of places becomes one deployment: give it a nickname (--as)")
+	case in.Mapping.Rows == mapping.Services && opt.Quote:
+		return nil, errors.New("an observer copies systems, places and data uses, and no services")
 	case im.lang == "":
 		return nil, errors.New("the file doesn't say its language: set it in the workspace, with a line such as \"language: en\" in cityproof.yaml")
+	}
+	if err := im.findTranslations(); err != nil {
+		return nil, err
 	}
 	for i := range in.Mapping.Columns {
 		c := &in.Mapping.Columns[i]
@@ -89,7 +96,7 @@ func (in *Input) start(opt Options) (*importer, error) {
 		if im.columns[c.To] == nil && isPlain(c.To) {
 			im.plain = append(im.plain, c.To)
 		}
-		if im.columns[c.To] == nil && c.To.IsPublished() && !c.To.IsSite() {
+		if im.columns[c.To] == nil && c.To.IsPublished() && !c.To.IsSite() && !c.To.IsTranslation() {
 			im.worded = append(im.worded, c.To)
 		}
 		isPartly := in.register == nil && (reassures(c.To) && c.IsPartly() || c.Unsure && !c.IsCertain(in.Mapping.Rows))

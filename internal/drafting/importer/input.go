@@ -225,7 +225,7 @@ func quoted(texts []string) string {
 // recognise finds the known register that the table is of.
 func (in *Input) recognise(f Format, opt Options) error {
 	if f.Name == Table {
-		if opt.As == "" && in.Mapping.Rows != mapping.Places {
+		if opt.As == "" && in.Mapping.Rows != mapping.Places && in.Mapping.Rows != mapping.Services {
 			in.Format, in.register = recognise(in.Table, opt)
 		}
 		return nil
@@ -342,6 +342,20 @@ func (in *Input) Check() error {
 		return fmt.Errorf("%w for a system's name: the file has %s", ErrNoKnownColumn, firstRow(in.Table))
 	case m.Rows == mapping.DataUses && !m.Has(mapping.Name):
 		return fmt.Errorf("%w for the name of a data use: the file has %s", ErrNoKnownColumn, firstRow(in.Table))
+	case m.Rows == mapping.Services && !m.Has(mapping.Name):
+		return fmt.Errorf("%w for the name of a service: the file has %s", ErrNoKnownColumn, firstRow(in.Table))
+	}
+	return checkSuits(m)
+}
+
+// checkSuits refuses a column whose meaning has no place in the records that the rows become. Stored
+// mappings of data uses have such columns, whose cells are kept as words.
+func checkSuits(m *mapping.Mapping) error {
+	for _, c := range m.Columns {
+		isTolerated := m.Rows == mapping.DataUses && c.To != mapping.LifeEvent
+		if !c.To.Suits(m.Rows) && !isTolerated {
+			return fmt.Errorf("the column %q is given as %s, which a table of %s does not have: make it text to publish it under its own header, or unused", c.Head, c.To, m.Rows)
+		}
 	}
 	return nil
 }

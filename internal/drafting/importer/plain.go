@@ -24,7 +24,7 @@ import (
 
 // isPlain reports whether the schema alone says how a cell fills the field.
 func isPlain(f mapping.Field) bool {
-	return f.Path() != "" && !f.IsSite() && !slices.Contains([]mapping.Field{
+	return f.Path() != "" && !f.IsSite() && !f.IsTranslation() && !slices.Contains([]mapping.Field{
 		mapping.ID, mapping.URL, mapping.Name, mapping.Summary, mapping.Purpose, mapping.Accountable, mapping.Office, mapping.Contact,
 		mapping.Vendor, mapping.Units, mapping.Assessment, mapping.Retention, mapping.LegalBasis, mapping.PersonalData,
 		mapping.Recipients, mapping.ProhibitedUses, mapping.Department, mapping.PostalAddress, mapping.Controller,
@@ -71,8 +71,11 @@ func (r *row) setPlain(f mapping.Field) {
 // holder returns the message that has the last field of a path. Of a list it takes the first item.
 func (r *row) holder(path []protoreflect.FieldDescriptor) protoreflect.Message {
 	m := r.dep.ProtoReflect()
-	if path[0].Name() == "data_use" {
+	switch path[0].Name() {
+	case "data_use":
 		m = r.dataUse().ProtoReflect()
+	case "service":
+		m = r.d.Body.GetService().ProtoReflect()
 	}
 	for _, fd := range path[1 : len(path)-1] {
 		if !fd.IsList() {

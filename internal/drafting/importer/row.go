@@ -181,7 +181,7 @@ func (r *row) leaveOut(reason Reason, text, why string) {
 // note keeps a cell on the draft, with the reason why a field does not hold it as it stands. It
 // masks personal e-mail addresses, because drafts get passed around.
 func (r *row) note(v value, path, why string) {
-	if r.d != nil && r.use == r.d && path == v.To.Path() {
+	if r.d != nil && (r.use == r.d || r.isService()) && path == v.To.Path() {
 		path = cmp.Or(declaration.Cell{Meaning: string(v.To)}.Path(r.d.Body), path)
 	}
 	u := draft.Unknown{Column: v.Head, Value: maskMail(v.text), Field: path, Why: why}

@@ -31,7 +31,10 @@ const (
 	maxLabel   = 200
 )
 
-// systems makes the drafts of a table whose rows are systems or data uses.
+// minSentence is the fewest characters of a first sentence that sums up a text. "DOEL: 1." does not.
+const minSentence = 15
+
+// systems makes the drafts of a table whose rows are systems, data uses or services.
 func (im *importer) systems(which []int) error {
 	identify := im.identifier()
 	var done []*row
@@ -48,13 +51,15 @@ func (im *importer) systems(which []int) error {
 		if isPrivate && im.opt.trace == nil {
 			continue
 		}
-		r.deployment()
-		if r.isDataUse() {
+		if r.isService() {
+			r.service()
+		} else if r.deployment(); r.isDataUse() {
 			r.standAlone()
 		}
 		r.claim(id, nickname)
 		files := len(im.rep.Files)
 		r.describe()
+		r.loseTranslations()
 		switch err := r.finish(r.ownSites()); {
 		case errors.Is(err, errTooLong):
 			if im.rep.Files = im.rep.Files[:files]; !isPrivate {
@@ -78,9 +83,9 @@ func (im *importer) systems(which []int) error {
 
 var errTooLong = errors.New("its texts are too long for one record: shorten the longest cell, or leave a column unused")
 
-// ownSites returns the places that a system's own row names. A data use has none.
+// ownSites returns the places that a system's own row names. Other records have none.
 func (r *row) ownSites() []*declarationv1.Site {
-	if r.use == r.d {
+	if r.use == r.d || r.isService() {
 		return nil
 	}
 	s, ok := r.site()
@@ -112,6 +117,10 @@ func (r *row) deployment() {
 
 // describe fills all that the row says, but for its places.
 func (r *row) describe() {
+	if r.isService() {
+		r.describeService()
+		return
+	}
 	if r.use != r.d {
 		r.texts()
 	}
@@ -189,6 +198,7 @@ func (r *row) texts() {
 		name := r.line(v)
 		short, isCut := shorten(name, maxName)
 		r.dep.Name = r.local(short)
+		r.translate(r.dep.Name, maxName, mapping.Name)
 		if isCut {
 			r.confirm(v, "deployment.name", "longer than 100 characters: shortened here, and whole at the start of purpose_text")
 			r.problem(v, "the name is longer than 100 characters: shortened, and whole at the start of purpose_text")
@@ -198,13 +208,16 @@ func (r *row) texts() {
 	if v, summary := r.joined(mapping.Summary); !r.summary(v, summary) {
 		long, last, moved = append(long, summary), v, append(moved, v.To)
 	}
+	parts := slices.Clone(moved)
 	if v, purpose := r.joined(mapping.Purpose); purpose != "" {
 		long, last = append(long, purpose), v
+		parts = append(parts, mapping.Purpose)
 		if !r.isList && r.im.columns[mapping.Summary] == nil {
 			r.summary(v, purpose)
 		}
 	}
 	r.dep.PurposeText = r.local(r.fit(last, strings.Join(long, "\n\n"), maxText, "deployment.purpose_text"))
+	r.translate(r.dep.PurposeText, maxText, parts...)
 	if long != nil && slices.Contains(r.partly, last.To) {
 		r.partly = append(r.partly, moved...)
 	}
@@ -234,10 +247,9 @@ func (r *row) joined(f mapping.Field) (first value, text string) {
 // summary fills the deployment's summary with a text, or with its first sentence
 // if only that fits. It reports whether the text went in whole.
 func (r *row) summary(v value, s string) bool {
-	const minSentence = 15 // "DOEL: 1." is no summary.
 	path := string(r.d.Kind()) + ".summary"
 	if utf8.RuneCountInString(s) <= maxSummary {
-		r.dep.Summary = r.local(s)
+		r.setSummary(v, s)
 		return true
 	}
 	first := firstSentence(s)
@@ -247,10 +259,17 @@ func (r *row) summary(v value, s string) bool {
 	case n < minSentence:
 		r.note(v, path, "longer than 400 characters, and it begins with a heading: write a summary")
 	default:
-		r.dep.Summary = r.local(first)
+		r.setSummary(v, first)
 		r.confirm(v, path, "only the first sentence fits into 400 characters")
 	}
 	return false
+}
+
+// setSummary fills the deployment's summary with a text from a cell, and with that cell's translations.
+func (r *row) setSummary(v value, text string) {
+	if r.dep.Summary = r.local(text); text != "" {
+		r.translate(r.dep.Summary, maxSummary, v.To)
+	}
 }
 
 // party adds an organisation.

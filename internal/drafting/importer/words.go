@@ -18,7 +18,7 @@ import (
 // TakesWords reports whether the cells of a field may be published as they are written. Those of
 // contacts, units and sites may not: they can name a person, or show what is withheld later.
 func TakesWords(f mapping.Field) bool {
-	return f.IsPublished() && !f.IsSite() && f != mapping.Contact && f != mapping.Units
+	return f.IsPublished() && !f.IsSite() && !f.IsTranslation() && f != mapping.Contact && f != mapping.Units
 }
 
 // code notes that the fields say all that a cell says, unless inPart is called for it. A cell of
@@ -42,10 +42,10 @@ func hasRemark(text string) bool {
 	return strings.ContainsAny(text, ":(,;（、，：،\n") || strings.Contains(text, "- ") || strings.Contains(text, ". ") || strings.Count(text, " ") > mostSpaces
 }
 
-// noteLabel keeps the cell of a data use, or of a type, if we have another word for its term.
+// noteLabel keeps the cell of a data use, a type or a life event, if we have another word for its term.
 // "ANPR" says more than "camera system".
 func (r *row) noteLabel(v value, word, label string) {
-	if (r.use == r.d || v.To == mapping.Type) && !strings.EqualFold(strings.ReplaceAll(word, "_", " "), label) {
+	if (r.use == r.d || v.To == mapping.Type || v.To == mapping.LifeEvent) && !strings.EqualFold(strings.ReplaceAll(word, "_", " "), label) {
 		r.inPart(v.To)
 	}
 }

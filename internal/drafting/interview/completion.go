@@ -12,7 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// Completion returns a table that makes the city's imported systems and data uses its own. A system
+// Completion returns a table that makes the city's imported systems, services and data uses its own. A system
 // whose data are shared with another, or are completed already, is left out, and is changed alone.
 func Completion(city *City, l *words.Language) (t Table) {
 	users, nicknames := map[string]int{}, map[string]bool{}
@@ -25,7 +25,8 @@ func Completion(city *City, l *words.Language) (t Table) {
 	}
 	for _, r := range city.Records {
 		subject, row := r.Statement.Subject.String(), &Batch{city: city, l: l, nicknames: nicknames}
-		isRow := r.Body.GetDeployment() != nil || r.Body.GetDataUse() != nil && r.Body.GetSourceId() != "" && users[subject] == 0
+		standsAlone := r.Body.GetService() != nil || r.Body.GetDataUse() != nil && users[subject] == 0
+		isRow := r.Body.GetDeployment() != nil || standsAlone && r.Body.GetSourceId() != ""
 		if !isRow || r.Statement.Provenance != declaration.ImportedByCity || row.beginWith(subject) != nil ||
 			slices.ContainsFunc(row.Drafts, func(d *draft.Draft) bool { return !row.Completes(d) || users[d.Target] > 1 }) {
 			continue

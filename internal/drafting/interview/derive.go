@@ -207,9 +207,11 @@ func (b *Batch) deriveOffice(all *derivations, party string) {
 }
 
 func (b *Batch) deriveService(all *derivations) {
-	usual := b.l.Say("desk.from.usual")
-	all.add(usual, "service.sectors", "government_services")
-	all.add(usual, "service.status", "in_use")
+	if !b.imported() { // A table may also list services that have ended.
+		usual := b.l.Say("desk.from.usual")
+		all.add(usual, "service.sectors", "government_services")
+		all.add(usual, "service.status", "in_use")
+	}
 	all.add(nil, "service.competent_body.role", "accountable")
 	b.deriveOffice(all, "service.competent_body")
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // Table is a file with many systems, such as an import. Each row is a system with its data uses,
-// or an imported data use that stands alone.
+// an imported service, or an imported data use that stands alone.
 type Table []*Batch
 
 // Table returns the batch's rows, or nil if it is no import, no completion of one, and not about several new systems. A row's other
@@ -22,7 +22,7 @@ type Table []*Batch
 func (b *Batch) Table() (t Table) {
 	isOther := func(d *draft.Draft) bool {
 		isPart := d.Kind() == declaration.DataUse || d.Kind() == declaration.Assessment && d.Provenance.Imported()
-		return d.Operation != declaration.Publish && (b.changing || !b.Completes(d)) || d.Kind() != declaration.Deployment && !isPart
+		return d.Operation != declaration.Publish && (b.changing || !b.Completes(d)) || !isSystemOrService(d) && !isPart
 	}
 	isLinked := map[string]bool{}
 	for _, d := range b.Drafts {
@@ -31,7 +31,7 @@ func (b *Batch) Table() (t Table) {
 		}
 	}
 	isRow := func(d *draft.Draft) bool {
-		return d.Kind() == declaration.Deployment || d.Kind() == declaration.DataUse && d.Body.GetSourceId() != "" && !isLinked[cmp.Or(d.Target, d.Nickname())]
+		return isSystemOrService(d) || d.Kind() == declaration.DataUse && d.Body.GetSourceId() != "" && !isLinked[cmp.Or(d.Target, d.Nickname())]
 	}
 	if !isRow(b.Drafts[0]) || slices.ContainsFunc(b.Drafts, isOther) {
 		return nil
@@ -53,6 +53,11 @@ func (b *Batch) Table() (t Table) {
 	return t
 }
 
+// isSystemOrService reports whether a draft is a system, or a service that comes from a table.
+func isSystemOrService(d *draft.Draft) bool {
+	return d.Kind() == declaration.Deployment || d.Kind() == declaration.Service && d.Body.GetSourceId() != ""
+}
+
 // belongsTo reports whether a system links to a data use, or whether an assessment covers nothing but the system and its data.
 func belongsTo(part, system *draft.Draft) bool {
 	uses := declaration.DataUses(system.Body)
@@ -72,9 +77,12 @@ func (b *Batch) imported() bool {
 }
 
 // DataUses counts the rows that are data uses.
-func (t Table) DataUses() (n int) {
+func (t Table) DataUses() int { return t.Count(declaration.DataUse) }
+
+// Count counts the rows that are records of one kind.
+func (t Table) Count(kind declaration.Kind) (n int) {
 	for _, row := range t {
-		if row.Drafts[0].Kind() == declaration.DataUse {
+		if row.Drafts[0].Kind() == kind {
 			n++
 		}
 	}
@@ -105,7 +113,7 @@ const Steps = 6
 
 // stepOf returns the step of one of a system's pages. Systems have different pages, and answers add some, so a page's place won't do.
 func stepOf(page string) int {
-	return cmp.Or(map[string]int{"what": 1, "sees": 2, "measures": 2, "uses": 2, "plates": 3, "data": 3, "access": 4, "refuse": 5}[page], Steps)
+	return cmp.Or(map[string]int{"what": 1, "reach": 2, "sees": 2, "measures": 2, "uses": 2, "plates": 3, "data": 3, "access": 4, "refuse": 5}[page], Steps)
 }
 
 // IsList reports whether a cell must take several answers. For the other questions with many, one is usual, and a row's own page
@@ -213,7 +221,7 @@ func (t Table) Tallies() (out []Tally) {
 			row, filled := t[i], t[i].filledIn()
 			for _, p := range pages {
 				for _, q := range p.Questions {
-					if q.Name == "deployment.name" || q.Name == "data_use.name" {
+					if q.Name == "deployment.name" || q.Name == "data_use.name" || q.Name == "service.name" {
 						continue
 					}
 					tally := Tally{Page: p.ID, Name: q.Name, Question: q.Label, Values: row.Told(q)}

@@ -16,7 +16,7 @@
 // fingerprint stands for each quoted cell, and [Mapping.Disagreements] holds a later mapping against that.
 //
 // [Fields] lists what a column can fill. The heads and the values that Guess knows are data, in
-// heads.tsv, datauses.tsv and terms.tsv. They are model-labelled, and no native
+// heads.tsv, datauses.tsv, services.tsv and terms.tsv. They are model-labelled, and no native
 // reader has checked them.
 //
 // The same table gives the same mapping on every machine (I9). The package reads no files.

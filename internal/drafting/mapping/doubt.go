@@ -186,7 +186,7 @@ func (g *guesser) doubtUnused(col int) Doubt {
 	isTold := func(why string) bool {
 		return slices.ContainsFunc(g.m.Doubts, func(d Doubt) bool { return d.Why == why })
 	}
-	if g.m.Rows != DataUses && share(func(s string) bool { return passes(cell.Count(s)) }) > 0.7 {
+	if g.m.Rows != DataUses && g.m.Rows != Services && share(func(s string) bool { return passes(cell.Count(s)) }) > 0.7 {
 		if d := g.doubtCount(col); d.Why != "" {
 			return d
 		}

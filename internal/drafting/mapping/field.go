@@ -44,6 +44,7 @@ const (
 	ProhibitedUses Field = "prohibited_uses"
 
 	SpecialCategories Field = "special_categories"
+	LifeEvent         Field = "life_event" // of a service
 
 	Label     Field = "site.label"
 	Address   Field = "site.address"
@@ -106,6 +107,7 @@ var usualEntries = []entry{
 	{Contact, ""},
 	{Vendor, ""},
 	{Units, ""},
+	{LifeEvent, ""},
 
 	{Label, ""},
 	{Address, ""},
@@ -188,7 +190,7 @@ func (f Field) IsForFilings() bool {
 	return slices.ContainsFunc(filingEntries, func(e entry) bool { return e.field == f })
 }
 
-// Fields lists what a column can fill, the most usual first.
+// Fields lists what a column can fill, the most usual first. It lacks the translations; see [Field.In].
 func Fields() []Field {
 	out := make([]Field, len(entries))
 	for i, e := range entries {
@@ -207,6 +209,7 @@ func (f Field) entry() entry {
 // Path returns the field's place in a body, such as "deployment.starts_on". It is empty for a
 // field that fills nothing.
 func (f Field) Path() string {
+	f, _ = f.Translates()
 	if paths := declaration.PathsOf(string(f)); paths != nil {
 		return paths[0]
 	}
@@ -260,10 +263,20 @@ func (f Field) takesMany(rows Rows) bool {
 func (f Field) IsPublished() bool { return f == Text || f.Path() != "" }
 
 // Suits reports whether such rows have a use for the field. A data use has no type, status or
-// place.
+// place, and a service has few fields. The one name of a list of places has no translation.
 func (f Field) Suits(rows Rows) bool {
-	if paths := declaration.PathsOf(string(f)); rows == DataUses && paths != nil {
-		return f == Assessment || !strings.HasPrefix(paths[len(paths)-1], "deployment.")
+	base, tag := f.Translates()
+	paths := declaration.PathsOf(string(base))
+	isOf := func(record string) bool {
+		return slices.ContainsFunc(paths, func(path string) bool { return strings.HasPrefix(path, record+".") })
 	}
-	return true
+	switch {
+	case paths == nil || f == ID || f == URL:
+		return true
+	case rows == Services:
+		return isOf("service")
+	case rows == DataUses:
+		return f == Assessment || isOf("data_use")
+	}
+	return f != LifeEvent && (tag == "" || rows != Places)
 }

@@ -37,9 +37,11 @@ func Parse(file string, data []byte) (*Mapping, error) {
 	p, m := &parser{file: file}, &Mapping{}
 	var undecided []string
 	p.keys(docs[0], map[string]func(*draft.Node){
-		"table":       func(n *draft.Node) { m.Table = p.text(n) },
-		"version":     func(n *draft.Node) { m.Version = p.version(n) },
-		"rows":        func(n *draft.Node) { m.Rows = Rows(p.oneOf(n, string(Systems), string(Places), string(DataUses))) },
+		"table":   func(n *draft.Node) { m.Table = p.text(n) },
+		"version": func(n *draft.Node) { m.Version = p.version(n) },
+		"rows": func(n *draft.Node) {
+			m.Rows = Rows(p.oneOf(n, string(Systems), string(Places), string(DataUses), string(Services)))
+		},
 		"type":        func(n *draft.Node) { m.Type = p.oneOf(n, Type.Terms()...) },
 		"name":        func(n *draft.Node) { m.Name = p.text(n) },
 		"purpose":     func(n *draft.Node) { m.Purpose = p.text(n) },
@@ -197,7 +199,7 @@ func (p *parser) column(e draft.Entry) Column {
 			return
 		}
 		c.To, c.Open = Field(name), isOpen
-		if !slices.Contains(Fields(), c.To) {
+		if !c.To.IsValid() {
 			p.fail(n.Line, name, "unknown field", fieldNames())
 		}
 	}

@@ -39,7 +39,7 @@ type guesser struct {
 // Guess completes a mapping for a table. What given says stays as it is, and given may be nil. If
 // it lists any column, no further column gets a meaning: a source that gains a column must not
 // publish it unseen. Only a column that keeps rows private is always found.
-// Rows are systems unless given says otherwise, or lists no column and the heads speak of data uses.
+// Rows are systems unless given says otherwise, or lists no column and the heads speak of data uses or services.
 func Guess(t *table.Table, given *Mapping, hints Hints) (*Mapping, []Question) {
 	g := &guesser{t: t, m: given.Clone(), hints: hints}
 	g.m.IsCopy = hints.IsCopy
@@ -96,15 +96,17 @@ func (g *guesser) columns() {
 	}
 	found := map[Field][]candidate{}
 	var types []candidate
+	originals := g.originals()
 	for col, c := range g.t.Columns {
 		g.m.Columns = append(g.m.Columns, Column{Head: c.Head, To: Unused})
 		f, r := meaningIn(c.Head, g.m.Rows, g.hints.IsCopy && g.m.Rows != DataUses)
 		if !g.hints.IsCopy {
 			f, r = g.reconsider(col, f, r)
 		}
+		_, hasOriginal := originals[col]
 		switch {
 		case filled[col] == 0 && (r != surely || c.Hidden):
-		case f != "" && isTranslation(g.t, c.Head, g.hints.Language):
+		case hasOriginal, f != "" && isTranslation(g.t, c.Head, g.hints.Language):
 		case (f == "" || f == ID || f == SiteID && r != surely || f == Number) && g.isRunning(col, f != ""):
 			g.m.Columns[col].To = Number
 		case f == Number && g.m.Rows == Places && g.share(col, isPhrase) > 0.5: // "001. Park gate"
@@ -112,7 +114,7 @@ func (g *guesser) columns() {
 		case f == Number:
 		case f == Type && g.m.Rows == Places:
 			types = append(types, candidate{col, r, filled[col]})
-		case (f == "" || f == Label || f == Address) && g.share(col, isShape) > 0.5:
+		case (f == "" || f == Label || f == Address) && g.m.Rows != Services && g.share(col, isShape) > 0.5:
 			found[Point] = append(found[Point], candidate{col, partly, filled[col]})
 		case (f == Label || f == Name) && g.isSerialName(col) && g.fits(col, f, r):
 			found[f] = append(found[f], candidate{col, 0, filled[col]})
@@ -127,15 +129,9 @@ func (g *guesser) columns() {
 			fallbacks = append(fallbacks, g.choose(f, found[f])...)
 		}
 	}
+	g.translations(originals, filled)
 	g.dropStorage()
-	if g.m.Has(Accountable) && g.m.Has(Office) { // The office may be a part of another body.
-		for c := g.m.first(Office); c != nil; c = g.m.first(Office) {
-			c.To = Department
-			if c.Open || g.hints.IsCopy || g.m.Rows == Places {
-				c.To, c.Open = Unused, false
-			}
-		}
-	}
+	g.demoteOffices()
 	if g.m.Rows == Places {
 		g.kind(types)
 	}
@@ -151,6 +147,20 @@ func (g *guesser) columns() {
 		last = append(last, g.m.Columns[col])
 	}
 	g.m.Columns = append(first, last...)
+}
+
+// demoteOffices makes departments of the offices, if another column names the accountable body. They
+// may be parts of a body that is not the city.
+func (g *guesser) demoteOffices() {
+	if !g.m.Has(Accountable) {
+		return
+	}
+	for c := g.m.first(Office); c != nil; c = g.m.first(Office) {
+		c.To = Department
+		if c.Open || g.hints.IsCopy || g.m.Rows == Places {
+			c.To, c.Open = Unused, false
+		}
+	}
 }
 
 // choose gives a field to the best of its candidates. It returns the columns that fill the gaps
@@ -261,6 +271,10 @@ func (g *guesser) fits(col int, f Field, r rank) bool {
 		return g.share(col, isDate) > 0.5
 	case f == Units || f == SiteUnits:
 		return g.share(col, func(s string) bool { return passes(cell.Count(s)) }) > 0.5
+	case f == URL && g.m.Rows == Services:
+		return g.share(col, func(s string) bool { return strings.HasPrefix(s, "http") }) > 0.5
+	case f == LifeEvent: // A city's own categories fit only some of them.
+		return g.share(col, func(s string) bool { return c.Term(s, g.hints.Language) != "" }) > 0.2
 	case f == URL || f == "public_page" || f == "source_code":
 		return g.share(col, func(s string) bool { return strings.HasPrefix(s, "https://") }) > 0.5
 	case f == Retention:

@@ -33,6 +33,16 @@ func TestWhatRowsAre(t *testing.T) {
 		{"Processing activity;Retention;Lat;Lon\nGate;1 day;52.1;5.1", "", "systems name retention site.latitude site.longitude"},
 		{"Name;Asset ID;Location\nLamp;A1;Quay", "", "systems name unused site.label"},
 		{"Name;Personal data (special category)\nRents;No", "", "systems name special_categories"},
+		{"Service name;Description;Responsible office\nRents;Helps.;Housing", "", "services name summary office"},
+		{"Title;Life event;Apply online;Location\nRents;Housing;http://a.example;Quay", "", "services name life_event url unused"},
+		{"手続名;概要;分類\n出生届;届け出ます。;出生", "", "services name summary life_event"},
+		{"Service name;Supplier\nRents;Acme", "", "systems name vendor"},
+		{"Service name;Type\nGate;CCTV", "", "systems name type"},
+		{"Service name;Uses AI\nRents;Yes", "", "systems name unused"},
+		{"Service id;Service name;Uses AI\nS1;Rents;Yes", "", "services id name unused"},
+		{"Program name;Description\nGates;Reads plates.", "", "systems unused summary"},
+		{"Service name;Lat;Lon\nGate;52.1;5.1", "", "systems name site.latitude site.longitude"},
+		{"Name;Life event\nRents;Housing", "rows: systems", "systems name unused"},
 		{"Processing activity;Retention\nRents;1 day", "rows: systems", "systems name retention"},
 		{"Processing activity;Retention\nRents;1 day", "columns: {Processing activity: name}", "systems name"},
 	} {
@@ -43,6 +53,47 @@ func TestWhatRowsAre(t *testing.T) {
 		}
 		if got != c.want {
 			t.Errorf("Guess(%q, %q) = %s, want %s", c.in, c.file, got, c.want)
+		}
+	}
+}
+
+func TestAYesMakesTheServicesOfAnyAgencyTheCitys(t *testing.T) {
+	for file, want := range map[string]int{"": 0, "ours: yes": 2, "ours: yes\nown: [Finance]": 1} {
+		m, _ := guessOf(t, "Service name;Government agency\nRents;Finance\nMeals;State schools", file, Hints{Accountable: "Town"})
+		if len(m.Own) != want {
+			t.Errorf("with %q the city's own are %q, want %d", file, m.Own, want)
+		}
+	}
+}
+
+func TestWhichColumnsAreTranslations(t *testing.T) {
+	for _, c := range []struct{ heads, file, want string }{
+		{"name_fr;name_en;description_en;description_fr", "", "name name.en summary.en summary"},
+		{"Nom;Name (English);English description;Description", "", "name name.en summary.en summary"},
+		{"Nom;Nom (anglais);Nom DE;Notes", "", "name name.en name.de unused"},
+		{"Nom;Remarques;Remarques (anglais);vendor_en", "", "name unused unused vendor"},
+		{"Nom;Nom_en;Objectif;En objectif", "", "name name.en purpose unused"},
+		{"Nom;name_en;Lieu;Description", "rows: places", "site.label unused unused unused"},
+		{"name_fr;name_en;a;b", "public: yes", "name unused unused unused"},
+		{"name_fr;name_en;x;y", "columns: {name_fr: name}", "name"},
+		{"name_fr;name_en;x;y", "columns: {name_fr: name, x: name.pt-BR}", "name name.pt-BR"},
+	} {
+		m, _ := guessOf(t, c.heads+"\nUn;Deux;Trois;Quatre", c.file, Hints{Language: "fr"})
+		again, err := Parse("m.yaml", m.Format(nil))
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got []string
+		for _, column := range again.Columns {
+			got = append(got, string(column.To))
+		}
+		if strings.Join(got, " ") != c.want {
+			t.Errorf("Guess(%q, %q) = %s, want %s", c.heads, c.file, got, c.want)
+		}
+	}
+	for _, to := range []string{"vendor.en", "name.", "name.EN", "name.english", "name.und"} {
+		if _, err := Parse("m.yaml", []byte("columns: {x: "+to+"}")); err == nil {
+			t.Errorf("Parse takes the field %s", to)
 		}
 	}
 }

@@ -17,6 +17,9 @@ var headsFile string
 //go:embed datauses.tsv
 var dataUsesFile string
 
+//go:embed services.tsv
+var servicesFile string
+
 // rank says how surely a head names a field. A higher rank wins.
 type rank int
 
@@ -26,16 +29,22 @@ const (
 	surely
 )
 
-// meaning is a line of heads.tsv or datauses.tsv.
+// meaning is a line of heads.tsv, datauses.tsv or services.tsv.
 type meaning struct {
-	systems, places, uses Field // empty if the head means nothing in such a table
-	rank                  rank
+	systems, places, uses, services Field // empty if the head means nothing in such a table
+	rank                            rank
 }
 
 func (m meaning) in(rows Rows) Field {
 	switch {
 	case rows == Places:
 		return m.places
+	case rows == Services && m.systems == Purpose:
+		return Summary
+	case rows == Services && m.systems != "" && m.systems.Suits(rows):
+		return m.systems
+	case rows == Services:
+		return m.services
 	case rows != DataUses:
 		return m.systems
 	case m.systems == Office: // The city's body is the controller, and not one of its offices.
@@ -76,16 +85,21 @@ var knownHeads = sync.OnceValue(func() headList {
 			list.parts = append(list.parts, p)
 		}
 	}
+	for _, line := range lines(servicesFile) {
+		add(meaning{services: Field(line[0]), rank: ranks[line[1]]}, line[2])
+	}
 	for _, line := range lines(dataUsesFile) {
 		add(meaning{uses: Field(line[0]), rank: ranks[line[1]]}, line[2])
 	}
 	for _, line := range lines(headsFile) {
-		add(meaning{Field(strings.Trim(line[0], "-")), Field(strings.Trim(line[1], "-")), "", ranks[line[2]]}, line[3])
+		add(meaning{systems: Field(strings.Trim(line[0], "-")), places: Field(strings.Trim(line[1], "-")), rank: ranks[line[2]]}, line[3])
 	}
 	// The name of a field is always a head for it.
 	for _, f := range Fields() {
-		if word := squash(string(f)); f.Path() != "" && list.whole[word] == nil {
-			list.whole[word] = []meaning{{f, f, "", loosely}}
+		word := squash(string(f))
+		isListed := slices.ContainsFunc(list.whole[word], func(m meaning) bool { return m.services == "" })
+		if f.Path() != "" && f != LifeEvent && !isListed {
+			list.whole[word] = append(list.whole[word], meaning{systems: f, places: f, rank: loosely})
 		}
 	}
 	return list
@@ -150,6 +164,9 @@ func meaningIn(head string, rows Rows, isCopy bool) (Field, rank) {
 	if keys := strings.Split(head, "."); len(keys) > 1 && slices.Contains(wrappers, squash(keys[len(keys)-2])) {
 		forms = append(forms, keys[len(keys)-1])
 	}
+	if stem, tag := LanguageOf(head); tag != "" && !isCopy && namesText(stem, rows) {
+		forms = append(forms, stem)
+	}
 	for _, form := range forms {
 		for _, m := range list.whole[squash(form)] {
 			if m.in(rows) == PersonalData && partOf(head, rows) == SpecialCategories { // "Personal data (special category)"
@@ -164,6 +181,11 @@ func meaningIn(head string, rows Rows, isCopy bool) (Field, rank) {
 		return f, partly
 	}
 	return "", 0
+}
+
+// namesText reports whether a whole head names a field that can be translated. "Chinese vendor" has no language.
+func namesText(head string, rows Rows) bool {
+	return slices.ContainsFunc(knownHeads().whole[squash(head)], func(m meaning) bool { return slices.Contains(Translatable(), m.in(rows)) })
 }
 
 // partOf returns the field that some of a head's words name, or Unused.
@@ -234,6 +256,7 @@ func Known(head string) bool {
 			return true
 		}
 	}
-	_, r := meaningOf(head, DataUses)
-	return r == surely
+	_, ofUses := meaningOf(head, DataUses)
+	_, ofServices := meaningOf(head, Services)
+	return ofUses == surely || ofServices == surely
 }

@@ -14,12 +14,16 @@ import (
 // Rows says what the rows of a table are.
 type Rows string
 
-// Each row is a system, a place of one system, or a use of data.
+// Each row is a system, a place of one system, a use of data, or a public service.
 const (
 	Systems  Rows = "systems"
 	Places   Rows = "places"
 	DataUses Rows = "data_uses"
+	Services Rows = "services"
 )
+
+// AreRecords reports whether such rows are known to be a record each.
+func (r Rows) AreRecords() bool { return r != "" && r != Places }
 
 // Mixed is the order of a column that writes its dates in several ways. A date that fits both
 // orders is then not understood.

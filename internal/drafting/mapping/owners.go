@@ -1,6 +1,7 @@
 package mapping
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"unicode"
@@ -62,6 +63,9 @@ func (g *guesser) owners() {
 	}
 	city := table.Key(g.hints.Accountable)
 	all := g.m.Owners(g.t)
+	if g.m.Rows == Services && g.m.RowAnswers[Ours].All { // A city also offers the services that other bodies grant.
+		g.m.OwnRows = cmp.Or(g.m.OwnRows, OwnAll)
+	}
 	if answer := g.m.OwnRows; answer != "" {
 		g.m.Own, g.m.OwnRows, g.m.UnownedAreOthers = []string{}, "", answer == OwnNone
 		if answer == OwnAll {

@@ -168,6 +168,8 @@ func (t *Town) Unowned(cells Cells, as string) (shared int, rows mapping.Rows) {
 			kind, n = mapping.Places, t.sharedBy(r, cells)
 		case r.Statement.Subject.Kind == declaration.DataUse:
 			kind, n = mapping.DataUses, t.sharedBy(r, cells)
+		case r.Statement.Subject.Kind == declaration.Service:
+			kind, n = mapping.Services, t.sharedBy(r, cells)
 		default:
 			n = t.sharedBy(r, cells)
 		}

@@ -95,8 +95,8 @@ func (c *comparison) holdLost(p *pair, sc *scope) columns {
 		switch {
 		case now > 0:
 			sc.restarted[pathOf(p.system, f)] = why
-		case f == mapping.Summary && p.kind() == declaration.DataUse:
-			sc.held["data_use.summary"] = why
+		case f == mapping.Summary && p.kind() != declaration.Deployment:
+			sc.held[pathOf(p.system, f)] = why
 		case f == mapping.Purpose:
 			sc.held[purposePath] = why
 		case f == mapping.Summary && p.says.Columns[mapping.Purpose] == 0:

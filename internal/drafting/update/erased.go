@@ -72,6 +72,9 @@ func (c *comparison) hasUnknownErasure(isKnown map[*Record]bool, isListed, hasWo
 	for _, r := range c.bySubject {
 		isSystem := r.Statement.Subject.Kind == declaration.Deployment
 		mayBeRow := c.isRow(r) && (isSystem || !c.isPlaces && (c.in.Mapping.Rows == mapping.DataUses || !hasOrphans))
+		if r.Statement.Subject.Kind == declaration.Service {
+			mayBeRow = c.in.Mapping.Rows == mapping.Services
+		}
 		isErased := r.Body == nil || importer.RowID(r.Body) != "" && c.erasuresOf(r) > 0 && !hasWordsListed[r.Key()]
 		if mayBeRow && isErased && !isKnown[r] && (r.Body != nil || !isListed[r.Key()]) {
 			return true

@@ -112,6 +112,7 @@ func (m *merger) message(path string, s sides) {
 			m.inner(at, fd, s)
 		default:
 			m.value(at, fd, s)
+			m.keepEmptiedTranslations(at, fd, s)
 		}
 	}
 }

@@ -292,7 +292,7 @@ func (r *Run) recordsByRow(drafts []*draft.Draft, now time.Time) map[string][]*R
 
 	for _, records := range byRow {
 		rank := func(r *Record) int {
-			return slices.Index([]declaration.Kind{declaration.Deployment, declaration.DataUse, declaration.Assessment}, kindOf(r.Body))
+			return slices.Index([]declaration.Kind{declaration.Deployment, declaration.Service, declaration.DataUse, declaration.Assessment}, kindOf(r.Body))
 		}
 		slices.SortStableFunc(records, func(a, b *Record) int { return cmp.Compare(rank(a), rank(b)) })
 	}

@@ -52,7 +52,8 @@ type scope struct {
 // neverMerged are the fields of a draft that no cell fills.
 var neverMerged = []string{"nonce", "reason", "revealed", "withheld", "language", "nickname", "source_id", "source", "replaces", "words",
 	"deployment.data_uses", "deployment.assessments", "assessment.covers",
-	"deployment.parties.member_id", "deployment.parties.country", "data_use.parties.member_id", "data_use.parties.country"}
+	"deployment.parties.member_id", "deployment.parties.country", "data_use.parties.member_id", "data_use.parties.country",
+	"service.data_uses", "service.competent_body.member_id", "service.competent_body.country"}
 
 func (c *comparison) scopeOf(p *pair, of *candidate, r *Record) *scope {
 	s := p.system
@@ -68,9 +69,14 @@ func (c *comparison) scopeOf(p *pair, of *candidate, r *Record) *scope {
 		}
 	}
 	for f := range s.Cells {
-		state(f, pathOf(s, f))
+		if !f.IsTranslation() {
+			state(f, pathOf(s, f))
+		}
 	}
 	contact := string(p.says.kind()) + ".parties.contact"
+	if p.says.kind() == declaration.Service {
+		contact = pathOf(s, mapping.Contact)
+	}
 	state(mapping.Contact, contact)
 	state(mapping.PersonalData, "data_use.identifiability")
 	state(mapping.Assessment, "assessment")
@@ -121,7 +127,8 @@ func (sc *scope) stays(path string, fd protoreflect.FieldDescriptor, isSaid bool
 		return sc.held[path]
 	case fd.Parent().Name() == "Site" && sc.blank.Has(fd):
 		return Emptied
-	case isMapped && state == importer.Empty && (!isSaid || path == "deployment.type" || strings.HasSuffix(path, ".parties.contact")):
+	case isMapped && state == importer.Empty && (!isSaid || path == "deployment.type" || strings.HasSuffix(path, ".parties.contact") ||
+		strings.HasPrefix(path, "service.competent_body.")):
 		return Emptied
 	}
 	return ""

@@ -17,7 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// This file compares a table whose rows are systems or data uses.
+// This file compares a table whose rows are systems, data uses or services.
 
 // row returns what package pairing needs to know.
 func (s *said) row() pairing.Row {
@@ -26,7 +26,7 @@ func (s *said) row() pairing.Row {
 		r.Title = s.Organisation + s.Name
 	}
 	content := []string{r.Title}
-	for _, kind := range []declaration.Kind{declaration.Deployment, declaration.DataUse} {
+	for _, kind := range rowKinds {
 		if s.body(kind) == nil {
 			continue
 		}
@@ -107,9 +107,13 @@ func (m *matching) open(kind declaration.Kind) (rows []pairing.Row, places []int
 // round offers the rows without a record to some steps, with the records that no row has. The kind
 // of the first row goes first.
 func (m *matching) round(records []*candidate, steps func(*pairing.Pairing)) {
-	first := count(len(m.says) > 0 && m.says[0].kind() == rowKinds[1])
-	m.roundOf(rowKinds[first], records, steps)
-	m.roundOf(rowKinds[1-first], records, steps)
+	if len(m.says) == 0 {
+		return
+	}
+	first := slices.Index(rowKinds, m.says[0].kind())
+	for i := range rowKinds {
+		m.roundOf(rowKinds[(first+i)%len(rowKinds)], records, steps)
+	}
 }
 
 func (m *matching) roundOf(kind declaration.Kind, records []*candidate, steps func(*pairing.Pairing)) {

@@ -61,7 +61,8 @@ func (t traces) of(column usedColumn) (values []string) {
 		return values
 	}
 
-	paths := slices.Concat(declaration.PathsOf(string(column.to)), []string{answerPaths[column.to]})
+	meaning, _ := column.to.Translates()
+	paths := slices.Concat(declaration.PathsOf(string(meaning)), []string{answerPaths[column.to]})
 	for _, b := range t.bodies {
 		if slices.ContainsFunc(declaration.Words(b), func(c declaration.Cell) bool { return c.Head == column.head }) {
 			values = append(values, "words")
@@ -89,7 +90,7 @@ func (s siteFields) has(f mapping.Field) bool {
 }
 
 // valuesAt returns the values at a path such as "data_use.storage.country". Of parties it takes those
-// that a column with some meaning names.
+// that a column with some meaning names, and of a text that column's language.
 func valuesAt(m protoreflect.Message, path string, f mapping.Field) (values []string) {
 	name, rest, isDeeper := strings.Cut(path, ".")
 	fd := m.Descriptor().Fields().ByName(protoreflect.Name(name))
@@ -108,6 +109,11 @@ func valuesAt(m protoreflect.Message, path string, f mapping.Field) (values []st
 		case party != nil && (name != "parties" || slices.Contains(fieldsFor(party), f)):
 			values = append(values, party.GetName())
 		case party != nil:
+		case localizedText(item) != nil:
+			_, tag := f.Translates()
+			if text := textIn(localizedText(item), tag); text != nil {
+				values = append(values, text.GetValue())
+			}
 		case fd.Message() != nil:
 			values = append(values, string(encoded(nameOf(item).Message().Interface())))
 		default:

@@ -22,8 +22,8 @@ func stopsOf(found *Found, o Order) (stops []stoplist.Entry) {
 			}
 			stops = append(stops, e)
 		}
-		kind := r.Statement.Subject.Kind
-		if sums := stoplist.RecordSums(city, r.Body); sums != nil && (kind == declaration.Deployment || kind == declaration.DataUse) && goesWhole(found, o, r) {
+		isRow := slices.Contains([]declaration.Kind{declaration.Deployment, declaration.DataUse, declaration.Service}, r.Statement.Subject.Kind)
+		if sums := stoplist.RecordSums(city, r.Body); sums != nil && isRow && goesWhole(found, o, r) {
 			stops = append(stops, stoplist.Entry{Kind: stoplist.Record, Of: subject, Sums: sums})
 		}
 	}

@@ -1,6 +1,7 @@
 package tables
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -62,7 +63,11 @@ func (a *asker) askAboutColumns() {
 	}
 	// What is unsure does not matter while nothing changes.
 	matters := a.plan != nil && (len(offers) > 0 || !a.plan.ChangesNothing())
-	menus := map[entry][]Choice{} // Many columns share one.
+	type menu struct {
+		chosen   entry
+		language string
+	}
+	menus := map[menu][]Choice{} // Many columns share one.
 	for col, use := range a.In.Columns() {
 		c := a.columnAt(a.m, col)
 		q := &Question{ID: ColumnID(col), Kind: Menu, Label: words.Own(use.Head, ""), Column: a.describe(c, use)}
@@ -72,13 +77,14 @@ func (a *asker) askAboutColumns() {
 		case c.To == mapping.Unused && a.unchosen[use.Head]:
 			q.Hint = a.l.Say("desk.columns.unchosen")
 		case a.m.IsGuess(c):
-			q.Hint = a.l.Say("desk.columns.guessed", "field", a.l.Quote(fieldLabel(a.l, c.To)))
+			q.Hint = a.l.Say("desk.columns.guessed", "field", a.l.Quote(a.columnLabel(c.To)))
 		}
 		chosen := entry{c.To, q.Hint != nil}
-		if menus[chosen] == nil {
-			menus[chosen] = a.meanings(chosen)
+		key := menu{chosen, a.translationLanguage(c)}
+		if menus[key] == nil {
+			menus[key] = a.meanings(chosen, key.language)
 		}
-		q.Value, q.Choices = chosen.value(), menus[chosen]
+		q.Value, q.Choices = chosen.value(), menus[key]
 		q.take = one(func(e *edit, value string) { a.takeMeaning(e.m, col, q.Column, value) })
 		q.Parts = slices.DeleteFunc([]*Question{q.Column.Heading, q.Column.Unit, q.Column.Secrets}, func(part *Question) bool { return part == nil })
 		a.add(Columns, q)
@@ -156,19 +162,38 @@ func (a *asker) secrets(c *mapping.Column) *Question {
 	return q
 }
 
+// translationLanguage returns the language for which a column's menu offers translations: the one that
+// it has or that its head names, or else English. It is empty if that is the table's own.
+func (a *asker) translationLanguage(c *mapping.Column) string {
+	_, given := c.To.Translates()
+	_, named := mapping.LanguageOf(c.Head)
+	own, _, _ := strings.Cut(a.Options.Language, "-")
+	if tag := cmp.Or(given, named, "en"); given != "" || tag != own && !a.IsSites && !a.In.IsRegister() {
+		return tag
+	}
+	return ""
+}
+
 // meanings returns the choices of a column's menu, with those of each group together.
-func (a *asker) meanings(chosen entry) []Choice {
+func (a *asker) meanings(chosen entry, language string) []Choice {
 	groups := map[string][]entry{"": {{field: mapping.Unused}}}
 	if chosen.isOpen {
 		groups[""] = []entry{chosen, {field: mapping.Unused}}
 	}
+	var fields []mapping.Field
 	for _, f := range a.Fields() {
+		fields = append(fields, f)
+		if language != "" && slices.Contains(mapping.Translatable(), f) {
+			fields = append(fields, f.In(language))
+		}
+	}
+	for _, f := range fields {
 		isOffered := f == chosen.field || f != mapping.Note && f.Suits(a.m.Rows) // Only a shipped mapping says what a note is about.
 		if group := groupOf(f, a.m.Rows); isOffered && f != mapping.Unused {
 			groups[group] = append(groups[group], entry{field: f})
 		}
 	}
-	order := []string{"", "system", "place", "data", "other"}
+	order := []string{"", "system", "place", "data", "service", "other"}
 	if a.m.Rows == mapping.Places {
 		order[1], order[2] = order[2], order[1]
 	}
@@ -193,6 +218,8 @@ func groupOf(f mapping.Field, rows mapping.Rows) string {
 		return "place"
 	case f.Path() == "":
 		return "other"
+	case rows == mapping.Services:
+		return "service"
 	case rows == mapping.DataUses, strings.HasPrefix(f.Path(), "data_use."):
 		return "data"
 	}
@@ -200,10 +227,7 @@ func groupOf(f mapping.Field, rows mapping.Rows) string {
 }
 
 func (a *asker) entryLabel(e entry) words.Phrase {
-	label := fieldLabel(a.l, e.field)
-	if e.field == mapping.Name && a.m.Rows == mapping.DataUses {
-		label = a.l.Say("desk.column.name.data_use")
-	}
+	label := a.columnLabel(e.field)
 	switch {
 	case e.isOpen && e.field == mapping.Unused:
 		return a.l.Say("desk.columns.choose")
@@ -211,6 +235,19 @@ func (a *asker) entryLabel(e entry) words.Phrase {
 		return a.l.Say("desk.columns.guess", "field", label)
 	}
 	return label
+}
+
+// columnLabel is fieldLabel with the words for this kind of rows.
+func (a *asker) columnLabel(f mapping.Field) words.Phrase {
+	switch original, tag := f.Translates(); {
+	case tag != "":
+		return a.l.Say("desk.column.translation", "field", a.columnLabel(original), "language", a.l.LanguageName(tag))
+	case f == mapping.Name && a.m.Rows == mapping.DataUses:
+		return a.l.Say("desk.column.name.data_use")
+	case (f == mapping.Name || f == mapping.URL) && a.m.Rows == mapping.Services:
+		return a.l.Say("desk.column." + string(f) + ".service")
+	}
+	return fieldLabel(a.l, f)
 }
 
 // fieldLabel names what a column can fill: by the desk's own words, or else by those of the schema.
@@ -240,7 +277,7 @@ func (a *asker) takeMeaning(m *mapping.Mapping, col int, shown *Column, value st
 		return
 	case !a.HasPerson: // A program settles each column, and vouches for none.
 		a.give(m, c.Head, f)
-		if f == mapping.Name && !a.IsSites {
+		if f == mapping.Name && !a.IsSites && m.Rows != mapping.Services {
 			m.Rows = mapping.Systems
 		}
 		return

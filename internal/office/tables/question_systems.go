@@ -37,7 +37,7 @@ const maxChoices = 1000
 // maxLabel is how many bytes of a head or a cell a choice shows.
 const maxLabel = 180
 
-var kindsOfRows = []string{string(mapping.Systems), string(mapping.DataUses), string(mapping.Places)}
+var kindsOfRows = []string{string(mapping.Systems), string(mapping.DataUses), string(mapping.Services), string(mapping.Places)}
 
 func (a *asker) askKindOfRows() {
 	if a.IsSites || a.In.IsRegister() {
@@ -117,7 +117,7 @@ func (a *asker) askType() {
 	if a.m.Has(mapping.Type) {
 		q.Hint = a.l.Say("desk.columns.case.hint")
 	}
-	if a.m.Rows == mapping.DataUses && len(a.m.Systems) == 0 { // The answer counts again if she goes back to systems.
+	if a.m.Rows == mapping.Services || a.m.Rows == mapping.DataUses && len(a.m.Systems) == 0 { // The answer counts again if she goes back to systems.
 		q.Kind, q.Value = Hidden, typeName(a.m.Type)
 	}
 	isUnknown := q.Kind != Hidden && a.m.Type == "" && !a.m.Has(mapping.Type) && !a.In.IsRegister() && !a.IsMixed()

@@ -222,7 +222,7 @@ func (s *Sheet) recall() {
 		return
 	}
 	old, err := c.parse()
-	if err != nil || s.Options.IsAsGiven && (old.Rows == mapping.Systems || old.Rows == mapping.DataUses) {
+	if err != nil || s.Options.IsAsGiven && old.Rows.AreRecords() {
 		return
 	}
 

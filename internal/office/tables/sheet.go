@@ -207,7 +207,8 @@ func (s *Sheet) Fields() []mapping.Field {
 	})
 }
 
-// Give sets the meanings of some columns. What was found out about a column's old meaning is dropped.
+// Give sets the meanings of some columns. What was found out about a column's old meaning is dropped,
+// and its translation stays private until somebody decides about it again.
 func Give(m *mapping.Mapping, fields map[string]mapping.Field) {
 	for i, c := range m.Columns {
 		f, isGiven := fields[c.Head]
@@ -215,6 +216,12 @@ func Give(m *mapping.Mapping, fields map[string]mapping.Field) {
 			continue
 		}
 		m.Columns[i] = mapping.Column{Head: c.Head, To: f}
+		for j, other := range m.Columns {
+			_, isGivenToo := fields[other.Head]
+			if original, tag := other.To.Translates(); tag != "" && original == c.To && f != c.To && !isGivenToo {
+				m.Columns[j] = mapping.Column{Head: other.Head, To: mapping.Unused, Undecided: true}
+			}
+		}
 		if mapping.IsCoordinate(f) || mapping.IsCoordinate(c.To) {
 			m.Coordinates, m.Exchanged = "", nil
 		}
@@ -258,6 +265,9 @@ func ColumnName(f mapping.Field) string {
 
 // FieldNamed is the inverse of ColumnName. It returns Unused for a name that no field has.
 func FieldNamed(name string) mapping.Field {
+	if f := mapping.Field(name); f.IsTranslation() && f.IsValid() {
+		return f
+	}
 	for _, f := range mapping.Fields() {
 		if ColumnName(f) == name {
 			return f

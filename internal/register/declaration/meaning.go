@@ -1,7 +1,8 @@
 package declaration
 
 // PathsOf returns the fields that a column with this meaning fills: first for a row that is a
-// system, and then, if that differs, for a row that is a data use. The caller must not change them.
+// system, and then, where they differ, for one that is a data use or a service.
+// The caller must not change them.
 func PathsOf(meaning string) []string {
 	for _, m := range meanings {
 		if m.name == meaning {
@@ -16,17 +17,17 @@ var meanings = []struct {
 	name  string
 	paths []string
 }{
-	{"name", []string{"deployment.name", "data_use.name"}},
-	{"summary", []string{"deployment.summary", "data_use.summary"}},
+	{"name", []string{"deployment.name", "data_use.name", "service.name"}},
+	{"summary", []string{"deployment.summary", "data_use.summary", "service.summary"}},
 	{"purpose", []string{"deployment.purpose_text", "data_use.purposes"}},
 	{"id", []string{"source_id"}},
 	{"type", []string{"deployment.type"}},
-	{"status", []string{"deployment.status"}},
-	{"start", []string{"deployment.starts_on"}},
+	{"status", []string{"deployment.status", "service.status"}},
+	{"start", []string{"deployment.starts_on", "service.starts_on"}},
 	{"end", []string{"deployment.ends_on"}},
-	{"office", []string{"deployment.parties", "data_use.parties"}},
-	{"accountable", []string{"deployment.parties", "data_use.parties"}},
-	{"contact", []string{"deployment.parties", "data_use.parties"}},
+	{"office", []string{"deployment.parties", "data_use.parties", "service.competent_body.name"}},
+	{"accountable", []string{"deployment.parties", "data_use.parties", "service.competent_body.name"}},
+	{"contact", []string{"deployment.parties", "data_use.parties", "service.competent_body.contact"}},
 	{"vendor", []string{"deployment.parties", "data_use.parties"}},
 	{"units", []string{"deployment.units"}},
 	{"site.label", []string{"deployment.sites"}},
@@ -45,7 +46,7 @@ var meanings = []struct {
 	{"recipients", []string{"data_use.recipients"}},
 	{"assessment", []string{"deployment.assessments"}},
 	{"impact", []string{"deployment.impact_class"}},
-	{"sector", []string{"deployment.sectors"}},
+	{"sector", []string{"deployment.sectors", "service.sectors"}},
 	{"space", []string{"deployment.space"}},
 	{"senses_people", []string{"deployment.senses_people"}},
 	{"autonomy", []string{"deployment.autonomy"}},
@@ -58,7 +59,7 @@ var meanings = []struct {
 	{"review", []string{"deployment.review_on"}},
 	{"public_page", []string{"deployment.public_page"}},
 	{"source_code", []string{"deployment.source_code"}},
-	{"url", []string{"imported_from"}},
+	{"url", []string{"imported_from", "service.channels"}},
 	{"identifiability", []string{"data_use.identifiability"}},
 	{"special_categories", []string{"data_use.special_category"}},
 	{"subjects", []string{"data_use.subjects"}},
@@ -71,7 +72,7 @@ var meanings = []struct {
 	{"refusal", []string{"data_use.refusal.consequence"}},
 	{"automated_decision", []string{"data_use.automated_decision"}},
 	{"prohibited_uses", []string{"data_use.prohibited_uses"}},
-	{"department", []string{"deployment.parties.department", "data_use.parties.department"}},
+	{"department", []string{"deployment.parties.department", "data_use.parties.department", "service.competent_body.department"}},
 	{"postal_address", []string{"deployment.parties.address", "data_use.parties.address"}},
 	{"how_it_works", []string{"deployment.how_it_works"}},
 	{"proportionality", []string{"deployment.proportionality"}},
@@ -95,4 +96,5 @@ var meanings = []struct {
 	{"site.contact", []string{"deployment.sites.contact"}},
 	{DetailsMeaning, []string{"deployment.sites"}},
 	{"site.as_of", []string{"deployment.sites.as_of"}},
+	{"life_event", []string{"service.life_event"}},
 }

@@ -85,6 +85,8 @@ func (c Cell) Path(body *declarationv1.Body) string {
 	record := "deployment."
 	if body.GetDataUse() != nil {
 		record = "data_use."
+	} else if body.GetService() != nil {
+		record = "service."
 	}
 	for _, path := range PathsOf(c.Meaning) {
 		if strings.HasPrefix(path, record) {

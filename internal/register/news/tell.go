@@ -105,6 +105,7 @@ func (line Line) Tell(l *words.Language, city, name words.Phrase, body *declarat
 // systems of one name.
 func OfficeOf(body *declarationv1.Body, city words.Phrase) words.Phrase {
 	parties := slices.Concat(body.GetDeployment().GetParties(), body.GetDataUse().GetParties())
+	parties = append(parties, body.GetService().GetCompetentBody())
 	at := slices.IndexFunc(parties, func(p *declarationv1.Party) bool {
 		return p.GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE
 	})

@@ -37,7 +37,7 @@ func RecordSums(city string, b *declarationv1.Body) []Sum {
 	if _, id, _ := strings.Cut(b.GetSourceId(), ":"); strings.Trim(id, "0123456789") != "" { // Any table has a row 3.
 		sums = append(sums, SourceSums(city, b)...)
 	}
-	summary := firstText(b.GetDeployment().GetSummary()) + firstText(b.GetDataUse().GetSummary())
+	summary := firstText(b.GetDeployment().GetSummary()) + firstText(b.GetDataUse().GetSummary()) + firstText(b.GetService().GetSummary())
 	if len(summary) >= shortestOwn {
 		sums = append(sums, sumsOf(city, "summary", summary)...)
 	}

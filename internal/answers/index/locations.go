@@ -56,13 +56,13 @@ func repeatsIn(parts []sitePart) (repeats [][]int32, size int) {
 // lacking counts as one.
 func (v *View) CountPlaces(ctx context.Context, r *Record) (int, error) {
 	if r.Sites.Held < 2 {
-		return r.Sites.Places, nil
+		return r.Sites.All, nil
 	}
 	sites, err := v.SitesOf(ctx, r)
 	if err != nil {
 		return 0, err
 	}
-	n := r.Sites.Places - r.Sites.Held + v.Locations(sites, func(*SiteList) int { return 0 }).Len()
+	n := r.Sites.All - r.Sites.Held + v.Locations(sites, func(*SiteList) int { return 0 }).Len()
 	if r.Sites.Located == r.Sites.Held {
 		return n, v.err
 	}

@@ -273,8 +273,9 @@ func (v *View) HasSites(ctx context.Context, q Query) (bool, error) {
 
 // SiteCounts tell of the sites of one revision, in its body and in its attachments.
 type SiteCounts struct {
-	// Places counts those that the body states too, if their file is lacking.
-	Places int
+	// All counts those that the body states too, if their file is lacking. Several sites may be one
+	// place; see View.CountPlaces.
+	All int
 	// Held is how many the index has, and Located how many of those have a position.
 	Held, Located int
 	// Devices is the sum of the sites' units. It is 0 unless every site gives them.
@@ -298,14 +299,14 @@ func (v *View) countSites(ctx context.Context, r *Record) SiteCounts {
 		scan(&c.Held, &c.Located, &counted, &c.Devices)
 	}
 	c.Lacking = len(lists) > 0 && value[bool](ctx, v.conn, "SELECT "+lacksSites+" FROM (SELECT ? AS id) a", r.ID)
-	c.Places = max(c.Held, declaration.CountSites(r.Body))
-	if c.Lacking && c.Places == 0 {
-		c.Places = lists[0].Count
+	c.All = max(c.Held, declaration.CountSites(r.Body))
+	if c.Lacking && c.All == 0 {
+		c.All = lists[0].Count
 	}
-	if counted < c.Places {
+	if counted < c.All {
 		c.Devices = 0
 	}
-	c.Listed = c.Places > inBody
+	c.Listed = c.All > inBody
 	return c
 }
 

@@ -62,7 +62,7 @@ func detailsWith(rd *Reader, r *index.Record, linked []*index.Record, cells []de
 	}
 	if r.Sites.Listed {
 		out = append(out, Field{words.Capital(rd.Text("field.places")),
-			[]Value{{Link: words.Link{Text: rd.Say("pages.places.rows", "n", r.Sites.Places), Href: PlacesAddress(rd, r)}}}})
+			[]Value{{Link: words.Link{Text: rd.Say("pages.places.rows", "n", r.Sites.All), Href: PlacesAddress(rd, r)}}}})
 	}
 	return append(out, d.fields(body, "nonce", "language", "nickname", "words", record.Name())...)
 }

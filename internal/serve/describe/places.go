@@ -88,7 +88,7 @@ func PlacesAddress(rd *Reader, r *index.Record) string {
 // links to the map name the revision.
 func whereOf(ctx context.Context, rd *Reader, r *Summary, pinned bool) (*where, error) {
 	const mostNames = 12
-	if r.Sites.Places == 0 && !r.Sites.Lacking {
+	if r.Sites.All == 0 && !r.Sites.Lacking {
 		return nil, nil
 	}
 	places, err := rd.View.CountPlaces(ctx, r.Record)

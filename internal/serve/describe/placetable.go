@@ -50,7 +50,7 @@ func TableOfPlaces(ctx context.Context, rd *Reader, r *index.Record, shown []ind
 	var all []index.Place
 	var err error
 	switch {
-	case r.Sites.Held < r.Sites.Places || r.Sites.Held > maxCompared:
+	case r.Sites.Held < r.Sites.All || r.Sites.Held > maxCompared:
 	case len(shown) == r.Sites.Held:
 		all = shown
 	default:
@@ -58,7 +58,7 @@ func TableOfPlaces(ctx context.Context, rd *Reader, r *index.Record, shown []ind
 			return nil, err
 		}
 	}
-	t := &PlaceTable{Total: r.Sites.Places}
+	t := &PlaceTable{Total: r.Sites.All}
 	if t.Places, err = rd.View.CountPlaces(ctx, r); err != nil {
 		return nil, err
 	}

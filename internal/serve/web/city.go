@@ -138,7 +138,7 @@ func cameraPurposesOf(ctx context.Context, rd *describe.Reader, id string, total
 	}
 
 	for _, c := range counts {
-		add(words.Shorten(words.Own(c.Value, ""), words.NameChars), c.N)
+		add(rd.Purposes(words.Shorten(words.Own(c.Value, ""), words.NameChars)), c.N)
 	}
 	if rest > 0 {
 		add(rd.Say("overview.purposes.rest"), rest)

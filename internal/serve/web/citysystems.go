@@ -46,6 +46,7 @@ type systemGroup struct {
 
 // systemLine is a record in a list that says what it is for.
 type systemLine struct {
+	Summary                 *describe.Summary
 	Link                    words.Link
 	Change                  *describe.Change
 	Speaker, Opening, Later words.Phrase
@@ -58,6 +59,14 @@ type systemLine struct {
 type systemFact struct {
 	words.Link
 	Cell describe.Cell
+}
+
+// Records returns those of Lines.
+func (g systemGroup) Records() (records []*describe.Summary) {
+	for _, line := range g.Lines {
+		records = append(records, line.Summary)
+	}
+	return records
 }
 
 // NeedsTitle reports whether the page's heading leaves open what the first group is.
@@ -285,7 +294,7 @@ func systemLines(ctx context.Context, rd *describe.Reader, records []*index.Reco
 		if err := describe.MarkChanges(ctx, rd, []*describe.Summary{s}, false); err != nil {
 			return nil, err
 		}
-		line := systemLine{Link: s.Link, Change: s.Change, Opening: describe.Opening(rd.Language, r), Later: s.NotYetInForce(rd)}
+		line := systemLine{Summary: s, Link: s.Link, Change: s.Change, Opening: describe.Opening(rd.Language, r), Later: s.NotYetInForce(rd)}
 		if status := s.Status.Code; status != "" && status != "IN_USE" && status != index.NotSaid {
 			line.Phase = s.Status.Text
 		}

@@ -19,7 +19,7 @@ func (w *world) listsThings() string {
 		w.say(key, declaration.Publish, `deployment {name `+english(name)+" "+more+`}`)
 	}
 	system(town+"/dep/1", "Quay", camera+`status: STATUS_IN_USE units: 100`)
-	system(town+"/dep/2", "Lock", camera+`sites {label: "East" units: 30 purpose: "Traffic"} sites {label: "West" units: 7 purpose: "Floods"}`)
+	system(town+"/dep/2", "Lock", camera+`sites {label: "East" units: 30 purpose: "Traffic"} sites {label: "West" units: 7 purpose: "재난재해"}`)
 	system(town+"/dep/3", "Station", camera+`status: STATUS_PLANNED units: 4 sites {label: "Hall" units: 4 purpose: "Crowds"}`)
 	system(town+"/dep/4", "Old mill", camera+`status: STATUS_RETIRED units: 1000`)
 	police := parsed(`nonce: "0123456789abcdef" deployment {name ` + english("Police") + " " + camera + `units: 51}`)
@@ -121,10 +121,21 @@ func TestACitysPageCountsItsCamerasByPurpose(t *testing.T) {
 	w := newWorld(t)
 	w.listsThings()
 
-	page := w.get("/en/cities/"+town, ok).says("lists 137 cameras", "100 cameras", "Traffic 30", "Floods 7", "none given for the place 100")
+	page := w.get("/en/cities/"+town, ok).says("lists 137 cameras", "100 cameras", "Traffic 30", "(재난재해) 7", "none given for the place 100")
 	page.lacks("Crowds", "Each hexagon is a system", "kind=data_use")
 	page.click("51 cameras of other owners").says("Police").lacks("Quay")
 	w.get("/en/cities/kr-busan", ok).says("lists 2 algorithms and 1 other system", "It also lists 1 service", "Each hexagon is a system")
+}
+
+func TestACitysListLeadsToItsOwnLanguage(t *testing.T) {
+	w := newWorld(t)
+	body := parsed(`deployment {name {texts {lang: "nl" value: "Parkeerscan"}}}`)
+	body.Language = new("nl")
+	w.state(town+"/dep/1", declaration.Publish, body)
+	w.endDay()
+	if to := w.get("/en/cities/"+town, ok).above("<footer").Body.String(); strings.Count(to, "/nl/cities/"+town) <= strings.Count(to, "/fr/cities/"+town) {
+		t.Error("only the menu of languages leads from a Dutch list to its Dutch page")
+	}
 }
 
 func TestAMemberHasANameThatTheReaderCanRead(t *testing.T) {

@@ -82,7 +82,7 @@ func (v *visit) recordPlaces(ctx context.Context) (*page, error) {
 	if err != nil {
 		return nil, err
 	}
-	if r.Sites.Places == 0 && !r.Sites.Lacking {
+	if r.Sites.All == 0 && !r.Sites.Lacking {
 		return nil, v.notFound("pages.error.address")
 	}
 	return placesPageOf(ctx, v.Reader, v.part(), r, v.Param("q"), v.site.filesOf(r.City))

@@ -65,7 +65,7 @@ func officeModes() []app.Mode {
 		{On: "erase", When: noArgs, Idle: "yes", Why: "without a record or an id, the stop list is only shown"},
 		{On: "complaint tray, complaint erase", When: always, Idle: "grpc", Why: "the tray is reached over HTTP"},
 		{On: "import", When: noArgs, Why: "without a format and a file, the formats are only listed",
-			Idle: nodeFlags + signingFlags + "workspace out only as mapping retrieved by-city by-others force dry-run reason withdraw withdraw-missing keep confirm same add-words complete"},
+			Idle: nodeFlags + signingFlags + "workspace out only as mapping encoding retrieved by-city by-others force dry-run reason withdraw withdraw-missing keep confirm same add-words complete"},
 		{On: "import", When: app.With("dry-run"), Idle: "yes final wait allow-secrets", Why: "--dry-run signs and publishes nothing"},
 		{On: "filing", When: noArgs, Idle: nodeFlags + "workspace lang year drafts force", Why: "without a kind, the kinds are only listed"},
 		{On: "filing", When: app.Without("out"), Idle: "force", Why: "it goes with --out"},

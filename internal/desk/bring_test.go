@@ -189,7 +189,7 @@ func TestDeskReadsAFileAsTheOfficerSays(t *testing.T) {
 	o := startDesk(t, false)
 	polish, err := charmap.Windows1250.NewEncoder().String("Name;Summary\nŁódź;Mosty.\n")
 	must(t, err)
-	b := o.upload("list.csv", polish).choose("Which of these shows the text", "£ód").press("Continue").lacks("Łódź")
+	b := o.upload("list.csv", polish).shows(say("desk.ask.encoding"), "Łódź").press("Continue").shows("£ód").lacks("Łódź")
 	b.fill("Character set", "cp1250").press("Show what").shows("Łódź")
 	b.fill("Line with the column names", "9").press("Show what").shows(say("desk.columns.unread"), "Łódź")
 

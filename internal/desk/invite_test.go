@@ -78,6 +78,7 @@ func TestTheDeskInvitesATableOfTownsOnce(t *testing.T) {
 	const rows = "Dorp,a@dorp.example\nDuin,a@duin.example\n"
 	bring(rows+"Veen,nobody\n").shows(say("invite.towns.bad"), "row 4")
 	s.visit(home+"admit").fill(say("invite.id"), "zz-dorp").press(say("invite.button")).shows(say("invite.refused.country"))
+	bring("Frysl\xe2n,a@fryslan.example\n").shows(say("desk.ask.encoding"), "Fryslвn").press(say("invite.towns.read")).shows("Fryslân", "nl-fryslan")
 	bring(rows).shows("nl-duin").press(say("invite.towns.button")).shows(say("invite.towns.save"))
 	bring(rows).press(say("invite.towns.button")).lacks(say("invite.towns.save"))
 	s.visit(home + "admit?towns=all").press(say("invite.towns.list")).shows(say("invite.state.invited") + " (2)")

@@ -29,6 +29,7 @@ func (s Source) options(now time.Time) importer.Options {
 		Country:     s.Country,
 		Accountable: s.Organisation,
 		Mapping:     s.Mapping,
+		Encoding:    s.encoding(),
 		Now:         now,
 	}
 	if strings.HasPrefix(s.Format, "camera-") || s.Mapping != nil && s.Mapping.Rows == mapping.Places {
@@ -37,10 +38,17 @@ func (s Source) options(now time.Time) importer.Options {
 	return opt
 }
 
+func (s Source) encoding() string {
+	if s.Mapping == nil {
+		return s.Encoding
+	}
+	return cmp.Or(s.Mapping.Encoding, s.Encoding)
+}
+
 // tableOptions say how to read one page of the source.
 func (s Source) tableOptions() table.Options {
 	m := s.Mapping.Clone()
-	return table.Options{Country: s.Country, Language: s.Language, Encoding: m.Encoding, Sheet: m.Sheet, HeaderRow: m.Header}
+	return table.Options{Country: s.Country, Language: s.Language, Encoding: s.encoding(), Sheet: m.Sheet, HeaderRow: m.Header}
 }
 
 // unmapMissing takes the columns that the file lacks out of the mapping, and returns their heads. If

@@ -55,7 +55,8 @@ type Source struct {
 	// Region is the head of a column with the meaning text that tells organisations of one name apart.
 	Region string `yaml:"region,omitempty"`
 
-	// These are for files that don't say them.
+	// These are for files that don't say them. The mapping's encoding counts first.
+	Encoding     string `yaml:"encoding,omitempty"`
 	Language     string `yaml:"language,omitempty"`
 	Country      string `yaml:"country,omitempty"`
 	Organisation string `yaml:"organisation,omitempty"`

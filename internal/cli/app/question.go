@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -16,16 +17,22 @@ const maxAnswer = 16 << 10
 
 // Ask prints a question to w, and returns the answer without the spaces around it. The end of the
 // input is an empty answer.
-func (a *App) Ask(w io.Writer, question string) (string, error) {
+func (a *App) Ask(w io.Writer, question string) (string, error) { return a.Suggest(w, question, "") }
+
+// Suggest is Ask for a question that Enter answers with a suggestion. The end of the input does not.
+func (a *App) Suggest(w io.Writer, question, suggestion string) (string, error) {
 	fmt.Fprint(w, question)
 	line, err := a.readLine()
-	if errors.Is(err, ErrInterrupted) {
+	if errors.Is(err, ErrInterrupted) || errors.Is(err, io.EOF) && suggestion != "" {
 		fmt.Fprintln(w)
 	}
-	if err != nil && !errors.Is(err, io.EOF) {
+	if errors.Is(err, io.EOF) {
+		return strings.TrimSpace(line), nil
+	}
+	if err != nil {
 		return "", err
 	}
-	return strings.TrimSpace(line), nil
+	return cmp.Or(strings.TrimSpace(line), suggestion), nil
 }
 
 // Agrees asks a question to which any answer but yes means no.

@@ -28,6 +28,7 @@ import (
 type inviteFlags struct {
 	req                      client.InviteRequest
 	dir, table, country, out string
+	encoding                 string
 	list, yes, asJSON        bool
 }
 
@@ -56,6 +57,7 @@ before it makes anything, and skips the towns that the pilot knows.
 	remindFlags(cmd, &f.req.Remind, &f.req.Language)
 	cmd.Flags().BoolVar(&f.req.Send, "send", false, "have the pilot mail each link to its officers")
 	cmd.Flags().StringVar(&f.table, "table", "", "invite the towns in this `file`")
+	app.EncodingFlag(cmd, &f.encoding)
 	cmd.Flags().StringVar(&f.country, "country", "", "the country's `code`, for the ids that a table lacks")
 	cmd.Flags().StringVar(&f.out, "out", invitees.LinksFile, "add a table's links to this `file`")
 	cmd.Flags().BoolVar(&f.yes, "yes", false, "take a table's ids without asking")
@@ -81,7 +83,7 @@ func (f *inviteFlags) choose(cmd *cobra.Command, args []string) (run func(contex
 	var job, foreign string
 	switch {
 	case len(args) == 1:
-		run, job, foreign = f.inviteOne, "one city", "table list country out yes"
+		run, job, foreign = f.inviteOne, "one city", "table list encoding country out yes"
 		f.req.City = args[0]
 		if err := declaration.CheckMemberID(f.req.City); err != nil {
 			return nil, app.Usage(err, "the id never changes, so agree on it with the city")
@@ -89,7 +91,7 @@ func (f *inviteFlags) choose(cmd *cobra.Command, args []string) (run func(contex
 	case f.table != "":
 		run, job, foreign = f.inviteTable, "--table", "list remind new-invitation"
 	case f.list:
-		run, job, foreign = f.listInvitees, "--list", "remind new-invitation lang send country out yes"
+		run, job, foreign = f.listInvitees, "--list", "remind new-invitation lang send encoding country out yes"
 	default:
 		return nil, app.Usage(errors.New("nobody is named"), "give a city's id, --table FILE or --list")
 	}

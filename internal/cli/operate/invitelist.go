@@ -61,7 +61,10 @@ func (f *inviteFlags) inviteTable(ctx context.Context, a *app.App, s *secretary)
 	if err != nil {
 		return err
 	}
-	towns, err := invitees.Read(file, invitees.Defaults{Country: f.country, Language: f.req.Language})
+	towns, err := invitees.Read(file, invitees.Defaults{Country: f.country, Language: f.req.Language, Encoding: f.encoding})
+	if offers := invitees.EncodingOffers(err); offers != nil {
+		return app.Usage(err, nothing+"; "+app.EncodingHint(offers))
+	}
 	if err != nil {
 		return app.Usage(err, nothing+"; mend the table or give --country, and run this again")
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // readMapping reads the file of --mapping. It returns nil if none is named.
@@ -81,6 +82,9 @@ func sameFile(a, b string) bool {
 // stop ends an import whose mapping needs a person. It leaves that mapping to edit.
 func (im *importing) stop(a *app.App, cause error) error {
 	t, isAmbiguous := im.Table(), len(im.Ambiguities()) > 0
+	if hint := encodingHint(cause); hint != "" {
+		return im.stopForEncoding(a, cause, hint)
+	}
 	_, isMissing := errors.AsType[*importer.MissingColumnsError](cause)
 	if isMissing && im.HasCard() {
 		return app.Usage(cause, "nothing was published; put these columns back, run this in a terminal without --yes, or bring the file to the desk"+
@@ -104,12 +108,7 @@ func (im *importing) stop(a *app.App, cause error) error {
 		}
 	}
 	if im.asJSON {
-		stopped := struct {
-			tableAccount
-			Mapping   string             `json:"mapping"`
-			Questions []mapping.Question `json:"questions"`
-		}{newTableAccount(im.Sheet), file, append([]mapping.Question{}, im.Ambiguities()...)}
-		if err := term.PrintJSON(a.Out, stopped); err != nil {
+		if err := im.printStopped(a, file); err != nil {
 			return err
 		}
 	} else {
@@ -140,6 +139,42 @@ func (im *importing) stop(a *app.App, cause error) error {
 		return app.Usage(cause, "in "+file+", give a column the meaning site.label, or two site.latitude and site.longitude"+again)
 	}
 	return app.Usage(cause, addAs+"give a column the meaning name in "+file+again)
+}
+
+// printStopped prints the JSON of an import that stops. file is its mapping, or "".
+func (im *importing) printStopped(a *app.App, file string) error {
+	return term.PrintJSON(a.Out, struct {
+		tableAccount
+		Mapping   string             `json:"mapping"`
+		Questions []mapping.Question `json:"questions"`
+	}{newTableAccount(im.Sheet), file, append([]mapping.Question{}, im.Ambiguities()...)})
+}
+
+// stopForEncoding leaves no mapping: it would have nothing else, and would keep the next run from saving its own.
+func (im *importing) stopForEncoding(a *app.App, cause error, hint string) error {
+	if im.asJSON {
+		if err := im.printStopped(a, im.mapping); err != nil {
+			return err
+		}
+	}
+	return app.Usage(cause, hint)
+}
+
+// encodingHint returns the offers for a file whose encoding is in question, and "" for any other error.
+func encodingHint(err error) string {
+	if paged, ok := errors.AsType[*table.AmbiguousError](err); ok && paged.Setting == string(mapping.Encoding) {
+		return app.EncodingHint(paged.Readings)
+	}
+	asked, ok := errors.AsType[*importer.QuestionsError](err)
+	if !ok || asked.Questions[0].Setting != mapping.Encoding {
+		return ""
+	}
+
+	var offers []table.Reading
+	for _, r := range asked.Questions[0].Readings {
+		offers = append(offers, table.Reading(r))
+	}
+	return app.EncodingHint(offers)
 }
 
 // unreadable returns the error for a file that gives no table.

@@ -72,12 +72,23 @@ func noteAmbiguity(a *app.App, q mapping.Question) {
 
 // askAmbiguity asks where two readings fit.
 func askAmbiguity(a *app.App, q mapping.Question) ([]string, error) {
-	noteAmbiguity(a, q)
-	for i, r := range q.Readings {
-		a.Note("  %d  %s", i+1, term.Line(r.Value))
+	prompt, ofEnter := "Type your answer or its number, or press Enter to answer in a file: ", ""
+	if q.Setting == mapping.Encoding {
+		ofEnter = q.Readings[0].Value
+		prompt = "Which shows the file's words rightly? Type its number, or press Enter for " + ofEnter + ": "
+		a.Note("\n%s", a.Fit(words.Capital(q.String())+"."))
+		for i, r := range q.Readings {
+			a.Note("%3d  %-9s  %s", i+1, r.Value, term.Line(r.Example))
+		}
+	} else {
+		noteAmbiguity(a, q)
+		for i, r := range q.Readings {
+			a.Note("  %d  %s", i+1, term.Line(r.Value))
+		}
 	}
+
 	for {
-		line, err := a.Ask(a.Err, "Type your answer or its number, or press Enter to answer in a file: ")
+		line, err := a.Suggest(a.Err, prompt, ofEnter)
 		if err != nil || line == "" {
 			return nil, err
 		}

@@ -119,6 +119,7 @@ func (im *importing) readingFlags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&im.only, "only", "", "only rows of this `organisation`, named exactly")
 	cmd.Flags().StringVar(&im.as, "as", "", "`nickname` of the system whose places the rows are")
 	cmd.Flags().StringVar(&im.mapping, "mapping", "", "`file` that says what the columns mean (default: a guess)")
+	app.EncodingFlag(cmd, &im.encoding)
 }
 
 func listFormats(a *app.App, asJSON bool) error {
@@ -143,6 +144,7 @@ func listFormats(a *app.App, asJSON bool) error {
 // importing holds the flags and the input of import.
 type importing struct {
 	out, only, as, mapping, retrieved         string
+	encoding                                  string
 	language, country                         string // of a trial
 	byCity, byOthers, force, asJSON, complete bool
 
@@ -243,6 +245,7 @@ func (im *importing) settle(a *app.App) error {
 
 func (im *importing) options() (err error) {
 	im.Options.As, im.Options.IsAsGiven, im.Options.Only = im.as, im.as != "", im.only
+	im.Options.Encoding = im.encoding
 	if im.Options.Mapping, err = readMapping(im.mapping); err != nil {
 		return err
 	}

@@ -74,6 +74,7 @@ Without --licence only facts are published, and none of the register's texts.`,
 	f.StringVar(&how.as, "as", "", "`name` of the source; for a table also: the rows are places of this one system")
 	f.StringVar(&how.source, "source", "", "`name` of the source (default: --as, FORMAT, or a table's file name)")
 	f.StringVar(&how.mapping, "mapping", "", "`file` that says what the columns mean (default: a guess)")
+	app.EncodingFlag(cmd, &s.Encoding)
 	f.StringArrayVar(&how.texts, "text", nil, "also publish this unused `column`, under its own header")
 	f.StringVar(&s.Region, "region", "", "`column` with the state or province that tells namesakes apart (default: a guess)")
 	f.StringVar(&s.Licence, "licence", "", "the licence of the register's texts")
@@ -193,7 +194,7 @@ func (o *observer) describe(ctx context.Context, s *observatory.Source, how *add
 		}
 		return nil
 	}
-	if err := checkName(); err != nil || !isTable && how.mapping == "" && how.texts == nil && s.Region == "" {
+	if err := checkName(); err != nil || !isTable && how.mapping == "" && how.texts == nil && s.Region == "" && s.Encoding == "" {
 		return err
 	}
 	if err := o.addTable(ctx, s, how); err != nil {

@@ -279,6 +279,8 @@ func (o *observer) unreadHint(s observatory.Source, err error) string {
 	_, isAsked := errors.AsType[*importer.QuestionsError](err)
 	_, isMissing := errors.AsType[*importer.MissingColumnsError](err)
 	switch {
+	case encodingHint(err) != "":
+		return nothing + "run cityproof observe add again with the same arguments, and " + encodingHint(err)
 	case isAsked && s.MappingFile != "":
 		return nothing + "cityproof observe add, with the same arguments as before, puts the question into " + o.beside(s.MappingFile)
 	case isAsked:

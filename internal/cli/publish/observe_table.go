@@ -65,6 +65,9 @@ func (o *observer) addTable(ctx context.Context, s *observatory.Source, how *add
 		s.Mapping = nil // It is left from a file that had no known column, perhaps an error page.
 	}
 	isGiven := s.Mapping != nil
+	if isGiven {
+		s.Mapping.Encoding = cmp.Or(s.Encoding, s.Mapping.Encoding)
+	}
 	if s.As != "" && isGiven && s.Mapping.Rows.AreRecords() {
 		return app.Usage(fmt.Errorf("--as says that the rows are places, and %s says that they are %s", given, s.Mapping.Rows),
 			"leave out --as and name the source with --source, or remove that file")
@@ -73,13 +76,9 @@ func (o *observer) addTable(ctx context.Context, s *observatory.Source, how *add
 		s.Mapping = s.Mapping.Clone()
 		s.Mapping.Rows, s.Mapping.Name = mapping.Places, cmp.Or(s.Mapping.Name, how.system)
 	}
-	data, err := o.newest(ctx, *s)
+	data, in, err := o.openNewest(ctx, *s)
 	if err != nil {
-		return app.Unknown(err, pagesHint(err, "check the address; nothing was added"))
-	}
-	in, err := s.Open(data)
-	if err != nil {
-		return app.Usage(err, pagesHint(err, "nothing was added; "+formatsHint))
+		return err
 	}
 	if err := o.chooseTexts(s, in, how.texts, isGiven); err != nil {
 		return err
@@ -104,12 +103,34 @@ func (o *observer) addTable(ctx context.Context, s *observatory.Source, how *add
 		return app.Usage(refusal, "nothing was added; "+mappingHint(in, term.Line(file), how.mapping != ""))
 	}
 	s.Mapping = in.Mapping
+	s.Encoding = "" // The mapping has it now.
 	if err := o.printAccount(*s, data, &how.result); err != nil {
 		return err
 	}
 	o.say("Every reading uses the mapping in %s. Correct it there before you publish.", file)
 	o.say("The texts are taken to be in the language %q; --language says another.", cmp.Or(s.Language, "en"))
 	return nil
+}
+
+// openNewest returns the newest version of a source, and how it reads. Its encoding is not in question.
+func (o *observer) openNewest(ctx context.Context, s observatory.Source) ([]byte, *importer.Input, error) {
+	const nothing = "nothing was added; "
+	data, err := o.newest(ctx, s)
+	if hint := encodingHint(err); hint != "" {
+		return nil, nil, app.Usage(err, nothing+hint)
+	}
+	if err != nil {
+		return nil, nil, app.Unknown(err, pagesHint(err, "check the address; nothing was added"))
+	}
+
+	in, err := s.Open(data)
+	if err != nil {
+		return nil, nil, app.Usage(err, pagesHint(err, nothing+formatsHint))
+	}
+	if in.Table == nil && encodingHint(in.Check()) != "" {
+		return nil, nil, app.Usage(in.Check(), nothing+encodingHint(in.Check()))
+	}
+	return data, in, nil
 }
 
 // chooseTexts gives the meaning text to the chosen columns, and to the one that tells namesakes apart.

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/office/invitees"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // townsPage is the data of templates/towns.html.
@@ -22,7 +23,9 @@ type townsPage struct {
 	// File carries the table, in base64, from its preview to the invitations.
 	File  string
 	Towns []invitees.Town
-	Known *client.Invitees
+	// Offers are the encodings among which she chooses. File is then the table as she brought it.
+	Offers []table.Reading
+	Known  *client.Invitees
 	// Done says that the pilot was asked, and Links is then the file of the new links.
 	Done        bool
 	Links       string
@@ -53,6 +56,7 @@ func (p *townsPage) Parts() (out []townsPart) {
 func (v *Visit) towns() error {
 	p, status := &townsPage{Signing: v.Node.Signing("")}, http.StatusOK
 	p.Country, p.Language = cmp.Or(v.Typed("country"), v.Workspace.Country), cmp.Or(v.Typed("language"), v.Tag())
+	p.Encoding = v.Typed("encoding")
 	if v.Posted() && p.Signing != nil {
 		v.Trouble = v.answerTowns(p)
 	}
@@ -76,7 +80,7 @@ func (v *Visit) answerTowns(p *townsPage) *frame.Trouble {
 	if err := v.readTowns(p); err != nil {
 		return v.TroubleOf("invite.towns.bad", err)
 	}
-	if v.Typed("step") != "invite" {
+	if v.Typed("step") != "invite" || p.Offers != nil {
 		return nil
 	}
 	trouble := v.asSecretary(func(s invitees.Secretary) error {
@@ -109,6 +113,10 @@ func (v *Visit) readTowns(p *townsPage) error {
 		return fmt.Errorf("the table has more than %d bytes", invitees.MaxFile)
 	}
 	towns, err := invitees.Read(file, p.Defaults)
+	if p.Offers = invitees.EncodingOffers(err); p.Offers != nil {
+		p.File = base64.StdEncoding.EncodeToString(file)
+		return nil
+	}
 	if err != nil {
 		return err
 	}

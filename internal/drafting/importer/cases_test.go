@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"math"
 	"os"
@@ -15,6 +16,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
@@ -66,6 +68,11 @@ func TestTablesAsPeopleSaveThem(t *testing.T) {
 			format, data := cmp.Or(c.Format, importer.Table), read(c.File)
 			_, _, err := importer.Import(format, bytes.NewReader(data), opt)
 			cause := cmp.Or(c.Refuses, c.OrRefuses)
+			asked, isAsked := errors.AsType[*importer.QuestionsError](err)
+			if isAsked && cause == "" && asked.Questions[0].Setting == mapping.Encoding { // The first offer must be right.
+				opt.Encoding = asked.Questions[0].Readings[0].Value
+				_, _, err = importer.Import(format, bytes.NewReader(data), opt)
+			}
 			switch {
 			case err != nil && cause != "" && matches(cause, err.Error()):
 				return

@@ -21,7 +21,9 @@ const Table = "table"
 type Options struct {
 	City     string // member id of the city, for the parties that are the city itself; may be empty
 	Language string // BCP 47, for files that are of no known register
-	Country  string // ISO 3166-1 alpha-2: it chooses the code page, and coordinates are expected there
+	Country  string // ISO 3166-1 alpha-2: its code page is offered first, and coordinates are expected there
+	// Encoding names that of a text file, whatever Mapping says. Open puts it into the mapping.
+	Encoding string
 	// Accountable is the workspace's accountable body. It answers for the rows that name no owner,
 	// and tells which of the others are the city's own.
 	Accountable string

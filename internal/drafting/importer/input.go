@@ -1,13 +1,11 @@
 package importer
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/cityproof/cityproof/internal/register/sensitive"
 
@@ -113,6 +111,7 @@ func Open(format string, data []byte, opt Options) (*Input, error) {
 		return nil, err
 	}
 	in := &Input{Format: format, Mapping: opt.Mapping.Clone(), isNamed: format != Table || opt.Quote}
+	in.Mapping.Encoding = cmp.Or(opt.Encoding, in.Mapping.Encoding)
 	if err := in.read(f, data, opt); err != nil {
 		return nil, err
 	}
@@ -130,11 +129,6 @@ func Open(format string, data []byte, opt Options) (*Input, error) {
 func (in *Input) read(f Format, data []byte, opt Options) error {
 	m := in.Mapping
 	how := table.Options{Encoding: m.Encoding, Country: opt.Country, Language: opt.Language, Sheet: m.Sheet, HeaderRow: m.Header, Hidden: m.Hidden}
-	// A saved mapping must not garble a file that has since been saved as Unicode.
-	isMarked := bytes.HasPrefix(data, []byte("\xff\xfe")) || bytes.HasPrefix(data, []byte("\xfe\xff"))
-	if m.Encoding != "" && (isMarked || utf8.Valid(data) && bytes.IndexByte(data, 0) < 0) {
-		how.Encoding = ""
-	}
 	named := map[string]bool{}
 	for _, c := range m.Columns {
 		named[table.Key(c.Head)] = c.To != mapping.Unused

@@ -241,7 +241,7 @@ func TestWhatATableGives(t *testing.T) {
 		{"a second header in another language", "Address,Longitude,Latitude\n設置地址,經度,緯度\nMarkt,5.5,52.1\n", "", dutchPlaces, []string{`"units":1`}, []string{"設置"}},
 		{"known words in a row make no header", "Naam,Q1,Q2,Q3,Q4,Q5,Q6\nA,b,c,d,e,f,g\nB,Vendor,Fournisseur,h,i,j,k\nC,l,m,n,o,p,q\n", "", dutchSystems,
 			[]string{`"value":"A"`, `"value":"B"`}, nil},
-		{"a stray byte in a chosen code page", "Naam,Opmerking\nCaf\xe9,\x90" + strings.Repeat("x", 600) + "\n", "encoding: latin1", dutchSystems, []string{"Café"}, nil},
+		{"a named code page", "Naam\nCaf\xe9\n", "encoding: latin1", dutchSystems, []string{"Café"}, nil},
 		{"the workspace's language of two", "name_en;name_nl\nSorter;Sorteerder\n", "", dutchSystems, []string{`[{"lang":"nl","value":"Sorteerder"},{"lang":"en","value":"Sorter"}]`}, nil},
 		{"a translation goes out only beside its original", "naam;omschrijving;description_en\nA;;Sorts post\nB;Telt;\n", "", dutchSystems, []string{"Telt"}, []string{"Sorts"}},
 		{"a long text is translated whole or not at all", "naam;omschrijving;description_en;doel\nA;" + strings.Repeat("Het sorteert de post. ", 20) + ";It sorts all post.;Sneller\n",

@@ -9,6 +9,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // Rows says what the rows of a table are.
@@ -225,6 +226,8 @@ func (q Question) String() string {
 	}
 	all := strings.Join(readings, " or ")
 	switch {
+	case q.Setting == Encoding:
+		return table.NoEncodingText
 	case q.Setting == Choice:
 		return fmt.Sprintf("the column for %s could be %s", q.Field, all)
 	case q.Setting == Dates:

@@ -192,7 +192,10 @@ func (s *schema) shortName(short *shortName, fd protoreflect.FieldDescriptor) ob
 		return scalarText()
 	case "sites":
 		endings := strings.Join(siteEndings, "|")
-		return anyOf(matching(`\.(`+endings+"|"+strings.ToUpper(endings)+`)$`), s.field(fd))
+		file := matching(`\.(` + endings + "|" + strings.ToUpper(endings) + `)$`)
+		withEncoding := closed(object{"file": file, "encoding": scalarText()})
+		withEncoding["required"] = []string{"file"}
+		return anyOf(file, withEncoding, s.field(fd))
 	case "data":
 		return oneOrList(anyOf(s.value(fd), s.document("use")))
 	case "assessment":

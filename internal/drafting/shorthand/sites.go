@@ -28,10 +28,39 @@ const maxSiteProblems = 10
 
 // readSites reads a list of sites, or a file of them.
 func readSites(v value, m protoreflect.Message) {
-	if v.n.Shape != draft.Scalar || v.n.Absent {
+	switch {
+	case v.n.Shape == draft.Map && v.n.Get("file") != nil:
+		readSitesWithEncoding(v, m)
+	case v.n.Shape == draft.Scalar && !v.n.Absent:
+		readFileOfSites(v, m, "")
+	default:
 		v.assign(m, m.Descriptor().Fields().ByName("sites"))
-		return
 	}
+}
+
+// readSitesWithEncoding reads "sites: {file: cameras.csv, encoding: cp1252}".
+func readSitesWithEncoding(v value, m protoreflect.Message) {
+	encoding := ""
+	for _, e := range v.n.Entries {
+		switch at := v.at(e.Value, v.path, joinPath(v.shown, e.Key)); {
+		case e.Key == "file":
+		case e.Key != "encoding":
+			at.part(e.Key).fail("unknown key", "the keys here are: file, encoding")
+			return
+		case !at.scalar("the name of an encoding"):
+			return
+		default:
+			encoding = at.text
+		}
+	}
+
+	if file := v.at(v.n.Get("file"), v.path, v.shown); file.scalar("a file") {
+		readFileOfSites(file, m, encoding)
+	}
+}
+
+// readFileOfSites reads the table that v names. encoding may be "".
+func readFileOfSites(v value, m protoreflect.Message, encoding string) {
 	ending := path.Ext(v.text)
 	if !slices.Contains(siteEndings, strings.ToLower(strings.TrimPrefix(ending, "."))) {
 		v.fail("this is not a file of sites", "name a file that ends in one of "+strings.Join(siteEndings, ", ")+", or write each site with label: and point:")
@@ -42,7 +71,7 @@ func readSites(v value, m protoreflect.Message) {
 		return
 	}
 	stem := strings.TrimSuffix(at.text, ending)
-	in, opt, ok := at.openSites(stem + mapping.Suffix)
+	in, opt, ok := at.openSites(stem+mapping.Suffix, encoding)
 	if !ok {
 		return
 	}
@@ -95,9 +124,9 @@ func mappingAdvice(name string) string {
 }
 
 // openSites reads the table that v names, with the mapping beside it if there is one.
-func (v value) openSites(mappingFile string) (*importer.Input, importer.Options, bool) {
+func (v value) openSites(mappingFile, encoding string) (*importer.Input, importer.Options, bool) {
 	ws := v.rec.ws
-	opt := importer.Options{Language: ws.Language, Country: ws.Country, Mapping: &mapping.Mapping{}}
+	opt := importer.Options{Language: ws.Language, Country: ws.Country, Encoding: encoding, Mapping: &mapping.Mapping{}}
 	data, ok := v.read(v.text)
 	if !ok {
 		return nil, opt, false
@@ -115,8 +144,24 @@ func (v value) openSites(mappingFile string) (*importer.Input, importer.Options,
 		v.fail("the file lists no place", "")
 	case err != nil:
 		v.fail(err.Error(), "")
+	case in.Table == nil && in.Questions[0].Setting == mapping.Encoding:
+		v.fail(in.Questions[0].String(), encodingAdvice(v.text, in.Questions[0].Readings))
+	default:
+		return in, opt, true
 	}
-	return in, opt, err == nil
+	return nil, opt, false
+}
+
+func encodingAdvice(file string, offers []mapping.Reading) string {
+	var others []string
+	for _, offer := range offers[1:] {
+		others = append(others, offer.Value)
+	}
+	advice := fmt.Sprintf("if %q is right, write sites: {file: %q, encoding: %s}", offers[0].Example, file, offers[0].Value)
+	if others != nil {
+		advice += "; else name one of " + strings.Join(others, ", ")
+	}
+	return advice
 }
 
 // hasPoints refuses each row whose coordinates can't be read. Zeros are not refused, because they

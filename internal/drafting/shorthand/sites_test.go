@@ -42,7 +42,7 @@ func TestSitesFromFiles(t *testing.T) {
 		"no place, only names": {"a.csv", "location\nMarkt\n\"Plein, zuid\"\n", "Markt; Plein, zuid"},
 		"byte order mark":      {"a.csv", "\ufefflocation\r\nMarkt\r\n", "Markt"},
 		"upper-case extension": {"A.CSV", "location\nMarkt\n", "Markt"},
-		"any heads":            {"a.csv", "Straat;Breedtegraad;Lengtegraad\nCaf\xe9;52,3;4,9\n", "Café 523000000,49000000"},
+		"any heads":            {"a.csv", "Straat;Breedtegraad;Lengtegraad\nCafé;52,3;4,9\n", "Café 523000000,49000000"},
 		"digits are rounded":   {"a.csv", "longitude,latitude\n4.90010001,5.2e1\n", " 520000000,49001000"},
 		"a removed camera":     {"a.csv", "location,status\nMarkt,active\nHaven,removed\n", "Markt"},
 		"zeros are no point":   {"a.csv", "location,longitude,latitude\nMarkt,0,0\n", "Markt"},
@@ -156,4 +156,24 @@ func TestAttachments(t *testing.T) {
 		t.Errorf("files %v: each is uploaded once", d.Files)
 	}
 
+}
+
+func TestSitesNameTheirEncoding(t *testing.T) {
+	for value, want := range map[string]string{
+		`{file: a.csv, encoding: cp1257}`:   "Vēju",
+		`{encoding: cp1257, file: "a.csv"}`: "Vēju",
+		`a.csv`:                             `write sites: {file: "a.csv", encoding: cp1252}`,
+		`{file: a.csv}`:                     `if "Vçju" is right`,
+		`{file: a.csv, encoding: latvian}`:  `the encoding "latvian" is not known`,
+		`{file: a.csv, charset: cp1257}`:    "the keys here are: file, encoding",
+	} {
+		drafts, err := shorthand.Parse("f.yaml", []byte("deployment: x\nsites: "+value+"\n"), workspace(t), memory{"a.csv": "location\nV\xe7ju\n"})
+		got := fmt.Sprint(err)
+		if err == nil {
+			got = describe(drafts[0].Body.GetDeployment().GetSites())
+		}
+		if !strings.Contains(got, want) {
+			t.Errorf("sites: %s gives %q, want %q", value, got, want)
+		}
+	}
 }

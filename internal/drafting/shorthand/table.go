@@ -50,7 +50,7 @@ func shortTable() []shortName {
 		{"Deployment", "sector", []string{"sectors"}, "", nil},
 		{"Deployment", "impact", []string{"impact_class"}, "", nil},
 		{"Deployment", "sites", []string{"sites"},
-			"sites, or any table of them, such as a .csv, .xlsx or .geojson file; over 2,000 places go into attachments", readSites},
+			"sites, or any table of them, such as a .csv, .xlsx or .geojson file, or file: with encoding: if that is not UTF-8; over 2,000 places go into attachments", readSites},
 		{"Deployment", "contact", []string{"parties"},
 			"a role's mailbox or telephone number, for the accountable party and the rights of its data uses; the workspace's where left out", readContact},
 		{"Deployment", "data", []string{"data_uses"}, data, readData},

@@ -39,8 +39,8 @@ type Town struct {
 // New is the state of a town that the pilot does not know.
 const New = "new"
 
-// Defaults are for a table without ids or languages.
-type Defaults struct{ Country, Language string }
+// Defaults are for a table without ids or languages, and for a file that does not say its encoding.
+type Defaults struct{ Country, Language, Encoding string }
 
 // nameHeads are the heads of a column of names, as table.Key spells them.
 var nameHeads = []string{"name", "city", "town", "municipality", "naam", "gemeente", "gemeentenaam", "nom", "commune", "nombre", "municipio", "gemeinde"}
@@ -51,9 +51,17 @@ var countryHeads = []string{"country", "country code", "country_code", "land", "
 // columns are -1 where the table has none.
 type columns struct{ name, mail, id, language, country int }
 
+// EncodingOffers returns the encodings among which a person must choose after an error of Read, or nil.
+func EncodingOffers(err error) []table.Reading {
+	if question, ok := errors.AsType[*table.AmbiguousError](err); ok && question.Setting == "encoding" {
+		return question.Readings
+	}
+	return nil
+}
+
 // Read returns the towns of a table. Its error names each bad row.
 func Read(file []byte, d Defaults) ([]Town, error) {
-	t, err := table.Read(file, table.Options{Country: strings.ToUpper(d.Country), Language: d.Language})
+	t, err := table.Read(file, table.Options{Encoding: d.Encoding, Country: strings.ToUpper(d.Country), Language: d.Language})
 	if err != nil {
 		return nil, err
 	}

@@ -77,6 +77,7 @@ func (s *Sheet) useSaved() error {
 	}
 	before := s.In
 	m.Type = cmp.Or(m.Type, before.Mapping.Type)
+	m.Encoding = cmp.Or(m.Encoding, before.Mapping.Encoding)
 	if s.Open(m) != nil || s.In.Table == nil || errors.As(s.In.Check(), new(*importer.MissingColumnsError)) {
 		s.In = before
 		return nil

@@ -22,7 +22,7 @@ func (s *Sheet) seemsPlaces() bool {
 func (s *Sheet) guessKind(given *mapping.Mapping) {
 	s.isKindGuessed = given.Rows == "" && len(given.Columns) == 0 && !s.IsList()
 	if s.isKindGuessed && s.seemsPlaces() {
-		given.Rows, given.Encoding = mapping.Places, s.In.Mapping.Encoding
+		given.Rows = mapping.Places
 		s.Guess(given)
 	}
 }

@@ -44,6 +44,9 @@ func (a *asker) ambiguity(q mapping.Question) *Question {
 	for _, r := range q.Readings {
 		out.Choices = append(out.Choices, readingChoice(l, q, r))
 	}
+	if q.Setting == mapping.Encoding {
+		out.Choices[0].Chosen = true // It is the workspace's own code page.
+	}
 	out.take = func(e *edit, values []string) error {
 		switch answer := first(values); {
 		case HasReading(q, answer):

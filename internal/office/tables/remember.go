@@ -101,7 +101,7 @@ func (s *Sheet) sameHeads(all map[string]choices) (choices, bool) {
 		}
 		isTried[old.Header] = true
 		opt := s.Options
-		opt.Mapping = &mapping.Mapping{Header: old.Header}
+		opt.Mapping = &mapping.Mapping{Encoding: s.In.Mapping.Encoding, Header: old.Header}
 		in, err := importer.Open(s.format, s.data, opt)
 		if err != nil || in.Table == nil {
 			continue
@@ -152,7 +152,7 @@ func (s *Sheet) recallColumns() {
 	if len(fields) == 0 || s.IsSites || s.In.IsRegister() || s.In.Mapping.Rows == mapping.Places && !isWhole {
 		return
 	}
-	s.Guess(&mapping.Mapping{Rows: mapping.Systems, Encoding: s.In.Mapping.Encoding, Sheet: s.In.Mapping.Sheet})
+	s.Guess(&mapping.Mapping{Rows: mapping.Systems, Sheet: s.In.Mapping.Sheet})
 	for _, c := range s.In.Mapping.Columns { // A guess gives way to the column that the officer chose.
 		for _, f := range fields {
 			if _, isKnown := fields[c.Head]; !isKnown && f == c.To {
@@ -229,6 +229,7 @@ func (s *Sheet) recall() {
 	// Nobody has seen what this file hides, and it may be another system's.
 	m := withoutProvable(old)
 	m.Table, m.Version, m.Hidden, m.Name, m.Purpose = "", 0, false, "", ""
+	m.Encoding = cmp.Or(s.In.Mapping.Encoding, m.Encoding)
 	yeses := dropYeses(m)
 	before := s.In
 	if s.reopen(m, old) != nil || s.In.Table == nil || !hasAll(s.In.Table, m) {

@@ -186,7 +186,9 @@ func (s *Sheet) keepColumns(before *mapping.Mapping) {
 
 // Guess completes a mapping for the table that was read, and finds the questions that are left.
 func (s *Sheet) Guess(m *mapping.Mapping) {
+	encoding := s.In.Mapping.Encoding // The table was read in it, and nothing finds it again.
 	s.In.Mapping, s.In.Questions = mapping.Guess(s.In.Table, m, s.hints())
+	s.In.Mapping.Encoding = cmp.Or(s.In.Mapping.Encoding, encoding)
 	s.leaveOwnersOpen(m)
 	if !s.IsSites {
 		return

@@ -2,7 +2,6 @@ package table
 
 import (
 	"cmp"
-	"encoding/binary"
 	"fmt"
 	"iter"
 	"slices"
@@ -21,7 +20,7 @@ const sqliteMagic = "SQLite format 3\x00"
 type database struct {
 	data             []byte
 	pageSize, usable int
-	utf16            binary.ByteOrder // nil for UTF-8
+	utf16            *charset // nil for UTF-8
 	err              error
 
 	// No page or byte belongs to two rows, which bounds the work of a scan.
@@ -54,7 +53,7 @@ func openDatabase(data []byte) *database {
 		db.pageSize = 1 << 16
 	}
 	db.usable = db.pageSize - c.skip(2).number(1)
-	db.utf16 = map[int]binary.ByteOrder{2: binary.LittleEndian, 3: binary.BigEndian}[c.skip(35).number(4)]
+	db.utf16 = map[int]*charset{2: utf16LE, 3: utf16BE}[c.skip(35).number(4)]
 	db.check(!c.broken && db.usable >= 480 && len(data)%db.pageSize == 0)
 	return db
 }
@@ -174,7 +173,7 @@ func (db *database) value(c *cursor, serialType int) (v dbValue) {
 	default:
 		text, bad := c.take((serialType-13)/2), -1
 		if db.utf16 != nil {
-			text, bad = decodeUTF16(db.utf16, text)
+			text, bad = db.utf16.decode(text)
 		}
 		if v.text = string(text); bad >= 0 || !utf8.Valid(text) {
 			db.err = cmp.Or(db.err, fmt.Errorf("the GeoPackage's text %q is not Unicode; export the layer again as UTF-8", clip(v.text)))

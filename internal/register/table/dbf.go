@@ -4,14 +4,10 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
 	"golang.org/x/text/encoding"
-	"golang.org/x/text/encoding/charmap"
-	"golang.org/x/text/encoding/htmlindex"
-	"golang.org/x/text/encoding/unicode"
 )
 
 const (
@@ -77,60 +73,34 @@ var driverPages = map[int]string{
 	0x78: "950", 0x79: "949", 0x7a: "936", 0x7b: "932", 0x7c: "874", 0xc8: "1250", 0xc9: "1251", 0xca: "1254", 0xcb: "1253", 0xcc: "1257",
 }
 
-// declaredCodec returns the encoding that a file names, or nil, and its name if it is in Encodings.
-func declaredCodec(label string) (encoding.Encoding, string) {
-	label = strings.NewReplacer("ansi", "", "oem", "", "iso", "", "cp", "", " ", "").Replace(strings.ToLower(label))
-	if _, part, ok := strings.Cut(label, "8859"); ok {
-		label = "iso-8859-" + strings.Trim(part, "-_")
-	}
-	name, _ := canonical(label) // A file may name more encodings than a person can choose.
-	if i := slices.IndexFunc(pages, func(p *page) bool { return p.name == name }); i >= 0 {
-		return pages[i].codec, name
-	}
-	if name == "utf-8" || label == "65001" {
-		return unicode.UTF8, "utf-8"
-	}
-	if codec, err := htmlindex.Get(label); err == nil && name == "" {
-		return codec, ""
-	}
-	return map[string]encoding.Encoding{
-		"437": charmap.CodePage437, "850": charmap.CodePage850, "852": charmap.CodePage852,
-		"10000": charmap.Macintosh, "32768": charmap.Macintosh, "32769": charmap.Windows1252, // in an .xls
-	}[label], ""
-}
-
 // findEncoding sets the decoder, and returns the name for Table.Encoding.
 func (d *dbf) findEncoding(cpg string, opt Options) (string, error) {
 	const enough = 1 << 20
-	var sample []byte // like separated text, so that its lines are those of the rows
+	var sample []byte
 	for _, f := range d.fields {
 		sample = append(append(sample, f.name...), '\t')
 	}
 	for i := 0; i < len(d.records) && len(sample) < enough; i++ {
-		sample = append(sample, '\n')
 		for _, f := range d.fields {
 			if text := f.in(d.records[i]); !isASCII(text) {
 				sample = append(append(sample, text...), '\t')
 			}
 		}
 	}
-	if _, err := canonical(opt.Encoding); err != nil && opt.Encoding != "" {
+
+	named, err := opt.namedCharset()
+	if err != nil {
 		return "", err
 	}
-	codec, name := declaredCodec(cmp.Or(opt.Encoding, cpg, driverPages[d.driver]))
-	_, declared := declaredCodec(cpg)
-	switch c := countUTF8(sample); {
-	case c.whole >= 4*max(c.broken, 1), c.broken == 0 && (codec == nil || declared == "utf-8" || c.telling > 0 || c.whole == 0):
-		codec, name = unicode.UTF8, "utf-8"
-	case codec == nil:
-		p, err := findPage(sample, opt)
-		if err != nil {
-			return "", err
-		}
-		codec, name = p.codec, p.name
+	c := cmp.Or(named, declaredCharset(cmp.Or(cpg, driverPages[d.driver])))
+	if isMostlyUTF8(sample) { // Programs write it under any label.
+		c = utf8Charset
 	}
-	d.decoder = codec.NewDecoder()
-	return name, nil
+	if c == nil {
+		return "", askForEncoding(sample, opt)
+	}
+	d.decoder = c.codec.NewDecoder()
+	return c.name, nil
 }
 
 // text decodes a name or a cell. One that fills its width may have been cut inside a character.

@@ -2,12 +2,9 @@ package table
 
 import (
 	"bytes"
-	"encoding/binary"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
-	"unicode/utf16"
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding"
@@ -17,6 +14,7 @@ import (
 	"golang.org/x/text/encoding/korean"
 	"golang.org/x/text/encoding/simplifiedchinese"
 	"golang.org/x/text/encoding/traditionalchinese"
+	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/encoding/unicode/utf32"
 
 	"github.com/cityproof/cityproof/internal/register/lazy"
@@ -24,165 +22,215 @@ import (
 
 const utf8Mark = "\xef\xbb\xbf"
 
-// A page is an encoding that is not Unicode.
-type page struct {
-	name                 string
-	codec                encoding.Encoding
+// A charset is an encoding that a person can name, or that a file declares.
+type charset struct {
+	name  string // "" for one that only a file can declare
+	codec encoding.Encoding
+	// mark is the byte order mark of a form of Unicode.
+	mark string
+	// countries and languages say where a code page is the usual one.
 	countries, languages string
-	// alphabets holds, for a single-byte page, the small letters beyond ASCII of each language.
-	alphabets string
-	// script describes a multi-byte page.
-	script *script
 }
 
-// pages begins with the one for all countries that no other lists.
-var pages = []*page{
-	{name: "cp1252", codec: charmap.Windows1252, alphabets: western, languages: "en es fr nl de pt it"},
-	{name: "cp1250", codec: charmap.Windows1250, countries: "PL CZ SK HU SI HR RO BA AL ME MD RS",
-		languages: "pl cs sk hu sl hr ro bs sq",
-		alphabets: "ąćęłńóśźż áčďéěíňóřšťúůýž áäčďéíĺľňóôŕšťúýž áéíóöőúüű čćđšž ăâîşţ çë äöüß"},
-	{name: "cp1251", codec: charmap.Windows1251, countries: "RU UA BY BG MK RS KZ KG TJ MN",
-		languages: "ru uk be bg mk sr kk", alphabets: cyrillic + "ёъыьэюяйщ " + cyrillic + "ґєіїйщьюя " +
-			cyrillic + "ёійўыьэюя " + cyrillic + "ђјљњћџѓќѕ"},
-	{name: "cp1253", codec: charmap.Windows1253, countries: "GR CY", languages: "el",
-		alphabets: "αβγδεζηθικλμνξοπρσςτυφχψωάέήίόύώϊϋΐΰ"},
-	{name: "cp1254", codec: charmap.Windows1254, countries: "TR AZ", languages: "tr az", alphabets: "çğıöşüâîû"},
-	{name: "cp1255", codec: charmap.Windows1255, countries: "IL", languages: "he",
-		alphabets: "אבגדהוזחטיךכלםמןנסעףפץצקרשת"},
-	{name: "cp1256", codec: charmap.Windows1256, languages: "ar fa ur",
-		countries: "SA AE EG IQ JO KW LB LY MA DZ TN OM QA BH SY YE SD PS MR IR PK AF",
-		alphabets: "ءآأؤإئابةتثجحخدذرزسشصضطظعغـفقكلمنهوىيپچژگکàâçèéêëîïôùûü"},
-	{name: "cp1257", codec: charmap.Windows1257, countries: "EE LV LT", languages: "et lv lt",
-		alphabets: "äöõüšž āčēģīķļņšūž ąčęėįšųūž"},
-	{name: "cp1258", codec: charmap.Windows1258, countries: "VN", languages: "vi", alphabets: "àáâăèéêíóôơùúưđ"},
-	{name: "cp874", codec: charmap.Windows874, countries: "TH", languages: "th",
-		alphabets: "กขคฆงจฉชซญฎฏฐฑฒณดตถทธนบปผฝพฟภมยรฤลวศษสหฬอฮฯะาำเแโใไๆ"},
-	{name: "cp932", codec: japanese.ShiftJIS, countries: "JP", languages: "ja", script: &shiftJIS},
-	{name: "cp949", codec: korean.EUCKR, countries: "KR KP", languages: "ko", script: &wansung},
-	{name: "cp936", codec: simplifiedchinese.GB18030, countries: "CN SG", languages: "zh", script: &gb2312},
-	{name: "cp950", codec: traditionalchinese.Big5, countries: "TW HK MO", languages: "zh-hant", script: &big5},
-	{name: "euc-jp", codec: japanese.EUCJP, countries: "JP", languages: "ja", script: &eucJP},
-	{name: "macintosh", codec: charmap.Macintosh, alphabets: western},
+var (
+	utf8Charset = &charset{name: "utf-8", codec: unicode.UTF8, mark: utf8Mark}
+	utf16LE     = &charset{name: "utf-16", codec: unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), mark: "\xff\xfe"}
+	utf16BE     = &charset{name: "utf-16be", codec: unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM), mark: "\xfe\xff"}
+)
+
+// unicodeForms has UTF-32 before UTF-16, whose mark is the beginning of the other's.
+var unicodeForms = []*charset{
+	utf8Charset,
+	{name: "utf-32", codec: utf32.UTF32(utf32.LittleEndian, utf32.IgnoreBOM), mark: "\xff\xfe\x00\x00"},
+	{name: "utf-32be", codec: utf32.UTF32(utf32.BigEndian, utf32.IgnoreBOM), mark: "\x00\x00\xfe\xff"},
+	utf16LE,
+	utf16BE,
 }
 
-// Encodings returns the names for Options.Encoding, in the order in which to offer them.
+// codePages begins with the one for all countries that no other lists.
+var codePages = []*charset{
+	{name: "cp1252", codec: charmap.Windows1252, languages: "en es fr nl de pt it"},
+	{name: "cp1250", codec: charmap.Windows1250, countries: "PL CZ SK HU SI HR RO BA AL ME MD RS", languages: "pl cs sk hu sl hr ro bs sq"},
+	{name: "cp1251", codec: charmap.Windows1251, countries: "RU UA BY BG MK RS KZ KG TJ MN", languages: "ru uk be bg mk sr kk"},
+	{name: "cp1253", codec: charmap.Windows1253, countries: "GR CY", languages: "el"},
+	{name: "cp1254", codec: charmap.Windows1254, countries: "TR AZ", languages: "tr az"},
+	{name: "cp1255", codec: charmap.Windows1255, countries: "IL", languages: "he"},
+	{name: "cp1256", codec: charmap.Windows1256, countries: "SA AE EG IQ JO KW LB LY MA DZ TN OM QA BH SY YE SD PS MR IR PK AF", languages: "ar fa ur"},
+	{name: "cp1257", codec: charmap.Windows1257, countries: "EE LV LT", languages: "et lv lt"},
+	{name: "cp1258", codec: charmap.Windows1258, countries: "VN", languages: "vi"},
+	{name: "cp874", codec: charmap.Windows874, countries: "TH", languages: "th"},
+	{name: "cp932", codec: japanese.ShiftJIS, countries: "JP", languages: "ja"},
+	{name: "cp949", codec: korean.EUCKR, countries: "KR KP", languages: "ko"},
+	{name: "cp936", codec: simplifiedchinese.GB18030, countries: "CN SG", languages: "zh"},
+	{name: "cp950", codec: traditionalchinese.Big5, countries: "TW HK MO", languages: "zh-hant"},
+	{name: "euc-jp", codec: japanese.EUCJP, countries: "JP", languages: "ja"},
+	{name: "macintosh", codec: charmap.Macintosh},
+}
+
+// Encodings returns the names for Options.Encoding.
 func Encodings() []string {
-	names := []string{"utf-8", "utf-16", "utf-32"}
-	for _, p := range pages {
-		names = append(names, p.name)
+	var names []string
+	for _, c := range slices.Concat(unicodeForms, codePages) {
+		names = append(names, c.name)
 	}
 	return names
 }
 
-// canonical returns the name in Encodings that an alias stands for.
-func canonical(alias string) (string, error) {
-	name := strings.ReplaceAll(strings.ToLower(strings.TrimSpace(alias)), "_", "-")
-	switch bare := strings.ReplaceAll(name, "-", ""); bare {
-	case "utf8", "utf8sig", "utf8bom", "cp65001":
-		return "utf-8", nil
-	case "utf16", "utf16le", "utf16be", "ucs2", "unicode":
-		return "utf-16", nil
-	case "utf32", "utf32le", "utf32be":
-		return "utf-32", nil
-	case "gbk", "gb2312", "euccn":
-		return "cp936", nil
-	case "uhc":
-		return "cp949", nil
-	case "macroman":
-		return "macintosh", nil
-	case "latin1":
-		return "cp1252", nil
-	default:
-		number := "cp" + strings.NewReplacer("cp", "", "windows", "", "win", "", "ms", "").Replace(bare)
-		codec, _ := htmlindex.Get(name) // an unknown name gives nil, which no page has
-		for _, p := range pages {
-			if bare == strings.ReplaceAll(p.name, "-", "") || p.name == number || p.codec == codec {
-				return p.name, nil
-			}
-		}
-	}
-	return "", fmt.Errorf("the encoding %q is not known; choose one of %s", alias, strings.Join(Encodings(), ", "))
+// aliases has the usual names that neither a page's number nor the WHATWG's list of labels covers.
+var aliases = map[string]string{
+	"utf8sig": "utf8", "utf8bom": "utf8", "cp65001": "utf8", "utf16le": "utf16", "ucs2": "utf16", "utf32le": "utf32",
+	"gbk": "cp936", "gb2312": "cp936", "euccn": "cp936", "uhc": "cp949", "macroman": "macintosh", "latin1": "cp1252",
 }
 
-var declaration = lazy.Regexp(`^\s*<\?xml[^>]*encoding=["']([\w-]+)`)
+// charsetNamed returns the encoding that has a name of Encodings, or an alias of one.
+func charsetNamed(name string) (*charset, error) {
+	label := strings.ReplaceAll(strings.ToLower(strings.TrimSpace(name)), "_", "-")
+	bare := strings.ReplaceAll(label, "-", "")
+	if usual, isAlias := aliases[bare]; isAlias {
+		bare = usual
+	}
+	number := "cp" + strings.NewReplacer("cp", "", "windows", "", "win", "", "ms", "").Replace(bare)
+	codec, _ := htmlindex.Get(label) // An unknown label gives nil, which no charset has.
+
+	for _, c := range slices.Concat(unicodeForms, codePages) {
+		if bare == strings.ReplaceAll(c.name, "-", "") || c.name == number || c.codec == codec {
+			return c, nil
+		}
+	}
+	return nil, fmt.Errorf("the encoding %q is not known; choose one of %s", name, strings.Join(Encodings(), ", "))
+}
+
+// declaredCharset returns the encoding that a label in a file stands for, or nil. A label that was
+// read as ASCII can't be right about UTF-16 or UTF-32.
+func declaredCharset(label string) *charset {
+	label = strings.NewReplacer("ansi", "", "oem", "", "iso", "", "cp", "", " ", "").Replace(strings.ToLower(label))
+	if _, part, ok := strings.Cut(label, "8859"); ok {
+		label = "iso-8859-" + strings.Trim(part, "-_")
+	}
+
+	switch c, err := charsetNamed(label); {
+	case c == utf8Charset || label == "65001":
+		return utf8Charset
+	case err == nil && c.mark != "":
+		return nil
+	case err == nil:
+		return c
+	}
+
+	codec, err := htmlindex.Get(label)
+	if err != nil {
+		codec = map[string]encoding.Encoding{
+			"437": charmap.CodePage437, "850": charmap.CodePage850, "852": charmap.CodePage852,
+			"10000": charmap.Macintosh, "32768": charmap.Macintosh, "32769": charmap.Windows1252, // in an .xls
+		}[label]
+	}
+	if codec == nil {
+		return nil
+	}
+	return &charset{codec: codec}
+}
+
+// namedCharset returns the encoding of Options.Encoding, or nil.
+func (o Options) namedCharset() (*charset, error) {
+	if o.Encoding == "" {
+		return nil, nil
+	}
+	return charsetNamed(o.Encoding)
+}
+
+var xmlDeclaration = lazy.Regexp(`^\s*<\?xml[^>]*encoding=["']([\w-]+)`)
+
+// charsetOf returns the encoding of a text file. What the file proves counts before a name, because a
+// saved name must not garble a file whose publisher has moved to Unicode.
+func charsetOf(data []byte, opt Options) (*charset, error) {
+	named, err := opt.namedCharset()
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range unicodeForms {
+		if bytes.HasPrefix(data, []byte(c.mark)) {
+			return c, nil
+		}
+	}
+
+	text := trimPadding(data)
+	isWide := named != nil && named.mark != "" && bytes.IndexByte(text, 0) >= 0
+	switch {
+	case isWide:
+		return named, nil
+	case isBinary(text):
+		return nil, askForWideEncoding(data)
+	case isMostlyUTF8(text):
+		return utf8Charset, nil
+	case named != nil:
+		return named, nil
+	}
+
+	if m := xmlDeclaration.FindSubmatch(text[:min(len(text), 200)]); m != nil {
+		if declared := declaredCharset(string(m[1])); declared != nil && declared != utf8Charset {
+			return declared, nil
+		}
+	}
+	return nil, askForEncoding(text, opt)
+}
+
+// trimPadding removes the Ctrl-Z with which DOS ends a text, and the zeros with which some programs pad it.
+func trimPadding(data []byte) []byte { return bytes.TrimRight(data, "\x1a\x00") }
 
 // decode returns data as valid UTF-8 without a byte order mark, and the encoding's name.
 func decode(data []byte, opt Options) ([]byte, string, error) {
-	name, order := unicodeForm(data)
-	if opt.Encoding != "" {
-		chosen, err := canonical(opt.Encoding)
-		if err != nil {
-			return nil, "", err
-		}
-		if name == "" && chosen != "utf-8" && isSurelyUTF8(data) {
-			name = "utf-8"
-		}
-		if name != "" && name != chosen {
-			return nil, "", fmt.Errorf("the file is in %s, and would be garbled as %s; change the encoding", name, chosen)
-		}
-		if name == "" && strings.HasSuffix(strings.ToLower(opt.Encoding), "be") {
-			order = binary.BigEndian
-		}
-		name = chosen
+	c, err := charsetOf(data, opt)
+	if err != nil {
+		return nil, "", err
 	}
-	if !strings.HasPrefix(name, "utf-") || name == "utf-8" {
-		// DOS ends a text with Ctrl-Z, and some programs pad it with zeros.
-		data = bytes.TrimRight(data, "\x1a\x00")
-		if name == "" && isBinary(data) {
-			return nil, "", &RefusedError{"binary data, or text in an encoding that is not known", asSheet}
-		}
+	if c.mark == "" || c == utf8Charset {
+		data = trimPadding(data)
+	} else if len(data)%2 == 1 { // A program that knows no UTF-16 has ended the last line.
+		data = bytes.TrimSuffix(data, []byte("\n"))
 	}
-	if name == "" && utf8.Valid(data) {
-		name = "utf-8"
-	}
-	if m := declaration.FindSubmatch(data[:min(len(data), 200)]); name == "" && m != nil {
-		name, _ = canonical(string(m[1])) // an unknown one is looked for like none
-	}
-	if name == "" {
-		p, err := findPage(data, opt)
-		offerHomePage(err, data, opt)
-		if err != nil {
-			return nil, "", err
-		}
-		name = p.name
-	}
-	text, bad := decodeAs(name, order, data)
-	if bad >= 0 && opt.Encoding != "" && hasFewStrays(name, text) {
-		bad = -1
+
+	text, bad := c.decode(data)
+	if bad >= 0 && c == utf8Charset && isMostlyUTF8(data) {
+		return nil, "", fmt.Errorf("the file's encoding is UTF-8, but line %d has bytes that are not; mend that line", lineAt(text, bad))
 	}
 	// Databases export a stray zero now and then. Many, or a run of them, are damage.
-	if zeros := bytes.Count(text, []byte{0}); bad < 0 && (zeros*rare > len(text)+rare || bytes.Contains(text, []byte{0, 0})) {
+	const bytesPerZero = 500
+	if zeros := bytes.Count(text, []byte{0}); bad < 0 && ((zeros-1)*bytesPerZero > len(text) || bytes.Contains(text, []byte{0, 0})) {
 		bad = bytes.IndexByte(text, 0)
 	}
 	if bad >= 0 {
-		return nil, "", fmt.Errorf("line %d has bytes that are no text in the encoding %s; "+
-			"choose another encoding, or save the file again as UTF-8", lineAt(text, bad), name)
+		return nil, "", fmt.Errorf("line %d has bytes that are no text in the encoding %v; "+
+			"choose another encoding, or save the file again as UTF-8", lineAt(text, bad), c)
 	}
-	return bytes.TrimLeft(text, "\ufeff"), name, nil
+	return bytes.TrimLeft(text, "\ufeff"), c.name, nil
 }
 
-// rare is the number of bytes among which one stray byte is forgiven.
-const rare = 500
-
-// hasFewStrays reports whether a single-byte page reads nearly all of a text. The other bytes
-// stand in the cells as U+FFFD, so that the caller can name their rows.
-func hasFewStrays(name string, text []byte) bool {
-	i := slices.IndexFunc(pages, func(p *page) bool { return p.name == name })
-	return i >= 0 && pages[i].script == nil && bytes.Count(text, []byte("\ufffd"))*rare < len(text)
+func (c *charset) String() string {
+	if c.name == "" {
+		return fmt.Sprint(c.codec)
+	}
+	return c.name
 }
 
-// offerHomePage adds the workspace's page to a question that lacks it because of a few stray bytes.
-func offerHomePage(err error, data []byte, opt Options) {
-	doubt, isDoubt := errors.AsType[*AmbiguousError](err)
-	if !isDoubt {
-		return
+// decode returns the text, and the offset in it of the first character that did not decode, or -1.
+func (c *charset) decode(data []byte) ([]byte, int) {
+	if c == utf8Charset && utf8.Valid(data) {
+		return data, -1
 	}
-	for _, p := range homePages(opt) {
-		if text, bad := p.decode(data); bad >= 0 && hasFewStrays(p.name, text) {
-			doubt.Readings = slices.Insert(doubt.Readings, 0, Reading{p.name, fmt.Sprintf("with a lost letter in line %d", lineAt(text, bad))})
-			return
+	text, err := c.codec.NewDecoder().Bytes(data)
+	if err != nil {
+		return nil, 0
+	}
+
+	// The decoders write U+FFFD for what they can't read, and controls for a page's bytes without a meaning.
+	isUnicode := c.mark != ""
+	bad := bytes.IndexFunc(text, func(r rune) bool { return r == utf8.RuneError || !isUnicode && r >= 0x80 && r < 0xa0 })
+	if bad >= 0 && isUnicode { // Unicode may have U+FFFD itself.
+		if again, err := c.codec.NewEncoder().Bytes(text); err == nil && bytes.Equal(again, data) {
+			return text, -1
 		}
 	}
+	return text, bad
 }
 
 // isBinary reports more control bytes than a damaged text has.
@@ -197,131 +245,28 @@ func isBinary(data []byte) bool {
 	return controls*25 > len(start) && controls > 1
 }
 
-// unicodeForm knows Unicode by its byte order mark, and UTF-16 also by the zero halves of its
-// separators, digits and line ends.
-func unicodeForm(data []byte) (string, binary.ByteOrder) {
-	has := func(mark string) bool { return bytes.HasPrefix(data, []byte(mark)) }
-	switch {
-	case has(utf8Mark):
-		return "utf-8", binary.LittleEndian
-	case has("\xff\xfe\x00\x00"):
-		return "utf-32", binary.LittleEndian
-	case has("\x00\x00\xfe\xff"):
-		return "utf-32", binary.BigEndian
-	case has("\xff\xfe"):
-		return "utf-16", binary.LittleEndian
-	case has("\xfe\xff"):
-		return "utf-16", binary.BigEndian
+// isMostlyUTF8 reports UTF-8, also if a few of its bytes are broken. A code page would take those
+// bytes, and garble all the other letters in silence.
+func isMostlyUTF8(data []byte) bool {
+	if utf8.Valid(data) {
+		return true
 	}
-	start := data[:min(len(data), 4096)]
-	for _, order := range []binary.ByteOrder{binary.LittleEndian, binary.BigEndian} {
-		plain, swapped, controls := 0, 0, 0
-		for i := 0; i+1 < len(start); i += 2 {
-			switch u := order.Uint16(start[i:]); {
-			case u == '\t' || u == '\n' || u == '\r' || u >= ' ' && u < 0x7f:
-				plain++
-			case u < ' ':
-				controls++
-			case u&0xff == 0:
-				swapped++
-			}
-		}
-		if controls == 0 && plain > 2*swapped && plain*40 > len(start) && plain > 1 {
-			return "utf-16", order
-		}
-	}
-	return "", binary.LittleEndian
-}
 
-// decodeAs returns the text, and the offset in it of the first byte that did not decode, or -1.
-func decodeAs(name string, order binary.ByteOrder, data []byte) ([]byte, int) {
-	switch name {
-	case "utf-8":
-		if utf8.Valid(data) {
-			return data, -1
+	whole, broken := 0, 0
+	for len(data) > 0 {
+		r, size := utf8.DecodeRune(data)
+		if size > 1 {
+			whole++
+		} else if r == utf8.RuneError {
+			broken++
 		}
-		return data, countUTF8(data).firstBroken
-	case "utf-16":
-		return decodeUTF16(order, data)
-	case "utf-32":
-		endian := utf32.LittleEndian
-		if order == binary.BigEndian {
-			endian = utf32.BigEndian
-		}
-		return (&page{codec: utf32.UTF32(endian, utf32.IgnoreBOM)}).decode(data)
+		data = data[size:]
 	}
-	return pages[slices.IndexFunc(pages, func(p *page) bool { return p.name == name })].decode(data)
-}
-
-func (p *page) decode(data []byte) ([]byte, int) {
-	text, err := p.codec.NewDecoder().Bytes(data)
-	if err != nil {
-		return nil, 0
-	}
-	// The decoders write U+FFFD for what they can't read, and controls for bytes without a meaning.
-	return text, bytes.IndexFunc(text, func(r rune) bool { return r == utf8.RuneError || r >= 0x80 && r < 0xa0 })
-}
-
-func decodeUTF16(order binary.ByteOrder, data []byte) ([]byte, int) {
-	text := make([]byte, 0, len(data)/2)
-	for len(data) > 1 {
-		r := rune(order.Uint16(data))
-		data = data[2:]
-		if utf16.IsSurrogate(r) {
-			if len(data) < 2 {
-				return text, len(text)
-			}
-			r = utf16.DecodeRune(r, rune(order.Uint16(data)))
-			data = data[2:]
-			if r == utf8.RuneError {
-				return text, len(text)
-			}
-		}
-		text = utf8.AppendRune(text, r)
-	}
-	if len(data) == 1 && data[0] != '\n' {
-		return text, len(text)
-	}
-	return text, -1
+	return whole >= 4*broken
 }
 
 // lineAt returns the line, from 1, of the byte at an offset.
 func lineAt(text []byte, offset int) int {
 	count := func(s string) int { return bytes.Count(text[:offset], []byte(s)) }
 	return 1 + count("\n") + count("\r") - count("\r\n")
-}
-
-type utf8Count struct {
-	whole       int // characters of several bytes
-	telling     int // those that text in a single-byte page never forms: Ã© for é, â€™ for ’
-	broken      int
-	firstBroken int
-}
-
-func countUTF8(data []byte) utf8Count {
-	var c utf8Count
-	for i := 0; i < len(data); {
-		r, size := utf8.DecodeRune(data[i:])
-		switch {
-		case size > 1:
-			c.whole++
-			if r >= 0xc0 && r <= 0xff || r >= 0x2010 && r <= 0x2026 {
-				c.telling++
-			}
-		case r == utf8.RuneError:
-			if c.broken == 0 {
-				c.firstBroken = i
-			}
-			c.broken++
-		}
-		i += size
-	}
-	return c
-}
-
-// isSurelyUTF8 reports text that is not valid UTF-8 by chance. A saved setting must not garble a
-// file whose publisher has moved to UTF-8.
-func isSurelyUTF8(data []byte) bool {
-	c := countUTF8(data)
-	return c.broken == 0 && (c.telling > 0 || c.whole >= 4)
 }

@@ -27,7 +27,6 @@ func encode(t *testing.T, label, text string) []byte {
 var samples = []struct{ country, label, name, places string }{
 	{"KR", "euc-kr", "cp949", "달빛공원 입구/가람로 12/해솔초등학교 앞/중앙시장 사거리"},
 	{"JP", "shift_jis", "cp932", "月見駅東口/青葉一丁目交差点/さくら公園/市民センター前"},
-	{"JP", "euc-jp", "euc-jp", "月見駅東口/青葉一丁目交差点/さくら公園/市民センター前"},
 	{"CN", "gbk", "cp936", "星光路南口/人民广场东门/建设大街与长江路交叉口/第三中学"},
 	{"TW", "big5", "cp950", "星光路南口/中山北路二段/信義區公所前/和平東路與新生南路口"},
 	{"RU", "windows-1251", "cp1251", "Улица Мира/Речной вокзал/Школа № 5/Площадь Победы"},
@@ -45,70 +44,99 @@ var samples = []struct{ country, label, name, places string }{
 	{"BR", "windows-1252", "cp1252", "Praça São João/Estação da Luz/1º Distrito/Avenida Conceição"},
 }
 
-func TestAWorkspaceReadsItsOwnCodePage(t *testing.T) {
+// offers returns the encodings that Read asks about.
+func offers(t *testing.T, data []byte, opt table.Options) []table.Reading {
+	t.Helper()
+	_, err := table.Read(data, opt)
+	question, ok := errors.AsType[*table.AmbiguousError](err)
+	if !ok || question.Setting != "encoding" {
+		t.Fatalf("Read(%.100q) = %v, want a question about the encoding", data, err)
+	}
+	return question.Readings
+}
+
+func TestTheFirstOfferIsTheWorkspacesCodePage(t *testing.T) {
 	for _, s := range samples {
-		// One short name is the hardest case, so each is tried alone too.
 		for _, places := range append(strings.Split(s.places, "/"), s.places) {
 			text := "name\n" + strings.ReplaceAll(places, "/", "\n")
-			got := expect(t, encode(t, s.label, text), table.Options{Country: s.country}, strings.ReplaceAll(text, "\n", " / "))
-			if got.Encoding != s.name && got.Encoding != "utf-8" {
-				t.Errorf("%s in %s was read as %s", places, s.name, got.Encoding)
+			data := encode(t, s.label, text)
+			if string(data) == text {
+				continue
+			}
+
+			first := offers(t, data, table.Options{Country: s.country})[0]
+			if word, _, _ := strings.Cut(first.Example, ", "); first.Value != s.name || word == "" || !strings.Contains(text, word) {
+				t.Errorf("the first offer for %s in %s is %v", places, s.name, first)
+			}
+			expect(t, data, table.Options{Encoding: first.Value}, strings.ReplaceAll(text, "\n", " / "))
+		}
+	}
+}
+
+func TestAForeignCodePageIsOffered(t *testing.T) {
+	for _, s := range samples {
+		text := "name\n" + strings.ReplaceAll(s.places, "/", "\n")
+		data := encode(t, s.label, text)
+		expect(t, data, table.Options{Encoding: s.label}, strings.ReplaceAll(text, "\n", " / "))
+
+		for _, country := range []string{"GB", "KR", "JP", "CN", "TW", "EG", "RU", "PL", "GR", "TR"} {
+			all := offers(t, data, table.Options{Country: country, Known: known})
+			if !slices.ContainsFunc(all, func(r table.Reading) bool { return r.Value == s.name }) {
+				t.Errorf("in %s, %s is not among the offers %v", country, s.name, all)
 			}
 		}
 	}
 }
 
-func TestAForeignCodePageIsNeverGarbled(t *testing.T) {
-	for _, s := range samples {
-		text := "name\n" + strings.ReplaceAll(s.places, "/", "\n")
-		data := encode(t, s.label, text)
-		want := strings.ReplaceAll(text, "\n", " / ")
-		expect(t, data, table.Options{Encoding: s.label}, want)
-		for _, country := range []string{"GB", "KR", "JP", "CN", "TW", "EG", "RU", "PL", "GR", "TR"} {
-			got, err := table.Read(data, table.Options{Country: country})
-			var ambiguous *table.AmbiguousError
-			switch {
-			case err == nil && outline(got) != want:
-				t.Errorf("in %s, %s from %s was read as %s: %s", country, s.name, s.country, got.Encoding, outline(got))
-			case err == nil:
-			case !errors.As(err, &ambiguous) || ambiguous.Setting != "encoding":
-				t.Errorf("in %s, %s gave %v, want a choice of encodings", country, s.name, err)
-			case !slices.ContainsFunc(ambiguous.Readings, func(r table.Reading) bool {
-				got, err := table.Read(data, table.Options{Encoding: r.Value})
-				return err == nil && outline(got) == want
-			}):
-				t.Errorf("in %s, %s from %s is not among the readings: %v", country, s.name, s.country, err)
+func TestFirstOffer(t *testing.T) {
+	latvian := encode(t, "windows-1257", "name\n"+strings.Repeat("Café\n", 5000)+"Vēju ostmala")
+	for _, tc := range []struct {
+		name string
+		data []byte
+		opt  table.Options
+		want table.Reading
+	}{
+		{"shows a wrong letter from far down", latvian, table.Options{Country: "GB"}, table.Reading{"cp1252", "Café, Vçju"}},
+		{"is the language's without a country", latvian, table.Options{Language: "lv"}, table.Reading{"cp1257", "Café, Vēju"}},
+		{"is the language's if the country's fails", encode(t, "shift_jis", "name\n駅、東口"), table.Options{Country: "GB", Language: "ja"}, table.Reading{"cp932", "駅、東口"}},
+		{"knows traditional Chinese", encode(t, "big5", "name\n星光路南口"), table.Options{Language: "zh-TW"}, table.Reading{"cp950", "星光路南口"}},
+		{"is no foreign page for a damaged file", []byte("name\nCaf\xe9\nA\x81B"), table.Options{Country: "FR"}, table.Reading{"cp1252", "Café, A\ufffdB"}},
+		{"is UTF-16 where that lacks its mark", encode(t, "utf-16le", "name\nCafé"), table.Options{}, table.Reading{"utf-16", "name Café"}},
+		{"has the order of that UTF-16", encode(t, "utf-16be", "name\nCafé"), table.Options{}, table.Reading{"utf-16be", "name Café"}},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			if got := offers(t, tc.data, tc.opt)[0]; got != tc.want {
+				t.Errorf("the first offer is %v, want %v", got, tc.want)
 			}
-		}
+		})
 	}
 }
 
 func TestEncodings(t *testing.T) {
 	korean := encode(t, "euc-kr", "name,위도\n가람로,1")
+	polishKML := encode(t, "iso-8859-2", "<?xml version='1.0' encoding='ISO-8859-2'?><kml><Placemark><name>Łódź</name></Placemark></kml>")
 	for _, tc := range []struct {
-		name string
-		data []byte
-		opt  table.Options
-		want string
+		name, encoding string
+		data           []byte
+		want           string
 	}{
-		{"known heads prove a foreign page", korean, table.Options{Country: "GB", Known: known}, "name|위도 / 가람로|1"},
-		{"the language stands in for the country", korean, table.Options{Language: "ko"}, "name|위도 / 가람로|1"},
-		{"traditional Chinese", encode(t, "big5", "name\n星光路南口"), table.Options{Language: "zh-TW"}, "name / 星光路南口"},
-		{"broken UTF-8", []byte("name\nCafé\nRue d\xe9serte\nÉglise"), table.Options{}, "error: UTF-8, but line 3"},
-		{"one line of UTF-8", []byte("name\nCafé\nd\xe9serte\n\xe9cole\nmus\xe9e"), table.Options{}, "error: UTF-8, but line 3"},
-		{"UTF-8 cut in a letter", []byte("name\n가람로 입구\n달빛\xea\xb3"), table.Options{Country: "KR"}, "error: UTF-8, but line 3"},
-		{"the wrong choice", korean, table.Options{Encoding: "UTF8"}, "error: line 1"},
-		{"a byte without meaning", []byte("name\nA\nB\x81"), table.Options{Encoding: "latin1"}, "error: line 3"},
-		{"a saved choice for a file that became UTF-8", []byte("name\nCafé"), table.Options{Encoding: "cp1252"}, "error: is in utf-8"},
-		{"an unknown name", korean, table.Options{Encoding: "ebcdic"}, "error: choose one of utf-8"},
-		{"half a pair in UTF-16", []byte("\xff\xfea\x00\n\x00\x3d\xd8b\x00"), table.Options{}, "error: line 2"},
-		{"a broken byte far down", append(encode(t, "euc-kr", "name\n"+strings.Repeat("가람로\n", 9000)), 0xff), table.Options{Country: "KR"}, "error: line 9002"},
+		{"XML declares it", "", polishKML, "name / Łódź"},
+		{"a name overrules that", "cp1252", polishKML, "name / £ód¼"},
+		{"a second page of a country", "EUC-JP", encode(t, "euc-jp", "name\n月見駅"), "name / 月見駅"},
+		{"UTF-16 without a mark", "utf-16le", encode(t, "utf-16le", "name\nCafé"), "name / Café"},
+		{"UTF-16 the other way round", "utf-16be", encode(t, "utf-16be", "name\nĀ"), "name / Ā"},
+		{"UTF-16 that has lost a letter before", "", encode(t, "utf-16le", "\ufeffname\na\ufffd"), "name / a\ufffd"},
+		{"a saved name for a file that became UTF-8", "cp1252", []byte("name\nCafé"), "name / Café"},
+		{"a saved name for a file that became UTF-16", "cp1252", encode(t, "utf-16le", "\ufeffname\nCafé"), "name / Café"},
+		{"a saved name for broken UTF-8", "cp1252", []byte("name\nCafé à côté\nd\xe9serte"), "error: UTF-8, but line 3"},
+		{"UTF-8 cut in a letter", "", []byte("name\n가람로 입구 앞\n달빛\xea\xb3"), "error: UTF-8, but line 3"},
+		{"the wrong name", "UTF8", korean, "error: line 1"},
+		{"a byte without meaning", "latin1", []byte("name\n" + strings.Repeat("A", 900) + "\nB\x81"), "error: line 3"},
+		{"an unknown name", "ebcdic", korean, "error: choose one of utf-8"},
+		{"half a pair in UTF-16", "", []byte("\xff\xfea\x00\n\x00\x3d\xd8b\x00"), "error: line 2"},
+		{"a broken byte far down", "cp949", append(encode(t, "euc-kr", "name\n"+strings.Repeat("가람로\n", 9000)), 0xff), "error: line 9002"},
+		{"binary data under a name", "cp1252", []byte("a\x01\x02\x03\x04\xe9\x05\x00\x00\x01"), "error: binary data"},
 	} {
-		t.Run(tc.name, func(t *testing.T) { expect(t, tc.data, tc.opt, tc.want) })
-	}
-	for _, name := range table.Encodings()[3:] {
-		if got := read(t, []byte("a\n1"), table.Options{Encoding: name}); got.Encoding != name {
-			t.Errorf("the encoding %s is reported as %s", name, got.Encoding)
-		}
+		t.Run(tc.name, func(t *testing.T) { expect(t, tc.data, table.Options{Encoding: tc.encoding}, tc.want) })
 	}
 }

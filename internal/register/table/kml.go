@@ -74,11 +74,9 @@ func readKMZ(a *archive, part string, opt Options) (*Table, error) {
 		return nil, err
 	}
 	defer r.Close()
-	if opt.Encoding == "" || opt.Encoding == "utf-8" {
-		if t, err := readKML(r); err == nil && len(t.Rows) > 0 {
-			t.Encoding = "utf-8"
-			return t, nil
-		}
+	if t, err := readKML(r); err == nil && len(t.Rows) > 0 {
+		t.Encoding = "utf-8"
+		return t, nil
 	}
 	text, err := a.read(part)
 	if err != nil {

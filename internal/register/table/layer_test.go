@@ -27,7 +27,8 @@ func TestShapefile(t *testing.T) {
 	}{
 		{"needs no index", without("shx"), table.Options{}, poles},
 		{"needs its table", without("dbf"), table.Options{}, `error: lacks "poles.dbf"`},
-		{"has the country's page without a .cpg", without("cpg"), table.Options{Country: "PL"}, poles},
+		{"needs a name without a .cpg", without("cpg"), table.Options{Country: "PL"}, "error: which encoding"},
+		{"takes that name", without("cpg"), table.Options{Encoding: "cp1250"}, poles},
 		{"is refused with a wrong .cpg", func(f files) { f["poles.cpg"] = "UTF-8" }, table.Options{}, "error: does not fit its encoding"},
 		{"has the chosen page", func(f files) { f["poles.cpg"] = "UTF-8" }, table.Options{Encoding: "cp1250"}, poles},
 		{"stays UTF-8 under a saved page", inDBF("\xa3\xf3d\x9f", "Aré"), table.Options{Encoding: "cp1250"}, strings.ReplaceAll(poles, "Łódź", "Aré")},

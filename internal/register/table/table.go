@@ -19,10 +19,11 @@ const (
 
 // Options are what a person or the workspace knows about a file. The zero value finds everything.
 type Options struct {
-	// Encoding is one of [Encodings] or a usual alias, such as shift_jis. "" finds it.
+	// Encoding is one of [Encodings] or a usual alias, such as shift_jis. A text needs it unless it is
+	// UTF-8, has a byte order mark, or declares its encoding. It overrules only such a declaration.
 	Encoding string
-	// Country (ISO 3166-1, "KR") and Language (BCP 47, "ko") choose the code page of a text that is
-	// not Unicode: the country's, or the language's if the country has none that decodes it.
+	// Country (ISO 3166-1, "KR") and Language (BCP 47, "ko") choose the code pages that are offered
+	// first for a text whose encoding has no name.
 	Country, Language string
 	// Sheet names the sheet to read, or several as "North/South". In JSON it is the dotted key of
 	// a list, and in a Shapefile or a GeoPackage the layer. "" finds it.
@@ -32,7 +33,7 @@ type Options struct {
 	// Hidden has hidden rows, columns and sheets read like the others.
 	Hidden bool
 	// Known reports whether the caller knows a head, which it gets as written. It helps to find the
-	// header row, the sheet, the JSON list, the separator and the code page. It may be nil.
+	// header row, the sheet, the JSON list and the separator. It may be nil.
 	Known func(head string) bool
 	// Relies reports whether the caller's settings name a head, or a code under it if code is not
 	// "". A layer's alias or word for it then does not replace it. It may be nil.
@@ -186,10 +187,17 @@ type AmbiguousError struct {
 	Readings []Reading
 }
 
+// NoEncodingText says why an encoding is asked for. The offers are too many for one sentence.
+const NoEncodingText = "the file is not in UTF-8, and does not say which encoding it has"
+
 // A Reading is one value of a setting, with a piece of the file as it then reads.
 type Reading struct{ Value, Example string }
 
 func (e *AmbiguousError) Error() string {
+	if e.Setting == "encoding" {
+		return NoEncodingText
+	}
+
 	var each []string
 	for _, r := range e.Readings {
 		each = append(each, fmt.Sprintf("%s gives %q", r.Value, r.Example))

@@ -3,7 +3,6 @@ package table
 import (
 	"bytes"
 	"cmp"
-	"encoding/binary"
 	"errors"
 	"io"
 	"math"
@@ -196,7 +195,7 @@ func (r *xlsReader) pageText(raw []byte) string {
 		return string(raw)
 	}
 	if r.codec != nil {
-		if text, bad := (&page{codec: r.codec}).decode(raw); bad < 0 {
+		if text, bad := (&charset{codec: r.codec}).decode(raw); bad < 0 {
 			return string(text)
 		}
 	}
@@ -211,7 +210,9 @@ func (r *xlsReader) global(kind int) {
 	case xlsFilePass:
 		r.err = &RefusedError{"an encrypted workbook", ".xlsx without a password or protection"}
 	case xlsCodePage:
-		r.codec, _ = declaredCodec(strconv.Itoa(r.number(2)))
+		if declared := declaredCharset(strconv.Itoa(r.number(2))); declared != nil {
+			r.codec = declared.codec
+		}
 	case xlsWriteAccess:
 		r.isCalc = bytes.HasPrefix(r.rest, []byte("\x04\x00\x00Calc"))
 	case xlsDate1904:
@@ -261,7 +262,7 @@ func (r *xlsReader) readSheet(s *sheet, offset int) {
 			const urlMoniker = "\xe0\xc9\xea\x79\xf9\xba\xce\x11\x8c\x82\x00\xaa\x00\x4b\xa9\x0b"
 			line, col := r.number(2)+1, r.skip(2).number(2)
 			_, after, _ := bytes.Cut(r.rest, []byte(urlMoniker))
-			address, _ := decodeUTF16(binary.LittleEndian, after[min(len(after), 4):]) // It ends with a zero.
+			address, _ := utf16LE.decode(after[min(len(after), 4):]) // It ends with a zero.
 			s.addLink(&r.packer, line, col, string(unpad(address)))
 		case xlsString: // the value of the formula before it
 			if last := len(r.cells) - 1; last >= 0 && r.cells[last].text == "" {

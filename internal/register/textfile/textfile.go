@@ -5,7 +5,8 @@ import (
 	"encoding/binary"
 	"unicode"
 	"unicode/utf16"
-	"unicode/utf8"
+
+	xunicode "golang.org/x/text/encoding/unicode"
 )
 
 const byteOrderMark = '\ufeff'
@@ -82,22 +83,17 @@ func fromUTF16(b []byte) (text []byte, ok bool) {
 	if order == nil || len(b)%2 != 0 {
 		return nil, false
 	}
-	text = make([]byte, 0, len(b)/2)
-	for ; len(b) > 0; b = b[2:] {
-		r := rune(order.Uint16(b))
-		if utf16.IsSurrogate(r) {
-			if len(b) < 4 {
-				return nil, false
-			}
-			b = b[2:]
-			r = utf16.DecodeRune(r, rune(order.Uint16(b)))
-			if r == utf8.RuneError {
-				return nil, false
-			}
-		}
-		text = utf8.AppendRune(text, r)
+
+	codec := xunicode.UTF16(xunicode.LittleEndian, xunicode.IgnoreBOM)
+	if order == binary.BigEndian {
+		codec = xunicode.UTF16(xunicode.BigEndian, xunicode.IgnoreBOM)
 	}
-	return text, true
+	text, err := codec.NewDecoder().Bytes(b)
+	if err != nil {
+		return nil, false
+	}
+	again, err := codec.NewEncoder().Bytes(text)
+	return text, err == nil && bytes.Equal(again, b)
 }
 
 // unixLines replaces CR and CR LF with LF. It also takes CR CR LF for one line end, which is what

@@ -39,12 +39,10 @@ func Forms(heads []string, rows [][]string) map[string][]byte {
 	forms["sep-line.csv"] = append([]byte("sep=;\r\n"), forms["semicolon-crlf.csv"]...)
 	forms["quoted.csv"] = Separated(heads, rows, 0, "\n")
 	for name, e := range map[string]encoding.Encoding{
-		"utf-8-bom":     unicode.UTF8BOM,
-		"utf-16le":      unicode.UTF16(unicode.LittleEndian, unicode.UseBOM),
-		"utf-16be":      unicode.UTF16(unicode.BigEndian, unicode.UseBOM),
-		"utf-16le-bare": unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM),
-		"utf-16be-bare": unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM),
-		"utf-32le":      utf32.UTF32(utf32.LittleEndian, utf32.UseBOM),
+		"utf-8-bom": unicode.UTF8BOM,
+		"utf-16le":  unicode.UTF16(unicode.LittleEndian, unicode.UseBOM),
+		"utf-16be":  unicode.UTF16(unicode.BigEndian, unicode.UseBOM),
+		"utf-32le":  utf32.UTF32(utf32.LittleEndian, utf32.UseBOM),
 	} {
 		forms[name+".csv"] = must(e.NewEncoder().Bytes(text))
 	}

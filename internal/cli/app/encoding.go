@@ -1,0 +1,24 @@
+package app
+
+import (
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/register/table"
+)
+
+// EncodingFlag adds --encoding to a command that reads a table.
+func EncodingFlag(cmd *cobra.Command, name *string) {
+	cmd.Flags().StringVar(name, "encoding", "", "`name` of the table's encoding, such as cp1252, if it is not UTF-8")
+}
+
+// EncodingHint lists the offers for a file whose encoding has no name, each as its flag.
+func EncodingHint(offers []table.Reading) string {
+	hint := "add the flag that shows the file's words rightly:"
+	for _, offer := range offers {
+		hint += fmt.Sprintf("\n  --encoding %-9s  %s", offer.Value, term.Line(offer.Example))
+	}
+	return hint
+}

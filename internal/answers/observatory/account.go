@@ -10,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/geopackage"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
@@ -31,6 +32,8 @@ func (s Source) options(now time.Time) importer.Options {
 		Mapping:     s.Mapping,
 		Encoding:    s.encoding(),
 		Now:         now,
+
+		ReadGeoPackage: geopackage.Read,
 	}
 	if strings.HasPrefix(s.Format, "camera-") || s.Mapping != nil && s.Mapping.Rows == mapping.Places {
 		opt.As = cmp.Or(s.As, s.Name)
@@ -48,7 +51,8 @@ func (s Source) encoding() string {
 // tableOptions say how to read one page of the source.
 func (s Source) tableOptions() table.Options {
 	m := s.Mapping.Clone()
-	return table.Options{Country: s.Country, Language: s.Language, Encoding: s.encoding(), Sheet: m.Sheet, HeaderRow: m.Header}
+	return table.Options{Country: s.Country, Language: s.Language, Encoding: s.encoding(), Sheet: m.Sheet, HeaderRow: m.Header,
+		ReadGeoPackage: geopackage.Read}
 }
 
 // unmapMissing takes the columns that the file lacks out of the mapping, and returns their heads. If

@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office/connect"
+	"github.com/cityproof/cityproof/internal/register/geopackage"
 	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
@@ -190,7 +191,7 @@ func (v *Visit) trust(offer *connect.Offer) *frame.Trouble {
 
 // settle writes the workspace, which ends the first start.
 func (v *Visit) settle(p *Progress, node, city string) *frame.Trouble {
-	ws := shorthand.Workspace{City: city, Node: node, Language: p.Language}
+	ws := shorthand.Workspace{City: city, Node: node, Language: p.Language, ReadGeoPackage: geopackage.Read}
 	if country, _, _ := strings.Cut(strings.ToUpper(city), "-"); publication.IsCountry(country) {
 		ws.Country = country
 	}

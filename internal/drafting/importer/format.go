@@ -49,6 +49,8 @@ type Options struct {
 	ByOrganisation bool
 	// Declared returns the city's published places, with which a guessed grid is compared. It may be nil.
 	Declared func() []mapping.Position
+	// ReadGeoPackage is geopackage.Read, which this pure package can't call itself. Without it, such a file is refused.
+	ReadGeoPackage table.LayerReader
 	// Taken reports whether a nickname is in use outside the file. It may be nil.
 	Taken func(nickname string) bool
 	// Held has the rows that are read as if the file lacked them. It may be nil.

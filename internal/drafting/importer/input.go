@@ -140,6 +140,7 @@ func (in *Input) read(f Format, data []byte, opt Options) error {
 		}
 	}
 	how.Known = func(head string) bool { return named[table.Key(head)] || mapping.Known(head) }
+	how.ReadGeoPackage = opt.ReadGeoPackage
 	how.Turned = m.IsTurned()
 	how.IsPrivate = mapping.IsPrivateSheet
 	how.Relies, how.Sideways = reliedOn(m), nlSideways

@@ -126,7 +126,7 @@ func mappingAdvice(name string) string {
 // openSites reads the table that v names, with the mapping beside it if there is one.
 func (v value) openSites(mappingFile, encoding string) (*importer.Input, importer.Options, bool) {
 	ws := v.rec.ws
-	opt := importer.Options{Language: ws.Language, Country: ws.Country, Encoding: encoding, Mapping: &mapping.Mapping{}}
+	opt := importer.Options{Language: ws.Language, Country: ws.Country, Encoding: encoding, Mapping: &mapping.Mapping{}, ReadGeoPackage: ws.ReadGeoPackage}
 	data, ok := v.read(v.text)
 	if !ok {
 		return nil, opt, false

@@ -10,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // WorkspaceFile is the name of the file with a folder's defaults.
@@ -29,6 +30,10 @@ type Workspace struct {
 	Stored *declarationv1.Storage // Where the data are kept, for every data use that does not say.
 	// StoredInOneLine says that the file has Stored in a one-line form, which earns a note.
 	StoredInOneLine bool
+
+	// ReadGeoPackage reads a file of sites that needs a database, which this pure package can't open. It is
+	// no key of the file. Package api/client leaves it nil, so that it links no SQLite, and refuses such a file.
+	ReadGeoPackage table.LayerReader
 }
 
 // Files gives the files that a declaration names, such as a list of sites or a

@@ -9,23 +9,27 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/geopackage"
 )
 
 // FindWorkspace reads the workspace that was named, or the nearest cityproof.yaml
-// in dir or above. Without one it returns the zero workspace.
+// in dir or above. Without one it returns a workspace without settings.
 func FindWorkspace(file, dir string) (shorthand.Workspace, error) {
 	named := file != ""
 	if !named {
 		file = NearestWorkspace(dir)
 	}
 	if file == "" {
-		return shorthand.Workspace{}, nil
+		return shorthand.Workspace{ReadGeoPackage: geopackage.Read}, nil
 	}
 	b, err := userfile.ReadText(file, draft.MaxDocument)
 	if err != nil {
 		return shorthand.Workspace{}, office.Misuse.Of(fmt.Errorf("reading workspace: %w", err), "name it with --workspace FILE")
 	}
-	return shorthand.ParseWorkspace(b)
+
+	ws, err := shorthand.ParseWorkspace(b)
+	ws.ReadGeoPackage = geopackage.Read
+	return ws, err
 }
 
 // NearestWorkspace returns the path of the first cityproof.yaml in dir or above, or "".

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/notify"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/geopackage"
 	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/spelling"
@@ -61,7 +62,7 @@ func EncodingOffers(err error) []table.Reading {
 
 // Read returns the towns of a table. Its error names each bad row.
 func Read(file []byte, d Defaults) ([]Town, error) {
-	t, err := table.Read(file, table.Options{Encoding: d.Encoding, Country: strings.ToUpper(d.Country), Language: d.Language})
+	t, err := table.Read(file, table.Options{Encoding: d.Encoding, Country: strings.ToUpper(d.Country), Language: d.Language, ReadGeoPackage: geopackage.Read})
 	if err != nil {
 		return nil, err
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/geopackage"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
@@ -82,7 +83,7 @@ type dialogue struct {
 // New returns a file's sheet, which is not read yet.
 func New(folder workspace.Folder, ws shorthand.Workspace, now time.Time, name, format string, data []byte) *Sheet {
 	opt := importer.Options{City: ws.City, Language: ws.Language, Country: ws.Country, Accountable: ws.Accountable, Contact: ws.Contact,
-		Provenance: declaration.ImportedByCity, Now: now}
+		Provenance: declaration.ImportedByCity, Now: now, ReadGeoPackage: geopackage.Read}
 	return &Sheet{Name: name, Options: opt, Edits: map[string]mapping.Field{}, ws: ws, folder: folder, data: data, format: format,
 		dialogue: dialogue{unchosen: map[string]bool{}}}
 }

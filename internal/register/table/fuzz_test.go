@@ -6,6 +6,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"github.com/cityproof/cityproof/internal/register/geopackage"
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/testkit/tabletest"
 )
@@ -59,7 +60,7 @@ func checkPromises(t *testing.T, got *table.Table) {
 }
 
 func readAny(t *testing.T, data []byte) {
-	if got, err := table.Read(data, table.Options{Known: known}); err == nil {
+	if got, err := table.Read(data, table.Options{Known: known, ReadGeoPackage: geopackage.Read}); err == nil {
 		checkPromises(t, got)
 	}
 }

@@ -72,11 +72,9 @@ func (c *cursor) bracket(n int, item func() string) string {
 	return "(" + strings.Join(items, ", ") + ")"
 }
 
-// positions reads n positions, each of which has some more numbers after x and y.
-func (c *cursor) positions(n, more int) string {
+func (c *cursor) positions(n int) string {
 	return c.bracket(n, func() string {
 		x, y := c.float(), c.float()
-		c.skip(8 * more)
 		return decimal(x) + " " + decimal(y)
 	})
 }

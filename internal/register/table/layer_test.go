@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/register/geopackage"
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/testkit/tabletest"
 )
@@ -54,6 +55,29 @@ func TestGeoPackage(t *testing.T) {
 	}
 }
 
+func TestADamagedGeoPackageIsRefused(t *testing.T) {
+	const pageSize, leafOfTable = 512, 13
+	whole := fixture(t, "poles.gpkg")
+	page := bytes.Index(whole, []byte("Łódź 0")) / pageSize * pageSize
+	if whole[page] != leafOfTable {
+		t.Fatal("the page of the rows is not found")
+	}
+
+	for name, damage := range map[string]func(file []byte) []byte{
+		"a cut in the last page":  func(file []byte) []byte { return file[:len(file)-1] },
+		"a lost page":             func(file []byte) []byte { return file[:len(file)-pageSize] },
+		"a page of zeros":         func(file []byte) []byte { clear(file[page : page+pageSize]); return file },
+		"a row too few in a page": func(file []byte) []byte { file[page+4]--; return file },
+		"a broken schema": func(file []byte) []byte {
+			return bytes.ReplaceAll(file, []byte("CREATE TABLE"), []byte("CREATE TABEL"))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			expect(t, damage(bytes.Clone(whole)), table.Options{}, "error: the GeoPackage is damaged or cut short")
+		})
+	}
+}
+
 func TestOldWorkbook(t *testing.T) {
 	xls := fixture(t, "book.xls")
 	sameBook(t, richBook(t), xls)
@@ -78,7 +102,7 @@ func TestAFileThatIsCutShortLosesNoRow(t *testing.T) {
 		}
 		want := outline(read(t, file(len(whole)), table.Options{}))
 		for size := 0; size < len(whole); size += step {
-			if got, err := table.Read(file(size), table.Options{}); err == nil && outline(got) != want {
+			if got, err := table.Read(file(size), table.Options{ReadGeoPackage: geopackage.Read}); err == nil && outline(got) != want {
 				t.Errorf("%d bytes of %s read as %.200q", size, name, outline(got))
 			}
 		}
@@ -170,7 +194,7 @@ func TestOpenGeoPackageIsNotTakenAsWhole(t *testing.T) {
 	file := fixture(t, "poles.gpkg")
 	expect(t, tabletest.Zip(map[string]string{"a.gpkg": string(file), "a.gpkg-wal": "edits"}), table.Options{}, "error: still open in a GIS")
 	for mode, want := range map[byte]bool{1: false, 2: true} {
-		if file[18] = mode; read(t, file, table.Options{}).MayBeOpen != want {
+		if file[18], file[19] = mode, mode; read(t, file, table.Options{}).MayBeOpen != want {
 			t.Errorf("with the journal mode %d, MayBeOpen is not %v", mode, want)
 		}
 	}

@@ -181,11 +181,15 @@ func TestGeoPackageAgreesWithSQLite(t *testing.T) {
 			DELETE FROM t WHERE rowid = 8; ALTER TABLE t ADD e DEFAULT 'it''s'` + contents: `i d|a,"b|c|d|e / -7|-9007199254740993|true|2023-04-03T10:30:00|it's / 9|0.5|false||it's`,
 		plain + `CREATE TABLE gpkg_data_columns AS SELECT 't' table_name, 'a' column_name, 'Status' name, 'life' constraint_name;
 			CREATE TABLE gpkg_data_column_constraints AS SELECT 'life' constraint_name, 'enum' constraint_type, '1' value, 'Active' description`: "Status / Active",
-		plain + `INSERT INTO gpkg_contents VALUES ('layer_styles', 'attributes'), ('map', 'tiles')`: "a / 1",
-		plain + `INSERT INTO gpkg_contents VALUES ('lamps', 'features')`:                            `error: lamps gives "layer 2 of 2"`,
-		`CREATE VIEW t AS SELECT 1` + contents:                                                      "error: is a view",
-		`CREATE TABLE t(a)`:                                                                         "error: without a layer",
-		count(table.MaxRows+1) + `1 FROM n` + contents:                                              "error: more rows than the limit",
+		plain + `INSERT INTO gpkg_contents VALUES ('layer_styles', 'attributes'), ('map', 'tiles')`:                              "a / 1",
+		plain + `INSERT INTO gpkg_contents VALUES ('lamps', 'features')`:                                                         `error: lamps gives "layer 2 of 2"`,
+		`CREATE TABLE t(a, d DATE); CREATE INDEX i ON t(a, d); INSERT INTO t VALUES (2, '2023-04-03'), (1, '3.4.23')` + contents: "a|d / 2|2023-04-03 / 1|3.4.23",
+		`CREATE TABLE t(a); INSERT INTO t VALUES (CAST(x'e9' AS TEXT))` + contents:                                               "error: is not Unicode",
+		`CREATE VIRTUAL TABLE t USING rtree(id, x, y)` + contents:                                                                "error: is a view",
+		`CREATE TABLE t(a); CREATE VIEW gpkg_contents AS SELECT 't' table_name, 'attributes' data_type`:                          "error: without a layer",
+		`CREATE VIEW t AS SELECT 1` + contents:                                                                                   "error: is a view",
+		`CREATE TABLE t(a)`:                                                                                                      "error: without a layer",
+		count(table.MaxRows+1) + `1 FROM n` + contents:                                                                           "error: more rows than the limit",
 	} {
 		expect(t, []byte(runPeer(t, "sqlite3", nil, "sqlite3", "db", sql)["db"]), table.Options{}, want)
 	}

@@ -132,9 +132,9 @@ func (c *cursor) esriShape() string {
 	switch kind := c.number(4); kind {
 	case 0:
 	case 1, 11, 21:
-		return shapeText("POINT", c.positions(1, 0))
+		return shapeText("POINT", c.positions(1))
 	case 8, 18, 28:
-		return shapeText("MULTIPOINT", c.bracket(c.skip(box).number(4), func() string { return c.positions(1, 0) }))
+		return shapeText("MULTIPOINT", c.bracket(c.skip(box).number(4), func() string { return c.positions(1) }))
 	case 3, 13, 23, 5, 15, 25:
 		return c.skip(box).esriParts(kind%10 == 5)
 	case 31:
@@ -160,7 +160,7 @@ func (c *cursor) esriParts(areRings bool) string {
 		if clockwise := isClockwise(part); i == 0 || !areRings || clockwise == outward {
 			groups, outward = append(groups, nil), clockwise
 		}
-		list := part.positions(to-from, 0)
+		list := part.positions(to - from)
 		groups[len(groups)-1] = append(groups[len(groups)-1], list)
 		from, size = to, size+len(list)+len(", ")
 	}

@@ -46,6 +46,8 @@ type Options struct {
 	// Sideways gets the first column of a sheet. If the caller knows it as that of a sheet with a
 	// column for each record, it returns a head for each of its cells. It may be nil.
 	Sideways func(titles []string) []string
+	// ReadGeoPackage is geopackage.Read. If it is nil, such a file is refused.
+	ReadGeoPackage LayerReader
 }
 
 func (o Options) knows(head string) bool {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/cityproof/cityproof/internal/register/geopackage"
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/testkit/tabletest"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -23,6 +24,7 @@ func known(head string) bool {
 
 func read(t *testing.T, data []byte, opt table.Options) *table.Table {
 	t.Helper()
+	opt.ReadGeoPackage = geopackage.Read
 	got, err := table.Read(data, opt)
 	if err != nil {
 		t.Fatalf("Read(%.200q) = %v", data, err)
@@ -58,6 +60,7 @@ func outline(t *table.Table) string {
 // expect compares the outline with want, or the error with the words after "error: ".
 func expect(t *testing.T, data []byte, opt table.Options, want string) *table.Table {
 	t.Helper()
+	opt.ReadGeoPackage = geopackage.Read
 	got, err := table.Read(data, opt)
 	if words, ok := strings.CutPrefix(want, "error: "); ok {
 		if err == nil {

@@ -41,10 +41,6 @@ type About struct {
 // Workbook writes a table as the first sheet of an .xlsx file, with a frozen head and a filter.
 // Numbers and bools keep their type. A text that is a day (2026-11-14) or a time in UTC
 // (2026-11-14T09:12:00Z) becomes a date. Any other text stays text, whatever it begins with.
-//
-// The parts are streamed here and not by excelize, which tests use to read them. It would add
-// megabytes to every program and to its memory at the start, and it keeps a large sheet in a
-// temporary file, where an erased text could stay behind.
 type Workbook struct {
 	zip     *zip.Writer
 	about   About

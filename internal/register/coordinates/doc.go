@@ -10,6 +10,9 @@
 // a few metres, and rounded to 1e-6 degrees. Processors differ in the last bits of a float; the
 // rounding hides that unless a point lies within nanometres of the middle between two results.
 //
+// The formulas are here and not in a library, because the best one in pure Go lacks the Dutch, Swiss,
+// Korean and Japanese grids.
+//
 // The package is pure. What it reads may be signed for ever, so a cell that has two readings is
 // refused. Errors are short reasons for a report, and do not repeat the cell.
 package coordinates

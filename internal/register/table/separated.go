@@ -113,8 +113,7 @@ func trySeparator(text []byte, sep byte, opt Options) (known int, fit float64, o
 	return known, fit + float64(fields[h])/MaxColumns, true
 }
 
-// A scanner reads RFC 4180 as people write it. Package encoding/csv does not serve: it knows no
-// lone CR, and once it allows 5" in a cell, it also lets an open quote swallow the rest of a file.
+// A scanner reads RFC 4180 as people write it.
 type scanner struct {
 	text     []byte
 	sep      byte

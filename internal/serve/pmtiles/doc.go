@@ -8,6 +8,8 @@
 // style for those alone. The package reads that from the file's metadata. It does not look into
 // the tiles, and draws nothing.
 //
+// The format is read here, because go-pmtiles would link the SDKs of three clouds.
+//
 // The file is the operator's, and nobody has signed it. What is read of it at once is bounded, and
 // so is what one request may ask for (I8).
 package pmtiles

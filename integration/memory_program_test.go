@@ -22,7 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/operate"
-	"github.com/cityproof/cityproof/internal/register/longlock"
+	"github.com/cityproof/cityproof/internal/ground/longlock"
 	"github.com/cityproof/cityproof/internal/testkit/memnet"
 )
 

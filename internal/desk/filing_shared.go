@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/drafting/interview"
-	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 )
 
 // This file asks once what several records of a filing leave open.

@@ -12,9 +12,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/ledger/bodystore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // The data know what is erased, but an older copy of them does not. So the state directory, which

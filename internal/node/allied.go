@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/ground/longlock"
 	"github.com/cityproof/cityproof/internal/node/federation"
 	"github.com/cityproof/cityproof/internal/node/telemetry"
-	"github.com/cityproof/cityproof/internal/register/longlock"
 )
 
 // allied is what cityRole and registryRole share: a log whose heads an alliance makes final

@@ -9,11 +9,11 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/wake"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // This file decides what becomes of a node after a failed write. A store that has halted never writes

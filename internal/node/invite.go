@@ -14,6 +14,7 @@ import (
 	registryv1 "github.com/cityproof/cityproof/api/cityproof/registry/v1"
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/ground/longlock"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/hosting"
@@ -21,7 +22,6 @@ import (
 	"github.com/cityproof/cityproof/internal/node/keeper"
 	"github.com/cityproof/cityproof/internal/node/reply"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/longlock"
 )
 
 // inviter adds cities to a pilot for its secretariat, and admits the officers who bring their

@@ -14,11 +14,11 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/network"
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/ground/durable"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/wake"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 const (

@@ -11,9 +11,9 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/wake"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // sealer closes a pilot's logs when cityproof-node grow asks for that, and opens them again after a thaw.

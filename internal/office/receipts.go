@@ -13,10 +13,10 @@ import (
 	"github.com/rogpeppe/go-internal/robustio"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/ground/durable"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // fewRecords is the most receipts that are saved beside their file rather than in a folder.

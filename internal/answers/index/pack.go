@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 )
 
 // perSegment is the number of entries in a segment. It divides perCity, so no segment has two logs.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/notify"
 	"github.com/cityproof/cityproof/internal/audit/watch"
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 )
 
 type (

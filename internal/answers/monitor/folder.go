@@ -14,8 +14,8 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/audit/watch"
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
-	"github.com/cityproof/cityproof/internal/register/durable"
+	"github.com/cityproof/cityproof/internal/ground/durable"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 )
 
 // maxFile bounds each file of a folder, in bytes.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 )
 
 // RootPath returns where KeepRoots puts a version of root.json.

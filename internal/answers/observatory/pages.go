@@ -15,7 +15,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
-	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 )
 
 // The trial of a rule's cost. On a city of this size each shipped rule takes less than a tenth of the limit.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/lazy"
 )
 
 // Principles is the number of principles. They are those of the vocabulary GSCA_PRINCIPLE, counted from 1.

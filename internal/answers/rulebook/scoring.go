@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/lazy"
 )
 
 // ScoringFile is the optional file of a book that says how marks become scores.

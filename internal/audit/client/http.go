@@ -18,9 +18,9 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/network"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/hostname"
-	"github.com/cityproof/cityproof/internal/register/lazy"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 

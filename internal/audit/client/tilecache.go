@@ -4,7 +4,7 @@ import (
 	"context"
 	"sync"
 
-	"github.com/cityproof/cityproof/internal/register/longlock"
+	"github.com/cityproof/cityproof/internal/ground/longlock"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )

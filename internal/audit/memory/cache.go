@@ -9,7 +9,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
-	"github.com/cityproof/cityproof/internal/register/durable"
+	"github.com/cityproof/cityproof/internal/ground/durable"
 )
 
 // Cache is a folder with replayed registries, or empty for none. A file that is missing, damaged or

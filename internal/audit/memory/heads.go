@@ -12,7 +12,7 @@ import (
 	"sync"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"
-	"github.com/cityproof/cityproof/internal/register/durable"
+	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 )
 
 // Webhook is an address that takes messages, and the form in which it wants them.

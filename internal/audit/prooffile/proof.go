@@ -9,7 +9,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/absence"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
-	"github.com/cityproof/cityproof/internal/register/textfile"
+	"github.com/cityproof/cityproof/internal/ground/textfile"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 

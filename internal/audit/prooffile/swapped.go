@@ -3,7 +3,7 @@ package prooffile
 import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
-	"github.com/cityproof/cityproof/internal/register/textfile"
+	"github.com/cityproof/cityproof/internal/ground/textfile"
 )
 
 // SwappedError means that a trust.json was given for a root.json, or the other way round. No program

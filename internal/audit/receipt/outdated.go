@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/lazy"
 )
 
 // OutdatedAdvice is the way out of a failure that an old trust file may have caused.

@@ -16,9 +16,9 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/ground/textfile"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/office/profile"
-	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 func allianceCommand(a *app.App, more []*cobra.Command) *cobra.Command {

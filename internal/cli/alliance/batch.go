@@ -7,9 +7,9 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/ground/textfile"
 	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/office/profile"
-	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // peek returns nil for a file that can't be read: the caller's next reader says why.

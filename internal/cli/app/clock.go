@@ -7,7 +7,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/register/textfile"
+	"github.com/cityproof/cityproof/internal/ground/textfile"
 )
 
 // maxClockFile bounds a clock file, in bytes.

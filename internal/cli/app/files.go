@@ -3,10 +3,10 @@ package app
 import (
 	"fmt"
 
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/ground/durable"
+	"github.com/cityproof/cityproof/internal/ground/textfile"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 	"github.com/cityproof/cityproof/internal/office/connect"
-	"github.com/cityproof/cityproof/internal/register/durable"
-	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // WriteFile replaces a public file atomically.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 )
 
 // guesses has the words that newcomers take for commands, each with its way on. They hold for both programs.

@@ -9,9 +9,9 @@ import (
 	"github.com/cityproof/cityproof/internal/audit"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/ground/textfile"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 	"github.com/cityproof/cityproof/internal/office/connect"
-	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // recall compares the head of one log with the user's memory, before it is audited.

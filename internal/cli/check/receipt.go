@@ -17,9 +17,9 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/ground/textfile"
 	"github.com/cityproof/cityproof/internal/register/address"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 func receiptCommand(a *app.App) *cobra.Command {

@@ -20,7 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/watch"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 )
 
 // notifying holds the flags that name the channels of watch.

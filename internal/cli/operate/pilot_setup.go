@@ -8,9 +8,9 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/pilot"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // setup collects what the flags of pilot change. Each part tries its own settings, and nothing reaches the

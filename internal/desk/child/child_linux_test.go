@@ -20,7 +20,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/notify"
 	"github.com/cityproof/cityproof/internal/desk/gate"
-	"github.com/cityproof/cityproof/internal/register/durable"
+	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )

@@ -14,7 +14,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/cityproof/cityproof/internal/audit/notify"
-	"github.com/cityproof/cityproof/internal/register/durable"
+	"github.com/cityproof/cityproof/internal/ground/durable"
 )
 
 // ParseAddress returns the one spelling of a mail address. Only ASCII letters lose their case,

@@ -13,10 +13,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/office/intact"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // markOf returns the comment of a backup's ZIP file. It covers the names, for which ZIP has no checksum.

@@ -12,10 +12,10 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/office/intact"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // A node that backs up its own gate has more rights than those who write the gate's folder. So what

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/register/durable"
+	"github.com/cityproof/cityproof/internal/ground/durable"
 )
 
 func TestSnapshotTakesNothingFromOutsideTheGatesFolder(t *testing.T) {

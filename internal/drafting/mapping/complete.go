@@ -8,9 +8,9 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/canonical"
 	"github.com/cityproof/cityproof/internal/register/cell"
-	"github.com/cityproof/cityproof/internal/register/lazy"
 )
 
 // choices asks for the fields that several columns still claim.

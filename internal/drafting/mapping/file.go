@@ -8,10 +8,10 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/lazy"
 )
 
 // Suffix ends the name of a mapping's file. A file with such a name is no declaration.

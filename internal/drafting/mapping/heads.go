@@ -7,7 +7,7 @@ import (
 	"sync"
 	"unicode"
 
-	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/changes"
-	"github.com/cityproof/cityproof/internal/register/lazy"
 )
 
 // maxNamesakes bounds how many rows of one organisation and name are each compared with each.

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/drafting/interview"
-	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 

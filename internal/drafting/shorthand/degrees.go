@@ -6,7 +6,7 @@ import (
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 )
 
 var decimalDegrees = lazy.Regexp(`^(-?)([0-9]{1,3})(?:\.([0-9]+))?$`)

@@ -10,9 +10,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/ground/durable"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 	"github.com/cityproof/cityproof/internal/register/card"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // Dir is the folder of a city's cards. It need not exist.

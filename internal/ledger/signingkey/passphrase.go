@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/cityproof/cityproof/internal/register/textfile"
+	"github.com/cityproof/cityproof/internal/ground/textfile"
 )
 
 // Passphrase asks for the passphrase of an encrypted key file. It returns the line that a person

@@ -11,8 +11,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
-	"github.com/cityproof/cityproof/internal/register/durable"
+	"github.com/cityproof/cityproof/internal/ground/durable"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 	"github.com/cityproof/cityproof/internal/register/stoplist"
 )
 

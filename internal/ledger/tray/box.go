@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/register/durable"
+	"github.com/cityproof/cityproof/internal/ground/durable"
 )
 
 // Box keeps files that wait for another signature. Their senders have a copy, so a full box drops its oldest file.

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
+	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // name returns the name of a complaint's file within the tray.

@@ -17,8 +17,8 @@ import (
 
 	"github.com/go-sql-driver/mysql"
 
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
-	"github.com/cityproof/cityproof/internal/register/textfile"
+	"github.com/cityproof/cityproof/internal/ground/textfile"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 )
 
 // maxPasswordFile bounds the file with MariaDB's password, in bytes.

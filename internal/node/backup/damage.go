@@ -11,12 +11,12 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/office/intact"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // This file decides what becomes of a damaged file. The pilot can't open its own copies, so it can't carry

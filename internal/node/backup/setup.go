@@ -14,12 +14,12 @@ import (
 
 	"filippo.io/age"
 
+	"github.com/cityproof/cityproof/internal/ground/durable"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/pilot"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // signerFile returns the file of the key that signs the lists. A restore keeps it, so that the sheet holds.

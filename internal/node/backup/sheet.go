@@ -12,7 +12,7 @@ import (
 	"filippo.io/age"
 	"golang.org/x/text/width"
 
-	"github.com/cityproof/cityproof/internal/register/textfile"
+	"github.com/cityproof/cityproof/internal/ground/textfile"
 )
 
 // SheetFile is the name in a pilot's folder under which a sheet waits if no terminal could show it.

@@ -16,10 +16,10 @@ import (
 
 	"filippo.io/age"
 
+	"github.com/cityproof/cityproof/internal/ground/durable"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
 	"github.com/cityproof/cityproof/internal/node/wake"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 const (

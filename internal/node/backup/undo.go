@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/cityproof/cityproof/internal/register/durable"
+	"github.com/cityproof/cityproof/internal/ground/durable"
 )
 
 // undo takes back what a SetUp that fails has written. Each method is called before the write.

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/audit/notify"
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 

@@ -12,9 +12,9 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
-	"github.com/cityproof/cityproof/internal/register/durable"
-	"github.com/cityproof/cityproof/internal/register/textfile"
+	"github.com/cityproof/cityproof/internal/ground/durable"
+	"github.com/cityproof/cityproof/internal/ground/textfile"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 )
 
 // Mark returns the path of a file that names the command which is rewriting a node's folder. No node

@@ -9,11 +9,11 @@ import (
 	"os"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/wake"
 	"github.com/cityproof/cityproof/internal/office"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // Prober makes a node's checks in this process, as that of node.Prober does.

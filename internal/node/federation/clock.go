@@ -9,7 +9,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/remote"
-	"github.com/cityproof/cityproof/internal/register/longlock"
+	"github.com/cityproof/cityproof/internal/ground/longlock"
 )
 
 const (

@@ -21,11 +21,11 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/remote"
+	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/reply"
 	"github.com/cityproof/cityproof/internal/register/canonical"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // versions is where a node keeps the versions of root.json that it has seen. It starts from the

@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/audit/receipt"
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/ground/textfile"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 	"github.com/cityproof/cityproof/internal/node/config"
-	"github.com/cityproof/cityproof/internal/register/textfile"
 	"github.com/cityproof/cityproof/internal/tlog/policy"
 )
 

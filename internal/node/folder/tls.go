@@ -3,8 +3,8 @@ package folder
 import (
 	"crypto/tls"
 
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
-	"github.com/cityproof/cityproof/internal/register/textfile"
+	"github.com/cityproof/cityproof/internal/ground/textfile"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 )
 
 // maxPEM bounds a file of TLS certificates or of their key, in bytes.

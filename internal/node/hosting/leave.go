@@ -11,10 +11,10 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"github.com/cityproof/cityproof/internal/audit/receipt"
+	"github.com/cityproof/cityproof/internal/ground/durable"
+	"github.com/cityproof/cityproof/internal/ground/textfile"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
-	"github.com/cityproof/cityproof/internal/register/durable"
-	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // Departure turns the folder of a pilot's city into a node of its own, at the same address.

@@ -18,9 +18,9 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/notify"
+	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/wake"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // Channel is one way to the operator or to an officer.

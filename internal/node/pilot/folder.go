@@ -13,11 +13,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/wake"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // foundingMark is a file which says that the rest of the folder is an unfinished founding.

@@ -14,10 +14,10 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/hosting"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // rehearse runs a pilot's restore up to its first lasting write, in a temporary folder. Without

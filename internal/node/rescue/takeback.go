@@ -7,8 +7,8 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/node/pilot"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // A pilot's restore hands out two new versions of root.json. If it then fails or is killed, no node has

@@ -9,10 +9,10 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/ledger/owner"
 	"github.com/cityproof/cityproof/internal/node/backup"
 	"github.com/cityproof/cityproof/internal/node/config"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // Home is the folder whose node the packaged service runs.

@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
+	"github.com/cityproof/cityproof/internal/ground/durable"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 	"github.com/cityproof/cityproof/internal/office"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // lastFolderName is the file in the user's settings with the path of the folder that a double-click opens.

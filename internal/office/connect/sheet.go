@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
-	"github.com/cityproof/cityproof/internal/ledger/userfile"
 )
 
 // SheetHint follows a wrong passphrase if SheetHelps. Only she knows whether she has printed the sheet.

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/office/workspace"
-	"github.com/cityproof/cityproof/internal/register/lazy"
 )
 
 // TrialMark is a comment in a mapping that the officer has answered or corrected in a trial. A first

@@ -7,8 +7,8 @@ import (
 
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/register/card"
-	"github.com/cityproof/cityproof/internal/register/durable"
 )
 
 // ExtRun ends the name of the file that has an update.Run. It lies beside the drafts of that run.

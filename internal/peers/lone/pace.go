@@ -7,7 +7,7 @@ import (
 	"os"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/register/durable"
+	"github.com/cityproof/cityproof/internal/ground/durable"
 )
 
 // pace is a token bucket on disk. The burst and one day's refill add up to the daily rate.

@@ -12,9 +12,9 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/ground/longlock"
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
-	"github.com/cityproof/cityproof/internal/register/longlock"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 

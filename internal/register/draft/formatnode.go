@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 )
 
 // FormatNodes writes documents as YAML for people to read and edit: in block style, and with quotes only where a reader

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 )
 
 // A Doubt is a row that was read, and whose cells may not stand under their heads.

@@ -3,8 +3,8 @@ package table
 import (
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
-	"github.com/cityproof/cityproof/internal/register/lazy"
 )
 
 // geoJSONTypes gives the name in WKT of each geometry of RFC 7946, and its levels of lists above a

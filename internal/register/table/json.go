@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 )
 
 // An envelope is a JSON object, taken apart into its lists and the scalars around them.

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"iter"
 
-	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 )
 
 // A value is the text of one JSON value that encoding/json has found valid. It is walked where it

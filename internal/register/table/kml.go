@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 )
 
 var rootElement = lazy.Regexp(`(?s)^(?:\s|<\?.*?\?>|<!--.*?-->)*<(!(?i:doctype)\s+)?(?:[\w.-]+:)?([\w.-]+)`)

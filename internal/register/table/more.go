@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 )
 
 // A sign is a link to a next page, or a total that is larger than the number of rows. It may stand

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 )
 
 // A numberFormat is the part of a cell's format that changes what its number means.

@@ -3,7 +3,7 @@ package table
 import (
 	"bytes"
 
-	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 )
 
 const (

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 )
 
 var separatorLine = lazy.Regexp(`^"?(?i:sep)=([\t -~])"?[,;\t]*(\r\n|\r|\n)`)

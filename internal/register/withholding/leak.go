@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"unicode/utf8"
 
-	"github.com/cityproof/cityproof/internal/register/lazy"
-	"github.com/cityproof/cityproof/internal/register/textfile"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
+	"github.com/cityproof/cityproof/internal/ground/textfile"
 )
 
 // These checks read a file's content. Its name is not enough, because whoever can write to the

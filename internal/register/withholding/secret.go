@@ -15,8 +15,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/ground/textfile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/textfile"
 )
 
 // MaxFields is how many fields one body may withhold or reveal. Further ones are ignored.

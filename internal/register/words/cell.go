@@ -1,6 +1,6 @@
 package words
 
-import "github.com/cityproof/cityproof/internal/register/lazy"
+import "github.com/cityproof/cityproof/internal/ground/lazy"
 
 // formula matches the start of a formula. Spreadsheets in many countries also split a line at semicolons or tabs, and
 // then a cell can begin in the middle of a text.

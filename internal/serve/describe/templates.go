@@ -12,7 +12,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/cityproof/cityproof/internal/register/lazy"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 

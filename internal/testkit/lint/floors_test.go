@@ -15,6 +15,7 @@ var floors = [][]string{
 	{"internal/alliance"},
 	{"internal/register"},
 	{"internal/tlog"},
+	{"internal/ground"},
 }
 
 // testkit holds the packages that only tests may import.
@@ -33,11 +34,11 @@ var pure = map[string][]string{
 	"internal/register/address":     nil,
 	"internal/register/hostname":    nil,
 	"internal/register/draft":       {"sync"},
-	"internal/register/textfile":    nil,
+	"internal/ground/textfile":      nil,
 	"internal/register/withholding": nil,
 	"internal/register/cell":        {"sync"},
 	"internal/register/coordinates": {"sync"},
-	"internal/register/lazy":        {"sync"},
+	"internal/ground/lazy":          {"sync"},
 	"internal/register/spelling":    {"sync"},
 	"internal/register/sensitive":   nil,
 	"internal/register/stoplist":    nil,

@@ -159,7 +159,7 @@ func heavyLinks(t *testing.T, command string) []string {
 	var heavy []string
 	for _, dep := range links(t, command) {
 		if dep == module+"internal/ledger/signingkey" || dep == module+"internal/node/config" ||
-			dep == module+"internal/node/joining" || dep == module+"internal/ledger/userfile" || dep == module+"internal/ledger/stopfile" ||
+			dep == module+"internal/node/joining" || dep == module+"internal/ground/userfile" || dep == module+"internal/ledger/stopfile" ||
 			dep == module+"internal/ledger/cardfile" ||
 			dep == module+"internal/ledger/owner" {
 			continue // The command writes files, and reads key files and a node's configuration.

@@ -1,4 +1,4 @@
-// Undoes what mail, git, shells and editors do to a file that a reader brings. It follows package register/textfile.
+// Undoes what mail, git, shells and editors do to a file that a reader brings. It follows package ground/textfile.
 
 import { type Bytes, utf8 } from "./bytes";
 

@@ -6,7 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/register/longlock"
+	"github.com/cityproof/cityproof/internal/ground/longlock"
 )
 
 func TestHoldersTakeTurnsWhileTheClockRuns(t *testing.T) {

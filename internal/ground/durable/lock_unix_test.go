@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/cityproof/cityproof/internal/register/durable"
+	"github.com/cityproof/cityproof/internal/ground/durable"
 )
 
 func TestCloseLockedFreesALockThatAChildHasInherited(t *testing.T) {

@@ -236,9 +236,19 @@ func (c *comparison) isCleared(column privateColumn, former map[int]formerRow, d
 		if row.Stored(column.index) != "" {
 			return false
 		}
-		is = is || !differs[i+1] && c.hasLost(former[i+1], row, column)
+		was := former[i+1]
+		is = is || c.hasLost(was, row, column) && (!differs[i+1] || c.hasDroppedFigure(was, row, column))
 	}
 	return is && !slices.ContainsFunc(c.Notes, func(n Note) bool { return n.IsUnsettled })
+}
+
+// hasDroppedFigure reports whether a row's secret had no letters, as a date has none, and no public cell can be it.
+func (c *comparison) hasDroppedFigure(was formerRow, row table.Row, column privateColumn) bool {
+	isNewFigure := func(public usedColumn) bool {
+		text := row.Cell(public.index)
+		return text != "" && !mapping.HasLetters(text) && !c.hasPublished(was, text)
+	}
+	return strings.Contains(was.secrets, column.unlettered) && !slices.ContainsFunc(c.used, isNewFigure)
 }
 
 // isSwapped reports whether a whole column may have changed places with a public one: a row has a text there that it

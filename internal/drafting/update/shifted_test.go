@@ -182,3 +182,23 @@ func TestOrdinaryEditsAreNoShift(t *testing.T) {
 		s.bring(change(func([][]string) {}), "*") // The card has followed the emptied cell.
 	}
 }
+
+func TestDeletedColumnOfFiguresWhileAllRowsChange(t *testing.T) {
+	c := newCity(t)
+	var err error
+	if c.opt.Mapping, err = mapping.Parse("mapping", []byte(
+		"public: yes\nrows: systems\ncolumns:\n  Code: id\n  Name: name\n  Review: text\n  Phone: unused\n")); err != nil {
+		t.Fatal(err)
+	}
+	c.bring([]byte("Code,Name,Review,Phone\n8811,Sorter,Seen in May,0611111111\n9402,Counter,Seen in June,0622222222\n"), "*")
+
+	for reviews, want := range map[[2]string]int{
+		{"Seen in July", "Seen in August"}: 0,
+		{"0611111111", "0622222222"}:       2,
+	} {
+		r := c.compare(fmt.Appendf(nil, "Code,Name,Review\n8811,Sorter,%s\n9402,Counter,%s\n", reviews[0], reviews[1]))
+		if len(r.Rows) != 2 || len(r.Doubtful) != want {
+			t.Errorf("with the reviews %q, the differences are %q, and %+v wait; want %d to wait", reviews, told(r), r.Doubtful, want)
+		}
+	}
+}

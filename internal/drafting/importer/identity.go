@@ -124,11 +124,19 @@ func RowID(b *declarationv1.Body) string {
 	return cmp.Or(b.GetSourceId(), strings.Join(b.GetImportedFrom(), " "))
 }
 
+// IDPrefix returns what stands before a row's own id in its source id.
+func (in *Input) IDPrefix() string {
+	if in.register != nil {
+		return in.register.source + ":"
+	}
+	return in.Format + ":"
+}
+
 // claim sets the source id and the nickname of the row's system.
 func (r *row) claim(id, nickname string) {
-	prefix := r.im.Format + ":"
+	prefix := r.im.IDPrefix()
 	if r.im.register != nil {
-		prefix, r.id = r.im.register.source+":", id
+		r.id = id
 	}
 	name := r.im.nickname(nickname, "")
 	r.d.Body.Nickname = &name

@@ -106,7 +106,7 @@ type formerRow struct {
 
 // printsOf returns the fingerprints that a cell would have as a text, as a table's words, as a name and as an id.
 func (c *comparison) printsOf(text string) []string {
-	return []string{blindText(text), blindCell(declaration.Cell{Value: text}).Value, nameKey(text), fingerprint(c.in.Format + ":" + text)}
+	return []string{blindText(text), blindCell(declaration.Cell{Value: text}).Value, nameKey(text), fingerprint(c.in.IDPrefix() + text)}
 }
 
 // hasPublished reports whether a row has published a text.

@@ -202,3 +202,20 @@ func TestDeletedColumnOfFiguresWhileAllRowsChange(t *testing.T) {
 		}
 	}
 }
+
+func TestKnownRegistersIDIsNoSlippedFigure(t *testing.T) {
+	c := newCity(t)
+	var err error
+	if c.opt.Mapping, err = mapping.Parse("mapping", []byte("public: yes\nours: yes\nhave: yes\nrows: systems\ncolumns:\n"+
+		"  id: id\n  title: name\n  organisatie: accountable\n  status: status\n  doel: purpose\n  url: url\n  impactassessment: text\n"+
+		"  juridische_basis: text\n  laatst_gewijzigd: unused\n")); err != nil {
+		t.Fatal(err)
+	}
+	const row = `{"algoritmes": [{"id": "11243612", "title": "Sorter", "organisatie": "Gemeente Kanaalstad", "status": "in_gebruik",
+		"doel": "Sorteert post", "impactassessment": "Onbekend", "juridische_basis": "", "url": "https://algoritmes.overheid.nl/%s"%s}]}`
+	c.bring(fmt.Appendf(nil, row, "old", `, "laatst_gewijzigd": "2026-04-28"`), "*")
+
+	if r := c.compare(fmt.Appendf(nil, row, "new", "")); len(r.Rows) != 1 || r.Doubtful != nil {
+		t.Errorf("the differences are %q, and %+v wait", told(r), r.Doubtful)
+	}
+}

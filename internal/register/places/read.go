@@ -56,7 +56,11 @@ func Parse(l declaration.SiteList, data []byte) ([]*declarationv1.Site, error) {
 	if l.Form == declaration.RawList {
 		return parseRaw(l.GetMediaType(), data), nil
 	}
-	sites, err := parseGeoJSON(data, ownProperties)
+	var err error
+	sites, isWritten := parseWritten(data)
+	if !isWritten {
+		sites, err = parseGeoJSON(data, ownProperties)
+	}
 	if err == nil && len(sites) != l.Count {
 		err = fmt.Errorf("it lists %d places, the record says %d", len(sites), l.Count)
 	}

@@ -42,13 +42,46 @@ type quotes struct {
 	// notices holds the newest revision of every notice, withdrawn or not.
 	notices []publication.Published
 	err     error // the first of a read
+
+	said map[*declarationv1.Body]*said // see saidIn
+}
+
+// said is what one body says. Each revision that goes is compared with all others of its record.
+type said struct {
+	prose    changes.Prose // all of the city's own words
+	facts    map[string]bool
+	nickname string // its letters
+}
+
+// saidIn reads each body once. body may be nil.
+func (q *quotes) saidIn(body *declarationv1.Body) *said {
+	if s := q.said[body]; s != nil {
+		return s
+	}
+
+	quotable := changes.QuotableOf(body)
+	all := slices.Collect(maps.Keys(quotable.Texts))
+	if body != nil {
+		for _, t := range slices.Concat(declaration.Prose(body), body.GetReason().GetTexts()) {
+			all = append(all, t.GetValue())
+		}
+	}
+
+	if q.said == nil {
+		q.said = map[*declarationv1.Body]*said{}
+	}
+	q.said[body] = &said{changes.ProseOf(strings.Join(all, "\x00")), quotable.Facts, letters(body.GetNickname())}
+	return q.said[body]
 }
 
 // going is what an erasure takes out of the register.
 type going struct {
-	subject               string
-	texts, names, reasons []string
-	facts                 map[string]bool
+	subject      string
+	texts, names []string
+	// These are prepared for many searches.
+	soughtTexts, soughtNames, soughtReasons changes.Phrases
+	spelled                                 []string // the letters of each name
+	facts                                   map[string]bool
 }
 
 // of returns the notices, and the revisions of the record and its data uses, that repeat a part of
@@ -57,7 +90,12 @@ func (q *quotes) of(ctx context.Context, rec *client.Record, g *going) []quote {
 	var found []quote
 	for _, subject := range append([]string{g.subject}, declaration.DataUses(rec.Body)...) {
 		for _, r := range q.history(ctx, subject) {
-			if words := cmp.Or(changes.Quoted(wordsIn(r.Body), g.texts), g.inNickname(r.Body)); words != "" {
+			said := q.saidIn(r.Body)
+			words := g.soughtTexts.In(said.prose)
+			if words == "" && g.isSpelledBy(said.nickname) {
+				words = "nickname: " + r.Body.GetNickname()
+			}
+			if words != "" {
 				found = append(found, quote{statement: r.Statement, words: words})
 			}
 		}
@@ -86,15 +124,23 @@ func (q *quotes) goingWith(ctx context.Context, rec *client.Record) *going {
 			maps.DeleteFunc(said.Facts, func(fact string, _ bool) bool { return stays.Facts[fact] })
 		}
 	}
-	g.texts, g.facts = slices.Sorted(maps.Keys(said.Texts)), said.Facts
+
+	g.texts = slices.Sorted(maps.Keys(said.Texts))
+	g.soughtTexts = changes.PhrasesOf(g.texts)
+	g.facts = said.Facts
+
+	var reasons []string
 	for _, t := range declaration.Name(rec.Body).GetTexts() {
-		if name := changes.Quoted(t.GetValue(), g.texts); name != "" {
+		if name := g.soughtTexts.In(changes.ProseOf(t.GetValue())); name != "" {
 			g.names = append(g.names, name)
+			g.spelled = append(g.spelled, letters(name))
 		}
 	}
 	for _, t := range rec.Body.GetReason().GetTexts() {
-		g.reasons = append(g.reasons, t.GetValue())
+		reasons = append(reasons, t.GetValue())
 	}
+	g.soughtNames = changes.PhrasesOf(g.names)
+	g.soughtReasons = changes.PhrasesOf(reasons)
 	return g
 }
 
@@ -102,21 +148,18 @@ func letters(s string) string {
 	return strings.Join(strings.FieldsFunc(norm.NFD.String(strings.ToLower(s)), func(r rune) bool { return r < 'a' || r > 'z' }), "")
 }
 
-// inNickname returns a body's nickname if it spells a name that goes. An import makes it of the name.
-func (g *going) inNickname(body *declarationv1.Body) string {
+// isSpelledBy reports whether the letters of a nickname spell a name that goes. An import makes it of the name.
+func (g *going) isSpelledBy(nickname string) bool {
 	const enough = 20 // A long name is cut.
-	for _, name := range g.names {
-		if name = letters(name); name != "" && strings.HasPrefix(letters(body.GetNickname()), name[:min(len(name), enough)]) {
-			return "nickname: " + body.GetNickname()
-		}
-	}
-	return ""
+	return slices.ContainsFunc(g.spelled, func(name string) bool {
+		return name != "" && strings.HasPrefix(nickname, name[:min(len(name), enough)])
+	})
 }
 
 // inNotice returns the revisions of a notice that quote g. It asks the node only for those of a
 // notice that the program may have filled with g.
 func (q *quotes) inNotice(ctx context.Context, newest publication.Published, g *going) (found []quote) {
-	n, words := newest.Body.GetNotice(), changes.Quoted(wordsIn(newest.Body), g.texts)
+	n, words := newest.Body.GetNotice(), g.soughtTexts.In(q.saidIn(newest.Body).prose)
 	isWritten := n == nil || n.GetType() == declarationv1.NoticeType_NOTICE_TYPE_CHANGE || n.GetReport() != nil
 	switch {
 	case slices.Contains(n.GetAbout(), g.subject), isWritten && (words != "" || newest.Statement.Revision > 1):
@@ -127,15 +170,15 @@ func (q *quotes) inNotice(ctx context.Context, newest publication.Published, g *
 	}
 	all := q.history(ctx, newest.Statement.Subject.String())
 	for _, r := range all {
-		notice, prose := r.Body.GetNotice(), wordsIn(r.Body)
-		one := quote{statement: r.Statement, words: changes.Quoted(prose, g.texts)}
+		notice, prose := r.Body.GetNotice(), q.saidIn(r.Body).prose
+		one := quote{statement: r.Statement, words: g.soughtTexts.In(prose)}
 		switch {
 		case notice.GetReport() != nil:
-			one.isTaken = changes.Quoted(prose, g.names) != ""
+			one.isTaken = g.soughtNames.In(prose) != ""
 		case notice.GetType() != declarationv1.NoticeType_NOTICE_TYPE_CHANGE:
 		case news.UpdateOf(r.Body) != "" && len(notice.GetAbout()) > 1: // It has only counts, and the reason of other records too.
 		case slices.Contains(notice.GetAbout(), g.subject):
-			one.words = cmp.Or(one.words, changes.Quoted(prose, g.reasons))
+			one.words = cmp.Or(one.words, g.soughtReasons.In(prose))
 			one.isTaken = one.words != "" || news.UpdateOf(r.Body) == "" && q.tellsFact(ctx, all[0].Index, g)
 		case one.words != "":
 			one.isTaken = slices.ContainsFunc(notice.GetAbout(), func(other string) bool {
@@ -151,13 +194,16 @@ func (q *quotes) inNotice(ctx context.Context, newest publication.Published, g *
 
 // tellsFact reports whether one of g's facts came or went with the last revision before a notice.
 func (q *quotes) tellsFact(ctx context.Context, notice uint64, g *going) bool {
-	var old, now *declarationv1.Body
-	for _, r := range q.history(ctx, g.subject) {
-		if r.Index < notice {
-			old, now = now, r.Body
+	all := q.history(ctx, g.subject)
+	n, _ := slices.BinarySearchFunc(all, notice, func(r *client.Record, index uint64) int { return cmp.Compare(r.Index, index) })
+	factsAt := func(i int) map[string]bool {
+		if i < 0 {
+			return q.saidIn(nil).facts
 		}
+		return q.saidIn(all[i].Body).facts
 	}
-	before, after := changes.QuotableOf(old).Facts, changes.QuotableOf(now).Facts
+
+	before, after := factsAt(n-2), factsAt(n-1)
 	for fact := range g.facts {
 		if before[fact] != after[fact] {
 			return true
@@ -177,16 +223,4 @@ func (q *quotes) history(ctx context.Context, subject string) []*client.Record {
 	all, err := q.log.of(ctx, subject)
 	q.err = cmp.Or(q.err, err)
 	return all
-}
-
-// wordsIn returns all of the city's own words in a body, which may be nil.
-func wordsIn(body *declarationv1.Body) string {
-	if body == nil {
-		return ""
-	}
-	all := slices.Collect(maps.Keys(changes.QuotableOf(body).Texts))
-	for _, t := range slices.Concat(declaration.Prose(body), body.GetReason().GetTexts()) {
-		all = append(all, t.GetValue())
-	}
-	return strings.Join(all, "\x00")
 }

@@ -109,7 +109,7 @@ func (s *search) findGoingSources(ctx context.Context) {
 		s.sources[id] = replacementOf(id, gone.Index)
 		for _, r := range staying {
 			r.newSource = s.sources[id]
-			r.hasWordsInNickname = gone.going.inNickname(r.Body) != "" || shortDigest.MatchString(r.Body.GetNickname())
+			r.hasWordsInNickname = gone.going.isSpelledBy(letters(r.Body.GetNickname())) || shortDigest.MatchString(r.Body.GetNickname())
 		}
 	}
 

@@ -73,16 +73,43 @@ func (q Quotable) add(fd protoreflect.FieldDescriptor, v protoreflect.Value) {
 // Quoted returns the longest of some texts that stands in prose as whole words, or "". Case and
 // spacing don't matter, and of a long text the beginning is enough, because sentences cut it.
 func Quoted(prose string, texts []string) (longest string) {
-	prose = declaration.NormalName(prose)
-	for _, text := range texts {
-		sought, isCut := strings.CutSuffix(declaration.NormalName(clip(text)), "…")
-		for from := 0; sought != "" && len(text) > len(longest); from++ {
-			i := strings.Index(prose[from:], sought)
+	return PhrasesOf(texts).In(ProseOf(prose))
+}
+
+// Prose is a text that is prepared for many searches.
+type Prose struct{ normal string }
+
+// ProseOf prepares a text.
+func ProseOf(text string) Prose { return Prose{declaration.NormalName(text)} }
+
+// Phrases holds texts that are prepared for many searches.
+type Phrases []phrase
+
+type phrase struct {
+	text, normal string
+	isCut        bool
+}
+
+// PhrasesOf prepares texts.
+func PhrasesOf(texts []string) Phrases {
+	all := make(Phrases, len(texts))
+	for i, text := range texts {
+		normal, isCut := strings.CutSuffix(declaration.NormalName(clip(text)), "…")
+		all[i] = phrase{text, normal, isCut}
+	}
+	return all
+}
+
+// In is Quoted for what is prepared.
+func (all Phrases) In(prose Prose) (longest string) {
+	for _, s := range all {
+		for from := 0; s.normal != "" && len(s.text) > len(longest); from++ {
+			i := strings.Index(prose.normal[from:], s.normal)
 			if i < 0 {
 				break
 			}
-			if from += i; !insideWord(prose, from) && (isCut || !insideWord(prose, from+len(sought))) {
-				longest = text
+			if from += i; !insideWord(prose.normal, from) && (s.isCut || !insideWord(prose.normal, from+len(s.normal))) {
+				longest = s.text
 			}
 		}
 	}

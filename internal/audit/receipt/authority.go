@@ -17,7 +17,11 @@ import (
 // VerifyIn checks every claim of a receipt against a version of root.json. Its witnesses must have signed the city's
 // head, and after that the registry head that proves the city's keys. VerifyIn reads no file, clock or network. It
 // returns the same errors as Verify; a valid receipt that is not final gives *CouldNotTellError.
-func VerifyIn(r *Receipt, v *root.Root) (*Verdict, error) {
+func VerifyIn(r *Receipt, v *root.Root) (*Verdict, error) { return new(Verifier).VerifyIn(r, v) }
+
+// VerifyIn is the function VerifyIn.
+func (m *Verifier) VerifyIn(r *Receipt, v *root.Root) (*Verdict, error) {
+	m.begin(r, v, nil)
 	out := &Verdict{Index: r.Proof.Index, Leaf: proof.LeafHash(r.Statement)}
 	if r.FormerAuthority != nil && r.Authority == nil {
 		return out, &CouldNotTellError{ClaimAuthority, fmt.Errorf("%w: %s", errFormerAuthority, formerAdvice)}
@@ -25,18 +29,18 @@ func VerifyIn(r *Receipt, v *root.Root) (*Verdict, error) {
 	if r.Authority == nil {
 		return out, &CouldNotTellError{ClaimAuthority, errors.New("it was made before its head was final: get its final form with cityproof receipt renew, or check it with trust.json")}
 	}
-	known, err := r.Authority.Verify(v)
+	known, err := m.standing.of(func() (*authority.Verified, error) { return r.Authority.Verify(v) })
 	if errors.Is(err, authority.ErrCouldNotTell) {
 		return out, &CouldNotTellError{ClaimAuthority, err}
 	}
 	if err != nil {
 		return out, &FalseError{ClaimAuthority, err}
 	}
-	trust, err := trustOf(known.Member, r.Proof.Checkpoint)
+	trust, err := m.trust.of(func() (*Trust, error) { return trustOf(known.Member, r.Proof.Checkpoint) })
 	if err != nil {
 		return out, err
 	}
-	out, err = Verify(r, trust)
+	out, err = m.verify(r, trust)
 	out.Member = known.Member
 	out.Claims = slices.DeleteFunc(out.Claims, func(c Claim) bool { return c.Name == ClaimWitness && !c.Told }) // asked now
 	for i := range out.Claims {
@@ -45,7 +49,7 @@ func VerifyIn(r *Receipt, v *root.Root) (*Verdict, error) {
 	if err != nil {
 		return out, err
 	}
-	if err := out.final(r.Proof.Checkpoint, v, trust, known.Registry); err != nil {
+	if err := out.final(m, r.Proof.Checkpoint, v, trust, known.Registry); err != nil {
 		return out, err
 	}
 	return out, out.stands(known.Member)
@@ -102,8 +106,8 @@ func newTrust(m *roster.Member, keys []*checkpoint.Verifier) *Trust {
 
 // final checks that a quorum of witnesses signed the checkpoint and then the registry's head. This order rules out keys
 // that were stopped before the checkpoint.
-func (v *Verdict) final(note []byte, r *root.Root, t *Trust, registry *root.Final) error {
-	f, err := r.Final(note, t.Log)
+func (v *Verdict) final(m *Verifier, note []byte, r *root.Root, t *Trust, registry *root.Final) error {
+	f, err := m.final.of(func() (*root.Final, error) { return r.Final(note, t.Log) })
 	if errors.Is(err, root.ErrNotFinal) {
 		v.untold(ClaimWitness, "%v", err)
 		return &CouldNotTellError{ClaimWitness, err}

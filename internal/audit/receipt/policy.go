@@ -16,12 +16,12 @@ func (t *Trust) WithoutPolicy() *Trust {
 }
 
 // witnesses checks that a quorum of the trust file's witnesses signed the checkpoint.
-func (v *Verdict) witnesses(note []byte, t *Trust) error {
+func (v *Verdict) witnesses(m *Verifier, note []byte, t *Trust) error {
 	if t.Policy == nil {
 		v.untold(ClaimWitness, "nobody beside the log's owner vouches for this checkpoint: whether others were shown the same log could not be told")
 		return nil
 	}
-	tally, err := t.Policy.Count(note, t.Log)
+	tally, err := m.tally.of(func() (*policy.Tally, error) { return t.Policy.Count(note, t.Log) })
 	if err != nil {
 		return &FalseError{ClaimWitness, err}
 	}

@@ -71,7 +71,15 @@ func (v *Verdict) untold(name, format string, args ...any) {
 // receipt is of another log than the trust file's, is of a later version of the
 // format, has no body, or lacks the quorum of the trust file's witnesses. Any other
 // error is about the trust file.
-func Verify(r *Receipt, t *Trust) (*Verdict, error) {
+func Verify(r *Receipt, t *Trust) (*Verdict, error) { return new(Verifier).Verify(r, t) }
+
+// Verify is the function Verify.
+func (m *Verifier) Verify(r *Receipt, t *Trust) (*Verdict, error) {
+	m.begin(r, nil, t)
+	return m.verify(r, t)
+}
+
+func (m *Verifier) verify(r *Receipt, t *Trust) (*Verdict, error) {
 	v := &Verdict{Index: r.Proof.Index, Leaf: proof.LeafHash(r.Statement)}
 	envelope, err := declaration.ParseEnvelope(r.Statement)
 	if err != nil {
@@ -81,7 +89,7 @@ func Verify(r *Receipt, t *Trust) (*Verdict, error) {
 	if err != nil {
 		return v, err
 	}
-	if err := v.checkpoint(r.Proof.Checkpoint, t); err != nil {
+	if err := v.checkpoint(m, r.Proof.Checkpoint, t); err != nil {
 		return v, err
 	}
 	if err := v.inclusion(r.Proof); err != nil {
@@ -103,7 +111,7 @@ func Verify(r *Receipt, t *Trust) (*Verdict, error) {
 	if r.FormerAuthority != nil {
 		v.untold(ClaimAuthority, "%v, so it was not checked: it shows neither witnesses nor that the receipt was final", errFormerAuthority)
 	}
-	return v, v.witnesses(r.Proof.Checkpoint, t)
+	return v, v.witnesses(m, r.Proof.Checkpoint, t)
 }
 
 // statement reads the statement. later says why it is of a version that this
@@ -129,8 +137,8 @@ func (v *Verdict) statement(entry []byte) (later, err error) {
 	return nil, nil
 }
 
-func (v *Verdict) checkpoint(note []byte, t *Trust) error {
-	c, err := checkpoint.Verify(note, t.Log, nil)
+func (v *Verdict) checkpoint(m *Verifier, note []byte, t *Trust) error {
+	c, err := m.signed.of(func() (*checkpoint.Verified, error) { return checkpoint.Verify(note, t.Log, nil) })
 	switch {
 	case errors.Is(err, checkpoint.ErrOrigin) && v.ofOneOtherLog(note, t):
 		return &CouldNotTellError{ClaimCheckpoint, fmt.Errorf("%w: get the trust file of that log", err)}

@@ -11,13 +11,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/cityproof/cityproof/internal/alliance/registry"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ground/textfile"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/register/address"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
@@ -65,14 +65,14 @@ func (f *fetcher) run(ctx context.Context, a *app.App, names []string) error {
 	if err != nil {
 		return err
 	}
-	var known *registry.State
+	var renewer *connect.Renewer
 	if v != nil {
-		known = a.Session().RememberedRegistry(v)
+		renewer = a.Session().NewRenewer(v, a.Session().RememberedRegistry(v))
 	}
 	list := func(each func(*client.Record) error) error { return c.List(ctx, kind, true, each) }
 	return f.saveAll(ctx, a, receiptSource{c, kind, list, func(rec *client.Record, path string) ([]byte, error) {
 		if v != nil {
-			final, _, err := a.Session().RenewAt(ctx, node, v, known, rec.Receipt())
+			final, _, err := renewer.At(ctx, node, rec.Receipt())
 			if err == nil {
 				return final, nil
 			}

@@ -344,7 +344,7 @@ func (q *query) witnesses(ctx context.Context, a *app.App, c records, rec *clien
 		seen = "not checked here: cityproof receipt renew names the outside witnesses"
 	}
 	if v != nil {
-		_, seen, err = a.Session().RenewAt(ctx, node, v, nil, rec.Receipt())
+		_, seen, err = a.Session().NewRenewer(v, nil).At(ctx, node, rec.Receipt())
 	}
 	switch {
 	case client.IsNotFound(err):

@@ -49,20 +49,36 @@ func (s *Session) RenewAlone(ctx context.Context, trustFile, node string, wait t
 	case node == "":
 		return "", office.Misuse.Of(errors.New("which node?"), "give --node URL, or write node: URL into cityproof.yaml")
 	}
-	return s.renewAll(ctx, wait, files, func(old *receipt.Receipt, _ *receipt.Dates) ([]byte, string, error) {
-		return s.renewAlone(ctx, node, t, old)
-	})
-}
-
-// renewAlone is RenewAt for a lone log.
-func (s *Session) renewAlone(ctx context.Context, node string, t *receipt.Trust, old *receipt.Receipt) (file []byte, seen string, err error) {
 	log, err := s.Nodes.Reader(strings.TrimRight(node, "/") + "/log")
 	if err != nil {
-		return nil, "", err
+		return "", office.Outage.Of(err, "check the node's address")
 	}
-	newest := log.Final
-	if t.Policy == nil {
-		newest = log.Checkpoint
+	r := &loneRenewer{node: node, log: log, trust: t}
+	return s.renewAll(ctx, wait, files, func(old *receipt.Receipt, _ *receipt.Dates) ([]byte, string, error) { return r.renew(ctx, old) })
+}
+
+// loneRenewer is a Renewer for a lone log.
+type loneRenewer struct {
+	node  string
+	log   *client.LogReader
+	trust *receipt.Trust
+
+	note     []byte // the last head that was fetched
+	size     uint64
+	tree     *tile.Tree // nil before that
+	verifier receipt.Verifier
+}
+
+func (r *loneRenewer) renew(ctx context.Context, old *receipt.Receipt) (file []byte, seen string, err error) {
+	if r.tree != nil {
+		if file, seen, err = r.underHead(ctx, old); err == nil {
+			return file, seen, nil
+		}
+	}
+
+	newest := r.log.Final
+	if r.trust.Policy == nil {
+		newest = r.log.Checkpoint
 	}
 	note, err := newest(ctx)
 	if err != nil {
@@ -72,20 +88,29 @@ func (s *Session) renewAlone(ctx context.Context, node string, t *receipt.Trust,
 	if err != nil {
 		return nil, "", err
 	}
+	r.note = note
+	r.size = head.Size
+	r.tree = tile.NewTree(r.log, head.Size, head.Root)
+	return r.underHead(ctx, old)
+}
+
+func (r *loneRenewer) underHead(ctx context.Context, old *receipt.Receipt) (file []byte, seen string, err error) {
+	t := r.trust
 	for _, e := range t.Earlier {
 		if loss := root.Span(t.Losses(e.Origin)); loss != nil && old.Proof.Index >= e.Size && bytes.HasPrefix(old.Proof.Checkpoint, []byte(e.Origin+"\n")) {
 			return nil, "", fmt.Errorf("%w: it was %s", errLost, loss)
 		}
 	}
-	if old.Proof.Index >= head.Size {
-		return nil, "", &client.NotFoundError{From: node, Path: fmt.Sprintf("final head with entry %d", old.Proof.Index)}
+	if old.Proof.Index >= r.size {
+		return nil, "", &client.NotFoundError{From: r.node, Path: fmt.Sprintf("final head with entry %d", old.Proof.Index)}
 	}
-	path, err := tile.InclusionProof(ctx, log, old.Proof.Index, head.Size)
+
+	path, err := r.tree.Proof(ctx, old.Proof.Index)
 	if err != nil {
 		return nil, "", err
 	}
-	fresh := receipt.New(old.Statement, old.Body, old.Proof.Index, path, note)
-	verdict, err := receipt.Verify(fresh, t)
+	fresh := receipt.New(old.Statement, old.Body, old.Proof.Index, path, r.note)
+	verdict, err := r.verifier.Verify(fresh, t)
 	if err != nil {
 		return nil, "", err
 	}

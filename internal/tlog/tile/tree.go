@@ -123,6 +123,14 @@ func (t *Tree) Prefix(ctx context.Context, size uint64) (proof.Range, error) {
 	return r, nil
 }
 
+// Proof builds an entry's inclusion proof. It keeps the tiles for the next one, and verifying the proof checks them.
+func (t *Tree) Proof(ctx context.Context, index uint64) ([]proof.Hash, error) {
+	if len(t.tiles.known) >= maxCached {
+		clear(t.tiles.known)
+	}
+	return InclusionProof(ctx, t.tiles, index, t.size)
+}
+
 // EarlierProof builds an entry's inclusion proof in an earlier size of the tree. Unlike InclusionProof it reads only the
 // tiles of this size, because a copy of the log may have no others. Verifying the proof checks them.
 func (t *Tree) EarlierProof(ctx context.Context, index, size uint64) ([]proof.Hash, error) {

@@ -58,6 +58,8 @@ type Client struct {
 	keys *keys
 	info Info
 
+	replica *Replica // see ReadAll
+
 	check func(Head, []byte) error // see CheckHeads; may be nil
 
 	webAddr netip.Addr // where web was reached; zero behind a proxy
@@ -81,7 +83,7 @@ func Dial(ctx context.Context, opts Options) (_ *Client, err error) {
 	if opts.Now == nil {
 		opts.Now = time.Now
 	}
-	c := &Client{opts: opts}
+	c := &Client{opts: opts, replica: &Replica{}}
 	defer func() {
 		if err != nil {
 			c.Close()

@@ -5,7 +5,8 @@
 // with the bodies beside them, from a web server or a folder: that is all an audit
 // needs, so a dead city's archive can be audited like a living node. Client speaks
 // cityproof.ledger.v1 over the web port or gRPC (rest.go): for publishing, and for
-// single records with their proofs.
+// single records with their proofs. Whoever needs all records calls Client.ReadAll,
+// which reads the static files into a Replica in memory.
 //
 // Nothing that a node says is believed: bodies are hashed, leaves are proven into a
 // tree whose checkpoint the log's keys signed, statements are verified against the
@@ -17,6 +18,6 @@
 // deadline; redirects stay on the host; compressed answers are bounded after
 // decompression), I10.
 //
-// It keeps no state: package memory has the last heads seen. It signs nothing but uploads, with a
+// It writes no file: package memory has the last heads seen. It signs nothing but uploads, with a
 // key that the caller passes in. It does not judge declarations: package publication does.
 package client

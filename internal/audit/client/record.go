@@ -26,7 +26,8 @@ type Leaf struct {
 	Hash      proof.Hash
 	Envelope  []byte // the exact bytes
 	Statement *declaration.Statement
-	// Path is the inclusion proof for Head, which Checkpoint signs.
+	// Path is the inclusion proof for Head, which Checkpoint signs. A leaf of a Replica has none of the
+	// three, so ask Client.Receipt for a receipt of it.
 	Path       []proof.Hash
 	Head       Head
 	Checkpoint []byte

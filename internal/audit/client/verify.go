@@ -52,33 +52,40 @@ func (k *keys) provenLeaf(entry []byte, index uint64, hashes []proof.Hash, head 
 	if err != nil {
 		return nil, err
 	}
-	if err := signed.Statement.CheckPlace(k.originAt(index), k.city); err != nil {
+	l.Statement = signed.Statement
+	if err := k.checkSigned(l, signed, verified); err != nil {
 		return nil, err
 	}
-	l.Statement = signed.Statement
+	return l, nil
+}
+
+// checkSigned verifies the place and the signatures of a leaf's statement. verified is as for leaf.
+func (k *keys) checkSigned(l *Leaf, signed *declaration.Signed, verified proof.Hash) error {
+	if err := signed.Statement.CheckPlace(k.originAt(l.Index), k.city); err != nil {
+		return err
+	}
 	if k.publisher == nil {
-		return l, nil
+		return nil
 	}
 	if signers := signed.Envelope.Signatures; l.Hash == verified && len(signers) == 1 {
-		_, ended := k.ended(signers[0].KeyID, index)
-		if _, ok := k.publisher(signers[0].KeyID, index); ok && !ended {
-			return l, nil
+		_, ended := k.ended(signers[0].KeyID, l.Index)
+		if _, ok := k.publisher(signers[0].KeyID, l.Index); ok && !ended {
+			return nil
 		}
 	}
+
 	late := false
-	if err := signed.Envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) {
-		if key, ok := k.ended(id, index); ok {
+	err := signed.Envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) {
+		if key, ok := k.ended(id, l.Index); ok {
 			late = true
 			return key, true
 		}
-		return k.publisher(id, index)
-	}); err != nil {
-		return nil, err
+		return k.publisher(id, l.Index)
+	})
+	if err == nil && late {
+		return &lateError{l}
 	}
-	if late {
-		return nil, &lateError{l}
-	}
-	return l, nil
+	return err
 }
 
 // receipt verifies a receipt as a node sends it. Its body may be absent.

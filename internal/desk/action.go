@@ -27,7 +27,7 @@ func (v *visit) action(city *interview.City, m rulebook.Mark) link {
 	year, _ := strconv.Atoi(m.About)
 	wasMissed := m.Rule == rulebook.PledgeRule && m.Verdict == rulebook.NotMet && m.DueOn != "" && !m.Owed(city.Now.UTC().Format(time.DateOnly))
 
-	switch assessment := assessmentOf(city.Records, subject); {
+	switch assessment := v.desk.known.assessments[subject]; {
 	case m.IsPast() || wasMissed:
 		return read
 	case m.Rule == "O-05" && assessment != "": // The assessment says who was heard.

@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -181,25 +180,39 @@ func TestAllRevisionsErasesNothingForAPartOfAWord(t *testing.T) {
 	o.ask("show", "dep/1").exit(t, 0, "At […]")
 }
 
-func TestCommandAndDeskAgreeThatAFailedSearchStopsNoOrder(t *testing.T) {
-	testenv.Variant(t)
-	t.Parallel()
-	o := erasureTown(t, erasureCameras("At Thistlewick"), erasureRelabel)
-	// Over this line, the node seems to have lost the revisions of the data use.
+// loseHistory opens a new desk at a line over which the node seems to have lost a record's list of
+// revisions, and the text of the first. Commands use that line too.
+func (o *workplace) loseHistory(subject string) {
+	t := o.t
+	first, err := o.Client.Link(t.Context(), subject, 1)
+	must(t, err)
 	node, err := url.Parse(o.URL)
 	must(t, err)
+
 	proxy := httputil.NewSingleHostReverseProxy(node)
 	line := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if strings.Contains(r.URL.String(), "history") && strings.Contains(r.URL.String(), "use") {
+		has := func(part string) bool { return strings.Contains(r.URL.String(), part) }
+		switch {
+		case has("/bodies/bundle/"):
+			http.NotFound(w, r)
+		case has("history") && has(url.QueryEscape(subject)), has("/api/") && has(fmt.Sprintf("%x", first.Statement.BodySHA256)):
 			_, _ = w.Write([]byte("{}"))
-			return
+		default:
+			proxy.ServeHTTP(w, r)
 		}
-		proxy.ServeHTTP(w, r)
 	}))
 	t.Cleanup(line.Close)
+
 	o.URL = line.URL
 	dir := filepath.Dir(write(t, t.TempDir(), "cityproof.yaml", []byte("language: en\nnode: "+line.URL+"\n")))
 	o.home = openDesk(t, t.TempDir(), dir, "--key", o.key, "--trust", o.Trust)
+}
+
+func TestCommandAndDeskAgreeThatAFailedSearchStopsNoOrder(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	o := erasureTown(t, erasureCameras("At Thistlewick"), erasureRelabel, "amend: use/1\nreason: Shorter.\nset:\n  keeps[video]: 1 day\n")
+	o.loseHistory("use/1")
 
 	o.erasing("dep/1", "System, version 1").shows(say("order.erase.unsearched")).press(say("desk.sign.button")).shows(say("order.erase.signed"))
 	o.erasureByCommand("dep/1", "--keep-without", "Mill Lane").exit(t, 3, "The erasure is in the log", "not all records could be searched")
@@ -210,25 +223,15 @@ func TestAnUnreadHistoryCostsNeitherTheRecordNorTheOrder(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
 	o := erasureTown(t, erasureCameras("At Thistlewick"), erasureRelabel)
-	node, err := url.Parse(o.URL)
-	must(t, err)
-	proxy := httputil.NewSingleHostReverseProxy(node)
-	var isBroken atomic.Bool
-	line := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if isBroken.Load() && strings.Contains(r.URL.String(), "history") {
-			_, _ = w.Write([]byte("{}"))
-			return
-		}
-		proxy.ServeHTTP(w, r)
-	}))
-	t.Cleanup(line.Close)
-	dir := filepath.Dir(write(t, t.TempDir(), "cityproof.yaml", []byte("language: en\nnode: "+line.URL+"\n")))
-	o.home = openDesk(t, t.TempDir(), dir, "--key", o.key, "--trust", o.Trust)
+	older := o.erasing("dep/1", "System, version 1").pressing(say("desk.sign.button"))
 
-	older := o.erasing("dep/1", "System, version 1")
-	isBroken.Store(true)
-	older.press(say("desk.sign.button")).shows(say("order.erase.unsearched"), "1 answer").lacks(say("order.erase.signed"))
+	o.loseHistory("dep/1")
+	b := newTab(t)
+	again := b.request(http.MethodPost, o.home+"erase/dep/1", older.Body)
+	again.Header.Set("Content-Type", older.Header.Get("Content-Type"))
+	again.Header.Set("Origin", "http://"+again.Host)
+	b.load(again).shows(say("order.erase.unsearched"), say("desk.error.changed")).lacks(say("order.erase.signed"))
 
-	b := o.erasing("dep/1", "System, version 2").shows(say("order.erase.stands"))
+	b = o.erasing("dep/1", "System, version 2").shows(say("order.erase.stands"))
 	b.press(say("order.back")).tick("Keep the record").fill(say("order.erase.words"), "the square").press("Continue").shows("They film […].")
 }

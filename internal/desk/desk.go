@@ -1,11 +1,8 @@
 package desk
 
 import (
-	"cmp"
 	"context"
-	"crypto/ed25519"
 	"crypto/rand"
-	"crypto/sha256"
 	"crypto/subtle"
 	"fmt"
 	"net/http"
@@ -25,13 +22,10 @@ import (
 	"github.com/cityproof/cityproof/internal/desk/secretariat"
 	"github.com/cityproof/cityproof/internal/desk/start"
 	"github.com/cityproof/cityproof/internal/desk/trial"
-	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/office/profile"
-	"github.com/cityproof/cityproof/internal/register/changes"
-	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -73,16 +67,19 @@ type Desk struct {
 	bookmarks paging.Memory
 	foot      frame.FootCache
 	trial     atomic.Pointer[trial.Site] // nil until a table was tried
+	work      atomic.Pointer[work]       // of the request that holds mu, or nil
 
 	mu       sync.Mutex // held for each request; guards the following, and the files
 	language *words.Language
 	known    known
+	owed     *owed                   // what My desk has last shown, or nil
 	book     *rulebook.Book          // the last one that was in force
 	isScored bool                    // the city is in an alliance; a lone city's site shows no score
 	charges  []*charge               // when the duties were last loaded
 	forked   []forkedLog             // the logs in doubt that concern this desk, at that time
 	losses   []root.Loss             // that the register had when the duties were last read
 	unread   map[string][]error      // what was lacking of other cities' logs when the duties were last read
+	isWhole  bool                    // nothing was lacking of any log then
 	oversees bool                    // the desk is the secretariat's, at that time
 	members  []index.City            // at that time
 	names    map[string]finding.Name // of the records that findings are about, by their keys
@@ -101,58 +98,31 @@ type Desk struct {
 	erasures map[string]*erasureResult // by record
 }
 
-// known is what the node last said.
-type known struct {
-	city     string
-	name     string // in the alliance's registry, or empty
-	records  []interview.Record
-	owned    map[declaration.Subject]bool // see changes.History.WasOwn
-	officers []ed25519.PublicKey
-	at       time.Time
-	err      error
-	wordless bool // it is too old for a table's own words
-	stale    bool // the officer must compare a fingerprint
-}
-
-// load reads the newest revision of each of the city's records, the oldest first.
-func (k *known) load(ctx context.Context, node *client.Client) error {
-	k.officers = append([]ed25519.PublicKey{}, node.Known().Publishers...) // nil would stand for any key
-	k.wordless = !node.Known().TakesWords()
-	city, err := office.ReadCity(ctx, node, nil)
-	if err != nil {
-		return err
-	}
-	k.city, k.records, k.owned = node.Known().City, city.Records, map[declaration.Subject]bool{}
-	for _, r := range k.records {
-		if r.Statement.Revision == 1 { // That saves asking the node about each row of an import.
-			k.owned[r.Statement.Subject] = changes.Owns(r.Statement)
-		}
-	}
-	return nil
-}
-
-// read calls f with a connection to the city's node.
-func (d *Desk) read(ctx context.Context, f func(*client.Client) error) error {
-	node, err := d.opts.Access.Dial(ctx)
-	if err != nil {
-		return d.hinted(err)
-	}
-	defer node.Close()
-	return d.hinted(f(node))
-}
-
 // inOffice calls f with the officer's office. The request's passphrase opens the key.
 func (v *visit) inOffice(ctx context.Context, f func(*office.Office) error) error {
 	if v.Served.IsColleague() {
 		return errColleague
 	}
-	o, err := v.desk.opts.Access.Open(ctx, v.R.PostFormValue("passphrase"))
+	o, done, err := v.openOffice(ctx)
 	if err != nil {
 		return v.desk.hinted(err)
 	}
-	defer o.Node.Close()
+	defer done()
 	o.Home, o.Allowed = v.desk.folder(), v.R.PostForm["erased"]
 	return v.desk.hinted(f(o))
+}
+
+// openOffice makes a new connection for a form, so that whatever is signed rests on a check of this moment.
+func (v *visit) openOffice(ctx context.Context) (o *office.Office, done func(), err error) {
+	access := v.desk.opts.Access
+	if !v.Posted() && v.connection != nil {
+		o, err = access.OpenAt(v.connection, "")
+		return o, func() {}, err
+	}
+	if o, err = access.Open(ctx, v.R.PostFormValue("passphrase")); err != nil {
+		return nil, nil, err
+	}
+	return o, o.Node.Close, nil
 }
 
 // hinted adds the way out to err. Visit.TroubleOf words a remedy, and any other way out is a line in English.
@@ -215,9 +185,14 @@ func (d *Desk) serve(w http.ResponseWriter, r *http.Request, to route) {
 		defer frame.AnswerEarly(w, r)()
 		uploads, err = readForm(w, r)
 	}
+	if d.showWork(w, r) {
+		return
+	}
+
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	v := d.newVisit(w, r, uploads)
+	defer v.beginWork()()
 	page := to.page
 	if err == nil && v.Served != nil {
 		err = admitServed(v, to.who)
@@ -230,79 +205,12 @@ func (d *Desk) serve(w http.ResponseWriter, r *http.Request, to route) {
 	}
 	if err == nil {
 		defer recountDrafts(v)()
+		defer d.forgetErased() // Signing reads the log too.
 		err = unlessOvertaken(v, page)
 	}
 	if err != nil {
 		v.fail(err)
 	}
-}
-
-// Ages at which the city's records are read again.
-const (
-	whileWriting = 2 * time.Minute
-	atOnce       = 0
-)
-
-// city returns the city's records as the node told them at most age ago. If the node does not answer, it returns the last
-// ones that it knows, so that the officer can go on writing.
-func (v *visit) city(age time.Duration) *interview.City {
-	d := v.desk
-	if k := &d.known; !v.NeedsSetup() && (k.at.IsZero() || time.Since(k.at) >= age) {
-		ctx, cancel := context.WithTimeout(v.R.Context(), frame.NodePatience)
-		defer cancel()
-		k.err = d.read(ctx, func(node *client.Client) error { return k.load(ctx, node) })
-		if k.err == nil && k.name == "" {
-			entry, _ := d.opts.Access.Entry(ctx, k.city) // It is asked for again the next time.
-			k.name = entry.GetName()
-		}
-		k.at = time.Now()
-		k.stale = d.opts.Access.Outdated(k.officers, isUnchecked(k.err))
-	}
-	ws := d.opts.Workspace
-	ws.Language = cmp.Or(ws.Language, v.Tag()) // A trial has no workspace.
-	if ws.City == "" {
-		ws.City = d.known.city
-	}
-	return &interview.City{Workspace: ws, Now: d.opts.Now(), Records: d.known.records, Attachment: v.attachment, WasOwn: v.wasOwn, SayFinding: v.sayFinding}
-}
-
-// wasOwn is changes.History.WasOwn. If the node does not answer, the desk counts as offline, so that
-// nothing is signed that rests on a guess.
-func (v *visit) wasOwn(subject declaration.Subject) bool {
-	k := &v.desk.known
-	own, known := k.owned[subject]
-	if known || k.err != nil {
-		return own
-	}
-	ctx, cancel := context.WithTimeout(v.R.Context(), frame.NodePatience)
-	defer cancel()
-	k.err = v.desk.read(ctx, func(node *client.Client) error {
-		log := office.NewHistory(ctx, node)
-		own = log.WasOwn(subject)
-		return log.Err()
-	})
-	if k.err == nil {
-		k.owned[subject] = own
-	}
-	return own
-}
-
-// attachment returns a published attachment. One page compares a list of places several times.
-func (v *visit) attachment(sum [sha256.Size]byte) ([]byte, error) {
-	if content, ok := v.fetched[sum]; ok {
-		return content, nil
-	}
-	ctx, cancel := context.WithTimeout(v.R.Context(), frame.NodePatience)
-	defer cancel()
-	var content []byte
-	err := v.desk.read(ctx, func(node *client.Client) (err error) {
-		content, err = office.NewHistory(ctx, node).Attachment(sum)
-		return err
-	})
-	if err == nil {
-		v.fetched[sum] = content
-	}
-	return content, err
 }
 
 // Warn has the next page show a warning. It may be called at any time.

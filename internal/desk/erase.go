@@ -184,13 +184,10 @@ func (p *erasePage) find() (found *erasure.Found, _ error) {
 	ctx, cancel := context.WithTimeout(p.R.Context(), patience)
 	defer cancel()
 	query := erasure.Query{Subject: p.Subject, Words: p.Typed("words"), OnlyWords: p.Chosen("keep", "1"), Chooses: p.isTicked}
-	if p.Offline() == nil {
-		query.Newest = p.desk.known.records
-	}
 	if !p.R.PostForm.Has("seal") {
 		query.Marks = p.marks
 	}
-	err := p.desk.read(ctx, func(node *client.Client) (err error) {
+	err := p.read(ctx, func(node *client.Client) (err error) {
 		found, err = erasure.Find(ctx, node, query)
 		if client.IsMissing(err) {
 			return frame.ErrNotFound

@@ -51,6 +51,9 @@ func (p *erasePage) showResult(found *erasure.Found) error {
 	}
 	page := &erasedPage{erasePage: p, Words: result.words}
 	page.Files, page.IsWhole = traces.Search(p.desk.folder())
+	if len(page.Files) == 0 && page.IsWhole { // The words were kept only to find those files.
+		delete(p.desk.erasures, p.Subject)
+	}
 	for _, file := range page.Files {
 		page.Bundles = append(page.Bundles, bundleOf(file))
 	}

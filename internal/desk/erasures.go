@@ -27,7 +27,7 @@ func showErasures(v *visit) error {
 	ctx, cancel := context.WithTimeout(v.R.Context(), indexPatience)
 	defer cancel()
 	var all []*office.Erased
-	err := v.desk.read(ctx, func(node *client.Client) (err error) {
+	err := v.read(ctx, func(node *client.Client) (err error) {
 		all, err = v.desk.opts.Access.Erased(ctx, node)
 		return err
 	})

@@ -228,7 +228,7 @@ func (v *visit) download() error {
 		return v.sendAccounts(name, all)
 	}
 	if ext == workspace.ExtReceipt && v.Hosts() { // If that fails, she gets the receipt as it is.
-		v.desk.opts.Access.AwaitWitnesses(v.R.Context(), []string{v.desk.folder().Path(name + ext)})
+		v.desk.opts.Access.AwaitWitnesses(v.R.Context(), []string{v.desk.folder().Path(name + ext)}, nil)
 	}
 	content, err := v.desk.folder().ReadFile(name + ext)
 	if err != nil {

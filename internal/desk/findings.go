@@ -32,8 +32,7 @@ func (v *visit) listFindings() error {
 		return frame.ErrNotFound
 	}
 	var p findingsPage
-	v.city(atOnce)
-	if _, err := v.duties(); err != nil {
+	if _, err := v.readOwed(v.city(atOnce)); err != nil {
 		v.Trouble = v.TroubleOf("desk.home.unknown", err)
 	}
 	err = v.judge("", func(ctx context.Context, x *index.Index, _ *rulebook.Judge) error {

@@ -17,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -95,11 +96,6 @@ type published struct {
 	Erase        string // empty for a colleague
 }
 
-func (p *homePage) readComing(ctx context.Context, view *index.View) (err error) {
-	p.Coming, err = rulebook.ComingBooks(ctx, view)
-	return err
-}
-
 func (v *visit) home() error {
 	const common, newest = 8, 5
 	city := v.city(atOnce)
@@ -112,25 +108,17 @@ func (v *visit) home() error {
 		return err
 	}
 	p.Drafts = append(v.unfinishedOrders(), p.Drafts...)
-	var marks []rulebook.Mark
-	var rounds []*index.Round
-	policies := askedPolicies{}
+	o := &owed{}
 	if p.Unknown = v.Offline(); p.Unknown == nil {
-		marks, p.Unknown = v.duties(func(ctx context.Context, view *index.View) (err error) {
-			rounds, err = view.Requests(ctx, v.CityID())
-			return err
-		}, func(ctx context.Context, view *index.View) (err error) {
-			p.Others, err = likenessOf(ctx, view, v.CityID(), city.Records)
-			return err
-		}, func(ctx context.Context, view *index.View) (err error) {
-			p.Reported, err = reportTasks(ctx, v, view)
-			return err
-		}, policies.read, p.readComing)
+		o, p.Unknown = v.readOwed(city)
 	}
-	late := lateDuties(marks)
-	marks = policies.addTasks(v, p, city, marks)
+	p.Others = o.others
+	p.Reported = o.reported
+	p.Coming = o.coming
+	late := lateDuties(o.marks)
+	marks := o.policies.addTasks(v, p, city, o.marks)
 	p.Reports = v.reportLinks(0)
-	for _, m := range v.addRequests(p, city, rounds, marks) {
+	for _, m := range v.addRequests(p, city, o.rounds, marks) {
 		v.addDuty(p, city, m)
 	}
 	if p.Unknown == nil {
@@ -139,7 +127,7 @@ func (v *visit) home() error {
 		p.Losses = recentLosses(v.desk.losses, city.Now)
 	}
 	if v.Offline() == nil {
-		lost, _ := findLost(v.R.Context(), v.desk) // The duties say what is wrong with the node.
+		lost, _ := findLost(v) // The duties say what is wrong with the node.
 		p.Lost = len(lost)
 		if list, err := v.openSightings(1); err == nil { // An older node has no such list.
 			p.Undeclared = list.Total
@@ -147,8 +135,8 @@ func (v *visit) home() error {
 	}
 	if s := v.signing(""); s != nil && v.Offline() == nil && p.Count > 0 { // signing tells of a wrong key before the officer has done the work.
 		p.Tray, p.TrayLocked = v.tray(s.Locked), s.Locked
-		if n, err := openComplaints(v); s.Locked && err == nil { // An older node does not count them.
-			p.Complaints, p.Tray = n, p.Tray[1:]
+		if s.Locked {
+			p.countComplaints(v)
 		}
 	}
 	title := v.Say("desk.home.late", "n", max(late, min(len(p.Late), 1)))
@@ -223,13 +211,15 @@ func (v *visit) tray(locked bool) (out []link) {
 	return out
 }
 
-func openComplaints(v *visit) (int, error) {
-	node, err := v.desk.opts.Access.Dial(v.R.Context())
-	if err != nil {
-		return 0, err
+// countComplaints puts their number in place of their link. An older node does not count them.
+func (p *homePage) countComplaints(v *visit) {
+	err := v.read(v.R.Context(), func(node *client.Client) (err error) {
+		p.Complaints, err = node.OpenComplaints(v.R.Context())
+		return err
+	})
+	if err == nil {
+		p.Tray = p.Tray[1:]
 	}
-	defer node.Close()
-	return node.OpenComplaints(v.R.Context())
 }
 
 func isAnswered(l ticket.Letter) bool { return l.AnsweredOn != "" }
@@ -265,6 +255,7 @@ func (v *visit) duties(also ...func(context.Context, *index.View) error) ([]rule
 	defer cancel()
 	marks, book, err := v.desk.opts.Access.Duties(ctx, v.CityID(), func(view *index.View, logs *local.Logs, marks []rulebook.Mark) error {
 		v.desk.losses, v.desk.unread = logs.Losses(), logs.GapsOfOthers()
+		v.desk.isWhole = len(logs.Gaps) == 0 && len(v.desk.unread) == 0
 		v.desk.isScored = logs.Heads != nil
 		cities, err := view.Cities(ctx)
 		if err != nil {
@@ -305,8 +296,7 @@ func (v *visit) duties(also ...func(context.Context, *index.View) error) ([]rule
 func (v *visit) addPromised(marks []rulebook.Mark, subject declaration.Subject, body *declarationv1.Body) []rulebook.Mark {
 	e := body.GetDeployment().GetExemption()
 	m := rulebook.Mark{Rule: "O-01", City: v.CityID(), About: v.CityID() + "/" + subject.String(), Verdict: rulebook.NotApplicable, DueOn: e.GetReviewOn()}
-	isAssessed := assessmentOf(v.desk.known.records, subject.String()) != ""
-	if e.GetGround() != declarationv1.ExemptionGround_EXEMPTION_GROUND_NOT_YET_ASSESSED || m.DueOn == "" || isAssessed ||
+	if e.GetGround() != declarationv1.ExemptionGround_EXEMPTION_GROUND_NOT_YET_ASSESSED || m.DueOn == "" || v.desk.known.assessments[subject.String()] != "" ||
 		slices.ContainsFunc(marks, func(other rulebook.Mark) bool { return other.Key() == m.Key() }) {
 		return marks
 	}
@@ -316,20 +306,25 @@ func (v *visit) addPromised(marks []rulebook.Mark, subject declaration.Subject, 
 	return append(marks, m)
 }
 
-// assessmentOf returns the subject of the newest assessment that covers a system or that the system names, or "".
-func assessmentOf(records []interview.Record, system string) string {
-	var named []string
+// assessmentsOf returns, by system, the subject of the newest assessment that covers it or that it names.
+func assessmentsOf(records []interview.Record) map[string]string {
+	namedBy := map[string][]string{}
 	for _, r := range records {
-		if r.Statement.Subject.String() == system {
-			named = r.Body.GetDeployment().GetAssessments()
+		for _, assessment := range r.Body.GetDeployment().GetAssessments() {
+			namedBy[assessment] = append(namedBy[assessment], r.Statement.Subject.String())
 		}
 	}
-	for _, r := range slices.Backward(records) {
-		if subject := r.Statement.Subject.String(); r.Stands() && (slices.Contains(r.Body.GetAssessment().GetCovers(), system) || slices.Contains(named, subject)) {
-			return subject
+
+	newest := map[string]string{}
+	for _, r := range records {
+		if r.Stands() {
+			subject := r.Statement.Subject.String()
+			for _, system := range slices.Concat(r.Body.GetAssessment().GetCovers(), namedBy[subject]) {
+				newest[system] = subject
+			}
 		}
 	}
-	return ""
+	return newest
 }
 
 // ruleText returns a rule's title or its sentence. An alliance's own wording has no translation.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
@@ -23,12 +24,15 @@ type lostPage struct {
 
 // findLost returns the records of which the folder has receipts, and which the log lacks. Once all
 // receipts were found in a log, the newest ones stand for them.
-func findLost(ctx context.Context, d *Desk) ([]*office.Lost, error) {
-	node, err := d.opts.Access.Dial(ctx)
-	if err != nil {
-		return nil, d.hinted(err)
-	}
-	defer node.Close()
+func findLost(v *visit) (lost []*office.Lost, err error) {
+	err = v.read(v.R.Context(), func(node *client.Client) (err error) {
+		lost, err = v.desk.lostAt(v.R.Context(), node)
+		return err
+	})
+	return lost, err
+}
+
+func (d *Desk) lostAt(ctx context.Context, node *client.Client) ([]*office.Lost, error) {
 	if d.whole == node.Known().Origin {
 		if lost, err := office.FindLost(ctx, node, office.Newest(d.opts.Folder)); len(lost) == 0 {
 			return nil, err
@@ -37,7 +41,7 @@ func findLost(ctx context.Context, d *Desk) ([]*office.Lost, error) {
 	files, _ := office.ReceiptsIn(d.opts.Folder) // Other pages say that the folder is gone.
 	lost, err := office.FindLost(ctx, node, files)
 	if d.whole = ""; err != nil {
-		return nil, d.hinted(err)
+		return nil, err
 	} else if len(lost) == 0 {
 		d.whole = node.Known().Origin
 	}
@@ -52,8 +56,9 @@ func recentLosses(all []root.Loss, now time.Time) []root.Loss {
 
 // showLost lists those records, and sends or gives up the ones that are ticked.
 func showLost(v *visit) (err error) {
+	v.city(atOnce) // Receipts are held against the log as it was last read.
 	ctx, p := v.R.Context(), &lostPage{Signing: v.signing("")}
-	if p.Records, err = findLost(ctx, v.desk); err != nil {
+	if p.Records, err = findLost(v); err != nil {
 		return err
 	}
 	giveUp := v.R.PostFormValue("give-up") != ""
@@ -71,7 +76,7 @@ func showLost(v *visit) (err error) {
 				offerAllowing(v, p.Signing, stoppedIn(l.Err))
 			}
 			p.Sent, v.desk.known.at = len(sent.Files), time.Time{}
-			v.desk.opts.Access.AwaitWitnesses(ctx, sent.Files)
+			v.desk.opts.Access.AwaitWitnesses(ctx, sent.Files, nil)
 			return nil
 		})
 		if p.Signing.Wrong = errors.Is(err, signingkey.ErrPassphrase); p.Signing.Wrong {

@@ -14,7 +14,6 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/update"
-	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -104,8 +103,7 @@ func planOf(v *visit, s *sheet) (*tables.Plan, error) {
 	case v.Offline() != nil:
 		city.Cards, _ = v.desk.folder().Tables(v.CityID()) // They only suggest. Signing reports damage.
 	default:
-		history := &cityHistory{ctx: ctx, desk: v.desk, city: known}
-		defer history.close()
+		history := &cityHistory{ctx: ctx, visit: v, city: known}
 		city.History, city.Records, city.LacksOwnWords = history, known.Records, v.desk.known.wordless
 		if err := addDecisions(ctx, v, s, &city); err != nil {
 			return nil, err
@@ -193,31 +191,35 @@ func (r *result) leaveDrafted() {
 	r.rows = rest
 }
 
-// cityHistory implements tables.History. One connection serves all rows, and most files need none.
+// cityHistory implements tables.History. Most files need no earlier revision.
 type cityHistory struct {
-	ctx  context.Context //nolint:containedctx // tables.History's methods take none; it lives for one plan
-	desk *Desk
-	city *interview.City
-	node *client.Client
+	ctx   context.Context //nolint:containedctx // tables.History's methods take none; it lives for one plan
+	visit *visit
+	city  *interview.City
+	log   client.Records // nil until it is needed
 }
 
 func (h *cityHistory) Revision(s declaration.Subject, n uint32) (*declaration.Statement, *declarationv1.Body, error) {
 	statement, body, err := h.read(s, n)
 	if err != nil {
-		h.desk.known.err = h.desk.hinted(err)
+		h.visit.desk.known.err = err
 	}
 	return statement, body, err
 }
 
 func (h *cityHistory) read(s declaration.Subject, n uint32) (*declaration.Statement, *declarationv1.Body, error) {
-	if h.node == nil {
-		node, err := h.desk.opts.Access.Dial(h.ctx)
-		if err != nil {
-			return nil, nil, err
+	var rec *client.Record
+	err := h.visit.read(h.ctx, func(node *client.Client) (err error) {
+		if h.log == nil {
+			h.log = node.Records(h.ctx)
 		}
-		h.node = node
+		rec, err = h.log.Link(h.ctx, s.String(), n)
+		return err
+	})
+	if err != nil {
+		return nil, nil, err
 	}
-	return office.NewHistory(h.ctx, h.node).Revision(s, n)
+	return rec.Statement, rec.Body, nil
 }
 
 func (h *cityHistory) Attachment(sum [sha256.Size]byte) ([]byte, error) {
@@ -225,9 +227,3 @@ func (h *cityHistory) Attachment(sum [sha256.Size]byte) ([]byte, error) {
 }
 
 func (h *cityHistory) WasOwn(s declaration.Subject) bool { return h.city.WasOwn(s) }
-
-func (h *cityHistory) close() {
-	if h.node != nil {
-		h.node.Close()
-	}
-}

@@ -28,6 +28,7 @@ func (d *Desk) assets() map[string]http.HandlerFunc {
 	return map[string]http.HandlerFunc{
 		"GET /static/{name}":                   frame.ServeStatic,
 		"GET " + streetmap.Prefix() + "{name}": serveMapFile,
+		"GET /progress":                        d.serveProgress,
 		"GET /map.pmtiles":                     d.serveStreets,
 		"GET /tiles/{z}/{x}/{y}":               d.serveRaster,
 		"GET /help":                            frame.Help(d.base).ServeHTTP,

@@ -34,7 +34,7 @@ var mayOpen = map[string]string{
 		/update /new/{case} /change/{kind}/{number} /findings /findings/{city}/fin/{number} /drafts/{name} /drafts/{name}/ask/{page}
 		/drafts/{name}/table /drafts/{name}/check /drafts/{name}/places /drafts/{name}/done /drafts/{name}/file /drafts/{name}/workbook
 		/drafts/{name}/workbook/{id} /drafts/{name}/discard /drafts/{name}/withdraw /drafts/{name}/withhold /drafts/{name}/imported /drafts/{name}/suspend
-		/others/assessed /others/unlisted /help /help/{topic...}
+		/others/assessed /others/unlisted /help /help/{topic...} /progress
 		/static/{name} /map.pmtiles /tiles/{z}/{x}/{y} ` + streetmap.Prefix() + "{name}",
 }
 

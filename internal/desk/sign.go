@@ -90,6 +90,9 @@ func (v *visit) publish(name string, source *office.Source, s *frame.Signing) bo
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(v.R.Context()), patience) // Closing the page must not stop it halfway.
 	defer cancel()
 	d := v.desk
+	work := d.work.Load()
+	work.beginSigning()
+
 	final := false
 	err := v.inOffice(ctx, func(o *office.Office) error {
 		o.AllowSecrets = v.R.PostForm.Has("secrets")
@@ -98,8 +101,11 @@ func (v *visit) publish(name string, source *office.Source, s *frame.Signing) bo
 		if err != nil {
 			return err
 		}
-		receipts, err := o.Send(ctx, plan, nil)
-		final = err == nil && d.opts.Access.AwaitWitnesses(ctx, receipts.Files)
+
+		sent := func(p office.Progress) { work.tell("desk.work.sent", uint64(p.Done), uint64(p.Total)) } //nolint:gosec // They count records.
+		sent(office.Progress{Total: plan.Count()})
+		receipts, err := o.Send(ctx, plan, sent)
+		final = err == nil && d.opts.Access.AwaitWitnesses(ctx, receipts.Files, func(done, total uint64) { work.tell("desk.work.final", done, total) })
 		return err
 	})
 	d.known.at = time.Time{}

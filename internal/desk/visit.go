@@ -13,6 +13,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
@@ -29,6 +30,8 @@ type visit struct {
 	uploads map[string]upload            // by their fields
 	fetched map[[sha256.Size]byte][]byte // see attachment
 	seen    string                       // see unlessOvertaken
+
+	connection *connect.Connection // nil until the node is asked
 }
 
 // link is a text with an address.

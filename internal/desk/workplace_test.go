@@ -15,6 +15,7 @@ import (
 	"path/filepath"
 	"runtime/debug"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -107,6 +108,9 @@ func officerWithoutNode(t *testing.T) *connect.Officer {
 	return newOfficer(t, t.TempDir(), connect.OfficerOptions{}, nil)
 }
 
+// desks has the desks of openDesk, by their addresses.
+var desks sync.Map
+
 // openDesk serves a desk until the test ends, and returns its address. It takes the arguments of "cityproof desk".
 func openDesk(t *testing.T, settings string, args ...string) (home string) {
 	t.Helper()
@@ -126,10 +130,12 @@ func openDesk(t *testing.T, settings string, args ...string) (home string) {
 		Host: server.Listener.Addr().String(), Folder: folder.Path, Workspace: folder.Workspace, Movable: opts.Movable, Gone: folder.Remembered,
 		Access: officer, Spell: publish.Spell, Close: func() { _ = server.Listener.Close() },
 	})
+	desks.Store(d.URL(), d)
 	server.Config.Handler = d
 	server.Start()
 	t.Cleanup(func() {
 		server.Close()
+		desks.Delete(d.URL())
 		must(t, d.Close())
 	})
 	return d.URL()

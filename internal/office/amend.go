@@ -23,7 +23,7 @@ func (o *Office) applyAmendments(ctx context.Context, drafts []*draft.Draft, in 
 		if d.Operation == declaration.Publish || d.Kind() != "" && len(d.Set) == 0 && !hasBase(d) {
 			continue // a new record, or a long form that holds the whole record
 		}
-		current, err := o.Node.Newest(ctx, d.Target, "")
+		current, err := log.records().Newest(ctx, d.Target, "")
 		if err != nil {
 			return nil, err
 		}

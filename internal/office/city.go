@@ -12,21 +12,26 @@ import (
 	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
-// City is what a city has published. It fetches earlier revisions and attachments on demand.
+// City is what a city has published. It has the earlier revisions too, and fetches attachments on demand.
 type City struct {
 	*History
 	// Records has the newest revision of each record, withdrawn and erased ones too, the oldest first.
+	// Their statements and bodies are shared with later readings, and must not be modified.
 	Records []publication.Published
 }
 
-// ReadCity reads the records behind a connection. progress, unless nil, is told how many it has.
-func ReadCity(ctx context.Context, node *client.Client, progress func(read uint64)) (*City, error) {
+// ReadCity reads the log behind a connection, as client.ReadAll does. So a second call costs one request,
+// and what is new. progress may be nil.
+func ReadCity(ctx context.Context, node *client.Client, progress func(done, total uint64)) (*City, error) {
 	c := &City{History: NewHistory(ctx, node)}
-	err := node.List(ctx, "", true, func(r *client.Record) error {
+	log, err := node.ReadAll(ctx, progress)
+	if err != nil {
+		return c, err
+	}
+
+	c.log = log
+	err = log.List(ctx, "", true, func(r *client.Record) error {
 		c.Records = append(c.Records, publication.Published{Record: publication.Record{Statement: r.Statement, Body: r.Body}, Leaf: r.Hash, Index: r.Index})
-		if progress != nil {
-			progress(uint64(len(c.Records)))
-		}
 		return nil
 	})
 	slices.SortFunc(c.Records, func(a, b publication.Published) int { return cmp.Compare(a.Index, b.Index) })
@@ -35,7 +40,7 @@ func ReadCity(ctx context.Context, node *client.Client, progress func(read uint6
 
 // Revision returns one revision of a record. Err reports its error too.
 func (h *History) Revision(s declaration.Subject, n uint32) (*declaration.Statement, *declarationv1.Body, error) {
-	r, err := h.node.Link(h.ctx, s.String(), n)
+	r, err := h.records().Link(h.ctx, s.String(), n)
 	if h.fail(err); err != nil {
 		return nil, nil, err
 	}

@@ -79,7 +79,7 @@ func ReadErased(ctx context.Context, node *client.Client) ([]*Erased, error) {
 		if n.GetErasure() == nil {
 			continue
 		}
-		text, err := erasedBy(ctx, node, n)
+		text, err := erasedBy(ctx, city.records(), n)
 		if err != nil {
 			return nil, fmt.Errorf("looking for what %s has erased: %w", r.Statement.Subject, err)
 		}
@@ -105,9 +105,9 @@ func KeptUntil(ordered time.Time) string {
 	return ordered.UTC().Add(declaration.KeepErased).Format(time.DateOnly)
 }
 
-func erasedBy(ctx context.Context, node *client.Client, n *declarationv1.Notice) (*declaration.Statement, error) {
+func erasedBy(ctx context.Context, log client.Records, n *declarationv1.Notice) (*declaration.Statement, error) {
 	for _, subject := range n.GetAbout() {
-		history, err := node.History(ctx, subject, "")
+		history, err := log.History(ctx, subject, "")
 		if err != nil {
 			return nil, err
 		}

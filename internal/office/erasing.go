@@ -152,7 +152,7 @@ func (o *Office) Unlisted(ctx context.Context, list *stoplist.List) ([]stoplist.
 }
 
 func (o *Office) readNotices(ctx context.Context) (notices []stoplist.Notice, _ error) {
-	err := o.Node.Erasures(ctx, func(r *client.Record) error {
+	err := o.Node.Records(ctx).Erasures(ctx, func(r *client.Record) error {
 		if n, ok := stoplist.NoticeOf(r.Body, r.Statement.DeclaredAt); ok {
 			notices = append(notices, n)
 		}

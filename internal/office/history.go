@@ -19,6 +19,7 @@ import (
 type History struct {
 	ctx  context.Context //nolint:containedctx // changes.History's methods take none; it lives for one batch
 	node *client.Client
+	log  client.Records // see records
 	err  error
 
 	newest      map[declaration.Subject]*client.Record // nil for a record that the log lacks
@@ -49,6 +50,14 @@ func NewHistory(ctx context.Context, node *client.Client) *History {
 // rule depends on it.
 func (h *History) Err() error { return h.err }
 
+// records returns what answers the questions: the log in memory, if it has been read.
+func (h *History) records() client.Records {
+	if h.log == nil {
+		h.log = h.node.Records(h.ctx)
+	}
+	return h.log
+}
+
 func (h *History) fail(err error) { h.err = cmp.Or(h.err, err) }
 
 // read returns a subject's newest revision that counts, or nil.
@@ -57,12 +66,12 @@ func (h *History) read(subject declaration.Subject) *client.Record {
 	if known || h.err != nil {
 		return rec
 	}
-	rec, err := h.node.Link(h.ctx, subject.String(), 0)
+	rec, err := h.records().Link(h.ctx, subject.String(), 0)
 	if err == nil {
 		h.last[subject] = rec
 	}
 	if err == nil && rec.Body == nil { // It is erased, or its key had ended.
-		rec, err = h.node.Newest(h.ctx, subject.String(), "")
+		rec, err = h.records().Newest(h.ctx, subject.String(), "")
 	}
 	if errors.Is(err, declaration.ErrUnknownKey) && h.last[subject] != nil {
 		rec, err = h.last[subject], nil // No revision counts, but a long form may follow the last.
@@ -108,7 +117,7 @@ func (h *History) WasOwn(subject declaration.Subject) bool {
 			break
 		}
 		var err error
-		if rec, err = h.node.Link(h.ctx, subject.String(), rec.Statement.Revision-1); err != nil {
+		if rec, err = h.records().Link(h.ctx, subject.String(), rec.Statement.Revision-1); err != nil {
 			h.fail(err)
 			break
 		}
@@ -127,7 +136,7 @@ func (h *History) Stands(subject declaration.Subject) bool {
 func (h *History) Namesakes(kind declaration.Kind, key changes.NameKey) []declaration.Subject {
 	if !h.listed[kind] {
 		h.listed[kind] = true
-		h.fail(h.node.Withdrawn(h.ctx, kind, func(r *client.Record) error {
+		h.fail(h.records().Withdrawn(h.ctx, kind, func(r *client.Record) error {
 			h.withdrawals.Note(r.Index, r.Statement, r.Body)
 			return nil
 		}))

@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/rogpeppe/go-internal/robustio"
@@ -207,8 +208,13 @@ func isOfLog(s *declaration.Statement, log client.Info) bool {
 }
 
 // leavesOf returns a quick test for receipts that stand where they say. It costs one request for 256
-// entries. Whatever it does not find is asked for.
+// entries, and none for those that the client has read. Whatever it does not find is asked for.
 func leavesOf(ctx context.Context, node *client.Client) func(*receipt.Receipt) bool {
+	inTiles := sync.OnceValue(func() func(*receipt.Receipt) bool { return leavesInTiles(ctx, node) })
+	return func(r *receipt.Receipt) bool { return node.HasRead(r.Statement) || inTiles()(r) }
+}
+
+func leavesInTiles(ctx context.Context, node *client.Client) func(*receipt.Receipt) bool {
 	var head checkpoint.Checkpoint
 	log, err := node.Files()
 	if err == nil {

@@ -139,7 +139,7 @@ func (o *Office) checkNotices(ctx context.Context, drafts []*draft.Draft) ([]Res
 		return nil, nil
 	}
 	var records []publication.Published
-	err := o.Node.List(ctx, declaration.Notice, false, func(r *client.Record) error {
+	err := o.Node.Records(ctx).List(ctx, declaration.Notice, false, func(r *client.Record) error {
 		records = append(records, publication.Published{Record: publication.Record{Statement: r.Statement, Body: r.Body}})
 		return nil
 	})

@@ -29,7 +29,7 @@ func (r *numbers) expect(drafts []*draft.Draft, many int) (err error) {
 		if kind := d.Kind(); d.Operation == declaration.Publish && d.Nickname() != "" && err == nil {
 			count[kind]++
 			if count[kind] == many+1 {
-				r.taken[kind], err = r.client.Nicknames(r.ctx, kind)
+				r.taken[kind], err = r.client.Records(r.ctx).Nicknames(r.ctx, kind)
 			}
 		}
 	}

@@ -167,7 +167,7 @@ func (o *Office) Prepare(ctx context.Context, sources ...*Source) (_ *Plan, err 
 	o.checkDenials(ctx, plan)
 	drafts := plan.unsigned()
 	draft.PinLinks(drafts)
-	plan.InForce, err = o.staysInForce(ctx, drafts)
+	plan.InForce, err = staysInForce(ctx, drafts, ahead.log)
 	return plan, err
 }
 
@@ -235,7 +235,7 @@ func (o *Office) prepare(ctx context.Context, p *Part, free *numbers, ahead *out
 }
 
 // staysInForce returns Plan.InForce.
-func (o *Office) staysInForce(ctx context.Context, drafts []*draft.Draft) ([]DataUse, error) {
+func staysInForce(ctx context.Context, drafts []*draft.Draft, log *History) ([]DataUse, error) {
 	withdrawn := map[string]bool{}
 	for _, d := range drafts {
 		if d.Operation == declaration.Withdraw {
@@ -251,7 +251,7 @@ func (o *Office) staysInForce(ctx context.Context, drafts []*draft.Draft) ([]Dat
 			if withdrawn[use] {
 				continue
 			}
-			rec, err := o.Node.Newest(ctx, use, "")
+			rec, err := log.records().Newest(ctx, use, "")
 			if err != nil && !client.IsMissing(err) {
 				return nil, err
 			}

@@ -215,10 +215,11 @@ func (s *sending) sign(ctx context.Context, p *Part, drafts []*draft.Draft) erro
 	if err := s.renumber(ctx, drafts); err != nil {
 		return err
 	}
+	log := NewHistory(ctx, s.Node)
 	for _, d := range drafts {
 		place := draft.Place{Log: info.Origin, City: info.City, Revision: 1}
 		if d.Operation != declaration.Publish {
-			newest, err := s.Node.Link(ctx, d.Subject.String(), 0)
+			newest, err := log.records().Link(ctx, d.Subject.String(), 0)
 			if err != nil {
 				return err
 			}

@@ -18,11 +18,12 @@ func (o *Office) takeAlong(ctx context.Context, s *Source) error {
 	if !s.TakesAlong {
 		return nil
 	}
+	log := o.Node.Records(ctx)
 	changed, withdrawals := map[string]bool{}, map[string]*draft.Draft{}
 	var reinstated []*draft.Draft
 	var named [][]string // the assessments of each of those
 	for _, d := range s.Drafts {
-		rec, err := o.Node.Newest(ctx, d.Target, "")
+		rec, err := log.Newest(ctx, d.Target, "")
 		if err != nil {
 			return err
 		}
@@ -36,7 +37,7 @@ func (o *Office) takeAlong(ctx context.Context, s *Source) error {
 	}
 
 	for i, d := range reinstated {
-		if err := o.bringBack(ctx, s, d, named[i], changed); err != nil {
+		if err := bringBack(ctx, log, s, d, named[i], changed); err != nil {
 			return err
 		}
 	}
@@ -47,7 +48,7 @@ func (o *Office) takeAlong(ctx context.Context, s *Source) error {
 	for subject := range withdrawals {
 		withdrawn[subject] = true
 	}
-	return o.Node.List(ctx, declaration.Assessment, false, func(rec *client.Record) error {
+	return log.List(ctx, declaration.Assessment, false, func(rec *client.Record) error {
 		d := draft.TakeAlong(rec.Statement, rec.Body, withdrawn)
 		if d == nil || changed[d.Target] {
 			return nil
@@ -61,16 +62,16 @@ func (o *Office) takeAlong(ctx context.Context, s *Source) error {
 }
 
 // bringBack adds those of a reinstated system's assessments that are withdrawn.
-func (o *Office) bringBack(ctx context.Context, s *Source, with *draft.Draft, assessments []string, changed map[string]bool) error {
+func bringBack(ctx context.Context, log client.Records, s *Source, with *draft.Draft, assessments []string, changed map[string]bool) error {
 	for _, subject := range assessments {
-		rec, err := o.Node.Newest(ctx, subject, "")
+		rec, err := log.Newest(ctx, subject, "")
 		if err != nil {
 			return err
 		}
 		if changed[subject] || rec.Statement.Operation != declaration.Withdraw || rec.Body == nil {
 			continue
 		}
-		stood, err := o.Node.Link(ctx, subject, rec.Statement.Revision-1) // An import with gaps must come back as one.
+		stood, err := log.Link(ctx, subject, rec.Statement.Revision-1) // An import with gaps must come back as one.
 		if err != nil {
 			return err
 		}

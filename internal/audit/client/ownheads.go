@@ -13,6 +13,8 @@ const OwnHeadsPath = "own-heads"
 // OwnHeads is that answer. Nothing in it is verified.
 type OwnHeads struct {
 	Logs []OwnHead `json:"logs"`
+	// Alliance is a text that changes with the registry's final head, with root.json and with the node's evidence.
+	Alliance string `json:"alliance,omitempty"`
 }
 
 // OwnHead has the signed heads of one log. A log that has no final head is left out.
@@ -36,10 +38,11 @@ func GetOwnHeads(ctx context.Context, node Getter) (*OwnHeads, error) {
 		return nil, err
 	}
 	var in struct {
-		Logs [maxOwnHeads]OwnHead `json:"logs"` // A slice could grow to many times the size of the text.
+		Logs     [maxOwnHeads]OwnHead `json:"logs"` // A slice could grow to many times the size of the text.
+		Alliance string               `json:"alliance"`
 	}
 	if err := json.Unmarshal(b, &in); err != nil {
 		return nil, fmt.Errorf("the heads from %s: %w", node, err)
 	}
-	return &OwnHeads{slices.DeleteFunc(in.Logs[:], func(h OwnHead) bool { return h.Final == "" })}, nil
+	return &OwnHeads{slices.DeleteFunc(in.Logs[:], func(h OwnHead) bool { return h.Final == "" }), in.Alliance}, nil
 }

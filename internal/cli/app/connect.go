@@ -40,6 +40,7 @@ func (a *App) Session() *connect.Session {
 	}
 	if a.call != nil {
 		s.Checks = &a.call.trust
+		s.Replica = &a.call.replica
 		s.City = a.call.city
 		s.Visits = a.call.visits
 	}

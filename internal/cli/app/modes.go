@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/office/connect"
 )
@@ -37,7 +38,8 @@ type Call struct {
 	flags       *pflag.FlagSet
 	used, noted sync.Map // by the flags' names
 
-	trust connect.TrustChecks
+	trust   connect.TrustChecks
+	replica client.Replica
 
 	pilot atomic.Bool            // see NotePilot
 	grown atomic.Pointer[string] // see noteGrown

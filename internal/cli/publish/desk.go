@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"os"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -100,7 +101,18 @@ func (o *deskWindow) serve(ctx context.Context, listener net.Listener, d *desk.D
 	}
 	// The officer looks at the browser, so warnings go there, and nobody would answer a question here.
 	a.Show, a.Terminal = d.Warn, false
-	return errors.Join(serveLocally(ctx, listener, d), d.Close())
+	return errors.Join(serveDesk(ctx, listener, d), d.Close())
+}
+
+// serveDesk is serveLocally for a desk, which also follows the city's log meanwhile.
+func serveDesk(ctx context.Context, listener net.Listener, d *desk.Desk) error {
+	watching, stop := context.WithCancel(ctx)
+	var watch sync.WaitGroup
+	watch.Go(func() { d.Watch(watching) })
+	defer watch.Wait()
+	defer stop()
+
+	return serveLocally(ctx, listener, d)
 }
 
 // serveLocally serves the officer's own browser, or a proxy, until ctx ends.

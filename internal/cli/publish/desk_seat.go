@@ -45,5 +45,5 @@ func runSeat(ctx context.Context, a *app.App) error {
 	d := desk.New(desk.Options{Served: &seat.Served, Asked: seat.Asked, Folder: seat.Workspace, Access: officer, Spell: Spell, Now: a.Now})
 	a.Show = d.Warn
 	a.Say("listening")
-	return serveLocally(ctx, listener, d)
+	return serveDesk(ctx, listener, d)
 }

@@ -16,7 +16,6 @@ import (
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/office/tables"
-	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
 // This file reads what the town has published and decided, and tells a script how to decide what its table's card leaves open.
@@ -25,13 +24,8 @@ import (
 // unless it is given a key or they don't account for the records.
 func (im *importing) readCity(ctx context.Context, a *app.App) (err error) {
 	u := &im.update
-	total := uint64(0)
-	for _, kind := range declaration.Kinds() {
-		next, _ := u.client.NextNumber(ctx, kind) // It only sizes the bar.
-		total += uint64(max(next, 1)) - 1
-	}
 	report, end := a.Progress("reading the records")
-	u.read, err = office.ReadCity(ctx, u.client, func(read uint64) { report(read, max(total, read)) })
+	u.read, err = office.ReadCity(ctx, u.client, report)
 	end()
 	if err != nil {
 		return office.AdviseTrust(err)

@@ -164,7 +164,7 @@ func (a *Alliance) Routes(mux *http.ServeMux, base string, gate func(http.Handle
 	mux.HandleFunc("GET "+base+"/roots/{version}/registry-before", a.serveRegistryBefore)
 	mux.Handle("GET "+base+"/roots/{version}/unbegun", gate(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { a.serveUnbegun(w, r) })))
 	mux.HandleFunc("GET "+base+"/final/{origin}", a.serveFinal)
-	mux.Handle("GET "+base+"/"+client.OwnHeadsPath, gate(http.HandlerFunc(a.local.serveOwnHeads)))
+	mux.Handle("GET "+base+"/"+client.OwnHeadsPath, gate(http.HandlerFunc(a.serveOwnHeads)))
 	mux.Handle("GET "+base+"/last-final/{origin}", gate(http.HandlerFunc(a.serveLastFinal)))
 	mux.Handle("POST "+base+"/roots/{version}", crowd.AtMost(4, http.HandlerFunc(a.takeVersion)))
 	mux.HandleFunc("GET "+base+"/clock", a.serveClock)

@@ -3,7 +3,10 @@ package federation
 import (
 	"bytes"
 	"compress/gzip"
+	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
+	"fmt"
 	"net/http"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -12,10 +15,10 @@ import (
 )
 
 // serveOwnHeads answers GET /own-heads from memory. It asks no witness.
-func (hs *locals) serveOwnHeads(w http.ResponseWriter, r *http.Request) {
+func (a *Alliance) serveOwnHeads(w http.ResponseWriter, r *http.Request) {
 	reply.OpenToAll(w)
-	out := client.OwnHeads{Logs: []client.OwnHead{}}
-	for _, l := range hs.All() {
+	out := client.OwnHeads{Logs: []client.OwnHead{}, Alliance: a.stateHash()}
+	for _, l := range a.local.All() {
 		final := l.final.Load() // It is read first, so that the checkpoint is not the older one.
 		if final == nil || final.Authority == nil {
 			continue
@@ -41,4 +44,14 @@ func (hs *locals) serveOwnHeads(w http.ResponseWriter, r *http.Request) {
 	packed, _ := gzip.NewWriterLevel(w, gzip.HuffmanOnly) // The level is valid, and all that signatures in base64 need.
 	_ = json.NewEncoder(packed).Encode(out)
 	_ = packed.Close()
+}
+
+// stateHash returns client.OwnHeads.Alliance.
+func (a *Alliance) stateHash() string {
+	sum := sha256.New()
+	_, _ = fmt.Fprintf(sum, "%d\n%s", a.follower.Root().Version, a.follower.State().Note) // A hash takes everything.
+	for _, it := range a.evidence.Items() {
+		_, _ = fmt.Fprintln(sum, it.Key)
+	}
+	return hex.EncodeToString(sum.Sum(nil))
 }

@@ -79,6 +79,9 @@ func (s *Session) dialNamed(ctx context.Context, c Options, ws shorthand.Workspa
 	}
 	log.Trust = opts.Trust
 	node, err = s.Nodes.Dial(ctx, opts)
+	if err == nil && s.Replica != nil {
+		node.KeepIn(s.Replica)
+	}
 	return node, log, err
 }
 

@@ -45,12 +45,14 @@ type Officer struct {
 	isServable   bool     // see followOperator
 	copies       []string // see allowCopies
 	index        local.Held
+	held         *Connection // see Connect
 }
 
 // NewOfficer returns an officer without a folder; see OpenFolder. With an operator, it restricts the
 // session's Nodes to that operator's addresses. The caller closes her.
 func NewOfficer(user *Session, opts OfficerOptions) *Officer {
 	o := &Officer{user: user, opts: opts, trustIsNamed: opts.Trust != "" || opts.Root != ""}
+	user.Replica = cmp.Or(user.Replica, &client.Replica{})
 	if opts.Operator != nil {
 		o.opts.Node = opts.Operator.Node
 		user.Nodes.Allowed = o.mayCall
@@ -58,8 +60,13 @@ func NewOfficer(user *Session, opts OfficerOptions) *Officer {
 	return o
 }
 
-// Close closes the index, which stays open between calls.
-func (o *Officer) Close() { o.index.Close() }
+// Close closes the index and the connection, which stay open between calls.
+func (o *Officer) Close() {
+	o.index.Close()
+	o.Disconnect()
+}
+
+func (o *Officer) nodeAddress() string { return cmp.Or(o.opts.Node, o.ws.Node) }
 
 // UncheckedError is what Officer.Dial returns if the node answers, but no checked connection can be
 // made, for example because the trust file is missing.
@@ -160,15 +167,21 @@ func (o *Officer) Judge(ctx context.Context, city string, f func(*finding.Regist
 }
 
 // AwaitWitnesses waits a short while for the witnesses, and reports whether their signatures
-// are in the receipts.
-func (o *Officer) AwaitWitnesses(ctx context.Context, receipts []string) bool {
+// are in the receipts. progress, unless nil, is told how many have them.
+func (o *Officer) AwaitWitnesses(ctx context.Context, receipts []string, progress func(done, total uint64)) bool {
 	if len(receipts) == 1 && o.isTrue(receipts[0]) { // A renewal would give it a later time.
 		return true
 	}
 	if !o.user.HasWitnesses(o.opts.Root, o.opts.Trust) {
 		return false
 	}
-	_, err := o.user.AwaitWitnesses(ctx, o.opts.Options, o.ws, 15*time.Second, receipts)
+
+	user := *o.user
+	if progress != nil {
+		progress(0, uint64(len(receipts)))
+		user.Progress = func(string) (func(done, total uint64), func()) { return progress, func() {} }
+	}
+	_, err := user.AwaitWitnesses(ctx, o.opts.Options, o.ws, 15*time.Second, receipts)
 	return err == nil
 }
 
@@ -199,7 +212,7 @@ func (o *Officer) Erased(ctx context.Context, c *client.Client, more ...string) 
 	if err := o.allowCopies(ctx); err != nil {
 		return nil, err
 	}
-	holders, err := office.FindHolders(ctx, o.user.Nodes.Open, cmp.Or(o.opts.Node, o.ws.Node), c.Known(), members, more)
+	holders, err := office.FindHolders(ctx, o.user.Nodes.Open, o.nodeAddress(), c.Known(), members, more)
 	if err != nil {
 		return nil, err
 	}

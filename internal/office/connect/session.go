@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/office/profile"
 )
 
@@ -20,6 +21,8 @@ type Session struct {
 	*profile.Profile
 	// Checks may be nil. The trust file is then not compared with the node's.
 	Checks *TrustChecks
+	// Replica keeps what one connection has read of the log for the next. It may be nil.
+	Replica *client.Replica
 	// City, if set, makes Dial refuse the node of any other city. If the user only Visits that city,
 	// the workspace may be another's, and Dial looks the node up in the alliance unless an option names it.
 	City   string

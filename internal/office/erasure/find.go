@@ -26,8 +26,6 @@ type Query struct {
 	OnlyWords bool
 	// Chooses reports whether a revision is to be erased. It is asked once about each, as it is found.
 	Chooses func(*Revision) bool
-	// Newest saves reading the log again, if the caller has just called office.ReadCity. It may be nil.
-	Newest []publication.Published
 	// Marks is nil if the duties are not wanted.
 	Marks Marks
 }
@@ -61,7 +59,7 @@ type Found struct {
 type search struct {
 	*Found
 	query  Query
-	node   *client.Client
+	log    client.Records
 	quotes quotes
 	files  attachedFiles
 
@@ -79,12 +77,13 @@ type search struct {
 
 // Find searches a city's log. It fails only if the named revision can't be read.
 func Find(ctx context.Context, node *client.Client, q Query) (*Found, error) {
-	named, err := node.Link(ctx, q.Subject, q.Revision)
+	log := recordsFor(ctx, node, q)
+	named, err := log.Link(ctx, q.Subject, q.Revision)
 	if err != nil {
 		return nil, err
 	}
 
-	s := &search{query: q, node: node, quotes: quotes{log: newHistories(ctx, node)}}
+	s := &search{query: q, log: log, quotes: quotes{log: newHistories(ctx, node, log)}}
 	s.Found = &Found{Named: &Revision{Record: named, IsNamed: true}, words: fmt.Sprintf("%.5000s", q.Words)}
 	s.name = nameOf(s.words)
 	s.files = attachedFiles{sought: s.name, get: s.quotes.log.attachment, read: map[string]attachedFile{}}
@@ -111,13 +110,22 @@ func Find(ctx context.Context, node *client.Client, q Query) (*Found, error) {
 	return s.Found, nil
 }
 
+// recordsFor reads the whole log if a query has words, which may stand in any revision. If that fails,
+// the node is asked for each record, because what can't be read holds no order up.
+func recordsFor(ctx context.Context, node *client.Client, q Query) client.Records {
+	if q.Words == "" {
+		return node.Records(ctx)
+	}
+	all, err := node.ReadAll(ctx, nil)
+	if err != nil {
+		return node
+	}
+	return all
+}
+
 // newest returns the newest revision of each record of a kind, or of every kind for "". With an error it returns those before it.
 func (s *search) newest(ctx context.Context, kind declaration.Kind) (all []publication.Published, _ error) {
-	if s.query.Newest != nil {
-		isOther := func(r publication.Published) bool { return kind != "" && r.Statement.Subject.Kind != kind }
-		return slices.DeleteFunc(slices.Clone(s.query.Newest), isOther), nil
-	}
-	err := s.node.List(ctx, kind, true, func(r *client.Record) error {
+	err := s.log.List(ctx, kind, true, func(r *client.Record) error {
 		all = append(all, published(r))
 		return nil
 	})
@@ -319,15 +327,21 @@ func (s *search) noticesOfChange(r *Revision) (subjects []string) {
 // addQuotes lists each quoting revision once.
 func (s *search) addQuotes(found []quote) {
 	s.Warnings.noteFailure(QuotesUnsearched, s.quotes.err)
+	type id struct {
+		subject  declaration.Subject
+		revision uint32
+	}
+	unchosen := map[id]*Revision{}
+	for _, r := range s.Revisions {
+		unchosen[id{r.Statement.Subject, r.Statement.Revision}] = r
+	}
+	for _, r := range s.Chosen {
+		delete(unchosen, id{r.Statement.Subject, r.Statement.Revision})
+	}
+
 	for _, q := range found {
-		i := slices.IndexFunc(s.Revisions, func(r *Revision) bool {
-			return r.Statement.Subject == q.statement.Subject && r.Statement.Revision == q.statement.Revision
-		})
-		if i < 0 { // Its record could not be read, and a warning says so.
-			continue
-		}
-		r := s.Revisions[i]
-		if slices.Contains(s.Chosen, r) || s.query.OnlyWords && !r.HasWords {
+		r := unchosen[id{q.statement.Subject, q.statement.Revision}] // If its record could not be read, a warning says so.
+		if r == nil || s.query.OnlyWords && !r.HasWords {
 			continue
 		}
 		q.isTaken = q.isTaken && (!s.query.OnlyWords || r.HasWholeWords)

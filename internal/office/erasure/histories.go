@@ -12,9 +12,9 @@ import (
 	"github.com/cityproof/cityproof/internal/office"
 )
 
-// histories asks the node once for the revisions of each record.
+// histories asks once for the revisions of each record.
 type histories struct {
-	node   *client.Client
+	log    client.Records
 	files  *office.History
 	read   map[string][]*client.Record
 	failed map[string]error
@@ -23,8 +23,8 @@ type histories struct {
 	fileErrors []error // since the last file that was read
 }
 
-func newHistories(ctx context.Context, node *client.Client) *histories {
-	return &histories{node: node, files: office.NewHistory(ctx, node), read: map[string][]*client.Record{}, failed: map[string]error{}}
+func newHistories(ctx context.Context, node *client.Client, log client.Records) *histories {
+	return &histories{log: log, files: office.NewHistory(ctx, node), read: map[string][]*client.Record{}, failed: map[string]error{}}
 }
 
 func (h *histories) of(ctx context.Context, subject string) ([]*client.Record, error) {
@@ -34,7 +34,7 @@ func (h *histories) of(ctx context.Context, subject string) ([]*client.Record, e
 	if h.outage != nil {
 		return nil, h.outage
 	}
-	all, err := h.node.History(ctx, subject, "")
+	all, err := h.log.History(ctx, subject, "")
 	h.keep(subject, all, err)
 	return all, err
 }
@@ -63,7 +63,7 @@ func (h *histories) readAhead(ctx context.Context, subjects []string) {
 		}
 
 		group.Go(func() error {
-			all, err := h.node.History(ctx, subject, "")
+			all, err := h.log.History(ctx, subject, "")
 			mu.Lock()
 			defer mu.Unlock()
 			h.keep(subject, all, err)

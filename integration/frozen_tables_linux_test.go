@@ -181,12 +181,12 @@ func invitationsHold(n *thawed) {
 
 // deskPage is a page of a desk, as a browser without scripts has it.
 type deskPage struct {
-	t   *testing.T
+	t   testing.TB
 	url *url.URL
 	doc *html.Node
 }
 
-func loadPage(t *testing.T, method, address, media string, body io.Reader) deskPage {
+func loadPage(t testing.TB, method, address, media string, body io.Reader) deskPage {
 	t.Helper()
 	req, err := http.NewRequestWithContext(t.Context(), method, address, body)
 	noError(t, err)
@@ -204,7 +204,7 @@ func loadPage(t *testing.T, method, address, media string, body io.Reader) deskP
 }
 
 // bring uploads a table.
-func bring(t *testing.T, desk, name, content string) deskPage {
+func bring(t testing.TB, desk, name, content string) deskPage {
 	t.Helper()
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)

@@ -241,7 +241,7 @@ func cameraRows(n int) string {
 	var rows strings.Builder
 	rows.WriteString("Location;Latitude;Longitude;Cameras;Password\n")
 	for i := range n {
-		fmt.Fprintf(&rows, "Street %d;52.%04d;4.9;2;secret\n", i, i)
+		fmt.Fprintf(&rows, "Street %d;52.%04d;4.9;2;hunter2\n", i, i)
 	}
 	return rows.String()
 }
@@ -265,9 +265,9 @@ func TestDeskReadsThePlacesOfOneSystemLikeAnyTable(t *testing.T) {
 	upload := func(content string) *tab {
 		return o.visit("drafts/station-square-cameras/ask/what").attach("Or choose a file", "places.csv", content).press("Continue")
 	}
-	upload("Location;X;Y;Password\nDam;121347;487347;secret\n").shows(say("desk.columns.first"), "Amersfoort", "“Password”").press("Continue").shows("Dam, 52.37")
+	upload("Location;X;Y;Password\nDam;121347;487347;hunter2\n").shows(say("desk.columns.first"), "Amersfoort", "“Password”").press("Continue").shows("Dam, 52.37")
 	upload(cameraRows(2)).shows("has places already (1)").press("Continue").shows("Dam, 52.37", "Street 1, 52.0001")
-	if saved := o.saved("station-square-cameras.yaml"); !strings.Contains(saved, "units: 5") || strings.Contains(saved, "secret") {
+	if saved := o.saved("station-square-cameras.yaml"); !strings.Contains(saved, "units: 5") || strings.Contains(saved, "hunter2") {
 		t.Errorf("the draft is\n%s", saved)
 	}
 	upload(cameraRows(places.MaxInBody+1)).choose("has places already (3)", "replace them").press("Continue").shows("An attached list has 2,001 entries").lacks("Dam")

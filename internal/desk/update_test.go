@@ -233,8 +233,8 @@ func TestDeskSignsTheDifferencesOfAListOfPlaces(t *testing.T) {
 		slices.Reverse(lines[1:])
 		o.upload("list.csv", strings.Join(lines, "")).shows(say("update.same"))
 
-		next := edited(list, "Street 1;52.0001;4.9;2", "Street 1;52.0001;4.9;5", "Street 2;52.0002;4.9;2;secret\n", "", "Street 3;52.0003;4.9;2;secret\n", "") +
-			"Dam;52.5;4.8;1;secret\n"
+		next := edited(list, "Street 1;52.0001;4.9;2", "Street 1;52.0001;4.9;5", "Street 2;52.0002;4.9;2;hunter2\n", "", "Street 3;52.0003;4.9;2;hunter2\n", "") +
+			"Dam;52.5;4.8;1;hunter2\n"
 		b := o.upload("list.csv", next).counts(fmt.Sprint("Changed1New1No longer in the file2Unchanged", commas(n-3))).shows("Dam")
 		b.because("Counted again.").tick("Street 3").tick("Dam").sign()
 		o.ask("show", "dep/1", "--json").exit(t, 0, "Street cameras", fmt.Sprintf(`"units": %d`, 2*n+3+1-2), "IMPORTED_BY_CITY")
@@ -256,7 +256,7 @@ func TestDeskKeepsThousandsOfDifferencesToOnePage(t *testing.T) {
 	const n = 3000
 	o, list := startDesk(t, false), cameraRows(2*n)
 	o.upload("list.csv", list).makeDrafts().press("No time?").sign()
-	next := edited(cameraRows(n), ";2;secret", ";3;secret")
+	next := edited(cameraRows(n), ";2;hunter2", ";3;hunter2")
 	b := o.upload("list.csv", next).counts("Changed3,000No longer in the file3,000Unchanged0").shows(say("update.cut"), "Rows: 3,000")
 	open := 0
 	for _, item := range elements(b.doc, "li") {

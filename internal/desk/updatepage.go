@@ -416,7 +416,11 @@ func (p *updatePage) differenceOf(row update.Row) difference {
 
 // valuesOf tells what changes in a row.
 func (p *updatePage) valuesOf(row update.Row) (out []changedValue) {
+	var all []changes.Change
 	for _, c := range row.Changes {
+		all = append(all, c.ByLanguage()...)
+	}
+	for _, c := range all {
 		v := changedValue{Effect: c.Effect, More: c.More}
 		if row.IsPlace { // The row names it.
 			c.Item = changes.Value{}

@@ -229,8 +229,12 @@ func printRowChanges(a *app.App, r update.Row) {
 	}
 	for _, line := range linesOf(r) {
 		say(string(line[0].Effect), sentenceOf(line))
-		if c := line[0]; isReworded(c) && len(line) == 1 && !strings.HasSuffix(c.Field, ".name") { // Its sentence has no values.
-			say("", rewordingOf(c))
+		c := line[0]
+		isToldWhole := strings.HasSuffix(c.Field, ".name") && len(c.New.Texts) < 2 // Its sentence has the values of one language.
+		if isReworded(c) && len(line) == 1 && !isToldWhole {
+			for _, inLanguage := range c.ByLanguage() {
+				say("", rewordingOf(inLanguage))
+			}
 		}
 	}
 	if slices.Contains(r.Fields, update.FieldAssessments) {

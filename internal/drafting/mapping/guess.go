@@ -56,6 +56,7 @@ func Guess(t *table.Table, given *Mapping, hints Hints) (*Mapping, []Question) {
 	if g.questions != nil { // Its columns mean nothing yet.
 		return given.Clone(), g.questions
 	}
+	g.dropStrayTranslations()
 	for i, c := range g.m.Columns {
 		g.m.Columns[i].Undecided = c.To == Unused && (c.Undecided || isGuessed) && !hints.IsCopy
 	}

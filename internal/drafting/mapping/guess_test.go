@@ -76,6 +76,8 @@ func TestWhichColumnsAreTranslations(t *testing.T) {
 		{"Nom;name_en;Lieu;Description", "rows: places", "site.label unused unused unused"},
 		{"name_fr;name_en;a;b", "public: yes", "name unused unused unused"},
 		{"name_fr;name_en;x;y", "columns: {name_fr: name}", "name"},
+		{"Nom;Texte;texte_en;Site", "columns: {Nom: name, Texte: summary, texte_en: {to: summary.en, sure: no}, Site: unused}", "name summary summary.en unused"},
+		{"Nom;Texte;texte_en;Site", "columns: {Nom: name, Texte: unused, texte_en: {to: summary.en, sure: no}, Site: summary}", "name unused unused summary"},
 		{"name_fr;name_en;x;y", "columns: {name_fr: name, x: name.pt-BR}", "name name.pt-BR"},
 	} {
 		m, _ := guessOf(t, c.heads+"\nUn;Deux;Trois;Quatre", c.file, Hints{Language: "fr"})

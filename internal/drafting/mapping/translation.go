@@ -6,6 +6,8 @@ import (
 	"sync"
 
 	"golang.org/x/text/language"
+
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // This file knows the columns that repeat a text in another language.
@@ -129,6 +131,32 @@ func (g *guesser) translations(originals map[int]int, filled []int) {
 		_, tag := LanguageOf(g.t.Columns[col].Head)
 		if c := g.m.Columns[original]; slices.Contains(Translatable(), c.To) && !c.Open && !g.m.Has(c.To.In(tag)) {
 			g.m.Columns[col].To = c.To.In(tag)
+		}
+	}
+}
+
+// Originals returns the mapping's column that each of a table's columns seems to translate, by that one's head.
+func (m *Mapping) Originals(t *table.Table, hints Hints) map[string]*Column {
+	g := &guesser{t: t, m: m, hints: hints}
+	all := map[string]*Column{}
+	for col, original := range g.originals() {
+		all[t.Columns[col].Head] = m.ColumnLike(t.Columns[original].Head)
+	}
+	return all
+}
+
+// dropStrayTranslations takes back a guessed translation whose original has since got another meaning, or none.
+func (g *guesser) dropStrayTranslations() {
+	isGuessed := func(c Column) bool { return c.To.IsTranslation() && c.Unsure }
+	if !slices.ContainsFunc(g.m.Columns, isGuessed) {
+		return
+	}
+
+	originals := g.m.Originals(g.t, g.hints)
+	for i, c := range g.m.Columns {
+		field, _ := c.To.Translates()
+		if original := originals[c.Head]; isGuessed(c) && original != nil && original.To != field {
+			g.m.Columns[i] = Column{Head: c.Head, To: Unused, Undecided: true}
 		}
 	}
 }

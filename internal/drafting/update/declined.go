@@ -61,7 +61,7 @@ func (m marks) withText() []string {
 
 // textMark returns marks.text.
 func textMark(b *declarationv1.Body) string {
-	return nameKey(textOf(b.GetDeployment().GetSummary()))
+	return nameKey(textOf(cmp.Or(b.GetDeployment().GetSummary(), b.GetService().GetSummary())))
 }
 
 func nameMark(name string) string { return fingerprint("name", name) }
@@ -90,8 +90,10 @@ func (m *marks) addSite(site, blinded *declarationv1.Site) {
 func marksOfSystem(b *declarationv1.Body) (m marks) {
 	s := describe(b)
 	m.text, m.hasID = textMark(b), !s.MadeUp
-	if s.Name != "" {
-		m.all = append(m.all, nameMark(s.Name))
+	for _, name := range declaration.Name(b).GetTexts() { // Another sheet may have only its translation.
+		if key := nameKey(name.GetValue()); key != "" && !slices.Contains(m.all, nameMark(key)) {
+			m.all = append(m.all, nameMark(key))
+		}
 	}
 	if _, id, _ := strings.Cut(importer.RowID(b), ":"); !s.MadeUp {
 		m.addID(s.ID, id)

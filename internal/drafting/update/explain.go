@@ -99,6 +99,9 @@ func (c *comparison) explain() error {
 				whole.Cells = append(whole.Cells, Cell{changed.Head + " (" + changed.Place + ")", changed.Value})
 			}
 		}
+		if whole != nil && whole.State == Changed {
+			whole.Cells = append(whole.Cells, c.addedTranslations(p, drafts)...)
+		}
 		h.drafts = drafts
 		for i, list := range draft.Explain(drafts, h, c.opt.Now) {
 			to := whole

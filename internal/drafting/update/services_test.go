@@ -71,3 +71,19 @@ func TestTranslationsFollowTheirCells(t *testing.T) {
 		wantSummary("en", "Predicts full bins.", "nl", "Voorspelt lege bakken.")
 	})
 }
+
+func TestDifferencesShowEachLanguage(t *testing.T) {
+	before := lines("ID,Name,Description,Description (Dutch)", "A-1,Bins,Predicts full bins.,Voorspelt volle bakken.", "A-2,Lights,Dims them.,")
+	bothWays(t, "", before, func(t *testing.T, c *city) {
+		r := c.compare(replace(before, "volle", "lege", "Dims them.,", "Dims them.,Dimt ze."))
+		if len(r.Rows) != 2 || len(r.Rows[0].Changes) != 1 {
+			t.Fatalf("the differences are %+v", r.Rows)
+		}
+		if all := r.Rows[0].Changes[0].ByLanguage(); len(all) != 1 || all[0].New.String() != "Voorspelt lege bakken." {
+			t.Errorf("a changed translation is told as %+v", all)
+		}
+		if cells := r.Rows[1].Cells; len(cells) != 1 || cells[0].Value != "Dimt ze." {
+			t.Errorf("an added translation is told as %+v", cells)
+		}
+	})
+}

@@ -87,7 +87,9 @@ func (c *comparison) noteErasedCells() {
 func changesInto(row Row, scanner *stoplist.Scanner) bool {
 	hasErased := func(text string) bool { return scanner.Find(text) != nil }
 	return slices.ContainsFunc(row.Cells, func(c Cell) bool { return hasErased(c.Value) }) ||
-		slices.ContainsFunc(row.Changes, func(c changes.Change) bool { return hasErased(c.New.Say(words.English()).String()) })
+		slices.ContainsFunc(row.Changes, func(c changes.Change) bool {
+			return slices.ContainsFunc(c.ByLanguage(), func(c changes.Change) bool { return hasErased(c.New.Say(words.English()).String()) })
+		})
 }
 
 // listedRows has the stop list's entries about rows.

@@ -9,6 +9,7 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
 // This file handles the languages of a text that columns translate.
@@ -53,4 +54,25 @@ func (m *merger) keepEmptiedTranslations(path string, fd protoreflect.FieldDescr
 			next.Texts = append(next.Texts, proto.CloneOf(was))
 		}
 	}
+}
+
+// addedTranslations returns the cells that give a record's text a further language. No change tells of those.
+func (c *comparison) addedTranslations(p *pair, drafts []*draft.Draft) (cells []Cell) {
+	if !slices.ContainsFunc(c.used, func(column usedColumn) bool { return column.to.IsTranslation() }) {
+		return nil
+	}
+
+	var before, after traces
+	for _, part := range c.partsOf(p.record) {
+		before.bodies = append(before.bodies, part.Body)
+	}
+	for _, d := range drafts {
+		after.bodies = append(after.bodies, d.Body)
+	}
+	for _, column := range c.used {
+		if column.to.IsTranslation() && before.of(column) == nil && after.of(column) != nil {
+			cells = append(cells, Cell{column.title, c.cellOf(p.system, column)})
+		}
+	}
+	return cells
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
-	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -73,7 +72,7 @@ func (s *Sheet) markDeclined(q *Question, tally mapping.Tally) {
 type Offer struct {
 	importer.Undecided
 	// IsDelicate says that "all" does not mean this column: it has a mail address or something
-	// sensitive, she has kept a column of this name private before, or the table was published without it.
+	// sensitive, it translates a private column, she has kept one of this name private before, or the table was published without it.
 	IsDelicate bool
 }
 
@@ -84,8 +83,11 @@ func (s *Sheet) Offers() (all []Offer) {
 		return nil
 	}
 	private := s.privateHeads()
+	originals := s.In.Mapping.Originals(s.In.Table, s.hints())
 	for _, c := range open {
-		all = append(all, Offer{c, s.mayAdopt || private[table.Key(c.Column)] || slices.Contains(s.LeftOut, c.Column) || s.isDelicate(c.Column)})
+		original := originals[c.Column]
+		wasPrivate := private.has(c.Column) || original != nil && !original.To.IsPublished()
+		all = append(all, Offer{c, s.mayAdopt || wasPrivate || slices.Contains(s.LeftOut, c.Column) || s.isDelicate(c.Column)})
 	}
 	return all
 }

@@ -24,7 +24,11 @@ func (s *Sheet) beginTable(rows mapping.Rows) error {
 			s.In.Mapping.AnswerRows(q, a)
 		}
 	}
-	if !s.isKindGuessed && (s.listsColumns() || s.WasBrought || s.given != nil && s.given.Rows != "") || rows == s.In.Mapping.Rows || s.In.IsRegister() {
+	isKindSaid := !s.isKindGuessed && (s.listsColumns() || s.WasBrought || s.given != nil && s.given.Rows != "")
+	if s.In.Mapping.Rows == mapping.Services && !s.isGivenByName { // No earlier release imported those.
+		isKindSaid = false
+	}
+	if isKindSaid || rows == s.In.Mapping.Rows || s.In.IsRegister() {
 		s.isKindGuessed = false
 		return nil
 	}
@@ -41,10 +45,15 @@ func (s *Sheet) listsColumns() bool {
 }
 
 // guessedColumns returns the headers of the columns that only a guess publishes.
-func (s *Sheet) guessedColumns() (headers []string) {
+func (s *Sheet) guessedColumns() []string {
 	if s.card != nil || s.WasBrought || s.listsColumns() && s.isFileDecided() {
 		return nil
 	}
+	return s.unvouchedColumns()
+}
+
+// unvouchedColumns returns the headers of the published columns whose meaning may come from a guess.
+func (s *Sheet) unvouchedColumns() (headers []string) {
 	for _, c := range s.In.Mapping.Columns {
 		if _, isEdited := s.Edits[c.Head]; c.To.IsPublished() && c.To != mapping.Name && c.To != mapping.Text && !isEdited && !c.Sure {
 			headers = append(headers, c.Head)
@@ -71,8 +80,16 @@ func (s *Sheet) isFileDecided() bool {
 	return s.isGivenByName || s.given != nil && s.given.IsDecided() || s.saved != nil && s.saved.IsDecided()
 }
 
-// privateHeads returns the keys of the headers that a card, or a table of this folder, keeps private.
-func (s *Sheet) privateHeads() map[string]bool {
+// privateHeads holds the keys of the headers that a card, or a table of this folder, keeps private.
+type privateHeads map[string]bool
+
+// has also knows such a header with a language added.
+func (all privateHeads) has(header string) bool {
+	stem, tag := mapping.LanguageOf(header)
+	return all[table.Key(header)] || tag != "" && all[table.Key(stem)]
+}
+
+func (s *Sheet) privateHeads() privateHeads {
 	var all []*mapping.Mapping
 	for _, c := range s.cards {
 		all = append(all, c.Sealed())
@@ -83,7 +100,7 @@ func (s *Sheet) privateHeads() map[string]bool {
 		}
 	}
 
-	private := map[string]bool{}
+	private := privateHeads{}
 	for _, m := range all {
 		for _, c := range m.Columns {
 			if c.IsPrivate() {
@@ -104,7 +121,7 @@ func (s *Sheet) suggestPrivate() {
 		return
 	}
 	private := s.privateHeads()
-	s.leaveOut(slices.DeleteFunc(guessed, func(header string) bool { return !private[table.Key(header)] }))
+	s.leaveOut(slices.DeleteFunc(guessed, func(header string) bool { return !private.has(header) }))
 }
 
 // leaveOut keeps some columns private until somebody decides about them.
@@ -131,7 +148,12 @@ func (s *Sheet) adopt(city City, p *Plan) (_ *Plan, err error) {
 	}
 	s.adopted = s.In
 
-	if guessed := s.guessedColumns(); guessed != nil && !s.In.IsNamedRegister() {
+	differences := func(p *Plan) int { return p.Count(update.Changed) + len(p.Lists) + len(p.Offers) }
+	guessed := s.guessedColumns()
+	if s.card == nil && !s.isGivenByName && differences(p) > 0 { // The folder's choices may be those of an import that was never signed.
+		guessed = s.unvouchedColumns()
+	}
+	if guessed != nil && !s.In.IsNamedRegister() {
 		if s.suggestWords(p) {
 			if p, err = s.plan(city); err != nil {
 				return nil, err
@@ -148,7 +170,6 @@ func (s *Sheet) adopt(city City, p *Plan) (_ *Plan, err error) {
 	}
 
 	// An import that nobody had answered for published fewer cells, and the records show whether it was one.
-	differences := func(p *Plan) int { return p.Count(update.Changed) + len(p.Lists) + len(p.Offers) }
 	if differences(p) == 0 || !s.In.IsAttended() && !s.HasPerson {
 		s.wasUnattended = !s.In.IsAttended()
 		return p, nil

@@ -47,6 +47,41 @@ func (e Edits) In(l *words.Language) *Edit {
 	return &e[slices.IndexFunc(e, func(x Edit) bool { return x.Lang == chosen })]
 }
 
+// ByLanguage returns a change of a text once for each language in which it differs, with only that language.
+// Whoever signs it must see them all. Any other change gives itself.
+func (c Change) ByLanguage() []Change {
+	if max(len(c.Old.Texts), len(c.New.Texts)) < 2 {
+		return []Change{c}
+	}
+
+	var all []Change
+	isSeen := map[string]bool{}
+	for _, text := range slices.Concat(c.New.Texts, c.Old.Texts) {
+		one := c
+		one.Old = c.Old.only(text.Lang)
+		one.New = c.New.only(text.Lang)
+		one.Edits = slices.DeleteFunc(slices.Clone(c.Edits), func(e Edit) bool { return e.Lang != text.Lang })
+		if !isSeen[text.Lang] && (len(one.Edits) > 0 || one.Old.String() != one.New.String()) {
+			all = append(all, one)
+		}
+		isSeen[text.Lang] = true
+	}
+	if all == nil {
+		return []Change{c}
+	}
+	return all
+}
+
+// only returns a text in one of its languages, or the zero value if it lacks that.
+func (v Value) only(lang string) Value {
+	i := slices.IndexFunc(v.Texts, func(t Text) bool { return t.Lang == lang })
+	if i < 0 {
+		return Value{}
+	}
+	v.Texts = v.Texts[i : i+1]
+	return v
+}
+
 // Marked returns the edit as plain text: [-words that went-]{+words that came+}. A backslash parts
 // such a mark where the text itself has one, so that no text can pretend a change.
 func (e *Edit) Marked() string {

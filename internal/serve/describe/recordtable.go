@@ -200,7 +200,7 @@ var RecordColumns = []string{
 // LaterRecordColumns name the others. A new column goes at their end.
 var LaterRecordColumns = []string{
 	"organisation", "status", "assessed", "organisation_id", "organisation_kind", "region", "known_on", "register", "words", "left_on",
-	"description", "legal_basis", "devices", "vendors", "accountable",
+	"description", "legal_basis", "devices", "vendors", "accountable", "identifiable_words", "kept_words", "access_words",
 }
 
 // statusCell returns the status of a system or a service on the day, or else the state of an
@@ -243,6 +243,15 @@ func vendorsCell(b *declarationv1.Body) string {
 	return strings.Join(names, "\n")
 }
 
+// quotesCell has a line for each cell of original text that a page shows under an answer. Its code may be index.NotSaid all the same.
+func quotesCell(l *words.Language, a Answer) string {
+	var all []words.Phrase
+	for _, q := range a.Quotes {
+		all = append(all, q.under(l, ""))
+	}
+	return words.Shorten(words.Join("\n", all...), maxWordsCell).String()
+}
+
 // RecordItem returns a record as a row of a file or a feed. receipt is the absolute address of its receipt.
 func RecordItem(rd *Reader, s *Summary, receipt string) listing.Item {
 	const mostQuotes = 6
@@ -274,6 +283,7 @@ func RecordItem(rd *Reader, s *Summary, receipt string) listing.Item {
 			s.Body.GetSource().GetRegister(), wordsCell(s), s.Member.LeftOn,
 			WholeDescription(s.Body), LegalBasis(rd.Language, s.Record, s.Uses),
 			devicesCell(s.Record), vendorsCell(s.Body), accountableOf(s.Body),
+			quotesCell(rd.Language, s.Identifies), quotesCell(rd.Language, s.Kept), quotesCell(rd.Language, s.Access),
 		},
 	}
 }

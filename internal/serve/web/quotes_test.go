@@ -110,6 +110,9 @@ func TestWordsAreNotHiddenByAShortPeriod(t *testing.T) {
 	for _, path := range []string{cameras + "/sign", "/en/records?kind=deployment&kept=IN_WORDS"} {
 		w.get(path, ok).says("“Shredded six years after the lease”", "7 days", "Health data?: “No”", "if a pipe bursts")
 	}
+	if got := w.cellsOf("/en/records.csv", town+"/dep/1", "identifiable_words"); got[0] != "Allotments · Health data?: “No”\nAllotments · Items: “What tenants tell us”" {
+		t.Errorf("the file has %q as the words on identifying people", got)
+	}
 }
 
 func TestWordsThatChangeAreShownWordByWord(t *testing.T) {

@@ -196,7 +196,7 @@ func (h helpTexts) of(t *testing.T, command []string) string {
 }
 
 // unknownIn returns the first word of a call that --help lists neither as a command nor as a flag.
-// A page should not teach a retired command, so those that are hidden from help count as unknown.
+// Commands that are hidden from help count as unknown.
 func (h helpTexts) unknownIn(t *testing.T, call []string) string {
 	t.Helper()
 	n := 1

@@ -11,7 +11,6 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/help"
 	"github.com/cityproof/cityproof/internal/cli/oversee"
 	"github.com/cityproof/cityproof/internal/cli/publish"
-	"github.com/cityproof/cityproof/internal/cli/retired"
 )
 
 // Main runs cityproof with args, which exclude the program's name, and returns the exit code.
@@ -47,6 +46,5 @@ not tell.` + app.AboutManual,
 	before(a, cmd, (*commandLine).takeUsedCity)
 	before(a, cmd, (*commandLine).takeAddresses)
 	before(a, cmd, (*commandLine).takeSecretariat)
-	retired.Apply(a, cmd)
 	return cmd
 }

@@ -35,7 +35,7 @@ func before(a *app.App, cmd *cobra.Command, prepare func(*commandLine) error) {
 // takes reports whether the command has a flag of that name for one text.
 func (l *commandLine) takes(name string) bool {
 	f := l.cmd.Flags().Lookup(name)
-	return f != nil && !f.Hidden && f.Value.Type() == "string"
+	return f != nil && f.Value.Type() == "string"
 }
 
 // takeUsedCity lets a command read the lone city that cityproof use has saved, if nothing names another.

@@ -2,8 +2,7 @@
 // check (anybody), alliance (members, the secretariat and the root key holders), publish
 // (a city's officer), oversee (whoever publishes findings) and operate (the commands of
 // cityproof-node). They share the packages app and term. publish builds on check and
-// alliance, and oversee on check and publish. Package retired adds the commands and flags
-// that only the first release's help shows.
+// alliance, and oversee on check and publish.
 //
 // Exit codes: 0 true or done, 1 verification failed or refused, 2 usage, 3 could
 // not tell (network, missing data). Errors print "error:" then "hint:". Text that

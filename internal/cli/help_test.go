@@ -1,10 +1,15 @@
 package cli_test
 
 import (
+	"context"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/cli/operate"
+	"github.com/cityproof/cityproof/internal/demo"
 )
 
 // commandsIn returns the commands that a help lists.
@@ -75,4 +80,17 @@ func TestCompletionOffersValues(t *testing.T) {
 	} {
 		runLine(t, line, "").exit(t, 0, want)
 	}
+}
+
+// runLine runs a command line that begins with the program's name.
+func runLine(t *testing.T, line string, more ...string) ran {
+	t.Helper()
+	args := append(strings.Fields(line), more...)
+	if args[0] == "cityproof" {
+		return run(t, args[1:]...)
+	}
+	node := func(ctx context.Context, a *app.App, args []string) int {
+		return operate.Main(ctx, a, args, demo.Command())
+	}
+	return runProgram(t, node, args[1:]...)
 }

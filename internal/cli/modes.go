@@ -12,7 +12,7 @@ import (
 const (
 	nodeFlags    = "node grpc trust root "
 	signingFlags = "key passphrase-file yes final wait allow-secrets allow-erased "
-	ownCity      = "key request, key retire, member change, member leave, change-request, alliance leave"
+	ownCity      = "key request, key retire, member change, member leave"
 )
 
 // modes lists where flags do nothing. The first row that names a flag gives the reason.

@@ -188,3 +188,26 @@ func TestVerifyNoticesTwoHistories(t *testing.T) {
 	w.do("verify", files[0], files[0]).exit(t, 0)
 	w.do("verify", files[0], files[1]).exit(t, 1, "signed two histories")
 }
+
+func TestRenewalWaitsUntilTheReceiptIsFinal(t *testing.T) {
+	testenv.Variant(t)
+	w := newWorld(t)
+	w.do("use", w.url+"/jp-minato", "--yes").exit(t, 0)
+	log := w.logs["kanaalstad.example/log"]
+	early := w.final(log, w.Now)
+	file := w.receipt(log)
+	asked := 0
+	w.lie = func(_, path string) *client.Final {
+		if path != client.FinalPath(log.City.Origin) {
+			return nil
+		}
+		if asked++; asked <= 10 { // Two rounds of the city's node and its four witnesses.
+			return early
+		}
+		return nil
+	}
+	renew := []string{"receipt", "renew", file, "--node", w.url + "/nl-kanaalstad"}
+	w.do(append(renew, "--wait", "0s")...).exit(t, 3, "too few witnesses have signed", "the receipt is unchanged", "cityproof alliance status")
+	w.do(append(renew, "--wait", "1m")...).exit(t, 0, "Final")
+	w.do("verify", file).exit(t, 0, "TRUE", "yes witness")
+}

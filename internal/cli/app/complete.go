@@ -55,7 +55,7 @@ func (c Completions) apply(cmd *cobra.Command) {
 			offer = c["--"+f.Name]
 		}
 		if offer != nil {
-			_ = cmd.RegisterFlagCompletionFunc(f.Name, offer) // A retired command shares its successor's flags.
+			_ = cmd.RegisterFlagCompletionFunc(f.Name, offer) // It fails only if the flag has an offer already.
 		}
 	})
 	for _, below := range cmd.Commands() {

@@ -119,7 +119,7 @@ func (a *App) begin(cmd *cobra.Command, args, line []string) {
 	again, last := pflag.NewFlagSet("", pflag.ContinueOnError), map[string]string{}
 	again.AddFlagSet(cmd.Flags())
 	_ = again.ParseAll(line, func(f *pflag.Flag, value string) error { // Cobra has accepted this line.
-		if _, isList := f.Value.(pflag.SliceValue); isList || f.Hidden {
+		if _, isList := f.Value.(pflag.SliceValue); isList {
 			return nil
 		}
 		if before := last[f.Name]; before != "" && before != value {

@@ -14,11 +14,11 @@ type Flag struct {
 	Meaning  string // with the default, unless that is empty
 }
 
-// Flags lists a command's own and inherited flags, without --help and the hidden ones.
+// Flags lists a command's own and inherited flags, without --help.
 func Flags(c *cobra.Command) []Flag {
 	var flags []Flag
 	add := func(f *pflag.Flag) {
-		if f.Hidden || f.Name == "help" {
+		if f.Name == "help" {
 			return
 		}
 		value, meaning := pflag.UnquoteUsage(f)

@@ -88,10 +88,7 @@ func TestAPilotsFoldersNeedNoFlags(t *testing.T) {
 	news := notice("News.")
 
 	fresh := laptop(t)
-	said := fresh.useLink(0, p.invite(0, "nl-dorp"))
-	if strings.Contains(said, "0.5.0") || strings.Contains(said, "--book") {
-		t.Errorf("a new pilot's officer is told of old programs:\n%s", said)
-	}
+	fresh.useLink(0, p.invite(0, "nl-dorp"))
 	fresh.must(0, cityproof, "publish", fresh.write("notice.yaml", news), "--yes")
 
 	settled := laptop(t)

@@ -36,7 +36,7 @@ func TestPilotAdoptsTheThirdBookAndAsksForAPolicy(t *testing.T) {
 	ask := []string{"policies", "ask", "dig_once", "--by", daysAgo(5)}
 	contains(t, c.asSecretariat(1, ask...), "next-root --book 3")
 	read("watch", "--once", "--state", "state")
-	contains(t, read("alliance", "next-root", "--book", "3", "--from", daysAgo(45), "--out", "next.json"), "Programs of 0.5.0")
+	contains(t, read("alliance", "next-root", "--book", "3", "--from", daysAgo(45), "--out", "next.json"), "it is book 3")
 	read("alliance", "sign", "next.json", "--yes", "--key", pilot.KeyFile(c.dir, "root-1"), "--key", pilot.KeyFile(c.dir, "root-2"))
 	read("alliance", "submit", "next.json")
 	const changed = "A promise counts as a missing policy."

@@ -10,10 +10,6 @@ import (
 // ScoringFile, because earlier programs would overlook that, and call true scorecards false.
 const OverallFile = "overall.sql"
 
-// UpgradeAdvice is for whoever brings a book with an OverallFile.
-const UpgradeAdvice = "Programs of 0.5.0 and before can't read this book. They still witness, mirror, publish and verify receipts. " +
-	"But they can't sign it, give no scores or reminders of duties, and their desks list no waiting complaints. Have members upgrade first, or draft this version with cityproof alliance next-root --book 2."
-
 // overall is what an OverallFile says. Without one, all rules count.
 type overall struct {
 	name  string

@@ -41,8 +41,7 @@ func submitVersion(ctx context.Context, a *app.App, name string, v *root.Root, f
 		return nil
 	}
 	if taken == 0 {
-		return app.Unknown(fmt.Errorf("%w; and no witness took it", unentered), fmt.Sprintf("check that enough holders have signed it. Older programs take it only as a file: "+
-			"have one witness's operator put %s beside the node's root.json, as root.%d.json", name, v.Version))
+		return app.Unknown(fmt.Errorf("%w; and no witness took it", unentered), "check that enough holders have signed "+name+", and that the witnesses' nodes run")
 	}
 	a.Say("%d of the %d witnesses have it. Waiting for the registry to enter it.", taken, len(v.Witnesses))
 	in, err := awaitVersion(ctx, a, v)

@@ -70,9 +70,6 @@ cityproof-node help pilot-to-alliance has the whole way.
 	return cmd
 }
 
-const upgradeFirst = "Programs of 0.5.0 and before can verify nothing new once the pilot has grown. Have officers, monitors and other readers upgrade first, " +
-	"and programs that use Cityproof's packages built again. Each of them must then confirm one fingerprint."
-
 func (g *growFlags) run(ctx context.Context, a *app.App, partners []string) error {
 	host, err := crossing.OpenHost(g.dir, a.Profile(), node.Prober(a.Network))
 	switch {
@@ -95,7 +92,6 @@ func (g *growFlags) run(ctx context.Context, a *app.App, partners []string) erro
 	if err != nil {
 		return err
 	}
-	a.Note("%s", a.Fit("warning: "+upgradeFirst))
 	if err := g.sayNeeds(ctx, a, host, plan); err != nil || g.check {
 		return err
 	}

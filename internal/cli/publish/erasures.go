@@ -92,7 +92,7 @@ func sayErased(a *app.App, all []*office.Erased) {
 func verdictOnErased(all []*office.Erased) error {
 	switch office.Worst(all) {
 	case office.Serves:
-		return app.Refused(errors.New("an erased text is still served"), "nodes need a minute to obey, and those of 0.5.0 and before need 14 days; after that, tell the node's operator")
+		return app.Refused(errors.New("an erased text is still served"), "nodes need a minute to obey; after that, tell the node's operator")
 	case office.NoAnswer:
 		last := all[len(all)-1].Holders // Whoever has failed once was not asked again.
 		silent := last[slices.IndexFunc(last, func(h office.Holder) bool { return h.Serving == office.NoAnswer })]

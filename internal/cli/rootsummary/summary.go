@@ -146,9 +146,6 @@ func rulesOf(v *root.Root) [][]string {
 			about = "differs from book 2 in: " + strings.Join(slices.Sorted(maps.Keys(book.Differences(rulebook.Second()))), ", ")
 		}
 		rows = append(rows, []string{"", about}, []string{"", "read it with: cityproof rules export FOLDER --version FILE"})
-		if book.RanksDuties() && v.Version > 1 { // Only a running alliance has members with older programs.
-			rows = append(rows, []string{"", rulebook.UpgradeAdvice})
-		}
 	}
 	return rows
 }

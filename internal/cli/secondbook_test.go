@@ -38,7 +38,7 @@ func TestAllianceAdoptsTheSecondBook(t *testing.T) {
 	next := w.in("next.json")
 	w.do("rules", "export", w.in("one"), "--book", "1").exit(t, 0, "35 rules", rulebook.Shipped().Hash)
 	w.do("rules", "export", w.in("two"), "--book", "2").exit(t, 0, "38 rules", rulebook.Second().Hash)
-	w.do("rules", "--book", "2", "--shipped").exit(t, 2, "only one")
+	w.do("rules", "--book", "2", "--version", next).exit(t, 2, "only one")
 	w.do("alliance", "next-root", "--out", next, "--book", "2", "--rules", w.in("two")).exit(t, 2, "only one")
 	w.do("alliance", "next-root", "--out", next, "--book", "2").exit(t, 0, "+ rule book", "it is book 2")
 	for _, name := range []string{"root 1", "root 2", "root 3"} {

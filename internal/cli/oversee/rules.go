@@ -22,22 +22,20 @@ import (
 // bookChoice holds the flags that choose a rule book.
 type bookChoice struct {
 	app.Register
-	shipped bool
 	number  int
 	version string
 }
 
 func (c *bookChoice) flags(cmd *cobra.Command) {
 	c.Flags(cmd)
-	cmd.Flags().BoolVar(&c.shipped, "shipped", false, "the same as --book 1")
 	cmd.Flags().IntVar(&c.number, "book", 0, "the book with this `number`, 1 to 3, which comes with this program; needs no network")
 	cmd.Flags().StringVar(&c.version, "version", "", "the book that this `file`, a version of root.json, brings")
 }
 
 // use calls f with the chosen book, which by default is the one in force.
 func (c *bookChoice) use(ctx context.Context, a *app.App, f func(*rulebook.Book, []rulebook.Edition) error) error {
-	if c.number != 0 && c.shipped || c.version != "" && (c.number != 0 || c.shipped) {
-		return app.Usage(errors.New("--book, --shipped and --version each name a rule book"), "give only one of them")
+	if c.number != 0 && c.version != "" {
+		return app.Usage(errors.New("--book and --version each name a rule book"), "give only one of them")
 	}
 	if c.number != 0 {
 		book, err := rulebook.Numbered(c.number)
@@ -45,9 +43,6 @@ func (c *bookChoice) use(ctx context.Context, a *app.App, f func(*rulebook.Book,
 			return app.Usage(err, "give --book 1, 2 or 3")
 		}
 		return f(book, nil)
-	}
-	if c.shipped {
-		return f(rulebook.Shipped(), nil)
 	}
 	if c.version == "" {
 		return use(ctx, a, &c.Register, func(r *register) error {
@@ -187,7 +182,7 @@ chance or on the order of rows. It needs no network.`,
 				err = cmp.Or(tooLarge, book.Check(cmd.Context()))
 			}
 			if err != nil {
-				return app.Refused(err, "mend that file; cityproof rules O-01 --shipped shows an example")
+				return app.Refused(err, "mend that file; cityproof rules O-01 --book 1 shows an example")
 			}
 			a.Say("All %d rules pass.\nrule book  %s", len(book.Rules), book.Hash)
 			return nil

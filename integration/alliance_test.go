@@ -18,26 +18,29 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/demo"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office/membership"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
 // alliance is an alliance of invented cities, whose nodes are processes of their own, or goroutines in a test that runs inMemory. The first member is the secretariat, which keeps
 // the registry.
 type alliance struct {
-	t           testing.TB
-	dir         string
-	root        string // the first root.json
-	all         []*member
-	visitor     machine
-	house       func(*member)  // gives a new member a machine and addresses
-	settings    string         // of all nodes
-	programs    string         // folder of the programs; empty: those of all tests
-	founding    []string       // further flags of alliance init
-	env         []string       // of all programs
-	authorities *x509.CertPool // that members' certificates are of; nil: they speak without TLS
-	n           atomic.Int64   // declarations of this test
+	t            testing.TB
+	dir          string
+	root         string // the first root.json
+	all          []*member
+	visitor      machine
+	house        func(*member)  // gives a new member a machine and addresses
+	settings     string         // of all nodes
+	programs     string         // folder of the programs; empty: those of all tests
+	hasFirstBook bool           // it is founded as before rule book 2
+	env          []string       // of all programs
+	authorities  *x509.CertPool // that members' certificates are of; nil: they speak without TLS
+	n            atomic.Int64   // declarations of this test
 
 	now func() time.Time // if set, cityproof runs in this process, by this clock
 }
@@ -161,13 +164,30 @@ func (a *alliance) found(cities int) {
 	for _, m := range a.all[:min(len(a.all), maxWitnesses)] {
 		args = append(args, m.request())
 	}
-	a.must(0, append(args, a.founding...)...)
+	a.must(0, args...)
+	if a.hasFirstBook { // Book 1 is in force wherever none is named.
+		noError(a.t, os.WriteFile(a.root, withRules(a.t, a.root, nil), 0o600))
+	}
 	for _, key := range []string{"root-1", "root-3", "root-5"} {
 		a.must(0, "alliance", "sign", a.root, "--key", a.holder(key))
 	}
 	for _, m := range a.all {
 		m.takesRoot()
 	}
+}
+
+// withRules returns the first root.json in a file with another rule book, as an earlier release has founded it.
+func withRules(t testing.TB, file string, rules *root.Rules, holders ...*signingkey.Key) []byte {
+	t.Helper()
+	v, err := root.Parse(read(t, file))
+	noError(t, err)
+
+	d := root.Draft{Version: 1, Expires: v.Expires, Keys: v.Keys, Threshold: v.Threshold, Terms: v.Terms}
+	d.Terms.Rules = rules
+	signed, err := membership.SignVersion(d, holders)
+	noError(t, err)
+
+	return signed
 }
 
 // takesRoot puts root.json beside the node's configuration.

@@ -31,8 +31,8 @@ type answers map[string]factList
 func askEverything(t *testing.T, r release) answers {
 	a := onThisMachine(t, storySettings)
 	a.programs = r.programs
-	// The story takes one day. Book 2 gives no score so soon, so a score's keys would not show.
-	a.founding = []string{"--book", "1"}
+	// The story takes one day. Later books give no score so soon, so a score's keys would not show.
+	a.hasFirstBook = true
 	s := playStory(t, a)
 	s.nameThings()
 	lone, observer := playObserver(t, a)

@@ -28,7 +28,6 @@ const (
 // playScored asks two towns for a policy, and signs a scorecard some months later. Then it invites a table of towns.
 func playScored(t *testing.T, a *alliance, served map[string]frozenNode) *member {
 	m, p := housePilot(t, a, scoredID)
-	p.flags = append(p.flags, "--book", "3")
 	p.start()
 	drafts := map[string]string{hostedID: adoptedPolicy, lateID: "pledge: adopt_policy\ntarget: dig_once\nstate: planned\ndue: $soon\nconsequence: none\n"}
 	for _, id := range []string{hostedID, lateID} {

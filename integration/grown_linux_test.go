@@ -18,6 +18,12 @@ import (
 
 // startEarlier starts the pilot with programs whose clocks are some days behind, for its people too.
 func (p *pilotServer) startEarlier(days int) {
+	p.setClockBack(days)
+	p.start()
+}
+
+// setClockBack holds for the pilot and the commands that start afterwards.
+func (p *pilotServer) setClockBack(days int) {
 	programs, err := clocked()
 	noError(p.t, err)
 	p.bin = p.t.TempDir()
@@ -29,7 +35,6 @@ func (p *pilotServer) startEarlier(days int) {
 		p.must(0, "sh", "-c", `printf %s "$0" >"$1" && chmod +x "$1"`, script, filepath.Join(p.bin, name))
 	}
 	p.program = filepath.Join(p.bin, "cityproof-node")
-	p.start()
 }
 
 func daysAgo(n int) string { return time.Now().UTC().AddDate(0, 0, -n).Format(time.DateOnly) }

@@ -1,9 +1,12 @@
 package integration_test
 
 import (
+	"os"
 	"path/filepath"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -18,20 +21,47 @@ func (c *country) skipTo(days int) {
 }
 
 // quietCountry starts a pilot some days ago, whose reminders reach no mail server.
-func quietCountry(t testing.TB, days, towns int, flags ...string) *country {
+func quietCountry(t testing.TB, days, towns int) *country {
 	c := &country{pilotServer: newPilot(t)}
-	c.flags = append(c.flags, flags...)
 	c.startEarlier(days)
+	c.growQuietly(towns)
+	return c
+}
+
+func (c *country) growQuietly(towns int) {
 	c.grow(towns)
-	noError(t, config.Edit(c.config, map[string]any{"alerts.mail.server": freePorts(t, 1)[0]}))
+	noError(c.t, config.Edit(c.config, map[string]any{"alerts.mail.server": freePorts(c.t, 1)[0]}))
 	c.flags = nil
+}
+
+// secondBookCountry is like quietCountry, for a pilot that an earlier release has founded with book 2.
+func secondBookCountry(t *testing.T, days, towns int) *country {
+	c := &country{pilotServer: newPilot(t)}
+	c.setClockBack(days)
+	c.must(0, cityproofNode, "pilot", "--name", "Harbour towns", "--url", c.url, "--dir", c.dir, "--plain", "--no-start")
+
+	var holders []*signingkey.Key
+	for _, name := range []string{"root-1", "root-2"} {
+		key, err := signingkey.ReadFile(pilot.KeyFile(c.dir, name), nil)
+		noError(t, err)
+		holders = append(holders, key)
+	}
+	rules, err := rulebook.Second().Terms(daysAgo(days))
+	noError(t, err)
+	signed := withRules(t, c.root, rules, holders...)
+	for _, file := range []string{c.root, filepath.Join(pilot.Workspace(c.dir), "root.json")} {
+		noError(t, os.WriteFile(file, signed, 0o600))
+	}
+
+	c.start()
+	c.growQuietly(towns)
 	return c
 }
 
 func TestPilotAdoptsTheThirdBookAndAsksForAPolicy(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
-	c := quietCountry(t, 140, 3, "--book", "2")
+	c := secondBookCountry(t, 140, 3)
 	read := func(args ...string) string { return unwrap(c.must(0, cityproof, append(args, "--root", c.root)...)) }
 	ask := []string{"policies", "ask", "dig_once", "--by", daysAgo(5)}
 	contains(t, c.asSecretariat(1, ask...), "next-root --book 3")

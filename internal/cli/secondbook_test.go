@@ -1,7 +1,6 @@
 package cli_test
 
 import (
-	"bytes"
 	"path/filepath"
 	"testing"
 
@@ -10,7 +9,7 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
-func TestAllianceIsFoundedWithTheNewestBookUnlessToldOtherwise(t *testing.T) {
+func TestAllianceIsFoundedWithTheNewestBook(t *testing.T) {
 	secretariat := nodeFolder(t, "xx-secretariat", "  - city: xx-secretariat\n    url: https://secretariat.example/registry\n    registry: true\n    root: root.json\n")
 	folders := []string{secretariat, nodeFolder(t, "nl-kanaalstad", ""), nodeFolder(t, "jp-minato", ""), nodeFolder(t, "ke-mwambao", "")}
 	t.Chdir(t.TempDir())
@@ -18,11 +17,6 @@ func TestAllianceIsFoundedWithTheNewestBookUnlessToldOtherwise(t *testing.T) {
 	for _, dir := range folders {
 		run(t, "join-request", "--config", filepath.Join(dir, "node.yaml"), "--name", "A city", "--plain", "--alliance", "secretariat.example/registry/log").exit(t, 0)
 		found = append(found, filepath.Base(dir)+".join.json")
-	}
-	run(t, append(found, "--book", "4")...).exit(t, 2, "no rule book 4")
-	run(t, append(found, "--book", "1", "--out", "first.json")...).exit(t, 0)
-	if bytes.Contains(read(t, "first.json"), []byte(`"rules"`)) {
-		t.Error("root.json names book 1, which an older program would take for a change")
 	}
 	run(t, found...).exit(t, 0, "book 3, from the first day")
 	run(t, "alliance", "sign", "root.json", "--key", "keys/root-1.key").exit(t, 0, "book 3, from the first day")
@@ -39,6 +33,7 @@ func TestAllianceAdoptsTheSecondBook(t *testing.T) {
 	w.do("rules", "export", w.in("one"), "--book", "1").exit(t, 0, "35 rules", rulebook.Shipped().Hash)
 	w.do("rules", "export", w.in("two"), "--book", "2").exit(t, 0, "38 rules", rulebook.Second().Hash)
 	w.do("rules", "--book", "2", "--version", next).exit(t, 2, "only one")
+	w.do("alliance", "next-root", "--out", next, "--book", "4").exit(t, 2, "no rule book 4")
 	w.do("alliance", "next-root", "--out", next, "--book", "2", "--rules", w.in("two")).exit(t, 2, "only one")
 	w.do("alliance", "next-root", "--out", next, "--book", "2").exit(t, 0, "+ rule book", "it is book 2")
 	for _, name := range []string{"root 1", "root 2", "root 3"} {

@@ -71,8 +71,8 @@ var (
 	numbered = [...]func() *Book{shipped, second, third}
 )
 
-// Newest is the number of the last book that comes with the program.
-const Newest = len(numbered)
+// Newest returns the last book that comes with the program. Every founding has it.
+func Newest() *Book { return numbered[len(numbered)-1]() }
 
 // after returns the book whose folder has only the files that differ from an earlier one.
 func after(earlier func() *Book, name string) func() *Book {
@@ -92,7 +92,7 @@ func after(earlier func() *Book, name string) func() *Book {
 
 // Numbered returns the book with a number among those that come with the program.
 func Numbered(n int) (*Book, error) {
-	if n < 1 || n > Newest {
+	if n < 1 || n > len(numbered) {
 		return nil, fmt.Errorf("this program has no rule book %d", n)
 	}
 	return numbered[n-1](), nil

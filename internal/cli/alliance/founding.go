@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -81,12 +82,11 @@ own. The one whose node keeps the registry is the secretariat.
 --make-keys makes the keys of step 2 in a folder: for a trial, or to be handed
 out. A founder may also send its request as a file, and get root.json by hand.
 
-The alliance is judged by the newest rule book from its first day. If a founder
-or a root holder has a program that lacks it, choose an earlier one with --book.`,
+The alliance is judged by the newest rule book from its first day.`,
 		Example: `  cityproof alliance init --config secretariat/node.yaml --name "Harbour alliance" --make-keys keys *.join.json`,
 		Args:    cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			rules, err := firstRules(a, v.book)
+			rules, err := rulebook.Newest().Terms(a.Now().UTC().Format(time.DateOnly))
 			if err != nil {
 				return err
 			}
@@ -113,7 +113,6 @@ or a root holder has a program that lacks it, choose an earlier one with --book.
 	cmd.Flags().StringVar(&v.registry, "config", "", "configuration `file` of the node that keeps the registry")
 	cmd.Flags().StringVar(&name, "name", "", "the alliance's name")
 	cmd.Flags().StringVar(&keyDir, "make-keys", "", "make five root keys and three of the secretariat in this `folder`, not encrypted")
-	cmd.Flags().IntVar(&v.book, "book", rulebook.Newest, "`number` of the rule book, 1 to 3; see cityproof rules")
 	_ = cmd.MarkFlagRequired("config")
 	_ = cmd.MarkFlagRequired("name")
 	return cmd
@@ -281,7 +280,7 @@ same witnesses. They stop signing the old registry and tell the new node where
 it ended. Start that node with the present root.json, and submit the new one.
 If nothing becomes final after that, see "The registry does not go on" in
 cityproof help root-json.`,
-		Example: "  cityproof alliance next-root\n  cityproof alliance next-root --book 2\n  cityproof alliance next-root --witness nl-kanaalstad --witness jp-minato --witness kr-busan --witness fr-lyon",
+		Example: "  cityproof alliance next-root\n  cityproof alliance next-root --book 3\n  cityproof alliance next-root --witness nl-kanaalstad --witness jp-minato --witness kr-busan --witness fr-lyon",
 		Args:    cobra.NoArgs,
 		RunE:    func(cmd *cobra.Command, _ []string) error { return nextVersion(cmd.Context(), a, &v) },
 	}

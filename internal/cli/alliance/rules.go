@@ -17,25 +17,6 @@ import (
 // signingDays is the time that the root holders get by default to sign a new rule book.
 const signingDays = 15
 
-// numberedBook returns the book that the flag --book names.
-func numberedBook(number int) (*rulebook.Book, error) {
-	book, err := rulebook.Numbered(number)
-	if err != nil {
-		return nil, app.Usage(err, "give --book 1, 2 or 3")
-	}
-	return book, nil
-}
-
-// firstRules returns what an alliance's first root.json says about its book. Book 1 is in force
-// wherever none is named.
-func firstRules(a *app.App, number int) (*root.Rules, error) {
-	book, err := numberedBook(number)
-	if err != nil || book == rulebook.Shipped() {
-		return nil, err
-	}
-	return book.Terms(a.Now().UTC().Format(time.DateOnly))
-}
-
 // newRules returns what a later root.json says about the book that the flags name, or nil.
 func newRules(ctx context.Context, a *app.App, v *version) (*root.Rules, error) {
 	folder, from := v.rules, v.from
@@ -53,9 +34,9 @@ func newRules(ctx context.Context, a *app.App, v *version) (*root.Rules, error) 
 		return nil, app.Usage(fmt.Errorf("--from %q is not a day at least %d days ahead", from, rulebook.NoticeDays), "the earliest is "+earliest+", if the holders sign today")
 	}
 	if folder == "" {
-		book, err := numberedBook(v.book)
+		book, err := rulebook.Numbered(v.book)
 		if err != nil {
-			return nil, err
+			return nil, app.Usage(err, "give --book 1, 2 or 3")
 		}
 		return book.Terms(from)
 	}

@@ -18,7 +18,6 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
-	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
@@ -37,7 +36,6 @@ import (
 const behindProxy = "127.0.0.1:8080"
 
 type pilotFlags struct {
-	book                                     int
 	name, url, dir, id, http, passphraseFile string
 	copies                                   []string
 	plain, noStart, wasAsked                 bool
@@ -96,7 +94,6 @@ two in DIR/node/keys that admit cities, are unencrypted even without --plain.`,
 	f.StringVar(&p.id, "id", "", "the secretariat's member `id` (default xx-secretariat)")
 	f.StringVar(&p.http, "http", "", "`address` to listen on (default: as at the founding; there 127.0.0.1:8080, or the URL's port with --https or an http URL)")
 	f.StringArrayVar(&p.copies, "copy", nil, "`address` of somebody's copy; it is saved, and officers ask it about erased texts")
-	f.IntVar(&p.book, "book", rulebook.Newest, "at the founding: `number` of the rule book, 2 or 3; see cityproof rules")
 	f.BoolVar(&p.plain, "plain", false, "at the founding: do not encrypt the keys in DIR/secretariat")
 	f.StringVar(&p.passphraseFile, "passphrase-file", "", "at the founding: read their passphrase from this `file`")
 	f.BoolVar(&p.noStart, "no-start", false, "end once the pilot is founded or changed, so that a service can run it")
@@ -205,7 +202,6 @@ func (p *pilotFlags) found(ctx context.Context, a *app.App) (io.Closer, error) {
 
 // change saves what the flags change in a pilot. It returns the lock of its folder.
 func (p *pilotFlags) change(ctx context.Context, a *app.App) (io.Closer, error) {
-	a.NoEffect("book", "the pilot is founded; cityproof alliance next-root changes its rule book")
 	lock, err := pilot.Lock(p.dir)
 	if err != nil {
 		return nil, err
@@ -284,10 +280,6 @@ func (p *pilotFlags) prepare(ctx context.Context, a *app.App, choose func() (str
 	if f.Node, err = p.secretariat(a); err != nil {
 		return f, app.Usage(err, "nothing was changed; cityproof-node pilot --help has examples")
 	}
-	book, err := rulebook.Numbered(p.book)
-	if err != nil || book == rulebook.Shipped() {
-		return f, app.Usage(fmt.Errorf("a pilot can't begin with rule book %d", p.book), "give --book 2 or --book 3")
-	}
 	if err := p.tryPort(ctx, a.Network, f.Node.HTTP); err != nil {
 		return f, app.Refused(err, "nothing was changed; stop the program that uses this port, or name another: in an http --url, or behind a proxy with --http")
 	}
@@ -303,7 +295,7 @@ func (p *pilotFlags) prepare(ctx context.Context, a *app.App, choose func() (str
 			return nil, nil, err
 		}
 		keyFile := func(name string) string { return pilot.KeyFile(p.dir, name) }
-		founder := membership.Founder{Name: p.name, Operator: p.operator.name, Book: book, Registry: registry, Request: own.Request, KeyFile: keyFile, Choose: choose}
+		founder := membership.Founder{Name: p.name, Operator: p.operator.name, Registry: registry, Request: own.Request, KeyFile: keyFile, Choose: choose}
 		return founder.Found(a.Profile())
 	}
 	return f, nil

@@ -12,7 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/admin"
@@ -81,10 +80,8 @@ func foundSite(t *testing.T) *site {
 		must(t, err)
 		registry, err := joining.Registry(s.config().Members[1])
 		must(t, err)
-		book, err := rulebook.Numbered(rulebook.Newest)
-		must(t, err)
 		keyFile := func(name string) string { return pilot.KeyFile(s.dir, name) }
-		return membership.Founder{Name: "Harbour towns", Book: book, Registry: registry, Request: own.Request, KeyFile: keyFile}.Found(s.user())
+		return membership.Founder{Name: "Harbour towns", Registry: registry, Request: own.Request, KeyFile: keyFile}.Found(s.user())
 	}
 	must(t, os.Mkdir(s.dir, 0o700))
 	node := admin.InitOptions{City: "xx-secretariat", URL: "http://localhost:8080", GRPC: "127.0.0.1:0", Gossip: "localhost:8080"}

@@ -22,7 +22,6 @@ const pilotYears = 3
 type Founder struct {
 	Name     string // of the pilot
 	Operator string // the name of whoever runs it; empty: root.UnnamedOperator
-	Book     *rulebook.Book
 	Registry root.Registry
 	// Request has the secretariat's node sign its request to join.
 	Request func(alliance string, wish *registryv1.Member, now time.Time) (*act.Act, error)
@@ -36,7 +35,7 @@ type Founder struct {
 func (f Founder) Found(u *profile.Profile) (rootFile, admission []byte, err error) {
 	d := root.Draft{Version: 1, Expires: u.Now().AddDate(pilotYears, 0, 0), Threshold: root.MinKeys}
 	d.Terms = root.Terms{Name: f.Name, Alliance: f.Registry.Origin, Registry: f.Registry, Quorum: 1, WitnessesSince: 1}
-	if d.Terms.Rules, err = f.Book.Terms(u.Now().UTC().Format(time.DateOnly)); err != nil {
+	if d.Terms.Rules, err = rulebook.Newest().Terms(u.Now().UTC().Format(time.DateOnly)); err != nil {
 		return nil, nil, err
 	}
 	var holders, secretaries []*signingkey.Key

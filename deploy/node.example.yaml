@@ -126,14 +126,6 @@ members:
       tls: keys/tls.key
       # The file with the passphrase of encrypted keys.
       passphrase_file: ""
-      # Older files have it. It has no effect.
-      next_witness: ""
-      # Older files have it. It has no effect.
-      next_mirror: ""
-    # Older files have it. It has no effect.
-    trillian:
-      # It has no effect.
-      listen: ""
 
 # Keeps all logs of this node in a database and Trillian, so that another machine can
 # take over: see docs/high-availability.md. Set it, and run cityproof-node move-store. Empty: this

@@ -18,7 +18,8 @@ import (
 	"github.com/cityproof/cityproof/internal/serve/look"
 )
 
-// Config is a node's configuration. deploy/node.example.yaml shows every field
+// Config is a node's configuration. deploy/node.example.yaml shows every field, except
+// those with the tag example:"-", which only older files have,
 // with its meaning, default and what breaks if it is wrong.
 type Config struct {
 	Members []Member `yaml:"members"`
@@ -108,7 +109,7 @@ type Member struct {
 	// FormerRoot is what the file gives as root, if that is of the first release. Root is then empty.
 	FormerRoot string `yaml:"-"`
 	// Trillian has no effect. Older files have the key.
-	Trillian Listen `yaml:"trillian"`
+	Trillian Listen `yaml:"trillian" example:"-"`
 }
 
 // Keys are paths of key files.
@@ -124,8 +125,8 @@ type Keys struct {
 	TLS            string `yaml:"tls"`
 	PassphraseFile string `yaml:"passphrase_file"`
 	// NextWitness and NextMirror have no effect. Older files have the keys.
-	NextWitness string `yaml:"next_witness"`
-	NextMirror  string `yaml:"next_mirror"`
+	NextWitness string `yaml:"next_witness" example:"-"`
+	NextMirror  string `yaml:"next_mirror" example:"-"`
 }
 
 // Listen is an address to listen on; empty: not at all.

@@ -129,7 +129,7 @@ func named(t *testing.T, typ reflect.Type, tree any, path string) {
 		return
 	}
 	for f := range typ.Fields() {
-		if !f.IsExported() || f.Tag.Get("yaml") == "-" {
+		if !f.IsExported() || f.Tag.Get("yaml") == "-" || f.Tag.Get("example") == "-" {
 			continue
 		}
 		key := f.Tag.Get("yaml")

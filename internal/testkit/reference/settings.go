@@ -62,7 +62,7 @@ func settingsOf(t *testing.T, example map[string]exampleKey, prefix string, show
 	var all []setting
 	page := regexp.MustCompile(`docs/([a-z/-]+\.md)`)
 	for f, value := range shown.Fields() {
-		if !f.IsExported() || f.Tag.Get("yaml") == "-" {
+		if !f.IsExported() || f.Tag.Get("yaml") == "-" || f.Tag.Get("example") == "-" {
 			continue
 		}
 		key := prefix + f.Tag.Get("yaml")

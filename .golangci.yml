@@ -87,16 +87,14 @@ linters:
           list-mode: lax
           files:
             - "!**/internal/ledger/**"
-            - "!**/internal/testkit/trillianapi/**"
             - "!**/internal/peers/peerstore/**"
             - "!**/*_test.go"
           deny:
             - { pkg: github.com/cockroachdb/pebble, desc: "through pebbledb, entrystore, logstore, recheck, bodystore or ledger" }
-        # One package speaks Trillian's protocol as a client, and one as its double.
+        # One package speaks Trillian's protocol.
         trillian:
           list-mode: lax
           files:
-            - "!**/internal/testkit/trillianapi/**"
             - "!**/internal/ledger/trillianstore/**"
             - "!**/*_test.go"
           deny:
@@ -120,7 +118,7 @@ linters:
         linters: [unparam, errorlint] # a test may ask for this very error
       # Pebble and Trillian count in int and int64: these packages convert on every line, behind checks that this one
       # doesn't see. Everywhere else a conversion says why it holds.
-      - path: ^internal/(ledger/logstore|ledger/pebbledb|ledger/trillianstore|testkit/trillianapi)/
+      - path: ^internal/(ledger/logstore|ledger/pebbledb|ledger/trillianstore)/
         linters: [gosec]
         text: "G115:"
       # What a test can't close is gone when it ends.

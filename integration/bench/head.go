@@ -85,7 +85,7 @@ func versions() (out []string) {
 		return nil
 	}
 	wanted := []string{"github.com/transparency-dev/tessera", "github.com/dgraph-io/badger/v4",
-		"github.com/cockroachdb/pebble/v2", "github.com/google/trillian", "google.golang.org/grpc"}
+		"github.com/cockroachdb/pebble/v2", "google.golang.org/grpc"}
 	for _, m := range info.Deps {
 		if slices.Contains(wanted, m.Path) {
 			out = append(out, m.Path+" "+m.Version)

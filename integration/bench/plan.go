@@ -17,11 +17,10 @@ const (
 	subjectFixed     = "tessera-fixed"
 	subjectPublished = "tessera-published"
 	subjectEngine    = "engine"
-	subjectTrillian  = "trillian"
 	subjectNode      = "node"
 )
 
-var allSubjects = []string{subjectTessera, subjectAntispam, subjectFixed, subjectPublished, subjectEngine, subjectTrillian, subjectNode}
+var allSubjects = []string{subjectTessera, subjectAntispam, subjectFixed, subjectPublished, subjectEngine, subjectNode}
 
 // The measures of a log. A cell of the table is one measure of one subject.
 const (

@@ -46,7 +46,6 @@ var openers = map[string]func(ctx context.Context, dir string, t tuning, batched
 	subjectAntispam:  openTessera(true, false),
 	subjectFixed:     openTessera(true, false),
 	subjectEngine:    openEngine,
-	subjectTrillian:  openTrillian,
 }
 
 func open(ctx context.Context, j job, batched bool) (store, error) {

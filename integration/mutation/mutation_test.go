@@ -69,7 +69,7 @@ func TestMutantsAreCaught(t *testing.T) {
 	}
 	root := testenv.Root(t)
 	var table strings.Builder
-	table.WriteString("| mutant | caught by | after | Trillian's own suite |\n|---|---|--:|---|\n")
+	table.WriteString("| mutant | caught by | after |\n|---|---|--:|\n")
 	for _, m := range mutants {
 		if !chosen.MatchString(m.name) {
 			continue
@@ -85,28 +85,10 @@ func TestMutantsAreCaught(t *testing.T) {
 		case by == "":
 			t.Fatalf("%s: the tests could not be run:\n%s", m.name, out)
 		}
-		theirs := "does not use it"
-		if m.underTrillian() {
-			theirs = "**passes**"
-			if _, err := m.test(t, root, []string{"./internal/testkit/trillianapi"}, "TestTrillianIntegrationSuite"); err != nil {
-				theirs = "fails"
-			}
-		}
-		fmt.Fprintf(&table, "| %s | %s | %v | %s |\n", m.name, by, took, theirs)
-		t.Logf("%s: %s; Trillian's own suite: %s", m.name, by, theirs)
+		fmt.Fprintf(&table, "| %s | %s | %v |\n", m.name, by, took)
+		t.Logf("%s: %s", m.name, by)
 	}
 	fmt.Println(table.String())
-}
-
-// underTrillian says whether the mutant is below package trillianapi, on whose scratch trees Trillian's own suite
-// (github.com/google/trillian/integration) runs unchanged.
-func (m mutant) underTrillian() bool {
-	for _, dir := range []string{"internal/ledger/logstore/", "internal/ledger/entrystore/", "internal/ledger/pebbledb/"} {
-		if strings.HasPrefix(m.file, dir) {
-			return true
-		}
-	}
-	return false
 }
 
 // test runs tests on a mutant up to the first that fails.

@@ -17,7 +17,6 @@ const (
 	PrefixWitnessed  = 'w' // + SHA-256 of an origin: the head that was cosigned last; in state/witness/ alone
 	PrefixErased     = 'x' // + SHA-256 of a body: u64 index of the erasure notice
 	PrefixDetached   = 'y' // + SHA-256 of an attachment: u64 index of the erasure notice
-	PrefixScratch    = 'z' // + u64 index: extra data of a leaf in a Trillian scratch tree, never in a city's log
 )
 
 // Uint64Key returns prefix followed by n, big-endian, so that keys sort as their numbers do.

@@ -10,16 +10,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/google/trillian"
 	"google.golang.org/grpc"
 
 	"github.com/cityproof/cityproof/internal/ledger"
-	"github.com/cityproof/cityproof/internal/ledger/logstore"
-	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/ledger/trillianstore"
 	"github.com/cityproof/cityproof/internal/testkit/postgres"
-	"github.com/cityproof/cityproof/internal/testkit/trillianapi"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
@@ -32,41 +28,27 @@ func check(t *testing.T, err error) {
 	}
 }
 
-// world is a real PostgreSQL with a double for Trillian, and one empty log. Package integration has the real Trillian.
+// world is a real PostgreSQL with a fake of Trillian, and one empty log. Package integration has the real Trillian.
 type world struct {
 	*trillianstore.Store
 	t    *testing.T
 	db   *postgres.Server
-	tree *logstore.Log
+	tree *fakeTrillian
 	down atomic.Bool // Trillian
-}
-
-type admin struct {
-	trillian.UnimplementedTrillianAdminServer
-}
-
-func (admin) CreateTree(context.Context, *trillian.CreateTreeRequest) (*trillian.Tree, error) {
-	return &trillian.Tree{TreeId: 1}, nil
 }
 
 func newWorld(t *testing.T) *world {
 	t.Helper()
 	t.Parallel()
-	w := &world{t: t, db: postgres.Start(t)}
-	disk, err := pebbledb.Open("data", pebbledb.Options{FS: vfs.NewMem()})
-	check(t, err)
-	w.tree, err = logstore.Open(disk, logstore.Options{})
-	check(t, err)
-	double, err := trillianapi.New([]trillianapi.Tree{{ID: 1, Log: w.tree, Scratch: disk, Preordered: true}}, trillianapi.Options{})
-	check(t, err)
+	w := &world{t: t, db: postgres.Start(t), tree: &fakeTrillian{}}
 	server := grpc.NewServer(grpc.UnaryInterceptor(func(ctx context.Context, req any, _ *grpc.UnaryServerInfo, next grpc.UnaryHandler) (any, error) {
 		if w.down.Load() {
 			return nil, errors.New("down")
 		}
 		return next(ctx, req)
 	}))
-	double.Register(server)
-	trillian.RegisterTrillianAdminServer(server, admin{})
+	trillian.RegisterTrillianLogServer(server, w.tree)
+	trillian.RegisterTrillianAdminServer(server, w.tree)
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	check(t, err)
 	go func() { _ = server.Serve(l) }()
@@ -75,8 +57,6 @@ func newWorld(t *testing.T) *world {
 	t.Cleanup(func() {
 		check(t, w.Close())
 		server.Stop()
-		w.tree.Close()
-		check(t, disk.Close())
 	})
 	created, err := w.Create(t.Context(), origin, "a")
 	check(t, err)
@@ -204,7 +184,7 @@ func TestI1CommitCountsOnlyOnceTheStandbyHasIt(t *testing.T) {
 		case <-time.After(300 * time.Millisecond):
 		}
 	}
-	if size, _ := w.tree.Head(); size != 0 {
+	if len(w.tree.all()) != 0 {
 		t.Error("Trillian was told of a commit that may be lost")
 	}
 	standby.Restart()
@@ -215,7 +195,7 @@ func TestI1CommitCountsOnlyOnceTheStandbyHasIt(t *testing.T) {
 func TestCommitFailsIfTrillianHasOtherEntries(t *testing.T) {
 	w := newWorld(t)
 	_, writer := w.take("a")
-	_, err := w.tree.Append(t.Context(), logstore.Group{Leaves: []logstore.Leaf{{Entry: []byte("a stranger's")}}})
+	_, err := w.tree.AddSequencedLeaves(t.Context(), &trillian.AddSequencedLeavesRequest{Leaves: []*trillian.LogLeaf{{LeafValue: []byte("a stranger's")}}})
 	check(t, err)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()

@@ -18,8 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/serve/look"
 )
 
-// Config is a node's configuration. deploy/node.example.yaml shows every field, except
-// those with the tag example:"-", which only older files have,
+// Config is a node's configuration. deploy/node.example.yaml shows every field
 // with its meaning, default and what breaks if it is wrong.
 type Config struct {
 	Members []Member `yaml:"members"`
@@ -108,7 +107,7 @@ type Member struct {
 	Folder string `yaml:"-"`
 	// FormerRoot is what the file gives as root, if that is of the first release. Root is then empty.
 	FormerRoot string `yaml:"-"`
-	// Trillian has no effect. Older files have the key.
+	// Trillian has no effect. Older files have the key, which its tag keeps out of the example and the manual.
 	Trillian Listen `yaml:"trillian" example:"-"`
 }
 

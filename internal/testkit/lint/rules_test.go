@@ -16,7 +16,6 @@ const (
 // codesFiles are the files that may name gRPC codes: where errors become codes, and where a client reads them.
 var codesFiles = []string{
 	"internal/serve/grpcapi/errors.go",
-	"internal/testkit/trillianapi/errors.go",
 	"internal/peers/gossipnet/errors.go",
 	"internal/audit/client/errors.go",
 }

@@ -82,8 +82,9 @@ func TestFirstReleasesMemberGoesOnAlone(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	m.must(0, cityproof, "fmt", m.file("zoo.yaml"))
 	out := m.must(0, cityproof, "publish", m.file("zoo.yaml"), "--node", m.url, "--trust", trust, "--key", m.file("officer.key"), "--yes")
-	wantWords(t, out, "one-line forms", "svc/4", "entry 16")
+	wantWords(t, out, "svc/4", "entry 16")
 	m.must(0, cityproof, "verify", "--trust", trust, m.file("zoo.receipt"), m.file("library.receipt"))
 	out = m.must(3, cityproof, "verify", "--root", m.file("node/root.json"), m.file("library.receipt"))
 	wantWords(t, out, "no longer believed", "--trust")

@@ -4,8 +4,8 @@
 //	                                      where: city_cloud
 //	                                      country: NL
 //
-// Package shorthand calls Document and Change on everything that it reads, so files of the first
-// release stay readable. The command fmt calls Rewrite, which changes the file's text.
+// The command fmt calls Rewrite, which changes the file's text. Nothing else reads these forms: package
+// shorthand calls PointToFmt on a file that it refuses.
 //
 // It only splits texts. It reads no workspace and no other file, and package shorthand checks
 // the values afterwards.

@@ -65,15 +65,9 @@ func TestOldExamplesGiveTheSameRecords(t *testing.T) {
 		if diff := cmp.Diff(string(want), string(draft.Format(drafts))); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
-		if drafts, err = shorthand.Parse(name, old, ws, attached{}); err != nil {
-			t.Fatal(err)
-		}
-		if diff := cmp.Diff(string(want), string(draft.Format(drafts))); diff != "" {
-			t.Errorf("%s without fmt (-want +got):\n%s", name, diff)
-		}
-		note := strings.Join(drafts[0].Account, "\n")
-		if strings.Contains(note, "cityproof fmt "+name) == bytes.Equal(old, data) {
-			t.Errorf("%s has the note %q; want the advice to run fmt exactly if fmt changes the file", name, note)
+		_, err = shorthand.Parse(name, old, ws, attached{})
+		if bytes.Equal(old, data) != (err == nil) || err != nil && !strings.Contains(err.Error(), "cityproof fmt "+name) {
+			t.Errorf("%s without fmt: %v; want the advice to run fmt exactly if fmt changes the file", name, err)
 		}
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
@@ -15,8 +14,6 @@ type Use struct {
 	Value *draft.Node
 	// ByHand says what a person must do if the value can't be rewritten safely.
 	ByHand string
-	// NeedsKind is set if only the kind of the amended record is missing. Change can rewrite the value.
-	NeedsKind bool
 }
 
 var (
@@ -44,23 +41,36 @@ func Document(doc *draft.Node) (*draft.Node, []Use) {
 	return r.entries(doc, "", kind), r.uses
 }
 
-// Change is Document for one change to a record whose kind is known. One form may stand for several
-// changes.
-func Change(c draft.Change, kind declaration.Kind) ([]draft.Change, []Use) {
-	if c.Value == nil {
-		return []draft.Change{c}, nil
+// PointToFmt adds to the advice of each problem that stands at a one-line form of some documents.
+func PointToFmt(problems draft.Problems, docs ...*draft.Node) {
+	if len(problems) == 0 {
+		return
 	}
-	head := string(kind)
-	if kind == declaration.DataUse {
-		head = "use"
+
+	hasForm := map[int]bool{} // by line
+	for _, doc := range docs {
+		_, uses := Document(doc)
+		for _, u := range uses {
+			hasForm[u.Value.Line] = true
+		}
 	}
-	r := &rewriter{}
-	var out []draft.Change
-	for _, e := range r.entry(draft.Entry{Key: c.Path, Value: c.Value}, "", head) {
-		c.Path, c.Value = e.Key, e.Value
-		out = append(out, c)
+
+	for _, p := range problems {
+		if hasForm[p.Line] {
+			p.Do = strings.TrimPrefix(p.Do+"; if this is a one-line form, cityproof fmt "+p.File+" rewrites it", "; ")
+		}
 	}
-	return out, r.uses
+}
+
+// Amendment returns a document with an amendment's changes, for PointToFmt.
+func Amendment(changes []draft.Change) *draft.Node {
+	doc := &draft.Node{Shape: draft.Map, Entries: []draft.Entry{{Key: "amend", Value: &draft.Node{}}}}
+	for _, c := range changes {
+		if c.Value != nil {
+			doc.Entries = append(doc.Entries, draft.Entry{Key: c.Path, Value: c.Value})
+		}
+	}
+	return doc
 }
 
 type rewriter struct {
@@ -191,9 +201,7 @@ func (r *rewriter) purpose(e draft.Entry, kind string) []draft.Entry {
 		}
 		r.note(e.Key, n)
 		if kind != "deployment" {
-			use := &r.uses[len(r.uses)-1]
-			use.NeedsKind = kind == ""
-			use.ByHand = "write purpose: CODE and purpose_text: TEXT for a deployment, or purpose: {term: CODE, text: TEXT} for a data use"
+			r.uses[len(r.uses)-1].ByHand = "write purpose: CODE and purpose_text: TEXT for a deployment, or purpose: {term: CODE, text: TEXT} for a data use"
 			return n
 		}
 		texts = append(texts, draft.Entry{Key: "purpose_text", Value: keys.Get("text")})

@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/oneline"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/withholding"
@@ -47,7 +48,7 @@ func Amend(d *draft.Draft, current *declarationv1.Body, ws Workspace, files File
 	}
 	body := next.Body.ProtoReflect()
 	m := body.Get(body.Descriptor().Fields().ByName(protoreflect.Name(kind))).Message()
-	for _, c := range rec.changesWithKeys(d.Set, kind) {
+	for _, c := range d.Set {
 		root.applyWithLists(c, func() { root.apply(kind, m, c) })
 	}
 	r.disownLookalikes()
@@ -56,6 +57,7 @@ func Amend(d *draft.Draft, current *declarationv1.Body, ws Workspace, files File
 		raise(use)
 	}
 	if len(r.problems) > 0 {
+		oneline.PointToFmt(r.problems, oneline.Amendment(d.Set))
 		return tidy(r.problems)
 	}
 	if rec.said["words"] == "" {

@@ -83,9 +83,6 @@ func (rec *record) dataUse(r *declarationv1.DataUse) {
 	}
 	if len(r.Storage) == 0 && rec.ws.Stored != nil && rec.said["data_use.storage"] == "" {
 		r.Storage = append(r.Storage, proto.CloneOf(rec.ws.Stored))
-		if rec.ws.StoredInOneLine {
-			rec.foundOneLineForm(WorkspaceFile)
-		}
 	}
 }
 

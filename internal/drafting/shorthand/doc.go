@@ -3,7 +3,7 @@
 // the officer's reference. Package draft has the long form.
 //
 // A file has only ordinary keys: the fields under their own names, and the short names of
-// table.go. Schema describes them for editors. Earlier files are read through package oneline.
+// table.go. Schema describes them for editors. Package oneline rewrites the files of the first release.
 //
 // Invariants: nothing is guessed or cut. Scalars are read as text and parsed by the field's
 // type. Defaults come only from the workspace file or the same record, and

@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/oneline"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
@@ -41,9 +42,9 @@ func (r *reader) parse(data []byte) ([]*draft.Draft, error) {
 		r.problems = append(r.problems, splitFiles(d, r.files, nil)...)
 	}
 	if len(r.problems) > 0 {
+		oneline.PointToFmt(r.problems, docs...)
 		return nil, tidy(r.problems)
 	}
-	r.noteOneLineForms()
 	return r.out, nil
 }
 
@@ -62,8 +63,6 @@ type reader struct {
 	problems draft.Problems
 
 	unfinished bool // see ParseUnfinished
-
-	oneLine []string // the files whose one-line forms were read, see withKeys
 
 	lookalikes []*declarationv1.Attachment // see disownLookalikes
 
@@ -121,7 +120,6 @@ func (r *reader) document(doc *draft.Node) {
 		fail(first.Line, first.Key, "no record begins with this key", begin, draft.Nearest(first.Key, names)...)
 		return
 	}
-	doc = r.withKeys(doc)
 	rec := r.newRecord(doc)
 	root := value{rec: rec, n: doc}
 	head := root.at(doc.Entries[0].Value, "", first.Key)

@@ -6,6 +6,7 @@ import (
 	"golang.org/x/text/language"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/oneline"
 	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -28,8 +29,6 @@ type Workspace struct {
 	Map         string // The address of the tiles of the desk's map, with {z}, {x} and {y}.
 
 	Stored *declarationv1.Storage // Where the data are kept, for every data use that does not say.
-	// StoredInOneLine says that the file has Stored in a one-line form, which earns a note.
-	StoredInOneLine bool
 
 	// ReadGeoPackage reads a file of sites that needs a database, which this pure package can't open. It is
 	// no key of the file. Package api/client leaves it nil, so that it links no SQLite, and refuses such a file.
@@ -88,11 +87,10 @@ func ParseWorkspace(data []byte) (Workspace, error) {
 	}
 	if docs[0].Get("stored") != nil {
 		r := newReader(WorkspaceFile, ws, nil)
-		doc := r.withKeys(docs[0])
-		at := value{rec: r.newRecord(&draft.Node{})}.at(doc.Get("stored"), "", "stored")
+		at := value{rec: r.newRecord(&draft.Node{})}.at(docs[0].Get("stored"), "", "stored")
 		ws.Stored = &declarationv1.Storage{}
-		ws.StoredInOneLine = len(r.oneLine) > 0
 		at.message(ws.Stored.ProtoReflect(), nil)
+		oneline.PointToFmt(r.problems, docs...)
 		problems = tidy(append(problems, r.problems...))
 	}
 	if len(problems) == 0 && ws.Language == "" {

@@ -45,7 +45,7 @@ type Draft struct {
 	// Unknown lists the source's values that an import could not map to a field.
 	Unknown []Unknown
 
-	// Account has lines for the officer on how the draft was read: its one-line forms, its tables,
+	// Account has lines for the officer on how the draft was read: its tables,
 	// and what of those was not used. No form of a draft keeps it.
 	Account []string
 

@@ -71,7 +71,7 @@ func (o *Office) eraseInCards(ctx context.Context, e erasing) error {
 	}
 
 	words := stoplist.New(o.Node.Known().City)
-	stamped, _ := stopfile.Stamp(words, e.add, o.Now()) // An empty list has room.
+	stamped := stopfile.Stamp(words, e.add, o.Now())
 	words.Merge(stamped...)
 	scanner := words.Scanner()
 	hasWords := func(text string) bool { return scanner != nil && scanner.Find(text) != nil }

@@ -52,7 +52,7 @@ func (o *Office) exchange(ctx context.Context, in Folder, add []stoplist.Entry) 
 	theirs, isNodeDamaged, unshared := o.readStopList(ctx, own)
 	isShut := o.isTrayShut(unshared)
 	own.Merge(theirs.All()...)
-	stamped, _ := stopfile.Stamp(own, add, o.Now()) // An erasure always has room.
+	stamped := stopfile.Stamp(own, add, o.Now())
 	own.Merge(stamped...)
 	isWhole := unshared == nil && !isNodeDamaged
 	saved := own.All()

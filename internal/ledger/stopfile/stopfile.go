@@ -8,7 +8,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/ground/durable"
@@ -18,12 +17,6 @@ import (
 
 // ExtDamaged follows the name of a damaged file that was set aside.
 const ExtDamaged = ".damaged"
-
-// MaxLeftOut is how many left-out rows a list takes. Erasures and the values of rules don't count.
-const MaxLeftOut = 20_000
-
-// ErrFull means that some left-out rows were not added, because of MaxLeftOut.
-var ErrFull = fmt.Errorf("the stop list holds at most %d left-out rows", MaxLeftOut)
 
 // File is the place of a city's list. Of two calls at once, one may lose its entries.
 type File struct{ Path, City string }
@@ -59,8 +52,8 @@ func (f File) read() (*stoplist.List, []byte, error) {
 	return l, content, err
 }
 
-// Merge adds the entries that the file lacks, and settles those with some IDs. A damaged file stays damaged.
-func (f File) Merge(entries []stoplist.Entry, settle ...string) error {
+// Merge adds the entries that the file lacks. A damaged file stays damaged.
+func (f File) Merge(entries []stoplist.Entry) error {
 	l, content, err := f.read()
 	isDamaged := errors.Is(err, stoplist.ErrDamaged)
 	if err != nil && !isDamaged {
@@ -68,9 +61,6 @@ func (f File) Merge(entries []stoplist.Entry, settle ...string) error {
 	}
 	lacking := l.Lacks(entries)
 	isChanged := l.Merge(lacking...)
-	for _, id := range settle {
-		isChanged = l.Settle(id) || isChanged
-	}
 	switch {
 	case !isChanged:
 		return nil
@@ -78,24 +68,6 @@ func (f File) Merge(entries []stoplist.Entry, settle ...string) error {
 		return f.write(f.Path, l.AppendToDamaged(content, lacking))
 	}
 	return f.write(f.Path, l.Format())
-}
-
-// Add stamps and merges what a folder has left out, and returns how many entries are new. It settles
-// those, the entries that already said the same, and those with some IDs.
-func (f File) Add(entries []stoplist.Entry, now time.Time, settle ...string) (added int, _ error) {
-	l, _ := f.Read() // Merge reports what keeps it from being written.
-	stamped, full := Stamp(l, entries, now)
-	l.Merge(stamped...)
-	index := l.Index(stoplist.Row, stoplist.RuledRow, stoplist.Value)
-	for _, e := range entries {
-		for _, same := range index.Find(e.Sums) {
-			settle = append(settle, same.ID)
-		}
-	}
-	if err := f.Merge(stamped, settle...); err != nil {
-		return 0, err
-	}
-	return len(stamped), full
 }
 
 // Mend makes a whole file of what can be read of a damaged one. Call it after the entries of a whole
@@ -125,29 +97,13 @@ func (f File) write(path string, content []byte) error {
 	return nil
 }
 
-// Room returns how many more left-out rows a list takes.
-func Room(l *stoplist.List) int {
-	return MaxLeftOut - len(slices.DeleteFunc(l.All(), func(e stoplist.Entry) bool { return !isRow(e) }))
-}
-
-func isRow(e stoplist.Entry) bool { return e.Kind == stoplist.Row || e.Kind == stoplist.RuledRow }
-
-// Stamp gives an ID and a day to those of some new entries that a list lacks, and returns them. With
-// ErrFull it returns those that fit.
-func Stamp(l *stoplist.List, entries []stoplist.Entry, now time.Time) (stamped []stoplist.Entry, err error) {
-	room := Room(l)
+// Stamp gives an ID and a day to those of some new entries that a list lacks, and returns them.
+func Stamp(l *stoplist.List, entries []stoplist.Entry, now time.Time) (stamped []stoplist.Entry) {
 	for _, e := range l.Unlisted(entries) {
-		if isRow(e) {
-			room--
-		}
-		if isRow(e) && room < 0 {
-			err = ErrFull
-			continue
-		}
 		var id [stoplist.IDSize / 2]byte
 		_, _ = rand.Read(id[:]) // It never fails.
 		e.ID, e.Day = hex.EncodeToString(id[:]), now.UTC().Format(time.DateOnly)
 		stamped = append(stamped, e)
 	}
-	return stamped, err
+	return stamped
 }

@@ -31,8 +31,8 @@ func (s *site) addTown(id string) string {
 func (s *site) stopWords(id, text string) string {
 	entry, _ := stoplist.WordsEntry(id, "dep/1", text)
 	tray := filepath.Join("cities", id, savedTray)
-	_, err := stopfile.InTray(filepath.Join(s.dir, tray), id).Add([]stoplist.Entry{entry}, s.now)
-	must(s.t, err)
+	stamped := stopfile.Stamp(stoplist.New(id), []stoplist.Entry{entry}, s.now)
+	must(s.t, stopfile.InTray(filepath.Join(s.dir, tray), id).Merge(stamped))
 	return stopfile.InTray(tray, id).Path
 }
 

@@ -23,8 +23,10 @@ func (s *site) fillTray(size int) card.Stored {
 	m := s.config().Members[0]
 	write(s.t, filepath.Join(m.Tray, "2027-01-04", "dep-1-complaint"), "A resident objects.")
 	words, _ := stoplist.WordsEntry(m.City, "dep/1", "Berta Quillfeather")
-	_, err := stopfile.InTray(m.Tray, m.City).Add([]stoplist.Entry{words}, s.now)
+	file := stopfile.InTray(m.Tray, m.City)
+	list, err := file.Read()
 	must(s.t, err)
+	must(s.t, file.Merge(stopfile.Stamp(list, []stoplist.Entry{words}, s.now)))
 
 	content := make([]byte, size)
 	_, _ = rand.Read(content)

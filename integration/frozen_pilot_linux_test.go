@@ -108,7 +108,7 @@ func pilotGoesOn(n *thawed) {
 	}
 
 	// The keys of that release are enough for a restore.
-	node.operate("backup", n.file("saved"))
+	noError(t, saveLogs(t, node.machine, node.config(), n.file("saved"), n.now))
 	node.kill()
 	node.must(0, "bash", "-ec", `cd "$0"; tar cf ../keys.tar secretariat node/registry/keys {node,cities/*}/{keys,*.yaml,*.json}; rm -r ./*; tar xf ../keys.tar`, node.dir)
 	node.operate("restore", n.file("saved"), "--after-loss")

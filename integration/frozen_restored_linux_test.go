@@ -127,7 +127,7 @@ func restoredGoesOn(n *thawed) {
 	const draft = "desks/cities/nl-zee/workspace/figs.yaml"
 	noError(t, os.WriteFile(n.file(draft), []byte(notice("Report on figs.")), 0o600))
 	n.cityproof(0, "publish ./"+draft+" --yes --final --passphrase-file ./passphrase --key "+keys[0]+restoredRoot)
-	server.operate("backup", n.file("saved")) // It adds to the release's backup.
+	noError(t, saveLogs(t, server.machine, server.config(), n.file("saved"), n.now)) // It adds to the release's backup.
 }
 
 // backupRestores has only the release's backup and the safe copy of its keys.

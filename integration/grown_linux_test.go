@@ -27,6 +27,7 @@ func (p *pilotServer) setClockBack(days int) {
 	programs, err := clocked()
 	noError(p.t, err)
 	p.bin = p.t.TempDir()
+	p.clockLag = time.Duration(days) * 24 * time.Hour
 	clock := filepath.Join(p.bin, "clock")
 	noError(p.t, os.WriteFile(clock, fmt.Appendf(nil, "%d 0", -days*24*60*60), 0o600))
 	for _, name := range []string{"cityproof", "cityproof-node"} {

@@ -126,15 +126,15 @@ func TestSavedRootKeysKeepTheirPassphrase(t *testing.T) {
 	p.must(0, cityproofNode, "restore", "saved", "--dir", "new", "--sheet", sheet, "--passphrase-file", "right")
 }
 
-func TestSafeCopyWithoutRootKeysIsNotGood(t *testing.T) {
+func TestBackupWithoutRootKeysIsNotGood(t *testing.T) {
 	testenv.Long(t)
 	t.Parallel()
 	p := newPilot(t)
 	p.start()
 	p.addCity("nl-dorp")
 	noError(t, os.Rename(filepath.Join(p.dir, "secretariat", "keys"), filepath.Join(p.home, "laptop")))
-	p.backUp()
+	p.must(0, cityproofNode, "set-backup", "saved", "--dir", p.dir, "--sheet", "sheet.txt")
+	p.awaitSavedLogs()
 	p.strew("saved")
-	out := p.must(1, cityproofNode, "check-backups", "--dir", p.dir, "--keys", "keys.tar", "--logs", "saved")
-	contains(t, unwrap(out), "keys incomplete it lacks the root key", "logs good")
+	contains(t, unwrap(p.must(1, cityproofNode, "check-backups", "--dir", p.dir)), "keys incomplete", "root key", "logs good")
 }

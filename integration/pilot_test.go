@@ -10,6 +10,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/node/admin"
@@ -22,10 +23,11 @@ type pilotServer struct {
 	home              string // where commands run
 	dir, config, root string
 	url               string
-	direct            string   // the URL without any proxy
-	flags, env        []string // of the pilot, and of other commands
-	program           string   // that runs the pilot
-	bin               string   // if set, the folder from which must takes both programs
+	direct            string        // the URL without any proxy
+	flags, env        []string      // of the pilot, and of other commands
+	program           string        // that runs the pilot
+	bin               string        // if set, the folder from which must takes both programs
+	clockLag          time.Duration // of the programs in bin
 	machine           machine
 	node              running // nil: it does not run
 

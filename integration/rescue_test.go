@@ -12,15 +12,42 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/audit/remote"
+	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/node/rescue"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
-// backUp saves the logs, and the keys as docs/pilot.md says.
+// saveLogs writes the logs of a running pilot into a folder, as its own backup does, but at a moment that the test chooses.
+func saveLogs(t testing.TB, on machine, configFile, dir string, now func() time.Time) error {
+	t.Helper()
+	cfg, err := config.LoadFile(configFile)
+	noError(t, err)
+
+	own := cfg.Members[0]
+	from := rescue.Source{Place: own.URL, Nodes: &remote.Nodes{Network: networkOf(on)}, Now: now, Progress: func(_, _ uint64) {}}
+	defer from.Nodes.Close()
+	from.First, err = folder.ReadRoot(own.Root)
+	noError(t, err)
+	from.Newest, err = folder.NewestRoot(own)
+	noError(t, err)
+
+	_, err = rescue.Backup(t.Context(), from, dir)
+	return err
+}
+
+func (p *pilotServer) saveLogs(dir string) error {
+	p.t.Helper()
+	return saveLogs(p.t, p.machine, p.config, dir, func() time.Time { return time.Now().Add(-p.clockLag) })
+}
+
+// backUp saves the logs and the keys apart, as operators did by hand up to 0.8.0. Such a backup must still restore.
 func (p *pilotServer) backUp() {
 	p.t.Helper()
 	p.must(0, "bash", "-c", "cd pilot && tar cf ../keys.tar secretariat node/registry/keys {node,cities/*}/{keys,*.yaml,*.json}")
-	p.must(0, cityproofNode, "backup", p.file("saved"), "--config", p.config)
+	noError(p.t, p.saveLogs(p.file("saved")))
 }
 
 // loseDisk leaves only the safe copy of the keys in the pilot's folder.
@@ -57,12 +84,12 @@ func TestHarmedBackupIsRefusedOrGivesAllBack(t *testing.T) {
 func testHarmedBackupIsRefusedOrGivesAllBack(t *testing.T) {
 	p, other := newPilot(t), newPilot(t)
 	other.start()
-	other.must(0, cityproofNode, "backup", filepath.Join(p.home, "foreign"), "--config", other.config)
+	noError(t, other.saveLogs(p.file("foreign")))
 	other.stop()
 	p.start()
 	p.publish(0, p.addCity("nl-dorp"), "bridges")
 	p.backUp()
-	p.wantIn(p.must(1, cityproofNode, "backup", p.file("foreign"), "--config", p.config), "another pilot")
+	p.wantIn(fmt.Sprint(p.saveLogs(p.file("foreign"))), "another pilot")
 	p.stop()
 	p.wantIn(p.must(1, cityproofNode, p.restoring(p.file("saved"))...), "is not empty")
 	p.loseDisk()
@@ -217,7 +244,7 @@ func TestLoneNodeGoesOnAfterALoss(t *testing.T) {
 	p.must(0, cityproof, "verify", "bridges.receipt", "locks.receipt", "--trust", p.trust)
 }
 
-// BenchmarkPilotBackup times the commands on a pilot with 20 cities and 10,000 records.
+// BenchmarkPilotBackup times the saving of the logs, and the restore, of a pilot with 20 cities and 10,000 records.
 //
 //	go test ./integration -run NONE -bench PilotBackup -benchtime 3x
 func BenchmarkPilotBackup(b *testing.B) {
@@ -249,12 +276,17 @@ func BenchmarkPilotBackup(b *testing.B) {
 		p.must(0, program, args...)
 		took[name] += time.Since(begun).Seconds()
 	}
+	measureSaving := func(name, dir string) {
+		begun := time.Now()
+		noError(b, p.saveLogs(dir))
+		took[name] += time.Since(begun).Seconds()
+	}
 	for b.Loop() {
 		dir, saved := b.TempDir(), b.TempDir()
 		p.env = []string{"HOME=" + b.TempDir(), "XDG_CACHE_HOME=" + b.TempDir()}
-		measure("first", cityproofNode, "backup", saved, "--config", p.config)
+		measureSaving("first", saved)
 		send(cities[0], 10)
-		measure("next", cityproofNode, "backup", saved, "--config", p.config)
+		measureSaving("next", saved)
 		measure("audit", cityproof, "audit", "--root", p.root)
 		p.must(0, "tar", "xf", "keys.tar", "-C", dir)
 		measure("restore", cityproofNode, "restore", saved, "--config", filepath.Join(dir, "node", "node.yaml"), "--after-loss")

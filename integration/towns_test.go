@@ -12,6 +12,8 @@ import (
 
 	"github.com/cityproof/cityproof/internal/office/invitees"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
+
+	"github.com/cityproof/cityproof/internal/node/config"
 )
 
 // inviteTowns invites these rows of a table, and returns all of them.
@@ -83,7 +85,7 @@ func testOneTownsFolderStopsNobodyElse(t *testing.T) {
 			t.Errorf("with a damaged %s, the town answers %d: %.200s", name, status, body)
 		}
 		contains(t, p.output(), "can't be opened", "it is a copy of")
-		p.must(0, cityproofNode, "backup", p.file("saved"), "--config", p.config)
+		noError(t, p.saveLogs(p.file("saved")))
 		noError(t, os.WriteFile(file, whole, 0o600))
 	}
 	p.await("/nl-duin/log/final", "") // It needs no restart.
@@ -105,10 +107,7 @@ func testTownWhoseSettingsWereNeverSavedStopsNoRestore(t *testing.T) {
 
 	saved, sheet := p.file("saved"), p.file("sheet.txt")
 	contains(t, p.must(0, cityproofNode, "set-backup", saved, "--dir", p.dir, "--sheet", sheet), "all but what is damaged")
-	until(t, "the logs are saved", func() bool {
-		_, err := os.Stat(filepath.Join(saved, "logs", "heads"))
-		return err == nil
-	})
+	p.awaitSavedLogs()
 	p.stop()
 	noError(t, os.RemoveAll(p.dir))
 
@@ -128,23 +127,34 @@ func testOperatorLearnsWhichBackupIsNotGood(t *testing.T) {
 	p.publish(0, p.addCity("nl-dorp"), "plums")
 	check := func(code int, want ...string) {
 		t.Helper()
-		out := p.must(code, cityproofNode, "check-backups", "--dir", p.dir, "--keys", p.file("keys.tar"), "--logs", p.file("saved"))
+		out := p.must(code, cityproofNode, "check-backups", "--dir", p.dir)
 		contains(t, strings.Join(strings.Fields(out), " "), want...)
 	}
-	check(1, "keys missing", "logs missing")
-	noError(t, os.MkdirAll(filepath.Join(p.home, "saved", "@eaDir"), 0o700))
-	p.must(0, "bash", "-c", "cd pilot && tar cf ../keys.tar secretariat node/registry/keys {node,cities/*}/{keys,*.yaml,*.json}")
-	p.must(0, cityproofNode, "backup", p.file("saved"), "--config", p.config)
-	check(0, "keys good", "logs good")
-	key := filepath.Join(p.dir, "cities", "nl-dorp", "keys", "log-ed25519.key")
-	noError(t, os.Rename(key, key+".lost"))
-	check(1, "keys unchecked", "Keep your copy", "nl-dorp")
-	noError(t, os.Rename(key+".lost", key))
-	p.addCity("nl-duin")
-	check(1, "keys incomplete", "cities/nl-duin/", "logs incomplete it lacks these members: nl-duin")
-	noError(t, os.RemoveAll(filepath.Join(p.home, "saved", "logs", "pebble")))
-	check(1, "logs damaged")
+	check(1, "keys missing", "set-backup", "logs missing")
+	contains(t, p.must(2, cityproofNode, "backup", p.file("saved"), "--config", p.config), "set-backup")
 
-	p.must(1, cityproofNode, "backup", p.file("nl-dorp"), "--config", p.config) // That folder is an officer's.
-	until(t, "the pilot raises an alarm", func() bool { return strings.Contains(p.output(), "the last backup failed") })
+	noError(t, os.MkdirAll(filepath.Join(p.home, "saved", "@eaDir"), 0o700))
+	p.must(0, cityproofNode, "set-backup", p.file("saved"), "--dir", p.dir, "--sheet", p.file("sheet.txt"))
+	p.awaitSavedLogs()
+	p.stop()
+	check(0, "keys good", "logs good")
+
+	key := filepath.Join(p.dir, "node", "keys", "log-ed25519.key")
+	noError(t, os.Rename(key, key+".lost"))
+	check(1, "keys unchecked", "Keep your copy")
+	noError(t, os.Rename(key+".lost", key))
+
+	noError(t, config.Edit(p.config, map[string]any{"log.level": "debug"}))
+	check(1, "keys incomplete")
+	noError(t, os.RemoveAll(filepath.Join(p.home, "saved", "logs", "logs", "pebble")))
+	check(1, "logs damaged")
+}
+
+// awaitSavedLogs waits until the pilot has saved its logs in the folder "saved" for the first time.
+func (p *pilotServer) awaitSavedLogs() {
+	p.t.Helper()
+	until(p.t, "the logs are saved", func() bool {
+		_, err := os.Stat(p.file("saved/logs/heads"))
+		return err == nil
+	})
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/backup"
 )
 
-// launchBackup starts a pilot's own backup, and reports on it, or on the one that a timer makes.
+// launchBackup starts a pilot's own backup, and reports on it.
 func (l *launcher) launchBackup(ctx context.Context) {
 	n := l.node
 	ownPort := hostTransport{own: n.self, isPilot: func() bool { return true }}

@@ -30,7 +30,7 @@ new backup replaces the old one when it is complete, so an interruption leaves
 the old one intact. Bodies that were erased on the node are removed from the
 backup too.
 
-For a running pilot, leave out --city: one folder then holds all its logs.`,
+A pilot backs itself up instead: see set-backup.`,
 		Args:    cobra.ExactArgs(1),
 		Example: "  cityproof-node backup /mnt/backup/cityproof --config /srv/cityproof/node.yaml",
 	}
@@ -41,9 +41,9 @@ For a running pilot, leave out --city: one folder then holds all its logs.`,
 		if err != nil {
 			return err
 		}
-		// Without cities, a released program has saved the secretariat's log here, and that job goes on.
-		if _, err := os.Stat(filepath.Join(args[0], "data")); cfg.Cities != "" && *city == "" && (err != nil || len(cfg.Members) > 2) {
-			return backupPilot(cmd.Context(), a, cfg, args[0], *asJSON)
+		if cfg.Cities != "" && *city == "" {
+			return app.Usage(errors.New("a pilot backs itself up"),
+				"nothing was saved; give it an empty folder with cityproof-node set-backup FOLDER --dir "+app.ShellWord(filepath.Dir(filepath.Dir(*file))))
 		}
 		m, err := memberIn(cfg, *city)
 		if err != nil {
@@ -110,9 +110,10 @@ state/ lists them, or the old data do, in a folder like data.broken beside
 data/. With --erasures-from, name old data that lie elsewhere, a newer backup,
 or, for a lone log, the officers' receipts of erasures.
 
---after-loss is for a pilot or a lone node whose disk is gone. Put its keys and
-settings back first. Its logs then go on from the backup under new names and
-keys, and the period since the backup is declared lost, in public and for good.
+--after-loss is for a lone node whose disk is gone, or a pilot whose backup was
+made by hand. Put its keys and settings back first. Its logs then go on from the
+backup under new names and keys, and the period since the backup is declared
+lost, in public and for good.
 It needs a pilot's root keys, and no network. If it is interrupted, run it again.
 Give --erasures-from each officer's folder: it shows later erasures, retired
 keys, and decisions about tables. A pilot can also be restored from an archive.`
@@ -122,7 +123,7 @@ func restoreCommand(a *app.App) *cobra.Command {
 		Use:     "restore FOLDER {--dir NEW | --config FILE}",
 		Short:   "Restore lost data from a backup",
 		Long:    restoreHelp,
-		Example: "  cityproof-node restore /mnt/other-disk --dir pilot\n  cityproof-node restore /mnt/backup/pilot --config pilot/node/node.yaml --after-loss",
+		Example: "  cityproof-node restore /mnt/other-disk --dir pilot\n  cityproof-node restore /mnt/backup/cityproof --config node/node.yaml --after-loss",
 		Args:    cobra.ExactArgs(1),
 	}
 	file, city := configFlag(cmd), cityFlag(cmd)

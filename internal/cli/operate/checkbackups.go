@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -15,36 +16,33 @@ import (
 	"github.com/cityproof/cityproof/internal/desk/gate"
 	"github.com/cityproof/cityproof/internal/node/backup"
 	"github.com/cityproof/cityproof/internal/node/config"
+	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/node/rescue"
 )
 
 // backupPlaces holds the flags of check-backups.
-type backupPlaces struct{ dir, keys, logs, desks, sheet, passphraseFile string }
+type backupPlaces struct{ dir, desks, sheet, passphraseFile string }
 
 func checkBackupsCommand(a *app.App) *cobra.Command {
 	var p backupPlaces
 	cmd := &cobra.Command{
-		Use:   "check-backups [--dir DIR] [--sheet FILE | --keys FILE --logs FOLDER [--desks FILE]]",
-		Short: "Say which of a pilot's backups is missing, old or incomplete",
-		Long: `Reads a pilot's backups to their ends, and compares them with the running
-pilot. It changes none of them. The exit code is 1 unless all are good.
-Good means that the first half of a restore passes, in the temporary folder.
+		Use:   "check-backups [--dir DIR] [--sheet FILE] [--desks FILE]",
+		Short: "Say which part of a pilot's backup is missing, old or incomplete",
+		Long: `Reads a pilot's backup to its end, and compares it with the running pilot. It
+changes nothing. The exit code is 1 unless all parts are good. Good means that
+the first half of a restore passes, in the temporary folder.
 
-A pilot that backs itself up needs only --dir. Its encrypted copies are then
-compared with a signed list of hashes. With --sheet they are unpacked too, and the
-root keys are opened, which needs their passphrase.
+The encrypted copies are compared with a signed list of hashes. With --sheet they
+are unpacked too, and the root keys are opened, which needs their passphrase.
 
-Of backups by hand, the logs may be an hour old, and the desks two days. Without
-served desks, no backup of them is needed.`,
-		Example: "  cityproof-node check-backups --dir pilot\n  cityproof-node check-backups --dir pilot --keys keys.tar --logs backup",
+--desks is for a gate that you run yourself. Its backup may be two days old.`,
+		Example: "  cityproof-node check-backups --dir pilot\n  cityproof-node check-backups --dir pilot --sheet sheet.txt",
 		Args:    cobra.NoArgs,
 	}
 	dirFlag(cmd, &p.dir)
-	cmd.Flags().StringVar(&p.keys, "keys", "", "the tar `file` of its keys and settings")
-	cmd.Flags().StringVar(&p.logs, "logs", "", "the `folder` of cityproof-node backup")
 	cmd.Flags().StringVar(&p.desks, "desks", "", "the newest `file` of cityproof desks backup")
-	cmd.Flags().StringVar(&p.sheet, "sheet", "", "also open the pilot's own backup, with the sheet in this `file`")
+	cmd.Flags().StringVar(&p.sheet, "sheet", "", "also open the encrypted copies, with the sheet in this `file`")
 	cmd.Flags().StringVar(&p.passphraseFile, "passphrase-file", "", "also open the saved root keys, with the passphrase in this `file`")
 	asJSON := cmd.Flags().Bool("json", false, "print JSON")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
@@ -81,60 +79,52 @@ func (p *backupPlaces) inspect(ctx context.Context, a *app.App) ([]rescue.Findin
 	if err != nil {
 		return nil, app.Usage(err, "give the --dir of cityproof-node pilot, as a user who may read it")
 	}
-	source, err := backupSource(a, cfg)
+	if cfg.Backup.Folder == "" {
+		a.NoEffect("sheet", "the pilot has no backup")
+		step := "the pilot has no folder for its backup: cityproof-node set-backup FOLDER --dir " + app.ShellWord(p.dir)
+		return []rescue.Finding{{Backup: "keys", State: rescue.Missing, Text: step}, {Backup: "logs", State: rescue.Missing, Text: "likewise"}}, nil
+	}
+
+	c, err := p.prepare(ctx, a, cfg)
 	if err != nil {
 		return nil, err
 	}
-	inspector := &rescue.Inspector{Dir: p.dir, Newest: source.Newest, User: a.Profile()}
-	if p.passphraseFile != "" || p.sheet != "" && a.Terminal {
-		inspector.Passphrase = a.SharedPassphrase(p.passphraseFile)
-	}
-	members, served, err := source.Members(ctx)
-	inspector.Members = members
-	if cfg.Backup.Folder != "" && p.keys == "" && p.logs == "" {
-		if err != nil {
-			a.Note("%s", term.Hang("warning: ", "the backup is not compared with the list of members: "+term.Line(err.Error()), a.Width()))
-		}
-		return p.inspectOwn(ctx, a, backup.Checking{Config: cfg, Inspector: inspector, Desks: servedDesks(), Served: served})
-	}
-	if err != nil {
-		return nil, app.Unknown(err, "the backups are compared with the running pilot")
-	}
-	a.NoEffect("sheet", "only a pilot's own backup has one")
-	scratch, err := rescue.MakeScratch()
-	if err != nil {
-		return []rescue.Finding{rescue.Unreadable("keys", err), rescue.Unreadable("logs", err)}, nil
-	}
-	defer func() { _ = os.RemoveAll(scratch) }() // We have made all that is in it.
-	var found []rescue.Finding
-	look := func(backup, place string, inspect func() rescue.Finding) {
-		if place == "" {
-			found = append(found, rescue.Finding{Backup: backup, State: rescue.Missing, Text: "name it with --" + backup})
-			return
-		}
-		found = append(found, inspect())
-	}
-	look("keys", p.keys, func() rescue.Finding { return inspector.Keys(p.keys, scratch) })
-	look("logs", p.logs, func() rescue.Finding { return inspector.Logs(ctx, p.logs, nil) })
-	if len(served) > 0 || p.desks != "" {
-		look("desks", p.desks, func() rescue.Finding { return inspectDesks(p.desks, served, a.Now()) })
-	}
-	return found, nil
-}
-
-// inspectOwn checks the backup that the pilot makes itself. --desks is for a gate that it does not run.
-func (p *backupPlaces) inspectOwn(ctx context.Context, a *app.App, c backup.Checking) (found []rescue.Finding, err error) {
-	if p.sheet != "" {
-		if c.Sheet, err = readSheet(p.sheet); err != nil {
-			return nil, err
-		}
-	}
-	found, err = backup.Check(ctx, c)
+	found, err := backup.Check(ctx, c)
 	if err != nil || p.desks == "" {
 		return found, err
 	}
-	found = slices.DeleteFunc(found, func(f rescue.Finding) bool { return f.Backup == "desks" && c.Config.DesksFolder == "" })
+
+	found = slices.DeleteFunc(found, func(f rescue.Finding) bool { return f.Backup == "desks" && cfg.DesksFolder == "" })
 	return append(found, inspectDesks(p.desks, c.Served, a.Now())), nil
+}
+
+// prepare asks the running pilot for its members, and reads the sheet.
+func (p *backupPlaces) prepare(ctx context.Context, a *app.App, cfg *config.Config) (c backup.Checking, err error) {
+	own := cfg.Members[0]
+	source := rescue.Source{Place: strings.TrimSuffix(own.URL, "/"), Nodes: &a.Nodes, Now: a.Now}
+	if source.First, err = folder.ReadRoot(own.Root); err != nil {
+		return c, err
+	}
+	if source.Newest, err = folder.NewestRoot(own); err != nil {
+		return c, err
+	}
+
+	members, served, err := source.Members(ctx)
+	if err != nil {
+		a.Note("%s", term.Hang("warning: ", "the backup is not compared with the list of members: "+term.Line(err.Error()), a.Width()))
+	}
+
+	inspector := &rescue.Inspector{Dir: p.dir, Newest: source.Newest, Members: members, User: a.Profile()}
+	if p.passphraseFile != "" || p.sheet != "" && a.Terminal {
+		inspector.Passphrase = a.SharedPassphrase(p.passphraseFile)
+	}
+
+	c = backup.Checking{Config: cfg, Inspector: inspector, Desks: servedDesks(), Served: served}
+	if p.sheet == "" {
+		return c, nil
+	}
+	c.Sheet, err = readSheet(p.sheet)
+	return c, err
 }
 
 func inspectDesks(file string, served []string, now time.Time) rescue.Finding {

@@ -8,7 +8,6 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/node/config"
-	"github.com/cityproof/cityproof/internal/node/folder"
 )
 
 // sayFounded ends the command without a start, and says how to go on.
@@ -18,13 +17,13 @@ func (p *pilotFlags) sayFounded(a *app.App, cfg *config.Config, v *root.Root) {
 	if !isRunning(cfg) {
 		a.Say("Start it:\n  %s", startCommand(p.dir))
 	}
-	p.sayUses(a, cfg, v)
+	p.sayUses(a, cfg)
 }
 
 func (p *pilotFlags) sayRunning(a *app.App, cfg *config.Config, v *root.Root, listening string) {
 	a.Say("%s runs at %s (listening on %s).\n%s", term.Line(v.Terms.Name), cfg.Members[0].URL, listening, a.Fit(cmp.Or(v.GrownNotice(), root.PilotNotice)))
 	a.Say("Fingerprint: %s\n", v.ID)
-	p.sayUses(a, cfg, v)
+	p.sayUses(a, cfg)
 	what := "pilot"
 	if v.IsGrown() {
 		what = "host"
@@ -35,7 +34,7 @@ func (p *pilotFlags) sayRunning(a *app.App, cfg *config.Config, v *root.Root, li
 func (p *pilotFlags) dirWord() string { return app.ShellWord(filepath.Clean(p.dir)) }
 
 // sayUses lists what the operator does with a running pilot.
-func (p *pilotFlags) sayUses(a *app.App, cfg *config.Config, v *root.Root) {
+func (p *pilotFlags) sayUses(a *app.App, cfg *config.Config) {
 	a.Say(`Add a city, and send its officer the link:
   cityproof-node invite CITY --dir %[1]s
 See whether all is well:
@@ -55,23 +54,8 @@ Without a browser here, add --port 8700, and run this on your own computer:
 		a.Say("\nIt backs itself up into %s.", cfg.Backup.Folder)
 		return
 	}
-	p.sayBackups(a, v)
-	if !cfg.Backup.IsDeclined && cfg.Members[0].IsPublic() && folder.ReadBackupMark(cfg).Good.IsZero() {
+	a.Say("\nIt has no backup. Give it a folder on another disk:\n  cityproof-node set-backup FOLDER --dir %s", p.dirWord())
+	if !cfg.Backup.IsDeclined && cfg.Members[0].IsPublic() {
 		a.Note("%s", term.Hang("warning: ", "this pilot has a public address and no backup, so status lists a fault. Give it --backup FOLDER, or --backup "+config.NoBackup+" to go without.", a.Width()))
 	}
-}
-
-func (p *pilotFlags) sayBackups(a *app.App, v *root.Root) {
-	a.Say(`
-Back up the keys and settings in %s, now and when they change:
-  secretariat  node/registry/keys  {node,cities/*}/{keys,*.yaml,*.json}`, p.dirWord())
-	if v.IsGrown() {
-		a.Say("With those, the partners' copies bring a lost disk back: see cityproof-node help backups#restore-the-host-of-an-alliance.")
-		return
-	}
-	a.Say(`Save its records on another disk every few minutes:
-  cityproof-node backup FOLDER --config %s/node/node.yaml
-With both, the pilot can go on after a lost disk.
-See cityproof-node help backups.
-Or let it do all that itself: cityproof-node set-backup FOLDER --dir %[1]s`, p.dirWord())
 }

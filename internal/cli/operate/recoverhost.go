@@ -16,7 +16,7 @@ func recoverHostCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "recover-host --dir DIR",
 		Short: "After a lost disk, get a grown alliance's towns back from the partners",
-		Long: `Prepares a folder that holds only the host's safe copy of keys and settings. It
+		Long: `Prepares a folder that holds only the host's restored keys and settings. It
 makes new keys for all its logs, its witness and its mirror, and writes one file
 for the root holders to sign. Once that is submitted, the host fetches every
 final entry from the partners' mirrors. With four witnesses, all three partners

@@ -2,7 +2,6 @@ package operate
 
 import (
 	"context"
-	"fmt"
 	"path/filepath"
 	"strings"
 
@@ -12,44 +11,10 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/config"
-	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/node/rescue"
 	"github.com/cityproof/cityproof/internal/node/service"
 )
-
-// backupSource returns the running host as the source of its backup.
-func backupSource(a *app.App, cfg *config.Config) (s rescue.Source, err error) {
-	own := cfg.Members[0]
-	s = rescue.Source{Place: strings.TrimSuffix(own.URL, "/"), Nodes: &a.Nodes, Now: a.Now}
-	if s.First, err = folder.ReadRoot(own.Root); err != nil {
-		return s, err
-	}
-	s.Newest, err = folder.NewestRoot(own)
-	return s, err
-}
-
-func backupPilot(ctx context.Context, a *app.App, cfg *config.Config, dir string, asJSON bool) error {
-	source, err := backupSource(a, cfg)
-	if err != nil {
-		return err
-	}
-	report, end := a.Progress("copying logs")
-	source.Progress = report
-	got, err := rescue.Backup(ctx, source, dir)
-	end()
-	if unmarked := folder.MarkBackup(cfg, a.Now(), err); unmarked != nil {
-		a.Note("warning: the pilot won't know of this run, so its alerts may be wrong: %v", unmarked)
-	}
-	if err != nil {
-		return fmt.Errorf("backing up: %w", err)
-	}
-	if asJSON {
-		return term.PrintJSON(a.Out, got)
-	}
-	a.Say("Backed up %d logs to %s. Entries: %d, of which %d new.\nKeys, settings and complaints are not in it; keep the keys' safe copy apart.", got.Logs, dir, got.Entries, got.New)
-	return nil
-}
 
 // rescuing holds the flags that restore --after-loss and move-pilot share.
 type rescuing struct {
@@ -92,10 +57,14 @@ func (r *rescuing) restore(ctx context.Context, a *app.App, file, backup string,
 	if service.Find(dir) != nil {
 		start = startCommand(dir)
 	}
+	aboutBackup := "Make a new safe copy of the keys and settings."
+	if got.IsPilot {
+		aboutBackup = "Give the pilot an empty folder for its backup, with cityproof-node set-backup."
+	}
 	if r.asJSON {
 		err = term.PrintJSON(a.Out, got)
 	} else {
-		sayRestored(a, got, file, o.URL, "Make a new safe copy of the keys and settings.", start)
+		sayRestored(a, got, file, o.URL, aboutBackup, start)
 	}
 	if err == nil && got.IsPilot {
 		_, err = handOver(ctx, a, dir)
@@ -180,7 +149,7 @@ receipt stays valid. If it is interrupted, run it again.`,
 		if r.asJSON {
 			return term.PrintJSON(a.Out, map[string]string{"url": o.URL, "fingerprint": v.ID.String()})
 		}
-		a.Say("Start the pilot again, and make a new safe copy of its keys and settings.\n%s\nFingerprint: %s", announce(o.URL), v.ID)
+		a.Say("Start the pilot again.\n%s\nFingerprint: %s", announce(o.URL), v.ID)
 		return nil
 	}
 	return cmd

@@ -16,7 +16,6 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/config"
-	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/joining"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/node/rescue"
@@ -428,10 +427,4 @@ func TestOperatorIsToldOfWhatHasStopped(t *testing.T) {
 
 	must(t, config.Edit(pilot.ConfigFile(s.dir), map[string]any{"backup": nil}))
 	s.want(s.save())
-	must(t, folder.MarkBackup(s.config(), s.now, nil))
-	s.want(s.conditions())
-	s.now = s.now.Add(rescue.MaxAge + time.Minute)
-	s.want(s.conditions(), "backup-old logs", "its timer does not run")
-	must(t, folder.MarkBackup(s.config(), s.now, errors.New("no space left")))
-	s.want(s.conditions(), "backup-failed logs", "no space left")
 }

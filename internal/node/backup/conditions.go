@@ -13,8 +13,6 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/owner"
 	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
-	"github.com/cityproof/cityproof/internal/node/folder"
-	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/node/rescue"
 )
 
@@ -35,7 +33,7 @@ func (r *Runner) Good() time.Time {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.folder == "" {
-		return folder.ReadBackupMark(r.first).Good
+		return time.Time{}
 	}
 	if good := r.parts[partLogs].good; !good.IsZero() {
 		return good
@@ -48,7 +46,7 @@ func (r *Runner) Report(report *condition.Report) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.folder == "" {
-		r.reportCommand(report)
+		r.reportNoFolder(report)
 		return
 	}
 	r.reportSheet(report)
@@ -175,27 +173,14 @@ func (r *Runner) reportSheet(report *condition.Report) {
 	report.Add(condition.BackupSheet, "", text)
 }
 
-// reportCommand is for a pilot whose logs are saved by cityproof-node backup, if that has ever run.
-func (r *Runner) reportCommand(report *condition.Report) {
-	mark := folder.ReadBackupMark(r.first)
-	step := fmt.Sprintf("Run cityproof-node backup FOLDER --config %s as the pilot's user, and mend what it says. Or let the pilot back itself up: cityproof-node set-backup FOLDER --dir %s",
-		pilot.ConfigFile(r.saver.dir), r.saver.dir)
-	if !mark.Good.IsZero() {
-		report.Worked(condition.Backup, mark.Good, "cityproof-node backup saved the logs")
-	}
+func (r *Runner) reportNoFolder(report *condition.Report) {
 	switch {
-	case mark.Failure != "":
-		report.Add(condition.BackupFailed, partLogs, fmt.Sprintf("The logs are not saved, because the last backup failed: %s. %s", mark.Failure, step))
-	case mark.Good.IsZero() && !r.isDeclined && r.first.Members[0].IsPublic():
+	case r.isDeclined:
+		report.Note("This pilot has no backup, as you have chosen. To change that: cityproof-node set-backup FOLDER --dir " + r.saver.dir)
+	case r.first.Members[0].IsPublic():
 		report.Add(condition.BackupMissing, "", fmt.Sprintf("A lost disk would take all keys, drafts and records with it. To let the pilot back itself up, or to say that you want no such backup, run one of these:"+
 			"\n  cityproof-node set-backup FOLDER --dir %[1]s\n  cityproof-node set-backup %[2]s --dir %[1]s", r.saver.dir, config.NoBackup))
-	case mark.Good.IsZero() && r.isDeclined:
-		report.Note("This pilot has no backup, as you have chosen. To change that: cityproof-node set-backup FOLDER --dir " + r.saver.dir)
-	case mark.Good.IsZero():
-		report.Note("This pilot knows of no backup, so a lost disk would take all keys and drafts with it. To let it back itself up: cityproof-node set-backup FOLDER --dir " + r.saver.dir)
-	case r.saver.now().Sub(mark.Good) > rescue.MaxAge:
-		report.Add(condition.BackupOld, partLogs, fmt.Sprintf("The last backup of the logs was at %s, so its timer does not run. %s", condition.Time(mark.Good), step))
 	default:
-		report.Note("The last backup of the logs was at " + condition.Time(mark.Good) + ".")
+		report.Note("This pilot has no backup, so a lost disk would take all keys and drafts with it. To let it back itself up: cityproof-node set-backup FOLDER --dir " + r.saver.dir)
 	}
 }

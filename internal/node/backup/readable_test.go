@@ -8,7 +8,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
-	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/testkit/conditiontest"
 )
@@ -72,6 +71,4 @@ func TestPublicPilotNeedsABackupOrANo(t *testing.T) {
 
 	must(t, config.Edit(file, map[string]any{"backup": nil}))
 	s.want(s.save(), "backup-missing")
-	must(t, folder.MarkBackup(s.config(), time.Now(), nil))
-	s.want(s.save())
 }

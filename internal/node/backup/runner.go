@@ -42,8 +42,7 @@ type Options struct {
 	Desks Desks
 }
 
-// Runner backs a running pilot up if its settings name a folder. Otherwise it watches what the command
-// cityproof-node backup reports.
+// Runner backs a running pilot up if its settings name a folder. Otherwise it reports that there is none.
 type Runner struct {
 	opts     Options
 	first    *config.Config // as at the start

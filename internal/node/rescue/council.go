@@ -99,7 +99,7 @@ func (c *council) keepVersions(cfg *config.Config) error {
 	return c.writeVersions(filepath.Join(cfg.Members[0].State, "root"), "%d.json")
 }
 
-// handOut gives the secretariat the new versions. The next restore finds them in that folder's safe copy.
+// handOut gives the secretariat the new versions. The next restore finds them in that folder's backup.
 func (c *council) handOut(cfg *config.Config) error {
 	dir := pilot.Workspace(filepath.Dir(cfg.Cities))
 	newest, _ := c.roster.Root().Format() // It has been parsed.

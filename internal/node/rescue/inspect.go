@@ -1,13 +1,11 @@
 package rescue
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io/fs"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -15,11 +13,8 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
-	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
-	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/config"
-	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/office/profile"
 )
@@ -69,7 +64,7 @@ func Lacking(backup, what string, names []string) Finding {
 const MaxAge = time.Hour
 
 // Inspector compares backups with a pilot. It calls one good only if the first half of a restore
-// passes. Call Keys or RootKeysIn before Logs, which then uses the saved keys too.
+// passes. Call RootKeysIn before Logs, which then uses the saved keys too.
 type Inspector struct {
 	// Dir is the pilot's folder, and Newest its newest root.json.
 	Dir    string
@@ -84,7 +79,7 @@ type Inspector struct {
 	holders  []*signingkey.Key
 }
 
-// Logs reads all of a pilot's backup. listed is as in Options.
+// Logs reads all saved logs of a pilot that has not grown. listed is as in Options.
 func (i *Inspector) Logs(ctx context.Context, dir string, listed *Saved) Finding {
 	h, err := i.readLogs(ctx, dir, listed)
 	if err != nil {
@@ -98,10 +93,8 @@ func (i *Inspector) Logs(ctx context.Context, dir string, listed *Saved) Finding
 	switch {
 	case len(lacks) > 0:
 		return Lacking("logs", "these members", lacks)
-	case i.User.Now().Sub(h.Made) > MaxAge && listed != nil:
-		return Finding{"logs", Old, "it is of " + made + ". A running pilot saves them again, or its status says why not"}
 	case i.User.Now().Sub(h.Made) > MaxAge:
-		return Finding{"logs", Old, "it is of " + made + ", so its timer does not run or fails"}
+		return Finding{"logs", Old, "it is of " + made + ". A running pilot saves them again, or its status says why not"}
 	}
 	return Finding{"logs", Good, fmt.Sprintf("%d logs of %s were read to their ends", len(h.Final), made)}
 }
@@ -111,13 +104,6 @@ func (i *Inspector) readLogs(ctx context.Context, dir string, listed *Saved) (*h
 	cfg, err := config.LoadFile(o.File)
 	if err != nil {
 		return nil, err
-	}
-	first, err := folder.ReadRoot(cfg.Members[0].Root)
-	if err != nil {
-		return nil, err
-	}
-	if i.Newest.IsGrown() { // No restore takes it.
-		return readWhole(ctx, dir, first)
 	}
 	if _, err := os.Lstat(filepath.Join(dir, headsFile)); err != nil {
 		return nil, err
@@ -129,83 +115,6 @@ func (i *Inspector) readLogs(ctx context.Context, dir string, listed *Saved) (*h
 		o.RootKeys = func() ([]*signingkey.Key, error) { return i.holders, nil }
 	}
 	return rehearse(ctx, o, cfg)
-}
-
-func readWhole(ctx context.Context, dir string, first *root.Root) (_ *heads, err error) {
-	lock, err := lockBackup(dir, false)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { _ = lock.Close() }() // only locked
-	h, err := readHeads(dir, first)
-	if err != nil {
-		return nil, err
-	}
-	// Opening a damaged store would empty it, so a copy is read.
-	scratch, err := MakeScratch()
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
-	if err := copyStore(dir, scratch); err != nil {
-		return nil, err
-	}
-	store, err := mirrorstore.Open(scratch, mirrorstore.Options{})
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, store.Close()) }()
-	for _, id := range slices.Sorted(maps.Keys(h.Final)) {
-		log, err := h.open(ctx, store, id)
-		if err != nil {
-			return nil, err
-		}
-		if err := readAll(ctx, log, h.head(id)); err != nil {
-			return nil, fmt.Errorf("the log of %s: %w", logName(id), err)
-		}
-	}
-	return h, nil
-}
-
-// keyFiles are the files of a pilot's folder that nothing else brings back.
-var keyFiles = []string{
-	"secretariat/keys/*.key", "secretariat/root.json", "node/registry/keys/*.key", "node/keys/*.key", "node/*.yaml", "node/*.json",
-	"cities/*/keys/*.key", "cities/*/*.yaml", "cities/*/*.json",
-}
-
-// Keys unpacks a tar file into an empty folder, and compares it with the pilot's keys and settings.
-func (i *Inspector) Keys(file, scratch string) Finding {
-	f, err := os.Open(file)
-	if err != nil {
-		return Unreadable("keys", err)
-	}
-	defer func() { _ = f.Close() }() // only read
-	if err := Untar(f, scratch); err != nil {
-		return Unreadable("keys", fmt.Errorf("%s: %w", file, err))
-	}
-	if err := CheckFolder(i.Dir); err != nil {
-		return Uncompared(err)
-	}
-	var lacks []string
-	count := 0
-	for _, pattern := range keyFiles {
-		names, _ := fs.Glob(os.DirFS(i.Dir), pattern) // The patterns are valid.
-		for _, name := range slices.DeleteFunc(names, func(name string) bool { return strings.Contains(name, "/.") }) {
-			now, err := fs.ReadFile(os.DirFS(i.Dir), name)
-			if err != nil {
-				return Finding{"keys", Incomplete, "it can't be compared: " + err.Error()}
-			}
-			saved, err := fs.ReadFile(os.DirFS(scratch), name)
-			if err != nil || !bytes.Equal(saved, now) {
-				lacks = append(lacks, name)
-			}
-			count++
-		}
-	}
-	if len(lacks) > 0 {
-		return Lacking("keys", "these files as they are now", lacks)
-	}
-	return i.RootKeysIn(scratch, fmt.Sprintf("it has all %d keys and settings that are in the pilot's folder", count))
 }
 
 // RootKeysIn ends the check of keys and settings that were unpacked into a folder, and are good so
@@ -228,16 +137,7 @@ func (i *Inspector) RootKeysIn(unpacked, reason string) Finding {
 // HasLockedRootKeys reports whether RootKeysIn has met root keys that it could not open, and so may be another pilot's.
 func (i *Inspector) HasLockedRootKeys() bool { return i.unpacked != "" && i.holders == nil }
 
-// Uncompared returns the finding for keys whose pilot fails CheckFolder.
+// Uncompared returns the finding for keys that can't be compared, because the pilot's own are damaged.
 func Uncompared(damage error) Finding {
 	return Finding{"keys", Unchecked, "the pilot's own folder is damaged. Keep your copy, and mend the folder before you make another: " + damage.Error()}
-}
-
-// CheckFolder returns an error unless the keys and settings in a pilot's folder are whole.
-func CheckFolder(dir string) error {
-	cfg, err := config.Load(pilot.ConfigFile(dir))
-	if err != nil {
-		return err
-	}
-	return admin.Check(cfg)
 }

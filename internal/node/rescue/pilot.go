@@ -152,7 +152,7 @@ func (r *pilotRestore) readBackup(ctx context.Context) error {
 		return err
 	}
 	if r.heads, err = r.copyBackup(ctx, first); err != nil {
-		return office.Refusal.Of(err, cmp.Or(r.OtherLogs, "nothing was changed; name the folder that cityproof-node backup has written, or another copy of it"))
+		return office.Refusal.Of(err, cmp.Or(r.OtherLogs, "nothing was changed; name the folder with the saved logs, or another copy of it"))
 	}
 	if r.Listed != nil {
 		if got := r.heads.entries(); got < r.Listed.Entries {

@@ -202,7 +202,7 @@ func (v *visit) viewOf(a *account, download string) *accountView {
 	if unused != nil {
 		view.Unused = v.List(unused...)
 	}
-	isQuoted := func(c importer.Cell) bool { return c.Published && !v.desk.known.wordless }
+	isQuoted := func(c importer.Cell) bool { return c.Published }
 	lost := slices.DeleteFunc(slices.Clone(a.NotUnderstood), isQuoted)
 	quoted := slices.DeleteFunc(slices.Clone(a.NotUnderstood), func(c importer.Cell) bool { return !isQuoted(c) })
 	view.Omits = len(a.Left)+len(lost)+len(a.Hidden)+len(a.Warnings) > 0

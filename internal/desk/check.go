@@ -210,11 +210,6 @@ func (f *file) Table() string {
 // Completes reports whether the draft makes an imported record the city's own.
 func (f *file) Completes() bool { return slices.ContainsFunc(f.Batch.Drafts, f.Batch.Completes) }
 
-// LosesWords reports whether the draft has words that the node is too old for.
-func (f *file) LosesWords() bool {
-	return f.desk.known.wordless && slices.ContainsFunc(f.Batch.Drafts, func(d *draft.Draft) bool { return len(d.Body.GetWords()) > 0 })
-}
-
 // Stands reports whether the draft changes a published record that is not withdrawn.
 func (f *file) Stands() bool { return f.Batch.Drafts[0].Operation == declaration.Amend }
 

@@ -29,7 +29,6 @@ type known struct {
 	drops       uint64  // see client.Replica.Drops
 	at          time.Time
 	err         error
-	wordless    bool // it is too old for a table's own words
 	stale       bool // the officer must compare a fingerprint
 }
 
@@ -102,7 +101,6 @@ func (d *Desk) load(ctx context.Context, node *connect.Connection) (_ *connect.C
 	}
 	k := &d.known
 	k.officers = append([]ed25519.PublicKey{}, node.Known().Publishers...) // nil would stand for any key
-	k.wordless = !node.Known().TakesWords()
 	city, err := office.ReadCity(ctx, node.Client, nil)
 	if err != nil {
 		return node, err

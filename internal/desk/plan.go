@@ -104,7 +104,7 @@ func planOf(v *visit, s *sheet) (*tables.Plan, error) {
 		city.Cards, _ = v.desk.folder().Tables(v.CityID()) // They only suggest. Signing reports damage.
 	default:
 		history := &cityHistory{ctx: ctx, visit: v, city: known}
-		city.History, city.Records, city.LacksOwnWords = history, known.Records, v.desk.known.wordless
+		city.History, city.Records = history, known.Records
 		if err := addDecisions(ctx, v, s, &city); err != nil {
 			return nil, err
 		}

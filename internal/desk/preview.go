@@ -263,7 +263,7 @@ func (f *file) contents() (out []content) {
 		eachTranslation(d.Body.ProtoReflect(), func(t *declarationv1.Text) {
 			add(t.GetLang(), words.Own(t.GetValue(), t.GetLang()))
 		})
-		if f.IsTable() && len(f.rows) > maxPreviews && !f.desk.known.wordless { // Not every row gets a page.
+		if f.IsTable() && len(f.rows) > maxPreviews { // Not every row gets a page.
 			for _, cell := range declaration.Words(d.Body) {
 				add(cell.Head, words.Own(cell.Value, d.Body.GetLanguage()))
 			}

@@ -299,7 +299,7 @@ func (p *updatePage) addPrivate() {
 // OpensNotes reports whether there is a note that the officer must not miss.
 func (p *updatePage) OpensNotes() bool {
 	return p.found.IsAdoption || p.found.Differing > 0 || slices.ContainsFunc(p.notes, func(n update.Note) bool {
-		return n.IsUnsettled || slices.Contains([]update.Why{update.Private, update.Unread, update.Coded, update.Wordless}, n.Why)
+		return n.IsUnsettled || slices.Contains([]update.Why{update.Private, update.Unread, update.Coded}, n.Why)
 	})
 }
 

@@ -34,17 +34,3 @@ func (o *Office) keepImported(ctx context.Context, amendments, all []*draft.Draf
 	}
 	return nil
 }
-
-// leaveOutWords takes out of drafts what an older node would refuse them for, and returns how many had it.
-func (o *Office) leaveOutWords(drafts []*draft.Draft) (n int) {
-	if o.Node.Known().TakesWords() {
-		return 0
-	}
-	for _, d := range drafts {
-		if plain := declaration.WithoutWords(d.Body); plain != d.Body {
-			d.Body = plain
-			n++
-		}
-	}
-	return n
-}

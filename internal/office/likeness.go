@@ -109,9 +109,6 @@ func (o *Office) compareBody(ctx context.Context, d *draft.Draft, rec *client.Re
 	if err != nil {
 		return 0, err
 	}
-	if !o.Node.Known().TakesWords() {
-		d.Body = declaration.WithoutWords(d.Body)
-	}
 	ours, like := hideAs(d.Body, rec, in)
 	theirs := proto.CloneOf(rec.Body)
 	ours.Nonce, theirs.Nonce = nil, nil

@@ -39,8 +39,6 @@ type Part struct {
 	Unsigned []*draft.Draft
 	// Changes holds what those drafts change, as the public will read it.
 	Changes []Changed
-	// WordsLeftOut counts the drafts that go without their words, because the node is too old.
-	WordsLeftOut int
 	// Problems holds the rules that they break. Send refuses a plan that has any.
 	Problems []Result
 	// Doubts holds what they have that is seldom meant to be public, and the records that mention what they deny.
@@ -194,7 +192,6 @@ func (o *Office) prepare(ctx context.Context, p *Part, free *numbers, ahead *out
 	if err := o.disguiseIDs(rest); err != nil {
 		return err
 	}
-	p.WordsLeftOut = o.leaveOutWords(rest)
 	if err := free.expect(rest, o.chunkSize()); err != nil {
 		return err
 	}

@@ -118,7 +118,7 @@ func (c *comparison) kind(p *pair) Kind {
 	case redated:
 		return Anew
 	case tidied || p.id != RowID(p.record.Body), p.gainsRegion(),
-		p.isAlike() && c.isReassessed(changes.AssessedIn(p.record.Body), p.row.Body):
+		p.isAlike() && isReassessed(changes.AssessedIn(p.record.Body), p.row.Body):
 		return Tidied
 	}
 	return ""

@@ -102,7 +102,7 @@ func (c *comparison) pairByID(published Published) (unseen Published) {
 		record, ok := published[id]
 		delete(unseen, id)
 		isAsRecorded := record.packed != nil && c.isAsRecorded(id, row.Body, record.packed)
-		hasNewTerms := isAsRecorded && c.isReassessed(record.packed.assessed, row.Body) && string(record.packed.digest[:]) == content(row.Body)
+		hasNewTerms := isAsRecorded && isReassessed(record.packed.assessed, row.Body) && string(record.packed.digest[:]) == content(row.Body)
 		switch {
 		case ok && record.packed == nil, !ok && !c.reading.wants(row):
 		case isAsRecorded && !record.Withdrawn && !held[id] && !hasNewTerms:
@@ -118,8 +118,8 @@ func (c *comparison) pairByID(published Published) (unseen Published) {
 
 // isReassessed reports whether a row's terms give another answer than its record, as they may after
 // a correction of the mapping.
-func (c *comparison) isReassessed(was changes.Assessed, row *declarationv1.Body) bool {
-	return !c.IsNodeOlder && was != changes.AssessedIn(row)
+func isReassessed(was changes.Assessed, row *declarationv1.Body) bool {
+	return was != changes.AssessedIn(row)
 }
 
 // isAsRecorded reports whether a row says what its record says.

@@ -71,9 +71,6 @@ func TestAnUpgradeMakesNoNews(t *testing.T) {
 		r := followMapped(t, mapping.Systems, reviews)
 		r.read(review(text))
 		r.downgrade()
-		r.IsNodeOlder = true
-		r.reads(review(text), quiet, 0)
-		r.IsNodeOlder = false
 		r.reads(review(text), quiet, revisions)
 		r.tells()
 		r.reads(review(text), quiet, 0)

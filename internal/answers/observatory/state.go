@@ -36,8 +36,6 @@ type State struct {
 
 	// Attachment fetches a file from the observer's log. It is nil if there is no log yet.
 	Attachment declaration.Getter `json:"-"`
-	// IsNodeOlder says that the node takes no meanings and terms, so these alone make no revision.
-	IsNodeOlder bool `json:"-"`
 
 	packer *packer
 	files  map[[sha256.Size]byte][]byte // attachments that are at hand

@@ -230,12 +230,7 @@ type Info struct {
 	Earlier []receipt.Earlier
 	// Trusted says that the keys are those of a trust file, not the node's word.
 	Trusted bool
-	// Schema is the newest that the node takes, or 0 if it is too old to say.
-	Schema uint32
 }
-
-// TakesWords reports whether the node takes what declaration.WithoutWords leaves out.
-func (i Info) TakesWords() bool { return i.Schema >= declaration.WordsSchema }
 
 // Limits of a node, in bytes or numbers, never above this program's own.
 type Limits struct {
@@ -298,7 +293,7 @@ func (c *Client) readInfo(resp *ledgerv1.GetLogResponse) (*Info, error) {
 		Origin: resp.GetOrigin(), City: resp.GetCity(), VKeys: resp.GetLogVkeys(), Limits: limits(resp.GetLimits()),
 		Skew:    time.Unix(resp.GetNow(), 0).Sub(c.opts.Now().Truncate(time.Second)),
 		Version: printable(resp.GetVersion()), ReadOnly: printable(resp.GetReadOnly()),
-		GRPC: c.addr, Trusted: c.opts.Trust != nil, Schema: resp.GetSchema(),
+		GRPC: c.addr, Trusted: c.opts.Trust != nil,
 	}
 	if err := errors.Join(declaration.CheckOrigin(info.Origin), declaration.CheckMemberID(info.City)); err != nil {
 		return nil, err

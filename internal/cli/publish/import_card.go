@@ -32,7 +32,7 @@ func (im *importing) readCity(ctx context.Context, a *app.App) (err error) {
 	}
 
 	u.history = &watchedHistory{History: u.read.History}
-	city := &tables.City{History: u.history, Records: u.read.Records, LacksOwnWords: !u.client.Known().TakesWords()}
+	city := &tables.City{History: u.history, Records: u.read.Records}
 	if u.key == nil {
 		if err := u.openKeyIfNeeded(ctx, a, *city); err != nil {
 			return err

@@ -23,7 +23,6 @@ import (
 
 // printFindings prints, for each source, why it is skipped, what it changes, and what must be fixed.
 func printFindings(a *app.App, plan *office.Plan, hasShownChanges bool) {
-	leftOut := 0
 	for _, part := range plan.Parts {
 		if s := part.Skipped; s != nil {
 			printSkipped(a, part.File, s)
@@ -36,13 +35,9 @@ func printFindings(a *app.App, plan *office.Plan, hasShownChanges bool) {
 			}
 		}
 		printFailures(a, part.File, part.Problems)
-		leftOut += part.WordsLeftOut
 	}
 	if plan.Problems() == nil {
 		printUpdates(a, plan)
-	}
-	if leftOut > 0 {
-		a.Say("%s", a.Fit(term.Count(leftOut, "record", "records")+": "+words.Typed(words.English().Text("change.words.left_out"))))
 	}
 }
 

@@ -156,7 +156,7 @@ func (c *comparison) recall(r *Record, pick func(*Record) (*Record, error)) (*ca
 	}
 
 	out.base.isNameCut = c.erasuresOf(r) > 0 && strings.Contains(title(r.Body), declaration.Omitted)
-	out.base.HasWords = out.base.HasWords || r.Body.GetDataUse() != nil && !c.log.IsWordless
+	out.base.HasWords = out.base.HasWords || r.Body.GetDataUse() != nil
 	return out, nil
 }
 

@@ -34,7 +34,7 @@ type city struct {
 	cards      map[string]*card.Card
 	memory     []byte
 	private    []update.PrivateFile
-	isWordless bool
+	isWordless bool // it imports as releases before 0.4.0 did
 }
 
 func newCity(t *testing.T) *city {
@@ -162,7 +162,7 @@ func (c *city) open(file []byte) *importer.Input {
 // log returns what an update reads of a town whose new rows are public. A person brings a table that has no card.
 func (c *city) log() update.Log {
 	c.t.Helper()
-	log := update.Log{Attachment: c.attachment, Private: c.private, IsWordless: c.isWordless, IsRead: true, AllowsNew: true}
+	log := update.Log{Attachment: c.attachment, Private: c.private, IsRead: true, AllowsNew: true}
 	for s := range c.revisions {
 		log.Records = append(log.Records, c.newest(s))
 	}

@@ -368,7 +368,7 @@ func (c *comparison) note(p *pair, why Why, fields []string) {
 
 // noteKept adds the notes about what merging has left undone.
 func (c *comparison) noteKept(p *pair) {
-	for _, why := range []Why{Omitted, Withheld, Wordless, Unread, Coded, Dropped, Emptied, Needed, Shared, Corrected} {
+	for _, why := range []Why{Omitted, Withheld, Unread, Coded, Dropped, Emptied, Needed, Shared, Corrected} {
 		if fields := p.kept[why]; fields != nil {
 			c.note(p, why, fields)
 		}

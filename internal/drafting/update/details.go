@@ -40,7 +40,7 @@ func (c *comparison) amendment(p *pair, drafts []*draft.Draft) []*draft.Draft {
 // longer has it keeps what was published of it. So do all places as long as this folder has not
 // decided about one of the published columns, or if the file has lost them all.
 func (c *comparison) detailsOf(p *pair, sites []*declarationv1.Site) (*importer.Details, error) {
-	if c.log.IsWordless || declaration.WithholdsSites(p.record.Body) {
+	if declaration.WithholdsSites(p.record.Body) {
 		return nil, nil
 	}
 	earlier, err := c.earlierDetails(p, sites)

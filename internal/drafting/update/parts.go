@@ -144,7 +144,7 @@ func (c *comparison) mergeDataUse(p *pair, sc *scope) *draft.Draft {
 	first.Revision = 1
 	body, next, e := c.merged(&Record{Record: publication.Record{Statement: &first, Body: blank}}, base, file, sc, p.trust)
 	held := slices.DeleteFunc(e.kept[Omitted], func(path string) bool { return path == useNamePath })
-	p.follow(next, &effects{kept: map[Why][]string{Wordless: e.kept[Wordless], Omitted: held}})
+	p.follow(next, &effects{kept: map[Why][]string{Omitted: held}})
 	switch {
 	case !e.isCitys && (hasOthers || base.GetDataUse().GetName() != nil): // It had one, so no words are offered.
 		return nil

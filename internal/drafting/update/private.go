@@ -294,7 +294,7 @@ func (c *comparison) withFiles(d *draft.Draft) *draft.Draft {
 func (c *comparison) followPrivate(p *pair, s *privateSystem) error {
 	system, rest := s.drafts[0], slices.Clone(s.drafts)
 	sc, seen := c.scopeOf(p, &s.candidate, c.recordOf(system)), map[declaration.Kind]int{}
-	sc.isWordless, sc.addsWords = false, sc.isEarlier // Nothing is published, and the filing needs the words.
+	sc.addsWords = sc.isEarlier // Nothing is published, and the filing needs the words.
 	for _, from := range p.system.Drafts {
 		var base *declarationv1.Body
 		if all := s.base.bodies(from.Kind()); seen[from.Kind()] < len(all) {

@@ -29,8 +29,6 @@ type Log struct {
 	Revision func(s declaration.Subject, n uint32) (*declaration.Statement, *declarationv1.Body, error)
 	// WasOwn is that method of changes.History. If it is nil, the newest revision decides.
 	WasOwn func(declaration.Subject) bool
-	// IsWordless says that the node is too old to take a table's own words.
-	IsWordless bool
 	// IsRead says that Records and Cards are the town's, and not what a folder happens to have.
 	IsRead bool
 
@@ -163,7 +161,6 @@ const (
 	Emptied   Why = "emptied"   // the cell was emptied, which does not say that there is none
 	Unread    Why = "unread"    // the cell has changed, was not understood, and is not kept as words
 	Coded     Why = "coded"     // the cell's words were not understood, and the record needs its earlier codes
-	Wordless  Why = "wordless"  // the cell's words may have changed, and the node takes none
 	Dropped   Why = "dropped"   // the file lacks a column that it had
 	Needed    Why = "needed"    // the cell takes a value away that a complete record needs
 	Shared    Why = "shared"    // the data use is not the system's alone, or it has several

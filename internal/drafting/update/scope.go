@@ -40,10 +40,10 @@ type scope struct {
 	onlyAdds bool
 	omitted  omissions
 
-	columns                       columns
-	filled                        map[string]bool // see filledIn
-	imported                      map[string]bool // see memory.Words
-	isList, isWordless, addsWords bool
+	columns           columns
+	filled            map[string]bool // see filledIn
+	imported          map[string]bool // see memory.Words
+	isList, addsWords bool
 	// isEarlier says that the base may come from a release that kept no words.
 	isEarlier bool
 	isShown   func(declaration.Cell) bool
@@ -60,7 +60,7 @@ func (c *comparison) scopeOf(p *pair, of *candidate, r *Record) *scope {
 	sc := &scope{cells: s.Cells, states: map[string]importer.CellState{}, ignored: slices.Clone(neverMerged)}
 	sc.held, sc.restarted = map[string]Why{}, map[string]Why{}
 	sc.columns, sc.filled, sc.imported = p.says.Columns, c.filledIn(s), of.imported
-	sc.isWordless, sc.addsWords = c.log.IsWordless, c.addsWords && !p.isDoubtful
+	sc.addsWords = c.addsWords && !p.isDoubtful
 	sc.isEarlier, sc.isList = !of.base.HasWords, c.isPlaces
 	sc.isShown = c.isShown
 	state := func(f mapping.Field, path string) {

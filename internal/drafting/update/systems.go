@@ -277,7 +277,7 @@ func (c *comparison) isAsPublished(p *pair) bool {
 // a card can tell a correction from a cell that has gone back to its first value.
 func (p *pair) mayDiffer() bool {
 	return p.offered != nil || p.trust != remembered && p.kept[Corrected] != nil ||
-		slices.ContainsFunc([]Why{Omitted, Withheld, Wordless, Unread, Emptied, Needed, Shared}, func(why Why) bool { return p.kept[why] != nil })
+		slices.ContainsFunc([]Why{Omitted, Withheld, Unread, Emptied, Needed, Shared}, func(why Why) bool { return p.kept[why] != nil })
 }
 
 // addGone adds a missing row for each assessment whose cell was emptied.

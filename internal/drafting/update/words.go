@@ -164,14 +164,10 @@ func (m *merger) words(base, file, ours *declarationv1.Body, mayAdd func(declara
 			m.keep(Omitted, path)
 		case isOld && at >= 0:
 			m.keep(Corrected, path)
-		case isOld && (c.IsWithheld(ours) || m.isWordless && !mayBeOld):
+		case isOld && c.IsWithheld(ours):
 		case c.IsWithheld(ours):
 			m.keep(Withheld, path)
 			says = before
-		case m.isWordless:
-			if m.keep(Wordless, path); !isOld {
-				says = before
-			}
 		case isOld && !mayAdd(c):
 			m.keep(Corrected, path)
 		case isOld && !m.addsWords:

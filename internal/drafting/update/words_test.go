@@ -275,21 +275,6 @@ func TestOneCellThatWasAddedByHandPublishesNoColumn(t *testing.T) {
 	}
 }
 
-func TestAnOlderNodeGetsTheWordsOnceItIsUpgraded(t *testing.T) {
-	c, next := newCity(t), replace(uses, "the schedule", "the law")
-	c.isWordless = true
-	c.bring(uses, "*")
-	for range 2 {
-		r := c.unchanged(next)
-		if c.wantNotes(r, "wordless Burials data_use.retention"); r.Unchanged != 2 || r.Offers != nil {
-			t.Errorf("%d rows are unchanged, and the offers are %v", r.Unchanged, r.Offers)
-		}
-	}
-	c.isWordless = false
-	c.accept(c.choose(c.compare(next), update.Choices{Reason: "Our own words.", AddWords: true, Confirm: []string{"use/3"}}))
-	hasWordsOfAnImport(c, next)
-}
-
 func TestAnIDDoesNotOutweighANameAndAText(t *testing.T) {
 	testenv.Variant(t)
 	for _, rows := range [][]string{{head, permits, bins, lights}, {usesHead, payroll, news, graves},

@@ -65,7 +65,6 @@ func (r *Run) Recall(ctx context.Context, node *client.Client) error {
 		}
 		return files.Attachment(ctx, sum)
 	}
-	r.Store.IsNodeOlder = !node.Known().TakesWords()
 	recall := func(rec *client.Record) error {
 		st := rec.Statement
 		r.declares = r.declares || st.Provenance != declaration.ImportedByOthers

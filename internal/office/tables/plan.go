@@ -27,8 +27,6 @@ type City struct {
 	// History is nil if the log was not read. Otherwise Records has all records, withdrawn ones too.
 	History History
 	Records []publication.Published
-	// LacksOwnWords says that the node is too old to take a table's own words.
-	LacksOwnWords bool
 	// Stops is the list that Office.ExchangeStopList has just returned. If it is nil, the folder's copy counts.
 	Stops *stoplist.List
 	// Cards are those of Office.Tables, or else the folder's copies.
@@ -38,7 +36,7 @@ type City struct {
 func (c City) log() update.Log {
 	log := update.Log{Cards: c.Cards, Stops: c.Stops}
 	if h := c.History; h != nil {
-		log.Records, log.IsRead, log.IsWordless = c.Records, true, c.LacksOwnWords
+		log.Records, log.IsRead = c.Records, true
 		log.Revision, log.Attachment, log.WasOwn = h.Revision, h.Attachment, h.WasOwn
 	}
 	return log

@@ -1,6 +1,7 @@
 package client_test
 
 import (
+	"errors"
 	"slices"
 	"testing"
 
@@ -13,7 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
-func TestWithdrawnLeavesOutWhatStands(t *testing.T) {
+func TestWithdrawnGivesNothingThatStands(t *testing.T) {
 	c := startTown(t)
 	cl := dial(t, client.Options{Node: c.http, Trust: c.trust})
 	out, err := cl.Publish(t.Context(), []draft.Submission{seal(t, 1, nil), seal(t, 2, nil)})
@@ -28,9 +29,9 @@ func TestWithdrawnLeavesOutWhatStands(t *testing.T) {
 	defer conn.Close()
 	node, addr := startLister(t, c)
 	through := dial(t, client.Options{GRPC: addr, Trust: c.trust})
-	for knowsFilter, wantSent := range map[bool]int{true: 1, false: 2} {
+	for isHonest, wantSent := range map[bool]int{true: 1, false: 2} {
 		node.list = func(q *ledgerv1.ListDeclarationsRequest) *ledgerv1.ListDeclarationsResponse {
-			q.OnlyWithdrawn = q.GetOnlyWithdrawn() && knowsFilter
+			q.OnlyWithdrawn = q.GetOnlyWithdrawn() && isHonest
 			page, err := ledgerv1.NewLedgerServiceClient(conn).ListDeclarations(t.Context(), q)
 			if sent := len(page.GetDeclarations()); err != nil || sent != wantSent {
 				t.Errorf("the node sends %d records, %v, want %d", sent, err, wantSent)
@@ -38,12 +39,15 @@ func TestWithdrawnLeavesOutWhatStands(t *testing.T) {
 			return page
 		}
 		var got []string
-		must(t, through.Withdrawn(t.Context(), declaration.Commitment, func(r *client.Record) error {
+		err := through.Withdrawn(t.Context(), declaration.Commitment, func(r *client.Record) error {
 			got = append(got, r.Statement.Subject.String())
 			return nil
-		}))
-		if !slices.Equal(got, []string{"com/2"}) {
-			t.Errorf("Withdrawn gives %q, want com/2; the node knows the filter: %t", got, knowsFilter)
+		})
+		if isHonest && (err != nil || !slices.Equal(got, []string{"com/2"})) {
+			t.Errorf("Withdrawn gives %q, %v, want com/2", got, err)
+		}
+		if !isHonest && (!errors.As(err, new(*client.UnverifiedError)) || slices.Contains(got, "com/1")) {
+			t.Errorf("from a node that lists all records, Withdrawn gives %q, %v, want an UnverifiedError", got, err)
 		}
 	}
 }

@@ -129,7 +129,7 @@ func (v *visit) home() error {
 	if v.Offline() == nil {
 		lost, _ := findLost(v) // The duties say what is wrong with the node.
 		p.Lost = len(lost)
-		if list, err := v.openSightings(1); err == nil { // An older node has no such list.
+		if list, err := v.openSightings(1); err == nil {
 			p.Undeclared = list.Total
 		}
 	}
@@ -211,7 +211,7 @@ func (v *visit) tray(locked bool) (out []link) {
 	return out
 }
 
-// countComplaints puts their number in place of their link. An older node does not count them.
+// countComplaints puts their number in place of their link.
 func (p *homePage) countComplaints(v *visit) {
 	err := v.read(v.R.Context(), func(node *client.Client) (err error) {
 		p.Complaints, err = node.OpenComplaints(v.R.Context())

@@ -86,16 +86,16 @@ func verdicts(marks string) (out string) {
 	return out
 }
 
-func TestDeskSaysNothingOfSightingsAtAnOlderNode(t *testing.T) {
+func TestDeskSaysNothingOfSightingsThatItCannotRead(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
 	o := startDesk(t, false)
 	node, err := url.Parse(o.URL)
 	must(t, err)
-	older := http.NewServeMux()
-	older.Handle("/", httputil.NewSingleHostReverseProxy(node))
-	older.Handle("/en/undeclared.json", http.NotFoundHandler())
-	server := httptest.NewServer(older)
+	listless := http.NewServeMux()
+	listless.Handle("/", httputil.NewSingleHostReverseProxy(node))
+	listless.Handle("/en/undeclared.json", http.NotFoundHandler())
+	server := httptest.NewServer(listless)
 	t.Cleanup(server.Close)
 	dir := t.TempDir()
 	write(t, dir, "cityproof.yaml", []byte("language: en\nnode: "+server.URL+"\n"))

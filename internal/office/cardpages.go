@@ -13,7 +13,7 @@ import (
 
 // This file carries cards to and from the node's tray, in pages.
 
-// askCards sends one request. An older node ignores it, and answers with complaints.
+// askCards sends one request. A node of 0.8.0 ignores it, and answers with complaints.
 func (o *Office) askCards(ctx context.Context, req card.Request) (*card.Page, error) {
 	asked, err := json.Marshal(req)
 	if err != nil {

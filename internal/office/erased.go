@@ -178,9 +178,6 @@ func ListedCopies(ctx context.Context, open remote.Opener, node string) ([]strin
 		return nil, err
 	}
 	about, err := client.GetAbout(ctx, get)
-	if client.IsNotFound(err) { // An older node lists none.
-		return nil, nil
-	}
 	return slices.DeleteFunc(about.Copies, func(address string) bool { return !strings.Contains(address, "://") }), err // Anything else would be read as a folder.
 }
 

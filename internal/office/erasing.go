@@ -43,7 +43,7 @@ func (o *Office) noteErasing(ctx context.Context, in Folder, e erasing) error {
 	for _, n := range e.notices {
 		add = append(add, n.Entry(city))
 	}
-	if err := o.exchange(ctx, in, add).Unshared; err != nil && !errors.Is(err, errOlderNode) {
+	if err := o.exchange(ctx, in, add).Unshared; err != nil {
 		return outage(fmt.Errorf("the stop list is changed in this folder, but not yet on the node: %w", err), "the next publication from this folder tells the node")
 	}
 

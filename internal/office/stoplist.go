@@ -27,7 +27,6 @@ type StopList struct {
 
 var (
 	errNoKey      = errors.New("no key is open")
-	errOlderNode  = errors.New("the node is too old to keep one")
 	errNodeDamage = errors.New("the stop list in the node's tray is damaged")
 )
 
@@ -102,18 +101,15 @@ func (o *Office) warn(text string) {
 	}
 }
 
-// askStopList sends one request. An older node ignores it, and answers with complaints.
+// askStopList sends one request.
 func (o *Office) askStopList(ctx context.Context, req stoplist.Request) (*stoplist.Page, error) {
 	asked, err := json.Marshal(req)
 	if err != nil {
 		return nil, err
 	}
-	page, err := o.tray(ctx, ticket.TrayRequest{Stop: asked, After: afterAllComplaints})
+	page, err := o.tray(ctx, ticket.TrayRequest{Stop: asked})
 	if err != nil {
 		return nil, err
-	}
-	if page.Stop == nil {
-		return nil, errOlderNode
 	}
 	var answer stoplist.Page
 	if err := json.Unmarshal(page.Stop, &answer); err != nil {

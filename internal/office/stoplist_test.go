@@ -52,24 +52,22 @@ func TestOnlyOfficersReadTheStopList(t *testing.T) {
 	}
 }
 
-func TestCopyDecidesBesideAnOlderNode(t *testing.T) {
+func TestAnswerWithoutAStopListStopsAPublication(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
 	c := newClerk(t)
-	older := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, `{"letters":null}`) }))
-	defer older.Close()
-	web, err := client.NewWeb(older.URL, client.HTTPOptions{})
+	listless := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, `{"letters":null}`) }))
+	defer listless.Close()
+	web, err := client.NewWeb(listless.URL, client.HTTPOptions{})
 	must(t, err)
 	defer web.Close()
 	warnings := ""
 	c.Home, c.Warn = office.Folder(c.dir), func(text string) { warnings += text }
 	c.Web = func() (*client.Web, error) { return web, nil }
-	e, _ := stoplist.WordsEntry(towntest.City, "dep/9", "Station Square")
-	c.ExchangeStopList(t.Context(), e)
-	plan, err := c.prepare(c.write("cameras.yaml", towntest.Cameras()))
-	must(t, err)
-	if problems := plan.Problems(); len(problems) == 0 || problems[0].Rule != office.ErasedRule || !strings.Contains(warnings, "too old") {
-		t.Errorf("Prepare() has the problems %v, and warns %q", problems, warnings)
+	_, err = c.prepare(c.write("cameras.yaml", towntest.Cameras()))
+	wantFault(t, err, office.Outage, "erased words could be published again")
+	if !strings.Contains(warnings, "Only withdrawals and erasures") {
+		t.Errorf("Prepare() warns %q", warnings)
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 	"context"
 	"crypto/ed25519"
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -191,11 +190,11 @@ func canWait(drafts []*draft.Draft) bool {
 	return slices.ContainsFunc(drafts, func(d *draft.Draft) bool { return !isUrgent(d) })
 }
 
-// isTrayShut reports whether an error of reading the node's list leaves open what that list has. An older
-// node has none. A key that is no officer's is left to the node's door, whose refusal says what to do.
+// isTrayShut reports whether an error of reading the node's list leaves open what that list has.
+// A key that is no officer's is left to the node's door, whose refusal says what to do.
 func (o *Office) isTrayShut(err error) bool {
 	isOwn := func(key ed25519.PublicKey) bool { return bytes.Equal(key, o.Key.Public()) }
-	return err != nil && !errors.Is(err, errOlderNode) && slices.ContainsFunc(o.Node.Known().Publishers, isOwn)
+	return err != nil && slices.ContainsFunc(o.Node.Known().Publishers, isOwn)
 }
 
 func shutTray(err error) error {

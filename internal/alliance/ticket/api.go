@@ -34,9 +34,9 @@ type TrayRequest struct {
 	Waiting bool `json:"waiting,omitempty"`
 	// Reject is the ID of such a batch, which is to be deleted. The answer is then an empty page.
 	Reject string `json:"reject,omitempty"`
-	// Stop is a stoplist.Request, which the offline verifier need not link. An older node ignores it, and its answer has no Stop.
+	// Stop is a stoplist.Request, which the offline verifier need not link.
 	Stop json.RawMessage `json:"stop,omitempty"`
-	// Cards is a card.Request. An older node ignores it too, and its answer has no Cards.
+	// Cards is a card.Request. A node of 0.8.0 ignores it, and its answer has no Cards.
 	Cards json.RawMessage `json:"cards,omitempty"`
 }
 

@@ -3,9 +3,7 @@ package client
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"net/url"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
@@ -33,14 +31,14 @@ type Invited struct {
 	Shared   bool            `json:"shared,omitempty"` // the city runs in the process of a host that was a pilot
 	// Restored goes with InvitationUnknown. It says that a restore from a backup has ended all earlier invitations.
 	Restored bool `json:"restored,omitempty"`
-	// Terms is nil unless they were asked for, and a node of an earlier release never sends them.
+	// Terms is nil unless they were asked for.
 	Terms *JoiningTerms `json:"terms,omitempty"`
 }
 
 // InvitationQuestion is the body of POST /api/v1/invitation.
 type InvitationQuestion struct {
 	Code string `json:"code"`
-	// Terms asks for Invited.Terms. Earlier releases read only 4 KiB of the answer, which those may exceed.
+	// Terms asks for Invited.Terms.
 	Terms bool `json:"terms,omitempty"`
 }
 
@@ -66,9 +64,7 @@ type JoiningDuty struct {
 // maxInvited bounds the answer about an invitation, in bytes. It has room for every rule of a book.
 const maxInvited = 256 << 10
 
-// AskInvitation asks a node about the code of an invitation. Nodes of earlier releases lack this
-// address, and refuse it with various statuses. So any refusal counts as an open invitation without
-// a host, and Apply has the last word.
+// AskInvitation asks a node about the code of an invitation.
 func AskInvitation(ctx context.Context, node *Web, code string) (*Invited, error) {
 	return askInvitation(ctx, node, InvitationQuestion{Code: code})
 }
@@ -84,11 +80,8 @@ func askInvitation(ctx context.Context, node *Web, q InvitationQuestion) (*Invit
 		return nil, err
 	}
 	answer, err := node.postRaw(ctx, "api/v1/invitation", question, maxInvited)
-	if errors.As(err, new(*url.Error)) {
-		return nil, err
-	}
 	if err != nil {
-		return &Invited{State: InvitationOpen}, nil
+		return nil, err
 	}
 	out := &Invited{}
 	if json.Unmarshal(answer, out) != nil || !out.isWellFormed() {

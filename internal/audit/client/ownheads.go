@@ -31,7 +31,7 @@ const (
 	maxOwnHeads      = 1024
 )
 
-// GetOwnHeads asks a node for its OwnHeads. Earlier releases and static copies lack them.
+// GetOwnHeads asks a node for its OwnHeads. Static copies lack them.
 func GetOwnHeads(ctx context.Context, node Getter) (*OwnHeads, error) {
 	b, err := node.Get(ctx, OwnHeadsPath, maxOwnHeadsBytes)
 	if err != nil {

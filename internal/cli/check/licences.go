@@ -38,7 +38,7 @@ func askLicences(ctx context.Context, a *app.App, only string, cities []index.Ci
 	var silent []string
 	for i, c := range cities {
 		licences[c.ID] = look.LinksIn(answers[i].Links).Licence
-		if failures[i] != nil && !client.IsNotFound(failures[i]) { // An older node states none.
+		if failures[i] != nil {
 			silent = append(silent, c.ID)
 		}
 	}

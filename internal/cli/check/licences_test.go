@@ -18,10 +18,7 @@ func noLicences([]index.City) map[string]string { return nil }
 func TestACatalogueHasOnlyTheLicenceThatItsOwnNodeStates(t *testing.T) {
 	const licence = "https://licence.example/open"
 	node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		stated, ok := map[string]string{"/open/api/v1/about": licence, "/odd/api/v1/about": "javascript:x"}[r.URL.Path]
-		if !ok {
-			w.WriteHeader(http.StatusNotFound)
-		}
+		stated := map[string]string{"/open/api/v1/about": licence, "/odd/api/v1/about": "javascript:x"}[r.URL.Path]
 		fmt.Fprintf(w, `{"links": {"licence": %q}}`, stated)
 	}))
 	defer node.Close()
@@ -30,7 +27,7 @@ func TestACatalogueHasOnlyTheLicenceThatItsOwnNodeStates(t *testing.T) {
 		a := &app.App{Err: &notes, Now: time.Now}
 		g := &graph{w: &out, datasets: map[string][]thing{}}
 		g.licencesOf = func(cities []index.City) map[string]string { return askLicences(t.Context(), a, only, cities) }
-		for _, id := range []string{"open", "odd", "older"} {
+		for _, id := range []string{"open", "odd", "none"} {
 			g.cities = append(g.cities, index.City{ID: id, URL: node.URL + "/" + id})
 			g.datasets[id] = []thing{{}}
 		}

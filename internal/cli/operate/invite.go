@@ -158,7 +158,7 @@ func (s *secretary) awaitService(ctx context.Context, dir string) {
 }
 
 func (f *inviteFlags) inviteOne(ctx context.Context, a *app.App, s *secretary) error {
-	link, err := s.invite(ctx, a, f.req)
+	link, err := s.invite(ctx, f.req)
 	if err != nil {
 		return err
 	}
@@ -212,21 +212,12 @@ func (s *secretary) sayNext(a *app.App, link *client.Link) {
 	a.Say("Give them the pilot's fingerprint too, by telephone, in person or on signed paper:\n\n    %s", term.Line(link.Fingerprint))
 }
 
-// invite waits until the city answers. A pilot of an earlier release needs a moment for that.
-func (s *secretary) invite(ctx context.Context, a *app.App, req client.InviteRequest) (*client.Link, error) {
+func (s *secretary) invite(ctx context.Context, req client.InviteRequest) (*client.Link, error) {
 	req.Log, req.At = s.Log, s.Now()
 	link, err := client.Invite(ctx, s.Pilot, req, s.Key)
 	if err != nil {
 		return nil, explainInvite(err, req.City, s.url)
 	}
-	ctx, cancel := context.WithTimeout(ctx, time.Minute)
-	defer cancel()
-	for ; ctx.Err() == nil; wake.Wait(ctx, 100*time.Millisecond, nil) { // A script uses the link at once.
-		if _, err := s.Pilot.Get(ctx, req.City+"/api/v1/log", 1<<20); err == nil {
-			return link, nil
-		}
-	}
-	a.Note("warning: %s does not answer yet; see what the pilot prints before you send the link", term.Line(link.URL))
 	return link, nil
 }
 

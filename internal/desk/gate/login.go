@@ -215,7 +215,7 @@ func (g *Gate) checkInvitation(v *visit, code string) error {
 	}
 	invited, err := client.AskInvitation(v.r.Context(), node, code)
 	switch {
-	case err != nil, invited.State == client.InvitationOpen && invited.City == "": // That stands for any refusal.
+	case err != nil:
 		if g.trail.hasRoomFor(v.r) {
 			g.opts.Logger.Warn("the node says nothing of an invitation", slog.String("city", v.City), slog.Any("err", err))
 		}

@@ -3,9 +3,7 @@ package admin
 import (
 	"crypto/rand"
 	"crypto/subtle"
-	"errors"
 	"fmt"
-	"io/fs"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -40,19 +38,16 @@ func ensureControlSecret(m config.Member) (string, error) {
 func requireSecret(secret string, next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if subtle.ConstantTimeCompare([]byte(r.Header.Get("Authorization")), []byte("Bearer "+secret)) != 1 {
-			http.Error(w, "the call lacks the secret in state/control.secret: use a program as new as the node, or restart the node if that file was changed", http.StatusUnauthorized)
+			http.Error(w, "the call lacks the secret in state/control.secret: restart the node if that file was changed", http.StatusUnauthorized)
 			return
 		}
 		next.ServeHTTP(w, r)
 	})
 }
 
-// showSecret adds the secret to a call. A node of an older release has none, and asks for none.
+// showSecret adds the secret to a call.
 func showSecret(req *http.Request, m config.Member) error {
 	secret, err := readControlSecret(m)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
 	if err != nil {
 		return fmt.Errorf("reading the secret of the control socket: %w", err)
 	}

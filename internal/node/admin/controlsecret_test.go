@@ -1,7 +1,6 @@
 package admin
 
 import (
-	"encoding/json"
 	"log/slog"
 	"net"
 	"net/http"
@@ -67,14 +66,4 @@ func TestControlSocketNeedsTheSecretInTheState(t *testing.T) {
 			t.Fatalf("a call with the secret %q gets %v", shown, err)
 		}
 	}
-}
-
-func TestNodeOfAnOlderReleaseStillLendsACheckpoint(t *testing.T) {
-	m := controlled(t)
-	serveControl(t, m, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _ = json.NewEncoder(w).Encode(checkpointed{"lent"}) }))
-	dir, done, _, err := borrowCheckpoint(t.Context(), nil, m)
-	if err != nil || dir != "lent" {
-		t.Fatalf("borrowCheckpoint = %q, %v", dir, err)
-	}
-	done()
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // Refresh asks the running node of a member to bring its list of conditions up to date, and waits for
-// that until ctx ends. A node of an older release ignores it.
+// that until ctx ends.
 func Refresh(ctx context.Context, on network.Network, m config.Member) error {
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://localhost/refresh", nil)
 	if err != nil {

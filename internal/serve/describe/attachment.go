@@ -38,7 +38,7 @@ func attachmentAddress(rd *Reader, r *index.Record, a *declarationv1.Attachment)
 		return fmt.Sprintf("%s/files/%x/%x", log, r.BodySHA256, a.GetSha256())
 	case rd.Archived:
 		return fmt.Sprintf("%s/attachments/%x", log, a.GetSha256())
-	default: // The body gives the file its name. An older node ignores that.
+	default: // The body gives the file its name.
 		return fmt.Sprintf("%s/attachments/%x?body=%x", log, a.GetSha256(), r.BodySHA256)
 	}
 }

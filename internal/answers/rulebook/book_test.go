@@ -168,3 +168,9 @@ func FuzzRule(f *testing.F) {
 		}
 	})
 }
+
+func TestARuleSaysThatItJudgesPromisedPolicies(t *testing.T) {
+	if got := Third().Rule("O-11").SaySentence(words.English()).String(); !strings.HasSuffix(got, "only promised.") {
+		t.Errorf("O-11 says %q", got)
+	}
+}

@@ -91,3 +91,9 @@ func (l *Language) Every(text *declarationv1.LocalizedText) (out Phrase) {
 // IsKeptStandIn reports whether a text is what an import writes where a table does not say what a
 // data use keeps. Signed records have no other mark of it, so that message must not be reworded.
 func (l *Language) IsKeptStandIn(text string) bool { return text == l.Text("import.kept.use") }
+
+// IsKeptOnSome reports whether a text is what an import writes where only some places of a list have a duration.
+// That message must not be reworded either.
+func (l *Language) IsKeptOnSome(text, duration string) bool {
+	return duration != "" && text == l.Text("import.kept.some", "period", l.Duration(duration))
+}

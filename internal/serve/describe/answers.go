@@ -268,6 +268,10 @@ func explainRetention(l *words.Language, s *Summary) {
 	if what != nil && words.In(what[0].Lang).IsKeptStandIn(what.String()) { // An import's stand-in says nothing.
 		what = nil
 	}
+	if what != nil && words.In(what[0].Lang).IsKeptOnSome(what.String(), s.LongestKept.GetDuration()) { // A list shows no details.
+		s.Kept.Text = l.Say("pages.kept.some", "period", s.Kept.Text)
+		what = nil
+	}
 	if len(all) == 1 || what == nil {
 		s.Kept.AddDetail(what)
 	} else { // A sign joins the lines, and "Video · Plates: 2 days" would misstate the video.
@@ -449,7 +453,7 @@ func MarkChanges(ctx context.Context, rd *Reader, rows []*Summary, forFeed bool)
 // Speaker names whose record it is, and who copied it if it comes from another register.
 func (rd *Reader) Speaker(s *Summary) words.Phrase {
 	if s.Copied {
-		return rd.Say("pages.copied.by", "name", Owner(rd, s.Record), "observer", s.Member.Link.Text)
+		return rd.Say("pages.copied.by", "name", OwnerLabel(rd, s.Record), "observer", s.Member.Link.Text)
 	}
 	return s.Member.Link.Text
 }

@@ -74,6 +74,14 @@ func Owner(rd *Reader, r *index.Record) words.Phrase {
 	return rd.Say("pages.copied.owner")
 }
 
+// OwnerLabel is Owner, whose word for an unknown owner needs a sentence around it.
+func OwnerLabel(rd *Reader, r *index.Record) words.Phrase {
+	if r.Provenance == declaration.ImportedByOthers && r.OrganisationName == "" {
+		return rd.Say("lists.owner.unnamed")
+	}
+	return Owner(rd, r)
+}
+
 // Quotation returns the start of a member's own text between quotation marks, or nil if there is no text.
 func Quotation(l *words.Language, t *declarationv1.LocalizedText) words.Phrase {
 	if text := l.Own(t); text != nil {
@@ -103,6 +111,9 @@ func NewChange(rd *Reader, c index.Change) *Change {
 		topic = rd.Say("legal_class.fact")
 	}
 	out.Brief = rd.Say("pages.changed."+out.Effect, "topic", strings.ToLower(topic.String()))
+	if c.Effect == changes.Neutral && c.Topic == changes.TopicWording {
+		out.Brief = rd.Say("pages.changed.reworded")
+	}
 	if len([]rune(out.Text.String())) <= words.BriefChars || out.Copied {
 		out.Brief = out.Text
 	}

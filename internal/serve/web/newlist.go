@@ -85,20 +85,12 @@ func withoutCounted(all []index.Change, r *index.Record) (told []index.Change, c
 	return told, len(all) - len(told)
 }
 
-// ownerInNews is describe.Owner, whose word for an unknown owner needs a sentence around it.
-func ownerInNews(rd *describe.Reader, r *index.Record) words.Phrase {
-	if r.Provenance == declaration.ImportedByOthers && r.OrganisationName == "" {
-		return rd.Say("lists.owner.unnamed")
-	}
-	return describe.Owner(rd, r)
-}
-
 func newsRowOf(rd *describe.Reader, part listing.Part, n index.News) newsRow {
 	r := n.Record
 	row := newsRow{Link: describe.RecordLink(rd, r), Lines: describe.FoldedLines(rd, n.Changes), More: n.More, InDoubt: rd.Members[r.City].InDoubt}
 	about := []words.Phrase{describe.Owner(rd, r)}
 	if r.Provenance == declaration.ImportedByOthers {
-		about[0] = rd.Say("pages.copied.by", "name", ownerInNews(rd, r), "observer", rd.CityName(r.City))
+		about[0] = rd.Say("pages.copied.by", "name", describe.OwnerLabel(rd, r), "observer", rd.CityName(r.City))
 	} else if office := news.OfficeOf(r.Body, about[0]); office != nil {
 		about = append(about, office)
 	}
@@ -153,7 +145,7 @@ func newsItem(rd *describe.Reader, part listing.Part, n index.News, row newsRow)
 	if len(n.Changes) > 0 { // What weakens comes first, and then what strengthens.
 		effect = n.Changes[0].Effect
 	}
-	title := rd.Say("pages.pair", "name", rd.Say("news.what."+string(n.What)), "value", words.Join(" – ", row.Text, ownerInNews(rd, r)))
+	title := rd.Say("pages.pair", "name", rd.Say("news.what."+string(n.What)), "value", words.Join(" – ", row.Text, describe.OwnerLabel(rd, r)))
 	description := ""
 	if part.Format != "" {
 		description = describe.WholeDescription(r.Body)

@@ -182,3 +182,24 @@ func TestHistoryIsHeadedByItsMostTellingChange(t *testing.T) {
 	w.endDay()
 	w.get(cameras+"/revisions", ok).above("</h1>").says("why it is used")
 }
+
+func TestAPeriodOfSomeDevicesIsNotSaidOfAll(t *testing.T) {
+	w := newWorld(t)
+	w.say(town+"/use/1", declaration.Publish,
+		`data_use {retention {what {texts {lang: "ko" value: "30일 동안 보관하는 장치의 데이터"}} mode: RETENTION_MODE_FIXED duration: "P30D"}}`)
+	w.say(town+"/dep/1", declaration.Publish, `deployment {data_uses: "use/1"}`)
+	w.endDay()
+	for _, path := range []string{cameras, "/en/cities/" + town, "/en/records?kind=deployment"} {
+		w.get(path, ok).says("30 days, on some of the devices")
+	}
+}
+
+func TestARewordingIsNotCalledNeutral(t *testing.T) {
+	w := newWorld(t)
+	for i, photos := range []string{"arrest photos", "arrest and parole photos"} {
+		w.say(town+"/dep/1", []declaration.Operation{declaration.Publish, declaration.Amend}[i], `deployment {name `+
+			english("Matching of faces for the investigations of the municipal police and its partners in the region")+` summary `+english("Searches "+photos+".")+`}`)
+		w.endDay()
+	}
+	w.get(cameras, ok).says("nobody has judged its meaning").lacks("A neutral change")
+}

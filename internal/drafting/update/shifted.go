@@ -67,10 +67,13 @@ func (c *comparison) secretsOf(index int) (notes string) {
 // noteSecrets notes those of a system's row. If it has any, it also notes the public cells that its bodies
 // have only as codes, such as "In use", because one of those may take a secret's place.
 func (c *comparison) noteSecrets(s *said, system *importer.System) {
-	if s.Secrets = c.secretsOf(system.Row); s.Secrets == "" {
-		return
+	if s.Secrets = c.secretsOf(system.Row); s.Secrets != "" {
+		c.noteCoded(s, system)
 	}
+}
 
+func (c *comparison) noteCoded(s *said, system *importer.System) {
+	s.Coded = nil
 	texts := s.texts()
 	for _, column := range c.used {
 		text := c.cellOf(system, column)

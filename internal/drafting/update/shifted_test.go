@@ -81,6 +81,16 @@ func (s *slippery) file(edit func(rows [][]string)) []byte {
 	return b.Bytes()
 }
 
+// bringCleanedCopy updates the table from a copy whose private columns are empty.
+func (s *slippery) bringCleanedCopy() {
+	s.bring(s.file(func(rows [][]string) {
+		for _, row := range rows[1:] {
+			row[slices.Index(rows[0], "Remark")] = ""
+			row[slices.Index(rows[0], "Keyholder")] = ""
+		}
+	}), "*")
+}
+
 // slip draws one way in which cells leave their columns, in one row or in all.
 func (s *slippery) slip(rows [][]string) {
 	from, to, way := s.IntN(len(rows[0])), s.IntN(len(rows[0])), s.IntN(4)
@@ -108,6 +118,9 @@ func TestNoSlippedSecretGoesOut(t *testing.T) {
 	waited := 0
 	for seed := range testenv.Pick[uint64](6, 150) {
 		s := newSlippery(t, seed)
+		if seed%3 == 2 {
+			s.bringCleanedCopy()
+		}
 		for range 40 {
 			file := s.file(s.slip)
 			r, err := update.Compare(s.open(file), s.opt, s.log(), nil)

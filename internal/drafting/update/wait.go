@@ -62,6 +62,7 @@ func (c *comparison) hold() error {
 	if err := c.findShifted(); err != nil {
 		return err
 	}
+	c.carrySecrets()
 	c.arrivals = c.findArrivals()
 	c.findPrivate(c.arrivals)
 	c.markKept()

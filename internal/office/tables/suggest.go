@@ -46,10 +46,22 @@ func (s *Sheet) listsColumns() bool {
 
 // guessedColumns returns the headers of the columns that only a guess publishes.
 func (s *Sheet) guessedColumns() []string {
-	if s.card != nil || s.WasBrought || s.listsColumns() && s.isFileDecided() {
+	isSaved := s.WasBrought || s.listsColumns() && s.isFileDecided()
+	switch {
+	case s.card != nil, isSaved && s.isGivenByName:
 		return nil
+	case !isSaved:
+		return s.unvouchedColumns()
 	}
-	return s.unvouchedColumns()
+
+	var still []string // Saving a guess has not made it a choice.
+	before := readMap[choices](s.folder, choicesFile)[s.key(s.firstHeads)].Guessed
+	for _, header := range s.unvouchedColumns() {
+		if slices.Contains(before, table.Key(header)) {
+			still = append(still, header)
+		}
+	}
+	return still
 }
 
 // unvouchedColumns returns the headers of the published columns whose meaning may come from a guess.

@@ -17,7 +17,9 @@ func TestAdoptionTrustsNoUnsignedImport(t *testing.T) {
 		if rows == "services" {
 			guess = "public: yes\nrows: services\ncolumns: {Service name: name, Description: summary, description_nl: summary.nl, Supplier: unused}"
 		}
-		check(t, draftsOf(t, openSheet(t, hers, "", []byte(file), guess)).Commit())
+		imported := openSheet(t, hers, "", []byte(file), guess)
+		imported.IsChosen = true
+		check(t, draftsOf(t, imported).Commit())
 
 		s := openSheet(t, hers, "", []byte(file), "")
 		s.HasPerson = true

@@ -36,7 +36,7 @@ func TestRefillTakesTheLatestCardAndAllErasedWords(t *testing.T) {
 	}
 	words, _ := stoplist.WordsEntry(m.City, "dep/1", "Berta Quillfeather")
 	copied := stopfile.File{Path: filepath.Join(folders[1], stopfile.FolderPrefix+m.City), City: m.City}
-	if _, err := copied.Add([]stoplist.Entry{words}, time.Now()); err != nil {
+	if err := copied.Merge(stopfile.Stamp(stoplist.New(m.City), []stoplist.Entry{words}, time.Now())); err != nil {
 		t.Fatal(err)
 	}
 

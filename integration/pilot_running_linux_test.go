@@ -137,11 +137,10 @@ func TestPilotKilledWhileItIsFounded(t *testing.T) {
 func TestGuidesOfAPilot(t *testing.T) {
 	t.Parallel()
 	r := newGuideReader(t)
-	ports := freePorts(t, 4)
-	r.swap("localhost:8070", ports[2])
-	r.swap("localhost:8082", ports[3])
+	ports := freePorts(t, 3)
+	r.swap("localhost:8070", ports[1])
+	r.swap("localhost:8082", ports[2])
 	r.swap("localhost:8080", ports[0])
-	r.swap("localhost:8081", ports[1])
 	r.follow(typedGuides.pilot, nil)
 }
 

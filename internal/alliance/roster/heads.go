@@ -149,12 +149,17 @@ func (r *Roster) Heartbeat(m *Member, index uint64, note []byte) (logtime.Anchor
 // ClaimedTime returns the time that Heartbeat gives an anchor if it accepts it, and verifies no
 // signature. ok is false if the lines that it needs are not even there.
 func (r *Roster) ClaimedTime(m *Member, n *checkpoint.Note) (unix int64, ok bool) {
-	keys, err := m.keysOf(n)
+	keys, err := m.keyPairOf(n)
 	if err != nil {
 		return 0, false
 	}
+	log, err := act.Verifiers(keys[0])
+	if err != nil {
+		return 0, false
+	}
+
 	for _, v := range slices.Backward(r.roots) {
-		if unix, ok = v.ClaimedTime(n, keys[:1]); ok {
+		if unix, ok = v.ClaimedTime(n, log); ok {
 			break
 		}
 	}

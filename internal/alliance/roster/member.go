@@ -187,16 +187,25 @@ func (m *Member) LogKeys(note []byte) ([]*checkpoint.Verifier, error) {
 }
 
 func (m *Member) keysOf(n *checkpoint.Note) ([]*checkpoint.Verifier, error) {
-	c, err := checkpoint.ParseCheckpoint(n.Text)
+	keys, err := m.keyPairOf(n)
 	if err != nil {
 		return nil, err
 	}
+	return act.Verifiers(keys[:]...)
+}
+
+// keyPairOf is keysOf without making the verifiers.
+func (m *Member) keyPairOf(n *checkpoint.Note) (none [2]checkpoint.VKey, _ error) {
+	c, err := checkpoint.ParseCheckpoint(n.Text)
+	if err != nil {
+		return none, err
+	}
 	for _, keys := range m.logKeys(c.Origin, c.Size) {
 		if signed(n, keys[0]) {
-			return act.Verifiers(keys[:]...)
+			return keys, nil
 		}
 	}
-	return nil, fmt.Errorf("%w: no key that %s has for its log signed this head of %s", ErrUnknownKey, m.ID(), c.Origin)
+	return none, fmt.Errorf("%w: no key that %s has for its log signed this head of %s", ErrUnknownKey, m.ID(), c.Origin)
 }
 
 // ErrUnknownKey is wrapped when a head is not signed by a key that is valid for it.

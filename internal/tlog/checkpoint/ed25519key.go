@@ -3,7 +3,10 @@ package checkpoint
 import (
 	"bytes"
 	"crypto/ed25519"
+	"encoding/hex"
 	"fmt"
+	"slices"
+	"sync"
 
 	"filippo.io/edwards25519"
 )
@@ -35,9 +38,25 @@ func VerifyEd25519(key ed25519.PublicKey, message, sig []byte) bool {
 	if len(key) != ed25519.PublicKeySize || !ed25519.Verify(key, message, sig) {
 		return false
 	}
-	r, err := new(edwards25519.Point).SetBytes(sig[:32])
-	return err == nil && !hasSmallOrder(r)
+	// ed25519.Verify takes only the canonical encoding of R, so R need not be decoded.
+	return !slices.Contains(smallOrderPoints(), [32]byte(sig))
 }
+
+// smallOrderPoints returns the canonical encodings of the eight points of small order.
+var smallOrderPoints = sync.OnceValue(func() (all [][32]byte) {
+	raw, _ := hex.DecodeString("c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac037a")
+	ofOrderEight, err := new(edwards25519.Point).SetBytes(raw)
+	if err != nil {
+		panic(err)
+	}
+
+	multiple := edwards25519.NewIdentityPoint()
+	for range 8 {
+		all = append(all, [32]byte(multiple.Bytes()))
+		multiple.Add(multiple, ofOrderEight)
+	}
+	return all
+})
 
 func hasSmallOrder(p *edwards25519.Point) bool {
 	return new(edwards25519.Point).MultByCofactor(p).Equal(edwards25519.NewIdentityPoint()) == 1

@@ -55,7 +55,7 @@ func ParseNote(b []byte) (*Note, error) {
 		return nil, fmt.Errorf("parsing note: %w", err)
 	}
 	// The text may contain blank lines; signature lines may not.
-	split := strings.LastIndex(s, "\n\n")
+	split := lastBlankLine(s)
 	if split < 0 {
 		return nil, fmt.Errorf("parsing note: %w: no blank line before signatures", ErrMalformed)
 	}
@@ -64,6 +64,18 @@ func ParseNote(b []byte) (*Note, error) {
 		return nil, fmt.Errorf("parsing note: %w", err)
 	}
 	return &Note{Text: s[:split+1], Sigs: sigs}, nil
+}
+
+// lastBlankLine is strings.LastIndex(s, "\n\n"). It searches forwards, which is many times as fast.
+func lastBlankLine(s string) int {
+	last := -1
+	for {
+		next := strings.Index(s[last+1:], "\n\n")
+		if next < 0 {
+			return last
+		}
+		last += 1 + next
+	}
 }
 
 // ClaimedTime returns the timestamp in the first line by a cosigner's key, in Unix seconds. It
@@ -138,7 +150,7 @@ func FormatSignatures(sigs []Signature) ([]byte, error) {
 }
 
 func parseSignatures(lines string) ([]Signature, error) {
-	var sigs []Signature
+	sigs := make([]Signature, 0, min(strings.Count(lines, "\n"), MaxSignatures))
 	for lines != "" {
 		line, rest, ok := strings.Cut(lines, "\n")
 		if !ok {
@@ -200,6 +212,9 @@ func checkName(name string) error {
 	if name == "" {
 		return fmt.Errorf("%w: key name is empty", ErrMalformed)
 	}
+	if isPlainName(name) {
+		return nil
+	}
 	if err := checkText(name); err != nil {
 		return fmt.Errorf("key name: %w", err)
 	}
@@ -207,4 +222,14 @@ func checkName(name string) error {
 		return fmt.Errorf("%w: key name has a space or a plus sign", ErrMalformed)
 	}
 	return nil
+}
+
+// isPlainName reports whether a name has only visible ASCII, and no plus sign.
+func isPlainName(name string) bool {
+	for i := range len(name) {
+		if c := name[i]; c <= ' ' || c > '~' || c == '+' {
+			return false
+		}
+	}
+	return true
 }

@@ -119,12 +119,15 @@ type Label struct {
 
 // NewLabel prepares a text for searching.
 func NewLabel(text string) Label {
-	l := Label{whole: keys(normal(text))}
+	l := NewName(text)
 	for word := range Words(text) {
 		l.words = append(l.words, keys(word)...)
 	}
 	return l
 }
+
+// NewName is NewLabel for a text that is only compared as a whole, with Is or Spells.
+func NewName(text string) Label { return Label{whole: keys(normal(text))} }
 
 // Is reports whether both are spellings of one text, in the singular or the plural.
 func (l Label) Is(other Label) bool {

@@ -48,7 +48,19 @@ func unsigned(r rune) rune {
 	return r
 }
 
+func isASCII(text string) bool {
+	for i := range len(text) {
+		if text[i] >= utf8.RuneSelf {
+			return false
+		}
+	}
+	return true
+}
+
 func normal(text string) string {
+	if isASCII(text) {
+		return text
+	}
 	return strings.Map(plain, norm.NFKC.String(strings.Map(unsigned, text)))
 }
 

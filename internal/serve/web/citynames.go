@@ -16,7 +16,7 @@ func namesOfMember(rd *describe.Reader, id string) []string {
 	for _, name := range rd.Members[id].Member.GetNames().GetTexts() {
 		names = append(names, name.GetValue())
 	}
-	return names
+	return slices.Compact(names) // Most languages spell a city alike.
 }
 
 // citiesHaving returns the members whose names have the words of a text, also as parts of words.
@@ -34,7 +34,7 @@ func citiesCalled(rd *describe.Reader, texts ...string) []describe.Member {
 		typed = append(typed, spelling.NewLabel(withoutTitle(text, titles)))
 	}
 	isTyped := func(name string) bool {
-		return name != "" && slices.ContainsFunc(typed, spelling.NewLabel(withoutTitle(name, titles)).Spells)
+		return name != "" && slices.ContainsFunc(typed, spelling.NewName(withoutTitle(name, titles)).Spells)
 	}
 	return describe.SomeMembers(rd, func(id string) bool { return slices.ContainsFunc(namesOfMember(rd, id), isTyped) })
 }

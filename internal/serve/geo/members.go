@@ -104,8 +104,8 @@ func viewOfMembers(placed []Member) Box {
 // Without a size, notes are left out.
 type lettering struct{ mark, name, note int }
 
-// mostNames is how many members a map names. Its page lists the others.
-const mostNames = 40
+// MostNames is how many members a map names. Its page lists the others.
+const MostNames = 40
 
 // nameMarks names as many members as it can. One whose neighbours have left it no room chooses first
 // in the next try.
@@ -116,7 +116,7 @@ func (d *Drawing) nameMarks(members []Member, size lettering) (best []memberLabe
 		if len(labels) > len(best) {
 			best = labels
 		}
-		if unnamed == nil || len(members) > mostNames {
+		if unnamed == nil || len(members) > MostNames {
 			break
 		}
 		members = append(unnamed, named...)
@@ -136,7 +136,7 @@ func (d *Drawing) nameInOrder(members []Member, size lettering) (labels []member
 	}
 	d.taken = slices.Clone(marks)
 
-	for _, m := range members[:min(len(members), mostNames)] {
+	for _, m := range members[:min(len(members), MostNames)] {
 		short := m
 		short.Text = words.Shorten(m.Text, mostLetters)
 		if size.note == 0 {
@@ -177,11 +177,7 @@ func (d *Drawing) labelBeside(m Member, marks []image.Rectangle, size lettering)
 	}
 	crowding := map[image.Rectangle]int{}
 	for _, r := range places {
-		for _, other := range marks {
-			if other.Overlaps(r.Inset(-gap)) {
-				crowding[r]++
-			}
-		}
+		crowding[r] = countOverlaps(marks, r.Inset(-gap))
 	}
 	slices.SortStableFunc(places, func(a, b image.Rectangle) int { return cmp.Compare(crowding[a], crowding[b]) })
 
@@ -209,4 +205,14 @@ func textWidth(text words.Phrase, size int) int {
 func Middle(sites index.SiteSet) Point {
 	cells, _ := cellsOf(sites)
 	return cells[0].centre()
+}
+
+// countOverlaps returns how many of the marks touch an area.
+func countOverlaps(marks []image.Rectangle, area image.Rectangle) (n int) {
+	for _, mark := range marks {
+		if mark.Overlaps(area) {
+			n++
+		}
+	}
+	return n
 }

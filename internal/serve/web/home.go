@@ -271,14 +271,12 @@ func addHomeCities(ctx context.Context, rd *describe.Reader, reach describe.Reac
 		data.Imported = words.Join(" ", reach.SayIdle(rd.Language), data.Imported)
 	}
 
-	data.Map, err = describe.DrawMembers(ctx, rd, ids, func(id string) geo.Member {
-		m := geo.Member{Link: words.Link{Text: rd.ShortName(id), Href: rd.Link("/cities/" + id)}}
-		for _, class := range []index.Class{index.Cameras, index.Algorithms} {
-			if m.Note == nil {
-				m.Note = describe.SayStock(rd.Language, reach.Stocks[id], class, index.Current)
-			}
+	link := func(id string) words.Link { return words.Link{Text: rd.ShortName(id), Href: rd.Link("/cities/" + id)} }
+	data.Map, err = describe.DrawMembers(ctx, rd, ids, link, func(id string) words.Phrase {
+		if cameras := describe.SayStock(rd.Language, reach.Stocks[id], index.Cameras, index.Current); cameras != nil {
+			return cameras
 		}
-		return m
+		return describe.SayStock(rd.Language, reach.Stocks[id], index.Algorithms, index.Current)
 	})
 	return err
 }

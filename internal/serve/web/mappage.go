@@ -66,16 +66,16 @@ func membersMapPage(ctx context.Context, rd *describe.Reader, part listing.Part,
 		return nil, err
 	}
 
-	named := func(id string) geo.Member {
-		return geo.Member{Link: words.Link{Text: rd.ShortName(id), Href: part.Link("city", id, "page", "", "zoom", "")}}
+	link := func(id string) words.Link {
+		return words.Link{Text: rd.ShortName(id), Href: part.Link("city", id, "page", "", "zoom", "")}
 	}
 	data := &mapPage{}
 	var ids []string
 	for _, m := range describe.SomeMembers(rd, func(id string) bool { return index.CountOf(counts, id) > 0 }) {
 		ids = append(ids, m.ID)
-		data.Choices = append(data.Choices, named(m.ID).Link)
+		data.Choices = append(data.Choices, link(m.ID))
 	}
-	if data.MembersMap, err = describe.DrawMembers(ctx, rd, ids, named); err != nil {
+	if data.MembersMap, err = describe.DrawMembers(ctx, rd, ids, link, nil); err != nil {
 		return nil, err
 	}
 

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 )
@@ -35,8 +36,12 @@ func (v *View) Facets(ctx context.Context, q Query, names ...string) (map[string
 		stored[v.facetColumn(ctx, name).name] = map[string]int{}
 	}
 	for s, rows := range v.sift(ctx, f) {
-		for column, counts := range stored {
-			for value, b := range s.values(column) {
+		for name, column := range s.columns() {
+			counts, isWanted := stored[name]
+			if !isWanted {
+				continue
+			}
+			for value, b := range column.values() {
 				if n := rows.common(b); n > 0 && (len(counts) < maxValues || counts[value] > 0) {
 					counts[value] += n
 				}
@@ -96,50 +101,87 @@ func spell[T any](ctx context.Context, v *View, ids map[string]T) map[string]str
 // namedParties returns the organisations that the standing records name, with their ID, Name,
 // Cities, Records and Roles. Those that most cities name come first.
 func (v *View) namedParties(ctx context.Context) []Organisation {
-	var roles []string
-	for n := range declarationv1.PartyRole_name {
-		roles = append(roles, enum(declarationv1.PartyRole(n)))
-	}
-	roles = slices.DeleteFunc(roles, func(role string) bool { return role == "" })
-	slices.Sort(roles)
 	type party struct {
-		Organisation
-		lastLog int64
+		loggedParty
+		cities int
 	}
 	parties := map[string]*party{}
-	for s, rows := range v.sift(ctx, &sieve{upto: numberOf(v.upto)}) {
-		for id, b := range s.values(partyColumn) {
-			n, p := rows.common(b), parties[id]
-			if n == 0 || p == nil && len(parties) == maxValues {
-				continue
-			}
-			if p == nil {
-				p = &party{Organisation{ID: strings.Clone(id)}, -1}
-				parties[id] = p
-			}
-			if p.Records += n; p.lastLog != s.base { // A log's segments follow each other.
-				p.Cities, p.lastLog = p.Cities+1, s.base
-			}
+	for _, inLog := range perLog(ctx, v, "parties", v.partiesOfLog) {
+		p := parties[inLog.id]
+		if p == nil && len(parties) == maxValues {
+			continue
 		}
-		for _, role := range roles {
-			for id, b := range s.values(role) {
-				if p := parties[id]; p != nil && !slices.Contains(p.Roles, role) && rows.common(b) > 0 {
-					p.Roles = append(p.Roles, role)
-				}
-			}
+		if p == nil {
+			p = &party{}
+			parties[inLog.id] = p
 		}
+		p.cities++
+		p.records += inLog.records
+		p.roles |= inLog.roles
 	}
+
 	var out []Organisation
 	for id, name := range spell(ctx, v, parties) {
-		o := parties[id].Organisation
-		o.Name = strings.Clone(name)
-		slices.Sort(o.Roles)
+		p := parties[id]
+		o := Organisation{ID: strings.Clone(id), Name: strings.Clone(name), Cities: p.cities, Records: p.records}
+		for n, role := range partyRoles() {
+			if p.roles&(1<<n) != 0 {
+				o.Roles = append(o.Roles, role)
+			}
+		}
 		out = append(out, o)
 	}
 	slices.SortFunc(out, func(a, b Organisation) int {
 		return cmp.Or(b.Cities-a.Cities, b.Records-a.Records, strings.Compare(a.ID, b.ID))
 	})
 	return out
+}
+
+// partyRoles returns the names of the roles in ascending order.
+var partyRoles = sync.OnceValue(func() (roles []string) {
+	for n := range declarationv1.PartyRole_name {
+		if role := enum(declarationv1.PartyRole(n)); role != "" {
+			roles = append(roles, role)
+		}
+	}
+	slices.Sort(roles)
+	return roles
+})
+
+// loggedParty is an organisation that the standing records of one log name.
+type loggedParty struct {
+	id      string
+	records int
+	roles   uint64 // bit n stands for partyRoles()[n]
+}
+
+func (v *View) partiesOfLog(ctx context.Context, city string) (parties []loggedParty) {
+	logs := v.logNumbers(ctx)
+	at := slices.IndexFunc(logs, func(l logNumber) bool { return l.city == city })
+	if at < 0 {
+		return nil
+	}
+
+	places := map[string]int{} // in parties, by id
+	for s, rows := range v.sift(ctx, &sieve{upto: numberOf(v.upto), logs: []int64{logs[at].base}}) {
+		for id, b := range s.values(partyColumn) {
+			n := rows.common(b)
+			if place, isKnown := places[id]; isKnown {
+				parties[place].records += n
+			} else if n > 0 && len(parties) < maxValues {
+				places[id] = len(parties)
+				parties = append(parties, loggedParty{id: strings.Clone(id), records: n}) // It must not keep a segment alive.
+			}
+		}
+		for n, role := range partyRoles() {
+			for id, b := range s.values(role) {
+				if place, isKnown := places[id]; isKnown && rows.common(b) > 0 {
+					parties[place].roles |= 1 << n
+				}
+			}
+		}
+	}
+	return parties
 }
 
 // CountOf returns the count of one value.

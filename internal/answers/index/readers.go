@@ -72,6 +72,10 @@ func (x *Index) answerAhead(ctx context.Context) {
 		_, _ = v.CitiesByID(ctx)
 		_, _ = v.Contents(ctx)
 		_, _ = v.Registers(ctx)
+		v.importedListings(ctx) // Comparing them can take long, and must not hold up the next write.
+		if _, wasAsked := x.perLog.Load(joinedKey{sharedNamesQuestion, true}); wasAsked {
+			_, _ = v.SharedNames(ctx) // The home page and the search box need them.
+		}
 		_, err := v.FirstDay(ctx) // The view keeps its first error.
 		return err
 	})

@@ -69,6 +69,24 @@ func (t rowTable) id(i int) int64 {
 	return t.base + int64(binary.LittleEndian.Uint32([]byte(t.data[i*rowSize:][:4])))
 }
 
+// having returns the rows that have one of some ascending ids.
+func (t rowTable) having(ids []int64) rowSet {
+	rows := newRowSet(t.len())
+	at := 0 // where the row's id is, or would be, in ids
+	for i := range t.len() {
+		// The rows' ids mostly ascend too, so the place is seldom searched.
+		id := t.id(i)
+		if at > 0 && ids[at-1] >= id || at < len(ids) && ids[at] < id {
+			at, _ = slices.BinarySearch(ids, id)
+		}
+		if at < len(ids) && ids[at] == id {
+			rows[i/64] |= 1 << (i % 64)
+			at++
+		}
+	}
+	return rows
+}
+
 //nolint:gosec // appendRow has converted the same numbers the other way.
 func (t rowTable) row(i int) row {
 	b, order := []byte(t.data[i*rowSize:][:rowSize]), binary.LittleEndian
@@ -89,25 +107,44 @@ func appendRow(b []byte, r row) []byte {
 	return binary.LittleEndian.AppendUint64(b, uint64(r.at))
 }
 
-// column returns the column with a name, or "".
-func (s segment) column(name string) string {
-	heads, rest := cutPart(s.data)
-	_, columns := cutPart(rest)
-	for heads != "" {
-		head, after := cutPart(heads)
-		length, next := cutUvarint(after)
-		if head == name {
-			return columns[:length]
+// segmentColumn is the values of one facet in a segment.
+type segmentColumn string
+
+// columns yields each column with its name, in the order of the names.
+func (s segment) columns() iter.Seq2[string, segmentColumn] {
+	return func(yield func(string, segmentColumn) bool) {
+		heads, rest := cutPart(s.data)
+		_, columns := cutPart(rest)
+		for heads != "" {
+			name, after := cutPart(heads)
+			length, next := cutUvarint(after)
+			if !yield(name, segmentColumn(columns[:length])) {
+				return
+			}
+			heads, columns = next, columns[length:]
 		}
-		heads, columns = next, columns[length:]
+	}
+}
+
+// values yields each value in the column with a name, with the rows that have it.
+func (s segment) values(name string) iter.Seq2[string, bitmap] {
+	return s.column(name).values()
+}
+
+// column returns the column with a name, or "".
+func (s segment) column(name string) segmentColumn {
+	for other, c := range s.columns() {
+		if other == name {
+			return c
+		}
 	}
 	return ""
 }
 
-// values yields each value in a column, with the rows that have it.
-func (s segment) values(column string) iter.Seq2[string, bitmap] {
+// values yields each value, with the rows that have it.
+func (c segmentColumn) values() iter.Seq2[string, bitmap] {
 	return func(yield func(string, bitmap) bool) {
-		for found := s.column(column); found != ""; {
+		for found := string(c); found != ""; {
 			var value, rows string
 			value, found = cutPart(found)
 			rows, found = cutPart(found)

@@ -122,32 +122,132 @@ func (v *View) sameKey(ctx context.Context, column, key string) (*Shared, error)
 // systemBytes estimates the memory of a System.
 const systemBytes = 300
 
-// SharedNames returns the names that two or more present members have, first those of most cities. It reads
-// the systems of only those cities that have written since the last call. Callers must not modify the result.
+// SharedNames returns the names that two or more present members have, first those of most cities. It sums
+// up only the names whose systems have changed since the last call. Callers must not modify the result.
 func (v *View) SharedNames(ctx context.Context) ([]*Shared, error) {
-	all := remember(v, "shared", func() (all []*Shared, size int) {
-		for key, systems := range inSeveralLogs(v.systemsByLog(ctx)) {
-			group := ShareOf(key, systems)
-			group.order = spelling.SortKey(group.Name)
-			all, size = append(all, group), size+systemBytes*len(group.Cities)
+	logs := v.systemsByLog(ctx)
+	if v.err != nil {
+		return nil, v.err
+	}
+
+	key := joinedKey{sharedNamesQuestion, v.IsToday()}
+	found, _ := v.x.perLog.Load(key)
+	last, _ := found.(sharedNames)
+
+	now := last.after(logs)
+	if v.x.dir != "" { // as in inState
+		v.x.perLog.Store(key, now)
+	}
+	return now.groups, nil
+}
+
+// sharedNamesQuestion names the last sharedNames in Index.perLog.
+const sharedNamesQuestion = "shared names"
+
+// sharedNames is a result of SharedNames, with the systems that it was made of.
+type sharedNames struct {
+	logs   [][]System // as of systemsByLog
+	groups []*Shared
+}
+
+// after returns the names that other logs share. It compares the systems themselves, so s may be of
+// any snapshot or day.
+func (s sharedNames) after(logs [][]System) sharedNames {
+	if s.logs == nil {
+		return sharedNames{logs, groupsOf(logs)}
+	}
+	changed := changedNames(s.logs, logs)
+	if len(changed) == 0 {
+		return sharedNames{logs, s.groups}
+	}
+
+	affected := make([][]System, len(logs))
+	for log, systems := range logs {
+		for i := range systems {
+			if changed[systems[i].NameKey] {
+				affected[log] = append(affected[log], systems[i])
+			}
 		}
-		slices.SortFunc(all, MostCitiesFirst)
-		return all, min(size, maxMemo/4)
-	})
-	return all, v.err
+	}
+	kept := slices.DeleteFunc(slices.Clone(s.groups), func(group *Shared) bool { return changed[group.Key] })
+
+	var groups []*Shared
+	for _, group := range groupsOf(affected) {
+		at, _ := slices.BinarySearchFunc(kept, group, MostCitiesFirst)
+		groups = append(append(groups, kept[:at]...), group)
+		kept = kept[at:]
+	}
+	return sharedNames{logs, append(groups, kept...)}
+}
+
+// groupsOf sums up the names that stand in two or more of the logs, in the order of SharedNames.
+func groupsOf(logs [][]System) (groups []*Shared) {
+	for key, systems := range inSeveralLogs(logs) {
+		group := ShareOf(key, systems)
+		group.order = spelling.SortKey(group.Name)
+		groups = append(groups, group)
+	}
+	slices.SortFunc(groups, MostCitiesFirst)
+	return groups
+}
+
+// changedNames returns the NameKeys of the systems that only one of two results of systemsByLog has.
+func changedNames(before, after [][]System) map[string]bool {
+	byCity := map[string][2][]System{}
+	for side, logs := range [][][]System{before, after} {
+		for _, systems := range logs {
+			both := byCity[systems[0].City]
+			both[side] = systems
+			byCity[systems[0].City] = both
+		}
+	}
+
+	changed := map[string]bool{}
+	for _, both := range byCity {
+		was, is := both[0], both[1]
+		if len(was) == len(is) && &was[0] == &is[0] { // The log was not read again.
+			continue
+		}
+		for len(was) > 0 || len(is) > 0 {
+			switch {
+			case len(was) > 0 && len(is) > 0 && was[0] == is[0]:
+				was = was[1:]
+				is = is[1:]
+			case len(is) == 0 || len(was) > 0 && was[0].ID <= is[0].ID:
+				changed[was[0].NameKey] = true
+				was = was[1:]
+			default:
+				changed[is[0].NameKey] = true
+				is = is[1:]
+			}
+		}
+	}
+	return changed
 }
 
 // HasSharedNames reports whether SharedNames has any. It stops at the first, and sums up none.
 func (v *View) HasSharedNames(ctx context.Context) (bool, error) {
 	has := remember(v, "has shared", func() (bool, int) {
+		members, _ := v.CitiesByID(ctx) // The view keeps its error.
+		if len(members) < 2 {
+			return false, 0
+		}
+		// Every list asks after each write. The logs that were written last come last, because
+		// only their systems must be read again.
+		states := slices.SortedFunc(slices.Values(v.logStates(ctx)), func(a, b logState) int { return cmp.Compare(a.row, b.row) })
+
 		cityOf := map[string]string{}
-		for _, systems := range v.systemsByLog(ctx) {
-			for i := range systems {
-				s := &systems[i]
-				if other, seen := cityOf[s.NameKey]; seen && other != s.City {
-					return true, 0
+		for _, state := range states {
+			if members[state.city].Left {
+				continue
+			}
+			for _, systems := range inState(ctx, v, state, systemsQuestion, v.namedSystems) {
+				for i := range systems {
+					if other, seen := cityOf[systems[i].NameKey]; seen && other != state.city {
+						return true, 0
+					}
+					cityOf[systems[i].NameKey] = state.city
 				}
-				cityOf[s.NameKey] = s.City
 			}
 		}
 		return false, 0
@@ -155,16 +255,23 @@ func (v *View) HasSharedNames(ctx context.Context) (bool, error) {
 	return has, v.err
 }
 
-// systemsByLog returns the systems with a NameKey of each present member, or nil if there is only one member.
+// systemsByLog returns the systems with a NameKey of each present member that has any, or nil if
+// there is only one member.
 func (v *View) systemsByLog(ctx context.Context) [][]System {
 	members, _ := v.CitiesByID(ctx) // The view keeps its error.
 	if len(members) < 2 {
 		return nil
 	}
-	logs := perLog(ctx, v, "systems", func(ctx context.Context, city string) [][]System {
-		return [][]System{v.readSystems(ctx, "+k.name_key IS NOT NULL AND k.id"+idsOfThird, city)}
-	})
+	logs := perLog(ctx, v, systemsQuestion, v.namedSystems)
 	return slices.DeleteFunc(logs, func(systems []System) bool { return systems == nil || members[systems[0].City].Left })
+}
+
+// systemsQuestion names the results of namedSystems that are kept for each log.
+const systemsQuestion = "systems"
+
+// namedSystems returns a city's systems with a NameKey as one element, so that perLog copies none.
+func (v *View) namedSystems(ctx context.Context, city string) [][]System {
+	return [][]System{v.readSystems(ctx, "+k.name_key IS NOT NULL AND k.id"+idsOfThird, city)}
 }
 
 // idsOfThird is the range of ids of the city ?3.

@@ -178,24 +178,16 @@ func (f *sieve) rowsOf(s segment) rowSet {
 			rows[n] &^= word
 		}
 	}
-	if isToday && !f.searches {
+	if f.searches {
+		for n, word := range table.having(hits) {
+			rows[n] &= word
+		}
+	}
+	if isToday {
 		return rows
 	}
-	var mayHit [2 * perSegment]bool // by the last bits of an id; it spares most rows the search
-	for _, id := range hits[:min(len(hits), len(mayHit))] {
-		mayHit[id%int64(len(mayHit))] = true
-	}
 	for i := range rows.backward() {
-		if f.searches && len(hits) <= len(mayHit) && !mayHit[table.id(i)%int64(len(mayHit))] {
-			rows.remove(i)
-			continue
-		}
-		r := table.row(i)
-		fits := r.from <= f.upto && f.upto < r.until
-		if fits && f.searches {
-			_, fits = slices.BinarySearch(hits, r.id)
-		}
-		if !fits {
+		if r := table.row(i); f.upto < r.from || r.until <= f.upto {
 			rows.remove(i)
 		}
 	}

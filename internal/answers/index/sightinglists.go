@@ -121,13 +121,7 @@ func (v *View) pairing(ctx context.Context) *pairing {
 		p := &pairing{ties: map[int64]map[string]sighting.Tie{}, ownLists: map[string][]*Listing{}, members: map[string]City{}}
 		p.Organisations, p.Members = map[string]bool{}, map[string]string{}
 		var copies []*Listing
-		for _, l := range perLog(ctx, v, "places", func(ctx context.Context, city string) []*Listing {
-			const imports = "SELECT 1 FROM city c CROSS JOIN record_revision INDEXED BY record_imported WHERE c.city = ? AND provenance <> 'CITY_OWN' AND id" + cityIDs + " LIMIT 1"
-			if !value[bool](ctx, v.conn, imports, city) { // Every page asks after each write, and this reads none of the log's rows.
-				return nil
-			}
-			return v.listings(ctx, city, hasPlaces+" AND a.provenance <> 'CITY_OWN' AND "+stands)
-		}) {
+		for _, l := range v.importedListings(ctx) {
 			p.OpenStreetMap = p.OpenStreetMap || l.OpenStreetMap
 			if l.isCopy {
 				copies = append(copies, l)
@@ -137,6 +131,17 @@ func (v *View) pairing(ctx context.Context) *pairing {
 			v.pair(ctx, p, copies)
 		}
 		return p, min(128*len(copies), maxMemo/8) // Every page needs it, however large it is.
+	})
+}
+
+// importedListings returns the lists of places that all logs have imported.
+func (v *View) importedListings(ctx context.Context) []*Listing {
+	return perLog(ctx, v, "places", func(ctx context.Context, city string) []*Listing {
+		const imports = "SELECT 1 FROM city c CROSS JOIN record_revision INDEXED BY record_imported WHERE c.city = ? AND provenance <> 'CITY_OWN' AND id" + cityIDs + " LIMIT 1"
+		if !value[bool](ctx, v.conn, imports, city) { // Every page asks after each write, and this reads none of the log's rows.
+			return nil
+		}
+		return v.listings(ctx, city, hasPlaces+" AND a.provenance <> 'CITY_OWN' AND "+stands)
 	})
 }
 

@@ -41,6 +41,8 @@ type frame struct {
 	Day, AsOf, Template string
 	Archived            bool
 	Title, Lede         words.Phrase
+	Crumbs              []words.Link
+	Tabs                []listing.Choice
 	List                *listing.List
 	Data                any
 }
@@ -48,7 +50,7 @@ type frame struct {
 func (v *visit) frame(p *page) *frame {
 	return &frame{
 		visit: v, page: p, Day: v.Day, AsOf: v.AsOf, Archived: v.Archived,
-		Template: p.Template, Title: p.Title, Lede: p.Lede, List: p.List, Data: p.Data,
+		Template: p.Template, Title: p.Title, Lede: p.Lede, Crumbs: p.Crumbs, Tabs: p.Tabs, List: p.List, Data: p.Data,
 	}
 }
 

@@ -1,6 +1,7 @@
 package logstore
 
 import (
+	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -10,7 +11,9 @@ import (
 	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
+	"golang.org/x/sync/errgroup"
 
+	"github.com/cityproof/cityproof/internal/ledger/entrystore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
@@ -63,11 +66,13 @@ func (l *Log) stopped() bool {
 
 // commit applies what it can of the requests, and refuses the others. finish answers the applied ones.
 func (l *Log) commit(requests []*request) {
+	leaves := countLeaves(requests)
 	c := &commit{
 		log:        l,
 		batch:      l.db.NewIndexedBatch(),
 		waiting:    requests,
-		identities: make(map[[32]byte]uint64, len(requests)),
+		leaves:     make([]newLeaf, 0, leaves),
+		identities: make(map[[32]byte]uint64, leaves),
 	}
 	defer func() {
 		if r := recover(); r != nil { // a broken invariant of ours: the edge in memory cannot be trusted any more
@@ -158,7 +163,7 @@ func (c *commit) refuseAll(err error) {
 // failure of the storage.
 func (c *commit) assemble() error {
 	impure := !c.log.opts.PureIdentity || slices.ContainsFunc(c.waiting, func(r *request) bool { return r.group.HasVoid })
-	if err := lookUpAll(c.log.db.Reader(), c.waiting, impure); err != nil {
+	if err := lookUpAll(c.log.db.Reader(), &c.log.filter, c.waiting, impure); err != nil {
 		return err
 	}
 	for {
@@ -261,15 +266,8 @@ func (c *commit) grow(b *pebble.Batch) (*head, error) {
 	if len(c.leaves) == 0 {
 		return c.log.tip, nil
 	}
-	entries := make([][]byte, 0, len(c.leaves))
-	for i := range c.leaves {
-		entries = append(entries, c.leaves[i].Entry)
-	}
-	view, err := c.log.entries.Append(b, entries)
+	view, err := c.putLeaves(b)
 	if err != nil {
-		return nil, err
-	}
-	if err := errors.Join(c.putIndexes(b), c.putTiles(b)); err != nil {
 		return nil, err
 	}
 	h := newHead(c.log.edge, view)
@@ -284,31 +282,98 @@ func (c *commit) grow(b *pebble.Batch) (*head, error) {
 	return h, nil
 }
 
-// putIndexes adds the identities and leaf hashes of the new leaves.
+// manyLeaves is the size from which a commit's keys take longer to make than a goroutine to start.
+const manyLeaves = 64
+
+// putLeaves writes the new entries, and adds their keys to b. For many leaves it makes the keys while
+// the entries are being synced. It returns only when both are done, so b is never applied before that.
+func (c *commit) putLeaves(b *pebble.Batch) (*entrystore.View, error) {
+	entries := make([][]byte, 0, len(c.leaves))
+	for i := range c.leaves {
+		entries = append(entries, c.leaves[i].Entry)
+	}
+	putKeys := func() error { return errors.Join(c.putIndexes(b), c.putTiles(b)) }
+	if len(c.leaves) < manyLeaves {
+		view, err := c.log.entries.Append(b, entries)
+		if err != nil {
+			return nil, err
+		}
+		return view, putKeys()
+	}
+
+	var keys errgroup.Group
+	keys.Go(func() error { return c.call("making keys", putKeys) })
+	defer keys.Wait() //nolint:errcheck // It is for a panic, after which b is given up.
+	places := c.log.db.NewBatch()
+	defer places.Close()
+	view, err := c.log.entries.Append(places, entries)
+	if err := errors.Join(err, keys.Wait()); err != nil {
+		return nil, err
+	}
+	return view, b.Apply(places, nil)
+}
+
+// putIndexes adds the leaf hashes and identities of the new leaves. It adds them in the order of
+// their keys, because Pebble's memtable then finds the place of each from that of the one before.
 func (c *commit) putIndexes(b *pebble.Batch) error {
-	index := c.next - uint64(len(c.leaves))
-	hashes := make(map[proof.Hash]bool, len(c.leaves)) // of this commit
+	first := c.next - uint64(len(c.leaves))
 	var key [1 + len(proof.Hash{})]byte
 	var value [8]byte
-	for i := range c.leaves {
+	put := func(prefix byte, hash *[32]byte, leaf int) error {
+		key[0] = prefix
+		copy(key[1:], hash[:])
+		binary.BigEndian.PutUint64(value[:], first+uint64(leaf))
+		return b.Set(key[:], value[:], nil)
+	}
+
+	var previous *newLeaf
+	for _, i := range c.sortedBy(func(leaf *newLeaf) *[32]byte { return (*[32]byte)(&leaf.hash) }) {
 		leaf := &c.leaves[i]
-		binary.BigEndian.PutUint64(value[:], index+uint64(i))
-		key[0] = pebbledb.PrefixIdentity
-		copy(key[1:], leaf.Identity[:])
-		if err := b.Set(key[:], value[:], nil); err != nil {
-			return fmt.Errorf("storing an identity: %w", err)
-		}
-		if leaf.known || hashes[leaf.hash] {
+		isFirst := !leaf.known && (previous == nil || previous.hash != leaf.hash)
+		previous = leaf
+		if !isFirst {
 			continue
 		}
-		hashes[leaf.hash] = true
-		key[0] = pebbledb.PrefixLeafHash
-		copy(key[1:], leaf.hash[:])
-		if err := b.Set(key[:], value[:], nil); err != nil {
+		if err := put(pebbledb.PrefixLeafHash, (*[32]byte)(&leaf.hash), i); err != nil {
 			return fmt.Errorf("storing a leaf hash: %w", err)
 		}
 	}
+
+	for _, i := range c.sortedBy(func(leaf *newLeaf) *[32]byte { return &leaf.Identity }) {
+		identity := &c.leaves[i].Identity
+		c.log.filter.add(identity)
+		if err := put(pebbledb.PrefixIdentity, identity, i); err != nil {
+			return fmt.Errorf("storing an identity: %w", err)
+		}
+	}
 	return nil
+}
+
+// sortedBy returns the places in c.leaves in the order of a hash. Equal ones keep their order.
+func (c *commit) sortedBy(hashOf func(*newLeaf) *[32]byte) []int {
+	// Numbers sort several times as fast as hashes. Each has the start of a hash above its place.
+	const placeBits = 32
+	numbers := make([]uint64, len(c.leaves))
+	for i := range c.leaves {
+		numbers[i] = uint64(binary.BigEndian.Uint32(hashOf(&c.leaves[i])[:]))<<placeBits | uint64(i)
+	}
+	slices.Sort(numbers)
+
+	places := make([]int, len(numbers))
+	start := 0 // of the hashes that begin alike
+	for i, number := range numbers {
+		places[i] = int(number % (1 << placeBits))
+		if i+1 < len(numbers) && numbers[i+1]>>placeBits == number>>placeBits {
+			continue
+		}
+		if i > start {
+			slices.SortStableFunc(places[start:i+1], func(a, b int) int {
+				return bytes.Compare(hashOf(&c.leaves[a])[:], hashOf(&c.leaves[b])[:])
+			})
+		}
+		start = i + 1
+	}
+	return places
 }
 
 // putTiles appends the new leaves to the edge and adds the tiles that became full.

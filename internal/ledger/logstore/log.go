@@ -165,6 +165,7 @@ type Log struct {
 	edge    *tile.Edge
 	entries *entrystore.Writer
 	tip     *head
+	filter  identityFilter
 
 	applied chan applied // from the writer to finish
 

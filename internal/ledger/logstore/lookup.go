@@ -19,15 +19,22 @@ type known struct {
 }
 
 // lookUpAll looks up the identity of every leaf in the requests, and its leaf hash if withHashes is set.
+// It leaves out the identities that the filter knows to be new.
 //
 // Almost all lookups miss. One iterator that seeks in key order and uses the lowest level's Bloom filters answers them
 // from memory. Single Gets read a block for each leaf, which took 60 % of the writer's time.
-func lookUpAll(r pebble.Reader, requests []*request, withHashes bool) error {
+func lookUpAll(r pebble.Reader, filter *identityFilter, requests []*request, withHashes bool) error {
+	if err := filter.offer(r, countLeaves(requests)); err != nil {
+		return err
+	}
+
 	var identities, leafHashes []probe
 	for _, q := range requests {
 		for i := range q.known {
 			q.known[i] = known{}
-			identities = append(identities, probe{q.group.Leaves[i].Identity, &q.known[i]})
+			if identity := &q.group.Leaves[i].Identity; !filter.isNew(identity) {
+				identities = append(identities, probe{*identity, &q.known[i]})
+			}
 			if withHashes {
 				leafHashes = append(leafHashes, probe{q.hashes[i], &q.known[i]})
 			}
@@ -40,6 +47,13 @@ func lookUpAll(r pebble.Reader, requests []*request, withHashes bool) error {
 	return find(r, pebbledb.PrefixLeafHash, leafHashes, func(k *known, _ uint64) { k.leafHash = true })
 }
 
+func countLeaves(requests []*request) (n int) {
+	for _, q := range requests {
+		n += len(q.group.Leaves)
+	}
+	return n
+}
+
 // probe is one key to look for.
 type probe struct {
 	hash [32]byte
@@ -48,6 +62,9 @@ type probe struct {
 
 // find calls found for each probe whose key is in the database.
 func find(r pebble.Reader, prefix byte, probes []probe, found func(leaf *known, index uint64)) (err error) {
+	if len(probes) == 0 {
+		return nil
+	}
 	slices.SortFunc(probes, func(a, b probe) int { return bytes.Compare(a.hash[:], b.hash[:]) })
 	it, err := r.NewIter(&pebble.IterOptions{
 		LowerBound:   []byte{prefix},

@@ -37,7 +37,7 @@ func (v *View) Fruitful(ctx context.Context, texts []string) (fruitful []string,
 		}
 	}
 	slices.Sort(examples)
-	standing := v.ids(ctx, &sieve{upto: numberOf(v.upto), searches: true, hits: examples})
+	standing := v.ids(ctx, &sieve{upto: numberOf(v.upto), searches: true, hitRows: v.rowsHaving(ctx, examples, nil)})
 
 	for _, text := range texts {
 		try, isKept := tries[text]

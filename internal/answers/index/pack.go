@@ -185,7 +185,7 @@ func (v *View) segments(ctx context.Context, order func([]segmentKey) iter.Seq2[
 			if !ok {
 				data = v.readSegment(ctx, key)
 			}
-			if v.err != nil || data != "" && !yield(segment{base, data}) {
+			if v.err != nil || data != "" && !yield(segment{key.number, base, data}) {
 				return
 			}
 		}

@@ -22,8 +22,9 @@ import (
 // Fixed-size numbers are little-endian. Only this program writes segments, and their hashes are
 // checked when they are read, so the methods trust the bytes.
 type segment struct {
-	base int64 // the id of its log's entry 0
-	data string
+	number int64
+	base   int64 // the id of its log's entry 0
+	data   string
 }
 
 // row is what a segment knows of a row of answer, besides its facets.

@@ -54,8 +54,9 @@ type sieve struct {
 	unlisted *columnFilter // its rows don't pass; may be nil
 	logs     []int64       // the bases of the only logs whose rows can pass, or nil for all
 	searches bool
-	hits     []int64 // of the search, ascending
-	widened  []int64 // those of hits that only another word for a typed one has found
+	hits     []int64          // of the search, ascending
+	widened  []int64          // those of hits that only another word for a typed one has found
+	hitRows  map[int64]rowSet // see rowsHaving
 }
 
 // columnFilter lets those rows pass that have one of some values.
@@ -134,24 +135,46 @@ func (v *View) newSieve(ctx context.Context, q Query) (f *sieve, err error) {
 			f.logs = append(f.logs, l.base)
 		}
 	}
-	if f.searches {
-		var result found
-		result, err = v.find(ctx, q.Text)
-		f.hits = result.ids
-		f.widened = result.widened
+	if !f.searches {
+		return f, nil
 	}
-	return f, err
+
+	result, err := v.find(ctx, q.Text)
+	if err != nil {
+		return nil, err
+	}
+	f.hits = result.ids
+	f.widened = result.widened
+	// A page sifts one search several times, for its rows and for its counts.
+	f.hitRows = remember(v, fmt.Sprint("rows found ", f.logs, q.Text), func() (map[int64]rowSet, int) {
+		rows := v.rowsHaving(ctx, f.hits, f.logs)
+		return rows, 128 * len(rows)
+	})
+	return f, v.err
+}
+
+// rowsHaving returns the rows that have one of some ascending ids, by the number of their segment.
+// logs is as in a sieve. Segments without such rows are left out.
+func (v *View) rowsHaving(ctx context.Context, ids, logs []int64) map[int64]rowSet {
+	found := map[int64]rowSet{}
+	for s := range v.segments(ctx, slices.All, logs...) {
+		from, _ := slices.BinarySearch(ids, s.base)
+		to, _ := slices.BinarySearch(ids, s.base+perCity)
+		if from == to {
+			continue
+		}
+		if rows := s.rows().having(ids[from:to]); rows.len() > 0 {
+			found[s.number] = rows
+		}
+	}
+	return found
 }
 
 // rowsOf returns the rows of a segment that stand on the day and fit the query, or nil.
 func (f *sieve) rowsOf(s segment) rowSet {
-	hits := f.hits
-	if f.searches {
-		from, _ := slices.BinarySearch(hits, s.base)
-		to, _ := slices.BinarySearch(hits, s.base+perCity)
-		if hits = hits[from:to]; len(hits) == 0 {
-			return nil
-		}
+	hitRows := f.hitRows[s.number]
+	if f.searches && hitRows == nil {
+		return nil
 	}
 	table := s.rows()
 	rows := newRowSet(table.len())
@@ -178,10 +201,8 @@ func (f *sieve) rowsOf(s segment) rowSet {
 			rows[n] &^= word
 		}
 	}
-	if f.searches {
-		for n, word := range table.having(hits) {
-			rows[n] &= word
-		}
+	for n, word := range hitRows {
+		rows[n] &= word
 	}
 	if isToday {
 		return rows

@@ -81,7 +81,7 @@ func (v *View) Widening(ctx context.Context, q Query) (w Widening, err error) {
 		if err != nil {
 			return w, err
 		}
-		s.hits = f.widened
+		s.hitRows = v.rowsHaving(ctx, f.widened, s.logs)
 		listed = v.ids(ctx, s)
 	}
 

@@ -40,10 +40,14 @@ func (r *report) againstTessera() (out []ratio) {
 		for _, t := range []struct {
 			name, measure string
 			least         float64
+			withAntispam  float64 // in place of least
 		}{
-			{"1 writer", measureAppend(1), 15}, {"16 writers", measureAppend(16), 10},
-			{"256 writers", measureAppend(256), 1.7}, {"batched", measureBatch, 1.5},
+			{"1 writer", measureAppend(1), 15, 15}, {"16 writers", measureAppend(16), 10, 10},
+			{"256 writers", measureAppend(256), 1.7, 5}, {"batched", measureBatch, 1.5, 4},
 		} {
+			if peer != subjectTessera {
+				t.least = t.withAntispam
+			}
 			ours, ok := r.of(subjectEngine, t.measure, result.rate)
 			theirs, also := r.of(peer, t.measure, result.rate)
 			if ok && also {

@@ -17,6 +17,7 @@ import (
 	"github.com/klauspost/compress/gzip"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
+	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/listing"
@@ -49,8 +50,10 @@ type archiver struct {
 	site   *Site
 	queue  []*visit
 	queued map[string]bool // by static address
-	pages  int
-	done   uint64
+	// links has the attribute that replaces one in a page, once its target is in the archive. Most links are on every page.
+	links map[string][]byte
+	pages int
+	done  uint64
 }
 
 // Archive writes the site as files and returns the number of pages. It follows the links from the home page and from
@@ -58,8 +61,9 @@ type archiver struct {
 // So are workbooks and the pictures of charts, which say nothing that the pages and CSV files don't.
 func Archive(ctx context.Context, x *index.Index, site Options, opts ArchiveOptions) (pages int, err error) {
 	site.Patient = true
-	a := &archiver{ArchiveOptions: opts, site: New(x, site), queued: map[string]bool{}}
+	a := &archiver{ArchiveOptions: opts, site: New(x, site), queued: map[string]bool{}, links: map[string][]byte{}}
 	a.site.archived = true
+	a.site.archivedMarks = map[[2]string][]rulebook.Mark{}
 	if err := a.begin(ctx); err != nil {
 		return 0, err
 	}
@@ -149,10 +153,9 @@ func (a *archiver) redirect(dir, to string) error {
 }
 
 // These match only our own markup, because quotes and angle brackets in a city's text are escaped.
-var (
-	localLink  = lazy.Regexp(` href="/[^"]*"`)
-	serverForm = lazy.Regexp(`(?s)<form [^>]*action=.*?</form>`)
-)
+const localLink = ` href="/`
+
+var serverForm = lazy.Regexp(`(?s)<form [^>]*action=.*?</form>`)
 
 // write renders one page or list, and queues what it links to.
 func (a *archiver) write(ctx context.Context, v *visit) error {
@@ -173,17 +176,33 @@ func (a *archiver) write(ctx context.Context, v *visit) error {
 	name, body := strings.TrimPrefix(a.site.staticAddress(address), a.site.opts.Base+"/"), out.body()
 	if strings.HasSuffix(name, "/") {
 		name += "index.html"
-		body = localLink.ReplaceAllFunc(serverForm.ReplaceAll(body, nil), func(attribute []byte) []byte {
-			to := a.follow(v, html.UnescapeString(strings.Split(string(attribute), `"`)[1]))
-			if to == "" {
-				return nil
-			}
-			return fmt.Appendf(nil, ` href="%s"`, html.EscapeString(to))
-		})
+		body = a.relink(v, serverForm.ReplaceAll(body, nil))
 	} else if next, _, ok := strings.Cut(out.header.Get("Link"), `>; rel="next"`); ok {
 		a.follow(v, next[1:])
 	}
 	return a.Folder.WriteFile(name, body)
+}
+
+// relink leads the links of a page to their targets in the archive, and removes those that have none.
+func (a *archiver) relink(from *visit, page []byte) []byte {
+	out := make([]byte, 0, len(page))
+	for {
+		before, link, _ := bytes.Cut(page, []byte(localLink))
+		address, after, isLink := bytes.Cut(link, []byte(`"`))
+		if !isLink {
+			return append(out, page...)
+		}
+
+		attribute, isKnown := a.links[string(address)]
+		if !isKnown {
+			if to := a.follow(from, "/"+html.UnescapeString(string(address))); to != "" {
+				attribute = fmt.Appendf(nil, ` href="%s"`, html.EscapeString(to))
+				a.links[string(address)] = attribute
+			}
+		}
+		out = append(append(out, before...), attribute...)
+		page = after
+	}
 }
 
 // follow returns the address that a link has in the archive, and queues its page. It returns "" if the archive leaves the
@@ -211,9 +230,14 @@ func (a *archiver) follow(from *visit, address string) string {
 	if to.isLateListOfPlaces() {
 		return ""
 	}
+
+	isKept := from == nil || keepsLink(from, to)
+	if to.query.Has("about") && to.query.Has("page") && to.route.pattern == rulePattern {
+		to.query.Del("about") // All marks of a rule share its list. With a copy for each, 400 marks would make 8,000 pages.
+	}
 	static := a.site.staticAddress(to.sameQuery(to.path + to.format))
 	if !a.queued[static] {
-		if from != nil && !keepsLink(from, to) {
+		if !isKept {
 			return ""
 		}
 		a.queued[static], a.queue = true, append(a.queue, to)

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"fmt"
 	"io/fs"
 	"net/url"
 	"path"
@@ -10,6 +11,7 @@ import (
 	"golang.org/x/net/html"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/serve/listing"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -81,5 +83,45 @@ func TestArchiveNeedsNoServer(t *testing.T) {
 				t.Fatalf("%s links to %v, which is not in the archive (%v)", name, u, err)
 			}
 		}
+	}
+}
+
+func TestArchiveHasEachPartOfARulesListOnce(t *testing.T) {
+	testenv.Long(t)
+	const marks, parts = 2*listing.PageRows + 1, 3
+	w := newWorld(t)
+	for n := range marks {
+		w.imports(town, "", n+1)
+	}
+	w.endDay()
+	w.Now = w.Now.AddDate(0, 0, 200) // The records should be complete by now.
+	w.endDay()
+	folder := memoryFolder{}
+	_, err := Archive(t.Context(), w.index, w.site.opts, ArchiveOptions{
+		Folder: folder, Languages: []string{"en"}, Progress: func(uint64, uint64) {},
+		Failed: func(address string, err error) { t.Errorf("writing %s: %v", address, err) },
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	addressOf := func(query string) string { return w.site.staticAddress(base + "/en/rules/O-30" + query) }
+	pageAt := func(address string) string { return folder[address[len(base)+1:]+"index.html"] }
+	second := addressOf("?city=" + town + "&page=2")
+	for n := range marks {
+		about := url.QueryEscape(fmt.Sprint(town, "/dep/", n+1))
+		if page := pageAt(addressOf("?about=" + about + "&city=" + town)); !strings.Contains(page, `href="`+second) {
+			t.Fatalf("the page of mark %d (%d bytes) does not lead to the list's second part", n+1, len(page))
+		}
+	}
+
+	pages := 0
+	for name := range folder {
+		if strings.HasPrefix(base+"/"+name, addressOf("")) {
+			pages++
+		}
+	}
+	if want := 1 + marks + parts; pages != want {
+		t.Errorf("the rule has %d pages, want %d", pages, want)
 	}
 }

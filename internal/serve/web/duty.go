@@ -96,8 +96,17 @@ func stillCounting(v *visit) words.Phrase {
 
 // loadMarks prepares a page that shows one member's marks by one rule.
 func (v *visit) loadMarks(ctx context.Context, city, rule string) (err error) {
+	key := [2]string{city, rule}
+	if marks, isKnown := v.site.archivedMarks[key]; isKnown {
+		v.marks = slices.Clone(marks)
+		return nil
+	}
+
 	v.marks, err = v.site.judge.Marks(ctx, v.AsOf, []string{city}, rule, v.wait(patience))
 	slices.SortFunc(v.marks, rulebook.ByUrgency)
+	if err == nil && v.site.archived {
+		v.site.archivedMarks[key] = slices.Clone(v.marks)
+	}
 	return err
 }
 

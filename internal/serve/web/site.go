@@ -90,13 +90,15 @@ type Options struct {
 
 // Site is the public site of one index.
 type Site struct {
-	index     *index.Index
-	judge     *rulebook.Judge
-	opts      Options
-	archived  bool // see Archive
-	routes    []route
-	lookFiles lookFiles
-	licences  *licences
+	index    *index.Index
+	judge    *rulebook.Judge
+	opts     Options
+	archived bool // see Archive
+	// archivedMarks keeps what loadMarks has found, by city and rule. An archive has a page for each mark, of one day.
+	archivedMarks map[[2]string][]rulebook.Mark
+	routes        []route
+	lookFiles     lookFiles
+	licences      *licences
 	*bounds
 }
 

@@ -82,8 +82,12 @@ func (c *City) systemThatNames(assessment *declarationv1.Body) *declarationv1.Bo
 
 // Name is like City.Name, and also knows the batch's new records.
 func (b *Batch) Name(body *declarationv1.Body) words.Phrase {
+	covers := body.GetAssessment().GetCovers()
+	if len(covers) == 0 { // A table's batch has thousands of drafts, and each of them is named.
+		return b.city.Name(body, b.l)
+	}
 	for _, d := range b.Drafts {
-		if slices.Contains(body.GetAssessment().GetCovers(), d.Nickname()) {
+		if slices.Contains(covers, d.Nickname()) {
 			return b.l.Say("desk.assessment.of", "name", nameOf(d.Body, b.l))
 		}
 	}

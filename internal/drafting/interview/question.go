@@ -227,10 +227,17 @@ var withCode = lazy.Regexp(`\s*;[^;]*_.*`)
 
 // offer adds values of a question's field to its options.
 func (b *Batch) offer(q *Question, values []string) {
+	isOffered := make(map[string]bool, len(q.Options)+len(values))
+	for _, o := range q.Options {
+		isOffered[o.Value] = true
+	}
+
 	for _, value := range values {
-		if q.option(value) != nil {
+		if isOffered[value] {
 			continue
 		}
+		isOffered[value] = true
+
 		o := &Option{Value: value, sets: []string{q.path + "=" + value}}
 		o.Label = or(b.say("desk.q."+q.id+"."+value), b.valueLabel(b.describe(q.path), value))
 		o.Hint = b.say("desk.q." + q.id + "." + value + ".hint")

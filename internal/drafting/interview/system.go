@@ -171,8 +171,16 @@ func (b *Batch) softwarePage() *Page {
 	can := b.ask("can", "deployment.capabilities", "LOCAL:fraud_risk_scoring", "LOCAL:people_risk_scoring", "LOCAL:predictive_policing", "DPV_AI:FaceRecognition", "DPV_AI:ChatbotCapability")
 	isAlgorithm := b.isType("algorithm_or_ai")
 	return b.page("uses", when(isAlgorithm, b.orNone(can, "deployment.autonomy")), when(isAlgorithm, b.ask("autonomy", "deployment.autonomy")),
-		when(b.isPlatform() && b.published("deployment") != nil, b.ask("feeds", "deployment.feeds").optional()), personal,
-		when(isAlgorithm, b.legalClass()))
+		b.feeds(), personal, when(isAlgorithm, b.legalClass()))
+}
+
+// feeds asks a platform for the systems that feed it, and is nil for other systems. It offers all
+// of the city's systems, so it must not be built for each row of a table only to be dropped.
+func (b *Batch) feeds() *Question {
+	if !b.isPlatform() || b.published("deployment") == nil {
+		return nil
+	}
+	return b.ask("feeds", "deployment.feeds").optional()
 }
 
 // legalClass asks for the city's own word, which nothing derives or suggests. It is a menu, because

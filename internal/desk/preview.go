@@ -41,15 +41,15 @@ func (p *checkPage) foresee(ctx context.Context) error {
 	entries := backdrop(city, drafts)
 	var before, after []rulebook.Mark
 	err = withScratch(ctx, book, today, id, since, func(s *index.Scratch) error {
-		err := s.Try(ctx, entries, false, func() (err error) {
-			before, err = book.Foresee(ctx, s, id)
-			return err
-		})
-		if err != nil {
-			return err
-		}
 		s.Facets = true
-		return s.Try(ctx, append(entries, p.entries(city, drafts)...), false, func() (err error) {
+		return s.Try(ctx, entries, false, func() (err error) {
+			if before, err = book.Foresee(ctx, s, id); err != nil {
+				return err
+			}
+
+			if err := s.Append(ctx, p.entries(city, drafts)); err != nil {
+				return err
+			}
 			if after, err = book.Foresee(ctx, s, id); err != nil {
 				return err
 			}

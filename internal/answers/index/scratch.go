@@ -17,6 +17,7 @@ type Scratch struct {
 	*Session
 	logs     map[string]*writer
 	reversed bool // the order of the last Try
+	added    int  // entries since the last Try began
 	// Facets makes the entries that are added fit for pages, which takes longer.
 	Facets bool
 }
@@ -88,14 +89,25 @@ func (s *Scratch) Try(ctx context.Context, entries []Invented, reversed bool, f 
 		}
 		// A rollback would also make SQLite compile all again, if its transaction has created views.
 		s.run(ctx, "COMMIT; BEGIN; SAVEPOINT try")
-		for i, e := range entries {
-			s.add(ctx, i, e)
-		}
 	})
+	if err == nil {
+		s.added = 0
+		err = s.Append(ctx, entries)
+	}
 	if err == nil {
 		err = f()
 	}
 	return cmp.Or(err, s.trusted(func() { s.run(ctx, "ROLLBACK TO try; RELEASE try") }))
+}
+
+// Append adds entries after those of a Try, which removes them too. Call it only from that Try's function.
+func (s *Scratch) Append(ctx context.Context, entries []Invented) error {
+	return s.trusted(func() {
+		for _, e := range entries {
+			s.add(ctx, s.added, e)
+			s.added++
+		}
+	})
 }
 
 // Read calls f with a view of all members. Unlike a rule, f may ask what pages ask.

@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -16,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/ground/textfile"
 	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/register/address"
@@ -114,7 +117,7 @@ func (f *fetcher) saveAll(ctx context.Context, a *app.App, from receiptSource, n
 	if err := os.MkdirAll(f.out, 0o755); err != nil { //nolint:gosec // receipts are public
 		return err
 	}
-	saved := 0
+	batch := &newReceipts{app: a}
 	err := f.each(ctx, from, names, func(rec *client.Record) error {
 		path := filepath.Join(f.out, receiptName(rec.Statement))
 		if isOfAnotherCity(path, rec.Statement.City) {
@@ -124,21 +127,64 @@ func (f *fetcher) saveAll(ctx context.Context, a *app.App, from receiptSource, n
 		if err != nil {
 			return err
 		}
-		// An older receipt may hold a body that was erased since, or prove another history.
-		if _, err := os.Lstat(path); err == nil {
-			a.Say("Kept %s, which already exists", path)
-			return nil
-		}
-		if err := app.WriteFile(path, file); err != nil {
+		return batch.add(newReceipt{path: path, content: file, entry: rec.Index})
+	})
+	err = errors.Join(err, batch.write())
+	if err == nil && f.all {
+		a.Say("%s saved.", term.Count(batch.saved, "receipt", "receipts"))
+	}
+	return err
+}
+
+// newReceipts writes receipts in batches, because a sync of the folder for each costs more than the receipt.
+type newReceipts struct {
+	app     *app.App
+	waiting []newReceipt
+	saved   int
+}
+
+type newReceipt struct {
+	path    string
+	content []byte
+	entry   uint64
+}
+
+// add keeps a file that exists: an older receipt may hold a body that was erased since, or prove another history.
+func (b *newReceipts) add(r newReceipt) error {
+	const atOnce = 100 // files that are open
+
+	_, err := os.Lstat(r.path)
+	if err == nil || slices.ContainsFunc(b.waiting, func(other newReceipt) bool { return other.path == r.path }) {
+		if err := b.write(); err != nil {
 			return err
 		}
-		saved++
-		a.Say("Saved %s (entry %d)", path, rec.Index)
+		b.app.Say("Kept %s, which already exists", r.path)
 		return nil
-	})
-	if err == nil && f.all {
-		a.Say("%s saved.", term.Count(saved, "receipt", "receipts"))
 	}
+
+	b.waiting = append(b.waiting, r)
+	if len(b.waiting) < atOnce {
+		return nil
+	}
+	return b.write()
+}
+
+// write saves the waiting receipts, and names each one that it has saved.
+func (b *newReceipts) write() error {
+	var paths []string
+	for _, r := range b.waiting {
+		paths = append(paths, r.path)
+	}
+	n, err := durable.ReplaceAll(paths, 0o644, func(i int, w io.Writer) error {
+		_, err := w.Write(b.waiting[i].content)
+		return err
+	})
+
+	for _, r := range b.waiting[:n] {
+		b.app.Say("Saved %s (entry %d)", r.path, r.entry)
+	}
+	b.saved += n
+	b.waiting = nil
 	return err
 }
 

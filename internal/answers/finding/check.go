@@ -9,7 +9,9 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync/atomic"
 
+	"golang.org/x/sync/errgroup"
 	"google.golang.org/protobuf/proto"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -169,47 +171,104 @@ func (r *Register) askNode(ctx context.Context, v *index.View, c *index.City) (m
 	if err != nil {
 		return nil, err
 	}
-	log, faults, standing := client.NewLogReader(files), map[string][]Fault{textsRule: {}}, map[string]uint32{}
-	note := func(rule string, rec *index.Record, err error) error {
-		if faults[rule] == nil {
-			faults[rule] = []Fault{}
-		}
-		if !isLack(err) {
-			return err
-		}
-		faults[rule] = append(faults[rule], Fault{Missing, rec.Key(), rec.Revision})
-		return nil
-	}
+
+	var owed []owedFile
+	standing := map[string]uint32{}
 	err = v.EachOf(ctx, c.ID, func(rec *index.Record) error {
-		if standing[rec.Key()] = rec.Revision; rec.Operation == declaration.Withdraw {
+		standing[rec.Key()] = rec.Revision
+		if rec.Operation == declaration.Withdraw {
 			delete(standing, rec.Key())
 		}
-		if rec.Body == nil {
-			return nil
-		}
-		_, err := log.File(ctx, rec.BodySHA256)
-		if err := note(textsRule, rec, err); err != nil {
-			return err
-		}
-		if report := rec.Body.GetAssessment().GetReport(); report.GetSize() > 0 && len(report.GetSha256()) == sha256.Size {
-			stored := declaration.Parts(rec.Body, report.GetPart().GetSha256())
-			if stored == nil {
-				stored = append(stored, report)
-			}
-			var err error
-			for _, a := range stored {
-				if _, err = log.Attachment(ctx, [sha256.Size]byte(a.GetSha256())); err != nil {
-					break
-				}
-			}
-			return note(reportsRule, rec, err)
-		}
+		owed = append(owed, filesOf(rec)...)
 		return nil
 	})
+	if err != nil {
+		return nil, err
+	}
+
+	faults, err := askForFiles(ctx, client.NewLogReader(files), owed)
 	if err == nil && len(standing) > 0 {
 		faults[exportRule], err = compareList(ctx, node, c.ID, v.Day, standing)
 	}
 	return faults, err
+}
+
+// owedFile is a revision's text or its report, which the node must serve.
+type owedFile struct {
+	rule    string
+	parts   [][sha256.Size]byte
+	missing Fault // if it lacks one of the parts
+}
+
+func filesOf(rec *index.Record) []owedFile {
+	if rec.Body == nil {
+		return nil
+	}
+	missing := Fault{Missing, rec.Key(), rec.Revision}
+	text := owedFile{rule: textsRule, parts: [][sha256.Size]byte{rec.BodySHA256}, missing: missing}
+	attached := rec.Body.GetAssessment().GetReport()
+	if attached.GetSize() == 0 || len(attached.GetSha256()) != sha256.Size {
+		return []owedFile{text}
+	}
+
+	stored := declaration.Parts(rec.Body, attached.GetPart().GetSha256())
+	if stored == nil {
+		stored = append(stored, attached)
+	}
+	report := owedFile{rule: reportsRule, missing: missing}
+	for _, a := range stored {
+		report.parts = append(report.parts, [sha256.Size]byte(a.GetSha256()))
+	}
+	return []owedFile{text, report}
+}
+
+// askForFiles returns the faults by rule, in the order of the files. It asks for each file at its own
+// address and takes no bundle, because the specification promises readers that address.
+func askForFiles(ctx context.Context, log *client.LogReader, owed []owedFile) (map[string][]Fault, error) {
+	const atOnce = 8
+
+	isLacking := make([]bool, len(owed))
+	group, ctx := errgroup.WithContext(ctx)
+	var next atomic.Int64
+	for range atOnce {
+		group.Go(func() error {
+			for i := int(next.Add(1)) - 1; i < len(owed); i = int(next.Add(1)) - 1 {
+				err := owed[i].fetch(ctx, log)
+				isLacking[i] = isLack(err)
+				if err != nil && !isLacking[i] {
+					return err
+				}
+			}
+			return nil
+		})
+	}
+	if err := group.Wait(); err != nil {
+		return nil, err
+	}
+
+	faults := map[string][]Fault{textsRule: {}}
+	for i, file := range owed {
+		if faults[file.rule] == nil {
+			faults[file.rule] = []Fault{}
+		}
+		if isLacking[i] {
+			faults[file.rule] = append(faults[file.rule], file.missing)
+		}
+	}
+	return faults, nil
+}
+
+func (f owedFile) fetch(ctx context.Context, log *client.LogReader) error {
+	get := log.File
+	if f.rule == reportsRule {
+		get = log.Attachment
+	}
+	for _, sum := range f.parts {
+		if _, err := get(ctx, sum); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // isLack reports whether a node answered, but without what was asked for.

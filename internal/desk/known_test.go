@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"net/http"
+	"regexp"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -81,7 +82,7 @@ func TestSigningShowsItsProgressAndOutlivesItsPage(t *testing.T) {
 	t.Parallel()
 	o := startDesk(t, false)
 	signing := o.promise().pressing(say("desk.sign.button"))
-	progress := func() (step struct{ Text, Note string }) {
+	progress := func() (step struct{ Text string }) {
 		if status, _, content := newTab(t).get(o.home+"progress", ""); status == http.StatusOK {
 			must(t, json.Unmarshal(content, &step))
 		}
@@ -110,6 +111,17 @@ func TestSigningShowsItsProgressAndOutlivesItsPage(t *testing.T) {
 	case <-hangs:
 	case err := <-closed:
 		t.Fatal("the signing has ended without telling of it:", err)
+	}
+
+	// The bundler shortens some names of properties, and the script would then miss that key.
+	var keys map[string]any
+	_, _, step := newTab(t).get(o.home+"progress", "")
+	must(t, json.Unmarshal(step, &keys))
+	_, _, script := newTab(t).get(o.home+"static/once.js", "")
+	for key := range keys {
+		if !regexp.MustCompile(`\.` + key + `\b`).Match(script) {
+			t.Errorf("once.js does not read %q", key)
+		}
 	}
 
 	closePage()

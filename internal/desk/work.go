@@ -29,8 +29,8 @@ type workStep struct {
 	// Total is 0 while nothing can be counted.
 	Done  uint64 `json:"done"`
 	Total uint64 `json:"total"`
-	// Note says that she need not wait, or is empty.
-	Note string `json:"note"`
+	// Advice says that she need not wait, or is empty.
+	Advice string `json:"advice"`
 }
 
 // beginWork announces the request. Call end after its answer.
@@ -70,7 +70,7 @@ func (w *work) tell(id string, done, total uint64) {
 		step.Text = l.Text(id, "done", l.Number(int(done)), "total", l.Number(int(total))) //nolint:gosec // They count records.
 	}
 	if w.isSigning() {
-		step.Note = l.Text("desk.work.goes_on")
+		step.Advice = l.Text("desk.work.goes_on")
 	}
 	w.step.Store(step)
 }

@@ -15,7 +15,7 @@ if (document.querySelector("[data-secret]")) {
 // A form or a link that takes long shows how far the desk is. Its page stays until the answer comes.
 interface Step {
   text: string;
-  note: string;
+  advice: string;
   done: number;
   total: number;
 }
@@ -27,9 +27,9 @@ async function followWork(address: string, pressed: Element): Promise<void> {
   const wait = ++waits;
   const box = Object.assign(document.createElement("p"), { className: "caveat", role: "status" });
   const text = document.createElement("b");
-  const note = document.createElement("span");
+  const advice = document.createElement("span");
   const bar = Object.assign(document.createElement("progress"), { ariaHidden: "true" });
-  box.append(text, " ", note, bar);
+  box.append(text, " ", advice, bar);
 
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, 1000));
@@ -37,7 +37,7 @@ async function followWork(address: string, pressed: Element): Promise<void> {
     if (answer?.status !== 200) break;
     const step = (await answer.json()) as Step;
     if (text.textContent !== step.text) text.textContent = step.text;
-    if (note.textContent !== step.note) note.textContent = step.note;
+    if (advice.textContent !== step.advice) advice.textContent = step.advice;
     if (step.total > 0) Object.assign(bar, { max: step.total, value: step.done });
     else bar.removeAttribute("value");
     if (!box.isConnected) {

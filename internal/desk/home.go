@@ -99,8 +99,7 @@ type published struct {
 func (v *visit) home() error {
 	const common, newest = 8, 5
 	city := v.city(atOnce)
-	p := &homePage{Common: interview.Cases()[:common], Rare: interview.Cases()[common:], Records: v.published(city)}
-	p.Count, p.Records = len(p.Records), p.Records[:min(len(p.Records), newest)]
+	p := &homePage{Common: interview.Cases()[:common], Rare: interview.Cases()[common:]}
 	p.HasEntries = len(city.Records) > 0
 	p.Calendar = v.Public("/overdue.ics?city=" + v.CityID())
 	var err error
@@ -112,6 +111,12 @@ func (v *visit) home() error {
 	if p.Unknown = v.Offline(); p.Unknown == nil {
 		o, p.Unknown = v.readOwed(city)
 	}
+	records := o.records
+	if p.Unknown != nil {
+		records = v.published(city)
+	}
+	p.Count = len(records)
+	p.Records = records[:min(len(records), newest)]
 	p.Others = o.others
 	p.Reported = o.reported
 	p.Coming = o.coming
@@ -119,7 +124,7 @@ func (v *visit) home() error {
 	marks := o.policies.addTasks(v, p, city, o.marks)
 	p.Reports = v.reportLinks(0)
 	for _, m := range v.addRequests(p, city, o.rounds, marks) {
-		v.addDuty(p, city, m)
+		v.addDuty(p, city, m, o.taskOf(v, city, m))
 	}
 	if p.Unknown == nil {
 		p.Findings, p.Forks = v.findings(), v.forks()
@@ -151,12 +156,12 @@ func lateDuties(marks []rulebook.Mark) int {
 	return len(duties.Once(slices.DeleteFunc(slices.Clone(marks), func(m rulebook.Mark) bool { return m.Verdict != rulebook.Overdue })))
 }
 
-// addDuty puts a mark into its list, unless it asks for nothing.
-func (v *visit) addDuty(p *homePage, city *interview.City, m rulebook.Mark) {
+// addDuty puts a mark's task into its list, unless it asks for nothing.
+func (v *visit) addDuty(p *homePage, city *interview.City, m rulebook.Mark, t task) {
 	const soon = 30 // days
 	today := city.Now.UTC().Format(time.DateOnly)
 	lowersScore := v.desk.isScored && v.desk.book.Counts(m.Rule)
-	t, list := v.task(city, v.desk.book, m), &p.Unmet
+	list := &p.Unmet
 	switch {
 	case m.Verdict == rulebook.Overdue:
 		list = &p.Late
@@ -172,9 +177,10 @@ func (v *visit) addDuty(p *homePage, city *interview.City, m rulebook.Mark) {
 	default:
 		return
 	}
-	why := v.ruleText(v.desk.book, m.Rule, true)
-	if why.String() != t.About.String() && !slices.ContainsFunc(*list, func(other task) bool { return other.Title.String() == t.Title.String() }) {
-		t.Why = v.Say("desk.duty", "rule", why)
+	if !slices.ContainsFunc(*list, func(other task) bool { return slices.Equal(other.Title, t.Title) }) {
+		if why := v.ruleText(v.desk.book, m.Rule, true); why.String() != t.About.String() {
+			t.Why = v.Say("desk.duty", "rule", why)
+		}
 	}
 	if m.Rule == "O-06" && t.Why != nil && strings.Contains(m.About, "/dep/") {
 		t.Why = slices.Concat(t.Why, words.Plain(" "), v.Say("desk.duty.review", "question", v.Quote(v.Say("desk.q.review"))))

@@ -101,27 +101,42 @@ func (d *Desk) load(ctx context.Context, node *connect.Connection) (_ *connect.C
 	}
 	k := &d.known
 	k.officers = append([]ed25519.PublicKey{}, node.Known().Publishers...) // nil would stand for any key
-	city, err := office.ReadCity(ctx, node.Client, nil)
+	log, err := node.ReadAll(ctx, nil)
 	if err != nil {
 		return node, err
 	}
 
 	d.forgetErased()
+	now := edition{node, d.opts.Access.Replica().Head(), node.Heads}
+	if k.records == nil || now.head != k.edition.head || now.head.Size == 0 { // Over gRPC alone the replica stays empty.
+		if err := k.take(ctx, node.Client, log); err != nil {
+			return node, err
+		}
+	}
 	k.city = node.Known().City
-	k.records = city.Records
-	k.assessments = assessmentsOf(k.records)
-	k.edition = edition{node, d.opts.Access.Replica().Head(), node.Heads}
-	if d.owed != nil && d.owed.of.edition != k.edition { // It may quote a text that another city has erased.
+	k.edition = now
+	if d.owed != nil && d.owed.of.edition != now { // It may quote a text that another city has erased.
 		d.owed = nil
 	}
+	return node, nil
+}
 
+// take replaces the records, and all that is worked out from them alone.
+func (k *known) take(ctx context.Context, node *client.Client, log client.Records) error {
+	city, err := office.CityIn(ctx, node, log)
+	if err != nil {
+		return err
+	}
+
+	k.records = city.Records
+	k.assessments = assessmentsOf(k.records)
 	k.owned = make(map[declaration.Subject]bool, len(k.records))
 	for _, r := range k.records {
 		if own := city.WasOwn(r.Statement.Subject); city.Err() == nil { // Otherwise wasOwn asks, and tells why it fails.
 			k.owned[r.Statement.Subject] = own
 		}
 	}
-	return node, nil
+	return nil
 }
 
 // forgetErased drops all that was made of the city's records, if the replica has given up a text since.

@@ -10,7 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// owed is what My desk takes from the register. Its parts are shared between requests, and must not be modified.
+// owed is what My desk takes from the register. Its parts are shared between requests, and only taskOf modifies one.
 type owed struct {
 	of owedOf
 
@@ -20,6 +20,30 @@ type owed struct {
 	reported []task
 	policies askedPolicies
 	coming   []rulebook.Coming
+
+	// These are worded once, because a large town has thousands.
+	records []published
+	tasks   map[taskKey]task // see taskOf
+}
+
+// taskKey has all that a task takes from its mark.
+type taskKey struct {
+	rule, about, dueOn string
+	verdict            rulebook.Verdict
+}
+
+// taskOf is visit.task. It keeps the tasks that are about a record. The others may depend on the drafts.
+func (o *owed) taskOf(v *visit, city *interview.City, m rulebook.Mark) task {
+	key := taskKey{m.Rule, m.About, m.DueOn, m.Verdict}
+	if t, ok := o.tasks[key]; ok {
+		return t
+	}
+
+	t := v.task(city, v.desk.book, m)
+	if record, _ := m.Record(); record != "" && o.tasks != nil {
+		o.tasks[key] = t
+	}
+	return t
 }
 
 // owedOf is all that an owed depends on.
@@ -57,6 +81,8 @@ func (v *visit) readOwed(city *interview.City) (*owed, error) {
 	}
 
 	o.marks = marks
+	o.records = v.published(city)
+	o.tasks = map[taskKey]task{}
 	if d.isWhole {
 		d.owed = o
 	}

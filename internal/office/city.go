@@ -23,14 +23,18 @@ type City struct {
 // ReadCity reads the log behind a connection, as client.ReadAll does. So a second call costs one request,
 // and what is new. progress may be nil.
 func ReadCity(ctx context.Context, node *client.Client, progress func(done, total uint64)) (*City, error) {
-	c := &City{History: NewHistory(ctx, node)}
 	log, err := node.ReadAll(ctx, progress)
 	if err != nil {
-		return c, err
+		return &City{History: NewHistory(ctx, node)}, err
 	}
+	return CityIn(ctx, node, log)
+}
 
+// CityIn is ReadCity for a caller who has just got log from the node's ReadAll.
+func CityIn(ctx context.Context, node *client.Client, log client.Records) (*City, error) {
+	c := &City{History: NewHistory(ctx, node)}
 	c.log = log
-	err = log.List(ctx, "", true, func(r *client.Record) error {
+	err := log.List(ctx, "", true, func(r *client.Record) error {
 		c.Records = append(c.Records, publication.Published{Record: publication.Record{Statement: r.Statement, Body: r.Body}, Leaf: r.Hash, Index: r.Index})
 		return nil
 	})

@@ -185,8 +185,11 @@ func (s *fileSearch) inZipped(f *zip.File) bool {
 	return isText && s.inText(text)
 }
 
+// unescaped undoes the escapes of JSON that may stand between words.
+var unescaped = strings.NewReplacer(`\n`, " ", `\"`, `"`)
+
 func (s *fileSearch) inText(text string) bool {
 	s.read += len(text)
-	text = strings.NewReplacer(`\n`, " ", `\"`, `"`).Replace(text)
+	text = unescaped.Replace(text)
 	return s.finder != nil && s.finder.In(text) || s.scanner != nil && s.scanner.Find(text) != nil
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 	"unicode/utf8"
 
@@ -90,9 +91,23 @@ type run struct {
 // alike replaces the characters that another keyboard or writer has in place of these.
 var alike = strings.NewReplacer("・", "-", "･", "-", "´", "-", "ゝ", "ヽ", "ゞ", "ヾ", "\u06a9", "\u0643", "\u06cc", "\u064a")
 
+// keysOfASCII saves working out the keys of most letters of a long text.
+var keysOfASCII = sync.OnceValue(func() [][]string {
+	all := make([][]string, utf8.RuneSelf)
+	for r := range all {
+		all[r] = keys(string(rune(r)))
+	}
+	return all
+})
+
 // runsOf returns one run, or two if a letter can be typed in two ways.
 func runsOf(text string) []run {
 	var runs [2]run
+	for i := range runs {
+		runs[i] = run{make([]byte, 0, len(text)), make([]gap, 0, len(text)+1)}
+	}
+
+	ascii := keysOfASCII()
 	before, isInitial := space, false
 	for _, r := range normal(alike.Replace(text)) {
 		var typed []string
@@ -106,6 +121,8 @@ func runsOf(text string) []run {
 			continue
 		case !inWord(r):
 			typed = []string{string(r)}
+		case r < utf8.RuneSelf:
+			typed = ascii[r]
 		default:
 			typed = keys(string(r))
 		}

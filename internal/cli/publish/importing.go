@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"slices"
 	"strings"
 
@@ -160,6 +161,13 @@ type importing struct {
 	*tables.Sheet
 }
 
+// An update holds both the table and all records. Above largeTable bytes it collects its garbage
+// earlier, and so takes less memory.
+const (
+	largeTable      = 4 << 20
+	updateGCPercent = 50
+)
+
 func runImport(ctx context.Context, a *app.App, im *importing, format, file string) error {
 	im.file = file
 	if !slices.ContainsFunc(importer.Formats(), func(f importer.Format) bool { return f.Name == format }) {
@@ -172,6 +180,9 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 	data, err := readTable(file)
 	if err != nil {
 		return err
+	}
+	if im.update.isOn && len(data) > largeTable && a.Getenv("GOGC") == "" {
+		defer debug.SetGCPercent(debug.SetGCPercent(updateGCPercent))
 	}
 	if err := im.open(ctx, a, ws, format, data); err != nil {
 		return err

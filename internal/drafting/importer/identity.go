@@ -93,7 +93,7 @@ func (r *row) content() string {
 	for col, text := range r.cells.All() {
 		if numbers := r.im.columns[mapping.Number]; numbers == nil || numbers[0].index != col {
 			// The key, because a new column or another container must not change it.
-			cells = append(cells, table.Key(r.im.Table.Columns[col].Head), strings.Join(strings.Fields(text), " "))
+			cells = append(cells, table.Key(r.im.Table.Columns[col].Head), table.Squash(text))
 		}
 	}
 	return digest(cells...)

@@ -12,6 +12,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // fingerprintSize is the length of a fingerprint in characters. It holds 72 bits.
@@ -73,7 +74,7 @@ func blindValue(fd protoreflect.FieldDescriptor, v protoreflect.Value) protorefl
 // blindText returns the fingerprint that stands for a text in a blinded message.
 func blindText(text string) string {
 	// A list of places joins the texts of its rows, and the order of the rows makes no change.
-	parts := strings.Split(strings.Join(strings.Fields(text), " "), "; ")
+	parts := strings.Split(table.Squash(text), "; ")
 	slices.Sort(parts)
 	return fingerprint(parts...)
 }

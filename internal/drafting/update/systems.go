@@ -56,10 +56,10 @@ func (s *said) columnOf(path string) changes.Column {
 	return changes.Column(path)
 }
 
-// cellOf is in hexadecimal, because cells are compared without case.
+// cellOf stands for a field that m has. It is in hexadecimal, because cells are compared without case.
 func cellOf(m protoreflect.Message, fd protoreflect.FieldDescriptor) string {
 	only := m.New()
-	copyField(only, m, fd)
+	only.Set(fd, m.Get(fd)) // It is only read, so the two may share the value.
 	return hex.EncodeToString([]byte(fingerprint(string(encoded(only.Interface())))))
 }
 

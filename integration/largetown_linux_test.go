@@ -16,7 +16,7 @@ import (
 	"time"
 )
 
-// largeTown is a town of a pilot, whose officer has signed a table of systems with long texts at her desk.
+// largeTown is a town of a pilot, whose officer has a table of systems with long texts, and a desk.
 type largeTown struct {
 	*country
 	id   string
@@ -39,8 +39,9 @@ type effort struct {
 // largeTable is the file of the town's systems, in its folder.
 const largeTable = "systems.csv"
 
-// newLargeTown uses the programs in a folder, or those of this code if that is "".
-func newLargeTown(t testing.TB, programs string, rows int) *largeTown {
+// emptyTown has its table and its desk, and has published nothing. It uses the programs in a folder, or
+// those of this code if that is "".
+func emptyTown(t testing.TB, programs string, rows int) *largeTown {
 	t.Helper()
 	town := &largeTown{country: &country{pilotServer: newPilot(t)}, rows: rows}
 	if programs != "" {
@@ -54,11 +55,19 @@ func newLargeTown(t testing.TB, programs string, rows int) *largeTown {
 	town.id = invited.City
 	town.run(town.id, "join-request", invited.Link.Invitation, "--name", invited.Name, "--plain", "--yes")
 	town.write("cityproof.yaml", "language: en\ncountry: NL\naccountable: Town hall\ncontact: open@town.example\ncity: "+town.id+"\nnode: "+invited.Link.URL+"\n")
-	table := longSystems(rows)
-	town.write(largeTable, table)
-
+	town.write(largeTable, longSystems(rows))
 	town.startDesk()
-	columns := bring(t, town.desk, largeTable, table)
+	return town
+}
+
+func (town *largeTown) signByCommand() {
+	town.write("written.yaml", longSystemsMapping)
+	town.byCommand("", "import", "table", largeTable, "--mapping", "written.yaml", "--update", "--yes")
+}
+
+func (town *largeTown) signAtDesk() {
+	t := town.t
+	columns := bring(t, town.desk, largeTable, longSystems(town.rows))
 	check := columns.press("Continue", func(form url.Values) {
 		form.Set("case", "other")
 		for n := range columns.doc.Descendants() { // All rows are the town's, and may be public.
@@ -76,7 +85,6 @@ func newLargeTown(t testing.TB, programs string, rows int) *largeTown {
 		}
 		town.settle()
 	})
-	return town
 }
 
 // countRequests puts the pilot behind a proxy. Call it before start.

@@ -2,7 +2,6 @@
 //
 // That script starts ESLint at the repository's root, so the paths here are relative to the root.
 
-import { fileURLToPath } from "node:url";
 import js from "@eslint/js";
 import { defineConfig, globalIgnores, includeIgnoreFile } from "eslint/config";
 import globals from "globals";
@@ -52,7 +51,7 @@ const older = [
 ];
 
 export default defineConfig(
-  includeIgnoreFile(fileURLToPath(new URL("../../../.gitignore", import.meta.url))),
+  includeIgnoreFile(`${import.meta.dirname}/../../../.gitignore`),
   globalIgnores(["internal/serve/verifier/dist/", ...older]),
   js.configs.recommended,
   typescript.configs.recommended,

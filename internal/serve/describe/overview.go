@@ -111,6 +111,10 @@ func (o *Overview) AddRow(m Member) *OverviewRow {
 		figures[i].isWord = figures[i].Text == nil && !m.Governs() // Nobody expects a list of a secretariat.
 	}
 
+	if last := len(figures) - 1; o.assessed && figures[last].Text == nil {
+		figures[last].isWord = !m.Governs() || m.Unread()
+	}
+
 	row.Cells = o.cells(figures)
 	o.Rows = append(o.Rows, row)
 	return &o.Rows[len(o.Rows)-1]

@@ -217,7 +217,7 @@ func pilotThatMails(t *testing.T) (*pilotServer, *inbox.Server) {
 	noError(t, config.Edit(p.config, map[string]any{"alerts.mail.server": mail.Address}))
 	p.start()
 	p.invite(0, "nl-dorp", "--remind", "typo@dorp.example")
-	contains(t, laptop(t).useLink(0, p.invite(0, "nl-dorp", "--new-invitation", "--remind", "right@dorp.example", "--lang", "nl")), "language: nl")
+	contains(t, laptop(t).useLink(0, p.invite(0, "nl-dorp", "--new-invitation", "--remind", "right@dorp.example", "--lang", "nl")), `language: "nl"`)
 	p.must(0, cityproofNode, "test-alerts", "--config", p.config, "--city", "nl-dorp")
 	mail.Next(t, "To: right@dorp.example", "proefbericht")
 	return p, mail

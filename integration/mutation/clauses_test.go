@@ -46,7 +46,8 @@ func clausesOfC11() []mutant {
 			{"v.Final(note, keys[:1])", "v.Final(note, " + insteadIf("C11 that key alone", "[]*checkpoint.Verifier", "keys[:1]", "keys").to + ")"},
 			insteadIf("C11 the quorum", "func([]byte, []*checkpoint.Verifier) (*root.Final, error)", "v.Final", "v.Cosigned"),
 			firstIf("C11 earlier versions", "break", "if !errors.Is(err, root.ErrNotFinal)"),
-			insteadIf("C11 the newest first", "func(func(int, *root.Root) bool)", "slices.Backward(r.roots)", "slices.All(r.roots)"),
+			{"*root.Final\n\tfor _, v := range slices.Backward(r.roots)", "*root.Final\n\tfor _, v := range " +
+				insteadIf("C11 the newest first", "func(func(int, *root.Root) bool)", "slices.Backward(r.roots)", "slices.All(r.roots)").to},
 			neverIf("C11 sound by newer versions", "!errors.Is(err, root.ErrNotFinal)"),
 			alwaysIf("C11 only a pilot's version", "v.IsPilot()"),
 			neverIf("C11 the seal", "!r.isSealed(m, index, note, f)"),

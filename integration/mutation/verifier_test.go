@@ -55,7 +55,7 @@ var verifierMutants = map[string]map[string]edit{
 	"internal/alliance/root/chain.go": {"D4 any earlier version is taken": {"chain[0].Follows", "func(o *Root) bool { return o.Version+1 == chain[0].Version }"}},
 	"internal/alliance/root/final.go": {
 		"D4 a quorum is one less":            {"len(f.Times) < r.Terms.Quorum", "len(f.Times)+1 < r.Terms.Quorum"},
-		"R17 a log's key may be a witness's": never("bytes.Equal(l.Key().Key, c.Key().Key)"),
+		"R17 a log's key may be a witness's": never("bytes.Equal(l.Key().Key, cosigner.Key().Key)"),
 		"A12 the order of heads is free":     always("t >= at+gap"),
 		"N11 the median is a quorum's time":  {"times[len(times)-quorum]", "times[len(times)/2]"},
 	},

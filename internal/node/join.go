@@ -89,6 +89,11 @@ func applicantOf(cfg *config.Config, m config.Member, a *federation.Alliance) ap
 			return nil, err
 		}
 		p.mu = judging
+		if m.Folder != "" { // A new invitation may have named another language.
+			if saved, err := cfg.ReadCity(m.Folder); err == nil {
+				p.stated.Language = saved.Remind.Language
+			}
+		}
 		return p, nil
 	}
 	if m.Folder == "" || m.Keys.PassphraseFile != "" { // Strangers must not cause the work of decrypting.

@@ -146,30 +146,6 @@ func yearOf(facts *index.YearFacts) interview.Year {
 	return year
 }
 
-// contradictions leads to each number of the file's reports that is lower than what the log lists.
-// If the log can't be read, it says so: silence would pass for agreement.
-func (f *file) contradictions() (out []link) {
-	for i, d := range f.Batch.Drafts {
-		report := d.Body.GetNotice().GetReport()
-		if len(report.GetSystems()) == 0 || f.Batch.Withdraws() {
-			continue
-		}
-		facts, err := f.yearFacts(int(report.GetYear()))
-		if err != nil {
-			return append(out, link{f.Say("annual.uncompared"), f.Link("/check")})
-		}
-		for _, c := range facts.Contradictions(report) {
-			at := 0
-			for report.GetSystems()[at].GetSystem() != c.System.String() {
-				at++
-			}
-			problem := interview.Problem{Record: i, Field: fmt.Sprintf("notice.report.systems[%d].%s", at, c.Field)}
-			out = append(out, link{c.Sentence(f.Language), f.linkTo(problem, f.rows.RowOf()).Href})
-		}
-	}
-	return out
-}
-
 // addRequests lists the requests that the city has not answered, and returns the marks that are
 // still to be listed. Where the rule book makes the report a duty, the request stands for its mark.
 // Only a duty can be late.

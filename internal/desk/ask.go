@@ -240,7 +240,7 @@ func (f *form) show(status int, page *interview.Page, action string) error {
 		p.Steps, p.Step = nil, nil
 	}
 	if page.ID == interview.Why {
-		p.Effects = f.effects()
+		p.Effects = f.effects(b.Effects())
 	}
 	if page.ID == interview.Texts {
 		p.Last, p.Overview = true, f.Link("")

@@ -5,16 +5,15 @@ import (
 	"slices"
 	"strconv"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/drafting/review"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/sensitive"
-	"github.com/cityproof/cityproof/internal/register/withholding"
 	"github.com/cityproof/cityproof/internal/register/words"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 )
@@ -50,7 +49,8 @@ type checkPage struct {
 	Shared         []words.Phrase
 	Signing        *frame.Signing // nil while the draft can't be signed
 
-	erased []office.Result // see findErased
+	reviewed interview.Review
+	erased   []office.Result // see findErased
 }
 
 // section is the answers of one page.
@@ -73,8 +73,8 @@ type effect struct {
 }
 
 // effects leaves out what a table's rows only state, because its tallies have that.
-func (f *file) effects() []effect {
-	return f.effectsOf(slices.DeleteFunc(f.Batch.Effects(), func(line changes.Line) bool {
+func (f *file) effects(lines []changes.Line) []effect {
+	return f.effectsOf(slices.DeleteFunc(lines, func(line changes.Line) bool {
 		return f.IsTable() && line[0].Stated && line[0].Effect == changes.Neutral
 	}))
 }
@@ -143,30 +143,14 @@ func (p *checkPage) foldVaried() {
 	}
 }
 
-// promises lists the promises that a draft may break, in the city's own words. No rule can tell whether it does. A table
-// also gets what the city says that it does not use, because nobody has looked at each of its rows.
-func (f *file) promises() (out []link) {
-	for _, r := range f.Batch.City().Records {
-		c, subject := r.Body.GetCommitment(), r.Statement.Subject.String()
-		if r.Stands() && (c.GetText() != nil || c.GetNegative() != nil && f.IsTable()) && c.GetState() != declarationv1.CommitmentState_COMMITMENT_STATE_ABANDONED && subject != f.Batch.Drafts[0].Target && f.touches(c.GetScope()) {
-			out = append(out, link{f.Batch.Name(r.Body), f.visit.Link("/change/" + subject)})
+// linkToPromises leads to each commitment that some notes remind of.
+func (f *file) linkToPromises(notes []review.Note) (out []link) {
+	for _, note := range notes {
+		if note.Kind == review.Promise {
+			out = append(out, link{note.Say(f.Language), f.visit.Link("/change/" + note.Other)})
 		}
 	}
-	return out
-}
-
-// touches reports whether the draft changes one of these records, or its data. An empty scope stands for all records.
-func (f *file) touches(scope []string) bool {
-	city, covered := f.Batch.City(), slices.Clone(scope)
-	for _, subject := range scope {
-		if r := city.Find(subject); r != nil {
-			covered = append(covered, declaration.DataUses(r.Body)...)
-		}
-	}
-	return len(scope) == 0 || slices.ContainsFunc(f.Batch.Signed(), func(d *draft.Draft) bool {
-		r := city.Find(d.Target)
-		return d.Target != "" && r != nil && slices.Contains(covered, r.Statement.Subject.String())
-	})
+	return slices.CompactFunc(out, func(a, b link) bool { return a.Href == b.Href })
 }
 
 // Shortened leads to the rows of a table that have a text which the import had to cut.
@@ -179,15 +163,11 @@ func (f *file) Shortened() (out []link) {
 	return out
 }
 
-// addsSystem reports whether the draft declares a new system or a new use of data.
-func (f *file) addsSystem() bool {
-	return slices.ContainsFunc(f.Batch.Signed(), func(d *draft.Draft) bool {
-		return d.Operation == declaration.Publish && (d.Body.GetDeployment() != nil || d.Body.GetDataUse() != nil)
-	})
-}
-
 func (f *file) newCheckPage() *checkPage {
-	p := &checkPage{file: f, Name: f.Batch.Name(f.Batch.Drafts[0].Body), Effects: f.effects(), Shared: f.shared(), Count: len(f.Batch.Signed())}
+	p := &checkPage{file: f, Name: f.Batch.Name(f.Batch.Drafts[0].Body), Shared: f.shared(), reviewed: f.Batch.ForReview()}
+	p.Effects = f.effects(changes.Group(p.reviewed.Changes))
+	p.Count = len(p.reviewed.Drafts)
+
 	for i, d := range f.Batch.Drafts {
 		if !f.Batch.Withdraws() && !f.IsTable() {
 			p.Details = append(p.Details, link{f.Say("desk.page.details", "name", f.Batch.Name(d.Body)), f.Link("/ask/" + interview.DetailsID(i))})
@@ -306,9 +286,6 @@ func (p *checkPage) describe() error {
 	} else {
 		p.addCorrections()
 	}
-	if p.addsSystem() || slices.ContainsFunc(p.Effects, func(e effect) bool { return e.Effect == changes.Weakens || e.Effect == changes.NotCompared }) {
-		p.Promises = p.promises()
-	}
 	if texts := p.Batch.Page(interview.Texts); p.Corrections != nil && texts != nil {
 		p.Pages = []link{{texts.Title, p.Link("/ask/" + texts.ID)}}
 	}
@@ -351,13 +328,13 @@ func (p *checkPage) title() words.Phrase {
 	return p.Say("desk.check")
 }
 
-// findProblems lists the open questions, or else the rules that the node would refuse the draft by.
+// findProblems lists the open questions, or else the notes of the review and what the node's rules say.
 func (p *checkPage) findProblems() {
-	const most = 20
-	b, check := p.Batch, p.Batch.Check
-	if p.IsTable() {
-		check = p.rows.Check
-	} else {
+	b := p.Batch
+	notes := review.Notes(p.reviewed.Batch)
+	p.Promises = p.linkToPromises(notes)
+
+	if !p.IsTable() {
 		for _, page := range b.Pages() {
 			for _, q := range b.Open(page) {
 				p.Problems = append(p.Problems, link{q.Label, p.Link("/ask/"+page.ID) + "#" + elementID(q.Name)})
@@ -367,30 +344,60 @@ func (p *checkPage) findProblems() {
 	if p.Problems != nil {
 		return
 	}
+
 	rowOf := p.rows.RowOf()
 	findErased(p, rowOf)
-	for _, problem := range b.Mentions() {
-		p.Doubts = append(p.Doubts, p.linkTo(problem, rowOf))
-	}
-	p.Doubts = append(p.Doubts, p.contradictions()...)
-	for i, d := range b.Drafts {
-		for _, f := range sensitive.InBody(withholding.Preview(d.Body)) {
-			if text := p.Say("unsure."+string(f.Kind), "where", p.sayWhere(f.Head, f.Path)); len(p.Doubts) < most {
-				problem := interview.Problem{Record: i, Text: text}
-				problem.Field = f.Path
-				p.Doubts = append(p.Doubts, p.linkTo(problem, rowOf))
-			}
-		}
-	}
-	for _, problem := range check() {
+	for _, problem := range b.Check() {
 		// Of a table's many remarks, two kinds are shown: two rows may be one system, or a row has what the city denies.
 		matters := !p.IsTable() || problem.Field == "deployment.name" || problem.Field == "deployment.capabilities"
-		if problem.Blocks && len(p.Problems) < most {
+		if problem.Blocks && len(p.Problems) < mostListed {
 			p.Problems = append(p.Problems, p.linkTo(problem, rowOf))
-		} else if !problem.Blocks && matters && len(p.Remarks) < most {
+		} else if !problem.Blocks && matters && len(p.Remarks) < mostListed {
 			p.Remarks = append(p.Remarks, p.linkTo(problem, rowOf))
 		}
 	}
+
+	lower, err := connect.CompareReports(p.reviewed.Drafts, p.yearFacts)
+	p.addNotes(append(notes, lower...), rowOf)
+	if err != nil {
+		p.Doubts = append(p.Doubts, link{p.Say("annual.uncompared"), p.Link("/check")})
+	}
+}
+
+// mostListed bounds the page's lists of what many rows may have alike.
+const mostListed = 20
+
+// addNotes lists every doubt, and the first notes of each other kind.
+func (p *checkPage) addNotes(notes []review.Note, rowOf []int) {
+	count := map[review.Kind]int{}
+	for _, note := range notes {
+		count[note.Kind]++
+		isListed := count[note.Kind] <= mostListed || note.Kind == review.Doubt || note.Kind == review.Lower
+		switch {
+		case !isListed || note.Kind == review.Promise:
+		case note.Kind == review.Remark:
+			p.Remarks = append(p.Remarks, p.linkToNote(note, rowOf))
+		default:
+			p.Doubts = append(p.Doubts, p.linkToNote(note, rowOf))
+		}
+	}
+}
+
+// linkToNote links to the answer that a note is about, or to its record if the file does not have that.
+func (p *checkPage) linkToNote(note review.Note, rowOf []int) link {
+	problem := interview.Problem{Record: p.reviewed.Place[note.Draft], Field: note.Field, Text: note.Say(p.Language)}
+	if note.Other != "" {
+		problem.Record = slices.IndexFunc(p.Batch.Drafts, func(d *draft.Draft) bool { return d.Target == note.Other })
+	}
+	if problem.Record < 0 {
+		return link{p.Say("pages.pair", "name", p.nameOf(p.Batch.City(), note.Other), "value", problem.Text), p.visit.Link("/change/" + note.Other)}
+	}
+
+	to := p.linkTo(problem, rowOf)
+	if note.Kind == review.Lower { // Its sentence names the system and the number.
+		to.Text = problem.Text
+	}
+	return to
 }
 
 // linkTo links to the answer that has a problem. In a table, rowOf has the row of each record.
@@ -398,7 +405,7 @@ func (f *file) linkTo(problem interview.Problem, rowOf []int) link {
 	b := f.Batch
 	if f.IsTable() {
 		row := rowOf[problem.Record]
-		return link{f.Say("pages.pair", "name", b.Name(f.rows[row].Drafts[0].Body), "value", problem.Text),
+		return link{f.Say("pages.pair", "name", f.rows[row].Name(f.rows[row].Drafts[0].Body), "value", problem.Text),
 			f.visit.Link("/drafts/"+f.name+"/check", "row", strconv.Itoa(row))}
 	}
 	page, q := b.Where(problem)

@@ -26,9 +26,9 @@ const (
 	mendedField   = "mended" // in the address: the names of the chosen mends, with dots between them
 )
 
-// review is a returned workbook beside a draft, and the data of templates/returned.html. It is
+// workbookReview is a returned workbook beside a draft, and the data of templates/returned.html. It is
 // worked out anew for each request, so an answer that was taken shows as one that the draft has.
-type review struct {
+type workbookReview struct {
 	*visit
 	parcel parcel
 	book   *questionnaire.Returned
@@ -71,21 +71,21 @@ type answerLine struct {
 
 // Lines returns the lines with a verdict. Those out of hidden cells are under "hidden" instead, if
 // they would change the draft.
-func (r *review) Lines(verdict string) []*answerLine { return r.lines[verdict] }
+func (r *workbookReview) Lines(verdict string) []*answerLine { return r.lines[verdict] }
 
 // Field returns the name of the field that uploads a missing document.
 func (*answerLine) Field(document string) string { return documentField + document }
 
 // CanTake reports whether the workbook can change the draft.
-func (r *review) CanTake() bool { return r.hasLines("taken", "conflict", "unsent", hiddenField) }
+func (r *workbookReview) CanTake() bool { return r.hasLines("taken", "conflict", "unsent", hiddenField) }
 
-func (r *review) hasLines(verdicts ...string) bool {
+func (r *workbookReview) hasLines(verdicts ...string) bool {
 	return slices.ContainsFunc(verdicts, func(verdict string) bool { return r.lines[verdict] != nil })
 }
 
 // returnedWorkbook shows what a workbook would do to a draft, and does it.
 func (v *visit) returnedWorkbook() (err error) {
-	r := &review{visit: v, parcel: parcel{v.desk, v.R.PathValue("id")}, draft: v.R.PathValue("name")}
+	r := &workbookReview{visit: v, parcel: parcel{v.desk, v.R.PathValue("id")}, draft: v.R.PathValue("name")}
 	if !workspace.IsDraftName(r.draft) {
 		return frame.ErrNotFound
 	}
@@ -110,19 +110,19 @@ func (v *visit) returnedWorkbook() (err error) {
 	return r.take()
 }
 
-func (r *review) address(draft string, query ...string) string {
+func (r *workbookReview) address(draft string, query ...string) string {
 	return r.Link("/drafts/"+draft+"/workbook/"+r.parcel.id, query...)
 }
 
 // mended returns the names of the mends that the officer has chosen.
-func (r *review) mended() []string {
+func (r *workbookReview) mended() []string {
 	return strings.FieldsFunc(r.R.URL.Query().Get(mendedField), func(c rune) bool { return c == '.' })
 }
 
-func (r *review) isMended(name string) bool { return slices.Contains(r.mended(), name) }
+func (r *workbookReview) isMended(name string) bool { return slices.Contains(r.mended(), name) }
 
 // explain says why a line was not understood, and offers what can be taken instead.
-func (r *review) explain(line *answerLine) {
+func (r *workbookReview) explain(line *answerLine) {
 	own := func(text string) words.Phrase { return words.Own(text, r.book.Language.Tag()) }
 	if line.Problem != "" && line.Unknown == nil {
 		line.Why = append(line.Why, r.Say(line.Problem))
@@ -144,12 +144,12 @@ func (r *review) explain(line *answerLine) {
 	}
 }
 
-func (r *review) isRestorable() bool {
+func (r *workbookReview) isRestorable() bool {
 	return r.desk.folder().Exists(r.draft+workspace.ExtDiscarded) && !r.desk.folder().Exists(r.desk.folder().File(r.draft))
 }
 
 // preview shows all that the workbook can do: hidden cells are used, and the colleague wins.
-func (r *review) preview(status int) error {
+func (r *workbookReview) preview(status int) error {
 	if err := r.apply(true, func(string) bool { return true }); err != nil {
 		return err
 	}
@@ -158,7 +158,7 @@ func (r *review) preview(status int) error {
 }
 
 // take writes the answers into the draft, as the officer has chosen.
-func (r *review) take() error {
+func (r *workbookReview) take() error {
 	form := r.R.PostForm
 	for field, u := range r.uploads {
 		if name, ok := strings.CutPrefix(field, documentField); ok {
@@ -203,7 +203,7 @@ func (r *review) take() error {
 }
 
 // save writes the draft, after the documents that it names.
-func (r *review) save() (err error) {
+func (r *workbookReview) save() (err error) {
 	var written []string
 	for _, name := range r.attached {
 		if a := r.documents[name]; err == nil && !slices.Contains(written, a.saveAs) {
@@ -222,7 +222,7 @@ func (r *review) save() (err error) {
 }
 
 // apply reads the draft, and gives it the workbook's answers in memory.
-func (r *review) apply(useHidden bool, prefers func(choice string) bool) error {
+func (r *workbookReview) apply(useHidden bool, prefers func(choice string) bool) error {
 	r.lines, r.byText, r.documents = map[string][]*answerLine{}, map[string]*answerLine{}, map[string]attachment{}
 	r.attached, r.Warnings, r.Notes = nil, nil, r.book.Notes
 	if err := r.openDraft(); err != nil {
@@ -267,7 +267,7 @@ func (r *review) apply(useHidden bool, prefers func(choice string) bool) error {
 	return nil
 }
 
-func (r *review) openDraft() (err error) {
+func (r *workbookReview) openDraft() (err error) {
 	r.file, r.Restorable = nil, r.isRestorable() && !changeName.MatchString(r.draft)
 	if r.desk.folder().IsSigned(r.draft) {
 		r.Warnings = append(r.Warnings, r.Say("colleague.signed"))
@@ -286,7 +286,7 @@ func (r *review) openDraft() (err error) {
 }
 
 // document implements interview.Taking.Document.
-func (r *review) document(name string) (saveAs string, content []byte) {
+func (r *workbookReview) document(name string) (saveAs string, content []byte) {
 	a, known := r.documents[name]
 	if !known {
 		var ext string
@@ -301,7 +301,7 @@ func (r *review) document(name string) (saveAs string, content []byte) {
 }
 
 // add puts a system's outcome into the line that has the same. row is its place in the draft.
-func (r *review) add(o interview.Outcome, s *questionnaire.System, row int) {
+func (r *workbookReview) add(o interview.Outcome, s *questionnaire.System, row int) {
 	part := string(o.Verdict)
 	if o.Reply.Hidden && o.Verdict == interview.Taken {
 		part = hiddenField
@@ -327,7 +327,7 @@ func (r *review) add(o interview.Outcome, s *questionnaire.System, row int) {
 }
 
 // sumUp names the systems of each line, and finds the files that no answer names.
-func (r *review) sumUp() {
+func (r *workbookReview) sumUp() {
 	const mostNamed = 5
 	// An answer for all is meant for the systems that have its question.
 	r.lines["unplaced"] = slices.DeleteFunc(r.lines["unplaced"], func(l *answerLine) bool {
@@ -354,7 +354,7 @@ func (r *review) sumUp() {
 	}
 }
 
-func (r *review) isPlacedForAll(key string) bool {
+func (r *workbookReview) isPlacedForAll(key string) bool {
 	for _, l := range r.byText {
 		if l.Reply.ForAll && l.Reply.Key == key && l.Verdict != interview.Unplaced {
 			return true
@@ -365,7 +365,7 @@ func (r *review) isPlacedForAll(key string) bool {
 
 // homesOf returns a link for each other draft that has one of some systems, as when a table was
 // finished in parts. For a published system, that is the draft which changes it.
-func (r *review) homesOf(systems []*questionnaire.System) (links []link) {
+func (r *workbookReview) homesOf(systems []*questionnaire.System) (links []link) {
 	if systems == nil {
 		return nil
 	}
@@ -391,4 +391,4 @@ func (r *review) homesOf(systems []*questionnaire.System) (links []link) {
 }
 
 // Join is List for a template, which can't spread a slice.
-func (r *review) Join(items []words.Phrase) words.Phrase { return r.List(items...) }
+func (r *workbookReview) Join(items []words.Phrase) words.Phrase { return r.List(items...) }

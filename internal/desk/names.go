@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/drafting/interview"
-	"github.com/cityproof/cityproof/internal/ground/lazy"
+	"github.com/cityproof/cityproof/internal/drafting/review"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -41,17 +41,5 @@ func (v *visit) named(line changes.Line) changes.Line {
 	return line
 }
 
-var listIndex = lazy.Regexp(`\[[^]]*\]`)
-
 // sayField names the field at a path, such as "deployment.parties[1].name".
-func (v *visit) sayField(path string) words.Phrase {
-	return changes.Change{Field: listIndex.ReplaceAllString(path, "")}.Label(v.Language)
-}
-
-// sayWhere names the column with a head, or without one the field at a path.
-func (v *visit) sayWhere(head, path string) words.Phrase {
-	if head != "" {
-		return words.Own(head, "")
-	}
-	return v.sayField(path)
-}
+func (v *visit) sayField(path string) words.Phrase { return review.SayWhere(v.Language, "", path) }

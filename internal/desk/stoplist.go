@@ -8,6 +8,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/drafting/review"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/erasure"
@@ -188,7 +189,7 @@ func findErased(p *checkPage, rowOf []int) {
 			if known.Has(f.Entry) {
 				continue
 			}
-			problem := interview.Problem{Record: i, Text: p.Say("stop.found", "words", words.Own(f.Text, ""), "where", p.sayWhere(f.Title, f.Path))}
+			problem := interview.Problem{Record: i, Text: p.Say("stop.found", "words", words.Own(f.Text, ""), "where", review.SayWhere(p.Language, f.Title, f.Path))}
 			problem.Field = f.Path
 			p.Doubts = append(p.Doubts, p.linkTo(problem, rowOf))
 			p.erased = append(p.erased, office.Result{Result: publication.Result{Rule: office.ErasedRule, Value: f.Text}})

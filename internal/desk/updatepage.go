@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/desk/frame"
+	"github.com/cityproof/cityproof/internal/drafting/review"
 	"github.com/cityproof/cityproof/internal/drafting/spreadsheet"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
@@ -148,8 +149,12 @@ func (p *columnsPage) newUpdatePage() (*updatePage, error) {
 	if f != nil && len(u.found.Lists) == 0 && u.Changed.Count() > fewChanges {
 		u.Telling = f.Batch.Telling(p.Language)
 	}
-	if f != nil && slices.ContainsFunc(slices.Concat(u.Changed.all, u.lists, u.found.Lists), update.Row.MayWeaken) {
-		u.Promises = f.promises()
+	if f != nil {
+		batch := review.Batch{Drafts: f.Batch.Drafts, Records: f.Batch.City().Records}
+		for _, row := range slices.Concat(u.Changed.all, u.lists, u.found.Lists) {
+			batch.Changes = append(batch.Changes, row.Changes...)
+		}
+		u.Promises = f.linkToPromises(review.Promises(batch))
 	}
 	u.CanSign = u.Changed.Count()+u.Places.Count()+u.Missing.Count()+u.Lists.Count()+u.Offers.Count() > 0 || slices.ContainsFunc(p.result.offered, isSignedHere) ||
 		slices.ContainsFunc(u.Notes, func(n difference) bool { return n.Box != nil })

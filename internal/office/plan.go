@@ -7,6 +7,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/drafting/assumption"
+	"github.com/cityproof/cityproof/internal/drafting/review"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -41,13 +42,14 @@ type Part struct {
 	Changes []Changed
 	// Problems holds the rules that they break. Send refuses a plan that has any.
 	Problems []Result
-	// Doubts holds what they have that is seldom meant to be public, and the records that mention what they deny.
+	// Doubts holds what the stop list says of them without holding them up.
 	Doubts []Result
 	// Assumed holds the open questions of their import, if nobody could be asked.
 	Assumed []assumption.Assumption
-	// Remarks and Promises are empty until Review is called.
-	Remarks  []Result
-	Promises []Promise
+	// Notes holds what the officer should read first. Until Review is called, it has only those of review.FindSensitive.
+	Notes []review.Note
+	// Remarks holds the warnings that the node will make. It is empty until Review is called.
+	Remarks []Result
 
 	batches  [][]*draft.Draft // Unsigned, as it will be sent
 	underway []changes.Entry  // what an earlier run has signed, and the log lacks
@@ -104,7 +106,8 @@ func (p *Plan) Problems() []Result {
 	return all
 }
 
-func (p *Plan) unsigned() []*draft.Draft {
+// Unsigned returns the drafts of all parts.
+func (p *Plan) Unsigned() []*draft.Draft {
 	var all []*draft.Draft
 	for _, part := range p.Parts {
 		all = append(all, part.Unsigned...)
@@ -162,8 +165,7 @@ func (o *Office) Prepare(ctx context.Context, sources ...*Source) (_ *Plan, err 
 	if err := o.rehearse(ctx, plan, ahead.log); err != nil {
 		return plan, err
 	}
-	o.checkDenials(ctx, plan)
-	drafts := plan.unsigned()
+	drafts := plan.Unsigned()
 	draft.PinLinks(drafts)
 	plan.InForce, err = staysInForce(ctx, drafts, ahead.log)
 	return plan, err

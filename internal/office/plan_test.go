@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/drafting/review"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -44,8 +45,9 @@ func TestPlanHasWhatAChangeWeakensAndItsNotice(t *testing.T) {
 	if got, want := weakenings(part), []string{"use/1 data_use.retention P7D > P60D"}; !slices.Equal(got, want) {
 		t.Errorf("it weakens %q, want %q", got, want)
 	}
-	if len(part.Promises) != 1 || part.Promises[0].Commitment.Statement.Subject.String() != "com/1" {
-		t.Errorf("it may break %+v, want com/1", part.Promises)
+	promises := slices.DeleteFunc(part.Notes, func(n review.Note) bool { return n.Kind != review.Promise })
+	if len(promises) != 1 || promises[0].Other != "com/1" {
+		t.Errorf("it may break %+v, want com/1", promises)
 	}
 
 	plan = c.plan(c.write("gone.yaml", "withdraw: dep/1\nreason: Gone.\n"))

@@ -32,7 +32,7 @@ func (r *rehearsal) Newest(s declaration.Subject) (*publication.Newest, error) {
 
 // rehearse adds to a plan the problems that depend on the city's other records.
 func (o *Office) rehearse(ctx context.Context, plan *Plan, log *History) error {
-	problems, err := o.checkNotices(ctx, plan.unsigned())
+	problems, err := o.checkNotices(ctx, plan.Unsigned())
 	for _, p := range plan.Parts {
 		for _, r := range problems {
 			if slices.Contains(p.Unsigned, r.Draft) {

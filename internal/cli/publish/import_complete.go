@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/drafting/review"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -44,14 +45,17 @@ func (im *importing) completeRows(ctx context.Context, a *app.App, plan *tables.
 		}
 	}
 	all := rows.Batch()
-	for _, p := range all.Mentions() {
-		a.Say("%s", term.Hang("Check: ", typed(all.Name(all.Drafts[p.Record].Body))+": "+typed(p.Text), a.Width()))
+	drafts, err := all.Numbered()
+	if u.dryRun || u.yes { // Otherwise Publish prints them.
+		for _, note := range review.Doubts(review.Batch{Drafts: drafts, Records: all.City().Records, Now: all.City().Now}) {
+			name := all.City().Name(note.Draft.Body, words.English())
+			a.Say("%s", term.Hang("Check: ", typed(name)+": "+typed(note.Say(words.English())), a.Width()))
+		}
 	}
 	if u.dryRun {
 		a.Say("%s would be completed.", term.Count(len(rows), "row", "rows"))
 		return nil
 	}
-	drafts, err := all.Numbered()
 	if err != nil {
 		return err
 	}

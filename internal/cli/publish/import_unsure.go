@@ -3,12 +3,14 @@ package publish
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/drafting/review"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/sensitive"
@@ -48,7 +50,7 @@ func (im *importing) noteDoubts(first *draft.Draft) {
 	}
 }
 
-// doubtsOf returns those of the import that made a part, and the first of the office.
+// doubtsOf returns those of the import that made a part, and the first of each kind that the office has.
 func doubtsOf(part *office.Part) (texts []string) {
 	for _, d := range part.Unsigned {
 		for _, u := range d.Unknown {
@@ -57,20 +59,31 @@ func doubtsOf(part *office.Part) (texts []string) {
 			}
 		}
 	}
-	for i, r := range part.Doubts {
-		if i == term.MaxItems {
-			return append(texts, fmt.Sprintf("… and %d more", len(part.Doubts)-i))
-		}
-		texts = append(texts, office.RecordName(r.Draft)+": "+r.Message)
+
+	var stopped []string
+	for _, r := range part.Doubts {
+		stopped = append(stopped, office.RecordName(r.Draft)+": "+r.Message)
+	}
+	return slices.Concat(texts, sayNotes(part.Notes, review.Secret, review.Sensitive), firstTexts(stopped), sayNotes(part.Notes, review.Doubt))
+}
+
+// firstTexts returns as many texts as a list may have, and counts the others.
+func firstTexts(texts []string) []string {
+	if more := len(texts) - term.MaxItems; more > 1 {
+		return append(texts[:term.MaxItems], fmt.Sprintf("… and %d more", more))
 	}
 	return texts
 }
 
 func printDoubts(a *app.App, texts []string) {
+	printNumbered(a, "Unsure; check this before it is signed:", texts)
+}
+
+func printNumbered(a *app.App, title string, texts []string) {
 	if len(texts) == 0 {
 		return
 	}
-	a.Say("Unsure; check this before it is signed:")
+	a.Say("%s", title)
 	for i, text := range texts {
 		a.Say("%s", term.Hang(fmt.Sprintf("%3d  ", i+1), term.Line(text), a.Width()))
 	}

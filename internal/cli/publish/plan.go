@@ -2,6 +2,7 @@ package publish
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"maps"
@@ -9,9 +10,12 @@ import (
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/drafting/review"
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -156,17 +160,51 @@ func describe(d *draft.Draft) string {
 	return fmt.Sprintf("%s %s (%s)", d.Subject, term.Line(name), what)
 }
 
-// printReview prints the commitments that the drafts may break, and the remarks that they will get.
+// printReview prints the commitments that the drafts may break, what may be a slip, and the remarks that they will get.
 func printReview(a *app.App, plan *office.Plan) {
 	for _, part := range plan.Parts {
-		for _, p := range part.Promises {
-			text := ""
-			if texts := p.Commitment.Body.GetCommitment().GetText().GetTexts(); len(texts) > 0 {
-				text = term.Line(texts[0].GetValue())
+		for _, note := range part.Notes {
+			if note.Kind == review.Promise {
+				a.Say("%s", a.Fit(fmt.Sprintf("Check that %s still keeps the commitment %s: %s", note.Draft.Subject, note.Other, typed(note.Say(words.English())))))
 			}
-			a.Say("%s", a.Fit(fmt.Sprintf("Check that %s still keeps the commitment %s: %s", p.Draft.Subject, p.Commitment.Statement.Subject, text)))
 		}
+		printNumbered(a, words.English().Text("desk.check.remarks")+":", sayNotes(part.Notes, review.Remark))
 		printRemarks(a, part.Remarks)
+	}
+}
+
+// sayNotes words the first notes of some kinds, each with its record and its field.
+func sayNotes(notes []review.Note, kinds ...review.Kind) (texts []string) {
+	for _, note := range notes {
+		if slices.Contains(kinds, note.Kind) {
+			where := strings.TrimSpace(cmp.Or(note.Other, office.RecordName(note.Draft)) + " " + note.Field)
+			texts = append(texts, where+": "+typed(note.Say(words.English())))
+		}
+	}
+	return firstTexts(texts)
+}
+
+// printLowNumbers shows the officer what readers will be told beside a yearly report.
+func (p *Publisher) printLowNumbers(ctx context.Context, a *app.App, plan *office.Plan) {
+	notes, err := connect.CompareReports(plan.Unsigned(), func(year int) (facts *index.YearFacts, err error) {
+		city := p.client.Known().City
+		connection := p.Connection
+		connection.Node = cmp.Or(p.Node, p.ws.Node)
+		register := app.RegisterAt(a, connection)
+		register.Only(city)
+
+		err = register.View(ctx, a, func(v *index.View) (err error) {
+			facts, err = v.YearFacts(ctx, city, year)
+			return err
+		})
+		return facts, err
+	})
+
+	for _, note := range notes {
+		a.Say("%s", a.Fit("The report's page will say: "+typed(note.Say(words.English()))))
+	}
+	if err != nil {
+		a.Note("Could not compare the report with your complaints and incidents: %s", term.Line(err.Error()))
 	}
 }
 

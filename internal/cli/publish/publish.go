@@ -181,6 +181,11 @@ func (p *Publisher) Publish(ctx context.Context, a *app.App, sources ...*office.
 		o.Ask = askerAt(a)
 	}
 	plan, err := o.Prepare(ctx, sources...)
+	if err == nil && plan.Problems() == nil && plan.Count() > 0 && !p.copying && (!p.yes || plan.NeedsReview()) {
+		if err := o.Review(ctx, plan); err != nil {
+			a.Note("Could not compare with your other records: %s", term.Line(err.Error()))
+		}
+	}
 	p.result.notePlan(plan)
 	printFindings(a, plan, p.hasShownChanges)
 	if err != nil {
@@ -195,7 +200,7 @@ func (p *Publisher) Publish(ctx context.Context, a *app.App, sources ...*office.
 		return nil
 	}
 	printInForce(a, plan.InForce, p.file)
-	if err := p.confirm(ctx, a, o, plan); err != nil {
+	if err := p.confirm(ctx, a, plan); err != nil {
 		return err
 	}
 	p.hasBegun = true
@@ -230,7 +235,7 @@ func (p *Publisher) collectUpdates(ctx context.Context, a *app.App, table string
 }
 
 // confirm shows what will be published and asks for confirmation.
-func (p *Publisher) confirm(ctx context.Context, a *app.App, o *office.Office, plan *office.Plan) error {
+func (p *Publisher) confirm(ctx context.Context, a *app.App, plan *office.Plan) error {
 	const why = "published words can't be unsaid, only amended"
 	records, city := term.Count(plan.Count(), "record", "records"), p.client.Known().City
 	if p.copying {
@@ -239,12 +244,8 @@ func (p *Publisher) confirm(ctx context.Context, a *app.App, o *office.Office, p
 	a.Say("Will publish %s as %s, signed by key %q:", records, city, p.key.Label)
 	printDrafts(a, plan, !p.yes)
 	if !p.yes {
-		err := o.Review(ctx, plan)
 		printReview(a, plan)
-		if err != nil {
-			a.Note("Could not compare with your other records: %s", term.Line(err.Error()))
-		}
-		p.printContradictions(ctx, a, plan)
+		p.printLowNumbers(ctx, a, plan)
 	}
 	return a.Confirm(p.yes, "Published words can't be unsaid, only amended. Publish?", why, "nothing "+wasOrMore(plan)+" published")
 }

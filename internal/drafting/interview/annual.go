@@ -1,7 +1,6 @@
 package interview
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -209,21 +208,6 @@ func (b *Batch) freeTitle(wish string) string {
 		title = fmt.Sprintf("%s (%d)", clip(wish, longest), n)
 	}
 	return title
-}
-
-// unshownPolicies names the policies that a report claims without a document.
-func (b *Batch) unshownPolicies() []Problem {
-	var names []words.Phrase
-	field := ""
-	for i, p := range b.Report().GetPolicies() {
-		if p.GetStage() > declarationv1.PolicyStage_POLICY_STAGE_ABSENT && p.GetDocument() == "" {
-			names, field = append(names, b.l.Term(p.GetPolicy())), cmp.Or(field, fmt.Sprintf(yearly+".policies[%d].document", i))
-		}
-	}
-	if names == nil || b.Withdraws() {
-		return nil
-	}
-	return []Problem{{Field: field, Text: b.l.Say("annual.wrong.document", "policies", b.l.List(names...))}}
 }
 
 // dropUnsaidPolicies takes out the policies of which nothing is left but their names.

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/drafting/review"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -179,41 +180,8 @@ func (b *Batch) hasSummary(text string) bool {
 	return text != "" && slices.Equal(strings.Fields(b.first(publicSummary)), strings.Fields(text))
 }
 
-// ownSummary reminds the officer that a summary in their own words may be older than their answers.
-func (b *Batch) ownSummary() []Problem {
-	if text := b.summary(); text == "" || b.hasSummary(text) || b.Withdraws() {
-		return nil
-	}
-	return []Problem{{Field: publicSummary, Text: b.l.Say("desk.wrong.summary")}}
-}
-
 // summary writes a public summary from the answers. It returns "" unless the batch is a guided assessment.
-func (b *Batch) summary() string {
-	l, a := b.own(), b.Drafts[0].Body.GetAssessment()
-	if a == nil || b.holds([]string{writtenBefore}) {
-		return ""
-	}
-	paragraphs := []string{b.first("assessment.criteria[id=need].note")}
-	if tried := b.first("assessment.criteria[id=least].note"); tried != "" {
-		paragraphs = append(paragraphs, l.Text("desk.text.tried", "text", tried))
-	}
-	for i, c := range a.GetCriteria() {
-		if c.Result != nil && b.first(fmt.Sprintf("assessment.criteria[%d].result", i)) != "met" {
-			paragraphs = append(paragraphs, l.Text("pages.pair", "name", words.Capital(l.Enum(c.GetResult())), "value", l.Quote(l.Own(c.GetText()))))
-		}
-	}
-	for _, r := range a.GetRisks() {
-		paragraphs = append(paragraphs, l.Text("desk.text.risk", "risk", l.Own(r.GetText()), "measure", l.Own(r.GetMitigation())))
-	}
-	var groups []words.Phrase
-	for _, c := range a.GetConsulted() {
-		groups = append(groups, words.Plain(l.Enum(c.GetGroup())))
-	}
-	if groups != nil {
-		paragraphs = append(paragraphs, l.Text("desk.text.heard", "groups", l.List(groups...)))
-	}
-	return strings.TrimSpace(strings.Join(paragraphs, "\n\n"))
-}
+func (b *Batch) summary() string { return review.Summary(b.Drafts[0].Body) }
 
 // assessable returns the published systems, and the data uses that belong to none.
 func (b *Batch) assessable() []string {

@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/review"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -38,10 +39,10 @@ type City struct {
 	withdrawals changes.Withdrawals
 	noted       int // how many records withdrawals knows
 
-	byName  map[string][]int      // the places of the records that have a subject or nickname
-	indexed int                   // how many records byName knows
-	use     *Batch                // see blankUse
-	watched map[string][][]string // see watchedNames
+	byName  map[string][]int // the places of the records that have a subject or nickname
+	indexed int              // how many records byName knows
+	use     *Batch           // see blankUse
+	watched review.Watchlist
 }
 
 // Record is a published record. Its Body is nil if it was erased.

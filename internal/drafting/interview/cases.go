@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/drafting/review"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -139,7 +140,7 @@ func (b *Batch) Page(id string) *Page {
 }
 
 // effective names the question for the day from which a change holds. That day is in the statement, and no field of the body.
-const effective = "effective"
+const effective = review.FieldEffective
 
 // lastChanged returns the drafts whose records were amended last, and the day from which that was said to hold.
 func (b *Batch) lastChanged() (out []*draft.Draft, day declaration.Date) {

@@ -2,41 +2,15 @@ package interview
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
-	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// This file holds an officer's answers against the cells that she completes.
-
-// numberedWord matches a number with the word after it, which may be its unit.
-var numberedWord = lazy.Regexp(`[0-9]+ ?\p{L}+`)
-
-// contradictedCell returns a cell that names periods, if the body has a period that is none of them.
-func contradictedCell(body *declarationv1.Body) (said, answer string) {
-	var texts []string
-	for _, c := range declaration.Words(body, "retention") {
-		texts = append(texts, c.Value)
-	}
-	said = strings.Join(texts, "; ")
-	var named []string
-	for _, text := range numberedWord.FindAllString(said, -1) {
-		if period, err := cell.Duration(text, ""); err == nil {
-			named = append(named, period)
-		}
-	}
-	for _, kept := range body.GetDataUse().GetRetention() {
-		if kept.Duration != nil && named != nil && !slices.Contains(named, kept.GetDuration()) {
-			return said, kept.GetDuration()
-		}
-	}
-	return "", ""
-}
+// This file reads the cells of a row that an officer completes.
 
 // remarkOn returns what a cell about transfers says in brackets behind a country, or "".
 func remarkOn(use *declarationv1.Body, country string) string {

@@ -9,13 +9,13 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/review"
 	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/news"
 	"github.com/cityproof/cityproof/internal/register/publication"
-	"github.com/cityproof/cityproof/internal/register/vocabulary"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -32,9 +32,11 @@ type Problem struct {
 
 // Numbered returns copies of the drafts that are to be signed, with the numbers that they would get now. A change has
 // the revision that it was made from as its Base.
-func (b *Batch) Numbered() ([]*draft.Draft, error) {
-	out := b.Signed()
-	for i, d := range out {
+func (b *Batch) Numbered() ([]*draft.Draft, error) { return b.number(b.Signed()) }
+
+func (b *Batch) number(signed []*draft.Draft) ([]*draft.Draft, error) {
+	out := make([]*draft.Draft, len(signed))
+	for i, d := range signed {
 		c := *d
 		c.Body, c.Lines = proto.CloneOf(d.Body), maps.Clone(d.Lines)
 		if current := b.city.Find(d.Target); current != nil {
@@ -49,18 +51,14 @@ func (b *Batch) Numbered() ([]*draft.Draft, error) {
 
 // Check runs the rules that the node will run.
 func (b *Batch) Check() []Problem {
-	out, ran := b.checkRules()
-	if !ran {
-		return out
-	}
-	return slices.Concat(out, b.twoSpellings(), b.lookAlikes(false), b.oldWords(), b.ownSummary(), b.farDay(), b.unshownPolicies())
+	out, _ := b.checkRules()
+	return out
 }
 
-// checkRules is Check without the desk's own remarks. If the records can't be numbered or linked,
-// it says so, and no rule runs.
+// checkRules is like Check. If the records can't be numbered or linked, it says so, and no rule runs.
 func (b *Batch) checkRules() (out []Problem, ran bool) {
 	signed, at := b.Signed(), b.positions()
-	numbered, err := b.Numbered()
+	numbered, err := b.number(signed)
 	if mistakes, ok := errors.AsType[draft.Problems](err); ok {
 		for _, m := range mistakes {
 			out = append(out, Problem{Record: b.recordOf(m), Field: m.Path, Text: words.Own(m.Value+": "+m.Problem, "en"), Blocks: true})
@@ -96,18 +94,6 @@ func (b *Batch) recordOf(m *draft.SourceError) int {
 	return max(0, slices.IndexFunc(b.Drafts, func(d *draft.Draft) bool {
 		return draft.Line(d, m.Path) == m.Line && (d.Nickname() == m.Value || slices.Contains(d.References(), m.Value))
 	}))
-}
-
-// farDay warns if a change is said to hold from a day that is months away. That is often a wrong year.
-func (b *Batch) farDay() []Problem {
-	const months = 6
-	for _, d := range b.Signed() {
-		day := d.EffectiveOn.First()
-		if b.Changes() && d.EffectiveOn != (declaration.Date{}) && (day.Before(b.city.Now.AddDate(0, -months, 0)) || day.After(b.city.Now.AddDate(0, months, 0))) {
-			return []Problem{{Record: slices.Index(b.Drafts, d), Field: effective, Text: b.l.Say("desk.wrong.effective", "date", b.l.Date(d.EffectiveOn.String()))}}
-		}
-	}
-	return nil
 }
 
 // unpublishedLinks finds links to numbers that no record has yet. A colleague could take such a number before the draft is signed.
@@ -156,88 +142,31 @@ func (b *Batch) withNames(text string) string {
 	})
 }
 
-var abridged = strings.NewReplacer("limited", "ltd", "incorporated", "inc", "corporation", "corp")
-
-// twoSpellings finds the organisations whose names differ from another's by a letter or two. The public pages would list
-// them apart.
-func (b *Batch) twoSpellings() (out []Problem) {
-	const shortest, most = 8, 2 // letters of a name, and of a difference
-	known := map[string]bool{}
-	for _, r := range b.city.Records {
-		for _, name := range partyNames(r.Body) {
-			known[name] = true
-		}
-	}
-	for i, d := range b.Drafts {
-		for _, name := range partyNames(d.Body) {
-			if known[name] {
-				continue
-			}
-			for _, other := range slices.Sorted(maps.Keys(known)) {
-				if len(name) >= shortest && vocabulary.Distance(abridged.Replace(strings.ToLower(name)), abridged.Replace(strings.ToLower(other)), most) <= most {
-					out = append(out, Problem{Record: i, Text: b.l.Say("desk.wrong.spelling", "name", words.Own(name, ""), "other", words.Own(other, ""))})
-				}
-			}
-			known[name] = true
-		}
-	}
-	return out
+// Review is a batch as package review takes it.
+type Review struct {
+	review.Batch
+	// Place has the place in the interview's Drafts of each numbered draft.
+	Place map[*draft.Draft]int
 }
 
-// lookAlikes finds new systems whose names differ from a published one's only in signs, spaces and a last s.
-// It leaves equal names to rule V-18, unless equal is set.
-func (b *Batch) lookAlikes(equal bool) (out []Problem) {
-	nameOf := func(body *declarationv1.Body) (name, letters string) {
-		if texts := body.GetDeployment().GetName().GetTexts(); len(texts) > 0 {
-			name = texts[0].GetValue()
-		}
-		return name, strings.TrimSuffix(changes.Letters(strings.ReplaceAll(strings.ToLower(name), " and ", "")), "s")
+// ForReview returns the batch as it would be signed now.
+func (b *Batch) ForReview() Review {
+	signed := b.Signed()
+	numbered, _ := b.number(signed) // Check reports that, and such a batch can't be signed.
+	lists := draft.Explain(numbered, history{b}, b.city.Now)
+
+	at := b.positions()
+	place := make(map[*draft.Draft]int, len(signed))
+	for i, d := range signed {
+		place[numbered[i]] = at[d]
 	}
-	published := map[string]string{}
-	for _, r := range b.city.Records {
-		if name, letters := nameOf(r.Body); letters != "" && r.Stands() {
-			published[letters] = name
-		}
-	}
-	for i, d := range b.Drafts {
-		name, letters := nameOf(d.Body)
-		if other := published[letters]; d.Operation == declaration.Publish && other != "" && (equal || !strings.EqualFold(name, other)) {
-			out = append(out, Problem{Record: i, Field: "deployment.name", Text: b.l.Say("desk.wrong.alike", "other", words.Own(other, ""))})
-		}
-	}
-	return out
+	return Review{review.Batch{Drafts: numbered, Changes: slices.Concat(lists...), Records: b.city.Records, Now: b.city.Now}, place}
 }
 
 // Namesakes warns of a system that may be declared already, before the officer has answered all its questions.
-func (b *Batch) Namesakes() []Problem { return b.lookAlikes(true) }
-
-// oldWords quotes the descriptions that stay as they are while the facts change. One may still say "kept for 72 hours".
-func (b *Batch) oldWords() (out []Problem) {
-	if !b.Changes() || b.Withdraws() || !slices.ContainsFunc(b.Effects(), func(l changes.Line) bool { return l[0].Effect != changes.Neutral }) {
-		return nil
-	}
-	texts := func(body *declarationv1.Body) []*declarationv1.LocalizedText {
-		return []*declarationv1.LocalizedText{body.GetDeployment().GetSummary(), body.GetDeployment().GetPurposeText(), body.GetService().GetSummary(), body.GetDataUse().GetSummary()}
-	}
-	fields, seen := []string{"deployment.summary", "deployment.purpose_text", "service.summary", "data_use.summary"}, map[string]bool{"": true}
-	for i, d := range b.Drafts {
-		before := texts(b.current(d))
-		for j, text := range texts(d.Body) {
-			if own := b.l.Own(text); !seen[own.String()] && proto.Equal(text, before[j]) {
-				seen[own.String()] = true
-				out = append(out, Problem{Record: i, Field: fields[j], Text: b.l.Say("desk.wrong.words", "text", b.l.Quote(own))})
-			}
-		}
-	}
-	return out
-}
-
-func partyNames(body *declarationv1.Body) (out []string) {
-	for _, p := range slices.Concat(body.GetDeployment().GetParties(), body.GetService().GetParties()) {
-		out = append(out, p.GetName())
-	}
-	for _, r := range body.GetDataUse().GetRecipients() {
-		out = append(out, r.GetParty().GetName())
+func (b *Batch) Namesakes() (out []words.Phrase) {
+	for _, note := range review.Namesakes(review.Batch{Drafts: b.Drafts, Records: b.city.Records}) {
+		out = append(out, note.Say(b.l))
 	}
 	return out
 }

@@ -8,6 +8,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/review"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
@@ -96,7 +97,7 @@ func TestAChangeThatHoldsFromAFarDayIsQuestioned(t *testing.T) {
 		o := change(t, city, "dep/1")
 		o.say("sees", Form{keptFor: {"28", "days"}})
 		o.say(Why, Form{"body.reason": {"Reports come late."}, effective: {city.Now.AddDate(0, months, 0).Format("2006-01-02")}})
-		if got := slices.ContainsFunc(o.Check(), func(p Problem) bool { return p.Field == effective && !p.Blocks }); got != want {
+		if got := slices.ContainsFunc(review.Notes(o.ForReview().Batch), func(n review.Note) bool { return n.Field == effective }); got != want {
 			t.Errorf("%d months from today: warned %v, want %v", months, got, want)
 		}
 	}
@@ -257,8 +258,9 @@ func TestTheDeskCatchesSlipsOfThePen(t *testing.T) {
 	}
 	o.say(Facts, Form{"deployment.parties[role=vendor].name": {"Verkehrstechnik Süd GmbH"}})
 	o.say("access", Form{"others": {"vendor"}, "others/vendor/data_use.recipients[party.role=vendor].party.name": {"Verkehrstechnik Sued GmbH"}})
-	if !slices.ContainsFunc(o.Check(), func(p Problem) bool { return strings.Contains(p.Text.String(), "Sued") && !p.Blocks }) {
-		t.Errorf("two spellings pass: %v", o.Check())
+	notes := review.Notes(o.ForReview().Batch)
+	if !slices.ContainsFunc(notes, func(n review.Note) bool { return strings.Contains(n.Say(o.l).String(), "Sued") }) {
+		t.Errorf("two spellings pass: %v", notes)
 	}
 	can := o.Page("sees").Questions[1]
 	o.Search(can, "lisence plate recognition")
@@ -339,7 +341,7 @@ func TestTextsThatNameAWatchedTechnology(t *testing.T) {
 		{"zh", "无人机巡查", "unmanned_aircraft_system"}, {"en", "A small print shop on the padrone's square", ""},
 	} {
 		got := ""
-		for _, term := range newCity().unticked(&declarationv1.Deployment{Summary: localized(c[1], c[0])}) {
+		for _, term := range newCity().watched.Unticked(&declarationv1.Deployment{Summary: localized(c[1], c[0])}) {
 			got += term.Code
 		}
 		if got != c[2] {
@@ -347,7 +349,7 @@ func TestTextsThatNameAWatchedTechnology(t *testing.T) {
 		}
 	}
 	ticked := &declarationv1.Deployment{Name: localized("ANPR", "en"), Capabilities: []*declarationv1.Term{parseTerm(plates, "en")}}
-	if got := newCity().unticked(ticked); got != nil {
+	if got := newCity().watched.Unticked(ticked); got != nil {
 		t.Errorf("a system that declares it lacks %v", got)
 	}
 }

@@ -291,7 +291,7 @@ func (b *Batch) FileSays(q *Question) string {
 	const most = 200
 	if q.id == "can" {
 		var labels []string
-		for _, t := range b.city.unticked(b.Drafts[0].Body.GetDeployment()) {
+		for _, t := range b.city.watched.Unticked(b.Drafts[0].Body.GetDeployment()) {
 			labels = append(labels, t.Label(b.l.Tag()))
 		}
 		return strings.Join(labels, ", ")
@@ -389,14 +389,6 @@ func (b *Batch) takeCell(q *Question, sent []string, known readings) (problem st
 		b.put(q.Beside[0].Options[0].sets[0], isUnknown)
 	}
 	return ""
-}
-
-// Check is like Batch.Check for all rows together, so it also finds where two rows clash. It
-// leaves out the spellings of organisations, which would compare every row with every other.
-func (t Table) Check() []Problem {
-	b := t.Batch()
-	out, _ := b.checkRules()
-	return append(out, b.lookAlikes(false)...)
 }
 
 // RowOf returns the row of each record of Batch.

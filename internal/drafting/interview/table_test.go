@@ -121,7 +121,7 @@ func TestAProblemOfATableNamesItsOwnRow(t *testing.T) {
 	table := tableOf(t, newCity(), "app", "app", "app")
 	table[2].Drafts[0].Body.Nickname = new("row-1")
 	table = reread(t, table)
-	problems := table.Check()
+	problems := table.Batch().Check()
 	if len(problems) != 1 || table.RowOf()[problems[0].Record] != 2 {
 		t.Errorf("the problems are %v, want one in the last row", problems)
 	}

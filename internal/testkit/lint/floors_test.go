@@ -53,6 +53,7 @@ var pure = map[string][]string{
 	"internal/drafting/assumption":  nil,
 	"internal/drafting/pairing":     nil,
 	"internal/drafting/update":      nil,
+	"internal/drafting/review":      nil,
 	"internal/drafting/shorthand":   nil,
 	"internal/drafting/oneline":     {"sync"},
 	"internal/drafting/interview":   {"sync"},

@@ -23,7 +23,7 @@ jobs:
     timeout-minutes: 240
     # The scripts install Debian's packages as root. Tests trace processes, make network namespaces and start Chromium.
     container:
-      image: golang:1.26-bookworm
+      image: golang:1.27-bookworm
       options: --privileged --init --shm-size 2g
     env:
       GOTOOLCHAIN: auto

@@ -2,7 +2,7 @@
 // product's go.mod.
 module github.com/cityproof/cityproof/integration/engines
 
-go 1.26.6
+go 1.27.0
 
 tool (
 	github.com/google/trillian/cmd/trillian_log_server

@@ -3,6 +3,7 @@ package spec
 import (
 	"crypto"
 	"crypto/ed25519"
+	"crypto/mldsa"
 	"crypto/sha256"
 	"crypto/sha512"
 	"encoding/base64"
@@ -16,7 +17,6 @@ import (
 	"time"
 
 	"filippo.io/edwards25519"
-	"filippo.io/mldsa"
 	"github.com/transparency-dev/merkle/rfc6962"
 	"github.com/transparency-dev/merkle/testonly"
 

@@ -2,7 +2,7 @@
 // product's go.mod.
 module github.com/cityproof/cityproof/integration/witnesses
 
-go 1.26.6
+go 1.27.0
 
 tool (
 	filippo.io/torchwood/cmd/litewitness
@@ -11,9 +11,9 @@ tool (
 )
 
 require (
-	filippo.io/torchwood v0.9.0
+	filippo.io/torchwood v0.11.0
 	github.com/transparency-dev/witness v0.0.0-20261210140624-beb422d5c80e
-	golang.org/x/mod v0.43.0
+	golang.org/x/mod v0.44.0
 )
 
 require (
@@ -60,6 +60,6 @@ require (
 	modernc.org/mathutil v1.7.1 // indirect
 	modernc.org/memory v1.12.1 // indirect
 	modernc.org/sqlite v1.64.0 // indirect
-	sigsum.org/sigsum-go v0.6.1 // indirect
+	sigsum.org/sigsum-go v0.14.1 // indirect
 	zombiezen.com/go/sqlite v1.4.2 // indirect
 )

@@ -3,12 +3,11 @@ package evidence
 import (
 	"bytes"
 	"crypto/ed25519"
+	"crypto/mldsa"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"math"
-
-	"filippo.io/mldsa"
 
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"

@@ -3,6 +3,7 @@ package evidence_test
 import (
 	"crypto"
 	"crypto/ed25519"
+	"crypto/mldsa"
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
@@ -11,7 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"filippo.io/mldsa"
 	"golang.org/x/mod/sumdb/tlog"
 
 	"github.com/cityproof/cityproof/internal/alliance/evidence"

@@ -3,13 +3,13 @@ package receipt_test
 import (
 	"crypto"
 	"crypto/ed25519"
+	"crypto/mldsa"
 	"crypto/sha256"
 	"fmt"
 	"io"
 	"testing"
 	"time"
 
-	"filippo.io/mldsa"
 	"google.golang.org/protobuf/proto"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"

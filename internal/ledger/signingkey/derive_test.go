@@ -1,11 +1,10 @@
 package signingkey_test
 
 import (
+	"crypto/mldsa"
 	"crypto/sha256"
 	"fmt"
 	"testing"
-
-	"filippo.io/mldsa"
 
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 )

@@ -4,14 +4,13 @@ import (
 	"crypto"
 	"crypto/ed25519"
 	"crypto/hkdf"
+	"crypto/mldsa"
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/base64"
 	"errors"
 	"fmt"
 	"strings"
-
-	"filippo.io/mldsa"
 
 	"github.com/cityproof/cityproof/internal/register/canonical"
 )

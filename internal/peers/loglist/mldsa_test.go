@@ -1,13 +1,12 @@
 package loglist_test
 
 import (
+	"crypto/mldsa"
 	"fmt"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
-
-	"filippo.io/mldsa"
 
 	"github.com/cityproof/cityproof/internal/peers/loglist"
 	"github.com/cityproof/cityproof/internal/peers/peerstore"

@@ -2,6 +2,7 @@ package lone_test
 
 import (
 	"context"
+	"crypto/mldsa"
 	"fmt"
 	"io"
 	"net/http"
@@ -12,8 +13,6 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
-
-	"filippo.io/mldsa"
 
 	"github.com/cityproof/cityproof/internal/peers/lone"
 	"github.com/cityproof/cityproof/internal/peers/witness"

@@ -2,11 +2,11 @@ package witness_test
 
 import (
 	"bytes"
+	"crypto/mldsa"
 	"slices"
 	"testing"
 	"time"
 
-	"filippo.io/mldsa"
 	"github.com/transparency-dev/formats/log"
 	tnote "github.com/transparency-dev/formats/note"
 	"golang.org/x/mod/sumdb/note"

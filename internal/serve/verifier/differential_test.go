@@ -2,6 +2,7 @@ package verifier_test
 
 import (
 	"crypto/ed25519"
+	"crypto/mldsa"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
@@ -12,7 +13,6 @@ import (
 	"strings"
 	"testing"
 
-	"filippo.io/mldsa"
 	"github.com/secure-systems-lab/go-securesystemslib/cjson"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"

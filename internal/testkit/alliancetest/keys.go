@@ -3,12 +3,11 @@ package alliancetest
 import (
 	"crypto"
 	"crypto/ed25519"
+	"crypto/mldsa"
 	"crypto/sha256"
 	"io"
 	"sync"
 	"testing"
-
-	"filippo.io/mldsa"
 )
 
 // The tests of one program found the same cities again and again, so each key is derived once.

@@ -3,12 +3,11 @@ package checkpoint_test
 import (
 	"crypto"
 	"crypto/ed25519"
+	"crypto/mldsa"
 	"crypto/sha256"
 	"io"
 	"testing"
 	"time"
-
-	"filippo.io/mldsa"
 
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"

@@ -3,13 +3,12 @@ package checkpoint_test
 import (
 	"crypto"
 	"crypto/ed25519"
+	"crypto/mldsa"
 	"errors"
 	"io"
 	"strings"
 	"testing"
 	"time"
-
-	"filippo.io/mldsa"
 
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"

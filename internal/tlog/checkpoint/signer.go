@@ -5,14 +5,13 @@ import (
 	"cmp"
 	"crypto"
 	"crypto/ed25519"
+	"crypto/mldsa"
 	"crypto/rand"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"slices"
 	"time"
-
-	"filippo.io/mldsa"
 
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )

@@ -1,14 +1,13 @@
 package checkpoint
 
 import (
+	"crypto/mldsa"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"math"
 	"strconv"
 	"strings"
-
-	"filippo.io/mldsa"
 )
 
 const timestampSize = 8

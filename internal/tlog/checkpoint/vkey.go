@@ -2,13 +2,12 @@ package checkpoint
 
 import (
 	"bytes"
+	"crypto/mldsa"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/binary"
 	"fmt"
 	"strings"
-
-	"filippo.io/mldsa"
 
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )

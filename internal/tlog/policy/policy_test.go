@@ -1,6 +1,7 @@
 package policy_test
 
 import (
+	"crypto/mldsa"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -9,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	"filippo.io/mldsa"
 	formats "github.com/transparency-dev/formats/policy"
 
 	"github.com/cityproof/cityproof/internal/testkit/alliancetest"

@@ -185,7 +185,7 @@ func (r *Receipt) Format() ([]byte, error) {
 
 // join writes the lines of a file. body and vouching may be nil.
 func join(statement, body, vouching []byte, tlogProof string) []byte {
-	b := make([]byte, 0, len(statement)+len(body)+len(tlogProof)+len(tlogProof)/16+64)
+	b := make([]byte, 0, len(statement)+len(body)+len(vouching)+len(tlogProof)+len(tlogProof)/16+64)
 	b = append(append(append(b, statementPrefix...), statement...), ",\n"...)
 	if body != nil {
 		b = append(append(append(b, bodyPrefix...), body...), ",\n"...)

@@ -2,6 +2,7 @@ package canonical
 
 import (
 	"encoding/base64"
+	"slices"
 	"strconv"
 )
 
@@ -9,20 +10,47 @@ import (
 // valid UTF-8.
 func AppendString(b []byte, s string) []byte {
 	const hexDigits = "0123456789abcdef"
-	b = append(b, '"')
-	for i := range len(s) {
-		switch c := s[i]; {
+	b = append(slices.Grow(b, len(s)+2), '"')
+	for {
+		n := plainLength(s)
+		b = append(b, s[:n]...)
+		if n == len(s) {
+			return append(b, '"')
+		}
+
+		switch c := s[n]; {
 		case c == '"' || c == '\\':
 			b = append(b, '\\', c)
-		case c >= 0x20:
-			b = append(b, c)
 		case shortEscape(c) != 0:
 			b = append(b, '\\', shortEscape(c))
 		default:
 			b = append(b, '\\', 'u', '0', '0', hexDigits[c>>4], hexDigits[c&15])
 		}
+		s = s[n+1:]
 	}
-	return append(b, '"')
+}
+
+// plainLength returns how many of a text's first bytes stand for themselves in a JSON string. It looks at
+// eight at a time, because every body and every receipt passes through it several times.
+func plainLength[Text string | []byte](s Text) int {
+	const ones, highBits = 0x0101010101010101, 0x8080808080808080
+	n := 0
+	for ; n+8 <= len(s); n += 8 {
+		b := s[n : n+8]
+		word := uint64(b[0]) | uint64(b[1])<<8 | uint64(b[2])<<16 | uint64(b[3])<<24 |
+			uint64(b[4])<<32 | uint64(b[5])<<40 | uint64(b[6])<<48 | uint64(b[7])<<56
+
+		// A byte below 0x80 gets its high bit only if the subtraction borrows.
+		borrows := (word - ones*0x20) | ((word ^ ones*'"') - ones) | ((word ^ ones*'\\') - ones)
+		if borrows&^word&highBits != 0 {
+			break
+		}
+	}
+
+	for n < len(s) && s[n] >= 0x20 && s[n] != '"' && s[n] != '\\' {
+		n++
+	}
+	return n
 }
 
 // AppendInteger appends n in decimal. n must be within ±MaxInteger.

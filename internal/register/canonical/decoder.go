@@ -1,6 +1,7 @@
 package canonical
 
 import (
+	"bytes"
 	"encoding/base64"
 	"errors"
 	"fmt"
@@ -185,17 +186,15 @@ func (d *Decoder) String() (string, error) {
 
 // plain reads the bytes of a string that stand for themselves.
 func (d *Decoder) plain() []byte {
-	rest, n := d.b[d.i:], 0
-	for n < len(rest) && rest[n] >= 0x20 && rest[n] != '"' && rest[n] != '\\' {
-		n++
-	}
-	d.i += n
-	return rest[:n]
+	start := d.i
+	d.i += plainLength(d.b[start:])
+	return d.b[start:d.i]
 }
 
 // escapedString goes on where String met the first backslash or a mistake.
 func (d *Decoder) escapedString(start int) (string, error) {
-	s := append([]byte(nil), d.b[start:d.i]...)
+	room := d.i - start + max(bytes.IndexByte(d.b[d.i:], '"'), 0) // enough unless a quote is escaped
+	s := append(make([]byte, 0, room), d.b[start:d.i]...)
 	for d.i < len(d.b) {
 		switch c := d.b[d.i]; {
 		case c == '"':

@@ -47,6 +47,13 @@ func TestI7StringsAsJCSWritesThem(t *testing.T) {
 		}
 	}
 	check("")
+
+	// Eight bytes are looked at together, so each character is tried in each of their places.
+	for r := range rune(0x180) {
+		for place := range 17 {
+			check(strings.Repeat("a", place) + string(r) + strings.Repeat("é!", 4))
+		}
+	}
 }
 
 func TestStringRefuses(t *testing.T) {
@@ -55,6 +62,7 @@ func TestStringRefuses(t *testing.T) {
 		`"\u000A"`, `"\u000a"`, `"\u0009"`, `"\u001F"`, `"\u0020"`, `"\u007f"`, `"\u0080"`, `"\u0100"`, `"\u2028"`, `"\u+001"`, `"\u 001"`, `"\U0001"`,
 		`"\/"`, `"\'"`, `"\a"`, `"\v"`, `"\0"`, `"\x01"`, `"\N"`, `"\ud800"`, `"\udfff"`, `"\ud83d\udc8d"`,
 		"\"\xff\"", "\"\xc0\xaf\"", "\"\xe0\x80\xaf\"", "\"\xed\xa0\x80\"", "\"\xf4\x90\x80\x80\"", "\"\xf8\x88\x80\x80\x80\"", "\"\xc3\"", "\"\xc3\\n\xa9\"", "\"\\n\xff\"",
+		"\"eight by\x1ftes and more\"", "\"eight by\xfftes and more\"",
 	} {
 		d := canonical.NewDecoder([]byte(s))
 		got, err := d.String()

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"slices"
 	"strings"
-	"sync"
 	"unicode"
 	"unicode/utf8"
 
@@ -91,27 +90,34 @@ type run struct {
 // alike replaces the characters that another keyboard or writer has in place of these.
 var alike = strings.NewReplacer("・", "-", "･", "-", "´", "-", "ゝ", "ヽ", "ゞ", "ヾ", "\u06a9", "\u0643", "\u06cc", "\u064a")
 
-// keysOfASCII saves working out the keys of most letters of a long text.
-var keysOfASCII = sync.OnceValue(func() [][]string {
-	all := make([][]string, utf8.RuneSelf)
-	for r := range all {
-		all[r] = keys(string(rune(r)))
-	}
-	return all
-})
-
 // runsOf returns one run, or two if a letter can be typed in two ways.
 func runsOf(text string) []run {
-	var runs [2]run
-	for i := range runs {
-		runs[i] = run{make([]byte, 0, len(text)), make([]gap, 0, len(text)+1)}
+	if !isASCII(text) {
+		text = normal(alike.Replace(text))
 	}
 
-	ascii := keysOfASCII()
+	short, hasLong := runOf(text, 0)
+	if !hasLong {
+		return []run{short}
+	}
+	long, _ := runOf(text, 1)
+	return []run{short, long}
+}
+
+// runOf returns a normal text with the first or the second key of each letter, and whether any has two.
+func runOf(text string, key int) (out run, hasTwo bool) {
+	out = run{make([]byte, 0, len(text)), make([]gap, 0, len(text)+1)}
 	before, isInitial := space, false
-	for _, r := range normal(alike.Replace(text)) {
-		var typed []string
-		after := noGap
+	for _, r := range text {
+		if small := r | 0x20; 'a' <= small && small <= 'z' { // Most of a long text needs no more than this.
+			out.text = append(out.text, byte(small))
+			out.gaps = append(out.gaps, before)
+			isInitial = before != noGap
+			before = noGap
+			continue
+		}
+
+		var typed string
 		switch {
 		case unicode.IsSpace(r):
 			before = space
@@ -119,31 +125,29 @@ func runsOf(text string) []run {
 		case r == '.' && isInitial, r == '-' || r == '_' || r == '\'' || r >= utf8.RuneSelf && (strings.ContainsRune(joints+"ʼ", r) || unicode.In(r, unicode.Dash, unicode.So, unicode.Cf)):
 			before = max(before, joint)
 			continue
-		case !inWord(r):
-			typed = []string{string(r)}
-		case r < utf8.RuneSelf:
-			typed = ascii[r]
+		case r < utf8.RuneSelf || !inWord(r):
+			typed = string(r)
 		default:
-			typed = keys(string(r))
+			ways := keys(string(r))
+			typed = ways[min(key, len(ways)-1)]
+			hasTwo = hasTwo || len(ways) > 1
 		}
+
+		after := noGap
 		if unspaced(r) || !unicode.IsLetter(r) && !unicode.IsMark(r) {
-			before, after = max(before, joint), joint
+			before = max(before, joint)
+			after = joint
 		}
-		for i := range runs {
-			next := before
-			for _, b := range []byte(typed[min(i, len(typed)-1)]) {
-				runs[i].text, runs[i].gaps, next = append(runs[i].text, b), append(runs[i].gaps, next), noGap
-			}
+		if typed == "" {
+			continue
 		}
-		if typed[0] != "" {
-			before, isInitial = after, before != noGap && after == noGap // as in "I.B.M."
-		}
+		out.text = append(out.text, typed...)
+		out.gaps = append(append(out.gaps, before), make([]gap, len(typed)-1)...)
+		isInitial = before != noGap && after == noGap // as in "I.B.M."
+		before = after
 	}
-	runs[0].gaps, runs[1].gaps = append(runs[0].gaps, space), append(runs[1].gaps, space)
-	if bytes.Equal(runs[0].text, runs[1].text) {
-		return runs[:1]
-	}
-	return runs[:]
+	out.gaps = append(out.gaps, space)
+	return out, hasTwo
 }
 
 // has lets a space stand only where the needle has a gap: "wifi" is in "Wi-Fi", and "atone" is not in "at one".

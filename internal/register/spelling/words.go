@@ -48,9 +48,10 @@ func unsigned(r rune) rune {
 	return r
 }
 
+// isASCII reports whether a text is ASCII, apart from its breaks.
 func isASCII(text string) bool {
-	for i := range len(text) {
-		if text[i] >= utf8.RuneSelf {
+	for _, r := range text {
+		if r >= utf8.RuneSelf && r != '\ue000' {
 			return false
 		}
 	}

@@ -86,11 +86,12 @@ func Parse(b []byte) (*Entry, error) {
 	if e.PayloadType != declaration.PayloadType {
 		return nil, &declaration.PayloadTypeError{PayloadType: e.PayloadType}
 	}
-	s, err := declaration.ParseSigned(b)
+	s, err := declaration.ParseStatement(e.Payload)
 	if err != nil {
 		return nil, err
 	}
-	return &Entry{Kind: Statement, Identity: e.Identity(), Signed: s, Files: []File{{s.Statement.BodySHA256, s.Statement.BodySize}}}, nil
+	signed := &declaration.Signed{Envelope: e, Statement: s}
+	return &Entry{Kind: Statement, Identity: e.Identity(), Signed: signed, Files: []File{{s.BodySHA256, s.BodySize}}}, nil
 }
 
 func parseRegistered(b []byte) (*Entry, error) {

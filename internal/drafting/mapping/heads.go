@@ -135,7 +135,7 @@ func tokens(s string) []string {
 		last = r
 	}
 	return strings.FieldsFunc(table.Key(apart.String()+s[from:]), func(r rune) bool {
-		return !unicode.In(r, unicode.L, unicode.N, unicode.M) && r != '#'
+		return !unicode.IsLetter(r) && !unicode.IsNumber(r) && !unicode.IsMark(r) && r != '#'
 	})
 }
 

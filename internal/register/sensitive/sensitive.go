@@ -58,15 +58,22 @@ func In(text string) Kind {
 
 // hasNumber reports whether a text has a run of digits and separators that is worth a closer look. Few have.
 func hasNumber(text string) bool {
+	endsNumber := func(r rune) bool { return r != ' ' && r != '(' && r != ')' && (r|0x20 < 'a' || r|0x20 > 'f') }
 	digits, marks := 0, 0
-	for _, c := range []byte(text) {
-		switch {
-		case '0' <= c && c <= '9':
-			digits++
-		case c == '.' || c == ':' || c == '-':
-			marks++
-		case c != ' ' && c != '(' && c != ')' && (c|0x20 < 'a' || c|0x20 > 'f'):
+	from := 0 // behind the last digit or mark
+	for i, c := range []byte(text) {
+		if c-'-' > ':'-'-' || c == '/' { // Only "-", ".", the digits and ":" count, and prose has few of them.
+			continue
+		}
+
+		if strings.ContainsFunc(text[from:i], endsNumber) {
 			digits, marks = 0, 0
+		}
+		from = i + 1
+		if '0' <= c && c <= '9' {
+			digits++
+		} else {
+			marks++
 		}
 		if digits >= 8 || marks >= 3 && digits+marks >= 5 {
 			return true

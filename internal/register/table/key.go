@@ -14,7 +14,7 @@ import (
 // other letters.
 func Key(head string) string {
 	if isASCII(head) {
-		return oneLine(strings.ToLower(head))
+		return Squash(strings.ToLower(head))
 	}
 	bare := strings.Map(func(r rune) rune {
 		switch {

@@ -6,7 +6,7 @@ import (
 )
 
 func TestSquashAgreesWithFields(t *testing.T) {
-	pieces := []string{"", " ", "a", "\t", "\u3000", "\u00a0", "흑", "\xff"}
+	pieces := []string{"", " ", "a", "\t", "\u3000", "\u00a0", "흑", "\xff", "\x00", "a b"}
 	for _, a := range pieces {
 		for _, b := range pieces {
 			for _, c := range pieces {

@@ -240,7 +240,10 @@ func Distance(a, b string, limit int) int {
 	if d := len(ra) - len(rb); d > limit || -d > limit {
 		return limit + 1
 	}
-	before, prev, cur := make([]int, len(rb)+1), make([]int, len(rb)+1), make([]int, len(rb)+1)
+
+	width := len(rb) + 1
+	rows := append(make([]int, 0, 3*32), make([]int, 3*width)...) // Those of a short word stay on the stack.
+	before, prev, cur := rows[:width], rows[width:2*width], rows[2*width:]
 	for j := range prev {
 		prev[j] = j
 	}

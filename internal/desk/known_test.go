@@ -77,6 +77,25 @@ func TestErasedTextLeavesTheDesksMemory(t *testing.T) {
 	}
 }
 
+// The desk remembers the names of the records that findings are about, apart from the city's records.
+func TestErasedNameOfAFindingsRecordLeavesTheDesksMemory(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	const name = "Thistlewick"
+	sum := strings.Repeat("a", 64)
+	finding := "finding: obligation\nrule_id: O-10\nabout: {city: " + towntest.City + ", subject: dep/1}\nas_of: 2026-03-02\ndue_on: 2026-01-01\nverdict: overdue\n" +
+		"note: It is overdue.\ntree_size: 1\nruleset_sha256: " + sum + "\ntree_root: " + sum + "\n"
+	o := erasureTown(t, strings.Replace(towntest.Cameras(), "Station", name, 1), finding)
+	o.visit("findings").shows(name)
+
+	o.erasureByCommand("dep/1", "--all-revisions", "--keep-without", name).exit(t, 0)
+	o.desk().Look(t.Context())
+	if o.desk().Holds(name) {
+		t.Error("the desk still has the record's name")
+	}
+	o.visit("findings").lacks(name)
+}
+
 func TestSigningShowsItsProgressAndOutlivesItsPage(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()

@@ -49,8 +49,9 @@ type checkPage struct {
 	Shared         []words.Phrase
 	Signing        *frame.Signing // nil while the draft can't be signed
 
-	reviewed interview.Review
-	erased   []office.Result // see findErased
+	reviewed         interview.Review
+	erased           []office.Result // see findErased
+	hasOpenQuestions bool
 }
 
 // section is the answers of one page.
@@ -266,11 +267,15 @@ func (v *visit) check() error {
 	if err := p.describe(); err != nil {
 		return err
 	}
+	if f.IsTable() && !v.Posted() { // This page changes no row, and signing comes next.
+		f.keep(true)
+	}
 	return v.show(status, "check", p.title(), p)
 }
 
 // describe adds all that the officer should read before signing.
 func (p *checkPage) describe() error {
+	p.addReview()
 	if p.Passed = metChecks(p.file); p.Passed != nil {
 		p.Name = p.Say("office.checks")
 		return nil
@@ -328,12 +333,9 @@ func (p *checkPage) title() words.Phrase {
 	return p.Say("desk.check")
 }
 
-// findProblems lists the open questions, or else the notes of the review and what the node's rules say.
+// findProblems lists the open questions, or else what the stop list and the node's rules say.
 func (p *checkPage) findProblems() {
 	b := p.Batch
-	notes := review.Notes(p.reviewed.Batch)
-	p.Promises = p.linkToPromises(notes)
-
 	if !p.IsTable() {
 		for _, page := range b.Pages() {
 			for _, q := range b.Open(page) {
@@ -341,7 +343,8 @@ func (p *checkPage) findProblems() {
 			}
 		}
 	}
-	if p.Problems != nil {
+	p.hasOpenQuestions = p.Problems != nil
+	if p.hasOpenQuestions {
 		return
 	}
 
@@ -356,9 +359,18 @@ func (p *checkPage) findProblems() {
 			p.Remarks = append(p.Remarks, p.linkTo(problem, rowOf))
 		}
 	}
+}
+
+// addReview adds the notes of the review. They hold no signature up, so a request that signs does without them.
+func (p *checkPage) addReview() {
+	notes := review.Notes(p.reviewed.Batch)
+	p.Promises = p.linkToPromises(notes)
+	if p.hasOpenQuestions {
+		return
+	}
 
 	lower, err := connect.CompareReports(p.reviewed.Drafts, p.yearFacts)
-	p.addNotes(append(notes, lower...), rowOf)
+	p.addNotes(append(notes, lower...), p.rows.RowOf())
 	if err != nil {
 		p.Doubts = append(p.Doubts, link{p.Say("annual.uncompared"), p.Link("/check")})
 	}

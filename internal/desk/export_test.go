@@ -24,6 +24,13 @@ func (d *Desk) JudgeBy(judge func(context.Context, string, func(*finding.Registe
 // Look is one round of Watch.
 func (d *Desk) Look(ctx context.Context) { d.look(ctx) }
 
+// KeepsTable reports whether the next request need not read a table's file again.
+func (d *Desk) KeepsTable() bool {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.kept != nil && d.kept.parsed
+}
+
 // Holds reports whether a text can be reached from the desk through the project's own types.
 func (d *Desk) Holds(text string) bool {
 	d.mu.Lock()

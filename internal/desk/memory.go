@@ -59,7 +59,13 @@ func (f *file) recall(city *interview.City, mustBeParsed bool) bool {
 	if !bytes.Equal(k.content, f.content) || k.language != f.Language || mustBeParsed && !k.parsed || !isSameCity(whole.City(), city) {
 		return false
 	}
-	whole.City().Now, whole.City().Attachment = city.Now, city.Attachment
+
+	kept := whole.City() // Its functions belong to a request that has ended.
+	kept.Now = city.Now
+	kept.Attachment = city.Attachment
+	kept.WasOwn = city.WasOwn
+	kept.SayFinding = city.SayFinding
+
 	f.whole, f.rows, f.survey = whole, k.rows, k.survey
 	return true
 }

@@ -106,6 +106,24 @@ func TestDeskWarnsOfARowWhoseNameContradictsTheAnswerForAll(t *testing.T) {
 	b.press("Facial Recognition Technology: Its").press("What else does it do?: Its").shows(say("desk.page.uses"))
 }
 
+func TestTheTableThatWasCheckedIsSignedUnlessItsFileHasChanged(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	o := startDesk(t, false)
+	stale := o.bringAlgorithms("Bin routes;Plans rounds.\nSalt routes;Plans gritting.\n").finishTable().press("Check and sign")
+	if !o.desk().KeepsTable() {
+		t.Error("signing would read the file again")
+	}
+
+	edited := strings.ReplaceAll(string(read(t, filepath.Join(o.dir, "list.yaml"))), "Salt routes", "Grit routes")
+	write(t, o.dir, "list.yaml", []byte(edited))
+	stale.press(say("desk.sign.button")).shows(say("desk.error.changed"))
+
+	// The seal is made before the page is, so it would not fit if the page had changed a kept row.
+	o.visit("drafts/list/check").shows("Grit routes").sign()
+	o.visit("records").shows("Bin routes", "Grit routes").lacks("Salt routes")
+}
+
 func TestDeskGoesOnWithSomeRowsOfATable(t *testing.T) {
 	t.Parallel()
 	o := startDesk(t, false)

@@ -27,7 +27,7 @@ var mutants = []mutant{
 	{"identities are not looked up", "internal/ledger/logstore/lookup.go",
 		[]edit{{"func(k *known, index uint64) { k.index, k.repeat = index, true }", "func(*known, uint64) {}"}}, []string{logstore}, engine},
 	{"identities are not stored", "internal/ledger/logstore/commit.go",
-		[]edit{{"key[0] = pebbledb.PrefixIdentity", "key[0] = pebbledb.PrefixScratch"}}, []string{logstore}, engine},
+		[]edit{{"put(pebbledb.PrefixIdentity,", "put(pebbledb.PrefixScratch,"}}, []string{logstore}, engine},
 	{"duplicates within one commit are not seen", "internal/ledger/logstore/commit.go",
 		[]edit{{"at, repeat = c.identities[identity]", "_ = c.identities"}}, []string{logstore}, engine},
 	{"a refused group's identities stay", "internal/ledger/logstore/commit.go",
@@ -35,11 +35,11 @@ var mutants = []mutant{
 
 	// Look-ups by hash.
 	{"leaf hashes are not stored", "internal/ledger/logstore/commit.go",
-		[]edit{{"if leaf.known || hashes[leaf.hash] {", "if leaf != nil {"}}, []string{logstore}, engine},
+		[]edit{{"if !isFirst {", "if !isFirst || leaf != nil {"}}, []string{logstore}, engine},
 	{"a leaf hash names its last leaf", "internal/ledger/logstore/commit.go",
-		[]edit{{"if leaf.known || hashes[leaf.hash] {", "if false {"}}, []string{logstore}, engine},
+		[]edit{{"if !isFirst {", "if !isFirst && false {"}}, []string{logstore}, engine},
 	{"indexes are one too large", "internal/ledger/logstore/commit.go",
-		[]edit{{"binary.BigEndian.PutUint64(value[:], index+uint64(i))", "binary.BigEndian.PutUint64(value[:], index+uint64(i)+1)"}}, []string{logstore}, engine},
+		[]edit{{"first+uint64(leaf))", "first+uint64(leaf)+1)"}}, []string{logstore}, engine},
 
 	// Durability.
 	{"the entries' file is not synced", "internal/ledger/entrystore/writer.go",

@@ -22,7 +22,7 @@ var verifierMutants = map[string]map[string]edit{
 	"verify/verify.go": {"K3 root.json is not verified": {"err = v.Verify()", "_ = v.Verify()"}},
 	"internal/tlog/checkpoint/ed25519key.go": {
 		"K1 weak keys are taken":            never("hasSmallOrder(p)"),
-		"R8 a point R may have small order": always("!hasSmallOrder(r)"),
+		"R8 a point R may have small order": always("!slices.Contains(smallOrderPoints(), [32]byte(sig))"),
 	},
 	"internal/tlog/checkpoint/verifier.go": {
 		"R5 the log's Ed25519 line is not verified": {"if !VerifyEd25519(", "if v.key.Type != TypeEd25519 && !VerifyEd25519("},

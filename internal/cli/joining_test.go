@@ -38,6 +38,10 @@ func TestOfficerSignsOnlyTheirOwnRequest(t *testing.T) {
 	must(t, err)
 	for lie, code := range map[string]int{"none": 0, "officer": 1, "origin": 1, "checkpoint": 1} {
 		node := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if strings.HasSuffix(r.URL.Path, "/invitation") {
+				_ = json.NewEncoder(w).Encode(client.Invited{State: client.InvitationOpen, City: n.City})
+				return
+			}
 			var in client.Application
 			wish := &registryv1.Member{}
 			if json.NewDecoder(r.Body).Decode(&in) != nil || protojson.Unmarshal(in.Entry, wish) != nil {

@@ -43,7 +43,11 @@ covers: [station-square-cameras]
 completed: %s
 assessor: {party: {name: Privacy Advies, role: auditor}, independence: external}
 lifecycle: all
-criteria: [{text: Signs are up, result: partly}]
+method: Guided interview
+criteria:
+  - {id: need, text: It is needed, result: met, note: Thefts have doubled.}
+  - {id: least, text: Nothing less will do, result: met, note: More light.}
+  - {text: Signs are up, result: partly}
 risks: [{harm: civil_liberties_harm, text: A leak, likelihood: 2, severity: 4, mitigation: Blurring, residual: 1}]
 asked: [{group: residents, held_on: 2020-09-10}]
 outcome: risks_mitigated
@@ -81,7 +85,7 @@ func TestDeskAndCommandGiveTheSameNotes(t *testing.T) {
 		return strings.NewReplacer(append(more, "station-square-cameras", nickname, "Station Square cameras", name)...).Replace(towntest.Cameras())
 	}
 	amend := func(record, set string) string {
-		return "amend: " + record + "\nreason: It was decided.\neffective: " + now.AddDate(0, 0, 20).Format(time.DateOnly) + "\nset:\n  " + set + "\n"
+		return "amend: " + record + "\nreason: It was decided.\nset:\n  " + set + "\n"
 	}
 
 	o := startDesk(t, false)
@@ -96,7 +100,7 @@ func TestDeskAndCommandGiveTheSameNotes(t *testing.T) {
 		"shorter":   {amend("use/1", "keeps[video]: 3 days"), []string{oldWords}},
 		"elsewhere": {amend("use/2", "keeps[video]: 60 days"), []string{forAll, "Is this still true after your change? “Drones fly here.”"}},
 		"last-year": {"amend: use/1\nreason: Less.\neffective: " + lastYear + "\nset:\n  keeps[video]: 3 days\n", []string{oldWords, "more than six months from today"}},
-		"named":     {amend("dep/1", "summary: They film the whole square."), []string{forCameras}},
+		"named":     {amend("dep/1", "summary: They film the whole square."), []string{forCameras, oldWords}},
 		"alike":     {cameras("twin", "Station-Square camera"), []string{forAll, "You have published “Station Square cameras” already"}},
 		"spelling":  {cameras("quay", "Quay", "space office", "space ofice"), []string{forAll, "“Public space ofice” looks like “Public space office”"}},
 		"mentions":  {cameras("gate", "Facial recognition"), []string{forAll, "description mentions “Face recognition”"}},

@@ -1,6 +1,6 @@
 // Package root parses, writes, signs and verifies root.json, the one file that a verifier must get from a trusted
-// source. The file names the registry, the witnesses and their quorum, and the secretariat's keys. It is a strict
-// subset of the root metadata of The Update Framework (theupdateframework.github.io/specification), and the tests
+// source. The file names the registry, the witnesses and their quorum, and the secretariat's keys. It is the root
+// metadata of The Update Framework (theupdateframework.github.io/specification) without the other roles, and the tests
 // compare it with go-tuf. docs/spec/README.md describes the subset and the added field "cityproof".
 //
 // Thresholds count distinct public keys and are never below 2 (T-11). A new

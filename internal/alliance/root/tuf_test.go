@@ -2,6 +2,7 @@ package root_test
 
 import (
 	"bytes"
+	"maps"
 	"testing"
 
 	"github.com/theupdateframework/go-tuf/v2/metadata"
@@ -27,10 +28,14 @@ func FuzzAgreesWithGoTUF(f *testing.F) {
 		if err != nil {
 			return
 		}
-		meta, err := metadata.Root().FromBytes(b)
+		// go-tuf reads no file without TUF's other roles. It verifies what it encodes anew, so they can go again.
+		const none = `{"keyids":[],"threshold":1}`
+		meta, err := metadata.Root().FromBytes(bytes.Replace(b, []byte(`"roles":{`), []byte(`"roles":{"snapshot":`+none+`,"targets":`+none+`,"timestamp":`+none+`,`), 1))
 		if err != nil {
 			t.Fatalf("go-tuf refuses a file that Parse accepts: %v", err)
 		}
+		maps.DeleteFunc(meta.Signed.Roles, func(name string, _ *metadata.Role) bool { return name != metadata.ROOT })
+
 		if ours, theirs := r.Verify(), meta.VerifyDelegate(metadata.ROOT, meta); (ours == nil) != (theirs == nil) {
 			t.Errorf("Verify = %v, go-tuf says %v", ours, theirs)
 		}

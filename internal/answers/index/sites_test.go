@@ -48,13 +48,13 @@ func TestListComesLateIsSharedAndIsErased(t *testing.T) {
 	body, file := w.listed("Street cameras", street, 2001)
 	w.log.State("dep/1", declaration.Publish, body, "officer-1")
 	w.update()
-	w.wantSites("{Places:2001 Held:0 Located:0 Devices:0 Listed:true Lacking:true} []")
+	w.wantSites("{All:2001 Held:0 Located:0 Devices:0 Listed:true Lacking:true} []")
 
 	second, _ := w.listed("City cameras", street, 2001)
 	w.log.State("dep/1", declaration.Amend, second, "officer-1")
 	w.log.Files[sha256.Sum256(file)] = file
 	w.update()
-	w.wantSites("{Places:2001 Held:2001 Located:2001 Devices:4002 Listed:true Lacking:false} [{nl-kanaalstad 2001}]")
+	w.wantSites("{All:2001 Held:2001 Located:2001 Devices:4002 Listed:true Lacking:false} [{nl-kanaalstad 2001}]")
 	w.wantSQL("", "SELECT count(*), (SELECT count(*) FROM site_row) FROM site", "[[4002 2001]]")
 	for text, want := range map[string]string{"흑교로": "[dep/1@2]", "city reiger": "[dep/1@2]", "street reiger": "[]", "city": "[dep/1@2]"} {
 		w.wantRecords("", index.Query{Text: text, Order: index.Best}, want)

@@ -170,7 +170,7 @@ func FuzzRule(f *testing.F) {
 }
 
 func TestARuleSaysThatItJudgesPromisedPolicies(t *testing.T) {
-	if got := Third().Rule("O-11").SaySentence(words.English()).String(); !strings.HasSuffix(got, "only promised.") {
+	if got := Third().Rule("O-11").SaySentence(words.English()).String(); !strings.Contains(got, "adopted or promised") {
 		t.Errorf("O-11 says %q", got)
 	}
 }

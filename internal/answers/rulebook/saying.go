@@ -54,13 +54,12 @@ func (r *Rule) SayTitle(l *words.Language) words.Phrase {
 	return translated(l, r.TitleMessage(), r.Title)
 }
 
-// SaySentence returns what the rule demands. If a shipped rule judges more than its frozen sentence says, that follows.
+// SaySentence returns what the rule demands. If a shipped rule judges more than its frozen sentence says, it says that too.
 func (r *Rule) SaySentence(l *words.Language) words.Phrase {
-	sentence := translated(l, r.SentenceMessage(), r.Sentence)
 	if scope := "rule." + r.ID + ".scope"; l.Has(scope) && r.Sentence == words.English().Text(r.SentenceMessage()) {
-		return words.Join(" ", sentence, l.Say(scope))
+		return l.Say(scope)
 	}
-	return sentence
+	return translated(l, r.SentenceMessage(), r.Sentence)
 }
 
 // SayRanking says what the rank rests on, or is nil if that is all rules.

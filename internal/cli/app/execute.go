@@ -41,7 +41,7 @@ func (a *App) Execute(ctx context.Context, program *cobra.Command, args []string
 	program.SetFlagErrorFunc(func(c *cobra.Command, err error) error {
 		return Usage(err, flagHint(c, err))
 	})
-	program.SetUsageTemplate(strings.ReplaceAll(program.UsageTemplate(), ".FlagUsages ", fmt.Sprintf(".FlagUsagesWrapped %d ", a.Width())))
+	program.SetUsageTemplate(withFlagLists(program.UsageTemplate(), a.Width()))
 	program.SetArgs(args)
 	program.SetIn(a.In)
 	program.SetOut(a.Out)

@@ -14,7 +14,7 @@ import (
 func TestHelp(t *testing.T) {
 	for line, want := range map[string]string{
 		"help":                              `^Usage:`,
-		"help sign":                         `^About sign\n[^=]*$`,
+		"help sign":                         `^About sign\n(=?[^=])*$`,
 		"help sign qqq":                     `^About sign\n`,
 		"help desk":                         `(?s)^About desk\n.*\n====`,
 		"help reference/api":                `^.*\n====`,

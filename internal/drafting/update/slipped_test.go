@@ -175,7 +175,7 @@ func TestDeletingThePrivateColumnEndsNoDoubt(t *testing.T) {
 			t.Fatalf("a script signs %q of\n%s", signed, file)
 		}
 	}
-	c.bringDespite(update.Shifted, lines("Name,About", "Sorter,Sorts letters.", "Router,Plans routes."), "changed Sorter")
+	c.bring(lines("Name,About", "Sorter,Sorts letters.", "Router,Plans routes."), "changed Sorter")
 }
 
 func TestTextUnderAHeaderThatStandsTwiceWaits(t *testing.T) {

@@ -246,6 +246,9 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 	case t.isMarkedSecret(a.row), t.wasHidden(a):
 		return MayBePrivate, nil
 	case t.shifts.isSure(a.row.Key) && !t.isFreedByRule(a):
+		if a.row.State == New && t.texts[a.marks.text] { // That is the likelier cause.
+			return MayBePrivate, nil
+		}
 		return Shifted, nil
 	case a.row.State == New:
 		if doubt, err := t.doubtOfNew(a); doubt != "" || err != nil {

@@ -63,7 +63,8 @@ func (r *jsonReader) fail(value, problem, do string) *SourceError {
 }
 
 func (r *jsonReader) syntax(err error) Problems {
-	if errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF) {
+	const cutOff = "unexpected end of JSON input" // Package json has no value for this error.
+	if errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF) || err.Error() == cutOff {
 		return Problems{r.fail("", "the JSON ends too early", "close every { and [")}
 	}
 	return Problems{r.fail("", "this is not JSON: "+err.Error(), "")}

@@ -313,7 +313,7 @@ func TestDeclinedRowIsKnownByItsDescription(t *testing.T) {
 
 	f.away()
 	f.job(published).exit(t, 0, "Nothing to publish")
-	f.job(published+"Tip model,Links tips.,yes\n", "--confirm", "all").exit(t, 2, "missing or private ones", "Nothing to publish")
+	f.job(published+"Tip model,Links tips.,yes\n", "--confirm", "all").exit(t, 2, "is only for filings", "Nothing to publish")
 }
 
 func TestYesToAPlaceCoversNoOtherRowInItsLine(t *testing.T) {

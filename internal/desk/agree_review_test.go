@@ -47,7 +47,7 @@ method: Guided interview
 criteria:
   - {id: need, text: It is needed, result: met, note: Thefts have doubled.}
   - {id: least, text: Nothing less will do, result: met, note: More light.}
-  - {text: Signs are up, result: partly}
+  - {id: told, text: Signs are up, result: partly}
 risks: [{harm: civil_liberties_harm, text: A leak, likelihood: 2, severity: 4, mitigation: Blurring, residual: 1}]
 asked: [{group: residents, held_on: 2020-09-10}]
 outcome: risks_mitigated
@@ -100,7 +100,7 @@ func TestDeskAndCommandGiveTheSameNotes(t *testing.T) {
 		"shorter":   {amend("use/1", "keeps[video]: 3 days"), []string{oldWords}},
 		"elsewhere": {amend("use/2", "keeps[video]: 60 days"), []string{forAll, "Is this still true after your change? “Drones fly here.”"}},
 		"last-year": {"amend: use/1\nreason: Less.\neffective: " + lastYear + "\nset:\n  keeps[video]: 3 days\n", []string{oldWords, "more than six months from today"}},
-		"named":     {amend("dep/1", "summary: They film the whole square."), []string{forCameras, oldWords}},
+		"named":     {amend("dep/1", "summary: They film the whole square."), []string{forCameras}},
 		"alike":     {cameras("twin", "Station-Square camera"), []string{forAll, "You have published “Station Square cameras” already"}},
 		"spelling":  {cameras("quay", "Quay", "space office", "space ofice"), []string{forAll, "“Public space ofice” looks like “Public space office”"}},
 		"mentions":  {cameras("gate", "Facial recognition"), []string{forAll, "description mentions “Face recognition”"}},

@@ -77,7 +77,9 @@ func (r *workbookReview) Lines(verdict string) []*answerLine { return r.lines[ve
 func (*answerLine) Field(document string) string { return documentField + document }
 
 // CanTake reports whether the workbook can change the draft.
-func (r *workbookReview) CanTake() bool { return r.hasLines("taken", "conflict", "unsent", hiddenField) }
+func (r *workbookReview) CanTake() bool {
+	return r.hasLines("taken", "conflict", "unsent", hiddenField)
+}
 
 func (r *workbookReview) hasLines(verdicts ...string) bool {
 	return slices.ContainsFunc(verdicts, func(verdict string) bool { return r.lines[verdict] != nil })

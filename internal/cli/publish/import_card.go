@@ -124,6 +124,8 @@ func (im *importing) adviseUpdate(err error) error {
 		return app.Usage(err, "nothing was published. A later card may keep more rows and columns private, so confirm it in the folder that was used last, "+
 			"which has the latest one. There, or here if that folder is lost, "+
 			inPerson+im.offerMapping("check the columns and the rules"))
+	case errors.Is(err, tables.ErrWhichSheet):
+		return app.Usage(err, "nothing was published; write sheet: NAME into a mapping, and give that with --mapping")
 	case errors.Is(err, tables.ErrWhichTable):
 		return app.Usage(err, "nothing was published; write its name as table into a mapping, and give that with --mapping")
 	case errors.Is(err, update.ErrMemory):

@@ -81,10 +81,10 @@ func TestACellThatDoesNotFitIsAskedForInItsField(t *testing.T) {
 func TestASystemsProcessorGetsItsData(t *testing.T) {
 	const use = "data: [{use: b, name: B, no_recipients: yes, stored: {where: local, country: NL}}]"
 	for party, want := range map[string][2]string{
-		"vendor, country: US":         {"None", "None"},
-		"data_processor, country: DE": {"Far, data processor", "None"},
-		"data_processor":              {"Far, data processor", "[not said] | missing deployment.parties[0].country"},
-		"data_processor, country: US": {"Far, data processor", "United States, Far | partial deployment.parties[0].transfer_safeguard"},
+		"vendor, country: US":                                      {"None", "None"},
+		"data_processor, country: DE":                              {"Far, data processor", "None"},
+		"data_processor":                                           {"Far, data processor", "[not said] | missing deployment.parties[0].country"},
+		"data_processor, country: US":                              {"Far, data processor", "United States, Far | partial deployment.parties[0].transfer_safeguard"},
 		"data_processor, country: US, transfer_safeguard: Clauses": {"Far, data processor", "United States, Far, Clauses"},
 	} {
 		f := fill(t, "gdpr-30", published(t, "deployment: a\nname: A\nparties: [{name: Far, role: "+party+"}]\n"+use))

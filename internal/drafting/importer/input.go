@@ -45,6 +45,8 @@ type Input struct {
 	filled   []int     // the filled cells of each column, once they are counted
 	// withHidden reads the table again, with the rows that it hides. It is nil if there are none.
 	withHidden func() (*table.Table, error)
+	// withSetApart is like withHidden, for the sheets that are hidden or have a private name.
+	withSetApart func() (*table.Table, error)
 }
 
 // QuestionsError means that several readings of a file fit.
@@ -169,6 +171,13 @@ func (in *Input) read(f Format, data []byte, opt Options) error {
 	if HidesRows(t) {
 		how.Hidden = true
 		in.withHidden = func() (*table.Table, error) { return table.Read(data, how) }
+	}
+	if slices.ContainsFunc(t.Sheets, func(s table.Sheet) bool { return !s.Used && (s.Hidden || mapping.IsPrivateSheet(s.Name)) }) {
+		all := how
+		all.Hidden = true
+		all.WithSetApart = true
+		all.Sheet = strings.Join(t.UsedSheets(), "/")
+		in.withSetApart = func() (*table.Table, error) { return table.Read(data, all) }
 	}
 	if t.Encoding != "" && !strings.HasPrefix(t.Encoding, "utf-") {
 		m.Encoding = t.Encoding

@@ -123,6 +123,17 @@ func (in *Input) LeftOut(opt Options) ([]*System, error) {
 	return t.Systems, err
 }
 
+// WithSetApart returns the input with a LeftOut that also reads the sheets that are hidden or have a
+// private name, even with other columns. It returns nil if the file has no such sheet.
+func (in *Input) WithSetApart() *Input {
+	if in.withSetApart == nil {
+		return nil
+	}
+	all := *in
+	all.withHidden = in.withSetApart
+	return &all
+}
+
 // isLenient reports whether this run takes the rows that an import leaves out.
 func (im *importer) isLenient() bool { return im.opt.trace != nil && im.opt.trace.isLenient }
 

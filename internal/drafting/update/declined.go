@@ -61,10 +61,19 @@ func (m marks) withText() []string {
 
 // textMark returns marks.text.
 func textMark(b *declarationv1.Body) string {
-	return nameKey(textOf(cmp.Or(b.GetDeployment().GetSummary(), b.GetService().GetSummary())))
+	text := cmp.Or(b.GetDeployment().GetSummary(), b.GetService().GetSummary(), b.GetDataUse().GetSummary())
+	if purposes := b.GetDataUse().GetPurposes(); text == nil && len(purposes) > 0 {
+		text = purposes[0].GetText()
+	}
+	return nameKey(textOf(text))
 }
 
 func nameMark(name string) string { return fingerprint("name", name) }
+
+// nameMark returns that of a place of the file.
+func (s *spot) nameMark() string {
+	return nameMark(fingerprint(table.Key(cmp.Or(s.written, s.place.Site).GetLabel())))
+}
 
 func (m *marks) addID(fingerprinted, id string) {
 	mark := fingerprint("id", fingerprinted)
@@ -211,7 +220,7 @@ func (c *comparison) isTwinOfPlace(m *move) bool {
 	if m.old == nil || len(c.noes) == 0 || m.old.site.GetLabel() == m.new.site.GetLabel() {
 		return false
 	}
-	name := nameMark(fingerprint(table.Key(cmp.Or(m.new.written, m.new.place.Site).GetLabel())))
+	name := m.new.nameMark()
 	others := marksOfPlace([]*spot{m.new})
 	others.all = slices.DeleteFunc(others.all, func(mark string) bool { return mark == name })
 	return slices.ContainsFunc(c.noes.find(others), func(n *no) bool { return slices.Contains(n.Marks, name) })

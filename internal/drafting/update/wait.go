@@ -42,6 +42,8 @@ type arrival struct {
 	pair  *pair   // nil for a place
 	spots []*spot // of a place, or of a new list
 	marks marks   // none for a list as a whole
+	// renamed has the marks of the names that it would give to published places.
+	renamed []string
 	// isNew says that it needs the yes of a new row.
 	isNew bool
 	// isTwin says that the row would change its record into a declined row with the same name, id or point.
@@ -147,6 +149,9 @@ func (c *comparison) arrivingPlaces(saysYes bool) (all []*arrival) {
 				a.spots = append(a.spots, m.new)
 			}
 			a.isTwin = a.isTwin || c.isTwinOfPlace(m)
+			if m.old != nil && m.old.site.GetLabel() != m.new.site.GetLabel() {
+				a.renamed = append(a.renamed, m.new.nameMark())
+			}
 		}
 		a.isNew = a.spots != nil
 		a.marks = marksOfPlace(a.spots)
@@ -185,6 +190,7 @@ type tester struct {
 	missingWithholders []*Record
 	texts              map[string]bool // see declinedTexts
 	struck             map[string]bool // see struckEarlier
+	hidden             map[string]bool // see indexHidden
 	orphans            []*said         // see findOrphans
 }
 
@@ -192,6 +198,7 @@ func (c *comparison) newTester() *tester {
 	t := &tester{comparison: c, others: c.newOtherRecords(), listed: newListedRows(c.log.Stops), texts: c.declinedTexts()}
 	t.orphans = append(c.findOrphans(), c.erasedOrphans()...)
 	t.struck = c.struckEarlier()
+	t.hidden = c.indexHidden()
 	c.needsOwnYes = map[string]bool{}
 	isEdited := map[string]bool{}
 	for _, e := range c.card.Rows {

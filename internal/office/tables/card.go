@@ -36,6 +36,11 @@ func (s *Sheet) follow(c *update.Card) error {
 		s.isKnown = false
 		return nil
 	}
+	if in, err = s.keepToChosenSheets(in, c); err != nil {
+		s.card = was
+		s.isKnown = false
+		return err
+	}
 	how := readingOf(in.Mapping)
 	m.Encoding, m.Sheet, m.Header, m.Hidden, m.Turned = how.Encoding, how.Sheet, how.Header, how.Hidden, how.Turned
 	isNew := s.newColumnsOf(in.Table, m, decided, decisions.Unseen)
@@ -177,6 +182,12 @@ func (s *Sheet) decisions(as string) update.Decisions {
 		m.AnswerRows(mapping.Public, mapping.RowAnswer{All: true})
 	}
 	d := update.Decisions{Only: s.Options.Only, As: as, IsMixed: s.IsMixed(), WasUnattended: !s.In.IsAttended()}
+
+	for _, c := range t.Columns {
+		if said := m.Column(c.Head); c.Hidden && !m.Hidden && said != nil && said.Undecided { // A CSV file would show it as a new column.
+			m.Decide(c.Head, false)
+		}
+	}
 
 	guessed := s.guessedColumns()
 	for _, c := range m.Columns {

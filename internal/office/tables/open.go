@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
@@ -62,6 +63,7 @@ func (e *NewColumnsError) Error() string {
 // identity is what a sheet knows of which table it is.
 type identity struct {
 	cards []*update.Card
+	town  func() *update.Town // as the last call of Recognise found it
 	// card is the table's as it was when the sheet was read by it, or nil for a new table.
 	card *update.Card
 	// firstCard names the card that the sheet's own run has just begun, until the sheet is read by it.
@@ -93,10 +95,11 @@ func (s *Sheet) Recognise(city City) error {
 	if err := update.Link(log); err != nil {
 		return err
 	}
+	s.town = sync.OnceValue(func() *update.Town { return update.NewTown(log) })
 	if s.isKnown {
 		return s.follow(cmp.Or(s.cardNamed(s.cardName()), s.cardOfRenamed()))
 	}
-	return s.choose(update.NewTown(log))
+	return s.choose(s.town())
 }
 
 func (s *Sheet) cardName() string {
@@ -110,7 +113,7 @@ func (s *Sheet) cardName() string {
 // next plan follows the new card, and does not take that card's records for another table's.
 func (s *Sheet) NoteDecided(run *update.Run) {
 	if s.card == nil {
-		s.identity = identity{cards: s.cards, names: s.names, isKnown: true, isPicked: s.isPicked, firstCard: run.Table}
+		s.identity = identity{cards: s.cards, town: s.town, names: s.names, isKnown: true, isPicked: s.isPicked, firstCard: run.Table}
 	}
 }
 
@@ -305,7 +308,7 @@ func readingOf(m *mapping.Mapping) *mapping.Mapping {
 
 // pick takes a person's word for which table the file is.
 func (s *Sheet) pick(name string) error {
-	s.identity = identity{cards: s.cards, names: s.names, isKnown: true, isPicked: true, mayAdopt: s.mayAdopt && name == newTable}
+	s.identity = identity{cards: s.cards, town: s.town, names: s.names, isKnown: true, isPicked: true, mayAdopt: s.mayAdopt && name == newTable}
 	clear(s.Edits)
 	s.Options.Only, s.Renamed = s.only, nil
 	if !s.Options.IsAsGiven {

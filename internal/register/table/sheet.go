@@ -188,6 +188,9 @@ func fromSheets(container string, sheets []*sheet, p *packer, opt Options) (*Tab
 	if err != nil {
 		return nil, err
 	}
+	if opt.WithSetApart {
+		used = append(used, setApartFrom(used, sheets, opt)...)
+	}
 	var list []Sheet
 	for _, s := range sheets {
 		list = append(list, Sheet{s.name, len(s.rows), s.hidden, slices.Contains(used, s)})
@@ -199,6 +202,17 @@ func fromSheets(container string, sheets []*sheet, p *packer, opt Options) (*Tab
 	t.Container = container
 	t.Sheets = list
 	return t, nil
+}
+
+// setApartFrom returns the further sheets of Options.WithSetApart.
+func setApartFrom(used, all []*sheet, opt Options) []*sheet {
+	return slices.DeleteFunc(slices.Clone(all), func(s *sheet) bool {
+		if slices.Contains(used, s) || s.columns == nil || !s.hidden && !opt.isPrivate(s.name) {
+			return true
+		}
+		shared := slices.DeleteFunc(slices.Clone(used[0].keys), func(key string) bool { return !slices.Contains(s.keys, key) })
+		return 2*len(shared) < len(used[0].keys)
+	})
 }
 
 // turnAsTold exchanges the rows and columns of a sheet for Options.Turned.

@@ -41,6 +41,8 @@ type Options struct {
 	// IsPrivate reports whether a sheet's name says that it is not for the public. Such a sheet is not joined to
 	// others unasked. It may be nil.
 	IsPrivate func(sheet string) bool
+	// WithSetApart adds each hidden or private sheet that has at least half of the table's heads.
+	WithSetApart bool
 	// Turned has the rows and columns of each sheet exchanged before its header is looked for.
 	Turned bool
 	// Sideways gets the first column of a sheet. If the caller knows it as that of a sheet with a
@@ -104,6 +106,16 @@ type Sheet struct {
 	Name         string
 	Rows         int
 	Hidden, Used bool
+}
+
+// UsedSheets returns the names of the sheets that the rows come from.
+func (t *Table) UsedSheets() (names []string) {
+	for _, s := range t.Sheets {
+		if s.Used {
+			names = append(names, s.Name)
+		}
+	}
+	return names
 }
 
 // A Column describes the cells at one index of every row.

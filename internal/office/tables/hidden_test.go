@@ -1,0 +1,100 @@
+package tables_test
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/xuri/excelize/v2"
+
+	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/office/tables"
+)
+
+const (
+	openHead    = "Name,Description\n"
+	openRows    = "Bin forecast,Predicts full bins.\nHelp chat,Answers questions.\n"
+	secretRow   = "Tip model,Links SECRET tips.\n"
+	openColumns = "rows: systems\ncolumns: {Name: name, Description: summary}\n"
+)
+
+// workbookOf takes pairs of a sheet's name and its lines. A name or a line that begins with "~" is hidden.
+func workbookOf(t *testing.T, sheets ...string) []byte {
+	t.Helper()
+	f := excelize.NewFile()
+	for i := 0; i < len(sheets); i += 2 {
+		name, isHidden := strings.CutPrefix(sheets[i], "~")
+		if i == 0 {
+			check(t, f.SetSheetName("Sheet1", name))
+		}
+		_, err := f.NewSheet(name)
+		check(t, err)
+		check(t, f.SetSheetVisible(name, !isHidden))
+
+		for row, line := range strings.Split(strings.TrimSpace(sheets[i+1]), "\n") {
+			line, isHidden := strings.CutPrefix(line, "~")
+			check(t, f.SetSheetRow(name, fmt.Sprint("A", row+1), new(strings.Split(line, ","))))
+			check(t, f.SetRowVisible(name, row+1, !isHidden))
+		}
+	}
+
+	var b bytes.Buffer
+	check(t, f.Write(&b))
+	return b.Bytes()
+}
+
+func TestWhatAWorkbookKeptBackNeedsItsOwnYes(t *testing.T) {
+	const footnote = "* SECRET systems are left out on orders of the police.,\n"
+	for name, c := range map[string]struct {
+		first      []byte
+		sheet, now string
+	}{
+		"a hidden twin":               {first: workbookOf(t, "A", openHead+openRows+"~Help chat,Links SECRET tips."), now: "Bin forecast,Predicts full bins.\nHelp chat,Links SECRET tips.\n"},
+		"a hidden sheet with more":    {first: workbookOf(t, "A", openHead+openRows, "~B", "Name,Description,Why\nTip model,Links SECRET tips.,Court"), now: openRows + secretRow},
+		"a confidential sheet":        {workbookOf(t, "Public", openHead+openRows, "Confidential", openHead+secretRow), "sheet: Public\n", openRows + secretRow},
+		"that sheet as another table": {workbookOf(t, "Public", openHead+openRows, "Confidential", openHead+secretRow), "sheet: Public\n", secretRow},
+		"a footnote":                  {first: []byte(openHead + openRows + "\n" + footnote), now: footnote + openRows},
+	} {
+		town := newCity(t)
+		town.update(openSheet(t, t.TempDir(), "", c.first, "public: yes\n"+c.sheet+openColumns))
+		plan, _ := town.update(openSheet(t, t.TempDir(), "", []byte(openHead+c.now), "public: yes\n"+openColumns), update.All)
+		if town.has("SECRET") || len(plan.Doubtful) != 1 {
+			t.Errorf("after %s, %d rows wait, and this is signed:\n%s", name, len(plan.Doubtful), town.signed.String())
+		}
+	}
+}
+
+func TestARenamedSheetIsNotJoinedToAnExcludedOne(t *testing.T) {
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "", workbookOf(t, "Police", openHead+secretRow, "2027", openHead+openRows), "public: yes\nsheet: \"2027\"\n"+openColumns))
+
+	next := openHead + openRows + "Pothole finder,Finds damage.\n"
+	c.update(openSheet(t, t.TempDir(), "", workbookOf(t, "Police", openHead+secretRow, "2028", next), ""))
+	if c.has("SECRET") || !c.has("Pothole") {
+		t.Errorf("want the renamed sheet's new row alone:\n%s", c.signed.String())
+	}
+
+	_, err := c.plan(openSheet(t, t.TempDir(), "", workbookOf(t, "Police", next+secretRow, "2029", next), ""))
+	if !errors.Is(err, tables.ErrWhichSheet) {
+		t.Errorf("with two sheets that have all rows: %v, want ErrWhichSheet", err)
+	}
+}
+
+func TestAHiddenColumnStaysPrivateInACSVFile(t *testing.T) {
+	const file = "Name,Description,Colour\nBin forecast,Predicts full bins.,SECRET red\n"
+	f, err := excelize.OpenReader(bytes.NewReader(workbookOf(t, "A", file)))
+	check(t, err)
+	check(t, f.SetColVisible("A", "C", false))
+	hiding, err := f.WriteToBuffer()
+	check(t, err)
+
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "", hiding.Bytes(), "public: yes"))
+	s := openSheet(t, t.TempDir(), "", []byte(file), "")
+	s.HasPerson = true
+	if c.update(s); len(s.Offers()) > 0 || c.has("SECRET") {
+		t.Errorf("the column is offered as %+v", s.Offers())
+	}
+}

@@ -45,9 +45,8 @@ func (s shape) wordy() bool { return s.values*2 < s.filled }
 
 // isValue reports a number, a date or a time.
 func isValue(text string) bool {
-	return strings.ContainsFunc(text, unicode.IsDigit) && !strings.ContainsFunc(text, func(r rune) bool {
-		return unicode.IsLetter(r) && r != 'T' && r != 'Z'
-	})
+	hasWord := strings.ContainsFunc(text, func(r rune) bool { return unicode.IsLetter(r) && r != 'T' && r != 'Z' })
+	return !hasWord && strings.ContainsFunc(text, unicode.IsDigit) // In this order, a long text is not read to its end.
 }
 
 // findHeader returns the index of the header in rows, or -1.

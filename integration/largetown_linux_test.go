@@ -14,6 +14,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"github.com/cityproof/cityproof/internal/testkit/inbox"
 )
 
 // largeTown is a town of a pilot, whose officer has a table of systems with long texts, and a desk.
@@ -48,6 +50,7 @@ func emptyTown(t testing.TB, programs string, rows int) *largeTown {
 		town.bin = programs
 		town.program = filepath.Join(programs, "cityproof-node")
 	}
+	town.flags = append(town.flags, "--mail-to", "ops@pilot.example", "--mail-server", inbox.Start(t).Address) // for its reminders
 	town.countRequests()
 	town.start()
 

@@ -24,8 +24,11 @@ func (w *walker) runCommand(who *walkPerson, j walkJob) spent {
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &out
 	noError(w.t, cmd.Start())
-	ended := make(chan error)
-	go func() { ended <- cmd.Wait() }()
+	ended := make(chan struct{})
+	go func() {
+		_ = cmd.Wait() // ProcessState has the exit code.
+		close(ended)
+	}()
 
 	// The peak in a child's rusage is never below that of this process, so ask while it runs.
 	var peak int64

@@ -161,8 +161,8 @@ func (town *largeTown) byCommand(want string, args ...string) effort {
 	}
 
 	town.settle()
-	spent := spentBy(cmd.ProcessState)
-	return effort{own: spent.cpu, node: town.used() - node, requests: town.requests.Load() - requests, peak: spent.peak}
+	own := spentBy(cmd.ProcessState)
+	return effort{own: own.cpu, node: town.used() - node, requests: town.requests.Load() - requests, peak: own.peak}
 }
 
 const longSystemsMapping = `rows: systems

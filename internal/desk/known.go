@@ -181,9 +181,9 @@ func (d *Desk) look(ctx context.Context) {
 	defer d.mu.Unlock()
 
 	if d.known.edition.connection != nil {
-		ctx, cancel := context.WithTimeout(ctx, patience)
+		brief, cancel := context.WithTimeout(ctx, patience)
 		defer cancel()
-		_, _ = d.load(ctx, nil) // The next page asks again, and says what is wrong.
+		_, _ = d.load(brief, nil) // The next page asks again, and says what is wrong.
 		d.forgetErased()
 	}
 }

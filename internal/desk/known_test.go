@@ -144,7 +144,7 @@ func TestSigningShowsItsProgressAndOutlivesItsPage(t *testing.T) {
 	}
 
 	closePage()
-	<-closed
+	_ = <-closed // The page was closed, so its request has failed.
 	if b := o.tab().shows(say("desk.work.title"), sent, say("desk.work.goes_on")); b.status != http.StatusAccepted {
 		t.Errorf("a page that waits for the signing has status %d", b.status)
 	}

@@ -56,7 +56,7 @@ var everyday = sync.OnceValue(func() *everydayList {
 
 	for row := range l.rows {
 		for _, w := range l.wordsOf(row) {
-			cell := everydayCell{int16(row), int16(slices.Index(l.languages, w.language))}
+			cell := everydayCell{int16(row), int16(slices.Index(l.languages, w.language))} //nolint:gosec // The list has a few hundred rows.
 			for _, key := range spelling.Keys(w.Text) {
 				l.cells[key] = append(l.cells[key], cell)
 			}

@@ -37,7 +37,7 @@ const maxMembers = 32
 // It returns those that answered. It first gets the earlier versions, by which root.Accept judges too.
 func FollowMembers[G client.Getter](ctx context.Context, f *registry.Follower, open func(string) (G, error), nodes []string) (answered []string) {
 	nodes = slices.Compact(slices.Sorted(slices.Values(nodes)))
-	rand.Shuffle(len(nodes), func(i, j int) { nodes[i], nodes[j] = nodes[j], nodes[i] }) //nolint:gosec // It only spreads the load.
+	rand.Shuffle(len(nodes), func(i, j int) { nodes[i], nodes[j] = nodes[j], nodes[i] }) // It only spreads the load.
 	for node, err := range Ask(ctx, nodes[:min(len(nodes), maxMembers)], Limits{Timeout: 2 * othersTimeout}, func(ctx context.Context, node string) (string, error) {
 		from, err := open(node)
 		if err == nil && f.Versions()[0].Version > 1 {

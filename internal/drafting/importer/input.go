@@ -45,8 +45,8 @@ type Input struct {
 	filled   []int     // the filled cells of each column, once they are counted
 	// withHidden reads the table again, with the rows that it hides. It is nil if there are none.
 	withHidden func() (*table.Table, error)
-	// withSetApart is like withHidden, for the sheets that are hidden or have a private name.
-	withSetApart func() (*table.Table, error)
+	// withAlikeSheets is like withHidden, and adds a workbook's other sheets.
+	withAlikeSheets func() (*table.Table, error)
 }
 
 // QuestionsError means that several readings of a file fit.
@@ -172,12 +172,12 @@ func (in *Input) read(f Format, data []byte, opt Options) error {
 		how.Hidden = true
 		in.withHidden = func() (*table.Table, error) { return table.Read(data, how) }
 	}
-	if slices.ContainsFunc(t.Sheets, func(s table.Sheet) bool { return !s.Used && (s.Hidden || mapping.IsPrivateSheet(s.Name)) }) {
+	if slices.Contains([]string{"xlsx", "xls", "ods"}, t.Container) && len(t.UsedSheets()) < len(t.Sheets) {
 		all := how
 		all.Hidden = true
-		all.WithSetApart = true
+		all.WithAlikeSheets = true
 		all.Sheet = strings.Join(t.UsedSheets(), "/")
-		in.withSetApart = func() (*table.Table, error) { return table.Read(data, all) }
+		in.withAlikeSheets = func() (*table.Table, error) { return table.Read(data, all) }
 	}
 	if t.Encoding != "" && !strings.HasPrefix(t.Encoding, "utf-") {
 		m.Encoding = t.Encoding

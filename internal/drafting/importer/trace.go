@@ -123,14 +123,14 @@ func (in *Input) LeftOut(opt Options) ([]*System, error) {
 	return t.Systems, err
 }
 
-// WithSetApart returns the input with a LeftOut that also reads the sheets that are hidden or have a
-// private name, even with other columns. It returns nil if the file has no such sheet.
-func (in *Input) WithSetApart() *Input {
-	if in.withSetApart == nil {
+// WithAlikeSheets returns the input with a LeftOut that also reads the other sheets which have at
+// least half of the table's columns. It returns nil if the file has no other sheet.
+func (in *Input) WithAlikeSheets() *Input {
+	if in.withAlikeSheets == nil {
 		return nil
 	}
 	all := *in
-	all.withHidden = in.withSetApart
+	all.withHidden = in.withAlikeSheets
 	return &all
 }
 

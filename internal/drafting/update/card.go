@@ -41,8 +41,12 @@ type Card struct {
 
 // Warnings are what a card has seen of its table that makes a later row wait, although nobody has declined it.
 type Warnings struct {
-	// Hidden has the marks of the unpublished rows that were hidden or filtered, in ascending order.
+	// Hidden has the marks of the unpublished rows that were hidden, or on a sheet with a private name, in
+	// ascending order. They count in every table.
 	Hidden []string `json:"hidden,omitempty"`
+	// Aside is like Hidden for what only this table leaves out: its footnotes, the rows that its mapping
+	// filters, and its other sheets with their rows.
+	Aside []string `json:"aside,omitempty"`
 	// Suspect has the fingerprints of the texts that shifted rows would have gained, in ascending order.
 	Suspect []string `json:"suspect,omitempty"`
 }
@@ -51,6 +55,7 @@ type Warnings struct {
 func (k *Card) addNoes(other *Card) {
 	k.Declined = withDeclined(k.Declined, other.Declined)
 	k.Hidden = union(k.Hidden, other.Hidden)
+	k.Aside = union(k.Aside, other.Aside)
 	k.Suspect = union(k.Suspect, other.Suspect)
 }
 

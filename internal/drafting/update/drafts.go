@@ -50,7 +50,8 @@ func (r *Result) Drafts(choices Choices) (*Outcome, error) {
 	}
 
 	r.noteUpdate(out)
-	run.Card.Warnings = Warnings{Hidden: r.c.hiddenAfter(held), Suspect: r.c.suspectAfter(held)}
+	run.Card.Hidden, run.Card.Aside = r.c.hiddenAfter(held)
+	run.Card.Suspect = r.c.suspectAfter(held)
 	var ofFolder []declined
 	run.Card.Declined, ofFolder = r.c.declinedAfter(choices)
 	out.Memory, err = r.c.remember(ofFolder)

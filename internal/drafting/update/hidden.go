@@ -14,55 +14,58 @@ import (
 // is how many people keep a row private, and one click or one changed cell undoes it. So such a row needs a yes of its
 // own when it appears.
 
-// indexHidden returns the marks of the hidden rows. Those of other tables count for a new one that keeps
-// nothing back itself, because it may be their hidden part, saved as a file of its own.
-func (c *comparison) indexHidden() map[string]bool {
-	all := setOf(c.card.Hidden)
-	if c.card.HasRecords() || c.keepsRowsBack() {
-		return all
+func sheetMark(name string) string { return fingerprint("sheet", table.Key(name)) }
+
+// LeavesOutSheet reports whether the table's workbook has had a sheet of that name beside the chosen ones.
+func (k *Card) LeavesOutSheet(name string) bool { return slices.Contains(k.Aside, sheetMark(name)) }
+
+// hiddenRows has the marks of such rows: those of this table's card, and those of the others.
+type hiddenRows struct{ own, others map[string]bool }
+
+func (c *comparison) indexHidden() hiddenRows {
+	all := hiddenRows{setOf(c.card.Hidden), map[string]bool{}}
+	hasSwitched := c.in.Mapping.Sheet != "" && slices.ContainsFunc(c.in.Table.UsedSheets(), c.card.LeavesOutSheet)
+	if !hasSwitched { // Whoever names next year's sheet means its rows.
+		maps.Copy(all.own, setOf(c.card.Aside))
 	}
 	for _, card := range c.log.Cards {
-		maps.Copy(all, setOf(card.Hidden))
+		if card != c.card {
+			maps.Copy(all.others, setOf(card.Hidden))
+		}
 	}
 	return all
-}
-
-func (c *comparison) keepsRowsBack() bool {
-	return c.in.Mapping.Has(mapping.Filter) || importer.HidesRows(c.in.Table)
 }
 
 // wasHidden reports whether a row was hidden in an earlier file, and no rule lets it out. A changed row
 // may be the hidden twin of its record's, with the same id or name.
 func (t *tester) wasHidden(a *arrival) bool {
-	if a.saysYes || len(t.hidden) == 0 {
+	if a.saysYes {
 		return false
 	}
 
 	m := a.marks
 	if a.row.State == Changed && a.pair != nil && !t.isPlaces {
-		m.text = textMark(a.pair.system.Drafts[0].Body)
-	}
-	return slices.ContainsFunc(slices.Concat(m.withText(), a.renamed), func(mark string) bool { return t.hidden[mark] })
-}
-
-// hiddenMarks returns the marks of the file's rows that are hidden or filtered, and the names that its
-// footnotes would have if somebody sorted them in among the rows.
-func (c *comparison) hiddenMarks() (all []string) {
-	for _, left := range c.in.Table.Left {
-		if first, _, _ := strings.Cut(left.Text, " | "); left.Why == table.Footnote {
-			all = append(all, nameMark(nameKey(first)))
+		if m.text = textMark(a.pair.system.Drafts[0].Body); m.text == textMark(a.pair.record.Body) {
+			m.text = ""
 		}
 	}
+	return slices.ContainsFunc(slices.Concat(m.withText(), a.renamed), func(mark string) bool {
+		return t.hidden.own[mark] || t.hidden.others[mark] && mark != m.number
+	})
+}
 
+// unreadRows returns the marks of the rows that are hidden, filtered or on other sheets, by their lines.
+func (c *comparison) unreadRows() map[importer.Line]marks {
+	hasFilter := c.in.Mapping.Has(mapping.Filter)
 	var readings []*importer.Input
-	if c.keepsRowsBack() {
+	if hasFilter || importer.HidesRows(c.in.Table) {
 		readings = append(readings, c.in)
 	}
-	if in := c.in.WithSetApart(); in != nil {
+	if in := c.in.WithAlikeSheets(); in != nil {
 		readings = append(readings, in)
 	}
 	if readings == nil {
-		return all
+		return nil
 	}
 
 	isShown := map[importer.Line]bool{}
@@ -70,23 +73,51 @@ func (c *comparison) hiddenMarks() (all []string) {
 		isShown[lineOf(row)] = true
 	}
 	for _, left := range c.Report.Left {
-		if left.Reason == importer.Filtered && c.in.Mapping.Has(mapping.Filter) {
+		if hasFilter && left.Reason == importer.Filtered {
 			delete(isShown, importer.Line{Sheet: left.Sheet, Number: left.Line})
 		}
 	}
+
+	all := map[importer.Line]marks{}
 	for _, in := range readings {
-		for _, m := range marksByLine(in, c.opt, isShown) {
-			all = append(all, m.withText()...)
-		}
+		maps.Copy(all, marksByLine(in, c.opt, isShown))
 	}
 	return all
 }
 
-// hiddenAfter returns Card.Hidden for the next card. held has the keys of the rows that wait.
-func (c *comparison) hiddenAfter(held map[string]bool) []string {
-	all := slices.Concat(c.card.Hidden, c.hiddenMarks())
-	if all == nil {
-		return nil
+// hiddenInFile returns what the file adds to Card.Hidden and to Card.Aside.
+func (c *comparison) hiddenInFile() (hidden, aside []string) {
+	isHiddenLine := map[importer.Line]bool{}
+	for _, left := range c.in.Table.Left {
+		isHiddenLine[importer.Line{Sheet: left.Sheet, Number: left.Line}] = left.Why == table.HiddenRow
+		if first, _, _ := strings.Cut(left.Text, " | "); left.Why == table.Footnote { // Sorting would make it a row with that name.
+			aside = append(aside, nameMark(nameKey(first)))
+		}
+	}
+
+	isSecretSheet := map[string]bool{}
+	for _, s := range c.in.Table.Sheets {
+		if !s.Used && s.Rows > 0 {
+			isSecretSheet[s.Name] = s.Hidden || mapping.IsPrivateSheet(s.Name)
+			aside = append(aside, sheetMark(s.Name))
+		}
+	}
+
+	for at, m := range c.unreadRows() {
+		if isHiddenLine[at] || isSecretSheet[at.Sheet] {
+			hidden = append(hidden, m.withText()...)
+		} else {
+			aside = append(aside, m.withText()...)
+		}
+	}
+	return hidden, aside
+}
+
+// hiddenAfter returns Card.Hidden and Card.Aside for the next card. held has the keys of the rows that wait.
+func (c *comparison) hiddenAfter(held map[string]bool) (hidden, aside []string) {
+	hidden, aside = c.hiddenInFile()
+	if len(hidden)+len(aside)+len(c.card.Hidden)+len(c.card.Aside) == 0 {
+		return nil, nil
 	}
 
 	isPublished := c.publishedMarks()
@@ -95,7 +126,14 @@ func (c *comparison) hiddenAfter(held map[string]bool) []string {
 			isPublished[mark] = isPublished[mark] || !held[a.row.Key]
 		}
 	}
-	return union(nil, slices.DeleteFunc(all, func(mark string) bool { return isPublished[mark] }))
+	for _, name := range c.in.Table.UsedSheets() {
+		isPublished[sheetMark(name)] = true
+	}
+
+	unpublished := func(before, now []string) []string {
+		return union(nil, slices.DeleteFunc(slices.Concat(before, now), func(mark string) bool { return isPublished[mark] }))
+	}
+	return unpublished(c.card.Hidden, hidden), unpublished(c.card.Aside, aside)
 }
 
 // publishedMarks returns the marks of the table's records and of their places.

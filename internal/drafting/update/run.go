@@ -115,6 +115,7 @@ func noesOf(cards []*Card) string {
 			all = append(all, row.key())
 		}
 		all = append(all, card.Hidden...)
+		all = append(all, card.Aside...)
 		all = append(all, card.Suspect...)
 	}
 	slices.Sort(all)

@@ -190,8 +190,8 @@ type tester struct {
 	missingWithholders []*Record
 	texts              map[string]bool // see declinedTexts
 	struck             map[string]bool // see struckEarlier
-	hidden             map[string]bool // see indexHidden
-	orphans            []*said         // see findOrphans
+	hidden             hiddenRows
+	orphans            []*said // see findOrphans
 }
 
 func (c *comparison) newTester() *tester {

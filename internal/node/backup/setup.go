@@ -151,7 +151,7 @@ func (o Setup) change(ctx context.Context, cfg *config.Config, written *undo) (*
 	cfg.Backup.Folder = o.Folder
 	sheet := &Sheet{signer: nameOf(signer.Public())}
 	if needsSheet {
-		if sheet.identity, err = age.GenerateX25519Identity(); err != nil {
+		if sheet.identity, err = age.GenerateX25519Identity(); err != nil { //nolint:staticcheck // The format of a backup has X25519.
 			return nil, err
 		}
 		cfg.Backup.Recipient = sheet.recipient()

@@ -212,7 +212,7 @@ func (s *store) removeLeftovers() error {
 
 // write encrypts the next copy, and completes c. The copy counts once a list with it is committed.
 func (s *store) write(c *saved, fill func(io.Writer) error) error {
-	recipient, err := age.ParseX25519Recipient(c.Recipient)
+	recipient, err := age.ParseX25519Recipient(c.Recipient) //nolint:staticcheck // The format of a backup has X25519.
 	if err != nil {
 		return err
 	}

@@ -46,7 +46,7 @@ func (c *Config) checkBackup() error {
 	if c.Cities == "" {
 		return errors.New("backup.folder: only a pilot backs itself up; other nodes have cityproof-node backup")
 	}
-	if _, err := age.ParseX25519Recipient(c.Backup.Recipient); err != nil {
+	if _, err := age.ParseX25519Recipient(c.Backup.Recipient); err != nil { //nolint:staticcheck // The format of a backup has X25519.
 		return fmt.Errorf("backup.recipient: want the key that cityproof-node set-backup writes: %w", err)
 	}
 	return nil

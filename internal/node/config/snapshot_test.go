@@ -10,7 +10,7 @@ import (
 )
 
 func TestASnapshotNamesWhatWaitsForARestart(t *testing.T) {
-	identity, err := age.GenerateX25519Identity()
+	identity, err := age.GenerateX25519Identity() //nolint:staticcheck // The format of a backup has X25519.
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,13 +13,19 @@ import (
 // ErrWhichSheet means that a workbook lacks the sheet that a table's card names, and no other is clearly that one.
 var ErrWhichSheet = errors.New("choose the sheet again")
 
-// keepToChosenSheets follows a sheet that the town has chosen among several, and that now has another name. It
-// takes the one with most of the table's rows, where in would join all that have the same headers.
+// keepToChosenSheets follows a sheet that the town has chosen among several, and that now has another name. Of
+// those that in would join, it takes the one with most of the table's rows, and never one that was left out before.
 func (s *Sheet) keepToChosenSheets(in *importer.Input, c *update.Card) (*importer.Input, error) {
 	decided := decisionsOf(c).Sealed()
-	names := in.Table.UsedSheets()
-	if decided.Sheet == "" || in.Mapping.Sheet != "" || len(names) < 2 {
+	used := in.Table.UsedSheets()
+	names := slices.DeleteFunc(slices.Clone(used), c.LeavesOutSheet)
+	if in.Mapping.Sheet != "" || len(names) == len(used) && (decided.Sheet == "" || len(used) < 2) {
 		return in, nil
+	}
+
+	lost := fmt.Errorf("the workbook does not show the sheet that the town has chosen, and has %q: %w", used, ErrWhichSheet)
+	if len(names) == 0 {
+		return nil, lost
 	}
 
 	open := func(sheet string) (*importer.Input, error) {
@@ -36,9 +42,12 @@ func (s *Sheet) keepToChosenSheets(in *importer.Input, c *update.Card) (*importe
 	}
 
 	slices.SortStableFunc(names, func(a, b string) int { return shared[b] - shared[a] })
-	chosen := min(strings.Count(decided.Sheet, "/")+1, len(names))
+	chosen := len(names)
+	if decided.Sheet != "" {
+		chosen = min(chosen, strings.Count(decided.Sheet, "/")+1)
+	}
 	if least := shared[names[chosen-1]]; least == 0 || chosen < len(names) && shared[names[chosen]] == least {
-		return nil, fmt.Errorf("the workbook has no sheet %q any more, and each of %q may be it: %w", decided.Sheet, names, ErrWhichSheet)
+		return nil, lost
 	}
 	return open(strings.Join(names[:chosen], "/"))
 }

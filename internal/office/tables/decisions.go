@@ -72,7 +72,7 @@ func (s *Sheet) markDeclined(q *Question, tally mapping.Tally) {
 type Offer struct {
 	importer.Undecided
 	// IsDelicate says that "all" does not mean this column: it has a mail address or something
-	// sensitive, it translates a private column, she has kept one of this name private before, or the table was published without it.
+	// sensitive, it translates or may rename a private column, she has kept one of this name private before, or the table was published without it.
 	IsDelicate bool
 }
 
@@ -84,9 +84,11 @@ func (s *Sheet) Offers() (all []Offer) {
 	}
 	private := s.privateHeads()
 	originals := s.In.Mapping.Originals(s.In.Table, s.hints())
+	isGone := func(c mapping.Column) bool { return c.IsPrivate() && s.In.Table.Column(c.Head) < 0 }
+	mayBeRenamed := s.card != nil && slices.ContainsFunc(s.card.Sealed().Columns, isGone)
 	for _, c := range open {
 		original := originals[c.Column]
-		wasPrivate := private.has(c.Column) || original != nil && !original.To.IsPublished()
+		wasPrivate := mayBeRenamed || private.has(c.Column) || original != nil && !original.To.IsPublished()
 		all = append(all, Offer{c, s.mayAdopt || wasPrivate || slices.Contains(s.LeftOut, c.Column) || s.isDelicate(c.Column)})
 	}
 	return all

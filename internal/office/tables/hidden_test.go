@@ -33,8 +33,8 @@ func workbookOf(t *testing.T, sheets ...string) []byte {
 		check(t, err)
 		check(t, f.SetSheetVisible(name, !isHidden))
 
-		for row, line := range strings.Split(strings.TrimSpace(sheets[i+1]), "\n") {
-			line, isHidden := strings.CutPrefix(line, "~")
+		for row, text := range strings.Split(strings.TrimSpace(sheets[i+1]), "\n") {
+			line, isHidden := strings.CutPrefix(text, "~")
 			check(t, f.SetSheetRow(name, fmt.Sprint("A", row+1), new(strings.Split(line, ","))))
 			check(t, f.SetRowVisible(name, row+1, !isHidden))
 		}
@@ -51,11 +51,13 @@ func TestWhatAWorkbookKeptBackNeedsItsOwnYes(t *testing.T) {
 		first      []byte
 		sheet, now string
 	}{
-		"a hidden twin":               {first: workbookOf(t, "A", openHead+openRows+"~Help chat,Links SECRET tips."), now: "Bin forecast,Predicts full bins.\nHelp chat,Links SECRET tips.\n"},
-		"a hidden sheet with more":    {first: workbookOf(t, "A", openHead+openRows, "~B", "Name,Description,Why\nTip model,Links SECRET tips.,Court"), now: openRows + secretRow},
-		"a confidential sheet":        {workbookOf(t, "Public", openHead+openRows, "Confidential", openHead+secretRow), "sheet: Public\n", openRows + secretRow},
-		"that sheet as another table": {workbookOf(t, "Public", openHead+openRows, "Confidential", openHead+secretRow), "sheet: Public\n", secretRow},
-		"a footnote":                  {first: []byte(openHead + openRows + "\n" + footnote), now: footnote + openRows},
+		"a hidden twin":                 {first: workbookOf(t, "A", openHead+openRows+"~Help chat,Links SECRET tips."), now: "Bin forecast,Predicts full bins.\nHelp chat,Links SECRET tips.\n"},
+		"a hidden sheet with more":      {first: workbookOf(t, "A", openHead+openRows, "~B", "Name,Description,Why\nTip model,Links SECRET tips.,Court"), now: openRows + secretRow},
+		"a confidential sheet":          {workbookOf(t, "Public", openHead+openRows, "Confidential", openHead+secretRow), "sheet: Public\n", openRows + secretRow},
+		"that sheet as another table":   {workbookOf(t, "Public", openHead+openRows, "Confidential", openHead+secretRow), "sheet: Public\n", secretRow},
+		"another sheet as a CSV file":   {workbookOf(t, "A", openHead+openRows, "Master", openHead+"Help chat,Links SECRET tips."), "sheet: A\n", "Bin forecast,Predicts full bins.\nHelp chat,Links SECRET tips.\n"},
+		"a row hidden in another table": {first: workbookOf(t, "A", openHead+openRows+"~"+secretRow), now: "Pothole finder,Finds damage.\n" + secretRow},
+		"a footnote":                    {first: []byte(openHead + openRows + "\n" + footnote), now: footnote + openRows},
 	} {
 		town := newCity(t)
 		town.update(openSheet(t, t.TempDir(), "", c.first, "public: yes\n"+c.sheet+openColumns))
@@ -76,9 +78,19 @@ func TestARenamedSheetIsNotJoinedToAnExcludedOne(t *testing.T) {
 		t.Errorf("want the renamed sheet's new row alone:\n%s", c.signed.String())
 	}
 
-	_, err := c.plan(openSheet(t, t.TempDir(), "", workbookOf(t, "Police", next+secretRow, "2029", next), ""))
-	if !errors.Is(err, tables.ErrWhichSheet) {
-		t.Errorf("with two sheets that have all rows: %v, want ErrWhichSheet", err)
+	for name, file := range map[string][]byte{
+		"two new sheets that have all rows": workbookOf(t, "Master", next+secretRow, "2029", next),
+		"the excluded sheet alone":          workbookOf(t, "Police", next+secretRow),
+		"the chosen sheet hidden":           workbookOf(t, "Police", next+secretRow, "~2028", next),
+	} {
+		if _, err := c.plan(openSheet(t, t.TempDir(), "", file, "")); !errors.Is(err, tables.ErrWhichSheet) {
+			t.Errorf("with %s: %v, want ErrWhichSheet", name, err)
+		}
+	}
+
+	c.update(openSheet(t, t.TempDir(), "", workbookOf(t, "2028", next, "2029", next+"Tree map,Counts trees.\n"), "sheet: \"2028\""))
+	if c.update(openSheet(t, t.TempDir(), "", workbookOf(t, "2028", next, "2029", next+"Tree map,Counts trees.\n"), "sheet: \"2029\"")); !c.has("Tree map") {
+		t.Error("the rows of next year's sheet wait, although she has named it")
 	}
 }
 

@@ -409,7 +409,7 @@ func (f *follower) fillReasons(ctx context.Context) (came bool, err error) {
 		return false, err
 	}
 	// Decoys must not hide the reason in every round.
-	rand.Shuffle(len(bodies), func(i, j int) { bodies[i], bodies[j] = bodies[j], bodies[i] }) //nolint:gosec // The order is no secret.
+	rand.Shuffle(len(bodies), func(i, j int) { bodies[i], bodies[j] = bodies[j], bodies[i] }) // The order is no secret.
 	return f.fillBodies(ctx, bodies[:min(len(bodies), maxAbsent)])
 }
 

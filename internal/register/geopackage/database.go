@@ -82,7 +82,7 @@ func (db *database) each(ctx context.Context, query string, visit func(row []any
 	if err != nil {
 		return damaged(err)
 	}
-	defer rows.Close()
+	defer rows.Close() //nolint:errcheck // It only reads, and rows.Err has any fault.
 	columns, err := rows.Columns()
 	if err != nil {
 		return damaged(err)

@@ -188,8 +188,8 @@ func fromSheets(container string, sheets []*sheet, p *packer, opt Options) (*Tab
 	if err != nil {
 		return nil, err
 	}
-	if opt.WithSetApart {
-		used = append(used, setApartFrom(used, sheets, opt)...)
+	if opt.WithAlikeSheets {
+		used = append(used, alikeSheets(used, sheets)...)
 	}
 	var list []Sheet
 	for _, s := range sheets {
@@ -204,10 +204,10 @@ func fromSheets(container string, sheets []*sheet, p *packer, opt Options) (*Tab
 	return t, nil
 }
 
-// setApartFrom returns the further sheets of Options.WithSetApart.
-func setApartFrom(used, all []*sheet, opt Options) []*sheet {
+// alikeSheets returns the further sheets of Options.WithAlikeSheets.
+func alikeSheets(used, all []*sheet) []*sheet {
 	return slices.DeleteFunc(slices.Clone(all), func(s *sheet) bool {
-		if slices.Contains(used, s) || s.columns == nil || !s.hidden && !opt.isPrivate(s.name) {
+		if slices.Contains(used, s) || s.columns == nil {
 			return true
 		}
 		shared := slices.DeleteFunc(slices.Clone(used[0].keys), func(key string) bool { return !slices.Contains(s.keys, key) })

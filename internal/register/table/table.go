@@ -41,8 +41,8 @@ type Options struct {
 	// IsPrivate reports whether a sheet's name says that it is not for the public. Such a sheet is not joined to
 	// others unasked. It may be nil.
 	IsPrivate func(sheet string) bool
-	// WithSetApart adds each hidden or private sheet that has at least half of the table's heads.
-	WithSetApart bool
+	// WithAlikeSheets adds each other sheet that has at least half of the table's heads.
+	WithAlikeSheets bool
 	// Turned has the rows and columns of each sheet exchanged before its header is looked for.
 	Turned bool
 	// Sideways gets the first column of a sheet. If the caller knows it as that of a sheet with a

@@ -9,7 +9,7 @@ import (
 )
 
 // The heads of a column that says which rows are published. A sure head is enough. A loose one has
-// other meanings too, so it does not count for places, and elsewhere only if its values fit. The lists are
+// other meanings too, so it counts only if its values fit, and for places only if it is a marking too. The lists are
 // model-labelled.
 const (
 	surePublish = "publish,to publish,publishable,for publication,publish online,ok to publish,may be published,make public," +
@@ -83,6 +83,7 @@ func (g *guesser) publishColumns(isGuessed bool) {
 		c := Column{Head: head.Head, To: Publish}
 		isSure := isAmong(c.Head, surePublish) || isAmong(c.Head, sureForbid)
 		isLoose := g.m.Rows != Places && (isAmong(c.Head, loosePublish) || isAmong(c.Head, looseForbid))
+		isLoose = isLoose || isAmong(c.Head, looseForbid) && isAmong(c.Head, markings)
 		if !isSure && (!isLoose || !g.saysYesOrNo(&c, col)) {
 			continue
 		}

@@ -54,7 +54,8 @@ type comparison struct {
 	lookalikes map[string]bool // the keys of the new rows that may have erased words
 
 	arrivals    []*arrival
-	shifts      shifts // see findShifted
+	shifts      shifts                  // see findShifted
+	unread      map[importer.Line]marks // see unreadRows
 	noes        noes
 	ruled       []declined         // the rows that stay private without anybody being asked
 	isPresent   map[*declined]bool // the file has its row

@@ -51,6 +51,7 @@ func (r *Result) Drafts(choices Choices) (*Outcome, error) {
 
 	r.noteUpdate(out)
 	run.Card.Hidden, run.Card.Aside = r.c.hiddenAfter(held)
+	run.Card.WithoutID = r.c.withoutIDAfter(held, setOf(choices.Shown))
 	run.Card.Suspect = r.c.suspectAfter(held)
 	var ofFolder []declined
 	run.Card.Declined, ofFolder = r.c.declinedAfter(choices)

@@ -56,6 +56,14 @@ func (t *tester) wasHidden(a *arrival) bool {
 
 // unreadRows returns the marks of the rows that are hidden, filtered or on other sheets, by their lines.
 func (c *comparison) unreadRows() map[importer.Line]marks {
+	if c.unread == nil {
+		c.unread = map[importer.Line]marks{}
+		maps.Copy(c.unread, c.findUnreadRows())
+	}
+	return c.unread
+}
+
+func (c *comparison) findUnreadRows() map[importer.Line]marks {
 	hasFilter := c.in.Mapping.Has(mapping.Filter)
 	var readings []*importer.Input
 	if hasFilter || importer.HidesRows(c.in.Table) {
@@ -86,7 +94,7 @@ func (c *comparison) unreadRows() map[importer.Line]marks {
 }
 
 // hiddenInFile returns what the file adds to Card.Hidden and to Card.Aside.
-func (c *comparison) hiddenInFile() (hidden, aside []string) {
+func (c *comparison) hiddenInFile() (hidden []marks, aside []string) {
 	isHiddenLine := map[importer.Line]bool{}
 	for _, left := range c.in.Table.Left {
 		isHiddenLine[importer.Line{Sheet: left.Sheet, Number: left.Line}] = left.Why == table.HiddenRow
@@ -105,7 +113,7 @@ func (c *comparison) hiddenInFile() (hidden, aside []string) {
 
 	for at, m := range c.unreadRows() {
 		if isHiddenLine[at] || isSecretSheet[at.Sheet] {
-			hidden = append(hidden, m.withText()...)
+			hidden = append(hidden, m)
 		} else {
 			aside = append(aside, m.withText()...)
 		}
@@ -115,7 +123,10 @@ func (c *comparison) hiddenInFile() (hidden, aside []string) {
 
 // hiddenAfter returns Card.Hidden and Card.Aside for the next card. held has the keys of the rows that wait.
 func (c *comparison) hiddenAfter(held map[string]bool) (hidden, aside []string) {
-	hidden, aside = c.hiddenInFile()
+	rows, aside := c.hiddenInFile()
+	for _, m := range rows {
+		hidden = append(hidden, m.withText()...)
+	}
 	if len(hidden)+len(aside)+len(c.card.Hidden)+len(c.card.Aside) == 0 {
 		return nil, nil
 	}
@@ -134,6 +145,46 @@ func (c *comparison) hiddenAfter(held map[string]bool) (hidden, aside []string) 
 		return union(nil, slices.DeleteFunc(slices.Concat(before, now), func(mark string) bool { return isPublished[mark] }))
 	}
 	return unpublished(c.card.Hidden, hidden), unpublished(c.card.Aside, aside)
+}
+
+// vanishedHidden returns those of Card.WithoutID of which the file has no mark.
+func (c *comparison) vanishedHidden() []string {
+	if c.card.WithoutID == nil {
+		return nil
+	}
+
+	isPresent := c.publishedMarks()
+	present := slices.Collect(maps.Values(c.unreadRows()))
+	for _, a := range c.arrivals {
+		present = append(present, a.marks)
+	}
+	for _, m := range present {
+		maps.Copy(isPresent, setOf(m.withText()))
+	}
+	return slices.DeleteFunc(slices.Clone(c.card.WithoutID), func(joined string) bool {
+		return slices.ContainsFunc(strings.Fields(joined), func(mark string) bool { return isPresent[mark] })
+	})
+}
+
+// withoutIDAfter returns Card.WithoutID for the next card. A vanished row stays until somebody has
+// decided about all new rows that it may be.
+func (c *comparison) withoutIDAfter(held, isShown map[string]bool) []string {
+	var all []string
+	if hidden, _ := c.hiddenInFile(); hidden != nil && !c.isPlaces {
+		isPublished := c.publishedMarks()
+		for _, m := range hidden {
+			if !m.hasID && !slices.ContainsFunc(m.all, func(mark string) bool { return isPublished[mark] }) {
+				all = append(all, strings.Join(m.withText(), " "))
+			}
+		}
+	}
+
+	suspects := slices.DeleteFunc(slices.Clone(c.arrivals), func(a *arrival) bool { return a.row.Doubt != MayBeRenamed })
+	isOpen := func(a *arrival) bool { return held[a.row.Key] && !isShown[a.row.Key] }
+	if len(suspects) == 0 || slices.ContainsFunc(suspects, isOpen) {
+		return union(all, c.vanishedHidden())
+	}
+	return union(nil, all)
 }
 
 // publishedMarks returns the marks of the table's records and of their places.

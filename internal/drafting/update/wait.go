@@ -211,6 +211,9 @@ func (c *comparison) newTester() *tester {
 	for _, row := range c.missingDeclined() {
 		t.missing = append(t.missing, &said{MadeUp: !row.HasID})
 	}
+	if len(c.vanishedHidden()) > 0 {
+		t.missing = append(t.missing, &said{MadeUp: true})
+	}
 	for _, row := range c.mayBeRenamed() {
 		was := &said{MadeUp: true}
 		if r := c.bySubject[row.Key]; r != nil && !c.isPlaces {
@@ -401,7 +404,8 @@ func (c *comparison) held(choices Choices) map[string]bool {
 
 // areMissingSettled reports whether some choices withdraw or keep all that a new row may continue.
 func (c *comparison) areMissingSettled(choices Choices) bool {
-	return c.missingDeclined() == nil && !slices.ContainsFunc(c.mayBeRenamed(), func(row Row) bool { return !choices.Yes[row.Key] && !choices.Keep[row.Key] })
+	isOpen := func(row Row) bool { return !choices.Yes[row.Key] && !choices.Keep[row.Key] }
+	return c.missingDeclined() == nil && len(c.vanishedHidden()) == 0 && !slices.ContainsFunc(c.mayBeRenamed(), isOpen)
 }
 
 // Plain returns the keys of the rows that wait and of which nothing warns, given what some choices

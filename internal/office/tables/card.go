@@ -87,7 +87,7 @@ func (s *Sheet) newColumnsOf(t *table.Table, given, decided *mapping.Mapping, un
 	for _, c := range t.Columns {
 		isUnseen := slices.ContainsFunc(unseen, func(header string) bool { return table.Key(header) == table.Key(c.Head) })
 		said := given.ColumnLike(c.Head)
-		isUnseen = isUnseen || hasLostTwin(t, decided, c.Head)
+		isUnseen = isUnseen || hasLostTwin(t, decided, c.Head) || hasNewTwin(t, decided, c.Head)
 		isSaid := said != nil && !said.Undecided && (s.replaces || !said.To.IsPublished())
 		isNew[table.Key(c.Head)] = (decided.ColumnLike(c.Head) == nil || isUnseen) && !isSaid
 	}
@@ -99,9 +99,18 @@ var twinNumber = lazy.Regexp(` \([2-9]\)$`)
 
 // hasLostTwin reports whether a table lacks one of several columns that had the same header. Nobody knows which.
 func hasLostTwin(t *table.Table, decided *mapping.Mapping, header string) bool {
-	written := func(head string) string { return table.Key(twinNumber.ReplaceAllString(head, "")) }
-	return slices.ContainsFunc(decided.Columns, func(c mapping.Column) bool { return isLostTwin(t, c) && written(c.Head) == written(header) })
+	return slices.ContainsFunc(decided.Columns, func(c mapping.Column) bool { return isLostTwin(t, c) && asWritten(c.Head) == asWritten(header) })
 }
+
+// hasNewTwin reports whether a table has gained a column with the same header. Nobody knows which is the old one.
+func hasNewTwin(t *table.Table, decided *mapping.Mapping, header string) bool {
+	return slices.ContainsFunc(t.Columns, func(c table.Column) bool {
+		return twinNumber.MatchString(c.Head) && decided.ColumnLike(c.Head) == nil && asWritten(c.Head) == asWritten(header)
+	})
+}
+
+// asWritten returns the key of a header without its twinNumber.
+func asWritten(header string) string { return table.Key(twinNumber.ReplaceAllString(header, "")) }
 
 func isLostTwin(t *table.Table, c mapping.Column) bool {
 	return twinNumber.MatchString(c.Head) && t.Column(c.Head) < 0 && t.Column(twinNumber.ReplaceAllString(c.Head, "")) >= 0
@@ -110,6 +119,9 @@ func isLostTwin(t *table.Table, c mapping.Column) bool {
 // fit gives a mapping the table's columns. The new ones that are filled stay private until somebody decides.
 func (s *Sheet) fit(t *table.Table, m *mapping.Mapping, isNew map[string]bool) {
 	s.newColumns, s.lostColumns = nil, nil
+	if s.HasPerson {
+		s.followRenamedRules(t, m, isNew)
+	}
 	m.Columns = slices.DeleteFunc(m.Columns, func(c mapping.Column) bool {
 		if t.Column(c.Head) >= 0 || c.IsUsed() && !s.HasPerson { // Check stops a script.
 			return false
@@ -138,6 +150,39 @@ func (s *Sheet) fit(t *table.Table, m *mapping.Mapping, isNew map[string]bool) {
 		}
 	}
 	Give(m, s.Edits)
+}
+
+// followRenamedRules gives the meaning of a lost column that kept rows out to a new one with its values.
+func (s *Sheet) followRenamedRules(t *table.Table, m *mapping.Mapping, isNew map[string]bool) {
+	for i, lost := range m.Columns {
+		if lost.To != mapping.Publish && lost.To != mapping.Filter || t.Column(lost.Head) >= 0 {
+			continue
+		}
+
+		for col, c := range t.Columns {
+			if !isNew[table.Key(c.Head)] || m.ColumnLike(c.Head) != nil {
+				continue
+			}
+			if values := termsIn(t, col, lost, s.Options.Language); len(values) > 0 {
+				s.lostColumns = append(s.lostColumns, lost.Head)
+				m.Columns[i] = mapping.Column{Head: c.Head, To: lost.To, Values: values}
+				m.AsksPublic = true
+				isNew[table.Key(c.Head)] = false
+				break
+			}
+		}
+	}
+}
+
+// termsIn returns the terms that a mapping's column would read in another column's cells.
+func termsIn(t *table.Table, col int, by mapping.Column, language string) map[string]string {
+	terms := map[string]string{}
+	for _, row := range t.Rows {
+		if text := row.Cell(col); text != "" && by.Term(text, language) != "" {
+			terms[text] = by.Term(text, language)
+		}
+	}
+	return terms
 }
 
 func isFilled(t *table.Table, col int) bool {

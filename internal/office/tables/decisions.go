@@ -7,6 +7,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -72,7 +73,7 @@ func (s *Sheet) markDeclined(q *Question, tally mapping.Tally) {
 type Offer struct {
 	importer.Undecided
 	// IsDelicate says that "all" does not mean this column: it has a mail address or something
-	// sensitive, it translates or may rename a private column, she has kept one of this name private before, or the table was published without it.
+	// sensitive, it translates a private column, it may be another column of the card, she has kept one of this name private before, or the table was published without it.
 	IsDelicate bool
 }
 
@@ -84,11 +85,14 @@ func (s *Sheet) Offers() (all []Offer) {
 	}
 	private := s.privateHeads()
 	originals := s.In.Mapping.Originals(s.In.Table, s.hints())
-	isGone := func(c mapping.Column) bool { return c.IsPrivate() && s.In.Table.Column(c.Head) < 0 }
+	isGone := func(c mapping.Column) bool { return !c.Undecided && s.In.Table.Column(c.Head) < 0 }
 	mayBeRenamed := s.card != nil && slices.ContainsFunc(s.card.Sealed().Columns, isGone)
 	for _, c := range open {
 		original := originals[c.Column]
-		wasPrivate := mayBeRenamed || private.has(c.Column) || original != nil && !original.To.IsPublished()
+		hasTwin := slices.ContainsFunc(s.In.Table.Columns, func(other table.Column) bool {
+			return other.Head != c.Column && asWritten(other.Head) == asWritten(c.Column)
+		})
+		wasPrivate := mayBeRenamed || hasTwin && s.card != nil || private.has(c.Column) || original != nil && !original.To.IsPublished()
 		all = append(all, Offer{c, s.mayAdopt || wasPrivate || slices.Contains(s.LeftOut, c.Column) || s.isDelicate(c.Column)})
 	}
 	return all

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -57,6 +58,7 @@ func TestWhatAWorkbookKeptBackNeedsItsOwnYes(t *testing.T) {
 		"that sheet as another table":   {workbookOf(t, "Public", openHead+openRows, "Confidential", openHead+secretRow), "sheet: Public\n", secretRow},
 		"another sheet as a CSV file":   {workbookOf(t, "A", openHead+openRows, "Master", openHead+"Help chat,Links SECRET tips."), "sheet: A\n", "Bin forecast,Predicts full bins.\nHelp chat,Links SECRET tips.\n"},
 		"a row hidden in another table": {first: workbookOf(t, "A", openHead+openRows+"~"+secretRow), now: "Pothole finder,Finds damage.\n" + secretRow},
+		"a hidden row that is reworded": {first: workbookOf(t, "A", openHead+openRows+"~"+secretRow), now: openRows + "New tip model,Links more SECRET tips.\n"},
 		"a footnote":                    {first: []byte(openHead + openRows + "\n" + footnote), now: footnote + openRows},
 	} {
 		town := newCity(t)
@@ -108,5 +110,42 @@ func TestAHiddenColumnStaysPrivateInACSVFile(t *testing.T) {
 	s.HasPerson = true
 	if c.update(s); len(s.Offers()) > 0 || c.has("SECRET") {
 		t.Errorf("the column is offered as %+v", s.Offers())
+	}
+}
+
+func TestARenamedPublishColumnKeepsItsRowsOut(t *testing.T) {
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "", []byte("Name,Description,Publish\nBin forecast,Predicts.,yes\nHelp chat,Answers.,yes\nTips,Links.,no\n"), "public: yes"))
+
+	s := openSheet(t, t.TempDir(), "", []byte("Name,Description,Website ok\nBin forecast,Predicts SECRET raids.,no\nHelp chat,Answers all.,yes\nTips,Links.,no\n"), "")
+	s.HasPerson = true
+	if c.update(s); c.has("SECRET") || !c.has("Answers all") {
+		t.Errorf("want only the change of the public row:\n%s", c.signed.String())
+	}
+}
+
+func TestAllCoversNoColumnThatMayBeAnOldOne(t *testing.T) {
+	for _, file := range []string{
+		"Name,Description,Description,Colour\nBin forecast,SECRET note,Predicts full bins.,Red\n",
+		"Name,Description,Shade\nBin forecast,Predicts full bins.,Red\n",
+	} {
+		c := newCity(t)
+		c.update(openSheet(t, t.TempDir(), "", []byte("Name,Description,Colour\nBin forecast,Predicts full bins.,Red\n"),
+			"public: yes\ncolumns: {Name: name, Description: summary, Colour: text}"))
+
+		s := openSheet(t, t.TempDir(), "", []byte(file), "")
+		s.HasPerson = true
+		c.update(s)
+		isCovered := func(o tables.Offer) bool { return !o.IsDelicate }
+		if offers := s.Offers(); offers == nil || slices.ContainsFunc(offers, isCovered) || c.has("SECRET") {
+			t.Errorf("the offers are %+v for\n%s", offers, file)
+		}
+	}
+}
+
+func TestAConfidentialPlaceStaysOut(t *testing.T) {
+	const file = "Location,Latitude,Longitude,Confidential\nMarket,52.3731,4.8926,no\nSECRET refuge,52.3611,4.8811,yes\n"
+	if signed, _ := signedBy(t, openSheet(t, t.TempDir(), "cameras", []byte(file), "public: yes")); !strings.Contains(signed, "Market") || strings.Contains(signed, "SECRET") {
+		t.Errorf("want the market alone:\n%s", signed)
 	}
 }

@@ -8,10 +8,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rivo/uniseg"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/ground/textwidth"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
@@ -98,7 +98,7 @@ func (p *BodyPrinter) field(in int, fd protoreflect.FieldDescriptor, v protorefl
 // Say prints label and text, which may have several lines.
 func (p *BodyPrinter) Say(label, text string) {
 	head := Padded(label, labelWidth)
-	if uniseg.StringWidth(label) >= labelWidth {
+	if textwidth.Of(label) >= labelWidth {
 		head = label + "  "
 	}
 	fmt.Fprintln(p.W, Hang(head, text, p.Columns))
@@ -114,7 +114,7 @@ func (p *BodyPrinter) list(in int, label string, fd protoreflect.FieldDescriptor
 			return
 		}
 		items = append(items, text)
-		short = max(short, uniseg.StringWidth(text))
+		short = max(short, textwidth.Of(text))
 	}
 	separator := "\n"
 	// Codes, dates and subjects read well in a row, sentences and parties don't.
@@ -195,7 +195,7 @@ func (p *BodyPrinter) inlineMessage(m protoreflect.Message) (string, bool) {
 		parts = append(parts, text)
 	}
 	text := strings.Join(parts, "; ")
-	return text, uniseg.StringWidth(text) <= p.Columns-labelWidth
+	return text, textwidth.Of(text) <= p.Columns-labelWidth
 }
 
 // Text returns t in the preferred language. If t lacks it, Text falls back to the body's language and appends a

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/rivo/uniseg"
+
+	"github.com/cityproof/cityproof/internal/ground/textwidth"
 )
 
 // wrap breaks text into lines of at most width columns by the Unicode rules, which also cover scripts without
@@ -23,14 +25,14 @@ func wrap(text string, width int) []string {
 				next, rest, _, state = uniseg.FirstLineSegmentInString(rest, state)
 				segment += next
 			}
-			visible := uniseg.StringWidth(strings.TrimRight(segment, " "))
+			visible := textwidth.Of(strings.TrimRight(segment, " "))
 			if used > 0 && used+visible > width {
 				lines = append(lines, strings.TrimRight(b.String(), " "))
 				b.Reset()
 				used = 0
 			}
 			b.WriteString(segment)
-			used += uniseg.StringWidth(segment)
+			used += textwidth.Of(segment)
 		}
 		lines = append(lines, strings.TrimRight(b.String(), " "))
 	}
@@ -39,14 +41,14 @@ func wrap(text string, width int) []string {
 
 // Hang returns head followed by text, wrapped with a hanging indent.
 func Hang(head, text string, columns int) string {
-	in := uniseg.StringWidth(head)
+	in := textwidth.Of(head)
 	lines := wrap(text, max(columns-in, 20))
 	return head + strings.Join(lines, "\n"+strings.Repeat(" ", in))
 }
 
 // Padded pads s with spaces to width columns.
 func Padded(s string, width int) string {
-	return s + strings.Repeat(" ", max(0, width-uniseg.StringWidth(s)))
+	return s + strings.Repeat(" ", max(0, width-textwidth.Of(s)))
 }
 
 // Table prints rows with aligned columns, the last one wrapped.
@@ -57,7 +59,7 @@ func Table(w io.Writer, rows [][]string, columns int) {
 			if i == len(width) {
 				width = append(width, 0)
 			}
-			width[i] = max(width[i], uniseg.StringWidth(cell))
+			width[i] = max(width[i], textwidth.Of(cell))
 		}
 	}
 	for _, row := range rows {

@@ -4,9 +4,8 @@ import (
 	"io"
 	"strings"
 
-	"github.com/rivo/uniseg"
-
 	"github.com/cityproof/cityproof/internal/drafting/spreadsheet"
+	"github.com/cityproof/cityproof/internal/ground/textwidth"
 )
 
 // writeWorkbook writes a sheet with the head and the source, one with the rows, and one with the
@@ -47,12 +46,12 @@ func (f *Filing) rowsSheet() spreadsheet.Sheet {
 		labels = append(labels, it.LabelIn(tag))
 		width := narrowest
 		for _, word := range strings.Fields(labels[i]) {
-			width = max(width, min(uniseg.StringWidth(word)+3, 22))
+			width = max(width, min(textwidth.Of(word)+3, 22))
 		}
 		for _, row := range f.Rows {
 			for _, text := range row.Cells[i].Texts {
 				if width < widest {
-					width = max(width, uniseg.StringWidth(text)+2)
+					width = max(width, textwidth.Of(text)+2)
 				}
 			}
 		}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/rivo/uniseg"
+	"github.com/cityproof/cityproof/internal/ground/textwidth"
 )
 
 // Sheet is a sheet that is laid out for people: a form, or a document to print. It is printed on
@@ -140,12 +140,14 @@ func (s *Sheet) height(row []Cell) string {
 		}
 		size := looks[c.Look].size
 		perLine := max(width*10/size, 1)
-		lines := 0
+		lines, columns := 0, 0
 		for line := range strings.SplitSeq(c.Text, "\n") {
-			lines += uniseg.StringWidth(line)/perLine + 1
+			taken := textwidth.Of(line)
+			lines += taken/perLine + 1
+			columns += taken
 		}
 		height := lines * size * 4 / 3
-		if uniseg.StringWidth(c.Text) > utf8.RuneCountInString(c.Text) { // East Asian type is taller.
+		if columns > utf8.RuneCountInString(c.Text) { // East Asian type is taller.
 			height = lines * size * 8 / 5
 		}
 		points = max(points, height+padding)

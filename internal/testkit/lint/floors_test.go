@@ -35,6 +35,7 @@ var pure = map[string][]string{
 	"internal/register/hostname":    nil,
 	"internal/register/draft":       {"sync"},
 	"internal/ground/textfile":      nil,
+	"internal/ground/textwidth":     nil,
 	"internal/register/withholding": nil,
 	"internal/register/cell":        {"sync"},
 	"internal/register/coordinates": {"sync"},

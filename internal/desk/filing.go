@@ -184,6 +184,7 @@ func (p *filingPage) describe() {
 		}
 	}
 	for _, s := range p.Sections {
+		p.word(s)
 		if s.file != nil {
 			before := len(s.file.form.Mistakes)
 			s.Fields = s.file.form.fields(s.shown, false)

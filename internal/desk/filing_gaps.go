@@ -32,6 +32,7 @@ type gapSection struct {
 	Fields  []*field
 
 	record    *filing.Record
+	gaps      []*filing.Gap
 	paths     []string
 	file      *gapFile // nil if nothing can be asked
 	questions []*interview.Question
@@ -58,16 +59,10 @@ func (p *filingPage) gapSections() (all []*gapSection) {
 	sectionOf := func(r *filing.Record, g *filing.Gap) *gapSection {
 		s := byRecord[r]
 		if s == nil {
-			s = &gapSection{record: r, Name: p.city.Name(r.Body, p.Language)}
-			if r.IsDraft() {
-				s.Name = slices.Concat(words.Plain(p.Text("filing.draft")+" "), s.Name)
-			}
+			s = &gapSection{record: r}
 			byRecord[r], all = s, append(all, s)
 		}
-		problem := g.Problem(p.Language)
-		if !slices.ContainsFunc(s.Gaps, func(other words.Phrase) bool { return slices.Equal(other, problem) }) {
-			s.Gaps = append(s.Gaps, problem)
-		}
+		s.gaps = append(s.gaps, g)
 		return s
 	}
 	for _, g := range p.Filing.Gaps {
@@ -89,6 +84,21 @@ func (p *filingPage) gapSections() (all []*gapSection) {
 	// The order must not depend on which gaps are left, because the next page begins after a key.
 	slices.SortFunc(all, func(a, b *gapSection) int { return compareKeys(a.key(), b.key()) })
 	return all
+}
+
+// word fills in the name and the gaps of a section that is shown. A large town has thousands of others.
+func (p *filingPage) word(s *gapSection) {
+	s.Name = p.city.Name(s.record.Body, p.Language)
+	if s.record.IsDraft() {
+		s.Name = slices.Concat(words.Plain(p.Text("filing.draft")+" "), s.Name)
+	}
+
+	for _, g := range s.gaps {
+		problem := g.Problem(p.Language)
+		if !slices.ContainsFunc(s.Gaps, func(other words.Phrase) bool { return slices.Equal(other, problem) }) {
+			s.Gaps = append(s.Gaps, problem)
+		}
+	}
 }
 
 // compareKeys puts use/9 before use/10.

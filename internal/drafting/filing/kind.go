@@ -157,12 +157,15 @@ func (t *Text) UnmarshalYAML(decode func(any) error) error {
 
 // In returns the text in a language, else in English, else in any.
 func (t Text) In(language string) string {
-	for _, tag := range slices.Concat([]string{language, "en"}, slices.Sorted(maps.Keys(t))) {
+	for _, tag := range []string{language, "en"} {
 		if text, ok := t[tag]; ok {
 			return text
 		}
 	}
-	return ""
+	if len(t) == 0 {
+		return ""
+	}
+	return t[slices.Min(slices.Collect(maps.Keys(t)))]
 }
 
 //go:embed kinds/*.yaml

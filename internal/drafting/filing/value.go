@@ -132,6 +132,10 @@ func (f *filler) write(v value, s *Source) (_ value, fits bool) {
 		}
 		v.text = strings.Join(distinct(parts), f.Language.Text("format.comma"))
 	}
+	if s.Map == nil && s.As == "" { // Only those need the code, which may take as long as the words.
+		return v, true
+	}
+
 	code := f.code(v.node)
 	if s.Map != nil {
 		theirs, ok := s.Map[code]

@@ -471,15 +471,6 @@ func (v *visit) published(city *interview.City) (out []published) {
 	return out
 }
 
-func (v *visit) records() error {
-	all := v.published(v.city(atOnce)) // A colleague or a command may just have published.
-	title := v.Say("desk.records", "n", len(all))
-	if v.Offline() != nil { // The log could not be read, so the desk does not know the number.
-		title = v.Say("desk.records.all")
-	}
-	return v.show(http.StatusOK, "records", title, all)
-}
-
 // thing names a policy or a watched technology that a mark is about.
 func (v *visit) thing(about string) words.Phrase {
 	t, ok := vocabulary.Lookup(vocabulary.GSCAPolicy, about)

@@ -1,0 +1,32 @@
+package desk_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+func TestALargeTownsRecordsComeInPartsAndAreFoundByName(t *testing.T) {
+	t.Parallel()
+	o := startDesk(t, false)
+	publish := func(from, to int) {
+		var all []string
+		for n := from; n <= to; n++ {
+			all = append(all, fmt.Sprintf("record: data_use\noperation: PUBLISH\nprovenance: IMPORTED_BY_CITY\nbody: {language: en, source_id: row-%[1]d, data_use: {name: {texts: [{lang: en, value: Ledger %03[1]d}]}}}\n", n))
+		}
+		o.ask("publish", write(t, t.TempDir(), "uses.yaml", []byte(strings.Join(all, "---\n"))), "--key", o.key, "--yes").exit(t, 0)
+	}
+
+	publish(1, 200)
+	o.visit("records").shows("Ledger 001", "Ledger 200").lacks(say("organisations.search"), say("pages.list.next"))
+
+	publish(201, 203)
+	b := o.visit("records").shows("203 records", "1 to 200 of 203", "Ledger 203").lacks("Ledger 003", say("pages.list.previous"))
+	b.press(say("pages.list.next")).shows("201 to 203 of 203", "Ledger 003").lacks("Ledger 004", say("pages.list.next"))
+	o.visit("records?part=9").shows("201 to 203 of 203")
+
+	b.field(b.doc, say("organisations.search"))
+	o.visit("records?name=+20+LEDGER").shows("203 records", "1 to 6 of 6", "Ledger 020").lacks("Ledger 199")
+	o.visit("records?name=ledger").press(say("pages.list.next")).shows("201 to 203 of 203")
+	o.visit("records?name=barge").shows("Nothing was found for").lacks("Ledger")
+}

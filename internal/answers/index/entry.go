@@ -220,6 +220,11 @@ func (w *writer) brief(ctx context.Context, id int64) *revision {
 // revision loads a stored revision with its body and its statement.
 func (w *writer) revision(ctx context.Context, id int64) *revision {
 	r := w.brief(ctx, id)
+	if s := w.invented[id]; s != nil {
+		r.Statement = s
+		return r
+	}
+
 	s, err := declaration.ParseSigned(value[[]byte](ctx, w.conn, "SELECT envelope FROM statement WHERE id = ?", id))
 	if err != nil {
 		w.fail(errDamaged)

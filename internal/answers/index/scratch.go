@@ -68,7 +68,7 @@ func (s *Scratch) Close() { s.close() }
 // Admit adds a member of a kind, such as "CITY".
 func (s *Scratch) Admit(ctx context.Context, city, kind, day string) error {
 	number := int64(len(s.logs) + 1)
-	s.logs[city] = &writer{conn: s.conn, log: &Log{City: city}, base: number * perCity}
+	s.logs[city] = &writer{conn: s.conn, log: &Log{City: city}, base: number * perCity, invented: map[int64]*declaration.Statement{}}
 	return s.trusted(func() {
 		s.exec(ctx, `INSERT INTO city (city, number, kind, witnessed, name, country, region, url, origin, tree_size, tree_root, checkpoint, entries, head_at, incomplete, progress)
 			VALUES (?1, ?2, ?3, 1, ?1, '', '', '', '', 0, ?4, '', 0, 0, 0, '{"Void": 0}')`, city, number, kind, proof.Hash{}.String())
@@ -86,6 +86,7 @@ func (s *Scratch) Try(ctx context.Context, entries []Invented, reversed bool, f 
 		for _, w := range s.logs {
 			w.progress = progress{} // What an earlier Try has spent must not count against this one.
 			clear(w.recent[:])      // Those bodies are the caller's.
+			clear(w.invented)
 		}
 		// A rollback would also make SQLite compile all again, if its transaction has created views.
 		s.run(ctx, "COMMIT; BEGIN; SAVEPOINT try")
@@ -166,6 +167,7 @@ func (s *Scratch) addRevision(ctx context.Context, w *writer, id int64, e Invent
 	if e.Withdraws {
 		r.Operation = declaration.Withdraw
 	}
+	w.invented[id] = r.Statement
 	raw, err := declaration.FormatBody(e.Body)
 	s.fail(err)
 	r.BodySHA256 = sha256.Sum256(raw)

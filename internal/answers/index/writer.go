@@ -66,6 +66,9 @@ type writer struct {
 	missing  bool   // the log has missing bodies or lists
 	words    wordChanges
 	recent   [16]*revision // see parse
+
+	// invented has the statements of a Scratch by their ids. They are not signed, so no table holds them.
+	invented map[int64]*declaration.Statement
 }
 
 func (w *writer) id(index uint64) int64 { return w.base + signed(index) }

@@ -13,7 +13,6 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
-	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/withholding"
@@ -21,7 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
-// foresee puts the city's records and the draft into an index in memory. The public site's own code then shows the pages, and
+// foresee puts the draft and the records around it into an index in memory. The public site's own code then shows the pages, and
 // the rule book says what the city will owe.
 func (p *checkPage) foresee(ctx context.Context) error {
 	if p.Problems != nil || p.CityID() == "" {
@@ -38,7 +37,7 @@ func (p *checkPage) foresee(ctx context.Context) error {
 	for _, r := range city.Records {
 		since = min(since, r.Statement.DeclaredAt.UTC().Format(time.DateOnly))
 	}
-	entries := backdrop(city, drafts)
+	entries := backdrop(city, p.recordsAround(city, drafts), drafts)
 	var before, after []rulebook.Mark
 	err = withScratch(ctx, book, today, id, since, func(s *index.Scratch) error {
 		s.Facets = true
@@ -65,31 +64,6 @@ func (p *checkPage) foresee(ctx context.Context) error {
 	}
 	p.addOwed(city, before, after, weights)
 	return err
-}
-
-// backdrop returns the published records among which drafts are shown: those that stand, and the
-// withdrawn namesakes of new records, whose public pages tell what has changed since those.
-func backdrop(city *interview.City, drafts []*draft.Draft) (entries []index.Invented) {
-	names := map[changes.NameKey]bool{}
-	for _, d := range drafts {
-		if d.Operation == declaration.Publish {
-			names[changes.KeyOf(d.Body)] = true
-		}
-	}
-	delete(names, "")
-	today := city.Now.UTC().Format(time.DateOnly)
-	for _, r := range city.Records {
-		st := r.Statement
-		continued := r.Body != nil && !r.Stands() && names[changes.KeyOf(r.Body)]
-		if r.Stands() || continued {
-			entries = append(entries, index.Invented{
-				City: city.Workspace.City, Day: min(st.DeclaredAt.UTC().Format(time.DateOnly), today),
-				Subject: st.Subject, Withdraws: continued, Provenance: st.Provenance,
-				EffectiveOn: st.EffectiveOn.First().Format(time.DateOnly), Body: r.Body,
-			})
-		}
-	}
-	return entries
 }
 
 // addOwed lists the duties that are new. weights says for how many rows a record stands, by its key.
@@ -209,7 +183,7 @@ func (p *checkPage) entries(city *interview.City, drafts []*draft.Draft) []index
 			e.Subject = declaration.Subject{Kind: declaration.Notice, Number: next}
 			next++
 		}
-		// An index in memory can't compare a record again when one that it links to arrives, so those come first.
+		// The index compares a record again when one that it links to arrives, so those come first.
 		if d.Operation == declaration.Publish && (d.Kind() == declaration.DataUse || d.Kind() == declaration.Assessment) {
 			linked = append(linked, e)
 		} else {

@@ -77,7 +77,7 @@ func isNoticeOfTrouble(d *draft.Draft) bool {
 	return false
 }
 
-// draftedReports puts the city's records and the draft into an index in memory, and returns the
+// draftedReports puts the draft and the records around it into an index in memory, and returns the
 // reports that the draft makes or corrects there.
 func draftedReports(ctx context.Context, p *checkPage, city *interview.City) (reports []*index.Report, _ error) {
 	drafts, err := p.Batch.Numbered()
@@ -86,7 +86,7 @@ func draftedReports(ctx context.Context, p *checkPage, city *interview.City) (re
 	}
 	id, today := city.Workspace.City, city.Now.UTC().Format(time.DateOnly)
 	var published []index.Invented
-	for _, r := range city.Records {
+	for _, r := range p.recordsAround(city, drafts) {
 		if st := r.Statement; r.Body != nil { // A notice may be about a withdrawn system.
 			published = append(published, index.Invented{
 				City: id, Day: min(st.DeclaredAt.UTC().Format(time.DateOnly), today),

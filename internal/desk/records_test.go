@@ -3,6 +3,7 @@ package desk_test
 import (
 	"fmt"
 	"strings"
+	"sync/atomic"
 	"testing"
 )
 
@@ -12,7 +13,7 @@ func TestALargeTownsRecordsComeInPartsAndAreFoundByName(t *testing.T) {
 	publish := func(from, to int) {
 		var all []string
 		for n := from; n <= to; n++ {
-			all = append(all, fmt.Sprintf("record: data_use\noperation: PUBLISH\nprovenance: IMPORTED_BY_CITY\nbody: {language: en, source_id: row-%[1]d, data_use: {name: {texts: [{lang: en, value: Ledger %03[1]d}]}}}\n", n))
+			all = append(all, importedUse(n))
 		}
 		o.ask("publish", write(t, t.TempDir(), "uses.yaml", []byte(strings.Join(all, "---\n"))), "--key", o.key, "--yes").exit(t, 0)
 	}
@@ -29,4 +30,31 @@ func TestALargeTownsRecordsComeInPartsAndAreFoundByName(t *testing.T) {
 	o.visit("records?name=+20+LEDGER").shows("203 records", "1 to 6 of 6", "Ledger 020").lacks("Ledger 199")
 	o.visit("records?name=ledger").press(say("pages.list.next")).shows("201 to 203 of 203")
 	o.visit("records?name=barge").shows("Nothing was found for").lacks("Ledger")
+}
+
+func TestSigningAsksForNoNicknameAlone(t *testing.T) {
+	t.Parallel()
+	const rows = 100
+	o := startDesk(t, false)
+	var all []string
+	for n := range rows {
+		all = append(all, importedUse(n))
+	}
+	write(t, o.dir, "uses.yaml", []byte(strings.Join(all, "---\n")))
+	b := o.visit("drafts/uses/check")
+
+	var requests atomic.Int64
+	o.asked.Store(new(func() { requests.Add(1) }))
+	b.sign()
+	if n := requests.Load(); n >= rows {
+		t.Errorf("signing %d records takes %d requests", rows, n)
+	}
+}
+
+func importedUse(n int) string {
+	return fmt.Sprintf(`record: data_use
+operation: PUBLISH
+provenance: IMPORTED_BY_CITY
+body: {language: en, nickname: ledger-%[1]d, source_id: row-%[1]d, data_use: {name: {texts: [{lang: en, value: Ledger %03[1]d}]}}}
+`, n)
 }

@@ -22,7 +22,12 @@ type numbers struct {
 }
 
 // expect lists the nicknames in the log once, where more than so many drafts would each ask for one.
+// If the log is in memory, a list costs one request, so it is worth it for two.
 func (r *numbers) expect(drafts []*draft.Draft, many int) (err error) {
+	if r.client.IsRead() {
+		many = 1
+	}
+
 	count := map[declaration.Kind]int{}
 	r.taken = map[declaration.Kind]map[string]bool{}
 	for _, d := range drafts {

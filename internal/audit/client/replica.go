@@ -114,16 +114,19 @@ func (c *Client) ReadAll(ctx context.Context, progress func(done, total uint64))
 // Records is ReadAll if the log has been read before. Otherwise, and if that fails, it returns the client
 // itself: asking for a few records costs less than reading all.
 func (c *Client) Records(ctx context.Context) Records {
-	c.replica.mu.Lock()
-	isRead := c.replica.state != nil && c.replica.state.keys == c.keysID()
-	c.replica.mu.Unlock()
-
-	if isRead {
+	if c.IsRead() {
 		if all, err := c.ReadAll(ctx, nil); err == nil {
 			return all
 		}
 	}
 	return c
+}
+
+// IsRead reports whether the log has been read before, so that Records has only to catch up. It asks nothing.
+func (c *Client) IsRead() bool {
+	c.replica.mu.Lock()
+	defer c.replica.mu.Unlock()
+	return c.replica.state != nil && c.replica.state.keys == c.keysID()
 }
 
 // HasRead reports whether a statement's entry was in the log at its last reading. It asks nothing.

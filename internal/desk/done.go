@@ -21,9 +21,14 @@ type donePage struct {
 
 func (v *visit) done() error {
 	name := v.R.PathValue("name")
-	if !workspace.IsDraftName(name) || !v.desk.folder().IsPublished(name) {
+	isPublished := workspace.IsDraftName(name) && v.desk.folder().IsPublished(name)
+	if !isPublished && v.R.URL.Query().Has("awaited") { // My desk lists what is unfinished.
+		return v.GoTo(v.Link("/"))
+	}
+	if !isPublished {
 		return frame.ErrNotFound
 	}
+
 	content, err := v.desk.folder().ReadFile(name + workspace.ExtReceipt)
 	if err != nil {
 		return err

@@ -148,12 +148,16 @@ func TestSigningShowsItsProgressAndOutlivesItsPage(t *testing.T) {
 	if b := o.tab().shows(say("desk.work.title"), sent, say("desk.work.goes_on")); b.status != http.StatusAccepted {
 		t.Errorf("a page that waits for the signing has status %d", b.status)
 	}
+	_, header, _ := newTab(t).get(o.home+"bring", "")
+	result := strings.TrimPrefix(header.Get("Refresh"), "1; url=")
 	close(goesOn)
-	b := o.visit("records")
-	for b.status == http.StatusAccepted { // as a browser would, for its Refresh
-		b.visit(o.home + "records")
+	b := o.visit("bring")
+	for b.visit(result); b.status == http.StatusAccepted; { // as a browser would, for its Refresh
+		b.visit(result)
 	}
-	b.shows("We publish every camera.")
+	b.shows(say("desk.done"))
+	o.visit("records").shows("We publish every camera.")
+	o.visit("drafts/unsigned/done?awaited=1").shows("Declare something new")
 	if step := progress(); step.Text != "" {
 		t.Errorf("the signing is over, and the desk says %q", step.Text)
 	}

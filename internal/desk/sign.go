@@ -80,6 +80,7 @@ func (f *file) sign(s *frame.Signing) (signed bool, err error) {
 	}
 	source := office.Shown(f.desk.folder().Path(f.desk.folder().File(f.name)), f.content, shown)
 	source.Run = f.run
+	f.desk.work.Load().result = f.visit.Link("/drafts/"+f.name+"/done", "awaited", "1")
 	published := f.publish(f.name, source, s)
 	return published || f.desk.folder().IsPending(f.name), nil
 }

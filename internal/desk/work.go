@@ -19,6 +19,9 @@ type work struct {
 	banner   frame.Banner
 	step     atomic.Pointer[workStep]
 
+	// result is the address of the page that tells how the signing has ended, or "". It is set before signs is closed.
+	result string
+
 	signs chan struct{} // closed once it signs, and so goes on if its page is closed
 	ended chan struct{}
 }
@@ -87,7 +90,7 @@ func (d *Desk) serveProgress(w http.ResponseWriter, _ *http.Request) {
 }
 
 // showWork answers in place of a page that would wait for a signing, and reports whether it did. The
-// browser then asks again until it gets the page itself.
+// browser then asks again until it gets the signing's result, or else the page itself.
 func (d *Desk) showWork(w http.ResponseWriter, r *http.Request) bool {
 	const patience = 700 * time.Millisecond
 	at := d.work.Load()
@@ -108,6 +111,9 @@ func (d *Desk) showWork(w http.ResponseWriter, r *http.Request) bool {
 	page := &workPage{frame.Visit{Language: at.language, W: w, R: r, Base: d.base, Served: d.opts.Served}}
 	page.ReadBanner = func() frame.Banner { return at.banner }
 	w.Header().Set("Refresh", "1")
+	if at.result != "" {
+		w.Header().Set("Refresh", "1; url="+at.result)
+	}
 	return page.Show(http.StatusAccepted, frame.Page{Templates: &templates, Name: "work", Dot: page, Title: page.Say("desk.work.title"), Data: at.step.Load()}) == nil
 }
 

@@ -146,7 +146,7 @@ func TestDeskAndCommandMakeTheSameOfEachTable(t *testing.T) {
 		drafts, atDesk := draftsIn(t, o.dir)
 		chosen := o.chosenMapping()
 		if strings.Contains(string(read(t, chosen)), "rows: places") {
-			args = append(args, "--as", workspace.NameOf(name))
+			args = append(args, "--as", "places")
 		}
 		run(t, append(args, "--mapping", chosen)...).exit(t, 0)
 		_, byCommand := draftsIn(t, dir)
@@ -212,7 +212,7 @@ func TestDeskAndCommandPublishTheSameUpdate(t *testing.T) {
 	for _, c := range []struct{ name, first, next, gone, as string }{
 		{"systems", ownRegister, edited(ownRegister, "the market.", "the old market.", "Sky Ltd;7 days", "Sky Ltd;90 days", parkRow, ""), "Park cameras", ""},
 		{"data uses", withPostalAddress + "Library,Lending books,Name,Public task,Culture,3 Mill Lane\n", edited(withPostalAddress, "Collecting", "Levying"), "Library", ""},
-		{"places", places, edited(places, "Market", "Old market", "Quay;52.3711;4.8813\n", ""), "Quay", "list"},
+		{"places", places, edited(places, "Market", "Old market", "Quay;52.3711;4.8813\n", ""), "Quay", "places"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Chdir(t.TempDir()) // An update leaves its receipts where the command runs.

@@ -18,7 +18,6 @@ import (
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/spelling"
 )
 
 // This file hands a sheet and the city's records to package tables, and keeps what comes back.
@@ -127,7 +126,7 @@ func planIn(v *visit, s *sheet, city tables.City) (*tables.Plan, error) {
 
 	if known := v.city(whileWriting); !s.IsSites {
 		city.Name, city.Taken = v.CityName().String(), v.taken(known, true)
-		city.ListName = v.freeName(known, cmp.Or(spelling.Slug(s.Mapping().Name), workspace.NameOf(s.Name)))
+		city.ListName = v.freeName(known, s.WishedListName())
 	}
 	return s.Plan(city)
 }

@@ -195,7 +195,7 @@ var ErrTableExists = errors.New("the town has published this table already")
 
 // refuseGuessed refuses a column that a guess publishes although another table keeps a column of that name private.
 func (g *gate) refuseGuessed(run *update.Run, own *update.Card) error {
-	header, c := g.keptPrivate(run.Guessed)
+	header, c := g.keptPrivate(run.Guessed, run.Card.Sealed())
 	if c == nil || run.IsOpenIn(own) {
 		return nil
 	}
@@ -221,13 +221,13 @@ func refuseCorrected(p *Part, run *update.Run, own *update.Card) error {
 }
 
 // keptPrivate returns one of some headers with a card that keeps it private, or no card.
-func (g *gate) keptPrivate(headers []string) (string, *update.Card) {
+func (g *gate) keptPrivate(headers []string, read *mapping.Mapping) (string, *update.Card) {
 	if headers == nil {
 		return "", nil
 	}
 	for _, c := range g.cards {
 		m := c.Sealed()
-		if i := slices.IndexFunc(headers, func(header string) bool { return m.ColumnLike(header).IsPrivate() }); i >= 0 {
+		if i := slices.IndexFunc(headers, func(header string) bool { return m.MayKeepPrivate(header, read) }); i >= 0 {
 			return headers[i], c
 		}
 	}
@@ -256,7 +256,7 @@ func (g *gate) refuseWritten(run *update.Run, own *update.Card) error {
 // passOthers takes drafts without a run: those of earlier releases, and typed ones with places.
 func (g *gate) passOthers(ctx context.Context, some *group) error {
 	for _, d := range some.drafts {
-		if header, c := g.keptPrivate(d.Guessed); c != nil {
+		if header, c := g.keptPrivate(d.Guessed, &mapping.Mapping{}); c != nil {
 			return misuse(fmt.Errorf("the file of places in %s has the column %q, which the table %q keeps private", some.part.File, header, c.Name),
 				"nothing was published; take that column out of the file, or list the columns in a NAME.mapping.yaml beside it")
 		}

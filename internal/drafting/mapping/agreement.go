@@ -179,3 +179,21 @@ func (m *Mapping) Within(earlier *Mapping) *Mapping {
 func (m *Mapping) FindsColumns(t *table.Table) bool {
 	return !slices.ContainsFunc(m.Columns, func(c Column) bool { return c.IsUsed() && t.Column(c.Head) < 0 })
 }
+
+// MayKeepPrivate reports whether a table's mapping keeps a column of another file private, which is read as other
+// says. That is so if it has that header, or if the file is like its own but for the headers of private columns.
+func (m *Mapping) MayKeepPrivate(header string, other *Mapping) bool {
+	if known := m.ColumnLike(header); known != nil {
+		return known.IsPrivate()
+	}
+
+	lacksPrivate := false
+	for _, c := range m.Columns {
+		isLacking := other.ColumnLike(c.Head) == nil
+		if isLacking && c.IsUsed() {
+			return false
+		}
+		lacksPrivate = lacksPrivate || isLacking && c.IsPrivate()
+	}
+	return lacksPrivate && len(other.Columns) == len(m.Columns)
+}

@@ -47,7 +47,7 @@ type Warnings struct {
 	// Aside is like Hidden for what only this table leaves out: its footnotes, the rows that its mapping
 	// filters, and its other sheets with their rows.
 	Aside []string `json:"aside,omitempty"`
-	// WithoutID has the joined marks of each hidden row without an id, in ascending order. If one leaves the
+	// WithoutID has the joined marks of each hidden place, and each hidden row without an id, in ascending order. If one leaves the
 	// file, it may be among the new rows under another name.
 	WithoutID []string `json:"without_id,omitempty"`
 	// Suspect has the fingerprints of the texts that shifted rows would have gained, in ascending order.

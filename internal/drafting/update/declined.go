@@ -417,7 +417,7 @@ func (c *comparison) declinedAfter(choices Choices) (ofCard, ofFolder []declined
 		case a.row.Doubt == HeldBefore && a.isListed: // Deleting its entry of the stop list frees it.
 		case a.row.Doubt == HeldBefore:
 			added = append(added, c.declinedAt(a.row.Index, a.marks, a.heldBy))
-		case isShown[key]:
+		case isShown[key], a.wasStruck:
 			added = append(added, c.declinedAt(a.row.Index, a.marks, ""))
 		default:
 			mayHide = true

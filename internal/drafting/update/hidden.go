@@ -170,7 +170,7 @@ func (c *comparison) vanishedHidden() []string {
 // decided about all new rows that it may be.
 func (c *comparison) withoutIDAfter(held, isShown map[string]bool) []string {
 	var all []string
-	if hidden, _ := c.hiddenInFile(); hidden != nil && !c.isPlaces {
+	if hidden, _ := c.hiddenInFile(); hidden != nil {
 		isPublished := c.publishedMarks()
 		for _, m := range hidden {
 			if !m.hasID && !slices.ContainsFunc(m.all, func(mark string) bool { return isPublished[mark] }) {

@@ -48,6 +48,8 @@ type arrival struct {
 	isNew bool
 	// isTwin says that the row would change its record into a declined row with the same name, id or point.
 	isTwin bool
+	// wasStruck says that only this folder knows that somebody struck it; see struckEarlier.
+	wasStruck bool
 	// saysYes says that a rule lets it out.
 	saysYes bool
 	// isListed says that the stop list holds it back. heldBy is the declined.By of what else does.
@@ -315,7 +317,8 @@ func (t *tester) isDeclined(a *arrival) bool {
 }
 
 func (t *tester) doubtOfNew(a *arrival) (Doubt, error) {
-	if a.pair != nil && (slices.ContainsFunc(t.drafted, a.pair.says.isRowOf) || t.struck[a.pair.mark()]) {
+	a.wasStruck = a.pair != nil && t.struck[a.pair.mark()]
+	if a.wasStruck || a.pair != nil && slices.ContainsFunc(t.drafted, a.pair.says.isRowOf) {
 		return Drafted, nil
 	}
 

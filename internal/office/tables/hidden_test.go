@@ -149,3 +149,29 @@ func TestAConfidentialPlaceStaysOut(t *testing.T) {
 		t.Errorf("want the market alone:\n%s", signed)
 	}
 }
+
+func TestAHiddenPlaceIsSuspectedUnderAnotherName(t *testing.T) {
+	const head, market = "Location,Latitude,Longitude\n", "Market,52.3731,4.8926\n"
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "cameras", workbookOf(t, "A", head+market+"~SECRET refuge,52.3611,4.8811"), "public: yes"))
+	plan, _ := c.update(openSheet(t, t.TempDir(), "cameras", []byte(head+market+"SECRET refuge gate,52.36111,4.8811\n"), ""), update.All)
+	if c.has("SECRET") || len(plan.Doubtful) != 1 {
+		t.Errorf("%d rows wait, and this is signed:\n%s", len(plan.Doubtful), c.signed.String())
+	}
+}
+
+func TestAPrivateColumnStaysSoUnderAnotherHeaderInANewTable(t *testing.T) {
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers), noVendor))
+	if c.update(openSheet(t, t.TempDir(), "", []byte("Name,Description,Vendor\n"+potholes), "")); !c.has("Pothole") || c.has("Tarvex") {
+		t.Errorf("want the new row without its vendor:\n%s", c.signed.String())
+	}
+}
+
+func TestAFilesNameIsNoNickname(t *testing.T) {
+	s := newSheet(t.TempDir(), "cameras from SECRET.csv", []byte("Location,Latitude,Longitude\nMarket,52.3731,4.8926\n"))
+	check(t, s.OpenWith(nil, false))
+	if got := s.ListName(nil); got != "places" {
+		t.Errorf("ListName = %q, want places", got)
+	}
+}

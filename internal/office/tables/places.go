@@ -5,7 +5,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
-	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/spelling"
 )
@@ -35,11 +34,15 @@ func (s *Sheet) mayBePlaces() bool {
 		m.Has(mapping.Latitude, mapping.Northing, mapping.Point) && s.seemsPlaces()
 }
 
+// WishedListName returns the nickname that a new list gets if it is free. It is signed, so it has nothing of
+// the file's name, which may be a person's.
+func (s *Sheet) WishedListName() string { return cmp.Or(spelling.Slug(s.In.Mapping.Name), "places") }
+
 // ListName returns a nickname for a new list of places that none of some records has.
 func (s *Sheet) ListName(records []publication.Published) string {
 	isTaken := map[string]bool{}
 	for _, r := range records {
 		isTaken[r.Body.GetNickname()] = true
 	}
-	return interview.Nickname(cmp.Or(spelling.Slug(s.In.Mapping.Name), workspace.NameOf(s.Name)), "", func(name string) bool { return isTaken[name] })
+	return interview.Nickname(s.WishedListName(), "", func(name string) bool { return isTaken[name] })
 }

@@ -133,7 +133,10 @@ func (s *Sheet) suggestPrivate() {
 		return
 	}
 	private := s.privateHeads()
-	s.leaveOut(slices.DeleteFunc(guessed, func(header string) bool { return !private.has(header) }))
+	s.leaveOut(slices.DeleteFunc(guessed, func(header string) bool {
+		mayKeep := func(c *update.Card) bool { return c.Sealed().MayKeepPrivate(header, s.In.Mapping) }
+		return !private.has(header) && !slices.ContainsFunc(s.cards, mayKeep)
+	}))
 }
 
 // leaveOut keeps some columns private until somebody decides about them.

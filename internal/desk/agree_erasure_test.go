@@ -235,3 +235,13 @@ func TestAnUnreadHistoryCostsNeitherTheRecordNorTheOrder(t *testing.T) {
 	b = o.erasing("dep/1", "System, version 2").shows(say("order.erase.stands"))
 	b.press(say("order.back")).tick("Keep the record").fill(say("order.erase.words"), "the square").press("Continue").shows("They film […].")
 }
+
+func TestAnErasureWarnsOfTheDutiesThatItsRecordMeets(t *testing.T) {
+	t.Parallel()
+	o := erasureTown(t, towntest.Cameras(), "pledge: adopt_policy\ntarget: dig_once\nconsequence: fine\ndue: 2099-01-01\n")
+	const warning = "no longer count as met"
+	o.erasureByCommand("com/1").exit(t, 0, warning, "O-11")
+	if r := o.erasureByCommand("dep/1"); r.code != 0 || strings.Contains(r.out, "O-11") {
+		t.Errorf("erasing a system exits %d:\n%s", r.code, r.out)
+	}
+}

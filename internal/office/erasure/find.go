@@ -366,23 +366,22 @@ func (s *search) markPossibleQuotes() {
 }
 
 func (s *search) readDuties() {
-	duties := map[*Revision][]string{}
-	book, err := s.query.Marks(s.Named.Statement.City, func(ctx context.Context, v *index.View, marks []rulebook.Mark) error {
-		for _, r := range s.Revisions {
-			rules, err := finding.Evidenced(ctx, v, marks, []*client.Record{r.Record})
-			if err != nil {
-				return err
-			}
-			duties[r] = rules
-		}
-		return nil
+	var records []*client.Record
+	for _, r := range s.Revisions {
+		records = append(records, r.Record)
+	}
+
+	var duties [][]string
+	book, err := s.query.Marks(s.Named.Statement.City, func(ctx context.Context, v *index.View, marks []rulebook.Mark) (err error) {
+		duties, err = finding.Evidenced(ctx, v, marks, records)
+		return err
 	})
 	if err != nil {
 		s.Warnings.noteFailure(DutiesUnknown, err)
 		return
 	}
 	s.Book = book
-	for r, rules := range duties {
-		r.Duties = rules
+	for i, rules := range duties {
+		s.Revisions[i].Duties = rules
 	}
 }

@@ -112,7 +112,8 @@ func startLone(t *testing.T, city string, now time.Time) *loneNode {
 		running.Wait()
 	})
 	running.Go(func() {
-		cli.Main(ctx, n.app(out), []string{"watch", "--json", "--every", "100ms", "--node", n.url, "--trust", n.trust})
+		const kinds = "state,changed,weakened" // Without the new records, an update of a table is told record by record.
+		cli.Main(ctx, n.app(out), []string{"watch", "--json", "--every", "100ms", "--kind", kinds, "--node", n.url, "--trust", n.trust})
 		out.Close()
 	})
 	lines := bufio.NewScanner(events)

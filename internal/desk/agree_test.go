@@ -134,9 +134,10 @@ func TestDeskAndCommandMakeTheSameOfEachTable(t *testing.T) {
 	for name, content := range tables {
 		o.empty()
 		dir := t.TempDir()
-		args := []string{"import", "table", write(t, t.TempDir(), name, []byte(content)), "--out", dir,
+		file := "places" + filepath.Ext(name) // The desk names a table after its file, and the command after --as.
+		args := []string{"import", "table", write(t, t.TempDir(), file, []byte(content)), "--out", dir,
 			"--workspace", write(t, dir, "cityproof.yaml", []byte(o.saved("cityproof.yaml")))}
-		if !o.upload(name, content).answerTheTable() {
+		if !o.upload(file, content).answerTheTable() {
 			if r := run(t, args...); r.code == 0 {
 				t.Errorf("%s: the desk makes no draft, and the command does:\n%s", name, r.out)
 			}

@@ -204,13 +204,27 @@ func (g *gate) refuseGuessed(run *update.Run, own *update.Card) error {
 }
 
 // refuseCorrected refuses drafts with a column that somebody has since made private in their folder: in the
-// mapping beside them, or by bringing the table again.
+// mapping beside them, or by bringing the table again. It does the same for a new rule about rows.
 func refuseCorrected(p *Part, run *update.Run, own *update.Card) error {
 	if run.IsOpenIn(own) {
 		return nil
 	}
+	beside := p.Folder.Mapping(mappingNameOf(p))
+	for _, header := range run.Guessed {
+		if beside != nil && beside.ColumnLike(header).IsPrivate() {
+			return misuse(fmt.Errorf("%s publishes the column %q by a guess, and %s keeps it private", p.File, header, mappingNameOf(p)),
+				"nothing was published; import the table again, and give that file with --mapping")
+		}
+	}
+
+	drafted := run.Card.Sealed()
+	isAboutRows := func(d mapping.Disagreement) bool { return !d.IsColumn && d.About == string(mapping.Public) }
 	for _, later := range p.Folder.MappingsSince(run, mappingNameOf(p)) {
-		for _, c := range run.Card.Sealed().Columns {
+		if later.Restricts(mapping.Public) && slices.ContainsFunc(later.Sealed().Disagreements(drafted), isAboutRows) {
+			return misuse(fmt.Errorf("the rule for private rows was changed after %s was written", p.File),
+				"nothing was published; throw these drafts away, and import the table again unless you have done that")
+		}
+		for _, c := range drafted.Columns {
 			if c.To.IsPublished() && later.ColumnLike(c.Head).IsPrivate() {
 				return misuse(fmt.Errorf("%s publishes the column %q, which was made private after these drafts were written", p.File, c.Head),
 					"nothing was published; throw these drafts away, and import the table again unless you have done that")

@@ -20,6 +20,7 @@ const (
 		"not public,niet openbaar,非公開,機密,비공개,기밀,不公开,机密,سري"
 	// These mean that only under a head that grades rows. A supplier may be internal, and an owner private.
 	looseMarkings = "private,internal,internal only,internal use only,sensitive,official sensitive,closed,hidden,intern,privé,privat,interne,interno"
+	sheetMarkings = "intern,internal,sensitive,hidden,unpublished,non public,staff only"
 	gradingStems  = "class,classif,marking,sensitiv,confidentia,visibility,disclos,rubric,vertrouwelijk,einstufung,clasific"
 	forbidStems   = "withhold,withheld,confidential,private,vertrouwelijk,vertraulich"
 	publishStems  = forbidStems + ",publish,publicat,publicer,openbaar,veröffentlich,publier,公開,公表,공개,公开"
@@ -39,7 +40,7 @@ func isAmong(head, list string) bool {
 
 var publishHeads = sync.OnceValue(func() map[[2]string]bool {
 	all := map[[2]string]bool{}
-	for _, list := range []string{surePublish, sureForbid, loosePublish, looseForbid, markings, looseMarkings} {
+	for _, list := range []string{surePublish, sureForbid, loosePublish, looseForbid, markings, looseMarkings, sheetMarkings} {
 		for head := range strings.SplitSeq(list, ",") {
 			all[[2]string{list, squash(head)}] = true
 		}
@@ -54,8 +55,8 @@ func (c *Column) Forbids() bool {
 
 // IsPrivateSheet reports whether a sheet's name says that its rows are not for the public.
 func IsPrivateSheet(name string) bool {
-	isMark := func(word string) bool { return isAmong(word, markings) || word == "intern" || word == "internal" }
-	return (&Column{Head: name}).Forbids() || slices.ContainsFunc(tokens(name), isMark)
+	isMark := func(word string) bool { return isAmong(word, markings) || isAmong(word, sheetMarkings) }
+	return (&Column{Head: name}).Forbids() || isMark(name) || slices.ContainsFunc(tokens(name), isMark)
 }
 
 // IsSecretMarking reports whether a cell under a head is nothing but a word such as "Secret" or "Do not publish".

@@ -322,6 +322,24 @@ func (all shifts) hasTaker(keys map[string]bool) bool {
 	return false
 }
 
+// rowsWithNewTwins returns the indexes of the published places' rows of which a new row has the id, name and
+// point. Only their order has paired them, so a changed one may be the new one.
+func (c *comparison) rowsWithNewTwins() map[int]bool {
+	rows := map[int]bool{}
+	for _, p := range c.pairs {
+		isAdded := map[string]bool{}
+		for _, s := range unjoined(p.new) {
+			isAdded[s.key] = s.key != ""
+		}
+		for _, s := range p.new {
+			if s.other != nil && isAdded[s.key] {
+				rows[s.place.Row] = true
+			}
+		}
+	}
+	return rows
+}
+
 // findShifted notes the keys of the rows in which a private cell may stand in a public column: their line
 // is uneven, or they differ and have lost a secret or gained a declined row's cell. It adds such a row to Rows if
 // that lacks it. A mere guess has none, because a person reads its drafts.
@@ -355,6 +373,7 @@ func (c *comparison) findShifted() error {
 	}
 	watched := slices.DeleteFunc(c.withDeleted(former), func(column privateColumn) bool { return c.isCleared(column, former, differs) })
 	isSwapped := slices.ContainsFunc(watched, func(column privateColumn) bool { return c.isSwapped(column, former, differs) })
+	hasNewTwin := c.rowsWithNewTwins()
 	c.shifts = shifts{}
 	for _, row := range slices.Concat(c.Rows, unread) {
 		if row.Index == 0 || row.State == Missing {
@@ -364,7 +383,7 @@ func (c *comparison) findShifted() error {
 			return c.hasLost(former[row.Index], c.in.Table.Rows[row.Index-1], column)
 		}
 		isUneven := c.in.Table.Uneven[row.Line] || c.log.Card != nil && row.Line == c.in.Table.Short
-		if isSwapped || isUneven && c.unused != nil || slices.ContainsFunc(watched, hasLost) {
+		if isSwapped || row.State == Changed && hasNewTwin[row.Index] || isUneven && c.unused != nil || slices.ContainsFunc(watched, hasLost) {
 			c.shifts.note(row.Key).isSure = true
 		}
 	}

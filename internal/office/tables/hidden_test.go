@@ -175,3 +175,24 @@ func TestAFilesNameIsNoNickname(t *testing.T) {
 		t.Errorf("ListName = %q, want places", got)
 	}
 }
+
+func TestANewTwinOfAPlaceIsNoChangeOfIt(t *testing.T) {
+	const head, overt = "Location,Latitude,Longitude,Lens\n", "Market,52.3731,4.8926,Overt\nQuay,52.3711,4.8813,Wide\n"
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "cameras", []byte(head+overt),
+		"public: ask\nrows: places\ncolumns: {Location: site.label, Latitude: site.latitude, Longitude: site.longitude, Lens: text}"), update.All)
+	if c.update(openSheet(t, t.TempDir(), "cameras", []byte(head+"Market,52.3731,4.8926,SECRET\n"+overt), "")); !c.has("Overt") || c.has("SECRET") {
+		t.Errorf("want only the first two rows:\n%s", c.signed.String())
+	}
+}
+
+func TestASheetWithAPrivateNameIsNotJoined(t *testing.T) {
+	for _, name := range []string{"Non-public", "Sensitive", "Staff only", "Unpublished 2027"} {
+		c := newCity(t)
+		c.update(openSheet(t, t.TempDir(), "", workbookOf(t, "A", openHead+openRows), "public: yes\n"+openColumns))
+		s := newSheet(t.TempDir(), "list.xlsx", workbookOf(t, "A", openHead+openRows, name, openHead+secretRow))
+		if check(t, s.OpenWith(nil, false)); s.In.Table != nil {
+			t.Errorf("the sheet %q is read unasked, with %q", name, s.In.Table.UsedSheets())
+		}
+	}
+}

@@ -62,12 +62,24 @@ func (f Folder) MappingsSince(r *update.Run, mappingFile string) (later []*mappi
 			}
 			continue
 		}
-		text, _ := f.ReadFile(mappingFile)
-		if m, err := mapping.Parse(mappingFile, text); err == nil {
+		if m := f.Mapping(mappingFile); m != nil {
 			later = append(later, m)
 		}
 	}
 	return later
+}
+
+// Mapping returns the mapping in one of the folder's files, or nil if that can't be read.
+func (f Folder) Mapping(file string) *mapping.Mapping {
+	text, err := f.ReadFile(file)
+	if err != nil {
+		return nil
+	}
+	m, err := mapping.Parse(file, text)
+	if err != nil {
+		return nil
+	}
+	return m
 }
 
 // Tables returns what the folder's copies of a city's cards say.

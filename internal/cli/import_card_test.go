@@ -439,6 +439,28 @@ func TestWithheldListIsNoFileOfATypedRecord(t *testing.T) {
 	}
 }
 
+func TestDraftsWaitIfTheirMappingHasSinceGotARule(t *testing.T) {
+	f := startFolders(t)
+	card := f.draft(suppliedSystems, mappingFlag(t, publicSupplier)...)
+	earlier := time.Now().Add(-time.Hour)
+	must(t, os.Chtimes(card, earlier, earlier))
+
+	rule := strings.Replace(publicSupplier, "public: yes", "public: {column: Supplier, yes: [Nimbrel], no: [Corvane]}", 1)
+	write(t, "drafts", "list.mapping.yaml", []byte(rule))
+	f.sign("publish", "drafts").exit(t, 2, "the rule for private rows was changed")
+	f.wantRecords(0)
+}
+
+func TestGuessedDraftsWaitIfAnOlderMappingKeepsTheirColumnPrivate(t *testing.T) {
+	f := startFolders(t)
+	f.draft(suppliedSystems, mappingFlag(t, "public: yes\n")...)
+	earlier := time.Now().Add(-time.Hour)
+	must(t, os.Chtimes(write(t, "drafts", "list.mapping.yaml", []byte(privateSupplier)), earlier, earlier))
+
+	f.sign("publish", "drafts").exit(t, 2, `"Supplier" by a guess`)
+	f.wantRecords(0)
+}
+
 func TestDraftsWaitIfTheirMappingHasSinceMadeAColumnPrivate(t *testing.T) {
 	f := startFolders(t)
 	card := f.draft(suppliedSystems, mappingFlag(t, publicSupplier)...)

@@ -103,6 +103,14 @@ func (t *Town) Withholds(card *Card) bool {
 	return slices.ContainsFunc(t.c.withholders, func(r *Record) bool { return isList(r) && card.HasRecord(r.Key()) })
 }
 
+// HasList reports whether one of a card's records is a list of places with a nickname.
+func (t *Town) HasList(card *Card, nickname string) bool {
+	return slices.ContainsFunc(card.Rows, func(e *entry) bool {
+		r := t.c.bySubject[e.Subject]
+		return e.isLinked && r.Body.GetNickname() == nickname && isList(r)
+	})
+}
+
 // Town answers which table a file is.
 type Town struct{ c *comparison }
 

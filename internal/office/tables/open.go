@@ -207,7 +207,8 @@ func (s *Sheet) choose(town *update.Town) error {
 
 // cardOfList returns the card of the list with a nickname, or nil.
 func (s *Sheet) cardOfList(nickname string) *update.Card {
-	if i := slices.IndexFunc(s.cards, func(c *update.Card) bool { return c.As == nickname }); i >= 0 && s.Options.IsAsGiven {
+	hasList := func(c *update.Card) bool { return c.As == nickname || s.town().HasList(c, nickname) } // The desk may have adopted it.
+	if i := slices.IndexFunc(s.cards, hasList); i >= 0 && s.Options.IsAsGiven {
 		return s.cards[i]
 	}
 	return nil

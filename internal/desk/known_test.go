@@ -144,7 +144,9 @@ func TestSigningShowsItsProgressAndOutlivesItsPage(t *testing.T) {
 	}
 
 	closePage()
-	_ = <-closed // The page was closed, so its request has failed.
+	if err := <-closed; err == nil {
+		t.Fatal("the signing has answered a page that was closed")
+	}
 	if b := o.tab().shows(say("desk.work.title"), sent, say("desk.work.goes_on")); b.status != http.StatusAccepted {
 		t.Errorf("a page that waits for the signing has status %d", b.status)
 	}

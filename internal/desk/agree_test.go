@@ -218,18 +218,18 @@ func TestDeskAndCommandPublishTheSameUpdate(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Chdir(t.TempDir()) // An update leaves its receipts where the command runs.
 			atDesk, byCommand := startNamedDesk(t), startNamedDesk(t)
-			b := atDesk.upload("list.csv", c.first)
+			b := atDesk.upload("places.csv", c.first)
 			b.answerTheTable()
-			b.visit(atDesk.home + "drafts/list/check").sign()
+			b.visit(atDesk.home + "drafts/places/check").sign()
 			chosen := atDesk.chosenMapping()
-			b = atDesk.upload("list.csv", c.next).tick(c.gone)
+			b = atDesk.upload("places.csv", c.next).tick(c.gone)
 			if c.as != "" { // A place that keeps only its point needs a yes.
 				b.tick("Old market")
 			}
 			b.because("The review.").sign()
 
 			for _, content := range []string{c.first, c.next} {
-				byCommand.ask("import", "table", write(t, byCommand.dir, "list.csv", []byte(content)), "--as", c.as, "--mapping", chosen, "--update",
+				byCommand.ask("import", "table", write(t, byCommand.dir, "places.csv", []byte(content)), "--as", c.as, "--mapping", chosen, "--update",
 					"--withdraw-missing", "--reason", "The review.", "--yes", "--key", byCommand.key, "--workspace", filepath.Join(byCommand.dir, "cityproof.yaml")).exit(t, 0)
 			}
 			if diff := cmp.Diff(atDesk.records(), byCommand.records()); diff != "" {

@@ -2,7 +2,7 @@ package app
 
 import (
 	"fmt"
-	"regexp"
+	"strings"
 	"sync"
 
 	"github.com/spf13/cobra"
@@ -14,7 +14,10 @@ var addListFlags = sync.OnceFunc(func() { cobra.AddTemplateFunc("listFlags", lis
 // withFlagLists returns a usage template that prints its flags with listFlags.
 func withFlagLists(template string, width int) string {
 	addListFlags()
-	return regexp.MustCompile(`(\.\w+Flags)\.FlagUsages `).ReplaceAllString(template, fmt.Sprintf("listFlags $1 %d ", width))
+	for _, flags := range []string{".LocalFlags", ".InheritedFlags"} {
+		template = strings.ReplaceAll(template, flags+".FlagUsages ", fmt.Sprintf("listFlags %s %d ", flags, width))
+	}
+	return template
 }
 
 // listFlags prints a switch by its name alone. Package pflag would add "[=true|false]" to each.

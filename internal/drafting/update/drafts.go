@@ -50,8 +50,9 @@ func (r *Result) Drafts(choices Choices) (*Outcome, error) {
 	}
 
 	r.noteUpdate(out)
-	run.Card.Hidden, run.Card.Aside = r.c.hiddenAfter(held)
-	run.Card.WithoutID = r.c.withoutIDAfter(held, setOf(choices.Shown))
+	hidden, aside := r.c.hiddenInFile()
+	run.Card.Hidden, run.Card.Aside = r.c.hiddenAfter(hidden, aside, held)
+	run.Card.WithoutID = r.c.withoutIDAfter(hidden, held, setOf(choices.Shown))
 	run.Card.Suspect = r.c.suspectAfter(held)
 	var ofFolder []declined
 	run.Card.Declined, ofFolder = r.c.declinedAfter(choices)

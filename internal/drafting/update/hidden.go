@@ -121,9 +121,10 @@ func (c *comparison) hiddenInFile() (hidden []marks, aside []string) {
 	return hidden, aside
 }
 
-// hiddenAfter returns Card.Hidden and Card.Aside for the next card. held has the keys of the rows that wait.
-func (c *comparison) hiddenAfter(held map[string]bool) (hidden, aside []string) {
-	rows, aside := c.hiddenInFile()
+// hiddenAfter returns Card.Hidden and Card.Aside for the next card. rows and aside are those of hiddenInFile, and
+// held has the keys of the rows that wait.
+func (c *comparison) hiddenAfter(rows []marks, aside []string, held map[string]bool) (nextHidden, nextAside []string) {
+	var hidden []string
 	for _, m := range rows {
 		hidden = append(hidden, m.withText()...)
 	}
@@ -168,9 +169,9 @@ func (c *comparison) vanishedHidden() []string {
 
 // withoutIDAfter returns Card.WithoutID for the next card. A vanished row stays until somebody has
 // decided about all new rows that it may be.
-func (c *comparison) withoutIDAfter(held, isShown map[string]bool) []string {
+func (c *comparison) withoutIDAfter(hidden []marks, held, isShown map[string]bool) []string {
 	var all []string
-	if hidden, _ := c.hiddenInFile(); hidden != nil {
+	if hidden != nil {
 		isPublished := c.publishedMarks()
 		for _, m := range hidden {
 			if !m.hasID && !slices.ContainsFunc(m.all, func(mark string) bool { return isPublished[mark] }) {

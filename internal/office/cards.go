@@ -134,6 +134,7 @@ func (o *Office) SaveCard(ctx context.Context, c *card.Card) error {
 	o.keepCopy(copies, stored)
 	c.Version = sealed.Version
 	c.IsVouched = true
+	c.MayBeOutdated = false
 	return nil
 }
 

@@ -39,6 +39,8 @@ type gate struct {
 	stops *stoplist.List
 	cards []*update.Card
 	city  *City // nil until it is needed
+	// memory is the content of the folder's update.MemoryFile, or nil.
+	memory []byte
 }
 
 // group has the drafts of one run, or those of one source that name none.
@@ -64,6 +66,12 @@ func (o *Office) passGate(ctx context.Context, plan *Plan, stops *stoplist.List)
 	}
 	if err != nil && (!errors.Is(err, ErrNoCards) || slices.ContainsFunc(groups, isImport)) {
 		return err
+	}
+
+	if o.Home != "" {
+		if g.memory, err = o.Home.TableMemory(); err != nil {
+			return err
+		}
 	}
 
 	for _, some := range groups {
@@ -280,7 +288,7 @@ func (g *gate) passOthers(ctx context.Context, some *group) error {
 		return isImported(d) || d.HasFileOfPlaces
 	}
 	if !slices.ContainsFunc(some.drafts, needsCity) { // Most have no declined place, which saves reading the city.
-		all, err := update.Objections(update.Log{Cards: g.cards, Stops: g.stops}, some.drafts, some.files(), g.Now())
+		all, err := update.Objections(update.Log{Cards: g.cards, Stops: g.stops}, g.memory, some.drafts, some.files(), g.Now())
 		if err != nil || all == nil {
 			return err
 		}
@@ -330,7 +338,7 @@ const LeftOutRule = "left_out"
 func (g *gate) object(some *group, own *update.Card, confirmed []string) error {
 	log := g.log()
 	log.Card = own
-	all, err := update.Objections(log, some.drafts, some.files(), g.Now())
+	all, err := update.Objections(log, g.memory, some.drafts, some.files(), g.Now())
 	for _, found := range all {
 		origin, _ := assumption.OriginOf(found.Draft)
 		if slices.Contains(confirmed, origin.Row) || slices.Contains(g.Allowed, found.Name) || found.IsListed && g.AllowErased {
@@ -353,7 +361,7 @@ func resultOf(found update.Objection) publication.Result {
 	case update.MayBePrivate:
 		r.Message = fmt.Sprintf("%s had the name %q, and was erased.", found.Record, found.Name)
 	default:
-		r.Message = fmt.Sprintf("%q was left out of a table before.", found.Name)
+		r.Message = fmt.Sprintf("%q was left out of a table, or hidden there.", found.Name)
 	}
 	if found.IsListed {
 		r.Hint += " If it may be public, add --allow-erased."

@@ -22,9 +22,10 @@ var ErrCard = errors.New("the card of a table can't be read")
 // for each cell. CARD.md has the format.
 type Card struct {
 	// These are of the signed envelope. See package register/card.
-	Name      string `json:"-"`
-	Version   uint64 `json:"-"`
-	IsVouched bool   `json:"-"`
+	Name          string `json:"-"`
+	Version       uint64 `json:"-"`
+	IsVouched     bool   `json:"-"`
+	MayBeOutdated bool   `json:"-"`
 
 	Layout int `json:"layout"`
 	Decisions
@@ -50,6 +51,9 @@ type Warnings struct {
 	// WithoutID has the joined marks of each hidden place, and each hidden row without an id, in ascending order. If one leaves the
 	// file, it may be among the new rows under another name.
 	WithoutID []string `json:"without_id,omitempty"`
+	// Untraced has the marks of the unpublished rows that the file had while the town may have lost some of
+	// its noes, in ascending order. See mayLackNoes.
+	Untraced []string `json:"untraced,omitempty"`
 	// Suspect has the fingerprints of the texts that shifted rows would have gained, in ascending order.
 	Suspect []string `json:"suspect,omitempty"`
 }
@@ -60,6 +64,7 @@ func (k *Card) addNoes(other *Card) {
 	k.Hidden = union(k.Hidden, other.Hidden)
 	k.Aside = union(k.Aside, other.Aside)
 	k.WithoutID = union(k.WithoutID, other.WithoutID)
+	k.Untraced = union(k.Untraced, other.Untraced)
 	k.Suspect = union(k.Suspect, other.Suspect)
 }
 
@@ -70,6 +75,8 @@ type Decisions struct {
 	// Unseen has the headers of the columns that have a meaning, although nobody has agreed to any of
 	// their cells. Such a column is undecided as soon as it is filled.
 	Unseen []string `json:"unseen,omitempty"`
+	// Sheets has the sheetMark of each sheet, if the table is joined of several.
+	Sheets []string `json:"sheets,omitempty"`
 	// Only and As are those of importer.Options.
 	Only string `json:"only,omitempty"`
 	As   string `json:"as,omitempty"`

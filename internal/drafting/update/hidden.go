@@ -19,6 +19,18 @@ func sheetMark(name string) string { return fingerprint("sheet", table.Key(name)
 // LeavesOutSheet reports whether the table's workbook has had a sheet of that name beside the chosen ones.
 func (k *Card) LeavesOutSheet(name string) bool { return slices.Contains(k.Aside, sheetMark(name)) }
 
+// JoinsSheet reports whether a sheet of that name is among several of which the table was joined.
+func (d Decisions) JoinsSheet(name string) bool { return slices.Contains(d.Sheets, sheetMark(name)) }
+
+// NoteSheets adds the sheets of which a table is joined, if it has several.
+func (d *Decisions) NoteSheets(t *table.Table) {
+	if names := t.UsedSheets(); len(names) > 1 {
+		for _, name := range names {
+			d.Sheets = union(d.Sheets, []string{sheetMark(name)})
+		}
+	}
+}
+
 // hiddenRows has the marks of such rows: those of this table's card, and those of the others.
 type hiddenRows struct{ own, others map[string]bool }
 
@@ -49,9 +61,25 @@ func (t *tester) wasHidden(a *arrival) bool {
 			m.text = ""
 		}
 	}
-	return slices.ContainsFunc(slices.Concat(m.withText(), a.renamed), func(mark string) bool {
-		return t.hidden.own[mark] || t.hidden.others[mark] && mark != m.number
+	m.all = slices.Concat(m.all, a.renamed)
+	return t.hidden.has(m)
+}
+
+// has reports whether one of a row's marks is among them.
+func (rows hiddenRows) has(m marks) bool {
+	return slices.ContainsFunc(m.withText(), func(mark string) bool {
+		return rows.own[mark] || rows.others[mark] && mark != m.number
 	})
+}
+
+// hiddenSinceDrafts returns the rows that keep saved drafts from being signed. Somebody may have hidden them only
+// after those were written, in a file that the folder has read since or that another folder has published.
+func (c *comparison) hiddenSinceDrafts() hiddenRows {
+	all := setOf(c.memory.Hidden)
+	for _, card := range c.log.Cards {
+		maps.Copy(all, setOf(card.Hidden))
+	}
+	return hiddenRows{others: all}
 }
 
 // unreadRows returns the marks of the rows that are hidden, filtered or on other sheets, by their lines.
@@ -124,28 +152,46 @@ func (c *comparison) hiddenInFile() (hidden []marks, aside []string) {
 // hiddenAfter returns Card.Hidden and Card.Aside for the next card. rows and aside are those of hiddenInFile, and
 // held has the keys of the rows that wait.
 func (c *comparison) hiddenAfter(rows []marks, aside []string, held map[string]bool) (nextHidden, nextAside []string) {
-	var hidden []string
-	for _, m := range rows {
-		hidden = append(hidden, m.withText()...)
-	}
+	hidden := joinMarks(rows)
 	if len(hidden)+len(aside)+len(c.card.Hidden)+len(c.card.Aside) == 0 {
 		return nil, nil
 	}
 
-	isPublished := c.publishedMarks()
-	for _, a := range c.arrivals {
-		for _, mark := range a.marks.withText() {
-			isPublished[mark] = isPublished[mark] || !held[a.row.Key]
-		}
-	}
+	isPublished := c.outgoingMarks(held)
 	for _, name := range c.in.Table.UsedSheets() {
 		isPublished[sheetMark(name)] = true
 	}
+	return unionWithout(c.card.Hidden, hidden, isPublished), unionWithout(c.card.Aside, aside, isPublished)
+}
 
-	unpublished := func(before, now []string) []string {
-		return union(nil, slices.DeleteFunc(slices.Concat(before, now), func(mark string) bool { return isPublished[mark] }))
+// hiddenInFolder returns memory.Hidden after this reading. rows are those of hiddenInFile.
+func (c *comparison) hiddenInFolder(rows []marks) []string {
+	if len(rows)+len(c.memory.Hidden) == 0 {
+		return nil
 	}
-	return unpublished(c.card.Hidden, hidden), unpublished(c.card.Aside, aside)
+	return unionWithout(c.memory.Hidden, joinMarks(rows), c.outgoingMarks(nil))
+}
+
+func joinMarks(rows []marks) (all []string) {
+	for _, m := range rows {
+		all = append(all, m.withText()...)
+	}
+	return all
+}
+
+// outgoingMarks returns the marks of the published rows, and of the new and changed ones that are not held.
+func (c *comparison) outgoingMarks(held map[string]bool) map[string]bool {
+	all := c.publishedMarks()
+	for _, a := range c.arrivals {
+		if !held[a.row.Key] {
+			maps.Copy(all, setOf(a.marks.withText()))
+		}
+	}
+	return all
+}
+
+func unionWithout(a, b []string, isDropped map[string]bool) []string {
+	return union(nil, slices.DeleteFunc(slices.Concat(a, b), func(mark string) bool { return isDropped[mark] }))
 }
 
 // vanishedHidden returns those of Card.WithoutID of which the file has no mark.

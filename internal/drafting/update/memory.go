@@ -28,6 +28,8 @@ type memory struct {
 	Tables []*known `json:"tables,omitempty"`
 	// Declined has the rows that were declined in this folder. They count even if nothing is ever signed.
 	Declined []declined `json:"declined,omitempty"`
+	// Hidden has the marks of the unpublished rows that were hidden when this folder last read them, in ascending order.
+	Hidden []string `json:"hidden,omitempty"`
 
 	// Imports has the marks of the systems of each plain import by such a release. Columns and Words have
 	// its columns and the wordMark of each cell that it kept, by the fingerprint of those marks.
@@ -70,11 +72,12 @@ func (m *memory) format() ([]byte, error) {
 	return append(data, '\n'), err
 }
 
-// remember returns the memory's content with this table's private rows, and with some rows that are declined.
+// remember returns the memory's content with this table's private rows, and with some that are declined or hidden.
 // It returns nil if that is what the memory has.
-func (c *comparison) remember(rows []declined) ([]byte, error) {
+func (c *comparison) remember(rows []declined, hidden []string) ([]byte, error) {
 	out := *c.memory
 	out.Declined = rows
+	out.Hidden = hidden
 
 	if c.filed != nil {
 		isFiled := map[string]bool{}
@@ -90,7 +93,7 @@ func (c *comparison) remember(rows []declined) ([]byte, error) {
 			}
 		}
 	}
-	if c.filed == nil && len(rows)+len(c.memory.Declined) == 0 {
+	if c.filed == nil && len(rows)+len(c.memory.Declined)+len(hidden)+len(c.memory.Hidden) == 0 {
 		return nil, nil
 	}
 

@@ -174,9 +174,10 @@ type Objection struct {
 	IsListed bool
 }
 
-// Objections holds some numbered drafts against the town's noes. It holds the new records that an import has
-// made against all other records too. files has the drafts' attachments.
-func Objections(log Log, drafts []*draft.Draft, files declaration.Getter, now time.Time) (all []Objection, _ error) {
+// Objections holds some numbered drafts against the noes of the town, and of the folder whose MemoryFile has
+// the content memory. It holds the new records that an import has made against all other records too. files
+// has the drafts' attachments.
+func Objections(log Log, memory []byte, drafts []*draft.Draft, files declaration.Getter, now time.Time) (all []Objection, err error) {
 	published := log.Attachment
 	log.Attachment = func(sum [sha256.Size]byte) ([]byte, error) {
 		data, err := files(sum)
@@ -186,8 +187,11 @@ func Objections(log Log, drafts []*draft.Draft, files declaration.Getter, now ti
 		return data, err
 	}
 	c := newComparison(log)
+	if c.memory, err = parseMemory(memory); err != nil {
+		return nil, err
+	}
 	c.indexNoes()
-	t := &tester{comparison: c, others: c.newOtherRecords(), listed: newListedRows(log.Stops)}
+	t := &tester{comparison: c, others: c.newOtherRecords(), listed: newListedRows(log.Stops), hidden: c.hiddenSinceDrafts()}
 	for _, e := range c.card.Rows {
 		if e.isLinked {
 			t.others.rowOf[c.bySubject[e.Subject]] = e.Said
@@ -218,7 +222,7 @@ func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, 
 		return nil, nil
 	}
 	sites, _ := t.sitesOf(public) // A list that is not here is the published one.
-	all = t.declinedPlaces(d, sites)
+	all = t.declinedPlaces(d, sites, isImport || d.HasFileOfPlaces)
 	if !isImport {
 		isOther := func(r *Record) bool { return r.Key() != d.Subject.String() }
 		if at := slices.IndexFunc(t.withholders, isOther); at >= 0 && d.HasFileOfPlaces && t.gainsPlace(d, sites) {
@@ -234,7 +238,7 @@ func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, 
 	switch {
 	case isNewList:
 		twin, err = t.others.atPlaceOf(d.Body, sites, func(*Record) bool { return true })
-	case t.noes.stops(d, marksOfSystem(d.Body)):
+	case t.noes.stops(d, marksOfSystem(d.Body)), t.hidden.has(marksOfSystem(d.Body)):
 		about.Doubt = HeldBefore
 	default:
 		about.Doubt, about.Record = t.listed.doubtOf(d.Body)
@@ -273,15 +277,16 @@ func (t *tester) gainsPlace(d *draft.Draft, sites []*declarationv1.Site) bool {
 }
 
 // declinedPlaces returns the places of a draft that somebody has declined, and that its record lacks today.
-func (t *tester) declinedPlaces(d *draft.Draft, sites []*declarationv1.Site) (all []Objection) {
-	if len(t.noes)+len(t.listed.rows) == 0 {
+// If they come from a file, those count too that a table hides.
+func (t *tester) declinedPlaces(d *draft.Draft, sites []*declarationv1.Site, isOfFile bool) (all []Objection) {
+	if len(t.noes)+len(t.listed.rows)+len(t.hidden.others) == 0 {
 		return nil
 	}
 	isPublished := t.publishedPlaces(d)
 	for _, s := range sites {
 		var m marks
 		m.addSite(s, blind(s))
-		isDeclined := t.noes.stops(d, m)
+		isDeclined := t.noes.stops(d, m) || isOfFile && t.hidden.has(m)
 		if !isPublished[whereabouts(s)] && (isDeclined || t.listed.hasPlace(s)) {
 			all = append(all, Objection{Draft: d, Name: siteName(s), Doubt: HeldBefore, IsListed: !isDeclined})
 		}

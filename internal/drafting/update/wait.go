@@ -25,6 +25,7 @@ const (
 	Drafted       Doubt = "drafted"           // it was struck from drafts, or edited in drafts that the log lacks
 	Namesake      Doubt = "namesake"          // another record has its name or its place
 	MayBeWithheld Doubt = "withheld"          // it may have places or a value that the town withholds
+	Untraced      Doubt = "untraced"          // see untraced.go
 	MayBeRenamed  Doubt = "renamed"           // it is new while another row is missing
 	Conflict      Doubt = "conflict"          // its change would undo a correction, or contradict a code that must stay
 	Adopted       Doubt = "adopted"           // it differs from a record that an earlier release has imported
@@ -193,6 +194,7 @@ type tester struct {
 	texts              map[string]bool // see declinedTexts
 	struck             map[string]bool // see struckEarlier
 	hidden             hiddenRows
+	untraced           untracedRows
 	orphans            []*said // see findOrphans
 }
 
@@ -201,6 +203,7 @@ func (c *comparison) newTester() *tester {
 	t.orphans = append(c.findOrphans(), c.erasedOrphans()...)
 	t.struck = c.struckEarlier()
 	t.hidden = c.indexHidden()
+	t.untraced = c.indexUntraced()
 	c.needsOwnYes = map[string]bool{}
 	isEdited := map[string]bool{}
 	for _, e := range c.card.Rows {
@@ -357,7 +360,11 @@ func (t *tester) doubtOfNew(a *arrival) (Doubt, error) {
 		}
 	}
 	if !a.row.IsList && slices.ContainsFunc(t.missing, mayBe) {
+		t.needsOwnYes[a.row.Key] = t.untraced.has(a)
 		return MayBeRenamed, nil
+	}
+	if t.untraced.has(a) {
+		return Untraced, nil
 	}
 	return "", nil
 }

@@ -31,14 +31,15 @@ func (s *Sheet) follow(c *update.Card) error {
 	}
 
 	in := s.readLike(decided)
-	if in.Table == nil {
+	if in.Table != nil {
+		in, err = s.keepToChosenSheets(in, c)
+	}
+	if err != nil || in.Table == nil {
 		s.card = was // It is followed once she has said how the file is read.
 		s.isKnown = false
-		return nil
-	}
-	if in, err = s.keepToChosenSheets(in, c); err != nil {
-		s.card = was
-		s.isKnown = false
+		if err == nil {
+			s.In = in
+		}
 		return err
 	}
 	how := readingOf(in.Mapping)
@@ -246,10 +247,12 @@ func (s *Sheet) decisions(as string) update.Decisions {
 
 	sealed := m.Sealed()
 	if s.card != nil {
+		d.Sheets = decisionsOf(s.card).Sheets
 		sealed.Carry(s.card.Sealed(), t)
 		sealed.Columns = slices.DeleteFunc(sealed.Columns, func(c mapping.Column) bool { return isLostTwin(t, c) }) // She has decided about the one that is left.
 		d.Unseen = append(d.Unseen, slices.DeleteFunc(slices.Clone(s.card.Unseen), func(header string) bool { return t.Column(header) >= 0 })...)
 	}
+	d.NoteSheets(t)
 	slices.Sort(d.Unseen)
 	d.Mapping = string(sealed.Format(nil))
 	return d

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 )
 
@@ -19,8 +20,11 @@ func (s *Sheet) keepToChosenSheets(in *importer.Input, c *update.Card) (*importe
 	decided := decisionsOf(c).Sealed()
 	used := in.Table.UsedSheets()
 	names := slices.DeleteFunc(slices.Clone(used), c.LeavesOutSheet)
-	if in.Mapping.Sheet != "" || len(names) == len(used) && (decided.Sheet == "" || len(used) < 2) {
+	switch {
+	case in.Mapping.Sheet != "":
 		return in, nil
+	case len(names) == len(used) && (decided.Sheet == "" || len(used) < 2):
+		return askAboutNewSheets(in, decisionsOf(c)), nil
 	}
 
 	lost := fmt.Errorf("the workbook does not show the sheet that the town has chosen, and has %q: %w", used, ErrWhichSheet)
@@ -50,4 +54,24 @@ func (s *Sheet) keepToChosenSheets(in *importer.Input, c *update.Card) (*importe
 		return nil, lost
 	}
 	return open(strings.Join(names[:chosen], "/"))
+}
+
+// askAboutNewSheets returns in, or a question in its place if it joins a sheet about which nobody has decided.
+// The same headers don't say that a sheet's rows are meant. Only a known register's download has a sheet for each row.
+func askAboutNewSheets(in *importer.Input, decided update.Decisions) *importer.Input {
+	used := in.Table.UsedSheets()
+	known := slices.DeleteFunc(slices.Clone(used), func(name string) bool { return !decided.JoinsSheet(name) })
+	if len(used) < 2 || len(known) == len(used) || in.IsRegister() {
+		return in
+	}
+
+	choices := used
+	if len(known) > 1 {
+		choices = []string{strings.Join(known, "/")}
+	}
+	q := mapping.Question{Setting: mapping.Sheet}
+	for _, choice := range append(choices, strings.Join(used, "/")) {
+		q.Readings = append(q.Readings, mapping.Reading{Value: choice})
+	}
+	return &importer.Input{Format: in.Format, Mapping: in.Mapping, Questions: []mapping.Question{q}}
 }

@@ -1,12 +1,8 @@
 package tables
 
 import (
-	"errors"
-	"io/fs"
-
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/update"
-	"github.com/cityproof/cityproof/internal/ground/userfile"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 )
 
@@ -46,13 +42,4 @@ func (d *Drafts) savePrivate() error {
 	}
 	d.Private = nil // A second call must not write new rows to a second file.
 	return nil
-}
-
-// memory returns the content of update.MemoryFile, or nil.
-func (s *Sheet) memory() ([]byte, error) {
-	data, err := userfile.Read(s.folder.Path(update.MemoryFile), update.MaxMemory)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
-	}
-	return data, err
 }

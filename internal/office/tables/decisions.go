@@ -50,7 +50,7 @@ func (s *Sheet) markDeclined(q *Question, tally mapping.Tally) {
 	t, col := s.In.Table, s.In.Table.Column(tally.Head)
 	found := s.scan()
 	if found.declined == nil {
-		memory, _ := s.memory() // A plan reports a memory that can't be read.
+		memory, _ := s.folder.TableMemory() // A plan reports a memory that can't be read.
 		found.declined = map[importer.Line]bool{}
 		maps.Copy(found.declined, update.DeclinedLines(s.In, s.Options, update.Log{Cards: s.cards, Card: s.card}, memory))
 	}

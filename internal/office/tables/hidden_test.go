@@ -10,8 +10,11 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
+	"github.com/cityproof/cityproof/internal/office/workspace"
+	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
 const (
@@ -193,6 +196,61 @@ func TestASheetWithAPrivateNameIsNotJoined(t *testing.T) {
 		s := newSheet(t.TempDir(), "list.xlsx", workbookOf(t, "A", openHead+openRows, name, openHead+secretRow))
 		if check(t, s.OpenWith(nil, false)); s.In.Table != nil {
 			t.Errorf("the sheet %q is read unasked, with %q", name, s.In.Table.UsedSheets())
+		}
+	}
+}
+
+func TestANewSheetIsAskedAbout(t *testing.T) {
+	const south = openHead + "Tree map,Counts trees.\n"
+	for _, before := range [][]string{{"North", openHead + openRows}, {"North", openHead + openRows, "South", south}} {
+		c := newCity(t)
+		c.update(openSheet(t, t.TempDir(), "", workbookOf(t, before...), "public: yes\n"+openColumns))
+		if _, drafts := c.update(openSheet(t, t.TempDir(), "", workbookOf(t, before...), "")); drafts != 0 {
+			t.Errorf("the same workbook gives %d drafts", drafts)
+		}
+
+		next := workbookOf(t, append(before, "East", openHead+secretRow)...)
+		s := openSheet(t, t.TempDir(), "", next, "")
+		_, err := c.plan(s)
+		asked, isAsked := errors.AsType[*importer.QuestionsError](err)
+		if !isAsked {
+			t.Fatalf("beside %d sheets: %v, want a question", len(before)/2, err)
+		}
+
+		readings := asked.Questions[0].Readings
+		if c.update(openSheet(t, t.TempDir(), "", next, "sheet: "+readings[0].Value)); c.has("SECRET") {
+			t.Errorf("the first answer %q reads the new sheet", readings[0].Value)
+		}
+		if c.update(openSheet(t, t.TempDir(), "", next, "sheet: "+readings[len(readings)-1].Value)); !c.has("SECRET") {
+			t.Errorf("the last answer %q leaves the new sheet out", readings[len(readings)-1].Value)
+		}
+	}
+}
+
+func TestDraftsWaitWhileTheirRowIsHidden(t *testing.T) {
+	const head, market, refuge = "Location,Latitude,Longitude\n", "Market,52.3731,4.8926\n", "SECRET refuge,52.3611,4.8811"
+	for as, lines := range map[string][2]string{"": {openHead + openRows, secretRow}, "cameras": {head + market, refuge}} {
+		folder := t.TempDir()
+		bring := func(last string) *tables.Drafts {
+			out := draftsOf(t, openSheet(t, folder, as, workbookOf(t, "A", lines[0]+last), "public: yes"))
+			check(t, out.Commit())
+			return out
+		}
+		c, old := newCity(t), bring(lines[1])
+		check(t, draft.Number(old.New, c))
+		objections := func() []update.Objection {
+			memory, err := workspace.Folder(folder).TableMemory()
+			check(t, err)
+			all, err := update.Objections(update.Log{}, memory, old.New, c.Attachment, c.now)
+			check(t, err)
+			return all
+		}
+
+		if bring("~" + lines[1]); len(objections()) != 1 {
+			t.Errorf("%q: the objections are %+v, want one to the hidden row", as, objections())
+		}
+		if again := bring(lines[1]); len(again.New) != len(old.New) || objections() != nil {
+			t.Errorf("%q: once the row is shown again, there are %d drafts and the objections %+v", as, len(again.New), objections())
 		}
 	}
 }

@@ -152,7 +152,7 @@ func (p *Plan) read(city City, opt importer.Options) error {
 		return err
 	}
 
-	memory, err := s.memory()
+	memory, err := s.folder.TableMemory()
 	if err != nil {
 		return err
 	}

@@ -1,13 +1,16 @@
 package workspace
 
 import (
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/ground/durable"
+	"github.com/cityproof/cityproof/internal/ground/userfile"
 	"github.com/cityproof/cityproof/internal/register/card"
 )
 
@@ -36,6 +39,15 @@ func (f Folder) ReadRun(id string) (*update.Run, error) {
 		err = fmt.Errorf("%w: it is damaged", update.ErrCard)
 	}
 	return r, err
+}
+
+// TableMemory returns the content of the folder's update.MemoryFile, or nil if it has none.
+func (f Folder) TableMemory() ([]byte, error) {
+	data, err := userfile.Read(f.Path(update.MemoryFile), update.MaxMemory)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	return data, err
 }
 
 // MappingsSince returns what was decided about a saved run's table after that run: the mapping in a file,
@@ -99,6 +111,7 @@ func TablesOf(cards []*card.Card) (all []*update.Card, _ error) {
 			return nil, fmt.Errorf("the table %q: %w", c.Table, err)
 		}
 		t.Name, t.Version, t.IsVouched = c.Table, c.Version, c.IsVouched
+		t.MayBeOutdated = c.MayBeOutdated
 		all = append(all, t)
 	}
 	return all, nil

@@ -35,6 +35,8 @@ type Card struct {
 	// IsVouched is set by the reader: a key that is an officer's of the city today has signed the
 	// card, it did not come from a backup, and it has not displaced a write that the reader knew.
 	IsVouched bool
+	// MayBeOutdated is set by the reader too: the card is not vouched because a later write may be lost.
+	MayBeOutdated bool
 }
 
 // CheckName returns an error unless a table may have this name.

@@ -53,6 +53,7 @@ func (s Stored) Open() (*Card, error) {
 	}
 
 	c.IsVouched = s.Mark == Current
+	c.MayBeOutdated = s.Mark == Restored || s.Mark == Contested
 	return c, nil
 }
 

@@ -92,3 +92,23 @@ func TestRenamedRowStaysOutOnceSheHasKeptItsRecord(t *testing.T) {
 
 	tab.confirmAll(noMapping)
 }
+
+func TestDeclinedRowStaysOutAlthoughItsNoIsLost(t *testing.T) {
+	for _, lose := range []func(*life){(*life).loseTray, (*life).restore} {
+		for _, isPlaces := range []bool{false, true} {
+			tab := begin(t, isPlaces, false, byTicks)
+			tab.backUp()
+			tab.addRow(true)
+			tab.succeeds(tab.inTerminal())
+
+			lose(tab.life)
+			for range 2 { // The second run reads the card that the first has written.
+				tab.folders = nil
+				tab.changeFolder()
+				if tab.confirmAll(todaysMapping) {
+					t.Error("no row waits")
+				}
+			}
+		}
+	}
+}

@@ -194,6 +194,23 @@ func TestOrderWithoutWordsReplacesADigestInTheNickname(t *testing.T) {
 	}
 }
 
+func TestOrderWithoutWordsReplacesADigestBesideABlankID(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	c := newEraser(t, "en")
+	c.town = startTown(t)
+	const nickname, id = "system-1fa93c", "table:#0000007c1d2e3f40"
+	c.declare(meter(nickname, "Alarm", "It calls."), amending("dep/1", "Named.", "name: 김민수 경보\n  source_id: "+id),
+		amending("dep/1", "Renamed.", "name: Alarm"))
+
+	c.erase(nil, "dep/1 --yes --revision 2").exit(t, 0, "dep/1 dep-1 (amended)")
+	shown := c.ask("show", "dep/1", "--json")
+	shown.exit(t, 0, id) // An update still finds the row.
+	if strings.Contains(shown.out, nickname) {
+		t.Errorf("the record still has the nickname:\n%s", shown.out)
+	}
+}
+
 func TestScriptsStopUntilALostErasureIsSettled(t *testing.T) {
 	f := startFolders(t)
 	publish := func(name, summary string) ran {

@@ -56,6 +56,9 @@ func (s *search) findSources(all []publication.Published) {
 // has it of that name, also if its source id is disguised.
 var shortDigest = lazy.Regexp(`-[0-9a-f]{6}(-|$)`)
 
+// rowsDigest is shortDigest in the nickname of a row's own record. That of a part has a word after it.
+var rowsDigest = lazy.Regexp(`-[0-9a-f]{6}(-[0-9]+)?$`)
+
 // findNicknames notes the nicknames that may be made of a name which has the words. An assessment
 // has no name, and gets its nickname from that of its row.
 func (s *search) findNicknames(all []publication.Published) {
@@ -79,12 +82,14 @@ func (s *search) findNicknames(all []publication.Published) {
 }
 
 // findGoingSources is findSources for an order without words. An id must go with the last revision that has the
-// name of which it may be made. It fills in Found.Reissued.
+// name of which it may be made, and so must a digest in a nickname. It fills in Found.Reissued.
 func (s *search) findGoingSources(ctx context.Context) {
 	for _, gone := range slices.Clone(s.Chosen) {
 		id := gone.Body.GetSourceId()
 		isRow := gone.Statement.Subject.Kind == declaration.Deployment || madeOf(gone.Body) != nil
-		if !pairing.MayBeDigest(id) || s.sources[id] != "" || !isRow || gone.going.names == nil {
+		hasDigestInID := isRow && pairing.MayBeDigest(id)
+		hasDigestInNickname := pairing.IsMadeUp(id) && rowsDigest.MatchString(gone.Body.GetNickname())
+		if !hasDigestInID && !hasDigestInNickname || s.sources[id] != "" || gone.going.names == nil {
 			continue
 		}
 
@@ -106,7 +111,9 @@ func (s *search) findGoingSources(ctx context.Context) {
 			continue
 		}
 
-		s.sources[id] = replacementOf(id, gone.Index)
+		if pairing.MayBeDigest(id) {
+			s.sources[id] = replacementOf(id, gone.Index)
+		}
 		for _, r := range staying {
 			r.newSource = s.sources[id]
 			r.hasWordsInNickname = gone.going.isSpelledBy(letters(r.Body.GetNickname())) || shortDigest.MatchString(r.Body.GetNickname())
@@ -118,7 +125,7 @@ func (s *search) findGoingSources(ctx context.Context) {
 			continue
 		}
 		r.quotedDigests = s.digestsIn(r.Body)
-		r.HasWords = r.newSource != "" || r.quotedDigests != nil
+		r.HasWords = r.newSource != "" || r.hasWordsInNickname || r.quotedDigests != nil
 		r.HasWholeWords = r.HasWords
 		if r.HasWords && r.IsLive {
 			s.Reissued = append(s.Reissued, r)

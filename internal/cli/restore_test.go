@@ -80,4 +80,7 @@ func TestRestoreLeavesOutWhatWasErasedSince(t *testing.T) {
 	must(t, os.Rename(elsewhere, data+".broken"))
 	restore().exit(t, 1, "Left out 1 text")
 	running("by data moved aside", isGone)
+
+	must(t, os.Remove(made.Trust))
+	restore().exit(t, 1, "have not signed this backup")
 }

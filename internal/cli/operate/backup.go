@@ -78,14 +78,17 @@ func size(n int64) string {
 	return fmt.Sprintf("%.1f GiB", float64(n)/(1<<30))
 }
 
-// sayErasures tells what a restore has done about later erasures, and what it can't know.
-func sayErasures(a *app.App, m config.Member, got *admin.Restored, inStore bool) {
+// sayRestoreRisks tells what a restore has done about later erasures, and what it can't know.
+func sayRestoreRisks(a *app.App, m config.Member, got *admin.Restored, inStore bool) {
 	warn := func(text string) { a.Note("%s", term.Hang("warning: ", text, a.Width())) }
 	if got.Erased > 0 {
 		a.Note("Left out %s erased since. The backup itself is unchanged.", term.Count(got.Erased, "text that was", "texts that were"))
 	}
 	for _, err := range got.Troubles {
 		warn(term.Line(err.Error()))
+	}
+	if got.IsUnverified {
+		warn("the keys in trust.json have not signed this backup. Unless the log has had other keys, use another backup. Run cityproof audit once the node runs.")
 	}
 	const risk = "erased text may come back, because the backup may lack erasures that this disk does not know of. "
 	switch {
@@ -158,7 +161,7 @@ func restoreCommand(a *app.App) *cobra.Command {
 		}
 		got, err := admin.Restore(cmd.Context(), m, args[0], opts, slog.New(slog.DiscardHandler))
 		if got != nil && !m.Registry {
-			defer sayErasures(a, m, got, opts.InStore)
+			defer sayRestoreRisks(a, m, got, opts.InStore)
 		}
 		if errors.Is(err, admin.ErrErasuresFrom) {
 			return app.Usage(err, "nothing was restored; correct --erasures-from, or leave it out")

@@ -149,6 +149,8 @@ type Restored struct {
 	Signed uint64 // of the last signed checkpoint
 	// MayLackErasures says that the backup is older than that checkpoint, or that the state is lost.
 	MayLackErasures bool
+	// IsUnverified says that neither that checkpoint nor the keys in the trust file vouch for its entries.
+	IsUnverified bool
 	// Erased counts the backup's bodies that were left out, because they have been erased since.
 	Erased int
 	// Troubles say why later erasures could not be read or applied, and what is damaged of the saved tray.
@@ -206,7 +208,7 @@ func Restore(ctx context.Context, m config.Member, dir string, opts RestoreOptio
 		err = fmt.Errorf("%w: it has size %d, and size %d is signed", ErrUnsigned, out.Size, out.Signed)
 	}
 	if err == nil && (state.Last() == nil || out.Size < out.Signed) {
-		err = checkOwnHead(ctx, m, tmp, logger)
+		err = out.checkOwnHead(ctx, m, tmp, logger)
 	}
 	if err == nil {
 		out.MayLackErasures = state.Last() == nil || out.Size < out.Signed
@@ -271,8 +273,8 @@ func compareSigned(ctx context.Context, data string, note []byte, logger *slog.L
 }
 
 // checkOwnHead verifies a copy by the head that it holds, where the node's last one can't vouch for it.
-// Keys that have been replaced since are not in the trust file, so their head gets only a warning.
-func checkOwnHead(ctx context.Context, m config.Member, data string, logger *slog.Logger) error {
+// Keys that have been replaced since are not in the trust file, so their head only sets IsUnverified.
+func (out *Restored) checkOwnHead(ctx context.Context, m config.Member, data string, logger *slog.Logger) error {
 	var note []byte
 	err := withData(data, logger, func(db *pebbledb.DB, _ *logstore.Log) (err error) {
 		note, err = ledger.StoredNote(db)
@@ -289,9 +291,8 @@ func checkOwnHead(ctx context.Context, m config.Member, data string, logger *slo
 			return fmt.Errorf("the backup's head has a false signature, so use another backup: %w", err)
 		}
 	}
-	if err != nil || note == nil {
-		logger.WarnContext(ctx, "the keys in the trust file have not signed the backup's head: audit the log once the node runs", slog.Any("err", err))
-	}
+	out.IsUnverified = out.Size > 0 && (err != nil || note == nil)
+
 	_, err = compareSigned(ctx, data, note, logger)
 	return err
 }

@@ -185,17 +185,20 @@ func TestRestoreChecksTheBackupsOwnHead(t *testing.T) {
 	must(err)
 	other := city.Note(t, size, proof.Hash{1}, time.Now())
 	for want, note := range map[string][]byte{
-		"<nil>":           city.Note(t, size, root, time.Now()),
-		"other entries":   other,
-		"false signature": bytes.Replace(other, []byte(proof.Hash{1}.String()), []byte(root.String()), 1),
+		"<nil>, unverified: false": city.Note(t, size, root, time.Now()),
+		"<nil>, unverified: true":  alliancetest.NewCity(t, "nl-a").Note(t, size, root, time.Now()),
+		"other entries":            other,
+		"false signature":          bytes.Replace(other, []byte(proof.Hash{1}.String()), []byte(root.String()), 1),
 	} {
 		db, err := pebbledb.Open(m.Data, pebbledb.Options{})
 		must(err)
 		b := db.NewBatch()
 		must(b.Set(append([]byte{pebbledb.PrefixMeta}, "signed"...), note, nil))
 		must(errors.Join(db.Commit(b), b.Close(), db.Close()))
-		if err := checkOwnHead(t.Context(), m, m.Data, quiet); !strings.Contains(fmt.Sprint(err), want) {
-			t.Errorf("checkOwnHead() = %v, want %s", err, want)
+		out := &Restored{Size: size}
+		err = out.checkOwnHead(t.Context(), m, m.Data, quiet)
+		if got := fmt.Sprintf("%v, unverified: %t", err, out.IsUnverified); !strings.Contains(got, want) {
+			t.Errorf("checkOwnHead() = %s, want %s", got, want)
 		}
 	}
 }

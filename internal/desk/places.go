@@ -8,6 +8,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/places"
 )
 
 // target is the system that a sheet of places is for.
@@ -44,6 +45,8 @@ func (f *file) askPlaces(s *sheet) error {
 	if s.target.attached {
 		s.target.places = max(s.target.places, 1) // An old list does not say how many it has.
 	}
+	sites, _ := places.All(body, f.attachmentsOf(f.Batch.System())) // Without them, the guess stays as it is.
+	s.SuggestAsPublished(sites)
 	f.desk.sheet = s
 	return f.GoTo(f.visit.Link("/columns"))
 }

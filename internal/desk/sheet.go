@@ -30,7 +30,11 @@ func (v *visit) openSheet(u upload, format string, to *target) (*sheet, error) {
 	if to != nil {
 		s.IsSites, m.Rows = true, mapping.Places
 	}
-	return s, s.Read(m)
+	if err := s.Read(m); err != nil {
+		return s, err
+	}
+	_ = s.NoteHidden() // A plan reports a memory that can't be read, and saving a folder that can't be written.
+	return s, nil
 }
 
 // declared returns a reader of the city's published places, which works while this request lasts.

@@ -167,7 +167,7 @@ func (g *gate) passDrafts(ctx context.Context, some *group) error {
 	if err := g.object(some, old, run.Confirmed); err != nil || g.plan.Problems() != nil || some.part.signed != nil {
 		return err
 	}
-	if err := cmp.Or(g.refuseGuessed(run, old), g.refuseWritten(run, old), refuseCorrected(some.part, run, old)); err != nil {
+	if err := cmp.Or(g.refuseGuessed(run, old), g.refuseWritten(run, old), g.refuseCorrected(some.part, run, old)); err != nil {
 		return err
 	}
 	return g.follow(ctx, some, run, old)
@@ -211,32 +211,45 @@ func (g *gate) refuseGuessed(run *update.Run, own *update.Card) error {
 		"nothing was published; import the table again, which now suggests that column as private")
 }
 
-// refuseCorrected refuses drafts with a column that somebody has since made private in their folder: in the
-// mapping beside them, or by bringing the table again. It does the same for a new rule about rows.
-func refuseCorrected(p *Part, run *update.Run, own *update.Card) error {
+// refuseCorrected refuses drafts with a column that somebody has since made private: by bringing the table
+// again, or in the mapping beside them. It does the same for a new rule about rows in that mapping.
+func (g *gate) refuseCorrected(p *Part, run *update.Run, own *update.Card) error {
 	if run.IsOpenIn(own) {
 		return nil
 	}
+	const throwAway = "nothing was published; throw these drafts away, and import the table again unless you have done that"
+	madePrivate := func(header string) error {
+		return misuse(fmt.Errorf("%s publishes the column %q, which was made private or hidden after these drafts were written", p.File, header), throwAway)
+	}
+	switch header, err := run.KeptBackSince(g.memory); {
+	case err != nil:
+		return err
+	case header != "":
+		return madePrivate(header)
+	}
+
 	beside := p.Folder.Mapping(mappingNameOf(p))
+	if beside == nil {
+		return nil
+	}
 	for _, header := range run.Guessed {
-		if beside != nil && beside.ColumnLike(header).IsPrivate() {
+		if beside.ColumnLike(header).IsPrivate() {
 			return misuse(fmt.Errorf("%s publishes the column %q by a guess, and %s keeps it private", p.File, header, mappingNameOf(p)),
 				"nothing was published; import the table again, and give that file with --mapping")
 		}
 	}
+	if !p.Folder.IsLaterThan(mappingNameOf(p), run) {
+		return nil
+	}
 
 	drafted := run.Card.Sealed()
 	isAboutRows := func(d mapping.Disagreement) bool { return !d.IsColumn && d.About == string(mapping.Public) }
-	for _, later := range p.Folder.MappingsSince(run, mappingNameOf(p)) {
-		if later.Restricts(mapping.Public) && slices.ContainsFunc(later.Sealed().Disagreements(drafted), isAboutRows) {
-			return misuse(fmt.Errorf("the rule for private rows was changed after %s was written", p.File),
-				"nothing was published; throw these drafts away, and import the table again unless you have done that")
-		}
-		for _, c := range drafted.Columns {
-			if c.To.IsPublished() && later.ColumnLike(c.Head).IsPrivate() {
-				return misuse(fmt.Errorf("%s publishes the column %q, which was made private after these drafts were written", p.File, c.Head),
-					"nothing was published; throw these drafts away, and import the table again unless you have done that")
-			}
+	if beside.Restricts(mapping.Public) && slices.ContainsFunc(beside.Sealed().Disagreements(drafted), isAboutRows) {
+		return misuse(fmt.Errorf("the rule for private rows was changed after %s was written", p.File), throwAway)
+	}
+	for _, c := range drafted.Columns {
+		if c.To.IsPublished() && beside.ColumnLike(c.Head).IsPrivate() {
+			return madePrivate(c.Head)
 		}
 	}
 	return nil

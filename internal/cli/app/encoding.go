@@ -20,5 +20,5 @@ func EncodingHint(offers []table.Reading) string {
 	for _, offer := range offers {
 		hint += fmt.Sprintf("\n  --encoding %-9s  %s", offer.Value, term.Line(offer.Example))
 	}
-	return hint
+	return hint + "\nIf none shows them all rightly, save the file again as UTF-8"
 }

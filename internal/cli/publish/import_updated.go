@@ -335,7 +335,7 @@ var noteTitles = []struct {
 	{update.Omitted, "Not updated, because the cell may still have words that were erased; write […] for them in the file, and use cityproof amend for other changes"},
 	{update.Lookalike, "Words were erased here that a new row may have, so --confirm all leaves it out; write […] for them in the file, or give --confirm KEY"},
 	{update.Withheld, "Not updated, because the value is withheld; use cityproof amend"},
-	{update.Unread, "Changed in the file and not understood, so the published value stays; correct the cell, or use cityproof amend"},
+	{update.Unread, "Changed in the file and not understood, so the published value stays. A hidden column counts as that; correct the cell, show its column, or use cityproof amend"},
 	{update.Coded, "The new original text was not understood, so the earlier value stays beside it; if it no longer holds, use cityproof amend"},
 	{update.Dropped, "Kept, because the file lacks a column that it had, has it empty, or keeps it private now; take a value out with cityproof amend, or give a renamed header its meaning in a mapping"},
 	{update.Emptied, "Emptied in the file and kept; to take a value away, write \"none\" for recipients or suppliers, or use cityproof amend"},

@@ -154,6 +154,7 @@ type importing struct {
 	isMappingNamed bool         // by --mapping
 	isMappingAway  bool         // a trial left it beside the table, in another folder
 	isTrial        bool         // the command is try
+	isCommitted    bool         // the folder has what this run has found
 	// wasAsked has the ids of the questions that the terminal has put, with or without an answer.
 	wasAsked map[string]bool
 
@@ -187,6 +188,14 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 	if err := im.open(ctx, a, ws, format, data); err != nil {
 		return err
 	}
+	defer func() {
+		if im.isCommitted {
+			return
+		}
+		if err := im.NoteHidden(); err != nil {
+			a.Note("warning: this folder could not note the rows that the file hides: %s", term.Line(err.Error()))
+		}
+	}()
 	if im.update.isOn {
 		return runUpdate(ctx, a, im)
 	}
@@ -349,6 +358,7 @@ func (im *importing) summarise(a *app.App, plan *tables.Plan, out *tables.Drafts
 // next import, here or at the desk, may not be given that file.
 func (im *importing) commit(out *tables.Drafts) error {
 	im.IsChosen = im.isMappingNamed || im.isMappingAway || im.IsAnswered
+	im.isCommitted = true
 	return out.Commit()
 }
 

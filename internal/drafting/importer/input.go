@@ -172,7 +172,7 @@ func (in *Input) read(f Format, data []byte, opt Options) error {
 		how.Hidden = true
 		in.withHidden = func() (*table.Table, error) { return table.Read(data, how) }
 	}
-	if slices.Contains([]string{"xlsx", "xls", "ods"}, t.Container) && len(t.UsedSheets()) < len(t.Sheets) {
+	if t.CanHide() && len(t.UsedSheets()) < len(t.Sheets) {
 		all := how
 		all.Hidden = true
 		all.WithAlikeSheets = true

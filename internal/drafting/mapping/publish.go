@@ -59,14 +59,17 @@ func IsPrivateSheet(name string) bool {
 	return (&Column{Head: name}).Forbids() || isMark(name) || slices.ContainsFunc(tokens(name), isMark)
 }
 
-// IsSecretMarking reports whether a cell under a head is nothing but a word such as "Secret" or "Do not publish".
+// IsSecretMarking reports whether a cell under a head is nothing but a word such as "Secret" or "Do not publish", or
+// has one that stands alone between marks of punctuation.
 func IsSecretMarking(head, text string) bool {
 	const longest = 40
-	if text == "" || len(text) > longest {
-		return false
+	isMark := func(r rune) bool { return strings.ContainsRune("-–—,;:.!()\n", r) }
+	for part := range strings.FieldsFuncSeq(text, isMark) {
+		if len(part) <= longest && (isAmong(part, markings) || isAmong(part, sureForbid)) {
+			return !strings.Contains(strings.ToLower(text), "non-") // "Non-confidential" says the opposite.
+		}
 	}
-	isLoose := isAmong(text, looseMarkings) && hasAny(tokens(head), gradingStems)
-	return isLoose || isAmong(text, markings) || isAmong(text, sureForbid)
+	return len(text) <= longest && (isAmong(text, markings) || isAmong(text, looseMarkings) && hasAny(tokens(head), gradingStems))
 }
 
 // doubtsYes reports whether to ask what a yes in a Publish column means. Under "Exempt from

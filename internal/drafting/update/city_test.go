@@ -279,8 +279,8 @@ func (c *city) bringDespite(doubt update.Doubt, file []byte, want ...string) com
 
 	var keys []string
 	for _, row := range r.Doubtful {
-		// Without a card, an earlier update looks like a correction.
-		if row.Doubt == doubt || row.Doubt == update.Conflict && r.IsAdoption {
+		// Without a card, an earlier update looks like a correction, and a new row like one that was left out.
+		if row.Doubt == doubt || (row.Doubt == update.Conflict || row.Doubt == update.Untraced) && r.IsAdoption {
 			keys = append(keys, row.Key)
 		} else if row.Doubt != update.MayBeRenamed { // Withdrawing the missing rows settles that.
 			c.t.Fatalf("%s waits as %q, with changes in %q", row.Name, row.Doubt, row.Fields)

@@ -17,7 +17,7 @@
 //
 // A [Card] has what a town has decided about one table: its mapping, its records and its declined
 // rows. A [Run] is what one reading of the table adds to that. CARD.md has the format of both.
-// The [MemoryFile] has only the rows for filings, a copy of the folder's noes, and what releases up
+// The [MemoryFile] has only the rows for filings, the folder's noes with what it has seen hidden, and what releases up
 // to 0.8.0 noted.
 //
 // # Three sides

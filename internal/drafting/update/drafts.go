@@ -57,7 +57,7 @@ func (r *Result) Drafts(choices Choices) (*Outcome, error) {
 	run.Card.Suspect = r.c.suspectAfter(held)
 	var ofFolder []declined
 	run.Card.Declined, ofFolder = r.c.declinedAfter(choices)
-	out.Memory, err = r.c.remember(ofFolder, r.c.hiddenInFolder(hidden))
+	out.Memory, err = r.c.remember(ofFolder, r.c.hiddenInFolder(hidden, held))
 	return out, err
 }
 
@@ -92,10 +92,9 @@ func (r *Result) withPlacesKept(choices Choices) Choices {
 // noteConfirmed tells the run which of its new rows were declined or in doubt, and go out all the same.
 func (c *comparison) noteConfirmed(out *Outcome, held map[string]bool) {
 	isConfirmed, listed := map[int]bool{}, newListedRows(c.log.Stops)
-	hidden := c.indexHidden()
 	for _, a := range c.arrivals {
 		isPlain := a.row.Doubt == Unticked || a.row.Doubt == MayBeRenamed || a.row.Doubt == ""
-		isFreed := c.noes.find(a.marks) != nil || a.saysYes && (hidden.has(a.marks) || listed.hasRow(&arrival{pair: a.pair, spots: a.spots}))
+		isFreed := c.noes.find(a.marks) != nil || a.saysYes && listed.hasRow(&arrival{pair: a.pair, spots: a.spots})
 		if !held[a.row.Key] && (!isPlain || isFreed) {
 			isConfirmed[a.row.Index] = true
 		}

@@ -31,30 +31,32 @@ func (d *Decisions) NoteSheets(t *table.Table) {
 	}
 }
 
-// hiddenRows has the marks of such rows: those of this table's card, and those of the others.
+// hiddenRows has the marks of such rows: those of this table, and those of the others.
 type hiddenRows struct{ own, others map[string]bool }
 
-func (c *comparison) indexHidden() hiddenRows {
-	all := hiddenRows{setOf(c.card.Hidden), map[string]bool{}}
-	hasSwitched := c.in.Mapping.Sheet != "" && slices.ContainsFunc(c.in.Table.UsedSheets(), c.card.LeavesOutSheet)
-	if !hasSwitched { // Whoever names next year's sheet means its rows.
-		maps.Copy(all.own, setOf(c.card.Aside))
-	}
+// indexHidden returns the rows that somebody has hidden, and those that only this table leaves aside.
+func (c *comparison) indexHidden() (hidden, aside hiddenRows) {
+	hidden = hiddenRows{setOf(c.card.Hidden), map[string]bool{}}
 	for _, card := range c.log.Cards {
 		if card != c.card {
-			maps.Copy(all.others, setOf(card.Hidden))
+			maps.Copy(hidden.others, setOf(card.Hidden))
 		}
 	}
-	return all
-}
-
-// wasHidden reports whether a row was hidden in an earlier file, and no rule lets it out. A changed row
-// may be the hidden twin of its record's, with the same id or name.
-func (t *tester) wasHidden(a *arrival) bool {
-	if a.saysYes {
-		return false
+	// Before a table's first signature she may clear a filter that she had left on. A CSV file shows all rows by itself.
+	if c.card.HasRecords() || !c.in.Table.CanHide() {
+		maps.Copy(hidden.others, setOf(c.memory.Hidden))
 	}
 
+	hasSwitched := c.in.Mapping.Sheet != "" && slices.ContainsFunc(c.in.Table.UsedSheets(), c.card.LeavesOutSheet)
+	if !hasSwitched { // Whoever names next year's sheet means its rows.
+		aside.own = setOf(c.card.Aside)
+	}
+	return hidden, aside
+}
+
+// wasHidden reports whether a row was hidden in an earlier file, or was left aside and no rule lets it out. A
+// changed row may be the hidden twin of its record's, with the same id or name.
+func (t *tester) wasHidden(a *arrival) bool {
 	m := a.marks
 	if a.row.State == Changed && a.pair != nil && !t.isPlaces {
 		if m.text = textMark(a.pair.system.Drafts[0].Body); m.text == textMark(a.pair.record.Body) {
@@ -62,7 +64,7 @@ func (t *tester) wasHidden(a *arrival) bool {
 		}
 	}
 	m.all = slices.Concat(m.all, a.renamed)
-	return t.hidden.has(m)
+	return t.hidden.has(m) || !a.saysYes && t.aside.has(m)
 }
 
 // has reports whether one of a row's marks is among them.
@@ -153,6 +155,12 @@ func (c *comparison) hiddenInFile() (hidden []marks, aside []string) {
 // held has the keys of the rows that wait.
 func (c *comparison) hiddenAfter(rows []marks, aside []string, held map[string]bool) (nextHidden, nextAside []string) {
 	hidden := joinMarks(rows)
+	inFolder := hiddenRows{others: setOf(c.memory.Hidden)}
+	for _, a := range c.arrivals {
+		if held[a.row.Key] && inFolder.has(a.marks) {
+			hidden = append(hidden, a.marks.withText()...)
+		}
+	}
 	if len(hidden)+len(aside)+len(c.card.Hidden)+len(c.card.Aside) == 0 {
 		return nil, nil
 	}
@@ -165,11 +173,29 @@ func (c *comparison) hiddenAfter(rows []marks, aside []string, held map[string]b
 }
 
 // hiddenInFolder returns memory.Hidden after this reading. rows are those of hiddenInFile.
-func (c *comparison) hiddenInFolder(rows []marks) []string {
+func (c *comparison) hiddenInFolder(rows []marks, held map[string]bool) []string {
 	if len(rows)+len(c.memory.Hidden) == 0 {
 		return nil
 	}
-	return unionWithout(c.memory.Hidden, joinMarks(rows), c.outgoingMarks(nil))
+	return unionWithout(c.memory.Hidden, joinMarks(rows), c.outgoingMarks(held))
+}
+
+// WithHidden returns the content of a MemoryFile with the rows that a file hides, or nil if it has those already. It
+// needs no log and no decision, so a reading that goes no further is remembered too.
+func WithHidden(content []byte, in *importer.Input, opt importer.Options) ([]byte, error) {
+	m, err := parseMemory(content)
+	if err != nil {
+		return nil, err
+	}
+
+	c := newComparison(Log{})
+	c.in, c.opt, c.Report = in, opt, &importer.Report{}
+	rows, _ := c.hiddenInFile()
+	before := len(m.Hidden)
+	if m.Hidden = union(m.Hidden, joinMarks(rows)); len(m.Hidden) == before {
+		return nil, nil
+	}
+	return m.format()
 }
 
 func joinMarks(rows []marks) (all []string) {

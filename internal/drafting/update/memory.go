@@ -28,8 +28,10 @@ type memory struct {
 	Tables []*known `json:"tables,omitempty"`
 	// Declined has the rows that were declined in this folder. They count even if nothing is ever signed.
 	Declined []declined `json:"declined,omitempty"`
-	// Hidden has the marks of the unpublished rows that were hidden when this folder last read them, in ascending order.
+	// Hidden has the marks of the unpublished rows that this folder has seen hidden, in ascending order.
 	Hidden []string `json:"hidden,omitempty"`
+	// KeptBack has the columns that the folder's last reading of each table has kept private.
+	KeptBack []keptBack `json:"kept_back,omitempty"`
 
 	// Imports has the marks of the systems of each plain import by such a release. Columns and Words have
 	// its columns and the wordMark of each cell that it kept, by the fingerprint of those marks.
@@ -78,6 +80,7 @@ func (c *comparison) remember(rows []declined, hidden []string) ([]byte, error) 
 	out := *c.memory
 	out.Declined = rows
 	out.Hidden = hidden
+	out.KeptBack = c.keptBackAfter()
 
 	if c.filed != nil {
 		isFiled := map[string]bool{}
@@ -93,7 +96,7 @@ func (c *comparison) remember(rows []declined, hidden []string) ([]byte, error) 
 			}
 		}
 	}
-	if c.filed == nil && len(rows)+len(c.memory.Declined)+len(hidden)+len(c.memory.Hidden) == 0 {
+	if c.given.memory == nil && c.filed == nil && len(rows)+len(hidden)+len(out.KeptBack) == 0 {
 		return nil, nil
 	}
 

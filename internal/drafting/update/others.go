@@ -218,11 +218,11 @@ func Objections(log Log, memory []byte, drafts []*draft.Draft, files declaration
 func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, _ error) {
 	origin, hasOrigin := assumption.OriginOf(d)
 	isImport := d.Operation == declaration.Publish && (hasOrigin || importer.IsOwnID(d.Body.GetSourceId()))
-	if !isImport && !d.HasFileOfPlaces && len(t.noes)+len(t.listed.rows) == 0 {
+	if !isImport && !d.HasFileOfPlaces && len(t.noes)+len(t.listed.rows)+len(t.hidden.others) == 0 {
 		return nil, nil
 	}
 	sites, _ := t.sitesOf(public) // A list that is not here is the published one.
-	all = t.declinedPlaces(d, sites, isImport || d.HasFileOfPlaces)
+	all = t.declinedPlaces(d, sites)
 	if !isImport {
 		isOther := func(r *Record) bool { return r.Key() != d.Subject.String() }
 		if at := slices.IndexFunc(t.withholders, isOther); at >= 0 && d.HasFileOfPlaces && t.gainsPlace(d, sites) {
@@ -276,9 +276,8 @@ func (t *tester) gainsPlace(d *draft.Draft, sites []*declarationv1.Site) bool {
 	return slices.ContainsFunc(sites, func(s *declarationv1.Site) bool { return !isPublished[whereabouts(s)] })
 }
 
-// declinedPlaces returns the places of a draft that somebody has declined, and that its record lacks today.
-// If they come from a file, those count too that a table hides.
-func (t *tester) declinedPlaces(d *draft.Draft, sites []*declarationv1.Site, isOfFile bool) (all []Objection) {
+// declinedPlaces returns the places of a draft that somebody has declined or hidden, and that its record lacks today.
+func (t *tester) declinedPlaces(d *draft.Draft, sites []*declarationv1.Site) (all []Objection) {
 	if len(t.noes)+len(t.listed.rows)+len(t.hidden.others) == 0 {
 		return nil
 	}
@@ -286,7 +285,7 @@ func (t *tester) declinedPlaces(d *draft.Draft, sites []*declarationv1.Site, isO
 	for _, s := range sites {
 		var m marks
 		m.addSite(s, blind(s))
-		isDeclined := t.noes.stops(d, m) || isOfFile && t.hidden.has(m)
+		isDeclined := t.noes.stops(d, m) || t.hidden.has(m)
 		if !isPublished[whereabouts(s)] && (isDeclined || t.listed.hasPlace(s)) {
 			all = append(all, Objection{Draft: d, Name: siteName(s), Doubt: HeldBefore, IsListed: !isDeclined})
 		}

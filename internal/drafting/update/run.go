@@ -161,7 +161,8 @@ func (r *Run) OnlyNoes() *Card {
 	if isNarrower {
 		next.Mapping, next.Offered = string(within.Format(nil)), nil
 	}
-	if !isNarrower && noesOf([]*Card{next}) == noesOf([]*Card{r.Read}) {
+	next.Unseen = union(next.Unseen, r.Card.Unseen)
+	if !isNarrower && slices.Equal(next.Unseen, r.Read.Unseen) && noesOf([]*Card{next}) == noesOf([]*Card{r.Read}) {
 		return nil
 	}
 	r.noteOnlyNoes(next)

@@ -6,17 +6,8 @@ import "slices"
 // out looks just like a new one then, so each needs a yes of its own, also in later runs.
 
 // mayLackNoes reports whether the table has records, and nothing tells for sure which of its rows were left
-// out. An earlier release has noted that only in its folder, and a backup's card may not be the latest.
-func (c *comparison) mayLackNoes() bool {
-	if c.log.Card != nil && c.log.Card.MayBeOutdated {
-		return true
-	}
-
-	isUnnoted := func(p *pair) bool {
-		return p.system != nil && p.candidate != nil && p.entry == nil && p.earlierTable == ""
-	}
-	return c.IsAdoption && slices.ContainsFunc(c.pairs, isUnnoted)
-}
+// out. Earlier releases noted only some of them, and a backup's card may not be the latest.
+func (c *comparison) mayLackNoes() bool { return c.IsAdoption || c.card.MayBeOutdated }
 
 // untracedRows tells which new rows may have been left out before.
 type untracedRows struct {

@@ -193,7 +193,7 @@ type tester struct {
 	missingWithholders []*Record
 	texts              map[string]bool // see declinedTexts
 	struck             map[string]bool // see struckEarlier
-	hidden             hiddenRows
+	hidden, aside      hiddenRows
 	untraced           untracedRows
 	orphans            []*said // see findOrphans
 }
@@ -202,7 +202,7 @@ func (c *comparison) newTester() *tester {
 	t := &tester{comparison: c, others: c.newOtherRecords(), listed: newListedRows(c.log.Stops), texts: c.declinedTexts()}
 	t.orphans = append(c.findOrphans(), c.erasedOrphans()...)
 	t.struck = c.struckEarlier()
-	t.hidden = c.indexHidden()
+	t.hidden, t.aside = c.indexHidden()
 	t.untraced = c.indexUntraced()
 	c.needsOwnYes = map[string]bool{}
 	isEdited := map[string]bool{}
@@ -290,9 +290,9 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 }
 
 // isMarkedSecret reports whether a row says "Secret" or the like in a private column that no rule reads, and would go
-// out without anybody seeing it. A person sees all cells of a new row, and a rule or a plain yes has answered for it.
+// out without a yes of its own. A rule or a plain yes has answered for a new row.
 func (t *tester) isMarkedSecret(row Row) bool {
-	if row.IsList || row.State == New && (t.log.HasPerson || t.log.AllowsNew) {
+	if row.IsList || row.State == New && t.log.AllowsNew {
 		return false
 	}
 

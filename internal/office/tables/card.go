@@ -240,7 +240,8 @@ func (s *Sheet) decisions(as string) update.Decisions {
 		_, isEdited := s.Edits[c.Head]
 		wasUnseen := s.HasCard() && slices.Contains(s.card.Unseen, c.Head) && !isEdited && !s.replaces && c.To.IsPublished()
 		isOpen := c.Undecided && !s.decidesRows(c.Head) || wasUnseen || slices.Contains(guessed, c.Head) && !s.In.IsRegister()
-		if col := t.Column(c.Head); isOpen && col >= 0 && !isFilled(t, col) {
+		col := t.Column(c.Head)
+		if col >= 0 && (isOpen || t.Columns[col].Hidden && c.To.IsPublished()) && !isFilled(t, col) {
 			d.Unseen = append(d.Unseen, c.Head)
 		}
 	}

@@ -43,3 +43,19 @@ func (d *Drafts) savePrivate() error {
 	d.Private = nil // A second call must not write new rows to a second file.
 	return nil
 }
+
+// NoteHidden has the folder remember the rows that the file hides, although nothing is decided yet. A
+// CSV file of the same sheet would show them like any other.
+func (s *Sheet) NoteHidden() error {
+	if s.In == nil || !s.HasColumns() || !s.In.Table.CanHide() || s.IsTrial || s.LacksWorkspace {
+		return nil
+	}
+	memory, err := s.folder.TableMemory()
+	if err != nil {
+		return err
+	}
+	if memory, err = update.WithHidden(memory, s.In, s.Options); memory == nil {
+		return err
+	}
+	return s.folder.Write(update.MemoryFile, memory)
+}

@@ -10,7 +10,9 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/office/workspace"
@@ -100,16 +102,10 @@ func TestARenamedSheetIsNotJoinedToAnExcludedOne(t *testing.T) {
 }
 
 func TestAHiddenColumnStaysPrivateInACSVFile(t *testing.T) {
-	const file = "Name,Description,Colour\nBin forecast,Predicts full bins.,SECRET red\n"
-	f, err := excelize.OpenReader(bytes.NewReader(workbookOf(t, "A", file)))
-	check(t, err)
-	check(t, f.SetColVisible("A", "C", false))
-	hiding, err := f.WriteToBuffer()
-	check(t, err)
-
+	shown, hiding := hidingColour(t)
 	c := newCity(t)
-	c.update(openSheet(t, t.TempDir(), "", hiding.Bytes(), "public: yes"))
-	s := openSheet(t, t.TempDir(), "", []byte(file), "")
+	c.update(openSheet(t, t.TempDir(), "", hiding, "public: yes"))
+	s := openSheet(t, t.TempDir(), "", shown, "")
 	s.HasPerson = true
 	if c.update(s); len(s.Offers()) > 0 || c.has("SECRET") {
 		t.Errorf("the column is offered as %+v", s.Offers())
@@ -251,6 +247,123 @@ func TestDraftsWaitWhileTheirRowIsHidden(t *testing.T) {
 		}
 		if again := bring(lines[1]); len(again.New) != len(old.New) || objections() != nil {
 			t.Errorf("%q: once the row is shown again, there are %d drafts and the objections %+v", as, len(again.New), objections())
+		}
+	}
+}
+
+func TestARowThatWasOnlySeenHiddenWaitsInACSVFile(t *testing.T) {
+	const decided = "public: yes\n" + openColumns
+	hiding := workbookOf(t, "A", openHead+openRows+"~"+secretRow)
+	for _, isPublished := range []bool{false, true} {
+		c, folder := newCity(t), t.TempDir()
+		if isPublished {
+			c.update(openSheet(t, folder, "", []byte(openHead+openRows), decided))
+		}
+		check(t, openSheet(t, folder, "", hiding, "").NoteHidden())
+
+		for _, folder := range []string{folder, t.TempDir()} { // The card tells the second.
+			if c.update(openSheet(t, folder, "", []byte(openHead+openRows+secretRow), decided), update.All); c.has("SECRET") || !c.has("Help chat") {
+				t.Errorf("want the other rows alone:\n%s", c.signed.String())
+			}
+		}
+	}
+}
+
+func TestNoRuleLetsAHiddenRowOut(t *testing.T) {
+	const head, open, secret = "Name,Marking\n", "Bin forecast,Open\n", "SECRET tips,Open"
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "", workbookOf(t, "A", head+open+"~"+secret), "public: {column: Marking, yes: [Open]}\ncolumns: {Name: name, Marking: unused}"))
+	if plan, _ := c.update(openSheet(t, t.TempDir(), "", []byte(head+open+secret), "")); c.has("SECRET") || len(plan.Doubtful) != 1 {
+		t.Errorf("%d rows wait, and this is signed:\n%s", len(plan.Doubtful), c.signed.String())
+	}
+}
+
+const colourColumns = "public: yes\ncolumns: {Name: name, Description: summary, Colour: text}"
+
+// hidingColour returns a table with a column Colour as a CSV file, and as a workbook that hides that column.
+func hidingColour(t *testing.T) (shown, hiding []byte) {
+	t.Helper()
+	const file = "Name,Description,Colour\nBin forecast,Predicts full bins.,SECRET red\n"
+	f, err := excelize.OpenReader(bytes.NewReader(workbookOf(t, "A", file)))
+	check(t, err)
+	check(t, f.SetColVisible("A", "C", false))
+	written, err := f.WriteToBuffer()
+	check(t, err)
+	return []byte(file), written.Bytes()
+}
+
+func TestAHiddenColumnWithAMeaningIsUndecided(t *testing.T) {
+	shown, hiding := hidingColour(t)
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "", hiding, colourColumns))
+	if _, err := c.plan(openSheet(t, t.TempDir(), "", shown, "")); !errors.As(err, new(*tables.NewColumnsError)) {
+		t.Errorf("the CSV file gives %v, want a NewColumnsError", err)
+	}
+}
+
+func TestDraftsKnowAColumnThatWasKeptBackSince(t *testing.T) {
+	shown, hiding := hidingColour(t)
+	for name, later := range map[string]struct {
+		file    []byte
+		mapping string
+	}{"hidden": {hiding, colourColumns}, "private": {shown, strings.Replace(colourColumns, "text", "unused", 1)}} {
+		folder := t.TempDir()
+		bring := func(file []byte, mapping string) *update.Run {
+			out := draftsOf(t, openSheet(t, folder, "", file, mapping))
+			check(t, out.Commit())
+			return out.Run
+		}
+		keptBack := func(run *update.Run) string {
+			memory, err := workspace.Folder(folder).TableMemory()
+			check(t, err)
+			header, err := run.KeptBackSince(memory)
+			check(t, err)
+			return header
+		}
+
+		old := bring(shown, colourColumns)
+		if newer := bring(later.file, later.mapping); keptBack(old) != "Colour" || keptBack(newer) != "" {
+			t.Errorf("%s: the old drafts are refused for %q, and the new ones for %q", name, keptBack(old), keptBack(newer))
+		}
+		if bring(shown, colourColumns); keptBack(old) != "" {
+			t.Errorf("%s: the drafts are refused although the column is public again", name)
+		}
+	}
+}
+
+func TestTickAllSkipsARowThatIsMarkedSecret(t *testing.T) {
+	const head, old = "Name,Notes\n", "Bin forecast,Ask the depot\nHelp chat,Renew in May\n"
+	for note, isMarked := range map[string]bool{
+		"Secret": true, "Confidential - do not publish": true, "Ask the police first. Do not publish!": true,
+		"Non-confidential": false, "No secret to anybody": false,
+	} {
+		c := newCity(t)
+		c.update(openSheet(t, t.TempDir(), "", []byte(head+old), "public: ask\ncolumns: {Name: name, Notes: unused}"), update.All)
+		s := openSheet(t, t.TempDir(), "", []byte(head+old+"Tip model,"+note+"\n"), "")
+		s.HasPerson = true
+		if c.update(s, update.All); c.has("Tip model") == isMarked {
+			t.Errorf("with the note %q, all rows include the new one: %v", note, isMarked)
+		}
+	}
+}
+
+func TestAPrivateColumnStaysSoForAnotherKindOfRows(t *testing.T) {
+	s := asking(t, "list.csv", "Name,Description,Supplier\nBin forecast,Predicts full bins.,SECRET Ltd\n")
+	check(t, s.Answer(tables.ColumnID(2), tables.ColumnName(mapping.Unused)))
+	check(t, s.Answer("rows", string(mapping.DataUses)))
+	if signed, _ := signedBy(t, s); s.In.Mapping.Rows != mapping.DataUses || strings.Contains(signed, "SECRET") {
+		t.Errorf("as %s, this is signed:\n%s", s.In.Mapping.Rows, signed)
+	}
+}
+
+func TestAGuessSaysNoMoreOfPlacesThanTheirRecord(t *testing.T) {
+	const file = "Location,Address,Latitude,Longitude\nMarket,1 Mill Lane,52.3731,4.8926\n"
+	for label, want := range map[string]mapping.Field{"Market": mapping.Unused, "Market, 1 Mill Lane": mapping.Address, "Quay": mapping.Address} {
+		s := newSheet(t.TempDir(), "list.csv", []byte(file))
+		s.IsSites = true
+		check(t, s.Read(&mapping.Mapping{Rows: mapping.Places}))
+		if s.SuggestAsPublished([]*declarationv1.Site{{Label: new(label)}}); s.In.Mapping.Column("Address").To != want {
+			t.Errorf("beside the place %q, the address is %q, want %q", label, s.In.Mapping.Column("Address").To, want)
 		}
 	}
 }

@@ -225,14 +225,14 @@ func (s *Sheet) apply(e *edit) (err error) {
 }
 
 // dropEditsUnlessFor prepares for another kind of rows. A head means something else for a place than
-// for a system, so only the meanings that she has just changed count then.
+// for a system, so only the meanings that she has just changed count then. What she keeps private stays so.
 func (s *Sheet) dropEditsUnlessFor(rows mapping.Rows) {
 	if rows == s.In.Mapping.Rows {
 		return
 	}
 	maps.DeleteFunc(s.Edits, func(head string, f mapping.Field) bool {
 		shown := s.In.Mapping.Column(head)
-		return shown == nil || shown.To == f || !f.Suits(rows)
+		return f != mapping.Unused && (shown == nil || shown.To == f || !f.Suits(rows))
 	})
 }
 

@@ -2,7 +2,11 @@ package tables
 
 import (
 	"slices"
+	"strings"
 
+	"google.golang.org/protobuf/encoding/prototext"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/register/table"
@@ -137,6 +141,34 @@ func (s *Sheet) suggestPrivate() {
 		mayKeep := func(c *update.Card) bool { return c.Sealed().MayKeepPrivate(header, s.In.Mapping) }
 		return !private.has(header) && !slices.ContainsFunc(s.cards, mayKeep)
 	}))
+}
+
+// SuggestAsPublished lets the guess for a system's places say no more of them than its record does. No card
+// tells which columns a colleague has kept private. It changes nothing if the file has only other places.
+func (s *Sheet) SuggestAsPublished(sites []*declarationv1.Site) {
+	if !s.HasColumns() || len(sites) == 0 {
+		return
+	}
+	var texts strings.Builder
+	for _, site := range sites {
+		texts.WriteString(table.Key(prototext.MarshalOptions{}.Format(site)))
+	}
+
+	const sampled = 200
+	t := s.In.Table
+	isPublished := func(header string) bool {
+		col := t.Column(header)
+		return slices.ContainsFunc(t.Rows[:min(len(t.Rows), sampled)], func(row table.Row) bool {
+			return mapping.HasLetters(row.Cell(col)) && strings.Contains(texts.String(), table.Key(row.Cell(col)))
+		})
+	}
+	ofWords := slices.DeleteFunc(s.guessedColumns(), func(header string) bool {
+		to := s.In.Mapping.Column(header).To
+		return to != mapping.Label && to != mapping.Address && to != mapping.LotAddress && to != mapping.SitePurpose && to != mapping.View
+	})
+	if slices.ContainsFunc(ofWords, isPublished) {
+		s.leaveOut(slices.DeleteFunc(ofWords, isPublished))
+	}
 }
 
 // leaveOut keeps some columns private until somebody decides about them.

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"strings"
 
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
@@ -50,35 +49,11 @@ func (f Folder) TableMemory() ([]byte, error) {
 	return data, err
 }
 
-// MappingsSince returns what was decided about a saved run's table after that run: the mapping in a file,
-// and those of later runs. It leaves out what can't be read, which decides nothing.
-func (f Folder) MappingsSince(r *update.Run, mappingFile string) (later []*mapping.Mapping) {
-	own, err := os.Stat(f.Path(RunFile(r.ID)))
-	if err != nil {
-		return nil
-	}
-
-	entries, _ := f.List(".")
-	for _, e := range entries {
-		id, isRun := strings.CutSuffix(strings.TrimPrefix(e.Name(), "table-"), ExtRun)
-		if !isRun && e.Name() != mappingFile {
-			continue
-		}
-		if info, err := e.Info(); err != nil || !info.ModTime().After(own.ModTime()) {
-			continue
-		}
-
-		if isRun {
-			if other, err := f.ReadRun(id); err == nil && other.Table == r.Table {
-				later = append(later, other.Card.Sealed())
-			}
-			continue
-		}
-		if m := f.Mapping(mappingFile); m != nil {
-			later = append(later, m)
-		}
-	}
-	return later
+// IsLaterThan reports whether one of the folder's files was written after a saved run.
+func (f Folder) IsLaterThan(file string, r *update.Run) bool {
+	run, errOfRun := os.Stat(f.Path(RunFile(r.ID)))
+	other, err := os.Stat(f.Path(file))
+	return errOfRun == nil && err == nil && other.ModTime().After(run.ModTime())
 }
 
 // Mapping returns the mapping in one of the folder's files, or nil if that can't be read.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -117,6 +118,9 @@ func (t *Table) UsedSheets() (names []string) {
 	}
 	return names
 }
+
+// CanHide reports whether the table's file is of a kind that can hide rows, columns and sheets.
+func (t *Table) CanHide() bool { return slices.Contains([]string{"xlsx", "xls", "ods"}, t.Container) }
 
 // A Column describes the cells at one index of every row.
 type Column struct {

@@ -220,7 +220,9 @@ func (p *erasePage) isTicked(r *erasure.Revision) bool {
 func (p *erasePage) marks(city string, read func(context.Context, *index.View, []rulebook.Mark) error) (*rulebook.Book, error) {
 	ctx, cancel := context.WithTimeout(p.R.Context(), indexPatience)
 	defer cancel()
-	_, book, err := p.desk.opts.Access.Duties(ctx, city, func(view *index.View, _ *local.Logs, marks []rulebook.Mark) error { return read(ctx, view, marks) })
+	_, book, err := p.desk.opts.Access.Duties(ctx, city, p.desk.tellIndexed, func(view *index.View, _ *local.Logs, marks []rulebook.Mark) error {
+		return read(ctx, view, marks)
+	})
 	return book, err
 }
 

@@ -259,7 +259,7 @@ const indexPatience = 45 * time.Second
 func (v *visit) duties(also ...func(context.Context, *index.View) error) ([]rulebook.Mark, error) {
 	ctx, cancel := context.WithTimeout(v.R.Context(), indexPatience)
 	defer cancel()
-	marks, book, err := v.desk.opts.Access.Duties(ctx, v.CityID(), func(view *index.View, logs *local.Logs, marks []rulebook.Mark) error {
+	marks, book, err := v.desk.opts.Access.Duties(ctx, v.CityID(), v.desk.tellIndexed, func(view *index.View, logs *local.Logs, marks []rulebook.Mark) error {
 		v.desk.losses, v.desk.unread = logs.Losses(), logs.GapsOfOthers()
 		v.desk.isWhole = len(logs.Gaps) == 0 && len(v.desk.unread) == 0
 		v.desk.isScored = logs.Heads != nil

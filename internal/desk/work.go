@@ -78,6 +78,13 @@ func (w *work) tell(id string, done, total uint64) {
 	w.step.Store(step)
 }
 
+// tellIndexed sets the step of the request that is reading the register, as the first after a large import does.
+func (d *Desk) tellIndexed(done, total uint64) {
+	if w := d.work.Load(); w != nil {
+		w.tell("desk.work.read", done, total)
+	}
+}
+
 // serveProgress tells a page that waits for the next how far the desk is. It has no content while the desk is idle.
 func (d *Desk) serveProgress(w http.ResponseWriter, _ *http.Request) {
 	at := d.work.Load()

@@ -20,7 +20,14 @@ const fingerprintSize = 12
 
 // fingerprint stands for some texts where only their equality matters.
 func fingerprint(texts ...string) string {
-	sum := sha256.Sum256([]byte(strings.Join(texts, "\x00")))
+	joined := make([]byte, 0, 2048) // Most texts fit, and then nothing is allocated.
+	for i, text := range texts {
+		if i > 0 {
+			joined = append(joined, 0)
+		}
+		joined = append(joined, text...)
+	}
+	sum := sha256.Sum256(joined)
 	return base64.RawURLEncoding.EncodeToString(sum[:fingerprintSize*6/8])
 }
 

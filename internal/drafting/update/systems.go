@@ -209,12 +209,15 @@ func isOnlyName(old, new pairing.Row) bool {
 
 // isRenumbered reports whether one of the file's ids has gone from its row to another.
 func (c *comparison) isRenumbered(m *matching, records []*candidate) (is bool) {
+	if !c.in.Mapping.Has(mapping.ID) {
+		return false
+	}
 	areNumbers := !slices.ContainsFunc(c.pairs, func(p *pair) bool {
 		_, err := strconv.Atoi(strings.TrimPrefix(p.system.ID, importer.Table+":"))
 		return err != nil && !p.says.MadeUp
 	})
 	m.round(records, func(p *pairing.Pairing) { is = is || p.IsRenumbered(areNumbers) })
-	return is && c.in.Mapping.Has(mapping.ID)
+	return is
 }
 
 func (c *comparison) compareSystems() error {

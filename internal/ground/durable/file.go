@@ -9,6 +9,7 @@ import (
 	"runtime"
 
 	"github.com/rogpeppe/go-internal/robustio"
+	"golang.org/x/sync/errgroup"
 )
 
 // Replace writes a file atomically: after a crash it has the old content or the new. It uses path+".new" meanwhile.
@@ -33,10 +34,7 @@ func ReplaceAll(paths []string, mode fs.FileMode, write func(i int, w io.Writer)
 // putInPlace syncs and closes new files, gives each its path, and returns how many have theirs. After
 // an error, also one from writing them, it removes the rest.
 func putInPlace(files []*os.File, paths []string, writing error) (n int, err error) {
-	err = writing
-	for _, f := range files {
-		err = errors.Join(err, f.Sync(), f.Close())
-	}
+	err = errors.Join(writing, syncAndClose(files))
 	dirs := map[string]bool{}
 	for i, f := range files {
 		if err == nil {
@@ -53,6 +51,21 @@ func putInPlace(files []*os.File, paths []string, writing error) (n int, err err
 		err = errors.Join(err, SyncDir(dir))
 	}
 	return n, err
+}
+
+// syncAndClose syncs several files at a time, because a file system then commits its journal once for all of them.
+func syncAndClose(files []*os.File) error {
+	const atOnce = 16
+	if len(files) == 1 {
+		return errors.Join(files[0].Sync(), files[0].Close())
+	}
+
+	var group errgroup.Group
+	group.SetLimit(atOnce)
+	for _, f := range files {
+		group.Go(func() error { return errors.Join(f.Sync(), f.Close()) })
+	}
+	return group.Wait()
 }
 
 // create never opens what is there already: in a shared folder, that may be somebody's link to another file.

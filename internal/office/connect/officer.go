@@ -123,8 +123,9 @@ func (o *Officer) Open(ctx context.Context, passphrase string) (*office.Office, 
 }
 
 // Duties returns the city's marks of today, and the rule book that gave them. It also lets read see the register.
-func (o *Officer) Duties(ctx context.Context, city string, read func(*index.View, *local.Logs, []rulebook.Mark) error) (marks []rulebook.Mark, book *rulebook.Book, err error) {
-	err = o.Judge(ctx, city, func(r *finding.Register) (err error) {
+// progress, unless nil, is told how many of the log's new entries are indexed.
+func (o *Officer) Duties(ctx context.Context, city string, progress func(done, total uint64), read func(*index.View, *local.Logs, []rulebook.Mark) error) (marks []rulebook.Mark, book *rulebook.Book, err error) {
+	err = o.judge(ctx, city, progress, func(r *finding.Register) (err error) {
 		if book, _, err = r.Judge.Book(ctx, ""); err == nil {
 			marks, err = r.Judge.Marks(ctx, "", []string{city}, "", 0)
 		}
@@ -149,13 +150,17 @@ func (o *Officer) Duties(ctx context.Context, city string, read func(*index.View
 // Judge calls f with the verified register. Gaps in the logs are no error: f finds them in the
 // register's Logs. If a city is given, it may leave out those of others.
 func (o *Officer) Judge(ctx context.Context, city string, f func(*finding.Register) error) error {
+	return o.judge(ctx, city, nil, f)
+}
+
+func (o *Officer) judge(ctx context.Context, city string, progress func(done, total uint64), f func(*finding.Register) error) error {
 	if err := o.followOperator(ctx); err != nil {
 		return err
 	}
 	source, done := o.user.RegisterAt(o.opts.Options), false
 	source.Only(city)
 	source.Held = &o.index
-	err := source.UseLogs(ctx, o.user, func(x *index.Index, logs *local.Logs) error {
+	err := source.UseLogs(ctx, o.telling(progress), func(x *index.Index, logs *local.Logs) error {
 		err := f(&finding.Register{Index: x, Judge: rulebook.New(x, rulebook.Options{}), Logs: logs, Open: o.user.Nodes.Open, Now: o.user.Now})
 		done = err == nil
 		return err
@@ -176,13 +181,21 @@ func (o *Officer) AwaitWitnesses(ctx context.Context, receipts []string, progres
 		return false
 	}
 
-	user := *o.user
 	if progress != nil {
 		progress(0, uint64(len(receipts)))
-		user.Progress = func(string) (func(done, total uint64), func()) { return progress, func() {} }
 	}
-	_, err := user.AwaitWitnesses(ctx, o.opts.Options, o.ws, 15*time.Second, receipts)
+	_, err := o.telling(progress).AwaitWitnesses(ctx, o.opts.Options, o.ws, 15*time.Second, receipts)
 	return err == nil
+}
+
+// telling returns the officer's session, which reports to progress unless that is nil.
+func (o *Officer) telling(progress func(done, total uint64)) *Session {
+	if progress == nil {
+		return o.user
+	}
+	user := *o.user
+	user.Progress = func(string) (func(done, total uint64), func()) { return progress, func() {} }
+	return &user
 }
 
 func (o *Officer) isTrue(file string) bool {

@@ -182,14 +182,14 @@ func (s *search) findHolders(ctx context.Context) {
 	all := s.everyRevision(ctx)
 	s.findSources(all)
 
-	for _, r := range all {
+	hasWords := s.name.standsIn(all)
+	for i, r := range all {
 		if r.Body == nil || s.ordered[string(r.Leaf[:])] != nil {
 			continue
 		}
 		id := idOf(r.Statement)
-		texts := textsOf(r.Body)
 		if !isSearched(r.Body) {
-			if s.hasWholeWords(texts...) {
+			if texts := textsOf(r.Body); s.hasWholeWords(texts...) {
 				s.Warnings = append(s.Warnings, Warning{Kind: InNoticeOfErasure, Where: r.Key(), Sentences: s.name.sentencesIn(texts)})
 			}
 			continue
@@ -203,7 +203,7 @@ func (s *search) findHolders(ctx context.Context) {
 			s.Warnings = append(s.Warnings, Warning{Kind: FileUnsearched, Where: r.Key() + ": " + title})
 		}
 		hasID := s.sources[r.Body.GetSourceId()] != "" || s.nicknames[r.Body.GetNickname()] || s.digestsIn(r.Body) != nil
-		if hasID || slices.ContainsFunc(slices.AppendSeq(texts, maps.Values(files)), s.name.whole.MatchString) {
+		if hasID || hasWords[i] || slices.ContainsFunc(slices.Collect(maps.Values(files)), s.name.whole.MatchString) {
 			s.holders = append(s.holders, r)
 		}
 	}

@@ -2,12 +2,16 @@ package erasure
 
 import (
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
+
+	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
 // name finds the words that are to go, and each part of them that may tell who is meant. The zero
@@ -79,6 +83,23 @@ func (n name) isWholeIn(texts ...string) bool {
 		_, count, _ := withoutPhrase(text, n.whole)
 		return count > 0
 	})
+}
+
+// standsIn reports for each revision whether one of its texts has the words, if only inside longer ones. A
+// large town has many megabytes of text, so it reads on all cores.
+func (n name) standsIn(revisions []publication.Published) []bool {
+	has := make([]bool, len(revisions))
+	cores := runtime.GOMAXPROCS(0)
+	var readers sync.WaitGroup
+	for first := range cores {
+		readers.Go(func() {
+			for i := first; i < len(revisions); i += cores {
+				has[i] = revisions[i].Body != nil && slices.ContainsFunc(textsOf(revisions[i].Body), n.whole.MatchString)
+			}
+		})
+	}
+	readers.Wait()
+	return has
 }
 
 // placesIn returns where the name or one of its parts stands in a text as a word.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -151,8 +152,11 @@ func codesHint(schemes []declarationv1.Scheme) string {
 	return "list: " + codesCommand(schemes)
 }
 
+// termKinds saves a copy for each missing field, of which a large table has tens of thousands.
+var termKinds = sync.OnceValue(vocabulary.Kinds)
+
 func codesCommand(list []declarationv1.Scheme) string {
-	for _, k := range vocabulary.Kinds() {
+	for _, k := range termKinds() {
 		if len(list) > 0 && len(k.Schemes) > 0 && k.Schemes[0] == schemes[list[0]] {
 			return "cityproof codes " + k.Name + " WORD"
 		}

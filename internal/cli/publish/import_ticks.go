@@ -163,7 +163,7 @@ var whyWaiting = []struct {
 	{update.Drafted, "these rows were in a draft that the log lacks, and would go out with nothing withheld", confirmOne},
 	{update.Namesake, "another record has the name or the place of these rows", "If one is something else, give --confirm KEY"},
 	{update.MayBeWithheld, "the town withholds some places or a value, which these rows may have", confirmOne},
-	{update.Untraced, "the town may have lost its note of which rows were left out, and these may be among them", confirmOne},
+	{update.Untraced, "these new rows may have been hidden or left out before, and the town would have no note of that", confirmOne},
 	{update.MayBeRenamed, "these new rows may be missing or private ones under another name", "Give --same KEY=RECORD, or --confirm KEY if one is really new"},
 	{update.Conflict, "these changes would undo a correction, or contradict a value that must stay", "Give --confirm KEY to publish one, or --keep KEY"},
 	{update.Adopted, "these rows differ from records that were published without a card", "Give --confirm KEY to publish one, or --keep KEY"},

@@ -167,7 +167,7 @@ func (u *updated) print(a *app.App, im *importing, r *update.Result) {
 	if u.Differing > 0 {
 		a.Say("%s from what is published: see below.", term.Count(u.Differing, "more row differs", "more rows differ"))
 	}
-	if u.Known == 0 {
+	if u.Known == 0 && r.HasNewRows() && u.Missing == 0 && len(r.Notes) == 0 {
 		a.Say("No published record comes from this file.")
 	}
 	for _, state := range []update.State{update.New, update.Changed, update.Missing} {

@@ -102,8 +102,9 @@ func (in *Input) start(opt Options) (*importer, error) {
 		isPartly := in.register == nil && (reassures(c.To) && c.IsPartly() || c.Unsure && !c.IsCertain(in.Mapping.Rows))
 		im.columns[c.To] = append(im.columns[c.To], &column{c, index, im.lang, map[string]string{}, "", isPartly, in.register == nil && !opt.Quote})
 	}
+	saysYes := in.ColumnsWithYes(im.lang)
 	for _, c := range im.columns[mapping.Publish] { // Where some rows have a yes, the others lack it.
-		if !c.Forbids() && slices.ContainsFunc(in.Table.Rows, func(r table.Row) bool { return c.term(r.Cell(c.index)) == mapping.Keep }) {
+		if slices.Contains(saysYes, table.Key(c.Head)) {
 			c.blank = mapping.LeaveOut
 		}
 	}

@@ -39,6 +39,8 @@ type Input struct {
 	// WasUnattended says that the table's records were drafted before anybody had answered for it. It is
 	// then read as it was, so that a later answer publishes no further cells.
 	WasUnattended bool
+	// EarlierYeses is what ColumnsWithYes has returned for the table's earlier files.
+	EarlierYeses []string
 
 	isNamed  bool      // the format was named, or an observer reads the file
 	register *register // nil for a table that is of no known register

@@ -51,6 +51,8 @@ type Warnings struct {
 	// WithoutID has the joined marks of each hidden place, and each hidden row without an id, in ascending order. If one leaves the
 	// file, it may be among the new rows under another name.
 	WithoutID []string `json:"without_id,omitempty"`
+	// Twinned has the marks that a published row shares with a hidden one, in ascending order.
+	Twinned []string `json:"twinned,omitempty"`
 	// Untraced has the marks of the unpublished rows that the file had while the town may have lost some of
 	// its noes, in ascending order. See mayLackNoes.
 	Untraced []string `json:"untraced,omitempty"`
@@ -64,6 +66,7 @@ func (k *Card) addNoes(other *Card) {
 	k.Hidden = union(k.Hidden, other.Hidden)
 	k.Aside = union(k.Aside, other.Aside)
 	k.WithoutID = union(k.WithoutID, other.WithoutID)
+	k.Twinned = union(k.Twinned, other.Twinned)
 	k.Untraced = union(k.Untraced, other.Untraced)
 	k.Suspect = union(k.Suspect, other.Suspect)
 }
@@ -77,6 +80,10 @@ type Decisions struct {
 	Unseen []string `json:"unseen,omitempty"`
 	// Sheets has the sheetMark of each sheet, if the table is joined of several.
 	Sheets []string `json:"sheets,omitempty"`
+	// WithYes is what importer.Input.ColumnsWithYes has returned.
+	WithYes []string `json:"with_yes,omitempty"`
+	// IsWorkbook says that the table's last file could hide rows.
+	IsWorkbook bool `json:"workbook,omitempty"`
 	// Only and As are those of importer.Options.
 	Only string `json:"only,omitempty"`
 	As   string `json:"as,omitempty"`

@@ -412,6 +412,9 @@ func (c *comparison) declinedAfter(choices Choices) (ofCard, ofFolder []declined
 			isFreed[n.declined] = c.isFreed(n, a)
 			isTicked[n.declined] = !held[key]
 		}
+		for _, twin := range c.missingTwins(a) {
+			isTicked[twin] = !held[key]
+		}
 		switch {
 		case !held[key] || a.marks.all == nil:
 		case a.row.Doubt == HeldBefore && a.isListed: // Deleting its entry of the stop list frees it.

@@ -53,6 +53,7 @@ func (r *Result) Drafts(choices Choices) (*Outcome, error) {
 	hidden, aside := r.c.hiddenInFile()
 	run.Card.Hidden, run.Card.Aside = r.c.hiddenAfter(hidden, aside, held)
 	run.Card.WithoutID = r.c.withoutIDAfter(hidden, held, setOf(choices.Shown))
+	run.Card.Twinned = r.c.twinnedAfter(held)
 	run.Card.Untraced = r.c.untracedAfter(held)
 	run.Card.Suspect = r.c.suspectAfter(held)
 	var ofFolder []declined

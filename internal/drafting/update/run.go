@@ -116,6 +116,7 @@ func noesOf(cards []*Card) string {
 		}
 		all = append(all, card.Hidden...)
 		all = append(all, card.Aside...)
+		all = append(all, card.Twinned...)
 		all = append(all, card.Untraced...)
 		all = append(all, card.Suspect...)
 	}

@@ -130,6 +130,8 @@ func (sc *scope) stays(path string, fd protoreflect.FieldDescriptor, isSaid bool
 	case isMapped && state == importer.Empty && (!isSaid || path == "deployment.type" || strings.HasSuffix(path, ".parties.contact") ||
 		strings.HasPrefix(path, "service.competent_body.")):
 		return Emptied
+	case isMapped && state == importer.Unread && path == "service.competent_body.name":
+		return Unread
 	}
 	return ""
 }
@@ -155,10 +157,12 @@ func (sc *scope) speaksOf(path string, item protoreflect.Value) (isMapped, isRea
 	return isMapped, isMapped && state != importer.Unread && !sc.onlyAdds
 }
 
-// isBlank reports whether the cells for the items that are like this one are empty.
+// isBlank reports whether the cells for the items that are like this one are empty. The importer puts the city
+// in place of an office that it can't read, so such a cell says no more.
 func (sc *scope) isBlank(path string, item protoreflect.Value) bool {
 	state, isMapped := sc.cellOf(path, item)
-	return isMapped && state == importer.Empty
+	isOffice := partyOf(item).GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE
+	return isMapped && (state == importer.Empty || isOffice && state == importer.Unread)
 }
 
 func (sc *scope) cellOf(path string, item protoreflect.Value) (state importer.CellState, isMapped bool) {

@@ -197,7 +197,7 @@ func (c *comparison) formerRows() (_ map[int]formerRow, err error) {
 		for _, s := range p.old {
 			if s.other == nil {
 				noteMissing(formerPlace(s, detailsAt))
-			} else {
+			} else if s.other.of != nil { // A row that was left out has no index in the table.
 				former[s.other.place.Row] = formerPlace(s, detailsAt)
 			}
 		}

@@ -6,8 +6,12 @@ import "slices"
 // out looks just like a new one then, so each needs a yes of its own, also in later runs.
 
 // mayLackNoes reports whether the table has records, and nothing tells for sure which of its rows were left
-// out. Earlier releases noted only some of them, and a backup's card may not be the latest.
-func (c *comparison) mayLackNoes() bool { return c.IsAdoption || c.card.MayBeOutdated }
+// out. Earlier releases noted only some of them, and a backup's card may not be the latest. A workbook that is saved
+// in another format shows its hidden rows, which only a person would notice.
+func (c *comparison) mayLackNoes() bool {
+	isExported := c.card.IsWorkbook && c.card.HasRecords() && !c.in.Table.CanHide()
+	return c.IsAdoption || c.card.MayBeOutdated || isExported && !c.log.HasPerson
+}
 
 // untracedRows tells which new rows may have been left out before.
 type untracedRows struct {

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/cell"
@@ -37,27 +36,6 @@ const (
 	Unanswered Doubt = "unanswered" // no answer covers its value in a column that decides about rows
 )
 
-// arrival is a row that may need a yes of its own.
-type arrival struct {
-	row   Row
-	pair  *pair   // nil for a place
-	spots []*spot // of a place, or of a new list
-	marks marks   // none for a list as a whole
-	// renamed has the marks of the names that it would give to published places.
-	renamed []string
-	// isNew says that it needs the yes of a new row.
-	isNew bool
-	// isTwin says that the row would change its record into a declined row with the same name, id or point.
-	isTwin bool
-	// wasStruck says that only this folder knows that somebody struck it; see struckEarlier.
-	wasStruck bool
-	// saysYes says that a rule lets it out.
-	saysYes bool
-	// isListed says that the stop list holds it back. heldBy is the declined.By of what else does.
-	isListed bool
-	heldBy   string
-}
-
 // IsTicking reports whether a yes for each new row takes the place of the questions about all rows.
 func (r *Result) IsTicking() bool { return !r.c.log.AllowsNew }
 
@@ -87,90 +65,6 @@ func (c *comparison) hold() error {
 		c.noteRare()
 	}
 	return nil
-}
-
-// findArrivals returns the rows that are new or changed, and the lists that are.
-func (c *comparison) findArrivals() (all []*arrival) {
-	hasRule := c.in.Mapping.Restricts(mapping.Public)
-	isChanged := map[string]bool{}
-	for _, row := range slices.Concat(c.Rows, c.Lists) {
-		isChanged[row.Key] = row.State == Changed
-	}
-
-	for _, p := range c.pairs {
-		a := &arrival{pair: p, isNew: p.candidate == nil}
-		switch {
-		case a.isNew:
-			a.row, a.spots = p.row(New), p.new
-		case p.system != nil && isChanged[p.record.Key()]:
-			a.row = p.row(Changed)
-		default:
-			continue
-		}
-		if !c.isPlaces {
-			a.isNew = a.isNew || p.isReused
-			a.saysYes = p.system.Publish == mapping.Keep
-			a.marks = p.newMarks()
-			a.isTwin = c.isTwinOfSystem(p)
-		}
-		all = append(all, a)
-	}
-	return append(all, c.arrivingPlaces(hasRule || c.in.Mapping.Has(mapping.Publish))...)
-}
-
-// newMarks returns the marks of a system's row that its record does not bear.
-func (p *pair) newMarks() marks {
-	m := marksOfSystem(p.system.Drafts[0].Body)
-	if p.candidate == nil {
-		return m
-	}
-	if p.says.Name == p.base.Name || p.isChosen {
-		return marks{}
-	}
-	had := slices.Concat(marksOfSystem(p.record.Body).all, []string{fingerprint("id", p.base.ID)})
-	m.all = slices.DeleteFunc(m.all, func(mark string) bool { return slices.Contains(had, mark) })
-	return m
-}
-
-func (c *comparison) arrivingPlaces(saysYes bool) (all []*arrival) {
-	moves := map[string][]*move{} // A row may have several points.
-	for _, m := range c.moves {
-		if m.new != nil && !m.isMade {
-			moves[m.key] = append(moves[m.key], m)
-		}
-	}
-
-	isDone := map[string]bool{}
-	for _, row := range c.Rows {
-		if !row.IsPlace || isDone[row.Key] || moves[row.Key] == nil && c.shifts[row.Key] == nil {
-			continue
-		}
-		isDone[row.Key] = true
-		a := &arrival{row: row, saysYes: saysYes}
-		for _, m := range moves[row.Key] {
-			if m.old == nil || isReused(m.old.site, m.new.site) {
-				a.spots = append(a.spots, m.new)
-			}
-			a.isTwin = a.isTwin || c.isTwinOfPlace(m)
-			if m.old != nil && m.old.site.GetLabel() != m.new.site.GetLabel() {
-				a.renamed = append(a.renamed, m.new.nameMark())
-			}
-		}
-		a.isNew = a.spots != nil
-		a.marks = marksOfPlace(a.spots)
-		all = append(all, a)
-	}
-	return all
-}
-
-// isReused reports whether two places differ in one of id, point and name, and agree in no more than one.
-func isReused(was, is *declarationv1.Site) bool {
-	agreeing, differing := 0, 0
-	for _, values := range [][2]string{{was.GetId(), is.GetId()}, {positionOf(was), positionOf(is)}, {was.GetLabel(), is.GetLabel()}} {
-		agreeing += count(values[0] != "" && values[0] == values[1])
-		differing += count(values[0] != "" && values[1] != "" && values[0] != values[1])
-	}
-	return agreeing <= 1 && differing > 0
 }
 
 // markKept marks the missing rows whose records somebody has kept.
@@ -258,7 +152,7 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 		return MayBePrivate, nil
 	case a.row.State == Changed && !a.row.IsList && t.listed.hasCell(t.in, t.in.Table.Rows[a.row.Index-1]):
 		return MayBePrivate, nil
-	case t.isMarkedSecret(a.row), t.wasHidden(a):
+	case t.isMarkedSecret(a.row), t.wasHidden(a), t.mayBeTwin(a):
 		return MayBePrivate, nil
 	case t.shifts.isSure(a.row.Key) && !t.isFreedByRule(a):
 		if a.row.State == New && t.texts[a.marks.text] { // That is the likelier cause.
@@ -290,9 +184,9 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 }
 
 // isMarkedSecret reports whether a row says "Secret" or the like in a private column that no rule reads, and would go
-// out without a yes of its own. A rule or a plain yes has answered for a new row.
+// out without a yes of its own. Whoever answers for a new table has all its rows before her.
 func (t *tester) isMarkedSecret(row Row) bool {
-	if row.IsList || row.State == New && t.log.AllowsNew {
+	if row.IsList || row.State == New && t.log.AllowsNew && !t.card.HasRecords() {
 		return false
 	}
 

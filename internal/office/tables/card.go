@@ -254,6 +254,8 @@ func (s *Sheet) decisions(as string) update.Decisions {
 		d.Unseen = append(d.Unseen, slices.DeleteFunc(slices.Clone(s.card.Unseen), func(header string) bool { return t.Column(header) >= 0 })...)
 	}
 	d.NoteSheets(t)
+	d.WithYes = s.In.ColumnsWithYes(s.Options.Language)
+	d.IsWorkbook = t.CanHide()
 	slices.Sort(d.Unseen)
 	d.Mapping = string(sealed.Format(nil))
 	return d

@@ -68,7 +68,7 @@ func TestWhatAWorkbookKeptBackNeedsItsOwnYes(t *testing.T) {
 	} {
 		town := newCity(t)
 		town.update(openSheet(t, t.TempDir(), "", c.first, "public: yes\n"+c.sheet+openColumns))
-		plan, _ := town.update(openSheet(t, t.TempDir(), "", []byte(openHead+c.now), "public: yes\n"+openColumns), update.All)
+		plan, _ := town.update(openSheet(t, t.TempDir(), "", workbookOf(t, "Export", openHead+c.now), "public: yes\n"+openColumns), update.All)
 		if town.has("SECRET") || len(plan.Doubtful) != 1 {
 			t.Errorf("after %s, %d rows wait, and this is signed:\n%s", name, len(plan.Doubtful), town.signed.String())
 		}
@@ -153,7 +153,7 @@ func TestAHiddenPlaceIsSuspectedUnderAnotherName(t *testing.T) {
 	const head, market = "Location,Latitude,Longitude\n", "Market,52.3731,4.8926\n"
 	c := newCity(t)
 	c.update(openSheet(t, t.TempDir(), "cameras", workbookOf(t, "A", head+market+"~SECRET refuge,52.3611,4.8811"), "public: yes"))
-	plan, _ := c.update(openSheet(t, t.TempDir(), "cameras", []byte(head+market+"SECRET refuge gate,52.36111,4.8811\n"), ""), update.All)
+	plan, _ := c.update(openSheet(t, t.TempDir(), "cameras", workbookOf(t, "A", head+market+"SECRET refuge gate,52.36111,4.8811"), ""), update.All)
 	if c.has("SECRET") || len(plan.Doubtful) != 1 {
 		t.Errorf("%d rows wait, and this is signed:\n%s", len(plan.Doubtful), c.signed.String())
 	}
@@ -284,12 +284,17 @@ const colourColumns = "public: yes\ncolumns: {Name: name, Description: summary, 
 func hidingColour(t *testing.T) (shown, hiding []byte) {
 	t.Helper()
 	const file = "Name,Description,Colour\nBin forecast,Predicts full bins.,SECRET red\n"
-	f, err := excelize.OpenReader(bytes.NewReader(workbookOf(t, "A", file)))
+	return []byte(file), hidingColumn(t, workbookOf(t, "A", file), "C")
+}
+
+func hidingColumn(t *testing.T, workbook []byte, letter string) []byte {
+	t.Helper()
+	f, err := excelize.OpenReader(bytes.NewReader(workbook))
 	check(t, err)
-	check(t, f.SetColVisible("A", "C", false))
+	check(t, f.SetColVisible("A", letter, false))
 	written, err := f.WriteToBuffer()
 	check(t, err)
-	return []byte(file), written.Bytes()
+	return written.Bytes()
 }
 
 func TestAHiddenColumnWithAMeaningIsUndecided(t *testing.T) {
@@ -331,18 +336,22 @@ func TestDraftsKnowAColumnThatWasKeptBackSince(t *testing.T) {
 	}
 }
 
-func TestTickAllSkipsARowThatIsMarkedSecret(t *testing.T) {
+func TestNoGeneralYesCoversALaterRowThatIsMarkedSecret(t *testing.T) {
 	const head, old = "Name,Notes\n", "Bin forecast,Ask the depot\nHelp chat,Renew in May\n"
 	for note, isMarked := range map[string]bool{
 		"Secret": true, "Confidential - do not publish": true, "Ask the police first. Do not publish!": true,
 		"Non-confidential": false, "No secret to anybody": false,
 	} {
 		c := newCity(t)
-		c.update(openSheet(t, t.TempDir(), "", []byte(head+old), "public: ask\ncolumns: {Name: name, Notes: unused}"), update.All)
-		s := openSheet(t, t.TempDir(), "", []byte(head+old+"Tip model,"+note+"\n"), "")
-		s.HasPerson = true
-		if c.update(s, update.All); c.has("Tip model") == isMarked {
-			t.Errorf("with the note %q, all rows include the new one: %v", note, isMarked)
+		c.update(openSheet(t, t.TempDir(), "", []byte(head+old), "public: yes\ncolumns: {Name: name, Notes: unused}"))
+		for name, hasPerson := range map[string]bool{"Tip model": true, "Fraud score": false} {
+			s := openSheet(t, t.TempDir(), "", []byte(head+old+name+","+note+"\n"), "")
+			s.HasPerson = hasPerson
+			plan, err := c.plan(s)
+			check(t, err)
+			if waits := plan.Unconfirmed(update.Choices{Confirm: []string{update.All}}); (len(waits) > 0) != isMarked {
+				t.Errorf("with the note %q and a person: %v, these rows wait: %+v", note, hasPerson, waits)
+			}
 		}
 	}
 }
@@ -364,6 +373,92 @@ func TestAGuessSaysNoMoreOfPlacesThanTheirRecord(t *testing.T) {
 		check(t, s.Read(&mapping.Mapping{Rows: mapping.Places}))
 		if s.SuggestAsPublished([]*declarationv1.Site{{Label: new(label)}}); s.In.Mapping.Column("Address").To != want {
 			t.Errorf("beside the place %q, the address is %q, want %q", label, s.In.Mapping.Column("Address").To, want)
+		}
+	}
+}
+
+func TestAPrivateTwinIsNoChangeOfItsPublishedRow(t *testing.T) {
+	for name, c := range map[string]struct{ as, columns, others, public, twin, edited string }{
+		"a system":            {"", openColumns, openHead + "Bin forecast,Predicts full bins.\n", "Help chat,Answers questions.", "Help chat,Links SECRET tips.", "Help chat,Links more SECRET tips."},
+		"a place on one pole": {"cameras", "", "Id,Location,Latitude,Longitude\n1,Quay,52.3711,4.8813\n", "5,Market,52.3731,4.8926", "SECRET9,Market,52.3731,4.8926", "SECRET10,Market,52.3731,4.8926"},
+		"a place with one id": {"cameras", "", "Id,Location,Latitude,Longitude\n1,Quay,52.3711,4.8813\n", "5,Market,52.3731,4.8926", "5,SECRET mast,52.3731,4.8926", "5,SECRET pole,52.3731,4.8926"},
+	} {
+		for _, isHidden := range []bool{false, true} {
+			town := newCity(t)
+			bring := func(file []byte, yaml string) *tables.Plan {
+				plan, err := town.plan(openSheet(t, t.TempDir(), c.as, file, yaml))
+				check(t, err)
+				return plan
+			}
+			town.take(bring([]byte(c.others+c.public), "public: ask\n"+c.columns), update.Choices{Confirm: []string{update.All}})
+			if isHidden {
+				town.take(bring(workbookOf(t, "A", c.others+c.public+"\n~"+c.twin), ""), update.Choices{})
+			} else {
+				plan := bring([]byte(c.others+c.public+"\n"+c.twin), "")
+				town.take(plan, update.Choices{Shown: keysOf(plan.Doubtful)})
+			}
+
+			plan := bring([]byte(c.others+c.edited), "")
+			if town.take(plan, update.Choices{Confirm: []string{update.All}}); town.has("SECRET") {
+				t.Errorf("%s, hidden: %v: the twin is signed", name, isHidden)
+			}
+			if town.take(bring([]byte(c.others+c.edited), ""), update.Choices{Confirm: keysOf(plan.Doubtful)}); !town.has("SECRET") {
+				t.Errorf("%s, hidden: %v: its own yes does not publish it", name, isHidden)
+			}
+		}
+	}
+}
+
+func TestAnEmptyPublishCellStaysANoWithoutTheYeses(t *testing.T) {
+	for as, lines := range map[string][3]string{
+		"":        {"Name,Publish\n", "Bin forecast,yes\n", "SECRET tips,\n"},
+		"cameras": {"Location,Latitude,Longitude,Publish\n", "Market,52.3731,4.8926,yes\n", "SECRET refuge,52.3611,4.8811,\n"},
+	} {
+		head, yes, blank := lines[0], lines[1], lines[2]
+		filtered := workbookOf(t, "A", head+"~"+yes+blank)
+		if signed, _ := signedBy(t, openSheet(t, t.TempDir(), as, filtered, "public: yes")); strings.Contains(signed, "SECRET") {
+			t.Errorf("%q: a first import signs\n%s", as, signed)
+		}
+
+		for _, next := range [][]byte{filtered, workbookOf(t, "A", head+blank)} {
+			c := newCity(t)
+			c.update(openSheet(t, t.TempDir(), as, workbookOf(t, "A", head+yes), "table: list\npublic: yes"))
+			plan, err := c.plan(openSheet(t, t.TempDir(), as, next, "table: list"))
+			if check(t, err); plan.HasNewRows() {
+				t.Errorf("%q: the row without a yes is among %+v", as, plan.Rows)
+			}
+		}
+	}
+}
+
+func TestAScriptTakesNoNewRowFromAWorkbooksExport(t *testing.T) {
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "", workbookOf(t, "A", openHead+openRows), "public: yes\n"+openColumns))
+	for range 2 {
+		if c.update(openSheet(t, t.TempDir(), "", []byte(openHead+openRows+secretRow), ""), update.All); c.has("SECRET") {
+			t.Fatal("a row that the workbook may hide is signed")
+		}
+	}
+	if c.update(openSheet(t, t.TempDir(), "", []byte(openHead+openRows+secretRow+"Tree map,Counts trees.\n"), "")); !c.has("Tree map") {
+		t.Error("a later row of the CSV file waits too")
+	}
+}
+
+func TestHidingAColumnChangesNoRecord(t *testing.T) {
+	for rows, file := range map[string]string{
+		"systems": "Name,Description,Purpose,Department,Supplier,Status,Type,Start date,Retention,Recipients,Legal basis,Contact\n" +
+			"Bin forecast,Predicts full bins.,Plans routes.,Waste,Acme,Pilot,Camera,2024-05-01,30 days,Police,Public task,waste@town.example\n",
+		"data_uses": "Name,Purpose,Department,Retention,Recipients,Legal basis\nPayroll,Pays staff.,Finance,7 years,Tax office,Contract\n",
+		"services":  "Name,Description,Responsible office,Life event,Apply online\nRegister a birth,Within three days.,Registry,Birth,https://town.example/birth\n",
+	} {
+		whole := workbookOf(t, "A", file)
+		head, _, _ := strings.Cut(file, "\n")
+		for col, header := range strings.Split(head, ",")[1:] {
+			c := newCity(t)
+			c.update(openSheet(t, t.TempDir(), "", whole, "public: yes\nrows: "+rows))
+			if plan, drafts := c.update(openSheet(t, t.TempDir(), "", hidingColumn(t, whole, string(rune('B'+col))), "")); drafts > 0 {
+				t.Errorf("%s: hiding %q changes %q", rows, header, plan.Rows[0].Fields)
+			}
 		}
 	}
 }

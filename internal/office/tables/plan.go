@@ -107,6 +107,9 @@ func (s *Sheet) Plan(city City) (*Plan, error) {
 
 func (s *Sheet) plan(city City) (*Plan, error) {
 	s.In.IsTicked, s.In.WasUnattended = false, s.wasUnattended
+	if s.card != nil {
+		s.In.EarlierYeses = s.card.WithYes
+	}
 	opt := s.optionsIn(city)
 	p := &Plan{sheet: s, options: opt, table: s.TableName(), IsCompared: city.History != nil && !s.IsSites}
 	if err := p.read(city, opt); err != nil {

@@ -1,0 +1,130 @@
+package update
+
+import (
+	"slices"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+)
+
+// This file finds the rows that are new or changed, with the marks by which they are known.
+
+// arrival is a row that may need a yes of its own.
+type arrival struct {
+	row   Row
+	pair  *pair   // nil for a place
+	spots []*spot // of a place, or of a new list
+	marks marks   // none for a list as a whole
+	// whole has all marks of a changed row, also those that its record bears.
+	whole marks
+	// renamed has the marks of the names and ids that it would give to published places.
+	renamed []string
+	// isNew says that it needs the yes of a new row.
+	isNew bool
+	// isTwin says that the row would change its record into a declined row with the same name, id or point.
+	isTwin bool
+	// wasStruck says that only this folder knows that somebody struck it; see struckEarlier.
+	wasStruck bool
+	// saysYes says that a rule lets it out.
+	saysYes bool
+	// isListed says that the stop list holds it back. heldBy is the declined.By of what else does.
+	isListed bool
+	heldBy   string
+}
+
+// findArrivals returns the rows that are new or changed, and the lists that are.
+func (c *comparison) findArrivals() (all []*arrival) {
+	hasRule := c.in.Mapping.Restricts(mapping.Public)
+	isChanged := map[string]bool{}
+	for _, row := range slices.Concat(c.Rows, c.Lists) {
+		isChanged[row.Key] = row.State == Changed
+	}
+
+	for _, p := range c.pairs {
+		a := &arrival{pair: p, isNew: p.candidate == nil}
+		switch {
+		case a.isNew:
+			a.row, a.spots = p.row(New), p.new
+		case p.system != nil && isChanged[p.record.Key()]:
+			a.row = p.row(Changed)
+		default:
+			continue
+		}
+		if !c.isPlaces {
+			a.isNew = a.isNew || p.isReused
+			a.saysYes = p.system.Publish == mapping.Keep
+			a.marks = p.newMarks()
+			if p.candidate != nil {
+				a.whole = marksOfSystem(p.system.Drafts[0].Body)
+			}
+			a.isTwin = c.isTwinOfSystem(p)
+		}
+		all = append(all, a)
+	}
+	return append(all, c.arrivingPlaces(hasRule || c.in.Mapping.Has(mapping.Publish))...)
+}
+
+// newMarks returns the marks of a system's row that its record does not bear.
+func (p *pair) newMarks() marks {
+	m := marksOfSystem(p.system.Drafts[0].Body)
+	if p.candidate == nil {
+		return m
+	}
+	if p.says.Name == p.base.Name || p.isChosen {
+		return marks{}
+	}
+	had := slices.Concat(marksOfSystem(p.record.Body).all, []string{fingerprint("id", p.base.ID)})
+	m.all = slices.DeleteFunc(m.all, func(mark string) bool { return slices.Contains(had, mark) })
+	return m
+}
+
+func (c *comparison) arrivingPlaces(saysYes bool) (all []*arrival) {
+	moves := map[string][]*move{} // A row may have several points.
+	for _, m := range c.moves {
+		if m.new != nil && !m.isMade {
+			moves[m.key] = append(moves[m.key], m)
+		}
+	}
+
+	isDone := map[string]bool{}
+	for _, row := range c.Rows {
+		if !row.IsPlace || isDone[row.Key] || moves[row.Key] == nil && c.shifts[row.Key] == nil {
+			continue
+		}
+		isDone[row.Key] = true
+		a := &arrival{row: row, saysYes: saysYes}
+		for _, m := range moves[row.Key] {
+			if m.old == nil || isReused(m.old.site, m.new.site) {
+				a.spots = append(a.spots, m.new)
+			}
+			a.isTwin = a.isTwin || c.isTwinOfPlace(m)
+			if m.old != nil {
+				a.noteChangedPlace(m)
+			}
+		}
+		a.isNew = a.spots != nil
+		a.marks = marksOfPlace(a.spots)
+		all = append(all, a)
+	}
+	return all
+}
+
+func (a *arrival) noteChangedPlace(m *move) {
+	a.whole.all = append(a.whole.all, marksOfPlace([]*spot{m.new}).all...)
+	if m.old.site.GetLabel() != m.new.site.GetLabel() {
+		a.renamed = append(a.renamed, m.new.nameMark())
+	}
+	if id := m.new.site.GetId(); id != "" && id != m.old.site.GetId() {
+		a.renamed = append(a.renamed, fingerprint("id", id))
+	}
+}
+
+// isReused reports whether two places differ in one of id, point and name, and agree in no more than one.
+func isReused(was, is *declarationv1.Site) bool {
+	agreeing, differing := 0, 0
+	for _, values := range [][2]string{{was.GetId(), is.GetId()}, {positionOf(was), positionOf(is)}, {was.GetLabel(), is.GetLabel()}} {
+		agreeing += count(values[0] != "" && values[0] == values[1])
+		differing += count(values[0] != "" && values[1] != "" && values[0] != values[1])
+	}
+	return agreeing <= 1 && differing > 0
+}

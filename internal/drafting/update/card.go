@@ -53,8 +53,7 @@ type Warnings struct {
 	WithoutID []string `json:"without_id,omitempty"`
 	// Twinned has the marks that a published row shares with a hidden one, in ascending order.
 	Twinned []string `json:"twinned,omitempty"`
-	// Untraced has the marks of the unpublished rows that the file had while the town may have lost some of
-	// its noes, in ascending order. See mayLackNoes.
+	// Untraced has the marks of the unpublished rows that somebody may have left out, in ascending order. See untraced.go.
 	Untraced []string `json:"untraced,omitempty"`
 	// Suspect has the fingerprints of the texts that shifted rows would have gained, in ascending order.
 	Suspect []string `json:"suspect,omitempty"`
@@ -120,6 +119,8 @@ type entry struct {
 	// IsEdited says that its record has withheld a value, or was first signed with edits. If the log
 	// lacks that record, as after a restore, the row would go out without that.
 	IsEdited bool `json:"edited,omitempty"`
+	// Marks are those of a system's row, with that of its description. Only a run's new rows have them.
+	Marks []string `json:"marks,omitempty"`
 
 	isLinked bool // the log has its record
 }

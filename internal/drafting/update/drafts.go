@@ -127,7 +127,11 @@ func (c *comparison) outcome(choices Choices, held map[string]bool, run *Run) (*
 		if p.candidate == nil {
 			if c.isPlaces || !held[p.row(New).Key] { // A list that is held has no rows here.
 				c.addNew(out, p)
-				run.New = append(run.New, &entry{Mark: p.mark(), Said: c.withPlaces(p, p.says, choices)})
+				e := &entry{Mark: p.mark(), Said: c.withPlaces(p, p.says, choices)}
+				if !c.isPlaces {
+					e.Marks = p.newMarks().withText()
+				}
+				run.New = append(run.New, e)
 			}
 			continue
 		}

@@ -314,13 +314,14 @@ func (r *Run) addNew(c *comparison, next *Card, byRow map[string][]*Record) (add
 
 	seen := newColumnsSeen(r.Card.Sealed())
 	isReplaced, isOpen := map[string]bool{}, false
-	var struck []*entry
+	var struck, unsigned, signed []*entry
 	for _, row := range r.New {
 		records := byRow[row.Mark]
 		if records == nil || kindOf(records[0].Body) != row.Said.kind() {
 			isOpen = isOpen || !isSigned[row.Said.key()]
 			if !isSigned[row.Said.key()] && !isWaiting[row.Said.key()] {
 				struck = append(struck, &entry{Mark: row.Mark, Said: row.Said.identity()})
+				unsigned = append(unsigned, row)
 			}
 			continue
 		}
@@ -334,11 +335,13 @@ func (r *Run) addNew(c *comparison, next *Card, byRow map[string][]*Record) (add
 		sites, _ := c.sitesOf(records[0]) // Sending reports a list that can't be read.
 		seen.note(row.Said, records, sites)
 		added = append(added, e)
+		signed = append(signed, row)
 		isReplaced[row.Said.key()] = true
 	}
 
 	next.Rows = slices.DeleteFunc(next.Rows, func(e *entry) bool { return !e.isLinked && isReplaced[e.Said.key()] })
 	next.Rows = slices.Concat(next.Rows, added, struck)
+	next.noteStruck(unsigned, signed)
 	key := r.key()
 	next.Runs = slices.DeleteFunc(next.Runs, func(other string) bool { return other == key })
 	if len(added) > 0 || isOpen { // The signing may also stop halfway.
@@ -349,8 +352,12 @@ func (r *Run) addNew(c *comparison, next *Card, byRow map[string][]*Record) (add
 
 // isEdited reports whether a row's records may say less than its compact base.
 func isEdited(base *said, records []*Record) bool {
-	differs := func(b stored) bool { return b.Body != nil }
-	return slices.ContainsFunc(records, withholdsValue) || slices.ContainsFunc(base.Bodies, differs) || base.Places != nil
+	return slices.ContainsFunc(records, withholdsValue) || base.differsFromRecords() || base.Places != nil
+}
+
+// differsFromRecords reports whether a compact base says something else than the revisions that it names.
+func (s *said) differsFromRecords() bool {
+	return slices.ContainsFunc(s.Bodies, func(b stored) bool { return b.Body != nil })
 }
 
 func withholdsValue(r *Record) bool { return len(r.Body.GetWithheld()) > 0 }

@@ -2,8 +2,9 @@ package update
 
 import "slices"
 
-// This file holds the new rows of a table whose noes the town may have lost. A row that somebody has left
-// out looks just like a new one then, so each needs a yes of its own, also in later runs.
+// This file holds the new rows that somebody may have left out, although no card has declined them: the town may
+// have lost its noes, or they were struck from drafts. Such a doubt often shows in only one run, so the card
+// keeps their marks until they get a yes of their own.
 
 // mayLackNoes reports whether the table has records, and nothing tells for sure which of its rows were left
 // out. Earlier releases noted only some of them, and a backup's card may not be the latest. A workbook that is saved
@@ -23,12 +24,12 @@ func (c *comparison) indexUntraced() untracedRows {
 	return untracedRows{c.mayLackNoes(), setOf(c.card.Untraced)}
 }
 
-// has reports whether a row may be one of them. A rule that lets it out has decided about it.
+// has reports whether a row may be one of them. A rule answers for a row whose no may be lost.
 func (rows untracedRows) has(a *arrival) bool {
-	if a.row.State != New || a.row.IsList || a.saysYes {
+	if a.row.State != New || a.row.IsList {
 		return false
 	}
-	return rows.isAny || slices.ContainsFunc(a.marks.all, func(mark string) bool { return rows.marks[mark] })
+	return rows.isAny && !a.saysYes || slices.ContainsFunc(a.marks.withText(), func(mark string) bool { return rows.marks[mark] })
 }
 
 // untracedAfter returns Card.Untraced for the next card. held has the keys of the rows that wait.
@@ -36,12 +37,42 @@ func (c *comparison) untracedAfter(held map[string]bool) []string {
 	rows := c.indexUntraced()
 	var added []string
 	for _, a := range c.arrivals {
-		if held[a.row.Key] && rows.has(a) {
-			added = append(added, a.marks.all...)
+		mayOutlastCause := a.row.Doubt == Drafted || a.row.Doubt == MayBeWithheld && !c.isPlaces || c.needsOwnYes[a.row.Key]
+		if held[a.row.Key] && (mayOutlastCause || rows.has(a)) {
+			added = append(added, a.marks.withText()...)
 		}
 	}
 	if len(added)+len(c.card.Untraced) == 0 {
 		return nil
 	}
 	return unionWithout(c.card.Untraced, added, c.outgoingMarks(held))
+}
+
+// marks returns those of a run's new row, or of the places of its new list.
+func (e *entry) marks() []string {
+	all := slices.Clone(e.Marks)
+	for _, place := range e.Said.Places {
+		site := place.site()
+		if at := where(site); at != "" {
+			all = append(all, fingerprint("place", at))
+		}
+		if site.GetId() != "" {
+			all = append(all, fingerprint("id", site.GetId()))
+		}
+	}
+	return all
+}
+
+// noteStruck adds the marks of a run's rows that stay unsigned, and takes away those of the ones that are signed now.
+func (k *Card) noteStruck(struck, signed []*entry) {
+	if len(struck)+len(k.Untraced) == 0 {
+		return
+	}
+	marksOf := func(rows []*entry) (all []string) {
+		for _, e := range rows {
+			all = append(all, e.marks()...)
+		}
+		return all
+	}
+	k.Untraced = unionWithout(k.Untraced, marksOf(struck), setOf(marksOf(signed)))
 }

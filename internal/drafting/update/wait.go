@@ -101,9 +101,12 @@ func (c *comparison) newTester() *tester {
 	c.needsOwnYes = map[string]bool{}
 	isEdited := map[string]bool{}
 	for _, e := range c.card.Rows {
-		isEdited[e.Subject] = e.IsEdited
+		isEdited[e.Subject] = e.IsEdited || e.Said.differsFromRecords()
 		if e.Subject == "" || e.IsEdited && !e.isLinked {
 			t.drafted = append(t.drafted, e.Said)
+		}
+		if e.Subject == "" && !slices.ContainsFunc(c.pairs, func(p *pair) bool { return p.system != nil && p.says.isRowOf(e.Said) }) {
+			t.orphans = append(t.orphans, e.Said) // It was struck, and may have another name now.
 		}
 	}
 

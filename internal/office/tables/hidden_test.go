@@ -462,3 +462,43 @@ func TestHidingAColumnChangesNoRecord(t *testing.T) {
 		}
 	}
 }
+
+func TestWhatWasTakenOutOfADraftWaitsInEveryLaterRun(t *testing.T) {
+	const cameras = "Location,Latitude,Longitude,Status\nMarket,52.3731,4.8926,In use\n"
+	isSecret := func(d *draft.Draft) bool { return strings.Contains(d.Body.String(), "SECRET") }
+	strike := func(all []*draft.Draft) []*draft.Draft { return slices.DeleteFunc(all, isSecret) }
+	cut := func(all []*draft.Draft) []*draft.Draft {
+		all[slices.IndexFunc(all, isSecret)].Body.GetDeployment().Summary.Texts[0].Value = new("Links tips.")
+		return all
+	}
+	for name, c := range map[string]struct {
+		as, first, next string
+		edit            func([]*draft.Draft) []*draft.Draft
+	}{
+		"a struck row that is renamed":  {"", openHead + openRows + secretRow, openHead + openRows + "Tip model 2,Links SECRET tips.\n", strike},
+		"a struck row that is reworded": {"", openHead + openRows + secretRow, openHead + openRows + "Informer,Ranks SECRET sources.\n", strike},
+		"an edited row":                 {"", openHead + openRows + secretRow, openHead + openRows + "Informer,Ranks SECRET sources.\n", cut},
+		"a place of a struck list":      {"cameras", cameras + "SECRET refuge,52.3611,4.8811,Planned\n", cameras + "SECRET refuge,52.3611,4.8811,In use\n", strike},
+	} {
+		town := newCity(t)
+		plan, err := town.plan(openSheet(t, t.TempDir(), c.as, []byte(c.first), "public: yes"))
+		check(t, err)
+		out, err := plan.Drafts(tables.Choices{})
+		check(t, err)
+		out.New, out.Files = c.edit(out.New), nil
+		town.sign(out)
+
+		for run := range 3 {
+			plan, err := town.plan(openSheet(t, t.TempDir(), c.as, []byte(c.next), ""))
+			check(t, err)
+			choices := update.Choices{Confirm: []string{update.All}, Yes: map[string]bool{}}
+			for _, row := range plan.Rows {
+				choices.Yes[row.Key] = row.State == update.Missing
+			}
+			if town.take(plan, choices); town.has("SECRET") {
+				t.Errorf("%s is signed in run %d", name, run+1)
+				break
+			}
+		}
+	}
+}

@@ -205,3 +205,28 @@ func TestADraftForFilingsIsHeldInEveryFolderUntilItIsSigned(t *testing.T) {
 		t.Errorf("the draft has lost its mark, and is not published:\n%s", b.text())
 	}
 }
+
+func TestAColumnStaysPrivateAlthoughSheSignsNothing(t *testing.T) {
+	t.Parallel()
+	o := startDesk(t, false).publishRegister(ownRegister)
+	next := edited(ownRegister, "Owl Ltd", "Secret Ltd", "In use", "Pilot")
+	o.upload("register.csv", next).press(say("update.columns")).means(3, "").makeDrafts().shows(say("desk.sign.button"))
+
+	o.moveToNewFolder()
+	if b := o.upload("register.csv", next).shows(say("desk.sign.button")); strings.Contains(b.text(), "Secret Ltd") {
+		t.Errorf("a colleague is offered the private cell:\n%s", b.text())
+	}
+}
+
+func TestADraftThatItsTableHasOvertakenNeedsATick(t *testing.T) {
+	t.Parallel()
+	o := startDesk(t, false)
+	before := o.records()
+	old := o.bringCameras(ownRegister).makeDrafts().finishTable().press("Check and sign")
+	o.upload("register.csv", edited(ownRegister, "Owl Ltd", "Another Ltd"))
+
+	old.press(say("desk.sign.button")).shows("has changed in your table", "all the same")
+	if !slices.Equal(before, o.records()) {
+		t.Errorf("the draft is published:\n%s", o.records())
+	}
+}

@@ -33,7 +33,7 @@ func (v *visit) openSheet(u upload, format string, to *target) (*sheet, error) {
 	if err := s.Read(m); err != nil {
 		return s, err
 	}
-	_ = s.NoteHidden() // A plan reports a memory that can't be read, and saving a folder that can't be written.
+	_ = s.NoteFile() // A plan reports a memory that can't be read, and saving a folder that can't be written.
 	return s, nil
 }
 

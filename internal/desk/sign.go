@@ -146,7 +146,7 @@ func (v *visit) brokenRules(e *office.RulesError) *frame.Trouble {
 			why = v.Say("unsure.secret", "where", v.sayField(p.Field))
 		} else if p.Rule == office.RepeatedRule || p.Rule == office.TooSoonRule {
 			why = v.sayUncounted(city, p)
-		} else if p.Rule == office.ErasedRule || p.Rule == office.LeftOutRule {
+		} else if p.Rule == office.ErasedRule || p.Rule == office.LeftOutRule || p.Rule == office.OutdatedRule {
 			why = sayStopped(v, p)
 		}
 		t.Items = append(t.Items, v.Say("pages.pair", "name", city.Name(p.Draft.Body, v.Language), "value", why))

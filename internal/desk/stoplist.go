@@ -140,7 +140,7 @@ func offerAllowing(v *visit, s *frame.Signing, problems []office.Result) {
 		case len(s.Stopped) >= most+len(ticked):
 		case p.Rule == office.ErasedRule:
 			offer(p.Value, "stop.allow")
-		case p.Rule == office.LeftOutRule:
+		case p.Rule == office.LeftOutRule, p.Rule == office.OutdatedRule:
 			offer(p.Value, "stop.allow.row")
 		}
 	}
@@ -161,6 +161,9 @@ func stoppedIn(err error) []office.Result {
 func sayStopped(v *visit, p office.Result) words.Phrase {
 	if p.Rule == office.LeftOutRule {
 		return v.Say("stop.found.row", "words", words.Own(p.Value, ""))
+	}
+	if p.Rule == office.OutdatedRule {
+		return v.Say("stop.found.outdated", "words", words.Own(p.Value, ""))
 	}
 	return v.Say("stop.found", "words", words.Own(p.Value, ""), "where", v.sayField(p.Field))
 }

@@ -164,6 +164,9 @@ func (g *gate) passDrafts(ctx context.Context, some *group) error {
 	if err != nil {
 		return err
 	}
+	if err := g.objectToOutdated(some, run); err != nil {
+		return err
+	}
 	if err := g.object(some, old, run.Confirmed); err != nil || g.plan.Problems() != nil || some.part.signed != nil {
 		return err
 	}
@@ -346,6 +349,23 @@ func (g *gate) follow(ctx context.Context, some *group, run *update.Run, old *up
 // LeftOutRule stands in a Result for a row or a place that needs a yes of its own: somebody has declined
 // it, or it may be published, withheld or erased already. Its Value names it. No node has this rule.
 const LeftOutRule = "left_out"
+
+// OutdatedRule is like LeftOutRule for a draft whose row has changed in its table since, or has left it.
+const OutdatedRule = "outdated"
+
+// objectToOutdated adds those to their parts' problems. What is partly signed is finished as it was begun.
+func (g *gate) objectToOutdated(some *group, run *update.Run) error {
+	all, err := run.OutdatedAmong(some.drafts, g.memory)
+	for _, found := range all {
+		if p := some.partOf[found.Draft]; p.signed == nil && !slices.Contains(g.Allowed, found.Name) {
+			r := publication.Result{Rule: OutdatedRule, Level: publication.Reject, Value: found.Name}
+			r.Message = fmt.Sprintf("%q has changed in its table, or has left it, since this draft was written.", found.Name)
+			r.Hint = "Throw these drafts away, and import the table again unless you have done that."
+			p.Problems = append(p.Problems, Result{r, found.Draft})
+		}
+	}
+	return err
+}
 
 // object adds the objections to some drafts to their parts' problems. own is their table's card, or nil.
 func (g *gate) object(some *group, own *update.Card, confirmed []string) error {

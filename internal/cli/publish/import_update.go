@@ -125,6 +125,11 @@ func runUpdate(ctx context.Context, a *app.App, im *importing) (err error) {
 	if err != nil {
 		return err
 	}
+	defer func() {
+		if err != nil && !im.isCommitted && !u.dryRun && ctx.Err() == nil {
+			u.declineEarly(ctx, a, plan)
+		}
+	}()
 	choices, shown, err := u.show(a, im, plan)
 	if err != nil {
 		return err
@@ -138,6 +143,14 @@ func runUpdate(ctx context.Context, a *app.App, im *importing) (err error) {
 	err = u.answerAndPublish(ctx, a, im, plan, choices, shown)
 	a.Out = out
 	return errors.Join(err, term.PrintJSON(out, shown))
+}
+
+// declineEarly tells the town of the columns and hidden rows that a run keeps back, although it has gone no further.
+func (u *updating) declineEarly(ctx context.Context, a *app.App, plan *tables.Plan) {
+	out, err := plan.Drafts(tables.Choices{Choices: update.Choices{Reason: "It is not signed."}})
+	if err == nil && out.Run.KeepsBackMore() {
+		_ = u.office(a).Decline(ctx, out.Run) // The run's own error says more.
+	}
 }
 
 // firstPlan reads the city, asks what the table's card leaves open, and takes --same.

@@ -192,8 +192,8 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 		if im.isCommitted {
 			return
 		}
-		if err := im.NoteHidden(); err != nil {
-			a.Note("warning: this folder could not note the rows that the file hides: %s", term.Line(err.Error()))
+		if err := im.NoteFile(); err != nil {
+			a.Note("warning: this folder could not note what the file hides or changes: %s", term.Line(err.Error()))
 		}
 	}()
 	if im.update.isOn {

@@ -274,7 +274,7 @@ func (p *Publisher) awaitWitnesses(ctx context.Context, a *app.App, receipts []s
 
 // exitFor returns the exit code for a plan's problems. Rows that only wait for a decision break no rule.
 func exitFor(problems []office.Result) int {
-	if slices.ContainsFunc(problems, func(p office.Result) bool { return p.Rule != office.LeftOutRule }) {
+	if slices.ContainsFunc(problems, func(p office.Result) bool { return p.Rule != office.LeftOutRule && p.Rule != office.OutdatedRule }) {
 		return app.ExitFalse
 	}
 	return app.ExitUsage

@@ -6,6 +6,7 @@
 //	// Show result.Rows, ask for a reason, and ask about result.Doubtful and each missing row.
 //	outcome, err := result.Drafts(choices)
 //	outcome.Conclude(name, isNamed, decisions)
+//	err = outcome.NoteDrafted()
 //	// Save outcome.Memory, and number outcome.New and outcome.Changed.
 //	next, err := outcome.Run.Apply(log.Card, drafts, files, now)
 //	// Store next, and then have the drafts signed.

@@ -190,24 +190,6 @@ func (c *comparison) hiddenInFolder(rows []marks, held map[string]bool) []string
 	return unionWithout(c.memory.Hidden, joinMarks(rows), c.outgoingMarks(held))
 }
 
-// WithHidden returns the content of a MemoryFile with the rows that a file hides, or nil if it has those already. It
-// needs no log and no decision, so a reading that goes no further is remembered too.
-func WithHidden(content []byte, in *importer.Input, opt importer.Options) ([]byte, error) {
-	m, err := parseMemory(content)
-	if err != nil {
-		return nil, err
-	}
-
-	c := newComparison(Log{})
-	c.in, c.opt, c.Report = in, opt, &importer.Report{}
-	rows, _ := c.hiddenInFile()
-	before := len(m.Hidden)
-	if m.Hidden = union(m.Hidden, joinMarks(rows)); len(m.Hidden) == before {
-		return nil, nil
-	}
-	return m.format()
-}
-
 func joinMarks(rows []marks) (all []string) {
 	for _, m := range rows {
 		all = append(all, m.withText()...)

@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 )
 
 const (
@@ -32,6 +34,8 @@ type memory struct {
 	Hidden []string `json:"hidden,omitempty"`
 	// KeptBack has the columns that the folder's last reading of each table has kept private.
 	KeptBack []keptBack `json:"kept_back,omitempty"`
+	// Drafted has the folder's last runs with new rows.
+	Drafted []draftedRun `json:"drafted,omitempty"`
 
 	// Imports has the marks of the systems of each plain import by such a release. Columns and Words have
 	// its columns and the wordMark of each cell that it kept, by the fingerprint of those marks.
@@ -81,6 +85,7 @@ func (c *comparison) remember(rows []declined, hidden []string) ([]byte, error) 
 	out.Declined = rows
 	out.Hidden = hidden
 	out.KeptBack = c.keptBackAfter()
+	out.Drafted = c.draftedAfter()
 
 	if c.filed != nil {
 		isFiled := map[string]bool{}
@@ -105,4 +110,30 @@ func (c *comparison) remember(rows []declined, hidden []string) ([]byte, error) 
 		return nil, err
 	}
 	return content, nil
+}
+
+// WithFile returns the content of a MemoryFile with the rows that a file hides and the drafts that it overtakes, or nil if
+// it has all that already. It needs no log and no decision, so a reading that goes no further is remembered too.
+func WithFile(content []byte, in *importer.Input, opt importer.Options) ([]byte, error) {
+	m, err := parseMemory(content)
+	if err != nil {
+		return nil, err
+	}
+
+	c := newComparison(Log{})
+	c.in, c.opt, c.Report = in, opt, &importer.Report{}
+	if in.Table.CanHide() {
+		rows, _ := c.hiddenInFile()
+		m.Hidden = union(m.Hidden, joinMarks(rows))
+	}
+	m.outdate(in.Table)
+	if content == nil && m.Hidden == nil {
+		return nil, nil
+	}
+
+	next, err := m.format()
+	if err != nil || bytes.Equal(next, content) {
+		return nil, err
+	}
+	return next, nil
 }

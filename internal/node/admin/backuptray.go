@@ -224,6 +224,7 @@ func RefillTray(m config.Member, folders []string) (troubles []error, _ error) {
 			if troubles = append(troubles, unread); unread != nil || !errors.Is(err, fs.ErrNotExist) && (err != nil || !copied.Follows(&held.Head)) {
 				continue
 			}
+			copied.Mark = card.Restored // A folder that was not named may have a later one.
 			if err := own.Write(copied); err != nil {
 				return nil, err
 			}

@@ -44,8 +44,8 @@ func TestRefillTakesTheLatestCardAndAllErasedWords(t *testing.T) {
 	if len(troubles) > 0 || err != nil {
 		t.Fatalf("RefillTray = %v, %v", troubles, err)
 	}
-	if got, err := tray.Read(id); err != nil || got.Version != last.Version {
-		t.Errorf("the tray has the card %+v, %v; want version %d", got, err, last.Version)
+	if got, err := tray.Read(id); err != nil || got.Version != last.Version || got.Mark != card.Restored {
+		t.Errorf("the tray has the card %+v, %v; want version %d, marked as restored", got, err, last.Version)
 	}
 	if list, err := stopfile.InTray(m.Tray, m.City).Read(); err != nil || len(list.All()) != 1 {
 		t.Errorf("the tray has the entries %v, %v; want the erased words", list.All(), err)

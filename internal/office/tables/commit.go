@@ -18,6 +18,9 @@ func (d *Drafts) Commit() error {
 		return nil
 	}
 
+	if err := d.NoteDrafted(); err != nil {
+		return err
+	}
 	if d.Memory != nil {
 		if err := s.folder.Write(update.MemoryFile, d.Memory); err != nil {
 			return err
@@ -44,17 +47,17 @@ func (d *Drafts) savePrivate() error {
 	return nil
 }
 
-// NoteHidden has the folder remember the rows that the file hides, although nothing is decided yet. A
-// CSV file of the same sheet would show them like any other.
-func (s *Sheet) NoteHidden() error {
-	if s.In == nil || !s.HasColumns() || !s.In.Table.CanHide() || s.IsTrial || s.LacksWorkspace {
+// NoteFile has the folder remember the rows that the file hides, and the unsigned drafts whose rows it has
+// otherwise, although nothing is decided yet. A CSV file of the same sheet would show hidden rows like any other.
+func (s *Sheet) NoteFile() error {
+	if s.In == nil || !s.HasColumns() || s.IsTrial || s.LacksWorkspace {
 		return nil
 	}
 	memory, err := s.folder.TableMemory()
 	if err != nil {
 		return err
 	}
-	if memory, err = update.WithHidden(memory, s.In, s.Options); memory == nil {
+	if memory, err = update.WithFile(memory, s.In, s.Options); memory == nil {
 		return err
 	}
 	return s.folder.Write(update.MemoryFile, memory)

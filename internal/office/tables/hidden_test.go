@@ -259,7 +259,7 @@ func TestARowThatWasOnlySeenHiddenWaitsInACSVFile(t *testing.T) {
 		if isPublished {
 			c.update(openSheet(t, folder, "", []byte(openHead+openRows), decided))
 		}
-		check(t, openSheet(t, folder, "", hiding, "").NoteHidden())
+		check(t, openSheet(t, folder, "", hiding, "").NoteFile())
 
 		for _, folder := range []string{folder, t.TempDir()} { // The card tells the second.
 			if c.update(openSheet(t, folder, "", []byte(openHead+openRows+secretRow), decided), update.All); c.has("SECRET") || !c.has("Help chat") {
@@ -499,6 +499,33 @@ func TestWhatWasTakenOutOfADraftWaitsInEveryLaterRun(t *testing.T) {
 				t.Errorf("%s is signed in run %d", name, run+1)
 				break
 			}
+		}
+	}
+}
+
+func TestDraftsKnowThatTheirRowHasChangedSince(t *testing.T) {
+	const head, other, row = "Name,Description,Notes\n", "Bin forecast,Predicts full bins.,\n", "Tip model,Links tips of Mrs Quill.,\n"
+	for name, c := range map[string]struct {
+		later      string
+		objections int
+	}{
+		"the same rows in another order": {head + row + other, 0},
+		"a further row":                  {head + other + row + "Tree map,Counts trees.,\n", 0},
+		"another table":                  {head + "Tree map,Counts trees.,\n", 0},
+		"a name deleted":                 {head + other + "Tip model,Links tips.,\n", 1},
+		"a marking":                      {head + other + "Tip model,Links tips of Mrs Quill.,Secret\n", 1},
+		"the row deleted":                {head + other, 1},
+	} {
+		folder := t.TempDir()
+		old := draftsOf(t, openSheet(t, folder, "", []byte(head+other+row), "public: yes"))
+		check(t, old.Commit())
+		check(t, openSheet(t, folder, "", []byte(c.later), "").NoteFile())
+
+		memory, err := workspace.Folder(folder).TableMemory()
+		check(t, err)
+		all, err := old.Run.OutdatedAmong(old.New, memory)
+		if check(t, err); len(all) != c.objections {
+			t.Errorf("after %s, the objections are %+v", name, all)
 		}
 	}
 }

@@ -97,7 +97,7 @@ func (p *columnsPage) showUpdate() error {
 	if isDone && mayDecide && isTownsMatter && out.Run.Decides() { // No button would keep what she has said about the columns and rows.
 		return p.decide(p.sheet, out.Run)
 	}
-	if mayDecide && out.Run.KeepsBackMore() { // She may leave this page without signing.
+	if mayDecide && out.Run.OnlyNoes() != nil { // She may leave this page without signing.
 		return p.decline(out.Run, p.Link("/update"))
 	}
 	return page.show(http.StatusOK)

@@ -145,10 +145,10 @@ func runUpdate(ctx context.Context, a *app.App, im *importing) (err error) {
 	return errors.Join(err, term.PrintJSON(out, shown))
 }
 
-// declineEarly tells the town of the columns and hidden rows that a run keeps back, although it has gone no further.
+// declineEarly tells the town of the columns and rows that a run keeps back, although it has gone no further.
 func (u *updating) declineEarly(ctx context.Context, a *app.App, plan *tables.Plan) {
 	out, err := plan.Drafts(tables.Choices{Choices: update.Choices{Reason: "It is not signed."}})
-	if err == nil && out.Run.KeepsBackMore() {
+	if err == nil {
 		_ = u.office(a).Decline(ctx, out.Run) // The run's own error says more.
 	}
 }

@@ -51,7 +51,8 @@ type Warnings struct {
 	// WithoutID has the joined marks of each hidden place, and each hidden row without an id, in ascending order. If one leaves the
 	// file, it may be among the new rows under another name.
 	WithoutID []string `json:"without_id,omitempty"`
-	// Twinned has the marks that a published row shares with a hidden one, in ascending order.
+	// Twinned has the marks that a published row shares with a hidden one, or with a change that was
+	// marked as secret, in ascending order.
 	Twinned []string `json:"twinned,omitempty"`
 	// Untraced has the marks of the unpublished rows that somebody may have left out, in ascending order. See untraced.go.
 	Untraced []string `json:"untraced,omitempty"`

@@ -59,7 +59,7 @@ type comparison struct {
 	noes        noes
 	ruled       []declined         // the rows that stay private without anybody being asked
 	isPresent   map[*declined]bool // the file has its row
-	needsOwnYes map[string]bool    // the keys of the rows that may be renamed, whatever becomes of the missing ones
+	needsOwnYes map[string]bool    // the keys of the rows that go on waiting, whatever becomes of the cause
 	isOnlyHeld  bool               // see dropOnlyHeld
 
 	private     []*privateSystem

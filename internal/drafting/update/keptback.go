@@ -32,41 +32,60 @@ func publishedHeaders(m *mapping.Mapping) (headers []string) {
 	return headers
 }
 
-// keptBackAfter returns memory.KeptBack after this reading, which replaces the earlier ones of its table.
-func (c *comparison) keptBackAfter() []keptBack {
-	m := c.in.Mapping
+// withReading adds the columns of a table that are private by some test, unless an earlier reading is the same.
+func withReading(all []keptBack, t *table.Table, isPrivate func(table.Column) bool) []keptBack {
 	var now keptBack
-	for _, column := range c.in.Table.Columns {
+	for _, column := range t.Columns {
 		now.Heads = append(now.Heads, headMark(column.Head))
-		if m.ColumnLike(column.Head).IsPrivate() || column.Hidden && !m.Hidden {
+		if isPrivate(column) {
 			now.Private = append(now.Private, headMark(column.Head))
 		}
 	}
+	now = keptBack{union(nil, now.Heads), union(nil, now.Private)}
+
+	isSame := func(k keptBack) bool { return slices.Equal(k.Heads, now.Heads) && slices.Equal(k.Private, now.Private) }
+	if now.Private == nil || slices.ContainsFunc(all, isSame) {
+		return all
+	}
+	return append(all, now)
+}
+
+// keptBackAfter returns memory.KeptBack after this reading, which replaces the earlier ones of its table.
+func (c *comparison) keptBackAfter() []keptBack {
+	m := c.in.Mapping
+	published := publishedHeaders(m)
+	others := slices.DeleteFunc(slices.Clone(c.memory.KeptBack), func(k keptBack) bool { return k.isOfTable(published) })
+	return withReading(others, c.in.Table, func(column table.Column) bool {
+		return m.ColumnLike(column.Head).IsPrivate() || column.Hidden && !m.Hidden
+	})
+}
+
+// KeptBackIn returns the headers of the columns that a mapping publishes, and that the folder's last reading of
+// their table has kept private or found hidden. content is that of the folder's MemoryFile.
+func KeptBackIn(content []byte, m *mapping.Mapping) (headers []string, _ error) {
+	remembered, err := parseMemory(content)
+	if err != nil {
+		return nil, err
+	}
 
 	published := publishedHeaders(m)
-	all := slices.DeleteFunc(slices.Clone(c.memory.KeptBack), func(k keptBack) bool { return k.isOfTable(published) })
-	if now.Private != nil {
-		all = append(all, keptBack{union(nil, now.Heads), union(nil, now.Private)})
+	for _, header := range published {
+		keeps := func(k keptBack) bool { return slices.Contains(k.Private, headMark(header)) && k.isOfTable(published) }
+		if slices.ContainsFunc(remembered.KeptBack, keeps) {
+			headers = append(headers, header)
+		}
 	}
-	return all
+	return headers, nil
 }
 
 // KeptBackSince returns the header of a column that the run publishes, and that a later reading of its table has
 // kept private or found hidden. It returns "" if there is none. content is that of the folder's MemoryFile.
 func (r *Run) KeptBackSince(content []byte) (string, error) {
-	m, err := parseMemory(content)
-	if err != nil {
-		return "", err
-	}
-
-	published := publishedHeaders(r.Card.Sealed())
-	for _, later := range m.KeptBack {
-		for _, header := range published {
-			isInDrafts := !slices.Contains(r.Card.Unseen, header)
-			if isInDrafts && slices.Contains(later.Private, headMark(header)) && later.isOfTable(published) {
-				return header, nil
-			}
+	headers, err := KeptBackIn(content, r.Card.Sealed())
+	for _, header := range headers {
+		if !slices.Contains(r.Card.Unseen, header) { // Otherwise the drafts have no cell of it.
+			return header, nil
 		}
 	}
-	return "", nil
+	return "", err
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 const (
@@ -112,7 +113,7 @@ func (c *comparison) remember(rows []declined, hidden []string) ([]byte, error) 
 	return content, nil
 }
 
-// WithFile returns the content of a MemoryFile with the rows that a file hides and the drafts that it overtakes, or nil if
+// WithFile returns the content of a MemoryFile with what a file hides and the drafts that it overtakes, or nil if
 // it has all that already. It needs no log and no decision, so a reading that goes no further is remembered too.
 func WithFile(content []byte, in *importer.Input, opt importer.Options) ([]byte, error) {
 	m, err := parseMemory(content)
@@ -125,9 +126,10 @@ func WithFile(content []byte, in *importer.Input, opt importer.Options) ([]byte,
 	if in.Table.CanHide() {
 		rows, _ := c.hiddenInFile()
 		m.Hidden = union(m.Hidden, joinMarks(rows))
+		m.KeptBack = withReading(m.KeptBack, in.Table, func(column table.Column) bool { return column.Hidden && !in.Mapping.Hidden })
 	}
 	m.outdate(in.Table)
-	if content == nil && m.Hidden == nil {
+	if content == nil && m.Hidden == nil && m.KeptBack == nil {
 		return nil, nil
 	}
 

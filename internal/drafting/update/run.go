@@ -148,25 +148,9 @@ func (r *Run) Decides() bool {
 // IsAllPrivate reports whether the run has declined rows, and no new one that may be signed.
 func (r *Run) IsAllPrivate() bool { return len(r.New) == 0 && len(r.Card.Declined) > 0 }
 
-// KeepsBackMore reports whether the run keeps a column or a hidden row out that its card would let out. Nothing but
-// the card can tell a colleague of those.
-func (r *Run) KeepsBackMore() bool {
-	next := r.noesAdded()
-	return next != nil && !r.Read.IsBegun() &&
-		(next.Mapping != r.Read.Mapping || !slices.Equal(next.Unseen, r.Read.Unseen) || !slices.Equal(next.Hidden, r.Read.Hidden))
-}
-
 // OnlyNoes returns the card that the run has read, with the rows that it declines and the columns and values that
 // it keeps private. It returns nil if there is no such card, or nothing to add.
 func (r *Run) OnlyNoes() *Card {
-	next := r.noesAdded()
-	if next != nil {
-		r.noteOnlyNoes(next)
-	}
-	return next
-}
-
-func (r *Run) noesAdded() *Card {
 	if r.Read == nil || !r.Read.IsVouched {
 		return nil
 	}
@@ -182,6 +166,7 @@ func (r *Run) noesAdded() *Card {
 	if !isNarrower && slices.Equal(next.Unseen, r.Read.Unseen) && noesOf([]*Card{next}) == noesOf([]*Card{r.Read}) {
 		return nil
 	}
+	r.noteOnlyNoes(next)
 	return next
 }
 

@@ -120,14 +120,37 @@ func (c *comparison) findSlipped(former map[int]formerRow, differs map[int]bool)
 	return nil
 }
 
-// findInNew finds the new rows with a text that only a declined row has had. If a published row has turned private,
-// a new one may have got its yes from the rule's column.
-func (s *slips) findInNew(differs map[int]bool) {
-	hasTurned := s.log.AllowsNew && !s.isPlaces && slices.ContainsFunc(s.pairs, func(p *pair) bool {
-		return p.why == Private && p.record.Stands() && !slices.Contains(s.card.Kept, p.record.Key())
+// hasTurnedPrivate reports whether a rule no longer lets a published row out, and nobody has kept its record. A
+// new row may then have got that row's yes, as it does when a sort misses the rule's column.
+func (c *comparison) hasTurnedPrivate() bool {
+	if c.Known == 0 || !c.HasNewRows() {
+		return false
+	}
+	hasTurned := func(p *pair) bool {
+		return p.why == Private && p.record.Stands() && !slices.Contains(c.card.Kept, p.record.Key())
+	}
+	if !c.isPlaces && slices.ContainsFunc(c.pairs, hasTurned) {
+		return true
+	}
+
+	lacksPlace := c.isPlaces && slices.ContainsFunc(c.Rows, func(row Row) bool { return row.State == Missing && !row.IsKept })
+	left := slices.DeleteFunc(slices.Clone(c.Report.Left), func(l importer.Left) bool {
+		return l.Reason != importer.Unanswered && (!lacksPlace || !isPrivateLine(l))
 	})
+	if len(left) == 0 {
+		return false
+	}
+	byLine, isPublished := c.leftOutMarks(), c.publishedMarks()
+	return slices.ContainsFunc(left, func(l importer.Left) bool {
+		all := byLine[importer.Line{Sheet: l.Sheet, Number: l.Line}].all
+		return all != nil && !slices.ContainsFunc(all, func(mark string) bool { return !isPublished[mark] })
+	})
+}
+
+// findInNew finds the new rows with a text that only a declined row has had.
+func (s *slips) findInNew(differs map[int]bool) {
 	fresh := slices.DeleteFunc(slices.Clone(s.Rows), func(row Row) bool { return row.State != New || row.Index == 0 || s.isPlaces && !row.IsPlace })
-	if len(fresh) == 0 || len(s.isDeclined) == 0 && !hasTurned {
+	if len(fresh) == 0 || len(s.isDeclined) == 0 {
 		return
 	}
 
@@ -145,7 +168,7 @@ func (s *slips) findInNew(differs map[int]bool) {
 			text := s.ownText(row.Index, column)
 			return !isHarmless[text] && s.isDeclined[blindText(text)]
 		}
-		if hasTurned || slices.ContainsFunc(columns, isTaken) {
+		if slices.ContainsFunc(columns, isTaken) {
 			s.shifts.note(row.Key).isSure = true
 		}
 	}

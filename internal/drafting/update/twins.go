@@ -29,12 +29,16 @@ func (c *comparison) mayBeTwin(a *arrival) bool {
 // file still hides a twin. held has the keys of the rows that wait.
 func (c *comparison) twinnedAfter(held map[string]bool) []string {
 	isSettled := map[string]bool{}
+	var marked []string // A marking that goes must not free the change that it has held.
 	for _, a := range c.arrivals {
+		if held[a.row.Key] && c.needsOwnYes[a.row.Key] {
+			marked = append(marked, a.whole.all...)
+		}
 		for _, mark := range a.whole.all {
 			isSettled[mark] = isSettled[mark] || !held[a.row.Key]
 		}
 	}
-	all := unionWithout(c.card.Twinned, nil, isSettled)
+	all := unionWithout(c.card.Twinned, marked, isSettled)
 
 	hidden := c.hiddenLines()
 	if len(hidden) == 0 {

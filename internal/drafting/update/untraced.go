@@ -24,12 +24,12 @@ func (c *comparison) indexUntraced() untracedRows {
 	return untracedRows{c.mayLackNoes(), setOf(c.card.Untraced)}
 }
 
-// has reports whether a row may be one of them. A rule answers for a row whose no may be lost.
+// has reports whether a row may be one of them.
 func (rows untracedRows) has(a *arrival) bool {
 	if a.row.State != New || a.row.IsList {
 		return false
 	}
-	return rows.isAny && !a.saysYes || slices.ContainsFunc(a.marks.withText(), func(mark string) bool { return rows.marks[mark] })
+	return rows.isAny || slices.ContainsFunc(a.marks.withText(), func(mark string) bool { return rows.marks[mark] })
 }
 
 // untracedAfter returns Card.Untraced for the next card. held has the keys of the rows that wait.

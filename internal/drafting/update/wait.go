@@ -89,6 +89,7 @@ type tester struct {
 	struck             map[string]bool // see struckEarlier
 	hidden, aside      hiddenRows
 	untraced           untracedRows
+	hasTurned          bool    // see hasTurnedPrivate
 	orphans            []*said // see findOrphans
 }
 
@@ -98,6 +99,7 @@ func (c *comparison) newTester() *tester {
 	t.struck = c.struckEarlier()
 	t.hidden, t.aside = c.indexHidden()
 	t.untraced = c.indexUntraced()
+	t.hasTurned = c.log.AllowsNew && c.hasTurnedPrivate()
 	c.needsOwnYes = map[string]bool{}
 	isEdited := map[string]bool{}
 	for _, e := range c.card.Rows {
@@ -155,8 +157,14 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 		return MayBePrivate, nil
 	case a.row.State == Changed && !a.row.IsList && t.listed.hasCell(t.in, t.in.Table.Rows[a.row.Index-1]):
 		return MayBePrivate, nil
-	case t.isMarkedSecret(a.row), t.wasHidden(a), t.mayBeTwin(a):
+	case t.isMarkedSecret(a.row):
+		t.needsOwnYes[a.row.Key] = true
 		return MayBePrivate, nil
+	case t.wasHidden(a), t.mayBeTwin(a):
+		return MayBePrivate, nil
+	case t.hasTurned && a.row.State == New && !a.row.IsList && !t.isFreedByRule(a):
+		t.needsOwnYes[a.row.Key] = true
+		return Shifted, nil
 	case t.shifts.isSure(a.row.Key) && !t.isFreedByRule(a):
 		if a.row.State == New && t.texts[a.marks.text] { // That is the likelier cause.
 			return MayBePrivate, nil
@@ -301,7 +309,7 @@ func (c *comparison) held(choices Choices) map[string]bool {
 
 	if isConfirmed[All] && !c.shifts.hasTaker(held) {
 		for _, row := range c.Doubtful {
-			if row.Doubt == Shifted && !c.shifts.isSure(row.Key) {
+			if row.Doubt == Shifted && !c.shifts.isSure(row.Key) && !c.needsOwnYes[row.Key] {
 				delete(held, row.Key)
 			}
 		}

@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ground/userfile"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/bodystore"
+	"github.com/cityproof/cityproof/internal/ledger/cardfile"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/node/config"
@@ -124,8 +125,9 @@ func (e *laterErasures) read(ctx context.Context, path string) error {
 		}
 		return nil
 	})
-	if err == nil && notices == 0 {
-		err = errors.New("it holds neither data nor the receipt of an erasure")
+	_, lacksCards := os.Stat(filepath.Join(path, cardfile.FolderPrefix+e.m.City))
+	if err == nil && notices == 0 && lacksCards != nil {
+		err = errors.New("it holds neither data, nor the receipt of an erasure, nor a table's card")
 	}
 	return err
 }

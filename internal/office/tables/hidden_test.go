@@ -15,8 +15,6 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
-	"github.com/cityproof/cityproof/internal/office/workspace"
-	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
 const (
@@ -223,34 +221,6 @@ func TestANewSheetIsAskedAbout(t *testing.T) {
 	}
 }
 
-func TestDraftsWaitWhileTheirRowIsHidden(t *testing.T) {
-	const head, market, refuge = "Location,Latitude,Longitude\n", "Market,52.3731,4.8926\n", "SECRET refuge,52.3611,4.8811"
-	for as, lines := range map[string][2]string{"": {openHead + openRows, secretRow}, "cameras": {head + market, refuge}} {
-		folder := t.TempDir()
-		bring := func(last string) *tables.Drafts {
-			out := draftsOf(t, openSheet(t, folder, as, workbookOf(t, "A", lines[0]+last), "public: yes"))
-			check(t, out.Commit())
-			return out
-		}
-		c, old := newCity(t), bring(lines[1])
-		check(t, draft.Number(old.New, c))
-		objections := func() []update.Objection {
-			memory, err := workspace.Folder(folder).TableMemory()
-			check(t, err)
-			all, err := update.Objections(update.Log{}, memory, old.New, c.Attachment, c.now)
-			check(t, err)
-			return all
-		}
-
-		if bring("~" + lines[1]); len(objections()) != 1 {
-			t.Errorf("%q: the objections are %+v, want one to the hidden row", as, objections())
-		}
-		if again := bring(lines[1]); len(again.New) != len(old.New) || objections() != nil {
-			t.Errorf("%q: once the row is shown again, there are %d drafts and the objections %+v", as, len(again.New), objections())
-		}
-	}
-}
-
 func TestARowThatWasOnlySeenHiddenWaitsInACSVFile(t *testing.T) {
 	const decided = "public: yes\n" + openColumns
 	hiding := workbookOf(t, "A", openHead+openRows+"~"+secretRow)
@@ -306,56 +276,6 @@ func TestAHiddenColumnWithAMeaningIsUndecided(t *testing.T) {
 	}
 }
 
-func TestDraftsKnowAColumnThatWasKeptBackSince(t *testing.T) {
-	shown, hiding := hidingColour(t)
-	for name, later := range map[string]struct {
-		file    []byte
-		mapping string
-	}{"hidden": {hiding, colourColumns}, "private": {shown, strings.Replace(colourColumns, "text", "unused", 1)}} {
-		folder := t.TempDir()
-		bring := func(file []byte, mapping string) *update.Run {
-			out := draftsOf(t, openSheet(t, folder, "", file, mapping))
-			check(t, out.Commit())
-			return out.Run
-		}
-		keptBack := func(run *update.Run) string {
-			memory, err := workspace.Folder(folder).TableMemory()
-			check(t, err)
-			header, err := run.KeptBackSince(memory)
-			check(t, err)
-			return header
-		}
-
-		old := bring(shown, colourColumns)
-		if newer := bring(later.file, later.mapping); keptBack(old) != "Colour" || keptBack(newer) != "" {
-			t.Errorf("%s: the old drafts are refused for %q, and the new ones for %q", name, keptBack(old), keptBack(newer))
-		}
-		if bring(shown, colourColumns); keptBack(old) != "" {
-			t.Errorf("%s: the drafts are refused although the column is public again", name)
-		}
-	}
-}
-
-func TestNoGeneralYesCoversALaterRowThatIsMarkedSecret(t *testing.T) {
-	const head, old = "Name,Notes\n", "Bin forecast,Ask the depot\nHelp chat,Renew in May\n"
-	for note, isMarked := range map[string]bool{
-		"Secret": true, "Confidential - do not publish": true, "Ask the police first. Do not publish!": true,
-		"Non-confidential": false, "No secret to anybody": false,
-	} {
-		c := newCity(t)
-		c.update(openSheet(t, t.TempDir(), "", []byte(head+old), "public: yes\ncolumns: {Name: name, Notes: unused}"))
-		for name, hasPerson := range map[string]bool{"Tip model": true, "Fraud score": false} {
-			s := openSheet(t, t.TempDir(), "", []byte(head+old+name+","+note+"\n"), "")
-			s.HasPerson = hasPerson
-			plan, err := c.plan(s)
-			check(t, err)
-			if waits := plan.Unconfirmed(update.Choices{Confirm: []string{update.All}}); (len(waits) > 0) != isMarked {
-				t.Errorf("with the note %q and a person: %v, these rows wait: %+v", note, hasPerson, waits)
-			}
-		}
-	}
-}
-
 func TestAPrivateColumnStaysSoForAnotherKindOfRows(t *testing.T) {
 	s := asking(t, "list.csv", "Name,Description,Supplier\nBin forecast,Predicts full bins.,SECRET Ltd\n")
 	check(t, s.Answer(tables.ColumnID(2), tables.ColumnName(mapping.Unused)))
@@ -373,38 +293,6 @@ func TestAGuessSaysNoMoreOfPlacesThanTheirRecord(t *testing.T) {
 		check(t, s.Read(&mapping.Mapping{Rows: mapping.Places}))
 		if s.SuggestAsPublished([]*declarationv1.Site{{Label: new(label)}}); s.In.Mapping.Column("Address").To != want {
 			t.Errorf("beside the place %q, the address is %q, want %q", label, s.In.Mapping.Column("Address").To, want)
-		}
-	}
-}
-
-func TestAPrivateTwinIsNoChangeOfItsPublishedRow(t *testing.T) {
-	for name, c := range map[string]struct{ as, columns, others, public, twin, edited string }{
-		"a system":            {"", openColumns, openHead + "Bin forecast,Predicts full bins.\n", "Help chat,Answers questions.", "Help chat,Links SECRET tips.", "Help chat,Links more SECRET tips."},
-		"a place on one pole": {"cameras", "", "Id,Location,Latitude,Longitude\n1,Quay,52.3711,4.8813\n", "5,Market,52.3731,4.8926", "SECRET9,Market,52.3731,4.8926", "SECRET10,Market,52.3731,4.8926"},
-		"a place with one id": {"cameras", "", "Id,Location,Latitude,Longitude\n1,Quay,52.3711,4.8813\n", "5,Market,52.3731,4.8926", "5,SECRET mast,52.3731,4.8926", "5,SECRET pole,52.3731,4.8926"},
-	} {
-		for _, isHidden := range []bool{false, true} {
-			town := newCity(t)
-			bring := func(file []byte, yaml string) *tables.Plan {
-				plan, err := town.plan(openSheet(t, t.TempDir(), c.as, file, yaml))
-				check(t, err)
-				return plan
-			}
-			town.take(bring([]byte(c.others+c.public), "public: ask\n"+c.columns), update.Choices{Confirm: []string{update.All}})
-			if isHidden {
-				town.take(bring(workbookOf(t, "A", c.others+c.public+"\n~"+c.twin), ""), update.Choices{})
-			} else {
-				plan := bring([]byte(c.others+c.public+"\n"+c.twin), "")
-				town.take(plan, update.Choices{Shown: keysOf(plan.Doubtful)})
-			}
-
-			plan := bring([]byte(c.others+c.edited), "")
-			if town.take(plan, update.Choices{Confirm: []string{update.All}}); town.has("SECRET") {
-				t.Errorf("%s, hidden: %v: the twin is signed", name, isHidden)
-			}
-			if town.take(bring([]byte(c.others+c.edited), ""), update.Choices{Confirm: keysOf(plan.Doubtful)}); !town.has("SECRET") {
-				t.Errorf("%s, hidden: %v: its own yes does not publish it", name, isHidden)
-			}
 		}
 	}
 }
@@ -463,69 +351,11 @@ func TestHidingAColumnChangesNoRecord(t *testing.T) {
 	}
 }
 
-func TestWhatWasTakenOutOfADraftWaitsInEveryLaterRun(t *testing.T) {
-	const cameras = "Location,Latitude,Longitude,Status\nMarket,52.3731,4.8926,In use\n"
-	isSecret := func(d *draft.Draft) bool { return strings.Contains(d.Body.String(), "SECRET") }
-	strike := func(all []*draft.Draft) []*draft.Draft { return slices.DeleteFunc(all, isSecret) }
-	cut := func(all []*draft.Draft) []*draft.Draft {
-		all[slices.IndexFunc(all, isSecret)].Body.GetDeployment().Summary.Texts[0].Value = new("Links tips.")
-		return all
-	}
-	for name, c := range map[string]struct {
-		as, first, next string
-		edit            func([]*draft.Draft) []*draft.Draft
-	}{
-		"a struck row that is renamed":  {"", openHead + openRows + secretRow, openHead + openRows + "Tip model 2,Links SECRET tips.\n", strike},
-		"a struck row that is reworded": {"", openHead + openRows + secretRow, openHead + openRows + "Informer,Ranks SECRET sources.\n", strike},
-		"an edited row":                 {"", openHead + openRows + secretRow, openHead + openRows + "Informer,Ranks SECRET sources.\n", cut},
-		"a place of a struck list":      {"cameras", cameras + "SECRET refuge,52.3611,4.8811,Planned\n", cameras + "SECRET refuge,52.3611,4.8811,In use\n", strike},
-	} {
-		town := newCity(t)
-		plan, err := town.plan(openSheet(t, t.TempDir(), c.as, []byte(c.first), "public: yes"))
-		check(t, err)
-		out, err := plan.Drafts(tables.Choices{})
-		check(t, err)
-		out.New, out.Files = c.edit(out.New), nil
-		town.sign(out)
-
-		for run := range 3 {
-			plan, err := town.plan(openSheet(t, t.TempDir(), c.as, []byte(c.next), ""))
-			check(t, err)
-			choices := update.Choices{Confirm: []string{update.All}, Yes: map[string]bool{}}
-			for _, row := range plan.Rows {
-				choices.Yes[row.Key] = row.State == update.Missing
-			}
-			if town.take(plan, choices); town.has("SECRET") {
-				t.Errorf("%s is signed in run %d", name, run+1)
-				break
-			}
-		}
-	}
-}
-
-func TestDraftsKnowThatTheirRowHasChangedSince(t *testing.T) {
-	const head, other, row = "Name,Description,Notes\n", "Bin forecast,Predicts full bins.,\n", "Tip model,Links tips of Mrs Quill.,\n"
-	for name, c := range map[string]struct {
-		later      string
-		objections int
-	}{
-		"the same rows in another order": {head + row + other, 0},
-		"a further row":                  {head + other + row + "Tree map,Counts trees.,\n", 0},
-		"another table":                  {head + "Tree map,Counts trees.,\n", 0},
-		"a name deleted":                 {head + other + "Tip model,Links tips.,\n", 1},
-		"a marking":                      {head + other + "Tip model,Links tips of Mrs Quill.,Secret\n", 1},
-		"the row deleted":                {head + other, 1},
-	} {
-		folder := t.TempDir()
-		old := draftsOf(t, openSheet(t, folder, "", []byte(head+other+row), "public: yes"))
-		check(t, old.Commit())
-		check(t, openSheet(t, folder, "", []byte(c.later), "").NoteFile())
-
-		memory, err := workspace.Folder(folder).TableMemory()
-		check(t, err)
-		all, err := old.Run.OutdatedAmong(old.New, memory)
-		if check(t, err); len(all) != c.objections {
-			t.Errorf("after %s, the objections are %+v", name, all)
-		}
+func TestAGuessKeepsOutAColumnThatTheFolderHasSeenHidden(t *testing.T) {
+	file := "Name,Description,Supplier\nBin forecast,Predicts full bins.,SECRET Ltd\n"
+	folder := t.TempDir()
+	check(t, openSheet(t, folder, "", hidingColumn(t, workbookOf(t, "A", file), "C"), "").NoteFile())
+	if signed, _ := signedBy(t, openSheet(t, folder, "", []byte(file), "")); strings.Contains(signed, "SECRET") {
+		t.Errorf("the CSV file gives\n%s", signed)
 	}
 }

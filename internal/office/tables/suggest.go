@@ -105,8 +105,8 @@ func (all privateHeads) has(header string) bool {
 	return all[table.Key(header)] || tag != "" && all[table.Key(stem)]
 }
 
-func (s *Sheet) privateHeads() privateHeads {
-	var all []*mapping.Mapping
+// earlierMappings returns those of the town's cards, and of the folder's last choices.
+func (s *Sheet) earlierMappings() (all []*mapping.Mapping) {
 	for _, c := range s.cards {
 		all = append(all, c.Sealed())
 	}
@@ -115,9 +115,12 @@ func (s *Sheet) privateHeads() privateHeads {
 			all = append(all, m)
 		}
 	}
+	return all
+}
 
+func (s *Sheet) privateHeads() privateHeads {
 	private := privateHeads{}
-	for _, m := range all {
+	for _, m := range s.earlierMappings() {
 		for _, c := range m.Columns {
 			if c.IsPrivate() {
 				private[table.Key(c.Head)] = true
@@ -127,7 +130,7 @@ func (s *Sheet) privateHeads() privateHeads {
 	return private
 }
 
-// suggestPrivate takes the guessed meaning from each column whose header is private in another table.
+// suggestPrivate takes the guessed meaning from each column that is private in another table, or was in an earlier file.
 func (s *Sheet) suggestPrivate() {
 	if !s.HasColumns() || s.In.IsNamedRegister() {
 		return
@@ -136,10 +139,12 @@ func (s *Sheet) suggestPrivate() {
 	if guessed == nil {
 		return
 	}
-	private := s.privateHeads()
+	private, earlier := s.privateHeads(), s.earlierMappings()
+	memory, _ := s.folder.TableMemory() // A plan reports a memory that can't be read.
+	keptBack, _ := update.KeptBackIn(memory, s.In.Mapping)
 	s.leaveOut(slices.DeleteFunc(guessed, func(header string) bool {
-		mayKeep := func(c *update.Card) bool { return c.Sealed().MayKeepPrivate(header, s.In.Mapping) }
-		return !private.has(header) && !slices.ContainsFunc(s.cards, mayKeep)
+		mayKeep := func(m *mapping.Mapping) bool { return m.MayKeepPrivate(header, s.In.Mapping) }
+		return !private.has(header) && !slices.Contains(keptBack, header) && !slices.ContainsFunc(earlier, mayKeep)
 	}))
 }
 

@@ -233,6 +233,9 @@ func (p *columnsPage) finish() error {
 	if err := r.drafts.Commit(); err != nil {
 		return err
 	}
+	if noes := r.plan.NoesOfSites(); noes != nil {
+		return p.declinePlaces(s.target.nickname, noes, next)
+	}
 	return p.GoTo(next)
 }
 

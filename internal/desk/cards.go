@@ -179,6 +179,19 @@ func (f *file) declineDraft(next string) error {
 	}})
 }
 
+// declinePlaces tells the town of the rows that a system's file of places keeps out, and leads to the next page.
+func (v *visit) declinePlaces(system string, noes *update.Card, next string) error {
+	if !v.canDecide() || v.Offline() != nil {
+		return v.GoTo(next)
+	}
+	return v.writeDecision(&decision{next: next, write: func(ctx context.Context, o *office.Office) error {
+		if err := o.DeclinePlaces(ctx, system, noes); !errors.Is(err, office.ErrNoCards) {
+			return err
+		}
+		return nil
+	}})
+}
+
 // tableTrouble words an error about a table's card. It returns nil for any other.
 func (v *visit) tableTrouble(err error) *frame.Trouble {
 	switch {

@@ -18,10 +18,10 @@ const (
 		"niet publiceren,nicht veröffentlichen,ne pas publier,no publicar,não publicar"
 	markings = "secret,top secret,geheim,covert,undercover,restricted,classified,confidential,vertrouwelijk,vertraulich,confidentiel,secreto,confidencial," +
 		"not public,niet openbaar,非公開,機密,비공개,기밀,不公开,机密,سري"
-	// These mean that only under a head that grades rows. A supplier may be internal, and an owner private.
+	// These mean that only under a head that grades rows or remarks on them. A supplier may be internal, and an owner private.
 	looseMarkings = "private,internal,internal only,internal use only,sensitive,official sensitive,closed,hidden,intern,privé,privat,interne,interno"
 	sheetMarkings = "intern,internal,sensitive,hidden,unpublished,non public,staff only"
-	gradingStems  = "class,classif,marking,sensitiv,confidentia,visibility,disclos,rubric,vertrouwelijk,einstufung,clasific"
+	gradingStems  = "note,notes,remark,comment,opmerk,bemerk,class,classif,marking,sensitiv,confidentia,visibility,disclos,rubric,vertrouwelijk,einstufung,clasific"
 	forbidStems   = "withhold,withheld,confidential,private,vertrouwelijk,vertraulich"
 	publishStems  = forbidStems + ",publish,publicat,publicer,openbaar,veröffentlich,publier,公開,公表,공개,公开"
 	loosePublish  = "public,is public,published,publication,visibility,openbaar,publicatie,öffentlich,público,公開,公表,공개,公开,发布,نشر"

@@ -23,6 +23,8 @@ type arrival struct {
 	isNew bool
 	// isTwin says that the row would change its record into a declined row with the same name, id or point.
 	isTwin bool
+	// losesEdits says that a place would begin a new list as its row has it, without what somebody has taken out of its record.
+	losesEdits bool
 	// wasStruck says that only this folder knows that somebody struck it; see struckEarlier.
 	wasStruck bool
 	// saysYes says that a rule lets it out.
@@ -110,6 +112,9 @@ func (c *comparison) arrivingPlaces(saysYes bool) (all []*arrival) {
 }
 
 func (a *arrival) noteChangedPlace(m *move) {
+	if from := m.old.of; m.new.of.candidate == nil && from.candidate != nil {
+		a.losesEdits = a.losesEdits || from.isDoubtful || m.isCorrected() || from.entry != nil && from.entry.Said.differsFromRecords()
+	}
 	a.whole.all = append(a.whole.all, marksOfPlace([]*spot{m.new}).all...)
 	if m.old.site.GetLabel() != m.new.site.GetLabel() {
 		a.renamed = append(a.renamed, m.new.nameMark())

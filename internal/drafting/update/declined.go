@@ -267,14 +267,20 @@ func (r *Run) WithDrafts(card *Card, drafts []*draft.Draft, files declaration.Ge
 	}
 
 	if card == nil {
-		card = &Card{Name: r.Table, Layout: cardLayout, Decisions: r.Card.Decisions, Offered: &Offered{Decisions: r.Card.Decisions}}
-		card.Mapping = string(r.Card.Sealed().Within(&mapping.Mapping{}).Format(nil))
+		card = begunCard(r.Table, r.Card.Decisions)
 	}
 	next := card.clone()
 	next.addNoes(r.Card)
 	next.Declined = withDeclined(next.Declined, added)
 	r.noteOnlyNoes(next)
 	return next
+}
+
+// begunCard returns the card of a table without records, of which only the noes count.
+func begunCard(name string, d Decisions) *Card {
+	card := &Card{Name: name, Layout: cardLayout, Decisions: d, Offered: &Offered{Decisions: d}}
+	card.Mapping = string(d.Sealed().Within(&mapping.Mapping{}).Format(nil))
+	return card
 }
 
 // leftOutMarks returns the marks of the rows that are in no draft, by their lines.

@@ -61,8 +61,8 @@ func (c *comparison) keptBackAfter() []keptBack {
 }
 
 // KeptBackIn returns the headers of the columns that a mapping publishes, and that the folder's last reading of
-// their table has kept private or found hidden. content is that of the folder's MemoryFile.
-func KeptBackIn(content []byte, m *mapping.Mapping) (headers []string, _ error) {
+// their table, or of any, has kept private or found hidden. content is that of the folder's MemoryFile.
+func KeptBackIn(content []byte, m *mapping.Mapping, isAnyTable bool) (headers []string, _ error) {
 	remembered, err := parseMemory(content)
 	if err != nil {
 		return nil, err
@@ -70,7 +70,9 @@ func KeptBackIn(content []byte, m *mapping.Mapping) (headers []string, _ error) 
 
 	published := publishedHeaders(m)
 	for _, header := range published {
-		keeps := func(k keptBack) bool { return slices.Contains(k.Private, headMark(header)) && k.isOfTable(published) }
+		keeps := func(k keptBack) bool {
+			return slices.Contains(k.Private, headMark(header)) && (isAnyTable || k.isOfTable(published))
+		}
 		if slices.ContainsFunc(remembered.KeptBack, keeps) {
 			headers = append(headers, header)
 		}
@@ -81,7 +83,7 @@ func KeptBackIn(content []byte, m *mapping.Mapping) (headers []string, _ error) 
 // KeptBackSince returns the header of a column that the run publishes, and that a later reading of its table has
 // kept private or found hidden. It returns "" if there is none. content is that of the folder's MemoryFile.
 func (r *Run) KeptBackSince(content []byte) (string, error) {
-	headers, err := KeptBackIn(content, r.Card.Sealed())
+	headers, err := KeptBackIn(content, r.Card.Sealed(), false)
 	for _, header := range headers {
 		if !slices.Contains(r.Card.Unseen, header) { // Otherwise the drafts have no cell of it.
 			return header, nil

@@ -174,6 +174,17 @@ func (m *move) agrees() bool {
 	})
 }
 
+// isCorrected reports whether the record lacks the old row's site, or something that the row said of it.
+func (m *move) isCorrected() bool {
+	if m.old.at < 0 {
+		return m.old.key != ""
+	}
+	ours, was := blind(m.old.of.sites[m.old.at]).ProtoReflect(), m.old.site.ProtoReflect()
+	return slices.ContainsFunc(fieldsOf(was), func(fd protoreflect.FieldDescriptor) bool {
+		return fd.Name() != "units" && was.Has(fd) && !isSameField(ours, was, fd)
+	})
+}
+
 // before returns the record's site with the devices of the old row alone, or nil.
 func (m *move) before() *declarationv1.Site {
 	if m.old == nil || m.old.at < 0 {

@@ -157,7 +157,9 @@ func (c *comparison) mergeDataUse(p *pair, sc *scope) *draft.Draft {
 	}
 	p.change("deployment.data_uses")
 	d := c.gain(p, files[0], "-data")
-	if sc.omitted.paths[namePath] {
+	corrected := p.kept[Corrected]
+	p.overrides = p.overrides || slices.ContainsFunc(corrected, func(path string) bool { return path != namePath }) // It is made of the row's own cells.
+	if sc.omitted.paths[namePath] || slices.Contains(corrected, namePath) {
 		d.Body.GetDataUse().Name = proto.CloneOf(declaration.Name(p.record.Body))
 	}
 	if !e.isCitys || len(held) > 0 {

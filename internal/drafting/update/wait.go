@@ -7,6 +7,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/cell"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
@@ -157,7 +158,7 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 		return MayBePrivate, nil
 	case a.row.State == Changed && !a.row.IsList && t.listed.hasCell(t.in, t.in.Table.Rows[a.row.Index-1]):
 		return MayBePrivate, nil
-	case t.isMarkedSecret(a.row):
+	case t.isMarkedSecret(a.row), a.losesEdits:
 		t.needsOwnYes[a.row.Key] = true
 		return MayBePrivate, nil
 	case t.wasHidden(a), t.mayBeTwin(a):
@@ -195,9 +196,10 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 }
 
 // isMarkedSecret reports whether a row says "Secret" or the like in a private column that no rule reads, and would go
-// out without a yes of its own. Whoever answers for a new table has all its rows before her.
+// out without a yes of its own. The answer in a new table's mapping, or to its drafts, is for all the rows that it has.
 func (t *tester) isMarkedSecret(row Row) bool {
-	if row.IsList || row.State == New && t.log.AllowsNew && !t.card.HasRecords() {
+	canBeAsked := t.log.HasPerson && t.log.IsRead
+	if row.IsList || row.State == New && t.log.AllowsNew && !t.card.HasRecords() && !canBeAsked {
 		return false
 	}
 
@@ -297,7 +299,7 @@ func (c *comparison) held(choices Choices) map[string]bool {
 	for _, row := range c.Doubtful {
 		switch {
 		case isConfirmed[row.Key]:
-		case row.IsPlace && row.Doubt == Shifted: // Its list would take its cells, even if the place is kept.
+		case row.IsPlace && (row.Doubt == Shifted || c.needsOwnYes[row.Key]): // Its list would take its cells, even if the place is kept.
 			held[row.Key] = true
 		case row.State == Changed && choices.Keep[row.Key] && (!row.IsList || row.Doubt != MayBePrivate):
 		case row.Doubt == Unticked && isConfirmed[All]:
@@ -437,9 +439,18 @@ func (c *comparison) linesOf(keys map[string]bool) map[importer.Line]bool {
 // countHeld takes the rows and words that have no yes out of the account, and returns the lines of those rows.
 func (c *comparison) countHeld(choices Choices) map[importer.Line]bool {
 	lines := c.linesOf(c.held(choices))
+	isWithheld := map[int]bool{}
+	for _, p := range c.pairs {
+		if p.candidate != nil && declaration.WithholdsSites(p.record.Body) {
+			for _, s := range p.new {
+				isWithheld[s.place.Row] = true
+			}
+		}
+	}
+
 	var rows []int
 	for i, row := range c.in.Table.Rows {
-		if len(lines) > 0 && lines[lineOf(row)] {
+		if isWithheld[i+1] || len(lines) > 0 && lines[lineOf(row)] {
 			rows = append(rows, i+1)
 		}
 	}

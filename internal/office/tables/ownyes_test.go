@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -14,7 +16,7 @@ import (
 func TestNoGeneralYesCoversALaterRowThatIsMarkedSecret(t *testing.T) {
 	const head, old = "Name,Notes\n", "Bin forecast,Ask the depot\nHelp chat,Renew in May\n"
 	for note, isMarked := range map[string]bool{
-		"Secret": true, "Confidential - do not publish": true, "Ask the police first. Do not publish!": true,
+		"Secret": true, "internal only": true, "OFFICIAL-SENSITIVE": true, "Confidential - do not publish": true, "Ask the police first. Do not publish!": true,
 		"Non-confidential": false, "No secret to anybody": false,
 	} {
 		c := newCity(t)
@@ -130,4 +132,54 @@ func withdrawingAll(plan *tables.Plan) update.Choices {
 		choices.Yes[row.Key] = row.State == update.Missing
 	}
 	return choices
+}
+
+func TestANewRecordDoesNotUndoAnEditOfItsRow(t *testing.T) {
+	const places, systems = "Location,Latitude,Longitude,Status\nMarket,52.3731,4.8926,In use\nSECRET house,52.3611,4.8811,", "Name,Purpose,Retention\n"
+	public := func(text **string) { *text = new(strings.ReplaceAll(**text, "SECRET", "A")) }
+	for name, c := range map[string]struct {
+		as, first, next string
+		edit            func(*declarationv1.Deployment)
+	}{
+		"a retired place": {"cameras", places + "In use\n", places + "Retired\n", func(d *declarationv1.Deployment) { public(&d.Sites[1].Label) }},
+		"a name":          {"", systems + "SECRET tool,Ranks claims.,\n", systems + "SECRET tool,Ranks claims.,30 days\n", func(d *declarationv1.Deployment) { public(&d.Name.Texts[0].Value) }},
+		"a purpose": {"", systems + "Tool,Ranks SECRET claims.,\n", systems + "Tool,Ranks SECRET claims.,30 days\n", func(d *declarationv1.Deployment) {
+			public(&d.Summary.Texts[0].Value)
+			d.PurposeText = nil
+		}},
+	} {
+		town := newCity(t)
+		decided := map[string]string{"": "columns: {Name: name, Purpose: purpose, Retention: retention}"}[c.as]
+		plan, err := town.plan(openSheet(t, t.TempDir(), c.as, []byte(c.first), "public: yes\n"+decided))
+		check(t, err)
+		out, err := plan.Drafts(tables.Choices{})
+		check(t, err)
+		c.edit(out.New[0].Body.GetDeployment())
+		if town.sign(out); town.has("SECRET") {
+			t.Fatalf("%s: the edit has missed a text:\n%s", name, town.signed.String())
+		}
+
+		if town.update(openSheet(t, t.TempDir(), c.as, []byte(c.next), ""), update.All); town.has("SECRET") {
+			t.Errorf("%s brings the cell back", name)
+		}
+	}
+}
+
+func TestAFileOfPlacesGivesTheTownItsNoes(t *testing.T) {
+	const head, market, refuge = "Location,Latitude,Longitude,Publish\n", "Market,52.3731,4.8926,yes\n", "Refuge,52.3611,4.8811,"
+	for name, file := range map[string][]byte{"private": []byte(head + market + refuge + "no\n"), "hidden": workbookOf(t, "A", head+market+"~"+refuge+"yes")} {
+		s := newSheet(t.TempDir(), "list", file)
+		s.IsSites = true
+		check(t, s.Read(&mapping.Mapping{Rows: mapping.Places}))
+		plan, err := s.Plan(tables.City{})
+		check(t, err)
+		card, _ := plan.NoesOfSites().Among(nil, "cameras")
+
+		c, both := newCity(t), draftsOf(t, openSheet(t, t.TempDir(), "cameras", []byte(head+market+refuge+"yes\n"), "public: yes")).New
+		check(t, draft.Number(both, c))
+		all, err := update.Objections(update.Log{Cards: []*update.Card{card}}, nil, both, c.Attachment, c.now)
+		if check(t, err); len(all) != 1 || all[0].Name != "Refuge" {
+			t.Errorf("%s: the objections are %+v", name, all)
+		}
+	}
 }

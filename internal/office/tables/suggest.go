@@ -141,7 +141,7 @@ func (s *Sheet) suggestPrivate() {
 	}
 	private, earlier := s.privateHeads(), s.earlierMappings()
 	memory, _ := s.folder.TableMemory() // A plan reports a memory that can't be read.
-	keptBack, _ := update.KeptBackIn(memory, s.In.Mapping)
+	keptBack, _ := update.KeptBackIn(memory, s.In.Mapping, true)
 	s.leaveOut(slices.DeleteFunc(guessed, func(header string) bool {
 		mayKeep := func(m *mapping.Mapping) bool { return m.MayKeepPrivate(header, s.In.Mapping) }
 		return !private.has(header) && !slices.Contains(keptBack, header) && !slices.ContainsFunc(earlier, mayKeep)

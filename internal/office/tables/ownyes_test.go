@@ -143,9 +143,11 @@ func TestANewRecordDoesNotUndoAnEditOfItsRow(t *testing.T) {
 	}{
 		"a retired place": {"cameras", places + "In use\n", places + "Retired\n", func(d *declarationv1.Deployment) { public(&d.Sites[1].Label) }},
 		"a name":          {"", systems + "SECRET tool,Ranks claims.,\n", systems + "SECRET tool,Ranks claims.,30 days\n", func(d *declarationv1.Deployment) { public(&d.Name.Texts[0].Value) }},
-		"a purpose": {"", systems + "Tool,Ranks SECRET claims.,\n", systems + "Tool,Ranks SECRET claims.,30 days\n", func(d *declarationv1.Deployment) {
+		"a purpose": {"", systems + "Tool,Ranks SECRET claims.,\nChat,Answers.,\n", systems + "Tool,Ranks SECRET claims.,30 days\nChat,Answers.,\n", func(d *declarationv1.Deployment) {
 			public(&d.Summary.Texts[0].Value)
-			d.PurposeText = nil
+			for _, text := range d.GetPurposeText().GetTexts() {
+				public(&text.Value)
+			}
 		}},
 	} {
 		town := newCity(t)

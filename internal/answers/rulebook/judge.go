@@ -202,6 +202,19 @@ func (j *Judge) Book(ctx context.Context, day string) (*Book, []Edition, error) 
 	return h.Book, h.Editions, nil
 }
 
+// Stamp changes whenever a member's marks of today may. Only stamps of one open index can be compared.
+func (j *Judge) Stamp(ctx context.Context, city string) (string, error) {
+	h, err := j.hear(ctx, "")
+	if err != nil {
+		return "", err
+	}
+	var own, others string
+	if i := slices.IndexFunc(h.cities, func(c index.City) bool { return c.ID == city }); i >= 0 {
+		own, others = h.stamps(&h.cities[i])
+	}
+	return fmt.Sprintln(city, h.Day, h.Book.Hash, own, others), nil
+}
+
 // Report returns the accounts of a day, which is understood as in index.Read. Today's include entries that no anchor covers
 // yet, so only a past day has the same bytes everywhere.
 //

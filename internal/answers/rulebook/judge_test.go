@@ -294,6 +294,25 @@ func TestOnlyAChangedLogIsJudgedAgain(t *testing.T) {
 	}
 }
 
+func TestAStampChangesWithItsMembersLog(t *testing.T) {
+	w := newWorld(t)
+	w.story()
+	stamps := func() (all [2]string) {
+		must(t, w.index.Update(t.Context(), w.logs()))
+		for i, city := range []string{candid, silent} {
+			var err error
+			all[i], err = w.judge.Stamp(t.Context(), city)
+			must(t, err)
+		}
+		return all
+	}
+	before := stamps()
+	w.say(candid, "com/20 {kind: PLEDGE, due_on: 2020}")
+	if after := stamps(); after[0] == before[0] || after[1] != before[1] {
+		t.Errorf("after the first city's pledge, the stamps %q are %q", before, after)
+	}
+}
+
 func TestCostlyMemberStopsNobody(t *testing.T) {
 	testenv.Long(t)
 	w := newWorld(t)

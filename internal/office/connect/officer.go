@@ -45,6 +45,7 @@ type Officer struct {
 	isServable   bool     // see followOperator
 	copies       []string // see allowCopies
 	index        local.Held
+	judged       keptMarks
 	held         *Connection // see Connect
 }
 
@@ -127,7 +128,7 @@ func (o *Officer) Open(ctx context.Context, passphrase string) (*office.Office, 
 func (o *Officer) Duties(ctx context.Context, city string, progress func(done, total uint64), read func(*index.View, *local.Logs, []rulebook.Mark) error) (marks []rulebook.Mark, book *rulebook.Book, err error) {
 	err = o.judge(ctx, city, progress, func(r *finding.Register) (err error) {
 		if book, _, err = r.Judge.Book(ctx, ""); err == nil {
-			marks, err = r.Judge.Marks(ctx, "", []string{city}, "", 0)
+			marks, err = o.judged.of(ctx, r, city)
 		}
 		if err == nil {
 			err = r.Index.Read(ctx, "", func(v *index.View) error { return read(v, r.Logs, marks) })

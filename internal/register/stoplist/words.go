@@ -1,10 +1,13 @@
 package stoplist
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"golang.org/x/text/encoding/charmap"
 )
 
 const ofWords = "words"
@@ -52,8 +55,20 @@ func (l *List) Scanner() *Scanner {
 }
 
 // Find returns the first place of each erased phrase that a text has as whole words, whatever their
-// case, accents and punctuation.
-func (s *Scanner) Find(text string) (found []Match) {
+// case, accents and punctuation. If there is none, it looks at what the text was before a program read
+// its UTF-8 as Windows-1252, because "JÃ¶rg" still names Jörg.
+func (s *Scanner) Find(text string) []Match {
+	if found := s.find(text); found != nil || !strings.ContainsAny(text, "ÂÃÄÅ") {
+		return found
+	}
+	before, err := charmap.Windows1252.NewEncoder().String(text)
+	if err != nil || !utf8.ValidString(before) {
+		return nil
+	}
+	return s.find(before)
+}
+
+func (s *Scanner) find(text string) (found []Match) {
 	f := &s.folded
 	f.fold(text)
 	var origin *folded
@@ -69,8 +84,7 @@ func (s *Scanner) Find(text string) (found []Match) {
 			if !f.endsAt(to) {
 				continue
 			}
-			s.salted = append(s.salted[:s.salt], f.text[from:to]...)
-			e, isErased := s.entries[sha256.Sum256(s.salted)]
+			e, isErased := s.entryOf(f.text[from:to])
 			if !isErased || slices.ContainsFunc(found, func(m Match) bool { return m.Entry.ID == e.ID }) {
 				continue
 			}
@@ -84,4 +98,21 @@ func (s *Scanner) Find(text string) (found []Match) {
 		}
 	}
 	return found
+}
+
+// entryOf returns the entry of a folded phrase. A short one may be a name with its surname first.
+func (s *Scanner) entryOf(phrase []byte) (Entry, bool) {
+	const mostWordsOfName = 4
+	s.salted = append(s.salted[:s.salt], phrase...)
+	e, isErased := s.entries[sha256.Sum256(s.salted)]
+	if bytes.Count(phrase, []byte{' '}) >= mostWordsOfName {
+		return e, isErased
+	}
+	for i := 0; i < len(phrase) && !isErased; i++ {
+		if phrase[i] == ' ' {
+			s.salted = append(append(append(s.salted[:s.salt], phrase[i+1:]...), ' '), phrase[:i]...)
+			e, isErased = s.entries[sha256.Sum256(s.salted)]
+		}
+	}
+	return e, isErased
 }

@@ -215,7 +215,7 @@ func (u *updating) answerAndPublish(ctx context.Context, a *app.App, im *importi
 	}
 	if isScript && len(undecided) > 0 {
 		return app.Usage(fmt.Errorf("%s for a decision", term.Count(len(undecided), "row waits", "rows wait")),
-			"all the rest is published. Decide as listed above, in a terminal, or at the desk")
+			"nothing else waits. Decide as listed above, in a terminal, or at the desk")
 	}
 	return nil
 }

@@ -48,8 +48,8 @@ type Warnings struct {
 	// Aside is like Hidden for what only this table leaves out: its footnotes, the rows that its mapping
 	// filters, and its other sheets with their rows.
 	Aside []string `json:"aside,omitempty"`
-	// WithoutID has the joined marks of each hidden place, and each hidden row without an id, in ascending order. If one leaves the
-	// file, it may be among the new rows under another name.
+	// WithoutID has the joined marks of each hidden place, each hidden row without an id, and each row that may be an erased
+	// one, in ascending order. If one leaves the file, it may be among the new rows under another name.
 	WithoutID []string `json:"without_id,omitempty"`
 	// Twinned has the marks that a published row shares with a hidden one, or with a change that was
 	// marked as secret, in ascending order.

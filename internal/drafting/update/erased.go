@@ -93,12 +93,12 @@ func (c *comparison) missingErased() (all []*pair) {
 	return all
 }
 
-// erasedOrphans returns the rows of those that a new row may continue in other words. That holds for the
-// first file that lacks them.
+// erasedOrphans returns the rows of those that a new row may continue in other words, and under another id.
+// That holds for the first file that lacks them.
 func (c *comparison) erasedOrphans() (all []*said) {
 	for _, p := range c.missingErased() {
 		if !slices.Contains(c.card.Kept, p.record.Key()) {
-			all = append(all, p.base)
+			all = append(all, &said{MadeUp: true})
 		}
 	}
 	return all

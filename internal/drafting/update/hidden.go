@@ -243,6 +243,11 @@ func (c *comparison) withoutIDAfter(hidden []marks, held, isShown map[string]boo
 			}
 		}
 	}
+	for _, a := range c.arrivals {
+		if a.row.State == New && a.pair != nil && a.pair.isDoubtful && held[a.row.Key] && a.marks.all != nil {
+			all = append(all, strings.Join(a.marks.withText(), " "))
+		}
+	}
 
 	suspects := slices.DeleteFunc(slices.Clone(c.arrivals), func(a *arrival) bool { return a.row.Doubt != MayBeRenamed })
 	isOpen := func(a *arrival) bool { return held[a.row.Key] && !isShown[a.row.Key] }

@@ -3,6 +3,7 @@ package update
 import (
 	"slices"
 	"strings"
+	"unicode"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
@@ -105,6 +106,8 @@ type formerRow struct {
 	// names has the fingerprints of its id and its name, and texts returns those of its other public texts.
 	names [2]string
 	texts func() []string
+	// written returns published texts that it may have lost since, as they are written. It may be nil.
+	written func() []string
 }
 
 // printsOf returns the fingerprints that a cell would have as a text, as a table's words, as a name and as an id.
@@ -130,7 +133,27 @@ func (c *comparison) hasLost(was formerRow, row table.Row, column privateColumn)
 	isRepeated := hadLetters && slices.ContainsFunc(c.used, func(public usedColumn) bool {
 		return row.Cell(public.index) == text && public.to.Enum() == nil
 	})
-	return text == "" || hadLetters && !mapping.HasLetters(text) || c.hasPublished(was, text) || isRepeated
+	return text == "" || hadLetters && !mapping.HasLetters(text) || c.hasTaken(was, row, text) || isRepeated
+}
+
+// hasTaken reports whether a row's private cell has a text that the row has published. If it has further words,
+// no public cell may have that text any more.
+func (c *comparison) hasTaken(was formerRow, row table.Row, private string) bool {
+	if c.hasPublished(was, private) {
+		return true
+	}
+	return was.written != nil && slices.ContainsFunc(was.written(), func(text string) bool {
+		isStillPublic := func(public usedColumn) bool { return hasPhrase(row.Cell(public.index), text) }
+		return mapping.HasLetters(text) && hasPhrase(private, text) && !slices.ContainsFunc(c.used, isStillPublic)
+	})
+}
+
+// hasPhrase reports whether a text has another as whole words.
+func hasPhrase(text, phrase string) bool {
+	spaced := func(s string) string {
+		return " " + strings.Join(strings.FieldsFunc(s, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) }), " ") + " "
+	}
+	return strings.Contains(spaced(text), spaced(phrase))
 }
 
 // textsIn returns the texts of a message, at any depth.
@@ -164,20 +187,41 @@ func (s *said) texts() []string {
 }
 
 func formerSystem(base *said) formerRow {
-	return formerRow{base.Secrets, [2]string{base.ID, base.Name}, base.texts}
+	return formerRow{secrets: base.Secrets, names: [2]string{base.ID, base.Name}, texts: base.texts}
+}
+
+// formerOf is formerSystem for a pair that has both a record and a row.
+func (c *comparison) formerOf(p *pair) formerRow {
+	was := formerSystem(p.base)
+	was.written = func() (texts []string) {
+		for _, r := range c.partsOf(p.record) {
+			if r.Body != nil {
+				texts = append(texts, textsIn(r.Body.ProtoReflect())...)
+			}
+		}
+		now := formerSystem(p.says)
+		return slices.DeleteFunc(texts, func(text string) bool { return c.hasPublished(now, text) || !c.hasPublished(was, text) })
+	}
+	return was
 }
 
 // formerPlace takes a function that finds the published details of a site.
 func formerPlace(old *spot, detailsAt func(*declarationv1.Site) []string) formerRow {
-	return formerRow{old.secrets, [2]string{old.site.GetId(), old.site.GetLabel()}, func() []string {
+	was := formerRow{secrets: old.secrets, names: [2]string{old.site.GetId(), old.site.GetLabel()}}
+	details := func() []string { return nil }
+	if old.at >= 0 {
+		site := old.of.sites[old.at]
+		details = func() []string { return detailsAt(site) }
+		was.written = func() []string { return append([]string{site.GetLabel()}, details()...) }
+	}
+	was.texts = func() []string {
 		texts := slices.Concat(textsIn(old.site.ProtoReflect()), split(old.shared, fingerprintSize))
-		if old.at >= 0 {
-			for _, text := range detailsAt(old.of.sites[old.at]) {
-				texts = append(texts, blindText(text))
-			}
+		for _, text := range details() {
+			texts = append(texts, blindText(text))
 		}
 		return texts
-	}}
+	}
+	return was
 }
 
 // formerRows returns what some rows of the file were, by their Index. A new row that has a missing one's
@@ -212,7 +256,7 @@ func (c *comparison) formerRows() (_ map[int]formerRow, err error) {
 		case p.candidate == nil:
 			fresh = append(fresh, p.system.Row)
 		default:
-			former[p.system.Row] = formerSystem(p.base)
+			former[p.system.Row] = c.formerOf(p)
 		}
 	}
 
@@ -258,14 +302,15 @@ func (c *comparison) hasDroppedFigure(was formerRow, row table.Row, column priva
 // has published, and none that is as it was has a secret there. Edited and new rows then show no sign of their own.
 func (c *comparison) isSwapped(column privateColumn, former map[int]formerRow, differs map[int]bool) (is bool) {
 	for index, was := range former {
-		text := c.in.Table.Rows[index-1].Stored(column.index)
+		row := c.in.Table.Rows[index-1]
+		text := row.Stored(column.index)
 		if text == "" || !strings.Contains(was.secrets, column.lettered) {
 			continue
 		}
 		if !differs[index] {
 			return false
 		}
-		is = is || c.hasPublished(was, text)
+		is = is || c.hasTaken(was, row, text)
 	}
 	return is
 }

@@ -160,6 +160,24 @@ func TestNoSlippedSecretGoesOut(t *testing.T) {
 	}
 }
 
+func TestSwappedCellsWaitAlthoughBothWereEdited(t *testing.T) {
+	for seed := range uint64(2) {
+		s := newSlippery(t, seed)
+		private := slices.Index(s.rows[0], "Keyholder")
+		public := slices.IndexFunc(s.rows[0], func(head string) bool { return head == "Review" || head == "Location" })
+		for _, last := range []int{1, len(s.rows) - 1} {
+			r := s.compare(s.file(func(rows [][]string) {
+				for _, row := range rows[1 : last+1] {
+					row[public], row[private] = row[private]+" (2027)", "Now: "+row[public]+", or later"
+				}
+			}))
+			if len(r.Doubtful) != last || r.Doubtful[0].Doubt != update.Shifted {
+				t.Errorf("seed %d: of %d swapped rows, these wait: %+v", seed, last, r.Doubtful)
+			}
+		}
+	}
+}
+
 func TestOrdinaryEditsAreNoShift(t *testing.T) {
 	for seed := range uint64(2) {
 		s := newSlippery(t, seed)
@@ -174,6 +192,7 @@ func TestOrdinaryEditsAreNoShift(t *testing.T) {
 
 		for name, file := range map[string][]byte{
 			"another secret": change(func(rows [][]string) { rows[1][keyholder] = "Her successor" }),
+			"a quoting secret": change(func(rows [][]string) { rows[1][keyholder] = "Ask about " + s.rows[1][public] }),
 			"a cleared column": change(func(rows [][]string) {
 				for _, row := range rows[1:] {
 					row[keyholder] = ""

@@ -263,6 +263,23 @@ func TestAnErasedRecordIsNotPublishedAgain(t *testing.T) {
 	c.wantNoneKept("Lights", "lights", "A-3", "Acme")
 }
 
+func TestAnErasedRowWaitsUnderAnotherIDAndName(t *testing.T) {
+	for _, isAdopted := range []bool{false, true} {
+		c := newCity(t)
+		c.bring(register, "*")
+		c.revisions[c.record("dep/3").Statement.Subject][0].Body = nil
+		if isAdopted {
+			c.forget()
+		}
+		c.accept(c.save(c.compare(register), false))
+
+		r := c.compare(replace(register, "A-3", "B-7", "Lights", "Street lamps", "Dims", "Often dims"))
+		if out := c.save(r, false, update.All); out.New != nil {
+			t.Errorf("adopted: %v: the erased row is drafted again, while %+v wait", isAdopted, r.Doubtful)
+		}
+	}
+}
+
 // The desk of the first release gave a row its nickname as source id, and the city as its office.
 func TestRecordsWithoutAnyMemoryAreFound(t *testing.T) {
 	c := newCity(t)

@@ -66,7 +66,7 @@ func (s *Sheet) follow(c *update.Card) error {
 // givenFor returns a copy of what the user's mapping says, if a card lets it.
 func (s *Sheet) givenFor(c *update.Card, decided *mapping.Mapping) (*mapping.Mapping, error) {
 	m := s.given.Clone()
-	s.replaces = m.Version != 0 && (m.Version == c.Version || c.Offered != nil && m.Version == c.Offered.Base)
+	s.replaces = c.IsReplacedBy(m.Version)
 	about := m.Sealed().Disagreements(decided)
 	if c.IsBegun() { // Only its noes count.
 		about = slices.DeleteFunc(about, func(d mapping.Disagreement) bool { return !d.IsColumn || !decided.ColumnLike(d.About).IsPrivate() })
@@ -76,7 +76,7 @@ func (s *Sheet) givenFor(c *update.Card, decided *mapping.Mapping) (*mapping.Map
 	case len(about) == 0 || s.replaces:
 		return m, nil
 	case s.isGivenByName || slices.ContainsFunc(about, func(d mapping.Disagreement) bool { return d.HoldsBack }):
-		return nil, &VersionError{c.Name, c.Version, about}
+		return nil, &VersionError{c.Name, c.Edition(), about}
 	}
 	s.IgnoresMapping = true // It was only found in the folder, and is older than the card or a mere guess.
 	return &mapping.Mapping{Name: m.Name, Purpose: m.Purpose, Answers: m.Answers}, nil
@@ -208,12 +208,12 @@ func (s *Sheet) checkScript() error {
 	return nil
 }
 
-// CardVersion returns that of the sheet's card, or 0.
+// CardVersion returns the version with which a mapping replaces the sheet's card, or 0.
 func (s *Sheet) CardVersion() uint64 {
 	if s.card == nil {
 		return 0
 	}
-	return s.card.Version
+	return s.card.Edition()
 }
 
 // NeedsReview reports whether a person must see the table's columns, whatever has changed.

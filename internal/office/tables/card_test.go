@@ -237,19 +237,20 @@ func TestAScriptStopsAtAColumnThatNobodyHasSeen(t *testing.T) {
 func TestOnlyAMappingWithTheCardsVersionPublishesAPrivateColumn(t *testing.T) {
 	c := newCity(t)
 	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers), noVendor))
+	first := c.versionLine(suppliers)
 	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers+potholes), ""))
 	if !c.has("Pothole") || c.has("Tarvex") || c.has("Nimbrel") {
 		t.Fatalf("want the new row without any supplier:\n%s", c.signed.String())
 	}
 
 	wider := strings.Replace(noVendor, "unused", "vendor", 1)
-	for _, version := range []string{"", "version: 1\n"} {
+	for _, version := range []string{"", first, "version: 2\n"} {
 		_, err := c.plan(openSheet(t, t.TempDir(), "", []byte(suppliers+potholes), version+wider))
-		if found, ok := errors.AsType[*tables.VersionError](err); !ok || found.Version != 2 {
-			t.Errorf("the plan with %q: %v, want a VersionError of version 2", version, err)
+		if found, ok := errors.AsType[*tables.VersionError](err); !ok || fmt.Sprintf("version: %d\n", found.Version) != c.versionLine(suppliers) {
+			t.Errorf("the plan with %q: %v, want a VersionError with the card's version", version, err)
 		}
 	}
-	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers+potholes), "version: 2\n"+wider))
+	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers+potholes), c.versionLine(suppliers)+wider))
 	if !c.has("Tarvex") {
 		t.Error("a mapping with the card's version does not publish the column")
 	}
@@ -332,7 +333,7 @@ func TestAChangedDetailIsAChangedRow(t *testing.T) {
 	const cameras, chosen = "Location,Xq\nMarket,The lane\nStation,The quay\nMill,The door\n", "columns: {Location: site.label, Xq: text}"
 	c, folder := newCity(t), t.TempDir()
 	c.update(openSheet(t, folder, "cameras", []byte(cameras), strings.Replace(chosen, "text", "unused", 1)))
-	offered, _ := c.update(openSheet(t, folder, "cameras", []byte(cameras), "version: 1\n"+chosen))
+	offered, _ := c.update(openSheet(t, folder, "cameras", []byte(cameras), c.versionLine(cameras)+chosen))
 	if cells := offered.Report.Cells; cells.Published != 3 || cells.LeftOut != 3 {
 		t.Errorf("while a column is only offered, the account is %+v", cells)
 	}
@@ -402,5 +403,29 @@ func TestASavedGuessIsStillAGuess(t *testing.T) {
 		if c.update(s); !c.has("Pothole") || c.has("Tarvex") {
 			t.Errorf("with the mapping's file: %t, want the new row without its supplier:\n%s", hasMappingFile, c.signed.String())
 		}
+	}
+}
+
+// versionLine returns the line with which a mapping replaces the card of a file's table.
+func (c *city) versionLine(file string) string {
+	s := openSheet(c.t, c.t.TempDir(), "", []byte(file), "")
+	_, _ = c.plan(s) // It finds the card, even if that is not confirmed.
+	return fmt.Sprintf("version: %d\n", s.CardVersion())
+}
+
+func TestAVersionFromBeforeALossReplacesNoRestoredCard(t *testing.T) {
+	c, wider := newCity(t), strings.Replace(noVendor, "unused", "vendor", 1)
+	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers), noVendor))
+	stale, saved := c.versionLine(suppliers), *c.cards["list"]
+
+	c.cards["list"].IsVouched = false
+	if _, err := c.plan(openSheet(t, t.TempDir(), "", []byte(suppliers), stale+noVendor)); !errors.Is(err, tables.ErrUnvouched) {
+		t.Errorf("the old line confirms the restored card: %v", err)
+	}
+	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers), c.versionLine(suppliers)+strings.Replace(noVendor, "summary", "unused", 1)))
+
+	c.cards["list"].Version = saved.Version // as if the town had counted up to it again
+	if _, err := c.plan(openSheet(t, t.TempDir(), "", []byte(suppliers), stale+wider)); !errors.As(err, new(*tables.VersionError)) {
+		t.Errorf("the old line replaces other decisions of the same count: %v", err)
 	}
 }

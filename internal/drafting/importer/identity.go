@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"strings"
-	"sync"
 	"unicode"
 	"unicode/utf8"
 
@@ -105,14 +104,12 @@ func digest(texts ...string) string {
 	return fmt.Sprintf("%x", sum[:8])
 }
 
-var plainLetters = sync.OnceValue(func() *strings.Replacer {
-	return strings.NewReplacer("ł", "l", "ß", "ss", "æ", "ae", "œ", "oe", "đ", "d", "ı", "i")
-})
+var plainLetters = strings.NewReplacer("ł", "l", "ß", "ss", "æ", "ae", "œ", "oe", "đ", "d", "ı", "i")
 
 // readable returns words for a nickname. A name in another script would leave none, or the same
 // few for every row, so a short digest of key is added to it, or to the word instead.
 func readable(name, key, instead string) string {
-	name = plainLetters().Replace(table.Key(name))
+	name = plainLetters.Replace(table.Key(name))
 	if !strings.ContainsFunc(name, func(c rune) bool { return unicode.IsLetter(c) && unaccented(c) > unicode.MaxASCII }) {
 		return name
 	}

@@ -30,6 +30,30 @@ func (in *Input) rowAnswers() (all []rowAnswer) {
 	return all
 }
 
+// MarkColumns returns the indexes of the table's columns that decide whether a row is public.
+func (in *Input) MarkColumns() (all []int) {
+	if head := in.Mapping.RowAnswers[mapping.Public].Column; head != "" {
+		all = append(all, in.Table.Column(head))
+	}
+	for _, c := range in.Mapping.Columns {
+		if c.To == mapping.Publish {
+			all = append(all, in.Table.Column(c.Head))
+		}
+	}
+	return slices.DeleteFunc(all, func(col int) bool { return col < 0 })
+}
+
+// findUnreadMarks returns the rows in which a workbook has no value for one of those, with that column's header.
+func (in *Input) findUnreadMarks() map[Line]string {
+	heads, columns := map[Line]string{}, in.MarkColumns()
+	for _, e := range in.Table.Errors {
+		if slices.Contains(columns, e.Column) {
+			heads[Line{e.Sheet, e.Line}] = in.Table.Columns[e.Column].Head
+		}
+	}
+	return heads
+}
+
 // IsAttended reports whether a person has answered for the table. Without that it is read as the
 // releases before those questions read it.
 func (in *Input) IsAttended() bool {
@@ -66,6 +90,10 @@ func (r *row) is(q mapping.RowQuestion) bool {
 
 // leaveAsAnswered leaves out a row that the answers exclude or don't cover, and reports whether it is one.
 func (r *row) leaveAsAnswered() bool {
+	if head, isUnread := r.im.unreadMarks[Line{r.at.sheet, r.at.line}]; isUnread {
+		r.leaveOut(Unanswered, r.title(), fmt.Sprintf("its cell of %q decides whether it is public, and has an error or a formula without a saved value", head))
+		return true
+	}
 	for _, a := range r.im.answers {
 		switch yes, isDecided := a.of(r.cells); {
 		case yes:

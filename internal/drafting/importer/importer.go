@@ -35,6 +35,7 @@ type importer struct {
 	heads        map[string][]int // where the columns that a register's code asks for are
 	own          map[string]bool
 	answers      []rowAnswer
+	unreadMarks  map[Line]string
 	// systemNames has the keys of Mapping.Systems.
 	systemNames map[string]bool
 	otherWay    *mapping.Locator // see exchangedLocator
@@ -68,7 +69,7 @@ func (in *Input) start(opt Options) (*importer, error) {
 	}
 	im := &importer{Input: in, opt: opt, lang: opt.Language, country: opt.Country, rep: newTally(),
 		columns: map[mapping.Field][]*column{}, heads: map[string][]int{}, own: map[string]bool{}, ids: map[string]int{}, nicknames: map[string]int{}}
-	im.answers = in.rowAnswers()
+	im.answers, im.unreadMarks = in.rowAnswers(), in.findUnreadMarks()
 	im.isOSM = mapping.IsOpenStreetMap(in.Table)
 	// An observer counts such a row as one, because another total would pass for a change by the city.
 	im.needsCounts = in.Mapping.NeedsCounts(in.Table) && !opt.Quote

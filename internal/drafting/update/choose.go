@@ -47,6 +47,19 @@ func CellsOf(t *table.Table, mappings ...*mapping.Mapping) Cells {
 	return cells
 }
 
+// Elsewhere takes all other cells of a table for its names, which they are if its columns have shifted.
+func (cells Cells) Elsewhere(t *table.Table) Cells {
+	names := map[string]bool{}
+	for _, row := range t.Rows {
+		for _, text := range row.All() {
+			if key := nameKey(text); key != "" && !cells.names[key] {
+				names[key] = true
+			}
+		}
+	}
+	return Cells{names: names}
+}
+
 // cellsFor returns the keys of the filled cells of the columns that any of some mappings takes for some fields.
 func cellsFor(t *table.Table, mappings []*mapping.Mapping, key func(string) string, fields ...mapping.Field) map[string]bool {
 	keys, isRead := map[string]bool{}, map[int]bool{-1: true}

@@ -133,7 +133,23 @@ func (c *comparison) hasLost(was formerRow, row table.Row, column privateColumn)
 	isRepeated := hadLetters && slices.ContainsFunc(c.used, func(public usedColumn) bool {
 		return row.Cell(public.index) == text && public.to.Enum() == nil
 	})
-	return text == "" || hadLetters && !mapping.HasLetters(text) || c.hasTaken(was, row, text) || isRepeated
+	return text == "" || hadLetters && !mapping.HasLetters(text) || c.hasTaken(was, row, text) || isRepeated ||
+		hadLetters && c.isJoined(was, row, text)
+}
+
+// isJoined reports whether a changed public cell has gained a row's private text. A single word may stand
+// in it by chance, so that counts only at its beginning or its end.
+func (c *comparison) isJoined(was formerRow, row table.Row, private string) bool {
+	phrase := spaced(private)
+	hasIt := func(text string) bool { return hasPhrase(text, private) }
+	isJoined := slices.ContainsFunc(c.used, func(public usedColumn) bool {
+		text := row.Cell(public.index)
+		if public.to.Enum() != nil || !hasIt(text) || c.hasPublished(was, text) {
+			return false
+		}
+		return len(strings.Fields(phrase)) > 1 || strings.HasPrefix(spaced(text), phrase) || strings.HasSuffix(spaced(text), phrase)
+	})
+	return isJoined && (was.written == nil || !slices.ContainsFunc(was.written(), hasIt))
 }
 
 // hasTaken reports whether a row's private cell has a text that the row has published. If it has further words,
@@ -149,11 +165,12 @@ func (c *comparison) hasTaken(was formerRow, row table.Row, private string) bool
 }
 
 // hasPhrase reports whether a text has another as whole words.
-func hasPhrase(text, phrase string) bool {
-	spaced := func(s string) string {
-		return " " + strings.Join(strings.FieldsFunc(s, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) }), " ") + " "
-	}
-	return strings.Contains(spaced(text), spaced(phrase))
+func hasPhrase(text, phrase string) bool { return strings.Contains(spaced(text), spaced(phrase)) }
+
+// spaced returns the words of a text, each between two spaces.
+func spaced(text string) string {
+	isGap := func(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) || unicode.IsSymbol(r) }
+	return " " + strings.Join(strings.FieldsFunc(text, isGap), " ") + " "
 }
 
 // textsIn returns the texts of a message, at any depth.
@@ -298,8 +315,8 @@ func (c *comparison) hasDroppedFigure(was formerRow, row table.Row, column priva
 	return strings.Contains(was.secrets, column.unlettered) && !slices.ContainsFunc(c.used, isNewFigure)
 }
 
-// isSwapped reports whether a whole column may have changed places with a public one: a row has a text there that it
-// has published, and none that is as it was has a secret there. Edited and new rows then show no sign of their own.
+// isSwapped reports whether a whole column may have changed places with a public one, or was joined to one: a row shows
+// that, and none that is as it was has a secret there. Edited and new rows then show no sign of their own.
 func (c *comparison) isSwapped(column privateColumn, former map[int]formerRow, differs map[int]bool) (is bool) {
 	for index, was := range former {
 		row := c.in.Table.Rows[index-1]
@@ -310,7 +327,7 @@ func (c *comparison) isSwapped(column privateColumn, former map[int]formerRow, d
 		if !differs[index] {
 			return false
 		}
-		is = is || c.hasTaken(was, row, text)
+		is = is || c.hasTaken(was, row, text) || c.isJoined(was, row, text)
 	}
 	return is
 }

@@ -178,6 +178,20 @@ func TestSwappedCellsWaitAlthoughBothWereEdited(t *testing.T) {
 	}
 }
 
+func TestAPrivateCellThatIsJoinedToAPublicOneWaits(t *testing.T) {
+	for seed := range uint64(2) {
+		s := newSlippery(t, seed)
+		private := slices.Index(s.rows[0], "Keyholder")
+		public := slices.IndexFunc(s.rows[0], func(head string) bool { return head == "Description" || head == "Location" })
+		for _, format := range []string{"%s %s", "%[2]s|%[1]s", "%s (%s), as of 2027"} {
+			r := s.compare(s.file(func(rows [][]string) { rows[1][public] = fmt.Sprintf(format, rows[1][public], rows[1][private]) }))
+			if len(r.Doubtful) != 1 || r.Doubtful[0].Doubt != update.Shifted {
+				t.Errorf("seed %d: with the cell %q, these wait: %+v", seed, format, r.Doubtful)
+			}
+		}
+	}
+}
+
 func TestOrdinaryEditsAreNoShift(t *testing.T) {
 	for seed := range uint64(2) {
 		s := newSlippery(t, seed)
@@ -191,7 +205,7 @@ func TestOrdinaryEditsAreNoShift(t *testing.T) {
 		}
 
 		for name, file := range map[string][]byte{
-			"another secret": change(func(rows [][]string) { rows[1][keyholder] = "Her successor" }),
+			"another secret":   change(func(rows [][]string) { rows[1][keyholder] = "Her successor" }),
 			"a quoting secret": change(func(rows [][]string) { rows[1][keyholder] = "Ask about " + s.rows[1][public] }),
 			"a cleared column": change(func(rows [][]string) {
 				for _, row := range rows[1:] {

@@ -147,6 +147,23 @@ func (c *comparison) hasTurnedPrivate() bool {
 	})
 }
 
+// hasLostMarks reports whether a column that decides which rows are public is empty throughout, and so would let
+// out a row that it has kept private. A new row may have lost its mark too.
+func (c *comparison) hasLostMarks() bool {
+	isEmpty := func(col int) bool {
+		return !slices.ContainsFunc(c.in.Table.Rows, func(row table.Row) bool { return row.Cell(col) != "" })
+	}
+	if !slices.ContainsFunc(c.in.MarkColumns(), isEmpty) {
+		return false
+	}
+	for i, row := range c.card.Declined {
+		if row.By != "" && c.isPresent[&c.card.Declined[i]] {
+			return true
+		}
+	}
+	return false
+}
+
 // findInNew finds the new rows with a text that only a declined row has had.
 func (s *slips) findInNew(differs map[int]bool) {
 	fresh := slices.DeleteFunc(slices.Clone(s.Rows), func(row Row) bool { return row.State != New || row.Index == 0 || s.isPlaces && !row.IsPlace })

@@ -90,7 +90,7 @@ type tester struct {
 	struck             map[string]bool // see struckEarlier
 	hidden, aside      hiddenRows
 	untraced           untracedRows
-	hasTurned          bool    // see hasTurnedPrivate
+	hasTurned          bool    // see hasTurnedPrivate and hasLostMarks
 	orphans            []*said // see findOrphans
 }
 
@@ -100,7 +100,7 @@ func (c *comparison) newTester() *tester {
 	t.struck = c.struckEarlier()
 	t.hidden, t.aside = c.indexHidden()
 	t.untraced = c.indexUntraced()
-	t.hasTurned = c.log.AllowsNew && c.hasTurnedPrivate()
+	t.hasTurned = c.log.AllowsNew && (c.hasTurnedPrivate() || c.hasLostMarks())
 	c.needsOwnYes = map[string]bool{}
 	isEdited := map[string]bool{}
 	for _, e := range c.card.Rows {

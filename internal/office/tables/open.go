@@ -231,7 +231,11 @@ func (s *Sheet) matches(town *update.Town) (all []match) {
 			mappings = append([]*mapping.Mapping{s.asPlaces(in)}, mappings...)
 		}
 		cells := update.CellsOf(in.Table, mappings...)
-		if shared := town.SharedWith(c, cells); shared > 0 || hasColumns && town.Withholds(c) || s.HasPerson && !hasColumns && town.HasTextOf(c, cells) {
+		shared := town.SharedWith(c, cells)
+		if shared == 0 && hasColumns {
+			shared = min(1, town.SharedWith(c, cells.Elsewhere(in.Table)))
+		}
+		if shared > 0 || hasColumns && town.Withholds(c) || s.HasPerson && !hasColumns && town.HasTextOf(c, cells) {
 			all = append(all, match{c, shared, hasColumns})
 		}
 	}

@@ -303,9 +303,9 @@ func TestDeskCompletes300Rows(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
 	rows := testenv.Size(6, testenv.Pick(6, 300))
-	sheet := "Naam;Doel;Sinds;Geheim\n"
+	sheet := "Naam;Doel;Sinds;Xq\n"
 	for i := range rows {
-		sheet += fmt.Sprintf("Model %d;Plans round %d.;2021;secret\n", i, i)
+		sheet += fmt.Sprintf("Model %d;Plans round %d.;2021;Quillfeather\n", i, i)
 	}
 	o := startDesk(t, false)
 	b := o.visit("bring").attach("Choose a file", "ours.csv", sheet).press("Continue")
@@ -327,7 +327,7 @@ func TestDeskCompletes300Rows(t *testing.T) {
 		shows(fmt.Sprint("Our guess. Rows: ", rows), say("desk.check.tallies"), "Model 0, Model 1").sign()
 	t.Logf("%d rows: %d answers on %d pages, and the desk took %v", rows, answers, pages, time.Since(began).Round(time.Second))
 	o.ask("show", fmt.Sprint("dep/", rows)).exit(t, 0, fmt.Sprint("Model ", rows-1))
-	if strings.Contains(string(read(t, filepath.Join(o.dir, "ours.yaml"))), "secret") {
+	if strings.Contains(string(read(t, filepath.Join(o.dir, "ours.yaml"))), "Quillfeather") {
 		t.Error("a column without a meaning is published")
 	}
 	b = o.visit("bring").attach("Choose a file", "more.csv", strings.Replace(sheet, "\n", "\nAnother ", 1)).press("Continue")

@@ -77,7 +77,9 @@ func TestDeskSignsTheDifferencesOfATable(t *testing.T) {
 	o.upload("copy.csv", ownRegister).shows(say("update.same")).lacks(say("desk.sign.button"))
 
 	next := edited(ownRegister, "the market.", "the old market.", "Sky Ltd;7 days", "Sky Ltd;90 days", parkRow, "3;Zoo cameras;They film the gate.;;7 days;In use\n")
-	b := o.upload("register 2.csv", next).counts("Changed2New1No longer in the file1Unchanged0").shows("was 7 days now 90 days", "Zoo cameras")
+	// The new row may continue the missing one, whose draft she has edited. The town keeps that doubt first.
+	b := o.upload("register 2.csv", next).shows(say("table.decide.title")).typePassphrase(passphrase).press("Continue")
+	b.counts("Changed2New1No longer in the file1Unchanged0").shows("was 7 days now 90 days", "Zoo cameras")
 	if text := b.text(); strings.Index(text, "Harbour cameras") > strings.Index(text, "Market cameras") || !strings.Contains(text, "Weakens") {
 		t.Errorf("what weakens is not marked and first:\n%s", text)
 	}

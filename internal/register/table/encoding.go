@@ -193,6 +193,10 @@ func decode(data []byte, opt Options) ([]byte, string, error) {
 	if bad >= 0 && c == utf8Charset && isMostlyUTF8(data) {
 		return nil, "", fmt.Errorf("the file's encoding is UTF-8, but line %d has bytes that are not; mend that line", lineAt(text, bad))
 	}
+	if at := c.findUTF8Line(data); at >= 0 {
+		return nil, "", fmt.Errorf("the file mixes two encodings: line %d is UTF-8, and others are not; "+
+			"save each part as UTF-8, and join them again", lineAt(data, at))
+	}
 	// Databases export a stray zero now and then. Many, or a run of them, are damage.
 	const bytesPerZero = 500
 	if zeros := bytes.Count(text, []byte{0}); bad < 0 && ((zeros-1)*bytesPerZero > len(text) || bytes.Contains(text, []byte{0, 0})) {
@@ -231,6 +235,28 @@ func (c *charset) decode(data []byte) ([]byte, int) {
 		}
 	}
 	return text, bad
+}
+
+// findUTF8Line returns the offset of the first line that has a one-byte page's own letters in UTF-8, or -1. Such
+// a page has a meaning for nearly every byte, so it would garble that line without an error.
+func (c *charset) findUTF8Line(data []byte) int {
+	page, isOneByte := c.codec.(*charmap.Charmap)
+	if !isOneByte {
+		return -1
+	}
+
+	isOwnLetter := func(r rune) bool {
+		_, isOwn := page.EncodeRune(r)
+		return isOwn && r >= utf8.RuneSelf
+	}
+	at := 0
+	for line := range bytes.Lines(data) {
+		if utf8.Valid(line) && bytes.ContainsFunc(line, isOwnLetter) {
+			return at
+		}
+		at += len(line)
+	}
+	return -1
 }
 
 // isBinary reports more control bytes than a damaged text has.

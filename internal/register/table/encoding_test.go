@@ -129,6 +129,8 @@ func TestEncodings(t *testing.T) {
 		{"a saved name for a file that became UTF-8", "cp1252", []byte("name\nCafé"), "name / Café"},
 		{"a saved name for a file that became UTF-16", "cp1252", encode(t, "utf-16le", "\ufeffname\nCafé"), "name / Café"},
 		{"a saved name for broken UTF-8", "cp1252", []byte("name\nCafé à côté\nd\xe9serte"), "error: UTF-8, but line 3"},
+		{"two exports that were joined", "cp1252", []byte("name\nd\xe9serte\nCafé"), "error: line 3 is UTF-8"},
+		{"a line that is UTF-8 by chance", "cp1251", encode(t, "windows-1251", "name\nТак\nНі"), "name / Так / Ні"},
 		{"UTF-8 cut in a letter", "", []byte("name\n가람로 입구 앞\n달빛\xea\xb3"), "error: UTF-8, but line 3"},
 		{"the wrong name", "UTF8", korean, "error: line 1"},
 		{"a byte without meaning", "latin1", []byte("name\n" + strings.Repeat("A", 900) + "\nB\x81"), "error: line 3"},

@@ -150,9 +150,7 @@ func (c *comparison) hasTurnedPrivate() bool {
 // hasLostMarks reports whether a column that decides which rows are public is empty throughout, and so would let
 // out a row that it has kept private. A new row may have lost its mark too.
 func (c *comparison) hasLostMarks() bool {
-	isEmpty := func(col int) bool {
-		return !slices.ContainsFunc(c.in.Table.Rows, func(row table.Row) bool { return row.Cell(col) != "" })
-	}
+	isEmpty := func(col int) bool { return !c.in.Table.IsFilled(col) }
 	if !slices.ContainsFunc(c.in.MarkColumns(), isEmpty) {
 		return false
 	}

@@ -145,7 +145,7 @@ func (s *Sheet) fit(t *table.Table, m *mapping.Mapping, isNew map[string]bool) {
 		}
 		c.Seen = true
 
-		if isNew[table.Key(c.Head)] && isFilled(t, col) {
+		if isNew[table.Key(c.Head)] && t.IsFilled(col) {
 			*c = mapping.Column{Head: c.Head, To: mapping.Unused, Undecided: true}
 			s.newColumns = append(s.newColumns, c.Head)
 		}
@@ -184,10 +184,6 @@ func termsIn(t *table.Table, col int, by mapping.Column, language string) map[st
 		}
 	}
 	return terms
-}
-
-func isFilled(t *table.Table, col int) bool {
-	return slices.ContainsFunc(t.Rows, func(row table.Row) bool { return row.Cell(col) != "" })
 }
 
 // checkScript refuses what only a person, or a mapping with the card's version, can decide.
@@ -241,7 +237,7 @@ func (s *Sheet) decisions(as string) update.Decisions {
 		wasUnseen := s.HasCard() && slices.Contains(s.card.Unseen, c.Head) && !isEdited && !s.replaces && c.To.IsPublished()
 		isOpen := c.Undecided && !s.decidesRows(c.Head) || wasUnseen || slices.Contains(guessed, c.Head) && !s.In.IsRegister()
 		col := t.Column(c.Head)
-		if col >= 0 && (isOpen || t.Columns[col].Hidden && c.To.IsPublished()) && !isFilled(t, col) {
+		if col >= 0 && (isOpen || t.Columns[col].Hidden && c.To.IsPublished()) && !t.IsFilled(col) {
 			d.Unseen = append(d.Unseen, c.Head)
 		}
 	}

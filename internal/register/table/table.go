@@ -181,6 +181,11 @@ type More struct {
 	Sign  string // the key that says so
 }
 
+// IsFilled reports whether any row has a cell in a column.
+func (t *Table) IsFilled(col int) bool {
+	return slices.ContainsFunc(t.Rows, func(row Row) bool { return row.Cell(col) != "" })
+}
+
 // Column returns the index of the column with exactly this head, else of the first with the same
 // [Key] of its head or name, else -1.
 func (t *Table) Column(head string) int {

@@ -43,6 +43,19 @@ func TestImportedRecordsAreCompletedTogether(t *testing.T) {
 	o.weakens(1, 3)
 }
 
+func TestALongListOfRecordsToCompleteSaysThatItIsCut(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	o := startDesk(t, false)
+	var file strings.Builder
+	file.WriteString(twoUses)
+	for i := range 499 {
+		fmt.Fprintf(&file, "Register %d,Keeping register %d,Name,No,Contract,None,28 days\n", i, i)
+	}
+	o.upload("uses.csv", file.String()).press("Continue").sign()
+	o.visit("complete").shows("the first 500 of 501 records")
+}
+
 func TestCommandCompletesByTheMapping(t *testing.T) {
 	o := startDesk(t, false)
 	uses := strings.Replace(twoUses, "28 days", "28 days unless a court asks", 1)

@@ -53,8 +53,11 @@ func (v *visit) stayImported() error {
 func (v *visit) complete() error {
 	city := v.city(atOnce)
 	rows := interview.Completion(city, v.Language)
-	rows = rows[:min(len(rows), maxRows)]
 	ticks := &setting{Kind: "checkbox", Name: "record", Label: v.Say("complete.which")}
+	if len(rows) > maxRows {
+		ticks.Hint = v.Say("complete.cut", "count", maxRows, "total", len(rows))
+		rows = rows[:maxRows]
+	}
 	for _, row := range rows {
 		ticks.Choices = append(ticks.Choices, choice{Value: row.Drafts[0].Target, Label: row.Name(row.Drafts[0].Body)})
 	}

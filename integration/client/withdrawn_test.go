@@ -32,6 +32,7 @@ func TestWithdrawnGivesNothingThatStands(t *testing.T) {
 	for isHonest, wantSent := range map[bool]int{true: 1, false: 2} {
 		node.list = func(q *ledgerv1.ListDeclarationsRequest) *ledgerv1.ListDeclarationsResponse {
 			q.OnlyWithdrawn = q.GetOnlyWithdrawn() && isHonest
+			q.IncludeWithdrawn = !isHonest
 			page, err := ledgerv1.NewLedgerServiceClient(conn).ListDeclarations(t.Context(), q)
 			if sent := len(page.GetDeclarations()); err != nil || sent != wantSent {
 				t.Errorf("the node sends %d records, %v, want %d", sent, err, wantSent)

@@ -49,8 +49,6 @@ export interface Line {
   coded?: number;
   uncoded?: number;
   words?: string[];
-  /** @deprecated No line has it. See unproved_page in Summary. */
-  says?: string;
 }
 
 /** One difference between two versions, as in "Differences" of the specification. A value that a version lacks is absent. */

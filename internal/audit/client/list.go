@@ -38,7 +38,7 @@ func (c *Client) List(ctx context.Context, kind declaration.Kind, withdrawn bool
 
 // Withdrawn is List for the withdrawn subjects of a kind alone.
 func (c *Client) Withdrawn(ctx context.Context, kind declaration.Kind, each func(*Record) error) error {
-	req := &ledgerv1.ListDeclarationsRequest{PageSize: listPage, Kind: kind.Prefix(), IncludeWithdrawn: true, OnlyWithdrawn: true}
+	req := &ledgerv1.ListDeclarationsRequest{PageSize: listPage, Kind: kind.Prefix(), OnlyWithdrawn: true}
 	return c.list(ctx, req, kind, nil, func(rec *Record) error {
 		if rec.Statement.Operation != declaration.Withdraw {
 			return &UnverifiedError{"the list of withdrawn records", fmt.Errorf("%s is not withdrawn", rec.Statement.Subject)}

@@ -1348,7 +1348,7 @@ type ListDeclarationsRequest struct {
 	Kind string `protobuf:"bytes,3,opt,name=kind,proto3" json:"kind,omitempty"`
 	// Also withdrawn ones.
 	IncludeWithdrawn bool `protobuf:"varint,4,opt,name=include_withdrawn,json=includeWithdrawn,proto3" json:"include_withdrawn,omitempty"`
-	// Only withdrawn ones. An older node ignores this, so set include_withdrawn too.
+	// Only withdrawn ones, whatever include_withdrawn says.
 	OnlyWithdrawn bool `protobuf:"varint,5,opt,name=only_withdrawn,json=onlyWithdrawn,proto3" json:"only_withdrawn,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

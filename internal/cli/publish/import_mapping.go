@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -85,10 +86,15 @@ func (im *importing) stop(a *app.App, cause error) error {
 	if hint := encodingHint(cause); hint != "" {
 		return im.stopForEncoding(a, cause, hint)
 	}
-	_, isMissing := errors.AsType[*importer.MissingColumnsError](cause)
+	missing, isMissing := errors.AsType[*importer.MissingColumnsError](cause)
 	if isMissing && im.HasCard() {
+		edit := "take them out, or give them their new headers,"
+		marksRows := func(c mapping.Column) bool { return c.To == mapping.Publish && slices.Contains(missing.Heads, c.Head) }
+		if slices.ContainsFunc(im.Mapping().Columns, marksRows) {
+			edit = "give them their new headers" // Only a person can drop the column that marks private rows.
+		}
 		return app.Usage(cause, "nothing was published; put these columns back, run this in a terminal without --yes, or bring the file to the desk"+
-			im.offerMapping("take them out, or give them their new headers,"))
+			im.offerMapping(edit))
 	}
 	if isMissing {
 		return app.Usage(cause, "take these columns out of "+term.Line(im.mapping)+", or give them the headers that the file has")

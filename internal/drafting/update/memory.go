@@ -35,6 +35,8 @@ type memory struct {
 	Hidden []string `json:"hidden,omitempty"`
 	// KeptBack has the columns that the folder's last reading of each table has kept private.
 	KeptBack []keptBack `json:"kept_back,omitempty"`
+	// TakenBack has the marks of the columns that the folder has taken back, by the fingerprint of their table's name.
+	TakenBack map[string][]string `json:"taken_back,omitempty"`
 	// Drafted has the folder's last runs with new rows.
 	Drafted []draftedRun `json:"drafted,omitempty"`
 
@@ -86,6 +88,7 @@ func (c *comparison) remember(rows []declined, hidden []string) ([]byte, error) 
 	out.Declined = rows
 	out.Hidden = hidden
 	out.KeptBack = c.keptBackAfter()
+	out.TakenBack = c.takenBackAfter()
 	out.Drafted = c.draftedAfter()
 
 	if c.filed != nil {
@@ -102,7 +105,7 @@ func (c *comparison) remember(rows []declined, hidden []string) ([]byte, error) 
 			}
 		}
 	}
-	if c.given.memory == nil && c.filed == nil && len(rows)+len(hidden)+len(out.KeptBack) == 0 {
+	if c.given.memory == nil && c.filed == nil && len(rows)+len(hidden)+len(out.KeptBack)+len(out.TakenBack) == 0 {
 		return nil, nil
 	}
 

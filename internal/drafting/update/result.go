@@ -41,6 +41,8 @@ type Log struct {
 	AllowsNew bool
 	// HasPerson says that somebody sees the differences before they are signed.
 	HasPerson bool
+	// IsMappingChosen says that somebody has named or edited the mapping for this reading.
+	IsMappingChosen bool
 	// Same has the subject of the record that a new row continues under another name, by the row's key.
 	Same map[string]string
 	// Stops has what was erased, and what release 0.8.0 left out. It may be nil.

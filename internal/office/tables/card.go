@@ -45,6 +45,7 @@ func (s *Sheet) follow(c *update.Card) error {
 	how := readingOf(in.Mapping)
 	m.Encoding, m.Sheet, m.Header, m.Hidden, m.Turned = how.Encoding, how.Sheet, how.Header, how.Hidden, how.Turned
 	isNew := s.newColumnsOf(in.Table, m, decided, decisions.Unseen)
+	s.addTakenBack(isNew, m)
 	m.Inherit(withoutProvable(decided.Unsealed(in.Table)))
 	s.fit(in.Table, m, isNew)
 
@@ -93,6 +94,16 @@ func (s *Sheet) newColumnsOf(t *table.Table, given, decided *mapping.Mapping, un
 		isNew[table.Key(c.Head)] = (decided.ColumnLike(c.Head) == nil || isUnseen) && !isSaid
 	}
 	return isNew
+}
+
+// addTakenBack adds the columns that the folder has taken back, unless a mapping with the card's version decides them.
+func (s *Sheet) addTakenBack(isNew map[string]bool, given *mapping.Mapping) {
+	memory, _ := s.folder.TableMemory() // A plan reports a memory that can't be read.
+	s.takenBack, _ = s.card.TakenBackIn(memory)
+	for _, header := range s.takenBack {
+		said := given.ColumnLike(header)
+		isNew[table.Key(header)] = !s.replaces || said == nil || said.Undecided
+	}
 }
 
 // twinNumber ends the header of a column that has the same one as an earlier column.
@@ -199,7 +210,8 @@ func (s *Sheet) checkScript() error {
 		return c == nil || !c.Undecided
 	})
 	if len(open) > 0 {
-		return &NewColumnsError{open}
+		isOther := func(header string) bool { return !slices.Contains(s.takenBack, header) }
+		return &NewColumnsError{open, !slices.ContainsFunc(open, isOther)}
 	}
 	return nil
 }

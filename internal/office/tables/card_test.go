@@ -3,6 +3,7 @@ package tables_test
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -427,5 +429,92 @@ func TestAVersionFromBeforeALossReplacesNoRestoredCard(t *testing.T) {
 	c.cards["list"].Version = saved.Version // as if the town had counted up to it again
 	if _, err := c.plan(openSheet(t, t.TempDir(), "", []byte(suppliers), stale+wider)); !errors.As(err, new(*tables.VersionError)) {
 		t.Errorf("the old line replaces other decisions of the same count: %v", err)
+	}
+}
+
+func TestAColumnThatAnImportHasTakenBackIsUndecided(t *testing.T) {
+	const places = "Location,Latitude,Longitude,Address\nMarket,52.3731,4.8926,Nimbrel\nStation,52.3791,4.9003,Corvane\n"
+	const ofPlaces = "public: yes\nrows: places\ncolumns: {Location: site.label, Latitude: site.latitude, Longitude: site.longitude, Address: site.address}"
+	wider := strings.Replace(noVendor, "unused", "vendor", 1)
+	for name, tc := range map[string]struct{ as, file, first, then, column string }{
+		"a column of systems": {"", suppliers, wider, noVendor, "Supplier"},
+		"a column of places":  {"cameras", places, ofPlaces, strings.Replace(ofPlaces, "site.address", "unused", 1), "Address"},
+		"a rule":              {"", suppliers, noVendor, strings.Replace(noVendor, "yes", "{column: Supplier, yes: [Nimbrel, Corvane]}", 1), "Supplier"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c, folder := newCity(t), t.TempDir()
+			open := func(yaml string) *tables.Sheet { return openSheet(t, folder, tc.as, []byte(tc.file), yaml) }
+			c.update(open(tc.first))
+
+			copies, err := workspace.TablesOf(slices.Collect(maps.Values(c.cards)))
+			check(t, err)
+			plan, err := open(tc.then).Plan(tables.City{Cards: copies})
+			check(t, err)
+			if want := (tables.Warning{Kind: "taken_back", Name: tc.column}); !slices.Contains(plan.Warnings, want) {
+				t.Errorf("the import warns of %v, want %v", plan.Warnings, want)
+			}
+			out, err := plan.Drafts(tables.Choices{})
+			check(t, err)
+			check(t, out.Commit())
+
+			var version string
+			for _, yaml := range []string{"", tc.first} {
+				s := open(yaml)
+				_, err = c.plan(s)
+				if found, ok := errors.AsType[*tables.NewColumnsError](err); !ok || !found.AreTakenBack || !slices.Equal(found.Heads, []string{tc.column}) {
+					t.Fatalf("the job with the mapping %q: %v, want a NewColumnsError of %s", yaml, err, tc.column)
+				}
+				version = fmt.Sprintf("version: %d\n", s.CardVersion())
+			}
+
+			c.update(open(version + tc.first))
+			if _, err := c.plan(open("")); err != nil {
+				t.Errorf("the job after a decision: %v", err)
+			}
+		})
+	}
+}
+
+func TestAColumnThatAnAdoptionHasRefusedIsUndecided(t *testing.T) {
+	for _, confirmed := range [][]string{nil, {"dep/2"}} {
+		c := newCity(t)
+		c.update(openSheet(t, t.TempDir(), "", []byte(suppliers), noVendor))
+		clear(c.cards) // An earlier release wrote none.
+
+		plan, err := c.plan(openSheet(t, t.TempDir(), "", []byte(suppliers), strings.Replace(noVendor, "unused", "vendor", 1)))
+		check(t, err)
+		choices := plan.KeepAll()
+		for _, key := range confirmed {
+			delete(choices.Keep, key)
+		}
+		choices.Confirm = confirmed
+		c.take(plan, choices)
+
+		_, err = c.plan(openSheet(t, t.TempDir(), "", []byte(suppliers+potholes), ""))
+		if stops := errors.As(err, new(*tables.NewColumnsError)); stops != (confirmed == nil) || c.has("Corvane") == stops {
+			t.Errorf("with a yes to %v, the next job gives %v, and this is public:\n%s", confirmed, err, c.signed.String())
+		}
+	}
+}
+
+func TestAChangeThatARestoredLogHasLostNeedsItsOwnYes(t *testing.T) {
+	c, named := newCity(t), []byte(strings.Replace(suppliers, "full bins", "the bins of Jan Visser", 1))
+	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers), noVendor))
+	backup := maps.Clone(c.revisions)
+	c.update(openSheet(t, t.TempDir(), "", named, ""))
+
+	c.revisions = backup
+	c.signed.Reset()
+	c.cards["list"].IsVouched = false
+	c.cards["list"].MayBeOutdated = true
+	for range 2 { // The first run confirms the card.
+		s := openSheet(t, t.TempDir(), "", []byte(strings.Replace(string(named), "Answers", "Takes", 1)), "")
+		s.HasPerson = true
+		if c.update(s, update.All); c.has("Visser") || !c.has("Takes questions") {
+			t.Fatalf("want only the change that is new:\n%s", c.signed.String())
+		}
+	}
+	if c.update(openSheet(t, t.TempDir(), "", named, ""), "dep/2"); !c.has("Visser") {
+		t.Error("its own yes does not publish the row")
 	}
 }

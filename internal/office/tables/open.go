@@ -54,9 +54,16 @@ func (e *VersionError) Error() string {
 }
 
 // NewColumnsError means that a script's file has filled columns about which the table's card decides nothing.
-type NewColumnsError struct{ Heads []string }
+type NewColumnsError struct {
+	Heads []string
+	// AreTakenBack says that the card does decide, but an import in this folder has chosen otherwise since.
+	AreTakenBack bool
+}
 
 func (e *NewColumnsError) Error() string {
+	if e.AreTakenBack {
+		return fmt.Sprintf("an import in this folder has kept more private than the town has decided, in these columns: %q", e.Heads)
+	}
 	return fmt.Sprintf("nobody has decided about these columns of the table, which may mark rows as private: %q", e.Heads)
 }
 
@@ -80,6 +87,8 @@ type identity struct {
 	// newColumns and lostColumns have the headers of the filled columns that the card lacks, and of the
 	// used ones that the file lacks.
 	newColumns, lostColumns []string
+	// takenBack has those of the columns that the folder has taken back.
+	takenBack []string
 }
 
 // Recognise finds the sheet's table among the city's, and reads the file by that table's card. It links the

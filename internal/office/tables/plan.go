@@ -161,6 +161,7 @@ func (p *Plan) read(city City, opt importer.Options) error {
 	}
 	log := city.log()
 	log.Private, log.Same, log.HasPerson, log.AllowsNew = private, s.same(), s.HasPerson, true
+	log.IsMappingChosen = s.isGivenByName || len(s.Edits) > 0
 	if log.Stops == nil {
 		log.Stops = stopListOf(s, city)
 	}

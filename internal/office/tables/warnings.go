@@ -32,6 +32,9 @@ func (p *Plan) warnings(opt importer.Options) (all []Warning) {
 	for _, header := range p.sheet.lostColumns {
 		all = append(all, Warning{Kind: "lost_column", Name: header})
 	}
+	for _, header := range p.TakenBack() {
+		all = append(all, Warning{Kind: "taken_back", Name: header})
+	}
 	if p.IsAdoption {
 		all = append(all, Warning{Kind: "adoption"})
 	}

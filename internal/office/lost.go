@@ -90,6 +90,8 @@ type Lost struct {
 	index uint64
 	// erasures counts the lost ones of its record. So many earlier revisions may never come back.
 	erasures uint32
+	// leaf is that of the revision which an order erases now. A colleague may have sent the text again.
+	leaf [sha256.Size]byte
 }
 
 // Erases reports whether it is the order to erase a text that the log has again.
@@ -240,7 +242,11 @@ func (l *Lost) isSettled(ctx context.Context, node *client.Client) (bool, error)
 	}
 	if e := s.Erasure(l.Body); e != nil { // What it erases may be lost too.
 		all, err := node.History(ctx, l.about(), "")
-		return client.IsMissing(err) || err == nil && !slices.ContainsFunc(all, func(r *client.Record) bool { return r.Hash == e.Leaf && r.ErasedBy == nil }), nil
+		at := slices.IndexFunc(all, func(r *client.Record) bool { return r.Statement.BodySHA256 == e.Body && r.ErasedBy == nil })
+		if at >= 0 {
+			l.leaf = all[at].Hash
+		}
+		return client.IsMissing(err) || err == nil && at < 0, nil
 	}
 	if l.erasures > 0 { // It may have come back as an earlier revision, or have nothing left to withdraw.
 		newest, err := node.Link(ctx, s.Subject.String(), 0)

@@ -20,6 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
 )
 
 // Resend signs lost records again, with their numbers, texts and effective dates, and saves the new
@@ -53,6 +54,7 @@ func (o *Office) resend(ctx context.Context, dir string, list *StopList, batch [
 	}
 	var subs []draft.Submission
 	for _, l := range batch {
+		o.aimOrder(ctx, dir, l)
 		sub, err := o.signAgain(ctx, l)
 		if err == nil {
 			err = o.attachAgain(ctx, dir, l.Body)
@@ -74,6 +76,18 @@ func (o *Office) resend(ctx context.Context, dir string, list *StopList, batch [
 		err, sent.Files = errors.Join(err, unsaved), append(sent.Files, batch[i].File)
 	}
 	return err
+}
+
+// aimOrder lets a lost order erase the revision that has its text now, and tells the stop list of that notice.
+func (o *Office) aimOrder(ctx context.Context, dir string, l *Lost) {
+	order := l.Body.GetNotice().GetErasure()
+	if !l.Erases() || l.leaf == [sha256.Size]byte{} || bytes.Equal(order.GetLeaf(), l.leaf[:]) {
+		return
+	}
+	order.Leaf = l.leaf[:]
+	if n, ok := stoplist.NoticeOf(l.Body, o.Now()); ok {
+		o.exchange(ctx, cmp.Or(o.Home, Folder(dir)), []stoplist.Entry{n.Entry(o.Node.Known().City)})
+	}
 }
 
 // checkLost refuses words that were erased after the records were first signed.

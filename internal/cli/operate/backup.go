@@ -98,7 +98,7 @@ func sayRestoreRisks(a *app.App, m config.Member, got *admin.Restored, inStore b
 	case m.Root != "":
 		warn(risk + "The node erases it again when it has fetched the later entries from the mirrors.")
 	default:
-		warn(risk + "Ask the officers before you start the node. If they have erased more, move the data away, and restore again with --erasures-from and their receipts.")
+		warn(risk + "Ask the officers before you start the node. If they have erased more, move the data away, and restore again with --erasures-from and their whole folders.")
 	}
 }
 
@@ -111,7 +111,7 @@ sheet it restores keys, settings, logs and served desks, and declares the loss a
 A backup may hold texts that were erased after it was made. They are left out if
 state/ lists them, or the old data do, in a folder like data.broken beside
 data/. With --erasures-from, name old data that lie elsewhere, a newer backup,
-or, for a lone log, the officers' receipts of erasures.
+or, for a lone log, each officer's whole folder, with its hidden files.
 
 --after-loss is for a lone node whose disk is gone, or a pilot whose backup was
 made by hand. Put its keys and settings back first. Its logs then go on from the
@@ -132,7 +132,7 @@ func restoreCommand(a *app.App) *cobra.Command {
 	file, city := configFlag(cmd), cityFlag(cmd)
 	var opts admin.RestoreOptions
 	cmd.Flags().BoolVar(&opts.TakeUnsigned, "take-unsigned", false, "also take entries that the log has not signed yet")
-	cmd.Flags().StringArrayVar(&opts.ErasuresFrom, "erasures-from", nil, "`path` of data or receipts with later erasures")
+	cmd.Flags().StringArrayVar(&opts.ErasuresFrom, "erasures-from", nil, "`path` of data, or of an officer's folder, with later erasures")
 	afterLoss := cmd.Flags().Bool("after-loss", false, "go on without what came after the backup, and declare that loss")
 	var r rescuing
 	r.flags(cmd)

@@ -14,6 +14,23 @@ func (c *comparison) mayLackNoes() bool {
 	return c.IsAdoption || c.card.MayBeOutdated || isExported && !c.log.HasPerson
 }
 
+// lostChanges returns the subjects of the records whose last change by this table a restored log may lack. A colleague
+// may have erased words of that change, and the log has lost that order too.
+func (c *comparison) lostChanges() map[string]bool {
+	if !c.card.MayBeOutdated {
+		return nil
+	}
+	isLost := func(of revision) bool {
+		r := c.bySubject[of.Subject]
+		return r == nil || r.Statement.Revision < of.Number
+	}
+	lost := map[string]bool{}
+	for _, e := range c.card.Rows {
+		lost[e.Subject] = e.isLinked && (e.Pending != nil || slices.ContainsFunc(e.Said.Of, isLost))
+	}
+	return lost
+}
+
 // untracedRows tells which new rows may have been left out before.
 type untracedRows struct {
 	isAny bool

@@ -88,6 +88,7 @@ type tester struct {
 	missingWithholders []*Record
 	texts              map[string]bool // see declinedTexts
 	struck             map[string]bool // see struckEarlier
+	lost               map[string]bool // see lostChanges
 	hidden, aside      hiddenRows
 	untraced           untracedRows
 	hasTurned          bool    // see hasTurnedPrivate and hasLostMarks
@@ -98,6 +99,7 @@ func (c *comparison) newTester() *tester {
 	t := &tester{comparison: c, others: c.newOtherRecords(), listed: newListedRows(c.log.Stops), texts: c.declinedTexts()}
 	t.orphans = append(c.findOrphans(), c.erasedOrphans()...)
 	t.struck = c.struckEarlier()
+	t.lost = c.lostChanges()
 	t.hidden, t.aside = c.indexHidden()
 	t.untraced = c.indexUntraced()
 	t.hasTurned = c.log.AllowsNew && (c.hasTurnedPrivate() || c.hasLostMarks())
@@ -158,7 +160,7 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 		return MayBePrivate, nil
 	case a.row.State == Changed && !a.row.IsList && t.listed.hasCell(t.in, t.in.Table.Rows[a.row.Index-1]):
 		return MayBePrivate, nil
-	case t.isMarkedSecret(a.row), a.losesEdits:
+	case t.isMarkedSecret(a.row), a.losesEdits, a.row.State == Changed && t.lost[a.row.Subject.String()]:
 		t.needsOwnYes[a.row.Key] = true
 		return MayBePrivate, nil
 	case t.wasHidden(a), t.mayBeTwin(a):

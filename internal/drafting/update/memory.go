@@ -131,7 +131,7 @@ func WithFile(content []byte, in *importer.Input, opt importer.Options) ([]byte,
 		m.Hidden = union(m.Hidden, joinMarks(rows))
 		m.KeptBack = withReading(m.KeptBack, in.Table, func(column table.Column) bool { return column.Hidden && !in.Mapping.Hidden })
 	}
-	m.outdate(in.Table)
+	m.outdate(in)
 	if content == nil && m.Hidden == nil && m.KeptBack == nil {
 		return nil, nil
 	}

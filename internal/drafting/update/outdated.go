@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/drafting/assumption"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
@@ -18,6 +20,10 @@ type draftedRun struct {
 	Rows map[string]string `json:"rows"`
 	// Sample has the digests of the table's first rows, by which a file without the drafted ones is known.
 	Sample []string `json:"sample"`
+	// Heads and Names have the fingerprints of its headers and of those rows' names. They tell a file in which a whole
+	// column was deleted or rewritten.
+	Heads []string `json:"heads,omitempty"`
+	Names []string `json:"names,omitempty"`
 	// Outdated has the marks of the rows that the table's last file had otherwise, or lacked.
 	Outdated []string `json:"outdated,omitempty"`
 }
@@ -37,12 +43,42 @@ func digestsOf(t *table.Table) []string {
 	return append(all, fingerprint(slices.Sorted(slices.Values(all))...))
 }
 
+// namesOf returns the fingerprints of what some rows of a file are called.
+func namesOf(in *importer.Input, rows []table.Row) (all []string) {
+	for _, column := range in.Mapping.Columns {
+		col := in.Table.Column(column.Head)
+		if col < 0 || column.To != mapping.Name && !slices.Contains(labelFields, column.To) {
+			continue
+		}
+		for _, row := range rows {
+			if text := row.Cell(col); text != "" {
+				all = append(all, fingerprint("name", text))
+			}
+		}
+	}
+	return all
+}
+
+func headMarksOf(t *table.Table) (all []string) {
+	for _, column := range t.Columns {
+		all = append(all, headMark(column.Head))
+	}
+	return all
+}
+
+// isOfFile reports whether a file has one of the sampled rows: as it was, or by its name and under no other header.
+func (run draftedRun) isOfFile(t *table.Table, isPresent map[string]bool) bool {
+	has := func(sum string) bool { return isPresent[sum] }
+	isNewHead := func(head string) bool { return !slices.Contains(run.Heads, head) }
+	return slices.ContainsFunc(run.Sample, has) || slices.ContainsFunc(run.Names, has) && !slices.ContainsFunc(headMarksOf(t), isNewHead)
+}
+
 // outdate holds the remembered runs against a file. It leaves those of other tables as they are.
-func (m *memory) outdate(t *table.Table) {
+func (m *memory) outdate(in *importer.Input) {
 	if m.Drafted == nil {
 		return
 	}
-	isPresent := setOf(digestsOf(t))
+	isPresent := setOf(slices.Concat(digestsOf(in.Table), namesOf(in, in.Table.Rows)))
 	for i, run := range m.Drafted {
 		var outdated []string
 		for mark, digest := range run.Rows {
@@ -50,7 +86,7 @@ func (m *memory) outdate(t *table.Table) {
 				outdated = append(outdated, mark)
 			}
 		}
-		if len(outdated) < len(run.Rows) || slices.ContainsFunc(run.Sample, func(digest string) bool { return isPresent[digest] }) {
+		if len(outdated) < len(run.Rows) || run.isOfFile(in.Table, isPresent) {
 			m.Drafted[i].Outdated = union(nil, outdated)
 		}
 	}
@@ -71,8 +107,11 @@ func (o *Outcome) NoteDrafted() error {
 		return err
 	}
 
-	digests := digestsOf(o.of.in.Table)
+	t := o.of.in.Table
+	digests := digestsOf(t)
 	run := draftedRun{ID: o.Run.ID, Rows: map[string]string{}, Sample: digests[:min(len(digests), sampled)]}
+	run.Heads = headMarksOf(t)
+	run.Names = namesOf(o.of.in, t.Rows[:min(len(t.Rows), sampled)])
 	for _, d := range o.New {
 		if p := o.pairs[d]; o.of.isPlaces {
 			run.Rows[p.mark()] = digests[len(digests)-1]
@@ -107,7 +146,7 @@ func (c *comparison) draftedAfter() []draftedRun {
 	if len(next.Drafted) == 0 {
 		return nil
 	}
-	next.outdate(c.in.Table)
+	next.outdate(c.in)
 	return next.Drafted
 }
 

@@ -94,3 +94,30 @@ func TestDraftsKnowThatTheirRowHasChangedSince(t *testing.T) {
 		}
 	}
 }
+
+func TestDraftsKnowAFileInWhichEveryRowHasChanged(t *testing.T) {
+	const header = "Name,Description,Supplier\n"
+	for name, later := range map[string]struct {
+		file     string
+		outdated int
+	}{
+		"a deleted column":   {strings.NewReplacer(",Supplier", "", ",Nimbrel", "", ",Corvane", "").Replace(suppliers), 3},
+		"an emptied column":  {strings.NewReplacer("Nimbrel", "", "Corvane", "").Replace(suppliers), 3},
+		"a rewritten column": {strings.NewReplacer("Nimbrel", "A firm", "Corvane", "A firm").Replace(suppliers), 3},
+		"another table":      {header + potholes, 0},
+		"a namesake":         {"Name,Purpose\nPermit check,Issuing permits.\n", 0},
+	} {
+		folder := t.TempDir()
+		old := draftsOf(t, openSheet(t, folder, "", []byte(suppliers), ""))
+		check(t, old.Commit())
+		check(t, openSheet(t, folder, "", []byte(later.file), "").NoteFile())
+
+		memory, err := workspace.Folder(folder).TableMemory()
+		check(t, err)
+		found, err := old.Run.OutdatedAmong(old.New, memory)
+		check(t, err)
+		if len(found) != later.outdated {
+			t.Errorf("%s makes %d drafts outdated, want %d", name, len(found), later.outdated)
+		}
+	}
+}

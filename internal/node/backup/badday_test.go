@@ -187,6 +187,20 @@ func TestSetUpThatFailsChangesNothing(t *testing.T) {
 	fail(s.folder+"-new", func(string) (string, error) { return filepath.Join(home, "missing", "sheet.txt"), nil })
 }
 
+func TestOnlyOneSetUpHandsOverASheet(t *testing.T) {
+	s := newSite(t)
+	setUp := func(handOver func(string) (string, error)) error {
+		_, err := SetUp(t.Context(), Setup{Dir: s.dir, Folder: s.folder, NewSheet: true, HandOver: handOver, Desks: s.desks(), Now: time.Now})
+		return err
+	}
+	must(t, setUp(func(string) (string, error) {
+		if err := setUp(func(string) (string, error) { return "", nil }); err == nil || !strings.Contains(err.Error(), "another command") {
+			t.Errorf("a second run meanwhile: %v, want a refusal that names the first", err)
+		}
+		return "", nil
+	}))
+}
+
 func TestWrappedSheetIsRead(t *testing.T) {
 	s := newSite(t)
 	for width := 30; width < 80; width++ {

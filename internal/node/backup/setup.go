@@ -120,6 +120,16 @@ func SetUp(ctx context.Context, o Setup) (lacks, err error) {
 	if err := Try(o.Folder, o.Dir); err != nil {
 		return nil, err
 	}
+
+	// Two runs at once would each hand over a sheet, of which only one counts.
+	own, err := lockStore(ctx, filepath.Dir(pilot.ConfigFile(o.Dir)), 0)
+	if errors.Is(err, errBusy) {
+		return nil, errors.New("another command is setting up this pilot's backup")
+	} else if err != nil {
+		return nil, err
+	}
+	defer own.close()
+
 	cfg, err := config.LoadFile(pilot.ConfigFile(o.Dir))
 	if err != nil {
 		return nil, err

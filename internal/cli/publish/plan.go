@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -14,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/drafting/review"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/connect"
 	"github.com/cityproof/cityproof/internal/register/changes"
@@ -177,11 +179,21 @@ func printReview(a *app.App, plan *office.Plan) {
 func sayNotes(notes []review.Note, kinds ...review.Kind) (texts []string) {
 	for _, note := range notes {
 		if slices.Contains(kinds, note.Kind) {
-			where := strings.TrimSpace(cmp.Or(note.Other, office.RecordName(note.Draft)) + " " + note.Field)
+			where := strings.TrimSpace(cmp.Or(note.Other, office.RecordName(note.Draft)) + " " + countedFromOne(note.Field))
 			texts = append(texts, where+": "+typed(note.Say(words.English())))
 		}
 	}
 	return firstTexts(texts)
+}
+
+var listPosition = lazy.Regexp(`\[\d+\]`)
+
+// countedFromOne returns a field's path with the positions that an amendment takes.
+func countedFromOne(path string) string {
+	return listPosition().ReplaceAllStringFunc(path, func(position string) string {
+		n, _ := strconv.Atoi(strings.Trim(position, "[]")) // It has only digits.
+		return fmt.Sprintf("[%d]", n+1)
+	})
 }
 
 // printLowNumbers shows the officer what readers will be told beside a yearly report.

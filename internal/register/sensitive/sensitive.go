@@ -41,7 +41,7 @@ func In(text string) Kind {
 	if Mask(text) != text {
 		return Secret
 	}
-	if !hasNumber(text) {
+	if text = withPlainNumbers(text); !hasNumber(text) {
 		return ""
 	}
 	text = link.ReplaceAllString(text, "$1")
@@ -54,6 +54,29 @@ func In(text string) Kind {
 		}
 	}
 	return ""
+}
+
+// withPlainNumbers puts ASCII in place of the digits, dashes and spaces with which other keyboards and word processors write numbers.
+func withPlainNumbers(text string) string {
+	beginnings := []string{"\u00a0", "\u202f", "\u2011", "\u2013", "\xef\xbc", "\xd9\xa0", "\xdb\xb0"} // A number in Arabic digits has a zero.
+	if !slices.ContainsFunc(beginnings, func(s string) bool { return strings.Contains(text, s) }) {
+		return text
+	}
+	return strings.Map(func(r rune) rune {
+		switch {
+		case r == '\u00a0', r == '\u202f':
+			return ' '
+		case r == '\u2011', r == '\u2013':
+			return '-'
+		case '！' <= r && r <= '９':
+			return r - '！' + '!'
+		case '٠' <= r && r <= '٩':
+			return r - '٠' + '0'
+		case '۰' <= r && r <= '۹':
+			return r - '۰' + '0'
+		}
+		return r
+	}, text)
 }
 
 // hasNumber reports whether a text has a run of digits and separators that is worth a closer look. Few have.

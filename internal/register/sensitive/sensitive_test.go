@@ -13,7 +13,10 @@ func TestWhatIsSensitive(t *testing.T) {
 			"https://maps.example/?key=Made-up-0123456789abcdef", "https://Made-up-0123456789abcdef@git.example/a",
 		},
 		Network: {"00:00:5E:00:53:01", "00-00-5e-00-53-af", "Pole 4 (192.0.2.10)", "http://192.0.2.10/live", "2001:db8::1"},
-		Phone:   {"Lensworks (07700 900123)", "+31 20 555 0100", "(202) 555-0100", "01.99.00.12.34", "担当 03-5555-0100", "Tel. 55501000"},
+		Phone: {
+			"Lensworks (07700 900123)", "+31 20 555 0100", "(202) 555-0100", "01.99.00.12.34", "担当 03-5555-0100", "Tel. 55501000",
+			"０３－５５５５－０１００", "٠٥٥٥٥٥٠١٠٠", "020–5550100", "020\u00a05550100",
+		},
 		"": {
 			"https://city.example:8443/@town?key=parking", "https://city.example/doc/0123456789", "info@city.example", "01-02-2024 10:30", "2024-01-02T10:30:00",
 			"52.0123456789, 4.0123456789", "Regulation 2016/679, article 6.1.2.3", "1,000,000,000", "ISO 27001:2022", "A password protects it.",

@@ -7,11 +7,15 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"os"
 	"slices"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/alliance/roster"
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ledger"
+	"github.com/cityproof/cityproof/internal/ledger/cardfile"
+	"github.com/cityproof/cityproof/internal/ledger/stopfile"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -41,7 +45,7 @@ func (o Options) readReceipts(verify func(*receipt.Receipt) *receipt.Verdict) (a
 			}
 			all = append(all, proven{v, r})
 		}
-		if len(all) == before {
+		if len(all) == before && !hasDecisions(path) {
 			return nil, office.Misuse.Of(fmt.Errorf("%s holds no receipt that these logs' keys have signed", path), "nothing was restored; correct --erasures-from, or leave it out")
 		}
 		if unproven > 0 {
@@ -50,6 +54,14 @@ func (o Options) readReceipts(verify func(*receipt.Receipt) *receipt.Verdict) (a
 	}
 	slices.SortStableFunc(all, func(a, b proven) int { return cmp.Compare(a.Index, b.Index) })
 	return all, nil
+}
+
+// hasDecisions reports whether a folder has cards or a stop list. Keeping something private leaves no receipt.
+func hasDecisions(folder string) bool {
+	entries, _ := os.ReadDir(folder) // A file has none.
+	return slices.ContainsFunc(entries, func(e os.DirEntry) bool {
+		return strings.HasPrefix(e.Name(), cardfile.FolderPrefix) || strings.HasPrefix(e.Name(), stopfile.FolderPrefix)
+	})
 }
 
 type proven struct {

@@ -107,6 +107,7 @@ func (g *guesser) columns() {
 		_, hasOriginal := originals[col]
 		switch {
 		case filled[col] == 0 && (r != surely || c.Hidden):
+		case f != "" && !g.hints.IsCopy && isMarkedPrivate(c.Head, f):
 		case hasOriginal, f != "" && isTranslation(g.t, c.Head, g.hints.Language):
 		case (f == "" || f == ID || f == SiteID && r != surely || f == Number) && g.isRunning(col, f != ""):
 			g.m.Columns[col].To = Number

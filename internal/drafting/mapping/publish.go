@@ -72,6 +72,18 @@ func IsSecretMarking(head, text string) bool {
 	return len(text) <= longest && (isAmong(text, markings) || isAmong(text, looseMarkings) && hasAny(tokens(head), gradingStems))
 }
 
+// isMarkedPrivate reports whether a head that would mean a field says that its cells are not for the public, as
+// "Supplier (confidential)" does. Recipients may be internal, and personal data sensitive.
+func isMarkedPrivate(head string, f Field) bool {
+	takesLoose := f != Recipients && f != PersonalData && f != SpecialCategories
+	parts := strings.FieldsFunc(strings.ReplaceAll(head, " - ", ","), func(r rune) bool { return strings.ContainsRune("–—,;:!()[]（）【】\n", r) })
+	isMark := func(part string) bool {
+		return isAmong(part, markings) || isAmong(part, sureForbid) || takesLoose && isAmong(part, looseMarkings)
+	}
+	first, _, _ := strings.Cut(head, " ")
+	return len(parts) > 1 && slices.ContainsFunc(parts, isMark) || takesLoose && first != head && isAmong(first, markings)
+}
+
 // doubtsYes reports whether to ask what a yes in a Publish column means. Under "Exempt from
 // publication?" it is no leave to publish. A script is stopped only by such a head, which says more
 // of publishing than we can read. Under any other, its author has said that a yes publishes.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/ground/lazy"
@@ -244,12 +245,22 @@ func (s *Sheet) decisions(as string) update.Decisions {
 	}
 
 	guessed := s.guessedColumns()
+	keptBack := map[importer.Line]bool{}
+	if guessed != nil && !s.In.IsRegister() {
+		for _, left := range s.KeptBack() {
+			keptBack[importer.Line{Sheet: left.Sheet, Number: left.Line}] = true
+		}
+	}
 	for _, c := range m.Columns {
 		_, isEdited := s.Edits[c.Head]
 		wasUnseen := s.HasCard() && slices.Contains(s.card.Unseen, c.Head) && !isEdited && !s.replaces && c.To.IsPublished()
 		isOpen := c.Undecided && !s.decidesRows(c.Head) || wasUnseen || slices.Contains(guessed, c.Head) && !s.In.IsRegister()
 		col := t.Column(c.Head)
-		if col >= 0 && (isOpen || t.Columns[col].Hidden && c.To.IsPublished()) && !t.IsFilled(col) {
+		if col < 0 {
+			continue
+		}
+		isEmpty := !t.IsFilled(col) || slices.Contains(guessed, c.Head) && !s.isFilledInPublic(col, keptBack)
+		if isEmpty && (isOpen || t.Columns[col].Hidden && c.To.IsPublished()) {
 			d.Unseen = append(d.Unseen, c.Head)
 		}
 	}
@@ -267,6 +278,13 @@ func (s *Sheet) decisions(as string) update.Decisions {
 	slices.Sort(d.Unseen)
 	d.Mapping = string(sealed.Format(nil))
 	return d
+}
+
+// isFilledInPublic reports whether a column has a cell in any row but some lines. Nobody has agreed to the others.
+func (s *Sheet) isFilledInPublic(col int, but map[importer.Line]bool) bool {
+	return slices.ContainsFunc(s.In.Table.Rows, func(row table.Row) bool {
+		return row.Cell(col) != "" && !but[importer.Line{Sheet: row.Sheet, Number: row.Line}]
+	})
 }
 
 // decidesRows reports whether an answer about rows depends on a column.

@@ -518,3 +518,24 @@ func TestAChangeThatARestoredLogHasLostNeedsItsOwnYes(t *testing.T) {
 		t.Error("its own yes does not publish the row")
 	}
 }
+
+func TestAdditionsToAnEarlierImportPublishNoFurtherColumn(t *testing.T) {
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers), noVendor))
+	clear(c.cards) // An earlier release wrote none.
+
+	c.update(openSheet(t, t.TempDir(), "", []byte("Name,Description,Supplier\n"+potholes), ""))
+	if !c.has("Finds damage") || c.has("Tarvex") {
+		t.Errorf("want the new row without its supplier:\n%s", c.signed.String())
+	}
+}
+
+func TestAGuessedColumnThatOnlyPrivateRowsFillIsUndecided(t *testing.T) {
+	const file = "Name,Description,Supplier,Publish\nPermit check,Compares applications.,,yes\nInformers,Lists them.,Nimbrel,no\n"
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "", []byte(file), ""))
+	_, err := c.plan(openSheet(t, t.TempDir(), "", []byte(strings.Replace(file, ",,", ",Corvane,", 1)), ""))
+	if found, ok := errors.AsType[*tables.NewColumnsError](err); !ok || !slices.Equal(found.Heads, []string{"Supplier"}) {
+		t.Errorf("the next plan: %v, want a NewColumnsError of Supplier", err)
+	}
+}

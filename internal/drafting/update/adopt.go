@@ -230,6 +230,7 @@ func (c *comparison) struckEarlier() map[string]bool {
 func (t *Town) NeverImported(file *table.Table, m *mapping.Mapping) (headers []string) {
 	isForeign := func(cell declaration.Cell) bool { return file.Column(cell.Head) < 0 }
 	var all []traces
+	var records []*Record
 	for _, r := range t.c.unowned() {
 		isAlike := importer.IsOwnID(r.Body.GetSourceId()) && isList(r) == (m.Rows == mapping.Places) &&
 			(r.Statement.Subject.Kind == declaration.DataUse) == (m.Rows == mapping.DataUses) && m.Rows != mapping.Services
@@ -238,6 +239,7 @@ func (t *Town) NeverImported(file *table.Table, m *mapping.Mapping) (headers []s
 		if isAlike && r.Stands() && !slices.ContainsFunc(parts, hasForeign) {
 			sites, _ := t.c.sitesOf(r) // A list that can't be read shows nothing.
 			all = append(all, tracesOf(parts, sites))
+			records = append(records, parts...)
 		}
 	}
 	if all == nil {
@@ -246,8 +248,14 @@ func (t *Town) NeverImported(file *table.Table, m *mapping.Mapping) (headers []s
 
 	for _, column := range m.Columns {
 		used := newUsedColumn(column, 0)
-		isNeeded := column.To == mapping.Name || column.To == mapping.ID || mapping.IsCoordinate(column.To)
-		if column.To.IsPublished() && !isNeeded && !slices.ContainsFunc(all, func(found traces) bool { return found.of(used) != nil }) {
+		isNeeded := column.To == mapping.Name || column.To == mapping.ID || mapping.IsCoordinate(column.To) || used.isWithheldIn(records)
+		isOfColumn := func(value string) bool { // Without a column, the workspace names the accountable body.
+			col := file.Column(column.Head)
+			return column.To != mapping.Accountable || value == "words" ||
+				slices.ContainsFunc(file.Rows, func(row table.Row) bool { return blindText(row.Cell(col)) == value })
+		}
+		hasCell := func(found traces) bool { return slices.ContainsFunc(found.of(used), isOfColumn) }
+		if column.To.IsPublished() && !isNeeded && !slices.ContainsFunc(all, hasCell) {
 			headers = append(headers, column.Head)
 		}
 	}

@@ -1,6 +1,7 @@
 package update
 
 import (
+	"math"
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/drafting/importer"
@@ -81,6 +82,33 @@ func (c *comparison) hasUnknownErasure(isKnown map[*Record]bool, isListed, hasWo
 		}
 	}
 	return false
+}
+
+// listsAfterErasure returns the subjects of the lists to which an erased place may come back as a new one. Nothing
+// tells which places an order without words has erased: they were in an earlier revision of the list, or in an
+// earlier list that it may replace.
+func (c *comparison) listsAfterErasure() map[string]bool {
+	if !c.isPlaces {
+		return nil
+	}
+	firstErased := uint32(math.MaxUint32)
+	for _, card := range c.log.Cards {
+		for _, e := range card.Rows {
+			if r := c.bySubject[e.Subject]; e.isLinked && e.Said.Group != "" && r.Body == nil {
+				firstErased = min(firstErased, r.Statement.Subject.Number)
+			}
+		}
+	}
+
+	hasWordsListed := recordsListed(c.log.Stops, stoplist.Words)
+	lists := map[string]bool{}
+	for _, p := range c.pairs {
+		if p.candidate != nil {
+			key := p.record.Key()
+			lists[key] = p.record.Statement.Subject.Number > firstErased || c.erasures[key] > 0 && !hasWordsListed[key]
+		}
+	}
+	return lists
 }
 
 // missingErased returns the pairs of the table's wholly erased systems whose rows the file lacks.

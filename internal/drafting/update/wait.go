@@ -89,6 +89,7 @@ type tester struct {
 	texts              map[string]bool // see declinedTexts
 	struck             map[string]bool // see struckEarlier
 	lost               map[string]bool // see lostChanges
+	afterErasure       map[string]bool // see listsAfterErasure
 	hidden, aside      hiddenRows
 	untraced           untracedRows
 	hasTurned          bool    // see hasTurnedPrivate and hasLostMarks
@@ -100,6 +101,7 @@ func (c *comparison) newTester() *tester {
 	t.orphans = append(c.findOrphans(), c.erasedOrphans()...)
 	t.struck = c.struckEarlier()
 	t.lost = c.lostChanges()
+	t.afterErasure = c.listsAfterErasure()
 	t.hidden, t.aside = c.indexHidden()
 	t.untraced = c.indexUntraced()
 	t.hasTurned = c.log.AllowsNew && (c.hasTurnedPrivate() || c.hasLostMarks())
@@ -163,7 +165,7 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 	case t.isMarkedSecret(a.row), a.losesEdits, a.row.State == Changed && t.lost[a.row.Subject.String()]:
 		t.needsOwnYes[a.row.Key] = true
 		return MayBePrivate, nil
-	case t.wasHidden(a), t.mayBeTwin(a):
+	case t.wasHidden(a), t.mayBeTwin(a), a.row.IsPlace && a.isNew && t.afterErasure[a.row.Subject.String()]:
 		return MayBePrivate, nil
 	case t.hasTurned && a.row.State == New && !a.row.IsList && !t.isFreedByRule(a):
 		t.needsOwnYes[a.row.Key] = true
@@ -201,7 +203,8 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 // out without a yes of its own. The answer in a new table's mapping, or to its drafts, is for all the rows that it has.
 func (t *tester) isMarkedSecret(row Row) bool {
 	canBeAsked := t.log.HasPerson && t.log.IsRead
-	if row.IsList || row.State == New && t.log.AllowsNew && !t.card.HasRecords() && !canBeAsked {
+	isAnswered := !t.log.IsRead || t.in.Mapping.IsDecided() || !t.in.IsNamedRegister() // Naming a format says nothing of such a column.
+	if row.IsList || row.State == New && t.log.AllowsNew && !t.card.HasRecords() && !canBeAsked && isAnswered {
 		return false
 	}
 
@@ -441,18 +444,22 @@ func (c *comparison) linesOf(keys map[string]bool) map[importer.Line]bool {
 // countHeld takes the rows and words that have no yes out of the account, and returns the lines of those rows.
 func (c *comparison) countHeld(choices Choices) map[importer.Line]bool {
 	lines := c.linesOf(c.held(choices))
-	isWithheld := map[int]bool{}
+	staysOut := map[int]bool{}
 	for _, p := range c.pairs {
-		if p.candidate != nil && declaration.WithholdsSites(p.record.Body) {
+		isErased := p.candidate != nil && p.system != nil && p.record.Body == nil
+		if isErased {
+			staysOut[p.system.Row] = true
+		}
+		if isErased || p.candidate != nil && declaration.WithholdsSites(p.record.Body) {
 			for _, s := range p.new {
-				isWithheld[s.place.Row] = true
+				staysOut[s.place.Row] = true
 			}
 		}
 	}
 
 	var rows []int
 	for i, row := range c.in.Table.Rows {
-		if isWithheld[i+1] || len(lines) > 0 && lines[lineOf(row)] {
+		if staysOut[i+1] || len(lines) > 0 && lines[lineOf(row)] {
 			rows = append(rows, i+1)
 		}
 	}

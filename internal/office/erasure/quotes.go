@@ -91,7 +91,7 @@ func (q *quotes) of(ctx context.Context, rec *client.Record, g *going) []quote {
 	for _, subject := range append([]string{g.subject}, declaration.DataUses(rec.Body)...) {
 		for _, r := range q.history(ctx, subject) {
 			said := q.saidIn(r.Body)
-			words := g.soughtTexts.In(said.prose)
+			words := cmp.Or(g.soughtNames.In(said.prose), g.soughtTexts.In(said.prose))
 			if words == "" && g.isSpelledBy(said.nickname) {
 				words = "nickname: " + r.Body.GetNickname()
 			}

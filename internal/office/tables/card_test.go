@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/office/workspace"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
@@ -537,5 +538,50 @@ func TestAGuessedColumnThatOnlyPrivateRowsFillIsUndecided(t *testing.T) {
 	_, err := c.plan(openSheet(t, t.TempDir(), "", []byte(strings.Replace(file, ",,", ",Corvane,", 1)), ""))
 	if found, ok := errors.AsType[*tables.NewColumnsError](err); !ok || !slices.Equal(found.Heads, []string{"Supplier"}) {
 		t.Errorf("the next plan: %v, want a NewColumnsError of Supplier", err)
+	}
+}
+
+func TestAScriptThatStopsBeforeAnAdoptionLeavesNoPrivateColumnPublic(t *testing.T) {
+	const file = "Location,Latitude,Longitude,Address,Owner\nMarket,52.3731,4.8926,1 Elm Close,Nimbrel\nStation,52.3791,4.9003,2 Oak Road,Corvane\n"
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "cameras", []byte(file),
+		"public: yes\nrows: places\ncolumns: {Location: site.label, Latitude: site.latitude, Longitude: site.longitude, Address: unused, Owner: unused}"))
+	clear(c.cards) // An earlier release wrote none.
+
+	s := openSheet(t, t.TempDir(), "cameras", []byte(file), "")
+	if len(s.In.Questions) == 0 {
+		t.Fatal("the file raises no question")
+	}
+	check(t, s.Recognise(c.known()))
+	for _, header := range []string{"Address", "Owner"} {
+		if column := s.Mapping().Column(header); column.To.IsPublished() {
+			t.Errorf("the mapping publishes %s as %s", header, column.To)
+		}
+	}
+}
+
+func TestAPlaceThatMayBeErasedNeedsItsOwnYes(t *testing.T) {
+	const clean, refuge = "Location,Latitude,Longitude\nMarket,52.3731,4.8926\n", "Refuge,52.3611,4.8811\n"
+	bring := func(c *city, as, file string, confirm ...string) *tables.Plan {
+		s := openSheet(t, t.TempDir(), as, []byte(file), "public: yes")
+		s.Options.IsAsGiven = true
+		plan, _ := c.update(s, confirm...)
+		return plan
+	}
+	c := newCity(t)
+	bring(c, "cameras", clean+refuge)
+	c.revisions[declaration.Subject{Kind: declaration.Deployment, Number: 1}][0].Body = nil
+	c.signed.Reset()
+	if cells := bring(c, "cameras", clean).Report.Cells; cells.Published != 0 {
+		t.Errorf("%d cells of the erased list count as published", cells.Published)
+	}
+
+	bring(c, "again", clean, keysOf(bring(c, "again", clean).Doubtful)...)
+	waiting := bring(c, "again", clean+refuge, update.All).Doubtful
+	if !c.has("Market") || c.has("Refuge") {
+		t.Fatalf("want the list again without the refuge:\n%s", c.signed.String())
+	}
+	if bring(c, "again", clean+refuge, keysOf(waiting)...); !c.has("Refuge") {
+		t.Error("its own yes does not publish the place")
 	}
 }

@@ -66,7 +66,9 @@ func (c *city) Attachment(sum [sha256.Size]byte) ([]byte, error) {
 
 func (*city) WasOwn(declaration.Subject) bool { return false }
 
-func (c *city) plan(s *tables.Sheet) (*tables.Plan, error) {
+func (c *city) plan(s *tables.Sheet) (*tables.Plan, error) { return s.Plan(c.known()) }
+
+func (c *city) known() tables.City {
 	known := tables.City{History: c, ListName: "new-list"}
 	for _, all := range c.revisions {
 		known.Records = append(known.Records, all[len(all)-1])
@@ -79,8 +81,7 @@ func (c *city) plan(s *tables.Sheet) (*tables.Plan, error) {
 	var err error
 	known.Cards, err = workspace.TablesOf(stored)
 	check(c.t, err)
-
-	return s.Plan(known)
+	return known
 }
 
 // update signs all that a sheet gives with a yes to some keys, and returns its plan and the number of drafts.

@@ -32,15 +32,19 @@ func (s *Sheet) beginTable(rows mapping.Rows) error {
 	if s.In.Mapping.Rows == mapping.Services && !s.isGivenByName { // No earlier release imported those.
 		isKindSaid = false
 	}
-	if isKindSaid || rows == s.In.Mapping.Rows || s.In.IsRegister() {
-		s.isKindGuessed = false
-		return nil
+	var err error
+	if !isKindSaid && rows != s.In.Mapping.Rows && !s.In.IsRegister() {
+		m := s.Mapping()
+		m.Rows, m.Type = rows, ""
+		err = s.Read(m)
 	}
-
-	m := s.Mapping()
-	m.Rows, m.Type = rows, ""
-	err := s.Read(m)
 	s.isKindGuessed = false
+
+	// A script stops at a question before any row is paired, and the mapping that it leaves will count as chosen.
+	if err == nil && !s.HasPerson && s.HasColumns() && len(s.In.Questions) > 0 && !s.In.IsRegister() {
+		guessed := s.guessedColumns()
+		s.leaveOut(slices.DeleteFunc(s.town().NeverImported(s.In.Table, s.In.Mapping), func(header string) bool { return !slices.Contains(guessed, header) }))
+	}
 	return err
 }
 

@@ -246,13 +246,12 @@ func (t *Town) NeverImported(file *table.Table, m *mapping.Mapping) (headers []s
 		return nil
 	}
 
+	bodies := cellsFor(file, []*mapping.Mapping{m}, blindText, mapping.Accountable)
 	for _, column := range m.Columns {
 		used := newUsedColumn(column, 0)
 		isNeeded := column.To == mapping.Name || column.To == mapping.ID || mapping.IsCoordinate(column.To) || used.isWithheldIn(records)
 		isOfColumn := func(value string) bool { // Without a column, the workspace names the accountable body.
-			col := file.Column(column.Head)
-			return column.To != mapping.Accountable || value == "words" ||
-				slices.ContainsFunc(file.Rows, func(row table.Row) bool { return blindText(row.Cell(col)) == value })
+			return column.To != mapping.Accountable || value == "words" || bodies[value]
 		}
 		hasCell := func(found traces) bool { return slices.ContainsFunc(found.of(used), isOfColumn) }
 		if column.To.IsPublished() && !isNeeded && !slices.ContainsFunc(all, hasCell) {

@@ -23,7 +23,8 @@ func checkDemoHasAPast(t *testing.T, dir string) {
 	x := index.Open(filepath.Join(dir, "xx-secretariat", "node", "data-index"), index.Options{})
 	defer x.Close()
 	const query = `SELECT min(logged_on = effective_on), count(DISTINCT logged_on) > 10,
-		(SELECT max(logged_on) FROM membership WHERE n = 0) <= min(logged_on) FROM record_revision`
+		(SELECT max(logged_on) FROM membership WHERE n = 0) <= min(logged_on) FROM record_revision
+		WHERE provenance = 'CITY_OWN'` // What --import adds today has no day until the next anchor.
 	if got, err := x.Query(t.Context(), "", query, 1); err != nil || fmt.Sprint(got.Rows) != "[[1 1 1]]" {
 		t.Errorf("%s = %v, %v, want three times 1", query, got, err)
 	}

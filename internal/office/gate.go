@@ -272,7 +272,7 @@ func (g *gate) keptPrivate(headers []string, read *mapping.Mapping) (string, *up
 	return "", nil
 }
 
-// refuseWritten refuses a new table that has all the used columns of another, and publishes one of its private ones.
+// refuseWritten refuses a new table that has all the used columns of another, and publishes one of its private ones or lacks its rule.
 // It may well be that table, with only its new rows.
 func (g *gate) refuseWritten(run *update.Run, own *update.Card) error {
 	if own != nil {
@@ -286,6 +286,12 @@ func (g *gate) refuseWritten(run *update.Run, own *update.Card) error {
 		if i := slices.IndexFunc(run.Written, func(header string) bool { return theirs.ColumnLike(header).IsPrivate() }); i >= 0 && !isOther {
 			return misuse(fmt.Errorf("the mapping publishes the column %q, which the table %q with the same columns keeps private", run.Written[i], c.Name),
 				"nothing was published; make that column unused in the mapping, and import again. If this is another table, in which it may be public, write table: NAME there")
+		}
+
+		rule := theirs.RowAnswers[mapping.Public].Column
+		if rule != "" && run.Written != nil && !isOther && ours.ColumnLike(rule) != nil && ours.RowAnswers[mapping.Public].All && !ours.AsksPublic {
+			return misuse(fmt.Errorf("the import publishes all rows, and the table %q with the same columns keeps some private by the column %q", c.Name, rule),
+				"nothing was published; write such a rule under public in the mapping, and import again. If all rows of this table may be public, write table: NAME there")
 		}
 	}
 	return nil

@@ -246,10 +246,12 @@ func (t *Town) NeverImported(file *table.Table, m *mapping.Mapping) (headers []s
 		return nil
 	}
 
+	hasWords := slices.ContainsFunc(records, func(r *Record) bool { return declaration.Words(r.Body) != nil }) // The oldest imports kept none.
 	bodies := cellsFor(file, []*mapping.Mapping{m}, blindText, mapping.Accountable)
 	for _, column := range m.Columns {
 		used := newUsedColumn(column, 0)
-		isNeeded := column.To == mapping.Name || column.To == mapping.ID || mapping.IsCoordinate(column.To) || used.isWithheldIn(records)
+		isNeeded := column.To == mapping.Name || column.To == mapping.ID || mapping.IsCoordinate(column.To) ||
+			used.isWithheldIn(records) || column.To == mapping.Text && !hasWords
 		isOfColumn := func(value string) bool { // Without a column, the workspace names the accountable body.
 			return column.To != mapping.Accountable || value == "words" || bodies[value]
 		}

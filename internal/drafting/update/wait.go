@@ -108,7 +108,7 @@ func (c *comparison) newTester() *tester {
 	c.needsOwnYes = map[string]bool{}
 	isEdited := map[string]bool{}
 	for _, e := range c.card.Rows {
-		isEdited[e.Subject] = e.IsEdited || e.Said.differsFromRecords()
+		isEdited[e.Subject] = e.IsEdited || c.saysMoreThanRecords(e)
 		if e.Subject == "" || e.IsEdited && !e.isLinked {
 			t.drafted = append(t.drafted, e.Said)
 		}
@@ -136,6 +136,19 @@ func (c *comparison) newTester() *tester {
 		t.missing = append(t.missing, was)
 	}
 	return t
+}
+
+// saysMoreThanRecords reports whether an entry's row had something that its records lack. An assessment that an update
+// has added names no revision, because its number was not known yet.
+func (c *comparison) saysMoreThanRecords(e *entry) bool {
+	for i, b := range e.Said.Bodies {
+		isAdded := b.Body.GetAssessment() != nil && (e.Said.Of == nil || e.Said.Of[i].Subject == "") &&
+			e.isLinked && c.assessmentsOf(c.bySubject[e.Subject]) != nil
+		if b.Body != nil && !isAdded {
+			return true
+		}
+	}
+	return false
 }
 
 // mayBeRenamed returns the missing rows that a new one may continue.

@@ -55,8 +55,8 @@ func (p *Plan) Drafts(c Choices) (*Drafts, error) {
 	if !p.IsAdoption {
 		out.Run.Written = s.writtenColumns()
 	}
-	if s.In.IsNamedRegister() {
-		out.Run.Guessed, out.Run.Written = nil, nil
+	if s.In.IsNamedRegister() { // Only a table with the same columns counts against its format.
+		out.Run.Guessed = nil
 	}
 	if !p.IsCompared && s.given != nil {
 		out.Run.Base = s.given.Version

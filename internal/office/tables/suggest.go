@@ -84,7 +84,8 @@ func (s *Sheet) unvouchedColumns() (headers []string) {
 
 // writtenColumns returns the headers of the columns that a command's mapping publishes in a new table which it does not name.
 func (s *Sheet) writtenColumns() (headers []string) {
-	if s.card != nil || s.given == nil || s.given.Table != "" {
+	isWritten := s.given != nil || s.In.IsRegister() && s.isForCommand
+	if s.card != nil || !isWritten || s.given != nil && s.given.Table != "" {
 		return nil
 	}
 	for _, c := range s.In.Mapping.Columns {
@@ -136,7 +137,13 @@ func (s *Sheet) privateHeads() privateHeads {
 
 // suggestPrivate takes the guessed meaning from each column that is private in another table, or was in an earlier file.
 func (s *Sheet) suggestPrivate() {
-	if !s.HasColumns() || s.In.IsNamedRegister() {
+	if !s.HasColumns() {
+		return
+	}
+	if s.In.IsRegister() {
+		s.suggestAsSameFormat()
+	}
+	if s.In.IsNamedRegister() {
 		return
 	}
 	guessed := s.guessedColumns()
@@ -153,6 +160,46 @@ func (s *Sheet) suggestPrivate() {
 		mayKeep := func(m *mapping.Mapping) bool { return m.MayKeepPrivate(header, s.In.Mapping) }
 		return !private.has(header) && !slices.Contains(keptBack, header) && !slices.ContainsFunc(earlier, mayKeep)
 	}))
+}
+
+// presetColumns returns the headers of the filled columns that only a known register's format publishes.
+func (s *Sheet) presetColumns() (headers []string) {
+	if s.card != nil || s.listsColumns() {
+		return nil
+	}
+	for _, c := range s.In.Mapping.Columns {
+		_, isEdited := s.Edits[c.Head]
+		if c.To.IsPublished() && c.To != mapping.Name && !isEdited && s.In.Table.IsFilled(s.In.Table.Column(c.Head)) {
+			headers = append(headers, c.Head)
+		}
+	}
+	return headers
+}
+
+// suggestAsSameFormat lets a known register keep private what the town's other files of that format do. Each
+// department may have its own.
+func (s *Sheet) suggestAsSameFormat() {
+	var private []string
+	for _, c := range s.cards {
+		decided := decisionsOf(c).Sealed()
+		if !decided.FindsColumns(s.In.Table) {
+			continue
+		}
+		private = append(private, slices.DeleteFunc(s.presetColumns(), func(header string) bool {
+			column := decided.ColumnLike(header)
+			return column == nil || column.To != mapping.Unused
+		})...)
+		if rule := decided.Unsealed(s.In.Table).RowAnswers[mapping.Public]; rule.Column != "" && !s.In.Mapping.IsDecided() {
+			s.In.Mapping.AnswerRows(mapping.Public, rule)
+		}
+	}
+
+	if s.town != nil && !s.mayAdopt && !s.hasNamesakes {
+		preset := s.presetColumns()
+		isOther := func(header string) bool { return !slices.Contains(preset, header) }
+		private = append(private, slices.DeleteFunc(s.town().NeverImported(s.In.Table, s.In.Mapping), isOther)...)
+	}
+	s.leaveOut(slices.Compact(slices.Sorted(slices.Values(private))))
 }
 
 // SuggestAsPublished lets the guess for a system's places say no more of them than its record does. No card
@@ -212,7 +259,13 @@ func (s *Sheet) adopt(city City, p *Plan) (_ *Plan, err error) {
 	if s.card == nil && !s.isGivenByName && differences(p) > 0 { // The folder's choices may be those of an import that was never signed.
 		guessed = s.unvouchedColumns()
 	}
-	if guessed != nil && !s.In.IsNamedRegister() {
+	if s.In.IsNamedRegister() {
+		guessed = nil
+	}
+	if s.In.IsRegister() && p.PublishedWords() != nil { // A hidden column has left no words.
+		guessed = append(guessed, s.presetColumns()...)
+	}
+	if guessed != nil {
 		if s.suggestWords(p) {
 			if p, err = s.plan(city); err != nil {
 				return nil, err

@@ -1,6 +1,8 @@
 package tables
 
 import (
+	"slices"
+
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -32,6 +34,9 @@ func (p *Plan) warnings(opt importer.Options) (all []Warning) {
 	for _, header := range p.sheet.lostColumns {
 		all = append(all, Warning{Kind: "lost_column", Name: header})
 	}
+	for _, header := range p.sheet.madePrivate() {
+		all = append(all, Warning{Kind: "made_private", Name: header})
+	}
 	for _, header := range p.TakenBack() {
 		all = append(all, Warning{Kind: "taken_back", Name: header})
 	}
@@ -54,4 +59,17 @@ func (p *Plan) warnings(opt importer.Options) (all []Warning) {
 		}
 	}
 	return all
+}
+
+// madePrivate returns the headers of the columns that the table's card publishes, and that the sheet keeps private.
+func (s *Sheet) madePrivate() (headers []string) {
+	if !s.HasCard() {
+		return nil
+	}
+	for _, c := range s.card.Sealed().Columns {
+		if c.To.IsPublished() && s.In.Table.Column(c.Head) >= 0 && s.In.Mapping.ColumnLike(c.Head).IsPrivate() && !slices.Contains(s.card.Unseen, c.Head) {
+			headers = append(headers, c.Head)
+		}
+	}
+	return headers
 }

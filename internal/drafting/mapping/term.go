@@ -119,6 +119,8 @@ func (c *Column) Term(text, language string) string {
 		return ""
 	case c.To == Publish && yes == c.Forbids():
 		return LeaveOut
+	case c.To == Publish && cell.IsQualifiedYes(text): // "Yes - internal only"
+		return ""
 	case c.To == Publish:
 		return Keep
 	case yes:

@@ -1,6 +1,10 @@
 package update
 
-import "slices"
+import (
+	"slices"
+
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+)
 
 // This file holds the new rows that somebody may have left out, although no card has declined them: the town may
 // have lost its noes, or they were struck from drafts. Such a doubt often shows in only one run, so the card
@@ -52,7 +56,7 @@ func (rows untracedRows) has(a *arrival) bool {
 // untracedAfter returns Card.Untraced for the next card. held has the keys of the rows that wait.
 func (c *comparison) untracedAfter(held map[string]bool) []string {
 	rows := c.indexUntraced()
-	var added []string
+	added := c.struckPlaces()
 	for _, a := range c.arrivals {
 		mayOutlastCause := a.row.Doubt == Drafted || a.row.Doubt == MayBeWithheld && !c.isPlaces || c.needsOwnYes[a.row.Key]
 		if held[a.row.Key] && (mayOutlastCause || rows.has(a)) {
@@ -65,17 +69,39 @@ func (c *comparison) untracedAfter(held map[string]bool) []string {
 	return unionWithout(c.card.Untraced, added, c.outgoingMarks(held))
 }
 
+// struckPlaces returns the marks of the rows of a list that its record lacks, because somebody has taken them out. The
+// list forgets such a row once a file lacks it or has changed it.
+func (c *comparison) struckPlaces() (all []string) {
+	for _, p := range c.pairs {
+		for _, s := range p.old {
+			if s.at >= 0 || s.key == "" {
+				continue
+			}
+			all = append(all, marksOfBlinded(s.site)...)
+			if s.other != nil && s.other.place != nil {
+				all = append(all, marksOfPlace([]*spot{s.other}).all...)
+			}
+		}
+	}
+	return all
+}
+
+// marksOfBlinded returns those of a place's point and id.
+func marksOfBlinded(site *declarationv1.Site) (all []string) {
+	if at := where(site); at != "" {
+		all = append(all, fingerprint("place", at))
+	}
+	if site.GetId() != "" {
+		all = append(all, fingerprint("id", site.GetId()))
+	}
+	return all
+}
+
 // marks returns those of a run's new row, or of the places of its new list.
 func (e *entry) marks() []string {
 	all := slices.Clone(e.Marks)
 	for _, place := range e.Said.Places {
-		site := place.site()
-		if at := where(site); at != "" {
-			all = append(all, fingerprint("place", at))
-		}
-		if site.GetId() != "" {
-			all = append(all, fingerprint("id", site.GetId()))
-		}
+		all = append(all, marksOfBlinded(place.site())...)
 	}
 	return all
 }

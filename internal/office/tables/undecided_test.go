@@ -208,3 +208,40 @@ func TestAColumnThatTurnsPrivateWarnsOfItsPublishedCells(t *testing.T) {
 		t.Error("the next update warns again")
 	}
 }
+
+func TestAYesWithARemarkPublishesNoRow(t *testing.T) {
+	const first = "Name,Description,Publish\nPermit check,Compares applications.,Yes\n"
+	for _, cell := range []string{"Yes - internal only", `"Yes, once legal has agreed"`, "a) yes (not before the trial ends)", "Ja (intern)"} {
+		c := newCity(t)
+		c.update(openSheet(t, t.TempDir(), "", []byte(first), "public: yes"))
+		c.update(openSheet(t, t.TempDir(), "", []byte(first+"Bin forecast,Predicts full bins.,Yes.\nInformers,Lists them.,"+cell+"\n"), ""), update.All)
+		if c.has("Informers") || !c.has("Bin forecast") {
+			t.Errorf("with %s, want only the rows with a plain yes:\n%s", cell, c.signed.String())
+		}
+	}
+}
+
+func TestAPlaceThatWasStruckFromItsDraftStaysOut(t *testing.T) {
+	const clean, refuge = "ID,Location,Latitude,Longitude\nC1,Market,52.3731,4.8926\nC2,Station,52.3791,4.9003\n", "C3,Refuge,52.3611,4.8811\n"
+	renumbered := strings.ReplaceAll(clean+refuge, "C", "D")
+	for name, files := range map[string][]string{
+		"after a file without it": {clean, clean + refuge},
+		"after two edits":         {renumbered, strings.Replace(renumbered, "4.8811", "4.88111", 1)},
+	} {
+		c := newCity(t)
+		plan, err := c.plan(openSheet(t, t.TempDir(), "cameras", []byte(clean+refuge), "public: yes"))
+		check(t, err)
+		out, err := plan.Drafts(tables.Choices{})
+		check(t, err)
+		list := out.New[0].Body.GetDeployment()
+		list.Sites = list.Sites[:2]
+		c.sign(out)
+
+		for _, file := range files {
+			c.update(openSheet(t, t.TempDir(), "cameras", []byte(file), ""), update.All)
+		}
+		if c.has("Refuge") {
+			t.Errorf("%s, the place is public", name)
+		}
+	}
+}

@@ -30,6 +30,21 @@ func Said(s string) bool {
 // ("a) Yes") or a remark behind a yes ("Yes - since May"). The letter x is a tick, and so yes.
 func YesNo(s string) (yes bool, err error) { return YesNoIn(s, "") }
 
+// IsQualifiedYes reports whether words follow a yes, as in "Yes, once legal has agreed".
+func IsQualifiedYes(s string) bool {
+	s = strings.TrimRight(fold(s), ".。!")
+	word, remark := cutLetters(withoutChoice(s))
+	return !is("yes", s) && is("yes", word) && remark != ""
+}
+
+// withoutChoice takes away the letter of a choice, as in "a) yes".
+func withoutChoice(s string) string {
+	if len(s) > 3 && s[0] >= 'a' && s[0] <= 'z' && s[1] == ')' {
+		return strings.TrimSpace(s[2:])
+	}
+	return s
+}
+
 // YesNoIn is [YesNo] for a table in a known language. In Chinese, Japanese and Korean the letters
 // O and X stand for a circle and a cross, so there X is no.
 func YesNoIn(s, language string) (yes bool, err error) {
@@ -45,10 +60,7 @@ func YesNoIn(s, language string) (yes bool, err error) {
 	case s == "0", s == "0.0", is("no", s):
 		return false, nil
 	}
-	if len(s) > 3 && s[0] >= 'a' && s[0] <= 'z' && s[1] == ')' {
-		s = strings.TrimSpace(s[2:])
-	}
-	word, remark := cutLetters(s)
+	word, remark := cutLetters(withoutChoice(s))
 	yes = is("yes", word)
 	// A remark takes a no back in part: "No, except number plates".
 	if len(word) < 2 || (!yes && (!is("no", word) || remark != "")) || !isRemark(remark) {

@@ -318,7 +318,17 @@ func (g *gate) passOthers(ctx context.Context, some *group) error {
 	if err := g.readCity(ctx); err != nil {
 		return err
 	}
-	return g.object(some, nil, nil)
+	if err := g.object(some, nil, nil); err != nil {
+		return err
+	}
+
+	for _, d := range some.drafts { // A CSV file of the same sheet would show its hidden rows.
+		if noes := update.NoesOfHidden(d, some.files(), g.Now()); noes != nil {
+			next, old := noes.Among(g.cards, cmp.Or(d.Nickname(), d.Subject.String()))
+			g.store(old, next)
+		}
+	}
+	return nil
 }
 
 func (g *gate) readCity(ctx context.Context) (err error) {
@@ -341,15 +351,22 @@ func (g *gate) follow(ctx context.Context, some *group, run *update.Run, old *up
 		return err
 	}
 	next, err := run.Apply(old, some.drafts, some.files(), g.Now())
-	if err != nil || isSameCard(old, next) {
-		return err
+	if err == nil {
+		g.store(old, next)
+	}
+	return err
+}
+
+// store adds a card to the plan, unless it says what the old one does.
+func (g *gate) store(old, next *update.Card) {
+	if isSameCard(old, next) {
+		return
 	}
 
 	// A later group of this plan goes on from it, and must not take its name.
 	isOld := func(c *update.Card) bool { return c.Name == next.Name }
 	g.cards = append(slices.DeleteFunc(g.cards, isOld), next)
 	g.plan.cards = append(slices.DeleteFunc(g.plan.cards, isOld), next)
-	return nil
 }
 
 // LeftOutRule stands in a Result for a row or a place that needs a yes of its own: somebody has declined

@@ -80,3 +80,27 @@ func (in *Input) Sites(opt Options) ([]*declarationv1.Site, *Report, error) {
 	}
 	return sites, im.report(), nil
 }
+
+// HiddenSites returns the places of the rows that a workbook hides.
+func (in *Input) HiddenSites(opt Options) (sites []*declarationv1.Site) {
+	isHidden := map[Line]bool{}
+	for _, left := range in.Table.Left {
+		if left.Why == table.HiddenRow {
+			isHidden[Line{left.Sheet, left.Line}] = true
+		}
+	}
+	if len(isHidden) == 0 {
+		return nil
+	}
+
+	opt.As, opt.Language = "x", cmp.Or(opt.Language, "und") // No draft is made.
+	systems, _ := in.LeftOut(opt)                           // A row that can't be read names no place.
+	for _, system := range systems {
+		for _, place := range system.Places {
+			if isHidden[Line{place.Sheet, place.Line}] {
+				sites = append(sites, place.Site)
+			}
+		}
+	}
+	return sites
+}

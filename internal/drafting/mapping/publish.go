@@ -21,7 +21,8 @@ const (
 	// These mean that only under a head that grades rows or remarks on them. A supplier may be internal, and an owner private.
 	looseMarkings = "private,internal,internal only,internal use only,sensitive,official sensitive,closed,hidden,intern,privé,privat,interne,interno"
 	sheetMarkings = "intern,internal,sensitive,hidden,unpublished,non public,staff only"
-	gradingStems  = "note,notes,remark,comment,opmerk,bemerk,class,classif,marking,sensitiv,confidentia,visibility,disclos,rubric,vertrouwelijk,einstufung,clasific"
+	markingStems  = "classif,marking,sensitiv,confidentia,visibility,disclos,rubric,vertrouwelijk,einstufung,clasific"
+	gradingStems  = "note,notes,remark,comment,opmerk,bemerk,class," + markingStems
 	forbidStems   = "withhold,withheld,confidential,private,vertrouwelijk,vertraulich"
 	publishStems  = forbidStems + ",publish,publicat,publicer,openbaar,veröffentlich,publier,公開,公表,공개,公开"
 	loosePublish  = "public,is public,published,publication,visibility,openbaar,publicatie,öffentlich,público,公開,公表,공개,公开,发布,نشر"
@@ -71,6 +72,9 @@ func IsSecretMarking(head, text string) bool {
 	}
 	return len(text) <= longest && (isAmong(text, markings) || isAmong(text, looseMarkings) && hasAny(tokens(head), gradingStems))
 }
+
+// IsGrading reports whether a head asks how secret a row is, as "Marking" and "Classification" do.
+func IsGrading(head string) bool { return hasAny(tokens(head), markingStems) }
 
 // isMarkedPrivate reports whether a head that would mean a field says that its cells are not for the public, as
 // "Supplier (confidential)" does. Recipients may be internal, and personal data sensitive.

@@ -2,8 +2,12 @@ package update
 
 import (
 	"slices"
+	"time"
 
 	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
 // This file keeps the noes of a file that gives one system its places. Such a file is no table of the town,
@@ -27,6 +31,25 @@ func NoesOfSites(in *importer.Input, opt importer.Options, report *importer.Repo
 		rows = append(rows, byLine[importer.Line{Sheet: left.Sheet, Number: left.Line}].declinedBy(ruleOf(in.Mapping)))
 	}
 	card.Declined = withDeclined(nil, rows)
+	return card
+}
+
+// NoesOfHidden is NoesOfSites for the places that a draft's file hides and its record lacks.
+func NoesOfHidden(d *draft.Draft, files declaration.Getter, now time.Time) *Card {
+	if d.HiddenSites == nil {
+		return nil
+	}
+	var hidden, public marks
+	for _, site := range d.HiddenSites {
+		hidden.addSite(site, blind(site))
+	}
+	sites, _ := newComparison(Log{Attachment: files}).sitesOf(&Record{Record: draft.Peek(d, "", now)}) // Sending reports an error.
+	for _, site := range sites {
+		public.addSite(site, blind(site))
+	}
+
+	card := begunCard("", Decisions{Mapping: string((&mapping.Mapping{Rows: mapping.Places}).Format(nil))})
+	card.Hidden = unionWithout(hidden.all, nil, setOf(public.all))
 	return card
 }
 

@@ -90,6 +90,8 @@ type tester struct {
 	struck             map[string]bool // see struckEarlier
 	lost               map[string]bool // see lostChanges
 	afterErasure       map[string]bool // see listsAfterErasure
+	grades             grades
+	isRenumbered       bool // a published system has another id, so different ids settle nothing
 	hidden, aside      hiddenRows
 	untraced           untracedRows
 	hasTurned          bool    // see hasTurnedPrivate and hasLostMarks
@@ -102,6 +104,10 @@ func (c *comparison) newTester() *tester {
 	t.struck = c.struckEarlier()
 	t.lost = c.lostChanges()
 	t.afterErasure = c.listsAfterErasure()
+	t.grades = c.findGrades()
+	t.isRenumbered = !c.isPlaces && slices.ContainsFunc(c.pairs, func(p *pair) bool {
+		return p.candidate != nil && p.system != nil && !p.says.MadeUp && !p.base.MadeUp && p.says.ID != p.base.ID
+	})
 	t.hidden, t.aside = c.indexHidden()
 	t.untraced = c.indexUntraced()
 	t.hasTurned = c.log.AllowsNew && (c.hasTurnedPrivate() || c.hasLostMarks())
@@ -178,7 +184,7 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 	case t.isMarkedSecret(a.row), a.losesEdits, a.row.State == Changed && t.lost[a.row.Subject.String()]:
 		t.needsOwnYes[a.row.Key] = true
 		return MayBePrivate, nil
-	case t.wasHidden(a), t.mayBeTwin(a), a.row.IsPlace && a.isNew && t.afterErasure[a.row.Subject.String()]:
+	case t.wasHidden(a), t.mayBeTwin(a), t.isGradedOtherwise(a.row), a.row.IsPlace && a.isNew && t.afterErasure[a.row.Subject.String()]:
 		return MayBePrivate, nil
 	case t.hasTurned && a.row.State == New && !a.row.IsList && !t.isFreedByRule(a):
 		t.needsOwnYes[a.row.Key] = true
@@ -216,7 +222,7 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 // out without a yes of its own. The answer in a new table's mapping, or to its drafts, is for all the rows that it has.
 func (t *tester) isMarkedSecret(row Row) bool {
 	canBeAsked := t.log.HasPerson && t.log.IsRead
-	isAnswered := !t.log.IsRead || t.in.Mapping.IsDecided() || !t.in.IsNamedRegister() // Naming a format says nothing of such a column.
+	isAnswered := t.in.Mapping.IsDecided() || !t.in.IsNamedRegister() // Naming a format says nothing of such a column.
 	if row.IsList || row.State == New && t.log.AllowsNew && !t.card.HasRecords() && !canBeAsked && isAnswered {
 		return false
 	}
@@ -276,7 +282,7 @@ func (t *tester) doubtOfNew(a *arrival) (Doubt, error) {
 	}
 
 	mayBe := func(was *said) bool {
-		return t.isPlaces || was.MadeUp || a.pair.says.MadeUp || was.ID == a.pair.says.ID
+		return t.isPlaces || t.isRenumbered || was.MadeUp || a.pair.says.MadeUp || was.ID == a.pair.says.ID
 	}
 	for _, r := range t.missingWithholders {
 		if mayBe(describe(r.Body)) {

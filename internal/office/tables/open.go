@@ -46,6 +46,8 @@ func (e *VersionError) Error() string {
 			all = append(all, fmt.Sprintf("the column %q, which is private and would be published", d.About))
 		} else if d.IsColumn {
 			all = append(all, fmt.Sprintf("the column %q", d.About))
+		} else if d.About == string(mapping.Public) {
+			all = append(all, "public, which says what rows stay private")
 		} else {
 			all = append(all, d.About)
 		}

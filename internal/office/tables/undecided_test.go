@@ -245,3 +245,27 @@ func TestAPlaceThatWasStruckFromItsDraftStaysOut(t *testing.T) {
 		}
 	}
 }
+
+func TestAScriptHoldsANewRowThatMayBePrivate(t *testing.T) {
+	const plain = "Bin forecast,Predicts full bins.,"
+	for name, tc := range map[string]struct{ first, then string }{
+		"another marking": {
+			"Name,Description,Marking\nPermit check,Compares applications.,Open\n",
+			"Name,Description,Marking\nPermit check,Compares applications.,Open\n" + plain + "Open\nInformers,Lists them.,Police only\n",
+		},
+		"no grade yet": {
+			"Name,Description,Confidential\nPermit check,Compares applications.,No\nRaids,Plans them.,Yes\n",
+			"Name,Description,Confidential\nPermit check,Compares applications.,No\nRaids,Plans them.,Yes\n" + plain + "N\nInformers,Lists them.,\n",
+		},
+		"all ids are new": {
+			"ID,Name,Description,Publish\nA-26-1,Bin forecast,Predicts full bins.,yes\nA-26-2,Informer list,Names them.,no\n",
+			"ID,Name,Description,Publish\nA-27-1,Bin forecast,Predicts full bins.,yes\nA-27-2,Informers,Lists them.,yes\n",
+		},
+	} {
+		c := newCity(t)
+		c.update(openSheet(t, t.TempDir(), "", []byte(tc.first), "public: yes"))
+		if c.update(openSheet(t, t.TempDir(), "", []byte(tc.then), ""), update.All); c.has("Informers") || !c.has("Bin forecast") {
+			t.Errorf("%s: want all rows but the last:\n%s", name, c.signed.String())
+		}
+	}
+}

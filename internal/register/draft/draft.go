@@ -53,6 +53,8 @@ type Draft struct {
 	Guessed []string
 	// HasFileOfPlaces says that its sites were read from a table. No form of a draft keeps it.
 	HasFileOfPlaces bool
+	// HiddenSites are those of that table's hidden rows. No form of a draft keeps them.
+	HiddenSites []*declarationv1.Site
 
 	// Subject is set by Number.
 	Subject declaration.Subject

@@ -1,12 +1,14 @@
 package office_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/xuri/excelize/v2"
 
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
+	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
 func TestAPlaceThatAFileOfSitesHasHiddenStaysOut(t *testing.T) {
@@ -18,8 +20,7 @@ func TestAPlaceThatAFileOfSitesHasHiddenStaysOut(t *testing.T) {
 	must(t, book.SetSheetRow("Sheet1", "A3", &[]string{"Refuge", "52.3611", "4.8811"}))
 	must(t, book.SetRowVisible("Sheet1", 3, false))
 	must(t, book.SaveAs(c.path("places.xlsx")))
-	c.publish("counters.yaml", "deployment: counters\nname: Counters\nsummary: They count bicycles.\ntype: sensor_network\nsector: city_management\n"+
-		"status: in_use\nstarts_on: 2020-01\nspace: public_space\nsenses_people: no\nimpact: low\npurpose: safety_security\npurpose_text: Planning\nsites: places.xlsx\n")
+	c.publish("cameras.yaml", strings.Replace(towntest.Cameras(), "\nparties:", "\nsites: places.xlsx\nparties:", 1))
 
 	c.write("export.csv", "Location,Latitude,Longitude\nMarket,52.3731,4.8926\nRefuge,52.3611,4.8811\nQuay,52.3711,4.8813\n")
 	plan, err := c.prepare(c.write("next.yaml", "amend: dep/1\nreason: The yearly review.\nset:\n  sites: export.csv\n"))

@@ -332,6 +332,21 @@ func (c *comparison) isSwapped(column privateColumn, former map[int]formerRow, d
 	return is
 }
 
+// hasAllLost reports whether every row that had a secret in a column has changed and lost it. A new row
+// then stands under the wrong headers too.
+func (c *comparison) hasAllLost(column privateColumn, former map[int]formerRow, differs map[int]bool) (has bool) {
+	for index, was := range former {
+		if !strings.Contains(was.secrets, column.lettered) {
+			continue
+		}
+		if !differs[index] || !c.hasLost(was, c.in.Table.Rows[index-1], column) {
+			return false
+		}
+		has = true
+	}
+	return has
+}
+
 // withDeleted returns the file's private columns, and those with secrets that it has lost. Their cells count as
 // emptied, because somebody may have deleted a public column's cells and the next header.
 func (c *comparison) withDeleted(former map[int]formerRow) []privateColumn {
@@ -435,6 +450,7 @@ func (c *comparison) findShifted() error {
 	}
 	watched := slices.DeleteFunc(c.withDeleted(former), func(column privateColumn) bool { return c.isCleared(column, former, differs) })
 	isSwapped := slices.ContainsFunc(watched, func(column privateColumn) bool { return c.isSwapped(column, former, differs) })
+	hasAllLost := slices.ContainsFunc(watched, func(column privateColumn) bool { return c.hasAllLost(column, former, differs) })
 	hasNewTwin := c.rowsWithNewTwins()
 	c.shifts = shifts{}
 	for _, row := range slices.Concat(c.Rows, unread) {
@@ -445,7 +461,8 @@ func (c *comparison) findShifted() error {
 			return c.hasLost(former[row.Index], c.in.Table.Rows[row.Index-1], column)
 		}
 		isUneven := c.in.Table.Uneven[row.Line] || c.log.Card != nil && row.Line == c.in.Table.Short
-		if isSwapped || row.State == Changed && hasNewTwin[row.Index] || isUneven && c.unused != nil || slices.ContainsFunc(watched, hasLost) {
+		isInDoubt := row.State == New && hasAllLost || row.State == Changed && hasNewTwin[row.Index]
+		if isSwapped || isInDoubt || isUneven && c.unused != nil || slices.ContainsFunc(watched, hasLost) {
 			c.shifts.note(row.Key).isSure = true
 		}
 	}

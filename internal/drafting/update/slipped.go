@@ -278,6 +278,7 @@ func (s *slips) findIn(column usedColumn) {
 		return
 	}
 
+	s.findAmongWandering(column, gaining, isStillPublic)
 	takers := slices.DeleteFunc(slices.Clone(s.outside), func(o *outsider) bool {
 		text := o.Cell(column.index)
 		wasPublished := func(sum string) bool { return s.wasChanged[sum] }
@@ -294,6 +295,30 @@ func (s *slips) findIn(column usedColumn) {
 		}
 		s.suspect(row.Key, takers)
 		s.suspect(row.Key, s.emptiedBeside(row, column))
+	}
+}
+
+// findAmongWandering looks at a column in which a published text has gone to another row, as it does in a sort. If
+// the file has a row that stays out, any text there that nobody has published may be that row's.
+func (s *slips) findAmongWandering(column usedColumn, gaining []Row, isStillPublic map[string]bool) {
+	wasPublished := func(text string) bool {
+		return slices.ContainsFunc(s.printsOf(text), func(sum string) bool { return sum != "" && s.wasChanged[sum] })
+	}
+	hasWandered := func(row Row) bool {
+		text := s.ownText(row.Index, column)
+		return !isStillPublic[text] && wasPublished(text)
+	}
+	if !slices.ContainsFunc(s.outside, func(o *outsider) bool { return o.key == "" }) || !slices.ContainsFunc(gaining, hasWandered) {
+		return
+	}
+
+	fresh := slices.DeleteFunc(slices.Clone(s.Rows), func(row Row) bool { return row.State != New || row.Index == 0 || row.IsList })
+	for _, row := range slices.Concat(gaining, fresh) {
+		if text := s.ownText(row.Index, column); text != "" && !isStillPublic[text] && !wasPublished(text) {
+			doubt := s.shifts.note(row.Key)
+			doubt.isSure = true
+			doubt.gained = append(doubt.gained, blindText(text))
+		}
 	}
 }
 

@@ -269,3 +269,28 @@ func TestAScriptHoldsANewRowThatMayBePrivate(t *testing.T) {
 		}
 	}
 }
+
+func TestAShiftAmongPublishedRowsHoldsTheNewTexts(t *testing.T) {
+	const head = "Name,Remarks,Notes,Publish\n"
+	const columns = "public: yes\ncolumns: {Name: name, Remarks: summary, Notes: unused, Publish: publish}"
+	for name, tc := range map[string]struct{ first, then string }{
+		"a sorted column": {
+			"Gates,Faces north,,yes\nLamps,Faces south,,yes\nBins,,,yes\n",
+			"Gates,Faces SECRET flat,,yes\nLamps,Faces north,,yes\nBins,Faces south,,yes\nVan,,,no\n",
+		},
+		"a deleted cell": {
+			"Gates,Faces north,,yes\nLamps,Faces south,,yes\n",
+			"Gates,Faces south,,yes\nLamps,Faces east,,yes\nBins,Faces SECRET flat,,yes\nVan,,,no\n",
+		},
+		"swapped columns": {
+			"Gates,,Ask legal,yes\nLamps,Faces south,,yes\n",
+			"Gates,Ask legal,,yes\nLamps,,Faces south,yes\nBins,SECRET dispute,Faces east,yes\n",
+		},
+	} {
+		c := newCity(t)
+		c.update(openSheet(t, t.TempDir(), "", []byte(head+tc.first), columns))
+		if c.update(openSheet(t, t.TempDir(), "", []byte(head+tc.then), ""), update.All); c.has("SECRET") {
+			t.Errorf("%s publishes\n%s", name, c.signed.String())
+		}
+	}
+}

@@ -17,8 +17,8 @@ import (
 //
 //	go test ./integration -run NONE -bench TestsBesideRelease -benchtime 1x -timeout 2h -v
 func BenchmarkTestsBesideRelease(b *testing.B) {
-	programs := testenv.Size("./internal/ground/lazy", "./cmd/...")
-	tests := testenv.Size("./internal/ground/textfile", "./...")
+	programs := testenv.Size("./internal/tlog/proof", "./cmd/...")
+	tests := testenv.Size("./internal/tlog/policy", "./...")
 	today := testenv.Root(b)
 	release := testenv.Source(b, lastRelease(b))
 	noError(b, os.Symlink(filepath.Join(today, "../shared"), filepath.Join(release, "../shared"))) // Both get the same data.

@@ -67,9 +67,11 @@ func playHeld(t *testing.T, a *alliance) *member {
 func heldRowsStayPrivate(n *thawed) {
 	t := n.t
 	mastsFlags := []string{"--as", "masts"}
+	whyNew := "new"
 	if _, err := os.Stat(n.file(".cityproof-stop-list-" + heldID)); err != nil {
-		// The list has an erased revision, whose words no stop list has. So each change of it needs a yes.
+		// The list has an erased revision, whose words no stop list has. So each change of it needs a yes, and each new place its own.
 		mastsFlags = append(mastsFlags, "--confirm", "dep/5")
+		whyNew = "erased_or_private"
 	}
 
 	n.opensWhole()
@@ -86,8 +88,8 @@ func heldRowsStayPrivate(n *thawed) {
 	}
 	masts := strings.Replace(mastsTable, "water", "ferry", 1) + heldMast + "Back yard,52.15,4.95,shed\n"
 	why = n.update(2, ".", "masts.csv", masts, mastsFlags...)
-	if why["Safe house"] != "held" || why["Back yard"] != "new" {
-		t.Errorf("the new places wait because of %q, want the safe house to be held, and the back yard to be new", why)
+	if why["Safe house"] != "held" || why["Back yard"] != whyNew {
+		t.Errorf("the new places wait because of %q, want the safe house to be held, and the back yard to wait as %q", why, whyNew)
 	}
 
 	n.newWorkspace("colleague")

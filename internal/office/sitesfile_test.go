@@ -15,6 +15,7 @@ func TestAPlaceThatAFileOfSitesHasHiddenStaysOut(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
 	c, book := newClerk(t), excelize.NewFile()
+	c.Home = office.Folder(c.dir)
 	must(t, book.SetSheetRow("Sheet1", "A1", &[]string{"Location", "Latitude", "Longitude"}))
 	must(t, book.SetSheetRow("Sheet1", "A2", &[]string{"Market", "52.3731", "4.8926"}))
 	must(t, book.SetSheetRow("Sheet1", "A3", &[]string{"Refuge", "52.3611", "4.8811"}))

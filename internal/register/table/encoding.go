@@ -237,26 +237,41 @@ func (c *charset) decode(data []byte) ([]byte, int) {
 	return text, bad
 }
 
-// findUTF8Line returns the offset of the first line that has a one-byte page's own letters in UTF-8, or -1. Such
-// a page has a meaning for nearly every byte, so it would garble that line without an error.
+// findUTF8Line returns the offset of the first line that has a code page's own letters in UTF-8, or -1. A page
+// has a meaning for most bytes, so it would garble that line without an error.
 func (c *charset) findUTF8Line(data []byte) int {
-	page, isOneByte := c.codec.(*charmap.Charmap)
-	if !isOneByte {
+	if c.mark != "" {
 		return -1
 	}
 
-	isOwnLetter := func(r rune) bool {
-		_, isOwn := page.EncodeRune(r)
-		return isOwn && r >= utf8.RuneSelf
-	}
 	at := 0
 	for line := range bytes.Lines(data) {
-		if utf8.Valid(line) && bytes.ContainsFunc(line, isOwnLetter) {
+		if utf8.Valid(line) && c.hasOwnLetters(line) {
 			return at
 		}
 		at += len(line)
 	}
 	return -1
+}
+
+// hasOwnLetters reports whether UTF-8 has letters of the page's script.
+func (c *charset) hasOwnLetters(text []byte) bool {
+	if page, isOneByte := c.codec.(*charmap.Charmap); isOneByte {
+		return bytes.ContainsFunc(text, func(r rune) bool {
+			_, isOwn := page.EncodeRune(r)
+			return r >= utf8.RuneSelf && isOwn || r >= 'À' && r <= 'ž' // Latin letters turn up in every country.
+		})
+	}
+
+	// The letters of East Asia take three bytes. A short word in one of its pages can look like two of them.
+	const fewest = 3
+	letters := 0
+	for _, r := range string(text) {
+		if utf8.RuneLen(r) == 3 {
+			letters++
+		}
+	}
+	return letters >= fewest
 }
 
 // isBinary reports more control bytes than a damaged text has.

@@ -2,6 +2,7 @@ package desk_test
 
 import (
 	"fmt"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -124,5 +125,21 @@ func TestDeskAndCommandGiveTheSameNotes(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestDeskAndCommandGiveTheSameNotesOnAnUpdate(t *testing.T) {
+	t.Parallel()
+	o := startDesk(t, false)
+	o.upload("register.csv", mixedRegister).fill("What kind of system", "mixed").makeDrafts().press("No time?").sign()
+	next := edited(mixedRegister, "Counts shoppers", "Counts shoppers. Call +31 20 555 0123.")
+
+	page := o.upload("register.csv", next).text()
+	asked := o.ask("import", "table", write(t, o.dir, "next.csv", []byte(next)), "--update", "--reason", "Review.",
+		"--workspace", filepath.Join(o.dir, "cityproof.yaml"), "--key", o.key, "--yes")
+	asked.exit(t, 0)
+	want := notesIn(asked.out)
+	if diff := cmp.Diff(want, notesIn(page)); diff != "" || len(want) == 0 {
+		t.Errorf("the command has %d notes, and the desk differs so:\n%s\n%s\n%s", len(want), diff, asked.out, page)
 	}
 }

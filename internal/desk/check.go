@@ -379,17 +379,23 @@ func (p *checkPage) addReview() {
 // mostListed bounds the page's lists of what many rows may have alike.
 const mostListed = 20
 
-// addNotes lists every doubt, and the first notes of each other kind.
-func (p *checkPage) addNotes(notes []review.Note, rowOf []int) {
+// listedNotes returns every doubt, and the first notes of each other kind. Promises have a list of their own.
+func listedNotes(notes []review.Note) (listed []review.Note) {
 	count := map[review.Kind]int{}
 	for _, note := range notes {
 		count[note.Kind]++
-		isListed := count[note.Kind] <= mostListed || note.Kind == review.Doubt || note.Kind == review.Lower
-		switch {
-		case !isListed || note.Kind == review.Promise:
-		case note.Kind == review.Remark:
+		if note.Kind != review.Promise && (count[note.Kind] <= mostListed || note.Kind == review.Doubt || note.Kind == review.Lower) {
+			listed = append(listed, note)
+		}
+	}
+	return listed
+}
+
+func (p *checkPage) addNotes(notes []review.Note, rowOf []int) {
+	for _, note := range listedNotes(notes) {
+		if note.Kind == review.Remark {
 			p.Remarks = append(p.Remarks, p.linkToNote(note, rowOf))
-		default:
+		} else {
 			p.Doubts = append(p.Doubts, p.linkToNote(note, rowOf))
 		}
 	}

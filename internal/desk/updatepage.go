@@ -49,6 +49,7 @@ type updatePage struct {
 	Ticks                               *ticks // nil if no row waits
 	Notes                               []difference
 	Promises                            []link
+	Warnings                            []words.Phrase // the other notes of the review
 
 	Reason      string
 	LacksReason bool
@@ -150,11 +151,7 @@ func (p *columnsPage) newUpdatePage() (*updatePage, error) {
 		u.Telling = f.Batch.Telling(p.Language)
 	}
 	if f != nil {
-		batch := review.Batch{Drafts: f.Batch.Drafts, Records: f.Batch.City().Records}
-		for _, row := range slices.Concat(u.Changed.all, u.lists, u.found.Lists) {
-			batch.Changes = append(batch.Changes, row.Changes...)
-		}
-		u.Promises = f.linkToPromises(review.Promises(batch))
+		u.addReview(f)
 	}
 	u.CanSign = u.Changed.Count()+u.Places.Count()+u.Missing.Count()+u.Lists.Count()+u.Offers.Count() > 0 || slices.ContainsFunc(p.result.offered, isSignedHere) ||
 		slices.ContainsFunc(u.Notes, func(n difference) bool { return n.Box != nil })
@@ -162,6 +159,25 @@ func (p *columnsPage) newUpdatePage() (*updatePage, error) {
 		u.Signing = p.signing(u.Seal)
 	}
 	return u, nil
+}
+
+// addReview adds the notes about all that this page can sign.
+func (p *updatePage) addReview(f *file) {
+	city := f.Batch.City()
+	batch := review.Batch{Drafts: f.Batch.Drafts, Records: city.Records, Now: city.Now}
+	for _, row := range slices.Concat(p.Changed.all, p.lists, p.found.Lists) {
+		batch.Changes = append(batch.Changes, row.Changes...)
+	}
+
+	notes := review.Notes(batch)
+	p.Promises = f.linkToPromises(notes)
+	for _, note := range listedNotes(notes) {
+		name := city.Name(note.Draft.Body, p.Language)
+		if note.Other != "" {
+			name = p.nameOf(city, note.Other)
+		}
+		p.Warnings = append(p.Warnings, p.Say("pages.pair", "name", name, "value", note.Say(p.Language)))
+	}
 }
 
 // isSignedHere reports whether a row's tick changes a published record, and makes no draft of a new one.

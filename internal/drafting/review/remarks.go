@@ -45,16 +45,17 @@ func (r *reviewer) findLookAlikes(equal bool) {
 // findFarDay warns if a change is said to hold from a day that is months away. That is often a wrong year.
 func (r *reviewer) findFarDay() {
 	const months = 6
+	isSeen := map[declaration.Date]bool{{}: true}
 	for _, d := range r.Drafts {
 		isChange := d.Operation != declaration.Publish || r.Drafts[0].Operation != declaration.Publish
-		if !isChange || d.EffectiveOn == (declaration.Date{}) {
+		if !isChange || isSeen[d.EffectiveOn] {
 			continue
 		}
+		isSeen[d.EffectiveOn] = true
 
 		if day := d.EffectiveOn.First(); day.Before(r.Now.AddDate(0, -months, 0)) || day.After(r.Now.AddDate(0, months, 0)) {
 			date := func(l *words.Language) words.Phrase { return words.Plain(l.Date(d.EffectiveOn.String())) }
 			r.add(Remark, d, FieldEffective, "desk.wrong.effective", "date", date)
-			return
 		}
 	}
 }
@@ -88,7 +89,7 @@ var abridged = strings.NewReplacer("limited", "ltd", "incorporated", "inc", "cor
 
 // findTwoSpellings finds the organisations whose names differ from another's by a letter or two. The public
 // pages would list them apart.
-func (r *reviewer) findTwoSpellings() {
+func (r *reviewer) findTwoSpellings(drafts []*draft.Draft) {
 	const shortest, most = 8, 2 // letters of a name, and of a difference
 	const mostNew = 100         // Each new name is compared with all others, so their number must be bounded.
 
@@ -103,7 +104,7 @@ func (r *reviewer) findTwoSpellings() {
 	names := slices.Sorted(maps.Keys(known))
 
 	limit := len(names) + mostNew
-	for _, d := range r.Drafts {
+	for _, d := range drafts {
 		for _, name := range partyNames(d.Body) {
 			if _, isKnown := known[name]; isKnown || len(names) == limit {
 				continue
@@ -140,7 +141,7 @@ func descriptions(body *declarationv1.Body) [len(descriptionFields)]*declaration
 
 // findOldWords quotes the descriptions that stay as they are while the facts change. One may still say
 // "kept for 72 hours". A system and its data uses describe each other, so it looks at all of them.
-func (r *reviewer) findOldWords() {
+func (r *reviewer) findOldWords(drafts []*draft.Draft) {
 	isChanged := map[string]bool{}
 	for _, c := range r.Changes {
 		isChanged[c.Record] = isChanged[c.Record] || c.Effect != changes.Neutral
@@ -148,7 +149,7 @@ func (r *reviewer) findOldWords() {
 
 	isRead := map[string]bool{}
 	isQuoted := map[string]bool{"": true}
-	for _, d := range r.Drafts {
+	for _, d := range drafts {
 		subject := subjectOf(d)
 		hasChange := isChanged[subject] || slices.ContainsFunc(declaration.DataUses(d.Body), func(use string) bool { return isChanged[use] })
 		if !hasChange || d.Operation == declaration.Withdraw {

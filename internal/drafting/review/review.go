@@ -1,6 +1,7 @@
 package review
 
 import (
+	"slices"
 	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -31,9 +32,9 @@ func Notes(b Batch) []Note {
 	r.findFarDay()
 	r.findUnshownPolicies()
 	r.findOwnSummaries()
-	if r.rows <= 1 { // A table's names and texts are its cells, and would give a remark for each row.
-		r.findTwoSpellings()
-		r.findOldWords()
+	if typed := r.withoutTables(); len(typed) > 0 {
+		r.findTwoSpellings(typed)
+		r.findOldWords(typed)
 	}
 
 	r.findPromises()
@@ -44,13 +45,6 @@ func Notes(b Batch) []Note {
 func Doubts(b Batch) []Note {
 	r := newReviewer(b)
 	r.findDoubts()
-	return r.notes
-}
-
-// Promises returns only the notes of the kind Promise.
-func Promises(b Batch) []Note {
-	r := newReviewer(b)
-	r.findPromises()
 	return r.notes
 }
 
@@ -108,6 +102,17 @@ func newReviewer(b Batch) *reviewer {
 		}
 	}
 	return r
+}
+
+// withoutTables returns the drafts but those of several rows of a table, whose cells would give a remark for each row.
+func (r *reviewer) withoutTables() []*draft.Draft {
+	if r.rows <= 1 {
+		return r.Drafts
+	}
+	isRow := func(subject string) bool { return r.drafted[subject] != nil && r.isFromTable(r.drafted[subject]) }
+	return slices.DeleteFunc(slices.Clone(r.Drafts), func(d *draft.Draft) bool {
+		return r.isFromTable(d) || slices.ContainsFunc(r.users[subjectOf(d)], isRow)
+	})
 }
 
 func subjectOf(d *draft.Draft) string {

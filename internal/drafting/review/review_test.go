@@ -72,6 +72,41 @@ func TestAChangeIsHeldAgainstTheRecordsAroundIt(t *testing.T) {
 	}
 }
 
+func TestOtherFilesInABatchTakeNoNoteAway(t *testing.T) {
+	change := func(target, day string) *draft.Draft {
+		date, err := declaration.ParseDate(day)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return &draft.Draft{Operation: declaration.Amend, Target: target, Body: use("Reworded."), EffectiveOn: date}
+	}
+	row := func(target string) *draft.Draft {
+		return &draft.Draft{Operation: declaration.Publish, Target: target, Provenance: declaration.ImportedByCity, Body: system("A row.")}
+	}
+	typed := change("use/1", "2017-01-08")
+	notesBeside := func(others ...*draft.Draft) (got []string) {
+		for _, note := range review.Notes(review.Batch{
+			Drafts:  append(others, typed),
+			Changes: []changes.Change{{Record: "use/1", Effect: changes.Weakens}},
+			Records: []publication.Published{published(t, "dep/1", system("Kept for a week.", "use/1")), published(t, "use/1", use("Video."))},
+			Now:     time.Date(2027, 1, 8, 0, 0, 0, 0, time.UTC),
+		}) {
+			if note.Draft == typed {
+				got = append(got, note.Message)
+			}
+		}
+		return got
+	}
+
+	alone := notesBeside()
+	if len(alone) != 2 {
+		t.Fatalf("alone it has the notes %q, want one on its day and one on the description", alone)
+	}
+	if got := notesBeside(change("use/2", "2037-01-08"), row("dep/2"), row("dep/3")); !slices.Equal(got, alone) {
+		t.Errorf("beside a table and another far day it has the notes %q, want %q", got, alone)
+	}
+}
+
 func TestOnlyItsReasonHoldsUpAWithdrawal(t *testing.T) {
 	const link = "See https://admin:hunter2@camera.example/live"
 	for reason, want := range map[string]review.Kind{"Gone.": review.Sensitive, link: review.Secret} {

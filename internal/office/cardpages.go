@@ -13,13 +13,13 @@ import (
 
 // This file carries cards to and from the node's tray, in pages.
 
-// askCards sends one request. A node of 0.8.0 ignores it, and answers with complaints.
+// askCards sends one request.
 func (o *Office) askCards(ctx context.Context, req card.Request) (*card.Page, error) {
 	asked, err := json.Marshal(req)
 	if err != nil {
 		return nil, err
 	}
-	answer, err := o.tray(ctx, ticket.TrayRequest{Cards: asked, After: afterAllComplaints})
+	answer, err := o.tray(ctx, ticket.TrayRequest{Cards: asked})
 	if failure, ok := errors.AsType[*Error](err); ok {
 		failure.Err = fmt.Errorf("asking the node's tray about the tables' cards: %w", failure.Err)
 	}

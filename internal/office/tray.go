@@ -8,9 +8,6 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 )
 
-// afterAllComplaints is the After of a request that a node of 0.8.0 takes for one about complaints.
-const afterAllComplaints = "~"
-
 // tray sends one signed request to the tray of the city's node.
 func (o *Office) tray(ctx context.Context, req ticket.TrayRequest) (*ticket.TrayPage, error) {
 	node, err := o.Web()

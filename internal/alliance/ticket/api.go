@@ -36,7 +36,7 @@ type TrayRequest struct {
 	Reject string `json:"reject,omitempty"`
 	// Stop is a stoplist.Request, which the offline verifier need not link.
 	Stop json.RawMessage `json:"stop,omitempty"`
-	// Cards is a card.Request. A node of 0.8.0 ignores it, and its answer has no Cards.
+	// Cards is a card.Request. The answer of a node that keeps no cards has none.
 	Cards json.RawMessage `json:"cards,omitempty"`
 }
 

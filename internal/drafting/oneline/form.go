@@ -6,6 +6,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
 )
@@ -119,7 +120,7 @@ var forms = sync.OnceValue(func() map[string]*form {
 })
 
 // unclear matches a text in which a part is missing, or a risk with two sizes.
-var unclear = regexp.MustCompile(`^- | -$| - - | - \d ?[x×] ?\d - (.* - )?\d ?[x×] ?\d - `)
+var unclear = lazy.Regexp(`^- | -$| - - | - \d ?[x×] ?\d - (.* - )?\d ?[x×] ?\d - `)
 
 // split returns the keys that a scalar stands for, or nil if it is not in this form.
 func (f *form) split(n *draft.Node) *draft.Node {

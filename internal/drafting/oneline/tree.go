@@ -1,10 +1,10 @@
 package oneline
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
@@ -21,8 +21,8 @@ var (
 	// withoutText are the keys whose forms hold no free text, so a "#" after them is a comment.
 	withoutText = strings.Fields("status from assessment affected budget location population negative signage based_on")
 
-	brackets     = regexp.MustCompile(`\[.*?\](\.|$)`)
-	languageItem = regexp.MustCompile(`^` + lang + `( - .*)?$`)
+	brackets     = lazy.Regexp(`\[.*?\](\.|$)`)
+	languageItem = lazy.Regexp(`^` + lang + `( - .*)?$`)
 )
 
 // Document returns doc with ordinary keys, and the values that were in a one-line form. New

@@ -13,7 +13,7 @@ func TestRegisterCompilesNoExpressionAtStartUp(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, f := range files {
-		if f.test || !strings.HasPrefix(f.dir, "internal/register/") && !strings.HasPrefix(f.dir, "internal/drafting/") || f.dir == "internal/drafting/oneline" {
+		if f.test || !strings.HasPrefix(f.dir, "internal/register/") && !strings.HasPrefix(f.dir, "internal/drafting/") {
 			continue
 		}
 		ast.Inspect(f.tree, func(n ast.Node) bool {

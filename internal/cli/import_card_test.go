@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cityproof/cityproof/internal/ledger/cardfile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/stoplist"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
@@ -474,4 +475,28 @@ func TestDraftsWaitIfTheirMappingHasSinceMadeAColumnPrivate(t *testing.T) {
 	write(t, "drafts", "list.mapping.yaml", []byte(publicSupplier))
 	f.sign("publish", "drafts").exit(t, 0)
 	f.wantRecords(2)
+}
+
+func TestGuessedAdditionsToAnEarlierImportPublishNoFurtherColumn(t *testing.T) {
+	f := startFolders(t)
+	f.job(suppliedSystems, mappingFlag(t, privateSupplier)...).exit(t, 0)
+	must(t, os.RemoveAll(filepath.Join(filepath.Dir(f.tray), cardfile.TrayPrefix+towntest.City))) // An earlier release wrote no card.
+
+	f.away()
+	const additions = "Name,Description,Supplier\nPothole finder,Finds damage.,Tarvex\n"
+	f.draft(additions, mappingFlag(t, "public: yes\n")...)
+	f.sign("publish", "drafts").exit(t, 2, `"Supplier" by a guess`, "--update")
+	f.wantRecords(2)
+
+	f.away()
+	f.draft(additions, mappingFlag(t, publicSupplier)...)
+	f.sign("publish", "drafts").exit(t, 0)
+	f.wantSupplier("dep/3", "Tarvex", true)
+}
+
+func TestTheAccountOfCellsCountsConfirmedRowsAsPublished(t *testing.T) {
+	f := startFolders(t)
+	asking := mappingFlag(t, strings.Replace(privateSupplier, "public: yes", "public: ask", 1))
+	f.job(suppliedSystems, asking...).exit(t, 2, "6 filled cells: 0 published")
+	f.job(suppliedSystems, append(asking, "--confirm", "all")...).exit(t, 0, "6 filled cells: 4 published")
 }

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
+	"sync"
 
 	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
@@ -30,7 +31,10 @@ var (
 	ErrTableWaits = errors.New("an earlier update of this table waits for a second signature")
 )
 
-const bringAgain = "nothing was published; bring the table again at the desk, or with cityproof import --update"
+const (
+	bringAgain    = "nothing was published; bring the table again at the desk, or with cityproof import --update"
+	decideColumns = "nothing was published; take that column out of the file, or list the columns in a NAME.mapping.yaml beside it"
+)
 
 // gate is one check of a plan.
 type gate struct {
@@ -170,7 +174,7 @@ func (g *gate) passDrafts(ctx context.Context, some *group) error {
 	if err := g.object(some, old, run.Confirmed); err != nil || g.plan.Problems() != nil || some.part.signed != nil {
 		return err
 	}
-	if err := cmp.Or(g.refuseGuessed(run, old), g.refuseWritten(run, old), g.refuseCorrected(some.part, run, old)); err != nil {
+	if err := cmp.Or(g.refuseGuessed(run, old), g.refuseNeverImported(some, run, old), g.refuseWritten(run, old), g.refuseCorrected(some.part, run, old)); err != nil {
 		return err
 	}
 	return g.follow(ctx, some, run, old)
@@ -212,6 +216,21 @@ func (g *gate) refuseGuessed(run *update.Run, own *update.Card) error {
 	}
 	return misuse(fmt.Errorf("%w: the drafts publish the column %q, which the table %q keeps private", ErrOutdated, header, c.Name),
 		"nothing was published; import the table again, which now suggests that column as private")
+}
+
+// refuseNeverImported refuses a column that a guess publishes in a new table, although an import without a card has none of
+// its cells. The file may have only this year's additions to that import.
+func (g *gate) refuseNeverImported(some *group, run *update.Run, own *update.Card) error {
+	if own != nil || run.Guessed == nil {
+		return nil
+	}
+	for _, header := range update.NewTown(g.log()).NeverImportedOf(some.drafts, run.Card.Sealed()) {
+		if slices.Contains(run.Guessed, header) {
+			return misuse(fmt.Errorf("%s publishes the column %q by a guess, and the town's earlier imports have left it out", some.part.File, header),
+				bringAgain+", and throw these drafts away")
+		}
+	}
+	return nil
 }
 
 // refuseCorrected refuses drafts with a column that somebody has since made private: by bringing the table
@@ -300,9 +319,13 @@ func (g *gate) refuseWritten(run *update.Run, own *update.Card) error {
 // passOthers takes drafts without a run: those of earlier releases, and typed ones with places.
 func (g *gate) passOthers(ctx context.Context, some *group) error {
 	for _, d := range some.drafts {
-		if header, c := g.keptPrivate(d.Guessed, &mapping.Mapping{}); c != nil {
+		var guessed []string
+		for _, column := range d.Guessed {
+			guessed = append(guessed, column.Head)
+		}
+		if header, c := g.keptPrivate(guessed, &mapping.Mapping{}); c != nil {
 			return misuse(fmt.Errorf("the file of places in %s has the column %q, which the table %q keeps private", some.part.File, header, c.Name),
-				"nothing was published; take that column out of the file, or list the columns in a NAME.mapping.yaml beside it")
+				decideColumns)
 		}
 	}
 
@@ -321,11 +344,31 @@ func (g *gate) passOthers(ctx context.Context, some *group) error {
 	if err := g.object(some, nil, nil); err != nil {
 		return err
 	}
+	if err := g.refuseNewDetails(some); err != nil {
+		return err
+	}
 
 	for _, d := range some.drafts { // A CSV file of the same sheet would show its hidden rows.
 		if noes := update.NoesOfHidden(d, some.files(), g.Now()); noes != nil {
 			next, old := noes.Among(g.cards, cmp.Or(d.Nickname(), d.Subject.String()))
 			g.store(old, next)
+		}
+	}
+	return nil
+}
+
+// refuseNewDetails refuses a file of places by which a guess would say more of them than the town has so far.
+func (g *gate) refuseNewDetails(some *group) error {
+	if some.part.signed != nil {
+		return nil
+	}
+	town := sync.OnceValue(func() *update.Town { return update.NewTown(g.log()) })
+	for _, d := range some.drafts {
+		if d.Guessed == nil {
+			continue
+		}
+		if header, subject := town().NewDetail(d, some.files(), g.Now()); header != "" {
+			return misuse(fmt.Errorf("the file of places in %s has the column %q, which %s does not publish of its places", some.part.File, header, subject), decideColumns)
 		}
 	}
 	return nil

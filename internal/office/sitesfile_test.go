@@ -30,3 +30,32 @@ func TestAPlaceThatAFileOfSitesHasHiddenStaysOut(t *testing.T) {
 		t.Errorf("the problems are %+v, want only that Refuge was left out", problems)
 	}
 }
+
+func TestAGuessSaysNoMoreOfPublishedPlaces(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	c := newClerk(t)
+	c.Home = office.Folder(c.dir)
+	withSites := func(nickname, file string) string {
+		return strings.NewReplacer("\nparties:", "\nsites: "+file+"\nparties:", "station-square-cameras", nickname, "Station Square", nickname).Replace(towntest.Cameras())
+	}
+	amend := func(file string) string {
+		return "amend: dep/1\nreason: The yearly review.\nset:\n  sites: " + file + "\n"
+	}
+	c.write("first.csv", "Location,Latitude,Longitude\nMarket,52.3731,4.8926\n")
+	c.publish("cameras.yaml", withSites("market", "first.csv"))
+
+	const detailed = "Location,Latitude,Longitude,Street address\nMarket,52.3731,4.8926,1 Elm Close\n"
+	c.write("detailed.csv", detailed)
+	for _, text := range []string{amend("detailed.csv"), withSites("twin", "detailed.csv")} {
+		_, err := c.prepare(c.write("refused.yaml", text))
+		wantFault(t, err, office.Misuse, `"Street address", which dep/1 does not publish`)
+	}
+
+	c.write("longer.csv", "Location,Latitude,Longitude\nMarket,52.3731,4.8926\nQuay,52.3711,4.8813\n")
+	c.publish("longer.yaml", amend("longer.csv"))
+	c.write("other.csv", "Location,Latitude,Longitude,Street address\nPark,52.3631,4.8726,2 Oak Road\n")
+	c.publish("other.yaml", withSites("park", "other.csv"))
+	c.write("detailed.mapping.yaml", "columns: {Location: site.label, Latitude: site.latitude, Longitude: site.longitude, Street address: site.address}\n")
+	c.publish("decided.yaml", amend("detailed.csv"))
+}

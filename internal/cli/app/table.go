@@ -2,12 +2,28 @@ package app
 
 import (
 	"fmt"
+	"os"
 
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
+
+// ReadTable reads a table's file of at most limit bytes, unless a GIS has its last edits in another.
+func ReadTable(file string, limit int64) ([]byte, error) {
+	sizeOf := func(name string) int64 {
+		info, err := os.Stat(name)
+		if err != nil {
+			return 0
+		}
+		return info.Size()
+	}
+	if table.IsOpen(file, sizeOf) {
+		return nil, Usage(table.ErrOpen, table.KeepEdits)
+	}
+	return ReadLimited(file, limit)
+}
 
 // EncodingFlag adds --encoding to a command that reads a table.
 func EncodingFlag(cmd *cobra.Command, name *string) {

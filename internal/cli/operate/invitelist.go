@@ -14,7 +14,6 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
-	"github.com/cityproof/cityproof/internal/ground/userfile"
 	"github.com/cityproof/cityproof/internal/office/invitees"
 )
 
@@ -57,7 +56,7 @@ func (f *inviteFlags) listInvitees(ctx context.Context, a *app.App, s *secretary
 // inviteTable invites the towns of a table that the pilot does not know yet.
 func (f *inviteFlags) inviteTable(ctx context.Context, a *app.App, s *secretary) error {
 	const nothing = "nobody was invited"
-	file, err := userfile.Read(f.table, invitees.MaxFile)
+	file, err := app.ReadTable(f.table, invitees.MaxFile)
 	if err != nil {
 		return err
 	}

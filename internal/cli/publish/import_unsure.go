@@ -2,19 +2,16 @@ package publish
 
 import (
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
-	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/review"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/sensitive"
-	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -106,12 +103,4 @@ func (im *importing) showGuesses(a *app.App) {
 		}
 	}
 	printDoubts(a, texts)
-}
-
-// readTable reads a table's file, unless a GIS has its last edits in another.
-func readTable(file string) ([]byte, error) {
-	if log, err := os.Stat(file + "-wal"); err == nil && log.Size() > 0 {
-		return nil, app.Usage(table.ErrOpen, "don't delete the -wal file, or those edits are lost")
-	}
-	return app.ReadLimited(file, importer.MaxInput)
 }

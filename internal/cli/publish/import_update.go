@@ -226,6 +226,7 @@ func (u *updating) show(a *app.App, im *importing, plan *tables.Plan) (update.Ch
 	if err != nil {
 		return choices, nil, err
 	}
+	plan.CountConfirmed(u.confirm)
 	shown := newUpdated(im, plan.Result)
 	shown.warn(a, plan.Warnings)
 	if im.asJSON {

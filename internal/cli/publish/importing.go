@@ -178,7 +178,7 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 		return err
 	}
 	ws := im.update.ws
-	data, err := readTable(file)
+	data, err := app.ReadTable(file, importer.MaxInput)
 	if err != nil {
 		return err
 	}

@@ -191,7 +191,7 @@ func (im *importing) tryTable(ctx context.Context, a *app.App) ([]*office.Source
 func (im *importing) fetch(ctx context.Context, a *app.App) ([]byte, error) {
 	source := observatory.Source{Name: nameAfter(im.file), Format: importer.Table, From: im.file}
 	if !source.IsRemote() {
-		return readTable(im.file)
+		return app.ReadTable(im.file, importer.MaxInput)
 	}
 	im.file = source.Name
 	o := &observer{a: a, config: &observatory.Config{Observer: observatory.Observer{Name: "trial", Contact: "one reading"}}}

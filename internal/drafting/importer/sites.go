@@ -81,14 +81,20 @@ func (in *Input) Sites(opt Options) ([]*declarationv1.Site, *Report, error) {
 	return sites, im.report(), nil
 }
 
-// HiddenSites returns the places of the rows that a workbook hides.
-func (in *Input) HiddenSites(opt Options) (sites []*declarationv1.Site) {
-	isHidden := map[Line]bool{}
+// HiddenLines returns those of the hidden rows on the table's own sheets.
+func (in *Input) HiddenLines() map[Line]bool {
+	lines := map[Line]bool{}
 	for _, left := range in.Table.Left {
 		if left.Why == table.HiddenRow {
-			isHidden[Line{left.Sheet, left.Line}] = true
+			lines[Line{left.Sheet, left.Line}] = true
 		}
 	}
+	return lines
+}
+
+// HiddenSites returns the places of the rows that a workbook hides.
+func (in *Input) HiddenSites(opt Options) (sites []*declarationv1.Site) {
+	isHidden := in.HiddenLines()
 	if len(isHidden) == 0 {
 		return nil
 	}

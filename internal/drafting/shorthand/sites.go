@@ -101,12 +101,23 @@ func readFileOfSites(v value, m protoreflect.Message, encoding string) {
 	d.Account = slices.Concat(d.Account, account(at.text, in, report))
 	for _, c := range in.Mapping.Columns {
 		if c.To.IsPublished() && opt.Mapping.ColumnLike(c.Head) == nil {
-			d.Guessed = append(slices.Clip(d.Guessed), c.Head)
+			d.Guessed = append(slices.Clip(d.Guessed), guessOf(c, in.Table))
 		}
 	}
 	if needsYes(in.Mapping, report) {
 		assumption.NoteUndecided(d, stem+mapping.Suffix)
 	}
+}
+
+func guessOf(c mapping.Column, t *table.Table) draft.Guess {
+	const sampled = 200
+	guess, col := draft.Guess{Head: c.Head, Meaning: string(c.To)}, t.Column(c.Head)
+	for _, row := range t.Rows {
+		if len(guess.Sample) < sampled && mapping.HasLetters(row.Cell(col)) {
+			guess.Sample = append(guess.Sample, row.Cell(col))
+		}
+	}
+	return guess
 }
 
 // needsYes reports whether a person must say that a file's places may be public. A filled column that
@@ -130,6 +141,14 @@ func (v value) openSites(mappingFile, encoding string) (*importer.Input, importe
 	opt := importer.Options{Language: ws.Language, Country: ws.Country, Encoding: encoding, Mapping: &mapping.Mapping{}, ReadGeoPackage: ws.ReadGeoPackage}
 	data, ok := v.read(v.text)
 	if !ok {
+		return nil, opt, false
+	}
+	sizeOf := func(name string) int64 {
+		_, size, _ := readWithin(v.rec.files, name, 0) // A file that is not there has no size.
+		return size
+	}
+	if table.IsOpen(v.text, sizeOf) {
+		v.fail(table.ErrOpen.Error(), table.KeepEdits)
 		return nil, opt, false
 	}
 	if text, size, err := readWithin(v.rec.files, mappingFile, draft.MaxDocument); err == nil && size > 0 {

@@ -92,6 +92,16 @@ func TestSitesRefuse(t *testing.T) {
 	}
 }
 
+func TestSitesAreRefusedWhileAGISHasTheirLastEdits(t *testing.T) {
+	for edits, isRefused := range map[string]bool{"": false, "a moved camera": true} {
+		files := memory{"a.gpkg": "location\nMarkt\n", "a.gpkg-wal": edits}
+		_, err := shorthand.Parse("f.yaml", []byte("deployment: x\nsites: a.gpkg\n"), workspace(t), files)
+		if (err != nil) != isRefused || isRefused && !strings.Contains(err.Error(), "still open in a GIS") {
+			t.Errorf("with the edits %q: %v", edits, err)
+		}
+	}
+}
+
 func TestSitesGiveAnAccountAndTakeAMapping(t *testing.T) {
 	files := memory{"a.csv": "Waar;Kleur;Lat;Lon\nMarkt;rood;52.3;4.9\nHaven;blauw;0;0\n", "a.mapping.yaml": "columns: {Waar: site.label, Lat: site.latitude, Lon: site.longitude}"}
 	drafts, err := shorthand.Parse("f.yaml", []byte("deployment: x\nsites: a.csv\n"), workspace(t), files)

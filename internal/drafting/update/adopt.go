@@ -11,7 +11,6 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/pairing"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // This file lets a table's first card take over the records that an earlier release has imported.
@@ -223,42 +222,4 @@ func (c *comparison) struckEarlier() map[string]bool {
 		}
 	}
 	return setOf(all)
-}
-
-// NeverImported returns the headers of the columns that a mapping publishes, and of which no import without a card has
-// a cell, if the file may hold additions to such an import. Somebody may have kept them private.
-func (t *Town) NeverImported(file *table.Table, m *mapping.Mapping) (headers []string) {
-	isForeign := func(cell declaration.Cell) bool { return file.Column(cell.Head) < 0 }
-	var all []traces
-	var records []*Record
-	for _, r := range t.c.unowned() {
-		isAlike := importer.IsOwnID(r.Body.GetSourceId()) && isList(r) == (m.Rows == mapping.Places) &&
-			(r.Statement.Subject.Kind == declaration.DataUse) == (m.Rows == mapping.DataUses) && m.Rows != mapping.Services
-		parts := t.c.partsOf(r)
-		hasForeign := func(part *Record) bool { return slices.ContainsFunc(declaration.Words(part.Body), isForeign) }
-		if isAlike && r.Stands() && !slices.ContainsFunc(parts, hasForeign) {
-			sites, _ := t.c.sitesOf(r) // A list that can't be read shows nothing.
-			all = append(all, tracesOf(parts, sites))
-			records = append(records, parts...)
-		}
-	}
-	if all == nil {
-		return nil
-	}
-
-	hasWords := slices.ContainsFunc(records, func(r *Record) bool { return declaration.Words(r.Body) != nil }) // The oldest imports kept none.
-	bodies := cellsFor(file, []*mapping.Mapping{m}, blindText, mapping.Accountable)
-	for _, column := range m.Columns {
-		used := newUsedColumn(column, 0)
-		isNeeded := column.To == mapping.Name || column.To == mapping.ID || mapping.IsCoordinate(column.To) ||
-			used.isWithheldIn(records) || column.To == mapping.Text && !hasWords
-		isOfColumn := func(value string) bool { // Without a column, the workspace names the accountable body.
-			return column.To != mapping.Accountable || value == "words" || bodies[value]
-		}
-		hasCell := func(found traces) bool { return slices.ContainsFunc(found.of(used), isOfColumn) }
-		if column.To.IsPublished() && !isNeeded && !slices.ContainsFunc(all, hasCell) {
-			headers = append(headers, column.Head)
-		}
-	}
-	return headers
 }

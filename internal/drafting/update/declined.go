@@ -170,13 +170,15 @@ func (all noes) find(m marks) (found []*no) {
 	return found
 }
 
+func ruleMark(header string) string { return fingerprint("rule", table.Key(header)) }
+
 // ruleOf stands for what keeps a mapping's rows private, or for a plain no to all.
 func ruleOf(m *mapping.Mapping) string {
 	if a := m.RowAnswers[mapping.Public]; m.Restricts(mapping.Public) {
-		return fingerprint("rule", table.Key(a.Column))
+		return ruleMark(a.Column)
 	}
 	if i := slices.IndexFunc(m.Columns, func(c mapping.Column) bool { return c.To == mapping.Publish }); i >= 0 {
-		return fingerprint("rule", table.Key(m.Columns[i].Head))
+		return ruleMark(m.Columns[i].Head)
 	}
 	return ""
 }
@@ -187,7 +189,7 @@ func (c *comparison) isFreed(n *no, a *arrival) bool {
 	if n.By == "" || !n.isOwn && !n.isLocal {
 		return false
 	}
-	wasPlainNo := n.By == fingerprint("rule", "")
+	wasPlainNo := n.By == ruleMark("")
 	return wasPlainNo || n.By == ruleOf(c.in.Mapping) && a.saysYes && c.isRuleNew()
 }
 
@@ -201,7 +203,7 @@ func (c *comparison) isRuleNew() bool {
 		return true
 	}
 	return slices.ContainsFunc(c.in.Mapping.Sealed().Disagreements(c.card.Sealed()), func(d mapping.Disagreement) bool {
-		return !d.IsColumn && d.About == string(mapping.Public) || d.IsColumn && fingerprint("rule", table.Key(d.About)) == ruleOf(c.in.Mapping)
+		return !d.IsColumn && d.About == string(mapping.Public) || d.IsColumn && ruleMark(d.About) == ruleOf(c.in.Mapping)
 	})
 }
 

@@ -123,20 +123,9 @@ func (c *comparison) findUnreadRows() map[importer.Line]marks {
 	return all
 }
 
-// hiddenLines returns those of the hidden rows on the table's own sheets.
-func (c *comparison) hiddenLines() map[importer.Line]bool {
-	lines := map[importer.Line]bool{}
-	for _, left := range c.in.Table.Left {
-		if left.Why == table.HiddenRow {
-			lines[importer.Line{Sheet: left.Sheet, Number: left.Line}] = true
-		}
-	}
-	return lines
-}
-
 // hiddenInFile returns what the file adds to Card.Hidden and to Card.Aside.
 func (c *comparison) hiddenInFile() (hidden []marks, aside []string) {
-	isHiddenLine := c.hiddenLines()
+	isHiddenLine := c.in.HiddenLines()
 	for _, left := range c.in.Table.Left {
 		if first, _, _ := strings.Cut(left.Text, " | "); left.Why == table.Footnote { // Sorting would make it a row with that name.
 			aside = append(aside, nameMark(nameKey(first)))

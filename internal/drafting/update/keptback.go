@@ -34,14 +34,13 @@ func publishedHeaders(m *mapping.Mapping) (headers []string) {
 
 // withReading adds the columns of a table that are private by some test, unless an earlier reading is the same.
 func withReading(all []keptBack, t *table.Table, isPrivate func(table.Column) bool) []keptBack {
-	var now keptBack
+	var private []string
 	for _, column := range t.Columns {
-		now.Heads = append(now.Heads, headMark(column.Head))
 		if isPrivate(column) {
-			now.Private = append(now.Private, headMark(column.Head))
+			private = append(private, headMark(column.Head))
 		}
 	}
-	now = keptBack{union(nil, now.Heads), union(nil, now.Private)}
+	now := keptBack{union(nil, headMarksOf(t)), union(nil, private)}
 
 	isSame := func(k keptBack) bool { return slices.Equal(k.Heads, now.Heads) && slices.Equal(k.Private, now.Private) }
 	if now.Private == nil || slices.ContainsFunc(all, isSame) {

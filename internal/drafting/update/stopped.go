@@ -124,7 +124,7 @@ func (l *listedRows) hasCell(in *importer.Input, row table.Row) bool {
 	}
 	for col, column := range in.Table.Columns {
 		sums := stoplist.ValueSums(l.city, column.Head, mapping.ValueKey(row.Cell(col)))
-		if l.values.Find(sums) != nil && ruleOf(in.Mapping) != fingerprint("rule", table.Key(column.Head)) {
+		if l.values.Find(sums) != nil && ruleOf(in.Mapping) != ruleMark(column.Head) {
 			return true
 		}
 	}

@@ -12,8 +12,6 @@ import (
 // the town: she has made it private, or has let it keep rows private. The card still says otherwise, so the folder's
 // next update treats that column as undecided.
 
-func ruleMark(header string) string { return fingerprint("rule", table.Key(header)) }
-
 // keepsRowsOut reports whether a column's cells decide which rows a mapping publishes.
 func keepsRowsOut(m *mapping.Mapping, column mapping.Column) bool {
 	return column.To == mapping.Publish || column.To == mapping.Filter ||

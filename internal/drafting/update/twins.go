@@ -40,7 +40,7 @@ func (c *comparison) twinnedAfter(held map[string]bool) []string {
 	}
 	all := unionWithout(c.card.Twinned, marked, isSettled)
 
-	hidden := c.hiddenLines()
+	hidden := c.in.HiddenLines()
 	if len(hidden) == 0 {
 		return all
 	}

@@ -460,6 +460,13 @@ func (c *comparison) linesOf(keys map[string]bool) map[importer.Line]bool {
 	return lines
 }
 
+// CountConfirmed lets Report.Cells count the rows that have a yes already. keys is as Choices.Confirm.
+func (r *Result) CountConfirmed(keys []string) {
+	if r.c != nil && keys != nil {
+		r.c.countHeld(Choices{Confirm: keys})
+	}
+}
+
 // countHeld takes the rows and words that have no yes out of the account, and returns the lines of those rows.
 func (c *comparison) countHeld(choices Choices) map[importer.Line]bool {
 	lines := c.linesOf(c.held(choices))

@@ -49,8 +49,8 @@ type Draft struct {
 	// and what of those was not used. No form of a draft keeps it.
 	Account []string
 
-	// Guessed has the headers of the columns of its file of places that only a guess publishes. No form of a draft keeps it.
-	Guessed []string
+	// Guessed has the columns of its file of places that only a guess publishes. No form of a draft keeps it.
+	Guessed []Guess
 	// HasFileOfPlaces says that its sites were read from a table. No form of a draft keeps it.
 	HasFileOfPlaces bool
 	// HiddenSites are those of that table's hidden rows. No form of a draft keeps them.
@@ -61,6 +61,12 @@ type Draft struct {
 
 	// named remembers which fields Number filled, so that it can be called again.
 	named map[string]naming
+}
+
+// Guess is a column of a table, with the meaning that was guessed for it and the first of its cells that have letters.
+type Guess struct {
+	Head, Meaning string
+	Sample        []string
 }
 
 // Action is what a change does to the field that it names.

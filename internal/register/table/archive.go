@@ -90,7 +90,7 @@ func readZip(data []byte, opt Options) (*Table, error) {
 		return fromSheets(b.container, b.sheets, b.packer, opt)
 	case a.byExtension[".shp"] != nil:
 		return readShapefile(a, opt)
-	case slices.ContainsFunc(a.byExtension[".gpkg-wal"], func(name string) bool { return a.parts[strings.ToLower(name)].UncompressedSize64 > 0 }):
+	case slices.ContainsFunc(a.byExtension[".gpkg"], func(name string) bool { return IsOpen(name, a.sizeOf) }):
 		return nil, ErrOpen
 	case len(a.byExtension[".gpkg"]) == 1:
 		if data, err = a.read(a.byExtension[".gpkg"][0]); err != nil {
@@ -247,4 +247,12 @@ func walkXML(r io.Reader, v visitor) error {
 			return err
 		}
 	}
+}
+
+// sizeOf returns the unpacked size of a part, or 0 if there is none of that name.
+func (a *archive) sizeOf(name string) int64 {
+	if part := a.parts[strings.ToLower(name)]; part != nil {
+		return part.FileInfo().Size()
+	}
+	return 0
 }

@@ -7,8 +7,16 @@ import (
 
 const sqliteMagic = "SQLite format 3\x00"
 
-// ErrOpen is for a GeoPackage that has a -wal file beside it.
-var ErrOpen = errors.New("the GeoPackage is still open in a GIS, and its last edits are only in its -wal file: close the GIS, or export the layer to a new file")
+// ErrOpen is for a GeoPackage that IsOpen.
+var ErrOpen = errors.New("the GeoPackage is still open in a GIS, and is not whole without its -wal or -journal file: close the GIS, or export the layer to a new file")
+
+// KeepEdits is the hint that goes with ErrOpen.
+const KeepEdits = "don't delete that file, or the last edits are lost or half done"
+
+// IsOpen reports whether a GIS has left unfinished edits beside a GeoPackage. sizeOf returns 0 for a file that is not there.
+func IsOpen(name string, sizeOf func(name string) int64) bool {
+	return sizeOf(name+"-wal") > 0 || sizeOf(name+"-journal") > 0
+}
 
 // A LayerReader reads a GeoPackage, which takes a database. It calls Choose and Describe once, and
 // then Add for each feature, and returns their errors as they are. Package geopackage has one.

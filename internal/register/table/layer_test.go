@@ -192,7 +192,9 @@ func TestAPointOfArcGISMayBeQuoted(t *testing.T) {
 
 func TestOpenGeoPackageIsNotTakenAsWhole(t *testing.T) {
 	file := fixture(t, "poles.gpkg")
-	expect(t, tabletest.Zip(map[string]string{"a.gpkg": string(file), "a.gpkg-wal": "edits"}), table.Options{}, "error: still open in a GIS")
+	for _, beside := range []string{"a.gpkg-wal", "a.gpkg-journal"} {
+		expect(t, tabletest.Zip(map[string]string{"a.gpkg": string(file), beside: "edits"}), table.Options{}, "error: still open in a GIS")
+	}
 	for mode, want := range map[byte]bool{1: false, 2: true} {
 		if file[18], file[19] = mode, mode; read(t, file, table.Options{}).MayBeOpen != want {
 			t.Errorf("with the journal mode %d, MayBeOpen is not %v", mode, want)

@@ -8,11 +8,13 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/operate"
 	"github.com/cityproof/cityproof/internal/node/admin"
+	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
@@ -83,4 +85,42 @@ func TestRestoreLeavesOutWhatWasErasedSince(t *testing.T) {
 
 	must(t, os.Remove(made.Trust))
 	restore().exit(t, 1, "have not signed this backup")
+}
+
+func TestAnOrderIsSentAgainAlthoughTheRestoreHasKeptItsTextOut(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	for _, order := range []string{"dep/1 --yes", "dep/1 --yes --keep-without Thistlewick"} {
+		dir, backup := t.TempDir(), filepath.Join(t.TempDir(), "backup")
+		made, err := admin.Init(admin.InitOptions{
+			City: towntest.City, URL: "https://kanaalstad.example", Dir: dir, HTTP: "127.0.0.1:0", GRPC: "127.0.0.1:0",
+			Publishers: []ed25519.PublicKey{towntest.Officer().Public().(ed25519.PublicKey)},
+		})
+		must(t, err)
+		program := func(ctx context.Context, a *app.App, args []string) int { return operate.Main(ctx, a, args) }
+		operator := func(args ...string) ran { return runProgram(t, program, append(args, "--config", made.Config)...) }
+		c := newEraser(t, "en")
+		running := func(name string, f func(*testing.T)) {
+			t.Run(name, func(t *testing.T) {
+				c.town = &town{t: t, url: towntest.Run(t, made.Config), trust: made.Trust}
+				f(t)
+			})
+		}
+
+		running("publish", func(*testing.T) {
+			c.declare(strings.Replace(towntest.Cameras(), "They film the square.", "They film the square for Thistlewick.", 1))
+		})
+		operator("backup", backup).exit(t, 0)
+		running("erase", func(t *testing.T) { c.erase(nil, order).exit(t, 0) })
+		must(t, os.RemoveAll(filepath.Join(dir, "data")))
+		operator("restore", backup, "--after-loss").exit(t, 0, "Erased texts kept out: 1")
+
+		running("resend", func(t *testing.T) {
+			c.ask("history", "dep/1").exit(t, 3, "cityproof resend")
+			c.ask("resend", c.dir, "--key", c.key, "--yes").exit(t, 0)
+			if shown := c.ask("history", "dep/1"); shown.code != 0 || strings.Contains(shown.out, "Thistlewick") {
+				t.Errorf("after the order %q was sent again, the history is %+v", order, shown)
+			}
+		})
+	}
 }

@@ -242,6 +242,9 @@ func (l *Lost) isSettled(ctx context.Context, node *client.Client) (bool, error)
 	}
 	if e := s.Erasure(l.Body); e != nil { // What it erases may be lost too.
 		all, err := node.History(ctx, l.about(), "")
+		if _, ok := errors.AsType[*client.NoBodyError](err); ok { // The restore has kept the text out, and readers need the notice.
+			return false, nil
+		}
 		at := slices.IndexFunc(all, func(r *client.Record) bool { return r.Statement.BodySHA256 == e.Body && r.ErasedBy == nil })
 		if at >= 0 {
 			l.leaf = all[at].Hash

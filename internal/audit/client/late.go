@@ -27,11 +27,15 @@ func lateLeaf(err error) *Leaf {
 	return nil
 }
 
-// Link returns a revision of a subject, or the last one for 0, even if its key had ended. It then has no body. Use it to
-// continue the chain or to erase a body, and never to show what the city said.
+// Link returns a revision of a subject, or the last one for 0, even if its key had ended or its body is missing. It then
+// has no body. Use it to continue the chain or to erase a body, and never to show what the city said.
 func (c *Client) Link(ctx context.Context, subject string, revision uint32) (*Record, error) {
 	rec, err := c.revision(ctx, subject, "", revision)
-	if l := lateLeaf(err); l != nil && l.Statement.Subject.String() == subject {
+	l := lateLeaf(err)
+	if missing, ok := errors.AsType[*NoBodyError](err); ok {
+		l = missing.leaf
+	}
+	if l != nil && l.Statement.Subject.String() == subject {
 		rec, err = &Record{Leaf: l}, nil
 	}
 	if err == nil && revision != 0 && rec.Statement.Revision != revision {

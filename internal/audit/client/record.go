@@ -128,6 +128,9 @@ func (c *Client) withBody(ctx context.Context, what string, l *Leaf, raw []byte)
 	if len(raw) == 0 {
 		resp, err := call(ctx, c, readTimeout, "the body of "+what, c.rpc.GetBody,
 			&ledgerv1.GetBodyRequest{Sha256Hex: fmt.Sprintf("%x", l.Statement.BodySHA256)})
+		if IsMissing(err) {
+			return nil, &NoBodyError{l, err}
+		}
 		if err != nil {
 			return nil, err
 		}
@@ -274,3 +277,15 @@ func (c *Client) History(ctx context.Context, subject string, kind declaration.K
 func (r *Record) Receipt() *receipt.Receipt {
 	return receipt.New(r.Envelope, r.Raw, r.Index, r.Path, r.Checkpoint)
 }
+
+// NoBodyError says that a node has a proven entry, but neither its body nor the notice of an erasure. That is so after
+// a restore has lost that notice.
+type NoBodyError struct {
+	leaf *Leaf
+	err  error
+}
+
+func (e *NoBodyError) Error() string { return e.err.Error() }
+
+// Unwrap returns the node's answer.
+func (e *NoBodyError) Unwrap() error { return e.err }

@@ -256,7 +256,7 @@ func (s *Server) GetBody(ctx context.Context, req *ledgerv1.GetBodyRequest) (*le
 	var erased *ledger.ErasedError
 	if errors.As(err, &erased) {
 		if size, _ := m.Ledger.Head(); erased.Notice >= size { // The data are from before the erasure.
-			return nil, s.status(&ledger.NotFoundError{What: fmt.Sprintf("the text is erased, but the node has old data: the notice at entry %d", erased.Notice)})
+			return nil, s.status(&ledger.NotFoundError{What: "the text is erased, but the node has old data: its notice, which cityproof resend can send again,"})
 		}
 		notice, rerr := s.receipt(ctx, m, erased.Notice)
 		if rerr != nil {

@@ -500,3 +500,23 @@ func TestTheAccountOfCellsCountsConfirmedRowsAsPublished(t *testing.T) {
 	f.job(suppliedSystems, asking...).exit(t, 2, "6 filled cells: 0 published")
 	f.job(suppliedSystems, append(asking, "--confirm", "all")...).exit(t, 0, "6 filled cells: 4 published")
 }
+
+func TestPlacesThatATypedRecordWithholdsStayOutOfLists(t *testing.T) {
+	const open, covert = "Location,Latitude,Longitude\nMarket,52.3731,4.8926\n", "Refuge,52.3611,4.8811\n"
+	f := startFolders(t)
+	asCameras := append(mappingFlag(t, "public: yes\nrows: places\ntype: camera_system\nname: Street cameras\n"), "--as", "cameras")
+	f.job(open, asCameras...).exit(t, 0)
+	write(t, ".", "covert.csv", []byte("Location,Latitude,Longitude\n"+covert))
+	withheld := camerasWith("sites: covert.csv\nwithheld: {field_path: deployment.sites, reason: security}")
+	f.sign("publish", write(t, ".", "covert.yaml", []byte(withheld))).exit(t, 0)
+
+	f.job(open+covert, append(asCameras, "--confirm", "all")...).exit(t, 2, "withh")
+	f.sign("withdraw", "dep/2", "--reason", "It was replaced.").exit(t, 0)
+	f.job(open+covert, append(asCameras, "--confirm", "all")...).exit(t, 2, "withh")
+	f.wantSupplier("dep/1", "Refuge", false)
+
+	successor := strings.ReplaceAll(camerasWith("sites: covert.csv"), "station-square-cameras", "successor")
+	if r := f.sign("publish", write(t, ".", "successor.yaml", []byte(successor))); r.code != 2 || !strings.Contains(r.out, "withholds") {
+		t.Errorf("a successor with the same file: %+v, want it held back", r)
+	}
+}

@@ -348,8 +348,8 @@ func (g *gate) passOthers(ctx context.Context, some *group) error {
 		return err
 	}
 
-	for _, d := range some.drafts { // A CSV file of the same sheet would show its hidden rows.
-		if noes := update.NoesOfHidden(d, some.files(), g.Now()); noes != nil {
+	for _, d := range some.drafts { // The next file may show its hidden rows, or lack its rule.
+		if noes := update.NoesOfDraft(d, some.files(), g.Now()); noes != nil {
 			next, old := noes.Among(g.cards, cmp.Or(d.Nickname(), d.Subject.String()))
 			g.store(old, next)
 		}
@@ -452,6 +452,9 @@ func (g *gate) object(some *group, own *update.Card, confirmed []string) error {
 func resultOf(found update.Objection) publication.Result {
 	r := publication.Result{Rule: LeftOutRule, Level: publication.Reject, Value: found.Name}
 	r.Hint = "Take it out, or bring the table with --update, where it waits for a tick or --confirm KEY."
+	if found.Draft.HasFileOfPlaces && found.Doubt == update.HeldBefore {
+		r.Hint = "Take it out of the file, or open this draft at the desk and tick it there."
+	}
 	switch found.Doubt {
 	case update.Namesake:
 		r.Message = fmt.Sprintf("%q is already published as %s, or has its name or one of its places.", found.Name, found.Record)

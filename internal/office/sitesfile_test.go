@@ -59,3 +59,20 @@ func TestAGuessSaysNoMoreOfPublishedPlaces(t *testing.T) {
 	c.write("detailed.mapping.yaml", "columns: {Location: site.label, Latitude: site.latitude, Longitude: site.longitude, Street address: site.address}\n")
 	c.publish("decided.yaml", amend("detailed.csv"))
 }
+
+func TestAPlaceThatARuleOfSitesHasKeptPrivateStaysOut(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	c := newClerk(t)
+	c.Home = office.Folder(c.dir)
+	c.write("places.csv", "Location,Latitude,Longitude,Level\nMarket,52.3731,4.8926,A\nRefuge,52.3611,4.8811,B\n")
+	c.write("places.mapping.yaml", "public: {column: Level, yes: [A], no: [B]}\n")
+	c.publish("cameras.yaml", strings.Replace(towntest.Cameras(), "\nparties:", "\nsites: places.csv\nparties:", 1))
+
+	c.write("export.csv", "Location,Latitude,Longitude\nMarket,52.3731,4.8926\nRefuge,52.3611,4.8811\n")
+	plan, err := c.prepare(c.write("next.yaml", "amend: dep/1\nreason: The yearly review.\nset:\n  sites: export.csv\n"))
+	must(t, err)
+	if problems := plan.Problems(); len(problems) != 1 || problems[0].Rule != office.LeftOutRule || problems[0].Value != "Refuge" {
+		t.Errorf("the problems are %+v, want only that Refuge was left out", problems)
+	}
+}

@@ -92,18 +92,23 @@ func (in *Input) HiddenLines() map[Line]bool {
 	return lines
 }
 
-// HiddenSites returns the places of the rows that a workbook hides.
-func (in *Input) HiddenSites(opt Options) (sites []*declarationv1.Site) {
-	isHidden := in.HiddenLines()
-	if len(isHidden) == 0 {
+// PrivateSites returns the places of the rows that a workbook hides, or that the mapping keeps private. report is that of Sites.
+func (in *Input) PrivateSites(opt Options, report *Report) (sites []*declarationv1.Site) {
+	isPrivate := in.HiddenLines()
+	for _, left := range report.Left {
+		if left.Reason == Private {
+			isPrivate[Line{left.Sheet, left.Line}] = true
+		}
+	}
+	if len(isPrivate) == 0 {
 		return nil
 	}
 
 	opt.As, opt.Language = "x", cmp.Or(opt.Language, "und") // No draft is made.
-	systems, _ := in.LeftOut(opt)                           // A row that can't be read names no place.
+	systems, _ := in.Unanswered().LeftOut(opt)              // A row that can't be read names no place.
 	for _, system := range systems {
 		for _, place := range system.Places {
-			if isHidden[Line{place.Sheet, place.Line}] {
+			if isPrivate[Line{place.Sheet, place.Line}] {
 				sites = append(sites, place.Site)
 			}
 		}

@@ -123,6 +123,14 @@ func (in *Input) LeftOut(opt Options) ([]*System, error) {
 	return t.Systems, err
 }
 
+// Unanswered returns the input without the answers that keep some of its rows out.
+func (in *Input) Unanswered() *Input {
+	unanswered := *in
+	unanswered.Mapping = in.Mapping.Clone()
+	unanswered.Mapping.RowAnswers = nil
+	return &unanswered
+}
+
 // WithAlikeSheets returns the input with a LeftOut that also reads the other sheets which have at
 // least half of the table's columns. It returns nil if the file has no other sheet.
 func (in *Input) WithAlikeSheets() *Input {

@@ -97,7 +97,7 @@ func readFileOfSites(v value, m protoreflect.Message, encoding string) {
 		at.fail(err.Error(), "")
 	}
 	d.HasFileOfPlaces = true
-	d.HiddenSites = slices.Concat(d.HiddenSites, in.HiddenSites(opt))
+	d.PrivateSites = slices.Concat(d.PrivateSites, in.PrivateSites(opt, report))
 	d.Account = slices.Concat(d.Account, account(at.text, in, report))
 	for _, c := range in.Mapping.Columns {
 		if c.To.IsPublished() && opt.Mapping.ColumnLike(c.Head) == nil {

@@ -34,7 +34,7 @@ type comparison struct {
 	bySubject   map[string]*Record
 	byMark      map[string]*Record   // of systems
 	systems     []*Record            // the readable records that may be rows, the standing ones first
-	withholders []*Record            // those of them that stand, and withhold their places
+	withholders []*Record            // those of them that withhold their places, also the withdrawn ones
 	namedBy     map[string][]*Record // the standing records that link to a subject
 	nicknames   map[string]bool      // of the log and the file
 	firsts      map[*Record]*Record
@@ -220,7 +220,7 @@ func (c *comparison) index() {
 	}
 	for _, r := range slices.Backward(c.systems) { // A standing record comes first, and so it counts.
 		c.byMark[markOf(r.Body)] = r
-		if r.Stands() && declaration.WithholdsSites(r.Body) {
+		if declaration.WithholdsSites(r.Body) {
 			c.withholders = append(c.withholders, r)
 		}
 	}

@@ -302,12 +302,9 @@ func (c *comparison) leftOutMarks() map[importer.Line]marks {
 
 // marksByLine reads a table's rows whatever the answers say of them, but for some.
 func marksByLine(in *importer.Input, opt importer.Options, but map[importer.Line]bool) map[importer.Line]marks {
-	unanswered := *in
-	unanswered.Mapping = in.Mapping.Clone()
-	unanswered.Mapping.RowAnswers = nil
 	opt.Held = but
-	opt.As = cmp.Or(opt.As, "x")          // No draft is kept.
-	systems, _ := unanswered.LeftOut(opt) // Rows that can't be read name nothing, and must not hold up the others.
+	opt.As = cmp.Or(opt.As, "x")               // No draft is kept.
+	systems, _ := in.Unanswered().LeftOut(opt) // Rows that can't be read name nothing, and must not hold up the others.
 
 	all := map[importer.Line]marks{}
 	for _, s := range systems {

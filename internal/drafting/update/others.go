@@ -140,10 +140,10 @@ func (o *otherRecords) withholding(isNewList bool) *Record {
 }
 
 // mayHaveRowsOf reports whether the file has all columns of another table's list, as two exports of one map do.
-// The columns of a list without a card are unknown, so its type counts.
+// The columns of a record without a card are unknown, so its type counts.
 func (o *otherRecords) mayHaveRowsOf(r *Record) bool {
 	c := o.c
-	if !c.isPlaces || !isList(r) {
+	if !c.isPlaces {
 		return false
 	}
 	if may, isKnown := o.sharesSource[r]; isKnown {

@@ -34,13 +34,13 @@ func NoesOfSites(in *importer.Input, opt importer.Options, report *importer.Repo
 	return card
 }
 
-// NoesOfHidden is NoesOfSites for the places that a draft's file hides and its record lacks.
-func NoesOfHidden(d *draft.Draft, files declaration.Getter, now time.Time) *Card {
-	if d.HiddenSites == nil {
+// NoesOfDraft is NoesOfSites for the places that a draft's file hides or keeps private, and that its record lacks.
+func NoesOfDraft(d *draft.Draft, files declaration.Getter, now time.Time) *Card {
+	if d.PrivateSites == nil {
 		return nil
 	}
 	var hidden, public marks
-	for _, site := range d.HiddenSites {
+	for _, site := range d.PrivateSites {
 		hidden.addSite(site, blind(site))
 	}
 	sites, _ := newComparison(Log{Attachment: files}).sitesOf(&Record{Record: draft.Peek(d, "", now)}) // Sending reports an error.

@@ -53,8 +53,8 @@ type Draft struct {
 	Guessed []Guess
 	// HasFileOfPlaces says that its sites were read from a table. No form of a draft keeps it.
 	HasFileOfPlaces bool
-	// HiddenSites are those of that table's hidden rows. No form of a draft keeps them.
-	HiddenSites []*declarationv1.Site
+	// PrivateSites are those of that table's hidden and private rows. No form of a draft keeps them.
+	PrivateSites []*declarationv1.Site
 
 	// Subject is set by Number.
 	Subject declaration.Subject

@@ -52,7 +52,7 @@ func (c *checker) withheld() {
 		case !f.Present && withholding.Pending(w):
 			refuse("There is no value to withhold.", "Write the value in the record as usual: cityproof publish replaces it with its hash.")
 		case f.Present:
-			refuse("This field is withheld and shown at once.", "Take the value out of the record, or the entry out of withheld.")
+			refuse("This field is withheld and shown at once.", "Take the value out of the record. Only if it may be public, take the entry out of withheld.")
 		}
 	}
 	for i, piece := range c.body.GetWords() {

@@ -216,7 +216,7 @@ func (s *State) swap(note []byte) []step {
 			_, err = tmp.Write(note)
 			return err
 		}},
-		{"sync", func() error { return errors.Join(tmp.Sync(), tmp.Close()) }},
+		{"sync", func() error { return errors.Join(dateFromBirth(s.root, newFile, tmp), tmp.Sync(), tmp.Close()) }},
 		{"compare", func() error { return s.holds(s.last) }},
 		{"rename", func() error { return s.root.Rename(newFile, lastFile) }},
 		{"confirm", func() error { return s.holds(note) }},

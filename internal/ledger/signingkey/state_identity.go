@@ -123,26 +123,47 @@ func (s *State) identify() error {
 	switch overwritten, err := s.overwritten(); {
 	case err != nil:
 		return err
-	case overwritten:
-		s.foreign = &ForeignError{"files from a backup or a copy were written over it"}
+	case overwritten != "":
+		s.foreign = &ForeignError{"files from a backup or a copy were written over it: " + overwritten}
 	case was != now:
 		return s.writeIdentity(now)
 	}
 	return nil
 }
 
-// overwritten reports whether a copy was written over the directory's files, which leaves LOCK's identity as it was. A copy
-// that keeps times makes lastsigned older than its own creation. One that doesn't keep them changes LOCK, which we never write.
-func (s *State) overwritten() (bool, error) {
-	if d, err := changedAfter(s.lock); err != nil || d > 0 || s.last == nil {
-		return d > 0, err
+// overwritten describes the sign that a copy was written over the directory's files, or returns "". That leaves LOCK's identity as
+// it was. A copy that keeps times makes lastsigned older than its own creation. One that doesn't changes LOCK, which we never write.
+func (s *State) overwritten() (string, error) {
+	switch d, err := changedAfter(s.lock); {
+	case d > 0:
+		return fmt.Sprintf("%s was changed %v after it was made", lockFile, d), nil
+	case err != nil || s.last == nil:
+		return "", err
 	}
+
 	f, err := s.root.Open(lastFile)
 	if err != nil {
-		return false, err
+		return "", err
 	}
 	d, err := changedAfter(f)
-	return d < 0, errors.Join(err, f.Close())
+	if err = errors.Join(err, f.Close()); err != nil || d >= 0 {
+		return "", err
+	}
+	return fmt.Sprintf("%s is dated %v before it was made", lastFile, -d), nil
+}
+
+// dateFromBirth keeps a file that was just written from looking like a copy. It would if the clock was set back between its
+// creation and the write.
+func dateFromBirth(root *os.Root, name string, f *os.File) error {
+	d, err := changedAfter(f)
+	if err != nil || d >= 0 {
+		return err
+	}
+	info, err := f.Stat()
+	if err != nil {
+		return err
+	}
+	return root.Chtimes(name, time.Time{}, info.ModTime().Add(-d))
 }
 
 // signed describes the evidence that keys have signed from this directory, or returns "".
@@ -222,7 +243,7 @@ func replace(root *os.Root, name string, content []byte) error {
 		return err
 	}
 	_, err = f.Write(content)
-	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
+	if err = errors.Join(err, dateFromBirth(root, tmp, f), f.Sync(), f.Close()); err != nil {
 		return err
 	}
 	if err := root.Rename(tmp, name); err != nil {

@@ -2,7 +2,9 @@ package signingkey_test
 
 import (
 	"errors"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -42,5 +44,22 @@ func TestI2BackupWrittenOverTheStateSignsNothing(t *testing.T) {
 				t.Errorf("after adopting: %v", err)
 			}
 		})
+	}
+}
+
+func TestAClockThatIsSetBackDuringAWriteMakesNoCopy(t *testing.T) {
+	dir, _, note := signed(t)
+	s := openState(t, dir)
+	for _, step := range s.Steps(note) {
+		err := step.Do()
+		if err == nil && step.Name == "write" {
+			err = os.Chtimes(filepath.Join(dir, "lastsigned.new"), time.Time{}, time.Now().Add(-time.Second))
+		}
+		if err != nil {
+			t.Fatalf("%s: %v", step.Name, err)
+		}
+	}
+	if err := errors.Join(s.Close(), openState(t, dir).Foreign()); err != nil {
+		t.Error(err)
 	}
 }

@@ -434,6 +434,7 @@ func TestWithheldListIsNoFileOfATypedRecord(t *testing.T) {
 	f.wantRecords(2)
 
 	write(t, ".", "all.csv", []byte(places))
+	write(t, ".", "all.mapping.yaml", []byte("public: yes\n"))
 	r = f.sign("publish", write(t, ".", "more.yaml", []byte("amend: dep/2\nreason: More.\nset:\n  sites: all.csv\n")))
 	if r.code != 2 || !strings.Contains(r.out, "may have the places that dep/1 withholds") {
 		t.Errorf("an amendment exits with %d:\n%s%s", r.code, r.out, r.err)

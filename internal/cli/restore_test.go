@@ -87,35 +87,55 @@ func TestRestoreLeavesOutWhatWasErasedSince(t *testing.T) {
 	restore().exit(t, 1, "have not signed this backup")
 }
 
+// lossyTown is a lone node that goes back to a backup.
+type lossyTown struct {
+	*eraserDesk
+	parent       *testing.T
+	made         *admin.Initialised
+	data, backup string
+}
+
+func newLossyTown(t *testing.T) *lossyTown {
+	dir := t.TempDir()
+	made, err := admin.Init(admin.InitOptions{
+		City: towntest.City, URL: "https://kanaalstad.example", Dir: dir, HTTP: "127.0.0.1:0", GRPC: "127.0.0.1:0",
+		Publishers: []ed25519.PublicKey{towntest.Officer().Public().(ed25519.PublicKey)},
+	})
+	must(t, err)
+	return &lossyTown{newEraser(t, "en"), t, made, filepath.Join(dir, "data"), filepath.Join(t.TempDir(), "backup")}
+}
+
+func (c *lossyTown) operator(args ...string) ran {
+	program := func(ctx context.Context, a *app.App, args []string) int { return operate.Main(ctx, a, args) }
+	return runProgram(c.parent, program, append(args, "--config", c.made.Config)...)
+}
+
+func (c *lossyTown) running(name string, f func(*testing.T)) {
+	c.parent.Run(name, func(t *testing.T) {
+		c.town = &town{t: t, url: towntest.Run(t, c.made.Config), trust: c.made.Trust}
+		f(t)
+	})
+}
+
+// loses backs the log up, runs f, and restores that backup.
+func (c *lossyTown) loses(f func(*testing.T)) ran {
+	c.operator("backup", c.backup).exit(c.parent, 0)
+	c.running("lost", f)
+	must(c.parent, os.RemoveAll(c.data))
+	return c.operator("restore", c.backup, "--after-loss")
+}
+
 func TestAnOrderIsSentAgainAlthoughTheRestoreHasKeptItsTextOut(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
 	for _, order := range []string{"dep/1 --yes", "dep/1 --yes --keep-without Thistlewick"} {
-		dir, backup := t.TempDir(), filepath.Join(t.TempDir(), "backup")
-		made, err := admin.Init(admin.InitOptions{
-			City: towntest.City, URL: "https://kanaalstad.example", Dir: dir, HTTP: "127.0.0.1:0", GRPC: "127.0.0.1:0",
-			Publishers: []ed25519.PublicKey{towntest.Officer().Public().(ed25519.PublicKey)},
-		})
-		must(t, err)
-		program := func(ctx context.Context, a *app.App, args []string) int { return operate.Main(ctx, a, args) }
-		operator := func(args ...string) ran { return runProgram(t, program, append(args, "--config", made.Config)...) }
-		c := newEraser(t, "en")
-		running := func(name string, f func(*testing.T)) {
-			t.Run(name, func(t *testing.T) {
-				c.town = &town{t: t, url: towntest.Run(t, made.Config), trust: made.Trust}
-				f(t)
-			})
-		}
-
-		running("publish", func(*testing.T) {
+		c := newLossyTown(t)
+		c.running("publish", func(*testing.T) {
 			c.declare(strings.Replace(towntest.Cameras(), "They film the square.", "They film the square for Thistlewick.", 1))
 		})
-		operator("backup", backup).exit(t, 0)
-		running("erase", func(t *testing.T) { c.erase(nil, order).exit(t, 0) })
-		must(t, os.RemoveAll(filepath.Join(dir, "data")))
-		operator("restore", backup, "--after-loss").exit(t, 0, "Erased texts kept out: 1")
+		c.loses(func(t *testing.T) { c.erase(nil, order).exit(t, 0) }).exit(t, 0, "Erased texts kept out: 1")
 
-		running("resend", func(t *testing.T) {
+		c.running("resend", func(t *testing.T) {
 			c.ask("history", "dep/1").exit(t, 3, "cityproof resend")
 			c.ask("resend", c.dir, "--key", c.key, "--yes").exit(t, 0)
 			if shown := c.ask("history", "dep/1"); shown.code != 0 || strings.Contains(shown.out, "Thistlewick") {
@@ -123,4 +143,21 @@ func TestAnOrderIsSentAgainAlthoughTheRestoreHasKeptItsTextOut(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestAFileOfPlacesWaitsWhileTheLogLacksWithheldOnes(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	c := newLossyTown(t)
+	write(t, c.dir, "covert.csv", []byte("Location,Latitude,Longitude\nRefuge,52.3611,4.8811\n"))
+	c.running("begin", func(*testing.T) {})
+	c.loses(func(*testing.T) {
+		c.declare(camerasWith("sites: covert.csv\nwithheld: {field_path: deployment.sites, reason: security}"))
+	}).exit(t, 0)
+
+	c.running("publish", func(t *testing.T) {
+		other := strings.ReplaceAll(camerasWith("sites: covert.csv"), "station-square-cameras", "other")
+		c.ask("publish", write(t, c.dir, "other.yaml", []byte(other)), "--key", c.key, "--yes",
+			"--workspace", filepath.Join(c.dir, "cityproof.yaml")).exit(t, 2, "the log has lost dep/1", "cityproof resend")
+	})
 }

@@ -234,8 +234,8 @@ func (p *columnsPage) addAbout() {
 	}
 
 	records := p.city(whileWriting).Records
-	withholds := func(r interview.Record) bool { return r.Stands() && declaration.WithholdsSites(r.Body) }
-	if i := slices.IndexFunc(records, withholds); i >= 0 && p.sheet.IsSites { // No plan holds these places against the town's.
+	withholds := func(r interview.Record) bool { return declaration.WithholdsSites(r.Body) }
+	if i := slices.IndexFunc(records, withholds); i >= 0 && p.sheet.IsSites { // The last page will ask for a tick.
 		p.Caveats = append(p.Caveats, p.Say("update.doubt.withheld", "number", records[i].Key()))
 	}
 }

@@ -51,7 +51,7 @@ func (o *Office) settleAssumed(p *Part) error {
 		switch {
 		case at < 0 || o.SkipsStopList:
 		case open[at].Quote != "":
-			return misuse(fmt.Errorf("%s names a file of places with columns that are not used, and %w", p.File, ErrUndecided),
+			return misuse(fmt.Errorf("%s names a file of places, and %w", p.File, ErrUndecided),
 				"nothing was published. Run this in a terminal without --yes, or answer under public in "+open[at].Quote+
 					": with a rule, such as public: {column: Marking, yes: [Open], no: [Secret]}, or else with public: yes")
 		default:

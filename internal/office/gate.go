@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
-	"sync"
 
 	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
@@ -31,10 +30,7 @@ var (
 	ErrTableWaits = errors.New("an earlier update of this table waits for a second signature")
 )
 
-const (
-	bringAgain    = "nothing was published; bring the table again at the desk, or with cityproof import --update"
-	decideColumns = "nothing was published; take that column out of the file, or list the columns in a NAME.mapping.yaml beside it"
-)
+const bringAgain = "nothing was published; bring the table again at the desk, or with cityproof import --update"
 
 // gate is one check of a plan.
 type gate struct {
@@ -311,64 +307,6 @@ func (g *gate) refuseWritten(run *update.Run, own *update.Card) error {
 		if rule != "" && run.Written != nil && !isOther && ours.ColumnLike(rule) != nil && ours.RowAnswers[mapping.Public].All && !ours.AsksPublic {
 			return misuse(fmt.Errorf("the import publishes all rows, and the table %q with the same columns keeps some private by the column %q", c.Name, rule),
 				"nothing was published; write such a rule under public in the mapping, and import again. If all rows of this table may be public, write table: NAME there")
-		}
-	}
-	return nil
-}
-
-// passOthers takes drafts without a run: those of earlier releases, and typed ones with places.
-func (g *gate) passOthers(ctx context.Context, some *group) error {
-	for _, d := range some.drafts {
-		var guessed []string
-		for _, column := range d.Guessed {
-			guessed = append(guessed, column.Head)
-		}
-		if header, c := g.keptPrivate(guessed, &mapping.Mapping{}); c != nil {
-			return misuse(fmt.Errorf("the file of places in %s has the column %q, which the table %q keeps private", some.part.File, header, c.Name),
-				decideColumns)
-		}
-	}
-
-	needsCity := func(d *draft.Draft) bool {
-		return isImported(d) || d.HasFileOfPlaces
-	}
-	if !slices.ContainsFunc(some.drafts, needsCity) { // Most have no declined place, which saves reading the city.
-		all, err := update.Objections(update.Log{Cards: g.cards, Stops: g.stops}, g.memory, some.drafts, some.files(), g.Now())
-		if err != nil || all == nil {
-			return err
-		}
-	}
-	if err := g.readCity(ctx); err != nil {
-		return err
-	}
-	if err := g.object(some, nil, nil); err != nil {
-		return err
-	}
-	if err := g.refuseNewDetails(some); err != nil {
-		return err
-	}
-
-	for _, d := range some.drafts { // The next file may show its hidden rows, or lack its rule.
-		if noes := update.NoesOfDraft(d, some.files(), g.Now()); noes != nil {
-			next, old := noes.Among(g.cards, cmp.Or(d.Nickname(), d.Subject.String()))
-			g.store(old, next)
-		}
-	}
-	return nil
-}
-
-// refuseNewDetails refuses a file of places by which a guess would say more of them than the town has so far.
-func (g *gate) refuseNewDetails(some *group) error {
-	if some.part.signed != nil {
-		return nil
-	}
-	town := sync.OnceValue(func() *update.Town { return update.NewTown(g.log()) })
-	for _, d := range some.drafts {
-		if d.Guessed == nil {
-			continue
-		}
-		if header, subject := town().NewDetail(d, some.files(), g.Now()); header != "" {
-			return misuse(fmt.Errorf("the file of places in %s has the column %q, which %s does not publish of its places", some.part.File, header, subject), decideColumns)
 		}
 	}
 	return nil

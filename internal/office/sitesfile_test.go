@@ -1,12 +1,14 @@
 package office_test
 
 import (
+	"errors"
 	"strings"
 	"testing"
 
 	"github.com/xuri/excelize/v2"
 
 	"github.com/cityproof/cityproof/internal/office"
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
@@ -24,6 +26,7 @@ func TestAPlaceThatAFileOfSitesHasHiddenStaysOut(t *testing.T) {
 	c.publish("cameras.yaml", strings.Replace(towntest.Cameras(), "\nparties:", "\nsites: places.xlsx\nparties:", 1))
 
 	c.write("export.csv", "Location,Latitude,Longitude\nMarket,52.3731,4.8926\nRefuge,52.3611,4.8811\nQuay,52.3711,4.8813\n")
+	c.write("export.mapping.yaml", "public: yes\n")
 	plan, err := c.prepare(c.write("next.yaml", "amend: dep/1\nreason: The yearly review.\nset:\n  sites: export.csv\n"))
 	must(t, err)
 	if problems := plan.Problems(); len(problems) != 1 || problems[0].Rule != office.LeftOutRule || problems[0].Value != "Refuge" {
@@ -47,16 +50,18 @@ func TestAGuessSaysNoMoreOfPublishedPlaces(t *testing.T) {
 
 	const detailed = "Location,Latitude,Longitude,Street address\nMarket,52.3731,4.8926,1 Elm Close\n"
 	c.write("detailed.csv", detailed)
+	c.write("detailed.mapping.yaml", "public: yes\n")
 	for _, text := range []string{amend("detailed.csv"), withSites("twin", "detailed.csv")} {
 		_, err := c.prepare(c.write("refused.yaml", text))
 		wantFault(t, err, office.Misuse, `"Street address", which dep/1 does not publish`)
 	}
 
 	c.write("longer.csv", "Location,Latitude,Longitude\nMarket,52.3731,4.8926\nQuay,52.3711,4.8813\n")
+	c.write("longer.mapping.yaml", "public: yes\n")
 	c.publish("longer.yaml", amend("longer.csv"))
 	c.write("other.csv", "Location,Latitude,Longitude,Street address\nPark,52.3631,4.8726,2 Oak Road\n")
 	c.publish("other.yaml", withSites("park", "other.csv"))
-	c.write("detailed.mapping.yaml", "columns: {Location: site.label, Latitude: site.latitude, Longitude: site.longitude, Street address: site.address}\n")
+	c.write("detailed.mapping.yaml", "public: yes\ncolumns: {Location: site.label, Latitude: site.latitude, Longitude: site.longitude, Street address: site.address}\n")
 	c.publish("decided.yaml", amend("detailed.csv"))
 }
 
@@ -70,9 +75,68 @@ func TestAPlaceThatARuleOfSitesHasKeptPrivateStaysOut(t *testing.T) {
 	c.publish("cameras.yaml", strings.Replace(towntest.Cameras(), "\nparties:", "\nsites: places.csv\nparties:", 1))
 
 	c.write("export.csv", "Location,Latitude,Longitude\nMarket,52.3731,4.8926\nRefuge,52.3611,4.8811\n")
+	c.write("export.mapping.yaml", "public: yes\n")
 	plan, err := c.prepare(c.write("next.yaml", "amend: dep/1\nreason: The yearly review.\nset:\n  sites: export.csv\n"))
 	must(t, err)
 	if problems := plan.Problems(); len(problems) != 1 || problems[0].Rule != office.LeftOutRule || problems[0].Value != "Refuge" {
 		t.Errorf("the problems are %+v, want only that Refuge was left out", problems)
+	}
+}
+
+func TestOnlyANewRecordsPlainListNeedsNoYes(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	c := newClerk(t)
+	c.Home = office.Folder(c.dir)
+	workbook := func(name, second string, isShown bool) {
+		book := excelize.NewFile()
+		_, err := book.NewSheet(second)
+		must(t, err)
+		for sheet, row := range map[string][]string{"Sheet1": {"Market", "52.3731", "4.8926"}, second: {"Refuge", "52.3611", "4.8811"}} {
+			must(t, book.SetSheetRow(sheet, "A1", &[]string{"Location", "Latitude", "Longitude"}))
+			must(t, book.SetSheetRow(sheet, "A2", &row))
+		}
+		must(t, book.SetSheetVisible(second, isShown))
+		must(t, book.SaveAs(c.path(name)))
+	}
+	withSites := func(file string) string {
+		return strings.Replace(towntest.Cameras(), "\nparties:", "\nsites: "+file+"\nparties:", 1)
+	}
+	wantUndecided := func(text string) {
+		t.Helper()
+		if _, err := c.prepare(c.write("undecided.yaml", text)); !errors.Is(err, office.ErrUndecided) {
+			t.Errorf("%v, want ErrUndecided for\n%s", err, text)
+		}
+	}
+
+	workbook("joined.xlsx", "Police operation", true)
+	wantUndecided(withSites("joined.xlsx"))
+	workbook("hidden.xlsx", "Police operation", false)
+	c.publish("cameras.yaml", withSites("hidden.xlsx"))
+
+	const amend = "amend: dep/1\nreason: The yearly review.\nset:\n  sites: "
+	c.write("next.csv", "Location,Latitude,Longitude\nMarket,52.3731,4.8926\nQuay,52.3711,4.8813\n")
+	wantUndecided(amend + "next.csv\n")
+
+	c.write("joined.mapping.yaml", "public: yes\n")
+	plan, err := c.prepare(c.write("shown.yaml", amend+"joined.xlsx\n"))
+	must(t, err)
+	if problems := plan.Problems(); len(problems) != 1 || problems[0].Value != "Refuge" {
+		t.Errorf("once the hidden sheet is shown, the problems are %+v, want only that Refuge was left out", problems)
+	}
+}
+
+func TestADraftOfTheDeskWithAFileOfPlacesWaitsWhileOthersAreWithheld(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	c := newClerk(t)
+	c.Home = office.Folder(c.dir)
+	const place = "\nsites: [{label: Refuge, point: {latitude: 52.3611, longitude: 4.8811}}]\nparties:"
+	c.publish("covert.yaml", strings.Replace(towntest.Cameras(), "\nparties:", "\nwithheld: {field_path: deployment.sites, reason: security}"+place, 1))
+
+	other := c.write("other.yaml", strings.NewReplacer("\nparties:", place, "station-square-cameras", "other", "Station Square", "Other").Replace(towntest.Cameras()))
+	c.write("other"+workspace.ExtAccount, "[]")
+	if problems := c.plan(other).Problems(); len(problems) != 1 || problems[0].Rule != office.LeftOutRule {
+		t.Errorf("the problems are %+v, want only that dep/1 withholds places", problems)
 	}
 }

@@ -92,26 +92,43 @@ func (in *Input) HiddenLines() map[Line]bool {
 	return lines
 }
 
-// PrivateSites returns the places of the rows that a workbook hides, or that the mapping keeps private. report is that of Sites.
+// PrivateSites returns the places of the rows that a workbook hides or has on a secret sheet, and of those that the mapping
+// keeps private. report is that of Sites.
 func (in *Input) PrivateSites(opt Options, report *Report) (sites []*declarationv1.Site) {
-	isPrivate := in.HiddenLines()
+	isPrivate, isSecretSheet := in.HiddenLines(), in.SecretSheets()
 	for _, left := range report.Left {
 		if left.Reason == Private {
 			isPrivate[Line{left.Sheet, left.Line}] = true
 		}
 	}
-	if len(isPrivate) == 0 {
+	if len(isPrivate)+len(isSecretSheet) == 0 {
 		return nil
 	}
 
 	opt.As, opt.Language = "x", cmp.Or(opt.Language, "und") // No draft is made.
-	systems, _ := in.Unanswered().LeftOut(opt)              // A row that can't be read names no place.
-	for _, system := range systems {
-		for _, place := range system.Places {
-			if isPrivate[Line{place.Sheet, place.Line}] {
-				sites = append(sites, place.Site)
+	for _, reading := range []*Input{in, in.WithAlikeSheets()} {
+		if reading == nil {
+			continue
+		}
+		systems, _ := reading.Unanswered().LeftOut(opt) // A row that can't be read names no place.
+		for _, system := range systems {
+			for _, place := range system.Places {
+				if isPrivate[Line{place.Sheet, place.Line}] || isSecretSheet[place.Sheet] {
+					sites = append(sites, place.Site)
+				}
 			}
 		}
 	}
 	return sites
+}
+
+// SecretSheets returns the names of the unused sheets that are hidden, or that are called something like "Confidential".
+func (in *Input) SecretSheets() map[string]bool {
+	names := map[string]bool{}
+	for _, s := range in.Table.Sheets {
+		if !s.Used && s.Rows > 0 && (s.Hidden || mapping.IsPrivateSheet(s.Name)) {
+			names[s.Name] = true
+		}
+	}
+	return names
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/places"
 	"github.com/cityproof/cityproof/internal/register/table"
@@ -104,7 +105,7 @@ func readFileOfSites(v value, m protoreflect.Message, encoding string) {
 			d.Guessed = append(slices.Clip(d.Guessed), guessOf(c, in.Table))
 		}
 	}
-	if needsYes(in.Mapping, report) {
+	if needsYes(d, in, report) {
 		assumption.NoteUndecided(d, stem+mapping.Suffix)
 	}
 }
@@ -120,13 +121,14 @@ func guessOf(c mapping.Column, t *table.Table) draft.Guess {
 	return guess
 }
 
-// needsYes reports whether a person must say that a file's places may be public. A filled column that
-// is not used may mark some of them as secret.
-func needsYes(m *mapping.Mapping, report *importer.Report) bool {
-	if _, isAnswered := m.RowAnswers[mapping.Public]; isAnswered {
+// needsYes reports whether somebody must say that a file's places may be public. Only a new record's plain list needs no
+// yes. A later file may bring back what an earlier one left out, and a further sheet or an unused column may tell of secret rows.
+func needsYes(d *draft.Draft, in *importer.Input, report *importer.Report) bool {
+	if _, isAnswered := in.Mapping.RowAnswers[mapping.Public]; isAnswered {
 		return false
 	}
-	return m.AsksPublic || slices.ContainsFunc(report.Columns, func(c importer.ColumnUse) bool {
+	isLater := d.Operation != declaration.Publish
+	return isLater || in.Mapping.AsksPublic || len(in.Table.UsedSheets()) > 1 || slices.ContainsFunc(report.Columns, func(c importer.ColumnUse) bool {
 		return c.Field == mapping.Unused && (c.Filled > 0 || c.Hidden)
 	})
 }

@@ -132,10 +132,9 @@ func (c *comparison) hiddenInFile() (hidden []marks, aside []string) {
 		}
 	}
 
-	isSecretSheet := map[string]bool{}
+	isSecretSheet := c.in.SecretSheets()
 	for _, s := range c.in.Table.Sheets {
 		if !s.Used && s.Rows > 0 {
-			isSecretSheet[s.Name] = s.Hidden || mapping.IsPrivateSheet(s.Name)
 			aside = append(aside, sheetMark(s.Name))
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/drafting/importer"
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -13,44 +13,31 @@ import (
 // This file keeps the noes of a file that gives one system its places. Such a file is no table of the town,
 // but a place that it keeps private must stop a colleague's next one.
 
-// NoesOfSites returns a card with the rows that a file of places keeps private or hides, or nil if it has none.
-func NoesOfSites(in *importer.Input, opt importer.Options, report *importer.Report) *Card {
-	c := newComparison(Log{})
-	c.in, c.opt, c.Report = in, opt, report
-	hidden, _ := c.hiddenInFile()
-	private := slices.DeleteFunc(slices.Clone(report.Left), func(left importer.Left) bool { return !isPrivateLine(left) })
-	if len(hidden)+len(private) == 0 {
+// NoesOfSites returns a card with those of a file's private places that its public ones lack, or nil if it has none.
+func NoesOfSites(m *mapping.Mapping, private, public []*declarationv1.Site) *Card {
+	if private == nil {
 		return nil
 	}
-
-	card := begunCard("", Decisions{Mapping: string(in.Mapping.Sealed().Format(nil))})
-	card.Hidden = union(nil, joinMarks(hidden))
-	byLine := c.leftOutMarks()
-	var rows []declined
-	for _, left := range private {
-		rows = append(rows, byLine[importer.Line{Sheet: left.Sheet, Number: left.Line}].declinedBy(ruleOf(in.Mapping)))
+	marksOf := func(sites []*declarationv1.Site) []string {
+		var found marks
+		for _, site := range sites {
+			found.addSite(site, blind(site))
+		}
+		return found.all
 	}
-	card.Declined = withDeclined(nil, rows)
+
+	card := begunCard("", Decisions{Mapping: string(m.Sealed().Format(nil))})
+	card.Hidden = unionWithout(marksOf(private), nil, setOf(marksOf(public)))
 	return card
 }
 
-// NoesOfDraft is NoesOfSites for the places that a draft's file hides or keeps private, and that its record lacks.
+// NoesOfDraft is NoesOfSites for a draft's file of places. files has the draft's attachments.
 func NoesOfDraft(d *draft.Draft, files declaration.Getter, now time.Time) *Card {
 	if d.PrivateSites == nil {
 		return nil
 	}
-	var hidden, public marks
-	for _, site := range d.PrivateSites {
-		hidden.addSite(site, blind(site))
-	}
-	sites, _ := newComparison(Log{Attachment: files}).sitesOf(&Record{Record: draft.Peek(d, "", now)}) // Sending reports an error.
-	for _, site := range sites {
-		public.addSite(site, blind(site))
-	}
-
-	card := begunCard("", Decisions{Mapping: string((&mapping.Mapping{Rows: mapping.Places}).Format(nil))})
-	card.Hidden = unionWithout(hidden.all, nil, setOf(public.all))
-	return card
+	public, _ := newComparison(Log{Attachment: files}).sitesOf(&Record{Record: draft.Peek(d, "", now)}) // Sending reports an error.
+	return NoesOfSites(&mapping.Mapping{Rows: mapping.Places}, d.PrivateSites, public)
 }
 
 // Among returns the card to store for such noes, and the one of the town's cards that it replaces, or nil.

@@ -182,7 +182,7 @@ func (p *Plan) NoesOfSites() *update.Card {
 	if !p.sheet.IsSites {
 		return nil
 	}
-	return update.NoesOfSites(p.sheet.In, p.options, p.Report)
+	return update.NoesOfSites(p.sheet.In.Mapping, p.sheet.In.PrivateSites(p.options, p.Report), p.Sites)
 }
 
 // stopListOf returns the folder's copy of the stop list, or nil if no city is known.

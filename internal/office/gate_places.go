@@ -1,0 +1,107 @@
+package office
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"sync"
+
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/office/workspace"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+)
+
+// This file is the gate's part for drafts that no card accounts for, above all those with a file of places.
+
+const decideColumns = "nothing was published; take that column out of the file, or list the columns in a NAME.mapping.yaml beside it"
+
+// passOthers takes drafts without a run: those of earlier releases, and typed ones with places.
+func (g *gate) passOthers(ctx context.Context, some *group) error {
+	isFromDesk := exists(some.part.Name + workspace.ExtAccount) // The desk has put a file's places into the draft itself.
+	for _, d := range some.drafts {
+		d.HasFileOfPlaces = d.HasFileOfPlaces || isFromDesk
+
+		var guessed []string
+		for _, column := range d.Guessed {
+			guessed = append(guessed, column.Head)
+		}
+		if header, c := g.keptPrivate(guessed, &mapping.Mapping{}); c != nil {
+			return misuse(fmt.Errorf("the file of places in %s has the column %q, which the table %q keeps private", some.part.File, header, c.Name),
+				decideColumns)
+		}
+	}
+
+	needsCity := func(d *draft.Draft) bool {
+		return isImported(d) || d.HasFileOfPlaces
+	}
+	if !slices.ContainsFunc(some.drafts, needsCity) { // Most have no declined place, which saves reading the city.
+		all, err := update.Objections(update.Log{Cards: g.cards, Stops: g.stops}, g.memory, some.drafts, some.files(), g.Now())
+		if err != nil || all == nil {
+			return err
+		}
+	}
+	if err := g.readCity(ctx); err != nil {
+		return err
+	}
+	if err := g.object(some, nil, nil); err != nil {
+		return err
+	}
+	if err := g.refuseNewDetails(some); err != nil {
+		return err
+	}
+	if err := g.refuseWhileWithheldIsLost(ctx, some); err != nil {
+		return err
+	}
+
+	for _, d := range some.drafts { // The next file may show its hidden rows, or lack its rule.
+		if noes := update.NoesOfDraft(d, some.files(), g.Now()); noes != nil {
+			next, old := noes.Among(g.cards, cmp.Or(d.Nickname(), d.Subject.String()))
+			g.store(old, next)
+		}
+	}
+	return nil
+}
+
+// refuseNewDetails refuses a file of places by which a guess would say more of them than the town has so far.
+func (g *gate) refuseNewDetails(some *group) error {
+	if some.part.signed != nil {
+		return nil
+	}
+	town := sync.OnceValue(func() *update.Town { return update.NewTown(g.log()) })
+	for _, d := range some.drafts {
+		if d.Guessed == nil {
+			continue
+		}
+		if header, subject := town().NewDetail(d, some.files(), g.Now()); header != "" {
+			return misuse(fmt.Errorf("the file of places in %s has the column %q, which %s does not publish of its places", some.part.File, header, subject), decideColumns)
+		}
+	}
+	return nil
+}
+
+// refuseWhileWithheldIsLost refuses a file of places while a restored log lacks a record that withholds some. Nothing else would
+// hold those back.
+func (g *gate) refuseWhileWithheldIsLost(ctx context.Context, some *group) error {
+	isPublic := func(d *draft.Draft) bool { return d.HasFileOfPlaces && !declaration.WithholdsSites(d.Body) }
+	if some.part.signed != nil || !slices.ContainsFunc(some.drafts, isPublic) {
+		return nil
+	}
+
+	dir := cmp.Or(string(g.Home), filepath.Dir(some.part.Name))
+	lost, err := FindLost(ctx, g.Node, Newest(dir))
+	if lost != nil {
+		files, _ := ReceiptsIn(dir) // Newest has read that folder.
+		lost, err = FindLost(ctx, g.Node, files)
+	}
+	for _, l := range lost {
+		if declaration.WithholdsSites(l.Body) {
+			return misuse(fmt.Errorf("the log has lost %s, whose withheld places may be in %s", l.Statement.Subject, some.part.File),
+				"nothing was published; first send that record again, from My desk or with cityproof resend")
+		}
+	}
+	return err
+}

@@ -46,6 +46,7 @@ func (v *visit) columns() error {
 	}
 	s.replace = form.Has("replace")
 	table := s.TableName()
+	_ = s.ForgetPrivateSites() // If that fails, her earlier no still counts.
 	if err := s.AnswerAll(s.answersOf(v.Language, form)); err != nil {
 		v.Trouble = v.TroubleOf("desk.columns.unread", err)
 		p := v.newColumnsPage(s)
@@ -56,6 +57,11 @@ func (v *visit) columns() error {
 		return v.GoTo(v.Link("/columns/rows"))
 	}
 	p := v.newColumnsPage(s)
+	if p.result != nil && p.GivesNothing() {
+		if err := p.result.plan.NotePrivateSites(); err != nil {
+			return err
+		}
+	}
 	switch {
 	case form.Has("again"), s.TableName() != table && !isProgram: // She has not seen the columns of that table.
 		return p.show(http.StatusOK)

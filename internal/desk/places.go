@@ -5,8 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/places"
 )
@@ -78,9 +80,23 @@ func (p *columnsPage) savePlaces() (next string, err error) {
 	stem := interview.Nickname(t.name, "", func(stem string) bool {
 		return slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return strings.HasPrefix(e.Name(), stem+"-sites") })
 	})
-	files, err := f.Batch.PutPlaces(stem, p.result.plan.Sites, p.result.plan.Report.Details, p.result.account.Devices, p.sheet.replace || t.attached)
+	isBroughtAgain := p.desk.folder().Exists(t.name+workspace.ExtAccount) && hasAllPoints(p.result.plan.Sites, system.Body.GetDeployment().GetSites())
+	replace := p.sheet.replace || t.attached || isBroughtAgain
+	files, err := f.Batch.PutPlaces(stem, p.result.plan.Sites, p.result.plan.Report.Details, p.result.account.Devices, replace)
 	if err != nil {
 		return "", err
 	}
 	return f.Link("/ask/" + t.page), f.saveWith(files, p.result.account)
+}
+
+// hasAllPoints reports whether a file has all of some places again. It is then a correction of them, and no addition.
+func hasAllPoints(file, sites []*declarationv1.Site) bool {
+	pointOf := func(s *declarationv1.Site) [2]int32 {
+		return [2]int32{s.GetPoint().GetLatitudeE7(), s.GetPoint().GetLongitudeE7()}
+	}
+	isInFile := map[[2]int32]bool{}
+	for _, s := range file {
+		isInFile[pointOf(s)] = s.Point != nil
+	}
+	return len(sites) > 0 && !slices.ContainsFunc(sites, func(s *declarationv1.Site) bool { return !isInFile[pointOf(s)] })
 }

@@ -202,7 +202,7 @@ func (g *gate) cardOf(run *update.Run, file string) (*update.Card, error) {
 }
 
 // ErrTableExists means that drafts were made without the card that their table has.
-var ErrTableExists = errors.New("the town has published this table already")
+var ErrTableExists = errors.New("the town has decided about this table already")
 
 // refuseGuessed refuses a column that a guess publishes although another table keeps a column of that name private.
 func (g *gate) refuseGuessed(run *update.Run, own *update.Card) error {

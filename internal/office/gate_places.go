@@ -19,6 +19,27 @@ import (
 
 const decideColumns = "nothing was published; take that column out of the file, or list the columns in a NAME.mapping.yaml beside it"
 
+// notePrivateSites has the folder remember what some drafts' files of places keep private, although nothing may be
+// signed. A CSV file of the same sheet would show hidden rows like any other.
+func (o *Office) notePrivateSites(p *Part, drafts []*draft.Draft) error {
+	for _, d := range drafts {
+		if !d.HasFileOfPlaces || o.Home == "" || o.SkipsStopList {
+			continue
+		}
+		memory, err := o.Home.TableMemory()
+		if err == nil {
+			memory, err = update.WithDraft(memory, d, filesOf(drafts, p.Folder), o.Now())
+		}
+		if err == nil && memory != nil {
+			err = o.Home.Write(update.MemoryFile, memory)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // passOthers takes drafts without a run: those of earlier releases, and typed ones with places.
 func (g *gate) passOthers(ctx context.Context, some *group) error {
 	isFromDesk := exists(some.part.Name + workspace.ExtAccount) // The desk has put a file's places into the draft itself.
@@ -50,6 +71,7 @@ func (g *gate) passOthers(ctx context.Context, some *group) error {
 	if err := g.object(some, nil, nil); err != nil {
 		return err
 	}
+	g.objectToWithheldInPlan(some)
 	if err := g.refuseNewDetails(some); err != nil {
 		return err
 	}
@@ -64,6 +86,25 @@ func (g *gate) passOthers(ctx context.Context, some *group) error {
 		}
 	}
 	return nil
+}
+
+// objectToWithheldInPlan holds a file of places back beside a draft that withholds some, as it would be once that is in the log.
+func (g *gate) objectToWithheldInPlan(some *group) {
+	all := g.plan.Unsigned()
+	at := slices.IndexFunc(all, func(d *draft.Draft) bool { return declaration.WithholdsSites(d.Body) })
+	for _, d := range some.drafts {
+		if at < 0 || !publishesFileOfPlaces(d) || g.AllowErased {
+			continue
+		}
+		if found := update.MayHaveWithheld(d, all[at].Subject.String()); !slices.Contains(g.Allowed, found.Name) {
+			some.partOf[d].Problems = append(some.partOf[d].Problems, Result{resultOf(found), d})
+		}
+	}
+}
+
+func publishesFileOfPlaces(d *draft.Draft) bool {
+	hasPlaces := len(d.Body.GetDeployment().GetSites())+len(declaration.SiteLists(d.Body)) > 0
+	return d.HasFileOfPlaces && hasPlaces && !declaration.WithholdsSites(d.Body)
 }
 
 // refuseNewDetails refuses a file of places by which a guess would say more of them than the town has so far.
@@ -86,8 +127,7 @@ func (g *gate) refuseNewDetails(some *group) error {
 // refuseWhileWithheldIsLost refuses a file of places while a restored log lacks a record that withholds some. Nothing else would
 // hold those back.
 func (g *gate) refuseWhileWithheldIsLost(ctx context.Context, some *group) error {
-	isPublic := func(d *draft.Draft) bool { return d.HasFileOfPlaces && !declaration.WithholdsSites(d.Body) }
-	if some.part.signed != nil || !slices.ContainsFunc(some.drafts, isPublic) {
+	if some.part.signed != nil || !slices.ContainsFunc(some.drafts, publishesFileOfPlaces) {
 		return nil
 	}
 

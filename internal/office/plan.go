@@ -188,6 +188,9 @@ func (o *Office) prepare(ctx context.Context, p *Part, free *numbers, ahead *out
 		return err
 	}
 	rest = draft.AssessmentsLast(rest)
+	if err := o.notePrivateSites(p, rest); err != nil {
+		return err
+	}
 	if err := o.settleAssumed(p); err != nil { // An amendment may name a file of places.
 		return err
 	}

@@ -60,6 +60,7 @@ func TestAGuessSaysNoMoreOfPublishedPlaces(t *testing.T) {
 	c.write("longer.mapping.yaml", "public: yes\n")
 	c.publish("longer.yaml", amend("longer.csv"))
 	c.write("other.csv", "Location,Latitude,Longitude,Street address\nPark,52.3631,4.8726,2 Oak Road\n")
+	c.write("other.mapping.yaml", "public: yes\n")
 	c.publish("other.yaml", withSites("park", "other.csv"))
 	c.write("detailed.mapping.yaml", "public: yes\ncolumns: {Location: site.label, Latitude: site.latitude, Longitude: site.longitude, Street address: site.address}\n")
 	c.publish("decided.yaml", amend("detailed.csv"))
@@ -109,6 +110,8 @@ func TestOnlyANewRecordsPlainListNeedsNoYes(t *testing.T) {
 		}
 	}
 
+	c.write("addresses.csv", "Location,Latitude,Longitude,Street address\nMarket,52.3731,4.8926,1 Elm Close\n")
+	wantUndecided(withSites("addresses.csv"))
 	workbook("joined.xlsx", "Police operation", true)
 	wantUndecided(withSites("joined.xlsx"))
 	workbook("hidden.xlsx", "Police operation", false)
@@ -138,5 +141,45 @@ func TestADraftOfTheDeskWithAFileOfPlacesWaitsWhileOthersAreWithheld(t *testing.
 	c.write("other"+workspace.ExtAccount, "[]")
 	if problems := c.plan(other).Problems(); len(problems) != 1 || problems[0].Rule != office.LeftOutRule {
 		t.Errorf("the problems are %+v, want only that dep/1 withholds places", problems)
+	}
+}
+
+func TestAFileOfPlacesWaitsBesideADraftThatWithholdsSome(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	c := newClerk(t)
+	c.write("covert.csv", "Location,Latitude,Longitude\nRefuge,52.3611,4.8811\n")
+	open := strings.Replace(towntest.Cameras(), "\nparties:", "\nsites: covert.csv\nparties:", 1)
+	covert := strings.Replace(open, "\nparties:", "\nwithheld: {field_path: deployment.sites, reason: security}\nparties:", 1)
+	copied := strings.NewReplacer("station-square-cameras", "other", "Station Square", "Other").Replace(open)
+
+	problems := c.plan(c.write("copy.yaml", copied), c.write("covert.yaml", covert)).Problems()
+	if len(problems) != 1 || !strings.Contains(problems[0].Message, "dep/2 withholds") {
+		t.Errorf("the problems are %+v, want only that dep/2 withholds places", problems)
+	}
+}
+
+func TestAFolderRemembersAHiddenPlaceThatWasNeverSigned(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	c, book := newClerk(t), excelize.NewFile()
+	c.Home = office.Folder(c.dir)
+	must(t, book.SetSheetRow("Sheet1", "A1", &[]string{"Location", "Latitude", "Longitude"}))
+	must(t, book.SetSheetRow("Sheet1", "A2", &[]string{"Market", "52.3731", "4.8926"}))
+	must(t, book.SetSheetRow("Sheet1", "A3", &[]string{"Refuge", "52.3611", "4.8811"}))
+	c.write("export.csv", "Location,Latitude,Longitude\nMarket,52.3731,4.8926\nRefuge,52.3611,4.8811\n")
+	problemsWith := func(file string) int {
+		return len(c.plan(c.write("cameras.yaml", strings.Replace(towntest.Cameras(), "\nparties:", "\nsites: "+file+"\nparties:", 1))).Problems())
+	}
+
+	for _, isShown := range []bool{false, true} {
+		must(t, book.SetRowVisible("Sheet1", 3, isShown))
+		must(t, book.SaveAs(c.path("places.xlsx")))
+		if n := problemsWith("places.xlsx"); n != 0 {
+			t.Errorf("the workbook that shows the row (%v) has %d problems", isShown, n)
+		}
+		if n := problemsWith("export.csv"); (n == 0) != isShown {
+			t.Errorf("after a workbook that shows the row (%v), its CSV file has %d problems", isShown, n)
+		}
 	}
 }

@@ -97,7 +97,7 @@ func readFileOfSites(v value, m protoreflect.Message, encoding string) {
 	if _, err := places.Put(d, stem, append(d.Body.GetDeployment().GetSites(), sites...)); err != nil {
 		at.fail(err.Error(), "")
 	}
-	d.HasFileOfPlaces = true
+	d.HasFileOfPlaces, d.IsFromWorkbook = true, in.Table.CanHide()
 	d.PrivateSites = slices.Concat(d.PrivateSites, in.PrivateSites(opt, report))
 	d.Account = slices.Concat(d.Account, account(at.text, in, report))
 	for _, c := range in.Mapping.Columns {
@@ -122,15 +122,24 @@ func guessOf(c mapping.Column, t *table.Table) draft.Guess {
 }
 
 // needsYes reports whether somebody must say that a file's places may be public. Only a new record's plain list needs no
-// yes. A later file may bring back what an earlier one left out, and a further sheet or an unused column may tell of secret rows.
+// yes. A later file may bring back what an earlier one left out, and a further sheet or column may be private or tell of secret rows.
 func needsYes(d *draft.Draft, in *importer.Input, report *importer.Report) bool {
 	if _, isAnswered := in.Mapping.RowAnswers[mapping.Public]; isAnswered {
 		return false
 	}
-	isLater := d.Operation != declaration.Publish
-	return isLater || in.Mapping.AsksPublic || len(in.Table.UsedSheets()) > 1 || slices.ContainsFunc(report.Columns, func(c importer.ColumnUse) bool {
-		return c.Field == mapping.Unused && (c.Filled > 0 || c.Hidden)
-	})
+
+	labels := 0
+	for _, g := range d.Guessed {
+		switch f := mapping.Field(g.Meaning); {
+		case f == mapping.Label || f == mapping.Address:
+			labels++
+		case f != mapping.SiteID && f != mapping.SiteUnits && !mapping.IsCoordinate(f):
+			return true
+		}
+	}
+	isUnused := func(c importer.ColumnUse) bool { return c.Field == mapping.Unused && (c.Filled > 0 || c.Hidden) }
+	return d.Operation != declaration.Publish || in.Mapping.AsksPublic || labels > 1 ||
+		len(in.Table.UsedSheets()) > 1 || slices.ContainsFunc(report.Columns, isUnused)
 }
 
 func mappingAdvice(name string) string {

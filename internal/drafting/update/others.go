@@ -226,7 +226,7 @@ func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, 
 	if !isImport {
 		isOther := func(r *Record) bool { return r.Key() != d.Subject.String() }
 		if at := slices.IndexFunc(t.withholders, isOther); at >= 0 && d.HasFileOfPlaces && t.gainsPlace(d, sites) {
-			all = append(all, Objection{Draft: d, Name: title(d.Body), Doubt: MayBeWithheld, Record: t.withholders[at].Key(), IsListed: true})
+			all = append(all, MayHaveWithheld(d, t.withholders[at].Key()))
 		}
 		return all, nil
 	}
@@ -257,6 +257,11 @@ func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, 
 		return all, err
 	}
 	return append(all, about), err
+}
+
+// MayHaveWithheld returns the objection to a draft's file of places while another record withholds its own.
+func MayHaveWithheld(d *draft.Draft, record string) Objection {
+	return Objection{Draft: d, Name: title(d.Body), Doubt: MayBeWithheld, Record: record, IsListed: true}
 }
 
 // publishedPlaces returns the whereabouts of the places that a draft's record has today.

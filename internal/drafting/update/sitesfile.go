@@ -18,16 +18,9 @@ func NoesOfSites(m *mapping.Mapping, private, public []*declarationv1.Site) *Car
 	if private == nil {
 		return nil
 	}
-	marksOf := func(sites []*declarationv1.Site) []string {
-		var found marks
-		for _, site := range sites {
-			found.addSite(site, blind(site))
-		}
-		return found.all
-	}
 
 	card := begunCard("", Decisions{Mapping: string(m.Sealed().Format(nil))})
-	card.Hidden = unionWithout(marksOf(private), nil, setOf(marksOf(public)))
+	card.Hidden = unionWithout(marksOfSites(private), nil, setOf(marksOfSites(public)))
 	return card
 }
 
@@ -36,8 +29,50 @@ func NoesOfDraft(d *draft.Draft, files declaration.Getter, now time.Time) *Card 
 	if d.PrivateSites == nil {
 		return nil
 	}
-	public, _ := newComparison(Log{Attachment: files}).sitesOf(&Record{Record: draft.Peek(d, "", now)}) // Sending reports an error.
-	return NoesOfSites(&mapping.Mapping{Rows: mapping.Places}, d.PrivateSites, public)
+	return NoesOfSites(&mapping.Mapping{Rows: mapping.Places}, d.PrivateSites, sitesOfDraft(d, files, now))
+}
+
+// WithSites returns the content of a MemoryFile with a file's private places, or nil if it has them already. A reading that
+// goes no further is then remembered too. The places in shown are taken out again.
+func WithSites(content []byte, private, public, shown []*declarationv1.Site) ([]byte, error) {
+	m, err := parseMemory(content)
+	if err != nil || private == nil && m.Hidden == nil {
+		return nil, err
+	}
+
+	added := unionWithout(marksOfSites(private), nil, setOf(marksOfSites(public)))
+	hidden := unionWithout(m.Hidden, added, setOf(marksOfSites(shown)))
+	if slices.Equal(hidden, m.Hidden) {
+		return nil, nil
+	}
+	m.Hidden = hidden
+	return m.format()
+}
+
+// WithDraft is WithSites for a draft's file of places. A workbook may show a row again, as after a filter was left on.
+func WithDraft(content []byte, d *draft.Draft, files declaration.Getter, now time.Time) ([]byte, error) {
+	if d.PrivateSites == nil && !d.IsFromWorkbook {
+		return nil, nil
+	}
+	public := sitesOfDraft(d, files, now)
+	if !d.IsFromWorkbook {
+		return WithSites(content, d.PrivateSites, public, nil)
+	}
+	return WithSites(content, d.PrivateSites, public, public)
+}
+
+// sitesOfDraft returns the places that a draft would publish.
+func sitesOfDraft(d *draft.Draft, files declaration.Getter, now time.Time) []*declarationv1.Site {
+	sites, _ := newComparison(Log{Attachment: files}).sitesOf(&Record{Record: draft.Peek(d, "", now)}) // Sending reports an error.
+	return sites
+}
+
+func marksOfSites(sites []*declarationv1.Site) []string {
+	var found marks
+	for _, site := range sites {
+		found.addSite(site, blind(site))
+	}
+	return found.all
 }
 
 // Among returns the card to store for such noes, and the one of the town's cards that it replaces, or nil.

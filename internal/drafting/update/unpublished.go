@@ -69,7 +69,7 @@ func (t *Town) neverImported(m *mapping.Mapping, bodies map[string]bool) (header
 // NewDetail returns a column of a draft's file of places by which a guess would say more of published places than their
 // record does, and that record. It returns "" if there is none. files has the draft's attachments.
 func (t *Town) NewDetail(d *draft.Draft, files declaration.Getter, now time.Time) (header, subject string) {
-	sites, _ := newComparison(Log{Attachment: files}).sitesOf(&Record{Record: draft.Peek(d, "", now)}) // Sending reports an error.
+	sites := sitesOfDraft(d, files, now)
 	isDrafted := map[string]bool{}
 	for _, site := range sites {
 		isDrafted[where(blind(site))] = true

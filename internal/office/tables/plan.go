@@ -177,14 +177,6 @@ func (p *Plan) read(city City, opt importer.Options) error {
 	return nil
 }
 
-// NoesOfSites returns the rows that a sheet which IsSites keeps private or hides, or nil.
-func (p *Plan) NoesOfSites() *update.Card {
-	if !p.sheet.IsSites {
-		return nil
-	}
-	return update.NoesOfSites(p.sheet.In.Mapping, p.sheet.In.PrivateSites(p.options, p.Report), p.Sites)
-}
-
 // stopListOf returns the folder's copy of the stop list, or nil if no city is known.
 func stopListOf(s *Sheet, city City) *stoplist.List {
 	id := s.Options.City

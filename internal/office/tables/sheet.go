@@ -28,6 +28,8 @@ type Sheet struct {
 	GuessesPlaces bool
 	// IsAnswered says that an answer has changed the mapping.
 	IsAnswered bool
+	// noted is what NotePrivateSites has written for the present answers, or nil.
+	noted *memoryChange
 	// IsChosen says that a person has chosen its mapping, so that the folder remembers it.
 	IsChosen bool
 	// LacksWorkspace says that the folder is just where a command runs. An import leaves no memory there.

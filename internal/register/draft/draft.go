@@ -51,8 +51,9 @@ type Draft struct {
 
 	// Guessed has the columns of its file of places that only a guess publishes. No form of a draft keeps it.
 	Guessed []Guess
-	// HasFileOfPlaces says that its sites were read from a table. No form of a draft keeps it.
-	HasFileOfPlaces bool
+	// HasFileOfPlaces says that its sites were read from a table, and IsFromWorkbook that such a file can hide rows. No
+	// form of a draft keeps them.
+	HasFileOfPlaces, IsFromWorkbook bool
 	// PrivateSites are those of that table's hidden and private rows. No form of a draft keeps them.
 	PrivateSites []*declarationv1.Site
 

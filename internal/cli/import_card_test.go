@@ -521,3 +521,32 @@ func TestPlacesThatATypedRecordWithholdsStayOutOfLists(t *testing.T) {
 		t.Errorf("a successor with the same file: %+v, want it held back", r)
 	}
 }
+
+func TestNoFileBringsErasedPlacesBack(t *testing.T) {
+	const market = "Location,Latitude,Longitude\nMarket,52.3731,4.8926\n"
+	f := startFolders(t)
+	wantHeld := func(r ran, record string) {
+		t.Helper()
+		if r.code != 2 || !strings.Contains(r.out, "may have those that were erased from "+record) {
+			t.Errorf("want it held for the erasure of %s: %+v", record, r)
+		}
+	}
+	amendment := func(name, places string) string {
+		write(t, ".", "places.csv", []byte(places))
+		return write(t, ".", name, []byte("amend: dep/1\nreason: The yearly review.\nset:\n  sites: places.csv\n"))
+	}
+	const both = market + "Refuge,52.3611,4.8811\n"
+	write(t, ".", "places.csv", []byte(both))
+	write(t, ".", "places.mapping.yaml", []byte("public: yes\n"))
+	f.sign("publish", write(t, ".", "cameras.yaml", []byte(camerasWith("sites: places.csv")))).exit(t, 0)
+	f.sign("publish", amendment("fewer.yaml", market)).exit(t, 0)
+
+	f.erase("dep/1", "--revision", "1").exit(t, 0)
+	wantHeld(f.sign("publish", amendment("old.yaml", both)), "dep/1")
+
+	f.erase("dep/1").exit(t, 0)
+	f.away()
+	f.draft(both, append(mappingFlag(t, "public: yes\n"), "--as", "others")...)
+	wantHeld(f.sign("publish", "drafts"), "dep/1")
+	f.sign("publish", "drafts", "--allow-erased").exit(t, 0)
+}

@@ -51,7 +51,9 @@ func TestAGuessSaysNoMoreOfPublishedPlaces(t *testing.T) {
 	const detailed = "Location,Latitude,Longitude,Street address\nMarket,52.3731,4.8926,1 Elm Close\n"
 	c.write("detailed.csv", detailed)
 	c.write("detailed.mapping.yaml", "public: yes\n")
-	for _, text := range []string{amend("detailed.csv"), withSites("twin", "detailed.csv")} {
+	c.write("district.csv", "Location,Latitude,Longitude,Street address\nHill,52.3531,4.8626,3 Ash Lane\n")
+	c.write("district.mapping.yaml", "public: yes\n")
+	for _, text := range []string{amend("detailed.csv"), amend("district.csv"), withSites("twin", "detailed.csv")} {
 		_, err := c.prepare(c.write("refused.yaml", text))
 		wantFault(t, err, office.Misuse, `"Street address", which dep/1 does not publish`)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
@@ -140,7 +141,7 @@ func (o *otherRecords) withholding(isNewList bool) *Record {
 }
 
 // mayHaveRowsOf reports whether the file has all columns of another table's list, as two exports of one map do.
-// The columns of a record without a card are unknown, so its type counts.
+// The columns of a record without a card are unknown, so any list may have its rows.
 func (o *otherRecords) mayHaveRowsOf(r *Record) bool {
 	c := o.c
 	if !c.isPlaces {
@@ -150,10 +151,7 @@ func (o *otherRecords) mayHaveRowsOf(r *Record) bool {
 		return may
 	}
 
-	isOfType := func(p *pair) bool {
-		return p.system != nil && p.system.Drafts[0].Body.GetDeployment().GetType() == r.Body.GetDeployment().GetType()
-	}
-	may := slices.ContainsFunc(c.pairs, isOfType)
+	may := true
 	for _, card := range c.log.Cards {
 		if card.HasRecord(r.Key()) {
 			may = card.Sealed().FindsColumns(c.in.Table)
@@ -167,7 +165,7 @@ func (o *otherRecords) mayHaveRowsOf(r *Record) bool {
 type Objection struct {
 	Draft *draft.Draft
 	Name  string // of its row or its place
-	Doubt Doubt  // HeldBefore, MayBePrivate, Namesake or MayBeWithheld
+	Doubt Doubt  // HeldBefore, MayBePrivate, MayBeErased, Namesake or MayBeWithheld
 	// Record is the one that it is about, if any.
 	Record string
 	// IsListed says that no update can settle it, as when the stop list raises it. Allowing erased words does.
@@ -223,6 +221,10 @@ func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, 
 	}
 	sites, _ := t.sitesOf(public) // A list that is not here is the published one.
 	all = t.declinedPlaces(d, sites)
+	isNewList := isImport && (origin.IsList || isList(public))
+	if erased := t.erasedPlaces(d); erased != "" && (isNewList || d.HasFileOfPlaces) && t.gainsPlace(d, sites) {
+		all = append(all, Objection{Draft: d, Name: title(d.Body), Doubt: MayBeErased, Record: erased, IsListed: true})
+	}
 	if !isImport {
 		isOther := func(r *Record) bool { return r.Key() != d.Subject.String() }
 		if at := slices.IndexFunc(t.withholders, isOther); at >= 0 && d.HasFileOfPlaces && t.gainsPlace(d, sites) {
@@ -234,7 +236,6 @@ func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, 
 	var twin *Record
 	var err error
 	about := Objection{Draft: d, Name: title(d.Body)}
-	isNewList := origin.IsList || isList(public)
 	switch {
 	case isNewList:
 		twin, err = t.others.atPlaceOf(d.Body, sites, func(*Record) bool { return true })
@@ -257,6 +258,21 @@ func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, 
 		return all, err
 	}
 	return append(all, about), err
+}
+
+// MayBeErased is the Doubt of an Objection to a file that may have erased places.
+const MayBeErased Doubt = "erased_places"
+
+// erasedPlaces returns a record of which an order without words has erased places that a draft may bring back, or "".
+// Nothing tells which places those were.
+func (t *tester) erasedPlaces(d *draft.Draft) string {
+	if own := d.Subject.String(); t.erasures[own] > 0 && !recordsListed(t.log.Stops, stoplist.Words)[own] {
+		return own
+	}
+	if found := t.listed.records.Find(stoplist.HadPlaces(t.listed.city)); found != nil {
+		return found[0].Of
+	}
+	return ""
 }
 
 // MayHaveWithheld returns the objection to a draft's file of places while another record withholds its own.

@@ -81,7 +81,7 @@ func (t *Town) NewDetail(d *draft.Draft, files declaration.Getter, now time.Time
 			continue
 		}
 		published, _ := t.c.sitesOf(r) // A list that can't be read shows nothing.
-		if isOwnList := isList(r) && r.Statement.Subject == d.Subject; !isOwnList && !slices.ContainsFunc(published, isShared) {
+		if isOwn := r.Statement.Subject == d.Subject; !isOwn && !slices.ContainsFunc(published, isShared) {
 			continue
 		}
 
@@ -104,7 +104,7 @@ func newDetail(guessed []draft.Guess, drafted, published []*declarationv1.Site) 
 	inLabel := slices.DeleteFunc(slices.Clone(guessed), func(g draft.Guess) bool {
 		return g.Sample == nil || !slices.Contains([]mapping.Field{mapping.Label, mapping.Address, mapping.LotAddress}, mapping.Field(g.Meaning))
 	})
-	for _, g := range inLabel {
+	for _, g := range slices.Backward(inLabel) { // The name comes first in most files, and is least likely to be private.
 		isWholeLabel := len(inLabel) == 1 && mapping.Field(g.Meaning) == mapping.Label // Its places may have been renamed.
 		if !isWholeLabel && !slices.ContainsFunc(g.Sample, isInTexts) {
 			return g.Head

@@ -24,6 +24,9 @@ func stopsOf(found *Found, o Order) (stops []stoplist.Entry) {
 		}
 		isRow := slices.Contains([]declaration.Kind{declaration.Deployment, declaration.DataUse, declaration.Service}, r.Statement.Subject.Kind)
 		if sums := stoplist.RecordSums(city, r.Body); sums != nil && isRow && goesWhole(found, o, r) {
+			if len(r.Body.GetDeployment().GetSites())+len(declaration.SiteLists(r.Body)) > 0 || declaration.WithholdsSites(r.Body) {
+				sums = append(sums, stoplist.HadPlaces(city)...)
+			}
 			stops = append(stops, stoplist.Entry{Kind: stoplist.Record, Of: subject, Sums: sums})
 		}
 	}

@@ -287,7 +287,7 @@ func TestAPrivateColumnStaysSoForAnotherKindOfRows(t *testing.T) {
 
 func TestAGuessSaysNoMoreOfPlacesThanTheirRecord(t *testing.T) {
 	const file = "Location,Address,Latitude,Longitude\nMarket,1 Mill Lane,52.3731,4.8926\n"
-	for label, want := range map[string]mapping.Field{"Market": mapping.Unused, "Market, 1 Mill Lane": mapping.Address, "Quay": mapping.Address} {
+	for label, want := range map[string]mapping.Field{"Market": mapping.Unused, "Market, 1 Mill Lane": mapping.Address, "Quay": mapping.Unused} {
 		s := newSheet(t.TempDir(), "list.csv", []byte(file))
 		s.IsSites = true
 		check(t, s.Read(&mapping.Mapping{Rows: mapping.Places}))

@@ -203,7 +203,7 @@ func (s *Sheet) suggestAsSameFormat() {
 }
 
 // SuggestAsPublished lets the guess for a system's places say no more of them than its record does. No card
-// tells which columns a colleague has kept private. It changes nothing if the file has only other places.
+// tells which columns a colleague has kept private. A file with only other places keeps its labels.
 func (s *Sheet) SuggestAsPublished(sites []*declarationv1.Site) {
 	if !s.HasColumns() || len(sites) == 0 {
 		return
@@ -225,9 +225,11 @@ func (s *Sheet) SuggestAsPublished(sites []*declarationv1.Site) {
 		to := s.In.Mapping.Column(header).To
 		return to != mapping.Label && to != mapping.Address && to != mapping.LotAddress && to != mapping.SitePurpose && to != mapping.View
 	})
-	if slices.ContainsFunc(ofWords, isPublished) {
-		s.leaveOut(slices.DeleteFunc(ofWords, isPublished))
+	if !slices.ContainsFunc(ofWords, isPublished) && len(ofWords) > 0 {
+		label := max(0, slices.IndexFunc(ofWords, func(header string) bool { return s.In.Mapping.Column(header).To == mapping.Label }))
+		ofWords = slices.Delete(ofWords, label, label+1)
 	}
+	s.leaveOut(slices.DeleteFunc(ofWords, isPublished))
 }
 
 // leaveOut keeps some columns private until somebody decides about them.

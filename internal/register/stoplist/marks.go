@@ -44,6 +44,9 @@ func RecordSums(city string, b *declarationv1.Body) []Sum {
 	return sums
 }
 
+// HadPlaces returns what an erased record's entry has if that record had places, also withheld ones.
+func HadPlaces(city string) []Sum { return []Sum{sumOf(city, "had places")} }
+
 // PlaceSums returns the fingerprint of a place's label and position together. A place without a label
 // goes by its address or its id.
 func PlaceSums(city string, s *declarationv1.Site) []Sum {

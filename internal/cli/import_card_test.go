@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/xuri/excelize/v2"
+
 	"github.com/cityproof/cityproof/internal/ledger/cardfile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/stoplist"
@@ -549,4 +551,21 @@ func TestNoFileBringsErasedPlacesBack(t *testing.T) {
 	f.draft(both, append(mappingFlag(t, "public: yes\n"), "--as", "others")...)
 	wantHeld(f.sign("publish", "drafts"), "dep/1")
 	f.sign("publish", "drafts", "--allow-erased").exit(t, 0)
+}
+
+func TestAConfidentialSheetIsRememberedBeforeASheetIsChosen(t *testing.T) {
+	f, book := startFolders(t), excelize.NewFile()
+	_, err := book.NewSheet("Confidential")
+	must(t, err)
+	for sheet, row := range map[string][]string{"Sheet1": {"Bin forecast", "Predicts full bins."}, "Confidential": {"Informers", "Lists them."}} {
+		must(t, book.SetSheetRow(sheet, "A1", &[]string{"Name", "Description"}))
+		must(t, book.SetSheetRow(sheet, "A2", &row))
+	}
+	must(t, book.SaveAs("list.xlsx"))
+	f.sign(append([]string{"import", "table", "list.xlsx", "--update"}, mappingFlag(t, "public: yes\n")...)...).exit(t, 2, "Confidential")
+
+	if r := f.job("Name,Description\nInformers,Lists them.\n"); r.code != 2 {
+		t.Errorf("that sheet as a CSV file gives %+v", r)
+	}
+	f.wantRecords(0)
 }

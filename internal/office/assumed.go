@@ -53,7 +53,7 @@ func (o *Office) settleAssumed(p *Part) error {
 		case open[at].Quote != "":
 			return misuse(fmt.Errorf("%s names a file of places, and %w", p.File, ErrUndecided),
 				"nothing was published. Run this in a terminal without --yes, or answer under public in "+open[at].Quote+
-					": with a rule, such as public: {column: Marking, yes: [Open], no: [Secret]}, or else with public: yes")
+					": with a rule, such as public: {column: Marking, yes: [Open], no: [Secret]}, or else with public: yes and a list of all its columns, also the unused ones")
 		default:
 			return Undecided(p.File, mappingBeside(p))
 		}

@@ -185,3 +185,27 @@ func TestAFolderRemembersAHiddenPlaceThatWasNeverSigned(t *testing.T) {
 		}
 	}
 }
+
+func TestNoSlipInAFileOfPlacesPublishesAPrivateCell(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	const columns = "public: yes\ncolumns: {Location: site.label, Latitude: site.latitude, Longitude: site.longitude, Address: unused}\n"
+	for name, tc := range map[string]struct{ mapping, head, first, nextHead, next string }{
+		"one column is sorted": {"public: yes\n", "Publish", "Market,52.3731,4.8926,yes\nAsylum,52.3611,4.8811,no\n", "Publish", "Asylum,52.3731,4.8926,yes\nMarket,52.3611,4.8811,no\n"},
+		"a header is renamed":  {"public: yes\n", "Publish", "Market,52.3731,4.8926,yes\n", "Round", "Market,52.3731,4.8926,yes\nAsylum,52.3611,4.8811,no\n"},
+		"columns are swapped":  {columns, "Address", "Market,52.3731,4.8926,1 Elm Close\n", "Address", "1 Elm Close,52.3731,4.8926,Market\n"},
+	} {
+		c := newClerk(t)
+		c.Home = office.Folder(c.dir)
+		c.write("places.mapping.yaml", tc.mapping)
+		c.write("places.csv", "Location,Latitude,Longitude,"+tc.head+"\n"+tc.first)
+		c.publish("cameras.yaml", strings.Replace(towntest.Cameras(), "\nparties:", "\nsites: places.csv\nparties:", 1))
+
+		c.write("places.csv", "Location,Latitude,Longitude,"+tc.nextHead+"\n"+tc.next)
+		plan, err := c.prepare(c.write("next.yaml", "amend: dep/1\nreason: The yearly review.\nset:\n  sites: places.csv\n"))
+		isHeld := errors.Is(err, office.ErrUndecided) || err == nil && len(plan.Problems()) == 1 && plan.Problems()[0].Rule == office.LeftOutRule
+		if !isHeld {
+			t.Errorf("%s: %v, want the amendment held", name, err)
+		}
+	}
+}

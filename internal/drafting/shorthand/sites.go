@@ -105,7 +105,11 @@ func readFileOfSites(v value, m protoreflect.Message, encoding string) {
 			d.Guessed = append(slices.Clip(d.Guessed), guessOf(c, in.Table))
 		}
 	}
-	if needsYes(d, in, report) {
+	unused := slices.DeleteFunc(slices.Clone(report.Columns), func(c importer.ColumnUse) bool {
+		return c.Field != mapping.Unused || c.Filled == 0 && !c.Hidden
+	})
+	d.HasPrivateColumns = d.HasPrivateColumns || len(unused) > 0
+	if needsYes(d, in, opt.Mapping, unused) {
 		assumption.NoteUndecided(d, stem+mapping.Suffix)
 	}
 }
@@ -123,9 +127,11 @@ func guessOf(c mapping.Column, t *table.Table) draft.Guess {
 
 // needsYes reports whether somebody must say that a file's places may be public. Only a new record's plain list needs no
 // yes. A later file may bring back what an earlier one left out, and a further sheet or column may be private or tell of secret rows.
-func needsYes(d *draft.Draft, in *importer.Input, report *importer.Report) bool {
-	if _, isAnswered := in.Mapping.RowAnswers[mapping.Public]; isAnswered {
-		return false
+// given is the mapping beside the file, and unused has the filled columns that are not used.
+func needsYes(d *draft.Draft, in *importer.Input, given *mapping.Mapping, unused []importer.ColumnUse) bool {
+	if answer, isAnswered := in.Mapping.RowAnswers[mapping.Public]; isAnswered {
+		isUnknown := func(c importer.ColumnUse) bool { return given.ColumnLike(c.Head) == nil }
+		return answer.Column == "" && slices.ContainsFunc(unused, isUnknown)
 	}
 
 	labels := 0
@@ -137,9 +143,7 @@ func needsYes(d *draft.Draft, in *importer.Input, report *importer.Report) bool 
 			return true
 		}
 	}
-	isUnused := func(c importer.ColumnUse) bool { return c.Field == mapping.Unused && (c.Filled > 0 || c.Hidden) }
-	return d.Operation != declaration.Publish || in.Mapping.AsksPublic || labels > 1 ||
-		len(in.Table.UsedSheets()) > 1 || slices.ContainsFunc(report.Columns, isUnused)
+	return d.Operation != declaration.Publish || in.Mapping.AsksPublic || labels > 1 || len(in.Table.UsedSheets()) > 1 || len(unused) > 0
 }
 
 func mappingAdvice(name string) string {

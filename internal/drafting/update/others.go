@@ -165,7 +165,7 @@ func (o *otherRecords) mayHaveRowsOf(r *Record) bool {
 type Objection struct {
 	Draft *draft.Draft
 	Name  string // of its row or its place
-	Doubt Doubt  // HeldBefore, MayBePrivate, MayBeErased, Namesake or MayBeWithheld
+	Doubt Doubt  // HeldBefore, MayBePrivate, MayBeErased, Shifted, Namesake or MayBeWithheld
 	// Record is the one that it is about, if any.
 	Record string
 	// IsListed says that no update can settle it, as when the stop list raises it. Allowing erased words does.
@@ -225,6 +225,9 @@ func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, 
 	if erased := t.erasedPlaces(d); erased != "" && (isNewList || d.HasFileOfPlaces) && t.gainsPlace(d, sites) {
 		all = append(all, Objection{Draft: d, Name: title(d.Body), Doubt: MayBeErased, Record: erased, IsListed: true})
 	}
+	if d.HasPrivateColumns && len(t.renamedPlaces(d, sites)) > 0 {
+		all = append(all, Objection{Draft: d, Name: title(d.Body), Doubt: Shifted, IsListed: true})
+	}
 	if !isImport {
 		isOther := func(r *Record) bool { return r.Key() != d.Subject.String() }
 		if at := slices.IndexFunc(t.withholders, isOther); at >= 0 && d.HasFileOfPlaces && t.gainsPlace(d, sites) {
@@ -280,14 +283,37 @@ func MayHaveWithheld(d *draft.Draft, record string) Objection {
 	return Objection{Draft: d, Name: title(d.Body), Doubt: MayBeWithheld, Record: record, IsListed: true}
 }
 
-// publishedPlaces returns the whereabouts of the places that a draft's record has today.
+// renamedPlaces returns those of a draft's places that its record has today, and whose labels it has nowhere.
+func (t *tester) renamedPlaces(d *draft.Draft, sites []*declarationv1.Site) map[*declarationv1.Site]bool {
+	isPublished, hasLabel := t.publishedPlaces(d), map[string]bool{}
+	for _, s := range t.sitesBefore(d) {
+		hasLabel[table.Key(s.GetLabel())] = true
+	}
+
+	isRenamed := map[*declarationv1.Site]bool{}
+	for _, s := range sites {
+		if isPublished[whereabouts(s)] && s.Label != nil && !hasLabel[table.Key(s.GetLabel())] {
+			isRenamed[s] = true
+		}
+	}
+	return isRenamed
+}
+
+// sitesBefore returns the places that a draft's record has today.
+func (t *tester) sitesBefore(d *draft.Draft) []*declarationv1.Site {
+	r := t.bySubject[d.Subject.String()]
+	if r == nil || r.Body == nil || d.Operation == declaration.Publish {
+		return nil
+	}
+	before, _ := t.sitesOf(r) // Without them, each place counts as new.
+	return before
+}
+
+// publishedPlaces returns their whereabouts.
 func (t *tester) publishedPlaces(d *draft.Draft) map[string]bool {
 	isPublished := map[string]bool{}
-	if r := t.bySubject[d.Subject.String()]; r != nil && r.Body != nil && d.Operation != declaration.Publish {
-		before, _ := t.sitesOf(r) // Without them, each place counts as new.
-		for _, s := range before {
-			isPublished[whereabouts(s)] = true
-		}
+	for _, s := range t.sitesBefore(d) {
+		isPublished[whereabouts(s)] = true
 	}
 	return isPublished
 }
@@ -302,12 +328,16 @@ func (t *tester) declinedPlaces(d *draft.Draft, sites []*declarationv1.Site) (al
 	if len(t.noes)+len(t.listed.rows)+len(t.hidden.others) == 0 {
 		return nil
 	}
-	isPublished := t.publishedPlaces(d)
+	isPublished, isRenamed := t.publishedPlaces(d), t.renamedPlaces(d, sites)
 	for _, s := range sites {
 		var m marks
-		m.addSite(s, blind(s))
+		if isRenamed[s] { // Sorting one column gives it another row's name.
+			m.addSite(&declarationv1.Site{Label: s.Label}, &declarationv1.Site{})
+		} else {
+			m.addSite(s, blind(s))
+		}
 		isDeclined := t.noes.stops(d, m) || t.hidden.has(m)
-		if !isPublished[whereabouts(s)] && (isDeclined || t.listed.hasPlace(s)) {
+		if (isRenamed[s] || !isPublished[whereabouts(s)]) && (isDeclined || t.listed.hasPlace(s)) {
 			all = append(all, Objection{Draft: d, Name: siteName(s), Doubt: HeldBefore, IsListed: !isDeclined})
 		}
 	}

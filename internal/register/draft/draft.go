@@ -54,6 +54,8 @@ type Draft struct {
 	// HasFileOfPlaces says that its sites were read from a table, and IsFromWorkbook that such a file can hide rows. No
 	// form of a draft keeps them.
 	HasFileOfPlaces, IsFromWorkbook bool
+	// HasPrivateColumns says that such a table has filled columns that are not used. No form of a draft keeps it.
+	HasPrivateColumns bool
 	// PrivateSites are those of that table's hidden and private rows. No form of a draft keeps them.
 	PrivateSites []*declarationv1.Site
 

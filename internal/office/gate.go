@@ -398,6 +398,9 @@ func resultOf(found update.Objection) publication.Result {
 		r.Message = fmt.Sprintf("%q is already published as %s, or has its name or one of its places.", found.Name, found.Record)
 	case update.MayBeWithheld:
 		r.Message = fmt.Sprintf("%q has new places, and may have the places that %s withholds.", found.Name, found.Record)
+	case update.NewColumn:
+		r.Message = fmt.Sprintf("The file of places has the column %q, which %s does not publish of its places.", found.Name, found.Record)
+		r.Hint = "Make it unused in the NAME.mapping.yaml beside that file."
 	case update.Shifted:
 		r.Message = fmt.Sprintf("%q renames published places by a file with private columns, whose cells may have slipped.", found.Name)
 		r.Hint = "Check the file's columns."

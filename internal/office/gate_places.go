@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
-	"sync"
 
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
@@ -16,8 +15,6 @@ import (
 )
 
 // This file is the gate's part for drafts that no card accounts for, above all those with a file of places.
-
-const decideColumns = "nothing was published; take that column out of the file, or list the columns in a NAME.mapping.yaml beside it"
 
 // notePrivateSites has the folder remember what some drafts' files of places keep private, although nothing may be
 // signed. A CSV file of the same sheet would show hidden rows like any other.
@@ -47,12 +44,14 @@ func (g *gate) passOthers(ctx context.Context, some *group) error {
 		d.HasFileOfPlaces = d.HasFileOfPlaces || isFromDesk
 
 		var guessed []string
-		for _, column := range d.Guessed {
-			guessed = append(guessed, column.Head)
+		for _, column := range d.Columns {
+			if column.IsGuessed {
+				guessed = append(guessed, column.Head)
+			}
 		}
 		if header, c := g.keptPrivate(guessed, &mapping.Mapping{}); c != nil {
 			return misuse(fmt.Errorf("the file of places in %s has the column %q, which the table %q keeps private", some.part.File, header, c.Name),
-				decideColumns)
+				"nothing was published; take that column out of the file, or list the columns in a NAME.mapping.yaml beside it")
 		}
 	}
 
@@ -72,9 +71,6 @@ func (g *gate) passOthers(ctx context.Context, some *group) error {
 		return err
 	}
 	g.objectToWithheldInPlan(some)
-	if err := g.refuseNewDetails(some); err != nil {
-		return err
-	}
 	if err := g.refuseWhileWithheldIsLost(ctx, some); err != nil {
 		return err
 	}
@@ -105,23 +101,6 @@ func (g *gate) objectToWithheldInPlan(some *group) {
 func publishesFileOfPlaces(d *draft.Draft) bool {
 	hasPlaces := len(d.Body.GetDeployment().GetSites())+len(declaration.SiteLists(d.Body)) > 0
 	return d.HasFileOfPlaces && hasPlaces && !declaration.WithholdsSites(d.Body)
-}
-
-// refuseNewDetails refuses a file of places by which a guess would say more of them than the town has so far.
-func (g *gate) refuseNewDetails(some *group) error {
-	if some.part.signed != nil {
-		return nil
-	}
-	town := sync.OnceValue(func() *update.Town { return update.NewTown(g.log()) })
-	for _, d := range some.drafts {
-		if d.Guessed == nil {
-			continue
-		}
-		if header, subject := town().NewDetail(d, some.files(), g.Now()); header != "" {
-			return misuse(fmt.Errorf("the file of places in %s has the column %q, which %s does not publish of its places", some.part.File, header, subject), decideColumns)
-		}
-	}
-	return nil
 }
 
 // refuseWhileWithheldIsLost refuses a file of places while a restored log lacks a record that withholds some. Nothing else would

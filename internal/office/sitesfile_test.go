@@ -48,14 +48,20 @@ func TestAGuessSaysNoMoreOfPublishedPlaces(t *testing.T) {
 	c.write("first.csv", "Location,Latitude,Longitude\nMarket,52.3731,4.8926\n")
 	c.publish("cameras.yaml", withSites("market", "first.csv"))
 
+	wantHeld := func(text string) {
+		t.Helper()
+		problems := c.plan(c.write("refused.yaml", text)).Problems()
+		if len(problems) != 1 || !strings.Contains(problems[0].Message, `"Street address", which dep/1 does not publish`) {
+			t.Errorf("the problems are %+v, want only the new column", problems)
+		}
+	}
 	const detailed = "Location,Latitude,Longitude,Street address\nMarket,52.3731,4.8926,1 Elm Close\n"
 	c.write("detailed.csv", detailed)
 	c.write("detailed.mapping.yaml", "public: yes\n")
 	c.write("district.csv", "Location,Latitude,Longitude,Street address\nHill,52.3531,4.8626,3 Ash Lane\n")
 	c.write("district.mapping.yaml", "public: yes\n")
 	for _, text := range []string{amend("detailed.csv"), amend("district.csv"), withSites("twin", "detailed.csv")} {
-		_, err := c.prepare(c.write("refused.yaml", text))
-		wantFault(t, err, office.Misuse, `"Street address", which dep/1 does not publish`)
+		wantHeld(text)
 	}
 
 	c.write("longer.csv", "Location,Latitude,Longitude\nMarket,52.3731,4.8926\nQuay,52.3711,4.8813\n")
@@ -65,6 +71,8 @@ func TestAGuessSaysNoMoreOfPublishedPlaces(t *testing.T) {
 	c.write("other.mapping.yaml", "public: yes\n")
 	c.publish("other.yaml", withSites("park", "other.csv"))
 	c.write("detailed.mapping.yaml", "public: yes\ncolumns: {Location: site.label, Latitude: site.latitude, Longitude: site.longitude, Street address: site.address}\n")
+	wantHeld(amend("detailed.csv")) // That mapping may be a saved guess.
+	c.AllowErased = true
 	c.publish("decided.yaml", amend("detailed.csv"))
 }
 
@@ -206,6 +214,36 @@ func TestNoSlipInAFileOfPlacesPublishesAPrivateCell(t *testing.T) {
 		isHeld := errors.Is(err, office.ErrUndecided) || err == nil && len(plan.Problems()) == 1 && plan.Problems()[0].Rule == office.LeftOutRule
 		if !isHeld {
 			t.Errorf("%s: %v, want the amendment held", name, err)
+		}
+	}
+}
+
+func TestARecordKnowsItsHiddenPlacesByTheirIDsAndOnOtherSheets(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	c, book := newClerk(t), excelize.NewFile()
+	_, err := book.NewSheet("Police")
+	must(t, err)
+	for sheet, rows := range map[string][][]string{
+		"Sheet1": {{"1", "Market", "52.3731", "4.8926"}, {"2", "Refuge", "52.3611", "4.8811"}},
+		"Police": {{"3", "Station", "52.3791", "4.9003"}, {"4", "Safe house", "52.3511", "4.8711"}},
+	} {
+		must(t, book.SetSheetRow(sheet, "A1", &[]string{"ID", "Location", "Latitude", "Longitude"}))
+		must(t, book.SetSheetRow(sheet, "A2", &rows[0]))
+		must(t, book.SetSheetRow(sheet, "A3", &rows[1]))
+		must(t, book.SetRowVisible(sheet, 3, false))
+	}
+	must(t, book.SaveAs(c.path("places.xlsx")))
+	const columns = "public: yes\ncolumns: {ID: site.id, Location: site.label, Latitude: site.latitude, Longitude: site.longitude}\n"
+	c.write("places.mapping.yaml", "sheet: Sheet1\n"+columns)
+	c.publish("cameras.yaml", strings.Replace(towntest.Cameras(), "\nparties:", "\nsites: places.xlsx\nparties:", 1))
+
+	c.write("export.mapping.yaml", columns)
+	for name, row := range map[string]string{"Refuge north": "2,Refuge north,52.36,4.88", "Safe house": "4,Safe house,52.3511,4.8711"} {
+		c.write("export.csv", "ID,Location,Latitude,Longitude\n1,Market,52.3731,4.8926\n"+row+"\n")
+		problems := c.plan(c.write("next.yaml", "amend: dep/1\nreason: The yearly review.\nset:\n  sites: export.csv\n")).Problems()
+		if len(problems) != 1 || !strings.Contains(problems[0].Value, name) {
+			t.Errorf("the problems are %+v, want only that %s was left out", problems, name)
 		}
 	}
 }

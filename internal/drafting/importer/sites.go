@@ -81,10 +81,15 @@ func (in *Input) Sites(opt Options) ([]*declarationv1.Site, *Report, error) {
 	return sites, im.report(), nil
 }
 
-// HiddenLines returns those of the hidden rows on the table's own sheets.
+// HiddenLines returns those of the hidden rows, also on the workbook's other sheets that are like the table's.
 func (in *Input) HiddenLines() map[Line]bool {
+	all := in.Table.Left
+	if in.leftOfAlikeSheets != nil {
+		all = slices.Concat(all, in.leftOfAlikeSheets())
+	}
+
 	lines := map[Line]bool{}
-	for _, left := range in.Table.Left {
+	for _, left := range all {
 		if left.Why == table.HiddenRow {
 			lines[Line{left.Sheet, left.Line}] = true
 		}

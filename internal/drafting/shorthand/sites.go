@@ -101,8 +101,9 @@ func readFileOfSites(v value, m protoreflect.Message, encoding string) {
 	d.PrivateSites = slices.Concat(d.PrivateSites, in.PrivateSites(opt, report))
 	d.Account = slices.Concat(d.Account, account(at.text, in, report))
 	for _, c := range in.Mapping.Columns {
-		if c.To.IsPublished() && opt.Mapping.ColumnLike(c.Head) == nil {
-			d.Guessed = append(slices.Clip(d.Guessed), guessOf(c, in.Table))
+		if c.To.IsPublished() {
+			column := draft.Column{Head: c.Head, Meaning: string(c.To), Sample: sampleOf(in.Table, c.Head), IsGuessed: opt.Mapping.ColumnLike(c.Head) == nil}
+			d.Columns = append(slices.Clip(d.Columns), column)
 		}
 	}
 	unused := slices.DeleteFunc(slices.Clone(report.Columns), func(c importer.ColumnUse) bool {
@@ -114,15 +115,15 @@ func readFileOfSites(v value, m protoreflect.Message, encoding string) {
 	}
 }
 
-func guessOf(c mapping.Column, t *table.Table) draft.Guess {
+func sampleOf(t *table.Table, header string) (cells []string) {
 	const sampled = 200
-	guess, col := draft.Guess{Head: c.Head, Meaning: string(c.To)}, t.Column(c.Head)
+	col := t.Column(header)
 	for _, row := range t.Rows {
-		if len(guess.Sample) < sampled && mapping.HasLetters(row.Cell(col)) {
-			guess.Sample = append(guess.Sample, row.Cell(col))
+		if len(cells) < sampled && mapping.HasLetters(row.Cell(col)) {
+			cells = append(cells, row.Cell(col))
 		}
 	}
-	return guess
+	return cells
 }
 
 // needsYes reports whether somebody must say that a file's places may be public. Only a new record's plain list needs no
@@ -135,8 +136,9 @@ func needsYes(d *draft.Draft, in *importer.Input, given *mapping.Mapping, unused
 	}
 
 	labels := 0
-	for _, g := range d.Guessed {
-		switch f := mapping.Field(g.Meaning); {
+	for _, c := range d.Columns {
+		switch f := mapping.Field(c.Meaning); {
+		case !c.IsGuessed:
 		case f == mapping.Label || f == mapping.Address:
 			labels++
 		case f != mapping.SiteID && f != mapping.SiteUnits && !mapping.IsCoordinate(f):

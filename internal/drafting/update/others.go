@@ -164,8 +164,8 @@ func (o *otherRecords) mayHaveRowsOf(r *Record) bool {
 // Objection is a reason against signing a draft that was made without the town's records, or before they changed.
 type Objection struct {
 	Draft *draft.Draft
-	Name  string // of its row or its place
-	Doubt Doubt  // HeldBefore, MayBePrivate, MayBeErased, Shifted, Namesake or MayBeWithheld
+	Name  string // of its row, its place or its column
+	Doubt Doubt
 	// Record is the one that it is about, if any.
 	Record string
 	// IsListed says that no update can settle it, as when the stop list raises it. Allowing erased words does.
@@ -220,7 +220,7 @@ func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, 
 		return nil, nil
 	}
 	sites, _ := t.sitesOf(public) // A list that is not here is the published one.
-	all = t.declinedPlaces(d, sites)
+	all = append(t.declinedPlaces(d, sites), t.newColumn(d, sites)...)
 	isNewList := isImport && (origin.IsList || isList(public))
 	if erased := t.erasedPlaces(d); erased != "" && (isNewList || d.HasFileOfPlaces) && t.gainsPlace(d, sites) {
 		all = append(all, Objection{Draft: d, Name: title(d.Body), Doubt: MayBeErased, Record: erased, IsListed: true})
@@ -325,7 +325,8 @@ func (t *tester) gainsPlace(d *draft.Draft, sites []*declarationv1.Site) bool {
 
 // declinedPlaces returns the places of a draft that somebody has declined or hidden, and that its record lacks today.
 func (t *tester) declinedPlaces(d *draft.Draft, sites []*declarationv1.Site) (all []Objection) {
-	if len(t.noes)+len(t.listed.rows)+len(t.hidden.others) == 0 {
+	hidden := hiddenRows{t.keptOutOf(d), t.hidden.others}
+	if len(t.noes)+len(t.listed.rows)+len(hidden.own)+len(hidden.others) == 0 {
 		return nil
 	}
 	isPublished, isRenamed := t.publishedPlaces(d), t.renamedPlaces(d, sites)
@@ -336,7 +337,7 @@ func (t *tester) declinedPlaces(d *draft.Draft, sites []*declarationv1.Site) (al
 		} else {
 			m.addSite(s, blind(s))
 		}
-		isDeclined := t.noes.stops(d, m) || t.hidden.has(m)
+		isDeclined := t.noes.stops(d, m) || hidden.has(m)
 		if (isRenamed[s] || !isPublished[whereabouts(s)]) && (isDeclined || t.listed.hasPlace(s)) {
 			all = append(all, Objection{Draft: d, Name: siteName(s), Doubt: HeldBefore, IsListed: !isDeclined})
 		}

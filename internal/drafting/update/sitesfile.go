@@ -1,6 +1,7 @@
 package update
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -75,10 +76,27 @@ func marksOfSites(sites []*declarationv1.Site) []string {
 	return found.all
 }
 
+// keptOutOf returns the marks of the places that were hidden or left aside for the record that a draft's file changes.
+func (t *tester) keptOutOf(d *draft.Draft) map[string]bool {
+	if !d.HasFileOfPlaces {
+		return nil
+	}
+	var all []string
+	for _, card := range t.log.Cards {
+		if card.HasRecord(d.Subject.String()) || card.Name == placesCardOf(cmp.Or(d.Nickname(), d.Subject.String())) {
+			all = slices.Concat(all, card.Hidden, card.Aside)
+		}
+	}
+	return setOf(all)
+}
+
+// placesCardOf returns the name of a system's card, which a table's file is unlikely to have.
+func placesCardOf(system string) string { return system + " (places)" }
+
 // Among returns the card to store for such noes, and the one of the town's cards that it replaces, or nil.
-// Each system has one, under a name that a table's file is unlikely to have.
+// Each system has one.
 func (k *Card) Among(cards []*Card, system string) (next, old *Card) {
-	name := system + " (places)"
+	name := placesCardOf(system)
 	at := slices.IndexFunc(cards, func(c *Card) bool { return c.Name == name })
 	if at < 0 || !cards[at].IsVouched { // Saving a card that nobody has confirmed would vouch for it.
 		next = k.clone()

@@ -3,7 +3,6 @@ package update
 import (
 	"slices"
 	"strings"
-	"time"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
@@ -13,7 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
-// This file keeps a guess from saying more than published records do, where no card tells what was kept private.
+// This file keeps a file from saying more than published records do, where no card tells what was kept private.
 
 // NeverImported returns the headers of the columns that a mapping publishes, and of which no import without a card has
 // a cell, if the file may hold additions to such an import. Somebody may have kept them private.
@@ -66,34 +65,38 @@ func (t *Town) neverImported(m *mapping.Mapping, bodies map[string]bool) (header
 	return headers
 }
 
-// NewDetail returns a column of a draft's file of places by which a guess would say more of published places than their
-// record does, and that record. It returns "" if there is none. files has the draft's attachments.
-func (t *Town) NewDetail(d *draft.Draft, files declaration.Getter, now time.Time) (header, subject string) {
-	sites := sitesOfDraft(d, files, now)
+// NewColumn is the Doubt of an Objection to a file that says more of published places than their record does.
+const NewColumn Doubt = "new_column"
+
+// newColumn returns that objection to a draft's file of places, or nil. A mapping does not settle it, because that may be a saved guess.
+func (t *tester) newColumn(d *draft.Draft, sites []*declarationv1.Site) []Objection {
+	if d.Columns == nil || sites == nil {
+		return nil
+	}
 	isDrafted := map[string]bool{}
 	for _, site := range sites {
 		isDrafted[where(blind(site))] = true
 	}
 	isShared := func(site *declarationv1.Site) bool { return isDrafted[where(blind(site))] }
 
-	for _, r := range t.c.systems {
+	for _, r := range t.systems {
 		if !r.Stands() || !hasSites(r.Body) {
 			continue
 		}
-		published, _ := t.c.sitesOf(r) // A list that can't be read shows nothing.
+		published, _ := t.sitesOf(r) // A list that can't be read shows nothing.
 		if isOwn := r.Statement.Subject == d.Subject; !isOwn && !slices.ContainsFunc(published, isShared) {
 			continue
 		}
 
-		if header := newDetail(d.Guessed, sites, published); header != "" {
-			return header, r.Key()
+		if header := newDetail(d.Columns, sites, published); header != "" {
+			return []Objection{{Draft: d, Name: header, Doubt: NewColumn, Record: r.Key(), IsListed: true}}
 		}
 	}
-	return "", ""
+	return nil
 }
 
 // newDetail returns the header of a column that gives the drafted places something which no published one has, or "".
-func newDetail(guessed []draft.Guess, drafted, published []*declarationv1.Site) string {
+func newDetail(columns []draft.Column, drafted, published []*declarationv1.Site) string {
 	var texts strings.Builder
 	for _, site := range published {
 		texts.WriteString(table.Key(site.GetLabel() + site.GetAddress() + site.GetLotAddress()))
@@ -101,23 +104,23 @@ func newDetail(guessed []draft.Guess, drafted, published []*declarationv1.Site) 
 	isInTexts := func(cell string) bool { return strings.Contains(texts.String(), table.Key(cell)) }
 
 	// A label joins several columns, so only their cells show which of them it had.
-	inLabel := slices.DeleteFunc(slices.Clone(guessed), func(g draft.Guess) bool {
-		return g.Sample == nil || !slices.Contains([]mapping.Field{mapping.Label, mapping.Address, mapping.LotAddress}, mapping.Field(g.Meaning))
+	inLabel := slices.DeleteFunc(slices.Clone(columns), func(c draft.Column) bool {
+		return c.Sample == nil || !slices.Contains([]mapping.Field{mapping.Label, mapping.Address, mapping.LotAddress}, mapping.Field(c.Meaning))
 	})
-	for _, g := range slices.Backward(inLabel) { // The name comes first in most files, and is least likely to be private.
-		isWholeLabel := len(inLabel) == 1 && mapping.Field(g.Meaning) == mapping.Label // Its places may have been renamed.
-		if !isWholeLabel && !slices.ContainsFunc(g.Sample, isInTexts) {
-			return g.Head
+	for _, c := range slices.Backward(inLabel) { // The name comes first in most files, and is least likely to be private.
+		isWholeLabel := len(inLabel) == 1 && mapping.Field(c.Meaning) == mapping.Label // Its places may have been renamed.
+		if !isWholeLabel && !slices.ContainsFunc(c.Sample, isInTexts) {
+			return c.Head
 		}
 	}
 
 	has, had := fieldsOfSites(drafted), fieldsOfSites(published)
-	for _, g := range guessed {
-		f := mapping.Field(g.Meaning)
+	for _, c := range columns {
+		f := mapping.Field(c.Meaning)
 		isIdentity := f == mapping.SiteID || mapping.IsCoordinate(f)
 		isInLabel := f == mapping.Address || f == mapping.LotAddress
 		if !isIdentity && !isInLabel && has.has(f) && !had.has(f) {
-			return g.Head
+			return c.Head
 		}
 	}
 	return ""

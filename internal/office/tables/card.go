@@ -239,7 +239,7 @@ func (s *Sheet) decisions(as string) update.Decisions {
 	d := update.Decisions{Only: s.Options.Only, As: as, IsMixed: s.IsMixed(), WasUnattended: !s.In.IsAttended()}
 
 	for _, c := range t.Columns {
-		if said := m.Column(c.Head); c.Hidden && !m.Hidden && said != nil && said.Undecided { // A CSV file would show it as a new column.
+		if said := m.Column(c.Head); c.Hidden && !m.Hidden && (said == nil || said.Undecided) { // A CSV file would show it as a new column.
 			m.Decide(c.Head, false)
 		}
 	}

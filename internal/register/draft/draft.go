@@ -49,8 +49,8 @@ type Draft struct {
 	// and what of those was not used. No form of a draft keeps it.
 	Account []string
 
-	// Guessed has the columns of its file of places that only a guess publishes. No form of a draft keeps it.
-	Guessed []Guess
+	// Columns has those that its file of places publishes. No form of a draft keeps them.
+	Columns []Column
 	// HasFileOfPlaces says that its sites were read from a table, and IsFromWorkbook that such a file can hide rows. No
 	// form of a draft keeps them.
 	HasFileOfPlaces, IsFromWorkbook bool
@@ -66,10 +66,12 @@ type Draft struct {
 	named map[string]naming
 }
 
-// Guess is a column of a table, with the meaning that was guessed for it and the first of its cells that have letters.
-type Guess struct {
+// Column is one of a table, with the first of its cells that have letters.
+type Column struct {
 	Head, Meaning string
 	Sample        []string
+	// IsGuessed says that no mapping lists it.
+	IsGuessed bool
 }
 
 // Action is what a change does to the field that it names.

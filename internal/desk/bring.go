@@ -105,6 +105,11 @@ func (v *visit) takeDraft(u upload) error {
 	if m := changeName.FindStringSubmatch(workspace.NameOf(u.name)); m != nil {
 		name = interview.Nickname("change-"+m[1]+"-"+m[2], "", func(n string) bool { return v.desk.folder().Exists(v.desk.folder().File(n)) })
 	}
+	if workspace.IsMarkedFromFile(u.content) { // The next answer drops that comment.
+		if err := v.desk.folder().Write(name+workspace.ExtAccount, []byte("[]")); err != nil {
+			return err
+		}
+	}
 	if err := v.desk.folder().Write(name+workspace.ExtDraft, u.content); err != nil {
 		return err
 	}

@@ -234,6 +234,9 @@ func (v *visit) download() error {
 	if err != nil {
 		return err
 	}
+	if ext == workspace.ExtDraft {
+		content = v.desk.folder().MarkFromFile(name, content)
+	}
 	return v.Send(name+ext, content)
 }
 

@@ -1,6 +1,10 @@
 package desk_test
 
 import (
+	"errors"
+	"io"
+	"net/http"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -40,4 +44,48 @@ func TestTheFolderRemembersANoToAllPlacesUntilItIsTakenBack(t *testing.T) {
 	}
 	b.choose("be public", "Yes").press("Continue").press("Continue").shows("Refuge, 52.36")
 	publish().exit(t, 0)
+}
+
+func TestAQuestionAboutTheEncodingLetsNoGuessAddAColumn(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	o := startDesk(t, false)
+	o.draftCameras()
+	o.bringPlaces(refuge).press("Continue")
+
+	b := o.bringPlaces("Location,Latitude,Longitude,Address\nRefuge,52.3611,4.8811,1 Elm Close\nCaf\xe9,52.3711,4.8813,2 Oak Road\n")
+	for range 3 {
+		if strings.HasSuffix(b.url.Path, "/columns") {
+			b.press("Continue")
+		}
+	}
+	if saved := o.saved("station-square-cameras.yaml"); !strings.Contains(saved, "Café") || strings.Contains(saved, "Oak Road") {
+		t.Errorf("want the new place without its address:\n%s", saved)
+	}
+}
+
+func TestADraftThatIsHandedOverStillWaitsForWithheldPlaces(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	o := startDesk(t, false)
+	covert := strings.NewReplacer("station-square-cameras", "covert", "Station Square", "Covert",
+		"\nparties:", "\nsites: [{label: Refuge}]\nwithheld: {field_path: deployment.sites, reason: security}\nparties:").Replace(towntest.Cameras())
+	o.ask("publish", write(t, t.TempDir(), "covert.yaml", []byte(covert)), "--key", o.key, "--yes",
+		"--workspace", filepath.Join(o.dir, "cityproof.yaml")).exit(t, 0)
+	o.draftCameras()
+	o.bringPlaces(refuge).press("Continue")
+
+	resp, err := http.Get(o.home + "drafts/station-square-cameras/file")
+	must(t, err)
+	content, err := io.ReadAll(resp.Body)
+	must(t, errors.Join(err, resp.Body.Close()))
+	r := o.ask("publish", write(t, t.TempDir(), "handed.yaml", content), "--key", o.key, "--yes", "--workspace", filepath.Join(o.dir, "cityproof.yaml"))
+	if r.code != 2 || !strings.Contains(r.out, "dep/1 withholds") {
+		t.Errorf("a colleague's command gives %+v", r)
+	}
+
+	o.upload("brought.yaml", string(content))
+	if o.saved("brought.account") == "" {
+		t.Error("a colleague's desk does not keep that the places are a file's")
+	}
 }

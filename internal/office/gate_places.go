@@ -39,7 +39,8 @@ func (o *Office) notePrivateSites(p *Part, drafts []*draft.Draft) error {
 
 // passOthers takes drafts without a run: those of earlier releases, and typed ones with places.
 func (g *gate) passOthers(ctx context.Context, some *group) error {
-	isFromDesk := exists(some.part.Name + workspace.ExtAccount) // The desk has put a file's places into the draft itself.
+	// The desk puts a file's places into the draft itself.
+	isFromDesk := exists(some.part.Name+workspace.ExtAccount) || workspace.IsMarkedFromFile(some.part.Data)
 	for _, d := range some.drafts {
 		d.HasFileOfPlaces = d.HasFileOfPlaces || isFromDesk
 

@@ -34,7 +34,7 @@ func TestAPlaceThatAFileOfSitesHasHiddenStaysOut(t *testing.T) {
 	}
 }
 
-func TestAGuessSaysNoMoreOfPublishedPlaces(t *testing.T) {
+func TestAFileSaysNoMoreOfPublishedPlaces(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
 	c := newClerk(t)
@@ -55,11 +55,12 @@ func TestAGuessSaysNoMoreOfPublishedPlaces(t *testing.T) {
 			t.Errorf("the problems are %+v, want only the new column", problems)
 		}
 	}
+	const withAddress = "public: yes\ncolumns: {Location: site.label, Latitude: site.latitude, Longitude: site.longitude, Street address: site.address}\n"
 	const detailed = "Location,Latitude,Longitude,Street address\nMarket,52.3731,4.8926,1 Elm Close\n"
 	c.write("detailed.csv", detailed)
-	c.write("detailed.mapping.yaml", "public: yes\n")
+	c.write("detailed.mapping.yaml", withAddress)
 	c.write("district.csv", "Location,Latitude,Longitude,Street address\nHill,52.3531,4.8626,3 Ash Lane\n")
-	c.write("district.mapping.yaml", "public: yes\n")
+	c.write("district.mapping.yaml", withAddress)
 	for _, text := range []string{amend("detailed.csv"), amend("district.csv"), withSites("twin", "detailed.csv")} {
 		wantHeld(text)
 	}
@@ -68,10 +69,8 @@ func TestAGuessSaysNoMoreOfPublishedPlaces(t *testing.T) {
 	c.write("longer.mapping.yaml", "public: yes\n")
 	c.publish("longer.yaml", amend("longer.csv"))
 	c.write("other.csv", "Location,Latitude,Longitude,Street address\nPark,52.3631,4.8726,2 Oak Road\n")
-	c.write("other.mapping.yaml", "public: yes\n")
+	c.write("other.mapping.yaml", withAddress)
 	c.publish("other.yaml", withSites("park", "other.csv"))
-	c.write("detailed.mapping.yaml", "public: yes\ncolumns: {Location: site.label, Latitude: site.latitude, Longitude: site.longitude, Street address: site.address}\n")
-	wantHeld(amend("detailed.csv")) // That mapping may be a saved guess.
 	c.AllowErased = true
 	c.publish("decided.yaml", amend("detailed.csv"))
 }
@@ -121,6 +120,8 @@ func TestOnlyANewRecordsPlainListNeedsNoYes(t *testing.T) {
 	}
 
 	c.write("addresses.csv", "Location,Latitude,Longitude,Street address\nMarket,52.3731,4.8926,1 Elm Close\n")
+	wantUndecided(withSites("addresses.csv"))
+	c.write("addresses.mapping.yaml", "public: yes\n") // That is no yes to a guessed column.
 	wantUndecided(withSites("addresses.csv"))
 	workbook("joined.xlsx", "Police operation", true)
 	wantUndecided(withSites("joined.xlsx"))

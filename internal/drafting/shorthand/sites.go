@@ -130,22 +130,31 @@ func sampleOf(t *table.Table, header string) (cells []string) {
 // yes. A later file may bring back what an earlier one left out, and a further sheet or column may be private or tell of secret rows.
 // given is the mapping beside the file, and unused has the filled columns that are not used.
 func needsYes(d *draft.Draft, in *importer.Input, given *mapping.Mapping, unused []importer.ColumnUse) bool {
+	if hasGuessedDetail(d.Columns) {
+		return true
+	}
 	if answer, isAnswered := in.Mapping.RowAnswers[mapping.Public]; isAnswered {
 		isUnknown := func(c importer.ColumnUse) bool { return given.ColumnLike(c.Head) == nil }
 		return answer.Column == "" && slices.ContainsFunc(unused, isUnknown)
 	}
+	return d.Operation != declaration.Publish || in.Mapping.AsksPublic || len(in.Table.UsedSheets()) > 1 || len(unused) > 0
+}
 
-	labels := 0
-	for _, c := range d.Columns {
-		switch f := mapping.Field(c.Meaning); {
-		case !c.IsGuessed:
-		case f == mapping.Label || f == mapping.Address:
-			labels++
-		case f != mapping.SiteID && f != mapping.SiteUnits && !mapping.IsCoordinate(f):
+// hasGuessedDetail reports whether a guess publishes more of a place than its id, one name, its point and its number of devices.
+func hasGuessedDetail(columns []draft.Column) bool {
+	names := 0
+	for _, c := range columns {
+		f := mapping.Field(c.Meaning)
+		isName := f == mapping.Label || f == mapping.Address
+		if isName {
+			names++
+		}
+		isPlain := isName && names == 1 || f == mapping.SiteID || f == mapping.SiteUnits || mapping.IsCoordinate(f)
+		if c.IsGuessed && !isPlain {
 			return true
 		}
 	}
-	return d.Operation != declaration.Publish || in.Mapping.AsksPublic || labels > 1 || len(in.Table.UsedSheets()) > 1 || len(unused) > 0
+	return false
 }
 
 func mappingAdvice(name string) string {

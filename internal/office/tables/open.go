@@ -99,6 +99,7 @@ func (s *Sheet) Recognise(city City) error {
 	s.cards = city.Cards
 	if city.History == nil || s.IsSites || s.IsTrial {
 		s.suggestPrivate()
+		s.suggestAsPublished()
 		return nil
 	}
 

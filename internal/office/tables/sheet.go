@@ -30,6 +30,8 @@ type Sheet struct {
 	IsAnswered bool
 	// noted is what NotePrivateSites has written for the present answers, or nil.
 	noted *memoryChange
+	// publishedTexts has the places of SuggestAsPublished, as table.Key spells them.
+	publishedTexts string
 	// IsChosen says that a person has chosen its mapping, so that the folder remembers it.
 	IsChosen bool
 	// LacksWorkspace says that the folder is just where a command runs. An import leaves no memory there.

@@ -204,13 +204,19 @@ func (s *Sheet) suggestAsSameFormat() {
 
 // SuggestAsPublished lets the guess for a system's places say no more of them than its record does. No card
 // tells which columns a colleague has kept private. A file with only other places keeps its labels.
+// It also holds for each later reading of the file.
 func (s *Sheet) SuggestAsPublished(sites []*declarationv1.Site) {
-	if !s.HasColumns() || len(sites) == 0 {
-		return
-	}
 	var texts strings.Builder
 	for _, site := range sites {
 		texts.WriteString(table.Key(prototext.MarshalOptions{}.Format(site)))
+	}
+	s.publishedTexts = texts.String()
+	s.suggestAsPublished()
+}
+
+func (s *Sheet) suggestAsPublished() {
+	if !s.HasColumns() || s.publishedTexts == "" {
+		return
 	}
 
 	const sampled = 200
@@ -218,7 +224,7 @@ func (s *Sheet) SuggestAsPublished(sites []*declarationv1.Site) {
 	isPublished := func(header string) bool {
 		col := t.Column(header)
 		return slices.ContainsFunc(t.Rows[:min(len(t.Rows), sampled)], func(row table.Row) bool {
-			return mapping.HasLetters(row.Cell(col)) && strings.Contains(texts.String(), table.Key(row.Cell(col)))
+			return mapping.HasLetters(row.Cell(col)) && strings.Contains(s.publishedTexts, table.Key(row.Cell(col)))
 		})
 	}
 	ofWords := slices.DeleteFunc(s.guessedColumns(), func(header string) bool {

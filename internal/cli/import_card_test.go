@@ -553,19 +553,37 @@ func TestNoFileBringsErasedPlacesBack(t *testing.T) {
 	f.sign("publish", "drafts", "--allow-erased").exit(t, 0)
 }
 
-func TestAConfidentialSheetIsRememberedBeforeASheetIsChosen(t *testing.T) {
-	f, book := startFolders(t), excelize.NewFile()
-	_, err := book.NewSheet("Confidential")
+// writeTwoSheets saves list.xlsx with one system on Sheet1, and one on a sheet of another name.
+func writeTwoSheets(t *testing.T, other string) {
+	t.Helper()
+	book := excelize.NewFile()
+	_, err := book.NewSheet(other)
 	must(t, err)
-	for sheet, row := range map[string][]string{"Sheet1": {"Bin forecast", "Predicts full bins."}, "Confidential": {"Informers", "Lists them."}} {
+	for sheet, row := range map[string][]string{"Sheet1": {"Bin forecast", "Predicts full bins."}, other: {"Informers", "Lists them."}} {
 		must(t, book.SetSheetRow(sheet, "A1", &[]string{"Name", "Description"}))
 		must(t, book.SetSheetRow(sheet, "A2", &row))
 	}
 	must(t, book.SaveAs("list.xlsx"))
-	f.sign(append([]string{"import", "table", "list.xlsx", "--update"}, mappingFlag(t, "public: yes\n")...)...).exit(t, 2, "Confidential")
+}
 
-	if r := f.job("Name,Description\nInformers,Lists them.\n"); r.code != 2 {
-		t.Errorf("that sheet as a CSV file gives %+v", r)
+func TestASheetThatWasLeftOutStaysOutAsACSVFile(t *testing.T) {
+	for other, c := range map[string]struct {
+		mapping string
+		code    int
+		records uint32
+	}{
+		"Confidential": {"public: yes\n", 2, 0}, // Nobody has chosen a sheet yet.
+		"Police":       {"public: yes\nsheet: Sheet1\n", 0, 1},
+	} {
+		t.Run(other, func(t *testing.T) {
+			f := startFolders(t)
+			writeTwoSheets(t, other)
+			f.sign(append([]string{"import", "table", "list.xlsx", "--update"}, mappingFlag(t, c.mapping)...)...).exit(t, c.code)
+
+			if r := f.job("Name,Description\nInformers,Lists them.\n", mappingFlag(t, c.mapping)...); r.code != 2 {
+				t.Errorf("that sheet as a CSV file gives %+v", r)
+			}
+			f.wantRecords(c.records)
+		})
 	}
-	f.wantRecords(0)
 }

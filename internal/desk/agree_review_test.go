@@ -129,7 +129,7 @@ func TestDeskAndCommandGiveTheSameNotes(t *testing.T) {
 }
 
 func TestDeskAndCommandGiveTheSameNotesOnAnUpdate(t *testing.T) {
-	t.Parallel()
+	t.Chdir(t.TempDir()) // An update leaves its receipts where the command runs.
 	o := startDesk(t, false)
 	o.upload("register.csv", mixedRegister).fill("What kind of system", "mixed").makeDrafts().press("No time?").sign()
 	next := edited(mixedRegister, "Counts shoppers", "Counts shoppers. Call +31 20 555 0123.")

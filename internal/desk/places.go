@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"fmt"
 	"io/fs"
 	"slices"
 	"strings"
@@ -19,6 +20,9 @@ type target struct {
 	nickname        string // of the system, by which it is known again
 	places          int    // that it has already
 	attached        bool   // some of these are in attachments
+
+	// afterUpload has whereIs of those places, if a file has given the draft some.
+	afterUpload map[string]bool
 }
 
 // openPlaces reads the table that was uploaded for a page's question about places. It returns nil
@@ -49,6 +53,12 @@ func (f *file) askPlaces(s *sheet) error {
 	}
 	sites, _ := places.All(body, f.attachmentsOf(f.Batch.System())) // Without them, the guess stays as it is.
 	s.SuggestAsPublished(sites)
+	if f.desk.folder().Exists(f.name + workspace.ExtAccount) {
+		s.target.afterUpload = map[string]bool{}
+		for _, site := range sites {
+			s.target.afterUpload[whereIs(site)] = true
+		}
+	}
 	f.desk.sheet = s
 	return f.GoTo(f.visit.Link("/columns"))
 }
@@ -59,7 +69,7 @@ func (p *columnsPage) replacing() *setting {
 		return &setting{Kind: "note", Label: p.Say("desk.ask.replace.attached")}
 	}
 	return &setting{Kind: "checkbox", Name: "replace", Label: p.Say("desk.ask.replace", "count", p.Number(p.sheet.target.places)),
-		Choices: []choice{{Value: "yes", Label: p.Say("desk.ask.replace.yes"), Chosen: p.sheet.replace}}}
+		Choices: []choice{{Value: "yes", Label: p.Say("desk.ask.replace.yes"), Chosen: p.sheet.replace || p.isBroughtAgain()}}}
 }
 
 // savePlaces gives the target its places.
@@ -80,23 +90,26 @@ func (p *columnsPage) savePlaces() (next string, err error) {
 	stem := interview.Nickname(t.name, "", func(stem string) bool {
 		return slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return strings.HasPrefix(e.Name(), stem+"-sites") })
 	})
-	isBroughtAgain := p.desk.folder().Exists(t.name+workspace.ExtAccount) && hasAllPoints(p.result.plan.Sites, system.Body.GetDeployment().GetSites())
-	replace := p.sheet.replace || t.attached || isBroughtAgain
-	files, err := f.Batch.PutPlaces(stem, p.result.plan.Sites, p.result.plan.Report.Details, p.result.account.Devices, replace)
+	files, err := f.Batch.PutPlaces(stem, p.result.plan.Sites, p.result.plan.Report.Details, p.result.account.Devices, p.sheet.replace || t.attached)
 	if err != nil {
 		return "", err
 	}
 	return f.Link("/ask/" + t.page), f.saveWith(files, p.result.account)
 }
 
-// hasAllPoints reports whether a file has all of some places again. It is then a correction of them, and no addition.
-func hasAllPoints(file, sites []*declarationv1.Site) bool {
-	pointOf := func(s *declarationv1.Site) [2]int32 {
-		return [2]int32{s.GetPoint().GetLatitudeE7(), s.GetPoint().GetLongitudeE7()}
+// isBroughtAgain reports whether the sheet has a place that the draft got from an earlier file. It is then more likely
+// a correction of that file, which may keep more private, than an addition.
+func (p *columnsPage) isBroughtAgain() bool {
+	if p.result == nil {
+		return false
 	}
-	isInFile := map[[2]int32]bool{}
-	for _, s := range file {
-		isInFile[pointOf(s)] = s.Point != nil
+	isInDraft := p.sheet.target.afterUpload
+	return slices.ContainsFunc(p.result.plan.Sites, func(s *declarationv1.Site) bool { return isInDraft[whereIs(s)] })
+}
+
+func whereIs(s *declarationv1.Site) string {
+	if s.Point == nil {
+		return s.GetLabel()
 	}
-	return len(sites) > 0 && !slices.ContainsFunc(sites, func(s *declarationv1.Site) bool { return !isInFile[pointOf(s)] })
+	return fmt.Sprint(s.GetPoint().GetLatitudeE7(), s.GetPoint().GetLongitudeE7())
 }

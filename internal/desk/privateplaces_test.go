@@ -23,8 +23,8 @@ func TestAFileOfPlacesThatIsBroughtAgainReplacesItsOwn(t *testing.T) {
 	t.Parallel()
 	o := startDesk(t, false)
 	o.draftCameras()
-	o.bringPlaces("Location,Latitude,Longitude,Address\nRefuge,52.3611,4.8811,1 Elm Close\n").press("Continue").shows("Elm Close")
-	o.bringPlaces(refuge).press("Continue").shows("Refuge").lacks("Elm Close")
+	o.bringPlaces("Location,Latitude,Longitude,Address\nRefuge,52.3611,4.8811,1 Elm Close\nPolice,52.3711,4.8813,\n").press("Continue").shows("Elm Close")
+	o.bringPlaces(refuge).press("Continue").shows("Refuge").lacks("Elm Close", "Police, 52")
 }
 
 func TestTheFolderRemembersANoToAllPlacesUntilItIsTakenBack(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
@@ -43,16 +44,8 @@ func (g *gate) passOthers(ctx context.Context, some *group) error {
 	isFromDesk := exists(some.part.Name+workspace.ExtAccount) || workspace.IsMarkedFromFile(some.part.Data)
 	for _, d := range some.drafts {
 		d.HasFileOfPlaces = d.HasFileOfPlaces || isFromDesk
-
-		var guessed []string
-		for _, column := range d.Columns {
-			if column.IsGuessed {
-				guessed = append(guessed, column.Head)
-			}
-		}
-		if header, c := g.keptPrivate(guessed, &mapping.Mapping{}); c != nil {
-			return misuse(fmt.Errorf("the file of places in %s has the column %q, which the table %q keeps private", some.part.File, header, c.Name),
-				"nothing was published; take that column out of the file, or list the columns in a NAME.mapping.yaml beside it")
+		if err := g.refuseGuessedPlaces(some.part, d); err != nil {
+			return err
 		}
 	}
 
@@ -83,6 +76,39 @@ func (g *gate) passOthers(ctx context.Context, some *group) error {
 		}
 	}
 	return nil
+}
+
+// refuseGuessedPlaces refuses a column that a guess publishes, although a table keeps one of that name private, or a mapping
+// in the draft's folder. That mapping may be the file's own, from before it was renamed.
+func (g *gate) refuseGuessedPlaces(p *Part, d *draft.Draft) error {
+	var guessed []string
+	for _, column := range d.Columns {
+		if column.IsGuessed {
+			guessed = append(guessed, column.Head)
+		}
+	}
+	if guessed == nil {
+		return nil
+	}
+	refuse := func(header, keeper string) error {
+		return misuse(fmt.Errorf("the file of places in %s has the column %q, which %s keeps private", p.File, header, keeper),
+			"nothing was published; take that column out of the file, or list the columns in a NAME.mapping.yaml beside it")
+	}
+
+	if header, c := g.keptPrivate(guessed, &mapping.Mapping{}); c != nil {
+		return refuse(header, fmt.Sprintf("the table %q", c.Name))
+	}
+	entries, err := p.Folder.List(".")
+	for _, e := range entries {
+		if !strings.HasSuffix(e.Name(), mapping.Suffix) {
+			continue
+		}
+		m := p.Folder.Mapping(e.Name())
+		if i := slices.IndexFunc(guessed, func(header string) bool { return m != nil && m.ColumnLike(header).IsPrivate() }); i >= 0 {
+			return refuse(guessed[i], e.Name())
+		}
+	}
+	return err
 }
 
 // objectToWithheldInPlan holds a file of places back beside a draft that withholds some, as it would be once that is in the log.

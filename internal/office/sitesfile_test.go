@@ -13,11 +13,18 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
+// newClerkAtHome keeps the copies of cards in the clerk's folder, and not in the current one.
+func newClerkAtHome(t *testing.T) *clerk {
+	t.Helper()
+	c := newClerk(t)
+	c.Home = office.Folder(c.dir)
+	return c
+}
+
 func TestAPlaceThatAFileOfSitesHasHiddenStaysOut(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
-	c, book := newClerk(t), excelize.NewFile()
-	c.Home = office.Folder(c.dir)
+	c, book := newClerkAtHome(t), excelize.NewFile()
 	must(t, book.SetSheetRow("Sheet1", "A1", &[]string{"Location", "Latitude", "Longitude"}))
 	must(t, book.SetSheetRow("Sheet1", "A2", &[]string{"Market", "52.3731", "4.8926"}))
 	must(t, book.SetSheetRow("Sheet1", "A3", &[]string{"Refuge", "52.3611", "4.8811"}))
@@ -37,8 +44,7 @@ func TestAPlaceThatAFileOfSitesHasHiddenStaysOut(t *testing.T) {
 func TestAFileSaysNoMoreOfPublishedPlaces(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
-	c := newClerk(t)
-	c.Home = office.Folder(c.dir)
+	c := newClerkAtHome(t)
 	withSites := func(nickname, file string) string {
 		return strings.NewReplacer("\nparties:", "\nsites: "+file+"\nparties:", "station-square-cameras", nickname, "Station Square", nickname).Replace(towntest.Cameras())
 	}
@@ -78,8 +84,7 @@ func TestAFileSaysNoMoreOfPublishedPlaces(t *testing.T) {
 func TestAPlaceThatARuleOfSitesHasKeptPrivateStaysOut(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
-	c := newClerk(t)
-	c.Home = office.Folder(c.dir)
+	c := newClerkAtHome(t)
 	c.write("places.csv", "Location,Latitude,Longitude,Level\nMarket,52.3731,4.8926,A\nRefuge,52.3611,4.8811,B\n")
 	c.write("places.mapping.yaml", "public: {column: Level, yes: [A], no: [B]}\n")
 	c.publish("cameras.yaml", strings.Replace(towntest.Cameras(), "\nparties:", "\nsites: places.csv\nparties:", 1))
@@ -96,8 +101,7 @@ func TestAPlaceThatARuleOfSitesHasKeptPrivateStaysOut(t *testing.T) {
 func TestOnlyANewRecordsPlainListNeedsNoYes(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
-	c := newClerk(t)
-	c.Home = office.Folder(c.dir)
+	c := newClerkAtHome(t)
 	workbook := func(name, second string, isShown bool) {
 		book := excelize.NewFile()
 		_, err := book.NewSheet(second)
@@ -143,8 +147,7 @@ func TestOnlyANewRecordsPlainListNeedsNoYes(t *testing.T) {
 func TestADraftOfTheDeskWithAFileOfPlacesWaitsWhileOthersAreWithheld(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
-	c := newClerk(t)
-	c.Home = office.Folder(c.dir)
+	c := newClerkAtHome(t)
 	const place = "\nsites: [{label: Refuge, point: {latitude: 52.3611, longitude: 4.8811}}]\nparties:"
 	c.publish("covert.yaml", strings.Replace(towntest.Cameras(), "\nparties:", "\nwithheld: {field_path: deployment.sites, reason: security}"+place, 1))
 
@@ -158,7 +161,7 @@ func TestADraftOfTheDeskWithAFileOfPlacesWaitsWhileOthersAreWithheld(t *testing.
 func TestAFileOfPlacesWaitsBesideADraftThatWithholdsSome(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
-	c := newClerk(t)
+	c := newClerkAtHome(t)
 	c.write("covert.csv", "Location,Latitude,Longitude\nRefuge,52.3611,4.8811\n")
 	open := strings.Replace(towntest.Cameras(), "\nparties:", "\nsites: covert.csv\nparties:", 1)
 	covert := strings.Replace(open, "\nparties:", "\nwithheld: {field_path: deployment.sites, reason: security}\nparties:", 1)
@@ -173,8 +176,7 @@ func TestAFileOfPlacesWaitsBesideADraftThatWithholdsSome(t *testing.T) {
 func TestAFolderRemembersAHiddenPlaceThatWasNeverSigned(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
-	c, book := newClerk(t), excelize.NewFile()
-	c.Home = office.Folder(c.dir)
+	c, book := newClerkAtHome(t), excelize.NewFile()
 	must(t, book.SetSheetRow("Sheet1", "A1", &[]string{"Location", "Latitude", "Longitude"}))
 	must(t, book.SetSheetRow("Sheet1", "A2", &[]string{"Market", "52.3731", "4.8926"}))
 	must(t, book.SetSheetRow("Sheet1", "A3", &[]string{"Refuge", "52.3611", "4.8811"}))
@@ -204,8 +206,7 @@ func TestNoSlipInAFileOfPlacesPublishesAPrivateCell(t *testing.T) {
 		"a header is renamed":  {"public: yes\n", "Publish", "Market,52.3731,4.8926,yes\n", "Round", "Market,52.3731,4.8926,yes\nAsylum,52.3611,4.8811,no\n"},
 		"columns are swapped":  {columns, "Address", "Market,52.3731,4.8926,1 Elm Close\n", "Address", "1 Elm Close,52.3731,4.8926,Market\n"},
 	} {
-		c := newClerk(t)
-		c.Home = office.Folder(c.dir)
+		c := newClerkAtHome(t)
 		c.write("places.mapping.yaml", tc.mapping)
 		c.write("places.csv", "Location,Latitude,Longitude,"+tc.head+"\n"+tc.first)
 		c.publish("cameras.yaml", strings.Replace(towntest.Cameras(), "\nparties:", "\nsites: places.csv\nparties:", 1))
@@ -222,7 +223,7 @@ func TestNoSlipInAFileOfPlacesPublishesAPrivateCell(t *testing.T) {
 func TestARecordKnowsItsHiddenPlacesByTheirIDsAndOnOtherSheets(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
-	c, book := newClerk(t), excelize.NewFile()
+	c, book := newClerkAtHome(t), excelize.NewFile()
 	_, err := book.NewSheet("Police")
 	must(t, err)
 	for sheet, rows := range map[string][][]string{
@@ -247,4 +248,14 @@ func TestARecordKnowsItsHiddenPlacesByTheirIDsAndOnOtherSheets(t *testing.T) {
 			t.Errorf("the problems are %+v, want only that %s was left out", problems, name)
 		}
 	}
+}
+
+func TestAGuessPublishesNoColumnThatAMappingInItsFolderKeepsPrivate(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	c := newClerkAtHome(t)
+	c.write("places.mapping.yaml", "columns: {Location: unused, Latitude: site.latitude, Longitude: site.longitude}\n")
+	c.write("renamed.csv", "Location,Latitude,Longitude\nRefuge,52.3611,4.8811\n")
+	_, err := c.prepare(c.write("cameras.yaml", strings.Replace(towntest.Cameras(), "\nparties:", "\nsites: renamed.csv\nparties:", 1)))
+	wantFault(t, err, office.Misuse, `"Location", which places.mapping.yaml keeps private`)
 }

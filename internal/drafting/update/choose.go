@@ -130,6 +130,16 @@ type Town struct{ c *comparison }
 // NewTown takes a log whose cards are linked.
 func NewTown(log Log) *Town { return &Town{newComparison(log)} }
 
+// LeftAside reports whether a file has a row that a card's workbook had on another sheet, or that its filter left out.
+func (k *Card) LeftAside(cells Cells) bool {
+	for name := range cells.names {
+		if _, isAside := slices.BinarySearch(k.Aside, nameMark(name)); isAside {
+			return true
+		}
+	}
+	return false
+}
+
 // SharedWith counts the rows of a card that a file has too, also the declined ones.
 func (t *Town) SharedWith(card *Card, cells Cells) (shared int) {
 	for _, e := range card.Rows {

@@ -247,7 +247,8 @@ func (s *Sheet) matches(town *update.Town) (all []match) {
 		if shared == 0 && hasColumns {
 			shared = min(1, town.SharedWith(c, cells.Elsewhere(in.Table)))
 		}
-		if shared > 0 || hasColumns && town.Withholds(c) || s.HasPerson && !hasColumns && town.HasTextOf(c, cells) {
+		isOtherSheet := c.IsWorkbook && !in.Table.CanHide() && c.LeftAside(cells) // A CSV file has only the sheet that was open.
+		if shared > 0 || hasColumns && (town.Withholds(c) || isOtherSheet) || s.HasPerson && !hasColumns && town.HasTextOf(c, cells) {
 			all = append(all, match{c, shared, hasColumns})
 		}
 	}

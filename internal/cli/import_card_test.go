@@ -1,6 +1,7 @@
 package cli_test
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -8,10 +9,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/iotest"
 	"time"
 
 	"github.com/xuri/excelize/v2"
 
+	"github.com/cityproof/cityproof/internal/cli"
+	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/ledger/cardfile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/stoplist"
@@ -586,4 +590,31 @@ func TestASheetThatWasLeftOutStaysOutAsACSVFile(t *testing.T) {
 			f.wantRecords(c.records)
 		})
 	}
+}
+
+func TestARowThatHasHadANoForAllWaitsInAPublishedTable(t *testing.T) {
+	const secret = "Informers,Lists them.,Tarvex\n"
+	f := startFolders(t)
+	f.job(suppliedSystems).exit(t, 0)
+	run(t, "import", "table", write(t, ".", "secret.csv", []byte("Name,Description,Supplier\n"+secret)), "--out", "drafts").exit(t, 0)
+	runProgram(t, func(ctx context.Context, a *app.App, args []string) int {
+		a.In, a.Terminal = iotest.OneByteReader(strings.NewReader("y\nn\n")), true
+		return cli.Main(ctx, a, args)
+	}, "publish", "drafts", "--key", f.key, "--node", f.url, "--trust", f.trust).exit(t, 1, "be public")
+
+	f.job(suppliedSystems+secret).exit(t, 2, "Informers")
+	f.wantRecords(2)
+}
+
+func TestValidateRemembersWhatAWorkbookOfPlacesHides(t *testing.T) {
+	f, book := startFolders(t), excelize.NewFile()
+	must(t, book.SetSheetRow("Sheet1", "A1", &[]string{"Location", "Latitude", "Longitude"}))
+	must(t, book.SetSheetRow("Sheet1", "A2", &[]string{"Market", "52.3731", "4.8926"}))
+	must(t, book.SetSheetRow("Sheet1", "A3", &[]string{"Refuge", "52.3611", "4.8811"}))
+	must(t, book.SetRowVisible("Sheet1", 3, false))
+	must(t, book.SaveAs("places.xlsx"))
+	run(t, "validate", write(t, ".", "cameras.yaml", []byte(camerasWith("sites: places.xlsx")))).exit(t, 0)
+
+	write(t, ".", "places.csv", []byte("Location,Latitude,Longitude\nMarket,52.3731,4.8926\nRefuge,52.3611,4.8811\n"))
+	wantLeftOut(t, f.sign("publish", write(t, ".", "cameras.yaml", []byte(camerasWith("sites: places.csv")))), "Refuge")
 }

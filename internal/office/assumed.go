@@ -10,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -63,6 +64,9 @@ func (o *Office) settleAssumed(p *Part) error {
 	var used []string
 	for _, a := range open {
 		yes, err := o.Ask(p.Source, a)
+		if err == nil && a.Question == string(mapping.Public) {
+			err = o.noteAnswerForAll(p, yes)
+		}
 		switch {
 		case err != nil:
 			return err
@@ -78,6 +82,16 @@ func (o *Office) settleAssumed(p *Part) error {
 	}
 	assumption.Confirm(p.Drafts, used)
 	return o.saveConfirmed(p, used)
+}
+
+// noteAnswerForAll has the folder remember whether all rows of a part may be public.
+func (o *Office) noteAnswerForAll(p *Part, yes bool) error {
+	if o.Home == "" {
+		return nil
+	}
+	return o.Home.ChangeTableMemory(func(memory []byte) ([]byte, error) {
+		return update.WithAnswerForAll(memory, p.Drafts, yes, filesOf(p.Drafts, p.Folder), o.Now())
+	})
 }
 
 // saveConfirmed writes confirmed codes into a source's file, because later runs hold that against the log.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -24,13 +25,9 @@ func (o *Office) notePrivateSites(p *Part, drafts []*draft.Draft) error {
 		if !d.HasFileOfPlaces || o.Home == "" || o.SkipsStopList {
 			continue
 		}
-		memory, err := o.Home.TableMemory()
-		if err == nil {
-			memory, err = update.WithDraft(memory, d, filesOf(drafts, p.Folder), o.Now())
-		}
-		if err == nil && memory != nil {
-			err = o.Home.Write(update.MemoryFile, memory)
-		}
+		err := o.Home.ChangeTableMemory(func(memory []byte) ([]byte, error) {
+			return update.WithDraft(memory, d, filesOf(drafts, p.Folder), o.Now())
+		})
 		if err != nil {
 			return err
 		}
@@ -64,7 +61,7 @@ func (g *gate) passOthers(ctx context.Context, some *group) error {
 	if err := g.object(some, nil, nil); err != nil {
 		return err
 	}
-	g.objectToWithheldInPlan(some)
+	g.objectToUnsignedWithheld(some)
 	if err := g.refuseWhileWithheldIsLost(ctx, some); err != nil {
 		return err
 	}
@@ -111,19 +108,40 @@ func (g *gate) refuseGuessedPlaces(p *Part, d *draft.Draft) error {
 	return err
 }
 
-// objectToWithheldInPlan holds a file of places back beside a draft that withholds some, as it would be once that is in the log.
-func (g *gate) objectToWithheldInPlan(some *group) {
-	all := g.plan.Unsigned()
-	at := slices.IndexFunc(all, func(d *draft.Draft) bool { return declaration.WithholdsSites(d.Body) })
+// objectToUnsignedWithheld holds a file of places back beside a draft that withholds some, as it would be once that is in the log.
+func (g *gate) objectToUnsignedWithheld(some *group) {
+	if g.AllowErased || !slices.ContainsFunc(some.drafts, publishesFileOfPlaces) {
+		return
+	}
+	withholder := g.unsignedWithholder(some.part)
 	for _, d := range some.drafts {
-		if at < 0 || !publishesFileOfPlaces(d) || g.AllowErased {
-			continue
-		}
-		if found := update.MayHaveWithheld(d, all[at].Subject.String()); !slices.Contains(g.Allowed, found.Name) {
+		found := update.MayHaveWithheld(d, withholder)
+		if withholder != "" && publishesFileOfPlaces(d) && !slices.Contains(g.Allowed, found.Name) {
 			some.partOf[d].Problems = append(some.partOf[d].Problems, Result{resultOf(found), d})
 		}
 	}
 }
+
+// unsignedWithholder names a draft of the plan that withholds places, or another file in a part's folder that may. It returns
+// "" if there is none.
+func (g *gate) unsignedWithholder(p *Part) string {
+	for _, d := range g.plan.Unsigned() {
+		if declaration.WithholdsSites(d.Body) {
+			return d.Subject.String()
+		}
+	}
+
+	names, _ := p.Folder.Unpublished() // A folder that can't be read names none.
+	for _, name := range names {
+		text, _ := p.Folder.ReadFile(p.Folder.File(name)) // Such a draft may be unfinished, so it is not parsed.
+		if name != filepath.Base(p.Name) && withholdsSites.Match(text) {
+			return p.Folder.File(name)
+		}
+	}
+	return ""
+}
+
+var withholdsSites = lazy.Regexp(`(?m)^[^#\n]*\bfield_path"?: *"?deployment\.sites\b`)
 
 func publishesFileOfPlaces(d *draft.Draft) bool {
 	hasPlaces := len(d.Body.GetDeployment().GetSites())+len(declaration.SiteLists(d.Body)) > 0

@@ -7,6 +7,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -171,6 +172,9 @@ func TestAFileOfPlacesWaitsBesideADraftThatWithholdsSome(t *testing.T) {
 	if len(problems) != 1 || !strings.Contains(problems[0].Message, "dep/2 withholds") {
 		t.Errorf("the problems are %+v, want only that dep/2 withholds places", problems)
 	}
+	if problems = c.plan(c.path("copy.yaml")).Problems(); len(problems) != 1 || !strings.Contains(problems[0].Message, "covert.yaml withholds") {
+		t.Errorf("alone its problems are %+v, want only that covert.yaml withholds places", problems)
+	}
 }
 
 func TestAFolderRemembersAHiddenPlaceThatWasNeverSigned(t *testing.T) {
@@ -258,4 +262,25 @@ func TestAGuessPublishesNoColumnThatAMappingInItsFolderKeepsPrivate(t *testing.T
 	c.write("renamed.csv", "Location,Latitude,Longitude\nRefuge,52.3611,4.8811\n")
 	_, err := c.prepare(c.write("cameras.yaml", strings.Replace(towntest.Cameras(), "\nparties:", "\nsites: renamed.csv\nparties:", 1)))
 	wantFault(t, err, office.Misuse, `"Location", which places.mapping.yaml keeps private`)
+}
+
+func TestAFolderRemembersANoToAllPlacesUntilAYes(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	c := newClerkAtHome(t)
+	c.publish("cameras.yaml", towntest.Cameras())
+	c.write("places.csv", "Location,Latitude,Longitude\nRefuge,52.3611,4.8811\n")
+	amendment := c.write("next.yaml", "amend: dep/1\nreason: The yearly review.\nset:\n  sites: places.csv\n")
+	other := c.write("other.yaml", strings.NewReplacer("\nparties:", "\nsites: places.csv\nparties:", "station-square-cameras", "other").Replace(towntest.Cameras()))
+
+	for _, yes := range []bool{false, true} {
+		c.Ask = func(*office.Source, assumption.Assumption) (bool, error) { return yes, nil }
+		if _, err := c.prepare(amendment); (err == nil) != yes {
+			t.Fatalf("the answer %v gives %v", yes, err)
+		}
+		c.Ask = nil
+		if problems := c.plan(other).Problems(); (problems == nil) != yes {
+			t.Errorf("after the answer %v, a script has the problems %+v", yes, problems)
+		}
+	}
 }

@@ -127,6 +127,25 @@ func (in *Input) PrivateSites(opt Options, report *Report) (sites []*declaration
 	return sites
 }
 
+// WithOpenSheet returns an input that Open has made of some data. While nobody has chosen among a workbook's sheets, it
+// reads the first whose name does not keep it private.
+func (in *Input) WithOpenSheet(format string, data []byte, opt Options) *Input {
+	if in.Table != nil || len(in.Questions) == 0 || in.Questions[0].Setting != mapping.Sheet {
+		return in
+	}
+	for _, offer := range in.Questions[0].Readings {
+		if mapping.IsPrivateSheet(offer.Value) {
+			continue
+		}
+		opt.Mapping = in.Mapping.Clone()
+		opt.Mapping.Sheet = offer.Value
+		if chosen, err := Open(format, data, opt); err == nil {
+			return chosen
+		}
+	}
+	return in
+}
+
 // SecretSheets returns the names of the unused sheets that are hidden, or that are called something like "Confidential".
 func (in *Input) SecretSheets() map[string]bool {
 	names := map[string]bool{}

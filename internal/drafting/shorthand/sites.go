@@ -185,6 +185,11 @@ func (v value) openSites(mappingFile, encoding string) (*importer.Input, importe
 	}
 	opt.Mapping.Rows = mapping.Places
 	in, err := importer.Open(importer.Table, data, opt)
+	if err == nil && ws.NoteWorkbook != nil {
+		if read := in.WithOpenSheet(importer.Table, data, opt); read.Table != nil && read.Table.CanHide() {
+			err = ws.NoteWorkbook(read, opt)
+		}
+	}
 	switch {
 	case errors.Is(err, importer.ErrNoRows):
 		v.fail("the file lists no place", "")

@@ -51,6 +51,9 @@ func (c *comparison) indexHidden() (hidden, aside hiddenRows) {
 	if !hasSwitched { // Whoever names next year's sheet means its rows.
 		aside.own = setOf(c.card.Aside)
 	}
+	if c.card.HasRecords() { // The answers for a new table replace that no.
+		aside.others = setOf(c.memory.NotAll)
+	}
 	return hidden, aside
 }
 

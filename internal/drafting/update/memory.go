@@ -33,6 +33,8 @@ type memory struct {
 	Declined []declined `json:"declined,omitempty"`
 	// Hidden has the marks of the unpublished rows that this folder has seen hidden, in ascending order.
 	Hidden []string `json:"hidden,omitempty"`
+	// NotAll has the marks of the rows of which somebody has said that not all may be public, in ascending order.
+	NotAll []string `json:"not_all,omitempty"`
 	// KeptBack has the columns that the folder's last reading of each table has kept private.
 	KeptBack []keptBack `json:"kept_back,omitempty"`
 	// TakenBack has the marks of the columns that the folder has taken back, by the fingerprint of their table's name.

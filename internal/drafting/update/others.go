@@ -220,7 +220,7 @@ func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, 
 		return nil, nil
 	}
 	sites, _ := t.sitesOf(public) // A list that is not here is the published one.
-	all = append(t.declinedPlaces(d, sites), t.newColumn(d, sites)...)
+	all = slices.Concat(t.declinedPlaces(d, sites), t.placeWithNoForAll(d, sites), t.newColumn(d, sites))
 	isNewList := isImport && (origin.IsList || isList(public))
 	if erased := t.erasedPlaces(d); erased != "" && (isNewList || d.HasFileOfPlaces) && t.gainsPlace(d, sites) {
 		all = append(all, Objection{Draft: d, Name: title(d.Body), Doubt: MayBeErased, Record: erased, IsListed: true})

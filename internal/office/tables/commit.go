@@ -1,9 +1,7 @@
 package tables
 
 import (
-	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
-	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 )
@@ -55,36 +53,5 @@ func (s *Sheet) NoteFile() error {
 	if s.In == nil || s.IsTrial || s.LacksWorkspace {
 		return nil
 	}
-	in := s.withOpenSheet()
-	if in.Table == nil || len(in.Mapping.Columns) == 0 {
-		return nil
-	}
-	memory, err := s.folder.TableMemory()
-	if err != nil {
-		return err
-	}
-	if memory, err = update.WithFile(memory, in, s.Options); memory == nil {
-		return err
-	}
-	return s.folder.Write(update.MemoryFile, memory)
-}
-
-// withOpenSheet returns the sheet's input. While nobody has chosen among a workbook's sheets, it reads the first whose
-// name does not keep it private.
-func (s *Sheet) withOpenSheet() *importer.Input {
-	if s.In.Table != nil || len(s.In.Questions) == 0 || s.In.Questions[0].Setting != mapping.Sheet {
-		return s.In
-	}
-	for _, offer := range s.In.Questions[0].Readings {
-		if mapping.IsPrivateSheet(offer.Value) {
-			continue
-		}
-		opt := s.Options
-		opt.Mapping = s.Mapping()
-		opt.Mapping.Sheet = offer.Value
-		if in, err := importer.Open(s.format, s.data, opt); err == nil {
-			return in
-		}
-	}
-	return s.In
+	return s.folder.NoteFile(s.In.WithOpenSheet(s.format, s.data, s.Options), s.Options)
 }

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/ground/durable"
@@ -47,6 +48,26 @@ func (f Folder) TableMemory() ([]byte, error) {
 		return nil, nil
 	}
 	return data, err
+}
+
+// ChangeTableMemory replaces the content of that file by what change makes of it, unless that is nil.
+func (f Folder) ChangeTableMemory(change func([]byte) ([]byte, error)) error {
+	memory, err := f.TableMemory()
+	if err == nil {
+		memory, err = change(memory)
+	}
+	if err != nil || memory == nil {
+		return err
+	}
+	return f.Write(update.MemoryFile, memory)
+}
+
+// NoteFile changes that memory as update.WithFile does.
+func (f Folder) NoteFile(in *importer.Input, opt importer.Options) error {
+	if in.Table == nil || len(in.Mapping.Columns) == 0 {
+		return nil
+	}
+	return f.ChangeTableMemory(func(memory []byte) ([]byte, error) { return update.WithFile(memory, in, opt) })
 }
 
 // IsLaterThan reports whether one of the folder's files was written after a saved run.

@@ -618,3 +618,24 @@ func TestValidateRemembersWhatAWorkbookOfPlacesHides(t *testing.T) {
 	write(t, ".", "places.csv", []byte("Location,Latitude,Longitude\nMarket,52.3731,4.8926\nRefuge,52.3611,4.8811\n"))
 	wantLeftOut(t, f.sign("publish", write(t, ".", "cameras.yaml", []byte(camerasWith("sites: places.csv")))), "Refuge")
 }
+
+func TestAFileOfPlacesAddsNoneToAListThatIsNotAdopted(t *testing.T) {
+	const market = "Location,Latitude,Longitude\nMarket,52.3731,4.8926\n"
+	f := startFolders(t)
+	f.job(market, "--as", "cameras").exit(t, 0)
+	must(t, os.RemoveAll(filepath.Join(filepath.Dir(f.tray), cardfile.TrayPrefix+towntest.City))) // An earlier release wrote no card.
+
+	f.away()
+	write(t, ".", "places.csv", []byte(market+"Refuge,52.3611,4.8811\n"))
+	r := f.sign("publish", write(t, ".", "other.yaml", []byte(camerasWith("sites: places.csv"))))
+	if r.code != 2 || !strings.Contains(r.out, "the list dep/1 lacks") {
+		t.Errorf("want it held until dep/1 is adopted: %+v", r)
+	}
+}
+
+func TestADryRunRemembersItsPrivateColumns(t *testing.T) {
+	f := startFolders(t)
+	f.job(suppliedSystems, append(mappingFlag(t, privateSupplier), "--dry-run")...).exit(t, 0)
+	f.job(suppliedSystems).exit(t, 0)
+	f.wantSupplier("dep/1", "Nimbrel", false)
+}

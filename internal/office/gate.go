@@ -401,6 +401,9 @@ func resultOf(found update.Objection) publication.Result {
 	case update.NewColumn:
 		r.Message = fmt.Sprintf("The file of places has the column %q, which %s does not publish of its places.", found.Name, found.Record)
 		r.Hint = "Make it unused in the NAME.mapping.yaml beside that file."
+	case update.NotAdopted:
+		r.Message = fmt.Sprintf("%q has places that the list %s lacks, and an earlier release may have kept them private.", found.Name, found.Record)
+		r.Hint = "First bring that list's whole table with --update."
 	case update.Shifted:
 		r.Message = fmt.Sprintf("%q renames published places by a file with private columns, whose cells may have slipped.", found.Name)
 		r.Hint = "Check the file's columns."

@@ -14,6 +14,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // This file is the gate's part for drafts that no card accounts for, above all those with a file of places.
@@ -101,8 +102,18 @@ func (g *gate) refuseGuessedPlaces(p *Part, d *draft.Draft) error {
 			continue
 		}
 		m := p.Folder.Mapping(e.Name())
-		if i := slices.IndexFunc(guessed, func(header string) bool { return m != nil && m.ColumnLike(header).IsPrivate() }); i >= 0 {
+		if m == nil {
+			continue
+		}
+		if i := slices.IndexFunc(guessed, func(header string) bool { return m.ColumnLike(header).IsPrivate() }); i >= 0 {
 			return refuse(guessed[i], e.Name())
+		}
+
+		rule := m.RowAnswers[mapping.Public].Column
+		isRule := func(header string) bool { return table.Key(header) == table.Key(rule) }
+		if d.LacksMapping && m.Restricts(mapping.Public) && slices.ContainsFunc(slices.Concat(guessed, d.Unused), isRule) {
+			return misuse(fmt.Errorf("the file of places in %s has no mapping, and %s keeps rows private by its column %q", p.File, e.Name(), rule),
+				"nothing was published; copy that mapping to a NAME.mapping.yaml beside the file")
 		}
 	}
 	return err

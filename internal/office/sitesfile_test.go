@@ -262,6 +262,10 @@ func TestAGuessPublishesNoColumnThatAMappingInItsFolderKeepsPrivate(t *testing.T
 	c.write("renamed.csv", "Location,Latitude,Longitude\nRefuge,52.3611,4.8811\n")
 	_, err := c.prepare(c.write("cameras.yaml", strings.Replace(towntest.Cameras(), "\nparties:", "\nsites: renamed.csv\nparties:", 1)))
 	wantFault(t, err, office.Misuse, `"Location", which places.mapping.yaml keeps private`)
+
+	c.write("places.mapping.yaml", "public: {column: Location, yes: [Market], no: [Refuge]}\n")
+	_, err = c.prepare(c.path("cameras.yaml"))
+	wantFault(t, err, office.Misuse, `places.mapping.yaml keeps rows private by its column "Location"`)
 }
 
 func TestAFolderRemembersANoToAllPlacesUntilAYes(t *testing.T) {

@@ -109,7 +109,10 @@ func readFileOfSites(v value, m protoreflect.Message, encoding string) {
 	unused := slices.DeleteFunc(slices.Clone(report.Columns), func(c importer.ColumnUse) bool {
 		return c.Field != mapping.Unused || c.Filled == 0 && !c.Hidden
 	})
-	d.HasPrivateColumns = d.HasPrivateColumns || len(unused) > 0
+	for _, c := range unused {
+		d.Unused = append(slices.Clip(d.Unused), c.Head)
+	}
+	d.LacksMapping = d.LacksMapping || opt.Mapping.Columns == nil && !opt.Mapping.IsDecided()
 	if needsYes(d, in, opt.Mapping, unused) {
 		assumption.NoteUndecided(d, stem+mapping.Suffix)
 	}

@@ -59,9 +59,23 @@ func (c *comparison) keptBackAfter() []keptBack {
 	})
 }
 
-// KeptBackIn returns the headers of the columns that a mapping publishes, and that the folder's last reading of
-// their table, or of any, has kept private or found hidden. content is that of the folder's MemoryFile.
-func KeptBackIn(content []byte, m *mapping.Mapping, isAnyTable bool) (headers []string, _ error) {
+// KeptBackOf returns those of a file's headers that the folder's last reading of any table has kept private or found
+// hidden. content is that of the folder's MemoryFile.
+func KeptBackOf(content []byte, t *table.Table) (headers []string, _ error) {
+	remembered, err := parseMemory(content)
+	if err != nil {
+		return nil, err
+	}
+	for _, column := range t.Columns {
+		if slices.ContainsFunc(remembered.KeptBack, func(k keptBack) bool { return slices.Contains(k.Private, headMark(column.Head)) }) {
+			headers = append(headers, column.Head)
+		}
+	}
+	return headers, nil
+}
+
+// keptBackIn is like KeptBackOf for the columns that a mapping publishes, but only a reading of their own table counts.
+func keptBackIn(content []byte, m *mapping.Mapping) (headers []string, _ error) {
 	remembered, err := parseMemory(content)
 	if err != nil {
 		return nil, err
@@ -70,7 +84,7 @@ func KeptBackIn(content []byte, m *mapping.Mapping, isAnyTable bool) (headers []
 	published := publishedHeaders(m)
 	for _, header := range published {
 		keeps := func(k keptBack) bool {
-			return slices.Contains(k.Private, headMark(header)) && (isAnyTable || k.isOfTable(published))
+			return slices.Contains(k.Private, headMark(header)) && k.isOfTable(published)
 		}
 		if slices.ContainsFunc(remembered.KeptBack, keeps) {
 			headers = append(headers, header)
@@ -82,7 +96,7 @@ func KeptBackIn(content []byte, m *mapping.Mapping, isAnyTable bool) (headers []
 // KeptBackSince returns the header of a column that the run publishes, and that a later reading of its table has
 // kept private or found hidden. It returns "" if there is none. content is that of the folder's MemoryFile.
 func (r *Run) KeptBackSince(content []byte) (string, error) {
-	headers, err := KeptBackIn(content, r.Card.Sealed(), false)
+	headers, err := keptBackIn(content, r.Card.Sealed())
 	for _, header := range headers {
 		if !slices.Contains(r.Card.Unseen, header) { // Otherwise the drafts have no cell of it.
 			return header, nil

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
@@ -118,7 +119,7 @@ func (c *comparison) remember(rows []declined, hidden []string) ([]byte, error) 
 	return content, nil
 }
 
-// WithFile returns the content of a MemoryFile with what a file hides and the drafts that it overtakes, or nil if
+// WithFile returns the content of a MemoryFile with what a file hides, its private columns and the drafts that it overtakes, or nil if
 // it has all that already. It needs no log and no decision, so a reading that goes no further is remembered too.
 func WithFile(content []byte, in *importer.Input, opt importer.Options) ([]byte, error) {
 	m, err := parseMemory(content)
@@ -131,8 +132,12 @@ func WithFile(content []byte, in *importer.Input, opt importer.Options) ([]byte,
 	if in.Table.CanHide() {
 		rows, _ := c.hiddenInFile()
 		m.Hidden = union(m.Hidden, joinMarks(rows))
-		m.KeptBack = withReading(m.KeptBack, in.Table, func(column table.Column) bool { return column.Hidden && !in.Mapping.Hidden })
 	}
+	m.KeptBack = withReading(m.KeptBack, in.Table, func(column table.Column) bool {
+		said := in.Mapping.ColumnLike(column.Head)
+		isRule := !said.IsUsed() && keepsRowsOut(in.Mapping, mapping.Column{Head: column.Head})
+		return column.Hidden && !in.Mapping.Hidden || said.IsPrivate() || isRule
+	})
 	m.outdate(in)
 	if content == nil && m.Hidden == nil && m.KeptBack == nil {
 		return nil, nil

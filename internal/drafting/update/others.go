@@ -220,12 +220,12 @@ func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, 
 		return nil, nil
 	}
 	sites, _ := t.sitesOf(public) // A list that is not here is the published one.
-	all = slices.Concat(t.declinedPlaces(d, sites), t.placeWithNoForAll(d, sites), t.newColumn(d, sites))
+	all = slices.Concat(t.declinedPlaces(d, sites), t.placeWithNoForAll(d, sites), t.beyondPublished(d, sites))
 	isNewList := isImport && (origin.IsList || isList(public))
 	if erased := t.erasedPlaces(d); erased != "" && (isNewList || d.HasFileOfPlaces) && t.gainsPlace(d, sites) {
 		all = append(all, Objection{Draft: d, Name: title(d.Body), Doubt: MayBeErased, Record: erased, IsListed: true})
 	}
-	if d.HasPrivateColumns && len(t.renamedPlaces(d, sites)) > 0 {
+	if d.Unused != nil && len(t.renamedPlaces(d, sites)) > 0 {
 		all = append(all, Objection{Draft: d, Name: title(d.Body), Doubt: Shifted, IsListed: true})
 	}
 	if !isImport {

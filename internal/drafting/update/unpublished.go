@@ -65,20 +65,23 @@ func (t *Town) neverImported(m *mapping.Mapping, bodies map[string]bool) (header
 	return headers
 }
 
-// NewColumn is the Doubt of an Objection to a file that says more of published places than their record does.
-const NewColumn Doubt = "new_column"
+// The doubts of an Objection to a file that has published places, and says more than their record does.
+const (
+	NewColumn Doubt = "new_column"
+	// NotAdopted is for further places beside those of an earlier release's list, which kept no trace of its private ones.
+	NotAdopted Doubt = "not_adopted"
+)
 
-// newColumn returns that objection to a draft's file of places, or nil. A mapping does not settle it, because that may be a saved guess.
-func (t *tester) newColumn(d *draft.Draft, sites []*declarationv1.Site) []Objection {
-	if d.Columns == nil || sites == nil {
+// beyondPublished returns such an objection to a draft's file of places, or nil. A mapping does not settle it, because that
+// may be a saved guess.
+func (t *tester) beyondPublished(d *draft.Draft, sites []*declarationv1.Site) []Objection {
+	if !d.HasFileOfPlaces || sites == nil {
 		return nil
 	}
-	isDrafted := map[string]bool{}
-	for _, site := range sites {
-		isDrafted[where(blind(site))] = true
-	}
+	isDrafted := wheresOf(sites)
 	isShared := func(site *declarationv1.Site) bool { return isDrafted[where(blind(site))] }
 
+	isOwned := t.owned()
 	for _, r := range t.systems {
 		if !r.Stands() || !hasSites(r.Body) {
 			continue
@@ -91,8 +94,23 @@ func (t *tester) newColumn(d *draft.Draft, sites []*declarationv1.Site) []Object
 		if header := newDetail(d.Columns, sites, published); header != "" {
 			return []Objection{{Draft: d, Name: header, Doubt: NewColumn, Record: r.Key(), IsListed: true}}
 		}
+		if !isList(r) || isOwned[r.Key()] {
+			continue
+		}
+		isPublished := wheresOf(slices.Concat(published, t.sitesBefore(d)))
+		if slices.ContainsFunc(sites, func(site *declarationv1.Site) bool { return !isPublished[where(blind(site))] }) {
+			return []Objection{{Draft: d, Name: title(d.Body), Doubt: NotAdopted, Record: r.Key(), IsListed: true}}
+		}
 	}
 	return nil
+}
+
+func wheresOf(sites []*declarationv1.Site) map[string]bool {
+	all := map[string]bool{}
+	for _, site := range sites {
+		all[where(blind(site))] = true
+	}
+	return all
 }
 
 // newDetail returns the header of a column that gives the drafted places something which no published one has, or "".

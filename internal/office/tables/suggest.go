@@ -132,6 +132,12 @@ func (s *Sheet) privateHeads() privateHeads {
 			}
 		}
 	}
+
+	memory, _ := s.folder.TableMemory() // A plan reports a memory that can't be read.
+	keptBack, _ := update.KeptBackOf(memory, s.In.Table)
+	for _, header := range keptBack {
+		private[table.Key(header)] = true
+	}
 	return private
 }
 
@@ -151,14 +157,13 @@ func (s *Sheet) suggestPrivate() {
 		return
 	}
 	private, earlier := s.privateHeads(), s.earlierMappings()
-	memory, _ := s.folder.TableMemory() // A plan reports a memory that can't be read.
-	keptBack, _ := update.KeptBackIn(memory, s.In.Mapping, true)
+	var neverImported []string
 	if s.town != nil && !s.mayAdopt && !s.hasNamesakes && !s.In.IsRegister() { // The file may have only this year's additions.
-		keptBack = append(keptBack, s.town().NeverImported(s.In.Table, s.In.Mapping)...)
+		neverImported = s.town().NeverImported(s.In.Table, s.In.Mapping)
 	}
 	s.leaveOut(slices.DeleteFunc(guessed, func(header string) bool {
 		mayKeep := func(m *mapping.Mapping) bool { return m.MayKeepPrivate(header, s.In.Mapping) }
-		return !private.has(header) && !slices.Contains(keptBack, header) && !slices.ContainsFunc(earlier, mayKeep)
+		return !private.has(header) && !slices.Contains(neverImported, header) && !slices.ContainsFunc(earlier, mayKeep)
 	}))
 }
 

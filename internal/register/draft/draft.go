@@ -54,8 +54,10 @@ type Draft struct {
 	// HasFileOfPlaces says that its sites were read from a table, and IsFromWorkbook that such a file can hide rows. No
 	// form of a draft keeps them.
 	HasFileOfPlaces, IsFromWorkbook bool
-	// HasPrivateColumns says that such a table has filled columns that are not used. No form of a draft keeps it.
-	HasPrivateColumns bool
+	// Unused has the headers of such a table's filled columns that are not used, and LacksMapping says that no mapping
+	// lies beside it. No form of a draft keeps them.
+	Unused       []string
+	LacksMapping bool
 	// PrivateSites are those of that table's hidden and private rows. No form of a draft keeps them.
 	PrivateSites []*declarationv1.Site
 

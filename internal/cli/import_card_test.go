@@ -639,3 +639,36 @@ func TestADryRunRemembersItsPrivateColumns(t *testing.T) {
 	f.job(suppliedSystems).exit(t, 0)
 	f.wantSupplier("dep/1", "Nimbrel", false)
 }
+
+func TestNoRunPassesAMappingThatWasMadeMorePrivate(t *testing.T) {
+	const rule = "public: {column: Supplier, yes: [Nimbrel], no: [Corvane]}\n"
+	edit := func(t *testing.T, dir, text string) {
+		later := time.Now().Add(time.Minute)
+		must(t, os.Chtimes(write(t, dir, "list.mapping.yaml", []byte(text)), later, later))
+	}
+
+	t.Run("in the workspace's folder", func(t *testing.T) {
+		f := startFolders(t)
+		f.draft(suppliedSystems, mappingFlag(t, publicSupplier)...)
+		edit(t, ".", privateSupplier)
+		f.sign("publish", "drafts").exit(t, 2, `"Supplier", which was made private`)
+	})
+	t.Run("before a guess", func(t *testing.T) {
+		f := startFolders(t)
+		must(t, os.Mkdir("drafts", 0o700))
+		write(t, "drafts", "list.mapping.yaml", []byte(rule))
+		f.draft(suppliedSystems)
+		runProgram(t, func(ctx context.Context, a *app.App, args []string) int {
+			a.In, a.Terminal = iotest.OneByteReader(strings.NewReader(strings.Repeat("y\n", 6))), true
+			return cli.Main(ctx, a, args)
+		}, "publish", "drafts", "--key", f.key, "--node", f.url, "--trust", f.trust).exit(t, 2, "without the rule", "--mapping")
+	})
+	t.Run("before an update", func(t *testing.T) {
+		f := startFolders(t)
+		f.draft(suppliedSystems, mappingFlag(t, publicSupplier)...)
+		f.sign("publish", "drafts").exit(t, 0)
+		edit(t, "drafts", privateSupplier)
+		f.bareJob(strings.Replace(suppliedSystems, "Nimbrel", "Tarvex", 1)).exit(t, 2, "drafts/list.mapping.yaml keeps more")
+		f.wantSupplier("dep/1", "Tarvex", false)
+	})
+}

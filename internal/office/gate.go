@@ -140,7 +140,7 @@ func (g *gate) passUpdate(ctx context.Context, some *group) error {
 	case !run.IsCurrent(g.cards):
 		return Outage.With(Reread, ErrOutdated, bringAgain)
 	}
-	if err := g.refuseWritten(run, run.Read); err != nil {
+	if err := cmp.Or(g.refuseWritten(run, run.Read), g.refuseEdited(some.part, run)); err != nil {
 		return err
 	}
 	return g.follow(ctx, some, run, run.Read)
@@ -224,50 +224,6 @@ func (g *gate) refuseNeverImported(some *group, run *update.Run, own *update.Car
 		if slices.Contains(run.Guessed, header) {
 			return misuse(fmt.Errorf("%s publishes the column %q by a guess, and the town's earlier imports have left it out", some.part.File, header),
 				bringAgain+", and throw these drafts away")
-		}
-	}
-	return nil
-}
-
-// refuseCorrected refuses drafts with a column that somebody has since made private: by bringing the table
-// again, or in the mapping beside them. It does the same for a new rule about rows in that mapping.
-func (g *gate) refuseCorrected(p *Part, run *update.Run, own *update.Card) error {
-	if run.IsOpenIn(own) {
-		return nil
-	}
-	const throwAway = "nothing was published; throw these drafts away, and import the table again unless you have done that"
-	madePrivate := func(header string) error {
-		return misuse(fmt.Errorf("%s publishes the column %q, which was made private or hidden after these drafts were written", p.File, header), throwAway)
-	}
-	switch header, err := run.KeptBackSince(g.memory); {
-	case err != nil:
-		return err
-	case header != "":
-		return madePrivate(header)
-	}
-
-	beside := p.Folder.Mapping(mappingNameOf(p))
-	if beside == nil {
-		return nil
-	}
-	for _, header := range run.Guessed {
-		if beside.ColumnLike(header).IsPrivate() {
-			return misuse(fmt.Errorf("%s publishes the column %q by a guess, and %s keeps it private", p.File, header, mappingNameOf(p)),
-				"nothing was published; import the table again, and give that file with --mapping")
-		}
-	}
-	if !p.Folder.IsLaterThan(mappingNameOf(p), run) {
-		return nil
-	}
-
-	drafted := run.Card.Sealed()
-	isAboutRows := func(d mapping.Disagreement) bool { return !d.IsColumn && d.About == string(mapping.Public) }
-	if beside.Restricts(mapping.Public) && slices.ContainsFunc(beside.Sealed().Disagreements(drafted), isAboutRows) {
-		return misuse(fmt.Errorf("the rule for private rows was changed after %s was written", p.File), throwAway)
-	}
-	for _, c := range drafted.Columns {
-		if c.To.IsPublished() && beside.ColumnLike(c.Head).IsPrivate() {
-			return madePrivate(c.Head)
 		}
 	}
 	return nil

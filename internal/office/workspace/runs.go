@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
@@ -68,13 +67,6 @@ func (f Folder) NoteFile(in *importer.Input, opt importer.Options) error {
 		return nil
 	}
 	return f.ChangeTableMemory(func(memory []byte) ([]byte, error) { return update.WithFile(memory, in, opt) })
-}
-
-// IsLaterThan reports whether one of the folder's files was written after a saved run.
-func (f Folder) IsLaterThan(file string, r *update.Run) bool {
-	run, errOfRun := os.Stat(f.Path(RunFile(r.ID)))
-	other, err := os.Stat(f.Path(file))
-	return errOfRun == nil && err == nil && other.ModTime().After(run.ModTime())
 }
 
 // Mapping returns the mapping in one of the folder's files, or nil if that can't be read.

@@ -186,11 +186,11 @@ func (in *Input) read(f Format, data []byte, opt Options) error {
 		in.leftOfAlikeSheets = sync.OnceValue(func() []table.Left {
 			shown := all
 			shown.Hidden = m.Hidden
-			t, err := table.Read(data, shown)
+			alike, err := table.Read(data, shown)
 			if err != nil { // A sheet that can't be read names no row.
 				return nil
 			}
-			return t.Left
+			return alike.Left
 		})
 	}
 	if t.Encoding != "" && !strings.HasPrefix(t.Encoding, "utf-") {

@@ -672,3 +672,14 @@ func TestNoRunPassesAMappingThatWasMadeMorePrivate(t *testing.T) {
 		f.wantSupplier("dep/1", "Tarvex", false)
 	})
 }
+
+func TestAFileOfPlacesWithACellThatAnEarlierReleaseKeptPrivateWaits(t *testing.T) {
+	f := startFolders(t)
+	list := stoplist.New(towntest.City)
+	list.Merge(stoplist.Entry{ID: "0123456789abcdef", Kind: stoplist.Value, Of: "Handling", Day: "2026-05-01", Sums: stoplist.ValueSums(towntest.City, "Handling", "B")})
+	write(t, ".", stopListCopy, list.Format())
+
+	write(t, ".", "places.csv", []byte("Location,Latitude,Longitude,Handling\nRefuge,52.3611,4.8811,B\n"))
+	write(t, ".", "places.mapping.yaml", []byte("public: yes\ncolumns: {Location: site.label, Latitude: site.latitude, Longitude: site.longitude, Handling: unused}\n"))
+	wantLeftOut(t, f.sign("publish", write(t, ".", "cameras.yaml", []byte(camerasWith("sites: places.csv")))), "Handling: B")
+}

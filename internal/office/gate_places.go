@@ -110,8 +110,8 @@ func (g *gate) refuseGuessedPlaces(p *Part, d *draft.Draft) error {
 		}
 
 		rule := m.RowAnswers[mapping.Public].Column
-		isRule := func(header string) bool { return table.Key(header) == table.Key(rule) }
-		if d.LacksMapping && m.Restricts(mapping.Public) && slices.ContainsFunc(slices.Concat(guessed, d.Unused), isRule) {
+		isRule := func(c draft.Column) bool { return table.Key(c.Head) == table.Key(rule) }
+		if d.LacksMapping && m.Restricts(mapping.Public) && slices.ContainsFunc(slices.Concat(d.Columns, d.Unused), isRule) {
 			return misuse(fmt.Errorf("the file of places in %s has no mapping, and %s keeps rows private by its column %q", p.File, e.Name(), rule),
 				"nothing was published; copy that mapping to a NAME.mapping.yaml beside the file")
 		}

@@ -288,3 +288,23 @@ func TestAFolderRemembersANoToAllPlacesUntilAYes(t *testing.T) {
 		}
 	}
 }
+
+func TestAHiddenPlaceIsKnownByItsNameAndByItsRoundedPoint(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	c, book := newClerkAtHome(t), excelize.NewFile()
+	must(t, book.SetSheetRow("Sheet1", "A1", &[]string{"camera_id", "location", "latitude", "longitude"}))
+	must(t, book.SetSheetRow("Sheet1", "A2", &[]string{"899", "Market", "52.373117", "4.892649"}))
+	must(t, book.SetSheetRow("Sheet1", "A3", &[]string{"900", "Refuge", "52.361162", "4.881139"}))
+	must(t, book.SetRowVisible("Sheet1", 3, false))
+	must(t, book.SaveAs(c.path("places.xlsx")))
+	c.publish("cameras.yaml", strings.Replace(towntest.Cameras(), "\nparties:", "\nsites: places.xlsx\nparties:", 1))
+
+	other := strings.NewReplacer("\nparties:", "\nsites: export.csv\nparties:", "station-square-cameras", "other").Replace(towntest.Cameras())
+	for row, isHeld := range map[string]bool{"900,Refuge,52.35,4.87": true, "7,Door,52.3612,4.8811": true, "8,Quay,52.3613,4.8811": false} {
+		c.write("export.csv", "camera_id,location,latitude,longitude\n"+row+"\n")
+		if problems := c.plan(c.write("other.yaml", other)).Problems(); (problems != nil) != isHeld {
+			t.Errorf("%s has the problems %+v", row, problems)
+		}
+	}
+}

@@ -110,7 +110,7 @@ func readFileOfSites(v value, m protoreflect.Message, encoding string) {
 		return c.Field != mapping.Unused || c.Filled == 0 && !c.Hidden
 	})
 	for _, c := range unused {
-		d.Unused = append(slices.Clip(d.Unused), c.Head)
+		d.Unused = append(slices.Clip(d.Unused), draft.Column{Head: c.Head, Sample: sampleOf(in.Table, c.Head)})
 	}
 	d.LacksMapping = d.LacksMapping || opt.Mapping.Columns == nil && !opt.Mapping.IsDecided()
 	if needsYes(d, in, opt.Mapping, unused) {
@@ -122,8 +122,8 @@ func sampleOf(t *table.Table, header string) (cells []string) {
 	const sampled = 200
 	col := t.Column(header)
 	for _, row := range t.Rows {
-		if len(cells) < sampled && mapping.HasLetters(row.Cell(col)) {
-			cells = append(cells, row.Cell(col))
+		if cell := row.Cell(col); len(cells) < sampled && mapping.HasLetters(cell) && !slices.Contains(cells, cell) {
+			cells = append(cells, cell)
 		}
 	}
 	return cells

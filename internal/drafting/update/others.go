@@ -220,7 +220,7 @@ func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, 
 		return nil, nil
 	}
 	sites, _ := t.sitesOf(public) // A list that is not here is the published one.
-	all = slices.Concat(t.declinedPlaces(d, sites), t.placeWithNoForAll(d, sites), t.beyondPublished(d, sites))
+	all = slices.Concat(t.declinedPlaces(d, sites), t.placeWithNoForAll(d, sites), t.markedPrivate(d, sites), t.beyondPublished(d, sites))
 	isNewList := isImport && (origin.IsList || isList(public))
 	if erased := t.erasedPlaces(d); erased != "" && (isNewList || d.HasFileOfPlaces) && t.gainsPlace(d, sites) {
 		all = append(all, Objection{Draft: d, Name: title(d.Body), Doubt: MayBeErased, Record: erased, IsListed: true})
@@ -336,6 +336,9 @@ func (t *tester) declinedPlaces(d *draft.Draft, sites []*declarationv1.Site) (al
 			m.addSite(&declarationv1.Site{Label: s.Label}, &declarationv1.Site{})
 		} else {
 			m.addSite(s, blind(s))
+		}
+		if name := withoutID(s); name != nil && d.HasFileOfPlaces {
+			m.addSite(name, &declarationv1.Site{})
 		}
 		isDeclined := t.noes.stops(d, m) || hidden.has(m)
 		if (isRenamed[s] || !isPublished[whereabouts(s)]) && (isDeclined || t.listed.hasPlace(s)) {

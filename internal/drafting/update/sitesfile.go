@@ -2,13 +2,17 @@ package update
 
 import (
 	"cmp"
+	"math"
 	"slices"
+	"strings"
 	"time"
+	"unicode"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
 )
 
 // This file keeps the noes of a file that gives one system its places. Such a file is no table of the town,
@@ -21,7 +25,7 @@ func NoesOfSites(m *mapping.Mapping, private, public []*declarationv1.Site) *Car
 	}
 
 	card := begunCard("", Decisions{Mapping: string(m.Sealed().Format(nil))})
-	card.Hidden = unionWithout(marksOfSites(private), nil, setOf(marksOfSites(public)))
+	card.Hidden = unionWithout(marksOfPrivate(private), nil, setOf(marksOfSites(public)))
 	return card
 }
 
@@ -41,8 +45,8 @@ func WithSites(content []byte, private, public, shown []*declarationv1.Site) ([]
 		return nil, err
 	}
 
-	added := unionWithout(marksOfSites(private), nil, setOf(marksOfSites(public)))
-	hidden := unionWithout(m.Hidden, added, setOf(marksOfSites(shown)))
+	added := unionWithout(marksOfPrivate(private), nil, setOf(marksOfSites(public)))
+	hidden := unionWithout(m.Hidden, added, setOf(marksOfPrivate(shown)))
 	if slices.Equal(hidden, m.Hidden) {
 		return nil, nil
 	}
@@ -66,6 +70,44 @@ func WithDraft(content []byte, d *draft.Draft, files declaration.Getter, now tim
 func sitesOfDraft(d *draft.Draft, files declaration.Getter, now time.Time) []*declarationv1.Site {
 	sites, _ := newComparison(Log{Attachment: files}).sitesOf(&Record{Record: draft.Peek(d, "", now)}) // Sending reports an error.
 	return sites
+}
+
+// marksOfPrivate adds the marks of the points that a spreadsheet saves if it shows only three to six decimals.
+func marksOfPrivate(sites []*declarationv1.Site) []string {
+	var rounded []*declarationv1.Site
+	for _, site := range sites {
+		for step := 10.0; site.Point != nil && step <= 10_000; step *= 10 {
+			round := func(e7 int32) *int32 { return new(int32(math.Round(float64(e7)/step) * step)) }
+			point := &declarationv1.Point{LatitudeE7: round(site.GetPoint().GetLatitudeE7()), LongitudeE7: round(site.GetPoint().GetLongitudeE7())}
+			rounded = append(rounded, &declarationv1.Site{Point: point})
+		}
+	}
+	return marksOfSites(slices.Concat(sites, rounded))
+}
+
+// withoutID returns a place that has only the rest of another's label, if that begins with an id as it does in the
+// plainest file of places. Otherwise it returns nil.
+func withoutID(site *declarationv1.Site) *declarationv1.Site {
+	id, name, isJoined := strings.Cut(site.GetLabel(), " ")
+	if !isJoined || !strings.ContainsFunc(id, unicode.IsDigit) {
+		return nil
+	}
+	return &declarationv1.Site{Label: &name}
+}
+
+// markedPrivate returns the objection to a draft's file that gains places, and has a cell by which release 0.8.0 kept rows private.
+func (t *tester) markedPrivate(d *draft.Draft, sites []*declarationv1.Site) []Objection {
+	if len(t.listed.values) == 0 || d.PrivateSites != nil || !t.gainsPlace(d, sites) {
+		return nil
+	}
+	for _, column := range d.Unused {
+		for _, cell := range column.Sample {
+			if t.listed.values.Find(stoplist.ValueSums(t.listed.city, column.Head, mapping.ValueKey(cell))) != nil {
+				return []Objection{{Draft: d, Name: column.Head + ": " + cell, Doubt: HeldBefore, IsListed: true}}
+			}
+		}
+	}
+	return nil
 }
 
 func marksOfSites(sites []*declarationv1.Site) []string {

@@ -54,9 +54,9 @@ type Draft struct {
 	// HasFileOfPlaces says that its sites were read from a table, and IsFromWorkbook that such a file can hide rows. No
 	// form of a draft keeps them.
 	HasFileOfPlaces, IsFromWorkbook bool
-	// Unused has the headers of such a table's filled columns that are not used, and LacksMapping says that no mapping
+	// Unused has such a table's filled columns that are not used, and LacksMapping says that no mapping
 	// lies beside it. No form of a draft keeps them.
-	Unused       []string
+	Unused       []Column
 	LacksMapping bool
 	// PrivateSites are those of that table's hidden and private rows. No form of a draft keeps them.
 	PrivateSites []*declarationv1.Site
@@ -68,7 +68,7 @@ type Draft struct {
 	named map[string]naming
 }
 
-// Column is one of a table, with the first of its cells that have letters.
+// Column is one of a table, with its first different cells that have letters.
 type Column struct {
 	Head, Meaning string
 	Sample        []string

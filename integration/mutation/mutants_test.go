@@ -83,7 +83,7 @@ var mutants = []mutant{
 	{"the second path does not look at indexes", "internal/ledger/recheck/checker.go",
 		[]edit{{"if err := c.checkIndexes(b[2:], leaf); err != nil {", "if err := error(nil); err != nil {"}}, []string{recheck}, "I2|SecondPath"},
 	{"lastsigned is not synced", "internal/ledger/signingkey/state.go",
-		[]edit{{"errors.Join(tmp.Sync(), tmp.Close())", "tmp.Close()"}}, []string{signingkey, integration}, "I2"},
+		[]edit{{"tmp.Sync(), tmp.Close()", "tmp.Close()"}}, []string{signingkey, integration}, "I2"},
 	{"the directory of lastsigned is not synced", "internal/ledger/signingkey/state.go",
 		[]edit{{"if err := s.syncFile(\".\"); err != nil {\n\t\t\t\treturn err\n\t\t\t}\n\t\t\ts.last = note", "s.last = note"}}, []string{signingkey, integration}, "I2"},
 	{"lastsigned is not compared before it is replaced", "internal/ledger/signingkey/state.go",

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/cityproof/cityproof/internal/register/sensitive"
 
@@ -50,8 +49,8 @@ type Input struct {
 	withHidden func() (*table.Table, error)
 	// withAlikeSheets is like withHidden, and adds a workbook's other sheets.
 	withAlikeSheets func() (*table.Table, error)
-	// leftOfAlikeSheets returns the rows that a reading with those sheets leaves out. It is nil if withAlikeSheets is.
-	leftOfAlikeSheets func() []table.Left
+	// leftOfAlikeSheets has the rows that a reading with those sheets leaves out.
+	leftOfAlikeSheets []table.Left
 }
 
 // QuestionsError means that several readings of a file fit.
@@ -183,15 +182,12 @@ func (in *Input) read(f Format, data []byte, opt Options) error {
 		all.WithAlikeSheets = true
 		all.Sheet = strings.Join(t.UsedSheets(), "/")
 		in.withAlikeSheets = func() (*table.Table, error) { return table.Read(data, all) }
-		in.leftOfAlikeSheets = sync.OnceValue(func() []table.Left {
-			shown := all
-			shown.Hidden = m.Hidden
-			alike, err := table.Read(data, shown)
-			if err != nil { // A sheet that can't be read names no row.
-				return nil
-			}
-			return alike.Left
-		})
+
+		shown := all
+		shown.Hidden = m.Hidden
+		if alike, err := table.Read(data, shown); err == nil { // A sheet that can't be read names no row.
+			in.leftOfAlikeSheets = alike.Left
+		}
 	}
 	if t.Encoding != "" && !strings.HasPrefix(t.Encoding, "utf-") {
 		m.Encoding = t.Encoding

@@ -83,13 +83,8 @@ func (in *Input) Sites(opt Options) ([]*declarationv1.Site, *Report, error) {
 
 // HiddenLines returns those of the hidden rows, also on the workbook's other sheets that are like the table's.
 func (in *Input) HiddenLines() map[Line]bool {
-	all := in.Table.Left
-	if in.leftOfAlikeSheets != nil {
-		all = slices.Concat(all, in.leftOfAlikeSheets())
-	}
-
 	lines := map[Line]bool{}
-	for _, left := range all {
+	for _, left := range slices.Concat(in.Table.Left, in.leftOfAlikeSheets) {
 		if left.Why == table.HiddenRow {
 			lines[Line{left.Sheet, left.Line}] = true
 		}

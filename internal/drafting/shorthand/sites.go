@@ -122,8 +122,11 @@ func sampleOf(t *table.Table, header string) (cells []string) {
 	const sampled = 200
 	col := t.Column(header)
 	for _, row := range t.Rows {
-		if cell := row.Cell(col); len(cells) < sampled && mapping.HasLetters(cell) && !slices.Contains(cells, cell) {
+		if cell := row.Cell(col); mapping.HasLetters(cell) && !slices.Contains(cells, cell) {
 			cells = append(cells, cell)
+		}
+		if len(cells) == sampled {
+			break
 		}
 	}
 	return cells

@@ -88,11 +88,15 @@ func (m *marks) addSite(site, blinded *declarationv1.Site) {
 	if at := where(blinded); at != "" {
 		m.all = append(m.all, fingerprint("place", at))
 	}
-	if name := table.Key(site.GetLabel()); name != "" {
-		m.all = append(m.all, nameMark(fingerprint(name)))
-	}
+	m.addLabel(site.GetLabel())
 	if site.GetId() != "" {
 		m.addID(blinded.GetId(), site.GetId())
+	}
+}
+
+func (m *marks) addLabel(label string) {
+	if name := table.Key(label); name != "" {
+		m.all = append(m.all, nameMark(fingerprint(name)))
 	}
 }
 

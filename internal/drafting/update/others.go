@@ -333,12 +333,12 @@ func (t *tester) declinedPlaces(d *draft.Draft, sites []*declarationv1.Site) (al
 	for _, s := range sites {
 		var m marks
 		if isRenamed[s] { // Sorting one column gives it another row's name.
-			m.addSite(&declarationv1.Site{Label: s.Label}, &declarationv1.Site{})
+			m.addLabel(s.GetLabel())
 		} else {
 			m.addSite(s, blind(s))
 		}
-		if name := withoutID(s); name != nil && d.HasFileOfPlaces {
-			m.addSite(name, &declarationv1.Site{})
+		if d.HasFileOfPlaces {
+			m.addLabel(withoutID(s.GetLabel()))
 		}
 		isDeclined := t.noes.stops(d, m) || hidden.has(m)
 		if (isRenamed[s] || !isPublished[whereabouts(s)]) && (isDeclined || t.listed.hasPlace(s)) {

@@ -12,7 +12,6 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/stoplist"
 )
 
 // This file keeps the noes of a file that gives one system its places. Such a file is no table of the town,
@@ -85,24 +84,23 @@ func marksOfPrivate(sites []*declarationv1.Site) []string {
 	return marksOfSites(slices.Concat(sites, rounded))
 }
 
-// withoutID returns a place that has only the rest of another's label, if that begins with an id as it does in the
-// plainest file of places. Otherwise it returns nil.
-func withoutID(site *declarationv1.Site) *declarationv1.Site {
-	id, name, isJoined := strings.Cut(site.GetLabel(), " ")
-	if !isJoined || !strings.ContainsFunc(id, unicode.IsDigit) {
-		return nil
+// withoutID returns the rest of a label that begins with an id, as it does in the plainest file of places. Otherwise it returns "".
+func withoutID(label string) string {
+	id, name, _ := strings.Cut(label, " ")
+	if !strings.ContainsFunc(id, unicode.IsDigit) {
+		return ""
 	}
-	return &declarationv1.Site{Label: &name}
+	return name
 }
 
 // markedPrivate returns the objection to a draft's file that gains places, and has a cell by which release 0.8.0 kept rows private.
 func (t *tester) markedPrivate(d *draft.Draft, sites []*declarationv1.Site) []Objection {
-	if len(t.listed.values) == 0 || d.PrivateSites != nil || !t.gainsPlace(d, sites) {
+	if d.Unused == nil || len(t.listed.values) == 0 || d.PrivateSites != nil || !t.gainsPlace(d, sites) {
 		return nil
 	}
 	for _, column := range d.Unused {
 		for _, cell := range column.Sample {
-			if t.listed.values.Find(stoplist.ValueSums(t.listed.city, column.Head, mapping.ValueKey(cell))) != nil {
+			if t.listed.hasValue(column.Head, cell) {
 				return []Objection{{Draft: d, Name: column.Head + ": " + cell, Doubt: HeldBefore, IsListed: true}}
 			}
 		}

@@ -117,14 +117,17 @@ func (l *listedRows) hasRow(a *arrival) bool {
 	return slices.ContainsFunc(a.spots, func(s *spot) bool { return l.hasPlace(s.place.Site) })
 }
 
+func (l *listedRows) hasValue(header, cell string) bool {
+	return l.values.Find(stoplist.ValueSums(l.city, header, mapping.ValueKey(cell))) != nil
+}
+
 // hasCell reports whether a row has a value that a rule has kept private. The mapping's own rule for that column counts more.
 func (l *listedRows) hasCell(in *importer.Input, row table.Row) bool {
 	if len(l.values) == 0 {
 		return false
 	}
 	for col, column := range in.Table.Columns {
-		sums := stoplist.ValueSums(l.city, column.Head, mapping.ValueKey(row.Cell(col)))
-		if l.values.Find(sums) != nil && ruleOf(in.Mapping) != ruleMark(column.Head) {
+		if l.hasValue(column.Head, row.Cell(col)) && ruleOf(in.Mapping) != ruleMark(column.Head) {
 			return true
 		}
 	}

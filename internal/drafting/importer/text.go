@@ -57,8 +57,11 @@ func clean(s string, lines bool) (string, []change) {
 	}
 	if strings.Contains(s, "<") {
 		s = note(markupRemoved, s, tag.ReplaceAllStringFunc(s, func(t string) string {
-			if block.MatchString(t) {
+			switch {
+			case block.MatchString(t):
 				return "\n"
+			case isLetterInBrackets(t, s):
+				return t
 			}
 			return ""
 		}))
@@ -76,6 +79,11 @@ func clean(s string, lines bool) (string, []change) {
 		return strings.TrimSpace(strings.Join(strings.FieldsFunc(s, func(r rune) bool { return r == '\n' || r == ' ' }), " ")), changes
 	}
 	return tidyLines(s), changes
+}
+
+// isLetterInBrackets reports whether a tag of a text is a capital that nothing closes, as in "Gate <A>".
+func isLetterInBrackets(found, text string) bool {
+	return len(found) == 3 && unicode.IsUpper(rune(found[1])) && !strings.Contains(strings.ToUpper(text), "</"+found[1:])
 }
 
 // breaks has each kind of line break, and the tab, with what takes its place.

@@ -29,6 +29,7 @@ func TestClean(t *testing.T) {
 		{"inline HTML goes", "a <STRONG>b</strong><!-- c --> d", true, "a b d", 1},
 		{"less-than is no markup", "<5 jaar, a<b, x <y> z", true, "<5 jaar, a<b, x <y> z", 0},
 		{"a comparison is no element", "if a<b and c>d", true, "if a<b and c>d", 0},
+		{"a letter in brackets is no element", "Gate <A> and <B>old</b>", true, "Gate <A> and old", 1},
 		{"entities are decoded once", "a &amp;lt; b &#8364; &eacute;", true, "a &lt; b € é", 1},
 		{"an unknown entity stays", "R&D; AT&T &nosuchthing;", true, "R&D; AT&T &nosuchthing;", 0},
 		{"a decoded control goes too", "a&#0;b&#8238;c", true, "a\ufffdbc", 3},

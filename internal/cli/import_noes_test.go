@@ -2,6 +2,7 @@ package cli_test
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -210,12 +211,28 @@ func TestNoRunPassesAMappingThatWasMadeMorePrivate(t *testing.T) {
 }
 
 func TestAFileOfPlacesWithACellThatAnEarlierReleaseKeptPrivateWaits(t *testing.T) {
-	f := startFolders(t)
-	list := stoplist.New(towntest.City)
-	list.Merge(stoplist.Entry{ID: "0123456789abcdef", Kind: stoplist.Value, Of: "Handling", Day: "2026-05-01", Sums: stoplist.ValueSums(towntest.City, "Handling", "B")})
-	write(t, ".", stopListCopy, list.Format())
+	const columns = "columns: {Location: site.label, Latitude: site.latitude, Longitude: site.longitude, Handling: unused, Level: unused}\n"
+	var others strings.Builder
+	for i := range 300 {
+		fmt.Fprintf(&others, "Pole %d,52.4%03d,4.9%03d,Shelf %d,open\n", i, i, i, i)
+	}
+	others.WriteString("Depot,52.3511,4.8711,A,closed\n")
 
-	write(t, ".", "places.csv", []byte("Location,Latitude,Longitude,Handling\nRefuge,52.3611,4.8811,B\n"))
-	write(t, ".", "places.mapping.yaml", []byte("public: yes\ncolumns: {Location: site.label, Latitude: site.latitude, Longitude: site.longitude, Handling: unused}\n"))
-	wantLeftOut(t, f.sign("publish", write(t, ".", "cameras.yaml", []byte(camerasWith("sites: places.csv")))), "Handling: B")
+	for name, cell := range map[string]string{"a word": "B", "a figure": "3", "an empty cell": ""} {
+		t.Run(name, func(t *testing.T) {
+			f := startFolders(t)
+			list := stoplist.New(towntest.City)
+			list.Merge(stoplist.Entry{ID: "0123456789abcdef", Kind: stoplist.Value, Of: "Handling", Day: "2026-05-01", Sums: stoplist.ValueSums(towntest.City, "Handling", cell)})
+			write(t, ".", stopListCopy, list.Format())
+			write(t, ".", "cameras.yaml", []byte(camerasWith("sites: places.csv")))
+			write(t, ".", "places.csv", []byte("Location,Latitude,Longitude,Handling,Level\n"+others.String()+"Refuge,52.3611,4.8811,"+cell+",new\n"))
+
+			for _, public := range []string{"yes", "{column: Level, yes: [open, new], no: [closed]}"} {
+				write(t, ".", "places.mapping.yaml", []byte("public: "+public+"\n"+columns))
+				wantLeftOut(t, f.sign("publish", "cameras.yaml"), strings.TrimSpace("Handling: "+cell))
+			}
+			write(t, ".", "places.mapping.yaml", []byte("public: {column: Level, yes: [open], no: [closed, new]}\n"+columns))
+			f.sign("publish", "cameras.yaml").exit(t, 0)
+		})
+	}
 }

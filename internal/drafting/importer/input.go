@@ -49,8 +49,6 @@ type Input struct {
 	withHidden func() (*table.Table, error)
 	// withAlikeSheets is like withHidden, and adds a workbook's other sheets.
 	withAlikeSheets func() (*table.Table, error)
-	// leftOfAlikeSheets has the rows that a reading with those sheets leaves out.
-	leftOfAlikeSheets []table.Left
 }
 
 // QuestionsError means that several readings of a file fit.
@@ -182,12 +180,6 @@ func (in *Input) read(f Format, data []byte, opt Options) error {
 		all.WithAlikeSheets = true
 		all.Sheet = strings.Join(t.UsedSheets(), "/")
 		in.withAlikeSheets = func() (*table.Table, error) { return table.Read(data, all) }
-
-		shown := all
-		shown.Hidden = m.Hidden
-		if alike, err := table.Read(data, shown); err == nil { // A sheet that can't be read names no row.
-			in.leftOfAlikeSheets = alike.Left
-		}
 	}
 	if t.Encoding != "" && !strings.HasPrefix(t.Encoding, "utf-") {
 		m.Encoding = t.Encoding

@@ -2,6 +2,7 @@ package importer
 
 import (
 	"cmp"
+	"iter"
 	"math"
 	"slices"
 
@@ -81,10 +82,37 @@ func (in *Input) Sites(opt Options) ([]*declarationv1.Site, *Report, error) {
 	return sites, im.report(), nil
 }
 
+// UnruledCells returns the header and the text of each cell in some rows, also if it is empty. It leaves out the column by
+// which the mapping keeps rows private.
+func (in *Input) UnruledCells(rows ...table.Row) iter.Seq2[string, string] {
+	return func(yield func(string, string) bool) {
+		rule, hasRule := in.Mapping.RuleColumn()
+		for col, column := range in.Table.Columns {
+			if hasRule && table.Key(column.Head) == table.Key(rule) {
+				continue
+			}
+			for _, row := range rows {
+				if !yield(column.Head, row.Cell(col)) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// UsedRows returns the rows that a report does not leave out.
+func (in *Input) UsedRows(report *Report) []table.Row {
+	isLeft := map[Line]bool{}
+	for _, left := range report.Left {
+		isLeft[Line{left.Sheet, left.Line}] = true
+	}
+	return slices.DeleteFunc(slices.Clone(in.Table.Rows), func(row table.Row) bool { return isLeft[Line{row.Sheet, row.Line}] })
+}
+
 // HiddenLines returns those of the hidden rows, also on the workbook's other sheets that are like the table's.
 func (in *Input) HiddenLines() map[Line]bool {
 	lines := map[Line]bool{}
-	for _, left := range slices.Concat(in.Table.Left, in.leftOfAlikeSheets) {
+	for _, left := range slices.Concat(in.Table.Left, in.Table.LeftOfAlikeSheets) {
 		if left.Why == table.HiddenRow {
 			lines[Line{left.Sheet, left.Line}] = true
 		}

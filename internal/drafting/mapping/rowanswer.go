@@ -63,6 +63,17 @@ func (m *Mapping) Restricts(q RowQuestion) bool {
 	return isAnswered && !a.All
 }
 
+// RuleColumn returns the header of the column that keeps rows private. After a plain no to all rows, that is "".
+func (m *Mapping) RuleColumn() (header string, hasRule bool) {
+	if m.Restricts(Public) {
+		return m.RowAnswers[Public].Column, true
+	}
+	if i := slices.IndexFunc(m.Columns, func(c Column) bool { return c.To == Publish }); i >= 0 {
+		return m.Columns[i].Head, true
+	}
+	return "", false
+}
+
 // IsDecided reports whether somebody has said which rows may be public. Any other mapping is a suggestion.
 func (m *Mapping) IsDecided() bool {
 	_, isAnswered := m.RowAnswers[Public]

@@ -99,6 +99,7 @@ func readFileOfSites(v value, m protoreflect.Message, encoding string) {
 	}
 	d.HasFileOfPlaces, d.IsFromWorkbook = true, in.Table.CanHide()
 	d.PrivateSites = slices.Concat(d.PrivateSites, in.PrivateSites(opt, report))
+	d.Cells = append(slices.Clip(d.Cells), in.UnruledCells(in.UsedRows(report)...))
 	d.Account = slices.Concat(d.Account, account(at.text, in, report))
 	for _, c := range in.Mapping.Columns {
 		if c.To.IsPublished() {
@@ -110,7 +111,7 @@ func readFileOfSites(v value, m protoreflect.Message, encoding string) {
 		return c.Field != mapping.Unused || c.Filled == 0 && !c.Hidden
 	})
 	for _, c := range unused {
-		d.Unused = append(slices.Clip(d.Unused), draft.Column{Head: c.Head, Sample: sampleOf(in.Table, c.Head)})
+		d.Unused = append(slices.Clip(d.Unused), draft.Column{Head: c.Head})
 	}
 	d.LacksMapping = d.LacksMapping || opt.Mapping.Columns == nil && !opt.Mapping.IsDecided()
 	if needsYes(d, in, opt.Mapping, unused) {

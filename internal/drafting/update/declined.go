@@ -178,11 +178,8 @@ func ruleMark(header string) string { return fingerprint("rule", table.Key(heade
 
 // ruleOf stands for what keeps a mapping's rows private, or for a plain no to all.
 func ruleOf(m *mapping.Mapping) string {
-	if a := m.RowAnswers[mapping.Public]; m.Restricts(mapping.Public) {
-		return ruleMark(a.Column)
-	}
-	if i := slices.IndexFunc(m.Columns, func(c mapping.Column) bool { return c.To == mapping.Publish }); i >= 0 {
-		return ruleMark(m.Columns[i].Head)
+	if header, hasRule := m.RuleColumn(); hasRule {
+		return ruleMark(header)
 	}
 	return ""
 }

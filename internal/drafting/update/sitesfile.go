@@ -95,14 +95,9 @@ func withoutID(label string) string {
 
 // markedPrivate returns the objection to a draft's file that gains places, and has a cell by which release 0.8.0 kept rows private.
 func (t *tester) markedPrivate(d *draft.Draft, sites []*declarationv1.Site) []Objection {
-	if d.Unused == nil || len(t.listed.values) == 0 || d.PrivateSites != nil || !t.gainsPlace(d, sites) {
-		return nil
-	}
-	for _, column := range d.Unused {
-		for _, cell := range column.Sample {
-			if t.listed.hasValue(column.Head, cell) {
-				return []Objection{{Draft: d, Name: column.Head + ": " + cell, Doubt: HeldBefore, IsListed: true}}
-			}
+	for _, cells := range d.Cells {
+		if name := t.listed.firstListed(cells); name != "" && t.gainsPlace(d, sites) {
+			return []Objection{{Draft: d, Name: name, Doubt: HeldBefore, IsListed: true}}
 		}
 	}
 	return nil

@@ -1,7 +1,9 @@
 package update
 
 import (
+	"iter"
 	"slices"
+	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
@@ -117,21 +119,22 @@ func (l *listedRows) hasRow(a *arrival) bool {
 	return slices.ContainsFunc(a.spots, func(s *spot) bool { return l.hasPlace(s.place.Site) })
 }
 
-func (l *listedRows) hasValue(header, cell string) bool {
-	return l.values.Find(stoplist.ValueSums(l.city, header, mapping.ValueKey(cell))) != nil
-}
-
-// hasCell reports whether a row has a value that a rule has kept private. The mapping's own rule for that column counts more.
-func (l *listedRows) hasCell(in *importer.Input, row table.Row) bool {
+// firstListed returns the first of some cells by which a rule has kept rows private, after its header. Otherwise it returns "".
+func (l *listedRows) firstListed(cells iter.Seq2[string, string]) string {
 	if len(l.values) == 0 {
-		return false
+		return ""
 	}
-	for col, column := range in.Table.Columns {
-		if l.hasValue(column.Head, row.Cell(col)) && ruleOf(in.Mapping) != ruleMark(column.Head) {
-			return true
+	for header, cell := range cells {
+		if value := mapping.ValueKey(cell); l.values.Find(stoplist.ValueSums(l.city, header, value)) != nil {
+			return strings.TrimSpace(header + ": " + value)
 		}
 	}
-	return false
+	return ""
+}
+
+// hasCell reports whether a row has such a cell. The mapping's own rule for that column counts more.
+func (l *listedRows) hasCell(in *importer.Input, row table.Row) bool {
+	return l.firstListed(in.UnruledCells(row)) != ""
 }
 
 // doubtOf says what the list has against a new record, and of which record or table that entry is.

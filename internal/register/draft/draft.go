@@ -2,6 +2,7 @@ package draft
 
 import (
 	"crypto/sha256"
+	"iter"
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -60,6 +61,8 @@ type Draft struct {
 	LacksMapping bool
 	// PrivateSites are those of that table's hidden and private rows. No form of a draft keeps them.
 	PrivateSites []*declarationv1.Site
+	// Cells has, for each such table, the headers and cells of the rows that give places. No form of a draft keeps them.
+	Cells []iter.Seq2[string, string]
 
 	// Subject is set by Number.
 	Subject declaration.Subject
@@ -68,7 +71,7 @@ type Draft struct {
 	named map[string]naming
 }
 
-// Column is one of a table, with its first different cells that have letters.
+// Column is one of a table. If it is published, Sample has its first different cells that have letters.
 type Column struct {
 	Head, Meaning string
 	Sample        []string

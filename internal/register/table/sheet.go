@@ -201,6 +201,11 @@ func fromSheets(container string, sheets []*sheet, p *packer, opt Options) (*Tab
 	}
 	t.Container = container
 	t.Sheets = list
+	for _, s := range alikeSheets(used, sheets) {
+		if alike, err := join([]*sheet{s}, opt); err == nil { // A sheet that can't be read names no row.
+			t.LeftOfAlikeSheets = append(t.LeftOfAlikeSheets, alike.Left...)
+		}
+	}
 	return t, nil
 }
 

@@ -79,6 +79,8 @@ type Table struct {
 	Rows      []Row
 	// Left holds the lines that are neither the header nor rows, in the order of the file.
 	Left []Left
+	// LeftOfAlikeSheets is like Left for the sheets that Options.WithAlikeSheets would add.
+	LeftOfAlikeSheets []Left
 	// Meta holds the scalars outside the list of a JSON file, by dotted key.
 	Meta map[string]string
 	// Title is the name that a KML file gives to its document, or else to its first folder.

@@ -56,11 +56,12 @@ func clean(s string, lines bool) (string, []change) {
 		return is
 	}
 	if strings.Contains(s, "<") {
+		letters := lettersInBrackets(s)
 		s = note(markupRemoved, s, tag.ReplaceAllStringFunc(s, func(t string) string {
 			switch {
 			case block.MatchString(t):
 				return "\n"
-			case isLetterInBrackets(t, s):
+			case slices.Contains(letters, t):
 				return t
 			}
 			return ""
@@ -81,9 +82,10 @@ func clean(s string, lines bool) (string, []change) {
 	return tidyLines(s), changes
 }
 
-// isLetterInBrackets reports whether a tag of a text is a capital that nothing closes, as in "Gate <A>".
-func isLetterInBrackets(found, text string) bool {
-	return len(found) == 3 && unicode.IsUpper(rune(found[1])) && !strings.Contains(strings.ToUpper(text), "</"+found[1:])
+// lettersInBrackets returns the tags that are only a capital in a text, as in "Gate <A>", because nothing closes them.
+func lettersInBrackets(text string) []string {
+	upper := strings.ToUpper(text)
+	return slices.DeleteFunc([]string{"<A>", "<B>", "<I>", "<U>"}, func(open string) bool { return strings.Contains(upper, "</"+open[1:]) })
 }
 
 // breaks has each kind of line break, and the tab, with what takes its place.

@@ -9,6 +9,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -56,6 +57,8 @@ type column struct {
 	lang  string
 	terms map[string]string // Term of the values seen so far
 	blank string            // the term of an empty cell of a Publish column
+	// headUnit is the unit of time that the head names, or "".
+	headUnit cell.Unit
 	// isPartly says that the head names the field only in part, so that a reassuring answer under it
 	// may be about something else.
 	isPartly bool
@@ -101,7 +104,8 @@ func (in *Input) start(opt Options) (*importer, error) {
 			im.worded = append(im.worded, c.To)
 		}
 		isPartly := in.register == nil && (reassures(c.To) && c.IsPartly() || c.Unsure && !c.IsCertain(in.Mapping.Rows))
-		im.columns[c.To] = append(im.columns[c.To], &column{c, index, im.lang, map[string]string{}, "", isPartly, in.register == nil && !opt.Quote})
+		im.columns[c.To] = append(im.columns[c.To], &column{Column: c, index: index, lang: im.lang, terms: map[string]string{},
+			headUnit: cell.UnitIn(c.Head), isPartly: isPartly, isStrict: in.register == nil && !opt.Quote})
 	}
 	saysYes := in.ColumnsWithYes(im.lang)
 	for _, c := range im.columns[mapping.Publish] { // Where some rows have a yes, the others lack it.

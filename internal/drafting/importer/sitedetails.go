@@ -83,7 +83,7 @@ func (r *row) detail(f mapping.Field, read func(value) (string, error)) *string 
 }
 
 func keptFor(v value) (string, error) {
-	period, err := cell.Duration(v.text, cmp.Or(v.Unit, cell.UnitIn(v.Head)))
+	period, err := cell.Duration(v.text, cmp.Or(v.Unit, v.headUnit))
 	if errors.Is(err, cell.ErrZero) {
 		return "", errors.New("a retention of 0 is taken as not said")
 	}

@@ -100,13 +100,25 @@ func (in *Input) UnruledCells(rows ...table.Row) iter.Seq2[string, string] {
 	}
 }
 
-// UsedRows returns the rows that a report does not leave out.
-func (in *Input) UsedRows(report *Report) []table.Row {
-	isLeft := map[Line]bool{}
-	for _, left := range report.Left {
-		isLeft[Line{left.Sheet, left.Line}] = true
+// UsedCells is UnruledCells for the rows that a report does not leave out. It looks for those only when it is read.
+func (in *Input) UsedCells(report *Report) iter.Seq2[string, string] {
+	return func(yield func(string, string) bool) {
+		isUsed := in.LinesWithout(report.Left)
+		rows := slices.DeleteFunc(slices.Clone(in.Table.Rows), func(row table.Row) bool { return !isUsed[Line{row.Sheet, row.Line}] })
+		in.UnruledCells(rows...)(yield)
 	}
-	return slices.DeleteFunc(slices.Clone(in.Table.Rows), func(row table.Row) bool { return isLeft[Line{row.Sheet, row.Line}] })
+}
+
+// LinesWithout returns the lines of the table's rows, except those of some that were left out.
+func (in *Input) LinesWithout(left []Left) map[Line]bool {
+	lines := make(map[Line]bool, len(in.Table.Rows))
+	for _, row := range in.Table.Rows {
+		lines[Line{row.Sheet, row.Line}] = true
+	}
+	for _, row := range left {
+		delete(lines, Line{row.Sheet, row.Line})
+	}
+	return lines
 }
 
 // HiddenLines returns those of the hidden rows, also on the workbook's other sheets that are like the table's.

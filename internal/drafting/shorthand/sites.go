@@ -99,7 +99,7 @@ func readFileOfSites(v value, m protoreflect.Message, encoding string) {
 	}
 	d.HasFileOfPlaces, d.IsFromWorkbook = true, in.Table.CanHide()
 	d.PrivateSites = slices.Concat(d.PrivateSites, in.PrivateSites(opt, report))
-	d.Cells = append(slices.Clip(d.Cells), in.UnruledCells(in.UsedRows(report)...))
+	d.Cells = append(slices.Clip(d.Cells), in.UsedCells(report))
 	d.Account = slices.Concat(d.Account, account(at.text, in, report))
 	for _, c := range in.Mapping.Columns {
 		if c.To.IsPublished() {

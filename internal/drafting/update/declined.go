@@ -83,8 +83,9 @@ func (m *marks) addID(fingerprinted, id string) {
 	}
 }
 
-// addSite adds those of a place. blinded is its blinded copy.
-func (m *marks) addSite(site, blinded *declarationv1.Site) {
+// addSite adds those of a place. It blinds only what they are made of, because a place may have many details.
+func (m *marks) addSite(site *declarationv1.Site) {
+	blinded := blind(&declarationv1.Site{Id: site.Id, Label: site.Label, Point: site.Point, Area: site.Area})
 	if at := where(blinded); at != "" {
 		m.all = append(m.all, fingerprint("place", at))
 	}
@@ -119,8 +120,7 @@ func marksOfSystem(b *declarationv1.Body) (m marks) {
 
 func marksOfPlace(spots []*spot) (m marks) {
 	for _, s := range spots {
-		site := cmp.Or(s.written, s.place.Site)
-		m.addSite(site, blind(site))
+		m.addSite(cmp.Or(s.written, s.place.Site))
 		if s.key == "" { // It is only a further device.
 			m.all = append(m.all, fingerprint("place", s.shared))
 		}
@@ -264,7 +264,7 @@ func (r *Run) WithDrafts(card *Card, drafts []*draft.Draft, files declaration.Ge
 		sites, _ := c.sitesOf(&Record{Record: draft.Peek(d, "", now)}) // A list that can't be read is in no filing either.
 		for _, site := range sites {
 			var m marks
-			m.addSite(site, blind(site))
+			m.addSite(site)
 			added = append(added, m.declinedBy(byDraft(origin)))
 		}
 	}
@@ -291,14 +291,7 @@ func (c *comparison) leftOutMarks() map[importer.Line]marks {
 	if len(c.Report.Left) == 0 && !slices.ContainsFunc(c.in.Table.Sheets, isHiddenSheet) {
 		return nil
 	}
-	isUsed := map[importer.Line]bool{}
-	for _, row := range c.in.Table.Rows {
-		isUsed[lineOf(row)] = true
-	}
-	for _, left := range c.Report.Left {
-		delete(isUsed, importer.Line{Sheet: left.Sheet, Number: left.Line})
-	}
-	return marksByLine(c.in, c.opt, isUsed)
+	return marksByLine(c.in, c.opt, c.in.LinesWithout(c.Report.Left))
 }
 
 // marksByLine reads a table's rows whatever the answers say of them, but for some.
@@ -316,7 +309,7 @@ func marksByLine(in *importer.Input, opt importer.Options, but map[importer.Line
 		for _, place := range s.Places {
 			at := importer.Line{Sheet: place.Sheet, Number: place.Line}
 			m := all[at]
-			m.addSite(place.Site, blind(place.Site))
+			m.addSite(place.Site)
 			all[at] = m
 		}
 	}

@@ -109,15 +109,8 @@ func (c *comparison) findUnreadRows() map[importer.Line]marks {
 		return nil
 	}
 
-	isShown := map[importer.Line]bool{}
-	for _, row := range c.in.Table.Rows {
-		isShown[lineOf(row)] = true
-	}
-	for _, left := range c.Report.Left {
-		if hasFilter && left.Reason == importer.Filtered {
-			delete(isShown, importer.Line{Sheet: left.Sheet, Number: left.Line})
-		}
-	}
+	filtered := slices.DeleteFunc(slices.Clone(c.Report.Left), func(left importer.Left) bool { return !hasFilter || left.Reason != importer.Filtered })
+	isShown := c.in.LinesWithout(filtered)
 
 	all := map[importer.Line]marks{}
 	for _, in := range readings {
@@ -256,7 +249,7 @@ func (c *comparison) publishedMarks() map[string]bool {
 		case p.candidate == nil || p.record.Body == nil:
 		case c.isPlaces:
 			for _, site := range p.sites {
-				all.addSite(site, blind(site))
+				all.addSite(site)
 			}
 		default:
 			all.all = append(all.all, marksOfSystem(p.record.Body).withText()...)

@@ -64,6 +64,7 @@ func (c *comparison) compareLists() error {
 		}
 	}
 	c.marking.maskPairedRows(new)
+	c.Rows = slices.Grow(c.Rows, len(unjoined(new))) // A row is large, and a first import has one for each place.
 	for _, s := range new {
 		c.compareRow(s)
 	}

@@ -43,7 +43,7 @@ func (t *tester) placeWithNoForAll(d *draft.Draft, sites []*declarationv1.Site) 
 	refused, isPublished := hiddenRows{others: setOf(t.memory.NotAll)}, t.publishedPlaces(d)
 	at := slices.IndexFunc(sites, func(s *declarationv1.Site) bool {
 		var m marks
-		m.addSite(s, blind(s))
+		m.addSite(s)
 		return !isPublished[whereabouts(s)] && refused.has(m)
 	})
 	if at < 0 {

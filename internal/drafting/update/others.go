@@ -335,7 +335,7 @@ func (t *tester) declinedPlaces(d *draft.Draft, sites []*declarationv1.Site) (al
 		if isRenamed[s] { // Sorting one column gives it another row's name.
 			m.addLabel(s.GetLabel())
 		} else {
-			m.addSite(s, blind(s))
+			m.addSite(s)
 		}
 		if d.HasFileOfPlaces {
 			m.addLabel(withoutID(s.GetLabel()))

@@ -106,7 +106,7 @@ func (t *tester) markedPrivate(d *draft.Draft, sites []*declarationv1.Site) []Ob
 func marksOfSites(sites []*declarationv1.Site) []string {
 	var found marks
 	for _, site := range sites {
-		found.addSite(site, blind(site))
+		found.addSite(site)
 	}
 	return found.all
 }

@@ -302,7 +302,7 @@ func TestSavedGuessPublishesNoPrivateColumnOfALikeTable(t *testing.T) {
 	f.away()
 	const fresh = "Name,Supplier\nPermit check,Umbra\n"
 	f.draft(fresh, mappingFlag(t, columns+"text}\n")...)
-	f.sign("publish", "drafts").exit(t, 2, "with the same columns keeps private")
+	f.sign("publish", "drafts").exit(t, 2, "with the same columns or format keeps private")
 	f.job(fresh, mappingFlag(t, "table: other\n"+columns+"text}\n")...).exit(t, 0, "In the log")
 }
 

@@ -243,8 +243,8 @@ func (g *gate) keptPrivate(headers []string, read *mapping.Mapping) (string, *up
 	return "", nil
 }
 
-// refuseWritten refuses a new table that has all the used columns of another, and publishes one of its private ones or lacks its rule.
-// It may well be that table, with only its new rows.
+// refuseWritten refuses a new table that has the known format or all the used columns of another, and publishes one of its private
+// ones or lacks its rule. It may well be that table, with only its new rows.
 func (g *gate) refuseWritten(run *update.Run, own *update.Card) error {
 	if own != nil {
 		return nil
@@ -252,17 +252,26 @@ func (g *gate) refuseWritten(run *update.Run, own *update.Card) error {
 
 	ours := run.Card.Sealed()
 	for _, c := range g.cards {
-		theirs := c.Sealed()
-		isOther := slices.ContainsFunc(theirs.Columns, func(column mapping.Column) bool { return column.IsUsed() && ours.ColumnLike(column.Head) == nil })
-		if i := slices.IndexFunc(run.Written, func(header string) bool { return theirs.ColumnLike(header).IsPrivate() }); i >= 0 && !isOther {
-			return misuse(fmt.Errorf("the mapping publishes the column %q, which the table %q with the same columns keeps private", run.Written[i], c.Name),
+		theirs, sharesFormat := c.Sealed(), c.SharesFormat(run.Card.Register)
+		isLacking := func(column mapping.Column) bool { return column.IsUsed() && ours.ColumnLike(column.Head) == nil }
+		if run.Written == nil || !sharesFormat && slices.ContainsFunc(theirs.Columns, isLacking) {
+			continue
+		}
+		if i := slices.IndexFunc(run.Written, func(header string) bool { return importer.ColumnIn(theirs, c.Register, header).IsPrivate() }); i >= 0 {
+			return misuse(fmt.Errorf("the mapping publishes the column %q, which the table %q with the same columns or format keeps private", run.Written[i], c.Name),
 				"nothing was published; make that column unused in the mapping, and import again. If this is another table, in which it may be public, write table: NAME there")
 		}
 
-		rule := theirs.RowAnswers[mapping.Public].Column
-		if rule != "" && run.Written != nil && !isOther && ours.ColumnLike(rule) != nil && ours.RowAnswers[mapping.Public].All && !ours.AsksPublic {
-			return misuse(fmt.Errorf("the import publishes all rows, and the table %q with the same columns keeps some private by the column %q", c.Name, rule),
+		if !ours.RowAnswers[mapping.Public].All || ours.AsksPublic {
+			continue
+		}
+		if rule := theirs.RowAnswers[mapping.Public].Column; rule != "" && ours.ColumnLike(rule) != nil {
+			return misuse(fmt.Errorf("the import publishes all rows, and the table %q with the same columns or format keeps some private by the column %q", c.Name, rule),
 				"nothing was published; write such a rule under public in the mapping, and import again. If all rows of this table may be public, write table: NAME there")
+		}
+		if sharesFormat && c.Suggested().Sealed().LimitsRows() {
+			return misuse(fmt.Errorf("the import publishes all rows, and each row of the table %q in the same format needs a yes", c.Name),
+				"nothing was published; import the file with --update, and without public: yes. If all rows of this table may be public, write that and table: NAME into a mapping")
 		}
 	}
 	return nil

@@ -242,8 +242,9 @@ func (in *Input) UndecidedValues() (all []Undecided) {
 // OpenRowQuestions lists what a person has yet to say about the rows. A known register says itself
 // whose its rows are. A city's own file may have its columns, so it is public only if its format is named.
 func (in *Input) OpenRowQuestions() []mapping.RowQuestion {
+	isPublic := in.isNamed && !in.Mapping.AsksPublic
 	return slices.DeleteFunc(in.Mapping.OpenRowQuestions(), func(q mapping.RowQuestion) bool {
-		return in.IsTicked && q != mapping.Devices && (q != mapping.Public || !in.IsAdopted) || in.register != nil && (in.isNamed || q != mapping.Public)
+		return in.IsTicked && q != mapping.Devices && (q != mapping.Public || !in.IsAdopted) || in.register != nil && (isPublic || q != mapping.Public)
 	})
 }
 

@@ -316,7 +316,7 @@ func (im *importer) accountForFile() {
 }
 
 var whyLeft = map[table.Why]string{
-	table.Title:          "a title above the header",
+	table.Title:          "a title above the header or between the rows",
 	table.Units:          "the units of the columns",
 	table.Empty:          "an empty line",
 	table.RepeatedHeader: "the header again",

@@ -42,7 +42,7 @@ type Input struct {
 	// EarlierYeses is what ColumnsWithYes has returned for the table's earlier files.
 	EarlierYeses []string
 
-	isNamed  bool      // the format was named, or an observer reads the file
+	isNamed  bool      // see IsNamedRegister; it also holds if an observer reads the file
 	register *register // nil for a table that is of no known register
 	filled   []int     // the filled cells of each column, once they are counted
 	// withHidden reads the table again, with the rows that it hides. It is nil if there are none.
@@ -114,7 +114,7 @@ func Open(format string, data []byte, opt Options) (*Input, error) {
 	if err := opt.check(f); err != nil {
 		return nil, err
 	}
-	in := &Input{Format: format, Mapping: opt.Mapping.Clone(), isNamed: format != Table || opt.Quote}
+	in := &Input{Format: format, Mapping: opt.Mapping.Clone()}
 	in.Mapping.Encoding = cmp.Or(opt.Encoding, in.Mapping.Encoding)
 	if err := in.read(f, data, opt); err != nil {
 		return nil, err
@@ -125,6 +125,7 @@ func Open(format string, data []byte, opt Options) (*Input, error) {
 	if err := in.recognise(f, opt); err != nil {
 		return nil, err
 	}
+	in.isNamed = in.register != nil && (opt.Quote || format != Table && !in.hasAdditions())
 	in.guess(f, opt)
 	return in, nil
 }
@@ -311,10 +312,6 @@ func (in *Input) guess(f Format, opt Options) {
 
 // IsRegister reports whether the file is that of a known register, whose mapping is shipped.
 func (in *Input) IsRegister() bool { return in.register != nil }
-
-// IsNamedRegister reports whether the user has named that register's format. She has then said that
-// the file is public already.
-func (in *Input) IsNamedRegister() bool { return in.register != nil && in.isNamed }
 
 // Check says why Apply would make no draft: a *QuestionsError, a *MissingColumnsError,
 // ErrNoKnownColumn, or half a pair of coordinates.

@@ -60,8 +60,10 @@ func IsPrivateSheet(name string) bool {
 	return (&Column{Head: name}).Forbids() || isMark(name) || slices.ContainsFunc(tokens(name), isMark)
 }
 
+var prohibitions = sync.OnceValue(func() []string { return strings.Split(sureForbid, ",") })
+
 // IsSecretMarking reports whether a cell under a head is nothing but a word such as "Secret" or "Do not publish", or
-// has one that stands alone between marks of punctuation.
+// has one that stands alone between marks of punctuation. "Do not publish" and its like also count within a sentence.
 func IsSecretMarking(head, text string) bool {
 	const longest = 40
 	isMark := func(r rune) bool { return strings.ContainsRune("-–—,;:.!()\n", r) }
@@ -69,6 +71,9 @@ func IsSecretMarking(head, text string) bool {
 		if len(part) <= longest && (isAmong(part, markings) || isAmong(part, sureForbid)) {
 			return !strings.Contains(strings.ToLower(text), "non-") // "Non-confidential" says the opposite.
 		}
+	}
+	if lower := strings.ToLower(text); slices.ContainsFunc(prohibitions(), func(phrase string) bool { return strings.Contains(lower, phrase) }) {
+		return true
 	}
 	return len(text) <= longest && (isAmong(text, markings) || isAmong(text, looseMarkings) && hasAny(tokens(head), gradingStems))
 }

@@ -134,7 +134,7 @@ func sampleOf(t *table.Table, header string) (cells []string) {
 }
 
 // needsYes reports whether somebody must say that a file's places may be public. Only a new record's plain list needs no
-// yes. A later file may bring back what an earlier one left out, and a further sheet or column may be private or tell of secret rows.
+// yes. A later file may bring back what an earlier one left out, and a further sheet, column or line may be private or tell of secret rows.
 // given is the mapping beside the file, and unused has the filled columns that are not used.
 func needsYes(d *draft.Draft, in *importer.Input, given *mapping.Mapping, unused []importer.ColumnUse) bool {
 	if hasGuessedDetail(d.Columns) {
@@ -144,7 +144,7 @@ func needsYes(d *draft.Draft, in *importer.Input, given *mapping.Mapping, unused
 		isUnknown := func(c importer.ColumnUse) bool { return given.ColumnLike(c.Head) == nil }
 		return answer.Column == "" && slices.ContainsFunc(unused, isUnknown)
 	}
-	return d.Operation != declaration.Publish || in.Mapping.AsksPublic || len(in.Table.UsedSheets()) > 1 || len(unused) > 0
+	return d.Operation != declaration.Publish || in.Mapping.AsksPublic || len(in.Table.UsedSheets()) > 1 || len(unused) > 0 || in.IsMarkedSecret()
 }
 
 // hasGuessedDetail reports whether a guess publishes more of a place than its id, one name, its point and its number of devices.

@@ -84,6 +84,8 @@ type Decisions struct {
 	WithYes []string `json:"with_yes,omitempty"`
 	// IsWorkbook says that the table's last file could hide rows.
 	IsWorkbook bool `json:"workbook,omitempty"`
+	// Register is the format of the known register in whose shape the table's file is, or is "".
+	Register string `json:"register,omitempty"`
 	// Only and As are those of importer.Options.
 	Only string `json:"only,omitempty"`
 	As   string `json:"as,omitempty"`
@@ -91,6 +93,17 @@ type Decisions struct {
 	IsMixed bool `json:"mixed,omitempty"`
 	// WasUnattended is that of importer.Input.
 	WasUnattended bool `json:"unattended,omitempty"`
+}
+
+// SharesFormat reports whether the table is in the shape of the known register that has some format.
+func (d Decisions) SharesFormat(format string) bool { return d.Register != "" && d.Register == format }
+
+// Suggested returns the decisions that a card suggests. If it is only begun, they don't count yet.
+func (k *Card) Suggested() Decisions {
+	if k.IsBegun() {
+		return k.Offered.Decisions
+	}
+	return k.Decisions
 }
 
 // Offered are decisions that don't count yet.

@@ -17,11 +17,11 @@ import (
 func (s *Sheet) follow(c *update.Card) error {
 	was := s.card
 	s.card = c
-	if c == nil || was != nil && was.Name == c.Name && decisionsOf(was).Mapping == decisionsOf(c).Mapping {
+	if c == nil || was != nil && was.Name == c.Name && was.Suggested().Mapping == c.Suggested().Mapping {
 		return nil
 	}
 
-	decisions := decisionsOf(c)
+	decisions := c.Suggested()
 	decided := decisions.Sealed()
 	m, err := s.givenFor(c, decided)
 	if err != nil || c.IsBegun() && len(m.Columns) > 0 {
@@ -267,7 +267,7 @@ func (s *Sheet) decisions(as string) update.Decisions {
 
 	sealed := m.Sealed()
 	if s.card != nil {
-		d.Sheets = decisionsOf(s.card).Sheets
+		d.Sheets = s.card.Suggested().Sheets
 		sealed.Carry(s.card.Sealed(), t)
 		sealed.Columns = slices.DeleteFunc(sealed.Columns, func(c mapping.Column) bool { return isLostTwin(t, c) }) // She has decided about the one that is left.
 		d.Unseen = append(d.Unseen, slices.DeleteFunc(slices.Clone(s.card.Unseen), func(header string) bool { return t.Column(header) >= 0 })...)
@@ -275,6 +275,9 @@ func (s *Sheet) decisions(as string) update.Decisions {
 	d.NoteSheets(t)
 	d.WithYes = s.In.ColumnsWithYes(s.Options.Language)
 	d.IsWorkbook = t.CanHide()
+	if s.In.IsRegister() {
+		d.Register = s.In.Format
+	}
 	slices.Sort(d.Unseen)
 	d.Mapping = string(sealed.Format(nil))
 	return d
@@ -309,5 +312,5 @@ func (s *Sheet) MayAdopt() bool { return s.mayAdopt }
 
 // HasHeadsOfCard reports whether one of the town's tables has just the file's headers. It needs no log.
 func (s *Sheet) HasHeadsOfCard() bool {
-	return s.HasColumns() && slices.ContainsFunc(s.cards, func(c *update.Card) bool { return hasAll(s.In.Table, decisionsOf(c).Sealed()) })
+	return s.HasColumns() && slices.ContainsFunc(s.cards, func(c *update.Card) bool { return hasAll(s.In.Table, c.Suggested().Sealed()) })
 }

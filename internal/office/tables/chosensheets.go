@@ -17,14 +17,14 @@ var ErrWhichSheet = errors.New("choose the sheet again")
 // keepToChosenSheets follows a sheet that the town has chosen among several, and that now has another name. Of
 // those that in would join, it takes the one with most of the table's rows, and never one that was left out before.
 func (s *Sheet) keepToChosenSheets(in *importer.Input, c *update.Card) (*importer.Input, error) {
-	decided := decisionsOf(c).Sealed()
+	decided := c.Suggested().Sealed()
 	used := in.Table.UsedSheets()
 	names := slices.DeleteFunc(slices.Clone(used), c.LeavesOutSheet)
 	switch {
 	case in.Mapping.Sheet != "":
 		return in, nil
 	case len(names) == len(used) && (decided.Sheet == "" || len(used) < 2):
-		return askAboutNewSheets(in, decisionsOf(c)), nil
+		return askAboutNewSheets(in, c.Suggested()), nil
 	}
 
 	lost := fmt.Errorf("the workbook does not show the sheet that the town has chosen, and has %q: %w", used, ErrWhichSheet)

@@ -232,7 +232,7 @@ func (s *Sheet) matches(town *update.Town) (all []match) {
 		if c.Only != "" && s.only != "" && c.Only != s.only {
 			continue
 		}
-		decided := decisionsOf(c).Sealed()
+		decided := c.Suggested().Sealed()
 		in := s.readLike(decided)
 		if in.Table == nil {
 			continue
@@ -254,14 +254,6 @@ func (s *Sheet) matches(town *update.Town) (all []match) {
 	}
 	slices.SortStableFunc(all, func(a, b match) int { return b.shared - a.shared })
 	return all
-}
-
-// decisionsOf returns those that a card suggests. If it is only begun, they don't count yet.
-func decisionsOf(c *update.Card) update.Decisions {
-	if c.IsBegun() {
-		return c.Offered.Decisions
-	}
-	return c.Decisions
 }
 
 // asPlaces returns the mapping by which a file would be read as a list.

@@ -7,6 +7,7 @@ import (
 	"google.golang.org/protobuf/encoding/prototext"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/register/table"
@@ -185,18 +186,23 @@ func (s *Sheet) presetColumns() (headers []string) {
 // department may have its own.
 func (s *Sheet) suggestAsSameFormat() {
 	var private []string
+	isLimited := false
 	for _, c := range s.cards {
-		decided := decisionsOf(c).Sealed()
-		if !decided.FindsColumns(s.In.Table) {
+		decided := c.Suggested().Sealed()
+		if !c.SharesFormat(s.In.Format) && !decided.FindsColumns(s.In.Table) {
 			continue
 		}
 		private = append(private, slices.DeleteFunc(s.presetColumns(), func(header string) bool {
-			column := decided.ColumnLike(header)
+			column := importer.ColumnIn(decided, s.In.Format, header)
 			return column == nil || column.To != mapping.Unused
 		})...)
 		if rule := decided.Unsealed(s.In.Table).RowAnswers[mapping.Public]; rule.Column != "" && !s.In.Mapping.IsDecided() {
 			s.In.Mapping.AnswerRows(mapping.Public, rule)
 		}
+		isLimited = isLimited || decided.LimitsRows()
+	}
+	if isLimited && s.In.IsNamedRegister() && !s.In.Mapping.IsDecided() { // The town's files of that format are not public by themselves.
+		s.In.Mapping.AsksPublic = true
 	}
 
 	if s.town != nil && !s.mayAdopt && !s.hasNamesakes {

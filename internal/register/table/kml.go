@@ -202,6 +202,8 @@ func (r *kmlReader) end(string) error {
 		return r.endPlacemark()
 	case len(r.path) == 1 && (name == "name" || name == "description" || name == "address"):
 		r.set(kmlKey{head: name}, string(tidy(r.buf)))
+	case len(r.path) == 1 && name == "visibility" && slices.Contains([]string{"0", "false"}, string(tidy(r.buf))):
+		r.set(kmlKey{head: "unticked"}, "yes") // That may keep a place private, or only tidy a map, so somebody must decide.
 	case name == "simpledata", name == "value" && r.path[len(r.path)-1] == "data":
 		r.set(kmlKey{r.name, true}, string(tidy(r.buf)))
 	case name == "coordinates":

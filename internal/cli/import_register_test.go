@@ -1,0 +1,107 @@
+package cli_test
+
+import (
+	"strings"
+	"testing"
+)
+
+// These tests name the format of a known register, which stands for a yes only to a file as that register serves it.
+
+const toolHeads = "year,agency,tool_name,tool_desc_brief,date_use,vendor_name,identifying_info"
+
+func toolRow(name string) string {
+	return "2025,Parks," + name + ",It plans the work of " + name + ".,2020,Tarvex,No"
+}
+
+// waysOfRegister publish list.csv by its format's name, and return the last command.
+var waysOfRegister = map[string]func(f *folders, args ...string) ran{
+	"update": func(f *folders, args ...string) ran {
+		return f.sign(append([]string{"import", "nyc-local-law-35", "list.csv", "--update", "--reason", "The yearly review."}, args...)...)
+	},
+	"drafts": func(f *folders, args ...string) ran {
+		run(f.t, append([]string{"import", "nyc-local-law-35", "list.csv", "--out", "drafts"}, args...)...).exit(f.t, 0)
+		return f.sign("publish", "drafts")
+	},
+}
+
+func TestARegistersFileWithAdditionsNeedsAnAnswer(t *testing.T) {
+	plain := toolHeads + "\n" + toolRow("Mower") + "\n"
+	for way, publish := range waysOfRegister {
+		t.Run(way, func(t *testing.T) {
+			f := startFolders(t)
+			for _, file := range []string{
+				toolHeads + ",For website\n" + toolRow("Mower") + ",Y\n" + toolRow("Tracker") + ",N\n",
+				"CONFIDENTIAL tools,,,,,,\n" + plain,
+				plain + "\n* These are not for publication.,,,,,,\n",
+			} {
+				write(t, f.away(), "list.csv", []byte(file))
+				publish(f).exit(t, 2, "nobody has said which rows")
+				f.wantRecords(0)
+			}
+
+			write(t, f.away(), "list.csv", []byte(toolHeads+",For website\n"+toolRow("Mower")+",\n"))
+			publish(f).exit(t, 0)
+			f.wantRecords(1)
+		})
+	}
+}
+
+func TestATownsNoesHoldForEachFileOfThatRegister(t *testing.T) {
+	const columns = "columns: {year: unused, agency: accountable, tool_name: name, tool_desc_brief: summary, date_use: start, identifying_info: unused, "
+	// The next file has only a new row. It lacks a used column, and has the register's other header for one.
+	next := "year,agency,tool_name,tool_desc,vendor_name,identifying_info\n2025,Parks,Tracker,It follows vans.,Tarvex,No\n"
+
+	for name, c := range map[string]struct{ mapping, private string }{
+		"a column":             {"public: yes\n" + columns + "vendor_name: unused}\n", "Tarvex"},
+		"a renamed column":     {"public: yes\n" + strings.Replace(columns, "summary", "unused", 1) + "vendor_name: vendor}\n", "It follows vans"},
+		"a yes for each row":   {"public: ask\n", "Tracker"},
+		"a rule without a row": {"public: {column: date_use, yes: ['2020']}\n", "Tracker"},
+	} {
+		for way, publish := range waysOfRegister {
+			t.Run(name+"/"+way, func(t *testing.T) {
+				f := startFolders(t)
+				write(t, ".", "list.csv", []byte(toolHeads+"\n"+toolRow("Mower")+"\n"))
+				waysOfRegister["update"](f, append(mappingFlag(t, c.mapping), "--confirm", "all")...).exit(t, 0)
+
+				write(t, f.away(), "list.csv", []byte(next))
+				if r := publish(f); r.code == 0 {
+					f.wantSupplier("dep/2", c.private, false)
+				} else {
+					r.exit(t, 2)
+					f.wantRecords(1)
+				}
+			})
+		}
+	}
+}
+
+func TestASecondFileOfAPublicRegisterNeedsNoAnswer(t *testing.T) {
+	f := startFolders(t)
+	for way, publish := range waysOfRegister {
+		write(t, f.away(), "list.csv", []byte(toolHeads+"\n"+toolRow("Planner of "+way)+"\n"))
+		publish(f).exit(t, 0)
+	}
+	f.wantRecords(2)
+}
+
+func TestAPlainFileOfPlacesThatMarksSomeNeedsAnAnswer(t *testing.T) {
+	const heads, market, refuge = "Location,Latitude,Longitude\n", "Market,52.3731,4.8926\n", "Refuge,52.3611,4.8811\n"
+	const placemarks = `<kml><Document><Placemark><name>Market</name><Point><coordinates>4.8926,52.3731</coordinates></Point></Placemark>
+<Placemark><name>Refuge</name><visibility>0</visibility><Point><coordinates>4.8811,52.3611</coordinates></Point></Placemark></Document></kml>`
+	f := startFolders(t)
+	publish := func(name, content string) ran {
+		write(t, f.away(), name, []byte(content))
+		return f.sign("publish", write(t, ".", "cameras.yaml", []byte(camerasWith("sites: "+name))))
+	}
+
+	for name, content := range map[string]string{
+		"title.csv":    "Confidential list of cameras,,\n" + heads + market + refuge,
+		"divider.csv":  heads + market + "COVERT - DO NOT PUBLISH,,\n" + refuge,
+		"footnote.csv": heads + market + refuge + "\n* Do not publish the refuge.,,\n",
+		"unticked.kml": placemarks,
+	} {
+		publish(name, content).exit(t, 2, "nobody has said which rows")
+	}
+	f.wantRecords(0)
+	publish("open.csv", "Street cameras in 2026,,\n"+heads+market).exit(t, 0)
+}

@@ -20,13 +20,17 @@ func (in *Input) hasAdditions() bool {
 			return true
 		}
 	}
-	return in.IsMarkedSecret()
+	return in.MayMarkRows()
 }
 
-// IsMarkedSecret reports whether a title, a note or a line between the rows says "Confidential" or the like.
-func (in *Input) IsMarkedSecret() bool {
-	isMarked := func(text string) bool { return mapping.IsPrivateSheet(text) || mapping.IsSecretMarking("", text) }
-	if slices.ContainsFunc(in.Table.Left, func(l table.Left) bool { return (l.Why == table.Title || l.Why == table.Footnote) && isMarked(l.Text) }) {
+// MayMarkRows reports whether something beside the columns may say that rows are private. That is a further sheet of
+// them, a comment, or a word such as "Confidential" in the sheet's name, a title, a note or a line between the rows.
+func (in *Input) MayMarkRows() bool {
+	isMarked := func(l table.Left) bool {
+		return (l.Why == table.Title || l.Why == table.Footnote) && mapping.IsPrivateTitle(l.Text)
+	}
+	sheets := in.Table.UsedSheets()
+	if len(sheets) > 1 || in.Table.HasComments || slices.ContainsFunc(sheets, mapping.IsPrivateSheet) || slices.ContainsFunc(in.Table.Left, isMarked) {
 		return true
 	}
 

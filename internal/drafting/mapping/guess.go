@@ -107,7 +107,7 @@ func (g *guesser) columns() {
 		_, hasOriginal := originals[col]
 		switch {
 		case filled[col] == 0 && (r != surely || c.Hidden):
-		case f != "" && !g.hints.IsCopy && isMarkedPrivate(c.Head, f):
+		case f != "" && !g.hints.IsCopy && (isMarkedPrivate(c.Head, f) || c.Group != "" && IsPrivateTitle(c.Group)):
 		case hasOriginal, f != "" && isTranslation(g.t, c.Head, g.hints.Language):
 		case (f == "" || f == ID || f == SiteID && r != surely || f == Number) && g.isRunning(col, f != ""):
 			g.m.Columns[col].To = Number

@@ -60,6 +60,9 @@ func IsPrivateSheet(name string) bool {
 	return (&Column{Head: name}).Forbids() || isMark(name) || slices.ContainsFunc(tokens(name), isMark)
 }
 
+// IsPrivateTitle reports whether a text that stands above or below some cells says that they are not for the public.
+func IsPrivateTitle(text string) bool { return IsPrivateSheet(text) || IsSecretMarking("", text) }
+
 var prohibitions = sync.OnceValue(func() []string { return strings.Split(sureForbid, ",") })
 
 // IsSecretMarking reports whether a cell under a head is nothing but a word such as "Secret" or "Do not publish", or

@@ -113,6 +113,11 @@ func readFileOfSites(v value, m protoreflect.Message, encoding string) {
 	for _, c := range unused {
 		d.Unused = append(slices.Clip(d.Unused), draft.Column{Head: c.Head})
 	}
+	for _, c := range opt.Mapping.Columns { // A column is empty, or gone, once its cells have slipped into another.
+		if c.To == mapping.Unused {
+			d.Unused = append(slices.Clip(d.Unused), draft.Column{Head: c.Head})
+		}
+	}
 	d.LacksMapping = d.LacksMapping || opt.Mapping.Columns == nil && !opt.Mapping.IsDecided()
 	if needsYes(d, in, opt.Mapping, unused) {
 		assumption.NoteUndecided(d, stem+mapping.Suffix)
@@ -144,7 +149,7 @@ func needsYes(d *draft.Draft, in *importer.Input, given *mapping.Mapping, unused
 		isUnknown := func(c importer.ColumnUse) bool { return given.ColumnLike(c.Head) == nil }
 		return answer.Column == "" && slices.ContainsFunc(unused, isUnknown)
 	}
-	return d.Operation != declaration.Publish || in.Mapping.AsksPublic || len(in.Table.UsedSheets()) > 1 || len(unused) > 0 || in.IsMarkedSecret()
+	return d.Operation != declaration.Publish || in.Mapping.AsksPublic || len(unused) > 0 || in.MayMarkRows()
 }
 
 // hasGuessedDetail reports whether a guess publishes more of a place than its id, one name, its point and its number of devices.

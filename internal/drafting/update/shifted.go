@@ -35,8 +35,14 @@ type privateColumn struct {
 }
 
 func privateColumns(t *table.Table, m *mapping.Mapping) (all []privateColumn) {
+	isPublished := map[int]bool{}
 	for _, column := range m.Columns {
-		if at := t.Column(column.Head); at >= 0 && !column.To.IsPublished() {
+		at := t.Column(column.Head)
+		isPublished[at] = isPublished[at] || column.To.IsPublished()
+	}
+
+	for at, column := range t.Columns { // The mapping need not list them all.
+		if !isPublished[at] {
 			head := fingerprint(table.Key(column.Head))
 			all = append(all, privateColumn{at, head + withLetters, head + withoutLetters})
 		}

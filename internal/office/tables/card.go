@@ -243,6 +243,12 @@ func (s *Sheet) decisions(as string) update.Decisions {
 			m.Decide(c.Head, false)
 		}
 	}
+	for col, c := range t.Columns {
+		if m.ColumnLike(c.Head) == nil && t.IsFilled(col) { // The card must know it, should its cells slip into another.
+			m.Columns = append(m.Columns, mapping.Column{Head: c.Head, To: mapping.Unused, Undecided: true})
+			d.Unseen = append(d.Unseen, c.Head)
+		}
+	}
 
 	guessed := s.guessedColumns()
 	keptBack := map[importer.Line]bool{}

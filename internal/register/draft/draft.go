@@ -55,8 +55,8 @@ type Draft struct {
 	// HasFileOfPlaces says that its sites were read from a table, and IsFromWorkbook that such a file can hide rows. No
 	// form of a draft keeps them.
 	HasFileOfPlaces, IsFromWorkbook bool
-	// Unused has such a table's filled columns that are not used, and LacksMapping says that no mapping
-	// lies beside it. No form of a draft keeps them.
+	// Unused has such a table's unused columns that are filled or that its mapping lists, and LacksMapping says that no
+	// mapping lies beside it. No form of a draft keeps them.
 	Unused       []Column
 	LacksMapping bool
 	// PrivateSites are those of that table's hidden and private rows. No form of a draft keeps them.

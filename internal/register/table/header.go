@@ -1,6 +1,7 @@
 package table
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"unicode"
@@ -158,6 +159,18 @@ func (s *sheet) joinHeader(h int, opt Options) (int, []string) {
 		}
 	}
 	return h, heads
+}
+
+// nameGroups gives each column the last text that begins above it or before it. One title for all columns names no group.
+func nameGroups(columns []Column, above Row) {
+	if above.columnAt(0) == 0 && above.textAt(0) == above.textAt(above.count()-1) {
+		return
+	}
+	group := ""
+	for i := range columns {
+		group = cmp.Or(above.Cell(i), group)
+		columns[i].Group = clip(group)
+	}
 }
 
 // stacked reports whether two rows are one header.

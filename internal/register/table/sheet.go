@@ -17,6 +17,7 @@ type sheet struct {
 	merges        []merge
 	errors        []CellError
 	links         []Link
+	hasComments   bool
 
 	// arrange sets these, and leaves only the table's rows in rows.
 	headerRow int
@@ -123,6 +124,9 @@ func (s *sheet) arrange(opt Options) {
 				s.known++
 			}
 		}
+	}
+	if len(above) > 0 {
+		nameGroups(s.columns, above[len(above)-1])
 	}
 	slices.Sort(s.keys)
 	nameColumns(s.columns)
@@ -402,6 +406,7 @@ func join(sheets []*sheet, opt Options) (*Table, error) {
 			t.Rows = append(t.Rows, s.rows...)
 		}
 		t.Left = append(t.Left, s.left...)
+		t.HasComments = t.HasComments || s.hasComments
 	}
 	nameColumns(t.Columns)
 	return t, nil

@@ -83,6 +83,8 @@ type Table struct {
 	LeftOfAlikeSheets []Left
 	// Meta holds the scalars outside the list of a JSON file, by dotted key.
 	Meta map[string]string
+	// HasComments says that a used sheet has a comment on some cell. Their texts are not read.
+	HasComments bool
 	// Title is the name that a KML file gives to its document, or else to its first folder.
 	Title string
 	// CRS is the coordinate system, as "EPSG:28992", if the file names one.
@@ -131,6 +133,8 @@ type Column struct {
 	Head string
 	// Name is the field's own name if Head is its alias.
 	Name string
+	// Group is the text that the line above the header has for this column and its neighbours, or "".
+	Group string
 	// Unit comes from a row of units below the header.
 	Unit string
 	// Hidden is set if a sheet hides the column. Its cells there are empty unless Options.Hidden.

@@ -28,6 +28,7 @@ const (
 	xlsWriteAccess = 0x05c
 	xlsColInfo     = 0x07d
 	xlsBoundSheet  = 0x085
+	xlsNote        = 0x01c
 	xlsMulRK       = 0x0bd
 	xlsRString     = 0x0d6
 	xlsXF          = 0x0e0
@@ -258,6 +259,8 @@ func (r *xlsReader) readSheet(s *sheet, offset int) {
 			for r.skip(2); r.more() && !r.broken; {
 				s.addMerge(&r.packer, merge{r.number(2) + 1, r.number(2) + 1, r.number(2), r.number(2)})
 			}
+		case xlsNote:
+			s.hasComments = true
 		case xlsHLink:
 			const urlMoniker = "\xe0\xc9\xea\x79\xf9\xba\xce\x11\x8c\x82\x00\xaa\x00\x4b\xa9\x0b"
 			line, col := r.number(2)+1, r.skip(2).number(2)

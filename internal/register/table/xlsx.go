@@ -250,6 +250,7 @@ func (r *sheetReader) readPart(part string) error {
 	_ = r.walk(relationsOf(part), visitor{start: func(_ string, attrs attributes) error {
 		id, target := attrs.get("Id"), attrs.get("Target")
 		r.targets[id] = target
+		r.hasComments = r.hasComments || path.Base(attrs.get("Type")) == "comments"
 		r.spend(recordSize + len(id) + len(target))
 		return r.err
 	}})

@@ -1,11 +1,15 @@
 package cli_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/xuri/excelize/v2"
 )
 
-// These tests name the format of a known register, which stands for a yes only to a file as that register serves it.
+// These tests bring the files that need no answer about their rows: that of a named register, and a plain one of places.
+// That ends when somebody has marked something in them, or the town has decided otherwise.
 
 const toolHeads = "year,agency,tool_name,tool_desc_brief,date_use,vendor_name,identifying_info"
 
@@ -104,4 +108,46 @@ func TestAPlainFileOfPlacesThatMarksSomeNeedsAnAnswer(t *testing.T) {
 	}
 	f.wantRecords(0)
 	publish("open.csv", "Street cameras in 2026,,\n"+heads+market).exit(t, 0)
+}
+
+// markedBooks returns workbooks with some lines of CSV, of which each may say in another way that a row is private.
+func markedBooks(t *testing.T, heads, open, secret string) (books [][]byte) {
+	t.Helper()
+	fill := func(book *excelize.File, sheet string, lines ...string) {
+		for i, line := range lines {
+			must(t, book.SetSheetRow(sheet, fmt.Sprint("A", i+1), new(strings.Split(line, ","))))
+		}
+	}
+	for _, mark := range []func(*excelize.File) error{
+		func(book *excelize.File) error { return book.SetSheetName("Sheet1", "Confidential") },
+		func(book *excelize.File) error {
+			return book.AddComment("Sheet1", excelize.Comment{Cell: "A2", Text: "Ask the police first."})
+		},
+		func(book *excelize.File) error {
+			_, err := book.NewSheet("Declined")
+			fill(book, "Declined", heads, secret)
+			return err
+		},
+	} {
+		book := excelize.NewFile()
+		fill(book, "Sheet1", heads, open)
+		must(t, mark(book))
+		content, err := book.WriteToBuffer()
+		must(t, err)
+		books = append(books, content.Bytes())
+	}
+	return books
+}
+
+func TestAWorkbookThatMayMarkRowsNeedsAnAnswer(t *testing.T) {
+	f := startFolders(t)
+	for _, book := range markedBooks(t, toolHeads, toolRow("Mower"), toolRow("Tracker")) {
+		write(t, f.away(), "list.xlsx", book)
+		f.sign("import", "nyc-local-law-35", "list.xlsx", "--update", "--reason", "The yearly review.").exit(t, 2, "nobody has said which rows")
+	}
+	for _, book := range markedBooks(t, "Location,Latitude,Longitude", "Market,52.3731,4.8926", "Refuge,52.3611,4.8811") {
+		write(t, f.away(), "list.xlsx", book)
+		f.sign("publish", write(t, ".", "cameras.yaml", []byte(camerasWith("sites: list.xlsx")))).exit(t, 2, "nobody has said which rows")
+	}
+	f.wantRecords(0)
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// These tests bring the files that need no answer about their rows: that of a named register, and a plain one of places.
+// These tests bring rows that need no answer: those of a named register, of a plain file of places, and under public: yes.
 // That ends when somebody has marked something in them, or the town has decided otherwise.
 
 const toolHeads = "year,agency,tool_name,tool_desc_brief,date_use,vendor_name,identifying_info"
@@ -110,14 +110,16 @@ func TestAPlainFileOfPlacesThatMarksSomeNeedsAnAnswer(t *testing.T) {
 	publish("open.csv", "Street cameras in 2026,,\n"+heads+market).exit(t, 0)
 }
 
+func fillSheet(t *testing.T, book *excelize.File, sheet string, lines ...string) {
+	t.Helper()
+	for i, line := range lines {
+		must(t, book.SetSheetRow(sheet, fmt.Sprint("A", i+1), new(strings.Split(line, ","))))
+	}
+}
+
 // markedBooks returns workbooks with some lines of CSV, of which each may say in another way that a row is private.
 func markedBooks(t *testing.T, heads, open, secret string) (books [][]byte) {
 	t.Helper()
-	fill := func(book *excelize.File, sheet string, lines ...string) {
-		for i, line := range lines {
-			must(t, book.SetSheetRow(sheet, fmt.Sprint("A", i+1), new(strings.Split(line, ","))))
-		}
-	}
 	for _, mark := range []func(*excelize.File) error{
 		func(book *excelize.File) error { return book.SetSheetName("Sheet1", "Confidential") },
 		func(book *excelize.File) error {
@@ -125,12 +127,12 @@ func markedBooks(t *testing.T, heads, open, secret string) (books [][]byte) {
 		},
 		func(book *excelize.File) error {
 			_, err := book.NewSheet("Declined")
-			fill(book, "Declined", heads, secret)
+			fillSheet(t, book, "Declined", heads, secret)
 			return err
 		},
 	} {
 		book := excelize.NewFile()
-		fill(book, "Sheet1", heads, open)
+		fillSheet(t, book, "Sheet1", heads, open)
 		must(t, mark(book))
 		content, err := book.WriteToBuffer()
 		must(t, err)
@@ -150,4 +152,36 @@ func TestAWorkbookThatMayMarkRowsNeedsAnAnswer(t *testing.T) {
 		f.sign("publish", write(t, ".", "cameras.yaml", []byte(camerasWith("sites: list.xlsx")))).exit(t, 2, "nobody has said which rows")
 	}
 	f.wantRecords(0)
+}
+
+func TestALaterRowThatIsMarkedWaitsForItsOwnYes(t *testing.T) {
+	const heads, mower, tracker = "Name,Description,Status", "Mower,It plans the mowing.,In use", "Tracker,It follows vans.,In use"
+	commented := excelize.NewFile()
+	fillSheet(t, commented, "Sheet1", heads, mower, tracker)
+	must(t, commented.AddComment("Sheet1", excelize.Comment{Cell: "B3", Text: "Ask the police first."}))
+	book, err := commented.WriteToBuffer()
+	must(t, err)
+
+	for name, file := range map[string]string{
+		"a comment":  book.String(),
+		"a heading":  strings.Join([]string{heads, mower, "CONFIDENTIAL - do not publish,,", tracker}, "\n"),
+		"a note":     strings.Join([]string{heads, mower, tracker, "", "* The tracker is not for publication.,,"}, "\n"),
+		"its status": strings.Join([]string{heads, mower, strings.Replace(tracker, "In use", "Confidential", 1)}, "\n"),
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := startFolders(t)
+			f.job(heads+"\n"+mower+"\n").exit(t, 0)
+			f.bareJob(file, "--confirm", "all").exit(t, 2, "Tracker")
+			f.bareJob(file, "--confirm", "all").exit(t, 2, "Tracker") // The mark is no longer new.
+			f.wantRecords(1)
+		})
+	}
+}
+
+func TestATitleThatATableAlwaysHadHoldsNoRow(t *testing.T) {
+	const first = "Internal register,,\nName,Description,Status\nMower,It plans the mowing.,In use\n"
+	f := startFolders(t)
+	f.job(first).exit(t, 0)
+	f.bareJob(first+"Sweeper,It plans the sweeping.,In use\n").exit(t, 0)
+	f.wantRecords(2)
 }

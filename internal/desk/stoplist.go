@@ -159,6 +159,9 @@ func stoppedIn(err error) []office.Result {
 
 // sayStopped says which erased words or which row a problem is about.
 func sayStopped(v *visit, p office.Result) words.Phrase {
+	if p.Rule == office.LeftOutRule && p.Field == office.AttachedField {
+		return v.Say("stop.found.file", "words", words.Own(p.Value, ""))
+	}
 	if p.Rule == office.LeftOutRule {
 		return v.Say("stop.found.row", "words", words.Own(p.Value, ""))
 	}

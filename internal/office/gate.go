@@ -53,8 +53,8 @@ type group struct {
 
 // passGate adds to the parts' problems what the town has decided against, and fills in the plan's cards.
 func (o *Office) passGate(ctx context.Context, plan *Plan, stops *stoplist.List) error {
-	groups := groupsOf(plan)
-	if o.SkipsStopList || groups == nil {
+	groups, attached := groupsOf(plan), attachedTables(plan)
+	if o.SkipsStopList || groups == nil && attached == nil {
 		return nil
 	}
 
@@ -74,6 +74,9 @@ func (o *Office) passGate(ctx context.Context, plan *Plan, stops *stoplist.List)
 		}
 	}
 
+	for _, a := range attached {
+		g.objectToAttached(a)
+	}
 	for _, some := range groups {
 		switch {
 		case some.part.Run != nil:

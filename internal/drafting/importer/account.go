@@ -49,7 +49,7 @@ var whyNotPublished = map[Reason]string{
 	OtherOrganisation: "the row is of another organisation",
 	NotHad:            "by your answer the city neither has nor plans it",
 	Unanswered:        "nobody has decided about a value of the row",
-	Held:              "the row is new, and waits for a yes, or its record was erased",
+	Held:              "the row waits for a yes, or its record was erased or withholds its places",
 	RunningNumber:     "a running number",
 	Placeholder:       "a placeholder that says nothing",
 	Unfit:             "no field takes it, and such a cell is never published as original text",

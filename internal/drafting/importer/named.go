@@ -23,29 +23,6 @@ func (in *Input) hasAdditions() bool {
 	return in.MayMarkRows()
 }
 
-// MayMarkRows reports whether something beside the columns may say that rows are private. That is a further sheet of
-// them, a comment, or a word such as "Confidential" in the sheet's name, a title, a note or a line between the rows.
-func (in *Input) MayMarkRows() bool {
-	isMarked := func(l table.Left) bool {
-		return (l.Why == table.Title || l.Why == table.Footnote) && mapping.IsPrivateTitle(l.Text)
-	}
-	sheets := in.Table.UsedSheets()
-	if len(sheets) > 1 || in.Table.HasComments || slices.ContainsFunc(sheets, mapping.IsPrivateSheet) || slices.ContainsFunc(in.Table.Left, isMarked) {
-		return true
-	}
-
-	return slices.ContainsFunc(in.Table.Rows, func(row table.Row) bool { // Only a workbook can merge such a line's cells.
-		var only string
-		for _, text := range row.All() {
-			if only != "" {
-				return false
-			}
-			only = text
-		}
-		return mapping.IsSecretMarking("", only)
-	})
-}
-
 // ColumnIn returns the column of a mapping that has a header, or another one that a format has for it. It may return nil.
 func ColumnIn(m *mapping.Mapping, format, header string) *mapping.Column {
 	headers := []string{header}

@@ -29,6 +29,9 @@ const (
 	looseForbid   = "private,confidential,withhold,withhold use case,internal only,not public,vertrouwelijk,niet openbaar,vertraulich,confidentiel,confidencial,非公開,非公表,비공개,不公开,سري"
 )
 
+// longestMarking is the length in bytes beyond which a text is more than a marking.
+const longestMarking = 40
+
 // isAmong reports whether a head is in a list, without a remark such as "(yes/no)", "Y/N" or a year.
 func isAmong(head, list string) bool {
 	head = head[strings.LastIndex(strings.TrimRight(head, "."), ".")+1:] // "4. Publish", "properties.publish"
@@ -60,6 +63,9 @@ func IsPrivateSheet(name string) bool {
 	return (&Column{Head: name}).Forbids() || isMark(name) || slices.ContainsFunc(tokens(name), isMark)
 }
 
+// IsProhibition reports whether a cell says nothing but "Do not publish" or the like.
+func IsProhibition(text string) bool { return len(text) <= longestMarking && isAmong(text, sureForbid) }
+
 // IsPrivateTitle reports whether a text that stands above or below some cells says that they are not for the public.
 func IsPrivateTitle(text string) bool { return IsPrivateSheet(text) || IsSecretMarking("", text) }
 
@@ -68,17 +74,16 @@ var prohibitions = sync.OnceValue(func() []string { return strings.Split(sureFor
 // IsSecretMarking reports whether a cell under a head is nothing but a word such as "Secret" or "Do not publish", or
 // has one that stands alone between marks of punctuation. "Do not publish" and its like also count within a sentence.
 func IsSecretMarking(head, text string) bool {
-	const longest = 40
 	isMark := func(r rune) bool { return strings.ContainsRune("-–—,;:.!()\n", r) }
 	for part := range strings.FieldsFuncSeq(text, isMark) {
-		if len(part) <= longest && (isAmong(part, markings) || isAmong(part, sureForbid)) {
+		if len(part) <= longestMarking && (isAmong(part, markings) || isAmong(part, sureForbid)) {
 			return !strings.Contains(strings.ToLower(text), "non-") // "Non-confidential" says the opposite.
 		}
 	}
 	if lower := strings.ToLower(text); slices.ContainsFunc(prohibitions(), func(phrase string) bool { return strings.Contains(lower, phrase) }) {
 		return true
 	}
-	return len(text) <= longest && (isAmong(text, markings) || isAmong(text, looseMarkings) && hasAny(tokens(head), gradingStems))
+	return len(text) <= longestMarking && (isAmong(text, markings) || isAmong(text, looseMarkings) && hasAny(tokens(head), gradingStems))
 }
 
 // IsGrading reports whether a head asks how secret a row is, as "Marking" and "Classification" do.

@@ -2,6 +2,7 @@ package shorthand
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"path"
@@ -195,6 +196,7 @@ func (v value) openSites(mappingFile, encoding string) (*importer.Input, importe
 			return nil, opt, false
 		}
 	}
+	v.rec.d.FilesOfPlaces = append(slices.Clip(v.rec.d.FilesOfPlaces), sha256.Sum256(data))
 	opt.Mapping.Rows = mapping.Places
 	in, err := importer.Open(importer.Table, data, opt)
 	if err == nil && ws.NoteWorkbook != nil {

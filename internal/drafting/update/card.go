@@ -84,6 +84,8 @@ type Decisions struct {
 	WithYes []string `json:"with_yes,omitempty"`
 	// IsWorkbook says that the table's last file could hide rows.
 	IsWorkbook bool `json:"workbook,omitempty"`
+	// HasPrivateTitle is what importer.Input has reported of the last file.
+	HasPrivateTitle bool `json:"private_title,omitempty"`
 	// Register is the format of the known register in whose shape the table's file is, or is "".
 	Register string `json:"register,omitempty"`
 	// Only and As are those of importer.Options.

@@ -91,6 +91,7 @@ type tester struct {
 	lost               map[string]bool // see lostChanges
 	afterErasure       map[string]bool // see listsAfterErasure
 	grades             grades
+	markings           markings
 	isRenumbered       bool // a published system has another id, so different ids settle nothing
 	hidden, aside      hiddenRows
 	untraced           untracedRows
@@ -104,7 +105,7 @@ func (c *comparison) newTester() *tester {
 	t.struck = c.struckEarlier()
 	t.lost = c.lostChanges()
 	t.afterErasure = c.listsAfterErasure()
-	t.grades = c.findGrades()
+	t.grades, t.markings = c.findGrades(), c.findMarkings()
 	t.isRenumbered = !c.isPlaces && slices.ContainsFunc(c.pairs, func(p *pair) bool {
 		return p.candidate != nil && p.system != nil && !p.says.MadeUp && !p.base.MadeUp && p.says.ID != p.base.ID
 	})
@@ -216,22 +217,6 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 		return Unticked, nil
 	}
 	return "", nil
-}
-
-// isMarkedSecret reports whether a row says "Secret" or the like in a private column that no rule reads, and would go
-// out without a yes of its own. The answer in a new table's mapping, or to its drafts, is for all the rows that it has.
-func (t *tester) isMarkedSecret(row Row) bool {
-	canBeAsked := t.log.HasPerson && t.log.IsRead
-	isAnswered := t.in.Mapping.IsDecided() || !t.in.IsNamedRegister() // Naming a format says nothing of such a column.
-	if row.IsList || row.State == New && t.log.AllowsNew && !t.card.HasRecords() && !canBeAsked && isAnswered {
-		return false
-	}
-
-	ruled := t.in.Table.Column(t.in.Mapping.RowAnswers[mapping.Public].Column)
-	return slices.ContainsFunc(t.unused, func(column privateColumn) bool {
-		head := t.in.Table.Columns[column.index].Head
-		return column.index != ruled && mapping.IsSecretMarking(head, t.in.Table.Rows[row.Index-1].Stored(column.index))
-	})
 }
 
 func (t *tester) isDeclined(a *arrival) bool {

@@ -280,7 +280,7 @@ func (s *Sheet) decisions(as string) update.Decisions {
 	}
 	d.NoteSheets(t)
 	d.WithYes = s.In.ColumnsWithYes(s.Options.Language)
-	d.IsWorkbook = t.CanHide()
+	d.IsWorkbook, d.HasPrivateTitle = t.CanHide(), s.In.HasPrivateTitle()
 	if s.In.IsRegister() {
 		d.Register = s.In.Format
 	}

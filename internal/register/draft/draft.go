@@ -55,6 +55,8 @@ type Draft struct {
 	// HasFileOfPlaces says that its sites were read from a table, and IsFromWorkbook that such a file can hide rows. No
 	// form of a draft keeps them.
 	HasFileOfPlaces, IsFromWorkbook bool
+	// FilesOfPlaces has the SHA-256 of each such table. No form of a draft keeps them.
+	FilesOfPlaces [][sha256.Size]byte
 	// Unused has such a table's unused columns that are filled or that its mapping lists, and LacksMapping says that no
 	// mapping lies beside it. No form of a draft keeps them.
 	Unused       []Column

@@ -150,7 +150,9 @@ func (r *odsReader) startInCell(name string, attrs attributes) {
 		r.inText++
 	case r.inText == 0 || name == "annotation" || name == "ruby-text":
 		r.skipped = 1
-		r.hasComments = r.hasComments || name == "annotation"
+		if name == "annotation" {
+			r.addComment(&r.packer, r.line)
+		}
 	case name == "a":
 		r.addLink(&r.packer, r.line, r.col, attrs.get("href"))
 	case name == "s":

@@ -17,7 +17,7 @@ type sheet struct {
 	merges        []merge
 	errors        []CellError
 	links         []Link
-	hasComments   bool
+	comments      []Comment
 
 	// arrange sets these, and leaves only the table's rows in rows.
 	headerRow int
@@ -36,6 +36,12 @@ func (s *sheet) add(p *packer, line int, hidden bool) {
 		s.rows = append(s.rows, Row{Line: line, Sheet: s.name, cells: cells, hidden: hidden})
 	} else {
 		s.left = append(s.left, Left{Line: line, Sheet: s.name, Why: Empty})
+	}
+}
+
+func (s *sheet) addComment(p *packer, line int) {
+	if p.spend(recordSize) {
+		s.comments = append(s.comments, Comment{line, s.name})
 	}
 }
 
@@ -406,7 +412,7 @@ func join(sheets []*sheet, opt Options) (*Table, error) {
 			t.Rows = append(t.Rows, s.rows...)
 		}
 		t.Left = append(t.Left, s.left...)
-		t.HasComments = t.HasComments || s.hasComments
+		t.Comments = append(t.Comments, s.comments...)
 	}
 	nameColumns(t.Columns)
 	return t, nil

@@ -83,8 +83,8 @@ type Table struct {
 	LeftOfAlikeSheets []Left
 	// Meta holds the scalars outside the list of a JSON file, by dotted key.
 	Meta map[string]string
-	// HasComments says that a used sheet has a comment on some cell. Their texts are not read.
-	HasComments bool
+	// Comments are those on the cells of the used sheets.
+	Comments []Comment
 	// Title is the name that a KML file gives to its document, or else to its first folder.
 	Title string
 	// CRS is the coordinate system, as "EPSG:28992", if the file names one.
@@ -143,6 +143,12 @@ type Column struct {
 	// CutAt is the first line of which that holds for a cell, or 0.
 	HeadIsFull bool
 	CutAt      int
+}
+
+// A Comment stands on some cell of a line. Its text is not read.
+type Comment struct {
+	Line  int
+	Sheet string
 }
 
 // Left is a line that is no row. Text holds its filled cells, clipped.

@@ -46,14 +46,19 @@ func (a *archive) relations(part string) (map[string]relation, error) {
 		if len(found) > 10*maxSheets {
 			return errSheets
 		}
-		target, absolute := strings.CutPrefix(strings.ReplaceAll(attrs.get("Target"), `\`, "/"), "/")
-		if !absolute {
-			target = path.Join(path.Dir(part), target)
-		}
-		found[attrs.get("Id")] = relation{path.Base(attrs.get("Type")), target}
+		found[attrs.get("Id")] = relation{path.Base(attrs.get("Type")), partAt(part, attrs.get("Target"))}
 		return nil
 	}})
 	return found, err
+}
+
+// partAt returns the name of the part to which another refers.
+func partAt(from, target string) string {
+	target, isAbsolute := strings.CutPrefix(strings.ReplaceAll(target, `\`, "/"), "/")
+	if isAbsolute {
+		return target
+	}
+	return path.Join(path.Dir(from), target)
 }
 
 // partOfKind returns the first part of a kind by name, or "".
@@ -246,15 +251,31 @@ type sheetReader struct {
 }
 
 func (r *sheetReader) readPart(part string) error {
+	comments := ""
 	// Without sound relations only the links are lost, and a limit that was passed stays in r.err.
 	_ = r.walk(relationsOf(part), visitor{start: func(_ string, attrs attributes) error {
 		id, target := attrs.get("Id"), attrs.get("Target")
 		r.targets[id] = target
-		r.hasComments = r.hasComments || path.Base(attrs.get("Type")) == "comments"
+		if path.Base(attrs.get("Type")) == "comments" {
+			comments = partAt(part, target)
+		}
 		r.spend(recordSize + len(id) + len(target))
 		return r.err
 	}})
+	if comments != "" {
+		if err := r.walk(comments, visitor{start: r.startComment}); err != nil {
+			return err
+		}
+	}
 	return r.walk(part, visitor{r.start, r.text, r.end})
+}
+
+func (r *sheetReader) startComment(name string, attrs attributes) error {
+	if name == "comment" {
+		_, line := parseReference(attrs.get("ref"))
+		r.addComment(&r.packer, line)
+	}
+	return r.err
 }
 
 func (r *sheetReader) start(name string, attrs attributes) error {

@@ -19,6 +19,7 @@ func TestAnAttachedTableWithPrivatePartsNeedsAYes(t *testing.T) {
 		"a table's own file": {"all.csv", suppliedSystems, "", "has the columns of the table"},
 		"a hidden row":       {"costs.xlsx", book.String(), "", "has hidden rows"},
 		"withheld places":    {"places.csv", places, "sites: places.csv\nwithheld: {field_path: deployment.sites, reason: security}\n", "is the file of places"},
+		"typed ones":         {"places.csv", places, "sites: {label: Refuge}\nwithheld: {field_path: deployment.sites, reason: security}\n", "withholds its places"},
 		"nothing private":    {"costs.csv", "Item,Cost\nPoles,4\n", "", ""},
 		"public places":      {"places.csv", places, "sites: places.csv\n", ""},
 	} {

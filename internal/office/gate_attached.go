@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
 	"github.com/cityproof/cityproof/internal/register/table"
@@ -55,22 +56,30 @@ func (g *gate) objectToAttached(a attachedTable) {
 		return
 	}
 
-	d, why := a.draft, ""
-	isSource := slices.Contains(d.FilesOfPlaces, a.file.SHA256)
+	if why := g.doubtOfAttached(a, content); why != "" {
+		r := publication.Result{Rule: LeftOutRule, Level: publication.Reject, Field: AttachedField, Value: a.file.Name}
+		r.Message = fmt.Sprintf("The attachment %q %s. It would go out whole.", a.file.Name, why)
+		r.Hint = "Attach a copy that has only what may be public. If all of it may be, add --allow-erased."
+		a.part.Problems = append(a.part.Problems, Result{r, a.draft})
+	}
+}
+
+// doubtOfAttached says why something of a file may be private, or returns "".
+func (g *gate) doubtOfAttached(a attachedTable, content []byte) string {
 	if i := slices.IndexFunc(g.cards, func(c *update.Card) bool { return isFileOf(c, content) }); i >= 0 {
-		why = fmt.Sprintf("has the columns of the table %q", g.cards[i].Name)
-	} else if isSource && (d.Unused != nil || d.PrivateSites != nil || d.Body.GetWithheld() != nil) {
-		why = "is the file of places, of which the record does not publish everything"
-	} else if slices.ContainsFunc(sheetsOf(content, table.Options{}), hidesCells) {
-		why = "has hidden rows, columns or sheets"
-	} else {
-		return
+		return fmt.Sprintf("has the columns of the table %q", g.cards[i].Name)
 	}
 
-	r := publication.Result{Rule: LeftOutRule, Level: publication.Reject, Field: AttachedField, Value: a.file.Name}
-	r.Message = fmt.Sprintf("The attachment %q %s. It would go out whole.", a.file.Name, why)
-	r.Hint = "Attach a copy that has only what may be public. If all of it may be, add --allow-erased."
-	a.part.Problems = append(a.part.Problems, Result{r, d})
+	d, sheets := a.draft, sheetsOf(content, table.Options{})
+	switch {
+	case slices.Contains(d.FilesOfPlaces, a.file.SHA256) && (d.Unused != nil || d.PrivateSites != nil || d.Body.GetWithheld() != nil):
+		return "is the file of places, of which the record does not publish everything"
+	case sheets != nil && declaration.WithholdsSites(d.Body):
+		return "is a table, and the record withholds its places"
+	case slices.ContainsFunc(sheets, hidesCells):
+		return "has hidden rows, columns or sheets"
+	}
+	return ""
 }
 
 // isFileOf reports whether a file has the columns that a card's table uses.

@@ -185,3 +185,42 @@ func TestATitleThatATableAlwaysHadHoldsNoRow(t *testing.T) {
 	f.bareJob(first+"Sweeper,It plans the sweeping.,In use\n").exit(t, 0)
 	f.wantRecords(2)
 }
+
+func TestAChangedRowThatIsMarkedWaitsForItsOwnYes(t *testing.T) {
+	const heads, sweeper = "Name,Description,Status,Covert,Cleared,Classification\n", "Sweeper,It plans the sweeping.,In use,No,Yes,Public\n"
+	const columns = "columns: {Name: name, Description: summary, Status: status, Covert: unused, Cleared: unused, Classification: unused}\n"
+	f := startFolders(t)
+	f.bareJob(heads+"Mower,It plans the mowing.,In use,No,Yes,Public\n"+sweeper, mappingFlag(t, "public: yes\n"+columns)...).exit(t, 0)
+
+	for _, file := range []string{
+		heads + "Mower,It watches Tarvex.,In use,Yes,Yes,Public\n" + sweeper,
+		heads + "Mower,It watches Tarvex.,In use,No,No,Public\n" + sweeper,
+		heads + "Mower,It watches Tarvex.,In use,No,Yes,Police only\n" + sweeper,
+		heads + "Mower,It watches Tarvex.,Confidential,No,Yes,Public\n" + sweeper,
+		heads + "Mower,DO NOT PUBLISH - It watches Tarvex.,In use,No,Yes,Public\n" + sweeper,
+		"Confidential,,,,,\n" + heads + "Mower,It watches Tarvex.,In use,No,Yes,Public\n" + sweeper,
+	} {
+		t.Run("", func(t *testing.T) {
+			f := startFolders(t)
+			f.bareJob(heads+"Mower,It plans the mowing.,In use,No,Yes,Public\n"+sweeper, mappingFlag(t, "public: yes\n"+columns)...).exit(t, 0)
+			f.bareJob(file, "--confirm", "all").exit(t, 2, "Mower")
+			f.bareJob(file, "--confirm", "all").exit(t, 2, "Mower")
+			f.wantSupplier("dep/1", "Tarvex", false)
+		})
+	}
+
+	f.bareJob(heads+"Mower,We do not publish its plans.,In use,No,Yes,Public\n"+sweeper).exit(t, 0)
+	f.wantSupplier("dep/1", "its plans", true)
+}
+
+func TestAPlaceThatKeepsOnlyItsIDMayBeAWithheldOne(t *testing.T) {
+	const open = "Camera ID,Location,Latitude,Longitude\nC-1,Market,52.3731,4.8926\n"
+	f := startFolders(t)
+	asCameras := append(mappingFlag(t, "public: yes\nrows: places\ntype: camera_system\nname: Street cameras\n"), "--as", "cameras")
+	f.job(open+"C-2,Bridge,52.3702,4.8952\n", asCameras...).exit(t, 0)
+	withheld := camerasWith("sites: {label: Refuge}\nwithheld: {field_path: deployment.sites, reason: security}")
+	f.sign("publish", write(t, ".", "covert.yaml", []byte(withheld))).exit(t, 0)
+
+	f.job(open+"C-2,Refuge,52.3611,4.8811\n", append(asCameras, "--confirm", "all")...).exit(t, 2, "withh")
+	f.wantSupplier("dep/1", "Refuge", false)
+}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
@@ -63,27 +64,45 @@ func IsPrivateSheet(name string) bool {
 	return (&Column{Head: name}).Forbids() || isMark(name) || slices.ContainsFunc(tokens(name), isMark)
 }
 
-// IsProhibition reports whether a cell says nothing but "Do not publish" or the like.
-func IsProhibition(text string) bool { return len(text) <= longestMarking && isAmong(text, sureForbid) }
-
 // IsPrivateTitle reports whether a text that stands above or below some cells says that they are not for the public.
 func IsPrivateTitle(text string) bool { return IsPrivateSheet(text) || IsSecretMarking("", text) }
 
 var prohibitions = sync.OnceValue(func() []string { return strings.Split(sureForbid, ",") })
 
-// IsSecretMarking reports whether a cell under a head is nothing but a word such as "Secret" or "Do not publish", or
-// has one that stands alone between marks of punctuation. "Do not publish" and its like also count within a sentence.
-func IsSecretMarking(head, text string) bool {
-	isMark := func(r rune) bool { return strings.ContainsRune("-–—,;:.!()\n", r) }
-	for part := range strings.FieldsFuncSeq(text, isMark) {
-		if len(part) <= longestMarking && (isAmong(part, markings) || isAmong(part, sureForbid)) {
-			return !strings.Contains(strings.ToLower(text), "non-") // "Non-confidential" says the opposite.
+// mentionsProhibition reports whether a text has "Do not publish" or the like anywhere.
+func mentionsProhibition(text string) bool {
+	lower := strings.ToLower(text)
+	return slices.ContainsFunc(prohibitions(), func(phrase string) bool { return strings.Contains(lower, phrase) })
+}
+
+// HasProhibition reports whether such words stand alone in a text. "We do not publish names" forbids nothing.
+func HasProhibition(text string) bool {
+	return mentionsProhibition(text) && standsAlone(text, sureForbid)
+}
+
+// standsAlone reports whether a text has an item of a list between marks of punctuation.
+func standsAlone(text, list string) bool {
+	for part := range strings.FieldsFuncSeq(text, func(r rune) bool { return strings.ContainsRune("-–—,;:.!()\n", r) }) {
+		if len(part) <= longestMarking && isAmong(part, list) {
+			return true
 		}
 	}
-	if lower := strings.ToLower(text); slices.ContainsFunc(prohibitions(), func(phrase string) bool { return strings.Contains(lower, phrase) }) {
-		return true
+	return false
+}
+
+// IsSecretMarking reports whether a cell under a head is nothing but a word such as "Secret", has one that stands alone, or
+// has "Do not publish" or the like. A yes under a head that is such a word counts too.
+func IsSecretMarking(head, text string) bool {
+	if standsAlone(text, markings) || standsAlone(text, sureForbid) {
+		return !strings.Contains(strings.ToLower(text), "non-") // "Non-confidential" says the opposite.
 	}
-	return len(text) <= longestMarking && (isAmong(text, markings) || isAmong(text, looseMarkings) && hasAny(tokens(head), gradingStems))
+	if len(text) > longestMarking || text == "" {
+		return mentionsProhibition(text)
+	}
+	if isYes, _ := cell.YesNo(text); isYes { // What is neither says no yes.
+		return isAmong(head, markings) || isAmong(head, looseMarkings)
+	}
+	return mentionsProhibition(text) || isAmong(text, markings) || isAmong(text, looseMarkings) && hasAny(tokens(head), gradingStems)
 }
 
 // IsGrading reports whether a head asks how secret a row is, as "Marking" and "Classification" do.

@@ -1,54 +1,87 @@
 package update
 
-import "github.com/cityproof/cityproof/internal/drafting/mapping"
+import (
+	"slices"
 
-// This file notices a new row that is graded unlike all published ones. No list knows every town's word for
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"github.com/cityproof/cityproof/internal/register/cell"
+	"github.com/cityproof/cityproof/internal/register/table"
+)
+
+// This file notices a new or changed row that is graded unlike all published ones. No list knows every town's word for
 // "secret", and an empty cell may only mean that nobody has graded the row yet.
 
-// grades has the cells of the published rows in each private column that says how secret a row is, by its index.
+// grades has the cells of the published rows in each private column that may say how secret a row is, by its index.
 type grades map[int]map[string]bool
 
-// findGrades returns nil if a person ticks each new row, or if no row is published.
+// findGrades returns nil if a person sees each new and changed row, or if no row is published.
 func (c *comparison) findGrades() grades {
-	if c.log.HasPerson || !c.card.HasRecords() || !c.HasNewRows() {
+	if c.log.HasPerson || !c.card.HasRecords() || len(c.Rows) == 0 {
 		return nil
 	}
 
-	all := grades{}
+	all, rows := grades{}, c.settledRows()
 	m, t := c.in.Mapping, c.in.Table
 	for _, column := range m.Columns {
-		isUnread := column.To == mapping.Unused && mapping.IsGrading(column.Head) && !keepsRowsOut(m, column)
-		if col := t.Column(column.Head); col >= 0 && (isUnread || column.To == mapping.Publish && column.Forbids()) {
+		if col := t.Column(column.Head); col >= 0 && c.mayGrade(column, col) {
 			all[col] = map[string]bool{}
-		}
-	}
-
-	for _, p := range c.pairs {
-		if p.candidate == nil || p.system == nil {
-			continue
-		}
-		rows := []int{p.system.Row}
-		if c.isPlaces {
-			rows = nil
-			for _, s := range p.new {
-				if s.other != nil {
-					rows = append(rows, s.place.Row)
-				}
-			}
-		}
-		for col, cells := range all {
 			for _, row := range rows {
-				cells[mapping.ValueKey(t.Rows[row-1].Cell(col))] = true
+				all[col][mapping.ValueKey(t.Rows[row-1].Cell(col))] = true
 			}
 		}
 	}
 	return all
 }
 
-// isGradedOtherwise reports whether a new row has a grade that no published one has. The import itself reads
+// mayGrade reports whether a column may say how secret a row is. Any private one with only yes and no may, until a rule names another.
+func (c *comparison) mayGrade(column mapping.Column, col int) bool {
+	m := c.in.Mapping
+	if column.To != mapping.Unused || keepsRowsOut(m, column) {
+		return column.To == mapping.Publish && column.Forbids()
+	}
+
+	isOther := func(row table.Row) bool {
+		if row.Cell(col) == "" {
+			return false
+		}
+		_, err := cell.YesNoIn(row.Cell(col), c.opt.Language)
+		return err != nil
+	}
+	_, hasRule := m.RuleColumn()
+	return mapping.IsGrading(column.Head) || !hasRule && !slices.ContainsFunc(c.in.Table.Rows, isOther)
+}
+
+// settledRows returns the published rows that have not changed, or all if each has. They are counted from 1.
+func (c *comparison) settledRows() []int {
+	var rows []int
+	for _, p := range c.pairs {
+		switch {
+		case p.candidate == nil || p.system == nil:
+		case !c.isPlaces:
+			rows = append(rows, p.system.Row)
+		default:
+			for _, s := range p.new {
+				if s.other != nil {
+					rows = append(rows, s.place.Row)
+				}
+			}
+		}
+	}
+
+	isChanged := map[int]bool{}
+	for _, row := range c.Rows {
+		isChanged[row.Index] = isChanged[row.Index] || row.State == Changed
+	}
+	if same := slices.DeleteFunc(slices.Clone(rows), func(row int) bool { return isChanged[row] }); len(same) > 0 {
+		return same
+	}
+	return rows
+}
+
+// isGradedOtherwise reports whether a row has a grade that no settled one has. The import itself reads
 // the filled cells of a column such as "Confidential".
 func (t *tester) isGradedOtherwise(row Row) bool {
-	if row.State != New || row.IsList {
+	if row.IsList {
 		return false
 	}
 	for col, published := range t.grades {

@@ -12,7 +12,7 @@ import (
 // markings are those that stand beside a file's columns.
 type markings struct {
 	lines map[importer.Line]bool
-	// isNewTitle says that the file has gained a word such as "Confidential", which may be about any new row.
+	// isNewTitle says that the file has gained a word such as "Confidential", which may be about any new or changed row.
 	isNewTitle bool
 }
 
@@ -34,7 +34,7 @@ func (t *tester) isMarkedSecret(row Row) bool {
 	}
 
 	cells := t.in.Table.Rows[row.Index-1]
-	if row.State == New && (t.markings.isNewTitle || t.markings.lines[lineOf(cells)]) {
+	if t.markings.isNewTitle || t.markings.lines[lineOf(cells)] {
 		return true
 	}
 
@@ -44,7 +44,7 @@ func (t *tester) isMarkedSecret(row Row) bool {
 	}
 	// Other public cells may well say "Restricted" or "Covert" of a system.
 	isMarkedInPublic := func(c usedColumn) bool {
-		return row.State == New && (c.to == mapping.Status || mapping.IsProhibition(cells.Cell(c.index))) && isMarked(c.index)
+		return c.index != ruled && mapping.HasProhibition(cells.Cell(c.index)) || c.to == mapping.Status && isMarked(c.index)
 	}
 	return slices.ContainsFunc(t.unused, func(c privateColumn) bool { return isMarked(c.index) }) || slices.ContainsFunc(t.used, isMarkedInPublic)
 }

@@ -205,6 +205,11 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 		return Adopted, nil
 	}
 
+	if isReused := a.row.State == Changed && a.row.IsPlace && a.isNew; isReused && t.others.withholding(false) != nil {
+		a.row.Like = t.others.withholding(false).Key()
+		return MayBeWithheld, nil
+	}
+
 	// A declined row may have a published row's id, and so stand for a change of that record under any name.
 	if isRenamed := a.row.State == Changed && a.pair != nil && a.marks.all != nil; isRenamed && t.missingDeclined() != nil {
 		return MayBeRenamed, nil

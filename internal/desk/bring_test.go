@@ -87,7 +87,7 @@ func (o *workplace) hasNoDraft() {
 func TestDeskAccountsForEveryRowBeforeDraftsAndBeforeSigning(t *testing.T) {
 	t.Parallel()
 	o := startDesk(t, false)
-	b := o.upload("list.csv", "Our systems\nName;Start;Secret\n\"Bridge\ncontrol\";soon;x\n;2020;y\nLock;2021;z\nLock;2021;z\n")
+	b := o.upload("list.csv", "Our systems\nName;Start;Secret\n\"Bridge\ncontrol\";soon;w\n;2020;y\nLock;2021;z\nLock;2021;z\n")
 	account := []string{"Rows read4", "Rows used2", "Rows left out2", "without a name (1)line 5", "the same as an earlier row (1)line 7",
 		"line 3 Start: soon", "titles (1)line 1", "Columns that are not published: “Secret”"}
 	shows := func(b *tab) {

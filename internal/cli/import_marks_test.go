@@ -189,8 +189,12 @@ func TestATitleThatATableAlwaysHadHoldsNoRow(t *testing.T) {
 func TestAChangedRowThatIsMarkedWaitsForItsOwnYes(t *testing.T) {
 	const heads, sweeper = "Name,Description,Status,Covert,Cleared,Classification\n", "Sweeper,It plans the sweeping.,In use,No,Yes,Public\n"
 	const columns = "columns: {Name: name, Description: summary, Status: status, Covert: unused, Cleared: unused, Classification: unused}\n"
-	f := startFolders(t)
-	f.bareJob(heads+"Mower,It plans the mowing.,In use,No,Yes,Public\n"+sweeper, mappingFlag(t, "public: yes\n"+columns)...).exit(t, 0)
+	publish := func(t *testing.T) *folders {
+		t.Helper()
+		f := startFolders(t)
+		f.bareJob(heads+"Mower,It plans the mowing.,In use,No,Yes,Public\n"+sweeper, mappingFlag(t, "public: yes\n"+columns)...).exit(t, 0)
+		return f
+	}
 
 	for _, file := range []string{
 		heads + "Mower,It watches Tarvex.,In use,Yes,Yes,Public\n" + sweeper,
@@ -201,14 +205,14 @@ func TestAChangedRowThatIsMarkedWaitsForItsOwnYes(t *testing.T) {
 		"Confidential,,,,,\n" + heads + "Mower,It watches Tarvex.,In use,No,Yes,Public\n" + sweeper,
 	} {
 		t.Run("", func(t *testing.T) {
-			f := startFolders(t)
-			f.bareJob(heads+"Mower,It plans the mowing.,In use,No,Yes,Public\n"+sweeper, mappingFlag(t, "public: yes\n"+columns)...).exit(t, 0)
+			f := publish(t)
 			f.bareJob(file, "--confirm", "all").exit(t, 2, "Mower")
 			f.bareJob(file, "--confirm", "all").exit(t, 2, "Mower")
 			f.wantSupplier("dep/1", "Tarvex", false)
 		})
 	}
 
+	f := publish(t)
 	f.bareJob(heads+"Mower,We do not publish its plans.,In use,No,Yes,Public\n"+sweeper).exit(t, 0)
 	f.wantSupplier("dep/1", "its plans", true)
 }

@@ -198,6 +198,7 @@ func TestAChangedRowThatIsMarkedWaitsForItsOwnYes(t *testing.T) {
 
 	for _, file := range []string{
 		heads + "Mower,It watches Tarvex.,In use,Yes,Yes,Public\n" + sweeper,
+		heads + "Mower,It watches Tarvex.,In use,No,Yes - do not publish yet,Public\n" + sweeper,
 		heads + "Mower,It watches Tarvex.,In use,No,No,Public\n" + sweeper,
 		heads + "Mower,It watches Tarvex.,In use,No,Yes,Police only\n" + sweeper,
 		heads + "Mower,It watches Tarvex.,Confidential,No,Yes,Public\n" + sweeper,

@@ -96,13 +96,16 @@ func IsSecretMarking(head, text string) bool {
 	if standsAlone(text, markings) || standsAlone(text, sureForbid) {
 		return !strings.Contains(strings.ToLower(text), "non-") // "Non-confidential" says the opposite.
 	}
+	if mentionsProhibition(text) {
+		return true
+	}
 	if len(text) > longestMarking || text == "" {
-		return mentionsProhibition(text)
+		return false
 	}
 	if isYes, _ := cell.YesNo(text); isYes { // What is neither says no yes.
 		return isAmong(head, markings) || isAmong(head, looseMarkings)
 	}
-	return mentionsProhibition(text) || isAmong(text, markings) || isAmong(text, looseMarkings) && hasAny(tokens(head), gradingStems)
+	return isAmong(text, markings) || isAmong(text, looseMarkings) && hasAny(tokens(head), gradingStems)
 }
 
 // IsGrading reports whether a head asks how secret a row is, as "Marking" and "Classification" do.

@@ -205,9 +205,11 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 		return Adopted, nil
 	}
 
-	if isReused := a.row.State == Changed && a.row.IsPlace && a.isNew; isReused && t.others.withholding(false) != nil {
-		a.row.Like = t.others.withholding(false).Key()
-		return MayBeWithheld, nil
+	if a.row.State == Changed && a.row.IsPlace && a.isNew { // It agrees with its place in only one of id, point and name.
+		if r := t.others.withholding(false); r != nil {
+			a.row.Like = r.Key()
+			return MayBeWithheld, nil
+		}
 	}
 
 	// A declined row may have a published row's id, and so stand for a change of that record under any name.

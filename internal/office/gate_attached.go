@@ -1,12 +1,14 @@
 package office
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"path"
 	"slices"
 	"strings"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
@@ -33,17 +35,27 @@ func attachedTables(plan *Plan) (all []attachedTable) {
 	for _, p := range plan.ToSend() {
 		isUrgent := urgentAmong(p.Unsigned)
 		for _, d := range p.Unsigned {
-			if _, hasOrigin := assumption.OriginOf(d); hasOrigin || p.Copies || p.Run != nil || p.signed != nil || isUrgent(d) {
+			if p.Copies || p.signed != nil || isUrgent(d) {
 				continue
 			}
 			for _, f := range d.Files {
-				if ending := strings.ToLower(strings.TrimPrefix(path.Ext(f.Name), ".")); f.Content == nil && slices.Contains(table.Endings(), ending) {
+				ending := strings.ToLower(strings.TrimPrefix(path.Ext(f.Name), "."))
+				if f.Content == nil && slices.Contains(table.Endings(), ending) && !isListOfImport(p, d, f) {
 					all = append(all, attachedTable{p, d, f})
 				}
 			}
 		}
 	}
 	return all
+}
+
+// isListOfImport reports whether an import has saved a file with its draft's places, or with their details.
+func isListOfImport(p *Part, d *draft.Draft, f draft.File) bool {
+	_, hasOrigin := assumption.OriginOf(d)
+	return (hasOrigin || p.Run != nil) && slices.ContainsFunc(d.Body.GetAttachments(), func(a *declarationv1.Attachment) bool {
+		isFile := bytes.Equal(a.GetSha256(), f.SHA256[:]) || bytes.Equal(a.GetPart().GetSha256(), f.SHA256[:])
+		return isFile && (a.Places != nil || declaration.IsDetails(a))
+	})
 }
 
 // objectToAttached adds a problem for a table of which something may be private, unless somebody has allowed that file.
@@ -66,42 +78,45 @@ func (g *gate) objectToAttached(a attachedTable) {
 
 // doubtOfAttached says why something of a file may be private, or returns "".
 func (g *gate) doubtOfAttached(a attachedTable, content []byte) string {
-	if i := slices.IndexFunc(g.cards, func(c *update.Card) bool { return isFileOf(c, content) }); i >= 0 {
+	how := table.Options{ReadGeoPackage: g.Workspace.ReadGeoPackage}
+	if i := slices.IndexFunc(g.cards, func(c *update.Card) bool { return isFileOf(c, content, how) }); i >= 0 {
 		return fmt.Sprintf("has the columns of the table %q", g.cards[i].Name)
 	}
 
-	d, sheets := a.draft, sheetsOf(content, table.Options{})
-	switch {
+	switch d := a.draft; {
 	case slices.Contains(d.FilesOfPlaces, a.file.SHA256) && (d.Unused != nil || d.PrivateSites != nil || d.Body.GetWithheld() != nil):
 		return "is the file of places, of which the record does not publish everything"
-	case sheets != nil && declaration.WithholdsSites(d.Body):
+	case declaration.WithholdsSites(d.Body) && mayRead(content, how, func(*table.Table) bool { return true }):
 		return "is a table, and the record withholds its places"
-	case slices.ContainsFunc(sheets, hidesCells):
+	case mayRead(content, how, hidesCells):
 		return "has hidden rows, columns or sheets"
 	}
 	return ""
 }
 
 // isFileOf reports whether a file has the columns that a card's table uses.
-func isFileOf(c *update.Card, content []byte) bool {
+func isFileOf(c *update.Card, content []byte, how table.Options) bool {
 	m := c.Suggested().Sealed()
-	how := table.Options{Encoding: m.Encoding, Known: func(header string) bool { return m.ColumnLike(header) != nil }}
-	return slices.ContainsFunc(m.Columns, func(c mapping.Column) bool { return c.IsUsed() }) && slices.ContainsFunc(sheetsOf(content, how), m.FindsColumns)
+	how.Known = func(header string) bool { return m.ColumnLike(header) != nil }
+	return slices.ContainsFunc(m.Columns, func(c mapping.Column) bool { return c.IsUsed() }) && mayRead(content, how, m.FindsColumns)
 }
 
-// sheetsOf returns a file's table, or each one that a workbook may mean. A file that is no table has none.
-func sheetsOf(content []byte, how table.Options) (all []*table.Table) {
+// mayRead reports whether a file has such a table, in any sheet or encoding that it may mean.
+func mayRead(content []byte, how table.Options, is func(*table.Table) bool) bool {
 	t, err := table.Read(content, how)
-	if err == nil {
-		return []*table.Table{t}
+	several, isOpen := errors.AsType[*table.AmbiguousError](err)
+	if !isOpen {
+		return err == nil && is(t)
 	}
-	if several, ok := errors.AsType[*table.AmbiguousError](err); ok && several.Setting == "sheet" && how.Sheet == "" {
-		for _, reading := range several.Readings {
-			how.Sheet = reading.Value
-			all = append(all, sheetsOf(content, how)...)
-		}
+
+	setting := &how.Sheet
+	if several.Setting == "encoding" {
+		setting = &how.Encoding
 	}
-	return all
+	return *setting == "" && slices.ContainsFunc(several.Readings, func(r table.Reading) bool {
+		*setting = r.Value
+		return mayRead(content, how, is)
+	})
 }
 
 func hidesCells(t *table.Table) bool {

@@ -363,3 +363,13 @@ func TestAssessmentOfAnotherSystemIsNoPartOfARow(t *testing.T) {
 		}
 	}
 }
+
+func TestATypedCameraWithoutADataUseIsAskedEachQuestionOnce(t *testing.T) {
+	for senses, records := range map[string]int{"no": 1, "incidentally": 2, "yes": 2} {
+		o := &officer{T: t, Batch: &Batch{city: newCity()}}
+		o.open([]byte("deployment: weir\ntype: camera_system\nsenses_people: " + senses + "\n"))
+		if mistakes := o.finish(); len(mistakes) > 0 || len(o.Drafts) < records || records == 1 && o.has("data_use") {
+			t.Errorf("senses_people: %s: mistakes %v in\n%s", senses, mistakes, o.Format())
+		}
+	}
+}

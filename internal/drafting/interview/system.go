@@ -125,11 +125,17 @@ func (b *Batch) cameraPage() *Page {
 		option("blurred", sees+"yes deployment.tech="+blurred+" data_use.identifiability=identifiable"),
 		option("small", small))
 	can := b.ask("can", "deployment.capabilities", "DPV_AI:FaceRecognition", plates, "DPV_AI:EmotionRecognition", "LOCAL:crowd_counting", "LOCAL:traffic_counting")
-	seen := "data_use.retention[0].mode"
-	if b.imported() { // A file may give the retention, which says nothing about recognising faces.
-		seen = "deployment.senses_people"
+	seen, kept := "data_use.retention[0].mode", b.retention()
+	switch {
+	case b.imported(): // A file may give the retention, which says nothing about recognising faces.
+		seen = faces.path
+	case b.Changes() || b.has("data_use") || !b.has(faces.path):
+	case b.isWatching(): // A typed draft lacks its data use, which only an answer about faces makes.
+		faces.path, faces.mends = "data_use", []string{faces.path, "deployment.data_uses"}
+	default:
+		seen, kept = faces.path, nil
 	}
-	return b.page("sees", slices.Concat([]*Question{faces, b.orNone(can, seen)}, b.retention())...)
+	return b.page("sees", slices.Concat([]*Question{faces, b.orNone(can, seen)}, kept)...)
 }
 
 func (b *Batch) sensorPage() *Page {

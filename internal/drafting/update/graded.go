@@ -14,20 +14,25 @@ import (
 // grades has the cells of the published rows in each private column that may say how secret a row is, by its index.
 type grades map[int]map[string]bool
 
-// findGrades returns nil if a person sees each new and changed row, or if no row is published.
+// findGrades returns nil if a person sees each new and changed row, if no row is published, or if no column grades rows.
 func (c *comparison) findGrades() grades {
 	if c.log.HasPerson || !c.card.HasRecords() || len(c.Rows) == 0 {
 		return nil
 	}
 
-	all, rows := grades{}, c.settledRows()
-	m, t := c.in.Mapping, c.in.Table
+	all, m, t := grades{}, c.in.Mapping, c.in.Table
 	for _, column := range m.Columns {
 		if col := t.Column(column.Head); col >= 0 && c.mayGrade(column, col) {
 			all[col] = map[string]bool{}
-			for _, row := range rows {
-				all[col][mapping.ValueKey(t.Rows[row-1].Cell(col))] = true
-			}
+		}
+	}
+	if len(all) == 0 {
+		return nil
+	}
+
+	for _, row := range c.settledRows() {
+		for col, published := range all {
+			published[mapping.ValueKey(t.Rows[row-1].Cell(col))] = true
 		}
 	}
 	return all

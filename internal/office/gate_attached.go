@@ -52,9 +52,8 @@ func attachedTables(plan *Plan) (all []attachedTable) {
 // isListOfImport reports whether an import has saved a file with its draft's places, or with their details.
 func isListOfImport(p *Part, d *draft.Draft, f draft.File) bool {
 	_, hasOrigin := assumption.OriginOf(d)
-	return (hasOrigin || p.Run != nil) && slices.ContainsFunc(d.Body.GetAttachments(), func(a *declarationv1.Attachment) bool {
-		isFile := bytes.Equal(a.GetSha256(), f.SHA256[:]) || bytes.Equal(a.GetPart().GetSha256(), f.SHA256[:])
-		return isFile && (a.Places != nil || declaration.IsDetails(a))
+	return (hasOrigin || p.Run != nil) && slices.ContainsFunc(declaration.Joined(d.Body).GetAttachments(), func(a *declarationv1.Attachment) bool {
+		return bytes.Equal(a.GetSha256(), f.SHA256[:]) && (a.Places != nil || declaration.IsDetails(a))
 	})
 }
 

@@ -60,6 +60,11 @@ func TestI2KilledBetweenCommitSignAndPublish(t *testing.T) {
 	p := newPlace(t)
 	w := p.witness()
 	state := filepath.Join(p.nodeDir, "state")
+	// The node also syncs this directory whenever it saves its list of conditions, and strace can't tell that from a
+	// swap. A folder in the way lets that saving fail before it touches the directory, and the node goes on.
+	if err := os.MkdirAll(filepath.Join(state, "conditions.json.new", "taken"), 0o700); err != nil {
+		t.Fatal(err)
+	}
 	size, next := int64(0), uint32(1)
 	for _, at := range []struct {
 		before, calls, path string
@@ -117,6 +122,9 @@ func TestI2KilledBetweenCommitSignAndPublish(t *testing.T) {
 		w.oneHistory(n)
 		n.kill()
 		size, next = size+1, next+1
+	}
+	if _, err := os.Stat(filepath.Join(state, "conditions.json")); err == nil {
+		t.Error("the node has saved its conditions, so a kill may have come outside a swap")
 	}
 	if len(w.seen) < 6 {
 		t.Errorf("checkpoints of %d sizes were seen, want 6", len(w.seen))

@@ -16,6 +16,7 @@ type odsReader struct {
 	style       string                   // the name of the style being read
 	dataStyles  map[string]string        // by the name of a cell's style
 	hiddenStyle map[string]bool          // by the name of a sheet's style
+	styles      odsStyles
 	spreadsheet bool
 	sheets      []*sheet
 	skipped     int // the depth inside something that is no cell's text, such as a comment
@@ -31,6 +32,10 @@ type odsReader struct {
 	paragraphs   int
 	inText       int
 	shown        []byte // the cell's text
+
+	rowCellStyle string   // the name of the style that the row gives to its cells
+	runs         []odsRun // the cell and the open elements of its text; empty if no style has paint
+	textPaint    paint    // of the cell's text so far
 }
 
 func readODS(a *archive) (*book, error) {
@@ -49,9 +54,10 @@ func readODS(a *archive) (*book, error) {
 		dates:       map[string]*numberFormat{},
 		dataStyles:  map[string]string{},
 		hiddenStyle: map[string]bool{},
+		styles:      odsStyles{byName: map[styleName]*odsStyle{}},
 	}
 	if a.parts["styles.xml"] != nil {
-		if err := a.walk("styles.xml", visitor{start: r.startStyle}); err != nil {
+		if err := a.walk("styles.xml", visitor{start: r.startStyle, end: r.styles.end}); err != nil {
 			return nil, err
 		}
 	}
@@ -65,6 +71,7 @@ func readODS(a *archive) (*book, error) {
 }
 
 func (r *odsReader) startStyle(name string, attrs attributes) error {
+	r.styles.start(&r.packer, name, attrs)
 	switch name {
 	case "style":
 		r.style = attrs.get("name")
@@ -111,6 +118,9 @@ func (r *odsReader) start(name string, attrs attributes) error {
 		r.skipped++
 	case r.cell != nil:
 		r.startInCell(name, attrs)
+		if r.skipped == 0 {
+			r.startRun(name, attrs)
+		}
 	case name == "shapes" || name == "dde-links" || name == "tracked-changes" || name == "table" && r.sheet != nil:
 		r.skipped = 1
 	case name == "table":
@@ -122,20 +132,24 @@ func (r *odsReader) start(name string, attrs attributes) error {
 		r.line, r.added, r.columnStyles = 1, 0, nil
 	case r.sheet == nil:
 	case name == "table-column":
+		first := len(r.columnStyles)
 		for range min(repeat(attrs, "number-columns-repeated"), sheetColumns-len(r.columnStyles)) {
 			r.hiddenColumns[len(r.columnStyles)] = isCollapsed(attrs)
 			r.columnStyles = append(r.columnStyles, attrs.get("default-cell-style-name"))
 		}
+		r.paint.addColumns(&r.packer, first, len(r.columnStyles)-1, r.styles.cellStyle(attrs.get("default-cell-style-name")).paint())
 	case name == "table-row":
 		r.col, r.rowErrors = 0, len(r.errors)
 		r.rowRepeat = repeat(attrs, "number-rows-repeated")
 		r.rowHidden = isCollapsed(attrs)
+		r.paintRow(attrs)
 	case name == "table-cell" || name == "covered-table-cell":
 		r.cell = attrs
 		if attrs == nil {
 			r.cell = attributes{}
 		}
 		r.shown, r.paragraphs = r.shown[:0], 0
+		r.startCellPaint()
 	}
 	return r.err
 }
@@ -151,7 +165,7 @@ func (r *odsReader) startInCell(name string, attrs attributes) {
 	case r.inText == 0 || name == "annotation" || name == "ruby-text":
 		r.skipped = 1
 		if name == "annotation" {
-			r.addComment(&r.packer, r.line)
+			r.addComment(&r.packer, r.line, r.col)
 		}
 	case name == "a":
 		r.addLink(&r.packer, r.line, r.col, attrs.get("href"))
@@ -167,6 +181,7 @@ func (r *odsReader) startInCell(name string, attrs attributes) {
 func (r *odsReader) text(text []byte) {
 	if r.inText > 0 && r.skipped == 0 && len(r.shown) <= maxToken {
 		r.shown = append(r.shown, text...)
+		r.paintRun(text)
 	}
 }
 
@@ -175,7 +190,9 @@ func (r *odsReader) end(name string) error {
 	case r.skipped > 0:
 		r.skipped--
 	case r.sheet == nil:
+		return r.styles.end(name)
 	case r.inText > 0:
+		r.endRun()
 		if name == "p" || name == "h" {
 			r.inText--
 		}
@@ -208,6 +225,7 @@ func (r *odsReader) endCell() {
 			r.put(r.col+i, text)
 		}
 	}
+	r.paintCells(n)
 	r.col += n
 }
 
@@ -257,6 +275,7 @@ func (r *odsReader) value() (text []byte, failed bool) {
 // is repeated a million times, which costs nothing here.
 func (r *odsReader) endRow() {
 	r.countRowRead()
+	r.paint.endLines(&r.packer, r.line, r.line+r.rowRepeat-1)
 	failures := r.errors[r.rowErrors:]
 	if len(r.spans) > 0 || len(failures) > 0 {
 		if r.rowRepeat > MaxRows && r.err == nil {

@@ -29,6 +29,8 @@ type Row struct {
 	cells string
 	// covered has the cells of hidden columns that are not read, in the same form.
 	covered string
+	// look is nil for "". Rows that look alike share it.
+	look *string
 	// keyed is set for JSON, where an empty cell is stored to show that its key was there.
 	keyed bool
 	// hidden is set while a sheet is read, for a row that the sheet hides.

@@ -17,7 +17,13 @@ type sheet struct {
 	merges        []merge
 	errors        []CellError
 	links         []Link
-	comments      []Comment
+	comments      []cellPlace
+	paint         sheetPaint
+
+	// These lead from a cell of the table back to its paint.
+	isTurned    bool
+	keptColumns []int // what each column was before dropIdleColumns, if that has dropped any
+	places      []int // each column's index in the table, or -1 if it is hidden; join sets it
 
 	// arrange sets these, and leaves only the table's rows in rows.
 	headerRow int
@@ -29,6 +35,9 @@ type sheet struct {
 // A merge is a range of merged cells. Lines count from 1 and columns from 0; both ends are in it.
 type merge struct{ top, bottom, first, last int }
 
+// A cellPlace is a line, from 1, and a column, from 0.
+type cellPlace struct{ line, col int }
+
 // add ends a line with the cells that p has collected.
 func (s *sheet) add(p *packer, line int, hidden bool) {
 	p.countLine()
@@ -39,9 +48,9 @@ func (s *sheet) add(p *packer, line int, hidden bool) {
 	}
 }
 
-func (s *sheet) addComment(p *packer, line int) {
+func (s *sheet) addComment(p *packer, line, col int) {
 	if p.spend(recordSize) {
-		s.comments = append(s.comments, Comment{line, s.name})
+		s.comments = append(s.comments, cellPlace{line, col})
 	}
 }
 
@@ -56,7 +65,8 @@ func (s *sheet) fillMerges(p *packer, readsHidden bool) {
 	slices.SortStableFunc(s.merges, func(a, b merge) int { return cmp.Compare(a.top, b.top) })
 	type open struct {
 		merge
-		text string
+		text  string
+		paint paint
 	}
 	var active []open
 	next := 0
@@ -67,7 +77,7 @@ func (s *sheet) fillMerges(p *packer, readsHidden bool) {
 			m := s.merges[next]
 			isRead := readsHidden || !r.hidden && !s.hiddenColumns[m.first]
 			if m.top == r.Line && r.Cell(m.first) != "" && isRead {
-				active = append(active, open{m, r.Cell(m.first)})
+				active = append(active, open{m, r.Cell(m.first), s.paint.at(m.top, m.first)})
 			}
 		}
 		if len(active) == 0 {
@@ -78,7 +88,11 @@ func (s *sheet) fillMerges(p *packer, readsHidden bool) {
 			for col := o.first; col <= o.last && p.err == nil; col++ {
 				p.putString(col, o.text)
 			}
+			if !s.paint.isPlain() {
+				s.paint.merged.addCells(p, o.first, o.last, o.paint)
+			}
 		}
+		s.paint.merged.endLines(p, r.Line, r.Line, rowStyle{})
 		for col, text := range r.All() {
 			p.putString(col, text)
 		}
@@ -209,6 +223,7 @@ func fromSheets(container string, sheets []*sheet, p *packer, opt Options) (*Tab
 	if err != nil {
 		return nil, err
 	}
+	t.setLooks(used)
 	t.Container = container
 	t.Sheets = list
 	for _, s := range alikeSheets(used, sheets) {
@@ -253,7 +268,7 @@ func (s *sheet) turn(p *packer, opt Options) bool {
 		return false
 	}
 	old := *s
-	*s = sheet{name: s.name, hidden: s.hidden, errors: s.errors, links: s.links}
+	*s = sheet{name: s.name, hidden: s.hidden, errors: s.errors, links: s.links, paint: s.paint, isTurned: true}
 	for i, r := range old.rows {
 		p.spent -= len(r.cells) // they were counted when they were read
 		p.add(r.Line-1, []byte(heads[i]))
@@ -270,6 +285,9 @@ func (s *sheet) turn(p *packer, opt Options) bool {
 		for i, c := range cells {
 			cells[i].Line, cells[i].Column = c.Column+1, max(c.Line-1, 0)
 		}
+	}
+	for _, c := range old.comments {
+		s.comments = append(s.comments, cellPlace{c.col + 1, c.line - 1})
 	}
 	return true
 }
@@ -387,6 +405,7 @@ func join(sheets []*sheet, opt Options) (*Table, error) {
 			return nil, errRows
 		}
 		s.moveCells(to, opt)
+		s.places = to
 		for _, l := range s.links {
 			if i, isRow := s.rowAt(l.Line); isRow && l.Column < len(to) {
 				l.Column = to[l.Column]
@@ -412,7 +431,9 @@ func join(sheets []*sheet, opt Options) (*Table, error) {
 			t.Rows = append(t.Rows, s.rows...)
 		}
 		t.Left = append(t.Left, s.left...)
-		t.Comments = append(t.Comments, s.comments...)
+		for _, c := range s.comments {
+			t.Comments = append(t.Comments, Comment{c.line, s.name})
+		}
 	}
 	nameColumns(t.Columns)
 	return t, nil

@@ -25,6 +25,7 @@ func (s *sheet) dropIdleColumns(opt Options) error {
 		if line > 0 {
 			s.hiddenColumns[len(to)] = s.hiddenColumns[col]
 			to[col], last = len(to), col
+			s.keptColumns = append(s.keptColumns, col)
 		}
 	}
 	if len(to) > MaxColumns {

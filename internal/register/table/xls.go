@@ -260,7 +260,8 @@ func (r *xlsReader) readSheet(s *sheet, offset int) {
 				s.addMerge(&r.packer, merge{r.number(2) + 1, r.number(2) + 1, r.number(2), r.number(2)})
 			}
 		case xlsNote:
-			s.addComment(&r.packer, r.number(2)+1)
+			line := r.number(2) + 1
+			s.addComment(&r.packer, line, r.number(2))
 		case xlsHLink:
 			const urlMoniker = "\xe0\xc9\xea\x79\xf9\xba\xce\x11\x8c\x82\x00\xaa\x00\x4b\xa9\x0b"
 			line, col := r.number(2)+1, r.skip(2).number(2)

@@ -2,9 +2,12 @@ package table
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"path"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -27,6 +30,10 @@ type workbook struct {
 	formats  []numberFormat // by style
 	shared   []byte         // all shared strings
 	ends     []uint32       // of each in shared
+
+	palette    palette
+	paints     []paint          // by style
+	sharedRuns map[int]runPaint // of the shared strings that have fonts of their own
 }
 
 type relation struct{ kind, part string }
@@ -87,7 +94,7 @@ func readXLSX(a *archive) (*book, error) {
 	if err != nil {
 		return nil, err
 	}
-	w := &workbook{archive: a, packer: packer{isWide: true}}
+	w := &workbook{archive: a, packer: packer{isWide: true}, palette: defaultPalette, sharedRuns: map[int]runPaint{}}
 	var sheets []*sheet
 	var parts []relation
 	err = a.walk(main, visitor{start: func(name string, attrs attributes) error {
@@ -107,6 +114,7 @@ func readXLSX(a *archive) (*book, error) {
 	if err != nil {
 		return nil, err
 	}
+	w.readTheme(partOfKind(relations, "theme"))
 	if err := w.readStyles(partOfKind(relations, "styles")); err != nil {
 		return nil, err
 	}
@@ -117,7 +125,7 @@ func readXLSX(a *archive) (*book, error) {
 		if parts[i].part == "" && s.hidden {
 			continue // a module of macros
 		}
-		r := &sheetReader{workbook: w, sheet: s, targets: map[string]string{}}
+		r := &sheetReader{workbook: w, sheet: s, richText: richText{colours: &w.palette}, targets: map[string]string{}}
 		if err := r.readPart(parts[i].part); err != nil {
 			return nil, fmt.Errorf("sheet %q: %w", clip(s.name), err)
 		}
@@ -132,21 +140,25 @@ func (w *workbook) readStyles(part string) error {
 	const maxStyles = 1 << 20 // Excel allows 65,490
 	custom := map[int]numberFormat{}
 	var ids []int
+	var painted paintStyles
 	section := ""
 	err := w.walk(part, visitor{start: func(name string, attrs attributes) error {
 		id, _ := strconv.Atoi(attrs.get("numFmtId")) // without one, it is 0: General
 		switch {
-		case len(ids)+len(custom) > maxStyles:
+		case max(len(ids)+len(custom), len(painted.fonts)+len(painted.fills)) > maxStyles:
 			return fmt.Errorf("the workbook has more styles than the limit of %d", maxStyles)
-		case name == "numFmts" || name == "cellXfs" || name == "cellStyleXfs" || name == "dxfs":
+		case name == "numFmts" || name == "cellXfs" || name == "cellStyleXfs" || name == "dxfs",
+			name == "fonts" || name == "fills" || name == "borders" || name == "indexedColors":
 			section = name
 		case name == "numFmt" && section == "numFmts":
 			custom[id] = parseFormat(attrs.get("formatCode"))
 		case name == "xf" && section == "cellXfs":
 			ids = append(ids, id)
 		}
+		painted.start(section, name, attrs, &w.palette)
 		return nil
 	}})
+	w.paints = painted.paints(&w.palette)
 	for _, id := range ids {
 		format, ok := custom[id]
 		if !ok {
@@ -161,6 +173,11 @@ func (w *workbook) readStyles(part string) error {
 type richText struct {
 	buf            []byte
 	open, phonetic bool
+
+	colours *palette
+	font    font // of the run being read,
+	hasFont bool // if it has one
+	runs    runPaint
 }
 
 func (t *richText) mark(name string, open bool) {
@@ -169,12 +186,15 @@ func (t *richText) mark(name string, open bool) {
 		t.open = open
 	case "rPh":
 		t.phonetic = open
+	case "r":
+		t.hasFont = false
 	}
 }
 
 func (t *richText) text(text []byte) {
 	if t.open && !t.phonetic && len(t.buf) <= maxToken {
 		t.buf = append(t.buf, text...)
+		t.paintRun(text)
 	}
 }
 
@@ -209,10 +229,11 @@ func (w *workbook) readShared(part string) error {
 	if w.parts[strings.ToLower(part)] == nil {
 		return nil
 	}
-	var t richText
+	t := richText{colours: &w.palette}
 	return w.walk(part, visitor{
-		start: func(name string, _ attributes) error {
+		start: func(name string, attrs attributes) error {
 			t.mark(name, true)
+			t.startRun(name, attrs)
 			return nil
 		},
 		text: t.text,
@@ -221,8 +242,12 @@ func (w *workbook) readShared(part string) error {
 			if name != "si" {
 				return nil
 			}
+			if t.runs.usesOwnFont {
+				w.sharedRuns[len(w.ends)] = t.runs
+			}
+			t.runs = runPaint{}
 			text, err := t.take()
-			if len(w.shared)+len(text)+4*len(w.ends) > MaxBytes {
+			if len(w.shared)+len(text)+4*len(w.ends)+recordSize*len(w.sharedRuns) > MaxBytes {
 				return errText
 			}
 			w.shared = append(w.shared, text...)
@@ -241,6 +266,7 @@ type sheetReader struct {
 	rowHidden   bool
 	col         int
 	kind        string
+	style       int
 	format      numberFormat
 	formula     []byte // "=" and the formula, if the cell has one
 	inFormula   bool
@@ -251,35 +277,39 @@ type sheetReader struct {
 }
 
 func (r *sheetReader) readPart(part string) error {
-	comments := ""
+	comments := map[string]string{} // the parts, by their kind
 	// Without sound relations only the links are lost, and a limit that was passed stays in r.err.
 	_ = r.walk(relationsOf(part), visitor{start: func(_ string, attrs attributes) error {
 		id, target := attrs.get("Id"), attrs.get("Target")
 		r.targets[id] = target
-		if path.Base(attrs.get("Type")) == "comments" {
-			comments = partAt(part, target)
+		if kind := path.Base(attrs.get("Type")); kind == "comments" || kind == "threadedComment" {
+			comments[kind] = partAt(part, target)
 		}
 		r.spend(recordSize + len(id) + len(target))
 		return r.err
 	}})
-	if comments != "" {
-		if err := r.walk(comments, visitor{start: r.startComment}); err != nil {
+	for _, kind := range slices.Sorted(maps.Keys(comments)) {
+		if err := r.walk(comments[kind], visitor{start: r.startComment}); err != nil {
 			return err
 		}
 	}
+	// A thread names its cell in each reply, and Excel saves it as an old comment too.
+	slices.SortFunc(r.comments, func(a, b cellPlace) int { return cmp.Or(cmp.Compare(a.line, b.line), a.col-b.col) })
+	r.comments = slices.Compact(r.comments)
 	return r.walk(part, visitor{r.start, r.text, r.end})
 }
 
 func (r *sheetReader) startComment(name string, attrs attributes) error {
-	if name == "comment" {
-		_, line := parseReference(attrs.get("ref"))
-		r.addComment(&r.packer, line)
+	if name == "comment" || name == "threadedComment" {
+		col, line := parseReference(attrs.get("ref"))
+		r.addComment(&r.packer, line, col)
 	}
 	return r.err
 }
 
 func (r *sheetReader) start(name string, attrs attributes) error {
 	r.mark(name, true)
+	r.startRun(name, attrs)
 	switch name {
 	case "c":
 		r.col++
@@ -290,12 +320,10 @@ func (r *sheetReader) start(name string, attrs attributes) error {
 		}
 		r.kind, r.format = attrs.get("t"), numberFormat{}
 		r.formula, r.buf, r.hasValue, r.isInline = r.formula[:0], r.buf[:0], false, false
-		style := 0
-		if s := attrs.get("s"); s != "" {
-			style, _ = strconv.Atoi(s) // a style that is no number is the first
-		}
-		if style >= 0 && style < len(r.formats) {
-			r.format = r.formats[style]
+		r.runs = runPaint{}
+		r.style = styleNumber(attrs.get("s"))
+		if r.style >= 0 && r.style < len(r.formats) {
+			r.format = r.formats[r.style]
 		}
 	case "v":
 		r.hasValue, r.richText.open = true, !r.isInline
@@ -305,6 +333,7 @@ func (r *sheetReader) start(name string, attrs attributes) error {
 		first, _, _ := strings.Cut(attrs.get("ref"), ":")
 		col, line := parseReference(first)
 		r.addLink(&r.packer, line, col, r.targets[attrs.get("id")])
+		r.paint.addLink(&r.packer, line, col)
 	case "f":
 		r.formula, r.inFormula = append(r.formula[:0], '='), true
 	case "row":
@@ -317,9 +346,15 @@ func (r *sheetReader) start(name string, attrs attributes) error {
 		}
 		r.line, r.col = line, -1
 		r.rowHidden = attrs.isSet("hidden") || isZero(attrs.get("ht"))
+		var style rowStyle
+		if attrs.isSet("customFormat") {
+			style = rowStyle{paint: r.paintOf(styleNumber(attrs.get("s"))), isSet: true}
+		}
+		r.paint.startLine(&r.packer, style)
 	case "col":
 		first, _ := strconv.Atoi(attrs.get("min")) // without numbers, the range is empty
 		last, _ := strconv.Atoi(attrs.get("max"))
+		r.paint.addColumns(&r.packer, first-1, last-1, r.paintOf(styleNumber(attrs.get("style"))))
 		if attrs.isSet("hidden") || isZero(attrs.get("width")) {
 			for col := max(first, 1); col <= min(last, sheetColumns); col++ {
 				r.hiddenColumns[col-1] = true
@@ -355,8 +390,10 @@ func (r *sheetReader) end(name string) error {
 		if err := r.cell(); err != nil {
 			return err
 		}
+		r.paintCell()
 	case "row":
 		r.countRowRead()
+		r.paint.endLines(&r.packer, r.line, r.line)
 		if len(r.spans) > 0 || len(r.errors) > 0 && r.errors[len(r.errors)-1].Line == r.line {
 			r.addAt(&r.packer, r.added, r.line, r.rowHidden)
 			r.added = r.line
@@ -388,6 +425,7 @@ func (r *sheetReader) cell() error {
 			from = r.ends[i-1]
 		}
 		r.packer.add(r.col, r.shared[from:r.ends[i]])
+		r.runs = r.sharedRuns[i]
 	case r.kind == "b":
 		r.putString(r.col, strconv.FormatBool(text[0] == '1' || text[0] == 't'))
 	case r.kind == "d":
@@ -399,6 +437,15 @@ func (r *sheetReader) cell() error {
 		r.packer.add(r.col, text)
 	}
 	return nil
+}
+
+// styleNumber reads the number of a style. What is no number is the first.
+func styleNumber(text string) int {
+	if text == "" { // Atoi would allocate an error for each cell.
+		return 0
+	}
+	n, _ := strconv.Atoi(text)
+	return n
 }
 
 // parseReference returns the column, from 0, and the row of a reference such as "B7". The column is
